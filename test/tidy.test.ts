@@ -79,6 +79,14 @@ test('the platform has no rule about danger, the wish for secrecy or disclosure'
   )
 })
 
+test('the office channel declares no act and no work', () => {
+  const own = program.filter(({ path }) => path.startsWith('src/channels/office/'))
+  assertNone(
+    own.filter(({ code }) => /\bdefine(Act|OfficeAct|Work)\(/.test(code)).map(({ path }) => path),
+    'these belong to a feature',
+  )
+})
+
 test('only its command loads the converter of format 1', () => {
   const isOwn = (path: string) => path.startsWith('src/main/format1/')
   const users = sources.filter(
@@ -111,7 +119,7 @@ test('layers: pages and routes are nobody’s to import, and only they speak HTT
 })
 
 test('only the page helpers read and render the officers’ frame', () => {
-  const owners = ['forms/bench.tsx', 'frame/add-page.tsx', 'frame/frame-store.ts', 'frame/frame.tsx']
+  const owners = ['forms/bench.tsx', 'frame/frame-store.ts', 'frame/frame.tsx']
   const isUser = (file: SourceFile) =>
     /\bOfficePage\b/.test(file.code) ||
     (/\breadFrame\b/.test(file.code) && /\/frame-store\.ts/.test(file.path + file.text))
@@ -291,7 +299,7 @@ test('types are not silenced', () => {
 /** Written before scripts were checked. This list only gets shorter. */
 const UNCHECKED_SCRIPTS = [
   /^bin\/(help|serve|setara|setup|tsx-hook)\.mjs$/,
-  /^src\/platform\/db\/(find-postgres|install-advice)\.mjs$/,
+  /^src\/platform\/db\/embedded\/(find-postgres|install-advice)\.mjs$/,
   /^src\/platform\/web\/client\/(office|offline|passkey|peta|proof-of-work|read-aloud|surat|sw|village-search)\.js$/,
   /^src\/(channels\/lapangan\/app\/sw|benefits\/log\/receipt\/check-receipt)\.js$/,
 ]

@@ -8,7 +8,7 @@ import { reviewKejadianPeople } from '../../src/benefits/kelayakan/review-kejadi
 import { openModel } from '../../src/records/linkage/score-online.ts'
 import { createOfficeDeps } from '../../src/main/assembly/office.ts'
 import { inBench } from '../../src/channels/office/forms/bench.tsx'
-import { officeRoutes } from '../../src/channels/office/office-routes.ts'
+import { allOfficeRoutes } from '../support/office-routes.ts'
 import type { Step } from '../../src/core/perkara/steps.ts'
 import { usulan } from '../../src/intake/usulan/steps.ts'
 import { assertFit } from '../support/axe.ts'
@@ -30,7 +30,7 @@ const impor = await createImporClient(regency)
 const model = openModel(readFileSync('data/pemadanan/model-individu.json', 'utf8'))
 const office = createOfficeDeps(regency.setara, impor.deps.wilayah)
 const app = createOfficeApp(
-  officeRoutes(office),
+  allOfficeRoutes(office),
   inBench(office, [
     imporRoutes(impor.deps),
     cariRoutes({ ...impor.deps, padan: () => model, findTasks: () => [] }),

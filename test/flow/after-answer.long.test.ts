@@ -5,7 +5,7 @@ import { recordJawabanBpjs } from '../../src/benefits/pbi/bpjs/record-jawaban.ts
 import { pbi } from '../../src/benefits/pbi/steps.ts'
 import { readLedger } from '../../src/benefits/pbi/tempat.ts'
 import { runSend } from '../../src/benefits/pengesahan/pengesahan-jobs.ts'
-import { findSurat } from '../../src/channels/office/kabar/surat.ts'
+import { findSurat } from '../../src/administration/surat/surat.ts'
 import { handTiket } from '../../src/core/perkara/citizen/tiket.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { openCase } from '../support/browser.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
-import { officeActsOf } from '../../src/channels/office/frame/office.ts'
+import { officeActsOf } from '../../src/core/perkara/office/declared.ts'
 import { findFakta } from '../../src/core/penduduk/open-individu.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'
 import { createCase } from '../support/cases.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { findWords } from '../../src/platform/lib/language.ts'
-import { kindsOf, officeActsOf } from '../../src/channels/office/frame/office.ts'
+import { kindsOf, officeActsOf } from '../../src/core/perkara/office/declared.ts'
 import type { CaseAct } from '../../src/core/perkara/act.ts'
 import { type Correction, correctionOf } from '../../src/core/perkara/undo/correction.ts'
 import { TAKE_BACK } from '../../src/core/perkara/undo/standing.ts'

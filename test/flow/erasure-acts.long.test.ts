@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { officeActsOf } from '../../src/channels/office/frame/office.ts'
+import { officeActsOf } from '../../src/core/perkara/office/declared.ts'
 import { loadCalendar } from '../../src/core/periode/load-calendar.ts'
 import type { CaseAct, OfficeAct } from '../../src/core/perkara/act.ts'
 import { type Step, tanpaOf } from '../../src/core/perkara/steps.ts'

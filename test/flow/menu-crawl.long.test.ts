@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { MOVED } from '../../src/channels/office/frame/moved.ts'
+import { MOVED } from '../../src/core/perkara/office/moved.ts'
 import { listTasks } from '../../src/channels/office/tasks/list-tasks.ts'
 import { actorOf, PERAN_PETUGAS, type PeranPetugas } from '../../src/core/petugas/petugas.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { rolesOf } from '../../src/core/perkara/act-roles.ts'
-import { kindsOf } from '../../src/channels/office/frame/office.ts'
+import { kindsOf } from '../../src/core/perkara/office/declared.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'
 import { createTestDatabase } from '../support/database.ts'

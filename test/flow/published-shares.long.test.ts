@@ -28,9 +28,9 @@ import {
   findLargestLoss,
   shareAt,
   splitCorong,
-} from '../../src/channels/office/figures/corong.ts'
-import { tableOfCorong } from '../../src/channels/office/figures/corong-section.tsx'
-import { sayChange } from '../../src/channels/office/figures/say-change.ts'
+} from '../../src/measures/indikator/pages/corong.ts'
+import { tableOfCorong } from '../../src/measures/indikator/pages/corong-section.tsx'
+import { sayChange } from '../../src/measures/indikator/pages/say-change.ts'
 import { judgeChange } from '../../src/measures/indikator/change.ts'
 import { type MonthCounts, PER_KABKOTA, publishAngka } from '../../src/channels/open/angka/angka.ts'
 import { sayHal, SHARED, withRounding } from '../../src/channels/open/angka/angka-words.ts'

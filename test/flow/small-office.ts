@@ -1,11 +1,10 @@
 import type { Act } from '../../src/platform/audit/act.ts'
-import { PIHAK, type Pihak } from '../../src/platform/db/installation/pihak.ts'
-import { type Appointed, maySee, type Standing } from '../../src/channels/office/stuck/find-missing.ts'
+import { PIHAK, type Pihak, PIHAK_OF } from '../../src/platform/db/installation/pihak.ts'
+import { type Appointed, maySee, type Standing } from '../../src/administration/kantor/stuck/find-missing.ts'
 import { WINDOWED_KEGIATAN } from '../../src/core/periode/rezim.ts'
 import type { CaseAct } from '../../src/core/perkara/act.ts'
 import { findOptions, type Option } from '../../src/core/perkara/options.ts'
 import type { Perkara } from '../../src/core/perkara/perkara-store.ts'
-import { PIHAK_OF } from '../../src/core/perkara/steps.ts'
 import { DESA } from '../support/regency.ts'
 
 // The smallest office without a database: who is there, and what findOptions lets each of them do to a case.

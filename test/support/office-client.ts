@@ -2,7 +2,7 @@ import type { FastifyInstance } from 'fastify'
 import { pino } from 'pino'
 import { createApp } from '../../src/platform/http/app.ts'
 import { createOfficeDeps } from '../../src/main/assembly/office.ts'
-import { officeRoutes } from '../../src/channels/office/office-routes.ts'
+import { allOfficeRoutes } from './office-routes.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import type { PeranPetugas } from '../../src/core/petugas/petugas.ts'
 import { actor, type OfficerName, type Regency } from './regency.ts'
@@ -59,5 +59,5 @@ export function postForm(app: FastifyInstance, nama: Signed, url: string, fields
 
 /** The routes of all acts. */
 export function doorsOf({ setara }: Regency) {
-  return officeRoutes(createOfficeDeps(setara, loadWilayah()))
+  return allOfficeRoutes(createOfficeDeps(setara, loadWilayah()))
 }

@@ -13,8 +13,9 @@ import { exportBank, exportTandaTerima } from './export-tahap.ts'
 import { uploadPenerima } from './upload-penerima.ts'
 import { exportKeputusan } from './export-keputusan.ts'
 import { takeBackPenerima } from './take-back-penerima.ts'
+import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
 
-export const feature: Feature = {
+export const feature: Feature<unknown, { office: PageDeps }> = {
   acts: [
     createAnggaran,
     createMendadak,
@@ -38,4 +39,8 @@ export const feature: Feature = {
   choices: CHOICES,
   exports: [exportKeputusan, exportBank, exportTandaTerima],
   work: ANGGARAN_WORK,
+  officePages: async () => {
+    const { addLocalPages } = await import('./pages/local-routes.ts')
+    return ({ office }) => [office.mount(addLocalPages)]
+  },
 }

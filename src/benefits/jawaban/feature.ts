@@ -6,8 +6,9 @@ import { chooseJawaban, chooseProgramJawaban, JAWABAN_SECTION, lookJawaban } fro
 import { recordJawaban, takeBackJawaban } from './record-jawaban.ts'
 import { closeTugasJawaban } from './tasks.ts'
 import { ANSWER_WORK } from './answer-work.ts'
+import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
 
-export const feature: Feature = {
+export const feature: Feature<unknown, { office: PageDeps }> = {
   acts: [checkJawaban, typeJawaban, recordJawaban, takeBackJawaban, closeTugasJawaban],
   nouns: { jawaban: lookJawaban },
   choices: { jawaban_id: chooseJawaban, program_jawaban: chooseProgramJawaban },
@@ -21,4 +22,8 @@ export const feature: Feature = {
       run: (isi) => continueJawaban(deps, sistem, isi),
     },
   }),
+  officePages: async () => {
+    const { addJawabanPage } = await import('./pages/jawaban-routes.tsx')
+    return ({ office }) => [office.mount(addJawabanPage)]
+  },
 }

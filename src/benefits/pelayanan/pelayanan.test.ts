@@ -31,7 +31,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { joinKeluarga } from '../../records/individu/keluarga/change-keluarga.ts'
 import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
 import { storeEarlier } from '../../../test/support/aid/catatan-bantuan.ts'
-import { remindOfficers } from '../../channels/office/work/remind-officers.ts'
+import { remindOfficers } from '../../administration/tugas/remind-officers.ts'
 import { createOfficeDeps } from '../../main/assembly/office.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 

@@ -19,8 +19,9 @@ import { RECOUNT_JOB } from '../../core/kepesertaan/enqueue-recount.ts'
 import { closeTahap, resolveTemuan } from './reconcile/decide-findings.ts'
 import { FINDINGS_WORK } from './reconcile/findings-work.ts'
 import { runRecount } from './reconcile/recount.ts'
+import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
 
-export const feature: Feature<unknown, { findMitra: FindMitra }> = {
+export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps }> = {
   acts: [
     recordPembayaran,
     reverseLaporan,
@@ -58,5 +59,9 @@ export const feature: Feature<unknown, { findMitra: FindMitra }> = {
     return ({ db, keystore, berkas, findMitra }) => [
       (app) => addMitraListRoutes(app, { db, keystore, berkas, findMitra }),
     ]
+  },
+  officePages: async () => {
+    const { addPenerimaRoutes } = await import('./pages/penerima-routes.ts')
+    return ({ office }) => [office.mount(addPenerimaRoutes)]
   },
 }

@@ -12,8 +12,9 @@ import { mapTemplat, uploadTemplat } from './templat.ts'
 import { HAND_OVER_WORK } from './hand-over-work.ts'
 import { deliveryWork } from '../pbi/bpjs/deliver-bpjs.ts'
 import { exportPenyerahan } from './export-penyerahan.ts'
+import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
 
-export const feature: Feature = {
+export const feature: Feature<unknown, { office: PageDeps }> = {
   exports: [exportPenyerahan],
   acts: [recordIzin, preparePenyerahan, recordPenyerahan, assignPenyerahan, uploadTemplat, mapTemplat],
   nouns: { penyerahan: lookPenyerahan, izin: lookIzin },
@@ -29,4 +30,8 @@ export const feature: Feature = {
     },
   }),
   menu: PENYERAHAN_SECTIONS,
+  officePages: async () => {
+    const { addPenyerahanPages } = await import('./pages/penyerahan-routes.tsx')
+    return ({ office }) => [office.mount(addPenyerahanPages)]
+  },
 }

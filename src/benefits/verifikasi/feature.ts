@@ -14,8 +14,9 @@ import {
 import { recordBeritaAcara } from './musyawarah/record-berita-acara.ts'
 import { recordMusyawarah } from './musyawarah/record-musyawarah.ts'
 import { VISIT_OF } from './kunjungan/visit-people.ts'
+import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
 
-export const feature: Feature = {
+export const feature: Feature<unknown, { office: PageDeps }> = {
   acts: [recordMusyawarah, allowMusyawarah, recordIzinMusyawarah, assignVisits, recordBeritaAcara],
   nouns: { musyawarah: lookMusyawarah, kunjungan: lookKunjungan },
   choices: {
@@ -32,6 +33,12 @@ export const feature: Feature = {
       keterangan: 'menu.rute.petunjuk',
       peran: Object.keys(VISIT_OF),
     },
+    {
+      path: '/petugas/desa',
+      nama: 'menu.desa',
+      keterangan: 'menu.desa.petunjuk',
+      peran: ['operator_desa'],
+    },
   ],
   jobs: (deps, sistem) => ({
     // started by a refusal; the schedule finds appeals, take-backs and people who changed their family
@@ -44,5 +51,9 @@ export const feature: Feature = {
   routes: async () => {
     const { musyawarahRoutes } = await import('./musyawarah/musyawarah-routes.ts')
     return ({ db, keystore, berkas, wilayah }) => [musyawarahRoutes({ db, keystore, berkas, wilayah })]
+  },
+  officePages: async () => {
+    const { addDesaPages } = await import('./pages/desa-routes.tsx')
+    return ({ office }) => [office.mount(addDesaPages)]
   },
 }

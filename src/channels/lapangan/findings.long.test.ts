@@ -13,7 +13,7 @@ import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
 import { readFindings } from '../../benefits/penyerahan/read-findings.ts'
 import { recordVerifikasiLapangan } from '../../benefits/verifikasi/record-verifikasi-lapangan.ts'
-import { countWaiting, findTurns, readQueue } from '../../core/perkara/queue-store.ts'
+import { countWaiting, findTurns, readQueue } from '../../core/perkara/queue/queue-store.ts'
 import { catchUpFindings } from '../../fieldwork/kiriman/findings/catch-up-findings.ts'
 import type { Jawaban } from '../../fieldwork/kiriman/instrumen/instrumen.ts'
 

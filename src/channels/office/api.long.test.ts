@@ -7,7 +7,7 @@ import { createRegency } from '../../../test/support/regency.ts'
 import { PROBLEMS } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { ACTS } from '../../main/assembly/features.ts'
-import { kindsOf, officeActsOf } from './frame/office.ts'
+import { kindsOf, officeActsOf } from '../../core/perkara/office/declared.ts'
 
 type Api = Record<string, unknown> & { paths: Record<string, Record<string, { operationId: string }>> }
 

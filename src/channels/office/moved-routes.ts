@@ -1,12 +1,13 @@
 import type { FastifyInstance } from 'fastify'
 import { redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { addOfficerRoute } from '../../platform/http/officer-route.ts'
-import { MOVED, pageOfNoun } from './frame/moved.ts'
+import { MOVED, pageOfNoun } from '../../core/perkara/office/moved.ts'
 import { isOffered } from '../../core/perkara/act-roles.ts'
-import { type OfficeDeps, officeActsOf } from './frame/office.ts'
-import { listPages } from './frame/pages.ts'
+import type { OfficeDeps } from './frame/office.ts'
+import { officeActsOf } from '../../core/perkara/office/declared.ts'
+import { listPages } from '../../core/perkara/office/pages.ts'
 import { PLACES } from './frame/menu.ts'
-import { withQuery, INBOX } from './queue/queue-address.ts'
+import { withQuery, INBOX } from '../../core/perkara/queue/queue-address.ts'
 
 /** GET /petugas/{noun} for nouns without a page: bookmarks and finished forms go on to where the things are. */
 export function addMovedPages(scope: FastifyInstance, deps: OfficeDeps): void {

@@ -14,8 +14,8 @@ import { recordMitra, renewKunciMitra, stopMitra } from '../../benefits/mitra/re
 import { decideDaftar } from '../open/daftar/decide-daftar.ts'
 import { findSignedIn, openSession } from '../../core/petugas/session-store.ts'
 import { recordMusyawarah } from '../../benefits/verifikasi/musyawarah/record-musyawarah.ts'
-import { appointAdmin } from './petugas/appoint-admin.ts'
-import { renewUndangan } from './petugas/petugas-acts.ts'
+import { appointAdmin } from '../../administration/kantor/petugas/appoint-admin.ts'
+import { renewUndangan } from '../../administration/kantor/petugas/petugas-acts.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

@@ -1,7 +1,8 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { createMemo } from '../../platform/lib/memory/memoize.ts'
 import { type AnyAct, type CaseAct, findAbsence, type OfficeAct, takersOf } from './act.ts'
-import { isOn, PIHAK_OF, RECORDERS, stepsOfAct } from './steps.ts'
+import { isOn, RECORDERS, stepsOfAct } from './steps.ts'
+import { PIHAK_OF } from '../../platform/db/installation/pihak.ts'
 
 export function isCaseAct(act: AnyAct): act is CaseAct {
   return 'kind' in act

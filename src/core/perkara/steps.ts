@@ -1,6 +1,6 @@
 import type { TProperties, TSchema } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
-import type { Pihak } from '../../platform/db/installation/pihak.ts'
+import { type Pihak, PIHAK_OF } from '../../platform/db/installation/pihak.ts'
 import type { KodeKabar } from '../kabar/kabar.ts'
 import type { WindowedKegiatan } from '../periode/periode.ts'
 import type { PeranPetugas } from '../petugas/petugas.ts'
@@ -180,16 +180,6 @@ function syaratOf({ syarat = '' }: Pick<Row, 'syarat'>, tanpa: string | undefine
   if (tanpa === undefined) return syarat
   if (syarat !== '') throw new Error(`a step without ${tanpa} can't also be ${syarat}`)
   return `tanpa_${tanpa}`
-}
-
-/** The roles that exist only where their party is on the installation. */
-export const PIHAK_OF: Readonly<Record<string, Pihak>> = {
-  menteri: 'kementerian',
-  pusdatin: 'kementerian',
-  pemilik_program: 'kementerian',
-  kemendagri: 'kementerian',
-  dukcapil: 'dukcapil',
-  perguruan_tinggi: 'perguruan_tinggi',
 }
 
 /** The party whose absence this step stands in for, or null. */

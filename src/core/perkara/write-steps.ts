@@ -67,7 +67,7 @@ export async function writeSteps(act: Act, declared: CaseAct, taken: readonly Ta
     })
 }
 
-/** Tells officers of a case that is due within hours (src/channels/office/work/tell-urgent.ts). */
+/** Tells officers of a case that is due within hours (src/administration/tugas/tell-urgent.ts). */
 export const URGENT_JOB = 'surel.darurat'
 
 function isParaf({ option }: Taken): boolean {

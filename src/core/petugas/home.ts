@@ -37,3 +37,8 @@ export interface FoundTask {
 
 /** The tasks of an officer's role that typed words can mean. */
 export type FindTasks = (act: Act, typed: string) => readonly FoundTask[]
+
+/** "312", or "400+" when counting stopped there. */
+export function tellCount(jumlah: number): string {
+  return jumlah >= MOST_COUNTED ? `${MOST_COUNTED}+` : String(jumlah)
+}

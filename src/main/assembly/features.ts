@@ -35,6 +35,13 @@ import { feature as indikator } from '../../measures/indikator/feature.ts'
 import { feature as rencana } from '../../measures/rencana/feature.ts'
 import { feature as peta } from '../../measures/peta/feature.ts'
 import { feature as pendamping } from '../../channels/pendamping/feature.ts'
+import { feature as kantor } from '../../administration/kantor/feature.ts'
+import { feature as perbaikan } from '../../administration/perbaikan/feature.ts'
+import { feature as bukaan } from '../../administration/bukaan/feature.ts'
+import { feature as kemajuan } from '../../administration/kemajuan/feature.ts'
+import { feature as permintaan } from '../../administration/permintaan/feature.ts'
+import { feature as surat } from '../../administration/surat/feature.ts'
+import { feature as loket } from '../../administration/loket/feature.ts'
 import { feature as office } from '../../channels/office/feature.ts'
 import { feature as lapangan } from '../../channels/lapangan/feature.ts'
 import { feature as citizen } from '../../channels/citizen/feature.ts'
@@ -44,6 +51,7 @@ import { joinFeatures } from './join-features.ts'
 import { feature as sharedKinds } from './kinds.ts'
 import type { Work } from '../../core/work/work.ts'
 import { listApprovalWork } from '../../core/perkara/approval/approval-work.ts'
+import type { Declared } from '../../core/perkara/office/declared.ts'
 
 /** Every feature, in the order of the folders. Pages, API, queues, menus and jobs are derived from this list. */
 export const FEATURES = [
@@ -82,6 +90,13 @@ export const FEATURES = [
   rencana,
   peta,
   pendamping,
+  kantor,
+  perbaikan,
+  bukaan,
+  kemajuan,
+  permintaan,
+  surat,
+  loket,
   office,
   lapangan,
   citizen,
@@ -110,3 +125,11 @@ export const ACTS: readonly AnyAct[] = [
 
 /** Every source of waiting work, other than cases. */
 export const WORK: readonly Work[] = [...joined.work, ...listApprovalWork(ACTS)]
+
+export const DECLARED: Omit<Declared, 'wilayah'> = {
+  acts: ACTS,
+  work: WORK,
+  nouns: NOUN_LOOKS,
+  choices: CHOICES,
+  sections: OFFICE_SECTIONS,
+}

@@ -11,8 +11,9 @@ import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { withTypedJawaban } from '../../benefits/jawaban/look-jawaban.ts'
 import { lineOrang } from '../../benefits/verifikasi/line-orang.ts'
-import { ACTS, CHOICES, EXPORTS, KINDS, LINES, NOUN_LOOKS, OFFICE_SECTIONS, WORK } from './features.ts'
+import { EXPORTS, KINDS, LINES, OFFICE_SECTIONS, DECLARED } from './features.ts'
 import { openModelIndividu } from '../../records/linkage/model-individu.ts'
+import { BENCH_PARTS } from '../../channels/office/forms/bench.tsx'
 
 interface PracticeLinks {
   /** This register is one to practise in. */
@@ -35,16 +36,14 @@ export function createOfficeDeps(
 ): OfficeDeps {
   return {
     ...deps,
-    acts: ACTS,
-    work: WORK,
+    ...DECLARED,
+    ...BENCH_PARTS,
     exports: EXPORTS,
     cases: Object.fromEntries(KINDS.map(({ kind, look }) => [kind.jenis, withTypedJawaban(look)])),
     lines: {
       ...Object.fromEntries(KINDS.map(({ kind }) => [kind.jenis, lineOrang])),
       ...LINES,
     },
-    nouns: NOUN_LOOKS,
-    choices: CHOICES,
     others: { ...describeImpor(), ...describeIzin(), ...describeDci(), ...describeMitraLists() },
     adapt: withFormerAnswer,
     sections: latihan === '' ? OFFICE_SECTIONS : [...OFFICE_SECTIONS, { ...PRACTICE_LINK, path: latihan }],

@@ -5,15 +5,15 @@ import { sendOnce } from '../../platform/db/jobs/send-once.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { openJob, type SealedJob } from '../../platform/keys/sealed-job.ts'
 import { say } from '../../platform/lib/language.ts'
-import { kindsOf } from '../../channels/office/frame/office.ts'
-import { REMIND_JOB, remindOfficers } from '../../channels/office/work/remind-officers.ts'
-import { tellUrgent } from '../../channels/office/work/tell-urgent.ts'
-import { TEST_JOB, TestInput } from '../../channels/office/kantor/sambungan-acts.ts'
+import { kindsOf } from '../../core/perkara/office/declared.ts'
+import { REMIND_JOB, remindOfficers } from '../../administration/tugas/remind-officers.ts'
+import { tellUrgent } from '../../administration/tugas/tell-urgent.ts'
+import { TEST_JOB, TestInput } from '../../administration/kantor/sambungan-acts.ts'
 import { isSynthetic, type WithPurpose } from '../../core/kabar/testers.ts'
 import { URGENT_JOB } from '../../core/perkara/write-steps.ts'
 import { Surel, SUREL_JOB } from '../../core/petugas/surel.ts'
 import { openConfiguredSurel } from '../settings/surel-sender.ts'
-import { ACTS } from './features.ts'
+import { ACTS, DECLARED } from './features.ts'
 import type { Job } from '../../core/perkara/declare-feature.ts'
 import { readOrigin } from '../settings/origin.ts'
 import type { Setara } from './setara.ts'
@@ -49,8 +49,7 @@ export function createSurelJobs(setara: Deps, sistem: Actor): Readonly<Record<st
     cron: '0 1 * * *',
     run: async () => {
       if (!link) return
-      const { createOfficeDeps } = await import('./office.ts')
-      await remindOfficers(createOfficeDeps({ ...setara, asal }, loadWilayah()), sistem)
+      await remindOfficers({ ...setara, ...DECLARED, asal, wilayah: loadWilayah() }, sistem)
     },
   }
   const darurat: Job = {

@@ -1,7 +1,7 @@
 import { type Act, runAct } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { findSignedIn } from '../../core/petugas/session-store.ts'
-import { kindsOf, requirePart } from '../../channels/office/frame/office.ts'
+import { kindsOf, requirePart } from '../../core/perkara/office/declared.ts'
 import { type Backstage, MonthBroken } from '../../demo/simulasi/month/client.ts'
 import { ACTS } from '../assembly/features.ts'
 import type { Setara } from '../assembly/setara.ts'

@@ -5,7 +5,7 @@ import { createTestDatabase } from '../../../test/support/database.ts'
 import { send } from '../../../test/support/aid/ministry.ts'
 import { appointElsewhere, createRegency } from '../../../test/support/regency.ts'
 import { createWholeApp } from '../../../test/support/whole-app.ts'
-import { recordKantor } from '../../channels/office/kantor/record-kantor.ts'
+import { recordKantor } from '../../administration/kantor/record-kantor.ts'
 import type { Kantor } from '../../core/petugas/kantor-store.ts'
 import { type KnownOffices, ServiceWatch } from './service-watch.ts'
 

@@ -7,8 +7,9 @@ import { EXPIRY_JOB, TAKERS, UNDUHAN_JOB, UNDUHAN_PAGE } from './unduhan/unduhan
 import { deleteExpired } from './unduhan/unduhan-store.ts'
 import { TOTALS_JOB, storeTotals } from './stored-totals.ts'
 import { exportUnduhan } from './unduhan/write-unduhan.ts'
+import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
 
-export const feature: Feature = {
+export const feature: Feature<unknown, { office: PageDeps }> = {
   exports: [exportUnduhan],
   acts: [takeBnba],
   choices: UNDUHAN_CHOICES,
@@ -39,4 +40,8 @@ export const feature: Feature = {
       run: () => runAct(deps, sistem, deleteExpired),
     },
   }),
+  officePages: async () => {
+    const { addUnduhanPages } = await import('./pages/unduhan-routes.tsx')
+    return ({ office }) => [office.mount(addUnduhanPages)]
+  },
 }

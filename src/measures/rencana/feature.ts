@@ -7,8 +7,9 @@ import { chooseKecamatan, recordMedanKecamatan, uploadMedan } from './record-med
 import { recordRencana, recordSarana } from './record-rencana.ts'
 import { takeLaporan } from './take-laporan.ts'
 import { blockedWork } from './look-board.ts'
+import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
 
-export const feature: Feature = {
+export const feature: Feature<unknown, { office: PageDeps }> = {
   acts: [
     recordRencana,
     recordSarana,
@@ -50,4 +51,9 @@ export const feature: Feature = {
       peran: PLANNERS,
     },
   ],
+  officePages: async () => {
+    const { addBoardPages } = await import('./pages/board-routes.tsx')
+    const { addRencanaPages } = await import('./pages/rencana-routes.tsx')
+    return ({ office }) => [office.mount(addBoardPages, addRencanaPages)]
+  },
 }

@@ -80,7 +80,7 @@ interface FeaturePage<P extends Schema, Q extends Schema> extends Omit<Address<P
   show(act: Act, asked: OfficerRequest<P, Q> & { context: PageContext }): Promise<VNode>
 }
 
-/** A page of a feature's `officePages`. It needs nothing of `channels/office`, so any folder can have one. */
+/** A page of a feature's `officePages`, in the public site's markup. For the office's markup use `addPage`. */
 export function addFeaturePage<P extends Schema, Q extends Schema>(
   scope: FastifyInstance,
   deps: ActDeps,

@@ -1,5 +1,5 @@
-import { recordCetakan } from '../../../src/channels/office/kabar/cetakan-store.ts'
-import { findSurat } from '../../../src/channels/office/kabar/surat.ts'
+import { recordCetakan } from '../../../src/administration/surat/cetakan-store.ts'
+import { findSurat } from '../../../src/administration/surat/surat.ts'
 import { handLetter } from '../aid/kelayakan.ts'
 import type { Samples } from './forms.ts'
 import { Readable } from 'node:stream'

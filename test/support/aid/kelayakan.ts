@@ -1,4 +1,4 @@
-import { handKabar } from '../../../src/channels/office/kabar/hand-kabar.ts'
+import { handKabar } from '../../../src/administration/surat/hand-kabar.ts'
 import { answerKelayakan, assessKelayakan } from '../../../src/benefits/kelayakan/assess-kelayakan.ts'
 import { confirmKelayakan } from '../../../src/benefits/kelayakan/end-kelayakan.ts'
 import { openKelayakan } from '../../../src/benefits/kelayakan/open-kelayakan.ts'

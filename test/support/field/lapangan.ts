@@ -18,7 +18,7 @@ import {
   type Ponsel,
   type TandaTerima,
 } from '../../../src/fieldwork/kiriman/protocol.ts'
-import { officeRoutes } from '../../../src/channels/office/office-routes.ts'
+import { allOfficeRoutes } from '../office-routes.ts'
 import { createOfficeDeps } from '../../../src/main/assembly/office.ts'
 import { actOn } from '../cases.ts'
 import type { Prepare } from '../acts/occasion.ts'
@@ -81,7 +81,7 @@ export const MET: Jawaban = {
 /** The officers' pages with those of field work, and phones that speak the protocol. */
 export function createFieldClient({ setara }: Regency) {
   const deps = createOfficeDeps(setara, loadWilayah())
-  const app = createOfficeApp(officeRoutes(deps), apiRoutes(deps), pageRoutes(deps))
+  const app = createOfficeApp(allOfficeRoutes(deps), apiRoutes(deps), pageRoutes(deps))
   const ask = clientOf(app)
   const upload = (who: Signed, url: string, payload: Buffer | FormData) => {
     const type = Buffer.isBuffer(payload) && { 'content-type': 'application/octet-stream' }

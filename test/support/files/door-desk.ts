@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { pino } from 'pino'
 import { continueJawaban } from '../../../src/benefits/jawaban/jawaban-jobs.ts'
-import { officeRoutes } from '../../../src/channels/office/office-routes.ts'
+import { allOfficeRoutes } from '../office-routes.ts'
 import { addPetugas } from '../../../src/core/petugas/petugas-command.ts'
 import { findActor } from '../../../src/core/petugas/petugas-store.ts'
 import { createOfficeDeps } from '../../../src/main/assembly/office.ts'
@@ -43,7 +43,7 @@ export async function createDoorDesk(registers: readonly string[]) {
     isDemo: false,
     proxies: 0,
     perMinute: 1e9,
-    routes: [officeRoutes(createOfficeDeps(setara, deps.wilayah))],
+    routes: [allOfficeRoutes(createOfficeDeps(setara, deps.wilayah))],
   })
   const ask = clientOf(app)
   const regency = { testDb, setara } as Regency

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { createOfficeDeps } from '../../../src/main/assembly/office.ts'
-import { officeRoutes } from '../../../src/channels/office/office-routes.ts'
+import { allOfficeRoutes } from '../office-routes.ts'
 import type { DukcapilAnswer } from '../../../src/records/padan/pemadanan.ts'
 import { openRegistryDoor } from '../../../src/records/padan/dukcapil/registry-door.ts'
 import { PADAN_VALIDITY } from '../../../src/records/padan/tasks.ts'
@@ -19,7 +19,7 @@ export function createRegistryApp(regency: Regency) {
   const padan = { ...regency.setara, findDukcapil, masa: PADAN_VALIDITY }
   const registry = openRegistryDoor(() => padan, actor('sistem'))
   const deps = { ...regency.setara, registry }
-  const app = createOfficeApp(officeRoutes(createOfficeDeps(deps, loadWilayah())))
+  const app = createOfficeApp(allOfficeRoutes(createOfficeDeps(deps, loadWilayah())))
   const open = async (who: Parameters<typeof tokenOf>[0], url: string): Promise<string> => {
     const headers = { cookie: `petugas=${tokenOf(who)}`, accept: 'text/html' }
     const answer = await app.inject({ url, headers })

@@ -22,14 +22,20 @@ import {
 } from '../../../benefits/verifikasi/kunjungan/look-tindak-lanjut.ts'
 import { endTindakLanjut } from '../../../benefits/verifikasi/kunjungan/tindak-lanjut-store.ts'
 import { ActForm } from '../../office/forms/act-form.tsx'
-import { Again, errorsOf, type Sent } from '../../office/forms/again.tsx'
+import { Again } from '../../office/forms/again.tsx'
+import {
+  errorsOf,
+  type Sent,
+  type FormState,
+  type FormBody,
+} from '../../../core/perkara/office/form-state.ts'
 import { readChoices } from '../../office/forms/choices.ts'
-import type { FormState } from '../../office/forms/fields.tsx'
 import { addFormPage } from '../../office/forms/form-page.tsx'
-import { type FormBody, idOf, takeAlone } from '../../office/forms/take-form.ts'
-import type { Shown } from '../../office/frame/add-page.tsx'
+import { idOf, takeAlone } from '../../office/forms/take-form.ts'
+import type { Shown } from '../../../platform/http/add-page.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
-import { type OfficeDeps, requirePart } from '../../office/frame/office.ts'
+import type { OfficeDeps } from '../../office/frame/office.ts'
+import { requirePart } from '../../../core/perkara/office/declared.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import { applyMember } from '../../../fieldwork/kiriman/apply/apply-facts.ts'
 import { tellAnswer } from '../../../fieldwork/kiriman/instrumen/check-answers.ts'

@@ -1,7 +1,7 @@
 import { say } from '../../../platform/lib/language.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { textOf } from '../../../platform/lib/words/words.ts'
-import type { Shown } from '../../office/frame/add-page.tsx'
+import type { Shown } from '../../../platform/http/add-page.ts'
 import type { Frame } from '../../office/frame/frame.tsx'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import type { Correctable } from '../../../fieldwork/kiriman/correct-held.ts'

@@ -4,7 +4,7 @@ import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { KodeDesa } from '../../../core/perkara/fields.ts'
 import { lookVisits, PERAN_PETA } from '../../../measures/peta/look-houses.ts'
-import { addPage } from '../../office/frame/add-page.tsx'
+import { addPage } from '../../../platform/http/add-page.ts'
 import type { OfficeDeps } from '../../office/frame/office.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
 

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { KodeDesa, Uuid } from '../../../core/perkara/fields.ts'
-import { addPage } from '../../office/frame/add-page.tsx'
+import { addPage } from '../../../platform/http/add-page.ts'
 import type { OfficeDeps } from '../../office/frame/office.ts'
 import { describeFamilies } from '../../../fieldwork/kiriman/tugas/describe-families.ts'
 import { findFamilies } from '../../../fieldwork/kiriman/tugas/find-families.ts'

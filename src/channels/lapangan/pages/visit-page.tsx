@@ -1,6 +1,6 @@
 import { say } from '../../../platform/lib/language.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
-import type { Shown } from '../../office/frame/add-page.tsx'
+import type { Shown } from '../../../platform/http/add-page.ts'
 import { type Fault, isAsked, tellAnswer } from '../../../fieldwork/kiriman/instrumen/check-answers.ts'
 import type { NewTugas } from '../../../fieldwork/kiriman/tugas/describe-families.ts'
 import type { Blok, Jawaban, Pilihan, Soal } from '../../../fieldwork/kiriman/instrumen/instrumen.ts'

@@ -12,9 +12,9 @@ import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { findVisitDayFault, todayOf } from '../../../core/periode/local-day.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { readMembers } from '../../../benefits/verifikasi/families.ts'
-import { addPage, sendPage, type Shown } from '../../office/frame/add-page.tsx'
+import { addPage, sendPage, type Shown } from '../../../platform/http/add-page.ts'
 import type { OfficeDeps } from '../../office/frame/office.ts'
-import { sayFault } from '../../office/frame/words.ts'
+import { sayFault } from '../../../core/perkara/office/form-state.ts'
 import { senderOf } from '../api-routes.ts'
 import {
   blocksFor,

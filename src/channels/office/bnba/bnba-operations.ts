@@ -17,8 +17,8 @@ import { SHOWN_COLUMNS, showNames } from '../../../measures/bnba/show-names.ts'
 import { type Cell, type Count, countBnba, LEVELS } from '../../../measures/bnba/totals.ts'
 import { sayCondition, sayFilter, sayValue } from '../../../measures/bnba/words.ts'
 import type { Operation } from '../api/operations.ts'
-import { readAddress } from './address.ts'
-import { sayCounted } from './places.ts'
+import { readAddress } from '../../../measures/bnba/pages/address.ts'
+import { sayCounted } from '../../../measures/bnba/pages/places.ts'
 
 const PATH = '/api/v1/bnba'
 const Text = Type.String()

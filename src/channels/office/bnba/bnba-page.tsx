@@ -7,15 +7,15 @@ import { CONDITION_KEYS, type Reader } from '../../../measures/bnba/conditions.t
 import { askedBy, type Filter, filterQuery, type Query, TEAM_READERS } from '../../../measures/bnba/filter.ts'
 import { listReady } from '../../../measures/bnba/ready-lists.ts'
 import { sayCondition } from '../../../measures/bnba/words.ts'
-import { BNBA, hrefOf, namesHref, type View } from './address.ts'
+import { BNBA, hrefOf, namesHref, type View } from '../../../measures/bnba/pages/address.ts'
 import { ListActs } from './act/act-pages.tsx'
 import { offerListActs } from './act/list-acts.ts'
-import { Chosen, Place } from './chosen.tsx'
-import { FilterForm } from './filter-form.tsx'
+import { Chosen, Place } from '../../../measures/bnba/pages/chosen.tsx'
+import { FilterForm } from '../../../measures/bnba/pages/filter-form.tsx'
 import { MATCH_PATH } from './match/match-pages.tsx'
-import { ReadyLinks } from './ready-links.tsx'
-import { mayTake, TakeAlong } from './take-along.tsx'
-import { type Lacking, Unknowns } from './unknowns.tsx'
+import { ReadyLinks } from '../../../measures/bnba/pages/ready-links.tsx'
+import { mayTake, TakeAlong } from '../../../measures/bnba/pages/take-along.tsx'
+import { type Lacking, Unknowns } from '../../../measures/bnba/pages/unknowns.tsx'
 
 interface AnswerProps {
   act: Act

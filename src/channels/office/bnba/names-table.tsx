@@ -9,8 +9,8 @@ import { PAGE_ROWS, SHOWN_COLUMNS } from '../../../measures/bnba/show-names.ts'
 import { sayCell, sayColumn } from '../../../measures/bnba/words.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
 import { TICKS_FORM } from './act/act-pages.tsx'
-import { BNBA, hrefOf } from './address.ts'
-import { HiddenFilter } from './filter-form.tsx'
+import { BNBA, hrefOf } from '../../../measures/bnba/pages/address.ts'
+import { HiddenFilter } from '../../../measures/bnba/pages/filter-form.tsx'
 
 /** Stands where the names will. */
 export function AskPurpose({ filter }: { filter: Filter }) {

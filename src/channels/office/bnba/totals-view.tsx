@@ -12,14 +12,14 @@ import {
 } from '../../../measures/bnba/totals.ts'
 import { sayCondition, sayUnit, sayValue } from '../../../measures/bnba/words.ts'
 import type { Batas } from '../../../measures/peta/batas-store.ts'
-import { Bar } from '../figures/charts.tsx'
-import { Figures } from '../figures/lima-t.tsx'
-import { type Coverage, nameCovered } from '../figures/coverage.ts'
-import { ShadedPeta } from '../figures/shaded-peta.tsx'
+import { Bar } from '../../../measures/indikator/pages/charts.tsx'
+import { Figures } from '../../../measures/indikator/pages/lima-t.tsx'
+import { type Coverage, nameCovered } from '../../../measures/peta/pages/coverage.ts'
+import { ShadedPeta } from '../../../measures/peta/pages/shaded-peta.tsx'
 import { Marked } from '../../../platform/web/in-language.tsx'
-import { BNBA, hrefOf, namesHref } from './address.ts'
-import { HiddenFilter, Select } from './filter-form.tsx'
-import { listOwnLevels, sayCounted } from './places.ts'
+import { BNBA, hrefOf, namesHref } from '../../../measures/bnba/pages/address.ts'
+import { HiddenFilter, Select } from '../../../measures/bnba/pages/filter-form.tsx'
+import { listOwnLevels, sayCounted } from '../../../measures/bnba/pages/places.ts'
 
 interface TotalsProps {
   reader: Reader

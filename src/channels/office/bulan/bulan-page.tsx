@@ -5,7 +5,7 @@ import { addPeriode, periodeOf, previousPeriode } from '../../../core/periode/wi
 import type { Choice, Link } from '../../../core/perkara/look.ts'
 import { MONTH_PAGE } from '../../../benefits/pengesahan/month-turn.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
-import { withQuery } from '../queue/queue-address.ts'
+import { withQuery } from '../../../core/perkara/queue/queue-address.ts'
 import type { MonthStep } from './bulan.ts'
 import type { MonthView } from './read-view.ts'
 import { tellAwaited, tellState } from './tell-step.ts'
@@ -124,9 +124,4 @@ function OpenStep({ step, facts = [], more, now }: MonthPageProps & { step: Mont
       </div>
     </section>
   )
-}
-
-/** The way back from the page of a list, a hand-over or an answer. */
-export function BackToMonth({ kegiatan }: { kegiatan?: string }): VNode {
-  return <a href={withQuery(MONTH_PAGE, { kegiatan })}>{`‹ ${say('bulan.kembali')}`}</a>
 }

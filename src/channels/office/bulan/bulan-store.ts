@@ -11,7 +11,7 @@ import { isForMinistry, mayLeave } from '../../../benefits/pengesahan/izin-store
 import type { BatchAsk } from '../../../benefits/pengesahan/pengesahan-store.ts'
 import { isReadySql } from '../../../benefits/pengesahan/batch/read-batch.ts'
 import { isSignatory } from '../../../benefits/pengesahan/read-listed.ts'
-import { isWithin } from '../../../core/perkara/queue-store.ts'
+import { isWithin } from '../../../core/perkara/queue/queue-store.ts'
 import { findRefusalsIn } from '../../../benefits/verifikasi/family-refusals.ts'
 
 /** Where a case can wait before it is ready for a list: in which step of the month, for whom, and in which statuses. */

@@ -14,8 +14,8 @@ import {
 } from '../../../benefits/pengesahan/pengesahan-store.ts'
 import { isSignatory } from '../../../benefits/pengesahan/read-listed.ts'
 import { findDeliveryTurns, findPrepareTurns } from '../../../benefits/penyerahan/hand-over-work.ts'
-import type { Waiting } from '../../../core/perkara/queue-store.ts'
-import { hrefOf } from '../queue/queue-address.ts'
+import type { Waiting } from '../../../core/perkara/queue/queue-store.ts'
+import { hrefOf } from '../../../core/perkara/queue/queue-address.ts'
 import type { Month, MonthStep } from './bulan.ts'
 import { findPhases, hasAnswer, isPractice, type Phase, UNFINISHED } from './bulan-store.ts'
 

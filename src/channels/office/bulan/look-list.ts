@@ -8,7 +8,7 @@ import type { BatchAsk } from '../../../benefits/pengesahan/pengesahan-store.ts'
 import { findDueMutasi } from '../../../benefits/penyerahan/mutasi-store.ts'
 import { findPrepared } from '../../../benefits/penyerahan/penyerahan-store.ts'
 import { countFamilies } from '../../../benefits/verifikasi/families.ts'
-import { hrefOf } from '../queue/queue-address.ts'
+import { hrefOf } from '../../../core/perkara/queue/queue-address.ts'
 import { countEndorsed, ENDORSED, type MonthCase, type Phase, UNFINISHED } from './bulan-store.ts'
 
 export const EARLY: readonly Phase[] = UNFINISHED.map(({ name }) => name)

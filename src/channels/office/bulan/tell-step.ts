@@ -1,6 +1,6 @@
 import { say } from '../../../platform/lib/language.ts'
 import { lastOf } from '../../../core/periode/wib.ts'
-import { formatDay } from '../frame/clock.ts'
+import { formatDay } from '../../../core/periode/clock.ts'
 import type { MonthStep } from './bulan.ts'
 
 /** What has to happen in a step, or why nothing does. */

@@ -5,7 +5,7 @@ import { findBundles, isFamilyAct } from '../../../core/perkara/bundle.ts'
 import { findOptions } from '../../../core/perkara/options.ts'
 import { type Perkara, readPerkara } from '../../../core/perkara/perkara-store.ts'
 import { standsSql } from '../../../core/perkara/undo/standing.ts'
-import type { KindOfCase } from '../frame/office.ts'
+import type { KindOfCase } from '../../../core/perkara/office/declared.ts'
 
 /**
  * Why a decision about the family does not reach a member. `petugas`: this officer can't act on that case. `sebab`: it was

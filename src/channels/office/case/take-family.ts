@@ -11,7 +11,8 @@ import { takeOne } from '../../../core/perkara/recorded/record-step.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import { ALASAN, isFamilyReason } from '../../../intake/usulan/alasan.ts'
 import { memberStepId, readShown, takeBundles } from '../forms/take-bundles.ts'
-import { type FormBody, idOf, readChosen } from '../forms/take-form.ts'
+import type { FormBody } from '../../../core/perkara/office/form-state.ts'
+import { idOf, readChosen } from '../forms/take-form.ts'
 
 /** The fields with which an officer leaves members out, and says why. */
 export const EXCEPT_FIELD = 'kecualikan'

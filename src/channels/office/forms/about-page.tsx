@@ -2,11 +2,12 @@ import { Type } from 'typebox'
 import type { AnyAct } from '../../../core/perkara/act.ts'
 import type { About } from '../../../core/perkara/look.ts'
 import { say } from '../../../platform/lib/language.ts'
-import type { Shown } from '../frame/add-page.tsx'
+import type { Shown } from '../../../platform/http/add-page.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import { ActForm, type ActFormProps } from './act-form.tsx'
-import { Again, type Sent } from './again.tsx'
+import { Again } from './again.tsx'
+import type { Sent } from '../../../core/perkara/office/form-state.ts'
 
 interface AboutProps extends Pick<ActFormProps, 'form' | 'peristiwa_id'> {
   about: About

@@ -10,8 +10,8 @@ import { DOKUMEN } from '../../../core/perkara/recorded/pencatatan.ts'
 import type { Perkara } from '../../../core/perkara/perkara-store.ts'
 import { tellSend, tellStep } from './button-words.ts'
 import { formatActCorrections, formatOptionCorrection, formatUndone } from './correction-words.ts'
-import { Fields, type FormState } from './fields.tsx'
-import { sayFault } from '../frame/words.ts'
+import { Fields } from './fields.tsx'
+import { type FormState, sayFault } from '../../../core/perkara/office/form-state.ts'
 
 /** A case with the steps that are possible from its current status. On its own page it needs no title. */
 export interface CaseRow {

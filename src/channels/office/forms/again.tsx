@@ -1,17 +1,8 @@
 import { describeProblem, type Problem } from '../../../platform/lib/problem.ts'
 import { findWords, say } from '../../../platform/lib/language.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
-import type { Verdict } from '../../../core/perkara/take.ts'
-import type { FormState } from './fields.tsx'
-import { sayFault, sayValue } from '../frame/words.ts'
-
-/** A form that was sent but could not be processed; the page shows all its values again. */
-export interface Sent {
-  body: FormState['body']
-  verdicts: readonly Verdict[]
-  /** What became of a photo that came with it. */
-  foto?: string | undefined
-}
+import { type FormState, type Sent, sayFault } from '../../../core/perkara/office/form-state.ts'
+import { sayValue } from '../frame/words.ts'
 
 /**
  * The top of the page after an error: the result for each case, a link to each field to correct, and the typed text
@@ -78,15 +69,4 @@ function tellPlace(name: string, body: Sent['body']): string {
 function anchorOf(name: string, body: Sent['body']): string {
   const [file = ''] = name.split('.')
   return typeof body[file] === 'string' ? file : name
-}
-
-/** The error texts by field name in the form. `once`: fields that apply to all cases. */
-export function errorsOf(verdicts: readonly Verdict[], once: object = {}): FormState['errors'] {
-  const errors = verdicts.flatMap(({ perkara_id, masalah }) =>
-    Object.entries(masalah?.fields ?? {}).map(([name, key]) => {
-      const [field = ''] = name.split('.')
-      return [perkara_id === '' || field in once ? name : `${perkara_id}.${name}`, key]
-    }),
-  )
-  return Object.fromEntries(errors)
 }

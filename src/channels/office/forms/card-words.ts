@@ -1,9 +1,9 @@
 import { say } from '../../../platform/lib/language.ts'
 import { WAITING_PAGE } from '../../../core/perkara/approval/approval-work.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
-import { formatMinute } from '../frame/clock.ts'
+import { formatMinute } from '../../../core/periode/clock.ts'
 import { sayValue } from '../frame/words.ts'
-import type { FormState } from './fields.tsx'
+import type { FormState } from '../../../core/perkara/office/form-state.ts'
 
 /** Ids and hashes are hidden, because they mean nothing to people; programs get them from the API. */
 export const NOT_SAID = /^[0-9a-f]{8}-?[0-9a-f-]{24,}$/

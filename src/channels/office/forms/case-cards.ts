@@ -11,7 +11,7 @@ import type { Perkara } from '../../../core/perkara/perkara-store.ts'
 import { isWaiting, type Prepared } from '../../../core/perkara/approval/prepared-store.ts'
 import { formatProposer, offerAnswers, tellBody } from './card-words.ts'
 import { formatActCorrections } from './correction-words.ts'
-import type { FormState } from './fields.tsx'
+import type { FormState } from '../../../core/perkara/office/form-state.ts'
 
 /** The newest record that was prepared for a case and is not confirmed. */
 export interface PreparedView extends Prepared {

@@ -7,7 +7,7 @@ import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { addPeriode, periodeOf } from '../../../core/periode/wib.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { keepOffered } from '../../../benefits/program/offered.ts'
-import type { FormState } from './fields.tsx'
+import type { FormState } from '../../../core/perkara/office/form-state.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { sayValue } from '../frame/words.ts'
 

@@ -1,27 +1,15 @@
 import type { ComponentChildren } from 'preact'
 import { type TObject, type TProperties, type TSchema, Type } from 'typebox'
 import { Value } from 'typebox/value'
-import type { FieldFaults } from '../../../platform/lib/fields/field-fault.ts'
 import { SHAPE_FILES, SHAPE_TYPE, TABLE_FILES } from '../../../core/perkara/fields.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { findWords, langOf, say } from '../../../platform/lib/language.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
 import type { Choice } from '../../../core/perkara/look.ts'
-import { isUuid } from '../frame/office.ts'
-import { findOption, sayFault } from '../frame/words.ts'
+import { isUuid } from '../../../core/perkara/office/declared.ts'
+import { findOption } from '../frame/words.ts'
+import { sayFault, type FormState } from '../../../core/perkara/office/form-state.ts'
 import { PlaceButton } from './place-button.tsx'
-
-/** The state of a form: typed values by name, errors, and options that depend on the case. */
-export interface FormState {
-  body: Readonly<Record<string, string | readonly string[]>>
-  /** Field name → key of its error text. */
-  errors: FieldFaults
-  choices: Readonly<Record<string, readonly Choice[]>>
-  /** The name of what was chosen on the previous page, by field name. */
-  names?: Readonly<Record<string, string>>
-  /** Texts for the person, by reason code. */
-  words?: Readonly<Record<string, string>>
-}
 
 export interface FieldProps {
   /** The field's own name; `name` also includes its position in the form. */

@@ -14,28 +14,20 @@ import { findUsul } from '../../../core/perkara/approval/usul-store.ts'
 import { askTanda, mustSign, recordTanda } from '../../../core/petugas/tanda-kunci.ts'
 import { handedOver, showDone } from './act-page.tsx'
 import { tellBody } from './card-words.ts'
-import { errorsOf, type Sent } from './again.tsx'
+import { errorsOf, type Sent, type FormBody } from '../../../core/perkara/office/form-state.ts'
 import { tellPreviewed } from './button-words.ts'
 import { readSentChoices } from './choices.ts'
-import { answerPage, sendPage, type Shown } from '../frame/add-page.tsx'
+import { answerPage, sendPage, type Shown } from '../../../platform/http/add-page.ts'
 import type { OfficeFrame } from '../frame/frame-store.ts'
-import { type OfficeDeps, requirePart } from '../frame/office.ts'
+import type { OfficeDeps } from '../frame/office.ts'
+import { requirePart } from '../../../core/perkara/office/declared.ts'
 import { findFamilyReceipt, showReceipt } from '../individu/receipt-page.tsx'
 import type { Beside } from './sides.ts'
 import { type Told, showPreview, showSign } from './sign-page.tsx'
 import { readTableForm, type TableForm } from './table-answers.ts'
 import { showTable } from './table-page.tsx'
 import { HalfDecided } from './take-bundles.ts'
-import {
-  aloneFields,
-  type FormBody,
-  hasFile,
-  idOf,
-  keepFiles,
-  mostBytes,
-  readAlone,
-  type SentBody,
-} from './take-form.ts'
+import { aloneFields, hasFile, idOf, keepFiles, mostBytes, readAlone, type SentBody } from './take-form.ts'
 import { isUuidText } from '../../../core/perkara/read-input.ts'
 
 export type FormRequest = FastifyRequest<{

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import { Value } from 'typebox/value'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
-import { bahasaShown, findWords, noteEnglish, say } from '../../../platform/lib/language.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { compareSides, type Side } from '../../../records/padan/perbaikan/compare-sides.ts'
 import { findLastAnswer, type LastAnswer } from '../../../records/padan/last-answer.ts'
 import { findOrangById } from '../../../records/padan/pemadanan-store.ts'
@@ -12,26 +12,9 @@ import { findAkar } from '../../../core/penduduk/merged-store.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Cell, Identity, Section } from '../../../core/perkara/look.ts'
 import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
-import { formatTanggal } from '../../../platform/lib/words/format.ts'
-import { formatDay } from '../frame/clock.ts'
+import { formatDay } from '../../../core/periode/clock.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-
-/** The NIK in the register and in the civil registry, which may say something else about it than a number. */
-export function nikSide(nik: string | null, keadaan: DukcapilAnswer['keadaan']) {
-  const isActive = keadaan === 'aktif' || keadaan === 'dibandingkan'
-  return {
-    ...{ kolom: 'nik' as const, ours: nik },
-    theirs: isActive ? nik : (findWords(`padan.${keadaan}`) ?? null),
-    isSame: nik === null || keadaan === 'gangguan' || keadaan === 'tidak_terbaca' ? null : isActive,
-  }
-}
-
-/** A value of a side in words. */
-export function tellValue(kolom: string, value: string): string {
-  if (kolom === 'tanggal_lahir')
-    return value.length === 4 ? value : noteEnglish(formatTanggal(bahasaShown(), value))
-  return kolom === 'jenis_kelamin' ? say(`jenis_kelamin.${value}`) : value
-}
+import { nikSide, tellValue } from '../../../records/padan/say-sides.ts'
 
 /** A person in the register, and what the civil registry says about them. */
 export interface Beside {

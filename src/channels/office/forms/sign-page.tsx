@@ -1,11 +1,11 @@
 import { say } from '../../../platform/lib/language.ts'
 import { PASSKEY_SCRIPT } from '../../../platform/web/client/offline.ts'
 import type { Asked } from '../../../core/petugas/tanda-kunci.ts'
-import type { Shown } from '../frame/add-page.tsx'
+import type { Shown } from '../../../platform/http/add-page.ts'
 import type { Frame } from '../frame/frame.tsx'
 import type { Section } from '../../../core/perkara/look.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
-import type { FormBody } from './take-form.ts'
+import type { FormBody } from '../../../core/perkara/office/form-state.ts'
 
 /** A form in words: its fields, and the rows of its list. */
 export interface Told {

@@ -4,7 +4,7 @@ import { formatRecord, readRecord } from '../../../core/perkara/read-input.ts'
 import { SKIP_WRONG } from '../../../core/table/read-table.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
-import type { FormBody } from './take-form.ts'
+import type { FormBody } from '../../../core/perkara/office/form-state.ts'
 
 /** A form with a table, as its chooser sent it. */
 export interface TableForm {

@@ -8,14 +8,14 @@ import { type Reading, findOtherKind } from '../../../core/table/table-reading.t
 import { findLeftOut } from '../../../core/table/table-gather.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import { STORED_NAME } from '../../../core/table/read-table.ts'
-import type { Shown } from '../frame/add-page.tsx'
+import type { Shown } from '../../../platform/http/add-page.ts'
 import { mayTake, PAYMENTS_FORM } from '../../../intake/impor/lead-impor.ts'
 import { mayImport } from '../../../intake/impor/run-impor.ts'
 import { recordPembayaran } from '../../../benefits/pembayaran/laporan/record-pembayaran.ts'
-import { Again, type Sent } from './again.tsx'
+import { Again } from './again.tsx'
+import type { Sent, FormBody } from '../../../core/perkara/office/form-state.ts'
 import { tellAct } from './button-words.ts'
 import { SentAgain, type Told } from './sign-page.tsx'
-import type { FormBody } from './take-form.ts'
 
 interface TablePageProps extends Told {
   tindakan: string

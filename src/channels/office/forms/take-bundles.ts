@@ -7,7 +7,7 @@ import type { CaseAct, CaseInput } from '../../../core/perkara/act.ts'
 import { findBundles, type Member } from '../../../core/perkara/bundle.ts'
 import { isUuidText } from '../../../core/perkara/read-input.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
-import type { FormState } from './fields.tsx'
+import type { FormState } from '../../../core/perkara/office/form-state.ts'
 
 /** The hidden field in which a form carries the bundle as it was shown. */
 export const SHOWN_FIELD = 'shown_bundle'

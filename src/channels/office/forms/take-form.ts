@@ -8,13 +8,12 @@ import { DOKUMEN } from '../../../core/perkara/recorded/pencatatan.ts'
 import { isUuidText, readForm } from '../../../core/perkara/read-input.ts'
 import { recordedSteps } from '../../../core/perkara/steps.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
-import type { FormState } from './fields.tsx'
 import { memberStepId, readShown, takeBundles } from './take-bundles.ts'
+import type { FormBody } from '../../../core/perkara/office/form-state.ts'
 
 /** A `TableField`: programs may send its text instead of a stored file. */
 const TABLE = 'text/csv'
 
-export type FormBody = FormState['body']
 /** A form as it was sent: texts, and files that are not stored yet. */
 export type SentBody = Readonly<Record<string, string | readonly string[] | Buffer>>
 

@@ -9,16 +9,8 @@ import { textOf } from '../../../platform/lib/words/words.ts'
 import { DemoBar } from './demo-bar.tsx'
 import { findGuide } from './guides.ts'
 import { contentIn, Marked } from '../../../platform/web/in-language.tsx'
-import { MOST_COUNTED } from '../../../core/petugas/home.ts'
-import { isOfProgram } from './moved.ts'
-
-export interface MenuLink {
-  href: string
-  text: string
-  jumlah?: number
-  /** Counting stopped, so more than `jumlah` wait. */
-  isMore?: boolean
-}
+import { isOfProgram } from '../../../core/perkara/office/moved.ts'
+import type { MenuLink } from '../../../core/perkara/office/pages.ts'
 
 /** An entry of the menu. It leads to the first of its pages. */
 export interface MenuEntry extends MenuLink {
@@ -291,9 +283,4 @@ function Links(props: { links: readonly MenuLink[]; current: MenuLink | undefine
       ))}
     </ul>
   )
-}
-
-/** "312", or "400+" when counting stopped there. */
-export function tellCount(jumlah: number): string {
-  return jumlah >= MOST_COUNTED ? `${MOST_COUNTED}+` : String(jumlah)
 }

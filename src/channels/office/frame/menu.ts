@@ -1,8 +1,9 @@
-import type { MenuEntry, MenuLink } from './frame.tsx'
+import type { MenuEntry } from './frame.tsx'
+import type { MenuLink } from '../../../core/perkara/office/pages.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import { isOfProgram, OF_PROGRAM } from './moved.ts'
-import { INBOX } from '../queue/queue-address.ts'
+import { isOfProgram, OF_PROGRAM } from '../../../core/perkara/office/moved.ts'
+import { INBOX } from '../../../core/perkara/queue/queue-address.ts'
 
 /**
  * The entries of the menu, each with its pages by their address after /petugas/. A role sees those that it may open; the

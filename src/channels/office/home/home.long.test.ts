@@ -9,9 +9,9 @@ import { mainOf, textOf } from '../../../../test/support/pages/visitor.ts'
 import { listAbsentRoles, PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 import { ACTS } from '../../../main/assembly/features.ts'
 import { PIHAK } from '../../../platform/db/installation/pihak.ts'
-import { kindsOf } from '../frame/office.ts'
-import { findTurns } from '../../../core/perkara/queue-store.ts'
-import { findWorkName } from '../work/name-work.ts'
+import { kindsOf } from '../../../core/perkara/office/declared.ts'
+import { findTurns } from '../../../core/perkara/queue/queue-store.ts'
+import { findWorkName } from '../../../core/perkara/queue/name-work.ts'
 
 const { regency } = await createPengesahanTest()
 const ask = createOfficeClient(regency)

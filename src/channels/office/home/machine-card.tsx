@@ -1,6 +1,6 @@
 import { say } from '../../../platform/lib/language.ts'
 import type { MachineLine } from '../frame/office.ts'
-import { KANTOR } from '../kantor/kantor.ts'
+import { KANTOR } from '../../../administration/kantor/kantor.ts'
 
 /** The machine's faults, which stand above an administrator's work, or its other checks, which stand below. */
 export function MachineCard({

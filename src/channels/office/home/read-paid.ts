@@ -4,7 +4,7 @@ import { seesProtected } from '../../../platform/db/protection.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { SUM_READERS } from '../../../benefits/program/look-program.ts'
-import { formatShort, type Tile } from '../program/tell-sums.ts'
+import { formatShort, type Tile } from '../../../benefits/pembayaran/pages/tell-sums.ts'
 
 export type PaidTile = Pick<Tile, 'title' | 'value'>
 

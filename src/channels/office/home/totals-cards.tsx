@@ -4,8 +4,8 @@ import type { StoredTotals } from '../../../measures/bnba/stored-totals.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { PROGRAM_PAGE } from '../../../benefits/program/look-program.ts'
 import type { PaidTile } from './read-paid.ts'
-import { hrefOf } from '../bnba/address.ts'
-import { formatMinute } from '../frame/clock.ts'
+import { hrefOf } from '../../../measures/bnba/pages/address.ts'
+import { formatMinute } from '../../../core/periode/clock.ts'
 
 const TILES: readonly string[] = ['terdaftar', 'penerima', 'gagal_bayar', 'termiskin']
 const PEOPLE: readonly string[] = ['orang', 'penduduk']

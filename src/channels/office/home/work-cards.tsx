@@ -1,10 +1,10 @@
 import type { VNode } from 'preact'
 import { say } from '../../../platform/lib/language.ts'
-import type { WorkRow } from '../work/own-work.ts'
-import type { LateRow } from '../work/late-work.ts'
-import { formatWaiting } from '../../../core/perkara/queue-store.ts'
-import { isLate } from '../work/read-work.ts'
-import { Due } from '../queue/queue-rows.tsx'
+import type { WorkRow } from '../../../administration/tugas/own-work.ts'
+import type { LateRow } from '../../../administration/tugas/late-work.ts'
+import { formatWaiting } from '../../../core/perkara/queue/queue-store.ts'
+import { isLate } from '../../../core/work/read-work.ts'
+import { Due } from '../../../core/perkara/queue/due-tag.tsx'
 
 interface Props<Row> {
   rows: readonly Row[]

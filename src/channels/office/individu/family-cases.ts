@@ -6,11 +6,12 @@ import { type Family, peopleOf } from '../../../records/individu/keluarga/open-f
 import { findAbsent } from '../../../benefits/verifikasi/kunjungan/tindak-lanjut-store.ts'
 import { WAITING } from '../../../benefits/verifikasi/kunjungan/visit-villages.ts'
 import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
-import { daysUntil, formatDay } from '../frame/clock.ts'
-import { kindsOf, type OfficeDeps } from '../frame/office.ts'
+import { daysUntil, formatDay } from '../../../core/periode/clock.ts'
+import { kindsOf } from '../../../core/perkara/office/declared.ts'
+import type { OfficeDeps } from '../frame/office.ts'
 import { type CaseRow, readCases } from './look-cases.ts'
 import { formatNextActor } from './next-actor.ts'
-import { formatSome } from './family-aid.ts'
+import { formatSome } from '../../../administration/loket/family-aid.ts'
 
 /** Older decisions stand on the page of each member. */
 const MOST_ENDED = 5

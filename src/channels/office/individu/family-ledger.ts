@@ -9,7 +9,7 @@ import { monthOf } from '../../../core/periode/wib.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { type Family, peopleOf } from '../../../records/individu/keluarga/open-family.ts'
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
-import { type Aid, findPlainRecipients, formatProgram } from './family-aid.ts'
+import { type Aid, findPlainRecipients, formatProgram } from '../../../administration/loket/family-aid.ts'
 import { wordsIn, fill } from '../../../platform/lib/words/words.ts'
 
 const MOST_ROWS = 24

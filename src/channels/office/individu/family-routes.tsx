@@ -14,10 +14,10 @@ import {
   recordOpened,
 } from '../../../records/individu/keluarga/open-family.ts'
 import { findRecordBulk } from '../../../records/individu/open-person.ts'
-import { addPage, type Shown } from '../frame/add-page.tsx'
+import { addPage, type Shown } from '../../../platform/http/add-page.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { findFamilyActs } from './family-acts.ts'
-import { findAid, lookAid } from './family-aid.ts'
+import { findFamilyActs } from '../../../administration/loket/family-acts.ts'
+import { findAid, lookAid } from '../../../administration/loket/family-aid.ts'
 import { lookBundles } from './family-cases.ts'
 import { FamilyPage } from './family-page.tsx'
 import { lookBackground, lookMembers, lookSummary } from './look-family.ts'
@@ -28,8 +28,8 @@ import { shownName } from '../../../core/penduduk/individu.ts'
 import { lookCatatanBantuan } from '../../../records/individu/aid/look-catatan-bantuan.ts'
 import { lookFamilyFindings } from '../../../benefits/verifikasi/kunjungan/look-tindak-lanjut.ts'
 import { lookKuasa } from '../../../records/individu/aid/look-kuasa.ts'
-import { lookAmounts } from './family-amounts.ts'
-import { lookBalance, lookLocalBalance } from './family-balance.ts'
+import { lookAmounts } from '../../../administration/loket/family-amounts.ts'
+import { lookBalance, lookLocalBalance } from '../../../administration/loket/family-balance.ts'
 
 /**
  * GET /petugas/keluarga/:keluarga_id: what a family is asked about at the counter. It takes a member's id too, and then offers the

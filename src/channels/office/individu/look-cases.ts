@@ -14,10 +14,11 @@ import { isQuietSql } from '../../../core/perkara/citizen/quiet.ts'
 import { findAlasan } from '../../../benefits/program/alasan.ts'
 import { PERAN_FOTO } from '../../../intake/usulan/foto.ts'
 import { type Foto, listFoto } from '../../../intake/usulan/foto-store.ts'
-import { formatDay } from '../frame/clock.ts'
+import { formatDay } from '../../../core/periode/clock.ts'
 import { REAKTIVASI } from '../../../benefits/pbi/details.ts'
 import { isOffered } from '../../../core/perkara/act-roles.ts'
-import { kindsOf, type OfficeDeps } from '../frame/office.ts'
+import { kindsOf } from '../../../core/perkara/office/declared.ts'
+import type { OfficeDeps } from '../frame/office.ts'
 
 /** The oldest month with decisions in the database. */
 const FIRST_MONTH = '2022-01'

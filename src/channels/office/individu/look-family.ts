@@ -17,7 +17,7 @@ import { findSerumah, lookSerumah } from '../../../records/individu/hunian/share
 import { tellSource } from '../../../records/individu/tell-facts.ts'
 import { lookWelfare } from '../../../benefits/pelayanan/look-welfare.ts'
 import { formatPayments } from '../../../benefits/pembayaran/look-payments.ts'
-import type { Aid } from './family-aid.ts'
+import type { Aid } from '../../../administration/loket/family-aid.ts'
 import { personHref } from './person-page.tsx'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { lookLedger } from './family-ledger.ts'

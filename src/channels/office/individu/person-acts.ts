@@ -14,7 +14,8 @@ import { findAnswering } from '../../../records/individu/pindah/move-regency.ts'
 import type { Person } from '../../../records/individu/open-person.ts'
 import { findUnlisted } from '../../../records/individu/propose-person.ts'
 import { isOffered } from '../../../core/perkara/act-roles.ts'
-import { kindsOf, type OfficeDeps, officeActsOf } from '../frame/office.ts'
+import { kindsOf, officeActsOf } from '../../../core/perkara/office/declared.ts'
+import type { OfficeDeps } from '../frame/office.ts'
 import type { Member } from '../../../records/individu/keluarga/open-family.ts'
 
 /** An act that begins at a person, by its address. */

@@ -4,7 +4,7 @@ import { say } from '../../../platform/lib/language.ts'
 import { familyHref } from '../../../core/penduduk/keluarga/family-href.ts'
 import type { Look } from '../../../core/perkara/look.ts'
 import { FotoForm } from '../case/foto-form.tsx'
-import type { Shown } from '../frame/add-page.tsx'
+import type { Shown } from '../../../platform/http/add-page.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import type { Startable } from './person-acts.ts'
 

@@ -27,7 +27,7 @@ import { lookTemuan } from '../../../benefits/verifikasi/kunjungan/look-temuan.t
 import { findKeluarga } from '../../../records/individu/keluarga/enter-keluarga.ts'
 import { lookAnswers } from '../../../benefits/program/look-answers.ts'
 import { PHOTOGRAPHERS } from '../case/foto-routes.ts'
-import { addPage, type Shown } from '../frame/add-page.tsx'
+import { addPage, type Shown } from '../../../platform/http/add-page.ts'
 import { hasPart } from '../../../core/perkara/act-roles.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { lookCases } from './look-cases.ts'

@@ -4,10 +4,10 @@ import { familyHref } from '../../../core/penduduk/keluarga/family-href.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import { FamilyReceipt, type FamilyTickets } from '../../../records/individu/keluarga/family-usulan.ts'
-import type { Shown } from '../frame/add-page.tsx'
+import type { Shown } from '../../../platform/http/add-page.ts'
 import type { Frame } from '../frame/frame.tsx'
 import { Sections } from '../../../core/perkara/sections.tsx'
-import { formatProgram } from './family-aid.ts'
+import { formatProgram } from '../../../administration/loket/family-aid.ts'
 
 /** The tickets that an act has handed to a family; null for the result of any other act. */
 export function findFamilyReceipt([first]: readonly Verdict[]): FamilyTickets | null {

@@ -1,7 +1,7 @@
 import { say } from '../../../platform/lib/language.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
-import type { Todo } from './look-kantor.ts'
+import type { Todo } from '../../../administration/kantor/look-kantor.ts'
 import { SetupCard, type SetupProps } from './setup-card.tsx'
 
 /** One topic of the administration: what there is, and what can be done. */

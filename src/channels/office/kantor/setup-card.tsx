@@ -1,8 +1,8 @@
 import type { VNode } from 'preact'
 import { say } from '../../../platform/lib/language.ts'
-import type { SetupProps, SetupStep } from './read-setup.ts'
+import type { SetupProps, SetupStep } from '../../../administration/kantor/read-setup.ts'
 
-export { readSetup, type SetupProps } from './read-setup.ts'
+export { readSetup, type SetupProps } from '../../../administration/kantor/read-setup.ts'
 
 /** The first steps in their order. A step that waits for somebody else does not hold up the officer's next one. */
 export function SetupCard({ steps }: SetupProps): VNode | null {

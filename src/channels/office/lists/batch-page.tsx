@@ -16,10 +16,10 @@ import { countFamilies, linkFamily } from '../../../benefits/verifikasi/families
 import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
 import type { OfficeAct } from '../../../core/perkara/act.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
-import { formatMinute } from '../frame/clock.ts'
+import { formatMinute } from '../../../core/periode/clock.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
-import { BackToMonth } from '../bulan/bulan-page.tsx'
-import { ApprovalCard } from '../forms/approval-card.tsx'
+import { BackToMonth } from '../../../benefits/pengesahan/back-to-month.tsx'
+import { ApprovalCard } from '../../../core/perkara/approval/approval-card.tsx'
 import { formatProposer, offerAnswers } from '../forms/card-words.ts'
 
 interface BatchPageProps {

@@ -33,9 +33,10 @@ import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { BatchPage } from './batch-page.tsx'
-import { addPage } from '../frame/add-page.tsx'
+import { addPage } from '../../../platform/http/add-page.ts'
 import { isOffered } from '../../../core/perkara/act-roles.ts'
-import { type OfficeDeps, officeActsOf } from '../frame/office.ts'
+import type { OfficeDeps } from '../frame/office.ts'
+import { officeActsOf } from '../../../core/perkara/office/declared.ts'
 import { mayConfirm } from '../../../core/perkara/approval/requests.ts'
 
 /**

@@ -14,7 +14,7 @@ import type { Export, Run } from '../../../core/export/define-export.ts'
 import { purposeOf, takeExport, writeExport } from '../../../core/export/take-export.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { askTanda, recordTanda } from '../../../core/petugas/tanda-kunci.ts'
-import { sendPage } from '../frame/add-page.tsx'
+import { sendPage } from '../../../platform/http/add-page.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { showSign } from '../forms/sign-page.tsx'
 

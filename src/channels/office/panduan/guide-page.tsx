@@ -1,6 +1,6 @@
 import type { Block, Inline } from '../../../platform/lib/formats/markdown.ts'
 import { say } from '../../../platform/lib/language.ts'
-import type { Shown } from '../frame/add-page.tsx'
+import type { Shown } from '../../../platform/http/add-page.ts'
 import { findLinkedGuide, INDEX } from '../frame/guides.ts'
 
 export const PANDUAN = '/petugas/panduan'

@@ -1,4 +1,5 @@
-import { isDerived, type OfficeDeps, officeActsOf } from '../frame/office.ts'
+import { isDerived, officeActsOf } from '../../../core/perkara/office/declared.ts'
+import type { OfficeDeps } from '../frame/office.ts'
 import { duePart } from '../individu/due-part.tsx'
 import { kantorPart } from '../kantor/kantor-part.tsx'
 import { agreementPart } from '../lists/agreement-part.ts'

@@ -2,7 +2,7 @@ import type { VNode } from 'preact'
 import { say } from '../../../platform/lib/language.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import type { PartView } from './part.ts'
-import { ApprovalCard } from '../forms/approval-card.tsx'
+import { ApprovalCard } from '../../../core/perkara/approval/approval-card.tsx'
 
 /** What exists of one subject, with the acts that can be begun and those that wait for a second officer. */
 export function PartPage({ name, view }: { name: string; view: PartView }): VNode {

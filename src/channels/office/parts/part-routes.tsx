@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
-import { addPage } from '../frame/add-page.tsx'
+import { addPage } from '../../../platform/http/add-page.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { listParts } from './list-parts.ts'
 import { PartPage } from './part-page.tsx'

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact'
 import type { TProperties } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Section } from '../../../core/perkara/look.ts'
-import type { MenuLink } from '../frame/frame.tsx'
+import type { MenuLink } from '../../../core/perkara/office/pages.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
 
 export type PartQuery = Readonly<Record<string, string>>

@@ -24,13 +24,13 @@ import { HOLDERS_KEPT, type StoredTotals } from '../../../benefits/pembayaran/re
 import { findFailures } from '../../../benefits/pembayaran/susulan/find-failures.ts'
 import { decideAddress } from '../../../benefits/pembayaran/susulan/look-susulan.ts'
 import { programAddress } from '../../../benefits/program/look-program.ts'
-import type { Shown } from '../frame/add-page.tsx'
+import type { Shown } from '../../../platform/http/add-page.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
-import { withQuery } from '../queue/queue-address.ts'
+import { withQuery } from '../../../core/perkara/queue/queue-address.ts'
 import { RegionForm } from './overview-page.tsx'
-import { mayBegin, type Region } from './readers.ts'
+import { mayBegin, type Region } from '../../../benefits/pembayaran/pages/readers.ts'
 
 interface Asked {
   scheme: Scheme

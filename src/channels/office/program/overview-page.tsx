@@ -10,16 +10,16 @@ import { findRoundNumber, type Scheme } from '../../../benefits/pembayaran/recon
 import { hasReport, type PeriodSums } from '../../../benefits/pembayaran/reconcile/sum-totals.ts'
 import { formatPeriod, formatRupiah } from '../../../benefits/pembayaran/reconcile/tell-findings.ts'
 import { programAddress } from '../../../benefits/program/look-program.ts'
-import { ApprovalCard } from '../forms/approval-card.tsx'
-import type { Shown } from '../frame/add-page.tsx'
-import { formatMinute } from '../frame/clock.ts'
+import { ApprovalCard } from '../../../core/perkara/approval/approval-card.tsx'
+import type { Shown } from '../../../platform/http/add-page.ts'
+import { formatMinute } from '../../../core/periode/clock.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import type { Details } from './read-details.ts'
 import type { Overview } from './read-overview.ts'
-import type { ShownPeriod } from './read-periods.ts'
-import { NAME_READERS, type Region } from './readers.ts'
-import { tellOutstanding, tellPaid, type Tile } from './tell-sums.ts'
+import type { ShownPeriod } from '../../../benefits/pembayaran/pages/read-periods.ts'
+import { NAME_READERS, type Region } from '../../../benefits/pembayaran/pages/readers.ts'
+import { tellOutstanding, tellPaid, type Tile } from '../../../benefits/pembayaran/pages/tell-sums.ts'
 
 type Chosen = NonNullable<Overview['chosen']>
 

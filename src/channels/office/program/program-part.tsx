@@ -19,14 +19,19 @@ import { keepReadable, readPrograms } from '../../../benefits/program/publish/pu
 import { readUsul } from '../forms/read-usul.ts'
 import { hasPart } from '../../../core/perkara/act-roles.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { listAcross } from '../frame/pages.ts'
+import { listAcross } from '../../../core/perkara/office/pages.ts'
 import type { Part, PartQuery, PartView } from '../parts/part.ts'
-import { withQuery } from '../queue/queue-address.ts'
-import { countItems, readWork } from '../work/read-work.ts'
-import { listLocalActs } from './local/local-part.tsx'
+import { withQuery } from '../../../core/perkara/queue/queue-address.ts'
+import { countItems, readWork } from '../../../core/work/read-work.ts'
+import { listLocalActs } from '../../../benefits/anggaran/pages/local-part.tsx'
 import { Links, RegionForm, Years } from './overview-page.tsx'
-import { reachesInto, readRegion, readsSums, type Region } from './readers.ts'
-import { tellOutstanding, tellPaid } from './tell-sums.ts'
+import {
+  reachesInto,
+  readRegion,
+  readsSums,
+  type Region,
+} from '../../../benefits/pembayaran/pages/readers.ts'
+import { tellOutstanding, tellPaid } from '../../../benefits/pembayaran/pages/tell-sums.ts'
 
 export const Tahun = Type.String({ pattern: '^2[0-9]{3}$' })
 /** Empty for all. */

@@ -14,11 +14,11 @@ import { lookNewestKuota } from '../../../benefits/penetapan/look-penetapan.ts'
 import { isOwnProgram } from '../../../benefits/program/daerah.ts'
 import { BY_DECREE, SERVED } from '../../../benefits/program/load-programs.ts'
 import { listFollowed, readUsul } from '../forms/read-usul.ts'
-import { OF_PROGRAM } from '../frame/moved.ts'
+import { OF_PROGRAM } from '../../../core/perkara/office/moved.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { withQuery } from '../queue/queue-address.ts'
-import { rowsOf } from './read-periods.ts'
-import { mayBegin } from './readers.ts'
+import { withQuery } from '../../../core/perkara/queue/queue-address.ts'
+import { rowsOf } from '../../../benefits/pembayaran/pages/read-periods.ts'
+import { mayBegin } from '../../../benefits/pembayaran/pages/readers.ts'
 
 type Meant = Pick<Scheme, 'program' | 'kode_kabkota'>
 

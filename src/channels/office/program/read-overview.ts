@@ -9,16 +9,28 @@ import { SERVED } from '../../../benefits/program/load-programs.ts'
 import { PROGRAM_PAGE, rulesAddress } from '../../../benefits/program/look-program.ts'
 import { READERS } from '../../../measures/bnba/conditions.ts'
 import { listRuled } from '../../../measures/bnba/programs.ts'
-import { BNBA } from '../bnba/address.ts'
+import { BNBA } from '../../../measures/bnba/pages/address.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { withQuery } from '../queue/queue-address.ts'
-import { showLocalPart } from './local/local-part.tsx'
-import { addPayoutSteps } from './local/payout-steps.ts'
-import { type NextSteps, readNextSteps } from './next-steps.ts'
+import { withQuery } from '../../../core/perkara/queue/queue-address.ts'
+import { showLocalPart } from '../../../benefits/anggaran/pages/local-part.tsx'
+import { addPayoutSteps } from '../../../benefits/anggaran/pages/payout-steps.ts'
+import { type NextSteps, readNextSteps } from '../../../benefits/pembayaran/pages/next-steps.ts'
 import { type Details, findKuota, readDetails } from './read-details.ts'
-import { choosePeriod, isRecorded, readPeriods, type ShownPeriod } from './read-periods.ts'
-import type { Region } from './readers.ts'
-import { tellBudget, tellOutstanding, tellOwed, tellPaid, tellReturned, type Tile } from './tell-sums.ts'
+import {
+  choosePeriod,
+  isRecorded,
+  readPeriods,
+  type ShownPeriod,
+} from '../../../benefits/pembayaran/pages/read-periods.ts'
+import type { Region } from '../../../benefits/pembayaran/pages/readers.ts'
+import {
+  tellBudget,
+  tellOutstanding,
+  tellOwed,
+  tellPaid,
+  tellReturned,
+  type Tile,
+} from '../../../benefits/pembayaran/pages/tell-sums.ts'
 
 /** All that a programme's page shows. */
 export interface Overview {

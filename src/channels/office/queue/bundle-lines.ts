@@ -4,7 +4,8 @@ import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { findExceptions } from '../../../core/perkara/catatan.ts'
 import type { Cell, Line, Lines } from '../../../core/perkara/look.ts'
 import type { Kind } from '../../../core/perkara/steps.ts'
-import { kindsOf, type OfficeDeps } from '../frame/office.ts'
+import { kindsOf } from '../../../core/perkara/office/declared.ts'
+import type { OfficeDeps } from '../frame/office.ts'
 
 /** What a list says about one row: the line of its first case, with what the others add. */
 export interface BundleLine extends Required<Line> {

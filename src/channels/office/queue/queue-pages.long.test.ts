@@ -17,8 +17,8 @@ import { kodeOf, uuidFrom } from '../../../platform/lib/uuid.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { ACTS } from '../../../main/assembly/features.ts'
 import { submitUsulan } from '../../../intake/usulan/submit-usulan.ts'
-import { kindsOf } from '../frame/office.ts'
-import { countWaiting, findTurns, PAGE } from '../../../core/perkara/queue-store.ts'
+import { kindsOf } from '../../../core/perkara/office/declared.ts'
+import { countWaiting, findTurns, PAGE } from '../../../core/perkara/queue/queue-store.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

@@ -10,15 +10,21 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
-import { addPage, type Shown } from '../frame/add-page.tsx'
-import type { MenuLink } from '../frame/frame.tsx'
+import { addPage, type Shown } from '../../../platform/http/add-page.ts'
+import type { MenuLink } from '../../../core/perkara/office/pages.ts'
 import type { OfficeFrame } from '../frame/frame-store.ts'
 import { isOffered } from '../../../core/perkara/act-roles.ts'
-import { isTypable, type KindOfCase, kindsOf, type OfficeDeps, sectionsOf } from '../frame/office.ts'
-import { findOwnRegency, findTurns } from '../../../core/perkara/queue-store.ts'
+import { isTypable, type KindOfCase, kindsOf, sectionsOf } from '../../../core/perkara/office/declared.ts'
+import type { OfficeDeps } from '../frame/office.ts'
+import { findOwnRegency, findTurns } from '../../../core/perkara/queue/queue-store.ts'
 import { readBundleLines } from './bundle-lines.ts'
-import { findPage, QUEUE_QUERY, type QueueQuery, skipToPage } from './find-cases.ts'
-import { hrefOf, INBOX } from './queue-address.ts'
+import {
+  findPage,
+  QUEUE_QUERY,
+  type QueueQuery,
+  skipToPage,
+} from '../../../administration/tugas/queue/find-cases.ts'
+import { hrefOf, INBOX } from '../../../core/perkara/queue/queue-address.ts'
 import { linkOfAct, QueuePage } from './queue-page.tsx'
 
 /** /petugas/tugas: the waiting cases of every kind, one row a family. /petugas/{kind} redirects to its filter. */

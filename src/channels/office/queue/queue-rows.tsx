@@ -1,12 +1,12 @@
 import { langOf, say } from '../../../platform/lib/language.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
 import type { CaseAct } from '../../../core/perkara/act.ts'
-import { daysUntil, formatDay } from '../frame/clock.ts'
-import { lastOf } from '../../../core/periode/wib.ts'
+import { formatDay } from '../../../core/periode/clock.ts'
 import type { BundleLine, BundleLines } from './bundle-lines.ts'
 import { Cells, Doubts, Note, Who } from './bundle-parts.tsx'
-import { caseHref, type QueueQuery } from './queue-address.ts'
-import type { Bundle } from './queue-bundles.ts'
+import { caseHref, type QueueQuery } from '../../../core/perkara/queue/queue-address.ts'
+import type { Bundle } from '../../../administration/tugas/queue/queue-bundles.ts'
+import { Due } from '../../../core/perkara/queue/due-tag.tsx'
 
 export interface RowsProps {
   /** The chosen kind; undefined when the list has every kind. */
@@ -144,11 +144,4 @@ function Box({ perkara_id, title }: { perkara_id: string; title: string }) {
       aria-label={say('pilih', { nama: title })}
     />
   )
-}
-
-/** The remaining days, or how late the case is. */
-export function Due({ tenggat, now }: { tenggat: Date; now: Date }) {
-  const hari = daysUntil(now, lastOf(tenggat))
-  if (hari < 0) return <span class="tag bad">{say('terlambat', { hari: -hari })}</span>
-  return hari === 0 ? <span class="tag warn">{say('hari_ini')}</span> : say('hari_lagi', { hari })
 }

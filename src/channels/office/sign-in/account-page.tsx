@@ -1,9 +1,9 @@
 import { say } from '../../../platform/lib/language.ts'
 import type { KunciRow, NewDevice, OpenSession } from '../../../core/petugas/akun-store.ts'
 import type { Unconfirmed } from '../../../core/petugas/pengakuan-store.ts'
-import type { Shown } from '../frame/add-page.tsx'
-import { formatMinute } from '../frame/clock.ts'
-import { tellWay } from '../pengakuan/look-pengakuan.ts'
+import type { Shown } from '../../../platform/http/add-page.ts'
+import { formatMinute } from '../../../core/periode/clock.ts'
+import { tellWay } from '../../../administration/kantor/pengakuan/look-pengakuan.ts'
 
 /** The officer's own account: new browsers, open sessions, keys. */
 export function showAccount(

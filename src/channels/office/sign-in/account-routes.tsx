@@ -10,7 +10,7 @@ import { takeRandom } from '../../../platform/keys/random.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { addPage, sendPage } from '../frame/add-page.tsx'
+import { addPage, sendPage } from '../../../platform/http/add-page.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import {
   confirmDevices,
@@ -28,7 +28,7 @@ import { inviteOwnDevice, undanganPath } from '../../../core/petugas/undangan-st
 import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 import { showAccount, showAddDevice } from './account-page.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
-import { showWaiting } from '../pengakuan/waiting-page.tsx'
+import { showWaiting } from '../home/waiting-page.tsx'
 import { showSign } from '../forms/sign-page.tsx'
 
 const PATH = '/petugas/akun'

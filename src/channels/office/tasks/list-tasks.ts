@@ -4,21 +4,20 @@ import { findWords, say } from '../../../platform/lib/language.ts'
 import { type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
 import type { FoundTask } from '../../../core/petugas/home.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
-import type { MenuLink } from '../frame/frame.tsx'
+import { type MenuLink, listPages } from '../../../core/perkara/office/pages.ts'
 import { findGuide } from '../frame/guides.ts'
-import { pageOfNoun } from '../frame/moved.ts'
+import { pageOfNoun } from '../../../core/perkara/office/moved.ts'
 import { isOffered } from '../../../core/perkara/act-roles.ts'
 import {
   isDerived,
   isTypable,
   isUuid,
   kindsOf,
-  type OfficeDeps,
   officeActsOf,
   sectionsOf,
-} from '../frame/office.ts'
-import { listPages } from '../frame/pages.ts'
-import { hrefOf } from '../queue/queue-address.ts'
+} from '../../../core/perkara/office/declared.ts'
+import type { OfficeDeps } from '../frame/office.ts'
+import { hrefOf } from '../../../core/perkara/queue/queue-address.ts'
 
 /** Something that an officer may do. `key` is the name of its act, or its address after /petugas/. */
 export interface Task extends FoundTask {

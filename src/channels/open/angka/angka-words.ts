@@ -6,7 +6,7 @@ import { type Bahasa, fill, findText, wordsIn } from '../../../platform/lib/word
 import { type Nilai, pickNilai } from '../../../measures/indikator/find-indikator.ts'
 import { sayLabel } from '../../../measures/indikator/indikator-words.ts'
 import type { PublicPlan } from '../../../measures/rencana/find-public.ts'
-import { sayCount } from '../../office/figures/say-nilai.ts'
+import { sayCount } from '../../../measures/indikator/pages/say-nilai.ts'
 import { type Figures, lostKey, type Penduduk, type Ratio, shareIn } from './angka.ts'
 
 /** Names that stand in no catalogue. */

@@ -1,6 +1,6 @@
 import { formatAngka, formatPeriode } from '../../../platform/lib/words/format.ts'
 import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
-import { FigureTable, LineChart } from '../../office/figures/charts.tsx'
+import { FigureTable, LineChart } from '../../../measures/indikator/pages/charts.tsx'
 import { type AngkaProps, pathOf, sayHal } from './angka-words.ts'
 import { type Tile, TileMap } from './chart.tsx'
 import { MAP } from './map.ts'

@@ -2,7 +2,7 @@ import { formatAngka, formatTanggal, formatTanggalOf } from '../../../platform/l
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { PublicPlan, PublicYear } from '../../../measures/rencana/find-public.ts'
 import { HAMBATAN_NAMES } from '../../../measures/rencana/laporan.ts'
-import { FigureTable } from '../../office/figures/charts.tsx'
+import { FigureTable } from '../../../measures/indikator/pages/charts.tsx'
 
 /** The download has every year. */
 const YEARS_SHOWN = 2

@@ -3,7 +3,7 @@ import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { pickNilai, rangeOf } from '../../../measures/indikator/find-indikator.ts'
 import type { KodeIndikator } from '../../../measures/indikator/indikator.ts'
 import { sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'
-import { sayNilai } from '../../office/figures/say-nilai.ts'
+import { sayNilai } from '../../../measures/indikator/pages/say-nilai.ts'
 import {
   isCorrectedHal,
   isPercent,

@@ -7,7 +7,7 @@ import {
 } from '../../../measures/indikator/find-indikator.ts'
 import { INDIKATOR, type KodeIndikator } from '../../../measures/indikator/indikator.ts'
 import { type Batas, findDrawn, listBatas } from '../../../measures/peta/batas-store.ts'
-import { type Coverage, coverProvinces } from '../../office/figures/coverage.ts'
+import { type Coverage, coverProvinces } from '../../../measures/peta/pages/coverage.ts'
 import { type Figures, pendudukOf } from './angka.ts'
 import { findInside, findMonths, findPenduduk } from './angka-store.ts'
 import { SHARED, UNLISTED } from './angka-words.ts'

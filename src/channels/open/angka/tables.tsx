@@ -2,8 +2,8 @@ import { type Cell, Table } from '../../../platform/web/components/table/table.t
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
-import { Bar } from '../../office/figures/charts.tsx'
-import { sayCount } from '../../office/figures/say-nilai.ts'
+import { Bar } from '../../../measures/indikator/pages/charts.tsx'
+import { sayCount } from '../../../measures/indikator/pages/say-nilai.ts'
 import { ALASAN, type Figures } from './angka.ts'
 import { MapSection } from './chart-sections.tsx'
 import {

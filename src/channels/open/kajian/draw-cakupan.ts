@@ -3,7 +3,13 @@ import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { type Nilai, pickNilai, rangeOf } from '../../../measures/indikator/find-indikator.ts'
 import { sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'
 import { CAKUPAN_LINES } from '../../../measures/indikator/rows/cakupan-rows.ts'
-import { CAKUPAN, cakupanOf, sayBase, sayLine, sayUnranked } from '../../office/figures/cakupan.ts'
+import {
+  CAKUPAN,
+  cakupanOf,
+  sayBase,
+  sayLine,
+  sayUnranked,
+} from '../../../measures/indikator/pages/cakupan.ts'
 import { type Block, type ChartRow, heading, type Mark, note, type Study, text } from './blocks.ts'
 import { MOST_REGENCIES } from './draw-charts.ts'
 

@@ -12,9 +12,9 @@ import { pointOf } from '../../../measures/indikator/change.ts'
 import { type KodeIndikator, LIMA_T, TAHAP } from '../../../measures/indikator/indikator.ts'
 import { sayIndikator, sayLabel, sayNilai } from '../../../measures/indikator/indikator-words.ts'
 import type { Taksiran } from '../../../measures/survei/published-store.ts'
-import { shareAt, splitCorong } from '../../office/figures/corong.ts'
-import { sayChange } from '../../office/figures/say-change.ts'
-import { sayCohort } from '../../office/figures/corong-section.tsx'
+import { shareAt, splitCorong } from '../../../measures/indikator/pages/corong.ts'
+import { sayChange } from '../../../measures/indikator/pages/say-change.ts'
+import { sayCohort } from '../../../measures/indikator/pages/corong-section.tsx'
 import {
   type Block,
   type ChartRow,

@@ -6,7 +6,7 @@ import { corongOf, nilaiOf } from '../../../measures/indikator/find-indikator.ts
 import { type KodeIndikator, STAGE_CODES } from '../../../measures/indikator/indikator.ts'
 import type { Golongan } from '../../../measures/survei/ciri.ts'
 import type { GroupResult } from '../../../measures/survei/published-store.ts'
-import { cakupanOf } from '../../office/figures/cakupan.ts'
+import { cakupanOf } from '../../../measures/indikator/pages/cakupan.ts'
 import {
   findGroupsBehind,
   findMissedGroups,

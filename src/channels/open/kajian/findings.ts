@@ -4,8 +4,8 @@ import { type Corong, type Nilai, rangeOf } from '../../../measures/indikator/fi
 import { type KodeIndikator, LIMA_T, TAHAP, type Tahap } from '../../../measures/indikator/indikator.ts'
 import { PAIRS } from '../../../measures/survei/ciri.ts'
 import type { GroupResult, Taksiran } from '../../../measures/survei/published-store.ts'
-import type { Cakupan } from '../../office/figures/cakupan.ts'
-import { findLargestLoss, shareAt, splitCorong } from '../../office/figures/corong.ts'
+import type { Cakupan } from '../../../measures/indikator/pages/cakupan.ts'
+import { findLargestLoss, shareAt, splitCorong } from '../../../measures/indikator/pages/corong.ts'
 
 // The rules of the study's first page. docs/reference/study.md and the report itself state them.
 

@@ -3,7 +3,7 @@ import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { TAHAP } from '../../../measures/indikator/indikator.ts'
 import { sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'
-import { cakupanOf } from '../../office/figures/cakupan.ts'
+import { cakupanOf } from '../../../measures/indikator/pages/cakupan.ts'
 import type { Study } from './blocks.ts'
 import {
   findGroupsBehind,

@@ -13,7 +13,7 @@ import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { commitPanggilan, drawPanggilan } from './draw-callbacks.ts'
 import { panggilanPetugasRoutes } from './callback-page-routes.tsx'
 import { callBacksWork } from './callback-store.ts'
-import { readItems } from '../../office/work/read-work.ts'
+import { readItems } from '../../../core/work/read-work.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

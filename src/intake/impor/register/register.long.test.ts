@@ -10,7 +10,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { readImporWork } from '../work.ts'
 import { fileOf } from '../store/row-ids.ts'
 import { approveImpor } from './approve-impor.ts'
-import { readItems } from '../../../channels/office/work/read-work.ts'
+import { readItems } from '../../../core/work/read-work.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)

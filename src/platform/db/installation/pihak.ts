@@ -12,3 +12,13 @@ export async function recordPihakLuar(owner: pg.Client, luar: readonly Pihak[]):
     [luar],
   )
 }
+
+/** The roles that exist only where their party is on the installation. */
+export const PIHAK_OF: Readonly<Record<string, Pihak>> = {
+  menteri: 'kementerian',
+  pusdatin: 'kementerian',
+  pemilik_program: 'kementerian',
+  kemendagri: 'kementerian',
+  dukcapil: 'dukcapil',
+  perguruan_tinggi: 'perguruan_tinggi',
+}

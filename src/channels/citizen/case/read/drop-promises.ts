@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../../platform/audit/act.ts'
 import { takesCases } from '../../../../platform/db/installation/layanan.ts'
-import { findJawabanLuar } from '../../../office/luar/luar-store.ts'
+import { findJawabanLuar } from '../../../../administration/permintaan/luar-store.ts'
 import type { PerkaraRow } from '../../../../core/perkara/perkara-store.ts'
 import type { OwnCase, Related } from '../own-case.ts'
 import { dropPast } from './drop-past.ts'

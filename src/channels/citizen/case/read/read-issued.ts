@@ -6,7 +6,7 @@ import { SCOPE, withScope } from '../../../../platform/db/scopes.ts'
 import { Problem } from '../../../../platform/lib/problem.ts'
 import type { PerkaraRow } from '../../../../core/perkara/perkara-store.ts'
 import type { Route } from '../../../../core/perkara/citizen/tiket.ts'
-import { openEntries } from '../../../office/bukaan/openings-store.ts'
+import { openEntries } from '../../../../administration/bukaan/openings-store.ts'
 import type { Holder } from '../access/holder.ts'
 import { pageOf } from '../../../../core/perkara/citizen/citizen-texts.ts'
 

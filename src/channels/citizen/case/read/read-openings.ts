@@ -11,7 +11,7 @@ import {
   findTaken,
   type Opened,
   openEntries,
-} from '../../../office/bukaan/openings-store.ts'
+} from '../../../../administration/bukaan/openings-store.ts'
 import type { Holder } from '../access/holder.ts'
 import { isAskerKnown } from '../own-surat.ts'
 

@@ -9,7 +9,7 @@ import type { AnyAct, CaseAct } from '../../../../core/perkara/act.ts'
 import { TiketAndPin } from '../../../../core/perkara/citizen/tiket.ts'
 import type { Choice } from '../../../../core/perkara/look.ts'
 import { readForm, readOffice } from '../../../../core/perkara/read-input.ts'
-import type { FormBody } from '../../forms/take-form.ts'
+import type { FormBody } from '../../../../core/perkara/office/form-state.ts'
 import type { Relatives } from './targets.ts'
 
 /** What came of an act for a person, or for the family that they stand for. */

@@ -8,9 +8,13 @@ import type { Choice } from '../../../../core/perkara/look.ts'
 import { listUsulan } from '../../../../intake/usulan/small-acts.ts'
 import { lockFamily } from '../../../../records/individu/keluarga/family-usulan.ts'
 import type { Family } from '../../../../records/individu/keluarga/open-family.ts'
-import { findAid, formatProgram } from '../../individu/family-aid.ts'
-import { findOpenPrograms, listFamilyPrograms } from '../../individu/family-programs.ts'
-import { findProposable, handReceipt, proposeKeluarga } from '../../individu/propose-keluarga.ts'
+import { findAid, formatProgram } from '../../../../administration/loket/family-aid.ts'
+import { findOpenPrograms, listFamilyPrograms } from '../../../../administration/loket/family-programs.ts'
+import {
+  findProposable,
+  handReceipt,
+  proposeKeluarga,
+} from '../../../../administration/loket/propose-keluarga.ts'
 import { defineListAct, type Outcome } from './list-act.ts'
 
 /** A place on the list, and no programme. */

@@ -8,7 +8,7 @@ import { READERS } from '../../../../measures/bnba/conditions.ts'
 import { checkList } from '../../../../measures/bnba/match/check-list.ts'
 import { NoPeople } from '../../../../measures/bnba/match/read-list.ts'
 import type { SentBody } from '../../forms/take-form.ts'
-import { addPage, sendPage } from '../../frame/add-page.tsx'
+import { addPage, sendPage } from '../../../../platform/http/add-page.ts'
 import type { OfficeDeps } from '../../frame/office.ts'
 import {
   MATCH_PATH,

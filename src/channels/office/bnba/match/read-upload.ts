@@ -10,7 +10,8 @@ import { galatOfFile } from '../../../../core/table/read-table.ts'
 import { listKabkota } from '../../../../core/wilayah/scope.ts'
 import { type ListToCheck, ORIGINS } from '../../../../measures/bnba/match/check-list.ts'
 import { readList } from '../../../../measures/bnba/match/read-list.ts'
-import type { FormBody, SentBody } from '../../forms/take-form.ts'
+import type { FormBody } from '../../../../core/perkara/office/form-state.ts'
+import type { SentBody } from '../../forms/take-form.ts'
 import type { OfficeDeps } from '../../frame/office.ts'
 
 export const UPLOAD_FIELDS = {

@@ -19,7 +19,7 @@ import { formatAnswer, sayHeadings, sayNotes } from '../../../../measures/bnba/m
 import { TAKERS } from '../../../../measures/bnba/unduhan/unduhan.ts'
 import { ignoreRefused } from '../../lists/export-routes.tsx'
 import { showSign } from '../../forms/sign-page.tsx'
-import { sendPage } from '../../frame/add-page.tsx'
+import { sendPage } from '../../../../platform/http/add-page.ts'
 import type { OfficeDeps } from '../../frame/office.ts'
 import { MATCH_PATH } from './match-pages.tsx'
 import { carryUpload, type Upload } from './read-upload.ts'

@@ -1,0 +1,20 @@
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { mendIndividu } from '../../records/individu/mend-individu.ts'
+import { anomaliesWork, unreferredWork } from './board-store.ts'
+import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
+
+export const feature: Feature<unknown, { office: PageDeps }> = {
+  work: [anomaliesWork, unreferredWork],
+  menu: [
+    {
+      path: '/petugas/perbaiki',
+      nama: 'menu.perbaiki',
+      keterangan: 'menu.perbaiki.petunjuk',
+      peran: mendIndividu.oleh,
+    },
+  ],
+  officePages: async () => {
+    const { addRepairPages } = await import('./pages/repair-routes.tsx')
+    return ({ office }) => [office.mount(addRepairPages)]
+  },
+}

@@ -1,0 +1,176 @@
+import { findWords, say } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import type { UnreferredDesa } from '../../../records/padan/without-nik/refer-desa.ts'
+import { daysUntil } from '../../../core/periode/clock.ts'
+import { tellCount, MOST_COUNTED } from '../../../core/petugas/home.ts'
+import { keyOf } from '../../../core/perkara/queue/queue-address.ts'
+import { Due } from '../../../core/perkara/queue/due-tag.tsx'
+import {
+  type BoardQuery,
+  OWNERS,
+  PAGE,
+  REPAIR_KINDS,
+  type RepairCount,
+  type RepairRow,
+} from '../board-store.ts'
+import { UnreferredVillages } from './unreferred-desa.tsx'
+
+export const BOARD = '/petugas/perbaiki'
+
+/** The filters as in the address. */
+type Chosen = Pick<BoardQuery, 'macam' | 'pemilik' | 'umur'>
+
+interface BoardPageProps {
+  query: Chosen
+  counts: readonly RepairCount[]
+  rows: readonly RepairRow[]
+  unreferred: readonly UnreferredDesa[]
+  /** Somebody was finished just before. */
+  isDone: boolean
+  now: Date
+  villageOf: (kode: string) => string
+}
+
+/** Everything that is to be mended in the officer's region: by kind, by owner, and by age. */
+export function BoardPage(props: BoardPageProps) {
+  const { query, counts, rows, unreferred, isDone, villageOf } = props
+  const [first] = rows.filter(({ nama_lengkap }) => nama_lengkap !== null)
+  const kinds = [...Map.groupBy(counts, ({ macam }) => macam).values()]
+  const isCut = kinds.some((own) => sumBy(own, ({ jumlah }) => jumlah) >= MOST_COUNTED)
+  const sum = (name: 'jumlah' | 'terlambat') => `${sumBy(counts, (one) => one[name])}${isCut ? '+' : ''}`
+  return (
+    <>
+      <div class="row">
+        <h1>{say('perbaiki')}</h1>
+        <span class="dim">
+          {say('perbaiki.jumlah', { jumlah: sum('jumlah'), terlambat: sum('terlambat') })}
+        </span>
+        {first && (
+          <a class="button last" href={`${BOARD}/${first.individu_id}`}>
+            {say('mulai_mendesak')}
+          </a>
+        )}
+      </div>
+      {isDone && (
+        <p role="status">
+          <span class="tag good">{say('perbaiki.beres')}</span>
+        </p>
+      )}
+      <UnreferredVillages
+        villages={unreferred}
+        allHref={query.macam === 'tanpa_nik' ? null : hrefOf({ macam: 'tanpa_nik' })}
+        villageOf={villageOf}
+      />
+      <Filters {...props} />
+      {rows.length > 0 && <Rows {...props} />}
+      {rows.length + unreferred.length === 0 && <p>{say('perbaiki.kosong')}</p>}
+      {rows.length === PAGE && <NextPage {...props} />}
+    </>
+  )
+}
+
+/** One row of links for each question: what, whose, how old. The counts of a row fit what the others have chosen. */
+function Filters({ query, counts }: BoardPageProps) {
+  const count = (change: Chosen) => {
+    const { macam, pemilik, umur } = { ...query, ...change }
+    const fits = counts.filter(
+      (one) => (!macam || one.macam === macam) && (!pemilik || one.pemilik === pemilik),
+    )
+    return sumBy(fits, (one) => (umur ? one.terlambat : one.jumlah))
+  }
+  const rows = {
+    macam: [undefined, ...REPAIR_KINDS],
+    pemilik: [undefined, ...OWNERS],
+    umur: [undefined, 'terlambat'],
+  } as const
+  const navs = Object.entries(rows).map(([name, values]) => (
+    <nav aria-label={say(`perbaiki.menurut.${name}`)}>
+      <ul class="chips">
+        {values.map((value) => {
+          const change: Chosen = { [name]: value }
+          const jumlah = count(change)
+          const isNow = query[name as keyof Chosen] === value
+          if (jumlah === 0 && !isNow && value !== undefined) return null
+          const text = say(
+            value === undefined ? `perbaiki.${name}` : [`perbaiki.${name}.${value}`, `peran.${value}`],
+          )
+          return (
+            <li>
+              <a href={hrefOf({ ...query, ...change })} {...(isNow && { 'aria-current': 'page' })}>
+                {`${text} ${tellCount(jumlah)}`}
+              </a>
+            </li>
+          )
+        })}
+      </ul>
+    </nav>
+  ))
+  return <div class="filters">{navs}</div>
+}
+
+function hrefOf(query: Chosen & { sesudah?: string }): string {
+  const said = Object.entries(query).filter(([, value]) => value !== undefined)
+  return said.length === 0 ? BOARD : `${BOARD}?${new URLSearchParams(said)}`
+}
+
+function Rows({ rows, now, villageOf }: BoardPageProps) {
+  return (
+    <div class="slide" tabIndex={0} role="region" aria-label={say('perbaiki')}>
+      <table>
+        <thead>
+          <tr>
+            {['nama', 'desa', 'perbaikan', 'milik'].map((key) => (
+              <th scope="col">{say(`kolom.${key}`)}</th>
+            ))}
+            {['menunggu', 'tenggat'].map((key) => (
+              <th scope="col" class="n">
+                {say(`kolom.${key}`)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <tr>
+              <td>
+                {row.nama_lengkap === null ? (
+                  <a href={`/petugas/kasus/${row.perkara_id}`}>{say('orang.dilindungi')}</a>
+                ) : (
+                  <a href={`${BOARD}/${row.individu_id}`}>{row.nama_lengkap}</a>
+                )}
+              </td>
+              <td>{villageOf(row.kode_desa)}</td>
+              <td>
+                <What {...row} />
+              </td>
+              <td>{say(`peran.${row.pemilik}`)}</td>
+              <td class="n">{say('menunggu_hari', { hari: -daysUntil(now, row.created_at) })}</td>
+              <td class="n">
+                <Due tenggat={row.tenggat} now={now} />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}
+
+/** What is wrong in a few words, and the columns to look at. */
+function What({ macam, jawaban, kolom_beda, kolom_anomali }: RepairRow) {
+  const columns = macam === 'anomali' ? kolom_anomali : kolom_beda
+  const answer = macam === 'anomali' || macam === 'tanpa_nik' ? undefined : findWords(`padan.${jawaban}`)
+  return (
+    <>
+      {answer ?? say(`perbaiki.macam.${macam}`)}{' '}
+      {columns.map((name) => (
+        <span class="tag warn">{say(name)}</span>
+      ))}
+    </>
+  )
+}
+
+function NextPage({ query, rows }: BoardPageProps) {
+  const last = rows.at(-1)
+  return <p>{last && <a href={hrefOf({ ...query, sesudah: keyOf(last) })}>{say('halaman_berikutnya')}</a>}</p>
+}

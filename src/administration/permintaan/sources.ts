@@ -1,0 +1,30 @@
+import { sql } from 'kysely'
+import { type Work, defineWork, dueAfter } from '../../core/work/work.ts'
+import { MOST_COUNTED } from '../../core/petugas/home.ts'
+import { listPermintaan } from '../../core/petugas/permintaan-store.ts'
+import { answerLuar } from './answer-luar.ts'
+import { hasOutage } from '../../platform/db/outage.ts'
+
+export const requestsWork: Work = defineWork('permintaan', {
+  owners: ['pusdatin'],
+  whenLate: ['kepala_opd'],
+  href: '/petugas/permintaan',
+  dengan: 'kementerian',
+  waiting: async (act) =>
+    (await listPermintaan(act))
+      .filter(({ dikabulkan }) => dikabulkan === null)
+      .map(({ waktu }) => ({ due: dueAfter(waktu, 7) })),
+})
+
+export const outsideWork: Work = defineWork('luar', {
+  owners: answerLuar.oleh,
+  whenLate: [],
+  href: '/petugas/luar',
+  async waiting({ tx }) {
+    // These cases lie on any worker, and the home page must open without one.
+    if (hasOutage(tx)) return []
+    const { rows } = await sql<{ jalur: string; created_at: Date }>`
+      select jalur, created_at from perkara_luar(${MOST_COUNTED}::int)`.execute(tx)
+    return rows.map(({ jalur, created_at }) => ({ due: dueAfter(created_at, jalur === 'darurat' ? 0 : 7) }))
+  },
+})

@@ -1,0 +1,59 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import { comparePlaces, type Place, readPlace } from '../../core/penduduk/cells/read-place.ts'
+import type { Surat } from './surat.ts'
+
+/** One piece of paper. */
+export interface Letter {
+  surat_id: string
+  /** A notice of the person whom it is addressed to, or after whom their family is called. */
+  first: Surat
+  /** Head of the family first, the dead last; each person's oldest first. */
+  notices: readonly Surat[]
+  /** It is for several people, or about somebody who has died. */
+  isForFamily: boolean
+  /** Null for a letter of a case team, which does not say where the person lives. */
+  alamat: string | null
+  place: Place
+}
+
+/**
+ * Groups notices into letters, in the order of village, hamlet, RW and RT; those of a case team come last. A letter knows only the
+ * people whose notices it holds, so it can't hint at another member.
+ */
+export async function arrangeLetters(act: Act, notices: readonly Surat[]): Promise<Letter[]> {
+  const groups = [...Map.groupBy(notices.toSorted(compareMembers), (one) => one.surat_id).values()]
+  const addressed = [...new Set(notices.flatMap((one) => (one.isOpen ? [one.individu_id] : [])))]
+  const facts = addressed.length === 0 ? null : await findFaktaBulk(act, addressed)
+  const letters = groups.flatMap((own): Letter[] => {
+    const [first] = own
+    if (!first) return []
+    const alamat =
+      (first.isOpen && own.map((one) => facts?.get(one.individu_id)?.alamat).find(Boolean)) || null
+    const isForFamily = own.some((one) => one.isDead || one.individu_id !== first.individu_id)
+    return [{ surat_id: first.surat_id, first, notices: own, isForFamily, alamat, place: readPlace(alamat) }]
+  })
+  return letters.toSorted(compareLetters)
+}
+
+const NO_RELATION = 99
+
+function compareMembers(a: Surat, b: Surat): number {
+  return (
+    Number(a.isDead) - Number(b.isDead) ||
+    (a.hubungan_keluarga ?? NO_RELATION) - (b.hubungan_keluarga ?? NO_RELATION) ||
+    (a.tanggal_lahir ?? '').localeCompare(b.tanggal_lahir ?? '') ||
+    a.individu_id.localeCompare(b.individu_id)
+  )
+}
+
+function compareLetters({ first: a, place: here }: Letter, { first: b, place: there }: Letter): number {
+  if (!a.isOpen || !b.isOpen)
+    return Number(b.isOpen) - Number(a.isOpen) || a.created_at.getTime() - b.created_at.getTime()
+  return (
+    a.desa.localeCompare(b.desa, 'id') ||
+    a.kode_desa.localeCompare(b.kode_desa) ||
+    comparePlaces(here, there) ||
+    (a.nama_lengkap ?? '').localeCompare(b.nama_lengkap ?? '', 'id')
+  )
+}

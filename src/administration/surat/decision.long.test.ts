@@ -1,0 +1,308 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, afterEach, test } from 'node:test'
+import { decreeFor, signDraft } from '../../../test/support/aid/anggaran.ts'
+import { createCase, holderOf, sendOffice } from '../../../test/support/cases.ts'
+import { createTestDatabase } from '../../../test/support/database.ts'
+import { createAnswerDesk, createFamily, nextNik, nextVillage } from '../../../test/support/aid/jawaban.ts'
+import { createRecipient, examine, propose, take } from '../../../test/support/aid/kelayakan.ts'
+import { playMonth, send } from '../../../test/support/aid/ministry.ts'
+import { createOfficeClient } from '../../../test/support/office-client.ts'
+import { readText } from '../../../test/support/files/pdf-text.ts'
+import {
+  act,
+  appointElsewhere,
+  createCitizen,
+  createRegency,
+  DESA,
+  type OfficerName,
+  runWithout,
+} from '../../../test/support/regency.ts'
+import { seal } from '../../../test/support/twin/people.ts'
+import { endPenerima } from '../../benefits/anggaran/change-penerima.ts'
+import { openTahapDesa } from '../../benefits/anggaran/open-tahap.ts'
+import { recordKuota } from '../../benefits/penetapan/record-kuota.ts'
+import type { KodeKabar } from '../../core/kabar/kabar.ts'
+import { codesWhere } from '../../core/kabar/kabar-rules.ts'
+import { insertKabar } from '../../core/kabar/kabar-store.ts'
+import { changeIndividu } from '../../core/penduduk/change-individu.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { saveTarget } from '../../core/kabar/sms-target.ts'
+import { createFive, payFive } from '../../../test/support/records/family-of-five.ts'
+import { createInsured, proposeEnd } from '../../../test/support/aid/pbi.ts'
+import { askFor } from '../../../test/support/aid/pelayanan.ts'
+import { closePelayanan } from '../../benefits/pelayanan/acts.ts'
+import { decideKeberatan, reviewKeberatan } from '../../oversight/keberatan/decide-keberatan.ts'
+import { submitKeberatan } from '../../oversight/keberatan/submit-keberatan.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const ask = createOfficeClient(regency)
+const answers = createAnswerDesk(regency)
+const { owner } = testDb
+afterEach(() => owner.query("update kabar set status = 'batal', sampai_pada = null"))
+
+async function print(who: OfficerName, query = ''): Promise<string[]> {
+  const { statusCode, rawPayload } = await ask(who, 'GET', `/petugas/kabar/surat.pdf${query}`)
+  assert.equal(statusCode, 200)
+  return readText(rawPayload)
+}
+
+/** A verifier presses the page's button, twice. */
+async function printAtOffice(): Promise<string[]> {
+  const { body } = await ask('budi', 'GET', '/petugas/kabar')
+  const [, id] = /class="button" href="[^"]*untuk=desa&amp;cetakan=([\w-]+)/.exec(body) ?? assert.fail(body)
+  const sheets = await print('budi', `?untuk=desa&cetakan=${id}`)
+  assert.deepEqual(await print('budi', `?untuk=desa&cetakan=${id}`), sheets)
+  assert.doesNotMatch((await ask('budi', 'GET', '/petugas')).body, /Kirim surat keputusan/)
+  assert.ok(
+    sheets.every((one) => one.startsWith('Kabar untuk ')),
+    'each letter is one sheet',
+  )
+  return sheets
+}
+
+function letterTo(sheets: readonly string[], nama: string): string {
+  return sheets.find((one) => one.startsWith(`Kabar untuk ${nama} `)) ?? assert.fail(sheets.join('\n'))
+}
+
+/** Rina records the delivery of the print that her page shows. */
+async function deliver(): Promise<void> {
+  const { body } = await ask('rina', 'GET', '/petugas/kabar')
+  const sent = { peristiwa_id: randomUUID(), cetakan_id: /name="cetakan_id" value="([\w-]+)/.exec(body)?.[1] }
+  assert.match((await ask('rina', 'POST', '/api/v1/kabar/handCetakan', sent)).body, /"diserahkan":[1-9]/)
+}
+
+/** Somebody whose proposal has passed all checks. The poorest is old enough for PKH. */
+async function createPassed(nama: string, program: string | null, desil: number | null, desa = DESA) {
+  const { perkara_id, warga } = await createCase(regency, nama, 'lolos', 'langsung', desa)
+  const fakta = { nik: nextNik(), tanggal_lahir: desil === 1 ? '1950-01-02' : '1990-01-02' }
+  const said = { individu_id: warga.individu_id, fakta, sumber: 'dukcapil', tanggal_sumber: '2026-11-01' }
+  await act(regency, 'sistem', (a) => changeIndividu(a, said))
+  if (program)
+    await owner.query("update usulan set jenis_usulan = 'bansos', program = $2 where perkara_id = $1", [
+      perkara_id,
+      program,
+    ])
+  if (desil)
+    await owner.query(
+      `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota)
+       values ($1, 'DTSEN', '1', '2026-10-01', $2, '3201')`,
+      [uuidFrom('keluarga', nama), desil],
+    )
+  return fakta.nik
+}
+
+test('a refusal’s reason is in the office’s letter alone, whose delivery the village records', async () => {
+  await createCase(regency, 'Bu Siti', 'tidak_layak')
+  assert.match((await ask('budi', 'GET', '/petugas')).body, /Kirim surat keputusan/)
+  assert.deepEqual(await print('rina', '?untuk=desa'), ['Tidak ada surat yang menunggu diserahkan.'])
+  assert.match(
+    letterTo(await printAtOffice(), 'Bu Siti'),
+    /KABUPATEN BOGOR DINAS SOSIAL.*Belum memenuhi syarat Alasannya: .*30 hari kerja.*sampai 22 Desember 2026.*lisan/,
+  )
+  assert.match((await ask('rina', 'GET', '/petugas/kabar')).body, /Antarkan tanpa membukanya/)
+  await deliver()
+  await createCase(regency, 'Bu Tini', 'tidak_layak')
+  assert.doesNotMatch(letterTo(await print('rina'), 'Bu Tini'), /Alasannya|syarat/)
+})
+
+test('the village can’t print again the PIN and the reason that the office has closed in a letter', async () => {
+  await createRecipient(regency, 'Bu Ruth')
+  await propose(regency, await examine(regency, 'Bu Ruth'))
+  assert.match(letterTo(await printAtOffice(), 'Bu Ruth'), /Sembako.*14 hari.*Alasannya: .*PIN: \d{6}/)
+  const { rows } = await owner.query("select lewat from tiket where sebagai = 'subjek'")
+  assert.deepEqual(rows, [{ lewat: 'desa' }], 'its carrier can open it, so the PIN has a card’s rights')
+  assert.doesNotMatch(letterTo(await print('rina'), 'Bu Ruth'), /Alasannya|PIN: |30 hari/)
+})
+
+test('a decision that went by SMS gets its letter too', async () => {
+  const sari = await createFamily(regency, 'Sari', DESA)
+  const phone = { individu_id: sari.individu_id, kode_kabkota: '3201', nomor: '6281200000009' }
+  await act(regency, 'sistem', (a) => saveTarget(a, [phone]))
+  await decreeFor(regency, 'rina', [sari], { bulan_pertama: 11, jumlah_tahap: 2, nama_program: 'BLT Lain' })
+  assert.doesNotMatch((await print('rina')).join(), /Sari/)
+  assert.match(letterTo(await printAtOffice(), 'Sari'), /BLT Lain Rp300\.000/)
+})
+
+test('the letter of a request that the village took gives its answer, or the reason of its refusal', async () => {
+  const post = async (who: OfficerName, path: string, input: object): Promise<void> => {
+    const { statusCode, body } = await ask(who, 'POST', `/api/v1/${path}`, {
+      peristiwa_id: randomUUID(),
+      ...input,
+    })
+    assert.equal(statusCode, 200, body)
+  }
+  const start = async (nama: string): Promise<string> => {
+    const [{ individu_id }, peristiwa_id] = [await createFamily(regency, nama, DESA), randomUUID()]
+    await post('rina', 'individu/startPerubahan', {
+      peristiwa_id,
+      individu_id,
+      kanal: 'loket',
+      kolom: 'lainnya',
+      benar: 'Anak saya dua.',
+    })
+    return uuidFrom('perkara', peristiwa_id)
+  }
+  const [answered, refused] = [await start('Jumi'), await start('Tuti')]
+  await post('budi', `perkara/${answered}/tracePerubahan`, { ke: 'dijawab', kata: 'Keduanya tercatat.' })
+  assert.doesNotMatch(letterTo(await print('rina'), 'Jumi'), /Keduanya/)
+  assert.match(letterTo(await printAtOffice(), 'Jumi'), /Sudah dijawab.*Keduanya tercatat.*22 Desember/)
+  await post('budi', `perkara/${refused}/checkPerubahan`, { ke: 'usul_ditolak', kata: 'Diperiksa.' })
+  await post('hendra', `perkara/${refused}/confirmPerubahan`, { ke: 'ditolak', kata: 'Ia ikut neneknya.' })
+  assert.match(letterTo(await printAtOffice(), 'Tuti'), /Tidak diubah.*ikut neneknya.*22 Desember/)
+})
+
+test('an appeal, a referral, an ending of insurance and a held payment each have their letter', async () => {
+  const head = await appointElsewhere(regency, 'nurul', '3201', 'kepala_opd')
+  for (const [alasan, ke] of Object.entries({ kabul: 'dikabulkan', tolak: 'ditolak' })) {
+    const [{ perkara_id: akar_id }, id] = [
+      await createCase(regency, `Bu ${alasan}`, 'tidak_layak'),
+      randomUUID(),
+    ]
+    await take(regency, id, holderOf(akar_id), submitKeberatan, { akar_id, kanal: 'web', isi: 'Keliru.' })
+    await take(regency, id, 'sri', reviewKeberatan, { alasan })
+    await take(regency, id, head, decideKeberatan, { ke, kata: `Sebab ${alasan}.` })
+  }
+  const referral = randomUUID()
+  await askFor(regency, referral, await createCitizen(regency, 'Pak Roda'), 'alat_bantu')
+  await take(regency, referral, 'budi', closePelayanan, { kata: 'Kursi roda habis.' })
+  await proposeEnd(regency, await createInsured(regency, 'Pak Sehat'))
+  const held = await createFive(regency, 'Tahan', { desil: 1 })
+  await payFive(regency, held, 'BPNT', ['exclude'])
+  const place = { kode_desa: DESA, kode_kabkota: '3201', periode: '2026-11' }
+  await act(regency, 'sistem', (a) =>
+    insertKabar(a, [{ ...place, individu_id: held.of('Ibu'), kode: 'penetapan.hasil', pembawa: 'desa' }]),
+  )
+  const sheets = await printAtOffice()
+  assert.match(letterTo(sheets, 'Bu kabul'), /dikabulkan.*Sebab kabul/)
+  assert.match(letterTo(sheets, 'Bu tolak'), /^(?!.*30 hari).*Ombudsman.*Sebab tolak/)
+  assert.match(letterTo(sheets, 'Pak Roda'), /Kursi roda habis/)
+  assert.match(letterTo(sheets, 'Pak Sehat'), /diusulkan berhenti.*14 hari.*Alasannya: /)
+  assert.match(letterTo(sheets, 'Ibu Tahan'), /^(?!.*(Rp\d|mengambil)).*\(BPNT\): Ada kendala/)
+})
+
+test('a local programme’s letter has the decree’s amount, and a day only once the round is opened', async () => {
+  const painem = await createFamily(regency, 'Painem 🙏', DESA, { head: { alamat: '\uf0b7 ꦏꦿꦗꦤ꧀ مسجد RT 1' } })
+  const [tono, wati] = [await createFamily(regency, 'Tono', DESA), await createFamily(regency, 'Wati', DESA)]
+  const late = { bulan_pertama: 11, jumlah_tahap: 2 }
+  const blt = await decreeFor(regency, 'rina', [painem, wati], { ...late, nama_program: 'BLT Kita' })
+  await decreeFor(regency, 'budi', [tono], { ...late, nama_program: 'Beras Kusta', barang: 'beras 10 kg' })
+  const { anggaran_id } = blt
+  await sendOffice(regency, 'rina', openTahapDesa, {
+    anggaran_id,
+    peristiwa_id: randomUUID(),
+    nomor_tahap: 1,
+  })
+  await seal(regency, wati)
+  const seen = (await print('rina')).join() + (await ask('rina', 'GET', '/petugas/kabar')).body
+  assert.doesNotMatch(seen, /Rp\d|Kusta|sebagai penerima|Wati/)
+  const sheets = await printAtOffice()
+  assert.equal(sheets.length, 2)
+  assert.match(
+    letterTo(sheets, 'Painem 🙏'),
+    /BLT Kita Rp300\.000 untuk November 2026.*tunai\. Batas penyalurannya \d.*sampai Desember 2026.*tidak boleh dipotong/,
+  )
+  assert.match(letterTo(sheets, 'Tono'), /Beras Kusta beras 10 kg untuk November 2026/)
+  assert.doesNotMatch(letterTo(sheets, 'Tono'), /Rp|Batas penyaluran/)
+  const ending = { anggaran_id, peristiwa_id: randomUUID(), tercantum_id: painem.individu_id, mulai_tahap: 2 }
+  await sendOffice(regency, 'rina', endPenerima, ending)
+  await signDraft(regency, 'rina', blt)
+  assert.match(letterTo(await printAtOffice(), 'Painem 🙏'), /dihentikan.*BLT Kita.*sampai November 2026/)
+})
+
+test('without the ministry a letter quotes its reason, and invents no amount', async () => {
+  const desa = nextVillage()
+  const [granted, refused] = [
+    await createPassed('Bu Ani', 'PKH', null, desa),
+    await createPassed('Bu Eni', 'PKH', null, desa),
+  ]
+  const stopped = await createFamily(regency, 'Pak Darno', desa, { program: 'PKH' })
+  await runWithout(regency)
+  const rows = [
+    `${granted},YA,`,
+    `${refused},Ditolak,Terindikasi ASN`,
+    `${stopped.nik},TIDAK,Graduasi mandiri`,
+  ]
+  await answers.apply(['nik,status,alasan', ...rows].join('\n'), desa, {
+    cakupan: 'sebagian',
+  })
+  assert.doesNotMatch((await print('yanto')).join(), /ASN|Graduasi|PKH|PIN: /)
+  const sheets = await printAtOffice()
+  await runWithout(regency, [])
+  assert.match(letterTo(sheets, 'Bu Ani'), /\(PKH\): Menerima Jumlahnya belum bisa.*bank atau kantor pos/)
+  assert.doesNotMatch(sheets.join(), /Rp\d/)
+  assert.match(
+    letterTo(sheets, 'Bu Eni'),
+    /\(PKH\): Tidak disetujui Kementerian Sosial.*Terindikasi ASN.*22 Desember/,
+  )
+  assert.match(
+    letterTo(sheets, 'Pak Darno'),
+    /\(PKH\).*menghentikan.*Graduasi mandiri.*22 Desember.*PIN: \d{6}/,
+  )
+})
+
+test('who asked for PKH and is only listed reads no approval', async () => {
+  const desa = nextVillage()
+  const nik = await createPassed('Bu Ina', null, null, desa)
+  await owner.query(
+    "update usulan set program = 'PKH' from perkara p where p.perkara_id = usulan.perkara_id and individu_id = $1",
+    [uuidFrom('individu', 'Bu Ina')],
+  )
+  await runWithout(regency)
+  await answers.apply(`nik,status\n${nik},YA`, desa, {
+    cakupan: 'sebagian',
+    program_jawaban: 'DTKS',
+  })
+  const letter = letterTo(await printAtOffice(), 'Bu Ina')
+  await runWithout(regency, [])
+  assert.match(letter, /\(DTSEN\): Terdaftar/)
+  assert.doesNotMatch(letter, /Disetujui|: Menerima/)
+})
+
+test('a month’s winner and loser look alike to the village, and its letter does not replace the office’s', async () => {
+  await createPassed('Bu Menang', 'PKH', 1)
+  await createPassed('Bu Kalah', 'PKH', 9)
+  await createPassed('Bu Tunggu', null, null)
+  const periode = '2026-11'
+  await send(regency, 'ratna', recordKuota, {
+    program: 'PKH',
+    kode_kabkota: '3201',
+    periode,
+    jumlah: 9,
+    dasar: 'SK 9/2026',
+  })
+  await playMonth(regency, { periode, benih: 'padi menguning', dasar: 'SK 1/2026', kuota: 19 })
+  const short = await print('rina')
+  const insideOf = (nama: string): string =>
+    /PEMERINTAH.*Tiket/.exec(letterTo(short, nama))?.[0] ?? assert.fail(nama)
+  assert.equal(insideOf('Bu Menang'), insideOf('Bu Kalah'))
+  await deliver()
+  const sheets = await printAtOffice()
+  const winner = letterTo(sheets, 'Bu Menang')
+  assert.match(winner, /\(BPNT\): Menerima Rp200\.000 untuk November 2026/)
+  assert.match(winner, /\(PKH\): Menerima Rp600\.000 untuk .*Rp2\.400\.000 per tahun/)
+  assert.match(
+    letterTo(sheets, 'Bu Kalah'),
+    /\(PKH\): Tidak disetujui.*lebih mampu.*Batas mengajukan keberatan: \d/,
+  )
+  assert.match(
+    letterTo(sheets, 'Bu Tunggu'),
+    /\(DTSEN\): Terdaftar .*Ini bukan penolakan.*Terdaftar belum tentu/,
+  )
+  assert.doesNotMatch(letterTo(sheets, 'Bu Kalah') + letterTo(sheets, 'Bu Tunggu'), /Rp\d|: Menerima/)
+})
+
+test('a reason whose text is gone stops no print, whatever the notice', async () => {
+  const { perkara_id, warga } = await createCase(regency, 'Pak Lama')
+  const about = { ...warga, perkara_id, pembawa: 'desa', periode: '2026-11', kode_kabkota: '3201' } as const
+  const codes = codesWhere(({ closed }) => closed !== undefined) as KodeKabar[]
+  await act(regency, 'sistem', (a) =>
+    insertKabar(
+      a,
+      codes.map((kode) => ({ ...about, kode, alasan: 'program.hilang' })),
+    ),
+  )
+  letterTo(await printAtOffice(), 'Pak Lama')
+})

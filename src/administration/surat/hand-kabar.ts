@@ -1,0 +1,92 @@
+import { type RawBuilder, sql } from 'kysely'
+import { Type } from 'typebox'
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { recordDiberitahu } from '../../benefits/kelayakan/record-told.ts'
+import { defineOfficeAct } from '../../core/perkara/act.ts'
+import { Uuid } from '../../core/perkara/fields.ts'
+import { findLetterIds } from './cetakan-store.ts'
+import { MOST_LETTERS } from './surat.ts'
+import { IS_PRINTED, letterIdSql, NOTICES, waitsFor } from './waiting.ts'
+
+export const CARRIERS = ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'] as const
+
+/**
+ * An officer records which of their notices were handed over; the time for an answer or an appeal starts then. Each
+ * person can read who recorded it. Notices recorded earlier don't change.
+ */
+export const handKabar = defineOfficeAct('kabar', 'handKabar', {
+  oleh: CARRIERS,
+  correction: { by: 'undoHandKabar' },
+  fields: { kabar_id: Type.Array(Uuid, { minItems: 1, maxItems: MOST_LETTERS }) },
+  hands: Type.Object({ diserahkan: Type.Integer() }),
+  async run(act, { peristiwa_id, kabar_id }) {
+    return {
+      diserahkan: await recordDelivery(act, peristiwa_id, sql`k.kabar_id = any (${kabar_id}::uuid[])`),
+    }
+  },
+})
+
+/**
+ * The same for all letters of one print, but those in `belum_sampai`, which go on waiting. Returns the number of letters, also when
+ * it is sent again. Problems: kabar.belum_dicetak, kabar.cetakan_berubah.
+ */
+export const handCetakan = defineOfficeAct('kabar', 'handCetakan', {
+  oleh: CARRIERS,
+  correction: { by: 'undoHandKabar' },
+  isFromRow: true,
+  fields: { cetakan_id: Uuid, belum_sampai: Type.Optional(Type.Array(Uuid, { maxItems: 2 * MOST_LETTERS })) },
+  hands: Type.Object({ diserahkan: Type.Integer() }),
+  async run(act, { peristiwa_id, cetakan_id, belum_sampai = [] }) {
+    const printed = await findLetterIds(act, cetakan_id)
+    if (printed.length === 0) throw new Problem('kabar.belum_dicetak')
+    if (belum_sampai.some((id) => !printed.includes(id))) throw new Problem('kabar.cetakan_berubah')
+    const delivered = sql`k.cetakan_id = ${cetakan_id} and ${IS_PRINTED} and k.surat_id <> all (${belum_sampai}::uuid[])`
+    await recordDelivery(act, peristiwa_id, delivered)
+    const { rows } = await sql<{ jumlah: number }>`
+      select count(distinct surat_id)::int as jumlah from kabar
+      where cetakan_id = ${cetakan_id} and diserahkan_id = ${peristiwa_id}`.execute(act.tx)
+    return { diserahkan: rows[0]?.jumlah ?? 0 }
+  },
+})
+
+/** A notice whose delivery is recorded or taken back. */
+export interface Delivered {
+  kabar_id: string
+  individu_id: string
+  perkara_id: string | null
+  kode_kabkota: string
+}
+
+/** Returns the number of notices. */
+async function recordDelivery(act: Act, peristiwa_id: string, which: RawBuilder<unknown>): Promise<number> {
+  const found = await sql<{ kabar_id: string; surat_id: string; kode_kabkota: string }>`
+    select k.kabar_id, k.kode_kabkota,
+      case when ${IS_PRINTED} then k.surat_id else ${letterIdSql(sql`${peristiwa_id}`)} end as surat_id
+    from ${NOTICES} where ${which} and ${waitsFor(act)}`.execute(act.tx)
+  const delivered: Delivered[] = []
+  for (const [kode_kabkota, own] of Map.groupBy(found.rows, (row) => row.kode_kabkota)) {
+    const { rows } = await sql<Delivered>`
+      update kabar k set status = 'sampai', sampai_pada = ${act.now}, diserahkan_id = ${peristiwa_id}, surat_id = n.surat_id
+      from unnest(${own.map((row) => row.kabar_id)}::uuid[], ${own.map((row) => row.surat_id)}::uuid[]) as n (kabar_id, surat_id)
+      where k.kabar_id = n.kabar_id and k.kode_kabkota = ${kode_kabkota} and k.status = 'antre'
+      returning k.kabar_id, k.individu_id, k.perkara_id, k.kode_kabkota`.execute(act.tx)
+    delivered.push(...rows)
+  }
+  await recordAuditBulk(
+    act,
+    delivered.map(({ kabar_id, individu_id, perkara_id, kode_kabkota }) => ({
+      jenis: 'kabar.hand_kabar',
+      kode_kabkota,
+      subject_id: individu_id,
+      perkara_id,
+      isi: { kabar_id },
+    })),
+  )
+  await recordDiberitahu(
+    act,
+    delivered.flatMap((row) => row.perkara_id ?? []),
+  )
+  return delivered.length
+}

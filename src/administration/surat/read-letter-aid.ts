@@ -1,0 +1,136 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { findTahap } from '../../core/kepesertaan/anggaran.ts'
+import { findLocalAid, type LocalAid, pickRound } from '../../core/kepesertaan/local-aid.ts'
+import { addPeriode, dateOf, periodeOf } from '../../core/periode/wib.ts'
+import { findRecordBulk, type Person } from '../../records/individu/open-person.ts'
+import { findWrittenOff } from '../../benefits/pembayaran/local-payments.ts'
+import { findPassbook, type LedgerRow } from '../../benefits/pembayaran/passbook.ts'
+import { type Aid, findAid } from '../../benefits/penetapan/find-aid.ts'
+import { type AmountNote, findAmountNotes } from '../../benefits/penetapan/nilai/show-amounts.ts'
+import { findOwnFamily } from '../../benefits/program/facts/own-family.ts'
+import { findLastDay, isRefused } from '../../oversight/keberatan/contest-aid.ts'
+import type { Letter } from './arrange-letters.ts'
+import type { Outcome } from './read-outcome.ts'
+import type { Surat } from './surat.ts'
+import { findPayments } from '../../benefits/pembayaran/payment-store.ts'
+import { findHeld, listBookRows } from '../../benefits/pembayaran/list/book-rows.ts'
+
+/** A programme in a letter, read as the family's own page reads it. */
+export interface LetterAid extends Aid {
+  /** A notice of the person whose it is; null for the family's. */
+  owner: Surat | null
+  /** The ledger's period that is running. */
+  period: LedgerRow | undefined
+  /** Its money is held back. The bank's words for why stay behind the key. */
+  isHeld: boolean
+  notes: readonly AmountNote[]
+  /** The last day to contest a refusal, unless it is past. */
+  until: string | null
+}
+
+/** A refusal for these reasons is told only to a family that asked. */
+const FOR_OTHERS: readonly string[] = [
+  'program.sudah_menerima',
+  'program.tanpa_komponen',
+  'program.belum_terdaftar',
+]
+
+/** What the month's results in a letter mean for the household. A family's letter has one adult's programme only if it was proposed. */
+export async function readLetterAid(
+  act: Act,
+  { notices, isForFamily }: Letter,
+  outcomes: ReadonlyMap<string, Outcome>,
+): Promise<LetterAid[]> {
+  const results = notices.filter(
+    ({ kode, isOpen, isDead }) => kode === 'penetapan.hasil' && isOpen && !isDead,
+  )
+  const askedIn = (list: readonly Surat[]): string[] =>
+    list.flatMap(({ kabar_id }) => outcomes.get(kabar_id)?.programs ?? [])
+  const found: LetterAid[] = []
+  let personal: string[] | undefined
+  for (const own of Map.groupBy(results, ({ individu_id }) => individu_id).values()) {
+    // the first member's reading serves for all that the family shares
+    const isFirst = personal === undefined
+    if (personal?.every((one) => !askedIn(own).includes(one))) continue
+    const [notice] = own
+    const [person] = await findRecordBulk(act, [notice?.individu_id ?? ''])
+    const aid = person?.status_hidup === 'hidup' ? await findAid(act, person) : null
+    if (!notice || !person || !aid) continue
+    personal = aid.list.filter(isOwnMatter).map(({ program }) => program.program)
+    const told = aid.list.filter((one) => {
+      const isAsked = askedIn(isOwnMatter(one) ? own : results).includes(one.program.program)
+      const mayTell = isOwnMatter(one) ? isAsked || !isForFamily : isFirst
+      const isNews =
+        (!one.program.isPersonal && !FOR_OTHERS.includes(one.alasan)) ||
+        results.some(({ alasan }) => alasan === one.alasan)
+      return mayTell && (isAsked || one.isReceiving || (one.decided !== null && isNews))
+    })
+    found.push(...(await completeAid(act, person, notice, told)))
+  }
+  return found
+}
+
+function isOwnMatter({ program }: Aid): boolean {
+  return program.unit === 'individu'
+}
+
+async function completeAid(
+  act: Act,
+  person: Person,
+  notice: Surat,
+  list: readonly Aid[],
+): Promise<LetterAid[]> {
+  const received = list.filter(({ isReceiving }) => isReceiving)
+  const notesOf = await findAmountNotes(act, person, received)
+  const passbook =
+    received.length > 0
+      ? await findPassbook(act, await findOwnFamily(act, person), received, person.records)
+      : null
+  const ids = received.flatMap(({ whose }) => [...whose, ...person.records])
+  const said = ids.length > 0 ? await findPayments(act, { ids, kode_kabkota: person.kode_kabkota }) : []
+  const completed: LetterAid[] = []
+  for (const one of list) {
+    const until =
+      isRefused(one) && one.decided && (await findLastDay(act, person.kode_kabkota, one.decided.waktu))
+    const isOwn = ({ program }: { program: string }): boolean => program === one.program.program
+    const [ledger, payments] = [passbook?.ledger.filter(isOwn) ?? [], said.filter(isOwn)]
+    completed.push({
+      ...one,
+      owner: isOwnMatter(one) ? notice : null,
+      period: ledger.find(({ months }) => months.includes(periodeOf(act.now))),
+      isHeld: findHeld(payments, listBookRows(ledger, payments)) !== null,
+      notes: notesOf(one),
+      until: until && until >= dateOf(act.now) ? until : null,
+    })
+  }
+  return completed
+}
+
+/** A programme made by form, in its payee's letter. */
+export interface LetterLocal extends LocalAid {
+  round: LocalAid['rounds'][number]
+  /** The day by which that round must be paid, once it is opened. */
+  due: string | undefined
+  writtenOff: readonly string[]
+}
+
+/** A decree that ends aid may be recorded some months after its last round. */
+const MONTHS_TOLD = 3
+
+export async function readLetterLocal(act: Act, { notices }: Letter): Promise<LetterLocal[]> {
+  const notice = notices.find(({ kode, isOpen, isDead }) => kode.startsWith('anggaran.') && isOpen && !isDead)
+  if (!notice) return []
+  const { kode_kabkota, individu_id, created_at } = notice
+  const found: LetterLocal[] = []
+  for (const aid of await findLocalAid(act, { kode_kabkota, individuIds: [individu_id] })) {
+    const round = pickRound(aid, periodeOf(act.now))
+    const writtenOff = await findWrittenOff(act, aid)
+    const isOld = round?.months.every((month) => month < addPeriode(periodeOf(created_at), -MONTHS_TOLD))
+    if (!round || (isOld && writtenOff.length === 0)) continue
+    const opened = await withScope(act, SCOPE.decrees, () => findTahap(act, aid.anggaran))
+    const due = opened.find(({ periode }) => periode === round.months[0])?.jatuh_tempo
+    found.push({ ...aid, round, due, writtenOff })
+  }
+  return found
+}

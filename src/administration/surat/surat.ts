@@ -1,0 +1,200 @@
+import { type RawBuilder, sql } from 'kysely'
+import { LETTER_ONLY } from '../../core/kabar/kabar-rules.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { MOST_COUNTED } from '../../core/petugas/home.ts'
+import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
+import type { KodeKabar } from '../../core/kabar/kabar.ts'
+import { IS_OPEN, IS_PRINTED, IS_PRIVATE, LETTER_KEY, letterIdSql, NOTICES, waitsFor } from './waiting.ts'
+import { listCitizenKinds } from '../../core/perkara/steps.ts'
+import { VILLAGE_NAME, joinVillage } from '../../core/wilayah/former-villages.ts'
+
+/** Maximum number of letters on a page and in one print. */
+export const MOST_LETTERS = 100
+/** So many notices are read to find the letters of one print. */
+const MOST_NOTICES = 500
+
+/** A notice on paper. */
+export interface Surat {
+  kabar_id: string
+  /** The notices of one letter have the same. */
+  surat_id: string
+  individu_id: string
+  /** Null for a monthly result of somebody without a case. */
+  perkara_id: string | null
+  kode: KodeKabar
+  created_at: Date
+  kode_desa: string
+  kode_kabkota: string
+  /** The village's name. */
+  desa: string
+  /** The village office brings it. */
+  isOpen: boolean
+  isSealed: boolean
+  /** It shares no letter with another person's notices. */
+  isPrivate: boolean
+  isDead: boolean
+  /** It is in a print whose delivery can be recorded. */
+  isPrinted: boolean
+  isPrintedByOffice: boolean
+  /** Null for a sealed person. */
+  nama_lengkap: string | null
+  tanggal_lahir: string | null
+  /** Their place in the family; the head has 1. */
+  hubungan_keluarga: number | null
+  /** Why, for a notice that the person may answer. */
+  alasan: string | null
+  /** The person's ticket of the case, unless somebody outside the family made the proposal. */
+  tiket: string | null
+  /** Its case has, or had, a key in common with others. */
+  isJoined: boolean
+  /** What the ticket was made for: it gives the first PIN again. */
+  kiriman_id: string | null
+  /** The proposal came in a file, so that nobody has told the person a PIN. */
+  isFromFile: boolean
+  /** The keyed hash of the PIN; null when there was none yet. */
+  pin_bi: Buffer | null
+}
+
+/** The notices of the first letters that wait for this officer, printed or not, as letters of this print. */
+export async function findSurat(act: Act, cetakan_id = ''): Promise<Surat[]> {
+  return readNotices(act, await pickNotices(act, waitsFor(act)), letterIdSql(sql`${cetakan_id}`))
+}
+
+/** The same of those that nobody has printed yet. */
+export async function findUnprinted(act: Act, cetakan_id: string): Promise<Surat[]> {
+  return readNotices(
+    act,
+    await pickNotices(act, sql`not ${IS_PRINTED} and ${waitsFor(act)}`),
+    letterIdSql(sql`${cetakan_id}`),
+  )
+}
+
+/** The notices of a print that still wait. `isAgain`: for printing again, by the households of today. */
+export async function findPrinted(act: Act, cetakan_id: string, isAgain = false): Promise<Surat[]> {
+  const { rows } = await sql<{ kabar_id: string }>`
+    select k.kabar_id from ${NOTICES}
+    where k.cetakan_id = ${cetakan_id} and ${IS_PRINTED} and ${waitsFor(act)}`.execute(act.tx)
+  const ids = rows.map(({ kabar_id }) => kabar_id)
+  return readNotices(act, ids, isAgain ? letterIdSql(sql`${cetakan_id}`) : sql`k.surat_id`)
+}
+
+interface Picked {
+  kabar_id: string
+  individu_id: string
+  letter: string
+}
+
+/**
+ * The notices of at most MOST_LETTERS whole letters, village by village. Those about a case come before monthly results, because
+ * the time to answer runs. Reads a fixed number of rows, however many wait.
+ */
+export async function pickNotices(act: Act, which: RawBuilder<unknown>): Promise<string[]> {
+  const waiting = sql`select k.kabar_id, k.individu_id, ${LETTER_KEY} as letter from ${NOTICES}
+    where ${which}`
+  const { rows } = await sql<Picked>`
+    ${waiting} order by k.perkara_id is null, k.kode_desa, k.created_at limit ${MOST_NOTICES}`.execute(act.tx)
+  const letters = new Set([...new Set(rows.map(({ letter }) => letter))].slice(0, MOST_LETTERS))
+  const idsOf = (list: readonly Picked[]): string[] =>
+    list.filter(({ letter }) => letters.has(letter)).map(({ kabar_id }) => kabar_id)
+  if (rows.length < MOST_NOTICES) return idsOf(rows)
+  // these households may have more notices further back
+  const people = rows.filter(({ letter }) => letters.has(letter)).map(({ individu_id }) => individu_id)
+  const families = [...letters].map((letter) => letter.split(' ')[1])
+  const members = await sql<{ individu_id: string }>`
+    select individu_id from anggota_keluarga where keluarga_id = any (${families}::uuid[]) and sampai is null`.execute(
+    act.tx,
+  )
+  const everybody = [...people, ...members.rows.map(({ individu_id }) => individu_id)]
+  const whole = await sql<Picked>`${waiting} and k.individu_id = any (${everybody}::uuid[])`.execute(act.tx)
+  return idsOf(whole.rows)
+}
+
+/** As in under-key.ts: a member's case leaves the family's key when she moves, is sealed, or chooses her own PIN. */
+const IS_UNDER_KEY = sql`(t.asal_id is not null or t.pin_sendiri is not true and (p.jalur = 'khusus'
+  or i.protection_level = 'biasa' and i.status_hidup <> 'pindah' and i.kode_desa = p.kode_desa))`
+
+/** These notices, oldest first. This is logged for each person. */
+export async function readNotices(
+  act: Act,
+  ids: readonly string[],
+  letterId: RawBuilder<unknown>,
+): Promise<Surat[]> {
+  if (ids.length === 0) return []
+  // in these kinds the maker's ticket is not the person's
+  const bySubjek = listCitizenKinds(({ audiences }) => !audiences.pembuat?.isPerson)
+  const { rows } = await sql<Surat>`
+    select k.kabar_id, ${letterId} as surat_id, k.individu_id, k.perkara_id, k.kode, k.created_at, k.kode_desa, k.kode_kabkota,
+      ${VILLAGE_NAME} as desa, ${IS_OPEN} as "isOpen", i.status_hidup = 'meninggal' as "isDead", i.nama_lengkap,
+      ${IS_PRIVATE} as "isPrivate", i.tanggal_lahir::text, m.hubungan_keluarga, k.alasan, t.tiket, t.kiriman_id, t.pin_bi,
+      i.protection_level <> 'biasa' as "isSealed", ${IS_PRINTED} as "isPrinted", k.dicetak_dinas is not null as "isPrintedByOffice",
+      coalesce(p.jenis = 'usulan' and p.kanal = 'impor', false) as "isFromFile", t.kunci is not null as "isJoined"
+    from ${NOTICES}
+    ${joinVillage(sql`k.kode_desa`)}
+    left join anggota_keluarga m on m.individu_id = k.individu_id and m.kode_kabkota = k.kode_kabkota and m.sampai is null
+    left join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
+    left join lateral (
+      select t.kiriman_id, t.pin_bi, t.kunci, case
+        when t.kunci is not null and k.kode <> all (${LETTER_ONLY}::text[]) and ${IS_UNDER_KEY} then t.kunci
+        when t.asal_id is null or t.pin_bi is not null then t.tiket end as tiket
+      from tiket t
+      where t.perkara_id = k.perkara_id and t.kode_kabkota = k.kode_kabkota and t.pengusul is distinct from 'lain'
+        and t.sebagai = case when p.jenis = any (${bySubjek}::text[]) then 'subjek' else 'pembuat' end
+      order by t.created_at limit 1) t on true
+    where k.kabar_id = any (${ids}::uuid[])
+    order by k.created_at, k.kabar_id`.execute(act.tx)
+  const opened = new Map(rows.map((row) => [`${row.individu_id} ${row.perkara_id}`, row]))
+  await recordAuditBulk(
+    act,
+    [...opened.values()].map(({ individu_id, perkara_id, kode_kabkota }) => ({
+      jenis: 'individu.open',
+      kode_kabkota,
+      subject_id: individu_id,
+      perkara_id,
+      isi: { keperluan: 'surat' satisfies Keperluan },
+    })),
+  )
+  return rows
+}
+
+/** The notices that are read to count so many letters: first enough for monthly results, and then enough for large families. */
+const COUNTED_NOTICES = [1.5 * MOST_COUNTED, 8 * MOST_COUNTED]
+
+/** How many letters wait for this officer, up to MOST_COUNTED. A notice that `isPrinted` counts with the letter of its print. */
+export async function countSurat(
+  act: Act,
+  { which, isPrinted } = { which: waitsFor(act), isPrinted: IS_PRINTED },
+): Promise<number> {
+  let letters = 0
+  for (const most of COUNTED_NOTICES) {
+    const { rows } = await sql<Counted>`
+      select k.individu_id, k.kode_desa, case when ${isPrinted} then k.surat_id::text
+        when not ${IS_OPEN} or ${IS_PRIVATE} or i.status_hidup = 'meninggal' then ${LETTER_KEY} end as letter
+      from ${NOTICES} where ${which} limit ${most}`.execute(act.tx)
+    letters = await countLetters(act, rows)
+    if (letters >= MOST_COUNTED || rows.length < most) break
+  }
+  return Math.min(letters, MOST_COUNTED)
+}
+
+interface Counted {
+  individu_id: string
+  kode_desa: string
+  /** Null for the letter of a living person's household. */
+  letter: string | null
+}
+
+/** Reads the households together: `LETTER_KEY` looks each one up, which would be a third of a home page's reads. */
+async function countLetters({ tx, actor }: Act, notices: readonly Counted[]): Promise<number> {
+  if (notices.length === 0) return 0
+  const { rows } = await sql<{ individu_id: string; keluarga_id: string }>`
+    select individu_id, keluarga_id from anggota_keluarga
+    where individu_id = any (${notices.map(({ individu_id }) => individu_id)}::uuid[]) and sampai is null
+      and kode_kabkota in (${sql.join(actor.kabkota.split(','))})`.execute(tx)
+  const families = new Map(rows.map((row) => [row.individu_id, row.keluarga_id]))
+  const keys = notices.map(
+    ({ letter, kode_desa, individu_id }) =>
+      letter ?? `${kode_desa} ${families.get(individu_id) ?? individu_id}`,
+  )
+  return new Set(keys).size
+}

@@ -1,0 +1,202 @@
+import { KABAR_RULES, LETTER_ONLY } from '../../core/kabar/kabar-rules.ts'
+import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+import { DTKS } from '../../benefits/penetapan/rule.ts'
+import { sayProgram } from '../../benefits/program/program-name.ts'
+import { KEBERATAN_WORKDAYS } from '../../oversight/keberatan/contest-aid.ts'
+import { formatTanggalOf } from '../../platform/lib/words/format.ts'
+import { addressOf, type Bahasa, fill, formatText, wordsIn } from '../../platform/lib/words/words.ts'
+import type { Letter } from './arrange-letters.ts'
+import type { Details } from './letter-details.ts'
+import type { Surat } from './surat.ts'
+import {
+  isForecast,
+  joinSentences,
+  type Message,
+  NO_MESSAGE,
+  sayOpenly,
+  writeAid,
+  writeDecision,
+  writeLocal,
+} from './write-messages.ts'
+
+/** The data of one letter in one language, in kabar.typ. Only `judul`, `tempat` and `lipat` show when it is folded. */
+interface Written {
+  bahasa: Bahasa
+  judul: string
+  tempat: string
+  lipat: string
+  /** The social office, and its address. */
+  kop: readonly string[]
+  alamat: string
+  tanggal: string
+  /** `nama` is null for what concerns all its readers. */
+  kabar: (Message & { nama: string | null })[]
+  /** Plain and bold parts in turn. */
+  tiket: string[]
+  tanya: string
+  /** Says that the Indonesian text counts; null in that text. */
+  terjemahan: string | null
+}
+
+/** Decisions that have no time to appeal, or not always. */
+const NO_LIMIT = /^(anggaran\.|keberatan\.|perubahan\.kabar)/
+
+/** Stands around a bold part until its sentence is formatted. */
+const BOLD = '\u0001'
+
+/** A letter in each language of its people, and last in Indonesian: an officer carries it, and it may start a legal time limit. */
+export function writeLetter(letter: Letter, details: Details, wilayah: WilayahList): Written[] {
+  const own = letter.notices.flatMap(({ individu_id }) => details.languages.get(individu_id) ?? [])
+  const languages = new Set(own.filter((bahasa) => bahasa !== 'id')).values()
+  return [...languages, 'id' as const].map((bahasa) => writeIn(bahasa, letter, details, wilayah))
+}
+
+/** What a case team brings does not say where the person lives, nor what it is about, unless it answers a report. */
+function writeIn(bahasa: Bahasa, letter: Letter, details: Details, wilayah: WilayahList): Written {
+  const { suratKabar: words } = wordsIn(bahasa)
+  const { first, notices, isForFamily, alamat } = letter
+  const desa = first.isOpen ? wilayah.path(first.kode_desa).slice(-2).toReversed() : []
+  const isStated = first.isOpen || notices.some(({ kabar_id }) => details.outcomes.has(kabar_id))
+  const office = isStated ? details.offices.get(first.kode_kabkota) : undefined
+  const newest = new Date(Math.max(...notices.map(({ created_at }) => created_at.getTime())))
+  const said = [...writeNotices(bahasa, letter, details), ...writePrograms(bahasa, letter, details)]
+  const advice = first.isOpen ? listAdvice(bahasa, letter, details, said) : []
+  if (said.some(({ keberatan }) => keberatan)) advice.push(words.keberatan[first.isOpen ? 'cara' : 'caraTim'])
+  const carrier = first.isOpen ? 'desa' : 'tim'
+  const ask = notices.every(({ isDead }) => isDead)
+    ? words.tanyaKeluarga[carrier]
+    : words.tanya[first.isOpen && details.isByOffice ? 'dinas' : carrier]
+  return {
+    bahasa,
+    judul: fill(isForFamily ? words.judulKeluarga : words.judul, { nama: formatName(bahasa, first) }),
+    tempat: [alamat?.replaceAll(/\s+/g, ' '), ...desa].filter(Boolean).join(', '),
+    lipat: words.lipat,
+    kop: office?.kop ?? [],
+    alamat: office?.alamat ?? '',
+    tanggal: formatTanggalOf(bahasa, details.isByOffice ? details.now : newest),
+    kabar: [...said, ...advice.map((kata) => ({ ...NO_MESSAGE, nama: null, kata }))],
+    tiket: writeTickets(bahasa, letter, details)?.split(BOLD) ?? [],
+    tanya: joinSentences(ask, words.gratis),
+    terjemahan: bahasa === 'id' ? null : words.terjemahan,
+  }
+}
+
+/** The same message for several people is said once, with their names. */
+function writeNotices(bahasa: Bahasa, { notices, isForFamily }: Letter, details: Details): Written['kabar'] {
+  const said = notices
+    .map((notice) => ({ notice, message: writeMessage(bahasa, notice, details) }))
+    .filter(({ message }) => Object.values(message).some(Boolean))
+  return [...Map.groupBy(said, ({ message }) => JSON.stringify(message)).values()].flatMap((same) => {
+    const people = new Map(same.map(({ notice }) => [notice.individu_id, formatName(bahasa, notice)]))
+    const nama = isForFamily ? new Intl.ListFormat(bahasa).format(people.values()) : null
+    return same.slice(0, 1).map(({ message }) => ({ ...message, nama }))
+  })
+}
+
+function writeMessage(bahasa: Bahasa, notice: Surat, { outcomes, aid, isByOffice }: Details): Message {
+  const { kode, isOpen, isDead, kabar_id, surat_id } = notice
+  const outcome = outcomes.get(kabar_id)
+  if (!isOpen && !outcome)
+    return { ...NO_MESSAGE, kata: formatText(bahasa, `suratKabar.${isDead ? 'netralKeluarga' : 'netral'}`) }
+  if (isDead)
+    return {
+      ...NO_MESSAGE,
+      hasil: outcome?.programs.map((one) => sayProgram(bahasa, one)).join(', ') || null,
+      kata: formatText(bahasa, `kabarKeluarga.${KABAR_RULES[kode].toFamily ?? 'putusan'}`),
+    }
+  if (!isByOffice && !outcome) return { ...NO_MESSAGE, kata: sayOpenly(bahasa, notice) }
+  return writeDecision(bahasa, notice, outcome, aid.get(surat_id) ?? [])
+}
+
+/** A programme that a case in this letter was refused is not refused a second time. */
+function writePrograms(bahasa: Bahasa, letter: Letter, { aid, local, outcomes }: Details): Written['kabar'] {
+  const { surat_id, notices, isForFamily } = letter
+  const refusedTo = (owner: Surat | null): string[] =>
+    notices
+      .filter((one) => one.alasan !== null && !one.isDead && (owner ?? one).individu_id === one.individu_id)
+      .flatMap(({ kabar_id }) => outcomes.get(kabar_id)?.programs ?? [])
+  const programs = (aid.get(surat_id) ?? [])
+    .filter(({ isReceiving, program, owner }) => isReceiving || !refusedTo(owner).includes(program.program))
+    .map((one) => ({
+      ...writeAid(bahasa, one),
+      nama: isForFamily && one.owner ? formatName(bahasa, one.owner) : null,
+    }))
+  // a reason that holds for several programmes is said once
+  const alike = Map.groupBy(programs, (one) =>
+    one.kata ? one : [one.nama, one.alasan, one.keberatan].join(),
+  )
+  return [
+    ...[...alike.values()].flatMap((same) =>
+      same.slice(0, 1).map((one) => ({ ...one, hasil: same.map(({ hasil }) => hasil).join('\n') })),
+    ),
+    ...(local.get(surat_id) ?? []).map((one) => ({ ...writeLocal(bahasa, one), nama: null })),
+  ]
+}
+
+/** What is said once, however many programmes or people it holds for. */
+function listAdvice(bahasa: Bahasa, letter: Letter, details: Details, said: readonly Message[]): string[] {
+  const { suratKabar: words } = wordsIn(bahasa)
+  const notices = letter.notices.filter(({ isDead }) => !isDead)
+  const { outcomes, isByOffice } = details
+  if (!isByOffice) {
+    const closed = notices.filter(
+      (one) => KABAR_RULES[one.kode].closed && !outcomes.has(one.kabar_id) && !isForecast(one),
+    )
+    const hasLimit = closed.some(({ kode }) => KABAR_RULES[kode].kind === 'decision' && !NO_LIMIT.test(kode))
+    const limit = hasLimit && fill(words.keberatan.umum, { hari: KEBERATAN_WORKDAYS })
+    return closed.length > 0 ? [joinSentences(words.tertutup, limit)] : []
+  }
+  const gets = details.aid
+    .get(letter.surat_id)
+    ?.some((one) => one.isReceiving && !one.isHeld && one.program.file.bentuk !== 'iuran')
+  const results = notices.filter(({ kode }) => kode === 'penetapan.hasil')
+  const isListed = results.some(({ alasan, kabar_id }) =>
+    alasan === null ? outcomes.get(kabar_id)?.programs.includes(DTKS) : alasan === 'dtks.ditetapkan',
+  )
+  return [
+    gets || said.some(({ jumlah }) => jumlah) ? words.ambil : isListed && words.terdaftar,
+    results.length > 0 && letter.isForFamily && words.perorangan,
+  ].filter((one) => one !== false)
+}
+
+function writeTickets(
+  bahasa: Bahasa,
+  { notices, isForFamily }: Letter,
+  { pins, host, isByOffice }: Details,
+): string | null {
+  const holders = new Map<string, Surat>()
+  for (const one of notices) {
+    const { tiket, kode, isDead, isFromFile, isPrintedByOffice } = one
+    if (!tiket || isDead || holders.has(tiket)) continue
+    // a new ticket is of no use without the PIN, which only the office's letter may have
+    const isNew = LETTER_ONLY.includes(kode) || (isFromFile && isPrintedByOffice && !isByOffice)
+    if (pins.has(tiket) || !isNew) holders.set(tiket, one)
+  }
+  if (holders.size === 0) return null
+  const isOwn = holders.size === 1 && (!isForFamily || notices.every(({ tiket }) => holders.has(tiket ?? '')))
+  const hasPin = [...holders.keys()].map((tiket) => Boolean(pins.get(tiket)))
+  const lines = [...holders].map(([tiket, holder]) =>
+    formatText(bahasa, `suratKabar.${isOwn ? 'tiketAnda' : 'tiket'}${pins.get(tiket) ? 'Pin' : ''}`, {
+      nama: bold(formatName(bahasa, holder)),
+      tiket: bold(`${tiket.slice(0, 4)} ${tiket.slice(4, 8)} ${tiket.slice(8)}`),
+      pin: bold(pins.get(tiket) ?? ''),
+    }),
+  )
+  const open = host && formatText(bahasa, 'suratKabar.buka', { alamat: host + addressOf(bahasa, '/kasus') })
+  if (isOwn) return joinSentences(...lines, open)
+  const notes = joinSentences(
+    hasPin.includes(true) && formatText(bahasa, 'suratKabar.berikan'),
+    hasPin.includes(false) && formatText(bahasa, 'suratKabar.pinLama'),
+    open,
+  )
+  return [...lines, notes].join('\n')
+}
+
+function formatName(bahasa: Bahasa, { nama_lengkap, isDead }: Surat): string {
+  const nama = nama_lengkap ?? ''
+  return isDead ? formatText(bahasa, 'suratKabar.mendiang', { nama }) : nama
+}
+
+function bold(text: string): string {
+  return BOLD + text.replaceAll(BOLD, '') + BOLD
+}

@@ -1,0 +1,260 @@
+import {
+  formatAngka,
+  formatPeriode,
+  formatTanggal,
+  formatTanggalOf,
+} from '../../platform/lib/words/format.ts'
+import { type Bahasa, fill, findText, formatText, wordsIn } from '../../platform/lib/words/words.ts'
+import { KABAR_RULES } from '../../core/kabar/kabar-rules.ts'
+import { findAmountText, sayKabar } from '../../core/kabar/kabar.ts'
+import { monthOf } from '../../core/periode/wib.ts'
+import { pageOf, wordsOfStatus } from '../../core/perkara/citizen/citizen-texts.ts'
+import { ALASAN } from '../../intake/usulan/alasan.ts'
+import { formatAmountNotes } from '../../benefits/penetapan/nilai/show-amounts.ts'
+import { findAlasan } from '../../benefits/program/alasan.ts'
+import { type Criterion, criterionOf, sayCriterion } from '../../benefits/program/rules/criterion.ts'
+import { PROGRAMS } from '../../benefits/program/load-programs.ts'
+import { sayProgram } from '../../benefits/program/program-name.ts'
+import { KEBERATAN_WORKDAYS } from '../../oversight/keberatan/contest-aid.ts'
+import type { LetterAid, LetterLocal } from './read-letter-aid.ts'
+import { ENDINGS, type Outcome } from './read-outcome.ts'
+import type { Surat } from './surat.ts'
+import { DTKS } from '../../benefits/penetapan/rule.ts'
+
+/** One thing that a letter says, in the order of kabar.typ. */
+export interface Message {
+  hasil: string | null
+  /** In the largest type. */
+  jumlah: string | null
+  kata: string | null
+  alasan: string | null
+  /** Until when it can be contested. */
+  keberatan: string | null
+}
+
+export const NO_MESSAGE: Message = { hasil: null, jumlah: null, kata: null, alasan: null, keberatan: null }
+
+/** A notice as the village may read it, on its page and in its own print: the same for who wins and who loses. */
+export function sayOpenly(bahasa: Bahasa, notice: Surat): string {
+  const { kode, alasan } = notice
+  if (kode === 'penetapan.hasil') return sayKabar(bahasa, kode, isForecast(notice) ? alasan : null)
+  return KABAR_RULES[kode].closed === 'result'
+    ? formatText(bahasa, 'suratKabar.putusan')
+    : sayKabar(bahasa, kode)
+}
+
+/** It decides nothing, and asks the family to check its data with the village. */
+export function isForecast({ alasan }: Surat): boolean {
+  return alasan !== null && alasan.startsWith('nilai.') && alasan !== 'nilai.turun'
+}
+
+/** A notice with its result and reason. `aid`: the programmes that the letter goes on to state. */
+export function writeDecision(
+  bahasa: Bahasa,
+  { kode, alasan }: Surat,
+  outcome: Outcome | undefined,
+  aid: readonly LetterAid[],
+): Message {
+  const whole = sayKabar(bahasa, kode, alasan)
+  const isSaidBelow = kode === 'penetapan.hasil' && aid.length > 0 && !findAmountText(bahasa, alasan)
+  if (kode.startsWith('anggaran.')) {
+    const [hasil = null, ...rest] = splitSentences(whole)
+    return { ...NO_MESSAGE, hasil, kata: joinSentences(...rest) }
+  }
+  if (!outcome) {
+    const listing = alasan?.startsWith('dtks.') ? sayReason(bahasa, alasan)?.kata : undefined
+    return { ...NO_MESSAGE, kata: listing ?? (isSaidBelow ? null : whole) }
+  }
+  const { jenis, status, programs, limit } = outcome
+  const { kind, during } = KABAR_RULES[kode]
+  // the programme's own paragraph says whether a granted or waiting proposal has a place
+  if (isSaidBelow && alasan === null && aid.some(({ program }) => programs.includes(program.program)))
+    return NO_MESSAGE
+  // an ending may be of one part only, so its programme is named without a verdict
+  const result = during?.includes(status) && !ENDINGS.test(kode) ? nameStatus(bahasa, outcome) : undefined
+  const about = kode.startsWith('perubahan.')
+    ? formatText(bahasa, 'suratKabar.laporan', { tanggal: formatTanggalOf(bahasa, outcome.created_at) })
+    : programs.map((one) => sayProgram(bahasa, one)).join(', ')
+  const reason = writeReason(bahasa, { ...outcome, isProposed: kind === 'task' }, programs[0])
+  const keberatan =
+    limit &&
+    formatText(bahasa, `suratKabar.keberatan.${limit.isRunning ? 'sampai' : 'sejak'}`, {
+      hari: KEBERATAN_WORKDAYS,
+      tanggal: formatTanggal(bahasa, limit.until),
+    })
+  // the notice is written for an SMS, which sends its reader to the ticket for the reason
+  const news = splitSentences(whole).filter(
+    (one) => !(reason && one.includes('PIN')) && !keberatan?.includes(one),
+  )
+  const next =
+    jenis === 'perubahan' && result ? wordsOfStatus(bahasa, outcome).berikutnya : joinSentences(...news)
+  return {
+    hasil: [about, result].filter(Boolean).join(': ') || null,
+    jumlah: null,
+    kata: result && jenis === 'usulan' ? null : next,
+    alasan: reason,
+    keberatan,
+  }
+}
+
+function splitSentences(text: string): string[] {
+  return text.split(/(?<=\.) /)
+}
+
+function nameStatus(bahasa: Bahasa, { jenis, status, programs }: Outcome): string | undefined {
+  // "approved" would read as aid
+  if (status === 'ditetapkan' && programs.join() === DTKS)
+    return formatText(bahasa, 'cek.jawaban.terdaftar.judul')
+  return pageOf(jenis)
+    .statusTexts.map((group) => findText(bahasa, `${group}.${status}.nama`))
+    .find(Boolean)
+}
+
+/** So much of an officer's words leaves room on the sheet. */
+const MOST_CHARACTERS = 600
+
+interface Reason {
+  alasan: string | null
+  kata?: string | null
+  /** It is answered, and can't be contested yet. */
+  isProposed?: boolean
+  criterion: Criterion | null
+}
+
+function writeReason(
+  bahasa: Bahasa,
+  { alasan, kata, criterion, isProposed }: Reason,
+  program?: string,
+): string {
+  const reason = alasan === null ? undefined : sayReason(bahasa, alasan, program)
+  const line = kata?.replaceAll(/\s+/g, ' ').replace(/\.$/, '')
+  const quoted = line && `“${line.slice(0, MOST_CHARACTERS)}${line.length > MOST_CHARACTERS ? ' …' : ''}”.`
+  const isMinistrys = alasan?.startsWith('kementerian.')
+  return joinSentences(
+    reason && (isMinistrys ? reason.kata : formatText(bahasa, 'suratKabar.alasan', { alasan: reason.kata })),
+    quoted && (isMinistrys ? quoted : formatText(bahasa, 'suratKabar.kataPetugas', { kata: quoted })),
+    criterion && sayCriterion(criterion, (key) => findText(bahasa, key)),
+    isProposed ? formatText(bahasa, 'suratKabar.jawab') : reason?.ubah,
+  )
+}
+
+/** Nothing for a code without a text, such as that of a programme's file that was removed: it must not stop a print. */
+function sayReason(
+  bahasa: Bahasa,
+  alasan: string,
+  program?: string,
+): { kata: string; ubah: string } | undefined {
+  const hasOwn = PROGRAMS.some(
+    (one) =>
+      one.program === program &&
+      one.syarat.some(({ tidak }) => tidak?.isOwn && `program.${tidak.alasan}` === alasan),
+  )
+  if (!hasOwn && !Object.hasOwn(ALASAN, alasan)) return undefined
+  const { kode, kata, ubah } = findAlasan(alasan, program)
+  return {
+    kata: findText(bahasa, `alasan.${kode}.kata`) ?? kata,
+    ubah: findText(bahasa, `alasan.${kode}.ubah`) ?? ubah,
+  }
+}
+
+/** Whether the household gets a programme: how much and through whom, or why not. */
+export function writeAid(bahasa: Bahasa, aid: LetterAid): Message {
+  const { kasus, suratKabar } = wordsIn(bahasa)
+  const { program, isReceiving, alasan, decided, until, notes, isHeld } = aid
+  const hasil = `${sayProgram(bahasa, program.program)}: ${kasus.bantuan[isReceiving ? 'terima' : 'belum']}`
+  const source = decided
+    ? fill(suratKabar.daftar, { bulan: formatPeriode(bahasa, monthOf(decided.periode)) })
+    : alasan === 'program.tercatat' && kasus.bantuan.tercatat
+  if (isReceiving && isHeld)
+    return {
+      ...NO_MESSAGE,
+      hasil: `${sayProgram(bahasa, program.program)}: ${formatText(bahasa, 'kasus.bantuan.kendala')}`,
+      kata: suratKabar.tertahan,
+    }
+  if (isReceiving)
+    return {
+      ...NO_MESSAGE,
+      ...writeWorth(bahasa, aid),
+      hasil,
+      alasan: joinSentences(source, formatAmountNotes(bahasa, notes)),
+    }
+  return {
+    ...NO_MESSAGE,
+    hasil,
+    alasan: joinSentences(
+      source,
+      writeReason(bahasa, { alasan, criterion: criterionOf(program, alasan) }, program.program),
+    ),
+    keberatan: until && fill(suratKabar.keberatan.sampai, { tanggal: formatTanggal(bahasa, until) }),
+  }
+}
+
+function writeWorth(
+  bahasa: Bahasa,
+  { program, jumlah, period }: LetterAid,
+): Pick<Message, 'jumlah' | 'kata'> {
+  const { kasus, saya, suratKabar } = wordsIn(bahasa)
+  const { bentuk, penyaluran } = program.file
+  if (bentuk === 'iuran') return { jumlah: null, kata: saya.bentuk.iuran }
+  const per = program.komponen.length > 0 ? 'tahun' : (program.file.jumlah?.per ?? 'tahun')
+  const rate = jumlah ? fill(kasus.bantuan.per[per], { jumlah: formatRupiah(jumlah) }) : null
+  const worth = rate && fill(saya.bentuk.nilai, { jumlah: rate })
+  const lewat = penyaluran?.lewat.map((way) => kasus.bantuan.lewat[way]).join(` ${kasus.bantuan.atau} `) ?? ''
+  if (bentuk !== 'uang' && bentuk !== 'belanja')
+    return {
+      jumlah: null,
+      kata: joinSentences(saya.bentuk.lain, worth, penyaluran && fill(saya.bentuk.lewat, { lewat })),
+    }
+  const owed = period?.owed ? sayFor(bahasa, formatRupiah(period.owed), period.months) : null
+  return {
+    jumlah: owed ?? rate,
+    kata: joinSentences(
+      owed ? worth : !rate && suratKabar.tanpaJumlah,
+      penyaluran && fill(kasus.bantuan.bayar[penyaluran.irama], { lewat }),
+    ),
+  }
+}
+
+/** A programme made by form: its round as the decrees give it. */
+export function writeLocal(
+  bahasa: Bahasa,
+  { anggaran, rounds, round, due, writtenOff }: LetterLocal,
+): Message {
+  const { saya, suratKabar } = wordsIn(bahasa)
+  const { nama, barang, lewat, kode_desa, mendadak } = anggaran
+  const isOwed = round.months.every((month) => !writtenOff.includes(month))
+  // a decree may change the amount from a later round on
+  const changes = rounds.filter(
+    (one, at) => at > rounds.indexOf(round) && one.jumlah !== rounds[at - 1]?.jumlah,
+  )
+  const nameMonth = (month = ''): { bulan: string } => ({ bulan: formatPeriode(bahasa, month) })
+  return {
+    ...NO_MESSAGE,
+    hasil: nama,
+    jumlah: isOwed ? sayFor(bahasa, barang ?? formatRupiah(round.jumlah), round.months) : null,
+    kata: joinSentences(
+      suratKabar.dari[kode_desa === null ? 'daerah' : 'desa'],
+      isOwed && barang === null && suratKabar.lewat[lewat],
+      isOwed && due && fill(suratKabar.tempo, { tanggal: formatTanggal(bahasa, due) }),
+      ...(barang === null ? changes : []).map(({ months, jumlah }) =>
+        fill(suratKabar.mulai, { ...nameMonth(months[0]), jumlah: formatRupiah(jumlah) }),
+      ),
+      !mendadak && fill(saya.setempat.sampai, nameMonth(rounds.at(-1)?.months.at(-1))),
+      ...writtenOff.map((month) => fill(saya.setempat.gugur, nameMonth(month))),
+    ),
+  }
+}
+
+function sayFor(bahasa: Bahasa, isi: string, months: readonly string[]): string {
+  const ends = [...new Set([...months.slice(0, 1), ...months.slice(-1)])]
+  const bulan = ends.map((month) => formatPeriode(bahasa, month)).join(' – ')
+  return formatText(bahasa, 'saya.setempat.untuk', { isi, bulan })
+}
+
+function formatRupiah(jumlah: number): string {
+  return `Rp${formatAngka('id', jumlah)}`
+}
+
+export function joinSentences(...sentences: readonly (string | false | null | undefined)[]): string {
+  return sentences.filter(Boolean).join(' ')
+}

@@ -1,0 +1,194 @@
+import type { VNode } from 'preact'
+import type { Act } from '../../../platform/audit/act.ts'
+import { type OfficeKey, say } from '../../../platform/lib/language.ts'
+import { kodeOf, uuid7 } from '../../../platform/lib/uuid.ts'
+import { findLastRound } from '../../../core/kepesertaan/keputusan.ts'
+import { periodeOf } from '../../../core/periode/wib.ts'
+import type { Card } from '../../../core/perkara/approval/card.ts'
+import type { Link } from '../../../core/perkara/look.ts'
+import { findReplaced } from '../export-keputusan.ts'
+import { grantBantuan } from '../grant-bantuan.ts'
+import { formatRound, listOpenable, sumDrafted } from '../look-anggaran.ts'
+import { findLost } from '../lost-work.ts'
+import { openTahap } from '../open-tahap.ts'
+import { isOwner, type State } from '../own-anggaran.ts'
+import { recordKeputusan } from '../record-keputusan.ts'
+import { actAddress, BLT, candidatesAddress, decreeAddress } from '../say-anggaran.ts'
+import { formatRupiah } from '../../pembayaran/reconcile/tell-findings.ts'
+import { PROGRAM_PAGE } from '../../program/look-program.ts'
+import { ApprovalCard } from '../../../core/perkara/approval/approval-card.tsx'
+import { type Progress, readProgress } from './read-progress.ts'
+import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
+
+export interface Step {
+  title: string
+  lines: readonly string[]
+  /** With `fields` it takes the act at once. */
+  main?: Link & { fields?: Readonly<Record<string, string>> }
+  others: readonly Link[]
+}
+
+export interface Next extends Step {
+  warnings: readonly string[]
+  requests: readonly Card[]
+}
+
+/** The next step of a programme, for an officer who serves it. Null when there is none. */
+export async function readNext(act: Act, deps: PageDeps, state: State): Promise<Next | null> {
+  const { anggaran, frozen } = state
+  const isMeant = async (isi: object): Promise<boolean> =>
+    'anggaran_id' in isi && isi.anggaran_id === anggaran.anggaran_id
+  const requests = await deps.readUsul(act, [recordKeputusan, openTahap, grantBantuan], isMeant)
+  const warnings = await listWarnings(act, state)
+  if (requests.some(({ ended }) => !ended) && (frozen || !anggaran.mendadak)) {
+    const lines = frozen ? [say('anggaran.langkah.cocokkan', { kode: kodeOf(frozen.sidik) })] : []
+    const print = frozen && { href: decreeAddress(anggaran, frozen), text: say('anggaran.cetak') }
+    const others = print ? [print, ...linkOpening(act, state)] : []
+    return { title: say('anggaran.langkah.menunggu'), lines, others, warnings, requests }
+  }
+  const progress = await readProgress(act, state)
+  const step =
+    describeYearsEnd(act, state, progress) ??
+    (isOwner(act, anggaran) ? chooseStep(act, state, progress) : null)
+  if (step) return { ...step, warnings, requests }
+  return requests.length > 0
+    ? { title: say('anggaran.langkah.menunggu'), lines: [], others: [], warnings, requests }
+    : null
+}
+
+async function listWarnings(act: Act, state: State): Promise<string[]> {
+  const { anggaran, opened, frozen, draft } = state
+  const { aturan, kode_desa, nilai, bulan_tahap, jumlah_tahap, pagu, mendadak } = anggaran
+  const over = frozen ? 0 : sumDrafted(state) - pagu
+  const highest = Math.max(
+    frozen?.nilai ?? nilai,
+    ...new Set((frozen?.names ?? draft).map((one) => one.nilai ?? 0)),
+  )
+  const isHigh = kode_desa !== null && aturan === BLT.rules && highest > BLT.monthly * bulan_tahap
+  const lost =
+    mendadak || opened.length === jumlah_tahap ? [] : await findLost(act, anggaran, opened.length + 1)
+  const replaced = findReplaced(state, { urutan: state.signed.length + 1, names: frozen?.names ?? draft })
+  const jumlah = new Set(lost).difference(new Set([...replaced.values()].map((one) => one.individu_id))).size
+  return [
+    over > 0 ? say('anggaran.awas.pagu', { rupiah: formatRupiah(over) }) : [],
+    isHigh ? say('anggaran.awas.blt', { rupiah: formatRupiah(BLT.monthly) }) : [],
+    jumlah > 0 ? say('anggaran.awas.pergi', { jumlah }) : [],
+  ].flat()
+}
+
+/** Every opened round is closed, and no other will come: the decrees pay nobody in it, or the year is over. */
+function describeYearsEnd(act: Act, state: State, { running, outstanding }: Progress): Step | null {
+  const { anggaran, signed, opened, frozen, draft } = state
+  const { program, mendadak, jumlah_tahap } = anggaran
+  const tahun = anggaran.mulai.slice(0, 4)
+  const isOver = periodeOf(act.now).slice(0, 4) > tahun
+  const hasMore = mendadak || findLastRound(anggaran, signed) > opened.length
+  if (frozen || draft.length > 0 || opened.length === 0 || (hasMore && !isOver)) return null
+  if (running.length > 0) return null
+  const rounds = { jumlah: opened.length, semua: jumlah_tahap }
+  return {
+    title: say('salur.tahun', { tahun }),
+    lines: [
+      say(mendadak || opened.length === jumlah_tahap ? 'salur.tahun.semua' : 'salur.tahun.berhenti', rounds),
+      ...(outstanding > 0 ? [say('salur.tahun.sisa', { rupiah: formatRupiah(outstanding) })] : []),
+    ],
+    main: { href: `${PROGRAM_PAGE}/${program}/laporan?tahun=${tahun}`, text: say('salur.tahun.laporan') },
+    others: linkOpening(act, state),
+  }
+}
+
+function chooseStep(act: Act, state: State, { running }: Progress): Step | null {
+  const { anggaran, frozen, draft } = state
+  const { anggaran_id, program, mendadak } = anggaran
+  const linkTo = (tindakan: OfficeKey): Link => ({
+    href: actAddress(tindakan, { anggaran_id }),
+    text: say(tindakan),
+  })
+  const pick = { href: candidatesAddress(program), text: say(mendadak ? 'grantBantuan' : 'addPenerima') }
+  // an amendment that is under way holds up nobody else's aid
+  const opening = linkOpening(act, state)
+  if (frozen)
+    return {
+      title: say('anggaran.langkah.sk'),
+      lines: [say('anggaran.langkah.sk.petunjuk', { kode: kodeOf(frozen.sidik) })],
+      main: { href: decreeAddress(anggaran, frozen), text: say('anggaran.cetak') },
+      others: [linkTo('recordKeputusan'), linkTo('reopenKeputusan'), ...opening],
+    }
+  if (draft.length > 0) {
+    const sums = {
+      jumlah: draft.length,
+      rupiah: formatRupiah(sumDrafted(state)),
+      pagu: formatRupiah(anggaran.pagu),
+    }
+    const fields = { anggaran_id, peristiwa_id: uuid7(act.now) }
+    return {
+      title: say('anggaran.langkah.draf'),
+      lines: [say('anggaran.langkah.draf.petunjuk', sums)],
+      main: { href: '/petugas/anggaran/freezeKeputusan', text: say('freezeKeputusan'), fields },
+      others: [pick, ...opening],
+    }
+  }
+  if (mendadak)
+    return {
+      title: say('anggaran.mendadak'),
+      lines: [say('grantBantuan.petunjuk')],
+      main: pick,
+      others: [],
+    }
+  if (!anggaran.ditetapkan)
+    return { title: say('anggaran.langkah.nama'), lines: [], main: pick, others: [linkTo('uploadPenerima')] }
+  const [nomor] = listOpenable(state)
+  if (nomor === undefined) return null
+  const step = {
+    title: say('anggaran.langkah.tahap', { nomor }),
+    lines: [formatRound(state, nomor)],
+    others: [],
+  }
+  const [main] = opening
+  // the round that is under way has the page's main button
+  if (main && running.length > 0) return { ...step, others: opening }
+  return main ? { ...step, main } : { ...step, lines: [...step.lines, say('anggaran.langkah.verifikator')] }
+}
+
+function linkOpening({ actor }: Act, state: State): Link[] {
+  const { anggaran_id, kode_desa } = state.anggaran
+  if (listOpenable(state).length === 0 || actor.peran === 'kepala_opd' || !isOwner({ actor }, state.anggaran))
+    return []
+  const tindakan = kode_desa ? 'openTahapDesa' : 'openTahap'
+  return [{ href: actAddress(tindakan, { anggaran_id }), text: say(tindakan) }]
+}
+
+export function NextCard({ title, lines, warnings, main, others, requests }: Next): VNode {
+  const cards = requests.map((card) => <ApprovalCard {...card} />)
+  if (cards.length > 0 && !main && [...lines, ...warnings, ...others].length === 0) return <>{cards}</>
+  return (
+    <>
+      <section class="card next">
+        <h2>{title}</h2>
+        {lines.map((line) => (
+          <p>{line}</p>
+        ))}
+        {warnings.map((line) => (
+          <p class="note warn">{line}</p>
+        ))}
+        <form class="row" method="post" action={main?.fields && main.href} enctype="multipart/form-data">
+          {Object.entries(main?.fields ?? {}).map(([name, value]) => (
+            <input type="hidden" name={name} value={value} />
+          ))}
+          {main?.fields && <button class="send">{main.text}</button>}
+          {main && !main.fields && (
+            <a class="button" href={main.href}>
+              {main.text}
+            </a>
+          )}
+          {others.map(({ href, text }) => (
+            <a class="button quiet" href={href}>
+              {text}
+            </a>
+          ))}
+        </form>
+      </section>
+      {cards}
+    </>
+  )
+}

@@ -1,0 +1,158 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { findLastRound } from '../../../core/kepesertaan/keputusan.ts'
+import type { Link } from '../../../core/perkara/look.ts'
+import { type Meant, payoutAddress } from '../export-tahap.ts'
+import type { State } from '../own-anggaran.ts'
+import { findOpened, isDue, mayPay, type Payable, readPayout } from '../read-payable.ts'
+import { nameTahap } from '../say-anggaran.ts'
+import { formatRupiah } from '../../pembayaran/reconcile/tell-findings.ts'
+import type { NextSteps } from '../../pembayaran/pages/next-steps.ts'
+import type { ShownPeriod } from '../../pembayaran/pages/read-periods.ts'
+import type { Step } from './next-card.tsx'
+import { readProgress } from './read-progress.ts'
+
+/** What can be done with one list of a round. */
+interface Offers {
+  /** What is to be done, in its order. */
+  todo: Link[]
+  others: Link[]
+  hints: string[]
+  awaitsBank: boolean
+}
+
+/** Puts paying a round out before its findings and its closing. */
+export async function addPayoutSteps(
+  act: Act,
+  state: State,
+  { periode, stage, sums }: ShownPeriod,
+  steps: NextSteps,
+): Promise<NextSteps> {
+  const { anggaran } = state
+  const tahap = findOpened(state, periode)
+  if (tahap === undefined) return steps
+  const meant = { program: anggaran.program, periode }
+  const { lines: apart } = mayPay(act, anggaran, true)
+    ? await readPayout(act, state, { tahap, isApart: true })
+    : { lines: [] }
+  const waiting = [...steps.waiting, ...linkApart(meant, apart)]
+  if (!mayPay(act, anggaran, false)) return { ...steps, waiting }
+  const { lines, unnamed } = await readPayout(act, state, { tahap, isApart: false })
+  const { todo, others, hints, awaitsBank } = listOffers(meant, lines)
+  const upload = stage === 'keluar' || stage === 'sebagian' ? steps.main : steps.upload
+  const later = { temuan: steps.main, ditutup: undefined, siap: steps.close }
+  const isFinished = stage === 'siap' || stage === 'ditutup'
+  const last = isFinished || stage === 'temuan' ? later[stage] : awaitsBank ? undefined : steps.close
+  // what is carried forward has a card of its own
+  const isPaying = lines.some((one) => isAwaited(one) && !(one.isCarried && one.tahap === tahap))
+  const paying = isPaying ? [...todo, ...(awaitsBank && upload ? [upload] : [])] : []
+  const main = isFinished ? last : (paying[0] ?? last)
+  const held = lines.filter(({ withheld, standing }) => withheld && standing === 'due').length
+  // whom the office has still to pay is unreported, and needs a payment rather than an answer
+  const isUnderWay =
+    stage === 'temuan' && isPaying && sums?.open.every(({ jenis }) => jenis === 'tanpa_kabar')
+  return {
+    ...steps,
+    stage: isUnderWay ? 'sebagian' : undefined,
+    main,
+    waiting,
+    others: [...todo, ...others].filter((one) => one !== main),
+    upload: upload !== main && anggaran.lewat === 'bank' ? upload : undefined,
+    hint: isFinished || !isPaying ? undefined : hints[0],
+    notes: [
+      held > 0 ? say('salur.langkah.ditahan', { jumlah: held }) : [],
+      unnamed > 0
+        ? say(anggaran.kode_desa ? 'salur.langkah.pergi' : 'salur.langkah.terhapus', { jumlah: unnamed })
+        : [],
+    ].flat(),
+  }
+}
+
+function isAwaited({ standing, withheld }: Payable): boolean {
+  return withheld === null && (standing === 'due' || standing === 'out')
+}
+
+/** The bank has said that it paid a part, or that the money lies untouched: that is a finding, and no report is missing. */
+function isAnswered({ line }: Payable): boolean {
+  const keadaan = line.reports.at(-1)?.of.keadaan
+  return keadaan === 'dibayar' || keadaan === 'tidak_transaksi'
+}
+
+function listOffers(meant: Meant, lines: readonly Payable[]): Offers {
+  const link = (what: string, text: string): Link => ({ href: payoutAddress(meant, what), text })
+  const offers: Offers = { todo: [], others: [], hints: [], awaitsBank: false }
+  const { bank = [], tunai = [] } = Object.groupBy(lines, ({ lewat }) => lewat)
+  const [transfers, handovers] = [bank.filter(isDue).length, tunai.filter(isDue).length]
+  if (transfers > 0) {
+    offers.todo.push(link('bank.xlsx', say('salur.ambil', { jumlah: transfers })))
+    offers.others.push(link('bank.csv', say('salur.ambil_csv')))
+    offers.hints.push(say('salur.langkah.ambil'))
+  } else if (bank.some(({ standing }) => standing !== 'due'))
+    offers.others.push(link('bank.xlsx', say('salur.salinan_bank')))
+  if (handovers > 0) {
+    offers.todo.push(link('tanda-terima.pdf', say('salur.cetak', { jumlah: handovers })))
+    offers.hints.push(say('salur.langkah.cetak'))
+  }
+  if (tunai.some(({ standing, withheld }) => standing === 'out' && !withheld)) {
+    offers.todo.push(link('tunai', say('recordTunai')))
+    offers.hints.push(say('salur.langkah.tandai'))
+  } else if (tunai.length > 0) {
+    const isOpen = tunai.some(({ standing }) => standing !== 'settled')
+    offers.others.push(link('tunai', say(isOpen ? 'recordTunai' : 'salur.lihat')))
+  }
+  offers.awaitsBank = bank.some((one) => one.standing === 'out' && !isAnswered(one))
+  if (offers.awaitsBank) offers.hints.push(say('salur.langkah.bank'))
+  return offers
+}
+
+function linkApart(meant: Meant, lines: readonly Payable[]): Link[] {
+  const { todo, others } = listOffers({ ...meant, daftar: 'dilindungi' }, lines)
+  return [...todo, ...others].map(({ href, text }) => ({ href, text: say('salur.khusus', { teks: text }) }))
+}
+
+/** What two officers have said is still to be paid, and with which round it goes. */
+export async function readCarried(act: Act, state: State): Promise<Step | null> {
+  const { anggaran } = state
+  const [lines, others]: [string[], Link[]] = [[], []]
+  for (const isApart of [false, true].filter((one) => mayPay(act, anggaran, one))) {
+    const all = (await readPayout(act, state, { tahap: null, isApart })).lines
+    const open = all.filter(isAwaited)
+    for (const [periode, own] of Map.groupBy(open, (one) => one.periode)) {
+      const meant = { program: anggaran.program, periode }
+      const nomor = own[0]?.tahap ?? 0
+      const tahap = nameTahap(anggaran, nomor)
+      const told = tellCarried(own, tahap, isApart ? undefined : await findCarrier(act, state, nomor))
+      lines.push(...told.map((teks) => (isApart ? say('salur.khusus', { teks }) : teks)))
+      const links = isApart ? linkApart(meant, own) : listOffers(meant, own).todo
+      others.push(
+        ...links.map(({ href, text }) => ({
+          href,
+          text: say('salur.dari_tahap', { teks: text, tahap }),
+        })),
+      )
+    }
+  }
+  return lines.length > 0 ? { title: say('salur.susulan'), lines, others } : null
+}
+
+/** The next round whose file or sheet is still to be taken. */
+async function findCarrier(act: Act, state: State, tahap: number): Promise<number | undefined> {
+  const { anggaran, signed, opened } = state
+  if (anggaran.mendadak) return undefined
+  const { running } = await readProgress(act, state)
+  for (const later of running.filter((one) => one > tahap)) {
+    const { lines } = await readPayout(act, state, { tahap: later, isApart: false })
+    if (lines.some((one) => one.tahap === later && isDue(one))) return later
+  }
+  return opened.length < findLastRound(anggaran, signed) ? opened.length + 1 : undefined
+}
+
+function tellCarried(own: readonly Payable[], tahap: string, berikut: number | undefined): string[] {
+  return [...Map.groupBy(own, isDue)].map(([isWaiting, lines]) => {
+    const rupiah = formatRupiah(sumBy(lines, ({ jumlah }) => jumlah))
+    const sums = { tahap, jumlah: lines.length, rupiah }
+    if (!isWaiting) return say('salur.susulan.keluar', sums)
+    return berikut ? say('salur.susulan.ikut', { ...sums, berikut }) : say('salur.susulan.sendiri', sums)
+  })
+}

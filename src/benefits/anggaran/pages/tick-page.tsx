@@ -1,0 +1,189 @@
+import type { VNode } from 'preact'
+import type { Act } from '../../../platform/audit/act.ts'
+import type { FieldFaults } from '../../../platform/lib/fields/field-fault.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { uuid7 } from '../../../platform/lib/uuid.ts'
+import { todayOf } from '../../../core/periode/local-day.ts'
+import { payoutAddress } from '../export-tahap.ts'
+import type { State } from '../own-anggaran.ts'
+import { LONGEST_COLLECTOR } from '../record-tunai.ts'
+import { formatTahap } from '../say-anggaran.ts'
+import { programAddress } from '../../program/look-program.ts'
+import { type FormBody, sayFault } from '../../../core/perkara/office/form-state.ts'
+import type { Shown } from '../../../platform/http/add-page.ts'
+import { Marked } from '../../../platform/web/in-language.tsx'
+import { Sections } from '../../../core/perkara/sections.tsx'
+import { NameList, NameText } from './names-page.tsx'
+import { listVillages, readTicks, type TickRow, type TicksAsked } from './read-ticks.ts'
+import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
+
+/** A form that came back. Its errors are by `tanggal_serah`, by a row's key, or by `serah` for all rows. */
+export interface Typed {
+  body: FormBody
+  errors: FieldFaults
+}
+
+/** A round's cash or goods: who is still to be ticked off, and who has been. A regency chooses a village first. */
+export async function showTicks(
+  act: Act,
+  deps: PageDeps,
+  { state, tahap }: { state: State; tahap: number },
+  asked: TicksAsked,
+  typed?: Typed,
+): Promise<Shown> {
+  const { program, periode, desa, daftar } = asked
+  const { anggaran } = state
+  const title = say(asked.ralat ? 'salur.ralat_judul' : 'recordTunai')
+  const villages =
+    anggaran.kode_desa || desa || daftar ? [] : await listVillages(act, deps, state, { ...asked, tahap })
+  const place = daftar ? say('salur.daftar_khusus') : desa && deps.wilayah.nama(desa)
+  const body = (
+    <div class="month">
+      <a href={programAddress(program, { periode })}>
+        ‹ <Marked text={anggaran.nama} />
+      </a>
+      <h1>{title}</h1>
+      <p class="dim">
+        <Marked text={[formatTahap(anggaran, tahap), anggaran.barang, place].filter(Boolean).join(' · ')} />
+      </p>
+      {villages.length > 1 ? (
+        <Sections
+          sections={[
+            { title: say('salur.pilih_desa'), columns: [say('desa'), say('salur.belum')], rows: villages },
+          ]}
+        />
+      ) : (
+        await showRows(act, { state, tahap }, asked, typed)
+      )}
+    </div>
+  )
+  return { title, body, status: typed && 400 }
+}
+
+async function showRows(
+  act: Act,
+  { state, tahap }: { state: State; tahap: number },
+  asked: TicksAsked,
+  typed: Typed | undefined,
+): Promise<VNode> {
+  const { open, done, hasMore, isPrinted } = await readTicks(act, state, tahap, asked)
+  const wrong = asked.ralat ? (open[0] ?? null) : undefined
+  if (wrong === null) throw new Problem('halaman.tidak_ada')
+  const ticked = open.filter((row) => wrong || (asked.semua && row.isUsual))
+  const body = typed?.body ?? {
+    peristiwa_id: uuid7(act.now),
+    tanggal_serah: wrong?.tanggal ?? todayOf(act),
+    serah: ticked.map(({ key }) => key),
+    ...(wrong?.collector && { [`pengambil.${wrong.key}`]: wrong.collector }),
+  }
+  const page = { halaman: asked.halaman ?? '1' }
+  const all =
+    wrong || open.every(({ isUsual }) => !isUsual)
+      ? ''
+      : payoutAddress(asked, 'tunai', { ...page, semua: 'ya' })
+  return (
+    <>
+      {typed && <Errors errors={typed.errors} rows={open} />}
+      {open.length > 0 ? (
+        <TickForm
+          rows={open}
+          typed={{ body, errors: typed?.errors ?? {} }}
+          all={all}
+          isCorrection={Boolean(wrong)}
+        />
+      ) : (
+        <p class="note">{say('salur.tanpa_sisa')}</p>
+      )}
+      <NameList title={say('salur.sudah')} names={done} />
+      <p class="links">
+        {hasMore && (
+          <a href={payoutAddress(asked, 'tunai', { halaman: String(Number(page.halaman) + 1) })}>
+            {say('anggaran.berikutnya')}
+          </a>
+        )}
+        {!wrong && open.length + done.length > 0 && (
+          <a href={payoutAddress(asked, 'tanda-terima.pdf')}>
+            {say(isPrinted ? 'salur.salinan_daftar' : 'salur.cetak_ini')}
+          </a>
+        )}
+      </p>
+    </>
+  )
+}
+
+function Errors({ errors, rows }: { errors: FieldFaults; rows: readonly TickRow[] }): VNode {
+  return (
+    <div class="card problem" role="alert">
+      <p>{say('salur.belum_disimpan')}</p>
+      {Object.entries(errors).map(([name, fault]) => {
+        const place = name === 'tanggal_serah' ? say(name) : rows.find(({ key }) => key === name)?.nama
+        return (
+          <p>
+            <Marked text={[place, sayFault(fault)].filter(Boolean).join(': ')} />
+          </p>
+        )
+      })}
+    </div>
+  )
+}
+
+function TickForm(props: {
+  rows: readonly TickRow[]
+  typed: Typed
+  all: string
+  isCorrection: boolean
+}): VNode {
+  const { rows, typed, all, isCorrection } = props
+  const { peristiwa_id, tanggal_serah } = typed.body
+  return (
+    <form method="post" class="card ticks">
+      <input type="hidden" name="peristiwa_id" value={String(peristiwa_id)} />
+      <fieldset class="field">
+        <legend>{say(isCorrection ? 'salur.yang_benar' : 'salur.siapa')}</legend>
+        <span class="hint">{say(isCorrection ? 'salur.yang_benar.petunjuk' : 'salur.siapa.petunjuk')}</span>
+        {all && (
+          <p>
+            <a class="button quiet" href={all}>
+              {say('tandai_semua')}
+            </a>
+          </p>
+        )}
+        <ul class="named">
+          {rows.map((row) => (
+            <Row row={row} typed={typed} isOpen={isCorrection} />
+          ))}
+        </ul>
+      </fieldset>
+      <div class="field">
+        <label for="tanggal_serah">{say('tanggal_serah')}</label>
+        <input type="date" id="tanggal_serah" name="tanggal_serah" value={String(tanggal_serah ?? '')} />
+      </div>
+      <button class="send">{say(isCorrection ? 'salur.simpan_ralat' : 'recordTunai')}</button>
+    </form>
+  )
+}
+
+function Row({ row, typed, isOpen }: { row: TickRow; typed: Typed; isOpen: boolean }): VNode {
+  const { key } = row
+  const has = (name: string): boolean => [typed.body[name] ?? []].flat().includes(key)
+  const [field, error] = [`pengambil.${key}`, typed.errors[key]]
+  const collector = String(typed.body[field] ?? '')
+  return (
+    <li>
+      <label class="pilih">
+        <input type="checkbox" name="serah" value={key} checked={has('serah')} /> <NameText {...row} />
+      </label>
+      {error && <strong class="galat">{sayFault(error)}</strong>}
+      <details open={isOpen || has('tidak') || collector !== ''}>
+        <summary>{say('salur.lain')}</summary>
+        <label class="pilih">
+          <input type="checkbox" name="tidak" value={key} checked={has('tidak')} />{' '}
+          {say('hasil_tunai.tidak_diambil')}
+        </label>
+        <label for={field}>{say('nama_pengambil')}</label>
+        <input type="text" id={field} name={field} value={collector} maxLength={LONGEST_COLLECTOR} />
+      </details>
+    </li>
+  )
+}

@@ -1,0 +1,125 @@
+import type { FastifyInstance } from 'fastify'
+import { Type } from 'typebox'
+import { type Act, runAct } from '../../../platform/audit/act.ts'
+import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { requireRole } from '../../../platform/http/session.ts'
+import type { FieldFaults } from '../../../platform/lib/fields/field-fault.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { findAnggaran } from '../../../core/kepesertaan/anggaran.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import { type Meant, PAYOUT_PARAMS, PAYOUT_PATH, PAYOUT_QUERY, payoutAddress } from '../export-tahap.ts'
+import { getState, OWNERS, refuse, type State } from '../own-anggaran.ts'
+import { findOpened, mayPay } from '../read-payable.ts'
+import { recordTunai, type Said } from '../record-tunai.ts'
+import { programAddress } from '../../program/look-program.ts'
+import type { FormBody } from '../../../core/perkara/office/form-state.ts'
+import { addPage, sendPage } from '../../../platform/http/add-page.ts'
+import type { TicksAsked } from './read-ticks.ts'
+import { showTicks } from './tick-page.tsx'
+import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
+
+const path = `${PAYOUT_PATH}/tunai`
+const params = Type.Object(PAYOUT_PARAMS)
+const query = Type.Object({
+  ...PAYOUT_QUERY,
+  halaman: Type.Optional(Type.String({ pattern: '^[1-9][0-9]{0,3}$' })),
+  semua: Type.Optional(Type.Literal('ya')),
+  ralat: Type.Optional(Type.String({ pattern: '^[0-9a-f.-]{44}$' })),
+})
+const Form = Type.Object({ peristiwa_id: Uuid }, { additionalProperties: true })
+const COLLECTOR = 'pengambil.'
+
+/** /petugas/program/:program/tahap/:periode/tunai: the form of `recordTunai` for a whole round, with what earlier ones carry. */
+export function addTickPages(scope: FastifyInstance, deps: PageDeps): void {
+  addPage(scope, deps, {
+    path,
+    peran: OWNERS,
+    params,
+    query,
+    async show(act, request) {
+      const asked = { ...request.query, ...request.params }
+      return showTicks(act, deps, await getRound(act, asked), asked)
+    },
+  })
+  scope.post(path, { schema: { params, querystring: query, body: Form } }, async (request, reply) => {
+    const actor = requireRole(request, OWNERS)
+    const asked = { ...(request.query as object), ...(request.params as object) } as TicksAsked
+    const body = request.body as FormBody
+    try {
+      await runAct(deps, actor, (act) => takeTicks(act, asked, body))
+    } catch (problem) {
+      if (!(problem instanceof Problem) || problem.code !== 'masukan.tidak_sah') throw problem
+      const typed = { body, errors: problem.fields ?? {} }
+      return sendPage(reply, deps, {
+        show: async (act) => showTicks(act, deps, await getRound(act, asked), asked, typed),
+      })
+    }
+    const { program, periode, desa } = asked
+    const next = desa ? payoutAddress({ program, periode }, 'tunai') : programAddress(program, { periode })
+    return sendAnswer(reply, redirectAnswer(next))
+  })
+}
+
+async function getRound(
+  act: Act,
+  { program, periode, daftar }: Meant,
+): Promise<{ state: State; tahap: number }> {
+  const anggaran = await findAnggaran(act, program)
+  const state = anggaran && mayPay(act, anggaran, daftar !== undefined) ? await getState(act, anggaran) : null
+  const tahap = state && findOpened(state, periode)
+  if (!state || !tahap) throw new Problem('halaman.tidak_ada')
+  return { state, tahap }
+}
+
+/** Takes the act once for each round that the ticks are about. */
+async function takeTicks(act: Act, asked: TicksAsked, body: FormBody): Promise<void> {
+  const { anggaran_id } = (await getRound(act, asked)).state.anggaran
+  const ticks = readForm(body)
+  if (ticks.length === 0) throw refuse('serah', 'galat.tunai_kosong')
+  for (const [periode, own] of Map.groupBy(ticks, ({ key }) => key.split('.')[0] ?? '')) {
+    const sent = {
+      peristiwa_id: uuidFrom(String(body['peristiwa_id']), periode),
+      anggaran_id,
+      periode,
+      tanggal_serah: body['tanggal_serah'],
+      penerima_tunai: own.map(({ said }) => said),
+      ...(asked.ralat && { ralat_tunai: true }),
+    }
+    await recordTunai.call(act, sent).catch((problem: unknown) => {
+      if (!(problem instanceof Problem) || !problem.fields) throw problem
+      throw new Problem(problem.code, problem.data, undefined, placeFaults(problem.fields, own))
+    })
+  }
+}
+
+interface FormTick {
+  key: string
+  said: Said
+}
+
+/** "Not collected" counts also beside a tick, which "tick all" may have set. */
+function readForm(body: FormBody): FormTick[] {
+  const keysOf = (name: string): string[] => [body[name] ?? []].flat().map(String)
+  const collectorOf = (key: string): string => String(body[COLLECTOR + key] ?? '').trim()
+  const absent = new Set(keysOf('tidak'))
+  const keys = absent.union(new Set(keysOf('serah')))
+  for (const name of Object.keys(body).filter((one) => one.startsWith(COLLECTOR))) {
+    const key = name.slice(COLLECTOR.length)
+    if (collectorOf(key) !== '' && !keys.has(key)) throw refuse(key, 'galat.tunai_centang')
+  }
+  return [...keys].map((key) => ({
+    key,
+    said: {
+      tercantum_id: key.split('.')[1] ?? '',
+      hasil_tunai: absent.has(key) ? 'tidak_diambil' : 'diserahkan',
+      ...(collectorOf(key) !== '' && { nama_pengambil: collectorOf(key) }),
+    },
+  }))
+}
+
+function placeFaults(faults: FieldFaults, ticks: readonly FormTick[]): FieldFaults {
+  return Object.fromEntries(
+    Object.entries(faults).map(([name, fault]) => [ticks[Number(name.split('.')[1])]?.key ?? name, fault]),
+  )
+}

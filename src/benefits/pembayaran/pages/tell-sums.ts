@@ -1,0 +1,81 @@
+import { bahasaShown, say } from '../../../platform/lib/language.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
+import type { Anggaran } from '../../../core/kepesertaan/anggaran.ts'
+import { countUnsettled, hasReport, type Sums } from '../reconcile/sum-totals.ts'
+import { formatRupiah } from '../reconcile/tell-findings.ts'
+
+export interface Tile {
+  title: string
+  value: string
+  hints: readonly string[]
+}
+
+/** A longer amount does not fit a tile on a telephone. */
+const EXACT_BELOW = 1e7
+const ROUNDED = { notation: 'compact', compactDisplay: 'long', maximumFractionDigits: 2 } as const
+const UNSETTLED = ['belum', 'sebagian', 'tidak_diambil', 'gagal', 'dikembalikan', 'ditahan'] as const
+
+/** "Rp600.000", "Rp892,8 juta". */
+export function formatShort(jumlah: number): string {
+  if (jumlah < EXACT_BELOW) return formatRupiah(jumlah)
+  return say('buku.rupiah_bulat', { jumlah: formatAngka(bahasaShown(), jumlah, ROUNDED) })
+}
+
+export function tellBudget({ pagu, jumlah_tahap, mendadak }: Anggaran, committed: number): Tile {
+  const hints = [
+    ...(mendadak ? [] : [say('buku.jumlah_tahap', { jumlah: jumlah_tahap })]),
+    ...(committed > 0 ? [say('anggaran.terikat_sk', { rupiah: formatShort(committed) })] : []),
+  ]
+  return { title: say('buku.anggaran'), value: formatShort(pagu), hints }
+}
+
+/** For a programme without a budget here. `isExpected`: a ministry elsewhere decides what is owed. */
+export function tellOwed(sums: Sums, kuota: number | null, isExpected: boolean): Tile {
+  const isEstimate = sums.places > 0 && sums.unknown === 0 && (isExpected || sums.expected > 0)
+  const known = sums.unknown > 0 ? say('buku.tidak_diketahui') : formatShort(sums.owed)
+  return {
+    title: say('buku.hak_penerima'),
+    value: sums.places === 0 ? say('buku.tanpa_hitungan') : known,
+    hints: [
+      ...(isEstimate ? [say('buku.perkiraan')] : []),
+      ...(sums.unknown > 0 ? [say('buku.tanpa_nilai')] : []),
+      kuota === null ? say('buku.tanpa_kuota') : say('buku.kuota', { jumlah: kuota }),
+    ],
+  }
+}
+
+/** What has reached those who are owed. The excess stands apart. */
+export function tellPaid(sums: Sums, pagu?: number, format = formatShort): Tile {
+  const title = say('buku.tersalur')
+  if (!hasReport(sums)) return { title, value: say('buku.tanpa_laporan'), hints: [] }
+  const reached = sums.paid - sums.excess
+  const hints = [
+    ...(pagu ? [say('buku.dari_anggaran', { persen: Math.floor((100 * reached) / pagu) })] : []),
+    ...(sums.excess > 0 ? [say('buku.lebih', { jumlah: format(sums.excess) })] : []),
+  ]
+  return { title, value: format(reached), hints }
+}
+
+/** What no report mentions may have been paid, so it is called unreported. */
+export function tellOutstanding(sums: Sums, format = formatShort): Tile {
+  const unsettled = countUnsettled(sums)
+  const unreported = unsettled === sums.belum ? 'buku.belum_lapor' : 'buku.belum_keduanya'
+  const title = say(sums.belum > 0 ? unreported : 'buku.belum')
+  if (sums.places === 0) return { title, value: say('buku.tanpa_hitungan'), hints: [] }
+  const isUnknown = sums.unknown > 0 && unsettled > 0
+  const states = UNSETTLED.filter((state) => sums[state] > 0)
+  return {
+    title,
+    value: isUnknown ? say('buku.tidak_diketahui') : format(sums.outstanding),
+    hints: states.map((state) => say(`buku.keadaan.${state}`, { jumlah: sums[state] })),
+  }
+}
+
+export function tellReturned(sums: Sums): Tile {
+  const known = sums.returned === 0 && sums.dikembalikan > 0 ? say('buku.tidak_diketahui') : undefined
+  return {
+    title: say('buku.dikembalikan'),
+    value: hasReport(sums) ? (known ?? formatShort(sums.returned)) : say('buku.tanpa_laporan'),
+    hints: [],
+  }
+}

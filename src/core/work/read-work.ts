@@ -1,0 +1,50 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
+import type { Reader, Work, WorkItem } from './work.ts'
+import { PIHAK_OF } from '../../platform/db/installation/pihak.ts'
+import { MOST_COUNTED } from '../petugas/home.ts'
+
+/** The open items of one source, the earliest due date first. */
+export interface OpenWork {
+  work: Work
+  items: readonly WorkItem[]
+}
+
+/** The sources with open items that this officer owns, or supervises without owning them. */
+export async function readWork(act: Act, sources: readonly Work[], reader: Reader): Promise<OpenWork[]> {
+  const open: OpenWork[] = []
+  for (const work of sources.filter((one) => findReader(act, one) === reader)) {
+    const items = await readItems(act, work, reader)
+    if (countItems(items) > 0) open.push({ work, items })
+  }
+  return open
+}
+
+function findReader({ actor, luar }: Act, { owners, whenLate, tanpa, dengan }: Work): Reader | null {
+  if (actor.isWaiting || actor.ditelaah || luar.some((pihak) => pihak === PIHAK_OF[actor.peran])) return null
+  if ((tanpa && !luar.includes(tanpa)) || (dengan && luar.includes(dengan))) return null
+  if (owners.includes(actor.peran)) return 'owner'
+  return whenLate.includes(actor.peran) ? 'supervisor' : null
+}
+
+/** A query is read only up to the counting limit. */
+export async function readItems(act: Act, work: Work, reader: Reader = 'owner'): Promise<WorkItem[]> {
+  const waiting = work.waiting(act, reader)
+  if (waiting instanceof Promise) return (await waiting).filter(({ jumlah }) => jumlah !== 0).sort(byDue)
+  const first = sql<WorkItem>`select * from (${waiting}) w order by due limit ${sql.lit(MOST_COUNTED)}`
+  return (await first.execute(act.tx)).rows
+}
+
+export function countItems(items: readonly Pick<WorkItem, 'jumlah'>[]): number {
+  return sumBy(items, ({ jumlah = 1 }) => jumlah)
+}
+
+/** What has no deadline comes last. */
+export function byDue(a: Pick<WorkItem, 'due'>, b: Pick<WorkItem, 'due'>): number {
+  return (a.due?.getTime() ?? Number.MAX_VALUE) - (b.due?.getTime() ?? Number.MAX_VALUE)
+}
+
+export function isLate({ due }: Pick<WorkItem, 'due'>, now: Date): boolean {
+  return due !== null && due <= now
+}
