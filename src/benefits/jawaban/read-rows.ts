@@ -1,23 +1,20 @@
 import type { FieldFault } from '../../platform/lib/fields/field-fault.ts'
 import { hasLostDigits, readCodeCell } from '../../platform/lib/formats/table/cell-values.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
-import {
-  type Account,
-  countRow,
-  createAccount,
-  tellAccount,
-} from '../../platform/lib/formats/table/table-account.ts'
+import { tellAccount } from '../../platform/lib/formats/table/table-account.ts'
 import { type Head, HEAD_WITHIN, placesOf } from '../../platform/lib/formats/table/table-head.ts'
 import { say } from '../../platform/lib/language.ts'
 import { isWellFormed, readDigits } from '../../platform/lib/fields/nik.ts'
-import { readFilled } from '../../platform/lib/formats/table/table-walk.ts'
 import { readCell, readOptionalCell } from '../../core/penduduk/cells/cell.ts'
 import { refuseFile, requireAnswered } from '../../core/table/read-table.ts'
 import { sayColumn, UNREAD } from '../../core/table/table-columns.ts'
-import { type WalkedSheet, walkSheets, SET_ASIDE } from '../../core/table/table-gather.ts'
+import { type OpenedSheet, openSheet } from '../../core/table/table-gather.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import { wordParameter, wordReader } from '../../core/table/table-words.ts'
 import { findOrder } from '../../core/table/table-cells.ts'
+import { SET_ASIDE, type SheetWalk, UNREAD_SHEET, walkTable } from '../../core/table/table-walk.ts'
+import { RowTally } from '../../core/table/table-tally.ts'
+import type { LaidSheet } from '../../core/table/table-layout.ts'
 import { findKolom } from '../../intake/impor/read/layout/column-names.ts'
 import { DTKS } from '../penetapan/rule.ts'
 import { answerTable, type Column, wrongFile, findProgram } from './answer-table.ts'
@@ -43,7 +40,6 @@ interface Pass {
   reading: Reading<Column>
   scope: Pick<Jawaban, 'program' | 'cakupan' | 'tanggal'>
   layout: Layout
-  account: Account
   /** The rows whose NIK or card number a spreadsheet has damaged, and what is wrong with the first. */
   damaged: { rows: number; galat?: FieldFault }
 }
@@ -63,45 +59,44 @@ export async function* readRows(
 ): AsyncGenerator<Row[]> {
   const kind = answerTable(scope)
   requireAnswered(reading, kind)
-  const account = createAccount(reading.survey.file.format)
+  const tally = new RowTally()
+  const notes: string[] = []
   const damaged: Pass['damaged'] = { rows: 0 }
   try {
-    for (const walked of walkSheets(reading, account)) {
-      const { one, head } = walked
-      if (head) yield* readSheet(walked, head, { reading, scope, layout, account, damaged })
-      else if ((await mayListPeople(readFilled(one.sheet), account)) || one.head?.names.some(Boolean))
-        layout.lembar.push(one.sheet.nama)
-    }
+    yield* walkTable(reading.survey.sheets, tally, (one): SheetWalk<Row> => {
+      const opened = openSheet(one, reading, notes)
+      return opened ? readSheet(opened, { reading, scope, layout, damaged }) : passSheet(one, layout)
+    })
   } catch (error) {
     refuseFile(kind, error)
   }
   // a few are rows that are not understood; so many show that the file was saved again
-  if (damaged.galat && damaged.rows * 2 >= (account.rows.isi ?? 0)) throw wrongFile(damaged.galat)
-  layout.rincian = [...tellAccount(account), ...tellAnswered(reading)]
+  if (damaged.galat && damaged.rows * 2 >= (tally.rows.isi ?? 0)) throw wrongFile(damaged.galat)
+  layout.rincian = [...tellAccount(tally.toAccount(reading.survey, [], notes)), ...tellAnswered(reading)]
 }
 
-async function* readSheet(
-  walked: WalkedSheet<Column>,
-  head: Head<Column>,
-  pass: Pass,
-): AsyncGenerator<Row[]> {
-  const { layout, account } = pass
-  const readRow = readerOf(checkHead(head, pass.scope.program), walked.forAll.status, pass)
-  const unheaded = new Set<number>()
-  for await (const records of readFilled(walked.one.sheet))
-    yield records.flatMap((record) => {
-      const kind = walked.fateOf(record)
-      const aside = SET_ASIDE.find((one) => one === kind)
+function readSheet({ head, forAll, fateOf }: OpenedSheet<Column>, pass: Pass): SheetWalk<Row> {
+  const readRow = readerOf(checkHead(head, pass.scope.program), forAll.status, pass)
+  let row: Row | null = null
+  return {
+    isRead: true,
+    fateOf(record) {
+      const fate = fateOf(record)
+      const isData = fate === 'isi' || SET_ASIDE.includes(fate)
       // the end of a cut file can look like anything
-      const row = kind === 'isi' || aside || record.isCut ? readRow(record) : null
-      if (!row) return countRow(account, kind === 'isi' || aside ? 'catatan' : kind, record) ?? []
-      countRow(account, aside ?? 'isi', record)
-      for (const [n, cell] of record.cells.entries())
-        if (!head.headings[n] && !head.names[n] && cell.trim() !== '') unheaded.add(n)
+      row = isData || record.isCut ? readRow(record) : null
+      if (isData) return row ? fate : 'catatan'
+      return row ? 'isi' : fate
+    },
+    take({ cells }, fate) {
+      if (!row) return null
+      for (const [n, cell] of cells.entries())
+        if (!head.headings[n] && !head.names[n] && cell.trim() !== '')
+          addOnce(pass.layout.tidak_dibaca, `kolom ke-${n + 1} (tanpa judul)`)
       // its people are named, so a complete list does not stop them as absent
-      return aside ? { ...row, mark: 'menunggu' as const, kata: '', desil: '' } : row
-    })
-  layout.tidak_dibaca.push(...[...unheaded].map((n) => `kolom ke-${n + 1} (tanpa judul)`))
+      return fate === 'isi' ? row : { ...row, mark: 'menunggu', kata: '', desil: '' }
+    },
+  }
 }
 
 /** What the sender said beyond the columns, for the second officer. It is stored in clear, so without the words, which may name somebody. */
@@ -119,16 +114,11 @@ function tellAnswered({ wanted, columns, answers }: Reading<Column>): string[] {
   return forAll ? [say('tabel.jawaban.semua', { arti: labelOf('status', forAll) }), ...words] : words
 }
 
-/** Counts a sheet that is not read. A short cover without numbers is not about people. */
-async function mayListPeople(batches: AsyncIterable<FileRecord[]>, account: Account): Promise<boolean> {
-  let rows = 0
-  let hasNumber = false
-  for await (const records of batches) {
-    rows += records.length
-    for (const record of records) countRow(account, 'lembar_lain', record)
-    hasNumber ||= records.some(({ cells }) => cells.some((cell) => /(\d[ .]?){11}|\dE\+?\d/i.test(cell)))
-  }
-  return hasNumber || rows > HEAD_WITHIN
+/** Names a sheet that is not read. A short cover without numbers is not about people. */
+function passSheet({ sheet, head, sample }: LaidSheet, layout: Layout): SheetWalk<never> {
+  const hasNumber = sample.some(({ cells }) => cells.some((cell) => /(\d[ .]?){11}|\dE\+?\d/i.test(cell)))
+  if (hasNumber || sample.length > HEAD_WITHIN || head?.names.some(Boolean)) layout.lembar.push(sheet.nama)
+  return UNREAD_SHEET
 }
 
 /** The head without the columns that only repeat a meaning. Problem masukan.tidak_sah. */

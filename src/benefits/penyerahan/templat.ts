@@ -3,16 +3,16 @@ import { Type } from 'typebox'
 import { type Act, getFileStore } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { findKolom } from '../../intake/impor/read/layout/column-names.ts'
 import { explainFault } from '../../platform/lib/formats/table/table-fault.ts'
 import { findLayout } from '../../platform/lib/formats/table/named-layout.ts'
 import { readFirstRecords } from '../../platform/lib/formats/table/table-head.ts'
-import { openTable } from '../../platform/lib/formats/table/table-walk.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { KEGIATAN_PENGESAHAN, type KegiatanPengesahan, nameOfKegiatan } from '../pengesahan/pengesahan.ts'
+import { openTableFile, sourceOf } from '../../platform/lib/formats/table/table-file.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { FileField, KodeKabkota, TABLE_FILES } from '../../core/perkara/fields.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
+import { findKolom } from '../../intake/impor/read/layout/column-names.ts'
+import { KEGIATAN_PENGESAHAN, type KegiatanPengesahan, nameOfKegiatan } from '../pengesahan/pengesahan.ts'
 import { requirePenyerah } from './assign-penyerahan.ts'
 import { DATE_COLUMNS, headingOf, TEMPLAT_COLUMNS, type TemplatColumn } from './columns.ts'
 import { DATE_FORMS } from './date-form.ts'
@@ -91,7 +91,7 @@ async function readHeadings(bytes: Buffer | null): Promise<string[]> {
 }
 
 async function readStart(bytes: Buffer) {
-  const { sheets } = await openTable(bytes, findKolom)
+  const { sheets } = await openTableFile(sourceOf(bytes), (cells) => cells.filter(findKolom).length)
   const sheet = sheets.find(({ isHidden }) => !isHidden)
   return sheet ? readFirstRecords(sheet) : []
 }

@@ -3,7 +3,6 @@ import { test } from 'node:test'
 import ExcelJS from 'exceljs'
 import fc from 'fast-check'
 import { Problem } from '../../platform/lib/problem.ts'
-import { createAccount } from '../../platform/lib/formats/table/table-account.ts'
 import { isOpenQuestion } from '../../platform/lib/formats/table/table-question.ts'
 import { walkRows } from './table-gather.ts'
 import { chooseReading } from './table-reading.ts'
@@ -163,13 +162,9 @@ test('a page asks about the rows under a title, and leaves out exactly those', a
     [[], [['B. Belum diambil'], ['Desa Lain']]],
   )
   let amounts = ''
-  await walkRows(
-    chooseReading(survey, wanted, { 'bagian.3': 'tidak' }),
-    createAccount('csv'),
-    ({ cells }) => {
-      amounts += cells['jumlah']
-    },
-  )
+  await walkRows(chooseReading(survey, wanted, { 'bagian.3': 'tidak' }), [], ({ cells }) => {
+    amounts += cells['jumlah']
+  })
   assert.equal(amounts, '13')
 })
 
@@ -229,5 +224,11 @@ test('a page asks about a column whose cells look like one that the door reads',
 test('under unknown headings, a first person without a NIK is not taken for the head', async () => {
   const text = `DAFTAR\nOrang,Nomor,Kampung\nSiti,belum ada,Cibiru\nUjang,${NIK},Cibiru\n`
   const { headings, sheets } = await surveyTable(Buffer.from(text), { columns: ['nik'] })
-  assert.deepEqual([headings, sheets[0]?.rows], [['Orang', 'Nomor', 'Kampung'], 2])
+  assert.deepEqual([headings, sheets[0]?.tally.seen], [['Orang', 'Nomor', 'Kampung'], 2])
+})
+
+test('a later table with the same columns in another order is read by its own head', async () => {
+  const lines = ['nik,jumlah,umur', `${NIK},1,70`, 'No KTP,Umur,Jumlah', `${NIK},80,2`]
+  const { rows, account } = await read([...lines, ...lines].join('\n'))
+  assert.deepEqual([rows.map(({ jumlah }) => jumlah).join(), account.rows], ['1,2,1,2', { judul: 4, isi: 4 }])
 })

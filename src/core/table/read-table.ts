@@ -1,6 +1,6 @@
 import type { FieldFault } from '../../platform/lib/fields/field-fault.ts'
 import { type Act, getFileStore } from '../../platform/audit/act.ts'
-import { type Account, createAccount } from '../../platform/lib/formats/table/table-account.ts'
+import type { Account } from '../../platform/lib/formats/table/table-account.ts'
 import { CsvFault } from '../../platform/lib/formats/csv/csv-splitter.ts'
 import { explainFault } from '../../platform/lib/formats/table/table-fault.ts'
 import { TableProblem } from '../../platform/lib/formats/table/table-problem.ts'
@@ -94,8 +94,8 @@ export async function visitRows<C extends string>(
   visit: (row: ReadRow<C>, found: FoundRow<C> | null) => void,
 ): Promise<Omit<ReadTable<C>, 'rows'>> {
   requireAnswered(reading, kind)
-  const account = createAccount(reading.survey.file.format)
-  const readCells = cellReader(reading, rules.kinds ?? {}, account)
+  const notes: string[] = []
+  const readCells = cellReader(reading, rules.kinds ?? {}, notes)
   const wrong: WrongRow[] = []
   const take = ({ baris, lembar, cells, faults }: Judged<C>, found: FoundRow<C> | null): void => {
     const at = `${kind.field}${lembar && `.@${lembar.replaceAll('.', ' ')}`}.${baris - 1}`
@@ -103,7 +103,7 @@ export async function visitRows<C extends string>(
     else visit({ ...cells, at, baris, lembar }, found)
   }
   const held: Judged<C>[] = []
-  await walkRows(reading, account, (found) => {
+  const account = await walkRows(reading, notes, (found) => {
     const cells = readCells(found)
     const all = new Map<C, FieldFault>()
     rules.check(cells, (column, galat) => all.set(column, galat), found.has)

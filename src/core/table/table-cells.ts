@@ -6,7 +6,6 @@ import {
   readNumberCell,
   oncePerCell,
 } from '../../platform/lib/formats/table/cell-values.ts'
-import type { Account } from '../../platform/lib/formats/table/table-account.ts'
 import { say } from '../../platform/lib/language.ts'
 import { formatTanggal } from '../../platform/lib/words/format.ts'
 import type { ChosenColumn } from '../../platform/lib/formats/table/table-reading.ts'
@@ -32,7 +31,7 @@ const TEXT_FORMULA = /^="(.*)"$/
 export function cellReader<C extends string>(
   reading: Chosen<C>,
   kinds: Partial<Record<C, CellKind>>,
-  { notes }: Account,
+  notes: string[],
 ): (row: FoundRow<C>) => Record<C, string> {
   const dated = reading.columns.filter(({ sebagai }) => sebagai !== '' && kinds[sebagai] === 'date')
   const names = dated.map(({ sebagai }) => sebagai)

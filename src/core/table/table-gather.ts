@@ -1,14 +1,7 @@
 import type { FieldFault } from '../../platform/lib/fields/field-fault.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
-import {
-  type Account,
-  countRow,
-  type RowFate,
-  createAccount,
-} from '../../platform/lib/formats/table/table-account.ts'
+import type { Account, RowFate } from '../../platform/lib/formats/table/table-account.ts'
 import { type Head, placesOf } from '../../platform/lib/formats/table/table-head.ts'
-import { readFilled } from '../../platform/lib/formats/table/table-walk.ts'
-import { sum } from '../../platform/lib/sum.ts'
 import type { LeftOut } from '../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../platform/lib/language.ts'
 import { readCell, readOptionalCell } from '../penduduk/cells/cell.ts'
@@ -16,12 +9,12 @@ import { listColumns, namer } from './table-columns.ts'
 import { lackingOn, namesOn, type Reading } from './table-reading.ts'
 import { READ, SKIP, AGREEING } from './table-sheets.ts'
 import { isStruck, type SurveyedSheet } from './table-survey.ts'
-import { NO_HEAD } from './table-layout.ts'
 import { rowSifter } from './table-splits.ts'
 import { RowTally } from './table-tally.ts'
 import { sectionParameter } from './table-titles.ts'
 import { type Section, sectionFollower } from './table-sections.ts'
 import { wordReader } from './table-words.ts'
+import { type FateOf, type SheetWalk, UNREAD_SHEET, walkTable } from './table-walk.ts'
 
 const MOST_NAMED = 20
 
@@ -41,55 +34,36 @@ export interface FoundRow<C extends string> extends RowPlace {
   faults: [column: C, galat: FieldFault][]
 }
 
-/** A sheet in one pass. `head` has the columns as they were chosen; null: the sheet is not read. */
-export interface WalkedSheet<C extends string> {
-  one: SurveyedSheet<C>
-  head: Head<C> | null
+/** A sheet that is read, in one pass. `head` has the columns as they were chosen. */
+export interface OpenedSheet<C extends string> extends SheetWalk<never> {
+  head: Head<C>
   /** What the sender gave for the columns that it lacks. */
   forAll: Partial<Record<C, string>>
-  /** What becomes of a record. Call it for all, in their order. */
-  fateOf(this: void, record: FileRecord): RowFate
 }
 
-/** Every sheet in turn. The caller counts a sheet's records in the account before it takes the next. */
-export function* walkSheets<C extends string>(
-  reading: Reading<C>,
-  account: Account = createAccount(reading.survey.file.format),
-): Generator<WalkedSheet<C>> {
-  for (const one of reading.survey.sheets) {
-    const { sheet } = one
-    const head =
-      one.head && reading.sheets.includes(one) ? { ...one.head, names: namesOn(one, reading) } : null
-    const forAll: Partial<Record<C, string>> = {}
-    for (const column of head ? lackingOn(one, reading) : [])
-      forAll[column] = reading.answers[`semua.${column}`] ?? ''
-    const before = sum(Object.values(account.rows))
-    const walked = { one, head, forAll }
-    yield { ...walked, fateOf: head ? fateJudge(walked, reading, account.notes) : () => 'lembar_lain' }
-    const rows = sum(Object.values(account.rows)) - before
-    account.sheets.push({ nama: sheet.nama, rows, isHidden: sheet.isHidden, isRead: head !== null })
-  }
-}
-
-/** The fates of rows that are about somebody, and are not read. */
-export const SET_ASIDE: readonly RowFate[] = ['bagian_lain', 'tersembunyi', 'dicoret', 'disaring']
-
-/** Returns a sheet's `fateOf`. `notes` gets a sentence for each title whose rows are left out. */
-export function fateJudge<C extends string>(
-  { one, forAll }: Pick<WalkedSheet<C>, 'one' | 'forAll'>,
+/** Null for a sheet that is not read. `notes` gets a sentence for each title whose rows are left out. */
+export function openSheet<C extends string>(
+  one: SurveyedSheet<C>,
   reading: Reading<C>,
   notes: string[] = [],
-): (record: FileRecord) => RowFate {
+): OpenedSheet<C> | null {
+  if (!one.head || !reading.sheets.includes(one)) return null
+  const head = { ...one.head, names: namesOn(one, reading) }
+  const forAll: Partial<Record<C, string>> = {}
+  for (const column of lackingOn(one, reading)) forAll[column] = reading.answers[`semua.${column}`] ?? ''
+  return { isRead: true, head, forAll, fateOf: fateJudge(one, reading, forAll, notes) }
+}
+
+export function fateJudge<C extends string>(
+  one: SurveyedSheet<C>,
+  reading: Reading<C>,
+  forAll: Partial<Record<C, string>> = {},
+  notes: string[] = [],
+): FateOf {
   const { answers, wanted, survey } = reading
   const names = namesOn(one, reading)
-  // with the survey's head, so that the sections are those that were asked about
-  const follow = sectionFollower(one.head ?? NO_HEAD, one, wanted, names)
-  const sift = rowSifter(
-    answers,
-    { readsHidden: answers['tersembunyi'] !== SKIP, isStruck },
-    names,
-    one.places,
-  )
+  const marks = { readsHidden: answers['tersembunyi'] !== SKIP, isStruck }
+  const sift = rowSifter(answers, marks, names, one.places)
   const readWord = wordReader(answers)
   const isOut = (column: C | '' = '', cell = ''): boolean =>
     readOptionalCell(cell) !== '' && (wanted.isOut?.(column, readWord(column, readCell(cell))) ?? false)
@@ -106,59 +80,60 @@ export function fateJudge<C extends string>(
     }
     return true
   }
-  return (record) => {
-    const { kind, section } = follow(record)
-    if (kind !== 'isi') return kind === 'kosong' ? 'catatan' : kind
-    return section.text !== '' && isHeld(section, record) ? 'bagian_lain' : sift(record)
-  }
+  return sectionFollower(one, wanted, names, (record, section) =>
+    section.text !== '' && isHeld(section, record) ? 'bagian_lain' : sift(record),
+  )
 }
 
 /** For the sender's page. Of a sheet that is read as a stream, only the beginning counts. */
 export async function findLeftOut(reading: Reading): Promise<LeftOut> {
   const tally = new RowTally()
   const nameCard = namer({ columns: ['no_kk'] })
-  for (const { one, fateOf } of walkSheets(reading)) {
+  const { sampleRows = Infinity } = reading.wanted
+  const pass = walkTable(reading.survey.sheets, tally, (one) => ({
+    ...(openSheet(one, reading) ?? UNREAD_SHEET),
     // a card that the door does not read is no NIK that was missed
-    const counted = namesOn(one, reading).map((name, n) => name || nameCard(one.head?.headings[n] ?? ''))
-    for await (const batch of readFilled(one.sheet)) {
-      for (const record of batch) tally.see(fateOf(record), record, one.sheet.nama, counted)
-      if (one.isSample && (batch.at(-1)?.baris ?? 0) > (reading.wanted.sampleRows ?? Infinity)) break
-    }
-  }
+    names: namesOn(one, reading).map((name, n) => name || nameCard(one.head?.headings[n] ?? '')),
+    endsAt: () => one.tally.isSample && (tally.sheets.at(-1)?.rows ?? 0) > sampleRows,
+  }))
+  await Array.fromAsync(pass)
   return tally.leftOut
 }
 
-/** Gives `visit` each row of data of the sheets that are read, and accounts for all others. Throws as `openTableFile`. */
+/** Gives `visit` each row of data of the sheets that are read, and accounts for all others. Throws as `laySheets`. */
 export async function walkRows<C extends string>(
   reading: Reading<C>,
-  account: Account,
+  notes: string[],
   visit: (row: FoundRow<C>) => void,
-): Promise<void> {
-  for (const walked of walkSheets(reading, account)) {
-    const { sheet } = walked.one
-    const take = walked.head && rowTaker(walked, walked.head, reading, account)
-    for await (const batch of readFilled(sheet))
-      for (const record of batch) {
-        const fate = walked.fateOf(record)
-        countRow(account, fate, record)
-        if (take && fate === 'isi') visit(take(record))
-        if ((fate === 'dicoret' || fate === 'disaring') && (account.rows[fate] ?? 0) <= MOST_NAMED)
-          account.notes.push(
-            `Baris ${record.baris}${sheet.nama && ` (${sheet.nama})`} ${fate}, dan tidak dibaca.`,
-          )
-      }
-  }
+): Promise<Account> {
+  const tally = new RowTally()
+  const pass = walkTable(reading.survey.sheets, tally, (one): SheetWalk<never> => {
+    const opened = openSheet(one, reading, notes)
+    if (!opened) return UNREAD_SHEET
+    const { nama } = one.sheet
+    const readRow = rowReader(opened, nama, reading)
+    const take = (record: FileRecord, fate: RowFate): null => {
+      const { baris, isCut } = record
+      if (fate === 'isi' && isCut)
+        notes.push(
+          `Baris ${baris}, yang terakhir, lebih pendek dari yang lain. Periksa apakah berkasnya utuh.`,
+        )
+      if ((fate === 'dicoret' || fate === 'disaring') && (tally.rows[fate] ?? 0) <= MOST_NAMED)
+        notes.push(`Baris ${baris}${nama && ` (${nama})`} ${fate}, dan tidak dibaca.`)
+      if (fate === 'isi') visit(readRow(record))
+      return null
+    }
+    return { ...opened, take }
+  })
+  await Array.fromAsync(pass)
+  return tally.toAccount(reading.survey, accountColumns(reading), notes)
 }
 
-/** Accounts for the columns of a sheet, and returns a function that reads a row of data on it. */
-function rowTaker<C extends string>(
-  { one: surveyed, forAll }: WalkedSheet<C>,
-  head: Head<C>,
-  reading: Reading<C>,
-  account: Account,
-) {
-  const { wanted } = reading
-  const { sheet } = surveyed
+function rowReader<C extends string>(
+  { head, forAll }: OpenedSheet<C>,
+  lembar: string,
+  { wanted, survey }: Reading<C>,
+): (record: FileRecord) => FoundRow<C> {
   const places = listColumns(wanted).map((column) => {
     const all = placesOf(head, column)
     return { column, at: wanted.takesFirst?.includes(column) ? all.slice(0, 1) : all }
@@ -169,13 +144,8 @@ function rowTaker<C extends string>(
   )
   const has = (column: C): boolean => head.names.includes(column) || column in forAll
   const nameOf = (n: number): string => `${head.headings[n] ?? ''} (kolom ke-${n + 1})`
-  countColumns(surveyed, account, (n) => places.find(({ at }) => at[0] === n)?.column ?? '')
-  return (record: FileRecord): FoundRow<C> => {
-    const { baris, cells, isCut } = record
-    if (isCut)
-      account.notes.push(
-        `Baris ${baris}, yang terakhir, lebih pendek dari yang lain. Periksa apakah berkasnya utuh.`,
-      )
+  return (record) => {
+    const { baris, cells } = record
     const own = { ...blank } as Record<C, string>
     const faults: FoundRow<C>['faults'] = []
     for (const { column, first, rivals } of present) {
@@ -183,28 +153,30 @@ function rowTaker<C extends string>(
       const rival = rivals.find((n) => (cells[n]?.trim() ?? '') !== own[column])
       if (rival !== undefined)
         faults.push([column, { key: 'galat.kolom_ganda', tertulis: nameOf(first), maksud: nameOf(rival) }])
-      if (account.format === 'csv' && isSplitNumber(cells, first, head))
+      if (survey.format === 'csv' && isSplitNumber(cells, first, head))
         faults.push([column, 'galat.angka_terbelah'])
     }
-    return { baris, lembar: sheet.nama, cells: own, record, head, has, faults }
+    return { baris, lembar, cells: own, record, head, has, faults }
   }
 }
 
-function countColumns(
-  { head, sheet, places, tally }: SurveyedSheet,
-  { columns }: Account,
-  nameOf: (n: number) => string,
-): void {
-  for (const n of places.keys()) {
-    const [sebagai, filled] = [nameOf(n), tally.columns[n]?.filled ?? 0]
-    const judul = head?.headings[n] || `kolom ke-${n + 1}`
-    const isHidden = sheet.hiddenColumns.includes(n)
-    const same = columns.find(
-      (one) => one.judul === judul && one.sebagai === sebagai && one.isHidden === isHidden,
-    )
-    if (same) same.filled += filled
-    else if (head?.headings[n] || filled > 0) columns.push({ judul, sebagai, filled, isHidden })
-  }
+/** Of several columns with one meaning on a sheet, the first is read. */
+function accountColumns(reading: Reading): Account['columns'] {
+  const read = reading.sheets.flatMap((one) => {
+    const names = namesOn(one, reading)
+    return names.map((name) => one.places[names.indexOf(name)])
+  })
+  return reading.columns
+    .filter(({ judul, filled }) => judul !== '' || filled > 0)
+    .map(({ judul, place, sebagai, filled, isHidden }) => {
+      const n = reading.sheets.find(({ places }) => places.includes(place))?.places.indexOf(place) ?? place
+      return {
+        judul: judul || `kolom ke-${n + 1}`,
+        sebagai: read.includes(place) ? sebagai : '',
+        filled,
+        isHidden,
+      }
+    })
 }
 
 /** 8,450 without quotes, in the last column. */

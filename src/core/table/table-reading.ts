@@ -16,7 +16,6 @@ import type {
   SeenColumn,
   TableReading,
 } from '../../platform/lib/formats/table/table-reading.ts'
-import { sumBy } from '../../platform/lib/sum.ts'
 import {
   type Columns,
   findLacking,
@@ -40,7 +39,7 @@ import {
 } from './table-choose.ts'
 import { findRelatives, isPersonal } from './table-relatives.ts'
 import { askSplits } from './table-splits.ts'
-import { seeColumn } from './table-tally.ts'
+import { seeColumns } from './table-tally.ts'
 import { type ListKind, suggestKind } from './table-titles.ts'
 import { askOrders } from './table-cells.ts'
 import { findAlike } from './table-likeness.ts'
@@ -103,11 +102,11 @@ export function chooseReading<C extends string>(
   const proposed = guesses.map(({ name }, n) => findColumn(wanted, own?.columns[n]?.as ?? name))
   const all = chooseNames(survey, wanted, proposed, answers)
   const { sheets, questions: aboutSheets } = askSheets(survey, wanted, all, answers)
-  const isRead = (place: number): boolean => sheets.some(({ places }) => places.includes(place))
-  const names = all.filter((_, place) => isRead(place))
+  const seen = seeColumns({ ...survey, sheets }, sheets, all)
+  const names = seen.map(({ sebagai }) => sebagai)
   const columns = guesses.flatMap((guess, place): ReadColumn<C> | [] => {
-    if (!isRead(place)) return []
-    const column = { ...seeOnSheets(survey, sheets, place), place, sebagai: all[place] ?? ('' as const) }
+    const column = seen.find((one) => one.place === place)
+    if (!column) return []
     const known = [own, named].flatMap((layout) => layout?.columns[place] ?? [])
     const doubts = named?.columns[place] ? [] : findDoubts(column, guess, { wanted, names, answers })
     const guessed = doubts.length > 0 ? null : guess.name
@@ -137,13 +136,6 @@ function askKind(chosen: Chosen): TableQuestion[] {
   const teks = say('tabel.tanya.jenis', { kind })
   const pilihan = [{ nilai: 'ya', label: say('tabel.jenis.tetap') }]
   return [askQuestion({ tentang: 'lembar', parameter: 'semua.daftar', teks, pilihan, bawaan: null }, answers)]
-}
-
-function seeOnSheets({ headings }: Survey, sheets: readonly SurveyedSheet[], place: number): SeenColumn {
-  const own = sheets.filter(({ places }) => places.includes(place))
-  const tallies = own.map((one) => one.tally.columns[one.places.indexOf(place)])
-  const isSample = sheets.some((one) => one.isSample)
-  return seeColumn(tallies, { judul: headings[place] ?? '', rows: sumBy(own, ({ rows }) => rows), isSample })
 }
 
 /** A page sends `saring=tanya`. A column that the door asks about itself, or that a program has declared, is settled. */

@@ -1,10 +1,13 @@
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
-import type { Head } from '../../platform/lib/formats/table/table-head.ts'
-import { type RowKind, rowJudge } from '../../platform/lib/formats/table/table-rows.ts'
-import { Outline } from './table-outline.ts'
+import type { Head, NameOf } from '../../platform/lib/formats/table/table-head.ts'
+import type { RowKind } from '../../platform/lib/formats/table/table-rows.ts'
+import type { RowFate } from '../../platform/lib/formats/table/table-account.ts'
+import { Outline, type Title } from './table-outline.ts'
 import type { SurveyedSheet } from './table-survey.ts'
 import { findPlaceKind, speaksAgainst, withoutCounter } from './table-titles.ts'
-import type { Columns } from './table-columns.ts'
+import { type Columns, namer } from './table-columns.ts'
+import { type FateOf, matchHead, rowFollower } from './table-walk.ts'
+import { NO_HEAD } from './table-layout.ts'
 
 /** The rows under a text that stands alone within a list. `baris` is 0 for what stands above the head. */
 export interface Section {
@@ -15,40 +18,33 @@ export interface Section {
   isAgainst: boolean
 }
 
-const NONE: Section = { baris: 0, text: '', rows: 0, isAgainst: false }
 const LONGEST_TEXT = 200
 /** A remark about the whole list, or a reference without its other cells. */
 const NO_TITLE = /^(catatan|nb|note)\b|^\S*\d\S{7,}$/i
 
-/**
- * Returns a function that gives the kind and the section of each record of an act's sheet, in their order. An act's rows have numbers,
- * so a doubtful title begins a section too.
- */
+/** Follows an act's sheet, whose columns are read as `names`. An act's rows have numbers, so a doubtful title begins a section too. */
 export function sectionFollower(
-  head: Head,
-  { sample, label }: Pick<SurveyedSheet, 'sample' | 'label'>,
-  { columns }: Pick<Columns, 'columns'>,
-  names: string[] = head.names,
-): (record: FileRecord) => { kind: RowKind; section: Section } {
-  const judge = rowJudge({ ...head, names })
+  one: Pick<SurveyedSheet, 'head' | 'sample' | 'label'>,
+  wanted: Columns,
+  names: string[],
+  sift: (record: FileRecord, section: Section) => RowFate,
+): FateOf {
+  // the survey's head, so that the sections are those that were asked about
+  const head = one.head ?? NO_HEAD
   // a list of places or of interviews moves no aid, and may have rows with one text
-  if (!columns.includes('nik') && !columns.includes('no_kk'))
-    return (record) => ({ kind: judge(record), section: NONE })
-  const outline = new Outline(head, sample, { isTelling: speaksAgainst })
+  const hasPeople = wanted.columns.includes('nik') || wanted.columns.includes('no_kk')
+  const label = hasPeople ? one.label : ''
+  const outline = new Outline(head, one.sample, { isTelling: speaksAgainst })
   let section: Section = { baris: 0, text: label, rows: 0, isAgainst: speaksAgainst(label) }
-  return (record) => {
-    const kind = judge(record)
-    const title = outline.find(record, kind)
-    if (!title && kind === 'isi') {
-      outline.enter()
-      section.rows += 1
-    }
-    if (!title || NO_TITLE.test(title.text)) return { kind, section }
+  let title: Title | null = null
+  const takeTitle = (record: FileRecord, kind: RowKind): boolean => {
+    title = hasPeople ? outline.find(record, kind) : null
+    if (!title || NO_TITLE.test(title.text)) return false
     const { baris, text } = title
     const [place, isOut] = [findPlaceKind(text), speaksAgainst(text)]
     // the list's own title is judged by the door's `against`
     const isOfList = baris <= head.last && (isOut ? withoutCounter(text) === text : place === null)
-    if (isOfList || !outline.take(title)) return { kind, section }
+    if (isOfList || !outline.take(title)) return false
     const isAgainst = (outline.heading?.text ?? label).split('; ').some(speaksAgainst)
     const isIdle =
       !isOut && isAgainst === section.isAgainst && (baris <= head.last || /^r[tw]$/.test(place ?? ''))
@@ -56,7 +52,34 @@ export function sectionFollower(
     const opened = isStacked ? { baris: section.baris, text: `${section.text}; ${text}` } : title
     if (!isIdle)
       section = { baris: opened.baris, text: opened.text.slice(0, LONGEST_TEXT), rows: 0, isAgainst }
-    const isNoRow = isOut || (isAgainst && title.doubt !== 'cell') || (place !== null && !title.doubt)
-    return { kind: kind === 'isi' && isNoRow ? 'judul' : kind, section }
+    return isOut || (isAgainst && title.doubt !== 'cell') || (place !== null && !title.doubt)
   }
+  const nameOf = namer(wanted)
+  const chosen = { ...head, names }
+  return rowFollower(chosen, {
+    places: null,
+    width: head.headings.length,
+    findPlaces: (cells) => findReordered(head, cells, nameOf),
+    takeTitle,
+    sift(record) {
+      if (title?.baris !== record.baris) {
+        outline.enter()
+        section.rows += 1
+      }
+      return sift(record, section)
+    },
+  })
+}
+
+/** Only a table with the same columns goes on with the list: another column may say why its people get nothing. */
+function findReordered(
+  head: Head,
+  cells: readonly string[],
+  nameOf: NameOf<string>,
+): number[] | null | undefined {
+  const places = matchHead(head, cells, nameOf)
+  const own = places.filter((_, n) => cells[n]?.trim())
+  if (own.includes(-1) || own.length < 2 || head.headings.some((text, at) => text && !own.includes(at)))
+    return undefined
+  return own.every((at) => places[at] === at) ? null : places
 }

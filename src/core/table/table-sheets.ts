@@ -28,7 +28,7 @@ export function askSheets<C extends string>(
   // what can be given for the whole file weighs less than what only a column can say
   const misfit = (one: SurveyedSheet<C>) => sumBy(lacks(one), (column) => (wanted.forAll?.[column] ? 1 : 10))
   const visible = tables.filter(({ sheet }) => !sheet.isHidden)
-  const [best] = visible.toSorted((a, b) => misfit(a) - misfit(b) || b.rows - a.rows)
+  const [best] = visible.toSorted((a, b) => misfit(a) - misfit(b) || b.tally.seen - a.tally.seen)
   const spared = best ? lacks(best) : []
   const fitting = visible.filter(
     (one) => one === best || lacks(one).every((column) => spared.includes(column) && wanted.forAll?.[column]),
@@ -40,15 +40,15 @@ export function askSheets<C extends string>(
   const defaultOf = (one: SurveyedSheet<C>) => {
     if (!fitting.includes(one)) return SKIP
     if (wanted.isFirstSheet) return one === (first ?? fitting[0]) ? READ : SKIP
-    return fitting.length > 1 && one.rows > 0 && isDoubted(one) ? null : READ
+    return fitting.length > 1 && one.tally.seen > 0 && isDoubted(one) ? null : READ
   }
-  const offered = tables.filter((one) => (one.rows > 0 && mayBeList(one)) || fitting.includes(one))
+  const offered = tables.filter((one) => (one.tally.seen > 0 && mayBeList(one)) || fitting.includes(one))
   if (offered.length === 1 && fitting.length === 1) return { sheets: fitting, questions: [] }
   const questions = offered.map((one) => {
     const { nama, isHidden } = one.sheet
     const teks = say(isHidden ? 'tabel.tanya.lembar_tersembunyi' : 'tabel.tanya.lembar', {
       nama,
-      jumlah: one.rows,
+      jumlah: one.tally.seen,
     })
     const parameter = `lembar.${survey.sheets.indexOf(one)}`
     return askReadOrSkip({ tentang: 'lembar', parameter, teks, bawaan: defaultOf(one) }, answers)

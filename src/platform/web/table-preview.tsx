@@ -68,7 +68,10 @@ function Columns({ caption, columns, choices, questions }: TableReading & { capt
       </thead>
       <tbody>
         {columns.map((column) => {
-          const { judul, place, sebagai, note } = column
+          const { judul, place, sebagai, isHidden } = column
+          const note = [column.note, isHidden && say('pratinjau.sebab.tersembunyi')]
+            .filter(Boolean)
+            .join('; ')
           const parameter = `kolom.${place}`
           const isAsked = questions.some((one) => one.parameter === parameter && isOpenQuestion(one))
           const name = `${columnName(place)}. ${judul.trim() || say('pratinjau.tanpa_judul')}`

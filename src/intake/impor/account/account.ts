@@ -3,6 +3,7 @@ import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import { readDigits } from '../../../platform/lib/fields/nik.ts'
 import type { LeftOut } from '../../../platform/lib/formats/table/table-reading.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
+import type { CountedSheet } from '../../../core/table/table-tally.ts'
 import { countRows, type Doubts, type Rows } from '../check/guard.ts'
 import { findKolom, type Kolom, PLACES, columnWords } from '../read/layout/column-names.ts'
 import type { Layout } from '../read/layout/lay-out.ts'
@@ -16,8 +17,8 @@ export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'
   isWhole: boolean
   /** The first rows of each kind. */
   examples: Partial<Record<RowFate, readonly number[]>>
-  /** `after`: the rows of a sheet are numbered on from this number. `childless`: those of a parent sheet that have no members. */
-  sheets: (TableAccount['sheets'][number] & { after: number; childless?: Rows })[]
+  /** `childless`: the rows of a parent sheet that have no members. */
+  sheets: (CountedSheet & { childless?: Rows })[]
   /** The columns in which somebody has something. `kolom` is '' for one that is not read. */
   columns: readonly { place?: number; judul: string; kolom: Kolom | ''; filled: number; isHidden: boolean }[]
   words: readonly UnknownWord[]
@@ -49,7 +50,8 @@ export function accountOf(
   { tally, words, doubts, isWhole }: { tally: Tally } & Pick<Account, 'words' | 'doubts' | 'isWhole'>,
 ): Account {
   const sheets = layout.sheets.map(({ sheet: { nama, isHidden }, head, sample }, n) => {
-    const { rows = sample.length, after = Number.MAX_SAFE_INTEGER, childless } = tally.sheets[n] ?? {}
+    const { rows = sample.length, after = Number.MAX_SAFE_INTEGER } = tally.sheets[n] ?? {}
+    const childless = tally.childless.get(n)
     return {
       nama,
       rows,

@@ -38,7 +38,6 @@ export async function surveyFile(arranged: Arranged, sent: Sender): Promise<Wait
   tally.mostWords = susunan.kolom.map((one) => (harmful.includes(one) ? MOST_PEOPLE : MOST_WORDS))
   let unknown: UnknownWords | null = null
   let watch: ReturnType<typeof watchPeople> = null
-  let isWhole = true
   for await (const batch of records(tally)) {
     for (const record of batch) {
       unknown?.see(record.baris, record.cells)
@@ -47,12 +46,12 @@ export async function surveyFile(arranged: Arranged, sent: Sender): Promise<Wait
       unknown = new UnknownWords(record.cells, kamus, input.tujuan)
       watch = watchPeople(record.cells, input)
     }
-    isWhole = (tally.rows.isi ?? 0) < MOST_PEOPLE
-    if (!isWhole) break
+    tally.isSample = (tally.rows.isi ?? 0) >= MOST_PEOPLE
+    if (tally.isSample) break
   }
   const words = unknown?.list() ?? []
-  const account = accountOf(layout, susunan, { tally, words, doubts: watch?.end(), isWhole })
-  const columns = tally.listColumns(layout.headings, susunan.kolom, !isWhole)
+  const account = accountOf(layout, susunan, { tally, words, doubts: watch?.end(), isWhole: !tally.isSample })
+  const columns = tally.listColumns(layout, susunan.kolom)
   const families = await previewFamilies({ ...input, records })
   return { ...arranged, account, columns, leftOut: tally.leftOut, families }
 }

@@ -5,7 +5,6 @@ import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { Chooser } from '../../../platform/web/table-preview.tsx'
-import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
 import { columnWords, type Kolom } from '../read/layout/column-names.ts'
@@ -49,7 +48,10 @@ const NOTES: Readonly<Partial<Record<Clue, string>>> = {
 export function SusunanPage(props: SusunanProps) {
   const { context, at, waiting, questions, choices, galat } = props
   const { susunan, account, families } = waiting
-  const columns = listColumns(waiting)
+  const columns = waiting.columns.map((one, n) => ({
+    ...one,
+    note: NOTES[waiting.guess.clues[n] ?? ''] ?? '',
+  }))
   const reading = {
     columns,
     questions,
@@ -98,14 +100,6 @@ function namesFamilyAid({ isStoredNext, waiting: { susunan, account } }: Susunan
   const titled = account.doubts?.sections?.flatMap(({ subject, meaning }) => [subject ?? '', meaning]) ?? []
   const isNamed = [...susunan.kolom, ...titled].some((one) => isFamilyAid(one.toUpperCase()))
   return !isStoredNext && (isNamed || susunan.jenis === 'penerima')
-}
-
-function listColumns({ guess, columns, layout }: Waiting): ChosenColumn[] {
-  const hidden = layout.sheets.flatMap(({ sheet, places }) => sheet.hiddenColumns.map((n) => places[n]))
-  return columns.map((column, n) => ({
-    ...column,
-    note: [NOTES[guess.clues[n] ?? ''], hidden.includes(n) && 'tersembunyi'].filter(Boolean).join('; '),
-  }))
 }
 
 function listFaults(galat: Problem, questions: readonly TableQuestion[]) {

@@ -1,13 +1,14 @@
 import type { FileRecord } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { headingKey, type NameOf } from '../../../platform/lib/formats/table/table-head.ts'
 import type { TableSheet } from '../../../platform/lib/formats/table/table-sheet.ts'
-import type { LaidSheet } from '../../../core/table/table-layout.ts'
+import type { Sampled } from '../../../core/table/table-layout.ts'
 import type { Kolom } from './layout/column-names.ts'
 
-export type Sampled = Pick<LaidSheet, 'sheet' | 'sample'>
+/** With `join`, its rows have the cells of their rows on another sheet behind their own. */
+export type JoinedSheet = TableSheet & { join?: Join }
 
 /** A sheet whose rows belong to rows of another. */
-export interface Join {
+interface Join {
   parent: Sampled
   /** The columns that hold the key. */
   from: number
@@ -49,7 +50,7 @@ const PERSONAL: readonly (Kolom | '')[] = [
 ]
 
 /** The sheet to which the rows of `member` point; null when they point to none. Such exports begin with their head. */
-export function findJoin(member: Sampled, sheets: readonly Sampled[]): Join | null {
+function findJoin(member: Sampled, sheets: readonly Sampled[]): Join | null {
   const named = member.sample[1]?.cells[columnOf(member, '_parent_table_name')]
   const rank = (one: Sampled) =>
     one.sheet.nama === named ? 0 : LINKS.some(([link]) => columnOf(one, link) >= 0) ? 2 : 1
@@ -67,7 +68,14 @@ function columnOf({ sample: [head] }: Sampled, heading: string): number {
 }
 
 /** The member sheet with the cells of each row's parent behind its own. */
-export function joinParent({ sheet, sample }: Sampled, join: Join, nameOf: NameOf<Kolom>): TableSheet {
+export function joinParent(
+  member: Sampled,
+  all: readonly Sampled[],
+  nameOf: NameOf<Kolom>,
+): JoinedSheet | null {
+  const { sheet, sample } = member
+  const join = findJoin(member, all)
+  if (!join) return null
   const [head = { baris: 0, cells: [] }] = sample
   const width = Math.max(...sample.map(({ cells }) => cells.length))
   const own = new Set(head.cells.map((cell) => nameOf(cell) || headingKey(cell)))
@@ -87,7 +95,7 @@ export function joinParent({ sheet, sample }: Sampled, join: Join, nameOf: NameO
         return parent ? append(record, parent, width) : record
       })
   }
-  return { ...sheet, read }
+  return { ...sheet, join, read }
 }
 
 async function readParents({ parent, to }: Join): Promise<ReadonlyMap<string, FileRecord>> {
@@ -118,15 +126,14 @@ export function isMostlyStruck({ cells, struck = [] }: FileRecord): boolean {
   return struck.length * 2 > cells.filter((cell) => cell !== '').length
 }
 
-/** Returns the test for the rows of a parent sheet that these members are joined with. */
-export async function joinedFinder(
-  members: readonly { sheet: TableSheet; join: Join }[],
-): Promise<(record: FileRecord) => boolean> {
+/** The rows of a parent sheet that these members are joined with. */
+export async function findJoinedRows(members: readonly JoinedSheet[]): Promise<Set<number>> {
   const rows = new Set<number>()
-  for (const { sheet, join } of members) {
+  for (const { read, join } of members) {
+    if (!join) continue
     const parents = await readParents(join)
-    for await (const batch of sheet.read())
+    for await (const batch of read())
       for (const { cells } of batch) rows.add(parents.get(cells[join.from]?.trim() ?? '')?.baris ?? 0)
   }
-  return ({ baris }) => rows.has(baris)
+  return rows
 }

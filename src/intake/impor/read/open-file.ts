@@ -1,16 +1,23 @@
 import type { FileRecord, FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { openRowsFile } from '../../../platform/lib/formats/table/rows-file.ts'
-import { readFilled } from '../../../platform/lib/formats/table/table-walk.ts'
 import { readDigits } from '../../../platform/lib/fields/nik.ts'
+import type { RowFate } from '../../../platform/lib/formats/table/table-account.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { rowSifter } from '../../../core/table/table-splits.ts'
+import {
+  type FateOf,
+  SET_ASIDE,
+  type SheetWalk,
+  UNREAD_SHEET,
+  walkTable,
+} from '../../../core/table/table-walk.ts'
 import { arrangeColumns, arrangeHead, cellsArranger } from './layout/arrange-cells.ts'
-import { type Layout, layOutPlainly, layOutStored, type SheetLayout } from './layout/lay-out.ts'
+import { type Layout, layOutPlainly, layOut, type SheetLayout } from './layout/lay-out.ts'
 import { remarkFinder } from './values/gone-remarks.ts'
 import { applyMeaning, familyStep, followsHead, type PersonRecord } from './guard-answers.ts'
-import { isMostlyStruck, joinedFinder } from './join-parents.ts'
+import { isMostlyStruck, findJoinedRows } from './join-parents.ts'
 import { readLabels } from './layout/labels.ts'
 import { isFillerCard, readGoneMark } from './values/mark-words.ts'
 import { listAnsweredColumns, Sections } from './layout/sections.ts'
@@ -64,7 +71,7 @@ export async function layOutAs(
   source: FileSource,
   { susunan, kode_wilayah }: Omit<Reading, 'wilayah'>,
 ): Promise<{ layout: Layout; susunan: Susunan }> {
-  if (susunan?.lembar) return { layout: await layOutStored(source, susunan), susunan }
+  if (susunan?.lembar) return { layout: await layOut(source, susunan), susunan }
   const layout = await layOutPlainly(source, susunan?.baris_judul)
   const kolom = layout.names
   const kode_desa = kolom.includes('kode_desa') ? '' : villageOf(kode_wilayah)
@@ -100,12 +107,10 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
     const findDesa = (place: NamedPlace) => chosen.get(placeKey(place)) ?? findByName(place)
     const hasSheets = lists.length > 1
     if (lists.length > 0) yield [{ baris: 0, cells: hasSheets ? [...head, 'lembar'] : head }]
-    const pass = { ...reading, layout, kolom, findDesa, tally, hasSheets, after: 0 }
-    for (const one of layout.sheets) {
-      tally?.sheets.push({ rows: 0, after: pass.after })
-      if (lists.includes(one)) yield* readList(one, pass)
-      else if (tally) await countUnread(one, lists, tally)
-    }
+    const pass = { ...reading, layout, kolom, findDesa, tally, hasSheets }
+    yield* walkTable<SheetLayout, PersonRecord>(tally ? layout.sheets : lists, tally, (one) =>
+      lists.includes(one) ? openList(one, pass) : openUnread(one, lists, pass),
+    )
   }
 }
 
@@ -139,74 +144,68 @@ interface Pass extends Reading {
   tally: Tally | undefined
   /** Several sheets are read: each row says where it stands. */
   hasSheets: boolean
-  /** The last number of the sheets before. */
-  after: number
 }
 
-async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRecord[]> {
-  const { layout, susunan, kolom, tally, after } = pass
+function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
+  const { layout, susunan, tally } = pass
   const rows = new SheetRows(one, susunan.lembar === undefined)
   const n = layout.sheets.indexOf(one)
   const sections = new Sections({ ...pass, n, nama: one.sheet.nama }, titleOf(one))
   const marks = marksOf(susunan)
-  const fateOf = rowSifter(susunan.jawaban ?? {}, marks, susunan.kolom)
+  const sift = rowSifter(susunan.jawaban ?? {}, marks, susunan.kolom)
+  const fateOf = rows.follow(susunan.kolom.length, (record) => {
+    const titles = rows.outline.enter()
+    if (titles && hasSections(susunan)) sections.enter(titles, rows.outline.heading)
+    const section = sections.current
+    section.jumlah += 1
+    if (section.jumlah === 1 && hasSections(susunan)) tally?.sections.push(section)
+    const fate = section.meaning === 'lewati' ? 'bagian_lain' : sift(record)
+    if (tally && fate === 'isi' && marks.isStruck(record)) tally.struck += 1
+    return fate
+  })
+  // a card that is not read is no NIK that was missed
+  const names = susunan.kolom.map((name, at) => name || (layout.names[at] === 'no_kk' ? 'no_kk' : ''))
+  return { isRead: true, fateOf, names, take: personTaker(rows, sections, pass) }
+}
+
+function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
+  const { layout, susunan, kolom, tally } = pass
   const findRemark = susunan.dijaga ? remarkFinder(layout.headings, kolom, susunan.jawaban) : () => -1
   const readWhole = wholeNumberStep(susunan)
   const arrangeFamily = familyStep(kolom, susunan)
   let isCounted = true
-  const findDesa = (place: NamedPlace, otherwise: string) =>
-    pass.findDesa(place) || otherwise || missPlace(place, isCounted ? tally : undefined)
+  const findDesa = (place: NamedPlace, otherwise: string): string => {
+    const kode_desa = pass.findDesa(place) || otherwise
+    if (kode_desa === '' && isCounted) tally?.seePlace('places', placeKey(place))
+    return kode_desa
+  }
   const arrange = cellsArranger(kolom, susunan, { headings: layout.headings, findDesa })
   const card = susunan.kk_turun ? kolom.indexOf('no_kk') : -1
   const desa = kolom.indexOf('kode_desa')
   const numbered = [kolom.indexOf('nik'), kolom.indexOf('no_kk'), desa].filter((at) => at >= 0)
-  // a card that is not read is no NIK that was missed
-  const counted = susunan.kolom.map((name, at) => name || (layout.names[at] === 'no_kk' ? 'no_kk' : ''))
-  for await (const batch of one.sheet.read()) {
-    const people: PersonRecord[] = []
-    for (const record of batch) {
-      const kind = rows.kindOf(record)
-      if (kind === 'kosong') continue
-      const baris = after + record.baris
-      pass.after = baris
-      const person: PersonRecord = kind === 'isi' ? rows.place(record, susunan.kolom.length) : record
-      const titles = kind === 'isi' && rows.outline.enter()
-      if (titles && hasSections(susunan)) sections.enter(titles, rows.outline.heading)
-      const { current: section, place } = sections
-      const fate = kind !== 'isi' ? kind : section.meaning === 'lewati' ? 'bagian_lain' : fateOf(person)
-      isCounted = fate === 'isi'
-      tally?.count(fate, baris, person, one.sheet.nama, counted)
-      if (kind !== 'isi') continue
-      section.jumlah += 1
-      if (section.jumlah === 1 && hasSections(susunan)) tally?.sections.push(section)
-      const { cells } = person
-      if (pass.isForeign) person.written = { ...person, cells: [...cells] }
-      const remarkAt = findRemark(cells)
-      if (remarkAt >= 0) person.remarkAt = remarkAt
-      if (susunan.lembar && !pass.isForeign) readFormatted(person, numbered)
-      readWhole?.(cells)
-      if (isCounted || fate === 'disaring') tally?.seeCells(cells, tally.mostWords)
-      if (tally && isCounted && marks.isStruck(person)) tally.struck += 1
-      const hadNoCard = card >= 0 && readOptionalCell(cells[card]) === ''
-      // a hidden row too: it may have the card number of the rows below
-      arrange(cells, pass.isForeign ? {} : place ? { ...rows.labels, ...place } : rows.labels)
-      arrangeFamily(person, baris)
-      if (!isCounted) continue
-      if (tally && hadNoCard && readOptionalCell(cells[card]) !== '') tally.carried += 1
-      tally?.seeDesa(cells[desa] ?? '')
-      if (pass.hasSheets) addOrigin(cells, kolom.length, `${one.sheet.nama}, baris ${record.baris}`)
-      person.baris = baris
-      applyMeaning(person, section.meaning, kolom, susunan)
-      people.push(person)
-    }
-    if (people.length > 0) yield people
+  return (person: PersonRecord, fate: RowFate, baris: number): PersonRecord | null => {
+    isCounted = fate === 'isi'
+    if (!isCounted && !SET_ASIDE.includes(fate)) return null
+    const { current: section, place } = sections
+    const { cells } = person
+    if (pass.isForeign) person.written = { ...person, cells: [...cells] }
+    const remarkAt = findRemark(cells)
+    if (remarkAt >= 0) person.remarkAt = remarkAt
+    if (susunan.lembar && !pass.isForeign) readFormatted(person, numbered)
+    readWhole?.(cells)
+    if (isCounted || fate === 'disaring') tally?.seeCells(cells, tally.mostWords)
+    const hadNoCard = card >= 0 && readOptionalCell(cells[card]) === ''
+    // a hidden row too: it may have the card number of the rows below
+    arrange(cells, pass.isForeign ? {} : place ? { ...rows.labels, ...place } : rows.labels)
+    arrangeFamily(person, baris)
+    if (!isCounted) return null
+    if (tally && hadNoCard && readOptionalCell(cells[card]) !== '') tally.carried += 1
+    tally?.seePlace('villages', cells[desa] ?? '')
+    if (pass.hasSheets) addOrigin(cells, kolom.length, `${section.lembar}, baris ${person.baris}`)
+    person.baris = baris
+    applyMeaning(person, section.meaning, kolom, susunan)
+    return person
   }
-}
-
-/** Counts a village that was not found. Its rows get no code. */
-function missPlace(place: NamedPlace, tally: Tally | undefined): '' {
-  tally?.missPlace(placeKey(place))
-  return ''
 }
 
 /** A struck address is a correction; a struck name or NIK takes the person out. */
@@ -237,22 +236,22 @@ function addOrigin(cells: string[], at: number, origin: string): void {
   cells.splice(at, 0, origin)
 }
 
-async function countUnread(
-  { sheet, sample }: SheetLayout,
+/** The rows of a parent sheet are read with their members. */
+async function openUnread(
+  one: SheetLayout,
   lists: readonly SheetLayout[],
-  tally: Tally,
-): Promise<void> {
-  const members = lists.flatMap((one) =>
-    one.join?.parent.sheet === sheet ? [{ ...one, join: one.join }] : [],
-  )
-  const isJoined = await joinedFinder(members)
-  const head = members.length > 0 ? sample[0]?.baris : undefined
-  const own = tally.sheets.at(-1)
-  if (own && members.length > 0) own.childless = []
-  for await (const batch of readFilled(sheet))
-    for (const record of batch) {
-      const fate = record.baris === head ? 'judul' : isJoined(record) ? 'induk' : 'lembar_lain'
-      tally.count(fate, record.baris, record, sheet.nama)
-      if (fate === 'lembar_lain') own?.childless?.push(record.baris)
-    }
+  { layout, tally }: Pass,
+): Promise<SheetWalk<never>> {
+  const members = lists.map(({ sheet }) => sheet).filter(({ join }) => join?.parent.sheet === one.sheet)
+  if (members.length === 0) return { ...UNREAD_SHEET, names: [] }
+  const joined = await findJoinedRows(members)
+  const childless: number[] = []
+  tally?.childless.set(layout.sheets.indexOf(one), childless)
+  const fateOf: FateOf = (record) => {
+    if (record.baris === one.sample[0]?.baris) return 'judul'
+    const fate = joined.has(record.baris) ? 'induk' : UNREAD_SHEET.fateOf(record)
+    if (fate === 'lembar_lain') childless.push(record.baris)
+    return fate
+  }
+  return { isRead: false, fateOf, names: [] }
 }

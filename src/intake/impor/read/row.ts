@@ -106,6 +106,6 @@ export function isNameless(nama_lengkap: string): boolean {
 }
 
 /** A record with only empty cells, including unknown columns: it counts as a row but is not written. */
-export function isEmptyRecord(cells: readonly string[]): boolean {
+export function isEmptyRecord({ cells }: { cells: readonly string[] }): boolean {
   return cells.every((cell) => !(cell.length > 0 && isDigits(cell)) && readOptionalCell(cell) === '')
 }

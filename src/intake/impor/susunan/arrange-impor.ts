@@ -12,7 +12,7 @@ import type { ImporRun } from '../store/impor-run.ts'
 import { type Impor, lockImpor, markTakenBack, isChecked } from '../store/impor-store.ts'
 import { openKept, startImpor } from '../run-impor.ts'
 import { isReadable, JOINED, type Kolom } from '../read/layout/column-names.ts'
-import { type Layout, layOutStored } from '../read/layout/lay-out.ts'
+import { type Layout, layOut } from '../read/layout/lay-out.ts'
 import { recordOpening } from '../result-store.ts'
 import { askImpor } from './ask-impor.ts'
 import { ACCEPTS } from './ask-program.ts'
@@ -31,7 +31,7 @@ export async function openWaiting(
 ): Promise<Waiting> {
   if (impor.tahap !== 'disusun' && !mayReread(impor)) throw new Problem('impor.tidak_ada')
   if (isChecked(impor)) await run.act((act) => recordOpening(act, impor))
-  const layout = await layOutStored(await openKept(run, impor), impor.susunan)
+  const layout = await layOut(await openKept(run, impor), impor.susunan)
   const reading = { ...impor, wilayah: run.wilayah }
   const layouts = await run.act((act) => listDoorLayouts(act, impor.tujuan, impor))
   const guess = guessSusunan(layout, { ...reading, layouts })

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { sourceOf } from '../../../platform/lib/formats/table/table-file.ts'
-import { layOutStored } from '../read/layout/lay-out.ts'
+import { layOut } from '../read/layout/lay-out.ts'
 import { proposeSusunan } from './propose-susunan.ts'
 import { askUnread } from './ask-unread.ts'
 
@@ -200,7 +200,7 @@ test('a relative’s columns are not the person’s', async () => {
 test('a stored import keeps the head that was guessed for it', async () => {
   const text = 'Pendataan,:,2026\nOrang,Nomor,Asal,Kerja\nSiti,3201014107800001,Bogor,tani\n'
   const { susunan } = await see(text)
-  const { sheets } = await layOutStored(sourceOf(Buffer.from(text)), { ...susunan, baris_judul: 1 })
+  const { sheets } = await layOut(sourceOf(Buffer.from(text)), { ...susunan, baris_judul: 1 })
   assert.deepEqual([susunan.baris_judul, sheets[0]?.head?.baris], [2, 1])
 })
 

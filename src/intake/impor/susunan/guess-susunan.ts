@@ -124,9 +124,10 @@ function samplePeople(lists: Layout['sheets'], width: number) {
   let blok = false
   for (const one of lists) {
     const sheet = new SheetRows(one)
-    for (const record of one.sample) {
-      if (sheet.kindOf(record) !== 'isi') continue
-      rows.push(sheet.place(record, width).cells)
+    const fateOf = sheet.follow(width)
+    for (const record of one.sample.map((own) => ({ ...own }))) {
+      if (fateOf(record) !== 'isi') continue
+      rows.push(record.cells)
       blok ||= Boolean(sheet.labels.no_kk)
     }
   }

@@ -57,7 +57,7 @@ export class NoPeople extends Problem {
 
 /** Reads a list in any format and layout that the import reads. Throws what `explainFault` explains, and cocok.tanpa_orang. */
 export async function readList(bytes: Buffer, reading: Reading): Promise<OtherList> {
-  const layout = await layOut(sourceOf(bytes), nameListColumn)
+  const layout = await layOut(sourceOf(bytes), null, nameListColumn)
   const sent = { ...reading, tujuan: 'register' } as const
   const chosen = findOwnColumns(layout, guessSusunan(layout, sent)?.susunan.kolom ?? [])
   const said = withAnswers(withUnnamedNik(layout, chosen), reading.answers ?? {})
@@ -83,7 +83,7 @@ export async function readList(bytes: Buffer, reading: Reading): Promise<OtherLi
   const choices = USED.map((nilai) => ({ nilai, label: sayColumn({}, nilai) }))
   const list = {
     headings: columns.map((n) => layout.headings[n] ?? ''),
-    reading: { columns: tally.listColumns(layout.headings, said), choices, questions: [] },
+    reading: { columns: tally.listColumns(layout, said), choices, questions: [] },
     leftOut: tally.leftOut,
     used: columns.filter((n) => susunan.kolom[n]),
     rows: read.map(({ record, arranged }) => ({

@@ -6,9 +6,10 @@ import { findHead, headingKey, readFirstRecords } from '../../../platform/lib/fo
 import { rowJudge } from '../../../platform/lib/formats/table/table-rows.ts'
 import type { Problem } from '../../../platform/lib/problem.ts'
 import { type TableKind, wrongTable } from '../../../core/table/read-table.ts'
-import { fateJudge, SET_ASIDE } from '../../../core/table/table-gather.ts'
+import { fateJudge } from '../../../core/table/table-gather.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
 import type { SurveyedSheet } from '../../../core/table/table-survey.ts'
+import { SET_ASIDE } from '../../../core/table/table-walk.ts'
 import { type ColumnRole, roleOf } from './answer-columns.ts'
 import { LIST_MAX } from './daftar-padan.ts'
 import { PADAN_COLUMNS } from '../pemadanan.ts'
@@ -91,8 +92,11 @@ function readSheet(
   // a table may begin further down than the chooser looks, so only a sheet that it has recognised can be left out
   if (!reading.sheets.includes(one) && (isHidden || one.head?.names.includes('nik')))
     return unread(isHidden ? 'tersembunyi' : 'dilewati')
-  const fateOf = fateJudge({ one, forAll: {} }, reading)
-  const aside = new Set(records.flatMap((record) => (SET_ASIDE.includes(fateOf(record)) ? record.baris : [])))
+  const fateOf = fateJudge(one, reading)
+  // a copy, because each table is read below by its own headings
+  const aside = new Set(
+    records.flatMap((record) => (SET_ASIDE.includes(fateOf({ ...record })) ? record.baris : [])),
+  )
   const starts = records.flatMap((record, n) => (isHeadings(record, findRole) ? [n] : []))
   if (starts.length === 0) return unread('tanpa_nik')
   // a sheet may hold several tables, each under its own headings

@@ -1,29 +1,27 @@
 import type { FileRecord, FileSource } from '../../../../platform/lib/formats/csv/csv-file.ts'
-import { openTableFile, type TableFile } from '../../../../platform/lib/formats/table/table-file.ts'
-import type { TableSheet } from '../../../../platform/lib/formats/table/table-sheet.ts'
 import {
   findHead,
   type Head,
   HEAD_WITHIN,
   headingKey,
   type NameOf,
-  readFirstRecords,
 } from '../../../../platform/lib/formats/table/table-head.ts'
-import { namedCounter } from '../../../../platform/lib/formats/table/table-walk.ts'
 import {
-  type FileColumn,
   guessHead,
   headAt,
   isNumber,
   type LaidSheet,
   LEAST_WIDTH,
-  placeColumns,
-  SAMPLE,
+  type Layout as TableLayout,
+  laySheets,
+  numberColumns,
+  type Reshaper,
+  type Sampled,
 } from '../../../../core/table/table-layout.ts'
 import { findLoneText, withoutCounter } from '../../../../core/table/table-titles.ts'
 import { findKolom, isReadable, type Kolom } from './column-names.ts'
 import { nameColumns } from './header.ts'
-import { findJoin, type Join, joinParent, type Sampled } from '../join-parents.ts'
+import { joinParent, type JoinedSheet } from '../join-parents.ts'
 import { readLabels } from './labels.ts'
 import { isEmptyRecord } from '../row.ts'
 import { splitCells, splitStrips } from './split-sheet.ts'
@@ -32,18 +30,10 @@ import type { Susunan } from './susunan.ts'
 import { isAid } from '../values/mark-words.ts'
 import { readTitle } from './titles.ts'
 
-/** Where things stand in a file. Its columns are those of all its lists together. */
-export interface Layout {
-  format: TableFile['format']
-  sheets: readonly SheetLayout[]
-  headings: readonly string[]
-  /** What each heading names; two may name the same. */
-  names: readonly (Kolom | '')[]
-}
+export type Layout = TableLayout<Kolom, SheetLayout>
 
 export interface SheetLayout extends LaidSheet<Kolom> {
-  /** Its rows have the cells of their rows on another sheet behind their own. */
-  join?: Join
+  sheet: JoinedSheet
   /** Its rows are judged as before lists had sections. */
   isUnsplit?: boolean
 }
@@ -54,53 +44,48 @@ export interface SheetLayout extends LaidSheet<Kolom> {
  */
 export async function layOut(
   source: FileSource,
-  nameOf: NameOf<Kolom> = findKolom,
   stored: Susunan | null = null,
+  nameOf: NameOf<Kolom> = findKolom,
 ): Promise<Layout> {
   const isUnsplit = stored?.lembar !== undefined && stored.pintu === undefined
-  const { format, sheets } = await openTableFile(source, namedCounter(nameOf), isUnsplit)
-  const mayJoin = !stored?.lembar || stored.dijaga === true
-  const opened: Sampled[] = []
-  for (const sheet of sheets) {
-    const plain = await withSample(sheet)
-    const labels = findStackedLabels(plain.sample.slice(0, HEAD_WITHIN), isUnsplit)
-    const isStacked = labels && labels.baris !== stored?.baris_judul
-    const one = isStacked ? await withSample(unstackLabels(sheet)) : plain
-    opened.push(...(isUnsplit ? [one] : await splitSheet(one, nameOf)))
-  }
-  const sampled: Omit<SheetLayout, 'places'>[] = []
-  for (const one of opened) {
-    const join = mayJoin ? findJoin(one, opened) : null
-    const { sheet, sample } = join ? await withSample(joinParent(one, join, nameOf)) : one
-    const head = findHead(listHeadRows(sample, isUnsplit), nameOf)
-    sampled.push({ sheet, sample, head: head && isReadable(head.names) ? head : null, ...(join && { join }) })
-  }
-  for (const one of sampled) one.head = headOfParent(one, sampled)
-  const visible = sampled.filter(({ sheet }) => !sheet.isHidden)
+  const laid = await laySheets(source, {
+    nameOf,
+    reshapers: listReshapers(nameOf, stored, isUnsplit),
+    isBlank: isEmptyRecord,
+    isTablesOnly: isUnsplit,
+    findHead(sample) {
+      const head = findHead(listHeadRows(sample, isUnsplit), nameOf)
+      return head && isReadable(head.names) ? head : null
+    },
+  })
+  const sheets = laid.sheets.map((one): SheetLayout => ({ ...one, isUnsplit }))
+  for (const one of sheets) one.head = headOfParent(one, sheets)
+  const visible = sheets.filter(({ sheet }) => !sheet.isHidden)
   const first = visible.find(({ head }) => head !== null)?.head
-  if (first) for (const one of sampled) one.head ??= continueHead(first, one.sample)
-  else takeLikelyHeads(visible.length > 0 ? visible : sampled, nameOf, isUnsplit)
+  if (first) for (const one of sheets) one.head ??= continueHead(first, one.sample)
+  else takeLikelyHeads(visible.length > 0 ? visible : sheets, nameOf, isUnsplit)
   // an earlier version may have guessed another row, and its rows got codes and tickets
-  const read = stored?.lembar?.flatMap((n) => sampled[n] ?? []) ?? []
-  if (stored && !first && sampled.every(({ head }) => head?.baris !== stored.baris_judul))
+  const read = stored?.lembar?.flatMap((n) => sheets[n] ?? []) ?? []
+  if (stored && !first && sheets.every(({ head }) => head?.baris !== stored.baris_judul))
     for (const one of read) one.head = headAt(one.sample, stored.baris_judul, nameOf)
-  const columns: FileColumn<Kolom>[] = []
-  const placed = sampled.map((one) => ({
-    ...one,
-    isUnsplit,
-    places: one.head ? placeColumns(listSheetColumns(one.head, one.sample), columns) : [],
-  }))
-  return {
-    format,
-    sheets: placed,
-    headings: columns.map(({ heading }) => heading),
-    names: columns.map(({ name }) => name),
-  }
+  const widthOf = ({ sample }: SheetLayout): number =>
+    Math.max(...sample.map(({ cells }) => cells.findLastIndex((cell) => cell.trim() !== '') + 1))
+  return { ...laid, sheets, ...numberColumns(sheets, { widthOf, byName: true }) }
 }
 
-/** The layout under which an import was arranged. */
-export async function layOutStored(source: FileSource, susunan: Susunan | null): Promise<Layout> {
-  return layOut(source, findKolom, susunan)
+/** They leave one person in a row, and one fact in a cell. */
+function listReshapers(nameOf: NameOf<Kolom>, stored: Susunan | null, isUnsplit: boolean): Reshaper[] {
+  const unstack: Reshaper = ({ sheet, sample }) => {
+    const labels = findStackedLabels(sample.slice(0, HEAD_WITHIN), isUnsplit)
+    return labels && labels.baris !== stored?.baris_judul ? unstackLabels(sheet) : null
+  }
+  const nameFirst: NameOf<Kolom> = (heading) => nameOf(heading) || nameOf(heading.split('/')[0] ?? '')
+  const splitters = [splitStrips, splitCells].map((split) => (one: Sampled) => {
+    const head = isUnsplit ? null : findLikelyHead(listHeadRows(one.sample), nameFirst)
+    return head && split(one, head, nameOf)
+  })
+  const mayJoin = !stored?.lembar || stored.dijaga
+  return [unstack, ...splitters, (one, all) => (mayJoin ? joinParent(one, all, nameOf) : null)]
 }
 
 /**
@@ -108,17 +93,17 @@ export async function layOutStored(source: FileSource, susunan: Susunan | null):
  * for the others in its repeat group.
  */
 function headOfParent(
-  { sheet, head, sample }: Omit<SheetLayout, 'places'>,
-  sheets: readonly Omit<SheetLayout, 'places'>[],
+  { sheet, head, sample }: SheetLayout,
+  sheets: readonly SheetLayout[],
 ): Head<Kolom> | null {
-  const members = sheets.find((one) => one.head && one.join?.parent.sheet === sheet)
-  if (!head || !members?.join) return head
+  const members = sheets.find((one) => one.head && one.sheet.join?.parent.sheet === sheet)
+  if (!head || !members?.sheet.join) return head
   const listed = new Set(
     members.sample.flatMap(({ cells }) => cells[members.head?.names.indexOf('nik') ?? -1] ?? []),
   )
   const own = sample.map(({ cells }) => cells[head.names.indexOf('nik')]).filter(isNumber)
   if (own.length === 0 || own.some((nik) => listed.has(nik ?? ''))) return null
-  const { from, to } = members.join
+  const { from, to } = members.sheet.join
   const link = members.head?.headings[from] ?? ''
   return { ...head, headings: head.headings.with(to, link), names: head.names.with(to, 'id_keluarga') }
 }
@@ -128,37 +113,21 @@ function headOfParent(
  * Setara knew other layouts: its rows must stay those that got codes and tickets.
  */
 export async function layOutPlainly(source: FileSource, baris_judul?: number): Promise<Layout> {
-  const { format, sheets } = await openTableFile(source, namedCounter(findKolom), true)
-  const sheet = sheets.find(({ isHidden }) => !isHidden) ?? sheets[0]
-  const sample = sheet ? (await withSample(sheet)).sample : []
   const isHead = ({ baris, cells }: FileRecord, n: number) =>
     baris_judul === undefined
       ? nameColumns(cells).filter((kolom) => kolom !== '').length > Math.min(n, 1)
       : baris === baris_judul
-  const record = sample.slice(0, HEAD_WITHIN).find(isHead)
-  if (!sheet || !record) return { format, sheets: [], headings: [], names: [] }
-  const { baris, cells: headings } = record
-  const names = nameColumns(headings)
-  const head = { baris, last: baris, headings, names }
-  return { format, sheets: [{ sheet, sample, head, places: headings.map((_, n) => n) }], headings, names }
-}
-
-/** One person in a row, and one fact in a cell. */
-async function splitSheet(one: Sampled, nameOf: NameOf<Kolom>): Promise<Sampled[]> {
-  const head = findLikelyHead(
-    listHeadRows(one.sample),
-    (heading) => nameOf(heading) || nameOf(heading.split('/')[0] ?? ''),
-  )
-  const strips = head && splitStrips(one, head)
-  const parted = head && !strips && splitCells(one, head, nameOf)
-  if (parted) return [await withSample(parted)]
-  const all: Sampled[] = []
-  for (const sheet of strips ?? []) all.push(...(await splitSheet(await withSample(sheet), nameOf)))
-  return strips ? all : [one]
-}
-
-async function withSample(sheet: TableSheet): Promise<Sampled> {
-  return { sheet, sample: await readFirstRecords(sheet, SAMPLE, ({ cells }) => isEmptyRecord(cells)) }
+  const { format, sheets } = await laySheets<Kolom>(source, {
+    nameOf: findKolom,
+    isBlank: isEmptyRecord,
+    isTablesOnly: true,
+    isFirstOnly: true,
+    findHead(sample) {
+      const row = sample.slice(0, HEAD_WITHIN).find(isHead)
+      return row ? { ...headAt(sample, row.baris, findKolom), names: nameColumns(row.cells) } : null
+    },
+  })
+  return { format, sheets, ...numberColumns(sheets, { widthOf: () => 0, byName: true }) }
 }
 
 /** The records among which a head is looked for. "No. KK : 32..." above a family has names of columns too, and so has "A. PKH". */
@@ -178,11 +147,7 @@ function continueHead(head: Head<Kolom>, [first]: readonly FileRecord[]): Head<K
 }
 
 /** No sheet names its people in words that we know: the longest that looks like a table is taken, with its likes. */
-function takeLikelyHeads(
-  sheets: readonly Pick<SheetLayout, 'sample' | 'head'>[],
-  nameOf: NameOf<Kolom>,
-  isUnsplit: boolean,
-): void {
+function takeLikelyHeads(sheets: readonly SheetLayout[], nameOf: NameOf<Kolom>, isUnsplit: boolean): void {
   const found = sheets
     .map((one) => ({ one, head: findLikelyHead(listHeadRows(one.sample, isUnsplit), nameOf) }))
     .filter(({ head }) => head !== null)
@@ -200,16 +165,4 @@ function findLikelyHead(records: readonly FileRecord[], nameOf: NameOf<Kolom>): 
     findHead(records, nameOf) ??
     (records.slice(0, HEAD_WITHIN).some(isOfTable) ? guessHead(records, nameOf) : null)
   )
-}
-
-/** The columns under a head, and those beyond it that the sample fills. */
-function listSheetColumns(
-  { headings, names }: Head<Kolom>,
-  sample: readonly FileRecord[],
-): FileColumn<Kolom>[] {
-  const widths = sample.map(({ cells }) => cells.findLastIndex((cell) => cell.trim() !== '') + 1)
-  return Array.from({ length: Math.max(headings.length, ...widths) }, (_, n) => {
-    const heading = headings[n] ?? ''
-    return { heading, key: headingKey(heading), name: names[n] ?? '' }
-  })
 }

@@ -1,11 +1,12 @@
 import type { FileRecord } from '../../../../platform/lib/formats/csv/csv-file.ts'
-import { type RowKind, rowJudge } from '../../../../platform/lib/formats/table/table-rows.ts'
+import type { RowKind } from '../../../../platform/lib/formats/table/table-rows.ts'
 import { isSixteenDigits, readDigits } from '../../../../platform/lib/fields/nik.ts'
+import type { RowFate } from '../../../../platform/lib/formats/table/table-account.ts'
 import { readOptionalCell } from '../../../../core/penduduk/cells/cell.ts'
-import { headingKey } from '../../../../platform/lib/formats/table/table-head.ts'
 import { NO_HEAD } from '../../../../core/table/table-layout.ts'
 import { isHamlet, Outline, type Title } from '../../../../core/table/table-outline.ts'
 import { findLoneText, textOf } from '../../../../core/table/table-titles.ts'
+import { type FateOf, matchHead, rowFollower } from '../../../../core/table/table-walk.ts'
 import { findKolom } from './column-names.ts'
 import { type Labels, readLabels } from './labels.ts'
 import type { SheetLayout } from './lay-out.ts'
@@ -17,7 +18,6 @@ import { readTitle } from './titles.ts'
 const BLOCK_ROWS = 3
 const LEAST_NUMBERS = 4
 const LEAST_NAMED = 3
-const DIGIT = /\d/
 const CARD_IN_TEXT = /^(?!.*nik).*(?:kk|keluarga)\b\D*(\d{16})(?!\d)/i
 
 /** What stands above the head of a sheet. */
@@ -26,15 +26,12 @@ export function titleOf({ sample, head }: SheetLayout): string {
   return above.map(textOf).join('; ')
 }
 
-/** One pass over the records of a sheet: says which are people, and puts their cells into the columns of the file. */
+/** What an import knows about the rows of a sheet, for one pass: the labels above a family, and which texts are no names. */
 export class SheetRows {
   /** What stands above the row that was last judged. */
   labels: Labels = {}
   readonly outline: Outline
-  /** For each column of the sheet, the column of the file; -1 for none. Null when they are the same. */
-  #places: readonly number[] | null
   readonly #layout: SheetLayout
-  readonly #judge: (record: FileRecord) => RowKind
   readonly #isPlain: boolean
   /** The columns of the card number and of the name. */
   readonly #lone: readonly [number, number]
@@ -42,58 +39,51 @@ export class SheetRows {
 
   /** `isPlain`: every row under the head is a person, except the numbers of the columns. */
   constructor(layout: SheetLayout, isPlain = false) {
-    const { head, places, sheet } = layout
+    const { head, sheet } = layout
     this.#layout = layout
-    this.#places = places.every((at, n) => at === n) ? null : places
     this.#isPlain = isPlain
     this.outline = new Outline(head ?? NO_HEAD, layout.sample, {
       isTelling: (text) => readTitle(text) !== null,
       isName: (text) => readGoneMark(text) !== '',
     })
     this.#lone = [head?.names.indexOf('no_kk') ?? -1, head?.names.indexOf('nama_lengkap') ?? -1]
-    this.#judge = !head
-      ? () => 'catatan'
-      : isPlain
-        ? (record) => judgePlainly(record, head.last)
-        : rowJudge(head)
     if (!isPlain && /^\s*(desa|kelurahan|ds\.|kel\.)\s*\S/i.test(sheet.nama))
       this.labels = { nama_desa: sheet.nama }
   }
 
-  kindOf(record: FileRecord): RowKind {
-    if (isEmptyRecord(record.cells)) return 'kosong'
-    if (!this.#isPlain && isOnlyCopied(record)) return 'kosong'
-    const labels = this.#isPlain ? null : (readLabels(record.cells) ?? this.#readLoneCard(record.cells))
-    if (labels) {
-      const { nama_desa, nama_kecamatan = '' } = labels
-      const text = `Desa ${nama_desa}, Kecamatan ${nama_kecamatan || (this.labels.nama_kecamatan ?? '')}`
-      if (nama_desa && nama_desa !== this.labels.nama_desa) this.#takeTitle({ baris: record.baris, text })
-      this.#takeLabels(record.baris, labels)
-      return 'judul'
-    }
-    const kind = this.#judge(record)
-    if (!this.#isPlain && !record.cells.some((cell) => cell.length === 16 && isSixteenDigits(cell))) {
-      if ((kind === 'isi' || kind === 'judul') && this.#isHead(record)) return 'judul'
-      if (this.#isTitle(record, kind)) return kind === 'isi' ? 'judul' : kind
-    }
-    if (kind === 'isi' && this.#block.length > 0) this.#block = []
-    return kind
+  /** Puts each person's cells into the `width` columns of the file, and lets `sift` say whether they are read. */
+  follow(width: number, sift: (record: FileRecord) => RowFate = () => 'isi'): FateOf {
+    const { places } = this.#layout
+    const head = this.#layout.head ?? NO_HEAD
+    const padded = { ...head, headings: places.map((_, n) => head.headings[n] ?? '') }
+    return rowFollower(head, {
+      places: places.every((at, n) => at === n) ? null : places,
+      width,
+      judge: (record) => this.#judge(record, head.last),
+      findPlaces(cells) {
+        const names = cells.map(findKolom).filter(Boolean)
+        if (!names.includes('nama_lengkap') || names.length < LEAST_NAMED) return undefined
+        return matchHead(padded, cells, findKolom).map((at) => places[at] ?? -1)
+      },
+      takeTitle: (record, kind) => this.#isTitle(record, kind),
+      sift: (record) => {
+        if (this.#block.length > 0) this.#block = []
+        return sift(record)
+      },
+    })
   }
 
-  /** The record in the columns of the file. Cells beyond the sheet's columns go behind these. */
-  place(record: FileRecord, width: number): FileRecord {
-    const places = this.#places
-    if (!places) return record
-    const placeOf = (n: number) => (places[n] === -1 ? width + n : (places[n] ?? width + n))
-    const length = Math.max(width, ...record.cells.map((cell, n) => (cell === '' ? 0 : placeOf(n) + 1)))
-    const cells = Array.from({ length }, () => '')
-    for (const [n, cell] of record.cells.entries()) if (cell !== '') cells[placeOf(n)] = cell
-    return {
-      ...record,
-      cells,
-      numbers: record.numbers?.map(placeOf) ?? [],
-      ...(record.struck && { struck: record.struck.map(placeOf) }),
-    }
+  #judge(record: FileRecord, baris_judul: number): RowKind | null {
+    if (isEmptyRecord(record)) return 'kosong'
+    if (this.#isPlain) return judgePlainly(record, baris_judul)
+    if (isOnlyCopied(record)) return 'kosong'
+    const labels = readLabels(record.cells) ?? this.#readLoneCard(record.cells)
+    if (!labels) return null
+    const { nama_desa, nama_kecamatan = '' } = labels
+    const text = `Desa ${nama_desa}, Kecamatan ${nama_kecamatan || (this.labels.nama_kecamatan ?? '')}`
+    if (nama_desa && nama_desa !== this.labels.nama_desa) this.#takeTitle({ baris: record.baris, text })
+    this.#takeLabels(record.baris, labels)
+    return 'judul'
   }
 
   /** A name is enough for a person, so a doubtful title is none. Before lists had sections, only a hamlet was one. */
@@ -111,25 +101,6 @@ export class SheetRows {
 
   #takeTitle(title: Title): void {
     if (title.baris > (this.#layout.head?.last ?? 0)) this.outline.take(title)
-  }
-
-  /** The head of another table, whose columns hold from there on. */
-  #isHead({ baris, cells }: FileRecord): boolean {
-    const { head, places } = this.#layout
-    if (!head || baris <= head.last || head.last > head.baris || cells.some((cell) => DIGIT.test(cell)))
-      return false
-    const names = cells.map(findKolom)
-    if (!names.includes('nama_lengkap') || names.filter(Boolean).length < LEAST_NAMED) return false
-    const taken = new Set<number>()
-    this.#places = cells.map((cell, n) => {
-      const find = (isSame: (at: number) => boolean) =>
-        places.findIndex((_, at) => !taken.has(at) && isSame(at))
-      const same = find((at) => headingKey(head.headings[at] ?? '') === headingKey(cell))
-      const at = same < 0 ? find((other) => names[n] !== '' && head.names[other] === names[n]) : same
-      taken.add(at)
-      return places[at] ?? -1
-    })
-    return true
   }
 
   /** A card number on a row of its own is that of the people below it. */

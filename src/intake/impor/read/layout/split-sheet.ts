@@ -2,8 +2,8 @@ import type { FileRecord } from '../../../../platform/lib/formats/csv/csv-file.t
 import { type Head, headingKey, type NameOf } from '../../../../platform/lib/formats/table/table-head.ts'
 import type { TableSheet } from '../../../../platform/lib/formats/table/table-sheet.ts'
 import { findRelatives } from '../../../../core/table/table-relatives.ts'
+import type { Sampled } from '../../../../core/table/table-layout.ts'
 import type { Kolom } from './column-names.ts'
-import type { Sampled } from '../join-parents.ts'
 
 /** A list that is printed in several strips side by side, as a sheet for each. Null unless its whole head repeats. */
 export function splitStrips({ sheet }: Sampled, head: Head<Kolom>): TableSheet[] | null {

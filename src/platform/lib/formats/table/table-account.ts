@@ -1,6 +1,5 @@
 import { sum } from '../../sum.ts'
 import { formatAngka } from '../../words/format.ts'
-import type { FileRecord } from '../csv/csv-file.ts'
 import type { TableFile } from './table-file.ts'
 import type { RowKind } from './table-rows.ts'
 
@@ -26,15 +25,6 @@ export interface Account {
   /** Words that are not understood, and in how many rows. */
   words: { kolom: string; kata: string; rows: number }[]
   notes: string[]
-}
-
-export function createAccount(format: TableFile['format']): Account {
-  return { format, sheets: [], rows: {}, hidden: 0, columns: [], words: [], notes: [] }
-}
-
-export function countRow(account: Account, fate: RowFate, { isHidden }: FileRecord): undefined {
-  account.rows[fate] = (account.rows[fate] ?? 0) + 1
-  if (isHidden && fate === 'isi') account.hidden += 1
 }
 
 /** The rows that are not read, in words. */

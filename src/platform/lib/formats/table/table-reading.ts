@@ -31,6 +31,7 @@ export interface ChosenColumn<C extends string = string> extends SeenColumn {
   place: number
   /** '' for a column that is not read. */
   sebagai: C | ''
+  isHidden: boolean
   /** A short remark, such as what reading it so does. */
   note?: string
 }

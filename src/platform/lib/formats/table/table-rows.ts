@@ -1,10 +1,10 @@
 import type { FileRecord } from '../csv/csv-file.ts'
 import { type Head, headingKey } from './table-head.ts'
+import { isSixteenDigits } from '../../fields/nik.ts'
 
 /** What a row of a sheet is. Only `isi` is data. `judul`: a title or a head, also a repeated one. */
 export type RowKind = 'isi' | 'kosong' | 'judul' | 'nomor' | 'jumlah' | 'tanda_tangan' | 'catatan'
 
-const SIXTEEN_DIGITS = /^\d{16}$/
 /** A NIK or the number of a card, however it is written; an official's NIP has 18 digits. */
 const PERSONAL_NUMBER = /(?<!\d[ .-]?)(?:\d[ .-]?){14,16}\d(?![ .-]?\d)|^\d[.,]\d+E\+?\d+$/i
 const COLUMN_NUMBER = /^[([-]?\s*(\d{1,3})\s*[)\].]?$/
@@ -65,10 +65,6 @@ export function rowJudge(head: Head): (record: FileRecord) => RowKind {
 interface Filled {
   column: number
   text: string
-}
-
-function isSixteenDigits(cell: string): boolean {
-  return cell.length === 16 && SIXTEEN_DIGITS.test(cell)
 }
 
 function ownCells({ cells, merged }: FileRecord): Filled[] {
