@@ -37,6 +37,8 @@ export type Sampled = Pick<LaidSheet, 'sheet' | 'sample'>
 /** Gives the sheets that are read in place of one of `all`; null when it stays as it is. */
 export type Reshaper = (one: Sampled, all: readonly Sampled[]) => TableSheet | TableSheet[] | null
 
+type Change = (record: FileRecord) => FileRecord
+
 /** How a door finds its lists. */
 interface Laying<C extends string> {
   nameOf: NameOf<C>
@@ -78,6 +80,15 @@ export async function laySheets<C extends string>(
     }
   }
   return { format, sheets: laid }
+}
+
+/** The sheet with each of its records changed. `begin` is called once for each pass. */
+export function mapRecords(sheet: TableSheet, begin: () => Change | Promise<Change>): TableSheet {
+  async function* read(): AsyncGenerator<FileRecord[]> {
+    const change = await begin()
+    for await (const batch of sheet.read()) yield batch.map(change)
+  }
+  return { ...sheet, read }
 }
 
 /** A NIK or the number of a card. */

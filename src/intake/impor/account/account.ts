@@ -47,7 +47,7 @@ const LONGEST_HEADING = 60
 export function accountOf(
   layout: Layout,
   { kolom, lembar = [0] }: Susunan,
-  { tally, words, doubts, isWhole }: { tally: Tally } & Pick<Account, 'words' | 'doubts' | 'isWhole'>,
+  { tally, words, doubts }: { tally: Tally } & Pick<Account, 'words' | 'doubts'>,
 ): Account {
   const sheets = layout.sheets.map(({ sheet: { nama, isHidden }, head, sample }, n) => {
     const { rows = sample.length, after = Number.MAX_SAFE_INTEGER } = tally.sheets[n] ?? {}
@@ -61,22 +61,21 @@ export function accountOf(
       ...(childless && { isJoined: true, childless: countRows(childless) }),
     }
   })
-  const hidden = layout.sheets.flatMap(({ sheet, places }) => sheet.hiddenColumns.map((n) => places[n]))
-  const columns = tally.columns.map(({ filled }, n) => ({
-    place: n,
-    judul:
-      layout.headings[n]?.replace(/\s+/g, ' ').trim().slice(0, LONGEST_HEADING) || `ke-${n + 1}, tanpa nama`,
-    kolom: kolom[n] ?? '',
-    filled,
-    isHidden: hidden.includes(n),
-  }))
+  // a row far down may be wider than the head
+  const headings = Array.from(tally.columns, (_, n) => layout.headings[n] ?? '')
+  const columns = tally
+    .listColumns({ ...layout, headings }, kolom)
+    .map(({ place, judul, sebagai, filled, isHidden }) => {
+      const short = judul.replace(/\s+/g, ' ').trim().slice(0, LONGEST_HEADING)
+      return { place, judul: short || `ke-${place + 1}, tanpa nama`, kolom: sebagai, filled, isHidden }
+    })
   const villages = [...tally.villages].map(([text, jumlah]) => ({
     kode_desa: readDigits(readOptionalCell(text)),
     jumlah,
   }))
   return {
     format: layout.format,
-    isWhole,
+    isWhole: !tally.isSample,
     rows: tally.rows,
     examples: tally.examples,
     sheets,

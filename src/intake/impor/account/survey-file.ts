@@ -50,7 +50,7 @@ export async function surveyFile(arranged: Arranged, sent: Sender): Promise<Wait
     if (tally.isSample) break
   }
   const words = unknown?.list() ?? []
-  const account = accountOf(layout, susunan, { tally, words, doubts: watch?.end(), isWhole: !tally.isSample })
+  const account = accountOf(layout, susunan, { tally, words, doubts: watch?.end() })
   const columns = tally.listColumns(layout, susunan.kolom)
   const families = await previewFamilies({ ...input, records })
   return { ...arranged, account, columns, leftOut: tally.leftOut, families }

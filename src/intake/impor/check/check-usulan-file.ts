@@ -86,7 +86,7 @@ async function readOnce(input: CheckInput): Promise<FileCheck> {
       await input.onRead?.(pass.count)
     }
     const { penolakan, keys, words, doubts } = pass.end()
-    const account = accountOf(layout, susunan, { tally, words, doubts, isWhole: true })
+    const account = accountOf(layout, susunan, { tally, words, doubts })
     return penolakan ? { penolakan: onSheet(penolakan, account) } : { penolakan, keys, records, account }
   } catch (error) {
     const fault = explainFault(error)

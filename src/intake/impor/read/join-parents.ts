@@ -1,7 +1,8 @@
 import type { FileRecord } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { headingKey, type NameOf } from '../../../platform/lib/formats/table/table-head.ts'
 import type { TableSheet } from '../../../platform/lib/formats/table/table-sheet.ts'
-import type { Sampled } from '../../../core/table/table-layout.ts'
+import { type Sampled, mapRecords } from '../../../core/table/table-layout.ts'
+import { isPersonal } from '../../../core/table/table-relatives.ts'
 import type { Kolom } from './layout/column-names.ts'
 
 /** With `join`, its rows have the cells of their rows on another sheet behind their own. */
@@ -26,28 +27,20 @@ const LINKS = [
 /** Ends the heading of a parent's column that is not to be read for its members. */
 export const ON_PARENT = ' di lembar induk'
 
-/** On a parent sheet these describe whoever answered, not each member. */
-const PERSONAL: readonly (Kolom | '')[] = [
-  'nik',
-  'nama_lengkap',
-  'tempat_lahir',
-  'tanggal_lahir',
-  'tempat_tanggal_lahir',
-  'jenis_kelamin',
+const ALSO_PERSONAL: readonly (Kolom | '')[] = [
   'laki_laki',
   'perempuan',
   'nama_ibu_kandung',
   'hubungan_keluarga',
-  'status_kawin',
-  'pendidikan',
-  'pekerjaan',
-  'disabilitas',
-  'hamil',
   'pbi',
   'pip',
-  'tanggal_meninggal',
   'nama_pilihan',
 ]
+
+/** On a parent sheet these describe whoever answered, not each member. */
+function isOfRespondent(kolom: Kolom | ''): boolean {
+  return isPersonal(kolom) ? kolom !== 'status_dasar' : ALSO_PERSONAL.includes(kolom)
+}
 
 /** The sheet to which the rows of `member` point; null when they point to none. Such exports begin with their head. */
 function findJoin(member: Sampled, sheets: readonly Sampled[]): Join | null {
@@ -80,22 +73,18 @@ export function joinParent(
   const width = Math.max(...sample.map(({ cells }) => cells.length))
   const own = new Set(head.cells.map((cell) => nameOf(cell) || headingKey(cell)))
   const headings = (join.parent.sample[0]?.cells ?? []).map((cell) =>
-    PERSONAL.includes(nameOf(cell)) || own.has(nameOf(cell) || headingKey(cell)) ? cell + ON_PARENT : cell,
+    isOfRespondent(nameOf(cell)) || own.has(nameOf(cell) || headingKey(cell)) ? cell + ON_PARENT : cell,
   )
   let parents: Promise<ReadonlyMap<string, FileRecord>> | undefined
-  const read = async function* () {
-    parents ??= readParents(join)
-    const parentOf = await parents
-    for await (const batch of sheet.read())
-      yield batch.map((record) => {
-        const parent =
-          record.baris === head.baris
-            ? { baris: 0, cells: headings }
-            : parentOf.get(record.cells[join.from]?.trim() ?? '')
-        return parent ? append(record, parent, width) : record
-      })
-  }
-  return { ...sheet, join, read }
+  const joined = mapRecords(sheet, async () => {
+    const parentOf = await (parents ??= readParents(join))
+    return (record: FileRecord) => {
+      if (record.baris === head.baris) return append(record, { baris: 0, cells: headings }, width)
+      const parent = parentOf.get(record.cells[join.from]?.trim() ?? '')
+      return parent ? append(record, parent, width) : record
+    }
+  })
+  return { ...joined, join }
 }
 
 async function readParents({ parent, to }: Join): Promise<ReadonlyMap<string, FileRecord>> {

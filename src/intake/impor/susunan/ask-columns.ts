@@ -1,6 +1,6 @@
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
-import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Word } from '../../../platform/lib/formats/table/table-reading.ts'
+import { sayCount } from '../../../platform/lib/formats/table/table-account.ts'
 import { readDesilCell } from '../../../core/penduduk/desil.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
@@ -38,9 +38,9 @@ const MEANINGS: Readonly<Record<(typeof HARMFUL)[number], Meaning>> = {
     tell(counts) {
       const gone = counts.filter(({ text }) => readPresence(text) === false)
       const unknown = sumRows(counts) - sumRows(gone)
-      const held = unknown > 0 ? ` ${count(unknown)} orang dengan kata lain menunggu artinya.` : ''
+      const held = unknown > 0 ? ` ${sayCount(unknown)} orang dengan kata lain menunggu artinya.` : ''
       if (gone.length === 0) return `Tidak ada yang terbaca meninggal atau pergi.${held}`
-      return `${quoteWords(gone)} di sini membuat ${count(sumRows(gone))} orang dianggap meninggal atau pergi, dan tidak disimpan.${held}`
+      return `${quoteWords(gone)} di sini membuat ${sayCount(sumRows(gone))} orang dianggap meninggal atau pergi, dan tidak disimpan.${held}`
     },
   },
   tanggal_meninggal: {
@@ -48,7 +48,7 @@ const MEANINGS: Readonly<Record<(typeof HARMFUL)[number], Meaning>> = {
     acts: (cell) => /[1-9]/.test(cell),
     plain: /^(tanggal|tgl)(meninggal|kematian|wafat|mati)$/,
     coded: /./,
-    tell: (counts) => `${count(sumRows(counts))} orang dianggap meninggal, dan tidak disimpan.`,
+    tell: (counts) => `${sayCount(sumRows(counts))} orang dianggap meninggal, dan tidak disimpan.`,
   },
   disabilitas: {
     means: 'Menyebut disabilitas orang di baris itu sendiri, bukan jumlah anggota keluarganya',
@@ -60,7 +60,7 @@ const MEANINGS: Readonly<Record<(typeof HARMFUL)[number], Meaning>> = {
         .slice(0, NAMED)
         .map((word) => `${quoteWords([word])} menjadi ${readDisabilitas(word.text)?.join(' dan ')}`)
       const how = kinds.join(', ').replaceAll('_', ' ') + (counts.length > NAMED ? ', dan lainnya' : '')
-      return `${count(sumRows(counts))} orang dicatat sebagai penyandang disabilitas${how && `: ${how}`}.`
+      return `${sayCount(sumRows(counts))} orang dicatat sebagai penyandang disabilitas${how && `: ${how}`}.`
     },
   },
   desil: {
@@ -70,7 +70,7 @@ const MEANINGS: Readonly<Record<(typeof HARMFUL)[number], Meaning>> = {
     coded: /./,
     tell(counts) {
       const high = counts.filter(({ text }) => (readDesilCell(text)?.desil ?? 0) >= FIRST_HIGH_DESIL)
-      return `${count(sumRows(counts))} baris mendapat desil. ${count(sumRows(high))} di antaranya desil ${FIRST_HIGH_DESIL} ke atas: bantuan yang dibatasi desil bisa berhenti.`
+      return `${sayCount(sumRows(counts))} baris mendapat desil. ${sayCount(sumRows(high))} di antaranya desil ${FIRST_HIGH_DESIL} ke atas: bantuan yang dibatasi desil bisa berhenti.`
     },
   },
 }
@@ -133,8 +133,4 @@ export function isKnownColumn({ guess, susunan, layout, account }: Asking, n: nu
 function isPlain({ plain, coded }: Meaning, judul: string, counts: readonly Word[]): boolean {
   const key = headingKey(judul)
   return plain.test(key) && counts.every(({ text }) => !NUMBER.test(text) || coded.test(`${key}=${text}`))
-}
-
-function count(rows: number): string {
-  return formatAngka('id', rows)
 }

@@ -1,14 +1,13 @@
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import type { TableChoice } from '../../../platform/lib/formats/table/table-question.ts'
-import { isSixteenDigits, nikBirth, readDigits } from '../../../platform/lib/fields/nik.ts'
-import { formatAngka } from '../../../platform/lib/words/format.ts'
+import { sayCount } from '../../../platform/lib/formats/table/table-account.ts'
 import {
   hubunganReader,
   jenisKelaminReader,
   type RelationCodes,
 } from '../../../core/penduduk/cells/code-tables.ts'
 import { HUBUNGAN, tellHubungan } from '../../../core/penduduk/keluarga/keluarga.ts'
-import { readBirth } from '../read/values/birth-cell.ts'
+import { readBirth, readNikBirth } from '../read/values/birth-cell.ts'
 import type { Kolom } from '../read/layout/column-names.ts'
 import { hubunganOf } from '../read/facts.ts'
 import { isKnownColumn } from './ask-columns.ts'
@@ -51,7 +50,7 @@ export function askRelations(asking: Asking): Question[] {
   const isKnown = (kamus === 'siak' && isKnownColumn(asking, at)) || susunan.dipastikan?.includes('kamus')
   const fits = misfits <= married * MOST_MISFITS
   const part =
-    people.length < (asking.account.rows.isi ?? 0) ? `Di ${say(people.length)} baris pertama: ` : ''
+    people.length < (asking.account.rows.isi ?? 0) ? `Di ${sayCount(people.length)} baris pertama: ` : ''
   return [
     {
       tentang: 'kamus',
@@ -69,8 +68,8 @@ function listPeople({ guess, susunan, tanggal }: Asking): Member[] {
   const readSex = jenisKelaminReader()
   return cellsOf('hubungan_keluarga').map((code, n) => {
     const cell = (kolom: Kolom) => cellsOf(kolom)[n] ?? ''
-    const nik = readDigits(cell('nik'))
-    const inNik = isSixteenDigits(nik) ? nikBirth(nik) : null
+    const nik = cell('nik')
+    const inNik = readNikBirth(nik)
     const born = Math.floor(readBirth(cell('tanggal_lahir'), { thisYear, nik }) / 10_000)
     const sex = readSex(cell('jenis_kelamin'))
     return {
@@ -101,8 +100,9 @@ function relationReader(list: RelationCodes): (member: Member) => number | null 
 function offer(list: RelationCodes, people: readonly Member[], part: string): TableChoice {
   const read = relationReader(list)
   const { misfits } = judge(people, list)
-  const having = (...codes: number[]) => say(people.filter((one) => codes.includes(read(one) ?? 0)).length)
-  const odd = misfits > 0 ? ` ${say(misfits)} orang tidak cocok dengan jenis kelamin atau umurnya.` : ''
+  const having = (...codes: number[]) =>
+    sayCount(people.filter((one) => codes.includes(read(one) ?? 0)).length)
+  const odd = misfits > 0 ? ` ${sayCount(misfits)} orang tidak cocok dengan jenis kelamin atau umurnya.` : ''
   return {
     nilai: list,
     label: LISTS[list],
@@ -129,8 +129,4 @@ function pickFamily(people: readonly Member[]): Member[] {
     new Set(family.map(({ code }) => code).filter((code) => UNLIKE_CODE.test(code))).size
   const firsts = [...families.values()].map((family) => family.slice(0, MEMBERS))
   return firsts.toSorted((a, b) => variety(b) - variety(a))[0] ?? []
-}
-
-function say(count: number): string {
-  return formatAngka('id', count)
 }

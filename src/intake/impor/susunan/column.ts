@@ -6,7 +6,7 @@ import {
   jenisKelaminReader,
   marriageReader,
 } from '../../../core/penduduk/cells/code-tables.ts'
-import { readBirth, splitBirth } from '../read/values/birth-cell.ts'
+import { readBirth, splitBirth, readNikBirth } from '../read/values/birth-cell.ts'
 import type { Kolom } from '../read/layout/column-names.ts'
 import { isStatusWord } from '../read/values/words.ts'
 import { readPresence } from '../read/values/mark-words.ts'
@@ -35,9 +35,7 @@ export class Column {
 
   /** Do most of the filled cells pass this test? */
   isMostly(test: (cell: string) => boolean): boolean {
-    return (
-      this.filled.length >= LEAST_CELLS && this.filled.filter(test).length >= MOST_OF * this.filled.length
-    )
+    return isMostly(this.filled, test, LEAST_CELLS)
   }
 
   /** Do its cells hold something else than its name says? (`No KK` with 1, 2, 3; a village's code of the statistics office.) */
@@ -101,16 +99,18 @@ export class Column {
       const birth = birthIn(nik.cells[n])
       return birth && isDate(cell, thisYear) ? [{ cell, birth }] : []
     })
-    const same = dated.filter(({ cell, birth }) => readBirth(cell, { thisYear }) % 10_000 === birth)
     const least = Math.max(1, Math.min(LEAST_CELLS, this.cells.length))
-    return dated.length >= least && same.length >= MOST_OF * dated.length
+    return isMostly(dated, ({ cell, birth }) => readBirth(cell, { thisYear }) % 10_000 === birth, least)
   }
+}
+
+export function isMostly<T>(all: readonly T[], test: (one: T) => boolean, least = 1): boolean {
+  return all.length >= least && all.filter(test).length >= MOST_OF * all.length
 }
 
 /** Day and month in a NIK, as 'month*100 + day'. */
 export function birthIn(nik: string | undefined): number | null {
-  const number = readDigits(nik ?? '')
-  const birth = isSixteenDigits(number) ? nikBirth(number) : null
+  const birth = readNikBirth(nik)
   return birth && birth.bulan * 100 + birth.hari
 }
 

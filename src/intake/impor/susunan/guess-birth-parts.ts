@@ -1,7 +1,7 @@
 import { isFullTanggal } from '../../../platform/lib/date.ts'
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import { joinBirth, readBirth } from '../read/values/birth-cell.ts'
-import { birthIn, type Column, MOST_OF } from './column.ts'
+import { birthIn, type Column, isMostly } from './column.ts'
 
 /** Where day, month and year stand among three neighbours. */
 const ORDERS = [
@@ -39,8 +39,4 @@ export function findBirthParts(
     return isMostly(withNik, ({ date, inNik }) => date % 10_000 === inNik)
   }
   return candidates.find(isBirth) ?? []
-}
-
-function isMostly<T>(all: readonly T[], test: (one: T) => boolean): boolean {
-  return all.length > 0 && all.filter(test).length >= MOST_OF * all.length
 }

@@ -42,14 +42,6 @@ export interface GuessContext extends ColumnContext {
   isOthers: readonly boolean[]
 }
 
-/** For each column of the file. */
-export interface GuessedColumns {
-  kolom: readonly (Kolom | '')[]
-  clues: readonly Clue[]
-  /** A wrong guess would be stored for everybody: also a script must confirm it. */
-  isUnsure: boolean
-}
-
 const HEAD_NAME = /^(nama)?(kepala(keluarga|rumahtangga)|krt)$|^namakk$/
 const HEAD_NIK = /^nik(kepala(keluarga|rumahtangga)|krt)$/
 /** Names that count only when no other column has that meaning. In a list of families, the head is the person. */
@@ -73,18 +65,18 @@ const WHO_AND_WHERE: readonly (Kolom | '')[] = ['nik', 'no_kk', 'nama_lengkap', 
 /** The person's own name or NIK has clearly more different values than the head's, which a family repeats. */
 const MORE_VARIED = 1.25
 
+/** The surest first: a column keeps the first meaning that it gets. */
+const GUESSERS = [takeLayout, takeBirthParts, takeNamed, takeWeakNames, takeUnnamed]
+
 /** Recognises the columns of a file by their names and by its first people. */
-export function guessColumns(
-  layout: Layout,
-  columns: readonly Column[],
-  context: GuessContext,
-): GuessedColumns {
-  const own: readonly (Kolom | '')[] = nameColumns(layout.headings)
-  const named = nameAll(layout, columns, context)
-  const taken = new Taken(columns, context)
-  const { kolom, clues } = taken
-  takeLayout(taken, own)
-  takeBirthParts(taken, columns[named.indexOf('nik')])
+export function guessColumns(layout: Layout, columns: readonly Column[], context: GuessContext): Taken {
+  const taken = new Taken(layout, columns, context)
+  for (const guess of GUESSERS) guess(taken)
+  return taken
+}
+
+function takeNamed(taken: Taken): void {
+  const { columns, context, kolom, clues, own, named } = taken
   for (const one of context.choices) {
     if (PLACES.includes(one) && kolom.includes('kode_desa')) continue
     const alike = columns.filter((_, n) => named[n] === one && taken.isFree(n, one))
@@ -100,9 +92,6 @@ export function guessColumns(
     if (rivals.length > 0) for (const rival of [best, ...rivals]) clues[columns.indexOf(rival)] = 'dua'
     taken.isUnsure ||= rivals.length > 0 && own.includes(one) && own[n] !== one
   }
-  takeWeakNames(taken)
-  takeUnnamed(taken, named)
-  return { kolom, clues, isUnsure: taken.isUnsure }
 }
 
 /** The columns that are recognised so far. */
@@ -111,11 +100,17 @@ class Taken {
   readonly context: GuessContext
   readonly kolom: (Kolom | '')[]
   readonly clues: Clue[]
+  /** What each heading names in our own spelling, and in any. */
+  readonly own: readonly (Kolom | '')[]
+  readonly named: readonly (Kolom | '')[]
+  /** A wrong guess would be stored for everybody: also a script must confirm it. */
   isUnsure = false
 
-  constructor(columns: readonly Column[], context: GuessContext) {
+  constructor(layout: Layout, columns: readonly Column[], context: GuessContext) {
     this.columns = columns
     this.context = context
+    this.own = nameColumns(layout.headings)
+    this.named = nameAll(layout, this)
     this.kolom = columns.map(() => '')
     this.clues = columns.map(() => '')
   }
@@ -137,8 +132,8 @@ class Taken {
 }
 
 /** A layout's code of a village may be that of the statistics office, and its number of a family no card's. */
-function takeLayout(taken: Taken, own: readonly (Kolom | '')[]): void {
-  const { columns, context } = taken
+function takeLayout(taken: Taken): void {
+  const { columns, context, own } = taken
   const found = context.named?.columns ?? []
   const hasNames = found.some((one) => one?.as === 'nama_desa')
   const judging = hasNames ? { ...context, isDesa: context.isOwnDesa } : context
@@ -156,7 +151,8 @@ function takeLayout(taken: Taken, own: readonly (Kolom | '')[]): void {
   }
 }
 
-function takeBirthParts(taken: Taken, nik: Column | undefined): void {
+function takeBirthParts(taken: Taken): void {
+  const nik = taken.columns[taken.named.indexOf('nik')]
   const places = findBirthParts(taken.columns, nik, taken.context.thisYear)
   if (places.some((at) => taken.clues[at] !== '')) return
   for (const [n, at] of places.entries()) taken.take(at, BIRTH_PARTS[n] ?? '', 'nama_lain')
@@ -182,8 +178,8 @@ function takeWeakNames(taken: Taken): void {
 }
 
 /** Columns whose headings name nothing: by a heading that is nearly a name, then by their cells. */
-function takeUnnamed(taken: Taken, named: readonly (Kolom | '')[]): void {
-  const { columns, context, kolom, clues } = taken
+function takeUnnamed(taken: Taken): void {
+  const { columns, context, kolom, clues, named } = taken
   const unnamed = () => [...columns.entries()].filter(([n]) => clues[n] === '' && named[n] === '')
   for (const [n, column] of unnamed()) {
     const near = findMisspelt(column.judul)
@@ -212,12 +208,7 @@ function takeUnnamed(taken: Taken, named: readonly (Kolom | '')[]): void {
 }
 
 /** What each heading says, unless its cells say otherwise. Our own names hold whatever their cells are. */
-function nameAll(
-  { headings, names }: Layout,
-  columns: readonly Column[],
-  context: GuessContext,
-): (Kolom | '')[] {
-  const own = nameColumns(headings)
+function nameAll({ names }: Layout, { columns, context, own }: Taken): (Kolom | '')[] {
   // beside names of villages, a code outside the region is one of the statistics office
   const isPlaceNamed = names.includes('nama_desa')
   const judging = isPlaceNamed ? { ...context, isDesa: context.isOwnDesa } : context

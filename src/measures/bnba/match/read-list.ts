@@ -91,7 +91,7 @@ export async function readList(bytes: Buffer, reading: Reading): Promise<OtherLi
       cells: columns.map((n) => record.cells[n] ?? ''),
       wanted: readWanted({ ...record, cells: arranged }, { ...reading, kolom, isRounded }),
     })),
-    account: toTableAccount(accountOf(layout, susunan, { tally, words: [], isWhole: true })),
+    account: toTableAccount(accountOf(layout, susunan, { tally, words: [] })),
     isOrderOpen: guess.isOrderOpen,
   }
   if (!said.includes('nik') && !said.includes('nama_lengkap')) throw new NoPeople(list)

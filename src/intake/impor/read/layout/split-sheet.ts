@@ -1,8 +1,7 @@
-import type { FileRecord } from '../../../../platform/lib/formats/csv/csv-file.ts'
 import { type Head, headingKey, type NameOf } from '../../../../platform/lib/formats/table/table-head.ts'
 import type { TableSheet } from '../../../../platform/lib/formats/table/table-sheet.ts'
 import { findRelatives } from '../../../../core/table/table-relatives.ts'
-import type { Sampled } from '../../../../core/table/table-layout.ts'
+import { type Sampled, mapRecords } from '../../../../core/table/table-layout.ts'
 import type { Kolom } from './column-names.ts'
 
 /** A list that is printed in several strips side by side, as a sheet for each. Null unless its whole head repeats. */
@@ -15,7 +14,7 @@ export function splitStrips({ sheet }: Sampled, head: Head<Kolom>): TableSheet[]
     const to = starts[n + 1] ?? Infinity
     const within = (places: readonly number[]): number[] =>
       places.filter((at) => at >= from && at < to).map((at) => at - from)
-    const strip = mapRecords(sheet, ({ spans: _across, ...record }) => {
+    const strip = mapRecords(sheet, () => ({ spans: _across, ...record }) => {
       const { cells, baris } = record
       const isTitle =
         baris < head.baris || (!head.names[starts[0] ?? 0] && /\p{L}/u.test(cells[starts[0] ?? 0] ?? ''))
@@ -71,7 +70,7 @@ export function splitCells(
     const headCells = sample
       .filter(({ baris }) => baris >= head.baris && baris <= head.last)
       .flatMap(({ cells }) => cells[at] || [])
-    return mapRecords(sheet, (record) => {
+    return mapRecords(sheet, () => (record) => {
       const cell = record.cells[at] ?? ''
       if (record.baris < head.baris || cell === '') return record
       const [own = '', ...added] =
@@ -101,11 +100,4 @@ function takeNumbers(cell: string, kinds: readonly string[]): string[] {
         .trim()
     : cell
   return [text, ...kinds.map((kind) => found.find((one) => one.kind === kind)?.number ?? '')]
-}
-
-function mapRecords(sheet: TableSheet, change: (record: FileRecord) => FileRecord): TableSheet {
-  async function* read(): AsyncGenerator<FileRecord[]> {
-    for await (const batch of sheet.read()) yield batch.map(change)
-  }
-  return { ...sheet, read }
 }

@@ -2,6 +2,7 @@ import type { FileRecord } from '../../../../platform/lib/formats/csv/csv-file.t
 import type { TableSheet } from '../../../../platform/lib/formats/table/table-sheet.ts'
 import { isSixteenDigits, readDigits } from '../../../../platform/lib/fields/nik.ts'
 import { readCell } from '../../../../core/penduduk/cells/cell.ts'
+import { mapRecords } from '../../../../core/table/table-layout.ts'
 import { findKolom } from './column-names.ts'
 import { findCardLabel, isLabel } from './labels.ts'
 
@@ -23,21 +24,19 @@ export function findStackedLabels(sample: readonly FileRecord[], isHeadBelow: bo
 
 /** The sheet with each such value behind its label, "No. KK : 32...", as `readLabels` knows them. */
 export function unstackLabels(sheet: TableSheet): TableSheet {
-  async function* read(): AsyncGenerator<FileRecord[]> {
+  return mapRecords(sheet, () => {
     let labels: FileRecord | null = null
     let head: readonly string[] = []
-    for await (const batch of sheet.read())
-      yield batch.map((record) => {
-        if (findCardLabel(record.cells) >= 0) labels = record
-        else if (head.length === 0 && isHead(record.cells)) head = record.cells
-        // the labels alone end the family above, also when no values follow
-        if (labels === record) return joinLabels(record, [], record.baris)
-        return labels && standsUnder(record, labels, head)
-          ? joinLabels(labels, record.cells, record.baris)
-          : record
-      })
-  }
-  return { ...sheet, read }
+    return (record) => {
+      if (findCardLabel(record.cells) >= 0) labels = record
+      else if (head.length === 0 && isHead(record.cells)) head = record.cells
+      // the labels alone end the family above, also when no values follow
+      if (labels === record) return joinLabels(record, [], record.baris)
+      return labels && standsUnder(record, labels, head)
+        ? joinLabels(labels, record.cells, record.baris)
+        : record
+    }
+  })
 }
 
 /** Labels that are printed once on a page hold for each later row with a card in their place, and no NIK. */

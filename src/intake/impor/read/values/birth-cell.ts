@@ -68,8 +68,7 @@ export function orderBirth(text: string, isMonthFirst: boolean, nikCell = ''): s
   const parts = TWO_ORDERS.exec(text)
   if (!parts) return text
   const [first, second] = [Number(parts[1]), Number(parts[2])]
-  const nik = isSixteenDigits(nikCell) ? nikCell : readDigits(readOptionalCell(nikCell))
-  const birth = isSixteenDigits(nik) ? nikBirth(nik) : null
+  const birth = readNikBirth(readOptionalCell(nikCell))
   if (birth?.tahun_dua_angka === Number(parts[3])) {
     if (birth.hari === first && birth.bulan === second) return text
     if (birth.hari === second && birth.bulan === first) return readMonthFirst(text)
@@ -85,6 +84,11 @@ export function readBirth(cell: string, clues: BirthClues): number {
   return readTanggal(readMonthName(clues.isMonthFirst ? readMonthFirst(text) : text), clues.thisYear)
 }
 
+export function readNikBirth(cell = ''): ReturnType<typeof nikBirth> {
+  const nik = readDigits(cell)
+  return isSixteenDigits(nik) ? nikBirth(nik) : null
+}
+
 /** The latest year that can be meant. */
 function wholeYear(year: number, { thisYear, isGrown }: BirthClues): number {
   const latest = thisYear - ((thisYear - year) % 100)
@@ -98,8 +102,7 @@ function separateDigits(digits: string, clues: BirthClues): string {
     if (isFullTanggal(readTanggal(yearFirst, clues.thisYear))) return yearFirst
     return digits.replace(/^(\d\d)(\d\d)(19\d\d|20\d\d)$/, '$1-$2-$3')
   }
-  const nik = readDigits(clues.nik ?? '')
-  const birth = isSixteenDigits(nik) ? nikBirth(nik) : null
+  const birth = readNikBirth(clues.nik)
   const [day = 0, month = 0, year = 0] = splitDigits(digits)
   if (day !== birth?.hari || month !== birth.bulan || year % 100 !== birth.tahun_dua_angka) return digits
   return `${year < 100 ? wholeYear(year, clues) : year}-${month}-${day}`

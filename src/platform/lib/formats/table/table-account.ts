@@ -47,14 +47,14 @@ const WORDS_TOLD = 30
 export function tellAccount(account: Account, noun = 'baris data'): string[] {
   const { rows, hidden, sheets, columns, words, notes } = account
   const total = sum(Object.values(rows))
-  const others = FATES.flatMap(([fate, text]) => (rows[fate] ? [`${say(rows[fate])} ${text}`] : []))
-  const told = [`${say(total)} baris: ${[`${say(rows.isi ?? 0)} ${noun}`, ...others].join(', ')}.`]
+  const others = FATES.flatMap(([fate, text]) => (rows[fate] ? [`${sayCount(rows[fate])} ${text}`] : []))
+  const told = [`${sayCount(total)} baris: ${[`${sayCount(rows.isi ?? 0)} ${noun}`, ...others].join(', ')}.`]
   if (hidden > 0)
-    told.push(`${say(hidden)} baris tersembunyi (oleh saringan atau disembunyikan) ikut dibaca.`)
+    told.push(`${sayCount(hidden)} baris tersembunyi (oleh saringan atau disembunyikan) ikut dibaca.`)
   if (sheets.length > 1)
     for (const { nama, rows: count, isHidden, isRead, isJoined } of sheets) {
       const how = isRead ? 'dibaca' : isJoined ? 'digabung ke lembar anggotanya' : 'tidak dibaca'
-      const fate = count === 0 ? 'kosong' : `${how} (${say(count)} baris)`
+      const fate = count === 0 ? 'kosong' : `${how} (${sayCount(count)} baris)`
       told.push(`Lembar ${isHidden ? 'tersembunyi ' : ''}"${nama}" ${fate}.`)
     }
   const name = ({ judul, isHidden }: Account['columns'][number]) =>
@@ -67,12 +67,12 @@ export function tellAccount(account: Account, noun = 'baris data'): string[] {
   if (read.length > 0) told.push(`Kolom yang dibaca: ${readAs.join(', ')}.`)
   if (unread.length > 0) told.push(`Kolom berisi yang tidak dibaca: ${unread.map(name).join(', ')}.`)
   for (const { kolom, kata, rows: count } of words.slice(0, WORDS_TOLD))
-    told.push(`Kata "${kata}" di kolom ${kolom} tidak dikenal (${say(count)} baris).`)
+    told.push(`Kata "${kata}" di kolom ${kolom} tidak dikenal (${sayCount(count)} baris).`)
   if (words.length > WORDS_TOLD)
-    told.push(`Masih ada ${say(words.length - WORDS_TOLD)} kata lain yang tidak dikenal.`)
+    told.push(`Masih ada ${sayCount(words.length - WORDS_TOLD)} kata lain yang tidak dikenal.`)
   return [...told, ...notes]
 }
 
-function say(count: number): string {
+export function sayCount(count: number): string {
   return formatAngka('id', count)
 }
