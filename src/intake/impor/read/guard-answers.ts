@@ -3,10 +3,12 @@ import type { TableAnswers } from '../../../platform/lib/formats/table/table-que
 import { readDigits } from '../../../platform/lib/fields/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { hubunganReader, HUSBAND, KEPALA_KELUARGA } from '../../../core/penduduk/cells/code-tables.ts'
-import { readGoneText } from './values/gone-remarks.ts'
+import type { Layout } from '../../../core/table/table-layout.ts'
+import { readGoneCell, saysCame } from './values/gone-remarks.ts'
 import { isFillerCard } from './values/mark-words.ts'
 import { cellOfMeaning } from './layout/sections.ts'
 import type { Susunan } from './layout/susunan.ts'
+import { isGone } from './layout/titles.ts'
 
 /** The parameters that answer the guards' questions. */
 export const GUARD = {
@@ -41,15 +43,16 @@ export function remarkFate({ baris, remarkAt, waits }: PersonRecord, answers: Ta
 export function applyMeaning(
   person: PersonRecord,
   meaning: string,
-  kolom: Susunan['kolom'],
-  susunan: Susunan,
+  { kolom, susunan, layout: { headings } }: { kolom: Susunan['kolom']; susunan: Susunan; layout: Layout },
 ): void {
   const { cells, remarkAt } = person
   if (meaning === 'biasa' && remarkAt === undefined) return
   const isConfirmed = susunan.pintu && remarkFate(person, susunan.jawaban) === 'pergi'
-  const [name, given] = cellOfMeaning(isConfirmed ? 'pergi' : meaning, susunan) ?? []
+  const isByRow = isConfirmed || (isGone(meaning) && saysCame(cells, headings))
+  const [name, given] = cellOfMeaning(isByRow ? 'pergi' : meaning, susunan) ?? []
   const at = name ? kolom.indexOf(name) : -1
-  const remark = name === 'status_dasar' ? readGoneText(cells[remarkAt ?? -1] ?? '') : null
+  const remark =
+    name === 'status_dasar' ? readGoneCell(cells[remarkAt ?? -1], headings[remarkAt ?? -1]) : null
   const text = remark === 'pergi' ? '' : (remark ?? given ?? '')
   if (at >= 0 && readOptionalCell(cells[at]) === '') {
     while (cells.length < at) cells.push('')

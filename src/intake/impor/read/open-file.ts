@@ -203,7 +203,7 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     tally?.seePlace('villages', cells[desa] ?? '')
     if (pass.hasSheets) addOrigin(cells, kolom.length, `${section.lembar}, baris ${person.baris}`)
     person.baris = baris
-    applyMeaning(person, section.meaning, kolom, susunan)
+    applyMeaning(person, section.meaning, pass)
     return person
   }
 }

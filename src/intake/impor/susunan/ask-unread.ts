@@ -1,15 +1,18 @@
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
+import { findLayout } from '../../../platform/lib/formats/table/named-layout.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { askMeaning, askPlace } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
-import { isPersonal } from '../../../core/table/table-relatives.ts'
+import { isPersonal, splitHeading } from '../../../core/table/table-relatives.ts'
 import { askSplits } from '../../../core/table/table-splits.ts'
-import { findLayout } from '../../../platform/lib/formats/table/named-layout.ts'
-import { ADDED_UP, columnWords, type Kolom, kolomOf, PLACES } from '../read/layout/column-names.ts'
+import { ADDED_UP, columnWords, type Kolom, kolomOf, PLACES, findKolom } from '../read/layout/column-names.ts'
 import type { Asking, Question } from './ask-impor.ts'
 import { findLikeness } from './guess-likeness.ts'
 
 type Unread = Pick<Asking, 'columns' | 'susunan' | 'guess' | 'layout' | 'account' | 'tujuan' | 'isProgram'>
+
+const NEWER =
+  /^((ter)?baru|sekarang|terkini|perbaikan|perubahan|revisi|koreksi|benar|seharusnya|menjadi|sesudah)$/
 
 /** Asks for the names, about each unread column that looks like one of ours, and about those that divide the list. */
 export function askUnread(asking: Unread): Question[] {
@@ -58,12 +61,22 @@ function askNames({ columns, susunan, tujuan, isProgram }: Unread): Question[] {
   return [{ ...question, pilihan: [...question.pilihan, none], bawaan: mayLack ? UNREAD : null }]
 }
 
-/** What an unread column may be; or what a column is read as, though it may be a relative's. */
+/** What an unread column may be; or what a column is read as, though it may be a relative's or out of date. */
 export function findMeanings(
   { judul, place, sebagai, words }: ChosenColumn<Kolom>,
-  { susunan: { kolom }, guess, layout, tujuan }: Omit<Unread, 'isProgram'>,
+  { columns, susunan: { kolom }, guess, layout, tujuan }: Omit<Unread, 'isProgram'>,
 ): Kolom[] {
   const { clues, isOthers } = guess
+  // of "No KK Lama" and "No KK Baru" only one can be read, so both are asked
+  for (const other of sebagai === '' ? columns.slice(place, place + 1) : columns) {
+    const heading =
+      other.sebagai || isOthers[other.place] || clues[other.place] === 'layout'
+        ? []
+        : splitHeading(other.judul)
+    const bare = heading.filter((word) => !NEWER.test(word))
+    const newer = bare.length < heading.length && other.filled > 0 && findKolom(bare.join(''))
+    if (newer && (sebagai ? sebagai === newer : kolom.includes(newer))) return [newer]
+  }
   if (sebagai !== '') {
     const followsName = /^nama\W*(ayah|bapak|suami|iste?ri|wali|orang ?tua|ortu)/i.test(
       layout.headings[place - 1] ?? '',

@@ -134,3 +134,16 @@ test('a program is asked for the names only when nobody can be stored without th
   assert.deepEqual(await areStored(people), [true, true, true])
   assert.equal((await desk.send('usulan', listOf('Nama Binaan'))).kode_keluar, 0)
 })
+
+test('a page asks which of an older and a newer column is read', async () => {
+  for (const [kolom, judul, cell] of [
+    ['no_kk', 'No KK Baru', '3204050610267455'],
+    ['nama_lengkap', 'Nama Seharusnya', 'Rasitem'],
+  ] as const) {
+    const { table, file } = familyWith(judul, [cell, cell, cell])
+    assert.deepEqual((await desk.sendPage('register', file)).open, [
+      `kolom.${table[0]?.indexOf(kolom)}`,
+      'kolom.13',
+    ])
+  }
+})

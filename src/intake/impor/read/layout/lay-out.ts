@@ -138,7 +138,17 @@ function listHeadRows(sample: readonly FileRecord[], isUnsplit = false): FileRec
     const isMarked = lone.at === 0 || lone.counter !== '' || withoutCounter(lone.text) !== lone.text
     return isMarked && isAid(readTitle(lone.text))
   }
-  return sample.slice(0, 2 * HEAD_WITHIN).filter((one) => !readLabels(one.cells) && !isTitle(one))
+  const rows = sample.slice(0, 2 * HEAD_WITHIN).filter((one) => !readLabels(one.cells) && !isTitle(one))
+  return rows.map((one, n) => (!isUnsplit && isUnderGroups(one, rows[n - 1]) ? { merged: [], ...one } : one))
+}
+
+/** A CSV has lost its merged cells: the lower row of its head names nobody, and has words where the upper has none. */
+function isUnderGroups({ cells }: FileRecord, upper: FileRecord | undefined): boolean {
+  const above = upper?.cells ?? []
+  const person = above.flatMap((text, n) => (isReadable([findKolom(text)]) ? n : []))
+  const isPart = (cell: string, n: number): boolean =>
+    Boolean(cell && !above[n] && cells[n - 1] && above[n - 1])
+  return person.length > 0 && person.every((n) => !cells[n]) && cells.some(isPart)
 }
 
 /** A sheet without a head goes on with the list of another, if its first row has a NIK in the same column. */

@@ -1,5 +1,5 @@
 import type { TableAnswers } from '../../../../platform/lib/formats/table/table-question.ts'
-import { readOptionalCell } from '../../../../core/penduduk/cells/cell.ts'
+import { readOptionalCell, saysNone } from '../../../../core/penduduk/cells/cell.ts'
 import { findRelatives } from '../../../../core/table/table-relatives.ts'
 import type { Kolom } from '../layout/column-names.ts'
 import { readGoneMark } from './mark-words.ts'
@@ -63,6 +63,9 @@ const MARKED: readonly (readonly [heading: RegExp, mark: RegExp])[] = [
   ],
   [HERE_HEADING, NO_MARK],
 ]
+/** A book of changes has those who came beside those who went. */
+const CAME = /^(?:(?:pindah|mutasi) )?(?:datang|masuk|kedatangan)(?:$| dari\b)|^penambahan\b/
+const BORN = /^(?:lahir|kelahiran)$/
 /** The groups before a form's question: `grp_art/masih_hidup`. */
 const GROUPS = /^(?:[a-z0-9_]+[/-])+(?=[a-z0-9_]+$)/
 const SHORTEST_WORD = 2
@@ -127,6 +130,25 @@ export function readGoneText(text: string): 'meninggal' | 'pindah' | 'pergi' | n
       return GONE.exec(clause)?.[1] ? (['meninggal'] as const) : (['pindah'] as const)
     })
   return new Set(kinds).size > 1 ? 'pergi' : (kinds[0] ?? null)
+}
+
+/** The same for a cell. A mark or a place says what its heading does. */
+export function readGoneCell(cell = '', heading = ''): ReturnType<typeof readGoneText> {
+  return (
+    readGoneText(cell) ?? (findMark(heading)?.test(readOptionalCell(cell)) ? readGoneText(heading) : null)
+  )
+}
+
+/** Does a row say that its person has come here, or was born? */
+export function saysCame(cells: readonly string[], headings: readonly string[]): boolean {
+  return cells.some((cell, n) => {
+    const text = plain(readOptionalCell(cell))
+    return (
+      CAME.test(text) ||
+      BORN.test(text) ||
+      (text !== '' && !saysNone(text) && CAME.test(plain(headings[n] ?? '')))
+    )
+  })
 }
 
 function findMark(judul: string): RegExp | undefined {
