@@ -1,5 +1,5 @@
 import type { ActDeps } from '../src/platform/audit/act.ts'
-import { runAngka } from '../src/channels/open/angka/angka-jobs.ts'
+import { runAngka } from '../src/measures/published/angka/angka-jobs.ts'
 import { createTestDatabase } from '../test/support/database.ts'
 import { createKeystoreForTest } from '../test/support/keystore.ts'
 import { appoint, countIndikator, decideMonth, payAll, sealFor, SISTEM } from './bulan-massal.ts'

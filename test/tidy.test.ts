@@ -79,8 +79,8 @@ test('the platform has no rule about danger, the wish for secrecy or disclosure'
   )
 })
 
-test('the office channel declares no act and no work', () => {
-  const own = program.filter(({ path }) => path.startsWith('src/channels/office/'))
+test('no channel declares an act or work', () => {
+  const own = program.filter(({ path }) => path.startsWith('src/channels/'))
   assertNone(
     own.filter(({ code }) => /\bdefine(Act|OfficeAct|Work)\(/.test(code)).map(({ path }) => path),
     'these belong to a feature',
@@ -181,13 +181,13 @@ test('lib knows neither database nor network, and the environment is read in mai
 
 /** Pages and replies that serve the tickets of every kind of case. They read the kind's `citizen` entry. */
 const FOR_ALL_KINDS = [
-  'citizen/case/',
-  'citizen/pelayanan/',
-  'citizen/sms/',
-  'citizen/paper/give-pin',
-  'citizen/paper/enter-contest',
-  'pendamping/',
-].map((path) => `src/channels/${path}`)
+  'channels/citizen/case/',
+  'channels/citizen/pelayanan/',
+  'channels/citizen/sms/',
+  'administration/loket/give-pin',
+  'channels/citizen/paper/enter-contest',
+  'fieldwork/pendamping/',
+].map((path) => `src/${path}`)
 
 test('no page for the tickets of all kinds asks for a kind by its name', () => {
   const kinds = program.flatMap(({ text }) => text.match(/(?<=defineKind\(')\w+/g) ?? []).join('|')

@@ -6,7 +6,7 @@ import { recordJawabanBpjs } from '../../src/benefits/pbi/bpjs/record-jawaban.ts
 import { recordVerifikasiLapangan } from '../../src/benefits/verifikasi/record-verifikasi-lapangan.ts'
 import { createNomorFormulir } from '../../src/channels/citizen/paper/form-words.ts'
 import { countSeptets } from '../../src/channels/citizen/sms/gateway/gsm7.ts'
-import { createSesi } from '../../src/channels/pendamping/session/session-store.ts'
+import { createSesi } from '../../src/fieldwork/pendamping/session/session-store.ts'
 import { recordDesilBulk } from '../../src/core/penduduk/hunian/hunian-store.ts'
 import { createToken } from '../../src/core/petugas/token-store.ts'
 import { PIHAK } from '../../src/platform/db/installation/pihak.ts'

@@ -19,7 +19,7 @@ import { countProgress } from '../../src/administration/kemajuan/count-progress.
 import { hasOwnPage, isUuid, kindsOf, officeActsOf } from '../../src/core/perkara/office/declared.ts'
 import { signInRoutes } from '../../src/channels/office/sign-in/sign-in-routes.tsx'
 import { pageRoutes } from '../../src/channels/lapangan/page-routes.ts'
-import { panggilanPetugasRoutes } from '../../src/channels/pendamping/callback/callback-page-routes.tsx'
+import { panggilanPetugasRoutes } from '../../src/fieldwork/pendamping/callback/callback-page-routes.tsx'
 import type { OfficeAct } from '../../src/core/perkara/act.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import { assertFit, overflowPx } from '../support/axe.ts'

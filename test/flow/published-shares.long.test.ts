@@ -32,7 +32,7 @@ import {
 import { tableOfCorong } from '../../src/measures/indikator/pages/corong-section.tsx'
 import { sayChange } from '../../src/measures/indikator/pages/say-change.ts'
 import { judgeChange } from '../../src/measures/indikator/change.ts'
-import { type MonthCounts, PER_KABKOTA, publishAngka } from '../../src/channels/open/angka/angka.ts'
+import { type MonthCounts, PER_KABKOTA, publishAngka } from '../../src/measures/published/angka/angka.ts'
 import { sayHal, SHARED, withRounding } from '../../src/channels/open/angka/angka-words.ts'
 import {
   countTruth,

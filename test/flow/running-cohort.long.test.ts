@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
-import { runAngka } from '../../src/channels/open/angka/angka-jobs.ts'
+import { runAngka } from '../../src/measures/published/angka/angka-jobs.ts'
 import { runIndikator } from '../../src/measures/indikator/indikator-jobs.ts'
 import { readClaims } from '../../src/benefits/log/check-table.ts'
 import { createCase } from '../support/cases.ts'

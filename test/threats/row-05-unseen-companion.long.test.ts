@@ -9,8 +9,8 @@ import {
   GAP_MINUTES,
   MOST_A_DAY,
   MOST_OPEN,
-} from '../../src/channels/pendamping/pendamping.ts'
-import { revokePersetujuan } from '../../src/channels/pendamping/client/revoke-persetujuan.ts'
+} from '../../src/fieldwork/pendamping/pendamping.ts'
+import { revokePersetujuan } from '../../src/fieldwork/pendamping/client/revoke-persetujuan.ts'
 import { fillQuestions, openCase, Reader, receiptOf } from '../support/browser.ts'
 import { caseWeb } from '../support/citizen/case-web.ts'
 import { root } from '../support/cluster.ts'

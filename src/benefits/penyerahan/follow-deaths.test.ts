@@ -13,7 +13,7 @@ import { createAddition, createInsured, payFor, proposeEnd } from '../../../test
 import { createPengesahanTest } from '../../../test/support/aid/pengesahan.ts'
 import { act, actor, runWithout } from '../../../test/support/regency.ts'
 import { wordsOf } from '../../../test/support/pages/small-office.ts'
-import { countAngka } from '../../channels/open/angka/angka-store.ts'
+import { countAngka } from '../../measures/published/angka/angka-store.ts'
 import { usulanRows } from '../../measures/indikator/rows/case-rows.ts'
 import { DEATHS_JOB } from '../../core/penduduk/kematian/record-kematian.ts'
 import { followDeaths } from './follow-deaths.ts'

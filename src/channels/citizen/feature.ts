@@ -1,11 +1,8 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import type { CitizenDeps } from './citizen-routes.ts'
 import { deleteDrafts, DRAFTS_DELETE } from './form/draft-jobs.ts'
-import { FILING_ACTS } from './inbox/file-case.ts'
-import { givePin } from './paper/give-pin.ts'
 
 export const feature: Feature<unknown, CitizenDeps> = {
-  acts: [givePin, ...FILING_ACTS],
   menu: [
     {
       path: '/petugas/formulir',

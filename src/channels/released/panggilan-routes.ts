@@ -3,8 +3,12 @@ import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { takeHanded } from '../../core/perkara/act.ts'
-import { listPanggilan, PERAN_PANGGILAN, recordPanggilan } from '../pendamping/callback/callback-store.ts'
-import { revokeConsent } from '../pendamping/client/revoke-persetujuan.ts'
+import {
+  listPanggilan,
+  PERAN_PANGGILAN,
+  recordPanggilan,
+} from '../../fieldwork/pendamping/callback/callback-store.ts'
+import { revokeConsent } from '../../fieldwork/pendamping/client/revoke-persetujuan.ts'
 import type { OfficeDeps } from '../office/frame/office.ts'
 import { Id, onlyFor, runAdapted } from './adapt.ts'
 import { USULAN_CODES } from './keberatan-routes.ts'

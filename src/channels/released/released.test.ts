@@ -30,7 +30,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { createToken } from '../../core/petugas/token-store.ts'
 import { getRow } from '../../core/perkara/perkara-store.ts'
 import { addFoto } from '../../intake/usulan/foto-store.ts'
-import { commitPanggilan, drawPanggilan } from '../pendamping/callback/draw-callbacks.ts'
+import { commitPanggilan, drawPanggilan } from '../../fieldwork/pendamping/callback/draw-callbacks.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const { app } = createWholeApp(regency, 'contoh')

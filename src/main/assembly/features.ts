@@ -34,7 +34,7 @@ import { feature as survei } from '../../measures/survei/feature.ts'
 import { feature as indikator } from '../../measures/indikator/feature.ts'
 import { feature as rencana } from '../../measures/rencana/feature.ts'
 import { feature as peta } from '../../measures/peta/feature.ts'
-import { feature as pendamping } from '../../channels/pendamping/feature.ts'
+import { feature as pendamping } from '../../fieldwork/pendamping/feature.ts'
 import { feature as kantor } from '../../administration/kantor/feature.ts'
 import { feature as perbaikan } from '../../administration/perbaikan/feature.ts'
 import { feature as bukaan } from '../../administration/bukaan/feature.ts'
@@ -45,6 +45,7 @@ import { feature as loket } from '../../administration/loket/feature.ts'
 import { feature as office } from '../../channels/office/feature.ts'
 import { feature as lapangan } from '../../channels/lapangan/feature.ts'
 import { feature as citizen } from '../../channels/citizen/feature.ts'
+import { feature as published } from '../../measures/published/feature.ts'
 import { feature as open } from '../../channels/open/feature.ts'
 import { feature as released } from '../../channels/released/feature.ts'
 import { joinFeatures } from './join-features.ts'
@@ -53,7 +54,7 @@ import type { Work } from '../../core/work/work.ts'
 import { listApprovalWork } from '../../core/perkara/approval/approval-work.ts'
 import type { Declared } from '../../core/perkara/office/declared.ts'
 
-/** Every feature, in the order of the folders. Pages, API, queues, menus and jobs are derived from this list. */
+/** Every feature, in the order of its work and routes. Pages, API, queues, menus and jobs are derived from this list. */
 export const FEATURES = [
   perkara,
   pertolongan,
@@ -100,6 +101,7 @@ export const FEATURES = [
   office,
   lapangan,
   citizen,
+  published,
   open,
   released,
   sharedKinds,

@@ -1,6 +1,6 @@
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { textOf } from '../../platform/lib/words/words.ts'
-import { findBulan } from '../../channels/open/bulan/bulan-store.ts'
+import { findBulan } from '../../measures/published/bulan/bulan-store.ts'
 import { rezimOf } from '../../core/periode/periode.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { createPublicParts } from '../assembly/citizen.ts'

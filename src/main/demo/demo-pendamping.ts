@@ -1,8 +1,8 @@
 import { runTx } from '../../platform/db/transaction.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
-import { addLembaga, addPendamping } from '../../channels/pendamping/pendamping-command.ts'
-import { findLembaga } from '../../channels/pendamping/pendamping-store.ts'
-import { createSesi } from '../../channels/pendamping/session/session-store.ts'
+import { addLembaga, addPendamping } from '../../fieldwork/pendamping/pendamping-command.ts'
+import { findLembaga } from '../../fieldwork/pendamping/pendamping-store.ts'
+import { createSesi } from '../../fieldwork/pendamping/session/session-store.ts'
 import { DEMO_REGISTER } from '../../demo/simulasi/contoh.ts'
 import type { Setara } from '../assembly/setara.ts'
 

@@ -1,5 +1,5 @@
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
-import { decideDaftar } from '../../../src/channels/open/daftar/decide-daftar.ts'
+import { decideDaftar } from '../../../src/measures/published/daftar/decide-daftar.ts'
 import { sendOffice } from '../cases.ts'
 import type { Regency } from '../regency.ts'
 

@@ -1,11 +1,11 @@
 import type { FileStore } from '../../../src/platform/keys/file-store.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
-import type { Pendamping } from '../../../src/channels/pendamping/pendamping.ts'
+import type { Pendamping } from '../../../src/fieldwork/pendamping/pendamping.ts'
 import type { ActDeps } from '../../../src/platform/audit/act.ts'
 import type { Receipt } from '../../../src/core/perkara/citizen/tiket.ts'
-import { addLembaga, addPendamping } from '../../../src/channels/pendamping/pendamping-command.ts'
-import { findLembaga } from '../../../src/channels/pendamping/pendamping-store.ts'
-import { type NewClientCase, startDampingan } from '../../../src/channels/pendamping/start-case.ts'
+import { addLembaga, addPendamping } from '../../../src/fieldwork/pendamping/pendamping-command.ts'
+import { findLembaga } from '../../../src/fieldwork/pendamping/pendamping-store.ts'
+import { type NewClientCase, startDampingan } from '../../../src/fieldwork/pendamping/start-case.ts'
 import { DESA, type Regency } from '../regency.ts'
 
 /** A companion from an organisation that is accredited in the district of Pondok Rajeg. */

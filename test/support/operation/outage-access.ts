@@ -3,9 +3,9 @@ import {
   findCodeOwner,
   findCredential,
   insertCredential,
-} from '../../../src/channels/pendamping/session/passkey-store.ts'
-import { addLembaga, addPendamping } from '../../../src/channels/pendamping/pendamping-command.ts'
-import { createSesi, findSesi } from '../../../src/channels/pendamping/session/session-store.ts'
+} from '../../../src/fieldwork/pendamping/session/passkey-store.ts'
+import { addLembaga, addPendamping } from '../../../src/fieldwork/pendamping/pendamping-command.ts'
+import { createSesi, findSesi } from '../../../src/fieldwork/pendamping/session/session-store.ts'
 import { addPetugas } from '../../../src/core/petugas/petugas-command.ts'
 import { NOBODY } from '../../../src/core/petugas/sign-in.ts'
 import { hashToken } from '../../../src/core/petugas/token.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after } from 'node:test'
-import { renewPin } from '../../../src/channels/citizen/paper/give-pin.ts'
+import { renewPin } from '../../../src/administration/loket/give-pin.ts'
 import type { KegiatanPengesahan } from '../../../src/benefits/pengesahan/pengesahan.ts'
 import { signIn } from '../accounts.ts'
 import { openCase } from '../browser.ts'

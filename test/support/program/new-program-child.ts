@@ -1,6 +1,6 @@
 // Plays a month with the programmes of its own folder and prints what came out. Started by test/flow/new-program.long.test.ts.
 import { lookPenetapan } from '../../../src/benefits/penetapan/look-penetapan.ts'
-import { runAngka } from '../../../src/channels/open/angka/angka-jobs.ts'
+import { runAngka } from '../../../src/measures/published/angka/angka-jobs.ts'
 import { runPreview } from '../../../src/benefits/penetapan/preview/preview-month.ts'
 import { openCase } from '../browser.ts'
 import { caseWeb } from '../citizen/case-web.ts'

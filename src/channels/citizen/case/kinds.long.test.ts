@@ -18,7 +18,7 @@ import { pbi } from '../../../benefits/pbi/steps.ts'
 import { releasePlaces } from '../../../benefits/pbi/tempat.ts'
 import { submitPengaduan } from '../../../oversight/pengaduan/submit-pengaduan.ts'
 import type { Step } from '../../../core/perkara/steps.ts'
-import { givePin } from '../paper/give-pin.ts'
+import { givePin } from '../../../administration/loket/give-pin.ts'
 
 let testDb: TestDatabase
 let regency: Regency

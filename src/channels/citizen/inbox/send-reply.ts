@@ -19,9 +19,9 @@ import { describeProblem, Problem } from '../../../platform/lib/problem.ts'
 import { fill, findText } from '../../../platform/lib/words/words.ts'
 import { isRefusedForGood } from '../sms/gateway/carrier.ts'
 import type { SendDeps } from '../sms/gateway/send-sms.ts'
-import { fileCase } from './file-case.ts'
+import { fileCase } from '../../../administration/loket/file-case.ts'
 import { interruptDialog } from '../sms/sms-store.ts'
-import { senderOf } from '../sms/sender.ts'
+import { senderOf } from '../../../intake/pertolongan/sender-actor.ts'
 import { senderIndex } from '../../../core/kabar/sms-target.ts'
 
 const Payload = Type.Object({ pertolongan_id: Type.String(), peristiwa_id: Type.String() })

@@ -21,7 +21,7 @@ import {
   readSanggahanForm,
   SANGGAHAN_FIELDS,
 } from '../../../oversight/sanggahan/typed-sanggahan.ts'
-import { DECISION } from '../../pendamping/client/contest-client.ts'
+import { DECISION } from '../../../fieldwork/pendamping/client/contest-client.ts'
 import {
   KeberatanReceipt,
   ContestPage,
@@ -31,7 +31,7 @@ import {
   SanggahanFields,
   sayRefusal,
   saySanggahanFaults,
-} from '../../pendamping/client/contest-form.tsx'
+} from '../../../fieldwork/pendamping/client/contest-form.tsx'
 import { enterKeberatan, enterSanggahan, KNOWN } from './enter-contest.ts'
 import { type EntryDeps, receiptAnswer, CLERKS } from './entry-routes.tsx'
 import { readNomorFormulir } from './form-words.ts'

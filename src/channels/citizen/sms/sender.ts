@@ -1,4 +1,3 @@
-import type { Actor } from '../../../platform/db/transaction.ts'
 import type { Asked } from '../../../intake/pertolongan/open-pertolongan.ts'
 import type { IncomingSms } from './answer-sms.ts'
 
@@ -23,10 +22,4 @@ export function describeSender({
     telepon: phoneOf(nomor),
     ...(isUserId(nomor) && { user_id: nomor }),
   }
-}
-
-/** The citizen's own session: not an officer, and limited to this case. */
-export function senderOf(usul: { kode_desa: string; perkara_id: string } | null): Actor {
-  const place = usul ? { kabkota: usul.kode_desa.slice(0, 4), perkara: [usul.perkara_id] } : { kabkota: '' }
-  return { petugas_id: null, peran: 'pembuat', tugas: [], desa: '', ...place }
 }

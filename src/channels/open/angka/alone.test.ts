@@ -6,9 +6,9 @@ import { actor, createCitizen, createRegency, runWithout } from '../../../../tes
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { runIndikator } from '../../../measures/indikator/indikator-jobs.ts'
 import { addKajianRoutes } from '../kajian/kajian-routes.ts'
-import { runAngka } from './angka-jobs.ts'
+import { runAngka } from '../../../measures/published/angka/angka-jobs.ts'
 import { addAngkaRoutes } from './angka-routes.tsx'
-import { findInside } from './angka-store.ts'
+import { findInside } from '../../../measures/published/angka/angka-store.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)

@@ -2,7 +2,7 @@ import { Readable } from 'node:stream'
 import { csvLine } from '../../../platform/lib/formats/csv/csv-write.ts'
 import { writeXlsx, XLSX_TYPE } from '../../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import { wordsIn } from '../../../platform/lib/words/words.ts'
-import type { Figures } from './angka.ts'
+import type { Figures } from '../../../measures/published/angka/angka.ts'
 import { type Names, nameHal } from './angka-words.ts'
 
 export const JENIS_BERKAS = ['csv', 'xlsx', 'json'] as const

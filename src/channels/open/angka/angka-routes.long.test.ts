@@ -7,9 +7,9 @@ import { createCase } from '../../../../test/support/cases.ts'
 import { act, actor, createRegency, type Regency } from '../../../../test/support/regency.ts'
 import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 import { createPenerima } from '../../../../test/support/aid/recipients.ts'
-import { countAngka } from './angka-store.ts'
-import { runAngka } from './angka-jobs.ts'
-import { recordPenduduk } from './record-penduduk.ts'
+import { countAngka } from '../../../measures/published/angka/angka-store.ts'
+import { runAngka } from '../../../measures/published/angka/angka-jobs.ts'
+import { recordPenduduk } from '../../../measures/published/angka/record-penduduk.ts'
 
 const BPS = { sumber_penduduk: 'BPS Kabupaten Bogor', jumlah_penduduk: 5000 }
 

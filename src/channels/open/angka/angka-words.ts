@@ -7,7 +7,13 @@ import { type Nilai, pickNilai } from '../../../measures/indikator/find-indikato
 import { sayLabel } from '../../../measures/indikator/indikator-words.ts'
 import type { PublicPlan } from '../../../measures/rencana/find-public.ts'
 import { sayCount } from '../../../measures/indikator/pages/say-nilai.ts'
-import { type Figures, lostKey, type Penduduk, type Ratio, shareIn } from './angka.ts'
+import {
+  type Figures,
+  lostKey,
+  type Penduduk,
+  type Ratio,
+  shareIn,
+} from '../../../measures/published/angka/angka.ts'
 
 /** Names that stand in no catalogue. */
 export interface Names {

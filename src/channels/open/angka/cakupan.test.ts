@@ -16,7 +16,7 @@ import { addIndikatorRoutes } from '../../../measures/indikator/indikator-routes
 import { insertBerjalan } from '../../../measures/indikator/berjalan/berjalan-store.ts'
 import { readTablePart } from '../../../benefits/log/table-leaves.ts'
 import { addKajianRoutes } from '../kajian/kajian-routes.ts'
-import { runAngka } from './angka-jobs.ts'
+import { runAngka } from '../../../measures/published/angka/angka-jobs.ts'
 import { addAngkaRoutes } from './angka-routes.tsx'
 
 const testDb = await createTestDatabase()

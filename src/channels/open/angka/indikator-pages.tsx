@@ -19,7 +19,7 @@ import { CorrectionNote, Figures, Headline, NilaiCell } from '../../../measures/
 import { placesOf } from '../../../measures/indikator/pages/regions.tsx'
 import { sayChange } from '../../../measures/indikator/pages/say-change.ts'
 import { sayCounts, sayNilai, sayTriwulan, sayUnknown } from '../../../measures/indikator/pages/say-nilai.ts'
-import { UPDATED_MAY_2021 } from './angka.ts'
+import { UPDATED_MAY_2021 } from '../../../measures/published/angka/angka.ts'
 import { type AngkaProps, NATION, pathOf, pathOfIndikator } from './angka-words.ts'
 import { keyOfIndikator } from './peta-measures.ts'
 import { PetaLink } from './peta-page.tsx'

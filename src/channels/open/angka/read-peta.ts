@@ -8,8 +8,8 @@ import {
 import { INDIKATOR, type KodeIndikator } from '../../../measures/indikator/indikator.ts'
 import { type Batas, findDrawn, listBatas } from '../../../measures/peta/batas-store.ts'
 import { type Coverage, coverProvinces } from '../../../measures/peta/pages/coverage.ts'
-import { type Figures, pendudukOf } from './angka.ts'
-import { findInside, findMonths, findPenduduk } from './angka-store.ts'
+import { type Figures, pendudukOf } from '../../../measures/published/angka/angka.ts'
+import { findInside, findMonths, findPenduduk } from '../../../measures/published/angka/angka-store.ts'
 import { SHARED, UNLISTED } from './angka-words.ts'
 import type { AngkaDeps } from './read-place.ts'
 

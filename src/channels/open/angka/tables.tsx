@@ -4,7 +4,7 @@ import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Bar } from '../../../measures/indikator/pages/charts.tsx'
 import { sayCount } from '../../../measures/indikator/pages/say-nilai.ts'
-import { ALASAN, type Figures } from './angka.ts'
+import { ALASAN, type Figures } from '../../../measures/published/angka/angka.ts'
 import { MapSection } from './chart-sections.tsx'
 import {
   type AngkaProps,

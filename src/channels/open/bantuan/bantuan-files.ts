@@ -5,7 +5,7 @@ import { wordsIn } from '../../../platform/lib/words/words.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'
 import type { FILE_TYPES } from '../../../measures/indikator/indikator-files.ts'
-import type { PublicProgram } from './bantuan-store.ts'
+import type { PublicProgram } from '../../../measures/published/bantuan/bantuan-store.ts'
 
 // biome-ignore format: a list of names
 const HEADER = [

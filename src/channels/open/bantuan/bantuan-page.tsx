@@ -7,7 +7,7 @@ import { sayProgram } from '../../../benefits/program/program-name.ts'
 import { FigureTable } from '../../../measures/indikator/pages/charts.tsx'
 import { Figures } from '../../../measures/indikator/pages/lima-t.tsx'
 import { JENIS_BERKAS } from '../angka/angka-files.ts'
-import type { PublicProgram, PublicTotals, Range } from './bantuan-store.ts'
+import type { PublicProgram, PublicTotals, Range } from '../../../measures/published/bantuan/bantuan-store.ts'
 
 const KABKOTA = 4
 

@@ -13,7 +13,7 @@ import type { AngkaDeps } from '../angka/read-place.ts'
 import { keep } from '../keep.ts'
 import { writeBantuan } from './bantuan-files.ts'
 import { BantuanPage, pathOfBantuan } from './bantuan-page.tsx'
-import { findPublicPrograms } from './bantuan-store.ts'
+import { findPublicPrograms } from '../../../measures/published/bantuan/bantuan-store.ts'
 
 const KEEP_S = 300
 const REGENCY_OR_VILLAGE = /^\d{4}(\d{6})?$/

@@ -4,7 +4,7 @@ import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/lib
 import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import type { BulanSummary } from './bulan.ts'
+import type { BulanSummary } from '../../../measures/published/bulan/bulan.ts'
 import { BarChart } from './chart.tsx'
 import { ScheduleSection } from '../../citizen/front/schedule-pages.tsx'
 import { wordsOfStatus, wordsOfStep } from '../../../core/perkara/citizen/citizen-texts.ts'

@@ -8,7 +8,7 @@ import { addressOf, BAHASA } from '../../../platform/lib/words/words.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { keep, KEEP_S } from '../keep.ts'
-import { type BulanSummary, readPeriodeText } from './bulan.ts'
+import { type BulanSummary, readPeriodeText } from '../../../measures/published/bulan/bulan.ts'
 import { BulanPage, KabkotaPage } from './bulan-pages.tsx'
 
 export interface BulanDeps {

@@ -4,7 +4,7 @@ import { Table } from '../../../platform/web/components/table/table.tsx'
 import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { type Recipient, PER_PAGE } from './daftar-store.ts'
+import { type Recipient, PER_PAGE } from '../../../measures/published/daftar/daftar-store.ts'
 
 interface DesaProps {
   context: PageContext

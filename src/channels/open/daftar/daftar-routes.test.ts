@@ -10,7 +10,7 @@ import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { addressOf, BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { addDaftarRoutes, LISTS_AN_HOUR } from './daftar-routes.tsx'
-import { findDasar, listRecipients } from './daftar-store.ts'
+import { findDasar, listRecipients } from '../../../measures/published/daftar/daftar-store.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

@@ -13,7 +13,7 @@ import type { Wilayah, WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { PlaceChooser, SearchBody } from '../../citizen/place/choose-place.tsx'
 import type { PlaceAsker } from '../../citizen/place/place-pages.tsx'
 import { DaftarPage, ClosedListPage } from './daftar-pages.tsx'
-import type { Recipient } from './daftar-store.ts'
+import type { Recipient } from '../../../measures/published/daftar/daftar-store.ts'
 
 export interface DaftarDeps {
   wilayah: WilayahList

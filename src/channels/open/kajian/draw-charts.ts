@@ -25,7 +25,12 @@ import {
   subheading,
   text,
 } from './blocks.ts'
-import { COUNTED_T, pickChanges, rankChanges, shareOfTaksiran } from './findings.ts'
+import {
+  COUNTED_T,
+  pickChanges,
+  rankChanges,
+  shareOfTaksiran,
+} from '../../../measures/published/kajian/findings.ts'
 import type { Surveyed } from './kajian-store.ts'
 import { nameSurvey } from './say-findings.ts'
 

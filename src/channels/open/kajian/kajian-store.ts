@@ -22,10 +22,10 @@ import {
   type Survei,
   type Terbitan,
 } from '../../../measures/survei/published-store.ts'
-import type { Figures } from '../angka/angka.ts'
-import { findMonths } from '../angka/angka-store.ts'
+import type { Figures } from '../../../measures/published/angka/angka.ts'
+import { findMonths } from '../../../measures/published/angka/angka-store.ts'
 import { type AngkaDeps, findBusy } from '../angka/read-place.ts'
-import { COUNTED_T } from './findings.ts'
+import { COUNTED_T } from '../../../measures/published/kajian/findings.ts'
 
 const [PROVINSI, KABKOTA] = [2, 4]
 /** Back to the same month of the quarter before, since programmes pay by the quarter. */

@@ -14,7 +14,7 @@ import { ANNOUNCEMENT } from '../../../../test/support/measures/survei.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { insertBerjalan } from '../../../measures/indikator/berjalan/berjalan-store.ts'
 import { STAGE_CODES } from '../../../measures/indikator/indikator.ts'
-import { runAngka } from '../angka/angka-jobs.ts'
+import { runAngka } from '../../../measures/published/angka/angka-jobs.ts'
 import { addKajianRoutes } from './kajian-routes.ts'
 
 const testDb = await createTestDatabase()

@@ -17,7 +17,7 @@ import {
   rankChanges,
   type Side,
   widestFirst,
-} from './findings.ts'
+} from '../../../measures/published/kajian/findings.ts'
 import type { Surveyed } from './kajian-store.ts'
 
 /** A finding in words. `lead` says what it is about. */

@@ -15,7 +15,7 @@ import { Textarea } from '../../../platform/web/components/textarea/textarea.tsx
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
-import type { Drafts, WholeDraft } from './rancangan-store.ts'
+import type { Drafts, WholeDraft } from '../../../benefits/program/rancangan/public-store.ts'
 
 /** A comment without a text. */
 interface Fault {

@@ -16,7 +16,7 @@ import { addressOf, BAHASA } from '../../../platform/lib/words/words.ts'
 import { openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
 import { watchWords } from '../../citizen/danger/watch-form.tsx'
 import { RancanganPage, type Sent } from './rancangan-pages.tsx'
-import { readPublicDrafts } from './rancangan-store.ts'
+import { readPublicDrafts } from '../../../benefits/program/rancangan/public-store.ts'
 
 export interface RancanganDeps {
   setara: ActDeps

@@ -1,4 +1,4 @@
-import { addLembaga } from '../../../channels/pendamping/pendamping-command.ts'
+import { addLembaga } from '../../../fieldwork/pendamping/pendamping-command.ts'
 import { readKode } from '../../../core/wilayah/code.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import type { CommandInput } from '../command.ts'

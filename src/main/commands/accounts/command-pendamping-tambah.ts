@@ -1,4 +1,4 @@
-import { addPendamping } from '../../../channels/pendamping/pendamping-command.ts'
+import { addPendamping } from '../../../fieldwork/pendamping/pendamping-command.ts'
 import type { CommandInput } from '../command.ts'
 import { readDay } from '../option.ts'
 import { openSetara } from '../../assembly/setara.ts'

@@ -1,4 +1,4 @@
-import { pausePendamping } from '../../../channels/pendamping/pendamping-command.ts'
+import { pausePendamping } from '../../../fieldwork/pendamping/pendamping-command.ts'
 import type { CommandInput } from '../command.ts'
 import { openSetara } from '../../assembly/setara.ts'
 

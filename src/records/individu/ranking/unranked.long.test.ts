@@ -19,7 +19,7 @@ import {
   runWithout,
 } from '../../../../test/support/regency.ts'
 import { wordsOf } from '../../../../test/support/pages/small-office.ts'
-import { renewPin } from '../../../channels/citizen/paper/give-pin.ts'
+import { renewPin } from '../../../administration/loket/give-pin.ts'
 import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
 import { UNRANKED_JOB } from '../../../core/penduduk/unranked.ts'
 import { runUnranked } from './unranked-store.ts'

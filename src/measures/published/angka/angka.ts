@@ -3,7 +3,7 @@ import { type CountTree, floorTree } from '../../../core/disclosure/floor-tree.t
 import { boundSpans, ROUNDING, type Share, shareOf, type Span } from '../../../core/disclosure/share.ts'
 import { floorTens } from '../../../core/disclosure/small-cells.ts'
 import { sum, sumBy } from '../../../platform/lib/sum.ts'
-import { isUnlisted } from '../../../measures/indikator/village-tree.ts'
+import { isUnlisted } from '../../indikator/village-tree.ts'
 
 /** What is counted in a month, by regency. */
 export const PER_KABKOTA = [

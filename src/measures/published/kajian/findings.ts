@@ -1,11 +1,11 @@
 import type { Share } from '../../../core/disclosure/share.ts'
-import { type Change, LEAST_POINTS } from '../../../measures/indikator/change.ts'
-import { type Corong, type Nilai, rangeOf } from '../../../measures/indikator/find-indikator.ts'
-import { type KodeIndikator, LIMA_T, TAHAP, type Tahap } from '../../../measures/indikator/indikator.ts'
-import { PAIRS } from '../../../measures/survei/ciri.ts'
-import type { GroupResult, Taksiran } from '../../../measures/survei/published-store.ts'
-import type { Cakupan } from '../../../measures/indikator/pages/cakupan.ts'
-import { findLargestLoss, shareAt, splitCorong } from '../../../measures/indikator/pages/corong.ts'
+import { type Change, LEAST_POINTS } from '../../indikator/change.ts'
+import { type Corong, type Nilai, rangeOf } from '../../indikator/find-indikator.ts'
+import { type KodeIndikator, LIMA_T, TAHAP, type Tahap } from '../../indikator/indikator.ts'
+import { PAIRS } from '../../survei/ciri.ts'
+import type { GroupResult, Taksiran } from '../../survei/published-store.ts'
+import type { Cakupan } from '../../indikator/pages/cakupan.ts'
+import { findLargestLoss, shareAt, splitCorong } from '../../indikator/pages/corong.ts'
 
 // The rules of the study's first page. docs/reference/study.md and the report itself state them.
 

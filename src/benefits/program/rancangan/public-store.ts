@@ -2,9 +2,9 @@ import type pg from 'pg'
 import { outageOf } from '../../../platform/db/outage.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import type { Section } from '../../../core/perkara/look.ts'
-import { roundEarlier } from '../../../benefits/program/publish/look-simulation.ts'
-import { type Consultation, readConsultations } from '../../../benefits/program/rancangan/outcome.ts'
-import type { Source } from '../../../benefits/program/rancangan/rancangan-store.ts'
+import { roundEarlier } from '../publish/look-simulation.ts'
+import { type Consultation, readConsultations } from './outcome.ts'
+import type { Source } from './rancangan-store.ts'
 
 export interface WholeDraft extends Consultation {
   dampak: readonly Section[]

@@ -2,7 +2,7 @@ import type { Actor } from '../../../platform/db/transaction.ts'
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { nextPeriode } from '../../../core/periode/periode.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
-import { findFirstMonth, findPublished } from '../../../measures/indikator/indikator-store.ts'
+import { findFirstMonth, findPublished } from '../../indikator/indikator-store.ts'
 import { type MonthCounts, publishAngka } from './angka.ts'
 import { countAngka, findPeriodeAngka, findFirstPeriode, insertAngka } from './angka-store.ts'
 

@@ -1,11 +1,11 @@
-import type { Act } from '../../../platform/audit/act.ts'
-import { type IndividuFakta, NOT_ASKED } from '../../../core/penduduk/individu.ts'
-import { type Kriteria262, tickedKriteria } from '../../../core/penduduk/keluarga/keluarga.ts'
-import type { Receipt } from '../../../core/perkara/citizen/tiket.ts'
-import { proposeIndividu } from '../../../intake/usulan/propose-individu.ts'
-import type { Bahasa } from '../../../platform/lib/words/words.ts'
-import type { ProtectionWish } from '../../../core/form/protection-question.ts'
-import { describeCover } from '../../../intake/usulan/enter-individu.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { type IndividuFakta, NOT_ASKED } from '../../core/penduduk/individu.ts'
+import { type Kriteria262, tickedKriteria } from '../../core/penduduk/keluarga/keluarga.ts'
+import type { Receipt } from '../../core/perkara/citizen/tiket.ts'
+import { proposeIndividu } from './propose-individu.ts'
+import type { Bahasa } from '../../platform/lib/words/words.ts'
+import type { ProtectionWish } from '../../core/form/protection-question.ts'
+import { describeCover } from './enter-individu.ts'
 
 /**
  * What somebody declares about a person who should be in the register, on paper or by SMS. Everything except the name

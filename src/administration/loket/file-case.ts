@@ -1,32 +1,32 @@
 import { sql } from 'kysely'
 import { type TProperties, Type } from 'typebox'
 import { Value } from 'typebox/value'
-import { NOT_ASKED } from '../../../core/penduduk/individu.ts'
-import { todayOf } from '../../../core/periode/local-day.ts'
-import { defineOfficeAct, type OfficeAct } from '../../../core/perkara/act.ts'
-import { Kata, KodeDesa, Tanggal, Uuid } from '../../../core/perkara/fields.ts'
-import { PROTECTION_FIELDS } from '../../../core/perkara/protection/protection-wish.ts'
-import type { Receipt } from '../../../core/perkara/citizen/tiket.ts'
-import { queueReply } from '../../../intake/pertolongan/acts.ts'
-import { lookThread } from '../../../intake/pertolongan/look-thread.ts'
+import { NOT_ASKED } from '../../core/penduduk/individu.ts'
+import { todayOf } from '../../core/periode/local-day.ts'
+import { defineOfficeAct, type OfficeAct } from '../../core/perkara/act.ts'
+import { Kata, KodeDesa, Tanggal, Uuid } from '../../core/perkara/fields.ts'
+import { PROTECTION_FIELDS } from '../../core/perkara/protection/protection-wish.ts'
+import type { Receipt } from '../../core/perkara/citizen/tiket.ts'
+import { queueReply } from '../../intake/pertolongan/acts.ts'
+import { lookThread } from '../../intake/pertolongan/look-thread.ts'
 import {
   type Content,
   dangersOf,
   findNewest,
   READERS,
   type Filing,
-} from '../../../intake/pertolongan/pertolongan.ts'
-import { JENIS_PENGADUAN } from '../../../oversight/pengaduan/details.ts'
-import { hasPengawas } from '../../../oversight/pengaduan/pengawas.ts'
-import { submitPengaduan } from '../../../oversight/pengaduan/submit-pengaduan.ts'
-import { type Act, type ActDeps, requireTugas, runAct } from '../../../platform/audit/act.ts'
-import { say } from '../../../platform/lib/language.ts'
-import { Problem } from '../../../platform/lib/problem.ts'
-import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { KOLOM_PERUBAHAN } from '../../../records/perubahan/kolom.ts'
-import { requestPerubahan } from '../../../records/perubahan/submit-perubahan.ts'
-import { declareUsulan } from '../propose/declare-usulan.ts'
-import { senderOf } from '../sms/sender.ts'
+} from '../../intake/pertolongan/pertolongan.ts'
+import { JENIS_PENGADUAN } from '../../oversight/pengaduan/details.ts'
+import { hasPengawas } from '../../oversight/pengaduan/pengawas.ts'
+import { submitPengaduan } from '../../oversight/pengaduan/submit-pengaduan.ts'
+import { type Act, type ActDeps, requireTugas, runAct } from '../../platform/audit/act.ts'
+import { say } from '../../platform/lib/language.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { KOLOM_PERUBAHAN } from '../../records/perubahan/kolom.ts'
+import { requestPerubahan } from '../../records/perubahan/submit-perubahan.ts'
+import { declareUsulan } from '../../intake/usulan/declare-usulan.ts'
+import { senderOf } from '../../intake/pertolongan/sender-actor.ts'
 
 // An officer turns a message into a case. It is filed as the sender's own, unchecked like any other by SMS, and only the
 // sender gets its PIN.

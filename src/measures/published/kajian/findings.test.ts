@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { judgeChange } from '../../../measures/indikator/change.ts'
-import { corongOf, nilaiOf } from '../../../measures/indikator/find-indikator.ts'
-import { type KodeIndikator, STAGE_CODES } from '../../../measures/indikator/indikator.ts'
-import type { Golongan } from '../../../measures/survei/ciri.ts'
-import type { GroupResult } from '../../../measures/survei/published-store.ts'
-import { cakupanOf } from '../../../measures/indikator/pages/cakupan.ts'
+import { judgeChange } from '../../indikator/change.ts'
+import { corongOf, nilaiOf } from '../../indikator/find-indikator.ts'
+import { type KodeIndikator, STAGE_CODES } from '../../indikator/indikator.ts'
+import type { Golongan } from '../../survei/ciri.ts'
+import type { GroupResult } from '../../survei/published-store.ts'
+import { cakupanOf } from '../../indikator/pages/cakupan.ts'
 import {
   findGroupsBehind,
   findMissedGroups,
