@@ -31,11 +31,19 @@ export function daysUntil(now: Date, then: Date): number {
 }
 
 const DAY = { day: 'numeric', month: 'short' } as const
+const DAY_AND_YEAR = { ...DAY, year: 'numeric' } as const
+const HALF_YEAR_MS = 183 * DAY_MS
 const MINUTE = { ...DAY, hour: '2-digit', minute: '2-digit' } as const
 
 /** "17 Des" */
 export function formatDay(at: Date): string {
   return noteEnglish(formatMoment(bahasaShown(), at, DAY))
+}
+
+/** A day that is read beside an earlier one. Half a year later it gets its year, or it would seem to come first. */
+export function formatDayAfter(at: Date, earlier: Date): string {
+  if (at.getTime() - earlier.getTime() < HALF_YEAR_MS) return formatDay(at)
+  return noteEnglish(formatMoment(bahasaShown(), at, DAY_AND_YEAR))
 }
 
 /** "17 Des, 23.59 WIB", or for an officer in Papua "18 Des, 01.59 WIT". */

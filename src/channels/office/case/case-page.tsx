@@ -8,7 +8,7 @@ import type { TakenStep } from '../../../core/perkara/read-steps.ts'
 import { formatTanggal } from '../../../platform/lib/words/format.ts'
 import { ActForm, type ActFormProps } from '../forms/act-form.tsx'
 import type { CaseView } from './case-store.ts'
-import { formatDay } from '../../../core/periode/clock.ts'
+import { formatDay, formatDayAfter } from '../../../core/periode/clock.ts'
 import { lastOf } from '../../../core/periode/wib.ts'
 import { FotoForm, FotoPart } from './foto-form.tsx'
 import type { Frame } from '../frame/frame.tsx'
@@ -73,7 +73,7 @@ export function showCase(props: CasePageProps): Shown {
           {[
             village,
             say('masuk_pada', { kapan: formatDay(created_at) }),
-            tenggat && say('jatuh_tempo', { kapan: formatDay(lastOf(tenggat)) }),
+            tenggat && say('jatuh_tempo', { kapan: formatDayAfter(lastOf(tenggat), created_at) }),
           ]
             .filter(Boolean)
             .join('. ')}
