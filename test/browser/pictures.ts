@@ -15,7 +15,7 @@ const DUTIES = [
   ['bnba-1366', 'kepala_opd', '/petugas/bnba?unit=keluarga&bantuan=tidak', ''],
   ['bukaan-1366', 'dpo', '/petugas/bukaan', ''],
   ['desa-1366', 'operator_desa', '/petugas/desa', ''],
-  ['impor-temuan-1366', 'operator_desa', '/petugas/impor', 'td a'],
+  ['impor-beda-1366', 'operator_desa', '/petugas/impor', 'td a'],
   ['kantor-1366', 'admin_kabkota', '/petugas/kantor', ''],
   ['keberatan-1366', 'pusdatin', '/petugas/tugas?jenis=keberatan', 'td a'],
   ['kejadian-1366', 'pusdatin', '/petugas/tugas?jenis=kejadian&bagian=semua&wilayah=3201', 'td a'],
@@ -32,6 +32,7 @@ const DUTIES = [
   ['perbaiki-orang', 'operator_desa', '/petugas/perbaiki', 'td a[href*="/perbaiki/"]'],
   ['perubahan-1366', 'verifikator', '/petugas/tugas?jenis=perubahan', 'td a'],
   ['program-lansia-1366', 'kepala_opd', '/petugas/program', 'td a[href*="/D3201_"]'],
+  ['program-en-1366', 'kepala_opd', '/en/petugas/program/BPNT', ''],
   ['program-1366', 'verifikator', '/petugas/program/PKH/aturan', ''],
   ['sanggahan-1366', 'verifikator', '/petugas/tugas?jenis=sanggahan', 'td a'],
   ['telaah-1366', 'verifikator', '/petugas/telaah', 'table a'],
@@ -40,7 +41,7 @@ const DUTIES = [
 ] as const
 
 /** What these are about begins below the first screen. */
-const TALL: readonly string[] = ['impor-temuan-1366', 'kunjungan-320', 'orang-1366', 'program-lansia-1366']
+const TALL: readonly string[] = ['impor-beda-1366', 'kunjungan-320', 'orang-1366', 'program-lansia-1366']
 
 const browser = await openChromium()
 const isPractice = (await (await fetch(alamat)).text()).includes('action="/latihan"')
