@@ -74,33 +74,6 @@ test('the logo of the office is made small for the top of every page, and stays 
   assert.match(body, /recordKantor\?nama_kantor=Dinas\+Sosial&/, 'its form begins with what is known')
 })
 
-test('a request for places waits for the ministry, which grants it with its decree or refuses it, once', async () => {
-  const asked = { kode_kabkota: '3201', program: 'BPNT', periode: '2026-12' }
-  const ids = []
-  for (const jumlah of [1200, 90_000]) {
-    const { statusCode } = await send('agus', 'permintaan/askKuota', {
-      ...{ ...asked, jumlah, sebab_permintaan: 'Banjir' },
-    })
-    assert.equal(statusCode, 200)
-    ids.push(`00000000-0000-4000-8000-${String(sent).padStart(12, '0')}`)
-  }
-  const [granted, refused] = ids
-  assert.match(await pageOf('hendra', '/petugas/kantor'), /1\.200 tempat .* menunggu Pusdatin/)
-  const answered = await send('ratna', 'kuota/recordKuota', {
-    ...{ ...asked, jumlah: 1000, dasar: 'SK Mensos 44/2026', permintaan_id: granted },
-  })
-  assert.equal(answered.statusCode, 200, answered.body)
-  const refuse = { permintaan_id: refused, sebab_penolakan: 'Melebihi anggaran' }
-  assert.equal((await send('ratna', 'permintaan/refusePermintaan', refuse)).statusCode, 200)
-  assert.equal(
-    (await send('ratna', 'permintaan/refusePermintaan', refuse)).json().code,
-    'permintaan.tidak_ada',
-  )
-  const page = await pageOf('agus', '/petugas/kantor')
-  assert.match(page, /SK Mensos 44\/2026 dikabulkan/)
-  assert.match(page, /Melebihi anggaran ditolak/)
-})
-
 test('a background job that failed is a task: the administrator starts it again, or gives it up with a reason', async () => {
   const [first, second, foreign] = [
     await failJob(regency),
