@@ -183,13 +183,12 @@ export async function findAnswers(
   { tx }: Act,
   { impor_id, mengganti_id, mengganti_baris }: Impor,
   barisList: readonly number[],
-): Promise<(baris: number, individu_id: string) => Row['hasil'] | undefined> {
+): Promise<(baris: number) => Map<string, Row['hasil']>> {
   const { rows } = await sql<Row>`select baris, individu_id, hasil from impor_beda
     where (impor_id = ${impor_id} and baris = any (${barisList}::int[]) or impor_id = ${mengganti_id} and baris = ${mengganti_baris})
       and hal = 'ragu' and hasil is not null and ${inRegency(tx)}`.execute(tx)
-  const keyOf = (baris: number, individu_id: string): string => `${mengganti_baris ?? baris} ${individu_id}`
-  const answers = new Map(rows.map((row) => [keyOf(row.baris, row.individu_id), row.hasil]))
-  return (baris, individu_id) => answers.get(keyOf(baris, individu_id))
+  const byRow = Map.groupBy(rows, (row) => mengganti_baris ?? row.baris)
+  return (baris) => new Map(byRow.get(mengganti_baris ?? baris)?.map((row) => [row.individu_id, row.hasil]))
 }
 
 /** The rows of files that were taken to mean these people, however they write them. */

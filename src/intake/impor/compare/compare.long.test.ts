@@ -620,3 +620,48 @@ test('a list of known people is not asked for the columns that it lacks', async 
   const [head] = await settle()
   assert.match(await page(await send([only(head, 'nik')])), /Tidak ada yang perlu diperbaiki/)
 })
+
+test('a shortened name without any number is asked about, and makes nobody new', async () => {
+  const [head] = await settle()
+  const rows = ['Sukirno', 'Darsinah H.', 'Wartini Harja Putri'].map((nama_lengkap) => ({
+    ...only(head),
+    nama_lengkap,
+  }))
+  const lines = await linesOf(await store(rows))
+  assert.deepEqual(
+    lines.map(({ hal }) => hal),
+    ['ragu', 'ragu', 'ragu'],
+  )
+  assert.equal((await exported(head.kode_desa)).length, 4)
+})
+
+test('among many namesakes of one birthday a row finds its own by any clue, and without one it is asked about', async () => {
+  const same = { nama_lengkap: 'Siti Aminah', tanggal_lahir: '1960-07-01', kode_desa: villages.pop() ?? '' }
+  const crowd = Array.from({ length: 40 }, (_, n) => ({
+    ...same,
+    nik: `320101410760${7001 + n}`,
+    no_kk: newCard(),
+    nama_ibu_kandung: n === 39 ? 'Rukmini' : 'Karsih',
+  }))
+  await store(crowd, { tanggal: '2026-10-01' })
+  const clues: Row[] = [
+    { nik: '320101******7038' },
+    { no_kk: crowd[38]?.no_kk ?? '' },
+    { nama_ibu_kandung: 'Rukmini' },
+  ]
+  const impor_id = await store(
+    [...clues, { nama_ibu_kandung: 'Karsih' }, {}].map((clue) => ({ ...same, ...clue, pkh: 'ya' })),
+  )
+  const asked = (await linesOf(impor_id)).filter(({ hal }) => hal === 'ragu')
+  assert.deepEqual([...new Set(asked.map(({ baris }) => baris))], [5, 6])
+  await confirmNotes(regency)
+  const stored = await exported(same.kode_desa)
+  assert.deepEqual(stored.flatMap(({ pkh, nik = '' }) => (pkh ? nik.slice(-4) : [])).toSorted(), [
+    '7038',
+    '7039',
+    '7040',
+  ])
+  await post('agus', 'impor/answerImpor', { impor_id, baris_ragu: [asked.at(-1)?.beda_id], orangnya: 'sama' })
+  await confirmNotes(regency)
+  assert.deepEqual([(await aided(same)).length, (await exported(same.kode_desa)).length], [4, 40])
+})

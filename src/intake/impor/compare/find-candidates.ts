@@ -9,15 +9,16 @@ import { findKeluargaOfCards } from '../../../core/penduduk/keluarga/keluarga-st
 import type { RowToStore } from '../read/facts.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { idRange, MOST_ROWS } from '../store/row-ids.ts'
-import { isAlike, listBirthDays, readNameMask } from './judge-person.ts'
+import { isAlike, isShortened, listBirthDays, readNameMask } from './judge-person.ts'
 
-/** A row, and the id of somebody whom it may mean. */
-export type Pair = readonly [RowToStore, string]
+/** A row, and people whom it may mean. Namesakes' rows share one list. */
+export type Pair = readonly [RowToStore, readonly { individu_id: string }[]]
 export type Search = (act: Act, rows: readonly RowToStore[], impor: Impor) => Promise<Pair[]>
 
 interface Found {
   individu_id: string
   nama_lengkap: string
+  nama_norm: string
   key: string
 }
 
@@ -60,7 +61,7 @@ export const findOnCard: Search = async (act, list) => {
     act.tx,
   )
   return rows.flatMap(({ individu_id, keluarga_id }) =>
-    (rowsOf.get(cardOf.get(keluarga_id) ?? '') ?? []).map((row): Pair => [row, individu_id]),
+    (rowsOf.get(cardOf.get(keluarga_id) ?? '') ?? []).map((row): Pair => [row, [{ individu_id }]]),
   )
 }
 
@@ -96,41 +97,27 @@ export const findMisspelt: Search = async (act, list, impor) => {
     ({ read, fakta }) => !read.nik_well_formed && !read.no_kk_well_formed && fakta.tanggal_lahir === null,
   )
   const pairs: Pair[][] = []
-  const alike = (row: RowToStore, found: readonly Found[] = []): Pair[] =>
-    pair(
-      row,
-      found.filter(({ nama_lengkap }) => isAlike(row.fakta.nama_lengkap, nama_lengkap)),
-    )
+  const alike = (row: RowToStore, found: readonly Found[] = []): Found[] =>
+    found.filter(({ nama_lengkap }) => isAlike(row.fakta.nama_lengkap, nama_lengkap))
   if (dated.length > 0) {
     const where = sql`${inVillages(dated)} and tanggal_lahir = any (${dated.map(({ fakta }) => fakta.tanggal_lahir)}::date[])`
     const found = await select(act, impor, sql`kode_desa || tanggal_lahir::text`, where)
     for (const [day, born] of found) if (born.length > MOST_OF_A_DAY) found.delete(day)
-    pairs.push(dated.flatMap((row) => alike(row, found.get(`${row.kode_desa}${row.fakta.tanggal_lahir}`))))
+    pairs.push(pairOnce(dated, (row) => alike(row, found.get(`${row.kode_desa}${row.fakta.tanggal_lahir}`))))
   }
   for (const [kode_desa, own] of Map.groupBy(new Set([...masked, ...bare]), (row) => row.kode_desa)) {
     const villagers = (await select(act, impor, sql`kode_desa`, inVillages(own))).get(kode_desa) ?? []
     const ends = villagers.flatMap((one) => listEnds(one.nama_lengkap).map((end) => ({ ...one, end })))
     const byEnd = Map.groupBy(ends, ({ end }) => end)
-    for (const row of own) {
+    const findNear = (row: RowToStore): Found[] => {
       const { nama_lengkap } = row.fakta
       const mask = readNameMask(nama_lengkap)
+      if (mask) return villagers.filter((one) => mask.test(one.nama_lengkap))
       const near = listEnds(nama_lengkap).flatMap((end) => byEnd.get(end) ?? [])
-      if (mask)
-        pairs.push(
-          pair(
-            row,
-            villagers.filter((one) => mask.test(one.nama_lengkap)),
-          ),
-        )
-      else if (isMasked(row.read.nik)) pairs.push(alike(row, near))
-      else
-        pairs.push(
-          pair(
-            row,
-            near.filter((one) => isOneApart(nama_lengkap, one.nama_lengkap)),
-          ),
-        )
+      if (isMasked(row.read.nik)) return alike(row, near)
+      return keepNearlySame(row, near)
     }
+    pairs.push(pairOnce(own, findNear))
   }
   if (masked.length > 0) {
     const elsewhere = await select(act, impor, sql`nama_norm`, isNamed(masked.map(normOf)))
@@ -159,16 +146,20 @@ export const findUnderOtherNik: Search = async (act, list, impor) => {
     undated.flatMap((one) => endsOf(one.key, one.nama_lengkap).map((end) => ({ ...one, end }))),
     ({ end }) => end,
   )
-  return rows.flatMap((row) => {
+  return pairOnce(rows, (row) => {
     const { nama_lengkap } = row.fakta
     const born = daysOf(row).flatMap((day) => found.get(day) ?? [])
     const near = endsOf(row.kode_desa, nama_lengkap).flatMap((end) => byEnd.get(end) ?? [])
     const isClose = born.length > MOST_OF_A_DAY ? isOneApart : isAlike
-    return pair(row, [
-      ...born.filter((one) => isClose(nama_lengkap, one.nama_lengkap)),
-      ...near.filter((one) => isOneApart(nama_lengkap, one.nama_lengkap)),
-    ])
+    return [...born.filter((one) => isClose(nama_lengkap, one.nama_lengkap)), ...keepNearlySame(row, near)]
   })
+}
+
+function keepNearlySame(row: RowToStore, found: readonly Found[]): Found[] {
+  const norm = normOf(row)
+  return found.filter(
+    (one) => isOneApart(row.fakta.nama_lengkap, one.nama_lengkap) || isShortened(norm, one.nama_norm),
+  )
 }
 
 function isOneApart(one: string, other: string): boolean {
@@ -187,8 +178,25 @@ function normOf({ fakta }: RowToStore): string {
   return normalizeNama(fakta.nama_lengkap).norm
 }
 
+/** Searches once for the rows that agree in all that a search looks at. */
+function pairOnce(rows: readonly RowToStore[], find: (row: RowToStore) => Found[]): Pair[] {
+  const found = new Map<string, Found[]>()
+  return rows.flatMap((row) => {
+    const { kode_desa, fakta, read } = row
+    const key = [
+      kode_desa,
+      fakta.nama_lengkap,
+      fakta.tanggal_lahir,
+      isMasked(read.nik),
+      ...listBirthDays(read.nik),
+    ].join()
+    if (!found.has(key)) found.set(key, find(row))
+    return pair(row, found.get(key))
+  })
+}
+
 function pair(row: RowToStore, found: readonly Found[] = []): Pair[] {
-  return found.map(({ individu_id }) => [row, individu_id])
+  return found.length > 0 ? [[row, found]] : []
 }
 
 export function inVillages(rows: readonly RowToStore[]): RawBuilder<unknown> {
@@ -208,7 +216,7 @@ async function select(
 ): Promise<Map<string, Found[]>> {
   const [from, to] = idRange(sidik_bi, 0, MOST_ROWS)
   const { rows } = await sql<Found>`
-    select individu_id, nama_lengkap, ${key} as key from individu
+    select individu_id, nama_lengkap, nama_norm, ${key} as key from individu
     where ${where} and nama_norm is not null and (individu_id between ${from} and ${to}) is false and ${inRegency(tx)}`.execute(
     tx,
   )

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Ciri, judgePerson, type Verdict } from './judge-person.ts'
+import { sampleNamesakes } from './sample-namesakes.ts'
 
 const SITI: Ciri = {
   nama_lengkap: 'Siti Nur Aminah',
@@ -86,4 +87,19 @@ test('a masked NIK counts by the digits that it shows', () => {
   )
   assertVerdict('ragu', ...masked('320401**********'))
   assertVerdict('lain', ...masked('320401******0002', '3204***002'))
+})
+
+test('of a thousand namesakes six are judged, and whoever has nearly the row’s NIK', () => {
+  const crowd = Array.from({ length: 1000 }, (_, n) => ({
+    ...SITI,
+    nik: `320402550590${1000 + n}`,
+    no_kk: null,
+  }))
+  const sample = sampleNamesakes([...crowd, { ...SITI, no_kk: null }].map((stored) => ({ stored })))
+  const judged = sample({ ...SITI, nik: OTHER_NIK })
+  assert.equal(judged.length, 7)
+  assert.deepEqual(
+    judged.filter((one) => !one.isSample).map(({ stored }) => stored.nik),
+    [SITI.nik],
+  )
 })

@@ -46,8 +46,13 @@ function mayBeMistyped(said: Ciri, stored: Ciri): boolean {
   const isBornThen = birth === 'same' || listBirthDays(written).includes(stored.lahir ?? '')
   if (isWellFormed(written) && name !== 'other' && isBornThen) return true
   if (card !== null) return card && birth === 'same'
+  const [one, other] = [normalizeNama(said.nama_lengkap), normalizeNama(stored.nama_lengkap)]
+  if (!isMasked(written) && isShortened(one.norm, other.norm)) return true
   // single names of one village often differ in one letter
-  return name === 'spelled' && (said.nama_lengkap.includes(' ') || soundOf(said) === soundOf(stored))
+  return (
+    name === 'spelled' &&
+    (said.nama_lengkap.includes(' ') || soundOf(said.nama_lengkap) === soundOf(stored.nama_lengkap))
+  )
 }
 
 /** The days that a NIK may stand for: it names no century. */
@@ -87,7 +92,9 @@ function weighClues(said: Ciri, stored: Ciri): Verdict {
   if (name === 'same') return judgeNamesake(said, stored, evidence)
   // twins share card, day and mother, and often all letters but one
   if (lead <= 0 || !(nik || born || (card && born === null))) return 'lain'
-  const isTold = nik ? name === 'spelled' && isTelling(said.nik) : born && soundOf(said) === soundOf(stored)
+  const isTold = nik
+    ? name === 'spelled' && isTelling(said.nik)
+    : born && soundOf(said.nama_lengkap) === soundOf(stored.nama_lengkap)
   return isTold && evidence.isNear ? 'mungkin' : 'ragu'
 }
 
@@ -155,12 +162,23 @@ export function isSameName(one: string, other: string): boolean {
   return strict !== '' && strict === strictNama(other)
 }
 
+/** One normalised name is the other without some words, or with initials for them. */
+export function isShortened(one: string, other: string): boolean {
+  const [a, b] = [one.split(' '), other.split(' ')]
+  const [short, long] = one.length < other.length ? [a, b] : [b, a]
+  return (
+    one !== other &&
+    short.some((word) => long.includes(word)) &&
+    short.every((word) => long.some((full) => full === word || full[0] === word))
+  )
+}
+
 /** The same name, another spelling of it, or a part. */
 export function isAlike(one: string, other: string): boolean {
   if (isSameName(one, other) || isLikeNama(one, other)) return true
   return fit({ nama_lengkap: one, lahir: null }, { nama_lengkap: other, lahir: null }).name !== 'other'
 }
 
-function soundOf({ nama_lengkap }: Ciri): string {
-  return sortedNama(phoneticTokens(normalizeNama(nama_lengkap).norm).join(' '))
+export function soundOf(nama: string): string {
+  return sortedNama(phoneticTokens(normalizeNama(nama).norm).join(' '))
 }

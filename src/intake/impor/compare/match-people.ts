@@ -20,6 +20,7 @@ import {
 } from './find-candidates.ts'
 import { type Ciri, isSameName, judgePerson, type Verdict } from './judge-person.ts'
 import { findRegistered, type Registered } from './registered.ts'
+import { sampleNamesakes } from './sample-namesakes.ts'
 
 /** Who has claimed a NIK, also where the officer may not see them. */
 export type Holders = ReadonlyMap<string, { individu_id: string }>
@@ -43,6 +44,20 @@ interface Judged {
   person: Registered
   verdict: Verdict
   isByNik: boolean
+  /** Others, who were not judged, fit as well. */
+  isSample: boolean
+}
+
+interface Candidate {
+  person: Registered
+  stored: Ciri
+  /** The row that has updated this person's proposal. */
+  takenBy: number | undefined
+  /** This file has brought the person. */
+  isOwn: boolean
+  /** Another row means this person. */
+  isTaken: boolean
+  isSample?: boolean
 }
 
 const MOST_ASKED = 5
@@ -55,24 +70,25 @@ export async function matchPeople(act: Act, list: readonly RowToStore[], context
   if (open().length === 0) return matches
   const pairs = open().flatMap((row): Pair[] => {
     const holder = matches.holders.get(row.read.nik)
-    return holder ? [[row, holder.individu_id]] : []
+    return holder ? [[row, [holder]]] : []
   })
   const isFirst = !(await hasOthers(act, impor))
   const nameOf = new Map(
     [...matches.known].map(([row, { individu_id }]) => [individu_id, row.read.nama_lengkap]),
   )
   // most members of a card have a row of their own
-  const isRival = ([{ read }, id]: Pair): boolean =>
-    isSameName(read.nama_lengkap, nameOf.get(id) ?? read.nama_lengkap)
+  const isRival = ([{ read }, [one]]: Pair): boolean =>
+    isSameName(read.nama_lengkap, nameOf.get(one?.individu_id ?? '') ?? read.nama_lengkap)
   const near = [...pairs, ...(await findOnCard(act, open(), impor)).filter(isRival)]
-  const judged = await judgePairs(act, near, context)
+  const judging = { ...context, known: matches.known }
+  const judged = await judgePairs(act, near, judging)
   settle(matches, judged, ['sama'])
   const disputed = new Set(
     judged.filter((one) => one.isByNik && one.verdict === 'ragu').map(({ row }) => row),
   )
   for (const search of isFirst ? [] : [findNamesakes, findMisspelt, findUnderOtherNik]) {
     if (open().length === 0) return matches
-    for (const one of await judgePairs(act, await search(act, open(), impor), context, disputed))
+    for (const one of await judgePairs(act, await search(act, open(), impor), judging, disputed))
       judged.push(one)
     settle(matches, judged, ['sama', 'mungkin'])
   }
@@ -123,36 +139,88 @@ function isInRegency(
 async function judgePairs(
   act: Act,
   pairs: readonly Pair[],
-  { impor, taken }: Context,
+  context: Context & Pick<Matches, 'known'>,
   disputed?: ReadonlySet<RowToStore>,
 ): Promise<Judged[]> {
+  const { impor } = context
+  return (await openPairs(act, pairs, context)).flatMap(([row, candidate]): Judged[] => {
+    const { person, stored, takenBy = row.baris, isOwn } = candidate
+    if (!isInRegency(row, person, impor)) return []
+    const said = ciriOf(row, stored.kode_desa)
+    const isByNik = row.read.nik_well_formed && said.nik === stored.nik
+    if (takenBy !== row.baris && !isByNik) return []
+    if (isOwn && (impor.tujuan === 'usulan' || !isRepeated(said, stored))) return []
+    const verdict = judgePerson(said, stored)
+    const judged = { row, person, verdict, isByNik, isSample: !!candidate.isSample && !candidate.isTaken }
+    if (verdict !== 'lain') return [judged]
+    const isAsked = disputed?.has(row) && judgePerson({ ...said, nik: null }, stored) !== 'lain'
+    return isAsked ? [{ ...judged, verdict: 'ragu' }] : []
+  })
+}
+
+/** Each row beside each person worth judging. */
+async function openPairs(
+  act: Act,
+  pairs: readonly Pair[],
+  { impor, taken, known }: Context & Pick<Matches, 'known'>,
+): Promise<[RowToStore, Candidate][]> {
   if (pairs.length === 0) return []
-  const ids = [...new Set(pairs.map(([, id]) => id))]
+  const lists = [...new Set(pairs.map(([, found]) => found))]
+  const ids = listIds(lists.flat())
   const people = await findRegistered(act, ids)
   const [facts, cards] = [await findFaktaBulk(act, ids), await findNoKkBulk(act, ids)]
   const proposals = await findOpenUsulan(act, taken?.size ? ids : [])
-  const own = new Set(ids.filter((id) => isOfFile(impor.sidik_bi, id)))
-  return pairs.flatMap(([row, id]): Judged[] => {
+  const matched = new Set([...known.values()].map((person) => person.individu_id))
+  const answersOf = await findAnswers(act, impor, [...new Set(pairs.map(([row]) => row.baris))])
+  const open = (id: string): Candidate[] => {
     const [person, fakta] = [people.get(id), facts.get(id)]
-    if (!person?.nama_lengkap || !fakta || !isInRegency(row, person, impor)) return []
-    const { nik, no_kk, nik_well_formed } = row.read
-    const said: Ciri = {
-      ...row.fakta,
-      kode_desa: row.kode_desa || fakta.kode_desa,
-      nik,
-      no_kk,
-      lahir: birthOf(row.fakta),
-    }
-    const stored: Ciri = { ...fakta, no_kk: cards.get(id) ?? null, lahir: birthOf(fakta) }
-    const isByNik = nik_well_formed && nik === fakta.nik
-    const takenBy = taken?.get(proposals.get(id)?.perkara_id ?? '') ?? row.baris
-    if (takenBy !== row.baris && !isByNik) return []
-    if (own.has(id) && (impor.tujuan === 'usulan' || !isRepeated(said, stored))) return []
-    const verdict = judgePerson(said, stored)
-    if (verdict !== 'lain') return [{ row, person, verdict, isByNik }]
-    const isAsked = disputed?.has(row) && judgePerson({ ...said, nik: null }, stored) !== 'lain'
-    return isAsked ? [{ row, person, verdict: 'ragu', isByNik }] : []
+    if (!person?.nama_lengkap || !fakta) return []
+    const stored = { ...fakta, no_kk: cards.get(id) ?? null, lahir: birthOf(fakta) }
+    const takenBy = taken?.get(proposals.get(id)?.perkara_id ?? '')
+    return [
+      {
+        person,
+        stored,
+        takenBy,
+        isOwn: isOfFile(impor.sidik_bi, id),
+        isTaken: matched.has(person.individu_id),
+      },
+    ]
+  }
+  const kindOf = ({ person, stored, takenBy, isTaken }: Candidate): string =>
+    [stored.nama_lengkap, stored.lahir, stored.jenis_kelamin, person.kode_kabkota, takenBy, isTaken].join()
+  const samplers = new Map(
+    lists.map((found) => [
+      found,
+      [...Map.groupBy(listIds(found).flatMap(open), kindOf).values()].map(sampleNamesakes),
+    ]),
+  )
+  return pairs.flatMap(([row, found]) => {
+    const said = ciriOf(row, '')
+    // an officer may have chosen anybody, or refused the whole sample
+    const some =
+      answersOf(row.baris).size > 0
+        ? listIds(found).flatMap(open)
+        : (samplers.get(found) ?? []).flatMap((sample) => sample(said))
+    return some.map((one): [RowToStore, Candidate] => [row, one])
   })
+}
+
+function listIds(people: Pair[1]): string[] {
+  return [...new Set(people.map((one) => one.individu_id))].sort()
+}
+
+function ciriOf({ fakta, kode_desa, read: { nik, no_kk } }: RowToStore, otherwise: string): Ciri {
+  const { nama_lengkap, jenis_kelamin, nama_ibu_kandung } = fakta
+  return {
+    nama_lengkap,
+    jenis_kelamin,
+    nama_ibu_kandung,
+    kode_desa: kode_desa || otherwise,
+    nik,
+    no_kk,
+    lahir: birthOf(fakta),
+  }
 }
 
 /** Two rows of one file are two people, unless the second repeats the first. */
@@ -177,6 +245,7 @@ function settle({ known, probable }: Matches, judged: readonly Judged[], verdict
       )
       const [person] = free
       if (!person || known.has(row) || (verdict !== 'sama' && free.length > 1)) continue
+      if (own.some((one) => one.isSample && ['sama', verdict].includes(one.verdict))) continue
       // under her twin's NIK, a name looks like a misspelling
       const hasName = (one: Registered): boolean => isSameName(row.read.nama_lengkap, one.nama_lengkap ?? '')
       const isContested =
@@ -201,27 +270,38 @@ async function askAbout(
   const taken = new Set([...known.values()].map((person) => person.individu_id))
   // a second row about somebody may be spelt otherwise, but a mere namesake is explained by the first
   const open = left.filter(
-    ({ row, person, isByNik, verdict }) =>
+    ({ row, person, isByNik, isSample, verdict }) =>
       isByNik ||
+      isSample ||
       !taken.has(person.individu_id) ||
       (verdict !== 'ragu' && (row.read.nik !== '' || row.fakta.tanggal_lahir !== null)),
   )
-  const answerOf = await findAnswers(
+  const answersOf = await findAnswers(
     act,
     impor,
     left.map(({ row }) => row.baris),
   )
   for (const [row, own] of Map.groupBy(open, (one) => one.row)) {
-    const people = listPeople(own).filter((person) => answerOf(row.baris, person.individu_id) !== 'lain')
-    const chosen = people.find((person) => answerOf(row.baris, person.individu_id) === 'sama')
-    if (people.some((person) => answerOf(row.baris, person.individu_id) === 'diabaikan'))
-      matches.skipped.add(row)
+    const answers = answersOf(row.baris)
+    const people = listPeople(own, taken).filter((person) => answers.get(person.individu_id) !== 'lain')
+    const chosen = people.find((person) => answers.get(person.individu_id) === 'sama')
+    if (people.some((person) => answers.get(person.individu_id) === 'diabaikan')) matches.skipped.add(row)
     if (chosen) known.set(row, chosen)
     else if (people.length > 0) doubted.set(row, people.slice(0, MOST_ASKED))
   }
 }
 
-function listPeople(judged: readonly Judged[]): Registered[] {
-  const people = new Map(judged.map(({ person }) => [person.individu_id, person]))
-  return [...people.values()].sort((a, b) => a.individu_id.localeCompare(b.individu_id))
+/** The likeliest first, since an officer sees only a few. */
+function listPeople(judged: readonly Judged[], taken?: ReadonlySet<string>): Registered[] {
+  const rank = ({ row, person, verdict, isByNik, isSample }: Judged): string =>
+    [
+      !isByNik,
+      taken?.has(person.individu_id),
+      verdict === 'ragu',
+      person.kode_desa !== row.kode_desa,
+      isSample,
+      person.individu_id,
+    ].join()
+  const ranked = judged.map((one) => [rank(one), one.person] as const).sort(([a], [b]) => a.localeCompare(b))
+  return [...new Map(ranked.map(([, person]) => [person.individu_id, person])).values()]
 }

@@ -67,11 +67,16 @@ export function isMasked(number: string): boolean {
   return MASK.test(number) && /^\d{2,15}$/.test(partsOf(number).join(''))
 }
 
-/** Could this be the masked number? A mask of another length hides any number of digits. */
+/** Could this be the masked number? */
 export function fitsMask(masked: string, number: string): boolean {
+  return readMask(masked).test(number)
+}
+
+/** A mask of another length hides any number of digits. */
+export function readMask(masked: string): RegExp {
   const marks = masked.replace(/[\s.-]/g, '')
   const pattern = marks.length === DIGITS ? marks.replace(/\D/g, '.') : partsOf(masked).join('.+')
-  return new RegExp(`^${pattern}$`).test(number)
+  return new RegExp(`^${pattern}$`)
 }
 
 function partsOf(masked: string): string[] {
