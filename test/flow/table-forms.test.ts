@@ -80,3 +80,32 @@ test('the page names the rows that will be skipped, a format that is no table, a
     /melewati batas 32\.767 huruf di baris 2, kolom 2/,
   )
 })
+
+function sendAmounts(head: string, cells: string): ReturnType<typeof sendTable> {
+  const [nik] = /\d{16}/.exec(String(file('bersih/21b-pembayaran.csv'))) ?? []
+  const text = `nik,program,periode,keadaan,tanggal,${head}\n${nik},BPNT,2026-09,dibayar,2026-09-21,${cells}\n`
+  return sendTable(app, 'ratna', '/petugas/pembayaran/recordPembayaran', {
+    berkas_pembayaran: Buffer.from(text),
+  })
+}
+
+test('amounts in thousands or millions are read as their heading or row of units says', async () => {
+  for (const [head, cell] of [
+    ['Nominal (ribu Rp)', '600'],
+    ['Nominal dalam jutaan', '0.6'],
+    ['Nominal\n,,,,,(Rp 000)', '600'],
+    ['Nominal (600 ribu)', '600000'],
+  ] as const) {
+    const page = await sendAmounts(head, cell)
+    const { words } = await page.answer({ 'kolom.5': 'jumlah', 'bagian.2': 'ya', baca_lagi: 'ya' })
+    assert.match(words, /21 September 2026 Rp600\.000 /, head)
+  }
+})
+
+test('a second column of amounts is asked about, unless it says the same', async () => {
+  const page = await sendAmounts('Nominal,Realisasi', '600000,400000')
+  assert.match(page.words, /Jawab dulu.*Apa isi kolom "Realisasi"/)
+  const { words } = await page.answer({ 'kolom.5': '-', 'kolom.6': 'jumlah', baca_lagi: 'ya' })
+  assert.match(words, /21 September 2026 Rp400\.000 /)
+  assert.doesNotMatch((await sendAmounts('Nominal,Realisasi', '600000,600000')).words, /Jawab dulu/)
+})

@@ -26,6 +26,10 @@ export type CellKind = 'code' | 'account' | 'date' | 'number' | 'lower'
 const ORDERS: readonly DateOrder[] = ['hari', 'bulan']
 /** Some programs write ="0123" so that a spreadsheet keeps the text. */
 const TEXT_FORMULA = /^="(.*)"$/
+/** "(ribu Rp)" or "dalam jutaan", but not "BLT (300 ribu)". */
+const SCALE = /(?:^|\(|\bdalam )(?:rp\W*)?(?:(juta)|ribu|x ?1\.?000|000)(?:an)?\b\D*$/i
+/** A larger number under such a unit may be written in full. */
+const MOST_SCALED = 10_000
 
 /** Returns a function that gives the cells of a row in one spelling; a cell that can't be read stays as it is. */
 export function cellReader<C extends string>(
@@ -38,7 +42,13 @@ export function cellReader<C extends string>(
   const orders = new Map(dated.map((column) => [column.sebagai, judgeOrder(column, reading, names, notes)]))
   const readWord = wordReader(reading.answers)
   const readers = listColumns(reading.wanted).map((column) => {
-    const read = kindReader(kinds[column], orders.get(column) ?? 'hari')
+    const read =
+      kinds[column] === 'number'
+        ? numberReader(
+            reading.columns.filter(({ sebagai }) => sebagai === column),
+            notes,
+          )
+        : kindReader(kinds[column], orders.get(column) ?? 'hari')
     return { column, kind: kinds[column], read, hasWords: column in (reading.wanted.words ?? {}) }
   })
   return (row) => {
@@ -65,9 +75,25 @@ type ReadKind = (text: string, isNumber: boolean) => string | null | undefined
 function kindReader(kind: CellKind | undefined, order: DateOrder): ReadKind {
   if (kind === 'code' || kind === 'account') return (text) => /^\d+$/.exec(readCodeCell(text))?.[0]
   if (kind === 'date') return oncePerCell((text) => readDateCell(text, order))
-  if (kind !== 'number') return (text) => (kind === 'lower' ? text.toLowerCase() : text)
+  return (text) => (kind === 'lower' ? text.toLowerCase() : text)
+}
+
+/** A heading, or a row of units under it, may say that the numbers are thousands. */
+function numberReader(columns: readonly ChosenColumn[], notes: string[]): ReadKind {
+  const texts = columns.flatMap(({ judul, words }) => [
+    judul,
+    ...words.flatMap(({ text }) => (/^\d/.test(text) ? [] : text)),
+  ])
+  const unit = texts.map((text) => SCALE.exec(text)).find(Boolean)
+  const jumlah = unit?.[1] ? 1_000_000 : 1_000
+  if (unit) notes.push(say('tabel.dikalikan', { kata: unit.input, jumlah }))
+  const scale = (value: number): number => {
+    if (!unit) return value
+    return value < MOST_SCALED ? Math.round(value * jumlah) : Number.NaN
+  }
   // 1200.000 is not understood, and must not pass as it is
-  return (text, isNumber) => (/^-?$/.test(text) ? '' : String(readNumberCell(text, isNumber) ?? Number.NaN))
+  return (text, isNumber) =>
+    /^-?$/.test(text) ? '' : String(scale(readNumberCell(text, isNumber) ?? Number.NaN))
 }
 
 function listOrders(columns: readonly ChosenColumn[], names: readonly string[]): DateOrder[] {

@@ -24,6 +24,13 @@ export function holdsNames({ judul, words, rows, filled }: SeenColumn): boolean 
   return filled >= FEWEST_ROWS && commonest <= Math.max(1, filled / 10)
 }
 
+/** Whether a column has amounts that the one which is read lacks: what was received, beside what was due. */
+export function holdsOtherAmounts({ words }: SeenColumn, read: SeenColumn): boolean {
+  const amounts = words.filter(({ text }) => RUPIAH.test(text) || text === '0')
+  const known = new Set(read.words.map(({ text }) => text))
+  return amounts.some(({ text }) => text !== '0') && amounts.some(({ text }) => !known.has(text))
+}
+
 /** The longest runs of words that are names of ours. */
 export function findNames<C extends string>(
   words: readonly string[],

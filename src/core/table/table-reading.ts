@@ -42,7 +42,7 @@ import { askSplits } from './table-splits.ts'
 import { seeColumns } from './table-tally.ts'
 import { type ListKind, suggestKind } from './table-titles.ts'
 import { askOrders } from './table-cells.ts'
-import { findAlike } from './table-likeness.ts'
+import { findAlike, holdsOtherAmounts } from './table-likeness.ts'
 
 /** The sheets and columns of a file as they are read: what every question is asked about. */
 export interface Chosen<C extends string = string> {
@@ -103,12 +103,11 @@ export function chooseReading<C extends string>(
   const all = chooseNames(survey, wanted, proposed, answers)
   const { sheets, questions: aboutSheets } = askSheets(survey, wanted, all, answers)
   const seen = seeColumns({ ...survey, sheets }, sheets, all)
-  const names = seen.map(({ sebagai }) => sebagai)
   const columns = guesses.flatMap((guess, place): ReadColumn<C> | [] => {
     const column = seen.find((one) => one.place === place)
     if (!column) return []
     const known = [own, named].flatMap((layout) => layout?.columns[place] ?? [])
-    const doubts = named?.columns[place] ? [] : findDoubts(column, guess, { wanted, names, answers })
+    const doubts = named?.columns[place] ? [] : findDoubts(column, guess, { wanted, all: seen, answers })
     const guessed = doubts.length > 0 ? null : guess.name
     const codes = known.find(({ as }) => as === column.sebagai)?.codes ?? {}
     return { ...column, guessed, doubts, codes, isKnown: known.length > 0 }
@@ -208,14 +207,17 @@ function chooseNames<C extends string>(
 function findDoubts<C extends string>(
   seen: ChosenColumn,
   guess: Guess<C>,
-  { wanted, names, answers }: Pick<Chosen<C>, 'wanted' | 'answers'> & { names: readonly (C | '')[] },
+  { wanted, all, answers }: Pick<Chosen<C>, 'wanted' | 'answers'> & { all: readonly ChosenColumn<C>[] },
 ): readonly C[] {
   const { verdict } = wanted
   if (guess.name !== '' || (seen.filled === 0 && !seen.isSample)) return []
+  const names = all.map(({ sebagai }) => sebagai)
   const doubts = verdict?.doubt(seen, { named: guess.named, names }) ?? []
   // a page also asks about one that looks like an optional column, and its "not read" is kept
   const isPage = answers['saring'] === 'tanya' || answers[`kolom.${seen.place}`] === UNREAD
   if (doubts.length > 0 || !isPage || guess.isOthers) return doubts
+  const amount = wanted.others?.find((one) => one === 'jumlah')
+  if (amount && all.some((one) => one.sebagai === amount && holdsOtherAmounts(seen, one))) return [amount]
   return findAlike(seen, wanted).filter((one) => !names.includes(one) && !verdict?.columns.includes(one))
 }
 
