@@ -1,6 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
-import { constants, setPriority } from 'node:os'
+import { constants, getPriority, setPriority } from 'node:os'
 import { TYPESCRIPT_FLAGS } from '../../platform/lib/installation/package-install.ts'
 import { beginsAsFoto, FOTO_SMALL_PX, FOTO_SISI_PX } from './foto.ts'
 
@@ -63,7 +63,9 @@ export class FotoRecoder {
     const child = fork(PROCESS, { env: {}, execArgv: [...TYPESCRIPT_FLAGS], serialization: 'advanced' })
     this.#child = child
     for (const end of ['exit', 'error']) child.on(end, () => (this.#child = null))
-    if (child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_LOW)
+    // at the lowest priority a busy machine would not finish a good picture within its limit
+    if (child.pid !== undefined)
+      setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL))
     return child
   }
 }
