@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { runAct } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { withClient } from '../../platform/db/prepare-database.ts'
 import { GANDA_JOB } from '../../records/ganda/ganda-jobs.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { PadanDeps } from '../../records/padan/match-usulan.ts'
@@ -109,6 +110,7 @@ export async function startDemo(
       // whoever asks for an earlier day finds the people who were there when the first month began
       await startClock(setara, `${plan.periode}-01 00:00`)
       await populate(setara, plan.kode_kabkota, contoh.terdaftar)
+      await analyzePeople(setara)
     } else if (!notes.tryOuts) await startClock(setara, stoppedAt(notes, plan.periode))
     worker = await startWorker(withRegistry)
   }
@@ -139,6 +141,13 @@ async function populate(
 ): Promise<void> {
   await loadPopulation(setara, { ...SISTEM, kabkota }, families)
   await runAct(setara, { ...SISTEM, kabkota }, (act) => recordAdat(act, families))
+}
+
+/** The server would do this within a minute. Until then it plans for empty tables, and days of the demo pass. */
+async function analyzePeople({ urls }: Setara): Promise<void> {
+  await withClient(urls.setara_migrasi, (owner) =>
+    owner.query('analyze individu, keluarga, anggota_keluarga'),
+  )
 }
 
 /** When the last finished scene was. A worker that started at the real time would count months that are not played yet. */
@@ -239,6 +248,7 @@ async function joinOthers(
       sumber_penduduk: 'perkiraan untuk contoh ini',
     })
   })
+  await analyzePeople(setara)
   return teams
 }
 

@@ -7,6 +7,7 @@ import { INHERITED } from '../../core/wilayah/former-villages.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { NEIGHBOURS } from '../../platform/db/protection.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
@@ -64,7 +65,10 @@ async function nameInRegency(act: Act, kode_kabkota: string): Promise<void> {
   // Teams cost a query for each officer, and don't matter for somebody whose verifier has accepted and is at work.
   const unsettled = people.filter((one) => one.tenggat !== null || rename(one).length > 0)
   if (unsettled.length === 0) return
-  for (const one of officers) known.set(one, await findKnownTo(act, one, kode_kabkota))
+  const ids = unsettled.map((one) => one.individu_id)
+  await withPlan(act, 'byKeys', async () => {
+    for (const one of officers) known.set(one, await findKnownTo(act, one, kode_kabkota, ids))
+  })
   const changed = unsettled.flatMap(rename)
   const replace = sql`(individu_id, kode_kabkota) do update
     set petugas_id = excluded.petugas_id, diwakili_id = excluded.diwakili_id, tenggat = excluded.tenggat`
@@ -130,14 +134,21 @@ async function findOfficers({ tx }: Act, kode_kabkota: string): Promise<Officer[
   return rows
 }
 
-/** The sealed people in whose case team this officer is without being named. */
-async function findKnownTo({ tx }: Act, { petugas_id }: Officer, kode_kabkota: string): Promise<Set<string>> {
+/**
+ * The sealed people in whose case team this officer is without being named. Only the families of `ids` are searched: without
+ * statistics, as after a first import, the planner would pair all members of the regency.
+ */
+async function findKnownTo(
+  { tx }: Act,
+  { petugas_id }: Officer,
+  kode_kabkota: string,
+  ids: readonly string[],
+): Promise<Set<string>> {
   const { rows } = await sql<{ individu_id: string }>`
     select coalesce(i.digabung_ke, i.individu_id) as individu_id from individu i
     where i.kode_kabkota = ${kode_kabkota} and i.protection_level = 'tersegel' and ${hasWorkedWith(petugas_id)}
     union all
-    ${familyTeamSql(petugas_id, kode_kabkota, hasWorkedWith(petugas_id))} and o.protection_level = 'tersegel'`.execute(
-    tx,
-  )
+    ${familyTeamSql(petugas_id, kode_kabkota, hasWorkedWith(petugas_id))} and o.protection_level = 'tersegel'
+      and a.individu_id = any (${ids}::uuid[])`.execute(tx)
   return new Set(rows.map((row) => row.individu_id))
 }
