@@ -7,6 +7,8 @@ import { addPeriode, startOfDate } from '../../../core/periode/wib.ts'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { findDownloads } from '../list/download-store.ts'
 import { FROM_SPLIT, PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
+import { type AidWord, findKepesertaan } from '../../../core/kepesertaan/kepesertaan-store.ts'
+import { lastDayOf } from '../recorded-places.ts'
 import type { Sent } from './sent-rounds.ts'
 import { type Former, findFormerGoneOut, findFormerHolders, findFormerPaid } from './former-holders.ts'
 import { findListedBefore } from './listed-before.ts'
@@ -98,28 +100,34 @@ async function findReopenedMonth(act: Act, list: Cut): Promise<string> {
 /** `isSplit`: the family that it has left keeps a place of its own. */
 type Due = Owed & { isSplit: boolean }
 
-/** A file, a payment or an officer's note only tells of aid that was running, which was paid without these lists. */
 async function findDue(act: Act, list: Cut, late: readonly Late[], dasar_id: string): Promise<Due[]> {
-  const { program, periode } = list
-  const wordOf = await findMonthsWords(
-    act,
-    list,
-    late.flatMap(({ holders }) => holders),
-  )
-  // components were paid to the old family
-  const isFlat = SERVED.some((one) => one.program === program && one.komponen.length === 0)
+  const { kode_kabkota, program, periode } = list
+  const ids = late.flatMap(({ holders }) => holders)
+  // Most earlier months owe nothing by any word, and it costs far more to ask which words an own list overrules.
+  const told = await findKepesertaan(act, { kode_kabkota, program, hari: lastDayOf(periode) }, ids)
+  const toldOf = Map.groupBy(told, ({ id }) => id)
+  const mayBeDue = (place: Late): boolean =>
+    place.holders.some((id) => toldOf.get(id)?.some((word) => causeOf(list, place, word)))
+  if (!late.some(mayBeDue)) return []
+  const wordOf = await findMonthsWords(act, list, ids)
   return late.flatMap((place): Due | [] => {
     const word = place.holders.map((id) => wordOf.get(id)).find((one) => one?.status === 'ikut')
-    if (!word) return []
+    const sebab = word && causeOf(list, place, word)
+    if (!word || !sebab) return []
     const isSplit = place.sebab === 'pecah'
-    const owed = { ...place, keluarga_id: word.id, periode, dasar_id, nilai: null, isSplit }
-    if (place.meninggal !== null && place.meninggal <= periode) return { ...owed, sebab: 'hidup' }
-    if (word.sumber === 'keberatan') return { ...owed, sebab: 'dikabulkan' }
-    if (place.listed?.includes(periode))
-      return word.sumber === FROM_SPLIT && !isFlat ? [] : { ...owed, sebab: 'pindah' }
-    const isAnswer = word.tegas && !PASSED_ON.includes(word.sumber)
-    return (isSplit ? isFlat : isAnswer) ? { ...owed, sebab: 'tertunda' } : []
+    return { ...place, keluarga_id: word.id, periode, dasar_id, nilai: null, isSplit, sebab }
   })
+}
+
+/** A file, a payment or an officer's note only tells of aid that was running, which was paid without these lists. */
+function causeOf({ program, periode }: Cut, place: Late, word: AidWord): Owed['sebab'] | null {
+  if (place.meninggal !== null && place.meninggal <= periode) return 'hidup'
+  if (word.sumber === 'keberatan') return 'dikabulkan'
+  // components were paid to the old family
+  const isFlat = SERVED.some((one) => one.program === program && one.komponen.length === 0)
+  if (place.listed?.includes(periode)) return word.sumber === FROM_SPLIT && !isFlat ? null : 'pindah'
+  const isAnswer = word.tegas && !PASSED_ON.includes(word.sumber)
+  return (place.sebab === 'pecah' ? isFlat : isAnswer) ? 'tertunda' : null
 }
 
 /** Without those that may have had the month: themselves, under a former holder, or in a family that a member has left. */
