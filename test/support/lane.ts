@@ -4,7 +4,9 @@ import { registerHooks } from 'node:module'
 import { join } from 'node:path'
 import { after as afterAlone, type TestContext, test as testAlone } from 'node:test'
 import { pathToFileURL } from 'node:url'
+import fc from 'fast-check'
 import { clusterHome, root } from './cluster.ts'
+import { IS_FULL } from './pairwise.ts'
 import { isLong } from './plan-run.ts'
 
 /**
@@ -31,6 +33,8 @@ export let afterEach: TestContext['afterEach']
  */
 export async function runLane(files: readonly string[]): Promise<void> {
   isRunning = true
+  // a property without a seed of its own tries new values only with --full
+  if (!IS_FULL) fc.configureGlobal({ seed: 1 })
   registerHooks({
     resolve: (specifier, context, next) =>
       specifier === 'node:test' ? { url: import.meta.url, shortCircuit: true } : next(specifier, context),

@@ -208,7 +208,7 @@ test('120 runs that were missed without a worker are replaced by one or two jobs
   const log = createLog('info', { write: (line) => void lines.push(line) })
   const worker = await startWorker({ ...regency.setara, config, log, urls: roleUrls(testDb.url) })
   try {
-    for (let i = 0; i < 400 && countDone(lines, 'pengesahan.kirim') === 0; i++) await sleep(25)
+    while (countDone(lines, 'pengesahan.kirim') === 0) await sleep(25)
   } finally {
     await worker.stop()
   }

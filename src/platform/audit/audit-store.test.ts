@@ -13,6 +13,7 @@ import { findAuditBySubject, openAudit, recordAudit, recordAuditBulk } from './a
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
+await testDb.setJam('2026-11-10T09:00:00+07:00')
 const setara = { db: testDb.db, keystore: createKeystoreForTest() }
 const rina: Actor = {
   petugas_id: uuidFrom('Rina'),

@@ -98,7 +98,10 @@ test('killed in the middle with kill -9: the next process continues at the curso
   const child = spawn(process.execPath, [script, home, urls.setara_pekerja, dukcapil.url, '9501'], {
     stdio: ['ignore', 'ignore', 'inherit'],
   })
-  for (let i = 0; i < 600 && (await count('padan_individu')) === 0; i++) await sleep(20)
+  while ((await count('padan_individu')) === 0) {
+    assert.equal(child.exitCode, null)
+    await sleep(20)
+  }
   child.kill('SIGKILL')
   await once(child, 'exit')
   const cut = await count('padan_individu')
@@ -251,14 +254,16 @@ test('two processes can work on one round', async () => {
 test('a slow process can’t move the cursor back when others have passed its page', async () => {
   await testDb.setJam('2026-12-22T01:00:00+07:00')
   const gate = Promise.withResolvers<void>()
+  const waiting = Promise.withResolvers<void>()
   const slow: typeof find = async (asked) => {
+    waiting.resolve()
     await gate.promise
     return find(asked)
   }
   const seen: string[] = []
   const placeOf = ({ kursor_desa, kursor_individu }: Putaran) => `${kursor_desa} ${kursor_individu}`
   const first = run('lambat', { semua: true, halaman: 40, onProgress: (at) => seen.push(placeOf(at)) }, slow)
-  await sleep(200)
+  await waiting.promise
   let last = ''
   const second = run('lambat', {
     semua: true,

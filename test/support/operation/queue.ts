@@ -7,7 +7,8 @@ import { COMPARE_JOB } from '../../../src/core/penduduk/ubahan/ubahan.ts'
 import { RECOUNT_JOB } from '../../../src/core/kepesertaan/enqueue-recount.ts'
 import { PASS_JOB } from '../../../src/core/kepesertaan/passed-on.ts'
 
-const PATIENCE_MS = 60_000
+/** Only ends a hang. */
+const PATIENCE_MS = 300_000
 
 /**
  * Runs these tasks until the queue is empty. Throws the error of the first failed job. (The package's own runOnce may

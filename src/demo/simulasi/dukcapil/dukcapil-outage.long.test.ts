@@ -78,7 +78,7 @@ test('429 with Retry-After: no call before that time, and it does not count as a
   await dukcapil.setControl({ mode: 'kuota', tunda_s: 1 })
   const began = performance.now()
   const asked = client({ breaker: { limit: 1 } })(orangList)
-  await sleep(300)
+  while ((await dukcapil.countCalls()) === 0) await sleep(10)
   assert.equal(await dukcapil.countCalls(), 1)
   await dukcapil.setControl({ mode: 'hidup' })
   assert.deepEqual(statusOf(await asked), { padan: 100 })
@@ -108,14 +108,16 @@ test('the number of tries is limited, and each pause is random, up to twice the 
 })
 
 test('a service that recovers is used again: breaker open, one trial call, closed', async () => {
-  const find = client({ tries: 1, batch: 1, atOnce: 1, perSecond: 1000, breaker: { limit: 2, restMs: 300 } })
+  let now = 0
+  const breaker = { limit: 2, restMs: 300, now: () => now }
+  const find = client({ tries: 1, batch: 1, atOnce: 1, perSecond: 1000, breaker })
   await dukcapil.setControl({ mode: 'mati' })
   assert.deepEqual(statusOf(await find(orangList)), { layanan_gangguan: 100 })
   assert.equal(await dukcapil.countCalls(), 2, 'after two failures nobody calls')
   await dukcapil.setControl({ mode: 'hidup' })
   assert.deepEqual(statusOf(await find(orangList)), { layanan_gangguan: 100 })
   assert.equal(await dukcapil.countCalls(), 0, 'also not another asker in the process')
-  await sleep(350)
+  now = 300
   const some = orangList.slice(0, 10)
   assert.deepEqual(statusOf(await find(some), some), { padan: 10 })
 })
