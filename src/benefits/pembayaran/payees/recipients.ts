@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
 import { findCards } from './place-cards.ts'
 import { countedSql } from '../../../core/penduduk/catatan-bantuan.ts'
 import { findFaktaPenerima } from '../../../core/penduduk/identitas-penerima.ts'
@@ -258,7 +259,11 @@ interface Wanted {
 async function findListed(act: Act, wanted: Wanted, villages: readonly string[]) {
   const { ask, regency } = wanted
   const recorded = regency.isRecorded && (await findRecordedMonths(act, ask, regency, villages))
-  return (await findLines(act, wanted, sql`and b.kode_desa = any (${villages}::text[])`, recorded))
+  const read = (): Promise<Line[]> =>
+    findLines(act, wanted, sql`and b.kode_desa = any (${villages}::text[])`, recorded)
+  // a round that was just booked has no statistics, and a nested loop would read one month for each line of the other
+  const lines = await (regency.urutan === undefined ? read() : withPlan(act, 'hashJoins', read))
+  return lines
     .flatMap((line) => endWithheld(wanted.split, line))
     .map((line) => ({ line, perubahan: changeOf(act, wanted, line) }))
     .filter(({ perubahan }) => wanted.ask.isi_daftar !== 'perubahan' || perubahan !== 'tetap')
@@ -367,8 +372,8 @@ async function findLines(
       select l.keluarga_id, l.individu_id, l.kode_desa, null, l.individu_id, l.kode_desa, l.nilai_enc, true, l.kode_kabkota
       from (${placesOf(periode_lalu, here)}) l
       where not exists (select k.keluarga_id from (${placesOf(ask.periode, sql``)}) k where ${isSame('k', 'l')})) p
-    join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
-    where i.kode_kabkota = ${kode_kabkota} and ${ask.isi_daftar === 'dilindungi' ? isHeld : sql`not ${isHeld}`}`.execute(
+    where (select ${ask.isi_daftar === 'dilindungi' ? isHeld : sql`not ${isHeld}`} from individu i
+      where i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota and i.kode_kabkota = ${kode_kabkota})`.execute(
     tx,
   )
   return rows
