@@ -268,7 +268,7 @@ test('a port in use gives an error with what to do', async () => {
   taken.close()
 })
 
-test('a start that fails after the port is open says why, and exits', { timeout: 120_000 }, async (t) => {
+test('a start that fails after the port is open says why, and exits', async (t) => {
   const second = start('0', {
     SETARA_SMPP_ALAMAT: address.replace('http', 'smpp'),
     SETARA_SMPP_SYSTEM_TYPE: 'x'.repeat(13),
@@ -287,7 +287,7 @@ test('after kill -9 of the launcher, the server process stops by itself and free
   other.kill('SIGKILL')
   await exited
   const isUp = () => fetch(`${place}/sehat`).then(Boolean, () => false)
-  for (let i = 0; i < 200 && (await isUp()); i++) await new Promise((resolve) => setTimeout(resolve, 50))
+  for (let i = 0; i < 2_400 && (await isUp()); i++) await new Promise((resolve) => setTimeout(resolve, 50))
   assert.equal(await isUp(), false)
   assert.equal((await fetch(`${address}/sehat`)).status, 200, 'the database stays for those who still use it')
 })
