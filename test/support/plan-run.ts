@@ -20,6 +20,7 @@ export const LONGEST: readonly string[] = [
   'test/browser/tour.long.test.ts',
   'test/guards/access.long.test.ts',
   'test/guards/twin-moved.long.test.ts',
+  'test/guards/one-hand.long.test.ts',
   'test/upgrade-earlier.long.test.ts',
   'test/upgrade.long.test.ts',
   'test/upgrade-format1.long.test.ts',
