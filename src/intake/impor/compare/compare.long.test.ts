@@ -665,3 +665,13 @@ test('among many namesakes of one birthday a row finds its own by any clue, and 
   await confirmNotes(regency)
   assert.deepEqual([(await aided(same)).length, (await exported(same.kode_desa)).length], [4, 40])
 })
+
+test('days of death are read in their column’s own order, and with a month’s name', async () => {
+  const people = await settle()
+  const rows = ['10/3/2026', '10/14/2026', '5 Okt 2026'].map((tanggal_meninggal, n) => ({
+    ...only(people[n] ?? {}, 'nik'),
+    tanggal_meninggal,
+  }))
+  const shown = await page(await send(rows, { isi: 'pergi', daftar: 'meninggal' }))
+  assert.match(shown, /: 3 Oktober 2026 .*: 14 Oktober 2026 .*: 5 Oktober 2026 /)
+})

@@ -1,7 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { isFullTanggal, readTanggal, toIso } from '../../../platform/lib/date.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { readGone } from '../read/layout/extra-columns.ts'
+import { readDay } from '../read/layout/susunan.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { isSecretRow } from '../read/values/wish.ts'
 import { isFamilyAid, readPrograms } from '../register/aid.ts'
@@ -50,10 +50,8 @@ export function listGone(known: Known, { impor, extra, diedAt }: FileContext): B
       (hal === 'pindah' && person.nama_lengkap === null)
     )
       return []
-    const died = readTanggal(row.cells[diedAt]?.trim() ?? '', 0)
-    const day = hal === 'meninggal' &&
-      isFullTanggal(died) &&
-      toIso(died) <= impor.tanggal && { tanggal_meninggal: toIso(died) }
+    const died = readDay(impor.susunan, 'tanggal_meninggal', row.cells[diedAt] ?? '')
+    const day = hal === 'meninggal' && died !== null && died <= impor.tanggal && { tanggal_meninggal: died }
     return [{ baris: row.baris, hal, person, semula: { status: 'hidup' }, menjadi: { status, ...day } }]
   })
 }

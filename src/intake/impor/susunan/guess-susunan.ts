@@ -1,4 +1,4 @@
-import { readMonthFirst } from '../../../platform/lib/formats/table/cell-values.ts'
+import { judgeDateOrder, readMonthFirst } from '../../../platform/lib/formats/table/cell-values.ts'
 import type { FoundLayout, NamedLayout } from '../../../platform/lib/formats/table/named-layout.ts'
 import { isFullTanggal, readTanggal } from '../../../platform/lib/date.ts'
 import {
@@ -89,6 +89,7 @@ export function guessSusunan(layout: Layout, sent: Sent, confirmed?: Susunan['ko
     kolom,
     kode,
     bulan_dulu: order === 'bulan',
+    urutan: columns.map(({ filled }) => judgeDateOrder(filled)),
     nama_bulan: true,
     tahun: thisYear,
     kode_desa: hasPlace(kolom) ? '' : villageOf(sent.kode_wilayah),

@@ -1,8 +1,4 @@
-import {
-  readDateCell,
-  readMonthFirst,
-  readMonthName,
-} from '../../../../platform/lib/formats/table/cell-values.ts'
+import { readMonthFirst, readMonthName } from '../../../../platform/lib/formats/table/cell-values.ts'
 import { headingKey } from '../../../../platform/lib/formats/table/table-head.ts'
 import { readOptionalCell } from '../../../../core/penduduk/cells/cell.ts'
 import {
@@ -19,7 +15,7 @@ import { nameColumns } from './header.ts'
 import { codeStep, joinStep } from './layout-cells.ts'
 import type { Labels } from './labels.ts'
 import { readGoneMark } from '../values/mark-words.ts'
-import type { Susunan } from './susunan.ts'
+import { readDay, type Susunan } from './susunan.ts'
 import { wordReplacer } from '../values/words.ts'
 
 /** The code of a village by its name, or else `otherwise`. */
@@ -245,11 +241,11 @@ function sexStep(row: Cells): Step {
 }
 
 /** The first day goes into the cell that says "pregnant". "Not pregnant" stays, whatever day stands beside it. */
-function pregnancyStep(row: Cells, { bulan_dulu }: Susunan): Step {
+function pregnancyStep(row: Cells, susunan: Susunan): Step {
   const readPregnancy = pregnancyReader()
   return (cells) => {
     const [hamil, text] = [row.get(cells, 'hamil'), row.get(cells, 'tanggal_mulai_hamil')]
-    const since = text === '' ? null : readDateCell(text, bulan_dulu ? 'bulan' : 'hari')
+    const since = text === '' ? null : readDay(susunan, 'tanggal_mulai_hamil', text)
     if (since && (hamil === '' || readPregnancy(hamil) === 1)) row.set(cells, 'hamil', `hamil sejak ${since}`)
   }
 }

@@ -1,3 +1,4 @@
+import { type DateOrder, readDateCell } from '../../../../platform/lib/formats/table/cell-values.ts'
 import type { CodeList } from '../../../../platform/lib/formats/table/named-layout.ts'
 import type { TableAnswers } from '../../../../platform/lib/formats/table/table-question.ts'
 import type { Tujuan } from '../../check/check-types.ts'
@@ -14,6 +15,8 @@ export interface Susunan {
   kode?: Readonly<Record<number, { kolom: Kolom; daftar: CodeList }>>
   /** Dates are written month first. */
   bulan_dulu: boolean
+  /** For each column, the order that its own dates show. */
+  urutan?: readonly (DateOrder | 'campur' | null)[]
   /** Dates may have the name of the month. */
   nama_bulan: boolean
   /** The year in which the file came. Without it a date needs separators and a year of four digits. */
@@ -52,6 +55,14 @@ export interface Susunan {
   ragu?: boolean
   /** The officer has seen only the beginning of a long file, and is asked about what the check finds further down. */
   tanya?: boolean
+}
+
+/** A day other than a birth, in the order of its column or else of the file. In a mixed column, one that fits both is not read. */
+export function readDay(susunan: Susunan | null, kolom: Kolom, text: string): string | null {
+  const order = susunan?.urutan?.[susunan.kolom.indexOf(kolom)] ?? (susunan?.bulan_dulu ? 'bulan' : 'hari')
+  if (order !== 'campur') return readDateCell(text, order)
+  const [one, other] = [readDateCell(text, 'hari'), readDateCell(text, 'bulan')]
+  return one && other && one !== other ? null : (one ?? other)
 }
 
 /** Does a column say where each person lives? */
