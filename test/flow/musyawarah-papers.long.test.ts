@@ -3,6 +3,8 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { sealIndividu } from '../../src/core/penduduk/change-individu.ts'
 import { scan } from '../support/aid/pengesahan.ts'
+import { lookMusyawarah } from '../../src/benefits/verifikasi/musyawarah/look-musyawarah.ts'
+import { actorOf } from '../../src/core/petugas/petugas.ts'
 import { findDecided } from '../../src/benefits/verifikasi/musyawarah/musyawarah-names.ts'
 import { musyawarahRoutes } from '../../src/benefits/verifikasi/musyawarah/musyawarah-routes.ts'
 import { getMusyawarah } from '../../src/benefits/verifikasi/musyawarah/musyawarah-store.ts'
@@ -12,7 +14,7 @@ import { createTestDatabase } from '../support/database.ts'
 import { fillForm, flatten } from '../support/acts/forms.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { sidikOf } from '../../src/platform/keys/file-store.ts'
-import { act, createRegency, DESA } from '../support/regency.ts'
+import { act, actor, createRegency, DESA } from '../support/regency.ts'
 
 // Bu Rina holds the meeting of Pondok Rajeg, from its papers to the signed berita acara, using only pages.
 const testDb = await createTestDatabase()
@@ -57,6 +59,17 @@ test('the agenda lists those who wait for the meeting, but no sealed person and 
   assert.equal(answer.headers['content-type'], 'application/pdf')
   assert.ok(answer.rawPayload.toString('latin1').startsWith('%PDF-'))
   assert.deepEqual(named, idsOf(sariyem, karto, yohana))
+})
+
+test('an operator of a village, district or regency reads who waits by village, without the sealed person', async () => {
+  for (const length of [10, 6, 4]) {
+    const tugas = { peran: 'operator_desa', kode_wilayah: DESA.slice(0, length), kabkota: null } as const
+    const operator = actorOf(actor('rina').petugas_id ?? '', tugas.peran, [tugas])
+    assert.ok(operator)
+    const { sections } = await act(regency, operator, lookMusyawarah)
+    const waiting = sections[0]?.rows.map((row) => row.slice(0, 2))
+    assert.deepEqual(waiting, [['Pondok Rajeg', '3 keluarga (3 orang)']], tugas.kode_wilayah)
+  }
 })
 
 test('only the village office can open the papers', async () => {

@@ -4,6 +4,7 @@ import { say } from '../../../platform/lib/language.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { familyOfCaseSql } from '../../../core/perkara/bundle.ts'
 import type { Cell, Choice, Look, Section } from '../../../core/perkara/look.ts'
+import { isWithin } from '../../../core/perkara/queue/queue-store.ts'
 import { RECORDERS } from '../../../core/perkara/steps.ts'
 import { countFamilies } from '../families.ts'
 import { INVITED } from './musyawarah.ts'
@@ -97,15 +98,18 @@ function linksOf({ actor }: Act, { musyawarah_id, kuorum_inklusi, keterangan, is
 /** For the village operator: the number of names for the next meeting in each village, and the papers to print. */
 async function lookAgenda({ tx, actor }: Act): Promise<Section[]> {
   if (actor.peran !== 'operator_desa') return []
-  const { rows } = await sql<{ kode: string; nama: string }>`
-    select kode, nama from wilayah where kode = any (${actor.tugas}::text[]) order by nama`.execute(tx)
+  const { rows: villages } = await sql<{ kode: string; nama: string }>`
+    select p.kode_desa as kode, p.nama from (select kode as kode_desa, nama from wilayah where length(kode) = 10) p
+    where ${isWithin(actor.tugas)} order by p.nama, p.kode_desa`.execute(tx)
   const { rows: people } = await sql<{ kode_desa: string; family: string; individu_id: string }>`
-    select case when p.kode_desa = any (${rows.map(({ kode }) => kode)}::text[]) then p.kode_desa else i.kode_desa end as kode_desa,
+    select case when p.kode_desa = any (${villages.map(({ kode }) => kode)}::text[]) then p.kode_desa else i.kode_desa end as kode_desa,
       ${familyOfCaseSql(tx)} as family, p.individu_id
     from perkara p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
-    where p.kode_desa = any (${actor.tugas}::text[]) and p.jenis = 'usulan' and p.status = 'daftar_awal' and p.jalur = 'desa'
+    where ${isWithin(actor.tugas)} and p.jenis = 'usulan' and p.status = 'daftar_awal' and p.jalur = 'desa'
       and p.tenggat is not null`.execute(tx)
   const waiting = Map.groupBy(people, ({ kode_desa }) => kode_desa)
+  // an operator of a district or regency gets only the villages where somebody waits
+  const rows = villages.filter(({ kode }) => actor.tugas.includes(kode) || waiting.has(kode))
   return [
     {
       title: 'Sebelum musyawarah',
