@@ -386,7 +386,7 @@ test('members and names: a masked NIK means the only person whom digits and name
     tabel: file,
   })
   for (const page of [members, names]) {
-    assert.match(page.words, /Baru 2 Kemungkinan besar orang yang sama 2 /)
+    assert.match(page.words, /beberapa kelompok\) Baru 2 Kemungkinan besar orang yang sama 2 /)
     assert.match(page.words, /Nomornya disamarkan/)
     assert.ok(!page.html.includes(one.nik ?? ''))
     await page.confirm()

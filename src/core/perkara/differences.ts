@@ -48,5 +48,6 @@ export function lookDifferences({ counts, lines, more = {} }: Differences): Sect
     const next = href && { next: { href, text: say('banding.lanjut') } }
     return { title: say(`banding.${kind}`), columns, rows, ...next }
   })
-  return [{ title: say('banding.judul'), rows: totals }, ...tables].filter(({ rows }) => rows.length > 0)
+  const title = counts.mungkin || counts.bantuan ? say('banding.judul_rangkap') : say('banding.judul')
+  return [{ title, rows: totals }, ...tables].filter(({ rows }) => rows.length > 0)
 }
