@@ -56,7 +56,7 @@ const SHAPES: Record<string, (of: (variable: string) => object) => object> = {
       lindung: { ...of('lindung'), pilihan: row(1) },
     },
   }),
-  'kabar/kabar': (of) => ({
+  'surat/kabar': (of) => ({
     surat: [[{ ...of('s'), bahasa: 'id', kabar: [of('k')], ...fill('kop tiket', row(2)) }]],
   }),
   'kartu/kartu': (of) => ({ kartu: [{ ...of('k'), bahasa: 'id', qr, ...fill('tiket pin', row(2)) }] }),
