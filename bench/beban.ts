@@ -74,11 +74,12 @@ export async function underLoad(
   const port = await findPort(0)
   const env = { SETARA_DATA: home, SETARA_LOG: 'silent', SETARA_PROXY: 'ya', ...settings }
   const { forms, ownerUrl } = await fill(env, jumlah)
-  await appointVerifier(ownerUrl)
   const own = { ...env, SETARA_PORT: String(port) }
   serve(own)
   const site = `http://127.0.0.1:${port}`
   while (!(await fetch(`${site}/sehat`).catch(() => null))?.ok) await sleep(100)
+  // an embedded database runs only while the program does
+  await appointVerifier(ownerUrl)
   const warga = new Warga(site, forms, TELEPHONES)
   const end = await happen({ home, env: own, ownerUrl, warga })
   await sleep(CALM_MS)
