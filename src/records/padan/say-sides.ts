@@ -6,7 +6,8 @@ import { formatTanggal } from '../../platform/lib/words/format.ts'
 export function nikSide(nik: string | null, keadaan: DukcapilAnswer['keadaan']) {
   const isActive = keadaan === 'aktif' || keadaan === 'dibandingkan'
   return {
-    ...{ kolom: 'nik' as const, ours: nik },
+    kolom: 'nik' as const,
+    ours: nik,
     theirs: isActive ? nik : (findWords(`padan.${keadaan}`) ?? null),
     isSame: nik === null || keadaan === 'gangguan' || keadaan === 'tidak_terbaca' ? null : isActive,
   }

@@ -28,7 +28,9 @@ export async function addTanggapan(act: Act, rancangan_id: string, { nama, isi }
   const row = { tanggapan_id, rancangan_id, ...draft, isi_enc, waktu: act.now }
   if ((await insertRows(act.tx, 'tanggapan', [row], sql`do nothing`)) === 0) return
   await recordAudit(act, {
-    ...{ jenis: 'program.comment', kode_kabkota: NASIONAL, subject_id: null },
+    jenis: 'program.comment',
+    kode_kabkota: NASIONAL,
+    subject_id: null,
     isi: { rancangan_id, tanggapan_id },
   })
 }
