@@ -17,6 +17,7 @@ import { sendOffice } from '../support/cases.ts'
 import { samplesFor } from '../support/acts/first-case.ts'
 import { sampleOf } from '../support/acts/forms.ts'
 import { act, type Regency } from '../support/regency.ts'
+import { atFileStart } from '../support/lane.ts'
 
 /**
  * One try: an act on a proposal, with a target status, by a person. All ids that the act needs are derived from `id`.
@@ -95,6 +96,7 @@ const BATCH: Readonly<Record<string, (regency: Regency, one: Try, batch: Batch) 
 
 /** Signed letters, by the try that uploaded them: a repeated try sends the same file. */
 const letters = new Map<string, object>()
+atFileStart(() => letters.clear())
 
 async function signLetter(regency: Regency, id: string, pengesahan_id: string): Promise<object> {
   const tanggal_surat = await act(regency, 'sistem', async (a) => dateOf(a.now))
@@ -113,6 +115,7 @@ async function signLetter(regency: Regency, id: string, pengesahan_id: string): 
 }
 
 const kept = new Map<string, Buffer>()
+atFileStart(() => kept.clear())
 /** A file store in memory. */
 export const FILES: FileStore = {
   async put(bytes) {

@@ -60,7 +60,15 @@ export function atLaneEnd(close: () => Promise<void>): void {
   closing.push(close)
 }
 
+const resets: (() => unknown)[] = []
+
+/** Resets a helper's state for each file, whose data would otherwise depend on which files its lane took before. */
+export function atFileStart(reset: () => unknown): void {
+  resets.push(reset)
+}
+
 async function runFile(file: string, context: TestContext): Promise<void> {
+  for (const reset of resets) reset()
   const loaded = Promise.withResolvers<void>()
   const hooks: (() => unknown)[] = []
   // tests wait for this hook, so none begins before its file is loaded to the end

@@ -7,6 +7,7 @@ import { sendOffice } from '../cases.ts'
 import { createFamily, type Family } from '../aid/jawaban.ts'
 import type { Occasion, Prepare } from './occasion.ts'
 import { actor, DESA } from '../regency.ts'
+import { atFileStart } from '../lane.ts'
 
 /** A family without aid, and a bank's report that it was paid Sembako. */
 export async function payStranger({ regency, periode, hari }: Occasion): Promise<Family> {
@@ -43,6 +44,7 @@ async function reportOf({ regency, periode, hari }: Occasion, nama: string): Pro
 }
 
 let closedMonths = 0
+atFileStart(() => (closedMonths = 0))
 
 /** What the acts about findings need (office-inputs.ts). */
 export const FINDING_INPUTS: Readonly<Record<string, Prepare>> = {

@@ -8,8 +8,10 @@ import { createImporFiles } from '../../../src/intake/impor/store/impor-files.ts
 import { runTakeBack } from '../../../src/intake/impor/take-back/run-take-back.ts'
 import { sendOffice } from '../cases.ts'
 import { actor, DESA, type Regency } from '../regency.ts'
+import { atFileStart } from '../lane.ts'
 
 let serial = 0
+atFileStart(() => (serial = 0))
 
 /** Stores two files about one NIK. The second has a stranger's name (`ragu`) or another address. Returns that difference. */
 export async function createBeda(

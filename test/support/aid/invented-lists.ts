@@ -1,5 +1,6 @@
 import ExcelJS from 'exceljs'
 import { csvLine } from '../../../src/platform/lib/formats/csv/csv-write.ts'
+import { atFileStart } from '../lane.ts'
 
 /** Cileunyi Wetan, in the district Cileunyi of Kabupaten Bandung. */
 export const CILEUNYI_WETAN = '3204052002'
@@ -11,11 +12,7 @@ const MEMBERS: readonly (readonly [string, string, string, string, string])[] = 
 ]
 
 let cards = 0
-
-/** For a file with new registers. Files share a process, so its names would otherwise depend on which ran before. */
-export function restartFamilies(): void {
-  cards = 0
-}
+atFileStart(() => (cards = 0))
 
 /** With a check digit: these families share birth dates and have like names, so NIKs one slip apart would be asked about. */
 function nikSerialOf(n: number): string {

@@ -11,6 +11,7 @@ import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../office-client.ts
 import { orang } from '../people.ts'
 import { act, actor, type Regency } from '../regency.ts'
 import { storeEarlier } from './catatan-bantuan.ts'
+import { atFileStart } from '../lane.ts'
 
 export interface Relative {
   individu_id: string
@@ -26,14 +27,17 @@ export interface Family extends Relative {
 }
 
 let serial = 0
+atFileStart(() => (serial = 0))
 export const nextNik = () =>
   `320101${['150380', '550583'][serial % 2]}${String(10 * (serial += 1) + 1).padStart(4, '0')}`
 
 const villages = [...loadWilayah().values()]
   .filter(({ kode }) => kode.length === 10 && kode.startsWith('3201'))
   .map(({ kode }) => kode)
-/** A village of Kabupaten Bogor that nobody in this process has used. */
-export const nextVillage = () => villages.pop() ?? ''
+let taken = 0
+atFileStart(() => (taken = 0))
+/** A village of Kabupaten Bogor that this test file has not used. */
+export const nextVillage = () => villages.at(-(taken += 1)) ?? ''
 
 interface Wanted {
   others?: readonly string[]

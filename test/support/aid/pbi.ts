@@ -9,6 +9,7 @@ import { createIndividuBulk } from '../../../src/core/penduduk/individu-store.ts
 import { orang } from '../people.ts'
 import { sendOffice, WORDS } from '../cases.ts'
 import { act, actor, type Citizen, createCitizen, DESA, type Regency } from '../regency.ts'
+import { atFileStart } from '../lane.ts'
 
 /** The ministry pays for this many people in Kabupaten Bogor, or another regency, from November on. */
 export async function payFor(
@@ -51,6 +52,7 @@ export async function createByNik(regency: Regency, nama: string, nik: string, i
 }
 
 let counter = 0
+atFileStart(() => (counter = 0))
 /** The ids of a step on a case. */
 export const step = (perkara_id: string) => ({
   perkara_id,

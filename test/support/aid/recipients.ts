@@ -2,8 +2,10 @@ import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { decideDaftar } from '../../../src/measures/published/daftar/decide-daftar.ts'
 import { sendOffice } from '../cases.ts'
 import type { Regency } from '../regency.ts'
+import { atFileStart } from '../lane.ts'
 
 let decisions = 0
+atFileStart(() => (decisions = 0))
 
 /** The ministry opens or closes the lists of Kabupaten Bogor. */
 export async function decideLists(regency: Regency, terbuka: boolean, dasar: string): Promise<void> {

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { FastifyInstance, LightMyRequestResponse } from 'fastify'
 import { loadWilayah } from '../../../src/core/wilayah/wilayah.ts'
 import { fillQuestions, type FormAnswers, Reader, receiptOf } from '../browser.ts'
+import { atFileStart } from '../lane.ts'
 
 /** Somebody with a telephone of their own. */
 export interface Citizen {
@@ -16,6 +17,7 @@ export interface Citizen {
 export type Served = Citizen & { tiket: string; pin: string }
 
 let made = 0
+atFileStart(() => (made = 0))
 
 /** A new person of this regency. Two of three have a NIK. */
 export function createWarga(app: FastifyInstance, kode_kabkota: string): Citizen {

@@ -1,6 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { isLane } from '../lane.ts'
 import { IS_FULL } from '../pairwise.ts'
+import { atFileStart } from '../lane.ts'
 
 interface Visitor {
   cookies: Readonly<Record<string, string>>
@@ -54,6 +55,7 @@ export function traitsOf(shape: string): string[] {
 }
 
 let asked = 0
+atFileStart(() => (asked = 0))
 
 async function visit(app: FastifyInstance, url: string, { cookies }: Visitor): Promise<Visit> {
   asked += 1

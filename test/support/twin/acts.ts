@@ -9,6 +9,7 @@ import { DESA } from '../regency.ts'
 import { paymentsOf, TODAY } from './history.ts'
 import { enterFamily, enterProtected, HUSBAND, moveAway, NEIGHBOUR, type Sought, woman } from './people.ts'
 import type { Twins } from './twins.ts'
+import { atFileStart } from '../lane.ts'
 
 /** The acts that have a door. */
 export const DOORS = ACTS.filter((declared) => !('through' in declared && declared.through))
@@ -178,6 +179,7 @@ async function idsOf({ real, hidden }: Twins, her: Sought, perkara_id?: string):
 }
 
 let met = 100
+atFileStart(() => (met = 100))
 
 /** One more protected woman, whose numbers nobody has typed yet. */
 export async function meetAnother({ real, twin, haveMoved }: Twins): Promise<Sought> {

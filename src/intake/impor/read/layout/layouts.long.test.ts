@@ -6,12 +6,9 @@ import {
   csvOf,
   inventFamilies,
   type Member,
-  restartFamilies,
   tableOf,
   xlsxOf,
 } from '../../../../../test/support/aid/invented-lists.ts'
-
-restartFamilies()
 
 /** Each file goes into one register and its clean twin into the other. */
 const [desk, twins] = [await createDesk(), await createDesk()]
