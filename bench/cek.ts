@@ -4,11 +4,11 @@ import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { normalizeNama } from '../src/platform/lib/text/name.ts'
-import type { CheckQuestion } from '../src/channels/citizen/check/check.ts'
 import type { TestDatabase } from '../test/support/database.ts'
 import { measureFloor } from './cek-lantai.ts'
 import { type LoadResult, loadHttp } from './http-load.ts'
 import { type BenchRow, printCount, printTarget } from './row.ts'
+import type { CheckQuestion } from '../src/core/penduduk/search/check-question.ts'
 
 const SECONDS = 5
 const WARM_UP_S = 4

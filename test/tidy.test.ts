@@ -184,6 +184,7 @@ const FOR_ALL_KINDS = [
   'channels/citizen/case/',
   'channels/citizen/pelayanan/',
   'channels/citizen/sms/',
+  'administration/akses/ticket/',
   'administration/loket/give-pin',
   'channels/citizen/paper/enter-contest',
   'fieldwork/pendamping/',

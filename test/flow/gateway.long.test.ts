@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import fastify from 'fastify'
-import { CODE_JOB } from '../../src/channels/citizen/way-in/code.ts'
-import { askCode } from '../../src/channels/citizen/way-in/send-code.ts'
+import { CODE_JOB } from '../../src/administration/akses/code/code.ts'
 import { createJobs } from '../../src/main/assembly/job-list.ts'
 import { trySambungan } from '../../src/main/assembly/try-sambungan.ts'
 import { wordsIn } from '../../src/platform/lib/words/words.ts'
@@ -11,6 +10,7 @@ import { createNotices } from '../support/citizen/notices.ts'
 import { createRegency, runWithout } from '../support/regency.ts'
 import { createPaid } from '../support/citizen/way-in.ts'
 import { createWholeApp } from '../support/whole-app.ts'
+import { askCode } from '../../src/administration/akses/code/ask-code.ts'
 
 // The guards of the gateway's routes. kannel.long.test.ts has the real gateway.
 const receivers: string[] = []

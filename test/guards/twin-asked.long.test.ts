@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { sendKabar } from '../../src/channels/citizen/sms/gateway/send-sms.ts'
-import { CODE_JOB } from '../../src/channels/citizen/way-in/code.ts'
-import { askCode, sendCode } from '../../src/channels/citizen/way-in/send-code.ts'
+import { CODE_JOB } from '../../src/administration/akses/code/code.ts'
+import { sendCode } from '../../src/channels/citizen/way-in/send-code.ts'
 import { findSurat } from '../../src/administration/surat/surat.ts'
 import { createPublicParts } from '../../src/main/assembly/citizen.ts'
 import { NEIGHBOURS } from '../../src/platform/db/protection.ts'
@@ -20,6 +20,7 @@ import { renewPin } from '../../src/administration/loket/give-pin.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { readText } from '../support/files/pdf-text.ts'
 import { mainOf, textOf } from '../support/pages/visitor.ts'
+import { askCode } from '../../src/administration/akses/code/ask-code.ts'
 
 // In one register two women have asked for a safe house, reported and complained, and one has told of hunger. Nobody is
 // sealed yet. Neither the village nor whoever holds her telephone can tell the registers apart.

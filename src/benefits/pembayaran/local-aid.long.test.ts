@@ -22,7 +22,7 @@ import {
 import { moveAway, seal } from '../../../test/support/twin/people.ts'
 import { textOf } from '../../../test/support/pages/visitor.ts'
 import { sayAid } from '../../channels/citizen/case/aid/aid-sms.ts'
-import { openTicket } from '../../channels/citizen/case/access/holder.ts'
+import { openTicket } from '../../administration/akses/ticket/holder.ts'
 import { sayStatus } from '../../channels/citizen/sms/sms.ts'
 import { direct } from '../../../test/guards/guard.ts'
 import { saveTarget } from '../../core/kabar/sms-target.ts'

@@ -9,7 +9,7 @@ import { getPerkara } from '../../core/perkara/perkara-store.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { TicketBody } from '../citizen/case/case-fields.ts'
 import { type CaseDeps, CasePages } from '../citizen/case/case-routes.tsx'
-import { type Holder, holderActor } from '../citizen/case/access/holder.ts'
+import { type Holder, holderActor } from '../../administration/akses/ticket/holder.ts'
 
 /** The form that an address took: today's act, the field for its text, and its result where it has a fixed one. */
 interface Former {

@@ -9,7 +9,7 @@ import { createPendampingForTest, dampingi, dampinganOf } from '../../../test/su
 import { unseal } from '../../platform/keys/cipher.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
 import { findAuditBySubject, openAudit } from '../../platform/audit/audit-store.ts'
-import { openTicket } from '../../channels/citizen/case/access/holder.ts'
+import { openTicket } from '../../administration/akses/ticket/holder.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { findCatatan } from '../../core/perkara/catatan.ts'
 import { getRow } from '../../core/perkara/perkara-store.ts'

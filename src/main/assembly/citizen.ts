@@ -1,7 +1,7 @@
 import { SharedCounts } from '../../platform/http/shared-count.ts'
 import { createCountExchange } from '../../platform/http/shared-count-store.ts'
 import { type CaseDesk, createCaseDesk } from '../../channels/citizen/case/case-desk.ts'
-import { openTicket } from '../../channels/citizen/case/access/holder.ts'
+import { openTicket } from '../../administration/akses/ticket/holder.ts'
 import { TICKET_LIMITS, TicketLock } from '../../channels/citizen/case/access/ticket-lock.ts'
 import { CHECK_LIMITS, CheckLimits } from '../../channels/citizen/check/check-limits.ts'
 import { StatusCheck } from '../../channels/citizen/check/check-store.ts'

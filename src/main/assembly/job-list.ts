@@ -14,8 +14,8 @@ import { GROWTH_STEP } from '../../benefits/log/sequence.ts'
 import { KABAR_SMS, sendKabar } from '../../channels/citizen/sms/gateway/send-sms.ts'
 import { deleteOldDialogs, SMS_CLEAN } from '../../channels/citizen/sms/sms-store.ts'
 import { createPadanDeps, validityOf } from '../adapters/padan-deps.ts'
-import { CODE_CLEAN_JOB, CODE_JOB } from '../../channels/citizen/way-in/code.ts'
-import { deleteOldCodes, sendCode } from '../../channels/citizen/way-in/send-code.ts'
+import { CODE_CLEAN_JOB, CODE_JOB } from '../../administration/akses/code/code.ts'
+import { sendCode } from '../../channels/citizen/way-in/send-code.ts'
 import { hasSms } from '../settings/carriers.ts'
 import { FEATURES } from './features.ts'
 import { createImporDeps } from './impor-deps.ts'
@@ -27,6 +27,7 @@ import { createSurelJobs } from './surel-jobs.ts'
 import { lawAt } from '../../core/periode/law.ts'
 import { sendReply } from '../../channels/citizen/inbox/send-reply.ts'
 import { REPLY_JOB } from '../../intake/pertolongan/pertolongan.ts'
+import { deleteOldCodes } from '../../administration/akses/code/ask-code.ts'
 
 /** The system itself, acting under the decree of this installation, or else the rule in force at each act. */
 export function sistemOf({ dasar }: Pick<Setara['config'], 'dasar'>): Actor {

@@ -1,7 +1,7 @@
 import type { ActDeps } from '../../../src/platform/audit/act.ts'
 import { createCaseDesk } from '../../../src/channels/citizen/case/case-desk.ts'
 import type { CaseDeps } from '../../../src/channels/citizen/case/case-routes.tsx'
-import { openTicket } from '../../../src/channels/citizen/case/access/holder.ts'
+import { openTicket } from '../../../src/administration/akses/ticket/holder.ts'
 import {
   TICKET_LIMITS,
   TicketLock,

@@ -1,6 +1,6 @@
 import { after } from 'node:test'
 import { changeIndividu } from '../../../src/core/penduduk/change-individu.ts'
-import { CODE_JOB } from '../../../src/channels/citizen/way-in/code.ts'
+import { CODE_JOB } from '../../../src/administration/akses/code/code.ts'
 import { createJobs } from '../../../src/main/assembly/job-list.ts'
 import { createTestDatabase } from '../database.ts'
 import { createFive, type Five, payFive } from '../records/family-of-five.ts'

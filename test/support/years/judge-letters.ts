@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { sayAid } from '../../../src/channels/citizen/case/aid/aid-sms.ts'
-import { openTicket } from '../../../src/channels/citizen/case/access/holder.ts'
+import { openTicket } from '../../../src/administration/akses/ticket/holder.ts'
 import { sayStatus } from '../../../src/channels/citizen/sms/sms.ts'
 import { MOST_LETTERS } from '../../../src/administration/surat/surat.ts'
 import { insertKabar } from '../../../src/core/kabar/kabar-store.ts'

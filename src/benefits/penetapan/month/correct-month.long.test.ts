@@ -4,7 +4,7 @@ import { createCase, holderOf, readCase } from '../../../../test/support/cases.t
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { type Month, playMonth, send, writeLists } from '../../../../test/support/aid/ministry.ts'
 import { act, actor, createRegency } from '../../../../test/support/regency.ts'
-import type { Holder } from '../../../channels/citizen/case/access/holder.ts'
+import type { Holder } from '../../../administration/akses/ticket/holder.ts'
 import { readOwnCase } from '../../../channels/citizen/case/read/read-case.ts'
 import { stepsAhead } from '../../../channels/citizen/case/read/steps-ahead.ts'
 import { decideKeberatan, reviewKeberatan } from '../../../oversight/keberatan/decide-keberatan.ts'

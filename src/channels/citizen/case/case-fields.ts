@@ -1,9 +1,9 @@
 import { Type } from 'typebox'
 import { readTiket } from '../../../platform/lib/codes/crockford.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
-import type { TicketPin } from './access/case-session.ts'
 import { CARA_SURAT } from './surat-pages.tsx'
 import { ROUND_FIELD } from '../../../platform/http/round.ts'
+import type { TicketPin } from '../../../administration/akses/ticket/holder.ts'
 
 /** Ticket and PIN as they were typed. */
 export const TicketBody = Type.Object({

@@ -32,8 +32,8 @@ import {
   TicketBody,
 } from './case-fields.ts'
 import { CasePage, isWrong, type Outcome } from './case-pages.tsx'
-import { CaseSession, openSession, type TicketPin } from './access/case-session.ts'
-import type { Holder } from './access/holder.ts'
+import { CaseSession, openSession } from './access/case-session.ts'
+import type { Holder, TicketPin } from '../../../administration/akses/ticket/holder.ts'
 import type { OwnCase } from './own-case.ts'
 import { PenilaianBody, readAnswers } from './sections/penilaian-section.tsx'
 import { addFotoRoute, type FotoForm } from './photo-route.ts'

@@ -4,8 +4,8 @@ import { recordBahasa } from '../../../core/penduduk/bahasa-store.ts'
 import { findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
 import { getRow } from '../../../core/perkara/perkara-store.ts'
 import { newIndividuOf } from '../../../intake/usulan/enter-individu.ts'
-import type { Holder } from './access/holder.ts'
-import { isAskerKnown } from './own-surat.ts'
+import type { Holder } from '../../../administration/akses/ticket/holder.ts'
+import { isAskerKnown } from '../../../administration/akses/ticket/own-surat.ts'
 
 /**
  * A person's notices follow the language in which they last sent a form about their case. Anybody can type a neighbour's name

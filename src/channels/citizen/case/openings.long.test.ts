@@ -14,7 +14,7 @@ import { sealIndividu, unsealIndividu } from '../../../core/penduduk/change-indi
 import { openAkses } from '../../../records/individu/akses.ts'
 import { tellKematian } from '../../../records/padan/kematian/settle-kematian.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { holderActor } from './access/holder.ts'
+import { holderActor } from '../../../administration/akses/ticket/holder.ts'
 import { readOpenings } from './read/read-openings.ts'
 
 const testDb = await createTestDatabase()

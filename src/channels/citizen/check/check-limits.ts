@@ -2,7 +2,7 @@ import { DAY_MS, HOUR_MS } from '../../../platform/lib/duration.ts'
 import type { RateLimit } from '../../../platform/http/rate-limit.ts'
 import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { phoneticTokens, sortedNama } from '../../../platform/lib/text/name.ts'
-import type { CheckQuestion } from './check.ts'
+import type { CheckQuestion } from '../../../core/penduduk/search/check-question.ts'
 
 /** Rate limits of the public check, for all processes together. */
 export interface CheckLimitOptions {

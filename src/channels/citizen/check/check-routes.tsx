@@ -13,7 +13,7 @@ import { addressOf, BAHASA, type Bahasa, wordsIn } from '../../../platform/lib/w
 import { renderPage } from '../../../platform/web/page.tsx'
 import type { VNode } from 'preact'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { type TypedCheck, type CheckQuestion, type CheckAnswer, readCheck } from './check.ts'
+import { type TypedCheck, type CheckAnswer, readCheck } from './check.ts'
 import type { CheckLimits } from './check-limits.ts'
 import { CheckPage } from './check-pages.tsx'
 import type { StatusCheck } from './check-store.ts'
@@ -24,6 +24,7 @@ import { WorkPage } from './proof-of-work-pages.tsx'
 import { PlaceChooser, SearchBody, type TypedSearch } from '../place/choose-place.tsx'
 import type { PlaceAsker } from '../place/place-pages.tsx'
 import { renderOffer } from '../way-in/offer.tsx'
+import type { CheckQuestion } from '../../../core/penduduk/search/check-question.ts'
 
 export interface CheckDeps {
   wilayah: WilayahList

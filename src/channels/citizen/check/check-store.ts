@@ -6,7 +6,7 @@ import { outageOf } from '../../../platform/db/outage.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import { hashLahirNama } from '../../../core/penduduk/search/birth-name-key.ts'
-import type { CheckQuestion } from './check.ts'
+import type { CheckQuestion } from '../../../core/penduduk/search/check-question.ts'
 
 const IN_FLIGHT = 2
 /** A worker plans each query anew, and that costs more than answering it. So a cluster gets fewer, larger batches. */

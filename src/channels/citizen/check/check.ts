@@ -1,6 +1,7 @@
 import { MAX_NAMA } from '../../../core/form/read-fields.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { readBirthBoxes } from '../../../platform/lib/text/typed-birth.ts'
+import type { CheckQuestion } from '../../../core/penduduk/search/check-question.ts'
 
 /** The four possible answers of the public check; there are no others. */
 export const CHECK_ANSWERS = ['terdaftar', 'tidak_ditemukan', 'coba_lagi', 'gangguan'] as const
@@ -20,13 +21,6 @@ export interface TypedCheck {
   hari: string
   bulan: string
   tahun: string
-}
-
-/** The same, parsed. `tanggal_lahir` is YYYY-MM-DD. */
-export interface CheckQuestion {
-  kode_desa: string
-  nama_norm: string
-  tanggal_lahir: string
 }
 
 export type CheckFaults = {

@@ -2,7 +2,7 @@ import { withholdCase } from '../../../core/kabar/withheld.ts'
 import { getRow } from '../../../core/perkara/perkara-store.ts'
 import { openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
-import { type Holder, holderActor } from '../case/access/holder.ts'
+import { type Holder, holderActor } from '../../../administration/akses/ticket/holder.ts'
 import type { Said } from './watch-form.tsx'
 
 /**

@@ -8,7 +8,7 @@ import { audienceOf } from '../../../core/perkara/citizen/audience.ts'
 import { submitKeberatan } from '../../../oversight/keberatan/submit-keberatan.ts'
 import { submitSanggahan } from '../../../oversight/sanggahan/submit-sanggahan.ts'
 import type { ToldSanggahan } from '../../../oversight/sanggahan/typed-sanggahan.ts'
-import type { Holder } from '../case/access/holder.ts'
+import type { Holder } from '../../../administration/akses/ticket/holder.ts'
 import { isSecret, type ProtectionWish } from '../../../core/form/protection-question.ts'
 
 /** This sheet was typed in before, or a copy of it. */

@@ -2,13 +2,13 @@ import { openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts
 import { say } from '../../../platform/lib/language.ts'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { sayWhyUnpaid } from '../case/aid/aid-sms.ts'
-import type { CheckQuestion } from '../check/check.ts'
-import { openByPhone } from '../way-in/open-by-phone.ts'
+import { openByPhone } from '../../../administration/akses/code/open-by-phone.ts'
 import type { IncomingSms, SmsDeps } from './answer-sms.ts'
 import { type CallBack, openCallBack } from './call-back-sms.ts'
 import { formatPromise, passToOfficer } from './pass-to-officer.ts'
 import { describeSender } from './sender.ts'
 import type { SmsAnswer, SmsDialog } from './sms.ts'
+import type { CheckQuestion } from '../../../core/penduduk/search/check-question.ts'
 
 /** The rule's answer; from the register where it asks why aid has not come; and with a person's where one must read it. */
 export async function answerSentence(deps: SmsDeps, masuk: IncomingSms, step: SmsAnswer): Promise<string> {

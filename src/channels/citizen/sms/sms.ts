@@ -5,7 +5,7 @@ import type { Birth } from '../../../platform/lib/text/typed-birth.ts'
 import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, findText, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { VillageSearch } from '../../../core/wilayah/village-search.ts'
-import type { CheckQuestion, CheckAnswer } from '../check/check.ts'
+import type { CheckAnswer } from '../check/check.ts'
 import type { OwnCase } from '../case/own-case.ts'
 import { askForPerson, type CallBack, hidePin } from './call-back-sms.ts'
 import type { ContestDraft } from './contest-sms.ts'
@@ -19,6 +19,7 @@ import { isDenial, readAside } from './read/read-talk.ts'
 import { readVillageReply } from './read/read-village.ts'
 import { say } from './say-sms.ts'
 import { pageOf, wordsOfStatus } from '../../../core/perkara/citizen/citizen-texts.ts'
+import type { CheckQuestion } from '../../../core/penduduk/search/check-question.ts'
 
 /**
  * The SMS conversation as a pure rule: from the message and the state of the conversation it computes the answer, the

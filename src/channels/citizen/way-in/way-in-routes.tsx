@@ -18,11 +18,12 @@ import { KodeDesa, KodeKabkota, Uuid } from '../../../core/perkara/fields.ts'
 import { WAY_IN } from '../../../records/individu/akses.ts'
 import { type CaseDeps, CasePages } from '../case/case-routes.tsx'
 import { TICKET_LIMITS } from '../case/access/ticket-lock.ts'
-import { type CheckQuestion, readCheck } from '../check/check.ts'
+import { readCheck } from '../check/check.ts'
 import { CODE_PATH } from './offer.tsx'
-import { redeemCode } from './redeem-code.ts'
-import { askCode } from './send-code.ts'
+import { redeemCode } from '../../../administration/akses/code/redeem-code.ts'
 import { CodePage, WayInPage } from './way-in-pages.tsx'
+import type { CheckQuestion } from '../../../core/penduduk/search/check-question.ts'
+import { askCode } from '../../../administration/akses/code/ask-code.ts'
 
 export interface WayInDeps extends CaseDeps {
   setara: ActDeps

@@ -8,7 +8,7 @@ import {
   dampingi,
   dampinganOf,
 } from '../../../../test/support/citizen/pendamping.ts'
-import { openTicket } from '../../../channels/citizen/case/access/holder.ts'
+import { openTicket } from '../../../administration/akses/ticket/holder.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { commitPanggilan, drawPanggilan } from './draw-callbacks.ts'
 import { panggilanPetugasRoutes } from './callback-page-routes.tsx'

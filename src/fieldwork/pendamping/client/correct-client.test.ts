@@ -7,7 +7,7 @@ import {
   dampinganOf,
 } from '../../../../test/support/citizen/pendamping.ts'
 import { createRegency } from '../../../../test/support/regency.ts'
-import { openTicket } from '../../../channels/citizen/case/access/holder.ts'
+import { openTicket } from '../../../administration/akses/ticket/holder.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { correctClient } from './correct-client.ts'
 import { listClientCases } from './client-store.ts'

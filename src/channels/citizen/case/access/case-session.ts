@@ -1,17 +1,8 @@
 import { HOUR_MS } from '../../../../platform/lib/duration.ts'
 import type { Keystore } from '../../../../platform/keys/keys.ts'
 import type { CaseDesk } from '../case-desk.ts'
-import type { Holder } from './holder.ts'
+import type { Holder, TicketPin } from '../../../../administration/akses/ticket/holder.ts'
 import type { TicketLock } from './ticket-lock.ts'
-
-/** A ticket and PIN that opened a case. The forms of its page send them along. */
-export interface TicketPin {
-  tiket: string
-  pin: string
-  /** The id of the case under this key that the page shows. */
-  urusan?: string | undefined
-  secret?: string | undefined
-}
 
 /** The holder of the case that a session shows. Null when the key no longer opens it. */
 export async function openSession(

@@ -3,7 +3,7 @@ import type { RateLimit } from '../../../../platform/http/rate-limit.ts'
 import type { SharedCounts } from '../../../../platform/http/shared-count.ts'
 import { Problem } from '../../../../platform/lib/problem.ts'
 import type { Slip } from '../../../../core/perkara/citizen/slip.ts'
-import type { Holder } from './holder.ts'
+import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
 
 export interface TicketLimits {
   /** Wrong PINs for one ticket per day. After that, the right PIN gets the same answer as a wrong one. */

@@ -36,7 +36,7 @@ import type { Talk } from '../../sms/contest-sms.ts'
 import { startKeberatan } from '../../sms/keberatan-sms.ts'
 import { sayStatus } from '../../sms/sms.ts'
 import { sayAid } from './aid-sms.ts'
-import { openTicket } from '../access/holder.ts'
+import { openTicket } from '../../../../administration/akses/ticket/holder.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)

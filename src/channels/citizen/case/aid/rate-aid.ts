@@ -3,7 +3,7 @@ import type { Act } from '../../../../platform/audit/act.ts'
 import type { CaseAct } from '../../../../core/perkara/act.ts'
 import { getRow } from '../../../../core/perkara/perkara-store.ts'
 import { type Penilaian, recordPenilaian } from '../../../../measures/indikator/penilaian.ts'
-import type { Holder } from '../access/holder.ts'
+import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
 import type { OwnCase } from '../own-case.ts'
 import { readOwnCase } from '../read/read-case.ts'
 

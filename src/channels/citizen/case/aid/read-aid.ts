@@ -11,13 +11,13 @@ import { findPayments, type Payment } from '../../../../benefits/pembayaran/paym
 import { type Aid, type FamilyAid, findAid } from '../../../../benefits/penetapan/find-aid.ts'
 import { DTKS } from '../../../../benefits/penetapan/rule.ts'
 import { findContested, findLastDay, isRefused } from '../../../../oversight/keberatan/contest-aid.ts'
-import type { Holder } from '../access/holder.ts'
+import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
 import { limitList, limitToCard } from '../access/limit-to-card.ts'
 import type { AidPart, MyAid, Stop } from '../own-case.ts'
 import { readGranted } from './read-granted.ts'
 import { isCash } from './account.ts'
 import { readTurns } from '../read/read-turns.ts'
-import { listOwnCases, readTie, type Tie, withTie } from '../access/tie.ts'
+import { listOwnCases, readTie, type Tie, withTie } from '../../../../administration/akses/ticket/tie.ts'
 import { findAmountNotes } from '../../../../benefits/penetapan/nilai/show-amounts.ts'
 import { findPassbook } from '../../../../benefits/pembayaran/passbook.ts'
 import { findKuasaOfRecords } from '../../../../core/kepesertaan/payee/kuasa.ts'
@@ -25,7 +25,7 @@ import { isAwaitingGuardian } from '../../../../core/kepesertaan/payee/unpayable
 import { shownName } from '../../../../core/penduduk/individu.ts'
 import { regencyOfCode } from '../../../../core/kepesertaan/anggaran.ts'
 import { readLocalAid } from './read-local-aid.ts'
-import type { Access } from '../access/access.ts'
+import type { Access } from '../../../../administration/akses/ticket/access.ts'
 
 interface Read {
   saya: MyAid | null

@@ -11,7 +11,7 @@ import { type Aid, type FamilyAid, findAid } from '../../../../benefits/penetapa
 import { RECEIVES } from '../../../../benefits/penetapan/rule.ts'
 import { findOwnFamily, type OwnFamily } from '../../../../benefits/program/facts/own-family.ts'
 import type { ShownAid } from '../own-case.ts'
-import { isDecided } from '../own-surat.ts'
+import { isDecided } from '../../../../administration/akses/ticket/own-surat.ts'
 
 const GRANTED: readonly string[] = ['ditetapkan', 'ditetapkan_daerah']
 /** A place in one of so many lists before the proposal's own is earlier aid. */

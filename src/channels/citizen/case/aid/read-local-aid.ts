@@ -5,7 +5,7 @@ import { findLocalPayments, findWrittenOff } from '../../../../benefits/pembayar
 import { type LedgerRow, MONTHS_SHOWN } from '../../../../benefits/pembayaran/passbook.ts'
 import { findTahap } from '../../../../core/kepesertaan/anggaran.ts'
 import type { Payment } from '../../../../benefits/pembayaran/payment-store.ts'
-import type { Tie } from '../access/tie.ts'
+import type { Tie } from '../../../../administration/akses/ticket/tie.ts'
 
 /** Aid from a programme made by form, as far as the ticket may tell it. */
 export interface ShownLocal extends Pick<LocalAid, 'individu_id' | 'isReceiving'> {

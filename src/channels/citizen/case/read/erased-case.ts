@@ -2,7 +2,7 @@ import type { Act } from '../../../../platform/audit/act.ts'
 import { openSubjectKeys } from '../../../../platform/keys/keys-store.ts'
 import type { PerkaraRow } from '../../../../core/perkara/perkara-store.ts'
 import { audienceOf, person } from '../../../../core/perkara/citizen/audience.ts'
-import type { Holder } from '../access/holder.ts'
+import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
 import type { OwnCase } from '../own-case.ts'
 import { perubahan } from '../../../../records/perubahan/steps.ts'
 

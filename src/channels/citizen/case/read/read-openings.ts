@@ -12,8 +12,8 @@ import {
   type Opened,
   openEntries,
 } from '../../../../administration/bukaan/openings-store.ts'
-import type { Holder } from '../access/holder.ts'
-import { isAskerKnown } from '../own-surat.ts'
+import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
+import { isAskerKnown } from '../../../../administration/akses/ticket/own-surat.ts'
 
 /** Officers of a role who opened a person's data for a purpose on a day. */
 export interface Opening extends Omit<Opened, 'waktu' | 'petugas_id'> {

@@ -12,7 +12,7 @@ import { addressOf, type Bahasa, fill, textOf, wordsIn } from '../../../../platf
 import { pageOf, wordsOfStatus } from '../../../../core/perkara/citizen/citizen-texts.ts'
 import { sayProgram } from '../../../../benefits/program/program-name.ts'
 import type { OwnCase } from '../own-case.ts'
-import type { KeyedCase } from '../access/under-key.ts'
+import type { KeyedCase } from '../../../../administration/akses/ticket/under-key.ts'
 import { isOnlyListed } from '../summary.ts'
 
 /** What came of a secret number. `laporan`: it was chosen for this report; otherwise it was typed to open some. */

@@ -1,4 +1,3 @@
-import { createHash, timingSafeEqual } from 'node:crypto'
 import type { KabarKey } from '../../../../core/kabar/record-report.ts'
 
 /** Whatever takes a text to a telephone: an operator by SMPP, an HTTP gateway, or WhatsApp. */
@@ -77,10 +76,4 @@ export function readKabarName(text: string): KabarKey | null {
 export function readPassword(authorization = ''): string | undefined {
   const encoded = /^Basic (\S+)/i.exec(authorization)?.[1] ?? ''
   return /:(.*)$/s.exec(Buffer.from(encoded, 'base64').toString())?.[1]
-}
-
-/** Compares in a time that tells nothing about the secret. */
-export function isSecret(given: unknown, secret: string): boolean {
-  const hash = (text: string) => createHash('sha256').update(text).digest()
-  return typeof given === 'string' && timingSafeEqual(hash(given), hash(secret))
 }

@@ -2,10 +2,11 @@ import type { FastifyInstance, FastifyReply } from 'fastify'
 import { FOR_MITRA } from '../../../../platform/http/session.ts'
 import type { Report } from '../../../../core/kabar/record-report.ts'
 import type { IncomingSms } from '../answer-sms.ts'
-import { isSecret, readKabarName, readPassword } from './carrier.ts'
+import { readKabarName, readPassword } from './carrier.ts'
 import { type GatewayOptions, REPORT_PATH, REPORTS, signKabar } from './gateway.ts'
 import { toGsm7 } from './gsm7.ts'
 import { readAddress } from './smpp-address.ts'
+import { isSecret } from '../../../../platform/keys/compare-secret.ts'
 
 export interface GatewayDeps {
   answer(masuk: IncomingSms): Promise<string | null>

@@ -3,9 +3,10 @@ import type { IncomingHttpHeaders } from 'node:http'
 import type { FastifyInstance } from 'fastify'
 import { FOR_MITRA } from '../../../../platform/http/session.ts'
 import type { Report } from '../../../../core/kabar/record-report.ts'
-import { isSecret, readPassword } from '../gateway/carrier.ts'
+import { readPassword } from '../gateway/carrier.ts'
 import { type Failure, readWebhook, type Webhook, type WhatsappMessage } from './read-webhook.ts'
 import { findPhoneNumberId, readJson, SHORTEST_SECRET, type WhatsappOptions } from './whatsapp.ts'
+import { isSecret } from '../../../../platform/keys/compare-secret.ts'
 
 export interface WhatsappDeps {
   answer(message: WhatsappMessage): Promise<void>

@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import type { Act } from '../../../../platform/audit/act.ts'
+import type { Act } from '../../../platform/audit/act.ts'
 import type { Holder } from './holder.ts'
 
 /** What the holder needs to tell whether somebody else uses their ticket. */

@@ -5,11 +5,11 @@ import { senderIndex } from '../../../core/kabar/sms-target.ts'
 import { handTiket } from '../../../core/perkara/citizen/tiket.ts'
 import { openByCode } from '../../../records/individu/akses.ts'
 import { findRecord, type Person } from '../../../records/individu/open-person.ts'
-import type { TicketPin } from '../case/access/case-session.ts'
-import { isSecret } from '../sms/gateway/carrier.ts'
 import { CODE_MINUTES, codeOf, type CodeRequest, MOST_WRONG, SISTEM } from './code.ts'
 import { findPhoneOnRecord, isShared } from './phone-on-record.ts'
 import { findPhoneRoute } from './phone-route.ts'
+import type { TicketPin } from '../ticket/holder.ts'
+import { isSecret } from '../../../platform/keys/compare-secret.ts'
 
 /**
  * The ticket and PIN for a right code; they hold for a day. Null for every other, and the caller can't tell why. A wrong

@@ -13,7 +13,7 @@ import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { tickedKriteria } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { proposeIndividu } from '../../../intake/usulan/propose-individu.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { deleteOldCodes } from './send-code.ts'
+import { deleteOldCodes } from './ask-code.ts'
 
 const { testDb, regency, app, deliver } = await openSiteWithSms()
 const BORN = { kode_desa: DESA, hari: '2', bulan: '5', tahun: '1984' }

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
-import { openCase, Reader, receiptOf } from '../../../../../test/support/browser.ts'
-import { caseWeb } from '../../../../../test/support/citizen/case-web.ts'
-import { createSampleApp } from '../../../../../test/support/citizen/citizen-app.ts'
-import { createTestDatabase } from '../../../../../test/support/database.ts'
-import { clientOf, createOfficeApp, doorsOf } from '../../../../../test/support/office-client.ts'
-import { createRegency, DESA } from '../../../../../test/support/regency.ts'
+import { openCase, Reader, receiptOf } from '../../../../test/support/browser.ts'
+import { caseWeb } from '../../../../test/support/citizen/case-web.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/office-client.ts'
+import { createRegency, DESA } from '../../../../test/support/regency.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

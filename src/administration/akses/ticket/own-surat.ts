@@ -5,7 +5,7 @@ import { audienceOf } from '../../../core/perkara/citizen/audience.ts'
 import { isHandedOutside } from '../../../core/perkara/recorded/handed-outside.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { findRecordBulk } from '../../../records/individu/open-person.ts'
-import type { Holder } from './access/holder.ts'
+import type { Holder } from './holder.ts'
 
 type Asked = Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'jenis' | 'status' | 'kode_kabkota'>
 

@@ -1,12 +1,12 @@
-import type { Act } from '../../../../platform/audit/act.ts'
-import type { PerkaraRow } from '../../../../core/perkara/perkara-store.ts'
-import type { Route } from '../../../../core/perkara/citizen/tiket.ts'
-import { findRecordBulk, type Person } from '../../../../records/individu/open-person.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import type { Route } from '../../../core/perkara/citizen/tiket.ts'
+import { findRecordBulk, type Person } from '../../../records/individu/open-person.ts'
 import type { Holder } from './holder.ts'
-import { isOwnTicket } from '../own-surat.ts'
-import { readIssued } from '../read/read-issued.ts'
+import { isOwnTicket } from './own-surat.ts'
+import { readIssued } from './read-issued.ts'
 import { isTied } from './tie.ts'
-import { findPembawa } from '../../../../core/kabar/kabar.ts'
+import { findPembawa } from '../../../core/kabar/kabar.ts'
 
 /** What a key opens besides its own case. Pages and SMS never ask how it was issued. */
 export interface Access {

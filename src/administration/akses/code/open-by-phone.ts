@@ -5,12 +5,12 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { hasOutage } from '../../../platform/db/outage.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { findRecordBulk, type Person } from '../../../records/individu/open-person.ts'
-import { type Holder, openTicket } from '../case/access/holder.ts'
-import type { CheckQuestion } from '../check/check.ts'
+import { type Holder, openTicket } from '../ticket/holder.ts'
 import { SISTEM } from './code.ts'
 import { findPhoneOnRecord } from './phone-on-record.ts'
 import { giveTicket } from './redeem-code.ts'
-import { countCode, findAsked } from './send-code.ts'
+import type { CheckQuestion } from '../../../core/penduduk/search/check-question.ts'
+import { countCode, findAsked } from './ask-code.ts'
 
 /**
  * What a code would open, for a message from the telephone that the code would go to. It counts as a code. Without

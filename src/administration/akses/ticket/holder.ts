@@ -1,6 +1,6 @@
-import type { ActDeps } from '../../../../platform/audit/act.ts'
-import type { Actor } from '../../../../platform/db/transaction.ts'
-import { type Pengusul, pinIndex, type HolderKind } from '../../../../core/perkara/citizen/tiket.ts'
+import type { ActDeps } from '../../../platform/audit/act.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { type Pengusul, pinIndex, type HolderKind } from '../../../core/perkara/citizen/tiket.ts'
 
 /** Somebody who opened a case with ticket and PIN, and their relation to it. */
 export interface Holder {
@@ -14,6 +14,15 @@ export interface Holder {
   /** The ticket that was typed, if this case was opened from its page. */
   key?: Holder
   /** The secret number that has opened the reader's reports. */
+  secret?: string | undefined
+}
+
+/** A ticket and PIN that opened a case. The forms of its page send them along. */
+export interface TicketPin {
+  tiket: string
+  pin: string
+  /** The id of the case under this key that the page shows. */
+  urusan?: string | undefined
   secret?: string | undefined
 }
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
-import { hiddenOf, openCase, Reader, sesiOf } from '../../../../../test/support/browser.ts'
-import { createOfficeClient } from '../../../../../test/support/office-client.ts'
+import { hiddenOf, openCase, Reader, sesiOf } from '../../../../test/support/browser.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import {
   act,
   actor,
@@ -11,22 +11,22 @@ import {
   DESA_LAIN,
   type OfficerName,
   runWithout,
-} from '../../../../../test/support/regency.ts'
-import { mainOf, textOf } from '../../../../../test/support/pages/visitor.ts'
-import { createPaid, openSiteWithSms } from '../../../../../test/support/citizen/way-in.ts'
-import { handTiket } from '../../../../core/perkara/citizen/tiket.ts'
-import type { TicketPin } from './case-session.ts'
-import { createCase, readCase, sendOffice } from '../../../../../test/support/cases.ts'
-import { readText } from '../../../../../test/support/files/pdf-text.ts'
-import { DOKUMEN_SAMPLE } from '../../../../../test/support/acts/without.ts'
-import { sendLetters } from '../../../../core/kabar/send-letters.ts'
-import { saveTarget } from '../../../../core/kabar/sms-target.ts'
-import { carryOutPindah } from '../../../../records/individu/pindah/carry-out-pindah.ts'
-import { recordPindahKeluar } from '../../../../records/individu/pindah/record-pindah.ts'
-import { createRecipient, examine, propose, take } from '../../../../../test/support/aid/kelayakan.ts'
-import { decideKeberatan, reviewKeberatan } from '../../../../oversight/keberatan/decide-keberatan.ts'
-import { insertKabar } from '../../../../core/kabar/kabar-store.ts'
-import { submitUsulan } from '../../../../intake/usulan/submit-usulan.ts'
+} from '../../../../test/support/regency.ts'
+import { mainOf, textOf } from '../../../../test/support/pages/visitor.ts'
+import { createPaid, openSiteWithSms } from '../../../../test/support/citizen/way-in.ts'
+import { handTiket } from '../../../core/perkara/citizen/tiket.ts'
+import { createCase, readCase, sendOffice } from '../../../../test/support/cases.ts'
+import { readText } from '../../../../test/support/files/pdf-text.ts'
+import { DOKUMEN_SAMPLE } from '../../../../test/support/acts/without.ts'
+import { sendLetters } from '../../../core/kabar/send-letters.ts'
+import { saveTarget } from '../../../core/kabar/sms-target.ts'
+import { carryOutPindah } from '../../../records/individu/pindah/carry-out-pindah.ts'
+import { recordPindahKeluar } from '../../../records/individu/pindah/record-pindah.ts'
+import { createRecipient, examine, propose, take } from '../../../../test/support/aid/kelayakan.ts'
+import { decideKeberatan, reviewKeberatan } from '../../../oversight/keberatan/decide-keberatan.ts'
+import { insertKabar } from '../../../core/kabar/kabar-store.ts'
+import { submitUsulan } from '../../../intake/usulan/submit-usulan.ts'
+import type { TicketPin } from './holder.ts'
 
 const { testDb, regency, app, deliver } = await openSiteWithSms()
 const ask = createOfficeClient(regency)

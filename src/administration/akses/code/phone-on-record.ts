@@ -9,7 +9,7 @@ import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import type { Pengusul } from '../../../core/perkara/citizen/tiket.ts'
 import { newIndividuOf } from '../../../intake/usulan/enter-individu.ts'
 import type { Person } from '../../../records/individu/open-person.ts'
-import { isAskerKnown } from '../case/own-surat.ts'
+import { isAskerKnown } from '../ticket/own-surat.ts'
 
 /**
  * The number to which a code for this person may go, or null. A protected person has none: her number may be in other
