@@ -8,7 +8,8 @@ import { askedBy, type Filter, mayAsk } from '../bnba/filter.ts'
 import { INSURANCE, listReceivable } from '../bnba/programs.ts'
 import { walkStretches } from '../bnba/stretches.ts'
 import type { Count } from '../bnba/totals.ts'
-import { findCakupanRows, OLD, POOREST, type Rentan } from './rows/cakupan-rows.ts'
+import { findCakupanRows, POOREST } from './rows/cakupan-rows.ts'
+import { OLD, type Rentan } from '../../benefits/program/facts/vulnerable-groups.ts'
 
 /** How a list asks for everybody and for each group. None asks for a customary community, so that has no exact figure. */
 const LISTS: readonly (readonly [Rentan | '', Filter['conditions']])[] = [

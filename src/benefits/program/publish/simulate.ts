@@ -6,20 +6,12 @@ import { factsSql } from '../facts/facts-sql.ts'
 import { findMembersAid } from '../facts/members-aid.ts'
 import { findMembers, type Family, type Member } from '../facts/members.ts'
 import type { Program } from '../program.ts'
+import { OLD, RENTAN } from '../facts/vulnerable-groups.ts'
 
 /** So many families answer within a few seconds, whatever the size of the register. */
 const SAMPLE = 5_000
 
-/** The first five are those of the indicator of coverage. */
-export const GROUPS = [
-  'lansia',
-  'disabilitas',
-  'kepala_perempuan',
-  'adat',
-  'belum_ber_nik',
-  'anak',
-  'hamil',
-] as const
+export const GROUPS = [...RENTAN, 'anak', 'hamil'] as const
 export type Group = (typeof GROUPS)[number]
 
 /** One person or family of the sample, by the rules of today and by the new ones. */
@@ -70,7 +62,7 @@ export async function simulate(
       lama as materialized (${answersSql(before)}), baru as materialized (${answersSql(after)}),
       ciri as (
         select case when ${isPersonal} then individu_id else keluarga_id end as id, kode_kabkota,
-          coalesce(bool_or(disabilitas), false) as disabilitas, coalesce(bool_or(umur >= 60), false) as lansia,
+          coalesce(bool_or(disabilitas), false) as disabilitas, coalesce(bool_or(umur >= ${sql.lit(OLD)}), false) as lansia,
           coalesce(bool_or(kepala_keluarga and individu_id = any (${women}::uuid[])), false) as kepala_perempuan,
           bool_or(individu_id = any (${adat}::uuid[])) as adat, bool_or(nik_sah is null) as belum_ber_nik,
           coalesce(bool_or(umur < 6), false) as anak, bool_or(hamil) as hamil

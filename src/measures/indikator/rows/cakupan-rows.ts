@@ -10,17 +10,12 @@ import { findReceiving, type Holders } from '../../bnba/holders.ts'
 import { INSURANCE, LOCAL } from '../../bnba/programs.ts'
 import { inStretch, type Stretch } from '../../bnba/stretches.ts'
 import { endOf, type Rows } from './month.ts'
+import { OLD, RENTAN } from '../../../benefits/program/facts/vulnerable-groups.ts'
 
 type Sql = RawBuilder<unknown>
 
-/** Old by UU 13/1998 article 1. */
-export const OLD = 60
 /** Programmes aim at the deciles up to this one. */
 export const POOREST = 4
-
-/** The groups whose coverage is counted, each a column of the rows. They overlap. */
-const RENTAN = ['lansia', 'disabilitas', 'kepala_perempuan', 'adat', 'belum_ber_nik'] as const
-export type Rentan = (typeof RENTAN)[number]
 
 /** Everybody else: those in none of the groups. */
 export const LAINNYA = 'lainnya'
