@@ -57,7 +57,7 @@ function sayText({ rinci, individu_id }: Perkara, { sasaran, cerita = '' }: Told
   const { alasan_sanggahan, jawab_sampai } = rinci as Sanggahan
   return [
     [say('label.sebab'), say(`sebab_sanggahan.${alasan_sanggahan}`)],
-    [say('label.lahir'), sasaran.tanggal_lahir ?? say('sebutan.tidak_disebut')],
+    [say('tanggal_lahir'), sasaran.tanggal_lahir ?? say('sebutan.tidak_disebut')],
     [
       say('lihat_sanggahan.dikenali_dalam_data'),
       individu_id === null ? say('sebutan.belum') : say('lihat_sanggahan.ya'),

@@ -21,6 +21,7 @@ import { BAHASA } from '../../../platform/lib/words/words.ts'
 import { wordsOfQuestion } from '../form/question-words.ts'
 import { SANGGAHAN_FORM } from './questions.ts'
 import { saySanggahan } from './say-sanggahan.ts'
+import { readTexts } from '../../../oversight/sanggahan/isi.ts'
 
 let testDb: TestDatabase
 let regency: Regency
@@ -68,6 +69,28 @@ test('somebody objects and gets a ticket; nothing reveals whether the person is 
   const bare = (body: string) => body.replace(/value="[^"]+"/g, '')
   assert.match(pages[0]?.body ?? '', /Sudah sampai di petugas/)
   assert.equal(bare(pages[0]?.body ?? ''), bare(pages[1]?.body ?? ''))
+})
+
+test('the officer reads the story first, then the address and a partly known birth, each with a label', async () => {
+  const births = [
+    ['Sukardi', { hari: '3', bulan: '5', tahun: '1961' }, ''],
+    ['Paiman', { hari: '', bulan: '5', tahun: '1961' }, '\nPerkiraan lahir: Mei 1961'],
+    ['Tukiran', { hari: '', bulan: '', tahun: '1961' }, '\nPerkiraan lahir: 1961'],
+    ['Ngatini', { hari: '', bulan: '', tahun: '1961-an' }, '\nPerkiraan lahir: 1961'],
+    ['Suparmi', { hari: '', bulan: '', tahun: '' }, ''],
+  ] as const
+  for (const [nama_pelapor, lahir, line] of births) {
+    const sent = await object({
+      ...ISI,
+      nama: { nama_lengkap: 'Marto' },
+      lahir,
+      pelapor: { nama_pelapor, telepon: '' },
+    })
+    const id = await idOf(receiptOf(sent.body).tiket)
+    const [told] = await act(regency, 'budi', (a) => readTexts(a, [id]))
+    assert.equal(told?.cerita, `Ada dua mobil di rumahnya.\nAlamat orangnya: Dekat balai desa${line}`)
+    assert.equal(told?.sasaran.tanggal_lahir, lahir.hari ? '1961-05-03' : null)
+  }
 })
 
 test('the person objected to sees the reason, not who objected, and answers; a double click gives one answer', async () => {

@@ -12,6 +12,8 @@ import {
 } from '../../../core/form/read-fields.ts'
 import type { Reading, Answers, GivenAnswer, Question } from '../../../core/form/journey.ts'
 import { ASK_NAMA } from '../../../core/form/person-questions.ts'
+import { sayBirth } from '../../../platform/lib/words/say-birth.ts'
+import { formatText } from '../../../platform/lib/words/words.ts'
 
 const MAX_STORY = 2_000
 const always = () => true
@@ -114,6 +116,7 @@ export function sanggahanOf(perkara_id: string, jawaban: Answers, today: string)
   const said = (pertanyaan: string, isian = pertanyaan) => jawaban[pertanyaan]?.[isian] ?? ''
   const alasan_sanggahan = KODE_SANGGAHAN.find((kode) => kode === (said('tepatnya') || said('alasan')))
   if (!alasan_sanggahan) throw new RangeError('an answer of the form is missing')
+  const alamat = said('tempat', 'alamat')
   const lahir = jawaban['lahir'] ?? {}
   return {
     ...{ perkara_id, peristiwa_id: uuidFrom(perkara_id, 'submitSanggahan'), ke: 'diajukan', kanal: 'web' },
@@ -127,6 +130,21 @@ export function sanggahanOf(perkara_id: string, jawaban: Answers, today: string)
       nama_lengkap: said('pelapor', 'nama_pelapor'),
       telepon: said('pelapor', 'telepon') || null,
     },
-    cerita: [said('tempat', 'alamat'), lahir['tahun'] ?? '', said('cerita')].filter(Boolean).join('\n'),
+    cerita: [
+      said('cerita'),
+      alamat && formatText('id', 'kantor.lihat_sanggahan.alamat', { alamat }),
+      formatPartialBirth(lahir, today),
+    ]
+      .filter(Boolean)
+      .join('\n'),
   }
+}
+
+/** A month or year of birth helps the officer to find the person. Only a whole date has a field of its own. */
+function formatPartialBirth(lahir: GivenAnswer, today: string): string {
+  const { tanggal_lahir, presisi_tanggal } = lahirOf(lahir, today)
+  if (tanggal_lahir === null || presisi_tanggal === 'hari') return ''
+  return formatText('id', 'kantor.lihat_sanggahan.perkiraan_lahir', {
+    lahir: sayBirth('id', { tanggal_lahir, presisi_tanggal }),
+  })
 }
