@@ -2591,6 +2591,7 @@ create table pasangan (
   kode_kabkota_lain text,
   lintas boolean generated always as (kode_kabkota_lain is not null) stored not null,
   kode_kabkota text not null,
+  ditahan_id uuid,
   primary key (pasangan_id, kode_kabkota),
   constraint pasangan_keadaan unique (pasangan_id, urutan, status, kode_kabkota),
   constraint pasangan_orang unique (pasangan_id, individu_id, individu_id_lain, kode_kabkota),
@@ -2601,6 +2602,7 @@ create table pasangan (
   check (benih <> ''),
   constraint pasangan_berurut check (individu_id < individu_id_lain),
   constraint pasangan_contoh check ((num_nulls(peluang, kelompok, benih) = any (array[0, 3]))),
+  constraint pasangan_ditahan check (((ditahan_id = individu_id) or (ditahan_id = individu_id_lain))) not valid,
   check (kelompok > 0),
   check (kode_kabkota_lain ~ '^[0-9]{4}$'),
   constraint pasangan_lintas check (kode_kabkota_lain <> kode_kabkota),
@@ -2613,11 +2615,12 @@ create table pasangan (
 );
 create index pasangan_kabkota on pasangan (kode_kabkota, bobot desc);
 create index pasangan_lain on pasangan (individu_id_lain);
+create index pasangan_menahan on pasangan (kode_kabkota) where (ditahan_id is not null);
 create policy lingkup on pasangan using likely((dalam_lingkup(kode_kabkota, null) and ((kode_kabkota_lain is null)
     or (dalam_lingkup(kode_kabkota_lain, null) and (peran_sesi() = any (array['pusdatin', 'sistem']))))));
 grant select on pasangan to setara_nasional, setara_pekerja, setara_petugas;
 grant update (status, urutan) on pasangan to setara_nasional, setara_petugas;
-grant insert, update (bobot, model, taraf) on pasangan to setara_pekerja;
+grant insert, update (bobot, model, taraf, ditahan_id) on pasangan to setara_pekerja;
 
 create table telaah (
   pasangan_id uuid not null,

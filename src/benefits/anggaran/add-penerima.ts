@@ -8,7 +8,7 @@ import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { insertDraft, recordAbout } from './draft-store.ts'
-import { findNameable, type Resident } from './find-people.ts'
+import { findNameable, findUnjudged, type Resident } from './find-people.ts'
 import { lockDraft, OWNERS, refuse, type State } from './own-anggaran.ts'
 
 export const NomorTahap = Type.Integer({ minimum: 1, maximum: 12 })
@@ -24,7 +24,7 @@ export interface Wanted {
   rekening?: Rekening | null
 }
 
-export type Refusal = 'tidak_ada' | 'meninggal' | 'sudah_ada'
+export type Refusal = 'tidak_ada' | 'meninggal' | 'sudah_ada' | 'ganda'
 
 /** Adds people to the draft, for a family each as its payee. Who is on the list already stays as they are. Problem masukan.tidak_sah. */
 export const addPenerima = defineOfficeAct('anggaran', 'addPenerima', {
@@ -84,6 +84,7 @@ export async function judgeNames(
     [...people.values()].map((one) => one.individu_id),
   )
   const taken = await findTaken(act, state, { mulai_tahap, sampai_tahap: LAST_ROUND })
+  const unjudged = await findUnjudged(act, anggaran)
   const again = new Map(draft.map((one) => [one.nama_id, one]))
   return wanted.map((one, at) => {
     const nama_id = uuidFrom(sent.peristiwa_id, String(at))
@@ -93,6 +94,7 @@ export async function judgeNames(
       return person.status_hidup === 'meninggal' ? 'meninggal' : 'tidak_ada'
     if (taken.has(holderOfNama(anggaran, person)) || taken.has(person.individu_id))
       return again.get(nama_id) ?? 'sudah_ada'
+    if (unjudged.has(person.individu_id)) return 'ganda'
     taken.add(holderOfNama(anggaran, person))
     return { ...describeNama(act, state, person, one), nama_id, mulai_tahap }
   })

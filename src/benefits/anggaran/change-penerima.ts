@@ -15,7 +15,7 @@ import {
 } from './add-penerima.ts'
 import { Nilai } from './create-anggaran.ts'
 import { deleteDraft, insertDraft, recordAbout } from './draft-store.ts'
-import { findNameable } from './find-people.ts'
+import { findNameable, findUnjudged } from './find-people.ts'
 import { aboutAnggaran } from './look-anggaran.ts'
 import { lockDraft, OWNERS, refuse, type State } from './own-anggaran.ts'
 
@@ -51,6 +51,7 @@ export const changePenerima = defineOfficeAct('anggaran', 'changePenerima', {
         field,
         person?.status_hidup === 'meninggal' ? 'galat.calon_meninggal' : 'galat.calon_tidak_ada',
       )
+    if ((await findUnjudged(act, anggaran)).has(person.individu_id)) throw refuse(field, 'galat.calon_ganda')
     await getSubjectKey(act, person.individu_id)
     const isSame = person.individu_id === old.individu_id
     const payee = isSame ? { ...person, keluarga_id: old.keluarga_id } : person

@@ -14,7 +14,7 @@ import type { Row } from '../program/rules/judge.ts'
 import { nameOfProgram, PROGRAMS } from '../program/load-programs.ts'
 import { findMembers } from '../program/facts/members.ts'
 import type { Program } from '../program/program.ts'
-import { findResidents, type Resident } from './find-people.ts'
+import { findResidents, findUnjudged, type Resident } from './find-people.ts'
 
 /** The rules of a programme file, for any region. */
 export function findRules(aturan: string | null): Program | null {
@@ -62,6 +62,7 @@ export async function findDoubts(
   if (people.length === 0) return new Map()
   const judged = await askRules(act, anggaran, people)
   const aid = await findOtherAid(act, anggaran, people)
+  const unjudged = await findUnjudged(act, anggaran)
   const families = people.map((one) => one.keluarga_id)
   const listedIds = new Set(listed.map((one) => one.individu_id))
   const members = await findResidents(
@@ -83,6 +84,7 @@ export async function findDoubts(
           ? say('anggaran.ragu.sekeluarga')
           : [],
         isUnderAge(tanggal_lahir, dateOf(act.now)) ? say('anggaran.ragu.anak') : [],
+        unjudged.has(individu_id) ? say('anggaran.ragu.ganda') : [],
         hasNik ? [] : say('anggaran.ragu.tanpa_nik'),
       ]
       return [individu_id, doubts.flat()]

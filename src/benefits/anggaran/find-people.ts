@@ -4,6 +4,7 @@ import type { Anggaran } from '../../core/kepesertaan/anggaran.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { findRecordBulk, mayOpen } from '../../records/individu/open-person.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { findHeldRecords } from '../../records/ganda/held-records.ts'
 
 /** Somebody in the register today. */
 export interface Resident {
@@ -85,4 +86,9 @@ export async function findSealed(act: Act, { kode_kabkota }: Anggaran): Promise<
       where kode_kabkota = ${kode_kabkota} and protection_level = 'tersegel'`.execute(act.tx),
   )
   return new Set(rows.map(({ individu_id }) => individu_id))
+}
+
+/** Who can't be named until a verifier has judged their pair. Its other record may be outside the village. */
+export function findUnjudged(act: Act, { kode_kabkota }: Anggaran): Promise<Set<string>> {
+  return withScope(act, SCOPE.decrees, () => findHeldRecords(act, kode_kabkota))
 }

@@ -63,6 +63,7 @@ const WHY: Readonly<Record<Skipped, string>> = {
   tidak_ada: 'orangnya tidak ditemukan di wilayah ini',
   meninggal: 'orangnya tercatat meninggal',
   sudah_ada: 'orang atau keluarganya sudah ada di daftar',
+  ganda: 'orangnya mungkin tercatat dua kali, dan menunggu telaah verifikator',
   nama_lain: 'namanya lain dengan pemilik nomor itu',
   disamarkan: 'NIK-nya disamarkan, dan orangnya tidak bisa dipastikan',
 }

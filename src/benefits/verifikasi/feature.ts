@@ -43,7 +43,8 @@ export const feature: Feature<unknown, { office: PageDeps }> = {
   jobs: (deps, sistem) => ({
     // started by a refusal; the schedule finds appeals, take-backs and people who changed their family
     [HOLD_JOB]: {
-      about: 'Holds and releases the proposals of a family in which one was refused.',
+      about:
+        'Holds and releases the proposals of a family in which one was refused, and those from a row in doubt.',
       cron: '*/10 * * * *',
       run: (isi) => runHolds(deps, sistem, isi),
     },

@@ -1,17 +1,34 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
+import { Readable } from 'node:stream'
 import { test } from 'node:test'
-import { paraf, readCase, step, verify, WELL_OFF } from '../../../test/support/cases.ts'
+import {
+  advanceCase,
+  paraf,
+  readCase,
+  sendOffice,
+  step,
+  verify,
+  WELL_OFF,
+} from '../../../test/support/cases.ts'
 import { createVisitedFamily, type Member, sealMember } from '../../../test/support/field/visited-family.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office-client.ts'
 import { createPengesahanTest, dissolve, freeze } from '../../../test/support/aid/pengesahan.ts'
-import { act, actor } from '../../../test/support/regency.ts'
+import { act, actor, DESA } from '../../../test/support/regency.ts'
 import { wordsOf } from '../../../test/support/pages/small-office.ts'
 import { runDaerah } from '../penetapan/daerah/daerah-jobs.ts'
 import { runFreeze } from '../pengesahan/pengesahan-jobs.ts'
 import { runHolds } from './hold-usulan.ts'
 import { findFamilyRefusals } from './family-refusals.ts'
 import { confirmTidakLayak, verifyUsulan } from './verify-usulan.ts'
+import { decreeFor } from '../../../test/support/aid/anggaran.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { runImpor } from '../../intake/impor/run-impor.ts'
+import { createImporFiles } from '../../intake/impor/store/impor-files.ts'
+import { idsOf } from '../../intake/impor/store/row-ids.ts'
+import { judgePasangan } from '../../records/ganda/judge-pasangan.ts'
+import { pairSecondHolders } from '../../records/ganda/pair-second-holders.ts'
+import { openModelIndividu } from '../../records/linkage/model-individu.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const ask = clientOf(createOfficeApp(doorsOf(regency)))
@@ -118,6 +135,58 @@ test('a proposal that waits for a local programme is held before its list is wri
   await runDaerah(regency.setara, actor('sistem'), HERE)
   assert.deepEqual(await statusesOf(wife), [HELD])
 })
+
+const DOUBTED = {
+  beda: ['Tuminah Harja', '3201014107507767', 'Mbok Nem', '3201014107507767'],
+  sama: ['Warsiti Kusuma', '3201014208517123', 'Warsiti Kusuma', '3201014208517124'],
+}
+
+/** A program's file with one proposal. */
+async function importRow(nama = '', nik = ''): Promise<Member> {
+  const deps = { ...regency.setara, wilayah: loadWilayah(), files: createImporFiles(regency.setara.db) }
+  const chunks = Readable.from([Buffer.from(`nama_lengkap,nik,kode_desa\n${nama},${nik},${DESA}\n`)])
+  const impor = await runImpor(deps, actor('rina'), { chunks, nama_berkas: 'usulan.csv' })
+  assert.deepEqual([impor.tahap, impor.jumlah_tersimpan], ['selesai', 1])
+  const { rows } = await testDb.owner.query(
+    "select payload from graphile_worker._private_jobs where payload::jsonb ? 'diragukan'",
+  )
+  for (const { payload } of rows)
+    await pairSecondHolders({ ...deps, openModel: openModelIndividu }, actor('sistem'), payload)
+  const ids = idsOf(impor.sidik_bi, 2)
+  await advanceCase(regency, ids.perkara_id, 'layak')
+  return ids
+}
+
+for (const [putusan, [nama, nik, ...written]] of Object.entries(DOUBTED))
+  test(`a file’s proposal for somebody who may be known enters no list until the pair is judged: ${putusan}`, async () => {
+    const known = await importRow(nama, nik)
+    const twin = await importRow(...written)
+    assert.deepEqual(await tryFreeze(known, twin), [FROZEN, 'layak'])
+    await step(regency, twin.perkara_id, 'sistem', 'referDaerah', 'lolos_daerah')
+    await runDaerah(regency.setara, actor('sistem'), HERE)
+    assert.deepEqual(await statusesOf(twin), [HELD])
+    const decree = (): Promise<unknown> =>
+      decreeFor(regency, 'rina', [twin], { nama_program: `Bantuan ${putusan}` })
+    await assert.rejects(decree, (error) => JSON.stringify(error).includes('calon_ganda'))
+    const page = await ask('budi', 'GET', `/petugas/kasus/${twin.perkara_id}`)
+    assert.match(wordsOf(page), /Usulan ini tidak masuk daftar sebelum diputuskan/)
+    const [, pasangan_id] = /telaah\/([\da-f-]{36})/.exec(page.body) ?? []
+    const judge = async (who: 'budi' | 'sri', said: string): Promise<string[]> => {
+      await sendOffice(regency, who, judgePasangan, {
+        peristiwa_id: randomUUID(),
+        pasangan_id,
+        putusan: said,
+      })
+      await runJob()
+      return statusesOf(twin)
+    }
+    assert.deepEqual(await judge('budi', putusan === 'sama' ? 'sama' : 'ragu'), [HELD])
+    assert.deepEqual(await judge('sri', putusan), ['lolos_daerah'])
+    await decree()
+    await assert.rejects(testDb.owner.query('update pasangan set ditahan_id = $1', [karto.individu_id]), {
+      constraint: 'pasangan_ditahan',
+    })
+  })
 
 test('the automatic freeze leaves a held family out too', async () => {
   const [head, wife] = await createVisitedFamily(regency, ['Pak Truk', 'Bu Truk'])

@@ -9,16 +9,17 @@ import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { isFamilyReason } from '../../intake/usulan/alasan.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { findFamilyRefusals, findRefusalsIn } from './family-refusals.ts'
+import { findHeldUsulan } from '../../records/ganda/held-records.ts'
 
 export const HOLD_JOB = 'verifikasi.tahan'
 
 /** The statuses in which a proposal waits for a list. */
 const READY = ['layak', 'lolos_daerah']
 
-/** An eligible proposal goes back to the verifikator, because a relative was refused for a household reason. */
+/** An eligible proposal goes back to the verifikator: a relative was refused for a household reason, or its person may be known. */
 export const holdUsulan = defineAct(usulan, 'holdUsulan', { ke: { terverifikasi_lapangan: {} } })
 
-/** That refusal stands no longer: the proposal is where it was before. */
+/** That reason stands no longer: the proposal is where it was before. */
 export const releaseUsulan = defineAct(usulan, 'releaseUsulan', {
   ke: { layak: {}, lolos_daerah: {} },
   follow: ({ asal }) => asal,
@@ -27,7 +28,10 @@ export const releaseUsulan = defineAct(usulan, 'releaseUsulan', {
 /** After a decision on these cases: starts the job at once if it holds somebody. */
 export async function enqueueHolds(act: Act, cases: readonly Case[]): Promise<void> {
   const eligible = cases.filter(({ input }) => input.ke === 'layak').map(({ perkara }) => perkara.perkara_id)
-  const affected = await findFamilyRefusals(act, eligible)
+  const affected = new Set((await findFamilyRefusals(act, eligible)).keys())
+  const regencies = eligible.length > 0 ? cases.map(({ perkara }) => perkara.kode_kabkota) : []
+  for (const kode_kabkota of new Set(regencies))
+    for (const perkara_id of await findHeldUsulan(act, kode_kabkota)) affected.add(perkara_id)
   const holding = cases.filter(
     ({ perkara, input }) =>
       affected.has(perkara.perkara_id) || ('alasan' in input && isFamilyReason(String(input.alasan))),
@@ -59,22 +63,24 @@ async function spread({ tx }: Act): Promise<void> {
 }
 
 /**
- * Sends back the proposals that a household refusal holds, and returns those whose refusal has gone. A freeze does not
+ * Sends back the proposals that a household refusal or an open pair holds, and returns those that are free. A freeze does not
  * wait for this: it leaves such proposals out by itself.
  */
 export async function updateHolds(act: Act, kode_kabkota: string): Promise<void> {
   const affected = await findRefusalsIn(act, kode_kabkota, READY)
+  const doubted = await findHeldUsulan(act, kode_kabkota)
   const held = await findHeld(act, kode_kabkota)
   const ids = held.map(({ perkara_id }) => perkara_id)
   const { rows } = await sql<{ perkara_id: string; urutan: number; status: string }>`
     select perkara_id, urutan, status from perkara
-    where kode_kabkota = ${kode_kabkota} and perkara_id = any (${[...affected.keys(), ...ids]}::uuid[])
+    where kode_kabkota = ${kode_kabkota} and perkara_id = any (${[...affected.keys(), ...doubted, ...ids]}::uuid[])
     order by perkara_id for update`.execute(act.tx)
   // asked again under the lock: an officer may have decided in between
-  const standing = await findFamilyRefusals(
+  const refused = await findFamilyRefusals(
     act,
     rows.map(({ perkara_id }) => perkara_id),
   )
+  const standing = doubted.union(refused)
   const stepOf = ({ perkara_id, urutan }: { perkara_id: string; urutan: number }) => ({
     perkara_id,
     peristiwa_id: uuidFrom('updateHolds', perkara_id, String(urutan)),

@@ -55,7 +55,8 @@ export const feature: Feature<WithModel, WithModel & { findTasks: FindTasks }> =
       run: (isi) => cariKlaim(deps, sistem, isi),
     },
     [SECOND_HOLDER_JOB]: {
-      about: 'Tells the verifiers when an outside role has given a record the NIK of a protected person.',
+      about:
+        'Tells the verifiers of a new record that has the NIK of a protected person, or comes from a row in doubt.',
       run: (isi) => pairSecondHolders(deps, sistem, isi),
     },
   }),

@@ -1,12 +1,12 @@
 import { sql } from 'kysely'
-import { Type } from 'typebox'
+import { type Static, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, runAct } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { anomaliOf, enqueueKlaim } from '../../intake/usulan/record-nik-elsewhere.ts'
 import type { GandaDeps } from './find-ganda.ts'
-import { putPasangan } from './pasangan-store.ts'
+import { putPasangan, rowOf } from './pasangan-store.ts'
 import { type Both, weighPasangan } from './weigh-pasangan.ts'
 
 const Holders = Type.Object({ individu: Type.String({ minLength: 36 }) })
@@ -15,6 +15,7 @@ const Hidden = Type.Object({
   dilindungi: Type.String(),
   kode_kabkota: Type.String(),
 })
+const Doubted = Type.Object({ diragukan: Type.String(), kode_kabkota: Type.String() })
 
 interface Holder {
   individu_id: string
@@ -28,9 +29,11 @@ interface Holder {
 /**
  * Job pemadanan.nik_dilindungi: an outside role or a public form gave these records the NIK of a protected person. Their
  * open requests get a mark that only the case team reads. In her regency the two records also go to the verifiers as a pair,
- * and so does a record that was recognised without a NIK (`dilindungi`).
+ * and so does a record that was recognised without a NIK (`dilindungi`), and one from a file's row in doubt (`diragukan`).
  */
 export async function pairSecondHolders(deps: GandaDeps, sistem: Actor, isi: unknown): Promise<void> {
+  if (Value.Check(Doubted, isi))
+    return runAct(deps, { ...sistem, kabkota: isi.kode_kabkota }, (act) => holdDoubted(act, deps, isi))
   if (Value.Check(Hidden, isi)) {
     const { individu: individu_id, dilindungi: pemilik_id, kode_kabkota } = isi
     const pair: Both = { ...pairOf({ individu_id, pemilik_id, kode_kabkota }), asal: 'ganda' }
@@ -52,6 +55,32 @@ export async function pairSecondHolders(deps: GandaDeps, sistem: Actor, isi: unk
         back.map(({ individu_id }) => individu_id),
       )
     })
+}
+
+async function holdDoubted(
+  act: Act,
+  deps: GandaDeps,
+  { diragukan, kode_kabkota }: Static<typeof Doubted>,
+): Promise<void> {
+  const ids = diragukan.split(',').map((pair) => pair.split('/'))
+  const held = new Set(ids.map(([individu_id]) => individu_id))
+  const pairs = ids.map(
+    ([individu_id = '', pemilik_id = '']): Both => ({
+      ...pairOf({ individu_id, pemilik_id, kode_kabkota }),
+      asal: 'ganda',
+    }),
+  )
+  const rows = (await weighPasangan(act, deps.openModel(), pairs)).map((one) => ({
+    ...rowOf(one),
+    ditahan_id: held.has(one.individu_id) ? one.individu_id : one.individu_id_lain,
+  }))
+  // the nightly search may have come first
+  await insertRows(
+    act.tx,
+    'pasangan',
+    rows,
+    sql`(individu_id, individu_id_lain, kode_kabkota) do update set ditahan_id = excluded.ditahan_id`,
+  )
 }
 
 /** Two statements, because the claims are not stored by regency. */

@@ -6,6 +6,7 @@ import { NAME_JOB } from '../../../src/core/petugas/review-officers.ts'
 import { COMPARE_JOB } from '../../../src/core/penduduk/ubahan/ubahan.ts'
 import { RECOUNT_JOB } from '../../../src/core/kepesertaan/enqueue-recount.ts'
 import { PASS_JOB } from '../../../src/core/kepesertaan/passed-on.ts'
+import { SECOND_HOLDER_JOB } from '../../../src/core/penduduk/search/second-holder.ts'
 
 /** Only ends a hang. */
 const PATIENCE_MS = 300_000
@@ -18,13 +19,14 @@ export async function drainQueue(
   testDb: Pick<TestDatabase, 'owner' | 'url'>,
   taskList: TaskList,
 ): Promise<void> {
-  // any change of a family, an appointment or a payment list asks for these, also in a test of other jobs
+  // any change of a family, an import, an appointment or a payment list asks for these, also in a test of other jobs
   const runner = await startQueue(testDb, {
     [ALONE_JOB]: () => {},
     [NAME_JOB]: () => {},
     [COMPARE_JOB]: () => {},
     [PASS_JOB]: () => {},
     [RECOUNT_JOB]: () => {},
+    [SECOND_HOLDER_JOB]: () => {},
     ...taskList,
   })
   try {

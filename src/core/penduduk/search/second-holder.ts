@@ -10,7 +10,7 @@ import type { NikClaim } from '../nik-store.ts'
 // record that such a role gives that NIK is stored without a claim, and counts as the NIK's owner for outside roles.
 // The same holds for a public form, and in a village for those who have moved away from it (leavers.ts).
 
-/** Job for records that have the NIK of somebody whom their maker can't see. */
+/** Job for records that have the NIK of somebody whom their maker can't see, or that may be somebody who is known. */
 export const SECOND_HOLDER_JOB = 'pemadanan.nik_dilindungi'
 
 /** Puts a new record before the verifiers beside that of the protected person who it may be, also without a NIK. */
@@ -19,6 +19,17 @@ export async function pairWithHidden(
   isi: { individu: string; dilindungi: string; kode_kabkota: string },
 ): Promise<void> {
   await enqueue(tx, { nama: SECOND_HOLDER_JOB, isi, key: uuidFrom(isi.individu, isi.dilindungi) })
+}
+
+/** Puts new records before the verifiers, each beside somebody who it may be. Their aid waits for the judgement. */
+export async function pairDoubted(
+  { tx }: Pick<Act, 'tx'>,
+  pairs: readonly { individu_id: string; dikenal_id: string; kode_kabkota: string }[],
+): Promise<void> {
+  for (const [kode_kabkota, own] of Map.groupBy(pairs, (one) => one.kode_kabkota)) {
+    const diragukan = own.map(({ individu_id, dikenal_id }) => `${individu_id}/${dikenal_id}`).join()
+    await enqueue(tx, { nama: SECOND_HOLDER_JOB, isi: { diragukan, kode_kabkota }, key: uuidFrom(diragukan) })
+  }
 }
 
 /** The oldest record with each of these hashes that the session sees, other than those of `except`. */

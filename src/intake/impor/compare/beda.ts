@@ -40,6 +40,8 @@ export interface Beda {
   held?: Held
   /** Only a wrong reading brought the person in, so storing takes them out and makes no work. */
   isMisread?: boolean
+  /** A row in doubt says that its person has died or left. */
+  isGone?: boolean
 }
 
 export function isWork(hal: Hal): hal is (typeof WORK)[number] {

@@ -675,3 +675,21 @@ test('days of death are read in their column’s own order, and with a month’s
   const shown = await page(await send(rows, { isi: 'pergi', daftar: 'meninggal' }))
   assert.match(shown, /: 3 Oktober 2026 .*: 14 Oktober 2026 .*: 5 Oktober 2026 /)
 })
+
+test('the sender of proposals is asked about rows in doubt first, and reads what becomes of each without an answer', async () => {
+  const rows = [0, 1].map((n) => person(n, 'Diragukan', { kode_desa: DESA, no_kk: newCard() }))
+  await store(rows)
+  const doubted = rows.map((row, n) => ({
+    ...only(row),
+    nik: mistype(row.nik),
+    status_dasar: n ? 'meninggal' : '',
+  }))
+  const impor_id = await send(doubted, { tujuan: 'usulan' }, 'rina')
+  assert.match(
+    await page(impor_id, 'rina'),
+    /sesudah verifikator membandingkan.*Tidak diusulkan.*Pastikan orangnya dahulu/,
+  )
+  const baris_ragu = (await linesOf(impor_id)).map(({ beda_id }) => beda_id)
+  await post('rina', 'impor/answerImpor', { impor_id, baris_ragu, orangnya: 'diabaikan' })
+  assert.doesNotMatch(await page(impor_id, 'rina'), /Pastikan orangnya dahulu/)
+})

@@ -12,6 +12,7 @@ import type { Beda } from './beda.ts'
 import { compareFacts, pick } from './compare-facts.ts'
 import type { Placement } from './compare-families.ts'
 import type { Registered } from './registered.ts'
+import { isGone } from '../mend/settle-left.ts'
 
 export type FileContext = Pick<BatchContext, 'impor' | 'header' | 'extra' | 'diedAt'>
 type Known = Iterable<readonly [RowToStore, Registered]>
@@ -71,13 +72,15 @@ export async function listBeside(
     pairs.map(([, person]) => person.individu_id),
   )
   const names = ['nama_lengkap', 'tanggal_lahir', 'kode_desa'] as const
-  return pairs.flatMap(([{ baris, fakta, read }, person]): Beda[] => {
+  return pairs.flatMap(([{ baris, fakta, read, mask }, person]): Beda[] => {
     const stored = facts.get(person.individu_id)
     if (!stored) return []
     // a name in a file must not be enough to learn a NIK: village and birth date tell all but its last digits
     const nik = stored.nik && (stored.nik === read.nik ? stored.nik : stored.nik.slice(0, 6).padEnd(16, '*'))
     const menjadi = { ...pick(fakta, names), nik: read.nik || null }
-    return [{ baris, hal, person, semula: { ...pick(stored, names), nik }, menjadi }]
+    return [
+      { baris, hal, person, semula: { ...pick(stored, names), nik }, menjadi, isGone: isGone({ mask }) },
+    ]
   })
 }
 

@@ -107,7 +107,8 @@ function formatEffect({ actor }: Act, one: StoredBeda, { tahap, tujuan, impor_id
   if (hasil) return say(`beda.hasil.${hasil}`)
   if (one.isMisread) return say('beda.akibat.salah_baca')
   if (hal === 'ragu') {
-    const text = say(tujuan === 'usulan' ? 'beda.akibat.ragu_usulan' : 'beda.akibat.ragu')
+    const unanswered = one.isGone ? 'beda.akibat.ragu_pergi' : 'beda.akibat.ragu_usulan'
+    const text = say(tujuan === 'usulan' ? unanswered : 'beda.akibat.ragu')
     const isAsked = (tahap === 'ditinjau' || isOpen) && actor.peran !== 'kepala_opd'
     return isAsked ? { text, href: `/petugas/impor/answerImpor?impor_id=${impor_id}` } : text
   }

@@ -325,10 +325,13 @@ const IF_STORED: Readonly<Record<Impor['tujuan'] | 'pergi', string>> = {
 }
 
 /** What storing the file would do; nothing is stored before an officer says so. */
-function ApproveText({ impor, account, isForOther, mayOpenPeople: maySend }: ImporProps) {
+function ApproveText({ impor, account, differences, isForOther, mayOpenPeople: maySend }: ImporProps) {
   const { impor_id, tujuan, terdaftar_sejak, jumlah } = impor
   const refused = countRefused(impor, account)
   const isProposed = tujuan === 'usulan'
+  // only an open question is a link; a register's can still be answered after storing
+  const isAsked =
+    isProposed && differences.lines.some(({ kind, effect }) => kind === 'ragu' && typeof effect !== 'string')
   return (
     <InsetText>
       {refused > jumlah * MANY && (
@@ -341,10 +344,17 @@ function ApproveText({ impor, account, isForOther, mayOpenPeople: maySend }: Imp
         {terdaftar_sejak !== null && ' Berkas ini juga menetapkan siapa yang ada dalam DTKS.'}
         {isForOther && ' Karena itu petugas lain yang menyimpannya. Ia melihatnya di halaman pertamanya.'}
       </p>
+      {isAsked && maySend && (
+        <p class="govuk-body">
+          <a class="govuk-button" href={`${IMPOR}/answerImpor?impor_id=${impor_id}`}>
+            Pastikan orangnya dahulu
+          </a>
+        </p>
+      )}
       {(isProposed ? maySend : !isForOther) && (
         <p class="govuk-body">
           <a
-            class="govuk-button"
+            class={isAsked ? 'govuk-button govuk-button--secondary' : 'govuk-button'}
             href={`${IMPOR}/${isProposed ? 'confirmImpor' : 'approveImpor'}?impor_id=${impor_id}`}
           >
             {isProposed ? 'Simpan usulannya' : 'Simpan ke register'}

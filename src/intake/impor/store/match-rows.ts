@@ -30,6 +30,8 @@ export interface Matched {
   holders: Holders
   /** Those of `fresh` and `again` who are in the register. */
   people: Map<RowToStore, Registered>
+  /** Whom a row may mean that is not taken to be them. */
+  doubted: Map<RowToStore, Registered[]>
 }
 
 export interface MatchContext {
@@ -43,24 +45,25 @@ export interface MatchContext {
   mended: OpenUsulan | null
 }
 
-/** Sorts the records by whether their person has an open proposal. One that is in doubt proposes somebody new, whom a verifier will meet. */
+/** Sorts the records by whether their person has an open proposal. One that is in doubt proposes somebody new, who waits for a verifier. */
 export async function matchRows(
   act: Act,
   list: readonly RowToStore[],
   { impor, taken, mended }: MatchContext,
 ): Promise<Matched> {
-  const { known, holders, skipped } = await matchPeople(act, list, { impor, taken })
+  const { known, holders, skipped, doubted } = await matchPeople(act, list, { impor, taken })
   const openOf = await findOpenUsulan(
     act,
     [...known.values()].map((person) => person.individu_id),
   )
   const seen = new Set<string>()
-  const matched: Matched = { fresh: [], again: [], later: [], holders, people: new Map() }
+  const matched: Matched = { fresh: [], again: [], later: [], holders, people: new Map(), doubted }
   for (const simpan of list.filter((row) => !skipped.has(row))) {
     const ids = idsOf(impor.sidik_bi, simpan.baris)
     const found = known.get(simpan)
     const isHolder = !!found && found.individu_id === holders.get(simpan.read.nik)?.individu_id
     const own = isHolder || (!isSecretRow(simpan) && found?.status_hidup === 'hidup') ? found : undefined
+    if (found && !own && !isSecretRow(simpan)) doubted.set(simpan, [found])
     // the village reads an open proposal and its person, so a secret row updates neither
     const open = isSecretRow(simpan) ? undefined : (mended ?? openOf.get(own?.individu_id ?? ''))
     const person = open?.individu_id ?? own?.individu_id ?? personKey(simpan) ?? ids.individu_id

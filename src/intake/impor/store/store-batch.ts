@@ -28,6 +28,7 @@ import { passWishes } from './pass-wishes.ts'
 import { withholdCase } from '../../../core/kabar/withheld.ts'
 import { noteProposed } from '../compare/note-work.ts'
 import type { Columns } from './read-batches.ts'
+import { pairDoubted } from '../../../core/penduduk/search/second-holder.ts'
 
 export interface BatchContext extends MatchContext, Columns {
   /** What an earlier reading of the same file made of these rows. */
@@ -49,7 +50,7 @@ export async function storeBatch(
   if (due.length === 0) return { tersimpan: 0, diperbarui: 0 }
   for (const kode of new Set(due.map(kabkotaOf))) requireDuty(act, kode)
   const reread = await mendUsulan(act, due, context)
-  const { fresh, again, later, holders, people } = await matchRows(
+  const { fresh, again, later, holders, people, doubted } = await matchRows(
     act,
     due.filter((simpan) => !context.earlier.has(simpan)),
     context,
@@ -60,6 +61,16 @@ export async function storeBatch(
   ]
   const keluargaOf = await placeFamilies(act, { fresh, again }, context, known)
   await storeFresh(act, fresh, { ...context, keluargaOf })
+  await pairDoubted(
+    act,
+    fresh.flatMap(({ simpan, individu_id }) =>
+      (doubted.get(simpan) ?? []).map(({ individu_id: dikenal_id, kode_kabkota }) => ({
+        individu_id,
+        dikenal_id,
+        kode_kabkota,
+      })),
+    ),
+  )
   await updateUsulan(act, again, { ...context, keluargaOf, holders })
   await passWishes(
     act,

@@ -1659,6 +1659,7 @@ export const COLUMNS = {
     kode_kabkota_lain: 'text',
     lintas: 'boolean',
     kode_kabkota: 'text',
+    ditahan_id: 'uuid',
   },
   pbi: {
     perkara_id: 'uuid',
