@@ -205,7 +205,8 @@ export async function openKept({ files, act }: ImporRun, impor: Impor): Promise<
   return files.read(impor.impor_id, key)
 }
 
-async function checkStep(run: ImporRun, actor: Actor, impor: Impor, source: FileSource): Promise<void> {
+async function checkStep(run: ImporRun, actor: Actor, sent: Impor, source: FileSource): Promise<void> {
+  let impor = sent
   const check = await checkRecords({
     ...{ source, tanggal: impor.tanggal, kamus: impor.kamus, wilayah: run.wilayah },
     stored: storedOf((fn) => run.act(fn), run.keystore),
@@ -215,6 +216,10 @@ async function checkStep(run: ImporRun, actor: Actor, impor: Impor, source: File
     tujuan: impor.tujuan,
     compare: (keys) => compareFile(run, impor, source, keys),
     onRead: tellRead(run, impor),
+    async onRevised(revised) {
+      impor = { ...sent, susunan: revised }
+      await run.act((act) => saveSusunan(act, sent, { susunan: revised, kamus: sent.kamus }, 'diperiksa'))
+    },
   })
   if (check.penolakan) {
     await run.act((act) => markRefused(act, impor, check.penolakan))

@@ -26,6 +26,7 @@ import { type ExtraColumns, isResident, readExtraColumns } from '../read/layout/
 import type { Susunan } from '../read/layout/susunan.ts'
 import { UnknownWords } from '../read/values/words.ts'
 import { NOTHING_STORED, type Stored } from './stored.ts'
+import { DayOrders } from './day-orders.ts'
 
 export interface CheckInput {
   source: FileSource
@@ -46,6 +47,8 @@ export interface CheckInput {
   kode_wilayah?: string
   /** Told how many records were read so far. */
   onRead?: (count: number) => Promise<void>
+  /** Told when later rows show another order of day and month. The file is then checked again in that way. */
+  onRevised?: (susunan: Susunan) => Promise<void>
   /** Where to write the result (`baris,kode,temuan`). Nothing is written when the file is refused. */
   hasil?: string
 }
@@ -81,9 +84,16 @@ async function readOnce(input: CheckInput): Promise<FileCheck> {
     const { layout, susunan } = opened
     const pass = new FirstPass(input, susunan.jawaban)
     const records = arrangeRecords(layout, { kode_wilayah, susunan, wilayah })
+    const orders = new DayOrders(susunan)
     for await (const batch of records(tally)) {
+      for (const { cells } of batch) orders.see(cells)
       if (pass.takeBatch(batch)) break
       await input.onRead?.(pass.count)
+    }
+    if (orders.revised) {
+      const revised = { ...susunan, urutan: orders.revised }
+      await input.onRevised?.(revised)
+      return await readOnce({ ...input, susunan: revised })
     }
     const { penolakan, keys, words, doubts } = pass.end()
     const account = accountOf(layout, susunan, { tally, words, doubts })

@@ -693,3 +693,23 @@ test('the sender of proposals is asked about rows in doubt first, and reads what
   await post('rina', 'impor/answerImpor', { impor_id, baris_ragu, orangnya: 'diabaikan' })
   assert.doesNotMatch(await page(impor_id, 'rina'), /Pastikan orangnya dahulu/)
 })
+
+test('a date far down a list decides the order of its column, and one that contradicts it leaves doubtful days unread', async () => {
+  for (const [early, expected] of [
+    ['10/10/2026', /Meninggal · [^:]*: 3 Oktober 2026 /],
+    ['14/10/2026', /Meninggal Kabar duka/],
+  ] as const) {
+    const [head] = await settle()
+    const others = Array.from({ length: 1_010 }, (_, n) => ({
+      nama_lengkap: 'Orang Lain',
+      kode_desa: head.kode_desa ?? '',
+      nik: `320102010140${1001 + n}`,
+      tanggal_meninggal: n < 1_009 ? early : '10/14/2026',
+    }))
+    const rows = [{ ...only(head, 'nik'), tanggal_meninggal: '10/3/2026' }, ...others]
+    const impor_id = await send(rows, { isi: 'pergi', daftar: 'meninggal' })
+    assert.match(await page(impor_id), expected)
+    await post('agus', 'impor/approveImpor', { impor_id })
+    assert.match(await page(impor_id), expected)
+  }
+})

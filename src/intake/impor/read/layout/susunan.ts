@@ -57,8 +57,14 @@ export interface Susunan {
   tanya?: boolean
 }
 
+export const DAY_COLUMNS = ['tanggal_meninggal', 'tanggal_mulai_hamil'] as const
+
 /** A day other than a birth, in the order of its column or else of the file. In a mixed column, one that fits both is not read. */
-export function readDay(susunan: Susunan | null, kolom: Kolom, text: string): string | null {
+export function readDay(
+  susunan: Susunan | null,
+  kolom: (typeof DAY_COLUMNS)[number],
+  text: string,
+): string | null {
   const order = susunan?.urutan?.[susunan.kolom.indexOf(kolom)] ?? (susunan?.bulan_dulu ? 'bulan' : 'hari')
   if (order !== 'campur') return readDateCell(text, order)
   const [one, other] = [readDateCell(text, 'hari'), readDateCell(text, 'bulan')]
