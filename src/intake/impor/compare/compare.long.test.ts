@@ -713,3 +713,34 @@ test('a date far down a list decides the order of its column, and one that contr
     assert.match(await page(impor_id), expected)
   }
 })
+
+test('a book of changes needs one answer: a death and a move become work, and who came can be stored from her row', async () => {
+  const [head, wife] = await settle()
+  const came = person(1, 'Pendatang', only(head))
+  const book = [
+    'Nama,NIK,Kode Desa,Penambahan,,Pengurangan,,,',
+    ',,,Datang Dari,Tanggal,Pindah Ke,Tanggal,Meninggal,Tanggal',
+    `${head.nama_lengkap},${head.nik},${head.kode_desa},,,Bekasi,02/10/2026,,`,
+    `${wife.nama_lengkap},${wife.nik},${head.kode_desa},,,,,Rumah,14/10/2026`,
+    `${came.nama_lengkap},${came.nik},${head.kode_desa},Cilacap,05/10/2026,,,,\n`,
+  ]
+  const fields = { tujuan: 'register', isi: 'pergi', asal: 'Desa', tanggal: '2026-11-01' }
+  const at = String((await form(fileForm('mutasi.csv', book.join('\n'), fields), 'agus')).headers.location)
+  const { body } = await get(at, 'agus')
+  assert.match(textOf(body), /Tampaknya: Meninggal atau pindah, menurut barisnya/)
+  assert.equal((await submit(at, { ...fieldsOf(body), daftar: 'pergi' }, 'agus')).statusCode, 303)
+  await drain()
+  const impor_id = at.split('/').at(-2) ?? ''
+  await post('agus', 'impor/approveImpor', { impor_id })
+  assert.deepEqual(
+    (await linesOf(impor_id)).map(({ hal }) => hal),
+    ['pindah', 'meninggal'],
+  )
+  const [row = ''] =
+    /\/petugas\/impor\/[^"]*\/5(?=")/.exec((await get(`/petugas/impor/${impor_id}`, 'agus')).body) ?? []
+  const saved = await submit(row, fieldsOf((await get(row, 'agus')).body), 'agus')
+  await post('agus', 'impor/approveImpor', {
+    impor_id: /[\da-f-]{36}/.exec(String(saved.headers.location))?.[0],
+  })
+  assert.equal((await exported(head.kode_desa)).length, 5)
+})

@@ -10,6 +10,7 @@ import { titleOf } from '../read/layout/sheet-rows.ts'
 import { hasPlace, villageOf } from '../read/layout/susunan.ts'
 import { isGone, readTitle, type Subject, GONE } from '../read/layout/titles.ts'
 import type { Asking, Question } from './ask-impor.ts'
+import { readGoneCell } from '../read/values/gone-remarks.ts'
 
 const MOST_ASKED = 40
 /** More titles of unknown meaning are groups, such as families, and hold no file. */
@@ -52,11 +53,14 @@ export function askDaftar(asking: Asking): Question[] {
 }
 
 /** By the title that all its sheets agree on, or else by its columns. */
-function suggest({ layout, susunan, tujuan }: Asking): { subject: Subject | null; title: string } {
+function suggest({ layout, susunan, tujuan, columns }: Asking): { subject: Subject | null; title: string } {
   const read = layout.sheets.filter((_, n) => susunan.lembar?.includes(n))
   const subjects = new Set(read.map((one) => readTitle(titleOf(one)) ?? readTitle(one.sheet.nama)))
   const [titled = null] = subjects.size === 1 ? subjects : []
   const title = read[0] && subjects.size === 1 ? titleOf(read[0]).slice(0, 200) : ''
+  const says = (fate: string): boolean =>
+    columns.some(({ judul, words }) => words.some(({ text }) => readGoneCell(text, judul) === fate))
+  if (susunan.jenis === 'pergi' && says('meninggal') && says('pindah')) return { subject: 'pergi', title }
   const names: readonly string[] = [...layout.names, ...susunan.kolom]
   if (tujuan === 'desil' && names.includes('desil')) return { subject: null, title }
   // proposals are for a programme too

@@ -28,7 +28,9 @@ export function askUnread(asking: Unread): Question[] {
     ])
     return [{ ...question, bawaan: isProgram ? column.sebagai : null }]
   })
+  // in a book of changes each row is taken by its own words, or waits
   const isExplained = (n: number): boolean =>
+    (tujuan === 'register' && jawaban['daftar'] === 'pergi') ||
     Boolean(layout.names[n] || guess.clues[n] || guess.isOthers[n] || meanings[n]?.length) ||
     (account.doubts?.remarked.some(({ at }) => at === n) ?? false)
   const grants =
