@@ -191,7 +191,10 @@ async function addStoredHeads(keys: FileKeys, stored: Stored, groups: HeadGroups
   )
   for (const [root, list] of known)
     for (const kepala of list) {
-      if ((rowsOf.get(root) ?? []).some((i) => isSamePerson(keys, stored, i, kepala))) continue
+      const rows = rowsOf.get(root) ?? []
+      if (rows.some((i) => isSamePerson(keys, stored, i, kepala))) continue
+      // both changes are a verifier's work, so the card does not get a second head by storing
+      if (keys.formerHeads.has(kepala.individu_id ?? '') && rows.some((i) => keys.nextHeads.has(i))) continue
       heads[root] = (heads[root] ?? 0) + 1
       const birth = kepala.tanggal_lahir === null ? 0 : fromIso(kepala.tanggal_lahir)
       headBirth[root] = isGoodTanggal(birth, at) ? birth : 0

@@ -51,6 +51,10 @@ export class FileKeys {
   count = 0
   /** People of the file who are in the register already, by NIK and name. */
   known = 0
+  /** Heads in the register whom the file has on another card, in another relation, or as gone. */
+  readonly formerHeads = new Set<string>()
+  /** The records of known people whom the file makes the head of a card. */
+  readonly nextHeads = new Set<number>()
   #columns: Record<Column, Int32Array> = freshColumns(FIRST_CAPACITY)
 
   /** Adds a record with its own codes. One that is not stored is ignored by all rules and only appears in the result. */

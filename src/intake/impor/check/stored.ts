@@ -19,6 +19,7 @@ export interface StoredIndividu {
 }
 
 export interface StoredHead {
+  individu_id?: string
   nik_token: string | null
   nama_lengkap: string | null
   /** 'YYYY-MM-DD' when the whole date is known. */

@@ -203,12 +203,18 @@ function noteSettled(
       tujuan === 'register' && !!person?.nama_lengkap && person.individu_id === holder?.individu_id
     const isAsked = tujuan === 'register' && matches.doubted.has(row)
     if (holder && !isOwn && !isAsked) continue
-    const isHead =
-      tujuan === 'register' &&
-      !!person?.nama_lengkap &&
-      person.hubungan_keluarga === 1 &&
-      row.read.hubungan_keluarga === 1 &&
-      hashCard(run, row.read.no_kk).includes(person.card)
+    const isHead = tujuan === 'register' && !!person?.nama_lengkap && noteHead(run, keys, row, person)
     keys.settle(keys.indexOf(row.baris), { isKnown: isOwn, isHead })
   }
+}
+
+/** Notes who ceases or begins to head a card. True for somebody who stays its head. */
+function noteHead(run: ImporRun, keys: FileKeys, row: RowToStore, person: Registered): boolean {
+  const { hubungan_keluarga: said, no_kk, no_kk_well_formed } = row.read
+  const wasHead = person.hubungan_keluarga === 1
+  const isOnCard = wasHead && hashCard(run, no_kk).includes(person.card)
+  const isChanged = isGone(row) || said > 1 || (no_kk_well_formed && !isOnCard)
+  if (wasHead && isChanged && !isSecretRow(row)) keys.formerHeads.add(person.individu_id)
+  if (said === 1 && !isOnCard) keys.nextHeads.add(keys.indexOf(row.baris))
+  return said === 1 && isOnCard
 }

@@ -744,3 +744,20 @@ test('a book of changes needs one answer: a death and a move become work, and wh
   })
   assert.equal((await exported(head.kode_desa)).length, 5)
 })
+
+test('a wife who takes over the card is no second head, if the file says what became of the first', async () => {
+  const [head, wife, child] = await settle()
+  const fates: Row[] = [
+    { no_kk: newCard() },
+    { status_dasar: 'meninggal' },
+    { hubungan_keluarga: '2' },
+    {},
+    { hubungan_keluarga: '' },
+  ]
+  const found: boolean[] = []
+  for (const fate of fates) {
+    const impor_id = await send([{ ...head, ...fate }, { ...wife, hubungan_keluarga: '1' }, child])
+    found.push((await page(impor_id)).includes('tepat satu kepala'))
+  }
+  assert.deepEqual(found, [false, false, false, true, true])
+})

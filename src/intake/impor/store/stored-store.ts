@@ -107,8 +107,9 @@ async function selectHeads(act: Act, hashes: readonly string[]): Promise<(Stored
   `.execute(act.tx)
   return (await withSuccessors(act, rows))
     .filter(({ hubungan_keluarga }) => hubungan_keluarga === HUBUNGAN.kepala_keluarga)
-    .map(({ hash, nik_token, nama_lengkap, tanggal_lahir }) => ({
+    .map(({ hash, individu_id, nik_token, nama_lengkap, tanggal_lahir }) => ({
       hash,
+      individu_id,
       nik_token,
       nama_lengkap,
       tanggal_lahir,
