@@ -169,7 +169,7 @@ for (const [putusan, [nama, nik, ...written]] of Object.entries(DOUBTED))
       decreeFor(regency, 'rina', [twin], { nama_program: `Bantuan ${putusan}` })
     await assert.rejects(decree, (error) => JSON.stringify(error).includes('calon_ganda'))
     const page = await ask('budi', 'GET', `/petugas/kasus/${twin.perkara_id}`)
-    assert.match(wordsOf(page), /Usulan ini tidak masuk daftar sebelum diputuskan/)
+    assert.match(wordsOf(page), /Usulan ini tidak bisa disahkan sebelum diputuskan/)
     const [, pasangan_id] = /telaah\/([\da-f-]{36})/.exec(page.body) ?? []
     const judge = async (who: 'budi' | 'sri', said: string): Promise<string[]> => {
       await sendOffice(regency, who, judgePasangan, {

@@ -354,7 +354,7 @@ function ApproveText({ impor, account, differences, isForOther, mayOpenPeople: m
       {(isProposed ? maySend : !isForOther) && (
         <p class="govuk-body">
           <a
-            class={isAsked ? 'govuk-button govuk-button--secondary' : 'govuk-button'}
+            class={isAsked ? 'govuk-link' : 'govuk-button'}
             href={`${IMPOR}/${isProposed ? 'confirmImpor' : 'approveImpor'}?impor_id=${impor_id}`}
           >
             {isProposed ? 'Simpan usulannya' : 'Simpan ke register'}
