@@ -113,6 +113,8 @@ export async function verify(stage: Stage): Promise<void> {
       await verifikator.take(perkara_id, 'verifyUsulan', { ke: 'perlu_verifikasi_ulang' })
       await visit(stage, lapangan_lain, { perkara_id, kode_desa })
       await verifikator.take(perkara_id, 'verifyUsulan', { ke: 'layak' })
+      // a proposal that is held comes back, and gets no third visit
+      stage.fates.delete(perkara_id)
     }
   }
   await refuse(stage, refused)
