@@ -3,6 +3,7 @@ import {
   hasLostDigits,
   readCodeCell,
   readDateCell,
+  readFullDate,
   readNumberCell,
   oncePerCell,
 } from '../../platform/lib/formats/table/cell-values.ts'
@@ -19,10 +20,11 @@ import { wordReader } from './table-words.ts'
 
 /**
  * `code`: a NIK, a card's number or a region's code, as digits. `date`: YYYY-MM-DD. `number`: as JavaScript writes it. `lower`: in small letters.
- * `account`: a code that may begin with 0.
+ * `account`: a code that may begin with 0. `birth`: a date whose century is not guessed.
  */
-export type CellKind = 'code' | 'account' | 'date' | 'number' | 'lower'
+export type CellKind = 'code' | 'account' | 'date' | 'birth' | 'number' | 'lower'
 
+const DATED: readonly (CellKind | undefined)[] = ['date', 'birth']
 const ORDERS: readonly DateOrder[] = ['hari', 'bulan']
 /** Some programs write ="0123" so that a spreadsheet keeps the text. */
 const TEXT_FORMULA = /^="(.*)"$/
@@ -37,7 +39,7 @@ export function cellReader<C extends string>(
   kinds: Partial<Record<C, CellKind>>,
   notes: string[],
 ): (row: FoundRow<C>) => Record<C, string> {
-  const dated = reading.columns.filter(({ sebagai }) => sebagai !== '' && kinds[sebagai] === 'date')
+  const dated = reading.columns.filter(({ sebagai }) => sebagai !== '' && DATED.includes(kinds[sebagai]))
   const names = dated.map(({ sebagai }) => sebagai)
   const orders = new Map(dated.map((column) => [column.sebagai, judgeOrder(column, reading, names, notes)]))
   const readWord = wordReader(reading.answers)
@@ -75,6 +77,7 @@ type ReadKind = (text: string, isNumber: boolean) => string | null | undefined
 function kindReader(kind: CellKind | undefined, order: DateOrder): ReadKind {
   if (kind === 'code' || kind === 'account') return (text) => /^\d+$/.exec(readCodeCell(text))?.[0]
   if (kind === 'date') return oncePerCell((text) => readDateCell(text, order))
+  if (kind === 'birth') return (text) => readFullDate(text, order)
   return (text) => (kind === 'lower' ? text.toLowerCase() : text)
 }
 

@@ -61,12 +61,13 @@ test('too small a sample says so and gives no number', async () => {
   assert.doesNotMatch(stdout, /%/)
 })
 
-test('headings may have capitals, and strata that look alike are named', async () => {
+test('headings may have capitals, and strata that look alike and weights that may be thousands are named', async () => {
   const file = join(home, 'mirip.csv')
-  writeFileSync(file, 'Strata,PSU,Bobot,Miskin,Penerima\nkota,1,2,1,0\nKota.,2,2,1,1\n')
+  writeFileSync(file, 'Strata,PSU,Bobot,Miskin,Penerima\nkota,1,2,1,0\nKota.,2,1.200,1,1\n')
   const { stdout, stderr } = await count(file, '--json')
   assert.equal(JSON.parse(stdout).strata, 2)
   assert.match(stderr, /"kota","Kota\."\] dihitung terpisah/)
+  assert.match(stderr, /baris 3, kolom bobot: "1\.200" dibaca sebagai pecahan/)
 })
 
 const HEAD = 'strata;psu;bobot;miskin;penerima;fpc\n'
@@ -86,6 +87,7 @@ const FAULTS: readonly (readonly [string, RegExp, ...string[]])[] = [
   ['strata,psu,miskin,penerima\na,1,1,0\n', /kolom bobot/],
   ['strata,psu,bobot,miskin,penerima,Umur Kepala\na,1,2,1,1,1961\n', /baris 2, kolom umur_kepala/],
   ['strata,psu,bobot,miskin,penerima,kelamin_kepala\na,1,2,1,1,0\n', /baris 2, kolom kelamin_kepala/],
+  [`Sampel 2026\n${SOUND}a;2;0;1;0;2`, /baris 4, kolom bobot/],
   [SOUND, /kolom wilayah/, '--menurut', 'wilayah'],
   [HEAD, /Tidak ada baris data/],
 ]

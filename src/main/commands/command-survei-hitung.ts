@@ -12,7 +12,7 @@ import {
   OF_NON_POOR,
   type PROPORTIONS,
 } from '../../measures/survei/estimate.ts'
-import { type FileRow, findLikeStrata, readSample, SampleFault } from '../../measures/survei/read-sample.ts'
+import { type FileRow, readSample, SampleFault } from '../../measures/survei/read-sample.ts'
 import type { CommandInput } from './command.ts'
 
 type Name = keyof typeof PROPORTIONS | 'inklusi_tidak_miskin'
@@ -31,9 +31,8 @@ const NAME_WIDTH = 22
 /** Estimates from a sample's file (docs/reference/survey.md). Opens no database. */
 export async function run({ options, switches, arguments: [path = ''] }: CommandInput): Promise<void> {
   const menurut = options['menurut'] ?? null
-  const rows = await readRows(path, menurut)
-  for (const names of findLikeStrata(rows))
-    console.error(`Strata ${JSON.stringify(names)} dihitung terpisah. Bila sama, samakan tulisannya.`)
+  const { rows, notes } = await readRows(path, menurut)
+  for (const note of notes) console.error(note)
   const design = designOf(rows)
   const sizes = [...design.values()].map(({ psu }) => psu.size)
   const groups = Map.groupBy(menurut === null ? [] : rows, (row) => row.kelompok)
@@ -58,7 +57,7 @@ export async function run({ options, switches, arguments: [path = ''] }: Command
     console.log(tellBlock(`${menurut} ${JSON.stringify(block.nama)}`, block))
 }
 
-async function readRows(path: string, menurut: string | null): Promise<FileRow[]> {
+async function readRows(path: string, menurut: string | null): ReturnType<typeof readSample> {
   try {
     return await readSample(path, menurut)
   } catch (error) {

@@ -8,6 +8,7 @@ import { readTable } from '../../core/table/read-table.ts'
 import { handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { countLeast, drawAreas, type FrameRow, LEAST_PER_STRATUM } from './draw.ts'
+import { noteLikeStrata } from './read-sample.ts'
 import { readCount, requireSound, Upload, type Wrong } from './read-upload.ts'
 import { auditSurvei, findFrame, listBlok, lockSurvei, PENELITI, seedOf } from './survei-store.ts'
 
@@ -66,7 +67,7 @@ async function readFrame(file: Buffer, kode_kabkota: string) {
     field: FIELD,
     columns: ['strata', 'psu', 'kode_desa', 'jumlah_keluarga'],
     others: ['jatah'],
-    kinds: { kode_desa: 'code' },
+    kinds: { kode_desa: 'code', jumlah_keluarga: 'number', jatah: 'number' },
     missing: 'galat.kolom_kerangka',
     check(row, fault) {
       for (const column of ['strata', 'psu'] as const)
@@ -98,5 +99,5 @@ async function readFrame(file: Buffer, kode_kabkota: string) {
       jatah: jatahOf.get(row.strata) ?? null,
     }),
   )
-  return { rows, account }
+  return { rows, account: { ...account, notes: [...account.notes, ...noteLikeStrata(rows)] } }
 }

@@ -1,5 +1,6 @@
 import { detectEncoding, type FileRecord, readCsv } from '../../platform/lib/formats/csv/csv-file.ts'
 import { CsvFault } from '../../platform/lib/formats/csv/csv-splitter.ts'
+import { isBlankRecord } from '../../platform/lib/formats/table/table-head.ts'
 import { type Ciri, type Question, QUESTIONS, READ_CIRI } from './ciri.ts'
 import { designOf, type SampleRow } from './estimate.ts'
 
@@ -16,11 +17,17 @@ const EXPECTED: Readonly<Record<Question, string>> = {
   ada_disabilitas: 'harus 0, 1, atau kosong',
 }
 const NUMBER = /^\+?(\d+[.,]?\d*|[.,]\d+)(e[-+]?\d+)?$/i
+const THOUSANDS = /^\s*[1-9]\d{0,2}[.,]\d{3}\s*$/
 const SHOWN_LETTERS = 40
 
-/** Reads the input of `setara survei hitung` (docs/reference/survey.md). Throws SampleFault at the first fault. */
-export async function readSample(path: string, menurut: string | null): Promise<FileRow[]> {
-  const [head, ...records] = await readRecords(path)
+/** Reads the input of `setara survei hitung` (docs/reference/survey.md). Throws SampleFault at the first fault. `notes`: what may be misread. */
+export async function readSample(
+  path: string,
+  menurut: string | null,
+): Promise<{ rows: FileRow[]; notes: string[] }> {
+  const all = await readRecords(path)
+  const titles = all.findIndex(({ cells }) => countKnown(cells) > 1)
+  const [head, ...records] = all.slice(Math.max(0, titles))
   const headings = head?.cells.map((cell) => cell.trim()) ?? []
   const names = headings.map((one) => nameOf(one, headings))
   const split = menurut === null ? null : nameOf(menurut, headings)
@@ -36,7 +43,7 @@ export async function readSample(path: string, menurut: string | null): Promise<
   if (records.length === 0) throw new SampleFault('Tidak ada baris data di bawah baris judul.')
   const rows = records.map((record) => readRow(record, names, split))
   checkPopulations(rows)
-  return rows
+  return { rows, notes: [...noteLikeStrata(rows), ...noteThousands(records, names.indexOf('bobot'))] }
 }
 
 /** `Umur Kepala` is `umur_kepala`, unless another of the `headings` is exactly that. */
@@ -50,28 +57,41 @@ function nameOf(heading: string, headings: readonly string[] = []): string {
 }
 
 /** Strata whose names differ only in case, accents or marks. They count as different, which may be a typing error. */
-export function findLikeStrata(rows: readonly SampleRow[]): string[][] {
+export function noteLikeStrata(rows: readonly { strata: string }[]): string[] {
   const plainOf = (nama: string) =>
     nama
       .normalize('NFKD')
       .toLowerCase()
       .replace(/[^\p{L}\p{N}]/gu, '')
   const alike = Map.groupBy(new Set(rows.map(({ strata }) => strata)), plainOf)
-  return [...alike.values()].filter((names) => names.length > 1)
+  return [...alike.values()]
+    .filter((names) => names.length > 1)
+    .map((names) => `Strata ${JSON.stringify(names)} dihitung terpisah. Bila sama, samakan tulisannya.`)
+}
+
+/** 1.200 beside 850 is read as a fraction, though no weight shows that its mark is a decimal one. */
+function noteThousands(records: readonly FileRecord[], at: number): string[] {
+  return ['.', ','].flatMap((mark) => {
+    const marked = records.filter(({ cells }) => cells[at]?.includes(mark))
+    const mayBeGrouped = marked.every(({ cells }) => THOUSANDS.test(cells[at] ?? ''))
+    if (!marked[0] || !mayBeGrouped || marked.length === records.length) return []
+    return `Di baris ${marked[0].baris}, kolom bobot: "${marked[0].cells[at]}" dibaca sebagai pecahan. Bila ribuan, hapus pemisahnya.`
+  })
+}
+
+function countKnown(cells: readonly string[]): number {
+  return cells.filter((cell) => COLUMNS.includes(nameOf(cell))).length
 }
 
 /** The records that are not blank. */
 async function readRecords(path: string): Promise<FileRecord[]> {
-  const countKnown = (cells: readonly string[]) =>
-    cells.filter((cell) => COLUMNS.includes(nameOf(cell))).length
-  const batches: FileRecord[][] = []
   try {
-    for await (const batch of readCsv(path, await detectEncoding(path), countKnown)) batches.push(batch)
+    const batches = await Array.fromAsync(readCsv(path, await detectEncoding(path), countKnown))
+    return batches.flat().filter((record) => !isBlankRecord(record))
   } catch (error) {
     if (!(error instanceof CsvFault)) throw error
     throw new SampleFault(`Berkas terpotong, atau tanda kutip tidak ditutup, di baris ${error.baris}.`)
   }
-  return batches.flat().filter(({ cells }) => cells.some((cell) => cell.trim() !== ''))
 }
 
 function readRow({ baris, cells }: FileRecord, names: readonly string[], menurut: string | null): FileRow {

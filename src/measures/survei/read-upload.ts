@@ -1,5 +1,4 @@
 import { Type } from 'typebox'
-import { readNumberCell } from '../../platform/lib/formats/table/cell-values.ts'
 import { TABLE_FILES } from '../../core/perkara/fields.ts'
 import { wrongTable } from '../../core/table/read-table.ts'
 
@@ -19,9 +18,9 @@ export type Wrong = readonly [place: string, galat: string]
 
 const MOST_FAULTS = 50
 
-/** A whole number from 1, or null. */
+/** A cell of the kind `number` as a whole number from 1, or null. */
 export function readCount(cell: string): number | null {
-  const value = readNumberCell(cell) ?? 0
+  const value = Number(cell)
   return Number.isInteger(value) && value >= 1 && value <= MOST_NUMBER ? value : null
 }
 

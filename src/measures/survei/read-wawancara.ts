@@ -1,5 +1,4 @@
-import { isFullTanggal, NOT_A_DATE, readTanggal, toIso } from '../../platform/lib/date.ts'
-import { readMonthName } from '../../platform/lib/formats/table/cell-values.ts'
+import { isDate, NOT_A_DATE, readTanggal } from '../../platform/lib/date.ts'
 import { isWellFormed } from '../../platform/lib/fields/nik.ts'
 import { type Fault, type ReadRow, readTable, type TableRow } from '../../core/table/read-table.ts'
 import { type Ciri, QUESTIONS, type Question, READ_CIRI } from './ciri.ts'
@@ -56,14 +55,14 @@ export async function readWawancara(file: Buffer, today: string) {
       umur_kepala: 'umurkepalakeluarga usiakepala usiakepalakeluarga umurkrt usiakrt',
       ada_disabilitas: 'anggotadisabilitas adaanggotadisabilitas adapenyandangdisabilitas',
     },
-    kinds: { nik: 'code', no_kk: 'code' },
+    kinds: { blok: 'number', nomor: 'number', nik: 'code', no_kk: 'code', tanggal_lahir: 'birth' },
     missing: 'galat.kolom_wawancara',
     check: (row, fault) => checkRow(row, fault, today),
   })
   const filled = table.filter((row) => ANSWER_COLUMNS.some((column) => row[column] !== ''))
   const families = Map.groupBy(filled, (row) => `${readCount(row.blok)}/${readCount(row.nomor)}`)
   const faults: Wrong[] = []
-  const list = [...families.values()].flatMap((rows) => joinRows(rows, today, faults))
+  const list = [...families.values()].flatMap((rows) => joinRows(rows, faults))
   requireSound(FILE, list, faults)
   return { list, account, blank: table.length - filled.length }
 }
@@ -80,13 +79,12 @@ function checkRow(row: TableRow<Column>, fault: Fault<Column>, today: string): v
     if (row[column] !== '' && !isWellFormed(row[column])) fault(column, 'galat.enam_belas')
   if (row.nama === '' && row.nik + row.tanggal_lahir !== '') fault('nama', 'galat.required')
   if (row.nama.length > MOST_LETTERS) fault('nama', 'galat.maxLength')
-  if (readTanggal(readMonthName(row.tanggal_lahir), yearOf(today)) === NOT_A_DATE)
+  if (readTanggal(row.tanggal_lahir, Number(today.slice(0, 4))) === NOT_A_DATE)
     fault('tanggal_lahir', 'galat.lahir_survei')
-  else if ((readBirth(row.tanggal_lahir, today) ?? today) > today)
-    fault('tanggal_lahir', 'galat.belum_terjadi')
+  else if (row.tanggal_lahir > today) fault('tanggal_lahir', 'galat.belum_terjadi')
 }
 
-function joinRows(rows: readonly ReadRow<Column>[], today: string, faults: Wrong[]): Interview[] {
+function joinRows(rows: readonly ReadRow<Column>[], faults: Wrong[]): Interview[] {
   const [first] = rows
   if (!first) return []
   const agreed = <T>(column: Column, read: (cell: string) => T): T | null => {
@@ -118,7 +116,8 @@ function joinRows(rows: readonly ReadRow<Column>[], today: string, faults: Wrong
     anggota: named.map((row) => ({
       nama_lengkap: row.nama,
       nik: row.nik || null,
-      tanggal_lahir: readBirth(row.tanggal_lahir, today),
+      // a year alone links nobody
+      tanggal_lahir: isDate(row.tanggal_lahir) ? row.tanggal_lahir : null,
     })),
     placeOf: (field: Column) => `${(rows.find((row) => row[field] !== '') ?? first).at}.${field}`,
   }
@@ -131,14 +130,4 @@ function readResult(cell: string): VisitResult | undefined {
 
 function readYesNo(cell: string): boolean | null {
   return YES_NO.get(cell.toLowerCase().replace(/[.,]0*$/, '')) ?? null
-}
-
-/** A year alone links nobody. */
-function readBirth(cell: string, today: string): string | null {
-  const tanggal = readTanggal(readMonthName(cell), yearOf(today))
-  return isFullTanggal(tanggal) ? toIso(tanggal) : null
-}
-
-function yearOf(date: string): number {
-  return Number(date.slice(0, 4))
 }

@@ -118,6 +118,7 @@ async function readListing(file: Buffer) {
       nama_kepala: 'namakepalakeluarga kepalakeluarga namakk',
       alamat: 'alamatataucirirumah',
     },
+    kinds: { blok: 'number', nomor: 'number' },
     missing: 'galat.kolom_cacah',
     check(row, fault) {
       if (isUnused(row)) return

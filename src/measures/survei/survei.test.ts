@@ -17,6 +17,7 @@ import {
 import {
   ANNOUNCEMENT,
   ANSWER_HEAD,
+  csvOf,
   FRAME_HEAD,
   playSurvei,
   registerFamilies,
@@ -26,6 +27,7 @@ import { eraseNames } from './erase-names.ts'
 import { addPublicRoutes } from './public-routes.tsx'
 import { findNilai, pickNilai } from '../indikator/find-indikator.ts'
 import { findTerbitan } from './published-store.ts'
+import { readWawancara } from './read-wawancara.ts'
 import { findUnlinked } from './review-tautan.ts'
 import { settleUnlinked } from './settle-unlinked.ts'
 import { cacahIdOf, getSurvei, listBlok, listDrawn } from './survei-store.ts'
@@ -104,6 +106,8 @@ test('a faulty cell of the frame is refused with its row and column; the areas a
   assert.equal(isian['berkas_kerangka.3.kode_desa'], 'galat.desa_survei')
   assert.equal(isian['berkas_kerangka.3.jumlah_keluarga'], 'galat.bulat')
   assert.equal((await refusalOf('drawBlok', { jumlah_blok: 20 })).code, 'survei.tanpa_kerangka')
+  const misspelt = uploadOf([FRAME_HEAD, ...frame.with(2, ['Desa.', 'RT 12', DESA, '1.250'])])
+  assert.match(await take('recordKerangka', { berkas_kerangka: misspelt }), /Desa\..*dihitung terpisah/)
   const sound = { berkas_kerangka: uploadOf([FRAME_HEAD, ...frame]) }
   await take('recordKerangka', sound)
   assert.equal((await refusalOf('drawBlok', { jumlah_blok: 21 })).isian.jumlah_blok, 'galat.blok_banyak=20')
@@ -181,6 +185,26 @@ test('answers with a faulty cell, a substitute or a name without consent are ref
   assert.match(await take('uploadWawancara', answersOf(ANSWERS)), /"keluarga_dicatat":291/)
   const { rows } = await testDb.owner.query('select from berkas')
   assert.equal(rows.length, 0, 'no copy of a file outlasts the keys')
+})
+
+test('a column of births has one order of day and month, and no century is guessed', async () => {
+  const readBirths = async (...cells: string[]): Promise<unknown[]> => {
+    const rows = cells.map((cell) => [1, 1, 'selesai', 1, 1, '', 'Darsih', '', cell])
+    const { list, account } = await readWawancara(Buffer.from(csvOf([ANSWER_HEAD, ...rows])), '2026-11-10')
+    return [...list.flatMap(({ anggota }) => anggota.map((one) => one.tanggal_lahir)), ...account.notes]
+  }
+  assert.deepEqual(await readBirths('08/17/1961', '03/04/1980', '2026'), [
+    BORN,
+    '1980-03-04',
+    null,
+    'Tanggal dibaca dengan bulan di depan: 08/17/1961 berarti 17 Agustus 1961.',
+  ])
+  assert.deepEqual(await readBirths('03/04/1980'), [
+    '1980-04-03',
+    'Tanggal dibaca dengan hari di depan: 03/04/1980 berarti 3 April 1980.',
+  ])
+  for (const cells of [['17/08/25'], ['11/11/2026'], ['08/17/1961', '17/08/1961', '03/04/1980']])
+    await assert.rejects(readBirths(...cells), { code: 'masukan.tidak_sah' })
 })
 
 test('two people review those who have a candidate, and see no sealed person, no other regency and no aid', async () => {

@@ -76,6 +76,11 @@ export function readDateCell(cell: string, order: DateOrder): string | null {
     .replace(/^(\d{1,2}) (\d{1,2}) (\d{4})/, '$1-$2-$3')
     .replace(/^(20\d\d)(\d\d)(\d\d)$/, '$1-$2-$3')
     .replace(/^(\d{5})[.,]\d+$/, '$1')
+  return readFullDate(text, order)
+}
+
+/** A day whose year is written in full, as YYYY-MM-DD, or null. */
+export function readFullDate(text: string, order: DateOrder): string | null {
   const tanggal = readTanggal(readMonthName(order === 'bulan' ? readMonthFirst(text) : text), 0)
   return isFullTanggal(tanggal) ? toIso(tanggal) : null
 }
