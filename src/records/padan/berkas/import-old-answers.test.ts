@@ -90,3 +90,8 @@ test('a file without the needed columns, an empty file, an open quote', async ()
   assert.deepEqual(await kinds(''), ['1 berkas'])
   assert.deepEqual(await kinds(`nik,kode\n"${nikOf(1)},MK\n`), ['2 berkas'])
 })
+
+test('titles may stand above the head, and a NIK is read as at other doors', async () => {
+  const file = `\nHasil MK 2021\nnik,kode\n${nikOf(2)}.0,Q2\n="${nikOf(2)}",Ｑ２ａ\n`
+  assert.deepEqual(await imporText(file), { tersimpan: 2, sudah_ada: 0, tidak_dikenal: 0, galat: [] })
+})

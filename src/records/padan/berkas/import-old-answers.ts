@@ -6,10 +6,15 @@ import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
+import { readCodeCell } from '../../../platform/lib/formats/table/cell-values.ts'
+import { explainFault } from '../../../platform/lib/formats/table/table-fault.ts'
+import { findHead, type Head, isBlankRecord } from '../../../platform/lib/formats/table/table-head.ts'
 import { CsvFault } from '../../../platform/lib/formats/csv/csv-splitter.ts'
 import { detectEncoding, type FileRecord, readCsv } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { readCell } from '../../../core/penduduk/cells/cell.ts'
 import { findByNikBulk } from '../../../core/penduduk/nik-store.ts'
+import { headAt } from '../../../core/table/table-layout.ts'
 import { OLD_CODES, readOldCode, OLD_SOURCE } from './old-codes.ts'
 
 /**
@@ -50,55 +55,57 @@ export async function importOldAnswers(
   path: string,
 ): Promise<OldAnswersResult> {
   const hasil: OldAnswersResult = { tersimpan: 0, sudah_ada: 0, tidak_dikenal: 0, galat: [] }
-  const state: { at: Record<string, number> | null; waiting: Baris[] } = { at: null, waiting: [] }
+  const waiting: Baris[] = []
+  let head: Head | null = null
   const flush = async (least: number) => {
-    while (state.waiting.length > least) {
-      const part = state.waiting.splice(0, BATCH)
+    while (waiting.length > least) {
+      const part = waiting.splice(0, BATCH)
       await runAct(setara, sistem, (act) => storeOldAnswers(act, part, hasil))
     }
   }
   try {
     for await (const records of readCsv(path, await detectEncoding(path), countKnown)) {
-      for (const record of records) {
-        if (state.at) readRecord(record, state.at, state.waiting, hasil.galat)
-        else state.at = readHeader(record, hasil.galat)
-        if (state.at === null) return hasil
-      }
+      if (records.length === 0) continue
+      head ??= headAt(records, findHead(records, nameOf, 1)?.baris ?? 1, nameOf)
+      const names: readonly string[] = head.names
+      const missing = COLUMNS.filter((name) => !names.includes(name))
+      for (const kolom of missing) hasil.galat.push({ baris: 1, kolom, pesan: `Kolom ${kolom} tidak ada.` })
+      if (missing.length > 0) return hasil
+      for (const record of records) readRecord(record, head, waiting, hasil.galat)
       await flush(BATCH - 1)
     }
   } catch (error) {
     if (!(error instanceof CsvFault)) throw error
-    hasil.galat.push({ baris: error.baris, kolom: 'berkas', pesan: 'Tanda kutip tidak ditutup.' })
+    const lost = error.fault === 'hole' ? explainFault(error) : null
+    hasil.galat.push({
+      baris: error.baris,
+      kolom: 'berkas',
+      pesan: lost?.pesan ?? 'Tanda kutip tidak ditutup.',
+    })
   }
   await flush(0)
-  if (state.at === null) hasil.galat.push({ baris: 1, kolom: 'berkas', pesan: 'Berkas kosong.' })
+  if (!head && hasil.galat.length === 0)
+    hasil.galat.push({ baris: 1, kolom: 'berkas', pesan: 'Berkas kosong.' })
   return hasil
 }
 
 function countKnown(cells: readonly string[]): number {
-  return cells.filter((cell) => nameOf(cell) !== undefined).length
+  return cells.filter(nameOf).length
 }
 
-function nameOf(cell: string) {
-  return COLUMNS.find((name) => name === cell.trim().toLowerCase())
-}
-
-function readHeader({ baris, cells }: FileRecord, galat: OldAnswerError[]): Record<string, number> | null {
-  const at = Object.fromEntries(cells.flatMap((cell, i) => (nameOf(cell) ? [[nameOf(cell), i]] : [])))
-  const missing = COLUMNS.filter((name) => at[name] === undefined)
-  for (const kolom of missing) galat.push({ baris, kolom, pesan: `Kolom ${kolom} tidak ada.` })
-  return missing.length > 0 ? null : at
+function nameOf(cell: string): string {
+  return COLUMNS.find((name) => name === cell.trim().toLowerCase()) ?? ''
 }
 
 function readRecord(
   { baris, cells }: FileRecord,
-  at: Record<string, number>,
+  { names, last }: Head,
   waiting: Baris[],
   galat: OldAnswerError[],
 ): void {
-  if (cells.every((cell) => cell.trim() === '')) return
-  const nik = (cells[at['nik'] ?? 0] ?? '').replace(/^['‘’]/, '').replace(/[\s.-]/g, '')
-  const kode = readOldCode(cells[at['kode'] ?? 0] ?? '')
+  if (baris <= last || isBlankRecord({ cells })) return
+  const nik = readCodeCell(readCell(cells[names.lastIndexOf('nik')] ?? '')).replace(/[\s.-]/g, '')
+  const kode = readOldCode(readCell(cells[names.lastIndexOf('kode')] ?? ''))
   const isNik = /^\d{16}$/.test(nik)
   if (!isNik) galat.push({ baris, kolom: 'nik', pesan: sayNik(nik) })
   if (!kode) galat.push({ baris, kolom: 'kode', pesan: `Kode tidak dikenal. Yang dikenal: ${KNOWN}.` })

@@ -86,3 +86,23 @@ test('every visible sheet is read, and each table in it under its own headings',
   ])
   assert.deepEqual(await read(file), ['padan', 'ganda', 'tidak_jelas'])
 })
+
+test('a mark against a match counts however it was typed or pasted', async () => {
+  const marks = [
+    'Tidak Sesuai.',
+    'Ｔｉｄａｋ Ｓｅｓｕａｉ',
+    "'Tidak Sesuai",
+    'Tidak Sesuai\u200b',
+    'Tdk cocok',
+  ]
+  await assertRows(
+    'NIK;Nama;Tanggal Lahir;No KK',
+    marks.map((mark) => [`Sesuai;Sesuai;${mark}`, 'padan_sebagian no_kk']),
+  )
+})
+
+test('an open quote is refused with its row', async () => {
+  await assert.rejects(read(`NIK,Hasil\n${NIK},"Sesuai\n`), {
+    fields: { berkas_padan: 'galat.padan_csv', 'berkas_padan.1': 'galat.kutip' },
+  })
+})

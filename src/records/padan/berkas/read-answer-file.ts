@@ -5,6 +5,7 @@ import { CsvFault } from '../../../platform/lib/formats/csv/csv-splitter.ts'
 import { findHead, headingKey, readFirstRecords } from '../../../platform/lib/formats/table/table-head.ts'
 import { rowJudge } from '../../../platform/lib/formats/table/table-rows.ts'
 import type { Problem } from '../../../platform/lib/problem.ts'
+import { readCell } from '../../../core/penduduk/cells/cell.ts'
 import { type TableKind, wrongTable } from '../../../core/table/read-table.ts'
 import { fateJudge } from '../../../core/table/table-gather.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
@@ -55,7 +56,7 @@ export const ANSWER_TABLE: TableKind<Role> = {
     !['sesuai', 'found', null].includes(readRemark(cell)) || readFlag(cell)?.sesuai === false,
   nameOf: (heading) => known(roleOf(heading)),
   missing: 'galat.padan_kolom',
-  refuse: (error) => (error instanceof CsvFault ? wrongFile('galat.padan_csv') : null),
+  refuse: (error) => (error instanceof CsvFault ? refuseCsv(error) : null),
 }
 
 /** Reads every sheet of a table file, in the office's own layout. Problem masukan.tidak_sah for a damaged file. */
@@ -77,6 +78,11 @@ export async function readAnswerFile(reading: Reading<Role>): Promise<AnswerShee
 
 export function wrongFile(galat: FieldFault): Problem {
   return wrongTable(ANSWER_FIELD, [[ANSWER_FIELD, galat]])
+}
+
+function refuseCsv({ fault, baris }: CsvFault): Problem {
+  const place = fault === 'quote_open' ? [[`${ANSWER_FIELD}.${baris - 1}`, 'galat.kutip'] as const] : []
+  return wrongTable(ANSWER_FIELD, [[ANSWER_FIELD, 'galat.padan_csv'], ...place])
 }
 
 function readSheet(
@@ -144,7 +150,7 @@ function readTable(
     .map((heading, n) => {
       // a remark in brackets may turn a column's meaning, so only a head of several rows is read by its parts
       const role = head.last > head.baris ? head.names[n] || 'lain' : findRole(heading)
-      const isMark = role === 'hasil' || body.some(({ cells }) => readFlag(cells[n] ?? '') !== null)
+      const isMark = role === 'hasil' || body.some(({ cells }) => readFlag(readCell(cells[n] ?? '')) !== null)
       return { heading, role, isMark }
     })
   // on a sheet called "Meninggal" the name is the answer, and we don't guess that

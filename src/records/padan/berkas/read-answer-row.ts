@@ -1,5 +1,6 @@
 import { readCodeCell } from '../../../platform/lib/formats/table/cell-values.ts'
 import { isSixteenDigits } from '../../../platform/lib/fields/nik.ts'
+import { readCell } from '../../../core/penduduk/cells/cell.ts'
 import type { ColumnRole } from './answer-columns.ts'
 import { type Comparison, type Flags, judgeDifference, PADAN_COLUMNS } from '../pemadanan.ts'
 import { isReason, joinRemarks, type Remark, readFlag, readRemark } from './read-remark.ts'
@@ -33,10 +34,12 @@ export function readAnswerRow(columns: readonly AnswerColumn[], cells: readonly 
   const filled = cells.flatMap((cell, n) => {
     // text to the right of the last heading is somebody's remark
     const column = columns[n] ?? { heading: '', role: 'lain' as const, isMark: true }
-    const text = cell.trim()
-    return text === '' ? [] : [{ ...column, text }]
+    const text = readCell(cell)
+    // "Ganda" may be a name, but "Tidak cocok" is nobody's data
+    const isAgainst = DOUBT.test(text) && (column.role === 'lain' || readRemark(text) === 'tidak_sesuai')
+    return text === '' ? [] : [{ ...column, text, isMark: column.isMark || isAgainst }]
   })
-  const marks = filled.filter(({ role, isMark, text }) => isMark || (role === 'lain' && DOUBT.test(text)))
+  const marks = filled.filter(({ isMark }) => isMark)
   const words = marks.map(({ role, text }) => [text, meaningOf(role, text)] as const)
   const nama = filled.find(({ role, isMark }) => role === 'nama_lengkap' && !isMark)?.text ?? ''
   const typed = filled.filter(({ role, isMark }) => role === 'nik' && !isMark)
