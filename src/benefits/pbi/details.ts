@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { standsSql } from '../../core/perkara/undo/standing.ts'
 
 export const POOR_AND_LISTED = 'miskin_terdaftar'
 
@@ -58,4 +59,16 @@ export async function readPbi(act: Act, ids: readonly string[]): Promise<Readonl
     from pbi d join perkara p on p.perkara_id = d.perkara_id and p.kode_kabkota = d.kode_kabkota
     where d.perkara_id = any (${ids}::uuid[])`.execute(act.tx)
   return new Map(rows.map(({ perkara_id, ...row }) => [perkara_id, row]))
+}
+
+/** Is the delivery of this waiting case's request recorded? An answer that was taken back does not undo that. */
+export async function hasReachedBpjs(
+  { tx }: Act,
+  { perkara_id, kode_kabkota }: { perkara_id: string; kode_kabkota: string },
+): Promise<boolean> {
+  const { rows } = await sql<{ tindakan: string }>`
+    select tindakan from peristiwa e where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}
+      and tindakan not in ('recordJawabanBpjs', 'takeBackAnswer') and ${standsSql()}
+    order by urutan desc limit 1`.execute(tx)
+  return rows[0]?.tindakan === 'deliverBpjs'
 }

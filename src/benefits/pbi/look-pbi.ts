@@ -14,7 +14,7 @@ import { dateOf } from '../../core/periode/wib.ts'
 import { getAlasan } from '../../intake/usulan/alasan.ts'
 import { lookVerifikasi } from '../verifikasi/look-verifikasi.ts'
 import { KODE_ALASAN_PBI } from './alasan.ts'
-import { type Pbi, POOR_AND_LISTED } from './details.ts'
+import { hasReachedBpjs, type Pbi, POOR_AND_LISTED } from './details.ts'
 import { endableFrom } from './removal/end-limits.ts'
 import { lookListing } from './poor-and-listed.ts'
 import { pbi } from './steps.ts'
@@ -81,7 +81,9 @@ async function lookInsurance(act: Act, perkara: Perkara): Promise<Section> {
         ? [
             [
               say('lihat_pbi.disampaikan_ke_bpjs'),
-              rinci.isDelivered ? say('lihat_pbi.sudah_disampaikan') : say('sebutan.belum'),
+              rinci.isDelivered
+                ? say('lihat_pbi.sudah_disampaikan')
+                : say((await hasReachedBpjs(act, perkara)) ? 'lihat_pbi.sampaikan_lagi' : 'sebutan.belum'),
             ],
           ]
         : []),

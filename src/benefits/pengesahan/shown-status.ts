@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { isAwaitingList } from '../pbi/details.ts'
+import { hasReachedBpjs, isAwaitingList } from '../pbi/details.ts'
 import { BATCH_KINDS } from './batch/batch-kinds.ts'
 import { findWithheld } from './izin-store.ts'
 import { findDelivery } from './hand-over-state.ts'
@@ -36,7 +36,7 @@ export async function findShown(
   const shown = (said: string, hasDue: boolean) => ({ status: said, hasDue, untrue })
   if (isAwaitingList(perkara)) return shown('daftar_bpjs', false)
   if (jenis === 'pbi' && ['ditetapkan', 'didaftarkan_bpjs'].includes(status) && act.luar.includes('bpjs'))
-    return shown(steps.at(-1)?.tindakan === 'deliverBpjs' ? status : 'belum_ke_bpjs', true)
+    return shown((await hasReachedBpjs(act, perkara)) ? status : 'belum_ke_bpjs', true)
   const batch = Object.values(BATCH_KINDS).find((one) => one.jenis === jenis)
   if (!batch || !act.luar.includes('kementerian')) return shown(status, true)
   const isEndorsed = ON_ITS_WAY.includes(status)

@@ -15,7 +15,7 @@ import {
   reopenDeceasedPbi,
   reopenDeceasedUsulan,
 } from './deceased-acts.ts'
-import { hasLeft, isRemoval } from '../pbi/bpjs/held-rows.ts'
+import { hasLeft, hasLeftBefore, isRemoval } from '../pbi/bpjs/held-rows.ts'
 
 type Found = Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'jalur' | 'status' | 'urutan' | 'kode_kabkota'> & {
   ke: string
@@ -91,6 +91,6 @@ async function findRemovals({ tx }: Act): Promise<Found[]> {
     select distinct ${COLUMNS}, 'aktif' as ke from ${CASES}
     join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.urutan = 1
     where i.status_hidup = 'hidup' and p.jenis = 'pbi' and p.tenggat is not null and e.alasan = 'meninggal'
-      and ${isRemoval} and not ${hasLeft}`.execute(tx)
+      and ${isRemoval} and not ${hasLeft} and not ${hasLeftBefore}`.execute(tx)
   return rows
 }

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { expectedBirth } from '../../core/penduduk/kehamilan.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import { findLastReport } from '../../core/penduduk/kematian/kematian.ts'
 import { findKematian } from '../../core/penduduk/kematian/record-kematian.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { findAway, findPeristiwa, type Peristiwa } from './events/peristiwa-penting.ts'
@@ -37,10 +38,10 @@ export async function findQuestions(
     const fakta = facts.get(individu_id)
     if (!fakta) continue
     const isBirthDue = (fakta.hamil_sampai ?? '') >= today && expectedBirth(fakta.hamil_sampai ?? '') <= today
-    const words = (await findKematian(act, individu_id)).at(-1)
+    const report = findLastReport(await findKematian(act, individu_id))
     const questions = [
       isBirthDue && 'apakah anaknya sudah lahir?',
-      words?.arah === 'meninggal' && 'ada kabar duka yang belum pasti',
+      report && 'ada kabar duka yang belum pasti',
       unanswered.has(individu_id) && 'kapan lahirnya, apakah sekolah, dan di kelas berapa?',
       ...askEvents(eventsOf.get(individu_id) ?? [], today),
     ]

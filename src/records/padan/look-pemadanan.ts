@@ -5,7 +5,7 @@ import { findAkar } from '../../core/penduduk/merged-store.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { OLD_SOURCE } from './berkas/old-codes.ts'
-import type { PadanColumn, StatusPadan } from './pemadanan.ts'
+import { type PadanColumn, type StatusPadan, TAKEN_BACK } from './pemadanan.ts'
 import { tellKematian } from './kematian/settle-kematian.ts'
 
 /**
@@ -31,8 +31,8 @@ export function tellAnswer({ status, kolom_beda }: Row): string[][] {
 /** The last answer of the civil registry about the person of a proposal, under the record that theirs was merged into. */
 export async function lookPemadanan(act: Act, { individu_id, kode_kabkota }: Perkara): Promise<Section[]> {
   if (!READERS.includes(act.actor.peran) || individu_id === null) return []
-  const { rows } = await sql<Row>`
-    select status, kolom_beda from pemadanan
+  const { rows } = await sql<Row & { sumber: string }>`
+    select status, kolom_beda, sumber from pemadanan
     where individu_id = ${await findAkar(act, individu_id)} and kode_kabkota = ${kode_kabkota}
       and (status <> 'belum_dicek' or sumber <> ${OLD_SOURCE})
     order by waktu desc, pemadanan_id limit 1`.execute(act.tx)
@@ -44,7 +44,9 @@ export async function lookPemadanan(act: Act, { individu_id, kode_kabkota }: Per
   return rows.map((row) => ({
     title: say('lihat_padan.catatan_sipil'),
     rows: [
-      ...tellAnswer(row),
+      ...(row.sumber === TAKEN_BACK
+        ? [[say('lihat_padan.jawaban'), say('lihat_padan.ditarik')]]
+        : tellAnswer(row)),
       ...(row.status === 'meninggal' && mayTell ? [[say('lihat_padan.kabar_duka'), tell]] : []),
     ],
   }))

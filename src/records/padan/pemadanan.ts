@@ -17,6 +17,9 @@ export type StatusPadan =
   | 'tanpa_dokumen'
   | 'layanan_gangguan'
 
+/** The source of the `belum_dicek` that follows when somebody's only answer is taken back. */
+export const TAKEN_BACK = 'ditarik'
+
 /** Answers that mean: this NIK can't be used for a payment. */
 export const ANSWERS_WITHOUT_NIK: readonly StatusPadan[] = [
   ...(['nik_tidak_ditemukan', 'nik_nonaktif', 'belum_rekam', 'tanpa_dokumen', 'ganda', 'pindah_ln'] as const),

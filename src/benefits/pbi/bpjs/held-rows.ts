@@ -19,6 +19,11 @@ export const isRemoval = sql`(p.jalur = 'hapus' and not ${hasStepSql('grantKeber
 export const hasLeft = sql`(${isDelivered} or exists (select b.urutan from bpjs_butir b
   where b.perkara_id = p.perkara_id and b.urutan = p.urutan and b.kode_kabkota = p.kode_kabkota))`
 
+/** It waits again because its answer was taken back, and BPJS may well have done what it was asked. */
+export const hasLeftBefore = sql`(p.status = 'didaftarkan_bpjs' and ${hasStepSql('takeBackAnswer')}
+  and (${hasStepSql('deliverBpjs')} or exists (select b.urutan from bpjs_butir b
+    where b.perkara_id = p.perkara_id and b.kode_kabkota = p.kode_kabkota)))`
+
 /** The first row of a newborn or a reactivation waits for nobody. */
 const isUrgent = sql`((p.jalur not in ('tambah', 'hapus') or ${hasStepSql('recordKelahiran')})
   and not ${hasStepSql('repairPbi', 'undoKelahiran')})`

@@ -42,6 +42,12 @@ function listReports<K extends KeteranganKematian>(riwayat: readonly K[]): K[] {
   return [...stand.values()].filter(({ arah }) => arah === 'meninggal')
 }
 
+/** The newest report of the death that nobody has taken back. */
+export function findLastReport<K extends KeteranganKematian>(riwayat: readonly K[]): K | undefined {
+  const reports = listReports(riwayat)
+  return riwayat.findLast((one) => reports.includes(one))
+}
+
 /** `dikabarkan`: somebody has reported the death. `tercatat`: it has taken effect. */
 export type DeathState = 'dikabarkan' | 'tercatat'
 

@@ -36,7 +36,7 @@ export async function lookUnggahan(
   const rows: Cell[][] = []
   for (const file of files)
     rows.push([formatUnggahan(file), senders.get(file.petugas_id) ?? '', await stateOf(file)])
-  const columns = [say('unggahan_id'), say('label.oleh'), say('label.keadaan')]
+  const columns = [say('unggahan_id'), say('unggahan.oleh'), say('label.keadaan')]
   return { title: say('unggahan.judul'), columns, rows, isWordy: true }
 }
 

@@ -1,7 +1,11 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inReach } from '../../../platform/db/outage.ts'
-import { hasOutsideReport, type KematianSource } from '../../../core/penduduk/kematian/kematian.ts'
+import {
+  findLastReport,
+  hasOutsideReport,
+  type KematianSource,
+} from '../../../core/penduduk/kematian/kematian.ts'
 import { findKematian } from '../../../core/penduduk/kematian/record-kematian.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 import type { Dokumen } from '../../../core/perkara/recorded/pencatatan.ts'
@@ -51,17 +55,23 @@ export async function findWords(act: Act, person: Person, before: Date): Promise
 
 async function tellDeath(act: Act, { individu_id, status_hidup }: Person, before: Date): Promise<Cell[][]> {
   const words = (await findKematian(act, individu_id)).filter(({ waktu }) => waktu < before)
-  const isWaiting = status_hidup === 'hidup' && words.at(-1)?.arah === 'meninggal' && before > act.now
+  const report = findLastReport(words)
+  const isWaiting = status_hidup === 'hidup' && report !== undefined && before > act.now
   const missing = hasOutsideReport(words)
     ? 'menunggu sumber kedua'
     : 'menunggu sumber kedua dari luar keluarga'
-  const afterwards = words.at(-1)?.ditahan ? 'pernah dibantah, perlu dicatat sekali lagi' : missing
+  const afterwards = report?.ditahan ? 'pernah dibantah, perlu dicatat sekali lagi' : missing
   const tag = isWaiting && (await isDisputed(act, individu_id)) ? 'ditahan karena dibantah' : afterwards
-  return words.map(({ arah, sumber, hari }, n): Cell[] => [
+  return words.map(({ arah, sumber, hari, urutan }): Cell[] => [
     hari,
-    arah === 'meninggal' ? 'Kabar meninggal' : 'Kabar masih hidup',
+    // the registry never says that somebody lives: its answer changed, or its file was taken back
+    arah === 'meninggal'
+      ? 'Kabar meninggal'
+      : sumber === 'dukcapil'
+        ? 'Kabar meninggal dicabut'
+        : 'Kabar masih hidup',
     WHO[sumber] ?? tellSource(sumber),
-    isWaiting && n === words.length - 1 ? { text: '', tag, tone: 'info' } : '',
+    isWaiting && urutan === report.urutan ? { text: '', tag, tone: 'info' } : '',
   ])
 }
 

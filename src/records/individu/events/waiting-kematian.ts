@@ -5,6 +5,7 @@ import { addDays } from '../../../platform/lib/date.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { findRecord, mayOpen } from '../open-person.ts'
 import {
+  findLastReport,
   findProof,
   KEMATIAN_SOURCES,
   type KematianSource,
@@ -126,7 +127,7 @@ async function findWaiting(act: Act): Promise<WaitingDeath[]> {
   const mayTell = tellKematian.oleh.some((peran) => peran === actor.peran)
   const waiting: WaitingDeath[] = []
   for (const said of Map.groupBy(rows, (row) => row.individu_id).values()) {
-    const last = findStanding(said)
+    const last = findLastReport(said)
     if (!last) continue
     const isClosed =
       last.nama_lengkap === null && !(await mayOpen(act, await findRecord(act, last.individu_id)))
@@ -140,15 +141,4 @@ async function findWaiting(act: Act): Promise<WaitingDeath[]> {
     waiting.push({ last, sources, isClosed, isHeld })
   }
   return waiting.toSorted((a, b) => a.last.hari.localeCompare(b.last.hari))
-}
-
-/** The newest report of the death that nobody has taken back. The registry takes back only its own. */
-function findStanding(said: readonly Statement[]): Statement | undefined {
-  return said.findLast(
-    ({ arah, sumber }, n) =>
-      arah === 'meninggal' &&
-      !said
-        .slice(n)
-        .some((later) => later.arah === 'hidup' && (later.sumber !== 'dukcapil' || sumber === 'dukcapil')),
-  )
 }

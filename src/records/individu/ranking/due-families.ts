@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { receivesSql } from '../../../core/kepesertaan/receives.ts'
 import { addDays } from '../../../platform/lib/date.ts'
 import { expectedBirth } from '../../../core/penduduk/kehamilan.ts'
+import { findLastReport, type KeteranganKematian } from '../../../core/penduduk/kematian/kematian.ts'
 import { openRentan } from '../../../core/penduduk/protection/rentan.ts'
 import { dateOf, periodeOf, addPeriode } from '../../../core/periode/wib.ts'
 import { type FamilyState, FRESH_MONTHS } from './rank-families.ts'
@@ -127,10 +128,12 @@ async function findBirths(
 
 /** Who is said to have died, by one source so far: a visit is the second. */
 async function findDeaths({ tx }: Act, kode_desa: string): Promise<{ individu_id: string; hari: string }[]> {
-  const { rows } = await sql<{ individu_id: string; hari: string; arah: string }>`
-    select distinct on (k.individu_id) k.individu_id, k.hari, k.arah from kematian_keterangan k
+  const { rows } = await sql<KeteranganKematian & { individu_id: string; hari: string }>`
+    select k.individu_id, k.hari, k.arah, k.sumber, k.petugas_id from kematian_keterangan k
     join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota and i.status_hidup = 'hidup'
     where k.kode_desa = ${kode_desa} and k.kode_kabkota = ${kode_desa.slice(0, 4)}
-    order by k.individu_id, k.urutan desc`.execute(tx)
-  return rows.filter(({ arah }) => arah === 'meninggal')
+    order by k.individu_id, k.urutan`.execute(tx)
+  return [...Map.groupBy(rows, (row) => row.individu_id).values()].flatMap(
+    (said) => findLastReport(said) ?? [],
+  )
 }

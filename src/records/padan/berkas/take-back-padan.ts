@@ -11,6 +11,7 @@ import {
 } from '../../../core/perkara/unggahan/take-back-file.ts'
 import { findRepeated, readUndoData, type Unggahan } from '../../../core/perkara/unggahan/unggahan-store.ts'
 import type { FileAnswer } from './place-answers.ts'
+import { TAKEN_BACK } from '../pemadanan.ts'
 import { type PadanResult, recordPadan } from '../record-padan.ts'
 
 export const TAKE_BACK_JOB = 'pemadanan.tarik'
@@ -88,7 +89,7 @@ async function restoreAnswers(act: Act, file: Unggahan, ids: readonly string[]):
     const {
       status = 'belum_dicek',
       kolom_beda = [],
-      sumber = 'ditarik',
+      sumber = TAKEN_BACK,
     } = before.get(person.individu_id) ?? {}
     const pemadanan_id = uuidFrom('ditarik', unggahan_id, person.individu_id)
     return {

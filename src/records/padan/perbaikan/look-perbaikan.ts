@@ -28,7 +28,7 @@ export async function lookPerbaikan(act: Act, perkara: Perkara): Promise<Look> {
   return {
     sections: [
       {
-        title: say('lihat_padan.yang_perlu_dilakukan'),
+        title: say(perkara.status === 'terbuka' ? 'lihat_padan.yang_perlu_dilakukan' : 'lihat_padan.ditutup'),
         rows: jawaban ? tellAnswer({ status: jawaban, kolom_beda }) : [],
       },
       {
