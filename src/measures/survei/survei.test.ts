@@ -5,7 +5,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { sealIndividu } from '../../core/penduduk/change-individu.ts'
 import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { createOfficeClient, doorsOf } from '../../../test/support/office-client.ts'
+import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office-client.ts'
 import {
   act,
   createRegency,
@@ -23,6 +23,7 @@ import {
   registerFamilies,
   uploadOf,
 } from '../../../test/support/measures/survei.ts'
+import { sendTable } from '../../../test/support/files/table-form.ts'
 import { eraseNames } from './erase-names.ts'
 import { addPublicRoutes } from './public-routes.tsx'
 import { findNilai, pickNilai } from '../indikator/find-indikator.ts'
@@ -38,9 +39,10 @@ const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)
 await runWithout(regency)
-const ask = createOfficeClient(regency, doorsOf(regency), surveiRoutes(regency.setara), (app) =>
+const office = createOfficeApp(doorsOf(regency), surveiRoutes(regency.setara), (app) =>
   addPublicRoutes(app, testDb.db.publik),
 )
+const ask = clientOf(office)
 const survei_id = uuidFrom('survei')
 const send = (tindakan: string, input: object, who: OfficerName = 'ayu') =>
   ask(who, 'POST', `/api/v1/survei/${tindakan}`, { peristiwa_id: randomUUID(), survei_id, ...input })
@@ -106,8 +108,12 @@ test('a faulty cell of the frame is refused with its row and column; the areas a
   assert.equal(isian['berkas_kerangka.3.kode_desa'], 'galat.desa_survei')
   assert.equal(isian['berkas_kerangka.3.jumlah_keluarga'], 'galat.bulat')
   assert.equal((await refusalOf('drawBlok', { jumlah_blok: 20 })).code, 'survei.tanpa_kerangka')
-  const misspelt = uploadOf([FRAME_HEAD, ...frame.with(2, ['Desa.', 'RT 12', DESA, '1.250'])])
-  assert.match(await take('recordKerangka', { berkas_kerangka: misspelt }), /Desa\..*dihitung terpisah/)
+  const misspelt = csvOf([FRAME_HEAD, ...frame.with(2, ['Desa.', 'RT 12', DESA, '1.250'])])
+  const page = await sendTable(office, 'ayu', '/petugas/survei/recordKerangka', {
+    survei_id,
+    berkas_kerangka: Buffer.from(misspelt),
+  })
+  assert.match(page.words, /Cara berkas dibaca.*Desa\..*dihitung terpisah/)
   const sound = { berkas_kerangka: uploadOf([FRAME_HEAD, ...frame]) }
   await take('recordKerangka', sound)
   assert.equal((await refusalOf('drawBlok', { jumlah_blok: 21 })).isian.jumlah_blok, 'galat.blok_banyak=20')

@@ -48,6 +48,15 @@ export function handedOver(verdicts: readonly Verdict[]): [name: string, value: 
     .filter((said) => said.length > 0)
 }
 
+/** How a file was read, in sentences: for an act that has no preview to say it. */
+export function listAccount(verdicts: readonly Verdict[]): string[] {
+  return verdicts.flatMap(({ hasil }) =>
+    hasil && typeof hasil === 'object' && 'rincian' in hasil && typeof hasil.rincian === 'string'
+      ? hasil.rincian.split('\n')
+      : [],
+  )
+}
+
 /**
  * The result of an act for a person, to print or copy. It is shown once. `list`: the act on a list that has a result for each row, which
  * is also a file.
@@ -56,8 +65,9 @@ export function showDone(props: {
   verdicts: readonly Verdict[]
   next: string
   list: string | undefined
+  account: readonly string[]
 }): Shown {
-  const { verdicts, next, list } = props
+  const { verdicts, next, list, account } = props
   const handed = handedOver(verdicts)
   const body = (
     <>
@@ -86,6 +96,9 @@ export function showDone(props: {
           })}
         </dl>
       ))}
+      {account.length > 0 && (
+        <Sections sections={[{ title: say('rincian'), rows: account.map((text) => [{ text }]) }]} />
+      )}
       <a class="button" href={next}>
         {say('lanjut')}
       </a>

@@ -12,7 +12,7 @@ import type { Verdict } from '../../../core/perkara/take.ts'
 import { readingSection } from '../../../core/perkara/tell-table.ts'
 import { findUsul } from '../../../core/perkara/approval/usul-store.ts'
 import { askTanda, mustSign, recordTanda } from '../../../core/petugas/tanda-kunci.ts'
-import { handedOver, showDone } from './act-page.tsx'
+import { handedOver, listAccount, showDone } from './act-page.tsx'
 import { tellBody } from './card-words.ts'
 import { errorsOf, type Sent, type FormBody } from '../../../core/perkara/office/form-state.ts'
 import { tellPreviewed } from './button-words.ts'
@@ -114,12 +114,13 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
     if (verdicts.some(({ masalah }) => masalah))
       return refuse(request, reply, againOf(body, verdicts, foto), table)
     const next = await runAct(deps, actor, (act) => taken.next(act))
-    if (handedOver(verdicts).length === 0) return sendAnswer(reply, redirectAnswer(next))
+    const account = list ? [] : listAccount(verdicts)
+    if (handedOver(verdicts).length + account.length === 0) return sendAnswer(reply, redirectAnswer(next))
     const slips = verdicts.some(({ hasil }) => Array.isArray(hasil)) ? list?.tindakan : undefined
     const tickets = findFamilyReceipt(verdicts)
     return sendPage(reply, deps, {
       show: (_, { frame }) =>
-        tickets ? showReceipt(frame, tickets) : showDone({ verdicts, next, list: slips }),
+        tickets ? showReceipt(frame, tickets) : showDone({ verdicts, next, list: slips, account }),
     })
   })
 }
