@@ -1,7 +1,6 @@
 import type { FastifyInstance } from 'fastify'
-import { isLane } from '../lane.ts'
+import { atFileStart, isLane } from '../lane.ts'
 import { IS_FULL } from '../pairwise.ts'
-import { atFileStart } from '../lane.ts'
 
 interface Visitor {
   cookies: Readonly<Record<string, string>>
