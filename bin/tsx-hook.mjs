@@ -24,7 +24,16 @@ const isPackage = SOURCE.includes('/node_modules/')
 const MODULES_PER_FLUSH = 100
 let loaded = 0
 
+const RELATIVE_SOURCE = /^\.\.?\/.*\.tsx?$/
+
 registerHooks({
+  // Our imports name their files exactly. For each of them Node would look for links and a package.json.
+  resolve(specifier, context, nextResolve) {
+    const { parentURL } = context
+    if (!parentURL?.startsWith(SOURCE) || !RELATIVE_SOURCE.test(specifier))
+      return nextResolve(specifier, context)
+    return { url: new URL(specifier, parentURL).href, format: 'module-typescript', shortCircuit: true }
+  },
   load(url, context, nextLoad) {
     loaded += 1
     if (loaded % MODULES_PER_FLUSH === 0) flushCompileCache()
