@@ -14,7 +14,7 @@ import { openRounds } from './book-rounds.ts'
 import { getChangeable, getCommitted } from './check-ruling.ts'
 import { Nilai } from './create-anggaran.ts'
 import { recordAbout } from './draft-store.ts'
-import { findResidents, findUnjudged } from './find-people.ts'
+import { findResidents } from './find-people.ts'
 import { insertFrozen } from './freeze-keputusan.ts'
 import { BY_TWO, lockState, refuse, type State } from './own-anggaran.ts'
 import { confirmFrozen } from './record-keputusan.ts'
@@ -78,7 +78,6 @@ async function describeAid(act: Act, state: State, aid: Aid): Promise<Ruling> {
       person?.status_hidup === 'meninggal' ? 'galat.calon_meninggal' : 'galat.calon_tidak_ada',
     )
   const { individu_id } = person
-  if ((await findUnjudged(act, anggaran)).has(individu_id)) throw refuse('individu_id', 'galat.calon_ganda')
   const lines = listAllLines(anggaran, signed)
   const isGiven = signed.some(
     ({ nomor, names }) =>

@@ -22,6 +22,8 @@ import { runHolds } from './hold-usulan.ts'
 import { findFamilyRefusals } from './family-refusals.ts'
 import { confirmTidakLayak, verifyUsulan } from './verify-usulan.ts'
 import { decreeFor } from '../../../test/support/aid/anggaran.ts'
+import { createPasangan, mergePasangan } from '../../../test/support/records/pasangan.ts'
+import { findAkar } from '../../core/penduduk/merged-store.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { runImpor } from '../../intake/impor/run-impor.ts'
 import { createImporFiles } from '../../intake/impor/store/impor-files.ts'
@@ -141,17 +143,21 @@ const DOUBTED = {
   sama: ['Warsiti Kusuma', '3201014208517123', 'Warsiti Kusuma', '3201014208517124'],
 }
 
+async function runPairJobs(): Promise<void> {
+  const { rows } = await testDb.owner.query(
+    "select payload from graphile_worker._private_jobs where payload::jsonb ? 'diragukan'",
+  )
+  for (const { payload } of rows)
+    await pairSecondHolders({ ...regency.setara, openModel: openModelIndividu }, actor('sistem'), payload)
+}
+
 /** A program's file with one proposal. */
 async function importRow(nama = '', nik = ''): Promise<Member> {
   const deps = { ...regency.setara, wilayah: loadWilayah(), files: createImporFiles(regency.setara.db) }
   const chunks = Readable.from([Buffer.from(`nama_lengkap,nik,kode_desa\n${nama},${nik},${DESA}\n`)])
   const impor = await runImpor(deps, actor('rina'), { chunks, nama_berkas: 'usulan.csv' })
   assert.deepEqual([impor.tahap, impor.jumlah_tersimpan], ['selesai', 1])
-  const { rows } = await testDb.owner.query(
-    "select payload from graphile_worker._private_jobs where payload::jsonb ? 'diragukan'",
-  )
-  for (const { payload } of rows)
-    await pairSecondHolders({ ...deps, openModel: openModelIndividu }, actor('sistem'), payload)
+  await runPairJobs()
   const ids = idsOf(impor.sidik_bi, 2)
   await advanceCase(regency, ids.perkara_id, 'layak')
   return ids
@@ -187,6 +193,20 @@ for (const [putusan, [nama, nik, ...written]] of Object.entries(DOUBTED))
       constraint: 'pasangan_ditahan',
     })
   })
+
+test('such a proposal stays held when the known record is merged into a third', async () => {
+  const third = await importRow('Painem Lestari', '3201014309527231')
+  await testDb.owner.query(
+    "update individu set created_at = created_at - interval '1 day' where individu_id = $1",
+    [third.individu_id],
+  )
+  const known = await importRow('Ngatiyem Sastro', '3201015110607345')
+  const twin = await importRow('Yu Tum', '3201015110607345')
+  await mergePasangan(regency, await createPasangan(regency, third.individu_id, known.individu_id))
+  assert.equal(await act(regency, 'budi', (own) => findAkar(own, known.individu_id)), third.individu_id)
+  await runPairJobs()
+  assert.deepEqual(await tryFreeze(twin), ['layak'])
+})
 
 test('the automatic freeze leaves a held family out too', async () => {
   const [head, wife] = await createVisitedFamily(regency, ['Pak Truk', 'Bu Truk'])

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { pairDoubted } from '../../core/penduduk/search/second-holder.ts'
 
 /**
  * The records that get no aid yet: a file of proposals has made them, and nobody has said whether they are somebody who was
@@ -24,4 +25,20 @@ export async function findHeldUsulan(act: Act, kode_kabkota: string): Promise<Se
     where individu_id = any (${[...records]}::uuid[]) and kode_kabkota = ${kode_kabkota}
       and jenis = 'usulan' and tenggat is not null`.execute(act.tx)
   return new Set(rows.map(({ perkara_id }) => perkara_id))
+}
+
+/** After a merge: whoever may be the merged record is compared with the one that remains. */
+export async function passHolds(
+  act: Act,
+  { individu_id, kode_kabkota }: { individu_id: string; kode_kabkota: string },
+  dikenal_id: string,
+): Promise<void> {
+  const { rows } = await sql<{ ditahan_id: string }>`
+    select ditahan_id from pasangan
+    where kode_kabkota = ${kode_kabkota} and ${individu_id} in (individu_id, individu_id_lain)
+      and ditahan_id not in (${individu_id}, ${dikenal_id}) and status in ('terbuka', 'ragu')`.execute(act.tx)
+  await pairDoubted(
+    act,
+    rows.map(({ ditahan_id }) => ({ individu_id: ditahan_id, dikenal_id, kode_kabkota })),
+  )
 }

@@ -7,6 +7,7 @@ import { pointIndividu } from '../../core/penduduk/merged-store.ts'
 import { setTersegel, undoTersegel } from '../../core/penduduk/protection/seal.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
+import { passHolds } from './held-records.ts'
 import { lockPasangan, type Pasangan } from './pasangan-store.ts'
 import { PERAN_TELAAH, pickTujuan } from './telaah/telaah.ts'
 import { insertTelaah, isMerged, movePasangan, recordBoth } from './telaah/telaah-store.ts'
@@ -43,6 +44,7 @@ export async function mergeIndividu(
   }
   await insertRows(act.tx, 'penggabungan', [row])
   await pointIndividu(act, lebur, { penggabungan_id, digabung_ke: individu_id_tujuan })
+  await passHolds(act, lebur, individu_id_tujuan)
   await enqueuePassing(act, kode_kabkota)
   await recordBoth(act, pasangan, 'individu.merge', { penggabungan_id, individu_id_tujuan })
 }
