@@ -4,10 +4,14 @@
 // pictures and commit them with the change.
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
+import { addPeriode, periodeOf } from '../../src/core/periode/wib.ts'
 import { openChromium } from '../support/chromium.ts'
 import { root } from '../support/cluster.ts'
 
 const [alamat = 'http://127.0.0.1:8080', tiket, pin] = process.argv.slice(2)
+
+/** The demo's months end before this one. */
+const PLAYED_YEAR = addPeriode(periodeOf(new Date()), -1).slice(0, 4)
 
 /** A page of each duty as its officer sees it in the demo; with a selector, what it leads to on that page. */
 const DUTIES = [
@@ -31,7 +35,7 @@ const DUTIES = [
   ['pengesahan-1366', 'kepala_opd', '/petugas/pengesahan', 'td a'],
   ['perbaiki-orang', 'operator_desa', '/petugas/perbaiki', 'td a[href*="/perbaiki/"]'],
   ['perubahan-1366', 'verifikator', '/petugas/tugas?jenis=perubahan', 'td a'],
-  ['program-lansia-1366', 'kepala_opd', '/petugas/program', 'td a[href*="/D3201_"]'],
+  ['program-lansia-1366', 'kepala_opd', `/petugas/program?tahun=${PLAYED_YEAR}`, 'td a[href*="/D3201_"]'],
   ['program-en-1366', 'kepala_opd', '/en/petugas/program/BPNT', ''],
   ['program-1366', 'verifikator', '/petugas/program/PKH/aturan', ''],
   ['sanggahan-1366', 'verifikator', '/petugas/tugas?jenis=sanggahan', 'td a'],
