@@ -190,16 +190,15 @@ for (const [putusan, [nama, nik, ...written]] of Object.entries(DOUBTED))
     assert.deepEqual(await judge('sri', putusan), ['lolos_daerah'])
     await decree()
     await assert.rejects(testDb.owner.query('update pasangan set ditahan_id = $1', [karto.individu_id]), {
-      constraint: 'pasangan_ditahan',
+      message: /check constraint "pasangan_ditahan/,
     })
   })
 
 test('such a proposal stays held when the known record is merged into a third', async () => {
   const third = await importRow('Painem Lestari', '3201014309527231')
-  await testDb.owner.query(
-    "update individu set created_at = created_at - interval '1 day' where individu_id = $1",
-    [third.individu_id],
-  )
+  await testDb.owner.query("update individu set created_at = '2020-01-01' where individu_id = $1", [
+    third.individu_id,
+  ])
   const known = await importRow('Ngatiyem Sastro', '3201015110607345')
   const twin = await importRow('Yu Tum', '3201015110607345')
   await mergePasangan(regency, await createPasangan(regency, third.individu_id, known.individu_id))
