@@ -28,10 +28,7 @@ export const releaseUsulan = defineAct(usulan, 'releaseUsulan', {
 /** After a decision on these cases: starts the job at once if it holds somebody. */
 export async function enqueueHolds(act: Act, cases: readonly Case[]): Promise<void> {
   const eligible = cases.filter(({ input }) => input.ke === 'layak').map(({ perkara }) => perkara.perkara_id)
-  const affected = new Set((await findFamilyRefusals(act, eligible)).keys())
-  const regencies = eligible.length > 0 ? cases.map(({ perkara }) => perkara.kode_kabkota) : []
-  for (const kode_kabkota of new Set(regencies))
-    for (const perkara_id of await findHeldUsulan(act, kode_kabkota)) affected.add(perkara_id)
+  const affected = await findFamilyRefusals(act, eligible)
   const holding = cases.filter(
     ({ perkara, input }) =>
       affected.has(perkara.perkara_id) || ('alasan' in input && isFamilyReason(String(input.alasan))),
