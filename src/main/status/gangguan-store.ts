@@ -1,4 +1,5 @@
 import type pg from 'pg'
+import { requestKeepalive } from '../../platform/db/session-lock.ts'
 
 const WATCH_LOCK = 5_374_187
 /** A fault that returns within this time is the same one. */
@@ -6,6 +7,7 @@ const IS_CURRENT = `terlihat between now() - interval '1 hour' and now()`
 
 /** False while another process is looking. The turn ends with the connection. */
 export async function takeTurn(client: pg.Client): Promise<boolean> {
+  await requestKeepalive(client)
   const { rows } = await client.query<{ is_ours: boolean }>('select pg_try_advisory_lock($1) as is_ours', [
     WATCH_LOCK,
   ])

@@ -1,4 +1,5 @@
 import pg from 'pg'
+import { requestKeepalive } from '../../platform/db/session-lock.ts'
 
 /** Advisory locks: this number, and a hash of the name under which a process takes jobs. */
 export const WORK_LOCK = 5_374_106
@@ -70,6 +71,7 @@ export class Presence {
       this.#missing = []
       this.#plan(AGAIN_MS)
     })
+    await requestKeepalive(client)
     await client.query('select pg_advisory_lock($1, hashtext($2))', [WORK_LOCK, this.#name])
     return client
   }

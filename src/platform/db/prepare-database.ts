@@ -13,6 +13,7 @@ import { installJobs } from './jobs/install-jobs.ts'
 import { type Migration, migrate } from './schema/migrate.ts'
 import { refuseFormat1 } from './schema/old-format.ts'
 import { ensureRoles, nameRoles, type Role, type RolePasswords, rolePrefix, ROLES } from './schema/roles.ts'
+import { withStartLock } from './session-lock.ts'
 
 export interface PrepareOptions {
   /** URL of a role that may create roles and databases, or of the database's owner when the roles already exist. */
@@ -70,12 +71,12 @@ export async function prepareEmpty(options: EmptyOptions): Promise<RoleUrls> {
     }
     await requireToday(admin, options)
     // Processes that start at the same time take turns: in PostgreSQL, concurrent grants on one object fail.
-    await admin.query('select pg_advisory_lock($1)', [PREPARE_LOCK])
-    const passwords = await ensureRoles(admin, options.keyDir, prefix)
-    await ensureDatabase(admin, options.adminUrl, options.database, prefix)
-    await prepareCluster(urlInDatabase(options.adminUrl, options.database), passwords, prefix)
-    await admin.query('select pg_advisory_unlock($1)', [PREPARE_LOCK])
-    return roleUrls((role) => roleUrl(options.adminUrl, role, passwords[role], options.database, prefix))
+    return await withStartLock(admin, PREPARE_LOCK, async () => {
+      const passwords = await ensureRoles(admin, options.keyDir, prefix)
+      await ensureDatabase(admin, options.adminUrl, options.database, prefix)
+      await prepareCluster(urlInDatabase(options.adminUrl, options.database), passwords, prefix)
+      return roleUrls((role) => roleUrl(options.adminUrl, role, passwords[role], options.database, prefix))
+    })
   } finally {
     await admin.end()
   }

@@ -1,5 +1,6 @@
 import type pg from 'pg'
 import { nameRoles } from '../schema/roles.ts'
+import { withStartLock } from '../session-lock.ts'
 
 const INSTALL_LOCK = 5_374_105
 const TABLES = ['_private_jobs', '_private_tasks', '_private_job_queues', '_private_known_crontabs']
@@ -11,8 +12,7 @@ const TABLES = ['_private_jobs', '_private_tasks', '_private_job_queues', '_priv
 export async function installJobs(owner: pg.Client, connectionString: string, prefix: string): Promise<void> {
   // Imported here because commands that open no database should not wait for it.
   const { Logger, runMigrations } = await import('graphile-worker')
-  await owner.query('select pg_advisory_lock($1)', [INSTALL_LOCK])
-  try {
+  await withStartLock(owner, INSTALL_LOCK, async () => {
     await runMigrations({ connectionString, maxPoolSize: 1, logger: new Logger(() => () => {}) })
     const { rows } = await owner.query<{ jumlah: number }>(
       `select count(*)::int as jumlah from pg_policies
@@ -20,9 +20,7 @@ export async function installJobs(owner: pg.Client, connectionString: string, pr
       [TABLES],
     )
     if (rows[0]?.jumlah !== TABLES.length) await owner.query(nameRoles(grants(), prefix))
-  } finally {
-    await owner.query('select pg_advisory_unlock($1)', [INSTALL_LOCK])
-  }
+  })
 }
 
 // graphile-worker enables row-level security without any policy, so only the owner would see rows.

@@ -6,6 +6,8 @@ import { after, before, test } from 'node:test'
 import pg from 'pg'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { LaunchProblem } from '../launch-problem.ts'
+import { withClient } from '../prepare-database.ts'
+import { withStartLock } from '../session-lock.ts'
 import { type Migration, migrate, readMigrations } from './migrate.ts'
 
 let testDb: TestDatabase
@@ -30,6 +32,14 @@ test('two processes that start at the same time apply each migration once', asyn
   const applied = await Promise.all([migrate(testDb.owner, list), migrate(second, list)])
   assert.deepEqual(applied.flat(), ['9001-a', '9002-b'])
   assert.deepEqual(await migrate(testDb.owner, list), [])
+})
+
+test('a process that goes silent in its turn does not keep another from starting', async () => {
+  const started: string[] = []
+  const startOther = () => withStartLock(second, 1, async () => started.push('other'))
+  await withClient(testDb.url('setara_migrasi'), (lost) => withStartLock(lost, 1, startOther, 50))
+  assert.deepEqual(started, ['other'])
+  assert.deepEqual((await second.query('show idle_session_timeout')).rows, [{ idle_session_timeout: '0' }])
 })
 
 test('a failed migration is rolled back completely, and earlier ones stay', async () => {

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import type pg from 'pg'
 import { LaunchProblem } from '../launch-problem.ts'
 import { nameRoles } from './roles.ts'
+import { withStartLock } from '../session-lock.ts'
 import { splitSql } from '../statements/split-sql.ts'
 
 export interface Migration {
@@ -54,8 +55,7 @@ export async function migrate(
   migrations: readonly Migration[],
   prefix = 'setara',
 ): Promise<string[]> {
-  await owner.query('select pg_advisory_lock($1)', [MIGRATION_LOCK])
-  try {
+  return withStartLock(owner, MIGRATION_LOCK, async () => {
     await owner.query(`create table if not exists migrasi (
       nama text primary key, sidik text not null, diterapkan_at timestamptz not null default now())`)
     // Other roles may read the names, to check whether the database has all migrations that the program needs.
@@ -67,9 +67,7 @@ export async function migrate(
     const fresh = migrations.filter((migration) => !isApplied(migration, applied))
     for (const migration of fresh) await apply(owner, { ...migration, sql: nameRoles(migration.sql, prefix) })
     return fresh.map((migration) => migration.nama)
-  } finally {
-    await owner.query('select pg_advisory_unlock($1)', [MIGRATION_LOCK])
-  }
+  })
 }
 
 /** Is this the migration that a register has applied under that checksum? */
