@@ -55,6 +55,8 @@ export function createApp(deps: AppDeps): FastifyInstance {
     trustProxy: deps.proxies > 0 && ((_address, hop) => hop < deps.proxies),
     frameworkErrors: answerBadAddress,
     return503OnClosing: true,
+    // A start asks the database, which has its own limits: its silence is no fault of the program.
+    pluginTimeout: 0,
   }).withTypeProvider<TypeBoxTypeProvider>()
   app.setValidatorCompiler(compileOnFirstUse)
   app.decorate('isDemo', deps.isDemo)
