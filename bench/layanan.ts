@@ -96,6 +96,6 @@ export class Layanan {
       this.#main.kill()
       await once(this.#main, 'exit')
     }
-    rmSync(this.#place, { recursive: true })
+    rmSync(this.#place, { recursive: true, force: true })
   }
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { createRecoveryKey } from '../src/platform/cadangan/recovery-key.ts'
 import { writeRecipient } from '../src/platform/cadangan/run-cadangan.ts'
+import { findPort } from '../src/platform/db/embedded/embedded-process.ts'
 import { remove } from '../test/support/cluster.ts'
 import { RELEASES, unpackVersion } from '../test/support/repository/release.ts'
 import { type Busy, freshHome, type Outcome, type Prepare, PROPOSALS, underLoad } from './beban.ts'
@@ -28,7 +29,7 @@ export async function upgrade(jumlah = USUAL): Promise<BenchRow[]> {
     symlinkSync(old, link)
     return await underLoad(
       home,
-      {},
+      { SETARA_PG_PORT: String(await findPort(0)) },
       (env) => running.push(new Layanan(['server', '--pekerja'], env, link)),
       async (busy) => {
         const [site] = running
@@ -59,6 +60,7 @@ export async function upgrade(jumlah = USUAL): Promise<BenchRow[]> {
       { title: 'Faults: upgrade', jumlah, usual: USUAL, fill: await findPrepare(old) },
     )
   } finally {
+    for (const site of running) await site.stop()
     await remove(home)
     rmSync(place, { recursive: true, force: true })
   }
