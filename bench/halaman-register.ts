@@ -149,7 +149,8 @@ async function appointOfficers({ app, whole }: Site): Promise<Stage> {
 }
 
 async function propose({ team }: Stage, keluarga: number, seed: number): Promise<void> {
-  const file = createUsulanFile(generatePopulation({ kode_kabkota: REGENCY, keluarga, seed }), { seed })
+  const people = generatePopulation({ kode_kabkota: REGENCY, keluarga, seed, lastSerial: seed * 100 })
+  const file = createUsulanFile(people, { seed })
   await team.operator.importFile(`usulan-${seed}.csv`, Buffer.from(file))
 }
 

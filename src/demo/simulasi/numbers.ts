@@ -11,6 +11,12 @@ export class Issuer {
   readonly #nik = new Uint16Array(SLOTS)
   readonly #no_kk = new Uint16Array(SLOTS)
 
+  constructor(lastSerial = 0) {
+    if (lastSerial === 0) return
+    this.#nik.fill(lastSerial)
+    this.#no_kk.fill(lastSerial)
+  }
+
   /** `tanggal` (YYYY-MM-DD) is the birth date, `kecamatan` the place of issue. For women, 40 is added to the day. */
   nik(kecamatan: string, tanggal: string, jenis_kelamin: 'L' | 'P'): string {
     const day = Number(tanggal.slice(8)) + (jenis_kelamin === 'P' ? 40 : 0)

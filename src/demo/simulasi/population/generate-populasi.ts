@@ -24,6 +24,8 @@ export interface PopulationOptions {
   seed: number
   /** Ages are completed years on this day; the default is 2026-11-01. */
   pada?: string
+  /** Serials of NIKs and cards start above this, so that two populations of one regency share no number. */
+  lastSerial?: number
 }
 
 interface Production {
@@ -41,11 +43,11 @@ interface Production {
  * * /. No real people. Throws RangeError for a code that is not a current regency.
  */
 export function* generatePopulation(options: PopulationOptions): Generator<SyntheticKeluarga> {
-  const all = { pada: '2026-11-01', ...options }
+  const all = { pada: '2026-11-01', lastSerial: 0, ...options }
   const production: Production = {
     options: all,
     tempat: createPlaces(all.kode_kabkota, all.seed),
-    issuer: new Issuer(),
+    issuer: new Issuer(all.lastSerial),
     pyramid: new Pyramid(),
     calon_ganda: [],
   }
