@@ -7223,6 +7223,16 @@ create table pesan_terkirim (
 create policy pekerja on pesan_terkirim to setara_pekerja using true;
 grant insert, select on pesan_terkirim to setara_pekerja;
 
+create table pasangan_ragu (
+  ditahan_id uuid not null,
+  dikenal_id uuid not null,
+  kode_kabkota text not null,
+  primary key (ditahan_id, dikenal_id, kode_kabkota)
+);
+create index pasangan_ragu_dikenal on pasangan_ragu (kode_kabkota, dikenal_id);
+create policy lingkup on pasangan_ragu using dalam_lingkup(kode_kabkota, null);
+grant insert, select on pasangan_ragu to setara_nasional, setara_pekerja, setara_petugas;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

@@ -84,7 +84,7 @@ export async function judgeNames(
     [...people.values()].map((one) => one.individu_id),
   )
   const taken = await findTaken(act, state, { mulai_tahap, sampai_tahap: LAST_ROUND })
-  const unjudged = await findUnjudged(act, anggaran)
+  const unjudged = await findUnjudged(act, anggaran, [...people.values()])
   const again = new Map(draft.map((one) => [one.nama_id, one]))
   return wanted.map((one, at) => {
     const nama_id = uuidFrom(sent.peristiwa_id, String(at))

@@ -51,7 +51,7 @@ export const changePenerima = defineOfficeAct('anggaran', 'changePenerima', {
         field,
         person?.status_hidup === 'meninggal' ? 'galat.calon_meninggal' : 'galat.calon_tidak_ada',
       )
-    if ((await findUnjudged(act, anggaran)).has(person.individu_id)) throw refuse(field, 'galat.calon_ganda')
+    if ((await findUnjudged(act, anggaran, [person])).size > 0) throw refuse(field, 'galat.calon_ganda')
     await getSubjectKey(act, person.individu_id)
     const isSame = person.individu_id === old.individu_id
     const payee = isSame ? { ...person, keluarga_id: old.keluarga_id } : person

@@ -62,7 +62,7 @@ export async function findDoubts(
   if (people.length === 0) return new Map()
   const judged = await askRules(act, anggaran, people)
   const aid = await findOtherAid(act, anggaran, people)
-  const unjudged = await findUnjudged(act, anggaran)
+  const unjudged = await findUnjudged(act, anggaran, people)
   const families = people.map((one) => one.keluarga_id)
   const listedIds = new Set(listed.map((one) => one.individu_id))
   const members = await findResidents(

@@ -88,7 +88,12 @@ export async function findSealed(act: Act, { kode_kabkota }: Anggaran): Promise<
   return new Set(rows.map(({ individu_id }) => individu_id))
 }
 
-/** Who can't be named until a verifier has judged their pair. Its other record may be outside the village. */
-export function findUnjudged(act: Act, { kode_kabkota }: Anggaran): Promise<Set<string>> {
-  return withScope(act, SCOPE.decrees, () => findHeldRecords(act, kode_kabkota))
+/** Who of these can't be named until a verifier has judged their pair. Its other record may be outside the village. */
+export function findUnjudged(
+  act: Act,
+  { kode_kabkota }: Anggaran,
+  people: readonly Resident[],
+): Promise<Set<string>> {
+  const ids = people.map((one) => one.individu_id)
+  return withScope(act, SCOPE.decrees, () => findHeldRecords(act, kode_kabkota, ids))
 }

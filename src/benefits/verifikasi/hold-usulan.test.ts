@@ -21,6 +21,7 @@ import { runFreeze } from '../pengesahan/pengesahan-jobs.ts'
 import { runHolds } from './hold-usulan.ts'
 import { findFamilyRefusals } from './family-refusals.ts'
 import { confirmTidakLayak, verifyUsulan } from './verify-usulan.ts'
+import { assertGuard, DENIED, direct, grant } from '../../../test/guards/guard.ts'
 import { decreeFor } from '../../../test/support/aid/anggaran.ts'
 import { createPasangan, mergePasangan } from '../../../test/support/records/pasangan.ts'
 import { findAkar } from '../../core/penduduk/merged-store.ts'
@@ -151,13 +152,12 @@ async function runPairJobs(): Promise<void> {
     await pairSecondHolders({ ...regency.setara, openModel: openModelIndividu }, actor('sistem'), payload)
 }
 
-/** A program's file with one proposal. */
+/** A program's file with one proposal, while no worker runs. */
 async function importRow(nama = '', nik = ''): Promise<Member> {
   const deps = { ...regency.setara, wilayah: loadWilayah(), files: createImporFiles(regency.setara.db) }
   const chunks = Readable.from([Buffer.from(`nama_lengkap,nik,kode_desa\n${nama},${nik},${DESA}\n`)])
   const impor = await runImpor(deps, actor('rina'), { chunks, nama_berkas: 'usulan.csv' })
   assert.deepEqual([impor.tahap, impor.jumlah_tersimpan], ['selesai', 1])
-  await runPairJobs()
   const ids = idsOf(impor.sidik_bi, 2)
   await advanceCase(regency, ids.perkara_id, 'layak')
   return ids
@@ -174,6 +174,7 @@ for (const [putusan, [nama, nik, ...written]] of Object.entries(DOUBTED))
     const decree = (): Promise<unknown> =>
       decreeFor(regency, 'rina', [twin], { nama_program: `Bantuan ${putusan}` })
     await assert.rejects(decree, (error) => JSON.stringify(error).includes('calon_ganda'))
+    await runPairJobs()
     const page = await ask('budi', 'GET', `/petugas/kasus/${twin.perkara_id}`)
     assert.match(wordsOf(page), /Usulan ini tidak bisa disahkan sebelum diputuskan/)
     const [, pasangan_id] = /telaah\/([\da-f-]{36})/.exec(page.body) ?? []
@@ -189,9 +190,6 @@ for (const [putusan, [nama, nik, ...written]] of Object.entries(DOUBTED))
     assert.deepEqual(await judge('budi', putusan === 'sama' ? 'sama' : 'ragu'), [HELD])
     assert.deepEqual(await judge('sri', putusan), ['lolos_daerah'])
     await decree()
-    await assert.rejects(testDb.owner.query('update pasangan set ditahan_id = $1', [karto.individu_id]), {
-      message: /check constraint "pasangan_ditahan/,
-    })
   })
 
 test('such a proposal stays held when the known record is merged into a third', async () => {
@@ -203,8 +201,14 @@ test('such a proposal stays held when the known record is merged into a third', 
   const twin = await importRow('Yu Tum', '3201015110607345')
   await mergePasangan(regency, await createPasangan(regency, third.individu_id, known.individu_id))
   assert.equal(await act(regency, 'budi', (own) => findAkar(own, known.individu_id)), third.individu_id)
+  assert.deepEqual(await tryFreeze(twin), ['layak'])
   await runPairJobs()
   assert.deepEqual(await tryFreeze(twin), ['layak'])
+})
+
+test('an officer cannot lift a hold in SQL', async () => {
+  const lift = (): Promise<unknown> => direct(testDb, actor('budi'), [['delete from pasangan_ragu']])
+  await assertGuard(testDb, lift, DENIED, grant('delete', 'pasangan_ragu', 'setara_petugas'))
 })
 
 test('the automatic freeze leaves a held family out too', async () => {

@@ -22,7 +22,7 @@ export async function lookGanda(act: Act, { individu_id, kode_kabkota }: Perkara
     say('lihat_ganda.catatan_ke', { nomor: n + 1 }),
     { text: say('lihat_ganda.bandingkan'), href: `/petugas/telaah/${pasangan_id}` },
   ])
-  if ((await findHeldRecords(act, kode_kabkota)).has(individu_id ?? ''))
+  if (individu_id && (await findHeldRecords(act, kode_kabkota, [individu_id])).size > 0)
     links.push([say('lihat_verifikasi.berikutnya'), say('lihat_ganda.ditahan')])
   return [{ title: say('lihat_ganda.mungkin_sudah_tercatat'), rows: links }]
 }

@@ -43,8 +43,8 @@ export async function mergeIndividu(
     kode_kabkota,
   }
   await insertRows(act.tx, 'penggabungan', [row])
-  await pointIndividu(act, lebur, { penggabungan_id, digabung_ke: individu_id_tujuan })
   await passHolds(act, lebur, individu_id_tujuan)
+  await pointIndividu(act, lebur, { penggabungan_id, digabung_ke: individu_id_tujuan })
   await enqueuePassing(act, kode_kabkota)
   await recordBoth(act, pasangan, 'individu.merge', { penggabungan_id, individu_id_tujuan })
 }

@@ -6,8 +6,8 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { anomaliOf, enqueueKlaim } from '../../intake/usulan/record-nik-elsewhere.ts'
 import type { GandaDeps } from './find-ganda.ts'
-import { putPasangan, rowOf } from './pasangan-store.ts'
-import { type Both, weighPasangan } from './weigh-pasangan.ts'
+import { putPasangan } from './pasangan-store.ts'
+import { pairOf, weighPasangan } from './weigh-pasangan.ts'
 
 const Holders = Type.Object({ individu: Type.String({ minLength: 36 }) })
 const Hidden = Type.Object({
@@ -33,10 +33,10 @@ interface Holder {
  */
 export async function pairSecondHolders(deps: GandaDeps, sistem: Actor, isi: unknown): Promise<void> {
   if (Value.Check(Doubted, isi))
-    return runAct(deps, { ...sistem, kabkota: isi.kode_kabkota }, (act) => holdDoubted(act, deps, isi))
+    return runAct(deps, { ...sistem, kabkota: isi.kode_kabkota }, (act) => weighDoubted(act, deps, isi))
   if (Value.Check(Hidden, isi)) {
     const { individu: individu_id, dilindungi: pemilik_id, kode_kabkota } = isi
-    const pair: Both = { ...pairOf({ individu_id, pemilik_id, kode_kabkota }), asal: 'ganda' }
+    const pair = pairOf('ganda', { individu_id, pemilik_id, kode_kabkota })
     return runAct(deps, { ...sistem, kabkota: kode_kabkota }, async (act) =>
       putPasangan(act, await weighPasangan(act, deps.openModel(), [pair])),
     )
@@ -45,9 +45,8 @@ export async function pairSecondHolders(deps: GandaDeps, sistem: Actor, isi: unk
   const holders = await runAct(deps, sistem, (act) => findOwners(act, ids))
   for (const [kabkota, own] of Map.groupBy(holders, ({ kode_kabkota }) => kode_kabkota))
     await runAct(deps, { ...sistem, kabkota }, async (act) => {
-      const near = own.filter((one) => one.kode_kabkota_pemilik === kabkota)
-      if (near.length > 0)
-        await putPasangan(act, await weighPasangan(act, deps.openModel(), near.map(pairOf)))
+      const near = own.filter((one) => one.kode_kabkota_pemilik === kabkota).map((one) => pairOf('nik', one))
+      if (near.length > 0) await putPasangan(act, await weighPasangan(act, deps.openModel(), near))
       await markCases(act, kabkota, own)
       const back = own.filter(({ hasMoved }) => hasMoved)
       await enqueueKlaim(
@@ -57,30 +56,21 @@ export async function pairSecondHolders(deps: GandaDeps, sistem: Actor, isi: unk
     })
 }
 
-async function holdDoubted(
+async function weighDoubted(
   act: Act,
   deps: GandaDeps,
   { diragukan, kode_kabkota }: Static<typeof Doubted>,
 ): Promise<void> {
-  const ids = diragukan.split(',').map((pair) => pair.split('/'))
-  const held = new Set(ids.map(([individu_id]) => individu_id))
-  const pairs = ids.map(
-    ([individu_id = '', pemilik_id = '']): Both => ({
-      ...pairOf({ individu_id, pemilik_id, kode_kabkota }),
-      asal: 'ganda',
-    }),
+  const doubts = diragukan.split(',').map((pair) => {
+    const [ditahan_id = '', dikenal_id = ''] = pair.split('/')
+    return { ditahan_id, dikenal_id, kode_kabkota }
+  })
+  // a job from before that table has no rows in it
+  await insertRows(act.tx, 'pasangan_ragu', doubts, sql`do nothing`)
+  const pairs = doubts.map(({ ditahan_id: individu_id, dikenal_id: pemilik_id }) =>
+    pairOf('ganda', { individu_id, pemilik_id, kode_kabkota }),
   )
-  const rows = (await weighPasangan(act, deps.openModel(), pairs)).map((one) => ({
-    ...rowOf(one),
-    ditahan_id: held.has(one.individu_id) ? one.individu_id : one.individu_id_lain,
-  }))
-  // the nightly search may have come first
-  await insertRows(
-    act.tx,
-    'pasangan',
-    rows,
-    sql`(individu_id, individu_id_lain, kode_kabkota) do update set ditahan_id = excluded.ditahan_id`,
-  )
+  await putPasangan(act, await weighPasangan(act, deps.openModel(), pairs))
 }
 
 /** Two statements, because the claims are not stored by regency. */
@@ -108,15 +98,6 @@ async function findOwners({ tx }: Act, ids: readonly string[]): Promise<Holder[]
       hasMoved: owner.segel !== FOR_TEAM && owner.kode_kabkota !== kode_kabkota,
     }
   })
-}
-
-function pairOf({
-  individu_id: one,
-  pemilik_id: other,
-  kode_kabkota,
-}: Pick<Holder, 'individu_id' | 'pemilik_id' | 'kode_kabkota'>): Both {
-  const [individu_id, individu_id_lain] = one < other ? [one, other] : [other, one]
-  return { individu_id, individu_id_lain, asal: 'nik', kode_kabkota, kode_kabkota_lain: null }
 }
 
 /** The level at which only the case team reads a row (platform/db/protection.ts). */

@@ -38,3 +38,16 @@ export async function weighPasangan(
     return [{ ...berdua, pasangan_id, bobot: nilai.bits, taraf, model: padan.nama, isHeavy: nilai.padan }]
   })
 }
+
+/** A new record and that of the person who it may be, in one regency. */
+export function pairOf(
+  asal: Both['asal'],
+  {
+    individu_id: one,
+    pemilik_id: other,
+    kode_kabkota,
+  }: { individu_id: string; pemilik_id: string; kode_kabkota: string },
+): Both {
+  const [individu_id, individu_id_lain] = one < other ? [one, other] : [other, one]
+  return { individu_id, individu_id_lain, asal, kode_kabkota, kode_kabkota_lain: null }
+}

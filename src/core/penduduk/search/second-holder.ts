@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import { IS_PUBLIC_FORM } from '../../../platform/db/protection.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
@@ -21,13 +22,14 @@ export async function pairWithHidden(
   await enqueue(tx, { nama: SECOND_HOLDER_JOB, isi, key: uuidFrom(isi.individu, isi.dilindungi) })
 }
 
-/** Puts new records before the verifiers, each beside somebody who it may be. Their aid waits for the judgement. */
+/** Puts new records before the verifiers, each beside somebody who it may be. From now on their aid waits for the judgement. */
 export async function pairDoubted(
   { tx }: Pick<Act, 'tx'>,
-  pairs: readonly { individu_id: string; dikenal_id: string; kode_kabkota: string }[],
+  pairs: readonly { ditahan_id: string; dikenal_id: string; kode_kabkota: string }[],
 ): Promise<void> {
   for (const [kode_kabkota, own] of Map.groupBy(pairs, (one) => one.kode_kabkota)) {
-    const diragukan = own.map(({ individu_id, dikenal_id }) => `${individu_id}/${dikenal_id}`).join()
+    await insertRows(tx, 'pasangan_ragu', own, sql`do nothing`)
+    const diragukan = own.map(({ ditahan_id, dikenal_id }) => `${ditahan_id}/${dikenal_id}`).join()
     await enqueue(tx, { nama: SECOND_HOLDER_JOB, isi: { diragukan, kode_kabkota }, key: uuidFrom(diragukan) })
   }
 }

@@ -65,7 +65,7 @@ export async function storeBatch(
     act,
     fresh.flatMap(({ simpan, individu_id }) =>
       (doubted.get(simpan) ?? []).map(({ individu_id: dikenal_id, kode_kabkota }) => ({
-        individu_id,
+        ditahan_id: individu_id,
         dikenal_id,
         kode_kabkota,
       })),

@@ -1661,6 +1661,11 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     ditahan_id: 'uuid',
   },
+  pasangan_ragu: {
+    ditahan_id: 'uuid',
+    dikenal_id: 'uuid',
+    kode_kabkota: 'text',
+  },
   pbi: {
     perkara_id: 'uuid',
     perubahan: 'text',
