@@ -59,7 +59,7 @@ export async function saveCompared(
   await insertBeda(act, impor, list, null)
 }
 
-/** For the head, who can't read the file: its new people. Where most are new, only those that its sender was shown. */
+/** For the head, who can't read the file: its new people and their aid. Where most are new, only those that its sender was shown. */
 export async function saveNew(
   act: Act,
   placed: readonly Placed[],
@@ -74,7 +74,10 @@ export async function saveNew(
       const menjadi = { kode_desa, program: readPrograms(cells, extra) }
       return { baris, hal: 'baru', person: { individu_id, keluarga_id, kode_desa }, semula: {}, menjadi }
     })
-  await insertBeda(act, impor, list, null)
+  const aid = list.flatMap(({ menjadi: { program = [] }, ...one }): Beda[] =>
+    program.length > 0 ? [{ ...one, hal: 'bantuan', menjadi: { program } }] : [],
+  )
+  await insertBeda(act, impor, [...list, ...aid], null)
 }
 
 /** Makes work of what storing these rows has left open. It takes the place of what older files said about the same. */

@@ -26,6 +26,8 @@ import {
 import { moveAway } from '../../../../test/support/twin/people.ts'
 import { csvLine } from '../../../platform/lib/formats/csv/csv-write.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
+import { runGanda } from '../../../records/ganda/ganda-jobs.ts'
+import { openModelIndividu } from '../../../records/linkage/model-individu.ts'
 import { DESIL_JOB, runDesil } from '../../../records/individu/ranking/copy-desil.ts'
 import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
 import { eraseUnrecorded } from '../../../records/individu/files/erase-files.ts'
@@ -263,6 +265,10 @@ test('a divorced woman’s aid and decile wait for a verifier and the head, neve
   await post('agus', 'impor/takeBackRegister', { impor_id, sebab_ditarik: 'Berkas yang keliru.' })
   await secondTakeBack(office, impor_id)
   await drain()
+  assert.match(
+    textOf((await office('budi', 'GET', '/petugas/beda')).body),
+    new RegExp(`Wartini Harja Nomor KK: ${hers.no_kk} .* seperti semula .Nomor KK: ${wife.no_kk}`),
+  )
   await decide(impor_id)
   await confirmChanges(regency)
   assert.deepEqual(await exported(wife.kode_desa), before)
@@ -434,6 +440,46 @@ test('the head sees a file’s new recipients, and a village learns nothing abou
     await page(await send([{ ...row, disabilitas: 'tidak' }], { tujuan: 'usulan' }, 'rina'), 'rina'),
     /Berubah 0/,
   )
+})
+
+test('sender and head read the same about whose aid changes, for known and new people', async () => {
+  const [head] = await settle()
+  const { kode_desa = '', no_kk = '' } = head
+  const impor_id = await send([
+    { ...head, bpnt: 'ya' },
+    { ...person(4, 'Anyar', { kode_desa, no_kk }), pkh: 'ya' },
+  ])
+  const aidOf = (text: string): string => /bisa berubah Siapa (.*?) Baru Siapa/.exec(text)?.[1] ?? ''
+  const shown = aidOf(await page(impor_id))
+  assert.match(shown, /Sukirno Harja .*BPNT.* Nayla Anyar .*PKH.*dibayarkan kepada kepala keluarga/)
+  await post('agus', 'impor/approveImpor', { impor_id })
+  assert.equal(aidOf(await page(`${impor_id}/beda`, 'hendra')), shown)
+})
+
+test('a row without the whole NIK of a sealed child reaches the verifiers as a pair overnight, and her namesake does not', async () => {
+  const row = person(2, 'Terlindung', { kode_desa: villages.pop() ?? '', no_kk: newCard() })
+  await store([row])
+  const [{ individu_id = '' } = {}] = await read(
+    'select individu_id from individu where kode_desa = $1',
+    row.kode_desa,
+  )
+  await act(regency, 'budi', (own) =>
+    sealIndividu(own, { individu_id, sumber: 'petugas', tanggal_sumber: '2026-11-10' }),
+  )
+  await store([
+    { ...row, nik: mask(row.nik) },
+    { ...only(row, 'tanggal_lahir'), nama_lengkap: 'Wartini Terlindong' },
+    { ...only(row), kode_desa: villages.pop() ?? '', tanggal_lahir: '1961-08-17' },
+  ])
+  const night = { kode_kabkota: '3201', malam: '2026-11-11' }
+  await runGanda({ ...deps, openModel: openModelIndividu }, actor('sistem'), night)
+  const paired = await read(
+    `select i.nama_lengkap from pasangan p
+     join individu i on i.individu_id in (p.individu_id, p.individu_id_lain) and i.kode_kabkota = p.kode_kabkota
+     where $1 in (p.individu_id, p.individu_id_lain) and i.individu_id <> $1 order by 1`,
+    individu_id,
+  )
+  assert.deepEqual(paired, [{ nama_lengkap: 'Wartini Terlindong' }, { nama_lengkap: 'Wartini Terlindung' }])
 })
 
 const mistype = (number = '', at = 15): string =>

@@ -8,7 +8,7 @@ import { readExamples } from '../findings.ts'
 import { readPrograms } from '../register/aid.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { type Impor, isChecked, isOpen } from '../store/impor-store.ts'
-import { type FileDifferences, type Line, readDifferences } from './read-differences.ts'
+import { type FileDifferences, formatAidEffect, type Line, readDifferences } from './read-differences.ts'
 import { formatValues } from './tell-beda.ts'
 
 /** The differences for whoever may read the file: until it is stored, also its first rows about nobody in the register. */
@@ -27,15 +27,14 @@ export async function openDifferences(run: ImporRun, impor: Impor): Promise<File
         (one) => row.cells[row.header[one]] || null,
       )
       const who = [say('beda.baris', { baris: tellRow(account, baris) }), nama].filter(Boolean).join(': ')
+      const program = readPrograms(row.cells, row.extra)
       const after = formatValues(
-        kind === 'bantuan'
-          ? { program: readPrograms(row.cells, row.extra) }
-          : { nik: nik ?? null, no_kk: no_kk ?? null },
+        kind === 'bantuan' ? { program } : { nik: nik ?? null, no_kk: no_kk ?? null },
       )
+      const effect = kind === 'bantuan' ? formatAidEffect(program) : say(`beda.akibat.${kind}`)
       const child = lines.find((one) => one.kind === kind && one.baris === baris)
       if (child) Object.assign(child, { who, after })
-      else
-        lines.push({ kind, baris, who, before: say('belum_ada'), after, effect: say(`beda.akibat.${kind}`) })
+      else lines.push({ kind, baris, who, before: say('belum_ada'), after, effect })
     }
   return { ...known, lines: lines.sort((a, b) => a.baris - b.baris) }
 }

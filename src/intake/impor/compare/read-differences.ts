@@ -114,11 +114,16 @@ function formatEffect({ actor }: Act, one: StoredBeda, { tahap, tujuan, impor_id
   }
   if (hal === 'bantuan' && (menjadi.status || 'hubungan_keluarga' in menjadi))
     return say('beda.akibat.bantuan_ikut')
-  if (hal === 'bantuan' && menjadi.program?.some(isFamilyAid))
-    return `${say('beda.akibat.bantuan')} ${say('beda.dibayar')}`
+  if (hal === 'bantuan') return formatAidEffect(menjadi.program ?? [])
   if (!isWork(hal)) return say(`beda.akibat.${hal}`, { nama: one.nama_lengkap ?? '' })
   if (one.tenggat !== null && !isOpen)
     return say(one.pengganti_id ? 'beda.hasil.diganti' : 'beda.hasil.selesai')
   const state = say(isOpen ? 'beda.akibat.menunggu' : 'beda.akibat.tugas', { hal: say(`beda.hal.${hal}`) })
   return held ? `${state} ${say('beda.akibat.ditahan')}` : state
+}
+
+/** What storing does with the programmes that a row names. */
+export function formatAidEffect(program: readonly string[]): string {
+  const effect = say('beda.akibat.bantuan')
+  return program.some(isFamilyAid) ? `${effect} ${say('beda.dibayar')}` : effect
 }

@@ -122,19 +122,26 @@ async function describeEvents(act: Act, find: string): Promise<Described[]> {
         one.keluarga_id === first.keluarga_id && !rows.some((row) => row.individu_id === one.individu_id),
     )
     const source = [first.asal, formatTanggal(first.tanggal)].filter(Boolean).join(', ')
+    const semula = list((row) => formatValues(row.semula))
+    const said = list((row) => formatAfter(row, names))
+    // what waits to be undone is in the register by now; of a death, perhaps only its report
+    const applied = first.hal === 'meninggal' ? say('beda.hal.meninggal') : said
     return {
       first,
       who: rows.map((row) => row.nama_lengkap ?? say('catatan_bantuan.tanpa_nama')).join(', '),
-      before: list((row) => formatValues(row.semula)),
-      after: `${list((row) => formatAfter(row, names))} (${source})`,
-      effect: formatEffect(rows, others.length),
+      before: first.ditarik ? applied : semula,
+      after: `${said} (${source})`,
+      effect: first.ditarik ? formatUndoing(first, semula) : formatEffect(rows, others.length),
     }
   })
 }
 
+function formatUndoing({ hal }: StoredBeda, semula: string): string {
+  return hal === 'meninggal' ? say('beda.terap.batal_meninggal') : say('beda.terap.batal', { semula })
+}
+
 function formatEffect(rows: EventRows, jumlah: number): string {
-  const [{ hal, ditarik, semula, menjadi, bersama }] = rows
-  if (ditarik) return say(hal === 'meninggal' ? 'beda.terap.batal_meninggal' : 'beda.terap.batal')
+  const [{ hal, semula, menjadi, bersama }] = rows
   if (!APPLIED.some((one) => one === hal))
     return say('beda.terap.di_halaman', { hal: say([`beda.hal.${hal}`]) })
   const program = [...new Set(rows.flatMap(({ held }) => held?.program ?? []))]
