@@ -52,7 +52,7 @@ export async function askRules(
   return new Map(rows.map((row) => [row.id, row]))
 }
 
-/** What speaks against each of these people, by their id. It keeps nobody off a list. `listed`: all names that the list has. */
+/** What speaks against each of these people, by their id. Only an unjudged pair keeps them off a list. `listed`: all names that the list has. */
 export async function findDoubts(
   act: Act,
   anggaran: Anggaran,
