@@ -7,7 +7,6 @@ import {
   type DifferenceKind,
   type Differences,
 } from '../../../core/perkara/differences.ts'
-import type { Cell } from '../../../core/perkara/look.ts'
 import { tellRow } from '../account/account.ts'
 import { findAccount } from '../account/account-store.ts'
 import { openNames } from '../mend/tell-ralat.ts'
@@ -39,6 +38,8 @@ export interface Line extends Difference {
   baris: number
   hal?: Hal
   beda_id?: string
+  /** The reader can still say whom the row means. */
+  isAsked?: boolean
 }
 
 export interface FileDifferences extends Differences {
@@ -78,7 +79,10 @@ export async function readDifferences(
     const place = say('beda.baris', { baris: tellRow(account, baris) })
     const who = hal === 'anak' ? place : `${place}: ${menjadi.nama_lengkap ?? nama_lengkap}`
     const [before, after] = [formatValues(semula, kind === 'berubah' ? PRIVATE : []), formatAfter(one, names)]
-    return { kind, baris, hal, beda_id, who, before, after, effect: formatEffect(act, one, impor) }
+    const isAsked = mayAnswer(act, one, impor)
+    const text = formatEffect(one, impor)
+    const effect = isAsked ? { text, href: `/petugas/impor/answerImpor?impor_id=${impor_id}` } : text
+    return { kind, baris, hal, beda_id, who, before, after, effect, isAsked }
   })
   return { counts, lines, more }
 }
@@ -94,7 +98,12 @@ export function formatAfter(
   return [family, menjadi.hubungan_keluarga && formatValues(menjadi)].filter(Boolean).join(' · ')
 }
 
-function formatEffect({ actor }: Act, one: StoredBeda, { tahap, tujuan, impor_id }: Impor): Cell {
+function mayAnswer({ actor }: Act, one: StoredBeda, { tahap }: Impor): boolean {
+  if (one.hal !== 'ragu' || one.hasil || one.isMisread || one.ditarik || tahap === 'ditarik') return false
+  return (tahap === 'ditinjau' || one.isOpen) && actor.peran !== 'kepala_opd'
+}
+
+function formatEffect(one: StoredBeda, { tahap, tujuan }: Impor): string {
   const { hal, hasil, held, isOpen, menjadi } = one
   if (one.ditarik || tahap === 'ditarik')
     return say(
@@ -108,9 +117,7 @@ function formatEffect({ actor }: Act, one: StoredBeda, { tahap, tujuan, impor_id
   if (one.isMisread) return say('beda.akibat.salah_baca')
   if (hal === 'ragu') {
     const unanswered = one.isGone ? 'beda.akibat.ragu_pergi' : 'beda.akibat.ragu_usulan'
-    const text = say(tujuan === 'usulan' ? unanswered : 'beda.akibat.ragu')
-    const isAsked = (tahap === 'ditinjau' || isOpen) && actor.peran !== 'kepala_opd'
-    return isAsked ? { text, href: `/petugas/impor/answerImpor?impor_id=${impor_id}` } : text
+    return say(tujuan === 'usulan' ? unanswered : 'beda.akibat.ragu')
   }
   if (hal === 'bantuan' && (menjadi.status || 'hubungan_keluarga' in menjadi))
     return say('beda.akibat.bantuan_ikut')

@@ -20,8 +20,9 @@ import { findAstray } from '../lead-impor.ts'
 import type { Tarik } from '../take-back/tarik-store.ts'
 import { type TakeBack, TakeBackSection } from './take-back-section.tsx'
 import { countRefused, countsOf } from './tell-counts.ts'
-import { type Differences, lookDifferences } from '../../../core/perkara/differences.ts'
+import { lookDifferences } from '../../../core/perkara/differences.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
+import type { FileDifferences } from '../compare/read-differences.ts'
 
 export const IMPOR = '/petugas/impor'
 const TITLE = 'Impor daftar'
@@ -110,7 +111,7 @@ interface ImporProps {
   /** Its account, and the same in sentences; null before the check. */
   account: Account | null
   told: readonly string[]
-  differences: Differences
+  differences: FileDifferences
   /** The first families, while nothing is stored. */
   families: readonly Family[]
   /** This officer may correct the rows of the file. */
@@ -329,9 +330,8 @@ function ApproveText({ impor, account, differences, isForOther, mayOpenPeople: m
   const { impor_id, tujuan, terdaftar_sejak, jumlah } = impor
   const refused = countRefused(impor, account)
   const isProposed = tujuan === 'usulan'
-  // only an open question is a link; a register's can still be answered after storing
-  const isAsked =
-    isProposed && differences.lines.some(({ kind, effect }) => kind === 'ragu' && typeof effect !== 'string')
+  // a register's questions can still be answered after storing
+  const isAsked = isProposed && differences.lines.some((line) => line.isAsked)
   return (
     <InsetText>
       {refused > jumlah * MANY && (
