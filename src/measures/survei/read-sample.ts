@@ -1,6 +1,6 @@
 import { detectEncoding, type FileRecord, readCsv } from '../../platform/lib/formats/csv/csv-file.ts'
 import { CsvFault } from '../../platform/lib/formats/csv/csv-splitter.ts'
-import { isBlankRecord } from '../../platform/lib/formats/table/table-head.ts'
+import { isBlankRecord, findHead } from '../../platform/lib/formats/table/table-head.ts'
 import { type Ciri, type Question, QUESTIONS, READ_CIRI } from './ciri.ts'
 import { designOf, type SampleRow } from './estimate.ts'
 
@@ -26,8 +26,8 @@ export async function readSample(
   menurut: string | null,
 ): Promise<{ rows: FileRow[]; notes: string[] }> {
   const all = await readRecords(path)
-  const titles = all.findIndex(({ cells }) => countKnown(cells) > 1)
-  const [head, ...records] = all.slice(Math.max(0, titles))
+  const first = findHead(all, findColumn)?.baris ?? 0
+  const [head, ...records] = all.filter(({ baris }) => baris >= first)
   const headings = head?.cells.map((cell) => cell.trim()) ?? []
   const names = headings.map((one) => nameOf(one, headings))
   const split = menurut === null ? null : nameOf(menurut, headings)
@@ -79,8 +79,12 @@ function noteThousands(records: readonly FileRecord[], at: number): string[] {
   })
 }
 
+function findColumn(heading: string): string {
+  return COLUMNS.find((one) => one === nameOf(heading)) ?? ''
+}
+
 function countKnown(cells: readonly string[]): number {
-  return cells.filter((cell) => COLUMNS.includes(nameOf(cell))).length
+  return cells.filter(findColumn).length
 }
 
 /** The records that are not blank. */
