@@ -10,7 +10,7 @@ import {
 import { say } from '../../platform/lib/language.ts'
 import { formatTanggal } from '../../platform/lib/words/format.ts'
 import type { ChosenColumn } from '../../platform/lib/formats/table/table-reading.ts'
-import { askQuestion, type TableQuestion } from '../../platform/lib/formats/table/table-question.ts'
+import type { Question } from '../../platform/lib/formats/table/table-question.ts'
 import { readCell } from '../penduduk/cells/cell.ts'
 import type { FoundRow } from './table-gather.ts'
 import { UNREAD, listColumns } from './table-columns.ts'
@@ -126,16 +126,16 @@ function isAmbiguous(text: string): boolean {
 }
 
 /** For each column whose order is not known. Without an answer, a date that fits both is not read. */
-export function askOrders(chosen: Chosen): TableQuestion[] {
+export function askOrders(chosen: Chosen): Question[] {
   const { wanted, columns, answers } = chosen
   const pilihan = [UNREAD, ...ORDERS].map((nilai) => ({ nilai, label: say('tabel.urutan', { nilai }) }))
   const bawaan = answers['saring'] === 'tanya' ? null : UNREAD
-  return (wanted.dates ?? []).flatMap((name) => {
+  return (wanted.dates ?? []).flatMap((name): Question | [] => {
     const column = columns.find(({ sebagai }) => sebagai === name)
     const parameter = `semua.urutan.${name}`
     if (!column || (findOrder(chosen, name) !== null && !answers[parameter])) return []
     const teks = say('tabel.tanya.urutan', { judul: tellColumn(column) })
-    return askQuestion({ tentang: 'tanggal', parameter, teks, pilihan, bawaan }, answers)
+    return { tentang: 'tanggal', parameter, teks, pilihan, bawaan }
   })
 }
 

@@ -1,4 +1,4 @@
-import type { TableAnswers, TableQuestion } from '../../platform/lib/formats/table/table-question.ts'
+import type { TableAnswers, Question } from '../../platform/lib/formats/table/table-question.ts'
 import type { ChosenColumn, SeenColumn, Word } from '../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
@@ -32,7 +32,7 @@ export function chooseColumns<C extends string>(
 }
 
 /** Asks which of these columns has what the file needs. */
-export function askPlace(column: string, label: string, among: readonly ChosenColumn[]): TableQuestion {
+export function askPlace(column: string, label: string, among: readonly ChosenColumn[]): Question {
   return {
     tentang: 'kolom',
     parameter: `kolom.${column}`,
@@ -43,12 +43,11 @@ export function askPlace(column: string, label: string, among: readonly ChosenCo
       contoh: quoteColumn(one),
     })),
     bawaan: null,
-    jawaban: null,
   }
 }
 
 /** Asks what an unread column holds. */
-export function askMeaning(column: ChosenColumn, pilihan: TableQuestion['pilihan']): TableQuestion {
+export function askMeaning(column: ChosenColumn, pilihan: Question['pilihan']): Question {
   return {
     tentang: 'kolom',
     parameter: `kolom.${column.place}`,
@@ -56,7 +55,6 @@ export function askMeaning(column: ChosenColumn, pilihan: TableQuestion['pilihan
     contoh: quoteColumn(column),
     pilihan,
     bawaan: null,
-    jawaban: null,
   }
 }
 

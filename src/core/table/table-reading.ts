@@ -9,6 +9,7 @@ import {
   askQuestion,
   type TableAnswers,
   type TableQuestion,
+  type Question,
 } from '../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
 import type {
@@ -77,7 +78,7 @@ export interface ReadColumn<C extends string = string> extends ChosenColumn<C> {
 }
 
 /** In the order of the page, after the questions about sheets. */
-const ASKERS: readonly ((chosen: Chosen) => TableQuestion[])[] = [
+const ASKERS: readonly ((chosen: Chosen) => Question[])[] = [
   askColumns,
   askLacking,
   askSections,
@@ -113,7 +114,8 @@ export function chooseReading<C extends string>(
     return { ...column, guessed, doubts, codes, isKnown: known.length > 0 }
   })
   const chosen = { wanted, survey, sheets, columns, answers }
-  const questions = [...askKind(chosen), ...aboutSheets, ...ASKERS.flatMap((ask) => ask(chosen))]
+  const asked = [...askKind(chosen), ...aboutSheets, ...ASKERS.flatMap((ask) => ask(chosen))]
+  const questions = asked.map((one) => askQuestion(one, answers))
   const pinned = { ...chosen, answers: pin(chosen, questions) }
   for (const column of columns) column.note = tellEffect(column, column.sebagai, pinned)
   const choices = listColumns(wanted).map((nilai) => ({ nilai, label: sayColumn(wanted, nilai) }))
@@ -128,17 +130,16 @@ export function findOtherKind({ wanted, sheets, columns }: Chosen): ListKind | n
 }
 
 /** Only a page asks. It shows the way to the other form too. */
-function askKind(chosen: Chosen): TableQuestion[] {
-  const { answers } = chosen
+function askKind(chosen: Chosen): Question[] {
   const kind = findOtherKind(chosen)
-  if (kind === null || answers['saring'] !== 'tanya') return []
+  if (kind === null || chosen.answers['saring'] !== 'tanya') return []
   const teks = say('tabel.tanya.jenis', { kind })
   const pilihan = [{ nilai: 'ya', label: say('tabel.jenis.tetap') }]
-  return [askQuestion({ tentang: 'lembar', parameter: 'semua.daftar', teks, pilihan, bawaan: null }, answers)]
+  return [{ tentang: 'lembar', parameter: 'semua.daftar', teks, pilihan, bawaan: null }]
 }
 
 /** A page sends `saring=tanya`. A column that the door asks about itself, or that a program has declared, is settled. */
-function askParts({ wanted: { grants = false }, columns, answers }: Chosen): TableQuestion[] {
+function askParts({ wanted: { grants = false }, columns, answers }: Chosen): Question[] {
   const isPage = answers['saring'] === 'tanya'
   const open = columns.filter(
     ({ place, guessed }) =>
@@ -233,7 +234,7 @@ function tellEffect(column: SeenColumn, as: string, { wanted, columns, answers }
 }
 
 /** A column that may start or stop aid, or one for which the answer is none of the columns. */
-function askColumns(chosen: Chosen): TableQuestion[] {
+function askColumns(chosen: Chosen): Question[] {
   const { wanted, columns, answers } = chosen
   return columns.flatMap((column) => {
     const said = answers[`kolom.${column.place}`]
@@ -249,18 +250,15 @@ function askColumns(chosen: Chosen): TableQuestion[] {
 }
 
 /** For each column that a sheet lacks: where it stands, or what holds for all its rows. */
-function askLacking(chosen: Chosen): TableQuestion[] {
-  const { wanted, sheets, columns, answers } = chosen
+function askLacking(chosen: Chosen): Question[] {
+  const { wanted, sheets, columns } = chosen
   const free = columns.filter(({ filled, sebagai }) => filled > 0 && sebagai === '')
-  return [...new Set(sheets.flatMap((one) => lackingOn(one, chosen)))].map((column) => {
+  return [...new Set(sheets.flatMap((one) => lackingOn(one, chosen)))].map((column): Question => {
     const kolom = sayColumn(wanted, column)
     const pilihan = wanted.forAll?.[column]?.slice()
     if (!pilihan) return askPlace(column, kolom, free.length > 0 ? free : columns)
     const teks = say('tabel.tanya.semua', { kolom })
-    return askQuestion(
-      { tentang: 'kolom', parameter: `semua.${column}`, teks, pilihan, bawaan: null },
-      answers,
-    )
+    return { tentang: 'kolom', parameter: `semua.${column}`, teks, pilihan, bawaan: null }
   })
 }
 

@@ -1,9 +1,4 @@
-import {
-  askQuestion,
-  type TableAnswers,
-  type TableChoice,
-  type TableQuestion,
-} from '../../platform/lib/formats/table/table-question.ts'
+import type { TableAnswers, TableChoice, Question } from '../../platform/lib/formats/table/table-question.ts'
 import type { ChosenColumn, SeenColumn, Word } from '../../platform/lib/formats/table/table-reading.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import type { RowFate } from '../../platform/lib/formats/table/table-account.ts'
@@ -51,7 +46,7 @@ export function askSplits(
   columns: readonly ChosenColumn[],
   door: Splitting,
   answers: TableAnswers = {},
-): TableQuestion[] {
+): Question[] {
   const all = columns.map((column) => ({ column, parameter: `saring.${column.place}`, ...findParts(column) }))
   const splitting = all.filter(({ column, parts }) => column.sebagai === '' && parts.length > 0)
   const unknown = splitting.filter(
@@ -75,8 +70,8 @@ export function askSplits(
     const isPlain = door.grants && without.includes(plain) && isAboutList(column)
     const usual = (isPlain && choices[0]?.nilai) || ALL_ROWS
     const mayHold = refused.length > 0 || few.some((one) => one.column === column)
-    const question = {
-      tentang: 'baris' as const,
+    return {
+      tentang: 'baris',
       parameter,
       teks: say('tabel.tanya.saring', { judul: tellColumn(column) }),
       pilihan: [
@@ -87,7 +82,6 @@ export function askSplits(
       bawaan:
         answers[parameter] || (mayHold && door.mustAnswer(column.place, refused.length > 0)) ? null : usual,
     }
-    return askQuestion(question, answers)
   })
 }
 

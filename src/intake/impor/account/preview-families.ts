@@ -16,7 +16,7 @@ import { readHeader } from '../read/layout/header.ts'
 import type { ReadRecords } from '../read/open-file.ts'
 import { FamilyNumbers } from '../read/values/family-numbers.ts'
 import { barisReader, isNameless } from '../read/row.ts'
-import type { Sender } from '../susunan/ask-impor.ts'
+import type { Sender } from '../susunan/guess-susunan.ts'
 import { tellDesa } from './tell-account.ts'
 
 /** A family as it will be stored. */

@@ -1,6 +1,5 @@
-import { type RowFate, tellAccount } from '../../../platform/lib/formats/table/table-account.ts'
+import { type RowFate, tellAccount, sayCount } from '../../../platform/lib/formats/table/table-account.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { tellNikCount } from '../../../platform/lib/formats/table/table-reading.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Rows } from '../check/guard.ts'
@@ -23,8 +22,6 @@ const OUTCOMES: readonly (readonly [Outcome | 'ragu', string])[] = [
 ]
 const MOST_WORDS = 30
 const MOST_VILLAGES = 5
-
-const n = (count: number) => formatAngka('id', count)
 
 interface Told {
   susunan: Susunan | null
@@ -75,8 +72,10 @@ function tellUnread({ columns }: Account, susunan: Susunan | null): string[] {
 }
 
 function tellPeople({ rows, people }: Account): string[] {
-  const outcomes = OUTCOMES.flatMap(([one, text]) => (people?.[one] ? [`${n(people[one])} ${text}`] : []))
-  return outcomes.length > 0 ? [`Dari ${n(rows.isi ?? 0)} orang: ${outcomes.join(', ')}.`] : []
+  const outcomes = OUTCOMES.flatMap(([one, text]) =>
+    people?.[one] ? [`${sayCount(people[one])} ${text}`] : [],
+  )
+  return outcomes.length > 0 ? [`Dari ${sayCount(rows.isi ?? 0)} orang: ${outcomes.join(', ')}.`] : []
 }
 
 /** Where the rows stand that are not read, so that the sender can see that nobody is among them. */
@@ -102,9 +101,9 @@ function tellDoubts(account: Account): string[] {
     baris: doubts?.remarks.map((one) => one.baris) ?? [],
   }
   const tell = (rows: Rows | undefined, what: string) =>
-    rows?.jumlah ? [`${n(rows.jumlah)} ${what}: ${tellRows(account, rows)}.`] : []
+    rows?.jumlah ? [`${sayCount(rows.jumlah)} ${what}: ${tellRows(account, rows)}.`] : []
   return [
-    ...(struck ? [`${n(struck)} baris yang dicoret ikut dibaca.`] : []),
+    ...(struck ? [`${sayCount(struck)} baris yang dicoret ikut dibaca.`] : []),
     ...tell(remarks, 'baris berketerangan meninggal atau pindah'),
     ...tell(doubts?.alone, 'istri, suami, atau anak tanpa nomor KK yang sah atau nomor keluarga'),
     ...tell(doubts?.husbands, 'orang menjadi suami kedua di keluarganya'),
@@ -115,7 +114,7 @@ function tellDoubts(account: Account): string[] {
 /** Sections that are not stored plainly, or whose title names a programme that nobody has confirmed. */
 function tellSections(account: Account, tujuan: string): string[] {
   return (account.doubts?.sections ?? []).flatMap((one) => {
-    const who = `${n(one.jumlah)} orang ${tellSection(account, one)}`
+    const who = `${sayCount(one.jumlah)} orang ${tellSection(account, one)}`
     if (one.meaning !== 'biasa') return [`${who}: ${tellMeaning(one.meaning, tujuan)}.`]
     const aid = AID_COLUMNS.find((kolom) => kolom === one.subject)
     const isUnread = aid && tujuan === 'register' && !account.columns.some(({ kolom }) => kolom === aid)
@@ -164,10 +163,11 @@ function tellReading({ columns, carried, rows, doubts }: Account, susunan: Susun
     hasBirth && `Tanggal lahir dibaca ${order}.`,
     hasBirth && susunan?.pintu && 'Bila NIK di barisnya menunjukkan urutan lain, urutan itu yang dipakai.',
     doubts?.fillers?.jumlah &&
-      `Nomor KK ${n(doubts.fillers.jumlah)} orang hanya angka pengisi, dan dibaca kosong.`,
+      `Nomor KK ${sayCount(doubts.fillers.jumlah)} orang hanya angka pengisi, dan dibaca kosong.`,
     susunan?.blok === true && 'Nomor KK dan alamat diambil dari baris di atas tiap keluarga (buku induk).',
-    carried > 0 && `Nomor KK ${n(carried)} orang diambil dari baris di atasnya.`,
-    cardless > 0 && `Nomor KK ${n(cardless)} orang kosong: mereka tidak digabung ke keluarga di atasnya.`,
+    carried > 0 && `Nomor KK ${sayCount(carried)} orang diambil dari baris di atasnya.`,
+    cardless > 0 &&
+      `Nomor KK ${sayCount(cardless)} orang kosong: mereka tidak digabung ke keluarga di atasnya.`,
   ].filter((line) => typeof line === 'string')
 }
 
@@ -175,14 +175,14 @@ function tellVillages({ villages, places }: Account, wilayah: Told['wilayah']): 
   const named = villages
     .map(({ kode_desa, jumlah }) => ({ nama: tellDesa(kode_desa, wilayah), jumlah }))
     .filter(({ nama }) => nama !== '')
-  const first = named.slice(0, MOST_VILLAGES).map(({ nama, jumlah }) => `${nama} (${n(jumlah)})`)
+  const first = named.slice(0, MOST_VILLAGES).map(({ nama, jumlah }) => `${nama} (${sayCount(jumlah)})`)
   return [
     ...(first.length > 0
       ? [`Desa: ${first.join('; ')}${named.length > first.length ? '; dan lainnya' : ''}.`]
       : []),
     ...places.map(
       ({ kata, jumlah }) =>
-        `Desa "${kata}" tidak ditemukan, atau namanya dipakai beberapa desa: ${n(jumlah)} baris tidak disimpan.`,
+        `Desa "${kata}" tidak ditemukan, atau namanya dipakai beberapa desa: ${sayCount(jumlah)} baris tidak disimpan.`,
     ),
   ]
 }
@@ -196,9 +196,10 @@ function tellWords({ words }: Account): string[] {
   if (words.length === 0) return []
   const first = words.slice(0, MOST_WORDS)
   return [
-    `${n(words.length)} kata tidak dikenal${first.length < words.length ? `; ini ${first.length} di antaranya` : ''}.`,
+    `${sayCount(words.length)} kata tidak dikenal${first.length < words.length ? `; ini ${first.length} di antaranya` : ''}.`,
     ...first.map(
-      ({ kolom, kata, jumlah, akibat }) => `"${kata}" di kolom ${kolom}, ${n(jumlah)} baris. ${akibat}`,
+      ({ kolom, kata, jumlah, akibat }) =>
+        `"${kata}" di kolom ${kolom}, ${sayCount(jumlah)} baris. ${akibat}`,
     ),
   ]
 }

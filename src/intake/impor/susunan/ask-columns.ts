@@ -1,6 +1,7 @@
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import type { Word } from '../../../platform/lib/formats/table/table-reading.ts'
 import { sayCount } from '../../../platform/lib/formats/table/table-account.ts'
+import type { Question } from '../../../platform/lib/formats/table/table-question.ts'
 import { readDesilCell } from '../../../core/penduduk/desil.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
@@ -10,7 +11,7 @@ import { hasUnreadColumns } from '../account/account.ts'
 import { findKolom, HARMFUL } from '../read/layout/column-names.ts'
 import { readDisabilitas } from '../read/values/disability-words.ts'
 import { readPresence } from '../read/values/mark-words.ts'
-import type { Asking, Question } from './ask-impor.ts'
+import type { Asking } from './ask-impor.ts'
 
 interface Meaning {
   means: string

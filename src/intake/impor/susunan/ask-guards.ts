@@ -1,5 +1,9 @@
-import { askQuestion, isOpenQuestion } from '../../../platform/lib/formats/table/table-question.ts'
-import { formatAngka } from '../../../platform/lib/words/format.ts'
+import {
+  askQuestion,
+  isOpenQuestion,
+  type Question,
+} from '../../../platform/lib/formats/table/table-question.ts'
+import { sayCount } from '../../../platform/lib/formats/table/table-account.ts'
 import { isSetAside } from '../../../core/table/table-titles.ts'
 import { type Account, tellRow } from '../account/account.ts'
 import { tellRows } from '../account/tell-account.ts'
@@ -7,7 +11,6 @@ import type { Doubts } from '../check/guard.ts'
 import { GUARD } from '../read/guard-answers.ts'
 import { isGone } from '../read/layout/titles.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
-import type { Question } from './ask-impor.ts'
 
 interface Read {
   account: Account
@@ -20,8 +23,6 @@ interface Read {
 
 /** From so many rows on, one answer for their column is offered. */
 const MANY_ROWS = 4
-
-const n = (count: number) => formatAngka('id', count)
 
 /**
  * What the guards ask about the result of reading a file. A row that may be somebody dead or gone waits, and the others are stored.
@@ -65,7 +66,7 @@ function askShared({ shared = [] }: Doubts, { account, isProgram = true }: Read)
   return shared.map(({ baris, jumlah, heads }) => ({
     tentang: 'keluarga',
     parameter: GUARD.filler(baris),
-    teks: `Nomor KK di baris ${tellRow(account, baris)} dipakai ${n(jumlah)} orang, dengan ${n(heads)} kepala keluarga. Apakah itu hanya angka pengisi?`,
+    teks: `Nomor KK di baris ${tellRow(account, baris)} dipakai ${sayCount(jumlah)} orang, dengan ${sayCount(heads)} kepala keluarga. Apakah itu hanya angka pengisi?`,
     pilihan: [
       {
         nilai: 'ya',
@@ -80,7 +81,7 @@ function askShared({ shared = [] }: Doubts, { account, isProgram = true }: Read)
 
 function askAlone({ alone }: Doubts, { account, susunan, isProgram = true }: Read): Question[] {
   if (alone.jumlah === 0 && susunan.jawaban?.[GUARD.alone] === undefined) return []
-  const count = alone.jumlah > 0 ? `${n(alone.jumlah)} istri` : 'Istri'
+  const count = alone.jumlah > 0 ? `${sayCount(alone.jumlah)} istri` : 'Istri'
   const follow = {
     nilai: 'ikut',
     label: 'Ikut kepala keluarga di atasnya',
@@ -108,7 +109,7 @@ function askAlone({ alone }: Doubts, { account, susunan, isProgram = true }: Rea
 
 function askHusbands({ husbands }: Doubts, { account, susunan }: Read): Question[] {
   if (husbands.jumlah === 0 && susunan.jawaban?.[GUARD.husbands] === undefined) return []
-  const count = husbands.jumlah > 0 ? `${n(husbands.jumlah)} orang` : 'Ada yang'
+  const count = husbands.jumlah > 0 ? `${sayCount(husbands.jumlah)} orang` : 'Ada yang'
   return [
     {
       tentang: 'keluarga',
@@ -146,7 +147,7 @@ function askRemarks({ remarks, remarked }: Doubts, { account, susunan, layout }:
       ({ at, jumlah }): Question => ({
         tentang: 'kolom',
         parameter: GUARD.column(at),
-        teks: `Kolom ${nameOf(at)} menyebut meninggal atau pindah di ${n(jumlah)} baris. Apa yang berlaku bagi baris yang tidak Anda jawab satu per satu?`,
+        teks: `Kolom ${nameOf(at)} menyebut meninggal atau pindah di ${sayCount(jumlah)} baris. Apa yang berlaku bagi baris yang tidak Anda jawab satu per satu?`,
         pilihan: REMARK_CHOICES,
         bawaan: 'tunggu',
       }),
@@ -177,7 +178,7 @@ function askOtherNiks({ account, layout, isProgram = true }: Read): Question[] {
   const { read = 0, inColumns = 0 } = account.leftOut?.nik ?? {}
   const headings = layout?.headings.filter((_, at) => layout.names[at] === 'nik') ?? []
   if (isProgram || inColumns === 0 || new Set(headings).size === headings.length) return []
-  const teks = `${n(inColumns)} dari ${n(read + inColumns)} NIK ada di kolom yang tidak dibaca. Bila orangnya termasuk daftar ini, pindahkan ke barisnya sendiri, lalu kirim lagi.`
+  const teks = `${sayCount(inColumns)} dari ${sayCount(read + inColumns)} NIK ada di kolom yang tidak dibaca. Bila orangnya termasuk daftar ini, pindahkan ke barisnya sendiri, lalu kirim lagi.`
   return [
     {
       tentang: 'baris',

@@ -1,9 +1,8 @@
 import {
   askQuestion,
   isOpenQuestion,
-  type TableQuestion,
+  type Question,
 } from '../../../platform/lib/formats/table/table-question.ts'
-import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { GUARD } from '../read/guard-answers.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import { askColumns } from './ask-columns.ts'
@@ -13,16 +12,12 @@ import { askReading, askVillage, askWords } from './ask-reading.ts'
 import { askRelations } from './ask-relations.ts'
 import { askUnread } from './ask-unread.ts'
 import { askDaftar, askSections } from './ask-sections.ts'
-import type { Sent } from './guess-susunan.ts'
-
-/** Who has sent a file, and for what. */
-export type Sender = Sent & { wilayah: WilayahList }
+import type { Sender } from './guess-susunan.ts'
 
 /** `isProgram`: it came by the API or the command line. What such a file says plainly needs no answer. */
 type Caller = Sender & { isProgram: boolean }
 
 export type Asking = Waiting & Caller
-export type Question = Omit<TableQuestion, 'jawaban'>
 
 /**
  * In the order of the page. Each parameter must pass `isAnswer`; its answer is in `susunan.jawaban`, where the file's

@@ -1,5 +1,6 @@
 import { readMonthFirst } from '../../../platform/lib/formats/table/cell-values.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
+import type { Question } from '../../../platform/lib/formats/table/table-question.ts'
 import { READ, SKIP, askReadOrSkip, askRows } from '../../../core/table/table-sheets.ts'
 import { splitBirth } from '../read/values/birth-cell.ts'
 import { columnWords } from '../read/layout/column-names.ts'
@@ -7,7 +8,7 @@ import { hasPlace, villageOf } from '../read/layout/susunan.ts'
 import { isWordColumn } from '../read/values/word-columns.ts'
 import { choicesOf } from '../read/values/words.ts'
 import { wordField } from './apply-answers.ts'
-import type { Asking, Question } from './ask-impor.ts'
+import type { Asking } from './ask-impor.ts'
 import { lacksVillage } from './propose-susunan.ts'
 
 /** More would not fit on a page; after these are answered, the next ones are asked. */

@@ -1,5 +1,5 @@
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
-import type { TableChoice } from '../../../platform/lib/formats/table/table-question.ts'
+import type { TableChoice, Question } from '../../../platform/lib/formats/table/table-question.ts'
 import { sayCount } from '../../../platform/lib/formats/table/table-account.ts'
 import {
   hubunganReader,
@@ -11,7 +11,7 @@ import { readBirth, readNikBirth } from '../read/values/birth-cell.ts'
 import type { Kolom } from '../read/layout/column-names.ts'
 import { hubunganOf } from '../read/facts.ts'
 import { isKnownColumn } from './ask-columns.ts'
-import type { Asking, Question } from './ask-impor.ts'
+import type { Asking } from './ask-impor.ts'
 
 /** One of the file's first people. `jenis_kelamin`: 1 a man, 2 a woman, else unknown. */
 interface Member {

@@ -1,4 +1,4 @@
-import type { TableChoice } from '../../../platform/lib/formats/table/table-question.ts'
+import type { TableChoice, Question } from '../../../platform/lib/formats/table/table-question.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import { suggestKind, withoutCounter } from '../../../core/table/table-titles.ts'
@@ -9,7 +9,7 @@ import { cellOfMeaning, DAFTAR, type Section } from '../read/layout/sections.ts'
 import { titleOf } from '../read/layout/sheet-rows.ts'
 import { hasPlace, villageOf } from '../read/layout/susunan.ts'
 import { isGone, readTitle, type Subject, GONE } from '../read/layout/titles.ts'
-import type { Asking, Question } from './ask-impor.ts'
+import type { Asking } from './ask-impor.ts'
 import { readGoneCell } from '../read/values/gone-remarks.ts'
 
 const MOST_ASKED = 40

@@ -1,12 +1,13 @@
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { findLayout } from '../../../platform/lib/formats/table/named-layout.ts'
+import type { Question } from '../../../platform/lib/formats/table/table-question.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { askMeaning, askPlace } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { isPersonal, splitHeading } from '../../../core/table/table-relatives.ts'
 import { askSplits } from '../../../core/table/table-splits.ts'
 import { ADDED_UP, columnWords, type Kolom, kolomOf, PLACES, findKolom } from '../read/layout/column-names.ts'
-import type { Asking, Question } from './ask-impor.ts'
+import type { Asking } from './ask-impor.ts'
 import { findLikeness } from './guess-likeness.ts'
 
 type Unread = Pick<Asking, 'columns' | 'susunan' | 'guess' | 'layout' | 'account' | 'tujuan' | 'isProgram'>

@@ -43,17 +43,17 @@ export interface Guess {
 }
 
 /** The file and who sends it. */
-export interface Sent {
+export interface Sender {
   kode_wilayah: string
   tanggal: string
   tujuan: Tujuan
-  wilayah: Pick<WilayahList, 'isDesa' | 'read' | 'values'>
+  wilayah: WilayahList
   /** The layouts of the sender's office. */
   layouts?: readonly NamedLayout[]
 }
 
 /** Null when no sheet has a head. `confirmed`: what the columns are, when an officer has said so before. */
-export function guessSusunan(layout: Layout, sent: Sent, confirmed?: Susunan['kolom']): Guess | null {
+export function guessSusunan(layout: Layout, sent: Sender, confirmed?: Susunan['kolom']): Guess | null {
   const { read, present } = chooseSheets(layout)
   if (!read[0]?.head) return null
   const { rows, blok } = samplePeople(read, layout.headings.length)

@@ -6,10 +6,9 @@ import { surveyFile, type Waiting } from '../account/survey-file.ts'
 import { type Layout, layOut } from '../read/layout/lay-out.ts'
 import { hasPlace, type Susunan } from '../read/layout/susunan.ts'
 import { applyAnswers } from './apply-answers.ts'
-import { guessSusunan } from './guess-susunan.ts'
+import { guessSusunan, type Sender } from './guess-susunan.ts'
 import type { Confirmed } from './susunan-store.ts'
 import { askUnread } from './ask-unread.ts'
-import type { Sender } from './ask-impor.ts'
 import { knownColumns, listConfirmed } from './keep-mapping.ts'
 
 /** What the sender says about a file. It stands above every guess. */

@@ -27,16 +27,15 @@ export const TableQuestionSchema = Type.Object({
 })
 
 export type TableQuestion = Static<typeof TableQuestionSchema>
+/** Before `askQuestion` has looked for its answer. */
+export type Question = Omit<TableQuestion, 'jawaban'>
 export type TableChoice = Static<typeof TableChoiceSchema>
 
 /** The sender's answers by their parameter. A parameter holds no personal data: it stands in addresses and logs. */
 export type TableAnswers = Readonly<Record<string, string>>
 
 /** The question with its answer. A value that is none of its choices is no answer. */
-export function askQuestion(
-  question: Omit<TableQuestion, 'jawaban'>,
-  answers: TableAnswers = {},
-): TableQuestion {
+export function askQuestion(question: Question, answers: TableAnswers = {}): TableQuestion {
   const said = Object.hasOwn(answers, question.parameter) ? answers[question.parameter] : undefined
   const isChoice =
     question.pilihan.length === 0 ? Boolean(said) : question.pilihan.some(({ nilai }) => nilai === said)
