@@ -57,8 +57,11 @@ export function handWrong(wrong: readonly WrongRow[]): Static<TObject<typeof WRO
 
 /** What became of a file's rows and sheets, for the page before anything is stored; its columns have a table. `more`: further sentences. */
 export function accountSection(account: Account, more: readonly string[] = []): Section {
-  const told = tellAccount({ ...account, columns: [] })
-  return { title: 'Isi berkas', rows: [...told, ...more].map((text) => [{ text }]) }
+  return toldSection([...tellAccount({ ...account, columns: [] }), ...more])
+}
+
+export function toldSection(told: readonly string[]): Section {
+  return { title: 'Isi berkas', rows: told.map((text) => [{ text }]) }
 }
 
 /** The rows that are left out for their faults, if there are any. */

@@ -1,14 +1,15 @@
 import { Type } from 'typebox'
 import type { ActDeps } from '../../../platform/audit/act.ts'
 import { addFeaturePage, addOfficerRoute } from '../../../platform/http/officer-route.ts'
-import { type Door, listLayouts, type NamedLayout } from '../../../platform/lib/formats/table/named-layout.ts'
+import { listLayouts } from '../../../platform/lib/formats/table/named-layout.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { Page } from '../../../platform/web/page.tsx'
-import { RowTable } from '../../../platform/web/table-preview.tsx'
 import type { Routes } from '../../../core/perkara/declare-feature.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { OfficeLayout } from '../../../core/table/office-layout.ts'
+import { Sections } from '../../../core/perkara/sections.tsx'
+import type { Section } from '../../../core/perkara/look.ts'
 import { isSender, KEEPERS, listOwnLayouts } from './own-layouts.ts'
 import { lookColumns, nameKept } from './tell-layout.ts'
 
@@ -23,9 +24,6 @@ export function layoutRoutes(deps: ActDeps): Routes {
       peran: KEEPERS,
       async show(act, { context }) {
         const kept = await listOwnLayouts(act)
-        const ours = listLayouts().filter(({ doors }) =>
-          doors.some((door) => isSender(act.actor.peran, door)),
-        )
         return (
           <Page context={context} judul={say('noun.susunan')} kembali="/petugas">
             <h1 class="govuk-heading-l">{say('noun.susunan')}</h1>
@@ -36,19 +34,7 @@ export function layoutRoutes(deps: ActDeps): Routes {
               </a>
             </p>
             {kept.length === 0 && <p class="govuk-body">{say('susunan.belum_ada')}</p>}
-            {kept.map((one) => (
-              <Kept kept={one} />
-            ))}
-            {ours.length > 0 && (
-              <>
-                <h2 class="govuk-heading-m">{say('susunan.bawaan')}</h2>
-                <ul class="govuk-list govuk-list--bullet" lang="id">
-                  {ours.map(({ name }) => (
-                    <li>{name}</li>
-                  ))}
-                </ul>
-              </>
-            )}
+            <Sections sections={[...kept.flatMap(lookKept), ...lookShipped(act.actor.peran)]} />
           </Page>
         )
       },
@@ -68,43 +54,24 @@ export function layoutRoutes(deps: ActDeps): Routes {
   }
 }
 
-function Kept({ kept }: { kept: OfficeLayout }) {
+function lookKept(kept: OfficeLayout): Section[] {
   const { susunan_id, pintu, layout } = kept
-  const name = nameKept(kept)
+  const title = nameKept(kept) + (pintu ? ` (${say(`susunan.pintu.${pintu}`)})` : '')
+  const forget = { text: say('forgetSusunan'), href: `${ACTS}/forgetSusunan?susunan_id=${susunan_id}` }
+  if (!layout || !pintu) return [{ title, rows: [[say('susunan.hanya_sidik')]], next: forget }]
   const links = [
-    layout && [`${PAGE}/${susunan_id}/susunan.json`, say('susunan.unduh')],
-    layout && [`${ACTS}/nameSusunan?susunan_id=${susunan_id}`, say('nameSusunan')],
-    [`${ACTS}/forgetSusunan?susunan_id=${susunan_id}`, say('forgetSusunan')],
-  ].filter((link) => link !== null)
-  return (
-    <>
-      <h2 class="govuk-heading-m govuk-!-margin-bottom-1">{name}</h2>
-      {pintu && <p class="govuk-hint">{say(`susunan.pintu.${pintu}`)}</p>}
-      {layout && pintu ? (
-        <Columns door={pintu} layout={layout} />
-      ) : (
-        <p class="govuk-body">{say('susunan.hanya_sidik')}</p>
-      )}
-      <ul class="govuk-list govuk-!-margin-bottom-7">
-        {links.map(([href = '', text]) => (
-          <li>
-            <a class="govuk-link" href={href}>
-              {text}
-              <span class="govuk-visually-hidden">: {name}</span>
-            </a>
-          </li>
-        ))}
-      </ul>
-    </>
-  )
+    { text: say('susunan.unduh'), href: `${PAGE}/${susunan_id}/susunan.json` },
+    { text: say('nameSusunan'), href: `${ACTS}/nameSusunan?susunan_id=${susunan_id}` },
+    forget,
+  ]
+  const summary = `${say('susunan.lihat', { jumlah: layout.columns.length })}: ${layout.name}`
+  return [
+    { title, rows: links.map((link) => [link]) },
+    { ...lookColumns(pintu, layout), title: summary, isFolded: true },
+  ]
 }
 
-function Columns({ door, layout }: { door: Door; layout: NamedLayout }) {
-  const { title, columns, rows } = lookColumns(door, layout)
-  return (
-    <details>
-      <summary>{say('susunan.lihat', { jumlah: rows.length })}</summary>
-      <RowTable caption={title} head={columns} groups={[{ rows }]} />
-    </details>
-  )
+function lookShipped(peran: string): Section[] {
+  const ours = listLayouts().filter(({ doors }) => doors.some((door) => isSender(peran, door)))
+  return ours.length > 0 ? [{ title: say('susunan.bawaan'), rows: ours.map(({ name }) => [name]) }] : []
 }

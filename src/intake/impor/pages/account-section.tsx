@@ -1,29 +1,17 @@
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { RowTable } from '../../../platform/web/table-preview.tsx'
+import type { Section } from '../../../core/perkara/look.ts'
+import { toldSection } from '../../../core/perkara/tell-table.ts'
 import type { Account } from '../account/account.ts'
 import { type Family, tellFamily, tellPerson } from '../account/preview-families.ts'
 import { columnWords } from '../read/layout/column-names.ts'
 import { DWELLING_WORDS } from '../read/values/dwelling-words.ts'
 
 /** What the file has, and what becomes of it. */
-export function AccountSection({ told, columns }: { told: readonly string[]; columns: Account['columns'] }) {
-  if (told.length === 0) return null
-  return (
-    <section id="rincian">
-      <h2 class="govuk-heading-m">Isi berkas ini</h2>
-      <ul class="govuk-list govuk-list--bullet">
-        {told.map((line) => (
-          <li>{line}</li>
-        ))}
-      </ul>
-      <RowTable
-        id="kolom"
-        caption="Kolom berkas ini"
-        head={['Kolom di berkas', 'Baris terisi', 'Dibaca sebagai']}
-        groups={[{ rows: listColumns(columns) }]}
-      />
-    </section>
-  )
+export function lookAccount(account: Account | null, told: readonly string[]): Section[] {
+  if (!account) return []
+  const columns = ['Kolom di berkas', 'Baris terisi', 'Dibaca sebagai']
+  return [toldSection(told), { title: 'Kolom berkas ini', columns, rows: listColumns(account.columns) }]
 }
 
 export function RereadLink({ at }: { at: string }) {

@@ -9,7 +9,7 @@ import type { FindingGroup } from '../findings.ts'
 import { Findings } from './findings-section.tsx'
 import type { Account } from '../account/account.ts'
 import type { Family } from '../account/preview-families.ts'
-import { AccountSection, Families, RereadLink } from './account-section.tsx'
+import { Families, RereadLink, lookAccount } from './account-section.tsx'
 import { type Impor, isListOfGone, isOpen, isStuck, type Stage } from '../store/impor-store.ts'
 import { type Refusal, tellRefusal } from '../read/refusal.ts'
 import { mayImport } from '../run-impor.ts'
@@ -162,7 +162,7 @@ export function ImporPage(props: ImporProps) {
       {isOpen(impor) && <Running impor={impor} isLeft={isLeft} />}
       {impor.dihapus_pada && !penolakan && <Erased />}
       <Sections sections={lookDifferences(props.differences)} />
-      <AccountSection told={props.told} columns={props.account?.columns ?? []} />
+      <Sections sections={lookAccount(props.account, props.told)} />
       {props.mayReread && <RereadLink at={at} />}
       <Families families={props.families} />
       {tahap === 'ditinjau' && <ApproveText {...props} />}

@@ -1,33 +1,35 @@
+import type { FastifyRequest } from 'fastify'
 import { isOpenQuestion, type TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { Problem } from '../../../platform/lib/problem.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
-import { Page, type PageContext } from '../../../platform/web/page.tsx'
+import { Page } from '../../../platform/web/page.tsx'
 import { Chooser } from '../../../platform/web/table-preview.tsx'
+import { pageContext } from '../../../platform/http/page-context.ts'
+import { requireActor } from '../../../platform/http/session.ts'
+import type { TableReading } from '../../../platform/lib/formats/table/table-reading.ts'
 import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
-import { columnWords, type Kolom } from '../read/layout/column-names.ts'
+import { scopeOf } from '../../../core/wilayah/scope.ts'
+import { columnWords, kolomOf } from '../read/layout/column-names.ts'
 import { isFamilyAid } from '../register/aid.ts'
 import type { Clue } from '../susunan/guess-columns.ts'
-import type { Stage } from '../store/impor-store.ts'
+import type { Stage, Impor } from '../store/impor-store.ts'
 import type { Waiting } from '../account/survey-file.ts'
+import { tellBriefly } from '../account/tell-account.ts'
+import type { ImporRun } from '../store/impor-run.ts'
+import { askImpor } from '../susunan/ask-impor.ts'
 import { Families } from './account-section.tsx'
+import { villagesOf } from './village-field.tsx'
 
 interface SusunanProps {
-  context: PageContext
-  /** The path of the import's page. */
-  at: string
-  tahap: Stage
-  nama_berkas: string
+  request: FastifyRequest
+  /** Where the pages of imports are. */
+  path: string
+  run: ImporRun
+  impor: Impor
   waiting: Waiting
-  questions: readonly TableQuestion[]
-  /** The counts, in a few sentences. */
-  told: readonly string[]
-  /** Columns that this kind of file can have. */
-  choices: readonly Kolom[]
-  /** Proposals are stored right after their check. */
-  isStoredNext: boolean
   /** Why the form was not taken. */
   galat: Problem | null
 }
@@ -46,17 +48,11 @@ const NOTES: Readonly<Partial<Record<Clue, string>>> = {
 
 /** Shows a file's columns, its first families and what is left out, and asks what is not clear. */
 export function SusunanPage(props: SusunanProps) {
-  const { context, at, waiting, questions, choices, galat } = props
+  const { request, path, impor, waiting, galat } = props
   const { susunan, account, families } = waiting
-  const columns = waiting.columns.map((one, n) => ({
-    ...one,
-    note: NOTES[waiting.guess.clues[n] ?? ''] ?? '',
-  }))
-  const reading = {
-    columns,
-    questions,
-    choices: choices.map((nilai) => ({ nilai, label: columnWords(nilai) })),
-  }
+  const at = `${path}/${impor.impor_id}`
+  const reading = readingOf(props)
+  const { columns, questions } = reading
   const asked = questions.filter(isOpenQuestion).map(({ parameter }) => parameter)
   const askedColumns = susunan.kolom.filter((one, n) =>
     asked.includes(one === 'hubungan_keluarga' ? 'kamus' : `kolom.${n}`),
@@ -68,16 +64,16 @@ export function SusunanPage(props: SusunanProps) {
   ]
   const kept = Object.entries(withPlaces(susunan.jawaban ?? {})).filter(([name]) => !fields.includes(name))
   return (
-    <Page context={context} judul="Kolom berkas ini" kembali={at}>
+    <Page context={pageContext(request)} judul="Kolom berkas ini" kembali={at}>
       {galat && <ErrorSummary title="Belum bisa dipakai" list={listFaults(galat, questions)} />}
       <Intro {...props} />
       <form method="post" action={`${at}/kolom`} id="susunan" autocomplete="off">
         {kept.map(([name, value]) => (
           <input type="hidden" name={name} value={value} />
         ))}
-        {props.tahap !== 'disusun' && <input type="hidden" name="ulang" value="ya" />}
+        {impor.tahap !== 'disusun' && <input type="hidden" name="ulang" value="ya" />}
         <Chooser reading={reading} leftOut={waiting.leftOut} isSent={galat !== null}>
-          <Families families={families} asked={askedColumns} />
+          {impor.tujuan !== 'desil' && <Families families={families} asked={askedColumns} />}
           {namesFamilyAid(props) && <p class="govuk-body">{say('beda.dibayar')}</p>}
         </Chooser>
         {account.words.length >
@@ -85,7 +81,7 @@ export function SusunanPage(props: SusunanProps) {
           <p class="govuk-body">Masih ada kata lain. Jawab yang ini, lalu tekan "Lihat lagi hasilnya".</p>
         )}
         <Button>
-          {props.isStoredNext ? 'Sudah benar, periksa dan simpan' : 'Sudah benar, periksa berkasnya'}
+          {impor.tujuan === 'usulan' ? 'Sudah benar, periksa dan simpan' : 'Sudah benar, periksa berkasnya'}
         </Button>{' '}
         <Button name="lihat" value="ya" classes="govuk-button--secondary">
           Lihat lagi hasilnya
@@ -95,11 +91,23 @@ export function SusunanPage(props: SusunanProps) {
   )
 }
 
+function readingOf({ request, run: { wilayah }, impor, waiting }: SusunanProps): TableReading {
+  const actor = requireActor(request)
+  const isOwn = scopeOf(actor)
+  const villages = villagesOf(wilayah, actor).filter(({ value }) => isOwn(value))
+  const questions = askImpor(waiting, { ...impor, wilayah, isProgram: false })
+  return {
+    columns: waiting.columns.map((one, n) => ({ ...one, note: NOTES[waiting.guess.clues[n] ?? ''] ?? '' })),
+    questions: questions.map((question) => offerVillages(question, villages)),
+    choices: kolomOf(impor.tujuan).map((nilai) => ({ nilai, label: columnWords(nilai) })),
+  }
+}
+
 /** By a column, an answer or a title. */
-function namesFamilyAid({ isStoredNext, waiting: { susunan, account } }: SusunanProps): boolean {
+function namesFamilyAid({ impor, waiting: { susunan, account } }: SusunanProps): boolean {
   const titled = account.doubts?.sections?.flatMap(({ subject, meaning }) => [subject ?? '', meaning]) ?? []
   const isNamed = [...susunan.kolom, ...titled].some((one) => isFamilyAid(one.toUpperCase()))
-  return !isStoredNext && (isNamed || susunan.jenis === 'penerima')
+  return impor.tujuan !== 'usulan' && (isNamed || susunan.jenis === 'penerima')
 }
 
 function listFaults(galat: Problem, questions: readonly TableQuestion[]) {
@@ -116,7 +124,8 @@ function listFaults(galat: Problem, questions: readonly TableQuestion[]) {
   return [{ text, href: '#susunan' }, ...open]
 }
 
-function Intro({ tahap, nama_berkas, waiting: { guess, account }, told }: SusunanProps) {
+function Intro({ run: { wilayah }, impor, waiting: { guess, account, susunan } }: SusunanProps) {
+  const { tahap, tujuan, nama_berkas } = impor
   return (
     <>
       <h1 class="govuk-heading-l">Periksa dahulu isi berkas ini</h1>
@@ -135,8 +144,22 @@ function Intro({ tahap, nama_berkas, waiting: { guess, account }, told }: Susuna
           'Berkas ini panjang. Bila ada baris atau kata yang belum jelas, Anda ditanya sekali lagi sesudah semuanya dibaca.'}
       </p>
       <p class="govuk-body" id="rincian">
-        {told.join(' ')}
+        {tellBriefly(account, { susunan, tujuan, wilayah }).join(' ')}
       </p>
     </>
   )
+}
+
+/** The nation's officer has none to choose from, and types the code. */
+function offerVillages(
+  question: TableQuestion,
+  villages: readonly { value: string; text: string }[],
+): TableQuestion {
+  if (question.tentang !== 'desa') return question
+  if (villages.length === 0) return { ...question, contoh: ['Kode desanya, 10 angka.'] }
+  const none = question.bawaan === null ? [] : [{ nilai: '', label: 'pilih desanya' }]
+  return {
+    ...question,
+    pilihan: [...none, ...villages.map(({ value, text }) => ({ nilai: value, label: text }))],
+  }
 }
