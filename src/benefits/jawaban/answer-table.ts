@@ -5,8 +5,8 @@ import { CsvFault } from '../../platform/lib/formats/csv/csv-splitter.ts'
 import { headingKey } from '../../platform/lib/formats/table/table-head.ts'
 import { say } from '../../platform/lib/language.ts'
 import { LimitProblem } from '../../platform/lib/limits.ts'
-import { Problem } from '../../platform/lib/problem.ts'
-import { galatOfFile, type TableKind } from '../../core/table/read-table.ts'
+import type { Problem } from '../../platform/lib/problem.ts'
+import { galatOfFile, type TableKind, wrongField } from '../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../core/table/table-act.ts'
 import type { Verdict } from '../../core/table/table-columns.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
@@ -60,7 +60,7 @@ export const findProgram = programFinder(MINISTRY_PROGRAMS.map(({ program }) => 
 
 /** Problem masukan.tidak_sah for a file that can't be an answer. */
 export function wrongFile(galat: FieldFault): Problem {
-  return new Problem('masukan.tidak_sah', {}, undefined, { [ANSWER_FIELD]: galat })
+  return wrongField(ANSWER_FIELD, galat)
 }
 
 /** One act opens its answer several times, and a large one takes seconds to fetch. */

@@ -196,7 +196,7 @@ export function refuseFile(kind: Pick<TableKind<string>, 'field' | 'refuse'>, er
   if (error instanceof CsvFault && (error.fault === 'quote_open' || error.fault === 'cut'))
     throw wrongTable(field, [[`${field}.${error.baris - 1}`, 'galat.kutip']])
   const galat = galatOfFile(error)
-  throw galat ? wrongTable(field, [[field, galat]]) : error
+  throw galat ? wrongField(field, galat) : error
 }
 
 export const STORED_NAME = /^[0-9a-f]{64}$/
@@ -205,7 +205,7 @@ export const STORED_NAME = /^[0-9a-f]{64}$/
 export async function openSentTable(act: Act, field: string, sent: string): Promise<Buffer> {
   if (!STORED_NAME.test(sent)) return Buffer.from(sent)
   const bytes = await getFileStore(act).get(sent)
-  if (!bytes) throw wrongTable(field, [[field, 'galat.belum_diunggah']])
+  if (!bytes) throw wrongField(field, 'galat.belum_diunggah')
   return bytes
 }
 
@@ -216,6 +216,10 @@ export function galatOfFile(error: unknown): FieldFault | null {
   if (!refusal) return null
   const place = error instanceof CsvFault ? `Baris ${error.baris}: ` : ''
   return { key: 'galat.berkas_ditolak', tertulis: `${place}${refusal.pesan} ${refusal.langkah}` }
+}
+
+export function wrongField(field: string, galat: FieldFault): Problem {
+  return wrongTable(field, [[field, galat]])
 }
 
 /** The errors of an uploaded table. Nothing was stored. */

@@ -1,14 +1,15 @@
 import { Type } from 'typebox'
-import { type Act, getFileStore } from '../../../platform/audit/act.ts'
+import type { Act } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { hasNumber } from '../../../core/table/draft-layout.ts'
 import { FileField, Uuid } from '../../../core/perkara/fields.ts'
-import type { FindChoices } from '../../../core/perkara/look.ts'
+import type { FindChoices, Section } from '../../../core/perkara/look.ts'
 import { deleteOfficeLayout, keepOfficeLayout, nameOfficeLayout } from '../../../core/table/office-layout.ts'
 import { kabkotaOf } from '../../../core/wilayah/own-office.ts'
-import { getOwnLayout, KEEPERS, listOwnLayouts, wrongField } from './own-layouts.ts'
+import { wrongField, openSentTable } from '../../../core/table/read-table.ts'
+import { getOwnLayout, KEEPERS, listOwnLayouts } from './own-layouts.ts'
 import { readSentLayout } from './read-sent-layout.ts'
 import { lookColumns, nameKept } from './tell-layout.ts'
 
@@ -19,17 +20,11 @@ export const takeSusunan = defineOfficeAct('susunan', 'takeSusunan', {
   fields: { berkas_susunan: FileField('application/json', 'expires') },
   async preview(act, { berkas_susunan }) {
     const sent = await openSent(act, berkas_susunan)
-    return sent.flatMap(({ door, layout, leftOut }) => [
-      lookColumns(door, layout),
-      ...(leftOut > 0
-        ? [
-            {
-              title: say('susunan.tidak_diambil'),
-              rows: [[say('susunan.kata_dibuang', { jumlah: leftOut })]],
-            },
-          ]
-        : []),
-    ])
+    return sent.flatMap(({ door, layout, leftOut }): Section[] => {
+      const columns = lookColumns(door, layout)
+      const rows = [[say('susunan.kata_dibuang', { jumlah: leftOut })]]
+      return leftOut > 0 ? [columns, { title: say('susunan.tidak_diambil'), rows }] : [columns]
+    })
   },
   async run(act, { berkas_susunan }) {
     const sent = await openSent(act, berkas_susunan)
@@ -70,9 +65,7 @@ export const chooseSusunan: FindChoices = async (act) =>
   (await listOwnLayouts(act)).map((kept) => ({ value: kept.susunan_id, text: nameKept(kept) }))
 
 async function openSent(act: Act, berkas: string) {
-  const bytes = await getFileStore(act).get(berkas)
-  if (!bytes) throw wrongField('berkas_susunan', 'galat.belum_diunggah')
-  return readSentLayout(bytes, act.actor.peran)
+  return readSentLayout(await openSentTable(act, 'berkas_susunan', berkas), act.actor.peran)
 }
 
 async function record(act: Act, what: string, isi: Record<string, string | string[]>): Promise<void> {

@@ -1,8 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import type { FieldFault } from '../../../platform/lib/fields/field-fault.ts'
 import type { Door } from '../../../platform/lib/formats/table/named-layout.ts'
-import { Problem } from '../../../platform/lib/problem.ts'
 import { listOfficeLayouts, type OfficeLayout } from '../../../core/table/office-layout.ts'
+import { wrongField } from '../../../core/table/read-table.ts'
 
 export const KEEPERS = [
   'operator_desa',
@@ -44,8 +43,4 @@ export async function getOwnLayout(act: Act, susunan_id: string): Promise<Office
   const kept = (await listOwnLayouts(act)).find((one) => one.susunan_id === susunan_id)
   if (!kept) throw wrongField('susunan_id', 'galat.susunan_tidak_ada')
   return kept
-}
-
-export function wrongField(field: string, galat: FieldFault): Problem {
-  return new Problem('masukan.tidak_sah', {}, undefined, { [field]: galat })
 }

@@ -3,7 +3,8 @@ import type { Door, FoundColumn, NamedLayout } from '../../../platform/lib/forma
 import { type LayoutColumn, readLayout } from '../../../platform/lib/formats/table/named-layout-file.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { draftLayout, hasNumber, type MappedHead } from '../../../core/table/draft-layout.ts'
-import { isSender, wrongField } from './own-layouts.ts'
+import { wrongField } from '../../../core/table/read-table.ts'
+import { isSender } from './own-layouts.ts'
 
 /** A layout from outside, as it would be kept for one door. `leftOut`: its words that may be names. */
 interface SentLayout {

@@ -5,6 +5,7 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { readChunks } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { listDoorLayouts } from '../../../core/table/office-layout.ts'
 import { scopeOf } from '../../../core/wilayah/scope.ts'
+import { wrongField } from '../../../core/table/read-table.ts'
 import { findAccount } from '../account/account-store.ts'
 import { surveyFile, type Waiting } from '../account/survey-file.ts'
 import { enqueueImpor } from '../impor-jobs.ts'
@@ -110,7 +111,6 @@ async function restart(run: ImporRun, actor: Actor, earlier: Impor, said: Waitin
 function requireReadable(kolom: readonly (Kolom | '')[]): void {
   const used = kolom.filter((one) => one !== '')
   const twice = used.find((one, at) => used.indexOf(one) !== at && !JOINED.includes(one))
-  if (twice) throw new Problem('masukan.tidak_sah', {}, undefined, { [twice]: 'galat.dua_kali' })
-  if (!isReadable(used))
-    throw new Problem('masukan.tidak_sah', {}, undefined, { nama_lengkap: 'galat.required' })
+  if (twice) throw wrongField(twice, 'galat.dua_kali')
+  if (!isReadable(used)) throw wrongField('nama_lengkap', 'galat.required')
 }

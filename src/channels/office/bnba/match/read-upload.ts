@@ -2,11 +2,10 @@ import { Type } from 'typebox'
 import { runAct } from '../../../../platform/audit/act.ts'
 import type { Actor } from '../../../../platform/db/transaction.ts'
 import { checkLimit } from '../../../../platform/lib/limits.ts'
-import { Problem } from '../../../../platform/lib/problem.ts'
 import { uuid7 } from '../../../../platform/lib/uuid.ts'
 import { dateOf } from '../../../../core/periode/wib.ts'
 import { readForm, readOffice } from '../../../../core/perkara/read-input.ts'
-import { galatOfFile } from '../../../../core/table/read-table.ts'
+import { galatOfFile, wrongField } from '../../../../core/table/read-table.ts'
 import { listKabkota } from '../../../../core/wilayah/scope.ts'
 import { type ListToCheck, ORIGINS } from '../../../../measures/bnba/match/check-list.ts'
 import { readList } from '../../../../measures/bnba/match/read-list.ts'
@@ -36,11 +35,10 @@ export async function readUpload(deps: OfficeDeps, actor: Actor, sent: SentBody)
   const typed = { ...readForm(UPLOAD_FIELDS, body, ''), peristiwa_id: uuid7(now) }
   const { asal_daftar, bentuk, kode_kabkota = actor.kabkota } = readOffice(UPLOAD_FIELDS, typed)
   if (!listKabkota(actor, deps.wilayah).some(({ kode }) => kode === kode_kabkota))
-    throw new Problem('masukan.tidak_sah', {}, undefined, { kode_kabkota: 'galat.enum' })
+    throw wrongField('kode_kabkota', 'galat.enum')
   const { berkas } = sent
   const bytes = typeof berkas === 'string' ? Buffer.from(berkas, 'base64') : berkas
-  if (!Buffer.isBuffer(bytes) || bytes.length === 0)
-    throw new Problem('masukan.tidak_sah', {}, undefined, { berkas: 'galat.required' })
+  if (!Buffer.isBuffer(bytes) || bytes.length === 0) throw wrongField('berkas', 'galat.required')
   checkLimit('matchBytes', bytes.length)
   const own = actor.tugas.filter((kode) => kode.startsWith(kode_kabkota))
   const [kode_wilayah = kode_kabkota] = own.length === 1 ? own : []
@@ -51,7 +49,7 @@ export async function readUpload(deps: OfficeDeps, actor: Actor, sent: SentBody)
     answers: answersOf(body),
   }).catch((error: unknown) => {
     const fault = galatOfFile(error)
-    throw fault ? new Problem('masukan.tidak_sah', {}, undefined, { berkas: fault }) : error
+    throw fault ? wrongField('berkas', fault) : error
   })
   return { list, bytes, asal_daftar, kode_kabkota, kode_wilayah, bentuk, body }
 }

@@ -55,16 +55,12 @@ export function readHeader(cells: readonly string[]): Header | null {
     const own = names.indexOf(kolom)
     return own < 0 ? names.indexOf(OPENSID[kolom] ?? kolom) : own
   }
-  const header = Object.fromEntries(COLUMNS.map((kolom) => [kolom, find(kolom)]))
-  return isHeader(header) && COLUMNS.some((kolom) => header[kolom] >= 0) ? header : null
+  const header = Object.fromEntries(COLUMNS.map((kolom) => [kolom, find(kolom)])) as Header
+  return COLUMNS.some((kolom) => header[kolom] >= 0) ? header : null
 }
 
 /** For each cell of a head: which of our columns it is, in our spelling or in that of OpenSID; '' for none. */
 export function nameColumns(cells: readonly string[]): (Column | '')[] {
   const header = readHeader(cells)
   return cells.map((_, at) => COLUMNS.find((kolom) => header?.[kolom] === at) ?? '')
-}
-
-function isHeader(record: Record<string, number>): record is Record<Column, number> {
-  return COLUMNS.every((kolom) => kolom in record)
 }

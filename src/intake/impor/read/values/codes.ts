@@ -88,7 +88,9 @@ const ALL: readonly BitCode[] = [...HARD, ...SOFT]
 export const PERSON_CODES: readonly PersonCode[] = [...ALL, ...WORD]
 
 /** The bit of each code. */
-export const BIT = numberCodes()
+export const BIT = Object.fromEntries(ALL.map((kode, i) => [kode, 1 << i])) as Readonly<
+  Record<BitCode, number>
+>
 
 /** Records with one of these are only in the result. */
 export const NOT_STORED = BIT.DITOLAK | BIT.LUAR_WILAYAH | BIT.BUKAN_PENDUDUK
@@ -105,16 +107,6 @@ export const WAITING_CODES: readonly Kode[] = WAITING.map(([kode]) => kode)
 
 function waitingBits(codes: readonly string[]): number {
   return WAITING.reduce((bits, [kode, bit]) => (codes.includes(kode) ? bits | bit : bits), 0)
-}
-
-function numberCodes(): Readonly<Record<BitCode, number>> {
-  const record = Object.fromEntries(ALL.map((kode, i) => [kode, 1 << i]))
-  if (isComplete(record)) return record
-  throw new Error('a code without a bit')
-}
-
-function isComplete(record: Record<string, number>): record is Record<BitCode, number> {
-  return ALL.every((kode) => kode in record)
 }
 
 /** The codes in the mask of a person's record: hard codes first, then soft ones, each in the order of its list. */
