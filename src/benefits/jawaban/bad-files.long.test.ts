@@ -82,6 +82,7 @@ test('titles, repeated heads, totals, cards alone and numbers as spreadsheets wr
   const files = [
     `\ufeffDaftar KPM\r\n\r\nNo;NIK;Status\r\n1;'${first.nik};Aktif.\r\nNo;NIK;Status\r\n2;${spaced};✔️\r\nJumlah;64020266561600032;\r\n`,
     `No. KK\tJenis Bansos\n${first.no_kk}.0\tPKH, Sembako\n${second.no_kk}\tPKH\n`,
+    `PENERIMA PKH\nNo,NIK\n1,${first.nik}\n2,${second.nik}\n`,
   ]
   for (const file of files) assert.deepEqual(await desk.counts(await desk.compare(file, first.kode_desa)), {})
 })

@@ -4,7 +4,7 @@ import { findHead, type Head, isBlankRecord } from '../../platform/lib/formats/t
 import { checkLimit, LIMITS } from '../../platform/lib/limits.ts'
 import { type Columns, findLacking, namer } from './table-columns.ts'
 import { RowTally } from './table-tally.ts'
-import { guessHead, type LaidSheet, type Layout, laySheets, numberColumns } from './table-layout.ts'
+import { guessHead, type LaidSheet, type Layout, laySheets, numberColumns, isNumber } from './table-layout.ts'
 import { type Section, sectionFollower } from './table-sections.ts'
 import { textOf } from './table-titles.ts'
 import { type FateOf, UNREAD_SHEET, walkTable } from './table-walk.ts'
@@ -27,11 +27,9 @@ const LONG_NUMBER = /(\d\D?){10}/
 
 /** Finds the head of every sheet and counts what its columns hold. Throws as `laySheets`. */
 export async function surveyTable<C extends string>(bytes: Buffer, wanted: Columns<C>): Promise<Survey<C>> {
-  const nameOf = namer(wanted)
-  const least = Math.max(1, wanted.columns.length)
   const laid = await laySheets(sourceOf(bytes), {
-    nameOf,
-    findHead: (sample) => findHead(sample, nameOf, least) ?? guessHead(sample, nameOf),
+    nameOf: namer(wanted),
+    findHead: (sample) => chooseHead(sample, wanted),
   })
   const sheets = laid.sheets.map((one): SurveyedSheet<C> => {
     const { sheet, sample, head } = one
@@ -60,6 +58,18 @@ export async function surveyTable<C extends string>(bytes: Buffer, wanted: Colum
   const widthOf = ({ tally }: SurveyedSheet<C>): number => tally.columns.length
   const { headings, names } = numberColumns(ranked, { widthOf, byName: false })
   return { ...laid, sheets, names, headings: headings.map((text) => text.replace(/\s+/g, ' ').trim()) }
+}
+
+/** A title such as "Penerima PKH" names a column too, and yields to a row above the people that names the needed ones. */
+function chooseHead<C extends string>(sample: readonly FileRecord[], wanted: Columns<C>): Head<C> | null {
+  const nameOf = namer(wanted)
+  const head = findHead(sample, nameOf, Math.max(1, wanted.columns.length)) ?? guessHead(sample, nameOf)
+  const fits = ({ names }: Head<C>): boolean => findLacking(wanted, names).length === 0
+  if (!head || fits(head) || head.headings.filter(Boolean).length > 1) return head
+  const person = sample.find(({ cells }) => cells.some(isNumber))?.baris ?? 0
+  const between = sample.filter(({ baris }) => baris > head.last && baris < person)
+  const lower = findHead(between, nameOf, 1)
+  return lower && fits(lower) ? lower : head
 }
 
 function rowCounter(one: SurveyedSheet, { names }: Head, wanted: Columns): FateOf {

@@ -61,6 +61,12 @@ test('too small a sample says so and gives no number', async () => {
   assert.doesNotMatch(stdout, /%/)
 })
 
+test('a title that names two columns is not the head', async () => {
+  const file = join(home, 'judul.csv')
+  writeFileSync(file, 'Miskin,Penerima\nstrata,psu,bobot,miskin,penerima\nkota,1,2,1,0\ndesa,2,2,1,1\n')
+  assert.equal(JSON.parse((await count(file, '--json')).stdout).strata, 2)
+})
+
 test('headings may have capitals, and strata that look alike and weights that may be thousands are named', async () => {
   const file = join(home, 'mirip.csv')
   writeFileSync(file, 'Strata,PSU,Bobot,Miskin,Penerima\nkota,1,2,1,0\nKota.,2,1.200,1,1\n')

@@ -71,6 +71,15 @@ test('the order of day and month follows from days above 12 or from the NIKs; wi
   assert.deepEqual([susunan.bulan_dulu, isUnsure], [false, false])
 })
 
+test('villages and family numbers are found by their cells', async () => {
+  const { susunan } = await see(`Nama,Hubungan,Wilayah,Kelompok
+SITI,kepala keluarga,Karadenan,A1
+BUDI,anak,Karadenan,A1
+JOKO,kepala keluarga,Pondok Rajeg,A2
+`)
+  assert.deepEqual(susunan.kolom.slice(2), ['nama_desa', 'id_keluarga'])
+})
+
 test('a file with our own names is clear, whatever else it has', async () => {
   const { isUnsure } = await see('Catatan;NIK;Nama Lengkap;Kode Desa\nx;1;SITI;3201011001\n')
   assert.ok(!isUnsure)
