@@ -14,7 +14,7 @@ interface Made {
 
 /**
  * A file's sender must not learn that a row means a sealed person, so the row makes a second record. Her NIK pairs the two
- * at once. This pairs those without a NIK, made since `sejak` (null: ever), if the model takes them for her.
+ * at once. This pairs those with none or a wrong one, made since `sejak` (null: ever), if the model takes them for her.
  */
 export async function pairSealed(
   act: Act,
@@ -27,23 +27,28 @@ export async function pairSealed(
     act.tx,
   )
   if (sealed.length === 0) return
-  const { rows: imported } = await sql<Made & { nama_norm: string; hash: string | null }>`
-    select individu_id, created_at, nama_norm, encode(lahir_nama_bi, 'hex') as hash from individu
-    where ${isCurrent} and nik_bi is null and sumber = 'impor' and nama_norm is not null
-      and created_at >= ${sejak ?? '-infinity'}::timestamptz`.execute(act.tx)
-  if (imported.length === 0) return
-  const byName = Map.groupBy(imported, (one) => one.nama_norm)
-  const byBirth = Map.groupBy(imported, (one) => one.hash)
   const facts = await findFaktaBulk(
     act,
     sealed.map((one) => one.individu_id),
   )
-  const pairs = sealed.flatMap(({ individu_id: pemilik_id, created_at }): Both[] => {
-    const fakta = facts.get(pemilik_id)
+  const wanted = sealed.flatMap((one) => {
+    const fakta = facts.get(one.individu_id)
     if (!fakta) return []
     const nama_norm = normalizeNama(fakta.nama_lengkap).norm
-    const hash = hashLahirNama(act.keystore, { ...fakta, nama_norm })?.toString('hex') ?? ''
-    const alike = new Set([...(byName.get(nama_norm) ?? []), ...(byBirth.get(hash) ?? [])])
+    return { ...one, nama_norm, hash: hashLahirNama(act.keystore, { ...fakta, nama_norm }) }
+  })
+  const { rows: imported } = await sql<Made & { nama_norm: string; hash: string | null }>`
+    select individu_id, created_at, nama_norm, encode(lahir_nama_bi, 'hex') as hash from individu
+    where ${isCurrent} and sumber = 'impor' and nama_norm is not null
+      and (nik_bi is null or lahir_nama_bi = any (${wanted.flatMap(({ hash }) => hash ?? [])}::bytea[]))
+      and created_at >= ${sejak ?? '-infinity'}::timestamptz`.execute(act.tx)
+  const byName = Map.groupBy(imported, (one) => one.nama_norm)
+  const byBirth = Map.groupBy(imported, (one) => one.hash)
+  const pairs = wanted.flatMap(({ individu_id: pemilik_id, created_at, nama_norm, hash }): Both[] => {
+    const alike = new Set([
+      ...(byName.get(nama_norm) ?? []),
+      ...(byBirth.get(hash?.toString('hex') ?? '') ?? []),
+    ])
     return [...alike]
       .filter((one) => one.created_at > created_at)
       .map(({ individu_id }) => pairOf('ganda', { individu_id, pemilik_id, kode_kabkota }))

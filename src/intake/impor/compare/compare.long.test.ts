@@ -456,7 +456,7 @@ test('sender and head read the same about whose aid changes, for known and new p
   assert.equal(aidOf(await page(`${impor_id}/beda`, 'hendra')), shown)
 })
 
-test('a row without the whole NIK of a sealed child reaches the verifiers as a pair overnight, and her namesake does not', async () => {
+test('a row without the right NIK of a sealed child reaches the verifiers as a pair overnight, and her namesake does not', async () => {
   const row = person(2, 'Terlindung', { kode_desa: villages.pop() ?? '', no_kk: newCard() })
   await store([row])
   const [{ individu_id = '' } = {}] = await read(
@@ -470,6 +470,7 @@ test('a row without the whole NIK of a sealed child reaches the verifiers as a p
     { ...row, nik: mask(row.nik) },
     { ...only(row, 'tanggal_lahir'), nama_lengkap: 'Wartini Terlindong' },
     { ...only(row), kode_desa: villages.pop() ?? '', tanggal_lahir: '1961-08-17' },
+    { ...row, nik: mistype(row.nik, 12), nama_lengkap: 'Terlindung Wartini' },
   ])
   const night = { kode_kabkota: '3201', malam: '2026-11-11' }
   await runGanda({ ...deps, openModel: openModelIndividu }, actor('sistem'), night)
@@ -479,7 +480,10 @@ test('a row without the whole NIK of a sealed child reaches the verifiers as a p
      where $1 in (p.individu_id, p.individu_id_lain) and i.individu_id <> $1 order by 1`,
     individu_id,
   )
-  assert.deepEqual(paired, [{ nama_lengkap: 'Wartini Terlindong' }, { nama_lengkap: 'Wartini Terlindung' }])
+  assert.deepEqual(
+    paired.map((one) => one.nama_lengkap),
+    ['Terlindung Wartini', 'Wartini Terlindong', 'Wartini Terlindung'],
+  )
 })
 
 const mistype = (number = '', at = 15): string =>
