@@ -2,6 +2,7 @@ import { type DateOrder, judgeDateOrder, readCodeCell } from '../../platform/lib
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import type { RowFate, Account } from '../../platform/lib/formats/table/table-account.ts'
 import type { LeftOut, Word, ChosenColumn } from '../../platform/lib/formats/table/table-reading.ts'
+import { isMasked } from '../../platform/lib/fields/nik.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { readCell } from '../penduduk/cells/cell.ts'
 import { speaksAgainst } from './table-titles.ts'
@@ -132,5 +133,6 @@ export class RowTally {
 }
 
 function hasNik(cell = ''): boolean {
-  return cell.length >= 16 && (NIK.test(cell) || (/^\W?\d/.test(cell) && NIK.test(readCodeCell(cell))))
+  if (cell.length < 16) return false
+  return NIK.test(cell) || (/^\W?\d/.test(cell) && (NIK.test(readCodeCell(cell)) || isMasked(cell)))
 }

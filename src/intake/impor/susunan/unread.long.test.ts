@@ -84,6 +84,11 @@ test('the sender sees unread values, skipped rows and the count of NIKs, and no 
   assert.doesNotMatch(stored, /Dulhamid|3204050101600001/)
 })
 
+test('masked NIKs are counted too', async () => {
+  const { file } = familyWith('NIK Ayah', ['320405******0001'])
+  assert.match((await desk.sendPage('register', file)).preview, /NIK yang dibaca: 3 dari 4 di berkas/)
+})
+
 /** Opens the reading of a checked file and confirms it with these answers. Returns the import that follows. */
 async function reread(impor_id: string, answers: Record<string, string>): Promise<string> {
   const [sender, at] = [await desk.officer('admin_kabkota'), `/petugas/impor/${impor_id}`]
