@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { sql } from 'kysely'
+import { withPlan } from '../../src/platform/db/plans.ts'
+import { firstIdSql } from '../../src/platform/db/statements/by-ids.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, createRegency } from '../support/regency.ts'
 
@@ -31,6 +33,16 @@ test('under its row policies the planner expects nearly as many rows of a table 
   })
   assert.ok(compared > 100, `${compared} tables`)
   assert.deepEqual(misjudged, [], 'wrap the condition in likely()')
+})
+
+test('under its row policies a person is found in the index by the first of two ids', async () => {
+  const query = sql`explain select (select i.kode_desa from individu i
+    where i.individu_id = ${firstIdSql('r.digabung_ke', 'r.individu_id')} and i.kode_kabkota = '3201')
+    from individu r where r.kode_kabkota = '3201'`
+  const { rows } = await act(regency, 'budi', (own) =>
+    withPlan(own, 'indexOrder', () => query.execute(own.tx)),
+  )
+  assert.match(JSON.stringify(rows), /Index Cond: \(+individu_id = [^"]*digabung_ke/)
 })
 
 test('a session has no region and no companion until it names one', async () => {

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { receivesSql } from '../../core/kepesertaan/receives.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { firstIdSql } from '../../platform/db/statements/by-ids.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { addPeriode, previousPeriode } from '../../core/periode/wib.ts'
 import { type Counted, countGroups, type Member } from './count-groups.ts'
@@ -148,7 +149,7 @@ async function countLeavers(
     from pergi g
     left join anggota_keluarga a on a.keluarga_id = g.keluarga_id and a.kode_kabkota = ${kode_kabkota}
       and a.sampai is null and not g.sendiri
-    join individu i on i.individu_id = coalesce(a.individu_id, g.individu_id) and i.kode_kabkota = ${kode_kabkota}`.execute(
+    join individu i on i.individu_id = ${firstIdSql('a.individu_id', 'g.individu_id')} and i.kode_kabkota = ${kode_kabkota}`.execute(
     act.tx,
   )
   return countGroups(act, rows)

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { type Static, type TObject, Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { firstIdSql } from '../../platform/db/statements/by-ids.ts'
 import { retractKabar } from '../../core/kabar/retract-kabar.ts'
 import { findReceives } from '../../core/kepesertaan/receives.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
@@ -62,7 +63,7 @@ export async function findHidden(
   const { rows } = await sql<{ individu_id: string; keluarga_id: string | null }>`
     select coalesce(i.digabung_ke, i.individu_id) as individu_id, a.keluarga_id from perkara p
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
-    left join anggota_keluarga a on a.individu_id = coalesce(i.digabung_ke, i.individu_id) and a.kode_kabkota = i.kode_kabkota
+    left join anggota_keluarga a on a.individu_id = ${firstIdSql('i.digabung_ke', 'i.individu_id')} and a.kode_kabkota = i.kode_kabkota
       and a.sampai is null
     where p.kode_kabkota = ${first.kode_desa.slice(0, 4)} and p.jenis = 'usulan' and p.jalur = 'khusus' and p.tenggat is null
       and (coalesce(i.digabung_ke, i.individu_id) = any (${list.map((one) => one.individu_id)}::uuid[])

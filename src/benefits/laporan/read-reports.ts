@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { INSIDE, seesProtected } from '../../platform/db/protection.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { firstIdSql } from '../../platform/db/statements/by-ids.ts'
 import { say } from '../../platform/lib/language.ts'
 import type { Cell } from '../../core/export/write-file.ts'
 import { addPeriode, dateOf } from '../../core/periode/wib.ts'
@@ -122,7 +123,7 @@ async function readReversals(act: Act, laporan: Laporan, numbers: FileNumbers): 
   const { kode_kabkota, anggaran } = scheme
   const level = levelFor(actor, scheme)
   const isHere = sql`exists (select from individu i where i.kode_kabkota = ${kode_kabkota}
-    and i.individu_id = coalesce(r.disebut_id, r.holder_id) and i.kode_desa = ${anggaran?.kode_desa} and i.protection_level = 'biasa')`
+    and i.individu_id = ${firstIdSql('r.disebut_id', 'r.holder_id')} and i.kode_desa = ${anggaran?.kode_desa} and i.protection_level = 'biasa')`
   const { rows } = await sql<Dropped>`
     select batal_id, count(*)::int as count, coalesce(sum(dibayar), 0)::float8 as rupiah, bool_or(segel < 2) as "isOpen"
     from (${reportsSql(laporan)}) r

@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { firstIdSql } from '../../platform/db/statements/by-ids.ts'
 import { type Asked, receivesSql } from '../../core/kepesertaan/receives.ts'
 import { dateOf, lastOf, nextPeriode, startOfDate } from '../../core/periode/wib.ts'
 import { candidatesSql, FIRST_PAID } from '../../core/penduduk/penerima.ts'
@@ -77,7 +78,7 @@ export function recordedSql(
       i.individu_id, i.kode_desa, r.kode_kabkota, null::bytea as nilai_enc
     from (${receivesSql({ kode_kabkota, program, hari, ...whose })}) r
     left join ${candidatesSql([], kode_kabkota)} a on a.keluarga_id = r.keluarga_id and a.kode_kabkota = r.kode_kabkota
-    join individu i on i.individu_id = coalesce(r.individu_id, a.individu_id) and i.kode_kabkota = r.kode_kabkota
+    join individu i on i.individu_id = ${firstIdSql('r.individu_id', 'a.individu_id')} and i.kode_kabkota = r.kode_kabkota
     where r.status = 'ikut' and ${isListableSql('i')}
     order by r.kode_kabkota, r.keluarga_id, r.individu_id, ${FIRST_PAID}`
 }

@@ -3,6 +3,7 @@ import { findAwayBulk, lastAdultBirth } from '../../core/penduduk/keluarga/at-ho
 import { HUBUNGAN } from '../../core/penduduk/keluarga/keluarga.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { withPlan } from '../../platform/db/plans.ts'
+import { firstIdSql } from '../../platform/db/statements/by-ids.ts'
 
 /** Somebody who is or was in a family, as the record that their others were merged into. */
 interface Member {
@@ -94,7 +95,7 @@ async function readMembers(
     from anggota_keluarga a
     join keluarga k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = a.kode_kabkota
     join individu r on r.individu_id = a.individu_id and r.kode_kabkota = a.kode_kabkota
-    join individu i on i.individu_id = coalesce(r.digabung_ke, r.individu_id) and i.kode_kabkota = r.kode_kabkota
+    join individu i on i.individu_id = ${firstIdSql('r.digabung_ke', 'r.individu_id')} and i.kode_kabkota = r.kode_kabkota
     where a.keluarga_id = any (${keluargaIds}::uuid[]) and a.kode_kabkota = ${kode_kabkota}
       and i.status_hidup <> 'batal'`.execute(tx)
   return rows

@@ -5,6 +5,7 @@ import { addWorkingDays, dateOf, endOfDate } from '../../core/periode/wib.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { type Act, type ActDeps, runAct, runBulkAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
+import { firstIdSql } from '../../platform/db/statements/by-ids.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { findPopulatedKabkota } from '../padan/round-store.ts'
 
@@ -72,7 +73,7 @@ export async function recodeFamilies(
     ids ? sql`${id} = any (${ids}::uuid[])` : sql`true`
   const { rows } = await sql<Sumber & { individu_id: string; isResident: boolean }>`
     select distinct i.individu_id, i.sumber, i.tanggal_sumber, ${IS_RESIDENT} as "isResident" from individu i
-    left join anggota_keluarga a on a.individu_id = coalesce(i.digabung_ke, i.individu_id) and a.kode_kabkota = i.kode_kabkota
+    left join anggota_keluarga a on a.individu_id = ${firstIdSql('i.digabung_ke', 'i.individu_id')} and a.kode_kabkota = i.kode_kabkota
       and (a.sampai is null or not ${IS_RESIDENT})
     where i.kode_desa = ${from} and i.kode_kabkota = ${kode_kabkota} and ${isChosen(sql`coalesce(a.keluarga_id, i.individu_id)`)}`.execute(
     act.tx,

@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
+import { firstIdSql } from '../../../platform/db/statements/by-ids.ts'
 import { receivesSql } from '../../../core/kepesertaan/receives.ts'
 import { candidatesSql, FIRST_PAID } from '../../../core/penduduk/penerima.ts'
 import { isLivingSql } from '../../../core/penduduk/awaited.ts'
@@ -53,7 +54,7 @@ export function heldSql(
         coalesce(t.keluarga_id, t.individu_id), i.individu_id, to_char(t.tanggal_sumber, 'YYYY-MM'), t.program, t.kode_kabkota
       from (${told}) t
       left join ${candidatesSql([], kode_kabkota)} a on a.keluarga_id = t.keluarga_id and a.kode_kabkota = t.kode_kabkota
-      join individu i on i.individu_id = coalesce(t.individu_id, a.individu_id) and i.kode_kabkota = t.kode_kabkota
+      join individu i on i.individu_id = ${firstIdSql('t.individu_id', 'a.individu_id')} and i.kode_kabkota = t.kode_kabkota
       where t.status = 'ikut' and ${isLivingSql('i', { kode_kabkota })}
       order by t.kode_kabkota, t.program, t.keluarga_id, t.individu_id, ${FIRST_PAID})`
 }

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { firstIdSql } from '../../../platform/db/statements/by-ids.ts'
 import { findDead, type People } from './dead-or-young.ts'
 import { findPresent } from './present-records.ts'
 
@@ -51,7 +52,7 @@ async function readDeaths({ tx }: Act, { kode_kabkota, individuIds }: People): P
     select r.individu_id, k.waktu, coalesce(max(w.tanggal_meninggal), min(w.hari)) as tanggal,
       count(w.tanggal_meninggal) > 0 as "isDated"
     from individu r
-    join individu i on i.individu_id = coalesce(r.digabung_ke, r.individu_id) and i.kode_kabkota = r.kode_kabkota
+    join individu i on i.individu_id = ${firstIdSql('r.digabung_ke', 'r.individu_id')} and i.kode_kabkota = r.kode_kabkota
     join kematian k on k.kematian_id = i.kematian_id and k.kode_kabkota = i.kode_kabkota
     join kematian_keterangan w on w.individu_id = k.individu_id and w.urutan in (k.urutan, k.urutan_kedua)
       and w.kode_kabkota = k.kode_kabkota

@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { hasOutage } from '../../../platform/db/outage.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { firstIdSql } from '../../../platform/db/statements/by-ids.ts'
 import { dateOf } from '../../periode/wib.ts'
 import { isListableSql } from '../../penduduk/awaited.ts'
 import { arrivedIdOf } from '../../penduduk/leavers.ts'
@@ -36,7 +37,7 @@ export async function findPresent(
       i.protection_level = 'tersegel' as "isSealed", i.pindah_id,
       i.dihapus_pada is null and (i.status_hidup = 'pindah' or ${isListableSql('i', { kode_kabkota })}) as "isLiving"
     from individu r
-    join individu i on i.individu_id = coalesce(r.digabung_ke, r.individu_id) and i.kode_kabkota = r.kode_kabkota
+    join individu i on i.individu_id = ${firstIdSql('r.digabung_ke', 'r.individu_id')} and i.kode_kabkota = r.kode_kabkota
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
     where r.kode_kabkota = ${kode_kabkota} and r.individu_id = any (${ids}::uuid[])`
   const { rows } = await withPlan(act, 'byKeys', () => query.execute(act.tx))

@@ -22,3 +22,8 @@ export function byIdsSql(
   return sql`(select t.* from unnest(${ids}) i (id), lateral (${rows} where ${sql.ref(column)} = i.id offset 0) t
     where t.kode_kabkota = ${kode_kabkota})`
 }
+
+/** `coalesce` of two columns, to join by. Under a row policy PostgreSQL looks up `case` in an index, but never `coalesce`. */
+export function firstIdSql(first: string, second: string): RawBuilder<unknown> {
+  return sql`case when ${sql.ref(first)} is null then ${sql.ref(second)} else ${sql.ref(first)} end`
+}
