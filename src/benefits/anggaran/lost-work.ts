@@ -10,7 +10,7 @@ import { PROGRAM_PAGE } from '../program/look-program.ts'
 import { listOwn } from './own-anggaran.ts'
 import { ROUND_WORK } from './round-work.ts'
 import { actAddress, namesAddress } from './say-anggaran.ts'
-import { TWICE_WORK } from './twice-work.ts'
+import { ALIKE_WORK, TWICE_WORK } from './twice-work.ts'
 
 const DAYS_TO_HELP = 7
 
@@ -27,6 +27,7 @@ export const ANGGARAN_WORK: readonly Work[] = [
     href: PROGRAM_PAGE,
     waiting: findUnaided,
   }),
+  ALIKE_WORK,
   TWICE_WORK,
   ...ROUND_WORK,
 ]

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
 import { sql } from 'kysely'
-import { termsOf } from '../../../test/support/aid/anggaran.ts'
+import { decreeFor, termsOf } from '../../../test/support/aid/anggaran.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createFamily } from '../../../test/support/aid/jawaban.ts'
 import { createOfficeApp, clientOf, doorsOf, postForm } from '../../../test/support/office-client.ts'
@@ -492,6 +492,39 @@ test('a payee who marries into another listed family keeps her one place, also w
   assert.equal(tell(await download())[1], 'Pengantin Putri,300000,Sudah ada')
   await report(hers, 'dibayar')
   assert.deepEqual(await sumUp(program), [600_000])
+})
+
+test("a sealed woman whom her village lists again is the verifiers' work, and is paid once", async () => {
+  const own = await createFamily(regency, 'Lastri Lari', DESA)
+  const again = await createFamily(regency, 'Lastry Lari', DESA, { head: { nik: null } })
+  const { anggaran_id, program } = await decreeFor(regency, 'rina', [own, again], {
+    ...TERMS,
+    nama_program: 'Dua kali',
+  })
+  await post(['rina'], 'anggaran/openTahapDesa', { anggaran_id, nomor_tahap: 1 })
+  const hiding = { ...sealing, peristiwa_id: randomUUID(), individu_id: own.individu_id }
+  await act(regency, 'budi', (a) => sealIndividu.call(a, hiding))
+  const pasangan_id = await createPasangan(regency, own.individu_id, again.individu_id)
+  assert.match(await readPage('budi', ''), /Bandingkan dua penerima/)
+  assert.doesNotMatch(await readPage('rina', ''), /Bandingkan dua penerima/)
+  await mergePasangan(regency, pasangan_id)
+  assert.doesNotMatch(await readPage('budi', ''), /Bandingkan dua penerima/)
+  assert.match(await print('hendra', program, '?daftar=dilindungi'), /1 bantuan/)
+  assert.match(await read('hendra', program, 'tunai?daftar=dilindungi'), /Ditahan: tercantum dua kali/)
+})
+
+test('of two merged records, the place that has gone out is the one that is paid', async () => {
+  const root = await createFamily(regency, 'Parjo Pindah', DESA)
+  const again = await createFamily(regency, 'Parjoh Pindah', DESA_LAIN, { head: { nik: null } })
+  const { anggaran_id, program } = await decreeFor(regency, 'budi', [root, again], {
+    ...TERMS,
+    nama_program: 'Dua desa',
+  })
+  await post(OFFICE, 'anggaran/openTahap', { anggaran_id, nomor_tahap: 1 })
+  assert.match(await print('budi', program, `?desa=${DESA_LAIN}`), /Parjoh Pindah.*1 bantuan/)
+  await mergePasangan(regency, await createPasangan(regency, root.individu_id, again.individu_id))
+  assert.match(await read('budi', program, `tunai?desa=${DESA}`), /Ditahan: tercantum dua kali/)
+  assert.doesNotMatch(await read('budi', program, `tunai?desa=${DESA_LAIN}`), /Ditahan/)
 })
 
 test('no file leaves while the ledger differs from the public log', async () => {

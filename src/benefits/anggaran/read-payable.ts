@@ -14,6 +14,7 @@ import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
 import { BATCH } from '../pembayaran/reconcile/walk-lines.ts'
 import { findFailure, findKeluar, type Keluar } from './keluar-store.ts'
 import { isOwner, isServing, type State } from './own-anggaran.ts'
+import { findSecondPlaces } from './second-places.ts'
 
 export type Standing =
   | 'due' // the next file or sheet carries it
@@ -35,7 +36,8 @@ export interface Payable extends Place {
   laporan_id: string | null
   payee: Payee
   kuasa: Kuasa | undefined
-  withheld: Unpayable | null
+  /** `ganda`: another place of this round pays the same person. */
+  withheld: Unpayable | 'ganda' | null
 }
 
 interface Place {
@@ -93,6 +95,9 @@ export async function readPayout(act: Act, state: State, asked: Asked): Promise<
   const listed = places.filter(isListed).map(({ signed }) => rowOf(signed))
   const payees = await openPayees(act, anggaran, listed, asked.isApart ? [...apart] : [])
   const { kuasa, withheld } = await findHandovers(act, anggaran, listed, asked.isApart)
+  const second = new Map<number, Set<string>>()
+  for (const tahap of new Set(places.map((one) => one.tahap)))
+    second.set(tahap, await findSecondPlaces(act, state, tahap))
   const payout: Payout = { lines: [], unnamed: 0 }
   for (const place of places) {
     const { tahap, periode, holder_id, signed } = place
@@ -100,12 +105,14 @@ export async function readPayout(act: Act, state: State, asked: Asked): Promise<
     if (line && !payee && tahap === asked.tahap && line.outstanding > 0) payout.unnamed += 1
     if (!line || !payee || (tahap !== asked.tahap && !isCarried(line, SHORTFALLS))) continue
     const known = { ...place, line, payee, keluar: keluarOf(periode, holder_id) }
+    const judged = judgeLine(anggaran, known)
+    const isSecond = judged.standing === 'due' && second.get(tahap)?.has(holder_id)
     payout.lines.push({
       ...known,
-      ...judgeLine(anggaran, known),
+      ...judged,
       isCarried: isCarried(line, SHORTFALLS),
       kuasa: kuasa.get(signed.individu_id),
-      withheld: withheld.get(signed.individu_id) ?? null,
+      withheld: isSecond ? 'ganda' : (withheld.get(signed.individu_id) ?? null),
     })
   }
   const keyOf = ({ signed, payee, periode }: Payable): string =>

@@ -1,16 +1,23 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { findLocalAid } from '../../core/kepesertaan/local-aid.ts'
+import { periodeOf } from '../../core/periode/wib.ts'
+import { ownKabkota } from '../../core/perkara/approval/usul-store.ts'
 import { defineWork, dueAfter, type Work, type WorkItem } from '../../core/work/work.ts'
 import { PROGRAM_PAGE } from '../program/look-program.ts'
 import { listOwn } from './own-anggaran.ts'
 import { namesAddress } from './say-anggaran.ts'
 
-/** Each round that is paid meanwhile is one too many. */
-const AMENDED_WITHIN_DAYS = 7
+const DAYS_TO_SETTLE = 7
 
-/** Two records of one list were found to be one person. Only a decree ends one of her places. */
+export const ALIKE_WORK: Work = defineWork('penerima_mirip', {
+  owners: ['verifikator'],
+  whenLate: ['kepala_opd'],
+  href: '/petugas/telaah',
+  waiting: findAlike,
+})
+
 export const TWICE_WORK: Work = defineWork('penerima_ganda', {
   owners: ['verifikator', 'operator_desa'],
   whenLate: [],
@@ -18,6 +25,33 @@ export const TWICE_WORK: Work = defineWork('penerima_ganda', {
   waiting: findTwice,
 })
 
+/** This year's decrees name both records of an open pair. A village's decree can't be refused for a record that it does not see. */
+async function findAlike(act: Act): Promise<WorkItem[]> {
+  const here = sql`kode_kabkota = ${ownKabkota(act)}`
+  const namedSince = (column: string): RawBuilder<unknown> => sql`lateral (
+    select s.disahkan from anggaran_nama n
+    join anggaran_sk s on s.sk_id = n.sk_id and s.${here}
+    join anggaran g on g.anggaran_id = n.anggaran_id and g.${here}
+    join individu i on i.individu_id = n.individu_id and i.${here}
+    where n.individu_id = ${sql.ref(column)} and n.${here} and n.berjalan and s.sah and not g.mendadak
+      and g.mulai >= ${periodeOf(act.now).slice(0, 4)} and num_nonnulls(i.digabung_ke, i.batal_id, i.dihapus_pada) = 0
+      and i.kode_desa ^@ any (${act.actor.tugas}::text[])
+    order by s.disahkan limit 1)`
+  const { rows } = await withScope(act, SCOPE.decrees, () =>
+    sql<{ pasangan_id: string; sejak: Date }>`
+      select p.pasangan_id, greatest(p.created_at, a.disahkan, b.disahkan) as sejak
+      from pasangan p, ${namedSince('p.individu_id')} a, ${namedSince('p.individu_id_lain')} b
+      where p.${here} and p.status in ('terbuka', 'ragu') and p.benih is null and not p.lintas
+        and not exists (select t.urutan from telaah t where t.pasangan_id = p.pasangan_id and t.urutan = p.urutan
+          and t.${here} and t.putusan = 'sama' and t.petugas_id = ${act.actor.petugas_id})`.execute(act.tx),
+  )
+  return rows.map(({ pasangan_id, sejak }) => ({
+    due: dueAfter(sejak, DAYS_TO_SETTLE),
+    href: `/petugas/telaah/${pasangan_id}`,
+  }))
+}
+
+/** Two records of one list were found to be one person. Only a decree ends one of her places. */
 async function findTwice(act: Act): Promise<WorkItem[]> {
   const items: WorkItem[] = []
   for (const { anggaran_id, program, kode_kabkota, kode_desa, ditetapkan, mendadak } of await listOwn(act)) {
@@ -36,7 +70,7 @@ async function findTwice(act: Act): Promise<WorkItem[]> {
     for (const { individu_id, waktu } of rows) {
       const aid = await findLocalAid(act, { kode_kabkota, individuIds: [individu_id] })
       if (aid.some((one) => one.isTwice && one.anggaran.program === program))
-        items.push({ due: dueAfter(waktu, AMENDED_WITHIN_DAYS), href: namesAddress(program) })
+        items.push({ due: dueAfter(waktu, DAYS_TO_SETTLE), href: namesAddress(program) })
     }
   }
   return items

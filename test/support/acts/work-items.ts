@@ -21,7 +21,14 @@ import { anomaliOf } from '../../../src/intake/usulan/record-nik-elsewhere.ts'
 import { nextPeriode } from '../../../src/core/periode/wib.ts'
 import { createFamily } from '../aid/jawaban.ts'
 import { payStranger, sayCut } from './finding-inputs.ts'
-import { dropSealed, listTwice, openForDead, prepareAnggaran, recordForVillage } from '../aid/anggaran.ts'
+import {
+  dropSealed,
+  listAlike,
+  listTwice,
+  openForDead,
+  prepareAnggaran,
+  recordForVillage,
+} from '../aid/anggaran.ts'
 import { reportDeath } from '../records/kematian.ts'
 import { askFor, offer } from '../aid/pelayanan.ts'
 import { answerByLink } from '../../../src/benefits/pelayanan/penyedia-link.ts'
@@ -190,6 +197,7 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
     await act(regency, 'sistem', (own) => oweArrears(own, [{ ...place, ...month }]))
   },
   temuan_bayar: payStranger,
+  penerima_mirip: (at) => listAlike(at),
   penerima_ganda: listTwice,
   penerima_pergi: async (at) => reportDeath(at.regency, (await prepareAnggaran(at, 'sah')).individu_id),
   temuan_desa: openForDead,

@@ -106,16 +106,21 @@ export async function signDraft(
   return { anggaran_id, program: anggaran.program }
 }
 
-/** Two records in one decree turn out to be one person. */
-export async function listTwice(at: Occasion): Promise<void> {
+/** Two records in one decree may be one person. Returns their pair. */
+export async function listAlike(at: Occasion, nama = 'Mirip'): Promise<string> {
   const { regency, periode } = at
-  const one = await createFamily(regency, `Ganda ${periode}`, DESA)
-  const other = await createFamily(regency, `Gandha ${periode}`, DESA, { head: { nik: null } })
+  const one = await createFamily(regency, `${nama} ${periode}`, DESA)
+  const other = await createFamily(regency, `${nama}h ${periode}`, DESA, { head: { nik: null } })
   await decreeFor(regency, 'budi', [one, other], {
     tahun_anggaran: yearOf(at),
-    nama_program: `Ganda ${periode}`,
+    nama_program: `${nama} ${periode}`,
   })
-  await mergePasangan(regency, await createPasangan(regency, one.individu_id, other.individu_id))
+  return createPasangan(regency, one.individu_id, other.individu_id)
+}
+
+/** They turn out to be. */
+export async function listTwice(at: Occasion): Promise<void> {
+  await mergePasangan(at.regency, await listAlike(at, 'Ganda'))
 }
 
 /** A village's decree waits for its second officer. */
