@@ -691,6 +691,7 @@ create index individu_belum_dihapus on individu (kode_kabkota) where ((nama_norm
 create index individu_cek on individu (kode_desa, nama_norm collate "C", tanggal_lahir);
 create index individu_digabung_ke on individu (digabung_ke) where (digabung_ke is not null);
 create index individu_kunci_cari on individu using gin (kunci_cari) with (fastupdate='on');
+create index individu_lahir on individu (tanggal_lahir, kode_kabkota) where (tanggal_lahir is not null);
 create index individu_lahir_nama on individu (lahir_nama_bi) where (lahir_nama_bi is not null);
 create index individu_nik on individu (nik_bi) where (nik_bi is not null);
 create index individu_nomor_sementara on individu (nomor_sementara) where (nomor_sementara is not null);
@@ -7227,10 +7228,12 @@ create table pasangan_ragu (
   ditahan_id uuid not null,
   dikenal_id uuid not null,
   kode_kabkota text not null,
+  tersembunyi boolean default false not null,
   primary key (ditahan_id, dikenal_id, kode_kabkota)
 );
 create index pasangan_ragu_dikenal on pasangan_ragu (kode_kabkota, dikenal_id);
-create policy lingkup on pasangan_ragu using dalam_lingkup(kode_kabkota, null);
+create policy lingkup on pasangan_ragu using likely((dalam_lingkup(kode_kabkota, null) and ((not tersembunyi)
+    or segel_tampak((2)::smallint))));
 grant insert, select on pasangan_ragu to setara_nasional, setara_pekerja, setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$

@@ -91,9 +91,9 @@ export async function findSealed(act: Act, { kode_kabkota }: Anggaran): Promise<
 /** Who of these can't be named until a verifier has judged their pair. Its other record may be outside the village. */
 export function findUnjudged(
   act: Act,
-  { kode_kabkota }: Anggaran,
+  anggaran: Anggaran,
   people: readonly Resident[],
 ): Promise<Set<string>> {
   const ids = people.map((one) => one.individu_id)
-  return withScope(act, SCOPE.decrees, () => findHeldRecords(act, kode_kabkota, ids))
+  return withScope(act, SCOPE.decrees, () => findHeldRecords(act, anggaran, ids))
 }

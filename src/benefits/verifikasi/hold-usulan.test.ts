@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { test } from 'node:test'
+import { sql } from 'kysely'
 import {
   advanceCase,
   paraf,
@@ -14,7 +15,7 @@ import {
 import { createVisitedFamily, type Member, sealMember } from '../../../test/support/field/visited-family.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office-client.ts'
 import { createPengesahanTest, dissolve, freeze } from '../../../test/support/aid/pengesahan.ts'
-import { act, actor, DESA } from '../../../test/support/regency.ts'
+import { act, actor, DESA, DESA_LAIN } from '../../../test/support/regency.ts'
 import { wordsOf } from '../../../test/support/pages/small-office.ts'
 import { runDaerah } from '../penetapan/daerah/daerah-jobs.ts'
 import { runFreeze } from '../pengesahan/pengesahan-jobs.ts'
@@ -23,7 +24,8 @@ import { findFamilyRefusals } from './family-refusals.ts'
 import { confirmTidakLayak, verifyUsulan } from './verify-usulan.ts'
 import { assertGuard, DENIED, direct, grant } from '../../../test/guards/guard.ts'
 import { decreeFor } from '../../../test/support/aid/anggaran.ts'
-import { createPasangan, mergePasangan } from '../../../test/support/records/pasangan.ts'
+import { createFamily } from '../../../test/support/aid/jawaban.ts'
+import { createPasangan, judge as judgeAs, mergePasangan } from '../../../test/support/records/pasangan.ts'
 import { findAkar } from '../../core/penduduk/merged-store.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { runImpor } from '../../intake/impor/run-impor.ts'
@@ -153,9 +155,11 @@ async function runPairJobs(): Promise<void> {
 }
 
 /** A program's file with one proposal, while no worker runs. */
-async function importRow(nama = '', nik = ''): Promise<Member> {
+async function importRow(nama = '', nik = '', lahir = ''): Promise<Member> {
   const deps = { ...regency.setara, wilayah: loadWilayah(), files: createImporFiles(regency.setara.db) }
-  const chunks = Readable.from([Buffer.from(`nama_lengkap,nik,kode_desa\n${nama},${nik},${DESA}\n`)])
+  const chunks = Readable.from([
+    Buffer.from(`nama_lengkap,nik,tanggal_lahir,kode_desa\n${nama},${nik},${lahir},${DESA}\n`),
+  ])
   const impor = await runImpor(deps, actor('rina'), { chunks, nama_berkas: 'usulan.csv' })
   assert.deepEqual([impor.tahap, impor.jumlah_tersimpan], ['selesai', 1])
   const ids = idsOf(impor.sidik_bi, 2)
@@ -204,6 +208,68 @@ test('such a proposal stays held when the known record is merged into a third', 
   assert.deepEqual(await tryFreeze(twin), ['layak'])
   await runPairJobs()
   assert.deepEqual(await tryFreeze(twin), ['layak'])
+})
+
+/** The name, NIK and birth date that a village writes for these. */
+const WRITTEN: Record<string, (nama: string, nik: string, lahir: string) => string[]> = {
+  'her NIK and name': (nama, nik) => [nama, nik, ''],
+  'a wrong digit and a wrong letter': (nama, nik) => [`${nama.slice(0, -1)}m`, `${nik.slice(0, -1)}8`, ''],
+  'a wrong first letter and year in the NIK': (nama, nik, lahir) => [
+    `B${nama.slice(1)}`,
+    nik.replace('581101', '851101'),
+    lahir,
+  ],
+  'a masked NIK': (nama, nik, lahir) => [nama, `${nik.slice(0, 12)}****`, lahir],
+  'no NIK': (nama, _, lahir) => [nama, '', lahir],
+}
+const NAMES = ['Rukmini', 'Kasminah', 'Juwariyah', 'Nurlela', 'Oneng']
+
+for (const isSealed of [false, true])
+  for (const [at, [how, write]] of Object.entries(WRITTEN).entries())
+    test(`a village proposes a ${isSealed ? 'sealed woman' : 'woman of another village'} with ${how}: no list takes her twice`, async () => {
+      const [month, surname] = isSealed ? ['09', 'Adiwangsa'] : ['05', 'Damanik']
+      const [nama, nik, tanggal_lahir] = [
+        `${NAMES[at]} ${surname}`,
+        `3201015${at}${month}581101`,
+        `1958-${month}-1${at}`,
+      ]
+      const known = await createFamily(regency, nama, DESA_LAIN, {
+        head: { nik, jenis_kelamin: 'P', tanggal_lahir },
+      })
+      if (isSealed) await sealMember(regency, known)
+      const twin = await importRow(...write(nama, nik, tanggal_lahir))
+      assert.deepEqual(await tryFreeze(twin), ['layak'])
+      const decree = (owner: 'budi' | 'rina'): Promise<unknown> =>
+        decreeFor(regency, owner, [twin], { nama_program: nama })
+      await assert.rejects(decree('budi'), (error) => JSON.stringify(error).includes('calon_ganda'))
+      // the village gets the answers of a register without her
+      await decree('rina')
+      const doubts = sql`select from pasangan_ragu where dikenal_id = ${known.individu_id}`
+      assert.deepEqual((await act(regency, 'rina', ({ tx }) => doubts.execute(tx))).rows, [])
+    })
+
+test('a namesake of another village, born on the same day under another NIK, is not held', async () => {
+  const head = { nik: '3201014406610001', jenis_kelamin: 'P', tanggal_lahir: '1961-06-04' } as const
+  await createFamily(regency, 'Siti Aminah', DESA_LAIN, { head })
+  assert.deepEqual(await tryFreeze(await importRow('Siti Aminah', '3201074406610004', '1961-06-04')), [
+    FROZEN,
+  ])
+})
+
+test('an open pair holds the newer of two proposals that came by form', async () => {
+  const [older] = await createVisitedFamily(regency, ['Bu Dahulu'])
+  await testDb.setJam('2026-11-10T12:00:00+07:00')
+  const [newer] = await createVisitedFamily(regency, ['Bu Dahoeloe'])
+  for (const member of [older, newer]) await pass(member)
+  const pasangan_id = await createPasangan(regency, older.individu_id, newer.individu_id)
+  assert.deepEqual(await tryFreeze(older, newer), [FROZEN, 'layak'])
+  assert.doesNotMatch(
+    (await ask('budi', 'GET', `/petugas/kasus/${older.perkara_id}`)).body,
+    /tidak bisa disahkan/,
+  )
+  assert.match((await ask('budi', 'GET', `/petugas/kasus/${newer.perkara_id}`)).body, /tidak bisa disahkan/)
+  await judgeAs(regency, 'budi', pasangan_id, 'beda')
+  assert.deepEqual(await tryFreeze(older, newer), [FROZEN, FROZEN])
 })
 
 test('an officer cannot lift a hold in SQL', async () => {

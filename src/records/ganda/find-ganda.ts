@@ -6,7 +6,6 @@ import type { Keystore } from '../../platform/keys/keys.ts'
 import { type Candidate, isSameVillage, keysByLahir, keysByNama, pairUp } from './candidates.ts'
 import { addSamples, drawSamples } from './quality/random-pairs.ts'
 import type { OpenModel } from '../linkage/score-online.ts'
-import { pairSealed } from './pair-sealed.ts'
 import { type NewPasangan, putPasangan } from './pasangan-store.ts'
 import { weighPasangan } from './weigh-pasangan.ts'
 
@@ -34,7 +33,7 @@ export interface GandaResult {
 
 /**
  * Finds people who are registered twice in one regency. It compares pairs in which one person has new facts since
- * `sejak` (null: all pairs). Only `pairSealed` looks at sealed people. Pairs at or above the model's threshold are put into the
+ * `sejak` (null: all pairs). Sealed people are left out. Pairs at or above the model's threshold are put into the
  * queue; only officers decide. It is idempotent: each pair is stored once, and existing judgements stay.
  */
 export async function findDuplicates(
@@ -60,7 +59,6 @@ export async function findDuplicates(
       if (isAll) light = drawSamples([...light, ...weighed.light], SAMPLES_A_MONTH, input.benih)
     }
   }
-  await runAct(deps, actor, (act) => pairSealed(act, deps.openModel(), input))
   const dari = hasil.weighedCount - hasil.heavy
   if (isAll && dari > 0)
     hasil.contoh = await runAct(deps, actor, (act) =>

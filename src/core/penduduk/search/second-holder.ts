@@ -22,11 +22,17 @@ export async function pairWithHidden(
   await enqueue(tx, { nama: SECOND_HOLDER_JOB, isi, key: uuidFrom(isi.individu, isi.dilindungi) })
 }
 
+/** A row of `pasangan_ragu`. */
+export interface Doubt {
+  ditahan_id: string
+  dikenal_id: string
+  kode_kabkota: string
+  /** The file's sender must not learn of it. */
+  tersembunyi?: boolean
+}
+
 /** Puts new records before the verifiers, each beside somebody who it may be. From now on their aid waits for the judgement. */
-export async function pairDoubted(
-  { tx }: Pick<Act, 'tx'>,
-  pairs: readonly { ditahan_id: string; dikenal_id: string; kode_kabkota: string }[],
-): Promise<void> {
+export async function pairDoubted({ tx }: Pick<Act, 'tx'>, pairs: readonly Doubt[]): Promise<void> {
   for (const [kode_kabkota, own] of Map.groupBy(pairs, (one) => one.kode_kabkota)) {
     await insertRows(tx, 'pasangan_ragu', own, sql`do nothing`)
     const diragukan = own.map(({ ditahan_id, dikenal_id }) => `${ditahan_id}/${dikenal_id}`).join()

@@ -26,7 +26,8 @@ import {
 import { moveAway } from '../../../../test/support/twin/people.ts'
 import { csvLine } from '../../../platform/lib/formats/csv/csv-write.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
-import { runGanda } from '../../../records/ganda/ganda-jobs.ts'
+import { SECOND_HOLDER_JOB } from '../../../core/penduduk/search/second-holder.ts'
+import { pairSecondHolders } from '../../../records/ganda/pair-second-holders.ts'
 import { openModelIndividu } from '../../../records/linkage/model-individu.ts'
 import { DESIL_JOB, runDesil } from '../../../records/individu/ranking/copy-desil.ts'
 import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
@@ -79,11 +80,16 @@ function person(n: number, surname: string, family: Row): Row {
   }
 }
 
-/** Of the jobs that life events start, only the copy of a decile bears on these tests. */
+/** Of the other jobs, only the copy of a decile and the making of pairs bear on these tests. */
 async function drain(): Promise<void> {
   const queued = await read('select task_identifier as nama from graphile_worker.jobs')
   const others = Object.fromEntries(queued.map(({ nama }) => [nama, () => {}]))
-  await drainImpor({ ...others, [DESIL_JOB]: (isi) => runDesil(deps, actor('sistem'), isi) })
+  await drainImpor({
+    ...others,
+    [DESIL_JOB]: (isi) => runDesil(deps, actor('sistem'), isi),
+    [SECOND_HOLDER_JOB]: (isi) =>
+      pairSecondHolders({ ...deps, openModel: openModelIndividu }, actor('sistem'), isi),
+  })
 }
 
 async function post(who: OfficerName, path: string, input: object, status = 200): Promise<void> {
@@ -456,7 +462,7 @@ test('sender and head read the same about whose aid changes, for known and new p
   assert.equal(aidOf(await page(`${impor_id}/beda`, 'hendra')), shown)
 })
 
-test('a row without the right NIK of a sealed child reaches the verifiers as a pair overnight, and her namesake does not', async () => {
+test('a row without the right NIK of a sealed child reaches the verifiers as a pair, and her namesake does not', async () => {
   const row = person(2, 'Terlindung', { kode_desa: villages.pop() ?? '', no_kk: newCard() })
   await store([row])
   const [{ individu_id = '' } = {}] = await read(
@@ -472,8 +478,6 @@ test('a row without the right NIK of a sealed child reaches the verifiers as a p
     { ...only(row), kode_desa: villages.pop() ?? '', tanggal_lahir: '1961-08-17' },
     { ...row, nik: mistype(row.nik, 12), nama_lengkap: 'Terlindung Wartini' },
   ])
-  const night = { kode_kabkota: '3201', malam: '2026-11-11' }
-  await runGanda({ ...deps, openModel: openModelIndividu }, actor('sistem'), night)
   const paired = await read(
     `select i.nama_lengkap from pasangan p
      join individu i on i.individu_id in (p.individu_id, p.individu_id_lain) and i.kode_kabkota = p.kode_kabkota

@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
+import { isDate } from '../../../platform/lib/date.ts'
 import { isMasked } from '../../../platform/lib/fields/nik.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { isOneSlip, isSwap } from '../../../platform/lib/text/name-similarity.ts'
@@ -130,8 +131,7 @@ export const findMisspelt: Search = async (act, list, impor) => {
 export const findUnderOtherNik: Search = async (act, list, impor) => {
   const rows = list.filter(({ read }) => read.nik_well_formed)
   if (rows.length === 0) return []
-  const daysOf = ({ kode_desa, read, fakta }: RowToStore): string[] =>
-    [...new Set([fakta.tanggal_lahir ?? [], listBirthDays(read.nik)].flat())].map((day) => kode_desa + day)
+  const daysOf = (row: RowToStore): string[] => listDays(row).map((day) => row.kode_desa + day)
   const endsOf = (kode_desa: string, nama: string): string[] => listEnds(nama).map((end) => kode_desa + end)
   const ends = rows.flatMap(({ kode_desa, fakta }) => endsOf(kode_desa, fakta.nama_lengkap))
   const hasDay = sql`presisi_tanggal = 'hari' and tanggal_lahir is not null`
@@ -155,6 +155,31 @@ export const findUnderOtherNik: Search = async (act, list, impor) => {
   })
 }
 
+/** For the same rows: those of the regency who were born that day, and whose name differs by at most one slip. */
+export const findElsewhere: Search = async (act, list, impor) => {
+  const rows = list.filter(({ read }) => read.nik_well_formed)
+  if (rows.length === 0) return []
+  const keysOf = (row: RowToStore): string[] => listDays(row).map((day) => row.kode_desa.slice(0, 4) + day)
+  const ends = rows.flatMap((row) =>
+    listEnds(row.fakta.nama_lengkap).flatMap((end) => keysOf(row).map((day) => day + end)),
+  )
+  const key = sql`kode_kabkota || tanggal_lahir::text`
+  const where = sql`tanggal_lahir = any (${[...new Set(rows.flatMap(listDays))].filter(isDate)}::date[]) and presisi_tanggal = 'hari'
+    and kode_kabkota = any (${[...new Set(rows.map((row) => row.kode_desa.slice(0, 4)))]}::text[])
+    and (${key} || left(nama_norm, 3) || '-' = any (${ends}::text[]) or ${key} || '-' || right(nama_norm, 3) = any (${ends}::text[]))`
+  const found = await select(act, impor, key, where)
+  return pairOnce(rows, (row) =>
+    keysOf(row)
+      .flatMap((day) => found.get(day) ?? [])
+      .filter(({ nama_norm }) => nama_norm === normOf(row) || isOneApart(normOf(row), nama_norm)),
+  )
+}
+
+/** The days on which a row's person may be born, by its date or by its NIK. */
+function listDays({ read, fakta }: RowToStore): string[] {
+  return [...new Set([fakta.tanggal_lahir ?? [], listBirthDays(read.nik)].flat())]
+}
+
 function keepNearlySame(row: RowToStore, found: readonly Found[]): Found[] {
   const norm = normOf(row)
   return found.filter(
@@ -169,7 +194,7 @@ function isOneApart(one: string, other: string): boolean {
 }
 
 /** A slip or a short form leaves the beginning or the end of a name as it is. */
-function listEnds(nama: string): string[] {
+export function listEnds(nama: string): string[] {
   const { norm } = normalizeNama(nama)
   return [`${norm.slice(0, 3)}-`, `-${norm.slice(-3)}`]
 }

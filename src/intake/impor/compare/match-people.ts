@@ -11,6 +11,7 @@ import { isOfFile } from '../store/row-ids.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 import { findAnswers } from './beda-store.ts'
 import {
+  findElsewhere,
   findMisspelt,
   findNamesakes,
   findOnCard,
@@ -86,7 +87,7 @@ export async function matchPeople(act: Act, list: readonly RowToStore[], context
   const disputed = new Set(
     judged.filter((one) => one.isByNik && one.verdict === 'ragu').map(({ row }) => row),
   )
-  for (const search of isFirst ? [] : [findNamesakes, findMisspelt, findUnderOtherNik]) {
+  for (const search of isFirst ? [] : [findNamesakes, findMisspelt, findUnderOtherNik, findElsewhere]) {
     if (open().length === 0) return matches
     for (const one of await judgePairs(act, await search(act, open(), impor), judging, disputed))
       judged.push(one)
@@ -150,7 +151,7 @@ async function judgePairs(
     const isByNik = row.read.nik_well_formed && said.nik === stored.nik
     if (takenBy !== row.baris && !isByNik) return []
     if (isOwn && (impor.tujuan === 'usulan' || !isRepeated(said, stored))) return []
-    const verdict = judgePerson(said, stored)
+    const verdict = judgePerson(said, stored, impor.tujuan === 'usulan')
     const judged = { row, person, verdict, isByNik, isSample: !!candidate.isSample && !candidate.isTaken }
     if (verdict !== 'lain') return [judged]
     const isAsked = disputed?.has(row) && judgePerson({ ...said, nik: null }, stored) !== 'lain'
@@ -210,7 +211,7 @@ function listIds(people: Pair[1]): string[] {
   return [...new Set(people.map((one) => one.individu_id))].sort()
 }
 
-function ciriOf({ fakta, kode_desa, read: { nik, no_kk } }: RowToStore, otherwise: string): Ciri {
+export function ciriOf({ fakta, kode_desa, read: { nik, no_kk } }: RowToStore, otherwise: string): Ciri {
   const { nama_lengkap, jenis_kelamin, nama_ibu_kandung } = fakta
   return {
     nama_lengkap,

@@ -18,6 +18,7 @@ import { recordJejak } from './jejak-store.ts'
 import { splitRepeated } from './split-repeated.ts'
 import { passWishes } from '../store/pass-wishes.ts'
 import { saveNew, saveWork } from '../compare/beda-store.ts'
+import { doubtUnseen } from '../compare/doubt-unseen.ts'
 import { listBeside } from '../compare/find-changes.ts'
 import { type Matches, matchPeople } from '../compare/match-people.ts'
 import { completeKnown } from './complete-known.ts'
@@ -96,6 +97,7 @@ async function storeOnce(
     })
   const made = homeless.filter(({ isNew }) => isNew)
   const old = [...known].map(([simpan, { individu_id }]) => ({ simpan, individu_id, isNew: false }))
+  await doubtUnseen(act, made, impor)
   await createPeople(act, made, matches.holders, context)
   const housed = await housePeople(act, homeless, { old, placements }, context)
   const asked = await listBeside(act, 'ragu', doubted)

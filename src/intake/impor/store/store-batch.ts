@@ -26,6 +26,7 @@ import { mendUsulan, updateUsulan } from './update-usulan.ts'
 import { isSecretRow } from '../read/values/wish.ts'
 import { passWishes } from './pass-wishes.ts'
 import { withholdCase } from '../../../core/kabar/withheld.ts'
+import { doubtUnseen } from '../compare/doubt-unseen.ts'
 import { noteProposed } from '../compare/note-work.ts'
 import type { Columns } from './read-batches.ts'
 import { pairDoubted } from '../../../core/penduduk/search/second-holder.ts'
@@ -60,7 +61,6 @@ export async function storeBatch(
     ...again.map(({ simpan, open }) => ({ ...open, simpan })),
   ]
   const keluargaOf = await placeFamilies(act, { fresh, again }, context, known)
-  await storeFresh(act, fresh, { ...context, keluargaOf })
   await pairDoubted(
     act,
     fresh.flatMap(({ simpan, individu_id }) =>
@@ -71,6 +71,12 @@ export async function storeBatch(
       })),
     ),
   )
+  await doubtUnseen(
+    act,
+    fresh.filter(({ isNew }) => isNew),
+    context.impor,
+  )
+  await storeFresh(act, fresh, { ...context, keluargaOf })
   await updateUsulan(act, again, { ...context, keluargaOf, holders })
   await passWishes(
     act,

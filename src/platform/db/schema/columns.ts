@@ -1665,6 +1665,7 @@ export const COLUMNS = {
     ditahan_id: 'uuid',
     dikenal_id: 'uuid',
     kode_kabkota: 'text',
+    tersembunyi: 'boolean',
   },
   pbi: {
     perkara_id: 'uuid',
