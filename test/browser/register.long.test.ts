@@ -79,7 +79,7 @@ test('the regency brings its old register in: findings first, then the people; t
     await page.reload()
   }
   await send()
-  assert.match(await read(page), /Belum ada yang disimpan[\s\S]*1 baris belum disimpan[\s\S]*meninggal/)
+  assert.match(await read(page), /Belum ada yang disimpan[\s\S]*1 baris tidak disimpan[\s\S]*meninggal/)
   await assertFit(page, 'findings')
   await press(page, 'text=Simpan ke register')
   await press(page, 'button.send')

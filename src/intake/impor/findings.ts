@@ -1,6 +1,6 @@
 import { isErasedFile } from '../../platform/keys/file-store.ts'
 import { CATALOGUE, type CatalogueError } from './check/catalogue.ts'
-import { isHard, type Kode, kodeOf, NOT_STORED, WAITING_CODES } from './read/values/codes.ts'
+import { isHard, type Kode, UNSTORED } from './read/values/codes.ts'
 import { describeFinding, type FindingContext, type Galat, placeColumns } from './check/finding.ts'
 import { countFindings, findMendings, MENDED_ROW } from './store/findings-store.ts'
 import { type Header, readHeader } from './read/layout/header.ts'
@@ -83,12 +83,6 @@ export function readExamples(
     },
   )
 }
-
-const UNSTORED: readonly Kode[] = [
-  ...kodeOf(NOT_STORED),
-  ...WAITING_CODES,
-  ...(['TANPA_NOMOR', 'DESIL_TAK_DIKENAL', 'KELUARGA_TAK_ADA'] as const),
-]
 
 function weightOf({ kode }: FindingGroup): number {
   return isUnstored(kode) ? 2 : Number(isHard(kode))

@@ -34,6 +34,8 @@ export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'
   doubts?: Doubts | undefined
   /** Rows whose NIK somebody else has too. Only the check knows. */
   holders?: Rows
+  /** Those of `people.bukan_penduduk` whose status is a word that is not understood. */
+  unclear?: number
   /** What the check says about the people; together they are `rows.isi`. */
   people?: Readonly<Partial<Record<Outcome | 'ragu', number>>>
 }

@@ -46,7 +46,7 @@ export function tellImpor(account: Account, { susunan, tujuan, wilayah }: Told, 
     ...(nik && (isPage || nik.inColumns + nik.inRows > 0) ? tellNikCount(nik) : []),
     ...tellReading(account, susunan),
     ...tellVillages(account, wilayah),
-    ...tellWords(account),
+    ...tellWords(account, isPage),
     ...tellChosen(susunan, wilayah),
   ]
 }
@@ -192,14 +192,15 @@ export function tellDesa(kode_desa: string, wilayah: Told['wilayah']): string {
   return wilayah.path(kode_desa).slice(-2).toReversed().join(', ')
 }
 
-function tellWords({ words }: Account): string[] {
+/** On a page the findings say what follows, and only of rows that are stored. */
+function tellWords({ words }: Account, isPage: boolean): string[] {
   if (words.length === 0) return []
   const first = words.slice(0, MOST_WORDS)
   return [
     `${sayCount(words.length)} kata tidak dikenal${first.length < words.length ? `; ini ${first.length} di antaranya` : ''}.`,
     ...first.map(
       ({ kolom, kata, jumlah, akibat }) =>
-        `"${kata}" di kolom ${kolom}, ${sayCount(jumlah)} baris. ${akibat}`,
+        `"${kata}" di kolom ${kolom}, ${sayCount(jumlah)} baris.${isPage ? '' : ` ${akibat}`}`,
     ),
   ]
 }

@@ -4,7 +4,7 @@ import { fromIso } from '../../../platform/lib/date.ts'
 import { explainFault } from '../../../platform/lib/formats/table/table-fault.ts'
 import { checkLimit } from '../../../platform/lib/limits.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { type Account, accountOf, type Outcome, placeRow } from '../account/account.ts'
+import { type Account, accountOf, placeRow } from '../account/account.ts'
 import { guessSusunan } from '../susunan/guess-susunan.ts'
 import { layOut } from '../read/layout/lay-out.ts'
 import { Tally } from '../read/tally.ts'
@@ -71,8 +71,8 @@ export async function checkRecords(input: CheckInput): Promise<FileCheck> {
   if (check.penolakan || input.tujuan === 'desil') return check
   await input.compare?.(check.keys)
   await checkFileKeys(check.keys, input.stored ?? NOTHING_STORED, fromIso(input.tanggal))
-  const people = countOutcomes(check.keys, input.tujuan)
-  return { ...check, account: { ...check.account, people, holders: findSecondHolders(check.keys) } }
+  const outcomes = countOutcomes(check.keys, input.tujuan)
+  return { ...check, account: { ...check.account, ...outcomes, holders: findSecondHolders(check.keys) } }
 }
 
 async function readOnce(input: CheckInput): Promise<FileCheck> {
@@ -130,17 +130,20 @@ function onSheet(penolakan: Refusal, account: Account): Refusal {
 }
 
 /** Counts each person once. A second row about a person proposes nobody, but in a register it may say more. */
-function countOutcomes(keys: FileKeys, tujuan: Tujuan = 'usulan'): Record<Outcome, number> {
+function countOutcomes(keys: FileKeys, tujuan: Tujuan = 'usulan'): Pick<Account, 'people' | 'unclear'> {
   const counts = { disimpan: 0, ditolak: 0, luar_wilayah: 0, bukan_penduduk: 0, menunggu: 0, ganda: 0 }
   const [words, remark] = [keys.column('words'), wordBitOf('KABAR_PERGI')]
+  let unclear = 0
   for (const [i, bits] of keys.column('mask').entries())
     if (bits & BIT.DITOLAK) counts.ditolak += 1
     else if (bits & BIT.LUAR_WILAYAH) counts.luar_wilayah += 1
     else if ((words[i] ?? 0) & remark) counts.menunggu += 1
-    else if (bits & BIT.BUKAN_PENDUDUK) counts.bukan_penduduk += 1
-    else if (bits & BIT.GANDA && tujuan === 'usulan') counts.ganda += 1
+    else if (bits & BIT.BUKAN_PENDUDUK) {
+      counts.bukan_penduduk += 1
+      if ((words[i] ?? 0) & wordBitOf('STATUS_DASAR_TAK_DIKENAL')) unclear += 1
+    } else if (bits & BIT.GANDA && tujuan === 'usulan') counts.ganda += 1
     else counts.disimpan += 1
-  return counts
+  return { people: counts, unclear }
 }
 
 /** The rows to be stored whose NIK somebody else has too, in the file or in the register. */

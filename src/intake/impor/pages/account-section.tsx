@@ -76,7 +76,9 @@ export function Families({
     return {
       title: [tellFamily(family, n), ...facts].join(' · '),
       rows: family.people.map((person) => [
-        isFateOpen && !person.isResident ? `${person.nama} (menunggu jawaban)` : tellPerson(person),
+        person.isResident
+          ? tellPerson(person)
+          : `${person.nama} (${isFateOpen ? 'menunggu jawaban' : 'tidak disimpan'})`,
         ...names.map((name) => (shared.includes(name) ? '' : valueOf(person, name))),
       ]),
     }

@@ -41,10 +41,11 @@ export function Findings({ at, groups, mayMend, mayDecide = false, account }: Fi
 
 function Group({ at, group, mayMend, account }: Omit<FindingsProps, 'groups'> & { group: FindingGroup }) {
   const { kode, kolom, jumlah, expected, tindakan, contoh } = group
+  const fate = kode === 'BUKAN_PENDUDUK' ? ' tidak disimpan' : ' belum disimpan'
   return (
     <section id={kode}>
       <h3 class="govuk-heading-s">
-        {`${columnWords(kolom)}: ${formatAngka('id', jumlah)} baris${isUnstored(kode) ? ' belum disimpan' : ''}`}
+        {`${columnWords(kolom)}: ${formatAngka('id', jumlah)} baris${isUnstored(kode) ? fate : ''}`}
       </h3>
       <p class="govuk-body">{`Yang diharapkan: ${expected} ${tindakan}`}</p>
       <ul class="govuk-list govuk-list--bullet">

@@ -243,6 +243,7 @@ function Said({
   isAgain,
   isWithoutMinistry,
 }: Pick<ImporProps, 'impor' | 'isAgain' | 'isWithoutMinistry'>) {
+  const stored = impor.jumlah_tersimpan + impor.jumlah_diperbarui
   return (
     <>
       {isAgain && (
@@ -250,23 +251,20 @@ function Said({
           {`Berkas yang sama sudah Anda kirim pada ${formatTanggal('id', dateOf(impor.created_at))}, dan ini hasilnya. Mengirimnya lagi tidak mengubah apa-apa.`}
         </InsetText>
       )}
-      {impor.tahap === 'selesai' &&
-        impor.tujuan === 'register' &&
-        impor.jumlah_tersimpan + impor.jumlah_diperbarui > 0 && (
-          <p class="govuk-body">
-            {impor.jumlah_ditolak > 0 ? 'Yang barisnya disimpan' : 'Orang-orangnya'} sudah ada di register.
-            Petugas desa, petugas lapangan, dan dinas sosial menemukan dan membukanya di{' '}
-            <strong>Cari orang</strong>. Isian yang keliru dan orang tanpa NIK menunggu mereka di{' '}
-            <strong>Perbaiki data</strong>. Bila berkas ini menyebut bantuan, bantuan itu dicatat dahulu, dan
-            baru berlaku setelah petugas kedua menyetujuinya: kepala dinas, di{' '}
-            <strong>Catatan bantuan</strong>.
-            {isWithoutMinistry &&
-              ' Sesudah itu, yang menurut berkas ini menerima PKH, Sembako, atau PBI-JKN terdaftar di Cek status. Tanda TIDAK di sini tidak menghentikan bantuan siapa pun. Daftar baru dari kementerian, juga daftar DTKS, dicatat dua petugas di Jawaban kementerian.'}
-            {impor.terdaftar_sejak === null &&
-              !isWithoutMinistry &&
-              ' Siapa yang ada dalam DTKS ditetapkan kementerian. Sampai saat itu warga membaca "Belum ditemukan" di Cek status. Berkas ini daftar DTKS? Minta Pusdatin mengirimnya juga, dengan bulan penetapannya.'}
-          </p>
-        )}
+      {impor.tahap === 'selesai' && impor.tujuan === 'register' && stored > 0 && (
+        <p class="govuk-body">
+          {stored < impor.jumlah ? 'Yang barisnya disimpan' : 'Orang-orangnya'} sudah ada di register. Petugas
+          desa, petugas lapangan, dan dinas sosial menemukan dan membukanya di <strong>Cari orang</strong>.
+          Isian yang keliru dan orang tanpa NIK menunggu mereka di <strong>Perbaiki data</strong>. Bila berkas
+          ini menyebut bantuan, bantuan itu dicatat dahulu, dan baru berlaku setelah petugas kedua
+          menyetujuinya: kepala dinas, di <strong>Catatan bantuan</strong>.
+          {isWithoutMinistry &&
+            ' Sesudah itu, yang menurut berkas ini menerima PKH, Sembako, atau PBI-JKN terdaftar di Cek status. Tanda TIDAK di sini tidak menghentikan bantuan siapa pun. Daftar baru dari kementerian, juga daftar DTKS, dicatat dua petugas di Jawaban kementerian.'}
+          {impor.terdaftar_sejak === null &&
+            !isWithoutMinistry &&
+            ' Siapa yang ada dalam DTKS ditetapkan kementerian. Sampai saat itu warga membaca "Belum ditemukan" di Cek status. Berkas ini daftar DTKS? Minta Pusdatin mengirimnya juga, dengan bulan penetapannya.'}
+        </p>
+      )}
     </>
   )
 }

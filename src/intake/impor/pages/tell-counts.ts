@@ -17,7 +17,8 @@ const KNOWN = {
 export function countsOf(impor: Impor, account: Account | null) {
   const { tahap, tujuan, jumlah_tersimpan, jumlah_diperbarui } = impor
   if (['disusun', 'diperiksa', 'ditolak'].includes(tahap)) return []
-  const { ragu, bukan_penduduk } = account?.people ?? {}
+  const { ragu, bukan_penduduk = 0 } = account?.people ?? {}
+  const gone = bukan_penduduk - (account?.unclear ?? 0)
   const [made, old] = COUNTS[tujuan]
   const stored: [string, number][] = [
     [made, jumlah_tersimpan],
@@ -32,14 +33,13 @@ export function countsOf(impor: Impor, account: Account | null) {
     ['Belum bisa disimpan', countRefused(impor, account)],
   ]
   if (ragu) rows.push(['Perlu dipastikan orangnya', ragu])
-  if (bukan_penduduk && tujuan === 'register')
-    rows.push(['Meninggal atau pergi menurut berkas', bukan_penduduk])
+  if (gone) rows.push(['Meninggal atau pergi menurut berkas', gone])
   return rows.map(([key, value]) => ({ key, value: formatAngka('id', value) }))
 }
 
-/** The rows to be mended. In a register, those in doubt and those about the dead have counts of their own. */
-export function countRefused({ tujuan, jumlah_ditolak }: Impor, account: Account | null): number {
-  if (tujuan !== 'register' || !account?.people) return jumlah_ditolak
+/** The rows to be mended. Those in doubt and those about the dead have counts of their own. */
+export function countRefused({ jumlah_ditolak }: Impor, account: Account | null): number {
+  if (!account?.people) return jumlah_ditolak
   const { ditolak = 0, luar_wilayah = 0, menunggu = 0 } = account.people
-  return ditolak + luar_wilayah + menunggu
+  return ditolak + luar_wilayah + menunggu + (account.unclear ?? 0)
 }

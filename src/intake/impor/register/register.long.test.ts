@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createImporClient, fileForm } from '../../../../test/support/files/impor.ts'
+import {
+  createImporClient,
+  fieldsOf,
+  fileForm,
+  findUnanswered,
+} from '../../../../test/support/files/impor.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { act, createRegency, DESA, type OfficerName } from '../../../../test/support/regency.ts'
 import { holderActor } from '../../../administration/akses/ticket/holder.ts'
@@ -14,7 +19,7 @@ import { readItems } from '../../../core/work/read-work.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
-const { close, drain, form, get } = await createImporClient(regency)
+const { close, drain, form, get, submit } = await createImporClient(regency)
 after(async () => {
   await close()
   await testDb.close()
@@ -55,7 +60,7 @@ test('an existing register comes in only after an officer has seen the findings:
   assert.equal(await countPeople(), 0)
   const page = (await get(at, 'agus')).body
   assert.match(page, /Belum ada yang disimpan[\s\S]*Simpan ke register/)
-  assert.match(page, /1 baris belum disimpan[\s\S]*meninggal, pindah, atau hilang/)
+  assert.match(page, /1 baris tidak disimpan[\s\S]*meninggal, pindah, atau hilang/)
   await assert.rejects(approve(impor_id, 'rina'), { code: 'perkara.peran_lain' })
   await approve(impor_id)
   await approve(impor_id)
@@ -295,4 +300,45 @@ test('somebody in the register whom a later file calls dead stays, and is named 
   assert.deepEqual(await read("select status_hidup from individu where nama_lengkap = 'Mbah Wiryo'"), [
     { status_hidup: 'hidup' },
   ])
+})
+
+const readText = async (at: string, nama: OfficerName = 'agus') =>
+  (await get(at, nama)).body.replaceAll(/(<[^>]+>|\s)+/g, ' ')
+
+test('a row that is left out is counted and listed once, by its reason, and is never said to be stored', async () => {
+  const file = `nik,nama_lengkap,tanggal_lahir,jenis_kelamin,nama_ibu_kandung,pekerjaan,kode_desa,status_dasar,keterangan
+3201010503610071,Darmo Suwito,1961-03-05,L,Painem,,${DESA},hidup,
+12,Kromo Pawiro,1940,L,-,ngojek,${DESA},mati,
+13,Lasiyem,1952,P,-,,${DESA},entah,
+14,Tukijan,1953,L,-,,${DESA},hidup,sudah pindah
+15,Ngatinah,1954,P,-,,3204052001,mati,
+`
+  for (const [nama, fields] of [
+    ['agus', BY],
+    ['rina', {}],
+  ] as const) {
+    const chooser = String((await form(fileForm('status.csv', file, fields), nama)).headers.location)
+    const { body } = await get(chooser, nama)
+    const waiting = Object.fromEntries(findUnanswered(body).map((name) => [name, 'tunggu']))
+    assert.equal((await submit(chooser, { ...fieldsOf(body), ...waiting }, nama)).statusCode, 303)
+    await drain()
+    const at = chooser.replace('/kolom', '')
+    const before = await readText(at, nama)
+    if (nama === 'agus') await approve(at.split('/').at(-1) ?? '')
+    await drain()
+    for (const page of [before, await readText(at, nama)]) {
+      assert.match(page, /Belum bisa disimpan 3 Meninggal atau pergi menurut berkas 1 /)
+      assert.equal(page.match(/: 1 baris belum disimpan/g)?.length, 3)
+      assert.match(page, /Status dasar: 1 baris tidak disimpan/)
+      assert.doesNotMatch(page, /tetap disimpan|disimpan kosong|Disimpan sebagai|Pawiro \(belum/)
+    }
+    const row = await readText(`${at}/baris/4`, nama)
+    assert.match(row, /NIK 16 angka/)
+    assert.doesNotMatch(row, /tetap disimpan/)
+  }
+  const { at, impor_id } = await send([`,3201010503610017,Darmo Suwito,,L,-,,${DESA},,,,,`])
+  await approve(impor_id)
+  await drain()
+  assert.match(await readText(at), /Belum bisa disimpan 0 Perlu dipastikan orangnya 1 /)
+  assert.doesNotMatch(await readText(at), /tetap disimpan/)
 })

@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { type Kode, WAITING_CODES } from '../read/values/codes.ts'
+import { type Kode, UNSTORED, WAITING_CODES } from '../read/values/codes.ts'
+import { findWaitingRows } from '../compare/beda-store.ts'
 import type { Impor } from './impor-store.ts'
 import { type OpenUsulan, findOpenAmong } from './known-store.ts'
 import { findConverted } from './find-converted.ts'
@@ -19,9 +20,16 @@ export interface FindingCount {
   baris: number[]
 }
 
-/** The open findings of an import. For a corrected row, the codes of its last correction count. */
+/**
+ * The open findings of an import. For a corrected row, the codes of its last correction count. A row that is left out
+ * has only its reason, because the other findings tell how a row is stored.
+ */
 export async function countFindings(act: Act, impor: Impor): Promise<FindingCount[]> {
-  const { impor_id, kode_kabkota } = impor
+  const { impor_id, kode_kabkota, tujuan } = impor
+  const reasons = tujuan === 'usulan' ? [...UNSTORED, 'GANDA'] : UNSTORED
+  const doubted = tujuan === 'register' ? [...(await findWaitingRows(act, impor))] : []
+  const cases = reasons.map((kode) => sql`when strpos(s.kode, ${kode}) > 0 then ${kode}`)
+  const told = sql`case ${sql.join(cases, sql` `)} when s.baris <> all (${doubted}::int[]) then s.kode end`
   const { rows } = await sql<FindingCount>`
     with terakhir as (${lastMendings(impor)}), sekarang as (
       select b.baris, b.kode from impor_baris b
@@ -32,7 +40,7 @@ export async function countFindings(act: Act, impor: Impor): Promise<FindingCoun
         and b.kode_kabkota = ${kode_kabkota} and b.baris = ${MENDED_ROW}
     )
     select k.kode, count(*)::int as jumlah, (array_agg(s.baris order by s.baris))[1:${sql.lit(WAITING_SHOWN)}] as baris
-    from sekarang s, unnest(string_to_array(s.kode, ' ')) k (kode)
+    from sekarang s, unnest(string_to_array(${told}, ' ')) k (kode)
     where k.kode <> '' group by k.kode`.execute(act.tx)
   return rows.map((one) =>
     WAITING_CODES.includes(one.kode) ? one : { ...one, baris: one.baris.slice(0, EXAMPLES) },

@@ -105,6 +105,17 @@ const WAITING: readonly (readonly [WordCode, number])[] = [
 /** The codes of rows that wait for an officer's word. */
 export const WAITING_CODES: readonly Kode[] = WAITING.map(([kode]) => kode)
 
+/** Why a row is left out. Of several reasons the first one counts. */
+export const UNSTORED: readonly Kode[] = [
+  'DITOLAK',
+  'TANPA_NAMA',
+  'LUAR_WILAYAH',
+  'KABAR_PERGI',
+  'STATUS_DASAR_TAK_DIKENAL',
+  'BUKAN_PENDUDUK',
+  ...DESIL.filter((kode) => kode !== 'DESIL_BEDA'),
+]
+
 function waitingBits(codes: readonly string[]): number {
   return WAITING.reduce((bits, [kode, bit]) => (codes.includes(kode) ? bits | bit : bits), 0)
 }
