@@ -3,7 +3,7 @@ import { sumBy } from '../../../platform/lib/sum.ts'
 import { tellNikCount } from '../../../platform/lib/formats/table/table-reading.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Rows } from '../check/guard.ts'
-import { columnWords } from '../read/layout/column-names.ts'
+import { columnLabel, columnWords } from '../read/layout/column-names.ts'
 import { followsHead } from '../read/guard-answers.ts'
 import { AID_COLUMNS } from '../read/values/mark-words.ts'
 import type { Section } from '../read/layout/sections.ts'
@@ -40,20 +40,20 @@ export function tellImpor(account: Account, { susunan, tujuan, wilayah }: Told, 
     ...tellPeople(account),
     ...tellLeftOut(account),
     ...tellDoubts(account),
-    ...tellSections(account, tujuan),
+    ...tellSections(account, tujuan, isPage),
     ...parts,
     ...tellUnread(account, susunan),
     ...(nik && (isPage || nik.inColumns + nik.inRows > 0) ? tellNikCount(nik) : []),
     ...tellReading(account, susunan),
     ...tellVillages(account, wilayah),
     ...tellWords(account, isPage),
-    ...tellChosen(susunan, wilayah),
+    ...tellChosen(susunan, wilayah, isPage),
   ]
 }
 
 /** For the preview, which has tables and questions for the rest. */
 export function tellBriefly(account: Account, told: Told): string[] {
-  return tellImpor({ ...account, examples: {}, columns: [], words: [], leftOut: undefined }, told)
+  return tellImpor({ ...account, examples: {}, words: [], leftOut: undefined }, told, true)
 }
 
 /** The columns that left rows out, and those that a program has passed by though a page would ask. */
@@ -112,14 +112,16 @@ function tellDoubts(account: Account): string[] {
 }
 
 /** Sections that are not stored plainly, or whose title names a programme that nobody has confirmed. */
-function tellSections(account: Account, tujuan: string): string[] {
+function tellSections(account: Account, tujuan: string, isPage: boolean): string[] {
   return (account.doubts?.sections ?? []).flatMap((one) => {
     const who = `${sayCount(one.jumlah)} orang ${tellSection(account, one)}`
     if (one.meaning !== 'biasa') return [`${who}: ${tellMeaning(one.meaning, tujuan)}.`]
     const aid = AID_COLUMNS.find((kolom) => kolom === one.subject)
     const isUnread = aid && tujuan === 'register' && !account.columns.some(({ kolom }) => kolom === aid)
     return isUnread
-      ? [`${who}: judulnya menyebut ${columnWords(aid)}, tetapi bantuan itu hanya dicatat bila dipastikan.`]
+      ? [
+          `${who}: judulnya menyebut ${(isPage ? columnLabel : columnWords)(aid)}, tetapi bantuan itu hanya dicatat bila dipastikan.`,
+        ]
       : []
   })
 }
@@ -200,14 +202,16 @@ function tellWords({ words }: Account, isPage: boolean): string[] {
     `${sayCount(words.length)} kata tidak dikenal${first.length < words.length ? `; ini ${first.length} di antaranya` : ''}.`,
     ...first.map(
       ({ kolom, kata, jumlah, akibat }) =>
-        `"${kata}" di kolom ${kolom}, ${sayCount(jumlah)} baris.${isPage ? '' : ` ${akibat}`}`,
+        `"${kata}" di kolom ${isPage ? columnLabel(kolom) : kolom}, ${sayCount(jumlah)} baris.${isPage ? '' : ` ${akibat}`}`,
     ),
   ]
 }
 
-function tellChosen(susunan: Susunan | null, wilayah: Told['wilayah']): string[] {
+function tellChosen(susunan: Susunan | null, wilayah: Told['wilayah'], isPage: boolean): string[] {
   const words = Object.entries(susunan?.kata ?? {}).flatMap(([kolom, chosen]) =>
-    Object.entries(chosen).map(([kata, arti]) => `"${kata}" di kolom ${kolom} dibaca sebagai "${arti}".`),
+    Object.entries(chosen).map(
+      ([kata, arti]) => `"${kata}" di kolom ${isPage ? columnLabel(kolom) : kolom} dibaca sebagai "${arti}".`,
+    ),
   )
   const places = Object.entries(susunan?.desa ?? {}).map(
     ([kata, kode_desa]) => `Desa "${kata}" dibaca sebagai ${tellDesa(kode_desa, wilayah)}.`,

@@ -4,7 +4,7 @@ import { bahasaShown, findWords, say } from '../../../platform/lib/language.ts'
 import { formatTanggal } from '../../../platform/lib/words/format.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import type { OfficeLayout } from '../../../core/table/office-layout.ts'
-import { columnWords, kolomOf } from '../read/layout/column-names.ts'
+import { columnLabel, kolomOf } from '../read/layout/column-names.ts'
 import { isAid } from '../read/values/mark-words.ts'
 
 /** At the ministry's answer, a column's name ends with the programme that it was mapped for. */
@@ -35,12 +35,12 @@ function tellColumn(door: Door, column: LayoutColumn): { meaning: string; effect
   const name = isImport
     ? kolomOf(door)
         .filter((one) => one === as)
-        .map(columnWords)[0]
+        .map(columnLabel)[0]
     : findWords([`tabel.${door}.${as}`, `tabel.kolom.${as}`])
   const within = (text: string) => (scope ? `${text} (${scope.toUpperCase()})` : text)
   if (as === '' || as === 'lain' || (isImport && !name))
     return { meaning: within(say('susunan.tidak_dibaca')), effect: say('susunan.akibat.tidak_dibaca') }
   const kind = isImport && isAid(as) ? 'bantuan' : as
   const effect = findWords([`susunan.akibat.${door}.${kind}`, `susunan.akibat.${kind}`]) ?? ''
-  return { meaning: within(name ?? columnWords(as)), effect }
+  return { meaning: within(name ?? columnLabel(as)), effect }
 }

@@ -4,7 +4,7 @@ import type { Section } from '../../../core/perkara/look.ts'
 import { toldSection } from '../../../core/perkara/tell-table.ts'
 import type { Account } from '../account/account.ts'
 import { type Family, tellFamily, tellPerson } from '../account/preview-families.ts'
-import { columnWords } from '../read/layout/column-names.ts'
+import { columnLabel } from '../read/layout/column-names.ts'
 import { DWELLING_WORDS } from '../read/values/dwelling-words.ts'
 
 /** What the file has, and what becomes of it. */
@@ -31,7 +31,7 @@ function listColumns(columns: Account['columns']): string[][] {
   const unread = columns.filter(({ kolom }) => kolom === '').map(nameOf)
   const read = columns
     .filter(({ kolom }) => kolom !== '')
-    .map((one) => [nameOf(one), formatAngka('id', one.filled), columnWords(one.kolom)])
+    .map((one) => [nameOf(one), formatAngka('id', one.filled), columnLabel(one.kolom)])
   return unread.length > 0 ? [...read, [unread.join(' · '), '', 'tidak dibaca']] : read
 }
 
@@ -40,7 +40,7 @@ const OF_FAMILY = [
   'Alamat',
   'Desa',
   'Desil',
-  ...Object.keys(DWELLING_WORDS).map(columnWords),
+  ...Object.keys(DWELLING_WORDS).map(columnLabel),
   'Daya',
   'Luas lantai',
 ]
@@ -64,7 +64,8 @@ export function Families({
     ...new Set(families.flatMap(({ people }) => people.flatMap(({ facts }) => facts.map(([name]) => name)))),
   ]
   const valueOf = ({ facts }: Family['people'][number], name: string) => {
-    const value = facts.flatMap(([one, text]) => (one === name && text ? [text] : [])).join(', ')
+    const texts = facts.flatMap(([one, text]) => (one === name && text ? [text] : []))
+    const value = (name === 'Menerima' ? texts.map(columnLabel) : texts).join(', ')
     return value !== '' && open.includes(name) ? 'menunggu jawaban' : value
   }
   const groups = families.map((family, n) => {

@@ -1,7 +1,7 @@
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { type Account, tellRow } from '../account/account.ts'
 import { WAITING_CODES } from '../read/values/codes.ts'
-import { columnWords } from '../read/layout/column-names.ts'
+import { columnLabel } from '../read/layout/column-names.ts'
 import { isUnstored, type FindingGroup } from '../findings.ts'
 
 interface FindingsProps {
@@ -45,7 +45,7 @@ function Group({ at, group, mayMend, account }: Omit<FindingsProps, 'groups'> & 
   return (
     <section id={kode}>
       <h3 class="govuk-heading-s">
-        {`${columnWords(kolom)}: ${formatAngka('id', jumlah)} baris${isUnstored(kode) ? fate : ''}`}
+        {`${columnLabel(kolom)}: ${formatAngka('id', jumlah)} baris${isUnstored(kode) ? fate : ''}`}
       </h3>
       <p class="govuk-body">{`Yang diharapkan: ${expected} ${tindakan}`}</p>
       <ul class="govuk-list govuk-list--bullet">

@@ -5,7 +5,7 @@ import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import type { Galat } from '../check/finding.ts'
 import type { Tujuan } from '../check/check-types.ts'
 import { isUnstored } from '../findings.ts'
-import { columnWords, kolomOf } from '../read/layout/column-names.ts'
+import { columnLabel, kolomOf } from '../read/layout/column-names.ts'
 import { COLUMNS, type Column } from '../read/layout/header.ts'
 import type { Refusal } from '../read/refusal.ts'
 
@@ -64,7 +64,7 @@ export function RowPage({ context, at, baris, place, kali, cells, galat, penolak
             return (
               <Input
                 label={{
-                  children: columnWords(kolom),
+                  children: columnLabel(kolom),
                   ...(said.length > 0 && { classes: 'govuk-label--s' }),
                 }}
                 name={kolom}

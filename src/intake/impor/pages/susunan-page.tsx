@@ -12,7 +12,7 @@ import type { TableReading } from '../../../platform/lib/formats/table/table-rea
 import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
 import { scopeOf } from '../../../core/wilayah/scope.ts'
-import { columnWords, kolomOf } from '../read/layout/column-names.ts'
+import { columnLabel, kolomOf } from '../read/layout/column-names.ts'
 import { isFamilyAid } from '../register/aid.ts'
 import type { Clue } from '../susunan/guess-columns.ts'
 import type { Stage, Impor } from '../store/impor-store.ts'
@@ -99,7 +99,7 @@ function readingOf({ request, run: { wilayah }, impor, waiting }: SusunanProps):
   return {
     columns: waiting.columns.map((one, n) => ({ ...one, note: NOTES[waiting.guess.clues[n] ?? ''] ?? '' })),
     questions: questions.map((question) => offerVillages(question, villages)),
-    choices: kolomOf(impor.tujuan).map((nilai) => ({ nilai, label: columnWords(nilai) })),
+    choices: kolomOf(impor.tujuan).map((nilai) => ({ nilai, label: columnLabel(nilai) })),
   }
 }
 

@@ -342,3 +342,15 @@ test('a row that is left out is counted and listed once, by its reason, and is n
   assert.match(await readText(at), /Belum bisa disimpan 0 Perlu dipastikan orangnya 1 /)
   assert.doesNotMatch(await readText(at), /tetap disimpan/)
 })
+
+test('pages call columns by their names, not by their codes', async () => {
+  const file = `nama_lengkap,kode_desa,BLT DD\nJumadi,${DESA},ya\nRubiyem,${DESA},entah\n`
+  const chooser = String((await form(fileForm('blt.csv', file, BY), 'agus')).headers.location)
+  const asked = await readText(chooser)
+  assert.match(asked, /RT\/RW Tempat dan tanggal lahir .*Laki-laki /)
+  await submit(chooser, fieldsOf((await get(chooser, 'agus')).body), 'agus')
+  await drain()
+  const checked = await readText(chooser.replace('/kolom', ''))
+  assert.match(checked, /BLT Desa: 1 baris/)
+  assert.doesNotMatch(asked + checked, /Blt desa|blt_desa|kabkota/)
+})

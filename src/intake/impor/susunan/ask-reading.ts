@@ -3,7 +3,7 @@ import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Question } from '../../../platform/lib/formats/table/table-question.ts'
 import { READ, SKIP, askReadOrSkip, askRows } from '../../../core/table/table-sheets.ts'
 import { splitBirth } from '../read/values/birth-cell.ts'
-import { columnWords } from '../read/layout/column-names.ts'
+import { columnLabel, columnWords } from '../read/layout/column-names.ts'
 import { hasPlace, villageOf } from '../read/layout/susunan.ts'
 import { isWordColumn } from '../read/values/word-columns.ts'
 import { choicesOf } from '../read/values/words.ts'
@@ -33,14 +33,14 @@ export function askVillage(asking: Asking): Question[] {
 }
 
 /** One question for each word and each name of a village that is not understood, whatever the number of its rows. */
-export function askWords({ account, susunan }: Asking): Question[] {
+export function askWords({ account, susunan, isProgram }: Asking): Question[] {
   const answered = Object.entries(susunan.kata ?? {}).flatMap(([kolom, words]) =>
-    Object.entries(words).map(([kata, arti]) => askWord(kolom, kata, arti)),
+    Object.entries(words).map(([kata, arti]) => askWord(kolom, kata, arti, isProgram)),
   )
   const open = account.words
     .toSorted((a, b) => b.jumlah - a.jumlah)
     .map(({ kolom, kata, jumlah, akibat }) => ({
-      ...askWord(kolom, kata, ''),
+      ...askWord(kolom, kata, '', isProgram),
       contoh: [`${formatAngka('id', jumlah)} baris. Bila dibiarkan: ${akibat}`],
     }))
     .filter(({ parameter }) => !answered.some((one) => one.parameter === parameter))
@@ -57,12 +57,12 @@ export function askWords({ account, susunan }: Asking): Question[] {
   return [...answered, ...open.slice(0, MOST_ASKED), ...places]
 }
 
-function askWord(kolom: string, kata: string, arti: string): Question {
+function askWord(kolom: string, kata: string, arti: string, isProgram: boolean): Question {
   const meanings = isWordColumn(kolom) ? choicesOf(kolom) : []
   return {
     tentang: 'kata',
     parameter: wordField(kolom, kata),
-    teks: `${columnWords(kolom)}: apa arti "${kata}"?`,
+    teks: `${(isProgram ? columnWords : columnLabel)(kolom)}: apa arti "${kata}"?`,
     pilihan: [
       { nilai: '', label: 'belum tahu, biarkan' },
       ...meanings.map(({ value, label }) => ({ nilai: value, label })),

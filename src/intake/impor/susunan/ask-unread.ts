@@ -6,7 +6,15 @@ import { askMeaning, askPlace } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { isPersonal, splitHeading } from '../../../core/table/table-relatives.ts'
 import { askSplits } from '../../../core/table/table-splits.ts'
-import { ADDED_UP, columnWords, type Kolom, kolomOf, PLACES, findKolom } from '../read/layout/column-names.ts'
+import {
+  ADDED_UP,
+  columnLabel,
+  columnWords,
+  type Kolom,
+  kolomOf,
+  PLACES,
+  findKolom,
+} from '../read/layout/column-names.ts'
 import type { Asking } from './ask-impor.ts'
 import { findLikeness } from './guess-likeness.ts'
 
@@ -20,8 +28,9 @@ export function askUnread(asking: Unread): Question[] {
   const { columns, susunan, guess, layout, account, tujuan, isProgram } = asking
   const { jawaban = {}, dipastikan = [] } = susunan
   const meanings = columns.map((column) => findMeanings(column, asking))
+  const nameOf = isProgram ? columnWords : columnLabel
   const alike = columns.flatMap((column, n): Question[] => {
-    const choices = meanings[n]?.map((nilai) => ({ nilai, label: columnWords(nilai) })) ?? []
+    const choices = meanings[n]?.map((nilai) => ({ nilai, label: nameOf(nilai) })) ?? []
     if (choices.length === 0 || `kolom.${n}` in jawaban || dipastikan.includes(`isi.${n}`)) return []
     const question = askMeaning(column, [
       ...choices,

@@ -182,7 +182,21 @@ export function isReadable(kolom: readonly (Kolom | '')[]): boolean {
 
 const SHORT = ['nik', 'rt', 'rw', 'rt rw', 'bpnt', 'pkh', 'bst', 'pbi', 'pip']
 
-/** The name of a column as text: "Nama lengkap", "NIK". */
+const LABELS: Readonly<Record<string, string>> = {
+  'Blt desa': 'BLT Desa',
+  'Laki laki': 'Laki-laki',
+  'Nama kabkota': 'Nama kabupaten atau kota',
+  'RT RW': 'RT/RW',
+  'Tempat tanggal lahir': 'Tempat dan tanggal lahir',
+  Tersegel: 'Perlu dirahasiakan',
+}
+
+/** The name of a column on a page, from its code or its `columnWords`. */
+export function columnLabel(kolom: string): string {
+  return LABELS[columnWords(kolom)] ?? columnWords(kolom)
+}
+
+/** The name of a column as commands and the API give it: "Nama lengkap", "NIK". */
 export function columnWords(kolom: string): string {
   if (kolom === 'id_keluarga') return 'Nomor keluarga (bukan KK)'
   const words = kolom.replaceAll('_', ' ').replace(/^no kk$/, 'nomor KK')
