@@ -52,6 +52,8 @@ export type Cell =
       tag?: string
       tone?: Tone
       href?: string
+      /** What a link is about, for screen readers, where several have the same text. */
+      hiddenText?: string
       /** The address of a small picture, which is shown in place of the text and leads to `href`. */
       image?: string
     }

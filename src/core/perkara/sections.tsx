@@ -146,7 +146,7 @@ function Row({
 /** One cell: text, a link, a highlighted word. */
 export function CellText({ cell }: { cell: Cell }) {
   if (typeof cell === 'string') return tellDate(cell)
-  const { text, tag, tone = '', href, image } = cell
+  const { text, tag, tone = '', href, image, hiddenText } = cell
   const shown = image ? <img src={image} alt={text} loading="lazy" width="120" height="90" /> : text
   return (
     <>
@@ -155,6 +155,11 @@ export function CellText({ cell }: { cell: Cell }) {
       ) : (
         <a href={href} lang={langOf(text)}>
           {shown}
+          {hiddenText && (
+            <span class="govuk-visually-hidden">
+              : <Marked text={hiddenText} />
+            </span>
+          )}
         </a>
       )}
       {tag !== undefined && (

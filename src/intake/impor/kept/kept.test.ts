@@ -14,7 +14,7 @@ import { createOfficeApp, doorsOf, tokenOf } from '../../../../test/support/offi
 import { act, createRegency, type OfficerName } from '../../../../test/support/regency.ts'
 import { draftLayout } from '../../../core/table/draft-layout.ts'
 import { keepOfficeLayout, listDoorLayouts } from '../../../core/table/office-layout.ts'
-import { findLayout } from '../../../platform/lib/formats/table/named-layout.ts'
+import { findLayout, listLayouts } from '../../../platform/lib/formats/table/named-layout.ts'
 import { layoutRoutes } from './layout-routes.tsx'
 
 const testDb = await createTestDatabase()
@@ -119,6 +119,13 @@ test('what one village maps by hand reads its next file, and another village’s
     [],
   )
   assert.deepEqual(await stored('ODANG', 'ENDUN'), ['ODANG'])
+})
+
+test('a screen reader hears whose link it is, and names in Indonesian on an English page', async () => {
+  const { body } = await office.inject({ url: PAGE, headers: { ...as('rina'), cookie: 'bahasa=en' } })
+  assert.equal(body.match(/visually-hidden">: <span lang="id">Daftar kader</g)?.length, 3)
+  for (const { name } of listLayouts().filter(({ doors }) => doors.includes('usulan')))
+    assert.ok(body.includes(`<span lang="id">${name}<`), name)
 })
 
 test('a forgotten layout reads no file, and nobody forgets that of another office', async () => {

@@ -57,16 +57,17 @@ export function layoutRoutes(deps: ActDeps): Routes {
 function lookKept(kept: OfficeLayout): Section[] {
   const { susunan_id, pintu, layout } = kept
   const title = nameKept(kept) + (pintu ? ` (${say(`susunan.pintu.${pintu}`)})` : '')
-  const forget = { text: say('forgetSusunan'), href: `${ACTS}/forgetSusunan?susunan_id=${susunan_id}` }
-  if (!layout || !pintu) return [{ title, rows: [[say('susunan.hanya_sidik')]], next: forget }]
-  const links = [
-    { text: say('susunan.unduh'), href: `${PAGE}/${susunan_id}/susunan.json` },
-    { text: say('nameSusunan'), href: `${ACTS}/nameSusunan?susunan_id=${susunan_id}` },
+  const link = (text: string, href: string) => [{ text, href, hiddenText: nameKept(kept) }]
+  const forget = link(say('forgetSusunan'), `${ACTS}/forgetSusunan?susunan_id=${susunan_id}`)
+  if (!layout || !pintu) return [{ title, rows: [[say('susunan.hanya_sidik')], forget] }]
+  const rows = [
+    link(say('susunan.unduh'), `${PAGE}/${susunan_id}/susunan.json`),
+    link(say('nameSusunan'), `${ACTS}/nameSusunan?susunan_id=${susunan_id}`),
     forget,
   ]
   const summary = `${say('susunan.lihat', { jumlah: layout.columns.length })}: ${layout.name}`
   return [
-    { title, rows: links.map((link) => [link]) },
+    { title, rows },
     { ...lookColumns(pintu, layout), title: summary, isFolded: true },
   ]
 }
