@@ -2,7 +2,7 @@ import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import { csvLine } from '../../platform/lib/formats/csv/csv-write.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { barisReader } from './read/row.ts'
-import { describeFinding, type Galat, placeColumns } from './check/finding.ts'
+import { describeFinding, formatAdvice, type Galat, placeColumns } from './check/finding.ts'
 import { readHeader } from './read/layout/header.ts'
 import type { RelationCodes } from '../../core/penduduk/cells/code-tables.ts'
 import { kodeCells, readMask } from './read/values/codes.ts'
@@ -53,8 +53,7 @@ export async function* resultRows(input: ResultInput): AsyncGenerator<string[][]
         continue
       }
       if (describe) {
-        const front = resultFront(record, masks.get(record.baris) ?? 0, describe, input.tujuan)
-        if (input.doubted?.has(record.baris)) front.push(`${DOUBTED_ROW} ${front.pop()}`.trim())
+        const front = resultFront(record, masks.get(record.baris) ?? 0, describe, input)
         const surplus = record.cells.slice(columns).filter((cell) => cell.trim() !== '')
         if (surplus.length > 0) front.push(`${front.pop()} ${SURPLUS} ${surplus.join('; ')}`.trim())
         const cells = Array.from({ length: columns }, (_, n) => record.cells[n] ?? '')
@@ -83,14 +82,13 @@ function resultFront(
   { baris, cells }: FileRecord,
   mask: number,
   describe: (mask: number, cells: readonly string[]) => Galat[],
-  tujuan: Tujuan = 'usulan',
+  { tujuan = 'usulan', doubted }: ResultInput,
 ): string[] {
   const { kode, temuan } = kodeCells(readMask(mask, tujuan))
-  return [String(baris), kode, temuan, mask === 0 ? '' : describe(mask, cells).map(sentence).join(' ')]
-}
-
-function sentence({ kode, kolom, expected, tindakan }: Galat): string {
-  return `[${kode}] ${kolom}: ${expected} ${tindakan}`
+  const isDoubted = doubted?.has(baris)
+  const found = mask === 0 ? [] : describe(mask, cells)
+  const sentences = found.map((one) => `[${one.kode}] ${one.kolom}: ${formatAdvice(one, found, isDoubted)}`)
+  return [String(baris), kode, temuan, (isDoubted ? [DOUBTED_ROW, ...sentences] : sentences).join(' ')]
 }
 
 function describer(head: readonly string[], { kamus, tanggal, wilayah, tujuan = 'usulan' }: ResultInput) {

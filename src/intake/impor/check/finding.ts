@@ -5,7 +5,7 @@ import { readExtraColumns } from '../read/layout/extra-columns.ts'
 import type { Kolom } from '../read/layout/column-names.ts'
 import { CHILD } from '../../../core/penduduk/cells/code-tables.ts'
 import { CATALOGUE } from './catalogue.ts'
-import { isHard, type Kode, readMask } from '../read/values/codes.ts'
+import { isHard, type Kode, readMask, UNSTORED } from '../read/values/codes.ts'
 
 /** One finding about one record, as text. `terbaca` may contain personal data. */
 export interface Galat {
@@ -57,4 +57,10 @@ function successor(kode_desa: string, wilayah: FindingContext['wilayah']): strin
   if (arti.arti !== 'riwayat' || !arti.pengganti)
     return ' Penggantinya belum diketahui; tanyakan kepada Dinas Sosial.'
   return ` Penggantinya: ${arti.pengganti.kode} (${arti.pengganti.nama}).`
+}
+
+/** What to say of one of a row's findings. Most advice tells how the row is stored, so one that is left out gets none of that. */
+export function formatAdvice(one: Galat, all: readonly Galat[], isDoubted = false): string {
+  const isStored = !isDoubted && !all.some(({ kode }) => UNSTORED.includes(kode))
+  return isStored || UNSTORED.includes(one.kode) ? `${one.expected} ${one.tindakan}` : one.expected
 }

@@ -2,9 +2,8 @@ import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import type { Galat } from '../check/finding.ts'
+import { formatAdvice, type Galat } from '../check/finding.ts'
 import type { Tujuan } from '../check/check-types.ts'
-import { isUnstored } from '../findings.ts'
 import { columnLabel, kolomOf } from '../read/layout/column-names.ts'
 import { COLUMNS, type Column } from '../read/layout/header.ts'
 import type { Refusal } from '../read/refusal.ts'
@@ -29,10 +28,6 @@ export function RowPage({ context, at, baris, place, kali, cells, galat, penolak
   const judul = `Perbaiki baris ${place}`
   const remark = galat.find(({ kolom }) => kolom === 'status_dasar')
   const columns = COLUMNS.filter((kolom) => kolomOf(tujuan).includes(kolom))
-  // the advice of other findings tells how a row was stored
-  const isStored = !galat.some(({ kode }) => isUnstored(kode))
-  const tell = ({ kode, expected, tindakan }: Galat) =>
-    isStored || isUnstored(kode) ? `${expected} ${tindakan}` : expected
   const isFound = (kolom: Column) => galat.some((one) => one.kolom === kolom)
   return (
     <Page context={context} judul={judul} kembali={at}>
@@ -60,7 +55,7 @@ export function RowPage({ context, at, baris, place, kali, cells, galat, penolak
           .toSorted((a, b) => Number(isFound(b)) - Number(isFound(a)))
           .map((kolom) => {
             const said = galat.filter((one) => one.kolom === kolom)
-            const hint = said.map(tell).join(' ')
+            const hint = said.map((one) => formatAdvice(one, galat)).join(' ')
             return (
               <Input
                 label={{
