@@ -11,6 +11,7 @@ import { answerDue } from '../../../core/perkara/approval/approval.ts'
 import type { WorkItem } from '../../../core/work/work.ts'
 import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.ts'
 import { PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
+import { unsettledSql } from '../../../intake/impor/compare/unsettled-family.ts'
 
 /** A stored note about aid. */
 export interface Catatan {
@@ -29,10 +30,16 @@ export interface Catatan {
 /** The note `c` shows a difference that lists hold back. A refusal does not end that. */
 const IS_HELD = sql`(c.jenis = 'ubahan' and ${hasOpenChangesSql()})`
 
-/** Notes `c` that nobody has decided. Those of a file that was taken back have no facts left, and wait for nothing. */
+/**
+ * Notes `c` that nobody has decided. Those of a file that was taken back have no facts left, and wait for nothing. One about an
+ * unsettled family comes up once that is settled.
+ */
 function waitingSql({ tx }: Act, isOpen = isUndecidedSql('c')): RawBuilder<unknown> {
   const hasMatter = sql`c.jenis in ('penerima', 'identitas', 'lama') or (select b.kepesertaan_id from kepesertaan b
-      where b.catatan_id = c.catatan_id and b.kode_kabkota = c.kode_kabkota limit 1) is not null or ${IS_HELD}`
+      where b.catatan_id = c.catatan_id and b.kode_kabkota = c.kode_kabkota
+        and not exists (${unsettledSql()} and a.keluarga_id = b.keluarga_id and a.kode_kabkota = b.kode_kabkota
+          and c.jenis = 'impor' and b.status = 'ikut')
+      limit 1) is not null or ${IS_HELD}`
   return sql`${inRegency(tx, 'c')} and ${isOpen} and ${actStandsSql(hasMatter)}`
 }
 

@@ -2,6 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { isProgramBantuan } from '../../../core/kepesertaan/program-bantuan.ts'
 import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import { tellDesil } from '../../../core/penduduk/desil.ts'
+import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { findDeciles } from '../../../core/penduduk/ubahan/uploads.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { isFamilyAid, readPrograms } from '../register/aid.ts'
@@ -28,6 +29,14 @@ export async function compareAid(
     known.filter(([row]) => events.has(row.baris) || marks.get(row)?.length),
   )
   const ranks = await findRanks(act, extra.has('desil') ? known.map(([, person]) => person) : [])
+  const unsettled = new Set(
+    changes
+      .filter(
+        ({ hal, semula }) =>
+          hal === 'keluarga' && (semula.hubungan_keluarga ?? HUBUNGAN.anak) < HUBUNGAN.anak,
+      )
+      .map(({ person }) => person.keluarga_id),
+  )
   const told = new Set<string>()
   const isFirst = (key: string): boolean => told.size < told.add(key).size
   return known.flatMap(([row, person]): Beda[] => {
@@ -54,7 +63,9 @@ export async function compareAid(
       ...(isRanked && { desil: after }),
       ...event?.menjadi,
     }
-    return [{ ...about, semula, menjadi }]
+    const isUnsettled =
+      impor.terdaftar_sejak === null && unsettled.has(person.keluarga_id) && gained.some(isFamilyAid)
+    return [{ ...about, semula, menjadi, isUnsettled }]
   })
 }
 

@@ -1,8 +1,10 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import type { NewKepesertaan } from '../../../core/kepesertaan/kepesertaan-store.ts'
 import { noteKepesertaan } from '../../../core/kepesertaan/note-kepesertaan.ts'
+import { unsettledSql } from '../compare/unsettled-family.ts'
 import type { Impor } from '../store/impor-store.ts'
 
 /**
@@ -14,11 +16,8 @@ export async function noteAid(act: Act, impor: Impor, facts: readonly NewKepeser
   const asal = { jenis: 'impor', bundel_id: impor_id } as const
   const pemutus_id = facts.length > 0 ? await findSecond(act, impor) : undefined
   const isAgreed = ({ status }: NewKepesertaan) => pemutus_id !== undefined && status === 'ikut'
-  await noteKepesertaan(
-    act,
-    asal,
-    facts.filter((fact) => !isAgreed(fact)),
-  )
+  const waiting = facts.filter((fact) => !isAgreed(fact))
+  for (const own of await splitUnsettled(act, impor, waiting)) await noteKepesertaan(act, asal, own)
   const agreed = await noteKepesertaan(act, asal, facts.filter(isAgreed))
   const rows = agreed.map((note) => ({
     ...note,
@@ -32,6 +31,19 @@ export async function noteAid(act: Act, impor: Impor, facts: readonly NewKepeser
     waktu: act.now,
   }))
   await insertGuarded(act, 'catatan_putusan', rows)
+}
+
+/** An unsettled family gets a note of its own, so that the others need not wait for it. */
+async function splitUnsettled(
+  { tx }: Act,
+  { impor_id }: Impor,
+  facts: readonly NewKepesertaan[],
+): Promise<NewKepesertaan[][]> {
+  if (facts.length === 0) return []
+  const { rows } = await sql<{ keluarga_id: string }>`${unsettledSql(impor_id)} and ${inRegency(tx, 'a')}
+    and a.keluarga_id = any (${facts.flatMap(({ keluarga_id }) => keluarga_id ?? [])}::uuid[])`.execute(tx)
+  const unsettled = new Set<string | null>(rows.map(({ keluarga_id }) => keluarga_id))
+  return [...Map.groupBy(facts, ({ keluarga_id }) => unsettled.has(keluarga_id) && keluarga_id).values()]
 }
 
 async function findSecond({ tx, actor }: Act, { impor_id }: Impor): Promise<string | undefined> {
