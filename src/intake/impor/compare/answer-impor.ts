@@ -3,6 +3,7 @@ import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -21,7 +22,8 @@ const MOST = 200
 
 /**
  * Says whether rows that are in doubt mean the person beside them. A row that waited is stored then; one that means none of
- * them, as somebody new. Problems: impor.tidak_ada, impor.tunggu_selesai, masukan.tidak_sah.
+ * them, as somebody new. Until the file is stored, a probable match can be answered too.
+ * Problems: impor.tidak_ada, impor.tunggu_selesai, masukan.tidak_sah.
  */
 export const answerImpor = defineOfficeAct('impor', 'answerImpor', {
   correction: { by: 'takeBackRegister' },
@@ -44,6 +46,15 @@ export const answerImpor = defineOfficeAct('impor', 'answerImpor', {
       throw new Problem('masukan.tidak_sah', {}, undefined, { baris_ragu: 'galat.satu_orang_sebaris' })
     if (chosen.length === 0) return
     const isChosen = sql`beda_id = any (${baris_ragu}::uuid[])`
+    // a probable match that gets an answer was a question after all
+    const { rows: probable } = await sql<object>`delete from impor_beda
+      where impor_id = ${impor_id} and hal = 'mungkin' and beda_id = any (${chosen.map((one) => one.beda_id)}::uuid[])
+        and ${inRegency(act.tx)} returning *`.execute(act.tx)
+    await insertRows(
+      act.tx,
+      'impor_beda',
+      probable.map((row) => ({ ...row, hal: 'ragu' })),
+    )
     // what a row says about somebody else does not stay under this person's key
     await sql`update impor_beda set tenggat = null, hasil = case when ${isChosen} then ${orangnya}::text else 'lain' end,
         isi_enc = case when ${isChosen} and ${orangnya !== 'lain'}::boolean then isi_enc end
@@ -89,8 +100,8 @@ export const chooseAsked: FindChoices = async (act, _chosen, typed = {}) => {
 function findAsked(act: Act, { impor_id, tahap }: Impor, ids?: readonly string[]): Promise<StoredBeda[]> {
   return findBeda(
     act,
-    sql`b.impor_id = ${impor_id} and b.hal = 'ragu' and b.hasil is null and i.protection_level = 'biasa'
+    sql`b.impor_id = ${impor_id} and b.hal in ('ragu', 'mungkin') and b.hasil is null and i.protection_level = 'biasa'
     ${tahap === 'ditinjau' ? sql`` : sql`and b.tenggat is not null`} ${ids ? sql`and b.beda_id = any (${ids}::uuid[])` : sql``}
-    order by b.baris, b.individu_id limit ${MOST}`,
+    order by b.hal desc, b.baris, b.individu_id limit ${MOST}`,
   )
 }

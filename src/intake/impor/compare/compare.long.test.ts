@@ -540,6 +540,50 @@ for (const [name, [hal, rowOf]] of Object.entries(HELD))
     assert.equal((await exported(wife.kode_desa)).length, 4)
   })
 
+for (const [how, putusan, isLater, relation] of [
+  ['she becomes its head', 'diterapkan', false, '1'],
+  ['her row is unchanged', 'diterapkan', false, '3'],
+  ['a later file gives it', 'diterapkan', true, '3'],
+  ['the verifier dismisses his row', 'diabaikan', false, '3'],
+] as const)
+  test(`aid for a family that the husband leaves waits for the verifier, when ${how}`, async () => {
+    const [[husband, wife], [neighbour]] = [await settle(), await settle()]
+    const left = { ...husband, no_kk: newCard() }
+    const given = [
+      { ...wife, hubungan_keluarga: relation, pkh: 'ya' },
+      { ...neighbour, pkh: 'ya' },
+    ]
+    const impor_id = await store(isLater ? [left] : [left, ...given])
+    if (isLater) await store(given)
+    else assert.match(await page(impor_id), /Darsinah Harja .*PKH.*Bergantung pada perubahan/)
+    await confirmChanges(regency)
+    assert.deepEqual([await aided(wife), (await aided(neighbour)).length], [[], 4])
+    await decide(impor_id, putusan)
+    await confirmChanges(regency)
+    const names = await aided(wife)
+    assert.deepEqual(
+      [names.includes('Darsinah Harja'), names.includes('Sukirno Harja')],
+      [true, putusan === 'diabaikan'],
+    )
+  })
+
+for (const [nama_lengkap, hal, orangnya, count] of [
+  ['Wartina Harja', 'ragu', 'lain', 5],
+  ['Warthini Harja', 'mungkin', 'lain', 5],
+  ['Warthini Harja', 'mungkin', 'sama', 4],
+  ['Warthini Harja', 'mungkin', 'diabaikan', 4],
+] as const)
+  test(`a twin without a NIK is ${hal} as ${nama_lengkap}, and the sender can answer ${orangnya}`, async () => {
+    const [, , twin] = await settle()
+    const impor_id = await send([{ ...twin, nik: '', nama_lengkap }])
+    const line = (await linesOf(impor_id)).find((one) => one.hal === hal) ?? assert.fail()
+    assert.match((await get(`/petugas/impor/${impor_id}`, 'agus')).body, /answerImpor/)
+    await post('agus', 'impor/answerImpor', { impor_id, baris_ragu: [line.beda_id], orangnya })
+    await post('agus', 'impor/approveImpor', { impor_id })
+    assert.equal((await exported(twin.kode_desa)).length, count)
+    assert.doesNotMatch((await get(`/petugas/impor/${impor_id}`, 'agus')).body, /answerImpor/)
+  })
+
 test('twins stay two people, and one’s name under the other’s NIK is asked about', async () => {
   const [, , twin] = await settle()
   const sister = { ...twin, nik: mistype(twin.nik), nama_lengkap: 'Wartina Harja' }

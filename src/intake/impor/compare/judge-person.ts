@@ -98,8 +98,20 @@ function weighClues(said: Ciri, stored: Ciri): Verdict {
   if (lead <= 0 || !(nik || born || (card && born === null))) return 'lain'
   const isTold = nik
     ? name === 'spelled' && isTelling(said.nik)
-    : born && soundOf(said.nama_lengkap) === soundOf(stored.nama_lengkap)
+    : born && isRespelt(said.nama_lengkap, stored.nama_lengkap)
   return isTold && evidence.isNear ? 'mungkin' : 'ragu'
+}
+
+/** The sound leaves vowels out, and they are what tells Rina from her twin Rini. */
+function isRespelt(one: string, other: string): boolean {
+  const vowelsOf = (nama: string): string =>
+    sortedNama(
+      normalizeNama(nama)
+        .norm.replaceAll('oe', 'u')
+        .replaceAll(/ie|y\b/g, 'i')
+        .replaceAll(/[^aeiou ]/g, ''),
+    )
+  return soundOf(one) === soundOf(other) && vowelsOf(one) === vowelsOf(other)
 }
 
 interface Evidence {

@@ -18,6 +18,7 @@ import {
   findUnderOtherNik,
   hasOthers,
   type Pair,
+  type Search,
 } from './find-candidates.ts'
 import { type Ciri, isSameName, judgePerson, type Verdict } from './judge-person.ts'
 import { findRegistered, type Registered } from './registered.ts'
@@ -59,6 +60,8 @@ interface Candidate {
   /** Another row means this person. */
   isTaken: boolean
   isSample?: boolean
+  /** An officer has said whether the row means this person. */
+  isAnswered?: boolean
 }
 
 const MOST_ASKED = 5
@@ -87,7 +90,10 @@ export async function matchPeople(act: Act, list: readonly RowToStore[], context
   const disputed = new Set(
     judged.filter((one) => one.isByNik && one.verdict === 'ragu').map(({ row }) => row),
   )
-  for (const search of isFirst ? [] : [findNamesakes, findMisspelt, findUnderOtherNik, findElsewhere]) {
+  // somebody near is the likelier explanation
+  const findFurther: Search = (_, rows) =>
+    findElsewhere(act, [...new Set(rows).difference(new Set(judged.map(({ row }) => row)))], impor)
+  for (const search of isFirst ? [] : [findNamesakes, findMisspelt, findUnderOtherNik, findFurther]) {
     if (open().length === 0) return matches
     for (const one of await judgePairs(act, await search(act, open(), impor), judging, disputed))
       judged.push(one)
@@ -151,7 +157,8 @@ async function judgePairs(
     const isByNik = row.read.nik_well_formed && said.nik === stored.nik
     if (takenBy !== row.baris && !isByNik) return []
     if (isOwn && (impor.tujuan === 'usulan' || !isRepeated(said, stored))) return []
-    const verdict = judgePerson(said, stored, impor.tujuan === 'usulan')
+    const weighed = judgePerson(said, stored, impor.tujuan === 'usulan')
+    const verdict = weighed === 'mungkin' && candidate.isAnswered ? 'ragu' : weighed
     const judged = { row, person, verdict, isByNik, isSample: !!candidate.isSample && !candidate.isTaken }
     if (verdict !== 'lain') return [judged]
     const isAsked = disputed?.has(row) && judgePerson({ ...said, nik: null }, stored) !== 'lain'
@@ -199,9 +206,12 @@ async function openPairs(
   return pairs.flatMap(([row, found]) => {
     const said = ciriOf(row, '')
     // an officer may have chosen anybody, or refused the whole sample
+    const answers = answersOf(row.baris)
     const some =
-      answersOf(row.baris).size > 0
-        ? listIds(found).flatMap(open)
+      answers.size > 0
+        ? listIds(found)
+            .flatMap(open)
+            .map((one) => ({ ...one, isAnswered: answers.has(one.person.individu_id) }))
         : (samplers.get(found) ?? []).flatMap((sample) => sample(said))
     return some.map((one): [RowToStore, Candidate] => [row, one])
   })

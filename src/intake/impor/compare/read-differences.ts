@@ -79,9 +79,11 @@ export async function readDifferences(
     const place = say('beda.baris', { baris: tellRow(account, baris) })
     const who = hal === 'anak' ? place : `${place}: ${menjadi.nama_lengkap ?? nama_lengkap}`
     const [before, after] = [formatValues(semula, kind === 'berubah' ? PRIVATE : []), formatAfter(one, names)]
-    const isAsked = mayAnswer(act, one, impor)
-    const text = formatEffect(one, impor)
-    const effect = isAsked ? { text, href: `/petugas/impor/answerImpor?impor_id=${impor_id}` } : text
+    const isOpen = mayAnswer(act, one, impor)
+    const isAsked = isOpen && hal === 'ragu'
+    const text =
+      isOpen && !isAsked ? `${formatEffect(one, impor)} ${say('beda.bukan_dia')}` : formatEffect(one, impor)
+    const effect = isOpen ? { text, href: `/petugas/impor/answerImpor?impor_id=${impor_id}` } : text
     return { kind, baris, hal, beda_id, who, before, after, effect, isAsked }
   })
   return { counts, lines, more }
@@ -99,7 +101,14 @@ export function formatAfter(
 }
 
 function mayAnswer({ actor }: Act, one: StoredBeda, { tahap }: Impor): boolean {
-  if (one.hal !== 'ragu' || one.hasil || one.isMisread || one.ditarik || tahap === 'ditarik') return false
+  if (
+    !['ragu', 'mungkin'].includes(one.hal) ||
+    one.hasil ||
+    one.isMisread ||
+    one.ditarik ||
+    tahap === 'ditarik'
+  )
+    return false
   return (tahap === 'ditinjau' || one.isOpen) && actor.peran !== 'kepala_opd'
 }
 
@@ -121,6 +130,7 @@ function formatEffect(one: StoredBeda, { tahap, tujuan }: Impor): string {
   }
   if (hal === 'bantuan' && (menjadi.status || 'hubungan_keluarga' in menjadi))
     return say('beda.akibat.bantuan_ikut')
+  if (one.isUnsettled) return say('beda.akibat.bantuan_keluarga')
   if (hal === 'bantuan') return formatAidEffect(menjadi.program ?? [])
   if (!isWork(hal)) return say(`beda.akibat.${hal}`, { nama: one.nama_lengkap ?? '' })
   if (one.tenggat !== null && !isOpen)
