@@ -1,6 +1,7 @@
 import { type RowFate, tellAccount, sayCount } from '../../../platform/lib/formats/table/table-account.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { tellNikCount } from '../../../platform/lib/formats/table/table-reading.ts'
+import { ALL_ROWS } from '../../../core/table/table-splits.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Rows } from '../check/guard.ts'
 import { columnLabel, columnWords } from '../read/layout/column-names.ts'
@@ -42,7 +43,7 @@ export function tellImpor(account: Account, { susunan, tujuan, wilayah }: Told, 
     ...tellDoubts(account),
     ...tellSections(account, tujuan, isPage),
     ...parts,
-    ...tellUnread(account, susunan),
+    ...tellUnread(account, susunan, isPage),
     ...(nik && (isPage || nik.inColumns + nik.inRows > 0) ? tellNikCount(nik) : []),
     ...tellReading(account, susunan),
     ...tellVillages(account, wilayah),
@@ -57,16 +58,16 @@ export function tellBriefly(account: Account, told: Told): string[] {
 }
 
 /** The columns that left rows out, and those that a program has passed by though a page would ask. */
-function tellUnread({ columns }: Account, susunan: Susunan | null): string[] {
+function tellUnread({ columns }: Account, susunan: Susunan | null, isPage: boolean): string[] {
   const { jawaban = {}, terlewat = [] } = susunan ?? {}
   return columns.flatMap(({ judul, place, kolom }) => {
     if (kolom !== '') return []
-    if (jawaban[`saring.${place}`]?.includes('.'))
-      return `Kolom "${judul}" menentukan baris yang dibaca. Jawaban saring.${place}=semua membaca semuanya.`
+    if ((jawaban[`saring.${place}`] || ALL_ROWS) !== ALL_ROWS)
+      return `Kolom "${judul}" menentukan baris yang dibaca.${isPage ? '' : ` Jawaban saring.${place}=semua membaca semuanya.`}`
     if (terlewat.includes(`saring.${place}`))
       return `Kolom "${judul}" membagi daftar ini, tetapi semua baris dibaca. Pilih barisnya di halaman impor ini.`
     return terlewat.includes(`kolom.${place}`)
-      ? `Kolom "${judul}" tidak dibaca, tetapi tampaknya bisa disimpan. Sebut artinya dengan kolom.${place}.`
+      ? `Kolom "${judul}" tidak dibaca, tetapi tampaknya bisa disimpan.${isPage ? '' : ` Sebut artinya dengan kolom.${place}.`}`
       : []
   })
 }

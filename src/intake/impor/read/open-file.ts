@@ -20,7 +20,7 @@ import { applyMeaning, familyStep, followsHead, type PersonRecord } from './guar
 import { isMostlyStruck, findJoinedRows } from './join-parents.ts'
 import { readLabels } from './layout/labels.ts'
 import { isFillerCard, readGoneMark } from './values/mark-words.ts'
-import { listAnsweredColumns, Sections } from './layout/sections.ts'
+import { listAnsweredColumns, type Section, Sections } from './layout/sections.ts'
 import { SheetRows, titleOf } from './layout/sheet-rows.ts'
 import { type Susunan, villageOf } from './layout/susunan.ts'
 import type { Tally } from './tally.ts'
@@ -153,13 +153,15 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
   const sections = new Sections({ ...pass, n, nama: one.sheet.nama }, titleOf(one))
   const marks = marksOf(susunan)
   const sift = rowSifter(susunan.jawaban ?? {}, marks, susunan.kolom)
+  const entered = new Set<Section>()
   const fateOf = rows.follow(susunan.kolom.length, (record) => {
     const titles = rows.outline.enter()
     if (titles && hasSections(susunan)) sections.enter(titles, rows.outline.heading)
     const section = sections.current
-    section.jumlah += 1
-    if (section.jumlah === 1 && hasSections(susunan)) tally?.sections.push(section)
+    if (!entered.has(section) && hasSections(susunan)) tally?.sections.push(section)
+    entered.add(section)
     const fate = section.meaning === 'lewati' ? 'bagian_lain' : sift(record)
+    if (fate === 'isi' || fate === 'bagian_lain') section.jumlah += 1
     if (tally && fate === 'isi' && marks.isStruck(record)) tally.struck += 1
     return fate
   })

@@ -42,6 +42,13 @@ test('a column that divides a list of proposals is asked, whatever its words', a
   }
 })
 
+test('a page counts only the recipients that are read, and names no parameter', async () => {
+  const jawaban = { daftar: 'pkh', 'saring.13': `tanpa.${hashWord('mundur')}` }
+  const { text } = await desk.sendPage('register', familyWith('Info', ['', 'mundur']).file, { jawaban })
+  assert.match(text, /2 orang di daftar ini: Penerima PKH/)
+  assert.doesNotMatch(text, /saring\./)
+})
+
 test('"all rows" is remembered until the column refuses somebody', async () => {
   const send = (word: string, jawaban = {}) =>
     desk.sendPage('usulan', familyWith('Gelombang', ['I', word, 'I']).file, { jawaban })
