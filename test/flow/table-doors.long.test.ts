@@ -355,6 +355,33 @@ test('20 and 21: SEMBAKO, OKT-DES 2026 and a bank’s headings are read', async 
   }
 })
 
+test('no payment is recorded by default beside a remark that is not understood', async () => {
+  const fileOf = (judul: string, cells: readonly string[]): Buffer =>
+    csv(
+      ['NIK', 'Program', 'Periode', 'Status', 'Tanggal', judul, 'Nominal'],
+      ...[DASIM, SARWO, WARSIM].map((nik, n) => [
+        nik,
+        'PKH',
+        '2026-10',
+        'dibayar',
+        '2026-10-21',
+        cells[n] ?? '',
+        '600000',
+      ]),
+    )
+  assert.doesNotMatch(
+    (await sendPayments(fileOf('Cabang', ['Ajibarang', 'Wangon', 'Wangon']))).words,
+    /Jawab dulu/,
+  )
+  const remarks = ['', 'disetor ke kas negara', 'hangus']
+  const page = await sendPayments(fileOf('Tindak Lanjut', remarks))
+  assert.match(page.words, /Jawab dulu/)
+  const each = await page.answer({ 'saring.5': 'tiap' })
+  const answers = remarks.map((text) => [`saring.5.${hashWord(text)}`, text ? 'tidak' : 'ya'])
+  await (await each.answer(Object.fromEntries(answers))).confirm()
+  assert.equal((await takePayments()).length, 1)
+})
+
 test('a page asks about a heading that only begins like a column, and a program is not held by it', async () => {
   const file = csv(
     ['NIK', 'Program', 'Periode', 'Status', 'Tanggal', 'Nominal', '7. Penyalur yang dipakai'],

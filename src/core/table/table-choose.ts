@@ -68,10 +68,8 @@ function quoteColumn({ words }: ChosenColumn): string[] {
 }
 
 /** The commonest of these cells, in quotes. */
-export function quoteWords(words: readonly Word[], most = SAMPLES): string {
-  const quoted = words.map(({ text }) =>
-    text ? `"${text.slice(0, LONGEST_SAMPLE)}"` : say('pratinjau.kosong'),
-  )
+export function quoteWords(words: readonly Word[], most = SAMPLES, longest = LONGEST_SAMPLE): string {
+  const quoted = words.map(({ text }) => (text ? `"${text.slice(0, longest)}"` : say('pratinjau.kosong')))
   return quoted.slice(0, most).join(', ') + (words.length > most ? ', …' : '')
 }
 

@@ -30,6 +30,8 @@ export interface Columns<C extends string = string> {
   verdict?: Verdict<NoInfer<C>>
   /** Standing on the list gives somebody aid, so a page must say which rows count where a column divides it. */
   grants?: boolean
+  /** Does the door itself understand this cell of an unread column? A page asks about other remarks. */
+  knowsRemark?(cell: string, heading: string): boolean
   /** A sheet's name or title that speaks against all who stand on it. Without a verdict's column, `forAll` of its first is asked. */
   against?: RegExp
   /** Does a filled cell say that its person gets nothing? Such a row agrees with a title like "Meninggal", and is read under it. */

@@ -39,7 +39,7 @@ import {
   sumRows,
 } from './table-choose.ts'
 import { findRelatives, isPersonal } from './table-relatives.ts'
-import { askSplits } from './table-splits.ts'
+import { askSplits, listRemarks } from './table-splits.ts'
 import { seeColumns } from './table-tally.ts'
 import { type ListKind, suggestKind } from './table-titles.ts'
 import { askOrders } from './table-cells.ts'
@@ -139,7 +139,9 @@ function askKind(chosen: Chosen): Question[] {
 }
 
 /** A page sends `saring=tanya`. A column that the door asks about itself, or that a program has declared, is settled. */
-function askParts({ wanted: { grants = false }, columns, answers }: Chosen): Question[] {
+function askParts({ wanted, columns, answers }: Chosen): Question[] {
+  const { grants = false } = wanted
+  const isAboutAid = grants || wanted.verdict !== undefined
   const isPage = answers['saring'] === 'tanya'
   const open = columns.filter(
     ({ place, guessed }) =>
@@ -147,7 +149,14 @@ function askParts({ wanted: { grants = false }, columns, answers }: Chosen): Que
       (guessed === '' && (isPage || (grants && !(`kolom.${place}` in answers)))),
   )
   const isExplained = (place: number): boolean => columns.some((one) => one.place === place && one.isKnown)
-  return askSplits(open, { grants, isExplained, mustAnswer: () => isPage && grants }, answers)
+  const isDoubted = (column: ChosenColumn): boolean =>
+    isAboutAid &&
+    listRemarks(column, isExplained(column.place)).some((text) => !wanted.knowsRemark?.(text, column.judul))
+  return askSplits(
+    open,
+    { grants, isPage, isExplained, isDoubted, mustAnswer: () => isPage && grants },
+    answers,
+  )
 }
 
 function pin({ columns, answers }: Chosen, questions: readonly TableQuestion[]): TableAnswers {

@@ -4,21 +4,32 @@ import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import type { RowFate } from '../../platform/lib/formats/table/table-account.ts'
 import { say } from '../../platform/lib/language.ts'
 import { oncePerCell } from '../../platform/lib/formats/table/cell-values.ts'
-import { looseKey, readCell } from '../penduduk/cells/cell.ts'
+import { looseKey, readCell, readOptionalCell } from '../penduduk/cells/cell.ts'
 import { tellColumn, noteSample, quoteWords, sumRows } from './table-choose.ts'
-import { splitHeading } from './table-relatives.ts'
+import { dropOwner, splitHeading } from './table-relatives.ts'
 import { hashWord } from './table-words.ts'
 
 interface Splitting {
   /** Standing on the list gives somebody something. */
   grants: boolean
+  isPage: boolean
   /** The door knows what this column is. It is asked only if it refuses a row. */
   isExplained(place: number): boolean
   mustAnswer(place: number, refuses: boolean): boolean
+  /** It may say that somebody gets nothing, in words that the door does not know. A page then asks without a default. */
+  isDoubted(column: ChosenColumn): boolean
+  /** What else a value may say of its rows than whether they are read. */
+  meanings?: readonly TableChoice[]
 }
 
 export const ALL_ROWS = 'semua'
+/** With this answer each value has a question of its own, `saring.6.<hash>`. */
+const BY_VALUE = 'tiap'
+/** In place of a hash: the values that were not counted. */
+const OTHER_VALUES = 'lain'
 const MOST_PARTS = 5
+const MOST_QUOTED = 30
+const LONGEST_REMARK = 200
 /** A file with more such columns is a questionnaire: their questions then have a default. */
 const MOST_REQUIRED = 4
 const FIT = 'layak|lolos|memenuhi|eligible|berhak|(di)?(setujui?|usulkan|rekomendasi(kan)?)'
@@ -37,6 +48,9 @@ export const DESCRIBES =
 /** A heading of only such words is about the row's place on the list. With any other it may be about a roof, or a loan. */
 const ABOUT_LIST =
   /^(hasil|status|ket|keterangan|catatan|keputusan|kesimpulan|verifikasi|validasi|verval|musdes|muskel|musyawarah|desa|akhir|usulan|syarat|kriteria|apakah|atau|ya?|t|tidak|t?ms|t?l|ditolak)$/
+const REMARKS = /^(ket|keterangan|catatan|notes?|remarks?)$/
+const WORD = /\p{L}{5}|\p{L} \p{L}/u
+const PHRASE = /\p{L} \p{Ll}+,? \p{Ll}/u
 
 /**
  * Asks which rows count, for each unread column that divides the list. With `mustAnswer` there is no default. Otherwise all rows are
@@ -47,42 +61,90 @@ export function askSplits(
   door: Splitting,
   answers: TableAnswers = {},
 ): Question[] {
-  const all = columns.map((column) => ({ column, parameter: `saring.${column.place}`, ...findParts(column) }))
-  const splitting = all.filter(({ column, parts }) => column.sebagai === '' && parts.length > 0)
+  const all = columns
+    .filter(({ sebagai }) => sebagai === '')
+    .map((column) => ({ column, parameter: `saring.${column.place}`, ...findParts(column) }))
+  const splitting = all.filter(({ parts }) => parts.length > 0)
   const unknown = splitting.filter(
     ({ column }) => !door.isExplained(column.place) && !DESCRIBES.test(splitHeading(column.judul).join(' ')),
   )
-  const few = unknown.filter(({ column }) => unknown.length <= MOST_REQUIRED || isAboutList(column))
-  const asked = splitting.filter(
-    (one) => unknown.includes(one) || one.refused.length > 0 || one.parameter in answers,
-  )
-  return asked.map(({ column, parameter, parts, refused }) => {
+  const keepFew = (some: typeof all): typeof all =>
+    some.filter(({ column }) => some.length <= MOST_REQUIRED || isAboutList(column))
+  const few = keepFew(unknown)
+  const doubted = keepFew(all.filter(({ column }) => door.isPage && door.isDoubted(column)))
+  return all.flatMap((one): Question[] => {
+    const { column, parameter, parts, refused } = one
+    const said = answers[parameter]
+    const isDoubted = doubted.includes(one)
+    const isAnswered = said === BY_VALUE || (said !== undefined && parts.length > 0)
+    if (!(isDoubted || isAnswered || unknown.includes(one) || refused.length > 0)) return []
     const plain = refused.filter(({ text }) => PLAIN_REFUSAL.test(looseKey(text)))
-    const without = [plain, refused, ...parts.map((part) => [part])].filter(
-      (some) => some.length > 0 && sumRows(some) < column.rows,
-    )
-    const choices = [
-      ...without.map((some) => offerParts(column, 'tanpa', some)),
-      ...(parts.length > 2 || column.isSample
-        ? parts.map((part) => offerParts(column, 'hanya', [part]))
-        : []),
-    ]
-    const isPlain = door.grants && without.includes(plain) && isAboutList(column)
-    const usual = (isPlain && choices[0]?.nilai) || ALL_ROWS
-    const mayHold = refused.length > 0 || few.some((one) => one.column === column)
-    return {
+    const isPlain = door.grants && isPart(plain, column) && isAboutList(column)
+    const usual = isPlain ? offerParts(column, 'tanpa', plain).nilai : ALL_ROWS
+    const mayHold = refused.length > 0 || few.includes(one)
+    const isRequired = isDoubted || (mayHold && door.mustAnswer(column.place, refused.length > 0))
+    const question: Question = {
       tentang: 'baris',
       parameter,
       teks: say('tabel.tanya.saring', { judul: tellColumn(column) }),
-      pilihan: [
-        { nilai: ALL_ROWS, label: say('tabel.saring.semua') },
-        ...new Map(choices.map((one) => [one.nilai, one])).values(),
-      ],
+      ...(door.isPage && { contoh: [quoteWords(column.words, MOST_QUOTED)] }),
+      pilihan: offerChoices(column, { parts, plain, refused }, door, said),
       // a wrong answer leaves it open: the sender did not mean the default
-      bawaan:
-        answers[parameter] || (mayHold && door.mustAnswer(column.place, refused.length > 0)) ? null : usual,
+      bawaan: said || isRequired ? null : usual,
     }
+    return said === BY_VALUE ? [question, ...askValues(column, door)] : [question]
   })
+}
+
+function isPart(words: readonly Word[], { rows }: SeenColumn): boolean {
+  return words.length > 0 && sumRows(words) < rows
+}
+
+/** Of more than two values a page offers no single one: leaving it out would let the others in unseen. */
+function offerChoices(
+  column: SeenColumn,
+  { parts, plain, refused }: Record<'parts' | 'plain' | 'refused', readonly Word[]>,
+  { isPage, meanings = [] }: Splitting,
+  said: string | undefined,
+): TableChoice[] {
+  const isMany = parts.length !== 2 || listValues(column).length > 2 || column.isSample
+  const without = (some: readonly Word[]): TableChoice[] =>
+    isPart(some, column) ? [offerParts(column, 'tanpa', some)] : []
+  const singles = [
+    ...parts.flatMap((part) => without([part])),
+    ...(isMany ? parts.map((part) => offerParts(column, 'hanya', [part])) : []),
+  ]
+  const label = say('tabel.saring.tiap')
+  const akibat = say(meanings.length > 0 ? 'tabel.saring.tiap_arti' : 'tabel.saring.tiap_baca')
+  const choices = [
+    { nilai: ALL_ROWS, label: say('tabel.saring.semua') },
+    ...[plain, refused].flatMap(without),
+    ...singles.filter(({ nilai }) => !isPage || !isMany || nilai === said),
+    ...(isMany || meanings.length > 0 || said === BY_VALUE ? [{ nilai: BY_VALUE, label, akibat }] : []),
+  ]
+  return [...new Map(choices.map((one) => [one.nilai, one])).values()]
+}
+
+function askValues(column: ChosenColumn, { meanings = [] }: Splitting): Question[] {
+  const judul = tellColumn(column)
+  const ask = (key: string, teks: string): Question => ({
+    tentang: 'baris',
+    parameter: `saring.${column.place}.${key}`,
+    teks,
+    pilihan: [
+      { nilai: 'ya', label: say('tabel.dibaca') },
+      { nilai: 'tidak', label: say('tabel.tidak_dibaca') },
+      ...meanings,
+    ],
+    bawaan: null,
+  })
+  const values = listValues(column)
+  const questions = [...Map.groupBy(values, ({ text }) => hashWord(text))].map(([hash, same]) => {
+    const kata = quoteWords(same.slice(0, 1), 1, LONGEST_REMARK)
+    return ask(hash, say('tabel.saring.isi', { judul, kata, jumlah: sumRows(same) }))
+  })
+  const hasMore = column.isSample || sumRows(values) < column.rows
+  return hasMore ? [...questions, ask(OTHER_VALUES, say('tabel.saring.isi_lain', { judul }))] : questions
 }
 
 function offerParts(column: SeenColumn, how: 'tanpa' | 'hanya', parts: readonly Word[]): TableChoice {
@@ -100,13 +162,34 @@ function findParts(column: SeenColumn): Record<'parts' | 'refused', readonly Wor
   const isVerdict = splitHeading(judul).some((word) => VERDICT.test(word))
   const refuses = (key: string): boolean => REFUSAL.test(key) || (isVerdict && NO.test(key))
   const refused = words.filter(({ text }) => refuses(looseKey(text))).slice(0, MOST_PARTS)
-  const parts = filled < rows ? [...words, { text: '', rows: rows - filled }] : words
+  const parts = listValues(column)
   // a long list may be sorted by its verdict
   const mayDiffer = parts.length > 1 || (isSample && filled > 0 && isAboutList(column))
   const isFew = mayDiffer && parts.length <= MOST_PARTS && (parts.length < rows || isAboutList(column))
   const isFigure =
     /^(no|nomor|jumlah|jml)\b/i.test(judul) || words.some(({ text }) => /^\W*(rp\W*)?\d\W?\d/i.test(text))
   return { parts: isFew && !isFigure ? parts : refused, refused }
+}
+
+function listValues({ words, rows, filled }: SeenColumn): readonly Word[] {
+  return filled < rows ? [...words, { text: '', rows: rows - filled }] : words
+}
+
+/**
+ * What a column says about some rows and not about others. Its heading shows that these are remarks; or, unless the door knows the
+ * column, that they are phrases or stand in only some rows.
+ */
+export function listRemarks(column: SeenColumn, isExplained: boolean): string[] {
+  const heading = splitHeading(column.judul)
+  if (listValues(column).length < 2 || DESCRIBES.test(heading.join(' '))) return []
+  const texts = column.words.filter(({ text }) => /\p{L}{2}/u.test(readOptionalCell(text)))
+  const least = sumRows(texts) < column.rows ? WORD : PHRASE
+  const isFreeText = !heading.includes('nama') && texts.some(({ text }) => least.test(text))
+  const isHeaded = REMARKS.test(heading[0] ?? '')
+  const isRemark = isExplained
+    ? isHeaded && isAboutList({ ...column, judul: dropOwner(column.judul) })
+    : isHeaded || isAboutList(column) || isFreeText
+  return isRemark ? texts.map(({ text }) => text) : []
 }
 
 function isAboutList({ judul }: SeenColumn): boolean {
@@ -121,16 +204,33 @@ export function rowSifter(
   names: readonly string[],
   places: readonly number[] = [...names.keys()],
 ): (record: FileRecord) => RowFate {
-  const splits = places.flatMap((place, at) => {
-    const [how, ...hashes] = answers[`saring.${place}`]?.split('.') ?? []
-    const isOff = oncePerCell(
-      (cell) => how === (hashes.includes(hashWord(readCell(cell))) ? 'tanpa' : 'hanya'),
-    )
-    return hashes.length > 0 && !names[at] ? [{ at, isOff }] : []
-  })
+  const decide = rowDecider(answers, names, places)
   return (record) => {
     if (record.isHidden && !marks.readsHidden) return 'tersembunyi'
     if (marks.isStruck(record) && answers['dicoret'] !== 'ya') return 'dicoret'
-    return splits.some(({ at, isOff }) => isOff(record.cells[at])) ? 'disaring' : 'isi'
+    return decide(record.cells) === 'tidak' ? 'disaring' : 'isi'
+  }
+}
+
+/** Returns a function that gives what the sender has decided about a row's unread cells: `tidak`, one of the door's meanings, or null to read it. */
+export function rowDecider(
+  answers: TableAnswers,
+  names: readonly string[],
+  places: readonly number[] = [...names.keys()],
+): (cells: readonly string[]) => string | null {
+  const splits = places.flatMap((place, at) => {
+    const parameter = `saring.${place}`
+    const [how, ...hashes] = answers[parameter]?.split('.') ?? []
+    const decide = oncePerCell((cell): string => {
+      const hash = hashWord(readCell(cell))
+      if (how !== BY_VALUE) return how === (hashes.includes(hash) ? 'tanpa' : 'hanya') ? 'tidak' : 'ya'
+      return answers[`${parameter}.${hash}`] || answers[`${parameter}.${OTHER_VALUES}`] || 'ya'
+    })
+    return (how === BY_VALUE || hashes.length > 0) && !names[at] ? [{ at, decide }] : []
+  })
+  if (splits.length === 0) return () => null
+  return (cells) => {
+    const said = splits.map(({ at, decide }) => decide(cells[at]))
+    return said.includes('tidak') ? 'tidak' : (said.find((one) => one !== 'ya') ?? null)
   }
 }

@@ -5,7 +5,7 @@ import type { RowFate } from '../../../platform/lib/formats/table/table-account.
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { rowSifter } from '../../../core/table/table-splits.ts'
+import { rowDecider, rowSifter } from '../../../core/table/table-splits.ts'
 import {
   type FateOf,
   SET_ASIDE,
@@ -23,6 +23,7 @@ import { isFillerCard, readGoneMark } from './values/mark-words.ts'
 import { listAnsweredColumns, type Section, Sections } from './layout/sections.ts'
 import { SheetRows, titleOf } from './layout/sheet-rows.ts'
 import { type Susunan, villageOf } from './layout/susunan.ts'
+import { isGone } from './layout/titles.ts'
 import type { Tally } from './tally.ts'
 import { wholeNumberStep } from './layout/layout-cells.ts'
 
@@ -153,6 +154,7 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
   const sections = new Sections({ ...pass, n, nama: one.sheet.nama }, titleOf(one))
   const marks = marksOf(susunan)
   const sift = rowSifter(susunan.jawaban ?? {}, marks, susunan.kolom)
+  const decide = rowDecider(susunan.jawaban ?? {}, susunan.kolom)
   const entered = new Set<Section>()
   const fateOf = rows.follow(susunan.kolom.length, (record) => {
     const titles = rows.outline.enter()
@@ -161,7 +163,7 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
     if (!entered.has(section) && hasSections(susunan)) tally?.sections.push(section)
     entered.add(section)
     const fate = section.meaning === 'lewati' ? 'bagian_lain' : sift(record)
-    if (fate === 'isi' || fate === 'bagian_lain') section.jumlah += 1
+    if (fate === 'bagian_lain' || (fate === 'isi' && !decide(record.cells))) section.jumlah += 1
     if (tally && fate === 'isi' && marks.isStruck(record)) tally.struck += 1
     return fate
   })
@@ -173,6 +175,7 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
 function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
   const { layout, susunan, kolom, tally } = pass
   const findRemark = susunan.dijaga ? remarkFinder(layout.headings, kolom, susunan.jawaban) : () => -1
+  const decide = rowDecider(susunan.jawaban ?? {}, susunan.kolom)
   const readWhole = wholeNumberStep(susunan)
   const arrangeFamily = familyStep(kolom, susunan)
   let isCounted = true
@@ -191,7 +194,8 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     const { current: section, place } = sections
     const { cells } = person
     if (pass.isForeign) person.written = { ...person, cells: [...cells] }
-    const remarkAt = findRemark(cells)
+    const decided = decide(cells) ?? ''
+    const remarkAt = isGone(decided) ? -1 : findRemark(cells)
     if (remarkAt >= 0) person.remarkAt = remarkAt
     if (susunan.lembar && !pass.isForeign) readFormatted(person, numbered)
     readWhole?.(cells)
@@ -205,7 +209,7 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     tally?.seePlace('villages', cells[desa] ?? '')
     if (pass.hasSheets) addOrigin(cells, kolom.length, `${section.lembar}, baris ${person.baris}`)
     person.baris = baris
-    applyMeaning(person, section.meaning, pass)
+    applyMeaning(person, isGone(decided) ? decided : section.meaning, pass)
     return person
   }
 }

@@ -5,7 +5,7 @@ import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { askMeaning, askPlace } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { isPersonal, splitHeading } from '../../../core/table/table-relatives.ts'
-import { askSplits } from '../../../core/table/table-splits.ts'
+import { ALL_ROWS, askSplits, listRemarks } from '../../../core/table/table-splits.ts'
 import {
   ADDED_UP,
   columnLabel,
@@ -15,6 +15,9 @@ import {
   PLACES,
   findKolom,
 } from '../read/layout/column-names.ts'
+import { tellMeaning } from '../account/tell-account.ts'
+import { remarkFinder } from '../read/values/gone-remarks.ts'
+import { isAid } from '../read/values/mark-words.ts'
 import type { Asking } from './ask-impor.ts'
 import { findLikeness } from './guess-likeness.ts'
 
@@ -25,7 +28,7 @@ const NEWER =
 
 /** Asks for the names, about each unread column that looks like one of ours, and about those that divide the list. */
 export function askUnread(asking: Unread): Question[] {
-  const { columns, susunan, guess, layout, account, tujuan, isProgram } = asking
+  const { columns, susunan, isProgram } = asking
   const { jawaban = {}, dipastikan = [] } = susunan
   const meanings = columns.map((column) => findMeanings(column, asking))
   const nameOf = isProgram ? columnWords : columnLabel
@@ -38,25 +41,72 @@ export function askUnread(asking: Unread): Question[] {
     ])
     return [{ ...question, bawaan: isProgram ? column.sebagai : null }]
   })
+  return [...askNames(asking), ...alike, ...askParts(asking, meanings)]
+}
+
+function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
+  const { columns, susunan, guess, layout, account, tujuan, isProgram } = asking
+  const { jawaban = {}, dipastikan = [] } = susunan
+  const remarked = account.doubts?.remarked.map(({ at }) => at) ?? []
   // in a book of changes each row is taken by its own words, or waits
   const isExplained = (n: number): boolean =>
     (tujuan === 'register' && jawaban['daftar'] === 'pergi') ||
     Boolean(layout.names[n] || guess.clues[n] || guess.isOthers[n] || meanings[n]?.length) ||
-    (account.doubts?.remarked.some(({ at }) => at === n) ?? false)
+    remarked.includes(n)
   const grants =
     tujuan === 'usulan' || (tujuan === 'register' && (jawaban['daftar'] ?? 'penduduk') !== 'penduduk')
+  const isDoubted = (column: ChosenColumn): boolean => {
+    const { place, judul, words, filled, rows } = column
+    const isTicked = words.length === 1 && filled < rows && !isExplained(place)
+    if (isTicked && (saysGone(judul) || remarked.some((at) => Math.abs(at - place) === 1))) return true
+    const unknown = listRemarks(column, isExplained(place)).filter((text) => !saysGone(text))
+    // one word in all the other rows is the usual state, such as "aktif"
+    return givesAid(asking) && unknown.length > Number(remarked.includes(place) && filled === rows)
+  }
+  const gone = tujuan === 'register' ? ['meninggal', 'pindah'] : []
+  const open = columns.filter(
+    ({ place }) => !isProgram || jawaban[`kolom.${place}`] !== UNREAD || `saring.${place}` in jawaban,
+  )
   const splits = askSplits(
-    columns.filter(
-      ({ place }) => !isProgram || jawaban[`kolom.${place}`] !== UNREAD || `saring.${place}` in jawaban,
-    ),
+    open,
     {
       grants,
+      isPage: !isProgram,
       isExplained,
+      isDoubted,
       mustAnswer: (n, refuses) => !isProgram && (refuses || (grants && !dipastikan.includes(`saring.${n}`))),
+      meanings: gone.map((nilai) => ({ nilai, label: tellMeaning(nilai, tujuan) })),
     },
     jawaban,
   )
-  return [...askNames(asking), ...alike, ...splits]
+  const hasRemarks = (parameter: string): boolean =>
+    open.some((one) => parameter === `saring.${one.place}` && listRemarks(one, false).length > 0)
+  return splits.map((one) =>
+    !isProgram && !grants && hasRemarks(one.parameter) ? withEmptyDefault(one) : one,
+  )
+}
+
+function saysGone(remark: string): boolean {
+  return remarkFinder([''], [''])([remark]) >= 0
+}
+
+/** By its door, a column, an answer, or a title that the sender has not denied. */
+function givesAid({ tujuan, susunan: { kolom, jenis, jawaban }, account }: Unread): boolean {
+  const sections = account.doubts?.sections ?? []
+  const isOpen = !jawaban?.['daftar']
+  return (
+    tujuan === 'usulan' ||
+    kolom.some(isAid) ||
+    (isOpen && jenis === 'penerima') ||
+    sections.some(({ meaning, subject }) => isAid(meaning) || (isOpen && isAid(subject)))
+  )
+}
+
+/** A form sends its defaults too. This one must not pass for an answer when the same form names a programme. */
+function withEmptyDefault(question: Question): Question {
+  if (question.bawaan !== ALL_ROWS) return question
+  const pilihan = question.pilihan.map((one) => (one.nilai === ALL_ROWS ? { ...one, nilai: '' } : one))
+  return { ...question, pilihan, bawaan: '' }
 }
 
 /** Without a name no new person is stored. */

@@ -54,6 +54,7 @@ export function withoutPeople(
   if (isTerminal) return questions
   return questions.map(({ contoh: _cells, pilihan, ...question }) => ({
     ...question,
+    teks: /^saring\.\d+\./.test(question.parameter) ? question.teks.replace(/".*"/s, '…') : question.teks,
     pilihan: pilihan.map(({ contoh: _family, ...choice }) => ({
       ...choice,
       label: question.parameter.startsWith('saring.') ? choice.label.replace(/".*"/s, '…') : choice.label,

@@ -49,6 +49,44 @@ test('a page counts only the recipients that are read, and names no parameter', 
   assert.doesNotMatch(text, /saring\./)
 })
 
+/** The answers that decide each value of column 13. */
+function byValue(decided: Record<string, string>): Record<string, string> {
+  const each = Object.entries(decided).map(([text, answer]) => [`saring.13.${hashWord(text)}`, answer])
+  return { 'saring.13': 'tiap', ...Object.fromEntries(each) }
+}
+
+test('each remark is decided by itself, however many there are, and none by default', async () => {
+  const remarks = ['rumah bambu', 'janda tua', 'punya mobil', 'sampun seda', '12 Nov mundur', 'sakit']
+  const people = inventFamilies(2).flat()
+  const file = csvOf(tableOf(people.map((one, n) => ({ ...one, 'Catatan Pendamping': remarks[n] }))))
+  const send = (jawaban = {}) => desk.sendPage('usulan', file, { jawaban })
+  assert.deepEqual((await send()).open, ['saring.13'])
+  assert.equal((await send(byValue({ sakit: 'ya' }))).open.length, 5)
+  const wanted = [true, true, false, false, false, true]
+  await send(byValue(Object.fromEntries(remarks.map((text, n) => [text, wanted[n] ? 'ya' : 'tidak']))))
+  assert.deepEqual(await areStored(people), wanted)
+})
+
+test('a remark holds a list that gives aid, also beside a known one or after "all rows", and no list of residents', async () => {
+  const send = async (cells: string[], jawaban = {}) =>
+    (await desk.sendPage('usulan', familyWith('Ket.', cells).file, { jawaban })).open
+  assert.deepEqual(await send(['', 'lansia'], { 'saring.13': 'semua' }), [])
+  assert.deepEqual(await send(['', 'sudah mampu']), ['saring.13'])
+  assert.deepEqual(await send(['', 'meninggal', 'mundur']), ['saring.13'])
+  assert.deepEqual(await send(['', 'meninggal']), [])
+  const { file } = familyWith('Uraian', ['', 'sudah mampu'])
+  const { asked, open } = await desk.sendPage('register', file, { jawaban: { daftar: 'pkh' } })
+  assert.deepEqual([asked, open], [[], ['saring.13']])
+})
+
+test('a tick can be said to mean that somebody has moved away, which becomes work', async () => {
+  const { people, file } = familyWith('Pergi', ['', '', 'v'])
+  await desk.send('register', csvOf(tableOf(people)), { tanggal: '2026-10-01' })
+  assert.deepEqual((await desk.sendPage('register', file)).open, ['saring.13'])
+  const { text } = await desk.sendPage('register', file, { jawaban: byValue({ v: 'pindah', '': 'ya' }) })
+  assert.match(text, /Meninggal atau pergi menurut berkas 1 /)
+})
+
 test('"all rows" is remembered until the column refuses somebody', async () => {
   const send = (word: string, jawaban = {}) =>
     desk.sendPage('usulan', familyWith('Gelombang', ['I', word, 'I']).file, { jawaban })

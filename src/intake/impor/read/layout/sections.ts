@@ -38,7 +38,7 @@ export function cellOfMeaning(meaning: string, { pintu }: Susunan): readonly [Ko
 /** The columns that the answers fill, which the file may lack. */
 export function listAnsweredColumns(susunan: Susunan): Kolom[] {
   return Object.entries(susunan.pintu ? (susunan.jawaban ?? {}) : {})
-    .filter(([parameter]) => /^(daftar|bagian|baris|keterangan)\b/.test(parameter))
+    .filter(([parameter]) => /^(daftar|bagian|baris|keterangan|saring)\b/.test(parameter))
     .flatMap(([, meaning]) => cellOfMeaning(meaning, susunan)?.[0] ?? [])
     .toSorted()
 }
