@@ -324,6 +324,14 @@ test('an act’s page asks about a column that divides its list, and shows the r
   await chosen.confirm()
 })
 
+test('an act’s page asks which of two columns of NIKs is meant', async () => {
+  const page = await sendMembers(csv(['NIK', 'NIK Penerus'], [DASIM, SARWO]))
+  assert.match(page.words, /Jawab dulu.*Kolom "NIK Penerus" juga berisi NIK/)
+  const chosen = await page.answer({ 'saring.1': /value="(ganti[^"]+)"/.exec(page.html)?.[1] ?? '' })
+  assert.match(chosen.words, /Kolom yang dibaca \(1\).*B\. NIK Penerus.*tidak dibaca \(1\).*A\. NIK/)
+  await chosen.confirm()
+})
+
 const PAYMENTS = '/petugas/pembayaran/recordPembayaran'
 const sendPayments = (berkas_pembayaran: Buffer) => sendTable(app, 'hendra', PAYMENTS, { berkas_pembayaran })
 async function takePayments(): Promise<unknown[][]> {

@@ -2,14 +2,27 @@ import type { TableAnswers, Question } from '../../platform/lib/formats/table/ta
 import type { ChosenColumn, SeenColumn, Word } from '../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
+import { UNREAD } from './table-columns.ts'
 
 const SAMPLES = 4
 const LONGEST_SAMPLE = 40
+/** `ganti.0.3-nik`: column 0 is no longer read, and column 3 is the NIK. */
+const SWAP = /^ganti(\.\d+(-[a-z_]+)?)+$/
 
-/** `kolom.nik=3` as `kolom.3=nik`, which it replaces. */
+/** `kolom.nik=3` as `kolom.3=nik`, and a swap as the answers about its columns. They replace it. */
 export function withPlaces(answers: TableAnswers): TableAnswers {
   const placed = { ...answers }
   for (const [name, place] of Object.entries(answers)) {
+    if (name.startsWith('saring.') && SWAP.test(place)) {
+      const changes = place
+        .split('.')
+        .slice(1)
+        .map((one) => one.split('-'))
+      for (const [at, as = UNREAD] of changes) placed[`kolom.${at}`] = as
+      // the column that yields is not asked about in its turn
+      placed[`saring.${changes[0]?.[0]}`] = 'semua'
+      delete placed[name]
+    }
     const [, column] = /^kolom\.(\D.*)$/.exec(name) ?? []
     if (column === undefined || !/^\d+$/.test(place)) continue
     placed[`kolom.${place}`] = column
@@ -62,7 +75,7 @@ export function tellColumn({ judul, place }: ChosenColumn): string {
   return judul || say('tabel.kolom_ke', { nomor: place + 1 })
 }
 
-function quoteColumn({ words }: ChosenColumn): string[] {
+export function quoteColumn({ words }: ChosenColumn): string[] {
   const first = words.slice(0, SAMPLES).map(({ text }) => text.slice(0, LONGEST_SAMPLE))
   return [first.join(' · ')]
 }

@@ -39,6 +39,7 @@ import {
   sumRows,
 } from './table-choose.ts'
 import { findRelatives, isPersonal } from './table-relatives.ts'
+import { askRival } from './table-rivals.ts'
 import { askSplits, listRemarks } from './table-splits.ts'
 import { seeColumns } from './table-tally.ts'
 import { type ListKind, suggestKind } from './table-titles.ts'
@@ -152,11 +153,16 @@ function askParts({ wanted, columns, answers }: Chosen): Question[] {
   const isDoubted = (column: ChosenColumn): boolean =>
     isAboutAid &&
     listRemarks(column, isExplained(column.place)).some((text) => !wanted.knowsRemark?.(text, column.judul))
-  return askSplits(
-    open,
+  const rivals = columns
+    .filter(({ isKnown, guessed }) => isPage && !(isKnown && guessed === ''))
+    .flatMap((column) => askRival(column, columns, isAboutAid) ?? [])
+  const rest = open.filter(({ place }) => !rivals.some(({ parameter }) => parameter === `saring.${place}`))
+  const splits = askSplits(
+    rest,
     { grants, isPage, isExplained, isDoubted, mustAnswer: () => isPage && grants },
     answers,
   )
+  return [...rivals, ...splits]
 }
 
 function pin({ columns, answers }: Chosen, questions: readonly TableQuestion[]): TableAnswers {

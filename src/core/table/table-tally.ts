@@ -132,7 +132,7 @@ export class RowTally {
   }
 }
 
-function hasNik(cell = ''): boolean {
+export function hasNik(cell = ''): boolean {
   if (cell.length < 16) return false
   return NIK.test(cell) || (/^\W?\d/.test(cell) && (NIK.test(readCodeCell(cell)) || isMasked(cell)))
 }

@@ -5,6 +5,7 @@ import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { askMeaning, askPlace } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { isPersonal, splitHeading } from '../../../core/table/table-relatives.ts'
+import { askRival } from '../../../core/table/table-rivals.ts'
 import { ALL_ROWS, askSplits, listRemarks } from '../../../core/table/table-splits.ts'
 import {
   ADDED_UP,
@@ -16,6 +17,7 @@ import {
   findKolom,
 } from '../read/layout/column-names.ts'
 import { tellMeaning } from '../account/tell-account.ts'
+import { ON_PARENT } from '../read/join-parents.ts'
 import { remarkFinder } from '../read/values/gone-remarks.ts'
 import { isAid } from '../read/values/mark-words.ts'
 import type { Asking } from './ask-impor.ts'
@@ -41,7 +43,27 @@ export function askUnread(asking: Unread): Question[] {
     ])
     return [{ ...question, bawaan: isProgram ? column.sebagai : null }]
   })
-  return [...askNames(asking), ...alike, ...askParts(asking, meanings)]
+  const rivals = isProgram ? [] : askRivals(asking, meanings)
+  const splits = askParts(asking, meanings).filter((one) =>
+    rivals.every(({ parameter }) => parameter !== one.parameter),
+  )
+  return [...askNames(asking), ...alike, ...rivals, ...splits]
+}
+
+/** A newer column and a repeated heading have their own questions. Only the answer about a relative's number holds for the next file. */
+function askRivals(asking: Unread, meanings: readonly Kolom[][]): Question[] {
+  const { columns, susunan, guess, layout, tujuan } = asking
+  const named = findLayout(tujuan, layout.headings)
+  return columns.flatMap((column, n) => {
+    const isAsked = columns.some(
+      ({ sebagai, judul }) =>
+        sebagai !== '' && (meanings[n]?.includes(sebagai) || (sebagai === 'nik' && judul === column.judul)),
+    )
+    const isKnown = named?.columns[n] || column.judul.endsWith(ON_PARENT)
+    const question = isAsked || isKnown ? null : askRival(column, columns, givesAid(asking))
+    const isKept = guess.isOthers[n] && susunan.dipastikan?.includes(`saring.${n}`)
+    return question ? { ...question, bawaan: isKept ? ALL_ROWS : null } : []
+  })
 }
 
 function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {

@@ -197,3 +197,39 @@ test('a page asks which of an older and a newer column is read', async () => {
     ])
   }
 })
+
+test('the sender says which of two NIKs gets the aid, and the name follows it', async () => {
+  const families = inventFamilies(2)
+  await desk.send('register', csvOf(tableOf(families.flat())), { tanggal: '2026-10-01' })
+  const heads = families.flatMap((family) => family.slice(0, 1))
+  const file = csvOf([
+    ['NIK', 'Nama', 'NIK Pengganti', 'Nama Pengganti', 'Kode Desa', 'Tanggal Lahir'],
+    [
+      ...heads.flatMap(({ nik, nama_lengkap }) => [nik, nama_lengkap]),
+      heads[0]?.kode_desa ?? '',
+      '1950-01-01',
+    ],
+  ])
+  const { open, text } = await desk.sendPage('register', file, { jawaban: { daftar: 'pkh' } })
+  assert.deepEqual(open, ['saring.2'])
+  assert.match(text, /NIK Pengganti, Nama Pengganti Tidak dibaca: NIK, Nama, Tanggal Lahir/)
+  const jawaban = { daftar: 'pkh', 'saring.2': 'ganti.0.1.5.2-nik.3-nama_lengkap' }
+  await desk.sendPage('register', file, { jawaban })
+  const all = await desk.stored()
+  const aided = heads.map((head) => all.find(({ nik }) => nik === head.nik)?.bantuan.includes('PKH'))
+  assert.deepEqual(aided, [false, true])
+})
+
+test('a second number holds a page’s proposals under any heading but a parent’s or an account’s, and no program’s', async () => {
+  for (const [judul, open] of [
+    ['No KK Setelah Pisah', ['saring.13']],
+    ['Dialihkan ke', ['saring.13']],
+    ['NIK Ahli Waris', ['saring.13']],
+    ['NIK Ibu', []],
+    ['No Rekening', []],
+  ] as const) {
+    const fileOf = () => familyWith(judul, ['3204050610267455']).file
+    assert.deepEqual((await desk.sendPage('usulan', fileOf())).open, open, judul)
+    assert.equal((await desk.send('usulan', fileOf())).kode_keluar, 0, judul)
+  }
+})
