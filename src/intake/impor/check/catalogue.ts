@@ -190,7 +190,7 @@ export const CATALOGUE: Readonly<Record<Kode, CatalogueError>> = {
     kolom: 'status_dasar',
     expected: 'Orang yang masih hidup dan tinggal di sini.',
     tindakan:
-      'Keterangan di baris ini, judul di atasnya, atau jenis daftarnya menyebut meninggal, pindah, atau dikeluarkan, jadi barisnya menunggu. Bila ia masih di sini, buka barisnya dan simpan. Bila kabarnya benar dan ia sudah tercatat, catat kabar itu di halaman orangnya.',
+      'Baris ini menunggu karena keterangannya, judul di atasnya, atau jawaban tentang daftarnya. Bila ia masih di sini dan termasuk daftar ini, buka barisnya dan simpan. Bila ia meninggal atau pindah dan sudah tercatat, catat kabar itu di halaman orangnya.',
   },
   TANPA_NAMA: {
     kolom: 'nama_lengkap',

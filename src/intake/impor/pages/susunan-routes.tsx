@@ -7,12 +7,14 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
+import { surveyFile, type Waiting } from '../account/survey-file.ts'
 import { leadImpor } from '../lead-impor.ts'
 import { doorOf } from '../list-kinds.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { arrangeImpor, openWaiting } from '../susunan/arrange-impor.ts'
 import { applyAnswers, pickAnswers } from '../susunan/apply-answers.ts'
+import { askSections } from '../susunan/ask-sections.ts'
 import { SusunanPage } from './susunan-page.tsx'
 
 type Opened = { run: ImporRun; impor: Impor }
@@ -25,7 +27,7 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
   const url = `${path}/:impor_id/kolom`
   routes.get(url, { schema }, async (request, reply) => {
     const opened = await openOwn(openRun, request, request.params.impor_id)
-    const waiting = await openWaiting(opened.run, opened.impor)
+    const waiting = await readAsPreselected(opened, await openWaiting(opened.run, opened.impor))
     const page = <SusunanPage {...opened} request={request} path={path} waiting={waiting} galat={null} />
     return sendAnswer(reply, htmlAnswer(renderPage(page)))
   })
@@ -50,9 +52,23 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
         if (!(error instanceof Problem) || error.code !== 'masukan.tidak_sah') throw error
         galat = error
       }
-    const page = <SusunanPage {...opened} request={request} path={path} waiting={waiting} galat={galat} />
+    const shown = await readAsPreselected(opened, waiting)
+    const page = <SusunanPage {...opened} request={request} path={path} waiting={shown} galat={galat} />
     return sendAnswer(reply, htmlAnswer(renderPage(page), galat === null ? 200 : 422))
   })
+}
+
+/** A page preselects other answers about sections than hold for a program, and must show what its own give. */
+async function readAsPreselected({ run, impor }: Opened, waiting: Waiting): Promise<Waiting> {
+  const sender = { ...impor, wilayah: run.wilayah }
+  const { jawaban = {} } = waiting.susunan
+  const preselected = askSections({ ...sender, ...waiting, isProgram: false }).flatMap(
+    ({ parameter, bawaan }) => (bawaan && !(parameter in jawaban) ? [[parameter, bawaan] as const] : []),
+  )
+  if (preselected.length === 0) return waiting
+  const susunan = { ...waiting.susunan, jawaban: { ...jawaban, ...Object.fromEntries(preselected) } }
+  const read = await surveyFile({ ...waiting, susunan }, sender)
+  return read.account.isWhole ? read : { ...waiting, families: read.families }
 }
 
 /** Problem impor.tidak_ada for a file that another officer has sent. */

@@ -302,3 +302,15 @@ test('a village’s list of recipients waits for the administrator, who goes on 
     'only its sender passes a file on',
   )
 })
+
+test('the preview marks whom a preselected answer holds back, and the result does not call them gone', async () => {
+  for (const door of ['usulan', 'register'] as const) {
+    const [one = [], two = []] = inventFamilies()
+    const book = await xlsxOf({ Satu: tableOf(one), Dua: [['DAFTAR TUNGGU'], ...tableOf(two)] })
+    const { preview, text } = await desk.sendPage(door, book)
+    const isMarked = (person: Member): boolean => preview.includes(`${person.nama_lengkap} (tidak disimpan)`)
+    assert.deepEqual([one.some(isMarked), two.every(isMarked)], [false, true])
+    assert.deepEqual((await storedOf(two)).filter(Boolean), [])
+    assert.doesNotMatch(text, /menyebut meninggal/)
+  }
+})
