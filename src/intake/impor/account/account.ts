@@ -43,6 +43,8 @@ export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'
 /** A person's row is stored, or there is one reason why not. */
 export type Outcome = 'disimpan' | 'ditolak' | 'luar_wilayah' | 'bukan_penduduk' | 'menunggu' | 'ganda'
 
+/** So many people are read while the officer waits; the check counts the others. */
+export const MOST_PEOPLE = 20_000
 const MOST_SECTIONS = 100
 const LONGEST_HEADING = 60
 
@@ -96,8 +98,9 @@ export function accountOf(
   }
 }
 
-/** Are there rows or words that the sender may have meant otherwise? Titles and heads are none. */
-export function hasOpenRows({ rows, sheets, words, places, doubts }: Account): boolean {
+/** Are there rows or words that the sender may have meant otherwise? Titles are, below what the preview has read. */
+export function hasOpenRows({ rows, sheets, words, places, doubts, leftOut }: Account): boolean {
+  if (leftOut?.rows.some(({ fate, baris }) => fate === 'judul' && baris > MOST_PEOPLE)) return true
   if (doubts && doubts.remarks.length + doubts.alone.jumlah + doubts.husbands.jumlah > 0) return true
   if (doubts?.shared?.length || doubts?.fillers?.jumlah || doubts?.sections?.some(({ baris }) => baris > 0))
     return true

@@ -8,7 +8,7 @@ import { HARMFUL, type Kolom } from '../read/layout/column-names.ts'
 import { Tally } from '../read/tally.ts'
 import type { Confirmed } from '../susunan/susunan-store.ts'
 import type { Guess, Sender } from '../susunan/guess-susunan.ts'
-import { type Account, accountOf } from './account.ts'
+import { type Account, accountOf, MOST_PEOPLE } from './account.ts'
 import { type Family, previewFamilies } from './preview-families.ts'
 
 interface Arranged extends Confirmed {
@@ -23,9 +23,6 @@ export interface Waiting extends Arranged {
   columns: readonly ChosenColumn<Kolom>[]
   leftOut: LeftOut
 }
-
-/** So many people are read while the officer waits; the check counts the others. */
-const MOST_PEOPLE = 20_000
 
 /** Reads a file without the register and without its rules. */
 export async function surveyFile(arranged: Arranged, sent: Sender): Promise<Waiting> {

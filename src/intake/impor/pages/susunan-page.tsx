@@ -20,6 +20,7 @@ import type { Waiting } from '../account/survey-file.ts'
 import { tellBriefly } from '../account/tell-account.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { askImpor } from '../susunan/ask-impor.ts'
+import { listUnreadTitles } from '../susunan/unread-titles.ts'
 import { Families } from './account-section.tsx'
 import { villagesOf } from './village-field.tsx'
 
@@ -39,6 +40,8 @@ const READ_BEFORE: Readonly<Partial<Record<Stage, string>>> = {
     'Berkas ini sudah selesai diimpor. Membacanya dengan cara lain menjadi impor baru; yang sudah disimpan tetap ada sampai Anda menariknya kembali.',
   ditarik: 'Impor ini sudah ditarik kembali. Berkasnya bisa dibaca lagi sebagai impor baru.',
 }
+
+const MOST_TITLES = 8
 
 const NOTES: Readonly<Partial<Record<Clue, string>>> = {
   isi: 'ditebak dari isinya',
@@ -67,6 +70,7 @@ export function SusunanPage(props: SusunanProps) {
     <Page context={pageContext(request)} judul="Kolom berkas ini" kembali={at}>
       {galat && <ErrorSummary title="Belum bisa dipakai" list={listFaults(galat, questions)} />}
       <Intro {...props} />
+      <Titles titles={listUnreadTitles(waiting)} />
       <form method="post" action={`${at}/kolom`} id="susunan" autocomplete="off">
         {kept.map(([name, value]) => (
           <input type="hidden" name={name} value={value} />
@@ -147,6 +151,18 @@ function Intro({ run: { wilayah }, impor, waiting: { guess, account, susunan } }
         {tellBriefly(account, { susunan, tujuan, wilayah }).join(' ')}
       </p>
     </>
+  )
+}
+
+function Titles({ titles }: { titles: readonly string[] }) {
+  if (titles.length === 0) return null
+  const first = titles.slice(0, MOST_TITLES).map((text) => `"${text}"`)
+  return (
+    <p class="govuk-body note warn">
+      Di berkas ini tertulis <strong>{first.join(', ')}</strong>
+      {titles.length > first.length && ', dan lainnya'}. Bila ini bukan daftar yang Anda maksud, jangan
+      lanjutkan.
+    </p>
   )
 }
 

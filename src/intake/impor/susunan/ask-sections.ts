@@ -1,7 +1,7 @@
 import type { TableChoice, Question } from '../../../platform/lib/formats/table/table-question.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { villageFinder } from '../../../core/wilayah/village-by-name.ts'
-import { suggestKind, withoutCounter } from '../../../core/table/table-titles.ts'
+import { findPlaceKind, suggestKind, withoutCounter } from '../../../core/table/table-titles.ts'
 import { tellMeaning, tellSection } from '../account/tell-account.ts'
 import { doorOf, KINDS } from '../list-kinds.ts'
 import { AID_COLUMNS, isAid } from '../read/values/mark-words.ts'
@@ -11,6 +11,7 @@ import { hasPlace, villageOf } from '../read/layout/susunan.ts'
 import { isGone, readTitle, type Subject, GONE } from '../read/layout/titles.ts'
 import type { Asking } from './ask-impor.ts'
 import { readGoneCell } from '../read/values/gone-remarks.ts'
+import { listUnreadTitles } from './unread-titles.ts'
 
 const MOST_ASKED = 40
 /** More titles of unknown meaning are groups, such as families, and hold no file. */
@@ -39,7 +40,11 @@ export function askDaftar(asking: Asking): Question[] {
   const hint = suggested
     ? ` Tampaknya: ${suggested.label}. Benarkah itu berlaku bagi semua orang di dalamnya?`
     : ''
-  const isOpen = suggested !== undefined || subject === 'lewati' || susunan.jenis !== undefined
+  const isOpen =
+    suggested !== undefined ||
+    subject === 'lewati' ||
+    susunan.jenis !== undefined ||
+    (subject === null && isRetitled(asking))
   return [
     {
       tentang: 'lembar',
@@ -72,6 +77,13 @@ function suggest({ layout, susunan, tujuan, columns }: Asking): { subject: Subje
   const kind = suggestKind(title, layout.headings)
   if (kind !== null) return { subject: kind, title }
   return { subject: names.includes('desil') && !names.includes('nama_lengkap') ? 'desil' : null, title }
+}
+
+/** Proposals have no approver, and an office writes its other lists in the same columns. Sections have their own questions. */
+function isRetitled(asking: Asking): boolean {
+  const { tujuan, susunan, account } = asking
+  if (tujuan !== 'usulan' || !susunan.dipastikan?.length || account.doubts?.sections?.[1]) return false
+  return listUnreadTitles(asking).some((text) => findPlaceKind(text) === null)
 }
 
 /** For each title that splits the list: what its people are, and where they live if nothing says so. */

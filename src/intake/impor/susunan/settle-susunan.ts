@@ -8,6 +8,7 @@ import { askImpor } from './ask-impor.ts'
 import { lacksVillage, type Plan, proposeSusunan, type Said } from './propose-susunan.ts'
 import { saveSusunan } from './susunan-store.ts'
 import { knownFinder } from './keep-mapping.ts'
+import { listUnreadTitles } from './unread-titles.ts'
 
 /** How a file arrives. */
 export interface Sending {
@@ -54,6 +55,7 @@ export async function settleSusunan(
 /** Is anything left out, not understood, or read otherwise than it stands? A file of ranks has many other columns. */
 function shouldShow(plan: Plan, { tujuan }: Impor): boolean {
   const { account, guess, susunan, isKnown } = plan
+  if (listUnreadTitles(plan).length > 0) return true
   if (tujuan === 'desil') return hasOpenRows({ ...account, words: [] })
   const isNew =
     guess.clues.some((clue) => clue !== '' && clue !== 'nama_sendiri') || hasUnreadColumns(account)

@@ -314,3 +314,31 @@ test('the preview marks whom a preselected answer holds back, and the result doe
     assert.doesNotMatch(text, /menyebut meninggal/)
   }
 })
+
+test('known columns let no title, name of a sheet or footnote pass unseen', async () => {
+  const text = 'Mengundurkan diri'
+  const table = (): string[][] => tableOf(inventFamilies(1).flat())
+  const files = [
+    csvOf([[`${text} semua`], ...table()]),
+    await xlsxOf({ [text]: table() }),
+    csvOf([...table(), [`${text} sejak kemarin:`]]),
+    csvOf(table().toSpliced(2, 0, [`RT 02 ${text}`])),
+  ]
+  for (const file of files)
+    assert.match(
+      (await desk.sendPage('usulan', file, OPERATOR)).preview,
+      /tertulis "(RT 02 )?Mengundurkan diri/,
+    )
+  assert.equal((await desk.sendPage('usulan', await xlsxOf({ Sheet1: table() }), OPERATOR)).preview, '')
+})
+
+test('a page asks about a new title over remembered columns, and not about last month’s', async () => {
+  const under = (title: string) => listUnder([[]], [[title]]).file
+  await desk.sendPage('usulan', under('Warga miskin Mei 2026'), {
+    ...OPERATOR,
+    jawaban: { daftar: 'usulan' },
+  })
+  assert.equal((await desk.sendPage('usulan', under('Warga miskin Juni 2027'), OPERATOR)).preview, '')
+  assert.deepEqual((await desk.sendPage('usulan', under('KPM yang undur diri'), OPERATOR)).open, ['daftar'])
+  assert.equal((await desk.sendApi('usulan', under('KPM yang undur diri'), OPERATOR)).tahap, 'selesai')
+})
