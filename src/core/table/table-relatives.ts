@@ -43,6 +43,11 @@ export function findRelatives(headings: readonly string[]): string[] {
   return owners.map((who) => (who === person || (who === 'anak' && !named.includes(who)) ? '' : who))
 }
 
+/** May this heading stand above names of people? */
+export function isNameHeading(heading: string): boolean {
+  return NAME.test(splitHeading(heading).join(' '))
+}
+
 /** A heading without the person whom it names. */
 export function dropOwner(heading: string): string {
   return splitHeading(heading).join(' ').replace(OWNER, '')

@@ -38,7 +38,10 @@ const ASKERS: readonly ((asking: Asking) => Question[])[] = [
 /** Everything that the sender of a file is asked, with the answers so far. */
 export function askImpor(waiting: Waiting, { tujuan, kode_wilayah, tanggal, wilayah, isProgram }: Caller) {
   const asking = { ...waiting, tujuan, kode_wilayah, tanggal, wilayah, isProgram }
-  const all = ASKERS.flatMap((ask) => ask(asking)).map((one) => askQuestion(one, waiting.susunan.jawaban))
+  // a column may be doubted for two reasons, and has one field
+  const all = ASKERS.flatMap((ask) => ask(asking))
+    .filter((one, n, asked) => asked.findIndex(({ parameter }) => parameter === one.parameter) === n)
+    .map((one) => askQuestion(one, waiting.susunan.jawaban))
   // two husbands mostly come from the wrong list of relations, so that is settled first
   const isListOpen = all.some((one) => one.tentang === 'kamus' && isOpenQuestion(one))
   const questions = all.filter(({ parameter }) => !isListOpen || parameter !== GUARD.husbands)

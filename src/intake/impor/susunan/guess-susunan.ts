@@ -8,7 +8,8 @@ import {
   type RelationCodes,
 } from '../../../core/penduduk/cells/code-tables.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { findRelatives } from '../../../core/table/table-relatives.ts'
+import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
+import { findRelatives, isPersonal } from '../../../core/table/table-relatives.ts'
 import { isSetAside } from '../../../core/table/table-titles.ts'
 import type { Tujuan } from '../check/check-types.ts'
 import { spellOutBirth, splitBirth } from '../read/values/birth-cell.ts'
@@ -18,9 +19,10 @@ import type { Layout } from '../read/layout/lay-out.ts'
 import { SheetRows } from '../read/layout/sheet-rows.ts'
 import { hasPlace, type Susunan, villageOf } from '../read/layout/susunan.ts'
 import { birthIn, Column, LEAST_CELLS, MOST_OF } from './column.ts'
-import { type Clue, guessColumns } from './guess-columns.ts'
+import { type Clue, guessColumns, type GuessContext } from './guess-columns.ts'
 import { withFamilyNumber } from './guess-family-number.ts'
 import { decodeCells, guessLayout, listCodes } from './guess-layout.ts'
+import { guessRelatives } from './guess-relatives.ts'
 import { placeKinds } from './guess-unnamed.ts'
 
 /** How a file seems to be meant, from its first people. */
@@ -30,7 +32,7 @@ export interface Guess {
   /** For each column of the file. */
   columns: readonly Column[]
   clues: readonly Clue[]
-  /** It is about somebody else than the row's person. */
+  /** It is, or may be, about somebody else than the row's person. */
   isOthers: readonly boolean[]
   /** The named layout that the file has. The columns that it gave have the clue `layout`. */
   named: FoundLayout | null
@@ -63,11 +65,7 @@ export function guessSusunan(layout: Layout, sent: Sender, confirmed?: Susunan['
   const isOwnDesa = (kode: string) =>
     isDesa(kode) && desaOfToday(kode, sent.wilayah).startsWith(sent.kode_wilayah)
   const named = guessLayout(columns, sent.tujuan, sent.layouts)
-  // in a list of families the head is the person
-  const hasMembers = layout.names.includes('hubungan_keluarga')
-  const isOthers = findRelatives(layout.headings).map((who) => who !== '' && (hasMembers || who !== 'kepala'))
-  const guessed = guessColumns(layout, columns, {
-    isOthers,
+  const { guessed, isOthers } = guessOwnColumns(layout, columns, {
     named,
     choices: kolomOf(sent.tujuan),
     isDesa,
@@ -133,6 +131,32 @@ function samplePeople(lists: Layout['sheets'], width: number) {
     }
   }
   return { rows, blok }
+}
+
+/** The first guess finds the person, and the second leaves out the columns of whoever stands beside them. */
+function guessOwnColumns(
+  layout: Layout,
+  columns: readonly Column[],
+  context: Omit<GuessContext, 'isOthers'>,
+): { guessed: ReturnType<typeof guessColumns>; isOthers: boolean[] } {
+  // in a list of families the head is the person
+  const hasMembers = layout.names.includes('hubungan_keluarga')
+  const headed = findRelatives(layout.headings).map((who) => who !== '' && (hasMembers || who !== 'kepala'))
+  const first = guessColumns(layout, columns, { ...context, isOthers: headed })
+  const whose = guessRelatives(layout, columns, first.kolom, context)
+  const isOthers = headed.map((is, n) => is || whose[n] === 'other')
+  // an office's layout goes by headings, and two people have the same
+  const shared = layout.names.filter((one, n) => whose[n] === 'other' && isPersonal(one))
+  let { named = null } = context
+  if (named?.layout.id === OFFICE_LAYOUT)
+    named = {
+      ...named,
+      columns: named.columns.map((one, n) => (shared.includes(layout.names[n] ?? '') ? null : one)),
+    }
+  return {
+    guessed: whose.includes('other') ? guessColumns(layout, columns, { ...context, named, isOthers }) : first,
+    isOthers: headed.map((is, n) => is || (whose[n] !== 'own' && isPersonal(first.kolom[n] ?? ''))),
+  }
 }
 
 /** Days above 12 show the order, and the dates in the NIKs: 07/01/1973 beside ..010773.... */

@@ -342,3 +342,49 @@ test('a page asks about a new title over remembered columns, and not about last 
   assert.deepEqual((await desk.sendPage('usulan', under('KPM yang undur diri'), OPERATOR)).open, ['daftar'])
   assert.equal((await desk.sendApi('usulan', under('KPM yang undur diri'), OPERATOR)).tahap, 'selesai')
 })
+
+/** One person under a head of two rows. A heading in small letters is a guarantor's. */
+function listBeside(groups: string, head: string) {
+  const people = inventFamilies(1).flat().slice(0, 1)
+  const rows = people.map(({ nik, nama_lengkap, tanggal_lahir }) => {
+    const own: Record<string, string> = { NIK: nik, Nama: nama_lengkap, 'Tgl Lahir': tanggal_lahir }
+    const other: Record<string, string> = {
+      nik: '3204050101600001',
+      pekerjaan: 'PNS',
+      disabilitas: 'Tuna netra',
+    }
+    return head.split(';').map((judul) => own[judul] ?? other[judul.toLowerCase()] ?? 'Tohir')
+  })
+  return { people, file: csvOf([groups.split(';'), head.split(';'), ...rows]) }
+}
+
+for (const [groups, head] of [
+  ['Data Warga;;Penanggung Jawab', 'NIK;Nama;nama;pekerjaan;disabilitas'],
+  [';;Penjamin', 'NIK;Nama;pekerjaan;nama'],
+  [';;Ayah', 'NIK;Nama;pekerjaan'],
+  ['Pengampu;;Warga', 'nama;pekerjaan;Nama;NIK'],
+  ['Wali', 'nama;nik;pekerjaan;Nama;NIK'],
+  ['', 'Nama;NIK;nama;alamat;pekerjaan'],
+  [';;Wali', 'Nama;NIK;nama;Tgl Lahir;Pekerjaan'],
+  [';DATA WALI', 'Nama;NIK;Pekerjaan'],
+  ['', 'Nama;NIK;Nama;Pekerjaan'],
+  ['', 'NIK;Nama;Nama KK;Pekerjaan'],
+] as const)
+  test(`"${groups}" over "${head}": a person gets only their own columns`, async () => {
+    for (const send of [desk.send, desk.sendPage]) {
+      const { people, file } = listBeside(groups, head)
+      const { text } = await send('register', file, { jawaban: { ...VILLAGE, nik_lain: 'lewati' } })
+      const [one] = await storedOf(people)
+      assert.deepEqual(
+        [one?.nama_lengkap, Boolean(one?.pekerjaan), one?.disabilitas ?? null],
+        [people[0]?.nama_lengkap, head.includes('Pekerjaan'), null],
+        text,
+      )
+    }
+  })
+
+test('a page asks whose the columns behind anybody else’s name are', async () => {
+  const { file } = listBeside('', 'NIK;Nama;nama penjamin;alamat;pekerjaan;disabilitas')
+  const { open } = await desk.sendPage('register', file, { jawaban: VILLAGE })
+  assert.deepEqual(open.toSorted(), ['kolom.4', 'kolom.5'])
+})
