@@ -22,7 +22,10 @@ const COLUMNS = [
   'status_dasar',
 ] as const
 
-export type RegisterRow = Partial<Record<(typeof COLUMNS)[number], string>>
+/** A file has these only if a row does. */
+const OPTIONAL = ['alamat', 'rt', 'rw', 'tempat_lahir', 'pekerjaan', 'disabilitas'] as const
+
+export type RegisterRow = Partial<Record<(typeof COLUMNS | typeof OPTIONAL)[number], string>>
 
 const USUAL: RegisterRow = {
   tanggal_lahir: '1980-07-02',
@@ -52,7 +55,8 @@ export async function createRegisterDesk(regency: Regency) {
     nama: OfficerName = 'agus',
   ) {
     await wait()
-    const lines = [COLUMNS, ...rows.map((row) => COLUMNS.map((name) => row[name] ?? USUAL[name] ?? ''))]
+    const head = [...COLUMNS, ...OPTIONAL.filter((name) => rows.some((row) => name in row))]
+    const lines = [head, ...rows.map((row) => head.map((name) => row[name] ?? USUAL[name] ?? ''))]
     const purpose = { tujuan: 'register', asal: 'SIKS-NG', tanggal: '2026-10-01', ...fields }
     const sent = await client.app.inject({
       method: 'POST',

@@ -1,12 +1,13 @@
 import { isWellFormed } from '../../../platform/lib/fields/nik.ts'
 import type { IndividuFakta, IndividuVersi } from '../../../core/penduduk/individu.ts'
-import { splitAddress } from '../../../core/penduduk/cells/split-address.ts'
 import { weighFacts } from '../mend/mend-facts.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { newFacts } from '../store/new-facts.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 import type { Beda, Values } from './beda.ts'
-import { isAlike } from './judge-person.ts'
+import type { FileContext } from './find-changes.ts'
+import { joinAddress } from './join-address.ts'
+import { soundOf } from './judge-person.ts'
 import type { Registered } from './registered.ts'
 import { AID_COLUMNS } from '../read/values/mark-words.ts'
 import { NEIGHBOURS } from '../../../platform/db/protection.ts'
@@ -14,32 +15,29 @@ import { NEIGHBOURS } from '../../../platform/db/protection.ts'
 type Name = keyof IndividuFakta
 
 const PLACE: readonly Name[] = ['kode_desa', 'alamat']
+const REGION_LABEL = /^(?:kab|kabupaten|kota)\b/i
 
 /** What a row adds to somebody's facts, and where it contradicts them. Another spelling contradicts nothing. */
 export function compareFacts(
   row: RowToStore,
   person: Registered,
   known: IndividuVersi,
-  context: Pick<BatchContext, 'impor' | 'header'>,
+  context: FileContext,
 ): Beda[] {
   const { baris, kode_desa } = row
   // whether a row differs must not tell a village about somebody's health
   const stored = NEIGHBOURS.includes(context.impor.peran)
     ? { ...known, disabilitas: [], hamil_sampai: null }
     : known
-  const said =
-    kode_desa !== stored.kode_desa && isVillageOfList(row, context)
-      ? { ...row.fakta, kode_desa: stored.kode_desa }
-      : row.fakta
+  const said = { ...row.fakta }
+  if (kode_desa !== stored.kode_desa && isVillageOfList(row, context)) said.kode_desa = stored.kode_desa
   if (isKnown(said, stored)) return []
-  // a village's proposal completes nobody's identity without a verifier
-  const added =
-    context.impor.tujuan === 'usulan'
-      ? []
-      : (Object.keys(weighFacts([stored], row, 'add', context).fakta) as Name[])
-  const others = (Object.keys(newFacts(stored, said, context.impor.tanggal)) as Name[]).filter(
-    (name) => !added.includes(name) && contradicts(name, stored, said),
-  )
+  if (said.alamat && stored.alamat && said.kode_desa === stored.kode_desa)
+    said.alamat = joinAddress(stored.alamat, said.alamat) ?? said.alamat
+  const added = listAdded(row, stored, context)
+  const others = (Object.keys(newFacts(stored, said, context.impor.tanggal)) as Name[])
+    .filter((name) => !added.includes(name) && isNews(name, stored, said))
+    .map((name): Name => (name === 'presisi_tanggal' ? 'tanggal_lahir' : name))
   if (said.disabilitas?.length === 0 && stored.disabilitas?.length && !added.includes('disabilitas'))
     others.push('disabilitas')
   const found = (hal: Beda['hal'], names: readonly Name[]): Beda[] =>
@@ -54,6 +52,15 @@ export function compareFacts(
       others.filter((name) => !PLACE.includes(name)),
     ),
   ]
+}
+
+/** The facts that storing the row fills in by itself. */
+function listAdded(row: RowToStore, stored: IndividuVersi, context: FileContext): Name[] {
+  // a village's proposal completes nobody's identity without a verifier
+  if (context.impor.tujuan === 'usulan') return []
+  const names = Object.keys(weighFacts([stored], row, 'add', context).fakta) as Name[]
+  // what storing has left out is work, except a NIK that is not free
+  return context.isStored ? names.filter((name) => name === 'nik') : names
 }
 
 /** The village that was given for a whole list of recipients says whose list it is, not where each of them lives. */
@@ -78,35 +85,23 @@ function isKnown(said: RowToStore['fakta'], stored: IndividuVersi): boolean {
   )
 }
 
-function contradicts(name: Name, stored: IndividuFakta, said: IndividuFakta): boolean {
+function isNews(name: Name, stored: IndividuFakta, said: IndividuFakta): boolean {
   const [before, after] = [String(stored[name] ?? ''), String(said[name] ?? '')]
-  if (name === 'nama_lengkap' || name === 'presisi_tanggal') return false
+  if (name === 'nama_lengkap') return false
+  if (name === 'presisi_tanggal') return after === 'hari'
   if (name === 'nik') return isWellFormed(after)
   if (before === '') return after !== ''
-  if (name === 'alamat') return !isSameAddress(before, after)
   if (name === 'telepon') return before.replace(/^\+?62|^0|\D/g, '') !== after.replace(/^\+?62|^0|\D/g, '')
-  return name === 'nama_ibu_kandung' || name === 'tempat_lahir' ? !isAlike(before, after) : true
+  return name === 'nama_ibu_kandung' || name === 'tempat_lahir' ? !isShortFor(after, before) : true
 }
 
-const ADDRESS_LABELS = /\b(?:jl|jln|jalan|kp|kmp|kampung|dsn|dusun|dk|dukuh|gg|gang|no|nomor|desa|ds)\b/g
-
-/** One may say less than the other, and write it otherwise. */
-function isSameAddress(one: string, other: string): boolean {
-  const [a, b] = [splitAddress(one), splitAddress(other)]
-  const differs = (part: 'rt' | 'rw'): boolean =>
-    a[part] !== '' && b[part] !== '' && Number(a[part]) !== Number(b[part])
-  const wordsOf = (text: string): Set<string> =>
-    new Set(
-      text
-        .toLowerCase()
-        .replace(ADDRESS_LABELS, '')
-        .match(/\p{L}+|[1-9]\d*/gu),
-    )
-  const [x, y] = [wordsOf(a.tanpa_rt_rw), wordsOf(b.tanpa_rt_rw)]
+/** Whether a name only respells, shortens or leaves out words of the whole one. */
+function isShortFor(name: string, whole: string): boolean {
+  const soundsOf = (text: string): string[] => soundOf(text.replace(REGION_LABEL, '')).split(' ')
+  const known = soundsOf(whole)
   return (
-    !differs('rt') &&
-    !differs('rw') &&
-    (x.isSubsetOf(y) || y.isSubsetOf(x) || [...x].join('') === [...y].join(''))
+    soundOf(name.replaceAll(' ', '')) === soundOf(whole.replaceAll(' ', '')) ||
+    soundsOf(name).every((word) => known.some((one) => one.startsWith(word)))
   )
 }
 

@@ -7,6 +7,7 @@ import type { RowToStore } from '../read/facts.ts'
 import { isNameless } from '../read/row.ts'
 import { isSecretRow } from '../read/values/wish.ts'
 import { readPrograms } from '../register/aid.ts'
+import { compareDwellings } from '../register/dwelling.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { findMasks, type Impor } from '../store/impor-store.ts'
 import { findOpenUsulan } from '../store/known-store.ts'
@@ -27,6 +28,7 @@ import {
 } from './find-changes.ts'
 import { findParents } from './find-parents.ts'
 import { type Matches, matchPeople } from './match-people.ts'
+import { joinLines } from './note-work.ts'
 import { hashCard, type Registered } from './registered.ts'
 import { Summary } from './summary.ts'
 
@@ -78,11 +80,14 @@ async function compareBatch(
   const known = [...matches.known].filter(isPlain).sort(([a], [b]) => a.baris - b.baris)
   const here = known.filter(([row]) => !isGone(row))
   const changes = [...(await findChanges(act, here, context)), ...(await compareGone(act, known, context))]
-  for (const [row, placement] of await compareFamilies(
+  const placements = await compareFamilies(
     act,
     here.map(([one]) => one),
     new Map(here),
-  )) {
+  )
+  const atHome = here.filter(([row]) => !placements.get(row)?.isElsewhere)
+  changes.push(...(await compareDwellings(act, atHome, context)))
+  for (const [row, placement] of placements) {
     const person = matches.known.get(row)
     if (!person) continue
     const { keluarga_id, individu_id, card, hubungan_keluarga } = person
@@ -101,7 +106,7 @@ async function compareBatch(
   const found = [
     ...(await listBeside(act, 'mungkin', probable)),
     ...(await listBeside(act, 'ragu', matches.doubted)),
-    ...joinCompleted(impor.tujuan === 'usulan' ? await withProposals(act, changes) : changes),
+    ...joinLines(impor.tujuan === 'usulan' ? await withProposals(act, changes) : changes),
   ]
   if (impor.tujuan === 'register') {
     found.push(
@@ -141,22 +146,6 @@ async function withProposals(act: Act, changes: readonly Beda[]): Promise<Beda[]
       ? { ...one, hal: 'lengkap' }
       : one,
   )
-}
-
-/** One line for all that storing a row does itself. */
-function joinCompleted(changes: readonly Beda[]): Beda[] {
-  const completed = new Map<number, Beda>()
-  for (const { baris, hal, person, semula, menjadi } of changes.filter((one) => one.hal === 'lengkap')) {
-    const first = completed.get(baris)
-    completed.set(baris, {
-      baris,
-      hal,
-      person,
-      semula: { ...first?.semula, ...semula },
-      menjadi: { ...first?.menjadi, ...menjadi },
-    })
-  }
-  return [...changes.filter(({ hal }) => hal !== 'lengkap'), ...completed.values()]
 }
 
 function count(

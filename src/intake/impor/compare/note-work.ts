@@ -1,6 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import type { RowToStore } from '../read/facts.ts'
+import { compareDwellings } from '../register/dwelling.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 import { type Beda, isWork } from './beda.ts'
 import { saveWork } from './beda-store.ts'
@@ -23,7 +24,29 @@ export async function findWork(
     const placement = placements.get(row)
     return placement ? toFamilyChange(row, person, placement, context) : []
   })
-  return [...moves, ...(await findChanges(act, plain, context)).filter(({ hal }) => isWork(hal))]
+  const atHome = plain.filter(([row]) => !placements.get(row)?.isElsewhere)
+  const changes = [
+    ...(await findChanges(act, plain, { ...context, isStored: true })),
+    ...(await compareDwellings(act, atHome, context)),
+  ]
+  return [...moves, ...joinLines(changes).filter(({ hal }) => isWork(hal))]
+}
+
+/** One line for all that storing a row does itself, and one for all its corrections. */
+export function joinLines(changes: readonly Beda[]): Beda[] {
+  const isJoined = ({ hal }: Beda): boolean => hal === 'lengkap' || hal === 'data'
+  const joined = new Map<string, Beda>()
+  for (const { baris, hal, person, semula, menjadi } of changes.filter(isJoined)) {
+    const first = joined.get(`${baris} ${hal}`)
+    joined.set(`${baris} ${hal}`, {
+      baris,
+      hal,
+      person,
+      semula: { ...first?.semula, ...semula },
+      menjadi: { ...first?.menjadi, ...menjadi },
+    })
+  }
+  return [...changes.filter((one) => !isJoined(one)), ...joined.values()]
 }
 
 /** For known people who are proposed. An open proposal's row has corrected its person, unless no card names the family. */

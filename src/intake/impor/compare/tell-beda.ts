@@ -3,6 +3,8 @@ import { CODE_WORDS } from '../../../core/penduduk/cells/code-tables.ts'
 import { tellHubungan } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
+import { tellDwelling } from '../../../core/penduduk/hunian/rumah.ts'
+import { isOfDwelling } from '../register/dwelling.ts'
 import type { Values } from './beda.ts'
 
 type Name = keyof Values
@@ -35,6 +37,7 @@ function formatValue(name: Name, values: Values): string {
   if (typeof value === 'object')
     return value.map((one) => sayCode(one)).join(', ') || say('sebutan.tidak_ada')
   const text = String(value)
+  if (isOfDwelling(name)) return tellDwelling(name, Number(value))
   if (name === 'status') return say(`beda.status.${text}`)
   if (name === 'kode_desa') return loadWilayah().nama(text)
   if (name === 'hubungan_keluarga') return tellHubungan(Number(value))

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { readOptionalCell, saysNone } from '../../../core/penduduk/cells/cell.ts'
 import { faktaOf, type IndividuFakta, type IndividuVersi } from '../../../core/penduduk/individu.ts'
+import { joinAddress } from '../compare/join-address.ts'
 import { hasWordCode } from '../read/values/codes.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { isNoNikMark } from '../read/values/mark-words.ts'
@@ -43,12 +44,16 @@ export function weighFacts(
   // the first reading stored "lainnya" for every word that it did not know
   const isMisread = (name: Name) =>
     name === 'nik' ? isMark : name === 'disabilitas' && hasSaid && !!now.disabilitas?.includes('lainnya')
+  const fuller =
+    reach !== 'reread' && !told.kode_desa && now.alamat && told.alamat && joinAddress(now.alamat, told.alamat)
+  if (fuller && fuller !== now.alamat) told.alamat = fuller
+  const isAdded = (name: Name): boolean => now[name] === null || (name === 'alamat' && told.alamat === fuller)
   const weighed: Weighed = { fakta: {}, kept: [] }
   for (const name of Object.keys(told) as Name[]) {
     const main = name === 'presisi_tanggal' ? 'tanggal_lahir' : name
     const change = lastChange(versions, main)
     const isCorrected = change !== undefined && (reach === 'reread' || change.sumber !== 'impor')
-    const mayReplace = !isCorrected && (reach !== 'add' || now[main] === null)
+    const mayReplace = !isCorrected && (reach !== 'add' || isAdded(main))
     if (mayReplace || (isMisread(name) && isFromFile(name)))
       Object.assign(weighed.fakta, { [name]: told[name] })
     else if (isCorrected && reach !== 'add' && name === main) weighed.kept.push(name)

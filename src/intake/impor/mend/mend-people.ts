@@ -42,7 +42,7 @@ export async function mendPeople(
     delete fakta.kode_desa
     const names = Object.keys(fakta).filter((name) => name !== 'presisi_tanggal')
     const before: Readonly<Record<string, unknown>> = { ...versions.at(-1) }
-    const mended = isOwn ? names : names.filter((name) => before[name] !== null)
+    const mended = isOwn ? names : names.filter((name) => before[name] !== null && name !== 'alamat')
     const notes = [
       ...noteColumns('diperbaiki', about, mended),
       ...noteColumns('tetap', about, kept),

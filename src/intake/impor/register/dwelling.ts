@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { createHunianBulk, insertHunian } from '../../../core/penduduk/hunian/hunian-store.ts'
 import { KRITERIA_262, type NewHunian, tickedKriteria } from '../../../core/penduduk/keluarga/keluarga.ts'
@@ -9,6 +10,9 @@ import { noteColumns, recordRalat } from '../mend/ralat-store.ts'
 import { DWELLING_COLUMNS, type DwellingColumn, readDwellingCell } from '../read/values/dwelling-words.ts'
 import { type ExtraColumns, readExtra } from '../read/layout/extra-columns.ts'
 import type { BatchContext } from '../store/store-batch.ts'
+import type { Beda, Values } from '../compare/beda.ts'
+import type { FileContext } from '../compare/find-changes.ts'
+import type { RowToStore } from '../read/facts.ts'
 import type { Placed } from './aid.ts'
 
 export type Dwelling = Record<DwellingColumn, number | null>
@@ -39,7 +43,7 @@ export async function recordDwellings(
     const [dwelling, last] = [readDwelling(row.simpan.cells, extra), stored.get(keluarga_id)]
     if (last) {
       const kolom = columns.filter(
-        (one) => last[one] !== dwelling[one] && mayReplace(last, row, one, context),
+        (one) => last[one] !== dwelling[one] && mayReplace(last, row.simpan, one, context),
       )
       const facts = Object.fromEntries(kolom.map((one) => [one, dwelling[one]]))
       if (kolom.length > 0) mended.push({ row, hunian: { ...last, ...facts, versi: last.versi + 1 }, kolom })
@@ -70,11 +74,65 @@ export async function recordDwellings(
   await recordRalat(act, impor, notes)
 }
 
-/** No visit asks for these facts, so what is stored is a file's word. */
-function mayReplace(last: Stored, { simpan }: Placed, kolom: DwellingColumn, context: BatchContext): boolean {
+/** What the first row of each family adds to its dwelling, and where it contradicts it. */
+export async function compareDwellings(
+  act: Act,
+  atHome: readonly (readonly [RowToStore, Beda['person']])[],
+  context: FileContext,
+): Promise<Beda[]> {
+  const { impor, extra } = context
+  if (impor.tujuan !== 'register' || !DWELLING_COLUMNS.some((kolom) => extra.has(kolom))) return []
+  const told = atHome.filter(([row]) => isTold(readDwelling(row.cells, extra)))
+  const firstRows = new Map(told.toReversed().map((one) => [one[1].keluarga_id, one]))
+  const stored = await findDwellings(
+    act,
+    [...firstRows.keys()].filter((id) => id !== null),
+  )
+  return [...firstRows.values()].flatMap(([row, person]) => {
+    const [said, last] = [readDwelling(row.cells, extra), stored.get(person.keluarga_id ?? '')]
+    return DWELLING_COLUMNS.filter((kolom) => said[kolom] !== null && said[kolom] !== last?.[kolom]).map(
+      (kolom): Beda => ({
+        baris: row.baris,
+        hal: !last || mayReplace(last, row, kolom, context) ? 'lengkap' : 'data',
+        person,
+        semula: { [kolom]: last?.[kolom] ?? null },
+        menjadi: { [kolom]: said[kolom] },
+      }),
+    )
+  })
+}
+
+/** Changes the dwelling's facts among these values. Problem peristiwa.sudah_berubah if one is neither by now. */
+export async function changeDwelling(
+  act: Act,
+  keluarga_id: string | null,
+  from: Values,
+  to: Values,
+): Promise<void> {
+  const columns = DWELLING_COLUMNS.filter((kolom) => kolom in to)
+  if (keluarga_id === null || columns.length === 0) return
+  const last = (await findDwellings(act, [keluarga_id])).get(keluarga_id)
+  const due = columns.filter((kolom) => (last?.[kolom] ?? null) !== to[kolom])
+  if (due.length === 0) return
+  if (!last || due.some((kolom) => last[kolom] !== from[kolom])) throw new Problem('peristiwa.sudah_berubah')
+  const facts = Object.fromEntries(due.map((kolom) => [kolom, to[kolom]]))
+  await insertHunian(act, [{ ...last, ...facts, versi: last.versi + 1 }])
+}
+
+export function isOfDwelling(name: string): boolean {
+  return DWELLING_COLUMNS.some((kolom) => kolom === name)
+}
+
+/** Whether the stored fact is unknown, or an earlier reading of this cell. */
+function mayReplace(
+  last: Stored,
+  simpan: RowToStore,
+  kolom: DwellingColumn,
+  context: FileContext & Partial<Pick<BatchContext, 'earlier'>>,
+): boolean {
   const { impor, extra, earlier } = context
   const cell = readExtra(simpan.cells, extra, kolom)
-  const mapped = earlier.has(simpan) ? mappedWords(impor.susunan, kolom) : []
+  const mapped = earlier?.has(simpan) ? mappedWords(impor.susunan, kolom) : []
   const wasRead = (word: string) => wasDwelling(kolom, word) === last[kolom]
   return last[kolom] === null || [cell, ...mapped].some(wasRead)
 }

@@ -235,6 +235,101 @@ test('whoever was built on stays with their family and is named; a protected per
   )
 })
 
+const resident = (n: number, nama_lengkap: string): RegisterRow => ({
+  no_kk: cardOf(n),
+  nik: nikOf(n),
+  nama_lengkap,
+})
+const workOf = (impor_id: string) =>
+  read(
+    'select hal, beda_id from impor_beda where impor_id = $1 and tenggat is not null order by hal',
+    impor_id,
+  )
+const kindsOf = async (impor_id: string): Promise<string> =>
+  (await workOf(impor_id)).map(({ hal }) => hal).join()
+
+async function factsOf({ nama_lengkap = '' }: RegisterRow): Promise<Record<string, unknown>> {
+  const { individu_id } = await personOf(nama_lengkap)
+  const [home] = await read(
+    'select lantai, dinding from hunian join anggota_keluarga using (keluarga_id) where individu_id = $1 order by versi desc',
+    individu_id,
+  )
+  return {
+    ...(await act(regency, 'sistem', (a) => findFaktaBulk(a, [individu_id]))).get(individu_id),
+    ...home,
+  }
+}
+
+/** The verifier applies a file's open work. */
+async function applyWork(impor_id: string, status = 200): Promise<void> {
+  await wait()
+  const answer = await clientOf(app)('budi', 'POST', '/api/v1/beda/decideBeda', {
+    peristiwa_id: randomUUID(),
+    beda_dipilih: (await workOf(impor_id)).map(({ beda_id }) => beda_id),
+    putusan_beda: 'diterapkan',
+    bukti: 'Sesuai kartu keluarga',
+  })
+  assert.equal(answer.statusCode, status, answer.body)
+  await dropJobs()
+}
+
+test('what a row adds to an address is stored, shown, and leaves with the file', async () => {
+  const row = resident(701, 'Ginem Cobalemah')
+  await store([{ ...row, alamat: 'Jl Uji 7', rt: '5' }])
+  const cases: [RegisterRow, string, string][] = [
+    [{ alamat: 'Jl Uji 7 Dusun Ciuyah', rt: '5', rw: '6' }, 'Jl Uji 7 Dusun Ciuyah RT 5 RW 6', ''],
+    [{ rt: '005', rw: '6' }, 'Jl Uji 7 RT 5 RW 6', ''],
+    [{ alamat: 'Jl Uji 7 Dusun 7' }, 'Jl Uji 7 Dusun 7 RT 5', ''],
+    [{ alamat: 'JALAN UJI NO. 7' }, 'Jl Uji 7 RT 5', ''],
+    [{ alamat: 'Jl Uji 7', rt: '4', rw: '6' }, 'Jl Uji 7 RT 5', 'alamat'],
+  ]
+  for (const [said, alamat, work] of cases) {
+    const impor_id = await store([{ ...row, ...said }])
+    assert.deepEqual([(await factsOf(row)).alamat, await kindsOf(impor_id)], [alamat, work])
+    const page = await open('agus', `/petugas/impor/${impor_id}`)
+    assert.equal(page.includes(`Alamat: ${alamat}`), said.alamat !== 'JALAN UJI NO. 7')
+    assert.doesNotMatch(page, /salah terbaca/)
+    await takeBack(impor_id)
+    assert.equal((await factsOf(row)).alamat, 'Jl Uji 7 RT 5')
+  }
+  await applyWork(await store([{ ...row, alamat: 'Gang Mawar 2' }]))
+  const later = await store([{ ...row, rt: '1', rw: '2' }])
+  assert.equal(await kindsOf(later), 'alamat', 'an officer wrote this address')
+  await applyWork(later)
+  assert.equal((await factsOf(row)).alamat, 'Gang Mawar 2 RT 1 RW 2')
+})
+
+test('a fuller or other mother, birthplace or dwelling is work, and another spelling is not', async () => {
+  const row = {
+    ...resident(702, 'Yuli Cobatebu'),
+    nama_ibu_kandung: 'Siti Djumini',
+    tempat_lahir: 'Bandung',
+    lantai: 'tanah',
+  }
+  await store([row])
+  const respelt: RegisterRow[] = [
+    { nama_ibu_kandung: 'SITI JUMINI' },
+    { nama_ibu_kandung: 'S. Djumini' },
+    { tempat_lahir: 'Kab. Bandung' },
+  ]
+  for (const said of respelt) assert.equal(await kindsOf(await store([{ ...row, ...said }])), '')
+  const before = await factsOf(row)
+  for (const [name, cell, value] of [
+    ['nama_ibu_kandung', 'Siti Djumini Lestari', 'Siti Djumini Lestari'],
+    ['tempat_lahir', 'Badung', 'Badung'],
+    ['tempat_lahir', 'Bandung Barat', 'Bandung Barat'],
+    ['lantai', 'keramik', 2],
+  ] as const) {
+    const impor_id = await store([{ ...row, [name]: cell }])
+    assert.match(await open('budi', '/petugas/beda'), new RegExp(cell, 'i'))
+    await applyWork(impor_id)
+    assert.equal((await factsOf(row))[name], value)
+    await takeBack(impor_id)
+    await applyWork(impor_id)
+    assert.equal((await factsOf(row))[name], before[name])
+  }
+})
+
 test('whom a decree names stays', async () => {
   const impor_id = await store([{ no_kk: cardOf(251), nik: nikOf(2510), nama_lengkap: 'Darmi Tercantum' }])
   await decreeFor(regency, 'rina', [await personOf('Darmi Tercantum')])

@@ -8,7 +8,9 @@ import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
 import { faktaOf } from '../../../core/penduduk/individu.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
+import type { Values } from '../../../intake/impor/compare/beda.ts'
 import type { StoredBeda } from '../../../intake/impor/compare/beda-store.ts'
+import { changeDwelling, isOfDwelling } from '../../../intake/impor/register/dwelling.ts'
 import { tellKematian } from '../../padan/kematian/settle-kematian.ts'
 import { findKeluarga } from '../keluarga/enter-keluarga.ts'
 import { requireOffered } from '../protection/offer-protection.ts'
@@ -39,7 +41,10 @@ export async function applyBeda(act: Act, rows: EventRows, said: Omit<Decision, 
 }
 
 async function applyFacts(act: Act, rows: EventRows, { mulai, bukti, sekeluarga }: Decision): Promise<void> {
-  const [{ hal, beda_id, semula, menjadi: fakta, individu_id }] = rows
+  const [{ hal, beda_id, semula, menjadi, individu_id, keluarga_id }] = rows
+  await changeDwelling(act, keluarga_id, semula, menjadi)
+  const fakta = withoutDwelling(menjadi)
+  if (Object.keys(fakta).length === 0) return
   const first = await findPerson(act, individu_id)
   const people = []
   for (const row of rows) people.push(await findPerson(act, await requireUnchanged(act, row)))
@@ -76,23 +81,29 @@ async function applyFacts(act: Act, rows: EventRows, { mulai, bukti, sekeluarga 
   })
 }
 
+function withoutDwelling(values: Values): Values {
+  return Object.fromEntries(Object.entries(values).filter(([name]) => !isOfDwelling(name)))
+}
+
 /** A file does not replace what was recorded after it was compared. Returns the person's id. */
 async function requireUnchanged(act: Act, { individu_id, semula, menjadi }: StoredBeda): Promise<string> {
   const now = faktaOf(await findFakta(act, individu_id))
   const holds = (values: object): boolean =>
-    Object.entries(values).every(([name, value]) => isDeepStrictEqual(now[name], value))
+    Object.entries(values).every(([name, value]) => isOfDwelling(name) || isDeepStrictEqual(now[name], value))
   if (!holds(semula) && !holds(menjadi)) throw new Problem('peristiwa.sudah_berubah')
   return individu_id
 }
 
 /** Undoes what `applyBeda` did, by the acts that correct it. */
 export async function undoBeda(act: Act, rows: EventRows, bukti: string): Promise<void> {
-  const [{ hal, beda_id, individu_id }] = rows
+  const [{ hal, beda_id, individu_id, keluarga_id, semula, menjadi }] = rows
   const said = { peristiwa_id: uuidFrom(beda_id, 'batal'), individu_id, bukti }
   if (hal === 'meninggal') {
     await tellKematian.run(act, { ...said, arah: 'hidup', sumber: 'desa' }, null)
     return
   }
+  await changeDwelling(act, keluarga_id, menjadi, semula)
+  if (hal === 'data' && Object.keys(menjadi).every(isOfDwelling)) return
   await takeHeld(act, rows, bukti)
   await undoPeristiwa.run(act, { ...said, peristiwa_penting_id: beda_id }, null)
 }

@@ -1,0 +1,31 @@
+import { splitAddress } from '../../../core/penduduk/cells/split-address.ts'
+
+const LABELS = /\b(?:jl|jln|jalan|kp|kmp|kampung|dsn|dusun|dk|dukuh|gg|gang|no|nomor|desa|ds)\b/g
+
+/** The address with all that both say: `stored` itself if `said` adds nothing, and null if they contradict each other. */
+export function joinAddress(stored: string, said: string): string | null {
+  const [old, fresh] = [splitAddress(stored), splitAddress(said)]
+  const parts = ['rt', 'rw'] as const
+  if (parts.some((part) => old[part] && fresh[part] && Number(old[part]) !== Number(fresh[part]))) return null
+  const isKnown = covers(old.tanpa_rt_rw, fresh.tanpa_rt_rw)
+  if (!isKnown && !covers(fresh.tanpa_rt_rw, old.tanpa_rt_rw)) return null
+  const [text, fuller, other] = isKnown ? ([stored, old, fresh] as const) : ([said, fresh, old] as const)
+  const lacking = parts.filter((part) => other[part] && !fuller[part])
+  return [text, ...lacking.map((part) => `${part.toUpperCase()} ${other[part]}`)].join(' ')
+}
+
+/** Whether a text has each word of another, as often. */
+function covers(text: string, other: string): boolean {
+  const [has, needed] = [listWords(text), listWords(other)]
+  const count = (words: readonly string[], word: string): number => words.filter((one) => one === word).length
+  return has.join('') === needed.join('') || needed.every((word) => count(needed, word) <= count(has, word))
+}
+
+function listWords(text: string): string[] {
+  return (
+    text
+      .toLowerCase()
+      .replace(LABELS, '')
+      .match(/\p{L}+|[1-9]\d*/gu) ?? []
+  )
+}
