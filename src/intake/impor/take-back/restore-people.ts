@@ -5,10 +5,12 @@ import { changeIndividuBulk, type IndividuChange } from '../../../core/penduduk/
 import { faktaOf, type IndividuVersi } from '../../../core/penduduk/individu.ts'
 import { findNikOwners } from '../../../core/penduduk/nik-store.ts'
 import { findFaktaBulk, findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
+import { dueAfter } from '../../../core/work/work.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { findIds, type Stored, uuids } from './find-reach.ts'
 import { findNoKkBulk, moveAnggotaBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
-import { findBeda } from '../compare/beda-store.ts'
+import { DUE_DAYS, findBeda } from '../compare/beda-store.ts'
 import { findOpenUsulan } from '../store/known-store.ts'
 
 const BUKTI = 'Berkas impor ditarik kembali.'
@@ -52,7 +54,22 @@ export async function restoreFacts(act: Act, impor: Impor, list: readonly Change
   if (free.length > 0) await changeIndividuBulk(act, free)
 }
 
-/** Undoes what a file of proposals changed about people whose proposal is still open. */
+/** These people stay as they are, so a verifier decides about what storing the file did to them. */
+export async function askAboutKept(act: Act, { impor_id }: Impor, people: readonly string[]): Promise<void> {
+  const found = await findBeda(
+    act,
+    sql`b.impor_id = ${impor_id} and b.individu_id = any (${uuids(people)}) and b.hasil is null
+      and b.hal in ('lengkap', 'baru', 'bantuan')`,
+  )
+  // aid that hangs on a life event is undone with it
+  const stored = found.filter(
+    ({ hal, menjadi }) => hal !== 'bantuan' || !(menjadi.status || 'hubungan_keluarga' in menjadi),
+  )
+  await sql`update impor_beda set hasil = 'diterapkan', tenggat = ${dueAfter(act.now, DUE_DAYS)}
+    where beda_id = any (${uuids(stored.map((one) => one.beda_id))}) and ${inRegency(act.tx)}`.execute(act.tx)
+}
+
+/** Undoes what a file of proposals changed about people whose proposal is still open, and asks about the others. */
 export async function restoreProposed(act: Act, impor: Impor): Promise<void> {
   const { impor_id, kode_kabkota, created_at: since, selesai_at, tanggal: dari } = impor
   const found = await findBeda(act, sql`b.impor_id = ${impor_id} and b.hal in ('lengkap', 'mungkin', 'ragu')`)
@@ -64,6 +81,8 @@ export async function restoreProposed(act: Act, impor: Impor): Promise<void> {
       )
     ).keys(),
   )
+  const decided = found.map((one) => one.individu_id).filter((id) => !people.has(id))
+  await askAboutKept(act, impor, decided)
   if (people.size === 0) return
   await restoreFacts(
     act,

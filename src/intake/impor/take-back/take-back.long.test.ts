@@ -330,6 +330,34 @@ test('a fuller or other mother, birthplace or dwelling is work, and another spel
   }
 })
 
+test('what a file added to somebody who stays is a verifier’s work to undo', async () => {
+  const row = { ...resident(703, 'Beti Cobabayu'), alamat: 'Jl Uji 2', lantai: 'tanah' }
+  await store([row])
+  const before = await factsOf(row)
+  const added = { disabilitas: 'Tuna rungu', pekerjaan: 'Petani', rt: '3', rw: '4', dinding: 'bambu' }
+  const impor_id = await store([{ ...row, ...added, tanggal_lahir: '1970-07-02', lantai: 'keramik' }])
+  await applyWork(impor_id)
+  await takeBack(impor_id)
+  assert.equal(await kindsOf(impor_id), 'data,lengkap')
+  assert.doesNotMatch(await open('agus', `/petugas/impor/${impor_id}`), /Berkasnya ditarik kembali/)
+  await applyWork(impor_id)
+  const now = await factsOf(row)
+  for (const name of ['tanggal_lahir', 'disabilitas', 'pekerjaan', 'alamat', 'lantai', 'dinding'])
+    assert.equal(now[name], before[name], name)
+})
+
+test('aid and a new member that stay with their family are work for the person’s page', async () => {
+  const row = resident(704, 'Cici Cobaagni')
+  await store([row])
+  const aunt = { ...resident(705, 'Diah Wulandari'), no_kk: cardOf(704), hubungan_keluarga: 'famili lain' }
+  const impor_id = await store([{ ...row, pkh: 'YA' }, aunt])
+  await store([row], { tanggal: '2026-11-01' })
+  await takeBack(impor_id)
+  assert.equal(await kindsOf(impor_id), 'bantuan,baru')
+  assert.match(await open('budi', '/petugas/beda?cari=Diah'), /tetap di register/)
+  await applyWork(impor_id, 409)
+})
+
 test('whom a decree names stays', async () => {
   const impor_id = await store([{ no_kk: cardOf(251), nik: nikOf(2510), nama_lengkap: 'Darmi Tercantum' }])
   await decreeFor(regency, 'rina', [await personOf('Darmi Tercantum')])

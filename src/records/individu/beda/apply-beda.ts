@@ -19,7 +19,7 @@ import { recordPeristiwa } from '../events/peristiwa-penting.ts'
 import { undoPeristiwa } from '../events/undo-peristiwa.ts'
 import { applyFamily, type Decision, findStaying } from './apply-family.ts'
 import { giveHeld, takeHeld } from './held-aid.ts'
-import type { EventRows } from './look-beda.ts'
+import { type EventRows, isUndoneByHand } from './look-beda.ts'
 
 /** Records the event under the id of the difference. A death is one report: it takes effect with a second source. */
 export async function applyBeda(act: Act, rows: EventRows, said: Omit<Decision, 'mulai'>): Promise<void> {
@@ -88,15 +88,21 @@ function withoutDwelling(values: Values): Values {
 /** A file does not replace what was recorded after it was compared. Returns the person's id. */
 async function requireUnchanged(act: Act, { individu_id, semula, menjadi }: StoredBeda): Promise<string> {
   const now = faktaOf(await findFakta(act, individu_id))
-  const holds = (values: object): boolean =>
-    Object.entries(values).every(([name, value]) => isOfDwelling(name) || isDeepStrictEqual(now[name], value))
-  if (!holds(semula) && !holds(menjadi)) throw new Problem('peristiwa.sudah_berubah')
+  const holds = (values: Values, name: string): boolean =>
+    isDeepStrictEqual(now[name], values[name as keyof Values])
+  if (Object.keys(withoutDwelling(menjadi)).some((name) => !holds(semula, name) && !holds(menjadi, name)))
+    throw new Problem('peristiwa.sudah_berubah')
   return individu_id
 }
 
-/** Undoes what `applyBeda` did, by the acts that correct it. */
+/** Undoes what `applyBeda` or storing did, by the acts that correct it. */
 export async function undoBeda(act: Act, rows: EventRows, bukti: string): Promise<void> {
-  const [{ hal, beda_id, individu_id, keluarga_id, semula, menjadi }] = rows
+  const [{ hal, beda_id, individu_id, keluarga_id, semula, menjadi, nama_lengkap }] = rows
+  if (isUndoneByHand(rows[0])) throw new Problem('beda.di_halaman_orang', { nama: nama_lengkap ?? '' })
+  if (hal === 'lengkap') {
+    const reversed = { ...rows[0], semula: menjadi, menjadi: semula }
+    return applyFacts(act, [reversed], { mulai: dateOf(act.now), bukti, sekeluarga: false })
+  }
   const said = { peristiwa_id: uuidFrom(beda_id, 'batal'), individu_id, bukti }
   if (hal === 'meninggal') {
     await tellKematian.run(act, { ...said, arah: 'hidup', sumber: 'desa' }, null)

@@ -50,6 +50,7 @@ export const decideBeda = defineOfficeAct('beda', 'decideBeda', {
 
 /** People leave a family before the rest get new relations, and before anybody's address changes. Undoing goes backwards. */
 function rankOf({ hal, semula, menjadi, ditarik }: StoredBeda): number {
+  if (hal === 'lengkap') return 0
   const rank = hal === 'keluarga' ? 1 + Number(semula.no_kk === menjadi.no_kk) : hal === 'meninggal' ? 4 : 3
   return ditarik ? -rank : rank
 }

@@ -38,7 +38,7 @@ export async function findEvents(act: Act, condition: RawBuilder<unknown>): Prom
   const { rows } = await sql<{
     beda_id: string
   }>`select b.beda_id from ${WITH_PEOPLE} where ${isWaiting(act)} and ${condition}
-    group by b.beda_id order by bool_or(b.hal in ('data', 'alamat')), min(b.tenggat), min(b.baris), b.beda_id limit ${MOST_EVENTS}`.execute(
+    group by b.beda_id order by bool_or(b.hal in ('data', 'alamat', 'lengkap', 'baru')), min(b.tenggat), min(b.baris), b.beda_id limit ${MOST_EVENTS}`.execute(
     act.tx,
   )
   const ids = rows.map(({ beda_id }) => beda_id)
@@ -136,7 +136,18 @@ async function describeEvents(act: Act, find: string): Promise<Described[]> {
   })
 }
 
-function formatUndoing({ hal }: StoredBeda, semula: string): string {
+/** Storing brought in this person, aid, family or village, so there is no event to undo. */
+export function isUndoneByHand({ hal, semula, menjadi }: StoredBeda): boolean {
+  if (hal !== 'lengkap') return hal === 'baru' || hal === 'bantuan'
+  return 'no_kk' in menjadi || 'hubungan_keluarga' in menjadi || semula.kode_desa !== menjadi.kode_desa
+}
+
+function formatUndoing(row: StoredBeda, semula: string): string {
+  const { hal } = row
+  if (isUndoneByHand(row))
+    return say(hal === 'baru' ? 'beda.terap.batal_baru' : 'beda.terap.batal_di_halaman')
+  if (Object.values(row.semula).every((value) => value === null) && hal === 'lengkap')
+    return say('beda.terap.batal_kosong')
   return hal === 'meninggal' ? say('beda.terap.batal_meninggal') : say('beda.terap.batal', { semula })
 }
 
