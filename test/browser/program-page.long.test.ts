@@ -133,7 +133,7 @@ test('a report shows what reached those who are owed, the excess apart, and its 
   )
   assert.match(
     page,
-    /Dibayar tanpa hak 1 Rp200\.000 Dibayar lebih 1 Rp1\.800\.000 Belum dilaporkan 2 Rp400\.000/,
+    /Dibayar tanpa hak 1 Rp200\.000 Dibayar lebih 1 Rp1\.800\.000 Belum dilaporkan dibayar 2 Rp400\.000/,
   )
   assert.match(await read('budi', INDEX), /\(BPNT\) Rp400\.000 Rp600\.000 5 temuan 4 tugas Anda/)
   assert.match(await read('gita', BPNT), /Tersalur Rp400\.000/)
@@ -150,12 +150,12 @@ test('a sealed person is named only to her case team, and an outside role does n
     diminta_oleh: 'diri',
   })
   await recount()
-  const url = await follow('budi', BPNT, 'Belum dilaporkan')
+  const url = await follow('budi', BPNT, 'Belum dilaporkan dibayar')
   assert.match(await read('budi', url), /Bu Sembunyi Pondok Rajeg/)
   assert.match(await read('sri', url), /\(nama tidak ditampilkan\) Rp200\.000/)
   assert.match(await read('tuti', url), /Bu Sepi Pondok Rajeg Rp200\.000 Belum ada laporan/)
   assert.doesNotMatch(await read('tuti', url), /Sembunyi|Jawab/)
-  assert.match(await read('melati', BPNT), /Penerima 4 .* Belum dilaporkan 1 Rp200\.000/)
+  assert.match(await read('melati', BPNT), /Penerima 4 .* Belum dilaporkan dibayar 1 Rp200\.000/)
   const opened = `select from audit where subject_id = $1 and petugas_id = $2 and jenis = 'individu.find_listed'`
   assert.equal((await owner.query(opened, [familyOf('Sepi').individu_id, regency.petugas.tuti])).rowCount, 1)
   assert.deepEqual([await statusOf('gita', url), await statusOf('rina', url)], [403, 404])
@@ -180,7 +180,11 @@ test('both officers read whom and how much an answer is about, and a wrong answe
   assert.doesNotMatch(await open('budi', again), /value="sesuai"/)
   await fillForm(app, 'budi', again, Object.entries({ jawaban_temuan: 'dibuka', keterangan_temuan }))
   await confirm('hendra', BPNT)
-  const all = await follow('budi', await follow('budi', BPNT, 'Belum dilaporkan'), 'Jawab semuanya sekaligus')
+  const all = await follow(
+    'budi',
+    await follow('budi', BPNT, 'Belum dilaporkan dibayar'),
+    'Jawab semuanya sekaligus',
+  )
   assert.match(await read('budi', all), /2 yang menunggu Nilai temuan Rp400\.000/)
   assert.match(await read('budi', BPNT), /Dibayar lebih 1/)
 })

@@ -9,7 +9,7 @@ import type { Cell, Section } from '../../core/perkara/look.ts'
 import { NEIGHBOURS } from '../../records/individu/protection/case-team.ts'
 import { AID_TONES } from '../../records/individu/aid/look-kepesertaan.ts'
 import { type Family, peopleOf } from '../../records/individu/keluarga/open-family.ts'
-import { tellKeadaan } from '../../benefits/pembayaran/keadaan.ts'
+import { formatStatus } from '../../benefits/pembayaran/format-status.ts'
 import { findPayments, type Payment } from '../../benefits/pembayaran/payment-store.ts'
 import { nameOfProgram, FOR_PEOPLE } from '../../benefits/program/load-programs.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
@@ -175,7 +175,6 @@ function formatLastPayment(payments: readonly Payment[]): string {
     const amount = paid.jumlah === null ? '' : `, Rp${formatAngka(bahasaShown(), paid.jumlah)}`
     lines.push(`${formatTanggal(paid.tanggal)}${amount}`)
   }
-  if (newest && newest !== paid)
-    lines.push(`${formatPeriode(newest.periode)}: ${newest.kata_pengirim ?? tellKeadaan(newest.keadaan)}`)
+  if (newest && newest !== paid) lines.push(`${formatPeriode(newest.periode)}: ${formatStatus(newest)}`)
   return lines.join('\n') || say('keluarga.tanpa_pembayaran')
 }

@@ -58,6 +58,11 @@ export function saysPaid(text: string): boolean {
   return PAID.test(flat(text))
 }
 
+/** Follows a word for "paid" whose amount is 0, because only amounts above 0 are stored. */
+export const BUT_ZERO = ', tetapi Rp0'
+/** Stored as the sender's words about somebody whose money went to a replacement. */
+export const PASSED_ON = 'Dialihkan kepada pengganti'
+
 /** What an unknown status can be said to mean. It is stored as `lain`, with these words. */
 export const CARD_KEPT = 'KKS belum diserahkan'
 

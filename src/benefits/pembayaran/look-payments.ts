@@ -7,7 +7,7 @@ import type { Section } from '../../core/perkara/look.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import { findFamily } from '../program/facts/known.ts'
 import { nameOfProgram } from '../program/load-programs.ts'
-import { tellKeadaan } from './keadaan.ts'
+import { formatStatus } from './format-status.ts'
 import { findPayments, type Payment } from './payment-store.ts'
 
 const MOST = 12
@@ -28,7 +28,7 @@ export function formatPayments(found: readonly Payment[]): Section[] {
     .map(({ program, keadaan, kata_pengirim, periode, jumlah, lewat, tanggal, local }) => [
       ...[
         local?.nama ?? nameOfProgram(program),
-        kata_pengirim ?? tellKeadaan(keadaan),
+        formatStatus({ keadaan, kata_pengirim }),
         formatPeriode(periode),
       ],
       ...[jumlah === null ? '' : `Rp${formatAngka(bahasaShown(), jumlah)}`, lewat ?? '', tanggal],

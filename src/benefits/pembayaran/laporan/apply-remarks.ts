@@ -3,7 +3,7 @@ import { say } from '../../../platform/lib/language.ts'
 import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
 import type { RowPlace } from '../../../core/table/table-gather.ts'
 import { tellPlaces } from '../../../core/perkara/tell-table.ts'
-import { FAILED } from '../keadaan.ts'
+import { FAILED, PASSED_ON } from '../keadaan.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { askAboutCells, CONTRADICTION, REPLACEMENT } from './ask-rows.ts'
 import type { Named } from './read-remarks.ts'
@@ -17,8 +17,6 @@ interface Said {
 type Quoted = RowPlace & { text: string }
 
 const LONGEST_QUOTE = 80
-/** Stored as the sender's words. */
-const PASSED_ON = 'Dialihkan kepada pengganti'
 
 /** The rows of a file whose other cells say that the money did not arrive, or went to somebody else. */
 export interface Remarked {

@@ -10,7 +10,8 @@ import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import type { RowPlace } from '../../../core/table/table-gather.ts'
 import { tellPlaces } from '../../../core/perkara/tell-table.ts'
-import { type KodeKeadaan, tellKeadaan } from '../keadaan.ts'
+import { formatStatus } from '../format-status.ts'
+import type { KodeKeadaan } from '../keadaan.ts'
 
 /** The parameters of the questions about a file's rows. Each takes `ya` or `tidak`. */
 export const CORRECTION = 'semua.ralat'
@@ -35,7 +36,7 @@ export interface Differing {
 
 export function formatReport({ keadaan, kata_pengirim, jumlah, tanggal }: Said): string {
   const rupiah = jumlah === null ? [] : [`Rp${formatAngka('id', jumlah)}`]
-  return [kata_pengirim ?? tellKeadaan(keadaan), ...rupiah, formatTanggal(tanggal)].join(', ')
+  return [formatStatus({ keadaan, kata_pengirim }), ...rupiah, formatTanggal(tanggal)].join(', ')
 }
 
 export function askCorrection(

@@ -127,7 +127,7 @@ const findingOf = (hasil: { daftar_temuan?: { jenis: string }[] }, jenis: string
 
 test('the page asks whether a differing row corrects or adds, and shows the findings before it stores anything', async () => {
   const first = await sendTable(app, 'agus', PAGE, { berkas_pembayaran: file('awal/17-bayar') })
-  assert.match(first.words, /Dibayar lebih 1 Rp5\.400\.000 2 .*Belum dilaporkan 16 /)
+  assert.match(first.words, /Dibayar lebih 1 Rp5\.400\.000 2 .*Belum dilaporkan dibayar 16 /)
   assert.deepEqual(await said('17a'), [])
   assert.match(await first.confirm(), /Dibayar lebih: 1, Rp5\.400\.000, baris 2/)
   const asked = await sendTable(app, 'agus', PAGE, { berkas_pembayaran: file('17-bayar-ralat') })
@@ -475,4 +475,36 @@ test("the comparison with the log names what the database's owner changed, added
     /\S{36} ditambah/,
   ])
     assert.match(found, told)
+})
+
+test('“paid” without money and an unknown status are said to be so, and look paid nowhere', async () => {
+  const cases = [
+    ['Imam', 'Sudah salur', '0', /Tidak dihitung dibayar: tertulis “Sudah salur”, tetapi Rp0/],
+    ['Harto', 'LUNAS', 'Rp 0', /Tidak dihitung dibayar: tertulis “LUNAS”, tetapi Rp0/],
+    ['Jumadi', 'Cair', '', /Tidak dihitung dibayar: tertulis “Cair”, tetapi tanpa jumlah/],
+    ['Kasan', 'Beres', '200000', /Tidak dihitung dibayar: “Beres” tidak dikenal/],
+  ] as const
+  const nikOf = (n: number): string => `320101090968742${n}`
+  for (const [n, [nama]] of cases.entries())
+    await addFamily(nama, { head: { nik: nikOf(n), nama_lengkap: nama } })
+  const rows = cases.map(([, status, jumlah], n) => `${nikOf(n)},BPNT,2026-11,${status},2026-11-12,${jumlah}`)
+  const { words } = await sendTable(app, 'agus', PAGE, {
+    berkas_pembayaran: Buffer.from([HEAD, ...rows.slice(0, 3)].join('\n')),
+  })
+  assert.match(words, /Gagal atau dikembalikan 2 Rp400\.000 2, 3 .*Baris 2, 3, 4 berstatus dibayar/)
+  assert.doesNotMatch(words, /tidak dikenal/)
+  assert.match(
+    (await upload([HEAD, ...rows.slice(0, 3)].join('\n'))).rincian,
+    /Baris 2, 3, 4 berstatus dibayar/,
+  )
+  assert.equal((await upload([HEAD, ...rows].join('\n'))).sudah_tercatat, 3)
+  for (const [nama, status, , told] of cases) {
+    const { body } = await ask(
+      'budi',
+      'GET',
+      `/petugas/keluarga/${familyOf(nama).individu_id}?keperluan=diperiksa`,
+    )
+    assert.match(body, told)
+    assert.doesNotMatch(body, new RegExp(`[^“]${status}`))
+  }
 })

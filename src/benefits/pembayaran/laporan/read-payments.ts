@@ -17,12 +17,21 @@ import {
 } from '../../../core/table/read-table.ts'
 import type { RowPlace } from '../../../core/table/table-gather.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
-import { FIRST_ROWS } from '../../../core/perkara/tell-table.ts'
+import { FIRST_ROWS, tellPlaces } from '../../../core/perkara/tell-table.ts'
 import { applyRemark, askAboutRemarks, type Remarked } from './apply-remarks.ts'
 import { chooseProgram, namesRound, type Programs, readRound } from './programs.ts'
 import { type Named, readNamed, tellNameColumns, remarkReader, saysUnpaid } from './read-remarks.ts'
 import { RowBatches } from './row-batches.ts'
-import { CARD_KEPT, CODES, FAILED, findKeadaan, type KodeKeadaan, saysPaid, tellKeadaan } from '../keadaan.ts'
+import {
+  BUT_ZERO,
+  CARD_KEPT,
+  CODES,
+  FAILED,
+  findKeadaan,
+  type KodeKeadaan,
+  saysPaid,
+  tellKeadaan,
+} from '../keadaan.ts'
 import { findPeriodUnit, isPeriod, type Period, readPeriod } from './read-period.ts'
 import { isAcuan } from '../receivers.ts'
 
@@ -173,6 +182,8 @@ interface Summary {
   undated: number
   /** How many rows have each status that is not known. */
   words: Map<string, number>
+  /** The rows that say "paid" beside 0 or no amount. */
+  withoutMoney: RowPlace[]
 }
 
 export interface ReadPayments {
@@ -202,6 +213,7 @@ export async function readPayments(
     lastDay: '',
     undated: 0,
     words: new Map(),
+    withoutMoney: [],
   }
   const periods = new Map<string, string>()
   const remarked: Remarked = { failed: [], replaced: [] }
@@ -232,11 +244,7 @@ export async function readPayments(
   })
   const hari = summary.lastDay || known.today
   for (const row of summary.first) row.tanggal ||= hari
-  if (summary.undated > 0)
-    account.notes.push(say('tabel.pembayaran.tanpa_tanggal', { jumlah: summary.undated, hari }))
-  for (const [kata, count] of summary.words) account.words.push({ kolom: 'keadaan', kata, rows: count })
-  if (account.words.length > 0) account.notes.push(KEPT)
-  if (account.words.some(({ kata }) => saysPaid(kata))) account.notes.push(NO_AMOUNT)
+  noteSummary(account, summary, hari)
   account.notes.push(...periods.values(), ...tellNameColumns(reading))
   const questions = askAboutRemarks(remarked, speaker.answers, account.notes)
   return { batches: fillDays(rows.read(), hari), summary, wrong, account, questions }
@@ -252,13 +260,23 @@ const KINDS = {
 } as const
 
 function addToSummary(summary: Summary, row: PaymentRow): void {
-  const { program, tanggal, kata_pengirim: kata } = row
+  const { baris, lembar, program, tanggal, kata_pengirim: kata } = row
   summary.count += 1
   if (summary.first.length <= FIRST_ROWS) summary.first.push(row)
   summary.programs.add(program)
   if (tanggal > summary.lastDay) summary.lastDay = tanggal
   if (tanggal === '') summary.undated += 1
-  if (kata !== null && kata !== CARD_KEPT) summary.words.set(kata, (summary.words.get(kata) ?? 0) + 1)
+  if (kata === null || kata === CARD_KEPT) return
+  if (saysPaid(kata.replace(BUT_ZERO, ''))) summary.withoutMoney.push({ baris, lembar })
+  else summary.words.set(kata, (summary.words.get(kata) ?? 0) + 1)
+}
+
+function noteSummary(account: Account, { undated, words, withoutMoney }: Summary, hari: string): void {
+  if (undated > 0) account.notes.push(say('tabel.pembayaran.tanpa_tanggal', { jumlah: undated, hari }))
+  for (const [kata, count] of words) account.words.push({ kolom: 'keadaan', kata, rows: count })
+  if (account.words.length > 0) account.notes.push(KEPT)
+  if (withoutMoney.length > 0)
+    account.notes.push(say('tabel.pembayaran.tanpa_uang', { baris: tellPlaces(withoutMoney) }))
 }
 
 /** Gives the rows without a day the list's last one. */
@@ -363,7 +381,9 @@ function readRow(row: RowPlace & TableRow<Column>, known: Known): PaymentRow {
     tanggal: isUndated ? '' : tanggal,
     program,
     keadaan: kode ?? 'lain',
-    kata_pengirim: kode ? null : keadaan.replace(/\s+/g, ' '),
+    kata_pengirim: kode
+      ? null
+      : keadaan.replace(/\s+/g, ' ') + (jumlah !== '' && saysPaid(keadaan) ? BUT_ZERO : ''),
     // a bank writes 0 where nothing was paid
     jumlah: (hasAmount && Number(jumlah)) || null,
     lewat: findWay(lewat),
@@ -380,7 +400,6 @@ function readMonths(text: string): number | null {
 
 const KEPT =
   'Keadaan yang tidak dikenal disimpan seperti tertulis, dan dibaca begitu oleh orangnya. Itu tidak dihitung sebagai dibayar, dan tidak menghentikan bantuan.'
-const NO_AMOUNT = 'Tanpa jumlah uangnya, baris yang menyebut sudah disalurkan tidak dicatat sebagai dibayar.'
 
 /** Words that can be shown as a status. A spreadsheet's error, a shifted cell or a remark with somebody's number are none. */
 function isStatus(text: string): boolean {

@@ -24,7 +24,7 @@ import {
   WRONG_ROWS,
   wrongSections,
 } from '../../../core/perkara/tell-table.ts'
-import { tellKeadaan } from '../keadaan.ts'
+import { formatStatus } from '../format-status.ts'
 import { openPrograms, type Programs, tellProgram } from './programs.ts'
 import { openFile, type SentFile, type StoredFile, storeFile } from './store-file.ts'
 import { FileFindings } from './sum-findings.ts'
@@ -217,7 +217,7 @@ function formatTrial(tried: StoredFile, programs: Programs): Section[] {
       row.nik,
       tellProgram(programs, row.program),
       formatPeriode(row.periode) + (row.jumlah_bulan === null ? '' : `, ${row.jumlah_bulan} bulan`),
-      row.kata_pengirim ?? tellKeadaan(row.keadaan),
+      formatStatus(row),
       row.tanggal,
       formatRupiah(row.jumlah),
       row.lewat ?? '',

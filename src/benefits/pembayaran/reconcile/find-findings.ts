@@ -4,7 +4,7 @@ import type { Death } from '../../../core/kepesertaan/payee/deaths.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import { listMonthsFrom } from '../../penetapan/owed/owed-months.ts'
-import { FAILED, KEADAAN, saysCardKept } from '../keadaan.ts'
+import { BUT_ZERO, FAILED, KEADAAN, saysCardKept } from '../keadaan.ts'
 import { saysFailed } from '../laporan/read-remarks.ts'
 import { wasMadeGood } from '../laporan/stored-reports.ts'
 import type { Claim } from '../susulan/claims.ts'
@@ -212,7 +212,9 @@ function judgeLastReport(
     }
   }
   const hasFailed =
-    keadaan === 'lain' ? saysFailed(kata_pengirim ?? '') : KEADAAN[keadaan].next === 'orangnya'
+    keadaan === 'lain'
+      ? kata_pengirim?.endsWith(BUT_ZERO) || saysFailed(kata_pengirim ?? '')
+      : KEADAAN[keadaan].next === 'orangnya'
   if (!hasFailed) return undefined
   const isForArrears = place.balance?.claims.some(({ failure }) => failure?.waiting.length) ?? false
   const state = keadaan === 'dikembalikan' ? keadaan : 'gagal'

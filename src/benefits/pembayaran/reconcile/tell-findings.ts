@@ -10,7 +10,7 @@ import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { findRecordBulk, mayOpen } from '../../../records/individu/open-person.ts'
 import { findVillages } from '../catatan/find-names.ts'
-import { tellKeadaan } from '../keadaan.ts'
+import { formatStatus } from '../format-status.ts'
 import { findReplaced, type Replaced } from '../payment-store.ts'
 import type { Line, PeriodReport } from './line.ts'
 import type { Listed } from './list-findings.ts'
@@ -130,8 +130,8 @@ function tellReport({ of, jumlah }: PeriodReport, replaced: ReadonlyMap<string, 
 }
 
 /** Cash that nobody fetched is stored under the status of an untouched account, whose name no village knows. */
-export function tellStatus({ keadaan, kata_pengirim }: Pick<Replaced, 'keadaan' | 'kata_pengirim'>): string {
-  return kata_pengirim ?? (keadaan === 'tidak_transaksi' ? say('buku.belum_diambil') : tellKeadaan(keadaan))
+export function tellStatus(report: Pick<Replaced, 'keadaan' | 'kata_pengirim'>): string {
+  return report.keadaan === 'tidak_transaksi' ? say('buku.belum_diambil') : formatStatus(report)
 }
 
 function formatSaid(report: Replaced): string {
