@@ -351,7 +351,7 @@ test('aid and a new member that stay with their family are work for the personâ€
   await store([row])
   const aunt = { ...resident(705, 'Diah Wulandari'), no_kk: cardOf(704), hubungan_keluarga: 'famili lain' }
   const impor_id = await store([{ ...row, pkh: 'YA' }, aunt])
-  await store([row], { tanggal: '2026-11-01' })
+  await store([{ ...row, tempat_lahir: 'Bogor' }], { tanggal: '2026-11-01' })
   await takeBack(impor_id)
   assert.equal(await kindsOf(impor_id), 'bantuan,baru')
   assert.match(await open('budi', '/petugas/beda?cari=Diah'), /tetap di register/)
