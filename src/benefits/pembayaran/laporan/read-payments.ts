@@ -20,7 +20,14 @@ import type { Reading } from '../../../core/table/table-reading.ts'
 import { FIRST_ROWS, tellPlaces } from '../../../core/perkara/tell-table.ts'
 import { applyRemark, askAboutRemarks, type Remarked } from './apply-remarks.ts'
 import { chooseProgram, namesRound, type Programs, readRound } from './programs.ts'
-import { type Named, readNamed, tellNameColumns, remarkReader, saysUnpaid } from './read-remarks.ts'
+import {
+  knowsRemark,
+  type Named,
+  readNamed,
+  tellNameColumns,
+  remarkReader,
+  saysUnpaid,
+} from './read-remarks.ts'
 import { RowBatches } from './row-batches.ts'
 import {
   BUT_ZERO,
@@ -167,6 +174,7 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
     },
     isOut: (column, cell) => column === 'keadaan' && findKeadaan(cell) !== 'dibayar' && !saysPaid(cell),
     dates: ['tanggal', 'jatuh_tempo'],
+    knowsRemark,
     mistakenFor: ['usulan', 'penduduk', 'pergi'],
     missing: 'galat.kolom_pembayaran',
   }

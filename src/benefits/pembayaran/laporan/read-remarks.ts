@@ -6,7 +6,7 @@ import { holdsNames } from '../../../core/table/table-likeness.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
 import type { FoundRow } from '../../../core/table/table-gather.ts'
 import { UNPAID } from '../../../core/table/table-titles.ts'
-import { findKeadaan } from '../keadaan.ts'
+import { findKeadaan, saysPaid } from '../keadaan.ts'
 
 /** What the cells of a row say that no column reads. */
 export interface Remark {
@@ -101,6 +101,11 @@ function readCell(cell: string, heading: string): Remark | null {
   if (isFlagged || isReturned || FAILED.test(text)) return { failure: cell }
   const [, collector] = COLLECTED.exec(text) ?? []
   return collector ? { collector } : null
+}
+
+/** Whether a remark is acted on, or only says that all went well. */
+export function knowsRemark(cell: string, heading: string): boolean {
+  return readCell(cell, headingKey(heading)) !== null || findKeadaan(cell) === 'dibayar' || saysPaid(cell)
 }
 
 /** Somebody whom cells name: by a NIK, a name, or both. */

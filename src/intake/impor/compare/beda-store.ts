@@ -12,7 +12,7 @@ import { isSecretRow } from '../read/values/wish.ts'
 import { type Placed, readPrograms } from '../register/aid.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 
-const DUE_DAYS = 14
+export const DUE_DAYS = 14
 
 /** The encrypted part. `keluarga_id`: where the person was. `tanggal` and `asal` are the file's. */
 type Content = Omit<Beda, 'baris' | 'hal' | 'person' | 'event'> &

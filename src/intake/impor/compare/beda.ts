@@ -10,7 +10,7 @@ export const WORK = [...APPLIED, 'pindah', 'hidup', 'sendiri'] as const
 /** Storing itself completes a record (`lengkap`), notes aid (`bantuan`), and gives a new child to its parents (`anak`). */
 export type Hal = (typeof WORK)[number] | 'baru' | 'mungkin' | 'ragu' | 'lengkap' | 'bantuan' | 'anak'
 
-export interface Values extends Partial<IndividuFakta> {
+export interface Values extends Partial<IndividuFakta>, Partial<Dwelling> {
   no_kk?: string | null
   hubungan_keluarga?: number | null
   status?: string

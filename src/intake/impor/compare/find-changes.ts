@@ -14,7 +14,7 @@ import type { Placement } from './compare-families.ts'
 import type { Registered } from './registered.ts'
 import { isGone } from '../mend/settle-left.ts'
 
-export type FileContext = Pick<BatchContext, 'impor' | 'header' | 'extra' | 'diedAt'>
+export type FileContext = Pick<BatchContext, 'impor' | 'header' | 'extra' | 'diedAt'> & { isStored?: true }
 type Known = Iterable<readonly [RowToStore, Registered]>
 
 /** A file has a sealed person where she fled from, and a secret row must reach no page. */

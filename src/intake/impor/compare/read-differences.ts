@@ -119,7 +119,7 @@ function formatEffect(one: StoredBeda, { tahap, tujuan }: Impor): string {
       isOpen
         ? 'beda.akibat.batalkan'
         : hasil === 'diterapkan'
-          ? 'beda.hasil.diterapkan'
+          ? 'beda.hasil.dibiarkan'
           : 'beda.hasil.dibatalkan',
     )
   if (hasil) return say(`beda.hasil.${hasil}`)

@@ -17,6 +17,7 @@ import type { Guess } from './guess-susunan.ts'
 import type { Confirmed } from './susunan-store.ts'
 import { isIdleGuess } from './ask-columns.ts'
 import { findMeanings } from './ask-unread.ts'
+import { markTitles } from './unread-titles.ts'
 
 /** Numbers of the DTKS list, which an officer chooses with `kamus`. */
 const DTKS_RELATIONS = {
@@ -50,6 +51,7 @@ export async function keepSusunan(
   const isSilent = (n: number) => parameters[n] === 'kamus' && !onPage.some((one) => one.tentang === 'kamus')
   const doubted = said.columns.filter((column) => findMeanings(column, { ...said, tujuan }).length > 0)
   const dipastikan = [
+    ...markTitles(said),
     ...parameters.filter((_, n) => kolom[n] !== '' && !isOpen(n) && !isSilent(n)),
     ...doubted.flatMap(({ place }) => (isOpen(place) ? [] : `isi.${place}`)),
     ...onPage.flatMap(({ jawaban, parameter }) => (jawaban === ALL_ROWS ? parameter : [])),
