@@ -8,6 +8,7 @@ import { isOneSlip, isSwap } from '../../../platform/lib/text/name-similarity.ts
 import { hashLahirNama } from '../../../core/penduduk/search/birth-name-key.ts'
 import { findKeluargaOfCards } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import type { RowToStore } from '../read/facts.ts'
+import { AID_COLUMNS } from '../read/values/mark-words.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { idRange, MOST_ROWS } from '../store/row-ids.ts'
 import { isAlike, isShortened, listBirthDays, readNameMask } from './judge-person.ts'
@@ -27,6 +28,8 @@ interface Found {
 const NAMES_AT_ONCE = 200
 /** A day on which more of a village were born is a placeholder, and tells nobody apart. */
 const MOST_OF_A_DAY = 50
+/** In a name of so few letters, one slip can change both ends. */
+const SHORT_NAME = 6
 
 /** Is there anybody in the session's region, or a NIK anywhere? */
 export async function hasAnybody({ tx }: Act): Promise<boolean> {
@@ -155,10 +158,15 @@ export const findUnderOtherNik: Search = async (act, list, impor) => {
   })
 }
 
-/** For the same rows: those of the regency who were born that day, and whose name differs by at most one slip. */
+/** Proposals or recipients. A file of residents is believed about its villages, and the nightly search finds its twins. */
+export function isListForAid({ tujuan, susunan }: Impor): boolean {
+  return tujuan === 'usulan' || AID_COLUMNS.some((kolom) => kolom === susunan?.jawaban?.['daftar'])
+}
+
+/** For such rows of a list for aid: those of the regency who were born that day, and whose name differs by at most one slip. */
 export const findElsewhere: Search = async (act, list, impor) => {
   const rows = list.filter(({ read }) => read.nik_well_formed)
-  if (rows.length === 0) return []
+  if (rows.length === 0 || !isListForAid(impor)) return []
   const keysOf = (row: RowToStore): string[] => listDays(row).map((day) => row.kode_desa.slice(0, 4) + day)
   const ends = rows.flatMap((row) =>
     listEnds(row.fakta.nama_lengkap).flatMap((end) => keysOf(row).map((day) => day + end)),
@@ -166,7 +174,8 @@ export const findElsewhere: Search = async (act, list, impor) => {
   const key = sql`kode_kabkota || tanggal_lahir::text`
   const where = sql`tanggal_lahir = any (${[...new Set(rows.flatMap(listDays))].filter(isDate)}::date[]) and presisi_tanggal = 'hari'
     and kode_kabkota = any (${[...new Set(rows.map((row) => row.kode_desa.slice(0, 4)))]}::text[])
-    and (${key} || left(nama_norm, 3) || '-' = any (${ends}::text[]) or ${key} || '-' || right(nama_norm, 3) = any (${ends}::text[]))`
+    and (length(nama_norm) <= ${SHORT_NAME} or ${key} || left(nama_norm, 3) || '-' = any (${ends}::text[])
+      or ${key} || '-' || right(nama_norm, 3) = any (${ends}::text[]))`
   const found = await select(act, impor, key, where)
   return pairOnce(rows, (row) =>
     keysOf(row)

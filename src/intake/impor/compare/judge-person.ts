@@ -24,27 +24,25 @@ export type Verdict = 'sama' | 'mungkin' | 'ragu' | 'lain'
 /** Null where one of the two does not say. */
 type Vote = boolean | null
 
-/** `isUsulan`: the row is stored whatever the verdict, so a weaker doubt is worth raising. */
-export function judgePerson(said: Ciri, stored: Ciri, isUsulan = false): Verdict {
+/** `isWide`: a slip in the NIK counts in other villages too, although namesakes of one day have neighbouring NIKs. */
+export function judgePerson(said: Ciri, stored: Ciri, isWide = false): Verdict {
   const verdict = weighClues(said, stored)
-  return verdict === 'lain' && mayBeMistyped(said, stored, isUsulan) ? 'ragu' : verdict
+  return verdict === 'lain' && mayBeMistyped(said, stored, isWide) ? 'ragu' : verdict
 }
 
 /** Whether a slip in the NIK or name, or a nickname, would explain why a row differs from this person. */
-function mayBeMistyped(said: Ciri, stored: Ciri, isUsulan: boolean): boolean {
+function mayBeMistyped(said: Ciri, stored: Ciri, isWide: boolean): boolean {
   const card = compareNumbers(said.no_kk, stored.no_kk)
   if (compare(said.jenis_kelamin, stored.jenis_kelamin, Object.is) === false) return false
   const [written, own] = [said.nik ?? '', stored.nik ?? '']
   const isOtherNik = compareNumbers(written, own) === false
   const isSlip = isOtherNik && (isOneSlip(written, own) || isSwap(written, own))
   const isFar = !card && said.kode_desa !== stored.kode_desa
-  if (!isSlip && (isFar || (isOtherNik && !card))) return false
+  if (isFar && !(isSlip && isWide)) return false
+  if (isOtherNik && !isSlip && !card) return false
   const { name, birth } = fit(said, stored)
   if (birth === 'other' || birth === 'near') return false
-  const mother = compare(said.nama_ibu_kandung, stored.nama_ibu_kandung, isAlike)
-  if (mother === false) return false
-  // namesakes of one district and day have neighbouring NIKs, and each has her own card
-  if (isFar && !isUsulan && !mother && isWellFormed(said.no_kk ?? '')) return false
+  if (compare(said.nama_ibu_kandung, stored.nama_ibu_kandung, isAlike) === false) return false
   // a twin looks the same, and only an officer can tell
   if (isOtherNik) return name === 'same' || (name === 'spelled' && isSlip)
   const isBornThen = birth === 'same' || listBirthDays(written).includes(stored.lahir ?? '')

@@ -17,6 +17,7 @@ import {
   findOnCard,
   findUnderOtherNik,
   hasOthers,
+  isListForAid,
   type Pair,
   type Search,
 } from './find-candidates.ts'
@@ -157,7 +158,7 @@ async function judgePairs(
     const isByNik = row.read.nik_well_formed && said.nik === stored.nik
     if (takenBy !== row.baris && !isByNik) return []
     if (isOwn && (impor.tujuan === 'usulan' || !isRepeated(said, stored))) return []
-    const weighed = judgePerson(said, stored, impor.tujuan === 'usulan')
+    const weighed = judgePerson(said, stored, isListForAid(impor))
     const verdict = weighed === 'mungkin' && candidate.isAnswered ? 'ragu' : weighed
     const judged = { row, person, verdict, isByNik, isSample: !!candidate.isSample && !candidate.isTaken }
     if (verdict !== 'lain') return [judged]
