@@ -43,6 +43,11 @@ export function findRelatives(headings: readonly string[]): string[] {
   return owners.map((who) => (who === person || (who === 'anak' && !named.includes(who)) ? '' : who))
 }
 
+/** Is this owner of a column outside the family? */
+export function isStranger(who: string): boolean {
+  return who !== '' && !new RegExp(`${KIN}|kepala|responden`).test(who)
+}
+
 /** May this heading stand above names of people? */
 export function isNameHeading(heading: string): boolean {
   return NAME.test(splitHeading(heading).join(' '))
@@ -56,4 +61,9 @@ export function dropOwner(heading: string): string {
 /** Does a column with this meaning describe one person? An address or a card is the family's. */
 export function isPersonal(column: string): boolean {
   return PERSONAL.test(column)
+}
+
+/** Must it be sure whose a column with this meaning is? */
+export function isPrivate(column: string): boolean {
+  return isPersonal(column) || column === 'telepon'
 }

@@ -4,7 +4,7 @@ import type { Question } from '../../../platform/lib/formats/table/table-questio
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { askMeaning, askPlace } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
-import { isPersonal, splitHeading } from '../../../core/table/table-relatives.ts'
+import { isPrivate, splitHeading } from '../../../core/table/table-relatives.ts'
 import { askRival } from '../../../core/table/table-rivals.ts'
 import { ALL_ROWS, askSplits, listRemarks } from '../../../core/table/table-splits.ts'
 import {
@@ -57,7 +57,9 @@ function askRivals(asking: Unread, meanings: readonly Kolom[][]): Question[] {
   return columns.flatMap((column, n) => {
     const isAsked = columns.some(
       ({ sebagai, judul }) =>
-        sebagai !== '' && (meanings[n]?.includes(sebagai) || (sebagai === 'nik' && judul === column.judul)),
+        sebagai !== '' &&
+        (meanings[n]?.includes(sebagai) ||
+          (sebagai === 'nik' && judul.toLowerCase() === column.judul.toLowerCase())),
     )
     const isKnown = named?.columns[n] || column.judul.endsWith(ON_PARENT)
     const question = isAsked || isKnown ? null : askRival(column, columns, givesAid(asking))
@@ -166,7 +168,7 @@ export function findMeanings(
       layout.headings[place - 1] ?? '',
     )
     const isDoubted = isOthers[place] || (followsName && /^(pekerjaan|pendidikan|nik)$/.test(sebagai))
-    return isDoubted && isPersonal(sebagai) && !findLayout(tujuan, layout.headings)?.columns[place]
+    return isDoubted && isPrivate(sebagai) && !findLayout(tujuan, layout.headings)?.columns[place]
       ? [sebagai]
       : []
   }
@@ -175,7 +177,7 @@ export function findMeanings(
   const isWanted = (one: Kolom): boolean =>
     (ADDED_UP.includes(one) || !kolom.includes(one)) &&
     !(PLACES.includes(one) && kolom.includes('kode_desa')) &&
-    !(isOthers[place] && isPersonal(one)) &&
+    !(isOthers[place] && isPrivate(one)) &&
     one !== 'nama_lengkap'
   const filled = words.flatMap(({ text }) => readOptionalCell(text) || [])
   return findLikeness({ judul, filled }, kolomOf(tujuan).filter(isWanted)).map((one) => one.kolom)

@@ -40,6 +40,8 @@ export interface GuessContext extends ColumnContext {
   placeKind?: PlaceKind
   /** For each column, whether it is about somebody else than the row's person. */
   isOthers: readonly boolean[]
+  /** That other person may be no relative. Whoever holds the telephone on record reads the family's aid. */
+  isStrangers: readonly boolean[]
 }
 
 const HEAD_NAME = /^(nama)?(kepala(keluarga|rumahtangga)|krt)$|^namakk$/
@@ -116,6 +118,7 @@ class Taken {
   }
 
   isFree(n: number, one: Kolom): boolean {
+    if (one === 'telepon' && this.context.isStrangers[n]) return false
     return this.clues[n] === '' && !(this.context.isOthers[n] && isPersonal(one))
   }
 

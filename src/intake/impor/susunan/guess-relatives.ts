@@ -62,7 +62,10 @@ function findGroups({ sheets, headings }: Layout): string[] {
     if (!head || !row) continue
     for (const [n, place] of places.entries()) {
       const from = row.cells.findLastIndex((cell, at) => at <= n && cell.trim() !== '')
-      const under = head.headings.slice(from, n + 1).filter(Boolean).map(wordKey)
+      const under = head.headings
+        .slice(from, n + 1)
+        .filter(Boolean)
+        .map(wordKey)
       const end = row.spans?.find(([left]) => left === from)?.[1] ?? Infinity
       const text = row.cells[from]?.trim() ?? ''
       if (n <= end && new Set(under).size === under.length && GROUP.test(text)) groups[place] ||= text

@@ -9,7 +9,7 @@ import {
 } from '../../../core/penduduk/cells/code-tables.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
-import { findRelatives, isPersonal } from '../../../core/table/table-relatives.ts'
+import { findRelatives, isPrivate, isStranger } from '../../../core/table/table-relatives.ts'
 import { isSetAside } from '../../../core/table/table-titles.ts'
 import type { Tujuan } from '../check/check-types.ts'
 import { spellOutBirth, splitBirth } from '../read/values/birth-cell.ts'
@@ -137,16 +137,22 @@ function samplePeople(lists: Layout['sheets'], width: number) {
 function guessOwnColumns(
   layout: Layout,
   columns: readonly Column[],
-  context: Omit<GuessContext, 'isOthers'>,
+  context: Omit<GuessContext, 'isOthers' | 'isStrangers'>,
 ): { guessed: ReturnType<typeof guessColumns>; isOthers: boolean[] } {
   // in a list of families the head is the person
   const hasMembers = layout.names.includes('hubungan_keluarga')
-  const headed = findRelatives(layout.headings).map((who) => who !== '' && (hasMembers || who !== 'kepala'))
-  const first = guessColumns(layout, columns, { ...context, isOthers: headed })
+  const owners = findRelatives(layout.headings)
+  const headed = owners.map((who) => who !== '' && (hasMembers || who !== 'kepala'))
+  const first = guessColumns(layout, columns, {
+    ...context,
+    isOthers: headed,
+    isStrangers: owners.map(isStranger),
+  })
   const whose = guessRelatives(layout, columns, first.kolom, context)
   const isOthers = headed.map((is, n) => is || whose[n] === 'other')
+  const isStrangers = owners.map((who, n) => (who === '' ? whose[n] === 'other' : isStranger(who)))
   // an office's layout goes by headings, and two people have the same
-  const shared = layout.names.filter((one, n) => whose[n] === 'other' && isPersonal(one))
+  const shared = layout.names.filter((one, n) => whose[n] === 'other' && isPrivate(one))
   let { named = null } = context
   if (named?.layout.id === OFFICE_LAYOUT)
     named = {
@@ -154,8 +160,10 @@ function guessOwnColumns(
       columns: named.columns.map((one, n) => (shared.includes(layout.names[n] ?? '') ? null : one)),
     }
   return {
-    guessed: whose.includes('other') ? guessColumns(layout, columns, { ...context, named, isOthers }) : first,
-    isOthers: headed.map((is, n) => is || (whose[n] !== 'own' && isPersonal(first.kolom[n] ?? ''))),
+    guessed: whose.includes('other')
+      ? guessColumns(layout, columns, { ...context, named, isOthers, isStrangers })
+      : first,
+    isOthers: headed.map((is, n) => is || (whose[n] !== 'own' && isPrivate(first.kolom[n] ?? ''))),
   }
 }
 

@@ -352,6 +352,8 @@ function listBeside(groups: string, head: string) {
       nik: '3204050101600001',
       pekerjaan: 'PNS',
       disabilitas: 'Tuna netra',
+      'no hp': '081200000001',
+      'no hp pendata': '081200000002',
     }
     return head.split(';').map((judul) => own[judul] ?? other[judul.toLowerCase()] ?? 'Tohir')
   })
@@ -361,6 +363,8 @@ function listBeside(groups: string, head: string) {
 for (const [groups, head] of [
   ['Data Warga;;Penanggung Jawab', 'NIK;Nama;nama;pekerjaan;disabilitas'],
   [';;Penjamin', 'NIK;Nama;pekerjaan;nama'],
+  [';;Penjamin', 'NIK;Nama;nama;no hp'],
+  ['', 'NIK;Nama;no hp pendata'],
   [';;Ayah', 'NIK;Nama;pekerjaan'],
   ['Pengampu;;Warga', 'nama;pekerjaan;Nama;NIK'],
   ['Wali', 'nama;nik;pekerjaan;Nama;NIK'],
@@ -376,7 +380,7 @@ for (const [groups, head] of [
       const { text } = await send('register', file, { jawaban: { ...VILLAGE, nik_lain: 'lewati' } })
       const [one] = await storedOf(people)
       assert.deepEqual(
-        [one?.nama_lengkap, Boolean(one?.pekerjaan), one?.disabilitas ?? null],
+        [one?.nama_lengkap, Boolean(one?.pekerjaan), one?.disabilitas ?? one?.telepon ?? null],
         [people[0]?.nama_lengkap, head.includes('Pekerjaan'), null],
         text,
       )
