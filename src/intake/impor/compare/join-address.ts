@@ -14,11 +14,16 @@ export function joinAddress(stored: string, said: string): string | null {
   return [text, ...lacking.map((part) => `${part.toUpperCase()} ${other[part]}`)].join(' ')
 }
 
-/** Whether a text has each word of another, as often. */
+/** Whether a text has each word of another, as often, and its numbers in the same order. */
 function covers(text: string, other: string): boolean {
   const [has, needed] = [listWords(text), listWords(other)]
   const count = (words: readonly string[], word: string): number => words.filter((one) => one === word).length
-  return has.join('') === needed.join('') || needed.every((word) => count(needed, word) <= count(has, word))
+  let next = 0
+  const isInOrder = needed.filter(Number).every((number) => (next = has.indexOf(number, next) + 1) > 0)
+  return (
+    has.join('') === needed.join('') ||
+    (isInOrder && needed.every((word) => count(needed, word) <= count(has, word)))
+  )
 }
 
 function listWords(text: string): string[] {

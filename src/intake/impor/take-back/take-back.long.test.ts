@@ -297,6 +297,9 @@ test('what a row adds to an address is stored, shown, and leaves with the file',
   assert.equal(await kindsOf(later), 'alamat', 'an officer wrote this address')
   await applyWork(later)
   assert.equal((await factsOf(row)).alamat, 'Gang Mawar 2 RT 1 RW 2')
+  await applyWork(await store([{ ...row, alamat: 'Gang Mawar 2 No 3' }]))
+  assert.equal(await kindsOf(await store([{ ...row, alamat: 'Gang Mawar 3 No 2' }])), 'alamat')
+  assert.equal(await kindsOf(await store([{ ...row, alamat: 'Gg. Mawar 2/3' }])), '')
 })
 
 test('a fuller or other mother, birthplace or dwelling is work, and another spelling is not', async () => {
