@@ -236,7 +236,7 @@ for (const isSealed of [false, true])
       const known = await createFamily(regency, nama, DESA_LAIN, {
         head: { nik, jenis_kelamin: 'P', tanggal_lahir },
       })
-      if (isSealed) await sealMember(regency, known)
+      if (isSealed) await sealMember(regency, { ...known, perkara_id: '' })
       const twin = await importRow(...write(nama, nik, tanggal_lahir))
       assert.deepEqual(await tryFreeze(twin), ['layak'])
       const decree = (owner: 'budi' | 'rina'): Promise<unknown> =>

@@ -18,10 +18,7 @@ export async function createVisitedFamily<const N extends readonly string[]>(
   return members as { [K in keyof N]: Member }
 }
 
-export async function sealMember(
-  regency: Regency,
-  { individu_id }: Pick<Member, 'individu_id'>,
-): Promise<void> {
+export async function sealMember(regency: Regency, { individu_id }: Member): Promise<void> {
   await act(regency, 'budi', (a) =>
     sealIndividu(a, { individu_id, sumber: 'petugas', tanggal_sumber: '2026-11-10' }),
   )

@@ -25,6 +25,7 @@ import {
 } from '../../../../test/support/regency.ts'
 import { moveAway } from '../../../../test/support/twin/people.ts'
 import { csvLine } from '../../../platform/lib/formats/csv/csv-write.ts'
+import { ALIKE_WORK } from '../../../benefits/anggaran/twice-work.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { SECOND_HOLDER_JOB } from '../../../core/penduduk/search/second-holder.ts'
 import { pairSecondHolders } from '../../../records/ganda/pair-second-holders.ts'
@@ -464,7 +465,8 @@ test('sender and head read the same about whose aid changes, for known and new p
 
 test('a row without the right NIK of a sealed child reaches the verifiers as a pair, and her namesake does not', async () => {
   const row = person(2, 'Terlindung', { kode_desa: villages.pop() ?? '', no_kk: newCard() })
-  await store([row])
+  await store([{ ...row, pbi: 'ya' }])
+  await confirmNotes(regency)
   const [{ individu_id = '' } = {}] = await read(
     'select individu_id from individu where kode_desa = $1',
     row.kode_desa,
@@ -473,7 +475,7 @@ test('a row without the right NIK of a sealed child reaches the verifiers as a p
     sealIndividu(own, { individu_id, sumber: 'petugas', tanggal_sumber: '2026-11-10' }),
   )
   await store([
-    { ...row, nik: mask(row.nik) },
+    { ...row, nik: mask(row.nik), pbi: 'ya' },
     { ...only(row, 'tanggal_lahir'), nama_lengkap: 'Wartini Terlindong' },
     { ...only(row), kode_desa: villages.pop() ?? '', tanggal_lahir: '1961-08-17' },
     { ...row, nik: mistype(row.nik, 12), nama_lengkap: 'Terlindung Wartini' },
@@ -488,6 +490,8 @@ test('a row without the right NIK of a sealed child reaches the verifiers as a p
     paired.map((one) => one.nama_lengkap),
     ['Terlindung Wartini', 'Wartini Terlindong', 'Wartini Terlindung'],
   )
+  const work = await act(regency, 'budi', async (own) => ALIKE_WORK.waiting(own, 'owner'))
+  assert.equal([work].flat().length, 1, 'only one of them has aid as she does')
 })
 
 const mistype = (number = '', at = 15): string =>

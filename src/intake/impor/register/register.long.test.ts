@@ -335,9 +335,9 @@ test('a row that is left out is counted and listed once, by its reason, and is n
     const row = await readText(`${at}/baris/4`, nama)
     assert.match(row, /NIK 16 angka/)
     assert.doesNotMatch(row, /tetap disimpan/)
-    const { body: file } = await get(`${at}/hasil.csv`, nama)
-    assert.match(file, /NIK 16 angka/)
-    assert.doesNotMatch(file, /tetap disimpan/)
+    const { body: result } = await get(`${at}/hasil.csv`, nama)
+    assert.match(result, /NIK 16 angka/)
+    assert.doesNotMatch(result, /tetap disimpan/)
   }
   const { at, impor_id } = await send([`,3201010503610017,Darmo Suwito,,L,-,,${DESA},,,,,`])
   await approve(impor_id)
