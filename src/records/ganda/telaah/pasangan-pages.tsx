@@ -1,3 +1,4 @@
+import { sumBy } from '../../../platform/lib/sum.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
@@ -233,6 +234,7 @@ function BobotSection({ terbuka, model }: PasanganProps) {
         />
       </section>
       <p class="govuk-body">
+        {`Nilai awal dan kemungkinan serumah atau sedaerah ikut dijumlahkan: ${sayBits(bits - sumBy(fields, (one) => one.bits))}. `}
         {`Di daftar, bobotnya ${sayBits(pasangan.bobot)} menurut model ${pasangan.model}. Batasnya ${sayBits(model.ambang)}.`}
       </p>
     </>
