@@ -118,7 +118,7 @@ export const CATALOGUE: Readonly<Record<Kode, CatalogueError>> = {
   TANPA_NIK: {
     kolom: 'nik',
     expected: 'NIK, bila orang ini sudah punya.',
-    tindakan: `Orang ini diberi nomor sementara dan tetap diproses. Bantu warga mengurus NIK di Dukcapil.`,
+    tindakan: `Orang yang belum tercatat diberi nomor sementara dan tetap diproses. Bantu warga mengurus NIK di Dukcapil.`,
   },
   NIK_BEDA_TANGGAL: {
     kolom: 'tanggal_lahir',
