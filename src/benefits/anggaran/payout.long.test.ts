@@ -505,10 +505,10 @@ test("a sealed woman whom her village lists again is the verifiers' work, and is
   const hiding = { ...sealing, peristiwa_id: randomUUID(), individu_id: own.individu_id }
   await act(regency, 'budi', (a) => sealIndividu.call(a, hiding))
   const pasangan_id = await createPasangan(regency, own.individu_id, again.individu_id)
-  assert.match(await readPage('budi', ''), /Bandingkan dua penerima/)
-  assert.doesNotMatch(await readPage('rina', ''), /Bandingkan dua penerima/)
+  assert.match(await readPage('budi', ''), /supaya bantuan tidak ganda/)
+  assert.doesNotMatch(await readPage('rina', ''), /supaya bantuan tidak ganda/)
   await mergePasangan(regency, pasangan_id)
-  assert.doesNotMatch(await readPage('budi', ''), /Bandingkan dua penerima/)
+  assert.doesNotMatch(await readPage('budi', ''), /supaya bantuan tidak ganda/)
   assert.match(await print('hendra', program, '?daftar=dilindungi'), /1 bantuan/)
   assert.match(await read('hendra', program, 'tunai?daftar=dilindungi'), /Ditahan: tercantum dua kali/)
 })

@@ -2,7 +2,6 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { findLocalAid } from '../../core/kepesertaan/local-aid.ts'
-import { findReceives } from '../../core/kepesertaan/receives.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { ownKabkota } from '../../core/perkara/approval/usul-store.ts'
 import { defineWork, dueAfter, type Work, type WorkItem } from '../../core/work/work.ts'
@@ -39,30 +38,16 @@ function isToJudge(act: Act): RawBuilder<unknown> {
       and t.${here} and t.putusan = 'sama' and t.petugas_id = ${act.actor.petugas_id})`
 }
 
-/** A file gives aid to a record that may be a sealed recipient's. Its sender would notice if that were held. */
-async function findRecordedTwice(act: Act): Promise<Alike[]> {
-  const kode_kabkota = ownKabkota(act)
-  const { rows } = await sql<Alike & { individu_id: string; keluarga_id: string }>`
-    select p.pasangan_id, p.created_at as sejak, a.individu_id, a.keluarga_id from pasangan_ragu r
+/** These hold any aid for their new record. */
+async function findDoubted(act: Act): Promise<Alike[]> {
+  const { rows } = await sql<Alike>`
+    select p.pasangan_id, p.created_at as sejak from pasangan_ragu r
     join pasangan p on p.individu_id = least(r.ditahan_id, r.dikenal_id)
       and p.individu_id_lain = greatest(r.ditahan_id, r.dikenal_id) and p.kode_kabkota = r.kode_kabkota
     join individu i on i.individu_id in (r.ditahan_id, r.dikenal_id) and i.kode_kabkota = r.kode_kabkota
-    join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
-    where r.tersembunyi and ${isToJudge(act)} and num_nonnulls(i.digabung_ke, i.batal_id, i.dihapus_pada) = 0`.execute(
-    act.tx,
-  )
-  if (rows.length === 0) return []
-  const receives = await findReceives(act, {
-    kode_kabkota,
-    individuIds: rows.map((one) => one.individu_id),
-    keluargaIds: rows.map((one) => one.keluarga_id),
-    assumed: 'waiting',
-  })
-  const aided = new Set(
-    receives.filter(({ status }) => status === 'ikut').map((one) => one.individu_id ?? one.keluarga_id),
-  )
-  const recipients = rows.filter((one) => aided.has(one.individu_id) || aided.has(one.keluarga_id))
-  return [...Map.groupBy(recipients, (one) => one.pasangan_id).values()].flatMap((both) => both.slice(1))
+    where ${isToJudge(act)} and num_nonnulls(i.digabung_ke, i.batal_id, i.dihapus_pada) = 0
+    group by 1, 2, r.ditahan_id having count(*) = 2`.execute(act.tx)
+  return rows
 }
 
 /** This year's decrees name both records of an open pair. A village's decree can't be refused for a record that it does not see. */
@@ -83,9 +68,7 @@ async function findAlike(act: Act): Promise<WorkItem[]> {
       from pasangan p, ${namedSince('p.individu_id')} a, ${namedSince('p.individu_id_lain')} b
       where ${isToJudge(act)}`.execute(act.tx),
   )
-  const pairs = new Map(
-    [...rows, ...(await findRecordedTwice(act))].map((one) => [one.pasangan_id, one.sejak]),
-  )
+  const pairs = new Map([...rows, ...(await findDoubted(act))].map((one) => [one.pasangan_id, one.sejak]))
   return [...pairs].map(([pasangan_id, sejak]) => ({
     due: dueAfter(sejak, DAYS_TO_SETTLE),
     href: `/petugas/telaah/${pasangan_id}`,

@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { type Doubt, pairDoubted } from '../../core/penduduk/search/second-holder.ts'
 
 /**
- * Those of these records that a decree can't name yet: a file has made them, and nobody has said whether they are somebody
+ * Those of these records that a decree can't name yet: they are in doubt, and nobody has said whether they are somebody
  * who was known. A village is not refused for somebody whom it can't see, or it could search for her that way.
  */
 export async function findHeldRecords(

@@ -7,7 +7,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { anomaliOf, enqueueKlaim } from '../../intake/usulan/record-nik-elsewhere.ts'
 import type { GandaDeps } from './find-ganda.ts'
 import { putPasangan } from './pasangan-store.ts'
-import { pairOf, weighPasangan } from './weigh-pasangan.ts'
+import { type Both, pairOf, weighPasangan } from './weigh-pasangan.ts'
 
 const Holders = Type.Object({ individu: Type.String({ minLength: 36 }) })
 const Hidden = Type.Object({
@@ -36,17 +36,16 @@ export async function pairSecondHolders(deps: GandaDeps, sistem: Actor, isi: unk
     return runAct(deps, { ...sistem, kabkota: isi.kode_kabkota }, (act) => weighDoubted(act, deps, isi))
   if (Value.Check(Hidden, isi)) {
     const { individu: individu_id, dilindungi: pemilik_id, kode_kabkota } = isi
-    const pair = pairOf('ganda', { individu_id, pemilik_id, kode_kabkota })
-    return runAct(deps, { ...sistem, kabkota: kode_kabkota }, async (act) =>
-      putPasangan(act, await weighPasangan(act, deps.openModel(), [pair])),
+    return runAct(deps, { ...sistem, kabkota: kode_kabkota }, (act) =>
+      pairHidden(act, deps, 'ganda', [{ individu_id, pemilik_id, kode_kabkota }]),
     )
   }
   const ids = Value.Parse(Holders, isi).individu.split(',')
   const holders = await runAct(deps, sistem, (act) => findOwners(act, ids))
   for (const [kabkota, own] of Map.groupBy(holders, ({ kode_kabkota }) => kode_kabkota))
     await runAct(deps, { ...sistem, kabkota }, async (act) => {
-      const near = own.filter((one) => one.kode_kabkota_pemilik === kabkota).map((one) => pairOf('nik', one))
-      if (near.length > 0) await putPasangan(act, await weighPasangan(act, deps.openModel(), near))
+      const near = own.filter((one) => one.kode_kabkota_pemilik === kabkota)
+      await pairHidden(act, deps, 'nik', near)
       await markCases(act, kabkota, own)
       const back = own.filter(({ hasMoved }) => hasMoved)
       await enqueueKlaim(
@@ -54,6 +53,25 @@ export async function pairSecondHolders(deps: GandaDeps, sistem: Actor, isi: unk
         back.map(({ individu_id }) => individu_id),
       )
     })
+}
+
+/** The new record's aid waits too, or an open list would name her. */
+async function pairHidden(
+  act: Act,
+  deps: GandaDeps,
+  asal: Both['asal'],
+  holders: readonly Pick<Holder, 'individu_id' | 'pemilik_id' | 'kode_kabkota'>[],
+): Promise<void> {
+  if (holders.length === 0) return
+  const doubts = holders.map(({ individu_id: ditahan_id, pemilik_id: dikenal_id, kode_kabkota }) => ({
+    ditahan_id,
+    dikenal_id,
+    kode_kabkota,
+    tersembunyi: true,
+  }))
+  await insertRows(act.tx, 'pasangan_ragu', doubts, sql`do nothing`)
+  const pairs = holders.map((one) => pairOf(asal, one))
+  await putPasangan(act, await weighPasangan(act, deps.openModel(), pairs))
 }
 
 async function weighDoubted(

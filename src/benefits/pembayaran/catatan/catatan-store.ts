@@ -11,7 +11,7 @@ import { answerDue } from '../../../core/perkara/approval/approval.ts'
 import type { WorkItem } from '../../../core/work/work.ts'
 import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.ts'
 import { PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
-import { unsettledSql } from '../../../intake/impor/compare/unsettled-family.ts'
+import { listUnsettled } from '../../../intake/impor/compare/unsettled.ts'
 
 /** A stored note about aid. */
 export interface Catatan {
@@ -30,16 +30,22 @@ export interface Catatan {
 /** The note `c` shows a difference that lists hold back. A refusal does not end that. */
 const IS_HELD = sql`(c.jenis = 'ubahan' and ${hasOpenChangesSql()})`
 
+/** The fact `b` of the note `c` waits for no verifier. */
+const IS_SETTLED = sql.join(
+  listUnsettled().map(
+    ({ holder, rows }) => sql`not exists (select a.individu_id ${rows} and a.kode_kabkota = b.kode_kabkota
+      and ${sql.ref(`a.${holder}`)} = ${sql.ref(`b.${holder}`)} and c.jenis = 'impor' and b.status = 'ikut')`,
+  ),
+  sql` and `,
+)
+
 /**
  * Notes `c` that nobody has decided. Those of a file that was taken back have no facts left, and wait for nothing. One about an
- * unsettled family comes up once that is settled.
+ * unsettled family or person comes up once that is settled.
  */
 function waitingSql({ tx }: Act, isOpen = isUndecidedSql('c')): RawBuilder<unknown> {
   const hasMatter = sql`c.jenis in ('penerima', 'identitas', 'lama') or (select b.kepesertaan_id from kepesertaan b
-      where b.catatan_id = c.catatan_id and b.kode_kabkota = c.kode_kabkota
-        and not exists (${unsettledSql()} and a.keluarga_id = b.keluarga_id and a.kode_kabkota = b.kode_kabkota
-          and c.jenis = 'impor' and b.status = 'ikut')
-      limit 1) is not null or ${IS_HELD}`
+      where b.catatan_id = c.catatan_id and b.kode_kabkota = c.kode_kabkota and ${IS_SETTLED} limit 1) is not null or ${IS_HELD}`
   return sql`${inRegency(tx, 'c')} and ${isOpen} and ${actStandsSql(hasMatter)}`
 }
 

@@ -13,6 +13,7 @@ import {
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createImporClient, fieldsOf, fileForm } from '../../../../test/support/files/impor.ts'
 import { reportDeath } from '../../../../test/support/records/kematian.ts'
+import { judge, mergePasangan } from '../../../../test/support/records/pasangan.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import {
   act,
@@ -349,7 +350,9 @@ test('a child whose row names one adult joins her by a verifier’s word; one th
 })
 
 test('no page of differences tells of a sealed person, whoever sent the file and whenever she was sealed', async () => {
-  const [, wife] = await settle()
+  // the wives of `settle` share name and birthday, and would be doubted beside her
+  const wife = person(1, 'Hanggara', { kode_desa: villages.pop() ?? '', no_kk: newCard() })
+  await store([{ ...wife, alamat: 'Kp. Babakan' }], { tanggal: '2026-10-01' })
   const earlier = await store([{ ...wife, alamat: 'Jl. Rahasia' }])
   const [{ individu_id = '' } = {}] = await read(
     'select individu_id from impor_beda where impor_id = $1',
@@ -491,8 +494,52 @@ test('a row without the right NIK of a sealed child reaches the verifiers as a p
     ['Terlindung Wartini', 'Wartini Terlindong', 'Wartini Terlindung'],
   )
   const work = await act(regency, 'budi', async (own) => ALIKE_WORK.waiting(own, 'owner'))
-  assert.equal([work].flat().length, 1, 'only one of them has aid as she does')
+  assert.equal([work].flat().length, 3)
+  await confirmNotes(regency)
+  assert.deepEqual(
+    (await exported(row.kode_desa)).filter(({ pbi }) => pbi),
+    [],
+  )
 })
+
+for (const putusan of ['sama', 'beda'] as const)
+  test(`a file’s aid for a second record of a sealed woman is on no open list until the pair is judged: ${putusan}`, async () => {
+    const family = { kode_desa: villages.pop() ?? '', no_kk: newCard() }
+    const row = {
+      ...person(1, putusan === 'sama' ? 'Mengungsi' : 'Berlindung', family),
+      hubungan_keluarga: '1',
+    }
+    await store([row])
+    const [{ individu_id = '' } = {}] = await read(
+      'select individu_id from individu where kode_desa = $1',
+      family.kode_desa,
+    )
+    await act(regency, 'budi', (own) =>
+      sealIndividu(own, { individu_id, sumber: 'petugas', tanggal_sumber: '2026-11-10' }),
+    )
+    const neighbour = person(0, `Tetangga ${putusan}`, { ...family, no_kk: newCard() })
+    await store([
+      { ...row, no_kk: newCard(), pkh: 'ya' },
+      { ...neighbour, pkh: 'ya' },
+    ])
+    await confirmChanges(regency)
+    assert.deepEqual(await aided(family), [neighbour.nama_lengkap])
+    const [{ pasangan_id = '' } = {}] = await read(
+      'select pasangan_id from pasangan where $1 in (individu_id, individu_id_lain)',
+      individu_id,
+    )
+    await (putusan === 'sama'
+      ? mergePasangan(regency, pasangan_id)
+      : judge(regency, 'budi', pasangan_id, putusan))
+    await confirmChanges(regency)
+    assert.equal((await aided(family)).length, putusan === 'sama' ? 1 : 2)
+    const counted = await read(
+      `select b.program from kepesertaan b join catatan_putusan using (catatan_id, kode_kabkota)
+       join keluarga k on k.keluarga_id = b.keluarga_id and k.kode_kabkota = b.kode_kabkota where k.kode_desa = $1 and b.sumber = 'impor'`,
+      family.kode_desa,
+    )
+    assert.equal(counted.length, 2, 'her aid is not lost')
+  })
 
 const mistype = (number = '', at = 15): string =>
   number.slice(0, at) + ((Number(number[at]) + 1) % 10) + number.slice(at + 1)

@@ -2,9 +2,10 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import type { NewKepesertaan } from '../../../core/kepesertaan/kepesertaan-store.ts'
 import { noteKepesertaan } from '../../../core/kepesertaan/note-kepesertaan.ts'
-import { unsettledSql } from '../compare/unsettled-family.ts'
+import { listUnsettled } from '../compare/unsettled.ts'
 import type { Impor } from '../store/impor-store.ts'
 
 /**
@@ -33,17 +34,23 @@ export async function noteAid(act: Act, impor: Impor, facts: readonly NewKepeser
   await insertGuarded(act, 'catatan_putusan', rows)
 }
 
-/** An unsettled family gets a note of its own, so that the others need not wait for it. */
+/** An unsettled family or person gets a note of its own, so that the others need not wait for it. */
 async function splitUnsettled(
   { tx }: Act,
   { impor_id }: Impor,
   facts: readonly NewKepesertaan[],
 ): Promise<NewKepesertaan[][]> {
   if (facts.length === 0) return []
-  const { rows } = await sql<{ keluarga_id: string }>`${unsettledSql(impor_id)} and ${inRegency(tx, 'a')}
-    and a.keluarga_id = any (${facts.flatMap(({ keluarga_id }) => keluarga_id ?? [])}::uuid[])`.execute(tx)
-  const unsettled = new Set<string | null>(rows.map(({ keluarga_id }) => keluarga_id))
-  return [...Map.groupBy(facts, ({ keluarga_id }) => unsettled.has(keluarga_id) && keluarga_id).values()]
+  const queries = listUnsettled(impor_id).map(({ holder, rows }) => {
+    const id = sql.ref(`a.${holder}`)
+    return sql`select ${id} as id ${rows} and ${inRegency(tx, 'a')} and ${id} = any (${facts.flatMap((one) => one[holder] ?? [])}::uuid[])`
+  })
+  const { rows } = await withScope({ tx }, SCOPE.protected, () =>
+    sql<{ id: string | null }>`${sql.join(queries, sql` union all `)}`.execute(tx),
+  )
+  const unsettled = new Set(rows.map(({ id }) => id))
+  const holderOf = (fact: NewKepesertaan): string | null => fact.individu_id ?? fact.keluarga_id
+  return [...Map.groupBy(facts, (fact) => unsettled.has(holderOf(fact)) && holderOf(fact)).values()]
 }
 
 async function findSecond({ tx, actor }: Act, { impor_id }: Impor): Promise<string | undefined> {
