@@ -47,8 +47,10 @@ export function applyMeaning(
 ): void {
   const { cells, remarkAt } = person
   if (meaning === 'biasa' && remarkAt === undefined) return
-  const isConfirmed = susunan.pintu && remarkFate(person, susunan.jawaban) === 'pergi'
-  const isByRow = isConfirmed || (isGone(meaning) && saysCame(cells, headings))
+  const said = susunan.pintu && remarkAt !== undefined && remarkFate(person, susunan.jawaban)
+  // the answer about a row stands over that about its list
+  if (said === 'simpan' && isGone(meaning)) return
+  const isByRow = isGone(meaning) ? saysCame(cells, headings) : said === 'pergi'
   const [name, given] = cellOfMeaning(isByRow ? 'pergi' : meaning, susunan) ?? []
   const at = name ? kolom.indexOf(name) : -1
   const remark =

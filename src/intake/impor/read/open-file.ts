@@ -16,7 +16,7 @@ import {
 import { arrangeColumns, arrangeHead, cellsArranger } from './layout/arrange-cells.ts'
 import { type Layout, layOutPlainly, layOut, type SheetLayout } from './layout/lay-out.ts'
 import { remarkFinder } from './values/gone-remarks.ts'
-import { applyMeaning, familyStep, followsHead, type PersonRecord } from './guard-answers.ts'
+import { applyMeaning, familyStep, followsHead, GUARD, type PersonRecord } from './guard-answers.ts'
 import { isMostlyStruck, findJoinedRows } from './join-parents.ts'
 import { readLabels } from './layout/labels.ts'
 import { isFillerCard, readGoneMark } from './values/mark-words.ts'
@@ -194,7 +194,8 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     const { current: section, place } = sections
     const { cells } = person
     if (pass.isForeign) person.written = { ...person, cells: [...cells] }
-    const decided = decide(cells) ?? ''
+    const byValue = decide(cells) ?? ''
+    const decided = byValue && susunan.jawaban?.[GUARD.row(baris)] === 'simpan' ? '' : byValue
     const remarkAt = isGone(decided) ? -1 : findRemark(cells)
     if (remarkAt >= 0) person.remarkAt = remarkAt
     if (susunan.lembar && !pass.isForeign) readFormatted(person, numbered)

@@ -233,3 +233,17 @@ test('a second number holds a pageâ€™s proposals under any heading but a parentâ
     assert.equal((await desk.send('usulan', fileOf())).kode_keluar, 0, judul)
   }
 })
+
+test('the answer about a row stands over those about its list, its column and its value', async () => {
+  const answers: Record<string, string>[] = [
+    { daftar: 'pindah' },
+    { daftar: 'pergi', 'keterangan.13': 'pergi' },
+    byValue({ pindah: 'pindah' }),
+  ]
+  for (const wider of answers) {
+    const { people, file } = familyWith('Ket', ['pindah', 'pindah', 'pindah'])
+    await desk.send('register', csvOf(tableOf(people)), { tanggal: '2026-10-01' })
+    const { text } = await desk.sendPage('register', file, { jawaban: { ...wider, 'baris.3': 'simpan' } })
+    assert.match(text, /Meninggal atau pergi menurut berkas 2 /)
+  }
+})
