@@ -3,7 +3,7 @@ import type { ChosenColumn, SeenColumn, Word } from '../../platform/lib/formats/
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import type { RowFate } from '../../platform/lib/formats/table/table-account.ts'
 import { say } from '../../platform/lib/language.ts'
-import { oncePerCell } from '../../platform/lib/formats/table/cell-values.ts'
+import { findMonth, oncePerCell } from '../../platform/lib/formats/table/cell-values.ts'
 import { looseKey, readCell, readOptionalCell } from '../penduduk/cells/cell.ts'
 import { tellColumn, noteSample, quoteWords, sumRows } from './table-choose.ts'
 import { dropOwner, splitHeading } from './table-relatives.ts'
@@ -49,6 +49,10 @@ export const DESCRIBES =
 const ABOUT_LIST =
   /^(hasil|status|ket|keterangan|catatan|keputusan|kesimpulan|verifikasi|validasi|verval|musdes|muskel|musyawarah|desa|akhir|usulan|syarat|kriteria|apakah|atau|ya?|t|tidak|t?ms|t?l|ditolak)$/
 const REMARKS = /^(ket|keterangan|catatan|notes?|remarks?)$/
+/** A remark on all rows with only such words names the list, or agrees with it. */
+const USUAL = new RegExp(
+  `^(${FIT}|syarat|ms|ya|ok|valid|aktif|hidup|miskin|baru|usulan|diterima|penerima|kpm|pkh|bpnt|sembako|blt|dd|desa|bst|pbi|pip|tahap|tahun|bulan|[ivx]*)$`,
+)
 const WORD = /\p{L}{5}|\p{L} \p{L}/u
 const PHRASE = /\p{L} \p{Ll}+,? \p{Ll}/u
 
@@ -176,12 +180,13 @@ function listValues({ words, rows, filled }: SeenColumn): readonly Word[] {
 }
 
 /**
- * What a column says about some rows and not about others. Its heading shows that these are remarks; or, unless the door knows the
+ * What a column says about its rows. Its heading shows that these are remarks; or, unless the door knows the
  * column, that they are phrases or stand in only some rows.
  */
 export function listRemarks(column: SeenColumn, isExplained: boolean): string[] {
   const heading = splitHeading(column.judul)
-  if (listValues(column).length < 2 || DESCRIBES.test(heading.join(' '))) return []
+  const isIdle = listValues(column).length < 2 && column.words.every(isUsual)
+  if (isIdle || DESCRIBES.test(heading.join(' '))) return []
   const texts = column.words.filter(({ text }) => /\p{L}{2}/u.test(readOptionalCell(text)))
   const least = sumRows(texts) < column.rows ? WORD : PHRASE
   const isFreeText = !heading.includes('nama') && texts.some(({ text }) => least.test(text))
@@ -190,6 +195,11 @@ export function listRemarks(column: SeenColumn, isExplained: boolean): string[] 
     ? isHeaded && isAboutList({ ...column, judul: dropOwner(column.judul) })
     : isHeaded || isAboutList(column) || isFreeText
   return isRemark ? texts.map(({ text }) => text) : []
+}
+
+function isUsual({ text }: Word): boolean {
+  const words = text.toLowerCase().split(/\P{L}+/u)
+  return words.every((word) => USUAL.test(word) || findMonth(word) > 0)
 }
 
 function isAboutList({ judul }: SeenColumn): boolean {

@@ -247,3 +247,17 @@ test('the answer about a row stands over those about its list, its column and it
     assert.match(text, /Meninggal atau pergi menurut berkas 2 /)
   }
 })
+
+test('a remark on all rows holds a list that gives aid, unless it only names the list', async () => {
+  for (const [judul, cell, open] of [
+    ['Ket', 'sudah cerai, KK belum dipecah', ['saring.13']],
+    ['Catatan', 'mundur', ['saring.13']],
+    ['Info', 'sudah jadi pegawai negeri', ['saring.13']],
+    ['Ket', 'PKH tahap II Mei 2026', []],
+    ['Kegiatan', 'Program Keluarga Harapan', []],
+    ['Tahun', '2026', []],
+  ] as const) {
+    const { file } = familyWith(judul, [cell, cell, cell])
+    assert.deepEqual((await desk.sendPage('register', file, { jawaban: { daftar: 'pkh' } })).open, open, cell)
+  }
+})
