@@ -30,6 +30,8 @@ export interface Doubts {
   remarks: readonly { baris: number; at: number; quote?: { nama: string; kata: string } }[]
   /** All such rows, by their column. */
   remarked: readonly { at: number; jumlah: number }[]
+  /** Some of them only carry a footnote's mark. */
+  hasFootnotes?: boolean
   /** Spouses and children who would each be a family. `underHead`: those of them who stand below a head; `of`: all spouses and children. */
   alone: Rows & { underHead: number; of: number }
   /** Husbands in a family that has another, or a man for its head. `families`: about how many have a spouse. */
@@ -72,6 +74,7 @@ export class Guard {
   /** After `end`: the spouses and children without a family whose card is empty, in a file that has heads. A faulty one has its own finding. */
   scattered: ReadonlySet<number> = new Set()
   #firstHead = Number.POSITIVE_INFINITY
+  #hasFootnotes = false
   #heads = 0
   #spouses = 0
   #children = 0
@@ -87,8 +90,9 @@ export class Guard {
     const { baris, cells, remarkAt: at } = record
     if (record.hasFiller) this.#fillers.push(baris)
     if (at === undefined) return remarkFate(record)
+    this.#hasFootnotes ||= record.footnote !== undefined
     this.#remarked.set(at, (this.#remarked.get(at) ?? 0) + 1)
-    const [nama = '', kata = ''] = [read.nama_lengkap, readCell(cells[at] ?? '')].map((text) =>
+    const [nama = '', kata = ''] = [read.nama_lengkap, readCell(record.footnote || cells[at])].map((text) =>
       text.slice(0, LONGEST_QUOTE),
     )
     if (this.#remarks.length < MOST_REMARKS) this.#remarks.push({ baris, at, quote: { nama, kata } })
@@ -119,6 +123,7 @@ export class Guard {
         .toSorted((a, b) => b.jumlah - a.jumlah)
         .slice(0, EXAMPLES),
       remarks: this.#remarks,
+      ...(this.#hasFootnotes && { hasFootnotes: true }),
       remarked: [...this.#remarked].map(([at, jumlah]) => ({ at, jumlah })),
       alone: {
         ...countRows(alone),

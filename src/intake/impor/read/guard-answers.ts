@@ -23,6 +23,8 @@ export const GUARD = {
 /** A person's row. `remarkAt`: the column that says that they are dead or gone. `waits`: their section says so. */
 export type PersonRecord = FileRecord & {
   remarkAt?: number
+  /** What the mark in that column refers to. */
+  footnote?: string
   waits?: boolean
   hasFiller?: boolean
   written?: FileRecord
@@ -54,7 +56,9 @@ export function applyMeaning(
   const [name, given] = cellOfMeaning(isByRow ? 'pergi' : meaning, susunan) ?? []
   const at = name ? kolom.indexOf(name) : -1
   const remark =
-    name === 'status_dasar' ? readGoneCell(cells[remarkAt ?? -1], headings[remarkAt ?? -1]) : null
+    name === 'status_dasar'
+      ? readGoneCell(person.footnote ?? cells[remarkAt ?? -1], headings[remarkAt ?? -1])
+      : null
   const text = remark === 'pergi' ? '' : (remark ?? given ?? '')
   if (at >= 0 && readOptionalCell(cells[at]) === '') {
     while (cells.length < at) cells.push('')

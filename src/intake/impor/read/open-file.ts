@@ -15,11 +15,12 @@ import {
 } from '../../../core/table/table-walk.ts'
 import { arrangeColumns, arrangeHead, cellsArranger } from './layout/arrange-cells.ts'
 import { type Layout, layOutPlainly, layOut, type SheetLayout } from './layout/lay-out.ts'
+import { footnoteFinder } from './values/footnotes.ts'
 import { remarkFinder } from './values/gone-remarks.ts'
 import { applyMeaning, familyStep, followsHead, GUARD, type PersonRecord } from './guard-answers.ts'
 import { isMostlyStruck, findJoinedRows } from './join-parents.ts'
 import { readLabels } from './layout/labels.ts'
-import { isFillerCard, readGoneMark } from './values/mark-words.ts'
+import { isAid, isFillerCard, readGoneMark } from './values/mark-words.ts'
 import { listAnsweredColumns, type Section, Sections } from './layout/sections.ts'
 import { SheetRows, titleOf } from './layout/sheet-rows.ts'
 import { type Susunan, villageOf } from './layout/susunan.ts'
@@ -169,13 +170,18 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
   })
   // a card that is not read is no NIK that was missed
   const names = susunan.kolom.map((name, at) => name || (layout.names[at] === 'no_kk' ? 'no_kk' : ''))
-  return { isRead: true, fateOf, names, take: personTaker(rows, sections, pass) }
+  return { isRead: true, fateOf, names, take: personTaker(one, rows, sections, pass) }
 }
 
-function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
+function personTaker({ sample }: SheetLayout, rows: SheetRows, sections: Sections, pass: Pass) {
   const { layout, susunan, kolom, tally } = pass
   const findRemark = susunan.dijaga ? remarkFinder(layout.headings, kolom, susunan.jawaban) : () => -1
   const decide = rowDecider(susunan.jawaban ?? {}, susunan.kolom)
+  const givesAid = susunan.pintu === 'usulan' || susunan.jenis === 'penerima' || kolom.some(isAid)
+  const findFootnote =
+    susunan.catatan_kaki && (givesAid || isAid(sections.current.subject))
+      ? footnoteFinder(sample)
+      : () => null
   const readWhole = wholeNumberStep(susunan)
   const arrangeFamily = familyStep(kolom, susunan)
   let isCounted = true
@@ -198,6 +204,8 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     const decided = byValue && susunan.jawaban?.[GUARD.row(baris)] === 'simpan' ? '' : byValue
     const remarkAt = isGone(decided) ? -1 : findRemark(cells)
     if (remarkAt >= 0) person.remarkAt = remarkAt
+    const note = remarkAt < 0 && !isGone(decided) && findFootnote(cells)
+    if (note) Object.assign(person, { remarkAt: note.at, footnote: note.text })
     if (susunan.lembar && !pass.isForeign) readFormatted(person, numbered)
     readWhole?.(cells)
     if (isCounted || fate === 'disaring') tally?.seeCells(cells, tally.mostWords)

@@ -48,7 +48,12 @@ export async function proposeSusunan(source: FileSource, input: Proposing): Prom
     const list = [input.kamus, known?.kamus, guess.kamus].includes('dtks') ? 'dtks' : 'siak'
     const { jawaban = {} } = input.said ?? {}
     const dipastikan = kolom ? listConfirmed(known.susunan, input.canAsk) : []
-    const said = { ...input.said, ...(input.said?.lembar && { hanya_arsip: false }), dipastikan }
+    const said = {
+      ...input.said,
+      ...(input.said?.lembar && { hanya_arsip: false }),
+      ...(input.canAsk && { catatan_kaki: true }),
+      dipastikan,
+    }
     const answer = (proposed: Susunan) =>
       applyAnswers(jawaban, { susunan: { ...proposed, ...said }, kamus: list }, layout)
     // dates and cards are judged in the columns that the sender names

@@ -261,3 +261,27 @@ test('a remark on all rows holds a list that gives aid, unless it only names the
     assert.deepEqual((await desk.sendPage('register', file, { jawaban: { daftar: 'pkh' } })).open, open, cell)
   }
 })
+
+test('a row with a footnote’s mark is asked about and waits, in a page’s list for aid', async () => {
+  const listOf = (nama_lengkap: string, note: string) => {
+    const people = inventFamilies(1).flat()
+    const table = tableOf(people.map((one, n) => (n === 2 ? { ...one, nama_lengkap } : one)))
+    return { people, file: csvOf([...table, [], [note]]) }
+  }
+  for (const [nama, note, isAsked] of [
+    ['Slamet *)', '*) meninggal dunia bulan November', true],
+    ['Tarno**', 'Ket: ** sudah mampu', true],
+    ['Darsim 1)', '1) di luar negeri', true],
+    ['Karso *)', '', true],
+    ['Sla***', '*) wajib diisi', false],
+    ['S*a*e*', '* disamarkan', false],
+  ] as const) {
+    const { people, file } = listOf(nama, note)
+    const { preview } = await desk.sendPage('usulan', file)
+    assert.equal(preview.includes('Baris 4: benarkah'), isAsked, nama)
+    if (isAsked) assert.deepEqual(await areStored(people), [true, true, false], nama)
+  }
+  const { people, file } = listOf('Warsito *)', '*) lansia')
+  await desk.send('usulan', file)
+  assert.deepEqual(await areStored(people), [true, true, true])
+})
