@@ -180,7 +180,9 @@ export function watchPeople(
   const [guard, extra] = [new Guard(head, file.susunan.jawaban), readExtraColumns(head)]
   return {
     see(record) {
-      if (isResident(record.cells, extra)) guard.see(record, read(record.cells))
+      // the question stays on the page, or the next form would drop its answer
+      const isConfirmed = remarkFate(record, file.susunan.jawaban) === 'pergi'
+      if (isConfirmed || isResident(record.cells, extra)) guard.see(record, read(record.cells))
     },
     end: () => guard.end(),
   }

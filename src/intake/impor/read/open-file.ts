@@ -17,7 +17,14 @@ import { arrangeColumns, arrangeHead, cellsArranger } from './layout/arrange-cel
 import { type Layout, layOutPlainly, layOut, type SheetLayout } from './layout/lay-out.ts'
 import { footnoteFinder } from './values/footnotes.ts'
 import { remarkFinder } from './values/gone-remarks.ts'
-import { applyMeaning, familyStep, followsHead, GUARD, type PersonRecord } from './guard-answers.ts'
+import {
+  applyMeaning,
+  familyStep,
+  followsHead,
+  GUARD,
+  type PersonRecord,
+  remarkFate,
+} from './guard-answers.ts'
 import { isMostlyStruck, findJoinedRows } from './join-parents.ts'
 import { readLabels } from './layout/labels.ts'
 import { isAid, isFillerCard, readGoneMark } from './values/mark-words.ts'
@@ -218,6 +225,8 @@ function personTaker({ sample }: SheetLayout, rows: SheetRows, sections: Section
     tally?.seePlace('villages', cells[desa] ?? '')
     if (pass.hasSheets) addOrigin(cells, kolom.length, `${section.lembar}, baris ${person.baris}`)
     person.baris = baris
+    const said = !byValue && person.remarkAt !== undefined && remarkFate(person, susunan.jawaban)
+    if (said === (isGone(section.meaning) ? 'simpan' : 'pergi')) section.jumlah -= 1
     applyMeaning(person, isGone(decided) ? decided : section.meaning, pass)
     return person
   }

@@ -245,7 +245,11 @@ test('the answer about a row stands over those about its list, its column and it
     await desk.send('register', csvOf(tableOf(people)), { tanggal: '2026-10-01' })
     const { text } = await desk.sendPage('register', file, { jawaban: { ...wider, 'baris.3': 'simpan' } })
     assert.match(text, /Meninggal atau pergi menurut berkas 2 /)
+    assert.doesNotMatch(text, /3 orang di daftar ini/)
   }
+  const jawaban = { 'baris.2': 'pergi', lihat: 'ya' }
+  const again = await desk.sendPage('register', familyWith('Ket', ['wafat']).file, { jawaban })
+  assert.match(again.text, /Baris 2: benarkah/)
 })
 
 test('a remark on all rows holds a list that gives aid, unless it only names the list', async () => {
@@ -254,11 +258,12 @@ test('a remark on all rows holds a list that gives aid, unless it only names the
     ['Catatan', 'mundur', ['saring.13']],
     ['Info', 'sudah jadi pegawai negeri', ['saring.13']],
     ['Ket', 'PKH tahap II Mei 2026', []],
-    ['Kegiatan', 'Program Keluarga Harapan', []],
+    ['Sumber', 'Dinas Sosial Bandung', []],
     ['Tahun', '2026', []],
   ] as const) {
-    const { file } = familyWith(judul, [cell, cell, cell])
-    assert.deepEqual((await desk.sendPage('register', file, { jawaban: { daftar: 'pkh' } })).open, open, cell)
+    const people = inventFamilies(1).flat().slice(0, 1)
+    const file = csvOf(tableOf(people.map((one) => ({ ...one, [judul]: cell, PKH: 'Ya' }))))
+    assert.deepEqual((await desk.sendPage('register', file)).open, open, cell)
   }
 })
 
@@ -277,7 +282,7 @@ test('a row with a footnote’s mark is asked about and waits, in a page’s lis
     ['S*a*e*', '* disamarkan', false],
   ] as const) {
     const { people, file } = listOf(nama, note)
-    const { preview } = await desk.sendPage('usulan', file)
+    const { preview } = await desk.sendPage('usulan', file, { jawaban: { daftar: 'usulan' } })
     assert.equal(preview.includes('Baris 4: benarkah'), isAsked, nama)
     if (isAsked) assert.deepEqual(await areStored(people), [true, true, false], nama)
   }
