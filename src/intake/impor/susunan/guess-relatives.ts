@@ -43,6 +43,9 @@ export function guessRelatives(
     }
     if (whose === 'own' && n > person && isSecond(n))
       whose = isName(n) && n > Math.max(nik, person + 1) ? 'other' : 'doubted'
+    // a block before the person's ends at their name or NIK
+    if (whose === 'own' && n < person && named[n] && isSecond(n)) whose = 'doubted'
+    if (whose === 'doubted' && n <= person && (n === person || n === nik)) whose = 'own'
     // nothing marks the end of an unmerged group, but the person's NIK shows their own birth
     const isOwnBirth =
       whose !== 'own' &&

@@ -392,3 +392,9 @@ test('a page asks whose the columns behind anybody else’s name are', async () 
   const { open } = await desk.sendPage('register', file, { jawaban: VILLAGE })
   assert.deepEqual(open.toSorted(), ['kolom.4', 'kolom.5'])
 })
+
+test('a page asks about a job between the husband’s name and the person’s', async () => {
+  const { file } = listBeside('', 'nama suami;alamat;pekerjaan;Nama;NIK')
+  const { open } = await desk.sendPage('register', file, { jawaban: VILLAGE })
+  assert.deepEqual(open, ['kolom.2'])
+})
