@@ -317,7 +317,7 @@ test('of a list with the month first, only who is insured until December is reco
 
 test('an act’s page asks about a column that divides its list, and shows the rows that it leaves out', async () => {
   const page = await sendMembers(csv(['NIK', 'Cek'], [DASIM, 'ok'], [SARWO, 'ragu'], [WARSIM, 'ok']))
-  assert.match(page.words, /Jawab dulu.*Kolom "Cek" membagi daftar ini.* ok \(2×\) · ragu/)
+  assert.match(page.words, /Jawab dulu.*Kolom "Cek" mungkin menentukan.* ok \(2×\) · ragu/)
   const chosen = await page.answer({ 'saring.1': `tanpa.${hashWord('ragu')}` })
   assert.ok(chosen.words.includes(`3 Menurut isi kolom ${SARWO} · ragu NIK yang dibaca: 2 dari 3`))
   assert.match(chosen.words, /4 baris: 2 baris data/)

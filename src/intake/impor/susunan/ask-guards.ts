@@ -133,7 +133,8 @@ const REMARK_CHOICES = [
   {
     nilai: 'tunggu',
     label: 'Belum tahu',
-    akibat: 'Belum disimpan; bisa diputuskan nanti di halaman impor ini.',
+    akibat:
+      'Belum disimpan; bisa diputuskan nanti di halaman impor ini. Dalam daftar orang yang meninggal atau pindah, barisnya mengikuti daftar.',
   },
   { nilai: 'pergi', label: 'Benar, meninggal atau pindah', akibat: 'Tidak disimpan.' },
   { nilai: 'simpan', label: 'Masih hidup dan tinggal di sini', akibat: 'Disimpan seperti yang lain.' },

@@ -211,7 +211,7 @@ test('the sender says which of two NIKs gets the aid, and the name follows it', 
     ],
   ])
   const { open, text } = await desk.sendPage('register', file, { jawaban: { daftar: 'pkh' } })
-  assert.deepEqual(open, ['saring.2'])
+  assert.deepEqual(open.toSorted(), ['kolom.5', 'saring.2'])
   assert.match(text, /NIK Pengganti, Nama Pengganti Tidak dibaca: NIK, Nama, Tanggal Lahir/)
   const jawaban = { daftar: 'pkh', 'saring.2': 'ganti.0.1.5.2-nik.3-nama_lengkap' }
   await desk.sendPage('register', file, { jawaban })
