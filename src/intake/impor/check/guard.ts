@@ -92,8 +92,8 @@ export class Guard {
     if (at === undefined) return remarkFate(record)
     this.#hasFootnotes ||= record.footnote !== undefined
     this.#remarked.set(at, (this.#remarked.get(at) ?? 0) + 1)
-    const [nama = '', kata = ''] = [read.nama_lengkap, readCell(record.footnote || cells[at])].map((text) =>
-      text.slice(0, LONGEST_QUOTE),
+    const [nama = '', kata = ''] = [read.nama_lengkap, readCell(record.footnote || (cells[at] ?? ''))].map(
+      (text) => text.slice(0, LONGEST_QUOTE),
     )
     if (this.#remarks.length < MOST_REMARKS) this.#remarks.push({ baris, at, quote: { nama, kata } })
     return remarkFate(record, this.#answers)
