@@ -336,7 +336,7 @@ test('a row that is left out is counted and listed once, by its reason, and is n
     assert.match(row, /NIK 16 angka/)
     assert.doesNotMatch(row, /tetap disimpan/)
     const { body: result } = await get(`${at}/hasil.csv`, nama)
-    assert.match(result, /NIK 16 angka/)
+    assert.match(result, /nik: 16 angka/)
     assert.doesNotMatch(result, /tetap disimpan/)
   }
   const { at, impor_id } = await send([`,3201010503610017,Darmo Suwito,,L,-,,${DESA},,,,,`])
