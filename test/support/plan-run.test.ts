@@ -54,6 +54,17 @@ test('the shards of a run have each of its files once', () => {
   assert.throws(() => plan(machine, '--shard=0/3'), /no shard 0 of 3/)
 })
 
+test('the two parts have each long file once, and guards, flows and upgrades are in the first', () => {
+  const { machine } = machineWith({ chromium: '' })
+  const [first = [], second = []] = [1, 2].map((part) => plan(machine, '--long', `--part=${part}`).files)
+  assert.deepEqual([...first, ...second].toSorted(), plan(machine, '--long').files.toSorted())
+  assert.ok(second.length > 0)
+  assert.deepEqual(
+    second.filter((file) => /^(src|test\/(guards|threats|flow|upgrade))/.test(file)),
+    [],
+  )
+})
+
 test('two pages meet every language, every width and every combination of them; with --full each page does', () => {
   const list = (page: number, isFull: boolean) =>
     listPairwise(page, ['en', 'jv', 'su'], [320, 640], isFull).join(' ')

@@ -40,6 +40,10 @@ export const LONGEST: readonly string[] = [
   'src/main/server/server.long.test.ts',
 ]
 
+/** Growth, packaging, and the browser's tests but for the tour and an office's month. A slow machine's CI has no time for them. */
+const SECOND_PART = /^(bench\/|test\/(package|launcher)\.|test\/browser\/(?!tour\.|alone-month\.))/
+const FLAGS: readonly string[] = ['--long', '--full', '--part=1', '--part=2']
+
 export function isLong(file: string): boolean {
   return /\.long\.test\.tsx?$/.test(file)
 }
@@ -50,15 +54,16 @@ export function needsBrowser(file: string): boolean {
 
 /** What runs for these arguments: the named files, else the long ones for `--long`, else all the others. */
 export function planRun(args: readonly string[], machine: Machine, say: (line: string) => void): RunPlan {
-  const named = args.filter((arg) => !['--long', '--full'].includes(arg) && !SHARD.test(arg))
+  const named = args.filter((arg) => !FLAGS.includes(arg) && !SHARD.test(arg))
   const wanted =
     named.length > 0
       ? named.flatMap(findFiles)
       : findFiles('{src,test,bench}/**/*.test.{ts,tsx}').filter(
           (file) => isLong(file) === args.includes('--long'),
         )
+  const inPart = wanted.filter((file) => !args.includes(SECOND_PART.test(file) ? '--part=1' : '--part=2'))
   const files = takeShard(
-    [...new Set(wanted)].toSorted((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)),
+    [...new Set(inPart)].toSorted((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)),
     args,
   )
   const inBrowser = files.filter(needsBrowser)
