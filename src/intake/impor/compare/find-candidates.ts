@@ -177,11 +177,12 @@ export const findElsewhere: Search = async (act, list, impor) => {
     and (length(nama_norm) <= ${SHORT_NAME} or ${key} || left(nama_norm, 3) || '-' = any (${ends}::text[])
       or ${key} || '-' || right(nama_norm, 3) = any (${ends}::text[]))`
   const found = await select(act, impor, key, where)
-  return pairOnce(rows, (row) =>
-    keysOf(row)
+  return pairOnce(rows, (row) => {
+    const norm = normOf(row)
+    return keysOf(row)
       .flatMap((day) => found.get(day) ?? [])
-      .filter(({ nama_norm }) => nama_norm === normOf(row) || isOneApart(normOf(row), nama_norm)),
-  )
+      .filter(({ nama_norm }) => nama_norm === norm || isOneApart(norm, nama_norm))
+  })
 }
 
 /** The days on which a row's person may be born, by its date or by its NIK. */
