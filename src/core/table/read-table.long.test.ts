@@ -206,6 +206,30 @@ async function askPage(wanted: Columns, lines: readonly string[]): Promise<strin
   return chooseReading(survey, wanted, { saring: 'tanya' }).questions.map(({ parameter }) => parameter)
 }
 
+test('a page asks about each footnote, and a program’s row is left out only if it plainly gets nothing', async () => {
+  const table = {
+    field: 'tabel',
+    columns: ['nik', 'nama'],
+    grants: true,
+    missing: 'galat.required',
+    check() {},
+  }
+  for (const [mark, note, count] of [
+    ['*)', '*) meninggal dunia bulan Mei', 0],
+    ['**', 'Ket: ** belum diambil', 0],
+    ['**)', '*) lansia **) pindah', 0],
+    ['*)', '*) suami meninggal', 1],
+    ['*)', '*) pindah faskes', 1],
+    ['*)', '', 1],
+  ] as const) {
+    const lines = ['nik,nama', `${NIK},Siti ${mark}`, ...Array(1_000).fill(`${NIK},Uja***`), note]
+    const { rows, account } = await readTable(lines.join('\n'), table)
+    assert.equal(rows.length, 1_000 + count, note)
+    assert.match(account.notes.join(), /^Baris 2 .*catatan kaki/)
+    assert.match((await askPage(table, lines)).join(), /^saring\.kaki[.\w]*$/)
+  }
+})
+
 test('a page asks about every column that divides the list, and about a refusal far down', async () => {
   const rows = ['ya', 'ya', 'bukan'].map((word) => NIK + `,${word}`.repeat(6))
   assert.equal((await askPage({ columns: ['nik'] }, ['nik,a,b,c,d,e,f', ...rows])).length, 6)

@@ -99,6 +99,14 @@ export function isVerdict<C extends string>({ verdict }: Columns<C>, column: C):
   return verdict !== undefined && [...verdict.columns, ...verdict.others].includes(column)
 }
 
+export function listsPeople({ columns }: Columns): boolean {
+  return columns.includes('nik') || columns.includes('no_kk')
+}
+
+export function isAboutAid({ grants = false, verdict }: Columns): boolean {
+  return grants || verdict !== undefined
+}
+
 /** The needed columns that are not among these. */
 export function findLacking<C extends string>(wanted: Columns<C>, names: readonly (C | '')[]): C[] {
   return wanted.columns.filter((column) =>

@@ -29,6 +29,8 @@ export interface FoundRow<C extends string> extends RowPlace {
   cells: Record<C, string>
   record: FileRecord
   head: Head<C>
+  /** The parameter of the question about its footnote; '' without one. */
+  footnote: string
   /** Has its sheet this column, or has the sender given it for all rows? */
   has(this: void, column: C): boolean
   faults: [column: C, galat: FieldFault][]
@@ -68,21 +70,37 @@ export function fateJudge<C extends string>(
   const isOut = (column: C | '' = '', cell = ''): boolean =>
     readOptionalCell(cell) !== '' && (wanted.isOut?.(column, readWord(column, readCell(cell))) ?? false)
   const areAllOut = listColumns(wanted).some((column) => isOut(column, forAll[column]))
+  const isRead = (said: string, { cells }: FileRecord): boolean =>
+    said === READ || (said === AGREEING && (areAllOut || cells.some((cell, n) => isOut(names[n], cell))))
   let noted: Section | undefined
-  const isHeld = (section: Section, { cells }: FileRecord): boolean => {
+  const isHeld = (section: Section, record: FileRecord): boolean => {
     const parameter = sectionParameter(survey.sheets.indexOf(one), section.baris)
-    const said = answers[parameter] || (section.isAgainst ? AGREEING : READ)
-    const agrees = said === AGREEING && (areAllOut || cells.some((cell, n) => isOut(names[n], cell)))
-    if (said === READ || agrees) return false
+    if (isRead(answers[parameter] || (section.isAgainst ? AGREEING : READ), record)) return false
     if (section !== noted && section.rows > 0 && notes.length < MOST_NAMED) {
-      notes.push(say('tabel.bagian.ditahan', { baris: section.baris, parameter }))
+      notes.push(withHint(say('tabel.bagian.ditahan', { baris: section.baris }), parameter, reading))
       noted = section
     }
     return true
   }
-  return sectionFollower(one, wanted, names, (record, section) =>
-    section.text !== '' && isHeld(section, record) ? 'bagian_lain' : sift(record),
-  )
+  return sectionFollower(one, wanted, names, (record, section) => {
+    const fate = section.text !== '' && isHeld(section, record) ? 'bagian_lain' : sift(record)
+    const footnote = fate === 'isi' && findFootnote(one, record)
+    if (!footnote) return fate
+    const isKept = isRead(answers[footnote] || READ, record)
+    const note = say(isKept ? 'tabel.kaki.dibaca' : 'tabel.kaki.ditahan', { baris: record.baris })
+    if (notes.length < MOST_NAMED) notes.push(isKept ? note : withHint(note, footnote, reading))
+    return isKept ? 'isi' : 'bagian_lain'
+  })
+}
+
+/** Only a program can leave the question unanswered, and only a program has a use for its parameter. */
+function withHint(note: string, parameter: string, { questions }: Pick<Reading, 'questions'>): string {
+  const isPassed = questions.some((one) => one.parameter === parameter && one.jawaban === null)
+  return isPassed ? `${note} ${say('tabel.bagian.jawaban', { parameter })}` : note
+}
+
+function findFootnote({ marked, footnotes }: SurveyedSheet, record: FileRecord): string {
+  return (marked.length > 0 && footnotes.find(record)?.parameter) || ''
 }
 
 /** For the sender's page. Of a sheet that is read as a stream, only the beginning counts. */
@@ -111,7 +129,7 @@ export async function walkRows<C extends string>(
     const opened = openSheet(one, reading, notes)
     if (!opened) return UNREAD_SHEET
     const { nama } = one.sheet
-    const readRow = rowReader(opened, nama, reading)
+    const readRow = rowReader(opened, one, reading)
     const take = (record: FileRecord, fate: RowFate): null => {
       const { baris, isCut } = record
       if (fate === 'isi' && isCut)
@@ -131,7 +149,7 @@ export async function walkRows<C extends string>(
 
 function rowReader<C extends string>(
   { head, forAll }: OpenedSheet<C>,
-  lembar: string,
+  one: SurveyedSheet<C>,
   { wanted, survey }: Reading<C>,
 ): (record: FileRecord) => FoundRow<C> {
   const places = listColumns(wanted).map((column) => {
@@ -156,7 +174,8 @@ function rowReader<C extends string>(
       if (survey.format === 'csv' && isSplitNumber(cells, first, head))
         faults.push([column, 'galat.angka_terbelah'])
     }
-    return { baris, lembar, cells: own, record, head, has, faults }
+    const footnote = findFootnote(one, record)
+    return { baris, lembar: one.sheet.nama, cells: own, record, head, footnote, has, faults }
   }
 }
 

@@ -21,13 +21,14 @@ import type {
 import {
   type Columns,
   findLacking,
+  isAboutAid,
   isVerdict,
   listColumns,
   namer,
   sayColumn,
   UNREAD,
 } from './table-columns.ts'
-import { askSections, askSheets, isAgainst, askMarked } from './table-sheets.ts'
+import { askFootnotes, askSections, askSheets, isAgainst, askMarked } from './table-sheets.ts'
 import type { Survey, SurveyedSheet } from './table-survey.ts'
 import { askWords, wordReader } from './table-words.ts'
 import {
@@ -86,6 +87,7 @@ const ASKERS: readonly ((chosen: Chosen) => Question[])[] = [
   askColumns,
   askLacking,
   askSections,
+  askFootnotes,
   askOrders,
   askMarked,
   askParts,
@@ -147,7 +149,6 @@ function askKind(chosen: Chosen): Question[] {
 /** A page sends `saring=tanya`. A column that the door asks about itself, or that a program has declared, is settled. */
 function askParts({ wanted, columns, answers }: Chosen): Question[] {
   const { grants = false } = wanted
-  const isAboutAid = grants || wanted.verdict !== undefined
   const isPage = answers['saring'] === 'tanya'
   const open = columns.filter(
     ({ place, guessed }) =>
@@ -156,11 +157,11 @@ function askParts({ wanted, columns, answers }: Chosen): Question[] {
   )
   const isExplained = (place: number): boolean => columns.some((one) => one.place === place && one.isKnown)
   const isDoubted = (column: ChosenColumn): boolean =>
-    isAboutAid &&
+    isAboutAid(wanted) &&
     listRemarks(column, isExplained(column.place)).some((text) => !wanted.knowsRemark?.(text, column.judul))
   const rivals = columns
     .filter(({ isKnown, guessed }) => isPage && !(isKnown && guessed === ''))
-    .flatMap((column) => askRival(column, columns, isAboutAid) ?? [])
+    .flatMap((column) => askRival(column, columns, isAboutAid(wanted)) ?? [])
   const rest = open.filter(({ place }) => !rivals.some(({ parameter }) => parameter === `saring.${place}`))
   const splits = askSplits(
     rest,

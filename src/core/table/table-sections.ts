@@ -5,7 +5,7 @@ import type { RowFate } from '../../platform/lib/formats/table/table-account.ts'
 import { Outline, type Title } from './table-outline.ts'
 import type { SurveyedSheet } from './table-survey.ts'
 import { findPlaceKind, speaksAgainst, withoutCounter } from './table-titles.ts'
-import { type Columns, namer } from './table-columns.ts'
+import { type Columns, listsPeople, namer } from './table-columns.ts'
 import { type FateOf, matchHead, rowFollower } from './table-walk.ts'
 import { NO_HEAD } from './table-layout.ts'
 
@@ -32,7 +32,7 @@ export function sectionFollower(
   // the survey's head, so that the sections are those that were asked about
   const head = one.head ?? NO_HEAD
   // a list of places or of interviews moves no aid, and may have rows with one text
-  const hasPeople = wanted.columns.includes('nik') || wanted.columns.includes('no_kk')
+  const hasPeople = listsPeople(wanted)
   const label = hasPeople ? one.label : ''
   const outline = new Outline(head, one.sample, { isTelling: speaksAgainst })
   let section: Section = { baris: 0, text: label, rows: 0, isAgainst: speaksAgainst(label) }

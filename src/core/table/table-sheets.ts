@@ -5,9 +5,10 @@ import {
 } from '../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
-import { type Columns, findLacking } from './table-columns.ts'
+import { type Columns, findLacking, isAboutAid } from './table-columns.ts'
+import { askFootnote, type CountedFootnote, countFootnote, withoutMark } from './table-footnotes.ts'
 import { mayBeList, type Survey, type SurveyedSheet, ARCHIVE } from './table-survey.ts'
-import { findPlaceKind, sectionParameter } from './table-titles.ts'
+import { findPlaceKind, sectionParameter, speaksPlainlyAgainst } from './table-titles.ts'
 import type { Chosen } from './table-reading.ts'
 
 export const [READ, SKIP, AGREEING] = ['ya', 'tidak', 'sesuai']
@@ -87,7 +88,8 @@ const MOST_SECTIONS = 40
  * A page must say whether the rows under a title are read, unless all titles are places. A program's are; but under a title that speaks
  * against them, only those that say so themselves.
  */
-export function askSections({ survey, sheets, wanted, answers }: Chosen): TableQuestion[] {
+export function askSections(chosen: Chosen): TableQuestion[] {
+  const { survey, sheets } = chosen
   const all = sheets.flatMap((one) => {
     const titled = one.sections.filter(({ baris, isAgainst: isOut }) => baris > 0 || isOut)
     const arePlaces = titled.every(
@@ -98,15 +100,35 @@ export function askSections({ survey, sheets, wanted, answers }: Chosen): TableQ
   const first = all.toSorted((a, b) => Number(b.isAgainst) - Number(a.isAgainst)).slice(0, MOST_SECTIONS)
   return first.map((section) => {
     const { n, baris, text, rows: jumlah } = section
-    const more =
-      section.isAgainst && wanted.isOut ? [{ nilai: AGREEING, label: say('tabel.bagian.sesuai') }] : []
-    const usual = section.isAgainst ? (more[0]?.nilai ?? SKIP) : READ
-    const bawaan = answers['saring'] === 'tanya' ? null : usual
     const teks =
       baris > 0 ? say('tabel.tanya.bagian', { baris, jumlah }) : say('tabel.tanya.bagian_lembar', { jumlah })
     const parameter = sectionParameter(n, baris)
-    return askReadOrSkip({ tentang: 'baris', parameter, teks, contoh: [text], bawaan }, answers, more)
+    return askGroup({ tentang: 'baris', parameter, teks, contoh: [text] }, section.isAgainst, chosen)
   })
+}
+
+/** A footnote is asked like a title over the rows that have its mark. */
+export function askFootnotes(chosen: Chosen): TableQuestion[] {
+  const counted: CountedFootnote[] = []
+  for (const { footnotes, marked } of chosen.sheets)
+    for (const record of marked) {
+      const mark = footnotes.find(record)
+      if (mark) countFootnote(counted, mark, record.baris)
+    }
+  return counted.map((one) => {
+    const isOut = isAboutAid(chosen.wanted) && speaksPlainlyAgainst(withoutMark(one.text))
+    return askGroup(askFootnote(one), isOut, chosen)
+  })
+}
+
+function askGroup(
+  question: Omit<TableQuestion, 'jawaban' | 'pilihan' | 'bawaan'>,
+  isOut: boolean,
+  { wanted, answers }: Chosen,
+): TableQuestion {
+  const more = isOut && wanted.isOut ? [{ nilai: AGREEING, label: say('tabel.bagian.sesuai') }] : []
+  const usual = isOut ? (more[0]?.nilai ?? SKIP) : READ
+  return askReadOrSkip({ ...question, bawaan: answers['saring'] === 'tanya' ? null : usual }, answers, more)
 }
 
 /** An answer that is neither leaves the question open: the sender did not mean the default. */

@@ -2,7 +2,8 @@ import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import { sourceOf } from '../../platform/lib/formats/table/table-file.ts'
 import { findHead, type Head, isBlankRecord } from '../../platform/lib/formats/table/table-head.ts'
 import { checkLimit, LIMITS } from '../../platform/lib/limits.ts'
-import { type Columns, findLacking, namer } from './table-columns.ts'
+import { type Columns, findLacking, listsPeople, namer } from './table-columns.ts'
+import { Footnotes, mayBeMarked } from './table-footnotes.ts'
 import { RowTally } from './table-tally.ts'
 import { guessHead, type LaidSheet, type Layout, laySheets, numberColumns, isNumber } from './table-layout.ts'
 import { type Section, sectionFollower } from './table-sections.ts'
@@ -17,6 +18,9 @@ export interface SurveyedSheet<C extends string = string> extends LaidSheet<C> {
   titles: string[]
   tally: RowTally
   sections: Section[]
+  footnotes: Footnotes
+  /** The rows that may refer to one, with only those cells. */
+  marked: FileRecord[]
   /** Its name, if that may set its people apart from those of the other sheets. */
   label: string
 }
@@ -37,7 +41,15 @@ export async function surveyTable<C extends string>(bytes: Buffer, wanted: Colum
     // these names have a question of their own
     const isAsked = ARCHIVE.test(sheet.nama) || wanted.against?.test(sheet.nama)
     const label = laid.sheets.length > 1 && !isAsked ? sheet.nama : ''
-    return { ...one, titles, label, tally: new RowTally(), sections: [] }
+    return {
+      ...one,
+      titles,
+      label,
+      tally: new RowTally(),
+      sections: [],
+      footnotes: new Footnotes(),
+      marked: [],
+    }
   })
   const sampleRows = (bytes.length > LIMITS.fileBytes && wanted.sampleRows) || Infinity
   let total = 0
@@ -73,14 +85,22 @@ function chooseHead<C extends string>(sample: readonly FileRecord[], wanted: Col
 }
 
 function rowCounter(one: SurveyedSheet, { names }: Head, wanted: Columns): FateOf {
-  const { sections, tally } = one
-  return sectionFollower(one, wanted, names, (record, section) => {
+  const { sections, tally, footnotes, marked } = one
+  const fateOf = sectionFollower(one, wanted, names, (record, section) => {
     if (section.rows === 1 && section !== sections.at(-1)) sections.push(section)
     if (record.isHidden) tally.hidden += 1
     if (isStruck(record)) tally.struck += 1
     tally.seeCells(record.cells)
     return 'isi'
   })
+  if (!listsPeople(wanted)) return fateOf
+  return (record) => {
+    footnotes.see(record)
+    const fate = fateOf(record)
+    const { baris, cells } = record
+    if (fate === 'isi' && cells.some(mayBeMarked)) marked.push({ baris, cells: cells.filter(mayBeMarked) })
+    return fate
+  }
 }
 
 /** Most of its cells, or a NIK. One struck cell beside its correction says nothing about the row. */

@@ -82,6 +82,16 @@ export function speaksAgainst(text: string): boolean {
   return AGAINST.test(text) && !SUCCESSORS.test(text)
 }
 
+const PLAINLY_AGAINST = new RegExp(
+  `^((kpm|sudah|telah) )*(${AGAINST.source})( dunia)?( (pada|sejak|tanggal|tgl|bulan) [^,;]*)?\\W*$`,
+  'i',
+)
+
+/** The same, and nothing else. "Suami meninggal" and "pindah faskes" take nobody off a list. */
+export function speaksPlainlyAgainst(text: string): boolean {
+  return PLAINLY_AGAINST.test(text) && speaksAgainst(text)
+}
+
 export type ListKind = 'pembayaran' | 'usulan' | 'penduduk' | 'pergi'
 
 const PAID = /^(nominal|(jumlah|jml|tanggal|tgl|status)(di|pem|pen)?(bayar|salur|yalur|cair|transfer))/

@@ -93,6 +93,7 @@ export function accountOf(
     leftOut: tally.leftOut,
     doubts: doubts && {
       ...doubts,
+      footnotes: tally.footnotes,
       sections: tally.sections.filter((one, n) => n < MOST_SECTIONS || one.subject),
     },
   }

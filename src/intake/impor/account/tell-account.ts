@@ -1,6 +1,7 @@
 import { type RowFate, tellAccount, sayCount } from '../../../platform/lib/formats/table/table-account.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { tellNikCount } from '../../../platform/lib/formats/table/table-reading.ts'
+import { askFootnote } from '../../../core/table/table-footnotes.ts'
 import { ALL_ROWS } from '../../../core/table/table-splits.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Rows } from '../check/guard.ts'
@@ -109,6 +110,7 @@ function tellDoubts(account: Account): string[] {
       remarks,
       `baris berketerangan ${doubts?.hasFootnotes ? 'atau bertanda catatan kaki' : 'meninggal atau pindah'}`,
     ),
+    ...(doubts?.footnotes ?? []).map((one) => `${askFootnote(one).teks}.`),
     ...tell(doubts?.alone, 'istri, suami, atau anak tanpa nomor KK yang sah atau nomor keluarga'),
     ...tell(doubts?.husbands, 'orang menjadi suami kedua di keluarganya'),
     ...tell(holders, 'baris memakai NIK yang juga ada di baris lain atau di register, dan perlu dicocokkan'),

@@ -9,6 +9,7 @@ import {
   SPOUSE,
   WIFE,
 } from '../../../core/penduduk/cells/code-tables.ts'
+import type { CountedFootnote } from '../../../core/table/table-footnotes.ts'
 import { isResident, readExtraColumns } from '../read/layout/extra-columns.ts'
 import { FamilyNumbers } from '../read/values/family-numbers.ts'
 import { type PersonRecord, type RemarkFate, remarkFate } from '../read/guard-answers.ts'
@@ -32,6 +33,8 @@ export interface Doubts {
   remarked: readonly { at: number; jumlah: number }[]
   /** Some of them only carry a footnote's mark. */
   hasFootnotes?: boolean
+  /** Those that make no row wait, in a program's list for aid. Their `text` is dropped once the file is checked. */
+  footnotes?: readonly CountedFootnote[]
   /** Spouses and children who would each be a family. `underHead`: those of them who stand below a head; `of`: all spouses and children. */
   alone: Rows & { underHead: number; of: number }
   /** Husbands in a family that has another, or a man for its head. `families`: about how many have a spouse. */
@@ -199,5 +202,6 @@ export function countRows(rows: readonly number[]): Rows {
 /** More people read a checked file's account than its sender, and a row may be secret. */
 export function withoutQuotes(doubts: Doubts): Doubts {
   const sections = doubts.sections?.map((one) => ({ ...one, text: '' })) ?? []
-  return { ...doubts, sections, remarks: doubts.remarks.map(({ baris, at }) => ({ baris, at })) }
+  const footnotes = doubts.footnotes?.map((one) => ({ ...one, text: '' })) ?? []
+  return { ...doubts, sections, footnotes, remarks: doubts.remarks.map(({ baris, at }) => ({ baris, at })) }
 }

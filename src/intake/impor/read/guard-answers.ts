@@ -3,6 +3,7 @@ import type { TableAnswers } from '../../../platform/lib/formats/table/table-que
 import { readDigits } from '../../../platform/lib/fields/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { hubunganReader, HUSBAND, KEPALA_KELUARGA } from '../../../core/penduduk/cells/code-tables.ts'
+import type { Mark } from '../../../core/table/table-footnotes.ts'
 import type { Layout } from '../../../core/table/table-layout.ts'
 import { readGoneCell, saysCame } from './values/gone-remarks.ts'
 import { isFillerCard } from './values/mark-words.ts'
@@ -25,6 +26,7 @@ export type PersonRecord = FileRecord & {
   remarkAt?: number
   /** What the mark in that column refers to. */
   footnote?: string
+  mark?: Mark | null
   waits?: boolean
   hasFiller?: boolean
   written?: FileRecord

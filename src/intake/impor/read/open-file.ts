@@ -5,6 +5,8 @@ import type { RowFate } from '../../../platform/lib/formats/table/table-account.
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { countFootnote, Footnotes, withoutMark } from '../../../core/table/table-footnotes.ts'
+import { SKIP } from '../../../core/table/table-sheets.ts'
 import { rowDecider, rowSifter } from '../../../core/table/table-splits.ts'
 import {
   type FateOf,
@@ -15,8 +17,7 @@ import {
 } from '../../../core/table/table-walk.ts'
 import { arrangeColumns, arrangeHead, cellsArranger } from './layout/arrange-cells.ts'
 import { type Layout, layOutPlainly, layOut, type SheetLayout } from './layout/lay-out.ts'
-import { footnoteFinder } from './values/footnotes.ts'
-import { remarkFinder } from './values/gone-remarks.ts'
+import { isGoneRemark, remarkFinder } from './values/gone-remarks.ts'
 import {
   applyMeaning,
   familyStep,
@@ -163,6 +164,7 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
   const marks = marksOf(susunan)
   const sift = rowSifter(susunan.jawaban ?? {}, marks, susunan.kolom)
   const decide = rowDecider(susunan.jawaban ?? {}, susunan.kolom)
+  const siftMarked = footnoteSifter(one, sections.current, pass)
   const entered = new Set<Section>()
   const fateOf = rows.follow(susunan.kolom.length, (record) => {
     const titles = rows.outline.enter()
@@ -170,25 +172,40 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
     const section = sections.current
     if (!entered.has(section) && hasSections(susunan)) tally?.sections.push(section)
     entered.add(section)
-    const fate = section.meaning === 'lewati' ? 'bagian_lain' : sift(record)
+    const sifted = section.meaning === 'lewati' ? 'bagian_lain' : sift(record)
+    const fate = sifted === 'isi' ? siftMarked(record) : sifted
     if (fate === 'bagian_lain' || (fate === 'isi' && !decide(record.cells))) section.jumlah += 1
     if (tally && fate === 'isi' && marks.isStruck(record)) tally.struck += 1
     return fate
   })
   // a card that is not read is no NIK that was missed
   const names = susunan.kolom.map((name, at) => name || (layout.names[at] === 'no_kk' ? 'no_kk' : ''))
-  return { isRead: true, fateOf, names, take: personTaker(one, rows, sections, pass) }
+  return { isRead: true, fateOf, names, take: personTaker(rows, sections, pass) }
 }
 
-function personTaker({ sample }: SheetLayout, rows: SheetRows, sections: Sections, pass: Pass) {
+/** A footnote that says dead or gone is the row's remark, and so is any in a page's list for aid. In a program's, the others are counted. */
+function footnoteSifter(
+  { sample }: SheetLayout,
+  { subject }: Section,
+  { susunan, kolom, tally }: Pass,
+): (person: PersonRecord) => RowFate {
+  const { pintu, jenis, teliti, catatan_kaki, jawaban } = susunan
+  const givesAid = pintu === 'usulan' || jenis === 'penerima' || kolom.some(isAid) || isAid(subject)
+  const holdsAll = catatan_kaki && givesAid
+  const footnotes = teliti || holdsAll ? new Footnotes(sample) : null
+  return (person) => {
+    const mark = footnotes?.find(person)
+    if (!mark) return 'isi'
+    if (holdsAll || isGoneRemark(withoutMark(mark.text))) person.mark = mark
+    else if (tally && givesAid) countFootnote(tally.footnotes, mark, person.baris)
+    return jawaban?.[mark.parameter] === SKIP ? 'disaring' : 'isi'
+  }
+}
+
+function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
   const { layout, susunan, kolom, tally } = pass
   const findRemark = susunan.dijaga ? remarkFinder(layout.headings, kolom, susunan.jawaban) : () => -1
   const decide = rowDecider(susunan.jawaban ?? {}, susunan.kolom)
-  const givesAid = susunan.pintu === 'usulan' || susunan.jenis === 'penerima' || kolom.some(isAid)
-  const findFootnote =
-    susunan.catatan_kaki && (givesAid || isAid(sections.current.subject))
-      ? footnoteFinder(sample)
-      : () => null
   const readWhole = wholeNumberStep(susunan)
   const arrangeFamily = familyStep(kolom, susunan)
   let isCounted = true
@@ -211,7 +228,7 @@ function personTaker({ sample }: SheetLayout, rows: SheetRows, sections: Section
     const decided = byValue && susunan.jawaban?.[GUARD.row(baris)] === 'simpan' ? '' : byValue
     const remarkAt = isGone(decided) ? -1 : findRemark(cells)
     if (remarkAt >= 0) person.remarkAt = remarkAt
-    const note = remarkAt < 0 && !isGone(decided) && findFootnote(cells)
+    const note = remarkAt < 0 && !isGone(decided) && person.mark
     if (note) Object.assign(person, { remarkAt: note.at, footnote: note.text })
     if (susunan.lembar && !pass.isForeign) readFormatted(person, numbered)
     readWhole?.(cells)

@@ -1,5 +1,6 @@
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { RowTally, seeColumns } from '../../../core/table/table-tally.ts'
+import type { CountedFootnote } from '../../../core/table/table-footnotes.ts'
 import type { Layout } from '../../../core/table/table-layout.ts'
 import type { Section } from './layout/sections.ts'
 
@@ -16,6 +17,7 @@ export class Tally extends RowTally {
   /** The people by the text of their village's code. */
   readonly villages = new Map<string, number>()
   readonly sections: Section[] = []
+  readonly footnotes: CountedFootnote[] = []
   /** People who got their card number from a row above. */
   carried = 0
 

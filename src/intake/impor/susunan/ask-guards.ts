@@ -4,6 +4,8 @@ import {
   type Question,
 } from '../../../platform/lib/formats/table/table-question.ts'
 import { sayCount } from '../../../platform/lib/formats/table/table-account.ts'
+import { askFootnote } from '../../../core/table/table-footnotes.ts'
+import { askReadOrSkip, READ } from '../../../core/table/table-sheets.ts'
 import { isSetAside } from '../../../core/table/table-titles.ts'
 import { type Account, tellRow } from '../account/account.ts'
 import { tellRows } from '../account/tell-account.ts'
@@ -32,7 +34,9 @@ export function askGuards(read: Read): Question[] {
   const { doubts } = read.account
   return [
     ...askSetAside(read),
-    ...[askShared, askAlone, askHusbands, askRemarks].flatMap((ask) => (doubts ? ask(doubts, read) : [])),
+    ...[askShared, askAlone, askHusbands, askRemarks, askFootnotes].flatMap((ask) =>
+      doubts ? ask(doubts, read) : [],
+    ),
     ...askOtherNiks(read),
   ]
 }
@@ -176,6 +180,10 @@ function askRemarks(
     }
   })
   return [...columns, ...rows]
+}
+
+function askFootnotes({ footnotes = [] }: Doubts, { isProgram = true }: Read): Question[] {
+  return footnotes.map((one) => askReadOrSkip({ ...askFootnote(one), bawaan: isProgram ? READ : null }))
 }
 
 /** A second column with the same heading may hold other people. */

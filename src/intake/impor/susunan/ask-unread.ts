@@ -18,7 +18,7 @@ import {
 } from '../read/layout/column-names.ts'
 import { tellMeaning } from '../account/tell-account.ts'
 import { ON_PARENT } from '../read/join-parents.ts'
-import { remarkFinder } from '../read/values/gone-remarks.ts'
+import { isGoneRemark } from '../read/values/gone-remarks.ts'
 import { isAid } from '../read/values/mark-words.ts'
 import type { Asking } from './ask-impor.ts'
 import { findLikeness } from './guess-likeness.ts'
@@ -82,8 +82,8 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
   const isDoubted = (column: ChosenColumn): boolean => {
     const { place, judul, words, filled, rows } = column
     const isTicked = words.length === 1 && filled < rows && !isExplained(place)
-    if (isTicked && (saysGone(judul) || remarked.some((at) => Math.abs(at - place) === 1))) return true
-    const unknown = listRemarks(column, isExplained(place)).filter((text) => !saysGone(text))
+    if (isTicked && (isGoneRemark(judul) || remarked.some((at) => Math.abs(at - place) === 1))) return true
+    const unknown = listRemarks(column, isExplained(place)).filter((text) => !isGoneRemark(text))
     // one word in all the other rows is the usual state, such as "aktif"
     return givesAid(asking) && unknown.length > Number(remarked.includes(place) && filled === rows)
   }
@@ -108,10 +108,6 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
   return splits.map((one) =>
     !isProgram && !grants && hasRemarks(one.parameter) ? withEmptyDefault(one) : one,
   )
-}
-
-function saysGone(remark: string): boolean {
-  return remarkFinder([''], [''])([remark]) >= 0
 }
 
 /** By its door, a column, an answer, or a title that the sender has not denied. */

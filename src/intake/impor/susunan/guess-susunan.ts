@@ -95,6 +95,7 @@ export function guessSusunan(layout: Layout, sent: Sender, confirmed?: Susunan['
     kk_turun: cards === 'kepala',
     blok,
     dijaga: true,
+    teliti: true,
     pintu: sent.tujuan,
     ...(present.length === 0 && { hanya_arsip: true }),
   }

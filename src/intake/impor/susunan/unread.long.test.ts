@@ -290,3 +290,29 @@ test('a row with a footnote’s mark is asked about and waits, in a page’s lis
   await desk.send('usulan', file)
   assert.deepEqual(await areStored(people), [true, true, true])
 })
+
+test('a program’s marked row waits only if its footnote says dead or gone, and a page would ask about any other', async () => {
+  const notes = ['Ket: *) suami meninggal, **) meninggal dunia']
+  const parameter = `saring.kaki.${hashWord('suami meninggal,')}`
+  for (const [door, jawaban, stored] of [
+    ['register', {}, [true, true, false]],
+    ['usulan', { [parameter]: 'tidak', 'baris.4': 'simpan' }, [true, false, true]],
+    ['usulan', {}, [true, true, false]],
+  ] as const) {
+    const people = inventFamilies(1).flat()
+    const marked = people.map((one, n) => ({
+      ...one,
+      nama_lengkap: one.nama_lengkap + ['', ' *)', ' **)'][n],
+    }))
+    const file = csvOf([...tableOf(marked), notes])
+    await desk.send(door, file, { jawaban })
+    assert.deepEqual(await areStored(people), stored)
+  }
+  const { answer } = await desk.sendApi(
+    'usulan',
+    csvOf([...familyWith('No', ['1', '2 *)', '3']).table, notes]),
+  )
+  const at = `/petugas/impor/${answer.impor_id}/kolom`
+  const { body } = await desk.doors.request(await desk.officer('operator_desa'), at)
+  assert.deepEqual([body.includes(parameter), parameter in fieldsOf(body)], [true, false])
+})

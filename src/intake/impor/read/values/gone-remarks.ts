@@ -118,6 +118,10 @@ export function remarkFinder(
   }
 }
 
+export function isGoneRemark(remark: string): boolean {
+  return remarkFinder([''], [''])([remark]) >= 0
+}
+
 /** What a title or a remark says has become of people. `pergi`: it names both. */
 export function readGoneText(text: string): 'meninggal' | 'pindah' | 'pergi' | null {
   const kinds = text

@@ -1,0 +1,90 @@
+import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
+import type { Question } from '../../platform/lib/formats/table/table-question.ts'
+import { isSixteenDigits } from '../../platform/lib/fields/nik.ts'
+import { say } from '../../platform/lib/language.ts'
+import { textOf } from './table-titles.ts'
+import { hashWord } from './table-words.ts'
+
+/** What a mark refers to. `text` is '' if that was not found. `parameter` says whether its rows are read. */
+export interface Footnote {
+  text: string
+  parameter: string
+}
+
+/** `jumlah` rows have its mark, the first of them in `baris`. */
+export type CountedFootnote = Footnote & { jumlah: number; baris: number }
+
+/** `at`: the cell that carries the mark. */
+export type Mark = Footnote & { at: number }
+
+const MARK = String.raw`\(?(\*{1,3}|[¹²³†]|\d(?=\)))\)?`
+const NOTE = new RegExp(String.raw`^(?:[\p{L}. ]+:)?\s*${MARK}[\s:=]*(?=\p{L})`, 'u')
+const NEXT_NOTE = / (?=\*{1,3}\))/
+/** Further stars are a mask, "(RT 1)" is a bracket, and "1)" alone counts the rows. */
+const MARKED = new RegExp(String.raw`^(?!\(?\d+\))[^*(]*?${MARK}$`)
+const LAST_SIGNS = new Set(Array.from('*)¹²³†', (sign) => sign.charCodeAt(0)))
+const MOST_NOTES = 1_000
+const NOT_FOUND: Footnote = { text: '', parameter: 'saring.kaki' }
+
+/** The footnotes of one sheet. */
+export class Footnotes {
+  readonly #notes: (Footnote & { mark: string; baris: number })[] = []
+
+  constructor(records: readonly FileRecord[] = []) {
+    for (const record of records) this.see(record)
+  }
+
+  see(record: FileRecord): void {
+    if (this.#notes.length >= MOST_NOTES || record.cells.some(isSixteenDigits)) return
+    const whole = textOf(record)
+    for (const text of NOTE.test(whole) ? whole.split(NEXT_NOTE) : []) {
+      const mark = NOTE.exec(text)?.[1]
+      const parameter = `${NOT_FOUND.parameter}.${hashWord(withoutMark(text))}`
+      if (mark) this.#notes.push({ mark, text, parameter, baris: record.baris })
+    }
+  }
+
+  /** Each printed page may have its own footnote. Only "*)" is a mark without one, which may stand below what was seen. */
+  find({ cells, baris }: FileRecord): Mark | null {
+    if (!cells.some(mayBeMarked)) return null
+    for (const [at, cell] of cells.entries()) {
+      const mark = MARKED.exec(cell.trim())?.[1]
+      if (!mark) continue
+      const same = this.#notes.filter((one) => one.mark === mark)
+      const { text, parameter } = same.find((one) => one.baris >= baris) ?? same.at(-1) ?? NOT_FOUND
+      if (text !== '' || cell.includes('*)')) return { at, text, parameter }
+    }
+    return null
+  }
+}
+
+/** Most cells end otherwise, and this is all that they cost. */
+export function mayBeMarked(cell: string): boolean {
+  const text = cell.trimEnd()
+  return text !== '' && LAST_SIGNS.has(text.charCodeAt(text.length - 1))
+}
+
+export function withoutMark(footnote: string): string {
+  return footnote.replace(NOTE, '')
+}
+
+export function countFootnote(
+  counted: CountedFootnote[],
+  { text, parameter }: Footnote,
+  baris: number,
+): void {
+  const known = counted.find((one) => one.parameter === parameter)
+  if (known) known.jumlah += 1
+  else counted.push({ text, parameter, baris, jumlah: 1 })
+}
+
+/** The question about its rows, for `askReadOrSkip`. */
+export function askFootnote({
+  text,
+  parameter,
+  jumlah,
+  baris,
+}: CountedFootnote): Omit<Question, 'pilihan' | 'bawaan'> {
+  const teks = say('tabel.kaki.tanya', { jumlah, baris })
+  return { tentang: 'baris', parameter, teks, contoh: text ? [text] : [] }
+}
