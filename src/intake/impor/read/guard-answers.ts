@@ -6,7 +6,7 @@ import { hubunganReader, HUSBAND, KEPALA_KELUARGA } from '../../../core/penduduk
 import type { Mark } from '../../../core/table/table-footnotes.ts'
 import type { Layout } from '../../../core/table/table-layout.ts'
 import { readGoneCell, saysCame } from './values/gone-remarks.ts'
-import { isFillerCard } from './values/mark-words.ts'
+import { isFillerCard, readPresence } from './values/mark-words.ts'
 import { cellOfMeaning } from './layout/sections.ts'
 import type { Susunan } from './layout/susunan.ts'
 import { isGone } from './layout/titles.ts'
@@ -43,7 +43,28 @@ export function remarkFate({ baris, remarkAt, waits }: PersonRecord, answers: Ta
   return find(GUARD.row(baris)) ?? find(GUARD.column(remarkAt)) ?? 'tunggu'
 }
 
-/** Writes what is answered about a row's list, section or remark into its cells. What the row says itself stays. */
+/** What is answered about a row's remark. "Lives here" holds also when that remark is now read as its status. */
+export function findSaid(person: PersonRecord, { pintu, teliti, jawaban }: Susunan): RemarkFate | null {
+  if (teliti && jawaban?.[GUARD.row(person.baris)] === 'simpan') return 'simpan'
+  return pintu && person.remarkAt !== undefined ? remarkFate(person, jawaban) : null
+}
+
+/** Empties a status that the sender has contradicted for this row, or for its remark. */
+export function dropDeniedStatus(
+  person: PersonRecord,
+  isSaidGone: boolean,
+  { kolom, susunan }: { kolom: Susunan['kolom']; susunan: Susunan },
+): void {
+  const { cells, baris } = person
+  const status = kolom.indexOf('status_dasar')
+  const isDenied = isSaidGone
+    ? readPresence(readOptionalCell(cells[status])) !== false
+    : susunan.jawaban?.[GUARD.row(baris)] === 'simpan'
+  if (susunan.teliti && isDenied)
+    for (const at of [status, kolom.indexOf('tanggal_meninggal')]) if (cells[at]) cells[at] = ''
+}
+
+/** Writes what is answered about a row's list, section or remark into its empty cells. */
 export function applyMeaning(
   person: PersonRecord,
   meaning: string,
@@ -51,7 +72,7 @@ export function applyMeaning(
 ): void {
   const { cells, remarkAt } = person
   if (meaning === 'biasa' && remarkAt === undefined) return
-  const said = susunan.pintu && remarkAt !== undefined && remarkFate(person, susunan.jawaban)
+  const said = findSaid(person, susunan)
   // the answer about a row stands over that about its list
   if (said === 'simpan' && isGone(meaning)) return
   const isByRow = isGone(meaning) ? saysCame(cells, headings) : said === 'pergi'

@@ -20,11 +20,12 @@ import { type Layout, layOutPlainly, layOut, type SheetLayout } from './layout/l
 import { isGoneRemark, remarkFinder } from './values/gone-remarks.ts'
 import {
   applyMeaning,
+  dropDeniedStatus,
   familyStep,
+  findSaid,
   followsHead,
   GUARD,
   type PersonRecord,
-  remarkFate,
 } from './guard-answers.ts'
 import { isMostlyStruck, findJoinedRows } from './join-parents.ts'
 import { readLabels } from './layout/labels.ts'
@@ -206,6 +207,7 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
   const { layout, susunan, kolom, tally } = pass
   const findRemark = susunan.dijaga ? remarkFinder(layout.headings, kolom, susunan.jawaban) : () => -1
   const decide = rowDecider(susunan.jawaban ?? {}, susunan.kolom)
+  const hasRowAnswers = Object.keys(susunan.jawaban ?? {}).some((one) => one.startsWith('baris.'))
   const readWhole = wholeNumberStep(susunan)
   const arrangeFamily = familyStep(kolom, susunan)
   let isCounted = true
@@ -242,8 +244,9 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     tally?.seePlace('villages', cells[desa] ?? '')
     if (pass.hasSheets) addOrigin(cells, kolom.length, `${section.lembar}, baris ${person.baris}`)
     person.baris = baris
-    const said = !byValue && person.remarkAt !== undefined && remarkFate(person, susunan.jawaban)
-    if (said === (isGone(section.meaning) ? 'simpan' : 'pergi')) section.jumlah -= 1
+    const said = (hasRowAnswers || person.remarkAt !== undefined) && findSaid(person, susunan)
+    if (said || decided) dropDeniedStatus(person, said === 'pergi' || isGone(decided), pass)
+    if (!byValue && said === (isGone(section.meaning) ? 'simpan' : 'pergi')) section.jumlah -= 1
     applyMeaning(person, isGone(decided) ? decided : section.meaning, pass)
     return person
   }

@@ -252,6 +252,24 @@ test('the answer about a row stands over those about its list, its column and it
   assert.match(again.text, /Baris 2: benarkah/)
 })
 
+test('the answer about a row stands over its status and its date of death', async () => {
+  for (const [judul, cell, kolom] of [
+    ['Ket', 'wafat', 'status_dasar'],
+    ['Meninggal', '2026-01-02', 'tanggal_meninggal'],
+  ] as const) {
+    const { people, file } = familyWith(judul, ['', cell, cell])
+    await desk.sendPage('register', file, { jawaban: { 'kolom.13': kolom, 'baris.3': 'simpan' } })
+    assert.deepEqual(await areStored(people), [true, true, false], judul)
+  }
+  for (const jawaban of [{ 'baris.4': 'pergi' }, byValue({ wafat: 'meninggal', '': 'ya' })]) {
+    const { people, table } = familyWith('Ket', ['', '', 'wafat'])
+    await desk.send('register', csvOf(tableOf(people)), { tanggal: '2026-10-01' })
+    const file = csvOf(table.map((row, n) => [...row, n === 0 ? 'status_dasar' : 'hidup']))
+    const { text } = await desk.sendPage('register', file, { jawaban })
+    assert.match(text, /Meninggal atau pergi menurut berkas 1 /)
+  }
+})
+
 test('a remark on all rows holds a list that gives aid, unless it only names the list', async () => {
   for (const [judul, cell, open] of [
     ['Ket', 'sudah cerai, KK belum dipecah', ['saring.13']],
