@@ -15,7 +15,7 @@ const LONGEST_NAME = 6
 const RUPIAH = /^rp\W*\d|^[1-9]\d{1,2}[.,]?000$|^[1-9][.,]?\d{3}[.,]?000$/i
 
 /** Whether a column that is not read may hold the names of the rows' people: words that hardly repeat. */
-export function holdsNames({ judul, words, rows, filled }: SeenColumn): boolean {
+export function holdsNames({ judul, words, rows, filled }: Omit<SeenColumn, 'orders' | 'isSample'>): boolean {
   if (findRelatives([judul])[0] || ABOUT_OTHER.test(judul.replaceAll('_', ' '))) return false
   const names = words.filter(({ text }) => NAME.test(text))
   if (names.length * 2 <= words.length || filled * 2 < rows) return false

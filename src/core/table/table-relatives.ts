@@ -67,3 +67,8 @@ export function isPersonal(column: string): boolean {
 export function isPrivate(column: string): boolean {
   return isPersonal(column) || column === 'telepon'
 }
+
+/** A relative or a guarantor may live elsewhere. */
+export function isAddress(column: string): boolean {
+  return /^(alamat|dusun|rt|rw|rt_rw)$/.test(column)
+}

@@ -4,7 +4,7 @@ import type { Question } from '../../../platform/lib/formats/table/table-questio
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { askMeaning, askPlace } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
-import { isPrivate, splitHeading } from '../../../core/table/table-relatives.ts'
+import { isAddress, isPrivate, splitHeading } from '../../../core/table/table-relatives.ts'
 import { askRival } from '../../../core/table/table-rivals.ts'
 import { ALL_ROWS, askSplits, listRemarks } from '../../../core/table/table-splits.ts'
 import {
@@ -164,9 +164,8 @@ export function findMeanings(
       layout.headings[place - 1] ?? '',
     )
     const isDoubted = isOthers[place] || (followsName && /^(pekerjaan|pendidikan|nik)$/.test(sebagai))
-    return isDoubted && isPrivate(sebagai) && !findLayout(tujuan, layout.headings)?.columns[place]
-      ? [sebagai]
-      : []
+    const mayDiffer = isPrivate(sebagai) || (isAddress(sebagai) && !/kepala|krt/i.test(judul))
+    return isDoubted && mayDiffer && !findLayout(tujuan, layout.headings)?.columns[place] ? [sebagai] : []
   }
   // a register has no proposed programme, but such a column may name who receives one
   if (clues[place] === 'layout' || !['', 'program_usulan'].includes(layout.names[place] ?? '')) return []

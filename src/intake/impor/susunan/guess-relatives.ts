@@ -1,5 +1,7 @@
 import { wordKey } from '../../../core/penduduk/cells/cell.ts'
-import { findRelatives, isNameHeading } from '../../../core/table/table-relatives.ts'
+import { holdsNames } from '../../../core/table/table-likeness.ts'
+import { hasNik } from '../../../core/table/table-tally.ts'
+import { dropOwner, findRelatives, isNameHeading } from '../../../core/table/table-relatives.ts'
 import type { Layout } from '../read/layout/lay-out.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
 import type { Column, ColumnContext } from './column.ts'
@@ -43,9 +45,11 @@ export function guessRelatives(
     }
     if (whose === 'own' && n > person && isSecond(n))
       whose = isName(n) && n > Math.max(nik, person + 1) ? 'other' : 'doubted'
-    // a block before the person's ends at their name or NIK
-    if (whose === 'own' && n < person && named[n] && isSecond(n)) whose = 'doubted'
-    if (whose === 'doubted' && n <= person && (n === person || n === nik)) whose = 'own'
+    // a block before the person's ends at their name, or at a NIK that can only be theirs
+    if (whose === 'own' && n < person && (isSecond(n) || (kolom[n] === '' && mayBeSomebody(column))))
+      whose = 'doubted'
+    if (whose === 'doubted' && n <= person && (n === person || (n === nik && !names.includes('nik', n + 1))))
+      whose = 'own'
     // nothing marks the end of an unmerged group, but the person's NIK shows their own birth
     const isOwnBirth =
       whose !== 'own' &&
@@ -75,6 +79,16 @@ function findGroups({ sheets, headings }: Layout): string[] {
     }
   }
   return groups
+}
+
+/** Under any heading, such as "Penjamin": names that hardly repeat, or further NIKs. */
+function mayBeSomebody({ judul, cells, filled }: Column): boolean {
+  if (AMONG_OWN.test(judul) || isNameHeading(judul)) return false
+  if (/nik|ktp/i.test(judul)) return filled.some(hasNik)
+  const words = [...Map.groupBy(filled, wordKey)]
+    .map(([text, same]) => ({ text, rows: same.length }))
+    .toSorted((a, b) => b.rows - a.rows)
+  return holdsNames({ judul: dropOwner(judul), words, rows: cells.length, filled: filled.length })
 }
 
 /** Do most of its names differ from the person's, and by more than a title or a last name? */

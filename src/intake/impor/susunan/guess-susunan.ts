@@ -9,7 +9,7 @@ import {
 } from '../../../core/penduduk/cells/code-tables.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
-import { findRelatives, isPrivate, isStranger } from '../../../core/table/table-relatives.ts'
+import { findRelatives, isAddress, isPrivate, isStranger } from '../../../core/table/table-relatives.ts'
 import { isSetAside } from '../../../core/table/table-titles.ts'
 import type { Tujuan } from '../check/check-types.ts'
 import { spellOutBirth, splitBirth } from '../read/values/birth-cell.ts'
@@ -160,11 +160,12 @@ function guessOwnColumns(
       ...named,
       columns: named.columns.map((one, n) => (shared.includes(layout.names[n] ?? '') ? null : one)),
     }
+  const mayBeOthers = first.kolom.map((one) => isPrivate(one) || isAddress(one))
   return {
     guessed: whose.includes('other')
       ? guessColumns(layout, columns, { ...context, named, isOthers, isStrangers })
       : first,
-    isOthers: headed.map((is, n) => is || (whose[n] !== 'own' && isPrivate(first.kolom[n] ?? ''))),
+    isOthers: headed.map((is, n) => is || (whose[n] !== 'own' && mayBeOthers[n] === true)),
   }
 }
 

@@ -368,7 +368,7 @@ for (const [groups, head] of [
   [';;Ayah', 'NIK;Nama;pekerjaan'],
   ['Pengampu;;Warga', 'nama;pekerjaan;Nama;NIK'],
   ['Wali', 'nama;nik;pekerjaan;Nama;NIK'],
-  ['', 'Nama;NIK;nama;alamat;pekerjaan'],
+  ['', 'Nama;NIK;nama;agama;pekerjaan'],
   [';;Wali', 'Nama;NIK;nama;Tgl Lahir;Pekerjaan'],
   [';DATA WALI', 'Nama;NIK;Pekerjaan'],
   ['', 'Nama;NIK;Nama;Pekerjaan'],
@@ -387,14 +387,22 @@ for (const [groups, head] of [
     }
   })
 
-test('a page asks whose the columns behind anybody else’s name are', async () => {
-  const { file } = listBeside('', 'NIK;Nama;nama penjamin;alamat;pekerjaan;disabilitas')
-  const { open } = await desk.sendPage('register', file, { jawaban: VILLAGE })
-  assert.deepEqual(open.toSorted(), ['kolom.4', 'kolom.5'])
-})
-
-test('a page asks about a job between the husband’s name and the person’s', async () => {
-  const { file } = listBeside('', 'nama suami;alamat;pekerjaan;Nama;NIK')
-  const { open } = await desk.sendPage('register', file, { jawaban: VILLAGE })
-  assert.deepEqual(open, ['kolom.2'])
+test('a page asks whose the columns and the address beside anybody else’s name are', async () => {
+  for (const [groups, head, places] of [
+    ['', 'NIK;Nama;nama penjamin;alamat;pekerjaan;disabilitas', [3, 4, 5]],
+    ['', 'nama suami;alamat;pekerjaan;Nama;NIK', [1, 2]],
+    ['', 'nama majikan;pekerjaan;NIK;Nama;Alamat', [1]],
+    ['', 'nama majikan;nik;pekerjaan;Nama;NIK', [1, 2]],
+    ['', 'NIK;Nama;alamat wali', [2]],
+    [';;Penjamin', 'NIK;Nama;nama;dusun', [3]],
+    ['', 'NIK;Nama;Alamat;nama wali', []],
+  ] as const) {
+    const jawaban = { ...VILLAGE, nik_lain: 'lewati' }
+    const { open } = await desk.sendPage('register', listBeside(groups, head).file, { jawaban })
+    assert.deepEqual(
+      open.toSorted(),
+      places.map((n) => `kolom.${n}`),
+      head,
+    )
+  }
 })
