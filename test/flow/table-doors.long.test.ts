@@ -489,6 +489,19 @@ test('under "not collected" or "dead", a program’s rows pay and insure nobody'
   assert.match(String(ringkasan?.rincian), /2 baris data.*1 di bagian yang tidak dibaca/)
 })
 
+test('a row marked "not collected" is not paid, and only a program is told a parameter', async () => {
+  const rows = [[...REPORT, 'No'], [...paidOn(DASIM), '1'], [...paidOn(SARWO), '2 *)'], ['*) belum diambil']]
+  const { rincian } = (await callReport(csv(...rows))).body.hasil
+  assert.equal((await takePayments()).length, 1)
+  await callReport(csv(...rows), { [/saring\.kaki\.\w+/.exec(rincian)?.[0] ?? '']: 'ya' })
+  assert.equal((await takePayments()).length, 2)
+  assert.match((await sendPayments(csv(...rows))).words, /1 baris bertanda catatan kaki.*belum diambil/s)
+  const titled = csv(REPORT, paidOn(DASIM), ['Belum diambil'], paidOn(SARWO))
+  const answered = await callReport(titled, { saring: 'tanya', 'bagian.3': 'tidak' })
+  assert.match(answered.body.hasil.rincian, /judul pada baris 3\.(?! Jawaban)/)
+  await takePayments()
+})
+
 test('in a column with both orders, a date that fits both waits for an answer', async () => {
   const file = csv(
     REPORT,

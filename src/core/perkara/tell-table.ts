@@ -96,8 +96,8 @@ export function readingSection({ wanted, columns, questions }: Reading): Section
     .filter(({ sebagai, filled }) => sebagai !== '' || filled > 0)
     .map((column) => {
       const { sebagai, note } = column
-      const as = sebagai === '' ? say('tabel.tidak_dibaca') : sayColumn(wanted, sebagai)
-      return [tellColumn(column), [as, note].filter(Boolean).join('. ')]
+      if (sebagai === '') return [tellColumn(column), note || say('tabel.tidak_dibaca')]
+      return [tellColumn(column), [sayColumn(wanted, sebagai), note].filter(Boolean).join('. ')]
     })
   const answered = questions.map(({ teks, pilihan, jawaban, bawaan }) => {
     const value = jawaban ?? bawaan ?? ''

@@ -256,3 +256,17 @@ test('a later table with the same columns in another order is read by its own he
   const { rows, account } = await read([...lines, ...lines].join('\n'))
   assert.deepEqual([rows.map(({ jumlah }) => jumlah).join(), account.rows], ['1,2,1,2', { judul: 4, isi: 4 }])
 })
+
+test('a replacement is read where there is one, also by the second officer', async () => {
+  const other = '3204090101100001'
+  const wanted = { columns: ['nik', 'nama', 'nomor_rekening'], grants: true }
+  const text = `nik,nama,nomor_rekening,NIK Pengganti,Pengganti\n${NIK},Siti,11,${other},Ujang\n${NIK},Euis,22,,\n`
+  const survey = await surveyTable(Buffer.from(text), wanted)
+  const first = chooseReading(survey, wanted, { saring: 'tanya', 'saring.3': 'ambil.0.4' })
+  for (const reading of [first, chooseReading(survey, wanted, first.answers)]) {
+    const rows: string[] = []
+    await walkRows(reading, [], ({ cells }) => rows.push(Object.values(cells).join()))
+    assert.deepEqual(reading.questions.filter(isOpenQuestion), [])
+    assert.deepEqual(rows, [`${other},Ujang,`, `${NIK},Euis,22`])
+  }
+})

@@ -6,7 +6,7 @@ import { UNREAD } from './table-columns.ts'
 
 const SAMPLES = 4
 const LONGEST_SAMPLE = 40
-/** `ganti.0.3-nik`: column 0 is no longer read, and column 3 is the NIK. */
+/** `ganti.0.3-nik`: column 0 is no longer read, and column 3 is the NIK. Earlier versions offered it. */
 const SWAP = /^ganti(\.\d+(-[a-z_]+)?)+$/
 
 /** `kolom.nik=3` as `kolom.3=nik`, and a swap as the answers about its columns. They replace it. */

@@ -7,6 +7,7 @@ import { say } from '../../platform/lib/language.ts'
 import { readCell, readOptionalCell } from '../penduduk/cells/cell.ts'
 import { listColumns, namer } from './table-columns.ts'
 import { lackingOn, namesOn, type Reading } from './table-reading.ts'
+import { findReplaced, rowReplacer } from './table-replace.ts'
 import { READ, SKIP, AGREEING } from './table-sheets.ts'
 import { isStruck, type SurveyedSheet } from './table-survey.ts'
 import { rowSifter } from './table-splits.ts'
@@ -53,7 +54,14 @@ export function openSheet<C extends string>(
   const head = { ...one.head, names: namesOn(one, reading) }
   const forAll: Partial<Record<C, string>> = {}
   for (const column of lackingOn(one, reading)) forAll[column] = reading.answers[`semua.${column}`] ?? ''
-  return { isRead: true, head, forAll, fateOf: fateJudge(one, reading, forAll, notes) }
+  const judge = fateJudge(one, reading, forAll, notes)
+  const replace = rowReplacer(reading.answers, head.names, one.places)
+  const fateOf: FateOf = (record) => {
+    const fate = judge(record)
+    if (fate === 'isi') replace?.(record)
+    return fate
+  }
+  return { isRead: true, head, forAll, fateOf }
 }
 
 export function fateJudge<C extends string>(
@@ -191,7 +199,9 @@ function accountColumns(reading: Reading): Account['columns'] {
       const n = reading.sheets.find(({ places }) => places.includes(place))?.places.indexOf(place) ?? place
       return {
         judul: judul || `kolom ke-${n + 1}`,
-        sebagai: read.includes(place) ? sebagai : '',
+        sebagai: read.includes(place)
+          ? sebagai
+          : (findReplaced(place, reading.columns, reading.answers)?.sebagai ?? ''),
         filled,
         isHidden,
       }

@@ -41,7 +41,8 @@ import {
   sumRows,
 } from './table-choose.ts'
 import { findRelatives, isPersonal } from './table-relatives.ts'
-import { askRival } from './table-rivals.ts'
+import { findReplaced } from './table-replace.ts'
+import { askOwners, askRival, tellReplaced } from './table-rivals.ts'
 import { askSplits, listRemarks } from './table-splits.ts'
 import { seeColumns } from './table-tally.ts'
 import { type ListKind, suggestKind } from './table-titles.ts'
@@ -123,7 +124,10 @@ export function chooseReading<C extends string>(
   const asked = [...askKind(chosen), ...aboutSheets, ...ASKERS.flatMap((ask) => ask(chosen))]
   const questions = asked.map((one) => askQuestion(one, answers))
   const pinned = { ...chosen, answers: pin(chosen, questions) }
-  for (const column of columns) column.note = tellEffect(column, column.sebagai, pinned)
+  for (const column of columns) {
+    const replaced = findReplaced(column.place, columns, pinned.answers)
+    column.note = replaced ? tellReplaced(replaced) : tellEffect(column, column.sebagai, pinned)
+  }
   const choices = listColumns(wanted).map((nilai) => ({ nilai, label: sayColumn(wanted, nilai) }))
   const listUnasked = (): TableQuestion[] =>
     chooseReading(survey, wanted, { ...sent, saring: 'tanya' }, kept).questions.filter(isOpenQuestion)
@@ -160,7 +164,10 @@ function askParts({ wanted, columns, answers }: Chosen): Question[] {
     isAboutAid(wanted) &&
     listRemarks(column, isExplained(column.place)).some((text) => !wanted.knowsRemark?.(text, column.judul))
   const rivals = columns
-    .filter(({ isKnown, guessed }) => isPage && !(isKnown && guessed === ''))
+    .filter(
+      ({ isKnown, guessed, place }) =>
+        (isPage && !(isKnown && guessed === '')) || findReplaced(place, columns, answers),
+    )
     .flatMap((column) => askRival(column, columns, isAboutAid(wanted)) ?? [])
   const rest = open.filter(({ place }) => !rivals.some(({ parameter }) => parameter === `saring.${place}`))
   const splits = askSplits(
@@ -168,7 +175,7 @@ function askParts({ wanted, columns, answers }: Chosen): Question[] {
     { grants, isPage, isExplained, isDoubted, mustAnswer: () => isPage && grants },
     answers,
   )
-  return [...rivals, ...splits]
+  return [...rivals, ...askOwners(columns, answers), ...splits]
 }
 
 function pin({ columns, answers }: Chosen, questions: readonly TableQuestion[]): TableAnswers {

@@ -1,8 +1,9 @@
-import type { Question, TableChoice } from '../../platform/lib/formats/table/table-question.ts'
+import type { Question, TableAnswers, TableChoice } from '../../platform/lib/formats/table/table-question.ts'
 import type { ChosenColumn } from '../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../platform/lib/language.ts'
 import { quoteColumn, tellColumn } from './table-choose.ts'
-import { findRelatives, isPersonal, splitHeading } from './table-relatives.ts'
+import { findRelatives, splitHeading } from './table-relatives.ts'
+import { FIRST, isName, isOfPerson, listReplacements, ownerParameter, SECOND } from './table-replace.ts'
 import { ALL_ROWS } from './table-splits.ts'
 import { hasNik } from './table-tally.ts'
 
@@ -52,28 +53,48 @@ function repeats({ words, filled, rows }: ChosenColumn, read: ChosenColumn): boo
 
 /** A NIK with a name of its own is another person's, who must not get the first one's birth date or card. */
 function offerSwap(column: ChosenColumn, read: ChosenColumn, columns: readonly ChosenColumn[]): TableChoice {
-  const nameAs = columns.find(({ sebagai }) => /^nama(_lengkap)?$/.test(sebagai))?.sebagai
   const name = read.sebagai === 'nik' ? findName(column, columns) : undefined
   const dropped = name
-    ? columns.filter(
-        ({ sebagai }) =>
-          isPersonal(sebagai) || /^(no_kk|hubungan|nama_ibu|nomor_rek|nama_bank)/.test(sebagai),
-      )
+    ? columns.filter((one) => isOfPerson(one.sebagai) && !mayBeEithers(one, column.place))
     : [read]
-  const taken = name && nameAs ? [column, name] : [column]
-  const jumlah = column.rows - column.filled
   return {
-    nilai: [
-      'ganti',
-      ...new Set([read, ...dropped].map(({ place }) => place)),
-      ...taken.map((one) => `${one.place}-${one === name ? nameAs : read.sebagai}`),
-    ].join('.'),
-    label: taken.map(tellColumn).join(', '),
-    akibat: [
-      say('tabel.nomor.dilewati', { kolom: dropped.map(tellColumn).join(', ') }),
-      ...(jumlah > 0 ? [say('tabel.nomor.kosong', { jumlah })] : []),
-    ].join(' '),
+    nilai: `ambil.${read.place}${name ? `.${name.place}` : ''}`,
+    label: (name ? [column, name] : [column]).map(tellColumn).join(', '),
+    akibat: tellReplaced(...dropped),
   }
+}
+
+export function tellReplaced(...columns: readonly ChosenColumn[]): string {
+  return say('tabel.nomor.diganti', { kolom: columns.map(tellColumn).join(', ') })
+}
+
+/** A death may be the reason for the replacement, or the subject of the list. */
+function mayBeEithers({ sebagai, place }: ChosenColumn, from: number): boolean {
+  if (sebagai === 'status_dasar' || sebagai === 'tanggal_meninggal') return true
+  return place > from && isOfPerson(sebagai) && sebagai !== 'nik' && !isName(sebagai)
+}
+
+/** Once another person is chosen: asks whose each column is that may be either's. `remarked`: those that say dead or gone. */
+export function askOwners(
+  columns: readonly ChosenColumn[],
+  answers: TableAnswers = {},
+  remarked: readonly number[] = [],
+): Question[] {
+  const chosen = listReplacements(answers).find(({ name }) => name !== undefined)
+  const [first, second] = [chosen?.to, chosen?.from].map((at) => columns.find(({ place }) => place === at))
+  if (!first || second?.sebagai !== '') return []
+  const labelOf = (one: ChosenColumn): string => say('tabel.nomor.orang', { judul: tellColumn(one) })
+  const pilihan = [
+    { nilai: FIRST, label: labelOf(first), akibat: say('tabel.nomor.milik_lama') },
+    { nilai: SECOND, label: labelOf(second) },
+  ]
+  return columns.flatMap((column): Question | [] => {
+    const parameter = ownerParameter(column.place)
+    const isRemark = column.sebagai === '' && (remarked.includes(column.place) || parameter in answers)
+    if (column.filled === 0 || !(isRemark || mayBeEithers(column, second.place))) return []
+    const teks = say('tabel.nomor.milik', { judul: tellColumn(column) })
+    return { tentang: 'kolom', parameter, teks, contoh: quoteColumn(column), pilihan, bawaan: null }
+  })
 }
 
 /** "Nama Pengganti" or "Pengganti", for "NIK Pengganti". */

@@ -7,6 +7,7 @@ import { findMonth, oncePerCell } from '../../platform/lib/formats/table/cell-va
 import { looseKey, readCell, readOptionalCell } from '../penduduk/cells/cell.ts'
 import { tellColumn, noteSample, quoteWords, sumRows } from './table-choose.ts'
 import { dropOwner, splitHeading } from './table-relatives.ts'
+import { listReplacements } from './table-replace.ts'
 import { hashWord } from './table-words.ts'
 
 interface Splitting {
@@ -65,8 +66,9 @@ export function askSplits(
   door: Splitting,
   answers: TableAnswers = {},
 ): Question[] {
+  const replacing = listReplacements(answers).map(({ name }) => name)
   const all = columns
-    .filter(({ sebagai }) => sebagai === '')
+    .filter(({ sebagai, place }) => sebagai === '' && !replacing.includes(place))
     .map((column) => ({ column, parameter: `saring.${column.place}`, ...findParts(column) }))
   const splitting = all.filter(({ parts }) => parts.length > 0)
   const unknown = splitting.filter(

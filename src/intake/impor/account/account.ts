@@ -3,6 +3,7 @@ import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import { readDigits } from '../../../platform/lib/fields/nik.ts'
 import type { LeftOut } from '../../../platform/lib/formats/table/table-reading.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
+import { findReplaced } from '../../../core/table/table-replace.ts'
 import type { CountedSheet } from '../../../core/table/table-tally.ts'
 import { countRows, type Doubts, type Rows } from '../check/guard.ts'
 import { findKolom, type Kolom, PLACES, columnWords } from '../read/layout/column-names.ts'
@@ -50,7 +51,7 @@ const LONGEST_HEADING = 60
 
 export function accountOf(
   layout: Layout,
-  { kolom, lembar = [0] }: Susunan,
+  { kolom, lembar = [0], jawaban }: Susunan,
   { tally, words, doubts }: { tally: Tally } & Pick<Account, 'words' | 'doubts'>,
 ): Account {
   const sheets = layout.sheets.map(({ sheet: { nama, isHidden }, head, sample }, n) => {
@@ -69,9 +70,10 @@ export function accountOf(
   const headings = Array.from(tally.columns, (_, n) => layout.headings[n] ?? '')
   const columns = tally
     .listColumns({ ...layout, headings }, kolom)
-    .map(({ place, judul, sebagai, filled, isHidden }) => {
+    .map(({ place, judul, sebagai, filled, isHidden }, _, all) => {
+      const read = sebagai || (findReplaced(place, all, jawaban)?.sebagai ?? '')
       const short = judul.replace(/\s+/g, ' ').trim().slice(0, LONGEST_HEADING)
-      return { place, judul: short || `ke-${place + 1}, tanpa nama`, kolom: sebagai, filled, isHidden }
+      return { place, judul: short || `ke-${place + 1}, tanpa nama`, kolom: read, filled, isHidden }
     })
   const villages = [...tally.villages].map(([text, jumlah]) => ({
     kode_desa: readDigits(readOptionalCell(text)),

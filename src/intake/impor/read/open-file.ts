@@ -6,6 +6,7 @@ import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { countFootnote, Footnotes, withoutMark } from '../../../core/table/table-footnotes.ts'
+import { rowReplacer } from '../../../core/table/table-replace.ts'
 import { SKIP } from '../../../core/table/table-sheets.ts'
 import { rowDecider, rowSifter } from '../../../core/table/table-splits.ts'
 import {
@@ -217,6 +218,7 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     return kode_desa
   }
   const arrange = cellsArranger(kolom, susunan, { headings: layout.headings, findDesa })
+  const replace = rowReplacer(susunan.jawaban ?? {}, susunan.kolom)
   const card = susunan.kk_turun ? kolom.indexOf('no_kk') : -1
   const desa = kolom.indexOf('kode_desa')
   const numbered = [kolom.indexOf('nik'), kolom.indexOf('no_kk'), desa].filter((at) => at >= 0)
@@ -224,21 +226,24 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     isCounted = fate === 'isi'
     if (!isCounted && !SET_ASIDE.includes(fate)) return null
     const { current: section, place } = sections
-    const { cells } = person
-    if (pass.isForeign) person.written = { ...person, cells: [...cells] }
+    const first = person.cells
+    if (pass.isForeign) person.written = { ...person, cells: [...first] }
+    const isOther = replace?.(person)
+    const { cells, mark } = person
     const byValue = decide(cells) ?? ''
     const decided = byValue && susunan.jawaban?.[GUARD.row(baris)] === 'simpan' ? '' : byValue
     const remarkAt = isGone(decided) ? -1 : findRemark(cells)
     if (remarkAt >= 0) person.remarkAt = remarkAt
-    const note = remarkAt < 0 && !isGone(decided) && person.mark
-    if (note) Object.assign(person, { remarkAt: note.at, footnote: note.text })
+    else if (mark && !isGone(decided) && cells[mark.at] === first[mark.at])
+      Object.assign(person, { remarkAt: mark.at, footnote: mark.text })
     if (susunan.lembar && !pass.isForeign) readFormatted(person, numbered)
     readWhole?.(cells)
-    if (isCounted || fate === 'disaring') tally?.seeCells(cells, tally.mostWords)
+    if (isCounted || fate === 'disaring') tally?.seeCells(first, tally.mostWords)
     const hadNoCard = card >= 0 && readOptionalCell(cells[card]) === ''
     // a hidden row too: it may have the card number of the rows below
-    arrange(cells, pass.isForeign ? {} : place ? { ...rows.labels, ...place } : rows.labels)
-    arrangeFamily(person, baris)
+    arrange(isOther ? first : cells, pass.isForeign ? {} : place ? { ...rows.labels, ...place } : rows.labels)
+    arrangeFamily(isOther ? { baris, cells: first } : person, baris)
+    if (isOther) arrangeOther(person, first[desa] ?? '', pass)
     if (!isCounted) return null
     if (tally && hadNoCard && readOptionalCell(cells[card]) !== '') tally.carried += 1
     tally?.seePlace('villages', cells[desa] ?? '')
@@ -250,6 +255,13 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     applyMeaning(person, isGone(decided) ? decided : section.meaning, pass)
     return person
   }
+}
+
+/** A replacement lives in the row's village, but is not of the family that stands around the row. */
+function arrangeOther(person: PersonRecord, kode_desa: string, { kolom, susunan, layout }: Pass): void {
+  const alone = { ...susunan, kode_desa }
+  cellsArranger(kolom, alone, { headings: layout.headings, findDesa: () => kode_desa })(person.cells, {})
+  familyStep(kolom, alone)(person, person.baris)
 }
 
 /** A struck address is a correction; a struck name or NIK takes the person out. */

@@ -5,7 +5,7 @@ import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { askMeaning, askPlace } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { isAddress, isPrivate, splitHeading } from '../../../core/table/table-relatives.ts'
-import { askRival } from '../../../core/table/table-rivals.ts'
+import { askOwners, askRival } from '../../../core/table/table-rivals.ts'
 import { ALL_ROWS, askSplits, listRemarks } from '../../../core/table/table-splits.ts'
 import {
   ADDED_UP,
@@ -16,6 +16,7 @@ import {
   PLACES,
   findKolom,
 } from '../read/layout/column-names.ts'
+import { isGone } from '../read/layout/titles.ts'
 import { tellMeaning } from '../account/tell-account.ts'
 import { ON_PARENT } from '../read/join-parents.ts'
 import { isGoneRemark } from '../read/values/gone-remarks.ts'
@@ -47,7 +48,20 @@ export function askUnread(asking: Unread): Question[] {
   const splits = askParts(asking, meanings).filter((one) =>
     rivals.every(({ parameter }) => parameter !== one.parameter),
   )
-  return [...askNames(asking), ...alike, ...rivals, ...splits]
+  return [
+    ...askNames(asking),
+    ...alike,
+    ...rivals,
+    ...askOwners(columns, jawaban, listGone(asking)),
+    ...splits,
+  ]
+}
+
+/** The columns that say of somebody that they are dead or gone, by their words or by an answer. */
+function listGone({ account, susunan: { jawaban = {} } }: Unread): number[] {
+  const decided = Object.keys(jawaban).filter((one) => one.startsWith('saring.') && isGone(jawaban[one]))
+  const remarked = account.doubts?.remarked.map(({ at }) => at) ?? []
+  return [...remarked, ...decided.map((one) => Number(one.split('.')[1]))]
 }
 
 /** A newer column and a repeated heading have their own questions. Only the answer about a relative's number holds for the next file. */
@@ -146,7 +160,14 @@ function askNames({ columns, susunan, tujuan, isProgram }: Unread): Question[] {
 /** What an unread column may be; or what a column is read as, though it may be a relative's or out of date. */
 export function findMeanings(
   { judul, place, sebagai, words }: ChosenColumn<Kolom>,
-  { columns, susunan: { kolom }, guess, layout, tujuan }: Omit<Unread, 'isProgram'>,
+  {
+    columns,
+    susunan: { kolom },
+    guess,
+    layout,
+    tujuan,
+    isProgram,
+  }: Omit<Unread, 'isProgram'> & { isProgram?: boolean },
 ): Kolom[] {
   const { clues, isOthers } = guess
   // of "No KK Lama" and "No KK Baru" only one can be read, so both are asked
@@ -157,6 +178,8 @@ export function findMeanings(
         : splitHeading(other.judul)
     const bare = heading.filter((word) => !NEWER.test(word))
     const newer = bare.length < heading.length && other.filled > 0 && findKolom(bare.join(''))
+    // a number that only some rows have replaces the old one in those
+    if (newer && !isProgram && other.filled < other.rows && askRival(other, columns, false)) continue
     if (newer && (sebagai ? sebagai === newer : kolom.includes(newer))) return [newer]
   }
   if (sebagai !== '') {

@@ -212,12 +212,80 @@ test('the sender says which of two NIKs gets the aid, and the name follows it', 
   ])
   const { open, text } = await desk.sendPage('register', file, { jawaban: { daftar: 'pkh' } })
   assert.deepEqual(open.toSorted(), ['kolom.5', 'saring.2'])
-  assert.match(text, /NIK Pengganti, Nama Pengganti Tidak dibaca: NIK, Nama, Tanggal Lahir/)
+  assert.match(
+    text,
+    /NIK Pengganti, Nama Pengganti Di baris yang mengisinya, dibaca sebagai ganti NIK, Nama\./,
+  )
   const jawaban = { daftar: 'pkh', 'saring.2': 'ganti.0.1.5.2-nik.3-nama_lengkap' }
   await desk.sendPage('register', file, { jawaban })
   const all = await desk.stored()
   const aided = heads.map((head) => all.find(({ nik }) => nik === head.nik)?.bantuan.includes('PKH'))
   assert.deepEqual(aided, [false, true])
+})
+
+test('a replacement takes only their own row, and nothing of the first person', async () => {
+  const [first, next, stays, last] = inventFamilies(4).flatMap((family) => family.slice(0, 1))
+  assert.ok(first && next && stays && last)
+  const rowOf = (one: Member, Ket: string, nik: string, nama: string) => ({
+    ...one,
+    Ket,
+    'NIK Pengganti': nik,
+    'Nama Pengganti': nama,
+  })
+  const rows = [
+    rowOf(stays, '', '-', 'tidak ada'),
+    rowOf(first, 'wafat', next.nik, next.nama_lengkap),
+    rowOf(last, '', last.nik, ''),
+  ]
+  const table = tableOf(rows)
+  const swap = `ambil.${table[0]?.indexOf('nik')}.15`
+  const jawaban = { daftar: 'pkh', kk_turun: 'ya', 'saring.14': swap, 'baris.3': 'pergi' }
+  assert.deepEqual((await desk.sendPage('register', csvOf(table), { jawaban })).open, ['saring.13.milik'])
+  await desk.sendPage('register', csvOf(table), { jawaban: { ...jawaban, 'saring.13.milik': 'lama' } })
+  const all = await desk.stored()
+  const stored = [first, next, stays, last].map((one) => all.find(({ nik }) => nik === one.nik))
+  assert.deepEqual(
+    stored.map((one) => one && [one.nama_lengkap, one.no_kk, one.bantuan]),
+    [
+      undefined,
+      [next.nama_lengkap, null, ['PKH']],
+      ...[stays, last].map((one) => [one.nama_lengkap, one.no_kk, ['PKH']]),
+    ],
+  )
+  assert.ok(!stored[1]?.nama_ibu_kandung)
+})
+
+test('a new card in some rows leaves the others theirs', async () => {
+  const { people, table, file } = familyWith('Nomor KK Baru', ['', '', '3204050610267456'])
+  assert.deepEqual((await desk.sendPage('register', file)).open, ['saring.13'])
+  await desk.sendPage('register', file, { jawaban: { 'saring.13': `ambil.${table[0]?.indexOf('no_kk')}` } })
+  const all = await desk.stored()
+  const cards = people.map((one) => all.find(({ nik }) => nik === one.nik)?.no_kk)
+  assert.deepEqual(cards, [people[0]?.no_kk, people[0]?.no_kk, '3204050610267456'])
+})
+
+test('a confirmed date of death stays when another NIK is chosen, and the sender says whose it is', async () => {
+  for (const owner of ['lama', 'baru']) {
+    const people = inventFamilies(1).flat()
+    await desk.send('register', csvOf(tableOf(people)), { tanggal: '2026-10-01' })
+    const file = csvOf([
+      ['Kode Desa', 'Tgl Wafat', 'NIK', 'Nama', 'NIK Jenazah', 'Nama Jenazah'],
+      [
+        people[0]?.kode_desa ?? '',
+        '2026-10-20',
+        ...people.slice(0, 2).flatMap((one) => [one.nik, one.nama_lengkap]),
+      ],
+    ])
+    const jawaban = { 'kolom.1': 'tanggal_meninggal', 'saring.4': 'ambil.2.5' }
+    assert.deepEqual((await desk.sendPage('register', file, { jawaban })).open, ['saring.1.milik'])
+    const { text, tahap } = await desk.sendPage('register', file, {
+      jawaban: { ...jawaban, 'saring.1.milik': owner },
+    })
+    assert.deepEqual(
+      [tahap, /Meninggal atau pergi menurut berkas 1 /.test(text)],
+      ['selesai', owner === 'baru'],
+    )
+  }
 })
 
 test('a second number holds a page’s proposals under any heading but a parent’s or an account’s, and no program’s', async () => {

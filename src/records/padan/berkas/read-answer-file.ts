@@ -8,7 +8,8 @@ import type { Problem } from '../../../platform/lib/problem.ts'
 import { readCell } from '../../../core/penduduk/cells/cell.ts'
 import { type TableKind, wrongTable } from '../../../core/table/read-table.ts'
 import { fateJudge } from '../../../core/table/table-gather.ts'
-import type { Reading } from '../../../core/table/table-reading.ts'
+import { namesOn, type Reading } from '../../../core/table/table-reading.ts'
+import { rowReplacer } from '../../../core/table/table-replace.ts'
 import type { SurveyedSheet } from '../../../core/table/table-survey.ts'
 import { SET_ASIDE } from '../../../core/table/table-walk.ts'
 import { type ColumnRole, roleOf } from './answer-columns.ts'
@@ -99,10 +100,15 @@ function readSheet(
   if (!reading.sheets.includes(one) && (isHidden || one.head?.names.includes('nik')))
     return unread(isHidden ? 'tersembunyi' : 'dilewati')
   const fateOf = fateJudge(one, reading)
-  // a copy, because each table is read below by its own headings
-  const aside = new Set(
-    records.flatMap((record) => (SET_ASIDE.includes(fateOf({ ...record })) ? record.baris : [])),
-  )
+  const replace = rowReplacer(reading.answers, namesOn(one, reading), one.places)
+  const aside = new Set<number>()
+  for (const record of records) {
+    // a copy, because each table is read below by its own headings
+    const copy = { ...record }
+    const fate = fateOf(copy)
+    if (SET_ASIDE.includes(fate)) aside.add(record.baris)
+    if (fate === 'isi' && copy.cells === record.cells && !isHeadings(record, findRole)) replace?.(record)
+  }
   const starts = records.flatMap((record, n) => (isHeadings(record, findRole) ? [n] : []))
   if (starts.length === 0) return unread('tanpa_nik')
   // a sheet may hold several tables, each under its own headings
