@@ -327,8 +327,8 @@ test('an act’s page asks about a column that divides its list, and shows the r
 test('an act’s page asks which of two columns of NIKs is meant', async () => {
   const page = await sendMembers(csv(['NIK', 'NIK Penerus'], [DASIM, SARWO]))
   assert.match(page.words, /Jawab dulu.*Kolom "NIK Penerus" juga berisi NIK/)
-  const chosen = await page.answer({ 'saring.1': /value="(ganti[^"]+)"/.exec(page.html)?.[1] ?? '' })
-  assert.match(chosen.words, /Kolom yang dibaca \(1\).*B\. NIK Penerus.*tidak dibaca \(1\).*A\. NIK/)
+  const chosen = await page.answer({ 'saring.1': /value="(ambil[^"]+)"/.exec(page.html)?.[1] ?? '' })
+  assert.match(chosen.words, /Kolom yang dibaca \(2\).*B\. NIK Penerus.*sebagai ganti NIK\./)
   await chosen.confirm()
 })
 

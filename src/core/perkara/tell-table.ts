@@ -96,7 +96,8 @@ export function readingSection({ wanted, columns, questions }: Reading): Section
     .filter(({ sebagai, filled }) => sebagai !== '' || filled > 0)
     .map((column) => {
       const { sebagai, note } = column
-      if (sebagai === '') return [tellColumn(column), note || say('tabel.tidak_dibaca')]
+      if (sebagai === '')
+        return [tellColumn(column), (column.isReplacing && note) || say('tabel.tidak_dibaca')]
       return [tellColumn(column), [sayColumn(wanted, sebagai), note].filter(Boolean).join('. ')]
     })
   const answered = questions.map(({ teks, pilihan, jawaban, bawaan }) => {

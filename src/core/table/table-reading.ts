@@ -42,7 +42,7 @@ import {
 } from './table-choose.ts'
 import { findRelatives, isPersonal } from './table-relatives.ts'
 import { findReplaced } from './table-replace.ts'
-import { askOwners, askRival, tellReplaced } from './table-rivals.ts'
+import { askOwners, askRival, noteReplacing } from './table-rivals.ts'
 import { askSplits, listRemarks } from './table-splits.ts'
 import { seeColumns } from './table-tally.ts'
 import { type ListKind, suggestKind } from './table-titles.ts'
@@ -125,8 +125,8 @@ export function chooseReading<C extends string>(
   const questions = asked.map((one) => askQuestion(one, answers))
   const pinned = { ...chosen, answers: pin(chosen, questions) }
   for (const column of columns) {
-    const replaced = findReplaced(column.place, columns, pinned.answers)
-    column.note = replaced ? tellReplaced(replaced) : tellEffect(column, column.sebagai, pinned)
+    column.note = tellEffect(column, column.sebagai, pinned)
+    Object.assign(column, noteReplacing(column.place, columns, pinned.answers))
   }
   const choices = listColumns(wanted).map((nilai) => ({ nilai, label: sayColumn(wanted, nilai) }))
   const listUnasked = (): TableQuestion[] =>

@@ -3,7 +3,15 @@ import type { ChosenColumn } from '../../platform/lib/formats/table/table-readin
 import { say } from '../../platform/lib/language.ts'
 import { quoteColumn, tellColumn } from './table-choose.ts'
 import { findRelatives, splitHeading } from './table-relatives.ts'
-import { FIRST, isName, isOfPerson, listReplacements, ownerParameter, SECOND } from './table-replace.ts'
+import {
+  findReplaced,
+  FIRST,
+  isName,
+  isOfPerson,
+  listReplacements,
+  ownerParameter,
+  SECOND,
+} from './table-replace.ts'
 import { ALL_ROWS } from './table-splits.ts'
 import { hasNik } from './table-tally.ts'
 
@@ -64,7 +72,17 @@ function offerSwap(column: ChosenColumn, read: ChosenColumn, columns: readonly C
   }
 }
 
-export function tellReplaced(...columns: readonly ChosenColumn[]): string {
+/** What the chooser says of a column that is read in place of another. */
+export function noteReplacing(
+  place: number,
+  columns: readonly ChosenColumn[],
+  answers?: TableAnswers,
+): Pick<ChosenColumn, 'note' | 'isReplacing'> {
+  const replaced = findReplaced(place, columns, answers)
+  return replaced ? { note: tellReplaced(replaced), isReplacing: true } : {}
+}
+
+function tellReplaced(...columns: readonly ChosenColumn[]): string {
   return say('tabel.nomor.diganti', { kolom: columns.map(tellColumn).join(', ') })
 }
 

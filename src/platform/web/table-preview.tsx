@@ -33,8 +33,8 @@ export function Chooser({ reading, leftOut, isSent = false, children }: ChooserP
   const shown = columns.filter(
     ({ judul, sebagai, filled }) => `${judul}${sebagai}`.trim() !== '' || filled > 0,
   )
-  const read = shown.filter(({ sebagai }) => sebagai !== '')
-  const unread = shown.filter(({ sebagai }) => sebagai === '')
+  const read = shown.filter(({ sebagai, isReplacing }) => sebagai !== '' || isReplacing)
+  const unread = shown.filter((one) => !read.includes(one))
   return (
     <>
       <QuestionFields questions={questions.filter(({ bawaan }) => bawaan === null)} isSent={isSent} />
@@ -87,7 +87,9 @@ function Columns({ caption, columns, choices, questions }: TableReading & { capt
                   <a href={`#${parameter}`}>{say('pratinjau.ditanyakan')}</a>
                 ) : (
                   <select id={parameter} name={parameter}>
-                    <option value="">{say('pratinjau.lewati')}</option>
+                    <option value="">
+                      {say(column.isReplacing ? 'tabel.nomor.pengganti' : 'pratinjau.lewati')}
+                    </option>
                     {choices.map(({ nilai, label }) => (
                       <option value={nilai} selected={nilai === sebagai}>
                         {label}

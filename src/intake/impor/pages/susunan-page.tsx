@@ -11,8 +11,7 @@ import { requireActor } from '../../../platform/http/session.ts'
 import type { TableReading } from '../../../platform/lib/formats/table/table-reading.ts'
 import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
-import { findReplaced } from '../../../core/table/table-replace.ts'
-import { tellReplaced } from '../../../core/table/table-rivals.ts'
+import { noteReplacing } from '../../../core/table/table-rivals.ts'
 import { scopeOf } from '../../../core/wilayah/scope.ts'
 import { columnLabel, kolomOf } from '../read/layout/column-names.ts'
 import { isFamilyAid } from '../register/aid.ts'
@@ -103,10 +102,11 @@ function readingOf({ request, run: { wilayah }, impor, waiting }: SusunanProps):
   const villages = villagesOf(wilayah, actor).filter(({ value }) => isOwn(value))
   const questions = askImpor(waiting, { ...impor, wilayah, isProgram: false })
   return {
-    columns: waiting.columns.map((one, n, all) => {
-      const replaced = findReplaced(n, all, waiting.susunan.jawaban)
-      return { ...one, note: replaced ? tellReplaced(replaced) : (NOTES[waiting.guess.clues[n] ?? ''] ?? '') }
-    }),
+    columns: waiting.columns.map((one, n, all) => ({
+      ...one,
+      note: NOTES[waiting.guess.clues[n] ?? ''] ?? '',
+      ...noteReplacing(n, all, waiting.susunan.jawaban),
+    })),
     questions: questions.map((question) => offerVillages(question, villages)),
     choices: kolomOf(impor.tujuan).map((nilai) => ({ nilai, label: columnLabel(nilai) })),
   }

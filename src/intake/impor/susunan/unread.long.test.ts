@@ -234,7 +234,7 @@ test('a replacement takes only their own row, and nothing of the first person', 
   })
   const rows = [
     rowOf(stays, '', '-', 'tidak ada'),
-    rowOf(first, 'wafat', next.nik, next.nama_lengkap),
+    rowOf(first, 'wafat bulan lalu', next.nik, next.nama_lengkap),
     rowOf(last, '', last.nik, ''),
   ]
   const table = tableOf(rows)
@@ -322,7 +322,7 @@ test('the answer about a row stands over those about its list, its column and it
 
 test('the answer about a row stands over its status and its date of death', async () => {
   for (const [judul, cell, kolom] of [
-    ['Ket', 'wafat', 'status_dasar'],
+    ['Kabar', 'wafat', 'status_dasar'],
     ['Meninggal', '2026-01-02', 'tanggal_meninggal'],
   ] as const) {
     const { people, file } = familyWith(judul, ['', cell, cell])

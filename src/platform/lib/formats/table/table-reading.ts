@@ -32,6 +32,8 @@ export interface ChosenColumn<C extends string = string> extends SeenColumn {
   /** '' for a column that is not read. */
   sebagai: C | ''
   isHidden: boolean
+  /** It is read in place of another column, in the rows that fill it. */
+  isReplacing?: boolean
   /** A short remark, such as what reading it so does. */
   note?: string
 }
