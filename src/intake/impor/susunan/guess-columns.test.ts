@@ -251,3 +251,12 @@ test('a title without people holds nobody back, and one at the foot of a page ho
   assert.deepEqual(await meaningsOf('A. Meninggal', 'B. Susulan'), ['biasa'])
   assert.deepEqual(await meaningsOf('A. Meninggal', 'DAFTAR WARGA', 'No,NIK,Nama'), ['tunggu'])
 })
+
+test('a column of other names makes the job behind it doubtful, under any heading', async () => {
+  const rows = ['Tohir,PNS,Siti', 'Karta,PNS,Euis', 'Udin,PNS,Imas'].map(
+    (row, n) => `${row},320101410780000${n + 1}`,
+  )
+  const plan = await see(['Penjamin,Pekerjaan,Nama,NIK', ...rows].join('\n'))
+  const asked = askUnread({ ...plan, tujuan: 'usulan', isProgram: false })
+  assert.equal(asked.find(({ parameter }) => parameter === 'kolom.1')?.bawaan, null)
+})

@@ -45,9 +45,9 @@ export function guessRelatives(
     }
     if (whose === 'own' && n > person && isSecond(n))
       whose = isName(n) && n > Math.max(nik, person + 1) ? 'other' : 'doubted'
+    const isSomebody = kolom[n] === '' && names[n] === '' && mayBeSomebody(column, n < person)
+    if (whose === 'own' && (isSomebody || (n < person && isSecond(n)))) whose = 'doubted'
     // a block before the person's ends at their name, or at a NIK that can only be theirs
-    if (whose === 'own' && n < person && (isSecond(n) || (kolom[n] === '' && mayBeSomebody(column))))
-      whose = 'doubted'
     if (whose === 'doubted' && n <= person && (n === person || (n === nik && !names.includes('nik', n + 1))))
       whose = 'own'
     // nothing marks the end of an unmerged group, but the person's NIK shows their own birth
@@ -81,10 +81,10 @@ function findGroups({ sheets, headings }: Layout): string[] {
   return groups
 }
 
-/** Under any heading, such as "Penjamin": names that hardly repeat, or further NIKs. */
-function mayBeSomebody({ judul, cells, filled }: Column): boolean {
+/** Under any heading, such as "Penjamin": names that hardly repeat, or NIKs before the person's name. */
+function mayBeSomebody({ judul, cells, filled }: Column, isBefore: boolean): boolean {
   if (AMONG_OWN.test(judul) || isNameHeading(judul)) return false
-  if (/nik|ktp/i.test(judul)) return filled.some(hasNik)
+  if (/nik|ktp/i.test(judul)) return isBefore && filled.some(hasNik)
   const words = [...Map.groupBy(filled, wordKey)]
     .map(([text, same]) => ({ text, rows: same.length }))
     .toSorted((a, b) => b.rows - a.rows)
