@@ -5,6 +5,7 @@ import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { askMeaning, askPlace } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { isAddress, isPrivate, splitHeading } from '../../../core/table/table-relatives.ts'
+import { ownerParameter } from '../../../core/table/table-replace.ts'
 import { askOwners, askRival } from '../../../core/table/table-rivals.ts'
 import { ALL_ROWS, askSplits, listRemarks } from '../../../core/table/table-splits.ts'
 import {
@@ -90,7 +91,8 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
   const isExplained = (n: number): boolean =>
     (tujuan === 'register' && jawaban['daftar'] === 'pergi') ||
     Boolean(layout.names[n] || guess.clues[n] || guess.isOthers[n] || meanings[n]?.length) ||
-    remarked.includes(n)
+    remarked.includes(n) ||
+    ownerParameter(n) in jawaban
   const grants =
     tujuan === 'usulan' || (tujuan === 'register' && (jawaban['daftar'] ?? 'penduduk') !== 'penduduk')
   const isDoubted = (column: ChosenColumn): boolean => {
@@ -187,7 +189,8 @@ export function findMeanings(
       layout.headings[place - 1] ?? '',
     )
     const isDoubted = isOthers[place] || (followsName && /^(pekerjaan|pendidikan|nik)$/.test(sebagai))
-    const mayDiffer = isPrivate(sebagai) || (isAddress(sebagai) && !/kepala|krt/i.test(judul))
+    const isOfFamily = /kepala|krt/i.test(judul) || judul.endsWith(ON_PARENT)
+    const mayDiffer = isPrivate(sebagai) || (isAddress(sebagai) && !isOfFamily)
     return isDoubted && mayDiffer && !findLayout(tujuan, layout.headings)?.columns[place] ? [sebagai] : []
   }
   // a register has no proposed programme, but such a column may name who receives one

@@ -45,7 +45,7 @@ export function guessRelatives(
     }
     if (whose === 'own' && n > person && isSecond(n))
       whose = isName(n) && n > Math.max(nik, person + 1) ? 'other' : 'doubted'
-    const isSomebody = kolom[n] === '' && names[n] === '' && mayBeSomebody(column, n < person)
+    const isSomebody = person >= 0 && kolom[n] === '' && names[n] === '' && mayBeSomebody(column, n < person)
     if (whose === 'own' && (isSomebody || (n < person && isSecond(n)))) whose = 'doubted'
     // a block before the person's ends at their name, or at a NIK that can only be theirs
     if (whose === 'doubted' && n <= person && (n === person || (n === nik && !names.includes('nik', n + 1))))
