@@ -189,7 +189,8 @@ export function findMeanings(
       layout.headings[place - 1] ?? '',
     )
     const isDoubted = isOthers[place] || (followsName && /^(pekerjaan|pendidikan|nik)$/.test(sebagai))
-    const isOfFamily = /kepala|krt/i.test(judul) || judul.endsWith(ON_PARENT)
+    const isOnParent = layout.sheets.some(({ sheet }) => sheet.join?.parent.sample[0]?.cells.includes(judul))
+    const isOfFamily = isOnParent || /kepala|krt/i.test(judul)
     const mayDiffer = isPrivate(sebagai) || (isAddress(sebagai) && !isOfFamily)
     return isDoubted && mayDiffer && !findLayout(tujuan, layout.headings)?.columns[place] ? [sebagai] : []
   }
