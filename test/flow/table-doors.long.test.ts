@@ -327,8 +327,8 @@ test('an act’s page asks about a column that divides its list, and shows the r
 test('an act’s page asks which of two columns of NIKs is meant', async () => {
   const page = await sendMembers(csv(['NIK', 'NIK Penerus'], [DASIM, SARWO]))
   assert.match(page.words, /Jawab dulu.*Kolom "NIK Penerus" juga berisi NIK/)
-  const chosen = await page.answer({ 'saring.1': /value="(ganti[^"]+)"/.exec(page.html)?.[1] ?? '' })
-  assert.match(chosen.words, /Kolom yang dibaca \(1\).*B\. NIK Penerus.*tidak dibaca \(1\).*A\. NIK/)
+  const chosen = await page.answer({ 'saring.1': /value="(ambil[^"]+)"/.exec(page.html)?.[1] ?? '' })
+  assert.match(chosen.words, /Kolom yang dibaca \(2\).*B\. NIK Penerus.*sebagai ganti NIK\./)
   await chosen.confirm()
 })
 
@@ -487,6 +487,19 @@ test('under "not collected" or "dead", a program’s rows pay and insure nobody'
   const { ringkasan } = await asHead((act) => getJawaban(act, id))
   assert.deepEqual([ringkasan?.jumlah.berhenti, ringkasan?.jumlah.hilang], [undefined, undefined])
   assert.match(String(ringkasan?.rincian), /2 baris data.*1 di bagian yang tidak dibaca/)
+})
+
+test('a row marked "not collected" is not paid, and only a program is told a parameter', async () => {
+  const rows = [[...REPORT, 'No'], [...paidOn(DASIM), '1'], [...paidOn(SARWO), '2 *)'], ['*) belum diambil']]
+  const { rincian } = (await callReport(csv(...rows))).body.hasil
+  assert.equal((await takePayments()).length, 1)
+  await callReport(csv(...rows), { [/saring\.kaki\.\w+/.exec(rincian)?.[0] ?? '']: 'ya' })
+  assert.equal((await takePayments()).length, 2)
+  assert.match((await sendPayments(csv(...rows))).words, /1 baris bertanda catatan kaki.*belum diambil/s)
+  const titled = csv(REPORT, paidOn(DASIM), ['Belum diambil'], paidOn(SARWO))
+  const answered = await callReport(titled, { saring: 'tanya', 'bagian.3': 'tidak' })
+  assert.match(answered.body.hasil.rincian, /judul pada baris 3\.(?! Jawaban)/)
+  await takePayments()
 })
 
 test('in a column with both orders, a date that fits both waits for an answer', async () => {

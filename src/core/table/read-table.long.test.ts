@@ -206,6 +206,30 @@ async function askPage(wanted: Columns, lines: readonly string[]): Promise<strin
   return chooseReading(survey, wanted, { saring: 'tanya' }).questions.map(({ parameter }) => parameter)
 }
 
+test('a page asks about each footnote, and a program’s row is left out only if it plainly gets nothing', async () => {
+  const table = {
+    field: 'tabel',
+    columns: ['nik', 'nama'],
+    grants: true,
+    missing: 'galat.required',
+    check() {},
+  }
+  for (const [mark, note, count] of [
+    ['*)', '*) meninggal dunia bulan Mei', 0],
+    ['**', 'Ket: ** belum diambil', 0],
+    ['**)', '*) lansia **) pindah', 0],
+    ['*)', '*) suami meninggal', 1],
+    ['*)', '*) pindah faskes', 1],
+    ['*)', '', 1],
+  ] as const) {
+    const lines = ['nik,nama', `${NIK},Siti ${mark}`, ...Array(1_000).fill(`${NIK},Uja***`), note]
+    const { rows, account } = await readTable(lines.join('\n'), table)
+    assert.equal(rows.length, 1_000 + count, note)
+    assert.match(account.notes.join(), /^Baris 2 .*catatan kaki/)
+    assert.match((await askPage(table, lines)).join(), /^saring\.kaki[.\w]*$/)
+  }
+})
+
 test('a page asks about every column that divides the list, and about a refusal far down', async () => {
   const rows = ['ya', 'ya', 'bukan'].map((word) => NIK + `,${word}`.repeat(6))
   assert.equal((await askPage({ columns: ['nik'] }, ['nik,a,b,c,d,e,f', ...rows])).length, 6)
@@ -231,4 +255,18 @@ test('a later table with the same columns in another order is read by its own he
   const lines = ['nik,jumlah,umur', `${NIK},1,70`, 'No KTP,Umur,Jumlah', `${NIK},80,2`]
   const { rows, account } = await read([...lines, ...lines].join('\n'))
   assert.deepEqual([rows.map(({ jumlah }) => jumlah).join(), account.rows], ['1,2,1,2', { judul: 4, isi: 4 }])
+})
+
+test('a replacement is read where there is one, also by the second officer', async () => {
+  const other = '3204090101100001'
+  const wanted = { columns: ['nik', 'nama', 'nomor_rekening'], grants: true }
+  const text = `nik,nama,nomor_rekening,NIK Pengganti,Pengganti\n${NIK},Siti,11,${other},Ujang\n${NIK},Euis,22,,\n`
+  const survey = await surveyTable(Buffer.from(text), wanted)
+  const first = chooseReading(survey, wanted, { saring: 'tanya', 'saring.3': 'ambil.0.4' })
+  for (const reading of [first, chooseReading(survey, wanted, first.answers)]) {
+    const rows: string[] = []
+    await walkRows(reading, [], ({ cells }) => rows.push(Object.values(cells).join()))
+    assert.deepEqual(reading.questions.filter(isOpenQuestion), [])
+    assert.deepEqual(rows, [`${other},Ujang,`, `${NIK},Euis,22`])
+  }
 })

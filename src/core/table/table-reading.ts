@@ -7,6 +7,7 @@ import {
 import { headingKey } from '../../platform/lib/formats/table/table-head.ts'
 import {
   askQuestion,
+  isOpenQuestion,
   type TableAnswers,
   type TableQuestion,
   type Question,
@@ -20,13 +21,14 @@ import type {
 import {
   type Columns,
   findLacking,
+  isAboutAid,
   isVerdict,
   listColumns,
   namer,
   sayColumn,
   UNREAD,
 } from './table-columns.ts'
-import { askSections, askSheets, isAgainst, askMarked } from './table-sheets.ts'
+import { askFootnotes, askSections, askSheets, isAgainst, askMarked } from './table-sheets.ts'
 import type { Survey, SurveyedSheet } from './table-survey.ts'
 import { askWords, wordReader } from './table-words.ts'
 import {
@@ -39,7 +41,8 @@ import {
   sumRows,
 } from './table-choose.ts'
 import { findRelatives, isPersonal } from './table-relatives.ts'
-import { askRival } from './table-rivals.ts'
+import { findReplaced } from './table-replace.ts'
+import { askOwners, askRival, noteReplacing } from './table-rivals.ts'
 import { askSplits, listRemarks } from './table-splits.ts'
 import { seeColumns } from './table-tally.ts'
 import { type ListKind, suggestKind } from './table-titles.ts'
@@ -65,6 +68,8 @@ export interface Reading<C extends string = string> extends Chosen<C>, Omit<Tabl
   layout: FoundLayout | null
   /** The layout is one that the office has kept. */
   isOwnLayout: boolean
+  /** What a page would ask before it stores the file, and the sender has not answered. A program is not stopped by these. */
+  listUnasked(): TableQuestion[]
 }
 
 export interface ReadColumn<C extends string = string> extends ChosenColumn<C> {
@@ -83,6 +88,7 @@ const ASKERS: readonly ((chosen: Chosen) => Question[])[] = [
   askColumns,
   askLacking,
   askSections,
+  askFootnotes,
   askOrders,
   askMarked,
   askParts,
@@ -118,9 +124,14 @@ export function chooseReading<C extends string>(
   const asked = [...askKind(chosen), ...aboutSheets, ...ASKERS.flatMap((ask) => ask(chosen))]
   const questions = asked.map((one) => askQuestion(one, answers))
   const pinned = { ...chosen, answers: pin(chosen, questions) }
-  for (const column of columns) column.note = tellEffect(column, column.sebagai, pinned)
+  for (const column of columns) {
+    column.note = tellEffect(column, column.sebagai, pinned)
+    Object.assign(column, noteReplacing(column.place, columns, pinned.answers))
+  }
   const choices = listColumns(wanted).map((nilai) => ({ nilai, label: sayColumn(wanted, nilai) }))
-  return { ...pinned, layout: own ?? named, isOwnLayout: own !== null, choices, questions }
+  const listUnasked = (): TableQuestion[] =>
+    chooseReading(survey, wanted, { ...sent, saring: 'tanya' }, kept).questions.filter(isOpenQuestion)
+  return { ...pinned, layout: own ?? named, isOwnLayout: own !== null, choices, questions, listUnasked }
 }
 
 /** The kind of a list that may belong to another form. */
@@ -142,7 +153,6 @@ function askKind(chosen: Chosen): Question[] {
 /** A page sends `saring=tanya`. A column that the door asks about itself, or that a program has declared, is settled. */
 function askParts({ wanted, columns, answers }: Chosen): Question[] {
   const { grants = false } = wanted
-  const isAboutAid = grants || wanted.verdict !== undefined
   const isPage = answers['saring'] === 'tanya'
   const open = columns.filter(
     ({ place, guessed }) =>
@@ -151,18 +161,21 @@ function askParts({ wanted, columns, answers }: Chosen): Question[] {
   )
   const isExplained = (place: number): boolean => columns.some((one) => one.place === place && one.isKnown)
   const isDoubted = (column: ChosenColumn): boolean =>
-    isAboutAid &&
+    isAboutAid(wanted) &&
     listRemarks(column, isExplained(column.place)).some((text) => !wanted.knowsRemark?.(text, column.judul))
   const rivals = columns
-    .filter(({ isKnown, guessed }) => isPage && !(isKnown && guessed === ''))
-    .flatMap((column) => askRival(column, columns, isAboutAid) ?? [])
+    .filter(
+      ({ isKnown, guessed, place }) =>
+        (isPage && !(isKnown && guessed === '')) || findReplaced(place, columns, answers),
+    )
+    .flatMap((column) => askRival(column, columns, isAboutAid(wanted)) ?? [])
   const rest = open.filter(({ place }) => !rivals.some(({ parameter }) => parameter === `saring.${place}`))
   const splits = askSplits(
     rest,
     { grants, isPage, isExplained, isDoubted, mustAnswer: () => isPage && grants },
     answers,
   )
-  return [...rivals, ...splits]
+  return [...rivals, ...askOwners(columns, answers), ...splits]
 }
 
 function pin({ columns, answers }: Chosen, questions: readonly TableQuestion[]): TableAnswers {

@@ -5,6 +5,9 @@ import type { RowFate } from '../../../platform/lib/formats/table/table-account.
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { countFootnote, Footnotes, withoutMark } from '../../../core/table/table-footnotes.ts'
+import { rowReplacer } from '../../../core/table/table-replace.ts'
+import { SKIP } from '../../../core/table/table-sheets.ts'
 import { rowDecider, rowSifter } from '../../../core/table/table-splits.ts'
 import {
   type FateOf,
@@ -15,15 +18,15 @@ import {
 } from '../../../core/table/table-walk.ts'
 import { arrangeColumns, arrangeHead, cellsArranger } from './layout/arrange-cells.ts'
 import { type Layout, layOutPlainly, layOut, type SheetLayout } from './layout/lay-out.ts'
-import { footnoteFinder } from './values/footnotes.ts'
-import { remarkFinder } from './values/gone-remarks.ts'
+import { isGoneRemark, remarkFinder } from './values/gone-remarks.ts'
 import {
   applyMeaning,
+  dropDeniedStatus,
   familyStep,
+  findSaid,
   followsHead,
   GUARD,
   type PersonRecord,
-  remarkFate,
 } from './guard-answers.ts'
 import { isMostlyStruck, findJoinedRows } from './join-parents.ts'
 import { readLabels } from './layout/labels.ts'
@@ -163,6 +166,7 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
   const marks = marksOf(susunan)
   const sift = rowSifter(susunan.jawaban ?? {}, marks, susunan.kolom)
   const decide = rowDecider(susunan.jawaban ?? {}, susunan.kolom)
+  const siftMarked = footnoteSifter(one, sections.current, pass)
   const entered = new Set<Section>()
   const fateOf = rows.follow(susunan.kolom.length, (record) => {
     const titles = rows.outline.enter()
@@ -170,25 +174,41 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
     const section = sections.current
     if (!entered.has(section) && hasSections(susunan)) tally?.sections.push(section)
     entered.add(section)
-    const fate = section.meaning === 'lewati' ? 'bagian_lain' : sift(record)
+    const sifted = section.meaning === 'lewati' ? 'bagian_lain' : sift(record)
+    const fate = sifted === 'isi' ? siftMarked(record) : sifted
     if (fate === 'bagian_lain' || (fate === 'isi' && !decide(record.cells))) section.jumlah += 1
     if (tally && fate === 'isi' && marks.isStruck(record)) tally.struck += 1
     return fate
   })
   // a card that is not read is no NIK that was missed
   const names = susunan.kolom.map((name, at) => name || (layout.names[at] === 'no_kk' ? 'no_kk' : ''))
-  return { isRead: true, fateOf, names, take: personTaker(one, rows, sections, pass) }
+  return { isRead: true, fateOf, names, take: personTaker(rows, sections, pass) }
 }
 
-function personTaker({ sample }: SheetLayout, rows: SheetRows, sections: Sections, pass: Pass) {
+/** A footnote that says dead or gone is the row's remark, and so is any in a page's list for aid. In a program's, the others are counted. */
+function footnoteSifter(
+  { sample }: SheetLayout,
+  { subject }: Section,
+  { susunan, kolom, tally }: Pass,
+): (person: PersonRecord) => RowFate {
+  const { pintu, jenis, teliti, catatan_kaki, jawaban } = susunan
+  const givesAid = pintu === 'usulan' || jenis === 'penerima' || kolom.some(isAid) || isAid(subject)
+  const holdsAll = catatan_kaki && givesAid
+  const footnotes = teliti || holdsAll ? new Footnotes(sample) : null
+  return (person) => {
+    const mark = footnotes?.find(person)
+    if (!mark) return 'isi'
+    if (holdsAll || isGoneRemark(withoutMark(mark.text))) person.mark = mark
+    else if (tally && givesAid) countFootnote(tally.footnotes, mark, person.baris)
+    return jawaban?.[mark.parameter] === SKIP ? 'disaring' : 'isi'
+  }
+}
+
+function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
   const { layout, susunan, kolom, tally } = pass
   const findRemark = susunan.dijaga ? remarkFinder(layout.headings, kolom, susunan.jawaban) : () => -1
   const decide = rowDecider(susunan.jawaban ?? {}, susunan.kolom)
-  const givesAid = susunan.pintu === 'usulan' || susunan.jenis === 'penerima' || kolom.some(isAid)
-  const findFootnote =
-    susunan.catatan_kaki && (givesAid || isAid(sections.current.subject))
-      ? footnoteFinder(sample)
-      : () => null
+  const hasRowAnswers = Object.keys(susunan.jawaban ?? {}).some((one) => one.startsWith('baris.'))
   const readWhole = wholeNumberStep(susunan)
   const arrangeFamily = familyStep(kolom, susunan)
   let isCounted = true
@@ -198,6 +218,7 @@ function personTaker({ sample }: SheetLayout, rows: SheetRows, sections: Section
     return kode_desa
   }
   const arrange = cellsArranger(kolom, susunan, { headings: layout.headings, findDesa })
+  const replace = rowReplacer(susunan.jawaban ?? {}, susunan.kolom)
   const card = susunan.kk_turun ? kolom.indexOf('no_kk') : -1
   const desa = kolom.indexOf('kode_desa')
   const numbered = [kolom.indexOf('nik'), kolom.indexOf('no_kk'), desa].filter((at) => at >= 0)
@@ -205,31 +226,42 @@ function personTaker({ sample }: SheetLayout, rows: SheetRows, sections: Section
     isCounted = fate === 'isi'
     if (!isCounted && !SET_ASIDE.includes(fate)) return null
     const { current: section, place } = sections
-    const { cells } = person
-    if (pass.isForeign) person.written = { ...person, cells: [...cells] }
+    const first = person.cells
+    if (pass.isForeign) person.written = { ...person, cells: [...first] }
+    const isOther = replace?.(person)
+    const { cells, mark } = person
     const byValue = decide(cells) ?? ''
     const decided = byValue && susunan.jawaban?.[GUARD.row(baris)] === 'simpan' ? '' : byValue
     const remarkAt = isGone(decided) ? -1 : findRemark(cells)
     if (remarkAt >= 0) person.remarkAt = remarkAt
-    const note = remarkAt < 0 && !isGone(decided) && findFootnote(cells)
-    if (note) Object.assign(person, { remarkAt: note.at, footnote: note.text })
+    else if (mark && !isGone(decided) && cells[mark.at] === first[mark.at])
+      Object.assign(person, { remarkAt: mark.at, footnote: mark.text })
     if (susunan.lembar && !pass.isForeign) readFormatted(person, numbered)
     readWhole?.(cells)
-    if (isCounted || fate === 'disaring') tally?.seeCells(cells, tally.mostWords)
+    if (isCounted || fate === 'disaring') tally?.seeCells(first, tally.mostWords)
     const hadNoCard = card >= 0 && readOptionalCell(cells[card]) === ''
     // a hidden row too: it may have the card number of the rows below
-    arrange(cells, pass.isForeign ? {} : place ? { ...rows.labels, ...place } : rows.labels)
-    arrangeFamily(person, baris)
+    arrange(isOther ? first : cells, pass.isForeign ? {} : place ? { ...rows.labels, ...place } : rows.labels)
+    arrangeFamily(isOther ? { baris, cells: first } : person, baris)
+    if (isOther) arrangeOther(person, first[desa] ?? '', pass)
     if (!isCounted) return null
     if (tally && hadNoCard && readOptionalCell(cells[card]) !== '') tally.carried += 1
     tally?.seePlace('villages', cells[desa] ?? '')
     if (pass.hasSheets) addOrigin(cells, kolom.length, `${section.lembar}, baris ${person.baris}`)
     person.baris = baris
-    const said = !byValue && person.remarkAt !== undefined && remarkFate(person, susunan.jawaban)
-    if (said === (isGone(section.meaning) ? 'simpan' : 'pergi')) section.jumlah -= 1
+    const said = (hasRowAnswers || person.remarkAt !== undefined) && findSaid(person, susunan)
+    if (said || decided) dropDeniedStatus(person, said === 'pergi' || isGone(decided), pass)
+    if (!byValue && said === (isGone(section.meaning) ? 'simpan' : 'pergi')) section.jumlah -= 1
     applyMeaning(person, isGone(decided) ? decided : section.meaning, pass)
     return person
   }
+}
+
+/** A replacement lives in the row's village, but is not of the family that stands around the row. */
+function arrangeOther(person: PersonRecord, kode_desa: string, { kolom, susunan, layout }: Pass): void {
+  const alone = { ...susunan, kode_desa }
+  cellsArranger(kolom, alone, { headings: layout.headings, findDesa: () => kode_desa })(person.cells, {})
+  familyStep(kolom, alone)(person, person.baris)
 }
 
 /** A struck address is a correction; a struck name or NIK takes the person out. */

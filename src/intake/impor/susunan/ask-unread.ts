@@ -4,8 +4,9 @@ import type { Question } from '../../../platform/lib/formats/table/table-questio
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { askMeaning, askPlace } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
-import { isPrivate, splitHeading } from '../../../core/table/table-relatives.ts'
-import { askRival } from '../../../core/table/table-rivals.ts'
+import { isAddress, isPrivate, splitHeading } from '../../../core/table/table-relatives.ts'
+import { ownerParameter } from '../../../core/table/table-replace.ts'
+import { askOwners, askRival } from '../../../core/table/table-rivals.ts'
 import { ALL_ROWS, askSplits, listRemarks } from '../../../core/table/table-splits.ts'
 import {
   ADDED_UP,
@@ -16,9 +17,10 @@ import {
   PLACES,
   findKolom,
 } from '../read/layout/column-names.ts'
+import { isGone } from '../read/layout/titles.ts'
 import { tellMeaning } from '../account/tell-account.ts'
 import { ON_PARENT } from '../read/join-parents.ts'
-import { remarkFinder } from '../read/values/gone-remarks.ts'
+import { isGoneRemark } from '../read/values/gone-remarks.ts'
 import { isAid } from '../read/values/mark-words.ts'
 import type { Asking } from './ask-impor.ts'
 import { findLikeness } from './guess-likeness.ts'
@@ -47,7 +49,20 @@ export function askUnread(asking: Unread): Question[] {
   const splits = askParts(asking, meanings).filter((one) =>
     rivals.every(({ parameter }) => parameter !== one.parameter),
   )
-  return [...askNames(asking), ...alike, ...rivals, ...splits]
+  return [
+    ...askNames(asking),
+    ...alike,
+    ...rivals,
+    ...askOwners(columns, jawaban, listGone(asking)),
+    ...splits,
+  ]
+}
+
+/** The columns that say of somebody that they are dead or gone, by their words or by an answer. */
+function listGone({ account, susunan: { jawaban = {} } }: Unread): number[] {
+  const decided = Object.keys(jawaban).filter((one) => one.startsWith('saring.') && isGone(jawaban[one]))
+  const remarked = account.doubts?.remarked.map(({ at }) => at) ?? []
+  return [...remarked, ...decided.map((one) => Number(one.split('.')[1]))]
 }
 
 /** A newer column and a repeated heading have their own questions. Only the answer about a relative's number holds for the next file. */
@@ -76,14 +91,15 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
   const isExplained = (n: number): boolean =>
     (tujuan === 'register' && jawaban['daftar'] === 'pergi') ||
     Boolean(layout.names[n] || guess.clues[n] || guess.isOthers[n] || meanings[n]?.length) ||
-    remarked.includes(n)
+    remarked.includes(n) ||
+    ownerParameter(n) in jawaban
   const grants =
     tujuan === 'usulan' || (tujuan === 'register' && (jawaban['daftar'] ?? 'penduduk') !== 'penduduk')
   const isDoubted = (column: ChosenColumn): boolean => {
     const { place, judul, words, filled, rows } = column
     const isTicked = words.length === 1 && filled < rows && !isExplained(place)
-    if (isTicked && (saysGone(judul) || remarked.some((at) => Math.abs(at - place) === 1))) return true
-    const unknown = listRemarks(column, isExplained(place)).filter((text) => !saysGone(text))
+    if (isTicked && (isGoneRemark(judul) || remarked.some((at) => Math.abs(at - place) === 1))) return true
+    const unknown = listRemarks(column, isExplained(place)).filter((text) => !isGoneRemark(text))
     // one word in all the other rows is the usual state, such as "aktif"
     return givesAid(asking) && unknown.length > Number(remarked.includes(place) && filled === rows)
   }
@@ -108,10 +124,6 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
   return splits.map((one) =>
     !isProgram && !grants && hasRemarks(one.parameter) ? withEmptyDefault(one) : one,
   )
-}
-
-function saysGone(remark: string): boolean {
-  return remarkFinder([''], [''])([remark]) >= 0
 }
 
 /** By its door, a column, an answer, or a title that the sender has not denied. */
@@ -150,7 +162,14 @@ function askNames({ columns, susunan, tujuan, isProgram }: Unread): Question[] {
 /** What an unread column may be; or what a column is read as, though it may be a relative's or out of date. */
 export function findMeanings(
   { judul, place, sebagai, words }: ChosenColumn<Kolom>,
-  { columns, susunan: { kolom }, guess, layout, tujuan }: Omit<Unread, 'isProgram'>,
+  {
+    columns,
+    susunan: { kolom },
+    guess,
+    layout,
+    tujuan,
+    isProgram,
+  }: Omit<Unread, 'isProgram'> & { isProgram?: boolean },
 ): Kolom[] {
   const { clues, isOthers } = guess
   // of "No KK Lama" and "No KK Baru" only one can be read, so both are asked
@@ -161,6 +180,8 @@ export function findMeanings(
         : splitHeading(other.judul)
     const bare = heading.filter((word) => !NEWER.test(word))
     const newer = bare.length < heading.length && other.filled > 0 && findKolom(bare.join(''))
+    // a number that only some rows have replaces the old one in those
+    if (newer && !isProgram && other.filled < other.rows && askRival(other, columns, false)) continue
     if (newer && (sebagai ? sebagai === newer : kolom.includes(newer))) return [newer]
   }
   if (sebagai !== '') {
@@ -168,9 +189,10 @@ export function findMeanings(
       layout.headings[place - 1] ?? '',
     )
     const isDoubted = isOthers[place] || (followsName && /^(pekerjaan|pendidikan|nik)$/.test(sebagai))
-    return isDoubted && isPrivate(sebagai) && !findLayout(tujuan, layout.headings)?.columns[place]
-      ? [sebagai]
-      : []
+    const isOnParent = layout.sheets.some(({ sheet }) => sheet.join?.parent.sample[0]?.cells.includes(judul))
+    const isOfFamily = isOnParent || /kepala|krt/i.test(judul)
+    const mayDiffer = isPrivate(sebagai) || (isAddress(sebagai) && !isOfFamily)
+    return isDoubted && mayDiffer && !findLayout(tujuan, layout.headings)?.columns[place] ? [sebagai] : []
   }
   // a register has no proposed programme, but such a column may name who receives one
   if (clues[place] === 'layout' || !['', 'program_usulan'].includes(layout.names[place] ?? '')) return []
