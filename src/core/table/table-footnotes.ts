@@ -2,6 +2,7 @@ import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import type { Question } from '../../platform/lib/formats/table/table-question.ts'
 import { isSixteenDigits } from '../../platform/lib/fields/nik.ts'
 import { say } from '../../platform/lib/language.ts'
+import { SAMPLE } from './table-layout.ts'
 import { textOf } from './table-titles.ts'
 import { hashWord } from './table-words.ts'
 
@@ -22,6 +23,8 @@ const NOTE = new RegExp(String.raw`^(?:[\p{L}. ]+:)?\s*${MARK}[\s:=]*(?=\p{L})`,
 const NEXT_NOTE = / (?=\*{1,3}\))/
 /** Further stars are a mask, "(RT 1)" is a bracket, and "1)" alone counts the rows. */
 const MARKED = new RegExp(String.raw`^(?!\(?\d+\))[^*(]*?${MARK}$`)
+/** Neither "m²" nor a masked number, nor a name with most of its letters masked. */
+const AFTER_WORD = new RegExp(String.raw`\p{L}{3} ?(?!\*{3})${MARK}$`, 'u')
 const LAST_SIGNS = new Set(Array.from('*)¹²³†', (sign) => sign.charCodeAt(0)))
 const MOST_NOTES = 1_000
 const NOT_FOUND: Footnote = { text: '', parameter: 'saring.kaki' }
@@ -29,9 +32,12 @@ const NOT_FOUND: Footnote = { text: '', parameter: 'saring.kaki' }
 /** The footnotes of one sheet. */
 export class Footnotes {
   readonly #notes: (Footnote & { mark: string; baris: number })[] = []
+  /** The sheet goes on below its sample, and its footnotes may stand there. */
+  readonly #isCut: boolean
 
-  constructor(records: readonly FileRecord[] = []) {
-    for (const record of records) this.see(record)
+  constructor(sample: readonly FileRecord[] = []) {
+    this.#isCut = sample.length >= SAMPLE
+    for (const record of sample) this.see(record)
   }
 
   see(record: FileRecord): void {
@@ -44,7 +50,7 @@ export class Footnotes {
     }
   }
 
-  /** Each printed page may have its own footnote. Only "*)" is a mark without one, which may stand below what was seen. */
+  /** Each printed page may have its own footnote. "*)" is a mark also without one. */
   find({ cells, baris }: FileRecord): Mark | null {
     if (!cells.some(mayBeMarked)) return null
     for (const [at, cell] of cells.entries()) {
@@ -52,7 +58,8 @@ export class Footnotes {
       if (!mark) continue
       const same = this.#notes.filter((one) => one.mark === mark)
       const { text, parameter } = same.find((one) => one.baris >= baris) ?? same.at(-1) ?? NOT_FOUND
-      if (text !== '' || cell.includes('*)')) return { at, text, parameter }
+      const mayFollow = this.#isCut && AFTER_WORD.test(cell.trim())
+      if (text !== '' || mayFollow || cell.includes('*)')) return { at, text, parameter }
     }
     return null
   }

@@ -52,7 +52,7 @@ interface Laying<C extends string> {
 }
 
 /** So many records of a sheet show how it is laid out. */
-const SAMPLE = 1_000
+export const SAMPLE = 1_000
 export const NO_HEAD: Head<never> = { baris: 0, last: 0, headings: [], names: [] }
 /** A title may have two texts too. */
 export const LEAST_WIDTH = 3

@@ -53,6 +53,11 @@ export function isNameHeading(heading: string): boolean {
   return NAME.test(splitHeading(heading).join(' '))
 }
 
+/** May the names under this heading be of somebody who takes the person's place, such as an heir? */
+export function mayNameSuccessor(heading: string): boolean {
+  return isNameHeading(heading) && !new RegExp(`${KIN}|kepala|k(k|rt)|panggil|alias`, 'i').test(heading)
+}
+
 /** A heading without the person whom it names. */
 export function dropOwner(heading: string): string {
   return splitHeading(heading).join(' ').replace(OWNER, '')

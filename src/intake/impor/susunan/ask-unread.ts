@@ -4,7 +4,7 @@ import type { Question } from '../../../platform/lib/formats/table/table-questio
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { askMeaning, askPlace } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
-import { isAddress, isPrivate, splitHeading } from '../../../core/table/table-relatives.ts'
+import { isAddress, isPrivate, mayNameSuccessor, splitHeading } from '../../../core/table/table-relatives.ts'
 import { ownerParameter } from '../../../core/table/table-replace.ts'
 import { askOwners, askRival } from '../../../core/table/table-rivals.ts'
 import { ALL_ROWS, askSplits, listRemarks } from '../../../core/table/table-splits.ts'
@@ -17,6 +17,7 @@ import {
   PLACES,
   findKolom,
 } from '../read/layout/column-names.ts'
+import { hasPlace } from '../read/layout/susunan.ts'
 import { isGone } from '../read/layout/titles.ts'
 import { tellMeaning } from '../account/tell-account.ts'
 import { ON_PARENT } from '../read/join-parents.ts'
@@ -95,10 +96,14 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
     ownerParameter(n) in jawaban
   const grants =
     tujuan === 'usulan' || (tujuan === 'register' && (jawaban['daftar'] ?? 'penduduk') !== 'penduduk')
+  // the question about a second NIK covers its name
+  const hasRival = columns.some((column) => askRival(column, columns, true))
   const isDoubted = (column: ChosenColumn): boolean => {
     const { place, judul, words, filled, rows } = column
     const isTicked = words.length === 1 && filled < rows && !isExplained(place)
     if (isTicked && (isGoneRemark(judul) || remarked.some((at) => Math.abs(at - place) === 1))) return true
+    const isSparse = filled > 0 && filled < rows && guess.clues[place] !== 'layout'
+    if (isSparse && givesAid(asking) && mayNameSuccessor(judul) && !hasRival) return true
     const unknown = listRemarks(column, isExplained(place)).filter((text) => !isGoneRemark(text))
     // one word in all the other rows is the usual state, such as "aktif"
     return givesAid(asking) && unknown.length > Number(remarked.includes(place) && filled === rows)
@@ -191,7 +196,7 @@ export function findMeanings(
     const isDoubted = isOthers[place] || (followsName && /^(pekerjaan|pendidikan|nik)$/.test(sebagai))
     const isOnParent = layout.sheets.some(({ sheet }) => sheet.join?.parent.sample[0]?.cells.includes(judul))
     const isOfFamily = isOnParent || /kepala|krt/i.test(judul)
-    const mayDiffer = isPrivate(sebagai) || (isAddress(sebagai) && !isOfFamily)
+    const mayDiffer = isPrivate(sebagai) || ((isAddress(sebagai) || hasPlace([sebagai])) && !isOfFamily)
     return isDoubted && mayDiffer && !findLayout(tujuan, layout.headings)?.columns[place] ? [sebagai] : []
   }
   // a register has no proposed programme, but such a column may name who receives one

@@ -260,3 +260,35 @@ test('a column of other names makes the job behind it doubtful, under any headin
   const asked = askUnread({ ...plan, tujuan: 'usulan', isProgram: false })
   assert.equal(asked.find(({ parameter }) => parameter === 'kolom.1')?.bawaan, null)
 })
+
+/** The questions that a page would leave open about this list of proposals. */
+async function listOpen(...lines: string[]): Promise<string[]> {
+  const plan = await see(lines.join('\n'))
+  const asked = askUnread({ ...plan, tujuan: 'usulan', isProgram: false })
+  return asked.flatMap(({ parameter, bawaan }) => (bawaan === null ? parameter : []))
+}
+
+test('a second name in only some rows is asked about, also without a NIK', async () => {
+  const names = ['Tohir', 'Karta', 'Udin', 'Asep', 'Darsa', 'Emon', '', '']
+  const rows = names.map((nama, n) => `320101410780000${n + 1},Siti ${'ABCDEFGH'[n]}ani,${nama}`)
+  for (const judul of ['Nama Pengganti', 'Nama Ahli Waris'])
+    assert.deepEqual(await listOpen(`NIK,Nama,${judul}`, ...rows), ['saring.2'], judul)
+  assert.deepEqual(await listOpen('NIK,Nama,Nama Suami', ...rows), [])
+})
+
+test('the village behind a guarantor’s address is asked about with it', async () => {
+  const rows = ['Siti,Tohir', 'Euis,Karta', 'Imas,Udin'].map(
+    (names, n) => `320101410780000${n + 1},${names},Jl. Melati ${n + 1},3201011001`,
+  )
+  assert.deepEqual(await listOpen('NIK,Nama,Nama Penjamin,Alamat,Kode Desa', ...rows), ['kolom.3', 'kolom.4'])
+})
+
+test('a mark is noticed although its footnote stands below the first thousand rows', async () => {
+  const names = ['Slamet*', 'Tarno ¹', 'Darsim 1)', 'Sla***', ...Array(1_000).fill('Siti')]
+  const rows = names.map((nama, n) => `320101410780${1_000 + n},${nama},36 m²,ya`)
+  const { account } = await see(['NIK,Nama,Luas,PKH', ...rows, '* meninggal'].join('\n'))
+  assert.deepEqual(
+    account.doubts?.footnotes?.map(({ jumlah }) => jumlah),
+    [3],
+  )
+})

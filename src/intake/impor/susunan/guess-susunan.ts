@@ -160,7 +160,11 @@ function guessOwnColumns(
       ...named,
       columns: named.columns.map((one, n) => (shared.includes(layout.names[n] ?? '') ? null : one)),
     }
-  const mayBeOthers = first.kolom.map((one) => isPrivate(one) || isAddress(one))
+  // a village is somebody else's only with their address
+  const hasOtherHome = first.kolom.some((one, n) => isAddress(one) && (headed[n] || whose[n] !== 'own'))
+  const mayBeOthers = first.kolom.map(
+    (one) => isPrivate(one) || isAddress(one) || (hasOtherHome && hasPlace([one])),
+  )
   return {
     guessed: whose.includes('other')
       ? guessColumns(layout, columns, { ...context, named, isOthers, isStrangers })
