@@ -7,6 +7,7 @@ import {
 import { headingKey } from '../../platform/lib/formats/table/table-head.ts'
 import {
   askQuestion,
+  isOpenQuestion,
   type TableAnswers,
   type TableQuestion,
   type Question,
@@ -65,6 +66,8 @@ export interface Reading<C extends string = string> extends Chosen<C>, Omit<Tabl
   layout: FoundLayout | null
   /** The layout is one that the office has kept. */
   isOwnLayout: boolean
+  /** What a page would ask before it stores the file, and the sender has not answered. A program is not stopped by these. */
+  listUnasked(): TableQuestion[]
 }
 
 export interface ReadColumn<C extends string = string> extends ChosenColumn<C> {
@@ -120,7 +123,9 @@ export function chooseReading<C extends string>(
   const pinned = { ...chosen, answers: pin(chosen, questions) }
   for (const column of columns) column.note = tellEffect(column, column.sebagai, pinned)
   const choices = listColumns(wanted).map((nilai) => ({ nilai, label: sayColumn(wanted, nilai) }))
-  return { ...pinned, layout: own ?? named, isOwnLayout: own !== null, choices, questions }
+  const listUnasked = (): TableQuestion[] =>
+    chooseReading(survey, wanted, { ...sent, saring: 'tanya' }, kept).questions.filter(isOpenQuestion)
+  return { ...pinned, layout: own ?? named, isOwnLayout: own !== null, choices, questions, listUnasked }
 }
 
 /** The kind of a list that may belong to another form. */
