@@ -9,7 +9,7 @@ import { createJobs } from '../../src/main/assembly/job-list.ts'
 import { readConfig } from '../../src/main/settings/config.ts'
 import { compareRecorded } from '../../src/benefits/log/compare/compare-rows.ts'
 import { sealIndividu } from '../../src/records/individu/protection/seal-individu.ts'
-import { signDraft, termsOf } from '../support/aid/anggaran.ts'
+import { prepareAnggaran, signDraft, termsOf } from '../support/aid/anggaran.ts'
 import { readCase, sendOffice } from '../support/cases.ts'
 import { confirmChanges, confirmNotes, noteChanges } from '../support/aid/catatan-bantuan.ts'
 import { createTestDatabase } from '../support/database.ts'
@@ -18,6 +18,7 @@ import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { askAgain, payFor, proposeEnd, step } from '../support/aid/pbi.ts'
 import { act, createRegency, DESA, type OfficerName, runWithout } from '../support/regency.ts'
 import { sendTable } from '../support/files/table-form.ts'
+import { WAITING_PAGE } from '../../src/core/perkara/approval/approval-work.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -272,6 +273,19 @@ for (const isOutside of [false, true])
     assert.deepEqual(await areInsured(...people), [true, true, true])
     assert.deepEqual(await act(regency, 'sistem', (own) => compareRecorded(own, 'belum', '3201')), [])
   })
+
+test('names by API: the answer and the decree’s second officer are told what was not asked', async () => {
+  const at = { regency, periode: '2026-11', hari: '2026-11-10' }
+  const { anggaran_id, nik, paper } = await prepareAnggaran(at, 'kosong')
+  const send = (tindakan: string, input: object = {}): ReturnType<typeof ask> =>
+    ask('budi', 'POST', `/api/v1/anggaran/${tindakan}`, { peristiwa_id: randomUUID(), anggaran_id, ...input })
+  const told = /belum memastikan arti kolom .{1,6}NIK Pengganti/
+  const { body } = await send('uploadPenerima', { tabel: `NIK,NIK Pengganti\n${nik},3201014107550007\n` })
+  assert.match(body, told)
+  const [, draf_id] = /"draf_id":"([^"]+)/.exec((await send('freezeKeputusan')).body) ?? []
+  await send('recordKeputusan', { ...paper, draf_id })
+  assert.match((await ask('hendra', 'GET', WAITING_PAGE)).body, told)
+})
 
 test('the registry’s file is taken back: earlier answers return, later ones stay, and it can be recorded anew', async () => {
   const [known, fresh, later] = [await family('Aminudin'), await family('Badriyah'), await family('Casmadi')]

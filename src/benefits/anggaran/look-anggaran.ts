@@ -7,7 +7,7 @@ import type { Anggaran } from '../../core/kepesertaan/anggaran.ts'
 import { findLastRound, listAllLines, listLines, sumLines } from '../../core/kepesertaan/keputusan.ts'
 import { findListed } from '../../core/penduduk/list-individu.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
-import type { Choice, FindChoices, LookAbout, LookNoun } from '../../core/perkara/look.ts'
+import type { Choice, FindChoices, LookAbout, LookNoun, Section } from '../../core/perkara/look.ts'
 import { isUuidText } from '../../core/perkara/read-input.ts'
 import { isDecidedMonthly, SERVED } from '../program/load-programs.ts'
 import { isSameLine } from './check-ruling.ts'
@@ -17,6 +17,7 @@ import { formatTahap, namesAddress, sayUnnamed } from './say-anggaran.ts'
 import { formatRupiah } from '../pembayaran/reconcile/tell-findings.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import { addPeriode } from '../../core/periode/wib.ts'
+import { listUnggahan } from '../../core/perkara/unggahan/unggahan-store.ts'
 
 /** BLT Dana Desa may be paid for so many months at once (Permendesa 16/2025, as villages quote it). */
 const VILLAGE_ROUNDS = 3
@@ -75,7 +76,7 @@ export const lookAnggaran: LookNoun = async (act) => {
 export const aboutAnggaran: LookAbout = async (act, typed, tindakan) => {
   const anggaran = await findServed(act, typed['anggaran_id'])
   if (!anggaran) return null
-  const { frozen, opened } = await getState(act, anggaran)
+  const { frozen, opened, signed } = await getState(act, anggaran)
   const next = String(Math.min(opened.length + 1, anggaran.jumlah_tahap))
   const values = {
     ...(tindakan === 'updateAnggaran' && valuesOf(anggaran)),
@@ -91,7 +92,19 @@ export const aboutAnggaran: LookAbout = async (act, typed, tindakan) => {
     ...(opened.length > 0 ? [] : ['belum_diserahkan']),
   ].filter((name) => !typed[name])
   const required = anggaran.kode_desa && !anggaran.mendadak ? ['tanggal_musdes'] : []
-  return { ...about, required, chosen: Object.fromEntries(idle.map((name) => [name, ''])) }
+  const sections = await lookFiles(act, anggaran, signed.at(-1)?.disahkan ?? new Date(0))
+  return { ...about, sections, required, chosen: Object.fromEntries(idle.map((name) => [name, ''])) }
+}
+
+/** A file's title says what its program was not asked. */
+async function lookFiles(act: Act, { anggaran_id, kode_kabkota }: Anggaran, since: Date): Promise<Section[]> {
+  const files = await listUnggahan(
+    act,
+    sql`anggaran_id = ${anggaran_id} and kode_kabkota = ${kode_kabkota} and tindakan = 'uploadPenerima'
+      and penarik_id is null and waktu >= ${since}`,
+  )
+  const rows = files.map(({ judul }) => [say('unggahan.penerima.berkas'), judul])
+  return rows.length > 0 ? [{ title: say('unggahan.penerima.draf'), rows }] : []
 }
 
 function valuesOf(anggaran: Anggaran): Record<string, string> {

@@ -38,6 +38,7 @@ import { FAMILY_NAME_HEADINGS, findMeant } from '../../records/linkage/compare/j
 import { formatRupiah } from '../pembayaran/reconcile/tell-findings.ts'
 import { isMasked } from '../../platform/lib/fields/nik.ts'
 import { findUnmasked } from '../../records/linkage/unmask-nik.ts'
+import { noteAssumed } from '../../core/table/table-assumed.ts'
 
 type Column = 'nik' | 'no_kk' | 'nama' | 'jumlah' | 'nama_bank' | 'nomor_rekening'
 type Row = ReadRow<Column>
@@ -106,11 +107,12 @@ export const uploadPenerima = defineOfficeAct('anggaran', 'uploadPenerima', {
     const judged = await addNames(act, input, listWanted(matched))
     const added = judged.filter((one) => typeof one !== 'string')
     const outcomes = withOutcomes(matched, judged)
+    const assumed = noteAssumed(await openNames(act, input))
     await insertUnggahan(act, {
       unggahan_id,
       tindakan: 'uploadPenerima',
       anggaran_id,
-      judul: say('unggahan.penerima.judul', { jumlah: rows.length }),
+      judul: [say('unggahan.penerima.judul', { jumlah: rows.length }), ...assumed].join('. '),
       semula: added.map(({ nama_id, individu_id }) => [nama_id, individu_id]),
       diulang: outcomes.flatMap(({ why, person }) => (why === 'sudah_ada' && person?.individu_id) || []),
       kode_kabkota: anggaran.kode_kabkota,

@@ -21,6 +21,7 @@ import { answerTable, type Column, wrongFile, findProgram } from './answer-table
 import type { Jawaban, Layout } from './jawaban.ts'
 import type { Mark } from './read-mark.ts'
 import { saidReader } from './read-said.ts'
+import { noteAssumed } from '../../core/table/table-assumed.ts'
 
 /** A row of an answer. What it lacks is ''. */
 export interface Row {
@@ -60,7 +61,7 @@ export async function* readRows(
   const kind = answerTable(scope)
   requireAnswered(reading, kind)
   const tally = new RowTally()
-  const notes: string[] = []
+  const notes = noteAssumed(reading)
   const damaged: Pass['damaged'] = { rows: 0 }
   try {
     yield* walkTable(reading.survey.sheets, tally, (one): SheetWalk<Row> => {

@@ -14,6 +14,7 @@ import type { Columns } from './table-columns.ts'
 import { type RowPlace, walkRows, type FoundRow } from './table-gather.ts'
 import { chooseReading, type Reading, listLacking } from './table-reading.ts'
 import { surveyTable } from './table-survey.ts'
+import { noteAssumed } from './table-assumed.ts'
 
 const MOST_FAULTS = 50
 /** The answer to the question `keliru`. */
@@ -94,7 +95,7 @@ export async function visitRows<C extends string>(
   visit: (row: ReadRow<C>, found: FoundRow<C> | null) => void,
 ): Promise<Omit<ReadTable<C>, 'rows'>> {
   requireAnswered(reading, kind)
-  const notes: string[] = []
+  const notes = noteAssumed(reading)
   const readCells = cellReader(reading, rules.kinds ?? {}, notes)
   const wrong: WrongRow[] = []
   const take = ({ baris, lembar, cells, faults }: Judged<C>, found: FoundRow<C> | null): void => {

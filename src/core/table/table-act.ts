@@ -8,6 +8,7 @@ import { chooseReading, type ReadColumn, type Reading } from './table-reading.ts
 import { type Survey, surveyTable } from './table-survey.ts'
 import { wordParameter } from './table-words.ts'
 import { withPlaces } from './table-choose.ts'
+import { ASSUMED, isDeclared } from './table-assumed.ts'
 
 /** The part of an act's input that says how its table is read. */
 export interface Answered {
@@ -39,7 +40,22 @@ export async function openReading<C extends string>(
   const isOfficer = act.actor.petugas_id !== null
   const kept = kind.door && isOfficer ? await listDoorLayouts(act, kind.door) : []
   const layouts = kept.flatMap((layout) => withinScope(layout, kind))
-  return chooseReading(survey, kind, bacaan, layouts)
+  return withAssumed(chooseReading(survey, kind, bacaan, layouts), bacaan)
+}
+
+/** Of `Bacaan`. */
+const LONGEST_ANSWER = 100
+
+/** Where a table gives or ends aid, notes what its program was not asked. */
+function withAssumed<C extends string>(reading: Reading<C>, sent: TableAnswers = {}): Reading<C> {
+  const { grants, verdict } = reading.wanted
+  if (sent['saring'] === 'tanya' || !(grants || verdict)) return reading
+  const unasked = reading
+    .listUnasked()
+    .flatMap(({ parameter }) => (isDeclared(parameter, sent) ? [] : parameter))
+  const fitting = unasked.filter((_, n) => unasked.slice(0, n + 1).join(' ').length <= LONGEST_ANSWER)
+  const assumed = sent[ASSUMED] || fitting.join(' ')
+  return assumed ? { ...reading, answers: { ...reading.answers, [ASSUMED]: assumed } } : reading
 }
 
 /** Under a scope, a column that was declared not to be read is kept with this name. */
