@@ -34,6 +34,7 @@ import { idsOf } from '../../intake/impor/store/row-ids.ts'
 import { judgePasangan } from '../../records/ganda/judge-pasangan.ts'
 import { pairSecondHolders } from '../../records/ganda/pair-second-holders.ts'
 import { openModelIndividu } from '../../records/linkage/model-individu.ts'
+import { hashWord } from '../../core/table/table-words.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const ask = clientOf(createOfficeApp(doorsOf(regency)))
@@ -270,6 +271,27 @@ test('an open pair holds the newer of two proposals that came by form', async ()
   assert.match((await ask('budi', 'GET', `/petugas/kasus/${newer.perkara_id}`)).body, /tidak bisa disahkan/)
   await judgeAs(regency, 'budi', pasangan_id, 'beda')
   assert.deepEqual(await tryFreeze(older, newer), [FROZEN, FROZEN])
+})
+
+test('a proposal from a file that a page would have asked about enters no list until its program answers', async () => {
+  const deps = { ...regency.setara, wilayah: loadWilayah(), files: createImporFiles(regency.setara.db) }
+  const text = `nama_lengkap,nik,kode_desa,Ket\nTuminah,3201014107550007,${DESA},\nKasdi,3201010208560008,${DESA},jadi TKI\n`
+  const send = (jawaban = {}): ReturnType<typeof runImpor> =>
+    runImpor(deps, actor('rina'), {
+      chunks: Readable.from([Buffer.from(text)]),
+      nama_berkas: 'usulan.csv',
+      said: { jawaban },
+    })
+  const { sidik_bi } = await send()
+  const [stays, left] = [idsOf(sidik_bi, 2), idsOf(sidik_bi, 3)]
+  for (const { perkara_id } of [stays, left]) await advanceCase(regency, perkara_id, 'layak')
+  const readPage = async (): Promise<string> =>
+    wordsOf(await ask('budi', 'GET', `/petugas/kasus/${left.perkara_id}`))
+  assert.deepEqual(await tryFreeze(stays, left), ['layak', 'layak'])
+  assert.match(await readPage(), /Pengirim berkasnya perlu menjawab/)
+  await send({ 'saring.3': `tanpa.${hashWord('jadi TKI')}` })
+  assert.deepEqual(await tryFreeze(stays, left), [FROZEN, 'layak'])
+  assert.match(await readPage(), /Tarik atau tolak usulannya/)
 })
 
 test('an officer cannot lift a hold in SQL', async () => {

@@ -16,7 +16,7 @@ export const HOLD_JOB = 'verifikasi.tahan'
 /** The statuses in which a proposal waits for a list. */
 const READY = ['layak', 'lolos_daerah']
 
-/** An eligible proposal goes back to the verifikator: a relative was refused for a household reason, or its person may be known. */
+/** An eligible proposal goes back to the verifikator: a relative was refused for a household reason, or its person or file is in doubt. */
 export const holdUsulan = defineAct(usulan, 'holdUsulan', { ke: { terverifikasi_lapangan: {} } })
 
 /** That reason stands no longer: the proposal is where it was before. */
@@ -60,7 +60,7 @@ async function spread({ tx }: Act): Promise<void> {
 }
 
 /**
- * Sends back the proposals that a household refusal or an open pair holds, and returns those that are free. A freeze does not
+ * Sends back the proposals that a household refusal, an open pair or their file holds, and returns those that are free. A freeze does not
  * wait for this: it leaves such proposals out by itself.
  */
 export async function updateHolds(act: Act, kode_kabkota: string): Promise<void> {

@@ -4,6 +4,7 @@ import { dateOf } from '../../core/periode/wib.ts'
 import type { Choice } from '../../core/perkara/look.ts'
 import { isUuidText } from '../../core/perkara/read-input.ts'
 import { findImpor, type Impor, isOpen, listImpor } from './store/impor-store.ts'
+import { isUnconfirmed } from './store/held-files.ts'
 
 const MOST = 50
 
@@ -13,7 +14,7 @@ const TAKES: Readonly<Record<string, (file: Impor) => boolean>> = {
   confirmImpor: ({ tahap, tujuan }) => tahap === 'ditinjau' && tujuan === 'usulan',
   takeBackRegister: ({ tahap, tujuan }) => tahap === 'selesai' && tujuan !== 'usulan',
   takeBackImpor: ({ tahap, tujuan }) => tahap === 'selesai' && tujuan === 'usulan',
-  handOverImpor: isOpen,
+  handOverImpor: (file) => isOpen(file) || isUnconfirmed(file),
 }
 
 /** The newest files that the officer may see and the form's act can take, by name and day; and `chosen`, whatever its state. */

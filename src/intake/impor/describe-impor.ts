@@ -3,6 +3,7 @@ import { Tanggal, Uuid } from '../../core/perkara/fields.ts'
 import { AskedSchema } from './susunan/answer-program.ts'
 import { DIFFERENCE_KINDS } from '../../core/perkara/differences.ts'
 import { MOST_ROWS } from './store/row-ids.ts'
+import { TableQuestionSchema } from '../../platform/lib/formats/table/table-question.ts'
 
 const YesOrNo = (description: string) => Type.Optional(Type.Enum(['ya', 'tidak'], { description }))
 const Answer = Type.String({ maxLength: 2_000 })
@@ -75,6 +76,16 @@ const PROGRESS = {
   jumlah_diperbarui: Count,
   jumlah_ditolak: Count,
   ringkasan: Type.Optional(Ringkasan),
+  bantuan_ditahan: Type.Optional(
+    Type.Boolean({
+      description: 'Its rows are stored, but give no aid until `belum_dipastikan` is answered.',
+    }),
+  ),
+  belum_dipastikan: Type.Optional(
+    Type.Array(TableQuestionSchema, {
+      description: 'For the sender: answer on its page, or send the file again with the answers.',
+    }),
+  ),
   // only when the whole file is refused
   ...Type.Partial(Type.Object({ alasan: Text, pesan: Text, langkah: Text, kolom: Text, baris: Count }))
     .properties,

@@ -11,7 +11,7 @@ import type { ImporDeps } from './store/impor-run.ts'
 import { runTakeBack, TAKE_BACK_JOB } from './take-back/run-take-back.ts'
 import { takeBackRegister } from './take-back/take-back-register.ts'
 import { takeBackImpor } from './take-back-impor.ts'
-import { doubtsWork, leftImporWork, readImporWork } from './work.ts'
+import { doubtsWork, heldImporWork, leftImporWork, readImporWork } from './work.ts'
 import { exportRegister } from './register/export-register.ts'
 import { answerImpor, chooseAsked } from './compare/answer-impor.ts'
 import { ANSWERS_JOB, followAnswers } from './compare/follow-answers.ts'
@@ -31,7 +31,7 @@ export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
     forgetSusunan,
   ],
   choices: { baris_ragu: chooseAsked, impor_id: chooseImpor, susunan_id: chooseSusunan },
-  work: [leftImporWork, readImporWork, doubtsWork],
+  work: [leftImporWork, readImporWork, doubtsWork, heldImporWork],
   menu: [
     {
       path: '/petugas/impor',

@@ -8,9 +8,10 @@ import { inForce } from '../../core/petugas/petugas-store.ts'
 import { enqueueImpor } from './impor-jobs.ts'
 import { findImpor, findOpenImpor, isOpen } from './store/impor-store.ts'
 import { requirePresent } from '../../core/petugas/absence.ts'
+import { isUnconfirmed } from './store/held-files.ts'
 
 /**
- * Who sent a file has left the office before it was stored whole: the administrator gives it to a colleague, in whose
+ * Who sent a file has left the office before it was stored whole or confirmed: the administrator gives it to a colleague, in whose
  * name the rest is stored. What is stored already stays, and nothing is stored twice. Problems: impor.tidak_ada,
  * petugas.pengganti_salah.
  */
@@ -20,7 +21,7 @@ export const handOverImpor = defineOfficeAct('impor', 'handOverImpor', {
   fields: { impor_id: Uuid, penerus_id: Uuid },
   async run(act, { impor_id, penerus_id }) {
     const impor = await findImpor(act, impor_id)
-    if (!impor || !isOpen(impor)) throw new Problem('impor.tidak_ada')
+    if (!impor || !(isOpen(impor) || isUnconfirmed(impor))) throw new Problem('impor.tidak_ada')
     await requirePresent(act, penerus_id, 'penerus_id')
     if (!(await passImpor(act, impor_id, penerus_id)))
       throw new Problem('petugas.pengganti_salah', { isian: 'penerus_id' })

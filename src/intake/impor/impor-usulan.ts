@@ -16,7 +16,7 @@ import type { RelationCodes } from '../../core/penduduk/cells/code-tables.ts'
 import { type Refusal, tellRefusal } from './read/refusal.ts'
 import { type ImporInput, type Progress, refusalOf, resumeImpor, runImpor } from './run-impor.ts'
 import { storedOf } from './store/stored-store.ts'
-import { acceptColumns, type Asked, describeAsked, findAsked } from './susunan/answer-program.ts'
+import { acceptColumns, type Asked, describeAsked, findAsked, findAssumed } from './susunan/answer-program.ts'
 import { askImpor } from './susunan/ask-impor.ts'
 import { type Plan, proposeSusunan, type Said } from './susunan/propose-susunan.ts'
 import { tellFamilies, tellOpen, tellQuestion, tellWays, withoutPeople } from './susunan/tell-plan.ts'
@@ -26,6 +26,8 @@ import { writeCodesCsv } from './check/write-codes-csv.ts'
 import { linesOfDifferences } from './compare/open-differences.ts'
 import { openAccount } from './account/account-store.ts'
 import { knownFinder } from './susunan/keep-mapping.ts'
+import { askAssumed } from './susunan/ask-assumed.ts'
+import { say } from '../../platform/lib/language.ts'
 
 /** The output of a command and its exit code: 0, or 2 when the whole file is refused. */
 export interface ImporUsulanReport {
@@ -102,6 +104,9 @@ export async function checkUsulan(
     laporan.push('Berkas ini baru disimpan bila cara membacanya dipastikan dengan --kolom-benar.')
   else if (open.length > 0) laporan.push('Berkas ini baru disimpan bila pertanyaan berikut dijawab.')
   laporan.push(...open)
+  const assumed =
+    plan && open.length === 0 ? askAssumed(plan, { ...input, kode_wilayah, tujuan: 'usulan' }) : []
+  if (assumed.length > 0) laporan.push(say('berkas_ditahan.uji'), ...tellOpen(assumed, input))
   if (!register) laporan.push('Tanpa --petugas, wilayah tugas dan isi register tidak ikut diperiksa.')
   laporan.push('Tidak ada yang disimpan (--uji).')
   return { kode_keluar: 0, laporan, ...(asked && { asked: describeQuietly(asked, input) }) }
@@ -124,7 +129,7 @@ export async function imporUsulan(input: ImporUsulanInput, register: Register): 
     kode_keluar: 0,
     laporan: [
       ...storedReport(impor),
-      ...(await reportAccount(run, impor)),
+      ...(await reportAccount(run, impor, input)),
       ...(await linesOfDifferences(run, impor, input.isTerminal)),
       ...(await linesOfRalat(run, impor)),
     ],
@@ -158,9 +163,9 @@ function describeQuietly({ waiting, questions }: Asked, input: ImporUsulanInput)
 }
 
 /** The account of a checked file, and the options that would change it. */
-export async function reportAccount(run: ImporRun, impor: Impor): Promise<string[]> {
+export async function reportAccount(run: ImporRun, impor: Impor, input: ImporUsulanInput): Promise<string[]> {
   const { account, told } = await openAccount(run, impor)
-  return account ? [...told, ...tellWays(account)] : []
+  return account ? [...told, ...tellOpen(await findAssumed(run, impor), input), ...tellWays(account)] : []
 }
 
 async function registerOf({ deps, actor }: Register): Promise<Partial<CheckInput>> {

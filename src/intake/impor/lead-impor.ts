@@ -14,6 +14,7 @@ import { villageOf } from './read/layout/susunan.ts'
 import { enqueueImpor } from './impor-jobs.ts'
 import { doorOf } from './list-kinds.ts'
 import { type ImporInput, mayImport, openKept, startImpor } from './run-impor.ts'
+import { replaceHeld } from './store/held-files.ts'
 
 /** The source of a file whose sender named none. */
 export const NO_SOURCE = 'berkas kiriman'
@@ -80,6 +81,7 @@ export async function leadImpor(run: ImporRun, actor: Actor, impor: Impor, kind:
   })
   await run.act(async (act) => {
     if (['disusun', 'ditinjau'].includes((await lockImpor(act, impor)).tahap)) await markTakenBack(act, impor)
+    await replaceHeld(act, impor, 'itself')
     await recordAudit(act, {
       jenis: 'impor.arrange',
       kode_kabkota,

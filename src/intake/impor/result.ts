@@ -29,6 +29,8 @@ export interface ResultInput {
   tiketOf?(first: number, last: number): Promise<ReadonlyMap<number, string>>
 }
 
+export const RESULT_HEAD: readonly string[] = ['baris', 'kode', 'temuan', 'penjelasan']
+
 const DOUBTED_ROW = 'Baris ini tidak disimpan selama belum dipastikan siapa orangnya.'
 const ERASED_ROW = 'Data orang ini sudah dihapus.'
 /** Every row has as many cells as the head, so what stands behind the last column is told with the findings. */
@@ -64,7 +66,7 @@ export async function* resultRows(input: ResultInput): AsyncGenerator<string[][]
       const tiketHead = tiket ? ['tiket'] : []
       columns = record.cells.length
       width = tiketHead.length + columns
-      rows.push(['baris', 'kode', 'temuan', 'penjelasan', ...tiketHead, ...record.cells])
+      rows.push([...RESULT_HEAD, ...tiketHead, ...record.cells])
     }
     yield rows
   }

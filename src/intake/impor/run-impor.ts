@@ -48,6 +48,7 @@ import { saveSusunan, forgetConfirmed } from './susunan/susunan-store.ts'
 import { settleSusunan } from './susunan/settle-susunan.ts'
 import { compareFile } from './compare/compare-file.ts'
 import { isGone } from './mend/settle-left.ts'
+import { replaceHeld } from './store/held-files.ts'
 
 export interface ImporInput {
   /** The file's bytes; the stream is read once. */
@@ -154,7 +155,11 @@ function tellSaid({ jawaban: { lembar, tersembunyi } = {}, ...others }: Said): s
 function takesAnswers({ tahap, susunan, kamus }: Impor, { jawaban = {} }: Said): boolean {
   if (tahap === 'disusun' || susunan === null) return true
   const given: TableAnswers = { ...susunan.jawaban, kamus }
-  return Object.entries(jawaban).every(([parameter, nilai]) => given[parameter] === nilai)
+  // a default that was taken for a held file is not its sender's word
+  const taken = (susunan.ditahan && susunan.terlewat) || []
+  return Object.entries(jawaban).every(
+    ([parameter, nilai]) => given[parameter] === nilai && !taken.includes(parameter),
+  )
 }
 
 /** Continues an import from the stored file: after an upload, or after a crash. */
@@ -186,6 +191,7 @@ async function takeSteps(run: ImporRun, actor: Actor, begun: Impor, onProgress?:
   await storeRecords(run, checked, source, onProgress)
   await run.act(async (act) => {
     if (!(await markDone(act, begun))) return
+    await replaceHeld(act, checked, 'earlier')
     await recordDone(act, begun)
     if (begun.tujuan !== 'register') return
     await openRegisterAnomali(act, checked)

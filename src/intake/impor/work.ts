@@ -3,6 +3,7 @@ import { type Work, defineWork, dueAfter, dueAfterSql } from '../../core/work/wo
 import { findKnownImpor, findOpenImpor } from './store/impor-store.ts'
 import { REGISTER_ROLES } from './run-impor.ts'
 import { inRegency } from '../../platform/db/citus.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 
 /** Only its sender and the administrators read an import, so nobody supervises it. */
 export const leftImporWork: Work = defineWork('impor_ditinggal', {
@@ -45,5 +46,25 @@ export const doubtsWork: Work = defineWork('impor_ragu', {
     return rows
       .filter(({ impor_id }) => own.has(impor_id))
       .map(({ impor_id, ...item }) => ({ ...item, href: `/petugas/impor/${impor_id}` }))
+  },
+})
+
+const DAYS_TO_CONFIRM = 3
+
+/** A program's file whose aid waits for its sender. Once that is late, an administrator can give it to a colleague. */
+export const heldImporWork: Work = defineWork('impor_ditahan', {
+  owners: [...REGISTER_ROLES, 'operator_desa', 'verifikator'],
+  whenLate: ['kepala_opd'],
+  href: '/petugas/impor',
+  async waiting(act, reader) {
+    const query = sql<{ impor_id: string; petugas_id: string; due: Date }>`
+      select impor_id, petugas_id, ${dueAfterSql('selesai_at', DAYS_TO_CONFIRM)} as due from impor
+      where susunan ->> 'ditahan' = 'tanya' and tahap = 'selesai' and ${inRegency(act.tx)}`
+    const scope = reader === 'supervisor' ? SCOPE.heldFiles(act.actor.kabkota) : {}
+    const { rows } = await withScope(act, scope, () => query.execute(act.tx))
+    if (reader === 'supervisor') return rows.map(({ due, petugas_id }) => ({ due, petugas_id }))
+    return rows
+      .filter(({ petugas_id, due }) => petugas_id === act.actor.petugas_id || due <= act.now)
+      .map(({ impor_id, due }) => ({ due, href: `/petugas/impor/${impor_id}` }))
   },
 })

@@ -14,6 +14,7 @@ import { lookTemuan } from '../../benefits/verifikasi/kunjungan/look-temuan.ts'
 import { visitToday } from '../../benefits/verifikasi/verifikasi.ts'
 import { lookTugas } from '../../fieldwork/kiriman/tugas/look-tugas.ts'
 import { lookRumah } from '../../measures/peta/look-houses.ts'
+import { lookHeldFile } from '../../intake/impor/look-held-file.ts'
 
 /**
  * The page of a proposal, joined from several folders: the person and their statement, and the findings of officers
@@ -28,6 +29,7 @@ export const lookUsulanPage: LookCase = async (act, perkara, wilayah) => {
   const found = [
     ...(await lookAbsence(act, perkara.individu_id)),
     ...(await lookFamilyRefusal(act, perkara)),
+    ...(await lookHeldFile(act, perkara)),
     ...(await lookVerifikasi(act, usulan, perkara)),
     ...(await lookTemuan(act, perkara.jalur === 'khusus' ? { ...perkara, keluarga_id: null } : perkara)),
     ...(await lookRumah(act, perkara)),

@@ -42,6 +42,8 @@ export const SCOPE = {
   uploads: { 'app.peran': 'sistem' },
   /** The head who approves a file's aid reads its name and counts, never the file. */
   notedFiles: (kabkota: string): Scope => ({ 'app.peran': 'sistem', 'app.kabkota': kabkota }),
+  /** Whoever decides aid learns that its file waits for its sender's answers, and nothing of the file. */
+  heldFiles: (kabkota: string): Scope => ({ 'app.peran': 'sistem', 'app.kabkota': kabkota }),
   /** A verifier gives no deciles, but stores that of an approved file for the family that she has founded. It waits for the head. */
   heldDeciles: { 'app.peran': 'sistem' },
   /** Whoever sends files may list them. The people in them may reach the answer only as the session sees them. */

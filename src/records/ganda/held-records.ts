@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { type Doubt, pairDoubted } from '../../core/penduduk/search/second-holder.ts'
+import { findUnconfirmedUsulan } from '../../intake/impor/store/held-files.ts'
 
 /**
  * Those of these records that a decree can't name yet: they are in doubt, and nobody has said whether they are somebody
@@ -15,8 +16,13 @@ export async function findHeldRecords(
   return new Set(doubts.filter((one) => kode_desa === null || !one.tersembunyi).map((one) => one.ditahan_id))
 }
 
-/** The open proposals that enter no list yet, because their person may have another record. `of`: only this person's. */
-export async function findHeldUsulan(act: Act, kode_kabkota: string, of?: string): Promise<Set<string>> {
+/** The open proposals that enter no list yet: their person may have another record, or their file may be misread. */
+export async function findHeldUsulan(act: Act, kode_kabkota: string): Promise<Set<string>> {
+  return (await findPairedUsulan(act, kode_kabkota)).union(await findUnconfirmedUsulan(act, kode_kabkota))
+}
+
+/** The open proposals whose person may have another record. `of`: only this person's. */
+export async function findPairedUsulan(act: Act, kode_kabkota: string, of?: string): Promise<Set<string>> {
   const doubts = await findDoubts(act, kode_kabkota, of ? sql`r.ditahan_id = ${of}` : sql`true`)
   const records = [
     ...doubts.map((one) => one.ditahan_id),

@@ -4,7 +4,7 @@ import { say } from '../../platform/lib/language.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { PERAN_TELAAH } from './telaah/telaah.ts'
-import { findHeldUsulan } from './held-records.ts'
+import { findPairedUsulan } from './held-records.ts'
 
 /**
  * Records that may be the same person as in this case, for officers who judge pairs. Each links to its comparison.
@@ -25,7 +25,7 @@ export async function lookGanda(
     say('lihat_ganda.catatan_ke', { nomor: n + 1 }),
     { text: say('lihat_ganda.bandingkan'), href: `/petugas/telaah/${pasangan_id}` },
   ])
-  if (individu_id && (await findHeldUsulan(act, kode_kabkota, individu_id)).has(perkara_id))
+  if (individu_id && (await findPairedUsulan(act, kode_kabkota, individu_id)).has(perkara_id))
     links.push([say('lihat_verifikasi.berikutnya'), say('lihat_ganda.ditahan')])
   return [{ title: say('lihat_ganda.mungkin_sudah_tercatat'), rows: links }]
 }

@@ -128,6 +128,10 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   pesan: before('replyPertolongan'),
   beda: before('decideBeda'),
   impor_ragu: before('answerImpor'),
+  async impor_ditahan(at) {
+    const held = `update impor set susunan = susunan || '{"ditahan": "tanya"}' where impor_id = $1`
+    await at.regency.testDb.owner.query(held, [await imporOf(at)])
+  },
   impor_dibaca: before('approveImpor'),
   async impor_ditinggal(at) {
     const { impor_id } = await before('handOverImpor')(at)

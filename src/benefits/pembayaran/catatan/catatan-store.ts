@@ -12,6 +12,7 @@ import type { WorkItem } from '../../../core/work/work.ts'
 import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.ts'
 import { PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
 import { listUnsettled } from '../../../intake/impor/compare/unsettled.ts'
+import { findHeldFiles } from '../../../intake/impor/store/held-files.ts'
 
 /** A stored note about aid. */
 export interface Catatan {
@@ -41,12 +42,17 @@ const IS_SETTLED = sql.join(
 
 /**
  * Notes `c` that nobody has decided. Those of a file that was taken back have no facts left, and wait for nothing. One about an
- * unsettled family or person comes up once that is settled.
+ * unsettled family or person, or from a file whose reading is in doubt, comes up once that is settled.
  */
-function waitingSql({ tx }: Act, isOpen = isUndecidedSql('c')): RawBuilder<unknown> {
+function waitingSql(
+  { tx }: Act,
+  heldFiles: ReadonlyMap<string, unknown>,
+  isOpen = isUndecidedSql('c'),
+): RawBuilder<unknown> {
+  const isRead = sql`(c.jenis <> 'impor' or c.bundel_id <> all (${[...heldFiles.keys()]}::uuid[]))`
   const hasMatter = sql`c.jenis in ('penerima', 'identitas', 'lama') or (select b.kepesertaan_id from kepesertaan b
       where b.catatan_id = c.catatan_id and b.kode_kabkota = c.kode_kabkota and ${IS_SETTLED} limit 1) is not null or ${IS_HELD}`
-  return sql`${inRegency(tx, 'c')} and ${isOpen} and ${actStandsSql(hasMatter)}`
+  return sql`${inRegency(tx, 'c')} and ${isOpen} and ${isRead} and ${actStandsSql(hasMatter)}`
 }
 
 /** The head decides what others have noted, and a verifikator what a head has. */
@@ -65,7 +71,8 @@ async function findMineSql(act: Act, whose = isMineSql(act)): Promise<RawBuilder
     where ${inRegency(act.tx, 'c')} and ${whose} and ${isUndecidedSql('c')}`
   const { rows } = await withPlan(act, 'hashJoins', () => undecided.execute(act.tx))
   if (rows.length === 0) return null
-  return sql`c.catatan_id = any (${rows.map(({ catatan_id }) => catatan_id)}::uuid[]) and ${waitingSql(act)}`
+  const heldFiles = await findHeldFiles(act, act.actor.kabkota)
+  return sql`c.catatan_id = any (${rows.map(({ catatan_id }) => catatan_id)}::uuid[]) and ${waitingSql(act, heldFiles)}`
 }
 
 /** A note that is about no act changes nothing while it waits, and a file takes longer to read. */
@@ -104,10 +111,11 @@ export async function findWaiting(
   bundles: readonly string[],
   to: 'confirm' | 'refuse' = 'confirm',
 ): Promise<Catatan[]> {
+  const heldFiles = await findHeldFiles(act, act.actor.kabkota)
   const isOpen = to === 'confirm' ? sql`(c.jenis = 'ubahan' or ${isUndecidedSql('c')})` : isUndecidedSql('c')
   const { rows } = await sql<Catatan>`
     select c.* from catatan_bantuan c
-    where c.bundel_id = any (${bundles}::uuid[]) and ${waitingSql(act, isOpen)} and ${isMineSql(act)}
+    where c.bundel_id = any (${bundles}::uuid[]) and ${waitingSql(act, heldFiles, isOpen)} and ${isMineSql(act)}
     order by c.waktu, c.catatan_id`.execute(act.tx)
   return rows
 }

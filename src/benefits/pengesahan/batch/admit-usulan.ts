@@ -3,7 +3,7 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { findFamilyRefusals } from '../../verifikasi/family-refusals.ts'
 import { findHeldUsulan } from '../../../records/ganda/held-records.ts'
 
-/** Leaves out the proposals that a relative's household refusal or an open pair holds. Problem pengesahan.semua_ditahan: that is all of them. */
+/** Leaves out the proposals that a relative's household refusal, an open pair or their file holds. Problem pengesahan.semua_ditahan: that is all of them. */
 export async function admitUsulan<C extends { perkara_id: string }>(
   act: Act,
   { kode_kabkota }: { kode_kabkota: string },

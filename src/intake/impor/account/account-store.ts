@@ -7,6 +7,8 @@ import type { ImporRun } from '../store/impor-run.ts'
 import { withDoubted } from '../compare/count-people.ts'
 import type { Account } from './account.ts'
 import { tellImpor } from './tell-account.ts'
+import { formatAssumed } from '../../../core/table/table-assumed.ts'
+import { say } from '../../../platform/lib/language.ts'
 
 const cellOf = ({ impor_id }: Impor) => ({ table: 'impor', column: 'rincian_enc', id: impor_id })
 
@@ -35,5 +37,18 @@ export async function openAccount(
 ): Promise<{ account: Account | null; told: string[] }> {
   const saved = isChecked(impor) ? await run.act((act) => findAccount(act, impor)) : null
   const account = saved && withDoubted(saved, impor)
-  return { account, told: account ? tellImpor(account, { ...impor, wilayah: run.wilayah }, isPage) : [] }
+  if (!account) return { account, told: [] }
+  const told = [
+    ...tellImpor(account, { ...impor, wilayah: run.wilayah }, isPage),
+    ...formatAssumed(impor.susunan?.diandaikan ?? [], account.columns),
+    ...(isPage ? [] : formatHold(impor)),
+  ]
+  return { account, told }
+}
+
+/** That a file's aid waits, and for what. */
+export function formatHold({ susunan, tahap, tujuan, dihapus_pada }: Impor): string[] {
+  if (!susunan?.ditahan || !isChecked({ tahap }) || tahap === 'ditarik') return []
+  const why = dihapus_pada && susunan.ditahan === 'tanya' ? 'dihapus' : susunan.ditahan
+  return [say(`berkas_ditahan.${why}`, { tujuan })]
 }

@@ -282,6 +282,20 @@ test('a divorced woman’s aid and decile wait for a verifier and the head, neve
   assert.deepEqual(await exported(wife.kode_desa), before)
 })
 
+test('aid that two officers of the ministry store counts at once, but not for a family that is coming apart', async () => {
+  const [husband, wife] = await settle()
+  const [neighbour] = await settle()
+  const rows = [
+    { ...wife, no_kk: newCard(), hubungan_keluarga: '1' },
+    { ...husband, pkh: 'ya' },
+    { ...neighbour, pkh: 'ya' },
+  ]
+  await post('joko', 'impor/approveImpor', {
+    impor_id: await send(rows, { terdaftar_sejak: '2026-09' }, 'ratna'),
+  })
+  assert.deepEqual([(await aided(husband)).length, (await aided(neighbour)).length], [0, 4])
+})
+
 test('a row in doubt waits beside the known name, and is stored with its aid by the answer, before or after the file', async () => {
   const [, first, , , , second = {}, third = {}] = await settle(2)
   const rows = [

@@ -23,6 +23,8 @@ import { countRefused, countsOf } from './tell-counts.ts'
 import { lookDifferences } from '../../../core/perkara/differences.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import type { FileDifferences } from '../compare/read-differences.ts'
+import { formatHold } from '../account/account-store.ts'
+import { isUnconfirmed } from '../store/held-files.ts'
 
 export const IMPOR = '/petugas/impor'
 const TITLE = 'Impor daftar'
@@ -52,6 +54,7 @@ function tellState(impor: Impor, isLeft: boolean, tarik?: Tarik | null): string 
     return 'Sudah diambil admin'
   if (tarik && impor.tahap === 'selesai')
     return tarik.menentukan ? 'Sedang ditarik kembali' : 'Diminta ditarik: menunggu petugas kedua'
+  if (impor.tahap === 'selesai' && isUnconfirmed(impor)) return 'Tersimpan, bantuannya ditahan'
   return isStuck(impor) ? 'Terhenti karena gangguan' : STATE_WORDS[impor.tahap]
 }
 
@@ -118,6 +121,7 @@ interface ImporProps {
   mayMend: boolean
   mayDecide: boolean
   mayReread: boolean
+  mayHandOver: boolean
   /** Who sent it has left, so the administrator chooses who continues. */
   isLeft: boolean
   mayTakeBack: boolean
@@ -144,6 +148,7 @@ export function ImporPage(props: ImporProps) {
     <Page context={context} judul={nama_berkas} kembali={IMPOR}>
       <h1 class="govuk-heading-l">{nama_berkas}</h1>
       <SummaryList rows={[{ key: 'Keadaan', value: tellState(impor, isLeft, takeBack?.tarik) }, ...counts]} />
+      <Held {...props} />
       {!takeBack?.tarik?.menentukan && (
         <Said impor={impor} isAgain={isAgain} isWithoutMinistry={props.isWithoutMinistry} />
       )}
@@ -184,6 +189,26 @@ export function ImporPage(props: ImporProps) {
       <Outcome {...props} at={at} />
       {mayTakeBack && <AfterUsulan impor_id={impor_id} />}
     </Page>
+  )
+}
+
+function Held({ impor, mayReread, mayHandOver }: ImporProps) {
+  const [text] = formatHold(impor)
+  if (!text) return null
+  return (
+    <InsetText>
+      {text}{' '}
+      {isUnconfirmed(impor) && mayReread && (
+        <a class="govuk-link" href={`${IMPOR}/${impor.impor_id}/kolom`}>
+          Jawab pertanyaannya
+        </a>
+      )}
+      {isUnconfirmed(impor) && mayHandOver && (
+        <a class="govuk-link" href={`${IMPOR}/handOverImpor?impor_id=${impor.impor_id}`}>
+          Serahkan kepada rekan pengirimnya
+        </a>
+      )}
+    </InsetText>
   )
 }
 

@@ -37,7 +37,7 @@ import {
 import { doorOf, KINDS } from '../list-kinds.ts'
 import { DaftarImporPage, IMPOR, ImporPage, mayRead } from './impor-pages.tsx'
 import type { ImporDeps, ImporRun } from '../store/impor-run.ts'
-import { findImpor, findLeftImpor, type Impor, listImpor } from '../store/impor-store.ts'
+import { findImpor, findLeftImpor, type Impor, isOpen, listImpor } from '../store/impor-store.ts'
 import { tellRalat } from '../mend/tell-ralat.ts'
 import { mendRow, readMore, requireMendable } from '../mend-row.ts'
 import { RegisterPage } from './register-page.tsx'
@@ -49,7 +49,7 @@ import { listKept } from '../take-back/list-kept.ts'
 import { findTarik, listOwnTarik } from '../take-back/tarik-store.ts'
 import type { TakeBack } from './take-back-section.tsx'
 import { addSusunanPage } from './susunan-routes.tsx'
-import { acceptColumns, describeAsked, findAsked } from '../susunan/answer-program.ts'
+import { acceptColumns, describeAsked, findAsked, findAssumed } from '../susunan/answer-program.ts'
 import { pickAnswers } from '../susunan/apply-answers.ts'
 import { templateXlsx } from '../read/template.ts'
 import { villagesOf } from './village-field.tsx'
@@ -59,6 +59,8 @@ import { findRefusedUsul } from '../../../core/perkara/approval/usul-store.ts'
 import { mayReread } from '../susunan/arrange-impor.ts'
 import { openDifferences } from '../compare/open-differences.ts'
 import { addBedaRoutes } from './beda-routes.tsx'
+import { isUnconfirmed } from '../store/held-files.ts'
+import type { TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 
 const UPLOAD_BYTES_MAX = LIMITS.importBytes
 const CSV = 'text/csv'
@@ -116,7 +118,8 @@ function addUpload(app: FastifyInstance, deps: ImporDeps): void {
     const taken = await takeFile(run, requireActor(request), input)
     const { impor, asked } = await acceptColumns(run, requireActor(request), taken, kolom_benar === 'ya')
     reply.header('location', `/impor/${impor.impor_id}`)
-    return sendAnswer(reply, jsonAnswer({ ...answerOf(impor), ...(asked && describeAsked(asked)) }, 202))
+    const open = asked ? describeAsked(asked) : await describeAssumed(run, impor)
+    return sendAnswer(reply, jsonAnswer({ ...answerOf(impor), ...open }, 202))
   })
   routes.post(IMPOR, { bodyLimit: UPLOAD_BYTES_MAX }, async (request, reply) => {
     const { fields, name, chunks } = await readUpload(request, new Problem('impor.berkas_terlalu_besar'))
@@ -192,9 +195,12 @@ function addPages(app: FastifyInstance, deps: ImporDeps): void {
   routes.get('/impor/:impor_id', { schema }, async (request, reply) => {
     const { run, impor, actor } = await openRun(deps, request, request.params.impor_id)
     const { told: rincian } = await openAccount(run, impor)
-    const isAsked = impor.tahap === 'disusun' && impor.petugas_id === actor.petugas_id
+    const isOwn = impor.petugas_id === actor.petugas_id
+    const isAsked = impor.tahap === 'disusun' && isOwn
     const asked = isAsked ? describeAsked(await findAsked(run, impor)) : {}
-    return sendAnswer(reply, jsonAnswer({ ...answerOf(impor), ...asked, rincian }))
+    // not while the program polls: it opens the file
+    const assumed = isOwn && !isOpen(impor) ? await describeAssumed(run, impor) : {}
+    return sendAnswer(reply, jsonAnswer({ ...answerOf(impor), ...asked, ...assumed, rincian }))
   })
   addFeaturePage(app, deps, {
     path: IMPOR,
@@ -245,6 +251,7 @@ function addImporPage(app: FastifyInstance, deps: ImporDeps): void {
       isLeft: (await run.act(findLeftImpor)).includes(impor.impor_id),
       ralat: impor.tahap === 'selesai' ? await run.act((act) => tellRalat(act, impor)) : [],
       mayReread: mayReread(impor) && impor.petugas_id === actor.petugas_id,
+      mayHandOver: actor.peran === 'admin_kabkota' && impor.petugas_id !== actor.petugas_id,
       mayOpenPeople: mayImport(actor),
       isAgain: request.query.lagi !== undefined,
       isWithoutMinistry: await run.act(async ({ luar }) => luar.includes('kementerian')),
@@ -408,8 +415,13 @@ function answerOf(impor: Impor) {
     ...{ impor_id, nama_berkas, tahap, tanggal, kamus, kursor },
     ...{ jumlah, jumlah_tersimpan, jumlah_diperbarui, jumlah_ditolak },
     ...(impor.ringkasan && { ringkasan: impor.ringkasan.counts }),
+    ...(isUnconfirmed(impor) && { bantuan_ditahan: true }),
     ...refusalOf(impor),
   }
+}
+
+async function describeAssumed(run: ImporRun, impor: Impor): Promise<{ belum_dipastikan?: TableQuestion[] }> {
+  return isUnconfirmed(impor) ? { belum_dipastikan: await findAssumed(run, impor) } : {}
 }
 
 /** Spreadsheets recognise a CSV as UTF-8 only when it begins with a byte order mark. */

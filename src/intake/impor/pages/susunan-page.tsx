@@ -23,6 +23,7 @@ import { askImpor } from '../susunan/ask-impor.ts'
 import { listUnreadTitles } from '../susunan/unread-titles.ts'
 import { Families } from './account-section.tsx'
 import { villagesOf } from './village-field.tsx'
+import { isUnconfirmed } from '../store/held-files.ts'
 
 interface SusunanProps {
   request: FastifyRequest
@@ -40,6 +41,9 @@ const READ_BEFORE: Readonly<Partial<Record<Stage, string>>> = {
     'Berkas ini sudah selesai diimpor. Membacanya dengan cara lain menjadi impor baru; yang sudah disimpan tetap ada sampai Anda menariknya kembali.',
   ditarik: 'Impor ini sudah ditarik kembali. Berkasnya bisa dibaca lagi sebagai impor baru.',
 }
+
+const HELD =
+  'Berkas ini sudah disimpan, tetapi bantuannya menunggu jawaban Anda. Bila jawaban itu mengubah isinya, berkas dibaca lagi sebagai impor baru, dan hanya orang di bacaan baru yang dilanjutkan.'
 
 const MOST_TITLES = 8
 
@@ -142,8 +146,9 @@ function Intro({ run: { wilayah }, impor, waiting: { guess, account, susunan } }
             <strong>{guess.named.layout.name}</strong>.{' '}
           </>
         )}
-        {READ_BEFORE[tahap] ?? `Belum ada yang disimpan dari ${nama_berkas}.`} Ubah yang keliru, lalu
-        pastikan.{' '}
+        {(tahap === 'selesai' && isUnconfirmed(impor) ? HELD : READ_BEFORE[tahap]) ??
+          `Belum ada yang disimpan dari ${nama_berkas}.`}{' '}
+        Ubah yang keliru, lalu pastikan.{' '}
         {!account.isWhole &&
           'Berkas ini panjang. Bila ada baris atau kata yang belum jelas, Anda ditanya sekali lagi sesudah semuanya dibaca.'}
       </p>

@@ -40,7 +40,7 @@ export async function imporRegister(
   const penolakan = refusalOf(checked)
   if (penolakan) return refused(penolakan)
   if (input.hasil !== undefined) await writeResult(input.hasil, await openResult(run, checked))
-  const account = await reportAccount(run, checked)
+  const account = await reportAccount(run, checked, input)
   if (checked.tahap === 'ditinjau' && input.approver === null) {
     const { records } = await openResult(run, checked)
     const families =

@@ -174,7 +174,8 @@ const MOST_WAITING = 200
 export async function listImpor(act: Act, jumlah: number): Promise<Impor[]> {
   const { rows } = await sql<Impor>`
     (select * from impor where mengganti_id is null or tujuan = 'register' order by created_at desc, impor_id limit ${jumlah})
-    union (select * from impor where tahap in ('disusun', 'ditinjau') order by created_at limit ${MOST_WAITING})
+    union (select * from impor where tahap in ('disusun', 'ditinjau') or tahap = 'selesai' and susunan ->> 'ditahan' = 'tanya'
+      order by created_at limit ${MOST_WAITING})
     order by created_at desc, impor_id`.execute(act.tx)
   return rows
 }

@@ -21,16 +21,26 @@ import { guessSusunan } from './guess-susunan.ts'
 import { lacksVillage } from './propose-susunan.ts'
 import { type Confirmed, saveSusunan } from './susunan-store.ts'
 import { keepSusunan } from './keep-mapping.ts'
+import { isUnconfirmed, releaseFile } from '../store/held-files.ts'
+import { markAssumed, withoutAssumed } from './ask-assumed.ts'
+import { isSameReading } from './same-reading.ts'
+
+type Change = (proposed: Confirmed, layout: Layout) => Confirmed
 
 /**
  * Reads a file as it was proposed or confirmed, or as `change` makes of that. Problem impor.tidak_ada.
  */
-export async function openWaiting(
+export async function openWaiting(run: ImporRun, impor: Impor, change?: Change): Promise<Waiting> {
+  if (impor.tahap !== 'disusun' && !mayReread(impor)) throw new Problem('impor.tidak_ada')
+  return readKept(run, impor, change)
+}
+
+/** The same at any stage. */
+export async function readKept(
   run: ImporRun,
   impor: Impor,
-  change: (proposed: Confirmed, layout: Layout) => Confirmed = (proposed) => proposed,
+  change: Change = (proposed) => proposed,
 ): Promise<Waiting> {
-  if (impor.tahap !== 'disusun' && !mayReread(impor)) throw new Problem('impor.tidak_ada')
   if (isChecked(impor)) await run.act((act) => recordOpening(act, impor))
   const layout = await layOut(await openKept(run, impor), impor.susunan)
   const reading = { ...impor, wilayah: run.wilayah }
@@ -54,7 +64,8 @@ export async function openWaiting(
 /**
  * The officer confirms how a waiting file is read; then its check begins. The same names are the same columns from now
  * on. Problem masukan.tidak_sah without a name and a NIK, with one column twice, without a sheet, without a village
- * that the file needs, or with an open question. Returns the import that is checked: for a file that was checked before, a new one.
+ * that the file needs, or with an open question. Returns the import that is checked: for a file that was checked before, a new one,
+ * unless the answers only confirm what was assumed for a program.
  */
 export async function arrangeImpor(
   run: ImporRun,
@@ -65,26 +76,38 @@ export async function arrangeImpor(
 ): Promise<Impor> {
   const { petugas_id } = actor
   if (petugas_id === null) throw new Problem('impor.tidak_ada')
-  const { susunan, kamus } = said
+  const { kamus, layout } = said
+  const sender = { ...sent, wilayah: run.wilayah }
+  const susunan = isProgram ? markAssumed(said, sender) : withoutAssumed(said.susunan)
   const { kolom, bulan_dulu, kode_desa, lembar = [] } = susunan
   requireReadable(kolom)
   if (lembar.length === 0) throw new Problem('masukan.tidak_sah', { isian: 'lembar' })
   const isVillage = kode_desa === '' || (run.wilayah.isDesa(kode_desa) && scopeOf(actor)(kode_desa))
   if (!isVillage || (sent.tujuan === 'register' && lacksVillage(said)))
     throw new Problem('masukan.tidak_sah', { isian: 'kode_desa' })
-  const questions = askImpor(said, { ...sent, wilayah: run.wilayah, isProgram })
+  const questions = askImpor(said, { ...sender, isProgram })
   const open = questions.find((one) => isOpenQuestion(one) && one.parameter !== ACCEPTS)
   if (open) throw new Problem('masukan.tidak_sah', { isian: open.parameter })
-  const impor = sent.tahap === 'disusun' ? sent : await restart(run, actor, sent, said)
+  // an empty list remains of a confirmed reading, whose form may come twice
+  const mayConfirm =
+    isUnconfirmed(sent) || (sent.tahap !== 'ditarik' && sent.susunan?.diandaikan?.length === 0)
+  const stored = { susunan: sent.susunan ?? susunan, kamus: sent.kamus }
+  const confirms = mayConfirm && (await isSameReading(layout, sender, stored, said))
+  const impor =
+    confirms || sent.tahap === 'disusun' ? sent : await restart(run, actor, sent, { ...said, susunan })
   const onPage = askImpor(said, { ...impor, wilayah: run.wilayah, isProgram: false })
   await run.act(async (act) => {
-    if ((await lockImpor(act, impor)).tahap !== 'disusun') return
-    await saveSusunan(act, impor, { susunan, kamus }, 'diperiksa')
+    if (confirms) {
+      if (!(await releaseFile(act, impor, { ...susunan, diandaikan: [], terlewat: [] }))) return
+    } else {
+      if ((await lockImpor(act, impor)).tahap !== 'disusun') return
+      await saveSusunan(act, impor, { susunan, kamus }, 'diperiksa')
+      await enqueueImpor(act, impor)
+    }
     await keepSusunan(act, impor, said, onPage)
     const { impor_id, kode_kabkota } = impor
     const isi = { impor_id, kolom: [...kolom], bulan_dulu, kamus }
     await recordAudit(act, { jenis: 'impor.arrange', kode_kabkota, subject_id: null, isi })
-    await enqueueImpor(act, impor)
   })
   return impor
 }

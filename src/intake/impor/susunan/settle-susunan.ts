@@ -9,6 +9,7 @@ import { lacksVillage, type Plan, proposeSusunan, type Said } from './propose-su
 import { saveSusunan } from './susunan-store.ts'
 import { knownFinder } from './keep-mapping.ts'
 import { listUnreadTitles } from './unread-titles.ts'
+import { markAssumed } from './ask-assumed.ts'
 
 /** How a file arrives. */
 export interface Sending {
@@ -39,7 +40,8 @@ export async function settleSusunan(
   const plan = await proposeSusunan(source, { ...impor, kamus, layouts, wilayah, said, canAsk, findKnown })
   if (!plan) return impor
   const ragu = plan.isUnsure || canAsk
-  const susunan = { ...plan.susunan, ragu, tanya: canAsk && !plan.account.isWhole }
+  const read = canAsk ? plan.susunan : markAssumed(plan, { ...impor, wilayah })
+  const susunan = { ...read, ragu, tanya: canAsk && !plan.account.isWhole }
   const isAsked = askImpor({ ...plan, susunan }, { ...impor, wilayah, isProgram: !canAsk }).some(
     isOpenQuestion,
   )

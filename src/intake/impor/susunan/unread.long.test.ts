@@ -10,6 +10,10 @@ import { findAccount } from '../account/account-store.ts'
 import { continueImpor } from '../impor-jobs.ts'
 import { getImpor } from '../store/impor-store.ts'
 import { actor } from '../../../../test/support/regency.ts'
+import { findBundles } from '../../../benefits/pembayaran/catatan/catatan-store.ts'
+import { readItems } from '../../../core/work/read-work.ts'
+import { findHeldUsulan } from '../../../records/ganda/held-records.ts'
+import { heldImporWork } from '../work.ts'
 
 const desk = await createDesk()
 after(() => desk.close())
@@ -127,6 +131,77 @@ test('the sender sees unread values, skipped rows and the count of NIKs, and no 
   assert.ok((await countOpened()) > before)
   assert.match(stored, /"inColumns":2/)
   assert.doesNotMatch(stored, /Dulhamid|3204050101600001/)
+})
+
+/** How many proposals are held, how many files wait for the head, and how many for their senders. */
+async function countHeld(): Promise<number[]> {
+  const head = { ...(await desk.officer('verifikator')), peran: 'kepala_opd' }
+  return runAct(desk.deps, head, async (act) => [
+    (await findHeldUsulan(act, '3204')).size,
+    (await findBundles(act, 100)).length,
+    (await readItems(act, heldImporWork, 'supervisor')).length,
+  ])
+}
+
+/** Returns a function that gives the change of those counts since now. */
+async function watchHeld(): Promise<() => Promise<number[]>> {
+  const before = await countHeld()
+  return async () => (await countHeld()).map((count, n) => count - (before[n] ?? 0))
+}
+
+test('what a page would ask holds the proposals of a program’s file, until the program answers', async () => {
+  for (const [judul, cell, answer] of [
+    ['NIK Pengganti', '3204050610267455', 'semua'],
+    ['Uraian Kader', 'sudah mampu', 'semua'],
+    ['Hasil Verval', 'TMS', `tanpa.${hashWord('TMS')}`],
+  ] as const) {
+    const held = await watchHeld()
+    const { file } = familyWith(judul, ['', '', cell])
+    const sent = await desk.sendApi('usulan', file, { jawaban: { kolom_benar: 'ya' } })
+    const { tahap, jumlah_tersimpan, belum_dipastikan, rincian } = await sent.progress()
+    assert.deepEqual(
+      [tahap, sent.answer.bantuan_ditahan, belum_dipastikan[0].parameter],
+      ['selesai', true, 'saring.13'],
+    )
+    assert.ok(rincian.join().includes(`belum memastikan arti kolom "${judul}"`))
+    assert.deepEqual(await held(), [jumlah_tersimpan, 0, 1], judul)
+    assert.match((await desk.send('usulan', file)).text, /belum bisa disahkan[^]*--jawab "saring.13=semua"/)
+    await desk.send('usulan', file, { jawaban: { 'saring.13': answer } })
+    assert.deepEqual(await held(), [0, 0, 0], judul)
+  }
+})
+
+test('a program’s recipients reach the head once the page confirms them, or only as they are read anew', async () => {
+  for (const isRight of [true, false]) {
+    const held = await watchHeld()
+    const { file } = familyWith('Info Kader', ['', '', 'jadi TKI'])
+    const { answer } = await desk.sendApi('register', file, { jawaban: { kolom_benar: 'ya', daftar: 'pbi' } })
+    assert.deepEqual(await held(), [0, 0, 1])
+    const next = await reread(answer.impor_id, byValue({ '': 'ya', 'jadi TKI': isRight ? 'ya' : 'tidak' }))
+    await desk.doors.finish(await desk.officer('admin_kabkota'), next)
+    assert.deepEqual([next === answer.impor_id, await held()], [isRight, [0, 1, 0]])
+    const facts =
+      'select from kepesertaan join catatan_bantuan using (catatan_id, kode_kabkota) where bundel_id = $1'
+    assert.equal((await desk.testDb.owner.query(facts, [next])).rowCount, isRight ? 3 : 2)
+  }
+})
+
+test('a program’s plain list is not held, and its residents are only said to be assumed', async () => {
+  const held = await watchHeld()
+  await desk.send('usulan', familyWith('Tahun', ['2026', '2026', '2026']).file)
+  const faulty = inventFamilies(1)
+    .flat()
+    .map((one, n) => (n === 0 ? { ...one, nik: '12' } : one))
+  const { answer } = await desk.sendApi('usulan', csvOf(tableOf(faulty)))
+  const result = await desk.doors.request(
+    await desk.officer('operator_desa'),
+    `/impor/${answer.impor_id}/hasil.csv`,
+  )
+  await desk.send('usulan', { name: 'hasil.csv', bytes: result.body })
+  await desk.send('usulan', familyWith('Memo', ['sudah mampu']).file, { jawaban: { 'kolom.13': '-' } })
+  const { text } = await desk.send('register', familyWith('NIK Terbaru', ['3204050610267455']).file)
+  assert.match(text, /belum memastikan arti kolom/)
+  assert.deepEqual(await held(), [0, 0, 0])
 })
 
 test('masked NIKs are counted too', async () => {

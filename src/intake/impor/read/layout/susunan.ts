@@ -57,6 +57,10 @@ export interface Susunan {
   ragu?: boolean
   /** The officer has seen only the beginning of a long file, and is asked about what the check finds further down. */
   tanya?: boolean
+  /** The questions about who is meant that a page would have asked, and its program has not answered. */
+  diandaikan?: readonly string[]
+  /** Its aid waits for those answers; or for good, because another reading has replaced this one. */
+  ditahan?: 'tanya' | 'diganti'
 }
 
 export const DAY_COLUMNS = ['tanggal_meninggal', 'tanggal_mulai_hamil'] as const

@@ -1,0 +1,89 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { NASIONAL } from '../../../platform/audit/entry.ts'
+import { isInReach } from '../../../platform/db/outage.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import type { Susunan } from '../read/layout/susunan.ts'
+import type { Impor } from './impor-store.ts'
+
+// A program's file is stored with defaults where a page would ask. Its aid waits until somebody has answered.
+
+type Hold = NonNullable<Susunan['ditahan']>
+
+/** Its sender has yet to say whether it was read rightly. */
+export function isUnconfirmed({ tahap, susunan }: Impor): boolean {
+  return susunan?.ditahan === 'tanya' && !['disusun', 'ditolak', 'ditarik'].includes(tahap)
+}
+
+/** The files whose aid waits in these regencies, with the corrections of their rows. */
+export async function findHeldFiles(act: Act, kabkota: string): Promise<Map<string, Hold>> {
+  const homes = listHomes(act, kabkota)
+  const { rows } = await withScope(act, SCOPE.heldFiles(homes.join()), () =>
+    sql<{ impor_id: string; row_id: string | null; ditahan: Hold }>`
+      select i.impor_id, m.impor_id as row_id, i.susunan ->> 'ditahan' as ditahan from impor i
+      left join impor m on m.mengganti_id = i.impor_id and m.kode_kabkota = i.kode_kabkota
+      where i.kode_kabkota = any (${homes}::text[]) and i.susunan ->> 'ditahan' is not null
+        and i.tahap in ('disimpan', 'selesai', 'ditarik')`.execute(act.tx),
+  )
+  return new Map(
+    rows.flatMap(({ impor_id, row_id, ditahan }) =>
+      [impor_id, row_id ?? impor_id].map((id) => [id, ditahan] as const),
+    ),
+  )
+}
+
+/** The open proposals that only such files name. `of`: only this person's. */
+export async function findUnconfirmedUsulan(
+  act: Act,
+  kode_kabkota: string,
+  of?: string,
+): Promise<Map<string, Hold>> {
+  const files = await findHeldFiles(act, kode_kabkota)
+  if (files.size === 0) return new Map()
+  const ids = [...files.keys()]
+  const { rows } = await sql<{ perkara_id: string; impor_id: string }>`
+    select p.perkara_id, u.impor_id from perkara p
+    join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+    where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan' and p.tenggat is not null
+      and u.impor_id = any (${ids}::uuid[]) ${of ? sql`and p.individu_id = ${of}` : sql``}`.execute(act.tx)
+  const held = new Map(rows.map(({ perkara_id, impor_id }) => [perkara_id, files.get(impor_id) ?? 'tanya']))
+  if (held.size === 0) return held
+  const homes = listHomes(act, kode_kabkota)
+  const named = await withScope(act, SCOPE.heldFiles(homes.join()), () =>
+    sql<{ perkara_id: string }>`
+      select b.perkara_id from impor_baris b join impor i on i.impor_id = b.impor_id and i.kode_kabkota = b.kode_kabkota
+      where b.kode_kabkota = any (${homes}::text[]) and b.perkara_id = any (${[...held.keys()]}::uuid[])
+        and i.tahap = 'selesai' and i.impor_id <> all (${ids}::uuid[])`.execute(act.tx),
+  )
+  for (const { perkara_id } of named.rows) held.delete(perkara_id)
+  return held
+}
+
+/** The ministry's files lie with the nation. */
+function listHomes({ tx }: Act, kabkota: string): string[] {
+  return [...kabkota.split(','), ...(isInReach(tx, NASIONAL) ? [NASIONAL] : [])]
+}
+
+/** Nobody is asked about the held readings of these sheets any more, and what only they gave stays held. */
+export async function replaceHeld(act: Act, impor: Impor, which: 'itself' | 'earlier'): Promise<void> {
+  const { impor_id, sidik_lama, susunan, kode_wilayah, kode_kabkota } = impor
+  const sheets = (susunan?.lembar ?? []).map(String)
+  const isEarlier = sql`impor_id <> ${impor_id} and sidik_lama = ${sidik_lama} and sidik_bi <> ${impor.sidik_bi}
+    and kode_wilayah = ${kode_wilayah} and susunan -> 'lembar' @> any (${sheets}::jsonb[])`
+  await sql`update impor set susunan = susunan || '{"ditahan": "diganti"}'
+    where kode_kabkota = ${kode_kabkota} and susunan ->> 'ditahan' = 'tanya' and tahap in ('disimpan', 'selesai')
+      and ${which === 'itself' ? sql`impor_id = ${impor_id}` : isEarlier}`.execute(act.tx)
+}
+
+/** Stores the answers that confirm a held reading. False when it was confirmed or replaced meanwhile. */
+export async function releaseFile(
+  act: Act,
+  { impor_id, kode_kabkota }: Impor,
+  susunan: Susunan,
+): Promise<boolean> {
+  const { numAffectedRows } = await sql`update impor set susunan = ${JSON.stringify(susunan)}::jsonb
+    where impor_id = ${impor_id} and kode_kabkota = ${kode_kabkota} and susunan ->> 'ditahan' = 'tanya'`.execute(
+    act.tx,
+  )
+  return numAffectedRows === 1n
+}
