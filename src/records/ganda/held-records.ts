@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { type Doubt, pairDoubted } from '../../core/penduduk/search/second-holder.ts'
+import { type Doubt, IS_OPEN_DOUBT, pairDoubted } from '../../core/penduduk/search/second-holder.ts'
 import { findUnconfirmedUsulan } from '../../intake/impor/store/held-files.ts'
 
 /**
@@ -53,7 +53,6 @@ export async function passHolds(
   )
 }
 
-/** A doubt `r` holds before a job has made its pair too. One that can't be judged any more holds nobody. */
 async function findDoubts(
   { tx }: Act,
   kode_kabkota: string,
@@ -61,13 +60,7 @@ async function findDoubts(
 ): Promise<Doubt[]> {
   const { rows } = await sql<Doubt>`
     select r.ditahan_id, r.dikenal_id, r.tersembunyi, r.kode_kabkota from pasangan_ragu r
-    where r.kode_kabkota = ${kode_kabkota} and ${condition}
-      and (select count(*) from pasangan t
-        where t.individu_id = least(r.ditahan_id, r.dikenal_id) and t.individu_id_lain = greatest(r.ditahan_id, r.dikenal_id)
-          and t.kode_kabkota = ${kode_kabkota} and t.status in ('sama', 'beda')) = 0
-      and (select count(*) from individu i
-        where i.individu_id in (r.ditahan_id, r.dikenal_id) and i.kode_kabkota = ${kode_kabkota}
-          and num_nonnulls(i.digabung_ke, i.batal_id, i.dihapus_pada) > 0) = 0`.execute(tx)
+    where r.kode_kabkota = ${kode_kabkota} and ${condition} and ${IS_OPEN_DOUBT}`.execute(tx)
   return rows
 }
 

@@ -31,6 +31,14 @@ export interface Doubt {
   tersembunyi?: boolean
 }
 
+/** The doubt `r` holds, also before a job has made its pair. One that can't be judged any more holds nobody. */
+export const IS_OPEN_DOUBT = sql`(select count(*) from pasangan t
+    where t.individu_id = least(r.ditahan_id, r.dikenal_id) and t.individu_id_lain = greatest(r.ditahan_id, r.dikenal_id)
+      and t.kode_kabkota = r.kode_kabkota and t.status in ('sama', 'beda')) = 0
+  and (select count(*) from individu i
+    where i.individu_id in (r.ditahan_id, r.dikenal_id) and i.kode_kabkota = r.kode_kabkota
+      and num_nonnulls(i.digabung_ke, i.batal_id, i.dihapus_pada) > 0) = 0`
+
 /** Puts new records before the verifiers, each beside somebody who it may be. From now on their aid waits for the judgement. */
 export async function pairDoubted({ tx }: Pick<Act, 'tx'>, pairs: readonly Doubt[]): Promise<void> {
   for (const [kode_kabkota, own] of Map.groupBy(pairs, (one) => one.kode_kabkota)) {

@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { IS_OPEN_DOUBT } from '../../../core/penduduk/search/second-holder.ts'
 
 interface Unsettled {
   /** The column of the memberships `a` that names who gets the aid. */
@@ -12,11 +13,7 @@ const IS_PAYEE = sql`coalesce(a.hubungan_keluarga, 0) < ${sql.lit(HUBUNGAN.anak)
 
 const DOUBTED = sql`from anggota_keluarga a
   join pasangan_ragu r on r.ditahan_id = a.individu_id and r.kode_kabkota = a.kode_kabkota
-  where a.sampai is null
-    and not exists (select t.pasangan_id from pasangan t where t.individu_id = least(r.ditahan_id, r.dikenal_id)
-      and t.individu_id_lain = greatest(r.ditahan_id, r.dikenal_id) and t.kode_kabkota = r.kode_kabkota and t.status = 'beda')
-    and not exists (select i.individu_id from individu i where i.individu_id in (r.ditahan_id, r.dikenal_id)
-      and i.kode_kabkota = r.kode_kabkota and num_nonnulls(i.digabung_ke, i.batal_id, i.dihapus_pada) > 0)`
+  where a.sampai is null and ${IS_OPEN_DOUBT}`
 
 /**
  * Whose aid from a file waits for a verifier, because the wrong person would be paid: a family whose head or spouse a file has in
