@@ -2413,6 +2413,7 @@ create table impor (
       references impor_setuju(impor_id, petugas_id, kode_kabkota),
   foreign key (petugas_id) references petugas(petugas_id)
 );
+create index impor_ditahan on impor (kode_kabkota) where ((susunan ->> 'ditahan') is not null);
 create index impor_perbaikan on impor (mengganti_id, mengganti_baris) where (mengganti_id is not null);
 create policy lingkup on impor using likely((dalam_lingkup(kode_kabkota, null) and ((petugas_id = petugas_sesi())
     or (peran_sesi() = 'sistem') or ((peran_sesi() = 'admin_kabkota') and starts_with(kode_wilayah, kode_kabkota))
@@ -2434,6 +2435,7 @@ create table impor_baris (
   primary key (impor_id, baris, kode_kabkota),
   foreign key (impor_id, kode_kabkota) references impor(impor_id, kode_kabkota)
 );
+create index impor_baris_perkara on impor_baris (perkara_id) where (perkara_id is not null);
 create policy lingkup on impor_baris using dalam_lingkup(kode_kabkota, null);
 grant insert, select, update (perkara_id) on impor_baris to setara_nasional, setara_pekerja, setara_petugas;
 

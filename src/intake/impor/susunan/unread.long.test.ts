@@ -189,10 +189,8 @@ test('a program’s recipients reach the head once the page confirms them, or on
 test('a program’s plain list is not held, and its residents are only said to be assumed', async () => {
   const held = await watchHeld()
   await desk.send('usulan', familyWith('Tahun', ['2026', '2026', '2026']).file)
-  const faulty = inventFamilies(1)
-    .flat()
-    .map((one, n) => (n === 0 ? { ...one, nik: '12' } : one))
-  const { answer } = await desk.sendApi('usulan', csvOf(tableOf(faulty)))
+  const bytes = 'nama_lengkap,nik,kode_desa\nWagimin,12,3204052002\nPonirah,,3204052002\n'
+  const { answer } = await desk.sendApi('usulan', { name: 'usulan.csv', bytes })
   const result = await desk.doors.request(
     await desk.officer('operator_desa'),
     `/impor/${answer.impor_id}/hasil.csv`,
