@@ -69,7 +69,7 @@ export async function replaceHeld(act: Act, impor: Impor, which: 'itself' | 'ear
   const { impor_id, sidik_lama, susunan, kode_wilayah, kode_kabkota } = impor
   const sheets = (susunan?.lembar ?? []).map(String)
   const isEarlier = sql`impor_id <> ${impor_id} and sidik_lama = ${sidik_lama} and sidik_bi <> ${impor.sidik_bi}
-    and kode_wilayah = ${kode_wilayah} and susunan -> 'lembar' @> any (${sheets}::jsonb[])`
+    and starts_with(kode_wilayah, ${kode_wilayah}) and susunan -> 'lembar' @> any (${sheets}::jsonb[])`
   await sql`update impor set susunan = susunan || '{"ditahan": "diganti"}'
     where kode_kabkota = ${kode_kabkota} and susunan ->> 'ditahan' = 'tanya' and tahap in ('disimpan', 'selesai')
       and ${which === 'itself' ? sql`impor_id = ${impor_id}` : isEarlier}`.execute(act.tx)
