@@ -24,6 +24,7 @@ import { keepSusunan } from './keep-mapping.ts'
 import { isUnconfirmed, releaseFile } from '../store/held-files.ts'
 import { markAssumed, withoutAssumed } from './ask-assumed.ts'
 import { isSameReading } from './same-reading.ts'
+import { wilayahOf } from '../../../core/wilayah/own-office.ts'
 
 type Change = (proposed: Confirmed, layout: Layout) => Confirmed
 
@@ -125,8 +126,10 @@ async function restart(run: ImporRun, actor: Actor, earlier: Impor, said: Waitin
   })
   const { asal, ...purpose } = earlier
   const chunks = readChunks(await openKept(run, earlier))
-  const { jawaban = {} } = said.susunan
-  const impor = await startImpor(run, actor, { ...purpose, ...(asal && { asal }), chunks, said: { jawaban } })
+  const { jawaban = {}, kode_desa } = said.susunan
+  // from another region it would pass for the first reading, whose rows are stored already
+  const wishes = earlier.kode_wilayah === wilayahOf(actor) ? { jawaban } : { jawaban, kode_desa }
+  const impor = await startImpor(run, actor, { ...purpose, ...(asal && { asal }), chunks, said: wishes })
   if (impor.susunan === null) await run.act((act) => saveSusunan(act, impor, said, 'disusun'))
   return impor
 }

@@ -14,6 +14,7 @@ import { findBundles } from '../../../benefits/pembayaran/catatan/catatan-store.
 import { readItems } from '../../../core/work/read-work.ts'
 import { findHeldUsulan } from '../../../records/ganda/held-records.ts'
 import { heldImporWork } from '../work.ts'
+import { handOverImpor } from '../hand-over-impor.ts'
 
 const desk = await createDesk()
 after(() => desk.close())
@@ -186,6 +187,18 @@ test('a program’s recipients reach the head once the page confirms them, or on
   }
 })
 
+test('a colleague to whom a held file is given reads it anew, and only the row left out stays held', async () => {
+  const held = await watchHeld()
+  const { file } = familyWith('Info RT', ['', '', 'jadi TKI'])
+  const { impor_id } = (await desk.sendApi('usulan', file, { wilayah: '3204052002' })).answer
+  const colleague = await desk.officer('operator_desa')
+  const input = { peristiwa_id: impor_id, impor_id, penerus_id: colleague.petugas_id ?? '' }
+  await runAct(desk.deps, await desk.officer('admin_kabkota'), (act) => handOverImpor.run(act, input, null))
+  const next = await reread(impor_id, byValue({ '': 'ya', 'jadi TKI': 'tidak' }), 'operator_desa')
+  await desk.doors.finish(colleague, next)
+  assert.deepEqual(await held(), [1, 0, 0])
+})
+
 test('a program’s plain list is not held, and its residents are only said to be assumed', async () => {
   const held = await watchHeld()
   await desk.send('usulan', familyWith('Tahun', ['2026', '2026', '2026']).file)
@@ -208,8 +221,12 @@ test('masked NIKs are counted too', async () => {
 })
 
 /** Opens the reading of a checked file and confirms it with these answers. Returns the import that follows. */
-async function reread(impor_id: string, answers: Record<string, string>): Promise<string> {
-  const [sender, at] = [await desk.officer('admin_kabkota'), `/petugas/impor/${impor_id}`]
+async function reread(
+  impor_id: string,
+  answers: Record<string, string>,
+  peran: 'admin_kabkota' | 'operator_desa' = 'admin_kabkota',
+): Promise<string> {
+  const [sender, at] = [await desk.officer(peran), `/petugas/impor/${impor_id}`]
   assert.ok((await desk.doors.request(sender, at)).body.includes(`${at}/kolom`))
   const { body } = await desk.doors.request(sender, `${at}/kolom`)
   const payload = new URLSearchParams({ ...fieldsOf(body), ...answers }).toString()
