@@ -105,6 +105,7 @@ export function accountOf(
 export function hasOpenRows({ rows, sheets, words, places, doubts, leftOut }: Account): boolean {
   if (leftOut?.rows.some(({ fate, baris }) => fate === 'judul' && baris > MOST_PEOPLE)) return true
   if (doubts && doubts.remarks.length + doubts.alone.jumlah + doubts.husbands.jumlah > 0) return true
+  if (doubts?.footnotes?.length) return true
   if (doubts?.shared?.length || doubts?.fillers?.jumlah || doubts?.sections?.some(({ baris }) => baris > 0))
     return true
   const isLeftOut = Object.keys(rows).some((fate) => !['isi', 'judul', 'nomor'].includes(fate))

@@ -106,10 +106,7 @@ function tellDoubts(account: Account): string[] {
     rows?.jumlah ? [`${sayCount(rows.jumlah)} ${what}: ${tellRows(account, rows)}.`] : []
   return [
     ...(struck ? [`${sayCount(struck)} baris yang dicoret ikut dibaca.`] : []),
-    ...tell(
-      remarks,
-      `baris berketerangan ${doubts?.hasFootnotes ? 'atau bertanda catatan kaki' : 'meninggal atau pindah'}`,
-    ),
+    ...tell(remarks, 'baris berketerangan meninggal atau pindah'),
     ...(doubts?.footnotes ?? []).map((one) => `${askFootnote(one).teks}.`),
     ...tell(doubts?.alone, 'istri, suami, atau anak tanpa nomor KK yang sah atau nomor keluarga'),
     ...tell(doubts?.husbands, 'orang menjadi suami kedua di keluarganya'),

@@ -31,9 +31,7 @@ export interface Doubts {
   remarks: readonly { baris: number; at: number; quote?: { nama: string; kata: string } }[]
   /** All such rows, by their column. */
   remarked: readonly { at: number; jumlah: number }[]
-  /** Some of them only carry a footnote's mark. */
-  hasFootnotes?: boolean
-  /** Those that make no row wait, in a program's list for aid. Their `text` is dropped once the file is checked. */
+  /** The other footnotes of a list for aid. Their `text` is dropped once the file is checked. */
   footnotes?: readonly CountedFootnote[]
   /** Spouses and children who would each be a family. `underHead`: those of them who stand below a head; `of`: all spouses and children. */
   alone: Rows & { underHead: number; of: number }
@@ -77,7 +75,6 @@ export class Guard {
   /** After `end`: the spouses and children without a family whose card is empty, in a file that has heads. A faulty one has its own finding. */
   scattered: ReadonlySet<number> = new Set()
   #firstHead = Number.POSITIVE_INFINITY
-  #hasFootnotes = false
   #heads = 0
   #spouses = 0
   #children = 0
@@ -93,7 +90,6 @@ export class Guard {
     const { baris, cells, remarkAt: at } = record
     if (record.hasFiller) this.#fillers.push(baris)
     if (at === undefined) return remarkFate(record)
-    this.#hasFootnotes ||= record.footnote !== undefined
     this.#remarked.set(at, (this.#remarked.get(at) ?? 0) + 1)
     const [nama = '', kata = ''] = [read.nama_lengkap, readCell(record.footnote || (cells[at] ?? ''))].map(
       (text) => text.slice(0, LONGEST_QUOTE),
@@ -126,7 +122,6 @@ export class Guard {
         .toSorted((a, b) => b.jumlah - a.jumlah)
         .slice(0, EXAMPLES),
       remarks: this.#remarks,
-      ...(this.#hasFootnotes && { hasFootnotes: true }),
       remarked: [...this.#remarked].map(([at, jumlah]) => ({ at, jumlah })),
       alone: {
         ...countRows(alone),

@@ -185,20 +185,19 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
   return { isRead: true, fateOf, names, take: personTaker(rows, sections, pass) }
 }
 
-/** A footnote that says dead or gone is the row's remark, and so is any in a page's list for aid. In a program's, the others are counted. */
+/** A footnote that says dead or gone is the row's remark. In a list for aid, the others are counted for a question. */
 function footnoteSifter(
   { sample }: SheetLayout,
   { subject }: Section,
   { susunan, kolom, tally }: Pass,
 ): (person: PersonRecord) => RowFate {
-  const { pintu, jenis, teliti, catatan_kaki, jawaban } = susunan
+  const { pintu, jenis, teliti, jawaban } = susunan
   const givesAid = pintu === 'usulan' || jenis === 'penerima' || kolom.some(isAid) || isAid(subject)
-  const holdsAll = catatan_kaki && givesAid
-  const footnotes = teliti || holdsAll ? new Footnotes(sample) : null
+  const footnotes = teliti ? new Footnotes(sample) : null
   return (person) => {
     const mark = footnotes?.find(person)
     if (!mark) return 'isi'
-    if (holdsAll || isGoneRemark(withoutMark(mark.text))) person.mark = mark
+    if (isGoneRemark(withoutMark(mark.text))) person.mark = mark
     else if (tally && givesAid) countFootnote(tally.footnotes, mark, person.baris)
     return jawaban?.[mark.parameter] === SKIP ? 'disaring' : 'isi'
   }

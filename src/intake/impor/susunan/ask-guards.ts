@@ -144,19 +144,15 @@ const REMARK_CHOICES = [
   { nilai: 'simpan', label: 'Masih hidup dan tinggal di sini', akibat: 'Disimpan seperti yang lain.' },
 ]
 
-function askRemarks(
-  { remarks, remarked, hasFootnotes }: Doubts,
-  { account, susunan, layout }: Read,
-): Question[] {
+function askRemarks({ remarks, remarked }: Doubts, { account, susunan, layout }: Read): Question[] {
   const nameOf = (at: number) => (layout?.headings[at]?.trim() ? `"${layout.headings[at]}"` : `ke-${at + 1}`)
-  const says = hasFootnotes ? 'berketerangan atau bertanda catatan kaki' : 'menyebut meninggal atau pindah'
   const columns = remarked
     .filter(({ jumlah }) => jumlah >= MANY_ROWS)
     .map(
       ({ at, jumlah }): Question => ({
         tentang: 'kolom',
         parameter: GUARD.column(at),
-        teks: `Kolom ${nameOf(at)} ${says} di ${sayCount(jumlah)} baris. Apa yang berlaku bagi baris yang tidak Anda jawab satu per satu?`,
+        teks: `Kolom ${nameOf(at)} menyebut meninggal atau pindah di ${sayCount(jumlah)} baris. Apa yang berlaku bagi baris yang tidak Anda jawab satu per satu?`,
         pilihan: REMARK_CHOICES,
         bawaan: 'tunggu',
       }),

@@ -51,7 +51,6 @@ export async function proposeSusunan(source: FileSource, input: Proposing): Prom
     const said = {
       ...input.said,
       ...(input.said?.lembar && { hanya_arsip: false }),
-      ...(input.canAsk && { catatan_kaki: true }),
       dipastikan,
     }
     const answer = (proposed: Susunan) =>

@@ -443,7 +443,7 @@ test('a remark on all rows holds a list that gives aid, unless it only names the
   }
 })
 
-test('a row with a footnote’s mark is asked about and waits, in a page’s list for aid', async () => {
+test('a row with a footnote’s mark is asked about, in a page’s list for aid', async () => {
   const listOf = (nama_lengkap: string, note: string) => {
     const people = inventFamilies(1).flat()
     const table = tableOf(people.map((one, n) => (n === 2 ? { ...one, nama_lengkap } : one)))
@@ -458,8 +458,11 @@ test('a row with a footnote’s mark is asked about and waits, in a page’s lis
     ['S*a*e*', '* disamarkan', false],
   ] as const) {
     const { people, file } = listOf(nama, note)
-    const { preview } = await desk.sendPage('usulan', file, { jawaban: { daftar: 'usulan' } })
-    assert.equal(preview.includes('Baris 4: benarkah'), isAsked, nama)
+    const jawaban = { daftar: 'usulan' }
+    const { preview, open } = await desk.sendPage('usulan', file, { jawaban })
+    const footnote = open.find((parameter) => parameter.startsWith('saring.kaki'))
+    assert.equal(preview.includes('Baris 4: benarkah') || footnote !== undefined, isAsked, nama)
+    if (footnote) await desk.sendPage('usulan', file, { jawaban: { ...jawaban, [footnote]: 'tidak' } })
     if (isAsked) assert.deepEqual(await areStored(people), [true, true, false], nama)
   }
   const { people, file } = listOf('Warsito *)', '*) lansia')

@@ -29,8 +29,6 @@ export interface Susunan {
   tersembunyi?: boolean
   /** Struck rows are left out, and remarks hold a row back. A file that was checked without this keeps its rows. */
   dijaga?: boolean
-  /** In a list for aid, a footnote's mark holds a row back too. Only a page's file has this. */
-  catatan_kaki?: boolean
   /** Footnotes are seen, and the answer about a row stands over its status. A file that was checked without this keeps its rows. */
   teliti?: boolean
   /** The door that took it. A file that was checked without this has no sections and no strips, and keeps its rows. */
