@@ -4344,8 +4344,8 @@ create table pembayaran (
   primary key (pembayaran_id, kode_kabkota),
   constraint pembayaran_berlaku check (((batal_id is null) or (not berlaku))) not valid,
   constraint pembayaran_bulan check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))) not valid,
-  constraint pembayaran_ditandai check ((ditandai = any (array['pengambil_lain', 'pengganti', 'ralat',
-      'nama_lain']))) not valid,
+  constraint pembayaran_ditandai check ((ditandai = any (array['pengambil_lain', 'pengganti', 'ralat', 'nama_lain',
+      'keterangan']))) not valid,
   constraint pembayaran_jumlah check (((keadaan <> 'dibayar') or (jumlah is not null))),
   check (jumlah > 0),
   constraint pembayaran_kata check ((((keadaan = 'lain') = (kata_pengirim is not null))
@@ -7138,8 +7138,8 @@ create table impor_beda (
   kode_kabkota text not null,
   segel smallint default 0 not null,
   primary key (impor_id, baris, hal, individu_id, kode_kabkota),
-  check ((hal = any (array['baru', 'mungkin', 'ragu', 'lengkap', 'bantuan', 'anak', 'keluarga', 'alamat', 'data',
-      'meninggal', 'pindah', 'hidup', 'sendiri']))),
+  constraint impor_beda_hal check ((hal = any (array['baru', 'mungkin', 'ragu', 'lengkap', 'bantuan', 'anak', 'keluarga',
+      'alamat', 'data', 'meninggal', 'pindah', 'hidup', 'sendiri', 'kesehatan', 'tetap']))) not valid,
   check ((hasil = any (array['sama', 'lain', 'diterapkan', 'diabaikan', 'dibatalkan']))),
   check (kode_desa ~ '^[0-9]{10}$')
 );
