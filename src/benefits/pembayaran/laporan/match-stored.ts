@@ -5,7 +5,7 @@ import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { Recipient, Whose } from '../payees/find-recipients.ts'
-import { FAILED, type KodeKeadaan } from '../keadaan.ts'
+import { BUT_ZERO, FAILED, type KodeKeadaan } from '../keadaan.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { groupSame, type StoredReport } from './stored-reports.ts'
 import type { Sending } from './sending.ts'
@@ -65,10 +65,10 @@ const REPEATABLE: readonly KodeKeadaan[] = ['dibayar', 'dikembalikan']
 
 /** The same news about the same person or family has the same id. */
 export function idOf({ keystore }: Pick<Act, 'keystore'>, pemilik_id: string, said: Said): string {
-  const { keadaan, kata_pengirim } = said
-  if (keadaan === 'dibayar' || kata_pengirim === null) return unkeyedIdOf(pemilik_id, said)
+  const words = ownWordsOf(said)
+  if (said.keadaan === 'dibayar' || words === null) return unkeyedIdOf(pemilik_id, said)
   // a copy of the database must not confirm a guess at why somebody was not paid
-  const keyed = keystore.blindIndex('berkas', kata_pengirim).toString('hex')
+  const keyed = keystore.blindIndex('berkas', words).toString('hex')
   return unkeyedIdOf(pemilik_id, { ...said, kata_pengirim: keyed })
 }
 
@@ -83,11 +83,16 @@ export function unkeyedIdOf(pemilik_id: string, said: Said): string {
     tanggal,
     jumlah,
     lewat,
-    ...(said.kata_pengirim === null ? [] : [said.kata_pengirim]),
+    ...(said.kata_pengirim === null ? [] : [ownWordsOf(said)]),
     // a row without these keeps the id that it had before they existed
     ...((said.jatuh_tempo ?? said.jumlah_bulan) === null ? [] : [said.jatuh_tempo, said.jumlah_bulan]),
   ]
   return uuidFrom('pembayaran', ...content.map((part) => String(part ?? '')))
+}
+
+/** Earlier releases stored a status beside Rp0 without our addition, and it is the same news. */
+function ownWordsOf({ kata_pengirim }: Said): string | null {
+  return kata_pengirim?.replace(BUT_ZERO, '') ?? null
 }
 
 /** The stored rows of a batch's holders. New ones join them as they are matched. */
@@ -221,7 +226,7 @@ function saysSame(stored: Stored, { report: { row }, plainId, apparentId }: Plac
     stored.keadaan === row.keadaan && stored.tanggal === row.tanggal && stored.jumlah === row.jumlah
   return (
     isAlike &&
-    (stored.kata_pengirim === row.kata_pengirim ||
+    (ownWordsOf(stored) === ownWordsOf(row) ||
       [plainId, unkeyedIdOf(apparentId, row)].includes(stored.pembayaran_id))
   )
 }
