@@ -7,7 +7,7 @@ import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import type { Impor } from '../store/impor-store.ts'
-import { type Beda, type Hal, WORK } from './beda.ts'
+import { type Beda, type Hal, STAYS, WORK } from './beda.ts'
 import { isSecretRow } from '../read/values/wish.ts'
 import { type Placed, readPrograms } from '../register/aid.ts'
 import type { BatchContext } from '../store/store-batch.ts'
@@ -113,6 +113,12 @@ export async function saveWork(
   await insertBeda(act, impor, list, dueAfter(act.now, DUE_DAYS))
 }
 
+/** Makes work of people who stay when their file is taken back. Their rows are not known any more. */
+export async function saveStaying(act: Act, impor: Impor, people: readonly Beda['person'][]): Promise<void> {
+  const list = people.map((person): Beda => ({ ...STAYS, baris: 0, person }))
+  await insertBeda(act, impor, list, dueAfter(act.now, DUE_DAYS))
+}
+
 function covers(one: Beda, old: StoredBeda): boolean {
   const isHeld = !old.held || JSON.stringify(old.held) === JSON.stringify(one.held)
   return one.hal === old.hal && isHeld && Object.keys(old.menjadi).every((name) => name in one.menjadi)
@@ -139,7 +145,8 @@ async function insertBeda(
     const content: Content = { ...said, keluarga_id, tanggal, asal }
     const isi_enc = act.keystore.encryptField(key, cellOf(beda_id), JSON.stringify(content))
     const kode_kabkota = kode_desa.slice(0, 4)
-    return { impor_id, baris, hal, individu_id, beda_id, isi_enc, tenggat, kode_desa, kode_kabkota }
+    const ditarik = hal === 'tetap'
+    return { impor_id, baris, hal, individu_id, beda_id, isi_enc, tenggat, ditarik, kode_desa, kode_kabkota }
   })
   await insertRows(act.tx, 'impor_beda', rows, sql`do nothing`)
 }

@@ -2,13 +2,24 @@ import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
 import type { Rank } from '../../../core/penduduk/desil.ts'
 import type { Dwelling } from '../register/dwelling.ts'
 
-/** Life events and corrections, which a verifier applies as the file tells them. */
-export const APPLIED = ['keluarga', 'alamat', 'data', 'meninggal'] as const
+/** Life events and corrections, which a verifier applies as the file tells them. Only she sees `kesehatan`. */
+export const APPLIED = ['keluarga', 'alamat', 'data', 'kesehatan', 'meninggal'] as const
 /** The others need what no row has, such as a moving letter, and are recorded on the person's page. */
 export const WORK = [...APPLIED, 'pindah', 'hidup', 'sendiri'] as const
 
-/** Storing itself completes a record (`lengkap`), notes aid (`bantuan`), and gives a new child to its parents (`anak`). */
-export type Hal = (typeof WORK)[number] | 'baru' | 'mungkin' | 'ragu' | 'lengkap' | 'bantuan' | 'anak'
+/**
+ * Storing itself completes a record (`lengkap`), notes aid (`bantuan`), and gives a new child to its parents (`anak`).
+ * `tetap`: somebody stayed when the file was taken back. No page of the file shows that work.
+ */
+export type Hal =
+  | (typeof WORK)[number]
+  | 'baru'
+  | 'mungkin'
+  | 'ragu'
+  | 'lengkap'
+  | 'bantuan'
+  | 'anak'
+  | 'tetap'
 
 export interface Values extends Partial<IndividuFakta>, Partial<Dwelling> {
   no_kk?: string | null
@@ -45,6 +56,8 @@ export interface Beda {
   /** A row in doubt says that its person has died or left. */
   isGone?: boolean
 }
+
+export const STAYS = { hal: 'tetap', semula: {}, menjadi: { status: 'tetap' } } as const
 
 export function isWork(hal: Hal): hal is (typeof WORK)[number] {
   return WORK.some((one) => one === hal)

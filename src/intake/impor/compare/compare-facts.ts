@@ -1,7 +1,9 @@
 import { isWellFormed } from '../../../platform/lib/fields/nik.ts'
 import type { IndividuFakta, IndividuVersi } from '../../../core/penduduk/individu.ts'
+import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
+import { pregnantSince } from '../../../core/penduduk/kehamilan.ts'
 import { weighFacts } from '../mend/mend-facts.ts'
-import type { RowToStore } from '../read/facts.ts'
+import { NOT_ASKED, type RowToStore } from '../read/facts.ts'
 import { newFacts } from '../store/new-facts.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 import type { Beda, Values } from './beda.ts'
@@ -9,7 +11,8 @@ import type { FileContext } from './find-changes.ts'
 import { joinAddress } from './join-address.ts'
 import { soundOf } from './judge-person.ts'
 import type { Registered } from './registered.ts'
-import { AID_COLUMNS } from '../read/values/mark-words.ts'
+import { isListOfRecipients } from './find-candidates.ts'
+import { hasWordCode } from '../read/values/codes.ts'
 import { NEIGHBOURS } from '../../../platform/db/protection.ts'
 
 type Name = keyof IndividuFakta
@@ -31,15 +34,16 @@ export function compareFacts(
     : known
   const said = { ...row.fakta }
   if (kode_desa !== stored.kode_desa && isVillageOfList(row, context)) said.kode_desa = stored.kode_desa
-  if (isKnown(said, stored)) return []
+  const denied = listDenied(row, known, context)
+  if (denied.length === 0 && isKnown(said, stored)) return []
   if (said.alamat && stored.alamat && said.kode_desa === stored.kode_desa)
     said.alamat = joinAddress(stored.alamat, said.alamat) ?? said.alamat
   const added = listAdded(row, stored, context)
   const others = (Object.keys(newFacts(stored, said, context.impor.tanggal)) as Name[])
     .filter((name) => !added.includes(name) && isNews(name, stored, said))
     .map((name): Name => (name === 'presisi_tanggal' ? 'tanggal_lahir' : name))
-  if (said.disabilitas?.length === 0 && stored.disabilitas?.length && !added.includes('disabilitas'))
-    others.push('disabilitas')
+  const unshown = denied.filter((name) => !isShown(name, context))
+  others.push(...denied.filter((name) => !unshown.includes(name) && !added.includes(name)))
   const found = (hal: Beda['hal'], names: readonly Name[]): Beda[] =>
     names.length === 0 ? [] : [{ baris, hal, person, semula: pick(known, names), menjadi: pick(said, names) }]
   const event = [person.keluarga_id ?? person.individu_id, said.kode_desa, said.alamat].join()
@@ -51,7 +55,23 @@ export function compareFacts(
       'data',
       others.filter((name) => !PLACE.includes(name)),
     ),
+    ...found('kesehatan', context.isStored ? unshown : []),
   ]
+}
+
+/** The stored facts to which a row says "no". An empty cell, a dash and an unknown word deny nothing. */
+function listDenied(row: RowToStore, stored: IndividuFakta, { impor, header }: FileContext): Name[] {
+  const { disabilitas, hamil_sampai: until } = stored
+  const denied: Name[] = disabilitas?.length && row.fakta.disabilitas?.length === 0 ? ['disabilitas'] : []
+  if (!until || until < impor.tanggal || impor.tanggal < pregnantSince(until)) return denied
+  const cell = readOptionalCell(row.cells[header.hamil])
+  const isSaid = cell !== '' && !NOT_ASKED.test(cell) && !hasWordCode(row.mask, 'HAMIL_TAK_DIKENAL')
+  return isSaid && !row.read.hamil ? [...denied, 'hamil_sampai'] : denied
+}
+
+/** Whether the sender sees a denial. A proposal's differences read as done by storing it, which ends no pregnancy. */
+function isShown(name: Name, { impor }: FileContext): boolean {
+  return !NEIGHBOURS.includes(impor.peran) && (impor.tujuan !== 'usulan' || name !== 'hamil_sampai')
 }
 
 /** The facts that storing the row fills in by itself. */
@@ -64,13 +84,8 @@ function listAdded(row: RowToStore, stored: IndividuVersi, context: FileContext)
 }
 
 /** The village that was given for a whole list of recipients says whose list it is, not where each of them lives. */
-function isVillageOfList(
-  { kode_desa }: RowToStore,
-  { impor: { susunan } }: Pick<BatchContext, 'impor'>,
-): boolean {
-  return (
-    susunan?.kode_desa === kode_desa && AID_COLUMNS.some((kolom) => kolom === susunan.jawaban?.['daftar'])
-  )
+function isVillageOfList({ kode_desa }: RowToStore, { impor }: Pick<BatchContext, 'impor'>): boolean {
+  return impor.susunan?.kode_desa === kode_desa && isListOfRecipients(impor)
 }
 
 /** The quick test for most rows of a second file. */

@@ -419,6 +419,41 @@ test('taking proposals back undoes what they changed about somebody who was prop
   assert.deepEqual(sorted(await exported(DESA)), before)
 })
 
+const openWork = (impor_id: string): Promise<Row[]> =>
+  read('select hal, beda_id from impor_beda where impor_id = $1 and tenggat is not null', impor_id)
+
+test('a village’s “not pregnant” reaches the verifier, and tells the village nothing', async () => {
+  const row = person(1, 'Mengandung', { kode_desa: DESA, no_kk: newCard() })
+  await send([{ ...row, hamil: 'ya' }], { tujuan: 'usulan' }, 'rina')
+  const impor_id = await send([{ ...row, hamil: 'tidak' }], { tujuan: 'usulan' }, 'rina')
+  assert.deepEqual((await get(`/impor/${impor_id}/beda`, 'rina')).json().beda, [])
+  assert.match((await office('budi', 'GET', '/petugas/beda?cari=Mengandung')).body, /Tidak hamil/)
+  const beda_dipilih = (await openWork(impor_id)).map(({ beda_id }) => beda_id)
+  await post('budi', 'beda/decideBeda', {
+    beda_dipilih,
+    putusan_beda: 'diterapkan',
+    bukti: 'Kata bidan desa',
+  })
+  assert.deepEqual(await openWork(await send([{ ...row, hamil: '2' }], { tujuan: 'usulan' }, 'rina')), [])
+})
+
+test('what proposals changed about somebody who was sealed since is work when they are taken back', async () => {
+  const row = person(1, 'Berlindung', { kode_desa: DESA, no_kk: newCard(), alamat: 'Jl. Lama' })
+  await send([row], { tujuan: 'usulan' }, 'rina')
+  const impor_id = await send([{ ...row, alamat: 'Jl. Keliru' }], { tujuan: 'usulan' }, 'rina')
+  await post('rina', 'impor/confirmImpor', { impor_id })
+  const [{ individu_id = '' } = {}] = await read(
+    'select individu_id from impor_beda where impor_id = $1',
+    impor_id,
+  )
+  await act(regency, 'budi', (own) =>
+    sealIndividu(own, { individu_id, sumber: 'desa', tanggal_sumber: '2026-11-10' }),
+  )
+  await post('rina', 'impor/takeBackImpor', { impor_id })
+  assert.equal((await openWork(impor_id)).length, 1)
+  assert.doesNotMatch(await page(impor_id, 'rina'), /Keliru|Berlindung/)
+})
+
 test('a file of deciles shows the old beside the new, and finds a family by a masked NIK', async () => {
   const [, { nik = '', nama_lengkap = '' }, , , other = {}] = await settle(2)
   const rows = [

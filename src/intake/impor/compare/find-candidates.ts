@@ -159,8 +159,12 @@ export const findUnderOtherNik: Search = async (act, list, impor) => {
 }
 
 /** Proposals or recipients. A file of residents is believed about its villages, and the nightly search finds its twins. */
-export function isListForAid({ tujuan, susunan }: Impor): boolean {
-  return tujuan === 'usulan' || AID_COLUMNS.some((kolom) => kolom === susunan?.jawaban?.['daftar'])
+export function isListForAid(impor: Impor): boolean {
+  return impor.tujuan === 'usulan' || isListOfRecipients(impor)
+}
+
+export function isListOfRecipients({ susunan }: Impor): boolean {
+  return AID_COLUMNS.some((kolom) => kolom === susunan?.jawaban?.['daftar'])
 }
 
 /** For such rows of a list for aid: those of the regency who were born that day, and whose name differs by at most one slip. */

@@ -64,7 +64,7 @@ export async function noteProposed(
     act,
     context.impor,
     rows,
-    work.filter(({ baris, bersama }) => !updated.has(baris) || bersama),
+    work.filter(({ baris, hal, bersama }) => !updated.has(baris) || bersama || hal === 'kesehatan'),
   )
 }
 

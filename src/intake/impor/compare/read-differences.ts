@@ -12,13 +12,14 @@ import { findAccount } from '../account/account-store.ts'
 import { openNames } from '../mend/tell-ralat.ts'
 import { isFamilyAid } from '../register/aid.ts'
 import type { Impor } from '../store/impor-store.ts'
+import { idRange, MOST_ROWS } from '../store/row-ids.ts'
 import { type Hal, isWork, WORK } from './beda.ts'
 import { findBeda, type StoredBeda } from './beda-store.ts'
 import { formatValues, PRIVATE } from './tell-beda.ts'
 
 const LINES: Readonly<Partial<Record<DifferenceKind, readonly Hal[]>>> = {
   ragu: ['ragu'],
-  berubah: [...WORK.filter((hal) => hal !== 'sendiri'), 'lengkap'],
+  berubah: [...WORK.filter((hal) => hal !== 'sendiri' && hal !== 'kesehatan'), 'lengkap'],
   bantuan: ['bantuan'],
   mungkin: ['mungkin'],
   baru: ['baru', 'anak', 'sendiri'],
@@ -56,11 +57,14 @@ export async function readDifferences(
   const most = jenis ? PAGE_LINES : FIRST_LINES
   const more: Differences['more'] = {}
   const found: (StoredBeda & { kind: DifferenceKind })[] = []
+  const [from, to] = idRange(impor.sidik_bi, 0, MOST_ROWS)
+  // somebody protected who stays must look like those who have left with the file
+  const hasLeft = sql`b.ditarik and b.hasil is null and b.individu_id between ${from} and ${to}`
   for (const kind of (jenis ? [jenis] : DIFFERENCE_KINDS).filter((one) => one in LINES)) {
     const own = await findBeda(
       act,
       sql`b.impor_id = ${impor_id} and b.hal = any (${LINES[kind]}::text[]) and b.baris >= ${dari}
-      and i.protection_level = 'biasa' and i.batal_id is null and (b.hal <> 'baru' or ${withNew}::boolean)
+      and i.protection_level = 'biasa' and i.batal_id is null and not (${hasLeft}) and (b.hal <> 'baru' or ${withNew}::boolean)
       order by b.baris, b.hal, b.individu_id limit ${most + 1}`,
     )
     const next = own[most]?.baris
@@ -94,6 +98,7 @@ export function formatAfter(
   { menjadi, bersama, individu_id }: StoredBeda,
   names: ReadonlyMap<string, { nama_lengkap: string }>,
 ): string {
+  if (menjadi.hamil_sampai === null) return formatValues({ ...menjadi, status: 'tidak_hamil' })
   if (!bersama) return formatValues(menjadi)
   const nama = bersama.individu_id === individu_id ? undefined : names.get(bersama.individu_id)?.nama_lengkap
   const family = nama ? say('beda.bersama', { nama }) : bersama.isFounder && say('beda.keluarga_sendiri')

@@ -123,7 +123,7 @@ function addressOf(alamat: string | null, rt: string | null, rw: string | null):
 }
 
 /** A dash, and what programs write for a missing value, say nothing; "tidak" says that there is none. */
-const NOT_ASKED = /^(?:[-–—_.]+|null|none|kosong)$/i
+export const NOT_ASKED = /^(?:[-–—_.]+|null|none|kosong)$/i
 
 function disabilitasOf(cell: string | null): string[] | null {
   const codes = cell === null || NOT_ASKED.test(cell) ? null : readDisabilitas(cell)

@@ -12,6 +12,8 @@ export interface Kept {
   ids: ReadonlySet<string>
   /** The file's people among them who may be named: not those who are protected. */
   named: readonly string[]
+  /** The protected people, also one whom the file never named and whose family's facts stay for her. */
+  unnamed: readonly string[]
 }
 
 /** Entries of the audit that say only that somebody was read, or that a difference was closed. */
@@ -24,7 +26,8 @@ const NO_HANDS: readonly string[] = ['sistem', 'mitra', 'admin_kabkota', 'pusdat
  * alone, with the family's own facts: a family that stayed for no visible reason would point at her.
  */
 export async function findKept(act: Act, reach: Reach): Promise<Kept> {
-  if (reach.impor.tujuan === 'desil') return { ids: await findConfirmedRanks(act, reach), named: [] }
+  if (reach.impor.tujuan === 'desil')
+    return { ids: await findConfirmedRanks(act, reach), named: [], unnamed: [] }
   const { made, known, familyOf, formerOf } = reach
   const touched = made.union(known)
   const people = touched.union(new Set(familyOf.keys()))
@@ -35,7 +38,7 @@ export async function findKept(act: Act, reach: Reach): Promise<Kept> {
   const kept = [...touched].filter((id) => used.has(id) || familiesOf(id).some((one) => held.has(one)))
   const ids = new Set([...held, ...[...kept, ...used].flatMap((id) => [id, ...familiesOf(id)])])
   const unnamed = await findProtected(act, reach.kode_kabkota, kept)
-  return { ids, named: kept.filter((id) => !unnamed.has(id)) }
+  return { ids, named: kept.filter((id) => !unnamed.has(id)), unnamed: [...unnamed.union(hidden)] }
 }
 
 /** The families whose decile from this file a second person has confirmed, if one officer alone takes it back. */

@@ -6,11 +6,13 @@ import { faktaOf, type IndividuVersi } from '../../../core/penduduk/individu.ts'
 import { findNikOwners } from '../../../core/penduduk/nik-store.ts'
 import { findFaktaBulk, findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { findIds, type Stored, uuids } from './find-reach.ts'
 import { findNoKkBulk, moveAnggotaBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
-import { DUE_DAYS, findBeda } from '../compare/beda-store.ts'
+import type { Beda } from '../compare/beda.ts'
+import { DUE_DAYS, findBeda, saveStaying } from '../compare/beda-store.ts'
 import { findOpenUsulan } from '../store/known-store.ts'
 
 const BUKTI = 'Berkas impor ditarik kembali.'
@@ -69,6 +71,23 @@ export async function askAboutKept(act: Act, { impor_id }: Impor, people: readon
     where beda_id = any (${uuids(stored.map((one) => one.beda_id))}) and ${inRegency(act.tx)}`.execute(act.tx)
 }
 
+/** For those who stay and whom `askAboutKept` has not reached: no line was kept about them, or theirs must not change. */
+export async function askAboutRest(
+  act: Act,
+  { impor, kode_kabkota }: Stored,
+  people: readonly string[],
+): Promise<void> {
+  const { rows } = await sql<Beda['person']>`
+    select i.individu_id, i.kode_desa, null::uuid as keluarga_id from individu i
+    where i.individu_id = any (${uuids(people)}) and i.kode_kabkota = ${kode_kabkota}
+      and not exists (select b.baris from impor_beda b
+        where b.individu_id = i.individu_id and b.kode_kabkota = i.kode_kabkota and b.kode_kabkota = ${kode_kabkota}
+          and b.impor_id = ${impor.impor_id} and b.hal in ('baru', 'bantuan') and b.hasil is not null)`.execute(
+    act.tx,
+  )
+  await saveStaying(act, impor, rows)
+}
+
 /** Undoes what a file of proposals changed about people whose proposal is still open, and asks about the others. */
 export async function restoreProposed(act: Act, impor: Impor): Promise<void> {
   const { impor_id, kode_kabkota, created_at: since, selesai_at, tanggal: dari } = impor
@@ -83,6 +102,13 @@ export async function restoreProposed(act: Act, impor: Impor): Promise<void> {
   )
   const decided = found.map((one) => one.individu_id).filter((id) => !people.has(id))
   await askAboutKept(act, impor, decided)
+  // the village can't see who was sealed since, so `withdrawBeda` hands these to her team
+  await withScope(act, SCOPE.protected, () =>
+    sql`update impor_beda set hasil = 'diterapkan'
+      where impor_id = ${impor_id} and kode_kabkota = ${kode_kabkota} and hal = 'lengkap' and hasil is null and segel = 2`.execute(
+      act.tx,
+    ),
+  )
   if (people.size === 0) return
   await restoreFacts(
     act,

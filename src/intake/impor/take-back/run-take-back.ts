@@ -20,7 +20,7 @@ import { findImpor, type Impor, markTakenBack } from '../store/impor-store.ts'
 import { closeOpened } from './close-opened.ts'
 import { findKept, type Kept } from './find-kept.ts'
 import { findIds, findReach, findRegencies, type Reach, sharesLabel, uuids } from './find-reach.ts'
-import { askAboutKept, findChanged, restoreFacts, restoreVoided } from './restore-people.ts'
+import { askAboutKept, askAboutRest, findChanged, restoreFacts, restoreVoided } from './restore-people.ts'
 import { findTarik, isRunning, listTarik } from './tarik-store.ts'
 import { enqueueUnranked } from '../../../core/penduduk/unranked.ts'
 import { withdrawUploads } from '../../../core/penduduk/ubahan/uploads.ts'
@@ -78,6 +78,11 @@ async function undoRegency(run: Run, impor: Impor, kode_kabkota: string): Promis
     await run((act) => restoreFacts(act, impor, changed.slice(at, at + PEOPLE_AT_ONCE)))
   for (let at = 0; at < kept.named.length; at += PEOPLE_AT_ONCE)
     await run((act) => askAboutKept(act, impor, kept.named.slice(at, at + PEOPLE_AT_ONCE)))
+  // a listing that came with aid is looked at with that aid
+  const brought = impor.terdaftar_sejak === null ? reach.made : reach.made.union(reach.listed)
+  const rest = [...kept.named.filter((id) => brought.has(id)), ...kept.unnamed]
+  for (let at = 0; at < rest.length; at += PEOPLE_AT_ONCE)
+    await run((act) => askAboutRest(act, reach, rest.slice(at, at + PEOPLE_AT_ONCE)))
   const unlisted = reach.listed.difference(kept.ids)
   while (await run((act) => closeOpened(act, reach, unlisted)));
   await run((act) => enqueueUnranked(act, kode_kabkota))

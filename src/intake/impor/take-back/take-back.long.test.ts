@@ -10,6 +10,7 @@ import { clientOf } from '../../../../test/support/office-client.ts'
 import { createPasangan, judge, modelOf, putModel } from '../../../../test/support/records/pasangan.ts'
 import {
   act,
+  actor,
   createCitizen,
   createRegency,
   DESA,
@@ -30,6 +31,7 @@ import {
 } from '../../../../test/support/aid/catatan-bantuan.ts'
 import { decreeFor } from '../../../../test/support/aid/anggaran.ts'
 import { assertMatchesLog } from '../../../../test/support/aid/public-log.ts'
+import { nameOfficers } from '../../../records/care/name-officers.ts'
 import { WAITING_PAGE } from '../../../core/perkara/approval/approval-work.ts'
 import { confirmCatatan } from '../../../benefits/pembayaran/catatan/decide-catatan.ts'
 
@@ -358,6 +360,53 @@ test('aid and a new member that stay with their family are work for the person�
   await takeBack(impor_id)
   assert.equal(await kindsOf(impor_id), 'bantuan,baru')
   assert.match(await open('budi', '/petugas/beda?cari=Diah'), /tetap di register/)
+  await applyWork(impor_id, 409)
+})
+
+test('a “no” to a stored pregnancy or disability is work, and an empty cell is not', async () => {
+  const row = resident(706, 'Euis Cobasari')
+  await store([{ ...row, hamil: 'ya', disabilitas: 'Tuna rungu' }])
+  for (const hamil of ['', '--', 'ya']) assert.equal(await kindsOf(await store([{ ...row, hamil }])), '')
+  const earlier = await store([{ ...row, hamil: 'tidak' }], { tanggal: '2026-01-01' })
+  assert.equal(await kindsOf(earlier), '', 'she was not pregnant yet')
+  const impor_id = await store([{ ...row, hamil: 'tidak hamil', disabilitas: 'tidak' }])
+  assert.match(await open('agus', `/petugas/impor/${impor_id}`), /Tidak hamil/)
+  assert.notEqual((await factsOf(row)).hamil_sampai, null)
+  await applyWork(impor_id)
+  const { hamil_sampai, disabilitas } = await factsOf(row)
+  assert.deepEqual([hamil_sampai, disabilitas], [null, []])
+})
+
+test('a new person without a line is work too, and a sealed one only for her officer', async () => {
+  const names = NAMES.flatMap((first) => NAMES.map((last) => `${first} Tinggal ${last}`))
+  const rows = names.map((nama, n) => ({
+    ...resident(800 + n, nama),
+    nik: `3201014207${40 + n}0001`,
+    tanggal_lahir: `19${40 + n}-07-02`,
+  }))
+  const impor_id = await store(rows)
+  const [hidden, last] = [await personOf(names[0] ?? ''), await personOf(names.at(-1) ?? '')]
+  await store(rows.slice(-1), { tanggal: '2026-11-01' })
+  await act(regency, 'budi', (a) =>
+    sealIndividu(a, { ...hidden, sumber: 'desa', tanggal_sumber: '2026-11-10' }),
+  )
+  await takeBack(impor_id)
+  assert.equal(await kindsOf(impor_id), 'tetap,tetap')
+  const isListed = async (nama: OfficerName, id: string): Promise<boolean> =>
+    (await open(nama, '/petugas/beda')).includes(id)
+  assert.ok(await isListed('budi', last.individu_id))
+  assert.ok(!(await isListed('budi', hidden.individu_id)))
+  await nameOfficers(regency.setara, actor('sistem'))
+  await read(
+    'update penanggung set petugas_id = $1 where individu_id = $2',
+    regency.petugas.budi,
+    hidden.individu_id,
+  )
+  assert.ok(await isListed('budi', hidden.individu_id))
+  const seen = await act(regency, 'agus', ({ tx }) =>
+    sql`select baris from impor_beda where individu_id = ${hidden.individu_id}`.execute(tx),
+  )
+  assert.deepEqual(seen.rows, [])
   await applyWork(impor_id, 409)
 })
 

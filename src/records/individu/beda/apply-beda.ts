@@ -26,7 +26,7 @@ export async function applyBeda(act: Act, rows: EventRows, said: Omit<Decision, 
   const [{ hal, beda_id, individu_id, menjadi, tanggal, nama_lengkap }] = rows
   const today = dateOf(act.now)
   const decision = { ...said, mulai: tanggal < today ? tanggal : today }
-  if (hal === 'alamat' || hal === 'data') return applyFacts(act, rows, decision)
+  if (hal === 'alamat' || hal === 'data' || hal === 'kesehatan') return applyFacts(act, rows, decision)
   if (hal === 'keluarga') return giveHeld(act, rows, await applyFamily(act, rows, decision))
   if (hal !== 'meninggal') throw new Problem('beda.di_halaman_orang', { nama: nama_lengkap ?? '' })
   const { tanggal_meninggal } = menjadi
@@ -98,7 +98,7 @@ async function requireUnchanged(act: Act, { individu_id, semula, menjadi }: Stor
 /** Undoes what `applyBeda` or storing did, by the acts that correct it. */
 export async function undoBeda(act: Act, rows: EventRows, bukti: string): Promise<void> {
   const [{ hal, beda_id, individu_id, keluarga_id, semula, menjadi, nama_lengkap }] = rows
-  if (isUndoneByHand(rows[0])) throw new Problem('beda.di_halaman_orang', { nama: nama_lengkap ?? '' })
+  if (rows.some(isUndoneByHand)) throw new Problem('beda.di_halaman_orang', { nama: nama_lengkap ?? '' })
   if (hal === 'lengkap') {
     const reversed = { ...rows[0], semula: menjadi, menjadi: semula }
     return applyFacts(act, [reversed], { mulai: dateOf(act.now), bukti, sekeluarga: false })

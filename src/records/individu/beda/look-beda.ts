@@ -6,7 +6,7 @@ import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Cell, FindChoices, LookNoun } from '../../../core/perkara/look.ts'
 import { defineWork, type Work } from '../../../core/work/work.ts'
-import { APPLIED } from '../../../intake/impor/compare/beda.ts'
+import { APPLIED, STAYS } from '../../../intake/impor/compare/beda.ts'
 import { findBeda, IS_OPEN, type StoredBeda, WITH_PEOPLE } from '../../../intake/impor/compare/beda-store.ts'
 import { formatAfter } from '../../../intake/impor/compare/read-differences.ts'
 import { formatValues } from '../../../intake/impor/compare/tell-beda.ts'
@@ -27,10 +27,10 @@ export const bedaWork: Work = defineWork('beda', {
     sql`select distinct b.tenggat as due, b.beda_id from ${WITH_PEOPLE} where ${isWaiting(act)}`,
 })
 
-/** Of somebody who was sealed since, a file has the place that she fled from. */
+/** Of somebody who was sealed since, a file has the place that she fled from. Her team gets a death, and what is to be undone. */
 function isWaiting(act: Act): RawBuilder<unknown> {
   return sql`${IS_OPEN} and b.hal <> 'ragu' and ${inRegency(act.tx, 'b')}
-    and (i.protection_level = 'biasa' or b.hal = 'meninggal' and ${caresFor(act)})`
+    and (i.protection_level = 'biasa' or (b.hal = 'meninggal' or b.ditarik) and ${caresFor(act)})`
 }
 
 /** The first open events with a row that meets the condition. Deaths and families come before corrections. */
@@ -38,7 +38,7 @@ export async function findEvents(act: Act, condition: RawBuilder<unknown>): Prom
   const { rows } = await sql<{
     beda_id: string
   }>`select b.beda_id from ${WITH_PEOPLE} where ${isWaiting(act)} and ${condition}
-    group by b.beda_id order by bool_or(b.hal in ('data', 'alamat', 'lengkap', 'baru')), min(b.tenggat), min(b.baris), b.beda_id limit ${MOST_EVENTS}`.execute(
+    group by b.beda_id order by bool_or(b.hal in ('data', 'alamat', 'kesehatan', 'lengkap', 'baru', 'tetap')), min(b.tenggat), min(b.baris), b.beda_id limit ${MOST_EVENTS}`.execute(
     act.tx,
   )
   const ids = rows.map(({ beda_id }) => beda_id)
@@ -113,7 +113,8 @@ async function describeEvents(act: Act, find: string): Promise<Described[]> {
     where keluarga_id = any (${all.flatMap((one) => one.keluarga_id ?? [])}::uuid[]) and sampai is null and segel = 0 and ${inRegency(act.tx)}`.execute(
     act.tx,
   )
-  return events.map((rows) => {
+  return events.map((event) => {
+    const rows = withoutSealedValues(event)
     const [first] = rows
     const list = (format: (row: StoredBeda) => string): string =>
       [...new Set(rows.flatMap((row) => format(row).split(' · ')))].join(' · ')
@@ -136,14 +137,29 @@ async function describeEvents(act: Act, find: string): Promise<Described[]> {
   })
 }
 
-/** Storing brought in this person, aid, family or village, so there is no event to undo. */
-export function isUndoneByHand({ hal, semula, menjadi }: StoredBeda): boolean {
+/** Her data are read on her own page, which logs that. */
+function withoutSealedValues(rows: EventRows): EventRows {
+  const sealed = rows.find(isSealedUndoing)
+  if (!sealed) return rows
+  const { bersama: _bersama, ...row } = sealed
+  return [{ ...row, ...STAYS }]
+}
+
+function isSealedUndoing({ nama_lengkap, ditarik, hal }: StoredBeda): boolean {
+  return nama_lengkap === null && ditarik && hal !== 'meninggal'
+}
+
+/** Storing brought in this person, aid, family or village, so there is no event to undo; or undoing could bring back where she fled from. */
+export function isUndoneByHand(row: StoredBeda): boolean {
+  const { hal, semula, menjadi } = row
+  if (hal === 'tetap' || isSealedUndoing(row)) return true
   if (hal !== 'lengkap') return hal === 'baru' || hal === 'bantuan'
   return 'no_kk' in menjadi || 'hubungan_keluarga' in menjadi || semula.kode_desa !== menjadi.kode_desa
 }
 
 function formatUndoing(row: StoredBeda, semula: string): string {
   const { hal } = row
+  if (hal === 'tetap') return say('beda.terap.batal_tetap')
   if (isUndoneByHand(row))
     return say(hal === 'baru' ? 'beda.terap.batal_baru' : 'beda.terap.batal_di_halaman')
   if (Object.values(row.semula).every((value) => value === null) && hal === 'lengkap')
@@ -158,7 +174,7 @@ function formatEffect(rows: EventRows, jumlah: number): string {
   const program = [...new Set(rows.flatMap(({ held }) => held?.program ?? []))]
   const leaves = hal === 'alamat' || (bersama ? bersama.isFounder : semula.no_kk !== menjadi.no_kk)
   const sentences = [
-    say([`beda.terap.${hal}`]),
+    say([`beda.terap.${hal}`, 'beda.terap.data']),
     leaves && jumlah > 0 && say('beda.terap.tinggal', { jumlah }),
     program.length > 0 && say('beda.terap.bantuan', { bantuan: formatValues({ program }) }),
   ]
