@@ -44,6 +44,19 @@ export function openTexts<T extends object>(
   return rows
 }
 
+/** A paid row has no status in its sender's words, so its remark takes their encrypted column. */
+export function lockRemark(act: Keys, pembayaran_id: string, text: string): object {
+  return { kata_pengirim_enc: encrypt(act, 'pembayaran', pembayaran_id, text) }
+}
+
+export function openRemark({ keystore }: Keys, pembayaran_id: string, stored: Buffer): string {
+  return keystore.decryptField(
+    keystore.sharedKey(...PAYMENT_KEY),
+    cellOf('pembayaran', pembayaran_id),
+    stored,
+  )
+}
+
 /** Encrypts a batch of stored rows, in the scope of erasure. True: there may be more. */
 export function encryptStoredTexts(act: Act): Promise<boolean> {
   return withScope(act, SCOPE.allReports, async () => {

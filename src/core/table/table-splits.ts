@@ -199,7 +199,7 @@ export function listRemarks(column: SeenColumn, isExplained: boolean): string[] 
   return isRemark ? texts.map(({ text }) => text) : []
 }
 
-function isUsual({ text }: Word): boolean {
+export function isUsual({ text }: Word): boolean {
   const words = text.toLowerCase().split(/\P{L}+/u)
   return words.every((word) => USUAL.test(word) || findMonth(word) > 0)
 }

@@ -26,6 +26,7 @@ const COLUMNS = [
   'jumlah',
   'jumlah_bulan',
   'pengambil',
+  'keterangan',
 ] as const
 
 const CORRECTION = { bacaan: { 'semua.ralat': 'ya' } }

@@ -12,6 +12,7 @@ export interface Said {
   jumlah?: number
   jumlah_bulan: number
   pengambil?: string
+  keterangan?: string
 }
 
 /** What the bank does about one row of a list, and what must come of it. */
@@ -79,6 +80,7 @@ export const PLANTS: readonly Plant[] = [
   unpaid('KKS belum didistribusikan', 'kartu'),
   unpaid('tidak transaksi', 'tidak_dipakai', 1),
   unpaid('gagal omspan', 'gagal'),
+  { pay: (row) => ({ said: [{ ...row, keterangan: 'hangus' }], findings: [{ jenis: 'keterangan' }] }) },
   {
     pay: (row) => ({
       said: [row, { ...row, nik: NOBODY }],

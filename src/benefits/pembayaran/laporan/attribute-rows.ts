@@ -107,5 +107,6 @@ function markOf(row: PaymentRow, isMisnamed: boolean, isStranger: boolean): Repo
   if (row.keadaan !== 'dibayar') return null
   if (row.asal !== undefined) return 'pengganti'
   if (isMisnamed) return 'nama_lain'
-  return isStranger ? 'pengambil_lain' : null
+  if (isStranger) return 'pengambil_lain'
+  return row.keterangan ? 'keterangan' : null
 }

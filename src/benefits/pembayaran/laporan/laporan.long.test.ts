@@ -27,6 +27,7 @@ import { compareWhole, reportsOf } from '../../log/require-logged.ts'
 import { sealIndividu } from '../../../records/individu/protection/seal-individu.ts'
 import { findPayments, findReplaced } from '../payment-store.ts'
 import { getOwnScheme } from '../reconcile/decide-findings.ts'
+import { findingsAddress } from '../reconcile/findings-work.ts'
 import { unkeyedIdOf } from './match-stored.ts'
 import { findCollectors, recordCash, type Tick } from './record-cash.ts'
 import { findStanding } from '../../../core/kepesertaan/laporan-batal.ts'
@@ -507,4 +508,59 @@ test('“paid” without money and an unknown status are said to be so, and look
     assert.match(body, told)
     assert.doesNotMatch(body, new RegExp(`[^“]${status}`))
   }
+})
+
+test('a row of Rp0 that an earlier release stored is known when it comes again', async () => {
+  const { nik, keluarga_id } = await addFamily('Nolan')
+  await owner.query(
+    `insert into pembayaran (pembayaran_id, berkas_id, keluarga_id, program, periode, keadaan, kata_pengirim, tanggal, kode_kabkota)
+     values ($1, $1, $2, 'BPNT', '2026-11', 'lain', 'Sudah salur', '2026-11-12', '3201')`,
+    [randomUUID(), keluarga_id],
+  )
+  assert.equal((await upload(`${HEAD}\n${nik},BPNT,2026-11,Sudah salur,2026-11-12,0`)).sudah_tercatat, 1)
+  assert.equal((await said('Nolan')).length, 1)
+})
+
+test('a program’s payment beside an unknown remark or another NIK is stored, named, and a finding', async () => {
+  const [plain, lapsed, passed] = [
+    await addFamily('Polos'),
+    await addFamily('Lewat'),
+    await addFamily('Alih'),
+  ]
+  const table = (judul: string, ...cells: string[]): string =>
+    [`${HEAD},${judul}`, ...[plain, lapsed, passed].map(({ nik }, n) => `${paid(nik)},${cells[n]}`)].join(
+      '\n',
+    )
+  const remarks = table('Tindak Lanjut', 'OK', 'hangus', '')
+  assert.equal((await upload(remarks, { 'saring.6': 'semua' })).baris_diragukan, undefined)
+  assert.equal((await upload(table('Cabang', 'Ajibarang', 'Wangon', 'Wangon'))).baris_diragukan, undefined)
+  const hasil = await upload(remarks)
+  assert.deepEqual([hasil.baris_diragukan, hasil.sudah_tercatat], [[3], 3])
+  assert.deepEqual(findingOf(hasil, 'keterangan'), {
+    jenis: 'keterangan',
+    jumlah: 1,
+    rupiah: 200_000,
+    baris: [3],
+  })
+  const key = await createMitra(regency, { kolom_mitra: ['nik'] }, true)
+  const sent = await partner.inject({
+    method: 'POST',
+    url: '/mitra/pembayaran',
+    headers: { authorization: `Bearer ${key}`, 'content-type': 'text/csv' },
+    payload: table('NIK Penerus', plain.nik, '', '3201014107800077'),
+  })
+  assert.deepEqual([sent.json().baris_diragukan, sent.json().tanpa_orang], [[4], []])
+  assert.match(sent.json().rincian, /Baris 4 berstatus dibayar, tetapi/)
+  assert.deepEqual(await said('Lewat'), ['dibayar 11-12 200000'])
+  const { body } = await ask('budi', 'GET', findingsAddress('BPNT', '2026-11', 'keterangan'))
+  assert.match(body, /Tindak Lanjut: hangus/)
+  assert.match(body, /NIK Penerus: …/)
+  assert.doesNotMatch(body, /Polos/)
+  const all = table('Tindak Lanjut', 'sudah cair', 'disetor ke kas negara', 'hangus')
+  assert.deepEqual((await upload(all)).baris_diragukan, [3, 4])
+  await act(regency, 'sistem', (own) => eraseIndividu(own, lapsed.individu_id))
+  assert.equal(
+    await findRow('disebut_id = $1 and kata_pengirim_enc is not null', lapsed.individu_id),
+    undefined,
+  )
 })

@@ -28,6 +28,7 @@ import {
   remarkReader,
   saysUnpaid,
 } from './read-remarks.ts'
+import { doubtReader } from './read-doubts.ts'
 import { RowBatches } from './row-batches.ts'
 import {
   BUT_ZERO,
@@ -127,6 +128,8 @@ export interface PaymentRow extends RowPlace {
   /** Its NIK is masked: the card on which to look, and the row in error messages. */
   masked?: { no_kk: string; at: string }
   pengambil?: Named
+  /** Of a paid row: its cells about which nobody was asked. */
+  keterangan?: string
   /** Of a row that names a replacement: whom it was meant for. `nik` and `nama` are then the replacement's, or ''. */
   asal?: string
   /** What a replacement's row says of the first recipient. It is stored only in place of a payment to them. */
@@ -192,6 +195,8 @@ interface Summary {
   words: Map<string, number>
   /** The rows that say "paid" beside 0 or no amount. */
   withoutMoney: RowPlace[]
+  /** The rows that have a `keterangan`. */
+  doubted: RowPlace[]
 }
 
 export interface ReadPayments {
@@ -222,10 +227,12 @@ export async function readPayments(
     undated: 0,
     words: new Map(),
     withoutMoney: [],
+    doubted: [],
   }
   const periods = new Map<string, string>()
   const remarked: Remarked = { failed: [], replaced: [] }
   const remarkOf = remarkReader(reading)
+  const doubtOf = doubtReader(reading)
   const rules: RowRules<Column> = {
     kinds: KINDS,
     skips: 'onRequest',
@@ -246,6 +253,8 @@ export async function readPayments(
         readNamed(cells.nik_pengambil, cells.nama_pengambil) ?? readNamed(remark?.collector ?? holder),
     }
     applyRemark(row, said, speaker, remarked)
+    const doubt = found && row.keadaan === 'dibayar' && doubtOf(found)
+    if (doubt) row.keterangan = doubt
     notePeriod(periods, writtenPeriod(cells, known), row)
     addToSummary(summary, row)
     rows.add(row)
@@ -274,17 +283,24 @@ function addToSummary(summary: Summary, row: PaymentRow): void {
   summary.programs.add(program)
   if (tanggal > summary.lastDay) summary.lastDay = tanggal
   if (tanggal === '') summary.undated += 1
+  if (row.keterangan) summary.doubted.push({ baris, lembar })
   if (kata === null || kata === CARD_KEPT) return
   if (saysPaid(kata.replace(BUT_ZERO, ''))) summary.withoutMoney.push({ baris, lembar })
   else summary.words.set(kata, (summary.words.get(kata) ?? 0) + 1)
 }
 
-function noteSummary(account: Account, { undated, words, withoutMoney }: Summary, hari: string): void {
+function noteSummary(
+  account: Account,
+  { undated, words, withoutMoney, doubted }: Summary,
+  hari: string,
+): void {
   if (undated > 0) account.notes.push(say('tabel.pembayaran.tanpa_tanggal', { jumlah: undated, hari }))
   for (const [kata, count] of words) account.words.push({ kolom: 'keadaan', kata, rows: count })
   if (account.words.length > 0) account.notes.push(KEPT)
   if (withoutMoney.length > 0)
     account.notes.push(say('tabel.pembayaran.tanpa_uang', { baris: tellPlaces(withoutMoney) }))
+  if (doubted.length > 0)
+    account.notes.push(say('tabel.pembayaran.diragukan', { baris: tellPlaces(doubted) }))
 }
 
 /** Gives the rows without a day the list's last one. */

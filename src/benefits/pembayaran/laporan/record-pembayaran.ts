@@ -39,6 +39,11 @@ export const FILE_RESULT = {
       description: 'Known rows of this very file that were reversed or corrected, and stay so.',
     }),
   ),
+  baris_diragukan: Type.Optional(
+    Type.Array(Type.Integer(), {
+      description: 'Paid rows with a remark that is not understood, or another NIK. Officers check them.',
+    }),
+  ),
   daftar_temuan: Type.Optional(FileFindings),
   ...WRONG_ROWS,
   ...RINCIAN,
@@ -115,10 +120,11 @@ function countKnown({ summary, dicatat, unknown, misnamed }: StoredFile): number
 }
 
 function handResult(stored: StoredFile): Static<TObject<typeof FILE_RESULT>> {
-  const { diralat, dibatalkan, findings, wrong, account } = stored
+  const { diralat, dibatalkan, findings, wrong, account, summary } = stored
   return {
     ...(diralat > 0 && { baris_diralat: diralat }),
     ...(dibatalkan > 0 && { sudah_dibatalkan: dibatalkan }),
+    ...(summary.doubted.length > 0 && { baris_diragukan: summary.doubted.map(({ baris }) => baris) }),
     ...(findings.length > 0 && { daftar_temuan: findings }),
     ...handWrong(wrong),
     ...handAccount(account),

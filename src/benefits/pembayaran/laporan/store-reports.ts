@@ -11,7 +11,7 @@ import { retractPayments, tellPayments } from '../tell-payments.ts'
 import { idOf, type Match, matchStored, type Placed, type Report } from './match-stored.ts'
 import { noteServed } from './note-served.ts'
 import { lockReports, type Sending } from './sending.ts'
-import { lockText } from '../../../core/kepesertaan/payment-texts.ts'
+import { lockRemark, lockText } from '../../../core/kepesertaan/payment-texts.ts'
 
 interface Held extends Placed {
   /** It is stored under a sealed person, and not under her family. */
@@ -142,6 +142,7 @@ function formatRow(act: Act, match: Outcome, sending: Sending): object {
     mitra_id: sending.mitra_id,
     kode_kabkota: one.kode_kabkota,
     ...lockText(act, 'pembayaran', pembayaran_id, row.kata_pengirim),
+    ...(row.keadaan === 'dibayar' && row.keterangan && lockRemark(act, pembayaran_id, row.keterangan)),
   }
 }
 

@@ -5,7 +5,7 @@ import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
 import { addPeriode, readPeriode } from '../../../core/periode/wib.ts'
 import { MONTHS_IN } from '../../penetapan/owed/owed-months.ts'
 import type { KodeKeadaan } from '../keadaan.ts'
-import { openTexts } from '../../../core/kepesertaan/payment-texts.ts'
+import { openRemark, openTexts } from '../../../core/kepesertaan/payment-texts.ts'
 
 /** One thing that a programme said about a family or person. News that was sent again with more columns is one. */
 export interface StoredReport {
@@ -25,13 +25,20 @@ export interface StoredReport {
   berkas_id: string
   /** Null: an earlier release stored it. */
   baris: number | null
-  ditandai: 'pengambil_lain' | 'pengganti' | 'ralat' | 'nama_lain' | null
+  ditandai: 'pengambil_lain' | 'pengganti' | 'ralat' | 'nama_lain' | 'keterangan' | null
+  /** Of a payment: its cells about which nobody was asked. */
+  keterangan?: string | undefined
   /** Of a failure: what the head has said. Null: it is older than the ledger. */
   putusan: 'menunggu' | 'terutang' | 'dibayar' | null
   diputus_pada?: Date | null
 }
 
-type Row = StoredReport & { pembayaran_id: string; ulangan: number; lewat: string | null }
+type Row = StoredReport & {
+  pembayaran_id: string
+  ulangan: number
+  lewat: string | null
+  kata_pengirim_enc: Buffer | null
+}
 
 /** By holder: at least the reports that touch these months, in the order of the events. */
 export async function readReports(
@@ -51,7 +58,11 @@ export async function readReports(
     from (${of('keluarga_id')} union all ${of('individu_id')}) b
     where program = ${program} and periode between ${addPeriode(first, 1 - MONTHS_IN.tahun)} and ${last}
       and (periode >= ${first} or jumlah_bulan > 1 or keadaan <> 'dibayar')`.execute(tx)
-  for (const row of openTexts({ keystore }, 'pembayaran', rows)) row.ids = [row.pembayaran_id]
+  for (const row of openTexts({ keystore }, 'pembayaran', rows)) {
+    row.ids = [row.pembayaran_id]
+    if (row.keadaan === 'dibayar' && row.kata_pengirim_enc)
+      row.keterangan = openRemark({ keystore }, row.pembayaran_id, row.kata_pengirim_enc)
+  }
   const reports = new Map<string, StoredReport[]>()
   for (const [id, own] of Map.groupBy(rows, ({ pemilik_id }) => pemilik_id))
     reports.set(id, own.length === 1 ? own : groupSame(own).flatMap(joinRows).toSorted(byTime))
@@ -85,6 +96,7 @@ function joinRows(same: readonly Row[]): StoredReport[] {
       ...first,
       ids: same.flatMap(({ ids }) => ids).toSorted(),
       ditandai: same.find(({ ditandai }) => ditandai !== null)?.ditandai ?? null,
+      keterangan: same.find(({ keterangan }) => keterangan)?.keterangan,
       months: Math.max(...same.map(({ months }) => months ?? 0)) || null,
       putusan: said.findLast((one) => one !== 'menunggu') ?? said[0] ?? null,
     },

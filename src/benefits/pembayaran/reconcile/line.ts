@@ -63,6 +63,7 @@ export const ABOUT_PAYMENT = [
   'lebih',
   'nama_lain',
   'pengambil_lain',
+  'keterangan',
   'diralat',
   'disetor',
 ] as const

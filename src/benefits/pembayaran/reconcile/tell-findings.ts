@@ -47,6 +47,8 @@ export async function tellFindings(act: Act, listed: readonly Listed[]): Promise
   return listed.map(({ line, finding }) => {
     const person = people.get(idOf(line))
     const hidden = line.hidesAmounts && say('lpj.tidak_dirinci')
+    // a remark may name somebody whom this reader must not know
+    const remarks = person ? line.reports.flatMap(({ of }) => of.keterangan ?? []) : []
     return {
       line,
       finding,
@@ -57,6 +59,7 @@ export async function tellFindings(act: Act, listed: readonly Listed[]): Promise
       paid: line.reports.length === 0 ? say('buku.tanpa_laporan') : (hidden ?? formatRupiah(line.paid)),
       reports: line.reports
         .map((one) => tellReport(hidden ? { ...one, jumlah: null } : one, replaced))
+        .concat(remarks)
         .join('; '),
     }
   })

@@ -114,9 +114,14 @@ export const PEOPLE: Declarations = {
   pembayaran: {
     keyed: { records: 'pengambil_enc' },
     rewritten: {
-      rows: (traces) => sql`kata_pengirim is not null and ${inRegencies(traces)}
+      rows: (
+        traces,
+      ) => sql`(kata_pengirim is not null or kata_pengirim_enc is not null) and ${inRegencies(traces)}
         and (${isAmong('individu_id', traces.records)} or ${isAmong('keluarga_id', traces.families)})`,
-      to: { kata_pengirim: ERASED, kata_pengirim_enc: null },
+      to: {
+        kata_pengirim: sql`case when kata_pengirim is not null then ${ERASED}::text end`,
+        kata_pengirim_enc: null,
+      },
     },
   },
   pembayaran_batal: reachReason('pembayaran_batal', 'batal_id'),

@@ -1,0 +1,36 @@
+import { readCodeCell } from '../../../platform/lib/formats/table/cell-values.ts'
+import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
+import { tellColumn } from '../../../core/table/table-choose.ts'
+import type { FoundRow } from '../../../core/table/table-gather.ts'
+import { holdsNames } from '../../../core/table/table-likeness.ts'
+import type { ReadColumn, Reading } from '../../../core/table/table-reading.ts'
+import { isUsual, listRemarks } from '../../../core/table/table-splits.ts'
+import { hasNik } from '../../../core/table/table-tally.ts'
+import { knowsRemark } from './read-remarks.ts'
+
+const LONGEST_QUOTE = 200
+/** A NIK or an account may be somebody else's, whose erasure would not find it here. */
+const LONG_NUMBER = /\d(?:[ .-]?\d){9,}/g
+
+/**
+ * Returns a function that quotes a row's cells about which a page would have asked: remarks that are not understood, and
+ * another NIK. '' for a row without any.
+ */
+export function doubtReader(reading: Reading): (row: FoundRow<string>) => string {
+  const unasked = new Set(reading.listUnasked().map(({ parameter }) => parameter))
+  // a page first asks whether remarks that all differ are names
+  const mayBeNames = (column: ReadColumn): boolean =>
+    unasked.has(`kolom.${column.place}`) && holdsNames(column) && listRemarks(column, false).length > 0
+  const columns = reading.columns.filter((one) => unasked.has(`saring.${one.place}`) || mayBeNames(one))
+  if (columns.length === 0) return () => ''
+  const placesOn = new Map(reading.sheets.map(({ sheet, places }) => [sheet.nama, places]))
+  return ({ record, lembar, cells }) => {
+    const own = [cells['nik'], cells['no_kk']].map((cell) => readCodeCell(cell ?? ''))
+    const quotes = columns.flatMap((column) => {
+      const text = readOptionalCell(record.cells[placesOn.get(lembar)?.indexOf(column.place) ?? -1])
+      const isIdle = hasNik(text) ? own.includes(readCodeCell(text)) : isUsual({ text, rows: 1 })
+      return isIdle || knowsRemark(text, column.judul) ? [] : `${tellColumn(column)}: ${text}`
+    })
+    return quotes.join('; ').replace(LONG_NUMBER, '…').slice(0, LONGEST_QUOTE)
+  }
+}
