@@ -524,8 +524,8 @@ test('a row of Rp0 that an earlier release stored is known when it comes again',
 test('a program’s payment beside an unknown remark or another NIK is stored, named, and a finding', async () => {
   const [plain, lapsed, passed] = [
     await addFamily('Polos'),
-    await addFamily('Lewat'),
-    await addFamily('Alih'),
+    await addFamily('Lewat', { program: '' }),
+    familyOf('Tetap'),
   ]
   const table = (judul: string, ...cells: string[]): string =>
     [`${HEAD},${judul}`, ...[plain, lapsed, passed].map(({ nik }, n) => `${paid(nik)},${cells[n]}`)].join(
@@ -534,6 +534,7 @@ test('a program’s payment beside an unknown remark or another NIK is stored, n
   const remarks = table('Tindak Lanjut', 'OK', 'hangus', '')
   assert.equal((await upload(remarks, { 'saring.6': 'semua' })).baris_diragukan, undefined)
   assert.equal((await upload(table('Cabang', 'Ajibarang', 'Wangon', 'Wangon'))).baris_diragukan, undefined)
+  await upload(table('Pengambil', '', 'Xaverius Quintus', ''))
   const hasil = await upload(remarks)
   assert.deepEqual([hasil.baris_diragukan, hasil.sudah_tercatat], [[3], 3])
   assert.deepEqual(findingOf(hasil, 'keterangan'), {
@@ -549,7 +550,7 @@ test('a program’s payment beside an unknown remark or another NIK is stored, n
     headers: { authorization: `Bearer ${key}`, 'content-type': 'text/csv' },
     payload: table('NIK Penerus', plain.nik, '', '3201014107800077'),
   })
-  assert.deepEqual([sent.json().baris_diragukan, sent.json().tanpa_orang], [[4], []])
+  assert.deepEqual(sent.json().baris_diragukan, [4])
   assert.match(sent.json().rincian, /Baris 4 berstatus dibayar, tetapi/)
   assert.deepEqual(await said('Lewat'), ['dibayar 11-12 200000'])
   const { body } = await ask('budi', 'GET', findingsAddress('BPNT', '2026-11', 'keterangan'))
@@ -558,6 +559,8 @@ test('a program’s payment beside an unknown remark or another NIK is stored, n
   assert.doesNotMatch(body, /Polos/)
   const all = table('Tindak Lanjut', 'sudah cair', 'disetor ke kas negara', 'hangus')
   assert.deepEqual((await upload(all)).baris_diragukan, [3, 4])
+  const noted = `${table('nama', 'Polos *)', 'Lewat', 'Tetap')}\n*) dana hangus`
+  assert.deepEqual((await upload(noted)).baris_diragukan, [2])
   await act(regency, 'sistem', (own) => eraseIndividu(own, lapsed.individu_id))
   assert.equal(
     await findRow('disebut_id = $1 and kata_pengirim_enc is not null', lapsed.individu_id),

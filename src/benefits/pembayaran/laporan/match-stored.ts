@@ -58,6 +58,7 @@ export interface Stored
   ulangan: number
   berlaku: boolean
   isDecided: boolean
+  kata_pengirim_enc?: Buffer | null
 }
 
 /** Two such rows of one file are two sums of money. Any other status says nothing new the second time. */
@@ -213,7 +214,10 @@ function matchKnown<P extends Placed>(pool: Pool, placed: P, isExact: boolean): 
   if (!same || !first) return null
   take(pool, same)
   const { pembayaran_id, ulangan } = first
-  const hasMark = ditandai === null || same.some((stored) => stored.ditandai !== null)
+  // a remark and another mark don't stand in for each other
+  const isMarked = (stored: Stored): boolean =>
+    row.keterangan ? !!stored.kata_pengirim_enc : (stored.ditandai ?? 'keterangan') !== 'keterangan'
+  const hasMark = ditandai === null || same.some(isMarked)
   // under another holder the further columns would be a second payment
   if (doubt || first.pemilik_id !== placed.holder_id || (same.some(hasColumns) && hasMark))
     return { placed, fate: 'known', pembayaran_id, ulangan, rival: [] }

@@ -13,24 +13,26 @@ const LONGEST_QUOTE = 200
 const LONG_NUMBER = /\d(?:[ .-]?\d){9,}/g
 
 /**
- * Returns a function that quotes a row's cells about which a page would have asked: remarks that are not understood, and
- * another NIK. '' for a row without any.
+ * Returns a function that quotes a row's cells about which a page would have asked: remarks that are not understood, a footnote,
+ * and another NIK. '' for a row without any.
  */
 export function doubtReader(reading: Reading): (row: FoundRow<string>) => string {
-  const unasked = new Set(reading.listUnasked().map(({ parameter }) => parameter))
+  const unasked = new Map(reading.listUnasked().map((one) => [one.parameter, one]))
+  if (unasked.size === 0) return () => ''
   // a page first asks whether remarks that all differ are names
   const mayBeNames = (column: ReadColumn): boolean =>
     unasked.has(`kolom.${column.place}`) && holdsNames(column) && listRemarks(column, false).length > 0
   const columns = reading.columns.filter((one) => unasked.has(`saring.${one.place}`) || mayBeNames(one))
-  if (columns.length === 0) return () => ''
   const placesOn = new Map(reading.sheets.map(({ sheet, places }) => [sheet.nama, places]))
-  return ({ record, lembar, cells }) => {
+  return ({ record, lembar, cells, footnote }) => {
     const own = [cells['nik'], cells['no_kk']].map((cell) => readCodeCell(cell ?? ''))
     const quotes = columns.flatMap((column) => {
       const text = readOptionalCell(record.cells[placesOn.get(lembar)?.indexOf(column.place) ?? -1])
       const isIdle = hasNik(text) ? own.includes(readCodeCell(text)) : isUsual({ text, rows: 1 })
       return isIdle || knowsRemark(text, column.judul) ? [] : `${tellColumn(column)}: ${text}`
     })
+    const note = unasked.get(footnote)
+    if (note) quotes.push(note.contoh?.[0] ?? note.teks)
     return quotes.join('; ').replace(LONG_NUMBER, '…').slice(0, LONGEST_QUOTE)
   }
 }

@@ -90,12 +90,13 @@ function keyOf({ pemilik_id, periode, keadaan, kata_pengirim, jumlah, tanggal, u
 function joinRows(same: readonly Row[]): StoredReport[] {
   const [first] = same.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
   if (!first) return []
+  const marks = same.flatMap(({ ditandai }) => ditandai ?? [])
   const said = same.flatMap(({ putusan }) => putusan ?? []).toSorted()
   return [
     {
       ...first,
       ids: same.flatMap(({ ids }) => ids).toSorted(),
-      ditandai: same.find(({ ditandai }) => ditandai !== null)?.ditandai ?? null,
+      ditandai: marks.find((one) => one !== 'keterangan') ?? marks[0] ?? null,
       keterangan: same.find(({ keterangan }) => keterangan)?.keterangan,
       months: Math.max(...same.map(({ months }) => months ?? 0)) || null,
       putusan: said.findLast((one) => one !== 'menunggu') ?? said[0] ?? null,

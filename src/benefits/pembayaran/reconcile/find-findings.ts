@@ -77,11 +77,14 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
     'pengambil_lain',
     payments.filter(({ of }) => of.ditandai === 'pengambil_lain' || of.ditandai === 'pengganti'),
   )
-  for (const jenis of ['nama_lain', 'keterangan'] as const)
-    add(
-      jenis,
-      payments.filter(({ of }) => of.ditandai === jenis),
-    )
+  add(
+    'nama_lain',
+    payments.filter(({ of }) => of.ditandai === 'nama_lain'),
+  )
+  add(
+    'keterangan',
+    payments.filter(({ of }) => of.ditandai === 'keterangan' || of.keterangan),
+  )
   const again = reports.length > 1 ? sumAgain(place, reports, amounts.paid) : 0
   if (place.owed === 0) {
     if (afterDeath.length === 0) add('tanpa_hak', payments, amounts.paid)
