@@ -35,6 +35,7 @@ import { judgePasangan } from '../../records/ganda/judge-pasangan.ts'
 import { pairSecondHolders } from '../../records/ganda/pair-second-holders.ts'
 import { openModelIndividu } from '../../records/linkage/model-individu.ts'
 import { hashWord } from '../../core/table/table-words.ts'
+import { changeIndividuBulk } from '../../core/penduduk/change-individu.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const ask = clientOf(createOfficeApp(doorsOf(regency)))
@@ -292,6 +293,24 @@ test('a proposal from a file that a page would have asked about enters no list u
   await send({ 'saring.3': `tanpa.${hashWord('jadi TKI')}` })
   assert.deepEqual(await tryFreeze(stays, left), [FROZEN, 'layak'])
   assert.match(await readPage(), /Tarik atau tolak usulannya/)
+})
+
+test('a second record from a form is held before the nightly search has run', async () => {
+  const fakta = { tanggal_lahir: '1958-02-17', jenis_kelamin: 'P', nama_ibu_kandung: 'Karsinem' } as const
+  await createFamily(regency, 'Rasmiyati Kusnadi', DESA, { head: fakta })
+  await testDb.setJam('2026-11-10T13:00:00+07:00')
+  const [twin] = await createVisitedFamily(regency, ['Rasmiati Kusnadi'])
+  const change = {
+    individu_id: twin.individu_id,
+    fakta,
+    sumber: 'petugas',
+    tanggal_sumber: '2026-11-10',
+  } as const
+  await act(regency, 'sistem', (own) => changeIndividuBulk(own, [change]))
+  await pass(twin)
+  assert.deepEqual(await tryFreeze(twin), ['layak'])
+  await runPairJobs()
+  assert.match((await ask('budi', 'GET', `/petugas/kasus/${twin.perkara_id}`)).body, /tidak bisa disahkan/)
 })
 
 test('an officer cannot lift a hold in SQL', async () => {

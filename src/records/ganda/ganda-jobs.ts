@@ -12,7 +12,7 @@ export const GANDA_JOB = 'pemadanan.ganda'
 
 const JobInput = Type.Object({ kode_kabkota: Type.String(), malam: Type.String() })
 /** Two days instead of one, so that a failed night is covered by the next one. */
-const SEJAK_HARI = 2
+export const SEJAK_HARI = 2
 
 /**
  * Job pemadanan.ganda: finds people who are registered twice in a regency, among those with new facts in the last two

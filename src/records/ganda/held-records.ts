@@ -2,6 +2,8 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { type Doubt, IS_OPEN_DOUBT, pairDoubted } from '../../core/penduduk/search/second-holder.ts'
 import { findUnconfirmedUsulan } from '../../intake/impor/store/held-files.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { doubtUnsearched } from './doubt-unsearched.ts'
 
 /**
  * Those of these records that a decree can't name yet: they are in doubt, and nobody has said whether they are somebody
@@ -16,8 +18,9 @@ export async function findHeldRecords(
   return new Set(doubts.filter((one) => kode_desa === null || !one.tersembunyi).map((one) => one.ditahan_id))
 }
 
-/** The open proposals that enter no list yet: their person may have another record, or their file may be misread. */
+/** The open proposals that enter no list yet: their person may have another record, or their file may be misread. May record doubts. */
 export async function findHeldUsulan(act: Act, kode_kabkota: string): Promise<Set<string>> {
+  await withScope(act, SCOPE.allCases, () => doubtUnsearched(act, kode_kabkota))
   return (await findPairedUsulan(act, kode_kabkota)).union(await findUnconfirmedUsulan(act, kode_kabkota))
 }
 
