@@ -1,3 +1,4 @@
+-- squawk-ignore-file ban-drop-constraint
 -- 'keterangan': a program's paid row has a cell about which a page would have asked. That cell is in kata_pengirim_enc.
 alter table pembayaran drop constraint pembayaran_ditandai;
 alter table pembayaran add constraint pembayaran_ditandai

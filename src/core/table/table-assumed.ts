@@ -2,7 +2,7 @@ import type { TableAnswers } from '../../platform/lib/formats/table/table-questi
 import { say } from '../../platform/lib/language.ts'
 import { UNREAD } from './table-columns.ts'
 
-type Headed = { place: number; judul: string }
+type Headed = { place?: number; judul: string }
 
 /** Among a reading's answers: the questions that only a page would have asked. It is pinned with them, for the second officer. */
 export const ASSUMED = 'semua.diandaikan'
@@ -16,7 +16,7 @@ export function isDeclared(parameter: string, answers: TableAnswers): boolean {
 export function formatAssumed(parameters: readonly string[], columns: readonly Headed[]): string[] {
   const names = parameters.map((parameter) => {
     const [, at] = /^(?:kolom|saring|keterangan)\.(\d+)/.exec(parameter) ?? []
-    const column = columns.find(({ place }) => String(place) === at)
+    const column = columns.find(({ place }) => place === Number(at))
     const [hal = ''] = parameter.replace(/^(semua|saring)\./, '').split('.')
     return say('tabel.diandaikan.hal', { hal: column ? 'judul' : hal, judul: column?.judul ?? '' })
   })

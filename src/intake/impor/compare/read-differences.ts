@@ -119,7 +119,7 @@ function mayAnswer({ actor }: Act, one: StoredBeda, { tahap }: Impor): boolean {
 
 function formatEffect(one: StoredBeda, { tahap, tujuan }: Impor): string {
   const { hal, hasil, held, isOpen, menjadi } = one
-  if (one.ditarik || tahap === 'ditarik')
+  if (one.ditarik || hal === 'tetap' || tahap === 'ditarik')
     return say(
       isOpen
         ? 'beda.akibat.batalkan'
@@ -140,7 +140,8 @@ function formatEffect(one: StoredBeda, { tahap, tujuan }: Impor): string {
   if (!isWork(hal)) return say(`beda.akibat.${hal}`, { nama: one.nama_lengkap ?? '' })
   if (one.tenggat !== null && !isOpen)
     return say(one.pengganti_id ? 'beda.hasil.diganti' : 'beda.hasil.selesai')
-  const state = say(isOpen ? 'beda.akibat.menunggu' : 'beda.akibat.tugas', { hal: say(`beda.hal.${hal}`) })
+  const about = say(`beda.hal.${hal === 'kesehatan' ? 'data' : hal}`)
+  const state = say(isOpen ? 'beda.akibat.menunggu' : 'beda.akibat.tugas', { hal: about })
   return held ? `${state} ${say('beda.akibat.ditahan')}` : state
 }
 
