@@ -166,9 +166,17 @@ export async function askRegency({ regency, periode }: Occasion): Promise<string
   return pasangan_id
 }
 
+/** A name of its own for each key. Names that differ only in figures would be taken for one person's, and enter no list. */
+export function inventName(key: string): string {
+  const letters = uuidFrom(key)
+    .slice(0, 8)
+    .replaceAll(/\d/g, (digit) => 'gklmnprstw'.charAt(Number(digit)))
+  return letters.replaceAll(/(.)(.)(.)(.)/g, '$1a$2i$3u$4 ').trim()
+}
+
 export async function batchOf({ regency, periode }: Occasion) {
   await appointPenandatangan(regency)
-  await createCase(regency, `Surat ${periode}`, 'layak')
+  await createCase(regency, inventName(`Surat ${periode}`), 'layak')
   return freeze(regency, periode, { periode })
 }
 

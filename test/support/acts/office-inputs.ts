@@ -43,6 +43,7 @@ import {
   shelterOf,
   storeRegister,
   visitOf,
+  inventName,
 } from './occasion.ts'
 import { CARE_INPUTS } from '../records/care.ts'
 import { createBeda } from './second-file.ts'
@@ -318,7 +319,7 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   handCetakan: async (at) => ({ cetakan_id: await printOf(at) }),
   undoHandKabar: async (at) => ({ salah_catat: [await deliveryOf(at)] }),
   async freezeBatch(at) {
-    await createCase(at.regency, `Layak ${at.periode}`, 'layak')
+    await createCase(at.regency, inventName(`Layak ${at.periode}`), 'layak')
     return { ...BOGOR, periode: at.periode, kegiatan: 'usulan' }
   },
   dissolveBatch: async (at) => ({ pengesahan_id: (await batchOf(at)).pengesahan_id }),
