@@ -25,6 +25,7 @@ const NEXT_NOTE = / (?=\*{1,3}\))/
 const MARKED = new RegExp(String.raw`^(?!\(?\d+\))[^*(]*?${MARK}$`)
 /** Neither "m²" nor a masked number, nor a name with most of its letters masked. */
 const AFTER_WORD = new RegExp(String.raw`\p{L}{3} ?(?!\*{3})${MARK}$`, 'u')
+const LAST_MARK = new RegExp(`${MARK}$`)
 const LAST_SIGNS = new Set(Array.from('*)¹²³†', (sign) => sign.charCodeAt(0)))
 const MOST_NOTES = 1_000
 const NOT_FOUND: Footnote = { text: '', parameter: 'saring.kaki' }
@@ -62,6 +63,13 @@ export class Footnotes {
       if (text !== '' || mayFollow || cell.includes('*)')) return { at, text, parameter }
     }
     return null
+  }
+
+  /** A name without its mark. Stars that no footnote explains may be a mask, and stay. */
+  unmark(cell: string): string {
+    const mark = this.find({ cells: [cell], baris: 0 })
+    const isMask = !mark?.text && /\S\*$/.test(cell.trim())
+    return mark && !isMask ? cell.trim().replace(LAST_MARK, '').trimEnd() : cell
   }
 }
 

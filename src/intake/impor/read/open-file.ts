@@ -6,7 +6,7 @@ import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { countFootnote, Footnotes, withoutMark } from '../../../core/table/table-footnotes.ts'
-import { rowReplacer } from '../../../core/table/table-replace.ts'
+import { listReplacements, rowReplacer } from '../../../core/table/table-replace.ts'
 import { SKIP } from '../../../core/table/table-sheets.ts'
 import { rowDecider, rowSifter } from '../../../core/table/table-splits.ts'
 import {
@@ -194,9 +194,15 @@ function footnoteSifter(
   const { pintu, jenis, teliti, jawaban } = susunan
   const givesAid = pintu === 'usulan' || jenis === 'penerima' || kolom.some(isAid) || isAid(subject)
   const footnotes = teliti ? new Footnotes(sample) : null
+  const names = [
+    kolom.indexOf('nama_lengkap'),
+    kolom.indexOf('nama_ibu_kandung'),
+    ...listReplacements(jawaban).flatMap(({ name }) => name ?? []),
+  ]
   return (person) => {
     const mark = footnotes?.find(person)
-    if (!mark) return 'isi'
+    if (!footnotes || !mark) return 'isi'
+    person.cells = person.cells.map((cell, at) => (names.includes(at) ? footnotes.unmark(cell) : cell))
     if (isGoneRemark(withoutMark(mark.text))) person.mark = mark
     else if (tally && givesAid) countFootnote(tally.footnotes, mark, person.baris)
     return jawaban?.[mark.parameter] === SKIP ? 'disaring' : 'isi'
