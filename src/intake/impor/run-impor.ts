@@ -49,6 +49,7 @@ import { settleSusunan } from './susunan/settle-susunan.ts'
 import { compareFile } from './compare/compare-file.ts'
 import { isGone } from './mend/settle-left.ts'
 import { replaceHeld } from './store/held-files.ts'
+import { judgeWhole } from './susunan/judge-whole.ts'
 
 export interface ImporInput {
   /** The file's bytes; the stream is read once. */
@@ -232,13 +233,15 @@ async function checkStep(run: ImporRun, actor: Actor, sent: Impor, source: FileS
     return
   }
   const { keys, account } = check
-  const { susunan, kamus } = impor
+  const judged = await judgeWhole(run, impor, source, account)
+  const susunan = judged ?? impor.susunan
+  const { kamus } = impor
   const isNameless = susunan?.terlewat?.includes('kolom.nama_lengkap') && !susunan.tanpa_nama
   const tanpa_nama = Boolean(isNameless) && account.people?.ditolak === keys.count
   if (
     susunan &&
     (tanpa_nama ||
-      (susunan.tanya && hasOpenRows(account)) ||
+      (susunan.tanya && (judged || hasOpenRows(account))) ||
       (susunan.dijaga && hasOpenGuard({ account, susunan })))
   ) {
     await run.act(async (act) => {
@@ -248,7 +251,7 @@ async function checkStep(run: ImporRun, actor: Actor, sent: Impor, source: FileS
     })
     return
   }
-  await saveCheck(run, impor, check, await countRecords(run, impor, source, keys))
+  await saveCheck(run, { ...impor, susunan }, check, await countRecords(run, impor, source, keys))
 }
 
 /** After so many records, the page of the import says how far the check is. */
@@ -291,11 +294,14 @@ async function saveCheck(
 ): Promise<void> {
   await run.act(async (act) => {
     if ((await lockImpor(act, impor)).tahap !== 'diperiksa') return
+    const { susunan, kamus } = impor
+    if (susunan && account.unread) await saveSusunan(act, impor, { susunan, kamus }, 'diperiksa')
     await saveCodes(act, impor, keys)
     const leftOut = account.leftOut && { ...account.leftOut, rows: [] }
     await saveAccount(act, impor, {
       ...account,
       leftOut,
+      unread: susunan?.ditahan && account.unread,
       doubts: account.doubts && withoutQuotes(account.doubts),
     })
     await markChecked(act, impor, counts)

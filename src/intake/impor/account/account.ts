@@ -1,7 +1,7 @@
 import type { Account as TableAccount, RowFate } from '../../../platform/lib/formats/table/table-account.ts'
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import { readDigits } from '../../../platform/lib/fields/nik.ts'
-import type { LeftOut } from '../../../platform/lib/formats/table/table-reading.ts'
+import type { ChosenColumn, LeftOut } from '../../../platform/lib/formats/table/table-reading.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { findReplaced } from '../../../core/table/table-replace.ts'
 import type { CountedSheet } from '../../../core/table/table-tally.ts'
@@ -33,6 +33,8 @@ export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'
   /** Its rows quote the file, so they are kept only while it waits for its sender. */
   leftOut?: LeftOut | undefined
   doubts?: Doubts | undefined
+  /** What the check found in a long file's unread columns. It quotes the file, so it is kept only for one that waits or is held. */
+  unread?: readonly ChosenColumn<Kolom>[] | undefined
   /** Rows whose NIK somebody else has too. Only the check knows. */
   holders?: Rows
   /** Those of `people.bukan_penduduk` whose status is a word that is not understood. */

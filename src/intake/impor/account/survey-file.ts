@@ -51,3 +51,18 @@ export async function surveyFile(arranged: Arranged, sent: Sender): Promise<Wait
   const families = await previewFamilies({ ...input, records })
   return { ...arranged, account, columns, leftOut: tally.leftOut, families }
 }
+
+/** Adds what the check found further down. The columns stay samples, so that the answers about the beginning remain choices. */
+export function withUnread(survey: Waiting, { unread = [], doubts }: Account): Waiting {
+  const columns = survey.columns.map((column) => {
+    const whole = column.sebagai === '' && unread.find(({ place }) => place === column.place)
+    return whole ? { ...whole, isSample: column.isSample } : column
+  })
+  const seen = survey.account.doubts
+  const known = seen?.footnotes ?? []
+  const later = doubts?.footnotes?.filter((one) =>
+    known.every(({ parameter }) => parameter !== one.parameter),
+  )
+  const footnotes = [...known, ...(later ?? [])]
+  return { ...survey, columns, account: { ...survey.account, doubts: seen && { ...seen, footnotes } } }
+}

@@ -4,7 +4,7 @@ import { fromIso } from '../../../platform/lib/date.ts'
 import { explainFault } from '../../../platform/lib/formats/table/table-fault.ts'
 import { checkLimit } from '../../../platform/lib/limits.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { type Account, accountOf, placeRow } from '../account/account.ts'
+import { type Account, accountOf, MOST_PEOPLE, placeRow } from '../account/account.ts'
 import { guessSusunan } from '../susunan/guess-susunan.ts'
 import { layOut } from '../read/layout/lay-out.ts'
 import { Tally } from '../read/tally.ts'
@@ -27,6 +27,7 @@ import type { Susunan } from '../read/layout/susunan.ts'
 import { UnknownWords } from '../read/values/words.ts'
 import { NOTHING_STORED, type Stored } from './stored.ts'
 import { DayOrders } from './day-orders.ts'
+import { MOST_WORDS } from '../../../core/table/table-tally.ts'
 
 export interface CheckInput {
   source: FileSource
@@ -82,6 +83,7 @@ async function readOnce(input: CheckInput): Promise<FileCheck> {
     const opened = await openFile(input)
     if ('alasan' in opened) return { penolakan: opened }
     const { layout, susunan } = opened
+    tally.mostWords = susunan.kolom.map((one) => (one ? 0 : MOST_WORDS))
     const pass = new FirstPass(input, susunan.jawaban)
     const records = arrangeRecords(layout, { kode_wilayah, susunan, wilayah })
     const orders = new DayOrders(susunan)
@@ -97,6 +99,10 @@ async function readOnce(input: CheckInput): Promise<FileCheck> {
     }
     const { penolakan, keys, words, doubts } = pass.end()
     const account = accountOf(layout, susunan, { tally, words, doubts })
+    if (keys.count >= MOST_PEOPLE)
+      account.unread = tally
+        .listColumns(layout, susunan.kolom)
+        .filter((one) => !one.sebagai && one.filled > 0)
     return penolakan ? { penolakan: onSheet(penolakan, account) } : { penolakan, keys, records, account }
   } catch (error) {
     const fault = explainFault(error)

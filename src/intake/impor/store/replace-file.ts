@@ -33,7 +33,8 @@ export async function rewriteImporFile(
   })
   await replaceImporFile({ pekerja: act.tx }, impor.impor_id, key, rows)
   await markErased(act, impor, kunci_id)
-  if (account) await saveAccount(act, { ...impor, kunci_id }, eraseInAccount(account))
+  if (account)
+    await saveAccount(act, { ...impor, kunci_id }, eraseInAccount({ ...account, unread: undefined }))
 }
 
 /** For a file of which nothing was stored. The import is refused, and its page says why. */

@@ -7,7 +7,7 @@ import { listDoorLayouts } from '../../../core/table/office-layout.ts'
 import { scopeOf } from '../../../core/wilayah/scope.ts'
 import { wrongField } from '../../../core/table/read-table.ts'
 import { findAccount } from '../account/account-store.ts'
-import { surveyFile, type Waiting } from '../account/survey-file.ts'
+import { surveyFile, type Waiting, withUnread } from '../account/survey-file.ts'
 import { enqueueImpor } from '../impor-jobs.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { type Impor, lockImpor, markTakenBack, isChecked } from '../store/impor-store.ts'
@@ -52,14 +52,13 @@ export async function readKept(
   const susunan = impor.susunan?.lembar ? impor.susunan : guess.susunan
   const confirmed = change({ susunan, kamus: impor.kamus }, layout)
   const survey = await surveyFile({ ...confirmed, layout, guess }, reading)
-  const whole =
-    survey.account.isWhole || impor.tahap !== 'disusun'
-      ? null
-      : await run.act((act) => findAccount(act, impor))
+  const whole = survey.account.isWhole ? null : await run.act((act) => findAccount(act, impor))
+  if (!whole) return survey
+  if (impor.tahap !== 'disusun') return withUnread(survey, whole)
   // the check's doubts were about the columns that it read; it stops again if others give new ones
   const isSame = confirmed.kamus === impor.kamus && confirmed.susunan.kolom.join() === susunan.kolom.join()
-  const account = whole && !isSame ? { ...whole, doubts: survey.account.doubts } : (whole ?? survey.account)
-  return { ...survey, leftOut: account.leftOut ?? survey.leftOut, account }
+  const account = isSame ? whole : { ...whole, doubts: survey.account.doubts }
+  return withUnread({ ...survey, leftOut: account.leftOut ?? survey.leftOut, account }, whole)
 }
 
 /**
@@ -79,7 +78,7 @@ export async function arrangeImpor(
   if (petugas_id === null) throw new Problem('impor.tidak_ada')
   const { kamus, layout } = said
   const sender = { ...sent, wilayah: run.wilayah }
-  const susunan = isProgram ? markAssumed(said, sender) : withoutAssumed(said.susunan)
+  const susunan = isProgram ? markAssumed(said, sender) : { ...withoutAssumed(said.susunan), terlewat: [] }
   const { kolom, bulan_dulu, kode_desa, lembar = [] } = susunan
   requireReadable(kolom)
   if (lembar.length === 0) throw new Problem('masukan.tidak_sah', { isian: 'lembar' })
