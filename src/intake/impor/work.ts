@@ -4,6 +4,8 @@ import { findKnownImpor, findOpenImpor } from './store/impor-store.ts'
 import { REGISTER_ROLES } from './run-impor.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { NASIONAL } from '../../platform/audit/entry.ts'
+import { holdsUsulan } from './store/held-files.ts'
 
 /** Only its sender and the administrators read an import, so nobody supervises it. */
 export const leftImporWork: Work = defineWork('impor_ditinggal', {
@@ -51,17 +53,34 @@ export const doubtsWork: Work = defineWork('impor_ragu', {
 
 const DAYS_TO_CONFIRM = 3
 
-/** A program's file whose aid waits for its sender. Once that is late, an administrator can give it to a colleague. */
+type HeldFile = Record<'impor_id' | 'petugas_id' | 'kode_kabkota', string> & {
+  due: Date
+  is_erased_usulan: boolean
+}
+
+/**
+ * A program's file waits for its sender: to answer, or to take back a register that was misread or can't be confirmed any more.
+ * Once that is late, an administrator can step in.
+ */
 export const heldImporWork: Work = defineWork('impor_ditahan', {
   owners: [...REGISTER_ROLES, 'operator_desa', 'verifikator'],
-  whenLate: ['kepala_opd'],
+  whenLate: ['kepala_opd', 'menteri'],
   href: '/petugas/impor',
   async waiting(act, reader) {
-    const query = sql<{ impor_id: string; petugas_id: string; due: Date }>`
-      select impor_id, petugas_id, ${dueAfterSql('selesai_at', DAYS_TO_CONFIRM)} as due from impor
-      where susunan ->> 'ditahan' = 'tanya' and tahap = 'selesai' and ${inRegency(act.tx)}`
-    const scope = reader === 'supervisor' ? SCOPE.heldFiles(act.actor.kabkota) : {}
-    const { rows } = await withScope(act, scope, () => query.execute(act.tx))
+    const home = act.actor.peran === 'menteri' ? NASIONAL : act.actor.kabkota
+    const scope = reader === 'supervisor' ? SCOPE.heldFiles(home) : {}
+    const found = await withScope(act, scope, () =>
+      sql<HeldFile>`
+        select impor_id, petugas_id, kode_kabkota, ${dueAfterSql('selesai_at', DAYS_TO_CONFIRM)} as due,
+          tujuan = 'usulan' and dihapus_pada is not null as is_erased_usulan from impor
+        where susunan ->> 'ditahan' is not null and tahap = 'selesai' and ${inRegency(act.tx)}
+          and (susunan ->> 'ditahan' = 'tanya' or tujuan = 'register' and susunan ->> 'salah_kolom' = 'true')`.execute(
+        act.tx,
+      ),
+    )
+    const rows: HeldFile[] = []
+    for (const file of found.rows)
+      if (!file.is_erased_usulan || (await holdsUsulan(act, file))) rows.push(file)
     if (reader === 'supervisor') return rows.map(({ due, petugas_id }) => ({ due, petugas_id }))
     return rows
       .filter(({ petugas_id, due }) => petugas_id === act.actor.petugas_id || due <= act.now)

@@ -130,7 +130,8 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   impor_ragu: before('answerImpor'),
   async impor_ditahan(at) {
     const held = `update impor set susunan = susunan || '{"ditahan": "tanya"}' where impor_id = $1`
-    await at.regency.testDb.owner.query(held, [await imporOf(at)])
+    for (const sender of ['rina', playerOf('pusdatin')] as const)
+      await at.regency.testDb.owner.query(held, [await imporOf(at, sender)])
   },
   impor_dibaca: before('approveImpor'),
   async impor_ditinggal(at) {

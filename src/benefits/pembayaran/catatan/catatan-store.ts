@@ -13,6 +13,7 @@ import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.
 import { PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
 import { listUnsettled } from '../../../intake/impor/compare/unsettled.ts'
 import { findHeldFiles } from '../../../intake/impor/store/held-files.ts'
+import { isInReach } from '../../../platform/db/outage.ts'
 
 /** A stored note about aid. */
 export interface Catatan {
@@ -49,7 +50,9 @@ function waitingSql(
   heldFiles: ReadonlyMap<string, unknown>,
   isOpen = isUndecidedSql('c'),
 ): RawBuilder<unknown> {
-  const isRead = sql`(c.jenis <> 'impor' or c.bundel_id <> all (${[...heldFiles.keys()]}::uuid[]))`
+  // without the nation's worker, any file of the ministry may be held
+  const isKnown = isInReach(tx, NASIONAL) ? sql`true` : sql`c.peran_pencatat <> 'pusdatin'`
+  const isRead = sql`(c.jenis not in ('impor', 'ubahan') or ${isKnown} and c.bundel_id <> all (${[...heldFiles.keys()]}::uuid[]))`
   const hasMatter = sql`c.jenis in ('penerima', 'identitas', 'lama') or (select b.kepesertaan_id from kepesertaan b
       where b.catatan_id = c.catatan_id and b.kode_kabkota = c.kode_kabkota and ${IS_SETTLED} limit 1) is not null or ${IS_HELD}`
   return sql`${inRegency(tx, 'c')} and ${isOpen} and ${isRead} and ${actStandsSql(hasMatter)}`

@@ -8,6 +8,7 @@ import { peopleSql, type Scope } from '../scope.ts'
 import type { View } from './read-register.ts'
 import { isEarlierSql } from '../ubahan/earlier-facts.ts'
 import { findCountedSql } from '../../../core/penduduk/ubahan/uploads.ts'
+import { findHeldFiles } from '../../../intake/impor/store/held-files.ts'
 
 const ANSWERS = sql.join(KRITERIA_262.map((kode) => sql.ref(kode)))
 
@@ -30,6 +31,7 @@ export async function insertKeluarga(
   const house = Object.keys(DWELLING_FACTS).filter((one) => asked.some(({ name }) => name === one))
   const names = [sql`kode_kabkota`, ...house.map((name) => sql.ref(name))]
   const isRead = ids ? sql`keluarga_id = any (${ids}::uuid[])` : sql`true`
+  const heldFiles = scope.uploadedBy ? [...(await findHeldFiles({ tx }, kode_kabkota)).keys()] : []
   await sql`
     insert into fakta_keluarga (keluarga_id, individu_id, jumlah_anggota, terdaftar, nik_sah, desil, desil_sampai, ${ANSWERS},
       kriteria_262, sejak, kode_desa, ${sql.join(names)})
@@ -45,7 +47,7 @@ export async function insertKeluarga(
     left join (
       select distinct on (keluarga_id, kode_kabkota) keluarga_id, kode_kabkota, desil, desil_sampai from desil
       where kode_kabkota = ${kode_kabkota} and tanggal < ${`${nextPeriode(periode)}-01`}::date
-        and ${isRead} and ${await findCountedSql({ tx }, kode_kabkota, scope.uploadedBy)}
+        and ${isRead} and ${await findCountedSql({ tx }, kode_kabkota, scope.uploadedBy, heldFiles)}
       order by keluarga_id, kode_kabkota, tanggal desc, versi collate "C" desc, sumber collate "C") d
       on d.keluarga_id = k.keluarga_id and d.kode_kabkota = k.kode_kabkota
     left join (

@@ -11,7 +11,7 @@ import { findListed } from '../../../core/penduduk/list-individu.ts'
 import { tellDesil } from '../../../core/penduduk/desil.ts'
 import { findDeciles, findReplaced } from '../../../core/penduduk/ubahan/uploads.ts'
 import { findGroupPeople } from './group-people.ts'
-import { findUploadCutoff, waitsForSql } from './upload-store.ts'
+import { findReadySql, findUploadCutoff } from './upload-store.ts'
 import { lookSent } from '../../../core/perkara/unggahan/look-unggahan.ts'
 
 const PAGES = { menteri: '/petugas/penetapan', kepala_opd: '/petugas/catatan_bantuan' } as const
@@ -25,7 +25,7 @@ export async function lookUploads(act: Act): Promise<Section[]> {
   if (!NATIONAL_ROLES.includes(act.actor.peran)) return []
   const { rows } = await sql<Upload & { isLate: boolean; jumlah: number }>`
     select waktu > ${await findUploadCutoff(act)} as "isLate", kode_kabkota, pencatat_id, sumber_desil, sum(jumlah)::int as jumlah
-    from ubahan where ${waitsForSql(act, 'menteri')} and ${inReach(act.tx)} group by 1, 2, 3, 4 order by 1, 2, 3, 4`.execute(
+    from ubahan where ${await findReadySql(act, 'menteri')} and ${inReach(act.tx)} group by 1, 2, 3, 4 order by 1, 2, 3, 4`.execute(
     act.tx,
   )
   if (rows.length === 0) return []
@@ -52,10 +52,11 @@ export function rerankedHref(second: Second, kode_kabkota: string, page = 0): st
 export async function lookReranked(act: Act, second: Second, find: string): Promise<Look | null> {
   const [, kode_kabkota, page] = /^(\d{4})-(\d{1,5})$/.exec(find) ?? []
   if (!kode_kabkota) return null
+  const waiting = sql`kode_kabkota = ${kode_kabkota} and ${await findReadySql(act, second)}`
   // small uploads first: a favour is most likely among them
   const { rows: found } = await sql<Upload & Record<'ubahan_id' | 'keluarga_id', string>>`
     select ubahan_id, pencatat_id, sumber_desil, unnest(keluarga_berubah) as keluarga_id from ubahan
-    where kode_kabkota = ${kode_kabkota} and ${waitsForSql(act, second)}
+    where ${waiting}
     order by jumlah, n, 4 limit ${PAGE_ROWS + 1} offset ${Number(page) * PAGE_ROWS}`.execute(act.tx)
   const shown = found.slice(0, PAGE_ROWS)
   const deciles = await findDeciles(act, kode_kabkota, shown)
@@ -84,7 +85,6 @@ export async function lookReranked(act: Act, second: Second, find: string): Prom
   })
   const columns = [say('nama'), say('ubahan.tanpa'), say('ubahan.dengan'), say('label.oleh')]
   const next = { text: say('ubahan.berikutnya'), href: rerankedHref(second, kode_kabkota, Number(page) + 1) }
-  const waiting = sql`kode_kabkota = ${kode_kabkota} and ${waitsForSql(act, second)}`
   return {
     sections: [
       ...(second === 'menteri' && page === '0' ? await lookSentDeciles(act, waiting) : []),

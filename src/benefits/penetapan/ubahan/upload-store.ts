@@ -5,9 +5,15 @@ import { isUndecidedSql } from '../../../core/penduduk/catatan-bantuan.ts'
 import type { Mark } from '../../../core/penduduk/ubahan/ubahan.ts'
 import { findDeciles } from '../../../core/penduduk/ubahan/uploads.ts'
 import { findUsul } from '../../../core/perkara/approval/usul-store.ts'
+import { findHeldFiles } from '../../../intake/impor/store/held-files.ts'
 
-/** A condition on `ubahan`: deciles that wait for the minister, or for the head. */
-export function waitsForSql({ luar }: Act, second: 'menteri' | 'kepala_opd'): RawBuilder<unknown> {
+/** A condition on `ubahan`: deciles that the minister, or the head, can confirm now. Those of a held file wait for its sender first. */
+export async function findReadySql(act: Act, second: 'menteri' | 'kepala_opd'): Promise<RawBuilder<unknown>> {
+  const held = await findHeldFiles(act, second === 'menteri' ? NASIONAL : act.actor.kabkota)
+  return sql`${waitsForSql(act, second)} and (impor_id is null or impor_id <> all (${[...held.keys()]}::uuid[]))`
+}
+
+function waitsForSql({ luar }: Act, second: 'menteri' | 'kepala_opd'): RawBuilder<unknown> {
   const isMinistrys = luar.includes('kementerian') ? sql`false` : sql`peran_pencatat = 'pusdatin'`
   return sql`hal = 'desil' and pemutus_id is null and jumlah is not null
     and ${second === 'menteri' ? isMinistrys : sql`not ${isMinistrys}`}`
@@ -57,6 +63,6 @@ export async function confirmUploads(act: Act, usul_id: string, kode_kabkota: st
   const { petugas_id } = act.actor
   const usul = await findUsul(act, usul_id)
   await sql`update ubahan set pemutus_id = ${petugas_id}, diputus_pada = ${act.now}
-    where ${waitsForSql(act, 'menteri')} and waktu <= ${usul?.waktu} and pencatat_id <> ${petugas_id}
+    where ${await findReadySql(act, 'menteri')} and waktu <= ${usul?.waktu} and pencatat_id <> ${petugas_id}
       ${kode_kabkota === NASIONAL ? sql`` : sql`and kode_kabkota = ${kode_kabkota}`}`.execute(act.tx)
 }

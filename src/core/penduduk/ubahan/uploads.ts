@@ -50,17 +50,17 @@ export async function findDeciles(
   return Map.groupBy(rows, ({ keluarga_id }) => keluarga_id)
 }
 
-/** A condition on a row of `desil`: it waits for nobody. Pusdatin's uploads up to `assumed` count as if confirmed. */
+/** A condition on a row of `desil`: it waits for nobody. Pusdatin's uploads up to `assumed` count as if confirmed, but for those of `heldFiles`. */
 export async function findCountedSql(
   { tx }: Pick<Act, 'tx'>,
   kode_kabkota: string,
   assumed?: Date,
+  heldFiles: readonly string[] = [],
 ): Promise<RawBuilder<unknown>> {
   const { rows } = await sql<{ ubahan_id: string }>`
     select ubahan_id from ubahan where kode_kabkota = ${kode_kabkota} and hal = 'desil' and pemutus_id is null
-      and (peran_pencatat <> 'pusdatin' or jumlah is null or waktu > ${assumed ?? '-infinity'}::timestamptz)`.execute(
-    tx,
-  )
+      and (peran_pencatat <> 'pusdatin' or jumlah is null or waktu > ${assumed ?? '-infinity'}::timestamptz
+        or impor_id = any (${heldFiles}::uuid[]))`.execute(tx)
   if (rows.length === 0) return sql`true`
   return sql`(ubahan_id is null or ubahan_id <> all (${rows.map(({ ubahan_id }) => ubahan_id)}::uuid[]))`
 }

@@ -50,5 +50,6 @@ export async function openAccount(
 export function formatHold({ susunan, tahap, tujuan, dihapus_pada }: Impor): string[] {
   if (!susunan?.ditahan || !isChecked({ tahap }) || tahap === 'ditarik') return []
   const why = dihapus_pada && susunan.ditahan === 'tanya' ? 'dihapus' : susunan.ditahan
-  return [say(`berkas_ditahan.${why}`, { tujuan })]
+  const misread = susunan.salah_kolom ? [say('berkas_ditahan.salah_kolom', { tujuan })] : []
+  return [say(`berkas_ditahan.${why}`, { tujuan }), ...misread]
 }

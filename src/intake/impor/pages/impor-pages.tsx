@@ -193,7 +193,7 @@ export function ImporPage(props: ImporProps) {
 }
 
 function Held({ impor, mayReread, mayHandOver }: ImporProps) {
-  const [text] = formatHold(impor)
+  const text = formatHold(impor).join(' ')
   if (!text) return null
   return (
     <InsetText>

@@ -5,6 +5,7 @@ import { recordDesilBulk } from '../../../core/penduduk/hunian/hunian-store.ts'
 import type { NewDesil } from '../../../core/penduduk/keluarga/keluarga.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { type ExtraColumns, readExtra } from '../read/layout/extra-columns.ts'
+import { findHeldFiles } from '../store/held-files.ts'
 
 /** The welfare tenth in a row: 1 to 10, a range, or null for a family without a rank. Null when the file has no such column, or something else stands there. */
 export function readDesil(
@@ -18,26 +19,34 @@ export function readDesil(
 
 /**
  * Stores one tenth for each family, and returns how many are new. A version is never changed: where it has no rank, because
- * the cell was not understood then, the rank goes into a version right after it.
+ * the cell was not understood then, or is another held file's, the rank goes into a version right after it.
  */
 export async function recordRanks(
   act: Act,
   found: readonly NewDesil[],
-  { impor_id }: Pick<Impor, 'impor_id'>,
+  { impor_id, kode_kabkota }: Pick<Impor, 'impor_id' | 'kode_kabkota'>,
 ): Promise<number> {
   const ranks = onePerFamily(found).map((one) => ({ ...one, impor_id }))
   const [first] = ranks
   if (!first) return 0
-  const { rows } = await sql<{ keluarga_id: string }>`
-    select keluarga_id from desil where keluarga_id = any (${ranks.map((one) => one.keluarga_id)}::uuid[])
-      and sumber = ${first.sumber} and versi = ${first.versi} and desil is null`.execute(act.tx)
-  const unranked = new Set(rows.map((row) => row.keluarga_id))
-  return recordDesilBulk(
-    act,
-    ranks.map((one) =>
-      one.desil !== null && unranked.has(one.keluarga_id) ? { ...one, versi: `${one.versi}.1` } : one,
-    ),
+  const held = await findHeldFiles(act, kode_kabkota)
+  const others = [...held.keys()].filter((id) => id !== impor_id)
+  const { rows } = await sql<{ keluarga_id: string; versi: string; is_held: boolean | null }>`
+    select keluarga_id, versi, impor_id = any (${others}::uuid[]) as is_held from desil
+    where keluarga_id = any (${ranks.map((one) => one.keluarga_id)}::uuid[]) and sumber = ${first.sumber}
+      and starts_with(versi, ${first.versi}) and (desil is null or impor_id = any (${others}::uuid[]))`.execute(
+    act.tx,
   )
+  const taken = Map.groupBy(rows, (row) => row.keluarga_id)
+  const versioned = ranks.map((one) => {
+    const passed = taken.get(one.keluarga_id)?.filter(({ is_held }) => is_held || one.desil !== null) ?? []
+    let { versi } = one
+    while (passed.some((row) => row.versi === versi)) versi += '.1'
+    return { ...one, versi }
+  })
+  // a second officer has not answered a held file's questions either
+  const { isSeconded: _seconded, ...alone } = act
+  return recordDesilBulk(held.has(impor_id) ? alone : act, versioned)
 }
 
 /** One tenth for each family: the first that a row tells. Often only the head's row does. */

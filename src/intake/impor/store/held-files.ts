@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
-import { isInReach } from '../../../platform/db/outage.ts'
+import { isInReach, WorkerDown } from '../../../platform/db/outage.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
 import type { Impor } from './impor-store.ts'
@@ -15,12 +15,13 @@ export function isUnconfirmed({ tahap, susunan }: Impor): boolean {
   return susunan?.ditahan === 'tanya' && !['disusun', 'ditolak', 'ditarik'].includes(tahap)
 }
 
-/** The files whose aid waits in these regencies, with the corrections of their rows. */
-export async function findHeldFiles(act: Act, kabkota: string): Promise<Map<string, Hold>> {
+/** The files whose aid waits in these regencies, with the corrections of their rows. After an erasure one can only be replaced. */
+export async function findHeldFiles(act: Pick<Act, 'tx'>, kabkota: string): Promise<Map<string, Hold>> {
   const homes = listHomes(act, kabkota)
   const { rows } = await withScope(act, SCOPE.heldFiles(homes.join()), () =>
     sql<{ impor_id: string; row_id: string | null; ditahan: Hold }>`
-      select i.impor_id, m.impor_id as row_id, i.susunan ->> 'ditahan' as ditahan from impor i
+      select i.impor_id, m.impor_id as row_id,
+        case when i.dihapus_pada is null then i.susunan ->> 'ditahan' else 'diganti' end as ditahan from impor i
       left join impor m on m.mengganti_id = i.impor_id and m.kode_kabkota = i.kode_kabkota
       where i.kode_kabkota = any (${homes}::text[]) and i.susunan ->> 'ditahan' is not null
         and i.tahap in ('disimpan', 'selesai', 'ditarik')`.execute(act.tx),
@@ -38,7 +39,41 @@ export async function findUnconfirmedUsulan(
   kode_kabkota: string,
   of?: string,
 ): Promise<Map<string, Hold>> {
+  if (!of) await requireFilesInReach(act, kode_kabkota)
   const files = await findHeldFiles(act, kode_kabkota)
+  const held = await findOnlyNamed(act, kode_kabkota, files, of)
+  return new Map([...held].map(([perkara_id, impor_id]) => [perkara_id, files.get(impor_id) ?? 'tanya']))
+}
+
+/** Is a proposal of this held file still held? */
+export async function holdsUsulan(
+  act: Act,
+  { impor_id, kode_kabkota }: Pick<Impor, 'impor_id' | 'kode_kabkota'>,
+): Promise<boolean> {
+  const held = await findOnlyNamed(act, kode_kabkota, await findHeldFiles(act, kode_kabkota))
+  return [...held.values()].includes(impor_id)
+}
+
+/** Fails when an open proposal came by a file of the ministry, and nobody can tell whether that is held. */
+async function requireFilesInReach(act: Act, kode_kabkota: string): Promise<void> {
+  if (isInReach(act.tx, NASIONAL)) return
+  const { rows } = await withScope(act, SCOPE.heldFiles(kode_kabkota), () =>
+    sql`select p.perkara_id from perkara p
+      join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+      left join impor i on i.impor_id = u.impor_id and i.kode_kabkota = u.kode_kabkota
+      where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan' and p.tenggat is not null and p.segel = 0
+        and u.impor_id is not null and i.impor_id is null limit 1`.execute(act.tx),
+  )
+  if (rows.length > 0) throw new WorkerDown()
+}
+
+/** The file of each open proposal that no other than these `files` name. */
+async function findOnlyNamed(
+  act: Act,
+  kode_kabkota: string,
+  files: ReadonlyMap<string, Hold>,
+  of?: string,
+): Promise<Map<string, string>> {
   if (files.size === 0) return new Map()
   const ids = [...files.keys()]
   const { rows } = await sql<{ perkara_id: string; impor_id: string }>`
@@ -46,7 +81,7 @@ export async function findUnconfirmedUsulan(
     join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan' and p.tenggat is not null
       and u.impor_id = any (${ids}::uuid[]) ${of ? sql`and p.individu_id = ${of}` : sql``}`.execute(act.tx)
-  const held = new Map(rows.map(({ perkara_id, impor_id }) => [perkara_id, files.get(impor_id) ?? 'tanya']))
+  const held = new Map(rows.map(({ perkara_id, impor_id }) => [perkara_id, impor_id]))
   if (held.size === 0) return held
   const homes = listHomes(act, kode_kabkota)
   const named = await withScope(act, SCOPE.heldFiles(homes.join()), () =>
@@ -60,7 +95,7 @@ export async function findUnconfirmedUsulan(
 }
 
 /** The ministry's files lie with the nation. */
-function listHomes({ tx }: Act, kabkota: string): string[] {
+function listHomes({ tx }: Pick<Act, 'tx'>, kabkota: string): string[] {
   return [...kabkota.split(','), ...(isInReach(tx, NASIONAL) ? [NASIONAL] : [])]
 }
 
@@ -70,7 +105,9 @@ export async function replaceHeld(act: Act, impor: Impor, which: 'itself' | 'ear
   const sheets = (susunan?.lembar ?? []).map(String)
   const isEarlier = sql`impor_id <> ${impor_id} and sidik_lama = ${sidik_lama} and sidik_bi <> ${impor.sidik_bi}
     and starts_with(kode_wilayah, ${kode_wilayah}) and susunan -> 'lembar' @> any (${sheets}::jsonb[])`
+  const read = JSON.stringify(['', ...(susunan?.kolom ?? [])])
   await sql`update impor set susunan = susunan || '{"ditahan": "diganti"}'
+      || case when susunan -> 'kolom' <@ ${read}::jsonb then '{}'::jsonb else '{"salah_kolom": true}'::jsonb end
     where kode_kabkota = ${kode_kabkota} and susunan ->> 'ditahan' = 'tanya' and tahap in ('disimpan', 'selesai')
       and ${which === 'itself' ? sql`impor_id = ${impor_id}` : isEarlier}`.execute(act.tx)
 }

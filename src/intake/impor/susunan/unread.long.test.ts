@@ -2,19 +2,27 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { textOf } from '../../../../test/support/files/berkas-doors.ts'
 import { createDesk } from '../../../../test/support/files/berkas.ts'
-import { fieldsOf } from '../../../../test/support/files/impor.ts'
+import { fieldsOf, findUnanswered } from '../../../../test/support/files/impor.ts'
 import { csvOf, inventFamilies, type Member, tableOf } from '../../../../test/support/aid/invented-lists.ts'
 import { hashWord } from '../../../core/table/table-words.ts'
 import { runAct } from '../../../platform/audit/act.ts'
 import { findAccount } from '../account/account-store.ts'
 import { continueImpor } from '../impor-jobs.ts'
 import { getImpor } from '../store/impor-store.ts'
-import { actor } from '../../../../test/support/regency.ts'
+import { actor, runWithout } from '../../../../test/support/regency.ts'
 import { findBundles } from '../../../benefits/pembayaran/catatan/catatan-store.ts'
 import { readItems } from '../../../core/work/read-work.ts'
 import { findHeldUsulan } from '../../../records/ganda/held-records.ts'
 import { heldImporWork } from '../work.ts'
 import { handOverImpor } from '../hand-over-impor.ts'
+import { MOST_PEOPLE } from '../account/account.ts'
+import { runComparison } from '../../../benefits/penetapan/ubahan/note-differences.ts'
+import { takeBackRegister } from '../take-back/take-back-register.ts'
+import { runTakeBack } from '../take-back/run-take-back.ts'
+import { lookCatatanBantuan } from '../../../records/individu/aid/look-catatan-bantuan.ts'
+import { WorkerDown } from '../../../platform/db/outage.ts'
+import { addPetugas } from '../../../core/petugas/petugas-command.ts'
+import { findActor } from '../../../core/petugas/petugas-store.ts'
 
 const desk = await createDesk()
 after(() => desk.close())
@@ -494,4 +502,127 @@ test('a program’s marked row waits only if its footnote says dead or gone, and
   const at = `/petugas/impor/${answer.impor_id}/kolom`
   const { body } = await desk.doors.request(await desk.officer('operator_desa'), at)
   assert.deepEqual([body.includes(parameter), parameter in fieldsOf(body)], [true, false])
+})
+
+test('a footnote’s mark is no part of the name', async () => {
+  const people = inventFamilies(1).flat()
+  const marked = people.map((one, n) => ({
+    ...one,
+    nama_lengkap: one.nama_lengkap + [' *)', '**', ' (1)'][n],
+  }))
+  await desk.send('register', csvOf([...tableOf(marked), ['** lansia'], ['1) yatim']]))
+  const all = await desk.stored()
+  for (const one of people)
+    assert.equal(all.find(({ nik }) => nik === one.nik)?.nama_lengkap, one.nama_lengkap)
+})
+
+test('what first appears below the surveyed rows stops a page’s file, and holds a program’s', async () => {
+  // rows without a village cost no storing
+  const listOf = (nama: string) =>
+    csvOf([
+      ['nama_lengkap', 'nik', 'kode_desa', 'Ket', 'NIK Pengganti'],
+      ...Array.from({ length: MOST_PEOPLE * 1.25 }, (_, n) => ['Warga', '', '1', n ? '' : 'lansia', '']),
+      [nama, '', '3204052002', 'sudah mampu', '3204050610267455'],
+    ])
+  const held = await watchHeld()
+  const sent = await desk.sendApi('usulan', listOf('Tukiyem *)'), { jawaban: { 'saring.3': 'semua' } })
+  const assumed: { parameter: string }[] = (await sent.progress()).belum_dipastikan ?? []
+  assert.deepEqual(
+    [assumed.map((one) => one.parameter), await held()],
+    [
+      ['saring.4', 'saring.kaki'],
+      [1, 0, 1],
+    ],
+  )
+  await reread(sent.answer.impor_id, { 'saring.4': 'semua', 'saring.kaki': 'ya' }, 'operator_desa')
+  assert.deepEqual(await held(), [0, 0, 0])
+
+  const { impor_id, asked } = await desk.sendPage('usulan', listOf('Sarinem'))
+  const [sender, at] = [await desk.officer('operator_desa'), `/petugas/impor/${impor_id}/kolom`]
+  const answer = async (payload: string): Promise<string> => {
+    await desk.doors.request(sender, at, { type: 'application/x-www-form-urlencoded', payload })
+    return desk.doors.finish(sender, impor_id)
+  }
+  assert.deepEqual([asked, await answer('daftar=usulan&saring.3=semua')], [['saring.3'], 'disusun'])
+  const { body } = await desk.doors.request(sender, at)
+  assert.deepEqual([findUnanswered(body), body.includes('sudah mampu')], [['saring.4', 'saring.3'], true])
+  assert.deepEqual([await answer('saring.3=semua&saring.4=semua'), await held()], ['selesai', [0, 0, 0]])
+})
+
+test('a replaced reading’s aid waits on no page, and a column that it misread is work until it is taken back', async () => {
+  const held = await watchHeld()
+  const admin = await desk.officer('admin_kabkota')
+  const { file, table } = familyWith('Info RW', ['', '', 'jadi TKI'])
+  const { impor_id } = (
+    await desk.sendApi('register', file, { jawaban: { kolom_benar: 'ya', daftar: 'pbi' } })
+  ).answer
+  const answers = { 'saring.13': 'semua', [`kolom.${table[0]?.indexOf('nama_ibu_kandung')}`]: '' }
+  await desk.doors.finish(admin, await reread(impor_id, answers))
+  const { rows } = await desk.testDb.owner.query(
+    `select b.individu_id, array[b.individu_id] as records, kode_kabkota from kepesertaan b
+      join catatan_bantuan using (catatan_id, kode_kabkota) where bundel_id = $1`,
+    [impor_id],
+  )
+  const [shown] = await runAct(desk.deps, await desk.officer('verifikator'), (act) =>
+    lookCatatanBantuan(act, rows[0]),
+  )
+  assert.deepEqual([shown?.rows.length, await held()], [1, [0, 1, 1]])
+  const input = { peristiwa_id: impor_id, impor_id, sebab_ditarik: 'Kolom penjamin ikut terbaca.' }
+  await runAct(desk.deps, admin, (act) => takeBackRegister.run(act, input, null))
+  await runTakeBack(desk.deps, actor('sistem'), { impor_id })
+  const work = 'select distinct individu_id from impor_beda where impor_id = $1 and tenggat is not null'
+  assert.deepEqual([(await desk.testDb.owner.query(work, [impor_id])).rowCount, await held()], [3, [0, 1, 0]])
+})
+
+test('the task of a held file that an erasure rewrote ends with its last held proposal', async () => {
+  const held = await watchHeld()
+  const { people, file } = familyWith('Info Dusun', ['', '', 'jadi TKI'])
+  const { impor_id } = (await desk.sendApi('usulan', file)).answer
+  await desk.testDb.owner.query('update impor set dihapus_pada = jam() where impor_id = $1', [impor_id])
+  assert.deepEqual(await held(), [3, 0, 1])
+  await desk.sendPage('usulan', csvOf(tableOf(people)))
+  assert.deepEqual(await held(), [0, 0, 0])
+})
+
+test('a program’s deciles reach the head only as they are confirmed or read anew', async () => {
+  for (const isRight of [true, false]) {
+    const families = inventFamilies(2)
+    await desk.send('register', csvOf(tableOf(families.flat())), { tanggal: '2026-10-01' })
+    const held = await watchHeld()
+    const compare = () => runComparison(desk.deps, actor('sistem'), { kode_kabkota: '3204' })
+    const rows = families.flatMap((family, n) =>
+      family.slice(0, 1).map((one) => [one.nik, one.nama_lengkap, '7', n ? 'dibatalkan' : 'sesuai']),
+    )
+    const { answer } = await desk.sendApi(
+      'desil',
+      csvOf([['nik', 'nama_lengkap', 'desil', 'Hasil'], ...rows]),
+    )
+    await compare()
+    assert.deepEqual(await held(), [0, 0, 1])
+    const next = await reread(answer.impor_id, {
+      'saring.3': isRight ? 'semua' : `tanpa.${hashWord('dibatalkan')}`,
+    })
+    await desk.doors.finish(await desk.officer('admin_kabkota'), next)
+    await compare()
+    const { rowCount } = await desk.testDb.owner.query('select from desil where impor_id = $1', [next])
+    assert.deepEqual([rowCount, await held()], [isRight ? 2 : 1, [0, 1, 0]])
+  }
+})
+
+test('while the nation is out of reach, no list is made with proposals from its files', async () => {
+  const cut = { ...actor('sistem'), kabkota: '3204', reach: ['3204'] }
+  const findHeld = () => runAct(desk.deps, cut, (act) => findHeldUsulan(act, '3204'))
+  await findHeld()
+  await runWithout(desk, [])
+  const appointment = {
+    nama: 'Bayu',
+    peran: 'pusdatin',
+    wilayah: '',
+    dasar: 'SK 1/2026',
+    mulai: '2020-01-01',
+  }
+  const sender = await findActor(desk.deps.db, await addPetugas(desk.deps, appointment))
+  const { name, bytes } = familyWith('Info Pusat', ['', '', 'jadi TKI']).file
+  await desk.doors.sendApi(sender, { name, bytes: Buffer.from(bytes), purpose: {}, jawaban: {} })
+  await assert.rejects(findHeld(), WorkerDown)
 })

@@ -13,6 +13,7 @@ import type { Person } from '../open-person.ts'
 import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import { findAwaited } from '../../../core/penduduk/awaited.ts'
 import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.ts'
+import { findHeldFiles } from '../../../intake/impor/store/held-files.ts'
 
 /** The notes about a person and their family that no list follows: those that wait, and refused ones. Not for the village. `withheld`: programmes that the page must not name. */
 export async function lookCatatanBantuan(
@@ -25,8 +26,10 @@ export async function lookCatatanBantuan(
   const { records, kode_kabkota } = person
   const keluargaIds = [(await findKeluarga(act, person)) ?? []].flat()
   const isOpen = sql`c.kode_kabkota = ${kode_kabkota} and ${isUndecidedSql('c', 'confirmed')}`
-  const { rows: facts } = await sql<Kepesertaan & { isRefused: boolean }>`
-    select c.program, c.status, c.individu_id, c.keluarga_id, c.sumber, c.tanggal_sumber, d.catatan_id is not null as "isRefused" from kepesertaan c
+  const { rows: facts } = await sql<Kepesertaan & { isRefused: boolean; bundel_id: string | null }>`
+    select c.program, c.status, c.individu_id, c.keluarga_id, c.sumber, c.tanggal_sumber, d.catatan_id is not null as "isRefused",
+      n.bundel_id from kepesertaan c
+    left join catatan_bantuan n on n.catatan_id = c.catatan_id and n.kode_kabkota = c.kode_kabkota
     left join catatan_putusan d on d.catatan_id = c.catatan_id and d.kode_kabkota = c.kode_kabkota
     where (c.individu_id = any (${records}::uuid[]) or c.keluarga_id = any (${keluargaIds}::uuid[]))
       and c.catatan_id is not null and ${isOpen} and (d.waktu is null or d.waktu > jam() - interval '60 days')
@@ -39,8 +42,11 @@ export async function lookCatatanBantuan(
         and (c.jenis in ('penerima', 'identitas') or c.jenis = 'ubahan' and ${hasOpenChangesSql()})
       or c.keluarga_id = any (${keluargaIds}::uuid[]) and i.protection_level = 'biasa') and ${isOpen}
     group by c.jenis order by c.jenis`.execute(tx)
+  const files = facts.length > 0 ? await findHeldFiles(act, kode_kabkota) : null
+  // nobody will decide what a replaced reading said
+  const standing = facts.filter(({ bundel_id }) => files?.get(bundel_id ?? '') !== 'diganti')
   const rows = [
-    ...(await withoutKnown(act, person, facts))
+    ...(await withoutKnown(act, person, standing))
       .filter(({ program }) => !withheld.includes(program))
       .map(({ program, status, sumber, tanggal_sumber, isRefused }) => [
         say('catatan_bantuan.dicatat', {

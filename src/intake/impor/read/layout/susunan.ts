@@ -61,6 +61,8 @@ export interface Susunan {
   diandaikan?: readonly string[]
   /** Its aid waits for those answers; or for good, because another reading has replaced this one. */
   ditahan?: 'tanya' | 'diganti'
+  /** The reading that replaced it denies one of its columns, whose facts stay until it is taken back. */
+  salah_kolom?: boolean
 }
 
 export const DAY_COLUMNS = ['tanggal_meninggal', 'tanggal_mulai_hamil'] as const
