@@ -21,6 +21,8 @@ export interface Asked {
   keluargaIds?: readonly string[]
   /** What would hold if these notes were confirmed, or all that wait. No list is made with it. */
   assumed?: readonly string[] | 'waiting'
+  /** With 'waiting': not the notes of these files, which may never be decided. */
+  heldFiles?: readonly string[]
 }
 
 /** What holds for one programme and one person or family: one of the two ids is null. */
@@ -157,9 +159,12 @@ function factsSql(asked: Asked): RawBuilder<unknown> {
         where x.pencatatan_id = ${ANSWER} and x.kode_kabkota = b.kode_kabkota ${knownThen(asked, 'x.waktu')})`
 }
 
-function assumedSql({ assumed }: Asked): RawBuilder<unknown> {
-  if (assumed === 'waiting') return sql`f.catatan_id is not null and ${isUndecidedSql('f', 'refused')}`
-  return assumed ? sql`f.catatan_id = any (${assumed}::uuid[])` : sql`false`
+function assumedSql({ assumed, heldFiles = [] }: Asked): RawBuilder<unknown> {
+  if (assumed !== 'waiting') return assumed ? sql`f.catatan_id = any (${assumed}::uuid[])` : sql`false`
+  const waits = sql`f.catatan_id is not null and ${isUndecidedSql('f', 'refused')}`
+  if (heldFiles.length === 0) return waits
+  return sql`${waits} and not exists (select c.catatan_id from catatan_bantuan c
+    where c.catatan_id = f.catatan_id and c.kode_kabkota = f.kode_kabkota and c.bundel_id = any (${heldFiles}::uuid[]))`
 }
 
 /** An own list also says who does not receive; a place in the ledger holds until it is given back, or the ministry ends it. */

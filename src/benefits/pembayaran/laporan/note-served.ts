@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { findHeldFiles } from '../../../intake/impor/store/held-files.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
@@ -44,7 +45,8 @@ export async function noteServed(
   const kode_kabkota = said[0]?.kode_kabkota
   if (kode_kabkota === undefined) return
   const ids = said.flatMap(({ individu_id, keluarga_id }) => individu_id ?? keluarga_id ?? [])
-  const told = await findKepesertaan(act, { kode_kabkota, assumed: 'waiting' }, ids)
+  const heldFiles = [...(await findHeldFiles(act, kode_kabkota)).keys()]
+  const told = await findKepesertaan(act, { kode_kabkota, assumed: 'waiting', heldFiles }, ids)
   const known = new Map(told.map((fact) => [keyOf(fact.program, fact), fact]))
   const facts = said.filter((fact) => {
     const before = known.get(keyOf(fact.program, fact))

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import type { NewKepesertaan } from '../../../core/kepesertaan/kepesertaan-store.ts'
 import { toldSql } from '../../../core/kepesertaan/receives.ts'
 import { HUBUNGAN, type NewAnggota } from '../../../core/penduduk/keluarga/keluarga.ts'
 import {
@@ -16,6 +17,7 @@ import type { BatchContext } from '../store/store-batch.ts'
 import { firstIdOf, takeBack } from './mend-aid.ts'
 import type { About } from './mend-people.ts'
 import { noteColumns, recordRalat } from './ralat-store.ts'
+import { findHeldFiles } from '../store/held-files.ts'
 import { noteAid } from '../register/note-aid.ts'
 
 interface Place extends NewAnggota {
@@ -137,6 +139,20 @@ async function placeCards(
 async function carryAid(act: Act, impor: Impor, joined: ReadonlyMap<string, NewAnggota>): Promise<void> {
   if (joined.size === 0) return
   const kode_kabkota = [...new Set([...joined.values()].map((to) => to.kode_kabkota))]
+  const held = await findHeldFiles(act, kode_kabkota.join())
+  const unanswered = [...held.keys()].filter((id) => held.get(id) === 'tanya')
+  // what a held file said stays in its bundle, and waits with it
+  for (const impor_id of new Set([impor.impor_id, ...unanswered])) {
+    const heldFiles = [...held.keys()].filter((id) => id !== impor_id)
+    await noteAid(act, { ...impor, impor_id }, await findCarried(act, joined, { kode_kabkota, heldFiles }))
+  }
+}
+
+async function findCarried(
+  act: Act,
+  joined: ReadonlyMap<string, NewAnggota>,
+  among: Record<'kode_kabkota' | 'heldFiles', readonly string[]>,
+): Promise<NewKepesertaan[]> {
   const { rows } = await sql<{
     keluarga_id: string
     program: string
@@ -144,13 +160,12 @@ async function carryAid(act: Act, impor: Impor, joined: ReadonlyMap<string, NewA
     kode_kabkota: string
   }>`
     select keluarga_id, program, tanggal_sumber, kode_kabkota
-    from (${toldSql({ kode_kabkota, keluargaIds: [...joined.keys()], assumed: 'waiting' })}) t
+    from (${toldSql({ ...among, keluargaIds: [...joined.keys()], assumed: 'waiting' })}) t
     where sumber = 'impor' and status = 'ikut'`.execute(act.tx)
-  const facts = rows.flatMap((row) => {
+  return rows.flatMap((row) => {
     const keluarga_id = joined.get(row.keluarga_id)?.keluarga_id ?? row.keluarga_id
     const fact = { ...row, individu_id: null, status: 'ikut', sumber: 'impor' } as const
     const carried = { ...fact, keluarga_id }
     return [takeBack(fact), { ...carried, kepesertaan_id: firstIdOf(carried) }]
   })
-  await noteAid(act, impor, facts)
 }

@@ -195,6 +195,19 @@ test('a program’s recipients reach the head once the page confirms them, or on
   }
 })
 
+test('a held file’s aid follows its person into a family, and still waits for the answer', async () => {
+  const held = await watchHeld()
+  const people = inventFamilies(1).flat()
+  const alone = people.map((one, n) => ({ ...one, no_kk: '', 'Info RW': n === 2 ? 'jadi TKI' : '' }))
+  const jawaban = { kolom_benar: 'ya', daftar: 'pkh' }
+  const { impor_id } = (await desk.sendApi('register', csvOf(tableOf(alone)), { jawaban })).answer
+  await desk.send('register', csvOf(tableOf(people)))
+  const { rows } = await desk.testDb.owner.query(
+    `select distinct bundel_id from kepesertaan join catatan_bantuan using (catatan_id, kode_kabkota) where sumber = 'ralat'`,
+  )
+  assert.deepEqual([rows, await held()], [[{ bundel_id: impor_id }], [0, 0, 1]])
+})
+
 test('a colleague to whom a held file is given reads it anew, and only the row left out stays held', async () => {
   const held = await watchHeld()
   const { file } = familyWith('Info RT', ['', '', 'jadi TKI'])

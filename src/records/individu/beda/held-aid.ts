@@ -10,6 +10,7 @@ import { recordKepesertaan } from '../aid/record-kepesertaan.ts'
 import type { EventRows } from './look-beda.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { findHeldFiles } from '../../../intake/impor/store/held-files.ts'
 import { markDeciles } from '../../../core/penduduk/ubahan/uploads.ts'
 
 /** Gives the family what its rows said about it. Aid and decile wait for the head, as the rest of the file's did. */
@@ -18,7 +19,13 @@ export async function giveHeld(act: Act, rows: EventRows, keluarga_id: string): 
   const held = rows.flatMap((row) => row.held ?? [])
   if (held.length === 0) return
   const source = { keluarga_id, kode_kabkota, sumber: 'impor', tanggal_sumber: tanggal }
-  const has = await findReceives(act, { kode_kabkota, keluargaIds: [keluarga_id], assumed: 'waiting' })
+  const heldFiles = [...(await findHeldFiles(act, kode_kabkota)).keys()]
+  const has = await findReceives(act, {
+    kode_kabkota,
+    keluargaIds: [keluarga_id],
+    assumed: 'waiting',
+    heldFiles,
+  })
   const facts = listPrograms(rows)
     .filter((program) => !has.some((one) => one.program === program && one.status === 'ikut'))
     .map((program) => ({
