@@ -10,10 +10,22 @@ import { hashWord } from './table-words.ts'
 export interface Footnote {
   text: string
   parameter: string
+  /** Without a mark: a note, a bracket beside a name, or all further brackets. */
+  kind?: 'catatan' | 'kurung' | 'lain' | undefined
 }
 
-/** `jumlah` rows have its mark, the first of them in `baris`. */
-export type CountedFootnote = Footnote & { jumlah: number; baris: number }
+/** It is about `jumlah` rows. `baris` is the first of them, or where a note stands. */
+export interface CountedFootnote extends Footnote {
+  jumlah: number
+  baris: number
+  people?: { baris: number; nama: string }[]
+  /** Those who are asked about one by one. `place` ends their parameter. */
+  each?: { baris: number; nama: string; place: string }[]
+}
+
+/** The answer that has a question asked for each person. */
+export const EACH = 'tiap'
+export const MOST_LISTED = 300
 
 /** `at`: the cell that carries the mark. */
 export type Mark = Footnote & { at: number }
@@ -28,6 +40,7 @@ const AFTER_WORD = new RegExp(String.raw`\p{L}{3} ?(?!\*{3})${MARK}$`, 'u')
 const LAST_MARK = new RegExp(`${MARK}$`)
 const LAST_SIGNS = new Set(Array.from('*)¹²³†', (sign) => sign.charCodeAt(0)))
 const MOST_NOTES = 1_000
+const LONGEST_NAME = 120
 const NOT_FOUND: Footnote = { text: '', parameter: 'saring.kaki' }
 
 /** The footnotes of one sheet. */
@@ -46,8 +59,7 @@ export class Footnotes {
     const whole = textOf(record)
     for (const text of NOTE.test(whole) ? whole.split(NEXT_NOTE) : []) {
       const mark = NOTE.exec(text)?.[1]
-      const parameter = `${NOT_FOUND.parameter}.${hashWord(withoutMark(text))}`
-      if (mark) this.#notes.push({ mark, text, parameter, baris: record.baris })
+      if (mark) this.#notes.push({ ...footnoteOf(text), mark, baris: record.baris })
     }
   }
 
@@ -83,23 +95,35 @@ export function withoutMark(footnote: string): string {
   return footnote.replace(NOTE, '')
 }
 
+export function footnoteOf(text: string, kind?: Footnote['kind']): Footnote {
+  return { text, kind, parameter: `${NOT_FOUND.parameter}.${hashWord(kind ? text : withoutMark(text))}` }
+}
+
+/** Without `nama` it is only listed, and no row is counted. */
 export function countFootnote(
   counted: CountedFootnote[],
-  { text, parameter }: Footnote,
+  { text, parameter, kind }: Footnote,
   baris: number,
+  nama?: string,
 ): void {
   const known = counted.find((one) => one.parameter === parameter)
-  if (known) known.jumlah += 1
-  else counted.push({ text, parameter, baris, jumlah: 1 })
+  const own: CountedFootnote = known ?? { text, parameter, kind, baris, jumlah: 0, people: [] }
+  if (!known && (nama !== undefined || counted.length < MOST_NOTES)) counted.push(own)
+  if (nama === undefined) return
+  own.jumlah += 1
+  if (own.jumlah <= MOST_LISTED) own.people?.push({ baris, nama: nama.slice(0, LONGEST_NAME) })
+}
+
+/** It quotes nothing. */
+export function formatFootnote({ kind, jumlah, baris }: CountedFootnote): string {
+  return say('tabel.kaki.ada', { hal: kind ?? 'kaki', jumlah, baris })
 }
 
 /** The question about its rows, for `askReadOrSkip`. */
-export function askFootnote({
-  text,
-  parameter,
-  jumlah,
-  baris,
-}: CountedFootnote): Omit<Question, 'pilihan' | 'bawaan'> {
-  const teks = say('tabel.kaki.tanya', { jumlah, baris })
-  return { tentang: 'baris', parameter, teks, contoh: text ? [text] : [] }
+export function askFootnote(one: CountedFootnote): Omit<Question, 'pilihan' | 'bawaan'> {
+  const { text, parameter, jumlah, people = [] } = one
+  const teks = `${formatFootnote(one)} ${say('tabel.kaki.tanya', { jumlah })}`
+  const named = people.map((person) => say('tabel.kaki.orang', person))
+  if (people.length < jumlah) named.push(say('tabel.kaki.lainnya', { jumlah: jumlah - people.length }))
+  return { tentang: 'baris', parameter, teks, contoh: text ? [text, ...named] : named }
 }

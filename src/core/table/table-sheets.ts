@@ -113,7 +113,7 @@ export function askFootnotes(chosen: Chosen): TableQuestion[] {
   for (const { footnotes, marked } of chosen.sheets)
     for (const record of marked) {
       const mark = footnotes.find(record)
-      if (mark) countFootnote(counted, mark, record.baris)
+      if (mark) countFootnote(counted, mark, record.baris, record.cells.join(' '))
     }
   return counted.map((one) => {
     const isOut = isAboutAid(chosen.wanted) && speaksPlainlyAgainst(withoutMark(one.text))
@@ -137,9 +137,11 @@ export function askReadOrSkip(
   answers: TableAnswers = {},
   more: TableQuestion['pilihan'] = [],
 ): TableQuestion {
+  // under a note, "read" could mean the note
+  const isNote = question.parameter.startsWith('saring.kaki')
   const pilihan = [
-    { nilai: READ, label: say('tabel.dibaca') },
-    { nilai: SKIP, label: say('tabel.tidak_dibaca') },
+    { nilai: READ, label: say(isNote ? 'tabel.kaki.ikut' : 'tabel.dibaca') },
+    { nilai: SKIP, label: say(isNote ? 'tabel.kaki.lewati' : 'tabel.tidak_dibaca') },
     ...more,
   ]
   const asked = askQuestion({ ...question, pilihan }, answers)

@@ -94,11 +94,13 @@ function rowCounter(one: SurveyedSheet, { names }: Head, wanted: Columns): FateO
     return 'isi'
   })
   if (!listsPeople(wanted)) return fateOf
+  const nama = one.head?.names.findIndex((name) => /^nama(_lengkap)?$/.test(name))
   return (record) => {
     footnotes.see(record)
     const fate = fateOf(record)
     const { baris, cells } = record
-    if (fate === 'isi' && cells.some(mayBeMarked)) marked.push({ baris, cells: cells.filter(mayBeMarked) })
+    if (fate === 'isi' && cells.some(mayBeMarked))
+      marked.push({ baris, cells: cells.filter((cell, at) => at === nama || mayBeMarked(cell)) })
     return fate
   }
 }

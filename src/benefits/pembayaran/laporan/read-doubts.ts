@@ -32,7 +32,8 @@ export function doubtReader(reading: Reading): (row: FoundRow<string>) => string
       return isIdle || knowsRemark(text, column.judul) ? [] : `${tellColumn(column)}: ${text}`
     })
     const note = unasked.get(footnote)
-    if (note) quotes.push(note.contoh?.[0] ?? note.teks)
+    // where the footnote was not found, the examples are other people's names
+    if (note) quotes.push((footnote !== 'saring.kaki' && note.contoh?.[0]) || note.teks)
     return quotes.join('; ').replace(LONG_NUMBER, '…').slice(0, LONGEST_QUOTE)
   }
 }

@@ -1,14 +1,14 @@
 import { type RowFate, tellAccount, sayCount } from '../../../platform/lib/formats/table/table-account.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { tellNikCount } from '../../../platform/lib/formats/table/table-reading.ts'
-import { askFootnote } from '../../../core/table/table-footnotes.ts'
+import { formatFootnote } from '../../../core/table/table-footnotes.ts'
 import { ALL_ROWS } from '../../../core/table/table-splits.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Rows } from '../check/guard.ts'
 import { columnLabel, columnWords } from '../read/layout/column-names.ts'
 import { followsHead } from '../read/guard-answers.ts'
 import { AID_COLUMNS } from '../read/values/mark-words.ts'
-import type { Section } from '../read/layout/sections.ts'
+import { DAFTAR, type Section } from '../read/layout/sections.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
 import { type Account, type Outcome, tellRow, toTableAccount } from './account.ts'
 
@@ -92,7 +92,11 @@ function tellLeftOut(account: Account): string[] {
     ...tell('Judul dan baris lain yang bukan data', LEFT_OUT, 2),
     ...tell('Yang tersembunyi', ['tersembunyi'], 1),
     ...tell('Yang dicoret', ['dicoret'], 1),
-    ...tell('Yang tidak dibaca menurut isi sebuah kolom', ['disaring'], 1),
+    ...tell(
+      `Yang tidak dibaca menurut ${account.doubts?.footnotes?.length ? 'catatan atau ' : ''}isi sebuah kolom`,
+      ['disaring'],
+      1,
+    ),
   ]
 }
 
@@ -107,7 +111,7 @@ function tellDoubts(account: Account): string[] {
   return [
     ...(struck ? [`${sayCount(struck)} baris yang dicoret ikut dibaca.`] : []),
     ...tell(remarks, 'baris berketerangan meninggal atau pindah'),
-    ...(doubts?.footnotes ?? []).map((one) => `${askFootnote(one).teks}.`),
+    ...(doubts?.footnotes ?? []).map(formatFootnote),
     ...tell(doubts?.alone, 'istri, suami, atau anak tanpa nomor KK yang sah atau nomor keluarga'),
     ...tell(doubts?.husbands, 'orang menjadi suami kedua di keluarganya'),
     ...tell(holders, 'baris memakai NIK yang juga ada di baris lain atau di register, dan perlu dicocokkan'),
@@ -121,11 +125,12 @@ function tellSections(account: Account, tujuan: string, isPage: boolean): string
     if (one.meaning !== 'biasa') return [`${who}: ${tellMeaning(one.meaning, tujuan)}.`]
     const aid = AID_COLUMNS.find((kolom) => kolom === one.subject)
     const isUnread = aid && tujuan === 'register' && !account.columns.some(({ kolom }) => kolom === aid)
-    return isUnread
-      ? [
-          `${who}: judulnya menyebut ${(isPage ? columnLabel : columnWords)(aid)}, tetapi bantuan itu hanya dicatat bila dipastikan.`,
-        ]
-      : []
+    if (!isUnread) return []
+    const answer = `${account.doubts?.sections?.length === 1 && one.baris === 0 ? DAFTAR : one.parameter}=${aid}`
+    const how = isPage
+      ? `pilih "${tellMeaning(aid, tujuan)}" pada cara berkas ini dibaca`
+      : `kirim lagi berkasnya dengan --jawab ${answer} (di API: ${answer})`
+    return `${who}: judulnya menyebut ${(isPage ? columnLabel : columnWords)(aid)}, tetapi bantuan itu tidak dicatat untuk mereka. Untuk mencatatnya, ${how}.`
   })
 }
 

@@ -31,7 +31,7 @@ export interface Doubts {
   remarks: readonly { baris: number; at: number; quote?: { nama: string; kata: string } }[]
   /** All such rows, by their column. */
   remarked: readonly { at: number; jumlah: number }[]
-  /** The other footnotes of a list for aid. Their `text` is dropped once the file is checked. */
+  /** The other footnotes of a list for aid. Their texts and names are dropped once the file is checked. */
   footnotes?: readonly CountedFootnote[]
   /** Spouses and children who would each be a family. `underHead`: those of them who stand below a head; `of`: all spouses and children. */
   alone: Rows & { underHead: number; of: number }
@@ -197,6 +197,6 @@ export function countRows(rows: readonly number[]): Rows {
 /** More people read a checked file's account than its sender, and a row may be secret. */
 export function withoutQuotes(doubts: Doubts): Doubts {
   const sections = doubts.sections?.map((one) => ({ ...one, text: '' })) ?? []
-  const footnotes = doubts.footnotes?.map((one) => ({ ...one, text: '' })) ?? []
+  const footnotes = doubts.footnotes?.map((one) => ({ ...one, text: '', people: [], each: [] })) ?? []
   return { ...doubts, sections, footnotes, remarks: doubts.remarks.map(({ baris, at }) => ({ baris, at })) }
 }

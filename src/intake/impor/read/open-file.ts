@@ -5,9 +5,7 @@ import type { RowFate } from '../../../platform/lib/formats/table/table-account.
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { countFootnote, Footnotes, withoutMark } from '../../../core/table/table-footnotes.ts'
-import { listReplacements, rowReplacer } from '../../../core/table/table-replace.ts'
-import { SKIP } from '../../../core/table/table-sheets.ts'
+import { rowReplacer } from '../../../core/table/table-replace.ts'
 import { rowDecider, rowSifter } from '../../../core/table/table-splits.ts'
 import {
   type FateOf,
@@ -18,7 +16,7 @@ import {
 } from '../../../core/table/table-walk.ts'
 import { arrangeColumns, arrangeHead, cellsArranger } from './layout/arrange-cells.ts'
 import { type Layout, layOutPlainly, layOut, type SheetLayout } from './layout/lay-out.ts'
-import { isGoneRemark, remarkFinder } from './values/gone-remarks.ts'
+import { remarkFinder } from './values/gone-remarks.ts'
 import {
   applyMeaning,
   dropDeniedStatus,
@@ -30,11 +28,12 @@ import {
 } from './guard-answers.ts'
 import { isMostlyStruck, findJoinedRows } from './join-parents.ts'
 import { readLabels } from './layout/labels.ts'
-import { isAid, isFillerCard, readGoneMark } from './values/mark-words.ts'
+import { isFillerCard, readGoneMark } from './values/mark-words.ts'
 import { listAnsweredColumns, type Section, Sections } from './layout/sections.ts'
 import { SheetRows, titleOf } from './layout/sheet-rows.ts'
 import { type Susunan, villageOf } from './layout/susunan.ts'
 import { isGone } from './layout/titles.ts'
+import { NoteSifter } from './sift-notes.ts'
 import type { Tally } from './tally.ts'
 import { wholeNumberStep } from './layout/layout-cells.ts'
 
@@ -166,47 +165,28 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
   const marks = marksOf(susunan)
   const sift = rowSifter(susunan.jawaban ?? {}, marks, susunan.kolom)
   const decide = rowDecider(susunan.jawaban ?? {}, susunan.kolom)
-  const siftMarked = footnoteSifter(one, sections.current, pass)
+  const notes = susunan.teliti ? new NoteSifter(one, sections.current, pass) : null
   const entered = new Set<Section>()
-  const fateOf = rows.follow(susunan.kolom.length, (record) => {
+  const follow = rows.follow(susunan.kolom.length, (record) => {
     const titles = rows.outline.enter()
     if (titles && hasSections(susunan)) sections.enter(titles, rows.outline.heading)
     const section = sections.current
     if (!entered.has(section) && hasSections(susunan)) tally?.sections.push(section)
     entered.add(section)
     const sifted = section.meaning === 'lewati' ? 'bagian_lain' : sift(record)
-    const fate = sifted === 'isi' ? siftMarked(record) : sifted
+    const fate = sifted === 'isi' && notes ? notes.sift(record) : sifted
     if (fate === 'bagian_lain' || (fate === 'isi' && !decide(record.cells))) section.jumlah += 1
     if (tally && fate === 'isi' && marks.isStruck(record)) tally.struck += 1
     return fate
   })
+  const fateOf: FateOf = (record) => {
+    const fate = follow(record)
+    if (fate === 'catatan' || fate === 'judul') notes?.see(record)
+    return fate
+  }
   // a card that is not read is no NIK that was missed
   const names = susunan.kolom.map((name, at) => name || (layout.names[at] === 'no_kk' ? 'no_kk' : ''))
   return { isRead: true, fateOf, names, take: personTaker(rows, sections, pass) }
-}
-
-/** A footnote that says dead or gone is the row's remark. In a list for aid, the others are counted for a question. */
-function footnoteSifter(
-  { sample }: SheetLayout,
-  { subject }: Section,
-  { susunan, kolom, tally }: Pass,
-): (person: PersonRecord) => RowFate {
-  const { pintu, jenis, teliti, jawaban } = susunan
-  const givesAid = pintu === 'usulan' || jenis === 'penerima' || kolom.some(isAid) || isAid(subject)
-  const footnotes = teliti ? new Footnotes(sample) : null
-  const names = [
-    kolom.indexOf('nama_lengkap'),
-    kolom.indexOf('nama_ibu_kandung'),
-    ...listReplacements(jawaban).flatMap(({ name }) => name ?? []),
-  ]
-  return (person) => {
-    const mark = footnotes?.find(person)
-    if (!footnotes || !mark) return 'isi'
-    person.cells = person.cells.map((cell, at) => (names.includes(at) ? footnotes.unmark(cell) : cell))
-    if (isGoneRemark(withoutMark(mark.text))) person.mark = mark
-    else if (tally && givesAid) countFootnote(tally.footnotes, mark, person.baris)
-    return jawaban?.[mark.parameter] === SKIP ? 'disaring' : 'isi'
-  }
 }
 
 function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {

@@ -96,7 +96,10 @@ test('a programme holds for a file, a section or a sheet, and only once it is co
     [['KPM Program Keluarga Harapan']],
   )
   const aid = async () => (await heads()).map((one) => one?.bantuan.join())
-  assert.match((await desk.send('register', file, { jawaban: VILLAGE })).text, /judulnya menyebut PKH/)
+  assert.match(
+    (await desk.send('register', file, { jawaban: VILLAGE })).text,
+    /menyebut PKH.*tidak dicatat.*--jawab bagian\.0=pkh/,
+  )
   assert.deepEqual(await aid(), ['', '', '', undefined])
   await desk.send('register', file, { jawaban: { ...VILLAGE, daftar: 'pkh', 'bagian.7': 'bpnt' } })
   assert.deepEqual(await aid(), ['PKH', 'BPNT', '', undefined])
@@ -405,4 +408,57 @@ test('a page asks whose the columns and the address beside anybody else’s name
       head,
     )
   }
+})
+
+/** Three numbered people, of whom the second has `beside` behind the name. In `notes`, NAMA is that name. */
+function listNoted(beside: string, notes: readonly string[]) {
+  const people = inventFamilies(1).flat()
+  const { nama_lengkap = '' } = people[1] ?? {}
+  const rows = rowsOf(people).map((row, n) => (n === 1 ? row.with(1, nama_lengkap + beside) : row))
+  const below = notes.map((note) => [note.replace('NAMA', nama_lengkap)])
+  return { people, nama_lengkap, file: csvOf([HEAD, ...rows, [], ...below]) }
+}
+
+test('a bracket beside a name, or a note about a row, is asked with that name and can leave it out', async () => {
+  for (const [beside = '', ...notes] of [
+    [' (sudah mampu)'],
+    ['', 'Catatan: nomor 2 dicoret sejak 3 Mei'],
+    ['', 'NAMA punya mobil'],
+    ['', 'NB:', '1. NAMA mundur'],
+  ]) {
+    const { people, nama_lengkap, file } = listNoted(beside, notes)
+    const { open, preview } = await desk.sendPage('usulan', file, {
+      ...OPERATOR,
+      jawaban: { daftar: 'usulan' },
+    })
+    assert.match(open.join(), /^saring\.kaki\.\w+$/, beside + notes)
+    assert.match(preview, new RegExp(`Baris 3: ${nama_lengkap}.*Orangnya dilewati`, 's'))
+    await desk.send('usulan', file, { ...OPERATOR, jawaban: { [open.join()]: 'tidak' } })
+    assert.deepEqual((await storedOf(people)).map(Boolean), [true, false, true])
+  }
+})
+
+test('a note that names nobody holds the aid until its people are chosen, and a signature does not', async () => {
+  const ask = async (file: ReturnType<typeof csvOf>, said = {}): Promise<string[]> => {
+    const sent = await desk.sendApi('usulan', file, {
+      ...OPERATOR,
+      jawaban: { kolom_benar: 'ya', daftar: 'usulan', ...said },
+    })
+    const assumed: { parameter: string }[] = (await sent.progress()).belum_dipastikan ?? []
+    return assumed.map((one) => one.parameter)
+  }
+  const signed = listNoted('', ['Jumlah 3 orang', 'Bandung, 2 Mei 2026', 'Ketua RT 2', 'NAMA'])
+  assert.deepEqual(await ask(signed.file), [])
+  const [note = ''] = await ask(listNoted('', ['NB: yang terakhir mundur']).file)
+  const { people, file } = listNoted('', ['NB: yang terakhir mundur'])
+  const jawaban = { daftar: 'usulan', [note]: 'tiap' }
+  assert.deepEqual((await desk.sendPage('usulan', file, { ...OPERATOR, jawaban })).open, [`${note}.0.2`])
+  assert.deepEqual(await ask(file, { ...jawaban, [`${note}.0.2`]: 'ya', [`${note}.0.4`]: 'tidak' }), [])
+  assert.deepEqual((await storedOf(people)).map(Boolean), [true, true, false])
+})
+
+test('many nicknames share a question that shows them all', async () => {
+  const rows = rowsOf(inventFamilies(10).flat()).map((row, n) => row.with(1, `${row[1]} (Ujang ${n})`))
+  const { open, preview } = await desk.sendPage('usulan', csvOf([HEAD, ...rows]), OPERATOR)
+  assert.deepEqual([open.length, preview.includes('(Ujang 29)')], [11, true])
 })
