@@ -21,7 +21,8 @@ import { isAid } from './values/mark-words.ts'
 
 type Pass = { layout: Layout; susunan: Susunan; kolom: Susunan['kolom']; tally: Tally | undefined }
 
-const BRACKET = /[([{][^\p{L}([{]*\p{L}.*/su
+/** What a bracket, a dash or another sign sets off from a name. A hyphen within it, or a comma before a degree, does not. */
+const ASIDE = /(?:[([{/:→–—]|\s-|-\s)[^\p{L}]{0,20}\p{L}.*/su
 /** After so many questions, further brackets share one: a list may give everybody a nickname. */
 const MOST_ASKED = 10
 const OTHER_BRACKETS: Footnote = { text: '', parameter: 'saring.kaki.lain', kind: 'lain' }
@@ -88,7 +89,7 @@ export class NoteSifter {
     const own: Footnote[] = this.#notes.filter(({ rows }) => rows.has(baris))
     for (const at of this.#names) {
       const cell = cells[at] ?? ''
-      const text = BRACKET.exec(cell)?.[0]
+      const text = ASIDE.exec(cell)?.[0]
       if (text && this.#findGone([cell]) < 0) own.push({ ...footnoteOf(text.trim(), 'kurung'), text: '' })
     }
     return mark ? [mark, ...own] : own

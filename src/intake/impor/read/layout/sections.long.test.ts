@@ -422,6 +422,7 @@ function listNoted(beside: string, notes: readonly string[]) {
 test('a bracket beside a name, or a note about a row, is asked with that name and can leave it out', async () => {
   for (const [beside = '', ...notes] of [
     [' (sudah mampu)'],
+    [' - batal'],
     ['', 'Catatan: nomor 2 dicoret sejak 3 Mei'],
     ['', 'NAMA punya mobil'],
     ['', 'NB:', '1. NAMA mundur'],
