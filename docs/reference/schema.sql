@@ -7139,7 +7139,7 @@ create table impor_beda (
   segel smallint default 0 not null,
   primary key (impor_id, baris, hal, individu_id, kode_kabkota),
   constraint impor_beda_hal check ((hal = any (array['baru', 'mungkin', 'ragu', 'lengkap', 'bantuan', 'anak', 'keluarga',
-      'alamat', 'data', 'meninggal', 'pindah', 'hidup', 'sendiri', 'kesehatan', 'tetap']))) not valid,
+      'alamat', 'data', 'meninggal', 'pindah', 'hidup', 'sendiri', 'kesehatan', 'tetap', 'diganti']))) not valid,
   check ((hasil = any (array['sama', 'lain', 'diterapkan', 'diabaikan', 'dibatalkan']))),
   check (kode_desa ~ '^[0-9]{10}$')
 );

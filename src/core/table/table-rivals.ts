@@ -97,18 +97,24 @@ export function askOwners(
   columns: readonly ChosenColumn[],
   answers: TableAnswers = {},
   remarked: readonly number[] = [],
+  followsFirst = false,
 ): Question[] {
   const chosen = listReplacements(answers).find(({ name }) => name !== undefined)
   const [first, second] = [chosen?.to, chosen?.from].map((at) => columns.find(({ place }) => place === at))
   if (!first || second?.sebagai !== '') return []
   const labelOf = (one: ChosenColumn): string => say('tabel.nomor.orang', { judul: tellColumn(one) })
   const pilihan = [
-    { nilai: FIRST, label: labelOf(first), akibat: say('tabel.nomor.milik_lama') },
+    {
+      nilai: FIRST,
+      label: labelOf(first),
+      akibat: say(followsFirst ? 'tabel.nomor.milik_diganti' : 'tabel.nomor.milik_lama'),
+    },
     { nilai: SECOND, label: labelOf(second) },
   ]
   return columns.flatMap((column): Question | [] => {
     const parameter = ownerParameter(column.place)
-    const isRemark = column.sebagai === '' && (remarked.includes(column.place) || parameter in answers)
+    const isRemark =
+      ['', 'alasan'].includes(column.sebagai) && (remarked.includes(column.place) || parameter in answers)
     if (column.filled === 0 || !(isRemark || mayBeEithers(column, second.place))) return []
     const teks = say('tabel.nomor.milik', { judul: tellColumn(column) })
     return { tentang: 'kolom', parameter, teks, contoh: quoteColumn(column), pilihan, bawaan: null }

@@ -23,6 +23,7 @@ import { storePeople } from './register/store-people.ts'
 import { storeBatch } from './store/store-batch.ts'
 import { isNameless } from './read/row.ts'
 import { deferJobs } from '../../platform/db/jobs/enqueue.ts'
+import { noteReplaced } from './compare/compare-replaced.ts'
 import { noteGone } from './compare/note-work.ts'
 
 const LANES = 2
@@ -116,6 +117,7 @@ async function storeAfter(
         const left = made.filter((one) => !paired.has(one))
         await settleLeft(act, impor, list, left)
         await noteGone(act, withFacts(list.filter(isGone), file), context)
+        await noteReplaced(act, list, file)
         await moveCursor(act, impor, last, addUp(stored, rest))
       })
       onProgress(last, impor.jumlah)

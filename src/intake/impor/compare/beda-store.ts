@@ -44,7 +44,10 @@ export const WITH_PEOPLE = sql`impor_beda b join individu i on i.individu_id = b
 export const IS_OPEN = sql`(b.tenggat is not null and b.pengganti_id is null and (b.ditarik or case b.hal
   when 'ragu' then true
   when 'hidup' then i.status_hidup in ('meninggal', 'pindah')
+  when 'diganti' then i.status_hidup in ('hidup', 'meninggal')
   else i.status_hidup = 'hidup' end))`
+
+const MAY_BE_REPLACED = sql`hal in ('diganti', 'meninggal', 'pindah')`
 
 /** Replaces what an earlier comparison found in these rows. Answers and work stay. */
 export async function saveCompared(
@@ -88,13 +91,29 @@ export async function saveWork(
   list: readonly Beda[],
 ): Promise<void> {
   if (rows.length === 0) return
-  const { impor_id } = impor
   const kinds = impor.tujuan === 'usulan' ? WORK : [...WORK, 'ragu']
   await sql`delete from impor_beda where ${inRange(act, impor, rows)} and hasil is null
     and baris = any (${rows.map(({ baris }) => baris)}::int[]) and hal = any (${kinds}::text[])`.execute(
     act.tx,
   )
+  await addWork(act, impor, list)
+}
+
+/** The same for those whom these rows replace. The work about their replacements stays. */
+export async function saveReplaced(
+  act: Act,
+  impor: Impor,
+  rows: readonly { baris: number }[],
+  list: readonly Beda[],
+): Promise<void> {
+  await sql`delete from impor_beda where ${inRange(act, impor, rows)} and hasil is null and tenggat is null
+    and baris = any (${rows.map(({ baris }) => baris)}::int[]) and ${MAY_BE_REPLACED}`.execute(act.tx)
+  await addWork(act, impor, list)
+}
+
+async function addWork(act: Act, impor: Impor, list: readonly Beda[]): Promise<void> {
   if (list.length === 0) return
+  const { impor_id } = impor
   const newer = Map.groupBy(list, ({ person }) => person.individu_id)
   const older = await findBeda(
     act,
@@ -201,23 +220,29 @@ export async function findAnswers(
   return (baris) => new Map(byRow.get(mengganti_baris ?? baris)?.map((row) => [row.individu_id, row.hasil]))
 }
 
-/** The rows of files that were taken to mean these people, however they write them. */
+/** The rows of files that were taken to mean or to replace these people, however they write them. */
 export async function findMatchedRows(
   { tx }: Act,
   ids: readonly string[],
-): Promise<Pick<Row, 'impor_id' | 'baris'>[]> {
-  const { rows } = await sql<Pick<Row, 'impor_id' | 'baris'>>`select impor_id, baris from impor_beda
-    where individu_id = any (${ids}::uuid[]) and (hal = 'mungkin' or hasil = 'sama')`.execute(tx)
+): Promise<Pick<Row, 'impor_id' | 'baris' | 'hal'>[]> {
+  const { rows } = await sql<
+    Pick<Row, 'impor_id' | 'baris' | 'hal'>
+  >`select impor_id, baris, hal from impor_beda
+    where individu_id = any (${ids}::uuid[]) and (hal in ('mungkin', 'diganti') or hasil = 'sama')`.execute(
+    tx,
+  )
   return rows
 }
 
-/** For erased rows: one in doubt is quoted under the key of each person whom it might have meant. */
+/** For erased rows: one in doubt is quoted under the key of each person whom it might have meant. Of those `shared` with a replaced person, that work stays. */
 export async function eraseBeda(
   { tx }: Act,
   { impor_id }: Impor,
   barisList: readonly number[],
+  shared: readonly number[],
 ): Promise<void> {
-  await sql`delete from impor_beda where impor_id = ${impor_id} and baris = any (${barisList}::int[])`.execute(
+  await sql`delete from impor_beda where impor_id = ${impor_id} and baris = any (${barisList}::int[])
+    and not (baris = any (${shared}::int[]) and ${MAY_BE_REPLACED} and (tenggat is not null or hasil is not null))`.execute(
     tx,
   )
 }

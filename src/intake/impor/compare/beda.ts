@@ -5,7 +5,7 @@ import type { Dwelling } from '../register/dwelling.ts'
 /** Life events and corrections, which a verifier applies as the file tells them. Only she sees `kesehatan`. */
 export const APPLIED = ['keluarga', 'alamat', 'data', 'kesehatan', 'meninggal'] as const
 /** The others need what no row has, such as a moving letter, and are recorded on the person's page. */
-export const WORK = [...APPLIED, 'pindah', 'hidup', 'sendiri'] as const
+export const WORK = [...APPLIED, 'pindah', 'hidup', 'sendiri', 'diganti'] as const
 
 /**
  * Storing itself completes a record (`lengkap`), notes aid (`bantuan`), and gives a new child to its parents (`anak`).
@@ -55,6 +55,8 @@ export interface Beda {
   isMisread?: boolean
   /** A row in doubt says that its person has died or left. */
   isGone?: boolean
+  /** The row names somebody else in this person's place. */
+  isReplaced?: boolean
 }
 
 export const STAYS = { hal: 'tetap', semula: {}, menjadi: { status: 'tetap' } } as const

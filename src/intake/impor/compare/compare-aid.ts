@@ -13,7 +13,7 @@ import type { Registered } from './registered.ts'
 
 type Known = readonly (readonly [RowToStore, Registered])[]
 
-const MOVES_AID: readonly Hal[] = ['keluarga', 'meninggal', 'pindah']
+const MOVES_AID: readonly Hal[] = ['keluarga', 'meninggal', 'pindah', 'diganti']
 
 /** Who would get a programme or another decile, once for each holder; and who receives aid that one of `changes` bears on. */
 export async function compareAid(

@@ -17,6 +17,7 @@ import { type Beda, isWork } from './beda.ts'
 import { saveCompared } from './beda-store.ts'
 import { compareAid } from './compare-aid.ts'
 import { compareFamilies } from './compare-families.ts'
+import { compareReplaced } from './compare-replaced.ts'
 import { hasAnybody } from './find-candidates.ts'
 import {
   type FileContext,
@@ -61,7 +62,13 @@ export async function compareFile(
     }
     await lanes.add(new Set(), async () => {
       const rows = withFacts(due, context)
-      const { matches, found } = await run.act((act) => compareBatch(act, rows, context))
+      const { matches, found, replaced } = await run.act(async (act) => {
+        const own = await compareBatch(act, rows, context)
+        const others = await compareReplaced(act, list, context)
+        await saveCompared(act, impor, list, [...own.found, ...others])
+        return { ...own, replaced: others }
+      })
+      for (const { hal } of replaced) summary.add(hal === 'bantuan' ? hal : 'berubah')
       count(summary, rows, matches, found, context)
       if (keys) noteSettled(run, keys, rows, matches, impor)
     })
@@ -121,7 +128,6 @@ async function compareBatch(
     for (const [{ baris }, parent] of await findParents(act, fresh, context))
       if (parent?.isSure) found.push({ baris, hal: 'anak', person: parent.person, semula: {}, menjadi: {} })
   }
-  await saveCompared(act, impor, rows, found)
   return { matches, found }
 }
 

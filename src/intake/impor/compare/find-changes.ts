@@ -40,9 +40,9 @@ export async function findChanges(act: Act, known: Known, context: FileContext):
 }
 
 /** For rows that say that their person has died or left. */
-export function listGone(known: Known, { impor, extra, diedAt }: FileContext): Beda[] {
+export function listGone(known: Known, { impor, extra, diedAt }: FileContext, otherwise = 'tiada'): Beda[] {
   return [...known].flatMap(([row, person]): Beda[] => {
-    const status = readGone(row.cells, extra) ?? 'tiada'
+    const status = readGone(row.cells, extra) ?? otherwise
     const hal = status === 'meninggal' ? status : 'pindah'
     // to her village a sealed person has left; only her death is news for her officer
     if (

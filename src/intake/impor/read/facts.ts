@@ -36,6 +36,8 @@ export interface RowToStore {
   wish?: ProtectionWish
   /** Only for a row that a number joins with others. */
   numbered?: CardlessFamily
+  /** The person in whose place this one stands. */
+  replaced?: Pick<RowToStore, 'cells' | 'read' | 'kode_desa'> & { gone: string }
 }
 type Fakta = Omit<NewIndividu, 'individu_id'>
 

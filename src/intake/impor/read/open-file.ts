@@ -28,6 +28,7 @@ import {
   GUARD,
   type PersonRecord,
 } from './guard-answers.ts'
+import { replacedReader } from './replaced-person.ts'
 import { isMostlyStruck, findJoinedRows } from './join-parents.ts'
 import { readLabels } from './layout/labels.ts'
 import { isAid, isFillerCard, readGoneMark } from './values/mark-words.ts'
@@ -224,6 +225,7 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
   }
   const arrange = cellsArranger(kolom, susunan, { headings: layout.headings, findDesa })
   const replace = rowReplacer(susunan.jawaban ?? {}, susunan.kolom)
+  const readReplaced = replace && hasSections(susunan) && replacedReader(kolom, susunan, layout.headings)
   const card = susunan.kk_turun ? kolom.indexOf('no_kk') : -1
   const desa = kolom.indexOf('kode_desa')
   const numbered = [kolom.indexOf('nik'), kolom.indexOf('no_kk'), desa].filter((at) => at >= 0)
@@ -234,7 +236,8 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     const first = person.cells
     if (pass.isForeign) person.written = { ...person, cells: [...first] }
     const isOther = replace?.(person)
-    const { cells, mark } = person
+    if (readReplaced) person.replaced = readReplaced(first, person, baris)
+    const { cells, mark, replaced } = person
     const byValue = decide(cells) ?? ''
     const decided = byValue && susunan.jawaban?.[GUARD.row(baris)] === 'simpan' ? '' : byValue
     const remarkAt = isGone(decided) ? -1 : findRemark(cells)
@@ -249,6 +252,7 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     arrange(isOther ? first : cells, pass.isForeign ? {} : place ? { ...rows.labels, ...place } : rows.labels)
     arrangeFamily(isOther ? { baris, cells: first } : person, baris)
     if (isOther) arrangeOther(person, first[desa] ?? '', pass)
+    if (replaced) arrangeOther({ baris, cells: replaced.cells }, (isOther ? first : cells)[desa] ?? '', pass)
     if (!isCounted) return null
     if (tally && hadNoCard && readOptionalCell(cells[card]) !== '') tally.carried += 1
     tally?.seePlace('villages', cells[desa] ?? '')

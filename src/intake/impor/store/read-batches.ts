@@ -43,7 +43,7 @@ export async function* readBatches(
   let numbers: FamilyNumbers | undefined
   let numberedFamilies = await findMendedCardlessFamily(run, impor)
   for await (const records of open())
-    for (const { baris, cells } of records) {
+    for (const { baris, cells, replaced } of records) {
       if (!header || !read) {
         header = readHeader(cells)
         extra = readExtraColumns(cells)
@@ -60,12 +60,16 @@ export async function* readBatches(
       }
       if (!numberedFamilies && numbers?.numberOf(cells, values))
         numberedFamilies = await readNumberedFamilies(open, impor)
-      const row = {
+      const row: Unmasked = {
         baris,
         mask: 0,
         cells,
         read: values,
         kode_desa: desaOfToday(values.kode_desa, run.wilayah),
+      }
+      if (replaced) {
+        const first = read(replaced.cells)
+        row.replaced = { ...replaced, read: first, kode_desa: desaOfToday(first.kode_desa, run.wilayah) }
       }
       const numbered = numberedFamilies?.get(baris)
       list.push(numbered ? { ...row, numbered } : row)

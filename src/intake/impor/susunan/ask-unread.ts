@@ -34,7 +34,7 @@ const NEWER =
 /** Asks for the names, about each unread column that looks like one of ours, and about those that divide the list. */
 export function askUnread(asking: Unread): Question[] {
   const { columns, susunan, isProgram } = asking
-  const { jawaban = {}, dipastikan = [] } = susunan
+  const { jawaban = {}, dipastikan = [], pintu } = susunan
   const meanings = columns.map((column) => findMeanings(column, asking))
   const nameOf = isProgram ? columnWords : columnLabel
   const alike = columns.flatMap((column, n): Question[] => {
@@ -54,7 +54,7 @@ export function askUnread(asking: Unread): Question[] {
     ...askNames(asking),
     ...alike,
     ...rivals,
-    ...askOwners(columns, jawaban, listGone(asking)),
+    ...askOwners(columns, jawaban, listGone(asking), pintu === 'usulan' || pintu === 'register'),
     ...splits,
   ]
 }

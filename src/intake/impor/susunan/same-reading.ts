@@ -23,6 +23,7 @@ async function hashReading(layout: Layout, sender: Sender, { susunan, kamus }: C
       // an answer may add a column that stays empty
       const filled = head?.flatMap((name, at) => (record.cells[at] ? [name, record.cells[at]] : []))
       hash.update(JSON.stringify([record.baris, remarkFate(record, susunan.jawaban), filled]))
+      hash.update(JSON.stringify([record.replaced?.gone, record.replaced?.cells.filter(Boolean)]))
       head ??= record.cells
     }
   return hash.digest('hex')

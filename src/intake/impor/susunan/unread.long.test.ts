@@ -23,6 +23,11 @@ import { lookCatatanBantuan } from '../../../records/individu/aid/look-catatan-b
 import { WorkerDown } from '../../../platform/db/outage.ts'
 import { addPetugas } from '../../../core/petugas/petugas-command.ts'
 import { findActor } from '../../../core/petugas/petugas-store.ts'
+import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
+import { readWhole } from '../../../platform/lib/formats/spreadsheet/xlsx-package.ts'
+import { lookBeda } from '../../../records/individu/beda/look-beda.ts'
+import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
+import { findImporFile } from '../store/replace-file.ts'
 
 const desk = await createDesk()
 after(() => desk.close())
@@ -366,6 +371,116 @@ test('a replacement takes only their own row, and nothing of the first person', 
   assert.ok(!stored[1]?.nama_ibu_kandung)
 })
 
+/** Stores people who each head a family with BPNT. */
+async function storeHeads(...names: string[]): Promise<Member[]> {
+  const heads = names.flatMap((nama_lengkap) =>
+    inventFamilies(1).flatMap(([one]) => (one ? { ...one, nama_lengkap } : [])),
+  )
+  const file = csvOf(tableOf(heads.map((one) => ({ ...one, BPNT: 'Ya' }))))
+  await desk.send('register', file, { tanggal: '2026-10-01' })
+  return heads
+}
+
+/** A list in which new people replace these, each for a reason. */
+function listReplacing(firsts: readonly Member[], reasons: readonly string[]) {
+  const seconds = inventFamilies(firsts.length).flatMap((family) => family.slice(1, 2))
+  const file = csvOf([
+    ['Kode Desa', 'Nama', 'NIK', 'Nama Pengganti', 'NIK Pengganti', 'Alasan Penggantian'],
+    ...firsts.map((one, n) => [
+      one.kode_desa,
+      one.nama_lengkap,
+      one.nik,
+      seconds[n]?.nama_lengkap ?? '',
+      seconds[n]?.nik ?? '',
+      reasons[n] ?? '',
+    ]),
+  ])
+  return { seconds, file }
+}
+
+const REPLACING = { 'saring.4': 'ambil.2.3', 'saring.5': 'semua', 'saring.5.milik': 'lama' }
+
+async function listWork(impor_id: string): Promise<string[]> {
+  const { rows } = await desk.testDb.owner.query(
+    'select baris, hal from impor_beda where impor_id = $1 and tenggat is not null order by baris',
+    [impor_id],
+  )
+  return rows.map(({ baris, hal }) => `${baris} ${hal}`)
+}
+
+async function idOf(one: Member | undefined): Promise<string> {
+  const { rows } = await desk.testDb.owner.query('select individu_id from individu where nama_lengkap = $1', [
+    one?.nama_lengkap,
+  ])
+  assert.equal(rows.length, 1)
+  return rows[0].individu_id
+}
+
+test('who is replaced stands among the differences, keeps their aid, and is work until the file is taken back', async () => {
+  const heads = await storeHeads(
+    'Oman Rohman',
+    'Wawan Setiawan',
+    'Dadang Kurnia',
+    'Toha Mahmud',
+    'Endang Sopian',
+  )
+  const written = heads.map((one, n) => (n === 4 ? { ...one, nik: '' } : one))
+  const { file } = listReplacing(written, ['meninggal dunia', 'pindah', 'sudah mampu', 'wafat'])
+  const jawaban = { ...REPLACING, daftar: 'bpnt', 'baris.2': 'pergi', 'baris.5': 'simpan' }
+  const { impor_id, text } = await desk.sendPage('register', file, { jawaban })
+  assert.deepEqual(await listWork(impor_id), [
+    '2 meninggal',
+    '3 pindah',
+    '4 diganti',
+    '5 diganti',
+    '6 diganti',
+  ])
+  const all = await desk.stored()
+  for (const one of heads) {
+    assert.match(text, new RegExp(`${one.nama_lengkap} Hidup`))
+    assert.deepEqual(all.find(({ nik }) => nik === one.nik)?.bantuan, ['BPNT'])
+  }
+  const tasks = await runAct(desk.deps, await desk.officer('verifikator'), (act) => lookBeda(act, ''))
+  assert.match(JSON.stringify(tasks), /juga menyebut penggantinya.*tidak menghentikan bantuan/)
+  const input = { peristiwa_id: impor_id, impor_id, sebab_ditarik: 'Daftar ini belum disepakati.' }
+  await runAct(desk.deps, await desk.officer('admin_kabkota'), (act) =>
+    takeBackRegister.run(act, input, null),
+  )
+  await runTakeBack(desk.deps, actor('sistem'), { impor_id })
+  assert.deepEqual(await listWork(impor_id), [])
+})
+
+test('a sender learns nothing about a replaced person who is sealed or outside their region', async () => {
+  const heads = await storeHeads('Asep Hidayat', 'Cecep Firmansyah', 'Jajang Nurjaman')
+  const wilayah = heads[0]?.kode_desa ?? ''
+  const far = inventFamilies(1).flat().slice(0, 1)
+  await desk.send('register', csvOf(tableOf(far.map((one) => ({ ...one, kode_desa: '3204052003' })))))
+  for (const one of heads.slice(1)) {
+    const individu_id = await idOf(one)
+    await runAct(desk.deps, await desk.officer('verifikator'), (act) =>
+      sealIndividu(act, { individu_id, sumber: 'petugas', tanggal_sumber: '2026-11-10' }),
+    )
+  }
+  const { file } = listReplacing([...heads, ...far], ['', 'meninggal', '', 'meninggal'])
+  const jawaban = { 'saring.4': 'ambil.2.3', 'kolom.5': 'alasan' }
+  assert.ok((await desk.sendPage('usulan', file, { wilayah, jawaban })).open.includes('saring.5.milik'))
+  const { impor_id, text } = await desk.sendPage('usulan', file, {
+    wilayah,
+    jawaban: { ...jawaban, ...REPLACING },
+  })
+  assert.deepEqual(await listWork(impor_id), ['2 diganti'])
+  assert.match(text, /Berubah 1 /)
+  assert.deepEqual(
+    [...heads, ...far].map((one) => text.includes(one.nama_lengkap)),
+    [true, false, false, false],
+  )
+  const listed = await desk.sendPage('register', file, {
+    jawaban: { ...REPLACING, 'kolom.5': '', daftar: 'bpnt' },
+  })
+  assert.deepEqual(await listWork(listed.impor_id), ['2 diganti', '3 meninggal', '5 meninggal'])
+  assert.deepEqual([/Berubah 2 /.test(listed.text), /Cecep|Jajang/.test(listed.text)], [true, false])
+})
+
 test('a new card in some rows leaves the others theirs', async () => {
   const { people, table, file } = familyWith('Nomor KK Baru', ['', '', '3204050610267456'])
   assert.deepEqual((await desk.sendPage('register', file)).open, ['saring.13'])
@@ -389,9 +504,10 @@ test('a confirmed date of death stays when another NIK is chosen, and the sender
     ])
     const jawaban = { 'kolom.1': 'tanggal_meninggal', 'saring.4': 'ambil.2.5' }
     assert.deepEqual((await desk.sendPage('register', file, { jawaban })).open, ['saring.1.milik'])
-    const { text, tahap } = await desk.sendPage('register', file, {
+    const { text, tahap, impor_id } = await desk.sendPage('register', file, {
       jawaban: { ...jawaban, 'saring.1.milik': owner },
     })
+    assert.deepEqual(await listWork(impor_id), ['2 meninggal'])
     assert.deepEqual(
       [tahap, /Meninggal atau pergi menurut berkas 1 /.test(text)],
       ['selesai', owner === 'baru'],
@@ -527,6 +643,34 @@ test('a footnote’s mark is no part of the name', async () => {
   const all = await desk.stored()
   for (const one of people)
     assert.equal(all.find(({ nik }) => nik === one.nik)?.nama_lengkap, one.nama_lengkap)
+})
+
+// `desk.stored` can't read a register with erased people, so its users stand above
+test('erasing one of a row’s two people leaves the other’s row or work', async () => {
+  const heads = await storeHeads('Engkos Kosasih', 'Yayat Ruhiyat')
+  const { file, seconds } = listReplacing(
+    heads.map((one, n) => (n ? { ...one, nik: '' } : one)),
+    ['meninggal'],
+  )
+  const { impor_id } = await desk.sendPage('register', file, { jawaban: { ...REPLACING, daftar: 'bpnt' } })
+  for (const [erased, stays] of [
+    [seconds[0], heads[1]],
+    [heads[1], seconds[1]],
+  ]) {
+    const individu_id = await idOf(erased)
+    const kept = await runAct(desk.deps, actor('sistem'), async (act) => {
+      await eraseIndividu(act, individu_id)
+      return String(
+        await readWhole((await findImporFile(act, await getImpor(act, impor_id))) ?? assert.fail()),
+      )
+    })
+    assert.deepEqual(
+      [erased, stays].map((one) => kept.includes(one?.nama_lengkap ?? '')),
+      [false, true],
+      kept,
+    )
+  }
+  assert.ok((await listWork(impor_id)).includes('2 meninggal'))
 })
 
 test('what first appears below the surveyed rows stops a page’s file, and holds a program’s', async () => {

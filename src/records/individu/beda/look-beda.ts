@@ -168,13 +168,16 @@ function formatUndoing(row: StoredBeda, semula: string): string {
 }
 
 function formatEffect(rows: EventRows, jumlah: number): string {
-  const [{ hal, semula, menjadi, bersama }] = rows
+  const [{ hal, semula, menjadi, bersama, isReplaced }] = rows
+  if (hal === 'diganti') return say('beda.terap.diganti')
+  const replaced = isReplaced ? [say('beda.terap.juga_diganti')] : []
   if (!APPLIED.some((one) => one === hal))
-    return say('beda.terap.di_halaman', { hal: say([`beda.hal.${hal}`]) })
+    return [say('beda.terap.di_halaman', { hal: say([`beda.hal.${hal}`]) }), ...replaced].join(' ')
   const program = [...new Set(rows.flatMap(({ held }) => held?.program ?? []))]
   const leaves = hal === 'alamat' || (bersama ? bersama.isFounder : semula.no_kk !== menjadi.no_kk)
   const sentences = [
     say([`beda.terap.${hal}`, 'beda.terap.data']),
+    ...replaced,
     leaves && jumlah > 0 && say('beda.terap.tinggal', { jumlah }),
     program.length > 0 && say('beda.terap.bantuan', { bantuan: formatValues({ program }) }),
   ]

@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { type FileRecord, type FileSource, readChunks } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { searchBytes, searchPieces } from '../../../platform/lib/formats/search-bytes.ts'
 import { readWhole } from '../../../platform/lib/formats/spreadsheet/xlsx-package.ts'
+import { listReplacements } from '../../../core/table/table-replace.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import type { Account } from '../../../intake/impor/account/account.ts'
 import { eraseBeda, findMatchedRows } from '../../../intake/impor/compare/beda-store.ts'
@@ -25,6 +26,8 @@ import type { Marks, Sought, Spelling } from './marks.ts'
 export interface SearchedImpor {
   impor: Impor
   own: Set<number>
+  /** The rows that name somebody else in the person's place. */
+  replacing: Set<number>
   /** It names the person elsewhere too: in somebody else's row, a title, or a sheet that is not read. */
   isNamed: boolean
 }
@@ -37,7 +40,7 @@ export async function listImports({ tx }: Act, { records, cases }: Sought): Prom
   return rows.map((impor) => {
     const made = [...records, ...cases].filter((id) => isOfFile(impor.sidik_bi, id)).map(rowOf)
     const updated = updates.filter(({ impor_id }) => impor_id === impor.impor_id).map(({ baris }) => baris)
-    return { impor, own: new Set([...made, ...updated]), isNamed: false }
+    return { impor, own: new Set([...made, ...updated]), replacing: new Set<number>(), isNamed: false }
   })
 }
 
@@ -68,8 +71,10 @@ export async function eraseInImports(
   done: ErasedFiles,
 ): Promise<void> {
   // not in `listImports`: a shortened name must not become a mark
-  for (const { impor_id, baris } of await findMatchedRows(act, marks.ids))
-    imports.find(({ impor }) => impor.impor_id === impor_id)?.own.add(baris)
+  for (const { impor_id, baris, hal } of await findMatchedRows(act, marks.ids))
+    imports
+      .find(({ impor }) => impor.impor_id === impor_id)
+      ?.[hal === 'diganti' ? 'replacing' : 'own'].add(baris)
   const whole: SearchedImpor[] = []
   for (const one of imports)
     await search(act, one, marks).then(
@@ -109,14 +114,36 @@ async function search(act: Act, one: SearchedImpor, marks: Marks): Promise<void>
     (isPacked &&
       one.impor.dihapus_pada === null &&
       (await searchBytes(await readWhole(source), marks.number)))
-  if (!isChecked(one.impor) || !(one.isNamed || table?.hasMark !== false || one.own.size > 0)) return
+  // a rewritten file has those who were replaced beside its cells
+  const replaces = listReplacements(one.impor.susunan?.jawaban).length > 0
+  if (!isChecked(one.impor) || !(one.isNamed || replaces || table?.hasMark !== false || one.own.size > 0))
+    return
   for await (const { batch, columns } of readRows(one.impor, source))
-    for (const { baris, cells } of batch) {
+    for (const record of batch) {
+      const { baris, cells } = record
+      if (eraseReplaced(record, one, columns, marks) !== record) one.isNamed = true
       const left = baris === 0 ? cells : eraseInRow(cells, columns, marks)
       if (left === null) one.own.add(baris)
       else if (left !== cells) one.isNamed = true
       if (cells.length === 0) one.own.delete(baris)
     }
+}
+
+/** The replacement keeps the row. Returns the same record if its replaced person has nothing to erase. */
+function eraseReplaced(
+  record: FileRecord,
+  { replacing }: Pick<SearchedImpor, 'replacing'>,
+  columns: Columns,
+  marks: Marks,
+): FileRecord {
+  const { replaced, baris } = record
+  if (!replaced) return record
+  const left = replacing.has(baris) ? null : eraseInRow(replaced.cells, columns, marks)
+  if (left) return left === replaced.cells ? record : { ...record, replaced: { ...replaced, cells: left } }
+  const cells = record.cells.map((cell, n) =>
+    columns[n] && columns[n] !== 'alasan' ? cell : eraseInText(cell, marks),
+  )
+  return { ...record, cells, replaced: undefined }
 }
 
 /** A corrected row is an import of its own. It is the same person's as the row that it corrects, however each writes them. */
@@ -132,23 +159,26 @@ function followMendings(imports: readonly SearchedImpor[]): void {
 
 async function rewrite(
   act: Act,
-  { impor, own }: SearchedImpor,
+  { impor, own, replacing }: SearchedImpor,
   source: FileSource,
   marks: Marks,
 ): Promise<void> {
   const erased = new Set<string>()
+  const shared: number[] = []
   const records = async function* (): AsyncGenerator<FileRecord[]> {
     for await (const { batch, columns } of readRows(impor, source))
-      yield batch.map((record) => {
+      yield batch.map((whole) => {
+        const record = eraseReplaced(whole, { replacing }, columns, marks)
         const { baris, cells } = record
         if (baris === 0) return { baris, cells: cells.map((cell) => eraseInText(cell, marks)) }
         const left = own.has(baris) ? null : eraseInRow(cells, columns, marks)
         if (!left) for (const cell of cells) erased.add(cell.trim().toLowerCase())
+        if (!left && record.replaced) shared.push(baris)
         return left ? { ...record, cells: left } : { baris, cells: [] }
       })
   }
-  await eraseBeda(act, impor, [...own])
   await rewriteImporFile(act, impor, records, (account) => eraseInAccount(account, { own, erased }, marks))
+  await eraseBeda(act, impor, [...own], shared)
 }
 
 /** The account quotes words and places that were not understood. Those that only the person's rows had go with them. */

@@ -22,6 +22,8 @@ export interface FileRecord {
   merged?: number[]
   /** Cells that are merged across columns. The text stands in the first. */
   spans?: [first: number, last: number][]
+  /** The person in whose place the row names another, and what a remark says has become of them. */
+  replaced?: { cells: string[]; gone: string } | undefined
 }
 
 /** A file path, or a function that reads the bytes from the beginning each time it is called. */

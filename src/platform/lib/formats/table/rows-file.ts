@@ -13,6 +13,7 @@ export const ROWS_START = '\xffSetara rows 1\n'
 
 const Column = Type.Integer({ minimum: 0, maximum: LIMITS.columns * 2 })
 const Columns = Type.Array(Column, { maxItems: LIMITS.columns * 2 })
+const Cells = Type.Array(Type.String(), { maxItems: LIMITS.columns * 2 })
 const Head = Compile(
   Type.Object({
     format: Type.Enum(['csv', 'xlsx', 'ods', 'xls', 'html']),
@@ -27,7 +28,8 @@ const Head = Compile(
 const Row = Compile(
   Type.Object({
     baris: Type.Integer({ minimum: 0, maximum: LIMITS.rows }),
-    cells: Type.Array(Type.String(), { maxItems: LIMITS.columns * 2 }),
+    cells: Cells,
+    replaced: Type.Optional(Type.Object({ cells: Cells, gone: Type.String() })),
     isCut: Type.Optional(Type.Boolean()),
     isHidden: Type.Optional(Type.Literal(true)),
     numbers: Type.Optional(Type.Array(Type.Integer())),
@@ -49,10 +51,18 @@ export async function* writeRowsFile({ format, sheets }: TableFile): AsyncGenera
 
 /** What is written must pass the checks of reading, also a cell that was joined from several. */
 function withinLimits(record: FileRecord): FileRecord {
-  const cells = Array.from(record.cells, (cell: string | undefined) =>
+  const { cells, replaced } = record
+  return {
+    ...record,
+    cells: cutCells(cells),
+    replaced: replaced && { ...replaced, cells: cutCells(replaced.cells) },
+  }
+}
+
+function cutCells(cells: readonly string[]): string[] {
+  return Array.from(cells, (cell: string | undefined) =>
     (cell ?? '').replaceAll('\0', '').slice(0, LIMITS.cellCharacters),
   )
-  return { ...record, cells }
 }
 
 /** Anybody can upload such bytes, so each line is checked. Throws FormatFault and LimitProblem, also while a sheet is read. */
