@@ -3,12 +3,13 @@ import { type Static, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
+import { arrayOf } from '../../../platform/db/insert-rows.ts'
 import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import { enqueueUnranked } from '../../../core/penduduk/unranked.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { receivesSql } from '../../../core/kepesertaan/receives.ts'
-import { getImpor } from '../store/impor-store.ts'
+import { findImpor } from '../store/impor-store.ts'
 import { berkasOf, berkasOfFile } from '../store/row-ids.ts'
 import { recordJejak } from './jejak-store.ts'
 import { isExcludedSql } from '../../../core/penduduk/awaited.ts'
@@ -19,6 +20,15 @@ export const RECIPIENTS_JOB = 'impor.penerima'
 const FOR_LISTED: readonly string[] = ['BPNT', 'PKH', 'PBI']
 const BATCH = 10_000
 const JobInput = Type.Object({ impor_id: Type.String(), kode_kabkota: Type.String() })
+
+type FileInRegency = Static<typeof JobInput>
+type Run = <T>(fn: (act: Act) => Promise<T>) => Promise<T>
+
+interface Cause {
+  individu_id: string
+  /** Null for aid from before notes were kept, or from another regency. */
+  impor_id: string | null
+}
 
 /** Where the ministry is on the installation, it says itself who is on its list. */
 export async function enqueueRecipients(act: Act, impor_id: string, kode_kabkota: string): Promise<void> {
@@ -36,44 +46,96 @@ export async function enqueueRecipients(act: Act, impor_id: string, kode_kabkota
  */
 export async function listRecipients(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
   if (!Value.Check(JobInput, isi)) return
-  const { impor_id, kode_kabkota } = isi
-  const people = await runAct(deps, sistem, (act) =>
+  const run: Run = (fn) => runAct(deps, sistem, fn)
+  await listFound(run, isi, (act) => findUnlisted(act, isi.kode_kabkota))
+  await run((act) => enqueueUnranked(act, isi.kode_kabkota))
+}
+
+/** Of the people who lost their listing with this file, lists again and returns those who have aid by another one. */
+export async function relistRecipients(
+  run: Run,
+  file: FileInRegency,
+  lost: ReadonlySet<string>,
+): Promise<Set<string>> {
+  const { impor_id, kode_kabkota } = file
+  const people = await listFound(run, file, async (act) => {
+    if (lost.size === 0 || !act.luar.includes('kementerian')) return []
+    const unlisted = (await findUnlisted(act, kode_kabkota)).filter((id) => lost.has(id))
+    // this file's aid may have stayed for a protected member, which the others' listing must not show
+    const others = (await findAidFiles(act, kode_kabkota, unlisted)).filter(
+      (one) => one.impor_id !== impor_id,
+    )
+    return [...new Set(others.map(({ individu_id }) => individu_id))]
+  })
+  return new Set(people)
+}
+
+async function listFound(
+  run: Run,
+  { impor_id, kode_kabkota }: FileInRegency,
+  find: (act: Act) => Promise<string[]>,
+): Promise<string[]> {
+  const people = await run((act) =>
     withPlan(act, 'hashJoins', async () => {
-      const unlisted = await findUnlisted(act, kode_kabkota)
-      await noteListed(act, isi, unlisted)
+      const unlisted = await find(act)
+      if (unlisted.length > 0) await noteListed(act, kode_kabkota, unlisted)
       return unlisted
     }),
   )
   for (let at = 0; at < people.length; at += BATCH) {
     // alone, because a cluster lets no transaction write a region's rows under two roles
-    const { rows } = await runAct(deps, sistem, ({ tx }) =>
+    const { rows } = await run(({ tx }) =>
       sql<{ jumlah: number }>`
         select daftarkan_penerima(${people.slice(at, at + BATCH)}::uuid[], ${kode_kabkota}) as jumlah`.execute(
         tx,
       ),
     )
     const counted = { impor_id, jumlah: rows[0]?.jumlah ?? 0 }
-    await runAct(deps, sistem, (act) =>
+    await run((act) =>
       recordAudit(act, { jenis: 'impor.list_recipients', kode_kabkota, subject_id: null, isi: counted }),
     )
   }
-  await runAct(deps, sistem, (act) => enqueueUnranked(act, kode_kabkota))
+  return people
 }
 
-/** The file's own people need no note: they leave with it. */
-async function noteListed(
-  act: Act,
-  { impor_id, kode_kabkota }: Static<typeof JobInput>,
-  people: readonly string[],
-): Promise<void> {
-  const berkas = berkasOfFile((await getImpor(act, impor_id)).sidik_bi)
-  const known = people.filter((id) => berkasOf(id) !== berkas)
-  await recordJejak(
-    act,
-    impor_id,
-    'penerima',
-    known.map((individu_id) => ({ individu_id, kode_kabkota })),
+/**
+ * Notes a listing under each file that gave the aid or placed the person in a family, whichever file's job this is.
+ * A file's own people need no note: they leave with it.
+ */
+async function noteListed(act: Act, kode_kabkota: string, people: readonly string[]): Promise<void> {
+  const { rows: placed } = await sql<Cause>`
+    select individu_id, impor_id from impor_jejak
+    where kode_kabkota = ${kode_kabkota} and hal = 'anggota' and individu_id = any (${arrayOf('uuid', people)})`.execute(
+    act.tx,
   )
+  const causes = placed.concat(await findAidFiles(act, kode_kabkota, people))
+  for (const [impor_id, own] of Map.groupBy(causes, (cause) => cause.impor_id)) {
+    const impor = impor_id === null ? null : await findImpor(act, impor_id)
+    if (!impor) continue
+    const berkas = berkasOfFile(impor.sidik_bi)
+    const known = own.filter(({ individu_id }) => berkasOf(individu_id) !== berkas)
+    await recordJejak(
+      act,
+      impor.impor_id,
+      'penerima',
+      known.map(({ individu_id }) => ({ individu_id, kode_kabkota })),
+    )
+  }
+}
+
+/** The files whose word counts that these people or their families receive the ministry's aid. */
+async function findAidFiles({ tx }: Act, kode_kabkota: string, people: readonly string[]): Promise<Cause[]> {
+  if (people.length === 0) return []
+  const { rows } = await sql<Cause>`
+    select distinct coalesce(b.individu_id, a.individu_id) as individu_id, p.bundel_id as impor_id from kepesertaan b
+    left join (select * from anggota_keluarga where kode_kabkota = ${kode_kabkota} and sampai is null) a
+      on a.keluarga_id = b.keluarga_id and a.kode_kabkota = b.kode_kabkota
+    left join (select * from catatan_putusan where kode_kabkota = ${kode_kabkota} and diterima) p
+      on p.catatan_id = b.catatan_id and p.kode_kabkota = b.kode_kabkota
+    where b.kode_kabkota = ${kode_kabkota} and b.status = 'ikut' and b.sumber = 'impor' and b.program = any (${FOR_LISTED}::text[])
+      and (b.warisan or b.pindah_id is not null or p.diterima)
+      and coalesce(b.individu_id, a.individu_id) = any (${arrayOf('uuid', people)})`.execute(tx)
+  return rows
 }
 
 async function findUnlisted({ tx }: Act, kode_kabkota: string): Promise<string[]> {

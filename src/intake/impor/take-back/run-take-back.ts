@@ -16,6 +16,7 @@ import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import { peristiwaCell } from '../../../core/penduduk/keluarga/at-home.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { recordJejak } from '../register/jejak-store.ts'
+import { relistRecipients } from '../register/list-recipients.ts'
 import { findImpor, type Impor, markTakenBack } from '../store/impor-store.ts'
 import { closeOpened } from './close-opened.ts'
 import { findKept, type Kept } from './find-kept.ts'
@@ -73,6 +74,10 @@ async function undoRegency(run: Run, impor: Impor, kode_kabkota: string): Promis
   while (!undone)
     undone = await run((act) => withPlan(act, 'hashJoins', () => removeRows(act, impor, kode_kabkota)))
   const { reach, kept } = undone
+  const lost = reach.listed.difference(kept.ids)
+  const unlisted = lost.difference(
+    await relistRecipients(run, { impor_id: impor.impor_id, kode_kabkota }, lost),
+  )
   const changed = await run((act) => findChanged(act, reach, reach.known.difference(kept.ids)))
   for (let at = 0; at < changed.length; at += PEOPLE_AT_ONCE)
     await run((act) => restoreFacts(act, impor, changed.slice(at, at + PEOPLE_AT_ONCE)))
@@ -83,7 +88,6 @@ async function undoRegency(run: Run, impor: Impor, kode_kabkota: string): Promis
   const rest = [...kept.named.filter((id) => brought.has(id)), ...kept.unnamed]
   for (let at = 0; at < rest.length; at += PEOPLE_AT_ONCE)
     await run((act) => askAboutRest(act, reach, rest.slice(at, at + PEOPLE_AT_ONCE)))
-  const unlisted = reach.listed.difference(kept.ids)
   while (await run((act) => closeOpened(act, reach, unlisted)));
   await run((act) => enqueueUnranked(act, kode_kabkota))
 }

@@ -363,6 +363,35 @@ test('aid and a new member that stay with their family are work for the person�
   await applyWork(impor_id, 409)
 })
 
+test('a recipient is listed as long as one file with her aid stands, however the files were confirmed', async () => {
+  await runWithout(regency)
+  const rows = ['Eha Julaeha', 'Fitri Lubis', 'Gita Sinaga'].map((nama, n) => resident(720 + n, nama))
+  const [eha, fitri, gita] = rows.map((row) => ({ ...row, pkh: 'YA' }))
+  assert.ok(eha && fitri && gita)
+  const listed = () =>
+    Promise.all(rows.map(async (row) => (await personOf(row.nama_lengkap ?? '')).terdaftar_sejak))
+  await store(rows)
+  const first = await desk.store([eha, gita])
+  const second = await store([fitri, gita], { tanggal: '2026-09-01' })
+  assert.deepEqual(await listed(), ['2026-10', '2026-09', '2026-09'])
+  await takeBack(second)
+  assert.deepEqual(await listed(), ['2026-10', null, '2026-10'])
+  await takeBack(first)
+  assert.deepEqual(await listed(), [null, null, null])
+
+  const confirmedLast = await desk.store([eha])
+  const confirmedFirst = await desk.store([eha, fitri], { tanggal: '2026-11-01' })
+  for (const impor_id of [confirmedFirst, confirmedLast]) {
+    const sent = { peristiwa_id: randomUUID(), catatan_dipilih: [impor_id] }
+    await act(regency, 'hendra', (a) => confirmCatatan.call(a, sent))
+    await drain()
+  }
+  await takeBack(confirmedFirst)
+  assert.deepEqual(await listed(), ['2026-10', null, null])
+  await takeBack(confirmedLast)
+  assert.deepEqual(await listed(), [null, null, null])
+})
+
 test('a “no” to a stored pregnancy or disability is work, and an empty cell is not', async () => {
   const row = resident(706, 'Euis Cobasari')
   await store([{ ...row, hamil: 'ya', disabilitas: 'Tuna rungu' }])
