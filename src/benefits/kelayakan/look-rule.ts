@@ -37,8 +37,10 @@ export async function lookRule(
   )
   const place = { program, periode, kode_kabkota, families: [keluarga_id, ...person.records] }
   const why = sumber_kelayakan === 'aturan' ? tellWhy(own.answer, await findPlace(act, place)) : null
+  const isSplit = sumber_kelayakan === 'aturan' && (await isOfSplit(act, { perkara_id, kode_kabkota }))
+  const cause = isSplit ? say('lihat_kelayakan.sebab_pisah') : why
   return {
-    why: perkara_id === carriedOffIdOf(program, individu_id) ? say('lihat_kelayakan.sebab_gabung') : why,
+    why: perkara_id === carriedOffIdOf(program, individu_id) ? say('lihat_kelayakan.sebab_gabung') : cause,
     sections: [{ title: 'Menurut aturannya sekarang', columns: ANSWER_COLUMNS, rows: [own.line] }],
   }
 }
@@ -46,6 +48,22 @@ export async function lookRule(
 /** The one review of a place that somebody got by a wrong merge, and brought from another regency. */
 export function carriedOffIdOf(program: string, individu_id: string): string {
   return uuidFrom('kelayakan', program, individu_id, 'pisah')
+}
+
+/** The first step of a review of the recorded aid that a family has from the one that it left. */
+export function splitStepOf(perkara_id: string): string {
+  return uuidFrom(perkara_id, 'pecah')
+}
+
+async function isOfSplit(
+  { tx }: Act,
+  { perkara_id, kode_kabkota }: Pick<Perkara, 'perkara_id' | 'kode_kabkota'>,
+): Promise<boolean> {
+  const { rows } = await sql`select urutan from peristiwa
+    where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} and peristiwa_id = ${splitStepOf(perkara_id)}`.execute(
+    tx,
+  )
+  return rows.length > 0
 }
 
 interface Place {

@@ -40,7 +40,8 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
   menu: [CATATAN_SECTION],
   jobs: (deps, sistem) => ({
     [PASS_JOB]: {
-      about: 'Passes recorded aid on when a family or record has nobody left, and gives it back.',
+      about:
+        'Passes recorded aid on when a family or record has nobody left, gives it back, and opens the review of a split.',
       run: (isi) => runPassing(deps, sistem, isi),
     },
     [RECOUNT_JOB]: {

@@ -11,10 +11,11 @@ import { findLastListDay, mergedSql } from './find-heirs.ts'
 import { type AidWord, findAidWords } from '../../../core/kepesertaan/kepesertaan-store.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import { IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
+import { referSplit } from '../../kelayakan/refer-split.ts'
 
 const JobInput = Type.Object({ kode_kabkota: Type.String() })
 
-/** Job pembayaran.beralih: `passAid`, so that pages need not wait for a download. */
+/** Job pembayaran.beralih: `passAid`, so that pages need not wait for a download, and then `referSplit`. */
 export async function runPassing(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
   if (!Value.Check(JobInput, isi)) return
   await runBulkAct(deps, sistem, async (act) => {
@@ -22,6 +23,8 @@ export async function runPassing(deps: ActDeps, sistem: Actor, isi: unknown): Pr
     await passAid(act, isi.kode_kabkota)
     await endTakenBack(act, isi.kode_kabkota)
   })
+  const { kode_kabkota } = isi
+  await runBulkAct(deps, { ...sistem, kabkota: kode_kabkota }, (act) => referSplit(act, kode_kabkota))
 }
 
 /** Lets a regency's recorded aid follow its people, whatever has happened to them. The system holds the regency's lock. */
