@@ -57,13 +57,14 @@ async function findDue(act: Act, kode_kabkota: string, splits: readonly Split[])
   const theirs = await findAidWords(act, { kode_kabkota }, heirs)
   const words = new Map([...own, ...theirs].map((word) => [word.program + word.id, word]))
   const payees = Map.groupBy(await findCandidates(act, [...families, ...heirs]), (one) => one.keluarga_id)
+  const moving = await findMoving(act, kode_kabkota)
   return splits.flatMap((split) => {
     const { program, keluarga_id, asal_id, acuan } = split
     const word = words.get(program + keluarga_id)
     // who has married since has taken the aid along
     const heir = words.get(program + (word?.alih_id ?? ''))
     const held = word?.status === 'berhenti' && heir?.alih_id === keluarga_id ? heir : word
-    if (held?.status !== 'ikut' || held.id === asal_id) return []
+    if (held?.status !== 'ikut' || held.id === asal_id || moving.has(held.id)) return []
     const origin = words.get(program + asal_id)
     if (origin?.status === 'berhenti' && [keluarga_id, held.id].includes(origin.alih_id ?? '')) return []
     const [payee] = payees.get(held.id) ?? []
@@ -72,4 +73,13 @@ async function findDue(act: Act, kode_kabkota: string, splits: readonly Split[])
     if (!payee || wouldBetray) return []
     return { perkara_id: splitIdOf(split), individu_id: payee.individu_id, program, acuan }
   })
+}
+
+/** The families that are about to leave the regency. An open case would hold their move up. */
+async function findMoving({ tx }: Act, kode_kabkota: string): Promise<Set<string>> {
+  const { rows } = await sql<{ keluarga_id: string }>`
+    select a.keluarga_id from pindah p
+    join anggota_keluarga a on a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
+    where p.kode_kabkota = ${kode_kabkota} and p.sisi = 'asal' and p.selesai_pada is null`.execute(tx)
+  return new Set(rows.map(({ keluarga_id }) => keluarga_id))
 }

@@ -392,7 +392,7 @@ test('a confirmed split is owed the Sembako for which it has waited, and no PKH'
 })
 
 test('a family that split off is reviewed once after the head agrees, and one that only moved is not', async () => {
-  const [jajang, maman] = [await aided('Jajang', 'Yuyun'), await aided('Maman', 'Mimin')]
+  const [jajang, maman] = [await aided('Jajang', 'Yuyun'), await aided('Maman Suryana', 'Mimin')]
   const [eti, alone, hiding] = [await unaided('Eti'), await aided('Odah'), await aided('Oman', 'Onah')]
   const people = [jajang, wifeOf(jajang), maman, wifeOf(maman), eti, alone, hiding]
   const reviews = async () => {
