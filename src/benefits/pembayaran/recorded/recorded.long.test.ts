@@ -391,40 +391,6 @@ test('a confirmed split is owed the Sembako for which it has waited, and no PKH'
   assert.deepEqual(await paid(wives, { program: 'BPNT', ...waited }), [])
 })
 
-test('a family that split off is reviewed once after the head agrees, and one that only moved is not', async () => {
-  const [jajang, maman] = [await aided('Jajang', 'Yuyun'), await aided('Maman Suryana', 'Mimin')]
-  const [eti, alone, hiding] = [await unaided('Eti'), await aided('Odah'), await aided('Oman', 'Onah')]
-  const people = [jajang, wifeOf(jajang), maman, wifeOf(maman), eti, alone, hiding]
-  const reviews = async () => {
-    await pass()
-    return query(
-      `select perkara_id, individu_id, tenggat from perkara
-       where jenis = 'kelayakan' and individu_id = any ($1) order by array_position($1, individu_id)`,
-      people.map(({ individu_id }) => individu_id),
-    )
-  }
-  await post('budi', 'sealIndividu', wifeOf(hiding), { diminta_oleh: 'diri' })
-  for (const one of [jajang, maman]) await post('rina', 'recordPerceraian', one, since())
-  await marry(maman, eti)
-  for (const one of [alone, hiding])
-    await post('budi', 'moveIndividu', one, { kode_desa: DESA_LAIN, sekeluarga: false, ...since() })
-  assert.deepEqual(await reviews(), [])
-  await confirm()
-  const opened = await reviews()
-  assert.deepEqual(await paid([jajang, eti]), ['Eti', 'Jajang'])
-  assert.deepEqual(
-    opened.map((one) => one.tenggat && one.individu_id),
-    [jajang.individu_id, eti.individu_id],
-  )
-  const { perkara_id } = opened[0]
-  const why = await act(regency, 'budi', async (a) => {
-    const [perkara] = await readPerkara(a, kelayakan, [perkara_id])
-    return JSON.stringify(perkara && (await lookKelayakan(a, perkara)))
-  })
-  assert.match(why, /berpisah dari keluarga yang menerima/)
-  assert.deepEqual(await reviews(), opened)
-})
-
 for (const order of [
   [DESA, DESA_LAIN],
   [DESA_LAIN, DESA],
@@ -731,4 +697,38 @@ test('a family is asked once about school before its child outgrows a part of PK
     { individu_id: enok.individu_id, alasan: 'nilai.waktu' },
   ])
   assert.deepEqual(await query('select unnest(ditanya) as id from ramalan'), [{ id: child?.individu_id }])
+})
+
+test('a family that split off is reviewed once after the head agrees, and one that only moved is not', async () => {
+  const [jajang, maman] = [await aided('Jajang', 'Yuyun'), await aided('Maman Suryana', 'Mimin')]
+  const [eti, alone, hiding] = [await unaided('Eti'), await aided('Odah'), await aided('Oman', 'Onah')]
+  const people = [jajang, wifeOf(jajang), maman, wifeOf(maman), eti, alone, hiding]
+  const reviews = async () => {
+    await pass()
+    return query(
+      `select perkara_id, individu_id, tenggat from perkara
+       where jenis = 'kelayakan' and individu_id = any ($1) order by array_position($1, individu_id)`,
+      people.map(({ individu_id }) => individu_id),
+    )
+  }
+  await post('budi', 'sealIndividu', wifeOf(hiding), { diminta_oleh: 'diri' })
+  for (const one of [jajang, maman]) await post('rina', 'recordPerceraian', one, since())
+  await marry(maman, eti)
+  for (const one of [alone, hiding])
+    await post('budi', 'moveIndividu', one, { kode_desa: DESA_LAIN, sekeluarga: false, ...since() })
+  assert.deepEqual(await reviews(), [])
+  await confirm()
+  const opened = await reviews()
+  assert.deepEqual(await paid([jajang, eti]), ['Eti', 'Jajang'])
+  assert.deepEqual(
+    opened.map((one) => one.tenggat && one.individu_id),
+    [jajang.individu_id, eti.individu_id],
+  )
+  const { perkara_id } = opened[0]
+  const why = await act(regency, 'budi', async (a) => {
+    const [perkara] = await readPerkara(a, kelayakan, [perkara_id])
+    return JSON.stringify(perkara && (await lookKelayakan(a, perkara)))
+  })
+  assert.match(why, /berpisah dari keluarga yang menerima/)
+  assert.deepEqual(await reviews(), opened)
 })
