@@ -57,17 +57,23 @@ export async function relistRecipients(
   file: FileInRegency,
   lost: ReadonlySet<string>,
 ): Promise<Set<string>> {
-  const { impor_id, kode_kabkota } = file
   const people = await listFound(run, file, async (act) => {
     if (lost.size === 0 || !act.luar.includes('kementerian')) return []
-    const unlisted = (await findUnlisted(act, kode_kabkota)).filter((id) => lost.has(id))
+    const unlisted = (await findUnlisted(act, file.kode_kabkota)).filter((id) => lost.has(id))
     // this file's aid may have stayed for a protected member, which the others' listing must not show
-    const others = (await findAidFiles(act, kode_kabkota, unlisted)).filter(
-      (one) => one.impor_id !== impor_id,
-    )
-    return [...new Set(others.map(({ individu_id }) => individu_id))]
+    return findAidedByOthers(act, file, unlisted)
   })
   return new Set(people)
+}
+
+/** Those of these people who have the ministry's aid by another file. */
+export async function findAidedByOthers(
+  act: Act,
+  { impor_id, kode_kabkota }: FileInRegency,
+  people: readonly string[],
+): Promise<string[]> {
+  const others = (await findAidFiles(act, kode_kabkota, people)).filter((one) => one.impor_id !== impor_id)
+  return [...new Set(others.map(({ individu_id }) => individu_id))]
 }
 
 async function listFound(

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
+import { findAidedByOthers } from '../register/list-recipients.ts'
 import { berkasOf, berkasOfFile, idRange, MOST_ROWS } from '../store/row-ids.ts'
 import { findIds, type Reach, uuids } from './find-reach.ts'
 import { countedAidSql, isTakenAlone } from './needs-two.ts'
@@ -74,6 +75,11 @@ async function findUsed(act: Act, reach: Reach, people: ReadonlySet<string>): Pr
   const used = await findIds(act, [...workSql(reach, asked), ...laterFilesSql(reach, asked)])
   if (await isTakenAlone(act, reach.impor))
     for (const id of await findIds(act, [confirmedSql(reach, asked)])) used.add(id)
+  // once the ministry has joined, another file can't list them again
+  if (reach.impor.terdaftar_sejak === null && !act.luar.includes('kementerian')) {
+    const file = { impor_id: reach.impor.impor_id, kode_kabkota: reach.kode_kabkota }
+    for (const id of await findAidedByOthers(act, file, [...reach.listed])) used.add(id)
+  }
   const gained = await findIds(act, [aidSql(reach, asked)])
   for (const id of [...made, ...reach.listed, ...gained]) gained.add(id).add(familyOf.get(id) ?? id)
   // a month is decided for everybody on the list, so it holds only those who owe their place to the file

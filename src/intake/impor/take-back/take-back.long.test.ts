@@ -390,6 +390,13 @@ test('a recipient is listed as long as one file with her aid stands, however the
   assert.deepEqual(await listed(), ['2026-10', null, null])
   await takeBack(confirmedLast)
   assert.deepEqual(await listed(), [null, null, null])
+
+  await desk.store([gita], { tanggal: '2026-08-01' })
+  const beforeMinistry = await store([eha, gita], { tanggal: '2026-08-02' })
+  await runWithout(regency, [])
+  await takeBack(beforeMinistry)
+  await runWithout(regency)
+  assert.deepEqual(await listed(), [null, null, '2026-08'])
 })
 
 test('a “no” to a stored pregnancy or disability is work, and an empty cell is not', async () => {
