@@ -369,7 +369,7 @@ test('a recipient is listed as long as one file with her aid stands, however the
   const [eha, fitri, gita] = rows.map((row) => ({ ...row, pkh: 'YA' }))
   assert.ok(eha && fitri && gita)
   const listed = () =>
-    Promise.all(rows.map(async (row) => (await personOf(row.nama_lengkap ?? '')).terdaftar_sejak))
+    Array.fromAsync(rows, async (row) => (await personOf(row.nama_lengkap ?? '')).terdaftar_sejak)
   await store(rows)
   const first = await desk.store([eha, gita])
   const second = await store([fitri, gita], { tanggal: '2026-09-01' })
