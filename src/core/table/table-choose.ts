@@ -2,27 +2,14 @@ import type { TableAnswers, Question } from '../../platform/lib/formats/table/ta
 import type { ChosenColumn, SeenColumn, Word } from '../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
-import { UNREAD } from './table-columns.ts'
 
 const SAMPLES = 4
 const LONGEST_SAMPLE = 40
-/** `ganti.0.3-nik`: column 0 is no longer read, and column 3 is the NIK. Earlier versions offered it. */
-const SWAP = /^ganti(\.\d+(-[a-z_]+)?)+$/
 
-/** `kolom.nik=3` as `kolom.3=nik`, and a swap as the answers about its columns. They replace it. */
+/** `kolom.nik=3` as `kolom.3=nik`, which it replaces. */
 export function withPlaces(answers: TableAnswers): TableAnswers {
   const placed = { ...answers }
   for (const [name, place] of Object.entries(answers)) {
-    if (name.startsWith('saring.') && SWAP.test(place)) {
-      const changes = place
-        .split('.')
-        .slice(1)
-        .map((one) => one.split('-'))
-      for (const [at, as = UNREAD] of changes) placed[`kolom.${at}`] = as
-      // the column that yields is not asked about in its turn
-      placed[`saring.${changes[0]?.[0]}`] = 'semua'
-      delete placed[name]
-    }
     const [, column] = /^kolom\.(\D.*)$/.exec(name) ?? []
     if (column === undefined || !/^\d+$/.test(place)) continue
     placed[`kolom.${place}`] = column

@@ -332,7 +332,7 @@ test('the sender says which of two NIKs gets the aid, and the name follows it', 
     text,
     /NIK Pengganti, Nama Pengganti Di baris yang mengisinya, dibaca sebagai ganti NIK, Nama\./,
   )
-  const jawaban = { daftar: 'pkh', 'saring.2': 'ganti.0.1.5.2-nik.3-nama_lengkap' }
+  const jawaban = { daftar: 'pkh', 'saring.2': 'ambil.0.3', 'kolom.5': '' }
   await desk.sendPage('register', file, { jawaban })
   const all = await desk.stored()
   const aided = heads.map((head) => all.find(({ nik }) => nik === head.nik)?.bantuan.includes('PKH'))
