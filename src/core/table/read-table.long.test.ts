@@ -225,9 +225,37 @@ test('a page asks about each footnote, and a program’s row is left out only if
     const lines = ['nik,nama', `${NIK},Siti ${mark}`, ...Array(1_000).fill(`${NIK},Uja***`), note]
     const { rows, account } = await readTable(lines.join('\n'), table)
     assert.equal(rows.length, 1_000 + count, note)
-    assert.match(account.notes.join(), /^Baris 2 .*catatan kaki/)
+    assert.match(account.notes.join(), /^Baris 2 .*catatan/)
     assert.match((await askPage(table, lines)).join(), /^saring\.kaki[.\w]*$/)
   }
+})
+
+test('a note or a remark beside a name is asked at an act’s door too, however far down', async () => {
+  const others = Array.from({ length: 1_200 }, (_, n) => `${n + 3},${NIK},Ujang`)
+  for (const columns of [['nik', 'nama'], ['nik']])
+    for (const [beside, note] of [
+      [' (batal)', ''],
+      [' - sudah mampu', ''],
+      ['', 'Catatan: nomor 2 belum ambil'],
+      ['', 'Siti Aminah punya mobil'],
+    ]) {
+      const wanted = { columns, grants: true }
+      const lines = ['No,NIK,Nama', `1,${NIK},Euis`, `2,${NIK},Siti Aminah${beside}`, ...others, note]
+      const survey = await surveyTable(Buffer.from(`${lines.join('\n')}\n`), wanted)
+      const firstRows = async (answers = {}) => {
+        const rows: number[] = []
+        const pinned = chooseReading(survey, wanted, answers).answers
+        await walkRows(chooseReading(survey, wanted, pinned), [], ({ baris }) => rows.push(baris))
+        return rows.slice(0, 2)
+      }
+      const unasked = chooseReading(survey, wanted).listUnasked()
+      const { parameter = '', contoh } = unasked.find((one) => one.parameter.includes('kaki')) ?? {}
+      assert.equal(contoh?.at(-1), `Baris 3: Siti Aminah${beside}`, note)
+      assert.deepEqual(await firstRows(), [2, 3])
+      assert.deepEqual(await firstRows({ [parameter]: 'tidak' }), [2, 4])
+      if (note)
+        assert.deepEqual(await firstRows({ [parameter]: 'tiap', [`${parameter}.0.2`]: 'tidak' }), [3, 4])
+    }
 })
 
 test('a page asks about every column that divides the list, and about a refusal far down', async () => {

@@ -8,7 +8,7 @@ import { chooseReading, type ReadColumn, type Reading } from './table-reading.ts
 import { type Survey, surveyTable } from './table-survey.ts'
 import { wordParameter } from './table-words.ts'
 import { withPlaces } from './table-choose.ts'
-import { ASSUMED, isDeclared } from './table-assumed.ts'
+import { ASSUMED, isDeclared, joinAssumed } from './table-assumed.ts'
 
 /** The part of an act's input that says how its table is read. */
 export interface Answered {
@@ -43,9 +43,6 @@ export async function openReading<C extends string>(
   return withAssumed(chooseReading(survey, kind, bacaan, layouts), bacaan)
 }
 
-/** Of `Bacaan`. */
-const LONGEST_ANSWER = 100
-
 /** Where a table gives or ends aid, notes what its program was not asked. */
 function withAssumed<C extends string>(reading: Reading<C>, sent: TableAnswers = {}): Reading<C> {
   const { grants, verdict } = reading.wanted
@@ -53,8 +50,7 @@ function withAssumed<C extends string>(reading: Reading<C>, sent: TableAnswers =
   const unasked = reading
     .listUnasked()
     .flatMap(({ parameter }) => (isDeclared(parameter, sent) ? [] : parameter))
-  const fitting = unasked.filter((_, n) => unasked.slice(0, n + 1).join(' ').length <= LONGEST_ANSWER)
-  const assumed = sent[ASSUMED] || fitting.join(' ')
+  const assumed = sent[ASSUMED] || joinAssumed(unasked)
   return assumed ? { ...reading, answers: { ...reading.answers, [ASSUMED]: assumed } } : reading
 }
 

@@ -12,6 +12,16 @@ export function isDeclared(parameter: string, answers: TableAnswers): boolean {
   return !(parameter in answers) && answers[parameter.replace(/^saring\./, 'kolom.')] === UNREAD
 }
 
+/** So many fit into an answer of `Bacaan`. */
+const MOST_NAMED = 6
+
+/** The value of `ASSUMED`. */
+export function joinAssumed(parameters: readonly string[]): string {
+  const short = parameters.map((one) => /^(?:kolom|saring|semua)\.\w{1,6}|^\w+/.exec(one)?.[0])
+  const all = [...new Set(short)]
+  return (all.length > MOST_NAMED ? [...all.slice(0, MOST_NAMED), 'lainnya'] : all).join(' ')
+}
+
 /** A sentence about the questions that nobody has answered, if there are any. It quotes no cell. */
 export function formatAssumed(parameters: readonly string[], columns: readonly Headed[]): string[] {
   const names = parameters.map((parameter) => {

@@ -1,7 +1,5 @@
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
-import type { Question } from '../../platform/lib/formats/table/table-question.ts'
 import { isSixteenDigits } from '../../platform/lib/fields/nik.ts'
-import { say } from '../../platform/lib/language.ts'
 import { SAMPLE } from './table-layout.ts'
 import { textOf } from './table-titles.ts'
 import { hashWord } from './table-words.ts'
@@ -13,19 +11,6 @@ export interface Footnote {
   /** Without a mark: a note, a bracket beside a name, or all further brackets. */
   kind?: 'catatan' | 'kurung' | 'lain' | undefined
 }
-
-/** It is about `jumlah` rows. `baris` is the first of them, or where a note stands. */
-export interface CountedFootnote extends Footnote {
-  jumlah: number
-  baris: number
-  people?: { baris: number; nama: string }[]
-  /** Those who are asked about one by one. `place` ends their parameter. */
-  each?: { baris: number; nama: string; place: string }[]
-}
-
-/** The answer that has a question asked for each person. */
-export const EACH = 'tiap'
-export const MOST_LISTED = 300
 
 /** `at`: the cell that carries the mark. */
 export type Mark = Footnote & { at: number }
@@ -39,8 +24,7 @@ const MARKED = new RegExp(String.raw`^(?!\(?\d+\))[^*(]*?${MARK}$`)
 const AFTER_WORD = new RegExp(String.raw`\p{L}{3} ?(?!\*{3})${MARK}$`, 'u')
 const LAST_MARK = new RegExp(`${MARK}$`)
 const LAST_SIGNS = new Set(Array.from('*)¹²³†', (sign) => sign.charCodeAt(0)))
-const MOST_NOTES = 1_000
-const LONGEST_NAME = 120
+export const MOST_NOTES = 1_000
 const NOT_FOUND: Footnote = { text: '', parameter: 'saring.kaki' }
 
 /** The footnotes of one sheet. */
@@ -97,33 +81,4 @@ export function withoutMark(footnote: string): string {
 
 export function footnoteOf(text: string, kind?: Footnote['kind']): Footnote {
   return { text, kind, parameter: `${NOT_FOUND.parameter}.${hashWord(kind ? text : withoutMark(text))}` }
-}
-
-/** Without `nama` it is only listed, and no row is counted. */
-export function countFootnote(
-  counted: CountedFootnote[],
-  { text, parameter, kind }: Footnote,
-  baris: number,
-  nama?: string,
-): void {
-  const known = counted.find((one) => one.parameter === parameter)
-  const own: CountedFootnote = known ?? { text, parameter, kind, baris, jumlah: 0, people: [] }
-  if (!known && (nama !== undefined || counted.length < MOST_NOTES)) counted.push(own)
-  if (nama === undefined) return
-  own.jumlah += 1
-  if (own.jumlah <= MOST_LISTED) own.people?.push({ baris, nama: nama.slice(0, LONGEST_NAME) })
-}
-
-/** It quotes nothing. */
-export function formatFootnote({ kind, jumlah, baris }: CountedFootnote): string {
-  return say('tabel.kaki.ada', { hal: kind ?? 'kaki', jumlah, baris })
-}
-
-/** The question about its rows, for `askReadOrSkip`. */
-export function askFootnote(one: CountedFootnote): Omit<Question, 'pilihan' | 'bawaan'> {
-  const { text, parameter, jumlah, people = [] } = one
-  const teks = `${formatFootnote(one)} ${say('tabel.kaki.tanya', { jumlah })}`
-  const named = people.map((person) => say('tabel.kaki.orang', person))
-  if (people.length < jumlah) named.push(say('tabel.kaki.lainnya', { jumlah: jumlah - people.length }))
-  return { tentang: 'baris', parameter, teks, contoh: text ? [text, ...named] : named }
 }

@@ -5,7 +5,10 @@ import { type Head, placesOf } from '../../platform/lib/formats/table/table-head
 import type { LeftOut } from '../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../platform/lib/language.ts'
 import { readCell, readOptionalCell } from '../penduduk/cells/cell.ts'
+import { noteFinder } from './table-ask-notes.ts'
 import { listColumns, namer } from './table-columns.ts'
+import type { Footnote } from './table-footnotes.ts'
+import { EACH } from './table-row-notes.ts'
 import { lackingOn, namesOn, type Reading } from './table-reading.ts'
 import { findReplaced, rowReplacer } from './table-replace.ts'
 import { READ, SKIP, AGREEING } from './table-sheets.ts'
@@ -25,13 +28,13 @@ export interface RowPlace {
   lembar: string
 }
 
+type NotedRecord = FileRecord & { notes?: readonly Footnote[] }
+
 /** A row of data as it stands in the file. */
 export interface FoundRow<C extends string> extends RowPlace {
   cells: Record<C, string>
-  record: FileRecord
+  record: NotedRecord
   head: Head<C>
-  /** The parameter of the question about its footnote; '' without one. */
-  footnote: string
   /** Has its sheet this column, or has the sender given it for all rows? */
   has(this: void, column: C): boolean
   faults: [column: C, galat: FieldFault][]
@@ -79,7 +82,9 @@ export function fateJudge<C extends string>(
     readOptionalCell(cell) !== '' && (wanted.isOut?.(column, readWord(column, readCell(cell))) ?? false)
   const areAllOut = listColumns(wanted).some((column) => isOut(column, forAll[column]))
   const isRead = (said: string, { cells }: FileRecord): boolean =>
-    said === READ || (said === AGREEING && (areAllOut || cells.some((cell, n) => isOut(names[n], cell))))
+    said === AGREEING
+      ? areAllOut || cells.some((cell, n) => isOut(names[n], cell))
+      : said === READ || said === EACH
   let noted: Section | undefined
   const isHeld = (section: Section, record: FileRecord): boolean => {
     const parameter = sectionParameter(survey.sheets.indexOf(one), section.baris)
@@ -90,14 +95,16 @@ export function fateJudge<C extends string>(
     }
     return true
   }
-  return sectionFollower(one, wanted, names, (record, section) => {
+  const findNotes = noteFinder(one, reading)
+  return sectionFollower(one, wanted, names, (record: NotedRecord, section) => {
     const fate = section.text !== '' && isHeld(section, record) ? 'bagian_lain' : sift(record)
-    const footnote = fate === 'isi' && findFootnote(one, record)
-    if (!footnote) return fate
-    const isKept = isRead(answers[footnote] || READ, record)
-    const note = say(isKept ? 'tabel.kaki.dibaca' : 'tabel.kaki.ditahan', { baris: record.baris })
-    if (notes.length < MOST_NAMED) notes.push(isKept ? note : withHint(note, footnote, reading))
-    return isKept ? 'isi' : 'bagian_lain'
+    const own = fate === 'isi' ? findNotes(record) : []
+    if (own.length === 0) return fate
+    const out = own.find(({ parameter }) => !isRead(answers[parameter] || READ, record))
+    const note = say(out ? 'tabel.kaki.ditahan' : 'tabel.kaki.dibaca', { baris: record.baris })
+    if (notes.length < MOST_NAMED) notes.push(out ? withHint(note, out.parameter, reading) : note)
+    record.notes = own
+    return out ? 'bagian_lain' : 'isi'
   })
 }
 
@@ -105,10 +112,6 @@ export function fateJudge<C extends string>(
 function withHint(note: string, parameter: string, { questions }: Pick<Reading, 'questions'>): string {
   const isPassed = questions.some((one) => one.parameter === parameter && one.jawaban === null)
   return isPassed ? `${note} ${say('tabel.bagian.jawaban', { parameter })}` : note
-}
-
-function findFootnote({ marked, footnotes }: SurveyedSheet, record: FileRecord): string {
-  return (marked.length > 0 && footnotes.find(record)?.parameter) || ''
 }
 
 /** For the sender's page. Of a sheet that is read as a stream, only the beginning counts. */
@@ -182,8 +185,7 @@ function rowReader<C extends string>(
       if (survey.format === 'csv' && isSplitNumber(cells, first, head))
         faults.push([column, 'galat.angka_terbelah'])
     }
-    const footnote = findFootnote(one, record)
-    return { baris, lembar: one.sheet.nama, cells: own, record, head, footnote, has, faults }
+    return { baris, lembar: one.sheet.nama, cells: own, record, head, has, faults }
   }
 }
 

@@ -33,7 +33,6 @@ const PAGE_NOTE = /^(?:halaman|hal\b|page|dicetak|diunduh|tanggal cetak|sumber|l
 
 /** Finds the titles of one sheet from top to bottom, and which of them holds at each row. Every door walks its rows with one. */
 export class Outline {
-  /** The column of the running numbers, or -1. */
   readonly running: number
   readonly #head: Head
   readonly #sample: readonly FileRecord[]
@@ -46,7 +45,7 @@ export class Outline {
   #level: Level = { heading: null, seen: new Set(['desa']), outer: new Set() }
 
   constructor(head: Head, sample: readonly FileRecord[], words: Vocabulary) {
-    this.running = head.headings.findIndex((judul) => /^(no|nomor)(urut)?$/.test(headingKey(judul)))
+    this.running = findRunning(head)
     this.#head = head
     this.#sample = sample
     this.#words = words
@@ -151,6 +150,11 @@ export class Outline {
         : /^(nik|no_kk)$/.test(names[n] ?? '') && (speaksAgainst(cell) || withoutCounter(cell) !== cell),
     )
   }
+}
+
+/** The column of the running numbers, or -1. */
+export function findRunning({ headings }: Head): number {
+  return headings.findIndex((judul) => /^(no|nomor)(urut)?$/.test(headingKey(judul)))
 }
 
 /** Does a title name a place within a village? */

@@ -28,7 +28,8 @@ import {
   sayColumn,
   UNREAD,
 } from './table-columns.ts'
-import { askFootnotes, askSections, askSheets, isAgainst, askMarked } from './table-sheets.ts'
+import { askNotes } from './table-ask-notes.ts'
+import { askSections, askSheets, isAgainst, askMarked } from './table-sheets.ts'
 import type { Survey, SurveyedSheet } from './table-survey.ts'
 import { askWords, wordReader } from './table-words.ts'
 import {
@@ -88,7 +89,7 @@ const ASKERS: readonly ((chosen: Chosen) => Question[])[] = [
   askColumns,
   askLacking,
   askSections,
-  askFootnotes,
+  askNotes,
   askOrders,
   askMarked,
   askParts,

@@ -5,10 +5,9 @@ import {
 } from '../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
-import { type Columns, findLacking, isAboutAid } from './table-columns.ts'
-import { askFootnote, type CountedFootnote, countFootnote, withoutMark } from './table-footnotes.ts'
+import { type Columns, findLacking } from './table-columns.ts'
 import { mayBeList, type Survey, type SurveyedSheet, ARCHIVE } from './table-survey.ts'
-import { findPlaceKind, sectionParameter, speaksPlainlyAgainst } from './table-titles.ts'
+import { findPlaceKind, sectionParameter } from './table-titles.ts'
 import type { Chosen } from './table-reading.ts'
 
 export const [READ, SKIP, AGREEING] = ['ya', 'tidak', 'sesuai']
@@ -103,32 +102,19 @@ export function askSections(chosen: Chosen): TableQuestion[] {
     const teks =
       baris > 0 ? say('tabel.tanya.bagian', { baris, jumlah }) : say('tabel.tanya.bagian_lembar', { jumlah })
     const parameter = sectionParameter(n, baris)
-    return askGroup({ tentang: 'baris', parameter, teks, contoh: [text] }, section.isAgainst, chosen)
+    const { bawaan, more } = offerGroup(section.isAgainst, chosen)
+    return askReadOrSkip({ tentang: 'baris', parameter, teks, contoh: [text], bawaan }, chosen.answers, more)
   })
 }
 
-/** A footnote is asked like a title over the rows that have its mark. */
-export function askFootnotes(chosen: Chosen): TableQuestion[] {
-  const counted: CountedFootnote[] = []
-  for (const { footnotes, marked } of chosen.sheets)
-    for (const record of marked) {
-      const mark = footnotes.find(record)
-      if (mark) countFootnote(counted, mark, record.baris, record.cells.join(' '))
-    }
-  return counted.map((one) => {
-    const isOut = isAboutAid(chosen.wanted) && speaksPlainlyAgainst(withoutMark(one.text))
-    return askGroup(askFootnote(one), isOut, chosen)
-  })
-}
-
-function askGroup(
-  question: Omit<TableQuestion, 'jawaban' | 'pilihan' | 'bawaan'>,
+/** The default for rows under a title or with a note, and what else can be answered. `isOut`: it speaks against them. */
+export function offerGroup(
   isOut: boolean,
   { wanted, answers }: Chosen,
-): TableQuestion {
+): { bawaan: string | null; more: TableQuestion['pilihan'] } {
   const more = isOut && wanted.isOut ? [{ nilai: AGREEING, label: say('tabel.bagian.sesuai') }] : []
   const usual = isOut ? (more[0]?.nilai ?? SKIP) : READ
-  return askReadOrSkip({ ...question, bawaan: answers['saring'] === 'tanya' ? null : usual }, answers, more)
+  return { bawaan: answers['saring'] === 'tanya' ? null : usual, more }
 }
 
 /** An answer that is neither leaves the question open: the sender did not mean the default. */
@@ -137,11 +123,9 @@ export function askReadOrSkip(
   answers: TableAnswers = {},
   more: TableQuestion['pilihan'] = [],
 ): TableQuestion {
-  // under a note, "read" could mean the note
-  const isNote = question.parameter.startsWith('saring.kaki')
   const pilihan = [
-    { nilai: READ, label: say(isNote ? 'tabel.kaki.ikut' : 'tabel.dibaca') },
-    { nilai: SKIP, label: say(isNote ? 'tabel.kaki.lewati' : 'tabel.tidak_dibaca') },
+    { nilai: READ, label: say('tabel.dibaca') },
+    { nilai: SKIP, label: say('tabel.tidak_dibaca') },
     ...more,
   ]
   const asked = askQuestion({ ...question, pilihan }, answers)

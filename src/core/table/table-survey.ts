@@ -2,8 +2,10 @@ import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import { sourceOf } from '../../platform/lib/formats/table/table-file.ts'
 import { findHead, type Head, isBlankRecord } from '../../platform/lib/formats/table/table-head.ts'
 import { checkLimit, LIMITS } from '../../platform/lib/limits.ts'
-import { type Columns, findLacking, listsPeople, namer } from './table-columns.ts'
+import { type Columns, findLacking, isAboutAid, listsPeople, namer } from './table-columns.ts'
 import { Footnotes, mayBeMarked } from './table-footnotes.ts'
+import type { JudgedRecord } from './table-notes.ts'
+import { mayHaveAside } from './table-row-notes.ts'
 import { RowTally } from './table-tally.ts'
 import { guessHead, type LaidSheet, type Layout, laySheets, numberColumns, isNumber } from './table-layout.ts'
 import { type Section, sectionFollower } from './table-sections.ts'
@@ -19,14 +21,16 @@ export interface SurveyedSheet<C extends string = string> extends LaidSheet<C> {
   tally: RowTally
   sections: Section[]
   footnotes: Footnotes
-  /** The rows that may refer to one, with only those cells. */
-  marked: FileRecord[]
+  /** Its notes, and the rows that they may be about. */
+  records: JudgedRecord[]
   /** Its name, if that may set its people apart from those of the other sheets. */
   label: string
 }
 
 export const ARCHIVE =
   /(?<!\p{L})(arsip|lama|ditolak|tolak|batal|dihapus|backup|cadangan|archive|old)(?!\p{L})/iu
+/** A note finds its people among so many rows. */
+const MOST_KEPT = 20_000
 const LONG_NUMBER = /(\d\D?){10}/
 
 /** Finds the head of every sheet and counts what its columns hold. Throws as `laySheets`. */
@@ -48,7 +52,7 @@ export async function surveyTable<C extends string>(bytes: Buffer, wanted: Colum
       tally: new RowTally(),
       sections: [],
       footnotes: new Footnotes(),
-      marked: [],
+      records: [],
     }
   })
   const sampleRows = (bytes.length > LIMITS.fileBytes && wanted.sampleRows) || Infinity
@@ -85,7 +89,7 @@ function chooseHead<C extends string>(sample: readonly FileRecord[], wanted: Col
 }
 
 function rowCounter(one: SurveyedSheet, { names }: Head, wanted: Columns): FateOf {
-  const { sections, tally, footnotes, marked } = one
+  const { sections, tally, footnotes, records } = one
   const fateOf = sectionFollower(one, wanted, names, (record, section) => {
     if (section.rows === 1 && section !== sections.at(-1)) sections.push(section)
     if (record.isHidden) tally.hidden += 1
@@ -94,13 +98,12 @@ function rowCounter(one: SurveyedSheet, { names }: Head, wanted: Columns): FateO
     return 'isi'
   })
   if (!listsPeople(wanted)) return fateOf
-  const nama = one.head?.names.findIndex((name) => /^nama(_lengkap)?$/.test(name))
   return (record) => {
     footnotes.see(record)
     const fate = fateOf(record)
-    const { baris, cells } = record
-    if (fate === 'isi' && cells.some(mayBeMarked))
-      marked.push({ baris, cells: cells.filter((cell, at) => at === nama || mayBeMarked(cell)) })
+    const mayBeNoted =
+      isAboutAid(wanted) && (fate !== 'isi' || records.length < MOST_KEPT || record.cells.some(mayHaveAside))
+    if (fate !== 'kosong' && (mayBeNoted || record.cells.some(mayBeMarked))) records.push({ record, fate })
     return fate
   }
 }

@@ -24,6 +24,7 @@ export interface SheetWalk<R> {
   take?: (record: FileRecord, fate: RowFate, baris: number) => R | null
   /** The sheet is left before this batch. */
   endsAt?: (batch: readonly FileRecord[]) => boolean
+  end?: () => void
 }
 
 export const UNREAD_SHEET: SheetWalk<never> = {
@@ -47,7 +48,7 @@ export async function* walkTable<S extends LaidSheet, R>(
 ): AsyncGenerator<R[]> {
   let last = 0
   for (const one of sheets) {
-    const { isRead, fateOf, names, take, endsAt } = await open(one)
+    const { isRead, fateOf, names, take, endsAt, end } = await open(one)
     const counted = { nama: one.sheet.nama, isHidden: one.sheet.isHidden, isRead, rows: 0, after: last }
     tally?.sheets.push(counted)
     for await (const batch of one.sheet.read()) {
@@ -63,6 +64,7 @@ export async function* walkTable<S extends LaidSheet, R>(
       }
       if (rows.length > 0) yield rows
     }
+    end?.()
   }
 }
 

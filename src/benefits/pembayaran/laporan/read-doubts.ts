@@ -4,6 +4,7 @@ import { tellColumn } from '../../../core/table/table-choose.ts'
 import type { FoundRow } from '../../../core/table/table-gather.ts'
 import { holdsNames } from '../../../core/table/table-likeness.ts'
 import type { ReadColumn, Reading } from '../../../core/table/table-reading.ts'
+import { findAsked } from '../../../core/table/table-row-notes.ts'
 import { isUsual, listRemarks } from '../../../core/table/table-splits.ts'
 import { hasNik } from '../../../core/table/table-tally.ts'
 import { knowsRemark } from './read-remarks.ts'
@@ -13,7 +14,7 @@ const LONGEST_QUOTE = 200
 const LONG_NUMBER = /\d(?:[ .-]?\d){9,}/g
 
 /**
- * Returns a function that quotes a row's cells about which a page would have asked: remarks that are not understood, a footnote,
+ * Returns a function that quotes a row's cells about which a page would have asked: remarks that are not understood, a note,
  * and another NIK. '' for a row without any.
  */
 export function doubtReader(reading: Reading): (row: FoundRow<string>) => string {
@@ -24,16 +25,18 @@ export function doubtReader(reading: Reading): (row: FoundRow<string>) => string
     unasked.has(`kolom.${column.place}`) && holdsNames(column) && listRemarks(column, false).length > 0
   const columns = reading.columns.filter((one) => unasked.has(`saring.${one.place}`) || mayBeNames(one))
   const placesOn = new Map(reading.sheets.map(({ sheet, places }) => [sheet.nama, places]))
-  return ({ record, lembar, cells, footnote }) => {
+  return ({ record, lembar, cells }) => {
     const own = [cells['nik'], cells['no_kk']].map((cell) => readCodeCell(cell ?? ''))
     const quotes = columns.flatMap((column) => {
       const text = readOptionalCell(record.cells[placesOn.get(lembar)?.indexOf(column.place) ?? -1])
       const isIdle = hasNik(text) ? own.includes(readCodeCell(text)) : isUsual({ text, rows: 1 })
       return isIdle || knowsRemark(text, column.judul) ? [] : `${tellColumn(column)}: ${text}`
     })
-    const note = unasked.get(footnote)
-    // where the footnote was not found, the examples are other people's names
-    if (note) quotes.push((footnote !== 'saring.kaki' && note.contoh?.[0]) || note.teks)
+    for (const note of record.notes ?? []) {
+      const question = unasked.get(findAsked(note, reading.questions))
+      // a free note may name other people, whose erasure would not find it here
+      if (question) quotes.push((note.kind !== 'catatan' && note.text) || question.teks)
+    }
     return quotes.join('; ').replace(LONG_NUMBER, '…').slice(0, LONGEST_QUOTE)
   }
 }

@@ -9,7 +9,7 @@ import { countRows, type Doubts, type Rows } from '../check/guard.ts'
 import { findKolom, type Kolom, PLACES, columnWords } from '../read/layout/column-names.ts'
 import type { Layout } from '../read/layout/lay-out.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
-import type { Tally } from '../read/tally.ts'
+import { MOST_PEOPLE, type Tally } from '../read/tally.ts'
 import type { UnknownWord } from '../read/values/words.ts'
 
 /** What a file has, and what became of it. Every sheet, filled column, row and word is read or is named here. */
@@ -46,8 +46,6 @@ export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'
 /** A person's row is stored, or there is one reason why not. */
 export type Outcome = 'disimpan' | 'ditolak' | 'luar_wilayah' | 'bukan_penduduk' | 'menunggu' | 'ganda'
 
-/** So many people are read while the officer waits; the check counts the others. */
-export const MOST_PEOPLE = 20_000
 const MOST_SECTIONS = 100
 const LONGEST_HEADING = 60
 

@@ -5,10 +5,10 @@ import type { Layout } from '../read/layout/lay-out.ts'
 import { arrangeRecords } from '../read/open-file.ts'
 import { UnknownWords } from '../read/values/words.ts'
 import { HARMFUL, type Kolom } from '../read/layout/column-names.ts'
-import { Tally } from '../read/tally.ts'
+import { MOST_PEOPLE, Tally } from '../read/tally.ts'
 import type { Confirmed } from '../susunan/susunan-store.ts'
 import type { Guess, Sender } from '../susunan/guess-susunan.ts'
-import { type Account, accountOf, MOST_PEOPLE } from './account.ts'
+import { type Account, accountOf } from './account.ts'
 import { type Family, previewFamilies } from './preview-families.ts'
 
 interface Arranged extends Confirmed {

@@ -1,7 +1,7 @@
 import { type RowFate, tellAccount, sayCount } from '../../../platform/lib/formats/table/table-account.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { tellNikCount } from '../../../platform/lib/formats/table/table-reading.ts'
-import { formatFootnote } from '../../../core/table/table-footnotes.ts'
+import { formatNote } from '../../../core/table/table-row-notes.ts'
 import { ALL_ROWS } from '../../../core/table/table-splits.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Rows } from '../check/guard.ts'
@@ -111,7 +111,7 @@ function tellDoubts(account: Account): string[] {
   return [
     ...(struck ? [`${sayCount(struck)} baris yang dicoret ikut dibaca.`] : []),
     ...tell(remarks, 'baris berketerangan meninggal atau pindah'),
-    ...(doubts?.footnotes ?? []).map(formatFootnote),
+    ...(doubts?.footnotes ?? []).map(formatNote),
     ...tell(doubts?.alone, 'istri, suami, atau anak tanpa nomor KK yang sah atau nomor keluarga'),
     ...tell(doubts?.husbands, 'orang menjadi suami kedua di keluarganya'),
     ...tell(holders, 'baris memakai NIK yang juga ada di baris lain atau di register, dan perlu dicocokkan'),

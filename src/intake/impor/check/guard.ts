@@ -9,7 +9,7 @@ import {
   SPOUSE,
   WIFE,
 } from '../../../core/penduduk/cells/code-tables.ts'
-import type { CountedFootnote } from '../../../core/table/table-footnotes.ts'
+import type { CountedNote } from '../../../core/table/table-row-notes.ts'
 import { isResident, readExtraColumns } from '../read/layout/extra-columns.ts'
 import { FamilyNumbers } from '../read/values/family-numbers.ts'
 import { type PersonRecord, type RemarkFate, remarkFate } from '../read/guard-answers.ts'
@@ -32,7 +32,7 @@ export interface Doubts {
   /** All such rows, by their column. */
   remarked: readonly { at: number; jumlah: number }[]
   /** The other footnotes of a list for aid. Their texts and names are dropped once the file is checked. */
-  footnotes?: readonly CountedFootnote[]
+  footnotes?: readonly CountedNote[]
   /** Spouses and children who would each be a family. `underHead`: those of them who stand below a head; `of`: all spouses and children. */
   alone: Rows & { underHead: number; of: number }
   /** Husbands in a family that has another, or a man for its head. `families`: about how many have a spouse. */

@@ -182,12 +182,12 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
   })
   const fateOf: FateOf = (record) => {
     const fate = follow(record)
-    if (fate === 'catatan' || fate === 'judul') notes?.see(record)
+    notes?.see(record, fate)
     return fate
   }
   // a card that is not read is no NIK that was missed
   const names = susunan.kolom.map((name, at) => name || (layout.names[at] === 'no_kk' ? 'no_kk' : ''))
-  return { isRead: true, fateOf, names, take: personTaker(rows, sections, pass) }
+  return { isRead: true, fateOf, names, take: personTaker(rows, sections, pass), end: () => notes?.end() }
 }
 
 function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {

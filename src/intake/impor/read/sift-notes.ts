@@ -1,118 +1,98 @@
 import type { RowFate } from '../../../platform/lib/formats/table/table-account.ts'
-import {
-  countFootnote,
-  EACH,
-  type Footnote,
-  footnoteOf,
-  Footnotes,
-  MOST_LISTED,
-  withoutMark,
-} from '../../../core/table/table-footnotes.ts'
+import { Footnotes, MOST_NOTES, withoutMark } from '../../../core/table/table-footnotes.ts'
+import { findNotes, type JudgedRecord, type Note } from '../../../core/table/table-notes.ts'
 import { listReplacements } from '../../../core/table/table-replace.ts'
+import { RowNotes } from '../../../core/table/table-row-notes.ts'
 import { SKIP } from '../../../core/table/table-sheets.ts'
+import { SET_ASIDE } from '../../../core/table/table-walk.ts'
 import type { PersonRecord } from './guard-answers.ts'
+import { readLabels } from './layout/labels.ts'
 import type { Layout, SheetLayout } from './layout/lay-out.ts'
-import { findLateNote, findNotes } from './layout/notes.ts'
 import type { Section } from './layout/sections.ts'
+import { SheetRows } from './layout/sheet-rows.ts'
 import type { Susunan } from './layout/susunan.ts'
-import type { Tally } from './tally.ts'
+import { readTitle } from './layout/titles.ts'
+import { MOST_PEOPLE, type Tally } from './tally.ts'
 import { isGoneRemark, remarkFinder } from './values/gone-remarks.ts'
 import { isAid } from './values/mark-words.ts'
 
 type Pass = { layout: Layout; susunan: Susunan; kolom: Susunan['kolom']; tally: Tally | undefined }
 
-/** What a bracket, a dash or another sign sets off from a name. A hyphen within it, or a comma before a degree, does not. */
-const ASIDE = /(?:[([{/:→–—]|\s-|-\s)[^\p{L}]{0,20}\p{L}.*/su
-/** After so many questions, further brackets share one: a list may give everybody a nickname. */
-const MOST_ASKED = 10
-const OTHER_BRACKETS: Footnote = { text: '', parameter: 'saring.kaki.lain', kind: 'lain' }
-
 /**
- * A footnote that says dead or gone is the row's remark. In a list for aid, other footnotes, notes, and brackets beside a name are
- * counted for a question. `sift` takes the people of the sheet, and `see` its other rows.
+ * The notes of an import's sheet in one pass. A footnote that says dead or gone is the row's remark; in a list for aid, the others are
+ * counted for a question.
  */
 export class NoteSifter {
   readonly #pass: Pass
   readonly #sheet: SheetLayout
-  readonly #givesAid: boolean
   readonly #footnotes: Footnotes
-  readonly #notes: ReturnType<typeof findNotes>
-  /** The columns with the name of the person, or of a replacement. */
+  /** Null in a list that gives no aid. */
+  readonly #notes: RowNotes | null = null
   readonly #names: readonly number[]
-  /** The questions that are answered person by person. */
-  readonly #each: readonly string[]
-  readonly #findGone = remarkFinder([''], ['nama_lengkap'])
+  readonly #seen: JudgedRecord[] = []
 
   constructor(sheet: SheetLayout, { subject }: Section, pass: Pass) {
-    const { susunan, kolom, tally } = pass
-    const { pintu, jenis, jawaban = {} } = susunan
+    const { susunan, kolom, tally, layout } = pass
+    const { pintu, jenis, jawaban: answers = {} } = susunan
+    const names = [
+      kolom.indexOf('nama_lengkap'),
+      ...listReplacements(answers).flatMap(({ name }) => name ?? []),
+    ]
     this.#pass = pass
     this.#sheet = sheet
-    this.#givesAid = pintu === 'usulan' || jenis === 'penerima' || kolom.some(isAid) || isAid(subject)
     this.#footnotes = new Footnotes(sheet.sample)
-    this.#notes = this.#givesAid ? findNotes(sheet, susunan.kolom, this.#footnotes) : []
-    this.#names = [
-      kolom.indexOf('nama_lengkap'),
-      ...listReplacements(jawaban).flatMap(({ name }) => name ?? []),
-    ]
-    this.#each = Object.keys(jawaban).filter((one) => one.startsWith('saring.kaki') && jawaban[one] === EACH)
-    if (tally) for (const note of this.#notes) countFootnote(tally.footnotes, note, note.baris)
+    this.#names = [...names, kolom.indexOf('nama_ibu_kandung')]
+    if (!(pintu === 'usulan' || jenis === 'penerima' || kolom.some(isAid) || isAid(subject))) return
+    const fateOf = new SheetRows(sheet).follow(susunan.kolom.length)
+    const copies = sheet.sample.map((record) => ({ ...record }))
+    const notes = this.#find(copies.map((record) => ({ record, fate: fateOf(record) })))
+    const findGone = remarkFinder([''], ['nama_lengkap'])
+    const isAsked = (cell: string): boolean => findGone([cell]) < 0
+    const n = layout.sheets.indexOf(sheet)
+    this.#notes = new RowNotes({ n, notes, names, answers, isAsked }, tally?.footnotes)
   }
 
-  see(record: PersonRecord): void {
-    const { tally } = this.#pass
-    const isLate = this.#givesAid && record.baris > (this.#sheet.sample.at(-1)?.baris ?? 0)
-    const note = isLate && findLateNote(record)
-    if (tally && note) countFootnote(tally.footnotes, note, record.baris)
-  }
-
+  /** Says whether a person's row is read. */
   sift(person: PersonRecord): RowFate {
-    const { susunan, kolom, tally, layout } = this.#pass
     const mark = this.#footnotes.find(person)
-    if (mark) {
-      const isName = (at: number): boolean => this.#names.includes(at) || kolom[at] === 'nama_ibu_kandung'
-      person.cells = person.cells.map((cell, at) => (isName(at) ? this.#footnotes.unmark(cell) : cell))
-      if (isGoneRemark(withoutMark(mark.text))) person.mark = mark
-    }
-    const own = this.#givesAid ? this.#findOwn(person, person.mark ? null : mark) : []
-    if (!mark && own.length + this.#each.length === 0) return 'isi'
-    const { baris, cells } = person
-    const nama = this.#names.flatMap((at) => cells[at] || []).join(' / ')
-    const place = `${layout.sheets.indexOf(this.#sheet)}.${baris}`
-    if (tally) this.#count(tally, own, { baris, nama, place })
-    const parameters = [...own, ...(mark ? [mark] : [])].map((one) => one.parameter)
-    parameters.push(...this.#each.map((one) => `${one}.${place}`))
-    return parameters.some((one) => susunan.jawaban?.[one] === SKIP) ? 'disaring' : 'isi'
+    if (mark) this.#changeNames(person, (cell) => this.#footnotes.unmark(cell))
+    if (mark && isGoneRemark(withoutMark(mark.text))) person.mark = mark
+    const notes = this.#notes
+    const own = notes?.find(person, person.mark ? null : mark) ?? []
+    if (!mark && own.length === 0) return 'isi'
+    if ([...own, mark].some((one) => one && this.#pass.susunan.jawaban?.[one.parameter] === SKIP))
+      return 'disaring'
+    if (notes) this.#changeNames(person, (cell) => notes.trimName(cell))
+    return 'isi'
   }
 
-  #findOwn({ baris, cells }: PersonRecord, mark: Footnote | null): Footnote[] {
-    const own: Footnote[] = this.#notes.filter(({ rows }) => rows.has(baris))
-    for (const at of this.#names) {
-      const cell = cells[at] ?? ''
-      const text = ASIDE.exec(cell)?.[0]
-      if (text && this.#findGone([cell]) < 0) own.push({ ...footnoteOf(text.trim(), 'kurung'), text: '' })
-    }
-    return mark ? [mark, ...own] : own
+  /** Takes every record, for the notes below the sample. */
+  see(record: PersonRecord, fate: JudgedRecord['fate']): void {
+    if (!this.#notes || !this.#pass.tally || fate === 'kosong') return
+    const isPerson = fate === 'isi' || SET_ASIDE.includes(fate)
+    if (isPerson && this.#seen.length >= MOST_PEOPLE) return
+    this.#seen.push({ record: { ...record, cells: [...record.cells] }, fate: isPerson ? 'isi' : fate })
+    if (this.#seen.length > MOST_PEOPLE + MOST_NOTES) this.#seen.splice(MOST_PEOPLE, 1)
   }
 
-  #count(
-    { footnotes }: Tally,
-    own: readonly Footnote[],
-    person: { baris: number; nama: string; place: string },
-  ): void {
-    const find = (parameter: string) => footnotes.find((one) => one.parameter === parameter)
-    const counted = own.map((one) =>
-      one.kind === 'kurung' && footnotes.length >= MOST_ASKED && !find(one.parameter) ? OTHER_BRACKETS : one,
-    )
-    for (const one of counted) countFootnote(footnotes, one, person.baris, person.nama)
-    for (const parameter of this.#each) {
-      const isOf = (one: Footnote): boolean => one.parameter === parameter
-      const asked = find(parameter)
-      if (!asked) continue
-      asked.each ??= []
-      // a note may mean somebody whom it names in another way
-      const isOffered = this.#notes.some(isOf) && asked.each.length < MOST_LISTED
-      if (isOffered || (counted.some(isOf) && asked.jumlah <= MOST_LISTED)) asked.each.push(person)
-    }
+  /** After the last record. */
+  end(): void {
+    const last = this.#sheet.sample.at(-1)?.baris ?? 0
+    if (this.#seen.length <= this.#sheet.sample.length) return
+    for (const note of this.#find(this.#seen)) if (note.baris > last) this.#notes?.addLate(note)
+  }
+
+  #find(records: readonly JudgedRecord[]): Note[] {
+    return findNotes({
+      ...this.#sheet,
+      records: records.filter(({ record, fate }) => fate === 'isi' || !readLabels(record.cells)),
+      footnotes: this.#footnotes,
+      names: this.#pass.susunan.kolom,
+      isTitle: (text) => readTitle(text) !== null,
+    })
+  }
+
+  #changeNames(person: PersonRecord, change: (cell: string) => string): void {
+    person.cells = person.cells.map((cell, at) => (this.#names.includes(at) ? change(cell) : cell))
   }
 }

@@ -1,9 +1,11 @@
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { RowTally, seeColumns } from '../../../core/table/table-tally.ts'
-import type { CountedFootnote } from '../../../core/table/table-footnotes.ts'
+import type { CountedNote } from '../../../core/table/table-row-notes.ts'
 import type { Layout } from '../../../core/table/table-layout.ts'
 import type { Section } from './layout/sections.ts'
 
+/** So many people are read while the officer waits; the check counts the others. */
+export const MOST_PEOPLE = 20_000
 const MOST_PLACES = 100
 
 /** What an import counts besides, for its account. */
@@ -17,7 +19,7 @@ export class Tally extends RowTally {
   /** The people by the text of their village's code. */
   readonly villages = new Map<string, number>()
   readonly sections: Section[] = []
-  readonly footnotes: CountedFootnote[] = []
+  readonly footnotes: CountedNote[] = []
   /** People who got their card number from a row above. */
   carried = 0
 

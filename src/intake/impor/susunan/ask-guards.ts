@@ -4,10 +4,8 @@ import {
   type Question,
 } from '../../../platform/lib/formats/table/table-question.ts'
 import { sayCount } from '../../../platform/lib/formats/table/table-account.ts'
-import { say } from '../../../platform/lib/language.ts'
-import { SAMPLE } from '../../../core/table/table-layout.ts'
-import { askFootnote, EACH, MOST_LISTED } from '../../../core/table/table-footnotes.ts'
-import { askReadOrSkip, READ, SKIP } from '../../../core/table/table-sheets.ts'
+import { askNote, offerTrimming } from '../../../core/table/table-row-notes.ts'
+import { READ } from '../../../core/table/table-sheets.ts'
 import { isSetAside } from '../../../core/table/table-titles.ts'
 import { type Account, tellRow } from '../account/account.ts'
 import { tellRows } from '../account/tell-account.ts'
@@ -181,28 +179,7 @@ function askRemarks({ remarks, remarked }: Doubts, { account, susunan, layout }:
 }
 
 function askFootnotes({ footnotes = [] }: Doubts, { isProgram = true }: Read): Question[] {
-  const bawaan = isProgram ? READ : null
-  return footnotes.flatMap((one) => {
-    const { kind, jumlah, baris, each = [] } = one
-    const maySplit = kind === 'catatan' ? baris <= SAMPLE : jumlah > 1 && jumlah <= MOST_LISTED
-    const maySkip = jumlah > 0 && kind !== 'lain'
-    const more = maySplit ? [{ nilai: EACH, label: say('tabel.kaki.tiap') }] : []
-    const whole = askReadOrSkip({ ...askFootnote(one), bawaan }, {}, more)
-    const rows = each.map((person, n) =>
-      askReadOrSkip({
-        tentang: 'baris',
-        parameter: `${one.parameter}.${person.place}`,
-        teks: say('tabel.kaki.orang', person),
-        // one open question is enough to have them all shown
-        bawaan: n === 0 ? bawaan : READ,
-      }),
-    )
-    const teks = maySkip || maySplit ? whole.teks : `${whole.teks} ${say('tabel.kaki.hapus')}`
-    return [
-      { ...whole, teks, pilihan: whole.pilihan.filter(({ nilai }) => maySkip || nilai !== SKIP) },
-      ...rows,
-    ]
-  })
+  return footnotes.flatMap((one) => askNote(one, isProgram ? READ : null, offerTrimming(one)))
 }
 
 /** A second column with the same heading may hold other people. */

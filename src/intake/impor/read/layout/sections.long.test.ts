@@ -458,6 +458,29 @@ test('a note that names nobody holds the aid until its people are chosen, and a 
   assert.deepEqual((await storedOf(people)).map(Boolean), [true, true, false])
 })
 
+test('a remark beside a name is not stored as a part of it, and a nickname is', async () => {
+  for (const [beside = '', said = '', kept] of [
+    [' (batal)', 'ya', ''],
+    [' - punya warung', 'bukan_nama', ''],
+    [' (Enok)', 'ya', ' (Enok)'],
+  ]) {
+    const { people, nama_lengkap, file } = listNoted(beside, [])
+    const { open } = await desk.sendPage('usulan', file, OPERATOR)
+    await desk.send('usulan', file, { ...OPERATOR, jawaban: { [open.join()]: said } })
+    assert.equal((await storedOf(people))[1]?.nama_lengkap, nama_lengkap + kept)
+  }
+})
+
+test('a note under a long list finds its person, who can be left out', async () => {
+  const people = inventFamilies(1).flat()
+  const spare = Array.from({ length: 1_000 }, (_, n) => [String(n + 4)])
+  const file = csvOf([HEAD, ...rowsOf(people), ...spare, [`${people[1]?.nama_lengkap} punya mobil`]])
+  const { open } = await desk.sendPage('usulan', file, { ...OPERATOR, jawaban: { daftar: 'usulan' } })
+  const jawaban = { daftar: 'usulan', [open.join()]: 'tiap', [`${open.join()}.0.3`]: 'tidak' }
+  await desk.sendPage('usulan', file, { ...OPERATOR, jawaban })
+  assert.deepEqual((await storedOf(people)).map(Boolean), [true, false, true])
+})
+
 test('many nicknames share a question that shows them all', async () => {
   const rows = rowsOf(inventFamilies(10).flat()).map((row, n) => row.with(1, `${row[1]} (Ujang ${n})`))
   const { open, preview } = await desk.sendPage('usulan', csvOf([HEAD, ...rows]), OPERATOR)

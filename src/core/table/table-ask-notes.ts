@@ -1,0 +1,48 @@
+import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
+import type { Question } from '../../platform/lib/formats/table/table-question.ts'
+import { isAboutAid, listsPeople } from './table-columns.ts'
+import { type Footnote, withoutMark } from './table-footnotes.ts'
+import { findNotes } from './table-notes.ts'
+import type { Chosen } from './table-reading.ts'
+import { isName } from './table-replace.ts'
+import { askNote, type CountedNote, RowNotes } from './table-row-notes.ts'
+import { offerGroup } from './table-sheets.ts'
+import type { SurveyedSheet } from './table-survey.ts'
+import { speaksAgainst, speaksPlainlyAgainst } from './table-titles.ts'
+
+/** Returns a function that gives the notes about a row of an act's table. A list that moves no aid has only footnotes. */
+export function noteFinder(
+  one: SurveyedSheet,
+  { wanted, survey, columns, answers }: Chosen,
+  counted?: CountedNote[],
+): (record: FileRecord) => Footnote[] {
+  if (!listsPeople(wanted)) return () => []
+  const { head, records, footnotes } = one
+  const own = one.places.map((at) => columns.find(({ place }) => place === at))
+  const names = own.map((column) => column?.sebagai ?? '')
+  // a door may read only the NIK
+  const unread = own.findIndex((column) => column?.sebagai === '' && /^nama/i.test(column.judul))
+  if (!names.some(isName) && unread >= 0) names[unread] = 'nama'
+  const movesAid = isAboutAid(wanted)
+  const notes = movesAid ? findNotes({ head, records, footnotes, names, isTitle: speaksAgainst }) : []
+  const n = survey.sheets.indexOf(one)
+  const sheet = { n, notes, answers, names: [names.findIndex(isName)], isAsked: () => movesAid }
+  const rows = new RowNotes(sheet, counted)
+  return (record) => rows.find(record, footnotes.find(record))
+}
+
+/** A program's row is left out only for a footnote that plainly says that it gets nothing. */
+export function askNotes(chosen: Chosen): Question[] {
+  const counted: CountedNote[] = []
+  for (const one of chosen.sheets) {
+    const find = noteFinder(one, chosen, counted)
+    for (const { record, fate } of one.records) if (fate === 'isi') find(record)
+  }
+  const questions = counted.flatMap((one) => {
+    const isOut = !one.kind && isAboutAid(chosen.wanted) && speaksPlainlyAgainst(withoutMark(one.text))
+    const { bawaan, more } = offerGroup(isOut, chosen)
+    return askNote(one, bawaan, more)
+  })
+  // a wrong answer leaves it open: the sender did not mean the default
+  return questions.map((one) => (chosen.answers[one.parameter] ? { ...one, bawaan: null } : one))
+}
