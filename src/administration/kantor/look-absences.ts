@@ -46,10 +46,14 @@ function formatRow({ petugas_id, nama, mulai, sampai, pengganti_id, pengganti }:
 
 /** Who could take work over: everybody of the regency, the office first. The list of officers is cut, and would hide most. */
 export async function chooseColleagues({ tx, actor, now }: Act): Promise<Choice[]> {
+  const isColleague =
+    actor.peran === 'pusdatin'
+      ? sql`g.peran = 'pusdatin'`
+      : sql`left(g.kode_wilayah, 4) = any (${actor.kabkota.split(',')}::text[])`
   const { rows } = await sql<{ value: string; nama: string; roles: string[] }>`
     select p.petugas_id as value, p.nama, array_agg(distinct g.peran) as roles
     from penugasan g join petugas p on p.petugas_id = g.petugas_id
-    where left(g.kode_wilayah, 4) = any (${actor.kabkota.split(',')}::text[]) and (g.sampai is null or g.sampai > ${dateOf(now)})
+    where ${isColleague} and (g.sampai is null or g.sampai > ${dateOf(now)})
     group by p.petugas_id, p.nama order by min(length(g.kode_wilayah)), p.nama, p.petugas_id`.execute(tx)
   return rows.map(({ value, nama, roles }) => ({
     value,

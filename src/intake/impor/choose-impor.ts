@@ -3,18 +3,18 @@ import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Choice } from '../../core/perkara/look.ts'
 import { isUuidText } from '../../core/perkara/read-input.ts'
-import { findImpor, type Impor, isOpen, listImpor } from './store/impor-store.ts'
-import { isUnconfirmed } from './store/held-files.ts'
+import { findImpor, type Impor, listImpor } from './store/impor-store.ts'
+import { mayHandOver } from './hand-over-impor.ts'
 
 const MOST = 50
 
 /** The files that each act can take. */
-const TAKES: Readonly<Record<string, (file: Impor) => boolean>> = {
+const TAKES: Readonly<Record<string, (file: Impor, act: Act) => boolean>> = {
   approveImpor: ({ tahap, tujuan }) => tahap === 'ditinjau' && tujuan !== 'usulan',
   confirmImpor: ({ tahap, tujuan }) => tahap === 'ditinjau' && tujuan === 'usulan',
   takeBackRegister: ({ tahap, tujuan }) => tahap === 'selesai' && tujuan !== 'usulan',
   takeBackImpor: ({ tahap, tujuan }) => tahap === 'selesai' && tujuan === 'usulan',
-  handOverImpor: (file) => isOpen(file) || isUnconfirmed(file),
+  handOverImpor: (file, { actor }) => mayHandOver(actor, file),
 }
 
 /** The newest files that the officer may see and the form's act can take, by name and day; and `chosen`, whatever its state. */
@@ -33,7 +33,7 @@ export async function chooseImpor(
     files.every(({ impor_id }) => impor_id !== chosen) &&
     (await findImpor(act, chosen))
   return [...files, ...(older ? [older] : [])]
-    .filter((file) => file.impor_id === chosen || takes(file))
+    .filter((file) => file.impor_id === chosen || takes(file, act))
     .map(({ impor_id, nama_berkas, created_at }) => ({
       value: impor_id,
       text: `${nama_berkas}, ${formatTanggal(dateOf(created_at))}`,

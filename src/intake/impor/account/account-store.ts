@@ -47,9 +47,10 @@ export async function openAccount(
 }
 
 /** That a file's aid waits, and for what. */
-export function formatHold({ susunan, tahap, tujuan, dihapus_pada }: Impor): string[] {
+export function formatHold({ susunan, tahap, tujuan, dihapus_pada, terdaftar_sejak }: Impor): string[] {
   if (!susunan?.ditahan || !isChecked({ tahap }) || tahap === 'ditarik') return []
   const why = dihapus_pada && susunan.ditahan === 'tanya' ? 'dihapus' : susunan.ditahan
   const misread = susunan.salah_kolom ? [say('berkas_ditahan.salah_kolom', { tujuan })] : []
-  return [say(`berkas_ditahan.${why}`, { tujuan }), ...misread]
+  const unlisted = terdaftar_sejak && why === 'tanya' ? [say('berkas_ditahan.terdaftar')] : []
+  return [say(`berkas_ditahan.${why}`, { tujuan }), ...unlisted, ...misread]
 }

@@ -203,7 +203,7 @@ function Held({ impor, mayReread, mayHandOver }: ImporProps) {
           Jawab pertanyaannya
         </a>
       )}
-      {isUnconfirmed(impor) && mayHandOver && (
+      {mayHandOver && (
         <a class="govuk-link" href={`${IMPOR}/handOverImpor?impor_id=${impor.impor_id}`}>
           Serahkan kepada rekan pengirimnya
         </a>

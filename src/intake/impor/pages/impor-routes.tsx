@@ -61,6 +61,7 @@ import { openDifferences } from '../compare/open-differences.ts'
 import { addBedaRoutes } from './beda-routes.tsx'
 import { isUnconfirmed } from '../store/held-files.ts'
 import type { TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
+import { mayHandOver } from '../hand-over-impor.ts'
 
 const UPLOAD_BYTES_MAX = LIMITS.importBytes
 const CSV = 'text/csv'
@@ -251,7 +252,7 @@ function addImporPage(app: FastifyInstance, deps: ImporDeps): void {
       isLeft: (await run.act(findLeftImpor)).includes(impor.impor_id),
       ralat: impor.tahap === 'selesai' ? await run.act((act) => tellRalat(act, impor)) : [],
       mayReread: mayReread(impor) && impor.petugas_id === actor.petugas_id,
-      mayHandOver: actor.peran === 'admin_kabkota' && impor.petugas_id !== actor.petugas_id,
+      mayHandOver: mayHandOver(actor, impor) && impor.petugas_id !== actor.petugas_id,
       mayOpenPeople: mayImport(actor),
       isAgain: request.query.lagi !== undefined,
       isWithoutMinistry: await run.act(async ({ luar }) => luar.includes('kementerian')),

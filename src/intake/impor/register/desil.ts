@@ -44,9 +44,7 @@ export async function recordRanks(
     while (passed.some((row) => row.versi === versi)) versi += '.1'
     return { ...one, versi }
   })
-  // a second officer has not answered a held file's questions either
-  const { isSeconded: _seconded, ...alone } = act
-  return recordDesilBulk(held.has(impor_id) ? alone : act, versioned)
+  return recordDesilBulk(act, versioned)
 }
 
 /** One tenth for each family: the first that a row tells. Often only the head's row does. */

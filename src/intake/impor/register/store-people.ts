@@ -23,6 +23,7 @@ import { listBeside } from '../compare/find-changes.ts'
 import { type Matches, matchPeople } from '../compare/match-people.ts'
 import { completeKnown } from './complete-known.ts'
 import { housePeople } from './house-people.ts'
+import { findHeldFiles } from '../store/held-files.ts'
 
 /**
  * Brings a batch of an existing register in: people, families, dwellings, aid and welfare tenths, without any
@@ -32,8 +33,9 @@ import { housePeople } from './house-people.ts'
 export async function storePeople(
   sent: Act,
   list: readonly RowToStore[],
-  context: BatchContext,
+  given: BatchContext,
 ): Promise<Stored> {
+  const context = { ...given, impor: await withoutHeldListing(sent, given.impor) }
   // a file that lists people was approved by a second officer
   const act: Act = context.impor.terdaftar_sejak === null ? sent : { ...sent, isSeconded: true }
   const due = await withoutStored(act, list, context)
@@ -58,6 +60,13 @@ export async function storePeople(
   await recordRanks(act, desilOf(atHome, context), context.impor)
   const tersimpan = placed.filter(({ isNew }) => isNew).length
   return { tersimpan, diperbarui: list.length - tersimpan - waiting, ditolak: waiting }
+}
+
+/** A held file lists nobody: its second officer has not answered its questions either. */
+async function withoutHeldListing(act: Act, impor: Impor): Promise<Impor> {
+  if (impor.terdaftar_sejak === null) return impor
+  const held = await findHeldFiles(act, impor.kode_kabkota)
+  return held.has(impor.impor_id) ? { ...impor, terdaftar_sejak: null } : impor
 }
 
 function findRepeated(list: readonly RowToStore[], { known, doubted }: Matches): Set<RowToStore> {

@@ -112,15 +112,14 @@ export async function replaceHeld(act: Act, impor: Impor, which: 'itself' | 'ear
       and ${which === 'itself' ? sql`impor_id = ${impor_id}` : isEarlier}`.execute(act.tx)
 }
 
-/** Stores the answers that confirm a held reading. False when it was confirmed or replaced meanwhile. */
+/** Stores the answers that confirm a held reading. False when it was confirmed, replaced or approved without its listing meanwhile. */
 export async function releaseFile(
   act: Act,
   { impor_id, kode_kabkota }: Impor,
   susunan: Susunan,
 ): Promise<boolean> {
   const { numAffectedRows } = await sql`update impor set susunan = ${JSON.stringify(susunan)}::jsonb
-    where impor_id = ${impor_id} and kode_kabkota = ${kode_kabkota} and susunan ->> 'ditahan' = 'tanya'`.execute(
-    act.tx,
-  )
+    where impor_id = ${impor_id} and kode_kabkota = ${kode_kabkota} and susunan ->> 'ditahan' = 'tanya'
+      and (terdaftar_sejak is null or tahap = 'ditinjau')`.execute(act.tx)
   return numAffectedRows === 1n
 }

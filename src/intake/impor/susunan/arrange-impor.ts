@@ -92,7 +92,9 @@ export async function arrangeImpor(
   const mayConfirm =
     isUnconfirmed(sent) || (sent.tahap !== 'ditarik' && sent.susunan?.diandaikan?.length === 0)
   const stored = { susunan: sent.susunan ?? susunan, kamus: sent.kamus }
-  const confirms = mayConfirm && (await isSameReading(layout, sender, stored, said))
+  // only storing lists people, so a second officer approves the confirmed reading
+  const mustList = sent.terdaftar_sejak !== null && sent.tahap === 'selesai' && isUnconfirmed(sent)
+  const confirms = mayConfirm && !mustList && (await isSameReading(layout, sender, stored, said))
   const impor =
     confirms || sent.tahap === 'disusun' ? sent : await restart(run, actor, sent, { ...said, susunan })
   const onPage = askImpor(said, { ...impor, wilayah: run.wilayah, isProgram: false })

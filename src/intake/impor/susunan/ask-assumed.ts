@@ -10,14 +10,15 @@ import type { Sender } from './guess-susunan.ts'
 import { markAllTitles } from './unread-titles.ts'
 import { RESULT_HEAD } from '../result.ts'
 
-/** The reading of a program's file, with what it only assumes. If it gives aid or deciles, those wait for the answers. */
-export function markAssumed(waiting: Waiting, sender: Sender): Susunan {
+/** The reading of a program's file, with what it only assumes. If it gives aid, deciles or listings, those wait for the answers. */
+export function markAssumed(waiting: Waiting, sender: Sender & { terdaftar_sejak: string | null }): Susunan {
   const susunan = withoutAssumed(waiting.susunan)
   const diandaikan = askAssumed(waiting, sender).map(({ parameter }) => parameter)
   if (diandaikan.length === 0) return susunan
   const meanings = waiting.account.doubts?.sections?.map(({ meaning }) => meaning) ?? []
   const givesAid =
     sender.tujuan === 'usulan' ||
+    sender.terdaftar_sejak !== null ||
     susunan.kolom.includes('desil') ||
     [...susunan.kolom, ...meanings].some(isAid)
   return { ...susunan, diandaikan, ...(givesAid && { ditahan: 'tanya' }) }
