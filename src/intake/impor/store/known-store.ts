@@ -58,13 +58,20 @@ export async function findOpenUsulan(
     where p.individu_id = any(${[...seorang.values()].flat()}::uuid[]) and p.jenis = 'usulan' and p.tenggat is not null
       and u.jenis_usulan = 'masuk_dtks' and ${inRegency(act.tx, 'p')}
     order by p.created_at desc, p.perkara_id desc`.execute(act.tx)
-  const byRecord = new Map(rows.map((row) => [row.individu_id, row]))
-  return new Map(
-    [...seorang].flatMap(([id, records]) => {
-      const open = records.flatMap((record) => byRecord.get(record) ?? [])[0]
-      return open ? [[id, open]] : []
-    }),
-  )
+  return pickPerPerson(seorang, new Map(rows.map((row) => [row.individu_id, row])))
+}
+
+/** For each person, the value of the first of their records that has one. */
+export function pickPerPerson<T>(
+  seorang: ReadonlyMap<string, readonly string[]>,
+  byRecord: ReadonlyMap<string, T>,
+): Map<string, T> {
+  const picked = new Map<string, T>()
+  for (const [id, records] of seorang) {
+    const value = records.map((record) => byRecord.get(record)).find((one) => one !== undefined)
+    if (value !== undefined) picked.set(id, value)
+  }
+  return picked
 }
 
 /** The oldest open one of these proposals. */
@@ -91,11 +98,5 @@ export async function findFamilies(
     where individu_id = any (${[...seorang.values()].flat()}::uuid[]) and sampai is null and ${inRegency(act.tx)}`.execute(
     act.tx,
   )
-  const own = new Map(rows.map((row) => [row.individu_id, row.keluarga_id]))
-  return new Map(
-    [...seorang].flatMap(([id, records]) => {
-      const family = records.flatMap((record) => own.get(record) ?? [])[0]
-      return family === undefined ? [] : [[id, family]]
-    }),
-  )
+  return pickPerPerson(seorang, new Map(rows.map((row) => [row.individu_id, row.keluarga_id])))
 }

@@ -8,6 +8,7 @@ import type { Stored, StoredIndividu, StoredHead } from '../check/stored.ts'
 import { withSuccessors } from '../../../core/penduduk/with-successors.ts'
 import type { Membership } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { pickPerPerson } from './known-store.ts'
 
 /** Runs one read-only transaction for the officer who imports. */
 export type ReadAct = <T>(fn: (act: Act) => Promise<T>) => Promise<T>
@@ -28,27 +29,17 @@ export function storedOf(read: ReadAct, keystore: Keystore): Stored {
       keystore.blindIndexes(field, number).some((bi) => bi.toString('hex') === token),
     findByNik: (nikList) => {
       const nikOf = hashesOf('nik', nikList)
-      return read(async (act) => groupBy(await selectByNik(act, [...nikOf.keys()]), nikOf))
+      return read(async (act) =>
+        Map.groupBy(await selectByNik(act, [...nikOf.keys()]), ({ hash }) => nikOf.get(hash) ?? ''),
+      )
     },
     findHeads: (noKkList) => {
       const noKkOf = hashesOf('no_kk', noKkList)
-      return read(async (act) => groupBy(await selectHeads(act, [...noKkOf.keys()]), noKkOf))
+      return read(async (act) =>
+        Map.groupBy(await selectHeads(act, [...noKkOf.keys()]), ({ hash }) => noKkOf.get(hash) ?? ''),
+      )
     },
   }
-}
-
-function groupBy<T>(
-  rows: readonly (T & { hash: string })[],
-  numberOf: ReadonlyMap<string, string>,
-): Map<string, T[]> {
-  const groups = new Map<string, T[]>()
-  for (const row of rows) {
-    const number = numberOf.get(row.hash) ?? ''
-    const group = groups.get(number)
-    if (group) group.push(row)
-    else groups.set(number, [row])
-  }
-  return groups
 }
 
 async function selectByNik(
@@ -84,13 +75,7 @@ async function findCards(act: Act, ids: readonly string[]): Promise<ReadonlyMap<
     join keluarga k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = a.kode_kabkota
     where a.individu_id = any(${[...seorang.values()].flat()}::uuid[]) and a.sampai is null
       and k.no_kk_bi is not null and ${inRegency(act.tx, 'a')}`.execute(act.tx)
-  const tokenOf = new Map(rows.map((row) => [row.individu_id, row.token]))
-  return new Map(
-    [...seorang].flatMap(([id, records]) => {
-      const token = records.flatMap((record) => tokenOf.get(record) ?? [])[0]
-      return token === undefined ? [] : [[id, token]]
-    }),
-  )
+  return pickPerPerson(seorang, new Map(rows.map((row) => [row.individu_id, row.token])))
 }
 
 async function selectHeads(act: Act, hashes: readonly string[]): Promise<(StoredHead & { hash: string })[]> {
