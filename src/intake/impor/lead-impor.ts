@@ -81,7 +81,7 @@ export async function leadImpor(run: ImporRun, actor: Actor, impor: Impor, kind:
   })
   await run.act(async (act) => {
     if (['disusun', 'ditinjau'].includes((await lockImpor(act, impor)).tahap)) await markTakenBack(act, impor)
-    await replaceHeld(act, impor, 'itself')
+    await replaceHeld(act, impor, { berbeda: true })
     await recordAudit(act, {
       jenis: 'impor.arrange',
       kode_kabkota,

@@ -50,6 +50,7 @@ import { compareFile } from './compare/compare-file.ts'
 import { isGone } from './mend/settle-left.ts'
 import { replaceHeld } from './store/held-files.ts'
 import { judgeWhole } from './susunan/judge-whole.ts'
+import { compareReadings, withdrawAttempts } from './store/replace-readings.ts'
 
 export interface ImporInput {
   /** The file's bytes; the stream is read once. */
@@ -190,9 +191,11 @@ async function takeSteps(run: ImporRun, actor: Actor, begun: Impor, onProgress?:
   const checked = await reread()
   if (checked.tahap === 'ditinjau' || checked.tahap === 'disusun') return checked
   await storeRecords(run, checked, source, onProgress)
+  const replaced = await compareReadings(run, checked, source)
   await run.act(async (act) => {
     if (!(await markDone(act, begun))) return
-    await replaceHeld(act, checked, 'earlier')
+    for (const [earlier, how] of replaced) await replaceHeld(act, earlier, how)
+    await withdrawAttempts(act, checked)
     await recordDone(act, begun)
     if (begun.tujuan !== 'register') return
     await openRegisterAnomali(act, checked)

@@ -20,11 +20,13 @@ import { readBatches, type Unmasked, withFacts } from './store/read-batches.ts'
 import type { Progress } from './run-impor.ts'
 import { storeDesil } from './register/store-desil.ts'
 import { storePeople } from './register/store-people.ts'
-import { storeBatch } from './store/store-batch.ts'
+import { type BatchContext, storeBatch } from './store/store-batch.ts'
 import { isNameless } from './read/row.ts'
 import { deferJobs } from '../../platform/db/jobs/enqueue.ts'
 import { noteReplaced } from './compare/compare-replaced.ts'
 import { noteGone } from './compare/note-work.ts'
+import { findHeldReadings } from './store/held-files.ts'
+import type { Act } from '../../platform/audit/act.ts'
 
 const LANES = 2
 const TRIES = 5
@@ -81,8 +83,7 @@ async function storeAfter(
   const named: typeof nameRows = impor.tujuan === 'desil' ? async (_, rows) => rows : nameRows
   // a second row about a person proposes nobody, but in a register it may say more, such as another aid
   const skipped = impor.tujuan === 'usulan' ? NOT_STORED | BIT.GANDA : NOT_STORED
-  const taken = await run.act((act) => findUpdated(act, impor))
-  const mended = await run.act((act) => findMended(act, impor))
+  const known = await run.act((act) => findBefore(act, impor))
   let kursor = impor.kursor
   for await (const { list, ...columns } of readBatches(run, impor, source)) {
     const first = kursor
@@ -103,7 +104,7 @@ async function storeAfter(
           due.filter((row) => !isNameless(row.read.nama_lengkap)),
           made,
         )
-        const context = { ...file, taken, mended, earlier }
+        const context = { ...file, ...known, earlier }
         const { free, taken: waiting } = splitTaken(due, keysOf, isTaken)
         const stored = await deferJobs(act.tx, async () => {
           const counts = await store(act, await named(act, free), context)
@@ -128,6 +129,17 @@ async function storeAfter(
   await run.act(async (act) =>
     settleLeft(act, impor, [], await findEarlier(act, impor, kursor + 1, MOST_ROWS)),
   )
+}
+
+async function findBefore(
+  act: Act,
+  impor: Impor,
+): Promise<Pick<BatchContext, 'taken' | 'mended' | 'heldReadings'>> {
+  return {
+    taken: await findUpdated(act, impor),
+    mended: await findMended(act, impor),
+    heldReadings: await findHeldReadings(act, impor),
+  }
 }
 
 function addUp(a: Stored, b: Stored): Stored {

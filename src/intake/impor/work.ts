@@ -18,15 +18,22 @@ export const leftImporWork: Work = defineWork('impor_ditinggal', {
       .map(({ created_at }) => ({ due: dueAfter(created_at, 7) })),
 })
 
-/** Who is in the register is not said by one officer alone. A village may have passed a list on, too. */
+/**
+ * Who is in the register is not said by one officer alone. A village may have passed a list on, too. A check with open questions
+ * is no task once its file was stored by a later import.
+ */
 export const readImporWork: Work = defineWork('impor_dibaca', {
   owners: [...REGISTER_ROLES, 'operator_desa', 'verifikator'],
   whenLate: [],
   href: '/petugas/impor',
-  waiting: ({ actor }) => sql`select ${dueAfterSql('created_at', 7)} as due from impor
-    where tahap = 'ditinjau' and (terdaftar_sejak is null or petugas_id <> ${actor.petugas_id})
+  waiting: ({ actor }) => sql`select ${dueAfterSql('created_at', 7)} as due from impor i
+    where (tahap = 'ditinjau' and (terdaftar_sejak is null or petugas_id <> ${actor.petugas_id})
       and (tujuan <> 'usulan' or petugas_id = ${actor.petugas_id})
-      or tahap = 'disusun' and tujuan = 'usulan' and susunan ->> 'jenis' is not null and ${REGISTER_ROLES.includes(actor.peran)}::boolean`,
+      or tahap = 'disusun' and tujuan = 'usulan' and susunan ->> 'jenis' is not null and ${REGISTER_ROLES.includes(actor.peran)}::boolean)
+      and not exists (select l.impor_id from impor l
+        where l.kode_kabkota = i.kode_kabkota and l.sidik_lama = i.sidik_lama and l.tahap = 'selesai'
+          and i.tahap = 'ditinjau' and i.susunan -> 'diandaikan' <> '[]' and l.created_at >= i.created_at
+          and l.susunan -> 'lembar' = i.susunan -> 'lembar' and l.terdaftar_sejak is not distinct from i.terdaftar_sejak)`,
 })
 
 /** Rows of a stored register that may mean somebody who is known. */
@@ -59,8 +66,8 @@ type HeldFile = Record<'impor_id' | 'petugas_id' | 'kode_kabkota', string> & {
 }
 
 /**
- * A program's file waits for its sender: to answer, or to take back a register that was misread or can't be confirmed any more.
- * Once that is late, an administrator can step in.
+ * A program's file waits for its sender: to answer, or to take back one that was misread or can't be confirmed any more.
+ * Once that is late, an administrator or a colleague at the ministry can step in. The ministry withdraws no proposals.
  */
 export const heldImporWork: Work = defineWork('impor_ditahan', {
   owners: [...REGISTER_ROLES, 'operator_desa', 'verifikator'],
@@ -74,9 +81,8 @@ export const heldImporWork: Work = defineWork('impor_ditahan', {
         select impor_id, petugas_id, kode_kabkota, ${dueAfterSql('selesai_at', DAYS_TO_CONFIRM)} as due,
           tujuan = 'usulan' and dihapus_pada is not null as is_erased_usulan from impor
         where susunan ->> 'ditahan' is not null and tahap = 'selesai' and ${inRegency(act.tx)}
-          and (susunan ->> 'ditahan' = 'tanya' or tujuan = 'register' and susunan ->> 'salah_kolom' = 'true')`.execute(
-        act.tx,
-      ),
+          and (susunan ->> 'ditahan' = 'tanya' or susunan ->> 'berbeda' = 'true'
+            and (tujuan = 'register' or tujuan = 'usulan' and peran <> 'pusdatin'))`.execute(act.tx),
     )
     const rows: HeldFile[] = []
     for (const file of found.rows)

@@ -8,6 +8,7 @@ import { supervisorOf } from '../../../core/perkara/approval/approval-work.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
 import {
   type Approval,
+  findLapsedRequests,
   findRequests,
   listApprovals,
   mayConfirm,
@@ -41,7 +42,8 @@ export async function readUsul(
       .slice(0, 1)
       .map((one) => ({ ...usul, ...one })),
   )
-  const requests: OpenRequest[] = [...(await findRequests(act, approvals)), ...refused]
+  const lapsed = await findLapsedRequests(act, approvals)
+  const requests: OpenRequest[] = [...(await findRequests(act, approvals)), ...refused, ...lapsed]
   const names = await findOfficerNames(
     act,
     requests.map((one) => one.petugas_id),

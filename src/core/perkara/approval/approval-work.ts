@@ -7,7 +7,7 @@ import type { AnyAct, CaseAct } from '../act.ts'
 import { TAKE_BACK } from '../undo/standing.ts'
 import { isOn, stepsOfAct } from '../steps.ts'
 import { answerDue } from './approval.ts'
-import { findRequests, listApprovals, mayConfirm } from './requests.ts'
+import { findLapsedRequests, findRequests, listApprovals, mayConfirm } from './requests.ts'
 
 /** The noun of the page with the cards of all office acts. */
 export const WAITING_NOUN = 'usul_tindakan'
@@ -60,9 +60,12 @@ function refusedWork(acts: readonly AnyAct[]): Work {
     whenLate: [],
     href: WAITING_PAGE,
     undated: 'It is news for some days. What was asked for keeps its own deadline.',
-    waiting: ({ tx, actor }) => sql`select null::timestamptz as due from usul_tindakan
-      where coalesce(pengusul_id, petugas_id) = ${actor.petugas_id} and sebab_penolakan is not null and perkara_id is null
-        and diambil_pada > jam() - interval '4 days' and ${inReach(tx)}`,
+    async waiting(act) {
+      const { rows } = await sql`select usul_id from usul_tindakan
+        where coalesce(pengusul_id, petugas_id) = ${act.actor.petugas_id} and sebab_penolakan is not null and perkara_id is null
+          and diambil_pada > jam() - interval '4 days' and ${inReach(act.tx)}`.execute(act.tx)
+      return [...rows, ...(await findLapsedRequests(act, listApprovals(acts)))].map(() => ({ due: null }))
+    },
   })
 }
 

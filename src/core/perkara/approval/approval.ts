@@ -19,6 +19,8 @@ export interface Before {
   second: readonly [Peran, ...Peran[]]
   /** The requests that wait. */
   find(act: Act): Promise<ApprovalRequest[]>
+  /** This officer's requests that nobody answered in time, while that is news. */
+  findLapsed?(act: Act): Promise<ApprovalRequest[]>
   /** Deletes one, so that no release finds it again. Returns false when it was confirmed meanwhile. */
   drop(act: Act, request: ApprovalRequest): Promise<boolean>
   /** The act that confirms it, and its field for the request's id. Otherwise the second officer sends the same act. */

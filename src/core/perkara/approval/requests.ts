@@ -4,6 +4,7 @@ import { type AnyAct, findAbsence, type OfficeAct, takersOf } from '../act.ts'
 import type { Peran } from '../steps.ts'
 import { findWaitingUsul } from './usul-store.ts'
 import type { ApprovalRequest } from './approval.ts'
+import { say } from '../../../platform/lib/language.ts'
 
 /** An office act that needs two officers, with the roles of each. */
 export interface Approval {
@@ -49,6 +50,15 @@ export async function findRequests(act: Act, approvals: readonly Approval[]): Pr
     for (const one of (await declared.approval?.find(act)) ?? []) requests.push({ ...one, ...approval })
   }
   return requests.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
+}
+
+/** This officer's own that have lapsed. They are shown like refused ones. */
+export async function findLapsedRequests(act: Act, approvals: readonly Approval[]): Promise<OpenRequest[]> {
+  const requests: OpenRequest[] = []
+  for (const approval of approvals.filter(({ first }) => first.some((peran) => peran === act.actor.peran)))
+    for (const one of (await approval.declared.approval?.findLapsed?.(act)) ?? [])
+      requests.push({ ...one, ...approval, sebab_penolakan: say('usul_lewat_waktu') })
+  return requests
 }
 
 /** May this officer be the second of the two? */

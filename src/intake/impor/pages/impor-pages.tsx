@@ -24,7 +24,7 @@ import { lookDifferences } from '../../../core/perkara/differences.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import type { FileDifferences } from '../compare/read-differences.ts'
 import { formatHold } from '../account/account-store.ts'
-import { isUnconfirmed } from '../store/held-files.ts'
+import { isReplaced, isUnconfirmed } from '../store/held-files.ts'
 
 export const IMPOR = '/petugas/impor'
 const TITLE = 'Impor daftar'
@@ -187,12 +187,12 @@ export function ImporPage(props: ImporProps) {
         </p>
       )}
       <Outcome {...props} at={at} />
-      {mayTakeBack && <AfterUsulan impor_id={impor_id} />}
+      {mayTakeBack && !isReplaced(impor) && <AfterUsulan impor_id={impor_id} />}
     </Page>
   )
 }
 
-function Held({ impor, mayReread, mayHandOver }: ImporProps) {
+function Held({ impor, mayReread, mayHandOver, mayTakeBack }: ImporProps) {
   const text = formatHold(impor).join(' ')
   if (!text) return null
   return (
@@ -201,6 +201,11 @@ function Held({ impor, mayReread, mayHandOver }: ImporProps) {
       {isUnconfirmed(impor) && mayReread && (
         <a class="govuk-link" href={`${IMPOR}/${impor.impor_id}/kolom`}>
           Jawab pertanyaannya
+        </a>
+      )}
+      {isReplaced(impor) && mayTakeBack && (
+        <a class="govuk-link" href={`${IMPOR}/takeBackImpor?impor_id=${impor.impor_id}`}>
+          Tarik kembali bacaan ini
         </a>
       )}
       {mayHandOver && (

@@ -59,7 +59,7 @@ import { findRefusedUsul } from '../../../core/perkara/approval/usul-store.ts'
 import { mayReread } from '../susunan/arrange-impor.ts'
 import { openDifferences } from '../compare/open-differences.ts'
 import { addBedaRoutes } from './beda-routes.tsx'
-import { isUnconfirmed } from '../store/held-files.ts'
+import { isReplaced, isUnconfirmed } from '../store/held-files.ts'
 import type { TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { mayHandOver } from '../hand-over-impor.ts'
 
@@ -248,7 +248,9 @@ function addImporPage(app: FastifyInstance, deps: ImporDeps): void {
       astray: kind ? { kind, mayGoOn: mayTake(actor, kind) } : null,
       mayMend: mayImport(actor) && impor.tujuan === 'usulan' && impor.tahap === 'selesai',
       mayDecide: mayImport(actor, impor.tujuan) && impor.tahap === 'selesai',
-      mayTakeBack: impor.tahap === 'selesai' && actor.peran === 'operator_desa',
+      mayTakeBack:
+        impor.tahap === 'selesai' &&
+        (actor.peran === 'operator_desa' || (actor.peran === 'verifikator' && isReplaced(impor))),
       isLeft: (await run.act(findLeftImpor)).includes(impor.impor_id),
       ralat: impor.tahap === 'selesai' ? await run.act((act) => tellRalat(act, impor)) : [],
       mayReread: mayReread(impor) && impor.petugas_id === actor.petugas_id,

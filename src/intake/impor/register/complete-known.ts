@@ -11,6 +11,7 @@ import { type About, mendPeople } from '../mend/mend-people.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { isSecretRow } from '../read/values/wish.ts'
 import type { BatchContext } from '../store/store-batch.ts'
+import { mendMisread } from '../take-back/restore-people.ts'
 
 type Entry = readonly [RowToStore, Registered]
 
@@ -30,6 +31,7 @@ export async function completeKnown(
   const differing = await findDiffering(act, impor, list)
   const wasCompared = ([row, person]: Entry): boolean =>
     !!impor.ringkasan &&
+    context.heldReadings.length === 0 &&
     person.created < impor.created_at.getTime() &&
     isPlain([row, person]) &&
     !earlier.has(row)
@@ -38,6 +40,7 @@ export async function completeKnown(
   )
   // the village reads the facts of somebody known until an officer has sealed her
   const living = open.filter(([row, person]) => !isSecretRow(row) && person.status_hidup === 'hidup')
+  await mendMisread(act, living.map(aboutOf), context)
   await mendPeople(act, living.map(aboutOf), holders, context)
   return { placements, work: await findWork(act, new Map(open), placements, context) }
 }

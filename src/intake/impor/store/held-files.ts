@@ -5,6 +5,8 @@ import { isInReach, WorkerDown } from '../../../platform/db/outage.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
 import type { Impor } from './impor-store.ts'
+import { findIds } from '../take-back/find-reach.ts'
+import { berkasOfFile } from './row-ids.ts'
 
 // A program's file is stored with defaults where a page would ask. Its aid waits until somebody has answered.
 
@@ -13,6 +15,10 @@ type Hold = NonNullable<Susunan['ditahan']>
 /** Its sender has yet to say whether it was read rightly. */
 export function isUnconfirmed({ tahap, susunan }: Impor): boolean {
   return susunan?.ditahan === 'tanya' && !['disusun', 'ditolak', 'ditarik'].includes(tahap)
+}
+
+export function isReplaced({ susunan }: Impor): boolean {
+  return susunan?.ditahan === 'diganti'
 }
 
 /** The files whose aid waits in these regencies, with the corrections of their rows. After an erasure one can only be replaced. */
@@ -41,7 +47,7 @@ export async function findUnconfirmedUsulan(
 ): Promise<Map<string, Hold>> {
   if (!of) await requireFilesInReach(act, kode_kabkota)
   const files = await findHeldFiles(act, kode_kabkota)
-  const held = await findOnlyNamed(act, kode_kabkota, files, of)
+  const held = await findOnlyNamed(act, kode_kabkota, [...files.keys()], of)
   return new Map([...held].map(([perkara_id, impor_id]) => [perkara_id, files.get(impor_id) ?? 'tanya']))
 }
 
@@ -50,7 +56,7 @@ export async function holdsUsulan(
   act: Act,
   { impor_id, kode_kabkota }: Pick<Impor, 'impor_id' | 'kode_kabkota'>,
 ): Promise<boolean> {
-  const held = await findOnlyNamed(act, kode_kabkota, await findHeldFiles(act, kode_kabkota))
+  const held = await findOnlyNamed(act, kode_kabkota, [...(await findHeldFiles(act, kode_kabkota)).keys()])
   return [...held.values()].includes(impor_id)
 }
 
@@ -67,15 +73,14 @@ async function requireFilesInReach(act: Act, kode_kabkota: string): Promise<void
   if (rows.length > 0) throw new WorkerDown()
 }
 
-/** The file of each open proposal that no other than these `files` name. */
-async function findOnlyNamed(
+/** The file of each open proposal that no other than these files name. */
+export async function findOnlyNamed(
   act: Act,
   kode_kabkota: string,
-  files: ReadonlyMap<string, Hold>,
+  ids: readonly string[],
   of?: string,
 ): Promise<Map<string, string>> {
-  if (files.size === 0) return new Map()
-  const ids = [...files.keys()]
+  if (ids.length === 0) return new Map()
   const { rows } = await sql<{ perkara_id: string; impor_id: string }>`
     select p.perkara_id, u.impor_id from perkara p
     join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
@@ -99,17 +104,45 @@ function listHomes({ tx }: Pick<Act, 'tx'>, kabkota: string): string[] {
   return [...kabkota.split(','), ...(isInReach(tx, NASIONAL) ? [NASIONAL] : [])]
 }
 
-/** Nobody is asked about the held readings of these sheets any more, and what only they gave stays held. */
-export async function replaceHeld(act: Act, impor: Impor, which: 'itself' | 'earlier'): Promise<void> {
-  const { impor_id, sidik_lama, susunan, kode_wilayah, kode_kabkota } = impor
-  const sheets = (susunan?.lembar ?? []).map(String)
-  const isEarlier = sql`impor_id <> ${impor_id} and sidik_lama = ${sidik_lama} and sidik_bi <> ${impor.sidik_bi}
-    and starts_with(kode_wilayah, ${kode_wilayah}) and susunan -> 'lembar' @> any (${sheets}::jsonb[])`
-  const read = JSON.stringify(['', ...(susunan?.kolom ?? [])])
-  await sql`update impor set susunan = susunan || '{"ditahan": "diganti"}'
-      || case when susunan -> 'kolom' <@ ${read}::jsonb then '{}'::jsonb else '{"salah_kolom": true}'::jsonb end
-    where kode_kabkota = ${kode_kabkota} and susunan ->> 'ditahan' = 'tanya' and tahap in ('disimpan', 'selesai')
-      and ${which === 'itself' ? sql`impor_id = ${impor_id}` : isEarlier}`.execute(act.tx)
+/** The stored readings of the same sheets that were never confirmed, the newest first. */
+export async function findHeldReadings({ tx }: Act, impor: Impor): Promise<Impor[]> {
+  const { sidik_bi, sidik_lama, susunan, kode_wilayah, kode_kabkota } = impor
+  const { rows } = await sql<Impor>`select * from impor
+    where kode_kabkota = ${kode_kabkota} and susunan ->> 'ditahan' is not null and kursor > 0
+      and sidik_lama = ${sidik_lama} and sidik_bi <> ${sidik_bi} and starts_with(kode_wilayah, ${kode_wilayah})
+      and susunan -> 'lembar' @> any (${(susunan?.lembar ?? []).map(String)}::jsonb[])
+    order by created_at desc`.execute(tx)
+  return rows
+}
+
+export interface Replacement extends Pick<Susunan, 'salah_kolom'> {
+  /** The new reading gives other rows, so taking this one back is a task. */
+  berbeda: boolean
+}
+
+/** Nobody is asked about this held reading any more, and what only it gave stays held. */
+export async function replaceHeld(act: Act, impor: Impor, how: Replacement): Promise<void> {
+  await sql`update impor set susunan = susunan || ${JSON.stringify({ ...how, ditahan: 'diganti' })}::jsonb
+    where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota}
+      and susunan ->> 'ditahan' = 'tanya' and tahap in ('disimpan', 'selesai')`.execute(act.tx)
+}
+
+/** The people of a replaced reading whom a standing one names too. */
+export async function findReread(act: Act, impor: Impor, kode_kabkota: string): Promise<Set<string>> {
+  if (!isReplaced(impor)) return new Set()
+  const { rows: later } = await withScope(act, SCOPE.storedFiles, () =>
+    sql<Pick<Impor, 'impor_id' | 'sidik_bi'>>`select impor_id, sidik_bi from impor
+      where kode_kabkota = ${impor.kode_kabkota} and sidik_lama = ${impor.sidik_lama} and tahap = 'selesai'
+        and susunan ->> 'ditahan' is distinct from 'diganti'`.execute(act.tx),
+  )
+  return findIds(act, [
+    impor.tujuan === 'usulan'
+      ? sql`select p.individu_id as id from impor_baris b
+          join perkara p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
+          where b.kode_kabkota = ${kode_kabkota} and b.impor_id = any (${later.map((one) => one.impor_id)}::uuid[])`
+      : sql`select individu_id as id from impor_orang
+          where kode_kabkota = ${kode_kabkota} and berkas = any (${later.map((one) => berkasOfFile(one.sidik_bi))}::text[])`,
+  ])
 }
 
 /** Stores the answers that confirm a held reading. False when it was confirmed, replaced or approved without its listing meanwhile. */

@@ -14,7 +14,7 @@ import { enqueueKlaim } from '../../usulan/record-nik-elsewhere.ts'
 import { submitUsulan } from '../../usulan/submit-usulan.ts'
 import { BIT, changeMask } from '../read/values/codes.ts'
 import { type CardlessFamily, type RowToStore, hubunganOf, unlessNone, usulanOf } from '../read/facts.ts'
-import type { Stored } from './impor-store.ts'
+import type { Impor, Stored } from './impor-store.ts'
 import { findFamilies } from './known-store.ts'
 import { findNumberedFamilies } from './numbered-families.ts'
 import type { About } from '../mend/mend-people.ts'
@@ -30,10 +30,12 @@ import { doubtUnseen } from '../compare/doubt-unseen.ts'
 import { noteProposed } from '../compare/note-work.ts'
 import type { Columns } from './read-batches.ts'
 import { pairDoubted } from '../../../core/penduduk/search/second-holder.ts'
+import { mendMisread } from '../take-back/restore-people.ts'
 
 export interface BatchContext extends MatchContext, Columns {
   /** What an earlier reading of the same file made of these rows. */
   earlier: ReadonlyMap<RowToStore, Earlier>
+  heldReadings: readonly Impor[]
 }
 
 /**
@@ -76,6 +78,7 @@ export async function storeBatch(
     fresh.filter(({ isNew }) => isNew),
     context.impor,
   )
+  await mendMisread(act, known, context)
   await storeFresh(act, fresh, { ...context, keluargaOf })
   await updateUsulan(act, again, { ...context, keluargaOf, holders })
   await passWishes(

@@ -1,9 +1,16 @@
 import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { textOf } from '../../../../test/support/files/berkas-doors.ts'
 import { createDesk } from '../../../../test/support/files/berkas.ts'
 import { fieldsOf, findUnanswered } from '../../../../test/support/files/impor.ts'
-import { csvOf, inventFamilies, type Member, tableOf } from '../../../../test/support/aid/invented-lists.ts'
+import {
+  csvOf,
+  inventFamilies,
+  type Member,
+  tableOf,
+  xlsxOf,
+} from '../../../../test/support/aid/invented-lists.ts'
 import { hashWord } from '../../../core/table/table-words.ts'
 import { runAct } from '../../../platform/audit/act.ts'
 import { findAccount } from '../account/account-store.ts'
@@ -13,7 +20,7 @@ import { actor, runWithout } from '../../../../test/support/regency.ts'
 import { findBundles } from '../../../benefits/pembayaran/catatan/catatan-store.ts'
 import { readItems } from '../../../core/work/read-work.ts'
 import { findHeldUsulan } from '../../../records/ganda/held-records.ts'
-import { heldImporWork } from '../work.ts'
+import { heldImporWork, readImporWork } from '../work.ts'
 import { handOverImpor } from '../hand-over-impor.ts'
 import { MOST_PEOPLE } from '../read/tally.ts'
 import { runComparison } from '../../../benefits/penetapan/ubahan/note-differences.ts'
@@ -28,6 +35,10 @@ import { readWhole } from '../../../platform/lib/formats/spreadsheet/xlsx-packag
 import { lookBeda } from '../../../records/individu/beda/look-beda.ts'
 import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
 import { findImporFile } from '../store/replace-file.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { REGISTER_ROLES } from '../run-impor.ts'
+import { takeBackImpor } from '../take-back-impor.ts'
 
 const desk = await createDesk()
 after(() => desk.close())
@@ -193,7 +204,7 @@ test('a program’s recipients reach the head once the page confirms them, or on
     assert.deepEqual(await held(), [0, 0, 1])
     const next = await reread(answer.impor_id, byValue({ '': 'ya', 'jadi TKI': isRight ? 'ya' : 'tidak' }))
     await desk.doors.finish(await desk.officer('admin_kabkota'), next)
-    assert.deepEqual([next === answer.impor_id, await held()], [isRight, [0, 1, 0]])
+    assert.deepEqual([next === answer.impor_id, await held()], [isRight, [0, 1, isRight ? 0 : 1]])
     const facts =
       'select from kepesertaan join catatan_bantuan using (catatan_id, kode_kabkota) where bundel_id = $1'
     assert.equal((await desk.testDb.owner.query(facts, [next])).rowCount, isRight ? 3 : 2)
@@ -222,7 +233,7 @@ test('a colleague to whom a held file is given reads it anew, and only the row l
   await runAct(desk.deps, await desk.officer('admin_kabkota'), (act) => handOverImpor.run(act, input, null))
   const next = await reread(impor_id, byValue({ '': 'ya', 'jadi TKI': 'tidak' }), 'operator_desa')
   await desk.doors.finish(colleague, next)
-  assert.deepEqual(await held(), [1, 0, 0])
+  assert.deepEqual(await held(), [1, 0, 1])
 })
 
 test('a program’s plain list is not held, and its residents are only said to be assumed', async () => {
@@ -250,9 +261,9 @@ test('masked NIKs are counted too', async () => {
 async function reread(
   impor_id: string,
   answers: Record<string, string>,
-  peran: 'admin_kabkota' | 'operator_desa' = 'admin_kabkota',
+  by: Actor | 'admin_kabkota' | 'operator_desa' = 'admin_kabkota',
 ): Promise<string> {
-  const [sender, at] = [await desk.officer(peran), `/petugas/impor/${impor_id}`]
+  const [sender, at] = [typeof by === 'string' ? await desk.officer(by) : by, `/petugas/impor/${impor_id}`]
   assert.ok((await desk.doors.request(sender, at)).body.includes(`${at}/kolom`))
   const { body } = await desk.doors.request(sender, `${at}/kolom`)
   const payload = new URLSearchParams({ ...fieldsOf(body), ...answers }).toString()
@@ -442,11 +453,7 @@ test('who is replaced stands among the differences, keeps their aid, and is work
   }
   const tasks = await runAct(desk.deps, await desk.officer('verifikator'), (act) => lookBeda(act, ''))
   assert.match(JSON.stringify(tasks), /juga menyebut penggantinya.*tidak menghentikan bantuan/)
-  const input = { peristiwa_id: impor_id, impor_id, sebab_ditarik: 'Daftar ini belum disepakati.' }
-  await runAct(desk.deps, await desk.officer('admin_kabkota'), (act) =>
-    takeBackRegister.run(act, input, null),
-  )
-  await runTakeBack(desk.deps, actor('sistem'), { impor_id })
+  await takeBack(await desk.officer('admin_kabkota'), impor_id)
   assert.deepEqual(await listWork(impor_id), [])
 })
 
@@ -713,7 +720,7 @@ test('a replaced reading’s aid waits on no page, and a column that it misread 
   const { impor_id } = (
     await desk.sendApi('register', file, { jawaban: { kolom_benar: 'ya', daftar: 'pbi' } })
   ).answer
-  const answers = { 'saring.13': 'semua', [`kolom.${table[0]?.indexOf('nama_ibu_kandung')}`]: '' }
+  const answers = { 'saring.13': 'semua', [`kolom.${table[0]?.indexOf('hubungan_keluarga')}`]: '' }
   await desk.doors.finish(admin, await reread(impor_id, answers))
   const { rows } = await desk.testDb.owner.query(
     `select b.individu_id, array[b.individu_id] as records, kode_kabkota from kepesertaan b
@@ -766,19 +773,171 @@ test('a program’s deciles reach the head only as they are confirmed or read an
   }
 })
 
+const query = async (text: string, ...values: unknown[]) => (await desk.testDb.owner.query(text, values)).rows
+
+/** Of each of these people who is in the register: the mother, the listing, the cases, and whether a verifier has work. */
+async function readPeople(people: readonly Member[]): Promise<unknown[][]> {
+  const rows = await query(
+    `select individu_id, terdaftar_sejak,
+      (select string_agg(status, ' ') from perkara p where (p.individu_id, p.kode_kabkota) = (i.individu_id, i.kode_kabkota)) as status,
+      exists (select from impor_beda b where (b.individu_id, b.kode_kabkota) = (i.individu_id, i.kode_kabkota) and tenggat is not null) as work
+    from individu i where nama_lengkap = any ($1) and batal_id is null order by array_position($1, nama_lengkap)`,
+    people.map((one) => one.nama_lengkap),
+  )
+  const ids = rows.map((one) => one.individu_id)
+  const facts = await runAct(desk.deps, actor('sistem'), (act) => findFaktaBulk(act, ids))
+  return rows.map((one) => [
+    facts.get(one.individu_id)?.nama_ibu_kandung,
+    one.status ?? one.terdaftar_sejak,
+    one.work,
+  ])
+}
+
+/** Three heads of families, the last with a remark, and answers that leave out that one and the column of mothers. */
+function listMisread() {
+  const people = inventFamilies(3).flatMap((family) => family.slice(0, 1))
+  const table = tableOf(
+    people.map((one, n) => ({ ...one, [`Info ${people[0]?.alamat}`]: n === 2 ? 'jadi TKI' : '' })),
+  )
+  return {
+    people,
+    file: csvOf(table),
+    answers: { ...byValue({ '': 'ya', 'jadi TKI': 'tidak' }), 'kolom.6': '' },
+  }
+}
+
+async function takeBack(officer: Actor, impor_id: string): Promise<void> {
+  const input = { peristiwa_id: randomUUID(), impor_id, sebab_ditarik: 'Salah dibaca program.' }
+  const { run } = REGISTER_ROLES.includes(officer.peran) ? takeBackRegister : takeBackImpor
+  await runAct(desk.deps, officer, async (act) => run(act, input, null))
+  await runTakeBack(desk.deps, actor('sistem'), { impor_id })
+}
+
+test('taking back a replaced reading withdraws only its own proposals, and the new one takes the rest along', async () => {
+  for (const peran of ['operator_desa', 'verifikator'] as const) {
+    const [held, sender] = [await watchHeld(), await desk.officer(peran)]
+    const { people, file, answers } = listMisread()
+    await desk.send(
+      'usulan',
+      csvOf(tableOf([{ ...people[0], nama_ibu_kandung: 'Karsih', tempat_lahir: '' }])),
+    )
+    const upload = { ...file, bytes: Buffer.from(file.bytes), purpose: {}, jawaban: {} }
+    const { impor_id } = (await desk.doors.sendApi(sender, upload)).answer
+    const next = await reread(impor_id, answers, sender)
+    await desk.doors.finish(sender, next)
+    assert.deepEqual(await held(), [1, 0, 1])
+    assert.match(
+      (await desk.doors.request(sender, `/petugas/impor/${impor_id}`)).body,
+      /Tarik kembali bacaan ini/,
+    )
+    await takeBack(sender, impor_id)
+    assert.deepEqual(await readPeople(people), [
+      ['Karsih', 'diajukan', false],
+      [null, 'diajukan', false],
+      ['Ujangwati', 'ditarik', false],
+    ])
+    const known = await idOf(people[0])
+    const facts = await runAct(desk.deps, sender, (act) => findFaktaBulk(act, [known]))
+    assert.deepEqual([facts.get(known)?.tempat_lahir, await held()], ['Bandung', [0, 0, 0]])
+    await takeBack(sender, next)
+    assert.deepEqual(
+      (await readPeople(people)).map(([, status]) => status),
+      ['diajukan', 'ditarik', 'ditarik'],
+    )
+  }
+})
+
+test('taking back a replaced register leaves what the new reading alone would have stored', async () => {
+  const [held, admin] = [await watchHeld(), await desk.officer('admin_kabkota')]
+  const { people, file, answers } = listMisread()
+  await desk.send('register', csvOf(tableOf([{ ...people[0], nama_ibu_kandung: '' }])), {
+    tanggal: '2026-10-01',
+  })
+  const { impor_id } = (
+    await desk.sendApi('register', file, { jawaban: { kolom_benar: 'ya', daftar: 'pkh' } })
+  ).answer
+  const next = await reread(impor_id, answers)
+  await desk.doors.finish(admin, next)
+  assert.deepEqual(await held(), [0, 1, 1])
+  await takeBack(admin, impor_id)
+  assert.deepEqual([await readPeople(people), await held()], [Array(2).fill([null, null, false]), [0, 1, 0]])
+  await takeBack(admin, next)
+  assert.equal((await readPeople(people))[1]?.[2], true, 'whom the first reading made becomes work')
+})
+
+test('an attempt that stopped at a question waits no longer once its file is stored', async () => {
+  const admin = await desk.officer('admin_kabkota')
+  const countTasks = async () =>
+    (await runAct(desk.deps, admin, (act) => readItems(act, readImporWork))).length
+  const before = await countTasks()
+  const { file } = listMisread()
+  const url = '/impor/usulan?tujuan=register&asal=SIKS-NG&tanggal=2026-11-10&kolom_benar=ya&daftar=pbi'
+  const checked = await desk.doors.request(admin, url, { type: 'text/csv', payload: file.bytes })
+  await continueImpor(desk.deps, actor('sistem'), checked.json())
+  assert.equal(await countTasks(), before + 1)
+  await desk.send('register', file, { jawaban: { daftar: 'pbi', 'saring.13': 'semua' } })
+  assert.equal(await countTasks(), before)
+  const other = await xlsxOf({ Usulan: familyWith('Info Lembar', ['', 'jadi TKI']).table })
+  const { impor_id, tahap } = await desk.sendPage('usulan', other)
+  await desk.send('usulan', other, { jawaban: { lembar: 'Usulan', 'saring.13': 'semua' } })
+  const [now] = await query('select tahap from impor where impor_id = $1', impor_id)
+  assert.deepEqual([tahap, now.tahap], ['disusun', 'ditarik'])
+})
+
+async function appointPusdatin(nama: string): Promise<Actor> {
+  const appointment = { nama, peran: 'pusdatin', wilayah: '', dasar: 'SK 1/2026', mulai: '2020-01-01' }
+  return findActor(desk.deps.db, await addPetugas(desk.deps, appointment))
+}
+
+test('the ministry’s held register lists people only as confirmed and approved, also by a colleague who takes it over', async () => {
+  await runWithout(desk, [])
+  const [sender, second, heir] = [
+    await appointPusdatin('Ratna'),
+    await appointPusdatin('Joko'),
+    await appointPusdatin('Wulan'),
+  ]
+  const [all, some] = [{ 'saring.13': 'semua' }, byValue({ '': 'ya', mampu: 'tidak' })]
+  for (const [purpose, judul, cell, answers, listed] of [
+    [
+      'terdaftar_sejak=2026-09',
+      'NIK Terbaru',
+      '3204050610267455',
+      { ...all, 'kolom.13': '' },
+      Array(3).fill('2026-09'),
+    ],
+    ['terdaftar_sejak=2026-09&daftar=pbi', 'Info Camat', 'mampu', some, ['2026-09', '2026-09', null]],
+    ['daftar=pbi', 'Info Lurah', 'mampu', all, [null, null, null]],
+  ] as const) {
+    const { people, file } = familyWith(judul, ['', '', cell])
+    const readListed = async () => (await readPeople(people)).map(([, sejak]) => sejak)
+    const url = `/impor/usulan?tujuan=register&asal=DTKS&tanggal=2026-11-10&kolom_benar=ya&${purpose}`
+    const { impor_id } = (
+      await desk.doors.request(sender, url, { type: 'text/csv', payload: file.bytes })
+    ).json()
+    const takeOver = (officer: Actor) =>
+      runAct(desk.deps, officer, (act) => {
+        const input = { peristiwa_id: randomUUID(), impor_id, penerus_id: officer.petugas_id ?? '' }
+        return handOverImpor.call(act, input as object)
+      })
+    await assert.rejects(takeOver(heir))
+    assert.equal(await desk.doors.finish(listed[0] ? second : sender, impor_id), 'selesai')
+    assert.deepEqual(await readListed(), [null, null, null])
+    if (listed[0]) await assert.rejects(takeOver(second), { code: 'petugas.pengganti_salah' })
+    assert.match((await desk.doors.request(heir, `/petugas/impor/${impor_id}`)).body, /handOverImpor/)
+    await takeOver(heir)
+    await desk.doors.finish(second, await reread(impor_id, answers, heir))
+    if (answers === some) for (const officer of [heir, second]) await takeBack(officer, impor_id)
+    assert.deepEqual(await readListed(), listed)
+    assert.deepEqual(await runAct(desk.deps, heir, (act) => readItems(act, heldImporWork)), [])
+  }
+})
+
 test('while the nation is out of reach, no list is made with proposals from its files', async () => {
   const cut = { ...actor('sistem'), kabkota: '3204', reach: ['3204'] }
   const findHeld = () => runAct(desk.deps, cut, (act) => findHeldUsulan(act, '3204'))
   await findHeld()
   await runWithout(desk, [])
-  const appointment = {
-    nama: 'Bayu',
-    peran: 'pusdatin',
-    wilayah: '',
-    dasar: 'SK 1/2026',
-    mulai: '2020-01-01',
-  }
-  const sender = await findActor(desk.deps.db, await addPetugas(desk.deps, appointment))
+  const sender = await appointPusdatin('Bayu')
   const { name, bytes } = familyWith('Info Pusat', ['', '', 'jadi TKI']).file
   await desk.doors.sendApi(sender, { name, bytes: Buffer.from(bytes), purpose: {}, jawaban: {} })
   await assert.rejects(findHeld(), WorkerDown)

@@ -6,6 +6,7 @@ import { findAidedByOthers } from '../register/list-recipients.ts'
 import { berkasOf, berkasOfFile, idRange, MOST_ROWS } from '../store/row-ids.ts'
 import { findIds, type Reach, uuids } from './find-reach.ts'
 import { countedAidSql, isTakenAlone } from './needs-two.ts'
+import { isReplaced } from '../store/held-files.ts'
 
 /** What stays as it is when a file is taken back. */
 export interface Kept {
@@ -73,6 +74,11 @@ async function findUsed(act: Act, reach: Reach, people: ReadonlySet<string>): Pr
     here: sql`kode_kabkota = ${reach.kode_kabkota}`,
   }
   const used = await findIds(act, [...workSql(reach, asked), ...laterFilesSql(reach, asked)])
+  // the new reading may yet turn out to mean them
+  const doubted = sql`select individu_id as id from impor_beda
+    where individu_id = any (${asked.people}) and ${asked.here} and hal = 'ragu' and tenggat is not null
+      and impor_id <> ${reach.impor.impor_id}`
+  if (isReplaced(reach.impor)) for (const id of await findIds(act, [doubted])) used.add(id)
   if (await isTakenAlone(act, reach.impor))
     for (const id of await findIds(act, [confirmedSql(reach, asked)])) used.add(id)
   // once the ministry has joined, another file can't list them again

@@ -100,7 +100,7 @@ export function uuids(ids: Iterable<string>): RawBuilder<unknown> {
   return list.length === 0 ? sql`'{}'::uuid[]` : arrayOf('uuid', list)
 }
 
-async function findStored({ tx }: Act, impor: Impor, kode_kabkota: string): Promise<Stored> {
+export async function findStored({ tx }: Act, impor: Impor, kode_kabkota: string): Promise<Stored> {
   const { rows } = await sql<{ waktu: Date | null }>`select min(waktu) as waktu from impor_setuju
     where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota}`.execute(tx)
   const since = rows[0]?.waktu ?? impor.created_at

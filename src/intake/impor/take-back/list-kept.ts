@@ -9,7 +9,7 @@ export const NAMED = 50
 
 /** What the officer does about people who stay. */
 export const KEPT_NEXT =
-  'Data, pendaftaran, dan bantuan mereka tidak berubah. Orang baru dan perubahan dari berkas ini menjadi tugas verifikator. Bila ada hal lain yang keliru, serahkan namanya kepada verifikator: ia memperbaiki datanya, atau memilih "Periksa kelayakannya" di halaman orangnya.'
+  'Data, pendaftaran, dan bantuan mereka tidak berubah. Orang baru dan perubahan dari berkas ini menjadi tugas verifikator, kecuali yang dipastikan bacaan barunya. Bila ada hal lain yang keliru, serahkan namanya kepada verifikator: ia memperbaiki datanya, atau memilih "Periksa kelayakannya" di halaman orangnya.'
 export const KEPT_PROTECTED = 'Orang yang dilindungi tidak disebut dan tidak dihitung di sini.'
 
 export interface KeptPage {

@@ -9,13 +9,21 @@ import { inRegency } from '../../../platform/db/citus.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import type { Impor } from '../store/impor-store.ts'
-import { findIds, type Stored, uuids } from './find-reach.ts'
+import { findIds, findStored, type Stored, uuids } from './find-reach.ts'
 import { findNoKkBulk, moveAnggotaBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import type { Beda } from '../compare/beda.ts'
 import { DUE_DAYS, findBeda, saveStaying } from '../compare/beda-store.ts'
 import { findOpenUsulan } from '../store/known-store.ts'
+import { weighFacts } from '../mend/mend-facts.ts'
+import type { About } from '../mend/mend-people.ts'
+import { BIT } from '../read/values/codes.ts'
+import { isSecretRow } from '../read/values/wish.ts'
+import { findReread } from '../store/held-files.ts'
+import { isOfFile } from '../store/row-ids.ts'
+import type { BatchContext } from '../store/store-batch.ts'
 
 const BUKTI = 'Berkas impor ditarik kembali.'
+const BUKTI_REREAD = 'Berkas impor dibaca lagi.'
 
 /** A person, and the versions of their facts that were replaced while a file was stored. */
 interface Changed {
@@ -44,16 +52,56 @@ export async function restoreFacts(act: Act, impor: Impor, list: readonly Change
   )
   const changes = list.flatMap(({ individu_id, replaced }) => {
     const versions = versionsOf.get(individu_id) ?? []
-    const written = versions.filter(
-      ({ versi, sumber, tanggal_sumber }) =>
-        replaced.includes(versi - 1) && sumber === 'impor' && tanggal_sumber === impor.tanggal,
-    )
+    const written = listWritten(versions, impor, replaced)
     const before = versions.find(({ versi }) => versi + 1 === written[0]?.versi)
     const [after, now] = [written.at(-1), versions.at(-1)]
     return before && after && now ? undoChange(before, after, now) : []
   })
   const free = await withFreeNik(act, changes)
   if (free.length > 0) await changeIndividuBulk(act, free)
+}
+
+function listWritten(
+  versions: readonly IndividuVersi[],
+  { tanggal }: Impor,
+  replaced: readonly number[] = [],
+): IndividuVersi[] {
+  return versions.filter(
+    ({ versi, sumber, tanggal_sumber }) =>
+      replaced.includes(versi - 1) && sumber === 'impor' && tanggal_sumber === tanggal,
+  )
+}
+
+/** Puts what these rows would have stored in the place of what a held reading of their file did. Who and where somebody is stays. */
+export async function mendMisread(act: Act, list: readonly About[], context: BatchContext): Promise<void> {
+  const { tujuan, tanggal: tanggal_sumber } = context.impor
+  const due = list.filter(({ simpan }) => !isSecretRow(simpan) && !(simpan.mask & BIT.GANDA))
+  for (const held of context.heldReadings)
+    for (const [kode_kabkota, own] of Map.groupBy(due, ({ simpan }) => simpan.kode_desa.slice(0, 4))) {
+      const ids = own.map((one) => one.individu_id)
+      const changed = await findChanged(act, await findStored(act, held, kode_kabkota), new Set(ids))
+      const replacedOf = new Map(changed.map((one) => [one.individu_id, one.replaced]))
+      const versionsOf = await findVersionsBulk(act, ids)
+      const changes = own.flatMap(({ simpan, individu_id }) => {
+        const versions = versionsOf.get(individu_id) ?? []
+        const made = isOfFile(held.sidik_bi, individu_id) ? versions.slice(0, 1) : []
+        const written = [...made, ...listWritten(versions, held, replacedOf.get(individu_id))]
+        const [first, after, now] = [written[0], written.at(-1), versions.at(-1)]
+        if (!first || !after || !now) return []
+        const before = versions.slice(0, versions.indexOf(first))
+        const { fakta } = weighFacts(before, simpan, tujuan === 'usulan' ? 'correct' : 'add', context)
+        const right = {
+          ...after,
+          ...(before.at(-1) ?? simpan.fakta),
+          ...fakta,
+          sumber: 'impor',
+          tanggal_sumber,
+        }
+        const { nik, nama_lengkap, kode_desa } = after
+        return undoChange({ ...right, nik, nama_lengkap, kode_desa }, after, now, BUKTI_REREAD)
+      })
+      if (changes.length > 0) await changeIndividuBulk(act, changes)
+    }
 }
 
 /** These people stay as they are, so a verifier decides about what storing the file did to them. */
@@ -90,17 +138,15 @@ export async function askAboutRest(
 
 /** Undoes what a file of proposals changed about people whose proposal is still open, and asks about the others. */
 export async function restoreProposed(act: Act, impor: Impor): Promise<void> {
-  const { impor_id, kode_kabkota, created_at: since, selesai_at, tanggal: dari } = impor
-  const found = await findBeda(act, sql`b.impor_id = ${impor_id} and b.hal in ('lengkap', 'mungkin', 'ragu')`)
-  const people = new Set(
-    (
-      await findOpenUsulan(
-        act,
-        found.map((one) => one.individu_id),
-      )
-    ).keys(),
+  const { impor_id, kode_kabkota, tanggal: dari } = impor
+  const found = await findBeda(
+    act,
+    sql`b.impor_id = ${impor_id} and b.hal in ('lengkap', 'mungkin', 'ragu')
+      and b.individu_id <> all (${uuids(await findReread(act, impor, kode_kabkota))})`,
   )
-  const decided = found.map((one) => one.individu_id).filter((id) => !people.has(id))
+  const ids = found.map((one) => one.individu_id)
+  const people = new Set((await findOpenUsulan(act, ids)).keys())
+  const decided = ids.filter((id) => !people.has(id))
   await askAboutKept(act, impor, decided)
   // the village can't see who was sealed since, so `withdrawBeda` hands these to her team
   await withScope(act, SCOPE.protected, () =>
@@ -110,11 +156,7 @@ export async function restoreProposed(act: Act, impor: Impor): Promise<void> {
     ),
   )
   if (people.size === 0) return
-  await restoreFacts(
-    act,
-    impor,
-    await findChanged(act, { impor, since, until: selesai_at ?? since, kode_kabkota }, people),
-  )
+  await restoreFacts(act, impor, await findChanged(act, await findStored(act, impor, kode_kabkota), people))
   const cards = await findNoKkBulk(act, [...people])
   const back = found.flatMap(({ individu_id, keluarga_id, semula: { hubungan_keluarga = null }, menjadi }) =>
     keluarga_id && menjadi.no_kk && menjadi.no_kk === cards.get(individu_id)
@@ -125,13 +167,18 @@ export async function restoreProposed(act: Act, impor: Impor): Promise<void> {
 }
 
 /** A fact that is no longer what the file wrote stays. */
-function undoChange(before: IndividuVersi, after: IndividuVersi, now: IndividuVersi): IndividuChange[] {
+function undoChange(
+  before: IndividuVersi,
+  after: IndividuVersi,
+  now: IndividuVersi,
+  bukti = BUKTI,
+): IndividuChange[] {
   const [wrote, has] = [faktaOf(after), faktaOf(now)]
   const earlier = Object.entries(faktaOf(before)).filter(
     ([name, value]) => !isDeepStrictEqual(value, wrote[name]) && isDeepStrictEqual(has[name], wrote[name]),
   )
   const { individu_id, sumber, tanggal_sumber } = before
-  const change = { individu_id, sumber, tanggal_sumber, fakta: Object.fromEntries(earlier), bukti: BUKTI }
+  const change = { individu_id, sumber, tanggal_sumber, fakta: Object.fromEntries(earlier), bukti }
   return earlier.length === 0 ? [] : [change]
 }
 

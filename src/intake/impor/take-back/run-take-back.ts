@@ -26,6 +26,8 @@ import { findTarik, isRunning, listTarik } from './tarik-store.ts'
 import { enqueueUnranked } from '../../../core/penduduk/unranked.ts'
 import { withdrawUploads } from '../../../core/penduduk/ubahan/uploads.ts'
 import { withdrawBeda } from '../compare/beda-store.ts'
+import { findHeldReadings, findReread } from '../store/held-files.ts'
+import { isOfFile } from '../store/row-ids.ts'
 
 export const TAKE_BACK_JOB = 'impor.tarik'
 
@@ -79,17 +81,30 @@ async function undoRegency(run: Run, impor: Impor, kode_kabkota: string): Promis
     await relistRecipients(run, { impor_id: impor.impor_id, kode_kabkota }, lost),
   )
   const changed = await run((act) => findChanged(act, reach, reach.known.difference(kept.ids)))
-  for (let at = 0; at < changed.length; at += PEOPLE_AT_ONCE)
-    await run((act) => restoreFacts(act, impor, changed.slice(at, at + PEOPLE_AT_ONCE)))
-  for (let at = 0; at < kept.named.length; at += PEOPLE_AT_ONCE)
-    await run((act) => askAboutKept(act, impor, kept.named.slice(at, at + PEOPLE_AT_ONCE)))
+  await runInParts(run, changed, (act, part) => restoreFacts(act, impor, part))
+  const reread = await run((act) => findReread(act, impor, kode_kabkota))
+  const asked = kept.named.filter((id) => impor.susunan?.salah_kolom || !reread.has(id))
+  await runInParts(run, asked, (act, part) => askAboutKept(act, impor, part))
   // a listing that came with aid is looked at with that aid
   const brought = impor.terdaftar_sejak === null ? reach.made : reach.made.union(reach.listed)
-  const rest = [...kept.named.filter((id) => brought.has(id)), ...kept.unnamed]
-  for (let at = 0; at < rest.length; at += PEOPLE_AT_ONCE)
-    await run((act) => askAboutRest(act, reach, rest.slice(at, at + PEOPLE_AT_ONCE)))
+  // they stayed for this reading when the one that made them was taken back
+  const gone = (await run((act) => findHeldReadings(act, impor))).filter(({ tahap }) => tahap === 'ditarik')
+  const left = [...reach.known.difference(reread)].filter((id) =>
+    gone.some((one) => isOfFile(one.sidik_bi, id)),
+  )
+  const rest = [...asked.filter((id) => brought.has(id)), ...kept.unnamed, ...left]
+  await runInParts(run, rest, (act, part) => askAboutRest(act, reach, part))
   while (await run((act) => closeOpened(act, reach, unlisted)));
   await run((act) => enqueueUnranked(act, kode_kabkota))
+}
+
+async function runInParts<T>(
+  run: Run,
+  list: readonly T[],
+  step: (act: Act, part: readonly T[]) => Promise<void>,
+): Promise<void> {
+  for (let at = 0; at < list.length; at += PEOPLE_AT_ONCE)
+    await run((act) => step(act, list.slice(at, at + PEOPLE_AT_ONCE)))
 }
 
 /**

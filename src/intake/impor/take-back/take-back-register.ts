@@ -11,9 +11,10 @@ import { Uuid } from '../../../core/perkara/fields.ts'
 import { findImpor, findOpenImpor, type Impor, lockImpor, findKnownImpor } from '../store/impor-store.ts'
 import { previewTakeBack } from './preview-take-back.ts'
 import { TAKE_BACK_JOB } from './run-take-back.ts'
-import { findTarik, listOwnTarik } from './tarik-store.ts'
+import { findTarik, listOwnTarik, WAITS_DAYS } from './tarik-store.ts'
 import { needsTwo } from './needs-two.ts'
 import type { ApprovalRequest } from '../../../core/perkara/approval/approval.ts'
+import { dueAfter } from '../../../core/work/work.ts'
 
 /**
  * Takes back a stored register or file of deciles; a job carries it out. A file that listed people, or whose aid
@@ -21,7 +22,7 @@ import type { ApprovalRequest } from '../../../core/perkara/approval/approval.ts
  */
 export const takeBackRegister = defineOfficeAct('impor', 'takeBackRegister', {
   oleh: ['admin_kabkota', 'pusdatin'],
-  approval: { second: ['admin_kabkota', 'pusdatin'], find: findAsked, drop: dropAsked },
+  approval: { second: ['admin_kabkota', 'pusdatin'], find: findAsked, findLapsed, drop: dropAsked },
   isFromRow: true,
   correction: { final: 'impor' },
   fields: { impor_id: Uuid, sebab_ditarik: Type.String({ minLength: 10, maxLength: 500, pattern: '\\S' }) },
@@ -45,8 +46,8 @@ export const takeBackRegister = defineOfficeAct('impor', 'takeBackRegister', {
   },
 })
 
-async function findAsked(act: Act): Promise<ApprovalRequest[]> {
-  const byFile = Map.groupBy(await listOwnTarik(act), ({ impor_id }) => impor_id)
+async function findAsked(act: Act, days = WAITS_DAYS): Promise<ApprovalRequest[]> {
+  const byFile = Map.groupBy(await listOwnTarik(act, days), ({ impor_id }) => impor_id)
   const asked = [...byFile.values()].flatMap(([word]) => (word && !word.menentukan ? word : []))
   // these roles also read the words about files that they can't open
   const isTaker = asked.length > 0 && ['admin_kabkota', 'pusdatin'].includes(act.actor.peran)
@@ -58,6 +59,14 @@ async function findAsked(act: Act): Promise<ApprovalRequest[]> {
       usul_id: word.tarik_id,
       isi: { impor_id: word.impor_id, sebab_ditarik: word.sebab },
     }))
+}
+
+const NEWS_DAYS = 7
+
+async function findLapsed(act: Act): Promise<ApprovalRequest[]> {
+  return (await findAsked(act, WAITS_DAYS + NEWS_DAYS)).filter(
+    ({ petugas_id, waktu }) => petugas_id === act.actor.petugas_id && dueAfter(waktu, WAITS_DAYS) <= act.now,
+  )
 }
 
 async function dropAsked(act: Act, { usul_id, isi, kode_kabkota }: ApprovalRequest): Promise<boolean> {

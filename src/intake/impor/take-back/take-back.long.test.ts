@@ -32,8 +32,10 @@ import {
 import { decreeFor } from '../../../../test/support/aid/anggaran.ts'
 import { assertMatchesLog } from '../../../../test/support/aid/public-log.ts'
 import { nameOfficers } from '../../../records/care/name-officers.ts'
-import { WAITING_PAGE } from '../../../core/perkara/approval/approval-work.ts'
+import { listApprovalWork, WAITING_PAGE } from '../../../core/perkara/approval/approval-work.ts'
 import { confirmCatatan } from '../../../benefits/pembayaran/catatan/decide-catatan.ts'
+import { readItems } from '../../../core/work/read-work.ts'
+import { takeBackRegister } from './take-back-register.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -505,6 +507,30 @@ test('a request that was withdrawn or refused leaves no word that an earlier rel
     assert.match(await open(asker, `/petugas/impor/${impor_id}`), /tidak dijalankan \(Sudah benar/)
   }
   assert.equal((await personOf('Ina Tetap')).terdaftar_sejak, '2026-09')
+})
+
+test('a request that lapses is news for who asked, until they ask again', async () => {
+  const impor_id = await store([{ nik: nikOf(384), nama_lengkap: 'Oma Menanti' }], {
+    terdaftar_sejak: '2026-09',
+  })
+  const isTold = async (nama: OfficerName) =>
+    /tidak menjawab pada waktunya/.test(await open(nama, WAITING_PAGE))
+  const age = (days: string) =>
+    read('update impor_tarik set waktu = waktu - $2::interval where impor_id = $1', impor_id, days)
+  const news =
+    listApprovalWork([takeBackRegister]).find(({ name }) => name === 'usul_berakhir') ?? assert.fail()
+  const countNews = async () => (await act(regency, 'ratna', (a) => readItems(a, news))).length
+  await takeBack(impor_id, 'ratna')
+  await age('14 days')
+  const before = await countNews()
+  assert.equal(await isTold('ratna'), false)
+  await age('1 day')
+  assert.deepEqual(
+    [await isTold('ratna'), await isTold('joko'), await countNews()],
+    [true, false, before + 1],
+  )
+  await takeBack(impor_id, 'ratna', 'joko')
+  assert.equal(await isTold('ratna'), false)
 })
 
 test('another officer who sends a file that was taken back stores its people anew', async () => {

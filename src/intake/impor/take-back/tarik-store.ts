@@ -32,12 +32,12 @@ export function listTarik(act: Act, kode_kabkota: string): Promise<Tarik[]> {
 }
 
 /** Those about the files that this session sees. */
-export function listOwnTarik(act: Act): Promise<Tarik[]> {
-  return listWhere(act, sql`${inRegency(act.tx)} and ${inReach(act.tx)}`)
+export function listOwnTarik(act: Act, days = WAITS_DAYS): Promise<Tarik[]> {
+  return listWhere(act, sql`${inRegency(act.tx)} and ${inReach(act.tx)}`, days)
 }
 
-async function listWhere({ tx, now }: Act, where: RawBuilder<unknown>): Promise<Tarik[]> {
-  const oldest = addDays(dateOf(now), -WAITS_DAYS)
+async function listWhere({ tx, now }: Act, where: RawBuilder<unknown>, days = WAITS_DAYS): Promise<Tarik[]> {
+  const oldest = addDays(dateOf(now), -days)
   const { rows } = await sql<Tarik>`select * from impor_tarik where ${where}
     order by menentukan desc, waktu desc, tarik_id`.execute(tx)
   return rows.filter(({ menentukan, waktu }) => menentukan || dateOf(waktu) >= oldest)
