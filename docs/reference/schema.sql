@@ -3625,6 +3625,7 @@ create index kepesertaan_jarang on kepesertaan (program, kode_kabkota)
     where (program = any (array['BLT_DESA', 'BST']));
 create index kepesertaan_keluarga_id on kepesertaan (keluarga_id) where (keluarga_id is not null);
 create index kepesertaan_pbi on kepesertaan (kode_kabkota, created_at) where (program = 'PBI');
+create index kepesertaan_pecah on kepesertaan (kode_kabkota) where (sumber = 'keluarga_asal');
 create index kepesertaan_pencatatan_asal on kepesertaan (pencatatan_asal) where (pencatatan_asal is not null);
 create policy baca on kepesertaan for select using (dalam_lingkup(kode_kabkota, null) and ((not oleh_pendamping())
     or (individu_id = any (individu_sesi()))) and dalam_program(program) and segel_tampak(segel));

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
+import { readFileSync } from 'node:fs'
 import { after, test } from 'node:test'
 import fc from 'fast-check'
 import { sql } from 'kysely'
@@ -399,6 +400,36 @@ test('a recipient is listed as long as one file with her aid stands, however the
   await takeBack(beforeMinistry)
   await runWithout(regency)
   assert.deepEqual(await listed(), [null, null, '2026-08'])
+})
+
+test('a listing that an earlier version noted under the wrong file, or under none, ends with its own file', async () => {
+  await runWithout(regency)
+  const rows = ['Hani Marlina', 'Ika Nasution', 'Juju Pohan', 'Kokom Ritonga'].map((nama, n) =>
+    resident(730 + n, nama),
+  )
+  const [hani, ika, juju, kokom] = rows.map((row) => ({ ...row, pkh: 'YA' }))
+  assert.ok(hani && ika && juju && kokom)
+  const listed = () =>
+    Promise.all(rows.map(async (row) => Boolean((await personOf(row.nama_lengkap ?? '')).terdaftar_sejak)))
+  await store(rows.slice(0, 3))
+  const earlier = await desk.store([hani])
+  const claiming = await desk.store([ika, { ...kokom, pkh: '' }])
+  const later = await store([juju, kokom])
+  const { individu_id: own } = await personOf('Kokom Ritonga')
+  await read(`delete from impor_jejak where hal = 'penerima' and individu_id = $1`, own)
+  await read(
+    `update impor_jejak set impor_id = $1 where hal = 'penerima' and impor_id = any ($2)`,
+    claiming,
+    [earlier, later],
+  )
+  await read(readFileSync('migrations/0261-jejak-penerima.sql', 'utf8'))
+  await takeBack(later)
+  assert.deepEqual(await listed(), [true, true, false, false])
+  await takeBack(claiming)
+  rows.pop()
+  assert.deepEqual(await listed(), [true, false, false])
+  await takeBack(earlier)
+  assert.deepEqual(await listed(), [false, false, false])
 })
 
 test('a “no” to a stored pregnancy or disability is work, and an empty cell is not', async () => {
