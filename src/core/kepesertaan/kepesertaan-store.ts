@@ -101,3 +101,24 @@ export async function findAidWords(
   )
   return told.filter(({ program, id }) => program !== 'PBI' && recorded.has(`${program} ${id}`))
 }
+
+/** Aid that the holder `id` has taken along, with the family and regency that have it since. */
+type MovedAid = Pick<AidWord, 'program' | 'id' | 'keluarga_id' | 'kode_kabkota'>
+
+/** What a move has taken along stays on record in the old regency too. */
+export async function findMovedAid(
+  { tx }: Act,
+  kode_kabkota: string,
+  ids: readonly string[],
+): Promise<MovedAid[]> {
+  const { rows: moves } = await sql<{ kode: string }>`
+    select distinct kode_kabkota_tujuan as kode from pindah where kode_kabkota = ${kode_kabkota}`.execute(tx)
+  if (moves.length === 0) return []
+  const regencies = moves.map(({ kode }) => kode)
+  const { rows } = await sql<MovedAid>`
+    select program, alih_id as id, keluarga_id, kode_kabkota from kepesertaan
+    where kode_kabkota = any (${regencies}::text[]) and alih_id = any (${ids}::uuid[]) and pindah_id is not null`.execute(
+    tx,
+  )
+  return rows
+}

@@ -15,7 +15,7 @@ export const PASSED_ON: readonly string[] = [PASSED, PASSED_ANSWER]
 /** Job: recorded aid follows its people (src/benefits/pembayaran/recorded). */
 export const PASS_JOB = 'pembayaran.beralih'
 
-/** Call it when a holder of recorded aid may have lost its last person, or got one back. */
+/** Call it when a holder of recorded aid may have lost its last person, or got one back, and when a move is over. */
 export async function enqueuePassing({ tx, luar }: Act, kode_kabkota: string): Promise<void> {
   if (luar.includes('kementerian'))
     await enqueue(tx, { nama: PASS_JOB, isi: { kode_kabkota }, key: kode_kabkota })

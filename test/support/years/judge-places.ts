@@ -123,8 +123,7 @@ function judgeFamily(judged: Judged, family: Family, program: Program): Place | 
   if (second) fault('it is paid twice')
   if (isExcluded(periode, family, program)) fault('it is paid against the regent’s letter')
   else if (!isBrought && !(free >= 0 && fits.includes(true))) fault('it has a place without a cause')
-  if (hasMinistry && isSplitOff && !judged.reviews.some(isTheirs))
-    fault('nobody reviews the place of its split')
+  if (isSplitOff && !judged.reviews.some(isTheirs)) fault('nobody reviews the place of its split')
   const payee = members.find(({ nama }) => nama === row?.nama) ?? null
   if (inherited.some((one) => one.payee && one.payee !== payee && !mayChangePayee(story, one, family)))
     fault(`${payee?.nama} is paid now, without a confirmed cause`)

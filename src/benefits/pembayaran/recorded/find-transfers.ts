@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { type AidWord, findAidWords } from '../../../core/kepesertaan/kepesertaan-store.ts'
+import { type AidWord, findAidWords, findMovedAid } from '../../../core/kepesertaan/kepesertaan-store.ts'
 import { type Register, type Traced, traceLeavers } from './find-heirs.ts'
 import { type Penerima, findPenerima } from '../../../core/penduduk/penerima.ts'
 import { isListableSql } from '../../../core/penduduk/awaited.ts'
@@ -46,7 +46,7 @@ export async function findTransfers(
   const theirs = heirs.flatMap(({ individu_id, keluarga_id }) => [individu_id, keluarga_id])
   for (const kode of regencies)
     await readWords(act, { kode_kabkota: kode, assumed }, words, [...loose, ...theirs])
-  const moved = await findMoved(act, register, loose)
+  const moved = new Set((await findMovedAid(act, kode_kabkota, loose)).map(keyOf))
   for (const word of refilled) giveBack(words, word, leavers.get(word.id) ?? [])
   for (const word of vacant)
     if (!moved.has(keyOf(word)) && words.held.get(keyOf(word))?.status === 'ikut')
@@ -101,24 +101,6 @@ async function readWords(act: Act, register: Register, words: Words, ids: readon
   for (const word of fresh) words.held.set(keyOf(word), word)
   const heirs = fresh.filter(isPassedOn).flatMap(({ alih_id }) => alih_id ?? [])
   if (heirs.length > 0) await readWords(act, register, words, heirs)
-}
-
-/** What a move has taken along stays on record here too. */
-async function findMoved(
-  { tx }: Act,
-  { kode_kabkota }: Register,
-  ids: readonly string[],
-): Promise<Set<string>> {
-  const { rows: moves } = await sql<{ kode: string }>`
-    select distinct kode_kabkota_tujuan as kode from pindah where kode_kabkota = ${kode_kabkota}`.execute(tx)
-  if (moves.length === 0) return new Set()
-  const regencies = moves.map(({ kode }) => kode)
-  const { rows } = await sql<Pick<AidWord, 'program' | 'id'>>`
-    select program, alih_id as id from kepesertaan
-    where kode_kabkota = any (${regencies}::text[]) and alih_id = any (${ids}::uuid[]) and pindah_id is not null`.execute(
-    tx,
-  )
-  return new Set(rows.map(keyOf))
 }
 
 /** The heir keeps its place too, as after a split, while it has one of the holder's people. */

@@ -23,8 +23,7 @@ export async function runPassing(deps: ActDeps, sistem: Actor, isi: unknown): Pr
     await passAid(act, isi.kode_kabkota)
     await endTakenBack(act, isi.kode_kabkota)
   })
-  const { kode_kabkota } = isi
-  await runBulkAct(deps, { ...sistem, kabkota: kode_kabkota }, (act) => referSplit(act, kode_kabkota))
+  await referSplit(deps, sistem, isi.kode_kabkota)
 }
 
 /** Lets a regency's recorded aid follow its people, whatever has happened to them. The system holds the regency's lock. */

@@ -732,3 +732,38 @@ test('a family that split off is reviewed once after the head agrees, and one th
   assert.match(why, /berpisah dari keluarga yang menerima/)
   assert.deepEqual(await reviews(), opened)
 })
+
+test('a split family that is changing regency is reviewed once, where it lives when the move is over', async () => {
+  const reviewsOf = async ({ nama }: Family): Promise<string[]> => {
+    const jobs = await query(
+      `delete from graphile_worker._private_jobs where key like 'pembayaran.beralih %' returning payload`,
+    )
+    for (const { payload } of jobs) await runPassing(regency.setara, actor('sistem'), payload)
+    const rows = await query(
+      'select kode_kabkota from kelayakan join individu using (individu_id, kode_kabkota) where nama_lengkap = $1',
+      nama,
+    )
+    return rows.map((row) => row.kode_kabkota)
+  }
+  for (const [nama, setuju, kode] of [
+    ['Ujang Perantau', true, '3301'],
+    ['Dudung Tertolak', false, '3201'],
+    ['Cecep Urung', null, '3201'],
+  ] as const) {
+    const one = await aided(nama, `Istri ${nama}`)
+    await post('rina', 'recordPerceraian', one, since())
+    const pindah_id = await post('budi', 'sendPindah', one, {
+      sekeluarga: true,
+      kode_kabkota_tujuan: '3301',
+      ...since(),
+    })
+    await confirm()
+    assert.deepEqual(await reviewsOf(one), [])
+    const answer = { peristiwa_id: randomUUID(), pindah_id, bukti: 'Suratnya.', kode_desa: '3301012001' }
+    if (setuju !== null) await sendOffice(regency, tarno, answerPindah, { ...answer, setuju })
+    await runPindah(regency.setara, actor('sistem'), setuju === null ? { ditarik: pindah_id } : {})
+    assert.deepEqual(await reviewsOf(one), [kode], nama)
+    await pass()
+    assert.deepEqual(await reviewsOf(one), [kode], nama)
+  }
+})

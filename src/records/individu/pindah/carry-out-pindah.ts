@@ -31,6 +31,7 @@ import { reviewOfficers } from '../../../core/petugas/review-officers.ts'
 import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import { carryExclusions } from './carry-exclusions.ts'
 import { enqueueArrears } from '../../../core/kepesertaan/hak/arrears.ts'
+import { enqueuePassing } from '../../../core/kepesertaan/passed-on.ts'
 import { carryOwed } from './carry-places.ts'
 
 /** People who have moved together, with their old records and the new one. */
@@ -70,9 +71,11 @@ export async function endWithdrawn(act: Act, pindah_id: string): Promise<void> {
 }
 
 async function end(act: Act, pindah_id: string): Promise<void> {
-  await sql`update pindah set selesai_pada = ${act.now} where pindah_id = ${pindah_id} and selesai_pada is null`.execute(
-    act.tx,
-  )
+  const { rows } = await sql<{ kode_kabkota_asal: string; isHere: boolean }>`
+    update pindah set selesai_pada = ${act.now} where pindah_id = ${pindah_id} and selesai_pada is null
+    returning kode_kabkota_asal, sisi = 'asal' or petugas_kedua_id is null as "isHere"`.execute(act.tx)
+  // the review of a split may have waited for this
+  if (rows[0]?.isHere) await enqueuePassing(act, rows[0].kode_kabkota_asal)
 }
 
 /** The people who move together, and the family that they leave. */

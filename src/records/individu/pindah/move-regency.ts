@@ -17,6 +17,7 @@ import { requirePast } from '../events/require-past.ts'
 import { Tersegel } from '../../../core/perkara/protection/protection-wish.ts'
 import { requireOffered, storeProtected } from '../protection/offer-protection.ts'
 import { enqueueComparison } from '../../../core/penduduk/ubahan/ubahan.ts'
+import { enqueuePassing } from '../../../core/kepesertaan/passed-on.ts'
 import { decryptOther } from './other-regency.ts'
 
 /** Job: moves the people on whose move both regencies have agreed. */
@@ -122,6 +123,7 @@ export const answerPindah = defineOfficeAct('individu', 'answerPindah', {
     const sisi = isOrigin ? 'asal' : 'tujuan'
     await speak(act, { ...first, sisi, setuju, kode_desa: (!isOrigin && kode_desa) || null }, bukti)
     if (setuju) await enqueue(act.tx, { nama: PINDAH_JOB, isi: {}, key: pindah_id })
+    else await enqueuePassing(act, first.kode_kabkota_asal)
   },
 })
 
