@@ -13,6 +13,7 @@ import { type CellKind, cellReader } from './table-cells.ts'
 import type { Columns } from './table-columns.ts'
 import { type RowPlace, walkRows, type FoundRow } from './table-gather.ts'
 import { chooseReading, type Reading, listLacking } from './table-reading.ts'
+import type { Replaced } from './table-replace.ts'
 import { surveyTable } from './table-survey.ts'
 import { noteAssumed } from './table-assumed.ts'
 
@@ -23,7 +24,7 @@ export const SKIP_WRONG = 'lewati'
 /** A row's cells, without spaces around them, by the name of their column. */
 export type TableRow<C extends string> = Readonly<Record<C, string>>
 /** `at`: the row in error messages, `<field>.<row>`; with several sheets `<field>.@<sheet>.<row>`. */
-export type ReadRow<C extends string> = TableRow<C> & RowPlace & { at: string }
+export type ReadRow<C extends string> = TableRow<C> & RowPlace & { at: string; replaced?: Replaced }
 /** Says what is wrong with a cell. */
 export type Fault<C extends string> = (column: C, galat: FieldFault) => void
 
@@ -101,7 +102,7 @@ export async function visitRows<C extends string>(
   const take = ({ baris, lembar, cells, faults }: Judged<C>, found: FoundRow<C> | null): void => {
     const at = `${kind.field}${lembar && `.@${lembar.replaceAll('.', ' ')}`}.${baris - 1}`
     if (faults.length > 0) wrong.push({ at, baris, lembar, faults })
-    else visit({ ...cells, at, baris, lembar }, found)
+    else visit({ ...cells, at, baris, lembar, ...(found?.replaced && { replaced: found.replaced }) }, found)
   }
   const held: Judged<C>[] = []
   const account = await walkRows(reading, notes, (found) => {

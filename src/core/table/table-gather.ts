@@ -10,7 +10,7 @@ import { listColumns, namer } from './table-columns.ts'
 import type { Footnote } from './table-footnotes.ts'
 import { EACH } from './table-row-notes.ts'
 import { lackingOn, namesOn, type Reading } from './table-reading.ts'
-import { findReplaced, rowReplacer } from './table-replace.ts'
+import { findReplaced, notingReplacer, type Replaced } from './table-replace.ts'
 import { READ, SKIP, AGREEING } from './table-sheets.ts'
 import { isStruck, type SurveyedSheet } from './table-survey.ts'
 import { rowSifter } from './table-splits.ts'
@@ -34,6 +34,7 @@ type NotedRecord = FileRecord & { notes?: readonly Footnote[] }
 export interface FoundRow<C extends string> extends RowPlace {
   cells: Record<C, string>
   record: NotedRecord
+  replaced: Replaced | undefined
   head: Head<C>
   /** Has its sheet this column, or has the sender given it for all rows? */
   has(this: void, column: C): boolean
@@ -45,6 +46,7 @@ export interface OpenedSheet<C extends string> extends SheetWalk<never> {
   head: Head<C>
   /** What the sender gave for the columns that it lacks. */
   forAll: Partial<Record<C, string>>
+  replaced: WeakMap<FileRecord, Replaced>
 }
 
 /** Null for a sheet that is not read. `notes` gets a sentence for each title whose rows are left out. */
@@ -58,13 +60,14 @@ export function openSheet<C extends string>(
   const forAll: Partial<Record<C, string>> = {}
   for (const column of lackingOn(one, reading)) forAll[column] = reading.answers[`semua.${column}`] ?? ''
   const judge = fateJudge(one, reading, forAll, notes)
-  const replace = rowReplacer(reading.answers, head.names, one.places)
+  const replaced = new WeakMap<FileRecord, Replaced>()
+  const replace = notingReplacer(replaced, reading.answers, head.names, one.places)
   const fateOf: FateOf = (record) => {
     const fate = judge(record)
-    if (fate === 'isi') replace?.(record)
+    replace?.(record, fate === 'isi')
     return fate
   }
-  return { isRead: true, head, forAll, fateOf }
+  return { isRead: true, head, forAll, fateOf, replaced }
 }
 
 export function fateJudge<C extends string>(
@@ -159,7 +162,7 @@ export async function walkRows<C extends string>(
 }
 
 function rowReader<C extends string>(
-  { head, forAll }: OpenedSheet<C>,
+  { head, forAll, replaced }: OpenedSheet<C>,
   one: SurveyedSheet<C>,
   { wanted, survey }: Reading<C>,
 ): (record: FileRecord) => FoundRow<C> {
@@ -185,7 +188,16 @@ function rowReader<C extends string>(
       if (survey.format === 'csv' && isSplitNumber(cells, first, head))
         faults.push([column, 'galat.angka_terbelah'])
     }
-    return { baris, lembar: one.sheet.nama, cells: own, record, head, has, faults }
+    return {
+      baris,
+      lembar: one.sheet.nama,
+      cells: own,
+      record,
+      head,
+      has,
+      faults,
+      replaced: replaced.get(record),
+    }
   }
 }
 

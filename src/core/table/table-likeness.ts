@@ -24,11 +24,14 @@ export function holdsNames({ judul, words, rows, filled }: Omit<SeenColumn, 'ord
   return filled >= FEWEST_ROWS && commonest <= Math.max(1, filled / 10)
 }
 
-/** Whether a column has amounts that the one which is read lacks: what was received, beside what was due. */
+/** Whether a column has an amount more often than the one which is read: what was received, beside what was due. */
 export function holdsOtherAmounts({ words }: SeenColumn, read: SeenColumn): boolean {
   const amounts = words.filter(({ text }) => RUPIAH.test(text) || text === '0')
-  const known = new Set(read.words.map(({ text }) => text))
-  return amounts.some(({ text }) => text !== '0') && amounts.some(({ text }) => !known.has(text))
+  const known = new Map(read.words.map(({ text, rows }) => [text, rows]))
+  return (
+    amounts.some(({ text }) => text !== '0') &&
+    amounts.some(({ text, rows }) => rows > (known.get(text) ?? 0))
+  )
 }
 
 /** The longest runs of words that are names of ours. */

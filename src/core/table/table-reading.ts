@@ -240,7 +240,12 @@ function findDoubts<C extends string>(
   { wanted, all, answers }: Pick<Chosen<C>, 'wanted' | 'answers'> & { all: readonly ChosenColumn<C>[] },
 ): readonly C[] {
   const { verdict } = wanted
-  if (guess.name !== '' || (seen.filled === 0 && !seen.isSample)) return []
+  // of two amounts our own heading wins, which is only a guess
+  const isBeaten =
+    guess.name === 'jumlah' &&
+    seen.sebagai === '' &&
+    all.some((one) => one.sebagai === 'jumlah' && !answers[`kolom.${one.place}`])
+  if ((guess.name !== '' && !isBeaten) || (seen.filled === 0 && !seen.isSample)) return []
   const names = all.map(({ sebagai }) => sebagai)
   const doubts = verdict?.doubt(seen, { named: guess.named, names }) ?? []
   // a page also asks about one that looks like an optional column, and its "not read" is kept

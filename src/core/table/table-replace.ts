@@ -1,5 +1,6 @@
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
+import { readCodeCell } from '../../platform/lib/formats/table/cell-values.ts'
 import { readDigits } from '../../platform/lib/fields/nik.ts'
 import { readOptionalCell, saysNone } from '../penduduk/cells/cell.ts'
 import { isAddress, isPrivate } from './table-relatives.ts'
@@ -10,6 +11,9 @@ export interface Replacement {
   to: number
   name: number | undefined
 }
+
+/** The one of a row's two people who is not read. Unless `isOther`, it may be the same person under another number. */
+export type Replaced = Record<'nik' | 'no_kk' | 'nama', string> & { isOther: boolean }
 
 /** Whom a column is about in a row with two people: the answers to `ownerParameter`. */
 export const [FIRST, SECOND] = ['lama', 'baru']
@@ -78,6 +82,24 @@ export function rowReplacer(
     const sourceOf = (n: number): number => filled.findLast(({ to }) => to === n)?.from ?? n
     if (numbers) record.numbers = [...names.keys()].filter((n) => numbers.includes(sourceOf(n)))
     return other !== undefined
+  }
+}
+
+/** Like `rowReplacer`, but notes in `replaced` who is not read. A row that is set aside keeps its cells, so there it is the second. */
+export function notingReplacer(
+  replaced: WeakMap<FileRecord, Replaced>,
+  ...[answers, names, places]: Parameters<typeof rowReplacer>
+): ((record: FileRecord, isRead: boolean) => void) | null {
+  const replace = rowReplacer(answers, names, places)
+  if (!replace) return null
+  const identity = [names.indexOf('nik'), names.indexOf('no_kk'), names.findIndex(isName)]
+  return (record, isRead) => {
+    const copy = { ...record }
+    const isOther = replace(isRead ? record : copy)
+    if (identity.every((at) => (copy.cells[at] ?? '') === (record.cells[at] ?? ''))) return
+    const [nik = '', no_kk = '', nama = ''] = identity.map((at) => readOptionalCell(copy.cells[at]))
+    if (nik || no_kk || nama)
+      replaced.set(record, { nik: readCodeCell(nik), no_kk: readCodeCell(no_kk), nama, isOther })
   }
 }
 

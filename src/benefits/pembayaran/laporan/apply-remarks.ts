@@ -2,6 +2,9 @@ import type { TableAnswers, TableQuestion } from '../../../platform/lib/formats/
 import { say } from '../../../platform/lib/language.ts'
 import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
 import type { RowPlace } from '../../../core/table/table-gather.ts'
+import type { Replaced } from '../../../core/table/table-replace.ts'
+import { isWellFormed } from '../../../platform/lib/fields/nik.ts'
+import { isAcuan } from '../receivers.ts'
 import { tellPlaces } from '../../../core/perkara/tell-table.ts'
 import { FAILED, PASSED_ON } from '../keadaan.ts'
 import type { PaymentRow } from './read-payments.ts'
@@ -11,6 +14,8 @@ import type { Named } from './read-remarks.ts'
 interface Said {
   failure: string | undefined
   replacement: Named | null
+  /** The first recipient, where the sender has had the replacement read in their place. */
+  replaced: Replaced | undefined
   collector: Named | null
 }
 
@@ -27,13 +32,15 @@ export interface Remarked {
 /** Changes a row by what its other cells say, unless the sender has answered otherwise, and adds it to the file's `Remarked`. */
 export function applyRemark(
   row: PaymentRow,
-  { failure, replacement, collector }: Said,
+  { failure, replacement, collector, replaced: first }: Said,
   { answers, byNik }: { answers: TableAnswers; byNik: boolean },
   { failed, replaced }: Remarked,
 ): void {
   if (row.keadaan !== 'dibayar' && !FAILED.includes(row.keadaan)) return
   const { baris, lembar } = row
   if (collector) row.pengambil = collector
+  const isNamed = first?.isOther && (isAcuan(first.nik) || (byNik && isWellFormed(first.nik)))
+  if (isNamed && !row.masked) row.asal = first.nik
   if (replacement && !isSame(row, replacement)) {
     replaced.push({ baris, lembar, text: `${replacement.nama} ${replacement.nik}`.trim() })
     if (answers[REPLACEMENT] === 'tidak') row.pengambil = replacement

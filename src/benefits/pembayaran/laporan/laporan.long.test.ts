@@ -567,3 +567,31 @@ test('a program’s payment beside an unknown remark or another NIK is stored, n
     undefined,
   )
 })
+
+test('a replacement whom the sender has chosen is a finding, and may correct the first recipient’s payment', async () => {
+  const [first, second] = [await addFamily('Awaludin'), await addFamily('Susulawati')]
+  await upload(`${HEAD}\n${paid(first.nik)}`)
+  const table = `${HEAD},nama,NIK Penerus,Nama Penerus\n${paid(first.nik)},Awaludin,${second.nik},Susulawati`
+  await upload(table, { 'saring.7': 'ambil.0.8', 'semua.ralat': 'ya' })
+  assert.equal((await findRow('keluarga_id = $1', second.keluarga_id)).ditandai, 'pengganti')
+  assert.deepEqual(
+    [await said('Awaludin'), await said('Susulawati')],
+    [['lain 11-12 null'], ['dibayar 11-12 200000']],
+  )
+})
+
+test('a program’s payment beside another amount is a finding', async () => {
+  const all = [await addFamily('Utuh'), await addFamily('Susut'), await addFamily('Hampa')]
+  const doubted = async (judul: string, cells: string[], bacaan = {}): Promise<unknown> => {
+    const rows = all.map(({ nik }, n) => `${paid(nik, n === 2 ? 400_000 : 200_000)},${cells[n]}`)
+    return (await upload([`${HEAD},${judul}`, ...rows].join('\n'), bacaan)).baris_diragukan
+  }
+  for (const judul of ['Diterima KPM', 'Nominal Cair', 'Jumlah Diterima'])
+    assert.deepEqual(await doubted(judul, ['Rp 200.000', '150000', '0']), [3, 4], judul)
+  assert.deepEqual(await doubted('Diterima KPM', ['200000', '200000', '200000']), [4])
+  assert.deepEqual(await doubted('Potongan', ['0', '20000', '']), [3])
+  assert.equal(await doubted('Diterima KPM', ['200.000', '200.000', '400.000']), undefined)
+  assert.equal(await doubted('Saldo', ['50000', '0', '75000'], { 'kolom.6': '-' }), undefined)
+  const { body } = await ask('budi', 'GET', findingsAddress('BPNT', '2026-11', 'keterangan'))
+  assert.match(body, /Diterima KPM: 150000/)
+})

@@ -248,12 +248,13 @@ export async function readPayments(
     row.nama ||= remark?.holder ?? ''
     const said = {
       failure: remark?.failure,
+      replaced: found?.replaced,
       replacement: readNamed(cells.nik_pengganti, cells.nama_pengganti) ?? readNamed(remark?.replacement),
       collector:
         readNamed(cells.nik_pengambil, cells.nama_pengambil) ?? readNamed(remark?.collector ?? holder),
     }
     applyRemark(row, said, speaker, remarked)
-    const doubt = found && row.keadaan === 'dibayar' && doubtOf(found)
+    const doubt = found && row.keadaan === 'dibayar' && doubtOf(found, row.jumlah)
     if (doubt) row.keterangan = doubt
     notePeriod(periods, writtenPeriod(cells, known), row)
     addToSummary(summary, row)
