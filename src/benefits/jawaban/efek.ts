@@ -15,6 +15,7 @@ export const TASKS = {
   nama_beda: 'NIK sama, nama berbeda: periksa',
   ganda: 'Cocok dengan beberapa catatan: periksa',
   bertentangan: 'Jawabannya bertentangan: tanyakan ke kementerian',
+  diganti: 'Barisnya memuat penerima dan pengganti: periksa siapa yang menerima',
   dilindungi: 'Dilindungi dan tidak ada di daftar: periksa',
   tanpa_nik: 'Tanpa NIK dan tidak ada di daftar: periksa',
   tak_ada_lagi: 'Ada di daftar, di sini meninggal, pindah, atau tanpa keluarga: periksa',

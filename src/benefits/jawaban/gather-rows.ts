@@ -9,6 +9,7 @@ import { findDesil, type Stored } from './find-stored.ts'
 import { isForFamily, type Jawaban } from './jawaban.ts'
 import type { Said } from './judge-unit.ts'
 import { PossibleMatches } from './possible-matches.ts'
+import { isAgainst } from './read-mark.ts'
 import type { Row } from './read-rows.ts'
 
 /** What the rows have said about a unit, as bits. `noted`: a row names it and is shown to the officers for another reason. */
@@ -51,18 +52,20 @@ export class Gathering {
   /** Finds the people of these rows: by NIK, and where that finds nobody, the family by its card. */
   async match(act: Act, rows: readonly Row[]): Promise<Matched[]> {
     const { kode_kabkota } = this.#jawaban
+    const named = [...rows, ...rows.flatMap(({ replaced }) => replaced ?? [])]
     const byNik = await findByNik(
       act,
       kode_kabkota,
-      rows.flatMap(({ nik }) => nik || []),
+      named.flatMap(({ nik }) => nik || []),
     )
-    const strays = rows.filter(({ nik }) => !byNik.has(nik))
+    const strays = named.filter(({ nik }) => !byNik.has(nik))
     const byCard = await findByCard(
       act,
       kode_kabkota,
-      (this.#isFamily ? rows : strays).flatMap(({ no_kk }) => no_kk || []),
+      (this.#isFamily ? named : strays).flatMap(({ no_kk }) => no_kk || []),
     )
-    const familiesOf = (row: Row) => byCard.get(row.no_kk)?.map(({ keluarga_id }) => keluarga_id) ?? []
+    const familiesOf = (row: Pick<Row, 'no_kk'>) =>
+      byCard.get(row.no_kk)?.map(({ keluarga_id }) => keluarga_id) ?? []
     const members = await findMembers(act, { kode_kabkota, isFamily: true }, strays.flatMap(familiesOf))
     return rows.map((row) => {
       const records = byNik.get(row.nik)
@@ -76,7 +79,9 @@ export class Gathering {
             familiesOf(row).map((id) => members.get(id) ?? []),
           )
       this.#count(row, records?.[0] ?? people[0])
-      return { row, people }
+      if (!row.replaced) return { row, people }
+      const heads = familiesOf(row.replaced).flatMap((id) => (this.#isFamily && members.get(id)?.[0]) || [])
+      return { row: this.#noteReplaced({ row, people }, byNik.get(row.replaced.nik) ?? heads), people }
     })
   }
 
@@ -136,6 +141,34 @@ export class Gathering {
     this.possible.add(row)
     if (!this.#isFamily) for (const member of families.flat()) this.#hear(member.individu_id, HEARD.possible)
     return families.length === 1 && isMeant ? family : []
+  }
+
+  /** Returns what counts of a row that also names `firsts`. A stop or a decile there may be about either, so it changes nothing. */
+  #noteReplaced({ row, people }: Matched, firsts: readonly Found[]): Row {
+    const others = firsts.filter((first) => !people.some((one) => this.#unitOf(one) === this.#unitOf(first)))
+    if (others.length === 0 && !row.replaced?.isOther) return row
+    const { baris, mark } = row
+    const isWhole = this.#jawaban.cakupan === 'lengkap'
+    // a whole list ends the first one's aid as that of anybody absent
+    const isSettled = mark === 'kosong' || (isWhole && mark === 'ikut' && people.length > 0)
+    if (isWhole && !isSettled) for (const one of others) this.#hear(this.#unitOf(one), HEARD.noted)
+    const aided = others.filter(
+      (one) => !isSettled && mark === 'ikut' && this.#stored.recipients.has(this.#unitOf(one) ?? ''),
+    )
+    for (const one of isAgainst(mark) ? [...others, ...people.slice(0, 1)] : aided) {
+      const { individu_id, keluarga_id, kode_desa } = one
+      this.#remarks.push({
+        efek: 'diganti',
+        baris,
+        individu_id,
+        keluarga_id,
+        kode_desa,
+        unit_id: this.#unitOf(one),
+      })
+    }
+    const isOneFamily = firsts.some(({ keluarga_id }) => keluarga_id === people[0]?.keluarga_id)
+    if (row.desil !== '' && !isOneFamily) this.#remarks.push({ efek: 'desil_tak_jelas', baris })
+    return { ...row, mark: isAgainst(mark) ? 'menunggu' : mark, desil: isOneFamily ? row.desil : '' }
   }
 
   #count(row: Row, found: Found | undefined): void {

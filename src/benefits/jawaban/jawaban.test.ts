@@ -357,3 +357,45 @@ test('the database lets no verifikator record an answer, and registers nobody by
   await act(regency, 'sistem', ({ tx }) => sql`select ikuti_jawaban(${id}, '3201', 0, 100)`.execute(tx))
   assert.equal((await desk.about(family)).sejak, null)
 })
+
+test('who is replaced stops only by a whole list and is else a task, and their stop or decile is not the replacement’s', async () => {
+  const desa = nextVillage()
+  const first = await createFamily(regency, 'Pak Awal', desa, { ...PKH, others: ['Bu Janda'] })
+  const second = await createFamily(regency, 'Bu Penerus', desa, PKH)
+  const compare = (
+    said: string,
+    more = {},
+    { nik, nama }: { nik: string; nama: string } = second,
+  ): Promise<string> =>
+    desk.compare(
+      `NIK,Nama,Status,Desil,NIK Pengganti,Nama Pengganti\n${first.nik},Pak Awal,${said},${nik},${nama}\n`,
+      desa,
+      { bacaan: { 'saring.4': 'ambil.0.5' }, ...more },
+    )
+  const struck = { bacaan: { 'saring.4': 'ambil.0.5', 'bagian.3': 'tidak' } }
+  const stays = await createFamily(regency, 'Bu Menetap', desa)
+  const aside = `NIK,Nama,Status,Desil,NIK Pengganti,Nama Pengganti\n${stays.nik},Bu Menetap,aktif,,,\nDAFTAR DICORET\n${first.nik},Pak Awal,aktif,,${second.nik},Bu Penerus\n`
+  const ids = [
+    await compare('aktif,'),
+    await compare('dalam proses,'),
+    await desk.compare(aside, desa, struck),
+    await compare('aktif,', SOME),
+    await compare('aktif,2', SOME, first.others[0]),
+    await compare('graduasi,8', SOME),
+  ]
+  assert.deepEqual(await Promise.all(ids.map(desk.counts)), [
+    { hilang: 1, terdaftar: 1 },
+    {},
+    { masuk: 1, terdaftar: 1 },
+    { diganti: 1, tetap: 1, terdaftar: 1 },
+    { desil: 1, tetap: 1, terdaftar: 1 },
+    { diganti: 2, desil_tak_jelas: 1 },
+  ])
+  assert.match(
+    await desk.page(`/petugas/jawaban/${ids.at(-1)}`),
+    /penerima dan pengganti.*Pak Awal.*Bu Penerus/s,
+  )
+  await desk.record(ids.at(-1) ?? '')
+  assert.deepEqual(await desk.receive(first, second), [true, true])
+  assert.match(await desk.page('/petugas/jawaban'), /penerima dan pengganti.*Pak Awal/s)
+})

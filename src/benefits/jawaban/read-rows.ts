@@ -10,6 +10,7 @@ import { refuseFile, requireAnswered } from '../../core/table/read-table.ts'
 import { sayColumn, UNREAD } from '../../core/table/table-columns.ts'
 import { type OpenedSheet, openSheet } from '../../core/table/table-gather.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
+import type { Replaced } from '../../core/table/table-replace.ts'
 import { wordParameter, wordReader } from '../../core/table/table-words.ts'
 import { findOrder } from '../../core/table/table-cells.ts'
 import { SET_ASIDE, type SheetWalk, UNREAD_SHEET, walkTable } from '../../core/table/table-walk.ts'
@@ -35,6 +36,7 @@ export interface Row {
   mark: Mark
   /** The ministry's reason, as it stands there. */
   kata: string
+  replaced?: Replaced | undefined
 }
 
 interface Pass {
@@ -76,7 +78,7 @@ export async function* readRows(
   layout.rincian = [...tellAccount(tally.toAccount(reading.survey, [], notes)), ...tellAnswered(reading)]
 }
 
-function readSheet({ head, forAll, fateOf }: OpenedSheet<Column>, pass: Pass): SheetWalk<Row> {
+function readSheet({ head, forAll, fateOf, replaced }: OpenedSheet<Column>, pass: Pass): SheetWalk<Row> {
   const readRow = readerOf(checkHead(head, pass.scope.program), forAll.status, pass)
   let row: Row | null = null
   return {
@@ -86,6 +88,7 @@ function readSheet({ head, forAll, fateOf }: OpenedSheet<Column>, pass: Pass): S
       const isData = fate === 'isi' || SET_ASIDE.includes(fate)
       // the end of a cut file can look like anything
       row = isData || record.isCut ? readRow(record) : null
+      if (row) row.replaced = replaced.get(record)
       if (isData) return row ? fate : 'catatan'
       return row ? 'isi' : fate
     },
