@@ -412,3 +412,40 @@ test('members and names: a masked NIK means the only person whom digits and name
     [one.individu_id, two.individu_id].toSorted(),
   )
 })
+
+test('names: a replacement is not added while the replaced person has a place', async () => {
+  const [placed, held] = [await family('Wakidjo'), await family('Painten')]
+  const [unplaced, added] = [await family('Lasiran'), await family('Tugiyah')]
+  const anggaran_id = randomUUID()
+  await sendOffice(regency, 'rina', createAnggaran, { ...termsOf(2027), peristiwa_id: anggaran_id })
+  await call(['rina'], 'anggaran/uploadPenerima', { anggaran_id, tabel: `nik\n${placed.nik}` })
+  const tabel = csv(
+    'NIK,Nama,NIK Pengganti,Nama Pengganti',
+    `${placed.nik},Wakidjo,${held.nik},Painten`,
+    `${unplaced.nik},Lasiran,${added.nik},Tugiyah`,
+  )
+  const url = `/petugas/anggaran/uploadPenerima?anggaran_id=${anggaran_id}`
+  const asked = await sendTable(app, 'rina', url, { anggaran_id, tabel })
+  const page = await asked.answer({ 'saring.2': 'ambil.0.3', baca_lagi: 'ya' })
+  await page.confirm()
+  assert.deepEqual(
+    new Set(await valuesOf('select individu_id from anggaran_nama where anggaran_id = $1', anggaran_id)),
+    new Set([placed.individu_id, added.individu_id]),
+  )
+  assert.match(page.words, /Painten.{1,20}Tidak ditambahkan: orang yang digantikannya/)
+})
+
+test('deciles: only the chosen card is ranked, and not under the replaced family’s name', async () => {
+  const [first, second, misnamed] = [await family('Jumadi'), await family('Ngatini'), await family('Sukarni')]
+  await call(['agus'], 'desil/recordDesil', {
+    ...BOGOR,
+    sumber_desil: 'DTSEN',
+    tanggal: '2026-11-01',
+    versi: 'ganti',
+    tabel: `no_kk,nama,desil,No KK Pengganti\n${first.no_kk},,2,${second.no_kk}\n${first.no_kk},Jumadi,8,${misnamed.no_kk}`,
+    bacaan: { 'saring.3': 'ambil.0' },
+  })
+  assert.deepEqual(await valuesOf(`select keluarga_id from desil where versi = 'ganti'`), [
+    second.keluarga_id,
+  ])
+})

@@ -22,9 +22,11 @@ export interface Wanted {
   individu_id: string
   nilai?: number | undefined
   rekening?: Rekening | null
+  /** Whom they replace. While that place runs, both would be paid. */
+  first?: Resident | undefined
 }
 
-export type Refusal = 'tidak_ada' | 'meninggal' | 'sudah_ada' | 'ganda'
+export type Refusal = 'tidak_ada' | 'meninggal' | 'sudah_ada' | 'ganda' | 'pengganti'
 
 /** Adds people to the draft, for a family each as its payee. Who is on the list already stays as they are. Problem masukan.tidak_sah. */
 export const addPenerima = defineOfficeAct('anggaran', 'addPenerima', {
@@ -84,6 +86,8 @@ export async function judgeNames(
     [...people.values()].map((one) => one.individu_id),
   )
   const taken = await findTaken(act, state, { mulai_tahap, sampai_tahap: LAST_ROUND })
+  const isTaken = (one: Resident): boolean =>
+    taken.has(holderOfNama(anggaran, one)) || taken.has(one.individu_id)
   const unjudged = await findUnjudged(act, anggaran, [...people.values()])
   const again = new Map(draft.map((one) => [one.nama_id, one]))
   return wanted.map((one, at) => {
@@ -92,9 +96,9 @@ export async function judgeNames(
     if (!person || !keys.has(person.individu_id)) return 'tidak_ada'
     if (person.status_hidup !== 'hidup')
       return person.status_hidup === 'meninggal' ? 'meninggal' : 'tidak_ada'
-    if (taken.has(holderOfNama(anggaran, person)) || taken.has(person.individu_id))
-      return again.get(nama_id) ?? 'sudah_ada'
+    if (isTaken(person)) return again.get(nama_id) ?? 'sudah_ada'
     if (unjudged.has(person.individu_id)) return 'ganda'
+    if (one.first && isTaken(one.first)) return 'pengganti'
     taken.add(holderOfNama(anggaran, person))
     return { ...describeNama(act, state, person, one), nama_id, mulai_tahap }
   })

@@ -42,6 +42,7 @@ import { noteAssumed } from '../../core/table/table-assumed.ts'
 
 type Column = 'nik' | 'no_kk' | 'nama' | 'jumlah' | 'nama_bank' | 'nomor_rekening'
 type Row = ReadRow<Column>
+type Named = Pick<Row, 'nik' | 'no_kk' | 'nama'>
 type Skipped = Refusal | 'nama_lain' | 'disamarkan'
 
 const TABLE: TableKind<Column> = {
@@ -65,6 +66,7 @@ const WHY: Readonly<Record<Skipped, string>> = {
   meninggal: 'orangnya tercatat meninggal',
   sudah_ada: 'orang atau keluarganya sudah ada di daftar',
   ganda: 'orangnya mungkin tercatat dua kali, dan menunggu telaah verifikator',
+  pengganti: 'orang yang digantikannya masih ada di daftar, dan harus diganti di sana',
   nama_lain: 'namanya lain dengan pemilik nomor itu',
   disamarkan: 'NIK-nya disamarkan, dan orangnya tidak bisa dipastikan',
 }
@@ -153,15 +155,17 @@ async function readNames(act: Act, sent: Answered & { tabel: string }): Promise<
 }
 
 /** `why`: it adds nobody. For a stranger's name, `person` is the number's holder. */
-type Matched = Row & { person: Resident | undefined; isAlike: boolean; why: Skipped | null }
+type Matched = Row &
+  Pick<Wanted, 'first'> & { person: Resident | undefined; isAlike: boolean; why: Skipped | null }
 
 /** A card stands for the member whom the row names, or else for the family's head. */
 async function matchRows(act: Act, anggaran: Anggaran, rows: readonly Row[]): Promise<Matched[]> {
-  const unmasked = await findUnmasked(act, rows)
-  const nikOf = (row: Row): string => (isMasked(row.nik) ? (unmasked.get(row) ?? '') : row.nik)
+  const all: Named[] = [...rows, ...rows.flatMap(({ replaced }) => replaced ?? [])]
+  const unmasked = await findUnmasked(act, all)
+  const nikOf = (row: Named): string => (isMasked(row.nik) ? (unmasked.get(row) ?? '') : row.nik)
   const byNik = await findByNikBulk(
     act,
-    rows.flatMap((row) => nikOf(row) || []),
+    all.flatMap((row) => nikOf(row) || []),
   )
   const owners = await findNameable(
     act,
@@ -170,7 +174,7 @@ async function matchRows(act: Act, anggaran: Anggaran, rows: readonly Row[]): Pr
   )
   const cards = await findKeluargaOfCards(
     act,
-    rows.flatMap(({ nik, no_kk }) => (nik ? [] : no_kk)),
+    all.flatMap(({ nik, no_kk }) => (nik ? [] : no_kk)),
   )
   const members = await findResidents(
     act,
@@ -183,10 +187,12 @@ async function matchRows(act: Act, anggaran: Anggaran, rows: readonly Row[]): Pr
     act,
     [...owners.values(), ...members].map((one) => one.individu_id),
   )
-  return rows.map((row) => {
-    const people = row.nik
+  const peopleOf = (row: Named): Resident[] =>
+    row.nik
       ? [owners.get(byNik.get(nikOf(row))?.individu_id ?? '') ?? []].flat()
       : (byCard.get(row.no_kk) ?? [])
+  return rows.map((row) => {
+    const people = peopleOf(row)
     const named = people.map((one) => ({
       ...one,
       nama_lengkap: facts.get(one.individu_id)?.nama_lengkap ?? '',
@@ -197,6 +203,7 @@ async function matchRows(act: Act, anggaran: Anggaran, rows: readonly Row[]): Pr
     return {
       ...row,
       person: meant[0] ?? people[0],
+      first: row.replaced && peopleOf(row.replaced)[0],
       isAlike: isAlike || unmasked.has(row),
       why: isClear ? null : why,
     }
@@ -205,7 +212,9 @@ async function matchRows(act: Act, anggaran: Anggaran, rows: readonly Row[]): Pr
 
 function listWanted(rows: readonly Matched[]): Wanted[] {
   return rows.flatMap((row) =>
-    row.person && !row.why ? { ...readTerms(row), individu_id: row.person.individu_id } : [],
+    row.person && !row.why
+      ? { ...readTerms(row), individu_id: row.person.individu_id, first: row.first }
+      : [],
   )
 }
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { assertAsTwin, berkas, createDesk } from '../../../../../test/support/files/berkas.ts'
+import { csvOf, inventFamilies, tableOf } from '../../../../../test/support/aid/invented-lists.ts'
 import { occupationReader } from '../../../../core/penduduk/cells/code-tables.ts'
 import { readDesilCell, tellDesil } from '../../../../core/penduduk/desil.ts'
 import { JOBS_ON_CARD } from '../../../../core/penduduk/cells/jobs-on-card.ts'
@@ -200,4 +201,19 @@ test('a decile is a number, a range or none', () => {
   ])
   for (const cell of ['0', '11', '10-6', '1-10', '2026-10-06', '>10', '3,5'])
     assert.equal(read(cell), null, cell)
+})
+
+test('a file of deciles ranks only the person whom the sender has chosen', async () => {
+  const heads = inventFamilies(2).flatMap((family) => family.slice(0, 1))
+  await desk.send('register', csvOf(tableOf(heads)), { tanggal: '2026-10-01' })
+  const file = csvOf([
+    ['NIK', 'Nama', 'NIK Pengganti', 'Nama Pengganti', 'Desil'],
+    [...heads.flatMap((one) => [one.nik, one.nama_lengkap]), '2'],
+  ])
+  await desk.sendPage('desil', file, { jawaban: { 'saring.2': 'ambil.0.3' } })
+  const stored = await desk.stored()
+  assert.deepEqual(
+    heads.map(({ nik }) => Boolean(stored.find((one) => one.nik === nik)?.desil)),
+    [false, true],
+  )
 })
