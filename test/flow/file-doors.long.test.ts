@@ -423,11 +423,18 @@ test('names: a replacement is not added while the replaced person has a place', 
     'NIK,Nama,NIK Pengganti,Nama Pengganti',
     `${placed.nik},Wakidjo,${held.nik},Painten`,
     `${unplaced.nik},Lasiran,${added.nik},Tugiyah`,
+    `,Wakidjo,${unplaced.nik},Lasiran`,
   )
   const url = `/petugas/anggaran/uploadPenerima?anggaran_id=${anggaran_id}`
   const asked = await sendTable(app, 'rina', url, { anggaran_id, tabel })
   const page = await asked.answer({ 'saring.2': 'ambil.0.3', baca_lagi: 'ya' })
   await page.confirm()
+  const nameless = csv(
+    'NIK,nama_bank,nomor_rekening,NIK Pengganti',
+    `${held.nik},BRI,12345678,${unplaced.nik}`,
+  )
+  const second = await sendTable(app, 'rina', url, { anggaran_id, tabel: nameless })
+  assert.match((await second.answer({ 'saring.3': 'ambil.0', baca_lagi: 'ya' })).words, /menyebut dua orang/)
   assert.deepEqual(
     new Set(await valuesOf('select individu_id from anggaran_nama where anggaran_id = $1', anggaran_id)),
     new Set([placed.individu_id, added.individu_id]),

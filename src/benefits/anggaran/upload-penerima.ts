@@ -43,7 +43,7 @@ import { noteAssumed } from '../../core/table/table-assumed.ts'
 type Column = 'nik' | 'no_kk' | 'nama' | 'jumlah' | 'nama_bank' | 'nomor_rekening'
 type Row = ReadRow<Column>
 type Named = Pick<Row, 'nik' | 'no_kk' | 'nama'>
-type Skipped = Refusal | 'nama_lain' | 'disamarkan'
+type Skipped = Refusal | 'nama_lain' | 'disamarkan' | 'dua_orang'
 
 const TABLE: TableKind<Column> = {
   field: 'tabel',
@@ -67,6 +67,7 @@ const WHY: Readonly<Record<Skipped, string>> = {
   sudah_ada: 'orang atau keluarganya sudah ada di daftar',
   ganda: 'orangnya mungkin tercatat dua kali, dan menunggu telaah verifikator',
   pengganti: 'orang yang digantikannya masih ada di daftar, dan harus diganti di sana',
+  dua_orang: 'barisnya menyebut dua orang; tulis NIK dan nama keduanya',
   nama_lain: 'namanya lain dengan pemilik nomor itu',
   disamarkan: 'NIK-nya disamarkan, dan orangnya tidak bisa dipastikan',
 }
@@ -205,9 +206,16 @@ async function matchRows(act: Act, anggaran: Anggaran, rows: readonly Row[]): Pr
       person: meant[0] ?? people[0],
       first: row.replaced && peopleOf(row.replaced)[0],
       isAlike: isAlike || unmasked.has(row),
-      why: isClear ? null : why,
+      why: isClear ? judgePair(row) : why,
     }
   })
+}
+
+/** Without a number, the replaced person's place is not found. Without a name, the account may be theirs. */
+function judgePair({ replaced, nama, nomor_rekening }: Row): Skipped | null {
+  if (!replaced) return null
+  const isVague = replaced.isOther ? !replaced.nik && !replaced.no_kk : nama === '' && nomor_rekening !== ''
+  return isVague ? 'dua_orang' : null
 }
 
 function listWanted(rows: readonly Matched[]): Wanted[] {

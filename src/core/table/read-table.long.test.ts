@@ -271,6 +271,7 @@ test('a page asks about a column whose cells look like one that the door reads',
   const wanted = { columns: ['nik'], others: ['no_kk', 'jumlah', 'lewat'], words }
   const lines = ['nik,a,b,c,d', `${NIK},3204090101100001,Rp600.000,pos,12`]
   assert.deepEqual(await askPage(wanted, lines), ['kolom.1', 'kolom.2', 'kolom.3'])
+  assert.deepEqual(await askPage(wanted, ['nik,jumlah,Jumlah Cair,Balita', `${NIK},600000,0,0`]), ['kolom.2'])
 })
 
 test('under unknown headings, a first person without a NIK is not taken for the head', async () => {

@@ -24,12 +24,15 @@ export function holdsNames({ judul, words, rows, filled }: Omit<SeenColumn, 'ord
   return filled >= FEWEST_ROWS && commonest <= Math.max(1, filled / 10)
 }
 
-/** Whether a column has an amount more often than the one which is read: what was received, beside what was due. */
-export function holdsOtherAmounts({ words }: SeenColumn, read: SeenColumn): boolean {
+/**
+ * Whether a column has an amount more often than the one which is read: what was received, beside what was due.
+ * Only zeros count if it `isHeaded` as an amount.
+ */
+export function holdsOtherAmounts({ words }: SeenColumn, read: SeenColumn, isHeaded: boolean): boolean {
   const amounts = words.filter(({ text }) => RUPIAH.test(text) || text === '0')
   const known = new Map(read.words.map(({ text, rows }) => [text, rows]))
   return (
-    amounts.some(({ text }) => text !== '0') &&
+    (isHeaded || amounts.some(({ text }) => text !== '0')) &&
     amounts.some(({ text, rows }) => rows > (known.get(text) ?? 0))
   )
 }

@@ -251,9 +251,16 @@ function findDoubts<C extends string>(
   // a page also asks about one that looks like an optional column, and its "not read" is kept
   const isPage = answers['saring'] === 'tanya' || answers[`kolom.${seen.place}`] === UNREAD
   if (doubts.length > 0 || !isPage || guess.isOthers) return doubts
+  const alike = findAlike(seen, wanted)
   const amount = wanted.others?.find((one) => one === 'jumlah')
-  if (amount && all.some((one) => one.sebagai === amount && holdsOtherAmounts(seen, one))) return [amount]
-  return findAlike(seen, wanted).filter((one) => !names.includes(one) && !verdict?.columns.includes(one))
+  if (
+    amount &&
+    all.some(
+      (one) => one.sebagai === amount && holdsOtherAmounts(seen, one, isBeaten || alike.includes(amount)),
+    )
+  )
+    return [amount]
+  return alike.filter((one) => !names.includes(one) && !verdict?.columns.includes(one))
 }
 
 /** Who gets nothing when a column is read so; '' for nobody. */

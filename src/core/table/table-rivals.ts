@@ -92,12 +92,15 @@ function mayBeEithers({ sebagai, place }: ChosenColumn, from: number): boolean {
   return place > from && isOfPerson(sebagai) && sebagai !== 'nik' && !isName(sebagai)
 }
 
-/** Once another person is chosen: asks whose each column is that may be either's. `remarked`: those that say dead or gone. */
+/**
+ * Once another person is chosen: asks whose each column is that may be either's. `remarked`: those that say dead or gone.
+ * `ofHousehold`: further ones, at a door that stores people and follows up the first.
+ */
 export function askOwners(
   columns: readonly ChosenColumn[],
   answers: TableAnswers = {},
   remarked: readonly number[] = [],
-  followsFirst = false,
+  ofHousehold?: readonly string[],
 ): Question[] {
   const chosen = listReplacements(answers).find(({ name }) => name !== undefined)
   const [first, second] = [chosen?.to, chosen?.from].map((at) => columns.find(({ place }) => place === at))
@@ -107,7 +110,7 @@ export function askOwners(
     {
       nilai: FIRST,
       label: labelOf(first),
-      akibat: say(followsFirst ? 'tabel.nomor.milik_diganti' : 'tabel.nomor.milik_lama'),
+      akibat: say(ofHousehold ? 'tabel.nomor.milik_diganti' : 'tabel.nomor.milik_lama'),
     },
     { nilai: SECOND, label: labelOf(second) },
   ]
@@ -115,7 +118,11 @@ export function askOwners(
     const parameter = ownerParameter(column.place)
     const isRemark =
       ['', 'alasan'].includes(column.sebagai) && (remarked.includes(column.place) || parameter in answers)
-    if (column.filled === 0 || !(isRemark || mayBeEithers(column, second.place))) return []
+    if (
+      column.filled === 0 ||
+      !(isRemark || ofHousehold?.includes(column.sebagai) || mayBeEithers(column, second.place))
+    )
+      return []
     const teks = say('tabel.nomor.milik', { judul: tellColumn(column) })
     return { tentang: 'kolom', parameter, teks, contoh: quoteColumn(column), pilihan, bawaan: null }
   })

@@ -10,7 +10,7 @@ import { readLabels } from './layout/labels.ts'
 import type { Layout, SheetLayout } from './layout/lay-out.ts'
 import type { Section } from './layout/sections.ts'
 import { SheetRows } from './layout/sheet-rows.ts'
-import type { Susunan } from './layout/susunan.ts'
+import { isGranting, type Susunan } from './layout/susunan.ts'
 import { readTitle } from './layout/titles.ts'
 import { MOST_PEOPLE, type Tally } from './tally.ts'
 import { isGoneRemark, remarkFinder } from './values/gone-remarks.ts'
@@ -33,7 +33,7 @@ export class NoteSifter {
 
   constructor(sheet: SheetLayout, { subject }: Section, pass: Pass) {
     const { susunan, kolom, tally, layout } = pass
-    const { pintu, jenis, jawaban: answers = {} } = susunan
+    const { jenis, jawaban: answers = {} } = susunan
     const names = [
       kolom.indexOf('nama_lengkap'),
       ...listReplacements(answers).flatMap(({ name }) => name ?? []),
@@ -42,7 +42,7 @@ export class NoteSifter {
     this.#sheet = sheet
     this.#footnotes = new Footnotes(sheet.sample)
     this.#names = [...names, kolom.indexOf('nama_ibu_kandung')]
-    if (!(pintu === 'usulan' || jenis === 'penerima' || kolom.some(isAid) || isAid(subject))) return
+    if (!(isGranting({ ...susunan, kolom }) || jenis === 'penerima' || isAid(subject))) return
     const fateOf = new SheetRows(sheet).follow(susunan.kolom.length)
     const copies = sheet.sample.map((record) => ({ ...record }))
     const notes = this.#find(copies.map((record) => ({ record, fate: fateOf(record) })))

@@ -115,10 +115,7 @@ export async function findHeldReadings({ tx }: Act, impor: Impor): Promise<Impor
   return rows
 }
 
-export interface Replacement extends Pick<Susunan, 'salah_kolom'> {
-  /** The new reading gives other rows, so taking this one back is a task. */
-  berbeda: boolean
-}
+export type Replacement = Pick<Susunan, 'salah_kolom' | 'berbeda'>
 
 /** Nobody is asked about this held reading any more, and what only it gave stays held. */
 export async function replaceHeld(act: Act, impor: Impor, how: Replacement): Promise<void> {

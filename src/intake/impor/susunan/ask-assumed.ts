@@ -3,7 +3,7 @@ import { isDeclared } from '../../../core/table/table-assumed.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import { HARMFUL } from '../read/layout/column-names.ts'
-import type { Susunan } from '../read/layout/susunan.ts'
+import { isGranting, type Susunan } from '../read/layout/susunan.ts'
 import { isAid } from '../read/values/mark-words.ts'
 import { askImpor } from './ask-impor.ts'
 import type { Sender } from './guess-susunan.ts'
@@ -11,16 +11,12 @@ import { markAllTitles } from './unread-titles.ts'
 import { RESULT_HEAD } from '../result.ts'
 
 /** The reading of a program's file, with what it only assumes. If it gives aid, deciles or listings, those wait for the answers. */
-export function markAssumed(waiting: Waiting, sender: Sender & { terdaftar_sejak: string | null }): Susunan {
+export function markAssumed(waiting: Waiting, sender: Sender): Susunan {
   const susunan = withoutAssumed(waiting.susunan)
   const diandaikan = askAssumed(waiting, sender).map(({ parameter }) => parameter)
   if (diandaikan.length === 0) return susunan
   const meanings = waiting.account.doubts?.sections?.map(({ meaning }) => meaning) ?? []
-  const givesAid =
-    sender.tujuan === 'usulan' ||
-    sender.terdaftar_sejak !== null ||
-    susunan.kolom.includes('desil') ||
-    [...susunan.kolom, ...meanings].some(isAid)
+  const givesAid = isGranting(susunan) || susunan.kolom.includes('desil') || meanings.some(isAid)
   return { ...susunan, diandaikan, ...(givesAid && { ditahan: 'tanya' }) }
 }
 

@@ -17,10 +17,11 @@ import {
   PLACES,
   findKolom,
 } from '../read/layout/column-names.ts'
-import { hasPlace } from '../read/layout/susunan.ts'
+import { hasPlace, isGranting } from '../read/layout/susunan.ts'
 import { isGone } from '../read/layout/titles.ts'
 import { tellMeaning } from '../account/tell-account.ts'
 import { ON_PARENT } from '../read/join-parents.ts'
+import { DWELLING_COLUMNS } from '../read/values/dwelling-words.ts'
 import { isGoneRemark } from '../read/values/gone-remarks.ts'
 import { isAid } from '../read/values/mark-words.ts'
 import type { Asking } from './ask-impor.ts'
@@ -28,6 +29,8 @@ import { findLikeness } from './guess-likeness.ts'
 
 type Unread = Pick<Asking, 'columns' | 'susunan' | 'guess' | 'layout' | 'account' | 'tujuan' | 'isProgram'>
 
+/** A replacement may or may not be of the first person's household. */
+const OF_HOUSEHOLD = ['desil', ...DWELLING_COLUMNS]
 const NEWER =
   /^((ter)?baru|sekarang|terkini|perbaikan|perubahan|revisi|koreksi|benar|seharusnya|menjadi|sesudah)$/
 
@@ -54,7 +57,12 @@ export function askUnread(asking: Unread): Question[] {
     ...askNames(asking),
     ...alike,
     ...rivals,
-    ...askOwners(columns, jawaban, listGone(asking), pintu === 'usulan' || pintu === 'register'),
+    ...askOwners(
+      columns,
+      jawaban,
+      listGone(asking),
+      pintu === 'usulan' || pintu === 'register' ? OF_HOUSEHOLD : undefined,
+    ),
     ...splits,
   ]
 }
@@ -119,7 +127,9 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
       isPage: !isProgram,
       isExplained,
       isDoubted,
-      mustAnswer: (n, refuses) => !isProgram && (refuses || (grants && !dipastikan.includes(`saring.${n}`))),
+      mustAnswer: (n, refuses) =>
+        !isProgram &&
+        (refuses || ((grants || !!susunan.mendaftarkan) && !dipastikan.includes(`saring.${n}`))),
       meanings: gone.map((nilai) => ({ nilai, label: tellMeaning(nilai, tujuan) })),
     },
     jawaban,
@@ -132,12 +142,12 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
 }
 
 /** By its door, a column, an answer, or a title that the sender has not denied. */
-function givesAid({ tujuan, susunan: { kolom, jenis, jawaban }, account }: Unread): boolean {
+function givesAid({ susunan, account }: Unread): boolean {
+  const { jenis, jawaban } = susunan
   const sections = account.doubts?.sections ?? []
   const isOpen = !jawaban?.['daftar']
   return (
-    tujuan === 'usulan' ||
-    kolom.some(isAid) ||
+    isGranting(susunan) ||
     (isOpen && jenis === 'penerima') ||
     sections.some(({ meaning, subject }) => isAid(meaning) || (isOpen && isAid(subject)))
   )

@@ -49,6 +49,7 @@ export interface Sender {
   kode_wilayah: string
   tanggal: string
   tujuan: Tujuan
+  terdaftar_sejak?: string | null
   wilayah: WilayahList
   /** The layouts of the sender's office. */
   layouts?: readonly NamedLayout[]
@@ -97,6 +98,7 @@ export function guessSusunan(layout: Layout, sent: Sender, confirmed?: Susunan['
     dijaga: true,
     teliti: true,
     pintu: sent.tujuan,
+    ...(sent.terdaftar_sejak && { mendaftarkan: true }),
     ...(present.length === 0 && { hanya_arsip: true }),
   }
   return {

@@ -905,7 +905,7 @@ test('the ministry’s held register lists people only as confirmed and approved
       { ...all, 'kolom.13': '' },
       Array(3).fill('2026-09'),
     ],
-    ['terdaftar_sejak=2026-09&daftar=pbi', 'Info Camat', 'mampu', some, ['2026-09', '2026-09', null]],
+    ['terdaftar_sejak=2026-09', 'Info Camat', 'mampu', some, ['2026-09', '2026-09', null]],
     ['daftar=pbi', 'Info Lurah', 'mampu', all, [null, null, null]],
   ] as const) {
     const { people, file } = familyWith(judul, ['', '', cell])

@@ -481,6 +481,19 @@ test('a note under a long list finds its person, who can be left out', async () 
   assert.deepEqual((await storedOf(people)).map(Boolean), [true, false, true])
 })
 
+test('a page asks whose decile and dwelling stand in a row with a replacement', async () => {
+  const pair = inventFamilies(2).flatMap(([head]) => [head?.nik ?? '', head?.nama_lengkap ?? ''])
+  const file = csvOf([
+    ['desil', 'lantai', 'NIK', 'Nama', 'NIK Pengganti', 'Nama Pengganti'],
+    ['1', 'tanah', ...pair],
+  ])
+  const jawaban = { ...VILLAGE, daftar: 'pkh', 'saring.4': 'ambil.2.5' }
+  assert.deepEqual((await desk.sendPage('register', file, { jawaban })).open, [
+    'saring.0.milik',
+    'saring.1.milik',
+  ])
+})
+
 test('many nicknames share a question that shows them all', async () => {
   const rows = rowsOf(inventFamilies(10).flat()).map((row, n) => row.with(1, `${row[1]} (Ujang ${n})`))
   const { open, preview } = await desk.sendPage('usulan', csvOf([HEAD, ...rows]), OPERATOR)

@@ -3,6 +3,7 @@ import type { CodeList } from '../../../../platform/lib/formats/table/named-layo
 import type { TableAnswers } from '../../../../platform/lib/formats/table/table-question.ts'
 import type { Tujuan } from '../../check/check-types.ts'
 import type { Kolom } from './column-names.ts'
+import { isAid } from '../values/mark-words.ts'
 import type { WordMap } from '../values/words.ts'
 
 /** How a file is to be read: what its columns are, and what it writes in its own way. */
@@ -33,6 +34,8 @@ export interface Susunan {
   teliti?: boolean
   /** The door that took it. A file that was checked without this has no sections and no strips, and keeps its rows. */
   pintu?: Tujuan
+  /** It lists its people, as only a register of the ministry can. */
+  mendaftarkan?: boolean
   /** The kind that its sender has named, if that leaves a question or belongs to another door. */
   jenis?: string
   /** Every list of the file is named as an archive or the like, and the sender has chosen none. */
@@ -63,6 +66,8 @@ export interface Susunan {
   ditahan?: 'tanya' | 'diganti'
   /** The reading that replaced it denies one of its columns, whose facts stay until it is taken back. */
   salah_kolom?: boolean
+  /** The reading that replaced it gives other rows, so taking it back is a task. */
+  berbeda?: boolean
 }
 
 export const DAY_COLUMNS = ['tanggal_meninggal', 'tanggal_mulai_hamil'] as const
@@ -77,6 +82,11 @@ export function readDay(
   if (order !== 'campur') return readDateCell(text, order)
   const [one, other] = [readDateCell(text, 'hari'), readDateCell(text, 'bulan')]
   return one && other && one !== other ? null : (one ?? other)
+}
+
+/** Does standing in it give something, whatever its titles say? */
+export function isGranting({ pintu, mendaftarkan = false, kolom }: Susunan): boolean {
+  return pintu === 'usulan' || mendaftarkan || kolom.some(isAid)
 }
 
 /** Does a column say where each person lives? */
