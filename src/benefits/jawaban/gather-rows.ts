@@ -155,6 +155,9 @@ export class Gathering {
     const aided = others.filter(
       (one) => !isSettled && mark === 'ikut' && this.#stored.recipients.has(this.#unitOf(one) ?? ''),
     )
+    // without a number the first is not found, so the task names the replacement
+    if (!isSettled && mark === 'ikut' && !row.replaced?.nik && !row.replaced?.no_kk)
+      aided.push(...people.slice(0, 1))
     for (const one of isAgainst(mark) ? [...others, ...people.slice(0, 1)] : aided) {
       const { individu_id, keluarga_id, kode_desa } = one
       this.#remarks.push({

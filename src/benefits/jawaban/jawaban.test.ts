@@ -380,6 +380,11 @@ test('who is replaced stops only by a whole list and is else a task, and their s
     await compare('dalam proses,'),
     await desk.compare(aside, desa, struck),
     await compare('aktif,', SOME),
+    await desk.compare(
+      `NIK,Nama,Status,Desil,NIK Pengganti,Nama Pengganti\n,Pak Awal,aktif,,${second.nik},Bu Penerus\n`,
+      desa,
+      { ...SOME, ...struck },
+    ),
     await compare('aktif,2', SOME, first.others[0]),
     await compare('graduasi,8', SOME),
   ]
@@ -387,6 +392,7 @@ test('who is replaced stops only by a whole list and is else a task, and their s
     { hilang: 1, terdaftar: 1 },
     {},
     { masuk: 1, terdaftar: 1 },
+    { diganti: 1, tetap: 1, terdaftar: 1 },
     { diganti: 1, tetap: 1, terdaftar: 1 },
     { desil: 1, tetap: 1, terdaftar: 1 },
     { diganti: 2, desil_tak_jelas: 1 },

@@ -860,7 +860,8 @@ test('taking back a replaced register leaves what the new reading alone would ha
   await desk.doors.finish(admin, next)
   assert.deepEqual(await held(), [0, 1, 1])
   await takeBack(admin, impor_id)
-  assert.deepEqual([await readPeople(people), await held()], [Array(2).fill([null, null, false]), [0, 1, 0]])
+  const plain = [null, null, false]
+  assert.deepEqual([await readPeople(people), await held()], [[plain, plain], [0, 1, 0]])
   await takeBack(admin, next)
   assert.equal((await readPeople(people))[1]?.[2], true, 'whom the first reading made becomes work')
 })
@@ -917,7 +918,7 @@ test('the ministry’s held register lists people only as confirmed and approved
     const takeOver = (officer: Actor) =>
       runAct(desk.deps, officer, (act) => {
         const input = { peristiwa_id: randomUUID(), impor_id, penerus_id: officer.petugas_id ?? '' }
-        return handOverImpor.call(act, input as object)
+        return handOverImpor.call(act, input)
       })
     await assert.rejects(takeOver(heir))
     assert.equal(await desk.doors.finish(listed[0] ? second : sender, impor_id), 'selesai')
