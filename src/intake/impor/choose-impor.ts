@@ -5,6 +5,7 @@ import type { Choice } from '../../core/perkara/look.ts'
 import { isUuidText } from '../../core/perkara/read-input.ts'
 import { findImpor, type Impor, listImpor } from './store/impor-store.ts'
 import { mayHandOver } from './hand-over-impor.ts'
+import { isReplaced } from './store/held-files.ts'
 
 const MOST = 50
 
@@ -34,8 +35,8 @@ export async function chooseImpor(
     (await findImpor(act, chosen))
   return [...files, ...(older ? [older] : [])]
     .filter((file) => file.impor_id === chosen || takes(file, act))
-    .map(({ impor_id, nama_berkas, created_at }) => ({
-      value: impor_id,
-      text: `${nama_berkas}, ${formatTanggal(dateOf(created_at))}`,
+    .map((file) => ({
+      value: file.impor_id,
+      text: `${file.nama_berkas}, ${formatTanggal(dateOf(file.created_at))}${isReplaced(file) ? ' (bacaan lama)' : ''}`,
     }))
 }

@@ -4,7 +4,14 @@ import type { Question } from '../../../platform/lib/formats/table/table-questio
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { askMeaning, askPlace } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
-import { isAddress, isPrivate, mayNameSuccessor, splitHeading } from '../../../core/table/table-relatives.ts'
+import {
+  dropOwner,
+  isAddress,
+  isNameHeading,
+  isPrivate,
+  mayNameSuccessor,
+  splitHeading,
+} from '../../../core/table/table-relatives.ts'
 import { ownerParameter } from '../../../core/table/table-replace.ts'
 import { askOwners, askRival } from '../../../core/table/table-rivals.ts'
 import { ALL_ROWS, askSplits, listRemarks } from '../../../core/table/table-splits.ts'
@@ -99,11 +106,13 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
   // in a book of changes each row is taken by its own words, or waits
   const isExplained = (n: number): boolean =>
     (tujuan === 'register' && jawaban['daftar'] === 'pergi') ||
-    Boolean(layout.names[n] || guess.clues[n] || guess.isOthers[n] || meanings[n]?.length) ||
+    Boolean(layout.names[n] || guess.clues[n] || meanings[n]?.length) ||
+    (Boolean(guess.isOthers[n]) && describesPerson(layout.headings[n] ?? '')) ||
     remarked.includes(n) ||
     ownerParameter(n) in jawaban
   const grants =
     tujuan === 'usulan' || (tujuan === 'register' && (jawaban['daftar'] ?? 'penduduk') !== 'penduduk')
+  const isListing = grants || Boolean(susunan.mendaftarkan) || listsRecipients(asking)
   // the question about a second NIK covers its name
   const hasRival = columns.some((column) => askRival(column, columns, true))
   const isDoubted = (column: ChosenColumn): boolean => {
@@ -128,26 +137,29 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
       isExplained,
       isDoubted,
       mustAnswer: (n, refuses) =>
-        !isProgram &&
-        (refuses || ((grants || !!susunan.mendaftarkan) && !dipastikan.includes(`saring.${n}`))),
+        !isProgram && (refuses || (isListing && !dipastikan.includes(`saring.${n}`))),
       meanings: gone.map((nilai) => ({ nilai, label: tellMeaning(nilai, tujuan) })),
     },
     jawaban,
   )
-  const hasRemarks = (parameter: string): boolean =>
-    open.some((one) => parameter === `saring.${one.place}` && listRemarks(one, false).length > 0)
-  return splits.map((one) =>
-    !isProgram && !grants && hasRemarks(one.parameter) ? withEmptyDefault(one) : one,
-  )
+  return isProgram || isListing ? splits : splits.map(withEmptyDefault)
 }
 
-/** By its door, a column, an answer, or a title that the sender has not denied. */
-function givesAid({ susunan, account }: Unread): boolean {
-  const { jenis, jawaban } = susunan
+/** "Pekerjaan Ayah" does. "Cek Pendamping" is somebody's verdict on the row. */
+function describesPerson(judul: string): boolean {
+  const rest = dropOwner(judul).trim()
+  return rest === '' || isNameHeading(judul) || findKolom(rest) !== ''
+}
+
+function givesAid(asking: Unread): boolean {
+  return isGranting(asking.susunan) || listsRecipients(asking)
+}
+
+/** By an answer, or by a title that the sender has not denied. */
+function listsRecipients({ susunan: { jenis, jawaban }, account }: Unread): boolean {
   const sections = account.doubts?.sections ?? []
   const isOpen = !jawaban?.['daftar']
   return (
-    isGranting(susunan) ||
     (isOpen && jenis === 'penerima') ||
     sections.some(({ meaning, subject }) => isAid(meaning) || (isOpen && isAid(subject)))
   )

@@ -62,6 +62,9 @@ test('a column that divides a list of proposals is asked, whatever its words', a
     ['Putusan', 'A', 'B'],
     ['Ket', '', 'sudah mampu'],
     ['Cek', '1', '0'],
+    ['Cek Pendamping', 'OK', 'pensiunan'],
+    ['Menurut Kepala Dusun', 'A', 'B'],
+    ['Temuan Petugas', 'OK', 'PNS'],
   ] as const
   for (const [judul, yes, no] of cases) {
     const { people, file } = familyWith(judul, [yes, no, yes])
@@ -106,6 +109,13 @@ test('a remark holds a list that gives aid, also beside a known one or after "al
   const { file } = familyWith('Uraian', ['', 'sudah mampu'])
   const { asked, open } = await desk.sendPage('register', file, { jawaban: { daftar: 'pkh' } })
   assert.deepEqual([asked, open], [[], ['saring.13']])
+})
+
+test('a preselected "all rows" is no answer when the same form names a programme', async () => {
+  const { file } = familyWith('Cek Lapangan', ['OK', 'PNS', 'OK'])
+  assert.deepEqual((await desk.sendPage('register', file, { jawaban: { daftar: 'bpnt' } })).open, [
+    'saring.13',
+  ])
 })
 
 test('a tick can be said to mean that somebody has moved away, which becomes work', async () => {
@@ -861,7 +871,13 @@ test('taking back a replaced register leaves what the new reading alone would ha
   assert.deepEqual(await held(), [0, 1, 1])
   await takeBack(admin, impor_id)
   const plain = [null, null, false]
-  assert.deepEqual([await readPeople(people), await held()], [[plain, plain], [0, 1, 0]])
+  assert.deepEqual(
+    [await readPeople(people), await held()],
+    [
+      [plain, plain],
+      [0, 1, 0],
+    ],
+  )
   await takeBack(admin, next)
   assert.equal((await readPeople(people))[1]?.[2], true, 'whom the first reading made becomes work')
 })

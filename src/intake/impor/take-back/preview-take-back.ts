@@ -74,7 +74,7 @@ function registerRows({ jumlah_tersimpan, jumlah_diperbarui }: Impor, isOnly: bo
     [
       `${count(jumlah_tersimpan)} orang baru`,
       isOnly
-        ? 'Keluar dari register: tidak terdaftar, tidak ditemukan, tidak dihitung, dan tidak ikut keputusan berikutnya. Rujukan, temuan, dan surat yang belum diserahkan dibatalkan.'
+        ? 'Keluar dari register, selain yang dikecualikan di bawah: tidak terdaftar, tidak ditemukan, tidak dihitung, dan tidak ikut keputusan berikutnya. Rujukan, temuan, dan surat yang belum diserahkan dibatalkan.'
         : 'Tetap di register sampai berkas yang sama, kiriman petugas lain, juga ditarik.',
     ],
     ...(jumlah_diperbarui > 0 ? [known] : []),
