@@ -127,6 +127,16 @@ test('an unknown word stops nobody until the officer maps it, and the job of a l
   )
 })
 
+test('a note under a complete list stops its person only if the officer says so', async () => {
+  const note = 'Catatan: nomor 2 graduasi mandiri'
+  const file = csv(['NIK', 'Status'], ...HEADS.map(({ nik }) => [nik, 'Aktif']), [note])
+  for (const said of ['ya', 'tidak', 'berhenti']) {
+    const { id } = await callAnswer(file, { bacaan: { [`saring.kaki.${hashWord(note)}`]: said } })
+    const { berhenti = 0, hilang = 0 } = (await countsOf(id)) ?? assert.fail(said)
+    assert.deepEqual([berhenti, hilang], [Number(said === 'berhenti'), 0])
+  }
+})
+
 test('hidden and struck rows that are left out of a complete list stop nobody', async () => {
   const book = new ExcelJS.Workbook()
   const sheet = book.addWorksheet('KPM')
@@ -499,6 +509,39 @@ test('a row marked "not collected" is not paid, and only a program is told a par
   const titled = csv(REPORT, paidOn(DASIM), ['Belum diambil'], paidOn(SARWO))
   const answered = await callReport(titled, { saring: 'tanya', 'bagian.3': 'tidak' })
   assert.match(answered.body.hasil.rincian, /judul pada baris 3\.(?! Jawaban)/)
+  await takePayments()
+})
+
+test('a note, a title or an empty cell can be given a status', async () => {
+  const head = ['No', ...REPORT]
+  const [first, second] = [
+    ['1', ...paidOn(DASIM)],
+    ['2', ...paidOn(SARWO)],
+  ]
+  const note = '1. No. urut 2 diretur'
+  for (const [rows, answers, unpaid] of [
+    [[first, second, ['Catatan:'], [note]], { [`saring.kaki.${hashWord(note)}`]: 'Gagal salur' }, 'lain'],
+    [
+      [['I. SUDAH'], first, ['II. SISANYA'], second],
+      { 'bagian.2': 'ya', 'bagian.4': 'dikembalikan' },
+      'dikembalikan',
+    ],
+    [[first.with(2, ''), second.with(2, 'KPM tidak hadir')], { 'semua.kosong': 'dibayar' }, 'lain'],
+  ] as const) {
+    const { status, body } = await callReport(csv(head, ...rows), { saring: 'tanya', ...answers })
+    assert.equal(status, 200, JSON.stringify(body))
+    assert.deepEqual(
+      (await takePayments()).map((row) => row[3]),
+      ['dibayar', unpaid],
+    )
+  }
+})
+
+test('a remark beside a name in a program’s report is a finding', async () => {
+  const { body } = await callReport(
+    csv([...REPORT, 'Nama'], [...paidOn(DASIM), `${HEADS[0]?.nama} (KKS hilang)`]),
+  )
+  assert.deepEqual(body.hasil.baris_diragukan, [2])
   await takePayments()
 })
 

@@ -8,6 +8,7 @@ import { isWellFormed, readDigits } from '../../platform/lib/fields/nik.ts'
 import { readCell, readOptionalCell } from '../../core/penduduk/cells/cell.ts'
 import { refuseFile, requireAnswered } from '../../core/table/read-table.ts'
 import { sayColumn, UNREAD } from '../../core/table/table-columns.ts'
+import type { NotedRecord } from '../../core/table/table-fates.ts'
 import { type OpenedSheet, openSheet } from '../../core/table/table-gather.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import type { Replaced } from '../../core/table/table-replace.ts'
@@ -152,7 +153,7 @@ function readerOf(
   head: Head<Column>,
   forAll: string | undefined,
   { reading, scope, layout, damaged }: Pass,
-): (record: FileRecord) => Row | null {
+): (record: NotedRecord) => Row | null {
   const [nikAt, cardAt] = [head.names.indexOf('nik'), head.names.indexOf('no_kk')]
   for (const [at, name] of head.names.entries()) {
     const judul = readCell(head.headings[at] ?? '').slice(0, 60)
@@ -178,7 +179,7 @@ function readerOf(
     if (!isNumbered && (!/\p{L}/u.test(nama_lengkap) || isHead(cells))) return null
     if (!isWellFormed(nik) && !isWellFormed(no_kk) && cells.some((cell) => TOTAL.test(cell))) return null
     if (lost.length > 0) noteDamage(damaged, record, lost)
-    const said = markOf(cells)
+    const said = markOf(cells, record.status)
     const row = {
       baris,
       nik: isWellFormed(nik) ? nik : '',

@@ -27,8 +27,11 @@ const NOT_YET = /^(aktif|masih|ya$|(belum|tidak|tdk) (graduasi|non.?aktif|berhen
 /** What programs write where there is no date. */
 const NO_DATE = /^(0000|1900|1970|9999)-|[-/.](0000|1900|1970|9999)\b/
 
-/** Returns a function that reads what the cells of a row say. */
-export function saidReader(head: Head<Column>, saying: Saying): (cells: readonly string[]) => RowSays {
+/** Returns a function that reads what the cells of a row say, unless its sender has `answered` with a status. */
+export function saidReader(
+  head: Head<Column>,
+  saying: Saying,
+): (cells: readonly string[], answered?: string) => RowSays {
   const own = head.names.indexOf('tanda_program')
   const program_usulan = head.names.indexOf('program_usulan')
   const status = placesOf(head, 'status')
@@ -40,7 +43,7 @@ export function saidReader(head: Head<Column>, saying: Saying): (cells: readonly
   const isFamily = isForFamily(program)
   const hasEnds = endDates.length + endReasons.length > 0
   const isPlain = own < 0 && status.length === 0 && forAll === undefined
-  return (cells) => {
+  return (cells, answered) => {
     const textOf = (at: number) => readCell(cells[at] ?? '')
     const filled = (places: readonly number[]) =>
       places.map(textOf).filter((text) => text !== '' && text !== '-')
@@ -68,6 +71,7 @@ export function saidReader(head: Head<Column>, saying: Saying): (cells: readonly
         given.push('tak_jelas')
       if (cakupan !== 'lengkap') given.push('kosong')
     }
+    if (answered) given.splice(0, given.length, markOf(answered, program))
     const lacksStatus = !isPlain && given.length === 0
     if (lacksStatus) given.push('tak_jelas')
     const named =

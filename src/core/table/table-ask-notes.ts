@@ -6,7 +6,7 @@ import { findNotes } from './table-notes.ts'
 import type { Chosen } from './table-reading.ts'
 import { isName } from './table-replace.ts'
 import { askNote, type CountedNote, RowNotes } from './table-row-notes.ts'
-import { offerGroup } from './table-sheets.ts'
+import { offerGroup, offerStatuses } from './table-sheets.ts'
 import type { SurveyedSheet } from './table-survey.ts'
 import { speaksAgainst, speaksPlainlyAgainst } from './table-titles.ts'
 
@@ -41,7 +41,7 @@ export function askNotes(chosen: Chosen): Question[] {
   const questions = counted.flatMap((one) => {
     const isOut = !one.kind && isAboutAid(chosen.wanted) && speaksPlainlyAgainst(withoutMark(one.text))
     const { bawaan, more } = offerGroup(isOut, chosen)
-    return askNote(one, bawaan, more)
+    return askNote(one, bawaan, more, offerStatuses(chosen.wanted))
   })
   // a wrong answer leaves it open: the sender did not mean the default
   return questions.map((one) => (chosen.answers[one.parameter] ? { ...one, bawaan: null } : one))

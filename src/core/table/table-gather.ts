@@ -3,32 +3,20 @@ import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import type { Account, RowFate } from '../../platform/lib/formats/table/table-account.ts'
 import { type Head, placesOf } from '../../platform/lib/formats/table/table-head.ts'
 import type { LeftOut } from '../../platform/lib/formats/table/table-reading.ts'
-import { say } from '../../platform/lib/language.ts'
-import { readCell, readOptionalCell } from '../penduduk/cells/cell.ts'
-import { noteFinder } from './table-ask-notes.ts'
-import { listColumns, namer } from './table-columns.ts'
-import type { Footnote } from './table-footnotes.ts'
-import { EACH } from './table-row-notes.ts'
+import { listColumns, namer, UNREAD } from './table-columns.ts'
 import { lackingOn, namesOn, type Reading } from './table-reading.ts'
 import { findReplaced, notingReplacer, type Replaced } from './table-replace.ts'
-import { READ, SKIP, AGREEING } from './table-sheets.ts'
-import { isStruck, type SurveyedSheet } from './table-survey.ts'
-import { rowSifter } from './table-splits.ts'
+import { fateJudge, MOST_NAMED, type NotedRecord } from './table-fates.ts'
+import { BLANK } from './table-sheets.ts'
+import type { SurveyedSheet } from './table-survey.ts'
 import { RowTally } from './table-tally.ts'
-import { sectionParameter } from './table-titles.ts'
-import { type Section, sectionFollower } from './table-sections.ts'
-import { wordReader } from './table-words.ts'
 import { type FateOf, type SheetWalk, UNREAD_SHEET, walkTable } from './table-walk.ts'
-
-const MOST_NAMED = 20
 
 /** `baris`: the row's number as a spreadsheet shows it. `lembar`: its sheet, '' when there is no doubt. */
 export interface RowPlace {
   baris: number
   lembar: string
 }
-
-type NotedRecord = FileRecord & { notes?: readonly Footnote[] }
 
 /** A row of data as it stands in the file. */
 export interface FoundRow<C extends string> extends RowPlace {
@@ -68,53 +56,6 @@ export function openSheet<C extends string>(
     return fate
   }
   return { isRead: true, head, forAll, fateOf, replaced }
-}
-
-export function fateJudge<C extends string>(
-  one: SurveyedSheet<C>,
-  reading: Reading<C>,
-  forAll: Partial<Record<C, string>> = {},
-  notes: string[] = [],
-): FateOf {
-  const { answers, wanted, survey } = reading
-  const names = namesOn(one, reading)
-  const marks = { readsHidden: answers['tersembunyi'] !== SKIP, isStruck }
-  const sift = rowSifter(answers, marks, names, one.places)
-  const readWord = wordReader(answers)
-  const isOut = (column: C | '' = '', cell = ''): boolean =>
-    readOptionalCell(cell) !== '' && (wanted.isOut?.(column, readWord(column, readCell(cell))) ?? false)
-  const areAllOut = listColumns(wanted).some((column) => isOut(column, forAll[column]))
-  const isRead = (said: string, { cells }: FileRecord): boolean =>
-    said === AGREEING
-      ? areAllOut || cells.some((cell, n) => isOut(names[n], cell))
-      : said === READ || said === EACH
-  let noted: Section | undefined
-  const isHeld = (section: Section, record: FileRecord): boolean => {
-    const parameter = sectionParameter(survey.sheets.indexOf(one), section.baris)
-    if (isRead(answers[parameter] || (section.isAgainst ? AGREEING : READ), record)) return false
-    if (section !== noted && section.rows > 0 && notes.length < MOST_NAMED) {
-      notes.push(withHint(say('tabel.bagian.ditahan', { baris: section.baris }), parameter, reading))
-      noted = section
-    }
-    return true
-  }
-  const findNotes = noteFinder(one, reading)
-  return sectionFollower(one, wanted, names, (record: NotedRecord, section) => {
-    const fate = section.text !== '' && isHeld(section, record) ? 'bagian_lain' : sift(record)
-    const own = fate === 'isi' ? findNotes(record) : []
-    if (own.length === 0) return fate
-    const out = own.find(({ parameter }) => !isRead(answers[parameter] || READ, record))
-    const note = say(out ? 'tabel.kaki.ditahan' : 'tabel.kaki.dibaca', { baris: record.baris })
-    if (notes.length < MOST_NAMED) notes.push(out ? withHint(note, out.parameter, reading) : note)
-    record.notes = own
-    return out ? 'bagian_lain' : 'isi'
-  })
-}
-
-/** Only a program can leave the question unanswered, and only a program has a use for its parameter. */
-function withHint(note: string, parameter: string, { questions }: Pick<Reading, 'questions'>): string {
-  const isPassed = questions.some((one) => one.parameter === parameter && one.jawaban === null)
-  return isPassed ? `${note} ${say('tabel.bagian.jawaban', { parameter })}` : note
 }
 
 /** For the sender's page. Of a sheet that is read as a stream, only the beginning counts. */
@@ -164,8 +105,8 @@ export async function walkRows<C extends string>(
 function rowReader<C extends string>(
   { head, forAll, replaced }: OpenedSheet<C>,
   one: SurveyedSheet<C>,
-  { wanted, survey }: Reading<C>,
-): (record: FileRecord) => FoundRow<C> {
+  { wanted, survey, answers }: Reading<C>,
+): (record: NotedRecord) => FoundRow<C> {
   const places = listColumns(wanted).map((column) => {
     const all = placesOf(head, column)
     return { column, at: wanted.takesFirst?.includes(column) ? all.slice(0, 1) : all }
@@ -175,6 +116,8 @@ function rowReader<C extends string>(
     first === undefined ? [] : { column, first, rivals },
   )
   const has = (column: C): boolean => head.names.includes(column) || column in forAll
+  const status = wanted.status?.column
+  const unsaid = answers[BLANK] === UNREAD ? '' : (answers[BLANK] ?? '')
   const nameOf = (n: number): string => `${head.headings[n] ?? ''} (kolom ke-${n + 1})`
   return (record) => {
     const { baris, cells } = record
@@ -188,6 +131,7 @@ function rowReader<C extends string>(
       if (survey.format === 'csv' && isSplitNumber(cells, first, head))
         faults.push([column, 'galat.angka_terbelah'])
     }
+    if (status) own[status] = record.status ?? (own[status] || unsaid)
     return {
       baris,
       lembar: one.sheet.nama,

@@ -29,7 +29,7 @@ import {
   UNREAD,
 } from './table-columns.ts'
 import { askNotes } from './table-ask-notes.ts'
-import { askSections, askSheets, isAgainst, askMarked } from './table-sheets.ts'
+import { askBlank, askSections, askSheets, isAgainst, askMarked } from './table-sheets.ts'
 import type { Survey, SurveyedSheet } from './table-survey.ts'
 import { askWords, wordReader } from './table-words.ts'
 import {
@@ -88,6 +88,7 @@ export interface ReadColumn<C extends string = string> extends ChosenColumn<C> {
 const ASKERS: readonly ((chosen: Chosen) => Question[])[] = [
   askColumns,
   askLacking,
+  askBlank,
   askSections,
   askNotes,
   askOrders,

@@ -66,7 +66,7 @@ export class RowNotes {
     if (own.length + this.#each.length === 0) return own
     if (this.#counted) this.#count(own, baris, names.flatMap((at) => cells[at] || []).join(' / '))
     const singles = this.#each.map((one) => ({ text: '', parameter: `${one}.${n}.${baris}` }))
-    return [...own, ...singles.filter(({ parameter }) => parameter in answers)]
+    return [...own, ...singles.filter(({ parameter }) => (answers[parameter] || 'ya') !== 'ya')]
   }
 
   /** Counts a note whose rows have passed. */
@@ -142,17 +142,23 @@ export function offerTrimming({ kind }: Footnote): TableChoice[] {
   return kind === 'kurung' || kind === 'lain' ? [{ nilai: NO_NAME, label: say('tabel.kaki.bukan_nama') }] : []
 }
 
-/** Whether its people stay on the list; on request, the same for each of them. */
-export function askNote(one: CountedNote, bawaan: string | null, more: readonly TableChoice[]): Question[] {
+/** Whether its people stay on the list, or at a door with `statuses`, which they get; on request, the same for each of them. */
+export function askNote(
+  one: CountedNote,
+  bawaan: string | null,
+  more: readonly TableChoice[],
+  statuses: readonly TableChoice[] = [],
+): Question[] {
   const { text, parameter, kind, jumlah, isLate, people = [], each = [] } = one
-  const stay = { nilai: 'ya', label: say('tabel.kaki.ikut') }
-  const skip = { nilai: 'tidak', label: say('tabel.kaki.lewati') }
+  const words = statuses.length > 0 ? 'tabel.status' : 'tabel.kaki'
+  const stay = { nilai: 'ya', label: say(`${words}.ikut`) }
+  const skip = { nilai: 'tidak', label: say(`${words}.lewati`) }
   const maySkip = jumlah > 0 && kind !== 'lain' && !isLate
   const maySplit = (kind === 'catatan' && !isLate) || (jumlah > Number(maySkip) && jumlah <= MOST_LISTED)
   const pilihan = [stay, ...more]
-  if (maySkip) pilihan.push(skip)
+  if (maySkip) pilihan.push(...statuses, skip)
   if (maySplit) pilihan.push({ nilai: EACH, label: say('tabel.kaki.tiap') })
-  const sentences = [formatNote(one), say('tabel.kaki.tanya', { jumlah })]
+  const sentences = [formatNote(one), say(`${words}.tanya`, { jumlah })]
   if (!maySkip && !maySplit) sentences.push(say('tabel.kaki.hapus'))
   const contoh = people.map((person) => say('tabel.kaki.orang', person))
   if (text && kind !== 'kurung') contoh.unshift(text)
@@ -162,7 +168,7 @@ export function askNote(one: CountedNote, bawaan: string | null, more: readonly 
       tentang: 'baris',
       parameter: `${parameter}.${person.place}`,
       teks: say('tabel.kaki.orang', person),
-      pilihan: [stay, skip],
+      pilihan: [stay, ...statuses, skip],
       // one open question is enough to have them all shown
       bawaan: n === 0 && bawaan === null ? null : stay.nilai,
     }),

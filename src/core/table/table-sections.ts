@@ -4,7 +4,7 @@ import type { RowKind } from '../../platform/lib/formats/table/table-rows.ts'
 import type { RowFate } from '../../platform/lib/formats/table/table-account.ts'
 import { Outline, type Title } from './table-outline.ts'
 import type { SurveyedSheet } from './table-survey.ts'
-import { findPlaceKind, speaksAgainst, withoutCounter } from './table-titles.ts'
+import { findLoneText, findPlaceKind, speaksAgainst, withoutCounter } from './table-titles.ts'
 import { type Columns, listsPeople, namer } from './table-columns.ts'
 import { type FateOf, matchHead, rowFollower } from './table-walk.ts'
 import { NO_HEAD } from './table-layout.ts'
@@ -22,12 +22,15 @@ const LONGEST_TEXT = 200
 /** A remark about the whole list, or a reference without its other cells. */
 const NO_TITLE = /^(catatan|nb|note)\b|^\S*\d\S{7,}$/i
 
-/** Follows an act's sheet, whose columns are read as `names`. An act's rows have numbers, so a doubtful title begins a section too. */
+/**
+ * Follows an act's sheet, whose columns are read as `names`. An act's rows have numbers, so a doubtful title begins a section too.
+ * `isText`: the row has only words, where its running number would stand.
+ */
 export function sectionFollower(
   one: Pick<SurveyedSheet, 'head' | 'sample' | 'label'>,
   wanted: Columns,
   names: string[],
-  sift: (record: FileRecord, section: Section) => RowFate,
+  sift: (record: FileRecord, section: Section, isText: boolean) => RowFate,
 ): FateOf {
   // the survey's head, so that the sections are those that were asked about
   const head = one.head ?? NO_HEAD
@@ -66,7 +69,11 @@ export function sectionFollower(
         outline.enter()
         section.rows += 1
       }
-      return sift(record, section)
+      const isText =
+        outline.running >= 0 &&
+        title?.baris === record.baris &&
+        findLoneText(record, names)?.at === outline.running
+      return sift(record, section, isText)
     },
   })
 }

@@ -5,12 +5,14 @@ import {
 } from '../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
-import { type Columns, findLacking } from './table-columns.ts'
+import { type Columns, findLacking, UNREAD } from './table-columns.ts'
 import { mayBeList, type Survey, type SurveyedSheet, ARCHIVE } from './table-survey.ts'
 import { findPlaceKind, sectionParameter } from './table-titles.ts'
 import type { Chosen } from './table-reading.ts'
 
 export const [READ, SKIP, AGREEING] = ['ya', 'tidak', 'sesuai']
+/** The parameter for the status of rows that have none. */
+export const BLANK = 'semua.kosong'
 
 /**
  * The sheets that are read, and a question for each where there are several. By default those that are visible and have the columns;
@@ -103,7 +105,10 @@ export function askSections(chosen: Chosen): TableQuestion[] {
       baris > 0 ? say('tabel.tanya.bagian', { baris, jumlah }) : say('tabel.tanya.bagian_lembar', { jumlah })
     const parameter = sectionParameter(n, baris)
     const { bawaan, more } = offerGroup(section.isAgainst, chosen)
-    return askReadOrSkip({ tentang: 'baris', parameter, teks, contoh: [text], bawaan }, chosen.answers, more)
+    return askReadOrSkip({ tentang: 'baris', parameter, teks, contoh: [text], bawaan }, chosen.answers, [
+      ...more,
+      ...offerStatuses(chosen.wanted),
+    ])
   })
 }
 
@@ -115,6 +120,19 @@ export function offerGroup(
   const more = isOut && wanted.isOut ? [{ nilai: AGREEING, label: say('tabel.bagian.sesuai') }] : []
   const usual = isOut ? (more[0]?.nilai ?? SKIP) : READ
   return { bawaan: answers['saring'] === 'tanya' ? null : usual, more }
+}
+
+export function offerStatuses({ status }: Columns): TableQuestion['pilihan'] {
+  return status?.out.map(({ nilai, label }) => ({ nilai, label: say('tabel.status.beri', { label }) })) ?? []
+}
+
+/** Some lists write a status only where something went wrong. */
+export function askBlank({ wanted: { status }, columns, answers }: Chosen): TableQuestion[] {
+  const column = columns.find(({ sebagai }) => sebagai === status?.column)
+  if (!status?.blank || !column || column.filled === column.rows) return []
+  const teks = say('tabel.status.kosong', { judul: column.judul, jumlah: column.rows - column.filled })
+  const pilihan = [...status.blank, { nilai: UNREAD, label: say('tabel.status.tak_tahu') }]
+  return [askQuestion({ tentang: 'baris', parameter: BLANK, teks, pilihan, bawaan: UNREAD }, answers)]
 }
 
 /** An answer that is neither leaves the question open: the sender did not mean the default. */

@@ -90,11 +90,11 @@ function chooseHead<C extends string>(sample: readonly FileRecord[], wanted: Col
 
 function rowCounter(one: SurveyedSheet, { names }: Head, wanted: Columns): FateOf {
   const { sections, tally, footnotes, records } = one
-  const fateOf = sectionFollower(one, wanted, names, (record, section) => {
+  const fateOf = sectionFollower(one, wanted, names, (record, section, isText) => {
     if (section.rows === 1 && section !== sections.at(-1)) sections.push(section)
     if (record.isHidden) tally.hidden += 1
     if (isStruck(record)) tally.struck += 1
-    tally.seeCells(record.cells)
+    if (!isText) tally.seeCells(record.cells)
     return 'isi'
   })
   if (!listsPeople(wanted)) return fateOf

@@ -3,7 +3,11 @@ import { isDate } from '../../../platform/lib/date.ts'
 import { readMonthCell, readCodeCell } from '../../../platform/lib/formats/table/cell-values.ts'
 import type { Account } from '../../../platform/lib/formats/table/table-account.ts'
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
-import type { TableAnswers, TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
+import type {
+  TableAnswers,
+  TableChoice,
+  TableQuestion,
+} from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { isMasked } from '../../../platform/lib/fields/nik.ts'
 import { dateOf, periodeOf } from '../../../core/periode/wib.ts'
@@ -63,6 +67,8 @@ export type Column = (typeof COLUMNS)[number] | (typeof PEOPLE)[number] | 'tahap
 export const WAYS = ['bank', 'pos', 'desa', 'bpjs'] as const
 const MOST_RUPIAH = 100_000_000
 const LONGEST_STATUS = 100
+/** For a failure that has no code. It is stored as `lain`, with these words. */
+const NOT_DELIVERED = 'Gagal salur'
 
 /** How banks and programmes head the same columns. */
 const HEADINGS = {
@@ -146,10 +152,7 @@ interface Speaker {
 }
 
 export function paymentTable({ choices: programs, find, local }: Programs): TableKind<Column> {
-  const states = [
-    ...CODES.map((nilai) => ({ nilai, label: tellKeadaan(nilai) })),
-    { nilai: CARD_KEPT, label: CARD_KEPT },
-  ]
+  const states = [...statesOf(...CODES), { nilai: CARD_KEPT, label: CARD_KEPT }]
   const ways = WAYS.map((nilai) => ({ nilai, label: nilai }))
   const isStatusKnown = (word: string): boolean =>
     findKeadaan(word) !== undefined || saysPaid(word) || word === CARD_KEPT
@@ -176,11 +179,20 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
       doubt: (column, { names }) => (!names.includes('keadaan') && saysUnpaid(column) ? ['keadaan'] : []),
     },
     isOut: (column, cell) => column === 'keadaan' && findKeadaan(cell) !== 'dibayar' && !saysPaid(cell),
+    status: {
+      column: 'keadaan',
+      out: [...statesOf('tidak_transaksi', 'dikembalikan'), { nilai: NOT_DELIVERED, label: NOT_DELIVERED }],
+      blank: statesOf('dibayar', 'tidak_transaksi'),
+    },
     dates: ['tanggal', 'jatuh_tempo'],
     knowsRemark,
     mistakenFor: ['usulan', 'penduduk', 'pergi'],
     missing: 'galat.kolom_pembayaran',
   }
+}
+
+function statesOf(...codes: KodeKeadaan[]): TableChoice[] {
+  return codes.map((nilai) => ({ nilai, label: tellKeadaan(nilai) }))
 }
 
 /** What is known of a file's sound rows as a whole. */
