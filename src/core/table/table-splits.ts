@@ -8,6 +8,7 @@ import { looseKey, readCell, readOptionalCell } from '../penduduk/cells/cell.ts'
 import { tellColumn, noteSample, quoteWords, sumRows } from './table-choose.ts'
 import { dropOwner, splitHeading } from './table-relatives.ts'
 import { listReplacements } from './table-replace.ts'
+import { speaksAgainst } from './table-titles.ts'
 import { hashWord } from './table-words.ts'
 
 interface Splitting {
@@ -42,6 +43,7 @@ const NO = /^(tidak|tdk|t|tl|n|no|false)$/
 const PLAIN_REFUSAL = new RegExp(
   `^(tms|(tidak|tdk)(${FIT})(syarat|kriteria)?|(di)?tolak|gugur)$|${NO.source}`,
 )
+const MARK = /^(ya|tidak|tdk|belum|ok|v|x|✓|√)$/i
 const VERDICT = new RegExp(`^(${FIT}|kelayakan|persetujuan|acc)$`)
 /** Every list has men and women, from several places. */
 export const DESCRIBES =
@@ -71,9 +73,7 @@ export function askSplits(
     .filter(({ sebagai, place }) => sebagai === '' && !replacing.includes(place))
     .map((column) => ({ column, parameter: `saring.${column.place}`, ...findParts(column) }))
   const splitting = all.filter(({ parts }) => parts.length > 0)
-  const unknown = splitting.filter(
-    ({ column }) => !door.isExplained(column.place) && !DESCRIBES.test(splitHeading(column.judul).join(' ')),
-  )
+  const unknown = splitting.filter(({ column }) => !door.isExplained(column.place) && !describes(column))
   const keepFew = (some: typeof all): typeof all =>
     some.filter(({ column }) => some.length <= MOST_REQUIRED || isAboutList(column))
   const few = keepFew(unknown)
@@ -100,6 +100,13 @@ export function askSplits(
     }
     return said === BY_VALUE ? [question, ...askValues(column, door)] : [question]
   })
+}
+
+/** "Desa Asal" does. "Desa Menyetujui" only begins so, and has a tick, a no or a refusal. */
+function describes({ judul, words }: SeenColumn): boolean {
+  const heading = splitHeading(judul)
+  const isVerdict = ({ text }: Word): boolean => MARK.test(text) || speaksAgainst(text)
+  return DESCRIBES.test(heading.join(' ')) && (heading.length === 1 || !words.some(isVerdict))
 }
 
 function isPart(words: readonly Word[], { rows }: SeenColumn): boolean {
@@ -173,7 +180,8 @@ function findParts(column: SeenColumn): Record<'parts' | 'refused', readonly Wor
   const mayDiffer = parts.length > 1 || (isSample && filled > 0 && isAboutList(column))
   const isFew = mayDiffer && parts.length <= MOST_PARTS && (parts.length < rows || isAboutList(column))
   const isFigure =
-    /^(no|nomor|jumlah|jml)\b/i.test(judul) || words.some(({ text }) => /^\W*(rp\W*)?\d\W?\d/i.test(text))
+    (/^(no|nomor|jumlah|jml)\b/i.test(judul) && words.some(({ text }) => /\d/.test(text))) ||
+    words.some(({ text }) => /^\W*(rp\W*)?\d\W?\d/i.test(text))
   return { parts: isFew && !isFigure ? parts : refused, refused }
 }
 
@@ -188,7 +196,7 @@ function listValues({ words, rows, filled }: SeenColumn): readonly Word[] {
 export function listRemarks(column: SeenColumn, isExplained: boolean): string[] {
   const heading = splitHeading(column.judul)
   const isIdle = listValues(column).length < 2 && column.words.every(isUsual)
-  if (isIdle || DESCRIBES.test(heading.join(' '))) return []
+  if (isIdle || describes(column)) return []
   const texts = column.words.filter(({ text }) => /\p{L}{2}/u.test(readOptionalCell(text)))
   const least = sumRows(texts) < column.rows ? WORD : PHRASE
   const isFreeText = !heading.includes('nama') && texts.some(({ text }) => least.test(text))

@@ -12,6 +12,7 @@ import {
   mayNameSuccessor,
   splitHeading,
 } from '../../../core/table/table-relatives.ts'
+import { findNames } from '../../../core/table/table-likeness.ts'
 import { ownerParameter } from '../../../core/table/table-replace.ts'
 import { askOwners, askRival } from '../../../core/table/table-rivals.ts'
 import { ALL_ROWS, askSplits, listRemarks } from '../../../core/table/table-splits.ts'
@@ -100,14 +101,13 @@ function askRivals(asking: Unread, meanings: readonly Kolom[][]): Question[] {
 }
 
 function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
-  const { columns, susunan, guess, layout, account, tujuan, isProgram } = asking
+  const { columns, susunan, guess, account, tujuan, isProgram } = asking
   const { jawaban = {}, dipastikan = [] } = susunan
   const remarked = account.doubts?.remarked.map(({ at }) => at) ?? []
   // in a book of changes each row is taken by its own words, or waits
   const isExplained = (n: number): boolean =>
     (tujuan === 'register' && jawaban['daftar'] === 'pergi') ||
-    Boolean(layout.names[n] || guess.clues[n] || meanings[n]?.length) ||
-    (Boolean(guess.isOthers[n]) && describesPerson(layout.headings[n] ?? '')) ||
+    isKnownFact(n, asking, meanings[n] ?? []) ||
     remarked.includes(n) ||
     ownerParameter(n) in jawaban
   const grants =
@@ -145,10 +145,14 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
   return isProgram || isListing ? splits : splits.map(withEmptyDefault)
 }
 
-/** "Pekerjaan Ayah" does. "Cek Pendamping" is somebody's verdict on the row. */
-function describesPerson(judul: string): boolean {
-  const rest = dropOwner(judul).trim()
-  return rest === '' || isNameHeading(judul) || findKolom(rest) !== ''
+/** Its heading names a fact, as "Pekerjaan Ayah" does. "Cek Pendamping", a reason or a status may be a verdict on the row. */
+function isKnownFact(n: number, { layout, guess }: Unread, meanings: readonly Kolom[]): boolean {
+  const judul = layout.headings[n] ?? ''
+  const own = guess.isOthers[n] ? dropOwner(judul).trim() : judul
+  if (guess.clues[n] === 'layout' || (guess.isOthers[n] && (own === '' || isNameHeading(judul)))) return true
+  const parts = findNames(splitHeading(own), findKolom).map(({ kolom }) => kolom)
+  const named = layout.names[n] || findKolom(own) || meanings.find((one) => parts.includes(one)) || ''
+  return !['', 'alasan', 'status_dasar'].includes(named)
 }
 
 function givesAid(asking: Unread): boolean {

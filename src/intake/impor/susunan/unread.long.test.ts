@@ -118,6 +118,20 @@ test('a preselected "all rows" is no answer when the same form names a programme
   ])
 })
 
+test('a column that only looks like a fact holds a program’s list of recipients', async () => {
+  for (const [judul = '', usual = '', other = ''] of [
+    ['Desa Menyetujui', 'v', ''],
+    ['Bank Validasi', 'Valid', 'Gagal'],
+    ['Hasil Kunjungan', 'petani', 'pensiunan'],
+    ['Alasan', '', 'sudah mampu'],
+    ['Nomor Cek', 'ok', 'no'],
+  ]) {
+    const { file } = familyWith(judul, [usual, other, usual])
+    const sent = await desk.sendApi('register', file, { jawaban: { kolom_benar: 'ya', daftar: 'pkh' } })
+    assert.equal((await sent.progress()).bantuan_ditahan, true, judul)
+  }
+})
+
 test('a tick can be said to mean that somebody has moved away, which becomes work', async () => {
   const { people, file } = familyWith('Pergi', ['', '', 'v'])
   await desk.send('register', csvOf(tableOf(people)), { tanggal: '2026-10-01' })
