@@ -2418,7 +2418,7 @@ create index impor_perbaikan on impor (mengganti_id, mengganti_baris) where (men
 create policy lingkup on impor using likely((dalam_lingkup(kode_kabkota, null) and ((petugas_id = petugas_sesi())
     or (peran_sesi() = 'sistem') or ((peran_sesi() = 'admin_kabkota') and starts_with(kode_wilayah, kode_kabkota))
       or ((peran_sesi() = 'pusdatin') and ((terdaftar_sejak is not null) or ((peran = 'pusdatin')
-      and (selesai_at is not null) and ((susunan ->> 'ditahan') is not null)))))));
+      and (selesai_at is not null) and (susunan ? 'ditahan')))))));
 grant insert, select on impor to setara_nasional, setara_pekerja, setara_petugas;
 grant update (kamus, tahap, disetujui_oleh, susunan, kursor, jumlah, jumlah_tersimpan, jumlah_diperbarui,
     jumlah_ditolak, jumlah_tercatat, penolakan, penolakan_kolom, penolakan_baris, petugas_id, selesai_at, rincian_enc,

@@ -94,13 +94,13 @@ function mayBeEithers({ sebagai, place }: ChosenColumn, from: number): boolean {
 
 /**
  * Once another person is chosen: asks whose each column is that may be either's. `remarked`: those that say dead or gone.
- * `ofHousehold`: further ones, at a door that stores people and follows up the first.
+ * `ofFamily`: further ones, at a door that stores people and follows up the first.
  */
 export function askOwners(
   columns: readonly ChosenColumn[],
   answers: TableAnswers = {},
   remarked: readonly number[] = [],
-  ofHousehold?: readonly string[],
+  ofFamily?: readonly string[],
 ): Question[] {
   const chosen = listReplacements(answers).find(({ name }) => name !== undefined)
   const [first, second] = [chosen?.to, chosen?.from].map((at) => columns.find(({ place }) => place === at))
@@ -110,7 +110,7 @@ export function askOwners(
     {
       nilai: FIRST,
       label: labelOf(first),
-      akibat: say(ofHousehold ? 'tabel.nomor.milik_diganti' : 'tabel.nomor.milik_lama'),
+      akibat: say(ofFamily ? 'tabel.nomor.milik_diganti' : 'tabel.nomor.milik_lama'),
     },
     { nilai: SECOND, label: labelOf(second) },
   ]
@@ -120,7 +120,7 @@ export function askOwners(
       ['', 'alasan'].includes(column.sebagai) && (remarked.includes(column.place) || parameter in answers)
     if (
       column.filled === 0 ||
-      !(isRemark || ofHousehold?.includes(column.sebagai) || mayBeEithers(column, second.place))
+      !(isRemark || ofFamily?.includes(column.sebagai) || mayBeEithers(column, second.place))
     )
       return []
     const teks = say('tabel.nomor.milik', { judul: tellColumn(column) })

@@ -37,8 +37,8 @@ import { findLikeness } from './guess-likeness.ts'
 
 type Unread = Pick<Asking, 'columns' | 'susunan' | 'guess' | 'layout' | 'account' | 'tujuan' | 'isProgram'>
 
-/** A replacement may or may not be of the first person's household. */
-const OF_HOUSEHOLD = ['desil', ...DWELLING_COLUMNS]
+/** A replacement may or may not be of the first person's family. */
+const OF_FAMILY = ['desil', ...DWELLING_COLUMNS]
 const NEWER =
   /^((ter)?baru|sekarang|terkini|perbaikan|perubahan|revisi|koreksi|benar|seharusnya|menjadi|sesudah)$/
 
@@ -69,7 +69,7 @@ export function askUnread(asking: Unread): Question[] {
       columns,
       jawaban,
       listGone(asking),
-      pintu === 'usulan' || pintu === 'register' ? OF_HOUSEHOLD : undefined,
+      pintu === 'usulan' || pintu === 'register' ? OF_FAMILY : undefined,
     ),
     ...splits,
   ]
