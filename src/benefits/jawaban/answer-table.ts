@@ -122,7 +122,7 @@ export function answerTable(scope: Scope): TableKind<Column> {
       },
     },
     verdict: verdictOf(scope),
-    status: { column: 'status', out: choices.slice(1, 3) },
+    status: { column: 'status', choices: choices.slice(0, 3) },
     against: AGAINST,
     isOut(column, cell) {
       if (column === 'status' || column === 'tanda_program') return isAgainst(markOf(cell, program))

@@ -405,3 +405,15 @@ test('who is replaced stops only by a whole list and is else a task, and their s
   assert.deepEqual(await desk.receive(first, second), [true, true])
   assert.match(await desk.page('/petugas/jawaban'), /penerima dan pengganti.*Pak Awal/s)
 })
+
+test('a partial answer with only deciles takes a status for a section or for all its rows', async () => {
+  const desa = nextVillage()
+  const fresh = await createFamily(regency, 'Pak Jajang', desa)
+  const done = await createFamily(regency, 'Bu Titin', desa, PKH)
+  const file = `No,NIK,Desil\nA. KPM BARU\n1,${fresh.nik},1\nB. KPM GRADUASI\n1,${done.nik},6\n`
+  for (const said of [{ 'bagian.2': 'menerima' }, { 'semua.kosong': 'menerima' }]) {
+    const bacaan = { ...said, 'bagian.4': 'berhenti' }
+    const counts = await desk.counts(await desk.compare(file, desa, { ...SOME, bacaan }))
+    assert.partialDeepStrictEqual(counts, { masuk: 1, berhenti: 1, desil: 2 })
+  }
+})

@@ -12,6 +12,7 @@ import type { NotedRecord } from '../../core/table/table-fates.ts'
 import { type OpenedSheet, openSheet } from '../../core/table/table-gather.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import type { Replaced } from '../../core/table/table-replace.ts'
+import { BLANK } from '../../core/table/table-sheets.ts'
 import { wordParameter, wordReader } from '../../core/table/table-words.ts'
 import { findOrder } from '../../core/table/table-cells.ts'
 import { SET_ASIDE, type SheetWalk, UNREAD_SHEET, walkTable } from '../../core/table/table-walk.ts'
@@ -80,7 +81,9 @@ export async function* readRows(
 }
 
 function readSheet({ head, forAll, fateOf, replaced }: OpenedSheet<Column>, pass: Pass): SheetWalk<Row> {
-  const readRow = readerOf(checkHead(head, pass.scope.program), forAll.status, pass)
+  const unsaid = pass.reading.answers[BLANK]
+  const status = forAll.status ?? (unsaid === UNREAD ? undefined : unsaid)
+  const readRow = readerOf(checkHead(head, pass.scope.program), status, pass)
   let row: Row | null = null
   return {
     isRead: true,
@@ -115,8 +118,10 @@ function tellAnswered({ wanted, columns, answers }: Reading<Column>): string[] {
       return say('tabel.jawaban.diartikan', { jumlah, arti: labelOf(sebagai, meant) })
     }),
   )
-  const forAll = answers['semua.status']
-  return forAll ? [say('tabel.jawaban.semua', { arti: labelOf('status', forAll) }), ...words] : words
+  const forAll = answers['semua.status'] ?? answers[BLANK] ?? UNREAD
+  return forAll !== UNREAD
+    ? [say('tabel.jawaban.semua', { arti: labelOf('status', forAll) }), ...words]
+    : words
 }
 
 /** Names a sheet that is not read. A short cover without numbers is not about people. */

@@ -27,7 +27,7 @@ const NOT_YET = /^(aktif|masih|ya$|(belum|tidak|tdk) (graduasi|non.?aktif|berhen
 /** What programs write where there is no date. */
 const NO_DATE = /^(0000|1900|1970|9999)-|[-/.](0000|1900|1970|9999)\b/
 
-/** Returns a function that reads what the cells of a row say, unless its sender has `answered` with a status. */
+/** Returns a function that reads what the cells of a row say beside the status that its sender has `answered`. */
 export function saidReader(
   head: Head<Column>,
   saying: Saying,
@@ -69,9 +69,9 @@ export function saidReader(
       const beside = filled(hasEnds ? [...reason, ...words] : words)
       if (filled(wordsAgainst).length > 0 || beside.some((text) => isAgainst(readRemark(text, isFamily))))
         given.push('tak_jelas')
-      if (cakupan !== 'lengkap') given.push('kosong')
+      if (cakupan !== 'lengkap' && !answered) given.push('kosong')
     }
-    if (answered) given.splice(0, given.length, markOf(answered, program))
+    if (answered) given.push(markOf(answered, program))
     const lacksStatus = !isPlain && given.length === 0
     if (lacksStatus) given.push('tak_jelas')
     const named =

@@ -37,7 +37,7 @@ export interface Columns<C extends string = string> {
   /** Does a filled cell say that its person gets nothing? Such a row agrees with a title like "Meninggal", and is read under it. */
   isOut?(column: NoInfer<C> | '', cell: string): boolean
   /** Its column of statuses: those that the sender can give to rows under a title or with a note, and to empty cells. */
-  status?: { column: NoInfer<C>; out: readonly TableChoice[]; blank?: readonly TableChoice[] }
+  status?: { column: NoInfer<C>; choices: readonly TableChoice[]; blank?: readonly TableChoice[] }
   /** The columns of days, whose order of day and month is asked where a file has both. */
   dates?: readonly NoInfer<C>[]
   /** A page asks before it takes a list that looks like one of these. */

@@ -68,11 +68,11 @@ function answerFollower<C extends string>(
   const isOut = (column: C | '' = '', cell = ''): boolean =>
     readOptionalCell(cell) !== '' && (wanted.isOut?.(column, readWord(column, readCell(cell))) ?? false)
   const areAllOut = listColumns(wanted).some((column) => isOut(column, forAll[column]))
-  const { column, out = [] } = wanted.status ?? {}
+  const { column, choices = [] } = wanted.status ?? {}
   return (said, record) => {
     const { cells } = record
     if (said === AGREEING) return areAllOut || cells.some((cell, n) => isOut(names[n], cell))
-    if (!column || out.every(({ nilai }) => nilai !== said)) return said === READ || said === EACH
+    if (!column || choices.every(({ nilai }) => nilai !== said)) return said === READ || said === EACH
     if (record.notes || !isOut(column, cells[names.indexOf(column)])) record.status = said
     return true
   }
@@ -80,7 +80,7 @@ function answerFollower<C extends string>(
 
 function formatFate({ baris, status }: NotedRecord, out: Footnote | undefined, reading: Reading): string {
   if (out) return withHint(say('tabel.kaki.ditahan', { baris }), out.parameter, reading)
-  const label = reading.wanted.status?.out.find(({ nilai }) => nilai === status)?.label
+  const label = reading.wanted.status?.choices.find(({ nilai }) => nilai === status)?.label
   return label ? say('tabel.status.diberi', { baris, label }) : say('tabel.kaki.dibaca', { baris })
 }
 

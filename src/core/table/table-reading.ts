@@ -29,7 +29,7 @@ import {
   UNREAD,
 } from './table-columns.ts'
 import { askNotes } from './table-ask-notes.ts'
-import { askBlank, askSections, askSheets, isAgainst, askMarked } from './table-sheets.ts'
+import { askBlank, askSections, askSheets, askUnsaid, isAgainst, askMarked } from './table-sheets.ts'
 import type { Survey, SurveyedSheet } from './table-survey.ts'
 import { askWords, wordReader } from './table-words.ts'
 import {
@@ -89,6 +89,7 @@ const ASKERS: readonly ((chosen: Chosen) => Question[])[] = [
   askColumns,
   askLacking,
   askBlank,
+  askUnsaid,
   askSections,
   askNotes,
   askOrders,

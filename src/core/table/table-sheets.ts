@@ -123,7 +123,9 @@ export function offerGroup(
 }
 
 export function offerStatuses({ status }: Columns): TableQuestion['pilihan'] {
-  return status?.out.map(({ nilai, label }) => ({ nilai, label: say('tabel.status.beri', { label }) })) ?? []
+  return (
+    status?.choices.map(({ nilai, label }) => ({ nilai, label: say('tabel.status.beri', { label }) })) ?? []
+  )
 }
 
 /** Some lists write a status only where something went wrong. */
@@ -133,6 +135,17 @@ export function askBlank({ wanted: { status }, columns, answers }: Chosen): Tabl
   const teks = say('tabel.status.kosong', { judul: column.judul, jumlah: column.rows - column.filled })
   const pilihan = [...status.blank, { nilai: UNREAD, label: say('tabel.status.tak_tahu') }]
   return [askQuestion({ tentang: 'baris', parameter: BLANK, teks, pilihan, bawaan: UNREAD }, answers)]
+}
+
+/** Another column, such as the decile, may stand in for the status. The list may still be one of recipients. */
+export function askUnsaid({ wanted, columns, answers }: Chosen): TableQuestion[] {
+  const { status, verdict, instead } = wanted
+  const has = (some: readonly string[] = []): boolean => columns.some(({ sebagai }) => some.includes(sebagai))
+  if (!status || !wanted.columns.includes(status.column)) return []
+  if (has(verdict?.columns) || !has(instead?.[status.column])) return []
+  const pilihan = [{ nilai: UNREAD, label: say('tabel.status.tanpa') }, ...offerStatuses(wanted)]
+  const teks = say('tabel.status.tak_ada')
+  return [askQuestion({ tentang: 'kolom', parameter: BLANK, teks, pilihan, bawaan: UNREAD }, answers)]
 }
 
 /** An answer that is neither leaves the question open: the sender did not mean the default. */

@@ -77,7 +77,7 @@ function pesertaTable(): TableKind<Column> {
       status: { choices: choicesOf('aktif', 'nonaktif'), isKnown: (word) => isActive(word) !== null },
       segmen: { choices: choicesOf('pbi', 'bukan_pbi'), isKnown: (word) => isOfState(word) !== null },
     },
-    status: { column: 'status', out: choicesOf('nonaktif') },
+    status: { column: 'status', choices: choicesOf('nonaktif') },
     against: AGAINST,
     isOut: (column, cell) => isOut(column, cell) || (column === 'tanggal_nonaktif' && Boolean(readEnd(cell))),
     dates: ['tanggal_nonaktif'],

@@ -181,7 +181,10 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
     isOut: (column, cell) => column === 'keadaan' && findKeadaan(cell) !== 'dibayar' && !saysPaid(cell),
     status: {
       column: 'keadaan',
-      out: [...statesOf('tidak_transaksi', 'dikembalikan'), { nilai: NOT_DELIVERED, label: NOT_DELIVERED }],
+      choices: [
+        ...statesOf('tidak_transaksi', 'dikembalikan'),
+        { nilai: NOT_DELIVERED, label: NOT_DELIVERED },
+      ],
       blank: statesOf('dibayar', 'tidak_transaksi'),
     },
     dates: ['tanggal', 'jatuh_tempo'],
@@ -297,7 +300,7 @@ function addToSummary(summary: Summary, row: PaymentRow): void {
   if (tanggal > summary.lastDay) summary.lastDay = tanggal
   if (tanggal === '') summary.undated += 1
   if (row.keterangan) summary.doubted.push({ baris, lembar })
-  if (kata === null || kata === CARD_KEPT) return
+  if (kata === null || kata === CARD_KEPT || kata === NOT_DELIVERED) return
   if (saysPaid(kata.replace(BUT_ZERO, ''))) summary.withoutMoney.push({ baris, lembar })
   else summary.words.set(kata, (summary.words.get(kata) ?? 0) + 1)
 }
