@@ -23,6 +23,7 @@ import { storePeople } from './register/store-people.ts'
 import { type BatchContext, storeBatch } from './store/store-batch.ts'
 import { isNameless } from './read/row.ts'
 import { deferJobs } from '../../platform/db/jobs/enqueue.ts'
+import { replaceGone } from './compare/beda-store.ts'
 import { noteReplaced } from './compare/compare-replaced.ts'
 import { noteGone } from './compare/note-work.ts'
 import { findHeldReadings } from './store/held-files.ts'
@@ -117,6 +118,7 @@ async function storeAfter(
         const paired = new Set(context.earlier.values())
         const left = made.filter((one) => !paired.has(one))
         await settleLeft(act, impor, list, left)
+        await replaceGone(act, impor, [...due, ...list.filter(isGone)])
         await noteGone(act, withFacts(list.filter(isGone), file), context)
         await noteReplaced(act, list, file)
         await moveCursor(act, impor, last, addUp(stored, rest))

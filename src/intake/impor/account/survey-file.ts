@@ -55,7 +55,7 @@ export async function surveyFile(arranged: Arranged, sent: Sender): Promise<Wait
 /** Adds what the check found further down. The columns stay samples, so that the answers about the beginning remain choices. */
 export function withUnread(survey: Waiting, { unread = [], doubts }: Account): Waiting {
   const columns = survey.columns.map((column) => {
-    const whole = column.sebagai === '' && unread.find(({ place }) => place === column.place)
+    const whole = unread.find(({ place, sebagai }) => place === column.place && sebagai === column.sebagai)
     return whole ? { ...whole, isSample: column.isSample } : column
   })
   const seen = survey.account.doubts

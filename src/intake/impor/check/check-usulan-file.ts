@@ -28,6 +28,10 @@ import { UnknownWords } from '../read/values/words.ts'
 import { NOTHING_STORED, type Stored } from './stored.ts'
 import { DayOrders } from './day-orders.ts'
 import { MOST_WORDS } from '../../../core/table/table-tally.ts'
+import { RECEIVED } from '../read/layout/column-names.ts'
+
+/** The values of these columns raise questions, however far down they stand. */
+const ASKED_BY_VALUE = ['', RECEIVED]
 
 export interface CheckInput {
   source: FileSource
@@ -83,7 +87,7 @@ async function readOnce(input: CheckInput): Promise<FileCheck> {
     const opened = await openFile(input)
     if ('alasan' in opened) return { penolakan: opened }
     const { layout, susunan } = opened
-    tally.mostWords = susunan.kolom.map((one) => (one ? 0 : MOST_WORDS))
+    tally.mostWords = susunan.kolom.map((one) => (ASKED_BY_VALUE.includes(one) ? MOST_WORDS : 0))
     const pass = new FirstPass(input, susunan.jawaban)
     const records = arrangeRecords(layout, { kode_wilayah, susunan, wilayah })
     const orders = new DayOrders(susunan)
@@ -102,7 +106,7 @@ async function readOnce(input: CheckInput): Promise<FileCheck> {
     if (keys.count >= MOST_PEOPLE)
       account.unread = tally
         .listColumns(layout, susunan.kolom)
-        .filter((one) => !one.sebagai && one.filled > 0)
+        .filter((one) => ASKED_BY_VALUE.includes(one.sebagai) && one.filled > 0)
     return penolakan ? { penolakan: onSheet(penolakan, account) } : { penolakan, keys, records, account }
   } catch (error) {
     const fault = explainFault(error)

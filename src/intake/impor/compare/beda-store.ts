@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import type { Cell } from '../../../platform/keys/keys.ts'
@@ -109,6 +110,21 @@ export async function saveReplaced(
   await sql`delete from impor_beda where ${inRange(act, impor, rows)} and hasil is null and tenggat is null
     and baris = any (${rows.map(({ baris }) => baris)}::int[]) and ${MAY_BE_REPLACED}`.execute(act.tx)
   await addWork(act, impor, list)
+}
+
+/** What an earlier reading of the same sheets said of a death or a move in these rows waits no longer. */
+export async function replaceGone(act: Act, impor: Impor, rows: readonly { baris: number }[]): Promise<void> {
+  const { impor_id, kode_kabkota, sidik_lama, susunan } = impor
+  const { rows: earlier } = await sql<{ impor_id: string }>`select impor_id from impor
+    where kode_kabkota = ${kode_kabkota} and sidik_lama = ${sidik_lama} and impor_id <> ${impor_id} and tahap = 'selesai'
+      and susunan -> 'lembar' = ${JSON.stringify(susunan?.lembar ?? null)}::jsonb`.execute(act.tx)
+  if (earlier.length === 0) return
+  await withScope(act, SCOPE.protected, () =>
+    sql`update impor_beda set pengganti_id = ${impor_id}
+    where impor_id = any (${earlier.map((one) => one.impor_id)}::uuid[]) and ${inRegency(act.tx)}
+      and baris = any (${rows.map(({ baris }) => baris)}::int[]) and hal in ('meninggal', 'pindah')
+      and tenggat is not null and pengganti_id is null and not ditarik`.execute(act.tx),
+  )
 }
 
 async function addWork(act: Act, impor: Impor, list: readonly Beda[]): Promise<void> {

@@ -34,6 +34,7 @@ import { listAnsweredColumns, type Section, Sections } from './layout/sections.t
 import { SheetRows, titleOf } from './layout/sheet-rows.ts'
 import { type Susunan, villageOf } from './layout/susunan.ts'
 import { isGone } from './layout/titles.ts'
+import { sharedDayStep } from './shared-day.ts'
 import { NoteSifter } from './sift-notes.ts'
 import type { Tally } from './tally.ts'
 import { wholeNumberStep } from './layout/layout-cells.ts'
@@ -196,6 +197,7 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
   const decide = rowDecider(susunan.jawaban ?? {}, susunan.kolom)
   const hasRowAnswers = Object.keys(susunan.jawaban ?? {}).some((one) => one.startsWith('baris.'))
   const readWhole = wholeNumberStep(susunan)
+  const readDay = sharedDayStep(susunan, layout)
   const arrangeFamily = familyStep(kolom, susunan)
   let isCounted = true
   const findDesa = (place: NamedPlace, otherwise: string): string => {
@@ -226,6 +228,7 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
       Object.assign(person, { remarkAt: mark.at, footnote: mark.text })
     if (susunan.lembar && !pass.isForeign) readFormatted(person, numbered)
     readWhole?.(cells)
+    readDay?.(cells, decided || section.meaning)
     if (isCounted || fate === 'disaring') tally?.seeCells(first, tally.mostWords)
     const hadNoCard = card >= 0 && readOptionalCell(cells[card]) === ''
     // a hidden row too: it may have the card number of the rows below

@@ -9,6 +9,7 @@ import { askColumns } from './ask-columns.ts'
 import { askGuards } from './ask-guards.ts'
 import { askProgram } from './ask-program.ts'
 import { askReading, askVillage, askWords } from './ask-reading.ts'
+import { askReceived } from './ask-received.ts'
 import { askRelations } from './ask-relations.ts'
 import { askUnread } from './ask-unread.ts'
 import { askDaftar, askSections } from './ask-sections.ts'
@@ -29,6 +30,7 @@ const ASKERS: readonly ((asking: Asking) => Question[])[] = [
   askSections,
   askColumns,
   askUnread,
+  askReceived,
   askRelations,
   askGuards,
   askWords,

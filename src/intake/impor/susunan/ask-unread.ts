@@ -23,6 +23,7 @@ import {
   type Kolom,
   kolomOf,
   PLACES,
+  RECEIVED,
   findKolom,
 } from '../read/layout/column-names.ts'
 import { hasPlace, isGranting } from '../read/layout/susunan.ts'
@@ -150,6 +151,7 @@ function isKnownFact(n: number, { layout, guess }: Unread, meanings: readonly Ko
   const judul = layout.headings[n] ?? ''
   const own = guess.isOthers[n] ? dropOwner(judul).trim() : judul
   if (guess.clues[n] === 'layout' || (guess.isOthers[n] && (own === '' || isNameHeading(judul)))) return true
+  if (meanings.includes(RECEIVED)) return true
   const parts = findNames(splitHeading(own), findKolom).map(({ kolom }) => kolom)
   const named = layout.names[n] || findKolom(own) || meanings.find((one) => parts.includes(one)) || ''
   return !['', 'alasan', 'status_dasar'].includes(named)

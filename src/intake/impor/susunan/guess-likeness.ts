@@ -2,7 +2,7 @@ import { isSixteenDigits, readDigits } from '../../../platform/lib/fields/nik.ts
 import { saysNone } from '../../../core/penduduk/cells/cell.ts'
 import { splitHeading } from '../../../core/table/table-relatives.ts'
 import { findNames } from '../../../core/table/table-likeness.ts'
-import { findKolom, type Kolom } from '../read/layout/column-names.ts'
+import { findKolom, type Kolom, RECEIVED } from '../read/layout/column-names.ts'
 import { readDisabilitas } from '../read/values/disability-words.ts'
 import { AID_COLUMNS, readAidMark, saysEnded, isAid } from '../read/values/mark-words.ts'
 import { CODED, isWordColumn } from '../read/values/word-columns.ts'
@@ -64,6 +64,7 @@ export function findLikeness(
       cells.some((cell) => namesKind(kolom, cell)) &&
       (kolom === 'disabilitas' || isAid(kolom) || fits(kolom, cells, MOST_OF)),
   )
+  if (byCells.filter(isAid).length > 1) byCells.unshift(RECEIVED)
   const isNamed = named.some(({ kolom }) => kolom !== 'program_usulan')
   const all = isNamed ? named : [...named, ...byCells.map((kolom) => ({ kolom, isPlain: false }))]
   return all.filter(({ kolom }) => choices.includes(kolom))
@@ -92,7 +93,7 @@ function namesKind(kolom: Kolom, cell: string): boolean {
   if (!/\p{L}{2}/u.test(cell) || isYesOrNo(cell) || /^(lain|ganda)/i.test(cell)) return false
   if (isAid(kolom))
     return cell
-      .split(/[,;+&]| dan /i)
+      .split(/[,;/+&]| dan /i)
       .some((part) => !isYesOrNo(part.trim()) && readAidMark(kolom, part.trim()))
   if (kolom === 'disabilitas') return (readDisabilitas(cell) ?? []).length > 0
   return fits(kolom, [cell])

@@ -1,4 +1,8 @@
-import { readMonthFirst, readMonthName } from '../../../../platform/lib/formats/table/cell-values.ts'
+import {
+  oncePerCell,
+  readMonthFirst,
+  readMonthName,
+} from '../../../../platform/lib/formats/table/cell-values.ts'
 import { headingKey } from '../../../../platform/lib/formats/table/table-head.ts'
 import { readOptionalCell } from '../../../../core/penduduk/cells/cell.ts'
 import {
@@ -10,11 +14,12 @@ import {
 } from '../../../../core/penduduk/cells/code-tables.ts'
 import type { NamedPlace } from '../../../../core/wilayah/village-by-name.ts'
 import { joinBirth, orderBirth, spellOutBirth, splitBirth } from '../values/birth-cell.ts'
-import { BIRTH_PARTS, findKolom, type Kolom } from './column-names.ts'
+import { BIRTH_PARTS, findKolom, type Kolom, RECEIVED } from './column-names.ts'
 import { nameColumns } from './header.ts'
 import { codeStep, joinStep } from './layout-cells.ts'
 import type { Labels } from './labels.ts'
-import { readGoneMark } from '../values/mark-words.ts'
+import { AID_COLUMNS, readGoneMark } from '../values/mark-words.ts'
+import { readReceived } from '../values/received-programs.ts'
 import { readDay, type Susunan } from './susunan.ts'
 import { wordReplacer } from '../values/words.ts'
 
@@ -39,6 +44,7 @@ const GIVES: Readonly<Partial<Record<Kolom, readonly Kolom[]>>> = {
   nama_desa: ['kode_desa'],
   tanggal_meninggal: ['status_dasar'],
   tanggal_mulai_hamil: ['hamil'],
+  program_diterima: AID_COLUMNS,
 }
 
 /** The columns of the file, then those that we add: what stands elsewhere or in another column's cell. */
@@ -91,6 +97,7 @@ export function cellsArranger(
     row.has('tanggal_lahir') && dateStep(row, susunan),
     (row.has('laki_laki') || row.has('perempuan')) && sexStep(row),
     row.has('tanggal_mulai_hamil') && pregnancyStep(row, susunan),
+    row.has(RECEIVED) && receivedStep(row, susunan),
     row.has('rt_rw') && neighbourhoodStep(row),
     row.has('dusun') && hamletStep(row, headings[kolom.indexOf('dusun')] ?? ''),
     row.has('kode_desa') && villageStep(row, susunan, findDesa),
@@ -247,6 +254,13 @@ function pregnancyStep(row: Cells, susunan: Susunan): Step {
     const [hamil, text] = [row.get(cells, 'hamil'), row.get(cells, 'tanggal_mulai_hamil')]
     const since = text === '' ? null : readDay(susunan, 'tanggal_mulai_hamil', text)
     if (since && (hamil === '' || readPregnancy(hamil) === 1)) row.set(cells, 'hamil', `hamil sejak ${since}`)
+  }
+}
+
+function receivedStep(row: Cells, { jawaban }: Susunan): Step {
+  const read = oncePerCell((cell) => readReceived(cell, row.at(RECEIVED), jawaban))
+  return (cells) => {
+    for (const aid of read(row.get(cells, RECEIVED))) row.fill(cells, aid, 'ya')
   }
 }
 

@@ -33,9 +33,16 @@ export const PART_COLUMNS = [
   'tanggal_mulai_hamil',
 ] as const
 
+/** One column with the names of the programmes that somebody receives. */
+export const RECEIVED = 'program_diterima'
+
 /** What a column of any file can be for us. */
-export type Kolom = Column | (typeof REGISTER_COLUMNS)[number] | (typeof PART_COLUMNS)[number]
-export const KOLOM: readonly Kolom[] = [...COLUMNS, ...PART_COLUMNS, ...REGISTER_COLUMNS]
+export type Kolom =
+  | Column
+  | (typeof REGISTER_COLUMNS)[number]
+  | (typeof PART_COLUMNS)[number]
+  | typeof RECEIVED
+export const KOLOM: readonly Kolom[] = [...COLUMNS, ...PART_COLUMNS, ...REGISTER_COLUMNS, RECEIVED]
 
 /** Several columns of a file may say these, and all are read: BPNT beside Sembako, one column for each difficulty. */
 export const ADDED_UP: readonly (Kolom | '')[] = ['disabilitas', ...AID_COLUMNS]
@@ -79,6 +86,7 @@ const NAMES: Readonly<Record<Kolom, string>> = {
   kode_desa:
     'kodekelurahan kodekel kodewilayah kodedesakelurahan kodekelurahandesa kodekemendagri idkelurahan',
   program_usulan: 'program programbansos jenisbansos',
+  program_diterima: '',
   alasan: 'alasanusulan',
   sumber_usulan: '',
   disabilitas:
@@ -112,8 +120,8 @@ const NAMES: Readonly<Record<Kolom, string>> = {
   nama_pilihan: '',
 }
 
-/** Alone, these names stand in people's rows more often than in a head, or mean something only beside each other. */
-const MARKS: readonly Kolom[] = ['laki_laki', 'perempuan', ...BIRTH_PARTS]
+/** Alone, these names stand in people's rows more often than in a head, or mean something only beside each other or when chosen. */
+const MARKS: readonly Kolom[] = ['laki_laki', 'perempuan', ...BIRTH_PARTS, RECEIVED]
 
 const KOLOM_OF: ReadonlyMap<string, Kolom> = new Map(
   KOLOM.flatMap((kolom) =>

@@ -494,6 +494,44 @@ test('a page asks whose decile and dwelling stand in a row with a replacement', 
   ])
 })
 
+test('one column of programmes gives each family its own, and an unknown name is asked', async () => {
+  const cells = ['PKH', 'Sembako / PKH', '-', 'bukan PKH/BPNT', 'KIS']
+  const people = inventFamilies(cells.length).flatMap((family) => family.slice(0, 1))
+  const file = csvOf(tableOf(people.map((one, n) => ({ ...one, 'JENIS BANSOS': cells[n] }))))
+  assert.deepEqual((await desk.sendPage('register', file)).open, ['kolom.13'])
+  const jawaban = { 'kolom.13': 'program_diterima' }
+  const [denied = '', card = ''] = (await desk.sendPage('register', file, { jawaban })).open
+  await desk.sendPage('register', file, { jawaban: { ...jawaban, [denied]: 'lain', [card]: 'pbi' } })
+  const stored = await storedOf(people)
+  assert.deepEqual(
+    stored.map((one) => one?.bantuan.toSorted().join()),
+    ['PKH', 'BPNT,PKH', '', '', 'PBI'],
+  )
+})
+
+test('a shared column of days kills nobody who moved or came, and a second reading replaces the first one’s deaths', async () => {
+  const people = inventFamilies(3).flatMap((family) => family.slice(0, 1))
+  await desk.send('register', csvOf(tableOf(people)), { tanggal: '2026-10-01' })
+  const titles = ['A. MENINGGAL', 'B. PINDAH KELUAR', 'C. SUSULAN']
+  const rows = people.flatMap((one, n) => [[titles[n] ?? ''], ['1', one.nama_lengkap, one.nik, '18/10/2026']])
+  const file = csvOf([['No', 'Nama', 'NIK', 'Hari'], ...rows])
+  for (const second of ['meninggal', 'pindah']) {
+    const sections = { 'bagian.2': 'meninggal', 'bagian.4': second, 'bagian.6': 'biasa' }
+    const jawaban = { ...VILLAGE, ...sections, kolom_benar: 'ya', 'kolom.3': 'tanggal_meninggal' }
+    const { text } = await desk.send('register', file, { jawaban })
+    const work = await desk.testDb.owner.query(
+      `select hal from impor_beda join individu using (individu_id, kode_kabkota)
+       where nama_lengkap = any ($1) and tenggat is not null and pengganti_id is null order by baris`,
+      [people.map((one) => one.nama_lengkap)],
+    )
+    assert.deepEqual(
+      work.rows.map(({ hal }) => hal),
+      ['meninggal', second],
+      text,
+    )
+  }
+})
+
 test('many nicknames share a question that shows them all', async () => {
   const rows = rowsOf(inventFamilies(10).flat()).map((row, n) => row.with(1, `${row[1]} (Ujang ${n})`))
   const { open, preview } = await desk.sendPage('usulan', csvOf([HEAD, ...rows]), OPERATOR)

@@ -2,7 +2,7 @@ import { type DateOrder, readDateCell } from '../../../../platform/lib/formats/t
 import type { CodeList } from '../../../../platform/lib/formats/table/named-layout.ts'
 import type { TableAnswers } from '../../../../platform/lib/formats/table/table-question.ts'
 import type { Tujuan } from '../../check/check-types.ts'
-import type { Kolom } from './column-names.ts'
+import { type Kolom, RECEIVED } from './column-names.ts'
 import { isAid } from '../values/mark-words.ts'
 import type { WordMap } from '../values/words.ts'
 
@@ -86,7 +86,7 @@ export function readDay(
 
 /** Does standing in it give something, whatever its titles say? */
 export function isGranting({ pintu, mendaftarkan = false, kolom }: Susunan): boolean {
-  return pintu === 'usulan' || mendaftarkan || kolom.some(isAid)
+  return pintu === 'usulan' || mendaftarkan || kolom.some(isAid) || kolom.includes(RECEIVED)
 }
 
 /** Does a column say where each person lives? */
