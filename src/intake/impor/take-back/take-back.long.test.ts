@@ -547,7 +547,7 @@ test('a request that lapses is news for who asked, until they ask again', async 
   const isTold = async (nama: OfficerName) =>
     /tidak menjawab pada waktunya/.test(await open(nama, WAITING_PAGE))
   const age = (days: string) =>
-    read('update impor_tarik set waktu = waktu - $2::interval where impor_id = $1', impor_id, days)
+    read('update impor_tarik set waktu = jam() - $2::interval where impor_id = $1', impor_id, days)
   const news =
     listApprovalWork([takeBackRegister]).find(({ name }) => name === 'usul_berakhir') ?? assert.fail()
   const countNews = async () => (await act(regency, 'ratna', (a) => readItems(a, news))).length
@@ -555,7 +555,7 @@ test('a request that lapses is news for who asked, until they ask again', async 
   await age('14 days')
   const before = await countNews()
   assert.equal(await isTold('ratna'), false)
-  await age('1 day')
+  await age('15 days')
   assert.deepEqual(
     [await isTold('ratna'), await isTold('joko'), await countNews()],
     [true, false, before + 1],
