@@ -26,7 +26,7 @@ export function holdsNames({ judul, words, rows, filled }: Omit<SeenColumn, 'ord
 
 /**
  * Whether a column has an amount more often than the one which is read: what was received, beside what was due.
- * Only zeros count if it `isHeaded` as an amount.
+ * A column with nothing but zeros counts only if its heading names an amount (`isHeaded`).
  */
 export function holdsOtherAmounts({ words }: SeenColumn, read: SeenColumn, isHeaded: boolean): boolean {
   const amounts = words.filter(({ text }) => RUPIAH.test(text) || text === '0')

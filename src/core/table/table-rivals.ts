@@ -94,7 +94,7 @@ function mayBeEithers({ sebagai, place }: ChosenColumn, from: number): boolean {
 
 /**
  * Once another person is chosen: asks whose each column is that may be either's. `remarked`: those that say dead or gone.
- * `ofFamily`: further ones, at a door that stores people and follows up the first.
+ * `ofFamily`: more columns to ask about. Only imports pass it, where a verifier checks the replaced person.
  */
 export function askOwners(
   columns: readonly ChosenColumn[],

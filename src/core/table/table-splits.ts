@@ -102,7 +102,7 @@ export function askSplits(
   })
 }
 
-/** "Desa Asal" does. "Desa Menyetujui" only begins so, and has a tick, a no or a refusal. */
+/** Whether a column only describes people, like "Desa Asal". One with ticks or refusals, like "Desa Menyetujui", may be a verdict. */
 function describes({ judul, words }: SeenColumn): boolean {
   const heading = splitHeading(judul)
   const isVerdict = ({ text }: Word): boolean => MARK.test(text) || speaksAgainst(text)
