@@ -3,12 +3,14 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { byIdsSql, uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { pace } from '../../../platform/lib/memory/pace.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { Recipient, Whose } from '../payees/find-recipients.ts'
-import { BUT_ZERO, FAILED, type KodeKeadaan } from '../keadaan.ts'
+import { BUT_ZERO, type KodeKeadaan } from '../keadaan.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { groupSame, type StoredReport } from './stored-reports.ts'
 import type { Sending } from './sending.ts'
+import { type Group, type Index, type Said, type Search, Shelf, type Stored } from './shelf.ts'
 import { openTexts } from '../../../core/kepesertaan/payment-texts.ts'
 
 /** A row, and whom it is about. */
@@ -45,20 +47,6 @@ export interface Match<P extends Placed> {
   ulangan: number
   /** The rows of the stored report that it may be a correction of. */
   rival: readonly Stored[]
-}
-
-type Said = Omit<PaymentRow, 'nik' | 'baris' | 'lembar' | 'nama' | 'pengambil' | 'asal' | 'isImplied'>
-
-export interface Stored
-  extends Said,
-    Pick<StoredReport, 'pemilik_id' | 'disebut_id' | 'berkas_id' | 'baris' | 'ditandai'> {
-  pembayaran_id: string
-  kiriman_id: string | null
-  mitra_id: string | null
-  ulangan: number
-  berlaku: boolean
-  isDecided: boolean
-  kata_pengirim_enc?: Buffer | null
 }
 
 /** Two such rows of one file are two sums of money. Any other status says nothing new the second time. */
@@ -99,13 +87,33 @@ function ownWordsOf({ kata_pengirim }: Said): string | null {
 /** The stored rows of a batch's holders. New ones join them as they are matched. */
 interface Pool extends Pick<Act, 'keystore'> {
   sending: Sending
-  rows: Map<string, Stored[]>
-  holders: Set<string>
+  held: Map<string, Held>
   ids: Set<string>
   mayCorrect: boolean
 }
 
-/** Sets the reports of one regency against what is stored. Each stored payment is repeated or replaced by one row at most. */
+/** What is stored about one holder, programme and period. */
+interface Held {
+  counted: Stored[]
+  /** This file's rows that were reversed or replaced. */
+  undone: Stored[]
+  /** By whom the sender seems to speak of; '' for all rows. */
+  views: Map<string, View>
+  /** By kind of row, the `ulangan` below which none is free. */
+  numbered: Map<string, number>
+}
+
+interface View {
+  shelf: Shelf
+  /** By their news and by their ids. */
+  undone: Map<string, Stored>
+  isSeen(stored: Stored): boolean
+}
+
+/**
+ * Sets the reports of one regency against what is stored. Each stored payment is repeated or replaced by one row at most.
+ * A row for which no `ulangan` is left has no match.
+ */
 export async function matchStored<P extends Placed>(
   act: Act,
   kode_kabkota: string,
@@ -116,20 +124,26 @@ export async function matchStored<P extends Placed>(
   const pool: Pool = {
     keystore: act.keystore,
     sending,
-    rows: Map.groupBy(stored, (one) => keyOf(one.pemilik_id, one)),
-    holders: new Set(stored.map(({ pemilik_id }) => pemilik_id)),
+    held: new Map(),
     ids: new Set(stored.map(({ pembayaran_id }) => pembayaran_id)),
     mayCorrect: !act.actor.isUnconfirmed,
   }
-  const matches = new Map<P, Match<P>>()
+  for (const one of stored) {
+    if (one.berlaku) openHeld(pool, one).counted.push(one)
+    else if (sending.sameFiles.has(one.berkas_id)) openHeld(pool, one).undone.push(one)
+  }
+  const matches = new Map<P, Match<P> | null>()
   // who repeats a row in every column has the first claim to it
   for (const isExact of stored.length > 0 ? [true, false] : [])
     for (const placed of all) {
+      await pace()
       const match = matches.has(placed) ? null : matchKnown(pool, placed, isExact)
       if (match) matches.set(placed, match)
     }
-  for (const placed of all.filter((one) => !matches.has(one)).toSorted(byDay))
+  for (const placed of all.filter((one) => !matches.has(one)).toSorted(byDay)) {
+    await pace()
     matches.set(placed, matchKnown(pool, placed, false) ?? matchNew(pool, placed))
+  }
   return all.flatMap((placed) => matches.get(placed) ?? [])
 }
 
@@ -166,25 +180,49 @@ function keyOf(holder_id: string, { program, periode }: Said): string {
   return `${holder_id} ${program} ${periode}`
 }
 
+function openHeld({ held }: Pool, stored: Stored): Held {
+  const key = keyOf(stored.pemilik_id, stored)
+  const own: Held = held.get(key) ?? { counted: [], undone: [], views: new Map(), numbered: new Map() }
+  held.set(key, own)
+  return own
+}
+
 /**
  * What is stored about a report's holder. Where the sender seems to speak of somebody else, a sealed person's rows count only if they
  * came the same way, so that no count or question tells of her.
  */
-function listStored(pool: Pool, { report, holder_id }: Placed): Stored[] {
-  const { rows, holders } = pool
-  const { row, one, whose, apparent } = report
-  const seeming = apparent?.individu_id ?? apparent?.keluarga_id ?? holder_id
-  const ids = [holder_id, one.individu_id, whose.keluarga_id, seeming].filter((id) => holders.has(id ?? ''))
-  if (ids.length === 0) return []
-  const cameSo = (stored: Stored): boolean =>
+function listViews(pool: Pool, placed: Placed): View[] {
+  const { row, one, whose } = placed.report
+  const ids = [placed.holder_id, one.individu_id, whose.keluarga_id, seemingOf(placed)]
+  return [...new Set(ids)].flatMap((id) => {
+    const held = id && pool.held.get(keyOf(id, row))
+    return held ? openView(pool, held, isOpen(placed, id) ? '' : seemingOf(placed)) : []
+  })
+}
+
+function seemingOf({ report: { apparent }, holder_id }: Placed): string {
+  return apparent?.individu_id ?? apparent?.keluarga_id ?? holder_id
+}
+
+function isOpen(placed: Placed, id: string): boolean {
+  const { one } = placed.report
+  return [placed.holder_id, id].includes(seemingOf(placed)) || (id === one.individu_id && !one.isSealed)
+}
+
+function openView(pool: Pool, { views, counted, undone }: Held, seeming: string): View {
+  const known = views.get(seeming)
+  if (known) return known
+  const isSeen = (stored: Stored): boolean =>
+    seeming === '' ||
     [idOf(pool, seeming, stored), unkeyedIdOf(seeming, stored)].some((id) =>
       [id, otherIdOf(id, stored)].includes(stored.pembayaran_id),
     )
-  const isOpen = (id: string): boolean =>
-    seeming === holder_id || id === seeming || (id === one.individu_id && !one.isSealed)
-  return [...new Set(ids)]
-    .flatMap((id) => (id && rows.get(keyOf(id, row))) || [])
-    .filter((stored) => isOpen(stored.pemilik_id) || cameSo(stored))
+  const keyed = undone
+    .filter(isSeen)
+    .flatMap((one) => [newsOf(one), one.pembayaran_id].map((key) => [key, one] as const))
+  const view = { shelf: new Shelf(counted.filter(isSeen)), undone: new Map(keyed), isSeen }
+  views.set(seeming, view)
+  return view
 }
 
 function otherIdOf(id: string, { kiriman_id, baris }: Pick<Stored, 'kiriman_id' | 'baris'>): string {
@@ -192,24 +230,13 @@ function otherIdOf(id: string, { kiriman_id, baris }: Pick<Stored, 'kiriman_id' 
 }
 
 function matchKnown<P extends Placed>(pool: Pool, placed: P, isExact: boolean): Match<P> | null {
-  const { row, one, doubt, ditandai } = placed.report
-  const counted = listStored(pool, placed).filter(({ berlaku }) => berlaku)
-  if (counted.length === 0) return null
+  const { row, doubt, ditandai } = placed.report
+  const shelves = listViews(pool, placed).map(({ shelf }) => shelf)
+  if (shelves.length === 0) return null
   const isAgainst = row.keadaan !== 'dibayar' || placed.report.isReplacing
-  if (pool.sending.isCash && isAgainst && findRival(pool, placed, counted)) return null
-  const hasColumns = (stored: Stored): boolean =>
-    stored.lewat === row.lewat &&
-    stored.jatuh_tempo === row.jatuh_tempo &&
-    stored.jumlah_bulan === row.jumlah_bulan
-  const same = groupSame(counted.filter((stored) => saysSame(stored, placed))).find(
-    (rows) =>
-      isSamePayment(pool, placed, rows) &&
-      !(REPEATABLE.includes(row.keadaan) && isTaken(pool, rows)) &&
-      (!isExact ||
-        rows.some(
-          (stored) => hasColumns(stored) && (stored.disebut_id ?? one.individu_id) === one.individu_id,
-        )),
-  )
+  if (pool.sending.isCash && isAgainst && findRival(pool, placed, shelves)) return null
+  const hasColumns = (stored: Stored): boolean => hasSameColumns(stored, row)
+  const same = shelves.flatMap((shelf) => findSame(pool, placed, shelf, isExact) ?? [])[0]?.rows
   const [first] = same ?? []
   if (!same || !first) return null
   take(pool, same)
@@ -224,30 +251,106 @@ function matchKnown<P extends Placed>(pool: Pool, placed: P, isExact: boolean): 
   return add(pool, placed, { fate: same.some(hasColumns) ? 'mark' : 'detail', ulangan, rival: [] })
 }
 
+function hasSameColumns(a: Said, b: Said): boolean {
+  return a.lewat === b.lewat && a.jatuh_tempo === b.jatuh_tempo && a.jumlah_bulan === b.jumlah_bulan
+}
+
+function newsOf(said: Said): string {
+  return `${said.keadaan} ${said.tanggal} ${said.jumlah} ${ownWordsOf(said)}`
+}
+
+function columnsOf(said: Said): string {
+  return `${said.lewat} ${said.jatuh_tempo} ${said.jumlah_bulan} ${newsOf(said)}`
+}
+
+const ANYBODY = '*'
+
+/** An index by something that a row says, and by the member whom it names. */
+function indexBy(keyOfRow: (said: Said) => string): Index {
+  return { keysOf: (stored) => [ANYBODY, stored.disebut_id].map((id) => `${id} ${keyOfRow(stored)}`) }
+}
+
+/** The keys of such an index for rows that name this member or nobody. Null: whomever they name. */
+function listKeys(key: string, individu_id: string | null): string[] {
+  return (individu_id === null ? [ANYBODY] : [individu_id, null]).map((id) => `${id} ${key}`)
+}
+
+const BY_NEWS = indexBy(newsOf)
+const BY_COLUMNS = indexBy(columnsOf)
+const BY_NUMBER: Index = { keysOf: (stored) => [`${stored.ulangan} ${newsOf(stored)}`] }
+
+/** The first stored report that a row repeats. */
+function findSame(pool: Pool, placed: Placed, shelf: Shelf, isExact: boolean): Group | undefined {
+  const { row, one } = placed.report
+  const isOut = (rows: readonly Stored[]): boolean =>
+    !isSamePayer(pool, row, rows) || (REPEATABLE.includes(row.keadaan) && isTaken(pool, rows))
+  const isRepeated = (stored: Stored): boolean =>
+    hasSameColumns(stored, row) && (stored.disebut_id ?? one.individu_id) === one.individu_id
+  const fits = (rows: readonly Stored[]): boolean =>
+    isSameMember(placed, rows) && (!isExact || rows.some(isRepeated))
+  const keys = isExact
+    ? listKeys(columnsOf(row), one.individu_id)
+    : listKeys(newsOf(row), row.keadaan === 'dibayar' ? one.individu_id : null)
+  const found = shelf.find({
+    index: isExact ? BY_COLUMNS : BY_NEWS,
+    keys,
+    topic: row.lewat ?? '',
+    isOut,
+    fits,
+  })
+  const erased = listErased(shelf, placed).flatMap(({ group: { rows, at } }) =>
+    groupSame(rows.filter((stored) => saysSame(stored, placed))).map((own) => ({ rows: own, at })),
+  )
+  return [...(found ? [found] : []), ...erased.filter(({ rows }) => !isOut(rows) && fits(rows))].toSorted(
+    (a, b) => a.at - b.at,
+  )[0]
+}
+
+/** The rows that say the same as this one in other words. */
+function listErased(shelf: Shelf, placed: Placed): { row: Stored; group: Group }[] {
+  const { row } = placed.report
+  if (row.kata_pengirim === null) return []
+  return listOwnIds(placed)
+    .flatMap((id) => shelf.get(id) ?? [])
+    .filter((one) => ownWordsOf(one.row) !== ownWordsOf(row) && saysSame(one.row, placed))
+}
+
+function listOwnIds({ report, plainId, apparentId }: Placed): string[] {
+  return [plainId, unkeyedIdOf(apparentId, report.row)]
+}
+
 /** Erasure rewrites the sender's words, but not the id. */
-function saysSame(stored: Stored, { report: { row }, plainId, apparentId }: Placed): boolean {
+function saysSame(stored: Stored, placed: Placed): boolean {
+  const { row } = placed.report
   const isAlike =
     stored.keadaan === row.keadaan && stored.tanggal === row.tanggal && stored.jumlah === row.jumlah
   return (
-    isAlike &&
-    (ownWordsOf(stored) === ownWordsOf(row) ||
-      [plainId, unkeyedIdOf(apparentId, row)].includes(stored.pembayaran_id))
+    isAlike && (ownWordsOf(stored) === ownWordsOf(row) || listOwnIds(placed).includes(stored.pembayaran_id))
   )
 }
 
-/** Money that went through another payer, or to another member of the family, is other money. */
-function isSamePayment(
-  { sending }: Pool,
-  { report: { row, one } }: Placed,
+/** Money that went through another payer is other money. */
+function isSamePayer({ sending }: Pool, row: Said, rows: readonly Stored[]): boolean {
+  return (
+    isCompatible(rows, 'lewat', row.lewat) &&
+    (row.keadaan !== 'dibayar' || isCompatible(rows, 'mitra_id', sending.mitra_id))
+  )
+}
+
+/** So is money that went to another member of the family. */
+function isSameMember({ report: { row, one } }: Placed, rows: readonly Stored[]): boolean {
+  return row.keadaan !== 'dibayar' || isCompatible(rows, 'disebut_id', one.individu_id)
+}
+
+function isCompatible(
   rows: readonly Stored[],
+  column: 'lewat' | 'disebut_id' | 'mitra_id',
+  value: string | null,
 ): boolean {
-  const fits = (column: 'lewat' | 'disebut_id' | 'mitra_id', value: string | null): boolean =>
+  return (
     value === null ||
     rows.every((stored) => stored[column] === null) ||
     rows.some((stored) => stored[column] === value)
-  if (!fits('lewat', row.lewat)) return false
-  return (
-    row.keadaan !== 'dibayar' || (fits('disebut_id', one.individu_id) && fits('mitra_id', sending.mitra_id))
   )
 }
 
@@ -265,83 +368,131 @@ function byDay({ report: { row: a } }: Placed, { report: { row: b } }: Placed): 
   return Number(a.keadaan === 'dibayar') - Number(b.keadaan === 'dibayar')
 }
 
-function matchNew<P extends Placed>(pool: Pool, placed: P): Match<P> {
-  const stored = listStored(pool, placed)
+function matchNew<P extends Placed>(pool: Pool, placed: P): Match<P> | null {
+  const { row, doubt } = placed.report
+  const views = listViews(pool, placed)
   const unstored = { placed, pembayaran_id: placed.plainId, ulangan: 0, rival: [] }
-  const isUndone = (one: Stored): boolean =>
-    !one.berlaku && pool.sending.sameFiles.has(one.berkas_id) && saysSame(one, placed)
-  if (stored.some(isUndone)) return { ...unstored, fate: 'reversed' }
-  if (placed.report.doubt) return { ...unstored, fate: 'doubted' }
-  const rival =
-    findRival(
-      pool,
-      placed,
-      stored.filter(({ berlaku }) => berlaku),
-    ) ?? []
+  const isUndone = ({ undone }: View): boolean =>
+    undone.size > 0 &&
+    [newsOf(row), ...listOwnIds(placed)]
+      .flatMap((key) => undone.get(key) ?? [])
+      .some((one) => saysSame(one, placed))
+  if (views.some(isUndone)) return { ...unstored, fate: 'reversed' }
+  if (doubt) return { ...unstored, fate: 'doubted' }
+  const ulangan = findUlangan(pool, placed)
+  if (ulangan === null) return null
+  const shelves = views.map(({ shelf }) => shelf)
+  const rival = findRival(pool, placed, shelves) ?? []
   take(pool, rival)
-  const { row, one: named } = placed.report
   if (row.isImplied && !(rival.length > 0 && pool.sending.isCorrection))
     return { ...unstored, fate: 'doubted', rival }
-  // what was hidden from the match is the same payment if it names the same person
-  const isApart = (one: Stored): boolean =>
-    stored.includes(one) || (one.disebut_id ?? named.individu_id) !== named.individu_id
-  const alike = (pool.rows.get(keyOf(placed.holder_id, row)) ?? []).filter(
-    (one) => one.berlaku && saysSame(one, placed) && isApart(one),
-  )
-  let ulangan = 0
-  while (alike.some((one) => one.ulangan === ulangan)) ulangan += 1
   return add(pool, placed, { fate: 'new', ulangan, rival })
 }
 
-/** A failure that the head has decided stays: an arrear may rest on it. */
-function findRival(pool: Pool, placed: Placed, counted: readonly Stored[]): Stored[] | undefined {
+/** The column is a smallint: after 32,767 come its negative numbers. */
+const ULANGAN_COUNT = 2 ** 16
+
+/** The first number that no equal report of the holder has. Null when all are used. */
+function findUlangan(pool: Pool, placed: Placed): number | null {
+  const { holder_id, report } = placed
+  const { row, one: named } = report
+  const held = pool.held.get(keyOf(holder_id, row))
+  if (!held) return 0
+  const seeming = isOpen(placed, holder_id) ? '' : seemingOf(placed)
+  const [all, seen] = [openView(pool, held, '').shelf, openView(pool, held, seeming).shelf]
+  // what was hidden from the match is the same payment if it names the same person
+  const isApart = (one: Stored): boolean =>
+    seen.get(one.pembayaran_id) !== undefined || (one.disebut_id ?? named.individu_id) !== named.individu_id
+  const erased = listErased(all, placed).map((one) => one.row)
+  const news = newsOf(row)
+  const kind = [news, seeming, seeming && named.individu_id, ...erased.map((one) => one.pembayaran_id)].join()
+  for (let n = held.numbered.get(kind) ?? 0; n < ULANGAN_COUNT; n += 1) {
+    const ulangan = n < ULANGAN_COUNT / 2 ? n : n - ULANGAN_COUNT
+    const alike = [...all.list(BY_NUMBER, `${ulangan} ${news}`), ...erased]
+    if (!alike.some((one) => one.ulangan === ulangan && isApart(one))) return ulangan
+    held.numbered.set(kind, n + 1)
+  }
+  return null
+}
+
+/** What a correction has in common with the report that it corrects. */
+interface Likeness extends Index {
+  columns: readonly ('keadaan' | 'tanggal' | 'jumlah')[]
+  keyOf(said: Said): string
+}
+
+function defineLikeness(...columns: Likeness['columns']): Likeness {
+  const keyOfRow = (said: Said): string => columns.map((column) => said[column]).join()
+  return { ...indexBy(keyOfRow), isReversed: true, columns, keyOf: keyOfRow }
+}
+
+/** The most alike first. */
+const LIKENESSES: readonly Likeness[] = [
+  defineLikeness('keadaan', 'tanggal', 'jumlah'),
+  defineLikeness('keadaan', 'tanggal'),
+  defineLikeness('keadaan', 'jumlah'),
+  defineLikeness('keadaan'),
+  defineLikeness('tanggal', 'jumlah'),
+  defineLikeness('tanggal'),
+]
+
+/** The last of the most alike reports that a row may correct. A failure that the head has decided stays: an arrear may rest on it. */
+function findRival(pool: Pool, placed: Placed, shelves: readonly Shelf[]): Stored[] | undefined {
   const { mitra_id, isCash } = pool.sending
   const { row, one } = placed.report
-  if (!pool.mayCorrect || counted.length === 0) return undefined
-  const hasFailedSince = ({ tanggal }: Stored): boolean =>
-    counted.some(
-      (next) => FAILED.includes(next.keadaan) && tanggal <= next.tanggal && next.tanggal <= row.tanggal,
-    )
-  const differs = (old: Stored): boolean => {
-    if (isCash || row.isImplied) return old.keadaan === 'dibayar' && !hasFailedSince(old)
-    if (old.tanggal === row.tanggal) return !saysSame(old, placed)
-    return old.keadaan === row.keadaan && REPEATABLE.includes(row.keadaan) && !isSecondTry(old)
+  if (!pool.mayCorrect || shelves.length === 0) return undefined
+  const isAgainstPaid = isCash || row.isImplied
+  const sought: Said = isAgainstPaid ? { ...row, keadaan: 'dibayar' } : row
+  // after a failure a payment is a second try, and so is a return after a payment
+  const since = findLastDay(shelves, sought.keadaan === 'dibayar' ? 'failed' : 'paid', row.tanggal)
+  const isSecondTry = ({ keadaan, tanggal }: Stored): boolean =>
+    keadaan === 'dibayar' ? tanggal <= since : tanggal < since
+  const isForeign = (old: Stored): boolean =>
+    old.isDecided || (mitra_id !== null && old.mitra_id !== mitra_id)
+  const member = isCash ? null : one.individu_id
+  for (const index of LIKENESSES) {
+    const isOfDay = index.columns.includes('tanggal') && !isAgainstPaid
+    if (!isOfDay && !(index.columns.includes('keadaan') && REPEATABLE.includes(sought.keadaan))) continue
+    const search: Search = {
+      index,
+      keys: listKeys(index.keyOf(sought), member),
+      topic: `${isOfDay ? '' : `${since} `}${row.lewat} ${row.keadaan === 'dibayar'}`,
+      isOut: (rows) =>
+        isTaken(pool, rows) ||
+        rows.some((old) => isForeign(old) || (!isOfDay && isSecondTry(old))) ||
+        !(isCash || isSamePayer(pool, row, rows)),
+      fits: (rows) =>
+        rows.every(
+          (old) =>
+            (isAgainstPaid || !saysSame(old, placed)) &&
+            (member === null || (old.disebut_id ?? member) === member),
+        ),
+    }
+    const rival = shelves.flatMap((shelf) => shelf.find(search) ?? []).at(-1)
+    if (rival) return [...rival.rows]
   }
-  const isSecondTry = (old: Stored): boolean =>
-    row.keadaan === 'dibayar'
-      ? hasFailedSince(old)
-      : counted.some(
-          (next) => next.keadaan === 'dibayar' && old.tanggal < next.tanggal && next.tanggal <= row.tanggal,
-        )
-  const isOwn = (old: Stored): boolean =>
-    !old.isDecided &&
-    (mitra_id === null || old.mitra_id === mitra_id) &&
-    (isCash || (old.disebut_id ?? one.individu_id) === (one.individu_id ?? old.disebut_id))
-  const rivals = groupSame(counted).filter(
-    (rows) =>
-      rows.every((old) => differs(old) && isOwn(old)) &&
-      !isTaken(pool, rows) &&
-      (isCash || isSamePayment(pool, placed, rows)),
-  )
-  const likeness = ([old]: readonly Stored[]): number =>
-    4 * Number(old?.keadaan === row.keadaan) +
-    2 * Number(old?.tanggal === row.tanggal) +
-    Number(old?.jumlah === row.jumlah)
-  return rivals.toSorted((a, b) => likeness(a) - likeness(b)).at(-1)
+  return undefined
+}
+
+/** '' when there was none until that day. */
+function findLastDay(shelves: readonly Shelf[], kind: keyof Shelf['days'], until: string): string {
+  let last = ''
+  for (const { days } of shelves) for (const day of days[kind]) if (day > last && day <= until) last = day
+  return last
 }
 
 function add<P extends Placed>(
-  { sending, rows, holders, ids }: Pool,
+  pool: Pool,
   placed: P,
   match: Pick<Match<P>, 'fate' | 'ulangan' | 'rival'>,
 ): Match<P> {
+  const { sending, ids } = pool
   const { report, holder_id, plainId } = placed
   const { row, one, ditandai } = report
   const { kiriman_id, berkas_id, mitra_id } = sending
   let pembayaran_id = plainId
   while (ids.has(pembayaran_id)) pembayaran_id = otherIdOf(pembayaran_id, { kiriman_id, baris: row.baris })
   ids.add(pembayaran_id)
-  holders.add(holder_id)
   const stored: Stored = {
     ...row,
     pembayaran_id,
@@ -355,7 +506,8 @@ function add<P extends Placed>(
     berlaku: true,
     isDecided: false,
   }
-  const key = keyOf(holder_id, row)
-  rows.set(key, [...(rows.get(key) ?? []), stored])
+  const { counted, views } = openHeld(pool, stored)
+  counted.push(stored)
+  for (const view of views.values()) if (view.isSeen(stored)) view.shelf.add(stored)
   return { ...match, placed, pembayaran_id }
 }

@@ -77,13 +77,14 @@ type News = Pick<
 /** The rows of each report of a programme. An earlier release kept two payments apart only by their payers. */
 export function groupSame<T extends News>(rows: readonly T[]): T[][] {
   if (rows.length === 1) return [[...rows]]
-  return [...Map.groupBy(rows, keyOf).values()].flatMap((same) => {
+  return [...Map.groupBy(rows, keyOfReport).values()].flatMap((same) => {
     const [first] = same.flatMap(({ lewat }) => lewat ?? []).toSorted()
     return [...Map.groupBy(same, ({ lewat }) => lewat ?? first).values()]
   })
 }
 
-function keyOf({ pemilik_id, periode, keadaan, kata_pengirim, jumlah, tanggal, ulangan }: News): string {
+export function keyOfReport(row: News): string {
+  const { pemilik_id, periode, keadaan, kata_pengirim, jumlah, tanggal, ulangan } = row
   return `${pemilik_id} ${periode} ${keadaan} ${jumlah} ${tanggal} ${ulangan} ${kata_pengirim}`
 }
 

@@ -1,0 +1,16 @@
+import { setImmediate } from 'node:timers/promises'
+
+/** So long a loop may keep other requests waiting. */
+const TURN_MS = 25
+
+let since_ms = 0
+
+/** Await it in each round of a loop over a sender's rows, so that the server answers others meanwhile. */
+export function pace(): Promise<void> | undefined {
+  return performance.now() - since_ms < TURN_MS ? undefined : giveWay()
+}
+
+async function giveWay(): Promise<void> {
+  await setImmediate()
+  since_ms = performance.now()
+}
