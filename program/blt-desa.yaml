@@ -1,4 +1,5 @@
-# Program sebuah desa. Untuk menambah program lain, salin berkas ini; tidak ada lagi yang perlu diubah.
+# Contoh program sebuah desa, yang sudah berakhir. Daftar lama dihitung ulang dengannya, dan BLT Dana Desa yang dibuat
+# dengan formulir memakai syaratnya untuk menyarankan nama. Untuk program baru, salin deploy/contoh-program.yaml.
 program: BLT_DESA
 nama: Bantuan Langsung Tunai Desa
 kata: Uang dari dana desa untuk keluarga miskin di desa ini.

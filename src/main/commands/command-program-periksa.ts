@@ -1,4 +1,5 @@
 import { basename, join, resolve } from 'node:path'
+import { formatPeriode } from '../../core/periode/calendar.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import type { Cell } from '../../core/perkara/look.ts'
 import { lookProgram } from '../../benefits/program/look-program.ts'
@@ -9,10 +10,14 @@ import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import type { CommandInput } from './command.ts'
 import { readNamedFile } from './option.ts'
 
-/** Checks files of programmes and prints each as its page shows it. The exit code is 1 when something is wrong. */
+/**
+ * Checks files of programmes and prints each as its page shows it. The exit code is 1 when something is wrong.
+ * A file that has ended gets only a warning, because old lists need it.
+ */
 export async function run({ config, arguments: files }: CommandInput): Promise<number> {
   const wilayah = loadWilayah()
   const { programs } = readFolders()
+  const periode = periodeOf(new Date())
   let exitCode = 0
   for (const file of files) {
     // a draft takes the place of the office's file with the same name
@@ -31,11 +36,16 @@ export async function run({ config, arguments: files }: CommandInput): Promise<n
     if (faults.length > 0) exitCode = 1
     if (isFaulty(read)) continue
     console.log(`${read.nama}: ${read.kata}`)
-    for (const { title, rows } of lookProgram(read, periodeOf(new Date()), (kode) => wilayah.nama(kode))) {
+    for (const { title, rows } of lookProgram(read, periode, (kode) => wilayah.nama(kode))) {
       console.log(`\n${title}`)
       for (const row of rows) console.log(`- ${row.map(tellCell).filter(Boolean).join(' | ')}`)
     }
     console.log('')
+    const { sampai } = read.berlaku
+    if (sampai !== null && sampai < periode)
+      console.error(
+        `${file}: berkas ini sudah berakhir pada ${formatPeriode(sampai)}, jadi tidak dipakai untuk bulan sesudahnya. Bila programnya berjalan, tulis berkas dengan "dari" yang baru, dan "sampai" yang lebih akhir atau null.`,
+      )
   }
   return exitCode
 }
