@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
+import { pino } from 'pino'
 import { caseWeb } from '../../../../test/support/citizen/case-web.ts'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { direct } from '../../../../test/guards/guard.ts'
@@ -381,9 +382,27 @@ test('a form in progress is encrypted, and only its own session can see it', asy
 })
 
 test('no URL, cookie or log line contains what was typed', async () => {
-  const reader = new Reader(app)
-  await propose(reader, { ...KARTINI, nama: { nama_lengkap: 'Wariyah' } })
-  assert.doesNotMatch(reader.cookieHeader() + reader.path, /Wariyah|3201016104790003/)
+  const seen: Record<'urls' | 'cookies' | 'log', string[]> = { urls: [], cookies: [], log: [] }
+  const logger = pino({ level: 'trace', base: null }, { write: (line) => seen.log.push(line) })
+  const watched = createSampleApp({ setara: regency.setara, deps: { logger } })
+  watched.addHook('onResponse', async ({ url }, reply) => {
+    seen.urls.push(url)
+    seen.cookies.push(...[reply.getHeader('set-cookie') ?? []].flat().map(String))
+  })
+  const { body } = await propose(new Reader(watched), {
+    ...KARTINI,
+    tempat: { kode_desa: DESA, alamat_jenis: 'tetap', alamat: 'Gang Kenanga' },
+    nama: { nama_lengkap: 'Wariyah' },
+    nik: { nik: '3201016104790077' },
+    kabar: { telepon: '081234509876' },
+  })
+  await watched.close()
+  assert.match(body, /Usulan sudah terkirim/)
+  assert.match(seen.log.join(), /POST \/usul\/kirim/)
+  for (const [where, texts] of Object.entries(seen)) {
+    assert.notDeepEqual(texts, [], where)
+    assert.doesNotMatch(texts.join('\n'), /Wariyah|Tukiyem|Kenanga|3201016104790077|81234509876/i, where)
+  }
 })
 
 test('the whole form in Javanese; every question has texts in every language', async () => {
