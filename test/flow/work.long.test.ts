@@ -8,6 +8,7 @@ import { WORK } from '../../src/main/assembly/features.ts'
 import { actor, act, runWithout, createRegency } from '../support/regency.ts'
 import { askForHelp } from '../support/citizen/pertolongan.ts'
 import { createCase, sendOffice } from '../support/cases.ts'
+import { findWorkingDue } from '../../src/core/periode/holidays.ts'
 import { addPeriode } from '../../src/core/periode/wib.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { loadCalendar } from '../../src/core/periode/load-calendar.ts'
@@ -99,13 +100,35 @@ test('every source has a title, and a deadline with an entry in work-items.ts or
 })
 
 /** The first officer for whom something of this source waits, with the item that is due first. */
-async function findOwner(work: Work): Promise<{ who: Parameters<typeof ask>[0]; due: Date }> {
+async function findOwner(
+  work: Work,
+): Promise<{ who: Parameters<typeof ask>[0]; due: Date; newest: unknown }> {
   for (const peran of work.owners.filter(isOfficer))
     for (const who of [...OFFICERS[peran], secondOf(peran, peran)]) {
       const [open] = await act(regency, actor(who, peran), (own) => readWork(own, [work], 'owner'))
-      if (open) return { who: `${who}.${peran}`, due: open.items[0]?.due ?? assert.fail('no deadline') }
+      if (!open) continue
+      const due = open.items[0]?.due ?? assert.fail('no deadline')
+      return { who: `${who}.${peran}`, due, newest: open.items.at(-1)?.due }
     }
   return assert.fail('it waits for nobody')
+}
+
+const WORKING_DAYS: Readonly<Record<string, number>> = {
+  pesan: 2,
+  serahkan_berkas: 5,
+  tanda_terima: 5,
+  catat_jawaban: 3,
+  pengakuan: 2,
+  temuan: 5,
+  kiriman: 5,
+}
+
+/** The office takes the 11th to the 13th off, of which one at least is a weekday. Returns the end of a deadline from the 10th. */
+async function closeOffice(periode: string, count: number): Promise<Date> {
+  const days = { nama_libur: 'Libur daerah', tanggal: `${periode}-11`, hari_libur: 3, dasar: 'SK 4/2027' }
+  const sent = { ...days, peristiwa_id: uuidFrom('libur', periode) }
+  assert.equal((await ask('agus', 'POST', '/api/v1/hari_libur/addHoliday', sent)).statusCode, 200)
+  return act(regency, 'sistem', (own) => findWorkingDue(own, '3201', count))
 }
 
 for (const [n, [name, make]] of Object.entries(WORK_ITEMS).entries())
@@ -115,9 +138,12 @@ for (const [n, [name, make]] of Object.entries(WORK_ITEMS).entries())
     await testDb.setJam(`${periode}-10T09:00:00+07:00`)
     await runWithout(regency, [])
     await recordLayanan(testDb.owner, [WHOLE_NATION])
+    const count = WORKING_DAYS[name]
+    const afterDaysOff = count && (await closeOffice(periode, count))
     await make({ regency, periode, hari: `${periode}-10` }, ask)
     if (work.tanpa) await runWithout(regency)
-    const { who, due } = await findOwner(work)
+    const { who, due, newest } = await findOwner(work)
+    if (afterDaysOff) assert.deepEqual(newest, afterDaysOff, 'the office’s days off do not count')
     const now = await act(regency, 'sistem', async (own) => own.now)
     await testDb.setJam(new Date(Math.max(now.getTime(), due.getTime() + DAY_MS)).toISOString())
     const title = say(`tugas.${name}`)

@@ -3,11 +3,25 @@ import { randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { after, test } from 'node:test'
 import { assertGuard, DENIED, direct, policyPart, type Sql } from '../../../test/guards/guard.ts'
+import { PETUGAS_INPUTS } from '../../../test/support/acts/petugas-inputs.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
-import { act, actor, createRegency, type OfficerName, WINDOW_OPEN } from '../../../test/support/regency.ts'
+import { handOverSealed, leaveChildAlone, OLD_DESA } from '../../../test/support/records/care.ts'
+import {
+  act,
+  actor,
+  createCitizen,
+  createRegency,
+  type OfficerName,
+  WINDOW_OPEN,
+} from '../../../test/support/regency.ts'
 import { findLastDay } from '../../oversight/keberatan/contest-aid.ts'
 import { runInZone, zoneOf } from '../../platform/lib/local-time.ts'
+import { findDaysOff, findDaysOffBulk } from '../../core/periode/holidays.ts'
+import { addWorkingDays } from '../../core/periode/wib.ts'
+import { workingDueOf } from '../../core/perkara/due.ts'
+import { followVillages } from '../../records/care/follow-villages.ts'
+import { nameOfficers } from '../../records/care/name-officers.ts'
 import { formatMinute } from '../../core/periode/clock.ts'
 
 const testDb = await createTestDatabase()
@@ -28,6 +42,67 @@ test('the decrees’ holidays and collective leave are no working days', async (
   // Without them the thirtieth working day would be 13 April. Five weekdays around Idul Fitri and Good Friday lie before.
   assert.equal(await lastDay('2026-03-02T09:00'), '2026-04-21')
   assert.equal(await lastDay('2027-02-04T09:00'), '2027-03-31')
+})
+
+test('working days skip Saturday and Sunday, and end with the day', async () => {
+  const due = async (tempo: `${number}w`, wib: string) => {
+    const now = new Date(`${wib}+07:00`)
+    return workingDueOf(tempo, now, await act(regency, 'sistem', (a) => findDaysOff(a, '3204', now)))
+  }
+  assert.deepEqual(await due('1w', '2026-11-13T10:00:00'), new Date('2026-11-17T00:00+07:00'))
+  assert.deepEqual(await due('5w', '2026-11-13T10:00:00'), new Date('2026-11-21T00:00+07:00'))
+  assert.deepEqual(await due('1w', '2026-11-13T23:59:59'), new Date('2026-11-17T00:00+07:00'))
+})
+
+test('nobody counts with holidays that were not read for this regency and time', async () => {
+  const read = { kode_kabkota: '3201', waktu: new Date('2027-03-05T09:00+07:00') }
+  const daysOffOf = await act(regency, 'sistem', (a) => findDaysOffBulk(a, [read]))
+  assert.equal(addWorkingDays('2027-03-05', 1, daysOffOf(read)), '2027-03-16')
+  assert.throws(() => daysOffOf({ ...read, kode_kabkota: '3204' }), /not read/)
+  assert.throws(() => daysOffOf({ ...read, waktu: new Date('2027-03-04T09:00+07:00') }), /not read/)
+  // for the compiler: neither a missing argument nor a home-made set may fit
+  type Fits<T> = T extends Parameters<typeof addWorkingDays>[2] ? true : false
+  void (false satisfies Fits<undefined> & Fits<Set<string>>)
+})
+
+test('a year without a decree has the estimated holidays', async () => {
+  const now = new Date('2028-05-04T09:00+07:00')
+  const daysOff = await act(regency, 'sistem', (a) => findDaysOff(a, '3201', now))
+  assert.equal(addWorkingDays('2028-05-04', 1, daysOff), '2028-05-08', 'Idul Adha is on Friday')
+})
+
+test('a reviewer from outside has 14 days, and keeps five working days over Idul Fitri', async () => {
+  const keberatan = await PETUGAS_INPUTS['invitePenelaah']?.({
+    regency,
+    periode: '2026-11',
+    hari: '2026-11-10',
+  })
+  for (const today of ['2027-02-10', '2027-03-01']) {
+    await testDb.setJam(`${today}T09:00:00+07:00`)
+    const sent = { ...keberatan, peristiwa_id: randomUUID(), nama: 'Bu Jaksa', dasar: 'SP 2/2027' }
+    await ask('hendra', 'POST', '/api/v1/penelaah/invitePenelaah', sent)
+  }
+  await testDb.setJam(WINDOW_OPEN)
+  const { rows } = await testDb.owner.query('select sampai::text from penelaah_luar order by urutan')
+  assert.deepEqual(rows, [{ sampai: '2027-02-24' }, { sampai: '2027-03-23' }])
+})
+
+test('the jobs that look after people set no deadline in Idul Fitri', async () => {
+  // a Friday, before the days off from 8 to 15 March
+  await testDb.setJam('2027-03-05T09:00:00+07:00')
+  await leaveChildAlone(regency, 'Syawal')
+  await handOverSealed(regency, 'Bu Mudik', null)
+  await testDb.owner.query('delete from penanggung')
+  await nameOfficers(regency.setara, actor('sistem'))
+  await createCitizen(regency, 'Pak Mudik', OLD_DESA)
+  await followVillages(regency.setara, actor('sistem'))
+  await testDb.setJam(WINDOW_OPEN)
+  const lastDays: string[] = []
+  for (const table of ['pengasuhan', 'penanggung', 'desa_lama']) {
+    const last = `select ((tenggat at time zone 'Asia/Jakarta')::date - 1)::text as hari from ${table}`
+    lastDays.push((await testDb.owner.query(last)).rows[0]?.hari)
+  }
+  assert.deepEqual(lastDays, ['2027-03-16', '2027-03-17', '2027-03-31'])
 })
 
 test('the page names each day’s decree, and warns of a year that has none', async () => {

@@ -7,6 +7,7 @@ import { sumBy } from '../../platform/lib/sum.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { type Kind, stepsOn } from '../../core/perkara/steps.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
+import { findDaysOff, NATION } from '../../core/periode/holidays.ts'
 import { closeOf, type Place, type WindowedKegiatan } from '../../core/periode/periode.ts'
 import { findPlace } from '../../core/periode/periode-store.ts'
 import { NAMA_KEGIATAN, WINDOWED_KEGIATAN } from '../../core/periode/rezim.ts'
@@ -56,7 +57,7 @@ export function remindOfficers(deps: ActDeps & Declared, sistem: Actor): Promise
       const today = dateOf(act.now)
       const waiting = await countWaiting(act, findAllTurns(act, deps))
       const closing = await listClosing(act, deps, waiting)
-      const due = addWorkingDays(addDays(today, -1), 1) === today ? await listDue(act, deps, waiting) : []
+      const due = (await isWorkingDay(act)) ? await listDue(act, deps, waiting) : []
       const lines = [...closing.map((said) => say('surel.ingat.masa', said)), ...due]
       if (lines.length === 0) return
       await sendSurel(act, uuidFrom('ingat', petugas_id, peran, today), {
@@ -70,6 +71,12 @@ export function remindOfficers(deps: ActDeps & Declared, sistem: Actor): Promise
       })
     },
   )
+}
+
+async function isWorkingDay(act: Act): Promise<boolean> {
+  const today = dateOf(act.now)
+  const daysOff = await findDaysOff(act, act.actor.tugas[0]?.slice(0, 4) || NATION, act.now)
+  return addWorkingDays(addDays(today, -1), 1, daysOff) === today
 }
 
 async function listDue(act: Act, all: Declared, waiting: readonly Waiting[]): Promise<string[]> {

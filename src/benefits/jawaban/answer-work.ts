@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { addWorkingDays, dateOf, endOfDate } from '../../core/periode/wib.ts'
+import { dueAfterWorkingDays, findDaysOffBulk } from '../../core/periode/holidays.ts'
 import { findWaitingUsul } from '../../core/perkara/approval/usul-store.ts'
 import { defineWork, type Work } from '../../core/work/work.ts'
 import { defineMonthWork, type MonthTurn, turnOf } from '../pengesahan/month-turn.ts'
@@ -25,6 +25,7 @@ export const ANSWER_WORK: readonly Work[] = [
 export async function findAnswerTurns(act: Act): Promise<MonthTurn[]> {
   const answers = await findUnrecorded(act)
   const proposed = answers.length > 0 ? await findWaitingUsul(act, false) : []
+  const daysOffOf = await findDaysOffBulk(act, answers)
   return answers.map((jawaban) => {
     const isProposed = proposed.some(
       ({ isi }) => 'jawaban_id' in isi && isi.jawaban_id === jawaban.jawaban_id,
@@ -33,7 +34,7 @@ export async function findAnswerTurns(act: Act): Promise<MonthTurn[]> {
       ...turnOf(act, isProposed ? 'kepala_opd' : 'verifikator'),
       name: isProposed ? 'setujui_catatan' : 'catat_jawaban',
       href: pageOfJawaban(jawaban),
-      due: endOfDate(addWorkingDays(dateOf(jawaban.waktu), RECORD_DAYS)),
+      due: dueAfterWorkingDays(jawaban.waktu, RECORD_DAYS, daysOffOf(jawaban)),
       kode_kabkota: jawaban.kode_kabkota,
       kegiatan: jawaban.program === 'PBI' ? 'pbi' : 'usulan',
     }

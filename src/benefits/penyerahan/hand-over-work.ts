@@ -1,12 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
-import {
-  addWorkingDays,
-  dateOf,
-  endOfDate,
-  nextPeriode,
-  periodeOf,
-  startOfDate,
-} from '../../core/periode/wib.ts'
+import { dueAfterWorkingDays, findDaysOffBulk } from '../../core/periode/holidays.ts'
+import { nextPeriode, periodeOf, startOfDate } from '../../core/periode/wib.ts'
 import { findWaitingUsul } from '../../core/perkara/approval/usul-store.ts'
 import type { Work } from '../../core/work/work.ts'
 import { defineMonthWork, type MonthTurn, turnOf } from '../pengesahan/month-turn.ts'
@@ -56,9 +50,10 @@ export async function findPrepareTurns(
 export async function findDeliveryTurns(act: Act): Promise<MonthTurn[]> {
   const prepared = await findPrepared(act)
   const proposed = prepared.length > 0 ? await findWaitingUsul(act, false) : []
+  const daysOffOf = await findDaysOffBulk(act, prepared)
   const turns: MonthTurn[] = []
   for (const { penyerahan_id, kegiatan, kode_kabkota, waktu } of prepared) {
-    const due = endOfDate(addWorkingDays(dateOf(waktu), DELIVERY_DAYS))
+    const due = dueAfterWorkingDays(waktu, DELIVERY_DAYS, daysOffOf({ kode_kabkota, waktu }))
     const list = { ...turnOf(act, 'kepala_opd'), kegiatan, kode_kabkota, due }
     if (proposed.some(({ isi }) => 'penyerahan_id' in isi && isi.penyerahan_id === penyerahan_id)) {
       turns.push({ ...list, name: 'setujui_catatan', href: PENYERAHAN })

@@ -3,7 +3,7 @@ import type pg from 'pg'
 import type { Act } from '../../platform/audit/act.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { HOLIDAY_DECREES } from './holiday-decrees.ts'
-import { dateOf } from './wib.ts'
+import { addWorkingDays, dateOf, endOfDate } from './wib.ts'
 
 export const NATION = '0000'
 const FIRST_YEAR = 2022
@@ -53,24 +53,65 @@ function isOutdated({ tanggal }: Holiday): boolean {
   return tanggal.slice(0, 4) in HOLIDAY_DECREES && [0, 6].includes(new Date(tanggal).getUTCDay())
 }
 
-/** The days off for a deadline that began at `start`. A day that was taken back since then still counts. */
-export function daysOffSince(known: readonly Holiday[], kode_kabkota: string, start: Date): Set<string> {
-  const days = new Set<string>()
-  for (const { tanggal, kode_wilayah, libur, waktu } of known) {
-    if (kode_wilayah !== NATION && kode_wilayah !== kode_kabkota) continue
-    if (libur) days.add(tanggal)
-    else if (waktu === null || waktu <= start) days.delete(tanggal)
-  }
-  return days
+/** A deadline that begins at `waktu` in a regency. With `NATION`, only the nation's holidays count. */
+interface Start {
+  kode_kabkota: string
+  waktu: Date
 }
 
-/** `daysOffSince` for one deadline. */
-export async function findDaysOff(
-  act: Pick<Act, 'tx'>,
+/**
+ * The days off for one deadline. A day that was taken back since it began still counts. Only the type is exported, and
+ * no set fits its private field, so nobody can count working days without the register's holidays.
+ */
+class DaysOff {
+  readonly #days = new Set<string>()
+
+  constructor(known: readonly Holiday[], start: Start) {
+    for (const { tanggal, kode_wilayah, libur, waktu } of known) {
+      if (kode_wilayah !== NATION && kode_wilayah !== start.kode_kabkota) continue
+      if (libur) this.#days.add(tanggal)
+      else if (waktu === null || waktu <= start.waktu) this.#days.delete(tanggal)
+    }
+  }
+
+  has(date: string): boolean {
+    return this.#days.has(date)
+  }
+}
+export type { DaysOff }
+
+/** Throws for a regency, or an earlier time, whose holidays were not read. */
+export type DaysOffOf = (start: Start) => DaysOff
+
+/** The days off for each of these deadlines, with one query; with none for an empty list. */
+export async function findDaysOffBulk(act: Pick<Act, 'tx'>, starts: readonly Start[]): Promise<DaysOffOf> {
+  const regencies = new Set(starts.map(({ kode_kabkota }) => kode_kabkota))
+  const first = starts.reduce((least, { waktu }) => Math.min(least, waktu.getTime()), Infinity)
+  const known = starts.length === 0 ? [] : await findHolidays(act, [...regencies], new Date(first))
+  return (start) => {
+    if (!regencies.has(start.kode_kabkota) || start.waktu.getTime() < first)
+      throw new RangeError('the holidays of this deadline were not read')
+    return new DaysOff(known, start)
+  }
+}
+
+/** The days off for one deadline. */
+export async function findDaysOff(act: Pick<Act, 'tx'>, kode_kabkota: string, waktu: Date): Promise<DaysOff> {
+  return new DaysOff(await findHolidays(act, [kode_kabkota], waktu), { kode_kabkota, waktu })
+}
+
+/** The end of the regency's `count`th working day after today. */
+export async function findWorkingDue(
+  act: Pick<Act, 'tx' | 'now'>,
   kode_kabkota: string,
-  start: Date,
-): Promise<Set<string>> {
-  return daysOffSince(await findHolidays(act, [kode_kabkota], start), kode_kabkota, start)
+  count: number,
+): Promise<Date> {
+  return dueAfterWorkingDays(act.now, count, await findDaysOff(act, kode_kabkota, act.now))
+}
+
+/** The end of the `count`th working day after the day of `since`. */
+export function dueAfterWorkingDays(since: Date, count: number, daysOff: DaysOff): Date {
+  return endOfDate(addWorkingDays(dateOf(since), count, daysOff))
 }
 
 /** Fills each year that has no computed days yet, as the owner. A year is never computed twice. */

@@ -1,6 +1,7 @@
 // All windows use one clock for the whole nation: WIB, UTC+7 without summer time, whatever time zone the machine has.
 
 import { DAY_MS, WIB_MS } from '../../platform/lib/duration.ts'
+import type { DaysOff } from './holidays.ts'
 
 /** The month of a time, in WIB: `2026-11`. */
 export function periodeOf(at: Date): string {
@@ -64,11 +65,11 @@ export function previousPeriode(periode: string): string {
 }
 
 /** Adds `count` working days (Monday to Friday, without `daysOff`) to `date`; all dates are YYYY-MM-DD. */
-export function addWorkingDays(date: string, count: number, daysOff?: ReadonlySet<string>): string {
+export function addWorkingDays(date: string, count: number, daysOff: DaysOff): string {
   const day = new Date(`${date}T00:00:00Z`)
   for (let left = count; left > 0; ) {
     day.setUTCDate(day.getUTCDate() + 1)
-    if (day.getUTCDay() % 6 !== 0 && !daysOff?.has(day.toISOString().slice(0, 10))) left -= 1
+    if (day.getUTCDay() % 6 !== 0 && !daysOff.has(day.toISOString().slice(0, 10))) left -= 1
   }
   return day.toISOString().slice(0, 10)
 }

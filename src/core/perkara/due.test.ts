@@ -1,21 +1,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { dueOf, type DueRule } from './due.ts'
+import { dueOf } from './due.ts'
 
 const FRIDAY = new Date('2026-11-13T10:00:00+07:00')
-const due = (tempo: DueRule, now = FRIDAY, periode = '2026-11') =>
+const due = (tempo: Parameters<typeof dueOf>[0], now = FRIDAY, periode = '2026-11') =>
   dueOf(tempo, now, periode, 'usulan').toISOString()
 const at = (wib: string) => new Date(`${wib}+07:00`).toISOString()
 
 test('days and hours are counted from the current time', () => {
   assert.equal(due(3), at('2026-11-16T10:00:00'))
   assert.equal(due('24h'), at('2026-11-14T10:00:00'))
-})
-
-test('working days skip Saturday and Sunday, and end with the day', () => {
-  assert.equal(due('1w'), at('2026-11-17T00:00:00'))
-  assert.equal(due('5w'), at('2026-11-21T00:00:00'))
-  assert.equal(due('1w', new Date('2026-11-13T23:59:59+07:00')), at('2026-11-17T00:00:00'))
 })
 
 test('the close is that of the window that the next step needs', () => {

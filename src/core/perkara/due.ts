@@ -1,24 +1,26 @@
 import { DAY_MS, HOUR_MS } from '../../platform/lib/duration.ts'
+import { type DaysOff, dueAfterWorkingDays } from '../periode/holidays.ts'
 import { jendelaFor, type WindowedKegiatan } from '../periode/periode.ts'
-import { addWorkingDays, dateOf, endOfDate, nextPeriode, startOfDate } from '../periode/wib.ts'
+import { nextPeriode, startOfDate } from '../periode/wib.ts'
 
 /**
  * When the next step is due after a case has reached a status: a number of days, `5w` working days, `24h` hours, the
  * close of the window that the next step needs, or the month's decision. A late case moves to the top of lists; lateness has no other
  * effect.
  */
-export type DueRule = number | `${number}w` | `${number}h` | 'close' | 'month'
+export type DueRule = CalendarRule | WorkingRule
+type CalendarRule = number | `${number}h` | 'close' | 'month'
+type WorkingRule = `${number}w`
 
 /**
  * The time until which the step is not late. `periode` is the month that the case belongs to, and `jendela` the window
  * that its next step needs.
  */
 export function dueOf(
-  tempo: DueRule,
+  tempo: CalendarRule,
   now: Date,
   periode: string,
   jendela: WindowedKegiatan | '' = '',
-  daysOff?: ReadonlySet<string>,
 ): Date {
   if (typeof tempo === 'number') return new Date(now.getTime() + tempo * DAY_MS)
   if (tempo === 'month') return startOfDate(`${nextPeriode(periode)}-01`)
@@ -26,14 +28,16 @@ export function dueOf(
     const tutup = jendela === '' ? null : jendelaFor(jendela, periode)
     return tutup?.sampai ?? startOfDate(`${nextPeriode(periode)}-01`)
   }
-  const count = Number.parseInt(tempo, 10)
-  if (tempo.endsWith('h')) return new Date(now.getTime() + count * HOUR_MS)
-  // until the end of that day
-  return endOfDate(addWorkingDays(dateOf(now), count, daysOff))
+  return new Date(now.getTime() + Number.parseInt(tempo, 10) * HOUR_MS)
+}
+
+/** The same for a rule in working days. */
+export function workingDueOf(tempo: WorkingRule, now: Date, daysOff: DaysOff): Date {
+  return dueAfterWorkingDays(now, Number.parseInt(tempo, 10), daysOff)
 }
 
 /** Does a due date depend on holidays? */
-export function isInWorkingDays(tempo: DueRule | undefined): boolean {
+export function isInWorkingDays(tempo: DueRule | undefined): tempo is WorkingRule {
   return typeof tempo === 'string' && /^\d+w$/.test(tempo)
 }
 

@@ -7,13 +7,13 @@ import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { WHOLE_NATION } from '../../platform/db/installation/layanan.ts'
 import { findPembawa } from '../kabar/kabar.ts'
-import { daysOffSince, findHolidays, type Holiday } from '../periode/holidays.ts'
+import { type DaysOffOf, findDaysOffBulk } from '../periode/holidays.ts'
 import { insertKabar } from '../kabar/kabar-store.ts'
 import { createSubjectKeys, openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import type { JsonObject } from '../../platform/lib/codes/jcs.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import type { Case, CaseAct, CaseInput } from './act.ts'
-import { type DueRule, dueOf, isHourly, isInWorkingDays } from './due.ts'
+import { type DueRule, dueOf, isHourly, isInWorkingDays, workingDueOf } from './due.ts'
 import { findOpen, findParaf, type Option, takerOf, tugasFor } from './options.ts'
 import type { Perkara } from './perkara-store.ts'
 import { TAKE_BACK } from './undo/standing.ts'
@@ -38,8 +38,8 @@ export async function writeSteps(act: Act, declared: CaseAct, taken: readonly Ta
   const [initialled, stepped] = [taken.filter(isParaf), taken.filter((one) => !isParaf(one))]
   const counted = stepped
     .filter((one) => isInWorkingDays(ruleOf(one)))
-    .map(({ perkara }) => perkara.kode_kabkota)
-  const holidays = counted.length === 0 ? [] : await findHolidays(act, counted, act.now)
+    .map(({ perkara }) => ({ kode_kabkota: perkara.kode_kabkota, waktu: act.now }))
+  const holidays = await findDaysOffBulk(act, counted)
   await insertPelaku(act, taken)
   await insertParaf(act, initialled)
   await insertPerkara(
@@ -102,7 +102,7 @@ async function insertParaf(act: Act, taken: readonly Taken[]): Promise<void> {
     )
 }
 
-async function insertPerkara(act: Act, taken: readonly Taken[], holidays: readonly Holiday[]): Promise<void> {
+async function insertPerkara(act: Act, taken: readonly Taken[], holidays: DaysOffOf): Promise<void> {
   const rows = taken.map((one) => {
     const { perkara_id, akar_id, jenis, jalur, individu_id, keluarga_id, kode_desa, periode, kanal } =
       one.perkara
@@ -122,13 +122,15 @@ async function insertPerkara(act: Act, taken: readonly Taken[], holidays: readon
  * When the next step is due; null when the case has ended. If the status does not change, the due date does not
  * change either, and a take-back restores the one that the case had.
  */
-function tenggatOf(act: Act, { perkara, input, option }: Taken, holidays: readonly Holiday[]): Date | null {
+function tenggatOf(act: Act, { perkara, input, option }: Taken, holidays: DaysOffOf): Date | null {
   if (option.undone?.tenggat_sebelum) return new Date(option.undone.tenggat_sebelum)
   if (option.step.ke === option.step.dari && input.periode === undefined) return perkara.tenggat
   const { sharedDue = [] } = option.act.kind
   if (sharedDue.includes(option.step.dari) && sharedDue.includes(option.step.ke)) return perkara.tenggat
   const own = ruleOf({ perkara, option })
   if (own === undefined) return null
+  if (isInWorkingDays(own))
+    return workingDueOf(own, act.now, holidays({ kode_kabkota: perkara.kode_kabkota, waktu: act.now }))
   const next = option.act.kind.steps.find(
     (step) =>
       step.jendela !== '' &&
@@ -136,13 +138,7 @@ function tenggatOf(act: Act, { perkara, input, option }: Taken, holidays: readon
       step.jalur === perkara.jalur &&
       isOn(step, act.luar),
   )
-  return dueOf(
-    own,
-    act.now,
-    perkara.periode,
-    next?.jendela,
-    daysOffSince(holidays, perkara.kode_kabkota, act.now),
-  )
+  return dueOf(own, act.now, perkara.periode, next?.jendela)
 }
 
 function ruleOf({ perkara, option }: Pick<Taken, 'perkara' | 'option'>): DueRule | undefined {
@@ -224,7 +220,7 @@ export function wordsCell(perkara_id: string, urutan: number) {
 }
 
 /** Updates the status columns of the cases, region by region. */
-async function movePerkara(act: Act, taken: readonly Taken[], holidays: readonly Holiday[]): Promise<void> {
+async function movePerkara(act: Act, taken: readonly Taken[], holidays: DaysOffOf): Promise<void> {
   for (const [kode_kabkota, cases] of Map.groupBy(taken, ({ perkara }) => perkara.kode_kabkota)) {
     for (const { perkara, mengenali } of cases)
       if (mengenali && perkara.individu_id) noteAbout(act.tx, 'orang', perkara.individu_id, kode_kabkota)

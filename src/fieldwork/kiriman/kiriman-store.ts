@@ -7,7 +7,7 @@ import { createSubjectKeys, getSubjectKey, openSubjectKeys } from '../../platfor
 import { isSecret } from '../../core/form/protection-question.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { addWorkingDays, dateOf, endOfDate } from '../../core/periode/wib.ts'
+import { findWorkingDue } from '../../core/periode/holidays.ts'
 import type { Bagian } from './bagian.ts'
 import type { Tujuan } from './instrumen/instrumen.ts'
 import type { Tanda } from './apply/mark-visit.ts'
@@ -102,7 +102,7 @@ export async function storeKiriman(
     mengganti: sent?.mengganti ?? null,
     foto: sent?.foto.map(({ label, sidik: own }) => ({ label, sidik: own })) ?? [],
     isi_enc: await sealCell(act, terima_id, 'isi_enc', bytes),
-    tenggat: endOfDate(addWorkingDays(dateOf(act.now), HELD_DAYS)),
+    tenggat: await findWorkingDue(act, kode_kabkota, HELD_DAYS),
     kode_kabkota,
   }
   await insertRows(act.tx, 'kiriman', [row])

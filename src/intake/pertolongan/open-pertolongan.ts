@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { senderIndex } from '../../core/kabar/sms-target.ts'
 import { isSilenced } from '../../core/kabar/silence.ts'
-import { addWorkingDays, dateOf, endOfDate } from '../../core/periode/wib.ts'
+import { dueAfterWorkingDays, findDaysOffBulk, findWorkingDue } from '../../core/periode/holidays.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import { enqueue } from '../../platform/db/jobs/enqueue.ts'
@@ -84,16 +84,27 @@ async function takeAsked(act: Act, sent: Asked): Promise<Opened> {
   const pengirim_bi = sourceOf(act, asked)
   const desk = { kode_wilayah, ditebak: told === undefined }
   const [open] = await listPertolongan(act, sql`pengirim_bi = ${pengirim_bi} and selesai is null for update`)
-  if (open) await joinRequest(act, open, asked, desk)
-  else await createRequest(act, pengirim_bi, asked, desk)
+  const due = isUrgent
+    ? urgentDueOf(asked, act.now)
+    : await findWorkingDue(act, kode_wilayah, CALL_BACK_WORKING_DAYS)
+  if (open) await joinRequest(act, open, asked, desk, due)
+  else await createRequest(act, pengirim_bi, asked, desk, due)
   if (isUrgent) await enqueue(act.tx, { nama: PERTOLONGAN_JOB, isi: {}, key: '' })
   const vital = open && asked.awaits ? findVital(open.content, act.now) : []
   if (vital.length > 0) return { isPromised: isStaffed(desks, named), vital }
   if (isUrgent || !isPromised) return { isPromised }
-  if (asked.awaits) return { isPromised, due: dueOf(asked, act.now) }
+  if (asked.awaits) return { isPromised, due: await findPromisedDue(act, named ? [named] : desks) }
   // On the web anybody can type a number, and must not learn that it asked for silence.
   const isMute = asked.kanal !== 'web' && (await isSilenced(act, asked.telepon ?? ''))
   return isMute ? { isPromised: false, isMute } : { isPromised }
+}
+
+/** The latest day of all desks that may have it: one desk's own holidays would tell where the number is on record. */
+async function findPromisedDue(act: Act, desks: readonly string[]): Promise<Date> {
+  const starts = desks.map((kode_kabkota) => ({ kode_kabkota, waktu: act.now }))
+  const daysOffOf = await findDaysOffBulk(act, starts)
+  const dues = starts.map((start) => dueAfterWorkingDays(act.now, CALL_BACK_WORKING_DAYS, daysOffOf(start)))
+  return new Date(Math.max(...dues.map(Number)))
 }
 
 /** The sender's last ended request. Its office gets what they write next. */
@@ -154,7 +165,13 @@ async function isFull({ tx }: Act, kode_wilayah: string): Promise<boolean> {
   return rows.length > 0
 }
 
-async function createRequest(act: Act, pengirim_bi: Buffer, asked: Asked, desk: Desk): Promise<void> {
+async function createRequest(
+  act: Act,
+  pengirim_bi: Buffer,
+  asked: Asked,
+  desk: Desk,
+  due: Date,
+): Promise<void> {
   const id = uuid7(act.now)
   const content: Content = { pesan: [], notes: [] }
   if (asked.user_id) content.hiddenSender = senderIndex(act.keystore, asked.user_id).toString('hex')
@@ -162,14 +179,11 @@ async function createRequest(act: Act, pengirim_bi: Buffer, asked: Asked, desk: 
   await sql`
     insert into pertolongan (pertolongan_id, pengirim_bi, pembaca, kode_wilayah, ditebak, mendesak, pasti, isi_enc, tenggat, created_at)
     values (${id}, ${pengirim_bi}, ${asked.pembaca ?? 'dinas'}, ${desk.kode_wilayah}, ${desk.ditebak},
-      ${Boolean(asked.bahaya?.length)}, ${isSure(asked)}, ${isi_enc}, ${dueOf(asked, act.now)}, ${act.now})`.execute(
-    act.tx,
-  )
+      ${Boolean(asked.bahaya?.length)}, ${isSure(asked)}, ${isi_enc}, ${due}, ${act.now})`.execute(act.tx)
 }
 
-async function joinRequest(act: Act, open: Pertolongan, asked: Asked, desk: Desk): Promise<void> {
+async function joinRequest(act: Act, open: Pertolongan, asked: Asked, desk: Desk, due: Date): Promise<void> {
   const { kode_wilayah, ditebak } = open.ditebak && !desk.ditebak ? desk : open
-  const due = dueOf(asked, act.now)
   const tenggat = due < open.tenggat ? due : open.tenggat
   const mendesak = open.mendesak || Boolean(asked.bahaya?.length)
   const isNews = kode_wilayah !== open.kode_wilayah || mendesak !== open.mendesak || due < open.tenggat
@@ -206,8 +220,7 @@ function isSure({ bahaya = [], isSuspected = false }: Pesan): boolean {
   return bahaya.length > 0 && !isSuspected
 }
 
-export function dueOf({ bahaya = [], isSuspected = false }: Pesan, now: Date): Date {
-  if (bahaya.length === 0) return endOfDate(addWorkingDays(dateOf(now), CALL_BACK_WORKING_DAYS))
+function urgentDueOf({ bahaya = [], isSuspected = false }: Pesan, now: Date): Date {
   const canWait = isSuspected || bahaya.every((one) => one === 'hunger' || one === 'silence')
   return new Date(now.getTime() + (canWait ? DAY_MS : HOUR_MS))
 }

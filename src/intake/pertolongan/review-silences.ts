@@ -1,10 +1,10 @@
 import { sql } from 'kysely'
 import { findSilenceWish } from '../../core/bahaya/silence-rules.ts'
 import { senderIndex } from '../../core/kabar/sms-target.ts'
+import { findWorkingDue } from '../../core/periode/holidays.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
-import { dueOf } from './open-pertolongan.ts'
-import { type Content, dangersOf, findSender } from './pertolongan.ts'
+import { CALL_BACK_WORKING_DAYS, type Content, dangersOf, findSender } from './pertolongan.ts'
 import { listPertolongan, type Pertolongan, saveContent, sealContent } from './pertolongan-store.ts'
 
 /** A stored silence whose words do not ask for one goes to an officer. It holds until they end it. */
@@ -43,8 +43,10 @@ async function askForReview(
   }
   const id = uuid7(act.now)
   const isi_enc = sealContent(act.keystore, id, { ...content, pesan: [marked], notes: [], replies: [] })
+  const due = await findWorkingDue(act, kode_wilayah, CALL_BACK_WORKING_DAYS)
   await sql`
     insert into pertolongan (pertolongan_id, pengirim_bi, pembaca, kode_wilayah, ditebak, mendesak, isi_enc, tenggat)
-    values (${id}, ${pengirim_bi}, 'dinas', ${kode_wilayah}, ${ditebak}, false, ${isi_enc},
-      ${dueOf({ ...marked, bahaya: [] }, act.now)})`.execute(act.tx)
+    values (${id}, ${pengirim_bi}, 'dinas', ${kode_wilayah}, ${ditebak}, false, ${isi_enc}, ${due})`.execute(
+    act.tx,
+  )
 }

@@ -75,6 +75,22 @@ test('a reminder goes once, also when its job runs again, or the mail server’s
   assert.equal(mail.taken.splice(0).filter((message) => message.includes('To: budi@')).length, 1)
 })
 
+test('late work is not mailed on a holiday, nor on the office’s own day off', async () => {
+  await testDb.setJam('2027-02-01T08:00:00+07:00')
+  await createCase(regency, 'Bu Lebaran', 'terverifikasi_lapangan')
+  await act(regency, 'budi', (a) => changeSurel(a, 'budi@example.go.id'))
+  const day = { nama_libur: 'Hari jadi', tanggal: '2027-03-23', dasar: 'SK Bupati 4/2027' }
+  await send('hari_libur/addHoliday', { ...day, peristiwa_id: idOf(20) })
+  const told: string[] = []
+  for (const key of ['2027-03-11', '2027-03-23', '2027-03-24']) {
+    await testDb.setJam(`${key}T08:00:00+07:00`)
+    await act(regency, 'sistem', ({ tx }) => enqueue(tx, { nama: REMIND_JOB, isi: {}, key }))
+    await work()
+    if (mail.taken.splice(0).some((message) => message.includes('To: budi@'))) told.push(key)
+  }
+  assert.deepEqual(told, ['2027-03-24'])
+})
+
 test('an emergency is told at once, also at night, to who can decide it, and never about whom', async () => {
   await testDb.setJam('2026-11-21T22:10:00+07:00')
   const request = async (nama: string, keperluan: 'kronis' | 'darurat') => {

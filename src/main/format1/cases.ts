@@ -1,7 +1,8 @@
 // oxlint-disable no-underscore-dangle -- such a column of an old row is read, and not written (part.ts)
 import { sql } from 'kysely'
+import { findDaysOffBulk } from '../../core/periode/holidays.ts'
 import { dateOf } from '../../core/periode/wib.ts'
-import { dueOf } from '../../core/perkara/due.ts'
+import { dueOf, isInWorkingDays, workingDueOf } from '../../core/perkara/due.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { OLD_KINDS, type OldKind } from './old-cases.ts'
@@ -23,20 +24,30 @@ interface Case extends Row {
   jalur: string
   status: string
   periode: string
+  kode_kabkota: string
   _since: string
 }
 
-function writeCases(work: Work, { kind, table, cases, steps }: OldKind): Promise<void> {
+async function writeCases(work: Work, { kind, table, cases, steps }: OldKind): Promise<void> {
+  const startOf = (row: Case) => ({ kode_kabkota: row.kode_kabkota, waktu: new Date(row._since) })
+  let daysOffOf = await findDaysOffBulk(work.act, [])
   return copyRows<Case>(work, {
     from: table,
     into: 'perkara',
     select: `select c.*, c._urutan + (c.status <> c._status)::int as urutan, e.waktu as _since
       from (${cases}) c join (${steps}) e on e.perkara_id = c.perkara_id and e.urutan = c._urutan`,
+    async prepare(rows, { act }) {
+      daysOffOf = await findDaysOffBulk(act, rows.map(startOf))
+    },
     convert(row) {
       const due = kind.tempo[row.status]
       const rule = typeof due === 'object' ? (due[row.jalur] ?? due['']) : due
-      const tenggat =
-        rule === undefined ? null : dueOf(rule, new Date(row._since), row.periode, WAITS_FOR[row.status])
+      const start = startOf(row)
+      const tenggat = isInWorkingDays(rule)
+        ? workingDueOf(rule, start.waktu, daysOffOf(start))
+        : rule === undefined
+          ? null
+          : dueOf(rule, start.waktu, row.periode, WAITS_FOR[row.status])
       return { ...row, jenis: kind.jenis, tenggat }
     },
   })

@@ -1,4 +1,4 @@
-import { dueOf } from '../../core/perkara/due.ts'
+import { dueOf, isInWorkingDays } from '../../core/perkara/due.ts'
 import type { Kind } from '../../core/perkara/steps.ts'
 
 /** The longest way of an objection. */
@@ -12,6 +12,7 @@ export function latestEndOf(rules: Kind['tempo'], created_at: Date): Date {
   return LONGEST.reduce((at, status) => {
     const tempo = rules[status]
     const longest = typeof tempo === 'object' ? Object.values(tempo)[0] : tempo
+    if (isInWorkingDays(longest)) throw new RangeError(`${status} is counted in working days`)
     return longest === undefined ? at : dueOf(longest, at, '')
   }, created_at)
 }

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { changeIndividuBulk } from '../../core/penduduk/change-individu.ts'
 import type { Sumber } from '../../core/penduduk/individu.ts'
-import { addWorkingDays, dateOf, endOfDate } from '../../core/periode/wib.ts'
+import { findWorkingDue } from '../../core/periode/holidays.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { type Act, type ActDeps, runAct, runBulkAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
@@ -50,7 +50,7 @@ async function findCodes({ tx }: Act, kabkota: string): Promise<Map<string, bool
 export const IS_RESIDENT: RawBuilder<boolean> = sql`(i.status_hidup = 'hidup' and i.digabung_ke is null and i.dihapus_pada is null)`
 
 async function follow(act: Act, kode: string, successor: string | null): Promise<void> {
-  const tenggat = endOfDate(addWorkingDays(dateOf(act.now), ASSIGN_WORKING_DAYS))
+  const tenggat = await findWorkingDue(act, kode.slice(0, 4), ASSIGN_WORKING_DAYS)
   await sql`insert into desa_lama (kode, penerus, pasti, tenggat)
     values (${kode}, ${successor ? [successor] : []}::text[], ${successor !== null}, ${tenggat})
     on conflict (kode) do update set penerus = excluded.penerus, pasti = excluded.pasti

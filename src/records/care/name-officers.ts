@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { sql } from 'kysely'
-import { addWorkingDays, dateOf, endOfDate } from '../../core/periode/wib.ts'
+import { findWorkingDue } from '../../core/periode/holidays.ts'
 import { isAwaySql } from '../../core/petugas/absence.ts'
 import { inForce } from '../../core/petugas/petugas-store.ts'
 import { INHERITED } from '../../core/wilayah/former-villages.ts'
@@ -54,7 +54,7 @@ async function nameInRegency(act: Act, kode_kabkota: string): Promise<void> {
   await sql`delete from penanggung where kode_kabkota = ${kode_kabkota}
     and individu_id <> all (${people.map((one) => one.individu_id)}::uuid[])`.execute(act.tx)
   const officers = await findOfficers(act, kode_kabkota)
-  const due = endOfDate(addWorkingDays(dateOf(act.now), ACCEPT_WORKING_DAYS))
+  const due = await findWorkingDue(act, kode_kabkota, ACCEPT_WORKING_DAYS)
   const known = new Map<Officer, ReadonlySet<string>>()
   const rename = ({ individu_id, kode_desa, ...before }: Sealed) => {
     const serving = officers.filter(({ places }) => places.some((kode) => kode_desa.startsWith(kode)))

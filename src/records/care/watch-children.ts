@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { lockKeluarga } from '../../core/penduduk/keluarga/head-keluarga.ts'
-import { addWorkingDays, dateOf, endOfDate } from '../../core/periode/wib.ts'
+import { findWorkingDue } from '../../core/periode/holidays.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
@@ -57,7 +57,8 @@ async function storeAlone(
     where individu_id = any (${ended.map((one) => one.individu_id)}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(
     act.tx,
   )
-  const tenggat = endOfDate(addWorkingDays(dateOf(act.now), 1))
+  if (opened.length === 0) return
+  const tenggat = await findWorkingDue(act, kode_kabkota, 1)
   const rows = opened.map(({ individu_id, keluarga_id }) => ({
     individu_id,
     keluarga_id,

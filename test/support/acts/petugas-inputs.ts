@@ -75,7 +75,7 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
   renewUndangan: async (at) => ({ petugas_id: (await officerOf(at)).petugas_id }),
   async confirmPetugas(at) {
     const { petugas_id } = await officerOf(at)
-    await act(at.regency, 'agus', (own) => createToken(own, { petugas_id, hari: 7 }))
+    await act(at.regency, 'agus', (own) => createToken(own, { petugas_id, hari: 14 }))
     return { akun_diakui: [petugas_id] }
   },
   async invitePenelaah({ regency, periode }) {

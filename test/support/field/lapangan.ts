@@ -6,6 +6,7 @@ import { HUBUNGAN } from '../../../src/core/penduduk/keluarga/keluarga.ts'
 import { addAnggotaBulk, createKeluargaBulk } from '../../../src/core/penduduk/keluarga/keluarga-store.ts'
 import { loadWilayah } from '../../../src/core/wilayah/wilayah.ts'
 import { submitUsulan } from '../../../src/intake/usulan/submit-usulan.ts'
+import { findDaysOff } from '../../../src/core/periode/holidays.ts'
 import { insertTindakLanjut } from '../../../src/benefits/verifikasi/kunjungan/tindak-lanjut-store.ts'
 import { apiRoutes } from '../../../src/channels/lapangan/api-routes.ts'
 import type { Jawaban } from '../../../src/fieldwork/kiriman/instrumen/instrumen.ts'
@@ -169,7 +170,7 @@ export const LAPANGAN_INPUTS: Readonly<Record<string, Prepare>> = {
     const arrival = { kiriman_id: randomUUID(), bytes: Buffer.from('{'), ponsel: null, dari_berkas: false }
     const tindak_lanjut_id = randomUUID()
     await act(regency, 'asep', async (own) => {
-      await insertTindakLanjut(own, {
+      const finding = {
         tindak_lanjut_id,
         induk_id: tindak_lanjut_id,
         terima_id: (await storeKiriman(own, arrival)).terima_id,
@@ -180,7 +181,8 @@ export const LAPANGAN_INPUTS: Readonly<Record<string, Prepare>> = {
         isi: { tanggal: hari, versi: 1, orang: { keberadaan: 'meninggal' }, keluarga: {} },
         waktu: own.now,
         kode_desa: DESA,
-      })
+      } as const
+      await insertTindakLanjut(own, finding, await findDaysOff(own, DESA.slice(0, 4), own.now))
     })
     return { tindak_lanjut_id }
   },

@@ -13,7 +13,8 @@ import { isReal } from '../../../core/petugas/tanda-kunci.ts'
 import { formatMinute } from '../../../core/periode/clock.ts'
 import { confirmPetugas } from './confirm-petugas.ts'
 import { defineWork, type Work } from '../../../core/work/work.ts'
-import { addWorkingDays, dateOf, endOfDate } from '../../../core/periode/wib.ts'
+import { dueAfterWorkingDays, findDaysOffBulk, NATION } from '../../../core/periode/holidays.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
 import { daerahOf } from '../../../core/petugas/regency-signatures.ts'
 import { isOffered } from '../../../core/perkara/act-roles.ts'
 
@@ -40,8 +41,11 @@ export const PENGAKUAN_WORK: readonly Work[] = [
     href: PAGE.path,
     async waiting(act, reader) {
       const own = (await findAwaited(act)).filter((ways) => reader === 'supervisor' || mayConfirm(ways))
-      return own.map(([first]) => ({
-        due: endOfDate(addWorkingDays(dateOf(first?.created_at ?? act.now), WORKING_DAYS)),
+      const kode_kabkota = daerahOf(act) ?? NATION
+      const starts = own.map(([first]) => ({ kode_kabkota, waktu: first?.created_at ?? act.now }))
+      const daysOffOf = await findDaysOffBulk(act, starts)
+      return starts.map((start) => ({
+        due: dueAfterWorkingDays(start.waktu, WORKING_DAYS, daysOffOf(start)),
       }))
     },
   }),

@@ -4,7 +4,7 @@ import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { createSubjectKeys, getSubjectKey, openSubjectKeys } from '../../../platform/keys/keys-store.ts'
-import { addWorkingDays, dateOf, endOfDate } from '../../../core/periode/wib.ts'
+import { type DaysOff, dueAfterWorkingDays } from '../../../core/periode/holidays.ts'
 
 /** What the visit said: its day, the answers about the person, and those of the family that they depend on. */
 export interface FindingContent {
@@ -42,12 +42,16 @@ export type NewTindakLanjut = Omit<TindakLanjut, 'oleh' | 'status' | 'kata' | 't
 /** A finding is due after so many working days. */
 const DUE_DAYS = 5
 
-export async function insertTindakLanjut(act: Act, { isi, ...finding }: NewTindakLanjut): Promise<void> {
+export async function insertTindakLanjut(
+  act: Act,
+  { isi, ...finding }: NewTindakLanjut,
+  daysOff: DaysOff,
+): Promise<void> {
   const { tindak_lanjut_id: subject_id, terima_id } = finding
   const kode_kabkota = finding.kode_desa.slice(0, 4)
   await createSubjectKeys(act, [{ subject_id, kode_kabkota }])
   const isi_enc = await seal(act, subject_id, 'isi_enc', JSON.stringify(isi))
-  const tenggat = endOfDate(addWorkingDays(dateOf(act.now), DUE_DAYS))
+  const tenggat = dueAfterWorkingDays(act.now, DUE_DAYS, daysOff)
   await insertRows(act.tx, 'tindak_lanjut', [{ ...finding, isi_enc, tenggat, kode_kabkota }])
   await recordAudit(act, { jenis: 'tindak_lanjut.open', kode_kabkota, subject_id, isi: { terima_id } })
 }

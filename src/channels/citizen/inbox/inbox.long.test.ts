@@ -317,3 +317,14 @@ test('among several regencies a stranger reaches the place that they name, or el
     assert.equal((await findRequest(regency, text))?.kode_wilayah, kode, text)
   }
 })
+
+test('a reply is promised for no holiday, nor for an office’s own day off, whichever desk gets the message', async () => {
+  await appointElsewhere(regency, 'Euis', '3204')
+  await testDb.setJam('2027-03-05T09:00:00+07:00')
+  const question = 'Kantornya buka jam berapa?'
+  assert.match(await send(question), /paling lambat 17 Mar\.$/, 'Nyepi and Idul Fitri fill 8 to 15 March')
+  assert.deepEqual((await listRequests(regency))[0]?.tenggat, new Date('2027-03-18T00:00+07:00'))
+  const day = { nama_libur: 'Hari jadi', tanggal: '2027-03-16', dasar: 'SK Bupati 4/2027' }
+  await ask('agus', 'POST', '/api/v1/hari_libur/addHoliday', { ...day, peristiwa_id: randomUUID() })
+  assert.match(await send(question, '6281299990001'), /paling lambat 18 Mar\.$/)
+})

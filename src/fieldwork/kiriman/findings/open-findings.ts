@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { isSecret } from '../../../core/form/protection-question.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { type DaysOff, findDaysOff } from '../../../core/periode/holidays.ts'
 import { passWish } from '../../../core/perkara/protection/pass-wish.ts'
 import { findRecordBulk, type Person } from '../../../records/individu/open-person.ts'
 import { findAway, findPeristiwa } from '../../../records/individu/events/peristiwa-penting.ts'
@@ -78,6 +79,7 @@ export async function insertFindings(
     sql`(t.terima_id = ${terima_id} or t.tenggat is not null and t.individu_id = any (${known}::uuid[]))`,
   )
   const others = earlier.filter((one) => one.terima_id !== terima_id && one.status === 'menunggu')
+  let daysOff: DaysOff | undefined
   for (const [n, orang] of anggota.entries()) {
     const tindak_lanjut_id = uuidFrom(terima_id, `temuan/${n}`)
     const individu_id = textOf(orang, 'individu_id') ?? known[0]
@@ -101,7 +103,8 @@ export async function insertFindings(
     const at = others.findIndex((one) => isSameFinding(one, finding))
     // each earlier finding stands for one person, so twins with one name stay two
     const [same] = at < 0 ? [] : others.splice(at, 1)
-    await insertTindakLanjut(act, { ...finding, induk_id: same?.induk_id ?? tindak_lanjut_id })
+    daysOff ??= await findDaysOff(act, kode_kabkota, act.now)
+    await insertTindakLanjut(act, { ...finding, induk_id: same?.induk_id ?? tindak_lanjut_id }, daysOff)
   }
 }
 
