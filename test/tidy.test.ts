@@ -161,9 +161,28 @@ test('the simulation takes no act itself: it comes through the doors, like every
 /** The programmes are known before any function runs, so nobody can tell it the folder of an office's own ones. */
 const EARLY = 'src/benefits/program/file/program-folder.ts'
 
+const START_CHILD = 'src/platform/lib/installation/start-child.ts'
+
+test('only one module starts a process or a thread of our own code', () => {
+  const starts =
+    /\b(fork|execArgv)\b|\bnew (\w+\.)?Worker\(|\bWorker as\b|\bprocess\.(execPath|argv0|argv\[0\])/
+  const byName = /\b(spawn|exec)\w*\(\s*['`](node|npx)\b/
+  assert.deepEqual(
+    program.filter(({ code, text }) => starts.test(code) || byName.test(text)).map(({ path }) => path),
+    [
+      // runs the launcher of another version, which is plain JavaScript
+      'src/main/commands/operate/command-perbarui.ts',
+      // looks for PostgreSQL beside Node
+      'src/platform/db/embedded/find-postgres.mjs',
+      START_CHILD,
+    ],
+    'use startProcess or startThread, and let test/package.long.test.ts reach it',
+  )
+})
+
 test('lib knows neither database nor network, and the environment is read in main only', () => {
   const impure = /^(node:(net|https?|tls|dgram|child_process)|pg|kysely|fastify)/
-  const lib = program.filter((file) => folderOf(file.path) === 'lib')
+  const lib = program.filter((file) => folderOf(file.path) === 'lib' && file.path !== START_CHILD)
   assertNone(
     lib.flatMap((file) =>
       packagesOf(file).flatMap((name) => (impure.test(name) ? `${file.path} imports ${name}` : [])),

@@ -1,11 +1,9 @@
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { markTemplate } from '../../platform/lib/formats/demo-mark.ts'
 import type { PdfInputs } from '../../platform/lib/formats/render-pdf.ts'
+import { startProcess } from '../../platform/lib/installation/start-child.ts'
 
-const CHILD = join(import.meta.dirname, 'render-pdf-child.ts')
+const CHILD = new URL('./render-pdf-child.ts', import.meta.url)
 const LONGEST_MS = 120_000
 
 let last: Promise<unknown> = Promise.resolve()
@@ -23,11 +21,10 @@ export function renderLongPdf(template: string, inputs: PdfInputs): Promise<Buff
 }
 
 async function runChild(input: string): Promise<Buffer> {
-  // the compiler's messages may quote a name, so they reach no log
-  const child = spawn(process.execPath, [CHILD], { stdio: ['pipe', 'pipe', 'ignore'], timeout: LONGEST_MS })
+  const { child, ended } = startProcess(CHILD, [], { silent: true, timeout: LONGEST_MS })
   // a child that ends early is noticed by its exit code
-  child.stdin.on('error', () => {}).end(input)
-  const [pdf, [code]] = await Promise.all([buffer(child.stdout), once(child, 'close')])
-  if (code !== 0) throw new Error('the PDF could not be set')
+  child.stdin?.on('error', () => {}).end(input)
+  const [pdf, failure] = await Promise.all([child.stdout && buffer(child.stdout), ended])
+  if (failure || !pdf) throw failure
   return pdf
 }

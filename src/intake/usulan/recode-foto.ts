@@ -1,7 +1,7 @@
-import { type ChildProcess, fork } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { constants, getPriority, setPriority } from 'node:os'
-import { TYPESCRIPT_FLAGS } from '../../platform/lib/installation/package-install.ts'
+import { type Child, startProcess } from '../../platform/lib/installation/start-child.ts'
 import { beginsAsFoto, FOTO_SMALL_PX, FOTO_SISI_PX } from './foto.ts'
 
 /** When this many pictures are waiting, the next sender is asked to try again later. */
@@ -16,11 +16,11 @@ const PROCESS = new URL('./recode-foto-process.ts', import.meta.url)
 export class FotoRecoder {
   readonly #waiting: (() => void)[] = []
   #isBusy = false
-  #child: ChildProcess | null = null
+  #child: Child | null = null
 
   /**
-   * Null when the picture is invalid, takes longer than `limit_ms`, or crashes the process. 'ramai': too many
-   * pictures are waiting.
+   * Null when the picture is invalid or takes longer than `limit_ms`. 'ramai': too many pictures are waiting. Throws
+   * ChildFailure when the process dies, which need not be the picture's fault.
    */
   async recode(
     bytes: Uint8Array,
@@ -41,7 +41,7 @@ export class FotoRecoder {
   }
 
   async #ask(picture: { bytes: Uint8Array; sisi_px: number }, limit_ms: number): Promise<Buffer | null> {
-    const child = this.#child ?? this.#start()
+    const { child, ended } = this.#child ?? this.#start()
     const kill = setTimeout(() => child.kill('SIGKILL'), limit_ms)
     const stop = new AbortController()
     hold(child, true)
@@ -49,8 +49,12 @@ export class FotoRecoder {
       const answer = once(child, 'message', { signal: stop.signal }).then(
         ([{ made }]) => made as Buffer | null,
       )
-      const end = once(child, 'exit', { signal: stop.signal }).then(() => null)
-      child.send(picture, () => {}) // an ended process can't receive it, but then `end` resolves
+      const end = once(child, 'exit', { signal: stop.signal }).then(async () => {
+        const failure = await ended
+        if (failure && !child.killed) throw failure
+        return null
+      })
+      child.send(picture, () => {}) // an ended process can't receive it, but then `end` settles
       return await Promise.race([answer, end])
     } finally {
       clearTimeout(kill)
@@ -59,14 +63,19 @@ export class FotoRecoder {
     }
   }
 
-  #start(): ChildProcess {
-    const child = fork(PROCESS, { env: {}, execArgv: [...TYPESCRIPT_FLAGS], serialization: 'advanced' })
-    this.#child = child
+  #start(): Child {
+    const started = startProcess(PROCESS, [], {
+      env: {},
+      stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+      serialization: 'advanced',
+    })
+    const { child } = started
+    this.#child = started
     for (const end of ['exit', 'error']) child.on(end, () => (this.#child = null))
     // at the lowest priority a busy machine would not finish a good picture within its limit
     if (child.pid !== undefined)
       setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL))
-    return child
+    return started
   }
 }
 

@@ -1,9 +1,7 @@
-import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
-import { TYPESCRIPT_FLAGS } from '../../../platform/lib/installation/package-install.ts'
+import { startProcess } from '../../../platform/lib/installation/start-child.ts'
 import type { DukcapilRow } from './dukcapil-compare.ts'
 import type { ModeDukcapil } from './dukcapil-server.ts'
 
@@ -25,8 +23,8 @@ export interface DukcapilProcess {
 
 /** Starts the fake civil registry as a separate process on a free port of 127.0.0.1. It ends when its parent ends. */
 export async function spawnDukcapil(file: string): Promise<DukcapilProcess> {
-  const program = join(import.meta.dirname, 'dukcapil-child.ts')
-  const child = spawn(process.execPath, [...TYPESCRIPT_FLAGS, program, file, '0'], {
+  const program = new URL('./dukcapil-child.ts', import.meta.url)
+  const { child, ended } = startProcess(program, [file, '0'], {
     // through the channel it notices that its parent has ended, however that happened
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
     // Ctrl+C goes to the whole process group, but running jobs still need their answers
@@ -39,8 +37,8 @@ export async function spawnDukcapil(file: string): Promise<DukcapilProcess> {
     child.kill()
     await gone
   }
-  const exited = once(child, 'exit').then(() => {
-    throw new Error('the double of the civil registry did not start')
+  const exited = ended.then((cause) => {
+    throw new Error('the double of the civil registry did not start', { cause })
   })
   exited.catch(() => {})
   const url = await Promise.race([firstLine(child.stdout ?? Readable.from([])), exited])

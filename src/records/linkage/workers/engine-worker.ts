@@ -8,7 +8,7 @@ function listen(port: MessagePort): void {
   port.on('message', ({ id, tugas }: { id: number; tugas: Tugas }) => {
     void runTugas(tugas)
       .catch((error: unknown) => error)
-      .then((hasil) => send(port, hasil instanceof Error ? { id, galat: hasil.stack } : { id, hasil }))
+      .then((hasil) => send(port, hasil instanceof Error ? { id, galat: hasil } : { id, hasil }))
   })
 }
 

@@ -1,4 +1,5 @@
-import { Worker } from 'node:worker_threads'
+import type { Worker } from 'node:worker_threads'
+import { startThread } from '../../../platform/lib/installation/start-child.ts'
 import { type TaskResult, runTugas, type Tugas } from './run-task.ts'
 
 type Jenis = Tugas['kerja']
@@ -14,6 +15,8 @@ export class WorkerPool {
   readonly #workers: Worker[]
   readonly #menunggu = new Map<number, Waiting>()
   #next = 0
+  /** A thread that has died answers nothing any more. */
+  #failure: Error | null = null
 
   constructor(threads: number) {
     this.#workers = Array.from({ length: threads }, () => this.#start())
@@ -50,6 +53,7 @@ export class WorkerPool {
   #runOn<J extends Jenis>(at: number, tugas: TugasOf<J>): Promise<TaskResult[J]> {
     const worker = this.#workers[at]
     if (!worker) return runTugas(tugas) as Promise<TaskResult[J]>
+    if (this.#failure) return Promise.reject(this.#failure)
     const id = this.#next++
     return new Promise<TaskResult[J]>((resolve, reject) => {
       this.#menunggu.set(id, { resolve, reject })
@@ -60,16 +64,17 @@ export class WorkerPool {
   }
 
   #start(): Worker {
-    const worker = new Worker(new URL('./engine-worker.ts', import.meta.url), {
+    const worker = startThread(new URL('./engine-worker.ts', import.meta.url), {
       resourceLimits: { maxOldGenerationSizeMb: 4096, maxYoungGenerationSizeMb: 64 },
     })
-    worker.on('message', ({ id, hasil, galat }: { id: number; hasil: unknown; galat?: string }) => {
+    worker.on('message', ({ id, hasil, galat }: { id: number; hasil: unknown; galat?: Error }) => {
       const one = this.#menunggu.get(id)
       this.#menunggu.delete(id)
       if (galat === undefined) one?.resolve(hasil as never)
-      else one?.reject(new Error(galat))
+      else one?.reject(galat)
     })
     worker.on('error', (error) => {
+      this.#failure = error
       for (const one of this.#menunggu.values()) one.reject(error)
       this.#menunggu.clear()
     })

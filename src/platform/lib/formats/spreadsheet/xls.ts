@@ -1,4 +1,4 @@
-import { Worker } from 'node:worker_threads'
+import { startThread } from '../../installation/start-child.ts'
 import { LIMITS, LimitProblem } from '../../limits.ts'
 import type { FileRecord } from '../csv/csv-file.ts'
 import { FormatFault } from '../table/table-fault.ts'
@@ -40,9 +40,8 @@ function hasStream(bytes: Buffer, name: string): boolean {
 }
 
 async function askChild(bytes: Buffer): Promise<XlsAnswer> {
-  const worker = new Worker(new URL('./xls-child.ts', import.meta.url), {
+  const worker = startThread(new URL('./xls-child.ts', import.meta.url), {
     workerData: bytes,
-    execArgv: [],
     resourceLimits: { maxOldGenerationSizeMb: HEAP_MB },
     // SheetJS prints what it does not understand
     stdout: true,
