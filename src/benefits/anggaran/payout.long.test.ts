@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
+import { DeflateRaw } from 'node:zlib'
+import { NodeCompiler } from '@myriaddreamin/typst-ts-node-compiler'
 import { parse } from 'csv-parse/sync'
 import { sql } from 'kysely'
 import { decreeFor, termsOf } from '../../../test/support/aid/anggaran.ts'
@@ -149,14 +151,39 @@ await take(OFFICE, 'openTahap', BANK, { nomor_tahap: 1 })
 const sealing = { peristiwa_id: randomUUID(), individu_id: wati.individu_id, diminta_oleh: 'diri' }
 await act(regency, 'budi', (own) => sealIndividu.call(own, sealing))
 
+/** The rows that say that something left the office. */
+async function countMarks(): Promise<unknown> {
+  const counts =
+    'select (select count(*) from anggaran_keluar) as keluar, (select count(*) from audit) as audit'
+  return (await testDb.owner.query(counts)).rows
+}
+
+test('a sheet that cannot be set marks no payment as gone out, and nobody as read', async (t) => {
+  const before = await countMarks()
+  t.mock.method(NodeCompiler.prototype, 'pdf', () => assert.fail('out of memory'))
+  assert.equal((await get('rina', BLT, 'tanda-terima.pdf')).statusCode, 503)
+  assert.deepEqual(await countMarks(), before)
+})
+
+test('nor does a workbook for the bank that cannot be packed', async (t) => {
+  const before = await countMarks()
+  t.mock.method(DeflateRaw.prototype, '_transform', (_: Buffer, __: string, done: (error: Error) => void) =>
+    done(new Error('out of memory')),
+  )
+  assert.equal((await get('budi', BANK, 'bank.xlsx')).statusCode, 503)
+  assert.deepEqual(await countMarks(), before)
+})
+
 test("a village's sheet withholds a lone child, and only the head's list has a sealed person", async () => {
-  const sheet = await print('rina', BLT)
+  // of two that are asked for at once, one is a copy
+  const both = await Promise.all([print('rina', BLT), print('rina', BLT)])
+  const [sheet = '', copy = ''] = both[0].includes('Ini salinan') ? both.toReversed() : both
   assert.match(
     sheet,
     /1 penerima tidak lagi tercatat di desa ini.*Sariyem.*Tono.*Yatim.*2 bantuan, Rp600\.000/,
   )
   assert.doesNotMatch(sheet + (await read('rina', BLT, 'tunai')), /Wati|Ini salinan/)
-  assert.match(await print('rina', BLT), /Ini salinan/)
+  assert.match(copy, /Ini salinan/)
   await assert.rejects(tick('rina', BLT, yatim), /tunai_anak/)
   for (const one of [wati, jauh]) await assert.rejects(tick('rina', BLT, one), /tunai_lain/)
   for (const nama of ['rina', 'budi'] as const)

@@ -22,7 +22,7 @@ interface ExportSpec<P extends TProperties, Q extends TProperties, F extends For
   query?: Q
   /** Runs before `open`, outside its transaction, and may refuse: the comparison with the public log. */
   before?(deps: ActDeps, actor: Actor, input: Input<P, Q, never>): Promise<void>
-  /** Refuses with a `Problem`, or describes the file. It runs before the signature too, and is then rolled back. */
+  /** Refuses with a `Problem`, or describes the file. It may run several times: what it writes stays only with the file (`makeExport`). */
   open(act: Act, input: Input<P, Q, F>, wilayah: WilayahList): Promise<ExportFile>
 }
 

@@ -8,7 +8,7 @@ import { UuidMap } from '../../platform/lib/memory/uuid-map.ts'
 import { dateOf } from '../periode/wib.ts'
 import { requireTanda } from '../petugas/tanda-kunci.ts'
 import type { Export, ExportFile, Run } from './define-export.ts'
-import { recordNamed } from './record-named.ts'
+import { type Named, recordNamed } from './record-named.ts'
 import { type Row, typeOf, writeFile } from './write-file.ts'
 
 export function purposeOf({ people }: Export): Keperluan | null {
@@ -43,17 +43,21 @@ export async function takeExport(
   if ('bytes' in file) await recordNamed(act, { keperluan, kode_kabkota }, file.people)
 }
 
-interface Written {
+export interface Written {
   name: string
   type: string
   body: string | Buffer | Readable
   isReport: boolean
 }
 
+export function describeExport(file: ExportFile): Omit<Written, 'body'> {
+  const name = nameOf(file)
+  return { name, type: typeOf(name), isReport: 'tables' in file && !file.isFixedLayout }
+}
+
 /** Call it after `takeExport` has been committed. Each person is on record, once, before their name is written. */
 export async function writeExport(declared: Export, file: ExportFile, run: Run): Promise<Written> {
-  const name = nameOf(file)
-  const about = { name, type: typeOf(name), isReport: 'tables' in file && !file.isFixedLayout }
+  const about = describeExport(file)
   if ('bytes' in file) return { ...about, body: file.bytes }
   const pieces =
     'stream' in file
@@ -64,16 +68,27 @@ export async function writeExport(declared: Export, file: ExportFile, run: Run):
 
 function createRecorder(
   declared: Export,
-  { kode_kabkota }: ExportFile,
+  file: ExportFile,
   run: Run,
 ): (rows: readonly Row[]) => Promise<void> {
-  const keperluan = purposeOf(declared)
   const recorded = new UuidMap()
   return async (rows) => {
     const named = rows.flatMap(({ people }) => people).filter(({ individu_id }) => !recorded.has(individu_id))
     if (named.length === 0) return
-    if (keperluan === null) throw new Error(`The export "${declared.name}" names people without a purpose.`)
-    await run((act) => recordNamed(act, { keperluan, kode_kabkota }, named))
+    await run((act) => recordPeople(act, declared, file, named))
     for (const { individu_id } of named) recorded.set(individu_id, 1)
   }
+}
+
+/** Puts these people of a file on record, under its purpose. */
+export async function recordPeople(
+  act: Act,
+  declared: Export,
+  { kode_kabkota }: ExportFile,
+  named: readonly Named[],
+): Promise<void> {
+  if (named.length === 0) return
+  const keperluan = purposeOf(declared)
+  if (keperluan === null) throw new Error(`The export "${declared.name}" names people without a purpose.`)
+  await recordNamed(act, { keperluan, kode_kabkota }, named)
 }

@@ -82,7 +82,7 @@ async function getReleasable(
   return salinan
 }
 
-/** A released copy, for the auditor who asked and is still appointed. Each opening is an entry of the audit. Problem halaman.tidak_ada. */
+/** A released copy, for the auditor who asked and is still appointed. Problem halaman.tidak_ada. */
 export async function openSalinan(
   act: Act,
   salinan_id: string,
@@ -92,6 +92,10 @@ export async function openSalinan(
   const { kode_kabkota, kunci_auditor } = salinan
   requireTugas(act, kode_kabkota)
   const list = await getRepeatable(act, keyOf(salinan))
-  await recordAudit(act, { jenis: 'salinan.open', kode_kabkota, subject_id: null, isi: { salinan_id } })
   return { list, kunci_auditor }
+}
+
+/** Each download is an entry of the audit. */
+export async function recordSalinanSent(act: Act, salinan_id: string, kode_kabkota: string): Promise<void> {
+  await recordAudit(act, { jenis: 'salinan.open', kode_kabkota, subject_id: null, isi: { salinan_id } })
 }

@@ -7,7 +7,7 @@ import { requireActor } from '../../platform/http/session.ts'
 import type { Routes } from '../../core/perkara/declare-feature.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { requireLogged } from '../../benefits/log/require-logged.ts'
-import { openSalinan } from './acts.ts'
+import { openSalinan, recordSalinanSent } from './acts.ts'
 import { keyOf, SALINAN_PAGE } from './salinan-store.ts'
 import { writeSalinan } from './write-salinan.ts'
 
@@ -24,6 +24,7 @@ export function salinanRoutes(deps: ActDeps): Routes {
       )
       const { kode_kabkota, program, periode } = list
       await requireLogged(deps, [{ kode_kabkota, program: program ?? '', months: [periode] }])
+      await runAct(deps, requireActor(request), (act) => recordSalinanSent(act, salinan_id, kode_kabkota))
       return sendDownload(reply, {
         name: `salinan-${keyOf(list).replaceAll(' ', '-')}.tar.age`,
         type: 'application/octet-stream',

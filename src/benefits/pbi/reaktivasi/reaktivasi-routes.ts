@@ -15,8 +15,10 @@ export function reaktivasiRoutes(deps: ActDeps): (app: FastifyInstance) => void 
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     routes.get('/petugas/kasus/:perkara_id/reaktivasi.pdf', { schema }, async (request, reply) => {
       const actor = requireRole(request, ISSUERS)
-      const words = await runAct(deps, actor, (act) => readReaktivasiWords(act, request.params.perkara_id))
-      return sendAnswer(reply, pdfAnswer(printReaktivasi(words), 'surat-pengaktifan-kembali'))
+      const pdf = await runAct(deps, actor, async (act) =>
+        printReaktivasi(await readReaktivasiWords(act, request.params.perkara_id)),
+      )
+      return sendAnswer(reply, pdfAnswer(pdf, 'surat-pengaktifan-kembali'))
     })
   }
 }

@@ -23,12 +23,10 @@ interface Asked {
 /** The document behind a record: from the page of a case, and for the two officers of a record that is about no single case. Also the sheet of a recorded move. */
 export function addDokumenRoutes(scope: FastifyInstance, deps: OfficeDeps): void {
   scope.get<Asked>('/petugas/kasus/:perkara_id/dokumen/:pencatatan_id', async (request, reply) => {
-    const nama = await runAct(deps, requireActor(request), (act) => openOfCase(act, deps, request.params))
-    return sendDokumen(reply, deps, nama)
+    return sendDokumen(reply, deps, (act) => openOfCase(act, deps, request.params))
   })
   scope.get<Asked>('/petugas/dokumen/:pencatatan_id', async (request, reply) => {
-    const nama = await runAct(deps, requireActor(request), (act) => openOfAct(act, request.params))
-    return sendDokumen(reply, deps, nama)
+    return sendDokumen(reply, deps, (act) => openOfAct(act, request.params))
   })
   scope.get<{ Params: { individu_id: string } }>(
     '/petugas/individu/:individu_id/pindah.pdf',
@@ -36,8 +34,10 @@ export function addDokumenRoutes(scope: FastifyInstance, deps: OfficeDeps): void
       const actor = requireRole(request, RECORDERS)
       const { individu_id } = request.params
       if (!isUuidText(individu_id)) throw new Problem('individu.tidak_ada')
-      const words = await runAct(deps, actor, (act) => readLembarWords(act, individu_id))
-      return sendAnswer(reply, pdfAnswer(printLembar(words), 'lembar-pindah'))
+      const pdf = await runAct(deps, actor, async (act) =>
+        printLembar(await readLembarWords(act, individu_id)),
+      )
+      return sendAnswer(reply, pdfAnswer(pdf, 'lembar-pindah'))
     },
   )
 }
@@ -81,9 +81,16 @@ async function openOfAct(act: Act, { pencatatan_id }: Asked['Params']): Promise<
   return String(usul.isi.berkas_dokumen)
 }
 
-async function sendDokumen(reply: FastifyReply, deps: OfficeDeps, nama: string): Promise<FastifyReply> {
-  const bytes = await getFileStore({ ...deps, actor: requireActor(reply.request) }).get(nama)
-  if (!bytes) throw new Problem('perkara.tidak_ada')
+async function sendDokumen(
+  reply: FastifyReply,
+  deps: OfficeDeps,
+  open: (act: Act) => Promise<string>,
+): Promise<FastifyReply> {
+  const bytes = await runAct(deps, requireActor(reply.request), async (act) => {
+    const found = await getFileStore(act).get(await open(act))
+    if (!found) throw new Problem('perkara.tidak_ada')
+    return found
+  })
   const type = scanType(bytes)
   const name = `dokumen.${type?.split('/')[1] ?? 'bin'}`
   return sendDownload(reply, { name, type: type ?? 'application/octet-stream', body: bytes })

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { type Static, Type } from 'typebox'
-import { type Act, runAct } from '../../../platform/audit/act.ts'
+import { runAct } from '../../../platform/audit/act.ts'
 import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { sendDownload } from '../../../platform/http/download.ts'
 import { requireActor, requireRole } from '../../../platform/http/session.ts'
@@ -11,7 +11,8 @@ import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import type { Export, Run } from '../../../core/export/define-export.ts'
-import { purposeOf, takeExport, writeExport } from '../../../core/export/take-export.ts'
+import { makeExport } from '../../../core/export/make-export.ts'
+import { purposeOf } from '../../../core/export/take-export.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { askTanda, recordTanda } from '../../../core/petugas/tanda-kunci.ts'
 import { sendPage } from '../../../platform/http/add-page.ts'
@@ -52,12 +53,15 @@ async function sendExport(reply: FastifyReply, deps: OfficeDeps, declared: Expor
   const run: Run = (step) => runAct(deps, actor, step)
   await declared.before(deps, actor, input)
   return withSignature(reply, deps, {
-    async take(act, peristiwa_id) {
-      const file = await declared.open(act, input, deps.wilayah)
-      await takeExport(act, declared, file, { peristiwa_id, alamat: request.url })
-      return file
-    },
-    send: async (file) => sendDownload(reply, await writeExport(declared, file, run)),
+    take: (peristiwa_id) =>
+      makeExport(declared, {
+        peristiwa_id,
+        alamat: request.url,
+        open: (act) => declared.open(act, input, deps.wilayah),
+        run,
+        isAbandoned: () => reply.raw.destroyed,
+      }),
+    send: async (file) => sendDownload(reply, file),
   })
 }
 
@@ -66,19 +70,20 @@ function signResult(reply: FastifyReply, deps: OfficeDeps): Promise<FastifyReply
   const { impor_id, nama } = reply.request.params as Static<typeof Result>
   const from = `${IMPOR}/${impor_id}`
   return withSignature(reply, deps, {
-    async take(act, peristiwa_id) {
-      const impor = await findImpor(act, impor_id)
-      if (!impor) throw new Problem('impor.tidak_ada')
-      await requireHandedOver(act, impor, peristiwa_id)
-      return peristiwa_id
-    },
+    take: (peristiwa_id) =>
+      runAct(deps, requireActor(reply.request), async (act) => {
+        const impor = await findImpor(act, impor_id)
+        if (!impor) throw new Problem('impor.tidak_ada')
+        await requireHandedOver(act, impor, peristiwa_id)
+        return peristiwa_id
+      }),
     send: async (tanda) => sendAnswer(reply, redirectAnswer(`${from}/${nama}?tanda=${tanda}`)),
     about: { nama, from },
   })
 }
 
 interface Signing<T> {
-  take(act: Act, peristiwa_id: string): Promise<T>
+  take(peristiwa_id: string): Promise<T>
   send(taken: T): Promise<FastifyReply>
   /** The file's name and the page with its link, unless the problem has them. */
   about?: { nama: string; from: string }
@@ -96,7 +101,7 @@ async function withSignature<T>(
   const peristiwa_id = signed?.peristiwa_id ?? uuid7(new Date())
   // a signature that was used already, because the button was pressed twice, is asked for again
   if (signed) await recordTanda(deps, actor, signed).catch(ignoreRefused)
-  const taken = await runAct(deps, actor, (act) => take(act, peristiwa_id)).catch((problem: unknown) => {
+  const taken = await take(peristiwa_id).catch((problem: unknown) => {
     if (problem instanceof Problem && problem.code === 'petugas.perlu_tanda') return problem
     throw problem
   })

@@ -20,14 +20,15 @@ export function suratRoutes(deps: ActDeps & { alamat: string }): (app: FastifyIn
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     routes.get('/petugas/individu/:individu_id/surat.pdf', { schema }, async (request, reply) => {
       const actor = requireRole(request, createSuratTerdaftar.oleh)
-      const surat = await runAct(deps, actor, async (act) => {
+      const pdf = await runAct(deps, actor, async (act) => {
         const person = await openPerson(act, request.params.individu_id, 'dilayani')
         const plain = await giveSurat(act, person.individu_id, { isNew: false })
-        return request.query.desil
+        const surat = request.query.desil
           ? addDesil(plain, (await findFamilyRank(act, person)).rank, act.now)
           : plain
+        return printSurat(surat, deps)
       })
-      return sendAnswer(reply, pdfAnswer(await printSurat(surat, deps), 'surat-terdaftar'))
+      return sendAnswer(reply, pdfAnswer(pdf, 'surat-terdaftar'))
     })
   }
 }
