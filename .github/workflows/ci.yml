@@ -5,17 +5,20 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 18 * * 6'
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
   test:
     name: ${{ matrix.command }}
+    if: github.event_name != 'schedule'
     runs-on: ubuntu-latest
     # .ci/install and the tests take PostgreSQL, Chromium and other programs from Debian
     container:
@@ -32,7 +35,7 @@ jobs:
           - npm run test:long -- --shard=3/4
           - npm run test:long -- --shard=4/4
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # tests read the released commits
           fetch-depth: 0
@@ -40,3 +43,25 @@ jobs:
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: sh .ci/install
       - run: ${{ matrix.command }}
+
+  # Every combination, and the replays of all releases: too slow for each push
+  full:
+    name: full ${{ matrix.shard }}/6
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    container:
+      image: node:24-bookworm
+      options: --init --shm-size=1g
+    timeout-minutes: 300
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6]
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - run: sh .ci/install
+      - run: npm run test:long -- --full --shard=${{ matrix.shard }}/6
