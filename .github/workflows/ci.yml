@@ -20,10 +20,10 @@ jobs:
     name: ${{ matrix.command }}
     if: github.event_name != 'schedule'
     runs-on: ubuntu-latest
-    # .ci/install and the tests take PostgreSQL, Chromium and other programs from Debian
+    # .ci/install and the tests take PostgreSQL, Chromium and other programs from Debian. One test mounts a small disk.
     container:
       image: node:24-bookworm
-      options: --init --shm-size=1g
+      options: --init --shm-size=1g --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     timeout-minutes: 60
     strategy:
       fail-fast: false
@@ -41,6 +41,10 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+          micromamba-binary-path: /usr/local/bin/micromamba
       - run: sh .ci/install
       - run: ${{ matrix.command }}
 
@@ -51,7 +55,7 @@ jobs:
     runs-on: ubuntu-latest
     container:
       image: node:24-bookworm
-      options: --init --shm-size=1g
+      options: --init --shm-size=1g --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     timeout-minutes: 300
     strategy:
       fail-fast: false
@@ -63,5 +67,9 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+          micromamba-binary-path: /usr/local/bin/micromamba
       - run: sh .ci/install
       - run: npm run test:long -- --full --shard=${{ matrix.shard }}/6

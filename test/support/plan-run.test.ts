@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { root } from './cluster.ts'
 import { findChromium, type Machine } from './find-chromium.ts'
-import { isLong, LONGEST, needsBrowser, planRun } from './plan-run.ts'
+import { isLong, LONGEST, needsBrowser, ONLY_CITUS, ONLY_FULL, planRun } from './plan-run.ts'
 import { listFiles } from './repository/source.ts'
 import { listPairwise } from './pairwise.ts'
 
@@ -26,11 +26,13 @@ const NOTE = 'echo "$*" >> "$PATH/calls"'
 const APT = `${NOTE}\n[ "$2" = update ] || /bin/cp "$0" "$PATH/chromium-headless-shell"`
 const plan = (machine: Machine, ...args: string[]) => planRun(args, machine, () => {})
 
-test('the two commands together run every test file once, and the longest start first', () => {
+test('the two commands run every test file once or say what it needs, and the longest start first', () => {
   const { machine } = machineWith({ chromium: '' })
   const [quick, long] = [plan(machine), plan(machine, '--long')]
   const all = listFiles().filter((path) => /\.test\.tsx?$/.test(path))
-  assert.deepEqual([...quick.files, ...long.files].toSorted(), all.toSorted())
+  const elsewhere = long.elsewhere.map((sentence) => sentence.split(' ')[0] ?? '')
+  assert.deepEqual([...quick.files, ...long.files, ...elsewhere].toSorted(), all.toSorted())
+  assert.deepEqual(elsewhere.toSorted(), [...ONLY_FULL, ...Object.keys(ONLY_CITUS)].toSorted())
   assert.deepEqual(quick.files.filter(isLong), [])
   assert.deepEqual(long.files.slice(0, LONGEST.length), LONGEST)
   assert.ok(quick.files.some(needsBrowser))
@@ -54,15 +56,11 @@ test('the shards of a run have each of its files once', () => {
   assert.throws(() => plan(machine, '--shard=0/3'), /no shard 0 of 3/)
 })
 
-test('the two parts have each long file once, and guards, flows and upgrades are in the first', () => {
-  const { machine } = machineWith({ chromium: '' })
-  const [first = [], second = []] = [1, 2].map((part) => plan(machine, '--long', `--part=${part}`).files)
-  assert.deepEqual([...first, ...second].toSorted(), plan(machine, '--long').files.toSorted())
-  assert.ok(second.length > 0)
-  assert.deepEqual(
-    second.filter((file) => /^(src|test\/(guards|threats|flow|upgrade))/.test(file)),
-    [],
-  )
+test('with --full and a cluster the long run leaves nothing out', () => {
+  const { machine } = machineWith({ chromium: '' }, { SETARA_CITUS_BIN: 'bin', SETARA_CITUS_URL: 'url' })
+  const { files, elsewhere } = plan(machine, '--long', '--full')
+  assert.deepEqual(files.toSorted(), listFiles().filter(isLong).toSorted())
+  assert.deepEqual(elsewhere, [])
 })
 
 test('two pages meet every language, every width and every combination of them; with --full each page does', () => {
@@ -75,7 +73,12 @@ test('two pages meet every language, every width and every combination of them; 
 test('named files run whether long or not, and a name that matches nothing is an error', () => {
   const { machine } = machineWith({})
   const files = ['test/install.long.test.ts', 'test/tidy.test.ts']
-  assert.deepEqual(plan(machine, './test/tidy.test.ts', 'test/install.*.ts'), { files, fails: false })
+  assert.deepEqual(plan(machine, './test/tidy.test.ts', 'test/install.*.ts'), {
+    files,
+    elsewhere: [],
+    fails: false,
+  })
+  assert.deepEqual(plan(machine, 'bench/halaman.long.test.ts').files, ['bench/halaman.long.test.ts'])
   assert.deepEqual(plan(machine, '--long', join(root, 'test', 'tidy.test.ts')).files, ['test/tidy.test.ts'])
   assert.throws(() => plan(machine, 'test/tidy.test.ts', 'test/typo.ts'), /No file matches test\/typo\.ts/)
 })

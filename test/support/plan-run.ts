@@ -6,6 +6,8 @@ import { HOW_TO_GET, type Machine, provideChromium } from './find-chromium.ts'
 export interface RunPlan {
   /** In the order in which they start. */
   files: string[]
+  /** A sentence for each file that is no part of this run, with what would run it. */
+  elsewhere: string[]
   /** Which files are left out and why, to be said before and after the run. */
   warning?: string
   /** Whether what is left out fails the run. */
@@ -21,10 +23,8 @@ export const LONGEST: readonly string[] = [
   'test/guards/access.long.test.ts',
   'test/guards/twin-moved.long.test.ts',
   'test/guards/one-hand.long.test.ts',
-  'test/upgrade-earlier.long.test.ts',
   'test/upgrade.long.test.ts',
   'test/upgrade-format1.long.test.ts',
-  'bench/halaman.long.test.ts',
   'test/package.long.test.ts',
   'test/install.long.test.ts',
   'test/browser/alone.long.test.ts',
@@ -40,9 +40,23 @@ export const LONGEST: readonly string[] = [
   'src/main/server/server.long.test.ts',
 ]
 
-/** Growth, packaging, and the browser's tests but for the tour and an office's month. A slow machine's CI has no time for them. */
-const SECOND_PART = /^(bench\/|test\/(package|launcher)\.|test\/browser\/(?!tour\.|alone-month\.))/
-const FLAGS: readonly string[] = ['--long', '--full', '--part=1', '--part=2']
+/** Only `--full` runs these: growth with the register, and the releases between the oldest and the last two. */
+export const ONLY_FULL: readonly string[] = [
+  'test/upgrade-earlier.long.test.ts',
+  'bench/halaman.long.test.ts',
+]
+
+/** These need Citus, which neither Debian nor conda-forge has. They run when their setting says where it is. */
+export const ONLY_CITUS: Readonly<Record<string, string>> = {
+  'test/klaster.long.test.ts': 'SETARA_CITUS_BIN',
+  'test/flow/cluster-paths.long.test.ts': 'SETARA_CITUS_URL',
+}
+
+const FLAGS: readonly string[] = ['--long', '--full']
+
+export function isCi(env: NodeJS.ProcessEnv): boolean {
+  return ['true', '1'].includes(env['CI'] ?? '')
+}
 
 export function isLong(file: string): boolean {
   return /\.long\.test\.tsx?$/.test(file)
@@ -61,20 +75,31 @@ export function planRun(args: readonly string[], machine: Machine, say: (line: s
       : findFiles('{src,test,bench}/**/*.test.{ts,tsx}').filter(
           (file) => isLong(file) === args.includes('--long'),
         )
-  const inPart = wanted.filter((file) => !args.includes(SECOND_PART.test(file) ? '--part=1' : '--part=2'))
+  const lacks = (file: string) => (named.length > 0 ? undefined : findLack(file, args, machine.env))
+  const elsewhere = wanted.filter(lacks).map((file) => `${file} runs only with ${lacks(file)}.`)
+  const runnable = new Set(wanted.filter((file) => !lacks(file)))
   const files = takeShard(
-    [...new Set(inPart)].toSorted((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)),
+    [...runnable].toSorted((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)),
     args,
   )
   const inBrowser = files.filter(needsBrowser)
-  if (inBrowser.length === 0 || provideChromium(machine, say) !== undefined) return { files, fails: false }
+  if (inBrowser.length === 0 || provideChromium(machine, say) !== undefined)
+    return { files, elsewhere, fails: false }
   const rule = '!'.repeat(100)
   const lines = ['NOT RUN, because this machine has no Chromium:', ...inBrowser.map((file) => `  ${file}`)]
   return {
     files: files.filter((file) => !needsBrowser(file)),
+    elsewhere,
     warning: [rule, ...lines, HOW_TO_GET, rule].join('\n'),
-    fails: named.length > 0 || ['true', '1'].includes(machine.env['CI'] ?? ''),
+    fails: named.length > 0 || isCi(machine.env),
   }
+}
+
+/** The flag or setting that this file needs, and that the run does not have. */
+function findLack(file: string, args: readonly string[], env: NodeJS.ProcessEnv): string | undefined {
+  if (ONLY_FULL.includes(file) && !args.includes('--full')) return '--full'
+  const setting = ONLY_CITUS[file]
+  return setting !== undefined && !env[setting] ? setting : undefined
 }
 
 const SHARD = /^--shard=(\d+)\/(\d+)$/
@@ -96,6 +121,7 @@ function findFiles(pattern: string): string[] {
 
 /** After the longest: the other files in `test`, which mostly take longer than those beside the source. */
 function rank(file: string): number {
+  if (ONLY_FULL.includes(file)) return -1
   if (LONGEST.includes(file)) return LONGEST.indexOf(file)
   return LONGEST.length + (file.startsWith('test/') ? 0 : 1)
 }

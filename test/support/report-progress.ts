@@ -15,19 +15,23 @@ export class Report {
   readonly log: string[] = []
   readonly #total: number
   readonly #print: (line: string) => void
+  readonly #maySkip: boolean
   readonly #files: { name: string; seconds: number; hasFailed: boolean }[] = []
   readonly #skips = new Set<string>()
   readonly #counts = { passed: 0, failed: 0, skipped: 0 }
   #stderr = ''
 
-  constructor(total: number, print: (line: string) => void) {
+  /** Unless `maySkip`, a skipped test fails the run. */
+  constructor(total: number, print: (line: string) => void, { maySkip }: { maySkip: boolean }) {
     this.#total = total
     this.#print = print
+    this.#maySkip = maySkip
   }
 
   /** Reads one lane to its end. */
   async follow(events: AsyncIterable<TestEvent>): Promise<void> {
     const lines: string[] = []
+    let hasTests = false
     for await (const event of events) {
       const { type, data } = event
       if (type === 'test:stderr') this.#stderr += data.message
@@ -39,15 +43,18 @@ export class Report {
         lines.push(data.message.trimEnd())
       if (event.type !== 'test:pass' && event.type !== 'test:fail') continue
       lines.push(this.#count(event))
-      if (event.data.nesting === 0) this.#endFile(event, lines.splice(0))
+      if (event.data.nesting === 0) this.#endFile(event, lines.splice(0), hasTests)
+      hasTests = event.data.nesting > 0
     }
   }
 
-  /** Prints the summary. True when every file has run and nothing has failed. */
+  /** Prints the summary. True when every file has run, and nothing has failed or was skipped without leave. */
   close(): boolean {
     const { passed, failed, skipped } = this.#counts
     const missing = this.#total - this.#files.length
     for (const reason of this.#skips) this.#print(`Skipped: ${reason}`)
+    const refused = this.#maySkip ? 0 : skipped
+    if (refused > 0) this.#print('With CI=true every test must run, so a skipped one fails the run.')
     if (this.#total > FEW_FILES) {
       const slowest = this.#files.toSorted((a, b) => b.seconds - a.seconds).slice(0, SLOWEST)
       this.#print(['Slowest:', ...slowest.map(({ name, seconds }) => `  ${seconds} s  ${name}`)].join('\n'))
@@ -57,12 +64,13 @@ export class Report {
     const again = this.#files.filter(({ hasFailed }) => hasFailed).map(({ name }) => name)
     if (again.length > 0) this.#print(`Run again: npm test -- ${again.join(' ')}`)
     this.#print(`${passed} passed, ${failed} failed, ${skipped} skipped`)
-    return failed + missing === 0
+    return failed + missing + refused === 0
   }
 
   /** Returns the result's line of the log. */
   #count({ type, data }: Result): string {
-    const { name, nesting, skip, details } = data
+    const { name, nesting, details } = data
+    const skip = data.skip || data.todo
     const mark = type === 'test:fail' ? '✖' : skip ? '-' : '✔'
     const line = `${'  '.repeat(nesting)}${mark} ${name} (${(details.duration_ms / 1000).toFixed(1)} s)`
     if (type === 'test:fail') {
@@ -78,10 +86,14 @@ export class Report {
     return line
   }
 
-  #endFile({ type, data: { name, details } }: Result, lines: readonly string[]): void {
+  #endFile({ type, data: { name, details } }: Result, lines: readonly string[], hasTests: boolean): void {
     // a lane reports itself when it found no file, or has crashed
     if (!name.includes('.test.')) return
-    const hasFailed = type === 'test:fail'
+    if (type === 'test:pass' && !hasTests) {
+      this.#counts.failed += 1
+      this.#print(`${name} has no test.`)
+    }
+    const hasFailed = type === 'test:fail' || !hasTests
     const done = this.#files.push({ name, seconds: Math.round(details.duration_ms / 1000), hasFailed })
     this.log.push(...lines)
     if (this.#total <= FEW_FILES) return this.#print(lines.join('\n'))

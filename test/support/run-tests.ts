@@ -6,7 +6,7 @@ import { run } from 'node:test'
 import { passSignals } from '../../bin/setup.mjs'
 import { root, clusterHome, startCluster } from './cluster.ts'
 import { THIS_MACHINE } from './find-chromium.ts'
-import { planRun, type RunPlan } from './plan-run.ts'
+import { isCi, planRun, type RunPlan } from './plan-run.ts'
 import { Report } from './report-progress.ts'
 
 const NODE_FLAGS = [
@@ -29,7 +29,7 @@ await runLane(${JSON.stringify(files)})
   const stop = await startCluster()
   const stopping = new AbortController()
   const undo = passSignals(() => stopping.abort())
-  const report = new Report(files.length, console.log)
+  const report = new Report(files.length, console.log, { maySkip: !isCi(process.env) })
   try {
     const lane = join(clusterHome(), 'jalur.mjs')
     writeFileSync(lane, text)
@@ -57,7 +57,8 @@ function readPlan(): RunPlan {
   }
 }
 
-const { files, warning, fails } = readPlan()
+const { files, elsewhere, warning, fails } = readPlan()
+for (const sentence of elsewhere) console.log(sentence)
 if (warning !== undefined && files.length > 0) console.error(warning)
 const hasPassed = files.length > 0 && (await runLanes(files))
 if (warning !== undefined) console.error(warning)

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { renderLetter } from '../../../../test/support/citizen/revisions.ts'
+import { root } from '../../../../test/support/cluster.ts'
 import { readSignedLetter } from '../surat/berkas-surat.ts'
 import { overlaps } from '../pdf/find-ink.ts'
 import { keyHashOf } from './signature-fault.ts'
@@ -19,9 +20,11 @@ const NO_POPPLER = !has('openssl', 'pdfsig', 'certutil') && 'needs openssl, popp
 const NO_JAVA =
   !(has('openssl', 'javac') && JARS.every((jar) => existsSync(jar))) &&
   'needs openssl, a JDK, libpdfbox2-java, libitext5-java and libbcpkix-java'
-const NO_PYHANKO =
-  !(has('openssl') && spawnSync('python3', ['-c', 'import pyhanko']).status === 0) &&
-  'needs openssl and pyHanko'
+/** The one that .ci/install makes, or the machine's. */
+const PYTHON = [join(root, 'node_modules', '.cache', 'pyhanko', 'bin', 'python3'), 'python3'].find(
+  (python) => spawnSync(python, ['-c', 'import pyhanko']).status === 0,
+)
+const NO_PYHANKO = !(has('openssl') && PYTHON) && 'needs openssl and pyHanko'
 
 const folder = mkdtempSync(join(tmpdir(), 'setara-signers-'))
 after(() => rmSync(folder, { recursive: true }))
@@ -141,7 +144,7 @@ test('PDFBox and iText: validation data, time stamps, seals, streams and revocat
 test('pyHanko: prepared fields, an initial, a seal, time stamps and object streams', {
   skip: NO_PYHANKO,
 }, async () => {
-  run('python3 sign.py')
+  execFileSync(String(PYTHON), ['sign.py'], { cwd: folder, stdio: 'pipe' })
   for (const file of ['h2.pdf', 'h3.pdf', 'h4.pdf']) assert.equal(await judge(file), 'stamped', file)
   assert.ok(read('good.pdf').includes('/ObjStm'))
   assert.equal(await judge('good.pdf'), 'stamped')
