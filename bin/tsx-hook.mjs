@@ -25,13 +25,14 @@ const MODULES_PER_FLUSH = 100
 let loaded = 0
 
 const RELATIVE_SOURCE = /^\.\.?\/.*\.tsx?$/
+const packages = new Map()
 
 registerHooks({
   // Our imports name their files exactly. For each of them Node would look for links and a package.json.
   resolve(specifier, context, nextResolve) {
     const { parentURL } = context
-    if (!parentURL?.startsWith(SOURCE) || !RELATIVE_SOURCE.test(specifier))
-      return nextResolve(specifier, context)
+    if (!parentURL?.startsWith(SOURCE)) return nextResolve(specifier, context)
+    if (!RELATIVE_SOURCE.test(specifier)) return resolvePackage(specifier, context, nextResolve)
     return { url: new URL(specifier, parentURL).href, format: 'module-typescript', shortCircuit: true }
   },
   load(url, context, nextLoad) {
@@ -46,6 +47,14 @@ registerHooks({
     return { format: 'module', source: read(kept) ?? keep(kept, transform(name, text)), shortCircuit: true }
   },
 })
+
+/** Node would look a package up again for each file that imports it, and a thousand files import `kysely`. */
+function resolvePackage(specifier, context, nextResolve) {
+  if (specifier.startsWith('.')) return nextResolve(specifier, context)
+  const key = `${specifier} ${context.conditions.join()}`
+  if (!packages.has(key)) packages.set(key, nextResolve(specifier, context))
+  return { ...packages.get(key), shortCircuit: true }
+}
 
 function transform(sourcefile, text) {
   const loader = sourcefile.endsWith('.tsx') ? 'tsx' : 'ts'
