@@ -50,7 +50,10 @@ export function openSite(testDb: TestDatabase, dir: string): Site {
 
 /** An empty register in a database and a folder of its own. */
 export async function createSite(): Promise<Site> {
-  return openSite(await createTestDatabase(), await mkdtemp(join(tmpdir(), 'setara-bench-')))
+  return openSite(
+    await createTestDatabase({ hasRealPlans: true }),
+    await mkdtemp(join(tmpdir(), 'setara-bench-')),
+  )
 }
 
 export async function closeSite({ app, testDb, dir }: Site): Promise<void> {

@@ -9,7 +9,7 @@ import { createRegency } from '../support/regency.ts'
 // The pages that most people use, held by what the database does for them. A change that needs more raises a limit
 // here, after `npm run bench -- publik --banding HEAD` has shown what it costs.
 
-const testDb = await createTestDatabase()
+const testDb = await createTestDatabase({ hasRealPlans: true })
 const { owner } = testDb
 await writeOrang(owner, 6_000, ['3201'])
 const paths = await createHotPaths(await createRegency(testDb), { forms: 99, cases: 60 })

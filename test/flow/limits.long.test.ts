@@ -52,7 +52,7 @@ test('JSON and YAML beyond a limit are refused by its name, in a small heap and 
 })
 
 test('the API refuses a long list, and an upload that declares too much is refused before it is sent', async (t) => {
-  const testDb = await createTestDatabase()
+  const testDb = await createTestDatabase({ hasRealPlans: true })
   const regency = await createRegency(testDb)
   const files = createImporFiles(regency.setara.db)
   const app = createOfficeApp(imporRoutes({ ...regency.setara, wilayah: loadWilayah(), files }))

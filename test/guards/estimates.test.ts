@@ -6,7 +6,7 @@ import { firstIdSql } from '../../src/platform/db/statements/by-ids.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, createRegency } from '../support/regency.ts'
 
-const testDb = await createTestDatabase()
+const testDb = await createTestDatabase({ hasRealPlans: true })
 after(() => testDb.close())
 const regency = await createRegency(testDb)
 const { owner } = testDb

@@ -1,12 +1,13 @@
 import pg from 'pg'
 import { type Database, openDatabase } from '../../src/platform/db/pool.ts'
-import { prepareDatabase, roleUrl, roleUrls } from '../../src/platform/db/prepare-database.ts'
+import { prepareDatabase, roleUrl, roleUrls, withClient } from '../../src/platform/db/prepare-database.ts'
 import { type Role, readRolePasswords } from '../../src/platform/db/schema/roles.ts'
 import { createEmpty, dropDatabase, onDatabase, openServer, type TestServer, within } from './server.ts'
 import { ensureTemplate } from './template.ts'
 import type { Migration } from '../../src/platform/db/schema/migrate.ts'
 import { createClock } from './clock.ts'
 import { isLane } from './lane.ts'
+import { IS_FULL } from './pairwise.ts'
 
 export interface TestDatabase {
   db: Database
@@ -18,11 +19,16 @@ export interface TestDatabase {
   close(): Promise<void>
 }
 
+interface Wishes {
+  /** For a test of plans, of work done or of many rows: the server plans as it does for a real register. */
+  hasRealPlans?: boolean
+}
+
 /** Creates a database for this test file: migrated, with regions, without people. Close it in `after`. */
-export async function createTestDatabase(): Promise<TestDatabase> {
+export async function createTestDatabase({ hasRealPlans = IS_FULL }: Wishes = {}): Promise<TestDatabase> {
   const server = await openServer()
   try {
-    return await clone(server)
+    return await clone(server, hasRealPlans)
   } catch (error) {
     await server.close()
     throw error
@@ -32,7 +38,7 @@ export async function createTestDatabase(): Promise<TestDatabase> {
 /** The template's name: a lane asks for it once. */
 let template: Promise<string> | undefined
 
-async function clone(server: TestServer): Promise<TestDatabase> {
+async function clone(server: TestServer, hasRealPlans: boolean): Promise<TestDatabase> {
   template ??= ensureTemplate(server, async (owner) => {
     // imported here, because only the process that creates the template needs all kinds of case
     const { loadReference } = await import('../../src/main/assembly/load-reference.ts')
@@ -41,7 +47,19 @@ async function clone(server: TestServer): Promise<TestDatabase> {
   const from = await template
   const name = `uji_${process.pid}_${Date.now().toString(36)}`
   await onDatabase(server, from, `create database ${name} template ${from} strategy file_copy`)
+  if (!hasRealPlans && isLane() && !server.isCitus) await keepFirstPlans(server, name)
   return connect(server, name)
+}
+
+/**
+ * Planning is two fifths of the server's work in tests, whose few rows need no better plan. So the roles that serve
+ * requests keep a prepared statement's first plan, where PostgreSQL would make at least five more.
+ */
+async function keepFirstPlans({ nodes }: TestServer, database: string): Promise<void> {
+  const statements = ['setara_petugas', 'setara_nasional', 'setara_publik'].map(
+    (role) => `alter role ${role} in database ${database} set plan_cache_mode = force_generic_plan`,
+  )
+  await withClient(nodes[0], (admin) => admin.query(statements.join(';')))
 }
 
 /** A database with only these migrations, for a test of an upgrade. Building it takes some seconds. */

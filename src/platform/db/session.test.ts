@@ -9,7 +9,7 @@ import { withPlan, withTimeout } from './plans.ts'
 import { enterScope, SCOPE, withScope } from './scopes.ts'
 import { withSavepoint } from './session.ts'
 
-const testDb = await createTestDatabase()
+const testDb = await createTestDatabase({ hasRealPlans: true })
 after(() => testDb.close())
 const regency = await createRegency(testDb)
 await createCitizen(regency, 'Pak Slamet')

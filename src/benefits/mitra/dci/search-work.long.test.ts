@@ -64,7 +64,7 @@ const QUERIES = ['person.poverty_score < 2.5', 'person.age >= 0 && group_size >=
 
 for (const families of [400, 4000])
   test(`a search over ${families} families reads a few rows for each`, async (t) => {
-    const testDb = await createTestDatabase()
+    const testDb = await createTestDatabase({ hasRealPlans: true })
     t.after(() => testDb.close())
     const regency = await createRegency(testDb)
     await createFamilies(regency, families)

@@ -10,7 +10,7 @@ import { PLAN_ONCE } from './plan-once.ts'
 import { enterPlan, withPlan } from '../plans.ts'
 import { runTx, type Tx } from '../transaction.ts'
 
-const testDb = await createTestDatabase()
+const testDb = await createTestDatabase({ hasRealPlans: true })
 after(() => testDb.close())
 const { db, owner } = testDb
 const deps = { db, keystore: createKeystoreForTest() }
