@@ -62,7 +62,8 @@ test('nobody counts with holidays that were not read for this regency and time',
   assert.throws(() => daysOffOf({ ...read, waktu: new Date('2027-03-04T09:00+07:00') }), /not read/)
   // for the compiler: neither a missing argument nor a home-made set may fit
   type Fits<T> = T extends Parameters<typeof addWorkingDays>[2] ? true : false
-  void (false satisfies Fits<undefined> & Fits<Set<string>>)
+  void (false satisfies Fits<undefined>)
+  void (false satisfies Fits<Set<string>>)
 })
 
 test('a year without a decree has the estimated holidays', async () => {
