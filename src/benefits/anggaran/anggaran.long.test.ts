@@ -217,18 +217,33 @@ test('an heir gets an unpaid round of the dead and no paid one, and the change s
   assert.equal(await countWork('rina', 'penerima_pergi'), 0)
 })
 
+/** A further programme of the village, signed for these people. Returns its code. */
+async function signVillageAid(nama_program: string, people: readonly { individu_id: string }[]) {
+  await take(['rina'], 'createAnggaran', nama_program, { ...termsOf(2026), nama_program })
+  const anggaran_id = ids.get(nama_program) ?? assert.fail()
+  const { rows } = await testDb.owner.query('select program from anggaran where anggaran_id = $1', [
+    anggaran_id,
+  ])
+  const program: string = rows[0].program
+  ids.set(program, anggaran_id)
+  await take(['rina'], 'addPenerima', program, { calon_dipilih: people.map((one) => one.individu_id) })
+  await decree(['rina', 'darma'], program)
+  return program
+}
+
 test('a sealed recipient keeps her place, looks moved to her village, and the head hears when it drops her', async () => {
+  const beras = await signVillageAid('Beras Desa', [wati, yadi])
   const sealing = { peristiwa_id: randomUUID(), individu_id: wati.individu_id, diminta_oleh: 'diri' }
   await act(regency, 'budi', (own) => sealIndividu.call(own, sealing))
-  await take(['rina'], 'openTahapDesa', BLT, { nomor_tahap: 4 })
-  assert.ok((await linesOf(BLT, '2026-04')).includes('Wati Sembunyi 300000'))
+  await take(['rina'], 'openTahapDesa', beras, { nomor_tahap: 1 })
+  assert.ok((await linesOf(beras, '2026-01')).includes('Wati Sembunyi 300000'))
   for (const nama of ['rina', 'darma'] as const) {
-    const page = await read(nama, `program/${BLT}/penerima`)
+    const page = await read(nama, `program/${beras}/penerima`)
     assert.match(page, /tidak lagi tercatat di desa ini/)
     assert.doesNotMatch(page, /Wati|Dilindungi/)
   }
-  await take(['rina'], 'endPenerima', BLT, { tercantum_id: wati.individu_id })
-  await decree(['rina', 'darma'], BLT)
+  await take(['rina'], 'endPenerima', beras, { tercantum_id: wati.individu_id })
+  await decree(['rina', 'darma'], beras)
   assert.equal(await countWork('hendra', 'penerima_dilindungi'), 1)
 })
 

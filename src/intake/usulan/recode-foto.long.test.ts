@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict'
+import type { ChildProcess } from 'node:child_process'
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { test } from 'node:test'
 import { deflateSync } from 'node:zlib'
 import sharp from 'sharp'
@@ -143,9 +145,17 @@ test('a limited number of pictures wait; further ones are asked to try again lat
   assert.ok(Buffer.isBuffer(await recodeFoto(small)), 'and then there is room again')
 })
 
-test('a picture that takes too long is stopped together with its process, and the next one gets a new process', async () => {
+test('a picture that takes too long is stopped together with its process, and the next one gets a new process', async (t) => {
+  const children: ChildProcess[] = []
+  const note = (said: unknown) => children.push((said as { process: ChildProcess }).process)
+  subscribe('child_process', note)
+  t.after(() => unsubscribe('child_process', note))
   const recoder = new FotoRecoder()
-  const [slow, next] = await Promise.all([recoder.recode(HOUSE, 1), recoder.recode(HOUSE, 30_000)])
+  const [slow, next] = await Promise.all([recoder.recode(HOUSE, 1), recoder.recode(HOUSE, 300_000)])
   assert.equal(slow, null)
+  assert.deepEqual(
+    children.map(({ signalCode }) => signalCode),
+    ['SIGKILL', null],
+  )
   assert.ok(Buffer.isBuffer(next))
 })

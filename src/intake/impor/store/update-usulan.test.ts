@@ -73,17 +73,23 @@ test('a corrected row updates the person and the proposal, creates no second one
 })
 
 test('the same data in another file change nothing; an error that comes back opens its anomaly again', async () => {
-  await send({ ...SITI, hubungan: 'kepala keluarga ' })
-  const { individu_id, perkara_id } = await caseOf('Siti Aminah')
-  assert.equal((await act(regency, 'rina', (a) => findFakta(a, individu_id))).versi, 2)
-  await send({ ...SITI, ibu: '-' })
-  assert.deepEqual((await caseOf('Siti Aminah')).anomali, ['A15'])
+  const ratmi = { ...SITI, nik: '3201014505900017', no_kk: '3201010101100017', nama_lengkap: 'Ratmi' }
+  const anomaliAfter = async (row: Row) => {
+    await send(row)
+    return (await caseOf('Ratmi')).anomali
+  }
+  await send(ratmi)
+  await send({ ...ratmi, hubungan: 'kepala keluarga ' })
+  const { individu_id, perkara_id } = await caseOf('Ratmi')
+  assert.equal((await act(regency, 'rina', (a) => findFakta(a, individu_id))).versi, 1)
+  assert.deepEqual(await anomaliAfter({ ...ratmi, ibu: '-' }), ['A15'])
+  assert.deepEqual(await anomaliAfter({ ...ratmi, alasan: 'sakit lagi' }), [])
+  assert.deepEqual(await anomaliAfter({ ...ratmi, ibu: '--' }), ['A15'], 'it has come back')
   await testDb.owner.query(
     `update anomali set status = 'dijelaskan', ditutup_pada = jam() where perkara_id = $1 and kode = 'A15'`,
     [perkara_id],
   )
-  await send({ ...SITI, ibu: 'tidak tahu' })
-  assert.deepEqual((await caseOf('Siti Aminah')).anomali, [], 'a human has explained it')
+  assert.deepEqual(await anomaliAfter({ ...ratmi, ibu: 'tidak tahu' }), [], 'a human has explained it')
 })
 
 test('a misspelt name with the same NIK is corrected', async () => {
