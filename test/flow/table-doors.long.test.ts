@@ -476,22 +476,24 @@ const callReport = (file: Buffer, more: object = {}) =>
     bacaan: { 'semua.program': 'PKH', 'semua.periode': '2026-09', ...more },
   })
 
-test('under "not collected" or "dead", a program’s rows pay and insure nobody', async () => {
+test('under "not collected" a program’s payment is a finding, and under "dead" its rows insure nobody', async () => {
   const file = csv(REPORT, paidOn(DASIM), ['Belum diambil'], paidOn(SARWO), [
     WARSIM,
     'dikembalikan',
     '2026-10-21',
     '',
   ])
-  assert.match((await callReport(file)).body.hasil.rincian, /1 di bagian yang tidak dibaca.*bagian\.3=ya/s)
+  assert.deepEqual((await callReport(file)).body.hasil.baris_diragukan, [4])
+  assert.equal((await takePayments()).length, 3)
+  await callReport(file, { 'bagian.3': 'sesuai' })
   assert.deepEqual(
     (await takePayments()).map((row) => row[3]),
     ['dibayar', 'dikembalikan'],
   )
-  await callReport(file, { 'bagian.3': 'ya' })
-  assert.equal((await takePayments()).length, 3)
   const members = await callMembers(csv(['NIK'], [DASIM], ['Meninggal'], [SARWO]))
   assert.match(members.body.hasil.rincian, /1 baris data.*1 di bagian yang tidak dibaca/)
+  const mixed = await callMembers(csv(['NIK'], [DASIM], ['Aktif dan nonaktif'], [SARWO]))
+  assert.match(mixed.body.hasil.rincian, /2 baris data/)
   const { id, status, body } = await callAnswer(csv(['NIK'], [DASIM], [WARSIM], ['Meninggal'], [SARWO]))
   assert.equal(status, 200, JSON.stringify(body))
   const { ringkasan } = await asHead((act) => getJawaban(act, id))
@@ -499,12 +501,12 @@ test('under "not collected" or "dead", a program’s rows pay and insure nobody'
   assert.match(String(ringkasan?.rincian), /2 baris data.*1 di bagian yang tidak dibaca/)
 })
 
-test('a row marked "not collected" is not paid, and only a program is told a parameter', async () => {
+test('a paid row marked "not collected" is a finding, unless its sender leaves it out', async () => {
   const rows = [[...REPORT, 'No'], [...paidOn(DASIM), '1'], [...paidOn(SARWO), '2 *)'], ['*) belum diambil']]
-  const { rincian } = (await callReport(csv(...rows))).body.hasil
-  assert.equal((await takePayments()).length, 1)
-  await callReport(csv(...rows), { [/saring\.kaki\.\w+/.exec(rincian)?.[0] ?? '']: 'ya' })
+  assert.deepEqual((await callReport(csv(...rows))).body.hasil.baris_diragukan, [3])
   assert.equal((await takePayments()).length, 2)
+  await callReport(csv(...rows), { [`saring.kaki.${hashWord('belum diambil')}`]: 'tidak' })
+  assert.equal((await takePayments()).length, 1)
   assert.match((await sendPayments(csv(...rows))).words, /1 baris bertanda catatan kaki.*belum diambil/s)
   const titled = csv(REPORT, paidOn(DASIM), ['Belum diambil'], paidOn(SARWO))
   const answered = await callReport(titled, { saring: 'tanya', 'bagian.3': 'tidak' })
@@ -537,9 +539,9 @@ test('a note, a title or an empty cell can be given a status', async () => {
   }
 })
 
-test('a remark beside a name in a program’s report is a finding', async () => {
+test('a remark against a payment beside a name in a program’s report is a finding', async () => {
   const { body } = await callReport(
-    csv([...REPORT, 'Nama'], [...paidOn(DASIM), `${HEADS[0]?.nama} (KKS hilang)`]),
+    csv([...REPORT, 'Nama'], [...paidOn(DASIM), `${HEADS[0]?.nama} (belum diambil)`]),
   )
   assert.deepEqual(body.hasil.baris_diragukan, [2])
   await takePayments()

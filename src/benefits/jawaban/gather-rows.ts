@@ -1,5 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { isLikeNama } from '../../platform/lib/text/name-similarity.ts'
+import { fitsNama } from '../../platform/lib/text/shortened-name.ts'
 import { UuidMap } from '../../platform/lib/memory/uuid-map.ts'
 import { readDesilCell, tellDesil } from '../../core/penduduk/desil.ts'
 import { DTKS } from '../penetapan/rule.ts'
@@ -102,7 +103,7 @@ export class Gathering {
     const now = (record: Found) => this.#merged.get(record.individu_id) ?? record
     const name = row.nama_lengkap.toUpperCase()
     const fits = ({ nama_lengkap: own }: Found) =>
-      name === '' || own === null || own.toUpperCase() === name || isLikeNama(own, name)
+      name === '' || own === null || own.toUpperCase() === name || fitsNama(own, name)
     const people = [
       ...new Map(
         records

@@ -30,6 +30,8 @@ export interface Columns<C extends string = string> {
   verdict?: Verdict<NoInfer<C>>
   /** Standing on the list gives somebody aid, so a page must say which rows count where a column divides it. */
   grants?: boolean
+  /** Where a column states each row's status, a remark, a note or a title changes no row by itself. */
+  isStatusFinal?: boolean
   /** Does the door itself understand this cell of an unread column? A page asks about other remarks. */
   knowsRemark?(cell: string, heading: string): boolean
   /** A sheet's name or title that speaks against all who stand on it. Without a verdict's column, `forAll` of its first is asked. */
@@ -107,6 +109,13 @@ export function listsPeople({ columns }: Columns): boolean {
 
 export function isAboutAid({ grants = false, verdict }: Columns): boolean {
   return grants || verdict !== undefined
+}
+
+export function hasFinalStatus(
+  { isStatusFinal, status }: Columns,
+  read: readonly { sebagai: string }[],
+): boolean {
+  return isStatusFinal === true && read.some(({ sebagai }) => sebagai === status?.column)
 }
 
 /** The needed columns that are not among these. */

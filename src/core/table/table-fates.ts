@@ -2,7 +2,7 @@ import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import { say } from '../../platform/lib/language.ts'
 import { readCell, readOptionalCell } from '../penduduk/cells/cell.ts'
 import { noteFinder } from './table-ask-notes.ts'
-import { listColumns } from './table-columns.ts'
+import { hasFinalStatus, listColumns } from './table-columns.ts'
 import type { Footnote } from './table-footnotes.ts'
 import { namesOn, type Reading } from './table-reading.ts'
 import { EACH } from './table-row-notes.ts'
@@ -33,10 +33,12 @@ export function fateJudge<C extends string>(
   const sift = rowSifter(answers, marks, names, one.places)
   const follow = answerFollower(reading, names, forAll)
   const findNotes = noteFinder(one, reading)
+  const isFinal = hasFinalStatus(wanted, reading.columns)
+  const parameterOf = ({ baris }: Section): string => sectionParameter(survey.sheets.indexOf(one), baris)
   let noted: Section | undefined
   const isHeld = (section: Section, record: FileRecord): boolean => {
-    const parameter = sectionParameter(survey.sheets.indexOf(one), section.baris)
-    if (follow(answers[parameter] || (section.isAgainst ? AGREEING : READ), record)) return false
+    const parameter = parameterOf(section)
+    if (follow(answers[parameter] || (section.isAgainst && !isFinal ? AGREEING : READ), record)) return false
     if (section !== noted && section.rows > 0 && notes.length < MOST_NAMED) {
       notes.push(withHint(say('tabel.bagian.ditahan', { baris: section.baris }), parameter, reading))
       noted = section
@@ -50,8 +52,10 @@ export function fateJudge<C extends string>(
     const fate = section.text !== '' && isHeld(section, record) ? 'bagian_lain' : sift(record)
     if (fate !== 'isi') return fate
     const own = findNotes(record)
+    const title =
+      isFinal && section.isAgainst ? [{ text: section.text, parameter: parameterOf(section) }] : []
+    if (title.length + own.length > 0) record.notes = [...title, ...own]
     if (own.length === 0 && !record.status) return fate
-    record.notes = own
     const out = own.find(({ parameter }) => !follow(answers[parameter] || READ, record))
     if (notes.length < MOST_NAMED) notes.push(formatFate(record, out, reading))
     return out ? 'bagian_lain' : 'isi'

@@ -21,6 +21,7 @@ import type {
 import {
   type Columns,
   findLacking,
+  hasFinalStatus,
   isAboutAid,
   isVerdict,
   listColumns,
@@ -83,6 +84,9 @@ export interface ReadColumn<C extends string = string> extends ChosenColumn<C> {
   /** What a layout says that its words mean. */
   codes: CodeList
 }
+
+/** Rupiah that are not the aid. */
+const OF_ACCOUNT = /saldo|balance|biaya|\bfee\b/i
 
 /** In the order of the page, after the questions about sheets. */
 const ASKERS: readonly ((chosen: Chosen) => Question[])[] = [
@@ -165,6 +169,7 @@ function askParts({ wanted, columns, answers }: Chosen): Question[] {
   const isExplained = (place: number): boolean => columns.some((one) => one.place === place && one.isKnown)
   const isDoubted = (column: ChosenColumn): boolean =>
     isAboutAid(wanted) &&
+    !hasFinalStatus(wanted, columns) &&
     listRemarks(column, isExplained(column.place)).some((text) => !wanted.knowsRemark?.(text, column.judul))
   const rivals = columns
     .filter(
@@ -252,7 +257,7 @@ function findDoubts<C extends string>(
   const doubts = verdict?.doubt(seen, { named: guess.named, names }) ?? []
   // a page also asks about one that looks like an optional column, and its "not read" is kept
   const isPage = answers['saring'] === 'tanya' || answers[`kolom.${seen.place}`] === UNREAD
-  if (doubts.length > 0 || !isPage || guess.isOthers) return doubts
+  if (doubts.length > 0 || !isPage || guess.isOthers || OF_ACCOUNT.test(seen.judul)) return doubts
   const alike = findAlike(seen, wanted)
   const amount = wanted.others?.find((one) => one === 'jumlah')
   if (

@@ -21,6 +21,9 @@ export interface Section {
 const LONGEST_TEXT = 200
 /** A remark about the whole list, or a reference without its other cells. */
 const NO_TITLE = /^(catatan|nb|note)\b|^\S*\d\S{7,}$/i
+/** "Aktif dan nonaktif" has both kinds of people. */
+const BOTH_SIDES =
+  /(?<!(?:tidak|tdk|tak|non|belum)[ -])\b(?:aktif|diterima|layak|lolos|berhasil|sukses)(?: dan | ?& ?)/i
 
 /**
  * Follows an act's sheet, whose columns are read as `names`. An act's rows have numbers, so a doubtful title begins a section too.
@@ -38,7 +41,7 @@ export function sectionFollower(
   const hasPeople = listsPeople(wanted)
   const label = hasPeople ? one.label : ''
   const outline = new Outline(head, one.sample, { isTelling: speaksAgainst })
-  let section: Section = { baris: 0, text: label, rows: 0, isAgainst: speaksAgainst(label) }
+  let section: Section = { baris: 0, text: label, rows: 0, isAgainst: isAgainstAll(label) }
   let title: Title | null = null
   const takeTitle = (record: FileRecord, kind: RowKind): boolean => {
     title = hasPeople ? outline.find(record, kind) : null
@@ -48,7 +51,7 @@ export function sectionFollower(
     // the list's own title is judged by the door's `against`
     const isOfList = baris <= head.last && (isOut ? withoutCounter(text) === text : place === null)
     if (isOfList || !outline.take(title)) return false
-    const isAgainst = (outline.heading?.text ?? label).split('; ').some(speaksAgainst)
+    const isAgainst = (outline.heading?.text ?? label).split('; ').some(isAgainstAll)
     const isIdle =
       !isOut && isAgainst === section.isAgainst && (baris <= head.last || /^r[tw]$/.test(place ?? ''))
     const isStacked = section.baris > 0 && section.rows === 0 && (isAgainst || !section.isAgainst)
@@ -76,6 +79,10 @@ export function sectionFollower(
       return sift(record, section, isText)
     },
   })
+}
+
+function isAgainstAll(title: string): boolean {
+  return speaksAgainst(title) && !BOTH_SIDES.test(title)
 }
 
 /** Only a table with the same columns goes on with the list: another column may say why its people get nothing. */

@@ -5,7 +5,7 @@ import {
 } from '../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
-import { type Columns, findLacking, UNREAD } from './table-columns.ts'
+import { type Columns, findLacking, hasFinalStatus, UNREAD } from './table-columns.ts'
 import { mayBeList, type Survey, type SurveyedSheet, ARCHIVE } from './table-survey.ts'
 import { findPlaceKind, sectionParameter } from './table-titles.ts'
 import type { Chosen } from './table-reading.ts'
@@ -115,10 +115,10 @@ export function askSections(chosen: Chosen): TableQuestion[] {
 /** The default for rows under a title or with a note, and what else can be answered. `isOut`: it speaks against them. */
 export function offerGroup(
   isOut: boolean,
-  { wanted, answers }: Chosen,
+  { wanted, answers, columns }: Chosen,
 ): { bawaan: string | null; more: TableQuestion['pilihan'] } {
   const more = isOut && wanted.isOut ? [{ nilai: AGREEING, label: say('tabel.bagian.sesuai') }] : []
-  const usual = isOut ? (more[0]?.nilai ?? SKIP) : READ
+  const usual = isOut && !hasFinalStatus(wanted, columns) ? (more[0]?.nilai ?? SKIP) : READ
   return { bawaan: answers['saring'] === 'tanya' ? null : usual, more }
 }
 

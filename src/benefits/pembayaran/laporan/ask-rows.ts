@@ -13,7 +13,7 @@ import { tellPlaces } from '../../../core/perkara/tell-table.ts'
 import { formatStatus } from '../format-status.ts'
 import type { KodeKeadaan } from '../keadaan.ts'
 
-/** The parameters of the questions about a file's rows. Each takes `ya` or `tidak`. */
+/** The parameters about a file's rows. Each takes `ya` or `tidak`. */
 export const CORRECTION = 'semua.ralat'
 export const REPLACEMENT = 'semua.pengganti'
 export const CONTRADICTION = 'semua.keterangan'
@@ -53,16 +53,15 @@ export function askCorrection(
   return askYesOrNo(CORRECTION, { count, contoh, bawaan: null }, answers)
 }
 
-/** For rows whose cells say more than their status. Without an answer the cells are believed. */
-export function askAboutCells(
-  parameter: typeof REPLACEMENT | typeof CONTRADICTION,
+/** For rows that name a replacement. Without an answer the payment is the replacement's. */
+export function askReplacement(
   found: readonly (RowPlace & { text: string })[],
   answers: TableAnswers,
 ): TableQuestion[] {
   const contoh = found
     .slice(0, SHOWN)
     .map((row) => say('tabel.pembayaran.baris', { baris: tellPlaces([row]), isi: row.text }))
-  return askYesOrNo(parameter, { count: found.length, contoh, bawaan: 'ya' }, answers)
+  return askYesOrNo(REPLACEMENT, { count: found.length, contoh, bawaan: 'ya' }, answers)
 }
 
 function askYesOrNo(

@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
+import { fitsNama } from '../../../platform/lib/text/shortened-name.ts'
 import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
 import { choosePayees } from '../payees/choose-payee.ts'
 import {
@@ -100,7 +100,7 @@ export async function attributeRows(
 function hasOtherName({ nama }: PaymentRow, one: Recipient | undefined): boolean {
   const own = one?.nama_lengkap
   if (!nama || !own || nama === own || nama.includes('*') || !/\p{L}{2}/u.test(nama)) return false
-  return own.toUpperCase() !== nama.toUpperCase() && !isLikeNama(own, nama)
+  return own.toUpperCase() !== nama.toUpperCase() && !fitsNama(own, nama)
 }
 
 function markOf(row: PaymentRow, isMisnamed: boolean, isStranger: boolean): Report['ditandai'] {

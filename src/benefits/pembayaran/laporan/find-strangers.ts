@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
-import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
+import { fitsNama } from '../../../platform/lib/text/shortened-name.ts'
 import type { Recipient } from '../payees/find-recipients.ts'
 import type { PaymentRow } from './read-payments.ts'
 
@@ -43,7 +43,7 @@ export async function findStrangers(
     if (nik === '' && (nama === '' || RELATIVE.test(headingKey(nama)))) return false
     const hashes = nik === '' ? [] : act.keystore.blindIndexes('nik', nik)
     const fits = ({ nik_bi, nama_lengkap }: Person): boolean =>
-      nik !== '' && nik_bi ? hashes.some((hash) => hash.equals(nik_bi)) : isLikeNama(nama_lengkap ?? '', nama)
+      nik !== '' && nik_bi ? hashes.some((hash) => hash.equals(nik_bi)) : fitsNama(nama_lengkap ?? '', nama)
     const homes = one.families.filter(({ sampai }) => sampai === null || tanggal <= sampai)
     return ![one.individu_id, ...homes.map(({ keluarga_id }) => keluarga_id)]
       .flatMap((id) => byHolder.get(id ?? '') ?? [])

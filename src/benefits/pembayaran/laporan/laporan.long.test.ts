@@ -22,6 +22,7 @@ import {
 import { sendTable } from '../../../../test/support/files/table-form.ts'
 import { moveAway } from '../../../../test/support/twin/people.ts'
 import { writeXlsx } from '../../../platform/lib/formats/spreadsheet/xlsx-write.ts'
+import { AGREEING, CONTRADICTING, FITTING, STRANGE } from '../../../../test/support/aid/bank-words.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
 import { compareWhole, reportsOf } from '../../log/require-logged.ts'
 import { sealIndividu } from '../../../records/individu/protection/seal-individu.ts'
@@ -223,7 +224,7 @@ test('a replacement, a remark that contradicts, a row without a day and two paym
   const [once, unpaid] = ['dibayar 10-21 600000', 'tidak_transaksi 10-21 null']
   const all = []
   for (const nama of ['18a', '18b', '18c', '19a', '19b', '20b', '21a', '21b']) all.push(await said(nama))
-  assert.deepEqual(all, [[once], [], [once], [once], [unpaid], [unpaid], [once], [once, once]])
+  assert.deepEqual(all, [[once], [], [once], [once], [once], [unpaid], [once], [once, once]])
 })
 
 test('other headings and wordings in a workbook say the same', async () => {
@@ -242,19 +243,14 @@ test('other headings and wordings in a workbook say the same', async () => {
     row(d.nik, '-', 'Dialihkan kepada Slamet'),
   ]
   const hasil = await upload(await buffer(writeXlsx({ nama: 'Salur', widths: [], rows })))
-  assert.deepEqual(findingOf(hasil, 'pengambil_lain'), {
-    jenis: 'pengambil_lain',
-    jumlah: 1,
-    rupiah: 200_000,
-    baris: [3],
-  })
+  assert.deepEqual(findingOf(hasil, 'pengambil_lain').baris, [3, 5])
   assert.deepEqual(
-    [await said('Darmo'), await said('Parjo'), hasil.tanpa_orang],
-    [['tidak_transaksi 11-12 null'], [], '5'],
+    [await said('Darmo'), await said('Parjo'), findingOf(hasil, 'keterangan').baris],
+    [['dibayar 11-12 200000'], ['dibayar 11-12 200000'], [4]],
   )
 })
 
-test("a bank's own words for money that did not reach the recipient are not read as paid", async () => {
+test("a bank's own words for money that did not reach the recipient are findings, and a failure only if the sender says so", async () => {
   const remarks = [
     'REK. CLOSED,',
     'INVALID ACCOUNT,',
@@ -265,10 +261,12 @@ test("a bank's own words for money that did not reach the recipient are not read
   const lines = [`${HEAD},Deskripsi,Nominal Retur`]
   for (const [n, remark] of [...remarks, 'meninggal; diganti Slamet,', 'APPROVED,0'].entries())
     lines.push(`${paid((await addFamily(`Kata${n}`)).nik)},${remark}`)
-  await upload(lines.join('\n'))
-  const all = []
-  for (const n of lines.slice(1).keys()) all.push(...(await said(`Kata${n}`)))
-  assert.deepEqual(all, [...remarks.map(() => 'tidak_transaksi 11-12 null'), 'dibayar 11-12 200000'])
+  const hasil = await upload(lines.join('\n'))
+  assert.deepEqual([hasil.baris_diragukan, findingOf(hasil, 'pengambil_lain').baris], [[2, 3, 4, 5, 6], [7]])
+  for (const n of lines.slice(1).keys()) assert.deepEqual(await said(`Kata${n}`), ['dibayar 11-12 200000'])
+  const failed = `${lines[0]}\n${paid((await addFamily('Kandas')).nik)},${remarks[0]}`
+  await upload(failed, { 'semua.keterangan': 'ya' })
+  assert.deepEqual(await said('Kandas'), ['tidak_transaksi 11-12 null'])
 })
 
 test('another name or an unknown NIK counts for nobody, once, until the row is matched', async () => {
@@ -521,7 +519,7 @@ test('a row of Rp0 that an earlier release stored is known when it comes again',
   assert.equal((await said('Nolan')).length, 1)
 })
 
-test('a program’s payment beside an unknown remark or another NIK is stored, named, and a finding', async () => {
+test('a program’s payment beside a remark against it or a successor’s NIK is stored, named, and a finding', async () => {
   const [plain, lapsed, passed] = [
     await addFamily('Polos'),
     await addFamily('Lewat', { program: '' }),
@@ -532,7 +530,7 @@ test('a program’s payment beside an unknown remark or another NIK is stored, n
       '\n',
     )
   const remarks = table('Tindak Lanjut', 'OK', 'hangus', '')
-  assert.equal((await upload(remarks, { 'saring.6': 'semua' })).baris_diragukan, undefined)
+  assert.equal((await upload(remarks, { 'semua.keterangan': 'tidak' })).baris_diragukan, undefined)
   assert.equal((await upload(table('Cabang', 'Ajibarang', 'Wangon', 'Wangon'))).baris_diragukan, undefined)
   await upload(table('Pengambil', '', 'Xaverius Quintus', ''))
   const hasil = await upload(remarks)
@@ -591,7 +589,65 @@ test('a program’s payment beside another amount is a finding', async () => {
   assert.deepEqual(await doubted('Diterima KPM', ['200000', '200000', '200000']), [4])
   assert.deepEqual(await doubted('Potongan', ['0', '20000', '']), [3])
   assert.equal(await doubted('Diterima KPM', ['200.000', '200.000', '400.000']), undefined)
-  assert.equal(await doubted('Saldo', ['50000', '0', '75000'], { 'kolom.6': '-' }), undefined)
+  assert.equal(await doubted('Diterima', ['50000', '0', '75000'], { 'kolom.6': '-' }), undefined)
   const { body } = await ask('budi', 'GET', findingsAddress('BPNT', '2026-11', 'keterangan'))
   assert.match(body, /Diterima KPM: 150000/)
+})
+
+test('a bank’s untidy report counts as it is stated, from its program and on the page, and each contradiction is one finding', async () => {
+  const names = [...FITTING, ...STRANGE]
+  const people = []
+  for (const [n, [nama_lengkap, written]] of names.entries())
+    people.push({ ...(await addFamily(`Singkat${n}`, { head: { nama_lengkap } })), written })
+  const figures = ['saldo', 'Saldo Akhir', 'Biaya Admin', 'Sisa Saldo', 'Total Kumulatif', 'Kode Cabang']
+  const words = {
+    'Transfer Ulang': 'tidak',
+    Kendala: 'nihil',
+    Kanal: 'ATM',
+    'NIK Pendamping': '3201014107800077',
+  }
+  const reportOf = (payees: typeof people, day: number, remarks: readonly string[]): string => {
+    const rows = remarks.map((remark, n) => {
+      const { nik, written } = payees[n % payees.length] ?? assert.fail()
+      const others = [...figures.map((_, at) => (n + at) * 2_500), ...Object.values(words)]
+      return `${paid(nik, 1_000 + n, day)},"${written}",${others.join()},"${remark}"`
+    })
+    return [`${HEAD},nama,${figures.join()},${Object.keys(words).join()},keterangan`, ...rows].join('\n')
+  }
+  const [payees, strangers] = [people.slice(0, FITTING.length), people.slice(FITTING.length)]
+  const key = await createMitra(regency, { kode_mitra: 'bank-singkat' }, true)
+  const headers = { authorization: `Bearer ${key}`, 'content-type': 'text/csv' }
+  const [{ periode }] = (await owner.query(`select to_char(jam(), 'YYYY-MM') as periode`)).rows
+  const url = `/mitra/penerima/daftar.csv?program=BPNT&periode=${periode}&wilayah=3201`
+  assert.equal((await partner.inject({ url, headers })).statusCode, 200)
+  const post = async (payload: string) =>
+    (await partner.inject({ method: 'POST', url: '/mitra/pembayaran', headers, payload })).json()
+  const countStored = async (day: number) => {
+    const { rows } = await owner.query(
+      `select keadaan, ditandai, count(*)::int from pembayaran
+       where disebut_id = any ($1) and berlaku and tanggal = $2 group by 1, 2 order by 2`,
+      [people.map((one) => one.individu_id), `2026-11-${day}`],
+    )
+    return rows.map((row) => Object.values(row))
+  }
+  const remarks = [...AGREEING, ...CONTRADICTING]
+  const stored = [
+    ['dibayar', 'keterangan', CONTRADICTING.length],
+    ['dibayar', null, AGREEING.length],
+  ]
+  const sent = await post(reportOf(payees, 12, remarks))
+  assert.deepEqual([sent.dicatat, sent.baris_diragukan.length], [remarks.length, CONTRADICTING.length])
+  assert.deepEqual(await countStored(12), stored)
+  const page = await sendTable(app, 'agus', PAGE, {
+    berkas_pembayaran: Buffer.from(reportOf(payees, 13, remarks)),
+  })
+  // it asks what the last two figures are, and whose the second NIK is
+  const read = await page.answer({ 'kolom.11': '-', 'kolom.12': '-', 'saring.16': 'semua' })
+  await (await read.answer({ 'semua.ralat': 'tidak', baca_lagi: 'ya' })).confirm()
+  assert.deepEqual(await countStored(13), stored)
+  const strange = await post(reportOf(strangers, 14, AGREEING.slice(0, STRANGE.length)))
+  assert.deepEqual(
+    [strange.dicatat, strange.nama_lain.length, await countStored(14)],
+    [0, STRANGE.length, []],
+  )
 })

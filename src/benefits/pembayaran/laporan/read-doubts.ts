@@ -1,63 +1,59 @@
 import { readCodeCell, readNumberCell } from '../../../platform/lib/formats/table/cell-values.ts'
-import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
-import { sumRows, tellColumn } from '../../../core/table/table-choose.ts'
+import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
+import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
+import { tellColumn } from '../../../core/table/table-choose.ts'
 import type { FoundRow } from '../../../core/table/table-gather.ts'
-import { holdsNames } from '../../../core/table/table-likeness.ts'
-import type { ReadColumn, Reading } from '../../../core/table/table-reading.ts'
+import type { Reading } from '../../../core/table/table-reading.ts'
 import { findAsked } from '../../../core/table/table-row-notes.ts'
-import { isUsual, listRemarks } from '../../../core/table/table-splits.ts'
 import { hasNik } from '../../../core/table/table-tally.ts'
-import { knowsRemark } from './read-remarks.ts'
+import { contradictsPaid } from './contradiction.ts'
 
-const LONGEST_QUOTE = 200
-/** A NIK or an account may be somebody else's, whose erasure would not find it here. */
-const LONG_NUMBER = /\d(?:[ .-]?\d){9,}/g
+const RECEIVED =
+  /^(?:jumlah|jml|nominal|nilai|uang|dana|yang|yg)*(?:diterima|(?:di|ter)?(?:cair|salur|bayar)(?:kan)?|realisasi|netto|bersih)(?:kpm|penerima|rp)*$/
+const DEDUCTED = /^(?:jumlah|jml|nominal|nilai)?(?:potongan|dipotong)(?:rp)?$/
+const SUCCESSOR = /penerus|ganti|alih/
+/** A smaller number is a tick or a count. */
+const LEAST_RUPIAH = 1_000
+
+type Doubt = (cell: string, row: { amount: number | null; jumlah: number | null; nik: string }) => boolean
+
+/** What an unread column can say against a payment by its figures. A balance or a fee says nothing. */
+const DOUBTS: readonly (readonly [heading: RegExp, Doubt])[] = [
+  [RECEIVED, (_, { amount, jumlah }) => amount === 0 || ((amount ?? 0) >= LEAST_RUPIAH && amount !== jumlah)],
+  [DEDUCTED, (_, { amount }) => (amount ?? 0) >= LEAST_RUPIAH],
+  [SUCCESSOR, (cell, { nik }) => hasNik(cell) && readCodeCell(cell) !== nik],
+]
 
 /**
- * Returns a function that quotes a row's cells about which a page would have asked: remarks that are not understood, a note,
- * another NIK, and another amount than `jumlah`. '' for a row without any.
+ * Returns a function that quotes what contradicts a paid row besides its remarks: another amount received, a successor's NIK, a note
+ * or a title. What the sender has answered for in `sent` is settled.
  */
-export function doubtReader(reading: Reading): (row: FoundRow<string>, jumlah: number | null) => string {
-  const unasked = new Map(reading.listUnasked().map((one) => [one.parameter, one]))
-  if (unasked.size === 0) return () => ''
-  // a page first asks whether remarks that all differ are names
-  const mayBeNames = (column: ReadColumn): boolean =>
-    unasked.has(`kolom.${column.place}`) && holdsNames(column) && listRemarks(column, false).length > 0
-  const mayBeAmounts = ({ place }: ReadColumn): boolean =>
-    unasked.get(`kolom.${place}`)?.pilihan.some(({ nilai }) => nilai === 'jumlah') ?? false
-  const amounts = new Map(reading.columns.filter(mayBeAmounts).map((one) => [one, isSparse(one, reading)]))
-  const columns = reading.columns.filter(
-    (one) => unasked.has(`saring.${one.place}`) || mayBeNames(one) || amounts.has(one),
-  )
+export function doubtReader(
+  reading: Reading,
+  sent: TableAnswers,
+): (row: FoundRow<string>, jumlah: number | null) => string[] {
+  const columns = reading.columns.flatMap((column) => {
+    const { sebagai, judul, place } = column
+    const isSettled = sebagai !== '' || `kolom.${place}` in sent || `saring.${place}` in sent
+    const doubts = DOUBTS.find(([heading]) => heading.test(headingKey(judul)))?.[1]
+    return doubts && !isSettled ? { column, doubts } : []
+  })
   const placesOn = new Map(reading.sheets.map(({ sheet, places }) => [sheet.nama, places]))
   return ({ record, lembar, cells }, jumlah) => {
-    const own = [cells['nik'], cells['no_kk']].map((cell) => readCodeCell(cell ?? ''))
-    const quotes = columns.flatMap((column) => {
+    const quotes = columns.flatMap(({ column, doubts }) => {
       const at = placesOn.get(lembar)?.indexOf(column.place) ?? -1
-      const text = readOptionalCell(record.cells[at])
-      const amount =
-        amounts.has(column) && at >= 0 ? readNumberCell(text || '0', record.numbers?.includes(at)) : null
-      if (amount !== null)
-        return amount === jumlah || (amount === 0 && amounts.get(column))
-          ? []
-          : `${tellColumn(column)}: ${record.cells[at] || '–'}`
-      const isIdle = hasNik(text) ? own.includes(readCodeCell(text)) : isUsual({ text, rows: 1 })
-      return isIdle || knowsRemark(text, column.judul) ? [] : `${tellColumn(column)}: ${text}`
+      const cell = record.cells[at] ?? ''
+      const amount = readNumberCell(cell, record.numbers?.includes(at))
+      const nik = readCodeCell(cells['nik'] ?? '')
+      return doubts(cell, { amount, jumlah, nik }) ? `${tellColumn(column)}: ${cell}` : []
     })
     for (const note of record.notes ?? []) {
-      const question = unasked.get(findAsked(note, reading.questions))
+      const asked = findAsked(note, reading.questions)
+      if (asked in sent || !contradictsPaid(note.text)) continue
       // a free note may name other people, whose erasure would not find it here
-      if (question) quotes.push((note.kind !== 'catatan' && note.text) || question.teks)
+      const question = note.kind === 'catatan' && reading.questions.find((one) => one.parameter === asked)
+      quotes.push(question ? question.teks : note.text)
     }
-    return quotes.join('; ').replace(LONG_NUMBER, '…').slice(0, LONGEST_QUOTE)
+    return quotes
   }
-}
-
-/** In a column of deductions, unlike one of what was received, 0 or nothing is the usual and says nothing against a payment. */
-function isSparse({ words, rows }: ReadColumn, { columns }: Reading): boolean {
-  const due = columns
-    .find(({ sebagai }) => sebagai === 'jumlah')
-    ?.words.map(({ text }) => readNumberCell(text))
-  const filled = words.filter(({ text }) => readNumberCell(text))
-  return sumRows(filled) * 2 < rows && !filled.some(({ text }) => due?.includes(readNumberCell(text)))
 }

@@ -134,7 +134,7 @@ export interface PaymentRow extends RowPlace {
   /** Its NIK is masked: the card on which to look, and the row in error messages. */
   masked?: { no_kk: string; at: string }
   pengambil?: Named
-  /** Of a paid row: its cells about which nobody was asked. */
+  /** Of a paid row: its cells that contradict the payment. */
   keterangan?: string
   /** Of a row that names a replacement: whom it was meant for. `nik` and `nama` are then the replacement's, or ''. */
   asal?: string
@@ -188,6 +188,7 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
       blank: statesOf('dibayar', 'tidak_transaksi'),
     },
     dates: ['tanggal', 'jatuh_tempo'],
+    isStatusFinal: true,
     knowsRemark,
     mistakenFor: ['usulan', 'penduduk', 'pergi'],
     missing: 'galat.kolom_pembayaran',
@@ -247,7 +248,7 @@ export async function readPayments(
   const periods = new Map<string, string>()
   const remarked: Remarked = { failed: [], replaced: [] }
   const remarkOf = remarkReader(reading)
-  const doubtOf = doubtReader(reading)
+  const doubtOf = doubtReader(reading, speaker.answers)
   const rules: RowRules<Column> = {
     kinds: KINDS,
     skips: 'onRequest',
@@ -257,20 +258,19 @@ export async function readPayments(
   const { wrong, account } = await visitRows(reading, kind, rules, (cells, found) => {
     const row = readRow(cells, known)
     if (hasMasked(cells, known)) row.masked = { no_kk: readCodeCell(cells.no_kk), at: cells.at }
-    const remark = found && remarkOf(found)
+    const remark = found ? remarkOf(found) : {}
     // beside the recipient's own name, the account's holder is who got the money
-    const holder = row.nama && !remark?.holder?.includes('*') ? remark?.holder : undefined
-    row.nama ||= remark?.holder ?? ''
+    const holder = row.nama && !remark.holder?.includes('*') ? remark.holder : undefined
+    row.nama ||= remark.holder ?? ''
     const said = {
-      failure: remark?.failure,
+      remark,
       replaced: found?.replaced,
-      replacement: readNamed(cells.nik_pengganti, cells.nama_pengganti) ?? readNamed(remark?.replacement),
+      replacement: readNamed(cells.nik_pengganti, cells.nama_pengganti),
       collector:
-        readNamed(cells.nik_pengambil, cells.nama_pengambil) ?? readNamed(remark?.collector ?? holder),
+        readNamed(cells.nik_pengambil, cells.nama_pengambil) ?? readNamed(remark.collector ?? holder),
+      doubts: found && row.keadaan === 'dibayar' ? doubtOf(found, row.jumlah) : [],
     }
     applyRemark(row, said, speaker, remarked)
-    const doubt = found && row.keadaan === 'dibayar' && doubtOf(found, row.jumlah)
-    if (doubt) row.keterangan = doubt
     notePeriod(periods, writtenPeriod(cells, known), row)
     addToSummary(summary, row)
     rows.add(row)

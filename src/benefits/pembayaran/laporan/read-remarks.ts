@@ -7,10 +7,11 @@ import type { Reading } from '../../../core/table/table-reading.ts'
 import type { FoundRow } from '../../../core/table/table-gather.ts'
 import { UNPAID } from '../../../core/table/table-titles.ts'
 import { findKeadaan, saysPaid } from '../keadaan.ts'
+import { contradictsPaid, dropHarmless, FAILED_WORDS } from './contradiction.ts'
 
 /** What the cells of a row say that no column reads. */
 export interface Remark {
-  /** The cell by which the money did not arrive. */
+  /** The cell by which the money did not arrive, with its heading. */
   failure?: string
   /** Whom it went to instead, and who collected it. */
   replacement?: string
@@ -19,10 +20,8 @@ export interface Remark {
   holder?: string
 }
 
-const FAILED =
-  /(?<!(?:tidak|tdk|bukan|tanpa|tidak ada|sempat|sebelumnya) )\b(?:gagal|(?:di)?batal(?:kan)?|(?:di)?retur|ditolak|reject(?:ed)?|failed|closed|invalid|declined|(?:ditarik|didebet|didebit) kembali|returned|reversal|pending|(?:ter|di)tunda|(?:ter|di)?blokir|dormant|dikembalikan|kembali ke (?:kas|rkun|rkud)|setor (?:balik|kembali)|rek(?:ening|\.)? (?:tutup|ditutup|pasif|salah|(?:tidak|tdk) (?:aktif|valid|ditemukan))|(?:tidak|tdk|belum|blm) ?(?:dapat |bisa |jadi )?(?:di|ter|ber)?(?:cair|salur|bayar|ambil|transaksi|transfer|hasil|sukses|terima|distribusi)(?:kan)?)\b(?! (?:sendiri|langsung))/i
 const REPLACED =
-  /\b(?:diganti(?:kan)?|dialihkan|pengganti(?:nya)?)(?: (?:oleh|ke|kepada|dengan)\b|\s*:)\s*(?!rek|kartu|kks|pos\b|bank\b|tahap|bulan)(\S.*)/i
+  /\b(?:diganti(?:kan)?|dialihkan|pengganti(?:nya)?)(?: (?:oleh|ke|kepada|dengan)\b|\s*:)\s*(?!rek|kartu|kks|buku|tahap|bulan|tanggal|jadwal|kantor|cabang|(?:pt|pos|bank|bri|bni|btn|bsi|agen|tunai)\b)(\S.*)/i
 /** After a reason why the recipient is gone, a name may follow at once. */
 const SUCCEEDED =
   /\b(?:meninggal|wafat|pindah)(?: dunia)?\W+diganti(?:kan)? (?!rek|kartu|kks|oleh|ke\b|dengan)(\S.*)/i
@@ -35,6 +34,8 @@ const ASKS_FAILED = /gagal|retur|batal|tolak|kembali|blokir/
 const ASKS_RETURNED = /retur|kembali/
 const FILLED = /^(?:rp\W*)?0*[1-9]/i
 const ASKS_PAID = /cair|salur|bayar|transaksi|transfer|realisasi|berhasil|sukses/
+/** Under such a heading neither a yes nor a no is about this payment's arrival. */
+const ASKS_OTHER = /ulang|pernah|kendala|masalah|biaya|tunai|manual/
 const YES = /^(ya|y|yes|true|v|✓)$/i
 const NO = /^(tidak|tdk|belum|blm|t|n|no|false)$/i
 
@@ -76,7 +77,9 @@ export function remarkReader(reading: Reading): (row: FoundRow<string>) => Remar
       if (cell === '' || (!payees.has(key) && (head.names[n] || NO_REMARK.test(key)))) continue
       const text = cell.trim()
       const said = payees.has(key) ? (readCell(text, '') ?? { holder: text }) : readCell(text, key)
-      if (said && (!said.failure || head.names.includes('keadaan'))) remark = { ...said, ...remark }
+      if (!said || (said.failure && !head.names.includes('keadaan'))) continue
+      if (said.failure) said.failure = `${head.headings[n]}: ${text}`
+      remark = { ...said, ...remark }
     }
     return remark
   }
@@ -88,7 +91,7 @@ const ABOUT_PAYING = /status|^sts|^ket|flag|hasil|realisasi|cair|salur|bayar|amb
 /** Does a column say who was not paid? Then "paid" for all rows would be untrue. */
 export function saysUnpaid({ judul, words }: SeenColumn): boolean {
   const isUnpaid = (word: string): boolean =>
-    UNPAID.test(word.replaceAll('_', ' ')) || (NO.test(word) && ABOUT_PAYING.test(headingKey(judul)))
+    UNPAID.test(dropHarmless(word)) || (NO.test(word) && ABOUT_PAYING.test(headingKey(judul)))
   return words.some(({ text }) => findKeadaan(text) !== 'dibayar' && isUnpaid(text))
 }
 
@@ -98,7 +101,8 @@ function readCell(cell: string, heading: string): Remark | null {
   if (replacement) return { replacement }
   const isFlagged = ASKS_FAILED.test(heading) ? YES.test(text) : ASKS_PAID.test(heading) && NO.test(text)
   const isReturned = ASKS_RETURNED.test(heading) && FILLED.test(text)
-  if (isFlagged || isReturned || FAILED.test(text)) return { failure: cell }
+  if (((isFlagged || isReturned) && !ASKS_OTHER.test(heading)) || contradictsPaid(text))
+    return { failure: cell }
   const [, collector] = COLLECTED.exec(text) ?? []
   return collector ? { collector } : null
 }
@@ -115,7 +119,7 @@ export interface Named {
 }
 
 const NOBODY =
-  /^(|tidak|tidakada|tdk|tdkada|nihil|kosong|na|null|none|no|ya|sendiri|dirisendiri|diambilsendiri|langsung|ybs|yangbersangkutan|penerima|kpm|kpmsendiri|tetap|sama)$/
+  /^(?:tidak|tidakada|tdk|tdkada|nihil|kosong|na|null|none|no|ya|tetap|sama|(?:diri|diambil|sendiri|secara|langsung|tunai|utuh|ybs|yangbersangkutan|penerima|manfaat|kpm|nasabah|pemilikrekening|bank|sistem)*)$/
 
 /** Null where the cells are empty, or say that there is no such person. */
 export function readNamed(...cells: readonly (string | undefined)[]): Named | null {
@@ -136,5 +140,5 @@ const REFUSED = /\b(?:exclude|tidak|tdk|belum|blm|non|meninggal|wafat|pindah|gan
 /** Whether a status in the sender's own words tells of a failure. Other unknown words say nothing about the money. */
 export function saysFailed(status: string): boolean {
   const words = status.replaceAll('_', ' ')
-  return FAILED.test(words) || REFUSED.test(words)
+  return FAILED_WORDS.test(words) || REFUSED.test(words)
 }

@@ -41,7 +41,8 @@ export const FILE_RESULT = {
   ),
   baris_diragukan: Type.Optional(
     Type.Array(Type.Integer(), {
-      description: 'Paid rows with a remark that is not understood, or another NIK. Officers check them.',
+      description:
+        'Paid rows that another cell or a note contradicts. They count as paid, and officers check them.',
     }),
   ),
   daftar_temuan: Type.Optional(FileFindings),

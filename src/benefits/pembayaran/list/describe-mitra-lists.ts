@@ -45,7 +45,7 @@ const ANSWERS = {
   ),
   'semua.pengganti': answer('`tidak`: a replacement only collected the money for the first recipient.'),
   'semua.keterangan': answer(
-    '`tidak`: a paid row counts as paid, though another of its cells says that it failed.',
+    'For a paid row whose remark says that it failed. `ya`: it is stored as not collected. `tidak`: it is no finding.',
   ),
   keliru: answer('`lewati`: store the sound rows, and name the others in `isian_keliru`.'),
   tersembunyi: answer('`tidak`: leave out hidden rows.'),

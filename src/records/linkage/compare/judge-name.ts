@@ -1,4 +1,4 @@
-import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
+import { fitsNama } from '../../../platform/lib/text/shortened-name.ts'
 import { strictNama } from '../../../platform/lib/text/strict-name.ts'
 import { saysNone } from '../../../core/penduduk/cells/cell.ts'
 import { fitPeople } from '../fit-people.ts'
@@ -29,7 +29,7 @@ export function findMeant<P extends { nama_lengkap: string }>(
 
 /** The model's weaker levels also join relatives who share some words, and a row has no birth date to tell them apart. */
 function isAlike(nama: string, nama_lengkap: string): boolean {
-  if (isLikeNama(nama_lengkap, nama)) return true
+  if (fitsNama(nama_lengkap, nama)) return true
   const [fit] = fitPeople(openModelIndividu(), { ...UNKNOWN, nama }, [{ ...UNKNOWN, nama_lengkap }])
   return fit?.name === 'spelled'
 }

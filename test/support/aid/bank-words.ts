@@ -1,0 +1,77 @@
+// Invented and model-labelled: what a bank might write beside a payment.
+
+export const AGREEING: readonly string[] = [
+  'Berhasil setelah gagal 1x',
+  'tidak ada kendala',
+  'Gagal 1x, lalu berhasil',
+  'gagal 2x kemudian sukses',
+  'Sukses setelah 2 kali gagal',
+  'SUCCESS AFTER FAILED ATTEMPT',
+  'retur tgl 3, sudah ditransfer ulang',
+  'Transfer ulang setelah retur',
+  'sempat pending',
+  'rekening sempat terblokir',
+  'Blokir sudah dibuka',
+  'tidak ada retur',
+  'Tidak pernah gagal',
+  'tanpa retur/reject',
+  'Retur: 0',
+  'gagal salur bulan lalu',
+  'Berhasil (sebelumnya gagal)',
+  'tidak dipotong',
+  'suami meninggal',
+  'diterima oleh KPM langsung',
+  'dialihkan ke kantor pos',
+  'Lancar, KPM hadir',
+  'Batch 7 via agen',
+]
+
+export const CONTRADICTING: readonly string[] = [
+  'GAGAL',
+  'Rekening tutup',
+  'sudah cair lalu diretur',
+  'Berhasil, dana ditarik kembali',
+  'retur berhasil',
+  'gagal, dana berhasil dikembalikan',
+  'gagal, akan ditransfer ulang',
+  'gagal 2x, belum berhasil',
+  'setelah dicek, rekening pasif',
+  'sempat berhasil, kini dibatalkan',
+  'belum diambil',
+  'dana hangus',
+  'dipotong 50rb',
+  'KPM meninggal',
+  'tidak cair karena rekening tutup',
+]
+
+/** The register's name, and the bank's. */
+export const FITTING: readonly (readonly [string, string])[] = [
+  ['Suhendar Wiguna', 'SUHENDAR WIG'],
+  ['Suhendar Wiganda', 'SUHENDAR WI'],
+  ['Siti Nurhalimah Azzahra', 'SITI NURHALIMAH AZ'],
+  ['Hj. Euis Komariah, S.Pd', 'EUIS KOM'],
+  ['Dadang Supriatna', 'H.DADANG SUP'],
+  ['Ratna Dewi Kusuma', 'RATNADEWIKUS'],
+  ['Muhammad Ridwan Saleh', 'M RIDWAN SAL'],
+  ['Muhammad Taufik Hidayat', 'MOHTAUFIKHID'],
+  ['Agus Tri Wibowo', 'AGUSTWIBOWO'],
+  ['Nur Hasanah Lubis', 'NURHASANAH L'],
+  ['Wagiyem Prawiro', 'IBU WAGIYEM PR'],
+  ['Djoko Soesilo Utomo', 'JOKO SUSILO UT'],
+  ['Aminah Zubaedah', 'HJAMINAHZUB'],
+  ['Ni Luh Putu Sariasih', 'NI LUH PUTU SAR'],
+]
+
+export const STRANGE: readonly (readonly [string, string])[] = [
+  ['Suhendar Wiguna', 'SUHENDAR PRA'],
+  ['Suhendar Wiguna', 'SUKARDI WIG'],
+  ['Suhendar Wiguna', 'WIG'],
+  ['Siti Aminah', 'SITI ROH'],
+  ['Siti Aminah', 'SITIROHMAH'],
+  ['Ratna Dewi', 'RATNO DE'],
+  ['Muhammad Ridwan', 'MUHAMMAD YUS'],
+  ['Ani Suryani', 'ANIS'],
+  ['Dewi Sartika', 'DEWI SARI'],
+  ['Tarkim Rekaharja', 'IBU PARTINAH'],
+  ['Bambang Utomo', 'BUDI UT'],
+]
