@@ -28,7 +28,7 @@ type Line = { baris: number; text: string; isHeaded: boolean }
 
 const HEADED = /^\W*(?:catatan\b|n\.?b\b|(?:keterangan|ket|cat|note)\s*(?:[:.]|$))\W*/i
 /** "no. 2, 4 dan 7-9", but not a decree's "Nomor 2 Tahun 2026". */
-const NUMBERS =
+export const NUMBERS =
   /\b(no|nom[oe]r|urut(?:an)?|baris)(?:[ .:-]|ke)*(\d+(?:(?:[ ,&–-]|dan|s[./]?d\.?|sampai)+\d+)*)(?![\d/]| tahun)/gi
 const RANGE = /(\d+)(?: ?(?:[–-]|s[./]?d\.?|sampai) ?(\d+))?/gi
 

@@ -19,7 +19,7 @@ export type Replaced = Record<'nik' | 'no_kk' | 'nama', string> & { isOther: boo
 export const [FIRST, SECOND] = ['lama', 'baru']
 const OF_PERSON =
   /^(no_kk|id_keluarga|hubungan|nama_(ibu|bank|pilihan)|nomor_rek|laki_laki|perempuan|tanggal_mulai_hamil)/
-const UNCHANGED = /^(tetap|sama|sda|idem|(tidak|tdk|belum|blm)\b.*)$/i
+export const UNCHANGED = /^(tetap|sama|sda|idem|(tidak|tdk|belum|blm)\b.*)$/i
 
 export function ownerParameter(place: number): string {
   return `saring.${place}.milik`

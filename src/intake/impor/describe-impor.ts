@@ -78,7 +78,8 @@ const PROGRESS = {
   ringkasan: Type.Optional(Ringkasan),
   bantuan_ditahan: Type.Optional(
     Type.Boolean({
-      description: 'Its rows are stored, but give no aid until `belum_dipastikan` is answered.',
+      description:
+        'Proposals of the rows that `rincian` names enter no list until `belum_dipastikan` is answered.',
     }),
   ),
   belum_dipastikan: Type.Optional(

@@ -7,6 +7,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { findActor } from '../../core/petugas/petugas-store.ts'
 import type { ImporDeps } from './store/impor-run.ts'
 import { findImpor, findKnownImpor, findOpenImpor, type Impor, isOpen } from './store/impor-store.ts'
+import { narrowHolds } from './narrow-holds.ts'
 import { resumeImpor } from './run-impor.ts'
 
 export const IMPOR_JOB = 'impor.lanjut'
@@ -23,8 +24,8 @@ export function enqueueImpor(act: Act, { impor_id }: Pick<Impor, 'impor_id'>): P
 
 /**
  * Job impor.lanjut: continues an import from the stored file, as the officer who started it, with that officer's
- * current scope. Without an import, it enqueues a job for each import that was interrupted. A finished or refused
- * import is not changed, nor one whose officer has that role no longer: it waits for a colleague (hand-over-impor.ts).
+ * current scope. Without an import, it enqueues a job for each import that was interrupted, and narrows the holds of 0.11.0.
+ * A finished or refused import is not run again, nor one whose officer has that role no longer: it waits for a colleague (hand-over-impor.ts).
  */
 export async function continueImpor(deps: ImporDeps, sistem: Actor, isi: unknown): Promise<void> {
   if (!Value.Check(JobInput, isi)) return spreadImpor(deps, sistem)
@@ -48,6 +49,7 @@ async function spreadImpor(deps: ImporDeps, sistem: Actor): Promise<void> {
     })
   }
   await removeLost(deps, sistem)
+  await narrowHolds(deps, sistem)
 }
 
 /** An interrupted upload may have left a file without an import, which nobody can open. */

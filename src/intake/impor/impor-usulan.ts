@@ -26,7 +26,7 @@ import { writeCodesCsv } from './check/write-codes-csv.ts'
 import { linesOfDifferences } from './compare/open-differences.ts'
 import { openAccount } from './account/account-store.ts'
 import { knownFinder } from './susunan/keep-mapping.ts'
-import { askAssumed } from './susunan/ask-assumed.ts'
+import { askHeld } from './susunan/ask-assumed.ts'
 import { say } from '../../platform/lib/language.ts'
 
 /** The output of a command and its exit code: 0, or 2 when the whole file is refused. */
@@ -104,8 +104,7 @@ export async function checkUsulan(
     laporan.push('Berkas ini baru disimpan bila cara membacanya dipastikan dengan --kolom-benar.')
   else if (open.length > 0) laporan.push('Berkas ini baru disimpan bila pertanyaan berikut dijawab.')
   laporan.push(...open)
-  const assumed =
-    plan && open.length === 0 ? askAssumed(plan, { ...input, kode_wilayah, tujuan: 'usulan' }) : []
+  const assumed = plan && open.length === 0 ? askHeld(plan, { ...input, kode_wilayah, tujuan: 'usulan' }) : []
   if (assumed.length > 0) laporan.push(say('berkas_ditahan.uji'), ...tellOpen(assumed, input))
   if (!register) laporan.push('Tanpa --petugas, wilayah tugas dan isi register tidak ikut diperiksa.')
   laporan.push('Tidak ada yang disimpan (--uji).')

@@ -62,7 +62,11 @@ async function findUnnamed(act: Act, impor: Impor): Promise<string[]> {
   if (!isReplaced(impor) && (await findHeldReadings(act, impor)).length === 0) return []
   const held = await findHeldFiles(act, kode_kabkota)
   const replaced = [...held.keys()].filter((id) => held.get(id) === 'diganti')
-  const unnamed = await findOnlyNamed(act, kode_kabkota, [...replaced, impor_id])
+  const unnamed = await findOnlyNamed(
+    act,
+    kode_kabkota,
+    new Map([...replaced, impor_id].map((id) => [id, {}])),
+  )
   const made = (await findMade(act, impor)).map((one) => one.perkara_id)
   return [...made, ...(await findUpdated(act, impor)).keys()].filter((id) => unnamed.has(id))
 }

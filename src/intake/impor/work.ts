@@ -62,7 +62,8 @@ const DAYS_TO_CONFIRM = 3
 
 type HeldFile = Record<'impor_id' | 'petugas_id' | 'kode_kabkota', string> & {
   due: Date
-  is_erased_usulan: boolean
+  /** Its task ends with its last held proposal. */
+  is_by_usulan: boolean
 }
 
 /**
@@ -79,14 +80,14 @@ export const heldImporWork: Work = defineWork('impor_ditahan', {
     const found = await withScope(act, scope, () =>
       sql<HeldFile>`
         select impor_id, petugas_id, kode_kabkota, ${dueAfterSql('selesai_at', DAYS_TO_CONFIRM)} as due,
-          tujuan = 'usulan' and dihapus_pada is not null as is_erased_usulan from impor
+          tujuan = 'usulan' and (dihapus_pada is not null
+            or susunan ->> 'ditahan' = 'tanya' and susunan ->> 'baris_ditahan' is not null) as is_by_usulan from impor
         where susunan ->> 'ditahan' is not null and tahap = 'selesai' and ${inRegency(act.tx)}
           and (susunan ->> 'ditahan' = 'tanya' or susunan ->> 'berbeda' = 'true'
             and (tujuan = 'register' or tujuan = 'usulan' and peran <> 'pusdatin'))`.execute(act.tx),
     )
     const rows: HeldFile[] = []
-    for (const file of found.rows)
-      if (!file.is_erased_usulan || (await holdsUsulan(act, file))) rows.push(file)
+    for (const file of found.rows) if (!file.is_by_usulan || (await holdsUsulan(act, file))) rows.push(file)
     if (reader === 'supervisor') return rows.map(({ due, petugas_id }) => ({ due, petugas_id }))
     return rows
       .filter(({ petugas_id, due }) => petugas_id === act.actor.petugas_id || due <= act.now)

@@ -52,5 +52,6 @@ export function formatHold({ susunan, tahap, tujuan, dihapus_pada, terdaftar_sej
   const why = dihapus_pada && susunan.ditahan === 'tanya' ? 'dihapus' : susunan.ditahan
   const misread = susunan.salah_kolom ? [say('berkas_ditahan.salah_kolom', { tujuan })] : []
   const unlisted = terdaftar_sejak && why === 'tanya' ? [say('berkas_ditahan.terdaftar')] : []
-  return [say(`berkas_ditahan.${why}`, { tujuan }), ...unlisted, ...misread]
+  const held = susunan.baris_ditahan && why !== 'diganti' ? 'baris' : tujuan
+  return [say(`berkas_ditahan.${why}`, { tujuan: held }), ...unlisted, ...misread]
 }

@@ -8,6 +8,7 @@ import type { CountedSheet } from '../../../core/table/table-tally.ts'
 import { countRows, type Doubts, type Rows } from '../check/guard.ts'
 import { findKolom, type Kolom, PLACES, columnWords } from '../read/layout/column-names.ts'
 import type { Layout } from '../read/layout/lay-out.ts'
+import type { Refusals } from '../read/doubt-rows.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
 import { MOST_PEOPLE, type Tally } from '../read/tally.ts'
 import type { UnknownWord } from '../read/values/words.ts'
@@ -33,6 +34,7 @@ export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'
   /** Its rows quote the file, so they are kept only while it waits for its sender. */
   leftOut?: LeftOut | undefined
   doubts?: Doubts | undefined
+  refusals?: Refusals | undefined
   /** What the check found in a long file's unread columns. It quotes the file, so it is kept only for one that waits or is held. */
   unread?: readonly ChosenColumn<Kolom>[] | undefined
   /** Rows whose NIK somebody else has too. Only the check knows. */
@@ -93,6 +95,7 @@ export function accountOf(
     struck: tally.struck,
     carried: tally.carried,
     leftOut: tally.leftOut,
+    refusals: tally.refusals,
     doubts: doubts && {
       ...doubts,
       footnotes: tally.footnotes,

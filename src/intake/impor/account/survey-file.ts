@@ -53,7 +53,7 @@ export async function surveyFile(arranged: Arranged, sent: Sender): Promise<Wait
 }
 
 /** Adds what the check found further down. The columns stay samples, so that the answers about the beginning remain choices. */
-export function withUnread(survey: Waiting, { unread = [], doubts }: Account): Waiting {
+export function withUnread(survey: Waiting, { unread = [], doubts, refusals }: Account): Waiting {
   const columns = survey.columns.map((column) => {
     const whole = unread.find(({ place, sebagai }) => place === column.place && sebagai === column.sebagai)
     return whole ? { ...whole, isSample: column.isSample } : column
@@ -64,5 +64,9 @@ export function withUnread(survey: Waiting, { unread = [], doubts }: Account): W
     known.every(({ parameter }) => parameter !== one.parameter),
   )
   const footnotes = [...known, ...(later ?? [])]
-  return { ...survey, columns, account: { ...survey.account, doubts: seen && { ...seen, footnotes } } }
+  return {
+    ...survey,
+    columns,
+    account: { ...survey.account, refusals, doubts: seen && { ...seen, footnotes } },
+  }
 }

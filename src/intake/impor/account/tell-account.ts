@@ -1,10 +1,11 @@
 import { type RowFate, tellAccount, sayCount } from '../../../platform/lib/formats/table/table-account.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { tellNikCount } from '../../../platform/lib/formats/table/table-reading.ts'
 import { formatNote } from '../../../core/table/table-row-notes.ts'
 import { ALL_ROWS } from '../../../core/table/table-splits.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import type { Rows } from '../check/guard.ts'
+import { countRows, type Rows } from '../check/guard.ts'
 import { columnLabel, columnWords } from '../read/layout/column-names.ts'
 import { followsHead } from '../read/guard-answers.ts'
 import { AID_COLUMNS } from '../read/values/mark-words.ts'
@@ -42,6 +43,8 @@ export function tellImpor(account: Account, { susunan, tujuan, wilayah }: Told, 
     ...tellPeople(account),
     ...tellLeftOut(account),
     ...tellDoubts(account),
+    // an answer on the page, or another reading, has settled them
+    ...(susunan?.per_baris && susunan.ditahan !== 'diganti' ? formatRefusals(account, isPage) : []),
     ...tellSections(account, tujuan, isPage),
     ...parts,
     ...tellUnread(account, susunan, isPage),
@@ -59,12 +62,13 @@ export function tellBriefly(account: Account, told: Told): string[] {
 }
 
 /** The columns that left rows out, and those that a program has passed by though a page would ask. */
-function tellUnread({ columns }: Account, susunan: Susunan | null, isPage: boolean): string[] {
+function tellUnread({ columns, refusals }: Account, susunan: Susunan | null, isPage: boolean): string[] {
   const { jawaban = {}, terlewat = [] } = susunan ?? {}
   return columns.flatMap(({ judul, place, kolom }) => {
     if (kolom !== '') return []
     if ((jawaban[`saring.${place}`] || ALL_ROWS) !== ALL_ROWS)
       return `Kolom "${judul}" menentukan baris yang dibaca.${isPage ? '' : ` Jawaban saring.${place}=semua membaca semuanya.`}`
+    if (refusals?.answers.includes(`saring.${place}=${ALL_ROWS}`)) return []
     if (terlewat.includes(`saring.${place}`))
       return `Kolom "${judul}" membagi daftar ini, tetapi semua baris dibaca. Pilih barisnya di halaman impor ini.`
     return terlewat.includes(`kolom.${place}`)
@@ -116,6 +120,16 @@ function tellDoubts(account: Account): string[] {
     ...tell(doubts?.husbands, 'orang menjadi suami kedua di keluarganya'),
     ...tell(holders, 'baris memakai NIK yang juga ada di baris lain atau di register, dan perlu dicocokkan'),
   ]
+}
+
+function formatRefusals(account: Account, isPage: boolean): string[] {
+  const { baris = [], answers = [] } = account.refusals ?? {}
+  if (baris.length === 0) return []
+  const held = say('berkas_ditahan.baris', {
+    jumlah: baris.length,
+    baris: tellRows(account, countRows(baris)),
+  })
+  return [isPage ? held : `${held} ${say('berkas_ditahan.baris.jawaban', { jawaban: answers.join(';') })}`]
 }
 
 /** Sections that are not stored plainly, or whose title names a programme that nobody has confirmed. */

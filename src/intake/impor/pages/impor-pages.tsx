@@ -54,7 +54,10 @@ function tellState(impor: Impor, isLeft: boolean, tarik?: Tarik | null): string 
     return 'Sudah diambil admin'
   if (tarik && impor.tahap === 'selesai')
     return tarik.menentukan ? 'Sedang ditarik kembali' : 'Diminta ditarik: menunggu petugas kedua'
-  if (impor.tahap === 'selesai' && isUnconfirmed(impor)) return 'Tersimpan, bantuannya ditahan'
+  if (impor.tahap === 'selesai' && isUnconfirmed(impor))
+    return impor.susunan?.baris_ditahan
+      ? 'Tersimpan, ada usulan yang ditahan'
+      : 'Tersimpan, bantuannya ditahan'
   if (impor.tahap === 'selesai' && isReplaced(impor)) return 'Bacaan lama, sudah diganti'
   return isStuck(impor) ? 'Terhenti karena gangguan' : STATE_WORDS[impor.tahap]
 }

@@ -44,7 +44,7 @@ const READ_BEFORE: Readonly<Partial<Record<Stage, string>>> = {
 }
 
 const HELD =
-  'Berkas ini sudah disimpan, tetapi bantuannya menunggu jawaban Anda. Bila jawaban itu mengubah isinya, berkas dibaca lagi sebagai impor baru, dan hanya orang di bacaan baru yang dilanjutkan. Bila ada kolom yang seharusnya tidak dibaca, isinya sudah tersimpan: tarik kembali berkas ini dahulu, baru baca lagi.'
+  'Berkas ini sudah disimpan, tetapi yang ditahan menunggu jawaban Anda. Bila jawaban itu mengubah isinya, berkas dibaca lagi sebagai impor baru, dan hanya orang di bacaan baru yang dilanjutkan. Bila ada kolom yang seharusnya tidak dibaca, isinya sudah tersimpan: tarik kembali berkas ini dahulu, baru baca lagi.'
 
 const MOST_TITLES = 8
 

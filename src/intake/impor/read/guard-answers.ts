@@ -3,7 +3,7 @@ import type { TableAnswers } from '../../../platform/lib/formats/table/table-que
 import { readDigits } from '../../../platform/lib/fields/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { hubunganReader, HUSBAND, KEPALA_KELUARGA } from '../../../core/penduduk/cells/code-tables.ts'
-import type { Mark } from '../../../core/table/table-footnotes.ts'
+import type { Footnote, Mark } from '../../../core/table/table-footnotes.ts'
 import type { Layout } from '../../../core/table/table-layout.ts'
 import { readGoneCell, saysCame } from './values/gone-remarks.ts'
 import { isFillerCard, readPresence } from './values/mark-words.ts'
@@ -27,6 +27,10 @@ export type PersonRecord = FileRecord & {
   /** What the mark in that column refers to. */
   footnote?: string
   mark?: Mark | null
+  /** What else is noted about the row, in a list for aid. */
+  notes?: readonly Footnote[]
+  /** Its own words refuse its person, and this answer would settle them. */
+  refusal?: string | undefined
   waits?: boolean
   hasFiller?: boolean
   written?: FileRecord

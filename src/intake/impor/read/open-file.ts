@@ -26,6 +26,7 @@ import {
   GUARD,
   type PersonRecord,
 } from './guard-answers.ts'
+import { refusalFinder, wouldGrant } from './doubt-rows.ts'
 import { replacedReader } from './replaced-person.ts'
 import { isMostlyStruck, findJoinedRows } from './join-parents.ts'
 import { readLabels } from './layout/labels.ts'
@@ -168,8 +169,9 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
   const sift = rowSifter(susunan.jawaban ?? {}, marks, susunan.kolom)
   const decide = rowDecider(susunan.jawaban ?? {}, susunan.kolom)
   const notes = susunan.teliti ? new NoteSifter(one, sections.current, pass) : null
+  const findRefusal = refusalFinder(susunan, layout.headings)
   const entered = new Set<Section>()
-  const follow = rows.follow(susunan.kolom.length, (record) => {
+  const follow = rows.follow(susunan.kolom.length, (record: PersonRecord) => {
     const titles = rows.outline.enter()
     if (titles && hasSections(susunan)) sections.enter(titles, rows.outline.heading)
     const section = sections.current
@@ -177,6 +179,9 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
     entered.add(section)
     const sifted = section.meaning === 'lewati' ? 'bagian_lain' : sift(record)
     const fate = sifted === 'isi' && notes ? notes.sift(record) : sifted
+    if (fate === 'isi' && findRefusal) record.refusal = findRefusal(record, section)
+    // no row of deciles can wait
+    if (record.refusal && susunan.pintu === 'desil') return 'disaring'
     if (fate === 'bagian_lain' || (fate === 'isi' && !decide(record.cells))) section.jumlah += 1
     if (tally && fate === 'isi' && marks.isStruck(record)) tally.struck += 1
     return fate
@@ -236,6 +241,7 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     arrangeFamily(isOther ? { baris, cells: first } : person, baris)
     if (isOther) arrangeOther(person, first[desa] ?? '', pass)
     if (replaced) arrangeOther({ baris, cells: replaced.cells }, (isOther ? first : cells)[desa] ?? '', pass)
+    if (!isCounted && person.refusal) tally?.seeRefusal(baris, person.refusal)
     if (!isCounted) return null
     if (tally && hadNoCard && readOptionalCell(cells[card]) !== '') tally.carried += 1
     tally?.seePlace('villages', cells[desa] ?? '')
@@ -245,8 +251,16 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     if (said || decided) dropDeniedStatus(person, said === 'pergi' || isGone(decided), pass)
     if (!byValue && said === (isGone(section.meaning) ? 'simpan' : 'pergi')) section.jumlah -= 1
     applyMeaning(person, isGone(decided) ? decided : section.meaning, pass)
+    holdRefused(person, pass)
     return person
   }
+}
+
+/** A proposal is stored, and kept from the lists. A register's row waits, because a file's aid is approved as a whole. */
+function holdRefused(person: PersonRecord, { kolom, susunan, tally }: Pass): void {
+  if (!person.refusal || !wouldGrant(person, kolom, susunan)) return
+  tally?.seeRefusal(person.baris, person.refusal)
+  if (susunan.pintu === 'register') person.waits = true
 }
 
 /** A replacement lives in the row's village, but is not of the family that stands around the row. */

@@ -60,6 +60,7 @@ export class NoteSifter {
     const notes = this.#notes
     const own = notes?.find(person, person.mark ? null : mark) ?? []
     if (!mark && own.length === 0) return 'isi'
+    person.notes = own
     if ([...own, mark].some((one) => one && this.#pass.susunan.jawaban?.[one.parameter] === SKIP))
       return 'disaring'
     if (notes) this.#changeNames(person, (cell) => notes.trimName(cell))

@@ -7,6 +7,7 @@ import type { Section } from './layout/sections.ts'
 /** So many people are read while the officer waits; the check counts the others. */
 export const MOST_PEOPLE = 20_000
 const MOST_PLACES = 100
+const MOST_ANSWERS = 10
 
 /** What an import counts besides, for its account. */
 export class Tally extends RowTally {
@@ -20,12 +21,19 @@ export class Tally extends RowTally {
   readonly villages = new Map<string, number>()
   readonly sections: Section[] = []
   readonly footnotes: CountedNote[] = []
+  readonly refusals: { baris: number[]; answers: string[] } = { baris: [], answers: [] }
   /** People who got their card number from a row above. */
   carried = 0
 
   /** An import's rows have their cells in the columns of the file. */
   listColumns<C extends string>(layout: Layout, kolom: readonly (C | '')[]): ChosenColumn<C>[] {
     return seeColumns(layout, [{ tally: this, places: [...layout.headings.keys()] }], kolom)
+  }
+
+  seeRefusal(baris: number, answer: string): void {
+    const { answers } = this.refusals
+    this.refusals.baris.push(baris)
+    if (answers.length < MOST_ANSWERS && !answers.includes(answer)) answers.push(answer)
   }
 
   seePlace(among: 'villages' | 'places', key: string): void {

@@ -8,7 +8,8 @@ import type { Impor } from './impor-store.ts'
 import { findIds } from '../take-back/find-reach.ts'
 import { berkasOfFile } from './row-ids.ts'
 
-// A program's file is stored with defaults where a page would ask. Its aid waits until somebody has answered.
+// A program's file is stored with defaults where a page would ask. A proposal whose row speaks against it waits until somebody has
+// answered, and so does all aid of a file that 0.11.0 held.
 
 type Hold = NonNullable<Susunan['ditahan']>
 
@@ -21,34 +22,56 @@ export function isReplaced({ susunan }: Impor): boolean {
   return susunan?.ditahan === 'diganti'
 }
 
-/** The files whose aid waits in these regencies, with the corrections of their rows. After an erasure one can only be replaced. */
+/** `rows`: only the proposals of these rows wait. */
+type HeldRows = { rows?: ReadonlySet<number> }
+
+/** The files whose aid waits as a whole in these regencies, with the corrections of their rows. */
 export async function findHeldFiles(act: Pick<Act, 'tx'>, kabkota: string): Promise<Map<string, Hold>> {
+  const whole = [...(await findHolds(act, kabkota))].filter(([, { rows }]) => !rows)
+  return new Map(whole.map(([impor_id, { ditahan }]) => [impor_id, ditahan]))
+}
+
+interface HoldRow {
+  impor_id: string
+  ditahan: Hold
+  baris: number[] | null
+  mend_id: string | null
+  mengganti_baris: number
+}
+
+/** After an erasure a held file can only be replaced. */
+async function findHolds(
+  act: Pick<Act, 'tx'>,
+  kabkota: string,
+): Promise<Map<string, HeldRows & { ditahan: Hold }>> {
   const homes = listHomes(act, kabkota)
   const { rows } = await withScope(act, SCOPE.heldFiles(homes.join()), () =>
-    sql<{ impor_id: string; row_id: string | null; ditahan: Hold }>`
-      select i.impor_id, m.impor_id as row_id,
-        case when i.dihapus_pada is null then i.susunan ->> 'ditahan' else 'diganti' end as ditahan from impor i
+    sql<HoldRow>`
+      select i.impor_id, m.impor_id as mend_id, m.mengganti_baris,
+        case when i.dihapus_pada is null then i.susunan ->> 'ditahan' else 'diganti' end as ditahan,
+        case when i.susunan ->> 'ditahan' = 'tanya' then i.susunan -> 'baris_ditahan' end as baris from impor i
       left join impor m on m.mengganti_id = i.impor_id and m.kode_kabkota = i.kode_kabkota
       where i.kode_kabkota = any (${homes}::text[]) and i.susunan ->> 'ditahan' is not null
         and i.tahap in ('disimpan', 'selesai', 'ditarik')`.execute(act.tx),
   )
-  return new Map(
-    rows.flatMap(({ impor_id, row_id, ditahan }) =>
-      [impor_id, row_id ?? impor_id].map((id) => [id, ditahan] as const),
-    ),
-  )
+  const holds = new Map<string, HeldRows & { ditahan: Hold }>()
+  for (const { impor_id, ditahan, baris, mend_id, mengganti_baris } of rows) {
+    holds.set(impor_id, { ditahan, ...(baris && { rows: new Set(baris) }) })
+    if (mend_id && (baris?.includes(mengganti_baris) ?? true)) holds.set(mend_id, { ditahan })
+  }
+  return holds
 }
 
-/** The open proposals that only such files name. `of`: only this person's. */
+/** The open proposals that only held rows name. `of`: only this person's. */
 export async function findUnconfirmedUsulan(
   act: Act,
   kode_kabkota: string,
   of?: string,
 ): Promise<Map<string, Hold>> {
   if (!of) await requireFilesInReach(act, kode_kabkota)
-  const files = await findHeldFiles(act, kode_kabkota)
-  const held = await findOnlyNamed(act, kode_kabkota, [...files.keys()], of)
-  return new Map([...held].map(([perkara_id, impor_id]) => [perkara_id, files.get(impor_id) ?? 'tanya']))
+  const files = await findHolds(act, kode_kabkota)
+  const held = await findOnlyNamed(act, kode_kabkota, files, of)
+  return new Map([...held].map(([perkara_id, id]) => [perkara_id, files.get(id)?.ditahan ?? 'tanya']))
 }
 
 /** Is a proposal of this held file still held? */
@@ -56,7 +79,7 @@ export async function holdsUsulan(
   act: Act,
   { impor_id, kode_kabkota }: Pick<Impor, 'impor_id' | 'kode_kabkota'>,
 ): Promise<boolean> {
-  const held = await findOnlyNamed(act, kode_kabkota, [...(await findHeldFiles(act, kode_kabkota)).keys()])
+  const held = await findOnlyNamed(act, kode_kabkota, await findHolds(act, kode_kabkota))
   return [...held.values()].includes(impor_id)
 }
 
@@ -73,29 +96,34 @@ async function requireFilesInReach(act: Act, kode_kabkota: string): Promise<void
   if (rows.length > 0) throw new WorkerDown()
 }
 
-/** The file of each open proposal that no other than these files name. */
+/** The file of each open proposal that no other than these rows name. */
 export async function findOnlyNamed(
   act: Act,
   kode_kabkota: string,
-  ids: readonly string[],
+  files: ReadonlyMap<string, HeldRows>,
   of?: string,
 ): Promise<Map<string, string>> {
-  if (ids.length === 0) return new Map()
-  const { rows } = await sql<{ perkara_id: string; impor_id: string }>`
-    select p.perkara_id, u.impor_id from perkara p
+  if (files.size === 0) return new Map()
+  type Named = { perkara_id: string; impor_id: string; baris: number }
+  const ids = [...files.keys()]
+  const isHeld = ({ impor_id, baris }: Named): boolean =>
+    files.has(impor_id) && (files.get(impor_id)?.rows?.has(baris) ?? true)
+  const { rows } = await sql<Named>`
+    select p.perkara_id, u.impor_id, u.baris from perkara p
     join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan' and p.tenggat is not null
       and u.impor_id = any (${ids}::uuid[]) ${of ? sql`and p.individu_id = ${of}` : sql``}`.execute(act.tx)
-  const held = new Map(rows.map(({ perkara_id, impor_id }) => [perkara_id, impor_id]))
+  const held = new Map(rows.filter(isHeld).map(({ perkara_id, impor_id }) => [perkara_id, impor_id]))
   if (held.size === 0) return held
   const homes = listHomes(act, kode_kabkota)
   const named = await withScope(act, SCOPE.heldFiles(homes.join()), () =>
-    sql<{ perkara_id: string }>`
-      select b.perkara_id from impor_baris b join impor i on i.impor_id = b.impor_id and i.kode_kabkota = b.kode_kabkota
+    sql<Named>`
+      select b.perkara_id, b.impor_id, b.baris from impor_baris b
+      join impor i on i.impor_id = b.impor_id and i.kode_kabkota = b.kode_kabkota
       where b.kode_kabkota = any (${homes}::text[]) and b.perkara_id = any (${[...held.keys()]}::uuid[])
-        and i.tahap = 'selesai' and i.impor_id <> all (${ids}::uuid[])`.execute(act.tx),
+        and i.tahap = 'selesai'`.execute(act.tx),
   )
-  for (const { perkara_id } of named.rows) held.delete(perkara_id)
+  for (const row of named.rows) if (!isHeld(row)) held.delete(row.perkara_id)
   return held
 }
 

@@ -12,7 +12,7 @@ import { arrangeImpor, openWaiting, readKept } from './arrange-impor.ts'
 import { askImpor } from './ask-impor.ts'
 import { ACCEPTS } from './ask-program.ts'
 import { isUnconfirmed } from '../store/held-files.ts'
-import { askAssumed } from './ask-assumed.ts'
+import { askHeld } from './ask-assumed.ts'
 
 /** A waiting file with a program's questions. */
 export interface Asked {
@@ -57,7 +57,7 @@ export async function findAsked(run: ImporRun, impor: Impor, acceptsColumns = fa
 /** The questions for which a file's aid waits. They quote the file, so they are not stored. */
 export async function findAssumed(run: ImporRun, impor: Impor): Promise<TableQuestion[]> {
   if (!isUnconfirmed(impor) || impor.dihapus_pada !== null) return []
-  return askAssumed(await readKept(run, impor), { ...impor, wilayah: run.wilayah })
+  return askHeld(await readKept(run, impor), { ...impor, wilayah: run.wilayah })
 }
 
 /** Lets a waiting import go on when its program has confirmed it and left nothing open. Else `asked` says what is. */

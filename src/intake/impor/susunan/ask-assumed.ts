@@ -3,25 +3,43 @@ import { isDeclared } from '../../../core/table/table-assumed.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import { HARMFUL } from '../read/layout/column-names.ts'
-import { isGranting, type Susunan } from '../read/layout/susunan.ts'
+import type { Susunan } from '../read/layout/susunan.ts'
 import { isAid } from '../read/values/mark-words.ts'
 import { askImpor } from './ask-impor.ts'
 import type { Sender } from './guess-susunan.ts'
 import { markAllTitles } from './unread-titles.ts'
 import { RESULT_HEAD } from '../result.ts'
 
-/** The reading of a program's file, with what it only assumes. If it gives aid, deciles or listings, those wait for the answers. */
+/** The reading of a program's file, with what it only assumes, and the proposals that wait for an answer. */
 export function markAssumed(waiting: Waiting, sender: Sender): Susunan {
-  const susunan = withoutAssumed(waiting.susunan)
+  const { per_baris } = waiting.susunan
   const diandaikan = askAssumed(waiting, sender).map(({ parameter }) => parameter)
-  if (diandaikan.length === 0) return susunan
-  const meanings = waiting.account.doubts?.sections?.map(({ meaning }) => meaning) ?? []
-  const givesAid = isGranting(susunan) || susunan.kolom.includes('desil') || meanings.some(isAid)
-  return { ...susunan, diandaikan, ...(givesAid && { ditahan: 'tanya' }) }
+  const baris_ditahan = (sender.tujuan === 'usulan' && waiting.account.refusals?.baris) || []
+  return {
+    ...withoutAssumed(waiting.susunan),
+    ...(per_baris && { per_baris }),
+    ...(diandaikan.length > 0 && { diandaikan }),
+    ...(baris_ditahan.length > 0 && { ditahan: 'tanya', baris_ditahan }),
+  }
 }
 
-export function withoutAssumed({ diandaikan: _assumed, ditahan: _held, ...susunan }: Susunan): Susunan {
+export function withoutAssumed(assumed: Susunan): Susunan {
+  const {
+    diandaikan: _assumed,
+    per_baris: _byRow,
+    ditahan: _held,
+    baris_ditahan: _rows,
+    ...susunan
+  } = assumed
   return susunan
+}
+
+/** Those of `askAssumed` for which something waits. */
+export function askHeld(waiting: Waiting, sender: Sender): TableQuestion[] {
+  const asked = askAssumed(waiting, sender)
+  if (!waiting.susunan.per_baris) return asked
+  const answers = waiting.account.refusals?.answers ?? []
+  return asked.filter(({ parameter }) => answers.some((one) => one.startsWith(`${parameter}=`)))
 }
 
 /** The questions about who is meant that would hold this file on a page, and that its program has not answered. */

@@ -118,6 +118,7 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
   const hasRival = columns.some((column) => askRival(column, columns, true))
   const isDoubted = (column: ChosenColumn): boolean => {
     const { place, judul, words, filled, rows } = column
+    if (account.refusals?.answers.includes(`saring.${place}=${ALL_ROWS}`)) return true
     const isTicked = words.length === 1 && filled < rows && !isExplained(place)
     if (isTicked && (isGoneRemark(judul) || remarked.some((at) => Math.abs(at - place) === 1))) return true
     const isSparse = filled > 0 && filled < rows && guess.clues[place] !== 'layout'

@@ -20,8 +20,9 @@ export async function judgeWhole(
   account: Account,
 ): Promise<Susunan | null> {
   const { susunan, kamus, tujuan } = impor
-  const { unread, doubts } = account
-  if (!susunan?.teliti || !unread || !(unread.length || doubts?.footnotes?.length)) return null
+  const { unread, doubts, refusals } = account
+  if (!susunan?.teliti || !unread) return null
+  if (!(unread.length || doubts?.footnotes?.length || refusals?.baris.length)) return null
   const layouts = await run.act((act) => listDoorLayouts(act, tujuan, impor))
   const sender = { ...impor, wilayah: run.wilayah, layouts }
   const layout = await layOut(source, susunan)

@@ -52,6 +52,7 @@ export async function proposeSusunan(source: FileSource, input: Proposing): Prom
       ...input.said,
       ...(input.said?.lembar && { hanya_arsip: false }),
       dipastikan,
+      ...(!input.canAsk && { per_baris: true }),
     }
     const answer = (proposed: Susunan) =>
       applyAnswers(jawaban, { susunan: { ...proposed, ...said }, kamus: list }, layout)

@@ -118,20 +118,6 @@ test('a preselected "all rows" is no answer when the same form names a programme
   ])
 })
 
-test('a column that only looks like a fact holds a program’s list of recipients', async () => {
-  for (const [judul = '', usual = '', other = ''] of [
-    ['Desa Menyetujui', 'v', ''],
-    ['Bank Validasi', 'Valid', 'Gagal'],
-    ['Hasil Kunjungan', 'petani', 'pensiunan'],
-    ['Alasan', '', 'sudah mampu'],
-    ['Nomor Cek', 'ok', 'no'],
-  ]) {
-    const { file } = familyWith(judul, [usual, other, usual])
-    const sent = await desk.sendApi('register', file, { jawaban: { kolom_benar: 'ya', daftar: 'pkh' } })
-    assert.equal((await sent.progress()).bantuan_ditahan, true, judul)
-  }
-})
-
 test('a tick can be said to mean that somebody has moved away, which becomes work', async () => {
   const { people, file } = familyWith('Pergi', ['', '', 'v'])
   await desk.send('register', csvOf(tableOf(people)), { tanggal: '2026-10-01' })
@@ -198,26 +184,112 @@ async function watchHeld(): Promise<() => Promise<number[]>> {
   return async () => (await countHeld()).map((count, n) => count - (before[n] ?? 0))
 }
 
-test('what a page would ask holds the proposals of a program’s file, until the program answers', async () => {
+/** Makes a program's file as 0.11.0 stored one with an open question. */
+async function holdWhole(impor_id: string): Promise<void> {
+  await desk.testDb.owner.query(
+    `update impor set susunan = susunan - 'per_baris' - 'baris_ditahan' || '{"ditahan": "tanya"}' where impor_id = $1`,
+    [impor_id],
+  )
+}
+
+test('only a row whose own words are against it holds a program’s proposal, until the program answers', async () => {
   for (const [judul, cell, answer] of [
     ['NIK Pengganti', '3204050610267455', 'semua'],
     ['Uraian Kader', 'sudah mampu', 'semua'],
-    ['Hasil Verval', 'TMS', `tanpa.${hashWord('TMS')}`],
+    ['keterangan', 'menolak bantuan', `tanpa.${hashWord('menolak bantuan')}`],
   ] as const) {
     const held = await watchHeld()
-    const { file } = familyWith(judul, ['', '', cell])
-    const sent = await desk.sendApi('usulan', file, { jawaban: { kolom_benar: 'ya' } })
-    const { tahap, jumlah_tersimpan, belum_dipastikan, rincian } = await sent.progress()
-    assert.deepEqual(
-      [tahap, sent.answer.bantuan_ditahan, belum_dipastikan[0].parameter],
-      ['selesai', true, 'saring.13'],
+    const { file } = familyWith(
+      judul,
+      judul.startsWith('NIK') ? ['', '', cell] : ['janda', 'rumah bilik', cell],
     )
-    assert.ok(rincian.join().includes(`belum memastikan arti kolom "${judul}"`))
-    assert.deepEqual(await held(), [jumlah_tersimpan, 0, 1], judul)
+    const sent = await desk.sendApi('usulan', file, { jawaban: { kolom_benar: 'ya' } })
+    const { jumlah_tersimpan, belum_dipastikan, rincian } = await sent.progress()
+    assert.deepEqual(
+      [jumlah_tersimpan, sent.answer.bantuan_ditahan, belum_dipastikan[0].parameter],
+      [3, true, 'saring.13'],
+    )
+    assert.match(rincian.join(), /1 baris ditahan[^:]*: baris 4\. .*jawaban saring\.13=semua/)
+    assert.deepEqual(await held(), [1, 0, 1], judul)
     assert.match((await desk.send('usulan', file)).text, /belum bisa disahkan[^]*--jawab "saring.13=semua"/)
     await desk.send('usulan', file, { jawaban: { 'saring.13': answer } })
-    assert.deepEqual(await held(), [0, 0, 0], judul)
+    assert.deepEqual(await held(), answer === 'semua' ? [0, 0, 0] : [1, 0, 1], judul)
   }
+})
+
+test('remarks, marks, notes and titles hold a program’s proposal only where they are against its person', async () => {
+  const people = inventFamilies(3).flat()
+  const names = ['', ' (janda)', ' *)', '', ' (mundur)', ' **)']
+  const remarks = ['suami meninggal', 'janda cerai mati', 'yatim, ayah meninggal', 'tidak ditolak']
+  const rows = people.map((one, n) => ({
+    No: String(n + 1),
+    ...one,
+    nama_lengkap: one.nama_lengkap + (names[n] ?? ''),
+    Keterangan: remarks[n] ?? '',
+    Gelombang: n % 2 ? 'I' : 'II',
+    'NIK Wali': '3204050101600001',
+  }))
+  const notes = [['*) lansia'], ['**) diganti anaknya'], ['Catatan: no. 7 meninggal dunia'], ['no. 8 sakit']]
+  const held = await watchHeld()
+  const { text } = await desk.send('usulan', csvOf([...tableOf(rows), [], ...notes]))
+  assert.match(text, /9 usulan disimpan[^]*3 baris ditahan[^:]*: baris 6, 7, 8\./)
+  assert.deepEqual(await held(), [3, 0, 1])
+  for (const [title, count] of [
+    ['DAFTAR PENERIMA PKH', 3],
+    ['DAFTAR USULAN DITOLAK', 6],
+  ] as const) {
+    await desk.send('usulan', csvOf([[title], ...tableOf(inventFamilies(1).flat())]))
+    assert.equal((await held())[0], count, title)
+  }
+})
+
+test('in a program’s register and deciles only the row against its own aid is left, and the rest reaches the head', async () => {
+  const held = await watchHeld()
+  const heads = inventFamilies(4).flatMap((family) => family.slice(0, 1))
+  const cells = [
+    ['Ya', 'janda'],
+    ['Ya', 'graduasi'],
+    ['Tidak', 'graduasi'],
+    ['Ya', 'pensiunan'],
+  ]
+  const file = csvOf(tableOf(heads.map((one, n) => ({ ...one, PKH: cells[n]?.[0], Ket: cells[n]?.[1] }))))
+  assert.match((await desk.send('register', file)).text, /1 baris ditahan[^:]*: baris 3\./)
+  assert.deepEqual(
+    [await areStored(heads), await held()],
+    [
+      [true, false, true, true],
+      [0, 1, 0],
+    ],
+  )
+  await desk.send('register', file, { jawaban: { 'saring.14': 'semua' } })
+  assert.deepEqual(await areStored(heads), [true, true, true, true])
+  const ranks = heads.map(({ nik }, n) => [nik, '7', ['sesuai', 'dibatalkan', 'sudah mampu', ''][n] ?? ''])
+  const sent = await desk.sendApi('desil', csvOf([['nik', 'desil', 'Hasil'], ...ranks]))
+  const { rowCount } = await desk.testDb.owner.query('select from desil where impor_id = $1', [
+    sent.answer.impor_id,
+  ])
+  assert.deepEqual([rowCount, sent.answer.bantuan_ditahan], [3, undefined])
+  assert.match((await sent.progress()).rincian.join(), /1 baris ditahan[^:]*: baris 3\./)
+})
+
+test('of a file that 0.11.0 held whole, the rows without words against them go on by themselves', async () => {
+  const held = await watchHeld()
+  const ids = []
+  for (const [door, cell] of [
+    ['usulan', 'janda'],
+    ['usulan', 'mundur'],
+    ['register', 'janda'],
+  ] as const) {
+    const jawaban = { kolom_benar: 'ya', ...(door === 'register' && { daftar: 'pkh' }) }
+    const { answer } = await desk.sendApi(door, familyWith('Info Lama', ['', '', cell]).file, { jawaban })
+    await holdWhole(answer.impor_id)
+    ids.push(answer.impor_id)
+  }
+  assert.deepEqual(await held(), [6, 0, 3])
+  await continueImpor(desk.deps, actor('sistem'), {})
+  assert.deepEqual(await held(), [1, 1, 1])
+  await reread(ids[1], { 'saring.13': 'semua' }, 'operator_desa')
+  assert.deepEqual(await held(), [0, 1, 0])
 })
 
 test('a program’s recipients reach the head once the page confirms them, or only as they are read anew', async () => {
@@ -225,6 +297,7 @@ test('a program’s recipients reach the head once the page confirms them, or on
     const held = await watchHeld()
     const { file } = familyWith('Info Kader', ['', '', 'jadi TKI'])
     const { answer } = await desk.sendApi('register', file, { jawaban: { kolom_benar: 'ya', daftar: 'pbi' } })
+    await holdWhole(answer.impor_id)
     assert.deepEqual(await held(), [0, 0, 1])
     const next = await reread(answer.impor_id, byValue({ '': 'ya', 'jadi TKI': isRight ? 'ya' : 'tidak' }))
     await desk.doors.finish(await desk.officer('admin_kabkota'), next)
@@ -241,6 +314,7 @@ test('a held file’s aid follows its person into a family, and still waits for 
   const alone = people.map((one, n) => ({ ...one, no_kk: '', 'Info RW': n === 2 ? 'jadi TKI' : '' }))
   const jawaban = { kolom_benar: 'ya', daftar: 'pkh' }
   const { impor_id } = (await desk.sendApi('register', csvOf(tableOf(alone)), { jawaban })).answer
+  await holdWhole(impor_id)
   await desk.send('register', csvOf(tableOf(people)))
   const { rows } = await desk.testDb.owner.query(
     `select distinct bundel_id from kepesertaan join catatan_bantuan using (catatan_id, kode_kabkota) where sumber = 'ralat'`,
@@ -250,12 +324,12 @@ test('a held file’s aid follows its person into a family, and still waits for 
 
 test('a colleague to whom a held file is given reads it anew, and only the row left out stays held', async () => {
   const held = await watchHeld()
-  const { file } = familyWith('Info RT', ['', '', 'jadi TKI'])
+  const { file } = familyWith('Info RT', ['', '', 'mundur'])
   const { impor_id } = (await desk.sendApi('usulan', file, { wilayah: '3204052002' })).answer
   const colleague = await desk.officer('operator_desa')
   const input = { peristiwa_id: impor_id, impor_id, penerus_id: colleague.petugas_id ?? '' }
   await runAct(desk.deps, await desk.officer('admin_kabkota'), (act) => handOverImpor.run(act, input, null))
-  const next = await reread(impor_id, byValue({ '': 'ya', 'jadi TKI': 'tidak' }), 'operator_desa')
+  const next = await reread(impor_id, byValue({ '': 'ya', mundur: 'tidak' }), 'operator_desa')
   await desk.doors.finish(colleague, next)
   assert.deepEqual(await held(), [1, 0, 1])
 })
@@ -715,13 +789,7 @@ test('what first appears below the surveyed rows stops a page’s file, and hold
   const held = await watchHeld()
   const sent = await desk.sendApi('usulan', listOf('Tukiyem *)'), { jawaban: { 'saring.3': 'semua' } })
   const assumed: { parameter: string }[] = (await sent.progress()).belum_dipastikan ?? []
-  assert.deepEqual(
-    [assumed.map((one) => one.parameter), await held()],
-    [
-      ['saring.4', 'saring.kaki'],
-      [1, 0, 1],
-    ],
-  )
+  assert.deepEqual([assumed.map((one) => one.parameter), await held()], [['saring.4'], [1, 0, 1]])
   await reread(sent.answer.impor_id, { 'saring.4': 'semua', 'saring.kaki': 'ya' }, 'operator_desa')
   assert.deepEqual(await held(), [0, 0, 0])
 
@@ -744,6 +812,7 @@ test('a replaced reading’s aid waits on no page, and a column that it misread 
   const { impor_id } = (
     await desk.sendApi('register', file, { jawaban: { kolom_benar: 'ya', daftar: 'pbi' } })
   ).answer
+  await holdWhole(impor_id)
   const answers = { 'saring.13': 'semua', [`kolom.${table[0]?.indexOf('hubungan_keluarga')}`]: '' }
   await desk.doors.finish(admin, await reread(impor_id, answers))
   const { rows } = await desk.testDb.owner.query(
@@ -764,10 +833,10 @@ test('a replaced reading’s aid waits on no page, and a column that it misread 
 
 test('the task of a held file that an erasure rewrote ends with its last held proposal', async () => {
   const held = await watchHeld()
-  const { people, file } = familyWith('Info Dusun', ['', '', 'jadi TKI'])
+  const { people, file } = familyWith('Info Dusun', ['', '', 'mundur'])
   const { impor_id } = (await desk.sendApi('usulan', file)).answer
   await desk.testDb.owner.query('update impor set dihapus_pada = jam() where impor_id = $1', [impor_id])
-  assert.deepEqual(await held(), [3, 0, 1])
+  assert.deepEqual(await held(), [1, 0, 1])
   await desk.sendPage('usulan', csvOf(tableOf(people)))
   assert.deepEqual(await held(), [0, 0, 0])
 })
@@ -779,16 +848,17 @@ test('a program’s deciles reach the head only as they are confirmed or read an
     const held = await watchHeld()
     const compare = () => runComparison(desk.deps, actor('sistem'), { kode_kabkota: '3204' })
     const rows = families.flatMap((family, n) =>
-      family.slice(0, 1).map((one) => [one.nik, one.nama_lengkap, '7', n ? 'dibatalkan' : 'sesuai']),
+      family.slice(0, 1).map((one) => [one.nik, one.nama_lengkap, '7', n ? 'ragu' : 'sesuai']),
     )
     const { answer } = await desk.sendApi(
       'desil',
       csvOf([['nik', 'nama_lengkap', 'desil', 'Hasil'], ...rows]),
     )
+    await holdWhole(answer.impor_id)
     await compare()
     assert.deepEqual(await held(), [0, 0, 1])
     const next = await reread(answer.impor_id, {
-      'saring.3': isRight ? 'semua' : `tanpa.${hashWord('dibatalkan')}`,
+      'saring.3': isRight ? 'semua' : `tanpa.${hashWord('ragu')}`,
     })
     await desk.doors.finish(await desk.officer('admin_kabkota'), next)
     await compare()
@@ -847,6 +917,7 @@ test('taking back a replaced reading withdraws only its own proposals, and the n
     )
     const upload = { ...file, bytes: Buffer.from(file.bytes), purpose: {}, jawaban: {} }
     const { impor_id } = (await desk.doors.sendApi(sender, upload)).answer
+    await holdWhole(impor_id)
     const next = await reread(impor_id, answers, sender)
     await desk.doors.finish(sender, next)
     assert.deepEqual(await held(), [1, 0, 1])
@@ -880,6 +951,7 @@ test('taking back a replaced register leaves what the new reading alone would ha
   const { impor_id } = (
     await desk.sendApi('register', file, { jawaban: { kolom_benar: 'ya', daftar: 'pkh' } })
   ).answer
+  await holdWhole(impor_id)
   const next = await reread(impor_id, answers)
   await desk.doors.finish(admin, next)
   assert.deepEqual(await held(), [0, 1, 1])
@@ -945,6 +1017,7 @@ test('the ministry’s held register lists people only as confirmed and approved
     const { impor_id } = (
       await desk.doors.request(sender, url, { type: 'text/csv', payload: file.bytes })
     ).json()
+    await holdWhole(impor_id)
     const takeOver = (officer: Actor) =>
       runAct(desk.deps, officer, (act) => {
         const input = { peristiwa_id: randomUUID(), impor_id, penerus_id: officer.petugas_id ?? '' }

@@ -62,8 +62,12 @@ export interface Susunan {
   tanya?: boolean
   /** The questions about who is meant that a page would have asked, and its program has not answered. */
   diandaikan?: readonly string[]
+  /** A program sent it, so a row whose own words refuse its person is held. A file that was checked without this keeps its rows. */
+  per_baris?: boolean
   /** Its aid waits for those answers; or for good, because another reading has replaced this one. */
   ditahan?: 'tanya' | 'diganti'
+  /** Only the proposals of these rows wait for the answers. Without it the whole file does, as 0.11.0 stored it. */
+  baris_ditahan?: readonly number[]
   /** The reading that replaced it denies one of its columns, whose facts stay until it is taken back. */
   salah_kolom?: boolean
   /** The reading that replaced it gives other rows, so taking it back is a task. */

@@ -19,13 +19,13 @@ const GONE = new RegExp(`\\b(?:(${DEAD})|${LEFT})\\b`)
 const SELF = '(?:(?:ybs|kpm|orangnya|status|ket|sudah|sdh|udah|telah) )*'
 const WHEN = '(?: (?:pada|sejak|tgl|tanggal|th|thn|tahun|bulan|bln)\\b.*| (?:[a-z]+ )?\\d.*)?'
 const ALONE = new RegExp(`^${SELF}(?:(${DEAD_ALONE})|${LOST_ALONE})${WHEN}$`)
-const CLAUSES = /[,;()[\]\n]|\s[-–]\s|\s(?:dan|tetapi|tapi|karena|krn)\s/
+export const CLAUSES = /[,;()[\]\n]|\s[-–]\s|\s(?:dan|tetapi|tapi|karena|krn)\s/
 
 const KIN =
   'suami|iste?ri|istri|pasangan|ayah|bapak|bpk|ibu|ortu|orang ?tua|anak|cucu|menantu|mertua|kakek|nenek|saudara|kakak|adik|' +
   'wali|pengurus|kk|kepala keluarga|kep kel|tulang punggung|pencari nafkah|bayi|janda|duda|ditinggal|waris|pengganti'
 const KIN_BEFORE = new RegExp(`\\b(${KIN})(?:nya)?\\b`)
-const KIN_ALONE = new RegExp(`^(?:${KIN})(?:nya)?$`)
+export const KIN_ALONE = new RegExp(`^(?:${KIN})(?:nya)?$`)
 const KIN_AFTER = new RegExp(`^ (?:dunia )?(?:${KIN})nya\\b`)
 const NOT_YET =
   /\b(?:belum|blm|tidak|tdk|bukan|batal|akan|mau|ingin|rencana|hampir|sering|pernah|jika|bila)(?: jadi)? $/
@@ -33,14 +33,15 @@ const NOT_YET =
 const OTHER_MOVE =
   /^ (?:dari|dr|datang|masuk|pindah|ke ?sini|(?:ke )?(?:sekolah|kelas|kerja|faskes|agama|rekening|bank|segmen|program|desil|pkh|bpnt|sembako|pbi|kk|rt|rw))\b/
 
-const ABOUT_KIN = /ayah|bapak|\bibu\b|orang ?tua|ortu|suami|iste?ri|istri|pasangan|\bwali\b|pewaris/
-const ABOUT_THINGS = /listrik|meteran|\bair\b|ternak|kartu|kks|ktp|bpjs|rekening|\bhp\b|telepon|pajak|usaha/
+export const ABOUT_KIN = /ayah|bapak|\bibu\b|orang ?tua|ortu|suami|iste?ri|istri|pasangan|\bwali\b|pewaris/
+export const ABOUT_THINGS =
+  /listrik|meteran|\bair\b|ternak|kartu|kks|ktp|bpjs|rekening|\bhp\b|telepon|pajak|usaha/
 const REMARKS = /^(?:ket|catatan|cat\b|note|remark|kondisi|keberadaan|hasil ver|status$|$)/
 const PLACES: readonly (Kolom | '')[] = ['alamat', 'dusun', 'tempat_lahir', 'nama_desa', 'nama_kecamatan']
 /** A column of marks or dates under such a heading says the same as a remark. */
 const GONE_HEADING =
   /^(?:(?:status|sudah|sdh|telah|ket|tgl|tanggal|tahun|bulan) )*(?:meninggal(?: dunia)?|wafat|mati|kematian|pindah(?: keluar)?)(?: (?:ya tidak|y t))?$/
-const MARK = /^(?:ya?|iya|sudah|v|x|1|true|[✓✔√]|(?=.*[1-9]).*\d{4}.*|\d\d?[-/.]\d\d?[-/.]\d\d)$/iu
+export const MARK = /^(?:ya?|iya|sudah|v|x|1|true|[✓✔√]|(?=.*[1-9]).*\d{4}.*|\d\d?[-/.]\d\d?[-/.]\d\d)$/iu
 /** The same, the other way round. Forms number their answers 1 for yes and 2 for no. */
 const HERE_HEADING =
   /^(?:apakah )?(?:(?:art|ybs|kpm) )?(?:(?:masih )?hidup|masih (?:ada|(?:tinggal|menetap|berdomisili)(?: di .*| disini)?))(?: (?:ya tidak|y t))?$/
@@ -211,7 +212,7 @@ function isSame(kin: string, relation: string): boolean {
   return key(kin) === key(relation)
 }
 
-function plain(text: string): string {
+export function plain(text: string): string {
   return text
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]+/gu, ' ')

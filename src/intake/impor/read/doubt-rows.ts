@@ -1,0 +1,67 @@
+import { UNREAD } from '../../../core/table/table-columns.ts'
+import { READ } from '../../../core/table/table-sheets.ts'
+import { ALL_ROWS } from '../../../core/table/table-splits.ts'
+import { listReplacements } from '../../../core/table/table-replace.ts'
+import { speaksAgainst } from '../../../core/table/table-titles.ts'
+import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
+import { GUARD, type PersonRecord, remarkFate } from './guard-answers.ts'
+import { DAFTAR, type Section } from './layout/sections.ts'
+import type { Susunan } from './layout/susunan.ts'
+import { isAid, readAidMark, readPresence } from './values/mark-words.ts'
+import { notesRefusal, refusalReader } from './values/refused-remarks.ts'
+
+// Nobody is asked about a program's file, so only a row whose own words refuse or replace its person is held.
+
+/** The rows that are held, and the answers that would let them go on, as `saring.9=semua`. */
+export interface Refusals {
+  baris: readonly number[]
+  answers: readonly string[]
+}
+
+/** A decile is a fact, which neither a withdrawal nor a replacement makes untrue. */
+const VOIDED = /batal|tolak|coret|hapus/i
+
+/**
+ * Returns a function that finds words against a row which its sender has not answered for, and gives the answer that would
+ * settle them. It takes the row as written. Null when the file is not read in this way.
+ */
+export function refusalFinder(
+  susunan: Susunan,
+  headings: readonly string[],
+): ((person: PersonRecord, section: Section) => string | undefined) | null {
+  const { per_baris, pintu, kolom, jawaban = {}, terlewat = [] } = susunan
+  if (!per_baris || !pintu) return null
+  const isProposal = pintu === 'usulan'
+  const isSaid = (parameter: string): boolean => Boolean(jawaban[parameter]) && !terlewat.includes(parameter)
+  const replacing = listReplacements(jawaban).map(({ name }) => name)
+  const columns = headings.flatMap((judul, at) => {
+    const isSettled = isSaid(`saring.${at}`) || jawaban[`kolom.${at}`] === UNREAD || replacing.includes(at)
+    const refuses = kolom[at] || isSettled ? null : refusalReader(judul, isProposal)
+    return refuses ? { at, refuses } : []
+  })
+  const identity = [kolom.indexOf('nama_lengkap'), kolom.indexOf('nik')]
+  return ({ cells, notes = [] }, { subject, baris, text, parameter }) => {
+    const own = identity.map((at) => cells[at] ?? '')
+    const column = columns.find(({ at, refuses }) => {
+      const cell = cells[at]
+      return cell && refuses(cell, own) && (pintu !== 'desil' || VOIDED.test(cell))
+    })
+    if (column) return `saring.${column.at}=${ALL_ROWS}`
+    if (pintu === 'desil') return undefined
+    const note = notes.find((one) => !isSaid(one.parameter) && notesRefusal(one, own[0] ?? '', isProposal))
+    if (note) return `${note.parameter}=${READ}`
+    // those under a title within the list wait already
+    const isTitled = subject === 'lewati' && baris === 0 && !isSaid(DAFTAR) && !isSaid(parameter)
+    return isTitled && speaksAgainst(text) ? `${DAFTAR}=${isProposal ? 'usulan' : 'penduduk'}` : undefined
+  }
+}
+
+/** Would this arranged row give its person something, if nothing held it? */
+export function wouldGrant(person: PersonRecord, kolom: Susunan['kolom'], susunan: Susunan): boolean {
+  const { pintu, mendaftarkan, jawaban = {} } = susunan
+  const cellOf = (at: number): string => readOptionalCell(person.cells[at])
+  if (jawaban[GUARD.row(person.baris)] === 'simpan' || remarkFate(person, jawaban) !== 'simpan') return false
+  if (readPresence(cellOf(kolom.indexOf('status_dasar'))) !== true) return false
+  if (pintu === 'usulan' || mendaftarkan) return true
+  return kolom.some((one, at) => isAid(one) && readAidMark(one, cellOf(at)))
+}
