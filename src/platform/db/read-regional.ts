@@ -6,7 +6,7 @@ export async function readRegional<Row>(
   pekerja: Pick<pg.ClientBase, 'query'>,
   query: string,
 ): Promise<Row[]> {
-  const scope = blockOf(Object.entries({ 'app.kabkota': '*', 'app.peran': 'sistem' }))
+  const scope = blockOf(Object.entries({ 'app.kabkota': '*', 'app.peran': 'sistem', 'app.susulan': 'ya' }))
   // statements that are sent together share a transaction, and the scope ends with it
   const results = await pekerja.query(`do $$${scope}$$; ${query}`)
   return [results].flat().at(-1)?.rows ?? []

@@ -22,6 +22,7 @@ import {
   runWithout,
   DESA,
 } from '../../../../test/support/regency.ts'
+import { judgeUnfetched, readUnfetched } from '../../../main/status/unfetched-arrears.ts'
 import { answerPindah, sendPindah } from '../../../records/individu/pindah/move-regency.ts'
 import { runPindah } from '../../pbi/move-insured.ts'
 import { oweAlive } from '../../penetapan/owed/owe-alive.ts'
@@ -176,6 +177,18 @@ test('a month that nobody decided is owed: pages say so, and the head is asked t
   const family = await readHeads(`/petugas/keluarga/${kasus.warga.keluarga_id}?keperluan=diperiksa`)
   assert.match(textOf(family, ' '), /masih terutang.*Desember 2026 Rp200\.000/)
   assert.match(await readHeads(), /periode=2027-01&amp;wilayah=3201&amp;isi_daftar=susulan"/)
+})
+
+test('the status names a bank that takes its list but not the arrears that are owed, until it has taken them once', async () => {
+  const read = () => readUnfetched(regency.setara.db.pools.pekerja)
+  assert.deepEqual(await read(), [], 'who takes no list pays nobody')
+  await takeAsBank('2026-11', '3201', 'semua')
+  const [told, named] = judgeUnfetched(await read(), true)
+  assert.match(String(told), /^warn,1 mitra .*isi_daftar=susulan/)
+  assert.deepEqual(named, ['warn', '  Bank Contoh (bank-contoh): BPNT di 3201'])
+  assert.doesNotMatch(String(judgeUnfetched(await read(), false)), /Bank Contoh/)
+  await takeAsBank('2026-11')
+  assert.deepEqual(await read(), [])
 })
 
 test('each place’s month is on one list: the bank’s, the head’s, or that of the regency to which she has moved', async () => {
