@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { IZIN } from '../support/aid/mitra.ts'
+import { proposeRemarked, REMARKED, REMARKED_PROPOSALS } from './client-imports.ts'
 import { searchNik, takeList } from './client-partner.ts'
 import { FIRST_PROPOSED, proposeVerified, RECIPIENTS } from './fill-alone.ts'
 import { answerByFile, answerByHand, handOver } from './outside-parties.ts'
@@ -20,7 +21,9 @@ export async function callAlone(site: Site): Promise<void> {
   site.tokens['bank'] = hasil?.['kunci_mitra'] ?? ''
   await takeList(site, 'last month', '2026-11')
   await proposeVerified(site, RECIPIENTS, 2)
+  await proposeRemarked(site)
   await handOver(site)
+  await readStored(site, 'remarks', REMARKED, REMARKED_PROPOSALS)
   for (const program of ['DTKS', 'BPNT']) await answerByFile(site, program, [createPerson(RECIPIENTS)])
   await answerByHand(site, 'BPNT', (await getPerson(site, 1)).individu_id, 'berhenti')
   await noteAid(site, RECIPIENTS + 2)

@@ -1,6 +1,8 @@
 import { randomUUID } from 'node:crypto'
+import { parse } from 'csv-parse/sync'
 import { IZIN, messageOf, searchOf } from '../support/aid/mitra.ts'
-import { call, callAct, KABKOTA, type Site } from './site.ts'
+import { readMarks } from './read-stored.ts'
+import { call, callAct, KABKOTA, send, type Site } from './site.ts'
 
 /** A bank gets its key, searches, takes a list and reports a payment. */
 export async function callAsPartner(site: Site): Promise<void> {
@@ -50,12 +52,33 @@ export async function searchNik(site: Site, label: string, nik: string): Promise
 
 /** The bank's list of a month, as CSV. */
 export async function takeList(site: Site, label: string, periode: string): Promise<void> {
-  await call(
-    site,
-    label,
-    'bank',
-    `/mitra/penerima/daftar.csv?program=BPNT&periode=${periode}&wilayah=${KABKOTA}`,
-  )
+  await call(site, label, 'bank', listOf(periode))
+}
+
+function listOf(periode: string): string {
+  return `/mitra/penerima/daftar.csv?program=BPNT&periode=${periode}&wilayah=${KABKOTA}`
+}
+
+const BANK_REMARKS = ['', 'Berhasil setelah gagal 1x', 'tidak ada kendala']
+
+/** The bank reports three payments of its list as its own system writes them: with a balance, remarks and a name cut short. */
+export async function reportUntidily(site: Site, periode: string): Promise<void> {
+  const { bytes } = await send(site, 'bank', listOf(periode))
+  const listed: Record<'nik' | 'nama_lengkap' | 'jumlah', string>[] = parse(bytes, {
+    bom: true,
+    columns: true,
+  })
+  const rows = listed
+    .filter(({ nama_lengkap, jumlah }) => jumlah !== '' && /^\w+ \w{5,}$/.test(nama_lengkap))
+    .toSorted((a, b) => b.nik.localeCompare(a.nik))
+    .slice(0, BANK_REMARKS.length)
+    .map(({ nik, nama_lengkap, jumlah }, at) => {
+      const nama = at === 0 ? nama_lengkap.replace(/(?<= \w{3})\w+/, '') : nama_lengkap
+      return `${nik},${nama.toUpperCase()},BPNT,${periode},dibayar,${site.hari},${jumlah},${(at + 1) * 15_000},${BANK_REMARKS[at]}\n`
+    })
+  const file = `nik,nama,program,periode,keadaan,tanggal,jumlah,saldo,keterangan\n${rows.join('')}`
+  await call(site, 'untidy report', 'bank', '/mitra/pembayaran', file)
+  await readMarks(site, 'untidy report')
 }
 
 async function search(site: Site, nik: string): Promise<void> {

@@ -47,6 +47,7 @@ export function formatCoverage(cases: readonly OpenCase[]): string {
 
 /** The scheduled jobs that move cases. */
 const JOBS = [
+  'impor.lanjut',
   'sanggahan.lanjut',
   'pengaduan.tutup',
   'kejadian.tinjau',

@@ -15,7 +15,7 @@ const GIVEN =
     ' ',
   )
 const FAMILY =
-  'Lestari Handayani Kurnia Maryati Susanti Wahyuni Rohaeti Fatimah Utami Zubaedah Anggraeni Permata'.split(
+  'Lestari Handayani Kurnia Maryati Susanti Wahyuni Rohaeti Fatimah Utami Zubaedah Anggraeni Permata Wigati Nurhasanah'.split(
     ' ',
   )
 /** Those after them are left for the client's own files. */
@@ -40,10 +40,24 @@ export function formatPeople(first: number, count: number): string {
   return `nik,no_kk,nama_lengkap,tanggal_lahir,jenis_kelamin,nama_ibu_kandung,hubungan_keluarga,alamat,kode_desa\n${rows.join('')}`
 }
 
-/** Returns the file's path. */
-export function writePeople({ home }: Site, first: number, count: number): string {
+/** The same with a column `keterangan`, and one person for each of its cells. */
+export function formatRemarked(first: number, remarks: readonly string[]): string {
+  return addColumn(formatPeople(first, remarks.length), ['keterangan', ...remarks])
+}
+
+/** `cells`: the heading, then one for each row. */
+export function addColumn(file: string, cells: readonly string[]): string {
+  const lines = file.trimEnd().split('\n')
+  return lines.map((line, at) => `${line},"${cells[at]}"\n`).join('')
+}
+
+/** Returns the file's path. `people`: how many, or their remarks. */
+export function writePeople({ home }: Site, first: number, people: number | readonly string[]): string {
   const path = join(home, `orang-${first}.csv`)
-  writeFileSync(path, formatPeople(first, count))
+  writeFileSync(
+    path,
+    typeof people === 'number' ? formatPeople(first, people) : formatRemarked(first, people),
+  )
   return path
 }
 

@@ -1,4 +1,6 @@
-import { importPeople, listPeople } from './people.ts'
+import assert from 'node:assert/strict'
+import { OFFICERS } from '../../src/demo/simulasi/month/officers.ts'
+import { IMPORTED, importPeople, listPeople, writePeople } from './people.ts'
 import { call, callAct, KABKOTA, type Site } from './site.ts'
 import { printLetter } from './sign-letter.ts'
 import { readSnapshot } from './snapshot.ts'
@@ -28,6 +30,20 @@ export async function leaveCasesOpen(site: Site, commit: string): Promise<void> 
       const perkara_id = await open(site, name, (await people.next()).value)
       for (const move of moves.slice(0, taken)) await takeMove(site, name, perkara_id, move)
     }
+  await leaveRemarked(site)
+}
+
+/** 0.11.0 holds every proposal of such a file. */
+async function leaveRemarked(site: Site): Promise<void> {
+  const file = writePeople(site, IMPORTED + 10, ['janda', 'rumah bilik'])
+  const { code, stdout } = await site.runCommand([
+    'impor',
+    'usulan',
+    file,
+    '--petugas',
+    OFFICERS.operator.nama,
+  ])
+  assert.equal(code, 0, stdout)
 }
 
 /** The client plays each story once. */

@@ -29,3 +29,12 @@ export async function readStored(site: Site, label: string, first: number, count
   }
   keep('payments', await lookUp(site, PAYMENTS))
 }
+
+/** A mark makes a payment a finding. Before 0.11.0 there is no column for it. */
+const MARKS = `select concat_ws(' ', count(*), keadaan, mark)
+  from (select keadaan, to_jsonb(p) ->> 'ditandai' as mark from pembayaran p) marked group by keadaan, mark`
+
+/** Records how many payments have each status and mark. */
+export async function readMarks(site: Site, label: string): Promise<void> {
+  site.recording?.set(`stored marks after ${label}`, ['read', ...(await lookUp(site, MARKS)).toSorted()])
+}
