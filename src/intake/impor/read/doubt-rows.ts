@@ -31,12 +31,12 @@ export function refusalFinder(
 ): ((person: PersonRecord, section: Section) => string | undefined) | null {
   const { per_baris, pintu, kolom, jawaban = {}, terlewat = [] } = susunan
   if (!per_baris || !pintu) return null
-  const isProposal = pintu === 'usulan'
+  const isUsulan = pintu === 'usulan'
   const isSaid = (parameter: string): boolean => Boolean(jawaban[parameter]) && !terlewat.includes(parameter)
   const replacing = listReplacements(jawaban).map(({ name }) => name)
   const columns = headings.flatMap((judul, at) => {
     const isSettled = isSaid(`saring.${at}`) || jawaban[`kolom.${at}`] === UNREAD || replacing.includes(at)
-    const refuses = kolom[at] || isSettled ? null : refusalReader(judul, isProposal)
+    const refuses = kolom[at] || isSettled ? null : refusalReader(judul, isUsulan)
     return refuses ? { at, refuses } : []
   })
   const identity = [kolom.indexOf('nama_lengkap'), kolom.indexOf('nik')]
@@ -48,11 +48,11 @@ export function refusalFinder(
     })
     if (column) return `saring.${column.at}=${ALL_ROWS}`
     if (pintu === 'desil') return undefined
-    const note = notes.find((one) => !isSaid(one.parameter) && notesRefusal(one, own[0] ?? '', isProposal))
+    const note = notes.find((one) => !isSaid(one.parameter) && notesRefusal(one, own[0] ?? '', isUsulan))
     if (note) return `${note.parameter}=${READ}`
     // those under a title within the list wait already
     const isTitled = subject === 'lewati' && baris === 0 && !isSaid(DAFTAR) && !isSaid(parameter)
-    return isTitled && speaksAgainst(text) ? `${DAFTAR}=${isProposal ? 'usulan' : 'penduduk'}` : undefined
+    return isTitled && speaksAgainst(text) ? `${DAFTAR}=${isUsulan ? 'usulan' : 'penduduk'}` : undefined
   }
 }
 

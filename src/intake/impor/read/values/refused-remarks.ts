@@ -33,7 +33,7 @@ const SUCCESSOR_HEADING =
   /^(?:(?:nik|nama|no|nomor|ktp|lengkap|kpm|calon|penerima) )*(?:pengganti|diganti(?:kan)? (?:oleh|dengan)|dialihkan (?:ke|kepada))(?: (?:nik|nama|kpm|penerima))*$/
 
 /** Does a remark say that its row's own person is refused, has withdrawn, or was replaced? */
-export function saysRefused(remark: string, isProposal: boolean): boolean {
+export function saysRefused(remark: string, isUsulan: boolean): boolean {
   if (!HINT.test(remark)) return false
   const clauses = remark
     .toLowerCase()
@@ -48,19 +48,19 @@ export function saysRefused(remark: string, isProposal: boolean): boolean {
     if (PAST.test(clause) || isOfKin) return false
     if (HOUSE.test(before) && /layak$|ganti$/.test(clause)) return false
     return (
-      OWN_REPLACEMENT.test(clause) || (OWN_REFUSAL.test(clause) && !(isProposal && LOST_PROGRAM.test(clause)))
+      OWN_REPLACEMENT.test(clause) || (OWN_REFUSAL.test(clause) && !(isUsulan && LOST_PROGRAM.test(clause)))
     )
   })
 }
 
 /** The same for a footnote, a note that names people, or a remark beside a name. A note may also say dead or gone. */
-export function notesRefusal({ text, kind }: Footnote, nama: string, isProposal: boolean): boolean {
+export function notesRefusal({ text, kind }: Footnote, nama: string, isUsulan: boolean): boolean {
   const own = new Set(plain(nama).split(' '))
   const rest = text
     .replace(NUMBERS, ' ')
     .replace(/\p{L}+/gu, (word) => (kind === 'catatan' && own.has(word.toLowerCase()) ? '' : word))
     .replace(/\b(?:a\.n\.?|atas nama|nik|sdri?\.?)(?= )/gi, '')
-  return saysRefused(rest, isProposal) || (kind === 'catatan' && isGoneRemark(rest))
+  return saysRefused(rest, isUsulan) || (kind === 'catatan' && isGoneRemark(rest))
 }
 
 /**
@@ -69,13 +69,13 @@ export function notesRefusal({ text, kind }: Footnote, nama: string, isProposal:
  */
 export function refusalReader(
   judul: string,
-  isProposal: boolean,
+  isUsulan: boolean,
 ): ((cell: string, own: readonly string[]) => boolean) | null {
   const heading = plain(judul)
   if ([ABOUT_KIN, ABOUT_THINGS, HOUSE, LOAN, PAST].some((one) => one.test(heading))) return null
   if (SUCCESSOR_HEADING.test(heading)) return namesAnother
-  const isTicked = saysRefused(heading, isProposal)
-  return (cell) => (isTicked && MARK.test(cell.trim())) || saysRefused(cell, isProposal)
+  const isTicked = saysRefused(heading, isUsulan)
+  return (cell) => (isTicked && MARK.test(cell.trim())) || saysRefused(cell, isUsulan)
 }
 
 /** Some lists repeat the person where nobody replaces them. A tick may say that the person is the replacement. */
