@@ -88,6 +88,27 @@ const DIFFERENCES: readonly Difference[] = [
     reason:
       'A request about the family or "other" has its own branch, where it can be answered without a change.',
   },
+  {
+    releases: /^0\.11\.0$/,
+    loss: /^untidy report: .* -> (baris_diragukan|nama_lain|dicatat=2$)|^stored marks after untidy report -> 1 /,
+    reason:
+      'Corrected: a cut name, a balance and a harmless remark made payments uncounted, unpaid or findings.',
+  },
+  {
+    releases: /^0\.11\.0( alone)?$/,
+    loss: /^(checked )?remarked register: .* -> (bantuan_ditahan|belum_dipastikan|HTTP 409, now HTTP 200$|message\.\S+=0$)/,
+    reason: 'Corrected: harmless remarks held all the aid of a register.',
+  },
+  {
+    releases: /^0\.11\.0 alone$/,
+    loss: /^(remarks: |setara impor usulan ).* -> (bantuan_ditahan|belum_dipastikan|Usulan baru dari|Kolom "keterangan" mungkin|--jawab )/,
+    reason: 'Corrected: harmless remarks held every proposal of a file.',
+  },
+  {
+    releases: /^0\.11\.0 alone$/,
+    loss: /^(letter|hand-over): .* -> hasil\.(jumlah|disahkan|kasus_diserahkan)=2$|^stored cases after remarks -> .* layak /,
+    reason: 'Corrected: those proposals now reach the letter and the ministry.',
+  },
 ]
 
 /** The losses that nothing declares, and the reasons of declarations that match none. */

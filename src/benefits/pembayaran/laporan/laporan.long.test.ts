@@ -124,7 +124,7 @@ const findRow = async (where: string, ...values: unknown[]) =>
   (await owner.query(`select * from pembayaran where ${where}`, values)).rows[0]
 const countLoose = async () =>
   (await owner.query('select from pembayaran_lepas where batal_id is null')).rowCount
-const findingOf = (hasil: { daftar_temuan?: { jenis: string }[] }, jenis: string) =>
+const findingOf = (hasil: { daftar_temuan?: { jenis: string; baris: number[] }[] }, jenis: string) =>
   hasil.daftar_temuan?.find((one) => one.jenis === jenis)
 
 test('the page asks whether a differing row corrects or adds, and shows the findings before it stores anything', async () => {
@@ -243,9 +243,9 @@ test('other headings and wordings in a workbook say the same', async () => {
     row(d.nik, '-', 'Dialihkan kepada Slamet'),
   ]
   const hasil = await upload(await buffer(writeXlsx({ nama: 'Salur', widths: [], rows })))
-  assert.deepEqual(findingOf(hasil, 'pengambil_lain').baris, [3, 5])
+  assert.deepEqual(findingOf(hasil, 'pengambil_lain')?.baris, [3, 5])
   assert.deepEqual(
-    [await said('Darmo'), await said('Parjo'), findingOf(hasil, 'keterangan').baris],
+    [await said('Darmo'), await said('Parjo'), findingOf(hasil, 'keterangan')?.baris],
     [['dibayar 11-12 200000'], ['dibayar 11-12 200000'], [4]],
   )
 })
@@ -262,7 +262,7 @@ test("a bank's own words for money that did not reach the recipient are findings
   for (const [n, remark] of [...remarks, 'meninggal; diganti Slamet,', 'APPROVED,0'].entries())
     lines.push(`${paid((await addFamily(`Kata${n}`)).nik)},${remark}`)
   const hasil = await upload(lines.join('\n'))
-  assert.deepEqual([hasil.baris_diragukan, findingOf(hasil, 'pengambil_lain').baris], [[2, 3, 4, 5, 6], [7]])
+  assert.deepEqual([hasil.baris_diragukan, findingOf(hasil, 'pengambil_lain')?.baris], [[2, 3, 4, 5, 6], [7]])
   for (const n of lines.slice(1).keys()) assert.deepEqual(await said(`Kata${n}`), ['dibayar 11-12 200000'])
   const failed = `${lines[0]}\n${paid((await addFamily('Kandas')).nik)},${remarks[0]}`
   await upload(failed, { 'semua.keterangan': 'ya' })
@@ -596,7 +596,7 @@ test('a program’s payment beside another amount is a finding', async () => {
 
 test('a bank’s untidy report counts as it is stated, from its program and on the page, and each contradiction is one finding', async () => {
   const names = [...FITTING, ...STRANGE]
-  const people = []
+  const people: (Relative & { written: string })[] = []
   for (const [n, [nama_lengkap, written]] of names.entries())
     people.push({ ...(await addFamily(`Singkat${n}`, { head: { nama_lengkap } })), written })
   const figures = ['saldo', 'Saldo Akhir', 'Biaya Admin', 'Sisa Saldo', 'Total Kumulatif', 'Kode Cabang']
