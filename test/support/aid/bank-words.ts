@@ -10,6 +10,8 @@ export const AGREEING: readonly string[] = [
   'retur tgl 3, sudah ditransfer ulang',
   'Transfer ulang setelah retur',
   'sempat pending',
+  'sukses, percobaan pertama gagal',
+  'Berhasil (retry, gagal 1x)',
   'rekening sempat terblokir',
   'Blokir sudah dibuka',
   'tidak ada retur',

@@ -13,8 +13,8 @@ export const FAILED_WORDS = new RegExp(
 const AGAINST = `\\b(?:${FAILURE}|hangus|dipotong|disetor(?:kan)? ke kas)\\b(?! (?:sendiri|langsung|tunai))`
 const ANY_AGAINST = new RegExp(AGAINST, 'i')
 const SUCCESS =
-  '\\b(?:berhasil|sukses|success(?:ful)?|succeeded|lunas|teratasi|resolved|(?:sudah|sdh|telah|akhirnya|kini) ' +
-  '(?:di|ter)?(?:cair|salur|bayar|ambil|terima|transfer|kirim|buka|perbaiki|aktif|selesai|atasi)(?:kan)?)\\b'
+  '\\b(?:berhasil|sukses|success(?:ful)?|succeeded|lunas|teratasi|resolved|(?:sudah|sdh|telah|akhirnya|kini|hari ini) ' +
+  '(?:di|ter)?(?:cair|salur|bayar|ambil|terima|transfer|kirim|buka|perbaiki|reset|aktif|selesai|atasi)(?:kan)?)\\b'
 const FILLER =
   '(?:(?:ada|pernah|terjadi|sempat|transfer|transaksi|dana|rekening|percobaan|yang|kendala|masalah|maupun|atau|\\w+ kali|\\d+x?) )*'
 const BEFORE_NOW =
@@ -29,6 +29,8 @@ const HARMLESS: readonly RegExp[] = [
   `${AGAINST}(?: ?[:=] ?(?:0|-|tidak|tdk|no?)(?![\\w.,])| nihil| (?:\\w+ ){0,2}(?:(?:bulan|tahap|periode|tahun) lalu|sebelumnya))`,
   // "gagal 1x, lalu berhasil", but not "retur berhasil"
   `^.*${AGAINST}(?=[,;.]| \\S.*?\\W| \\W).*?(?<!(?:belum|blm|tidak|tdk) )${SUCCESS}`,
+  // "sukses, percobaan pertama gagal"
+  `(?<=^${SUCCESS}.*)(?:percobaan \\S+ ${AGAINST}|${AGAINST} \\d+ ?(?:x|kali)\\b)`,
   // the title of a list with both
   `${SUCCESS}(?: dan | atau | ?[&/] ?)${AGAINST}|${AGAINST}(?: dan | atau | ?[&/] ?)${SUCCESS}`,
 ].map((source) => new RegExp(source, 'gi'))

@@ -9,7 +9,7 @@ const refuses = (remark: string) => saysRefused(remark, true)
 
 test('a remark refuses a proposal when it says so of the row’s own person', () => {
   const remarks =
-    `Ditolak musdes; TMS; tidak memenuhi syarat; Tidak layak, punya mobil; mengundurkan diri; ybs menolak bantuan;
+    `Ditolak dalam musdes; TMS; tidak memenuhi syarat; Tidak layak, punya mobil; mengundurkan diri; ybs menolak bantuan;
     janda, tidak bersedia diusulkan; sudah mampu; diganti oleh Siti; Diganti anaknya; mohon dicoret; usulan dibatalkan;
     ditolak karena PNS; dialihkan ke Bu Ida; Lansia. Mundur; tidak jadi diusulkan; graduasi mandiri`.split(
       /;\s+/,
@@ -21,7 +21,7 @@ test('words about somebody or something else, about the past, and denials refuse
   const remarks = `janda; rumah bilik; suami meninggal; janda cerai mati; yatim, ayah meninggal; tidak ditolak; belum diganti;
     tidak jadi mundur; rumah tidak layak huni; tidak layak huni; rumah bilik, tidak layak; tidak mampu; kurang mampu;
     Ditolak PKH tahun lalu; dicoret dari PKH; pernah ditolak; suami menolak bekerja; anak (mundur); KTP diganti; atap perlu diganti;
-    pengganti Siti; menggantikan ibunya; batal nikah; ditolak bank; dikeluarkan dari pabrik tahun lalu; tidak mau sekolah`
+    pengganti Siti; menggantikan ibunya; batal nikah; ditolak bank; mundur dari pekerjaan; tidak mau sekolah`
   assert.deepEqual(remarks.split(/;\s+/).filter(refuses), [])
   assert.ok(saysRefused('dicoret dari PKH', false))
 })

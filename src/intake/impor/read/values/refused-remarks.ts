@@ -16,11 +16,13 @@ const REFUSED =
   'di ?(?:tolak|coret|hapus|keluarkan|hentikan)|tolak|coret|hapus|(?:di)?batal(?:kan)?|gugur|menolak|mundur|' +
   '(?:meng)?undur(?:kan)? diri|graduasi|(?<=(?:sudah|sdh|telah|dianggap) )mampu'
 const ABOUT_AID =
-  'oleh|saat|pada|di|dalam|dlm|dari|sejak|per|tgl|tanggal|musdes|muskel|musyawarah|verval|verifikasi|desa|dinsos|kades|' +
+  'oleh|sejak|per|tgl|tanggal|daftar|rapat|musdes|muskel|musyawarah|verval|verifikasi|desa|dinsos|kades|' +
   'pendamping|bantuan|bansos|menerima|terima|dapat|diusulkan|dibantu|didata|usulan|syarat|kriteria|sebagai|secara|mandiri|alami|saja|\\d+'
 const PROGRAMS = 'pkh|bpnt|sembako|blt|bst|pbi|pip|kis|bpjs|dtks|dtsen'
 const THINGS = 'rek|rekening|kartu|kks|ktp|kk|nik|no|nomor|nama|alamat|baru'
-const OWN_REFUSAL = new RegExp(`^${SELF}(?:${REFUSED})(?: (?:${ABOUT_AID}|${PROGRAMS})\\b.*)?$`)
+const OWN_REFUSAL = new RegExp(
+  `^${SELF}(?:${REFUSED})(?: (?:(?:saat|pada|di|dalam|dlm|dari) )?(?:${ABOUT_AID}|${PROGRAMS})\\b.*)?$`,
+)
 const OWN_REPLACEMENT = new RegExp(`^${SELF}(?:di ?ganti(?:kan)?|dialihkan)(?! (?:${THINGS})\\b)(?: .*)?$`)
 /** Having lost a programme is a reason to be proposed. */
 const LOST_PROGRAM = new RegExp(`^${SELF}di.* (?:${PROGRAMS})\\b`)
