@@ -48,7 +48,13 @@ const TOOLS = process.getuid?.() === 0 ? SHARED : join(CACHE, 'alat')
 const WANTED = ['nodejs=24', 'postgresql=18']
 const NAME = WANTED.join('-').replaceAll('=', '')
 const READY = join(TOOLS, NAME)
-const INSTALLERS = ['micromamba', 'mamba', 'conda']
+/** The last is where micromamba's install script puts it, which only a new terminal has on its search path. */
+const INSTALLERS = ['micromamba', 'mamba', 'conda', join(homedir(), '.local', 'bin', 'micromamba')]
+
+const USE_WSL = [
+  'Setara tidak diuji di Windows. Pakai WSL: jalankan `wsl --install`, lalu pasang Setara di terminal Ubuntu-nya.',
+  'Setara is not tested on Windows. Use WSL: run `wsl --install`, then install Setara in its Ubuntu terminal.',
+].join('\n')
 
 const STOPPING = ['SIGINT', 'SIGTERM', 'SIGHUP']
 
@@ -63,17 +69,20 @@ export function hasPackages() {
   return IS_PACKAGE || (existsSync(MARK) && statSync(MARK).mtimeMs >= (lock?.mtimeMs ?? 0))
 }
 
-/** Installs packages when they are missing. Install scripts are not needed. */
-export function install() {
+/**
+ * Installs packages when they are missing. Install scripts are not needed.
+ * @param {NodeJS.WriteStream} output
+ */
+export function install(output = process.stdout) {
   if (hasPackages()) return
   if (IS_SERVICE) stop(say('terminal.pasang.tanpaPaket'), say('terminal.pasang.tanpaPaketLangkah'))
-  console.log(say('terminal.pasang.paket'))
+  output.write(`${say('terminal.pasang.paket')}\n`)
   const done = spawnSync(
     'npm',
     ['install', '--no-audit', '--no-fund', '--ignore-scripts', '--loglevel=error'],
     {
       cwd: root,
-      stdio: ['ignore', 'inherit', 'inherit'],
+      stdio: ['ignore', output, 'inherit'],
       shell: process.platform === 'win32',
     },
   )
@@ -89,6 +98,7 @@ export function install() {
  * `needsPostgres`, a machine without it may go on: a command that opens a register then says what is missing.
  */
 export function findNode(needsPostgres = true) {
+  if (needsPostgres && process.platform === 'win32') console.error(USE_WSL)
   const hasOwn = hasServer()
   const wanted = readDataVersion(join(dataFolder(), 'pg', 'data'))
   const postgres = hasOwn ? null : findPostgres(wanted)
@@ -115,7 +125,8 @@ function stopForMissing(missing) {
     [
       `Setara needs ${names.join(' and ')}. Nothing was installed. Run this command, then try again.`,
       '',
-      `  ${adviseInstall(missing)}`,
+      // a service installs nothing by itself, so micromamba would not help it
+      `  ${adviseInstall(missing, IS_SERVICE ? { isAdmin: true } : {})}`,
       '',
       'Dengan micromamba atau conda, Setara memasangnya sendiri. Server PostgreSQL yang sudah ada: isi DATABASE_URL.',
       'With micromamba or conda, Setara installs it by itself. To use a PostgreSQL server that exists, set DATABASE_URL.',

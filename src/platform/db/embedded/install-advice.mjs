@@ -1,27 +1,33 @@
 // Plain JavaScript, because bin/setup.mjs needs it before Node 24 is there.
 import { existsSync, readFileSync } from 'node:fs'
 
+const IS_ROOT = process.getuid?.() === 0
+const SUDO = IS_ROOT ? '' : 'sudo '
+
 /** Neither Debian nor Ubuntu has Node 24 among its own packages. */
-const NODESOURCE = 'curl -fsSL https://deb.nodesource.com/setup_24.x | sudo bash -'
+const NODESOURCE = `curl -fsSL https://deb.nodesource.com/setup_24.x | ${SUDO}bash -`
+
+/** It needs no root. With micromamba, the next start installs Node and PostgreSQL. */
+const MICROMAMBA = 'curl -fsSL https://micro.mamba.pm/install.sh | sh'
 
 /**
- * The one command that installs what is missing on a system: an ID of /etc/os-release, `darwin` or `win32`.
+ * The one command that installs what is missing. `system`: an ID of /etc/os-release, `darwin` or `win32`. Only `isAdmin` is
+ * told a command that needs root.
  *
  * @param {{ node: boolean, postgres: boolean }} missing
- * @param {string} [system]
+ * @param {{ system?: string, isAdmin?: boolean }} [reader]
  * @returns {string}
  */
-export function adviseInstall(missing, system = readSystem()) {
+export function adviseInstall(missing, { system = readSystem(), isAdmin = IS_ROOT } = {}) {
   const list = (node, postgres) => [missing.node && node, missing.postgres && postgres].filter(Boolean)
-  if (/debian|ubuntu/.test(system))
-    return `${missing.node ? NODESOURCE : 'sudo apt update'} && sudo apt install ${list('nodejs', 'postgresql').join(' ')}`
+  if (system === 'win32') return 'wsl --install'
   if (system === 'darwin') return `brew install ${list('node', 'postgresql@18').join(' ')}`
-  if (system === 'win32')
-    return `winget install ${list('OpenJS.NodeJS.LTS', 'PostgreSQL.PostgreSQL.18').join(' ')}`
+  if (!isAdmin) return MICROMAMBA
+  if (/debian|ubuntu/.test(system))
+    return `${missing.node ? NODESOURCE : `${SUDO}apt update`} && ${SUDO}apt install ${list('nodejs', 'postgresql').join(' ')}`
   if (system.includes('fedora') && !system.includes('rhel'))
-    return `sudo dnf install ${list('nodejs', 'postgresql-server').join(' ')}`
-  // With micromamba, the next start installs both.
-  return 'curl -fsSL https://micro.mamba.pm/install.sh | sh'
+    return `${SUDO}dnf install ${list('nodejs', 'postgresql-server').join(' ')}`
+  return MICROMAMBA
 }
 
 function readSystem() {
