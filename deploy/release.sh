@@ -19,8 +19,9 @@ mkdir -p dist
 git archive --format=tar.gz --prefix="$name/" -o "dist/$name.tar.gz" HEAD
 npm sbom --omit=dev --package-lock-only --sbom-format=cyclonedx >"dist/$name.sbom.json"
 cd dist
-# Packed from the archive, so that no untracked file gets in.
+# Packed from the archive, so that no untracked file gets in, with the lock file's versions of what the package bundles.
 tar -xzf "$name.tar.gz"
+(cd "$name" && npm ci --omit=dev --ignore-scripts --silent)
 npm pack --silent "./$name" >/dev/null
 rm -r "$name"
 sha256sum "$name.tar.gz" "$name.tgz" "$name.sbom.json" >"$name.sha256"

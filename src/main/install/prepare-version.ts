@@ -57,7 +57,8 @@ function installPackage(file: string, folder: string): boolean {
   mkdirSync(folder, { recursive: true })
   // Without it, npm would look for a project in the folders above.
   writeFileSync(join(folder, 'package.json'), '{ "private": true }\n')
-  return runTool('npm', ['install', ...NPM_FLAGS, file], folder)
+  // As in a global install: a dependency that is hoisted out of the package would not see the bundled versions.
+  return runTool('npm', ['install', ...NPM_FLAGS, '--install-strategy=shallow', file], folder)
 }
 
 function runTool(tool: string, args: readonly string[], cwd: string): boolean {

@@ -1,4 +1,4 @@
-import { SaxesParser } from 'saxes'
+import { SAXParser } from 'sax'
 import yauzl, { type Entry, type ZipFile } from 'yauzl'
 import { checkLimit, LIMITS, LimitProblem } from '../../limits.ts'
 import { type FileSource, readChunks } from '../csv/csv-file.ts'
@@ -7,6 +7,9 @@ import { XlsxFault } from './xlsx-fault.ts'
 
 const RATIO_MATTERS_BYTES = 5_000_000
 const PIECE_BYTES = 65_536
+/** XML forbids these characters, but sax lets them through. */
+// oxlint-disable-next-line no-control-regex
+const FORBIDDEN = /[\0-\x08\v\f\x0e-\x1f\ufffe\uffff]/
 
 /** An opened .xlsx or .ods, in memory. All its entries were checked before any of them was unpacked. */
 export interface XlsxPackage {
@@ -89,7 +92,11 @@ export async function* parsePart(file: XlsxPackage, name: string, handler: XmlHa
   for await (const piece of unpackPart(file, name)) {
     held += piece.length
     if (held > LIMITS.rowCharacters) throw new LimitProblem('cellCharacters')
-    await orFault(async () => parser.write(decoder.decode(piece, { stream: true })))
+    await orFault(async () => {
+      const text = decoder.decode(piece, { stream: true })
+      if (FORBIDDEN.test(text)) throw new XlsxFault('broken', 'XML')
+      parser.write(text)
+    })
     yield
   }
   await orFault(async () => parser.write(decoder.decode()).close())
@@ -102,27 +109,32 @@ export async function readPart(file: XlsxPackage, name: string, handler: XmlHand
   while (!(await pieces.next()).done);
 }
 
-function createParser(handler: XmlHandler, onTag: () => void): SaxesParser {
+function createParser(handler: XmlHandler, onTag: () => void): SAXParser {
   let depth = 0
-  const parser = new SaxesParser({ xmlns: false, position: false })
-  parser.on('doctype', () => {
+  // `parsePart` limits what is held; the parser's own limit would cut a text in two
+  const parser = new SAXParser(true, { position: false, strictEntities: true, maxBufferLength: Infinity })
+  const refuseDeclaration = (): never => {
     throw new XlsxFault('unsafe', 'DOCTYPE')
-  })
-  parser.on('error', () => {
+  }
+  parser.ondoctype = refuseDeclaration
+  parser.onsgmldeclaration = refuseDeclaration
+  // oxlint-disable-next-line unicorn/prefer-add-event-listener
+  parser.onerror = () => {
     throw new XlsxFault('broken', 'XML')
-  })
-  parser.on('opentag', ({ name, attributes }) => {
+  }
+  parser.onopentag = ({ name, attributes }) => {
     depth += 1
     checkLimit('nesting', depth)
     onTag()
     handler.open?.(localName(name), attributes)
-  })
-  parser.on('text', (text) => handler.text?.(text))
-  parser.on('cdata', (text) => handler.text?.(text))
-  parser.on('closetag', ({ name }) => {
+  }
+  // oxlint-disable-next-line unicorn/prefer-add-event-listener
+  parser.ontext = (text) => handler.text?.(text)
+  parser.oncdata = (text) => handler.text?.(text)
+  parser.onclosetag = (name) => {
     depth -= 1
     handler.close?.(localName(name))
-  })
+  }
   return parser
 }
 

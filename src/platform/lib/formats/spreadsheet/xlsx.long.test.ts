@@ -144,6 +144,14 @@ test('refuses DOCTYPE, zip slip, too many entries, a file that is no zip, a miss
   await refused('broken', zipForTest([...WORKBOOK, { name: 'xl/sheet1.xml', body: '<worksheet><row>' }]))
 })
 
+test('refuses XML that is not well-formed, and an entity that is declared anywhere', async () => {
+  const sheet = (body: string) => zipForTest([...WORKBOOK, { name: 'xl/sheet1.xml', body }])
+  const inner = ['<row></c>', '&nbsp;', 'A & B', '&#0;', '\0', '<row r="1" r="2"/>', '<row r=1/>', '<!-- ']
+  for (const text of inner) await refused('broken', sheet(`<worksheet>${text}</worksheet>`))
+  for (const body of ['<worksheet/><worksheet/>', '<worksheet/>x']) await refused('broken', sheet(body))
+  await refused('unsafe', sheet('<worksheet><!ENTITY b "c"></worksheet>'))
+})
+
 test('refuses a cell, a row number or a column that is too large to be real', async () => {
   const sheet = (rows: string) =>
     zipForTest([...WORKBOOK, { name: 'xl/sheet1.xml', body: `<worksheet>${rows}</worksheet>` }])
