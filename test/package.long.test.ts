@@ -6,10 +6,14 @@ import {
   spawn,
   spawnSync,
 } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import {
+  chmodSync,
+  chownSync,
   cpSync,
   existsSync,
+  globSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -17,24 +21,38 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs'
-import { createServer } from 'node:http'
+import { createServer, type Server } from 'node:http'
 import { dirname, join } from 'node:path'
 import { after, before, test } from 'node:test'
+import * as SheetJS from '@e965/xlsx'
+import { tokenPetugas } from '../src/core/petugas/petugas-command.ts'
+import { drawFoto } from '../src/demo/simulasi/draw-foto.ts'
+import { Officer } from '../src/demo/simulasi/month/client.ts'
 import { adviseInstall } from '../src/platform/db/embedded/install-advice.mjs'
 import { findPort } from '../src/platform/db/embedded/embedded-process.ts'
 import { VERSI } from '../src/platform/lib/installation/version.ts'
+import type { Account } from './support/accounts.ts'
+import { termsOf } from './support/aid/anggaran.ts'
+import { advanceCase } from './support/cases.ts'
 import { remove, root } from './support/cluster.ts'
+import { readText } from './support/files/pdf-text.ts'
+import { joinSite } from './support/operation/installed-site.ts'
 import { freshHome } from './support/operation/launch.ts'
+import { openOffice, wordsOf } from './support/pages/small-office.ts'
+import { writeSparseSet } from './support/records/linkage-sets.ts'
+import { DESA, type OfficerName, runWithout } from './support/regency.ts'
 
 const place = realpathSync(freshHome())
 const installed = join(place, 'lib', 'node_modules', 'setara')
 const user = join(place, 'user')
 const data = join(user, '.local', 'share', 'setara')
+const register = join(user, 'register')
 // Root may write anywhere, so it leaves the work to somebody who may not.
 const ordinary = process.getuid?.() === 0 ? { uid: 65534, gid: 65534 } : {}
 const PATH = `${join(place, 'bin')}:${dirname(process.execPath)}:${process.env['PATH']}`
 const ENV = { PATH, HOME: user, SETARA_PORT: '0', SETARA_LOG: 'error' }
 const children: ChildProcess[] = []
+const managers: Server[] = []
 let packed: string[] = []
 
 before(() => {
@@ -57,9 +75,11 @@ before(() => {
 })
 
 after(async () => {
+  for (const manager of managers) manager.close()
   for (const child of children) if (child.kill()) await once(child, 'exit')
   execFileSync('chmod', ['-R', 'u+w', place])
   await remove(data)
+  await remove(register)
   await remove(place)
 })
 
@@ -81,10 +101,34 @@ function start([command = '', ...argv]: readonly string[], options: SpawnOptions
 }
 
 test('the package holds no tests and no bench data', () => {
-  const unwanted = packed.filter((path) => /^(test|bench)\/|\.test\.|-for-test|\.set\.json|\.gz$/.test(path))
+  const own = packed.filter((path) => !path.startsWith('node_modules/'))
+  const unwanted = own.filter((path) => /^(test|bench)\/|\.test\.|-for-test|\.set\.json|\.gz$/.test(path))
   assert.deepEqual(unwanted, [])
   for (const path of ['bin/setara.mjs', 'CHANGELOG.md', 'deploy/Caddyfile', 'deploy/nginx.conf'])
     assert.ok(packed.includes(path), path)
+})
+
+/** Each package below this folder's node_modules, as its name and version. */
+function listInstalled(folder: string): string[] {
+  return globSync('node_modules/{[!@]*,@*/*}/package.json', { cwd: folder }).flatMap((path) => {
+    const { name, version } = JSON.parse(readFileSync(join(folder, path), 'utf8'))
+    return [`${name}@${version}`, ...listInstalled(join(folder, dirname(path)))]
+  })
+}
+
+test('what is installed has the versions of the lock file, and the installing machine chose the native code', () => {
+  const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8'))
+  const locked = Object.entries<Record<string, unknown>>(packages)
+    .filter(([path, { dev }]) => path !== '' && !dev)
+    .map(([path, one]) => ({ ...one, path, id: `${path.split('node_modules/').at(-1)}@${one['version']}` }))
+  const ids = (isMeant: (one: object) => boolean) => locked.filter(isMeant).map(({ id }) => id)
+  const found = new Set(listInstalled(installed))
+  const hint = 'list the dependency that brings it under bundleDependencies'
+  assert.deepEqual([...found.difference(new Set(ids(() => true)))], [], hint)
+  const needed = ids((one) => !('optional' in one || 'devOptional' in one))
+  assert.deepEqual([...new Set(needed).difference(found)], [])
+  const native = locked.filter((one) => 'os' in one).map(({ path }) => `${path}/package.json`)
+  assert.deepEqual([...new Set(native).intersection(new Set(packed))], [])
 })
 
 test('its help names the command as it is typed there', async () => {
@@ -139,7 +183,7 @@ function startAsOperator(argv: readonly string[], env: NodeJS.ProcessEnv = {}) {
   mkdirSync(cwd, { recursive: true, mode: 0o700 })
   return start(argv, {
     cwd,
-    env: { ...ENV, ...OFFLINE, SETARA_DATA: data, ...env },
+    env: { ...ENV, ...OFFLINE, SETARA_DATA: register, ...env },
     uid: undefined,
     gid: undefined,
   })
@@ -154,7 +198,7 @@ async function finish({ ended, screen }: ReturnType<typeof start>, code = 0): Pr
 async function startService(SETARA_PORT: string) {
   const launch = async () => {
     const unit = readFileSync(join(link, 'deploy', 'setara.service'), 'utf8')
-    const env = { ...ENV, NODE_ENV: 'production', SETARA_DATA: data, SETARA_PORT }
+    const env = { ...ENV, NODE_ENV: 'production', SETARA_DATA: register, SETARA_PORT }
     const started = start(/^ExecStart=(.*)/m.exec(unit)?.[1]?.split(' ') ?? [], { cwd: link, env })
     await started.until(/orang sungguhan/)
     return started
@@ -167,14 +211,17 @@ async function startService(SETARA_PORT: string) {
   }
   const manager = createServer((_, response) => void relaunch().finally(() => response.end()))
   await once(manager.listen(0, '127.0.0.1'), 'listening')
-  return { manager, restart: `node -e "fetch('http://127.0.0.1:${Object(manager.address()).port}')"` }
+  managers.push(manager)
+  const restart = `node -e "fetch('http://127.0.0.1:${Object(manager.address()).port}')"`
+  return { restart, untilLogged: (pattern: RegExp) => site.until(pattern) }
 }
 
 /** The same package as a later version, with one more migration. It borrows its dependencies: installing them is slow. */
 function packNext(): string {
-  execFileSync('tar', ['-xzf', join(place, `setara-${VERSI}.tgz`)], { cwd: user })
+  execFileSync('tar', ['-xzf', join(place, `setara-${VERSI}.tgz`), '--exclude=node_modules'], { cwd: user })
   const manifest = join(user, 'package', 'package.json')
-  const next: unknown = { ...JSON.parse(readFileSync(manifest, 'utf8')), version: NEXT, dependencies: {} }
+  const alone = { version: NEXT, dependencies: {}, bundleDependencies: [] }
+  const next: unknown = { ...JSON.parse(readFileSync(manifest, 'utf8')), ...alone }
   writeFileSync(manifest, JSON.stringify(next))
   symlinkSync(join(installed, 'node_modules'), join(user, 'node_modules'))
   writeFileSync(
@@ -187,6 +234,8 @@ function packNext(): string {
 
 /** Answers `pasang`, and returns the path of the administrator's invitation. */
 async function installRegister(): Promise<string> {
+  mkdirSync(register)
+  if (ordinary.uid) chownSync(register, ordinary.uid, ordinary.gid)
   const pasang = startAsOperator(['setara', 'pasang'])
   pasang.child.stdin.write('ya\n3201\nDeni\n0812 3456 7890\n\n\nLilis Suryani\nSK 821/1/2026\n')
   const key = await pasang.until(/AGE-SECRET-KEY-1 .*\n/)
@@ -195,17 +244,161 @@ async function installRegister(): Promise<string> {
   return pasang.until(/\/petugas\/undangan\/\S+/)
 }
 
-test('a service is upgraded to a second package and taken back; its data and the command follow', async (t) => {
+let service: ReturnType<typeof installService> | undefined
+/** The one real register of this file, served as the manual says. */
+const getService = () => (service ??= installService())
+
+async function installService() {
   const invitation = await installRegister()
-  execFileSync('chmod', ['u+w', join(place, 'bin')])
   symlinkSync(installed, link)
   const SETARA_PORT = String(await findPort(0))
-  const { manager, restart } = await startService(SETARA_PORT)
-  t.after(() => manager.close())
+  const address = `http://127.0.0.1:${SETARA_PORT}`
+  return { invitation, SETARA_PORT, address, ...(await startService(SETARA_PORT)) }
+}
+
+const DAY = '2026-11-10'
+const NAMES = 1_000
+const HEAD = [
+  'nik',
+  'no_kk',
+  'nama_lengkap',
+  'tanggal_lahir',
+  'jenis_kelamin',
+  'hubungan_keluarga',
+  'alamat',
+  'kode_desa',
+]
+
+/** A widow who lives alone. Her birthday makes her numbers differ from all others'. */
+function rowOf(n: number): string[] {
+  const born = new Date(Date.UTC(1950, 0, 1 + 7 * n)).toISOString().slice(0, 10)
+  const nik = `320101${40 + Number(born.slice(8))}${born.slice(5, 7)}${born.slice(2, 4)}0001`
+  const nama = [...String(1_000 + n)].map(
+    (digit) => 'ba ci de fo gu ha ji ke lo mu'.split(' ')[Number(digit)],
+  )
+  const no_kk = `320101010120${String(n + 1).padStart(4, '0')}`
+  return [nik, no_kk, `Siti ${nama.join('')}`, born, 'P', 'Kepala Keluarga', `Kp. Bojong ${n}`, DESA]
+}
+
+function workbookOf(rows: readonly string[][], bookType: 'biff8' | 'xlsx'): Buffer {
+  const book = SheetJS.utils.book_new(SheetJS.utils.aoa_to_sheet([HEAD, ...rows]), 'Data')
+  return SheetJS.write(book, { type: 'buffer', bookType })
+}
+
+/** The test's officers at the service, on a day on which the month's windows are open. */
+async function openSite() {
+  const { address, untilLogged } = await getService()
+  const { regency, app, close } = await joinSite(register, address)
+  await runWithout(regency)
+  const office = await openOffice(regency, DAY, app)
+  // a token ends with a passkey that is not older than it
+  await regency.testDb.setJam(`${DAY}T09:01:00+07:00`)
+  const byToken = async (nama: OfficerName) =>
+    new Officer(address, await tokenPetugas(regency.setara, regency.petugas[nama], 1))
+  const select = async (query: string) => (await regency.testDb.owner.query(query)).rows
+  return { ...office, regency, byToken, select, untilLogged, close }
+}
+
+type Site = Awaited<ReturnType<typeof openSite>>
+
+function assertDone(answer: { statusCode: number; body: string }): void {
+  assert.equal(answer.statusCode, 200, wordsOf(answer))
+}
+
+/** A file that the officer signs for. */
+function download({ send }: Account, path: string) {
+  return send(path, { isi_tanda: '', tanda: '' })
+}
+
+test('an office works with the service, from an empty real register', async (t) => {
+  const site = await openSite()
+  t.after(site.close)
+  await t.test('a village sends an .xls and a photo, and the month is handed over', () => handOver(site))
+  await t.test('an .xlsx brings 1,000 names, whose programme is printed and paid', () => payProgram(site))
+  await t.test('the scripts are built, and the handbook is printed', async () => {
+    for (const path of ['/petugas/lapangan/app.js', '/bukti', '/petugas/panduan/desa/cetak.pdf'])
+      assertDone(await site.budi.browser.get(path))
+  })
+})
+
+async function handOver({ regency, hendra, byToken, select, endorse, record }: Site): Promise<void> {
+  const rows = [rowOf(NAMES), rowOf(NAMES + 1)]
+  await (await byToken('rina')).importFile('usulan.xls', workbookOf(rows, 'biff8'))
+  const cases = await select(`select perkara_id from perkara where jenis = 'usulan'`)
+  await (await byToken('budi')).addFoto(cases[0].perkara_id, await drawFoto('rumah'))
+  for (const { perkara_id } of cases) await advanceCase(regency, perkara_id, 'layak')
+  await endorse('usulan')
+  const penyerahan_id = randomUUID()
+  const about = { kode_kabkota: '3201', kegiatan: 'usulan', peristiwa_id: penyerahan_id }
+  assertDone(await hendra.send('/petugas/penyerahan/preparePenyerahan', about))
+  const files = `/petugas/penyerahan/${penyerahan_id}/berkas`
+  const { body } = await download(hendra, `${files}/daftar.csv`)
+  for (const [nik = ''] of rows) assert.ok(body.includes(nik), body)
+  assert.match((await download(hendra, `${files}/berkas.zip`)).body, /lampiran\.pdf[^]*\.jpg/)
+  assertDone(await record('/petugas/penyerahan/recordPenyerahan', { penyerahan_id }))
+  const statuses = await select(`select status from perkara where jenis = 'usulan'`)
+  assert.deepEqual(statuses, [{ status: 'dikirim' }, { status: 'dikirim' }])
+}
+
+async function payProgram(site: Site): Promise<void> {
+  const { budi, sendByTwo, select } = site
+  const rows = Array.from({ length: NAMES }, (_, n) => rowOf(n))
+  const nikList = rows.map(([nik = '']) => nik).toSorted()
+  const purpose = { tujuan: 'register', asal: 'DTSEN', tanggal: '2026-11-01' }
+  await (await site.byToken('agus')).importFile('register.xlsx', workbookOf(rows, 'xlsx'), purpose)
+
+  const [anggaran_id, sk_id, program] = [randomUUID(), randomUUID(), 'D3201_2026_1']
+  const verifier = await site.byToken('budi')
+  const take = <R>(tindakan: string, input: object) => verifier.act<R>('anggaran', tindakan, '', input)
+  const terms = { ...termsOf(2026), bulan_pertama: 11, jumlah_tahap: 1, pagu_program: NAMES * 300_000 }
+  await take('createAnggaran', { ...terms, peristiwa_id: anggaran_id })
+  await take('uploadPenerima', { anggaran_id, tabel: ['nik', ...nikList].join('\n') })
+  const { draf_id } = await take<{ draf_id: string }>('freezeKeputusan', { anggaran_id, peristiwa_id: sk_id })
+  const print = async (path: string): Promise<string> => {
+    const pdf = await download(budi, `/petugas/program/${program}/${path}`)
+    assertDone(pdf)
+    const text = readText(pdf.rawPayload).join(' ')
+    assert.deepEqual(text.match(/\b\d{16}\b/g)?.toSorted(), nikList)
+    return text
+  }
+  await print(`sk/${sk_id}`)
+  const paper = { anggaran_id, draf_id, nomor_sk: 'SK 1/uji', tanggal_sk: DAY }
+  assertDone(await sendByTwo('/petugas/anggaran/recordKeputusan', { ...paper, dilihat: 'ya' }))
+  assertDone(await sendByTwo('/petugas/anggaran/openTahap', { anggaran_id, nomor_tahap: '1', dilihat: 'ya' }))
+
+  const sheet = 'tahap/2026-11/tanda-terima.pdf'
+  await failPrinting(site, `/petugas/program/${program}/${sheet}`)
+  assert.doesNotMatch(await print(sheet), /salinan/i)
+  const sent = await select('select individu_id from anggaran_keluar join anggaran_nama using (nama_id)')
+  const penerima_tunai = sent.map((one) => ({ tercantum_id: one.individu_id, hasil_tunai: 'diserahkan' }))
+  await take('recordTunai', { anggaran_id, periode: '2026-11', tanggal_serah: DAY, penerima_tunai })
+  assert.deepEqual(await select('select keadaan, count(*)::int from pembayaran group by 1'), [
+    { keadaan: 'dibayar', count: NAMES },
+  ])
+}
+
+/** While the child that sets long documents cannot be read, nothing goes out, and the log says why. */
+async function failPrinting({ budi, select, untilLogged }: Site, path: string): Promise<void> {
+  const child = join(installed, 'src', 'core', 'export', 'render-pdf-child.ts')
+  chmodSync(child, 0)
+  const { statusCode } = await download(budi, path).finally(() => chmodSync(child, 0o444))
+  assert.equal(statusCode, 503)
+  assert.deepEqual(await select('select holder_id from anggaran_keluar'), [])
+  const { kode, sebab } = JSON.parse(await untilLogged(/\{.*"ChildFailure".*\n/))
+  assert.deepEqual([kode, sebab.kode], ['EXIT_1', 'EACCES'])
+}
+
+test('the threads of the linkage engine run', async () => {
+  const measure = start(['setara', 'pemadanan', 'ukur', '--json', '--set', writeSparseSet(user, 200)])
+  assert.equal(JSON.parse(await finish(measure)).records, 200)
+})
+
+test('a service is upgraded to a second package and taken back; its data and the command follow', async () => {
+  const { invitation, SETARA_PORT, address, restart } = await getService()
+  execFileSync('chmod', ['u+w', join(place, 'bin')])
   const upgrade = (argv: readonly string[], env: NodeJS.ProcessEnv = {}) =>
     startAsOperator([...argv, '--tautan', link, '--mulai-ulang', restart], { SETARA_PORT, ...env })
   const assertRuns = async (versi: string): Promise<void> => {
-    const address = `http://127.0.0.1:${SETARA_PORT}`
     assert.equal((await (await fetch(`${address}/sehat`)).json()).versi, versi)
     assert.match(await (await fetch(address + invitation)).text(), /Lilis Suryani/)
     assert.equal(await finish(start(['setara', '--version'])), `${versi}\n`)
@@ -216,7 +409,7 @@ test('a service is upgraded to a second package and taken back; its data and the
   assert.match(await finish(upgrade(['setara', 'perbarui', 'salah.tgz']), 1), /tidak bisa disiapkan/)
   await finish(upgrade(command))
   await assertRuns(NEXT)
-  assert.ok(readdirSync(join(data, 'cadangan')).some((name) => name.endsWith('.data')))
+  assert.ok(readdirSync(join(register, 'cadangan')).some((name) => name.endsWith('.data')))
   assert.match(
     await finish(upgrade(command)),
     /^Yang berjalan sudah versi/,
@@ -228,7 +421,7 @@ test('a service is upgraded to a second package and taken back; its data and the
 })
 
 /** A fresh clone on a machine whose Node is 18, and that has neither PostgreSQL nor conda. */
-function runBare(...argv: string[]) {
+function runBare(argv: readonly string[], platform = process.platform) {
   const clone = join(user, 'clone')
   if (!existsSync(clone)) {
     cpSync(installed, clone, { recursive: true, filter: (path) => !path.includes('setara/node_modules') })
@@ -237,26 +430,32 @@ function runBare(...argv: string[]) {
   }
   const hide = `import fs from 'node:fs'; import { syncBuiltinESMExports } from 'node:module'
     Object.defineProperty(process.versions, 'node', { value: '18.19.0' })
+    Object.defineProperty(process, 'platform', { value: '${platform}' })
     process.execPath = '/nowhere/node'
     const { existsSync } = fs
-    fs.existsSync = (path) => !/postgresql/.test(path) && existsSync(path)
+    fs.existsSync = (path) => !/postgresql/.test(path) && (process.platform === 'linux' || path !== '/etc/os-release') && existsSync(path)
     syncBuiltinESMExports()`
   const args = ['--import', `data:text/javascript,${encodeURIComponent(hide)}`, 'bin/setara.mjs', ...argv]
   const env = { PATH: join(user, 'path'), HOME: user }
-  const done = spawnSync(process.execPath, args, { cwd: clone, env, encoding: 'utf8' })
+  const done = spawnSync(process.execPath, args, { cwd: clone, env, encoding: 'utf8', ...ordinary })
   assert.ok(!readdirSync(clone).includes('node_modules'), 'nothing is installed')
   return done
 }
 
 test('a machine that lacks Node and PostgreSQL is told so in two languages, and --help works on it', () => {
-  const { status, stderr } = runBare('mulai')
+  const { status, stderr } = runBare(['mulai'])
   assert.equal(status, 1)
   assert.match(stderr, /memerlukan Node 24 dan PostgreSQL 15\+[^]*needs Node 24 and PostgreSQL 15\+/)
-  assert.ok(stderr.includes(adviseInstall({ node: true, postgres: true })))
+  assert.ok(stderr.includes(adviseInstall({ node: true, postgres: true }, { isAdmin: false })))
+  assert.doesNotMatch(stderr, /sudo|apt |dnf |WSL/, 'this user has no root')
+  assert.match(runBare(['mulai'], 'win32').stderr, /Pakai WSL[^]*Use WSL[^]*^ {2}wsl --install$/m)
   for (const system of ['ID=debian', 'ID=ubuntu ID_LIKE=debian'])
-    assert.match(adviseInstall({ node: false, postgres: true }, system), /apt install postgresql$/)
-  const help = runBare('--help')
+    assert.match(
+      adviseInstall({ node: false, postgres: true }, { system, isAdmin: true }),
+      /apt install postgresql$/,
+    )
+  const help = runBare(['--help'])
   assert.equal(help.status, 0)
   assert.match(help.stdout, /^ {2}pasang$/m)
-  assert.doesNotMatch(runBare('pasang', '--help').stdout, /^ {2}latihan$/m)
+  assert.doesNotMatch(runBare(['pasang', '--help']).stdout, /^ {2}latihan$/m)
 })

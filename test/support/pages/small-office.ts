@@ -19,8 +19,7 @@ export const wordsOf = ({ body }: { body: string }) => textOf(mainOf(body), ' ')
  * The head Hendra, the staff Budi and Sri, and the village's operator Rina, each with a session and a passkey, on the day that the clock
  * shows. The head records the regent, who signs on paper.
  */
-export async function openOffice(regency: Regency, hari: string) {
-  const { app } = createWholeApp(regency)
+export async function openOffice(regency: Regency, hari: string, app = createWholeApp(regency).app) {
   const citizens = createSampleApp({ cases: caseWeb(regency.setara) })
   after(() => Promise.all([app.close(), citizens.close()]))
   const hendra = await signIn(regency, app, 'hendra')
@@ -83,5 +82,5 @@ export async function openOffice(regency: Regency, hari: string) {
     )
   }
 
-  return { app, hendra, budi, sri, rina, record, freeze, endorse, read }
+  return { app, hendra, budi, sri, rina, sendByTwo, record, freeze, endorse, read }
 }
