@@ -14,3 +14,18 @@ async function giveWay(): Promise<void> {
   await setImmediate()
   since_ms = performance.now()
 }
+
+/** `flatMap` that lets the server answer others meanwhile. */
+export async function flatMapPaced<T, R>(list: Iterable<T>, map: (one: T) => readonly R[]): Promise<R[]> {
+  const all: R[] = []
+  for (const one of list) {
+    const pause = pace()
+    if (pause) await pause
+    for (const result of map(one)) all.push(result)
+  }
+  return all
+}
+
+export function mapPaced<T, R>(list: Iterable<T>, map: (one: T) => R): Promise<R[]> {
+  return flatMapPaced(list, (one) => [map(one)])
+}
