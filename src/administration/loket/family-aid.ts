@@ -51,10 +51,10 @@ export async function findAid(act: Act, family: Family): Promise<Aid> {
   const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
   // a mover's family keeps its place, so to the village a sealed payee's does too
   const receives = all.filter((one) => plain.includes(one) || (isNeighbour && holderOf(one) === null))
-  const own = [...individuIds, ...keluargaIds]
+  const own = new Set([...individuIds, ...keluargaIds])
   const left = receives.filter(({ isFollowed }) => isFollowed && !isNeighbour)
   const ids = [...own, ...left.flatMap((one) => one.keluarga_id ?? [])]
-  const isOwn = (one: Payment): boolean => own.includes(one.individu_id ?? one.keluarga_id ?? '')
+  const isOwn = (one: Payment): boolean => own.has(one.individu_id ?? one.keluarga_id ?? '')
   const isLeft = (one: Payment): boolean =>
     left.some((place) => place.program === one.program && place.keluarga_id === one.keluarga_id)
   const payments = (await findPayments(act, { ids, kode_kabkota }, ''))

@@ -42,13 +42,19 @@ export async function tellPayments(act: Act, news: readonly News[]): Promise<voi
   const readers = await findReaders(act, recent)
   if (readers.size === 0) return
   const periode = periodeOf(act.now)
+  const offered = new Set<string>()
   const notices = recent.flatMap((one): Notice[] => {
     const kode = kodeOf(one)
     if (kode === null) return []
     const kabar_id = idOf(one, periode)
     // one notice, offered to each of them: the first who asked for SMS gets it
     return [one.individu_id, one.isSealed ? null : one.keluarga_id]
-      .flatMap((id) => readers.get(id ?? '') ?? [])
+      .flatMap((id) => {
+        const key = `${kabar_id} ${kode} ${id}`
+        if (offered.has(key)) return []
+        offered.add(key)
+        return readers.get(id ?? '') ?? []
+      })
       .map(({ id: _id, ...reader }) => ({ ...reader, kabar_id, kode, periode, pembawa: 'desa' }))
   })
   const { rows } = await sql<{ kabar_id: string }>`select kabar_id from kabar

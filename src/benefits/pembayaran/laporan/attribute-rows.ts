@@ -1,5 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { fitsNama } from '../../../platform/lib/text/shortened-name.ts'
+import { mapPaced } from '../../../platform/lib/memory/pace.ts'
 import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
 import { choosePayees } from '../payees/choose-payee.ts'
 import {
@@ -49,11 +50,12 @@ export async function attributeRows(
   const payeeOf = await choosePayees(act, rows, recipients)
   const signed = await findSigned(act, rows)
   const known = new Map(recipients)
-  for (const [{ nik }, one] of signed) known.set(nik, [...(known.get(nik) ?? []), one])
+  for (const [nik, own] of Map.groupBy(signed, ([row]) => row.nik))
+    known.set(nik, [...(known.get(nik) ?? []), ...own.map(([, one]) => one)])
   const forFamilies = rows.filter(({ program }) => !personal.has(program))
   const asListed = await findListedHomes(act, forFamilies, known)
   const asFormer = await findFormer(act, rows, recipients)
-  const named = rows.map((row) => {
+  const named = await mapPaced(rows, (row) => {
     const name = (today: Recipient | undefined) => {
       const found = today && asFormer(today, row)
       const isHere = found && (regencyOfCode(row.program) ?? found.kode_kabkota) === found.kode_kabkota
@@ -73,7 +75,7 @@ export async function attributeRows(
     act,
     named.map(({ meant }) => meant),
   )
-  return named.map(({ meant, apparent }): Attributed => {
+  return mapPaced(named, ({ meant, apparent }): Attributed => {
     const { row, one, whose } = meant
     if (!one || !whose) return { row, report: null, isTold: false, otherName: null }
     const isKnown = apparent.whose !== null && isServed(apparent)

@@ -28,7 +28,9 @@ export async function findFormer(
   const chosen = new Map<string, Recipient>()
   const keyOf = ({ individu_id }: Recipient, { program, periode, tanggal }: PaymentRow): string =>
     `${individu_id} ${program} ${periode} ${tanggal}`
-  for (const row of rows)
+  const askedOf = (row: PaymentRow): string =>
+    `${row.nik} ${row.program} ${row.periode} ${row.jumlah_bulan} ${row.tanggal}`
+  for (const row of new Map(rows.map((one) => [askedOf(one), one])).values())
     for (const one of holders.get(row.nik) ?? []) {
       const old = former.get(one.individu_id ?? '')
       if (old && (await hasPlace(act, old, row)) && !(await hasPlace(act, one, row)))

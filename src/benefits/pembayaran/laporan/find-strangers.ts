@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import { fitsNama } from '../../../platform/lib/text/shortened-name.ts'
+import { shortlistByName } from '../../../platform/lib/text/shortlist.ts'
 import type { Recipient } from '../payees/find-recipients.ts'
 import type { PaymentRow } from './read-payments.ts'
 
@@ -30,13 +31,18 @@ export async function findStrangers(
   act: Act,
   all: readonly Collected[],
 ): Promise<(collected: Collected) => boolean> {
-  const people = all.flatMap(({ row, one }) => (row.pengambil && one) || [])
+  const people = [...new Set(all.flatMap(({ row, one }) => (row.pengambil && one) || []))]
   if (people.length === 0) return () => false
   const allowed = await findAllowed(act, people)
   const { rows } = await sql<Person>`select individu_id, nama_lengkap, nik_bi from individu
     where individu_id = any (${allowed.map(({ individu_id }) => individu_id)}::uuid[])`.execute(act.tx)
   const known = new Map(rows.map((row) => [row.individu_id, row]))
-  const byHolder = Map.groupBy(allowed, ({ id }) => id)
+  const collectors = allowed.flatMap((one) => {
+    const person = known.get(one.individu_id)
+    return person ? { ...one, ...person } : []
+  })
+  const byHolder = Map.groupBy(collectors, ({ id }) => id)
+  const byNik = Map.groupBy(collectors, ({ id, nik_bi }) => `${id} ${nik_bi?.toString('hex')}`)
   return ({ row: { pengambil, tanggal }, one }) => {
     if (!pengambil || !one) return false
     const { nik, nama } = pengambil
@@ -46,9 +52,11 @@ export async function findStrangers(
       nik !== '' && nik_bi ? hashes.some((hash) => hash.equals(nik_bi)) : fitsNama(nama_lengkap ?? '', nama)
     const homes = one.families.filter(({ sampai }) => sampai === null || tanggal <= sampai)
     return ![one.individu_id, ...homes.map(({ keluarga_id }) => keluarga_id)]
-      .flatMap((id) => byHolder.get(id ?? '') ?? [])
-      .flatMap(({ individu_id, sampai }) => (tanggal <= (sampai ?? tanggal) && known.get(individu_id)) || [])
-      .some(fits)
+      .flatMap((id) => [
+        ...hashes.flatMap((hash) => byNik.get(`${id} ${hash.toString('hex')}`) ?? []),
+        ...shortlistByName(byHolder.get(id ?? '') ?? [], nama),
+      ])
+      .some((collector) => tanggal <= (collector.sampai ?? tanggal) && fits(collector))
   }
 }
 

@@ -4,6 +4,7 @@ import { insertReturning } from '../../../platform/db/insert-rows.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { openedSubjectKey } from '../../../platform/keys/keys-store.ts'
 import type { Cell } from '../../../platform/keys/keys.ts'
+import { mapPaced } from '../../../platform/lib/memory/pace.ts'
 import { findHiddenPayees, type HiddenPayee } from '../payees/find-hidden-payees.ts'
 import { familyOn, findShared } from '../payees/find-recipients.ts'
 import { FAILED } from '../keadaan.ts'
@@ -58,7 +59,7 @@ async function placeReports(act: Act, reports: readonly Report[]): Promise<Held[
     act,
     reports.flatMap(({ whose }) => whose.keluarga_id ?? []),
   )
-  const held = reports.map((report): Held => {
+  const held = await mapPaced(reports, (report): Held => {
     const { row, one, whose, apparent } = report
     // on the page of the family that she has left behind, news under her NIK would tell of her
     const isApart = one.isSealed && shared.has(whose.keluarga_id ?? '')
@@ -89,10 +90,11 @@ const WRITTEN: readonly Outcome['fate'][] = ['new', 'detail', 'mark']
 
 /** A row whose id turns out to be stored under another holder is known. */
 async function insertMatches(act: Act, matches: readonly Outcome[], sending: Sending): Promise<Outcome[]> {
+  const due = matches.filter(({ fate }) => WRITTEN.includes(fate))
   const written = await insertReturning<{ pembayaran_id: string }>(
     act.tx,
     'pembayaran',
-    matches.filter(({ fate }) => WRITTEN.includes(fate)).map((one) => formatRow(act, one, sending)),
+    await mapPaced(due, (one) => formatRow(act, one, sending)),
     'pembayaran_id',
     sql`do nothing`,
   )

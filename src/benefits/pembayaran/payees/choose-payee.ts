@@ -1,4 +1,4 @@
-import { findReceives, type Receives } from '../../../core/kepesertaan/receives.ts'
+import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { seesProtected } from '../../../platform/db/protection.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
@@ -25,11 +25,13 @@ export async function choosePayees(
   holders: Holders,
 ): Promise<(row: PaymentRow) => Payee> {
   const places = await findPlaces(act, rows, holders)
-  return (row) => {
+  const choose = (row: PaymentRow): Payee => {
     const all = holders.get(row.nik) ?? []
     const months = all.length > 1 ? listRowMonths(row) : []
     const placedAmong = (records: readonly Recipient[]): Recipient[][] =>
-      months.map((month) => findPlaced(records, row, places.get(month) ?? [])).filter((own) => own.length > 0)
+      months
+        .map((month) => findPlaced(records, row, places.get(`${month} ${row.program}`)))
+        .filter((own) => own.length > 0)
     const open = all.filter(({ isSealed }) => !isSealed)
     const apparent = pick(open, placedAmong(open)[0] ?? [])
     const placed = placedAmong(all)
@@ -38,26 +40,45 @@ export async function choosePayees(
     // no outside sender's list names a protected person, so its row is hers only when nobody else can be meant
     return { meant: isHidden || seesProtected(act.actor) ? pick(all, placed[0] ?? []) : apparent, apparent }
   }
+  const chosen = new Map<string, Payee>()
+  return (row) => {
+    const key = `${row.nik} ${row.program} ${row.periode} ${row.jumlah_bulan} ${row.tanggal}`
+    const payee = chosen.get(key) ?? choose(row)
+    chosen.set(key, payee)
+    return payee
+  }
 }
 
-/** By month, what the records that share a NIK receive. */
+/** The people whom a programme's places name, and the families that have one. */
+interface Places {
+  people: ReadonlySet<string | null>
+  families: ReadonlySet<string | null>
+}
+
+/** By month and programme, what the records that share a NIK receive. */
 async function findPlaces(
   act: Act,
   rows: readonly PaymentRow[],
   holders: Holders,
-): Promise<Map<string, Receives[]>> {
+): Promise<Map<string, Places>> {
   const shared = rows.filter(({ nik }) => (holders.get(nik) ?? []).length > 1)
-  const places = new Map<string, Receives[]>()
+  const places = new Map<string, Places>()
   const monthly = shared.flatMap((row) => listRowMonths(row).map((periode) => ({ nik: row.nik, periode })))
   for (const [periode, own] of Map.groupBy(monthly, (row) => row.periode)) {
-    const people = own.flatMap(({ nik }) => holders.get(nik) ?? [])
+    const people = [...new Set(own.map(({ nik }) => nik))].flatMap((nik) => holders.get(nik) ?? [])
     const asked = {
       periode,
       kode_kabkota: [...new Set(people.map((one) => one.kode_kabkota))],
       individuIds: people.flatMap((one) => one.individu_id ?? []),
       keluargaIds: people.flatMap(({ families }) => families.map((one) => one.keluarga_id)),
     }
-    places.set(periode, await withScope(act, SCOPE.protected, () => findReceives(act, asked)))
+    const found = await withScope(act, SCOPE.protected, () => findReceives(act, asked))
+    const running = found.filter(({ status }) => status === 'ikut')
+    for (const [program, some] of Map.groupBy(running, (one) => one.program))
+      places.set(`${periode} ${program}`, {
+        people: new Set(some.map((one) => one.penerima_id ?? one.individu_id)),
+        families: new Set(some.flatMap((one) => one.keluarga_id ?? [])),
+      })
   }
   return places
 }
@@ -65,17 +86,12 @@ async function findPlaces(
 /** The records that a place names, or else one for each family that has a place. */
 function findPlaced(
   records: readonly Recipient[],
-  { program, tanggal }: PaymentRow,
-  places: readonly Receives[],
+  { tanggal }: PaymentRow,
+  places: Places | undefined,
 ): Recipient[] {
-  const own = places.filter((one) => one.program === program && one.status === 'ikut')
-  const named = records.filter((one) =>
-    own.some((place) => (place.penerima_id ?? place.individu_id) === one.individu_id),
-  )
+  const named = records.filter((one) => places?.people.has(one.individu_id))
   if (named.length > 0) return named
-  const members = records.filter((one) =>
-    own.some(({ keluarga_id }) => keluarga_id !== null && keluarga_id === familyOn(one, tanggal)),
-  )
+  const members = records.filter((one) => places?.families.has(familyOn(one, tanggal)))
   const families = Map.groupBy(members, (one) => familyOn(one, tanggal))
   return [...families.values()].flatMap(([first]) => first ?? [])
 }

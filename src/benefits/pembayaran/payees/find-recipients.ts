@@ -45,7 +45,7 @@ export async function findListedHomes(
   for (const [span, own] of Map.groupBy(rows, spanOf)) {
     const [row] = own
     if (!row) continue
-    const named = own.flatMap(({ nik }) => recipients.get(nik) ?? [])
+    const named = [...new Set(own.map(({ nik }) => nik))].flatMap((nik) => recipients.get(nik) ?? [])
     for (const [kode_kabkota, people] of Map.groupBy(named, (one) => one.kode_kabkota)) {
       let ids = await findListedElsewhere(act, kode_kabkota, people)
       for (const periode of listRowMonths(row)) {

@@ -1,5 +1,5 @@
 import { addDays } from '../../../platform/lib/date.ts'
-import { sumBy } from '../../../platform/lib/sum.ts'
+import { maxBy, sumBy } from '../../../platform/lib/sum.ts'
 import type { Death } from '../../../core/kepesertaan/payee/deaths.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { dueAfter } from '../../../core/work/work.ts'
@@ -49,14 +49,17 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
   const found: Found[] = []
   const add = (jenis: FindingKind, shown: readonly PeriodReport[], jumlah?: number, since?: Date): void => {
     const report = shown.at(-1)
-    const times = [...shown.map(({ of }) => of.waktu.getTime()), since?.getTime() ?? 0]
+    const newest = Math.max(
+      maxBy(shown, ({ of }) => of.waktu.getTime()),
+      since?.getTime() ?? 0,
+    )
     const rupiah =
       jumlah ??
       Math.min(
         amounts.paid,
         sumBy(shown, (one) => one.jumlah ?? 0),
       )
-    if (report) found.push({ jenis, jumlah: rupiah, sejak: new Date(Math.max(...times)), report })
+    if (report) found.push({ jenis, jumlah: rupiah, sejak: new Date(newest), report })
   }
   add(
     'diralat',
@@ -101,7 +104,10 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
 /** What was paid for a month a second time, also after a payment in another way. */
 function sumAgain(place: Place, reports: readonly PeriodReport[], paid: number): number {
   const payments = reports.filter(({ of }) => of.keadaan === 'dibayar')
-  const late = payments.filter((payment) => reports.some(({ of }) => wasMadeGood(of, payment.of)))
+  const [first] = reports
+    .filter(({ of }) => of.putusan === 'dibayar' && of.diputus_pada)
+    .toSorted((a, b) => Number(a.of.diputus_pada) - Number(b.of.diputus_pada))
+  const late = first ? payments.filter((payment) => wasMadeGood(first.of, payment.of)) : []
   return Math.max(
     payments.length > 1 ? paid - sumOnce(place, payments) : 0,
     sumBy(late, ({ jumlah }) => jumlah ?? 0),
@@ -116,7 +122,8 @@ function findRefunds(place: Place, reports: readonly PeriodReport[]): PeriodRepo
     const last = own.at(-1)?.of
     if (!last) return []
     const before = reports.filter(({ of }) => of.berkas_id !== last.berkas_id && of.waktu <= last.waktu)
-    const after = reports.filter((one) => before.includes(one) || own.includes(one))
+    const counted = new Set([...before, ...own])
+    const after = reports.filter((one) => counted.has(one))
     const jumlah = sumExcess(place, before) - sumExcess(place, after)
     return jumlah > 0 ? { of: last, jumlah } : []
   })
@@ -140,7 +147,7 @@ function sumOnce({ period: { months } }: Place, payments: readonly PeriodReport[
     const own = months.filter((one) => named.includes(one))
     return own.includes(month) ? (jumlah ?? 0) / own.length : 0
   }
-  return Math.round(sumBy(months, (month) => Math.max(...payments.map((one) => shareIn(month, one)))))
+  return Math.round(sumBy(months, (month) => maxBy(payments, (one) => shareIn(month, one))))
 }
 
 /** Where a place's money is, and why it has not arrived if somebody has to look into that. */

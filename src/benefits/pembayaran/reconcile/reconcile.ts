@@ -4,7 +4,6 @@ import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { type Death, findDeaths } from '../../../core/kepesertaan/payee/deaths.ts'
 import { readReports, type StoredReport } from '../laporan/stored-reports.ts'
-import type { Report } from '../susulan/settle.ts'
 import type { Book, Period } from './book.ts'
 import { findCeilings, findExpected } from './find-expected.ts'
 import type { Evidence } from './find-findings.ts'
@@ -185,7 +184,7 @@ function findStrays(
       const own = reports.get(holder_id) ?? []
       const places = held.get(holder_id) ?? []
       if (places.some(({ balance }) => !balance)) return []
-      const left = selectReports(period, own).flatMap((report) => withoutTaken(report, places))
+      const left = withoutTaken(selectReports(period, own), places)
       // one officer may have corrected a payment away
       if (left.every(({ of }) => of.keadaan !== 'dibayar' && of.ditandai !== 'ralat')) return []
       const individu_id = left.findLast(({ of }) => of.disebut_id)?.of.disebut_id ?? null
@@ -215,16 +214,15 @@ async function limitUnknown(act: Act, book: Book, all: readonly Reported[]): Pro
   for (const { place } of unknown) place.most = ceilings.get(place.period)
 }
 
-function withoutTaken(report: PeriodReport, places: readonly Place[]): PeriodReport[] {
-  if (places.length === 0) return [report]
-  if (report.of.keadaan !== 'dibayar') return []
-  const shares = new Set<Report>()
-  for (const { balance } of places)
-    for (const claim of balance?.claims ?? [])
-      for (const share of claim.shares) if (share.of === report.of) shares.add(share)
-  let jumlah = report.jumlah ?? 0
-  for (const share of shares) jumlah -= (share.jumlah ?? 0) - share.left
-  return jumlah > 0 ? [{ of: report.of, jumlah }] : []
+function withoutTaken(reports: PeriodReport[], places: readonly Place[]): PeriodReport[] {
+  if (places.length === 0) return reports
+  const shares = new Set(places.flatMap(({ balance }) => balance?.claims ?? []).flatMap((one) => one.shares))
+  const taken = new Map<StoredReport, number>()
+  for (const { of, jumlah, left } of shares) taken.set(of, (taken.get(of) ?? 0) + (jumlah ?? 0) - left)
+  return reports.flatMap(({ of, jumlah }) => {
+    const rest = (jumlah ?? 0) - (taken.get(of) ?? 0)
+    return of.keadaan === 'dibayar' && rest > 0 ? { of, jumlah: rest } : []
+  })
 }
 
 /** Of the people who were paid, and in a local programme of all payees: no download withholds their lines. */

@@ -1,3 +1,4 @@
+import { maxBy } from '../../../platform/lib/sum.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import type { Book } from './book.ts'
 import {
@@ -63,7 +64,7 @@ function levelOf({ book: { hidden }, place, reports }: Evidence): number {
   if (hidden.size === 0) return 0
   const named = place.source === 'ledger' ? [] : reports.map(({ of }) => of.disebut_id)
   const ids = [place.holder_id, place.individu_id, ...(place.individu_id === null ? named : [])]
-  return Math.max(...ids.map((id) => hidden.get(id ?? '') ?? 0))
+  return maxBy(ids, (id) => hidden.get(id ?? '') ?? 0)
 }
 
 function describeFinding({ book, place }: Evidence, line: Line, found: Found): Finding {

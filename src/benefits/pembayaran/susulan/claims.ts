@@ -181,10 +181,11 @@ function isReissuedPart({ tambahan, sebab }: Omit<Priced, 'owed'>): boolean {
 /** A payment that completes what never failed is about that, also when the reissued part is just as large. */
 function withoutRest({ whole, owed }: Unsettled, reports: Report[]): Report[] {
   if (whole === null || owed === null) return reports
-  return reports.filter((report, at) => {
-    const sumUntil = (keadaan: Report['keadaan']): number =>
-      sumBy(reports.slice(0, at + 1), (one) => (one.keadaan === keadaan && one.jumlah) || 0)
-    const unreported = whole - Math.max(owed, sumUntil('dikembalikan')) - sumUntil('dibayar')
+  let [paid, returned] = [0, 0]
+  return reports.filter((report) => {
+    if (report.keadaan === 'dibayar') paid += report.jumlah ?? 0
+    if (report.keadaan === 'dikembalikan') returned += report.jumlah ?? 0
+    const unreported = whole - Math.max(owed, returned) - paid
     // a month's share of a quarter is rounded
     return report.keadaan !== 'dibayar' || Math.abs(unreported) > 1
   })

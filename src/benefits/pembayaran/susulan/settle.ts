@@ -1,4 +1,4 @@
-import { sumBy } from '../../../platform/lib/sum.ts'
+import { maxBy, sumBy } from '../../../platform/lib/sum.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { FAILED } from '../keadaan.ts'
 import { type StoredReport, wasMadeGood } from '../laporan/stored-reports.ts'
@@ -49,24 +49,24 @@ export interface Settled {
 export function settle(claim: Due, reports: readonly Report[]): Settled {
   const owed = claim.owed ?? Infinity
   let [paid, returned] = [0, 0]
-  let failures: Report[] = []
+  let losses = new Losses()
   for (const report of reports.filter((one) => one.left > 0 && isAbout(claim, one))) {
     const isPayment = report.keadaan === 'dibayar'
-    const elsewhere =
-      claim.owed === null ? 0 : sumLost(failures.filter(({ of }) => wasMadeGood(of, report.of)))
+    const elsewhere = claim.owed === null || !isPayment ? 0 : losses.sumMadeGood(report.of)
     const taken = Math.min(report.left, isPayment ? Math.max(owed - paid + returned - elsewhere, 0) : owed)
     const isOut = claim.isLine || isSince(claim, report)
     if (report.jumlah !== null && (isPayment || isOut)) report.left -= taken
     if (isPayment) {
       paid += taken
-      if (claim.owed === null || paid - returned === owed) failures = []
+      if (claim.owed === null || paid - returned === owed) losses = new Losses()
       continue
     }
-    if (isOut) failures.push({ ...report, left: taken })
+    if (isOut) losses.add({ ...report, left: taken })
     // what was never reported as paid comes back first
-    const lost = Math.max(taken, sumLost(failures))
+    const lost = Math.max(taken, losses.total)
     returned = Math.min(paid, claim.owed === null ? returned + taken : Math.max(returned, paid - owed + lost))
   }
+  const { failures } = losses
   const decided = Map.groupBy(failures, ({ putusan }) => putusan ?? 'menunggu')
   const amountOf = (putusan: NonNullable<Report['putusan']>, most: number): number =>
     Math.min(sumLost(decided.get(putusan) ?? []), most)
@@ -90,26 +90,63 @@ export function settle(claim: Due, reports: readonly Report[]): Settled {
   }
 }
 
+/** A claim's failures since it was last paid in full. Their sums are kept, since each further report asks for them. */
+class Losses {
+  readonly failures: Report[] = []
+  #returned = 0
+  #largest = 0
+  readonly #decided: Report[] = []
+  /** By the time at which a payment was stored. */
+  readonly #madeGood = new Map<number, number>()
+
+  add(failure: Report): void {
+    this.failures.push(failure)
+    if (failure.keadaan === 'dikembalikan') this.#returned += failure.left
+    this.#largest = Math.max(this.#largest, failure.left)
+    if (failure.of.putusan !== 'dibayar') return
+    this.#decided.push(failure)
+    this.#madeGood.clear()
+  }
+
+  /** As `sumLost` gives it. */
+  get total(): number {
+    return Math.max(this.#returned, this.#largest)
+  }
+
+  sumMadeGood(payment: StoredReport): number {
+    const time = payment.waktu.getTime()
+    const sum =
+      this.#madeGood.get(time) ?? sumLost(this.#decided.filter(({ of }) => wasMadeGood(of, payment)))
+    this.#madeGood.set(time, sum)
+    return sum
+  }
+}
+
 /** Cancels each return or failure against what had been paid above `owed` before it. Returns the rupiah that came back so. */
 export function takeRefunds(owed: number, reports: readonly Report[]): number {
   let [net, refunded] = [0, 0]
-  for (const [at, report] of reports.entries()) {
+  let last: number | null = null
+  // the payments of which something is left
+  const standing: Report[] = []
+  for (const report of reports) {
     if (report.keadaan === 'dibayar') {
       net += report.left
+      last = report.jumlah
+      standing.push(report)
       continue
     }
     const excess = Math.max(net - owed, 0)
     // without an amount, a return is one of the excess if there is any, and a failure is that of the last transfer
-    const last = reports.slice(0, at).findLast(({ keadaan }) => keadaan === 'dibayar')?.jumlah
     const lost = report.jumlah ?? ((report.keadaan === 'dikembalikan' ? excess : last) || net)
     let refund = Math.min(lost, report.left, excess)
     net = Math.max(net - lost, 0)
     report.left = refund > 0 && refund === lost ? 0 : report.left - refund
     refunded += refund
-    for (const payment of reports.slice(0, at).toReversed()) {
-      const taken = payment.keadaan === 'dibayar' ? Math.min(payment.left, refund) : 0
+    for (let payment = standing.at(-1); payment && refund > 0; payment = standing.at(-1)) {
+      const taken = Math.min(payment.left, refund)
       payment.left -= taken
       refund -= taken
+      if (payment.left === 0) standing.pop()
     }
   }
   return refunded
@@ -137,6 +174,6 @@ function sumLost(failures: readonly Report[]): number {
   const returns = failures.filter(({ keadaan }) => keadaan === 'dikembalikan')
   return Math.max(
     sumBy(returns, ({ left }) => left),
-    ...failures.map(({ left }) => left),
+    maxBy(failures, ({ left }) => left),
   )
 }

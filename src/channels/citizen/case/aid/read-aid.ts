@@ -56,13 +56,14 @@ export async function readMyAid(
     const ids = [family.keluarga_id, ...own, ...(aid?.list.flatMap(({ whose }) => whose) ?? [])]
     const said = await findPayments(act, { ids, kode_kabkota: person.kode_kabkota })
     const bantuan = aid && (await completeAid(act, tie, aid, said))
+    const counted = new Set(bantuan?.list.flatMap(({ payments }) => payments))
     const saya = {
       reach,
       isCard: access.isCard,
       isProtected: person.isSealed || perkara.jalur === 'khusus',
       today: dateOf(act.now),
       payments: bantuan
-        ? said.filter((one) => bantuan.list.some(({ payments }) => payments.includes(one)))
+        ? said.filter((one) => counted.has(one))
         : said.filter(({ program }) => regencyOfCode(program) === null),
       local: await readLocalAid(act, tie, {
         mayReadPersonal,
