@@ -5,6 +5,7 @@ import { isDate } from '../../../platform/lib/date.ts'
 import { isMasked } from '../../../platform/lib/fields/nik.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { isOneSlip, isSwap } from '../../../platform/lib/text/name-similarity.ts'
+import { MOST_COMPARED, shortlistByName } from '../../../platform/lib/text/shortlist.ts'
 import { hashLahirNama } from '../../../core/penduduk/search/birth-name-key.ts'
 import { findKeluargaOfCards } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import type { RowToStore } from '../read/facts.ts'
@@ -28,6 +29,8 @@ interface Found {
 const NAMES_AT_ONCE = 200
 /** A day on which more of a village were born is a placeholder, and tells nobody apart. */
 const MOST_OF_A_DAY = 50
+/** Nobody can tell more people of one name and village, or one name and day, apart. Only so many are compared. */
+const MOST_NAMESAKES = 1_000
 /** In a name of so few letters, one slip can change both ends. */
 const SHORT_NAME = 6
 
@@ -50,7 +53,7 @@ export async function hasOthers({ tx }: Act, { sidik_bi }: Impor): Promise<boole
   return rows.length > 0
 }
 
-/** The members of each row's family card. */
+/** The members of each row's family card; of a crowd, those with a like name. */
 export const findOnCard: Search = async (act, list) => {
   const rowsOf = Map.groupBy(
     list.filter(({ read }) => read.no_kk_well_formed),
@@ -64,8 +67,23 @@ export const findOnCard: Search = async (act, list) => {
     where keluarga_id = any (${[...cardOf.keys()]}::uuid[]) and sampai is null and ${inRegency(act.tx)}`.execute(
     act.tx,
   )
-  return rows.flatMap(({ individu_id, keluarga_id }) =>
-    (rowsOf.get(cardOf.get(keluarga_id) ?? '') ?? []).map((row): Pair => [row, [{ individu_id }]]),
+  const families = Map.groupBy(rows, ({ keluarga_id }) => keluarga_id)
+  const pairs: Pair[][] = []
+  for (const [keluarga_id, members] of families) {
+    const own = rowsOf.get(cardOf.get(keluarga_id) ?? '') ?? []
+    if (members.length > MOST_COMPARED) pairs.push(await pairInCrowd(act, own, members))
+    else pairs.push(members.flatMap((one) => own.map((row): Pair => [row, [one]])))
+  }
+  return pairs.flat()
+}
+
+async function pairInCrowd({ tx }: Act, list: readonly RowToStore[], members: Pair[1]): Promise<Pair[]> {
+  const { rows: named } = await sql<Pick<Found, 'individu_id' | 'nama_lengkap'>>`
+    select individu_id, nama_lengkap from individu
+    where individu_id = any (${members.map((one) => one.individu_id)}::uuid[]) and nama_lengkap is not null
+      and ${inRegency(tx)} order by individu_id`.execute(tx)
+  return list.flatMap((row) =>
+    shortlistByName(named, row.fakta.nama_lengkap).map((one): Pair => [row, [one]]),
   )
 }
 
@@ -259,5 +277,11 @@ async function select(
     where ${where} and nama_norm is not null and (individu_id between ${from} and ${to}) is false and ${inRegency(tx)}`.execute(
     tx,
   )
-  return Map.groupBy(rows, (row) => row.key)
+  return Map.groupBy(rows.length > MOST_NAMESAKES ? withoutSurplus(rows) : rows, (row) => row.key)
+}
+
+function withoutSurplus(rows: readonly Found[]): Found[] {
+  return [...Map.groupBy(rows, (row) => `${row.key} ${row.nama_norm}`).values()].flatMap((same) =>
+    same.toSorted((a, b) => (a.individu_id < b.individu_id ? -1 : 1)).slice(0, MOST_NAMESAKES),
+  )
 }

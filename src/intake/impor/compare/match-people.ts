@@ -1,4 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
+import { flatMapPaced } from '../../../platform/lib/memory/pace.ts'
 import { birthOf } from '../../../core/penduduk/individu.ts'
 import { findNoKkBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import { findNikOwners } from '../../../core/penduduk/nik-store.ts'
@@ -151,7 +152,7 @@ async function judgePairs(
   disputed?: ReadonlySet<RowToStore>,
 ): Promise<Judged[]> {
   const { impor } = context
-  return (await openPairs(act, pairs, context)).flatMap(([row, candidate]): Judged[] => {
+  const judge = ([row, candidate]: [RowToStore, Candidate]): Judged[] => {
     const { person, stored, takenBy = row.baris, isOwn } = candidate
     if (!isInRegency(row, person, impor)) return []
     const said = ciriOf(row, stored.kode_desa)
@@ -164,7 +165,8 @@ async function judgePairs(
     if (verdict !== 'lain') return [judged]
     const isAsked = disputed?.has(row) && judgePerson({ ...said, nik: null }, stored) !== 'lain'
     return isAsked ? [{ ...judged, verdict: 'ragu' }] : []
-  })
+  }
+  return flatMapPaced(await openPairs(act, pairs, context), judge)
 }
 
 /** Each row beside each person worth judging. */
@@ -204,7 +206,7 @@ async function openPairs(
       [...Map.groupBy(listIds(found).flatMap(open), kindOf).values()].map(sampleNamesakes),
     ]),
   )
-  return pairs.flatMap(([row, found]) => {
+  return flatMapPaced(pairs, ([row, found]) => {
     const said = ciriOf(row, '')
     // an officer may have chosen anybody, or refused the whole sample
     const answers = answersOf(row.baris)

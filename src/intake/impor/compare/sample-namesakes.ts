@@ -8,16 +8,18 @@ const SAMPLE = 6
 const FAR = 3
 const [SAME, UNKNOWN, LEVELS] = [4, 5, 6]
 
+type Sampled<P> = P & { isSample?: boolean }
+
 /**
  * Hundreds may share a name and a default birthday. Those who differ from a row in the same way get the same verdict, so a few
  * stand for all: `isSample`. Whoever alone has the row's number, mother or village, or nearly, is always returned.
  */
 export function sampleNamesakes<P extends { stored: Ciri }>(
   people: readonly P[],
-): (said: Ciri) => (P & { isSample?: boolean })[] {
+): (said: Ciri) => Sampled<P>[] {
   if (people.length <= ALL_JUDGED) return () => [...people]
   const mothers = people.map(({ stored }) => soundOf(stored.nama_ibu_kandung ?? ''))
-  return (said) => {
+  const sample = (said: Ciri): Sampled<P>[] => {
     const [nik, card] = [compareWith(said.nik), compareWith(said.no_kk)]
     const mother = compareWith(soundOf(said.nama_ibu_kandung ?? ''))
     const alike = Map.groupBy(people, ({ stored }, n) => {
@@ -27,6 +29,13 @@ export function sampleNamesakes<P extends { stored: Ciri }>(
     return [...alike.values()].flatMap((all) =>
       all.slice(0, SAMPLE).map((one) => ({ ...one, isSample: all.length > SAMPLE })),
     )
+  }
+  const known = new Map<string, Sampled<P>[]>()
+  return (said) => {
+    const clues = JSON.stringify([said.nik, said.no_kk, said.nama_ibu_kandung, said.kode_desa])
+    const some = known.get(clues) ?? sample(said)
+    known.set(clues, some)
+    return some
   }
 }
 

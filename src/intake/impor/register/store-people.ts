@@ -11,6 +11,7 @@ import type { Impor, Stored } from '../store/impor-store.ts'
 import type { Fresh } from '../store/match-rows.ts'
 import { berkasOf, idRange, idsOf } from '../store/row-ids.ts'
 import { type BatchContext, kabkotaOf, personOf } from '../store/store-batch.ts'
+import { Turns } from '../store/turns.ts'
 import { type Placed, recordAid } from './aid.ts'
 import { readDesil, recordRanks } from './desil.ts'
 import { recordDwellings } from './dwelling.ts'
@@ -41,16 +42,18 @@ export async function storePeople(
   const due = await withoutStored(act, list, context)
   for (const kode of new Set(due.map(kabkotaOf))) requireDuty(act, kode)
   const rounds: Placed[][] = []
+  const turns = new Turns()
   let waiting = 0
   // a record that repeats somebody finds them among those who were just stored
   for (let rest = due; rest.length > 0; ) {
     const matches = await matchPeople(act, rest, context)
     const later = findRepeated(rest, matches)
     const first = rest.filter((row) => !later.has(row))
-    for (const row of later) matches.known.delete(row)
+    const { unknown, copies } = deferRepeated(later, matches, turns, context)
+    await saveWork(act, context.impor, copies, [])
     rounds.push(await storeOnce(act, first, matches, context))
     waiting += matches.doubted.size
-    rest = rest.filter((row) => later.has(row))
+    rest = turns.take(unknown)
   }
   const placed = rounds.flat()
   const atHome = placed.filter(({ isElsewhere }) => !isElsewhere)
@@ -77,6 +80,29 @@ function findRepeated(list: readonly RowToStore[], { known, doubted }: Matches):
     seen.add(individu_id)
   }
   return repeated
+}
+
+/** Lets the rows of known people wait for their turn. `copies` say what the row that waits before them says, and are left out. */
+function deferRepeated(
+  later: ReadonlySet<RowToStore>,
+  { known }: Matches,
+  turns: Turns,
+  { header, extra, diedAt }: BatchContext,
+): { unknown: RowToStore[]; copies: RowToStore[] } {
+  const columns = [...Object.values(header), ...extra.values(), diedAt]
+  const contentOf = ({ cells, replaced }: RowToStore): string =>
+    JSON.stringify([columns.map((at) => cells[at]), replaced?.cells])
+  const [unknown, copies]: [RowToStore[], RowToStore[]] = [[], []]
+  for (const row of later) {
+    const person = known.get(row)?.individu_id
+    const before = person === undefined ? undefined : turns.last(person)
+    known.delete(row)
+    if (person === undefined) unknown.push(row)
+    else if (before && before.numbered === row.numbered && contentOf(before) === contentOf(row))
+      copies.push(row)
+    else turns.add(person, row)
+  }
+  return { unknown, copies }
 }
 
 /** Stores records of different people, with their families. What contradicts the register becomes work. */

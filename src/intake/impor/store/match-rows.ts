@@ -25,7 +25,7 @@ export interface Matched {
   fresh: Fresh[]
   again: Again[]
   /** Records about people who are already in this list: they are matched again after those are stored. */
-  later: RowToStore[]
+  later: [person: string, simpan: RowToStore][]
   /** Which person has claimed which NIK. */
   holders: Holders
   /** Those of `fresh` and `again` who are in the register. */
@@ -68,7 +68,7 @@ export async function matchRows(
     const open = isSecretRow(simpan) ? undefined : (mended ?? openOf.get(own?.individu_id ?? ''))
     const person = open?.individu_id ?? own?.individu_id ?? personKey(simpan) ?? ids.individu_id
     if (isHolder) simpan.mask = changeMask(simpan.mask, simpan.mask & ~BIT.A04)
-    if (seen.has(person)) matched.later.push(simpan)
+    if (seen.has(person)) matched.later.push([person, simpan])
     else if (open) matched.again.push({ simpan, open })
     else matched.fresh.push({ ...ids, simpan, individu_id: (own ?? ids).individu_id, isNew: !own })
     if (own && !seen.has(person)) matched.people.set(simpan, own)

@@ -25,6 +25,7 @@ import type { Earlier } from '../mend/find-earlier.ts'
 import { mendUsulan, updateUsulan } from './update-usulan.ts'
 import { isSecretRow } from '../read/values/wish.ts'
 import { passWishes } from './pass-wishes.ts'
+import { Turns } from './turns.ts'
 import { withholdCase } from '../../../core/kabar/withheld.ts'
 import { doubtUnseen } from '../compare/doubt-unseen.ts'
 import { noteProposed } from '../compare/note-work.ts'
@@ -47,6 +48,22 @@ export async function storeBatch(
   act: Act,
   list: readonly RowToStore[],
   context: BatchContext,
+): Promise<Stored> {
+  const stored = { tersimpan: 0, diperbarui: 0 }
+  const turns = new Turns()
+  for (let round = list; round.length > 0; round = turns.take()) {
+    const { tersimpan, diperbarui } = await storeRound(act, round, context, turns)
+    stored.tersimpan += tersimpan
+    stored.diperbarui += diperbarui
+  }
+  return stored
+}
+
+async function storeRound(
+  act: Act,
+  list: readonly RowToStore[],
+  context: BatchContext,
+  turns: Turns,
 ): Promise<Stored> {
   // a row that became the case of somebody who is hidden since can't be stored again: its ids are taken
   const due = await withScope(act, SCOPE.protected, () => withoutStored(act, list, context))
@@ -87,8 +104,8 @@ export async function storeBatch(
     context,
   )
   await noteProposed(act, people, again, context)
-  const more = await storeBatch(act, later, context)
-  return { tersimpan: fresh.length + more.tersimpan, diperbarui: reread + again.length + more.diperbarui }
+  for (const [person, simpan] of later) turns.add(person, simpan)
+  return { tersimpan: fresh.length, diperbarui: reread + again.length }
 }
 
 export function kabkotaOf({ kode_desa }: RowToStore): string {
