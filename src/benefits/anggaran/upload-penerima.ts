@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { mapPaced } from '../../platform/lib/memory/pace.ts'
 import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Anggaran } from '../../core/kepesertaan/anggaran.ts'
@@ -182,23 +183,23 @@ async function matchRows(act: Act, anggaran: Anggaran, rows: readonly Row[]): Pr
     anggaran,
     sql`${IS_OFFERED} and a.keluarga_id = any (${cards.map((one) => one.keluarga_id)}::uuid[])`,
   )
-  const byFamily = Map.groupBy(members, ({ keluarga_id }) => keluarga_id)
-  const byCard = new Map(cards.map(({ no_kk, keluarga_id }) => [no_kk, byFamily.get(keluarga_id) ?? []]))
   const facts = await findFaktaBulk(
     act,
     [...owners.values(), ...members].map((one) => one.individu_id),
   )
-  const peopleOf = (row: Named): Resident[] =>
+  const withName = (one: Resident): Resident & { nama_lengkap: string } => ({
+    ...one,
+    nama_lengkap: facts.get(one.individu_id)?.nama_lengkap ?? '',
+  })
+  const byFamily = Map.groupBy(members.map(withName), ({ keluarga_id }) => keluarga_id)
+  const byCard = new Map(cards.map(({ no_kk, keluarga_id }) => [no_kk, byFamily.get(keluarga_id) ?? []]))
+  const peopleOf = (row: Named): ReturnType<typeof withName>[] =>
     row.nik
-      ? [owners.get(byNik.get(nikOf(row))?.individu_id ?? '') ?? []].flat()
+      ? [owners.get(byNik.get(nikOf(row))?.individu_id ?? '') ?? []].flat().map(withName)
       : (byCard.get(row.no_kk) ?? [])
-  return rows.map((row) => {
+  return mapPaced(rows, (row): Matched => {
     const people = peopleOf(row)
-    const named = people.map((one) => ({
-      ...one,
-      nama_lengkap: facts.get(one.individu_id)?.nama_lengkap ?? '',
-    }))
-    const { meant, isAlike } = findMeant(row.nama, named)
+    const { meant, isAlike } = findMeant(row.nama, people)
     const isClear = isAlike ? meant.length === 1 : meant.length > 0
     const why = people.length > 0 ? 'nama_lain' : isMasked(row.nik) ? 'disamarkan' : 'tidak_ada'
     return {

@@ -1,3 +1,4 @@
+import { MOST_COMPARED, shortlistByName } from '../../platform/lib/text/shortlist.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { isLikeNama } from '../../platform/lib/text/name-similarity.ts'
 import { fitsNama } from '../../platform/lib/text/shortened-name.ts'
@@ -41,6 +42,7 @@ export class Gathering {
   readonly #stored: Stored
   readonly #merged: ReadonlyMap<string, Found>
   readonly #isFamily: boolean
+  readonly #mentioned = new WeakSet<readonly Found[]>()
   #remarks: Butir[] = []
 
   constructor(jawaban: Jawaban, stored: Stored, merged: ReadonlyMap<string, Found>) {
@@ -88,7 +90,12 @@ export class Gathering {
 
   /** Takes in what these rows say. Returns the differences that need no later row. */
   async add(act: Act, matched: readonly Matched[]): Promise<Butir[]> {
+    const taken = new Map<readonly Found[], Row['mark']>()
     for (const { row, people } of matched) {
+      // a card that comes again with the same mark says nothing new about its members
+      if (people.length > MOST_COMPARED && row.mark !== 'tak_jelas' && taken.get(people) === row.mark)
+        continue
+      taken.set(people, row.mark)
       if (row.mark === 'tak_jelas') this.#note('tak_jelas', row, people.slice(0, 1))
       else if (this.#isFamily || row.nik !== '' || row.baris === null)
         for (const person of people) this.#take(row, person)
@@ -106,20 +113,20 @@ export class Gathering {
       name === '' || own === null || own.toUpperCase() === name || fitsNama(own, name)
     const people = [
       ...new Map(
-        records
+        shortlistByName(records, name)
           .filter(fits)
           .map(now)
           .map((one) => [one.individu_id, one]),
       ).values(),
     ]
     if (row.mark === 'kosong') return people.length === 1 ? people : []
-    for (const record of records) this.#hear(this.#unitOf(record), HEARD.possible)
+    if (this.#isFirstTime(records)) for (const one of records) this.#hear(this.#unitOf(one), HEARD.possible)
     if (people.length === 1) return people
     this.possible.add(row)
     this.#note(
       people.length === 0 ? 'nama_beda' : 'ganda',
       row,
-      people.length === 0 ? records.map(now) : people,
+      people.length === 0 ? records.slice(0, MOST_COMPARED).map(now) : people,
     )
     return []
   }
@@ -140,7 +147,8 @@ export class Gathering {
       return row.nik === '' && row.nama_lengkap === '' ? family : namedIn(family, row)
     else if (row.mark !== 'tak_jelas') this.#remarks.push({ efek: 'tak_dikenal', baris: row.baris })
     this.possible.add(row)
-    if (!this.#isFamily) for (const member of families.flat()) this.#hear(member.individu_id, HEARD.possible)
+    for (const members of this.#isFamily ? [] : families)
+      if (this.#isFirstTime(members)) for (const one of members) this.#hear(one.individu_id, HEARD.possible)
     return families.length === 1 && isMeant ? family : []
   }
 
@@ -258,6 +266,13 @@ export class Gathering {
     }
   }
 
+  /** The rows of a batch that have one number share one list of people. */
+  #isFirstTime(people: readonly Found[]): boolean {
+    const isFirst = !this.#mentioned.has(people)
+    this.#mentioned.add(people)
+    return isFirst
+  }
+
   #unitOf({ individu_id, keluarga_id }: Found): string | null {
     return this.#isFamily ? keluarga_id : (this.#merged.get(individu_id)?.individu_id ?? individu_id)
   }
@@ -272,7 +287,9 @@ const RANK: Readonly<Record<Said['mark'], number>> = { absen: 0, tidak: 1, ditol
 
 /** The member whom a row with a card names; or else the head, who stands for the family. */
 function namedIn(family: readonly Found[], { nama_lengkap }: Row): Found[] {
-  const named = family.filter((member) => isLikeNama(member.nama_lengkap ?? '', nama_lengkap))
+  const named = shortlistByName(family, nama_lengkap).filter((member) =>
+    isLikeNama(member.nama_lengkap ?? '', nama_lengkap),
+  )
   return named.length === 1 ? named : family.slice(0, 1)
 }
 

@@ -130,12 +130,23 @@ export class Outline {
     const isNumbered = /\d/.test(counter)
     const mayBeName =
       at === this.#name && (isNumbered || !names.includes('nik') || this.#words.isName?.(text))
-    const next = this.#sample.find(({ baris }) => baris > record.baris)
+    const next = this.#findNext(record)
     const restarts = /^1\.?$/.test(next?.cells[this.running] ?? '')
     if (place !== null || this.#words.isTelling(text)) return !mayBeName || restarts
     const isAside = at === this.running || (at < this.#name && (at === 0 || !names[at]))
     const isLettered = counter !== '' && record.cells[this.running]?.trim() === counter
     return kind === 'isi' && !isNumbered && (isAside || restarts || isLettered || text.endsWith(':'))
+  }
+
+  /** The first record of the sample below this one. */
+  #findNext({ baris }: FileRecord): FileRecord | undefined {
+    let [from, to] = [0, this.#sample.length]
+    while (from < to) {
+      const middle = (from + to) >> 1
+      if ((this.#sample[middle]?.baris ?? 0) > baris) to = middle
+      else from = middle + 1
+    }
+    return this.#sample[from]
   }
 
   /** Words in place of a number, on a row without a name, are a title: also where a column was filled down beside them. */

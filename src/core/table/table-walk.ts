@@ -1,3 +1,4 @@
+import { pace } from '../../platform/lib/memory/pace.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import type { RowFate } from '../../platform/lib/formats/table/table-account.ts'
 import {
@@ -55,6 +56,8 @@ export async function* walkTable<S extends LaidSheet, R>(
       if (endsAt?.(batch)) break
       const rows: R[] = []
       for (const record of batch) {
+        const pause = pace()
+        if (pause) await pause
         const fate = fateOf(record)
         if (fate === 'kosong') continue
         if (isRead) last = counted.after + record.baris

@@ -3,6 +3,8 @@ import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
+import { checkLimit, LIMITS } from '../../platform/lib/limits.ts'
+import { flatMapPaced } from '../../platform/lib/memory/pace.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { receiveFoto } from './kiriman-foto.ts'
@@ -29,15 +31,16 @@ export interface Rescued {
 
 /**
  * Stores the work in a phone's rescue file, line by line: a damaged line stops no other. All of it is held, because it
- * did not come from its officer. Problems: kiriman.bukan_berkas, ponsel.tidak_ada.
+ * did not come from its officer. Problems: kiriman.bukan_berkas, ponsel.tidak_ada, masukan.lewat_batas.
  */
 export async function receiveRescue(deps: ActDeps, actor: Actor, file: Buffer): Promise<Rescued> {
   const [first = '', ...rest] = file
     .toString()
     .replace(/^\uFEFF/, '')
-    .split('\n')
+    .split('\n', LIMITS.formRows + 2)
   const head = readJson(first)
   if (!Value.Check(Head, head)) throw new Problem('kiriman.bukan_berkas')
+  checkLimit('formRows', rest.length)
   const { ponsel_id }: RescueHead = head
   const { ponsel, key } = await runAct(deps, actor, async (act) => {
     const found = await findPonsel(act, ponsel_id)
@@ -45,7 +48,7 @@ export async function receiveRescue(deps: ActDeps, actor: Actor, file: Buffer): 
     return { ponsel: found, key: await readPonselKey(act, found) }
   })
   const rescued: Rescued = { nama: ponsel.nama, baru: 0, sudah_ada: 0, foto: 0, failed: [] }
-  const lines = rest.flatMap((text, n) =>
+  const lines = await flatMapPaced(rest.entries(), ([n, text]) =>
     text.trim() === '' ? [] : [{ baris: n + 2, line: openLine(key, text) }],
   )
   // answers first: a photo belongs to a stored submission

@@ -122,13 +122,17 @@ export async function describe(
   const facts = await findFaktaBulk(act, opened)
   const cards = await findNoKkBulk(act, columns.includes('no_kk') ? ids : [])
   const wilayah = loadWilayah()
+  const memberIds = new Map([...families].map(([id, own]) => [id, own.map((one) => one.individu_id)]))
+  const relations = new Map(
+    columns.includes('hubungan') ? [...families.values()].flatMap((own) => [...relationsOf(own)]) : [],
+  )
   return shown.map((one) => {
     const { individu_id, keluarga_id, kode_desa } = one
     const members = familyOf(one)
     const [fakta, head] = [facts.get(individu_id), facts.get(headOf(one))]
     const derived: Partial<Record<ColumnKey, () => Value>> = {
       no_kk: () => cards.get(individu_id) ?? null,
-      hubungan: () => relationOf(individu_id, members),
+      hubungan: () => relations.get(individu_id) ?? null,
       kepala: () => (head ? shownName(head) : null),
       jumlah_anggota: () => members.length,
       desa: () => wilayah.nama(kode_desa),
@@ -142,7 +146,7 @@ export async function describe(
       keluarga_id: keluarga_id === individu_id ? null : keluarga_id,
       kode_desa,
       kode_kabkota: circle.kode_kabkota,
-      anggota: members.map((member) => member.individu_id),
+      anggota: memberIds.get(keluarga_id) ?? [individu_id],
       values: Object.fromEntries(columns.map((key) => [key, valueOf(key)])),
     }
   })
@@ -178,8 +182,8 @@ async function findPeople(
 }
 
 /** The members are in the order of succession already. */
-function relationOf(individu_id: string, members: readonly Person[]): number | null {
-  return relationsShown(members.map((one) => ({ ...one, tanggal_lahir: null }))).get(individu_id) ?? null
+function relationsOf(members: readonly Person[]): ReadonlyMap<string, number | null> {
+  return relationsShown(members.map((one) => ({ ...one, tanggal_lahir: null })))
 }
 
 function toldValues(fakta: IndividuFakta): Partial<Record<ColumnKey, Value>> {

@@ -50,7 +50,7 @@ export function matchShapes(layers: readonly Layer[], wilayah: WilayahList, colu
       `Tidak dikenal: ${nameSome(unknown)} Kolomnya: ${nameSome(columns)}`,
     )
   }
-  const shapes = new Map<string, Bentuk>()
+  const parts: { kode: string; bentuk: Bentuk | null }[] = []
   const skipped: Remark[] = []
   const renamed: Remark[] = []
   for (const { named, isCoded } of read)
@@ -58,10 +58,16 @@ export function matchShapes(layers: readonly Layer[], wilayah: WilayahList, colu
       const { kode, nama, label, bentuk } = one
       const fault = findFault(one, wilayah) ?? (isCoded ? null : 'lapisannya tidak memakai kode Kemendagri')
       if (fault !== null) skipped.push([label, fault])
-      else shapes.set(kode, [...(shapes.get(kode) ?? []), ...(bentuk ?? [])])
+      else parts.push({ kode, bentuk })
       if (fault === null && nama !== '' && !isSameName(nama, wilayah.nama(kode)))
         renamed.push([label, wilayah.nama(kode)])
     }
+  const shapes = new Map<string, Bentuk>()
+  for (const [kode, own] of Map.groupBy(parts, (one) => one.kode))
+    shapes.set(
+      kode,
+      own.flatMap(({ bentuk }) => bentuk ?? []),
+    )
   return {
     shapes,
     skipped,

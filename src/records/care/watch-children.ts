@@ -20,7 +20,7 @@ const FAMILIES_AT_ONCE = 500
 export async function watchChildren(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
   const changed = Value.Check(Changed, isi) ? isi : null
   const related = new Map<string, string[]>()
-  for (const pair of changed?.pairs.split(',') ?? [])
+  for (const pair of new Set(changed?.pairs.split(',')))
     for (const id of pair.split(' ')) related.set(id, [...(related.get(id) ?? []), ...pair.split(' ')])
   for (const kode of changed ? [changed.kode_kabkota] : await runAct(deps, sistem, findPopulatedKabkota)) {
     const actor = { ...sistem, kabkota: kode }

@@ -1,7 +1,9 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
-import { fitsMask, isMasked } from '../../platform/lib/fields/nik.ts'
+import { isMasked, readMask } from '../../platform/lib/fields/nik.ts'
+import { pace } from '../../platform/lib/memory/pace.ts'
+import { MOST_COMPARED, shortlistByName } from '../../platform/lib/text/shortlist.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
 import { findKeluargaOfCards } from '../../core/penduduk/keluarga/keluarga-store.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
@@ -34,11 +36,21 @@ export async function findUnmasked<R extends Written>(act: Act, rows: readonly R
     act,
     candidates.map((one) => one.individu_id),
   )
-  const byKey = Map.groupBy(candidates, ({ key }) => key)
+  const byKey = new Map(
+    [...Map.groupBy(candidates, ({ key }) => key)].map(([key, own]) => [
+      key,
+      own.flatMap(({ individu_id }) => facts.get(individu_id) ?? []),
+    ]),
+  )
   for (const row of masked) {
-    const fitting = (byKey.get(keyOf(row)) ?? [])
-      .flatMap(({ individu_id }) => facts.get(individu_id) ?? [])
-      .filter(({ nik }) => nik !== null && fitsMask(row.nik, nik))
+    await pace()
+    const people = byKey.get(keyOf(row)) ?? []
+    const near = shortlistByName(people, row.nama)
+    const mask = readMask(row.nik)
+    // a shortlist that was cut may lack the second who fits
+    const fitting = (near.length > MOST_COMPARED || near.length === 0 ? people : near).filter(
+      ({ nik }) => nik !== null && mask.test(nik),
+    )
     const [nik, other] = new Set(findMeant(row.nama, fitting).meant.map((one) => one.nik))
     if (nik && !other) found.set(row, nik)
   }

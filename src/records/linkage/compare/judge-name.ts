@@ -1,4 +1,5 @@
 import { fitsNama } from '../../../platform/lib/text/shortened-name.ts'
+import { shortlistByName } from '../../../platform/lib/text/shortlist.ts'
 import { strictNama } from '../../../platform/lib/text/strict-name.ts'
 import { saysNone } from '../../../core/penduduk/cells/cell.ts'
 import { fitPeople } from '../fit-people.ts'
@@ -21,10 +22,11 @@ export function findMeant<P extends { nama_lengkap: string }>(
 ): { meant: readonly P[]; isAlike: boolean } {
   const strict = strictNama(nama)
   if (strict === '' || nama.includes('**')) return { meant: holders, isAlike: false }
-  const same = holders.filter(({ nama_lengkap }) => strictNama(nama_lengkap) === strict)
+  const near = shortlistByName(holders, nama)
+  const same = near.filter(({ nama_lengkap }) => strictNama(nama_lengkap) === strict)
   if (same.length > 0) return { meant: same, isAlike: false }
   if (saysNone(nama)) return { meant: holders, isAlike: false }
-  return { meant: holders.filter(({ nama_lengkap }) => isAlike(nama, nama_lengkap)), isAlike: true }
+  return { meant: near.filter(({ nama_lengkap }) => isAlike(nama, nama_lengkap)), isAlike: true }
 }
 
 /** The model's weaker levels also join relatives who share some words, and a row has no birth date to tell them apart. */

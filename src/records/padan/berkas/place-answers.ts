@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { pace } from '../../../platform/lib/memory/pace.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { strictNama } from '../../../platform/lib/text/strict-name.ts'
 import { findByNikBulk } from '../../../core/penduduk/nik-store.ts'
@@ -65,9 +66,11 @@ export async function placeAnswers(
   const nikList = [...byNik.keys()].filter((nik) => nik !== '')
   const asked = await findAsked(act, [...nikList, ...nikList.flatMap(roundedFrom)], letter)
   const placed: PlacedRow[] = []
+  const counting = new Map([...byNik].map(([nik, same]) => [nik, findCounting(same)]))
   for (const row of rows) {
+    await pace()
     const { sheet, baris, nik, nama, answer } = row
-    const refusal = typeof answer === 'string' ? answer : judgeRepeated(row, byNik.get(nik) ?? [])
+    const refusal = typeof answer === 'string' ? answer : judgeRepeated(row, counting.get(nik))
     const outcome = refusal ?? (await placeRow(act, row, asked, letter))
     const person = asked.get(nik)
     const { meant, isAlike } = findMeant(nama, person ? [person.orang] : [])
@@ -81,11 +84,15 @@ function roundedFrom(nik: string): string[] {
   return nik.endsWith('0') ? Array.from({ length: 9 }, (_, n) => `${nik.slice(0, -1)}${n + 1}`) : []
 }
 
-/** A row without any mark, as on a copy of our own list, contradicts nothing. */
-function judgeRepeated(row: ReadRow, same: readonly ReadRow[]): Refusal | null {
+/** Of the rows with one NIK; none if they contradict each other. A row without any mark, as on a copy of our own list, contradicts nothing. */
+function findCounting(same: readonly ReadRow[]): ReadRow | undefined {
   const said = same.filter(({ answer }) => answer !== 'kosong')
-  if (new Set(said.map(({ answer }) => JSON.stringify(answer))).size > 1) return 'bertentangan'
-  return said[0] === row ? null : 'berulang'
+  return new Set(said.map(({ answer }) => JSON.stringify(answer))).size > 1 ? undefined : said[0]
+}
+
+function judgeRepeated(row: ReadRow, counting: ReadRow | undefined): Refusal | null {
+  if (!counting) return 'bertentangan'
+  return counting === row ? null : 'berulang'
 }
 
 /** Beside these answers the office may write the name that it has itself. */
