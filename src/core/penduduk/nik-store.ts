@@ -137,7 +137,7 @@ export async function findNikOwners(
 /** These NIKs by each blind index that they may be stored under, in hex. */
 export function indexNik({ keystore }: Act, nikList: readonly string[]): ReadonlyMap<string, string> {
   const nikOf = new Map<string, string>()
-  for (const nik of nikList)
+  for (const nik of new Set(nikList))
     for (const bi of keystore.blindIndexes('nik', nik)) nikOf.set(bi.toString('hex'), nik)
   return nikOf
 }
