@@ -62,10 +62,13 @@ async function call({ app, work }: Office, officers: readonly Signed[], path: st
 }
 
 /** Sends a form with a file, whose page shows what would be done. */
-async function preview({ app }: Office, who: Signed, path: string, sent: Record<string, string | Buffer>) {
+async function preview({ app }: Office, who: Signed, path: string, sent: object) {
   const payload = new FormData()
-  for (const [name, value] of Object.entries({ peristiwa_id: randomUUID(), ...sent }))
-    payload.set(name, typeof value === 'string' ? value : new File([new Uint8Array(value)], 'berkas.csv'))
+  for (const [name, value] of Object.entries<unknown>({ peristiwa_id: randomUUID(), ...sent }))
+    payload.set(
+      name,
+      Buffer.isBuffer(value) ? new File([new Uint8Array(value)], 'berkas.csv') : String(value),
+    )
   const headers = { cookie: `petugas=${tokenOf(who)}`, accept: 'text/html', origin: 'http://localhost:80' }
   const { statusCode } = await app.inject({ method: 'POST', url: `/petugas/${path}`, headers, payload })
   assert.ok(statusCode < 500, path)
@@ -77,7 +80,7 @@ interface Table extends Omit<Door, 'send'> {
   field: string
   head: string
   line: (row: Row, n: number, sending: Sending) => string
-  more?: (sending: Sending) => Record<string, string> | Promise<Record<string, string>>
+  more?: (sending: Sending) => object | Promise<object>
   after?: (sending: Sending, peristiwa_id: string) => Promise<unknown>
 }
 
@@ -277,7 +280,7 @@ const TABLES: Readonly<Record<string, Table>> = {
     field: 'tabel_penduduk',
     head: 'kode_wilayah,jumlah',
     line: (_, __, { kode_desa }) => `${kode_desa},3800`,
-    more: () => ({ ...BOGOR, tahun: '2025', sumber_penduduk: 'Dinas Dukcapil' }),
+    more: () => ({ ...BOGOR, tahun: 2025, jumlah_penduduk: 5_000_000, sumber_penduduk: 'Dinas Dukcapil' }),
   },
   'rencana/uploadMedan': {
     oleh: ['hendra'],
