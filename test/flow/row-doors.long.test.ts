@@ -48,7 +48,7 @@ test('every act that takes a table is among the doors', () => {
 })
 
 await describe('rows that are alike', async () => {
-  const testDb = await createTestDatabase()
+  const testDb = await createTestDatabase({ hasRealPlans: true })
   const office = await createOffice(testDb)
   const invent = (door: Pick<Door, 'isImport'>, count: number) =>
     createCrowd(office, door, inventRows(Object.keys(SHAPES) as Shape[], count))
@@ -83,7 +83,7 @@ const FULL_SIZES = [
 for (const [name, door] of IS_FULL ? Object.entries(DOORS) : [])
   for (const [shape, count] of FULL_SIZES)
     test(`${name}: ${count} rows (${shape}) are taken or refused twice, and the server answers meanwhile`, async (t) => {
-      const testDb = await createTestDatabase()
+      const testDb = await createTestDatabase({ hasRealPlans: true })
       t.after(() => testDb.close())
       const office = await createOffice(testDb)
       const crowd = await createCrowd(office, door, inventRows([shape], count))
