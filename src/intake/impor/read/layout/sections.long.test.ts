@@ -439,22 +439,27 @@ test('a bracket beside a name, or a note about a row, is asked with that name an
   }
 })
 
-test('a note that names nobody holds the aid until its people are chosen, and a signature does not', async () => {
-  const ask = async (file: ReturnType<typeof csvOf>, said = {}): Promise<string[]> => {
+test('a note that names nobody is told, holds nobody, and its people can be chosen; a signature is no note', async () => {
+  const ask = async (file: ReturnType<typeof csvOf>, said = {}): Promise<boolean> => {
     const sent = await desk.sendApi('usulan', file, {
       ...OPERATOR,
       jawaban: { kolom_benar: 'ya', daftar: 'usulan', ...said },
     })
-    const assumed: { parameter: string }[] = (await sent.progress()).belum_dipastikan ?? []
-    return assumed.map((one) => one.parameter)
+    const { bantuan_ditahan, rincian } = await sent.progress()
+    assert.equal(bantuan_ditahan, undefined)
+    return rincian.join().includes('belum memastikan arti catatan')
   }
   const signed = listNoted('', ['Jumlah 3 orang', 'Bandung, 2 Mei 2026', 'Ketua RT 2', 'NAMA'])
-  assert.deepEqual(await ask(signed.file), [])
-  const [note = ''] = await ask(listNoted('', ['NB: yang terakhir mundur']).file)
+  assert.deepEqual(
+    [await ask(signed.file), await ask(listNoted('', ['NB: yang terakhir mundur']).file)],
+    [false, true],
+  )
   const { people, file } = listNoted('', ['NB: yang terakhir mundur'])
+  const [note = ''] = (await desk.sendPage('usulan', file, { ...OPERATOR, jawaban: { daftar: 'usulan' } }))
+    .open
   const jawaban = { daftar: 'usulan', [note]: 'tiap' }
   assert.deepEqual((await desk.sendPage('usulan', file, { ...OPERATOR, jawaban })).open, [`${note}.0.2`])
-  assert.deepEqual(await ask(file, { ...jawaban, [`${note}.0.2`]: 'ya', [`${note}.0.4`]: 'tidak' }), [])
+  assert.equal(await ask(file, { ...jawaban, [`${note}.0.2`]: 'ya', [`${note}.0.4`]: 'tidak' }), false)
   assert.deepEqual((await storedOf(people)).map(Boolean), [true, true, false])
 })
 
