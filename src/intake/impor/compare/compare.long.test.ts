@@ -10,6 +10,7 @@ import {
   confirmNotes,
   secondTakeBack,
 } from '../../../../test/support/aid/catatan-bantuan.ts'
+import { inventRows, registerRows } from '../../../../test/support/growth/crowd.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createImporClient, fieldsOf, fileForm } from '../../../../test/support/files/impor.ts'
 import { reportDeath } from '../../../../test/support/records/kematian.ts'
@@ -831,6 +832,16 @@ test('a shortened name without any number is asked about, and makes nobody new',
     ['ragu', 'ragu', 'ragu'],
   )
   assert.equal((await exported(head.kode_desa)).length, 4)
+})
+
+test('on an institution’s card of sixty, a shortened or misspelt name makes nobody new either', async () => {
+  const [home = '', elsewhere = ''] = villages.splice(-2)
+  const names = ['Nurhaliza Rahmawati', 'Zulkarnain Abdurrahim']
+  const residents = inventRows(['family'], 60).map((row, n) => ({ ...row, nama: names[n] ?? row.nama }))
+  await registerRows(regency, residents, home)
+  const card = { no_kk: residents[0]?.no_kk ?? '', kode_desa: elsewhere }
+  await store(['Nurhaliza R.', 'Zulkarnaim Abdurahman'].map((nama_lengkap) => ({ ...card, nama_lengkap })))
+  assert.equal((await read('select from individu where kode_desa = any ($1)', [home, elsewhere])).length, 60)
 })
 
 test('among many namesakes of one birthday a row finds its own by any clue, and without one it is asked about', async () => {
