@@ -6,7 +6,7 @@ on:
     branches: [main]
   pull_request:
   schedule:
-    - cron: '17 18 * * 6'
+    - cron: "17 18 * * 6"
 
 permissions:
   contents: read
