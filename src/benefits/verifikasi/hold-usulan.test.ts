@@ -274,9 +274,9 @@ test('an open pair holds the newer of two proposals that came by form', async ()
   assert.deepEqual(await tryFreeze(older, newer), [FROZEN, FROZEN])
 })
 
-test('a proposal from a file that a page would have asked about enters no list until its program answers', async () => {
+test('a proposal whose own row refuses it enters no list until its program answers, and the others go on', async () => {
   const deps = { ...regency.setara, wilayah: loadWilayah(), files: createImporFiles(regency.setara.db) }
-  const text = `nama_lengkap,nik,kode_desa,Ket\nTuminah,3201014107550007,${DESA},\nKasdi,3201010208560008,${DESA},jadi TKI\n`
+  const text = `nama_lengkap,nik,kode_desa,Ket\nTuminah,3201014107550007,${DESA},janda\nKasdi,3201010208560008,${DESA},ditolak musdes\n`
   const send = (jawaban = {}): ReturnType<typeof runImpor> =>
     runImpor(deps, actor('rina'), {
       chunks: Readable.from([Buffer.from(text)]),
@@ -288,9 +288,9 @@ test('a proposal from a file that a page would have asked about enters no list u
   for (const { perkara_id } of [stays, left]) await advanceCase(regency, perkara_id, 'layak')
   const readPage = async (): Promise<string> =>
     wordsOf(await ask('budi', 'GET', `/petugas/kasus/${left.perkara_id}`))
-  assert.deepEqual(await tryFreeze(stays, left), ['layak', 'layak'])
+  assert.deepEqual(await tryFreeze(stays, left), [FROZEN, 'layak'])
   assert.match(await readPage(), /Pengirim berkasnya perlu menjawab/)
-  await send({ 'saring.3': `tanpa.${hashWord('jadi TKI')}` })
+  await send({ 'saring.3': `tanpa.${hashWord('ditolak musdes')}` })
   assert.deepEqual(await tryFreeze(stays, left), [FROZEN, 'layak'])
   assert.match(await readPage(), /Tarik atau tolak usulannya/)
 })
