@@ -20,6 +20,8 @@ interface Splitting {
   mustAnswer(place: number, refuses: boolean): boolean
   /** It may say that somebody gets nothing, in words that the door does not know. A page then asks without a default. */
   isDoubted(column: ChosenColumn): boolean
+  /** The values of a column for which the door holds rows. */
+  listHeld?(column: ChosenColumn): readonly Word[]
   /** What else a value may say of its rows than whether they are read. */
   meanings?: readonly TableChoice[]
 }
@@ -89,12 +91,13 @@ export function askSplits(
     const usual = isPlain ? offerParts(column, 'tanpa', plain).nilai : ALL_ROWS
     const mayHold = refused.length > 0 || few.includes(one)
     const isRequired = isDoubted || (mayHold && door.mustAnswer(column.place, refused.length > 0))
+    const held = door.listHeld?.(column) ?? []
     const question: Question = {
       tentang: 'baris',
       parameter,
       teks: say('tabel.tanya.saring', { judul: tellColumn(column) }),
       ...(door.isPage && { contoh: [quoteWords(column.words, MOST_QUOTED)] }),
-      pilihan: offerChoices(column, { parts, plain, refused }, door, said),
+      pilihan: offerChoices(column, { parts, plain, refused, held }, door, said),
       // a wrong answer leaves it open: the sender did not mean the default
       bawaan: said || isRequired ? null : usual,
     }
@@ -113,10 +116,13 @@ function isPart(words: readonly Word[], { rows }: SeenColumn): boolean {
   return words.length > 0 && sumRows(words) < rows
 }
 
-/** Of more than two values a page offers no single one: leaving it out would let the others in unseen. */
+/**
+ * Of more than two values a page offers no single one: leaving it out would let the others in unseen. Likewise any answer lets
+ * held rows go on, so what is offered leaves out all of them.
+ */
 function offerChoices(
   column: SeenColumn,
-  { parts, plain, refused }: Record<'parts' | 'plain' | 'refused', readonly Word[]>,
+  { parts, plain, refused, held }: Record<'parts' | 'plain' | 'refused' | 'held', readonly Word[]>,
   { isPage, meanings = [] }: Splitting,
   said: string | undefined,
 ): TableChoice[] {
@@ -131,7 +137,9 @@ function offerChoices(
   const akibat = say(meanings.length > 0 ? 'tabel.saring.tiap_arti' : 'tabel.saring.tiap_baca')
   const choices = [
     { nilai: ALL_ROWS, label: say('tabel.saring.semua') },
-    ...[plain, refused].flatMap(without),
+    ...without(plain),
+    ...(held.length <= MOST_QUOTED ? without(held) : []),
+    ...without(refused).filter(({ nilai }) => held.length === 0 || nilai === said),
     ...singles.filter(({ nilai }) => !isPage || !isMany || nilai === said),
     ...(isMany || meanings.length > 0 || said === BY_VALUE ? [{ nilai: BY_VALUE, label, akibat }] : []),
   ]

@@ -31,7 +31,7 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
     const page = <SusunanPage {...opened} request={request} path={path} waiting={waiting} galat={null} />
     return sendAnswer(reply, htmlAnswer(renderPage(page)))
   })
-  const body = Type.Record(Type.String(), Type.String({ maxLength: 80 }))
+  const body = Type.Record(Type.String(), Type.String({ maxLength: 400 }))
   routes.post(url, { schema: { ...schema, body } }, async (request, reply) => {
     const opened = await openOwn(openRun, request, request.params.impor_id)
     const { run, impor } = opened

@@ -1,4 +1,4 @@
-import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
+import type { ChosenColumn, Word } from '../../../platform/lib/formats/table/table-reading.ts'
 import { findLayout } from '../../../platform/lib/formats/table/named-layout.ts'
 import type { Question } from '../../../platform/lib/formats/table/table-question.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
@@ -33,6 +33,7 @@ import { ON_PARENT } from '../read/join-parents.ts'
 import { DWELLING_COLUMNS } from '../read/values/dwelling-words.ts'
 import { isGoneRemark } from '../read/values/gone-remarks.ts'
 import { isAid } from '../read/values/mark-words.ts'
+import { refusalReader } from '../read/values/refused-remarks.ts'
 import type { Asking } from './ask-impor.ts'
 import { findLikeness } from './guess-likeness.ts'
 
@@ -118,7 +119,7 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
   const hasRival = columns.some((column) => askRival(column, columns, true))
   const isDoubted = (column: ChosenColumn): boolean => {
     const { place, judul, words, filled, rows } = column
-    if (account.refusals?.answers.includes(`saring.${place}=${ALL_ROWS}`)) return true
+    if (holdsRows(column, asking)) return true
     const isTicked = words.length === 1 && filled < rows && !isExplained(place)
     if (isTicked && (isGoneRemark(judul) || remarked.some((at) => Math.abs(at - place) === 1))) return true
     const isSparse = filled > 0 && filled < rows && guess.clues[place] !== 'layout'
@@ -138,6 +139,7 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
       isPage: !isProgram,
       isExplained,
       isDoubted,
+      listHeld: (column) => listHeld(column, asking),
       mustAnswer: (n, refuses) =>
         !isProgram && (refuses || (isListing && !dipastikan.includes(`saring.${n}`))),
       meanings: gone.map((nilai) => ({ nilai, label: tellMeaning(nilai, tujuan) })),
@@ -145,6 +147,15 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
     jawaban,
   )
   return isProgram || isListing ? splits : splits.map(withEmptyDefault)
+}
+
+function holdsRows({ place }: ChosenColumn, { account }: Unread): boolean {
+  return account.refusals?.answers.includes(`saring.${place}=${ALL_ROWS}`) ?? false
+}
+
+function listHeld(column: ChosenColumn, asking: Unread): Word[] {
+  const refuses = holdsRows(column, asking) && refusalReader(column.judul, asking.tujuan === 'usulan')
+  return refuses ? column.words.filter(({ text }) => refuses(text, [])) : []
 }
 
 /** Its heading names a fact, as "Pekerjaan Ayah" does. "Cek Pendamping", a reason or a status may be a verdict on the row. */

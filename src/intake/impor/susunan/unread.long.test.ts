@@ -217,6 +217,27 @@ test('only a row whose own words are against it holds a program’s proposal, un
   }
 })
 
+test('the answer that is offered for leaving rows out names exactly the held ones', async () => {
+  const remarks = [
+    'janda',
+    'tidak disetujui musdes',
+    'diganti oleh Oman',
+    'batal nikah',
+    'usulan ditolak',
+    'buruh',
+  ]
+  const people = inventFamilies(2).flat()
+  const file = csvOf(tableOf(people.map((one, n) => ({ ...one, keterangan: remarks[n] }))))
+  const sent = await desk.sendApi('usulan', file, { jawaban: { kolom_benar: 'ya' } })
+  const { belum_dipastikan, rincian } = await sent.progress()
+  assert.match(rincian.join(), /3 baris ditahan[^:]*: baris 3, 4, 6\./)
+  const offered = belum_dipastikan[0].pilihan.map(({ nilai }: { nilai: string }) => nilai)
+  const held = [1, 2, 4].map((n) => hashWord(remarks[n] ?? ''))
+  assert.deepEqual(offered.slice(0, 2), ['semua', ['tanpa', ...held].join('.')])
+  const { text } = await desk.send('usulan', file, { jawaban: { 'saring.13': offered[1] } })
+  assert.doesNotMatch(text, /baris ditahan/)
+})
+
 test('remarks, marks, notes and titles hold a program’s proposal only where they are against its person', async () => {
   const people = inventFamilies(3).flat()
   const names = ['', ' (janda)', ' *)', '', ' (mundur)', ' **)']
