@@ -26,6 +26,8 @@ export const AGREEING: readonly string[] = [
   'dialihkan ke kantor pos',
   'Lancar, KPM hadir',
   'Batch 7 via agen',
+  'tahap lalu gagal salur',
+  'percobaan pertama ditolak sistem, kedua OK',
 ]
 
 export const CONTRADICTING: readonly string[] = [
@@ -44,6 +46,7 @@ export const CONTRADICTING: readonly string[] = [
   'dipotong 50rb',
   'KPM meninggal',
   'tidak cair karena rekening tutup',
+  'rekening tutup, retur berhasil',
 ]
 
 /** The register's name, and the bank's. */

@@ -13,12 +13,12 @@ export const FAILED_WORDS = new RegExp(
 const AGAINST = `\\b(?:${FAILURE}|hangus|dipotong|disetor(?:kan)? ke kas)\\b(?! (?:sendiri|langsung|tunai))`
 const ANY_AGAINST = new RegExp(AGAINST, 'i')
 const SUCCESS =
-  '\\b(?:berhasil|sukses|success(?:ful)?|succeeded|lunas|teratasi|resolved|(?:sudah|sdh|telah|akhirnya|kini|hari ini) ' +
+  '\\b(?:berhasil|sukses|success(?:ful)?|succeeded|lunas|teratasi|resolved|(?<=kedua |ulang )oke?|(?:sudah|sdh|telah|akhirnya|kini|hari ini) ' +
   '(?:di|ter)?(?:cair|salur|bayar|ambil|terima|transfer|kirim|buka|perbaiki|reset|aktif|selesai|atasi)(?:kan)?)\\b'
 const FILLER =
   '(?:(?:ada|pernah|terjadi|sempat|transfer|transaksi|dana|rekening|percobaan|yang|kendala|masalah|maupun|atau|\\w+ kali|\\d+x?) )*'
 const BEFORE_NOW =
-  'setelah|sesudah|after|sempat|sebelumnya|semula|awalnya|tadinya|pernah|meski(?:pun)?|walau(?:pun)?|eks|ex|buka'
+  'setelah|sesudah|after|sempat|sebelumnya|semula|awalnya|tadinya|pernah|meski(?:pun)?|walau(?:pun)?|eks|ex|buka|(?:bulan|tahap|periode|tahun) lalu'
 const DENIED = 'tidak|tdk|tak|bukan|tanpa|bebas|nihil|non|no|not'
 
 /** The parts of a remark whose failure is none of this payment, in the order in which they are taken out. */
@@ -28,7 +28,7 @@ const HARMLESS: readonly RegExp[] = [
   // "retur: 0", "gagal bulan lalu"
   `${AGAINST}(?: ?[:=] ?(?:0|-|tidak|tdk|no?)(?![\\w.,])| nihil| (?:\\w+ ){0,2}(?:(?:bulan|tahap|periode|tahun) lalu|sebelumnya))`,
   // "gagal 1x, lalu berhasil", but not "retur berhasil"
-  `^.*${AGAINST}(?=[,;.]| \\S.*?\\W| \\W).*?(?<!(?:belum|blm|tidak|tdk) )${SUCCESS}`,
+  `^.*${AGAINST}(?=[,;.]| \\S.*?\\W| \\W).*?(?<!(?:belum|blm|tidak|tdk|retur|reversal|pengembalian) )${SUCCESS}`,
   // "sukses, percobaan pertama gagal"
   `(?<=^${SUCCESS}.*)(?:percobaan \\S+ ${AGAINST}|${AGAINST} \\d+ ?(?:x|kali)\\b)`,
   // the title of a list with both

@@ -11,12 +11,12 @@ const LEFT =
 /** These count only as a whole remark: they are parts of names and of other phrases too. */
 const DEAD_ALONE = 'mati|almh?|almarhum(?:ah)?|sed[ao]|pupus'
 /** The same, and only in a column of remarks: a card is lost too, and a search finds nothing. */
-const LOST_ALONE = 'hilang|pergi|md|rip|(?:tidak|tdk) di ?temukan'
+const LOST_ALONE = 'hilang|pergi|md|rip|(?:tidak|tdk) di ?temukan|orangnya (?:sudah|sdh) (?:tidak|tdk) ada'
 
 /** Most cells have none of the words, and this is all that they cost. */
 const HINT = new RegExp(`\\b(?:${DEAD}|${LEFT}|${DEAD_ALONE}|${LOST_ALONE})(?![a-z])`, 'i')
 const GONE = new RegExp(`\\b(?:(${DEAD})|${LEFT})\\b`)
-const SELF = '(?:(?:ybs|kpm|orangnya|status|ket|sudah|sdh|udah|telah) )*'
+const SELF = '(?:(?:ybs|kpm|orangnya|status|ket|sudah|sdh|udah|telah|sampun|tos|parantos) )*'
 const WHEN = '(?: (?:pada|sejak|tgl|tanggal|th|thn|tahun|bulan|bln)\\b.*| (?:[a-z]+ )?\\d.*)?'
 const ALONE = new RegExp(`^${SELF}(?:(${DEAD_ALONE})|${LOST_ALONE})${WHEN}$`)
 export const CLAUSES = /[,;()[\]\n]|\s[-–]\s|\s(?:dan|tetapi|tapi|karena|krn)\s/

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { footnoteOf } from '../../../../core/table/table-footnotes.ts'
+import { isGoneRemark } from './gone-remarks.ts'
 import { notesRefusal, refusalReader, saysRefused } from './refused-remarks.ts'
 
 // The remarks are invented and model-labelled.
@@ -11,9 +12,8 @@ test('a remark refuses a proposal when it says so of the row’s own person', ()
   const remarks =
     `Ditolak dalam musdes; TMS; tidak memenuhi syarat; Tidak layak, punya mobil; mengundurkan diri; ybs menolak bantuan;
     janda, tidak bersedia diusulkan; sudah mampu; diganti oleh Siti; Diganti anaknya; mohon dicoret; usulan dibatalkan;
-    ditolak karena PNS; dialihkan ke Bu Ida; Lansia. Mundur; tidak jadi diusulkan; graduasi mandiri`.split(
-      /;\s+/,
-    )
+    ditolak karena PNS; dialihkan ke Bu Ida; Lansia. Mundur; tidak jadi diusulkan; graduasi mandiri;
+    dicoret pak RW, punya mobil; jatahnya dialihkan ke Ibu Rukmini`.split(/;\s+/)
   assert.deepEqual(remarks.filter(refuses), remarks)
 })
 
@@ -21,9 +21,15 @@ test('words about somebody or something else, about the past, and denials refuse
   const remarks = `janda; rumah bilik; suami meninggal; janda cerai mati; yatim, ayah meninggal; tidak ditolak; belum diganti;
     tidak jadi mundur; rumah tidak layak huni; tidak layak huni; rumah bilik, tidak layak; tidak mampu; kurang mampu;
     Ditolak PKH tahun lalu; dicoret dari PKH; pernah ditolak; suami menolak bekerja; anak (mundur); KTP diganti; atap perlu diganti;
-    pengganti Siti; menggantikan ibunya; batal nikah; ditolak bank; mundur dari pekerjaan; tidak mau sekolah`
+    pengganti Siti; menggantikan ibunya; batal nikah; ditolak bank; mundur dari pekerjaan; tidak mau sekolah;
+    kartu KKS hilang, sudah diganti; bantuannya dihentikan`
   assert.deepEqual(remarks.split(/;\s+/).filter(refuses), [])
   assert.ok(saysRefused('dicoret dari PKH', false))
+})
+
+test('a death is understood in the village’s words too', () => {
+  const gone = ['sampun sedo', 'tos pupus', 'orangnya sudah tidak ada']
+  assert.deepEqual([...gone, 'suami sampun sedo', 'sawah sudah tidak ada'].filter(isGoneRemark), gone)
 })
 
 test('a column refuses by its heading too, unless that is about something else', () => {

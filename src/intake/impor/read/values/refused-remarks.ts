@@ -17,17 +17,20 @@ const REFUSED =
   '(?:meng)?undur(?:kan)? diri|graduasi|(?<=(?:sudah|sdh|telah|dianggap) )mampu'
 const ABOUT_AID =
   'oleh|sejak|per|tgl|tanggal|daftar|rapat|musdes|muskel|musyawarah|verval|verifikasi|desa|dinsos|kades|' +
-  'pendamping|bantuan|bansos|menerima|terima|dapat|diusulkan|dibantu|didata|usulan|syarat|kriteria|sebagai|secara|mandiri|alami|saja|\\d+'
+  'pak|bu|ketua|rt|rw|kadus|lurah|pendamping|bantuan|bansos|menerima|terima|dapat|diusulkan|dibantu|didata|usulan|syarat|kriteria|sebagai|secara|mandiri|alami|saja|\\d+'
 const PROGRAMS = 'pkh|bpnt|sembako|blt|bst|pbi|pip|kis|bpjs|dtks|dtsen'
 const THINGS = 'rek|rekening|kartu|kks|ktp|kk|nik|no|nomor|nama|alamat|baru'
 const OWN_REFUSAL = new RegExp(
   `^${SELF}(?:${REFUSED})(?: (?:(?:saat|pada|di|dalam|dlm|dari) )?(?:${ABOUT_AID}|${PROGRAMS})\\b.*)?$`,
 )
-const OWN_REPLACEMENT = new RegExp(`^${SELF}(?:di ?ganti(?:kan)?|dialihkan)(?! (?:${THINGS})\\b)(?: .*)?$`)
+const OWN_REPLACEMENT = new RegExp(
+  `^(?:jatah(?:nya)? )?${SELF}(?:di ?ganti(?:kan)?|dialihkan)(?! (?:${THINGS})\\b)(?: .*)?$`,
+)
 /** Having lost a programme is a reason to be proposed. */
 const LOST_PROGRAM = new RegExp(`^${SELF}di.* (?:${PROGRAMS})\\b`)
 const PAST = /\b(?:lalu|dulu|dahulu|sebelum(?:nya)?|pernah|riwayat)\b/
 const HOUSE = /rumah|huni|atap|dinding|lantai|jamban|sanitasi|bangunan|tempat tinggal/
+const PAPERS = /\b(?:rek|rekening|kartu|kks|ktp|kk|buku|atm)\b/
 const LOAN = /kredit|pinjam|\bkur\b/
 /** Most cells have none of the words, and this is all that they cost. */
 const HINT = /tms|t(?:i?da?|a)k\W|olak|coret|hapus|keluar|henti|batal|gugur|undur|graduasi|mampu|ganti|alih/i
@@ -49,6 +52,7 @@ export function saysRefused(remark: string, isUsulan: boolean): boolean {
     const isOfKin = KIN_ALONE.test(before) && !/janda|duda/.test(before)
     if (PAST.test(clause) || isOfKin) return false
     if (HOUSE.test(before) && /layak$|ganti$/.test(clause)) return false
+    if (PAPERS.test(before) && clause.endsWith('ganti')) return false
     return (
       OWN_REPLACEMENT.test(clause) || (OWN_REFUSAL.test(clause) && !(isUsulan && LOST_PROGRAM.test(clause)))
     )
