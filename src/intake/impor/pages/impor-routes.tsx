@@ -164,7 +164,10 @@ function readPurpose(fields: ReadonlyMap<string, string>): Partial<ImporInput> {
   if (!tujuan) return {}
   const text = (name: string) => fields.get(name)?.trim() || null
   const purpose = { asal: text('asal'), tanggal: text('tanggal'), terdaftar_sejak: text('terdaftar_sejak') }
-  if (!Value.Check(Purpose, purpose)) throw new Problem('masukan.tidak_sah', { isian: 'asal' })
+  if (!Value.Check(Purpose, purpose)) {
+    const [fault] = Value.Errors(Purpose, purpose)
+    throw new Problem('masukan.tidak_sah', { isian: fault?.instancePath.slice(1) ?? 'asal' })
+  }
   return { ...purpose, tujuan }
 }
 
