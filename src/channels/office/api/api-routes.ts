@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { LIMITS } from '../../../platform/lib/limits.ts'
 import { runAct } from '../../../platform/audit/act.ts'
-import { htmlAnswer, jsonAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { type Answer, htmlAnswer, jsonAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { addIndonesianOnly } from '../../../platform/http/indonesian-only.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { requireActor } from '../../../platform/http/session.ts'
@@ -26,7 +26,11 @@ export function addApiRoutes(app: FastifyInstance, deps: OfficeDeps): void {
     ...describeExports(deps.exports),
     ...deps.others,
   })
-  app.get('/api/openapi.json', async (_request, reply) => sendAnswer(reply, jsonAnswer(described)))
+  // megabytes that anybody may ask for, so they are written once
+  let document: Answer | undefined
+  app.get('/api/openapi.json', async (_request, reply) =>
+    sendAnswer(reply, (document ??= jsonAnswer(described))),
+  )
   addIndonesianOnly(app, '/api')
   app.get('/api', async (request, reply) =>
     sendAnswer(reply, htmlAnswer(ApiPage({ context: pageContext(request), operations }))),
