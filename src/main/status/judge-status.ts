@@ -6,7 +6,6 @@ import { judgeEndings } from './judge-endings.ts'
 import { judgeSambungan } from './judge-sambungan.ts'
 import type { Folders } from './read-folders.ts'
 import type { Queue, Records } from './read-records.ts'
-import { judgeUnfetched } from './unfetched-arrears.ts'
 
 // The same limits as in deploy/alerts.yml.
 const LONGEST_WAIT_S = 1_800
@@ -41,9 +40,6 @@ export function judgeStatus(
     ...(purpose === 'nyata' ? backups : []),
     space,
     ...(purpose === 'nyata' ? [check('expiry', ...judgeEndings(records.endings, hasNames))] : []),
-    ...(records.unfetched.length > 0
-      ? [check('arrears', ...judgeUnfetched(records.unfetched, hasNames))]
-      : []),
     // a demo starts a civil registry of its own, which the settings don't name
     ...judgeSambungan(config, records, purpose === 'nyata').filter(
       ({ isUnused }) => purpose === 'nyata' || !isUnused,

@@ -6,7 +6,6 @@ import type { Config } from '../settings/config.ts'
 import { listAddresses } from '../settings/surel-sender.ts'
 import type { Endings } from './judge-endings.ts'
 import { readEndings } from './read-endings.ts'
-import { readUnfetched, type Unfetched } from './unfetched-arrears.ts'
 
 const TODAY = `(jam() at time zone 'Asia/Jakarta')::date`
 
@@ -25,7 +24,6 @@ export interface Records {
   /** The workers of a Citus cluster. */
   nodes: NodeState[]
   endings: Endings
-  unfetched: Unfetched[]
 }
 
 export interface Queue {
@@ -89,7 +87,6 @@ export async function readRecords(
     recipients: await listRecipients(pekerja),
     nodes,
     endings: await readEndings(pekerja, config, { hasOutage, isHurried }),
-    unfetched: hasOutage ? [] : await readUnfetched(pekerja),
   }
 }
 

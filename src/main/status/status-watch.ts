@@ -19,7 +19,6 @@ type Deps = Pick<Setara, 'config' | 'purpose' | 'urls' | 'log'>
 const EVERY_MS = 120_000
 const FAULT_AGAIN_MS = DAY_MS
 const WARNING_AGAIN_MS = 7 * DAY_MS
-const MAILED_WARNINGS = ['expiry', 'arrears']
 
 /** Watches a real register with a mail server until the process ends. It keeps no process alive. */
 export async function watchStatus(setara: Deps): Promise<void> {
@@ -32,8 +31,8 @@ export async function watchStatus(setara: Deps): Promise<void> {
 }
 
 /**
- * E-mails the status while a check is bad, something ends soon, or a payer misses its arrears. It is no job, because it must speak
- * when the worker or the database has stopped. Processes share what was mailed through the database; without it, each writes for itself.
+ * E-mails the status while a check is bad or something ends soon. It is no job, because it must speak when the worker or
+ * the database has stopped. Processes share what was mailed through the database; without it, each writes for itself.
  */
 export class StatusWatch {
   readonly #deps: Deps
@@ -105,7 +104,5 @@ export class StatusWatch {
 /** A warning has a name of its own, so that it is news when it turns bad. */
 function listAlarms({ id, level }: Check): { nama: string; again_ms: number }[] {
   if (level === 'bad') return [{ nama: id, again_ms: FAULT_AGAIN_MS }]
-  return level === 'warn' && MAILED_WARNINGS.includes(id)
-    ? [{ nama: `${id}.warn`, again_ms: WARNING_AGAIN_MS }]
-    : []
+  return level === 'warn' && id === 'expiry' ? [{ nama: `${id}.warn`, again_ms: WARNING_AGAIN_MS }] : []
 }

@@ -32,7 +32,7 @@ export async function checkFileKeys(keys: FileKeys, stored: Stored, at: number):
 }
 
 /** Marks the later one of two rows with the same NIK, name and no_kk. */
-function markDuplicates(keys: FileKeys): void {
+export function markDuplicates(keys: FileKeys): void {
   const mask = keys.column('mask')
   const flags = keys.column('flags')
   const roots = groupRows(

@@ -1,8 +1,9 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import type { FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
+import { markDuplicates } from '../check/check-file-keys.ts'
 import type { FileKeys } from '../check/file-keys.ts'
 import { findMisread, isGone } from '../mend/settle-left.ts'
-import { NOT_STORED } from '../read/values/codes.ts'
+import { BIT, NOT_STORED } from '../read/values/codes.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { isNameless } from '../read/row.ts'
 import { isSecretRow } from '../read/values/wish.ts'
@@ -47,6 +48,7 @@ export async function compareFile(
 ): Promise<void> {
   const summary = new Summary(['baru', 'sama', 'mungkin', 'berubah'])
   const isEmpty = !(await run.act(hasAnybody))
+  if (keys) markDuplicates(keys)
   const lanes = new Lanes(LANES)
   for await (const { list, ...columns } of readBatches(run, { ...impor, kursor: 0 }, source)) {
     const context = { impor, ...columns }
@@ -179,7 +181,8 @@ function count(
 
 function countUnknown(summary: Summary, row: Omit<RowToStore, 'fakta'>, { impor, extra }: FileContext): void {
   const isNew = !isGone(row) && !isNameless(row.read.nama_lengkap)
-  summary.addRow(isNew ? 'baru' : 'tak_ada', row.baris)
+  // a second row about a new person makes nobody new
+  if (!(isNew && row.mask & BIT.GANDA)) summary.addRow(isNew ? 'baru' : 'tak_ada', row.baris)
   if (isNew && impor.tujuan === 'register' && readPrograms(row.cells, extra).length > 0)
     summary.addRow('bantuan', row.baris)
 }

@@ -815,6 +815,12 @@ test('a page counts each row once, and alike before and after storing', async ()
   }
 })
 
+test('a new person who stands in a file three times is counted as new once', async () => {
+  const row = person(2, 'Berulang', { kode_desa: villages.pop() ?? '' })
+  const impor_id = await send([row, row, row])
+  assert.equal((await get(`/impor/${impor_id}`, 'agus')).json().ringkasan.baru, 1)
+})
+
 test('a list of known people is not asked for the columns that it lacks', async () => {
   const [head] = await settle()
   assert.match(await page(await send([only(head, 'nik')])), /Tidak ada yang perlu diperbaiki/)
