@@ -1,17 +1,26 @@
 import type pg from 'pg'
 import { readRegional } from '../../platform/db/read-regional.ts'
 import { say } from '../../platform/lib/language.ts'
-import type { Finding } from './check.ts'
+import { type Check, createCheck, type Finding } from './check.ts'
 
 /** A partner who takes a programme's list in a regency, and has never taken the arrears that are owed there. */
-export interface Unfetched {
+interface Unfetched {
   mitra: string
   program: string
   kode_kabkota: string
 }
 
-/** A client that was written before there were arrears does not ask for their list, and nothing tells it. */
-export async function readUnfetched(pekerja: Pick<pg.ClientBase, 'query'>): Promise<Unfetched[]> {
+/**
+ * A client that was written before there were arrears does not ask for their list, and nothing tells it. No check when all is
+ * well. Only for the machine's operator: it could tell an administrator of a sealed person's aid.
+ */
+export async function checkArrears(pekerja: Pick<pg.ClientBase, 'query'>): Promise<Check[]> {
+  const all = await readUnfetched(pekerja)
+  return all.length === 0 ? [] : [createCheck('arrears', say('mesin.nama.arrears'), formatUnfetched(all))]
+}
+
+/** A sealed person's arrears are the head's to pay. */
+async function readUnfetched(pekerja: Pick<pg.ClientBase, 'query'>): Promise<Unfetched[]> {
   const found = await readRegional<Omit<Unfetched, 'mitra'> & { mitra_id: string }>(
     pekerja,
     `select b.pengambil_id as mitra_id, b.program, b.kode_kabkota from (
@@ -19,9 +28,10 @@ export async function readUnfetched(pekerja: Pick<pg.ClientBase, 'query'>): Prom
        where peran = 'mitra' and sidik is not null group by pengambil_id, program, kode_kabkota
        having not bool_or(isi_daftar = 'susulan')) b
      where exists (select s.susulan_id from susulan s
+       join individu i on i.individu_id = s.individu_id and i.kode_kabkota = s.kode_kabkota
        left join susulan_keluar k on k.susulan_id = s.susulan_id and k.kode_kabkota = s.kode_kabkota
        where s.kode_kabkota = b.kode_kabkota and s.program = b.program and s.kode_desa ^@ any (b.wilayah)
-         and (k.lewat is null or k.lewat = 'susulan' and k.berkas_id is null))
+         and i.protection_level <> 'tersegel' and (k.lewat is null or k.lewat = 'susulan' and k.berkas_id is null))
      order by b.kode_kabkota, b.program`,
   )
   if (found.length === 0) return []
@@ -39,13 +49,11 @@ export async function readUnfetched(pekerja: Pick<pg.ClientBase, 'query'>): Prom
   )
 }
 
-/** A warning, because the site works. Names are for the machine's operator: the administrators of all regencies read the same page. */
-export function judgeUnfetched(all: readonly Unfetched[], hasNames: boolean): Finding[] {
+function formatUnfetched(all: readonly Unfetched[]): Finding[] {
   const jumlah = new Set(all.map(({ mitra }) => mitra)).size
   const names = all.map(
     ({ mitra, program, kode_kabkota: wilayah }) =>
       `  ${say('mesin.susulan.mitra', { mitra, program, wilayah })}`,
   )
-  const sentences = [say('mesin.susulan', { jumlah }), ...(hasNames ? names : [say('mesin.habis.nama')])]
-  return sentences.map((sentence) => ['warn', sentence])
+  return [say('mesin.susulan', { jumlah }), ...names].map((sentence) => ['warn', sentence])
 }

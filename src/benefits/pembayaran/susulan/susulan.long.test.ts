@@ -22,7 +22,7 @@ import {
   runWithout,
   DESA,
 } from '../../../../test/support/regency.ts'
-import { judgeUnfetched, readUnfetched } from '../../../main/status/unfetched-arrears.ts'
+import { checkArrears } from '../../../main/status/unfetched-arrears.ts'
 import { answerPindah, sendPindah } from '../../../records/individu/pindah/move-regency.ts'
 import { runPindah } from '../../pbi/move-insured.ts'
 import { oweAlive } from '../../penetapan/owed/owe-alive.ts'
@@ -180,13 +180,13 @@ test('a month that nobody decided is owed: pages say so, and the head is asked t
 })
 
 test('the status names a bank that takes its list but not the arrears that are owed, until it has taken them once', async () => {
-  const read = () => readUnfetched(regency.setara.db.pools.pekerja)
+  const read = () => checkArrears(regency.setara.db.pools.pekerja)
   assert.deepEqual(await read(), [], 'who takes no list pays nobody')
   await takeAsBank('2026-11', '3201', 'semua')
-  const [told, named] = judgeUnfetched(await read(), true)
-  assert.match(String(told), /^warn,1 mitra .*isi_daftar=susulan/)
-  assert.deepEqual(named, ['warn', '  Bank Contoh (bank-contoh): BPNT di 3201'])
-  assert.doesNotMatch(String(judgeUnfetched(await read(), false)), /Bank Contoh/)
+  const [check] = await read()
+  assert.equal(check?.level, 'warn')
+  assert.match(String(check.sentences[0]), /^1 mitra .*isi_daftar=susulan/)
+  assert.deepEqual(check.sentences.slice(1), ['  Bank Contoh (bank-contoh): BPNT di 3201'])
   await takeAsBank('2026-11')
   assert.deepEqual(await read(), [])
 })

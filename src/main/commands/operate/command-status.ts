@@ -18,6 +18,7 @@ import { type Check, createCheck, findWorst, formatChecks, LEVELS } from '../../
 import { judgeStatus } from '../../status/judge-status.ts'
 import { readFolders } from '../../status/read-folders.ts'
 import { readRecords } from '../../status/read-records.ts'
+import { checkArrears } from '../../status/unfetched-arrears.ts'
 import type { CommandInput } from '../command.ts'
 
 const UNKNOWN = 3
@@ -42,14 +43,18 @@ async function readChecks(config: Config): Promise<Check[]> {
   const folders = await readFolders(config)
   let purpose: Purpose = 'nyata'
   if (url === null) return judgeStatus({ config, purpose }, { kode: 'mati' }, folders)
+  const arrears: Check[] = []
   const records = await askDatabase(url, async (client) => {
     const { rows } = await client.query<{ jenis: Purpose }>('select jenis from installation')
     purpose = rows[0]?.jenis ?? purpose
-    return readRecords(client, config)
+    const read = await readRecords(client, config)
+    if (read.nodes.every(({ isUp }) => isUp)) arrears.push(...(await checkArrears(client)))
+    return read
   })
-  return judgeStatus({ config: confineRegistry(config, purpose), purpose }, records, folders, {
+  const checks = judgeStatus({ config: confineRegistry(config, purpose), purpose }, records, folders, {
     hasNames: true,
   })
+  return [...checks, ...arrears]
 }
 
 /** Only the command asks this: a page that is shown has a site, and a worker may run on another machine. */
