@@ -29,7 +29,7 @@ export async function findHolidays(
   from: Date,
 ): Promise<Holiday[]> {
   const { rows } = await sql<Holiday>`
-    select tanggal, kode_wilayah, libur, nama, dasar, case when petugas_id is not null then waktu end as waktu
+    select tanggal::text, kode_wilayah, libur, nama, dasar, case when petugas_id is not null then waktu end as waktu
     from hari_libur where kode_wilayah = any (${[NATION, ...regencies]}::text[]) and tanggal >= ${dateOf(from)}
     order by petugas_id is not null, hari_libur.waktu, peristiwa_id`.execute(tx)
   const estimates = rows.filter((day) => day.waktu === null && !isOutdated(day))
