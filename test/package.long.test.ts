@@ -56,7 +56,10 @@ const managers: Server[] = []
 let packed: string[] = []
 
 before(() => {
-  const listed = execFileSync('npm', ['pack', '--json', '--pack-destination', place], { cwd: root })
+  const listed = execFileSync('npm', ['pack', '--json', '--pack-destination', place], {
+    cwd: root,
+    maxBuffer: Infinity,
+  })
   const [{ filename, files }] = JSON.parse(listed.toString())
   packed = files.map(({ path }: { path: string }) => path)
   const flags = [
