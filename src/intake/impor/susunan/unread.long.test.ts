@@ -866,8 +866,10 @@ test('a program’s deciles reach the head only as they are confirmed or read an
   for (const isRight of [true, false]) {
     const families = inventFamilies(2)
     await desk.send('register', csvOf(tableOf(families.flat())), { tanggal: '2026-10-01' })
-    const held = await watchHeld()
     const compare = () => runComparison(desk.deps, actor('sistem'), { kode_kabkota: '3204' })
+    // deciles that other files have left must not count as this one's
+    await compare()
+    const held = await watchHeld()
     const rows = families.flatMap((family, n) =>
       family.slice(0, 1).map((one) => [one.nik, one.nama_lengkap, '7', n ? 'ragu' : 'sesuai']),
     )
