@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { after, describe, test } from 'node:test'
+import { test } from 'node:test'
 import { officeActsOf } from '../../src/core/perkara/office/declared.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'
 import { nextVillage } from '../support/aid/jawaban.ts'
@@ -47,14 +47,14 @@ test('every act that takes a table is among the doors', () => {
   )
 })
 
-await describe('rows that are alike', async () => {
+test('rows that are alike', async (t) => {
   const testDb = await createTestDatabase({ hasRealPlans: true })
   const office = await createOffice(testDb)
   const invent = (door: Pick<Door, 'isImport'>, count: number) =>
     createCrowd(office, door, inventRows(Object.keys(SHAPES) as Shape[], count))
   const registered = { [FEW]: await invent({}, FEW), [MANY]: await invent({}, MANY) }
   const counter = await openCallCounter()
-  after(() => counter.close().then(() => testDb.close()))
+  t.after(() => counter.close().then(() => testDb.close()))
   async function countCalls(door: Door, count: typeof FEW | typeof MANY) {
     const crowd = door.isImport ? await invent(door, count) : registered[count]
     const status = await send(office, door, crowd, false)
@@ -63,7 +63,7 @@ await describe('rows that are alike', async () => {
     return counter.take()
   }
   for (const [name, door] of Object.entries(DOORS).filter(([, one]) => IS_FULL || !one.isFullOnly))
-    test(`${name}: no function is called for each pair of rows`, async () => {
+    await t.test(`${name}: no function is called for each pair of rows`, async () => {
       const [few, many] = [await countCalls(door, FEW), await countCalls(door, MANY)]
       const quadratic = [...many].filter(
         ([place, calls]) => calls >= PAIRS && calls > MOST_GROWTH * (few.get(place) ?? 0),

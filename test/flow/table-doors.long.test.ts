@@ -373,7 +373,7 @@ test('20 and 21: SEMBAKO, OKT-DES 2026 and a bank’s headings are read', async 
   }
 })
 
-test('no payment is recorded by default beside a remark that is not understood', async () => {
+test('a page asks nothing about the remarks beside a stated status, and records each payment', async () => {
   const fileOf = (judul: string, cells: readonly string[]): Buffer =>
     csv(
       ['NIK', 'Program', 'Periode', 'Status', 'Tanggal', judul, 'Nominal'],
@@ -393,11 +393,9 @@ test('no payment is recorded by default beside a remark that is not understood',
   )
   const remarks = ['', 'disetor ke kas negara', 'hangus']
   const page = await sendPayments(fileOf('Tindak Lanjut', remarks))
-  assert.match(page.words, /Jawab dulu/)
-  const each = await page.answer({ 'saring.5': 'tiap' })
-  const answers = remarks.map((text) => [`saring.5.${hashWord(text)}`, text ? 'tidak' : 'ya'])
-  await (await each.answer(Object.fromEntries(answers))).confirm()
-  assert.equal((await takePayments()).length, 1)
+  assert.doesNotMatch(page.words, /Jawab dulu/)
+  await page.confirm()
+  assert.equal((await takePayments()).length, 3)
 })
 
 test('a page asks about a heading that only begins like a column, and a program is not held by it', async () => {

@@ -114,7 +114,6 @@ async function findOwner(
 }
 
 const WORKING_DAYS: Readonly<Record<string, number>> = {
-  pesan: 2,
   serahkan_berkas: 5,
   tanda_terima: 5,
   catat_jawaban: 3,
