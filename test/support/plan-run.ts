@@ -18,8 +18,6 @@ export interface RunPlan {
 export const LONGEST: readonly string[] = [
   'test/guards/twin.long.test.ts',
   'test/browser/alone-month.long.test.ts',
-  'test/browser/month.long.test.ts',
-  'test/browser/tour.long.test.ts',
   'test/guards/access.long.test.ts',
   'test/guards/twin-moved.long.test.ts',
   'test/guards/one-hand.long.test.ts',
@@ -27,7 +25,6 @@ export const LONGEST: readonly string[] = [
   'test/upgrade-format1.long.test.ts',
   'test/package.long.test.ts',
   'test/install.long.test.ts',
-  'test/browser/alone.long.test.ts',
   'test/launcher.long.test.ts',
   'test/browser/pages.long.test.ts',
   'test/flow/doors.long.test.ts',
@@ -40,10 +37,16 @@ export const LONGEST: readonly string[] = [
   'src/main/server/server.long.test.ts',
 ]
 
-/** Only `--full` runs these: growth with the register, and the releases between the oldest and the last two. */
+/**
+ * Only `--full` runs these: the releases between the oldest and the last two, growth with the register, and three of the four
+ * journeys through whole months in the browser. With them a slow machine with two cores needs more than CI's 90 minutes.
+ */
 export const ONLY_FULL: readonly string[] = [
   'test/upgrade-earlier.long.test.ts',
   'bench/halaman.long.test.ts',
+  'test/browser/tour.long.test.ts',
+  'test/browser/alone.long.test.ts',
+  'test/browser/month.long.test.ts',
 ]
 
 /** These need Citus, which neither Debian nor conda-forge has. They run when their setting says where it is. */
