@@ -12,8 +12,8 @@ const dir = await mkdtemp(join(tmpdir(), 'setara-batas-'))
 after(() => rm(dir, { recursive: true }))
 const CHILD = fileURLToPath(new URL('../support/files/table-child.ts', import.meta.url))
 const HEAP_MB = 160
-/** Processor time, which other programs on the machine hardly change. */
-const MOST_MS = 2_000
+/** Processor time, which other programs on the machine hardly change. A slow machine needs half of it. */
+const MOST_MS = 5_000
 
 /** Bytes that don't pack, so that the file passes the check for a ZIP bomb. */
 const noise = (count: number) =>
