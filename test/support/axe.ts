@@ -83,6 +83,8 @@ const known = new Set<string>()
  * own part, where the frame is the same as on others that are looked at whole.
  */
 export async function assertFit(page: Page, name: string, within: 'html' | 'main' = 'html'): Promise<void> {
+  // a click returns when the next page begins to arrive
+  await page.waitForLoadState('domcontentloaded')
   const html = await page.evaluate<string>(SEEN)
   if (within === 'html' || !known.has(structureOf(html).main))
     await assertNoViolations(await putOnDesk(page, html), html, name, within)
