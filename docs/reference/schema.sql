@@ -494,10 +494,13 @@ create table kantor (
   waktu timestamptz default jam() not null,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
   kode_kabkota text not null,
+  juru_isyarat text,
+  ada_juru_isyarat boolean default false not null,
   primary key (kantor_id, kode_kabkota),
   check (alamat_kantor ~ '\S'),
   constraint kantor_desa check (((kode_desa ~ '^[0-9]{10}$') and starts_with(kode_desa, kode_kabkota))),
   check (jam_buka ~ '\S'),
+  constraint kantor_juru_isyarat check ((ada_juru_isyarat = (juru_isyarat is not null))) not valid,
   check ((octet_length(logo) <= 20000)),
   check (nama ~ '\S'),
   check (nomor_telepon ~ '^[0-9]{3,15}$'),
@@ -514,7 +517,7 @@ create policy buat on kantor for insert with check (dalam_lingkup(kode_kabkota, 
 grant select on kantor to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on kantor to setara_petugas;
 grant select (kantor_id, kode_desa, nama, alamat_kantor, jam_buka, nomor_telepon, whatsapp, sms, logo, waktu,
-    kode_kabkota) on kantor to setara_publik;
+    kode_kabkota, ada_juru_isyarat) on kantor to setara_publik;
 
 create table permintaan (
   permintaan_id uuid not null,

@@ -6,6 +6,7 @@ import type { Cell, Look, Section } from '../../core/perkara/look.ts'
 import { calendarOf, formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { findPlace } from '../../core/periode/periode-store.ts'
 import { addPeriode, dateOf, periodeOf } from '../../core/periode/wib.ts'
+import { findInterpreters } from '../../core/petugas/find-interpreters.ts'
 import { currentKantor } from '../../core/petugas/kantor-store.ts'
 import { listPermintaan, type Permintaan } from '../../core/petugas/permintaan-store.ts'
 import { inForce } from '../../core/petugas/petugas-store.ts'
@@ -99,11 +100,20 @@ export async function readOfficeFacts(act: Act): Promise<{ hasKantor: boolean; h
   return rows[0] ?? { hasKantor: false, hasSignatory: false }
 }
 
-/** The contact data that citizens see, by the fields of the form. */
+/** The office's details, by the fields of the form. */
 export async function findContact(act: Act): Promise<Record<string, string>> {
   const { rows } = await currentKantor(regencyOf(act)).execute(act.tx)
   const { nama, alamat_kantor, jam_buka, nomor_telepon, whatsapp, sms } = rows[0] ?? {}
-  const lines = { nama_kantor: nama, alamat_kantor, jam_buka, nomor_telepon, whatsapp, nomor_sms: sms }
+  const juru_isyarat = (await findInterpreters(act, regencyOf(act))).names.join('; ')
+  const lines = {
+    nama_kantor: nama,
+    alamat_kantor,
+    jam_buka,
+    nomor_telepon,
+    whatsapp,
+    nomor_sms: sms,
+    juru_isyarat,
+  }
   return Object.fromEntries(Object.entries(lines).flatMap(([name, text]) => (text ? [[name, text]] : [])))
 }
 

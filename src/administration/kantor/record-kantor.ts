@@ -6,6 +6,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct, type OfficeInput } from '../../core/perkara/act.ts'
 import { FileField, KodeDesa, KodeKabkota } from '../../core/perkara/fields.ts'
+import { splitInterpreters } from '../../core/petugas/find-interpreters.ts'
 import { shrinkFoto } from '../../intake/usulan/recode-foto.ts'
 
 const Line = Type.String({ minLength: 1, maxLength: 200, pattern: '\\S' })
@@ -32,6 +33,7 @@ export const recordKantor = defineOfficeAct('kantor', 'recordKantor', {
     kode_kabkota: KodeKabkota,
     ...CONTACT,
     nomor_sms: Nomor,
+    juru_isyarat: Type.Optional(Type.String({ maxLength: 200 })),
     logo: Type.Optional(FileField('image/png,image/jpeg,image/webp', 'nobody')),
   },
   async run(act, { kode_kabkota, logo: berkas, ...said }) {
@@ -65,7 +67,7 @@ export const recordKantorDesa = defineOfficeAct('desa', 'recordKantorDesa', {
 async function insertKantor(
   act: Act,
   place: { kode_kabkota: string; kode_desa: string | null },
-  said: OfficeInput<typeof CONTACT> & { nomor_sms?: string },
+  said: OfficeInput<typeof CONTACT> & { nomor_sms?: string; juru_isyarat?: string },
   logo: Buffer | null = null,
 ): Promise<void> {
   const { peristiwa_id: kantor_id, nama_kantor: nama, alamat_kantor, jam_buka } = said
@@ -77,7 +79,9 @@ async function insertKantor(
   }
   const shown = { nama, alamat_kantor, jam_buka, ...numbers }
   const tugas = requireTugas(act, place.kode_desa ?? place.kode_kabkota)
-  const row = { kantor_id, ...shown, logo, ...place, petugas_id, peran, tugas }
+  const juru_isyarat = splitInterpreters(said.juru_isyarat ?? '').join('; ') || null
+  const interpreters = { juru_isyarat, ada_juru_isyarat: juru_isyarat !== null }
+  const row = { kantor_id, ...shown, ...interpreters, logo, ...place, petugas_id, peran, tugas }
   if ((await insertRows(act.tx, 'kantor', [row], sql`do nothing`)) === 0) return
   await recordAudit(act, {
     ...{ jenis: 'kantor.record', kode_kabkota: place.kode_kabkota, subject_id: null },

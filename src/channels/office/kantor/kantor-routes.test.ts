@@ -5,6 +5,9 @@ import { createTestDatabase, type TestDatabase } from '../../../../test/support/
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { actor, createRegency, DESA, DESA_LAIN, type Regency } from '../../../../test/support/regency.ts'
 import { failJob } from '../../../../test/support/acts/occasion.ts'
+import { findInterpreters } from '../../../core/petugas/find-interpreters.ts'
+import { senderOf } from '../../../intake/pertolongan/sender-actor.ts'
+import { runAct } from '../../../platform/audit/act.ts'
 import { kantorFrom, listKantor } from '../../../core/petugas/kantor-store.ts'
 import { findActor } from '../../../core/petugas/petugas-store.ts'
 
@@ -72,6 +75,28 @@ test('the logo of the office is made small for the top of every page, and stays 
   assert.deepEqual([format, width], ['jpeg', 88])
   const { body } = await ask('agus', 'GET', '/petugas/kantor')
   assert.match(body, /recordKantor\?nama_kantor=Dinas\+Sosial&/, 'its form begins with what is known')
+})
+
+test('an office names its interpreters, of whom a citizen learns only that there are some', async () => {
+  const kantor = {
+    kode_kabkota: '3201',
+    nama_kantor: 'Dinas Sosial',
+    alamat_kantor: 'Jalan Baru 2',
+    jam_buka: 'Senin',
+  }
+  const forCitizen = (kode) => runAct(regency.setara, senderOf(null), (act) => findInterpreters(act, kode))
+  await testDb.setJam('2026-11-10T09:02:20+07:00')
+  await send('agus', 'kantor/recordKantor', {
+    ...kantor,
+    juru_isyarat: 'Bu Wulan, 0812 1111 2222 ;Pak Dedi;',
+  })
+  assert.match(await pageOf('agus', '/petugas/kantor'), /Bu Wulan, 0812 1111 2222; Pak Dedi/)
+  assert.deepEqual(await forCitizen('3201'), { isNamed: true, names: [] })
+  assert.equal((await forCitizen('3204')).isNamed, false)
+  await assert.rejects(testDb.db.publik.query('select juru_isyarat from kantor'), /permission denied/)
+  await testDb.setJam('2026-11-10T09:02:40+07:00')
+  await send('agus', 'kantor/recordKantor', { ...kantor, juru_isyarat: 'Belum ada; -' })
+  assert.equal((await forCitizen('3201')).isNamed, false)
 })
 
 test('a background job that failed is a task: the administrator starts it again, or gives it up with a reason', async () => {

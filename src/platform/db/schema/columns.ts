@@ -966,6 +966,8 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     hari: 'date',
     kode_kabkota: 'text',
+    juru_isyarat: 'text',
+    ada_juru_isyarat: 'boolean',
   },
   kartu_akses: {
     perkara_id: 'uuid',

@@ -55,7 +55,7 @@ const NOBODY: Readonly<Record<string, string>> = {
   temuan_bukaan: 'dasar',
   penelaah_luar: 'dasar',
   ponsel: 'kunci_enc',
-  kantor: 'nama alamat_kantor jam_buka logo',
+  kantor: 'nama alamat_kantor jam_buka logo juru_isyarat',
   penandatangan: 'nama dasar sertifikat',
   lembaga: 'nama dasar kecamatan',
   pendamping: 'nama',
