@@ -7243,6 +7243,32 @@ create policy lingkup on pasangan_ragu using likely((dalam_lingkup(kode_kabkota,
     or segel_tampak((2)::smallint))));
 grant insert, select on pasangan_ragu to setara_nasional, setara_pekerja, setara_petugas;
 
+create table akomodasi (
+  akomodasi_id uuid not null,
+  individu_id uuid not null,
+  perkara_id uuid,
+  petugas_id uuid,
+  waktu timestamptz default jam() not null,
+  urutan integer not null,
+  taraf text not null,
+  isi_enc bytea not null,
+  kode_kabkota text not null,
+  segel smallint default 0 not null,
+  primary key (akomodasi_id, kode_kabkota),
+  constraint akomodasi_kasus check (((taraf <> 'kasus') or (perkara_id is not null))),
+  check ((taraf = any (array['kasus', 'tambah', 'tetap']))),
+  constraint akomodasi_individu foreign key (individu_id, kode_kabkota)
+      references individu(individu_id, kode_kabkota) not valid
+);
+create index akomodasi_orang on akomodasi (individu_id);
+create policy baca on akomodasi for select using (dalam_lingkup(kode_kabkota, null)
+    and likely((peran_sesi() <> all (array['mitra', 'provinsi', 'penandatangan', 'auditor'])))
+      and ((not oleh_pendamping()) or (individu_id = any (individu_sesi()))) and segel_tampak(segel));
+create policy buat on akomodasi for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
+    and (not (petugas_id is distinct from petugas_sesi())) and perkara_tampak(perkara_id) and ((taraf <> 'tetap')
+      or ((peran_sesi() <> all (array['operator_desa', 'camat'])) and (not oleh_pendamping()))));
+grant insert, select on akomodasi to setara_nasional, setara_pekerja, setara_petugas;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

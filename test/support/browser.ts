@@ -88,7 +88,7 @@ export async function fillQuestions(
 export async function answerQuestions(reader: Reader, isi: FormAnswers): Promise<void> {
   const answer = async (path: string) => {
     const nama = path.split('/').at(-1) ?? ''
-    const fields = isi[nama]
+    const fields = isi[nama] ?? (SKIPPABLE.includes(nama) ? {} : undefined)
     if (!fields) throw new Error(`no answer to ${nama}`)
     const { statusCode, body } = await reader.post(path, fields)
     if (statusCode !== 200) throw new Error(`${nama}: ${statusCode} ${body}`)
@@ -103,7 +103,8 @@ export async function answerQuestions(reader: Reader, isi: FormAnswers): Promise
 }
 
 /** The links of the list of answers to the questions that are not asked on the way. */
-const OPTIONAL = /href="([^"]*\/usul\/(bukti|kesulitan))"/g
+const OPTIONAL = /href="([^"]*\/usul\/(bukti))"/g
+const SKIPPABLE = ['akomodasi', 'kesulitan']
 
 /** Opens the page of a case with ticket and PIN, and gives access to its forms. */
 export async function openCase(

@@ -28,6 +28,8 @@ export interface Question {
   isAtStart?: true
   /** It is not asked on the way. The list of answers links to its page, where it stands alone. */
   isOptional?: true
+  /** It is asked on the way, but a client that answers the next question instead is not sent back. */
+  mayBeSkipped?: true
   isAsked(jawaban: Answers): boolean
   /** An earlier answer has changed, and this one is no longer among the options: it is asked again. */
   isOutdated?(given: GivenAnswer): boolean
@@ -49,9 +51,11 @@ export interface Journey {
 /** Computes the path through the form from the answers so far. */
 export function walkQuestions(list: readonly Question[], jawaban: Answers): Journey {
   const jalan = list.filter((pertanyaan) => pertanyaan.isAsked(jawaban))
-  const berikut = jalan.find((pertanyaan) => {
+  const last = jalan.findLastIndex(({ nama, mayBeSkipped }) => !mayBeSkipped && jawaban[nama] !== undefined)
+  const berikut = jalan.find((pertanyaan, at) => {
     const given = jawaban[pertanyaan.nama]
-    return given === undefined ? !pertanyaan.isOptional : pertanyaan.isOutdated?.(given)
+    if (given !== undefined) return pertanyaan.isOutdated?.(given)
+    return !pertanyaan.isOptional && !(pertanyaan.mayBeSkipped && at < last)
   })
   return { jalan, berikut: berikut ?? null }
 }
@@ -65,7 +69,9 @@ export function leaveRest(list: readonly Question[], jawaban: Answers): Answers 
 /** May this page be opened? The question must apply, and all questions before it must be answered. */
 export function isReachable({ jalan, berikut }: Journey, nama: string): boolean {
   const at = jalan.findIndex((pertanyaan) => pertanyaan.nama === nama)
-  return at >= 0 && (berikut === null || at <= jalan.indexOf(berikut))
+  return (
+    at >= 0 && (berikut === null || jalan.slice(jalan.indexOf(berikut), at).every((one) => one.mayBeSkipped))
+  )
 }
 
 /** The questions that stand on a page together, from this one on. */

@@ -5,6 +5,7 @@ import type { Receipt } from '../../core/perkara/citizen/tiket.ts'
 import { proposeIndividu } from './propose-individu.ts'
 import type { Bahasa } from '../../platform/lib/words/words.ts'
 import type { ProtectionWish } from '../../core/form/protection-question.ts'
+import type { Need } from '../../core/form/need-question.ts'
 import { describeCover } from './enter-individu.ts'
 
 /**
@@ -28,6 +29,7 @@ export interface Declared
   telepon: string | null
   kriteria: Kriteria262 | null
   jalur: 'langsung' | 'khusus'
+  needs?: readonly Need[]
   /** In the maker's own words; encrypted with the person's key. */
   pesan?: string
   /** The PIN that the maker chose; without one, a random PIN is created. */
@@ -50,11 +52,12 @@ export interface Declared
  */
 export async function declareUsulan(act: Act, input: Declared): Promise<Receipt> {
   const { perkara_id, kanal, jalur, kriteria, isi, dipilih, telepon, pesan, pin, bahasa, ...told } = input
-  const { tersegel = 'tidak', ...known } = told
+  const { tersegel = 'tidak', needs, ...known } = told
   const [receipt] = await proposeIndividu(act, [
     {
       ...{ perkara_id, kanal, jalur, dipilih, jenis_usulan: 'masuk_dtks', sumber_usulan: 'warga' },
       ...describeCover({ tersegel }),
+      needs,
       program: null,
       no_kk: null,
       bukti: [],

@@ -15,6 +15,8 @@ import { usulan } from './steps.ts'
 import { submitUsulan } from './submit-usulan.ts'
 import { noteWish } from '../../core/perkara/protection/protection-wish.ts'
 import type { ProtectionWish } from '../../core/form/protection-question.ts'
+import type { Need } from '../../core/form/need-question.ts'
+import { type NewEntry, recordNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { withholdCase } from '../../core/kabar/withheld.ts'
 
 type Submitted = Parameters<typeof submitUsulan.take>[1][number]
@@ -28,6 +30,8 @@ export interface UsulIndividu
   bukti: readonly Bukti[]
   /** Phone number for notices about the case by SMS: digits only, starting with the country code. */
   nomor?: string | null
+  /** How the person wants to be met. It seals nobody. */
+  needs?: readonly Need[] | undefined
   /** The complete form as it was sent; null when it contains only the facts above. */
   pernyataan: string | null
 }
@@ -96,6 +100,7 @@ async function proposeFirst(
     })),
   )
   await recordCatatan(act, usulan, placed.flatMap(notesOf))
+  await recordNeeds(act, placed.flatMap(needsOf))
   await saveTarget(act, placed.filter(({ isNew }) => isNew).flatMap(targetOf))
   // for a person already in the register only an officer can set it
   if (act.actor.petugas_id !== null)
@@ -126,6 +131,13 @@ function pathOf({ actor }: Act, { isSealed, tersegel, jalur }: Placed): Placed['
 
 function targetOf({ individu_id, kode_kabkota, nomor }: Placed): SmsTarget[] {
   return nomor ? [{ individu_id, kode_kabkota, nomor }] : []
+}
+
+/** Anybody can type a NIK, so for a known person the needs stay on the case until a visit confirms them. */
+function needsOf({ needs = [], perkara_id, individu_id, kode_kabkota, isNew }: Placed): NewEntry[] {
+  if (needs.length === 0) return []
+  const akomodasi_id = uuidFrom(perkara_id, 'akomodasi')
+  return [{ akomodasi_id, individu_id, kode_kabkota, perkara_id, taraf: isNew ? 'tambah' : 'kasus', needs }]
 }
 
 function notesOf(one: Placed): NewCatatan[] {

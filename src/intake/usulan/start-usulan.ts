@@ -16,6 +16,7 @@ import { proposeIndividu } from './propose-individu.ts'
 import { writeForm } from './write-form.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
 import { PROTECTION_FIELDS } from '../../core/perkara/protection/protection-wish.ts'
+import { NEEDS } from '../../core/form/need-question.ts'
 import { describeCover } from './enter-individu.ts'
 
 const Sixteen = Type.String({ pattern: '^[0-9]{16}$' })
@@ -43,6 +44,7 @@ export const startUsulan = defineOfficeAct('desa', 'startUsulan', {
     disabilitas: Type.Optional(Type.Array(Type.Enum([...RANAH]))),
     /** When a child is expected. */
     perkiraan_lahir: Type.Optional(Tanggal),
+    akomodasi: Type.Optional(Type.Array(Type.Enum([...NEEDS]))),
     pesan: Type.Optional(Catatan),
     ...PROTECTION_FIELDS,
   },
@@ -54,6 +56,7 @@ export const startUsulan = defineOfficeAct('desa', 'startUsulan', {
       no_kk = null,
       telepon: typed,
       pesan,
+      akomodasi: needs,
       disabilitas = [],
       perkiraan_lahir,
       tersegel = 'tidak',
@@ -89,6 +92,7 @@ export const startUsulan = defineOfficeAct('desa', 'startUsulan', {
         program: null,
         ...{ fakta, no_kk, kriteria: tickedKriteria([]) },
         ...cover,
+        needs,
         bukti: [],
         kenal: 'nik_nama',
         nomor: telepon,

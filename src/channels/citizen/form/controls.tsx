@@ -7,6 +7,7 @@ import { Textarea } from '../../../platform/web/components/textarea/textarea.tsx
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { type FormWords, type QuestionWords, sayFault } from './question-words.ts'
 import type { GivenAnswer, FieldControl } from '../../../core/form/journey.ts'
+import { PictureLabel } from '../../../platform/web/picture-label.tsx'
 import { PICTURES } from './pictures.ts'
 
 export interface ControlProps {
@@ -70,15 +71,7 @@ function ChoiceField(props: ControlProps & { pilihan: readonly string[]; isMany:
 /** The words of an answer, with a drawing where there is one. */
 export function Answer({ isian, value, teks }: { isian: string; value: string; teks: string }) {
   const picture = PICTURES[`${isian}.${value}`]
-  if (picture === undefined) return <>{teks}</>
-  return (
-    <span class="jawab">
-      <svg viewBox="0 0 40 40" aria-hidden="true">
-        <path d={picture} />
-      </svg>
-      {teks}
-    </span>
-  )
+  return picture === undefined ? <>{teks}</> : <PictureLabel picture={picture} text={teks} />
 }
 
 function TextField(props: ControlProps & { kendali: Extract<FieldControl, { kendali: 'teks' }> }) {

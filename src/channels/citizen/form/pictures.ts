@@ -1,3 +1,5 @@
+import { NEED_PICTURES } from '../../../core/form/need-pictures.ts'
+
 /**
  * Drawings beside the answers, for people who read with difficulty: lines on a field of 40 by 40, by the name of the
  * field and the answer. An answer that no drawing can say has none; the words always say it.
@@ -69,10 +71,8 @@ export const PICTURES: Readonly<Record<string, string>> = {
   'kesulitan.mengingat':
     'M13 35v-6c-5-3-7-7-7-11C6 10 12 5 20 5s13 5 13 12l3 6h-4v6h-7v6M16 15c0-3 2-4 4-4s4 1 4 4-4 3-4 6M20 25v.5',
   'kesulitan.perilaku': 'M20 5a15 15 0 100 30 15 15 0 000-30M14 16h.5M26 16h.5M13 27c2-4 12-4 14 0',
-  'cara.kunjungan': 'M20 36C12 27 8 21 8 16a12 12 0 0124 0c0 5-4 11-12 20zM20 12a4 4 0 100 8 4 4 0 000-8',
-  'cara.isyarat': 'M4 9h22v22H4zM26 17l10-6v18l-10-6M11 24v-7M15 24v-9M19 24v-7',
-  'cara.lembaga': FAMILY,
-  'cara.tulisan': PENCIL,
+  ...Object.fromEntries(Object.entries(NEED_PICTURES).map(([need, path]) => [`akomodasi.${need}`, path])),
+  'cara.tempat_lain': 'M20 36C12 27 8 21 8 16a12 12 0 0124 0c0 5-4 11-12 20zM20 12a4 4 0 100 8 4 4 0 000-8',
   'tersegel.tidak': 'M9 18h22v16H9zM13 18v-5a7 7 0 0113-4M20 24v4',
   'tersegel.ya': 'M9 18h22v16H9zM13 18v-5a7 7 0 0114 0v5M15 24v4M20 24v4M25 24v4',
   'tersegel.sendiri': 'M9 18h22v16H9zM13 18v-5a7 7 0 0114 0v5M20 24v4',

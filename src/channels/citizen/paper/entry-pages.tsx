@@ -16,8 +16,10 @@ import { Select } from '../../../platform/web/components/select/select.tsx'
 import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { type EntryFaults, type TypedSheet, isScanned, YA } from './entry.ts'
-import { optionsOf, WAYS, FOR_WHOM } from '../propose/questions.ts'
+import { type EntryFaults, type TypedSheet, isScanned, needField, YA } from './entry.ts'
+import { optionsOf, FOR_WHOM } from '../propose/questions.ts'
+import { ELSEWHERE, FORMER_WAYS } from '../propose/meeting-ways.ts'
+import { NEEDS } from '../../../core/form/need-question.ts'
 import { OutsideSection } from '../place/outside-pages.tsx'
 import { ProtectionFields } from '../../../core/form/protection-fields.tsx'
 
@@ -179,11 +181,7 @@ function ConditionFields(props: EntryProps) {
         list={RANAH.map((kode) => [kode, ranah[kode]])}
       />
       <Box {...props} name="hamil_bulan" label={formulir.hamil} kode="hamil" isDigits />
-      <Checkbox
-        {...props}
-        legend={`9. ${formulir.caraLain}`}
-        list={WAYS.map((kode) => [kode, formulir.caraLainKata[kode]])}
-      />
+      <MeetingFields {...props} />
       <ProtectionFields context={props.context} typed={props.isian} />
       <Box
         {...props}
@@ -199,6 +197,30 @@ function ConditionFields(props: EntryProps) {
         list={[['setuju', formulir.entri.setuju]]}
         kode="setuju"
       />
+    </>
+  )
+}
+
+/** The needs, and the boxes that stood in their place on older sheets. */
+function MeetingFields(props: EntryProps) {
+  const { akomodasi, formulir } = wordsIn(props.context.bahasa)
+  return (
+    <>
+      <Checkbox
+        {...props}
+        legend={`9. ${formulir.akomodasi}`}
+        list={NEEDS.map((need) => [needField(need), akomodasi.pilihan[need].teks])}
+      />
+      <details class="tindakan" open={FORMER_WAYS.some((kode) => props.isian[kode] === YA)}>
+        <summary>{formulir.entri.lembarLama}</summary>
+        <p class="govuk-body">{formulir.entri.lembarLamaKata}</p>
+        <Checkbox
+          {...props}
+          legend={formulir.caraLain}
+          list={FORMER_WAYS.map((kode) => [kode, formulir.caraLainKata[kode]])}
+        />
+      </details>
+      <Checkbox {...props} list={[[ELSEWHERE, formulir.caraLainKata[ELSEWHERE]]]} />
     </>
   )
 }

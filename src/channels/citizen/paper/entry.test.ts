@@ -47,10 +47,17 @@ test('a tick means yes, an empty box gives no information', () => {
   assert.equal(kriteria?.tanpa_jamban, null)
 })
 
-test("people who need another way to be visited are on the path that other officers can't read", () => {
-  for (const cara of ['kunjungan', 'isyarat', 'lembaga', 'tulisan'] as const)
+test('a need hides nobody', () => {
+  const { jalur, needs } = read({ perlu_isyarat: 'ya', perlu_sendirian: 'ya' })
+  assert.deepEqual([jalur, needs], ['langsung', ['isyarat', 'sendirian']])
+})
+
+test('a box that may mean hiding hides while secrecy is unanswered, and keeps its need', () => {
+  for (const cara of ['kunjungan', 'isyarat', 'lembaga', 'tulisan', 'tempat_lain'] as const) {
     assert.equal(read({ [cara]: 'ya' }).jalur, 'khusus')
-  assert.match(read({ isyarat: 'ya', tulisan: 'ya' }).pesan ?? '', /bahasa isyarat.*; Dengan tulisan saja\./)
+    assert.equal(read({ [cara]: 'ya', tersegel: 'tidak' }).jalur, 'langsung')
+  }
+  assert.deepEqual(read({ isyarat: 'ya', lembaga: 'ya' }).needs, ['isyarat', 'pendamping'])
 })
 
 test('a birth date may be only the year, or unknown when the paper says so', () => {

@@ -11,7 +11,9 @@ import type { Declared } from '../../../intake/usulan/declare-usulan.ts'
 import { tellHealth } from '../propose/read-answers.ts'
 import { readNomorFormulir, caseOfFormulir } from './form-words.ts'
 import { readPhoneNumber } from '../../../platform/lib/fields/phone-number.ts'
-import { WAYS, FOR_WHOM } from '../propose/questions.ts'
+import { FOR_WHOM } from '../propose/questions.ts'
+import { ELSEWHERE, FORMER_WAYS, isHiding, needsOfWays } from '../propose/meeting-ways.ts'
+import { type Need, NEEDS, readNeeds } from '../../../core/form/need-question.ts'
 import { PROTECTION_NAMES, readProtection } from '../../../core/form/protection-question.ts'
 
 /** The fields of the page in the order of the paper; a tick is 'ya'. */
@@ -31,7 +33,9 @@ export const SHEET_FIELDS = [
   ...KRITERIA_262,
   ...RANAH,
   'hamil_bulan',
-  ...WAYS,
+  ...NEEDS.map(needField),
+  ...FORMER_WAYS,
+  ELSEWHERE,
   ...PROTECTION_NAMES,
   'telepon',
   'keliru',
@@ -80,7 +84,7 @@ export function readEntry(
     ...(isian.setuju !== YA && { setuju: true }),
   }
   if (nomor === null || untuk === undefined || Object.keys(galat).length > 0) return { galat }
-  const cara = WAYS.filter((kode) => isian[kode] === YA)
+  const cara = ([ELSEWHERE, ...FORMER_WAYS] as const).filter((kode) => isian[kode] === YA)
   const ranah = RANAH.filter((kode) => isian[kode] === YA)
   const pernyataan: Declared = {
     perkara_id: caseOfFormulir(nomor),
@@ -93,13 +97,22 @@ export function readEntry(
     // only the neighbour may say it, as on the site
     ...(untuk === 'lain' ? {} : tellHealth(ranah, isian.hamil_bulan.trim() || null, tahu.today)),
     kriteria: kriteriaOf(isian),
-    // a person who needs another way to be visited must not appear in lists that others read
-    jalur: cara.length > 0 ? 'khusus' : 'langsung',
+    jalur: isHiding(cara, isian) ? 'khusus' : 'langsung',
+    needs: readNeeds([...needsOnSheet(isian), ...needsOfWays(cara)]),
     ...readProtection(isian),
-    pesan: writeMessage(untuk, cara),
+    pesan: writeMessage(untuk),
     isi: JSON.stringify({ formulir: 'kertas', versi: 1, jawaban: filledOf(isian) }),
   }
   return { pernyataan, koreksi: keliru ? { ...koreksiOf(keliru, isian, pernyataan), pengusul: untuk } : null }
+}
+
+/** A need's box has another name than the box of an older sheet, which also promised secrecy. */
+export function needField(need: Need): `perlu_${Need}` {
+  return `perlu_${need}`
+}
+
+export function needsOnSheet(isian: Partial<TypedSheet>): Need[] {
+  return NEEDS.filter((need) => isian[needField(need)] === YA)
 }
 
 /** What the sheet asks to have corrected. Without a line for it, what is right stands in the box of this fact. */
@@ -147,10 +160,7 @@ function kriteriaOf(isian: TypedSheet): Kriteria262 | null {
 }
 
 /** What the verifikator should know besides the data, in the words of the paper. */
-function writeMessage(untuk: (typeof FOR_WHOM)[number], cara: readonly (typeof WAYS)[number][]): string {
+function writeMessage(untuk: (typeof FOR_WHOM)[number]): string {
   const { formulir } = wordsIn('id')
-  const words = [`${formulir.untuk} ${formulir.untukKata[untuk]}.`]
-  if (cara.length > 0)
-    words.push(`${formulir.caraLain}: ${cara.map((kode) => formulir.caraLainKata[kode]).join('; ')}.`)
-  return words.join(' ')
+  return `${formulir.untuk} ${formulir.untukKata[untuk]}.`
 }

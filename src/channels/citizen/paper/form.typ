@@ -104,13 +104,13 @@
   ]
 
   #bagian[
-    == 9. #k.caraLain
-    #pilihan(k.caraLainKata)
+    == 9. #k.akomodasi
+    #pilihan(k.akomodasiKata, lajur: 3)
   ]
 
   #bagian[
     *#k.lindung.judul* #k.lindung.petunjuk
-    #pilihan(k.lindung.pilihan)
+    #pilihan(k.lindung.pilihan + (k.caraLainKata.tempat_lain,))
 
     #grid(columns: (auto, 1fr), column-gutter: 0.6em, align: bottom, k.lindung.nama, garis)
   ]

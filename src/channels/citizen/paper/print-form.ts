@@ -7,7 +7,8 @@ import { KRITERIA_262 } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { createNomorFormulir, qrFormulir, writeNomorFormulir } from './form-words.ts'
 import { RANAH } from '../../../core/penduduk/disabilitas.ts'
 import { KOLOM_PERUBAHAN } from '../../../records/perubahan/kolom.ts'
-import { optionsOf, WAYS, FOR_WHOM } from '../propose/questions.ts'
+import { optionsOf, FOR_WHOM } from '../propose/questions.ts'
+import { NEEDS } from '../../../core/form/need-question.ts'
 import { COVERS, isSecret } from '../../../core/form/protection-question.ts'
 
 /** Options for printing a form. */
@@ -30,12 +31,13 @@ const TEMPLATE = readFileSync(new URL('form.typ', import.meta.url), 'utf8')
 /** The empty form as a tagged PDF (PDF/UA-1): boxes on paper are text for a screen reader. */
 export async function renderFormulir(cetak: PrintForm): Promise<Buffer> {
   const { bahasa, desa, isLarge: besar, nomorSms } = cetak
-  const { formulir: kata, depan } = wordsIn(bahasa)
+  const { formulir: kata, depan, akomodasi, lindung } = wordsIn(bahasa)
   const lembar = await Promise.all(Array.from({ length: cetak.jumlah }, () => createSheet(bahasa)))
   const shared = {
     telepon: nomorSms === '' && !cetak.hasSms ? kata.teleponSaja : kata.telepon,
     kesulitanKata: Object.values(optionsOf(bahasa, 'kesulitan', RANAH)),
-    lindung: protectionOnPaper(bahasa),
+    akomodasiKata: NEEDS.map((need) => akomodasi.pilihan[need].teks),
+    lindung: { ...protectionOnPaper(bahasa), pilihan: COVERS.map((one) => lindung.pilihan[one].teks) },
     keliruKata: Object.values(optionsOf(bahasa, 'keliru', KOLOM_PERUBAHAN)),
   }
   const sms = nomorSms === '' ? '' : fill(depan.sms, { nomor: nomorSms })
@@ -73,6 +75,5 @@ function wordsOf({ entri: _entri, qr: _qr, ...kata }: ReturnType<typeof wordsIn>
     ...kata,
     untukKata: FOR_WHOM.map((kode) => kata.untukKata[kode]),
     keadaanKata: KRITERIA_262.map((kode) => kata.keadaanKata[kode]),
-    caraLainKata: WAYS.map((kode) => kata.caraLainKata[kode]),
   }
 }

@@ -50,6 +50,7 @@ const SARIYEM: FormAnswers = {
   bukti: { bukti: ['surat_lembaga', 'dua_saksi'] },
   ibu: { nama_ibu_kandung: 'Tukiyem' },
   keadaan: { keadaan: ['lantai_tanah', 'tanpa_jamban'] },
+  akomodasi: {},
   kesulitan: { kesulitan: [], hamil_bulan: '' },
   cara: { cara: [], cerita: '' },
   kabar: { telepon: '' },
@@ -494,10 +495,11 @@ test('a man is not asked whether he is pregnant', async () => {
     'keadaan',
   ]
   for (const nama of order) await reader.post(`/usul/${nama}`, SARIYEM[nama])
-  assert.match((await reader.get('/usul/kesulitan')).body, /Sedang hamil/)
+  assert.equal(reader.path, '/usul/akomodasi')
+  assert.match((await reader.get('/usul/akomodasi')).body, /Bahasa isyarat[^]*Sedang hamil/)
   await reader.post('/usul/kelamin', { kelamin: 'L' })
-  assert.doesNotMatch((await reader.get('/usul/kesulitan')).body, /hamil/)
-  await reader.post('/usul/kesulitan', { kesulitan: 'berjalan' })
+  assert.doesNotMatch((await reader.get('/usul/akomodasi')).body, /hamil/)
+  await reader.post('/usul/akomodasi', { juga: 'kesulitan', kesulitan: 'berjalan' })
   assert.equal(reader.path, '/usul/cara')
 })
 

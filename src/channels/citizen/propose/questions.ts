@@ -27,7 +27,9 @@ import { askDaerah, DAERAH_PROGRAMS } from './daerah-questions.ts'
 import { MOVE_QUESTIONS } from './move-questions.ts'
 import { readAnggotaLines } from './read-anggota.ts'
 import { sayAnggota } from './say-anggota.ts'
-import { withProtection } from '../../../core/form/protection-question.ts'
+import { readProtection, withProtection } from '../../../core/form/protection-question.ts'
+import { ASK_NEEDS } from '../../../core/form/need-question.ts'
+import { ELSEWHERE, readWays } from './meeting-ways.ts'
 
 export const FOR_WHOM = ['diri', 'keluarga', 'lain'] as const
 /** The programmes that people can ask for by name. A village chooses who gets its own aid in its meeting. */
@@ -35,8 +37,6 @@ export const NAMED_PROGRAMS: readonly string[] = SERVED.filter(
   (one) => isDecidedMonthly(one) && one.berlaku.sampai === null && one.file.wilayah === undefined,
 ).map(({ program }) => program)
 const WISHES: readonly string[] = ['masuk_dtks', ...NAMED_PROGRAMS, 'daerah', 'jaminan', 'perubahan']
-/** Ways to visit or contact the person, the same on the web and on paper. */
-export const WAYS = ['kunjungan', 'isyarat', 'lembaga', 'tulisan'] as const
 const NIK = ['ada', 'belum', 'lupa'] as const
 const KELAMIN = ['L', 'P'] as const
 const ADDRESS_KINDS = ['tetap', 'tidak_tetap'] as const
@@ -65,8 +65,8 @@ const TOLD: readonly KolomPerubahan[] = ['desil', 'pembayaran', 'nik_dipakai', '
 export const isReport = (jawaban: Answers) => TOLD.some((kolom) => isWrong(kolom)(jawaban))
 
 /**
- * The proposal. Short questions stand on a page together: four pages and the list of answers. The form does
- * not ask why somebody wants another way to be visited, and requires no photo, account or e-mail address. A NIK is only
+ * The proposal. Short questions stand on a page together: five pages and the list of answers. The form does
+ * not ask why somebody has a need or wants secrecy, and requires no photo, account or e-mail address. A NIK is only
  * one of several ways to identify a person. Who has their data corrected says what is wrong, and then answers as it is
  * right.
  */
@@ -166,6 +166,7 @@ const DETAILS: readonly Question[] = [
     },
     isUsulan,
   ),
+  { ...ASK_NEEDS, isAsked: isUsulan },
   kesulitan(
     [{ kendali: 'teks', isian: 'hamil_bulan', angka: true, pendek: true }],
     (jawaban) => !isMan(jawaban),
@@ -174,11 +175,11 @@ const DETAILS: readonly Question[] = [
   withProtection({
     nama: 'cara',
     kendali: [
-      { kendali: 'centang', isian: 'cara', pilihan: WAYS },
+      { kendali: 'centang', isian: 'cara', pilihan: [ELSEWHERE] },
       { kendali: 'panjang', isian: 'cerita' },
     ],
     isAsked: isUsulan,
-    read: readWays,
+    read: readMeeting,
   }),
   {
     nama: 'benar',
@@ -243,7 +244,8 @@ function choice(nama: string, pilihan: readonly string[], isOptional = false): Q
 function kesulitan(more: Question['kendali'], isFor: Question['isAsked']): Question {
   return {
     nama: 'kesulitan',
-    isOptional: true,
+    isBeside: true,
+    mayBeSkipped: true,
     kendali: [{ kendali: 'centang', isian: 'kesulitan', pilihan: RANAH }, ...more],
     isAsked: (jawaban) => isUsulan(jawaban) && jawaban['untuk']?.['untuk'] !== 'lain' && isFor(jawaban),
     read: (typed) =>
@@ -270,8 +272,14 @@ function readFamily(typed: GivenAnswer, today: string): Reading {
   return unclear ? { galat: { anggota: { key: unclear.doubt, tertulis: unclear.typed } } } : read
 }
 
-function readWays(typed: GivenAnswer): Reading {
-  return together({ jawaban: readTicks(typed, 'cara', WAYS) }, readTyped(typed, 'cerita', MAX_STORY))
+/** Who asks to be met elsewhere may be hiding, or may not: that is asked, and not guessed. */
+function readMeeting(typed: GivenAnswer): Reading {
+  const ways = readWays(typed)
+  const isUnclear = ways.includes(ELSEWHERE) && readProtection(typed).tersegel === undefined
+  return together(
+    isUnclear ? { galat: { tersegel: 'rahasia' } } : { jawaban: { cara: ways.join() } },
+    readTyped(typed, 'cerita', MAX_STORY),
+  )
 }
 
 /** Joins the answers of a page, or all its errors. */

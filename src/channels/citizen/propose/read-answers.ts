@@ -17,6 +17,8 @@ import { moveOf } from './move-questions.ts'
 import { FOR_WHOM, isReport, NAMED_PROGRAMS } from './questions.ts'
 import { readAnggota } from './read-anggota.ts'
 import { type ProtectionWish, readProtection } from '../../../core/form/protection-question.ts'
+import { readNeeds } from '../../../core/form/need-question.ts'
+import { isHiding, needsOfWays, readWays } from './meeting-ways.ts'
 import { describeCover } from '../../../intake/usulan/enter-individu.ts'
 
 /** The version of the questions, stored with the answers so that they can be shown with the right questions. */
@@ -24,8 +26,8 @@ const VERSI = 1
 
 /**
  * Turns the applicable answers of a complete form into a proposal. `today` is YYYY-MM-DD in WIB. A person who asks
- * for another way to be visited, or to be in no list, gets the special path; everybody else goes directly to the
- * Dinas Sosial. Throws RangeError when a required answer is missing.
+ * for secrecy gets the special path; everybody else goes directly to the Dinas Sosial.
+ * Throws RangeError when a required answer is missing.
  */
 export function usulanOf(perkara_id: string, jawaban: Answers, today: string): UsulIndividu {
   const said = (pertanyaan: string, isian = pertanyaan) => jawaban[pertanyaan]?.[isian] || null
@@ -33,12 +35,14 @@ export function usulanOf(perkara_id: string, jawaban: Answers, today: string): U
   const program = NAMED_PROGRAMS.find((one) => one === said('minta')) ?? daerah?.program ?? null
   const pengusul = pick(FOR_WHOM, said('untuk'))
   const telepon = said('kabar', 'telepon')
+  const ways = readWays(jawaban['cara'])
   return {
     perkara_id,
     kanal: 'web',
     jenis_usulan: program === null ? 'masuk_dtks' : 'bansos',
     sumber_usulan: 'warga',
-    jalur: said('cara') !== null ? 'khusus' : 'langsung',
+    jalur: isHiding(ways, protectionIn(jawaban)) ? 'khusus' : 'langsung',
+    needs: readNeeds([said('akomodasi') ?? '', ...needsOfWays(ways)]),
     program,
     pengusul,
     // somebody who proposes a neighbour gets no notices about them
@@ -130,7 +134,7 @@ export function identityOf(jawaban: Answers, today: string): Identity {
   return { ...faktaOf(said, today), no_kk: said('kk', 'no_kk') }
 }
 
-/** A proposal asks it with the ways to meet an officer, every other request with the telephone. */
+/** A proposal asks it on a page of its own, every other request with the telephone. */
 function protectionIn(jawaban: Answers): ProtectionWish {
   return readProtection(jawaban['cara'] ?? jawaban['kabar'] ?? {})
 }

@@ -21,7 +21,12 @@ export function sayWishes(bahasa: Bahasa): UsulWords {
   const daerah = { ...usul.pertanyaan.daerah, pilihan: { ...Object.fromEntries(own), masuk_dtks } }
   const cara = withProtectionWords(bahasa, usul.pertanyaan.cara)
   const kabar = withProtectionWords(bahasa, usul.pertanyaan.kabar)
-  return { ...usul, pertanyaan: { ...usul.pertanyaan, minta: { ...minta, pilihan }, daerah, cara, kabar } }
+  const { judul, singkat, petunjuk, pilihan: needs } = wordsIn(bahasa).akomodasi
+  const akomodasi = { judul, singkat, petunjuk, isian: { akomodasi: { label: judul } }, pilihan: needs }
+  return {
+    ...usul,
+    pertanyaan: { ...usul.pertanyaan, minta: { ...minta, pilihan }, daerah, akomodasi, cara, kabar },
+  }
 }
 
 function withProtectionWords(bahasa: Bahasa, words: QuestionWords): QuestionWords {

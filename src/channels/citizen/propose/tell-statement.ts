@@ -3,11 +3,12 @@ import { RANAH } from '../../../core/penduduk/disabilitas.ts'
 import { KRITERIA_262 } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { type SHEET_FIELDS, type TypedSheet, YA } from '../paper/entry.ts'
+import { needsOnSheet, type SHEET_FIELDS, type TypedSheet, YA } from '../paper/entry.ts'
 import { wordsOfQuestion } from '../form/question-words.ts'
 import { type Answers, walkQuestions } from '../../../core/form/journey.ts'
 import { sayAnswer } from '../form/say-answer.ts'
-import { optionsOf, WAYS, USUL, FOR_WHOM } from './questions.ts'
+import { optionsOf, USUL, FOR_WHOM } from './questions.ts'
+import { ELSEWHERE, FORMER_WAYS } from './meeting-ways.ts'
 import { readStatement } from './read-statement.ts'
 import { sayWishes } from './say-usul.ts'
 import { readProtection } from '../../../core/form/protection-question.ts'
@@ -54,7 +55,7 @@ function tellUsul(bahasa: Bahasa, jawaban: Answers, wilayah: WilayahList): State
 }
 
 function tellPaper(bahasa: Bahasa, jawaban: Partial<TypedSheet>, wilayah: WilayahList): StatementLine[] {
-  const { formulir, lindung } = wordsIn(bahasa)
+  const { akomodasi, formulir, lindung } = wordsIn(bahasa)
   const { tersegel, nama_pilihan = '' } = readProtection(jawaban)
   const said = (isian: (typeof SHEET_FIELDS)[number]) => jawaban[isian] ?? ''
   const untuk = FOR_WHOM.find((kode) => kode === jawaban.untuk)
@@ -69,7 +70,16 @@ function tellPaper(bahasa: Bahasa, jawaban: Partial<TypedSheet>, wilayah: Wilaya
     { tanya: formulir.keadaan, jawab: tickedOf(KRITERIA_262, jawaban, formulir.keadaanKata) },
     { tanya: formulir.kesulitan, jawab: tickedOf(RANAH, jawaban, optionsOf(bahasa, 'kesulitan', RANAH)) },
     { tanya: formulir.hamil, jawab: said('hamil_bulan') },
-    { tanya: formulir.caraLain, jawab: tickedOf(WAYS, jawaban, formulir.caraLainKata) },
+    {
+      tanya: akomodasi.singkat,
+      jawab: needsOnSheet(jawaban)
+        .map((need) => akomodasi.pilihan[need].teks)
+        .join('; '),
+    },
+    {
+      tanya: formulir.caraLain,
+      jawab: tickedOf([ELSEWHERE, ...FORMER_WAYS], jawaban, formulir.caraLainKata),
+    },
     { tanya: lindung.isian.tersegel.label, jawab: tersegel ? lindung.pilihan[tersegel].teks : '' },
     { tanya: lindung.isian.nama_pilihan.label, jawab: nama_pilihan },
     { tanya: formulir.telepon, jawab: said('telepon') },

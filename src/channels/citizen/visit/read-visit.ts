@@ -5,7 +5,8 @@ import type { FieldFaults } from '../../../platform/lib/fields/field-fault.ts'
 import type { Danger } from '../../../core/bahaya/danger.ts'
 import { FOR_WHOM } from '../propose/questions.ts'
 import { readProtection } from '../../../core/form/protection-question.ts'
-import { formatText } from '../../../platform/lib/words/words.ts'
+import { readNeeds } from '../../../core/form/need-question.ts'
+import { formatText, wordsIn } from '../../../platform/lib/words/words.ts'
 
 /** The fields of the page, as they were typed. */
 export interface TypedVisit {
@@ -20,6 +21,7 @@ export interface TypedVisit {
   cerita: string
   /** The ticked dangers. */
   bahaya?: string | readonly string[]
+  akomodasi?: string | readonly string[]
   tersegel?: string
   nama_pilihan?: string
 }
@@ -40,7 +42,7 @@ export function readVisit(
 ):
   | { answers: Answers }
   | { galat: VisitFaults; desa: readonly FoundVillage[]; kode_desa: string | undefined } {
-  const { bahaya: _ticked, ...given } = typed
+  const { bahaya: _ticked, akomodasi, ...given } = typed
   const found = search(typed.desa)
   const desa = found.desa.filter(({ kode }) => kode === typed.kode_desa)
   const sure = found.hasil !== 'mirip' && found.desa.length === 1 ? found.desa : desa
@@ -71,6 +73,7 @@ export function readVisit(
     minta: { minta: 'masuk_dtks' },
     tempat: { kode_desa: sure[0]?.kode ?? '', alamat },
     nama: { nama_lengkap },
+    akomodasi: { akomodasi: readNeeds(akomodasi).join() },
     cara: { cerita, tersegel: '', ...readProtection(typed) },
     kabar: { telepon, ...(telepon_catatan && { telepon_catatan }) },
   })
@@ -98,10 +101,11 @@ export function answersSoFar(
 }
 
 /** For the officer who gets a request that could not be filed. A telephone that can't be read stays as typed. */
-export function formatRefused({ desa, telepon, cerita }: TypedVisit): string {
+export function formatRefused({ desa, telepon, cerita, akomodasi }: TypedVisit): string {
+  const needs = readNeeds(akomodasi).map((need) => `${wordsIn('id').akomodasi.pilihan[need].teks}.`)
   return formatText('id', 'kantor.kunjungan_tertunda', {
     desa: desa || '-',
     telepon: telepon || '-',
-    cerita,
+    cerita: [...needs, cerita].join(' '),
   }).trim()
 }

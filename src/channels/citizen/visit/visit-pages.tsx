@@ -14,6 +14,8 @@ import { FOR_WHOM } from '../propose/questions.ts'
 import { readOutVisit } from './read-out-visit.ts'
 import { ASKED_DANGERS, readTicked, type TypedVisit, type VisitFaults } from './read-visit.ts'
 import { ProtectionFields } from '../../../core/form/protection-fields.tsx'
+import { NeedFields } from '../../../core/form/need-fields.tsx'
+import { readNeeds } from '../../../core/form/need-question.ts'
 import { RoundField } from '../../../platform/web/exit-this-page.tsx'
 
 /** In the order of the page. */
@@ -66,9 +68,10 @@ export function VisitPage(props: VisitProps) {
           hint={kunjungi.teleponPetunjuk}
           isQuestion
         />
+        <NeedFields context={context} ticked={readNeeds(props.typed.akomodasi)} legend={kunjungi.akomodasi} />
         <Textarea
           name="cerita"
-          label={{ children: kunjungi.cerita, classes: 'govuk-label--m' }}
+          label={{ children: kunjungi.cerita, classes: 'govuk-label--s' }}
           hint={{ text: kunjungi.ceritaPetunjuk }}
           error={errorOf(props, 'cerita')}
           value={props.typed.cerita}

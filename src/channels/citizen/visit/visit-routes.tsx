@@ -29,6 +29,7 @@ const Body = Type.Object({
   ...{ kode: Short, untuk: Type.Optional(Short), telepon: Short, kode_desa: Type.Optional(Short) },
   tersegel: Type.Optional(Short),
   bahaya: Type.Optional(Type.Union([Short, Type.Array(Short, { maxItems: 10 })])),
+  akomodasi: Type.Optional(Type.Union([Short, Type.Array(Short, { maxItems: 10 })])),
   nama_pilihan: Type.Optional(Type.String({ maxLength: 200 })),
   ...ROUND_FIELD,
   /** Sent later by the service worker, which keeps the ticket. A cookie would replace that of an open form. */

@@ -3,6 +3,8 @@ import { findSilenced } from '../../../core/kabar/silence.ts'
 import { fromIso, yearsBetween } from '../../../platform/lib/date.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { type IndividuVersi, shownName } from '../../../core/penduduk/individu.ts'
+import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
+import { formatInstructions } from '../../../core/penduduk/akomodasi/instructions.ts'
 import { mayBeMother } from '../../../core/penduduk/kehamilan.ts'
 import { tellHubungan } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
@@ -34,7 +36,7 @@ export async function describeFamilies(
 ): Promise<NewTugas[]> {
   const known = await readKnown(act, families)
   const tasks = families.flatMap(
-    (family) => describeFamily(family, known, wilayah.nama(family.kode_desa)) ?? [],
+    (family) => describeFamily(act, family, known, wilayah.nama(family.kode_desa)) ?? [],
   )
   const silent = await findSilenced(
     act,
@@ -67,6 +69,7 @@ async function readKnown(act: Act, families: readonly Family[]) {
     hari: dateOf(act.now),
     members: Map.groupBy(members, (one) => one.keluarga_id),
     facts: await findFaktaBulk(act, [...new Set(people)]),
+    needs: await findNeeds(act, people),
     homes: await findHomes(act, keluargaIds),
     places: await findTitikBulk(act, keluargaIds),
     tries: await findTries(
@@ -77,7 +80,7 @@ async function readKnown(act: Act, families: readonly Family[]) {
   }
 }
 
-function describeFamily(family: Family, known: Known, wilayah: string): NewTugas | null {
+function describeFamily(act: Act, family: Family, known: Known, wilayah: string): NewTugas | null {
   const { tugas_id, keluarga_id, kunjungan_id, kode_desa, cases } = family
   const { isVisit, facts, hari } = known
   const members = (known.members.get(tugas_id) ?? []).filter(
@@ -104,7 +107,10 @@ function describeFamily(family: Family, known: Known, wilayah: string): NewTugas
     wilayah,
     alamat: reached.find((one) => one.alamat)?.alamat ?? null,
     telepon: reached.find((one) => one.telepon)?.telepon ?? null,
-    pesan: isVisit ? [...tellVisitor(family, known, proposed), ...remindOfHealth(people)] : [],
+    pesan: [
+      ...formatNeeds(act, family, known, people),
+      ...(isVisit ? [...tellVisitor(family, known, proposed), ...remindOfHealth(people)] : []),
+    ],
     titik: place ? positionOf(place) : null,
     awal: keepSound(known.homes.get(tugas_id)?.jawaban ?? {}),
     anggota: people.map((fakta) => {
@@ -118,6 +124,16 @@ function describeFamily(family: Family, known: Known, wilayah: string): NewTugas
     }),
     desa: [],
   }
+}
+
+/** The visitor reads these first. */
+function formatNeeds(act: Act, { cases }: Family, known: Known, people: readonly IndividuVersi[]): string[] {
+  const ids = cases.map(({ perkara_id }) => perkara_id)
+  return people.flatMap((one) => {
+    const text = formatInstructions(act, known.needs.of(one.individu_id, ids)).join(' ')
+    if (text === '') return []
+    return [people.length > 1 ? `${shownName(one)}: ${text}` : text]
+  })
 }
 
 /** It names neither who nor what: a list lies on a phone, or on paper. */

@@ -2,6 +2,18 @@
 
 /** The type of each column as SQL spells it, for bulk writes. */
 export const COLUMNS = {
+  akomodasi: {
+    akomodasi_id: 'uuid',
+    individu_id: 'uuid',
+    perkara_id: 'uuid',
+    petugas_id: 'uuid',
+    waktu: 'timestamp with time zone',
+    urutan: 'integer',
+    taraf: 'text',
+    isi_enc: 'bytea',
+    kode_kabkota: 'text',
+    segel: 'smallint',
+  },
   alur: {
     jenis: 'text',
     jalur: 'text',

@@ -30,6 +30,7 @@ export const PEOPLE: Declarations = {
     stays: 'sumber status_padan terdaftar_sejak',
   },
   individu_versi: { keyed: { records: 'fakta_enc' }, stays: 'sumber' },
+  akomodasi: { keyed: { records: 'isi_enc' } },
   // released by `leaveAll`: no claim of an erased person is left
   nik_indeks: { nobody: 'nik_bi' },
   keluarga: {

@@ -17,6 +17,7 @@ import { findFaktaBulk, type IndividuRow, lockIndividuBulk } from '../../../core
 import { dateOf, periodeOf } from '../../../core/periode/wib.ts'
 import { findMembers, passHead } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 import { findBahasaBulk } from '../../../core/penduduk/bahasa-store.ts'
+import { carryNeeds } from '../../../core/penduduk/akomodasi/carry-needs.ts'
 import { findKeluarga } from '../keluarga/enter-keluarga.ts'
 import { bringAid } from './bring-aid.ts'
 import { bringEvents } from './bring-events.ts'
@@ -267,6 +268,11 @@ async function arrive(
     ]
   })
   await createIndividuBulk(act, arrivals)
+  await carryNeeds(
+    act,
+    kode_kabkota,
+    people.map(({ individu_id }) => ({ from: individu_id, to: newOf(individu_id) })),
+  )
   const keluarga_id = newOf('keluarga')
   await createKeluargaBulk(act, [{ ...place, keluarga_id, no_kk }])
   const members = people.map(({ individu_id }) => ({
