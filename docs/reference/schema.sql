@@ -7269,6 +7269,33 @@ create policy buat on akomodasi for insert with check (dalam_lingkup(kode_kabkot
       or ((peran_sesi() <> all (array['operator_desa', 'camat'])) and (not oleh_pendamping()))));
 grant insert, select on akomodasi to setara_nasional, setara_pekerja, setara_petugas;
 
+create table pertemuan (
+  pertemuan_id uuid not null,
+  perkara_id uuid not null,
+  individu_id uuid not null,
+  jenis text not null,
+  tanggal date not null,
+  petugas_id uuid not null,
+  waktu timestamptz default jam() not null,
+  urutan integer not null,
+  isi_enc bytea not null,
+  kode_kabkota text not null,
+  segel smallint default 0 not null,
+  primary key (pertemuan_id, kode_kabkota),
+  check ((jenis = any (array['janji', 'hasil']))),
+  constraint pertemuan_perkara foreign key (perkara_id, kode_kabkota)
+      references perkara(perkara_id, kode_kabkota) not valid
+);
+create index pertemuan_kasus on pertemuan (perkara_id);
+create index pertemuan_orang on pertemuan (individu_id);
+create policy baca on pertemuan for select using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id)
+    and ((peran_sesi() = any (array['sistem', 'petugas_lapangan', 'verifikator', 'kepala_opd', 'pusdatin', 'dpo']))
+      or ((peran_sesi() = 'pembuat') and (jenis = 'janji'))) and segel_tampak(segel));
+create policy buat on pertemuan for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
+    and (petugas_id = petugas_sesi()) and (peran_sesi() = case jenis when 'janji' then 'verifikator' else 'petugas_lapangan' end));
+grant select on pertemuan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on pertemuan to setara_nasional, setara_petugas;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

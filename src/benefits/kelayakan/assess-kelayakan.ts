@@ -9,6 +9,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { Catatan, Kata, Uuid, CitizenText } from '../../core/perkara/fields.ts'
 import { handTiket } from '../../core/perkara/citizen/tiket.ts'
+import { MEETING, recordMeetings } from '../verifikasi/pertemuan/record-meetings.ts'
 import { KunjunganList, Refusal, requirePast } from '../verifikasi/verifikasi.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
 import { requireGrounds } from '../verifikasi/verify-usulan.ts'
@@ -21,15 +22,22 @@ export const verifyKelayakan = defineAct(kelayakan, 'verifyKelayakan', {
   correction: 'takeBack',
   ke: { diperiksa: {} },
   aside: true,
-  fields: { hasil: Type.Enum(['ditemui', 'tidak_ditemukan']), kunjungan: KunjunganList, bukti: Kata },
+  fields: {
+    hasil: Type.Enum(['ditemui', 'tidak_ditemukan']),
+    kunjungan: KunjunganList,
+    bukti: Kata,
+    ...MEETING,
+  },
   check: (act, { input }) => requirePast(act, input.kunjungan),
-  write: (act, cases) =>
-    insertVerifikasi(
+  async write(act, cases) {
+    await insertVerifikasi(
       act,
       kelayakan,
       'lapangan',
       cases.map(({ perkara, input }) => ({ perkara, input, ...input })),
-    ),
+    )
+    await recordMeetings(act, cases)
+  },
 })
 
 /** Chosen from a list when the request did not find the person. */

@@ -7,6 +7,7 @@ import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { Catatan } from '../../core/perkara/fields.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { isAbsentSql } from './kunjungan/tindak-lanjut-store.ts'
+import { CONFIRMING, MEETING, recordMeetings } from './pertemuan/record-meetings.ts'
 import { isSearchedEnough, KunjunganList, requirePast } from './verifikasi.ts'
 import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
 
@@ -48,6 +49,8 @@ export const recordVerifikasiLapangan = defineAct(usulan, 'recordVerifikasiLapan
     titik: Type.Optional(Titik),
     /** How far off the phone said that `titik` may be, in metres. */
     akurasi_m: Type.Optional(Type.Integer({ minimum: 0, maximum: 10_000_000 })),
+    ...CONFIRMING,
+    ...MEETING,
   },
   async check(act, { perkara, input: { hasil, kunjungan, kriteria, bukti } }) {
     requirePast(act, kunjungan)
@@ -65,6 +68,7 @@ export const recordVerifikasiLapangan = defineAct(usulan, 'recordVerifikasiLapan
       hunian_id: hunian.get(one.perkara.keluarga_id ?? '') ?? null,
     }))
     await insertVerifikasi(act, usulan, 'lapangan', seen)
+    await recordMeetings(act, cases)
   },
 })
 

@@ -85,6 +85,7 @@ export const CASES: Declarations = {
     mentions: ofRelatives('bukti_enc', 'verifikasi_id'),
     stays: 'hasil kunjungan jawaban',
   },
+  pertemuan: { keyed: { records: 'isi_enc' } },
   jawaban_luar: underSubject('kata_enc'),
   tiket: { stays: 'tiket pin_bi asal_pin_bi kunci' },
   tiket_gagal: { stays: 'tiket' },

@@ -1,0 +1,141 @@
+import { type Static, type TObject, Type } from 'typebox'
+import type { Act } from '../../../platform/audit/act.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { type Need, NEEDS, readNeeds } from '../../../core/form/need-question.ts'
+import { type Akomodasi, isEmpty, takesNoCalls } from '../../../core/penduduk/akomodasi/akomodasi.ts'
+import { findNeeds, type NewEntry, recordNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
+import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import { insertPertemuan, type Pertemuan } from '../../../intake/usulan/pertemuan/pertemuan-store.ts'
+import type { Kunjungan } from '../verifikasi.ts'
+
+export const Nama = Type.String({ minLength: 1, maxLength: 200, pattern: '\\S' })
+const Needs = Type.Array(Type.Enum([...NEEDS]))
+
+/** How a meeting went. */
+export const MEETING = {
+  terpenuhi: Type.Optional(Needs),
+  dibantu_oleh: Type.Optional(Nama),
+  dijawab_sendiri: Type.Optional(Type.Boolean()),
+  lewat_video: Type.Optional(Type.Boolean()),
+}
+
+/** The question about needs, as a visitor asks it. Her record stays without `akomodasi`, and is emptied only on her own word. */
+export const CONFIRMING = {
+  akomodasi: Type.Optional(Needs),
+  nama_pendamping: Type.Optional(Nama),
+  desa_boleh_tahu: Type.Optional(Type.Boolean()),
+}
+
+type Said = Static<TObject<typeof MEETING & typeof CONFIRMING>>
+
+/** What a visitor heard from one person. `cases`: those whose forms may have asked for her. */
+export interface Heard {
+  id: string
+  individu_id: string
+  kode_kabkota: string
+  cases: readonly string[]
+  tanggal: string
+  said: Said
+}
+
+/** Makes the answers to the question about needs people's records. Nothing is stored of somebody who has none. */
+export async function confirmNeeds(act: Act, list: readonly Heard[]): Promise<void> {
+  // a form sends an empty list for boxes that nobody looked at
+  const answered = list.filter(
+    ({ said }) => said.akomodasi?.length || (said.akomodasi && said.dijawab_sendiri),
+  )
+  if (answered.length === 0) return
+  const known = await findNeeds(
+    act,
+    answered.map(({ individu_id }) => individu_id),
+  )
+  const entries = [...Map.groupBy(answered, ({ individu_id }) => individu_id).values()].flatMap((own) => {
+    const cases = own.flatMap((one) => one.cases)
+    return own.slice(-1).flatMap((one) => entryOf(one, known.of(one.individu_id, cases)))
+  })
+  await recordNeeds(act, entries)
+}
+
+/** Whoever answers for her can only add, and only her own word ends "see me alone" or confirms a supporter. */
+function entryOf({ id, individu_id, kode_kabkota, tanggal, said }: Heard, before: Akomodasi): NewEntry[] {
+  const { akomodasi = [], nama_pendamping, desa_boleh_tahu, dijawab_sendiri: isSelf } = said
+  const which = { akomodasi_id: uuidFrom('akomodasi', id), individu_id, kode_kabkota, perkara_id: null }
+  const nama = nama_pendamping?.trim()
+  const known = nama === before.supporter?.nama ? before.supporter : null
+  const isConfirmed = isSelf === true || known?.isConfirmed === true
+  const named = nama === undefined ? null : { nama, telepon: known?.telepon ?? null, isConfirmed }
+  if (isSelf === false) {
+    const needs = akomodasi.filter((need) => !before.needs.includes(need))
+    const supporter = known ? null : named
+    const isShared = before.isShared
+    return needs.length > 0 || supporter ? [{ ...which, taraf: 'tambah', needs, supporter, isShared }] : []
+  }
+  const kept = before.needs.filter((need) => need === 'sendirian' && isSelf !== true)
+  const needs = readNeeds([...akomodasi, ...kept])
+  const isDropped = before.needs.includes('pendamping') && !needs.includes('pendamping')
+  const record: Akomodasi = {
+    needs,
+    note: before.note,
+    supporter: named ?? (isDropped ? null : before.supporter),
+    isShared: desa_boleh_tahu ?? before.isShared,
+    confirmedOn: tanggal,
+  }
+  return isEmpty(before) && isEmpty(record) ? [] : [{ ...which, ...record, taraf: 'tetap' }]
+}
+
+/** A visit, or a search that failed, on one case. */
+export interface Visit {
+  perkara: Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'urutan' | 'kode_kabkota'>
+  input: Said & { peristiwa_id: string; hasil: string; kunjungan: readonly Kunjungan[] }
+}
+
+/** Confirms the needs of those who were met, and stores how it went for those who have any, or were seen by video. */
+export async function recordMeetings(act: Act, visits: readonly Visit[]): Promise<void> {
+  const heard = visits.flatMap(({ perkara: { individu_id, ...perkara }, input }) => {
+    if (individu_id === null) return []
+    const tanggal = input.kunjungan.reduce((last, one) => (one.tanggal > last ? one.tanggal : last), '')
+    return [
+      { ...perkara, id: input.peristiwa_id, individu_id, cases: [perkara.perkara_id], tanggal, said: input },
+    ]
+  })
+  await confirmNeeds(
+    act,
+    heard.filter(({ said }) => said.hasil === 'ditemui'),
+  )
+  const known = await findNeeds(
+    act,
+    heard.map(({ individu_id }) => individu_id),
+  )
+  const rows = heard.map((one) => {
+    const isi = describeMeeting(one.said, known.of(one.individu_id, one.cases).needs)
+    return { ...one, pertemuan_id: one.id, isi }
+  })
+  await insertPertemuan(
+    act,
+    'hasil',
+    rows.filter(({ isi }) => isi.asked.length > 0 || isi.isVideo),
+  )
+}
+
+function describeMeeting(said: Visit['input'], asked: readonly Need[]): Pertemuan {
+  const { terpenuhi, dibantu_oleh = null, dijawab_sendiri = null, lewat_video = false } = said
+  return {
+    isFound: said.hasil === 'ditemui',
+    asked,
+    met: terpenuhi ? asked.filter((need) => terpenuhi.includes(need) && canBeMet(need, said)) : null,
+    helper: dibantu_oleh,
+    isSelf: dijawab_sendiri,
+    isVideo: lewat_video,
+  }
+}
+
+/** Asking a neighbour meets no need, and a voice call none of somebody who takes no calls. */
+function canBeMet(need: Need, { kunjungan, dijawab_sendiri, lewat_video, hasil }: Visit['input']): boolean {
+  if (hasil !== 'ditemui') return true
+  if (need === 'sendirian' && dijawab_sendiri === false) return false
+  const isCallEnough = !takesNoCalls({ needs: [need] })
+  return (
+    lewat_video === true ||
+    kunjungan.some(({ cara }) => cara === 'kunjungan' || (cara === 'telepon' && isCallEnough))
+  )
+}
