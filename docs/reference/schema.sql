@@ -2775,16 +2775,25 @@ create table lembaga (
   kecamatan text[] not null,
   kode_kabkota text not null,
   created_at timestamptz default jam() not null,
+  batas_harian smallint default 25 not null,
+  ditangguhkan timestamptz,
   primary key (lembaga_id),
   unique (lembaga_id, kode_kabkota),
+  constraint lembaga_batas check (((batas_harian >= 1) and (batas_harian <= 100))) not valid,
   check (sampai > mulai),
   check (dasar ~ '\S'),
   check ((cardinality(kecamatan) > 0)),
   check (kode_kabkota ~ '^[0-9]{4}$'),
   check (nama ~ '\S')
 );
-grant insert, update (sampai) on lembaga to setara_pekerja;
-grant select on lembaga to setara_pekerja, setara_petugas;
+create policy baca on lembaga for select using true;
+create policy buat on lembaga for insert with check ((current_user = 'setara_pekerja')
+    or ((peran_sesi() = 'kepala_opd') and dalam_lingkup(kode_kabkota, null)));
+create policy ubah on lembaga for update using true with check ((current_user = 'setara_pekerja')
+    or ((peran_sesi() = 'kepala_opd') and dalam_lingkup(kode_kabkota, null)));
+grant update (sampai) on lembaga to setara_pekerja;
+grant insert, select on lembaga to setara_pekerja, setara_petugas;
+grant update (sampai, kecamatan, batas_harian, ditangguhkan) on lembaga to setara_petugas;
 
 create table pendamping (
   pendamping_id uuid not null,
@@ -2804,8 +2813,12 @@ create table pendamping (
   foreign key (lembaga_id, kode_kabkota) references lembaga(lembaga_id, kode_kabkota),
   foreign key (petugas_id) references petugas(petugas_id)
 );
-grant insert, update (sampai, ditangguhkan) on pendamping to setara_pekerja;
-grant select on pendamping to setara_pekerja, setara_petugas;
+create policy baca on pendamping for select using true;
+create policy buat on pendamping for insert with check ((current_user = 'setara_pekerja')
+    or ((peran_sesi() = 'kepala_opd') and dalam_lingkup(kode_kabkota, null)));
+create policy ubah on pendamping for update using true with check ((current_user = 'setara_pekerja')
+    or ((peran_sesi() = 'kepala_opd') and dalam_lingkup(kode_kabkota, null)));
+grant insert, select, update (sampai, ditangguhkan) on pendamping to setara_pekerja, setara_petugas;
 
 create table pendamping_hari (
   pendamping_id uuid not null,
@@ -2826,9 +2839,13 @@ create table pendamping_daftar (
   unique (kode_hash, pendamping_id, kedaluwarsa),
   check ((octet_length(kode_hash) = 32))
 );
+create policy akhiri on pendamping_daftar for update using (peran_sesi() = 'kepala_opd')
+    with check (kedaluwarsa <= jam());
 create policy baca on pendamping_daftar for select using true;
-create policy buat on pendamping_daftar for insert with check (current_user = 'setara_pekerja');
+create policy buat on pendamping_daftar for insert with check ((current_user = 'setara_pekerja')
+    or (peran_sesi() = 'kepala_opd'));
 grant insert, select on pendamping_daftar to setara_pekerja, setara_petugas;
+grant update (kedaluwarsa) on pendamping_daftar to setara_petugas;
 
 create table pendamping_kunci (
   kredensial bytea not null,
@@ -2847,10 +2864,11 @@ create table pendamping_kunci (
 );
 create policy baca on pendamping_kunci for select using true;
 create policy buat on pendamping_kunci for insert with check baru_saja(created_at);
-create policy ubah on pendamping_kunci for update using true;
+create policy ubah on pendamping_kunci for update using (dicabut is null) with check ((dicabut is null)
+    or (current_user = 'setara_pekerja') or (peran_sesi() = 'kepala_opd'));
 grant update (dicabut) on pendamping_kunci to setara_pekerja;
 grant select on pendamping_kunci to setara_pekerja, setara_petugas;
-grant insert, update (penghitung) on pendamping_kunci to setara_petugas;
+grant insert, update (penghitung, dicabut) on pendamping_kunci to setara_petugas;
 
 create table pendamping_sesi (
   token_hash bytea not null,
@@ -2906,8 +2924,8 @@ create table persetujuan (
   check ((dicabut_lewat = any (array['tiket', 'loket', 'sms', 'telepon', 'surat']))),
   check (((cardinality(keperluan) > 0) and (keperluan <@ array['mengusulkan', 'melengkapi', 'menerima_kabar']))),
   check (kode_desa ~ '^[0-9]{10}$'),
-  constraint persetujuan_sepuluh check (((nomor_hari >= 1) and (nomor_hari <= 10))),
-  constraint persetujuan_tiga_puluh check (((nomor_terbuka >= 1) and (nomor_terbuka <= 30))),
+  constraint persetujuan_nomor_hari check (((nomor_hari >= 1) and (nomor_hari <= 100))) not valid,
+  constraint persetujuan_nomor_terbuka check (((nomor_terbuka >= 1) and (nomor_terbuka <= 300))) not valid,
   constraint persetujuan_bertugas foreign key (pendamping_id, hari, kode_kecamatan, kode_kabkota)
       references pendamping_hari(pendamping_id, hari, kode_kecamatan, kode_kabkota),
   constraint persetujuan_individu foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota),
@@ -2946,7 +2964,7 @@ create table dampingan_perubahan (
   constraint dampingan_perubahan_sehari unique (pendamping_id, hari, nomor_hari, kode_kabkota),
   check ((kode_kabkota = left(kode_desa, 4))),
   check (kode_desa ~ '^[0-9]{10}$'),
-  constraint dampingan_perubahan_sepuluh check (((nomor_hari >= 1) and (nomor_hari <= 10))),
+  constraint dampingan_perubahan_nomor check (((nomor_hari >= 1) and (nomor_hari <= 100))) not valid,
   constraint dampingan_perubahan_bertugas foreign key (pendamping_id, hari, kode_kecamatan, kode_kabkota)
       references pendamping_hari(pendamping_id, hari, kode_kecamatan, kode_kabkota),
   constraint dampingan_perubahan_perkara foreign key (perkara_id, kode_kabkota)
@@ -2985,7 +3003,7 @@ create table panggilan_balik (
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored,
   kode_kabkota text not null,
   primary key (perkara_id, kode_kabkota),
-  check ((cara = any (array['telepon', 'kunjungan']))),
+  constraint panggilan_balik_cara check ((cara = any (array['telepon', 'kunjungan', 'tertulis', 'video']))) not valid,
   check ((hasil = any (array['sesuai', 'tidak_sesuai', 'tidak_terhubung']))),
   check (peran = 'verifikator'),
   check (((cardinality(sebab) > 0) and (sebab <@ array['undian', 'cepat', 'telepon', 'tempat', 'berkas']))),

@@ -27,7 +27,7 @@ const ask = clientOf(app)
 await appointSecondAdmin(regency, 'nani')
 
 // a month for each test leads past the end of the usual calendar
-await loadCalendar(testDb.owner, '2060-12')
+await loadCalendar(testDb.owner, '2075-12')
 let months = 2026 * 12 + 10
 async function nextMonth() {
   const periode = `${Math.floor(months / 12)}-${String((months % 12) + 1).padStart(2, '0')}`

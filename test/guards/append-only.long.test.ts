@@ -158,7 +158,7 @@ const CHANGEABLE = [
   'update kiriman_foto', // erased, by setara_pekerja
   'update kode_masuk', // to whom it went; the wrong codes
   'update kunjungan_keluarga', // its result, once
-  'update lembaga', // its last day
+  'update lembaga', // its last day, daily limit and districts; suspended
   'update log_baris', // the block that holds it, once
   'update log_checkpoint', // the newest one; each earlier one is a beginning of it
   'update log_daftar', // a list of an earlier version, once its lines were compared
@@ -189,6 +189,7 @@ const CHANGEABLE = [
   'update penanggung', // another officer; their acceptance
   'update pencatatan', // a text about somebody who is erased, by setara_pekerja
   'update pendamping', // suspended
+  'update pendamping_daftar', // replaced by a newer one
   'update pendamping_kunci', // its counter; revoked
   'update pendamping_sesi', // the last use; ended
   'update penerima_berkas', // how many rows were sent, and their fingerprint

@@ -66,12 +66,12 @@ const some = (run: () => Promise<number[]>) => async () => {
   if ((await run()).at(-1) === 0) throw Object.assign(new Error('no row'), DENIED)
 }
 
-test('refuses a 31st open case and an 11th one on one day, whatever number is used', async () => {
-  await attempt({ nomor_terbuka: 30, nomor_hari: 10 })()
-  const open = await constraint(testDb, 'persetujuan', 'persetujuan_tiga_puluh')
-  await assertGuard(testDb, attempt({ nomor_terbuka: 31 }), unfit('persetujuan_tiga_puluh'), open)
-  const day = await constraint(testDb, 'persetujuan', 'persetujuan_sepuluh')
-  await assertGuard(testDb, attempt({ nomor_hari: 11 }), unfit('persetujuan_sepuluh'), day)
+test('refuses a 301st open case and a 101st one on one day, whatever number is used', async () => {
+  await attempt({ nomor_terbuka: 300, nomor_hari: 100 })()
+  const open = await constraint(testDb, 'persetujuan', 'persetujuan_nomor_terbuka')
+  await assertGuard(testDb, attempt({ nomor_terbuka: 301 }), unfit('persetujuan_nomor_terbuka'), open)
+  const day = await constraint(testDb, 'persetujuan', 'persetujuan_nomor_hari')
+  await assertGuard(testDb, attempt({ nomor_hari: 101 }), unfit('persetujuan_nomor_hari'), day)
   const none = await policyPart(testDb, 'persetujuan', 'buat', '(nomor_terbuka IS NOT NULL)')
   await assertGuard(testDb, attempt({ nomor_terbuka: null }), DENIED, none)
 })
@@ -83,7 +83,7 @@ test('a number that is in use cannot be used again', async () => {
   await assertGuard(testDb, attempt({ nomor_hari: 1 }), taken('persetujuan_sehari'), day)
 })
 
-test('refuses an 11th correction on one day, a number that is in use, and one in another companion’s name', async () => {
+test('refuses a 101st correction on one day, a number that is in use, and one in another companion’s name', async () => {
   const correct =
     (change: Readonly<Record<string, unknown>>, session = of(ningsih, aminah.perkara_id)) =>
     async () => {
@@ -99,9 +99,9 @@ test('refuses an 11th correction on one day, a number that is in use, and one in
         ...(change['twice'] ? [insert(made.perkara_id)] : []),
       ])
     }
-  await correct({ nomor_hari: 10 })()
-  const day = await constraint(testDb, 'dampingan_perubahan', 'dampingan_perubahan_sepuluh')
-  await assertGuard(testDb, correct({ nomor_hari: 11 }), unfit('dampingan_perubahan_sepuluh'), day)
+  await correct({ nomor_hari: 100 })()
+  const day = await constraint(testDb, 'dampingan_perubahan', 'dampingan_perubahan_nomor')
+  await assertGuard(testDb, correct({ nomor_hari: 101 }), unfit('dampingan_perubahan_nomor'), day)
   const used = await constraint(testDb, 'dampingan_perubahan', 'dampingan_perubahan_sehari')
   await assertGuard(testDb, correct({ twice: true }), taken('dampingan_perubahan_sehari'), used)
   const name = await policyPart(testDb, 'dampingan_perubahan', 'buat', '(pendamping_id = pendamping_sesi())')
@@ -150,6 +150,7 @@ test('refuses consents while a companion is suspended, or outside the dates of t
       `update pendamping set tanggal_kode_etik = '2026-11-11'`,
       `update pendamping set tanggal_kode_etik = '2026-01-01'`,
     ],
+    ['update lembaga set ditangguhkan = now()', 'update lembaga set ditangguhkan = null'],
     [`update lembaga set sampai = '2026-11-10', mulai = '2026-01-01'`, 'update lembaga set sampai = null'],
   ] as const) {
     await testDb.owner.query(on)
@@ -300,7 +301,7 @@ test('a passkey needs a valid code, and a code registers only one', async () => 
   await assertGuard(testDb, () => make(insert('a', '1'), insert('a', '2')), taken('kunci_satu'), one)
 })
 
-test('the server’s role can neither accredit nor appoint, and cannot create codes', async () => {
+test('without a head’s session, the server’s role can neither accredit nor appoint, and cannot create codes', async () => {
   const client = new pg.Client({ connectionString: testDb.url('setara_petugas') })
   await client.connect()
   try {
@@ -318,4 +319,25 @@ test('the server’s role can neither accredit nor appoint, and cannot create co
   } finally {
     await client.end()
   }
+})
+
+test('only the head of its regency accredits an organisation, appoints its companions and changes either', async () => {
+  const hendra = actor('hendra')
+  const own: readonly string[] = [
+    `insert into lembaga (lembaga_id, nama, dasar, mulai, kecamatan, kode_kabkota)
+     values (gen_random_uuid(), 'Lain', 'SK', '2026-01-01', '{320101}', '3201')`,
+    `insert into pendamping (pendamping_id, lembaga_id, nama, tanggal_kode_etik, mulai, kode_kabkota)
+     select gen_random_uuid(), lembaga_id, 'Lain', mulai, mulai, kode_kabkota from lembaga`,
+    'update lembaga set batas_harian = 100',
+    'update pendamping set ditangguhkan = null',
+  ]
+  const code = `insert into pendamping_daftar values (sha256('x'), '${ningsih.pendamping_id}', jam())`
+  const run = (who: Actor, text: string) => some(() => direct(testDb, who, [[text]]))()
+  for (const text of [...own, code]) {
+    await run(hendra, text)
+    for (const who of [actor('budi'), of(ningsih, sariyem.perkara_id)])
+      await assert.rejects(run(who, text), DENIED, text)
+  }
+  for (const text of own) await assert.rejects(run({ ...hendra, kabkota: '3301' }, text), DENIED, text)
+  await assert.rejects(run(hendra, `update pendamping_daftar set kedaluwarsa = '2099-01-01'`), DENIED)
 })

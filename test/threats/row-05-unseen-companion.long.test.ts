@@ -8,7 +8,8 @@ import {
   CALLED_PER_10000,
   GAP_MINUTES,
   MOST_A_DAY,
-  MOST_OPEN,
+  MOST_ALIKE,
+  OPEN_DAYS,
 } from '../../src/fieldwork/pendamping/pendamping.ts'
 import { revokePersetujuan } from '../../src/fieldwork/pendamping/client/revoke-persetujuan.ts'
 import { fillQuestions, openCase, Reader, receiptOf } from '../support/browser.ts'
@@ -201,9 +202,10 @@ test('withdrawing consent does not change the case’s status, and adds one entr
 test('the parameters in docs/panduan/pendamping.md are those of the program', () => {
   const text = readFileSync(join(root, 'docs', 'panduan', 'pendamping.md'), 'utf8')
   for (const line of [
-    `usulan yang belum selesai | ${MOST_OPEN} |`,
-    `usulan baru sehari (WIB) | ${MOST_A_DAY} |`,
+    `usulan yang belum selesai | ${MOST_A_DAY * OPEN_DAYS} |`,
+    `keluarga baru sehari (WIB) | ${MOST_A_DAY} |`,
     `panggilan balik | ${CALLED_PER_10000 / 100}% |`,
+    `satu alamat | ${MOST_ALIKE} |`,
     `kurang dari ${GAP_MINUTES} menit`,
   ])
     assert.ok(text.includes(line), line)

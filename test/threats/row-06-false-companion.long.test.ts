@@ -13,7 +13,12 @@ import { createTestDatabase } from '../support/database.ts'
 import { createCase } from '../support/cases.ts'
 import { orang } from '../support/people.ts'
 import { act, createRegency, DESA } from '../support/regency.ts'
-import { createPendampingForTest, dampingi, dampinganOf } from '../support/citizen/pendamping.ts'
+import {
+  createLimited,
+  createPendampingForTest,
+  dampingi,
+  dampinganOf,
+} from '../support/citizen/pendamping.ts'
 import { createIndividuBulk } from '../../src/core/penduduk/individu-store.ts'
 
 // A threat of SECURITY.md: a false companion collects identity numbers.
@@ -88,10 +93,10 @@ test('threat 6: a NIK in the register and an unknown one get the same receipt', 
   }
 })
 
-test('threat 6: the 31st open case is refused', async () => {
-  const tono = await createPendampingForTest(regency, 'Mas Tono')
-  for (let i = 0; i < 30; i++) {
-    await testDb.setJam(`2026-11-${10 + Math.floor(i / 10)}T02:00:00Z`)
+test('threat 6: a case beyond three full days of open ones is refused', async () => {
+  const tono = await createLimited(regency, 'Mas Tono', 2)
+  for (let i = 0; i < 6; i++) {
+    await testDb.setJam(`2026-11-${10 + Math.floor(i / 2)}T02:00:00Z`)
     assert.ok(await dampingi(regency, berkas, tono, dampinganOf(`Orang ${i}`)))
   }
   await testDb.setJam('2026-11-14T02:00:00Z')

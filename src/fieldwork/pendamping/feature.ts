@@ -3,9 +3,51 @@ import { PERAN_PANGGILAN, recordPanggilan, callBacksWork } from './callback/call
 import { CALLBACK_JOB, drawAllCallbacks } from './pendamping-jobs.ts'
 import type { PendampingDeps } from './pendamping-routes.tsx'
 import { revokeConsent } from './client/revoke-persetujuan.ts'
+import {
+  accreditLembaga,
+  changeLembaga,
+  endLembaga,
+  restoreLembaga,
+  suspendLembaga,
+} from './lembaga/lembaga-acts.ts'
+import {
+  chooseKecamatan,
+  chooseLembaga,
+  chooseOfficers,
+  choosePendamping,
+  LEMBAGA_PAGE,
+  lookLembaga,
+} from './lembaga/look-lembaga.ts'
+import {
+  endPendamping,
+  invitePendamping,
+  renewPendamping,
+  restorePendamping,
+  suspendPendamping,
+} from './lembaga/pendamping-acts.ts'
 
 export const feature: Feature<unknown, Pick<PendampingDeps, 'asal' | 'sharedCounts'>> = {
-  acts: [revokeConsent, recordPanggilan],
+  acts: [
+    revokeConsent,
+    recordPanggilan,
+    accreditLembaga,
+    invitePendamping,
+    changeLembaga,
+    suspendLembaga,
+    restoreLembaga,
+    endLembaga,
+    renewPendamping,
+    suspendPendamping,
+    restorePendamping,
+    endPendamping,
+  ],
+  nouns: { lembaga: lookLembaga },
+  choices: {
+    lembaga_id: chooseLembaga,
+    pendamping_id: choosePendamping,
+    kecamatan_lembaga: chooseKecamatan,
+    juga_petugas: chooseOfficers,
+  },
   work: [callBacksWork],
   menu: [
     {
@@ -13,6 +55,15 @@ export const feature: Feature<unknown, Pick<PendampingDeps, 'asal' | 'sharedCoun
       nama: 'menu.panggilan',
       keterangan: 'menu.panggilan.petunjuk',
       peran: [PERAN_PANGGILAN],
+    },
+    // for the search box: the office's page leads here
+    {
+      path: LEMBAGA_PAGE,
+      nama: 'noun.lembaga',
+      keterangan: 'noun.lembaga.petunjuk',
+      peran: accreditLembaga.oleh,
+      isDerived: true,
+      isRare: true,
     },
   ],
   jobs: (deps, sistem) => ({

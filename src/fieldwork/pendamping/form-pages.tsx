@@ -1,14 +1,21 @@
 import { Button } from '../../platform/web/components/button/button.tsx'
+import { Checkboxes } from '../../platform/web/components/checkboxes/checkboxes.tsx'
+import { Textarea } from '../../platform/web/components/textarea/textarea.tsx'
+import { NeedFields } from '../../core/form/need-fields.tsx'
+import { readNeeds } from '../../core/form/need-question.ts'
+import { RANAH } from '../../core/penduduk/disabilitas.ts'
 import { DateInput } from '../../platform/web/components/date-input/date-input.tsx'
 import { ErrorSummary } from '../../platform/web/components/error-summary/error-summary.tsx'
 import { Input } from '../../platform/web/components/input/input.tsx'
 import { NotificationBanner } from '../../platform/web/components/notification-banner/notification-banner.tsx'
 import { Radios } from '../../platform/web/components/radios/radios.tsx'
 import { Select } from '../../platform/web/components/select/select.tsx'
-import { addressOf, type Words as Catalogue, fill, wordsIn } from '../../platform/lib/words/words.ts'
+import { addressOf, type Words as Catalogue, wordsIn } from '../../platform/lib/words/words.ts'
 import { Page, type PageContext } from '../../platform/web/page.tsx'
 import { type FieldErrors, type TypedForm, DURATIONS } from './form.ts'
-import { CONSENT_LANGUAGES, MOST_A_DAY, MOST_OPEN, WAYS } from './pendamping.ts'
+import { CONSENT_LANGUAGES, WAYS } from './pendamping.ts'
+import type { Limits } from './client/persetujuan-store.ts'
+import { LimitsNote } from './limits-note.tsx'
 import { ProtectionFields } from '../../core/form/protection-fields.tsx'
 
 export interface IsianProps {
@@ -20,13 +27,17 @@ export interface IsianProps {
   galat?: FieldErrors
   /** Says how the birth date was read, before anything is stored. */
   dibaca?: string
+  /** Why a form without errors has come back. */
+  kept?: 'belumTerkirim' | 'sesiBerakhir' | 'terlaluBesar'
+  /** Null for somebody whose session has ended. */
+  limits: Limits | null
 }
 
 /** One page with the client's data and the consent. */
 export function IsianPage(props: IsianProps) {
   const { context, galat = {}, id } = props
   const { pendamping: kata, umum } = wordsIn(context.bahasa)
-  const words = wordsOf(wordsIn(context.bahasa))
+  const words = wordsOf(wordsIn(context.bahasa), galat)
   const list = FIELDS.flatMap(([field, anchor]) =>
     galat[field] ? [{ text: words[field], href: `#${anchor}` }] : [],
   )
@@ -34,18 +45,13 @@ export function IsianPage(props: IsianProps) {
     <Page
       context={{ ...context, path: '/pendamping/usulan' }}
       judul={kata.baru.judul}
-      hasError={list.length > 0}
+      hasError={list.length > 0 || props.kept !== undefined}
       kembali={addressOf(context.bahasa, '/pendamping')}
     >
       {list.length > 0 && <ErrorSummary title={umum.galatJudul} list={list} />}
-      {props.dibaca && (
-        <NotificationBanner title={umum.penting}>
-          <p class="govuk-body">{props.dibaca}</p>
-          {props.isian?.cara !== 'dua_saksi' && <p class="govuk-body">{kata.baru.lampirkanLagi}</p>}
-        </NotificationBanner>
-      )}
+      <ReturnedNote {...props} />
       <h1 class="govuk-heading-l">{kata.baru.judul}</h1>
-      <p class="govuk-body">{fill(kata.baru.batas, { sehari: MOST_A_DAY, terbuka: MOST_OPEN })}</p>
+      {props.limits && <LimitsNote context={context} limits={props.limits} />}
       <form
         method="post"
         action={addressOf(context.bahasa, '/pendamping/usulan')}
@@ -53,12 +59,48 @@ export function IsianPage(props: IsianProps) {
         novalidate
       >
         <input type="hidden" name="id" value={id} />
+        {props.isian?.jalur === 'khusus' && <input type="hidden" name="jalur" value="khusus" />}
         <ClientSection {...props} words={words} />
+        <FamilySection {...props} words={words} />
+        <NeedFields
+          context={context}
+          ticked={readNeeds(props.isian?.akomodasi)}
+          legend={kata.baru.memudahkan}
+        />
+        <DifficultiesSection {...props} />
         <ProtectionFields context={context} typed={props.isian ?? {}} />
         <ConsentSection {...props} words={words} />
         <Button>{kata.baru.tombol}</Button>
       </form>
     </Page>
+  )
+}
+
+/** What to do with a form that has come back. A browser can't be given its file again. */
+function ReturnedNote({ context, isian, dibaca, kept }: IsianProps) {
+  const { pendamping: kata, umum } = wordsIn(context.bahasa)
+  const hasFile = WAYS.some((cara) => cara === isian?.cara && cara !== 'dua_saksi')
+  if (!dibaca && !kept && !hasFile) return null
+  return (
+    <NotificationBanner title={umum.penting}>
+      {dibaca?.split('\n').map((line) => (
+        <p class="govuk-body">{line}</p>
+      ))}
+      {kept && <p class="govuk-body">{kata.baru[kept]}</p>}
+      {kept === 'sesiBerakhir' && (
+        <p class="govuk-body">
+          <a
+            class="govuk-link"
+            href={addressOf(context.bahasa, '/pendamping/masuk')}
+            target="_blank"
+            rel="noopener"
+          >
+            {kata.baru.masukLagi}
+          </a>
+        </p>
+      )}
+      {hasFile && <p class="govuk-body">{kata.baru.lampirkanLagi}</p>}
+    </NotificationBanner>
   )
 }
 
@@ -69,13 +111,16 @@ const FIELDS = [
   ['nik', 'nik'],
   ['telepon', 'telepon'],
   ['catatan', 'catatan'],
+  ['anggota', 'anggota'],
   ['cara', 'cara'],
   ['bukti', 'bukti'],
 ] as const satisfies readonly (readonly [keyof FieldErrors, string])[]
 
 type Words = Readonly<Record<keyof FieldErrors, string>>
 
-function wordsOf({ pendamping: { baru, setuju }, cek, formulir }: Catalogue): Words {
+function wordsOf(catalogue: Catalogue, galat: FieldErrors): Words {
+  const { pendamping, cek, formulir } = catalogue
+  const { baru, setuju } = pendamping
   return {
     kode_desa: baru.desaGalat,
     nama_lengkap: cek.namaGalat,
@@ -83,9 +128,15 @@ function wordsOf({ pendamping: { baru, setuju }, cek, formulir }: Catalogue): Wo
     nik: baru.nikGalat,
     telepon: formulir.entri.galat.telepon,
     catatan: baru.catatanGalat,
+    anggota: sayFamilyFault(catalogue, galat.anggota),
     cara: setuju.caraGalat,
     bukti: setuju.buktiGalat,
   }
+}
+
+function sayFamilyFault({ pendamping: { baru }, usul }: Catalogue, fault: FieldErrors['anggota']): string {
+  if (typeof fault === 'object') return `"${fault.baris}": ${usul.galat[fault.doubt]}`
+  return fault === 'peka' ? baru.catatanGalat : usul.galat.panjang
 }
 
 type Section = IsianProps & { words: Words }
@@ -130,7 +181,7 @@ function ClientSection(props: Section) {
   )
 }
 
-/** Optional fields, and how the case is to be checked. */
+/** Optional fields. */
 function KeteranganInput(props: Section) {
   const { context, isian } = props
   const { baru } = wordsIn(context.bahasa).pendamping
@@ -163,16 +214,39 @@ function KeteranganInput(props: Section) {
         autocomplete="off"
         error={errorOf(props, 'catatan')}
       />
-      <Radios
-        name="jalur"
-        fieldset={{ legend: { text: baru.jalur, classes: 'govuk-fieldset__legend--s' } }}
-        items={(['langsung', 'khusus'] as const).map((value) => ({
-          value,
-          text: baru.jalurKata[value],
-          isChecked: value === (isian?.jalur ?? 'langsung'),
-        }))}
-      />
     </>
+  )
+}
+
+function FamilySection(props: Section) {
+  const { context, isian } = props
+  const { anggota } = wordsIn(context.bahasa).usul.pertanyaan.keadaan.isian
+  return (
+    <>
+      <Textarea
+        name="anggota"
+        label={{ children: anggota.label, classes: 'govuk-label--m' }}
+        hint={{ text: `${anggota.petunjuk} ${wordsIn(context.bahasa).pendamping.baru.sekeluarga}` }}
+        value={isian?.anggota}
+        autocomplete="off"
+        spellcheck={false}
+        error={errorOf(props, 'anggota')}
+      />
+      {isian?.anggota_dibaca && <input type="hidden" name="anggota_dibaca" value={isian.anggota_dibaca} />}
+    </>
+  )
+}
+
+function DifficultiesSection({ context, isian }: IsianProps) {
+  const { judul, isian: fields, pilihan } = wordsIn(context.bahasa).usul.pertanyaan.kesulitan
+  const ticked = isian?.kesulitan?.split(',') ?? []
+  return (
+    <Checkboxes
+      name="kesulitan"
+      fieldset={{ legend: { text: judul, classes: 'govuk-fieldset__legend--m' } }}
+      hint={{ text: fields.kesulitan.label }}
+      items={RANAH.map((value) => ({ value, text: pilihan[value].teks, isChecked: ticked.includes(value) }))}
+    />
   )
 }
 

@@ -1,6 +1,9 @@
 import { addDays } from '../../platform/lib/date.ts'
 import { readPerson } from '../../core/form/person-questions.ts'
-import { MAX_NAMA } from '../../core/form/read-fields.ts'
+import { MAX_NAMA, readTicks } from '../../core/form/read-fields.ts'
+import { readNeeds } from '../../core/form/need-question.ts'
+import { RANAH } from '../../core/penduduk/disabilitas.ts'
+import { type FamilyFault, findFamilyFault } from './family.ts'
 import { findSensitive } from '../../core/form/sensitive-text.ts'
 import { readTypedPhone } from '../../platform/lib/fields/phone-number.ts'
 import { WAYS, hasBukti, type Purpose, type NewPersetujuan } from './pendamping.ts'
@@ -18,6 +21,11 @@ export const FORM_FIELDS = [
   'nik',
   'telepon',
   'alamat',
+  'anggota',
+  'anggota_dibaca',
+  'akomodasi',
+  'kesulitan',
+  // no longer asked; a form of an earlier version may send it
   'jalur',
   ...PROTECTION_NAMES,
   'catatan',
@@ -30,12 +38,15 @@ export const FORM_FIELDS = [
 ] as const
 export type TypedForm = Readonly<Partial<Record<(typeof FORM_FIELDS)[number], string>>>
 
+/** Their ticks are joined by commas. */
+export const TICKED_FIELDS: readonly string[] = ['akomodasi', 'kesulitan']
+
 /** The fields with errors; the texts are in the catalogue. */
 export type FieldErrors = Partial<
   Record<
     'kode_desa' | 'nama_lengkap' | 'tanggal_lahir' | 'nik' | 'telepon' | 'catatan' | 'cara' | 'bukti',
     true
-  >
+  > & { anggota: FamilyFault }
 >
 
 export const DURATIONS = ['30', '90', '180', '365'] as const
@@ -56,12 +67,15 @@ export function readIsian(
   if (!UUID.test(id)) return null
   const { person, wrong } = readPerson(isian, context.today, 'perkiraan')
   const persetujuan = readPersetujuan(isian, bukti, context.today)
+  const anggota = isian.anggota?.replace(/\r\n?/g, '\n').trim() ?? ''
+  const unclear = findFamilyFault(anggota, context.today)
   const galat: FieldErrors = {
     ...(!context.isDesa(kode_desa) && { kode_desa: true }),
     ...(wrong.includes('nama_lengkap') && { nama_lengkap: true }),
     ...(wrong.includes('hari') && { tanggal_lahir: true }),
     ...(wrong.includes('nik') && { nik: true }),
     ...(wrong.includes('telepon') && { telepon: true }),
+    ...(unclear && { anggota: unclear }),
     ...((catatan.length > MAX_TEXT_CHARACTERS || findSensitive(catatan).length > 0) && { catatan: true }),
     ...(typeof persetujuan === 'string' && { [persetujuan]: true }),
   }
@@ -74,7 +88,10 @@ export function readIsian(
     alamat: textOf(isian.alamat),
   }
   const jalur = isian.jalur === 'khusus' ? 'khusus' : 'langsung'
-  return { input: { id, klien, persetujuan, jalur, catatan, ...readProtection(isian) } }
+  const kesulitan = readTicks(isian, 'kesulitan', RANAH)['kesulitan']?.split(',').filter(Boolean) ?? []
+  const needs = readNeeds(isian.akomodasi)
+  const wish = readProtection(isian)
+  return { input: { id, klien, persetujuan, jalur, catatan, anggota, needs, kesulitan, ...wish } }
 }
 
 function textOf(typed: string | undefined): string | null {

@@ -15,8 +15,6 @@ import {
   suspendPendamping,
 } from './pendamping-store.ts'
 
-const KODE_HARI = 7
-
 function operator(dasar: string): Actor {
   return { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '', dasar }
 }
@@ -82,7 +80,7 @@ export async function addPendamping(
       known?.pendamping_id ?? (await createPendamping(act, { ...input, ...days, ...lembaga, petugas_id }))
     if (known && input.sampai) await endPendamping(act, pendamping_id, input.sampai)
     if (input.ganti) await revokeKunci(act, pendamping_id)
-    return { pendamping_id, kode: await createKode(act, { pendamping_id, hari: KODE_HARI }) }
+    return { pendamping_id, kode: await createKode(act, pendamping_id) }
   })
 }
 

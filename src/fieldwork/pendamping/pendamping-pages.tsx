@@ -13,18 +13,21 @@ import { LinkList } from '../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../platform/web/page.tsx'
 import { AnswerSection, sayFault, type TypedAnswer } from './client/answer-section.tsx'
 import type { ClientCase, OpenClientCase } from './client/client-store.ts'
-import { MOST_A_DAY, MOST_OPEN, type Pendamping } from './pendamping.ts'
+import type { Limits } from './client/persetujuan-store.ts'
+import { LimitsNote } from './limits-note.tsx'
+import type { Pendamping } from './pendamping.ts'
 import { wordsOfStatus, wordsOfStep } from '../../core/perkara/citizen/citizen-texts.ts'
 
 /** Start page of a signed-in companion. */
-export function FrontPage({ context, pendamping }: { context: PageContext; pendamping: Pendamping }) {
+export function FrontPage(props: { context: PageContext; pendamping: Pendamping; limits: Limits }) {
+  const { context, pendamping, limits } = props
   const { pendamping: kata } = wordsIn(context.bahasa)
   const to = (path: string) => addressOf(context.bahasa, path)
   return (
     <Page context={context} judul={kata.judul}>
       <h1 class="govuk-heading-l">{kata.judul}</h1>
       <p class="govuk-body">{fill(kata.oleh, { nama: pendamping.nama, lembaga: pendamping.lembaga })}</p>
-      <p class="govuk-body">{fill(kata.baru.batas, { sehari: MOST_A_DAY, terbuka: MOST_OPEN })}</p>
+      <LimitsNote context={context} limits={limits} />
       <Button href={to('/pendamping/usulan')}>{kata.baru.tautan}</Button>
       <p class="govuk-body">
         <a class="govuk-link" href={to('/pendamping/kasus')}>
@@ -66,11 +69,13 @@ export function SignInPage({ context, scriptPath }: { context: PageContext; scri
   )
 }
 
-export function DaftarPage({ context, scriptPath }: { context: PageContext; scriptPath: string }) {
+/** `kode`: the code that the invitation's link has brought, or ''. */
+export function DaftarPage(props: { context: PageContext; scriptPath: string; kode: string }) {
+  const { context, scriptPath, kode } = props
   const { pendamping: kata } = wordsIn(context.bahasa)
   return (
     <Page
-      context={{ ...context, path: '/pendamping/daftar' }}
+      context={{ ...context, path: `/pendamping/daftar${kode && `?kode=${kode}`}` }}
       judul={kata.daftar.judul}
       kembali={addressOf(context.bahasa, '/pendamping/masuk')}
     >
@@ -82,6 +87,7 @@ export function DaftarPage({ context, scriptPath }: { context: PageContext; scri
           name="kode"
           label={{ children: kata.daftar.kode, classes: 'govuk-label--s' }}
           hint={{ text: kata.daftar.kodePetunjuk }}
+          value={kode || undefined}
           autocomplete="off"
           spellcheck={false}
         />

@@ -1,7 +1,7 @@
 import type { ActDeps } from '../../platform/audit/act.ts'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { VNode } from 'preact'
-import { HOUR_MS } from '../../platform/lib/duration.ts'
+import { DAY_MS, HOUR_MS } from '../../platform/lib/duration.ts'
 import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { readCookie, setCookie } from '../../platform/http/cookie.ts'
 import { type RateLimit, takeOrRefuse } from '../../platform/http/rate-limit.ts'
@@ -16,6 +16,9 @@ import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { addDampinganRoutes } from './client/client-routes.tsx'
 import { finishDaftar, finishSignIn, startDaftar, startSignIn } from './session/passkey.ts'
 import { DaftarPage, FrontPage, SignInPage, NoScriptPage } from './pendamping-pages.tsx'
+import { findLimits } from './run-pendamping.ts'
+import { COOKIE } from './session/request-session.ts'
+import { addUsulanRoutes } from './usulan-routes.tsx'
 import { endSesi, findSesi } from './session/session-store.ts'
 
 export interface PendampingDeps extends ActDeps {
@@ -28,12 +31,12 @@ export interface PendampingDeps extends ActDeps {
 /** Attempts to sign in or register, per network and hour. */
 const TRIES_AN_HOUR = 120
 const KODE_MAX_CHARACTERS = 60
-const COOKIE = 'pendamping'
-const HOURS_12_S = 12 * 3600
+/** Longer than a session, so that a form that is sent after its end can be given back. */
+const COOKIE_AGE_S = DAY_MS / 1000
 
 /** The cookie of a session; '' deletes it. */
 export function setSession(request: FastifyRequest, reply: FastifyReply, token: string): void {
-  setCookie(request, reply, [COOKIE, token], { site: 'Strict', age_s: HOURS_12_S })
+  setCookie(request, reply, [COOKIE, token], { site: 'Strict', age_s: COOKIE_AGE_S })
 }
 
 /** /pendamping and all pages below it, in each language. */
@@ -54,6 +57,7 @@ export function pendampingRoutes(deps: PendampingDeps): (app: FastifyInstance) =
         addDaftar(scope, deps, bahasa, batas)
       }
       addDampinganRoutes(scope, deps)
+      addUsulanRoutes(scope, deps)
     })
   }
 }
@@ -64,7 +68,11 @@ function addPages(app: FastifyInstance, deps: PendampingDeps, bahasa: Bahasa): v
   app.get(to('/pendamping'), async (request, reply) => {
     const { pendamping } = request
     if (pendamping === null) return sendAnswer(reply, masuk)
-    return sendPage(reply, <FrontPage {...{ context: pageContext(request), pendamping }} />)
+    const limits = await findLimits(deps, pendamping)
+    return sendPage(
+      reply,
+      <FrontPage context={pageContext(request)} pendamping={pendamping} limits={limits} />,
+    )
   })
   app.get(to('/pendamping/masuk'), async (request, reply) => {
     const elsewhere = addressForPasskeys(request, deps.asal)
@@ -74,7 +82,11 @@ function addPages(app: FastifyInstance, deps: PendampingDeps, bahasa: Bahasa): v
   app.get(to('/pendamping/daftar'), async (request, reply) => {
     const elsewhere = addressForPasskeys(request, deps.asal)
     if (elsewhere !== null) return sendAnswer(reply, redirectAnswer(elsewhere))
-    return sendPage(reply, <DaftarPage context={pageContext(request)} scriptPath={PASSKEY_SCRIPT.path} />)
+    const [kode = ''] = /^[0-9A-Z]{17}$/i.exec(fieldOf(request.query, 'kode')) ?? []
+    return sendPage(
+      reply,
+      <DaftarPage context={pageContext(request)} scriptPath={PASSKEY_SCRIPT.path} kode={kode} />,
+    )
   })
   app.post(to('/pendamping/keluar'), async (request, reply) => {
     await endSesi(deps.db, readCookie(request, COOKIE))

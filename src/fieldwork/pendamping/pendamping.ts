@@ -41,15 +41,21 @@ export interface Pendamping {
 }
 
 /**
- * Maximum number of open cases of a companion, and of new ones per day. The table `persetujuan` has the same limits.
+ * New families per companion and day, until the head sets another number: a meeting of twenty, and room for forms that
+ * are done again. One form is one family, however many members it names.
  */
-export const MOST_OPEN = 30
-export const MOST_A_DAY = 10
+export const MOST_A_DAY = 25
+/** The most that a head can set. The table `persetujuan` has no more places. */
+export const HIGHEST_A_DAY = 100
+/** A companion may have the cases of this many full days open. */
+export const OPEN_DAYS = 3
 
 /** How many of 10,000 cases are called back at random, in addition to all conspicuous ones. */
 export const CALLED_PER_10000 = 1_000
 /** Two new cases of one companion are conspicuous when there is less time than this between them. */
 export const GAP_MINUTES = 5
+/** Of a companion's cases of a day that stand out only by speed or address, this many are called back. */
+export const MOST_ALIKE = 3
 
 const IDLE_MS = 30 * 60_000
 const ABSOLUTE_MS = 12 * HOUR_MS

@@ -1,4 +1,4 @@
-import { FORM_FIELDS, type TypedForm } from './form.ts'
+import { FORM_FIELDS, TICKED_FIELDS, type TypedForm } from './form.ts'
 
 /** The companion's own fields and file, out of all that the browser sent. */
 export function readFormulir(form: Readonly<Record<string, unknown>>): {
@@ -6,8 +6,9 @@ export function readFormulir(form: Readonly<Record<string, unknown>>): {
   bukti: Uint8Array | null
 } {
   const fields = FORM_FIELDS.flatMap((name) => {
-    const [value] = [form[name]].flat()
-    return typeof value === 'string' ? [[name, value] as const] : []
+    const values = [form[name]].flat().filter((value) => typeof value === 'string')
+    const value = TICKED_FIELDS.includes(name) ? values.join() : values[0]
+    return values.length > 0 ? [[name, value] as const] : []
   })
   const { bukti } = form
   return { isian: Object.fromEntries(fields), bukti: Buffer.isBuffer(bukti) ? bukti : null }

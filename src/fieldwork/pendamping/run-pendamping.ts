@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { runTx } from '../../platform/db/transaction.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
+import { freePlaces, type Limits, readLimits } from './client/persetujuan-store.ts'
 import type { Pendamping } from './pendamping.ts'
 
 /**
@@ -29,6 +30,14 @@ export async function runPendamping<T>(
     },
     fn,
   )
+}
+
+/** A companion's limits now, without the cases that have ended. */
+export async function findLimits(deps: ActDeps, pendamping: Pendamping): Promise<Limits> {
+  const { pendamping_id } = pendamping
+  await freePlaces(deps.db, pendamping)
+  const actor = { ...sessionOf(pendamping), pendamping: pendamping_id }
+  return runAct(deps, actor, (act) => readLimits(act, pendamping_id))
 }
 
 /** The session of a companion: like a citizen's, limited to the organisation's districts. */

@@ -5,7 +5,12 @@ import { sql } from 'kysely'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { holderOf, sendOffice, step, verify, visit } from '../../../test/support/cases.ts'
 import { act, WINDOW_OPEN, createRegency, runWithout } from '../../../test/support/regency.ts'
-import { createPendampingForTest, dampingi, dampinganOf } from '../../../test/support/citizen/pendamping.ts'
+import {
+  createLimited,
+  createPendampingForTest,
+  dampingi,
+  dampinganOf,
+} from '../../../test/support/citizen/pendamping.ts'
 import { unseal } from '../../platform/keys/cipher.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
 import { findAuditBySubject, openAudit } from '../../platform/audit/audit-store.ts'
@@ -245,9 +250,9 @@ test('a suspended companion can’t submit cases', async () => {
   await pausePendamping(setara, 'Pak Yusuf', true)
 })
 
-test('ten new cases a day: the eleventh is refused, also when two come in parallel; the next day more are possible', async () => {
-  const sari = await createPendampingForTest(regency, 'Mbak Sari')
-  for (let i = 1; i <= 9; i++) await dampingi(regency, berkas, sari, dampinganOf(`Klien ${i}`))
+test('a case beyond the daily limit is refused, also when two come in parallel; the next day more are possible', async () => {
+  const sari = await createLimited(regency, 'Mbak Sari', 3)
+  for (let i = 1; i <= 2; i++) await dampingi(regency, berkas, sari, dampinganOf(`Klien ${i}`))
   const both = await Promise.allSettled(
     ['Klien 10', 'Klien 11'].map((nama) => dampingi(regency, berkas, sari, dampinganOf(nama))),
   )
@@ -260,11 +265,11 @@ test('ten new cases a day: the eleventh is refused, also when two come in parall
   await testDb.setJam(WINDOW_OPEN)
 })
 
-test('thirty open cases: the next one must wait until a case has ended or a consent was withdrawn', async () => {
-  const tono = await createPendampingForTest(regency, 'Mas Tono')
-  const at = (i: number) => testDb.setJam(`2026-11-${10 + Math.floor(i / 10)}T02:00:00Z`)
+test('three full days of open cases: the next one must wait until a case has ended or a consent was withdrawn', async () => {
+  const tono = await createLimited(regency, 'Mas Tono', 2)
+  const at = (i: number) => testDb.setJam(`2026-11-${10 + Math.floor(i / 2)}T02:00:00Z`)
   const ids: string[] = []
-  for (let i = 0; i < 30; i++) {
+  for (let i = 0; i < 6; i++) {
     await at(i)
     ids.push((await dampingi(regency, berkas, tono, dampinganOf(`Orang ${i}`))).perkara_id)
   }

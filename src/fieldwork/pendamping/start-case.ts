@@ -19,6 +19,9 @@ import { getRow } from '../../core/perkara/perkara-store.ts'
 import type { Receipt } from '../../core/perkara/citizen/tiket.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { proposeIndividu } from '../../intake/usulan/propose-individu.ts'
+import type { Need } from '../../core/form/need-question.ts'
+import { findDangers } from '../../core/bahaya/find-dangers.ts'
+import { readAnggota } from '../../intake/usulan/anggota/read-anggota.ts'
 import { writeForm } from '../../intake/usulan/write-form.ts'
 import { requireServed } from '../../core/wilayah/require-served.ts'
 import { hasBukti, isUntilFit, type Pendamping, type NewPersetujuan } from './pendamping.ts'
@@ -54,6 +57,12 @@ export interface NewClientCase extends ProtectionWish {
   /** A `khusus` case is never on a list that other officers can read. */
   jalur: 'langsung' | 'khusus'
   catatan?: string
+  /** The others in the family, one on each line: "Siti, 8 tahun, anak". */
+  anggota?: string
+  /** How the client wants to be met. It seals nobody. */
+  needs?: readonly Need[]
+  /** What the client finds very hard to do, as codes of RANAH. */
+  kesulitan?: readonly string[]
 }
 
 interface Deps {
@@ -82,7 +91,7 @@ export async function startDampingan(
     requireFit(act, pendamping, input)
     await enterScope(act, SCOPE.pendamping(pendamping.pendamping_id))
     if (await isSent(act, pendamping, input.id)) return null
-    const places = await findPlaces(act)
+    const places = await findPlaces(act, pendamping.pendamping_id)
     await enterScope(act, SCOPE.pendamping(null))
     const receipt = await propose(act, deps, input)
     const persetujuan = await sealPersetujuan(act, deps, input)
@@ -120,8 +129,12 @@ export async function isSent(act: Act, pendamping: Pendamping, id: string): Prom
 
 /** Creates the case in the same way as a citizen's own form. */
 async function propose(act: Act, { pendamping }: Deps, input: NewClientCase): Promise<Receipt> {
-  const { klien, jalur, catatan = '' } = input
-  const fakta = { ...NOT_ASKED, nama_ibu_kandung: null, ...klien, nama_pilihan: input.nama_pilihan ?? null }
+  const { klien, jalur, catatan = '', anggota = '', kesulitan = [], nama_pilihan = null } = input
+  // nothing ticked means unknown, not that nothing is hard
+  const disabilitas = kesulitan.length > 0 ? [...kesulitan] : null
+  const fakta = { ...NOT_ASKED, nama_ibu_kandung: null, ...klien, nama_pilihan, disabilitas }
+  // only the message is searched for danger, so lines about the family that state one go with it
+  const pesan = [catatan, findDangers(anggota).length > 0 ? anggota : ''].join('\n').trim()
   const [sama = null] = await findSameForPublic(act, [fakta])
   const [receipt] = await proposeIndividu(act, [
     {
@@ -140,9 +153,11 @@ async function propose(act: Act, { pendamping }: Deps, input: NewClientCase): Pr
       no_kk: null,
       bukti: [],
       kriteria: tickedKriteria([]),
+      anggota: readAnggota(anggota, dateOf(act.now)),
+      needs: input.needs,
       kenal: 'tidak',
       dipilih: await findKlien(act, fakta, sama),
-      ...(catatan.trim() && { pesan: catatan.trim() }),
+      ...(pesan && { pesan }),
       bahasa: BAHASA.find((one) => one === input.persetujuan.bahasa),
       pernyataan: sayStatement(pendamping, input),
     },
@@ -164,7 +179,8 @@ async function findKlien(act: Act, fakta: IndividuFakta, sama: Same | null): Pro
 }
 
 /** The client's statement, with a hash of the consent. */
-function sayStatement(pendamping: Pendamping, { klien, persetujuan, id }: NewClientCase): string {
+function sayStatement(pendamping: Pendamping, input: NewClientCase): string {
+  const { klien, persetujuan, id, anggota, kesulitan = [] } = input
   const { bukti, keperluan, ...rest } = persetujuan
   const said = canonicalJson({
     ...{ ...rest, keperluan: [...keperluan], saksi: [...rest.saksi] },
@@ -174,7 +190,11 @@ function sayStatement(pendamping: Pendamping, { klien, persetujuan, id }: NewCli
       perkara: caseOf(pendamping, id),
     },
   })
-  return writeForm(klien, { persetujuan: sha256(Buffer.from(said)) })
+  const answers = {
+    ...(anggota && { keadaan: { keadaan: '', anggota } }),
+    ...(kesulitan.length > 0 && { kesulitan: { kesulitan: kesulitan.join() } }),
+  }
+  return writeForm(klien, { persetujuan: sha256(Buffer.from(said)) }, answers)
 }
 
 async function sealPersetujuan(

@@ -1,3 +1,4 @@
+import type { Answers } from '../../core/form/journey.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'
 
 type Typed = Pick<
@@ -14,11 +15,13 @@ type Typed = Pick<
 
 /**
  * What somebody typed for another person, as a statement in the format of the citizen's own form (citizen/propose).
- * Officers can so read it beside the register, also when the person was known and nothing there was changed.
+ * Officers can so read it beside the register, also when the person was known and nothing there was changed. `answers`:
+ * those to further questions of that form.
  */
 export function writeForm(
   typed: Typed & { nama_ibu_kandung?: string | null; no_kk?: string | null },
   more: Readonly<Record<string, string>> = {},
+  answers: Answers = {},
 ): string {
   const { nama_lengkap, nik, telepon, alamat, kode_desa, jenis_kelamin, nama_ibu_kandung, no_kk } = typed
   const { tanggal_lahir, presisi_tanggal } = typed
@@ -34,6 +37,7 @@ export function writeForm(
     ...(nama_ibu_kandung && { ibu: { nama_ibu_kandung } }),
     ...(no_kk && { kk: { no_kk } }),
     kabar: { telepon: telepon ?? '' },
+    ...answers,
   }
   return JSON.stringify({ formulir: 'usul', versi: 1, jawaban, ...more })
 }

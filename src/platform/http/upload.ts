@@ -15,6 +15,8 @@ export interface Upload {
 
 /** For each field before a large file. */
 const FIELD_BYTES = 10_000
+const SHORT_FIELD_BYTES = 100_000
+const SHORT_FORM_PARTS = 150
 
 /**
  * Lets the routes of a scope take forms with files (RFC 7578), up to each route's `bodyLimit`. Nothing is read before
@@ -53,6 +55,26 @@ export async function readForm(request: FastifyRequest): Promise<Form> {
   return Promise.race([overflow, collect(request.parts())]).catch((error: unknown) => {
     throw refusalOf(error)
   })
+}
+
+/**
+ * The same for a short form with one file. A file of more than `fileBytes` is left out instead of refusing the form, so
+ * that its texts are not lost. No more than that is held in memory.
+ */
+export async function readFormAround(
+  request: FastifyRequest,
+  fileBytes: number,
+): Promise<{ form: Form; isTooLarge: boolean }> {
+  const overflow = watchSize(request, new Problem('masukan.terlalu_besar'))
+  const limits = { fileSize: fileBytes + 1, files: 1, fieldSize: SHORT_FIELD_BYTES, parts: SHORT_FORM_PARTS }
+  const options = { limits, throwFileSizeLimit: false }
+  const read = await Promise.race([overflow, collect(request.parts(options))]).catch((error: unknown) => {
+    throw refusalOf(error)
+  })
+  const kept = Object.entries(read).filter(
+    ([, value]) => !Buffer.isBuffer(value) || value.length <= fileBytes,
+  )
+  return { form: Object.fromEntries(kept), isTooLarge: kept.length < Object.keys(read).length }
 }
 
 async function collect(parts: AsyncIterable<Multipart>): Promise<Form> {

@@ -22,6 +22,7 @@ import { ANGGARAN_INPUTS } from '../aid/anggaran.ts'
 import { PROGRAM_INPUTS } from './program-inputs.ts'
 import { PENYERAHAN_INPUTS } from '../aid/penyerahan.ts'
 import { JAWABAN_INPUTS } from './jawaban-inputs.ts'
+import { LEMBAGA_INPUTS } from './lembaga-inputs.ts'
 import { LAYOUT_INPUTS } from './layout-inputs.ts'
 import { BOARD_INPUTS } from '../measures/board.ts'
 import { LAPANGAN_INPUTS } from '../field/lapangan.ts'
@@ -77,6 +78,7 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   ...BOARD_INPUTS,
   ...CARE_INPUTS,
   ...LAYOUT_INPUTS,
+  ...LEMBAGA_INPUTS,
   ...JAWABAN_INPUTS,
   takeBackBpjs: afterFile(recordPeserta, ['budi']),
   takeBackDesil: afterFile(recordDesil, ['agus']),

@@ -6,6 +6,8 @@ import type { Receipt } from '../../../src/core/perkara/citizen/tiket.ts'
 import { addLembaga, addPendamping } from '../../../src/fieldwork/pendamping/pendamping-command.ts'
 import { findLembaga } from '../../../src/fieldwork/pendamping/pendamping-store.ts'
 import { type NewClientCase, startDampingan } from '../../../src/fieldwork/pendamping/start-case.ts'
+import { changeLembaga } from '../../../src/fieldwork/pendamping/lembaga/lembaga-acts.ts'
+import { sendOffice } from '../cases.ts'
 import { DESA, type Regency } from '../regency.ts'
 
 /** A companion from an organisation that is accredited in the district of Pondok Rajeg. */
@@ -26,6 +28,15 @@ export async function createPendampingForTest(
   })
   const petugas_id = petugas === undefined ? null : uuidFrom('petugas', petugas)
   return { ...added, nama, lembaga, petugas_id, kode_kabkota: '3201', kecamatan }
+}
+
+/** A companion of an organisation of their own, whose daily limit the head has set. */
+export async function createLimited(regency: Regency, nama: string, batas_harian: number) {
+  const pendamping = await createPendampingForTest(regency, nama, `Lembaga ${nama}`)
+  const [lembaga] = await findLembaga(regency.setara.db, pendamping.lembaga)
+  const sent = { peristiwa_id: uuidFrom('batas', nama), lembaga_id: lembaga?.lembaga_id, batas_harian }
+  await sendOffice(regency, 'hendra', changeLembaga, sent)
+  return pendamping
 }
 
 /** The case that Bu Ningsih submits for a client: two witnesses, and no value that another case shares. */

@@ -36,6 +36,7 @@ const OF_PAGE: Readonly<Record<string, string>> = {
   keluarga: 'orang',
   izin: 'penyerahan',
   kuota: 'penetapan',
+  lembaga: 'pendamping',
   mutu: 'wawancara-ulang',
   panggilan: 'pendamping',
   papan: 'rencana',

@@ -15,6 +15,7 @@ const ACTS = {
   penandatangan: ['recordPenandatangan'],
   kantor: ['recordKantor'],
   penyedia: ['addPenyedia'],
+  lembaga: ['accreditLembaga'],
   permintaan: ['askKuota', 'askPerpanjangan'],
 } as const
 
@@ -48,6 +49,7 @@ async function readTopics(act: Act, deps: OfficeDeps): Promise<Topic[]> {
   return [
     { ...(await topicOf('kantor')), id: 'kontak', known: await findContact(act) },
     await topicOf('penyedia'),
+    ...(act.actor.peran === 'kepala_opd' ? [await topicOf('lembaga')] : []),
     await topicOf('penandatangan'),
     ...(act.luar.includes('kementerian') ? [] : [await topicOf('permintaan')]),
     { noun: 'perpanjangan', sections: [fold(await lookCalendar(act))], acts: [] },

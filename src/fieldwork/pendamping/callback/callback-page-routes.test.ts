@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { sendOffice } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { act, createRegency } from '../../../../test/support/regency.ts'
@@ -12,7 +13,9 @@ import { openTicket } from '../../../administration/akses/ticket/holder.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { commitPanggilan, drawPanggilan } from './draw-callbacks.ts'
 import { panggilanPetugasRoutes } from './callback-page-routes.tsx'
-import { callBacksWork } from './callback-store.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { callBacksWork, recordPanggilan } from './callback-store.ts'
 import { readItems } from '../../../core/work/read-work.ts'
 
 const testDb = await createTestDatabase()
@@ -84,4 +87,45 @@ test('a contradiction stays on the list for follow-up, and the client can withdr
     'the PIN that the companion saw is over',
   )
   assert.doesNotMatch((await ask('budi', 'GET', url(dua))).body, /Cabut persetujuan/)
+})
+
+test('nobody is told to telephone a client who signs or only writes, and such a call counts for nothing', async () => {
+  const { klien, persetujuan } = dampinganOf('x')
+  for (const [nama, change, instruction, cara] of [
+    ['Bu Wati', { needs: ['isyarat'] }, /isyarat/, 'video'],
+    ['Pak Eko', { needs: ['tulisan'] }, /tulis/i, 'tertulis'],
+    ['Bu Lina', { persetujuan: { ...persetujuan, bahasa: 'inl' } }, /isyarat/, 'kunjungan'],
+  ] as const) {
+    const own = { ...klien, nama_lengkap: nama, telepon: '6281200001111' }
+    const client = await dampingi(regency, berkas, ningsih, dampinganOf(nama, { ...change, klien: own }))
+    const { perkara_id } = client
+    const drawn = { perkara_id, sebab: ['undian'], kode_kabkota: '3201' }
+    await act(regency, 'sistem', (a) => insertRows(a.tx, 'panggilan_balik', [drawn]))
+    const { body } = await ask('budi', 'GET', url(client))
+    assert.match(/Sebelum menghubunginya.*?<\/ul>/s.exec(body)?.[0] ?? '', instruction)
+    assert.match(body, /1111 \(jangan telepon suara\)/)
+    assert.doesNotMatch(body, /value="telepon"/)
+    const call = (hasil: string) => {
+      const said = { peristiwa_id: uuidFrom(nama, hasil), perkara_id, cara: 'telepon', hasil }
+      return sendOffice(regency, 'budi', recordPanggilan, said)
+    }
+    await call('tidak_terhubung')
+    for (const hasil of ['sesuai', 'tidak_sesuai'])
+      await assert.rejects(call(hasil), { code: 'masukan.tidak_sah' })
+    const list = (await ask('budi', 'GET', PANGGILAN)).body
+    assert.match(list, /Belum dihubungi; jangan telepon/)
+    assert.doesNotMatch(list, /Belum terhubung/)
+    assert.equal((await ask('budi', 'POST', url(client), { cara, hasil: 'sesuai' })).statusCode, 303)
+    assert.equal(await waiting(), 0)
+  }
+})
+
+test('a client with another need may be telephoned, and the verifier reads it first', async () => {
+  const client = await dampingi(regency, berkas, ningsih, dampinganOf('Pak Netra', { needs: ['dibacakan'] }))
+  const drawn = { perkara_id: client.perkara_id, sebab: ['undian'], kode_kabkota: '3201' }
+  await act(regency, 'sistem', (a) => insertRows(a.tx, 'panggilan_balik', [drawn]))
+  assert.match(
+    (await ask('budi', 'GET', url(client))).body,
+    /Sebelum menghubunginya.*Pak Netra.*value="telepon"/s,
+  )
 })

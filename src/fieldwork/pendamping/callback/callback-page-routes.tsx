@@ -7,6 +7,8 @@ import { pageContext } from '../../../platform/http/page-context.ts'
 import { addFeaturePage, addOfficerRoute } from '../../../platform/http/officer-route.ts'
 import type { ActDeps, Act } from '../../../platform/audit/act.ts'
 import { uuid7, uuidFrom } from '../../../platform/lib/uuid.ts'
+import { takesNoCalls } from '../../../core/penduduk/akomodasi/akomodasi.ts'
+import { formatInstructions } from '../../../core/penduduk/akomodasi/instructions.ts'
 import { openIndividu } from '../../../core/penduduk/open-individu.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
@@ -18,13 +20,13 @@ import {
   PanggilanPage,
 } from './callback-pages.tsx'
 import {
-  CALL_WAYS,
   getPanggilan,
   CALL_RESULTS,
   listPanggilan,
   listContradicted,
   recordPanggilan,
   PERAN_PANGGILAN,
+  waysOf,
 } from './callback-store.ts'
 import { revokeConsent } from '../client/revoke-persetujuan.ts'
 import { takeHanded } from '../../../core/perkara/act.ts'
@@ -37,6 +39,8 @@ const Params = Type.Object({
   perkara_id: Type.String({ pattern: '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' }),
 })
 const Short = Type.Optional(Type.String({ maxLength: 20 }))
+/** The channel of a withdrawal, by the way in which the client was asked. */
+const REVOKED_BY = { telepon: 'telepon', video: 'telepon', tertulis: 'surat', kunjungan: 'loket' } as const
 const Body = Type.Object({ cara: Short, hasil: Short })
 
 /**
@@ -67,7 +71,7 @@ export function panggilanPetugasRoutes(deps: CallDeps): (app: FastifyInstance) =
       method: 'POST',
       body: Body,
       async answer(act, { params: { perkara_id }, body, request }) {
-        const cara = CALL_WAYS.find((way) => way === body.cara)
+        const cara = waysOf(await getPanggilan(act, perkara_id)).find((way) => way === body.cara)
         const hasil = CALL_RESULTS.find((result) => result === body.hasil)
         if (!cara || !hasil) {
           const page = await look(deps, act, request, perkara_id, { cara: cara ?? '', hasil: hasil ?? '' })
@@ -84,7 +88,7 @@ export function panggilanPetugasRoutes(deps: CallDeps): (app: FastifyInstance) =
       method: 'POST',
       async answer(act, { params, request }) {
         const { perkara_id, cara } = await getPanggilan(act, params.perkara_id)
-        const lewat = cara === 'telepon' ? 'telepon' : 'loket'
+        const lewat = REVOKED_BY[cara ?? 'kunjungan']
         const tanda = await takeHanded(act, revokeConsent, {
           peristiwa_id: uuid7(act.now),
           perkara_id,
@@ -107,7 +111,10 @@ async function look(
   const panggilan = await getPanggilan(act, perkara_id)
   const opened = await openIndividu(act, panggilan.individu_id, 'panggilan', perkara_id)
   const isSilent = await isSilenced(act, opened.telepon ?? '')
-  const klien = isSilent ? { ...opened, telepon: 'Jangan telepon atau kirimi pesan' } : opened
+  const isWritten = opened.telepon !== null && takesNoCalls(panggilan.akomodasi)
+  const number = isWritten ? `${opened.telepon} (jangan telepon suara)` : opened.telepon
+  const telepon = isSilent ? 'Jangan telepon atau kirimi pesan' : number
+  const klien = { ...opened, telepon, instructions: formatInstructions(act, panggilan.akomodasi) }
   const props = { ...propsOf(deps, act, request), panggilan, klien, isian }
   return <PanggilanPage {...props} hasError={isian !== undefined} />
 }

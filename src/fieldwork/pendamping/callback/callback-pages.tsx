@@ -9,7 +9,8 @@ import { WarningText } from '../../../platform/web/components/warning-text/warni
 import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { WAY_WORDS, RESULT_WORDS, CAUSE_WORDS } from './callback-words.ts'
-import { CALL_WAYS, CALL_RESULTS, type ReadableCall } from './callback-store.ts'
+import { takesNoCalls } from '../../../core/penduduk/akomodasi/akomodasi.ts'
+import { CALL_RESULTS, type ReadableCall, waysOf } from './callback-store.ts'
 
 export const PANGGILAN = '/petugas/panggilan'
 
@@ -83,7 +84,10 @@ function PanggilanTable({
   )
 }
 
-function sayState({ hasil, waktu }: ReadableCall): string {
+/** A voice call to somebody who takes none is no attempt. */
+function sayState({ hasil, cara, waktu, akomodasi }: ReadableCall): string {
+  const isUntried = hasil === null || (hasil === 'tidak_terhubung' && cara === 'telepon')
+  if (isUntried && takesNoCalls(akomodasi)) return 'Belum dihubungi; jangan telepon'
   if (hasil === null || waktu === null) return 'Belum dipanggil'
   return `${RESULT_WORDS[hasil].text}, ${formatTanggalOf('id', waktu)}`
 }
@@ -93,6 +97,7 @@ export interface Klien {
   nama_lengkap: string
   telepon: string | null
   alamat: string | null
+  instructions: readonly string[]
 }
 
 export interface PanggilanIsian {
@@ -117,6 +122,7 @@ export function PanggilanPage(
       {hasError && <ErrorSummary title="Ada yang perlu dipilih" list={errorsOf(props.isian)} />}
       <h1 class="govuk-heading-l">{`Panggilan ${panggilan.tiket}`}</h1>
       <p class="govuk-body">Yang Anda buka di sini dicatat, dan orangnya boleh tahu.</p>
+      {klien.instructions.length > 0 && <Instructions list={klien.instructions} />}
       <SummaryList
         rows={[
           { key: 'Nama', value: klien.nama_lengkap },
@@ -132,6 +138,20 @@ export function PanggilanPage(
       {!isDone && <ResultForm {...props} />}
       {hasil === 'tidak_sesuai' && !panggilan.isDicabut && <RevokeForm perkara_id={panggilan.perkara_id} />}
     </Page>
+  )
+}
+
+function Instructions({ list }: { list: readonly string[] }) {
+  return (
+    <InsetText>
+      <h2 class="govuk-heading-s">Sebelum menghubunginya</h2>
+      <ul class="govuk-list govuk-list--bullet">
+        {list.map((text) => (
+          <li>{text}</li>
+        ))}
+        <li>Orang dari lembaga yang mengusulkannya tidak boleh menerjemahkan atau menjawab untuknya.</li>
+      </ul>
+    </InsetText>
   )
 }
 
@@ -168,7 +188,7 @@ function ResultForm({
         <Radios
           name="cara"
           fieldset={legend('Bagaimana Anda menghubunginya')}
-          items={CALL_WAYS.map((value) => ({
+          items={waysOf(panggilan).map((value) => ({
             value,
             text: WAY_WORDS[value],
             isChecked: isian?.cara === value,

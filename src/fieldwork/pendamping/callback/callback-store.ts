@@ -3,6 +3,9 @@ import { Type } from 'typebox'
 import { type Act, requireDuty } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { readNeeds } from '../../../core/form/need-question.ts'
+import { type Akomodasi, takesNoCalls } from '../../../core/penduduk/akomodasi/akomodasi.ts'
+import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { tugasFor } from '../../../core/perkara/options.ts'
@@ -25,10 +28,17 @@ export interface ReadableCall extends Panggilan {
   waktu: Date | null
   /** The client has withdrawn the consent. */
   isDicabut: boolean
+  /** How the client is to be reached. Print it with `formatInstructions`. */
+  akomodasi: Akomodasi
+}
+
+interface Row extends Omit<ReadableCall, 'akomodasi'> {
+  /** The consent was asked or given in sign language. */
+  isSigned: boolean
 }
 
 const COLUMNS = sql`b.perkara_id, p.individu_id, t.tiket, p.kode_desa, b.sebab, b.created_at, b.hasil, b.cara, b.waktu,
-  p.dicabut_pada is not null as "isDicabut"
+  p.dicabut_pada is not null as "isDicabut", p.cara = 'video_isyarat' or p.bahasa = 'inl' as "isSigned"
   from panggilan_balik b
   join persetujuan p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
   join tiket t on t.perkara_id = b.perkara_id and t.kode_kabkota = b.kode_kabkota and t.sebagai = 'pembuat'`
@@ -38,27 +48,43 @@ const WAITS = sql`(b.hasil is null or b.hasil = 'tidak_terhubung')`
 /** Open call-backs for the Dinas Sosial, oldest first. Problem sesi.peran_salah for other officers. */
 export async function listPanggilan(act: Act): Promise<ReadableCall[]> {
   requireCaller(act)
-  const { rows } = await sql<ReadableCall>`select ${COLUMNS}
+  const { rows } = await sql<Row>`select ${COLUMNS}
     where ${WAITS} order by b.created_at, b.perkara_id limit 200`.execute(act.tx)
-  return rows
+  return withNeeds(act, rows)
 }
 
 /** Call-backs where the client contradicted the companion, newest first, for an officer to follow up. */
 export async function listContradicted(act: Act): Promise<ReadableCall[]> {
   requireCaller(act)
-  const { rows } = await sql<ReadableCall>`select ${COLUMNS}
+  const { rows } = await sql<Row>`select ${COLUMNS}
     where b.hasil = 'tidak_sesuai' order by b.waktu desc, b.perkara_id limit 200`.execute(act.tx)
-  return rows
+  return withNeeds(act, rows)
 }
 
 /** One call-back, open or finished. Problems: sesi.peran_salah, panggilan.tidak_ada. */
 export async function getPanggilan(act: Act, perkara_id: string): Promise<ReadableCall> {
   requireCaller(act)
-  const { rows } = await sql<ReadableCall>`select ${COLUMNS} where b.perkara_id = ${perkara_id}`.execute(
-    act.tx,
+  const { rows } = await sql<Row>`select ${COLUMNS} where b.perkara_id = ${perkara_id}`.execute(act.tx)
+  const [panggilan] = await withNeeds(act, rows)
+  if (!panggilan) throw new Problem('panggilan.tidak_ada')
+  return panggilan
+}
+
+/** Who consented in sign language counts as a signer, until an officer has heard their needs from them. */
+async function withNeeds(act: Act, rows: readonly Row[]): Promise<ReadableCall[]> {
+  if (rows.length === 0) return []
+  const found = await findNeeds(
+    act,
+    rows.map(({ individu_id }) => individu_id),
   )
-  if (!rows[0]) throw new Problem('panggilan.tidak_ada')
-  return rows[0]
+  return rows.map(({ isSigned, ...row }) => {
+    const known = found.of(row.individu_id, [row.perkara_id])
+    const isAssumed = isSigned && known.confirmedOn === null
+    return {
+      ...row,
+      akomodasi: isAssumed ? { ...known, needs: readNeeds([...known.needs, 'isyarat']) } : known,
+    }
+  })
 }
 
 /** The role that calls back. Other officers can't see that a case came through a companion. */
@@ -69,18 +95,27 @@ function requireCaller({ actor }: Act): void {
 }
 
 export const CALL_RESULTS = ['sesuai', 'tidak_sesuai', 'tidak_terhubung'] as const
-export const CALL_WAYS = ['telepon', 'kunjungan'] as const
+export const CALL_WAYS = ['telepon', 'kunjungan', 'tertulis', 'video'] as const
+
+/** The ways in which this client can answer for themselves. */
+export function waysOf({ akomodasi }: Pick<ReadableCall, 'akomodasi'>): (typeof CALL_WAYS)[number][] {
+  return CALL_WAYS.filter((cara) => cara !== 'telepon' || !takesNoCalls(akomodasi))
+}
 
 /**
  * Records the client's answer, or that the client was not reached; then another call is due. The case itself does not
- * change: an officer follows up a contradiction. Problem panggilan.tidak_ada.
+ * change: an officer follows up a contradiction. Problems: panggilan.tidak_ada; masukan.tidak_sah for an answer by
+ * telephone from a client who takes no voice calls.
  */
 export const recordPanggilan = defineOfficeAct('panggilan', 'recordPanggilan', {
   correction: { final: 'tugas' },
   oleh: [PERAN_PANGGILAN],
   fields: { perkara_id: Uuid, cara: Type.Enum([...CALL_WAYS]), hasil: Type.Enum([...CALL_RESULTS]) },
   async run(act, { perkara_id, cara, hasil }) {
-    const { individu_id: subject_id, kode_desa } = await getPanggilan(act, perkara_id)
+    const panggilan = await getPanggilan(act, perkara_id)
+    const { individu_id: subject_id, kode_desa } = panggilan
+    if (hasil !== 'tidak_terhubung' && !waysOf(panggilan).includes(cara))
+      throw new Problem('masukan.tidak_sah', {}, undefined, { cara: 'galat.tanpa_telepon' })
     const kode_kabkota = kode_desa.slice(0, 4)
     requireDuty(act, kode_kabkota)
     const { numAffectedRows } = await sql`

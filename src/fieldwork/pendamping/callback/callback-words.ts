@@ -13,6 +13,8 @@ export const CAUSE_WORDS: Readonly<Record<string, string>> = {
 export const WAY_WORDS: Readonly<Record<(typeof CALL_WAYS)[number], string>> = {
   telepon: 'Lewat telepon',
   kunjungan: 'Dengan berkunjung',
+  tertulis: 'Secara tertulis: pesan atau surat',
+  video: 'Lewat panggilan video',
 }
 
 export const RESULT_WORDS: Readonly<

@@ -5,7 +5,7 @@ import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { isDrawn } from '../../../benefits/penetapan/sample/sampel.ts'
-import { CALLED_PER_10000, GAP_MINUTES } from '../pendamping.ts'
+import { CALLED_PER_10000, GAP_MINUTES, MOST_ALIKE } from '../pendamping.ts'
 
 export interface Draw {
   kode_kabkota: string
@@ -27,7 +27,7 @@ export async function commitPanggilan(act: Act, { kode_kabkota, hari, benih }: D
 }
 
 /**
- * Selects the cases of a day that the Dinas Sosial calls back or visits: all conspicuous ones, and a share of the
+ * Selects the cases of a day that the Dinas Sosial calls back or visits: the conspicuous ones, and a share of the
  * others by the committed seed. The seed is published with the result, so that anybody can repeat the draw.
  * Idempotent. Returns how many were added. Problem benih.tidak_dijanjikan.
  */
@@ -35,8 +35,10 @@ export async function drawPanggilan(act: Act, undian: Draw): Promise<number> {
   if (!(await isPromised(act, undian))) throw new Problem('benih.tidak_dijanjikan')
   const { kode_kabkota, hari, benih } = undian
   const cases = await findCasesOfDay(act, undian)
+  const spared = findSpared(cases, benih, await findContradicted(act, kode_kabkota))
   const chosen = cases.flatMap(({ perkara_id, sebab }) => {
-    const all = isDrawn(benih, perkara_id, CALLED_PER_10000) ? [...sebab, 'undian'] : sebab
+    const standing = spared.has(perkara_id) ? [] : sebab
+    const all = isDrawn(benih, perkara_id, CALLED_PER_10000) ? [...sebab, 'undian'] : standing
     return all.length > 0 ? { perkara_id, sebab: all, created_at: act.now, kode_kabkota } : []
   })
   const added = await insertRows(act.tx, 'panggilan_balik', chosen, sql`do nothing`)
@@ -47,16 +49,46 @@ export async function drawPanggilan(act: Act, undian: Draw): Promise<number> {
   return added
 }
 
+interface CaseOfDay {
+  perkara_id: string
+  pendamping_id: string
+  sebab: string[]
+}
+
+/** An honest companion causes these too, by typing from paper or in a hostel. */
+const INNOCENT: readonly string[] = ['cepat', 'tempat']
+
+/**
+ * Of each companion's cases that have only innocent causes, the seed picks a few and spares the others. Nobody is
+ * spared once a client has contradicted the companion.
+ */
+function findSpared(cases: readonly CaseOfDay[], benih: string, doubted: ReadonlySet<string>): Set<string> {
+  const alike = cases
+    .filter(({ sebab }) => sebab.length > 0 && sebab.every((one) => INNOCENT.includes(one)))
+    .filter(({ pendamping_id }) => !doubted.has(pendamping_id))
+    .toSorted((a, b) => hashOf(benih + a.perkara_id).compare(hashOf(benih + b.perkara_id)))
+  const byPendamping = Map.groupBy(alike, ({ pendamping_id }) => pendamping_id)
+  return new Set(
+    [...byPendamping.values()].flatMap((own) => own.slice(MOST_ALIKE).map((one) => one.perkara_id)),
+  )
+}
+
+/** The companions whom a client has contradicted. */
+async function findContradicted(act: Act, kode_kabkota: string): Promise<Set<string>> {
+  const { rows } = await sql<{ pendamping_id: string }>`
+    select distinct p.pendamping_id from panggilan_balik b
+    join persetujuan p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
+    where b.kode_kabkota = ${kode_kabkota} and b.hasil = 'tidak_sesuai'`.execute(act.tx)
+  return new Set(rows.map((row) => row.pendamping_id))
+}
+
 /**
  * Cases that began on the day, and older ones that became conspicuous because of a case of that day; each with its
  * causes.
  */
-async function findCasesOfDay(
-  act: Act,
-  { kode_kabkota, hari }: Draw,
-): Promise<{ perkara_id: string; sebab: string[] }[]> {
-  const { rows } = await sql<{ perkara_id: string; sebab: string[] }>`
-    select p.perkara_id, array_remove(array[
+async function findCasesOfDay(act: Act, { kode_kabkota, hari }: Draw): Promise<CaseOfDay[]> {
+  const { rows } = await sql<CaseOfDay>`
+    select p.perkara_id, p.pendamping_id, array_remove(array[
       case when exists (
         select from persetujuan b where b.pendamping_id = p.pendamping_id and b.kode_kabkota = p.kode_kabkota
           and b.perkara_id <> p.perkara_id

@@ -2,13 +2,10 @@ import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { VNode } from 'preact'
 import { Type } from 'typebox'
-import { LIMITS } from '../../../platform/lib/limits.ts'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
-import { acceptFiles, readForm } from '../../../platform/http/upload.ts'
+import { acceptFiles } from '../../../platform/http/upload.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
-import { Problem } from '../../../platform/lib/problem.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
-import { dateOf } from '../../../core/periode/wib.ts'
 import { addressOf, BAHASA, type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { findSensitive } from '../../../core/form/sensitive-text.ts'
@@ -20,25 +17,16 @@ import { findContestable } from './contest-client.ts'
 import { addKeberatan, addSanggahan } from './contest-routes.tsx'
 import { correctClient } from './correct-client.ts'
 import { CORRECTION_FIELDS, CorrectPage, HandOverPage, type TypedCorrection } from './correct-pages.tsx'
-import { readFormulir } from '../read-form.ts'
-import { readIsian } from '../form.ts'
-import { showBirthBack } from '../../../platform/lib/words/say-birth.ts'
-import { IsianPage } from '../form-pages.tsx'
 import { getClientCase, listClientCases } from './client-store.ts'
-import { desaOf } from '../pendamping.ts'
 import { ClientCasePage, ClientListPage } from '../pendamping-pages.tsx'
 import type { PendampingDeps } from '../pendamping-routes.tsx'
 import { addClientPelayanan } from '../pelayanan-routes.tsx'
 import { renewClientPin } from './renew-client-pin.ts'
 import { requirePendamping } from '../session/request-session.ts'
 import { runPendamping } from '../run-pendamping.ts'
-import { isSent, startDampingan } from '../start-case.ts'
 import { promiseTicket } from '../../../benefits/log/receipt/receipt-store.ts'
-import { KnownSheetPage, ReceiptPage } from '../receipt-pages.tsx'
 import { readProtection } from '../../../core/form/protection-question.ts'
 
-/** Enough for a photo, a one-minute recording or a short video from a telephone. */
-const UPLOAD_BYTES_MAX = LIMITS.consentBytes
 const Tiket = Type.Object({ tiket: Type.String({ maxLength: 40 }) })
 const AnswerBody = Type.Object({
   id: Uuid,
@@ -62,7 +50,6 @@ export function addDampinganRoutes(app: FastifyInstance, deps: PendampingDeps): 
       addSanggahan(scope, deps, bahasa)
       addKeberatan(scope, deps, bahasa)
       addClientPelayanan(scope, deps, bahasa)
-      addUsulan(scope, deps, bahasa)
     }
   })
 }
@@ -154,47 +141,6 @@ function addCorrection(app: FastifyInstance, deps: PendampingDeps, bahasa: Bahas
       <HandOverPage context={context} judul={judul} receipt={receipt} langkah={langkah} logged={logged} />,
     )
   })
-}
-
-function addUsulan(app: FastifyInstance, deps: PendampingDeps, bahasa: Bahasa): void {
-  const path = addressOf(bahasa, '/pendamping/usulan')
-  app.get(path, async (request, reply) => {
-    const desa = desaOf(deps.wilayah, requirePendamping(request))
-    return sendPage(reply, <IsianPage context={pageContext(request)} id={uuid7(new Date())} desa={desa} />)
-  })
-  app.post(path, { bodyLimit: UPLOAD_BYTES_MAX }, (request, reply) => takeUsulan(request, reply, deps))
-}
-
-async function takeUsulan(
-  request: FastifyRequest,
-  reply: FastifyReply,
-  deps: PendampingDeps,
-): Promise<FastifyReply> {
-  const context = pageContext(request)
-  const pendamping = requirePendamping(request)
-  const desa = desaOf(deps.wilayah, pendamping)
-  const { isian, bukti } = readFormulir(await readForm(request))
-  const isDesa = (kode: string) => desa.some((row) => row.kode === kode)
-  const read = await runPendamping(deps, pendamping, async (act) => {
-    // Check this before asking for missing fields: after a reload of the receipt page the file is missing, but the
-    // form was already saved.
-    if (await isSent(act, pendamping, isian.id ?? '')) return 'sent'
-    const today = dateOf(act.now)
-    const whole = readIsian(isian, bukti, { today, isDesa })
-    return whole && 'input' in whole ? (showBirthBack(context.bahasa, isian, today) ?? whole) : whole
-  })
-  if (read === null) throw new Problem('masukan.tidak_sah')
-  if (read === 'sent') return sendPage(reply, <KnownSheetPage context={context} />)
-  if ('galat' in read)
-    return sendPage(reply, <IsianPage {...{ context, isian, desa, id: isian.id ?? '', ...read }} />, 422)
-  if ('dibaca' in read)
-    return sendPage(reply, <IsianPage context={context} desa={desa} id={isian.id ?? ''} {...read} />)
-  const receipt = await startDampingan(deps, { berkas: deps.berkas, pendamping }, read.input)
-  if (receipt === null) return sendPage(reply, <KnownSheetPage context={context} />)
-  const alamat = `${deps.asal.origin}${addressOf(context.bahasa, '/kasus/cabut')}`
-  const { persetujuan } = read.input
-  const logged = { receipt: await promiseTicket(deps, receipt.tiket), alamat: deps.asal.origin }
-  return sendPage(reply, <ReceiptPage {...{ context, receipt, pendamping, persetujuan, alamat, logged }} />)
 }
 
 function sendPage(reply: FastifyReply, page: VNode, status = 200): FastifyReply {

@@ -8,7 +8,7 @@ import { readTiket } from '../../../platform/lib/codes/crockford.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { wordsCell } from '../../../core/perkara/write-steps.ts'
-import type { Way } from '../pendamping.ts'
+import { HIGHEST_A_DAY, OPEN_DAYS, type Way } from '../pendamping.ts'
 import { standsSql } from '../../../core/perkara/undo/standing.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 
@@ -43,9 +43,10 @@ const OWN = sql`
   join tiket t on t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota and t.sebagai = 'pembuat'
   where c.perkara_id = any (perkara_sesi())`
 
-/** The cases in the companion's session, newest first. */
+/** The cases in the companion's session: all open ones, then the newest that have ended. */
 export async function listClientCases(act: Act): Promise<ClientCase[]> {
-  const { rows } = await sql<Row>`${OWN} order by p.waktu desc limit 100`.execute(act.tx)
+  const { rows } = await sql<Row>`${OWN}
+    order by c.tenggat is null, p.waktu desc limit ${HIGHEST_A_DAY * OPEN_DAYS}`.execute(act.tx)
   return nameRows(act, rows)
 }
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import {
+  createLimited,
   createPendampingForTest,
   dampingi,
   dampinganOf,
@@ -46,14 +47,15 @@ test('a companion asks for a correction with the client’s consent: it looks li
   )
 })
 
-test('ten corrections a day: the eleventh waits for tomorrow, and one sent again is no new one', async () => {
-  const { tiket } = await dampingi(regency, berkas, yusuf, dampinganOf('Pak Made'))
-  const ask = (n: number) => correctClient(setara, yusuf, tiket, { ...wish, id: uuidFrom('ke', String(n)) })
-  for (let n = 1; n <= 10; n++) await ask(n)
-  await assert.rejects(ask(11), { code: 'pendamping.sehari' })
+test('corrections have the daily limit too: the next waits for tomorrow, and one sent again is no new one', async () => {
+  const sari = await createLimited(regency, 'Mbak Sari', 11)
+  const { tiket } = await dampingi(regency, berkas, sari, dampinganOf('Pak Made'))
+  const ask = (n: number) => correctClient(setara, sari, tiket, { ...wish, id: uuidFrom('ke', String(n)) })
+  for (let n = 1; n <= 11; n++) await ask(n)
+  await assert.rejects(ask(12), { code: 'pendamping.sehari' })
   await ask(10)
   await testDb.setJam('2026-11-11T08:00:00+07:00')
-  await ask(11)
+  await ask(12)
 })
 
 test('not for another companion’s client, nor when the client only agreed to be proposed', async () => {

@@ -5,7 +5,7 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { type Actor, runTx } from '../../../platform/db/transaction.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
-import { type Channel, MOST_A_DAY, MOST_OPEN, type Pendamping, type NewPersetujuan } from '../pendamping.ts'
+import { type Channel, OPEN_DAYS, type Pendamping, type NewPersetujuan } from '../pendamping.ts'
 
 /**
  * Records in its own transaction in which districts the companion may work today; foreign keys of later rows refer to
@@ -28,25 +28,49 @@ export interface Places {
   nomor_terbuka: number
 }
 
+/** How many families a companion may enter in a day and have open, and which limit is met now. */
+export interface Limits {
+  sehari: number
+  terbuka: number
+  /** How many more can be entered today. */
+  sisa: number
+  met: 'pendamping.penuh' | 'pendamping.sehari' | null
+}
+
+/** `act` is the companion's. */
+export async function readLimits(act: Act, pendamping_id: string): Promise<Limits> {
+  return (await readPlaces(act, pendamping_id)).limits
+}
+
 /**
  * The companion's first free places. Two parallel requests get the same places; the second one violates a unique key
  * and is retried. Problems: pendamping.penuh, pendamping.sehari.
  */
-export async function findPlaces(act: Act): Promise<Places> {
+export async function findPlaces(act: Act, pendamping_id: string): Promise<Places> {
+  const { limits, today, open } = await readPlaces(act, pendamping_id)
+  if (limits.met) throw new Problem(limits.met)
+  return { nomor_hari: firstFree(today), nomor_terbuka: firstFree(open) }
+}
+
+async function readPlaces(act: Act, pendamping_id: string) {
+  const sehari = await readDailyLimit(act, pendamping_id)
+  const terbuka = sehari * OPEN_DAYS
   const { rows } = await sql<{ hari: string; nomor_hari: number; nomor_terbuka: number | null }>`
     select hari, nomor_hari, nomor_terbuka from persetujuan
     where nomor_terbuka is not null or hari = ${dateOf(act.now)}::date`.execute(act.tx)
-  const nomor_terbuka = firstFree(
-    MOST_OPEN,
-    rows.map((row) => row.nomor_terbuka),
-  )
-  const nomor_hari = firstFree(
-    MOST_A_DAY,
-    rows.filter((row) => row.hari === dateOf(act.now)).map((row) => row.nomor_hari),
-  )
-  if (nomor_terbuka === null) throw new Problem('pendamping.penuh')
-  if (nomor_hari === null) throw new Problem('pendamping.sehari')
-  return { nomor_hari, nomor_terbuka }
+  const today = rows.filter((row) => row.hari === dateOf(act.now)).map((row) => row.nomor_hari)
+  const open = rows.flatMap((row) => row.nomor_terbuka ?? [])
+  const sisa = Math.max(0, Math.min(sehari - today.length, terbuka - open.length))
+  const reason = open.length >= terbuka ? 'pendamping.penuh' : 'pendamping.sehari'
+  const limits: Limits = { sehari, terbuka, sisa, met: sisa > 0 ? null : reason }
+  return { limits, today, open }
+}
+
+async function readDailyLimit({ tx }: Act, pendamping_id: string): Promise<number> {
+  const { rows } = await sql<{ batas_harian: number }>`
+    select l.batas_harian from pendamping p join lembaga l on l.lembaga_id = p.lembaga_id
+    where p.pendamping_id = ${pendamping_id}`.execute(tx)
+  return rows[0]?.batas_harian ?? 0
 }
 
 /**
@@ -63,17 +87,15 @@ export async function takeCorrectionPlace(
     act.tx,
   )
   if (rows.some(({ perkara_id }) => perkara_id === row.perkara_id)) return
-  const nomor_hari = firstFree(
-    MOST_A_DAY,
-    rows.map((one) => one.nomor_hari),
-  )
-  if (nomor_hari === null) throw new Problem('pendamping.sehari')
+  if (rows.length >= (await readDailyLimit(act, row.pendamping_id))) throw new Problem('pendamping.sehari')
+  const nomor_hari = firstFree(rows.map((one) => one.nomor_hari))
   await insertRows(act.tx, 'dampingan_perubahan', [{ ...row, nomor_hari }])
 }
 
-function firstFree(most: number, taken: readonly (number | null)[]): number | null {
-  for (let nomor = 1; nomor <= most; nomor++) if (!taken.includes(nomor)) return nomor
-  return null
+function firstFree(taken: readonly number[]): number {
+  let nomor = 1
+  while (taken.includes(nomor)) nomor += 1
+  return nomor
 }
 
 /**

@@ -2,6 +2,8 @@ import type { FastifyRequest } from 'fastify'
 import { Problem } from '../../../platform/lib/problem.ts'
 import type { Pendamping } from '../pendamping.ts'
 
+export const COOKIE = 'pendamping'
+
 declare module 'fastify' {
   interface FastifyRequest {
     pendamping: Pendamping | null

@@ -21,12 +21,7 @@ export async function createSesi(tx: Tx, pendamping_id: string): Promise<string>
 
 /** The companion of a token, looked up on every request; null when the token is unknown, expired, idle or revoked. */
 export async function findSesi(db: Database, token: string): Promise<Pendamping | null> {
-  if (!SHAPE.test(token)) return null
-  const { rows } = await sql<Pendamping & { mulai: Date; terakhir: Date; now: Date }>`
-    select p.*, s.mulai, s.terakhir, jam() as now
-    from pendamping_sesi s join pendamping_kini p on p.pendamping_id = s.pendamping_id
-    where s.token_hash = ${hashOf(token)} and s.dicabut is null`.execute(db.petugas)
-  const [row] = rows
+  const row = await findRow(db, token)
   if (!row || !isSessionAlive(row, row.now)) return null
   const { mulai: _, terakhir, now, ...pendamping } = row
   if (now.getTime() - terakhir.getTime() >= TOUCH_MS)
@@ -34,6 +29,20 @@ export async function findSesi(db: Database, token: string): Promise<Pendamping 
       db.petugas,
     )
   return pendamping
+}
+
+/** The companion of a token whose time may have run out. It signs nobody in: it only lets a sent form be given back. */
+export function findLapsedSesi(db: Database, token: string): Promise<Pendamping | undefined> {
+  return findRow(db, token)
+}
+
+async function findRow(db: Database, token: string) {
+  if (!SHAPE.test(token)) return undefined
+  const { rows } = await sql<Pendamping & { mulai: Date; terakhir: Date; now: Date }>`
+    select p.*, s.mulai, s.terakhir, jam() as now
+    from pendamping_sesi s join pendamping_kini p on p.pendamping_id = s.pendamping_id
+    where s.token_hash = ${hashOf(token)} and s.dicabut is null`.execute(db.petugas)
+  return rows[0]
 }
 
 /** Ends a session. Idempotent. */

@@ -1335,6 +1335,8 @@ export const COLUMNS = {
     kecamatan: 'text[]',
     kode_kabkota: 'text',
     created_at: 'timestamp with time zone',
+    batas_harian: 'smallint',
+    ditangguhkan: 'timestamp with time zone',
   },
   lintas_keterangan: {
     keterangan_id: 'uuid',

@@ -10,7 +10,7 @@ import {
 } from '../../../platform/lib/text/typed-birth.ts'
 import { checkAge } from '../../../platform/lib/text/typed-age.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
-import type { Anggota } from '../../../intake/usulan/enter-individu.ts'
+import type { Anggota } from '../enter-individu.ts'
 import { MAX_NAMA } from '../../../core/form/read-fields.ts'
 import { type NamedRelation, splitRelation } from './relation-words.ts'
 
