@@ -99,7 +99,7 @@ export interface About {
   links: readonly Link[]
   /** To the same form with other initial values. */
   presets: readonly Link[]
-  values: Readonly<Record<string, string>>
+  values: Readonly<Record<string, string | readonly string[]>>
   /** To the thing's own page, if that is not its noun's. */
   back?: Link
   /** The fields that name the thing, if not its id. `sections` say them in words, so the form asks none and the second officer reads those. */

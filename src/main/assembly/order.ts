@@ -15,7 +15,7 @@ export const ACT_ORDER: readonly string[] = [
   'correctIndividu', 'recordKepesertaan', 'joinKeluarga', 'leaveKeluarga', 'moveIndividu', 'shareHunian',
     'mendIndividu', 'addAnggota',
   'reportKelahiran', 'recordPerkawinan', 'recordPerceraian', 'recordKepergian', 'recordKepulangan',
-    'recordSekolah', 'recordKehamilan', 'recordDisabilitas', 'undoPeristiwa', 'createSuratTerdaftar',
+    'recordSekolah', 'recordKehamilan', 'recordDisabilitas', 'recordAkomodasi', 'undoPeristiwa', 'createSuratTerdaftar',
   'sendPindah', 'askPindah', 'answerPindah', 'withdrawPindah', 'recordPindahKeluar', 'recordPindahMasuk',
   'assignFamilies', 'recordKunjungan', 'recordMedan',
   'tellKematian', 'sealIndividu', 'unsealIndividu', 'openDarurat',

@@ -51,6 +51,7 @@ import { unpayableWork } from './aid/unpayable-work.ts'
 import { unansweredWork } from './unanswered-work.ts'
 import { decideBeda } from './beda/decide-beda.ts'
 import { bedaWork, chooseBeda, lookBeda } from './beda/look-beda.ts'
+import { recordAkomodasi } from './akomodasi/record-akomodasi.ts'
 import { encryptStored } from './encrypt-stored.ts'
 
 async function deletePhotos(deps: ActDeps, sistem: Actor): Promise<void> {
@@ -78,6 +79,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     recordSekolah,
     recordKehamilan,
     recordDisabilitas,
+    recordAkomodasi,
     undoPeristiwa,
     createSuratTerdaftar,
     sendPindah,

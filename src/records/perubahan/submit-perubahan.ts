@@ -18,6 +18,8 @@ import { perubahan } from './steps.ts'
 import { noteWish, PROTECTION_FIELDS } from '../../core/perkara/protection/protection-wish.ts'
 import { recordCatatan } from '../../core/perkara/catatan.ts'
 import { isSecret } from '../../core/form/protection-question.ts'
+import type { Need } from '../../core/form/need-question.ts'
+import { type NewEntry, recordNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { withholdCase } from '../../core/kabar/withheld.ts'
 import { readPhoneNumber } from '../../platform/lib/fields/phone-number.ts'
 
@@ -99,6 +101,7 @@ export interface Koreksi extends Pick<Sent, 'kanal' | 'pengusul' | 'rincian' | '
   benar: string
   bukti: string
   isAboutAid?: boolean
+  needs?: readonly Need[]
 }
 
 /**
@@ -107,8 +110,9 @@ export interface Koreksi extends Pick<Sent, 'kanal' | 'pengusul' | 'rincian' | '
  */
 export async function requestPerubahan(act: Act, list: readonly Koreksi[]): Promise<Receipt[]> {
   const inputs = []
+  const asked: NewEntry[] = []
   for (const one of list) {
-    const { fakta, perkara_id, individu_id, isAboutAid, ...wish } = one
+    const { fakta, perkara_id, individu_id, isAboutAid, needs = [], ...wish } = one
     const { nama_lengkap, tanggal_lahir } = fakta
     const person = await describeSubject(act, individu_id ?? (await findSubject(act, one)), one)
     const hasMoved = person ? person.kode_desa !== fakta.kode_desa : wish.rincian?.ikut === undefined
@@ -121,6 +125,15 @@ export async function requestPerubahan(act: Act, list: readonly Koreksi[]): Prom
     const isReport = isAboutAid || (jalur === 'laporan_khusus' && wish.kanal !== 'sms')
     if (person && (isSecret(wish) || isReport))
       await withholdCase(act, { perkara_id, individu_id: person.individu_id, nomor })
+    if (person && needs.length > 0)
+      asked.push({
+        akomodasi_id: uuidFrom(perkara_id, 'akomodasi'),
+        individu_id: person.individu_id,
+        kode_kabkota: person.kode_desa.slice(0, 4),
+        perkara_id,
+        taraf: 'kasus',
+        needs,
+      })
     inputs.push({
       ...wish,
       ...(person && { individu_id: person.individu_id }),
@@ -135,6 +148,7 @@ export async function requestPerubahan(act: Act, list: readonly Koreksi[]): Prom
     })
   }
   const verdicts = await submitPerubahan.take(act, inputs)
+  await recordNeeds(act, asked)
   return verdicts.flatMap(({ perkara_id, hasil }) => (hasil ? [{ perkara_id, ...hasil }] : []))
 }
 

@@ -147,6 +147,9 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   recordSekolah: lived('Murid'),
   recordKehamilan: async (at) => ({ ...(await lived('Calon ibu')(at)), perkiraan_lahir: at.hari }),
   recordDisabilitas: async (at) => ({ ...(await lived('Sulit berjalan')(at)), berjalan: 'sulit_sekali' }),
+  recordAkomodasi: async ({ regency, periode }) => ({
+    individu_id: (await createCitizen(regency, `Berisyarat ${periode}`)).individu_id,
+  }),
   async undoPeristiwa(at) {
     const { individu_id, mulai } = await lived('Keliru')(at)
     const peristiwa_penting_id = uuidFrom('keliru', at.periode)

@@ -121,7 +121,12 @@ function koreksiOf(
   isian: TypedSheet,
   { perkara_id, kode_desa, nama_lengkap, tanggal_lahir, presisi_tanggal, ...known }: Declared,
 ): Koreksi {
-  const { nik, nama_ibu_kandung, alamat, telepon } = known
+  const { nik, nama_ibu_kandung, alamat, telepon, needs = [] } = known
+  // somebody who is not found has no record for them. The sheet's key reads this text, so "see me alone" stays out
+  const bukti = needs
+    .filter((need) => need !== 'sendirian')
+    .map((need) => `${wordsIn('id').akomodasi.pilihan[need].teks}.`)
+    .join(' ')
   const own: Partial<Record<KolomPerubahan, string | null>> = {
     ...{ nama_lengkap, tanggal_lahir, nik, nama_ibu_kandung, alamat, telepon },
     pindah: alamat,
@@ -130,7 +135,8 @@ function koreksiOf(
   return {
     // the sheet names the village in which they live now
     rincian: kolom === 'pindah' ? { tujuan: kode_desa } : kolom === 'desil' ? { keadaan } : {},
-    ...{ perkara_id, kanal: 'kertas', kolom, salah: isian.salah.trim(), bukti: '' },
+    ...{ perkara_id, kanal: 'kertas', kolom, salah: isian.salah.trim(), bukti },
+    ...(needs.length > 0 && { needs }),
     ...readProtection(isian),
     benar: isian.benar.trim() || (own[kolom] ?? ''),
     fakta: {

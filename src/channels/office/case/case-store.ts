@@ -22,6 +22,7 @@ import { type Beside, lookSides } from '../forms/sides.ts'
 import { REVIEW } from '../../../administration/kantor/stuck/invite-penelaah.ts'
 import { findRecord, mayOpen } from '../../../records/individu/open-person.ts'
 import { lookProtection } from '../../../records/individu/protection/look-protection.ts'
+import { lookAkomodasi } from '../../../records/individu/akomodasi/look-akomodasi.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
 
 /** Roles that see a case only while it waits for them. */
@@ -77,6 +78,8 @@ export async function readCase(
   const asks: Look = isWithheld
     ? { sections: [] }
     : await lookProtection(act, kind, perkara, isProtected || isErased)
+  const needs =
+    isWithheld || isErased ? [] : await lookAkomodasi(act, individu_id, [perkara_id, perkara.akar_id])
   const prepared = viewPrepared(act, perkara, acts, records.at(-1))
   return {
     kind,
@@ -90,7 +93,7 @@ export async function readCase(
     look: {
       ...look,
       values: { ...look.values, ...asks.values },
-      sections: await markSilenced(act, [...asks.sections, ...sides, ...look.sections]),
+      sections: await markSilenced(act, [...needs, ...asks.sections, ...sides, ...look.sections]),
     },
     steps: history.filter(({ stands }) => stands),
     history,

@@ -83,6 +83,9 @@ function plain(schema: TSchema): TSchema {
   return Type.Optional(value)
 }
 
+/** By the key of their label: lists that may stay empty, but that everybody is asked. */
+const ALWAYS_ASKED: readonly string[] = ['recordAkomodasi.akomodasi', 'startUsulan.akomodasi']
+
 function Field(props: FieldProps) {
   const { field, name, schema, form, label: told = field, shownFor = '' } = props
   const typed = form.body[name]
@@ -110,7 +113,8 @@ function Field(props: FieldProps) {
     </>
   )
   if (isGroup) {
-    const isFolded = Type.IsArray(schema) && Type.IsOptional(schema) && !(hint && hasPeople(props))
+    const isAsked = ALWAYS_ASKED.includes(told) || (hint && hasPeople(props))
+    const isFolded = Type.IsArray(schema) && Type.IsOptional(schema) && !isAsked
     const group = (
       <fieldset class={`field ${isFolded ? '' : shownFor}`} id={name}>
         <legend class={isFolded ? 'skip' : ''}>{label}</legend>

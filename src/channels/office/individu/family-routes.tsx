@@ -27,6 +27,7 @@ import { isSealedFrom } from './person-routes.tsx'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { lookCatatanBantuan } from '../../../records/individu/aid/look-catatan-bantuan.ts'
 import { lookFamilyFindings } from '../../../benefits/verifikasi/kunjungan/look-tindak-lanjut.ts'
+import { lookFamilyAkomodasi } from '../../../records/individu/akomodasi/look-akomodasi.ts'
 import { lookKuasa } from '../../../records/individu/aid/look-kuasa.ts'
 import { lookAmounts } from '../../../administration/loket/family-amounts.ts'
 import { lookBalance, lookLocalBalance } from '../../../administration/loket/family-balance.ts'
@@ -75,6 +76,7 @@ async function showFamily(
       familyActs={await findFamilyActs(act, family, aid)}
       personActs={personActs.filter(({ tindakan }) => person.isSealed || !BY_FAMILY.includes(tindakan))}
       answers={[
+        ...(await lookFamilyAkomodasi(act, members.length > 0 ? members : [person])),
         ...(await markSilenced(act, [await lookSummary(act, family, deps.wilayah)])),
         lookAid(act, family, aid),
         ...(await lookCatatanBantuan(act, person, aid.withheld)),

@@ -34,6 +34,7 @@ import { lookCases } from './look-cases.ts'
 import { findPersonActs, GONE } from './person-acts.ts'
 import { askPurpose, offerEmergency, PersonPage } from './person-page.tsx'
 import { lookCatatanBantuan } from '../../../records/individu/aid/look-catatan-bantuan.ts'
+import { lookAkomodasi } from '../../../records/individu/akomodasi/look-akomodasi.ts'
 import { lookKuasa } from '../../../records/individu/aid/look-kuasa.ts'
 
 const Query = Type.Object({
@@ -92,6 +93,7 @@ async function showPerson(
   const look = { ...found, sections: await markSilenced(act, found.sections) }
   const hasLetter = isToday && hasPart(createSuratTerdaftar, act.actor.peran)
   const sections = [
+    ...(isToday ? await lookAkomodasi(act, person.individu_id) : []),
     ...(isToday ? await lookAbsence(act, person.individu_id) : []),
     ...(isToday ? await lookCatatanBantuan(act, person) : []),
     ...(isToday ? await lookKuasa(act, [person]) : []),

@@ -89,6 +89,7 @@ export const WORDS_OF_TASK: Readonly<Record<string, string>> = {
   recordPerkawinan: 'kawin',
   recordPerceraian: 'cerai talak',
   recordKehamilan: 'hamil bumil',
+  recordAkomodasi: 'akomodasi isyarat tuli netra dibacakan',
   recordDisabilitas: 'difabel cacat lumpuh',
   recordKepergian: 'merantau tki penjara',
   joinKeluarga: 'gabung anggota numpang',

@@ -29,7 +29,8 @@ interface Row extends Pick<Entry, 'taraf' | 'perkara_id'> {
  * never reads "see me alone".
  */
 export async function findNeeds(act: Act, people: readonly string[]): Promise<NeedsOf> {
-  const recordsOf = await findSeorangBulk(act, [...new Set(people)])
+  const asked = (await mayHaveEntries(act, people)) ? [...new Set(people)] : []
+  const recordsOf = await findSeorangBulk(act, asked)
   const rows = await readRows(act, [...recordsOf.values()].flat())
   const keys = await openSubjectKeys(
     act,
@@ -48,6 +49,18 @@ export async function findNeeds(act: Act, people: readonly string[]): Promise<Ne
       .toSorted((a, b) => a.at - b.at)
       .map(({ entry }) => entry)
   return { entries, of: (individu_id, cases = []) => combineEntries(entries(individu_id), cases) }
+}
+
+/** Most people have neither an entry nor a merged record, and pages ask for everybody: that costs one statement. */
+async function mayHaveEntries({ tx }: Act, people: readonly string[]): Promise<boolean> {
+  if (people.length === 0) return false
+  const ids = sql`any (${people}::uuid[])`
+  const { rows } = await sql`
+    select individu_id from akomodasi where individu_id = ${ids} and ${inRegency(tx)}
+    union all select individu_id from individu where individu_id = ${ids} and digabung_ke is not null and ${inRegency(tx)}
+    union all select individu_id from individu where digabung_ke = ${ids} and ${inRegency(tx)}
+    limit 1`.execute(tx)
+  return rows.length > 0
 }
 
 async function readRows({ tx }: Act, records: readonly string[]): Promise<Row[]> {
