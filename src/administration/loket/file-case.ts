@@ -13,6 +13,7 @@ import {
   type Content,
   dangersOf,
   findNewest,
+  needsOf,
   READERS,
   type Filing,
 } from '../../intake/pertolongan/pertolongan.ts'
@@ -130,6 +131,7 @@ async function submit(act: Act, content: Content, filing: Filing): Promise<Ticke
       ...person,
       jalur: 'langsung',
       kriteria: null,
+      needs: needsOf(content),
       pesan: kata_warga,
       bahasa,
     })

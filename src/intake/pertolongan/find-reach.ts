@@ -1,6 +1,7 @@
 import { findSilence, findSilencedHashes } from '../../core/kabar/silence.ts'
+import { takesNoCalls } from '../../core/penduduk/akomodasi/akomodasi.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import { type Content, dangersOf, findNewest, findSender, mayCallAnyway } from './pertolongan.ts'
+import { type Content, dangersOf, findNewest, findSender, mayCallAnyway, needsOf } from './pertolongan.ts'
 
 /** How an officer may reach the sender of a request. */
 export interface Reach {
@@ -23,9 +24,11 @@ export async function findReach(act: Act, content: Content): Promise<Reach> {
   const isLifted = content.notes.some(({ hasil }) => hasil === 'boleh_dihubungi')
   const isUnasked = !isLifted && content.pesan.every((one) => one.awaits === 'nothing')
   const mayWrite = silence ? silence.boleh_balas && awaits === 'reply' : !isUnasked
+  // she is written to also at a number that was typed on the web, where anybody else would be called
+  const isWritten = takesNoCalls({ needs: needsOf(content) })
   return {
     isSilenced,
-    mayCall: Boolean(telepon) && (!(isSilenced || isUnasked) || mayCallAnyway(content)),
-    replyTo: mayWrite ? sender : null,
+    mayCall: Boolean(telepon) && (!(isSilenced || isUnasked || isWritten) || mayCallAnyway(content)),
+    replyTo: mayWrite ? (sender ?? (isWritten && !isSilenced ? address : null)) : null,
   }
 }

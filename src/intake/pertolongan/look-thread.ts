@@ -1,4 +1,6 @@
 import { sql } from 'kysely'
+import { NO_NEEDS } from '../../core/penduduk/akomodasi/akomodasi.ts'
+import { formatInstructions } from '../../core/penduduk/akomodasi/instructions.ts'
 import type { About, Cell, Link, Section } from '../../core/perkara/look.ts'
 import { isUuidText } from '../../core/perkara/read-input.ts'
 import type { Act } from '../../platform/audit/act.ts'
@@ -8,7 +10,16 @@ import { wordsIn } from '../../platform/lib/words/words.ts'
 import { findReach, type Reach } from './find-reach.ts'
 import { describeReply, hrefOf, recordReading, titleOf } from './look-pertolongan.ts'
 import { lookSender } from './look-sender.ts'
-import { type Content, dangersOf, findNewest, isAnonymous, READERS, endsInWriting } from './pertolongan.ts'
+import {
+  type Content,
+  dangersOf,
+  findNewest,
+  findSender,
+  isAnonymous,
+  needsOf,
+  READERS,
+  endsInWriting,
+} from './pertolongan.ts'
 import { listPertolongan, type Pertolongan } from './pertolongan-store.ts'
 
 /** Texts of the conversation that an officer can start an answer from. */
@@ -46,7 +57,11 @@ export async function lookThread(
   const words = content.pesan.map(({ kata }) => kata).join('\n')
   return {
     title: titleOf(open),
-    sections: [describeThread(thread, open.kode_wilayah), ...describeAdvice(content, reach)],
+    sections: [
+      ...describeNeeds(act, content),
+      describeThread(thread, open.kode_wilayah),
+      ...describeAdvice(content, reach),
+    ],
     beside: sender.sections,
     links: listActs(act, content, reach)
       .filter((one) => one !== tindakan)
@@ -68,7 +83,8 @@ function listReady(id: string): Link[] {
 }
 
 function listActs({ actor }: Act, content: Content, { isSilenced, replyTo }: Reach): string[] {
-  const mayFile = replyTo !== null && READERS.dinas.some((peran) => peran === actor.peran)
+  const mayFile =
+    replyTo !== null && findSender(content) !== null && READERS.dinas.some((peran) => peran === actor.peran)
   return [
     ...(replyTo === null ? [] : ['replyPertolongan']),
     ...(mayFile ? ['fileUsulan', 'filePengaduan', 'filePerubahan'] : []),
@@ -76,6 +92,11 @@ function listActs({ actor }: Act, content: Content, { isSilenced, replyTo }: Rea
     'passPertolongan',
     ...(isSilenced && findNewest(content, 'kanal') !== 'web' ? ['endSenyap'] : []),
   ]
+}
+
+function describeNeeds(act: Act, content: Content): Section[] {
+  const rows = formatInstructions(act, { ...NO_NEEDS, needs: needsOf(content) }).map((text) => [text])
+  return rows.length === 0 ? [] : [{ title: say('arahan.judul'), rows }]
 }
 
 function describeThread(thread: readonly Pertolongan[], kode_wilayah: string): Section {

@@ -8,6 +8,7 @@ import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { DAY_MS, HOUR_MS } from '../../platform/lib/duration.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
+import { addNeeds } from './sender-needs.ts'
 import { findNamedDesk } from './find-named-desk.ts'
 import { chooseDesk, isStaffed, listDesks, findOnRecord } from './find-desk.ts'
 import {
@@ -55,6 +56,8 @@ interface Opened {
   isPromised: boolean
   /** They have it, but the number has asked not to be called. */
   isMute?: true
+  /** The sender takes no calls, so she is answered in writing instead. */
+  isWritten?: true
   /** By when a written answer is promised. */
   due?: Date
   /** The threats to a life that the sender has told of in the last hour. */
@@ -70,7 +73,8 @@ async function takeAsked(act: Act, sent: Asked): Promise<Opened> {
   const desks = await listDesks(act, sent.pembaca ?? 'dinas')
   const named = sent.kode_wilayah?.slice(0, 4)
   const answered = await findAnswered(act, sent)
-  const asked = answered ? continueThread(answered.content, sent) : sent
+  const continued = answered ? continueThread(answered.content, sent) : sent
+  const asked = await addNeeds(act, continued, await findLatest(act, sent, answered))
   const known = named ?? answered?.kode_wilayah
   const onRecord = known === undefined ? await findOnRecord(act, asked) : undefined
   const told = known ?? (onRecord ? undefined : await findNamedDesk(act, desks, asked.kata))
@@ -91,9 +95,10 @@ async function takeAsked(act: Act, sent: Asked): Promise<Opened> {
   else await createRequest(act, pengirim_bi, asked, desk, due)
   if (isUrgent) await enqueue(act.tx, { nama: PERTOLONGAN_JOB, isi: {}, key: '' })
   const vital = open && asked.awaits ? findVital(open.content, act.now) : []
-  if (vital.length > 0) return { isPromised: isStaffed(desks, named), vital }
-  if (isUrgent || !isPromised) return { isPromised }
-  if (asked.awaits) return { isPromised, due: await findPromisedDue(act, named ? [named] : desks) }
+  const way = asked.awaits !== sent.awaits && ({ isWritten: true } as const)
+  if (vital.length > 0) return { isPromised: isStaffed(desks, named), ...way, vital }
+  if (isUrgent || !isPromised) return { isPromised, ...way }
+  if (asked.awaits) return { isPromised, ...way, due: await findPromisedDue(act, named ? [named] : desks) }
   // On the web anybody can type a number, and must not learn that it asked for silence.
   const isMute = asked.kanal !== 'web' && (await isSilenced(act, asked.telepon ?? ''))
   return isMute ? { isPromised: false, isMute } : { isPromised }
@@ -112,6 +117,13 @@ async function findAnswered(act: Act, asked: Asked): Promise<Pertolongan | undef
   if (asked.kanal === 'web') return undefined
   const isEnded = sql`pengirim_bi = ${sourceOf(act, asked)} and selesai is not null`
   return (await listPertolongan(act, sql`${isEnded} order by selesai desc limit 1`))[0]
+}
+
+/** What this telephone has written last. */
+async function findLatest(act: Act, asked: Asked, answered?: Pertolongan): Promise<Content | undefined> {
+  if (asked.kanal === 'web') return undefined
+  const [open] = await listPertolongan(act, sql`pengirim_bi = ${sourceOf(act, asked)} and selesai is null`)
+  return (open ?? answered)?.content
 }
 
 /** The place stays known, and who has reported on others stays unnamed. */

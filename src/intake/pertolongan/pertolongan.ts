@@ -1,4 +1,5 @@
 import { DANGERS, type Danger, VITAL } from '../../core/bahaya/danger.ts'
+import { type Need, readNeeds } from '../../core/form/need-question.ts'
 import type { Bahasa } from '../../platform/lib/words/words.ts'
 
 /** Why a citizen waits for a call. */
@@ -28,6 +29,8 @@ export interface Pesan {
   bahaya?: readonly Danger[]
   /** Without it, and without a danger, the sender waits for a call. `review`: an officer checks a guessed silence. */
   awaits?: 'reply' | 'review' | 'nothing'
+  /** How the sender is to be reached, by her words or her record. */
+  needs?: readonly Need[]
   /** What a rule has read in it. */
   topik?: string
   /** Only in stored messages: a classifier suspected the danger. */
@@ -113,6 +116,11 @@ export function isAnonymous(content: Content): boolean {
   return (
     endsInWriting(content) && content.pesan.some(({ topik }) => topik === 'keAduan' || topik === 'keSanggah')
   )
+}
+
+/** Everything that the messages have said about how to reach their sender. */
+export function needsOf({ pesan }: Content): Need[] {
+  return readNeeds(pesan.flatMap(({ needs = [] }) => needs))
 }
 
 /** The number or user id that the messages came from. One that was typed on the web may be a stranger's. */

@@ -1,3 +1,5 @@
+import { NeedFields } from '../../../core/form/need-fields.tsx'
+import type { Need } from '../../../core/form/need-question.ts'
 import type { Kantor } from '../../../core/petugas/kantor-store.ts'
 import { CALL_BACK_WORKING_DAYS } from '../../../intake/pertolongan/pertolongan.ts'
 import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
@@ -24,6 +26,7 @@ export interface Situation {
 
 interface FormProps extends Situation {
   typed: TypedCallBack
+  needs: readonly Need[]
   galat: CallBackFaults
 }
 
@@ -51,8 +54,8 @@ export function CallBackPage(props: FormProps & { canCall: boolean }) {
 }
 
 /** `telepon` is the number that will be called; null when no call could be promised. */
-export function CallBackSentPage(props: Situation & { telepon: string | null }) {
-  const { context, telepon } = props
+export function CallBackSentPage(props: Situation & { telepon: string | null; isWritten: boolean }) {
+  const { context, telepon, isWritten } = props
   const { petugas: kata } = wordsIn(context.bahasa).cek
   const judul = telepon === null ? kata.belumJudul : kata.terkirimJudul
   const nomor = telepon?.startsWith('62') ? `0${telepon.slice(2)}` : `+${telepon}`
@@ -60,14 +63,16 @@ export function CallBackSentPage(props: Situation & { telepon: string | null }) 
     <Page context={{ ...context, isOnce: true }} judul={judul}>
       <h1 class="govuk-heading-l">{judul}</h1>
       <p class="govuk-body">
-        {telepon === null ? kata.belum : fill(kata.terkirim, { nomor, hari: CALL_BACK_WORKING_DAYS })}
+        {telepon === null
+          ? kata.belum
+          : fill(isWritten ? kata.terkirimTulisan : kata.terkirim, { nomor, hari: CALL_BACK_WORKING_DAYS })}
       </p>
       <Offices {...props} />
     </Page>
   )
 }
 
-function CallBackForm({ context, sebab, wilayah, typed, galat }: FormProps) {
+function CallBackForm({ context, sebab, wilayah, typed, needs, galat }: FormProps) {
   const { cek, umum, usul } = wordsIn(context.bahasa)
   const field = (name: keyof TypedCallBack, label: string) => {
     const fault = galat[name]
@@ -89,6 +94,7 @@ function CallBackForm({ context, sebab, wilayah, typed, galat }: FormProps) {
         inputmode="numeric"
       />
       <Textarea {...field('kata', cek.petugas.kata)} />
+      <NeedFields context={context} ticked={needs} offered={['isyarat', 'tulisan']} />
       <Button>{cek.petugas.tombol}</Button>
     </form>
   )

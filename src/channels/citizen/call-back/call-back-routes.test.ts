@@ -4,7 +4,8 @@ import { Reader } from '../../../../test/support/browser.ts'
 import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { findRequest, listRequests } from '../../../../test/support/citizen/pertolongan.ts'
-import { createRegency } from '../../../../test/support/regency.ts'
+import { findReach } from '../../../intake/pertolongan/find-reach.ts'
+import { act, createRegency } from '../../../../test/support/regency.ts'
 import { KANTOR, KANTOR_DESA } from '../../../../test/support/citizen/sample-cases.ts'
 import { Visitor } from '../../../../test/support/pages/visitor.ts'
 
@@ -26,10 +27,10 @@ test('who knows only their age is one step from a call and from the nearest offi
     assert.ok((await hands.read()).includes(alamat_kantor))
   await hands.type('Nama lengkap', 'Darmi stroke')
   await hands.type(STORY, '70an, dekat pasar')
-  await hands.press('Minta ditelepon')
+  await hands.press('Minta dihubungi')
   assert.match(await hands.read(), /Periksa lagi nomor teleponnya.*70an, dekat pasar/)
   await hands.type('Nomor HP', '0800 0000 0123 (anak)')
-  await hands.press('Minta ditelepon')
+  await hands.press('Minta dihubungi')
   assert.match(await hands.read(), /menelepon 080000000123 dalam 2 hari kerja/)
   const [said] = (await findRequest(regency, 'dekat pasar'))?.content.pesan ?? []
   assert.deepEqual(
@@ -57,7 +58,7 @@ test('who has no village is offered the same, on the first page and after a sear
     await hands.type('Nama lengkap', 'Temenggung')
     await hands.type('Nomor HP', '080000000124')
     await hands.type(STORY, 'Di hutan')
-    await hands.press('Minta ditelepon')
+    await hands.press('Minta dihubungi')
   }
   const asked = await findRequest(regency, 'Di hutan')
   assert.deepEqual([asked?.kode_wilayah, asked?.content.pesan.length], ['3201', 1])
@@ -68,7 +69,7 @@ test('where no officer works, no call is offered or promised', async () => {
   const earlier = (await listRequests(regency)).length
   const offer = await reader.get('/cek/petugas?wilayah=3301')
   assert.match(offer.body, /Datang ke kantor<\/h2>/)
-  assert.doesNotMatch(offer.body, /Minta ditelepon/)
+  assert.doesNotMatch(offer.body, /Minta dihubungi/)
   const { body } = await reader.post('/cek/petugas', {
     wilayah: '3301',
     nama: 'Yosep',
@@ -84,4 +85,13 @@ test('one network can ask for only so many calls in an hour', async () => {
     (await reader.post('/cek/petugas', { nama: 'Ujang', telepon: '080000000126' })).statusCode
   for (let n = 0; n < 20; n++) assert.equal(await ask(), 200)
   assert.equal(await ask(), 429)
+})
+
+test('who takes no calls is promised a message, which the officer can send', async () => {
+  const sent = { nama: 'Laras', telepon: '0800 0000 0777', kata: 'Di terminal', akomodasi: 'tulisan' }
+  const { body } = await new Reader(app).post('/cek/petugas', { ...sent, wilayah: KANTOR_DESA.kode_desa })
+  assert.match(body, /mengirim pesan ke 080000000777 dalam 2 hari kerja\. Anda tidak ditelepon/)
+  const { content } = (await findRequest(regency, 'Di terminal')) ?? assert.fail('no request')
+  const reach = await act(regency, 'budi', (a) => findReach(a, content))
+  assert.deepEqual([reach.mayCall, reach.replyTo], [false, '6280000000777'])
 })

@@ -2,6 +2,9 @@ import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { type Static, Type } from 'typebox'
 import { canCallBack, openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
+import { findNeedsInWords } from '../../../intake/pertolongan/sender-needs.ts'
+import { readNeeds } from '../../../core/form/need-question.ts'
+import { takesNoCalls } from '../../../core/penduduk/akomodasi/akomodasi.ts'
 import type { ActDeps } from '../../../platform/audit/act.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
@@ -30,6 +33,12 @@ const Body = Type.Object({
   ...Query.properties,
   nama: Line,
   telepon: Line,
+  akomodasi: Type.Optional(
+    Type.Union([
+      Type.String({ maxLength: 20 }),
+      Type.Array(Type.String({ maxLength: 20 }), { maxItems: 10 }),
+    ]),
+  ),
   kata: Type.Optional(Type.String({ maxLength: 4_000 })),
 })
 /** Requests from one network. Each costs an officer a call. */
@@ -45,7 +54,7 @@ export function addCallBackRoutes(app: FastifyInstance, deps: CallBackDeps): voi
     routes.get(path, { schema: { querystring: Query } }, async (request, reply) => {
       const situation = await readSituation(deps, request, request.query)
       const canCall = await canCallBack(deps.setara, situation.wilayah || undefined)
-      const page = <CallBackPage {...situation} typed={EMPTY} galat={{}} canCall={canCall} />
+      const page = <CallBackPage {...situation} typed={EMPTY} needs={[]} galat={{}} canCall={canCall} />
       return sendAnswer(reply, htmlAnswer(renderPage(page)))
     })
     routes.post(path, { schema: { body: Body } }, (request, reply) =>
@@ -65,10 +74,12 @@ async function askForCall(
   const read = readCallBack(typed)
   const asked = 'galat' in read ? { ...typed, telepon: readPhoneNumber(typed.telepon) } : read.asked
   const { sebab, wilayah, context } = known
+  const needs = readNeeds([sent.akomodasi ?? [], findNeedsInWords(asked.kata)].flat())
   const open = async (said: Partial<Said>) => {
     const { nama, telepon, kata } = asked
     const from = { kanal: 'web', bahasa: context.bahasa, kode_wilayah: wilayah || undefined } as const
-    return (await openPertolongan(deps.setara, { ...from, nama, telepon, kata, sebab, ...said })).isPromised
+    return (await openPertolongan(deps.setara, { ...from, nama, telepon, kata, sebab, needs, ...said }))
+      .isPromised
   }
   const raised = await watchWords(
     request,
@@ -77,12 +88,18 @@ async function askForCall(
   )
   const situation = { ...known, context: pageContext(request) }
   if ('galat' in read) {
-    const page = <CallBackPage {...situation} typed={typed} galat={read.galat} canCall />
+    const page = <CallBackPage {...situation} typed={typed} needs={needs} galat={read.galat} canCall />
     return sendAnswer(reply, htmlAnswer(renderPage(page), 422))
   }
   if (raised === null) takeOrRefuse(deps.limit, request.ip)
   const isPromised = raised ? raised.isPassed && !raised.dangers.includes('silence') : await open({})
-  const page = <CallBackSentPage {...situation} telepon={isPromised ? read.asked.telepon : null} />
+  const page = (
+    <CallBackSentPage
+      {...situation}
+      telepon={isPromised ? read.asked.telepon : null}
+      isWritten={takesNoCalls({ needs })}
+    />
+  )
   return sendAnswer(reply, htmlAnswer(renderPage(page)))
 }
 

@@ -67,6 +67,25 @@ async function deliver(): Promise<string[]> {
   return smsc.terkirim.splice(0).map(({ text }) => text)
 }
 
+test('who says that she is deaf is promised a written answer, and the officer is told not to call', async () => {
+  await send('saya tuli')
+  assert.match(await send('PETUGAS'), /membalas dengan tulisan dalam 2 hari kerja\. Anda tidak ditelepon/)
+  const thread = await inbox()
+  assert.match(thread, /Hubungi dengan tulisan saja\. Jangan menelepon\./)
+  assert.doesNotMatch(thread, /href="tel:/)
+  await take('replyPertolongan', { balasan: 'Ada yang bisa kami bantu?' })
+  assert.deepEqual(await deliver(), ['Ada yang bisa kami bantu?'])
+  assert.deepEqual(await listRequests(regency), [])
+  await owner.query('delete from sms_dialog')
+  assert.match(await send('PETUGAS'), /Anda tidak ditelepon/, 'also days later')
+  assert.match(await send('PETUGAS', '628120009999'), /akan menelepon/)
+})
+
+test('a deaf sender in danger is not only told to call', async () => {
+  assert.match(await send('saya tuli, suami saya memukuli saya setiap hari'), /WhatsApp SAPA 08111129129/)
+  assert.doesNotMatch(await send('suami saya memukuli saya setiap hari', '628120009998'), /WhatsApp/)
+})
+
 test('an officer answers what no rule knows, and the next message continues the thread', async () => {
   assert.equal(await send('Kantornya buka jam berapa? <b>'), `${sms.belumPaham} ${PROMISE}`)
   const ready = /href="([^"]*siap=keKantor)/.exec(await inbox())?.[1] ?? ''
@@ -327,4 +346,17 @@ test('a reply is promised for no holiday, nor for an office’s own day off, whi
   const day = { nama_libur: 'Hari jadi', tanggal: '2027-03-16', dasar: 'SK Bupati 4/2027' }
   await ask('agus', 'POST', '/api/v1/hari_libur/addHoliday', { ...day, peristiwa_id: randomUUID() })
   assert.match(await send(question, '6281299990001'), /paling lambat 18 Mar\.$/)
+})
+
+test('a need that was told by SMS goes with the proposal, and holds for that telephone afterwards', async () => {
+  for (const text of ['Saya tuli, mau daftar bansos', 'Pondok Rajeg Cibinong', 'Laras Ayu', '7-3-1981'])
+    await send(text)
+  assert.match(await send('482913'), /Usulan sudah kami terima/)
+  const { rows } = await owner.query(
+    "select p.perkara_id, p.jalur from perkara p join individu using (individu_id) where nama_lengkap = 'Laras Ayu' and p.jenis = 'usulan'",
+  )
+  assert.equal(rows[0].jalur, 'langsung')
+  assert.match((await ask('budi', 'GET', `/petugas/kasus/${rows[0].perkara_id}`)).body, /Jangan menelepon/)
+  await owner.query('delete from sms_dialog; delete from pertolongan')
+  assert.match(await send('PETUGAS'), /Anda tidak ditelepon/)
 })

@@ -45,6 +45,8 @@ import {
 import { findDialog, saveDialog, type SmsAnswered, type SmsRecord } from './sms-store.ts'
 import { grantWish, readWish, sayOnWhatsapp } from './whatsapp/whatsapp-talk.ts'
 import { senderOf } from '../../../intake/pertolongan/sender-actor.ts'
+import { readNeeds } from '../../../core/form/need-question.ts'
+import { findNeedsInWords } from '../../../intake/pertolongan/sender-needs.ts'
 import { phoneOf } from './sender.ts'
 import { sayUnopened } from './say-unopened.ts'
 import { findPhoneRoute } from '../../../administration/akses/code/phone-route.ts'
@@ -156,11 +158,12 @@ export class SmsDesk {
     }
     const dialog = catatan?.dialog ?? SMS_START
     const wish = masuk.isWhatsapp ? readWish(masuk.text) : null
-    const langkah: SmsStep = wish ? { dialog, jawab: '' } : await this.#converse(dialog, masuk, asal, tahu)
+    const step: SmsStep = wish ? { dialog, jawab: '' } : await this.#converse(dialog, masuk, asal, tahu)
+    const langkah = keepNeeds(dialog, step, masuk.text)
     const ready = await this.#prepare(langkah, masuk, asal, now)
     return runAct(this.#deps, senderOf(ready.usul), async (act) => {
       const { bahasa } = langkah.dialog
-      let jawab = ready.usul ? await this.#propose(act, ready.usul, masuk, bahasa) : ready.jawab
+      let jawab = ready.usul ? await this.#propose(act, ready.usul, masuk, langkah.dialog) : ready.jawab
       if (wish) jawab = await grantWish(act, wish, masuk.nomor, bahasa)
       else if (masuk.isWhatsapp) jawab = sayOnWhatsapp(jawab, bahasa, masuk.nomor, ready.usul !== null)
       if (ready.isStop) await stopTarget(act, pengirim_bi)
@@ -290,7 +293,12 @@ export class SmsDesk {
   }
 
   /** Creates the case in the same transaction that records this message as answered. */
-  async #propose(act: Act, usul: Usul, { nomor }: IncomingSms, bahasa: Bahasa): Promise<string> {
+  async #propose(
+    act: Act,
+    usul: Usul,
+    { nomor }: IncomingSms,
+    { bahasa, needs = [] }: SmsDialog,
+  ): Promise<string> {
     const {
       perkara_id,
       kode_desa,
@@ -305,12 +313,19 @@ export class SmsDesk {
       kanal: 'sms',
       bahasa,
       jalur: 'langsung',
+      needs,
       ...(tersegel && { tersegel }),
       presisi_tanggal,
       ...{ alamat: null, nik: usul.nik ?? null, nama_ibu_kandung: null, kriteria: null },
     })
     return fill(wordsIn(bahasa).sms[tersegel ? 'rahasiaJadi' : 'usulJadi'], { tiket: receipt.tiket })
   }
+}
+
+/** A need holds for the whole conversation, whatever else its message is about. */
+function keepNeeds(before: SmsDialog, step: SmsStep, text: string): SmsStep {
+  const needs = readNeeds([...(before.needs ?? []), ...findNeedsInWords(text.slice(0, MOST_CHARACTERS))])
+  return needs.length === 0 ? step : { ...step, dialog: { ...step.dialog, needs } }
 }
 
 interface Lost {

@@ -66,18 +66,22 @@ export function hidePin(text: string): string {
 export async function openCallBack(
   deps: ActDeps,
   masuk: IncomingSms,
-  { bahasa }: SmsDialog,
+  { bahasa, needs }: SmsDialog,
   { sebab, kata, kode_wilayah, hint }: CallBack,
 ): Promise<string | null> {
   if (isUserId(masuk.nomor)) return null
-  const { isPromised, isMute } = await openPertolongan(deps, {
+  const { isPromised, isMute, isWritten } = await openPertolongan(deps, {
     ...describeSender(masuk),
     kata,
     sebab,
     bahasa,
     kode_wilayah,
+    ...(needs && { needs }),
   })
   const { petugas } = wordsIn(bahasa).sms
+  if (isWritten && isPromised)
+    return [hint, fill(petugas.tulisan, { hari: CALL_BACK_WORKING_DAYS })].filter(Boolean).join(' ')
+  if (isWritten) return hint ?? petugas.tulisanKosong
   if (!isPromised) return hint ?? (isMute ? petugas.senyap : petugas.kosong)
   return fill(hint === undefined ? petugas.janji : petugas.lanjut, { hari: CALL_BACK_WORKING_DAYS })
 }

@@ -18,6 +18,9 @@ import { isAsking, type SmsDialog } from './sms.ts'
 import { findDialog } from './sms-store.ts'
 import type { Danger } from '../../../core/bahaya/danger.ts'
 import { asksForCall, findSilenceWish } from '../../../core/bahaya/silence-rules.ts'
+import type { Need } from '../../../core/form/need-question.ts'
+import { takesNoCalls } from '../../../core/penduduk/akomodasi/akomodasi.ts'
+import { findNeedsInWords } from '../../../intake/pertolongan/sender-needs.ts'
 import { findStatus, readCommand } from './read/read-sms.ts'
 
 interface DangerDeps extends ActDeps {
@@ -60,7 +63,7 @@ export class DangerDesk {
       if (usual && !isQuiet && (dangers.length === 0 || this.#isVillage(text, dialog))) return await usual()
       const isPassed = await this.#passOn(masuk, dangers, dialog)
       if (isQuiet || (usual === null && !this.#extra.take(asal))) return null
-      const help = formatHelp(bahasaOf(text, dialog), masuk, dangers, isPassed)
+      const help = formatHelp(bahasaOf(text, dialog), masuk, dangers, isPassed, dialog?.needs)
       const asksMore = isAsking(dialog) ? awaitsStory(dialog) : hasRequest(text)
       return usual && asksMore ? `${help}\n${await usual()}` : help
     } catch (error) {
@@ -114,6 +117,7 @@ export class DangerDesk {
       bahasa: bahasaOf(masuk.text, dialog),
       kode_wilayah: dialog ? placeOf(dialog) : undefined,
       bahaya,
+      ...(dialog?.needs && { needs: dialog.needs }),
       ...(bahaya.length === 0 && { awaits: 'nothing' }),
       ...(bahaya.length > 0 && asksForCall(masuk.text) && { sebab: 'minta_petugas' }),
     })
@@ -157,12 +161,15 @@ function bahasaOf(text: string, dialog: SmsDialog | null): Bahasa {
 /** The numbers first. It says that officers have the message only where some do, and promises no call. */
 export function formatHelp(
   bahasa: Bahasa,
-  { nomor }: IncomingSms,
+  { nomor, text }: IncomingSms,
   dangers: readonly Danger[],
   isPassed: boolean,
+  told: readonly Need[] = [],
 ): string {
   const { sms } = wordsIn(bahasa).bahaya
   const numbers = dangers.flatMap((danger) => (danger === 'silence' ? [] : sms[danger]))
   const unreachable = isPassed && isUserId(nomor) ? [wordsIn(bahasa).whatsapp.tanpaNomor.bahaya] : []
+  if (numbers.length > 0 && takesNoCalls({ needs: [...told, ...findNeedsInWords(text)] }))
+    numbers.push(dangers.includes('violence') ? sms.tanpaTeleponSapa : sms.tanpaTelepon)
   return [...numbers, isPassed ? sms.passed : sms.unread, ...unreachable].join(' ')
 }

@@ -67,6 +67,7 @@ export async function passToOfficer(
     bahasa,
     kode_wilayah: placeOf(dialog),
     ...(topik && { topik }),
+    ...(dialog.needs && { needs: dialog.needs }),
   }
   if (isUnderstood && !(await hasThread(deps, asked))) return null
   // an answer days later could expose a sender who asked for secrecy

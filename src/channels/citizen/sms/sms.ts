@@ -5,6 +5,7 @@ import type { Birth } from '../../../platform/lib/text/typed-birth.ts'
 import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, findText, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { VillageSearch } from '../../../core/wilayah/village-search.ts'
+import type { Need } from '../../../core/form/need-question.ts'
 import type { CheckAnswer } from '../check/check.ts'
 import type { OwnCase } from '../case/own-case.ts'
 import { askForPerson, type CallBack, hidePin } from './call-back-sms.ts'
@@ -39,6 +40,8 @@ export interface SmsDialog {
   isInterrupted?: true
   /** The last messages in a row that were not understood (call-back-sms.ts). */
   misses?: readonly string[]
+  /** What the sender has said in this conversation about how to reach her. */
+  needs?: readonly Need[]
 }
 
 export const SMS_START: SmsDialog = { bahasa: 'id', isian: null }
