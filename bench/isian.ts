@@ -60,6 +60,7 @@ function answersOf(at: number, kode_desa: string) {
     bukti: { bukti: 'dua_saksi' },
     ibu: { nama_ibu_kandung: 'Tukiyem' },
     keadaan: { keadaan: 'lantai_tanah,tanpa_jamban' },
+    akomodasi: { akomodasi: '' },
     kesulitan: { kesulitan: '', hamil_bulan: '' },
     cara: { cara: '', cerita: '', tersegel: '' },
     kabar: { telepon: '' },

@@ -426,7 +426,7 @@ for (const [mode, luar, n] of [
       await answer({ nama_lengkap, tahun: '1961' })
       assert.doesNotMatch(await citizen.read(), /Terdaftar/)
       await citizen.go('Hanya tahu umur')
-      await citizen.sees('Minta ditelepon', 'Petugas memberi tiket untuk melihat status Anda.')
+      await citizen.sees('Minta dihubungi', 'Petugas memberi tiket untuk melihat status Anda.')
       await fits('age')
       await standAtCounter('rina', '/petugas/cari')
       await answer({ nama: nama_lengkap }, officer)

@@ -99,8 +99,23 @@ test('a blind person: every page by its headings, labels and names alone, read i
       ['Tahun', '1970'],
     ] as const)
       await page.getByLabel(label, { exact: true }).fill(value)
-    await finish(page, { nik: '3201010305700001' })
+    await page.check('#punya_nik')
+    await next(page)
+    await page.fill('#nik', '3201010305700001')
+    await next(page)
+    const needs = await hear(page)
+    assert.match(
+      needs.join('\n'),
+      /group "Apa yang memudahkan Anda\?"[^]*heading[^]*checkbox "Bahasa isyarat"/,
+    )
+    assert.ok(!needs.some((line) => /- img/.test(line)), 'the drawings are not read')
+    await page.getByRole('checkbox', { name: 'Surat dibacakan' }).press('Space')
+    await page.getByRole('checkbox', { name: /^Melihat/ }).press('Space')
+    for (let left = 2; left > 0; left--) await next(page)
+    assert.match((await hear(page)).join('\n'), /Yang memudahkan[^]*Surat dibacakan[^]*Melihat/)
+    await next(page)
     const { usulan } = await receipt(page)
+    assert.equal(usulan.jalur, 'langsung')
     assert.equal(usulan.pengusul, 'diri')
     assert.ok(usulan.nik_bi)
   }))
@@ -138,9 +153,9 @@ async function begin(page: Page, nama: string, bahasa = ''): Promise<void> {
 test('a deaf person: sign language is one of the choices, no telephone is needed, the case continues in writing', () =>
   withPage({}, async (page) => {
     await begin(page, 'Laras Kusuma')
-    await finish(page, { tick: ['Panggilan video dengan bahasa isyarat'] })
+    await finish(page, { tick: ['Bahasa isyarat'] })
     const { tiket, pin, usulan } = await receipt(page)
-    assert.equal(usulan.jalur, 'khusus')
+    assert.equal(usulan.jalur, 'langsung')
     await page.goto(`${base}/kasus`)
     await page.fill('#tiket', tiket)
     await page.fill('#pin', pin)

@@ -32,6 +32,7 @@ export async function* walkTour(browser: Browser, address: string, walk: Walk): 
 
   await goOn(page, bahasa, 'kunjungan', 'Dedi Kurniawan')
   assert.equal(await page.locator('main h1').innerText(), nama)
+  assert.ok((await read(page)).includes(textOf(bahasa, 'kantor.arahan.isyarat')))
   if (bahasa === 'id') {
     await click(page, 'main a.button[href^="/petugas/rute/"]')
     const met = { hasil: 'ditemui', setuju: 'true', tanpa_tempat_tinggal: 'false', rekomendasi: 'layak' }
@@ -96,7 +97,7 @@ async function goOn(page: Page, bahasa: OfficeBahasa, step: TourStep, officer = 
   assert.deepEqual(await foreign.allTextContents(), [], step)
 }
 
-/** Answers only what the form insists on, as the tour advises: an invented name, Pondok Rajeg, no NIK. */
+/** Answers only what the form insists on, as the tour advises: an invented name, Pondok Rajeg, no NIK, sign language. */
 async function propose(page: Page, nama_lengkap: string): Promise<{ tiket: string; pin: string }> {
   const answers = {
     cari: 'Pondok Rajeg',
@@ -107,6 +108,7 @@ async function propose(page: Page, nama_lengkap: string): Promise<{ tiket: strin
     kelamin: 'P',
     punya_nik: 'belum',
     keadaan: 'lantai_tanah',
+    akomodasi: 'isyarat',
   }
   for (let pages = 0; !page.url().endsWith('/periksa'); pages++) {
     assert.ok(pages < 30, await read(page))

@@ -166,6 +166,7 @@ async function propose(register: Register, one: Sought, kanal: 'web' | 'kertas')
     no_kk: one.no_kk,
     kriteria: tickedKriteria([]),
     tersegel: false,
+    needs: ['isyarat'],
     bukti: [],
     kenal: 'semua',
     pernyataan: null,

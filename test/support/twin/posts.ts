@@ -143,6 +143,7 @@ function answersOf(her: Sought): FormAnswers {
     ibu: { nama_ibu_kandung: '' },
     kk: { no_kk: her.no_kk },
     keadaan: { keadaan: [] },
+    akomodasi: { akomodasi: 'huruf_besar' },
     kesulitan: { kesulitan: [], hamil_bulan: '' },
     cara: { cara: [], cerita: '' },
     kabar: { telepon: '' },
