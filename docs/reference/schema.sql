@@ -8410,6 +8410,7 @@ create or replace function nilai_wilayah(wilayah text)
       batas integer[], susulan boolean) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
 declare
   semua constant boolean := strpos(current_query(), 'select * from nilai_wilayah(') = 0;
+  baru constant boolean := strpos(current_query(), 'batas, susulan from nilai_wilayah(') = 0;
 begin
   return query
     select a.periode, a.kode, a.kode_wilayah, a.program, a.kelompok, a.bagian, a.dari,
@@ -8418,7 +8419,9 @@ begin
     left join public.indikator_batas b on b.kode_kabkota = a.kode_kabkota and b.periode = a.periode
       and b.kode_wilayah = a.kode_wilayah and b.kode = a.kode and b.program = a.program and b.kelompok = a.kelompok
     where a.kode_wilayah = wilayah and a.kode <> ''
-      and (semua or a.bagian % 10 = 0 and a.dari % 10 = 0) order by a.periode desc, a.kode, a.program, a.kelompok;
+      and (baru or a.kode not like '%akomodasi%')
+      and (semua or a.bagian % 10 = 0 and a.dari % 10 = 0)
+      order by a.periode desc, a.kode, a.program, a.kelompok;
 end $$;
 -- may call it: setara_nasional, setara_pekerja, setara_petugas, setara_publik
 
@@ -8427,6 +8430,7 @@ create or replace function nilai_periode(masa text, wilayah text, dipilih text[]
       batas integer[], susulan boolean) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
 declare
   semua constant boolean := strpos(current_query(), 'select * from nilai_periode(') = 0;
+  baru constant boolean := strpos(current_query(), 'batas, susulan from nilai_periode(') = 0;
 begin
   return query
     select a.periode, a.kode, a.kode_wilayah, a.program, a.kelompok, a.bagian, a.dari,
@@ -8435,6 +8439,7 @@ begin
     left join public.indikator_batas b on b.kode_kabkota = a.kode_kabkota and b.periode = a.periode
       and b.kode_wilayah = a.kode_wilayah and b.kode = a.kode and b.program = a.program and b.kelompok = a.kelompok
     where a.periode = masa and starts_with(a.kode_wilayah, wilayah) and a.kode <> ''
+      and (baru or a.kode not like '%akomodasi%')
       and (semua or a.bagian % 10 = 0 and a.dari % 10 = 0)
       and (cardinality(dipilih) = 0 or a.kode = any (dipilih))
     order by a.kode_wilayah, a.kode, a.program, a.kelompok;

@@ -6,6 +6,7 @@ import {
   publishCohort,
   publishCoverage,
   publishLists,
+  publishNeeds,
   publishPeople,
   publishRound,
   publishShare,
@@ -31,6 +32,7 @@ const WORLDS = [
   ['two months of recipients, reviews, removals and the villages’ counts', publishLists, 25],
   ['the stages, groups and months of a cohort', publishCohort, 20],
   ['the groups of coverage', publishCoverage, 40],
+  ['the outcomes and waits of needs', publishNeeds, 40],
   ['a round’s recipients at /angka/bantuan', publishRound, 60],
   // many regencies of these have a handful of sealed people, which costs more wide steps
   ['the matched at /bulan, and an officer’s lists without the sealed', publishPeople, 100, 0.2],

@@ -65,8 +65,11 @@ export type Reader = pg.Pool | Pick<Act, 'tx'>
 /** Shares of fewer would be too rough, because both numbers are rounded. */
 const LEAST_WHOLE = 100
 const KABKOTA = 4
-/** `select *` is how the release before cell keys asks, and gets only months in tens (migrations/0239-sel-versi-lama.sql). */
-const COLUMNS = sql`periode, kode, kode_wilayah, program, kelompok, bagian, dari, batas, susulan`
+/**
+ * Earlier releases are known by how they ask, and get only the figures that they can show: by `select *`, or with `susulan` last
+ * (see `nilai_wilayah` in the migrations).
+ */
+const COLUMNS = sql`periode, kode, kode_wilayah, program, kelompok, bagian, dari, susulan, batas`
 
 /** All stored figures of one place, the newest first, and the estimates of its surveys. */
 export async function findNilai(from: Reader, kode_wilayah: string): Promise<Nilai[]> {

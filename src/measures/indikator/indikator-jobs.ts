@@ -10,7 +10,7 @@ import { type Exact, sumCorong, sumMonth, sumSplit, withTotals } from './exact.t
 import { findStored } from './find-indikator.ts'
 import { findCounted, findFirstMonth, findVillages, insertIndikator } from './indikator-store.ts'
 import { publishInTurns, type Stored } from './publish.ts'
-import { RECIPIENTS } from './relations.ts'
+import { CARRIED, RECIPIENTS } from './relations.ts'
 import { type Month } from './rows/month.ts'
 import { cohortOf, lastMonthIn, triwulanOf } from './triwulan.ts'
 import { unlistedIn } from './village-tree.ts'
@@ -85,7 +85,7 @@ async function countKabkota(act: Act, month: Month, desa: readonly string[]): Pr
 /** The published figures that count people of this month or its quarter. */
 async function findEarlier(act: Act, periode: string): Promise<Stored[]> {
   const [before, triwulan] = [previousPeriode(periode), triwulanOf(periode)]
-  const last = await findStored(act, before, '', RECIPIENTS)
+  const last = await findStored(act, before, '', CARRIED)
   if (lastMonthIn(triwulan) !== periode) return last
   const first = await findStored(act, previousPeriode(before), '', RECIPIENTS)
   return [...first, ...last, ...(await findCohorts(act, [cohortOf(triwulan)]))]

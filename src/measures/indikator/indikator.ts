@@ -1,4 +1,5 @@
 import type { Ukuran } from '../survei/published-store.ts'
+import { akomodasiRows } from './rows/akomodasi-rows.ts'
 import {
   deductionRows,
   interviewRows,
@@ -22,9 +23,9 @@ export { monthsOf, triwulanOf } from './triwulan.ts'
 
 /**
  * The definitions by which months are counted now; each is stored with its number. By the first, "paid in full" meant at least a
- * place's worth, and only a report gave a due date. The first two rounded counts down to tens.
+ * place's worth, and only a report gave a due date. The first two rounded counts down to tens. The fourth added needs.
  */
-export const DEFINISI = 3
+export const DEFINISI = 4
 export const LAST_IN_TENS = 2
 
 /** The five T: aid is right in its target, amount, time, quality and administration. */
@@ -97,6 +98,7 @@ const ANSWER = { ...BY_PROGRAM, nomor: 12, bidang: 'kualitas', baik: 'tinggi' } 
 
 const STOCK = { ...PLAIN, baik: 'tinggi', isStock: true } as const
 const COVERAGE = { ...STOCK, nomor: 22, bidang: 'kelompok', sejak: 3 } as const
+const NEED = { ...PLAIN, nomor: 23, bidang: 'kelompok', baik: 'rendah', sejak: 4 } as const
 
 /** Its people are in the officers' lists, which guard each group (exact-cakupan.ts). */
 function covered(dari: string): Query {
@@ -108,6 +110,13 @@ function covered(dari: string): Query {
     isCurrent: true,
     listed: null,
   }
+}
+
+const [ASKED, NOT_ASKED] = ['akomodasi is not null', 'akomodasi is null']
+
+/** A month from before needs were recorded would say that nobody had one. Nobody is listed by a need. */
+function waited(dari: string, bagian: string): Query {
+  return { rows: akomodasiRows, dari, bagian, isCurrent: true, listed: null }
 }
 
 function answered(column: string): Query {
@@ -158,6 +167,7 @@ const DECLARED = [
   { ...BY_PROGRAM, nomor: 21, kode: 'dikeluarkan', bidang: 'kelompok', baik: null, aturan: 'selisih',
     query: { rows: removalRows, bagian: 'is_keluar', listed: 'bagian' } },
   { ...COVERAGE, kode: 'cakupan', query: covered('is_miskin') },
+  { ...NEED, kode: 'akomodasi', baik: 'tinggi', query: waited(ASKED, `akomodasi = 'terpenuhi'`) },
 ] as const satisfies readonly Indikator<string>[]
 
 const BESIDE = [
@@ -177,6 +187,14 @@ const BESIDE = [
     sejak: 3,
     query: { rows: kabarRows, bagian: 'is_sampai', kelompok: KABAR_KINDS, listed: 'sisa' },
   },
+  { ...NEED, kode: 'akomodasi_diminta', baik: null, query: waited('true', ASKED) },
+  { ...NEED, kode: 'akomodasi_belum', query: waited(ASKED, `akomodasi = 'belum'`) },
+  { ...NEED, kode: 'akomodasi_tak_tercatat', query: waited(ASKED, `akomodasi = 'tak_tercatat'`) },
+  { ...NEED, kode: 'akomodasi_menunggu', query: waited(ASKED, `akomodasi = 'menunggu'`) },
+  { ...NEED, kode: 'akomodasi_10_hari', query: waited(ASKED, 'hari > 10') },
+  { ...NEED, kode: 'akomodasi_30_hari', query: waited(ASKED, 'hari > 30') },
+  { ...NEED, kode: 'tanpa_akomodasi_10_hari', query: waited(NOT_ASKED, 'hari > 10') },
+  { ...NEED, kode: 'tanpa_akomodasi_30_hari', query: waited(NOT_ASKED, 'hari > 30') },
 ] as const satisfies readonly Indikator<string>[]
 
 /** Indicator 1 seen from the other side, so that higher is better. Files have only the indicator itself. */
@@ -184,10 +202,10 @@ export const REACHED = { ...SURVEY, nomor: 1, kode: 'terjangkau', baik: 'tinggi'
 
 export type KodeIndikator = (typeof DECLARED | typeof BESIDE)[number]['kode'] | typeof REACHED.kode
 
-/** The 22, in their order. */
+/** The 23, in their order. */
 export const INDIKATOR: readonly Indikator[] = DECLARED
 
-/** The 22, and the figures that explain them. */
+/** The 23, and the figures that explain them. */
 export const FIGURES: readonly Indikator[] = [...DECLARED, ...BESIDE]
 
 export function findIndikator(kode: string): Indikator | undefined {

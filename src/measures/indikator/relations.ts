@@ -46,6 +46,8 @@ export const RECIPIENTS: readonly KodeIndikator[] = [
   'potongan',
   'dikeluarkan',
 ]
+/** So are those about needs, because whoever still waits is in the next month. */
+export const CARRIED: readonly KodeIndikator[] = [...RECIPIENTS, 'akomodasi_menunggu']
 const PEOPLE: readonly KodeIndikator[] = ['mutakhir', 'padan', 'diperbarui']
 
 /** No sum joins figures of two families. */
@@ -93,6 +95,7 @@ export function listSums(all: readonly Known[]): Sum[] {
       ...linkFigures(one, find),
       ...linkStages(one, find, periods),
       ...linkRemovals(one, find),
+      ...linkNeeds(one, find),
     ]),
   ]
 }
@@ -194,6 +197,36 @@ function linkRemovals(one: Known, find: Find): Sum[] {
     )
   const before = find({ ...one, kode: 'ditinjau', periode: previousPeriode(one.periode) })
   return before ? [{ total: countOf(one, 'whole'), parts: [countOf(before, 'whole')] }] : []
+}
+
+const OUTCOMES = ['akomodasi', 'akomodasi_belum', 'akomodasi_tak_tercatat', 'akomodasi_menunggu'] as const
+
+/** Those with a need have one of four outcomes. With or without one, whoever waited 30 days waited 10. */
+function linkNeeds(one: Known, find: Find): Sum[] {
+  if (one.kode !== 'akomodasi_diminta') return []
+  const count = (kode: KodeIndikator, side: Side): string => countOf({ ...one, kode }, side)
+  const [asked, others] = [countOf(one, 'part'), countOf(one, 'rest')]
+  const linkDays = (all: string, short: KodeIndikator, long: KodeIndikator): Sum[] => {
+    const between = `${count(short, 'part')} without ${count(long, 'part')}`
+    return [
+      { total: all, parts: [count(short, 'whole')] },
+      { total: all, parts: [count(long, 'whole')] },
+      { total: count(short, 'part'), parts: [count(long, 'part'), between] },
+      { total: count(long, 'rest'), parts: [count(short, 'rest'), between] },
+    ]
+  }
+  const partsOf = (codes: readonly KodeIndikator[]): string[] => codes.map((kode) => count(kode, 'part'))
+  const before = find({ ...one, kode: 'akomodasi_menunggu', periode: previousPeriode(one.periode) })
+  return [
+    { total: asked, parts: partsOf(OUTCOMES) },
+    ...OUTCOMES.flatMap((kode) => [
+      { total: asked, parts: [count(kode, 'whole')] },
+      { total: count(kode, 'rest'), parts: partsOf(OUTCOMES.filter((other) => other !== kode)) },
+    ]),
+    ...linkDays(asked, 'akomodasi_10_hari', 'akomodasi_30_hari'),
+    ...linkDays(others, 'tanpa_akomodasi_10_hari', 'tanpa_akomodasi_30_hari'),
+    ...(before ? [within(countOf(before, 'part'), asked)] : []),
+  ]
 }
 
 /** What the counts in tens at /angka add. */

@@ -103,6 +103,53 @@ export function publishCoverage(seed: number, publish: Publish = publishFigures)
   return { kinds, rows, facts: rows.flatMap((row) => readRow(row, kinds, ...tests)) }
 }
 
+/** Needs by outcome and days waited, after a month that published who was still waiting. */
+export function publishNeeds(seed: number, publish: Publish = publishFigures): World {
+  const [WITHOUT, MET, UNMET, UNRECORDED, WAITING, GONE] = [0, 1, 2, 3, 4, 5]
+  const outcomes = [WITHOUT, MET, UNMET, UNRECORDED, WAITING]
+  const waits = outcomes.flatMap((outcome) => [0, 11, 31].map((days) => [outcome, days]))
+  const paths = [
+    [GONE],
+    ...waits,
+    ...waits.flatMap((path) => (path[0] === WITHOUT ? [] : [[...path, WAITING]])),
+  ]
+  const { secret, kinds } = populate(seed, REGENCIES.slice(0, 2), [''], [[]], paths)
+  const is =
+    (...some: number[]): Test =>
+    ({ path }) =>
+      some.includes(path[0] ?? GONE)
+  const over =
+    (days: number): Test =>
+    ({ path }) =>
+      (path[1] ?? 0) > days
+  const asked = is(MET, UNMET, UNRECORDED, WAITING)
+  const carried: Test = ({ path }) => path[2] === WAITING
+  const months = [
+    new Map<KodeIndikator, [Test, Test]>([
+      ['akomodasi_menunggu', [(one) => carried(one) || is(GONE)(one), carried]],
+    ]),
+    new Map<KodeIndikator, [Test, Test]>([
+      ['akomodasi_diminta', [is(...outcomes), asked]],
+      ['akomodasi', [asked, is(MET)]],
+      ['akomodasi_belum', [asked, is(UNMET)]],
+      ['akomodasi_tak_tercatat', [asked, is(UNRECORDED)]],
+      ['akomodasi_menunggu', [asked, is(WAITING)]],
+      ['akomodasi_10_hari', [asked, over(10)]],
+      ['akomodasi_30_hari', [asked, over(30)]],
+      ['tanpa_akomodasi_10_hari', [is(WITHOUT), over(10)]],
+      ['tanpa_akomodasi_30_hari', [is(WITHOUT), over(30)]],
+    ]),
+  ]
+  const [rows, facts]: [Stored[], Fact[]] = [[], []]
+  for (const [at, figures] of months.entries()) {
+    const own = publish(secret, countFigures(MONTHS[at] ?? '', kinds, figures), rows)
+    rows.push(...own)
+    for (const [kode, tests] of figures)
+      facts.push(...own.flatMap((row) => (row.kode === kode ? readRow(row, kinds, ...tests) : [])))
+  }
+  return { kinds, rows, facts }
+}
+
 /** The register's people with the matched at /bulan. In every second world the reader is an officer, whose lists have all but the sealed. */
 export function publishPeople(seed: number, publish: Publish = publishFigures): World {
   const places = REGENCIES.flatMap((kode) => [`${kode}011001`, unlistedIn(kode)])

@@ -3,6 +3,7 @@ import { ANSWERS_WITHOUT_NIK } from '../../../src/records/padan/pemadanan.ts'
 import { codesWhere, NEWS } from '../../../src/core/kabar/kabar-rules.ts'
 import { openRentan } from '../../../src/core/penduduk/protection/rentan.ts'
 import { addPeriode } from '../../../src/core/periode/wib.ts'
+import { listNeeds } from './count-needs.ts'
 import { bytesOf, dayOf, type Rows } from './rows.ts'
 import { openAmounts } from '../../../src/core/kepesertaan/hak/sealed-amount.ts'
 
@@ -38,9 +39,16 @@ const isIn = (periode: string, time: string, later = 0) => dayOf(time, later).st
 
 /** Everything that the month's figures count in one regency. The counts of /angka have codes that begin with `angka.`. */
 export function listThings(month: Month): Thing[] {
-  return [listProposals, listPlaces, listPayments, listPeople, listCoverage, listOthers, listFunnel].flatMap(
-    (list) => list(month),
-  )
+  return [
+    listProposals,
+    listPlaces,
+    listPayments,
+    listPeople,
+    listCoverage,
+    listOthers,
+    listFunnel,
+    listNeeds,
+  ].flatMap((list) => list(month))
 }
 
 /** The month's proposals that ended, with how and after how many days. */

@@ -10,7 +10,6 @@ import { renderPage } from '../../../platform/web/page.tsx'
 import { addressOf, BAHASA, type Bahasa } from '../../../platform/lib/words/words.ts'
 import { placeWords } from '../../../core/wilayah/place-name.ts'
 import { CariDesa } from '../../../core/wilayah/village-search.ts'
-import { findDefinisi } from '../../../measures/indikator/definisi.ts'
 import { findIndikator } from '../../../measures/indikator/indikator.ts'
 import { addBantuanRoutes } from '../bantuan/bantuan-routes.tsx'
 import { JENIS_BERKAS, writeAngka } from './angka-files.ts'
@@ -124,10 +123,7 @@ function addIndikatorRoute(app: FastifyInstance, deps: AngkaDeps, bahasa: Bahasa
       const wilayah = kode === NATION ? '' : kode
       if (!indikator || wilayah.length > KABKOTA) throw new Problem('halaman.tidak_ada')
       const props = await readPlace(deps, periode, wilayah, bahasa, [indikator.kode, 'mutakhir'])
-      const definisi = (await findDefinisi(deps.publik))([periode])
-      const page = (
-        <IndikatorPage context={pageContext(request)} {...props} indikator={indikator} definisi={definisi} />
-      )
+      const page = <IndikatorPage context={pageContext(request)} {...props} indikator={indikator} />
       return sendAnswer(reply, htmlAnswer(renderPage(page), 200, KEEP_S))
     })
 }

@@ -45,6 +45,8 @@ export interface AngkaProps {
   all: readonly Nilai[]
   around: readonly Nilai[]
   changes: readonly Change[]
+  /** The definitions by which the month's indicators were counted. */
+  definisi: number
   names: Names
   /** Places inside it have boundaries. */
   hasPeta: boolean

@@ -11,6 +11,13 @@ import {
   triwulanOf,
 } from '../../../measures/indikator/indikator.ts'
 import { sayAturan, sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'
+import {
+  AKOMODASI,
+  AKOMODASI_BRIEF,
+  hasAkomodasi,
+  pickAkomodasi,
+  sayNoAkomodasi,
+} from '../../../measures/indikator/pages/akomodasi.ts'
 import { CAKUPAN, cakupanOf } from '../../../measures/indikator/pages/cakupan.ts'
 import { CakupanChart, CakupanTables } from '../../../measures/indikator/pages/cakupan-section.tsx'
 import { FigureTable, LineChart } from '../../../measures/indikator/pages/charts.tsx'
@@ -40,9 +47,8 @@ export function AllIndicators(props: PlaceProps) {
   const { context, periode, all } = props
   const { bahasa } = context
   const { t } = wordsIn(bahasa).angka
-  const hrefOf = hrefOfNilai(props)
   const byBidang = Map.groupBy(
-    INDIKATOR.filter(({ kode }) => kode !== 'corong'),
+    INDIKATOR.filter(({ kode }) => kode !== 'corong' && kode !== 'akomodasi'),
     ({ bidang }) => bidang,
   )
   const cards = [
@@ -59,21 +65,37 @@ export function AllIndicators(props: PlaceProps) {
         {cards.map(({ title, codes }) => (
           <div>
             <h3>{title}</h3>
-            <ul class="baris-batang baris-batang--tipis">
-              {codes.map((kode) => {
-                const nilai = pickNilai(all, { kode, periode })
-                return (
-                  <li>
-                    <a href={hrefOf(nilai)}>{sayIndikator(bahasa, kode).nama}</a>{' '}
-                    <NilaiCell bahasa={bahasa} nilai={nilai} />
-                  </li>
-                )
-              })}
-            </ul>
+            <FigureList {...props} figures={codes.map((kode) => pickNilai(all, { kode, periode }))} />
           </div>
         ))}
+        <div id="akomodasi">
+          <h3>{t.akomodasi}</h3>
+          {hasAkomodasi(all, periode) ? (
+            <FigureList
+              {...props}
+              figures={AKOMODASI_BRIEF.map((kode) => pickAkomodasi(all, kode, periode))}
+            />
+          ) : (
+            <p class="redup">{sayNoAkomodasi(bahasa, props.definisi)}</p>
+          )}
+        </div>
       </div>
     </section>
+  )
+}
+
+function FigureList(props: PlaceProps & { figures: readonly Nilai[] }) {
+  const { bahasa } = props.context
+  const hrefOf = hrefOfNilai(props)
+  return (
+    <ul class="baris-batang baris-batang--tipis">
+      {props.figures.map((nilai) => (
+        <li>
+          <a href={hrefOf(nilai)}>{sayIndikator(bahasa, nilai.kode).nama}</a>{' '}
+          <NilaiCell bahasa={bahasa} nilai={nilai} />
+        </li>
+      ))}
+    </ul>
   )
 }
 
@@ -82,13 +104,12 @@ function cellsOf(bahasa: Bahasa, nilai: Nilai) {
 }
 
 /** One indicator of a place: its figure, its months, its parts, and how it is counted. */
-export function IndikatorPage(props: IndikatorProps & { definisi: number }) {
+export function IndikatorPage(props: IndikatorProps) {
   const { context, periode, kode, all, names, indikator } = props
   const { bahasa } = context
   const { t } = wordsIn(bahasa).angka
   const { nama, arti, cara } = sayIndikator(bahasa, indikator.kode, props.definisi === 1)
   const place = `${names.counted(kode)}, ${formatPeriode(bahasa, periode)}`
-  const nilai = pickNilai(all, { kode: indikator.kode, periode })
   const cakupan = CAKUPAN.find((one) => one === indikator.kode)
   return (
     <Page context={context} judul={`${nama}: ${place}`} kembali={addressOf(bahasa, pathOf(periode, kode))}>
@@ -101,12 +122,7 @@ export function IndikatorPage(props: IndikatorProps & { definisi: number }) {
           <CorongSection bahasa={bahasa} periode={periode} all={all} />
         ) : (
           <section>
-            <Headline bahasa={bahasa} nilai={nilai} />
-            <p class="redup">
-              {nilai.keadaan === 'tidak_diketahui'
-                ? sayUnknown(bahasa, nilai, all)
-                : sayCounts(bahasa, nilai)}
-            </p>
+            {AKOMODASI.includes(indikator.kode) ? <Needs {...props} /> : <Current {...props} />}
             {cakupan ? (
               <Groups {...props} of={cakupan} />
             ) : (
@@ -126,6 +142,37 @@ export function IndikatorPage(props: IndikatorProps & { definisi: number }) {
         </section>
       </Figures>
     </Page>
+  )
+}
+
+function Current({ context: { bahasa }, periode, all, indikator: { kode } }: IndikatorProps) {
+  const nilai = pickNilai(all, { kode, periode })
+  return (
+    <>
+      <Headline bahasa={bahasa} nilai={nilai} />
+      <p class="redup">
+        {nilai.keadaan === 'tidak_diketahui' ? sayUnknown(bahasa, nilai, all) : sayCounts(bahasa, nilai)}
+      </p>
+    </>
+  )
+}
+
+/** One figure about needs, above all of them. */
+function Needs(props: IndikatorProps) {
+  const { context, periode, all, indikator, definisi } = props
+  const { bahasa } = context
+  const { t } = wordsIn(bahasa).angka
+  if (!hasAkomodasi(all, periode)) return <p>{sayNoAkomodasi(bahasa, definisi)}</p>
+  const hrefOf = hrefOfNilai(props)
+  const rows = AKOMODASI.map((kode) => {
+    const nilai = pickAkomodasi(all, kode, periode)
+    return [<a href={hrefOf(nilai)}>{sayIndikator(bahasa, kode).nama}</a>, ...cellsOf(bahasa, nilai)]
+  })
+  return (
+    <>
+      <Headline bahasa={bahasa} nilai={pickAkomodasi(all, indikator.kode, periode)} />
+      <FigureTable caption={t.akomodasi} head={[t.indikator, t.nilai, t.jumlah]} rows={rows} />
+    </>
   )
 }
 

@@ -3,6 +3,7 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { findChanges } from '../../../measures/indikator/change.ts'
+import { findDefinisi } from '../../../measures/indikator/definisi.ts'
 import { findNilai, findNilaiInside } from '../../../measures/indikator/find-indikator.ts'
 import { findPublicPlans, SILENT } from '../../../measures/rencana/find-public.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'
@@ -57,6 +58,7 @@ export async function readPlace(
     penduduk: pendudukOf(kode, people, regencies),
     all,
     around,
+    definisi: (await findDefinisi(deps.publik))([periode]),
     changes: await findChanges(deps.publik, all, { periode, codes: compared }),
     months: new Map(
       [...counted].map(([one, figures]) => [

@@ -12,6 +12,7 @@ import {
   runningCorongOf,
 } from '../../../measures/indikator/find-indikator.ts'
 import { type Change, findChanges } from '../../../measures/indikator/change.ts'
+import { type DefinisiOf, findDefinisi } from '../../../measures/indikator/definisi.ts'
 import { INDIKATOR, monthsOf } from '../../../measures/indikator/indikator.ts'
 import {
   findTerbitan,
@@ -46,6 +47,7 @@ export interface Kajian {
   periode: string
   changes: readonly Change[]
   all: readonly Nilai[]
+  definisiOf: DefinisiOf
   /** The last finished funnel, then those so far, the largest first. The findings are about the first. */
   funnels: readonly Corong[]
   surveys: readonly Terbitan[]
@@ -87,6 +89,7 @@ export async function getKajian({ publik }: AngkaDeps, triwulan: string, kode: s
       earlier: await findEarlier(publik, kode, periode),
     }),
     all,
+    definisiOf: await findDefinisi(publik),
     funnels: [corongOf(all, triwulan) ?? [], runningCorongOf(all, periode)].flat().filter(hasPeople),
     surveyed: await findSurveyed(publik, kode, periode),
     ...(await findCompared(publik, kode, periode)),

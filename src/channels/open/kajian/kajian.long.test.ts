@@ -8,7 +8,7 @@ import { createCase } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { storeCounts, storeFigures } from '../../../../test/support/measures/figures.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/office-client.ts'
-import { readBoldText, readPlainText } from '../../../../test/support/files/pdf-text.ts'
+import { readBoldText, readPlainText, readText } from '../../../../test/support/files/pdf-text.ts'
 import { act, actor, createRegency, DESA, DESA_LAIN, runWithout } from '../../../../test/support/regency.ts'
 import { ANNOUNCEMENT } from '../../../../test/support/measures/survei.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
@@ -114,7 +114,7 @@ test('the package describes each of its files, holds only tens, and says unknown
 test('the report is dated and has all its parts, in each language', async () => {
   const { headers, rawPayload } = await ask('', 'GET', '/en/angka/kajian/2026-T3/3201/pdf')
   assert.match(String(headers['content-disposition']), /setara-kajian-2026-T3-3201-2026-12-03\.pdf/)
-  const bold = readBoldText(rawPayload).join(' ').replace(/\s/g, '')
+  const said = readText(rawPayload).join(' ').replace(/\s/g, '')
   for (const part of [
     'Bogor',
     '85%',
@@ -123,10 +123,11 @@ test('the report is dated and has all its parts, in each language', async () => 
     'The rules for findings',
     'Who is missed',
     'From being proposed',
+    'Needs at the visit',
     'Outreach',
     'What this report cannot tell',
   ])
-    assert.ok(bold.includes(part.replace(/\s/g, '')), `${part} in ${bold}`)
+    assert.ok(said.includes(part.replace(/\s/g, '')), `${part} in ${said}`)
   for (const bahasa of ['jv', 'su'])
     assert.equal((await ask('', 'GET', `/${bahasa}/angka/kajian/2026-T4/indonesia/pdf`)).statusCode, 200)
 })

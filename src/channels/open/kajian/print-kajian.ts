@@ -8,6 +8,12 @@ import { limaTOf, type Nilai, pickNilai, rangeOf } from '../../../measures/indik
 import { INDIKATOR, KARTU, KELOMPOK, monthsOf } from '../../../measures/indikator/indikator.ts'
 import { sayIndikator, sayLabel, sayNeeded } from '../../../measures/indikator/indikator-words.ts'
 import type { Terbitan } from '../../../measures/survei/published-store.ts'
+import {
+  AKOMODASI,
+  hasAkomodasi,
+  pickAkomodasi,
+  sayNoAkomodasi,
+} from '../../../measures/indikator/pages/akomodasi.ts'
 import { splitCorong } from '../../../measures/indikator/pages/corong.ts'
 import { sayCohort, tableOfCorong } from '../../../measures/indikator/pages/corong-section.tsx'
 import { sayCounts, sayNilai, saySum, sayTriwulan } from '../../../measures/indikator/pages/say-nilai.ts'
@@ -46,6 +52,7 @@ export function printKajian(study: Study): Buffer {
       tellIndicators,
       tellErrors,
       tellFunnel,
+      tellNeeds,
       tellRefusals,
       tellOutreach,
       tellLimits,
@@ -58,7 +65,8 @@ export function printKajian(study: Study): Buffer {
   return renderPdf(TEMPLATE, { isi: JSON.stringify(isi) }, new Date(`${tanggal}T00:00:00Z`))
 }
 
-const MONTHLY = INDIKATOR.filter(({ kala }) => kala === 'bulan')
+/** Needs have a table of their own. */
+const MONTHLY = INDIKATOR.filter(({ kala, kode }) => kala === 'bulan' && kode !== 'akomodasi')
 
 function partOf(said: string, isOnNewPage = true): Block {
   return { kind: 'part', text: said, isOnNewPage }
@@ -188,6 +196,30 @@ function tellRemovals({ bahasa, all, triwulan: periode }: Study): Block[] {
   ])
   return [
     { kind: 'table', head: [wordsIn(bahasa).angka.corong.siapa, sayIndikator(bahasa, kode).nama], rows },
+  ]
+}
+
+/** A month without these figures has a sentence, and no column. */
+function tellNeeds({ bahasa, all, months, definisiOf }: Study): Block[] {
+  const { t } = wordsIn(bahasa).angka
+  const { known = [], unknown = [] } = Object.groupBy(months.keys(), (periode) =>
+    hasAkomodasi(all, periode) ? 'known' : 'unknown',
+  )
+  const head = [t.indikator, ...known.map((one) => formatPeriode(bahasa, one))]
+  const rows = AKOMODASI.map((kode) => [
+    sayIndikator(bahasa, kode).nama,
+    ...known.map((one) => {
+      const nilai = pickAkomodasi(all, kode, one)
+      // a small place has a count and no percentage
+      return nilai.keadaan === 'sedikit' && nilai.dari > 0 ? sayCounts(bahasa, nilai) : sayBoth(bahasa, nilai)
+    }),
+  ])
+  return [
+    heading(t.akomodasi),
+    ...(known.length === 0 ? [] : [{ kind: 'table', head, rows } as const]),
+    ...unknown.map((one) =>
+      note(`${formatPeriode(bahasa, one)}: ${sayNoAkomodasi(bahasa, definisiOf([one]))}`),
+    ),
   ]
 }
 

@@ -13,14 +13,15 @@ import { type Akomodasi, combineEntries, type Entry, NO_NEEDS, type Taraf } from
 export interface NeedsOf {
   /** What holds for this person. What a form has asked for a known person counts only with its case among `cases`. */
   of(individu_id: string, cases?: readonly string[]): Akomodasi
-  /** Oldest first, with those of merged records. */
-  entries(individu_id: string): readonly Entry[]
+  /** Oldest first, with those of merged records. With `until`: only those that were recorded by then. */
+  entries(individu_id: string, until?: Date): readonly Entry[]
 }
 
 interface Row extends Pick<Entry, 'taraf' | 'perkara_id'> {
   akomodasi_id: string
   individu_id: string
   urutan: number
+  waktu: Date
   isi_enc: Buffer
 }
 
@@ -36,16 +37,17 @@ export async function findNeeds(act: Act, people: readonly string[]): Promise<Ne
     act,
     rows.map(({ individu_id }) => individu_id),
   )
-  const opened = rows.flatMap(({ akomodasi_id, individu_id, isi_enc, taraf, perkara_id }, at) => {
+  const opened = rows.flatMap(({ akomodasi_id, individu_id, isi_enc, taraf, perkara_id, waktu }, at) => {
     const key = keys.get(individu_id)
     if (!key) return []
     const said = unpack(act.keystore.decryptField(key, akomodasiCell(akomodasi_id), isi_enc))
-    return [{ at, individu_id, entry: { ...said, taraf, perkara_id } }]
+    return [{ at, individu_id, waktu, entry: { ...said, taraf, perkara_id } }]
   })
   const byRecord = Map.groupBy(opened, ({ individu_id }) => individu_id)
-  const entries = (individu_id: string): Entry[] =>
+  const entries = (individu_id: string, until?: Date): Entry[] =>
     (recordsOf.get(individu_id) ?? [])
       .flatMap((id) => byRecord.get(id) ?? [])
+      .filter(({ waktu }) => until === undefined || waktu <= until)
       .toSorted((a, b) => a.at - b.at)
       .map(({ entry }) => entry)
   return { entries, of: (individu_id, cases = []) => combineEntries(entries(individu_id), cases) }
@@ -66,7 +68,7 @@ async function mayHaveEntries({ tx }: Act, people: readonly string[]): Promise<b
 async function readRows({ tx }: Act, records: readonly string[]): Promise<Row[]> {
   if (records.length === 0) return []
   const { rows } = await sql<Row>`
-    select akomodasi_id, individu_id, perkara_id, taraf, urutan, isi_enc from akomodasi
+    select akomodasi_id, individu_id, perkara_id, taraf, urutan, waktu, isi_enc from akomodasi
     where individu_id = any (${records}::uuid[]) and ${inRegency(tx)}
     order by waktu, urutan, akomodasi_id`.execute(tx)
   return rows
