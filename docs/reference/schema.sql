@@ -1395,7 +1395,9 @@ create table kabar (
   segel smallint default 0 not null,
   cetakan_dinas_id uuid,
   dicetak_dinas timestamptz,
+  antar text,
   primary key (kabar_id, kode_kabkota),
+  constraint kabar_antar check ((antar = any (array['desa', 'lisan', 'tertutup', 'dinas']))) not valid,
   check ((kanal = any (array['sms', 'surat', 'halaman']))) not valid,
   check ((pembawa = any (array['desa', 'tim']))),
   constraint kabar_sampai check (((status = 'sampai') = (sampai_pada is not null))),
@@ -1409,8 +1411,12 @@ create index kabar_dicetak on kabar (kode_kabkota, kode_desa) where ((status = '
 create index kabar_diserahkan on kabar (kode_kabkota, sampai_pada) where (diserahkan_id is not null);
 create index kabar_giliran on kabar (kode_kabkota, (perkara_id is null), kode_desa, created_at)
     where ((status = 'antre') and (kanal = 'surat'));
+create index kabar_kantor on kabar (kode_kabkota, created_at) where ((status = 'antre') and (kanal = 'surat')
+    and ((pembawa = 'tim') or (antar is not null)));
 create index kabar_keputusan on kabar (kode_kabkota, dicetak_dinas, created_at) where ((pembawa = 'desa')
     and (kanal <> 'halaman') and (kode !~~ 'pembayaran.%'));
+create index kabar_menyusul on kabar (kode_kabkota) where ((status = 'terkirim') and (kanal = 'sms')
+    and (antar is not null));
 create index kabar_orang on kabar (individu_id);
 create index kabar_surat on kabar (kode_desa, created_at) where ((status = 'antre') and (kanal = 'surat'));
 create index kabar_tim on kabar (kode_kabkota, created_at) where ((status = 'antre') and (kanal = 'surat')
@@ -1423,11 +1429,11 @@ create policy baca on kabar for select using (dalam_lingkup(kode_kabkota, kode_d
 create policy buat on kabar for insert with check dalam_lingkup(kode_kabkota, kode_desa);
 create policy sampai on kabar for update using (dalam_lingkup(kode_kabkota, kode_desa) and ((pembawa = 'desa')
     or (peran_sesi() <> all (array['operator_desa', 'camat']))));
-grant update (pembawa, status, sampai_pada) on kabar to setara_nasional;
+grant update (pembawa, status, sampai_pada, dicetak_pada, dicetak_dinas, antar) on kabar to setara_nasional;
 grant insert, select on kabar to setara_nasional, setara_pekerja, setara_petugas;
-grant update (kanal, pembawa, status, sampai_pada) on kabar to setara_pekerja;
+grant update (kanal, pembawa, status, sampai_pada, dicetak_pada, dicetak_dinas, antar) on kabar to setara_pekerja;
 grant update (pembawa, status, sampai_pada, cetakan_id, dicetak_pada, surat_id, diserahkan_id, cetakan_dinas_id,
-    dicetak_dinas) on kabar to setara_petugas;
+    dicetak_dinas, antar) on kabar to setara_petugas;
 
 create table sms_tujuan (
   individu_id uuid not null,

@@ -8,7 +8,7 @@ import { createAnswerDesk, createFamily, nextNik, nextVillage } from '../../../t
 import { createRecipient, examine, propose, take } from '../../../test/support/aid/kelayakan.ts'
 import { playMonth, send } from '../../../test/support/aid/ministry.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
-import { readText } from '../../../test/support/files/pdf-text.ts'
+import { readLetterTexts } from '../../../test/support/files/pdf-text.ts'
 import {
   act,
   appointElsewhere,
@@ -25,6 +25,7 @@ import { recordKuota } from '../../benefits/penetapan/record-kuota.ts'
 import type { KodeKabar } from '../../core/kabar/kabar.ts'
 import { codesWhere } from '../../core/kabar/kabar-rules.ts'
 import { insertKabar } from '../../core/kabar/kabar-store.ts'
+import { recordNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { saveTarget } from '../../core/kabar/sms-target.ts'
@@ -46,7 +47,7 @@ afterEach(() => owner.query("update kabar set status = 'batal', sampai_pada = nu
 async function print(who: OfficerName, query = ''): Promise<string[]> {
   const { statusCode, rawPayload } = await ask(who, 'GET', `/petugas/kabar/surat.pdf${query}`)
   assert.equal(statusCode, 200)
-  return readText(rawPayload)
+  return readLetterTexts(rawPayload)
 }
 
 /** A verifier presses the page's button, twice. */
@@ -58,7 +59,7 @@ async function printAtOffice(): Promise<string[]> {
   assert.doesNotMatch((await ask('budi', 'GET', '/petugas')).body, /Kirim surat keputusan/)
   assert.ok(
     sheets.every((one) => one.startsWith('Kabar untuk ')),
-    'each letter is one sheet',
+    'each letter begins on a sheet of its own',
   )
   return sheets
 }
@@ -265,6 +266,17 @@ test('a month’s winner and loser look alike to the village, and its letter doe
   await createPassed('Bu Menang', 'PKH', 1)
   await createPassed('Bu Kalah', 'PKH', 9)
   await createPassed('Bu Tunggu', null, null)
+  for (const [nama, desil] of Object.entries({ 'Bu Mudah': 1, 'Bu Sukar': 9 })) {
+    await createPassed(nama, 'PKH', desil)
+    const whose = {
+      akomodasi_id: randomUUID(),
+      individu_id: uuidFrom('individu', nama),
+      kode_kabkota: '3201',
+    }
+    await act(regency, 'budi', (a) =>
+      recordNeeds(a, [{ ...whose, perkara_id: null, taraf: 'tetap', needs: ['mudah'] }]),
+    )
+  }
   const periode = '2026-11'
   await send(regency, 'ratna', recordKuota, {
     program: 'PKH',
@@ -280,6 +292,14 @@ test('a month’s winner and loser look alike to the village, and its letter doe
   assert.equal(insideOf('Bu Menang'), insideOf('Bu Kalah'))
   await deliver()
   const sheets = await printAtOffice()
+  assert.match(
+    letterTo(sheets, 'Bu Mudah'),
+    /Anda mendapat .*Bantuannya Rp200\.000 untuk November 2026.*Surat lengkap/,
+  )
+  assert.match(
+    letterTo(sheets, 'Bu Sukar'),
+    /tidak disetujui kali ini.*lebih mampu.*waktu sampai \d.*Surat lengkap/,
+  )
   const winner = letterTo(sheets, 'Bu Menang')
   assert.match(winner, /\(BPNT\): Menerima Rp200\.000 untuk November 2026/)
   assert.match(winner, /\(PKH\): Menerima Rp600\.000 untuk .*Rp2\.400\.000 per tahun/)

@@ -1,6 +1,12 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { handCetakan, handKabar } from './hand-kabar.ts'
-import { chooseCetakan, chooseDelivered, chooseKabar, chooseUndelivered } from './look-kabar.ts'
+import {
+  chooseCetakan,
+  chooseDelivered,
+  chooseKabar,
+  chooseReadAloud,
+  chooseUndelivered,
+} from './look-kabar.ts'
 import { KARTU_PAGE, KARTU_ROLES } from './kartu/kartu-address.ts'
 import { undoHandKabar } from './undo-delivery.ts'
 import { officeLettersWork } from './office-stack.ts'
@@ -13,6 +19,7 @@ export const feature: Feature<unknown, { office: PageDeps }> = {
     kabar_id: chooseKabar,
     cetakan_id: chooseCetakan,
     belum_sampai: chooseUndelivered,
+    sudah_dibacakan: chooseReadAloud,
     salah_catat: chooseDelivered,
   },
   work: [lettersWork, officeLettersWork],

@@ -1,24 +1,27 @@
 // Surat untuk warga. All changing text comes in as data (src/administration/surat/write-letter.ts), never as markup.
 #let isi = json(bytes(sys.inputs.isi))
 
-// The lower edge is folded up to the dashed line, which covers everything but the address above it.
+// A letter's sheets are folded together. The lower edge goes up to the dashed line, and covers everything but the address.
 #let EDGE = 5cm
-#let TOP = EDGE + 0.9cm
-#let BOTTOM = 1.3cm
+#let TOP = EDGE + 1cm
+#let BOTTOM = 1.2cm
 #let WIDTH = 17cm
+#let SMALLEST = 12pt
+#let LARGE = 18pt
 
 #set document(title: "Surat untuk warga", author: "Setara", date: none)
-#set page(paper: "a4", margin: (x: 2cm, top: TOP, bottom: BOTTOM),
+#set page(paper: "a4", margin: (x: 2cm, top: TOP, bottom: BOTTOM), footer-descent: 0pt,
   background: place(top, dy: EDGE, line(length: 100%, stroke: (thickness: 0.6pt, dash: "dashed"))))
-#set text(number-width: "tabular", size: 13pt, lang: "id", region: "ID")
+#set text(number-width: "tabular", size: SMALLEST, lang: "id", region: "ID")
 #set par(justify: false, leading: 0.55em, spacing: 0.75em)
-#show heading: set text(size: 16pt)
+#show heading: set text(size: LARGE)
 
-#let outside(s) = place(top, dy: 1.3cm - TOP, block(width: 100%, height: EDGE - 1.5cm, clip: true, inset: (y: 4pt))[
+// The same in every form, so that whoever carries the letter reads no need from it.
+#let outside(s) = place(top, dy: 1cm - TOP, block(width: 100%, height: EDGE - 1.1cm, clip: true, inset: (y: 4pt))[
   = #s.judul
   #s.tempat
 
-  #place(bottom, text(size: 9pt, s.lipat))
+  #place(bottom, s.lipat)
 ])
 
 #let message(k) = block(spacing: 1.2em)[
@@ -30,7 +33,7 @@
 
 #let inside(s) = [
   #if s.kop.len() > 0 {
-    align(center)[#strong(upper(s.kop.join(linebreak()))) #if s.alamat != "" [\ #text(size: 0.85em, s.alamat)]]
+    align(center)[#strong(upper(s.kop.join(linebreak()))) #if s.alamat != "" [\ #s.alamat]]
     pdf.artifact(line(length: 100%, stroke: 1pt))
   }
   #align(right, s.tanggal)
@@ -44,19 +47,48 @@
   #s.terjemahan
 ]
 
+#let fact(one) = block(breakable: false, width: 100%, spacing: 0pt, inset: (y: 0.3cm), stroke: (top: 0.5pt + gray), grid(
+  columns: (1.6cm, 1fr), column-gutter: 0.7cm, align: horizon,
+  pdf.artifact(image(bytes(one.svg), format: "svg", width: 1.6cm)),
+  text(weight: if one.tebal { "bold" } else { "regular" }, one.baris.map(par).join()),
+))
+
+#let easy(s) = [
+  #set text(size: if s.besar { 20pt } else { 16pt })
+  #block(below: 0.4cm, (s.kop.last(default: none), s.tanggal).filter(one => one != none).join(" · "))
+  #for one in s.mudah.baris { fact(one) }
+  #block(above: 0.3cm, s.mudah.lengkap)
+]
+
+#let full(s) = context {
+  let fits = measure(block(width: WIDTH, text(size: 14pt, inside(s)))).height <= 29.7cm - TOP - BOTTOM
+  text(size: if s.besar { LARGE } else if fits { 14pt } else { SMALLEST }, inside(s))
+}
+
+// It stands under the fold, because the number of sheets may hint at the result.
+#let count(s) = context {
+  let first = query(selector(<letter>).before(here())).last().location().page()
+  let next = query(selector(<letter>).after(here())).at(0, default: none)
+  let end = if next == none { counter(page).final().first() + 1 } else { next.location().page() }
+  let said = s.lembar.replace("#1", str(here().page() - first + 1)).replace("#2", str(end - first))
+  if end - first > 1 {
+    place(top + right, dy: EDGE + 0.25cm + BOTTOM - 29.7cm, text(size: if s.besar { LARGE } else if s.mudah != none { 14pt } else { SMALLEST }, said))
+  }
+}
+
 #if isi.surat.len() == 0 [Tidak ada surat yang menunggu diserahkan.]
-// One sheet for each language, in the largest type that fits, so that a letter's thickness does not tell its result.
-#for s in isi.surat.flatten() {
-  pagebreak(weak: true)
-  // a letter that runs over must not lose its second sheet to a neighbour's
-  set page(header: context {
-    let next = query(selector(heading).after(here())).at(0, default: none)
-    if next == none or next.location().page() != here().page() { align(horizon, s.judul) }
-  })
-  set text(lang: s.bahasa)
-  outside(s)
-  context {
-    let fits(size) = measure(block(width: WIDTH, text(size: size, inside(s)))).height <= 29.7cm - TOP - BOTTOM
-    text(size: (14pt, 12pt, 11pt, 10pt, 9pt).find(size => size == 9pt or fits(size)), inside(s))
+#for letter in isi.surat {
+  let parts = letter.map(s => if s.mudah == none { ((s, full),) } else { ((s, easy), (s, full)) }).join()
+  for (n, (s, write)) in parts.enumerate() {
+    pagebreak(weak: true)
+    // a letter that runs over must not lose its second sheet to a neighbour's
+    set page(footer: count(s), header: context {
+      let next = query(selector(heading).after(here())).at(0, default: none)
+      if next == none or next.location().page() != here().page() { align(horizon, text(size: LARGE, s.judul)) }
+    })
+    set text(lang: s.bahasa)
+    if n == 0 [#metadata(none) <letter>]
+    outside(s)
+    write(s)
   }
 }

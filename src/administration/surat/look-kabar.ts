@@ -9,6 +9,7 @@ import type { Choice, FindChoices } from '../../core/perkara/look.ts'
 import { formatDay, formatMinute } from '../../core/periode/clock.ts'
 import { arrangeLetters, type Letter } from './arrange-letters.ts'
 import { type Cetakan, listCetakan } from './cetakan-store.ts'
+import { findCarrying } from './letter-needs.ts'
 import { findPrinted, findSurat, MOST_LETTERS, readNotices, type Surat } from './surat.ts'
 import { isUndoable } from './undo-delivery.ts'
 import { NOTICES } from './waiting.ts'
@@ -16,7 +17,8 @@ import { sayOpenly } from './write-messages.ts'
 
 /** Single notices as options, to tick after they were handed over. Somebody may have two of one day, so each has its first sentence. */
 export async function chooseKabar(act: Act): Promise<Choice[]> {
-  const notices = (await findSurat(act)).slice(0, MOST_LETTERS)
+  // a letter in her own form is recorded with its print
+  const notices = (await findSurat(act)).filter(({ antar }) => antar === null).slice(0, MOST_LETTERS)
   return notices.map((one) => ({
     value: one.kabar_id,
     text: `${formatName(one)}: ${formatDay(one.created_at)}. ${formatSubject(one)}`,
@@ -41,6 +43,20 @@ export async function chooseUndelivered(act: Act, _chosen?: string, typed?: Type
   const print = await findChosen(act, typed)
   const letters = print ? await arrangeLetters(act, await findPrinted(act, print.cetakan_id)) : []
   return letters.map((letter) => ({ value: letter.surat_id, text: formatLetter(letter) }))
+}
+
+/** Those of its letters that are to be read out. */
+export async function chooseReadAloud(act: Act, _chosen?: string, typed?: Typed): Promise<Choice[]> {
+  const print = await findChosen(act, typed)
+  const notices = print ? await findPrinted(act, print.cetakan_id) : []
+  const letters = await arrangeLetters(
+    act,
+    notices.filter(({ antar }) => antar !== null),
+  )
+  const carrying = await findCarrying(act, letters)
+  return letters
+    .filter(({ surat_id }) => carrying.get(surat_id)?.isReadAloud)
+    .map((letter) => ({ value: letter.surat_id, text: formatLetter(letter) }))
 }
 
 /** So many of the newest records can be chosen. */

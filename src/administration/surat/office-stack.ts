@@ -1,12 +1,12 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
-import { codesWhere } from '../../core/kabar/kabar-rules.ts'
+import { codesWhere, NEWS } from '../../core/kabar/kabar-rules.ts'
 import { isOvertakenSql } from '../../core/kabar/overtaken.ts'
 import { defineWork, dueAfter, type Work } from '../../core/work/work.ts'
 import { type Cetakan, MOST_PRINTS } from './cetakan-store.ts'
 import { countSurat, pickNotices, readNotices, type Surat } from './surat.ts'
-import { IS_OPEN, LETTER_DAYS, letterIdSql, NOTICES, PRINTERS } from './waiting.ts'
+import { IS_BY_OFFICE, IS_OPEN, IS_SHUT, LETTER_DAYS, letterIdSql, NOTICES, PRINTERS } from './waiting.ts'
 
 // The decisions that the social office prints and folds shut, for the village to carry. They wait for that even when the
 // village has handed over its own letter, or an SMS has gone: neither has the amount, and the telephone may be the village's.
@@ -68,12 +68,14 @@ function isLatelyPrinted(act: Act): RawBuilder<unknown> {
   return sql`${isDecision(act)} and k.dicetak_dinas >= ${daysAgo(act, LETTER_DAYS)}`
 }
 
-/** Of the notices about amounts, all but a fall are forecasts. */
+/** Of the notices about amounts, all but a fall are forecasts. A letter in her own form may be here whatever it says. */
 function isDecision({ actor }: Act): RawBuilder<unknown> {
   return sql`k.kode_kabkota in (${sql.join(actor.kabkota.split(','))}) and ${IS_OPEN} and ${IS_INDEXED}
     and k.status <> 'batal' and i.status_hidup = 'hidup' and i.dihapus_pada is null
-    and k.kode = any (${codesWhere(({ closed }) => closed !== undefined)}::text[])
-    and coalesce(k.alasan = 'nilai.turun' or k.alasan not like 'nilai.%', true) and not ${isOvertakenSql('k')}`
+    and (k.kode = any (${codesWhere(({ closed }) => closed !== undefined)}::text[])
+        and coalesce(k.alasan = 'nilai.turun' or k.alasan not like 'nilai.%', true)
+      or ${IS_SHUT} and k.kode <> all (${NEWS}::text[]))
+    and not ${IS_BY_OFFICE} and not ${isOvertakenSql('k')}`
 }
 
 function daysAgo({ now }: Act, days: number): Date {

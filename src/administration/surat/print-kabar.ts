@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs'
 import type { Act } from '../../platform/audit/act.ts'
 import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
-import { uuid7 } from '../../platform/lib/uuid.ts'
+import { uuid7, uuidFrom } from '../../platform/lib/uuid.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { arrangeLetters, type Letter } from './arrange-letters.ts'
 import { findLetterIds, recordCetakan, recordOfficePrint } from './cetakan-store.ts'
 import { readDetails, shareKey } from './letter-details.ts'
+import { findNoticeNeeds, pickRouted } from './letter-needs.ts'
+import { readShownForm } from '../../core/penduduk/akomodasi/letter-form.ts'
 import { findOfficePrint } from './office-stack.ts'
 import { findPrinted, findSurat, findUnprinted, type Surat } from './surat.ts'
 import { writeLetter } from './write-letter.ts'
@@ -20,7 +22,7 @@ const TEMPLATE = readFileSync(new URL('kabar.typ', import.meta.url), 'utf8')
  */
 export async function printKabar(act: Act, wilayah: WilayahList, asked?: string): Promise<Buffer> {
   const cetakan_id = asked ?? uuid7(act.now)
-  const notices = asked ? await findOfPrint(act, asked) : await findSurat(act, cetakan_id)
+  const notices = await pickRouted(act, () => (asked ? findOfPrint(act, asked) : findSurat(act, cetakan_id)))
   await recordCetakan(act, cetakan_id, notices)
   return renderLetters(act, wilayah, cetakan_id, notices)
 }
@@ -28,7 +30,7 @@ export async function printKabar(act: Act, wilayah: WilayahList, asked?: string)
 /** The social office's letters for the villages. A village records their delivery, with its own print if it has made one. */
 export async function printForVillages(act: Act, wilayah: WilayahList, asked?: string): Promise<Buffer> {
   const cetakan_id = asked ?? uuid7(act.now)
-  const notices = await findOfficePrint(act, cetakan_id)
+  const notices = await pickRouted(act, () => findOfficePrint(act, cetakan_id))
   await recordCetakan(
     act,
     cetakan_id,
@@ -44,8 +46,12 @@ async function renderLetters(
   notices: readonly Surat[],
 ): Promise<Buffer> {
   const facts = await findFaktaBulk(act, [...new Set(notices.map((one) => one.individu_id))])
+  const needsOf = await findNoticeNeeds(act, notices)
+  // a notice that had arrived before she asked to be seen alone stays out of the family's envelope too
+  const isApart = (one: Surat): boolean => one.antar === null && readShownForm(act, needsOf(one)).isAlone
   const named = notices.map((one) => ({
     ...one,
+    surat_id: isApart(one) ? uuidFrom(one.surat_id, one.individu_id) : one.surat_id,
     nama_lengkap: shownName(facts.get(one.individu_id) ?? { nama_lengkap: one.nama_lengkap ?? '' }),
   }))
   const letters: Letter[] = []
@@ -57,7 +63,10 @@ async function renderLetters(
       cetakan_id,
       notices.filter(({ isOpen }) => isOpen),
     )
-  const surat = letters.map((letter) => writeLetter(letter, details, wilayah))
+  const surat = letters.map((letter) => {
+    const forms = letter.notices.map((one) => readShownForm(act, needsOf(one)))
+    return writeLetter(letter, details, wilayah, forms)
+  })
   return renderPdf(TEMPLATE, { isi: JSON.stringify({ surat }) })
 }
 

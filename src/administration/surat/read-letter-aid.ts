@@ -9,8 +9,9 @@ import { findPassbook, type LedgerRow } from '../../benefits/pembayaran/passbook
 import { type Aid, findAid } from '../../benefits/penetapan/find-aid.ts'
 import { type AmountNote, findAmountNotes } from '../../benefits/penetapan/nilai/show-amounts.ts'
 import { findOwnFamily } from '../../benefits/program/facts/own-family.ts'
-import { findLastDay, isRefused } from '../../oversight/keberatan/contest-aid.ts'
+import { findLastDay, findMonthTold, isRefused } from '../../oversight/keberatan/contest-aid.ts'
 import type { Letter } from './arrange-letters.ts'
+import type { Details } from './letter-details.ts'
 import type { Outcome } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
 import { findPayments } from '../../benefits/pembayaran/payment-store.ts'
@@ -27,6 +28,8 @@ export interface LetterAid extends Aid {
   notes: readonly AmountNote[]
   /** The last day to contest a refusal, unless it is past. */
   until: string | null
+  /** False while her letter has not arrived in her own form: `until` is then the earliest that this day can be. */
+  isRunning: boolean
 }
 
 /** A refusal for these reasons is told only to a family that asked. */
@@ -71,6 +74,17 @@ export async function readLetterAid(
   return found
 }
 
+/** A programme that a case in this letter was refused is not refused a second time. */
+export function listStatedAid({ surat_id, notices }: Letter, { aid, outcomes }: Details): LetterAid[] {
+  const refusedTo = (owner: Surat | null): string[] =>
+    notices
+      .filter((one) => one.alasan !== null && !one.isDead && (owner ?? one).individu_id === one.individu_id)
+      .flatMap(({ kabar_id }) => outcomes.get(kabar_id)?.programs ?? [])
+  return (aid.get(surat_id) ?? []).filter(
+    ({ isReceiving, program, owner }) => isReceiving || !refusedTo(owner).includes(program.program),
+  )
+}
+
 function isOwnMatter({ program }: Aid): boolean {
   return program.unit === 'individu'
 }
@@ -91,8 +105,8 @@ async function completeAid(
   const said = ids.length > 0 ? await findPayments(act, { ids, kode_kabkota: person.kode_kabkota }) : []
   const completed: LetterAid[] = []
   for (const one of list) {
-    const until =
-      isRefused(one) && one.decided && (await findLastDay(act, person.kode_kabkota, one.decided.waktu))
+    const told = isRefused(one) && one.decided ? await findMonthTold(act, person, one.decided) : undefined
+    const until = told !== undefined && (await findLastDay(act, person.kode_kabkota, told ?? act.now))
     const isOwn = ({ program }: { program: string }): boolean => program === one.program.program
     const [ledger, payments] = [passbook?.ledger.filter(isOwn) ?? [], said.filter(isOwn)]
     completed.push({
@@ -102,6 +116,7 @@ async function completeAid(
       isHeld: findHeld(payments, listBookRows(ledger, payments)) !== null,
       notes: notesOf(one),
       until: until && until >= dateOf(act.now) ? until : null,
+      isRunning: told !== null,
     })
   }
   return completed

@@ -5,7 +5,17 @@ import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { MOST_COUNTED } from '../../core/petugas/home.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { KodeKabar } from '../../core/kabar/kabar.ts'
-import { IS_OPEN, IS_PRINTED, IS_PRIVATE, LETTER_KEY, letterIdSql, NOTICES, waitsFor } from './waiting.ts'
+import {
+  IS_OPEN,
+  IS_PRINTED,
+  IS_PRIVATE,
+  IS_SHUT,
+  LETTER_KEY,
+  letterIdSql,
+  NOTICES,
+  waitsFor,
+} from './waiting.ts'
+import type { Route } from '../../core/penduduk/akomodasi/letter-form.ts'
 import { listCitizenKinds } from '../../core/perkara/steps.ts'
 import { VILLAGE_NAME, joinVillage } from '../../core/wilayah/former-villages.ts'
 
@@ -37,6 +47,10 @@ export interface Surat {
   /** It is in a print whose delivery can be recorded. */
   isPrinted: boolean
   isPrintedByOffice: boolean
+  /** Null unless it is to arrive in her own form. */
+  antar: Route | null
+  /** That form is the social office's print. */
+  isShut: boolean
   /** Null for a sealed person. */
   nama_lengkap: string | null
   tanggal_lahir: string | null
@@ -127,7 +141,8 @@ export async function readNotices(
     select k.kabar_id, ${letterId} as surat_id, k.individu_id, k.perkara_id, k.kode, k.created_at, k.kode_desa, k.kode_kabkota,
       ${VILLAGE_NAME} as desa, ${IS_OPEN} as "isOpen", i.status_hidup = 'meninggal' as "isDead", i.nama_lengkap,
       ${IS_PRIVATE} as "isPrivate", i.tanggal_lahir::text, m.hubungan_keluarga, k.alasan, t.tiket, t.kiriman_id, t.pin_bi,
-      i.protection_level <> 'biasa' as "isSealed", ${IS_PRINTED} as "isPrinted", k.dicetak_dinas is not null as "isPrintedByOffice",
+      i.protection_level <> 'biasa' as "isSealed", ${IS_PRINTED} as "isPrinted", k.cetakan_dinas_id is not null as "isPrintedByOffice",
+      k.antar, ${IS_SHUT} as "isShut",
       coalesce(p.jenis = 'usulan' and p.kanal = 'impor', false) as "isFromFile", t.kunci is not null as "isJoined"
     from ${NOTICES}
     ${joinVillage(sql`k.kode_desa`)}
@@ -169,7 +184,7 @@ export async function countSurat(
   for (const most of COUNTED_NOTICES) {
     const { rows } = await sql<Counted>`
       select k.individu_id, k.kode_desa, case when ${isPrinted} then k.surat_id::text
-        when not ${IS_OPEN} or ${IS_PRIVATE} or i.status_hidup = 'meninggal' then ${LETTER_KEY} end as letter
+        when not ${IS_OPEN} or k.antar is not null or ${IS_PRIVATE} or i.status_hidup = 'meninggal' then ${LETTER_KEY} end as letter
       from ${NOTICES} where ${which} limit ${most}`.execute(act.tx)
     letters = await countLetters(act, rows)
     if (letters >= MOST_COUNTED || rows.length < most) break

@@ -19,6 +19,15 @@ export const NOTICES = sql`kabar k join individu i on i.individu_id = k.individu
 /** The village office brings it. */
 export const IS_OPEN = sql`(k.pembawa = 'desa' and i.protection_level = 'biasa')`
 
+const CLOSED_DECISIONS = codesWhere(({ closed, kind }) => closed !== undefined && kind === 'decision')
+const IS_CLOSED = sql`k.kode = any (${CLOSED_DECISIONS}::text[])`
+
+/** The social office carries this letter in her own form. Whoever reads a decision out learns it, so the village reads none. */
+export const IS_BY_OFFICE = sql`coalesce(k.antar = 'dinas' or k.antar = 'lisan' and ${IS_CLOSED}, false)`
+
+/** Only the social office's print is her letter in her own form, so the village waits for that. */
+export const IS_SHUT = sql`coalesce(k.antar = 'tertutup' or k.antar = 'desa' and ${IS_CLOSED}, false)`
+
 /** The notice waits on paper, for whichever officer. */
 export const IS_WAITING = sql`k.kanal = 'surat' and k.status = 'antre' and k.kode <> all (${NEWS}::text[])
   and not ${isOvertakenSql('k')}`
@@ -44,8 +53,9 @@ const FAMILY = sql`(select a.keluarga_id from anggota_keluarga a
   where a.individu_id = k.individu_id and a.kode_kabkota = k.kode_kabkota and (a.sampai is null or i.status_hidup = 'meninggal')
   order by a.dari desc limit 1)`
 
-/** Notices with the same key share a letter: a household's, a person's private one, or one that the case team brings. */
+/** Notices with the same key share a letter: a household's, a person's private one, one in her own form, or one that the case team brings. */
 export const LETTER_KEY = sql<string>`case when not ${IS_OPEN} then 'tim ' || k.individu_id::text
+  when k.antar is not null then k.antar || ${IS_BY_OFFICE}::text || ' ' || k.individu_id::text
   when ${IS_PRIVATE} then 'pribadi ' || k.individu_id::text
   else k.kode_desa || ' ' || coalesce(${FAMILY}, k.individu_id)::text end`
 
@@ -54,8 +64,8 @@ export function letterIdSql(within: RawBuilder<unknown>): RawBuilder<string> {
   return sql<string>`md5(${within}::text || ${LETTER_KEY})::uuid`
 }
 
-/** What the village printed before the person was protected is not the case team's letter. */
-export const IS_PRINTED = sql`(k.cetakan_id is not null
+/** What the village printed before the person was protected is not the case team's letter. A new need takes the print's time away. */
+export const IS_PRINTED = sql`(k.cetakan_id is not null and k.dicetak_pada is not null
   and (${IS_OPEN} or k.surat_id = md5(k.cetakan_id::text || 'tim ' || k.individu_id::text)::uuid))`
 
 /** Does the village office hand over this officer's letters? The others are those of a case team. */
@@ -76,9 +86,15 @@ export function waitsFor(act: Act): RawBuilder<unknown> {
 export function isCarriedBy(act: Act): RawBuilder<unknown> {
   const { tugas, peran, kabkota } = act.actor
   const regency = sql`k.kode_kabkota in (${sql.join(kabkota.split(','))})`
-  if (isVillage(act)) return sql`${regency} and ${isWithin(tugas, 'k')} and ${IS_OPEN}`
+  if (isVillage(act))
+    return sql`${regency} and ${isWithin(tugas, 'k')} and ${IS_OPEN}
+      and (k.antar is null or not ${IS_BY_OFFICE} and (k.dicetak_dinas is not null or not ${IS_SHUT}))`
+  const ofTeam = sql`k.pembawa = 'tim' and ${caresFor(act)}`
+  if (!PRINTERS.includes(peran)) return sql`${regency} and ${ofTeam}`
+  // the first condition is that of the index kabar_kantor
+  const own = sql`(k.pembawa = 'tim' or k.antar is not null) and (${ofTeam} or ${IS_OPEN} and ${IS_BY_OFFICE})`
   const late = new Date(act.now.getTime() - LETTER_DAYS * DAY_MS)
   return peran === 'kepala_opd'
-    ? sql`${regency} and (k.created_at <= ${late} or k.pembawa = 'tim' and ${caresFor(act)})`
-    : sql`${regency} and k.pembawa = 'tim' and ${caresFor(act)}`
+    ? sql`${regency} and (k.created_at <= ${late} or ${own})`
+    : sql`${regency} and ${own}`
 }

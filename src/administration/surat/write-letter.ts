@@ -1,4 +1,5 @@
 import { KABAR_RULES, LETTER_ONLY } from '../../core/kabar/kabar-rules.ts'
+import type { LetterForm } from '../../core/penduduk/akomodasi/letter-form.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { DTKS } from '../../benefits/penetapan/rule.ts'
 import { sayProgram } from '../../benefits/program/program-name.ts'
@@ -7,7 +8,9 @@ import { formatTanggalOf } from '../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, formatText, wordsIn } from '../../platform/lib/words/words.ts'
 import type { Letter } from './arrange-letters.ts'
 import type { Details } from './letter-details.ts'
+import { listStatedAid } from './read-letter-aid.ts'
 import type { Surat } from './surat.ts'
+import { type EasyRow, writeEasy } from './write-easy.ts'
 import {
   isForecast,
   joinSentences,
@@ -36,6 +39,15 @@ interface Written {
   tanya: string
   /** Says that the Indonesian text counts; null in that text. */
   terjemahan: string | null
+  /** Sheet #1 of #2. */
+  lembar: string
+}
+
+interface Formed extends Written {
+  /** In large print. */
+  besar: boolean
+  /** The sheet in easy words that goes before it. */
+  mudah: { baris: EasyRow[]; lengkap: string } | null
 }
 
 /** Decisions that have no time to appeal, or not always. */
@@ -44,11 +56,27 @@ const NO_LIMIT = /^(anggaran\.|keberatan\.|perubahan\.kabar)/
 /** Stands around a bold part until its sentence is formatted. */
 const BOLD = '\u0001'
 
-/** A letter in each language of its people, and last in Indonesian: an officer carries it, and it may start a legal time limit. */
-export function writeLetter(letter: Letter, details: Details, wilayah: WilayahList): Written[] {
+/**
+ * A letter in each language of its people, and last in Indonesian: an officer carries it, and it may start a legal time limit.
+ * `forms`: what its readers have asked. Easy words come first, in her own language.
+ */
+export function writeLetter(
+  letter: Letter,
+  details: Details,
+  wilayah: WilayahList,
+  forms: readonly LetterForm[] = [],
+): Formed[] {
   const own = letter.notices.flatMap(({ individu_id }) => details.languages.get(individu_id) ?? [])
   const languages = new Set(own.filter((bahasa) => bahasa !== 'id')).values()
-  return [...languages, 'id' as const].map((bahasa) => writeIn(bahasa, letter, details, wilayah))
+  const hasEasy = !letter.isForFamily && forms.some(({ isEasy }) => isEasy)
+  return [...languages, 'id' as const].map((bahasa, at) => ({
+    ...writeIn(bahasa, letter, details, wilayah),
+    besar: forms.some(({ isLarge }) => isLarge),
+    mudah:
+      hasEasy && at === 0
+        ? { baris: writeEasy(bahasa, letter, details), lengkap: formatText(bahasa, 'suratMudah.lengkap') }
+        : null,
+  }))
 }
 
 /** What a case team brings does not say where the person lives, nor what it is about, unless it answers a report. */
@@ -78,6 +106,7 @@ function writeIn(bahasa: Bahasa, letter: Letter, details: Details, wilayah: Wila
     tiket: writeTickets(bahasa, letter, details)?.split(BOLD) ?? [],
     tanya: joinSentences(ask, words.gratis),
     terjemahan: bahasa === 'id' ? null : words.terjemahan,
+    lembar: fill(words.lembar, { nomor: '#1', semua: '#2' }),
   }
 }
 
@@ -108,19 +137,12 @@ function writeMessage(bahasa: Bahasa, notice: Surat, { outcomes, aid, isByOffice
   return writeDecision(bahasa, notice, outcome, aid.get(surat_id) ?? [])
 }
 
-/** A programme that a case in this letter was refused is not refused a second time. */
-function writePrograms(bahasa: Bahasa, letter: Letter, { aid, local, outcomes }: Details): Written['kabar'] {
-  const { surat_id, notices, isForFamily } = letter
-  const refusedTo = (owner: Surat | null): string[] =>
-    notices
-      .filter((one) => one.alasan !== null && !one.isDead && (owner ?? one).individu_id === one.individu_id)
-      .flatMap(({ kabar_id }) => outcomes.get(kabar_id)?.programs ?? [])
-  const programs = (aid.get(surat_id) ?? [])
-    .filter(({ isReceiving, program, owner }) => isReceiving || !refusedTo(owner).includes(program.program))
-    .map((one) => ({
-      ...writeAid(bahasa, one),
-      nama: isForFamily && one.owner ? formatName(bahasa, one.owner) : null,
-    }))
+function writePrograms(bahasa: Bahasa, letter: Letter, details: Details): Written['kabar'] {
+  const { surat_id, isForFamily } = letter
+  const programs = listStatedAid(letter, details).map((one) => ({
+    ...writeAid(bahasa, one),
+    nama: isForFamily && one.owner ? formatName(bahasa, one.owner) : null,
+  }))
   // a reason that holds for several programmes is said once
   const alike = Map.groupBy(programs, (one) =>
     one.kata ? one : [one.nama, one.alasan, one.keberatan].join(),
@@ -129,7 +151,7 @@ function writePrograms(bahasa: Bahasa, letter: Letter, { aid, local, outcomes }:
     ...[...alike.values()].flatMap((same) =>
       same.slice(0, 1).map((one) => ({ ...one, hasil: same.map(({ hasil }) => hasil).join('\n') })),
     ),
-    ...(local.get(surat_id) ?? []).map((one) => ({ ...writeLocal(bahasa, one), nama: null })),
+    ...(details.local.get(surat_id) ?? []).map((one) => ({ ...writeLocal(bahasa, one), nama: null })),
   ]
 }
 

@@ -110,7 +110,7 @@ function nameStatus(bahasa: Bahasa, { jenis, status, programs }: Outcome): strin
     .find(Boolean)
 }
 
-/** So much of an officer's words leaves room on the sheet. */
+/** So much of an officer's words keeps the letter short. */
 const MOST_CHARACTERS = 600
 
 interface Reason {
@@ -139,7 +139,7 @@ function writeReason(
 }
 
 /** Nothing for a code without a text, such as that of a programme's file that was removed: it must not stop a print. */
-function sayReason(
+export function sayReason(
   bahasa: Bahasa,
   alasan: string,
   program?: string,
@@ -185,7 +185,12 @@ export function writeAid(bahasa: Bahasa, aid: LetterAid): Message {
       source,
       writeReason(bahasa, { alasan, criterion: criterionOf(program, alasan) }, program.program),
     ),
-    keberatan: until && fill(suratKabar.keberatan.sampai, { tanggal: formatTanggal(bahasa, until) }),
+    keberatan:
+      until &&
+      fill(suratKabar.keberatan[aid.isRunning ? 'sampai' : 'sejak'], {
+        hari: KEBERATAN_WORKDAYS,
+        tanggal: formatTanggal(bahasa, until),
+      }),
   }
 }
 

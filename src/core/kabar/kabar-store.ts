@@ -3,6 +3,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
+import { findNeeds } from '../penduduk/akomodasi/akomodasi-store.ts'
+import { chooseRoute } from '../penduduk/akomodasi/letter-form.ts'
 import type { KodeKabar, Pembawa } from './kabar.ts'
 import { LETTER_ONLY, NEWS, SMS_ONLY } from './kabar-rules.ts'
 
@@ -30,6 +32,7 @@ interface Addressee {
   isVoid: boolean
   isDead: boolean
   hasSms: boolean
+  mayHaveNeeds: boolean
 }
 
 /**
@@ -43,7 +46,10 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
     select i.individu_id, i.protection_level = 'tersegel' as "isSealed", i.status_hidup = 'batal' as "isVoid",
       i.status_hidup = 'meninggal' as "isDead",
       exists (select from sms_tujuan t where t.individu_id = i.individu_id and t.kode_kabkota = i.kode_kabkota
-        and t.berhenti is null) as "hasSms"
+        and t.berhenti is null) as "hasSms",
+      exists (select from akomodasi a where a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota)
+        or exists (select from individu m where m.digabung_ke = i.individu_id and m.kode_kabkota = i.kode_kabkota)
+        as "mayHaveNeeds"
     from individu i where i.individu_id = any (${list.map((row) => row.individu_id)}::uuid[])
       and ${inRegency(act.tx, 'i')}`.execute(act.tx)
   const known = new Map(rows.map((row) => [row.individu_id, row]))
@@ -51,6 +57,10 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
     const one = known.get(individu_id)
     return !one?.isVoid && (one?.hasSms || isToRecord || !SMS_ONLY.includes(kode))
   })
+  const needs = await findNeeds(
+    act,
+    rows.filter(({ mayHaveNeeds, isDead }) => mayHaveNeeds && !isDead).map(({ individu_id }) => individu_id),
+  )
   await insertRows(
     act.tx,
     'kabar',
@@ -59,6 +69,7 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
       ...{ kode_desa: more.kode_desa, kode_kabkota: more.kode_kabkota },
       pembawa: known.get(individu_id)?.isSealed ? 'tim' : pembawa,
       kanal: more.isToRecord ? 'sms' : chooseKanal(kode, more.corrects, known.get(individu_id)),
+      antar: chooseRoute(needs.of(individu_id, perkara_id === null ? [] : [perkara_id])),
     })),
     sql`do nothing`,
   )
@@ -78,14 +89,18 @@ function chooseKanal(
 
 /**
  * Marks the notices about these cases as delivered: a letter was handed over, or the case's page was opened with the
- * ticket. The time limit for an answer or an appeal starts here.
+ * ticket. The time limit for an answer or an appeal starts here. A letter in her own form goes on waiting, unless an officer
+ * has told her: she may not be able to read the page, and a relative may hold her key.
  */
 export async function reachKabar(
   act: Act,
   cases: readonly { perkara_id: string; individu_id: string | null }[],
+  { isInPerson } = { isInPerson: false },
 ): Promise<void> {
   const people = cases.flatMap(({ individu_id }) => individu_id ?? [])
   await sql`update kabar set status = 'sampai', sampai_pada = ${act.now}
     where individu_id = any (${people}::uuid[]) and perkara_id = any (${cases.map((one) => one.perkara_id)}::uuid[])
-      and status in ('antre', 'terkirim')`.execute(act.tx)
+      and status in ('antre', 'terkirim') and (antar is null or kode = any (${NEWS}::text[]) or ${isInPerson})`.execute(
+    act.tx,
+  )
 }

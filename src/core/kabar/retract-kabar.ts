@@ -2,10 +2,15 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { KodeKabar } from './kabar.ts'
-import { NEWS } from './kabar-rules.ts'
+import { LETTER_ONLY, NEWS } from './kabar-rules.ts'
 import { insertKabar, type NewKabar } from './kabar-store.ts'
 
 type Sent = Required<Pick<NewKabar, 'kabar_id'>> & Omit<NewKabar, 'kode'>
+
+/** A letter in her own form waits again once its SMS has gone. */
+const MAY_FOLLOW_SMS = sql`k.antar is not null and k.kanal = 'surat' and k.kode <> all (${LETTER_ONLY}::text[])
+  and exists (select from sms_tujuan t where t.individu_id = k.individu_id and t.kode_kabkota = k.kode_kabkota
+    and t.berhenti is null and t.created_at <= k.created_at)`
 
 interface Retracted {
   /** The notice that corrects one which has arrived. */
@@ -33,7 +38,8 @@ export async function retractKabar(
   const { rows } = await sql<Sent>`
     select distinct on (k.perkara_id) k.kabar_id, k.individu_id, k.perkara_id, k.pembawa, k.periode, k.kode_desa, k.kode_kabkota,
       case when ${onPaper} then 'letter' when k.kode = any (${NEWS}::text[]) then 'news' end as corrects
-    from kabar k where ${wrong} and (k.status in ('terkirim', 'sampai') or k.status = 'antre' and k.cetakan_id is not null)
+    from kabar k where ${wrong} and (k.status in ('terkirim', 'sampai') or k.status = 'antre' and (k.cetakan_id is not null
+      or ${MAY_FOLLOW_SMS}))
     order by k.perkara_id, ${onPaper} desc, k.kode = any (${NEWS}::text[]), k.created_at desc`.execute(act.tx)
   await sql`update kabar k set status = 'batal' where ${wrong} and k.status = 'antre'`.execute(act.tx)
   await insertKabar(

@@ -11,6 +11,7 @@ import { readConfig } from '../../main/settings/config.ts'
 import { createJobs } from '../../main/assembly/job-list.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { submitUsulan } from '../../intake/usulan/submit-usulan.ts'
+import { recordNeeds } from '../penduduk/akomodasi/akomodasi-store.ts'
 import type { KodeKabar } from './kabar.ts'
 import { insertKabar } from './kabar-store.ts'
 import { saveTarget, senderIndex, stopTarget } from './sms-target.ts'
@@ -55,6 +56,25 @@ test('without an SMS operator a waiting notice becomes a letter, but not a payme
   assert.doesNotMatch(letters, /Pak Dibayar/)
   await tellByPhone('Bu Berita', '62800000007', 'usulan.dikirim')
   assert.doesNotMatch(await readLetters({}), /Bu Berita/)
+})
+
+test('who asked for large print gets the SMS, and then her letter', async () => {
+  const [individu_id, twin] = [
+    await tellByPhone('Bu Rabun', '62800000021'),
+    await tellByPhone('Bu Awas', '62800000022'),
+  ]
+  const entry = {
+    akomodasi_id: uuidFrom('akomodasi', individu_id),
+    individu_id,
+    kode_kabkota: '3201',
+    perkara_id: null,
+  }
+  await act(regency, 'rina', (a) => recordNeeds(a, [{ ...entry, taraf: 'tambah', needs: ['huruf_besar'] }]))
+  assert.doesNotMatch(await readLetters(OPERATOR), /Bu Rabun/)
+  await testDb.owner.query("update kabar set status = 'terkirim' where individu_id = any ($1)", [
+    [individu_id, twin],
+  ])
+  assert.match(await readLetters(OPERATOR), /^(?![^]*Bu Awas)[^]*Bu Rabun/)
 })
 
 test('with an operator: after STOP, after the sixth refusal, and after a day without an answer', async () => {

@@ -43,6 +43,7 @@ export async function sendLetters(
   for (let turned = AT_ONCE; turned === AT_ONCE; )
     turned = await runAct(setara, sistem, (act) => turnSome(act, setara, carriers))
   for (let turned = AT_ONCE; turned === AT_ONCE; ) turned = await runAct(setara, sistem, turnUnreported)
+  await runAct(setara, sistem, turnSent)
   // it reads all waiting letters, and the lists of letters leave these out anyway, so once a day is enough
   const today = await runAct(setara, sistem, async ({ now }) => dateOf(now))
   if (memory.retiredOn === today) return
@@ -61,6 +62,14 @@ async function retireLetters({ tx, now }: Act): Promise<number> {
   await sql`update kabar set kanal = 'halaman'
     where kabar_id = any (${rows.map(({ kabar_id }) => kabar_id)}::uuid[]) and status = 'antre'`.execute(tx)
   return rows.length
+}
+
+/** Who asked for letters in her own form gets the SMS, and then the letter. */
+async function turnSent({ tx }: Act): Promise<void> {
+  await sql`update kabar set kanal = 'surat', status = 'antre'
+    where status = 'terkirim' and kanal = 'sms' and antar is not null and kode <> all (${NEWS}::text[])`.execute(
+    tx,
+  )
 }
 
 async function turnUnreported(act: Act): Promise<number> {

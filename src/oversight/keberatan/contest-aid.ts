@@ -16,6 +16,23 @@ export async function findLastDay(act: Act, kode_kabkota: string, told: Date): P
   return addWorkingDays(dateOf(told), KEBERATAN_WORKDAYS, await findDaysOff(act, kode_kabkota, told))
 }
 
+/**
+ * When the time to contest a month's refusal starts: with the decision, or for somebody who gets letters in her own form, when that
+ * month's letter arrived. Null while it has not.
+ */
+export async function findMonthTold(
+  { tx }: Act,
+  { individu_id, kode_kabkota }: Pick<PerkaraRow, 'individu_id' | 'kode_kabkota'>,
+  { waktu }: Decided,
+): Promise<Date | null> {
+  const { rows } = await sql<{ sampai_pada: Date | null }>`
+    select sampai_pada from kabar where individu_id = ${individu_id}::uuid and kode_kabkota = ${kode_kabkota}
+      and kode = 'penetapan.hasil' and antar is not null and status <> 'batal' and created_at >= ${waktu}
+      and coalesce(alasan not like 'nilai.%', true)
+    order by sampai_pada limit 1`.execute(tx)
+  return rows[0] ? rows[0].sampai_pada : waktu
+}
+
 /** Who waits for a fact was not refused, and who is counted next month needs no appeal. */
 const NOT_YET = /^program\.(menunggu|bulan_depan$)/
 

@@ -13,7 +13,7 @@ import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import type { Program } from '../../benefits/program/program.ts'
 import { findProgramsOf, kabkotaOf } from '../../benefits/program/daerah.ts'
 import { isDecidedMonthly, SERVED } from '../../benefits/program/load-programs.ts'
-import { findLastDay, findRefused } from './contest-aid.ts'
+import { findLastDay, findMonthTold, findRefused } from './contest-aid.ts'
 import { findRemedy } from './grant-keberatan.ts'
 import { keberatan } from './steps.ts'
 import { noteWish, PROTECTION_FIELDS } from '../../core/perkara/protection/protection-wish.ts'
@@ -72,7 +72,7 @@ export const submitKeberatan = defineAct(keberatan, 'submitKeberatan', {
       isHidden ? !mayBeVillage(act, decided, month) : !isSecret(wish),
     )
     if (first) throw new Problem('keberatan.sudah_ada', { perkara_id: first.perkara_id })
-    const told = month ? month.waktu : await findTold(act, decided)
+    const told = month ? await findMonthTold(act, decided, month) : await findTold(act, decided)
     if (told !== null && dateOf(act.now) > (await findLastDay(act, decided.kode_kabkota, told)))
       throw new Problem('keberatan.lewat_waktu')
   },

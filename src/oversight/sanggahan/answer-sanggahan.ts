@@ -35,6 +35,7 @@ export const recordTold = defineAct(sanggahan, 'recordTold', {
     reachKabar(
       act,
       cases.map(({ perkara }) => perkara),
+      { isInPerson: true },
     ),
 })
 

@@ -1,6 +1,7 @@
 import { inflateSync } from 'node:zlib'
 
 const ESCAPES: Readonly<Record<string, string>> = { b: '\b', t: '\t', n: '\n', f: '\f', r: '\r' }
+const A4_POINTS = 841.9
 
 /** The bold words of one of our PDFs, page by page. Its pages begin with a bold heading, so that font is its first. */
 export function readBoldText(pdf: Buffer): string[] {
@@ -37,6 +38,32 @@ export function readText(pdf: Buffer): string[] {
       })
       return runs.join(' ').replaceAll(/\s+/g, ' ')
     })
+}
+
+/** The words of each of our letters, whatever the number of its sheets. */
+export function readLetterTexts(pdf: Buffer): string[] {
+  const letters: string[] = []
+  for (const sheet of readText(pdf)) {
+    const [, text = sheet, nomor = '1'] = /^(.*) Lembar (\d+) dari \d+$/.exec(sheet) ?? []
+    const begun = nomor === '1' ? undefined : letters.pop()
+    if (begun === undefined) letters.push(text)
+    else {
+      // a later sheet repeats the letter's title
+      const [words, first] = [text.split(' '), begun.split(' ')]
+      letters.push([begun, ...words.slice(words.findIndex((word, at) => word !== first[at]))].join(' '))
+    }
+  }
+  return letters
+}
+
+/** The smallest type on each page, in points, from so many centimetres under its upper edge on. */
+export function readSmallestType(pdf: Buffer, from_cm = 0): number[] {
+  const pages = readStreams(pdf.toString('latin1')).filter((one) => / Tf\b/.test(one))
+  const highest = A4_POINTS - (from_cm / 2.54) * 72
+  return pages.map((page) => {
+    const runs = [...page.matchAll(/([\d.]+) cm\b(?:(?!\bcm\b)[^])*?\/f\d+ ([\d.]+) Tf/g)]
+    return Math.min(...runs.filter(([, y]) => Number(y) <= highest).map(([, , size]) => Number(size)))
+  })
 }
 
 function readStreams(text: string): string[] {

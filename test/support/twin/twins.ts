@@ -138,7 +138,7 @@ const CHANCE: readonly (readonly [RegExp, string])[] = [
   [/(?<=\b|%20)3201[ -]?[0-9A-Z]{4}[ -]?[0-9A-Z]{4}\b/g, '<ticket>'],
   [/name="kode" value="\w{11}"/g, '<code of a form>'],
   [/\b[0-9A-Z]{4}[‑-][0-9A-Z]{4}[‑-][0-9A-Z]{3}\b/g, '<number of a paper form>'],
-  [/name="belum_sampai" value="[^"]*"/g, '<letter of a print with a random id>'],
+  [/name="(belum_sampai|sudah_dibacakan)" value="[^"]*"/g, '<letter of a print with a random id>'],
   [/"kunci":"[^"]*"/g, '<key of a phone>'],
   [/[\d.,]+ GB\b/g, '<free space>'],
   [/"challenge":"[^"]*"/g, '<challenge>'],

@@ -5,7 +5,7 @@ import { sayStatus } from '../../../src/channels/citizen/sms/sms.ts'
 import { MOST_LETTERS } from '../../../src/administration/surat/surat.ts'
 import { insertKabar } from '../../../src/core/kabar/kabar-store.ts'
 import { caseWeb } from '../citizen/case-web.ts'
-import { readText } from '../files/pdf-text.ts'
+import { readLetterTexts } from '../files/pdf-text.ts'
 import { act } from '../regency.ts'
 import { type Office, officersOf } from './office.ts'
 import { type Person, type Place, type Program, PROGRAMS, regencyOf } from './story.ts'
@@ -83,7 +83,7 @@ export function createLetterReader(office: Office): (reader: Person) => Promise<
 
 async function printAll(office: Office, kode_kabkota: string): Promise<string[]> {
   const pdf = await office.download(officersOf(kode_kabkota).verifier, '/petugas/kabar/surat.pdf?untuk=desa')
-  const sheets = readText(pdf)
+  const sheets = readLetterTexts(pdf)
   return sheets.length < MOST_LETTERS ? sheets : [...sheets, ...(await printAll(office, kode_kabkota))]
 }
 

@@ -25,10 +25,10 @@ export async function isClosed(
   const kode = findKind(jenis)?.kabar?.[status]
   if (kode && KABAR_RULES[kode].kind === 'decision') return KABAR_RULES[kode].closed !== undefined
   if (DECIDED.includes(status)) return true
-  const { rows } = await sql<{ dicetak_dinas: Date | null }>`
-    select dicetak_dinas from kabar
+  const { rows } = await sql<{ cetakan_dinas_id: string | null }>`
+    select cetakan_dinas_id from kabar
     where individu_id = ${individu_id}::uuid and perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}
       and kode = any (${TO_ANSWER}::text[])
     order by created_at desc limit 1`.execute(tx)
-  return Boolean(rows[0]?.dicetak_dinas)
+  return Boolean(rows[0]?.cetakan_dinas_id)
 }

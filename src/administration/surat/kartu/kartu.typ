@@ -40,4 +40,23 @@
   )
 ]
 
-#for k in isi.kartu { card(k) }
+// Large print takes the room of three cards.
+#let large(k) = block(width: 100%, height: 20.4cm, above: 0pt, below: 0pt, breakable: false, inset: 0.4cm,
+  stroke: (thickness: 0.6pt, dash: "dashed"))[
+  #set text(lang: k.bahasa, size: 18pt)
+  #show heading: set text(size: 22pt)
+  #grid(
+    columns: (8.7cm, 1fr), column-gutter: 0.8cm,
+    [
+      = #k.judul
+      #(strong(k.untuk), k.tempat, k.jaga, k.dicetak).join(parbreak())
+    ],
+    [
+      #image(bytes(k.qr), format: "svg", width: 5cm, alt: "Kode QR dengan alamat halaman Bantuan saya.")
+      #for (name, value) in (k.tiket, k.pin) { par[#name #linebreak() #text(size: 24pt, weight: "bold", value)] }
+      #k.cara
+    ],
+  )
+]
+
+#for k in isi.kartu { if k.besar { large(k) } else { card(k) } }

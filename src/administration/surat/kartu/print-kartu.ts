@@ -7,6 +7,8 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { recordShown } from '../../../benefits/verifikasi/families.ts'
+import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
+import { readShownForm } from '../../../core/penduduk/akomodasi/letter-form.ts'
 import { findBahasaBulk } from '../../../core/penduduk/bahasa-store.ts'
 import type { Receipt } from '../../../core/perkara/citizen/tiket.ts'
 import { WAY_IN } from '../../../records/individu/akses.ts'
@@ -45,19 +47,19 @@ export async function printKartu(act: Act, order: KartuOrder, site: Site): Promi
     })),
   )
   await recordShown(act, cardFamilies, 'surat')
-  const languages = await findBahasaBulk(
-    act,
-    cardFamilies.map(({ individu_id }) => individu_id),
-  )
+  const people = cardFamilies.map(({ individu_id }) => individu_id)
+  const languages = await findBahasaBulk(act, people)
+  const needs = await findNeeds(act, people)
   const kartu = await Promise.all(
-    cardFamilies.map((one, at) => {
+    cardFamilies.map(async (one, at) => {
       const receipt = issued[at]?.hasil
       if (!receipt) throw new Error('a card without a ticket')
-      return writeCard(one, receipt, {
+      const card = await writeCard(one, receipt, {
         ...site,
         bahasa: languages.get(one.individu_id) ?? 'id',
         now: act.now,
       })
+      return { ...card, besar: readShownForm(act, needs.of(one.individu_id)).isLarge }
     }),
   )
   return renderPdf(TEMPLATE, { isi: JSON.stringify({ kartu }) })

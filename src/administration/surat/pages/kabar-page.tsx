@@ -8,6 +8,7 @@ import { CellText, Sections } from '../../../core/perkara/sections.tsx'
 import { KARTU_PAGE } from '../kartu/kartu-address.ts'
 import type { Letter } from '../arrange-letters.ts'
 import type { Cetakan } from '../cetakan-store.ts'
+import type { Carrying } from '../letter-needs.ts'
 import { type Delivery, formatAddressee, formatCetakan, formatSubjects } from '../look-kabar.ts'
 import type { OfficeStack } from '../office-stack.ts'
 import { MOST_LETTERS } from '../surat.ts'
@@ -20,6 +21,8 @@ interface Props {
   /** The print that is shown: one of `prints`, or the next one. */
   cetakan_id: string
   letters: readonly Letter[]
+  /** By letter. */
+  carrying: ReadonlyMap<string, Carrying>
   prints: readonly Cetakan[]
   /** With the id of its next print. */
   stack: OfficeStack & { cetakan_id: string }
@@ -133,7 +136,7 @@ function PrintForm(props: Props): VNode {
         </thead>
         <tbody>
           {letters.map((letter) => (
-            <Row letter={letter} hasVillages={props.hasVillages} now={props.now} />
+            <Row {...props} letter={letter} />
           ))}
         </tbody>
       </table>
@@ -143,20 +146,22 @@ function PrintForm(props: Props): VNode {
   )
 }
 
-function Row({ letter, hasVillages, now }: { letter: Letter } & Pick<Props, 'hasVillages' | 'now'>): VNode {
+function Row({ letter, carrying, hasVillages, now }: { letter: Letter } & Props): VNode {
   const { first, alamat, surat_id, notices } = letter
   const text = formatAddressee(letter)
   const place = [alamat, hasVillages && first.isOpen && first.desa].filter(Boolean).join(', ')
   const people = new Set(notices.map((one) => one.individu_id)).size
   const href = hrefOf(first)
+  const own = carrying.get(surat_id)
   return (
     <tr>
       <td>
         <CellText cell={href ? { text, href } : text} />
-        {!first.isDead && (first.isPrivate || !first.isOpen) && (
+        {!first.isDead && !own?.hasReceiver && (first.isPrivate || !first.isOpen) && (
           <span class="hint">{say('surat_pribadi')}</span>
         )}
         {people > 1 && <span class="hint">{say('surat_orang', { jumlah: people })}</span>}
+        {own && <Instructions {...own} surat_id={surat_id} nama={text} />}
       </td>
       <td lang={langOf(place)}>{place}</td>
       <td lang="id">{formatSubjects(letter)}</td>
@@ -172,6 +177,34 @@ function Row({ letter, hasVillages, now }: { letter: Letter } & Pick<Props, 'has
         />
       </td>
     </tr>
+  )
+}
+
+function Instructions({
+  instructions,
+  isReadAloud,
+  surat_id,
+  nama,
+}: Carrying & { surat_id: string; nama: string }): VNode {
+  return (
+    <>
+      {instructions.map((one) => (
+        <div lang={langOf(one)}>
+          <strong>{one}</strong>
+        </div>
+      ))}
+      {isReadAloud && (
+        <label>
+          <input
+            type="checkbox"
+            name="sudah_dibacakan"
+            value={surat_id}
+            aria-label={`${say('sudah_dibacakan')}: ${nama}`}
+          />{' '}
+          {say('sudah_dibacakan')}
+        </label>
+      )}
+    </>
   )
 }
 

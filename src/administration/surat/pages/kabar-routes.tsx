@@ -11,6 +11,7 @@ import { arrangeLetters } from '../arrange-letters.ts'
 import { listCetakan } from '../cetakan-store.ts'
 import { CARRIERS, handKabar } from '../hand-kabar.ts'
 import { KABAR_PAGE, KABAR_PDF, KabarPage } from './kabar-page.tsx'
+import { findCarrying } from '../letter-needs.ts'
 import { listDeliveries } from '../look-kabar.ts'
 import { readOfficeStack } from '../office-stack.ts'
 import { printForVillages, printKabar } from '../print-kabar.ts'
@@ -35,10 +36,12 @@ export function addKabarPages(scope: FastifyInstance, deps: PageDeps): void {
       const unprinted = asked ? [] : await findUnprinted(act, next)
       const print = asked ?? (unprinted.length === 0 ? prints[0] : undefined)
       const notices = print ? await findPrinted(act, print.cetakan_id) : unprinted
+      const letters = await arrangeLetters(act, notices)
       const body = (
         <KabarPage
           cetakan_id={print?.cetakan_id ?? next}
-          letters={await arrangeLetters(act, notices)}
+          letters={letters}
+          carrying={await findCarrying(act, letters)}
           prints={prints}
           stack={{ ...(await readOfficeStack(act)), cetakan_id: uuid7(act.now) }}
           hasUnprinted={asked !== undefined || unprinted.length > 0}

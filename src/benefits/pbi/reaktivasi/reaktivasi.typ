@@ -13,7 +13,7 @@
 #align(center)[
   #text(size: 15pt, weight: "bold", isi.kantor)
 
-  #text(size: 11pt, isi.alamat)
+  #isi.alamat
   #pdf.artifact(line(length: 100%, stroke: 1.2pt))
   #v(0.6em)
   = #judul

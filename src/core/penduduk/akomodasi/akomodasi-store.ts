@@ -8,6 +8,7 @@ import { openedSubjectKey, openSubjectKeys } from '../../../platform/keys/keys-s
 import { NEEDS } from '../../form/need-question.ts'
 import { findSeorangBulk } from '../merged-store.ts'
 import { type Akomodasi, combineEntries, type Entry, NO_NEEDS, type Taraf } from './akomodasi.ts'
+import { routeLetters } from './route-letters.ts'
 
 /** The needs of some people, read at once. */
 export interface NeedsOf {
@@ -88,7 +89,8 @@ export interface NewEntry extends Partial<Akomodasi> {
 export async function recordNeeds(act: Act, list: readonly NewEntry[]): Promise<void> {
   if (list.length === 0) return
   const people = list.map(({ individu_id }) => individu_id)
-  const earlier = await readRows(act, [...(await findSeorangBulk(act, people)).values()].flat())
+  const records = [...(await findSeorangBulk(act, people)).values()].flat()
+  const earlier = await readRows(act, records)
   const known = new Set(earlier.map(({ akomodasi_id }) => akomodasi_id))
   const fresh = list.filter(({ akomodasi_id }) => !known.has(akomodasi_id))
   const last = earlier.reduce((most, { urutan }) => Math.max(most, urutan), 0)
@@ -101,7 +103,10 @@ export async function recordNeeds(act: Act, list: readonly NewEntry[]): Promise<
     const urutan = last + at + 1
     return { akomodasi_id, individu_id, perkara_id, petugas_id, urutan, taraf, isi_enc, kode_kabkota }
   })
+  const before = await findNeeds(act, records)
   await insertRows(act.tx, 'akomodasi', rows)
+  const after = await findNeeds(act, records)
+  await routeLetters(act, records, after, before)
   await recordAuditBulk(
     act,
     fresh.map(({ akomodasi_id, individu_id, kode_kabkota, taraf }) => ({

@@ -961,6 +961,7 @@ export const COLUMNS = {
     segel: 'smallint',
     cetakan_dinas_id: 'uuid',
     dicetak_dinas: 'timestamp with time zone',
+    antar: 'text',
   },
   kantor: {
     kantor_id: 'uuid',

@@ -70,8 +70,9 @@ export function drawQr(surat: Surat, deps: SuratDeps): Promise<string> {
   })
 }
 
-/** The letter on one page, as a tagged PDF. */
+/** The letter as a tagged PDF. */
 export async function printSurat(surat: Surat, deps: SuratDeps): Promise<Buffer> {
-  const inputs = { isi: JSON.stringify(wordsOfSurat(surat)), qr: await drawQr(surat, deps) }
+  const isi = JSON.stringify({ ...wordsOfSurat(surat), besar: surat.isLarge === true })
+  const inputs = { isi, qr: await drawQr(surat, deps) }
   return renderPdf(TEMPLATE, inputs, startOfDate(surat.isi.terbit))
 }

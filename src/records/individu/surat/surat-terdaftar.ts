@@ -5,6 +5,8 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { addDays } from '../../../platform/lib/date.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
+import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
+import { readShownForm } from '../../../core/penduduk/akomodasi/letter-form.ts'
 import { findFakta, lockIndividu } from '../../../core/penduduk/open-individu.ts'
 import { findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
@@ -40,6 +42,8 @@ export interface Surat {
   diperiksa: readonly Date[]
   /** Who made the ranking of `isi.peringkat`, and the day on which it was copied from the register. */
   kutipan?: { sumber: string; hari: string }
+  /** She has asked for large print. */
+  isLarge?: boolean
 }
 
 interface Listed {
@@ -146,6 +150,7 @@ async function readSurat(
     kantor: (await currentKantor(kode_kabkota).execute(act.tx)).rows[0] ?? null,
     nama_kabkota: place.rows[0]?.nama ?? '',
     diperiksa: checks.rows.map(({ pukul }) => pukul),
+    isLarge: readShownForm(act, (await findNeeds(act, [individu_id])).of(individu_id)).isLarge,
   }
 }
 

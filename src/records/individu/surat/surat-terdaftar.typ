@@ -1,17 +1,20 @@
 // Surat keterangan terdaftar. All changing text comes in as data (src/records/individu/surat/print-surat-terdaftar.ts), never as markup.
 #let isi = json(bytes(sys.inputs.isi))
 
+#let SIZE = if isi.besar { 18pt } else { 13pt }
+#let LABEL = 4.4cm * (SIZE / 13pt)
+
 #set document(title: isi.judul, author: isi.kantor, date: none)
 #set page(paper: "a4", margin: (x: 2.5cm, top: 2.2cm, bottom: 2cm))
-#set text(number-width: "tabular", size: 13pt, lang: "id", region: "ID")
+#set text(number-width: "tabular", size: SIZE, lang: "id", region: "ID")
 #set par(justify: false, leading: 0.65em, spacing: 1em)
-#show heading.where(level: 1): set text(size: 20pt)
-#show heading.where(level: 2): set text(size: 13pt)
+#show heading.where(level: 1): set text(size: SIZE + 7pt)
+#show heading.where(level: 2): set text(size: SIZE)
 
 #align(center)[
-  #text(size: 15pt, weight: "bold", isi.kantor)
+  #text(size: SIZE + 2pt, weight: "bold", isi.kantor)
 
-  #text(size: 11pt, isi.alamat)
+  #text(size: if isi.besar { SIZE } else { 12pt }, isi.alamat)
   #pdf.artifact(line(length: 100%, stroke: 1.2pt))
   #v(0.8em)
   = #isi.judul
@@ -21,9 +24,9 @@
 #isi.pembuka
 
 #v(0.4em)
-#let fakta(nama, nilai) = terms.item(box(width: 4.4cm, text(weight: "regular", nama)), strong(nilai))
+#let fakta(nama, nilai) = terms.item(box(width: LABEL, text(weight: "regular", nama)), strong(nilai))
 #terms(
-  tight: true, separator: [], indent: 0pt, hanging-indent: 4.4cm, spacing: 0.9em,
+  tight: true, separator: [], indent: 0pt, hanging-indent: LABEL, spacing: 0.9em,
   ..isi.fakta.map(((nama, nilai)) => fakta(nama, nilai)),
 )
 

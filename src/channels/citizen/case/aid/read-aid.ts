@@ -10,7 +10,12 @@ import { kelayakan } from '../../../../benefits/kelayakan/steps.ts'
 import { findPayments, type Payment } from '../../../../benefits/pembayaran/payment-store.ts'
 import { type Aid, type FamilyAid, findAid } from '../../../../benefits/penetapan/find-aid.ts'
 import { DTKS } from '../../../../benefits/penetapan/rule.ts'
-import { findContested, findLastDay, isRefused } from '../../../../oversight/keberatan/contest-aid.ts'
+import {
+  findContested,
+  findLastDay,
+  findMonthTold,
+  isRefused,
+} from '../../../../oversight/keberatan/contest-aid.ts'
 import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
 import { limitList, limitToCard } from '../access/limit-to-card.ts'
 import type { AidPart, MyAid, Stop } from '../own-case.ts'
@@ -75,7 +80,7 @@ export async function readMyAid(
     if (saya.isCard) return { ...(await limitToCard(act, tie, { saya, bantuan })), contestable: [] }
     const roots = listOwnCases(tie, holder).map(({ akar_id }) => akar_id)
     const mayContest = bantuan !== null && shows.includes('contestAid')
-    const contestable = mayContest ? await findContestable(act, roots, person.kode_kabkota, bantuan) : []
+    const contestable = mayContest ? await findContestable(act, roots, person, bantuan) : []
     const handover = reach === 'person' ? await findHandover(act, tie) : undefined
     const child = { kode_kabkota: person.kode_kabkota, individuIds: person.records }
     const isWaiting = reach === 'person' && (await isAwaitingGuardian(act, child))
@@ -118,7 +123,7 @@ async function readResult(act: Act, perkara: Perkara, { isCard }: Access): Promi
   const said = await findPayments(act, { ids, kode_kabkota }, periodeOf(perkara.created_at))
   const own = await completeAid(act, { person, cases: [perkara] }, aid, said)
   if (isCard) return { ...NOTHING, bantuan: limitList({ ...own, isNewcomer }, [...places, ...own.list]) }
-  const contestable = await findContestable(act, [perkara.akar_id], kode_kabkota, own)
+  const contestable = await findContestable(act, [perkara.akar_id], person, own)
   return { saya: null, bantuan: { ...own, list: [...places, ...own.list], isNewcomer }, contestable }
 }
 
@@ -230,18 +235,20 @@ async function findStops(act: Act, tie: Tie, holder: Holder, aid: AidPart | null
 async function findContestable(
   act: Act,
   akarIds: readonly string[],
-  kode_kabkota: string,
+  person: Tie['person'],
   aid: AidPart,
 ): Promise<string[]> {
   const refused = aid.list.flatMap((one) => (isRefused(one) && one.decided) || [])
   if (refused.length === 0) return []
   const before = await findContested(act, akarIds)
   const open: string[] = []
-  for (const { program, periode, waktu } of refused)
+  const isInTime = async (told: Date | null): Promise<boolean> =>
+    told === null || dateOf(act.now) <= (await findLastDay(act, person.kode_kabkota, told))
+  for (const one of refused)
     if (
-      !before.has(`${program} ${periode}`) &&
-      dateOf(act.now) <= (await findLastDay(act, kode_kabkota, waktu))
+      !before.has(`${one.program} ${one.periode}`) &&
+      ((await isInTime(one.waktu)) || (await isInTime(await findMonthTold(act, person, one))))
     )
-      open.push(program)
+      open.push(one.program)
   return open
 }

@@ -1,0 +1,169 @@
+import { formatTanggal } from '../../platform/lib/words/format.ts'
+import { type Bahasa, fill, formatText, type Words, wordsIn } from '../../platform/lib/words/words.ts'
+import { type KodeKabar, sayKabar } from '../../core/kabar/kabar.ts'
+import { KABAR_RULES } from '../../core/kabar/kabar-rules.ts'
+import { DTKS } from '../../benefits/penetapan/rule.ts'
+import { sayProgram } from '../../benefits/program/program-name.ts'
+import { isRefused } from '../../oversight/keberatan/contest-aid.ts'
+import type { Letter } from './arrange-letters.ts'
+import { drawPicture, type Picture } from './easy-pictures.ts'
+import type { Details } from './letter-details.ts'
+import { type LetterAid, listStatedAid } from './read-letter-aid.ts'
+import type { Outcome } from './read-outcome.ts'
+import type { Surat } from './surat.ts'
+import { type Message, sayOpenly, sayReason, writeAid, writeDecision, writeLocal } from './write-messages.ts'
+
+/** One fact of the easy letter: a picture (SVG), and a sentence a line. */
+export interface EasyRow {
+  svg: string
+  baris: string[]
+  /** A result, in bold. */
+  tebal: boolean
+}
+
+/** A sentence has fewer words. A longer one, from a programme's file or a reason, stands in the full letter only. */
+const TOO_MANY_WORDS = 15
+
+type Part = readonly [Picture, keyof Words['suratMudah']['isi']]
+
+/** The result, and then what she can do. Other notices keep their own sentences, which are short. */
+// biome-ignore format: one code, one line
+const EASY: { readonly [K in KodeKabar]?: readonly [Part, ...Part[]] } = {
+  'usulan.perlu_dilengkapi': [['paper', 'kurang'], ['place', 'keDesa'], ['yes', 'tetapJalan']],
+  'usulan.perlu_perbaikan': [['paper', 'cocokkan'], ['place', 'keDesa'], ['yes', 'tetapJalan']],
+  'rujukan.kurang': [['paper', 'kurangNik'], ['place', 'keDesa'], ['yes', 'tetapJalan']],
+  'usulan.belum_ditemui': [['home', 'dicari'], ['speak', 'kapan']],
+  'usulan.tidak_disepakati': [['no', 'musyawarah']],
+  'usulan.tidak_layak': [['no', 'belumDiterima']],
+  'pbi.ditolak': [['no', 'tanpaJaminan']],
+  'pbi.akan_berakhir': [['warn', 'jaminanMungkin'], ['health', 'masihBerobat'], ['speak', 'jawab'], ['day', 'waktuJawab']],
+  'pbi.berakhir': [['no', 'jaminanBerhenti'], ['health', 'sakit']],
+  'kelayakan.diusulkan': [['warn', 'mungkin'], ['yes', 'belumBerubah'], ['speak', 'jawab'], ['day', 'waktuJawab']],
+  'kelayakan.disetujui': [['warn', 'akanBerhenti'], ['day', 'bulanIni']],
+  'kelayakan.berhenti': [['no', 'berhenti']],
+  'kelayakan.dihentikan': [['no', 'berhenti']],
+  'kelayakan.dicatat_berhenti': [['no', 'berhenti']],
+  'keberatan.ditolak': [['no', 'tetap'], ['speak', 'ombudsman']],
+  'individu.kabar_duka': [['warn', 'duka'], ['speak', 'keliru']],
+  'anggaran.gugur': [['no', 'gugur'], ['speak', 'adukan']],
+}
+
+/** The sheet in easy words that goes before one person's full letter. It states nothing that the full letter does not. */
+export function writeEasy(bahasa: Bahasa, letter: Letter, details: Details): EasyRow[] {
+  const { suratMudah: words } = wordsIn(bahasa)
+  const { first, notices, surat_id } = letter
+  const aid = listStatedAid(letter, details)
+  const local = (details.local.get(surat_id) ?? []).map((one) => writeLocal(bahasa, one))
+  const gets =
+    aid.some((one) => one.isReceiving && !one.isHeld && one.program.file.bentuk !== 'iuran') ||
+    local.some(({ jumlah }) => jumlah)
+  const [until] = [
+    ...notices.flatMap(({ kabar_id }) => details.outcomes.get(kabar_id)?.limit?.until ?? []),
+    ...aid.flatMap((one) => one.until ?? []),
+  ].toSorted()
+  const office = !first.isOpen ? 'tim' : details.isByOffice ? 'dinas' : 'desa'
+  const said = notices.map((notice) => writeNotice(bahasa, notice, details))
+  const distinct = new Map(said.map((one) => [JSON.stringify(one), one]))
+  const rows = [
+    ...[...distinct.values()].flat(),
+    ...aid.filter(({ isReceiving }) => isReceiving).flatMap((one) => writeReceived(bahasa, one)),
+    ...local.flatMap((one) => [result('letter', one.hasil), ...writeWorth(bahasa, one, 'day')]),
+    ...(gets ? [row('day', words.ambil), row('free', words.utuh)] : []),
+    ...writeMissed(bahasa, aid),
+    ...(until ? [row('speak', fill(words.keberatan, { tanggal: formatTanggal(bahasa, until) }))] : []),
+    row('ask', words.tanya[office]),
+  ]
+  return rows.filter(({ baris }) => baris.length > 0)
+}
+
+function writeNotice(bahasa: Bahasa, notice: Surat, { outcomes, aid, isByOffice }: Details): EasyRow[] {
+  const { suratMudah: words } = wordsIn(bahasa)
+  const { kode, alasan, isOpen, kabar_id, surat_id } = notice
+  const outcome = outcomes.get(kabar_id)
+  if (!isOpen && !outcome) return [result('letter', words.netral)]
+  if (!isByOffice && !outcome && KABAR_RULES[kode].closed)
+    return [result('letter', alasan?.startsWith('nilai.') ? sayOpenly(bahasa, notice) : words.tertutup)]
+  const programs = outcome?.programs.map((one) => sayProgram(bahasa, one)).join(', ')
+  const about = programs && fill(words.tentang, { program: programs })
+  const reason = writeReason(bahasa, outcome?.alasan ?? null, outcome?.programs[0], kode)
+  const parts = isRefusal(kode, outcome) ? EASY['usulan.tidak_layak'] : EASY[kode]
+  if (parts) {
+    const [[picture, key], ...next] = parts
+    const steps = next.map((part) => row(part[0], words.isi[part[1]]))
+    return [result(picture, words.isi[key], about), ...reason, ...steps]
+  }
+  if (!KABAR_RULES[kode].closed) return [row('letter', sayKabar(bahasa, kode))]
+  const { hasil, kata } = writeDecision(bahasa, notice, outcome, aid.get(surat_id) ?? [])
+  const isListed = hasil && outcome?.status === 'ditetapkan' && outcome.programs.join() === DTKS
+  return [
+    isListed ? result('paper', words.terdaftar) : result('letter', hasil),
+    row('paper', kata),
+    ...reason,
+  ]
+}
+
+function isRefusal(kode: KodeKabar, outcome: Outcome | undefined): boolean {
+  return kode === 'penetapan.hasil' && outcome?.status.startsWith('tidak_ditetapkan') === true
+}
+
+/** What would change the result is left out where she is asked to answer. */
+function writeReason(bahasa: Bahasa, alasan: string | null, program?: string, kode?: KodeKabar): EasyRow[] {
+  const reason = alasan === null ? undefined : sayReason(bahasa, alasan, program)
+  if (!reason) return []
+  const { sebab, sebabPanjang } = wordsIn(bahasa).suratMudah
+  const isAsked = kode !== undefined && KABAR_RULES[kode].kind === 'task'
+  const isWhole = (text: string): boolean => splitLines(text).every(isShort)
+  // the ministry's reason is in its own words
+  if (!isWhole(reason.kata) || alasan?.startsWith('kementerian.')) return [row('why', sebabPanjang)]
+  return [row('why', sebab, reason.kata), row('paper', !isAsked && isWhole(reason.ubah) && reason.ubah)]
+}
+
+function writeReceived(bahasa: Bahasa, aid: LetterAid): EasyRow[] {
+  const message = writeAid(bahasa, aid)
+  if (aid.isHeld) return [result('warn', message.hasil), row('speak', message.kata)]
+  const program = sayProgram(bahasa, aid.program.program)
+  return [
+    result('yes', formatText(bahasa, 'suratMudah.dapat', { program })),
+    ...writeWorth(bahasa, message, aid.program.file.bentuk === 'iuran' ? 'health' : 'place'),
+  ]
+}
+
+function writeWorth(bahasa: Bahasa, { jumlah, kata }: Message, picture: Picture): EasyRow[] {
+  const amount = jumlah && formatText(bahasa, 'suratMudah.jumlah', { jumlah })
+  // a second figure, such as the year's, would confuse
+  const rest = splitLines(kata ?? '').filter((one) => !amount || picture !== 'place' || !one.includes('Rp'))
+  return [result('money', amount), row(picture, ...rest)]
+}
+
+/** Programmes that she misses for one reason share it. */
+function writeMissed(bahasa: Bahasa, aid: readonly LetterAid[]): EasyRow[] {
+  const missed = aid.filter(({ isReceiving }) => !isReceiving)
+  return [...Map.groupBy(missed, ({ alasan }) => alasan)].flatMap(([alasan, same]) => [
+    result(
+      same.some(isRefused) ? 'no' : 'wait',
+      ...same.map(({ program }) =>
+        formatText(bahasa, 'suratMudah.belum', { program: sayProgram(bahasa, program.program) }),
+      ),
+    ),
+    ...writeReason(bahasa, alasan, same[0]?.program.program),
+  ])
+}
+
+type Text = string | false | null | undefined
+
+function result(picture: Picture, ...texts: readonly Text[]): EasyRow {
+  return { ...row(picture, ...texts), tebal: true }
+}
+
+function row(picture: Picture, ...texts: readonly Text[]): EasyRow {
+  const baris = texts.flatMap((text) => (text ? splitLines(text) : [])).filter(isShort)
+  return { svg: drawPicture(picture), baris, tebal: false }
+}
+
+function splitLines(text: string): string[] {
+  return text.split(/(?<=[.?]) /)
+}
+
+function isShort(sentence: string): boolean {
+  return sentence.split(' ').length < TOO_MANY_WORDS
+}

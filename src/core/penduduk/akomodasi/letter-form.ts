@@ -1,0 +1,47 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { NEIGHBOURS } from '../../../platform/db/protection.ts'
+import { type Akomodasi, NO_NEEDS } from './akomodasi.ts'
+
+/** What somebody's needs mean for a letter. */
+export interface LetterForm {
+  isLarge: boolean
+  isEasy: boolean
+  isReadAloud: boolean
+  isAlone: boolean
+  /** The name of the confirmed supporter who receives it. "See me alone" comes first, because a supporter may be a relative. */
+  receiver: string | null
+}
+
+export function readLetterForm({ needs, supporter }: Akomodasi): LetterForm {
+  const isAlone = needs.includes('sendirian')
+  return {
+    isLarge: needs.includes('huruf_besar'),
+    isEasy: needs.includes('mudah'),
+    isReadAloud: needs.includes('dibacakan'),
+    isAlone,
+    receiver: needs.includes('pendamping') && supporter?.isConfirmed && !isAlone ? supporter.nama : null,
+  }
+}
+
+/** The form in which this actor prints and carries. A large or easy print would tell the village the need. */
+export function readShownForm({ actor }: Pick<Act, 'actor'>, akomodasi: Akomodasi): LetterForm {
+  if (!NEIGHBOURS.includes(actor.peran)) return readLetterForm(akomodasi)
+  const needs = akomodasi.isShared ? akomodasi.needs.filter((need) => need !== 'sendirian') : []
+  return readLetterForm({ ...NO_NEEDS, needs })
+}
+
+/**
+ * How a letter in her form travels. `desa`: the village may print it. `lisan`: the village may also read it out. `tertutup`: the
+ * social office prints it, and the village carries it shut. `dinas`: the social office carries it, for one of several
+ * reasons, so that the village can't tell which.
+ */
+export type Route = 'desa' | 'lisan' | 'tertutup' | 'dinas'
+
+/** Null for an ordinary letter. */
+export function chooseRoute(akomodasi: Akomodasi): Route | null {
+  const { isLarge, isEasy, isReadAloud, isAlone, receiver } = readLetterForm(akomodasi)
+  if (isAlone || receiver !== null) return 'dinas'
+  if (isReadAloud) return akomodasi.isShared ? 'lisan' : 'dinas'
+  if (isLarge || isEasy) return akomodasi.isShared ? 'desa' : 'tertutup'
+  return null
+}
