@@ -56,6 +56,7 @@ const LOCAL: Readonly<Record<string, string>> = {
   nik_indeks: 'found by a hash, as isian',
   nomor_penguji: 'found by a hash, as isian',
   pertolongan: 'found by a hash, as isian, and often of no known regency',
+  pertolongan_rekaman: 'lies with its request',
   pesan_terkirim: 'belongs to the queue',
   pesan_dijawab: 'found by a hash, as isian',
   rate_count: 'rate limits: written by one function, which runs there',

@@ -7320,6 +7320,41 @@ create policy buat on pertemuan for insert with check (dalam_lingkup(kode_kabkot
 grant select on pertemuan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on pertemuan to setara_nasional, setara_petugas;
 
+create table pertolongan_rekaman (
+  rekaman_id uuid not null,
+  pertolongan_id uuid not null,
+  isi_enc bytea not null,
+  primary key (rekaman_id),
+  constraint pertolongan_rekaman_induk foreign key (pertolongan_id)
+      references pertolongan(pertolongan_id) on delete cascade
+);
+create index pertolongan_rekaman_pesan on pertolongan_rekaman (pertolongan_id);
+create policy sistem on pertolongan_rekaman to setara_pekerja using (peran_sesi() = 'sistem');
+grant insert, select on pertolongan_rekaman to setara_pekerja;
+
+create table video_isyarat (
+  halaman_panduan text not null,
+  video_id uuid not null,
+  jenis text not null,
+  isi bytea not null,
+  transkrip text not null,
+  nama_pengisyarat text not null,
+  kode_kabkota text not null,
+  primary key (halaman_panduan, kode_kabkota),
+  check ((halaman_panduan = any (array['awal', 'cara-kerja', 'hak', 'data', 'istilah', 'jadwal', 'kantor',
+      'aksesibilitas']))),
+  check ((jenis = any (array['video/mp4', 'video/webm'])))
+);
+create policy baca on video_isyarat for select using true;
+create policy buat on video_isyarat for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'admin_kabkota'));
+create policy hapus on video_isyarat for delete using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'admin_kabkota'));
+grant select on video_isyarat to setara_nasional, setara_pekerja, setara_petugas;
+grant delete, insert on video_isyarat to setara_petugas;
+grant select (halaman_panduan, video_id, jenis, isi, transkrip, nama_pengisyarat,
+    kode_kabkota) on video_isyarat to setara_publik;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

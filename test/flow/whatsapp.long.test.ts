@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { createHmac, randomUUID } from 'node:crypto'
+import { createHmac, hash, randomUUID } from 'node:crypto'
 import { after, beforeEach, test } from 'node:test'
 import fastify from 'fastify'
 import { sql } from 'kysely'
@@ -15,9 +15,11 @@ import { createOfficeClient } from '../support/office-client.ts'
 import { createRegency, DESA, WINDOW_OPEN } from '../support/regency.ts'
 import { createSmsc } from '../support/outside/smsc.ts'
 import { createWholeApp } from '../support/whole-app.ts'
-import { findRequest, readInbox } from '../support/citizen/pertolongan.ts'
+import { askForHelp, findRequest, readInbox } from '../support/citizen/pertolongan.ts'
 import { createJobs } from '../../src/main/assembly/job-list.ts'
 import { REPLY_JOB } from '../../src/intake/pertolongan/pertolongan.ts'
+import { REKAMAN_JOB } from '../../src/intake/pertolongan/rekaman/rekaman.ts'
+import { readNote } from '../support/citizen/notes.ts'
 
 interface Sent {
   to: string
@@ -40,6 +42,24 @@ meta.post<{ Body: Sent }>('/v23.0/1065/messages', async ({ body }, reply) => {
   const code = refusals.shift()
   if (code) return reply.code(400).send({ error: { code } })
   return { messaging_product: 'whatsapp', messages: [{ id: `wamid.to${body.to}-${sent.push(body)}` }] }
+})
+/** By media id: the file, what differs in its description, and the downloads that go wrong first. */
+const files = new Map<string, { bytes: Buffer; located?: object; failures?: ('down' | 'cut')[] }>()
+meta.get<{ Params: { id: string } }>('/v23.0/:id', async ({ params: { id }, host }, reply) => {
+  const file = files.get(id)
+  if (!file) return reply.code(400).send({ error: { code: 100 } })
+  const { bytes, located } = file
+  return {
+    url: `http://${host}/v23.0/file/${id}`,
+    sha256: hash('sha256', bytes),
+    file_size: bytes.length,
+    ...located,
+  }
+})
+meta.get<{ Params: { id: string } }>('/v23.0/file/:id', async ({ params: { id } }, reply) => {
+  const { bytes, failures } = files.get(id) ?? assert.fail()
+  const failure = failures?.shift()
+  return failure === 'down' ? reply.code(404).send() : reply.send(failure ? bytes.subarray(0, 200) : bytes)
 })
 // A Solution Provider: no number in the address, and its own header for the token.
 meta.post<{ Body: Sent }>('/penyedia/messages', async ({ body, headers }, reply) => {
@@ -131,9 +151,9 @@ test('when WhatsApp refuses the answer, the repeat gets it', async () => {
   assert.deepEqual([await call(help), await call(help), sent.length], [503, 200, 1])
 })
 
-test('a voice note is told that only text is read; a reaction gets nothing', async () => {
+test('a photo is told that it is not stored; a reaction gets nothing', async () => {
   await call(message('628130000004', '', { type: 'reaction', text: undefined }))
-  await call(message('628130000004', '', { type: 'audio', text: undefined }))
+  await call(message('628130000004', '', { type: 'image', text: undefined, image: { id: '9' } }))
   assert.deepEqual(
     sent.map(({ text }) => text?.body),
     [whatsapp.bukanTeks],
@@ -402,4 +422,140 @@ test("a provider's address, token header and webhook secret work", async (t) => 
     payload: {},
   } as const
   assert.equal((await app.inject(plain)).statusCode, 401, 'a short secret only signs')
+})
+
+/** Sends a note. Returns the answer, the job that fetches the note, and its thread as an officer reads it. */
+async function sendNote(
+  from: string,
+  type: string,
+  file: Parameters<typeof files.set>[1] | null,
+  caption?: string,
+) {
+  const id = `${9000 + count}`
+  if (file) files.set(id, file)
+  const value = message(from, '', { type, text: undefined, [type]: { id, caption, mime_type: 'audio/ogg' } })
+  sent.length = 0
+  assert.deepEqual([await call(value), await call(value)], [200, 200])
+  const { rows } = await testDb.owner.query(
+    'select payload from graphile_worker._private_jobs where key like $1 order by id desc limit 1',
+    [`${REKAMAN_JOB} %`],
+  )
+  const { payload } = rows[0]
+  const thread = `/petugas/pertolongan/answerPertolongan?pertolongan_id=${payload.pertolongan_id}`
+  return {
+    ...payload,
+    answer: sent.at(-1)?.text?.body,
+    fetch: () => createJobs(whole)[REKAMAN_JOB]?.run(payload, '1'),
+    read: async () => (await ask('budi', 'GET', thread)).body,
+  }
+}
+
+const play = (who: Parameters<typeof ask>[0], id: string) => ask(who, 'GET', `/petugas/rekaman/${id}`)
+const OGG = readNote('suara.ogg')
+
+test('a voice note is fetched until it has come whole, and only readers of the inbox play it', async () => {
+  const note = await sendNote('628130000070', 'audio', { bytes: OGG, failures: ['down', 'cut'] })
+  assert.match(note.answer, /sedang kami ambil.*membalas paling lambat.*setelah petugas memutarnya.*112/s)
+  await assert.rejects(note.fetch(), { code: 'whatsapp.http_404' })
+  await assert.rejects(note.fetch(), { code: 'whatsapp.berkas_rusak' })
+  assert.match(await note.read(), /sedang diambil dari WhatsApp/)
+  await note.fetch()
+  await note.fetch()
+  assert.equal(sent.length, 1)
+  assert.equal((await note.read()).match(/<audio [^>]*preload="none"/g)?.length, 1)
+  const { rawPayload, headers } = await play('budi', note.rekaman_id)
+  assert.deepEqual(
+    [rawPayload, headers['content-type'], headers['cache-control']],
+    [OGG, 'audio/ogg', 'no-store'],
+  )
+  const others = ['', 'rina', 'asep', 'agus', 'tuti', 'ratna'] as const
+  const refused = await Promise.all(others.map(async (who) => (await play(who, note.rekaman_id)).statusCode))
+  assert.deepEqual(refused, [401, 403, 403, 403, 404, 404])
+  const { rows } = await testDb.owner.query('select isi_enc from pertolongan_rekaman')
+  assert.deepEqual(
+    rows.map(({ isi_enc }) => isi_enc.includes('OpusHead')),
+    [false],
+  )
+  const audit = await testDb.owner.query(
+    "select from audit a where jenis = 'pertolongan.read' and a::text like $1",
+    [`%${note.rekaman_id}%`],
+  )
+  assert.equal(audit.rowCount, 1)
+})
+
+test('a video is judged by its bytes, and its answer promises no call whatever the caption asks', async () => {
+  for (const caption of ['petugas', 'saya tuli, minta petugas', 'xyzzy', 'plugh']) {
+    const note = await sendNote('628130000071', 'video', { bytes: readNote('video.mp4') }, caption)
+    assert.doesNotMatch(note.answer, /[tn]elepon/i)
+    await note.fetch()
+    assert.equal((await play('budi', note.rekaman_id)).headers['content-type'], 'video/mp4')
+    assert.match(await note.read(), /<video .*jangan menelepon/s)
+  }
+})
+
+test('the sender and the officer are told once of a note that can not be stored', async (t) => {
+  t.after(() => testDb.setJam(WINDOW_OPEN))
+  for (const [file, told] of [
+    [{ bytes: OGG, located: { file_size: '16777217' } }, /lebih dari 16 MB/],
+    [{ bytes: Buffer.alloc(16_777_217), located: { file_size: undefined } }, /lebih dari 16 MB/],
+    [{ bytes: Buffer.from('<html>'.repeat(50)) }, /tidak bisa kami buka/],
+    [null, /tidak berhasil kami ambil/],
+  ] as const) {
+    const note = await sendNote(`62813000${count + 1000}`, 'document', file)
+    if (!file) {
+      await assert.rejects(note.fetch())
+      await testDb.setJam('2026-11-13T10:00:00+07:00')
+    }
+    await note.fetch()
+    await note.fetch()
+    assert.equal(sent.length, 2)
+    assert.match(JSON.stringify(sent[1]), told)
+    assert.match(await note.read(), /tidak tersimpan/)
+    assert.equal((await play('budi', note.rekaman_id)).statusCode, 404)
+  }
+})
+
+test('a silenced number gets no answer to a note, which the officer still gets', async () => {
+  await call(message('628130000072', SILENCE))
+  const kept = await sendNote('628130000072', 'audio', { bytes: OGG })
+  await kept.fetch()
+  assert.equal(sent.length, 0)
+  await (await sendNote('628130000072', 'audio', { bytes: Buffer.alloc(99) })).fetch()
+  assert.equal(sent.length, 0)
+  assert.equal((await play('budi', kept.rekaman_id)).statusCode, 200)
+})
+
+test('a request takes ten notes, and later messages push none of them out', async () => {
+  const nomor = '628130000073'
+  for (let n = 0; n < 10; n++) await askForHelp(regency, `Pesan ${n}`, { telepon: nomor })
+  const answers = []
+  for (let n = 0; n < 11; n++)
+    answers.push((await sendNote(nomor, 'audio', null)).answer.includes('tidak tersimpan'))
+  assert.equal(answers.indexOf(true), 10)
+  for (let n = 10; n < 23; n++) await askForHelp(regency, `Pesan ${n}`, { telepon: nomor })
+  const { content } = (await findRequest(regency, 'Pesan 22')) ?? assert.fail()
+  assert.deepEqual([content.pesan.length, content.pesan.filter((one) => one.rekaman).length], [30, 10])
+})
+
+test('a note that arrives after its request has ended opens another, and goes when that expires', async (t) => {
+  t.after(() => testDb.setJam(WINDOW_OPEN))
+  await testDb.owner.query('delete from pertolongan')
+  const end = (pertolongan_id: string) =>
+    take('answerPertolongan', { pertolongan_id, hasil_pertolongan: 'ditutup', catatan: 'Selesai.' })
+  const listNotes = async () => (await testDb.owner.query('select * from pertolongan_rekaman')).rows
+  const note = await sendNote('628130000074', 'audio', { bytes: OGG })
+  await end(note.pertolongan_id)
+  await note.fetch()
+  const [{ pertolongan_id, rekaman_id }] = await listNotes()
+  assert.equal((await play('budi', rekaman_id)).statusCode, 200)
+  await end(pertolongan_id)
+  assert.equal((await play('budi', rekaman_id)).statusCode, 404)
+  for (const [day, left] of [
+    ['07', 1],
+    ['09', 0],
+  ] as const) {
+    await testDb.setJam(`2027-02-${day}T09:00:00+07:00`)
+    await createJobs(whole)['pertolongan.pantau']?.run({}, '1')
+    assert.equal((await listNotes()).length, left)
+  }
 })

@@ -87,7 +87,7 @@ const CASE_ROLES: readonly Role[] = ACTS.filter(
 const LANGUAGE = /^\w+ \/(id|en|jv|su)(\/|$)/
 /** Pages for everybody. To see personal data there, one needs a ticket and its PIN, or a companion's passkey. */
 const CITIZENS =
-  /^\w+ \/($|sehat|metrics|log($|\/)|gaya-|ponsel-|cari-|kerja-|kantor-|kunci-|peta-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|survei|surat|bukti|cek|desa|daftar|keluar$|kunjungi|usul|sanggah(?!an)|aduan|berhenti|pelayanan|penyedia|kasus|formulir\.pdf|bulan|pendamping|suara\/|logo\/)/
+  /^\w+ \/($|sehat|metrics|log($|\/)|gaya-|ponsel-|cari-|kerja-|kantor-|kunci-|peta-|sw\.js|ikon|manifest|luring|tersimpan|bantuan|angka|rancangan|survei|surat|bukti|cek|desa|daftar|keluar$|kunjungi|usul|sanggah(?!an)|aduan|berhenti|pelayanan|penyedia|kasus|formulir\.pdf|bulan|pendamping|suara\/|isyarat\/|logo\/)/
 
 /** For other systems, with keys of their own (src/benefits/mitra): officers' tokens open none of them. */
 const MITRA = /^POST \/registry\/|^\w+ \/mitra\//
@@ -132,6 +132,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/kasus/:perkara_id/lembar': { open: [] },
   'GET /petugas/dokumen/:pencatatan_id': { open: [] },
   'GET /petugas/individu/:individu_id/pindah.pdf': { open: [] },
+  // no request has a note here (whatsapp.long.test.ts)
+  'GET /petugas/rekaman/:rekaman_id': { open: [] },
   'GET /petugas/foto/:foto_id': { open: WORKERS },
   // these two people's home has no photo
   'GET /petugas/foto-hunian/:foto_id': { open: [] },

@@ -49,7 +49,8 @@ const UNFILLED: Readonly<Record<string, readonly string[]>> = {
   'a phone chooses it for what it sends: see the test of the field app': ['sidik'],
   'a companion opens only her own clients (row-06-false-companion.long.test.ts)': ['tiket'],
   'the auditor’s copy, and published figures: see the exceptions': ['salinan_id', 'jenis', 'triwulan'],
-  'it names no person': ['logo_id', 'pertanyaan', 'susunan_id'],
+  'it names no person': ['logo_id', 'pertanyaan', 'susunan_id', 'video_id'],
+  'only readers of the inbox play it (whatsapp.long.test.ts, visit-routes.test.ts)': ['rekaman_id'],
   'the acts below make it, and it is read after them': ['impor_id', 'unduhan_id'],
 }
 
@@ -82,6 +83,7 @@ const OTHER_FILES = [
   ...['berkas', 'logo', 'sertifikat', 'berkas_petugas', 'berkas_batas', 'berkas_laporan', 'tabel_penduduk'],
   ...['berkas_kerangka', 'berkas_cacah', 'berkas_wawancara', 'tabel_medan', 'berkas_susunan'],
   'berkas_dokumen',
+  'berkas_video',
 ]
 
 const [GETS, POSTS] = [listRoutes(twins.real, 'GET'), listPosts(twins)]

@@ -9,6 +9,7 @@ import { feature as laporan } from '../../src/benefits/laporan/feature.ts'
 import { feature as pembayaran } from '../../src/benefits/pembayaran/feature.ts'
 import { feature as penyerahan } from '../../src/benefits/penyerahan/feature.ts'
 import { feature as verifikasi } from '../../src/benefits/verifikasi/feature.ts'
+import { feature as pertolongan } from '../../src/intake/pertolongan/feature.ts'
 import { feature as bnba } from '../../src/measures/bnba/feature.ts'
 import { feature as indikator } from '../../src/measures/indikator/feature.ts'
 import { feature as rencana } from '../../src/measures/rencana/feature.ts'
@@ -30,6 +31,7 @@ const FEATURES = [
   pembayaran,
   penyerahan,
   verifikasi,
+  pertolongan,
   bnba,
   indikator,
   rencana,

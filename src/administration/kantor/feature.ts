@@ -6,6 +6,7 @@ import { discardKerja, retryKerja } from './kerja-acts.ts'
 import { lookKantor, KANTOR_WORK } from './look-kantor.ts'
 import { chooseKerja, lookKerja } from './look-kerja.ts'
 import { recordKantor, recordKantorDesa } from './record-kantor.ts'
+import { recordVideoIsyarat, removeVideoIsyarat } from './video-acts.ts'
 import { lookSambungan, testSambungan } from './sambungan-acts.ts'
 import { confirmPetugas } from './pengakuan/confirm-petugas.ts'
 import {
@@ -54,6 +55,8 @@ export const feature: Feature = {
     recordAbsence,
     endAbsence,
     recordKantor,
+    recordVideoIsyarat,
+    removeVideoIsyarat,
     retryKerja,
     discardKerja,
     addHoliday,

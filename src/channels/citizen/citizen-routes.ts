@@ -1,6 +1,7 @@
 import type { SharedCounts } from '../../platform/http/shared-count.ts'
 import type { CariDesa } from '../../core/wilayah/village-search.ts'
 import { kantorFrom } from '../../core/petugas/kantor-store.ts'
+import { signsFrom } from '../../core/petugas/video-isyarat.ts'
 import type { RouteDeps, Routes } from '../../core/perkara/declare-feature.ts'
 import type { OpenModel } from '../../records/linkage/score-online.ts'
 import { addCallBackRoutes } from './call-back/call-back-routes.tsx'
@@ -44,7 +45,7 @@ export function citizenRoutes(deps: RouteDeps & CitizenDeps): Routes[] {
   return [
     addOfflineRoutes,
     addExitRoutes,
-    (app) => addHelpRoutes(app, { now, wilayah, ...kantorFrom(db.publik) }),
+    (app) => addHelpRoutes(app, { now, wilayah, signs: signsFrom(db.publik), ...kantorFrom(db.publik) }),
     (app) => addCheckRoutes(app, { wilayah, now, status, batas, keystore, sharedCounts }),
     (app) => addCallBackRoutes(app, { setara, wilayah, sharedCounts, ...kantorFrom(db.publik) }),
     (app) => addDesaRoutes(app, desa),

@@ -56,6 +56,8 @@ export type Cell =
       hiddenText?: string
       /** The address of a small picture, which is shown in place of the text and leads to `href`. */
       image?: string
+      /** `href` is a recording: a player stands above its link. */
+      player?: 'audio' | 'video'
     }
 export type Tone = 'good' | 'warn' | 'bad' | 'info'
 

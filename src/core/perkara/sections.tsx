@@ -146,10 +146,11 @@ function Row({
 /** One cell: text, a link, a highlighted word. */
 export function CellText({ cell }: { cell: Cell }) {
   if (typeof cell === 'string') return tellDate(cell)
-  const { text, tag, tone = '', href, image, hiddenText } = cell
+  const { text, tag, tone = '', href, image, hiddenText, player: Player } = cell
   const shown = image ? <img src={image} alt={text} loading="lazy" width="120" height="90" /> : text
   return (
     <>
+      {Player && <Player class="player" controls preload="none" src={href} aria-label={text} />}
       {href === undefined ? (
         tellDate(text)
       ) : (

@@ -28,6 +28,10 @@ export const feature: Feature = {
       isDerived: true,
     },
   ],
+  officePages: async () => {
+    const { rekamanRoutes } = await import('./rekaman/rekaman-routes.ts')
+    return ({ db, keystore }) => [rekamanRoutes({ db, keystore })]
+  },
   jobs: (deps, sistem) => ({
     [DANGER_JOB]: {
       about:

@@ -59,7 +59,10 @@ async function findOwner({ tx }: Act): Promise<string> {
 }
 
 /** The regency whose notices or codes go to this telephone. */
-export async function findOnRecord(act: Act, { kanal, telepon }: Pesan): Promise<string | undefined> {
+export async function findOnRecord(
+  act: Act,
+  { kanal, telepon }: Pick<Pesan, 'kanal' | 'telepon'>,
+): Promise<string | undefined> {
   if (kanal === 'web' || telepon === null) return undefined
   for (const table of ['sms_tujuan', 'kode_masuk']) {
     const { rows } = await sql<{ kode_kabkota: string }>`

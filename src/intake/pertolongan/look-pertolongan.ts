@@ -7,10 +7,19 @@ import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { fold } from '../../platform/lib/text/everyday.ts'
 import { bahasaShown, say } from '../../platform/lib/language.ts'
 import { formatPukul } from '../../platform/lib/words/format.ts'
-import { dangersOf, findNewest, endsInWriting, type Content, type Reply } from './pertolongan.ts'
+import {
+  dangersOf,
+  findNewest,
+  findSender,
+  endsInWriting,
+  type Content,
+  type Pesan,
+  type Reply,
+} from './pertolongan.ts'
 import { listPertolongan, type Pertolongan } from './pertolongan-store.ts'
 import { DANGERS } from '../../core/bahaya/danger.ts'
 import { hintsAtViolenceOrDespair } from '../../core/bahaya/hints.ts'
+import { nameNote } from './rekaman/look-rekaman.ts'
 
 /** Of those without danger. Beyond them, the search finds a request. */
 const MOST_ROWS = 1_000
@@ -72,11 +81,12 @@ function describeRow(request: Pertolongan, now: Date): Cell[] {
     worst ? bahaya?.includes(worst) : hintsAtViolenceOrDespair(kata),
   )
   const text = [...new Set([gravest, content.pesan.at(-1)])]
-    .flatMap((one) => (one ? shorten(one.kata) : []))
+    .flatMap((one) => (one ? summarize(one) : []))
     .join(' / ')
   const reply = content.replies?.at(-1)
   const isAnswered = reply && content.pesan.every(({ waktu }) => waktu <= reply.waktu)
-  const isWritten = endsInWriting(content) && content.pesan.at(-1)?.awaits === 'reply'
+  const isWritten =
+    endsInWriting(content) && content.pesan.at(-1)?.awaits === 'reply' && findSender(content) !== null
   return [
     {
       text: titleOf(request),
@@ -89,12 +99,17 @@ function describeRow(request: Pertolongan, now: Date): Cell[] {
   ]
 }
 
+function summarize({ kata, rekaman }: Pesan): string {
+  return rekaman ? `[${nameNote(rekaman.isVideo)}] ${shorten(kata)}`.trim() : shorten(kata)
+}
+
 function shorten(kata: string): string {
   return kata.length > EXCERPT ? `${kata.slice(0, EXCERPT).toWellFormed()}…` : kata
 }
 
+/** No rule has read a voice or video note, so any may tell of danger. */
 function hasHint({ content }: Pertolongan): boolean {
-  return content.pesan.some(({ kata }) => hintsAtViolenceOrDespair(kata))
+  return content.pesan.some(({ kata, rekaman }) => rekaman !== undefined || hintsAtViolenceOrDespair(kata))
 }
 
 const TONES = { antre: 'info', ulang: 'warn', terkirim: 'good', gagal: 'bad' } as const

@@ -21,6 +21,7 @@ import {
   endsInWriting,
 } from './pertolongan.ts'
 import { listPertolongan, type Pertolongan } from './pertolongan-store.ts'
+import { adviseOnNotes, describeNote } from './rekaman/look-rekaman.ts'
 
 /** Texts of the conversation that an officer can start an answer from. */
 const READY = [
@@ -102,11 +103,10 @@ function describeNeeds(act: Act, content: Content): Section[] {
 function describeThread(thread: readonly Pertolongan[], kode_wilayah: string): Section {
   const entries = thread.flatMap(
     ({ content: { pesan, notes, replies = [] } }): { waktu: string; who: string; cell: Cell }[] => [
-      ...pesan.map(({ waktu, kanal, kata }) => ({
-        waktu,
-        who: say(`pertolongan.kanal.${kanal}`),
-        cell: kata,
-      })),
+      ...pesan.flatMap(({ waktu, kanal, kata, rekaman }) => {
+        const cells = rekaman ? [describeNote(rekaman), ...(kata === '' ? [] : [kata])] : [kata]
+        return cells.map((cell) => ({ waktu, who: say(`pertolongan.kanal.${kanal}`), cell }))
+      }),
       ...replies.map((one) => ({
         waktu: one.waktu,
         who: say('balasan'),
@@ -135,6 +135,7 @@ function describeAdvice(content: Content, { isSilenced, mayCall, replyTo }: Reac
   if (isSilenced && replyTo === null) keys.push(mayCall ? 'telepon_saja' : 'silence')
   if (!isSilenced && replyTo === null && pesan.at(-1)?.awaits === 'nothing') keys.push('silence')
   if (pesan.some(({ sebab }) => sebab === 'tanpa_tanggal' || sebab === 'tanpa_desa')) keys.push('cek')
+  keys.push(...adviseOnNotes(content))
   const rows = keys.map((key) => [say(`pertolongan.saran.${key}`)])
   return rows.length === 0 ? [] : [{ title: say('pertolongan.saran'), rows }]
 }

@@ -22,8 +22,11 @@ import {
 } from './pertolongan.ts'
 import { listPertolongan, type Pertolongan, sealContent } from './pertolongan-store.ts'
 import { type Danger, VITAL } from '../../core/bahaya/danger.ts'
+import type { SentRekaman } from './rekaman/rekaman.ts'
+import { describeRekaman, keepRekaman, takesRekaman } from './rekaman/rekaman-store.ts'
 
-export interface Asked extends Pesan {
+export interface Asked extends Omit<Pesan, 'rekaman'> {
+  rekaman?: SentRekaman
   pembaca?: Pembaca
   /** The id of the form that has these words. All that one form says is one request. */
   form_id?: string
@@ -62,6 +65,8 @@ interface Opened {
   due?: Date
   /** The threats to a life that the sender has told of in the last hour. */
   vital?: readonly Danger[]
+  /** There is no room for its voice or video note. Its caption is stored all the same. */
+  isRefused?: true
 }
 
 /** Hands a citizen's words to an officer, in a transaction of its own. They join the sender's open request, if there is one. */
@@ -69,7 +74,7 @@ export function openPertolongan(deps: ActDeps, asked: Asked): Promise<Opened> {
   return runAct(deps, RECEIVER, (act) => takeAsked(act, asked))
 }
 
-async function takeAsked(act: Act, sent: Asked): Promise<Opened> {
+export async function takeAsked(act: Act, sent: Asked): Promise<Opened> {
   const desks = await listDesks(act, sent.pembaca ?? 'dinas')
   const named = sent.kode_wilayah?.slice(0, 4)
   const answered = await findAnswered(act, sent)
@@ -83,11 +88,21 @@ async function takeAsked(act: Act, sent: Asked): Promise<Opened> {
   // Asked before the sender's own request is looked for, so that the answer does not tell whether there is one.
   const isPromised = isStaffed(desks, named) && (isUrgent || !(await isFull(act, kode_wilayah)))
   // a web form is told that it was not sent; an SMS is always stored
-  if (asked.kanal === 'web' && !isUrgent && !asked.isUnattended && !(isPromised && asked.telepon))
+  if (
+    asked.kanal === 'web' &&
+    !isUrgent &&
+    !asked.isUnattended &&
+    !asked.rekaman &&
+    !(isPromised && asked.telepon)
+  )
     return { isPromised: false }
   const pengirim_bi = sourceOf(act, asked)
   const desk = { kode_wilayah, ditebak: told === undefined }
   const [open] = await listPertolongan(act, sql`pengirim_bi = ${pengirim_bi} and selesai is null for update`)
+  if (asked.rekaman && !(await takesRekaman(act, open, open?.kode_wilayah ?? kode_wilayah, asked.rekaman))) {
+    const { rekaman: _refused, ...caption } = sent
+    return { ...(caption.kata === '' ? { isPromised } : await takeAsked(act, caption)), isRefused: true }
+  }
   const due = isUrgent
     ? urgentDueOf(asked, act.now)
     : await findWorkingDue(act, kode_wilayah, CALL_BACK_WORKING_DAYS)
@@ -187,11 +202,12 @@ async function createRequest(
   const id = uuid7(act.now)
   const content: Content = { pesan: [], notes: [] }
   if (asked.user_id) content.hiddenSender = senderIndex(act.keystore, asked.user_id).toString('hex')
-  const isi_enc = sealContent(act.keystore, id, addPesan(content, asked, act.now))
+  const isi_enc = sealContent(act.keystore, id, addPesan(id, content, asked, act.now))
   await sql`
     insert into pertolongan (pertolongan_id, pengirim_bi, pembaca, kode_wilayah, ditebak, mendesak, pasti, isi_enc, tenggat, created_at)
     values (${id}, ${pengirim_bi}, ${asked.pembaca ?? 'dinas'}, ${desk.kode_wilayah}, ${desk.ditebak},
       ${Boolean(asked.bahaya?.length)}, ${isSure(asked)}, ${isi_enc}, ${due}, ${act.now})`.execute(act.tx)
+  if (asked.rekaman) await keepRekaman(act, id, asked.rekaman)
 }
 
 async function joinRequest(act: Act, open: Pertolongan, asked: Asked, desk: Desk, due: Date): Promise<void> {
@@ -199,28 +215,50 @@ async function joinRequest(act: Act, open: Pertolongan, asked: Asked, desk: Desk
   const tenggat = due < open.tenggat ? due : open.tenggat
   const mendesak = open.mendesak || Boolean(asked.bahaya?.length)
   const isNews = kode_wilayah !== open.kode_wilayah || mendesak !== open.mendesak || due < open.tenggat
-  const isi_enc = sealContent(act.keystore, open.pertolongan_id, addPesan(open.content, asked, act.now))
+  const isi_enc = sealContent(
+    act.keystore,
+    open.pertolongan_id,
+    addPesan(open.pertolongan_id, open.content, asked, act.now),
+  )
   await sql`
     update pertolongan set kode_wilayah = ${kode_wilayah}, ditebak = ${ditebak}, mendesak = ${mendesak},
       pasti = pasti or ${isSure(asked)}, tenggat = ${tenggat}, isi_enc = ${isi_enc}, dikabarkan = ${isNews ? 0 : open.dikabarkan}
     where pertolongan_id = ${open.pertolongan_id}`.execute(act.tx)
+  if (asked.rekaman) await keepRekaman(act, open.pertolongan_id, asked.rekaman)
 }
 
-/** The same words again replace the earlier ones. Beyond the limit a message goes, but not the dangers that it told of. */
+/**
+ * The same words again replace the earlier ones. Beyond the limit a message goes, but not the dangers that it told of, and
+ * never a voice or video note.
+ */
 function addPesan(
+  pertolongan_id: string,
   content: Content,
-  { pembaca: _reader, form_id: _form, isUnattended: _unattended, user_id, ...sent }: Asked,
+  { pembaca: _reader, form_id: _form, isUnattended: _unattended, user_id, rekaman: note, ...sent }: Asked,
   now: Date,
 ): Content {
+  const rekaman = note && describeRekaman(pertolongan_id, note)
+  if (rekaman && content.pesan.some((one) => one.rekaman?.rekaman_id === rekaman.rekaman_id)) return content
   const half = MOST_CHARACTERS / 2
   const kata =
     sent.kata.length > MOST_CHARACTERS ? `${sent.kata.slice(0, half)} … ${sent.kata.slice(-half)}` : sent.kata
   const answered = content.replies?.at(-1)?.waktu ?? ''
-  const same = content.pesan.find((one) => one.kata === kata && one.waktu > answered)
+  // a caption may stand there already, with what the conversation made of it
+  const isRepeatable = !rekaman || (kata === '' && sent.kanal !== 'web')
+  const same = content.pesan.find(
+    (one) => isRepeatable && !one.rekaman && one.kata === kata && one.waktu > answered,
+  )
   const others = content.pesan.filter((one) => one !== same)
-  const dropped = others.length >= FIRST_KEPT + LAST_KEPT ? others[FIRST_KEPT] : undefined
+  const dropped =
+    others.length >= FIRST_KEPT + LAST_KEPT ? others.slice(FIRST_KEPT).find((one) => !one.rekaman) : undefined
   const bahaya = [...new Set([same, dropped, sent].flatMap((one) => one?.bahaya ?? []))]
-  const newest = { ...sent, kata, bahaya, waktu: same?.waktu ?? now.toISOString() }
+  const newest = {
+    ...sent,
+    ...(rekaman && { rekaman }),
+    kata,
+    bahaya,
+    waktu: same?.waktu ?? now.toISOString(),
+  }
   return {
     ...content,
     ...(user_id && { user_id }),
@@ -228,11 +266,11 @@ function addPesan(
   }
 }
 
-function isSure({ bahaya = [], isSuspected = false }: Pesan): boolean {
+function isSure({ bahaya = [], isSuspected = false }: Asked): boolean {
   return bahaya.length > 0 && !isSuspected
 }
 
-function urgentDueOf({ bahaya = [], isSuspected = false }: Pesan, now: Date): Date {
+function urgentDueOf({ bahaya = [], isSuspected = false }: Asked, now: Date): Date {
   const canWait = isSuspected || bahaya.every((one) => one === 'hunger' || one === 'silence')
   return new Date(now.getTime() + (canWait ? DAY_MS : HOUR_MS))
 }

@@ -1,6 +1,7 @@
 import { DANGERS, type Danger, VITAL } from '../../core/bahaya/danger.ts'
 import { type Need, readNeeds } from '../../core/form/need-question.ts'
 import type { Bahasa } from '../../platform/lib/words/words.ts'
+import type { Rekaman } from './rekaman/rekaman.ts'
 
 /** Why a citizen waits for a call. */
 export type CallReason = 'tidak_dipahami' | 'minta_petugas' | 'tanpa_tanggal' | 'tanpa_desa' | 'lain'
@@ -41,6 +42,8 @@ export interface Pesan {
   alamat?: string
   /** The case that the form became or belongs to. */
   perkara_id?: string
+  /** A voice or video note. `kata` is its caption, or ''. */
+  rekaman?: Rekaman
 }
 
 /** What is stored encrypted. Times are ISO strings. */

@@ -16,7 +16,7 @@ import { deleteOldDialogs, SMS_CLEAN } from '../../channels/citizen/sms/sms-stor
 import { createPadanDeps, validityOf } from '../adapters/padan-deps.ts'
 import { CODE_CLEAN_JOB, CODE_JOB } from '../../administration/akses/code/code.ts'
 import { sendCode } from '../../channels/citizen/way-in/send-code.ts'
-import { hasSms } from '../settings/carriers.ts'
+import { hasSms, whatsappOf } from '../settings/carriers.ts'
 import { FEATURES } from './features.ts'
 import { createImporDeps } from './impor-deps.ts'
 import { joinJobs } from './join-features.ts'
@@ -26,6 +26,8 @@ import { createSendDeps } from './send-deps.ts'
 import { createSurelJobs } from './surel-jobs.ts'
 import { lawAt } from '../../core/periode/law.ts'
 import { sendReply } from '../../channels/citizen/inbox/send-reply.ts'
+import { fetchNote } from '../../channels/citizen/inbox/fetch-note.ts'
+import { REKAMAN_JOB } from '../../intake/pertolongan/rekaman/rekaman.ts'
 import { REPLY_JOB } from '../../intake/pertolongan/pertolongan.ts'
 import { deleteOldCodes } from '../../administration/akses/code/ask-code.ts'
 
@@ -168,7 +170,18 @@ function createSmsJobs(
     about: 'Sends an officer’s written answer, after filing the case that they made of the message.',
     run: (isi) => sendReply(deps ?? { ...setara, open: {} }, isi),
   }
-  const always = { [REPLY_JOB]: balas, [SMS_CLEAN]: bersih, [LETTER_JOB]: surat, [STOP_JOB]: berhenti }
+  const rekaman: Job = {
+    about:
+      'Fetches a voice or video note from WhatsApp into the inbox. After three days of failures it tells the sender.',
+    run: (isi) => fetchNote(deps ?? { ...setara, open: {} }, whatsappOf(setara.config), isi),
+  }
+  const always = {
+    [REPLY_JOB]: balas,
+    [REKAMAN_JOB]: rekaman,
+    [SMS_CLEAN]: bersih,
+    [LETTER_JOB]: surat,
+    [STOP_JOB]: berhenti,
+  }
   if (!deps) return always
   const kirim: Job = {
     about: 'With an SMS or WhatsApp carrier: sends waiting notices.',

@@ -64,6 +64,7 @@ export const COORDINATOR_JOBS: ReadonlySet<string> = new Set([
   'isian.buang',
   'log.susun',
   'pertolongan.balas',
+  'pertolongan.rekaman',
   'pertolongan.pantau',
   'pertolongan.terima',
   'sambungan.uji',

@@ -59,13 +59,15 @@ export async function readForm(request: FastifyRequest): Promise<Form> {
 
 /**
  * The same for a short form with one file. A file of more than `fileBytes` is left out instead of refusing the form, so
- * that its texts are not lost. No more than that is held in memory.
+ * that its texts are not lost. No more than that is held in memory. `formBytes` is for a route whose own limit must
+ * stay small, because it also takes forms without a file.
  */
 export async function readFormAround(
   request: FastifyRequest,
   fileBytes: number,
+  formBytes = request.routeOptions.bodyLimit,
 ): Promise<{ form: Form; isTooLarge: boolean }> {
-  const overflow = watchSize(request, new Problem('masukan.terlalu_besar'))
+  const overflow = watchSize(request, new Problem('masukan.terlalu_besar'), formBytes)
   const limits = { fileSize: fileBytes + 1, files: 1, fieldSize: SHORT_FIELD_BYTES, parts: SHORT_FORM_PARTS }
   const options = { limits, throwFileSizeLimit: false }
   const read = await Promise.race([overflow, collect(request.parts(options))]).catch((error: unknown) => {
@@ -136,13 +138,17 @@ async function* chunksOf(
 }
 
 /** Rejects as soon as the body is larger than the route allows. The plugin itself limits only single parts. */
-function watchSize({ raw, headers, routeOptions }: FastifyRequest, tooLarge: Problem): Promise<never> {
-  if (Number(headers['content-length']) > routeOptions.bodyLimit) throw tooLarge
+function watchSize(
+  { raw, headers, routeOptions }: FastifyRequest,
+  tooLarge: Problem,
+  mostBytes = routeOptions.bodyLimit,
+): Promise<never> {
+  if (Number(headers['content-length']) > mostBytes) throw tooLarge
   return new Promise((_resolve, reject) => {
     let bytes = 0
     raw.on('data', (chunk: Buffer) => {
       bytes += chunk.length
-      if (bytes <= routeOptions.bodyLimit) return
+      if (bytes <= mostBytes) return
       raw.unpipe().pause()
       reject(tooLarge)
     })

@@ -10,6 +10,8 @@ export const LIMITS = {
   /** The ministry's answer for a whole regency. */
   answerBytes: 200_000_000,
   fotoBytes: 8_000_000,
+  /** A voice or video note. WhatsApp's own limit is 16 MiB. */
+  rekamanBytes: 16_777_216,
   /** A phone's unsent visits with their photos. */
   rescueBytes: 200_000_000,
   /** A companion's form with its proof of consent. */
@@ -79,6 +81,7 @@ const WORDS: Readonly<Record<LimitName, readonly [what: string, unit: string, la
     'Hapus kolom yang tidak dipakai, bukan barisnya, lalu kirim lagi.',
   ],
   fotoBytes: ['Ukuran foto', 'bita', 'Perkecil fotonya, lalu kirim lagi.'],
+  rekamanBytes: ['Ukuran rekaman', 'bita', 'Buat rekaman yang lebih pendek, lalu kirim lagi.'],
   rescueBytes: ['Ukuran berkas penyelamat', 'bita', SPLIT],
   consentBytes: ['Ukuran bukti persetujuan', 'bita', 'Perkecil berkasnya, lalu kirim lagi.'],
   formBytes: ['Ukuran isian', 'bita', SPLIT],

@@ -16,6 +16,8 @@ import { appointElsewhere, act, createCitizen, DESA } from '../regency.ts'
 import { failJob, fillBudget, officerOf, type Prepare } from './occasion.ts'
 import { geojsonOf } from '../measures/batas.ts'
 import { getFileStore } from '../../../src/platform/audit/act.ts'
+import { recordVideoIsyarat } from '../../../src/administration/kantor/video-acts.ts'
+import { readNote } from '../citizen/notes.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
 
@@ -146,6 +148,18 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
     berkas_batas: await getFileStore(regency.setara).put(geojsonOf([DESA]), 'expires'),
   }),
   recordKantor: () => ({ ...BOGOR, nomor_telepon: '(021) 875-0000', whatsapp: '+62 812 0000 0000' }),
+  recordVideoIsyarat: async ({ regency }) => ({
+    berkas_video: await getFileStore(regency.setara).put(readNote('video.mp4'), 'expires'),
+  }),
+  async removeVideoIsyarat({ regency, periode }) {
+    const berkas_video = await getFileStore(regency.setara).put(readNote('video.mp4'), 'expires')
+    const video = { halaman_panduan: 'hak', berkas_video, nama_pengisyarat: 'Wulan', transkrip: 'Hak Anda.' }
+    await sendOffice(regency, 'agus', recordVideoIsyarat, {
+      ...video,
+      peristiwa_id: uuidFrom('video', periode),
+    })
+    return { halaman_panduan: 'hak' }
+  },
   askKuota: ({ periode }) => ({ ...BOGOR, periode }),
   askPerpanjangan: ({ periode, hari }) => ({
     ...{ ...BOGOR, periode, hari_pertama: hari, hari_terakhir: hari },

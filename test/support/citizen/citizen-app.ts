@@ -13,6 +13,7 @@ import { addAngkaRoutes } from '../../../src/channels/open/angka/angka-routes.ts
 import type { BulanSummary } from '../../../src/measures/published/bulan/bulan.ts'
 import { addBulanRoutes, type BulanDeps } from '../../../src/channels/open/bulan/bulan-routes.tsx'
 import { addDaftarRoutes, type DaftarDeps } from '../../../src/channels/open/daftar/daftar-routes.tsx'
+import { signsFrom } from '../../../src/core/petugas/video-isyarat.ts'
 import { calendarOf } from '../../../src/core/periode/calendar.ts'
 import { addCallBackRoutes } from '../../../src/channels/citizen/call-back/call-back-routes.tsx'
 import { addCaseRoutes, type CaseDeps } from '../../../src/channels/citizen/case/case-routes.tsx'
@@ -90,7 +91,13 @@ export function createSampleApp(options: SampleOptions = {}): FastifyInstance {
       signInRoutes({ db, keystore, asal, sharedCounts }),
       addOfflineRoutes,
       addExitRoutes,
-      (app) => addHelpRoutes(app, { now, wilayah, ...OFFICES }),
+      (app) =>
+        addHelpRoutes(app, {
+          now,
+          wilayah,
+          signs: options.publik ? signsFrom(publik) : NO_SIGNS,
+          ...OFFICES,
+        }),
       (app) => addAngkaRoutes(app, { publik, wilayah }),
       (app) => addSuratRoutes(app, { publik, keystore, now }),
       (app) =>
@@ -122,6 +129,14 @@ export function createSampleApp(options: SampleOptions = {}): FastifyInstance {
       ...(options.deps?.routes ?? []),
     ],
   })
+}
+
+const NO_SIGNS = {
+  listRegencies: async () => [],
+  findVideo: async () => undefined,
+  findVideoById: async () => undefined,
+  async *readBytes() {},
+  hasInterpreter: async () => false,
 }
 
 const OFFICES = {

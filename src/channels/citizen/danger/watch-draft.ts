@@ -106,7 +106,8 @@ function readStories(questions: readonly Question[], answers: Answers): string {
   return [...new Set(texts)].join('\n')
 }
 
-function readWriter(answers: Answers) {
+/** Who wrote a form and where, as a request for help names it. */
+export function readWriter(answers: Answers) {
   const find = (name: string) => Object.values(answers).find((given) => given[name])?.[name] ?? ''
   const nama = [find('nama_pilihan') || find('nama_lengkap'), find('nama_pelapor')]
     .filter(Boolean)

@@ -9,9 +9,15 @@ import { ERASE, ErasureFacts } from '../case/sections/erasure-section.tsx'
 import { ScheduleSection } from '../front/schedule-pages.tsx'
 import { nameAudio, type Versi } from './audio.ts'
 import { MinistryLinks } from './ministry-links.tsx'
+import { type ShownSigns, SignSection } from './sign-section.tsx'
+
+export interface HelpProps {
+  context: PageContext
+  signs: ShownSigns
+}
 
 /** All help topics as links on one page. */
-export function HelpPage({ context }: { context: PageContext }) {
+export function HelpPage({ context, signs }: HelpProps) {
   const { bantuan } = wordsIn(context.bahasa)
   const links = [
     ...TOPICS.map((topik) => ({ path: topik, ...bantuan.topik[topik] })),
@@ -23,6 +29,7 @@ export function HelpPage({ context }: { context: PageContext }) {
     <Page context={context} judul={bantuan.judul} kembali={addressOf(context.bahasa, '/')}>
       <h1 class="govuk-heading-l">{bantuan.judul}</h1>
       <p class="govuk-body-l">{bantuan.pembuka}</p>
+      <SignSection context={context} signs={signs} />
       <ul class="pilihan">
         {links.map(({ path, judul, ringkas }) => (
           <li>
@@ -42,13 +49,14 @@ export function HelpPage({ context }: { context: PageContext }) {
   )
 }
 
-interface TopicProps {
-  context: PageContext
+interface TopicProps extends HelpProps {
   topik: Topic
+  /** The reader's office has named a sign-language interpreter. */
+  hasInterpreter: boolean
 }
 
 /** One topic, with sections and short lines. */
-export function TopicPage({ context, topik }: TopicProps) {
+export function TopicPage({ context, topik, signs, hasInterpreter }: TopicProps) {
   const { bantuan, aduan, kasus } = wordsIn(context.bahasa)
   const { judul, bagian } = bantuan.topik[topik]
   return (
@@ -60,6 +68,7 @@ export function TopicPage({ context, topik }: TopicProps) {
         </a>
       </p>
       <AudioFigure {...{ context, topik }} versi="lengkap" />
+      <SignSection context={context} signs={signs} />
       {bagian.map((satu) => (
         <section>
           <h2 class="govuk-heading-m">{satu.judul}</h2>
@@ -68,6 +77,7 @@ export function TopicPage({ context, topik }: TopicProps) {
           ))}
         </section>
       ))}
+      {topik === 'hak' && <InterpreterSection context={context} isNamed={hasInterpreter} />}
       {topik === 'data' && <ErasureFacts context={context} />}
       <p class="govuk-body">{bantuan.tanya}</p>
       <LinkList
@@ -82,8 +92,18 @@ export function TopicPage({ context, topik }: TopicProps) {
   )
 }
 
+function InterpreterSection({ context, isNamed }: { context: PageContext; isNamed: boolean }) {
+  const { juru } = wordsIn(context.bahasa).bantuan.isyarat
+  return (
+    <section>
+      <h2 class="govuk-heading-m">{juru.judul}</h2>
+      <p class="govuk-body">{isNamed ? juru.ada : juru.dicari}</p>
+    </section>
+  )
+}
+
 /** The page read by a computer voice; loaded only when it is played. */
-function AudioFigure({ context, topik, versi }: TopicProps & { versi: Versi }) {
+function AudioFigure({ context, topik, versi }: Pick<TopicProps, 'context' | 'topik'> & { versi: Versi }) {
   const { dengar, dengarKata } = wordsIn(context.bahasa).bantuan
   return (
     <figure class="gambar">
@@ -101,18 +121,20 @@ function AudioFigure({ context, topik, versi }: TopicProps & { versi: Versi }) {
 }
 
 /** The easy-to-read version: one idea per line, in large type, with a number beside it. */
-export function EasyReadPage({ context, topik }: TopicProps) {
+export function EasyReadPage({ context, topik, signs, hasInterpreter }: TopicProps) {
   const { bantuan } = wordsIn(context.bahasa)
   const { judul, mudah } = bantuan.topik[topik]
   return (
     <Page context={context} judul={judul} kembali={addressOf(context.bahasa, '/bantuan')}>
       <h1 class="govuk-heading-xl">{judul}</h1>
       <AudioFigure {...{ context, topik }} versi="mudah" />
+      <SignSection context={context} signs={signs} />
       <ol class="mudah">
         {mudah.map((kalimat) => (
           <li>{kalimat}</li>
         ))}
       </ol>
+      {topik === 'hak' && <InterpreterSection context={context} isNamed={hasInterpreter} />}
       <p class="govuk-body">
         <a class="govuk-link tautan-besar" href={addressOf(context.bahasa, `/bantuan/${topik}`)}>
           {bantuan.lengkap}
@@ -123,29 +145,26 @@ export function EasyReadPage({ context, topik }: TopicProps) {
 }
 
 /** The month's calendar for the whole nation. */
-export function SchedulePage({
-  context,
-  jendela,
-}: {
-  context: PageContext
-  jendela: readonly CalendarRow[]
-}) {
+export function SchedulePage({ context, jendela, signs }: HelpProps & { jendela: readonly CalendarRow[] }) {
   const { bantuan } = wordsIn(context.bahasa)
   return (
     <Page context={context} judul={bantuan.jadwal.judul} kembali={addressOf(context.bahasa, '/bantuan')}>
       <h1 class="govuk-heading-l">{bantuan.jadwal.judul}</h1>
       <p class="govuk-body">{bantuan.jadwalKata}</p>
+      <SignSection context={context} signs={signs} />
       <ScheduleSection context={context} jendela={jendela} />
     </Page>
   )
 }
 
 /** The accessibility statement, made from the test results, including the failures. */
-export function AccessibilityPage({ context, hasil }: { context: PageContext; hasil: Accessibility }) {
+export function AccessibilityPage(props: HelpProps & { hasil: Accessibility; lacksVideos: boolean }) {
+  const { context, signs, hasil, lacksVideos } = props
   const { aksesibilitas: kata } = wordsIn(context.bahasa).bantuan
   return (
     <Page context={context} judul={kata.judul} kembali={addressOf(context.bahasa, '/bantuan')}>
       <h1 class="govuk-heading-l">{kata.judul}</h1>
+      <SignSection context={context} signs={signs} />
       <h2 class="govuk-heading-m">{kata.teruji}</h2>
       <p class="govuk-body">
         {fill(kata.terujiKata, { halaman: hasil.halaman.length, aturan: hasil.aturan })}
@@ -160,7 +179,7 @@ export function AccessibilityPage({ context, hasil }: { context: PageContext; ha
       <h2 class="govuk-heading-m">{kata.manual}</h2>
       <Daftar list={kata.manualDaftar} />
       <h2 class="govuk-heading-m">{kata.kurang}</h2>
-      <Daftar list={kata.kurangDaftar} />
+      <Daftar list={lacksVideos ? kata.kurangDaftar : kata.kurangDaftar.with(0, kata.videoSebagian)} />
       <h2 class="govuk-heading-m">{kata.keluhan}</h2>
       <p class="govuk-body">{kata.keluhanKata}</p>
     </Page>

@@ -7,37 +7,31 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { calendarOf } from '../../../core/periode/calendar.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { addressOf, BAHASA } from '../../../platform/lib/words/words.ts'
-import { type PageContext, renderPage } from '../../../platform/web/page.tsx'
+import { renderPage } from '../../../platform/web/page.tsx'
 import { type Accessibility, TOPICS } from './help.ts'
 import { listAudio, readAudio } from './audio.ts'
 import { sendAudio } from './send-audio.ts'
 import { readSpeech } from './sentences.ts'
 import { addKantorRoutes, type KantorDeps } from './kantor-routes.tsx'
-import { AccessibilityPage, HelpPage, SchedulePage, EasyReadPage, TopicPage } from './help-pages.tsx'
+import {
+  AccessibilityPage,
+  HelpPage,
+  type HelpProps,
+  SchedulePage,
+  EasyReadPage,
+  TopicPage,
+} from './help-pages.tsx'
+import { addVideoRoute, hasInterpreter, lacksVideos, readSigns, type SignDeps } from './sign-routes.ts'
+import { type HelpPageName, pathOfHelp } from '../../../core/petugas/video-isyarat.ts'
 
 const KEEP_S = 60
 
-export interface HelpDeps extends KantorDeps {
+export interface HelpDeps extends KantorDeps, SignDeps {
   now(): Date
 }
 
 /** /bantuan and all pages below it, in each language. */
-export function addHelpRoutes(app: FastifyInstance, { now, ...kantor }: HelpDeps): void {
-  const hasil = readAccessibility()
-  const pages: Readonly<Record<string, (context: PageContext) => VNode>> = {
-    '': (context) => <HelpPage context={context} />,
-    '/jadwal': (context) => {
-      const jendela = calendarOf(periodeOf(now()), now(), { kode_kabkota: '', perpanjangan: [] })
-      return <SchedulePage context={context} jendela={jendela} />
-    },
-    '/aksesibilitas': (context) => <AccessibilityPage context={context} hasil={hasil} />,
-    ...Object.fromEntries(
-      TOPICS.flatMap((topik) => [
-        [`/${topik}`, (context: PageContext) => <TopicPage {...{ context, topik }} />],
-        [`/mudah/${topik}`, (context: PageContext) => <EasyReadPage {...{ context, topik }} />],
-      ]),
-    ),
-  }
+export function addHelpRoutes(app: FastifyInstance, deps: HelpDeps): void {
   for (const suara of listAudio()) {
     const opus = readAudio(suara)
     app.get(`/suara/${suara.nama}`, async (request, reply) => {
@@ -51,12 +45,57 @@ export function addHelpRoutes(app: FastifyInstance, { now, ...kantor }: HelpDeps
     if (opus === null) throw new Problem('halaman.tidak_ada')
     return sendAudio(request, reply, opus)
   })
-  addKantorRoutes(app, kantor)
-  for (const bahasa of BAHASA)
-    for (const [path, page] of Object.entries(pages))
-      app.get(addressOf(bahasa, `/bantuan${path}`), async (request: FastifyRequest, reply: FastifyReply) =>
-        sendAnswer(reply, htmlAnswer(renderPage(page(pageContext(request))), 200, KEEP_S)),
+  addKantorRoutes(app, deps)
+  addVideoRoute(app, deps)
+  for (const { path, halaman, draw } of listPages(deps))
+    for (const bahasa of BAHASA)
+      app.get(addressOf(bahasa, path), async (request: FastifyRequest, reply: FastifyReply) => {
+        const props = { context: pageContext(request), signs: await readSigns(deps, request, halaman) }
+        return sendAnswer(reply, htmlAnswer(renderPage(await draw(props, request)), 200, KEEP_S))
+      })
+}
+
+interface Listed {
+  path: string
+  /** Whose video it shows. */
+  halaman: HelpPageName
+  draw(props: HelpProps, request: FastifyRequest): VNode | Promise<VNode>
+}
+
+function listPages(deps: HelpDeps): Listed[] {
+  const { now } = deps
+  const hasil = readAccessibility()
+  const page = (halaman: HelpPageName, draw: Listed['draw']): Listed => ({
+    path: pathOfHelp(halaman),
+    halaman,
+    draw,
+  })
+  const topics = TOPICS.flatMap((topik) => {
+    const drawWith =
+      (Shown: typeof TopicPage): Listed['draw'] =>
+      async (props, request) => (
+        <Shown
+          {...props}
+          topik={topik}
+          hasInterpreter={topik === 'hak' && (await hasInterpreter(deps, request))}
+        />
       )
+    return [
+      page(topik, drawWith(TopicPage)),
+      { ...page(topik, drawWith(EasyReadPage)), path: `/bantuan/mudah/${topik}` },
+    ]
+  })
+  return [
+    page('awal', (props) => <HelpPage {...props} />),
+    page('jadwal', (props) => {
+      const jendela = calendarOf(periodeOf(now()), now(), { kode_kabkota: '', perpanjangan: [] })
+      return <SchedulePage {...props} jendela={jendela} />
+    }),
+    page('aksesibilitas', async (props) => (
+      <AccessibilityPage {...props} hasil={hasil} lacksVideos={await lacksVideos(deps)} />
+    )),
+    ...topics,
+  ]
 }
 
 function readAccessibility(): Accessibility {

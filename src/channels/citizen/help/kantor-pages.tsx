@@ -3,6 +3,7 @@ import { SummaryList } from '../../../platform/web/components/summary-list/summa
 import { DIAL } from '../../../platform/web/dial.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
+import { type ShownSigns, SignSection } from './sign-section.tsx'
 
 /** Where people choose their village to see its office. */
 export const KANTOR_DESA = '/bantuan/kantor/desa'
@@ -90,6 +91,7 @@ export function KantorListPage(props: {
   context: PageContext
   list: readonly Kantor[]
   chosen: Kantor | undefined
+  signs: ShownSigns
   nameOf(kode_kabkota: string): string
 }) {
   const { context, list, chosen, nameOf } = props
@@ -99,6 +101,7 @@ export function KantorListPage(props: {
   return (
     <Page context={context} judul={judul} kembali={chosen ? own : addressOf(context.bahasa, '/bantuan')}>
       <h1 class="govuk-heading-l">{judul}</h1>
+      <SignSection context={context} signs={props.signs} />
       {chosen ? (
         <KantorContact context={context} kantor={chosen} />
       ) : (

@@ -14,6 +14,7 @@ import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { PlaceChooser, SearchBody } from '../place/choose-place.tsx'
 import type { PlaceAsker } from '../place/place-pages.tsx'
 import { KANTOR_DESA, KantorDesaPage, KantorListPage } from './kantor-pages.tsx'
+import { readSigns, type SignDeps } from './sign-routes.ts'
 
 export interface KantorDeps {
   wilayah: WilayahList
@@ -45,7 +46,7 @@ function addLogoRoute(app: FastifyInstance, { findLogo }: KantorDeps): void {
 }
 
 /** /bantuan/kantor: the social offices. /bantuan/kantor/desa: the office of a village, which is chosen or in the link. */
-export function addKantorRoutes(app: FastifyInstance, deps: KantorDeps): void {
+export function addKantorRoutes(app: FastifyInstance, deps: KantorDeps & SignDeps): void {
   const { wilayah, listKantor, findKantorDesa } = deps
   addLogoRoute(app, deps)
   const tempat = new PlaceChooser(wilayah)
@@ -58,7 +59,8 @@ export function addKantorRoutes(app: FastifyInstance, deps: KantorDeps): void {
       if (!list) return sendAnswer(reply, redirectAnswer(addressOf(bahasa, KANTOR_DESA)))
       const chosen = list.find(({ kode_kabkota }) => kode_kabkota === request.query.wilayah)
       const nameOf = (kode: string) => wilayah.nama(kode)
-      const page = <KantorListPage {...{ context: pageContext(request), list, chosen, nameOf }} />
+      const signs = await readSigns(deps, request, 'kantor')
+      const page = <KantorListPage {...{ context: pageContext(request), list, chosen, nameOf, signs }} />
       return sendAnswer(reply, htmlAnswer(renderPage(page), 200, KEEP_S))
     })
     const path = addressOf(bahasa, KANTOR_DESA)

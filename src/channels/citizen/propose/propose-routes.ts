@@ -58,7 +58,7 @@ export function addUsulRoutes(app: FastifyInstance, deps: FormRoutesDeps): void 
     },
   })
   const tempat = new PlaceChooser(wilayah)
-  addVisitRoutes(app, { form, tempat, sharedCounts })
+  addVisitRoutes(app, { setara, form, tempat, sharedCounts })
   addFormRoutes(app, {
     ...{ form, dasar: '/usul', wordsIn: sayUsul, tempat },
     sayWilayah: ({ kode }) => wilayah.path(kode).toReversed().join(', '),

@@ -40,7 +40,7 @@ export function readVisit(
   typed: TypedVisit,
   search: (cari: string) => VillageSearch,
 ):
-  | { answers: Answers }
+  | { answers: Answers; desa: readonly FoundVillage[] }
   | { galat: VisitFaults; desa: readonly FoundVillage[]; kode_desa: string | undefined } {
   const { bahaya: _ticked, akomodasi, ...given } = typed
   const found = search(typed.desa)
@@ -77,7 +77,7 @@ export function readVisit(
     cara: { cerita, tersegel: '', ...readProtection(typed) },
     kabar: { telepon, ...(telepon_catatan && { telepon_catatan }) },
   })
-  return { answers }
+  return { answers, desa: found.desa }
 }
 
 /** The dangers that the page asks about. The answer goes to an officer, and not into the proposal. */

@@ -16,12 +16,14 @@ import { ASKED_DANGERS, readTicked, type TypedVisit, type VisitFaults } from './
 import { ProtectionFields } from '../../../core/form/protection-fields.tsx'
 import { NeedFields } from '../../../core/form/need-fields.tsx'
 import { readNeeds } from '../../../core/form/need-question.ts'
+import { formatNoteFault, NoteField } from './note-field.tsx'
+import type { NoteFault } from './visit-notes.ts'
 import { RoundField } from '../../../platform/web/exit-this-page.tsx'
 
 /** In the order of the page. */
 const FIELDS = ['untuk', 'nama_lengkap', 'desa', 'kode_desa', 'alamat', 'telepon', 'cerita']
 
-interface VisitProps {
+export interface VisitProps {
   context: PageContext
   typed: TypedVisit
   /** Makes pressing the button twice one proposal. */
@@ -31,16 +33,14 @@ interface VisitProps {
   desa?: readonly FoundVillage[]
   /** The regency of the typed village, when it is not served. */
   outside?: string
+  noteFault?: NoteFault | undefined
 }
 
 /** Who needs a visit, where, how to reach them, and anything that the officer should know. */
 export function VisitPage(props: VisitProps) {
-  const { context, kode, galat = {} } = props
+  const { context, kode } = props
   const { kunjungi, umum, usul } = wordsIn(context.bahasa)
-  const list = FIELDS.filter((isian) => galat[isian] !== undefined).map((isian) => ({
-    text: sayFault(props, isian),
-    href: `#${isian}`,
-  }))
+  const list = listFaults(props)
   return (
     <Page
       context={context}
@@ -54,7 +54,13 @@ export function VisitPage(props: VisitProps) {
       <p class="govuk-body">{kunjungi.pembuka}</p>
       <ServedNote context={context} />
       <Voice context={context} read={readOutVisit} />
-      <form method="post" action={addressOf(context.bahasa, '/kunjungi')} novalidate autocomplete="off">
+      <form
+        method="post"
+        action={addressOf(context.bahasa, '/kunjungi')}
+        enctype="multipart/form-data"
+        novalidate
+        autocomplete="off"
+      >
         <input type="hidden" name="kode" value={kode} />
         <RoundField context={context} />
         <WhoField {...props} />
@@ -78,6 +84,7 @@ export function VisitPage(props: VisitProps) {
         />
         <DangerField {...props} />
         <ProtectionFields context={context} typed={props.typed} />
+        <NoteField bahasa={context.bahasa} fault={props.noteFault} />
         <p class="govuk-body">{usul.kirimKata}</p>
         <Button>{kunjungi.judul}</Button>
       </form>
@@ -88,6 +95,15 @@ export function VisitPage(props: VisitProps) {
       </p>
     </Page>
   )
+}
+
+function listFaults(props: VisitProps): { text: string; href: string }[] {
+  const { context, galat = {}, noteFault } = props
+  const list = FIELDS.filter((isian) => galat[isian] !== undefined).map((isian) => ({
+    text: sayFault(props, isian),
+    href: `#${isian}`,
+  }))
+  return noteFault ? [...list, { text: formatNoteFault(context.bahasa, noteFault), href: '#rekaman' }] : list
 }
 
 function WhoField(props: VisitProps) {

@@ -3,9 +3,22 @@ import { after, before, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
 import { Reader, receiptOf } from '../../../../test/support/browser.ts'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
-import { createRegency, type Regency } from '../../../../test/support/regency.ts'
+import { act, appointElsewhere, createRegency, type Regency } from '../../../../test/support/regency.ts'
 import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
-import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import {
+  createOfficeApp,
+  createOfficeClient,
+  doorsOf,
+  tokenOf,
+} from '../../../../test/support/office-client.ts'
+import { cancelRujukan } from '../../../intake/rujukan/acts.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { step } from '../../../../test/support/cases.ts'
+import { readNote } from '../../../../test/support/citizen/notes.ts'
+import { listRequests } from '../../../../test/support/citizen/pertolongan.ts'
+import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
+import { openRekaman } from '../../../intake/pertolongan/rekaman/open-rekaman.ts'
+import { createCode } from '../../../platform/lib/codes/crockford.ts'
 
 let testDb: TestDatabase
 let regency: Regency
@@ -133,4 +146,123 @@ test('a refused request that waited offline reaches an officer once, also withou
     for (const said of [typed.nama_lengkap, typed.desa, typed.alamat, typed.telepon, typed.cerita])
       assert.ok(body.includes(said), said)
   }
+})
+
+/** Sends the page as a browser without scripts does. The file's name and type say nothing true. */
+async function sendWithNote(typed: Record<string, string>, bytes: Buffer) {
+  const form = new FormData()
+  for (const [name, value] of Object.entries({ ...SARIYEM, kode: createCode(), ...typed }))
+    form.append(name, value)
+  form.append('rekaman', new Blob([new Uint8Array(bytes)], { type: 'audio/ogg' }), 'rumah-aman.ogg')
+  const body = new Response(form)
+  const headers = { 'content-type': body.headers.get('content-type') ?? '', origin: 'http://localhost:80' }
+  return app.inject({
+    method: 'POST',
+    url: '/kunjungi',
+    headers,
+    payload: Buffer.from(await body.arrayBuffer()),
+  })
+}
+
+async function listCases() {
+  return (
+    await testDb.owner.query(
+      "select perkara_id, individu_id from perkara where jenis = 'usulan' order by perkara_id",
+    )
+  ).rows
+}
+
+/** The notes in the inbox that came with the case which `earlier` lacks. */
+async function listNotes(earlier: Awaited<ReturnType<typeof listCases>>) {
+  const newest = (await listCases()).find((one) => earlier.every((old) => old.perkara_id !== one.perkara_id))
+  return (await listRequests(regency)).flatMap(({ pertolongan_id, content }) =>
+    content.pesan.flatMap(({ rekaman, perkara_id }) =>
+      rekaman && perkara_id === newest.perkara_id ? { ...rekaman, ...newest, pertolongan_id } : [],
+    ),
+  )
+}
+
+test('a note of each kind that telephones record reaches the inbox once, under the type of its bytes', async () => {
+  const typed = { nama_lengkap: 'Ningsih', kode: createCode() }
+  const earlier = await listCases()
+  for (const name of [
+    'suara.ogg',
+    'suara.ogg',
+    'suara.m4a',
+    'suara.mp3',
+    'suara.aac',
+    'video.mp4',
+    'video.webm',
+  ])
+    assert.equal((await sendWithNote(typed, readNote(name))).statusCode, 303, name)
+  assert.deepEqual(
+    (await listNotes(earlier)).map(({ type }) => type),
+    ['audio/ogg', 'audio/mp4', 'audio/mpeg', 'audio/aac', 'video/mp4', 'video/webm'],
+  )
+  assert.equal((await findCases('Ningsih')).length, 1)
+  const later = await listCases()
+  assert.equal((await sendWithNote({ nama_lengkap: 'Tanpa Rekaman' }, Buffer.of())).statusCode, 303)
+  assert.deepEqual(await listNotes(later), [])
+})
+
+test('a note that is too large or no recording is asked for again, and what was typed stays', async () => {
+  const padded = (length: number) => Buffer.concat([readNote('suara.ogg')], length)
+  const typed = { nama_lengkap: 'Karsih', tersegel: 'ya' }
+  const filed = await listCases()
+  for (const [more, bytes, fault] of [
+    [{}, padded(16_777_217), /lebih dari 16 MB/],
+    [{}, Buffer.from('<script>alert(1)</script>'.repeat(9)), /sebagai suara atau video/],
+    [{}, Buffer.from('\ufeffnik,nama\n'.repeat(9), 'utf16le'), /sebagai suara atau video/],
+    [{}, readNote('video.mp4').subarray(0, 200), /sebagai suara atau video/],
+    [{ desa: '' }, readNote('suara.ogg'), /Pilih lagi rekamannya/],
+  ] as const) {
+    const { statusCode, body } = await sendWithNote({ ...typed, ...more }, bytes)
+    assert.equal(statusCode, 422)
+    assert.match(/href="#rekaman">[^<]*/.exec(body)?.[0] ?? '', fault)
+    assert.match(body, /value="Karsih".*Hanya bisa sore hari.*value="ya" checked/s)
+  }
+  assert.deepEqual(await listCases(), filed)
+  assert.equal((await sendWithNote(typed, padded(16_777_216))).statusCode, 303)
+})
+
+test('a secret request’s note stands beside no name or place, is played only with its case, and is erased with her', async () => {
+  const video = readNote('video.mp4')
+  const earlier = await listCases()
+  await sendWithNote({ nama_lengkap: 'Marlina', tersegel: 'ya' }, video)
+  const [{ rekaman_id, pertolongan_id, individu_id, perkara_id }] = await listNotes(earlier)
+  const office = createOfficeApp(doorsOf(regency))
+  const get = (who: Parameters<typeof tokenOf>[0], url: string, more = {}) =>
+    office.inject({ url, headers: { authorization: `Bearer ${tokenOf(who)}`, ...more } })
+  const thread = await get('budi', `/petugas/pertolongan/answerPertolongan?pertolongan_id=${pertolongan_id}`)
+  assert.match(thread.body, /<video /)
+  assert.doesNotMatch(thread.body, /Marlina|3456|langgar|Harapan Jaya|rumah-aman/i)
+  const url = `/petugas/rekaman/${rekaman_id}`
+  const { rawPayload } = await get('budi', url)
+  assert.deepEqual(
+    [video.includes('loci'), rawPayload.includes('loci'), rawPayload.length],
+    [true, false, video.length],
+  )
+  const part = await get('budi', url, { range: 'bytes=4-7' })
+  assert.deepEqual([part.statusCode, part.body], [206, 'ftyp'])
+  const moveTo = (kode: string) =>
+    testDb.owner.query('update pertolongan set kode_wilayah = $1 where pertolongan_id = $2', [
+      kode,
+      pertolongan_id,
+    ])
+  await moveTo('3301')
+  const elsewhere = await appointElsewhere(regency, 'rekaman', '3301')
+  await assert.rejects(openRekaman(regency.setara, elsewhere, rekaman_id), {
+    code: 'pertolongan.rekaman_rahasia',
+  })
+  await moveTo('3201')
+  await step(regency, perkara_id, 'warga', 'withdrawUsulan', 'ditarik')
+  const referral = await testDb.owner.query(
+    "select perkara_id from perkara where jenis = 'rujukan' and akar_id = $1",
+    [perkara_id],
+  )
+  const cancelled = { ...referral.rows[0], peristiwa_id: uuidFrom('batal'), ke: 'ditarik' }
+  await act(regency, 'sistem', (own) => cancelRujukan.take(own, [cancelled]))
+  await act(regency, 'sistem', (own) => eraseIndividu(own, individu_id))
+  const left = await testDb.owner.query('select from pertolongan_rekaman where rekaman_id = $1', [rekaman_id])
+  assert.equal(left.rowCount, 0)
 })

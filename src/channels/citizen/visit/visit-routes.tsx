@@ -14,10 +14,14 @@ import type { Form } from '../form/form.ts'
 import type { PlaceChooser } from '../place/choose-place.tsx'
 import { isOutside } from '../place/outside-pages.tsx'
 import { answersSoFar, formatRefused, readTicked, readVisit, type TypedVisit } from './read-visit.ts'
-import { VisitPage } from './visit-pages.tsx'
+import { VisitNotes } from './visit-notes.ts'
+import { VisitPage, type VisitProps } from './visit-pages.tsx'
+import type { ActDeps } from '../../../platform/audit/act.ts'
+import { acceptFiles } from '../../../platform/http/upload.ts'
 import { isBeforeExit, ROUND_FIELD } from '../../../platform/http/round.ts'
 
 export interface VisitDeps {
+  setara: ActDeps
   /** The form of proposals: a visit is a proposal whose other questions are asked at the visit. */
   form: Form
   tempat: PlaceChooser
@@ -45,10 +49,32 @@ const AN_HOUR = 120
 const PASSED = 'setara-diteruskan'
 
 /** GET and POST /kunjungi in each language: the shortest proposal, four questions on one page. */
-export function addVisitRoutes(app: FastifyInstance, { form, tempat, sharedCounts }: VisitDeps): void {
+export function addVisitRoutes(app: FastifyInstance, deps: VisitDeps): void {
+  const notes = new VisitNotes(deps.setara, deps.sharedCounts)
+  const send = createSender(deps, notes)
+  app.register(async (scope) => {
+    acceptFiles(scope)
+    scope.addHook('preValidation', (request) => notes.readBody(request))
+    for (const bahasa of BAHASA) {
+      const path = addressOf(bahasa, '/kunjungi')
+      const routes = scope.withTypeProvider<TypeBoxTypeProvider>()
+      routes.get(path, async (request, reply) => {
+        const page = <VisitPage context={pageContext(request)} typed={EMPTY} kode={createCode()} />
+        return sendAnswer(reply, htmlAnswer(renderPage(page)))
+      })
+      routes.post(path, { schema: { body: Body } }, async (request, reply) =>
+        isBeforeExit(request, request.body)
+          ? sendAnswer(reply, redirectAnswer(path))
+          : send(request, reply, request.body),
+      )
+    }
+  })
+}
+
+function createSender({ form, tempat, sharedCounts }: VisitDeps, notes: VisitNotes) {
   const limit = sharedCounts.createLimit('kunjungi', { most: AN_HOUR, window_ms: HOUR_MS })
   const danger = form.createWatch(sharedCounts, 'kunjungi')
-  const send = async (
+  return async (
     request: FastifyRequest,
     reply: FastifyReply,
     typed: TypedVisit & { kode: string; tertunda?: string },
@@ -67,35 +93,23 @@ export function addVisitRoutes(app: FastifyInstance, { form, tempat, sharedCount
       const refused = { form_id: kode, answers: answersSoFar(typed, isAway ? '' : kode_desa) }
       if (await danger.passRefused(refused, formatRefused(typed), context.bahasa)) reply.header(PASSED, 'ya')
     }
-    if (isAway) {
-      const daerah = tempat.nameRegency(kode_desa)
-      const page = (
-        <VisitPage context={context} typed={typed} kode={kode} galat={{ desa: 'luar' }} outside={daerah} />
+    const noteFault = await notes.findFault(request, isAway || 'galat' in read ? undefined : kode_desa)
+    const askAgain = (faults: Omit<VisitProps, 'context' | 'typed' | 'kode'>) =>
+      sendAnswer(
+        reply,
+        htmlAnswer(renderPage(<VisitPage {...{ context, typed, kode, noteFault }} {...faults} />), 422),
       )
-      return sendAnswer(reply, htmlAnswer(renderPage(page), 422))
-    }
-    if ('galat' in read) {
-      const page = <VisitPage {...{ context, typed, kode }} galat={read.galat} desa={read.desa} />
-      return sendAnswer(reply, htmlAnswer(renderPage(page), 422))
-    }
+    if (isAway) return askAgain({ galat: { desa: 'luar' }, outside: tempat.nameRegency(kode_desa) })
+    if ('galat' in read) return askAgain({ galat: read.galat, desa: read.desa })
+    if (noteFault) return askAgain({ desa: read.desa })
     takeOrRefuse(limit, request.ip)
     if (!typed.tertunda) setFormCookie(request, reply, form.spec.kind, kode, read.answers)
     const receipt = await form.sendWhole(kode, { ...read.answers, ...mark }, context.bahasa)
+    const filed = { form_id: kode, answers: read.answers, bahasa: context.bahasa }
+    const refusal = receipt && (await notes.keep(request, { ...filed, perkara_id: receipt.perkara_id }))
+    if (refusal) return askAgain({ desa: read.desa, noteFault: refusal })
     if (typed.tertunda && receipt)
       return sendAnswer(reply, jsonAnswer({ tiket: receipt.tiket, pin: receipt.pin }))
     return sendAnswer(reply, redirectAnswer(addressOf(context.bahasa, '/usul/tanda-terima')))
-  }
-  for (const bahasa of BAHASA) {
-    const path = addressOf(bahasa, '/kunjungi')
-    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
-    routes.get(path, async (request, reply) => {
-      const page = <VisitPage context={pageContext(request)} typed={EMPTY} kode={createCode()} />
-      return sendAnswer(reply, htmlAnswer(renderPage(page)))
-    })
-    routes.post(path, { schema: { body: Body } }, async (request, reply) =>
-      isBeforeExit(request, request.body)
-        ? sendAnswer(reply, redirectAnswer(path))
-        : send(request, reply, request.body),
-    )
   }
 }

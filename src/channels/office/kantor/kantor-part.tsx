@@ -6,6 +6,7 @@ import type { OfficeDeps } from '../frame/office.ts'
 import { KANTOR_READERS } from '../../../administration/kantor/kantor.ts'
 import { lookCadangan, lookInstallation } from '../../../administration/kantor/look-installation.ts'
 import { findContact, findTodos, lookCalendar } from '../../../administration/kantor/look-kantor.ts'
+import { lookVideos } from '../../../administration/kantor/video-acts.ts'
 import { KantorTopics, type Topic } from './kantor-page.tsx'
 import type { Part } from '../parts/part.ts'
 import { readSetup } from './setup-card.tsx'
@@ -40,14 +41,22 @@ export function kantorPart(deps: OfficeDeps): Part {
 async function readTopics(act: Act, deps: OfficeDeps): Promise<Topic[]> {
   const look = async (noun: string): Promise<readonly Section[]> =>
     (await deps.nouns[noun]?.(act, ''))?.sections ?? []
+  const offered = (names: readonly string[]): string[] =>
+    names.filter((name) => deps.acts.some((one) => one.tindakan === name && isOffered(one, act)))
   const topicOf = async (noun: keyof typeof ACTS): Promise<Topic> => ({
     noun,
     sections: await look(noun),
-    acts: ACTS[noun].filter((name) => deps.acts.some((one) => one.tindakan === name && isOffered(one, act))),
+    acts: offered(ACTS[noun]),
   })
   const fold = (section: Section): Section => ({ ...section, isFolded: true })
   return [
     { ...(await topicOf('kantor')), id: 'kontak', known: await findContact(act) },
+    {
+      noun: 'kantor',
+      id: 'isyarat',
+      sections: [await lookVideos(act)],
+      acts: offered(['recordVideoIsyarat']),
+    },
     await topicOf('penyedia'),
     ...(act.actor.peran === 'kepala_opd' ? [await topicOf('lembaga')] : []),
     await topicOf('penandatangan'),

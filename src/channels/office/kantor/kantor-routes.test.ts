@@ -4,20 +4,25 @@ import sharp from 'sharp'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { actor, createRegency, DESA, DESA_LAIN, type Regency } from '../../../../test/support/regency.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
+import { readNote } from '../../../../test/support/citizen/notes.ts'
 import { failJob } from '../../../../test/support/acts/occasion.ts'
 import { findInterpreters } from '../../../core/petugas/find-interpreters.ts'
 import { senderOf } from '../../../intake/pertolongan/sender-actor.ts'
 import { runAct } from '../../../platform/audit/act.ts'
 import { kantorFrom, listKantor } from '../../../core/petugas/kantor-store.ts'
+import { HELP_PAGES, pathOfHelp } from '../../../core/petugas/video-isyarat.ts'
 import { findActor } from '../../../core/petugas/petugas-store.ts'
 
 let testDb: TestDatabase
 let regency: Regency
+let site: ReturnType<typeof createSampleApp>
 let ask: ReturnType<typeof createOfficeClient>
 before(async () => {
   testDb = await createTestDatabase()
   regency = await createRegency(testDb)
   ask = createOfficeClient(regency)
+  site = createSampleApp({ publik: testDb.db.publik })
 })
 after(() => testDb.close())
 
@@ -26,6 +31,7 @@ const idOf = () => `00000000-0000-4000-8000-${String(++sent).padStart(12, '0')}`
 const plain = (html: string) => html.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ')
 const pageOf = async (nama: 'agus' | 'hendra' | 'ratna', path: string) =>
   plain((await ask(nama, 'GET', path)).body)
+const helpPage = async (path: string) => (await site.inject(path)).body
 const send = (nama: 'agus' | 'ratna' | 'hendra', path: string, body: object) =>
   ask(nama, 'POST', `/api/v1/${path}`, { peristiwa_id: idOf(), ...body })
 
@@ -84,7 +90,8 @@ test('an office names its interpreters, of whom a citizen learns only that there
     alamat_kantor: 'Jalan Baru 2',
     jam_buka: 'Senin',
   }
-  const forCitizen = (kode) => runAct(regency.setara, senderOf(null), (act) => findInterpreters(act, kode))
+  const forCitizen = (kode: string) =>
+    runAct(regency.setara, senderOf(null), (act) => findInterpreters(act, kode))
   await testDb.setJam('2026-11-10T09:02:20+07:00')
   await send('agus', 'kantor/recordKantor', {
     ...kantor,
@@ -93,10 +100,49 @@ test('an office names its interpreters, of whom a citizen learns only that there
   assert.match(await pageOf('agus', '/petugas/kantor'), /Bu Wulan, 0812 1111 2222; Pak Dedi/)
   assert.deepEqual(await forCitizen('3201'), { isNamed: true, names: [] })
   assert.equal((await forCitizen('3204')).isNamed, false)
+  assert.match(await helpPage('/bantuan/hak'), /Dinas Sosial punya juru bahasa isyarat/)
+  assert.match(await helpPage('/bantuan/hak?wilayah=3204'), /Kami akan mencarinya/)
   await assert.rejects(testDb.db.publik.query('select juru_isyarat from kantor'), /permission denied/)
   await testDb.setJam('2026-11-10T09:02:40+07:00')
   await send('agus', 'kantor/recordKantor', { ...kantor, juru_isyarat: 'Belum ada; -' })
   assert.equal((await forCitizen('3201')).isNamed, false)
+  assert.match(await helpPage('/bantuan/mudah/hak'), /Kami akan mencarinya/)
+})
+
+test('an office puts its own video in sign language on each help page, replaces it and removes it', async () => {
+  const record = async (halaman_panduan: string, file: string) => {
+    const berkas_video = await regency.setara.berkas.receive(readNote(file), 'expires')
+    const said = { nama_pengisyarat: 'Bu Wulan', transkrip: 'Anda boleh <bertanya>.' }
+    return send('agus', 'kantor/recordVideoIsyarat', { halaman_panduan, berkas_video, ...said })
+  }
+  const videoOf = async (path: string) =>
+    /<video [^>]*preload="none" src="([^"]+)"/.exec(await helpPage(path))?.[1]
+  assert.doesNotMatch(await helpPage('/bantuan/hak'), /BISINDO/)
+  assert.match(await helpPage('/bantuan/aksesibilitas'), /Belum ada video/)
+  assert.deepEqual((await record('hak', 'suara.m4a')).json().isian, { berkas_video: 'galat.video' })
+  for (const halaman of HELP_PAGES) {
+    assert.equal(await videoOf(pathOfHelp(halaman)), undefined)
+    assert.equal((await record(halaman, 'video.mp4')).statusCode, 200)
+    assert.ok(await videoOf(`/en${pathOfHelp(halaman)}`), halaman)
+  }
+  assert.match(await helpPage('/bantuan/mudah/hak'), /oleh Bu Wulan.*Anda boleh &lt;bertanya/s)
+  assert.doesNotMatch(await helpPage('/bantuan/aksesibilitas'), /Belum ada video|autoplay/)
+  assert.equal(await videoOf('/bantuan/hak?wilayah=3204'), undefined)
+  const nation = createSampleApp({
+    publik: testDb.db.publik,
+    deps: { service: () => ({ kantor: null, home: null, nomorSms: '' }) },
+  })
+  assert.match((await nation.inject('/bantuan/hak')).body, /href="\?wilayah=3201">Kabupaten Bogor/)
+  const first = (await videoOf('/bantuan/hak')) ?? ''
+  await record('hak', 'video.webm')
+  const url = (await videoOf('/bantuan/hak')) ?? ''
+  const [whole, part] = [await site.inject(url), await site.inject({ url, headers: { range: 'bytes=-10' } })]
+  assert.deepEqual([whole.headers['content-type'], whole.rawPayload], ['video/webm', readNote('video.webm')])
+  assert.deepEqual([part.statusCode, part.rawPayload], [206, readNote('video.webm').subarray(-10)])
+  assert.match((await ask('agus', 'GET', '/petugas/kantor')).body, /removeVideoIsyarat\?halaman_panduan=hak/)
+  assert.equal((await send('agus', 'kantor/removeVideoIsyarat', { halaman_panduan: 'hak' })).statusCode, 200)
+  assert.equal(await videoOf('/bantuan/hak'), undefined)
+  for (const gone of [first, url]) assert.equal((await site.inject(gone)).statusCode, 404)
 })
 
 test('a background job that failed is a task: the administrator starts it again, or gives it up with a reason', async () => {

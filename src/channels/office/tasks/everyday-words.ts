@@ -145,7 +145,7 @@ export const WORDS_OF_TASK: Readonly<Record<string, string>> = {
   recordAbsence: 'cuti izin berhalangan pengganti plh',
   endPenugasan: 'hapus petugas akun pensiun',
   appointPetugas: 'hak akses jabatan petugas',
-  recordKantor: 'ubah alamat telepon',
+  recordKantor: 'ubah alamat telepon juru isyarat',
   recordPenandatangan: 'bupati wali kota kepala daerah',
   testSambungan: 'sms whatsapp surel email dukcapil koneksi',
   addHoliday: 'cuti tanggal merah',

@@ -2528,6 +2528,11 @@ export const COLUMNS = {
     petugas_id: 'uuid',
     selesai: 'timestamp with time zone',
   },
+  pertolongan_rekaman: {
+    rekaman_id: 'uuid',
+    pertolongan_id: 'uuid',
+    isi_enc: 'bytea',
+  },
   perubahan: {
     perkara_id: 'uuid',
     kolom: 'text',
@@ -3272,6 +3277,15 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
     akurasi_m: 'integer',
+  },
+  video_isyarat: {
+    halaman_panduan: 'text',
+    video_id: 'uuid',
+    jenis: 'text',
+    isi: 'bytea',
+    transkrip: 'text',
+    nama_pengisyarat: 'text',
+    kode_kabkota: 'text',
   },
   wilayah: {
     kode: 'text',

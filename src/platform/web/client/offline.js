@@ -23,6 +23,24 @@ if ('serviceWorker' in navigator && (!isFirst || navigator.serviceWorker.control
   document.querySelector('form[action$="/kunjungi"]')?.addEventListener('submit', requireOffline)
 }
 
+document.querySelector('#rekaman')?.form.addEventListener('submit', prepareNote)
+
+/** Only a form without a file can wait for a connection. A note that can't arrive is not sent at the reader's cost. */
+function prepareNote(event) {
+  const form = event.target
+  const { rekaman } = form
+  const [file] = rekaman.files
+  form.enctype = file ? 'multipart/form-data' : 'application/x-www-form-urlencoded'
+  const { batas, besar, sinyal } = rekaman.dataset
+  if (!file || (navigator.onLine && file.size <= batas)) return
+  event.preventDefault()
+  rekaman.value = ''
+  rekaman.closest('details').open = true
+  rekaman.setCustomValidity(file.size > batas ? besar : sinyal)
+  rekaman.reportValidity()
+  form.addEventListener('click', () => rekaman.setCustomValidity(''), { once: true })
+}
+
 /** Without a connection the server can't ask for what is missing. */
 function requireOffline(event) {
   const form = event.target

@@ -133,11 +133,13 @@ async function fromNetwork(request, path) {
   }
 }
 
-/** Each opening needs a code of its own: the server takes two requests with one code for the same. */
+/** Each opening needs a code of its own: the server takes two requests with one code for the same. A note can't wait. */
 async function openVisit(url) {
   const round = await readRound()
   return rewrite(await findPage(url, VISIT), (html) =>
     html
+      .replace(' enctype="multipart/form-data"', '')
+      .replace(/<details id="bagian-rekaman".*?<\/details>/s, '')
       .replace(/name="kode"[^>]*/, `name="kode" value="${createCode()}" data-luring`)
       .replace(/name="putaran"[^>]*/, `name="putaran" value="${round}"`),
   )

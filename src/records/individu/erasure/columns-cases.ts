@@ -150,6 +150,8 @@ export const CASES: Declarations = {
     },
   },
   pertolongan: { custom: { columns: 'pengirim_bi isi_enc', erase: erasePertolongan } },
+  // `erasePertolongan` deletes it with its request
+  pertolongan_rekaman: { custom: { columns: 'isi_enc' } },
   // a keyed hash of a telephone, tied to no person: without it, messages would go there again
   senyap: { nobody: 'pengirim_bi nomor_bi' },
   sms_dialog: {

@@ -56,6 +56,7 @@ const NOBODY: Readonly<Record<string, string>> = {
   penelaah_luar: 'dasar',
   ponsel: 'kunci_enc',
   kantor: 'nama alamat_kantor jam_buka logo juru_isyarat',
+  video_isyarat: 'isi transkrip nama_pengisyarat',
   penandatangan: 'nama dasar sertifikat',
   lembaga: 'nama dasar kecamatan',
   pendamping: 'nama',

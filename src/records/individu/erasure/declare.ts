@@ -22,7 +22,7 @@ export interface Reach {
   rewritten?: Rewrite
   /** Text about something else, in which erasure replaces the person's name and numbers. */
   mentions?: Mentions
-  /** Rewritten by a function. It runs first, while every key and name is there. Without one: by `eraseFiles`. */
+  /** Rewritten by a function. It runs first, while every key and name is there. Without one: by `eraseFiles`, or with its parent row. */
   custom?: { columns: Columns; erase?(act: Act, traces: Traces): Promise<void> }
   /** Codes, figures and hashes under a person's id. They stay, and name nobody. */
   stays?: Columns

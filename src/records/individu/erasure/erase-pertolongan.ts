@@ -41,6 +41,8 @@ function isOwnFiling({ input, perkara_id, kode_desa }: Filing, { marks, cases, v
 function judgeSender(request: Pertolongan, traces: Traces): 'surely' | 'probably' | 'other' {
   const { marks, cases, relatives } = traces
   const { pesan, replies = [] } = request.content
+  // a note that came with her case has no name beside it, and can't be rewritten
+  if (pesan.some(({ rekaman, perkara_id = '' }) => rekaman && cases.includes(perkara_id))) return 'surely'
   const filings = replies.flatMap(({ filing }) => filing ?? [])
   const names = [
     ...pesan.map(({ nama }) => nama),

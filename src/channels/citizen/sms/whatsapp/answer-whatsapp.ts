@@ -5,6 +5,7 @@ import type { Actor } from '../../../../platform/db/transaction.ts'
 import type { IncomingSms } from '../answer-sms.ts'
 import { isRefusedForGood } from '../gateway/carrier.ts'
 import type { WhatsappMessage } from './read-webhook.ts'
+import { takeNote } from './take-note.ts'
 
 interface Deps extends ActDeps {
   sistem: Actor
@@ -29,14 +30,16 @@ export function createWhatsappDesk(deps: Deps): (message: WhatsappMessage) => Pr
   }
 }
 
-async function answerOnce(deps: Deps, { id, nomor, user_id, text, sent_ms }: WhatsappMessage): Promise<void> {
+async function answerOnce(deps: Deps, message: WhatsappMessage): Promise<void> {
+  const { id, nomor, user_id, text, sent_ms, rekaman } = message
   const pesan_bi = deps.keystore.blindIndex('telepon', `whatsapp-pesan/${id}`)
   const { isAnswered, age_ms } = await runAct(deps, deps.sistem, async (act) => {
     const { rows } = await sql`select from pesan_dijawab where pesan_bi = ${pesan_bi}`.execute(act.tx)
     return { isAnswered: rows.length > 0, age_ms: act.now.getTime() - sent_ms }
   })
   if (isAnswered || age_ms > REMEMBERED_MS) return
-  const jawab = await deps.answer({ nomor, user_id, text, pesan_id: id, isWhatsapp: true })
+  const masuk: IncomingSms = { nomor, user_id, text, pesan_id: id, isWhatsapp: true }
+  const jawab = await (rekaman ? takeNote(deps, masuk, rekaman) : deps.answer(masuk))
   // after 24 hours a STOP still counts, but WhatsApp carries no free text
   if (jawab !== null && age_ms < DAY_MS)
     await deps.reply(nomor, jawab).catch((error: unknown) => {

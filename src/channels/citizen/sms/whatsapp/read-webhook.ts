@@ -1,4 +1,4 @@
-import { Type } from 'typebox'
+import { type Static, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { readSenderNumber } from '../../../../platform/lib/fields/phone-number.ts'
 import type { Report } from '../../../../core/kabar/record-report.ts'
@@ -13,6 +13,13 @@ export interface WhatsappMessage {
   user_id: string | undefined
   text: string
   sent_ms: number
+  rekaman?: Announced
+}
+
+/** A voice or video note. The webhook has only its id. */
+export interface Announced {
+  media_id: string
+  isVideo: boolean
 }
 
 export interface Webhook {
@@ -52,7 +59,13 @@ const Change = Type.Object({
     statuses: Type.Optional(Type.Array(Type.Unknown())),
   }),
 })
-const Media = Type.Optional(Type.Object({ caption: Type.Optional(Type.String()) }))
+const Media = Type.Optional(
+  Type.Object({
+    caption: Type.Optional(Type.String()),
+    id: Type.Optional(Type.Unknown()),
+    mime_type: Type.Optional(Type.Unknown()),
+  }),
+)
 const Incoming = Type.Object({
   id: Type.String(),
   from: Type.Optional(Type.Unknown()),
@@ -63,6 +76,7 @@ const Incoming = Type.Object({
   /** A template's quick reply. */
   button: Type.Optional(Type.Object({ text: Type.String() })),
   image: Media,
+  audio: Media,
   video: Media,
   document: Media,
 })
@@ -127,7 +141,18 @@ function readMessage(one: unknown): WhatsappMessage[] | null {
   // an answer in a group would tell its members
   if (SILENT.has(one.type) || 'group_id' in one) return []
   const text = one.text?.body ?? one.button?.text ?? (one.image ?? one.video ?? one.document)?.caption ?? ''
-  return [{ id: one.id, nomor, user_id, text, sent_ms: Number(one.timestamp) * 1000 }]
+  const rekaman = findAnnounced(one)
+  return [
+    { id: one.id, nomor, user_id, text, sent_ms: Number(one.timestamp) * 1000, ...(rekaman && { rekaman }) },
+  ]
+}
+
+/** A recording may also be sent as a document. What it claims to be decides only whether it is fetched. */
+function findAnnounced({ audio, video, document }: Static<typeof Incoming>): Announced | null {
+  const isRecording = /^(?:audio|video)\//.test(String(document?.mime_type))
+  const file = audio ?? video ?? (isRecording ? document : undefined)
+  if (typeof file?.id !== 'string' || !/^\w[\w.:=-]{0,199}$/.test(file.id)) return null
+  return { media_id: file.id, isVideo: file === video || String(file.mime_type).startsWith('video/') }
 }
 
 function readStatus(one: unknown): Report[] | null {

@@ -91,14 +91,23 @@ async function post(options: WhatsappOptions, nomor: string, content: object): P
   return answer.messages[0]?.id ?? ''
 }
 
-async function call(options: WhatsappOptions, path: string, body: string | null): Promise<unknown> {
-  const { header, token } = options
+function call(options: WhatsappOptions, path: string, body: string | null): Promise<unknown> {
   const url = new URL(options.alamat)
   url.pathname = url.pathname.replace(/\/$/, '') + path
-  const headers = {
-    [header || 'authorization']: header ? token : `Bearer ${token}`,
-    'content-type': 'application/json',
-  }
+  return callWhatsapp(options, url, body)
+}
+
+export function credentialsOf({ header, token }: WhatsappOptions): Record<string, string> {
+  return { [header || 'authorization']: header ? token : `Bearer ${token}` }
+}
+
+/** A GET, or with `body` a POST. Throws Refused. */
+export async function callWhatsapp(
+  options: WhatsappOptions,
+  url: URL,
+  body: string | null,
+): Promise<unknown> {
+  const headers = { ...credentialsOf(options), 'content-type': 'application/json' }
   const request = { method: body === null ? 'GET' : 'POST', headers, body }
   const answer = await callCarrier('whatsapp', url, request, options.tunggu_ms)
   const json = readJson(answer.body)
