@@ -991,6 +991,7 @@ create table perkara (
   kode_provinsi text generated always as (left(kode_desa, 2)) stored not null,
   layanan text default '0000',
   segel smallint default 0 not null,
+  tak_rahasia boolean default false not null,
   primary key (perkara_id, kode_kabkota),
   constraint perkara_akar unique (perkara_id, akar_id, kode_kabkota),
   constraint perkara_salinan unique (perkara_id, akar_id, jenis, jalur, kode_desa, kode_kabkota),
@@ -1032,8 +1033,10 @@ create policy penelaah_baca on perkara for select to setara_petugas using ditela
 create policy penelaah_ubah on perkara for update to setara_petugas using ditelaah_sesi(perkara_id);
 create policy ubah on perkara for update using (dalam_lingkup(kode_kabkota, desa_tampak(jenis, kode_desa))
     and perkara_tampak(akar_id));
-grant insert, select, update (individu_id, keluarga_id, status, urutan, paraf_urutan, periode,
-    tenggat) on perkara to setara_nasional, setara_pekerja, setara_petugas;
+grant update (individu_id, keluarga_id, status, urutan, paraf_urutan, periode, tenggat) on perkara to setara_nasional;
+grant insert, select on perkara to setara_nasional, setara_pekerja, setara_petugas;
+grant update (individu_id, keluarga_id, status, urutan, paraf_urutan, periode, tenggat,
+    tak_rahasia) on perkara to setara_pekerja, setara_petugas;
 
 create table pelaku (
   akar_id uuid not null,
@@ -4677,9 +4680,10 @@ create table penyerahan_butir (
   setuju boolean default true not null,
   diketik boolean default false not null,
   kode_kabkota text not null,
+  tak_rahasia boolean default false not null,
   primary key (penyerahan_id, perkara_id, kode_kabkota),
   check (setuju),
-  constraint penyerahan_khusus check (((jalur <> 'khusus') or (izin_id is not null))),
+  constraint penyerahan_khusus check (((jalur <> 'khusus') or tak_rahasia or (izin_id is not null))) not valid,
   constraint penyerahan_induk foreign key (penyerahan_id, kode_kabkota)
       references penyerahan(penyerahan_id, kode_kabkota),
   constraint penyerahan_izin foreign key (izin_id, perkara_id, setuju, kode_kabkota)
@@ -7355,6 +7359,37 @@ grant delete, insert on video_isyarat to setara_petugas;
 grant select (halaman_panduan, video_id, jenis, isi, transkrip, nama_pengisyarat,
     kode_kabkota) on video_isyarat to setara_publik;
 
+create table segel_kotak (
+  individu_id uuid not null,
+  usulan_id uuid not null,
+  pemohon_id uuid not null,
+  rahasia text not null,
+  tenggat timestamptz not null,
+  jawaban text,
+  dibuka_pada timestamptz,
+  disusulkan boolean default false not null,
+  kode_kabkota text not null,
+  primary key (individu_id, kode_kabkota),
+  check ((jawaban = any (array['tetap', 'biasa']))),
+  check ((rahasia = any (array['tidak', 'kosong', 'tak_tersimpan']))),
+  constraint segel_kotak_orang foreign key (individu_id, kode_kabkota)
+      references individu(individu_id, kode_kabkota) not valid
+);
+create index segel_kotak_kabkota on segel_kotak (kode_kabkota);
+create policy lingkup on segel_kotak using likely((dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd', 'sistem']))));
+grant select on segel_kotak to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, update (tenggat, dibuka_pada, disusulkan) on segel_kotak to setara_pekerja;
+grant update (tenggat, jawaban, dibuka_pada) on segel_kotak to setara_petugas;
+
+create table kotak_dibaca (
+  kode_kabkota text not null,
+  sampai timestamptz not null,
+  primary key (kode_kabkota)
+);
+create policy sistem on kotak_dibaca to setara_pekerja using dalam_lingkup(kode_kabkota, null);
+grant insert, select, update (sampai) on kotak_dibaca to setara_pekerja;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;
@@ -7627,7 +7662,7 @@ begin
   join public.tiket t on t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota
   join public.individu i on i.individu_id = s.individu_id and i.kode_kabkota = s.kode_kabkota
   where s.pengirim_bi = pengirim and s.berhenti is null and i.protection_level = 'biasa' and p.jenis = 'usulan'
-    and p.jalur <> 'khusus' and t.sebagai = 'pembuat' and t.pengusul is distinct from 'lain'
+    and (p.jalur <> 'khusus' or p.tak_rahasia) and t.sebagai = 'pembuat' and t.pengusul is distinct from 'lain'
   order by t.created_at desc limit 1;
 end $$;
 -- may call it: setara_petugas
@@ -7852,14 +7887,14 @@ begin
       select r.calon from rekaman r
       join public.perkara p on p.individu_id = r.individu_id and p.kode_kabkota = kabkota
         and p.jenis = 'usulan'
-      where p.jalur = 'khusus'
+      where p.jalur = 'khusus' and not p.tak_rahasia
       union all
       select c.individu_id from calon c
       join public.anggota_keluarga a
         on a.keluarga_id = c.keluarga_id and a.kode_kabkota = kabkota and a.sampai is null
       join public.perkara p on p.individu_id = a.individu_id and p.kode_kabkota = kabkota
         and p.jenis = 'usulan'
-      where p.jalur = 'khusus'),
+      where p.jalur = 'khusus' and not p.tak_rahasia),
     terima as materialized (
       select i.nama_lengkap, i.nama_norm, i.individu_id, c.program from calon c
       join public.individu i on i.individu_id = c.individu_id and i.kode_kabkota = kabkota
@@ -8262,7 +8297,7 @@ begin
   if ids is null then
     select array_agg(b.individu_id) into ids from public.pengesahan_butir b
     join public.perkara p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
-    where b.pengesahan_id = daftar and b.kode_kabkota = kabkota and p.jalur not like '%khusus';
+    where b.pengesahan_id = daftar and b.kode_kabkota = kabkota and (p.jalur not like '%khusus' or p.tak_rahasia);
   end if;
   if ids is null then return; end if;
   return query select i.individu_id, i.nama_lengkap, i.tanggal_lahir, i.kode_desa from public.individu i

@@ -158,6 +158,7 @@ const CHANGEABLE = [
   'update kiriman', // what came of it; its copy, erased when nothing waits
   'update kiriman_foto', // erased, by setara_pekerja
   'update kode_masuk', // to whom it went; the wrong codes
+  'update kotak_dibaca', // how far the job has read
   'update kunjungan_keluarga', // its result, once
   'update lembaga', // its last day, daily limit and districts; suspended
   'update log_baris', // the block that holds it, once
@@ -205,7 +206,7 @@ const CHANGEABLE = [
   'update penyerahan_butir', // the tick of who types it
   'update penyerahan_mutasi', // likewise
   'update peristiwa_penting', // a text about somebody who is erased, by setara_pekerja
-  'update perkara', // the status that results from its steps
+  'update perkara', // the status that results from its steps; that it no longer hides its person
   'update permintaan', // a text about somebody who is erased, by setara_pekerja
   'update permintaan_jawaban', // a text about somebody who is erased, by setara_pekerja
   'update persetujuan', // withdrawn
@@ -222,6 +223,7 @@ const CHANGEABLE = [
   'update ponsel', // when it was last heard from
   'update sambungan', // how a service outside answered last
   'update sanggahan', // the person it is about; its numbers for the limits; the time to answer
+  'update segel_kotak', // her answer; the end of her protection; that her months were looked at
   'update senyap', // its own messages are answered again
   'update sms_dialog', // the state of the conversation
   'update sms_kirim', // the next attempt, and that the operator accepted the message

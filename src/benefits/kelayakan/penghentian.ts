@@ -14,6 +14,7 @@ import type { RecordingAct } from '../../core/perkara/recorded/pencatatan.ts'
 import { handTiket } from '../../core/perkara/citizen/tiket.ts'
 import { alasanKementerian } from '../../intake/usulan/alasan.ts'
 import { kelayakan } from './steps.ts'
+import { hidesPersonSql } from '../../core/perkara/secret.ts'
 
 const THROUGH = 'jawaban/recordJawaban'
 
@@ -65,7 +66,7 @@ export async function findHidden(
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
     left join anggota_keluarga a on a.individu_id = ${firstIdSql('i.digabung_ke', 'i.individu_id')} and a.kode_kabkota = i.kode_kabkota
       and a.sampai is null
-    where p.kode_kabkota = ${first.kode_desa.slice(0, 4)} and p.jenis = 'usulan' and p.jalur = 'khusus' and p.tenggat is null
+    where p.kode_kabkota = ${first.kode_desa.slice(0, 4)} and p.jenis = 'usulan' and ${hidesPersonSql()} and p.tenggat is null
       and (coalesce(i.digabung_ke, i.individu_id) = any (${list.map((one) => one.individu_id)}::uuid[])
         or a.keluarga_id = any (${list.flatMap((one) => one.keluarga_id ?? [])}::uuid[]))`.execute(act.tx)
   return new Set(rows.flatMap(({ individu_id, keluarga_id }) => [individu_id, keluarga_id ?? individu_id]))

@@ -11,6 +11,7 @@ import { nameOfProgram } from '../program/load-programs.ts'
 import { standsSql } from '../../core/perkara/undo/standing.ts'
 import { countedSql } from '../../core/penduduk/catatan-bantuan.ts'
 import { listKriteria } from '../../core/penduduk/protection/readable-kriteria.ts'
+import { hidesPersonSql } from '../../core/perkara/secret.ts'
 
 /** One dated fact about a family's welfare. */
 export interface Fact<Said extends Cell = Cell> {
@@ -156,7 +157,7 @@ export async function findVisits({ tx }: Act, whose: Whose): Promise<Fact<string
     select e.hari, e.tindakan from perkara p
     join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
     where p.individu_id = any (${whose.people}::uuid[]) and p.kode_kabkota = ${whose.kode_kabkota}
-      and p.jenis = 'usulan' and right(p.jalur, 6) <> 'khusus' and e.tindakan in ('recordVerifikasiLapangan', 'missVisit')
+      and p.jenis = 'usulan' and not ${hidesPersonSql()} and e.tindakan in ('recordVerifikasiLapangan', 'missVisit')
       and ${standsSql()}
     order by 1, 2`.execute(tx)
   return rows.map(({ hari, hasil }) => ({

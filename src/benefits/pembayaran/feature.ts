@@ -50,7 +50,8 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
       run: (isi) => runRecount(deps, sistem, isi),
     },
     [ARREARS_JOB]: {
-      about: 'Takes arrears along with who has moved, and closes those that were paid.',
+      about:
+        'Owes the months that a ticked box has cost, takes arrears along with who has moved, and closes those that were paid.',
       cron: '50 18 * * *',
       run: (isi) => runArrears(deps, sistem, isi),
     },

@@ -121,7 +121,10 @@ function holderIn(part: Part, place: Entry): string {
   return holderOf(FOR_PEOPLE.includes(part.program), place)
 }
 
-async function lockWithholding({ tx }: Act, { kode_kabkota, program }: Part): Promise<void> {
+export async function lockWithholding(
+  { tx }: Act,
+  { kode_kabkota, program }: Pick<Part, 'kode_kabkota' | 'program'>,
+): Promise<void> {
   await sql`select pg_advisory_xact_lock(hashtext(${`penahanan ${kode_kabkota} ${program}`}))`.execute(tx)
 }
 
@@ -233,7 +236,7 @@ async function findApproval(
 }
 
 /** The places that a download of this month had, or of its quarter or year, for the bank or the head, under any of their holders. */
-async function findCarriedIds(act: Act, part: Part, history: readonly Entry[]): Promise<Set<string>> {
+export async function findCarriedIds(act: Act, part: Part, history: readonly Entry[]): Promise<Set<string>> {
   if (history.length === 0) return new Set()
   const places = history.map((entry) => ({ ...entry, id: holderIn(part, entry), isSealed: false }))
   const ids = places.map(({ id }) => id)

@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
 import { type CaseMember, countFamilies, type Member } from '../verifikasi/families.ts'
 import type { PengesahanRow } from './pengesahan-store.ts'
+import { hidesPersonSql } from '../../core/perkara/secret.ts'
 
 /** A case of a batch. */
 export interface Listed extends CaseMember {
@@ -44,7 +45,7 @@ export async function readListed(
   const people = await peopleOfListSql(act, pengesahan_id, kode_kabkota)
   const { rows } = await sql<Listed>`
     select p.perkara_id, p.status, b.individu_id, p.kode_desa, p.kode_kabkota,
-      i.individu_id is null or p.jalur like '%khusus' as "isProtected",
+      i.individu_id is null or ${hidesPersonSql()} as "isProtected",
       coalesce(a.keluarga_id, p.perkara_id) as family, a.hubungan_keluarga as hubungan,
       i.nama_lengkap as nama, left(i.tanggal_lahir::text, 4) as lahir,
       coalesce(u.jenis_usulan, b.perubahan, case when k.komponen_bi is null then 'hentikan' else 'hentikan_sebagian' end) as diminta,
@@ -55,7 +56,7 @@ export async function readListed(
     left join kelayakan k on k.perkara_id = p.perkara_id and k.kode_kabkota = p.kode_kabkota
     left join ${people} i on i.individu_id = b.individu_id
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
-      and p.jalur not like '%khusus'
+      and not ${hidesPersonSql()}
     where b.pengesahan_id = ${pengesahan_id} and b.kode_kabkota = ${kode_kabkota}
     order by p.kode_desa, p.perkara_id`.execute(act.tx)
   return isSignatory(act) ? withoutProtected(rows) : rows

@@ -57,7 +57,10 @@ export const preparePenyerahan = defineOfficeAct('penyerahan', 'preparePenyeraha
 })
 
 interface Due
-  extends Pick<PerkaraRow, 'perkara_id' | 'akar_id' | 'jenis' | 'jalur' | 'kode_desa' | 'urutan'> {
+  extends Pick<
+    PerkaraRow,
+    'perkara_id' | 'akar_id' | 'jenis' | 'jalur' | 'tak_rahasia' | 'kode_desa' | 'urutan'
+  > {
   pengesahan_id: string | null
   keluarga: string
   hubungan: number | null
@@ -69,7 +72,7 @@ const MOST_FAMILIES = 1500
 /** Numbered by village and family. A protected person stands in the village that they chose, so that the order tells nothing. */
 async function listItems(act: Act, kode_kabkota: string, kegiatan: KegiatanPengesahan) {
   const { rows } = await sql<Due>`
-    select p.perkara_id, p.akar_id, p.jenis, p.jalur, p.kode_desa, p.urutan, (
+    select p.perkara_id, p.akar_id, p.jenis, p.jalur, p.tak_rahasia, p.kode_desa, p.urutan, (
         select e.acuan from peristiwa e
         where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.tindakan = 'recordPengesahan'
         order by e.urutan desc limit 1) as pengesahan_id,

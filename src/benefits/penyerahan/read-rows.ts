@@ -20,6 +20,7 @@ import type { TemplatColumn } from './columns.ts'
 import { ITEMS, isIncluded, type Penyerahan } from './penyerahan-store.ts'
 import { type CaseItem, readFindings, readRequests } from './read-findings.ts'
 import { readPregnancies } from './read-pregnancies.ts'
+import { hidesPersonSql } from '../../core/perkara/secret.ts'
 
 /** One person of a hand-over, as it leaves. Nothing in it tells whether they are protected. */
 export interface LeavingRow {
@@ -55,7 +56,7 @@ const isHomeHidden = sql`exists (select from individu s
 async function findItems(act: Act, penyerahan: Penyerahan, nomor_keluarga: number | null): Promise<Item[]> {
   const { rows } = await sql<Item>`
     select p.perkara_id, p.individu_id, p.jenis, b.nomor, b.nomor_keluarga, l.nomor_surat, a.hubungan_keluarga,
-      ${isProtected} as "isProtected", p.jalur <> 'khusus' and not (${isHomeHidden}) as "hasPlace",
+      ${isProtected} as "isProtected", not ${hidesPersonSql()} and not (${isHomeHidden}) as "hasPlace",
       array(select f.foto_id::text from foto f where f.perkara_id = p.perkara_id and f.kode_kabkota = p.kode_kabkota
         and f.isi_enc is not null and not (${isHomeHidden}) order by f.urutan) as foto_ids
     from ${ITEMS}

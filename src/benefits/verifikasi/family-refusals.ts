@@ -5,6 +5,7 @@ import { familiesSql, familyCasesSql } from '../../core/perkara/bundle.ts'
 import { ALASAN_TIDAK_LAYAK, isFamilyReason } from '../../intake/usulan/alasan.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { standsSql } from '../../core/perkara/undo/standing.ts'
+import { hidesPersonSql } from '../../core/perkara/secret.ts'
 
 /** The refusal of another proposal of the same family, for a reason that concerns the whole household. */
 export interface FamilyRefusal {
@@ -86,7 +87,7 @@ async function selectRefusals(act: Act, where: RawBuilder<unknown>): Promise<Map
 
 function isUnprotectedSql(tx: Act['tx'], table: string): RawBuilder<boolean> {
   const column = (name: string) => sql.ref(`${table}.${name}`)
-  return sql`(${column('jalur')} <> 'khusus' and exists (select from individu i
+  return sql`(not ${hidesPersonSql(table)} and exists (select from individu i
     where i.individu_id = ${column('individu_id')} and i.kode_kabkota = ${column('kode_kabkota')}
       and ${inRegency(tx, 'i')} and i.protection_level = 'biasa'))`
 }
@@ -95,7 +96,7 @@ function isUnprotectedSql(tx: Act['tx'], table: string): RawBuilder<boolean> {
 function isOvertakenSql(tx: Act['tx']): RawBuilder<boolean> {
   return sql`exists (select from perkara n
     where n.individu_id = s.individu_id and n.kode_kabkota = s.kode_kabkota and ${inRegency(tx, 'n')}
-      and n.jenis = 'usulan' and n.jalur <> 'khusus' and n.created_at > e.waktu and s.status <> 'usul_tidak_layak'
+      and n.jenis = 'usulan' and not ${hidesPersonSql('n')} and n.created_at > e.waktu and s.status <> 'usul_tidak_layak'
       and n.status <> all (${[...UNDECIDED, ...REFUSED, 'ditarik', 'duplikat']}::text[]))`
 }
 

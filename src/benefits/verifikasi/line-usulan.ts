@@ -13,6 +13,7 @@ import { findAbsent } from './kunjungan/tindak-lanjut-store.ts'
 import { findAdvice } from './kunjungan/temuan-store.ts'
 import { verifikasiStandsSql } from '../../core/perkara/undo/standing.ts'
 import { listKriteria } from '../../core/penduduk/protection/readable-kriteria.ts'
+import { hidesPersonSql } from '../../core/perkara/secret.ts'
 
 interface Row {
   perkara_id: string
@@ -125,7 +126,7 @@ async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]
         where q.individu_id = p.individu_id and q.kode_kabkota = p.kode_kabkota and q.tenggat is not null
           and ${inRegency(act.tx, 'q')}
           and w.jenis_usulan = u.jenis_usulan and (u.jenis_usulan <> 'bansos' or w.program = u.program)
-          and (q.jalur = 'khusus') = (p.jalur = 'khusus')
+          and ${hidesPersonSql('q')} = ${hidesPersonSql()}
           and (q.created_at, q.perkara_id) < (p.created_at, p.perkara_id)) as ada_kembaran
     from perkara p
     join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota

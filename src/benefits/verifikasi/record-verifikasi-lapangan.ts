@@ -10,6 +10,7 @@ import { isAbsentSql } from './kunjungan/tindak-lanjut-store.ts'
 import { CONFIRMING, MEETING, recordMeetings } from './pertemuan/record-meetings.ts'
 import { isSearchedEnough, KunjunganList, requirePast } from './verifikasi.ts'
 import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
+import { hidesPerson } from '../../core/perkara/secret.ts'
 
 /** Where a visit was: latitude and longitude to three decimals, which is about 100 m. */
 const Titik = Type.String({ pattern: '^-?[0-9]{1,2}\\.[0-9]{3}, ?[0-9]{2,3}\\.[0-9]{3}$' })
@@ -63,7 +64,7 @@ export const recordVerifikasiLapangan = defineAct(usulan, 'recordVerifikasiLapan
     const seen = cases.map((one) => ({
       ...{ ...one, hasil: one.input.hasil, kunjungan: one.input.kunjungan },
       // nobody on the special path is to be found by a place
-      titik: one.perkara.jalur === 'khusus' ? null : (one.input.titik ?? null),
+      titik: hidesPerson(one.perkara) ? null : (one.input.titik ?? null),
       akurasi_m: one.input.akurasi_m ?? null,
       hunian_id: hunian.get(one.perkara.keluarga_id ?? '') ?? null,
     }))

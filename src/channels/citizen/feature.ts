@@ -38,6 +38,12 @@ export const feature: Feature<unknown, CitizenDeps> = {
       cron: '30 17 * * *',
       run: () => deleteDrafts(deps, sistem),
     },
+    'perlindungan.kotak': {
+      about: 'Finds whom a ticked way of meeting has sealed, so that they are asked, and copies their needs.',
+      cron: '40 17 * * *',
+      atStart: true,
+      run: async () => (await import('./propose/find-ticks.ts')).findTicks(deps, sistem),
+    },
   }),
   routes: async () => (await import('./citizen-routes.ts')).citizenRoutes,
   officePages: async () => {

@@ -29,11 +29,13 @@ export function findAmountText(bahasa: Bahasa, alasan: string | null): string | 
 
 /**
  * Who brings a letter to somebody without a telephone: the village office, or the officers who work on the case. The
- * village never learns of a case on the special path, nor that somebody has objected. It keeps the person's other
+ * village never learns of a case on the special path while she hides, nor that somebody has objected. It keeps the person's other
  * letters, because their absence would tell it of that case.
  */
 export type Pembawa = 'desa' | 'tim'
 
-export function findPembawa({ jenis, jalur }: { jenis: string; jalur: string }): Pembawa {
+export function findPembawa(perkara: { jenis: string; jalur: string; tak_rahasia?: boolean }): Pembawa {
+  const { jenis, jalur, tak_rahasia } = perkara
+  if (jenis === 'usulan' && tak_rahasia) return 'desa'
   return jenis === 'sanggahan' || jalur.endsWith('khusus') ? 'tim' : 'desa'
 }

@@ -30,9 +30,8 @@ export async function saveToldTarget(act: Act, target: SmsTarget, named_id?: str
   const { individu_id, kode_kabkota } = target
   const { rows } = await sql<{ perkara_id: string; akar_id: string; isHiding: boolean }>`
     select perkara_id, akar_id, jenis = 'usulan' or segel > 0 as "isHiding" from perkara
-    where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota} and right(jalur, 6) = 'khusus'`.execute(
-    act.tx,
-  )
+    where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota} and right(jalur, 6) = 'khusus'
+      and not tak_rahasia`.execute(act.tx)
   const hidden = rows.filter(({ akar_id }) => akar_id !== named_id)
   if (hidden.some(({ isHiding }) => isHiding)) return false
   await saveTarget(act, [target])

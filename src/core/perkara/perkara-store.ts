@@ -20,6 +20,8 @@ export interface PerkaraRow {
   akar_id: string
   jenis: string
   jalur: string
+  /** See `hidesPerson`. */
+  tak_rahasia?: boolean
   status: string
   urutan: number
   individu_id: string | null
@@ -68,7 +70,7 @@ export interface LastStep extends Pick<Step, 'tindakan' | 'dari' | 'ke' | 'peran
 /** The data of a new case, given by the act that creates it. */
 export type Begun = Pick<
   PerkaraRow,
-  'jalur' | 'individu_id' | 'keluarga_id' | 'kode_desa' | 'periode' | 'kanal'
+  'jalur' | 'tak_rahasia' | 'individu_id' | 'keluarga_id' | 'kode_desa' | 'periode' | 'kanal'
 > & {
   /** The root case, if this case belongs to another one. */
   akar_id?: string

@@ -7,6 +7,7 @@ interface RootPlace {
   perkara_id: string
   kode_desa: string
   jalur: string
+  tak_rahasia: boolean
 }
 
 interface PelakuRow {
@@ -36,7 +37,7 @@ export class Roots {
   async findPlace(akar_id: string): Promise<RootPlace | undefined> {
     if (!this.#places) {
       const { rows } = await sql<RootPlace>`
-        select perkara_id, kode_desa, jalur from perkara
+        select perkara_id, kode_desa, jalur, tak_rahasia from perkara
         where perkara_id = any (${[...this.#ids]}::uuid[]) and ${inRegency(this.#act.tx)}`.execute(
         this.#act.tx,
       )

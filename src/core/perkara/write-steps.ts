@@ -110,6 +110,7 @@ async function insertPerkara(act: Act, taken: readonly Taken[], holidays: DaysOf
       ...{ perkara_id, akar_id, jenis, jalur, individu_id, keluarga_id, kode_desa, periode, kanal },
       status: one.option.step.ke,
       urutan: 1,
+      tak_rahasia: one.perkara.tak_rahasia ?? false,
       tenggat: tenggatOf(act, one, holidays),
       layanan: act.layanan.find((kode) => kode === WHOLE_NATION || kode === one.perkara.kode_kabkota) ?? null,
       kode_kabkota: one.perkara.kode_kabkota,

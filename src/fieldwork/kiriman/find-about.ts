@@ -2,12 +2,14 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Bagian } from './bagian.ts'
 import type { Sasaran } from './protocol.ts'
+import { hidesPerson } from '../../core/perkara/secret.ts'
 
 export interface VisitedCase {
   perkara_id: string
   individu_id: string | null
   keluarga_id: string | null
   jalur: string
+  tak_rahasia?: boolean
   status: string
   kode_desa: string
   /** The last step that the officer knows: the one on the work list, or a later attempt of their own. */
@@ -42,7 +44,7 @@ export async function findAbout(act: Act, { perkara = [], kunjungan_id }: Sasara
     .map(({ perkara_id }): Bagian => ({ kunci: `perkara/${perkara_id}`, sebab: 'perkara.tidak_ada' }))
   if (kunjungan_id && !kunjungan) unknown.push({ kunci: 'kunjungan', sebab: 'kunjungan.tidak_ada' })
   const { keluarga_id, kode_desa } = first
-  const isSpecial = cases.some(({ jalur }) => jalur === 'khusus') || (await areSealed(act, cases))
+  const isSpecial = cases.some((one) => hidesPerson(one)) || (await areSealed(act, cases))
   return { cases, unknown, kunjungan, keluarga_id, kode_desa, isSpecial }
 }
 
@@ -59,7 +61,7 @@ async function areSealed({ tx }: Act, cases: readonly VisitedCase[]): Promise<bo
 async function findCases({ tx, actor }: Act, named: NonNullable<Sasaran['perkara']>): Promise<VisitedCase[]> {
   const ids = named.map((one) => one.perkara_id)
   const cases = await sql<Omit<VisitedCase, 'isVisitedSince'>>`
-    select perkara_id, individu_id, keluarga_id, jalur, status, kode_desa, urutan from perkara
+    select perkara_id, individu_id, keluarga_id, jalur, tak_rahasia, status, kode_desa, urutan from perkara
     where perkara_id = any (${ids}::uuid[]) and jenis = 'usulan' order by perkara_id`.execute(tx)
   const steps = await sql<{
     perkara_id: string

@@ -180,7 +180,7 @@ async function findKlien(act: Act, fakta: IndividuFakta, sama: Same | null): Pro
 
 /** The client's statement, with a hash of the consent. */
 function sayStatement(pendamping: Pendamping, input: NewClientCase): string {
-  const { klien, persetujuan, id, anggota, kesulitan = [] } = input
+  const { klien, persetujuan, id, anggota, kesulitan = [], jalur, tersegel = '' } = input
   const { bukti, keperluan, ...rest } = persetujuan
   const said = canonicalJson({
     ...{ ...rest, keperluan: [...keperluan], saksi: [...rest.saksi] },
@@ -194,7 +194,7 @@ function sayStatement(pendamping: Pendamping, input: NewClientCase): string {
     ...(anggota && { keadaan: { keadaan: '', anggota } }),
     ...(kesulitan.length > 0 && { kesulitan: { kesulitan: kesulitan.join() } }),
   }
-  return writeForm(klien, { persetujuan: sha256(Buffer.from(said)) }, answers)
+  return writeForm(klien, { persetujuan: sha256(Buffer.from(said)), jalur, tersegel }, answers)
 }
 
 async function sealPersetujuan(

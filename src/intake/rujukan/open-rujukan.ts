@@ -35,7 +35,8 @@ export const openRujukan = defineAct(rujukan, 'openRujukan', {
     const root = await roots.findPlace(akar_id)
     // a village officer who typed a proposal of the special path can't see it afterwards
     const kode_desa = root?.kode_desa ?? (await findDesa(act, individu_id))
-    return { ...begun, akar_id, kode_desa, jalur: root && root.jalur !== 'khusus' ? 'umum' : 'khusus' }
+    const jalur = root && root.jalur !== 'khusus' ? 'umum' : 'khusus'
+    return { ...begun, akar_id, kode_desa, jalur, tak_rahasia: root?.tak_rahasia ?? false }
   },
   async check(act, { input: { individu_id, akar_id } }) {
     if (akar_id === undefined && act.actor.petugas_id !== null) await requireMissing(act, individu_id)

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { PLAN_ONCE } from '../../platform/db/statements/plan-once.ts'
+import { hidesPerson } from '../../core/perkara/secret.ts'
 
 /** Data that only proposals have. */
 export interface Usulan {
@@ -19,9 +20,10 @@ interface Row extends Omit<Usulan, 'kembaran'> {
   perkara_id: string
   individu_id: string
   jalur: string
+  tak_rahasia: boolean
   created_at: Date
 }
-const ROW = sql`p.perkara_id, p.individu_id, p.jalur, p.created_at, u.jenis_usulan, u.sumber_usulan, u.program
+const ROW = sql`p.perkara_id, p.individu_id, p.jalur, p.tak_rahasia, p.created_at, u.jenis_usulan, u.sumber_usulan, u.program
   from perkara p join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota`
 
 /** Reads the data that only proposals have, for all cases at once. */
@@ -40,13 +42,11 @@ export async function readUsulan(act: Act, ids: readonly string[]): Promise<Read
       const { perkara_id, jenis_usulan, sumber_usulan, program } = row
       const older = openOf
         .get(row.individu_id)
-        ?.find((one) => isSameWish(one, row) && isOlder(one, row) && isHidden(one) === isHidden(row))
+        ?.find((one) => isSameWish(one, row) && isOlder(one, row) && hidesPerson(one) === hidesPerson(row))
       return [perkara_id, { jenis_usulan, sumber_usulan, program, kembaran: older?.perkara_id ?? null }]
     }),
   )
 }
-
-const isHidden = ({ jalur }: Row) => jalur === 'khusus'
 
 /** A request for PKH is no duplicate of one for BPNT. */
 function isSameWish(one: Row, other: Row): boolean {

@@ -24,6 +24,7 @@ import { type Foto, listFoto } from './foto-store.ts'
 import { KODE } from './record-nik-elsewhere.ts'
 import { usulan } from './steps.ts'
 import { messageCell } from './submit-usulan.ts'
+import { hidesPerson } from '../../core/perkara/secret.ts'
 
 /** The purpose of opening the data; the person can read it. */
 const PURPOSE: Keperluan = 'usulan'
@@ -55,7 +56,7 @@ export async function lookUsulan(act: Act, perkara: Perkara, read: ReadPernyataa
   const nik = (await findMergedNik(act, fakta.individu_id)) ?? fakta.nik
   const person = [tellPerson({ ...fakta, nik }, rinci, { isCompared: isDecider, listed })]
   if (isDecider && (await isNikElsewhere(act, perkara))) person[0]?.rows.push(tellNikElsewhere())
-  if (perkara.jalur === 'khusus') person[0]?.rows.push(tellReach())
+  if (hidesPerson(perkara)) person[0]?.rows.push(tellReach())
   const look = { title: shownName(fakta), words: WORDS }
   if (!PERAN_FOTO.includes(act.actor.peran)) return { ...look, sections: person }
   const catatan = await findCatatan(act, usulan, perkara)

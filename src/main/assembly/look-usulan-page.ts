@@ -15,6 +15,7 @@ import { visitToday } from '../../benefits/verifikasi/verifikasi.ts'
 import { lookTugas } from '../../fieldwork/kiriman/tugas/look-tugas.ts'
 import { lookRumah } from '../../measures/peta/look-houses.ts'
 import { lookHeldFile } from '../../intake/impor/look-held-file.ts'
+import { hidesPerson } from '../../core/perkara/secret.ts'
 
 /**
  * The page of a proposal, joined from several folders: the person and their statement, and the findings of officers
@@ -31,7 +32,7 @@ export const lookUsulanPage: LookCase = async (act, perkara, wilayah) => {
     ...(await lookFamilyRefusal(act, perkara)),
     ...(await lookHeldFile(act, perkara)),
     ...(await lookVerifikasi(act, usulan, perkara)),
-    ...(await lookTemuan(act, perkara.jalur === 'khusus' ? { ...perkara, keluarga_id: null } : perkara)),
+    ...(await lookTemuan(act, hidesPerson(perkara) ? { ...perkara, keluarga_id: null } : perkara)),
     ...(await lookRumah(act, perkara)),
     ...(await lookPemadanan(act, perkara)),
     ...(await lookGanda(act, perkara)),

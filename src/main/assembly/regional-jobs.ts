@@ -46,6 +46,7 @@ export const REGIONAL_JOBS: ReadonlySet<string> = new Set([
   'pengesahan.bergeser',
   'pengesahan.kirim',
   'perlindungan.ikuti',
+  'perlindungan.kotak',
   'perlindungan.minta',
   'perlindungan.teruskan',
   'perubahan.ikuti',

@@ -12,6 +12,7 @@ import { type Batas, findBatas, findMetresOutside } from './batas-store.ts'
 import { findStrays } from './find-strays.ts'
 import { type House, openHouses, type Titik } from './open-houses.ts'
 import { viewVillage } from './view-village.ts'
+import { hidesPersonSql } from '../../core/perkara/secret.ts'
 
 /** Who sees a house's photos sees where it stands: those who visit or decide, and no neighbours. */
 export const PERAN_PETA = PERAN_FOTO
@@ -104,7 +105,7 @@ async function findVisits({ tx }: Act, kode_desa: string): Promise<Visit[]> {
   const { rows: cases } = await sql<Visit>`
     select p.perkara_id, p.individu_id, p.keluarga_id, ${isDue} as "isDue" from perkara p
     where p.kode_desa = ${kode_desa} and p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan'
-      and p.jalur <> 'khusus' and p.individu_id is not null
+      and not ${hidesPersonSql()} and p.individu_id is not null
       and (${isDue} or exists (select from verifikasi v where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
         and v.jenis = 'lapangan' and v.waktu > ${since}))
     order by p.created_at, p.perkara_id`.execute(tx)

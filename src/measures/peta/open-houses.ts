@@ -10,6 +10,7 @@ import {
 } from '../../platform/lib/fields/position.ts'
 import { readPosition } from '../../benefits/verifikasi/kunjungan/position-cell.ts'
 import { listTitikBulk, type TitikRumah } from '../../benefits/verifikasi/kunjungan/temuan-store.ts'
+import { hidesPersonSql } from '../../core/perkara/secret.ts'
 
 /** A family's house, by one of its members. Somebody without a family has one of their own. */
 export interface House {
@@ -75,7 +76,7 @@ async function findPlain({ tx }: Act, kode_kabkota: string, people: readonly str
     select individu_id from individu i
     where individu_id = any (${people}::uuid[]) and kode_kabkota = ${kode_kabkota} and protection_level = 'biasa'
       and not exists (select from perkara p
-        where p.individu_id = i.individu_id and p.kode_kabkota = i.kode_kabkota and p.jalur like '%khusus')`.execute(
+        where p.individu_id = i.individu_id and p.kode_kabkota = i.kode_kabkota and ${hidesPersonSql()})`.execute(
     tx,
   )
   return new Set(rows.map((row) => row.individu_id))
@@ -101,7 +102,7 @@ async function findCaseTitik(
     select coalesce(p.keluarga_id, p.individu_id) as rumah_id, p.individu_id, v.verifikasi_id, v.kunjungan, v.titik_enc,
       v.akurasi_m
     from perkara p join verifikasi v on v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
-    where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan' and p.jalur <> 'khusus' and v.titik_enc is not null
+    where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan' and not ${hidesPersonSql()} and v.titik_enc is not null
       and (p.keluarga_id = any (${ids}::uuid[]) or p.individu_id = any (${ids}::uuid[]))
     order by v.waktu desc`.execute(act.tx)
   const keys = await openSubjectKeys(

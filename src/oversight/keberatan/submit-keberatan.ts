@@ -62,6 +62,7 @@ export const submitKeberatan = defineAct(keberatan, 'submitKeberatan', {
     return {
       ...{ akar_id, individu_id, keluarga_id, kode_desa, periode: periodeOf(act.now), kanal },
       jalur: `${isMinistrys ? 'kementerian' : 'daerah'}${isHidden ? '_khusus' : ''}`,
+      tak_rahasia: decided.tak_rahasia === true && !isSecret(wish),
     }
   },
   async check(act, { input: { akar_id, program, ...wish } }) {

@@ -8,6 +8,7 @@ import {
   lookFormerVillages,
   withoutVillage,
 } from './assign-village.ts'
+import { lookTicked, recordKerahasiaan, tickedWork } from './ask-ticked.ts'
 import { followVillages } from './follow-villages.ts'
 import { nameOfficers } from './name-officers.ts'
 import { acceptProtected, lookProtected, newlyNamed, withoutOfficer } from './own-protected.ts'
@@ -15,8 +16,14 @@ import { childrenAlone, lookChildren, recordPengasuhan } from './visit-children.
 import { watchChildren } from './watch-children.ts'
 
 export const feature: Feature = {
-  acts: [acceptProtected, recordPengasuhan, assignVillage],
-  nouns: { penanggung: lookProtected, pengasuhan: lookChildren, desa_lama: lookFormerVillages },
+  acts: [acceptProtected, recordKerahasiaan, recordPengasuhan, assignVillage],
+  nouns: {
+    penanggung: async (act) => ({
+      sections: [...(await lookTicked(act)), ...(await lookProtected(act)).sections],
+    }),
+    pengasuhan: lookChildren,
+    desa_lama: lookFormerVillages,
+  },
   choices: { kode_lama: chooseFormerVillage, keluarga_lama: chooseUnassigned },
   menu: [
     {
@@ -44,7 +51,7 @@ export const feature: Feature = {
       isRare: true,
     },
   ],
-  work: [childrenAlone, withoutOfficer, newlyNamed, withoutVillage],
+  work: [childrenAlone, withoutOfficer, newlyNamed, tickedWork, withoutVillage],
   jobs: (deps, sistem) => ({
     'wilayah.ikuti': {
       about: 'Moves people from an abolished village code to its successor, or has them wait for an officer.',

@@ -261,6 +261,7 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   pengasuhan: before('recordPengasuhan'),
   penanggung: before('acceptProtected'),
   tanpa_penanggung: ({ regency }) => handOverSealed(regency, 'Tanpa petugas', null),
+  segel_kotak: before('recordKerahasiaan'),
   desa_lama: before('assignVillage'),
   // by now some data are two years old
   dibagikan: before('recordKunjungan'),

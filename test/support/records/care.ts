@@ -1,3 +1,6 @@
+import { tickedKriteria } from '../../../src/core/penduduk/keluarga/keluarga.ts'
+import { newIndividuOf } from '../../../src/intake/usulan/enter-individu.ts'
+import { proposeIndividu, type UsulIndividu } from '../../../src/intake/usulan/propose-individu.ts'
 import { insertRows } from '../../../src/platform/db/insert-rows.ts'
 import { DAY_MS } from '../../../src/platform/lib/duration.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
@@ -5,9 +8,10 @@ import { watchChildren } from '../../../src/records/care/watch-children.ts'
 import { reportKelahiran } from '../../../src/records/individu/events/family-events.ts'
 import { recordKepergian } from '../../../src/records/individu/events/life-events.ts'
 import { protectPeople } from '../../../src/records/individu/protection/protect-people.ts'
-import { sendOffice } from '../cases.ts'
+import { recordTicked } from '../../../src/records/individu/protection/ticked-store.ts'
+import { actOn, sendOffice } from '../cases.ts'
 import type { Prepare } from '../acts/occasion.ts'
-import { type Citizen, type Regency, act, actor, createCitizen } from '../regency.ts'
+import { type Citizen, type Regency, act, actor, createCitizen, DESA, NOTHING_KNOWN } from '../regency.ts'
 
 /** Abolished in Kabupaten Bogor, and its successor. */
 export const OLD_DESA = '3201132007'
@@ -59,7 +63,53 @@ export async function leaveWithoutVillage(regency: Regency, nama: string): Promi
   return createCitizen(regency, nama, OLD_DESA)
 }
 
+/** A proposal as 0.11.0 stored it when a way of meeting was ticked: on the special path, whatever she said about secrecy. */
+export async function proposeTicked(
+  regency: Regency,
+  nama_lengkap: string,
+  statement: object,
+  { fakta, ...more }: Omit<Partial<UsulIndividu>, 'fakta'> & { fakta?: Partial<UsulIndividu['fakta']> } = {},
+) {
+  const perkara_id = uuidFrom('kotak', nama_lengkap)
+  const [receipt] = await actOn(regency, perkara_id, 'warga', (own) =>
+    proposeIndividu(own, [
+      {
+        perkara_id,
+        kanal: 'web',
+        jalur: 'khusus',
+        jenis_usulan: 'masuk_dtks',
+        sumber_usulan: 'warga',
+        program: null,
+        pengusul: 'diri',
+        fakta: { ...NOTHING_KNOWN, nama_lengkap, kode_desa: DESA, ...fakta },
+        no_kk: null,
+        kriteria: tickedKriteria([]),
+        tersegel: false,
+        kenal: 'semua',
+        bukti: [],
+        pernyataan: JSON.stringify({ formulir: 'usul', versi: 1, ...statement }),
+        ...more,
+      },
+    ]),
+  )
+  const ids = { individu_id: newIndividuOf(perkara_id), keluarga_id: uuidFrom('keluarga', perkara_id) }
+  return { ...ids, perkara_id, tiket: receipt?.tiket ?? '', pin: receipt?.pin ?? '' }
+}
+
 export const CARE_INPUTS: Readonly<Record<string, Prepare>> = {
+  async recordKerahasiaan({ regency, periode }) {
+    const jawaban = { cara: { cara: 'isyarat', cerita: '', tersegel: 'tidak' } }
+    const { individu_id, perkara_id } = await proposeTicked(regency, `Mencentang ${periode}`, { jawaban })
+    await act(regency, 'sistem', async (sistem) => {
+      await recordTicked(sistem, '3201', [
+        { usulan_id: perkara_id, pemohon_id: individu_id, rahasia: 'tidak' },
+      ])
+      await insertRows(sistem.tx, 'penanggung', [
+        { individu_id, petugas_id: regency.petugas.budi, kode_kabkota: '3201' },
+      ])
+    })
+    return { individu_id }
+  },
   async acceptProtected({ regency, periode }) {
     await handOverSealed(regency, `Diserahkan ${periode}`)
     return {}

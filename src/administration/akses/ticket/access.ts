@@ -62,5 +62,5 @@ export async function readAccess(act: Act, perkara: PerkaraRow, holder: Holder):
 function hasLeft(person: Person, perkara: PerkaraRow, isCard: boolean, isFamilys: boolean): boolean {
   if (person.status_hidup === 'pindah') return true
   if (isCard) return person.isSealed || person.kode_desa !== perkara.kode_desa
-  return person.isSealed && isFamilys && perkara.jalur !== 'khusus'
+  return person.isSealed && isFamilys && (perkara.jalur !== 'khusus' || perkara.tak_rahasia === true)
 }

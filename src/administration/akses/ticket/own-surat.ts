@@ -6,6 +6,7 @@ import { isHandedOutside } from '../../../core/perkara/recorded/handed-outside.t
 import { Problem } from '../../../platform/lib/problem.ts'
 import { findRecordBulk } from '../../../records/individu/open-person.ts'
 import type { Holder } from './holder.ts'
+import { hidesPerson } from '../../../core/perkara/secret.ts'
 
 type Asked = Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'jenis' | 'status' | 'kode_kabkota'>
 
@@ -50,12 +51,13 @@ export async function isOwnTicket(
   const isUsulan = audienceOf(jenis, holder).shows.includes('aid')
   const isEnded = isUsulan ? isDecided(act, perkara) : await isAskerKnown(act, perkara, holder)
   if (individu_id === null || !isEnded) return false
-  const { kanal, jalur } = await getRow(act, perkara_id)
+  const row = await getRow(act, perkara_id)
+  const { kanal, jalur } = row
   // a file's PIN comes by letter or from the counter; `kemensos` is the list that officers take after a disaster
   if (kanal !== 'loket' && kanal !== 'impor' && jalur !== 'kemensos') return false
   if (await isHandedOutside(act, perkara)) return false
   const [person] = await findRecordBulk(act, [individu_id])
-  return person !== undefined && (!person.isSealed || jalur.endsWith('khusus'))
+  return person !== undefined && (!person.isSealed || hidesPerson(row))
 }
 
 /** Has an officer checked the case with the person, or their family? That alone opens nothing that the register holds. */

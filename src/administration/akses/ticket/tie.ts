@@ -10,7 +10,7 @@ import { findOwnFamily, type OwnFamily } from '../../../benefits/program/facts/o
 import type { Holder } from './holder.ts'
 import { isOwnTicket } from './own-surat.ts'
 import type { Access } from './access.ts'
-import { IS_SECRET } from '../../../core/perkara/secret.ts'
+import { IS_SECRET, hidesPersonSql } from '../../../core/perkara/secret.ts'
 
 /** Whom the holder of a ticket is known to be, and so which cases besides its own count for their page. */
 export interface Tie {
@@ -76,7 +76,7 @@ async function findCases(
   const isSentFromHere = sql`exists (select from tiket t
     join tiket o on (o.tiket = t.kunci or o.pin_bi = t.asal_pin_bi and o.pin_sendiri) and o.kode_kabkota = t.kode_kabkota
     where t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota and o.tiket = ${tiket})`
-  const isOrdinary = sql`'khusus' not in (right(p.jalur, 6), right(r.jalur, 6)) and p.segel = 0`
+  const isOrdinary = sql`not ${hidesPersonSql()} and not ${hidesPersonSql('r')} and p.segel = 0`
   const { rows } = await withScope({ tx }, SCOPE.allCases, () =>
     sql<TiedCase>`
       select p.perkara_id, p.akar_id, p.jenis, p.status, p.individu_id, p.tenggat

@@ -11,6 +11,7 @@ import type { Access } from './access.ts'
 import type { Holder } from './holder.ts'
 import { isQuietSql } from '../../../core/perkara/citizen/quiet.ts'
 import { pageOf } from '../../../core/perkara/citizen/citizen-texts.ts'
+import { hidesPersonSql } from '../../../core/perkara/secret.ts'
 
 /** Another case that a key opens: one of the family's receipt, the person's own, or a report that was sent from its page. */
 export interface KeyedCase extends Pick<PerkaraRow, 'jenis' | 'status' | 'created_at'> {
@@ -90,8 +91,8 @@ async function findPersonal(act: Act, { individu_id }: PerkaraRow, key: Holder):
     key,
     sql`p.individu_id = ${individu_id} and p.jenis = any (${kinds}::text[]) and p.akar_id = p.perkara_id
       and p.segel = 0 and t.sebagai <> 'pendamping' and t.pengusul is distinct from 'lain' and not ${isQuietSql('p')}
-      and right(p.jalur, 6) <> 'khusus' and not exists (select from perkara c where c.akar_id = p.akar_id
-        and c.akar_id <> c.perkara_id and c.kode_kabkota = p.kode_kabkota and right(c.jalur, 6) = 'khusus')`,
+      and not ${hidesPersonSql()} and not exists (select from perkara c where c.akar_id = p.akar_id
+        and c.akar_id <> c.perkara_id and c.kode_kabkota = p.kode_kabkota and ${hidesPersonSql('c')})`,
   )
   const own = rows.filter((row) => audienceOf(row.jenis, row).isPerson)
   return [...new Map(own.map((row) => [row.perkara_id, row])).values()]

@@ -12,6 +12,7 @@ import { NATIONAL_PROGRAMS } from '../../program/daerah.ts'
 import { findBatches, findBatch, recordExits, mayBePayableSql } from './susulan-store.ts'
 import { settleClaims } from './claims.ts'
 import { type Payable, findPayees } from './find-payees.ts'
+import { IS_UNSETTLED, oweUnsealed } from './owe-unsealed.ts'
 import { closeCarried } from './earlier-release.ts'
 
 const Region = Type.Object({ kode_kabkota: Type.String() })
@@ -19,9 +20,14 @@ const Region = Type.Object({ kode_kabkota: Type.String() })
 /** Job pembayaran.susulan, for one regency or for all that have arrears. */
 export async function runArrears(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
   const findAll = async ({ tx }: Act): Promise<{ kode_kabkota: string }[]> =>
-    (await sql<{ kode_kabkota: string }>`select distinct kode_kabkota from susulan`.execute(tx)).rows
-  for (const { kode_kabkota } of Value.Check(Region, isi) ? [isi] : await runAct(deps, sistem, findAll))
+    (
+      await sql<{ kode_kabkota: string }>`select kode_kabkota from susulan
+      union select kode_kabkota from segel_kotak k where ${IS_UNSETTLED}`.execute(tx)
+    ).rows
+  for (const { kode_kabkota } of Value.Check(Region, isi) ? [isi] : await runAct(deps, sistem, findAll)) {
+    await runAct(deps, sistem, (act) => oweUnsealed(act, kode_kabkota))
     await runAct(deps, sistem, (act) => followArrears(act, kode_kabkota))
+  }
 }
 
 /**

@@ -29,6 +29,7 @@ import { recordHeldBack } from '../ubahan/held-back.ts'
 import type { Difference } from '../ubahan/compare-changes.ts'
 import { enqueueForecast } from '../nilai/announce-falls.ts'
 import { decideProgram } from '../month/decide-program.ts'
+import { hidesPersonSql } from '../../../core/perkara/secret.ts'
 
 /** A list that the regent has decided. */
 export type DecidedDaerah = Daerah & Record<'penetapan_id' | 'dasar' | 'benih', string>
@@ -108,7 +109,7 @@ async function findReceiving({ tx }: Act, { kode_kabkota }: Scope, { rule }: Lis
     where b.kode_kabkota = ${kode_kabkota} and b.nomor is not null and o.hilang is null and not o.lebur
       and not exists (select from perkara p
         join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
-        where p.individu_id = o.individu_id and p.kode_kabkota = o.kode_kabkota and p.jalur = 'khusus'
+        where p.individu_id = o.individu_id and p.kode_kabkota = o.kode_kabkota and ${hidesPersonSql()}
           and u.program = ${rule.program})`.execute(tx)
   return rows.map(({ individu_id }) => individu_id)
 }

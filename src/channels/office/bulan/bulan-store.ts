@@ -13,6 +13,7 @@ import { isReadySql } from '../../../benefits/pengesahan/batch/read-batch.ts'
 import { isSignatory } from '../../../benefits/pengesahan/read-listed.ts'
 import { isWithin } from '../../../core/perkara/queue/queue-store.ts'
 import { findRefusalsIn } from '../../../benefits/verifikasi/family-refusals.ts'
+import { hidesPersonSql } from '../../../core/perkara/secret.ts'
 
 /** Where a case can wait before it is ready for a list: in which step of the month, for whom, and in which statuses. */
 // biome-ignore format: one phase, one line
@@ -82,7 +83,7 @@ function casesSql(act: Act, { kegiatan, kode_kabkota }: BatchAsk): RawBuilder<un
   const { jenis, jalur } = BATCH_KINDS[kegiatan]
   return sql`perkara p where p.kode_kabkota = ${kode_kabkota} and p.jenis = ${jenis} and p.jalur = any (${jalur}::text[])
     and ${act.actor.desa === '' ? sql`true` : isWithin(act.actor.tugas)}
-    and ${isSignatory(act) ? sql`p.segel = 0 and p.jalur <> 'khusus'` : sql`true`}`
+    and ${isSignatory(act) ? sql`p.segel = 0 and not ${hidesPersonSql()}` : sql`true`}`
 }
 
 export const ENDORSED: readonly Phase[] = ['sah', 'dikirim', 'diterima', 'ditolak']

@@ -12,6 +12,7 @@ import type { OfficeDeps } from '../frame/office.ts'
 import { type CaseRow, readCases } from './look-cases.ts'
 import { formatNextActor } from './next-actor.ts'
 import { formatSome } from '../../../administration/loket/family-aid.ts'
+import { hidesPerson } from '../../../core/perkara/secret.ts'
 
 /** Older decisions stand on the page of each member. */
 const MOST_ENDED = 5
@@ -30,7 +31,7 @@ export async function lookBundles(
   const all = await readCases(act, deps, { records, kode_kabkota: family.kode_kabkota }, null)
   // a relative who asks at the counter must not hear of a case on the special path
   const cases = all.filter(
-    (row) => !isSpecial(row) || (family.isAsked && family.person.records.includes(row.individu_id)),
+    (row) => !hidesPerson(row) || (family.isAsked && family.person.records.includes(row.individu_id)),
   )
   const columnsOf = (...keys: string[]): string[] =>
     ['kolom.kasus', 'keluarga.siapa', ...keys].map((key) => say(key))
@@ -72,10 +73,6 @@ async function markResting(act: Act, cases: readonly CaseRow[]): Promise<Row[]> 
     if (!mayRead) return { ...row, giliran: say('keluarga.giliran_kunjungan') }
     return absent.has(row.individu_id) ? { ...row, giliran: say('keluarga.giliran_temuan') } : row
   })
-}
-
-function isSpecial({ jalur }: CaseRow): boolean {
-  return jalur.endsWith('khusus')
 }
 
 /** Cases of one kind at the same step. The branch counts too: an addition and a removal are not one matter. */

@@ -28,6 +28,7 @@ export interface CaseRow {
   individu_id: string
   jenis: string
   jalur: string
+  tak_rahasia: boolean
   status: string
   /** The act of the last step. */
   tindakan: string
@@ -106,7 +107,7 @@ export async function readCases(
 ): Promise<CaseRow[]> {
   const kinds = kindsOf(deps.acts).filter(({ acts }) => acts.some((one) => isOffered(one, act)))
   const { rows } = await sql<CaseRow>`
-    select p.perkara_id, p.individu_id, p.jenis, p.jalur, t.ke as status, t.tindakan, u.program, p.tenggat, p.created_at, t.waktu,
+    select p.perkara_id, p.individu_id, p.jenis, p.jalur, p.tak_rahasia, t.ke as status, t.tindakan, u.program, p.tenggat, p.created_at, t.waktu,
       p.paraf_urutan is not null as "hasParaf"
     from perkara p
     left join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota and u.jenis_usulan = 'bansos'

@@ -9,6 +9,7 @@ import { compareHidden, findHidden } from '../../../records/individu/protection/
 import { mayBeMember } from '../../../records/individu/keluarga/find-likely.ts'
 import { findMembers } from '../find-known.ts'
 import type { ProposedFamily } from './read-usulan.ts'
+import { hidesPersonSql } from '../../../core/perkara/secret.ts'
 
 /** A living, unprotected person of the register. */
 export interface Known {
@@ -136,7 +137,7 @@ async function readKnown(
     from individu i
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
     left join perkara p on p.individu_id = i.individu_id and p.kode_kabkota = i.kode_kabkota and p.jenis = 'usulan'
-      and p.tenggat is not null and p.jalur <> 'khusus'
+      and p.tenggat is not null and not ${hidesPersonSql()}
     left join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.urutan = 1
     where i.kode_kabkota = ${kode_kabkota} and i.status_hidup = 'hidup' and i.digabung_ke is null
       and i.protection_level = 'biasa' and (i.individu_id = any (${ids}::uuid[])

@@ -8,12 +8,14 @@ import { findTurns, findWaitingAmong, readQueue } from '../../../core/perkara/qu
 import { findHandedOver } from './find-handed-over.ts'
 import { hasTujuan } from '../roles.ts'
 import { isOwnVisitSql } from '../../../core/petugas/absence.ts'
+import { hidesPerson } from '../../../core/perkara/secret.ts'
 
 export interface WaitingCase {
   perkara_id: string
   individu_id: string
   keluarga_id: string | null
   jalur: string
+  tak_rahasia?: boolean
   urutan: number
   kode_desa: string
   isSealed: boolean
@@ -40,8 +42,10 @@ export interface Waiting {
 const CASES_A_FAMILY = 8
 
 /** The special path is nobody else's business, so such a case is never visited with its family. */
-export function tugasIdOf(one: Pick<WaitingCase, 'perkara_id' | 'keluarga_id' | 'jalur'>): string {
-  return one.jalur === 'khusus' ? one.perkara_id : (one.keluarga_id ?? one.perkara_id)
+export function tugasIdOf(
+  one: Pick<WaitingCase, 'perkara_id' | 'keluarga_id' | 'jalur' | 'tak_rahasia'>,
+): string {
+  return hidesPerson(one) ? one.perkara_id : (one.keluarga_id ?? one.perkara_id)
 }
 
 /**
@@ -118,7 +122,7 @@ function actOf(act: Act) {
 async function readCases(act: Act, where: ReturnType<typeof sql>): Promise<WaitingCase[]> {
   const steps = usulan.steps.filter(({ tindakan }) => tindakan === actOf(act)?.tindakan)
   const { rows } = await sql<WaitingCase>`
-    select p.perkara_id, p.individu_id, p.keluarga_id, p.jalur, p.urutan, p.kode_desa,
+    select p.perkara_id, p.individu_id, p.keluarga_id, p.jalur, p.tak_rahasia, p.urutan, p.kode_desa,
       i.protection_level <> 'biasa' as "isSealed"
     from perkara p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
     where ${where} and p.kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and p.jenis = 'usulan'

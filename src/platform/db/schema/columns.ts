@@ -1250,6 +1250,10 @@ export const COLUMNS = {
     created_at: 'timestamp with time zone',
     kode_kabkota: 'text',
   },
+  kotak_dibaca: {
+    kode_kabkota: 'text',
+    sampai: 'timestamp with time zone',
+  },
   kuasa: {
     kuasa_id: 'uuid',
     individu_id: 'uuid',
@@ -2308,6 +2312,7 @@ export const COLUMNS = {
     setuju: 'boolean',
     diketik: 'boolean',
     kode_kabkota: 'text',
+    tak_rahasia: 'boolean',
   },
   penyerahan_mutasi: {
     penyerahan_id: 'uuid',
@@ -2422,6 +2427,7 @@ export const COLUMNS = {
     kode_provinsi: 'text',
     layanan: 'text',
     segel: 'smallint',
+    tak_rahasia: 'boolean',
   },
   perlindungan: {
     perlindungan_id: 'uuid',
@@ -2839,6 +2845,17 @@ export const COLUMNS = {
     nomor: 'smallint',
     induk_id: 'uuid',
     jawab_hari: 'smallint',
+    kode_kabkota: 'text',
+  },
+  segel_kotak: {
+    individu_id: 'uuid',
+    usulan_id: 'uuid',
+    pemohon_id: 'uuid',
+    rahasia: 'text',
+    tenggat: 'timestamp with time zone',
+    jawaban: 'text',
+    dibuka_pada: 'timestamp with time zone',
+    disusulkan: 'boolean',
     kode_kabkota: 'text',
   },
   senyap: {

@@ -163,6 +163,7 @@ export interface Perkara {
   kode_provinsi: GeneratedAlways<string>
   layanan: Generated<string | null>
   segel: Generated<number>
+  tak_rahasia: Generated<boolean>
 }
 
 export interface SmsDialog {

@@ -1,10 +1,11 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { hidesPersonSql } from '../../../core/perkara/secret.ts'
 
 export { NEIGHBOURS } from '../../../platform/db/protection.ts'
 
 /** Case `p` is on the special path, or about a sealed person. */
-export const isProtected = sql`(p.jalur = 'khusus' or exists (select from individu s
+export const isProtected = sql`(${hidesPersonSql()} or exists (select from individu s
   where s.individu_id = p.individu_id and s.kode_kabkota = p.kode_kabkota and s.protection_level = 'tersegel'))`
 
 /** Does this officer work on a case of person `i`, or have they sealed the person or asked for their consent? */

@@ -4,6 +4,7 @@ import { findChildren } from '../../../core/penduduk/keluarga/find-children.ts'
 import type { FindChoices } from '../../../core/perkara/look.ts'
 import { findPerson, type Person } from '../open-person.ts'
 import { coveredIdOf } from './protect-people.ts'
+import { findTickedChildren } from './ticked-store.ts'
 import { chooseFamily } from '../keluarga/split-keluarga.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 
@@ -24,8 +25,9 @@ async function findSealedAlong(act: Act, person: Person): Promise<string[]> {
 }
 
 /** Who follows by default when the protection of this person begins, or ends. */
-export function findFollowing(act: Act, person: Person): Promise<string[]> {
-  return person.isSealed ? findSealedAlong(act, person) : findChildren(act, person, dateOf(act.now))
+export async function findFollowing(act: Act, person: Person): Promise<string[]> {
+  if (!person.isSealed) return findChildren(act, person, dateOf(act.now))
+  return [...(await findSealedAlong(act, person)), ...(await findTickedChildren(act, person))]
 }
 
 /** The members whom a form offers: those who follow by default, or the others. */

@@ -2,12 +2,13 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
 import type { Person } from '../open-person.ts'
+import { hidesPersonSql } from '../../../core/perkara/secret.ts'
 
 // The village or her household may have read a PIN that was handed to her. That of an open case stays: she must answer there.
 
 /** Ticket `t` of the finished case `p` has a PIN that she did not choose. */
 const IS_HANDED = sql`t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota and p.tenggat is null
-  and right(p.jalur, 6) <> 'khusus' and t.sebagai = 'subjek' and t.pin_sendiri is not true and t.pin_bi is not null`
+  and not ${hidesPersonSql()} and t.sebagai = 'subjek' and t.pin_sendiri is not true and t.pin_bi is not null`
 
 /** For somebody who is being sealed. */
 export async function endHandedPins(

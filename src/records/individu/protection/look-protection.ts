@@ -7,6 +7,7 @@ import { findWish } from '../../../core/perkara/protection/protection-wish.ts'
 import type { Kind } from '../../../core/perkara/steps.ts'
 import { SEALERS } from './protect-people.ts'
 import { findExposed, linkToSeal } from './exposed-records.ts'
+import { hidesPerson } from '../../../core/perkara/secret.ts'
 
 /**
  * For the page of any case: what was asked about secrecy and a chosen name, and the way to grant it. On the special path
@@ -20,8 +21,8 @@ export async function lookProtection(
 ): Promise<Look> {
   if (!SEALERS.includes(act.actor.peran) || act.actor.ditelaah) return { sections: [] }
   const { tersegel, nama_pilihan } = (await findWish(act, kind, perkara)) ?? {}
-  const { individu_id, jenis, jalur } = perkara
-  const isOffered = !isSealed && (isSecret({ tersegel }) || (jenis === 'usulan' && jalur === 'khusus'))
+  const { individu_id, jenis } = perkara
+  const isOffered = !isSealed && (isSecret({ tersegel }) || (jenis === 'usulan' && hidesPerson(perkara)))
   const rows: Cell[][] = []
   if (isSecret({ tersegel }))
     rows.push([say('tersegel'), say(`tersegel.${tersegel === 'ya' ? 'ya' : 'sendiri'}`)])

@@ -11,6 +11,7 @@ import { findPerson, type Person } from '../open-person.ts'
 import { protectPeople, SEALERS } from './protect-people.ts'
 import { findFamily } from '../keluarga/split-keluarga.ts'
 import { passWish } from '../../../core/perkara/protection/pass-wish.ts'
+import { hidesPersonSql } from '../../../core/perkara/secret.ts'
 
 /** An officer's form that stores where somebody lives, with the answer to the question about secrecy. */
 export interface Answered extends ProtectionWish {
@@ -34,7 +35,7 @@ export async function requireOffered(
   const { rows } = await sql`
     select from perkara p
     where (p.individu_id = any (${records}::uuid[]) or p.perkara_id = ${perkara_id}) and p.kode_kabkota = ${kode_kabkota}
-      and p.tenggat is not null and right(p.jalur, 6) = 'khusus'
+      and p.tenggat is not null and ${hidesPersonSql()}
       and (p.jenis = 'usulan' or exists (select from catatan c
         where c.perkara_id = p.perkara_id and c.kode_kabkota = p.kode_kabkota and c.jenis = ${PROTECTION}))
     limit 1`.execute(tx)

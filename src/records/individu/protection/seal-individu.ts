@@ -7,6 +7,8 @@ import { Followers } from '../keluarga/change-keluarga.ts'
 import { findFollowing } from './covered.ts'
 import { findPerson, findRecordBulk, mayOpen, type Person } from '../open-person.ts'
 import { protectPeople, recordProtection, unprotectPeople } from './protect-people.ts'
+import { releaseTicked } from './release-ticked.ts'
+import { recordTickedAnswer } from './ticked-store.ts'
 import { findFamily } from '../keluarga/split-keluarga.ts'
 
 /** Her children follow unless they are named in `anak_tidak_ikut`; other members only when named in `anggota_lain`. */
@@ -52,6 +54,8 @@ export const unsealIndividu = defineOfficeAct('individu', 'unsealIndividu', {
     const asked = { perlindungan_id: peristiwa_id, diminta_oleh }
     await recordProtection(act, person, { ...asked, arah: 'biasa', petugas_pertama })
     await unprotectPeople(act, [person, ...members])
+    await recordTickedAnswer(act, person, said.anak_tidak_ikut ?? [], 'tetap')
+    await releaseTicked(act, person.kode_kabkota)
   },
 })
 

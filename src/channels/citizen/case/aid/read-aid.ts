@@ -65,7 +65,7 @@ export async function readMyAid(
     const saya = {
       reach,
       isCard: access.isCard,
-      isProtected: person.isSealed || perkara.jalur === 'khusus',
+      isProtected: person.isSealed || (perkara.jalur === 'khusus' && !perkara.tak_rahasia),
       today: dateOf(act.now),
       payments: bantuan
         ? said.filter((one) => counted.has(one))

@@ -12,6 +12,7 @@ import { RECEIVES } from '../../../../benefits/penetapan/rule.ts'
 import { findOwnFamily, type OwnFamily } from '../../../../benefits/program/facts/own-family.ts'
 import type { ShownAid } from '../own-case.ts'
 import { isDecided } from '../../../../administration/akses/ticket/own-surat.ts'
+import { hidesPerson } from '../../../../core/perkara/secret.ts'
 
 const GRANTED: readonly string[] = ['ditetapkan', 'ditetapkan_daerah']
 /** A place in one of so many lists before the proposal's own is earlier aid. */
@@ -36,7 +37,7 @@ export async function readGranted(act: Act, perkara: Perkara): Promise<Granted |
   if (perkara.individu_id === null || !isDecided(act, perkara)) return null
   const [person] = await findRecordBulk(act, [perkara.individu_id])
   // whatever the form said, its sender may be the one from whom she hides
-  const isHiding = person?.isSealed && perkara.jalur !== 'khusus'
+  const isHiding = person?.isSealed && !hidesPerson(perkara)
   const aid = person && person.status_hidup !== 'pindah' && !isHiding ? await findAid(act, person) : null
   if (!person || !aid) return null
   const family = await findOwnFamily(act, person)

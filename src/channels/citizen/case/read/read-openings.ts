@@ -14,6 +14,7 @@ import {
 } from '../../../../administration/bukaan/openings-store.ts'
 import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
 import { isAskerKnown } from '../../../../administration/akses/ticket/own-surat.ts'
+import { hidesPersonSql } from '../../../../core/perkara/secret.ts'
 
 /** Officers of a role who opened a person's data for a purpose on a day. */
 export interface Opening extends Omit<Opened, 'waktu' | 'petugas_id'> {
@@ -74,7 +75,7 @@ async function findHidden({ tx, actor }: Act, cases: readonly string[]): Promise
   const { rows } = await withScope({ tx }, SCOPE.onlyCases(others), () =>
     sql<{ perkara_id: string }>`
     select p.perkara_id from perkara p join perkara r on r.perkara_id = p.akar_id and r.kode_kabkota = p.kode_kabkota
-    where p.perkara_id = any (${others}::uuid[]) and 'khusus' not in (right(p.jalur, 6), right(r.jalur, 6))
+    where p.perkara_id = any (${others}::uuid[]) and not ${hidesPersonSql()} and not ${hidesPersonSql('r')}
       and not ${isQuietSql('p')}`.execute(tx),
   )
   const open = rows.map(({ perkara_id }) => perkara_id)

@@ -16,6 +16,7 @@ import {
   proposeKeluarga,
 } from '../../../../administration/loket/propose-keluarga.ts'
 import { defineListAct, type Outcome } from './list-act.ts'
+import { hidesPersonSql } from '../../../../core/perkara/secret.ts'
 
 /** A place on the list, and no programme. */
 const LISTING = 'DTKS'
@@ -112,7 +113,7 @@ async function findOwnUsulan({ tx }: Act, { members, kode_kabkota }: Family): Pr
       where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.tindakan = 'listUsulan') as "listedBy"
     from perkara p
     where p.individu_id = any (${members.flatMap(({ records }) => records)}::uuid[]) and p.kode_kabkota = ${kode_kabkota}
-      and p.jenis = 'usulan' and p.jalur <> 'khusus'
+      and p.jenis = 'usulan' and not ${hidesPersonSql()}
     order by p.perkara_id`.execute(tx)
   return rows
 }

@@ -13,6 +13,7 @@ import { formatProgram } from '../../../../administration/loket/family-aid.ts'
 import { routeOf } from '../../../../administration/loket/family-programs.ts'
 import { defineListAct, openCase, type Outcome } from './list-act.ts'
 import type { Target } from './targets.ts'
+import { hidesPersonSql } from '../../../../core/perkara/secret.ts'
 
 /** Proposes each chosen person for one of the regency's own programmes that go to single people. */
 export const proposePersonal = defineListAct({
@@ -58,7 +59,7 @@ async function hasOrAsked(act: Act, person: Target, program: string, own: string
   const { rows } = await sql<{ perkara_id: string }>`
     select p.perkara_id from perkara p join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
     where p.individu_id = ${individu_id} and p.kode_kabkota = ${kode_kabkota} and u.program = ${program}
-      and p.jalur <> 'khusus' and (p.tenggat is not null or p.perkara_id = ${own})`.execute(act.tx)
+      and not ${hidesPersonSql()} and (p.tenggat is not null or p.perkara_id = ${own})`.execute(act.tx)
   if (rows.length > 0) return rows.every(({ perkara_id }) => perkara_id !== own)
   const described = await describeBnba(act, [individu_id], { columns: ['bantuan'] })
   return [described.get(individu_id)?.values.bantuan].flat().includes(program)
