@@ -7,6 +7,7 @@ import { insertKabar } from '../../core/kabar/kabar-store.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { Catatan } from '../../core/perkara/fields.ts'
 import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
+import { requireNeedsMet } from '../verifikasi/pertemuan/unmet-needs.ts'
 import { Refusal } from '../verifikasi/verifikasi.ts'
 import { requireOutsideReport } from '../verifikasi/verify-usulan.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
@@ -40,7 +41,10 @@ export const confirmKelayakan = defineAct(kelayakan, 'confirmKelayakan', {
     if (jalur === 'keinginan_sendiri') return rinci.ditemui_id === null ? 'kelayakan.belum_dipastikan' : null
     return isAnswerTimeOver(rinci, act) ? null : 'kelayakan.belum_waktunya'
   },
-  check: (act, one) => requireOutsideReport(act, one),
+  async check(act, one) {
+    await requireOutsideReport(act, one)
+    if (one.input.ke === 'disetujui') await requireNeedsMet(act, one.perkara, one.input.alasan)
+  },
   async write(act, cases) {
     await insertVerifikasi(act, kelayakan, 'penegasan', cases)
     await insertConsent(

@@ -12,6 +12,7 @@ import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { nameOfProgram } from '../program/load-programs.ts'
 import { WORDS } from '../../intake/usulan/look-usulan.ts'
+import { hideMeeting } from '../verifikasi/pertemuan/look-pertemuan.ts'
 import { lookVerifikasi } from '../verifikasi/look-verifikasi.ts'
 import { visitToday } from '../verifikasi/verifikasi.ts'
 import { ANSWER_DAYS, type Kelayakan } from './details.ts'
@@ -73,9 +74,9 @@ export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
       ...(rule?.sections ?? []),
       ...(said.length > 0 ? [{ title: say('label.yang_disampaikan'), rows: said }] : []),
       ...(unknown ? [unknown.section] : []),
-      ...(isReader ? await lookVerifikasi(act, kelayakan, perkara) : []),
+      ...(await lookVerifikasi(act, kelayakan, perkara)),
     ],
-    ...(unknown && { choices: unknown.choices }),
+    choices: { ...unknown?.choices, ...(await hideMeeting(act, perkara)) },
     words: WORDS,
     values: act.actor.peran === 'petugas_lapangan' ? visitToday(act) : {},
   }

@@ -13,11 +13,20 @@ import {
 } from './musyawarah/look-musyawarah.ts'
 import { recordBeritaAcara } from './musyawarah/record-berita-acara.ts'
 import { recordMusyawarah } from './musyawarah/record-musyawarah.ts'
+import { arrangeWork, unmetWork } from './pertemuan/meeting-work.ts'
+import { recordPertemuan } from './pertemuan/record-pertemuan.ts'
 import { VISIT_OF } from './kunjungan/visit-people.ts'
 import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
 
 export const feature: Feature<unknown, { office: PageDeps }> = {
-  acts: [recordMusyawarah, allowMusyawarah, recordIzinMusyawarah, assignVisits, recordBeritaAcara],
+  acts: [
+    recordMusyawarah,
+    allowMusyawarah,
+    recordIzinMusyawarah,
+    assignVisits,
+    recordBeritaAcara,
+    recordPertemuan,
+  ],
   nouns: { musyawarah: lookMusyawarah, kunjungan: lookKunjungan },
   choices: {
     musyawarah_id: chooseMusyawarah,
@@ -25,7 +34,7 @@ export const feature: Feature<unknown, { office: PageDeps }> = {
     desa_kunjungan: chooseVisitVillages,
   },
   lines: { usulan: lineUsulan, rujukan: lineRujukan },
-  work: [quorumWork, quorumLetterWork],
+  work: [quorumWork, quorumLetterWork, arrangeWork, unmetWork],
   menu: [
     {
       path: '/petugas/rute',

@@ -12,6 +12,7 @@ import { formatFinding } from './kunjungan/look-tindak-lanjut.ts'
 import { findAbsent } from './kunjungan/tindak-lanjut-store.ts'
 import { findAdvice } from './kunjungan/temuan-store.ts'
 import { verifikasiStandsSql } from '../../core/perkara/undo/standing.ts'
+import { findFoundDisabilities } from '../../core/penduduk/ubahan/found-disabilities.ts'
 import { listKriteria } from '../../core/penduduk/protection/readable-kriteria.ts'
 import { hidesPersonSql } from '../../core/perkara/secret.ts'
 
@@ -46,6 +47,11 @@ export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
     act,
     rows.flatMap(({ individu_id }) => individu_id ?? []),
   )
+  const visited = peran === 'verifikator' ? rows.filter(({ hasil }) => hasil !== null) : []
+  const found = await findFoundDisabilities(
+    act,
+    visited.map(({ perkara_id }) => perkara_id),
+  )
   const lines = rows.flatMap((row): [string, Line][] => {
     const line = people.lines.get(row.perkara_id)
     if (!line) return []
@@ -61,6 +67,8 @@ export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
     const cells = [programs.length > 0 ? programs : ['DTKS'], visit, [tellCriteria(act, row)], marks]
     const doubts = [...(line.doubts ?? []), ...listDoubts(row, advised)]
     if (finding) doubts.push(tagOf(formatFinding(finding), 'bad'))
+    if (found.some(({ perkara_id }) => perkara_id === row.perkara_id))
+      doubts.push(tagOf(say('lihat_verifikasi.disabilitas_baru'), 'warn'))
     return [[row.perkara_id, { ...line, family: tellFamily(row), cells, doubts }]]
   })
   const columns = [

@@ -8,6 +8,8 @@ import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import type { Kind } from '../../core/perkara/steps.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
+import { lookDisabilities } from './look-disabilities.ts'
+import { lookPertemuan } from './pertemuan/look-pertemuan.ts'
 import { findDissent } from './musyawarah/dissent.ts'
 import { createPositionCell, readPosition } from './kunjungan/position-cell.ts'
 import type { Kunjungan } from './verifikasi.ts'
@@ -41,7 +43,8 @@ export async function lookVerifikasi(
   kind: Pick<Kind, 'subject'>,
   perkara: PerkaraRow,
 ): Promise<Section[]> {
-  if (!DECIDERS.includes(act.actor.peran)) return []
+  const meetings = await lookPertemuan(act, perkara)
+  if (!DECIDERS.includes(act.actor.peran)) return meetings
   const { perkara_id, kode_kabkota } = perkara
   const { rows } = await sql<Row>`
     select v.verifikasi_id, v.jenis, v.hasil, v.kunjungan, g.nama as oleh, v.bukti_enc, v.titik_enc, v.akurasi_m
@@ -73,6 +76,8 @@ export async function lookVerifikasi(
     rows: beda.map((one) => [one.siapa, one.pendapat]),
   }
   return [
+    ...meetings,
+    ...(await lookDisabilities(act, perkara)),
     ...looks,
     ...(beda.length > 0 ? [meeting] : []),
     ...(await lookHunian(act, perkara)),

@@ -8,7 +8,8 @@ import { Catatan } from '../../core/perkara/fields.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { isAbsentSql } from './kunjungan/tindak-lanjut-store.ts'
 import { CONFIRMING, MEETING, recordMeetings } from './pertemuan/record-meetings.ts'
-import { isSearchedEnough, KunjunganList, requirePast } from './verifikasi.ts'
+import { requireSearched } from './pertemuan/unmet-needs.ts'
+import { KunjunganList, requirePast } from './verifikasi.ts'
 import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
 import { hidesPerson } from '../../core/perkara/secret.ts'
 
@@ -56,8 +57,8 @@ export const recordVerifikasiLapangan = defineAct(usulan, 'recordVerifikasiLapan
   async check(act, { perkara, input: { hasil, kunjungan, kriteria, bukti } }) {
     requirePast(act, kunjungan)
     if (!isAnswered(kriteria) && !bukti?.trim()) throw new Problem('usulan.bukti_kurang', { isian: 'bukti' })
-    if (hasil === 'tidak_ditemukan' && !isSearchedEnough([...(await findVisits(act, perkara)), ...kunjungan]))
-      throw new Problem('usulan.kunjungan_kurang', { isian: 'kunjungan' })
+    if (hasil === 'tidak_ditemukan')
+      await requireSearched(act, perkara, [...(await findVisits(act, perkara)), ...kunjungan], 'kunjungan')
   },
   async write(act, cases) {
     const hunian = await recordHunian(act, cases)

@@ -27,9 +27,11 @@ export function requirePast(act: Pick<Act, 'now' | 'actor'>, visits: readonly Ku
 }
 
 /** `tidak_ditemukan` needs at least two visits on different days and one attempt by phone or through a neighbour. */
-export function isSearchedEnough(visits: readonly Kunjungan[]): boolean {
+export function isSearchedEnough(visits: readonly Kunjungan[], takesNoCalls = false): boolean {
   const days = new Set(visits.filter((row) => row.cara === 'kunjungan').map((row) => row.tanggal))
-  return days.size >= 2 && visits.some((row) => row.cara !== 'kunjungan')
+  return (
+    days.size >= 2 && visits.some(({ cara }) => cara === 'tetangga' || (cara === 'telepon' && !takesNoCalls))
+  )
 }
 
 export const Alasan = Type.Enum(Object.keys(ALASAN_TIDAK_LAYAK) as AlasanTidakLayak[])

@@ -10,7 +10,8 @@ import { DAERAH_JOB, programsIn } from '../program/daerah.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { enqueueHolds, recheckHolds } from './hold-usulan.ts'
 import { findFamilyRefusals, wasHeld } from './family-refusals.ts'
-import { isSearchedEnough, Refusal } from './verifikasi.ts'
+import { requireNeedsMet, requireSearched } from './pertemuan/unmet-needs.ts'
+import { Refusal } from './verifikasi.ts'
 import { findAbsent } from './kunjungan/tindak-lanjut-store.ts'
 import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
 import { isDisputed } from '../../core/penduduk/kematian/bantahan-kematian.ts'
@@ -85,15 +86,16 @@ async function requireUnheld(
     throw new Problem('usulan.keluarga_ditolak', { isian: 'bukti' })
 }
 
-/** The two reasons that rest on more than the officer's word. Problems: usulan.kunjungan_kurang, kematian.tanpa_sumber_luar. */
+/** What a refusal needs besides the officer's word. Problems: those of requireOutsideReport, requireSearched and requireNeedsMet. */
 export async function requireGrounds(
   act: Act,
   { perkara, input }: Pick<Case, 'perkara'> & { input: object },
 ): Promise<void> {
   await requireOutsideReport(act, { perkara, input })
-  if (!('alasan' in input) || input.alasan !== 'tidak_ditemukan') return
-  if (!isSearchedEnough(await findVisits(act, perkara)))
-    throw new Problem('usulan.kunjungan_kurang', { isian: 'alasan' })
+  if (!('alasan' in input)) return
+  if (input.alasan === 'tidak_ditemukan')
+    await requireSearched(act, perkara, await findVisits(act, perkara), 'alasan')
+  await requireNeedsMet(act, perkara, input.alasan)
 }
 
 /** Nobody is refused or removed as dead on the household's word alone, or while they say that they live. */

@@ -18,7 +18,7 @@ import { kejadian } from '../../intake/kejadian/steps.ts'
 import { readFindings } from '../../benefits/penyerahan/read-findings.ts'
 import { tellLife } from '../../benefits/penyerahan/read-rows.ts'
 import { findKnown } from '../../benefits/program/facts/known.ts'
-import { findAdvice, findPlaced } from '../../benefits/verifikasi/kunjungan/temuan-store.ts'
+import { findAdvice, findPlaced, findTemuan } from '../../benefits/verifikasi/kunjungan/temuan-store.ts'
 import {
   blocksFor,
   findFaults,
@@ -33,6 +33,7 @@ import {
   type Soal,
   type Tujuan,
 } from '../../fieldwork/kiriman/instrumen/instrumen.ts'
+import { NEEDS_ANSWERS } from '../../fieldwork/kiriman/instrumen/instrumen-akomodasi.ts'
 import { judgeKiriman } from '../../fieldwork/kiriman/judge-kiriman.ts'
 import { storeKiriman } from '../../fieldwork/kiriman/kiriman-store.ts'
 import type { Kiriman } from '../../fieldwork/kiriman/protocol.ts'
@@ -111,7 +112,7 @@ function valuesOf({ nama, jenis, pilihan = [], batas = [0, 0] }: Soal): readonly
   return {
     ya_tidak: [true, false],
     pilihan: options,
-    banyak: [[], options.slice(0, 1).map(String)],
+    banyak: nama === 'akomodasi' ? [['mudah']] : [[], options.slice(0, 1).map(String)],
     angka: [batas[0] + 1, batas[0] + 6],
     teks: TEXTS[nama] ?? ['Sumirah', 'Painem'],
     tanggal: ['2026-10-01', '2026-10-02'],
@@ -135,6 +136,7 @@ function formsOf(blocks: readonly Blok[], blok: Blok, soal: Soal, base: Isian): 
   const given = { ...base.jawaban, ...base.anggota.at(-1) }
   const asking = Object.entries(soal.jika ?? {}).reduce((form, [nama, wanted]) => {
     if (nama === 'individu_id' || wanted.some((one) => one === (given[nama] ?? null))) return form
+    if (nama === 'akomodasi') return form
     const [first = null] = wanted
     const isList = nama === 'aset' || nama === 'kesehatan'
     return withAnswer(form, nama, isList ? [String(first)] : (first ?? undefined))
@@ -207,6 +209,9 @@ function readersOfVisit(nama: string): readonly string[] {
   if (isFact || nama.startsWith('sulit_')) return ['stored', 'rules', 'handOver']
   const others: Readonly<Record<string, readonly string[]>> = {
     kesehatan: ['stored', 'rules', 'handOver'],
+    // it only opens the questions about needs
+    kebutuhan: [],
+    kesulitan_anak: ['found'],
     pendidikan: ['stored', 'handOver'],
     rekomendasi: ['advice', 'handOver'],
     alasan: ['advice'],
@@ -231,11 +236,16 @@ test('each answer of a visit reaches the register, and its facts reach the rules
       })),
       handOver: [life, ...(await readFindings(own, '3201', [item])).values()],
       advice: [...(await findAdvice(own, [{ perkara_id, individu_id, kode_desa: DESA }])).values()],
+      found: (await findTemuan(own, { keluarga_id, kode_desa: DESA })).map(({ isi }) => isi.anggota),
       ...(await readPlaces(own)),
     }
   }
-  const baseOf = (soal: Soal) =>
-    isFinding(soal) ? null : { jawaban: { ...MET, ...NEEDED[soal.nama] }, anggota: home }
+  const asking = { akomodasi: ['pendamping', 'sendirian'], terpenuhi: [], dijawab_sendiri: true }
+  const baseOf = (soal: Soal) => {
+    if (NEEDS_ANSWERS.includes(soal.nama))
+      return { jawaban: { ...MET, kebutuhan: true }, anggota: [home[0] ?? {}, { ...home[1], ...asking }] }
+    return isFinding(soal) ? null : { jawaban: { ...MET, ...NEEDED[soal.nama] }, anggota: home }
+  }
   const read = (form: Isian) => tryOut('asep', make({ ...form, versi: INSTRUMEN.versi }), derive)
   assert.deepEqual(await findUnread('kunjungan', baseOf, read, readersOfVisit), [])
 })

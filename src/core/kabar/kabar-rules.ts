@@ -47,6 +47,7 @@ const ANSWERED = [
 export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'usulan.perlu_dilengkapi': { kind: 'task', isPrivate: false, during: ['perlu_dilengkapi'] },
   'usulan.belum_ditemui': { kind: 'task', isPrivate: false, during: ['diajukan', 'daftar_akhir', 'perlu_verifikasi_ulang'] },
+  'usulan.janji': { kind: 'task', isPrivate: true, during: ['diajukan', 'daftar_akhir', 'perlu_verifikasi_ulang'] },
   'usulan.tidak_disepakati': { kind: 'decision', isPrivate: false, closed: 'reason', during: ['tidak_disepakati'] },
   'usulan.tidak_layak': { kind: 'decision', isPrivate: false, closed: 'reason', during: ['tidak_layak'] },
   'usulan.ditarik': { kind: 'decision', isPrivate: false, during: ['ditarik'] },

@@ -3,6 +3,7 @@ import { type Static, Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findVisitDayFault, todayOf } from '../../core/periode/local-day.ts'
+import { NEEDS_ANSWERS } from './instrumen/instrumen-akomodasi.ts'
 import type { Jawaban, Nilai, Soal } from './instrumen/instrumen.ts'
 import { isApplied, isPlausibleDay } from './judge-kiriman.ts'
 import type { KirimanRow } from './kiriman-store.ts'
@@ -30,6 +31,7 @@ const VISITORS_OWN: readonly string[] = [
   'rekomendasi',
   'kesimpulan',
   'tersegel',
+  ...NEEDS_ANSWERS,
 ]
 
 export interface Correctable {

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { TAKE_BACK } from '../../core/perkara/undo/standing.ts'
 import type { Bagian } from './bagian.ts'
 import type { Sasaran } from './protocol.ts'
 import { hidesPerson } from '../../core/perkara/secret.ts'
@@ -12,7 +13,7 @@ export interface VisitedCase {
   tak_rahasia?: boolean
   status: string
   kode_desa: string
-  /** The last step that the officer knows: the one on the work list, or a later attempt of their own. */
+  /** The last step that the officer knows: the one on the work list, or a later attempt of their own, or an arrangement. */
   urutan: number
   /** The officer has recorded the visit since the work list was made. */
   isVisitedSince: boolean
@@ -68,8 +69,9 @@ async function findCases({ tx, actor }: Act, named: NonNullable<Sasaran['perkara
     urutan: number
     tindakan: string
     petugas_id: string | null
+    urutan_pulih: number | null
   }>`
-    select perkara_id, urutan, tindakan, petugas_id from peristiwa where perkara_id = any (${ids}::uuid[])`.execute(
+    select perkara_id, urutan, tindakan, petugas_id, urutan_pulih from peristiwa where perkara_id = any (${ids}::uuid[])`.execute(
     tx,
   )
   return cases.rows.map((one) => {
@@ -78,7 +80,15 @@ async function findCases({ tx, actor }: Act, named: NonNullable<Sasaran['perkara
       ({ perkara_id, urutan }) => perkara_id === one.perkara_id && urutan > seen,
     )
     const own = since.filter(({ petugas_id }) => petugas_id === actor.petugas_id).map((step) => step.tindakan)
-    const isKnown = own.length === since.length && own.every((tindakan) => tindakan === 'missVisit')
+    const arranged = steps.rows.filter(
+      (step) => step.perkara_id === one.perkara_id && step.tindakan === 'arrangeVisit',
+    )
+    const isKnown = since.every(
+      ({ tindakan, petugas_id, urutan_pulih }) =>
+        tindakan === 'arrangeVisit' ||
+        (tindakan === 'missVisit' && petugas_id === actor.petugas_id) ||
+        (tindakan === TAKE_BACK && arranged.some(({ urutan }) => urutan - 1 === urutan_pulih)),
+    )
     const urutan = isKnown && since.length > 0 ? one.urutan : seen
     return { ...one, urutan, isVisitedSince: own.includes('recordVerifikasiLapangan') }
   })

@@ -42,17 +42,22 @@ export interface Tugas {
   telepon: string | null
   /** Earlier attempts, and what to ask besides. */
   pesan: readonly string[]
+  /** Those of `pesan` that say how somebody is to be met, and what was arranged. They are shown first. */
+  arahan?: readonly string[]
+  /** The number's owner takes no calls. */
+  isWrittenOnly?: true
   /** Where an earlier visit found the house. */
   titik: Titik | null
   /** What the register has. It becomes an answer only when the officer confirms it. Empty for a second interview. */
   awal: Jawaban
-  /** `lewati`: questions that can't be about this member. Nothing about health is here. */
+  /** `lewati`: questions that can't be about this member. `akomodasi`: the needs that were asked for. No disability or illness is here. */
   anggota: readonly {
     individu_id: string
     nama: string
     keterangan: string
     awal: Jawaban
     lewati?: readonly string[]
+    akomodasi?: readonly string[]
   }[]
   /** The options of a question of the kind `desa`. */
   desa: readonly Pilihan[]

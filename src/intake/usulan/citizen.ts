@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { type Audience, outsider, person } from '../../core/perkara/citizen/audience.ts'
 import type { CitizenPage } from '../../core/perkara/citizen/citizen.ts'
 import { standsSql } from '../../core/perkara/undo/standing.ts'
+import { readJanji } from './pertemuan/read-janji.ts'
 
 const PERSON = person(['related', 'notes', 'reason', 'aid', 'contestAid', 'death', 'proposal', 'services'], {
   usul_tidak_layak: 'terverifikasi_lapangan',
@@ -36,6 +37,8 @@ const NEIGHBOUR: Audience = {
   takes: NEIGHBOUR_ACTS,
 }
 
+const BEFORE_VISIT = ['diajukan', 'daftar_awal', 'daftar_akhir', 'perlu_verifikasi_ulang']
+
 export const citizen: CitizenPage = {
   title: 'kasus.hasilJudul',
   statusTexts: ['kasus.statusKata', 'kasus.penyerahan'],
@@ -44,4 +47,6 @@ export const citizen: CitizenPage = {
   audiences: { pembuat: PROPOSER, lain: NEIGHBOUR },
   toldTo: 'family',
   hasCounterPin: true,
+  read: (act, perkara, { pengusul }) =>
+    pengusul !== 'lain' && BEFORE_VISIT.includes(perkara.status) ? readJanji(act, perkara) : {},
 }

@@ -23,6 +23,7 @@ import { PERUBAHAN } from '../../records/perubahan/feature.ts'
 import { perubahan } from '../../records/perubahan/steps.ts'
 import { decideMusyawarah } from '../../benefits/verifikasi/musyawarah/decide-musyawarah.ts'
 import { holdUsulan, releaseUsulan } from '../../benefits/verifikasi/hold-usulan.ts'
+import { arrangeVisit } from '../../benefits/verifikasi/pertemuan/arrange-visit.ts'
 import { missVisit } from '../../benefits/verifikasi/kunjungan/miss-visit.ts'
 import { recordVerifikasiLapangan } from '../../benefits/verifikasi/record-verifikasi-lapangan.ts'
 import { confirmTidakLayak, verifyUsulan } from '../../benefits/verifikasi/verify-usulan.ts'
@@ -106,6 +107,7 @@ const USULAN = {
   decideMusyawarah,
   recordVerifikasiLapangan,
   missVisit,
+  arrangeVisit,
   verifyUsulan,
   confirmTidakLayak,
   holdUsulan,

@@ -29,6 +29,8 @@ export interface Act {
   pencatatan?: { pencatatan_id: string; pihak: Pihak; untuk?: string }
   /** Two people have decided what this act changes, so no list waits for another. */
   isSeconded?: true
+  /** It comes through a door for many cases, which shows none of them whole. */
+  isBulk?: true
   /** Who really sends this act, when it applies the actor's held field work. Audit entries are theirs, and steps name both. */
   applier?: Actor
   /** Days of duty that are already recorded (duty.ts). */

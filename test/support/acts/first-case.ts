@@ -1,6 +1,8 @@
 import { Type } from 'typebox'
 import { insertRows } from '../../../src/platform/db/insert-rows.ts'
 import { openKelayakan } from '../../../src/benefits/kelayakan/open-kelayakan.ts'
+import { dateOf } from '../../../src/core/periode/wib.ts'
+import { addDays } from '../../../src/platform/lib/date.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { openKejadian } from '../../../src/intake/kejadian/acts.ts'
 import { recordKematian } from '../../../src/core/penduduk/kematian/record-kematian.ts'
@@ -188,6 +190,11 @@ export async function samplesFor(
     const { musyawarah_id } = await sendOffice(regency, 'rina', recordMusyawarah, meeting(nama))
     return { ...samples, musyawarah_id }
   }
+  if (tindakan === 'arrangeVisit')
+    return {
+      ...samples,
+      hari_janji: await act(regency, 'sistem', async ({ now }) => addDays(dateOf(now), 30)),
+    }
   if (tindakan === 'sendPelayanan') return { ...samples, penyedia_id: await offer(regency, 'alat_bantu') }
   if (tindakan === 'movePerubahan') return { ...samples, mulai: '2026-11-02', kode_kabkota_tujuan: '3471' }
   if (tindakan === 'visitPerubahan') return { ...samples, pengunjung_id: actor('asep').petugas_id }

@@ -14,6 +14,7 @@ import { UNDOABLE, reachStart } from './take-back.ts'
 import { samplesFor } from './first-case.ts'
 import { askForHelp } from '../citizen/pertolongan.ts'
 import { createByNik } from '../aid/pbi.ts'
+import { createSigner } from '../field/lapangan.ts'
 import { createCase } from '../cases.ts'
 import { seal } from '../aid/penyerahan.ts'
 import { insertRows } from '../../../src/platform/db/insert-rows.ts'
@@ -240,6 +241,8 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   luar: before('answerLuar'),
   kabar: before('handKabar'),
   surat_keputusan: before('handKabar'),
+  janji: ({ regency, periode }) => createSigner(regency, `Berisyarat ${periode}`, 'diajukan'),
+  belum_terpenuhi: before('recordPertemuan'),
   temuan: before('settleTindakLanjut'),
   kiriman: before('settleKiriman'),
   ponsel: ({ regency }) =>

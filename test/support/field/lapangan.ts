@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { createCipheriv, hash, randomBytes, randomUUID } from 'node:crypto'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { createIndividuBulk } from '../../../src/core/penduduk/individu-store.ts'
+import { type NewEntry, recordNeeds } from '../../../src/core/penduduk/akomodasi/akomodasi-store.ts'
 import { HUBUNGAN } from '../../../src/core/penduduk/keluarga/keluarga.ts'
 import { addAnggotaBulk, createKeluargaBulk } from '../../../src/core/penduduk/keluarga/keluarga-store.ts'
 import { loadWilayah } from '../../../src/core/wilayah/wilayah.ts'
@@ -21,7 +22,7 @@ import {
 } from '../../../src/fieldwork/kiriman/protocol.ts'
 import { allOfficeRoutes } from '../office-routes.ts'
 import { createOfficeDeps } from '../../../src/main/assembly/office.ts'
-import { actOn } from '../cases.ts'
+import { actOn, createCase } from '../cases.ts'
 import type { Prepare } from '../acts/occasion.ts'
 import { clientOf, createOfficeApp, tokenOf, type Signed } from '../office-client.ts'
 import { orang } from '../people.ts'
@@ -164,7 +165,32 @@ export function rescueOf(
   return form
 }
 
+/** Stores needs as the social office would, by default as the person's whole record. */
+export function giveNeeds(
+  regency: Regency,
+  entry: Pick<NewEntry, 'individu_id' | 'needs'> & Partial<NewEntry>,
+) {
+  const usual = {
+    akomodasi_id: randomUUID(),
+    kode_kabkota: '3201',
+    taraf: 'tetap',
+    perkara_id: null,
+  } as const
+  return act(regency, 'budi', (own) => recordNeeds(own, [{ ...usual, ...entry }]))
+}
+
+/** A proposal in this status, of somebody who signs. */
+export async function createSigner(regency: Regency, nama: string, status: string): Promise<string> {
+  const { perkara_id, warga } = await createCase(regency, nama, status, 'langsung')
+  await giveNeeds(regency, { individu_id: warga.individu_id, needs: ['isyarat'] })
+  return perkara_id
+}
+
 export const LAPANGAN_INPUTS: Readonly<Record<string, Prepare>> = {
+  async recordPertemuan({ regency, periode, hari }) {
+    const perkara_id = await createSigner(regency, `Belum terpenuhi ${periode}`, 'terverifikasi_lapangan')
+    return { perkara_id, tanggal: hari }
+  },
   async settleTindakLanjut({ regency, periode, hari }) {
     const { individu_id, keluarga_id } = await createCitizen(regency, `Ditemukan ${periode}`)
     const arrival = { kiriman_id: randomUUID(), bytes: Buffer.from('{'), ponsel: null, dari_berkas: false }

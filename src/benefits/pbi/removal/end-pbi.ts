@@ -8,7 +8,8 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { defineAct } from '../../../core/perkara/act.ts'
 import { Catatan, Kata, Uuid, CitizenText } from '../../../core/perkara/fields.ts'
-import { isSearchedEnough, KunjunganList, requirePast } from '../../verifikasi/verifikasi.ts'
+import { requireNeedsMet, requireSearched } from '../../verifikasi/pertemuan/unmet-needs.ts'
+import { KunjunganList, requirePast } from '../../verifikasi/verifikasi.ts'
 import { insertVerifikasi } from '../../verifikasi/verifikasi-store.ts'
 import { AlasanPbi } from '../alasan.ts'
 import { whyNotYet } from './end-limits.ts'
@@ -36,8 +37,7 @@ export const proposePenghapusan = defineAct(pbi, 'proposePenghapusan', {
     await requireNoOther(act, perkara)
     requirePast(act, kunjungan)
     if ((await findStanding(act, perkara)) === 'neither') throw new Problem('pbi.bukan_peserta')
-    if (alasan === 'tidak_ditemukan' && !isSearchedEnough(kunjungan))
-      throw new Problem('usulan.kunjungan_kurang', { isian: 'alasan' })
+    if (alasan === 'tidak_ditemukan') await requireSearched(act, perkara, kunjungan, 'alasan')
     if (alasan === 'meninggal' && !(await isDead(act, individu_id)))
       throw new Problem('pbi.kematian_belum_pasti')
     if (alasan === 'meninggal' && (await isDisputed(act, individu_id))) throw new Problem('kematian.dibantah')
@@ -99,12 +99,13 @@ export const confirmPenghapusan = defineAct(pbi, 'confirmPenghapusan', {
     if (ke === 'aktif') return null
     return rinci.awaitsList ? 'pbi.daftar_menunggu' : whyNotYet(rinci, dateOf(now))
   },
-  check(act, { perkara: { rinci }, input }) {
+  async check(act, { perkara, input }) {
     if (input.ke !== 'diusulkan') return
     const { kunjungan = [] } = input
     requirePast(act, kunjungan)
-    if (rinci.isOwnWish && !kunjungan.some(({ cara }) => cara !== 'tetangga'))
+    if (perkara.rinci.isOwnWish && !kunjungan.some(({ cara }) => cara !== 'tetangga'))
       throw new Problem('pbi.belum_dikonfirmasi')
+    await requireNeedsMet(act, perkara)
   },
   async write(act, cases) {
     await insertVerifikasi(

@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { formatFamilies } from '../../../core/perkara/bundle.ts'
 import type { Cell, Choice, Look } from '../../../core/perkara/look.ts'
+import { lookMeetingWork } from '../pertemuan/look-pertemuan.ts'
 import { findVisitVillages } from './visit-villages.ts'
 import { isAwaySql } from '../../../core/petugas/absence.ts'
 import { inForce } from '../../../core/petugas/petugas-store.ts'
@@ -21,7 +22,7 @@ export async function lookKunjungan(act: Act): Promise<Look> {
   )
   const section = { title: 'Kunjungan per desa', columns: ['Desa', 'Menunggu', 'Petugas'], rows }
   const next = { href: '/petugas/kiriman', text: 'Kiriman dari lapangan: yang ditahan, dan ponsel petugas' }
-  return { sections: [INBOX_READERS.includes(act.actor.peran) ? { ...section, next } : section] }
+  return { sections: [...(await lookMeetingWork(act)), hasMap ? { ...section, next } : section] }
 }
 
 /** The current field officers in the officer's regencies who are not away. */

@@ -29,7 +29,7 @@ export const WAITING = [
       .map(({ dari, jalur }) => `${dari} ${jalur}`),
   ),
 ]
-const STATUSES = [...new Set(WAITING.map((one) => one.split(' ')[0]))]
+export const STATUSES = [...new Set(WAITING.map((one) => one.split(' ')[0] ?? ''))]
 
 /** The villages in the officer's regencies, those with the most visits first. */
 export async function findVisitVillages(act: Act): Promise<VisitVillage[]> {

@@ -6,13 +6,17 @@ import { usulan } from '../../../intake/usulan/steps.ts'
 import { insertDissent, DissentList } from './dissent.ts'
 import { enqueueHolds, recheckHolds } from '../hold-usulan.ts'
 import { getMusyawarah } from './musyawarah-store.ts'
+import { requireNeedsMet } from '../pertemuan/unmet-needs.ts'
 import { Alasan } from '../verifikasi.ts'
 import { findVillageCodes } from '../../../core/wilayah/former-villages.ts'
+
+/** The reasons that rest on what she said, or on not having reached her. */
+const FROM_HER: readonly string[] = ['tidak_ditemukan', 'menolak', 'data_tidak_benar']
 
 /**
  * Records a meeting's decision on a proposal from the first list, and who disagreed with it. A person who was not agreed on is told the reason,
  * and how to object. Problems: musyawarah.tidak_ada, musyawarah.desa_lain, musyawarah.tanpa_kuorum (the camat has not
- * allowed the list to continue).
+ * allowed the list to continue), akomodasi.perlu_kunjungan.
  */
 export const decideMusyawarah = defineAct(usulan, 'decideMusyawarah', {
   correction: 'takeBack',
@@ -24,6 +28,10 @@ export const decideMusyawarah = defineAct(usulan, 'decideMusyawarah', {
   },
   bulk: ['daftar_akhir'],
   refer: (_, { musyawarah_id }) => musyawarah_id,
+  async check(act, { perkara, input }) {
+    if (input.ke === 'tidak_disepakati' && FROM_HER.includes(input.alasan))
+      await requireNeedsMet(act, perkara)
+  },
   async write(act, cases) {
     for (const [musyawarah_id, list] of Map.groupBy(cases, ({ input }) => input.musyawarah_id)) {
       const musyawarah = await getMusyawarah(act, musyawarah_id)

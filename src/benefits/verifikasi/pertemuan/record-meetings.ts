@@ -1,15 +1,19 @@
+import { sql } from 'kysely'
 import { type Static, type TObject, Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { type Need, NEEDS, readNeeds } from '../../../core/form/need-question.ts'
 import { type Akomodasi, isEmpty, takesNoCalls } from '../../../core/penduduk/akomodasi/akomodasi.ts'
 import { findNeeds, type NewEntry, recordNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { insertPertemuan, type Pertemuan } from '../../../intake/usulan/pertemuan/pertemuan-store.ts'
-import type { Kunjungan } from '../verifikasi.ts'
+import { isSearchedEnough, type Kunjungan } from '../verifikasi.ts'
+import { findVisits } from '../verifikasi-store.ts'
 
 export const Nama = Type.String({ minLength: 1, maxLength: 200, pattern: '\\S' })
-const Needs = Type.Array(Type.Enum([...NEEDS]))
+export const Needs = Type.Array(Type.Enum([...NEEDS]))
 
 /** How a meeting went. */
 export const MEETING = {
@@ -49,22 +53,41 @@ export async function confirmNeeds(act: Act, list: readonly Heard[]): Promise<vo
     act,
     answered.map(({ individu_id }) => individu_id),
   )
+  const changedOn = await findChangedOn(act, answered)
   const entries = [...Map.groupBy(answered, ({ individu_id }) => individu_id).values()].flatMap((own) => {
     const cases = own.flatMap((one) => one.cases)
-    return own.slice(-1).flatMap((one) => entryOf(one, known.of(one.individu_id, cases)))
+    return own
+      .slice(-1)
+      .flatMap((one) => entryOf(one, known.of(one.individu_id, cases), changedOn.get(one.individu_id)))
   })
   await recordNeeds(act, entries)
 }
 
-/** Whoever answers for her can only add, and only her own word ends "see me alone" or confirms a supporter. */
-function entryOf({ id, individu_id, kode_kabkota, tanggal, said }: Heard, before: Akomodasi): NewEntry[] {
+/** The day of each person's newest entry. */
+async function findChangedOn({ tx }: Act, list: readonly Heard[]): Promise<ReadonlyMap<string, string>> {
+  const { rows } = await sql<{ individu_id: string; waktu: Date }>`
+    select individu_id, max(waktu) as waktu from akomodasi
+    where individu_id = any (${list.map(({ individu_id }) => individu_id)}::uuid[]) and ${inRegency(tx)}
+    group by individu_id`.execute(tx)
+  return new Map(rows.map(({ individu_id, waktu }) => [individu_id, dateOf(waktu)]))
+}
+
+/**
+ * Whoever answers for her can only add, and so can a visit that arrives after a newer entry. Only her own word
+ * ends "see me alone" or confirms a supporter.
+ */
+function entryOf(
+  { id, individu_id, kode_kabkota, tanggal, said }: Heard,
+  before: Akomodasi,
+  changedOn = '',
+): NewEntry[] {
   const { akomodasi = [], nama_pendamping, desa_boleh_tahu, dijawab_sendiri: isSelf } = said
   const which = { akomodasi_id: uuidFrom('akomodasi', id), individu_id, kode_kabkota, perkara_id: null }
   const nama = nama_pendamping?.trim()
   const known = nama === before.supporter?.nama ? before.supporter : null
   const isConfirmed = isSelf === true || known?.isConfirmed === true
   const named = nama === undefined ? null : { nama, telepon: known?.telepon ?? null, isConfirmed }
-  if (isSelf === false) {
+  if (isSelf === false || changedOn > tanggal) {
     const needs = akomodasi.filter((need) => !before.needs.includes(need))
     const supporter = known ? null : named
     const isShared = before.isShared
@@ -106,23 +129,30 @@ export async function recordMeetings(act: Act, visits: readonly Visit[]): Promis
     act,
     heard.map(({ individu_id }) => individu_id),
   )
-  const rows = heard.map((one) => {
-    const isi = describeMeeting(one.said, known.of(one.individu_id, one.cases).needs)
-    return { ...one, pertemuan_id: one.id, isi }
-  })
-  await insertPertemuan(
-    act,
-    'hasil',
-    rows.filter(({ isi }) => isi.asked.length > 0 || isi.isVideo),
-  )
+  const rows = []
+  for (const one of heard) {
+    const { needs } = known.of(one.individu_id, one.cases)
+    if (needs.length === 0 && !one.said.lewat_video) continue
+    const tries = one.said.hasil === 'ditemui' ? [] : await findVisits(act, one)
+    rows.push({ ...one, pertemuan_id: one.id, isi: describeMeeting(one.said, needs, tries) })
+  }
+  await insertPertemuan(act, 'hasil', rows)
 }
 
-function describeMeeting(said: Visit['input'], asked: readonly Need[]): Pertemuan {
+/** `tries`: the attempts that are stored on the case. What was ready for a search counts once the search is whole. */
+function describeMeeting(
+  said: Visit['input'],
+  asked: readonly Need[],
+  tries: readonly Kunjungan[],
+): Pertemuan {
   const { terpenuhi, dibantu_oleh = null, dijawab_sendiri = null, lewat_video = false } = said
+  const isFound = said.hasil === 'ditemui'
+  const isSearched = isSearchedEnough([...tries, ...said.kunjungan], takesNoCalls({ needs: asked }))
+  const isMet = (need: Need): boolean => (isFound ? canBeMet(need, said) : isSearched)
   return {
-    isFound: said.hasil === 'ditemui',
+    isFound,
     asked,
-    met: terpenuhi ? asked.filter((need) => terpenuhi.includes(need) && canBeMet(need, said)) : null,
+    met: terpenuhi ? asked.filter((need) => terpenuhi.includes(need) && isMet(need)) : null,
     helper: dibantu_oleh,
     isSelf: dijawab_sendiri,
     isVideo: lewat_video,
@@ -130,8 +160,7 @@ function describeMeeting(said: Visit['input'], asked: readonly Need[]): Pertemua
 }
 
 /** Asking a neighbour meets no need, and a voice call none of somebody who takes no calls. */
-function canBeMet(need: Need, { kunjungan, dijawab_sendiri, lewat_video, hasil }: Visit['input']): boolean {
-  if (hasil !== 'ditemui') return true
+function canBeMet(need: Need, { kunjungan, dijawab_sendiri, lewat_video }: Visit['input']): boolean {
   if (need === 'sendirian' && dijawab_sendiri === false) return false
   const isCallEnough = !takesNoCalls({ needs: [need] })
   return (

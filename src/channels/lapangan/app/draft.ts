@@ -53,7 +53,7 @@ export function createDraft(tugas: Tugas, list: { daftar_id: string; days: ListD
     step: blocks[0]?.nama ?? '',
     open_ms: 0,
     foto: {},
-    jawaban: {},
+    jawaban: tugas.anggota.some(({ akomodasi }) => akomodasi) ? { kebutuhan: true } : {},
     anggota: known.length > 0 ? known : [{}],
   }
 }

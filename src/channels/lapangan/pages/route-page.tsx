@@ -90,10 +90,13 @@ export function Saved({ terima_id }: { terima_id: string }) {
 }
 
 export function Whereabouts({ tugas }: { tugas: NewTugas }) {
-  const { alamat, wilayah, telepon, titik, pesan, anggota } = tugas
+  const { alamat, wilayah, telepon, titik, pesan, anggota, arahan = [], isWrittenOnly } = tugas
   const street = anggota.length > 0 || alamat !== null ? [alamat ?? say('rute.tanpa_alamat')] : []
   return (
     <>
+      {arahan.map((text) => (
+        <p class="arahan">{text}</p>
+      ))}
       <p>
         {[...street, wilayah].filter(Boolean).join(', ')}{' '}
         {titik && <a href={`geo:${titik.lintang},${titik.bujur}`}>Letak rumah</a>}
@@ -101,12 +104,16 @@ export function Whereabouts({ tugas }: { tugas: NewTugas }) {
       {anggota.length > 1 && <p class="dim">{anggota.map(({ nama }) => nama).join(', ')}</p>}
       {telepon !== null && (
         <p>
-          <a href={`tel:${telepon.replaceAll(/[^\d+]/g, '')}`}>{say('rute.telepon', { telepon })}</a>
+          <a href={`${isWrittenOnly ? 'sms' : 'tel'}:${telepon.replaceAll(/[^\d+]/g, '')}`}>
+            {say(isWrittenOnly ? 'rute.sms' : 'rute.telepon', { telepon })}
+          </a>
         </p>
       )}
-      {pesan.map((text) => (
-        <p class="dim">{text}</p>
-      ))}
+      {pesan
+        .filter((text) => !arahan.includes(text))
+        .map((text) => (
+          <p class="dim">{text}</p>
+        ))}
     </>
   )
 }

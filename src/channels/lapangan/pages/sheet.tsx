@@ -33,6 +33,7 @@ export function Sheet({ tugas }: { tugas: NewTugas }) {
       <p>Tanggal: ____________ (pertanyaan versi {INSTRUMEN.versi})</p>
       {blocksFor(INSTRUMEN, tujuan).map((blok) => {
         if (blok.siapa) return <Who blok={blok} />
+        if (blok.isForSome) return <Needs blok={blok} members={tugas.anggota} />
         if (blok.tiap_anggota) return <Rows kode={kode} blok={blok} names={names} />
         if (tujuan === 'cacah')
           return <Rows kode={kode} blok={blok} names={Array.from({ length: DWELLINGS }, () => '')} />
@@ -57,6 +58,30 @@ function Questions({ blok }: { blok: Blok }) {
         ))}
       </tbody>
     </table>
+  )
+}
+
+/** The whole block for each member who has asked, and one line for the others. */
+function Needs({ blok, members }: { blok: Blok; members: NewTugas['anggota'] }) {
+  const asking = members.filter(({ akomodasi }) => akomodasi)
+  const options = blok.soal[0]?.pilihan?.map(([, teks]) => teks).join('; ')
+  return (
+    <>
+      {asking.map(({ nama }) => (
+        <Questions blok={{ ...blok, judul: `${blok.judul}: ${nama}` }} />
+      ))}
+      {asking.length < members.length && (
+        <table>
+          <caption>{`${blok.judul}${asking.length > 0 ? ' anggota lain' : ''}, bila ada (${options})`}</caption>
+          <tbody>
+            <tr>
+              <th scope="row">{['Nama', ...blok.soal.map(({ teks }) => teks)].join(' · ')}</th>
+              <td class="line" />
+            </tr>
+          </tbody>
+        </table>
+      )}
+    </>
   )
 }
 

@@ -48,7 +48,7 @@ export function showVisit({ blocks, previous, names, ...form }: VisitPageProps):
             <input id="tanggal" name="tanggal" type="date" value={typedTexts(typed, 'tanggal')[0]} required />
           </div>
           {blocks.map((blok) => {
-            const Part = blok.siapa ? Who : blok.tiap_anggota ? Members : Block
+            const Part = blok.siapa ? Who : blok.isForSome ? Some : blok.tiap_anggota ? Members : Block
             return <Part blok={blok} form={form} />
           })}
           {isVisit && (
@@ -178,6 +178,30 @@ function Member({
   )
 }
 
+/** Folded, with a line for each known member, which is open for whoever has an answer. */
+function Some({ blok, form }: { blok: Blok; form: Form }) {
+  const people = rowsOf(form.typed).flatMap((row) => {
+    const at = `anggota.${row}.`
+    const [id] = typedTexts(form.typed, `${at}individu_id`)
+    const nama = form.tugas?.anggota.find(({ individu_id }) => individu_id === id)?.nama
+    const isOpen = blok.soal.some((soal) => typedTexts(form.typed, at + soal.nama).length > 0)
+    return id === undefined ? [] : [{ at, nama: nama ?? kodeOf(id), isOpen }]
+  })
+  return (
+    <details class="part" open={people.some(({ isOpen }) => isOpen)}>
+      <summary>{blok.judul}</summary>
+      {people.map(({ at, nama, isOpen }) => (
+        <details open={isOpen}>
+          <summary>{nama}</summary>
+          {blok.soal.map((soal) => (
+            <Field soal={soal} at={at} known={{}} form={form} />
+          ))}
+        </details>
+      ))}
+    </details>
+  )
+}
+
 /** Without a script a question stands there if any answer on the page can lead to it. */
 function mayBeAsked(blok: Blok, { jika = {} }: Soal, fixed: Jawaban): boolean {
   return Object.entries(jika).every(([name, wanted]) => {
@@ -224,7 +248,9 @@ function Who({ blok, form }: { blok: Blok; form: Form }) {
 
 function isTouched({ typed, faults }: Form, at: string): boolean {
   if (faults.some(({ tempat }) => tempat.startsWith(at))) return true
-  const names = Object.keys(typed).filter((name) => name.startsWith(at) && name !== `${at}individu_id`)
+  const names = Object.keys(typed).filter(
+    (name) => name.startsWith(at) && ![`${at}individu_id`, `${at}akomodasi`].includes(name),
+  )
   return names.some((name) => typedTexts(typed, name).some((text) => text !== 'tinggal'))
 }
 

@@ -116,12 +116,18 @@ async function findOnward(
 /** Empty rows for people whom the register does not know. */
 const NEW_ROWS = { kunjungan: 3, bencana: 20, wawancara: 0, cacah: 0, usulan: 12, tawaran: 12 }
 
-/** No answer of the register is filled in: it would count as seen today. */
+/** No answer of the register is filled in: it would count as seen today. Needs are, because other answers confirm them. */
 function startForm(act: Act, { sasaran, anggota }: NewTugas): Typed {
   const known = sasaran.tujuan === 'kunjungan' ? anggota : []
   const rows = Array.from({ length: known.length + NEW_ROWS[sasaran.tujuan] }, (_, n) => [
     [`anggota.${n}.keberadaan`, 'tinggal'],
     ...(known[n] ? [[`anggota.${n}.individu_id`, known[n].individu_id]] : []),
+    ...(known[n]?.akomodasi
+      ? [
+          [`anggota.${n}.akomodasi`, known[n].akomodasi],
+          ['kebutuhan', 'true'],
+        ]
+      : []),
   ])
   const start = {
     kiriman_id: uuid7(act.now),
@@ -186,9 +192,11 @@ function findDayFaults(act: Act, tanggal: string): Fault[] {
 /** Without a script no question can hide itself. An answer that would be dropped is pointed out instead. */
 function findSkipped(blocks: VisitPageProps['blocks'], sent: Isian): Fault[] {
   const kept = keepAsked(blocks, sent)
+  // the page fills these in itself
+  const filled = 'kebutuhan' in sent.jawaban ? ['individu_id', 'kebutuhan', 'akomodasi'] : ['individu_id']
   const droppedOf = (typed: Jawaban, asked: Jawaban = {}) =>
     Object.keys(typed).filter(
-      (nama) => !(nama in asked) && nama !== 'individu_id' && typed[nama] !== 'tinggal',
+      (nama) => !(nama in asked) && !filled.includes(nama) && typed[nama] !== 'tinggal',
     )
   const dropped = [
     ...droppedOf(sent.jawaban, kept.jawaban),

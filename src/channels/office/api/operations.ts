@@ -220,7 +220,7 @@ function manyOperation(declared: CaseAct): Operation {
       const [only = ''] = bulk
       const cases = perkara.map((sent) => ({ ...readObject(sent), ke: sent.ke ?? only }))
       if (cases.some(({ ke }) => !bulk.includes(ke))) throw new Problem('perkara.satu_satu')
-      return (await declared.call(act, { ...once, perkara: cases })).map(tellVerdict)
+      return (await declared.call({ ...act, isBulk: true }, { ...once, perkara: cases })).map(tellVerdict)
     },
   }
 }

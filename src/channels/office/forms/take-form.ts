@@ -48,7 +48,7 @@ export function takeMarked(act: Act, declared: CaseAct, body: FormBody): Promise
     const shown = readShown(body, lead) ?? { all: [lead], taken: [typed] }
     return { lead, shown, input: { ...once, ...typed, ke } }
   })
-  return takeBundles(act, declared, bundles, memberStepId(idOf(body)))
+  return takeBundles({ ...act, isBulk: true }, declared, bundles, memberStepId(idOf(body)))
 }
 
 /** The first case of each family that was selected on a page with many. */

@@ -2,22 +2,31 @@ import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { isUndecidedSql } from '../catatan-bantuan.ts'
 import { enqueueComparison, type Mark, isShownBySql } from './ubahan.ts'
+import { findFoundDisabilities } from './found-disabilities.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { PLAN_ONCE } from '../../../platform/db/statements/plan-once.ts'
 
-type Verified = Record<'perkara_id' | 'kode_kabkota', string> & { keluarga_id: string | null }
+type Verified = Record<'perkara_id' | 'kode_kabkota', string> &
+  Record<'keluarga_id' | 'individu_id', string | null>
 
 /**
- * A desk check settles only what others recorded by that case's own steps: the entry of people who are not listed yet, and
- * a dwelling. Only the page of a single case shows the dwelling before and after. Not what the head has refused.
+ * A desk check settles only what others recorded by that case's own steps: the entry of people who are not listed yet,
+ * a dwelling, and a disability. Only the page of a single case shows the dwelling before and after, and only that of one family
+ * the disability. Not what the head has refused.
  */
 export async function settleVerified(act: Act, cases: readonly Verified[]): Promise<void> {
   const { petugas_id, isUnconfirmed } = act.actor
   if (petugas_id === null || isUnconfirmed) return
+  const families = new Set(cases.map((one) => one.keluarga_id ?? one.perkara_id))
+  const shown = families.size === 1 && !act.isBulk ? cases.map(({ perkara_id }) => perkara_id) : []
   for (const [kode_kabkota, own] of Map.groupBy(cases, (one) => one.kode_kabkota)) {
-    const seen = (await findRecordedBy(act, kode_kabkota, own)).filter(({ hal, isListed, keluarga_id }) =>
+    const marks = await findRecordedBy(act, kode_kabkota, own)
+    const entered = marks.filter(({ hal, isListed, keluarga_id }) =>
       hal === 'hunian' ? cases.length === 1 : hal === 'anggota' && !isListed && keluarga_id === null,
     )
+    const mayHaveFound =
+      marks.some(({ hal }) => hal === 'fakta') || own.some((one) => one.keluarga_id === null)
+    const seen = [...entered, ...(mayHaveFound ? await findFoundDisabilities(act, shown) : [])]
     if (seen.length === 0) continue
     await sql`update ubahan u set pemutus_id = ${petugas_id}, diputus_pada = ${act.now}
       where u.ubahan_id = any (${seen.map(({ ubahan_id }) => ubahan_id)}::uuid[]) and u.kode_kabkota = ${kode_kabkota}
@@ -50,10 +59,10 @@ export async function reopenVerified(
   act: Act,
   cases: readonly (Verified & { urutan: number })[],
 ): Promise<void> {
-  for (const { perkara_id, urutan, keluarga_id, kode_kabkota } of cases) {
+  for (const { perkara_id, urutan, keluarga_id, individu_id, kode_kabkota } of cases) {
     const byStep = sql`(u.pemutus_id, u.diputus_pada) in (select e.petugas_id, date_trunc('milliseconds', e.waktu) from peristiwa e
       where e.perkara_id = ${perkara_id} and e.urutan = ${urutan} and e.kode_kabkota = ${kode_kabkota})`
-    const settled = keluarga_id ? await findMarks(act, kode_kabkota, [keluarga_id], byStep) : []
+    const settled = await findMarks(act, kode_kabkota, [keluarga_id ?? [], individu_id ?? []].flat(), byStep)
     if (settled.length === 0) continue
     await sql`update ubahan set pemutus_id = null, diputus_pada = null
       where ubahan_id = any (${settled.map(({ ubahan_id }) => ubahan_id)}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(

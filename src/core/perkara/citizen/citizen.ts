@@ -74,6 +74,8 @@ export interface Paragraph {
   /** The arguments of the texts. Those in `strong` are printed bold. */
   values?: Readonly<Record<string, string | number>>
   strong?: Readonly<Record<string, string>>
+  /** An address on another site, which the whole paragraph leads to. */
+  link?: string
 }
 
 /** What the rest of the page shows this holder. */

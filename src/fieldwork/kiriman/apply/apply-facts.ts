@@ -9,10 +9,12 @@ import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { correctIndividu } from '../../../records/individu/correct-individu.ts'
 import { recordSekolah } from '../../../records/individu/events/life-events.ts'
 import { findPeristiwa } from '../../../records/individu/events/peristiwa-penting.ts'
+import { confirmNeeds } from '../../../benefits/verifikasi/pertemuan/record-meetings.ts'
 import { applyHealth, type Seen } from './apply-health.ts'
 import { attemptBagian, type Bagian } from '../bagian.ts'
 import type { About } from '../find-about.ts'
 import { answersOf, findHomes, findMembers } from '../find-known.ts'
+import { NEEDS_ANSWERS } from '../instrumen/instrumen-akomodasi.ts'
 import type { Jawaban } from '../instrumen/instrumen.ts'
 import type { KirimanRow } from '../kiriman-store.ts'
 import { isFinding } from '../findings/open-findings.ts'
@@ -44,6 +46,19 @@ export async function applyFacts(
       bagian.push(...(await applyMember(act, seen, fakta, answers)))
     else bagian.push({ kunci: `anggota/${individu_id}`, sebab: 'anggota' })
   }
+  const heard = kiriman.anggota.flatMap((answers) => {
+    const individu_id = textOf(answers, 'individu_id') ?? ''
+    const cases = about.cases.filter((one) => one.individu_id === individu_id).map((one) => one.perkara_id)
+    // the step on her own case confirms her needs
+    if (!facts.has(individu_id) || (hasCriteria && cases.length > 0)) return []
+    const who = {
+      id: uuidFrom(row.terima_id, individu_id),
+      individu_id,
+      kode_kabkota: about.kode_desa.slice(0, 4),
+    }
+    return [{ ...who, cases, tanggal: kiriman.tanggal, said: pickAnswers(answers, NEEDS_ANSWERS) }]
+  })
+  await confirmNeeds(act, heard)
   return bagian
 }
 

@@ -67,14 +67,23 @@ async function applyDifficulties(
   const isWhole = taken.length === changed.length && takesIllness === isIllnessNews
   if (taken.length === 0 && !takesIllness) return isWhole
   if (recorded.sejak > seen.tanggal) return false
-  const input = {
-    // a verifikator may add what the visitor's own event left out
-    ...inputOf(seen, `kesulitan/${isVerifier ? 'verifikator' : 'petugas_lapangan'}`, fakta),
-    mulai: seen.tanggal,
-    kesulitan: Object.fromEntries(taken),
-    ...(takesIllness && { sakit_menahun: isIll ? 'ya' : 'tidak' }),
+  // a verifikator may add what the visitor's own event left out
+  const whose = isVerifier ? 'verifikator' : 'petugas_lapangan'
+  const record = async (kunci: string, said: object): Promise<void> => {
+    const input = {
+      ...inputOf(seen, `${kunci}/${whose}`, fakta),
+      mulai: seen.tanggal,
+      kesulitan: {},
+      ...said,
+    }
+    await recordDisabilitas.call(act, input)
   }
-  return !((await attempt(act, () => recordDisabilitas.call(act, input))) instanceof Problem) && isWhole
+  const recordBoth = async (): Promise<void> => {
+    if (taken.length > 0) await record('kesulitan', { kesulitan: Object.fromEntries(taken) })
+    // a change of its own, because an approval confirms only the disability
+    if (takesIllness) await record('sakit', { sakit_menahun: isIll ? 'ya' : 'tidak' })
+  }
+  return !((await attempt(act, recordBoth)) instanceof Problem) && isWhole
 }
 
 /** Would this new answer end a recorded disability, or its being severe? */

@@ -11,6 +11,7 @@ import { recordVerifikasiLapangan } from '../../../benefits/verifikasi/record-ve
 import { applyFacts } from './apply-facts.ts'
 import { attempt, attemptBagian, type Bagian, FINDINGS, holdAll } from '../bagian.ts'
 import { isTitik } from '../instrumen/check-answers.ts'
+import { NEEDS_ANSWERS } from '../instrumen/instrumen-akomodasi.ts'
 import { findAbout, type About, type VisitedCase } from '../find-about.ts'
 import type { Applied } from '../judge-kiriman.ts'
 import { copyFoto } from '../kiriman-foto.ts'
@@ -138,12 +139,15 @@ async function visitCases(
     ke: 'terverifikasi_lapangan',
     hasil,
     kriteria: pickAnswers(jawaban, KRITERIA_262),
+    ...pickAnswers(jawaban, ['lewat_video']),
     ...(isTitik(titik) && { titik: `${titik.lintang.toFixed(3)}, ${titik.bujur.toFixed(3)}` }),
     ...(isTitik(titik) && titik.akurasi_m !== undefined && { akurasi_m: Math.round(titik.akurasi_m) }),
   }
   const inputOf = ({ individu_id }: VisitedCase) => {
     const isAway = anggota.some((one) => one['individu_id'] === individu_id && isFinding(one))
-    return isAway ? { ...input, bukti: `${AWAY} ${textOf(jawaban, 'catatan') ?? ''}`.trim() } : input
+    if (isAway) return { ...input, bukti: `${AWAY} ${textOf(jawaban, 'catatan') ?? ''}`.trim() }
+    const own = anggota.find((one) => one['individu_id'] === individu_id) ?? {}
+    return { ...input, ...pickAnswers(own, NEEDS_ANSWERS) }
   }
   const met = { declared: recordVerifikasiLapangan, cases: cases.filter(isThere) }
   return [

@@ -8,6 +8,7 @@ import {
 } from '../../../benefits/verifikasi/kunjungan/temuan-store.ts'
 import { isTitik, tellAnswer } from '../instrumen/check-answers.ts'
 import type { About } from '../find-about.ts'
+import { NEEDS_ANSWERS } from '../instrumen/instrumen-akomodasi.ts'
 import type { Jawaban, Soal } from '../instrumen/instrumen.ts'
 import type { KirimanRow } from '../kiriman-store.ts'
 import { type Read, textOf } from '../read-kiriman.ts'
@@ -16,7 +17,7 @@ import { type Read, textOf } from '../read-kiriman.ts'
 export type Released = TemuanContent['rincian']
 
 /** These have rows of their own. Health is told only of the member who has it. */
-const APART = ['rekomendasi', 'setuju_titik', 'titik', 'kesehatan']
+const APART = ['rekomendasi', 'setuju_titik', 'titik', 'kesehatan', 'kebutuhan', 'lewat_video']
 
 /** Keeps what a visit found for who decides, after the inbox's copy is gone. `lampiran`: why held work is attached. */
 export async function recordTemuan(
@@ -31,9 +32,11 @@ export async function recordTemuan(
   // the criteria of work that was taken stand in the register, or are compared blindly
   const hidden: readonly string[] = lampiran === null ? [...APART, ...KRITERIA_262, 'setuju'] : APART
   const shown = questions(false).filter(({ nama }) => !hidden.includes(nama))
+  // needs have their own record, which fewer people read
+  const personal = questions(true).filter(({ nama }) => !NEEDS_ANSWERS.includes(nama))
   const members = anggota.flatMap((one) => {
     const individu_id = textOf(one, 'individu_id')
-    return individu_id === undefined ? [] : [[individu_id, tellAll(questions(true), one)] as const]
+    return individu_id === undefined ? [] : [[individu_id, tellAll(personal, one)] as const]
   })
   const isi = {
     judul: formatText('id', `kantor.tujuan_kiriman.${sasaran.tujuan}`),

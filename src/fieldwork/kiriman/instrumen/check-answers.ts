@@ -56,7 +56,7 @@ export function findFaults(blocks: readonly Blok[], sent: Isian & { tanggal?: st
     .filter((blok) => isAsked(blok, jawaban))
     .flatMap((blok) => {
       if (!blok.tiap_anggota) return faultsOf(blok, jawaban, '', form)
-      if (!blok.siapa && (anggota.length === 0 || anggota.length > MOST_MEMBERS))
+      if (!blok.siapa && !blok.isForSome && (anggota.length === 0 || anggota.length > MOST_MEMBERS))
         return [{ tempat: 'anggota', pesan: `Isi 1 sampai ${MOST_MEMBERS} orang.` }]
       return [
         ...(blok.siapa ? findUnnamed(blok, kept) : []),

@@ -79,3 +79,27 @@ export const WHO: Blok = {
     { nama: 'sakit_menahun', teks: CHRONIC, jenis: 'ya_tidak', jika: whenNamed('sakit_menahun') },
   ],
 }
+
+const CHILD = 'Kesulitan lain pada anak'
+
+/** The questions above were made for adults, and miss many difficulties of children. */
+export const HEALTH_WITH_CHILD: Blok = {
+  ...HEALTH,
+  soal: HEALTH.soal.map((soal) => ({ ...soal, pilihan: [...CONDITIONS, ['anak', CHILD]] })),
+}
+
+export const WHO_WITH_CHILD: Blok = {
+  ...WHO,
+  jika: { kesehatan: [...CONDITIONS.map(([nama]) => nama), 'anak'] },
+  soal: [
+    ...WHO.soal,
+    {
+      nama: 'kesulitan_anak',
+      teks: CHILD,
+      petunjuk: 'Tulis dengan kata pengasuhnya, misalnya sulit bermain, berteman, atau menerima perubahan.',
+      jenis: 'teks',
+      batas: [1, 200],
+      jika: whenNamed('anak'),
+    },
+  ],
+}

@@ -8,7 +8,8 @@ import {
   TERNAK,
 } from '../../../core/penduduk/hunian/rumah.ts'
 import type { Cover } from '../../../core/form/protection-question.ts'
-import { HEALTH, WHO } from './instrumen-kesehatan.ts'
+import { ANY_NEEDS, NEEDS_BLOCK } from './instrumen-akomodasi.ts'
+import { HEALTH, HEALTH_WITH_CHILD, WHO, WHO_WITH_CHILD } from './instrumen-kesehatan.ts'
 import { createUsulanBlocks } from './instrumen-usulan.ts'
 
 /** A visit, a second interview, the listing of a survey's area, the list of a disaster, or a proposal: of a family met on the way, or one that a survey found missing. */
@@ -58,6 +59,8 @@ export interface Blok {
   tiap_anggota?: true
   /** It asks who has what the family named, question by question. Each asked question needs somebody. */
   siapa?: true
+  /** It concerns few members, so it opens only for those who have asked, or whom the officer picks. */
+  isForSome?: true
   soal: readonly Soal[]
 }
 
@@ -491,8 +494,7 @@ const RENEWED: Readonly<Record<string, readonly Blok[]>> = {
   aset: [BELONGINGS],
 }
 
-/** What new visits ask. */
-export const INSTRUMEN: Instrumen = {
+const THIRD: Instrumen = {
   versi: 3,
   blok: [
     ...SECOND.blok.flatMap((blok) => RENEWED[blok.nama] ?? [blok]),
@@ -500,8 +502,22 @@ export const INSTRUMEN: Instrumen = {
   ],
 }
 
+/** The blocks that take the place of one of the third version. */
+const WITH_NEEDS: Readonly<Record<string, readonly Blok[]>> = {
+  hasil: [{ ...RESULT, soal: [...RESULT.soal, ...ANY_NEEDS] }],
+  anggota: [MEMBERS, NEEDS_BLOCK],
+  kesehatan: [HEALTH_WITH_CHILD],
+  siapa: [WHO_WITH_CHILD],
+}
+
+/** What new visits ask. */
+export const INSTRUMEN: Instrumen = {
+  versi: 4,
+  blok: THIRD.blok.flatMap((blok) => (blok.untuk.includes('kunjungan') && WITH_NEEDS[blok.nama]) || [blok]),
+}
+
 /** A released version is never changed or removed: phones still hold work that was answered by it. */
-const VERSIONS: readonly Instrumen[] = [FIRST, SECOND, INSTRUMEN]
+const VERSIONS: readonly Instrumen[] = [FIRST, SECOND, THIRD, INSTRUMEN]
 
 export function findInstrumen(versi: number): Instrumen | undefined {
   return VERSIONS.find((one) => one.versi === versi)

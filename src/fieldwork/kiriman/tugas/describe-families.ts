@@ -3,8 +3,7 @@ import { findSilenced } from '../../../core/kabar/silence.ts'
 import { fromIso, yearsBetween } from '../../../platform/lib/date.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { type IndividuVersi, shownName } from '../../../core/penduduk/individu.ts'
-import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
-import { formatInstructions } from '../../../core/penduduk/akomodasi/instructions.ts'
+import { takesNoCalls } from '../../../core/penduduk/akomodasi/akomodasi.ts'
 import { mayBeMother } from '../../../core/penduduk/kehamilan.ts'
 import { tellHubungan } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
@@ -17,6 +16,7 @@ import { compareAddress } from '../../../benefits/verifikasi/kunjungan/address-o
 import { findTitikBulk } from '../../../benefits/verifikasi/kunjungan/temuan-store.ts'
 import { findTries } from '../../../benefits/verifikasi/kunjungan/visit-people.ts'
 import { blocksFor, findFaults } from '../instrumen/check-answers.ts'
+import { describeNeeds, readWishes } from './describe-needs.ts'
 import type { Family } from './find-families.ts'
 import { answersOf, findHomes, findMembers } from '../find-known.ts'
 import { INSTRUMEN, type Jawaban, type Titik } from '../instrumen/instrumen.ts'
@@ -50,6 +50,8 @@ export async function describeFamilies(
     )
 }
 
+const ADULT_YEARS = 18
+
 type Known = Awaited<ReturnType<typeof readKnown>>
 
 async function readKnown(act: Act, families: readonly Family[]) {
@@ -69,7 +71,7 @@ async function readKnown(act: Act, families: readonly Family[]) {
     hari: dateOf(act.now),
     members: Map.groupBy(members, (one) => one.keluarga_id),
     facts: await findFaktaBulk(act, [...new Set(people)]),
-    needs: await findNeeds(act, people),
+    wishes: await readWishes(act, families, people),
     homes: await findHomes(act, keluargaIds),
     places: await findTitikBulk(act, keluargaIds),
     tries: await findTries(
@@ -82,7 +84,7 @@ async function readKnown(act: Act, families: readonly Family[]) {
 
 function describeFamily(act: Act, family: Family, known: Known, wilayah: string): NewTugas | null {
   const { tugas_id, keluarga_id, kunjungan_id, kode_desa, cases } = family
-  const { isVisit, facts, hari } = known
+  const { isVisit, facts } = known
   const members = (known.members.get(tugas_id) ?? []).filter(
     (one) => !family.absent?.includes(one.individu_id),
   )
@@ -94,6 +96,9 @@ function describeFamily(act: Act, family: Family, known: Known, wilayah: string)
   const proposed = people.filter(({ individu_id }) => cases.some((one) => one.individu_id === individu_id))
   const reached = [...proposed, ...people]
   const place = known.places.get(tugas_id)
+  const called = reached.find((one) => one.telepon)
+  const named = people.map((one) => ({ individu_id: one.individu_id, nama: shownName(one) }))
+  const { arahan, needsOf } = describeNeeds(act, family, known.wishes, named)
   return {
     tugas_id,
     sasaran: {
@@ -106,34 +111,38 @@ function describeFamily(act: Act, family: Family, known: Known, wilayah: string)
     judul: shownName(head),
     wilayah,
     alamat: reached.find((one) => one.alamat)?.alamat ?? null,
-    telepon: reached.find((one) => one.telepon)?.telepon ?? null,
+    telepon: called?.telepon ?? null,
+    ...(called && takesNoCalls({ needs: needsOf(called.individu_id) }) && { isWrittenOnly: true }),
+    ...(arahan.length > 0 && { arahan }),
     pesan: [
-      ...formatNeeds(act, family, known, people),
+      ...arahan,
       ...(isVisit ? [...tellVisitor(family, known, proposed), ...remindOfHealth(people)] : []),
     ],
     titik: place ? positionOf(place) : null,
     awal: keepSound(known.homes.get(tugas_id)?.jawaban ?? {}),
     anggota: people.map((fakta) => {
-      const { individu_id, tanggal_lahir } = fakta
-      const hubungan = members.find((one) => one.individu_id === individu_id)?.hubungan_keluarga ?? null
-      const age = tanggal_lahir && `${yearsBetween(fromIso(tanggal_lahir), fromIso(hari))} tahun`
-      const keterangan = [tellHubungan(hubungan), age].filter(Boolean).join(', ')
-      const awal = isVisit ? answersOf(fakta, hari) : {}
-      const lewati = isVisit && !mayBeMother(fakta, hari) ? ['hamil_bulan'] : []
-      return { individu_id, nama: shownName(fakta), keterangan, awal, lewati }
+      const hubungan = members.find((one) => one.individu_id === fakta.individu_id)?.hubungan_keluarga ?? null
+      const akomodasi = isVisit ? needsOf(fakta.individu_id) : []
+      return { ...describeMember(fakta, hubungan, known), ...(akomodasi.length > 0 && { akomodasi }) }
     }),
     desa: [],
   }
 }
 
-/** The visitor reads these first. */
-function formatNeeds(act: Act, { cases }: Family, known: Known, people: readonly IndividuVersi[]): string[] {
-  const ids = cases.map(({ perkara_id }) => perkara_id)
-  return people.flatMap((one) => {
-    const text = formatInstructions(act, known.needs.of(one.individu_id, ids)).join(' ')
-    if (text === '') return []
-    return [people.length > 1 ? `${shownName(one)}: ${text}` : text]
-  })
+function describeMember(
+  fakta: IndividuVersi,
+  hubungan: number | null,
+  { isVisit, hari }: Known,
+): Tugas['anggota'][number] {
+  const { individu_id, tanggal_lahir } = fakta
+  const years = tanggal_lahir ? yearsBetween(fromIso(tanggal_lahir), fromIso(hari)) : null
+  const keterangan = [tellHubungan(hubungan), years !== null && `${years} tahun`].filter(Boolean).join(', ')
+  const skipped = [
+    ...(mayBeMother(fakta, hari) ? [] : ['hamil_bulan']),
+    ...((years ?? 0) >= ADULT_YEARS ? ['kesulitan_anak'] : []),
+  ]
+  const awal = isVisit ? answersOf(fakta, hari) : {}
+  return { individu_id, nama: shownName(fakta), keterangan, awal, lewati: isVisit ? skipped : [] }
 }
 
 /** It names neither who nor what: a list lies on a phone, or on paper. */

@@ -19,6 +19,7 @@ import {
 import { listBlok, listOwnSurvei } from '../../../measures/survei/survei-store.ts'
 import { listFieldOffers } from '../../../measures/survei/tawaran.ts'
 import { describeFamilies, type NewTugas } from './describe-families.ts'
+import { describeNeeds, readWishes } from './describe-needs.ts'
 import { type Family, findFamilies, readFamilies, readSealed } from './find-families.ts'
 import type { Pilihan } from '../instrumen/instrumen.ts'
 import { notePonsel, type PonselRow } from '../ponsel-store.ts'
@@ -88,16 +89,26 @@ export async function openTugas(
   await auditTugas(act, families)
   if (families[0]) return families[0]
   const sealed = await readSealed(act, tugas_id)
-  if (sealed) return describeSealed(sealed)
+  if (sealed) return describeSealed(act, sealed)
   const isAsked = (one: NewTugas): boolean => one.tugas_id === tugas_id
   const lists = [...listProposing(act, wilayah), ...(await findLists(act, wilayah))]
   return lists.find(isAsked) ?? (await findOffers(act, wilayah, [])).find(isAsked)
 }
 
-/** The form of a protected person says nothing about her: name and address are on her case's page. */
-function describeSealed({ tugas_id, kode_desa, cases }: Family): NewTugas {
+/** The form of a protected person says only how to meet her: name and address are on her case's page. */
+async function describeSealed(act: Act, family: Family): Promise<NewTugas> {
+  const { tugas_id, kode_desa, cases } = family
+  const people = cases.map(({ individu_id }) => ({ individu_id, nama: kodeOf(tugas_id) }))
+  const wishes = await readWishes(
+    act,
+    [family],
+    people.map(({ individu_id }) => individu_id),
+  )
+  const { arahan, needsOf } = describeNeeds(act, family, wishes, people)
   return {
     ...NOBODY,
+    pesan: arahan,
+    arahan,
     tugas_id,
     sasaran: {
       tujuan: 'kunjungan',
@@ -107,12 +118,10 @@ function describeSealed({ tugas_id, kode_desa, cases }: Family): NewTugas {
     judul: kodeOf(tugas_id),
     alamat: say('rute.tersegel'),
     wilayah: '',
-    anggota: cases.map(({ individu_id }) => ({
-      individu_id,
-      nama: kodeOf(tugas_id),
-      keterangan: '',
-      awal: {},
-    })),
+    anggota: people.map((one) => {
+      const akomodasi = needsOf(one.individu_id)
+      return { ...one, keterangan: '', awal: {}, ...(akomodasi.length > 0 && { akomodasi }) }
+    }),
   }
 }
 

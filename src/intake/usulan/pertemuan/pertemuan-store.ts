@@ -27,7 +27,7 @@ export interface Janji {
 
 /** How a meeting went. */
 export interface Pertemuan {
-  /** False when she was not found: `met` is then what the visitor had ready. */
+  /** False when she was not found: `met` is then what a whole search had ready. */
   isFound: boolean
   asked: readonly Need[]
   /** Of those asked. Null when the visitor did not say. */
@@ -44,7 +44,7 @@ interface Contents {
   hasil: Pertemuan
 }
 
-export type Stored<T> = Which & T & { waktu: Date }
+export type Stored<T> = Which & T & { waktu: Date; urutan: number }
 
 /** Contents are padded to a multiple of this, so that the ciphertext's length does not tell the needs. */
 const BLOCK_CHARACTERS = 512
@@ -115,7 +115,7 @@ async function readPertemuan<J extends keyof Contents>(
   where: RawBuilder<unknown>,
 ): Promise<Stored<Contents[J]>[]> {
   const { rows } = await sql<Stored<{ isi_enc: Buffer }>>`
-    select m.pertemuan_id, m.perkara_id, m.individu_id, m.tanggal, m.waktu, m.isi_enc, m.kode_kabkota from pertemuan m
+    select m.pertemuan_id, m.perkara_id, m.individu_id, m.tanggal, m.waktu, m.urutan, m.isi_enc, m.kode_kabkota from pertemuan m
     where ${where} and m.jenis = ${jenis} and ${inRegency(act.tx, 'm')} and ${stepStandsSql('m', 'pertemuan_id', act.tx)}
     order by m.waktu, m.urutan, m.pertemuan_id`.execute(act.tx)
   const keys = await openSubjectKeys(

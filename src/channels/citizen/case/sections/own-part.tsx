@@ -18,7 +18,7 @@ export function OwnParagraphs({ bahasa, own }: { bahasa: Bahasa; own: OwnCase })
   return <>{own.part.paragraphs?.(bahasa, own).map((one) => renderParagraph(bahasa, one))}</>
 }
 
-function renderParagraph(bahasa: Bahasa, { style, texts, values, strong = {} }: Paragraph) {
+function renderParagraph(bahasa: Bahasa, { style, texts, values, strong = {}, link }: Paragraph) {
   const bold = Object.entries(strong).map(([name, value]) => [name, <strong>{value}</strong>] as const)
   const sentences = texts.map((key, n) => (
     <>
@@ -30,6 +30,14 @@ function renderParagraph(bahasa: Bahasa, { style, texts, values, strong = {} }: 
       />
     </>
   ))
+  if (link)
+    return (
+      <p class="govuk-body">
+        <a class="govuk-link" href={link} rel="noreferrer">
+          {sentences}
+        </a>
+      </p>
+    )
   if (style === 'heading') return <h2 class="govuk-heading-m">{sentences}</h2>
   if (style === 'inset') return <InsetText>{sentences}</InsetText>
   return <p class={style === 'lead' ? 'govuk-body-l' : 'govuk-body'}>{sentences}</p>

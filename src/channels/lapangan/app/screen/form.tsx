@@ -10,6 +10,7 @@ import { Block } from './block.tsx'
 import { Frame } from './frame.tsx'
 import { LastScreen } from './last-screen.tsx'
 import { Members } from './members.tsx'
+import { Needs } from './needs.tsx'
 import { type Editor, type SaveState, useDraft } from './use-draft.ts'
 import { downloadRescueFile } from './use-work.ts'
 import { Who } from './who.tsx'
@@ -47,7 +48,7 @@ export function Form({ first, store, counts, onLeave, onFinish }: FormProps) {
     else goTo(askedBlocks(now)[at + 1]?.nama ?? '')
   }
   const faults = blok && refusals > 0 ? faultsOf(draft, blok) : []
-  const Screen = blok?.siapa ? Who : blok?.tiap_anggota ? Members : Block
+  const Screen = blok?.siapa ? Who : blok?.isForSome ? Needs : blok?.tiap_anggota ? Members : Block
   const [text, tone] = STATES[state]
   const bar = (
     <>
@@ -97,20 +98,26 @@ function NotSaved({ editor: { store, change } }: { editor: Editor }) {
   )
 }
 
-function Directions({ tugas: { alamat, wilayah, telepon, titik, pesan } }: { tugas: Tugas }) {
+function Directions({ tugas }: { tugas: Tugas }) {
+  const { alamat, wilayah, telepon, titik, pesan, arahan = [], isWrittenOnly } = tugas
   return (
     <div class="card">
+      {arahan.map((one) => (
+        <p class="note warn">{one}</p>
+      ))}
       <p>{[alamat, wilayah].filter(Boolean).join(', ')}</p>
       {titik && isPoor(titik) && (
         <p class="note warn">{`Letak di peta kurang teliti: ±${metresOff(titik)} m.`}</p>
       )}
-      {pesan.map((one) => (
-        <p class="dim">{one}</p>
-      ))}
+      {pesan
+        .filter((one) => !arahan.includes(one))
+        .map((one) => (
+          <p class="dim">{one}</p>
+        ))}
       <div class="pair">
         {telepon && (
-          <a class="button" href={`tel:${telepon.replace(/[^\d+]/g, '')}`}>
-            Telepon
+          <a class="button" href={`${isWrittenOnly ? 'sms' : 'tel'}:${telepon.replace(/[^\d+]/g, '')}`}>
+            {isWrittenOnly ? 'Kirim SMS' : 'Telepon'}
           </a>
         )}
         {titik && (

@@ -182,6 +182,9 @@ function Task({ tugas, notes, here, onTask }: TaskProps) {
   return (
     <button type="button" class="entry" onClick={() => onTask(tugas)}>
       <strong>{tugas.judul}</strong>
+      {tugas.arahan?.map((one) => (
+        <span class="note warn">{one}</span>
+      ))}
       <span class="dim">{[tugas.alamat, tugas.wilayah, people].filter(Boolean).join(' · ')}</span>
       {here && tugas.titik && <span>{formatWay(here, tugas.titik)}</span>}
       {last?.isAttempt && <span class="tag info">{`Belum ditemui ${tellDay(last.tanggal)}`}</span>}

@@ -1,0 +1,129 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
+import type { Need } from '../../../core/form/need-question.ts'
+import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
+import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import { standsSql } from '../../../core/perkara/undo/standing.ts'
+import { isWithin } from '../../../core/perkara/queue/queue-store.ts'
+import { defineWork, dueAfter, type Work, type WorkItem } from '../../../core/work/work.ts'
+import { STATUSES, WAITING } from '../kunjungan/visit-villages.ts'
+import { findUnmet } from './unmet-needs.ts'
+
+/** A case that waits because of its person's needs. */
+export interface Awaited {
+  perkara_id: string
+  due: Date
+}
+
+const PAGE = '/petugas/kunjungan'
+const ARRANGE_DAYS = 3
+const MEET_DAYS = 7
+
+/** Somebody else must come along, or stay away. */
+const ARRANGED: readonly Need[] = ['isyarat', 'pendamping', 'sendirian']
+
+export const arrangeWork: Work = defineWork('janji', {
+  owners: ['verifikator'],
+  whenLate: ['kepala_opd'],
+  href: PAGE,
+  waiting: async (act) => (await listUnarranged(act)).map(itemOf),
+})
+
+export const unmetWork: Work = defineWork('belum_terpenuhi', {
+  owners: ['kepala_opd'],
+  whenLate: [],
+  href: PAGE,
+  waiting: async (act) => (await listUnmet(act)).map(itemOf),
+})
+
+function itemOf({ perkara_id, due }: Awaited): WorkItem {
+  return { due, href: `/petugas/kasus/${perkara_id}` }
+}
+
+/** The visits that need arranging. One arrangement serves all of a person's proposals that are visited together. */
+export async function listUnarranged(act: Act): Promise<Awaited[]> {
+  const rows = await readCases(
+    act,
+    isAmongSql({ usulan: STATUSES }),
+    sql`p.status || ' ' || p.jalur = any (${WAITING}::text[])`,
+  )
+  if (rows.length === 0) return []
+  const known = await findNeeds(
+    act,
+    rows.map(({ individu_id }) => individu_id),
+  )
+  const visits = Map.groupBy(rows, (one) => (one.jalur === 'khusus' ? one.perkara_id : one.individu_id))
+  const arranged = await findArranged(act, rows)
+  return [...visits.values()].flatMap((own) => {
+    if (own.some(({ perkara_id }) => arranged.has(perkara_id))) return []
+    const asking = own.find(({ perkara_id, individu_id }) =>
+      known.of(individu_id, [perkara_id]).needs.some((need) => ARRANGED.includes(need)),
+    )
+    return asking ? { perkara_id: asking.perkara_id, due: dueAfter(asking.sejak, ARRANGE_DAYS) } : []
+  })
+}
+
+/** The cases with an arrangement since their last visit. */
+async function findArranged({ tx }: Act, cases: readonly Row[]): Promise<ReadonlySet<string>> {
+  const { rows } = await sql<{ perkara_id: string; tindakan: string }>`
+    select e.perkara_id, e.tindakan from peristiwa e
+    where e.perkara_id = any (${cases.map(({ perkara_id }) => perkara_id)}::uuid[]) and ${inRegency(tx, 'e')}
+      and e.tindakan in ('arrangeVisit', 'recordVerifikasiLapangan') and ${standsSql('e', tx)} order by e.urutan`.execute(
+    tx,
+  )
+  const last = new Map(rows.map(({ perkara_id, tindakan }) => [perkara_id, tindakan]))
+  return new Set([...last].flatMap(([id, tindakan]) => (tindakan === 'arrangeVisit' ? id : [])))
+}
+
+/** By kind, the statuses from which somebody may be refused or removed, and no first visit is awaited. */
+export const AT_STAKE: Readonly<Record<string, readonly string[]>> = {
+  usulan: ['terverifikasi_lapangan', 'usul_tidak_layak', 'perlu_verifikasi_ulang'],
+  kelayakan: ['diperiksa', 'diusulkan_tidak_layak'],
+  pbi: ['penghapusan_diusulkan'],
+}
+
+/** A condition on the case `p`. */
+export function isAtStakeSql(): RawBuilder<unknown> {
+  return isAmongSql(AT_STAKE)
+}
+
+/** The cases that an unmet need keeps from a refusal or a removal. */
+export async function listUnmet(act: Act): Promise<Awaited[]> {
+  const rows = await readCases(act, isAtStakeSql())
+  if (rows.length === 0) return []
+  const unmet = await findUnmet(act, rows)
+  return rows
+    .filter(({ perkara_id }) => unmet.has(perkara_id))
+    .map(({ perkara_id, sejak }) => ({ perkara_id, due: dueAfter(sejak, MEET_DAYS) }))
+}
+
+function isAmongSql(statuses: Readonly<Record<string, readonly string[]>>): RawBuilder<unknown> {
+  const kinds = Object.entries(statuses).map(
+    ([jenis, own]) =>
+      sql`p.jenis = ${sql.lit(jenis)} and p.status in (${sql.join(own.map((one) => sql.lit(one)))})`,
+  )
+  return sql`(${sql.join(kinds, sql` or `)})`
+}
+
+interface Row extends Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'jalur'> {
+  individu_id: string
+  /** When it reached its status. */
+  sejak: Date
+}
+
+/** The open cases of living people of whom something about needs is stored, also under a record that was merged. */
+async function readCases({ tx, actor }: Act, ...where: readonly RawBuilder<unknown>[]): Promise<Row[]> {
+  const { rows } = await sql<Row>`
+    select p.perkara_id, p.jenis, p.jalur, p.individu_id, (select max(e.waktu) from peristiwa e
+      where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'e')} and e.dari <> e.ke) as sejak
+    from perkara p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
+    where ${sql.join(where, sql` and `)} and p.tenggat is not null and ${inRegency(tx, 'p')} and ${isWithin(actor.tugas)}
+      and i.status_hidup <> 'meninggal'
+      and exists (select from akomodasi a
+        join individu r on r.individu_id = a.individu_id and r.kode_kabkota = a.kode_kabkota
+        where a.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'a')}
+          and coalesce(r.digabung_ke, r.individu_id) = coalesce(i.digabung_ke, i.individu_id))
+    order by p.created_at, p.perkara_id`.execute(tx)
+  return rows
+}

@@ -1,0 +1,374 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { walk, wayTo } from '../../../test/support/acts/walk.ts'
+import { createRecipient, examine, NOVEMBER } from '../../../test/support/aid/kelayakan.ts'
+import { playMonth, send } from '../../../test/support/aid/ministry.ts'
+import { createInsured, proposeEnd, reach } from '../../../test/support/aid/pbi.ts'
+import { seal } from '../../../test/support/aid/penyerahan.ts'
+import { createCase, holderOf, meeting, sendOffice, step, WELL_OFF } from '../../../test/support/cases.ts'
+import { createTestDatabase } from '../../../test/support/database.ts'
+import {
+  createFieldClient,
+  createWaitingFamily,
+  giveNeeds,
+  MET,
+} from '../../../test/support/field/lapangan.ts'
+import { textOf } from '../../../test/support/pages/visitor.ts'
+import { reportDeath } from '../../../test/support/records/kematian.ts'
+import { act, createRegency, type OfficerName } from '../../../test/support/regency.ts'
+import { formatText } from '../../platform/lib/words/words.ts'
+import type { Need } from '../../core/form/need-question.ts'
+import { findNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
+import { changeIndividu } from '../../core/penduduk/change-individu.ts'
+import { readPerkara } from '../../core/perkara/perkara-store.ts'
+import { readItems } from '../../core/work/read-work.ts'
+import type { Work } from '../../core/work/work.ts'
+import { listPertemuan } from '../../intake/usulan/pertemuan/pertemuan-store.ts'
+import { usulan } from '../../intake/usulan/steps.ts'
+import { recordKuota } from '../../benefits/penetapan/record-kuota.ts'
+import { recordMusyawarah } from '../../benefits/verifikasi/musyawarah/record-musyawarah.ts'
+import { arrangeWork, unmetWork } from '../../benefits/verifikasi/pertemuan/meeting-work.ts'
+import { INSTRUMEN, type Jawaban } from '../../fieldwork/kiriman/instrumen/instrumen.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const { ask, openPhone } = createFieldClient(regency)
+const phone = await openPhone('asep')
+const TODAY = '2026-11-10'
+const AT_HOME = [{ tanggal: TODAY, cara: 'kunjungan' }]
+const VISITED = { hasil: 'ditemui', kunjungan: AT_HOME, bukti: 'Lantai tanah.' }
+
+/** Takes a step through the API, and returns the case's status or the code of the refusal. */
+async function take(who: OfficerName, perkara_id: string, tindakan: string, input: object): Promise<string> {
+  const sent = { peristiwa_id: randomUUID(), ...input }
+  const answer = await ask(who, 'POST', `/api/v1/perkara/${perkara_id}/${tindakan}`, sent)
+  return answer.statusCode === 200 ? answer.json().status : answer.json().code
+}
+
+/** Somebody who lives alone, and whose form asked for this. */
+async function createAsker(nama: string, needs: Need[], jalur: 'langsung' | 'khusus' = 'langsung') {
+  const { keluarga_id, members } = await createWaitingFamily(regency, [nama], jalur)
+  const { individu_id = '', perkara_id = '' } = members[0] ?? {}
+  if (needs.length > 0) await giveNeeds(regency, { individu_id, needs, taraf: 'kasus', perkara_id })
+  return {
+    keluarga_id,
+    individu_id,
+    perkara_id,
+    visit: (said: object = {}, who: OfficerName = 'asep') =>
+      take(who, perkara_id, 'recordVerifikasiLapangan', { ...VISITED, ...said }),
+    record: (cases: string[] = []) =>
+      act(regency, 'budi', async (own) => (await findNeeds(own, [individu_id])).of(individu_id, cases)),
+  }
+}
+
+test('a visit confirms her needs and stores how it went; of somebody without needs it stores nothing', async () => {
+  const her = await createAsker('Bu Isyarat', ['isyarat', 'pendamping'])
+  const said = { dibantu_oleh: 'Mbak Juru', dijawab_sendiri: true, lewat_video: true, desa_boleh_tahu: true }
+  const needs = ['isyarat', 'pendamping']
+  await her.visit({ ...said, akomodasi: needs, terpenuhi: ['isyarat', 'mudah'], nama_pendamping: 'Tini' })
+  await (await createAsker('Bu Biasa', [])).visit({ akomodasi: [], dijawab_sendiri: true })
+  const supporter = { nama: 'Tini', telepon: null, isConfirmed: true }
+  assert.deepEqual(await her.record(), { needs, note: '', supporter, isShared: true, confirmedOn: TODAY })
+  const month = await act(regency, 'sistem', (own) => listPertemuan(own, '3201', '2026-11'))
+  assert.deepEqual(
+    month.map(({ tanggal, asked, met, helper, isSelf, isVideo }) => [
+      tanggal,
+      asked,
+      met,
+      helper,
+      isSelf,
+      isVideo,
+    ]),
+    [[TODAY, needs, ['isyarat'], 'Mbak Juru', true, true]],
+  )
+  assert.deepEqual(await act(regency, 'rina', (own) => listPertemuan(own, '3201', '2026-11')), [])
+  assert.equal((await testDb.owner.query('select distinct individu_id from akomodasi')).rowCount, 1)
+})
+
+test('only her own word ends a need: neither silence nor a relative does', async () => {
+  const asked: Need[] = ['isyarat', 'sendirian']
+  const answers: [object, Need[]][] = [
+    [{}, asked],
+    [{ akomodasi: [] }, asked],
+    [{ akomodasi: ['mudah'], dijawab_sendiri: false }, ['isyarat', 'mudah', 'sendirian']],
+    [{ akomodasi: ['tulisan'] }, ['tulisan', 'sendirian']],
+    [{ akomodasi: [], dijawab_sendiri: true }, []],
+  ]
+  for (const [n, [said, needs]] of answers.entries()) {
+    const her = await createAsker(`Bu Kata ${'ABCDE'[n]}`, asked)
+    assert.equal(await her.visit(said), 'terverifikasi_lapangan')
+    assert.deepEqual((await her.record([her.perkara_id])).needs, needs)
+  }
+})
+
+const read = async (who: OfficerName, url: string) => (await ask(who, 'GET', url)).body
+const ARRANGED = { ke: 'diajukan', hari_janji: '2026-11-12', pukul: '09.30', tempat_janji: 'Balai RW' }
+const REFUSAL = { ke: 'usul_tidak_layak', ...WELL_OFF }
+const UNMET = 'akomodasi.belum_terpenuhi'
+const SEARCH = [{ tanggal: '2026-11-09', cara: 'kunjungan' }, ...AT_HOME]
+
+/** When this case is due as such work; undefined when it is none. */
+async function findDue(work: Work, perkara_id: string): Promise<string | undefined> {
+  const items = await act(regency, work === arrangeWork ? 'budi' : 'hendra', (own) => readItems(own, work))
+  return items.find(({ href }) => href?.endsWith(perkara_id))?.due?.toISOString()
+}
+
+/** What the case's page tells the holder of its ticket about the visit. */
+function readTicket(perkara_id: string, pengusul: 'lain' | null = null): Promise<string> {
+  return act(regency, holderOf(perkara_id), async (own) => {
+    const [perkara = assert.fail()] = await readPerkara(own, usulan, [perkara_id])
+    const part = await usulan.citizen?.read?.(own, perkara, { sebagai: 'pembuat', pengusul }, usulan)
+    const paragraphs = part?.paragraphs?.('en', { steps: [], forms: [], bantuan: null }) ?? []
+    return paragraphs
+      .map(({ texts: [key = assert.fail()], strong }) => formatText('en', key, strong))
+      .join(' ')
+  })
+}
+
+async function meetAgain(perkara_id: string, said: object): Promise<string> {
+  const sent = { peristiwa_id: randomUUID(), perkara_id, hasil: 'ditemui', kunjungan: AT_HOME, ...said }
+  return (await ask('asep', 'POST', '/api/v1/kunjungan/recordPertemuan', sent)).json().code ?? 'recorded'
+}
+
+test('a signer’s visit is arranged, she is told, and a list from before still takes the visit', async () => {
+  const her = await createAsker('Bu Janji', ['isyarat'])
+  const { perkara_id, individu_id } = her
+  const make = await phone.begin(her.keluarga_id)
+  assert.equal(await findDue(arrangeWork, perkara_id), '2026-11-13T17:00:00.000Z')
+  assert.equal(
+    await findDue(arrangeWork, (await createAsker('Bu Besar', ['huruf_besar'])).perkara_id),
+    undefined,
+  )
+  const arrange = (said: object) => take('budi', perkara_id, 'arrangeVisit', { ...ARRANGED, ...said })
+  assert.equal(await arrange({ hari_janji: '2026-11-09' }), 'masukan.tidak_sah')
+  assert.equal(await arrange({ juru_bahasa: 'belum ada' }), 'diajukan')
+  assert.equal(await findDue(arrangeWork, perkara_id), undefined)
+  assert.match(await readTicket(perkara_id), /12 November 2026.*09.30.*Balai RW.*will look for/)
+  await arrange({ juru_bahasa: 'Mbak Juru' })
+  assert.match(await readTicket(perkara_id), /interpreter will be there/)
+  assert.equal(await readTicket(perkara_id, 'lain'), '')
+  const notices = await testDb.owner.query('select distinct kode from kabar where perkara_id = $1', [
+    perkara_id,
+  ])
+  assert.deepEqual(notices.rows, [{ kode: 'usulan.janji' }])
+  const task = (await phone.download()).tugas.find(({ tugas_id }) => tugas_id === her.keluarga_id)
+  assert.match(task?.pesan.join(' ') ?? '', /^Pakai juru bahasa isyarat.*Balai RW.*Mbak Juru/)
+  assert.deepEqual(task?.anggota[0]?.akomodasi, ['isyarat'])
+  const page = await read('asep', `/petugas/rute/${her.keluarga_id}`)
+  assert.match(
+    page,
+    /<\/h1><p class="arahan">Pakai juru[^]*name="anggota.0.akomodasi" value="isyarat" checked/,
+  )
+  assert.doesNotMatch(await read('rina', `/petugas/kasus/${perkara_id}`), /Balai RW|isyarat/)
+  await take('budi', perkara_id, 'takeBackStep', { ke: 'diajukan', sebab_ditarik: 'Salah orang.' })
+  assert.match(await readTicket(perkara_id), /will look for/)
+  const said = {
+    individu_id,
+    keberadaan: 'tinggal',
+    akomodasi: ['isyarat'],
+    terpenuhi: ['isyarat'],
+    dijawab_sendiri: true,
+  }
+  const sent = make({ versi: INSTRUMEN.versi, jawaban: { ...MET, kebutuhan: true }, anggota: [said] })
+  assert.equal((await phone.send(sent)).status, 'diterapkan')
+  assert.equal(await take('budi', perkara_id, 'verifyUsulan', REFUSAL), 'usul_tidak_layak')
+})
+
+test('a ticket shows only the day of somebody who is met alone, or who hides from its holder', async () => {
+  const alone = await createAsker('Bu Sendiri', ['sendirian', 'pendamping'])
+  const hidden = await createAsker('Bu Rahasia', [], 'khusus')
+  await giveNeeds(regency, { individu_id: hidden.individu_id, needs: ['isyarat'] })
+  await seal(regency, hidden.individu_id)
+  for (const { perkara_id } of [alone, hidden]) {
+    assert.ok(await findDue(arrangeWork, perkara_id))
+    await take('budi', perkara_id, 'arrangeVisit', { ...ARRANGED, juru_bahasa: 'Mbak Juru' })
+    assert.equal(await readTicket(perkara_id), 'An officer will meet you on 12 November 2026.')
+  }
+  assert.match(await read('asep', `/petugas/rute/${hidden.perkara_id}`), /Pakai juru[^]*Mbak Juru/)
+  const { rows } = await testDb.owner.query('select segel from pertemuan where perkara_id = $1', [
+    hidden.perkara_id,
+  ])
+  assert.deepEqual(rows, [{ segel: 2 }])
+})
+
+test('a visit confirms the needs of a member without a case, and an older app erases none', async () => {
+  const { keluarga_id, members } = await createWaitingFamily(regency, ['Bu Induk', 'Dik Tanpa Kasus'])
+  const [mother = assert.fail(), child = assert.fail()] = members
+  await step(regency, child.perkara_id, 'warga', 'withdrawUsulan', 'ditarik')
+  await giveNeeds(regency, { individu_id: mother.individu_id, needs: ['dibacakan'] })
+  const said = {
+    akomodasi: ['mudah'],
+    terpenuhi: [],
+    dijawab_sendiri: false,
+    kesulitan_anak: 'Sulit berteman',
+  }
+  const anggota = members.map(({ individu_id }, n) => ({
+    individu_id,
+    keberadaan: 'tinggal',
+    ...(n > 0 && said),
+  }))
+  const jawaban = { ...MET, kebutuhan: true, kesehatan: ['anak'] }
+  const make = await phone.begin(keluarga_id)
+  assert.equal((await phone.send(make({ versi: INSTRUMEN.versi, jawaban, anggota }))).status, 'diterapkan')
+  const known = await act(regency, 'budi', (own) => findNeeds(own, [mother.individu_id, child.individu_id]))
+  assert.deepEqual(
+    members.map(({ individu_id }) => known.of(individu_id).needs),
+    [['dibacakan'], ['mudah']],
+  )
+  assert.match(
+    await read('budi', `/petugas/individu/${child.individu_id}?keperluan=diperiksa`),
+    /Sulit berteman/,
+  )
+  const old = await createAsker('Bu Lama', ['isyarat'])
+  assert.equal((await phone.send((await phone.begin(old.keluarga_id))())).status, 'diterapkan')
+  assert.deepEqual((await old.record([old.perkara_id])).needs, ['isyarat'])
+})
+
+test('an unmet need blocks a refusal and its confirmation until a meeting meets it, and never an approval', async () => {
+  const { perkara_id, individu_id, visit } = await createAsker('Bu Tertahan', ['isyarat'])
+  await visit({ terpenuhi: [] })
+  assert.equal(await take('budi', perkara_id, 'verifyUsulan', REFUSAL), UNMET)
+  assert.equal(await findDue(unmetWork, perkara_id), '2026-11-17T17:00:00.000Z')
+  const form = `/petugas/kunjungan/recordPertemuan?perkara_id=${perkara_id}`
+  assert.ok((await read('asep', `/petugas/kasus/${perkara_id}`)).includes(form))
+  assert.match(await read('asep', form), /Bu Tertahan[^]*Bahasa isyarat/)
+  await meetAgain(perkara_id, { terpenuhi: ['isyarat'], kunjungan: [{ tanggal: TODAY, cara: 'telepon' }] })
+  assert.equal(await take('budi', perkara_id, 'verifyUsulan', REFUSAL), UNMET)
+  assert.equal(await meetAgain(perkara_id, { terpenuhi: ['isyarat'], lewat_video: true }), 'recorded')
+  assert.equal(await findDue(unmetWork, perkara_id), undefined)
+  assert.equal(await take('budi', perkara_id, 'verifyUsulan', REFUSAL), 'usul_tidak_layak')
+  await giveNeeds(regency, { individu_id, needs: ['mudah'], taraf: 'tambah' })
+  assert.equal(
+    await take('hendra', perkara_id, 'confirmTidakLayak', { ...REFUSAL, ke: 'tidak_layak' }),
+    UNMET,
+  )
+  const approved = await createAsker('Bu Disetujui', ['isyarat'])
+  await approved.visit()
+  assert.equal(await take('budi', approved.perkara_id, 'verifyUsulan', { ke: 'layak' }), 'layak')
+})
+
+test('a call to a signer is no attempt, and a whole search with an interpreter ends the hold', async () => {
+  const { perkara_id, visit } = await createAsker('Bu Dicari', ['isyarat'])
+  const search = (cara: string) => ({
+    hasil: 'tidak_ditemukan',
+    kunjungan: [...SEARCH, { tanggal: TODAY, cara }],
+  })
+  assert.equal(await visit(search('telepon')), 'akomodasi.telepon_bukan_usaha')
+  assert.equal(
+    await (await createAsker('Bu Ditelepon', [])).visit(search('telepon')),
+    'terverifikasi_lapangan',
+  )
+  await visit(search('tetangga'))
+  const refuse = () => take('budi', perkara_id, 'verifyUsulan', { ...REFUSAL, alasan: 'tidak_ditemukan' })
+  assert.equal(await refuse(), UNMET)
+  await meetAgain(perkara_id, { hasil: 'tidak_ditemukan', terpenuhi: ['isyarat'] })
+  assert.equal(await refuse(), 'usul_tidak_layak')
+})
+
+test('the village’s meeting can’t say that she refuses, and is told of no need', async () => {
+  const { perkara_id, warga } = await createCase(regency, 'Bu Musyawarah', 'daftar_awal')
+  await giveNeeds(regency, { individu_id: warga.individu_id, needs: ['sendirian'] })
+  const { musyawarah_id } = await sendOffice(regency, 'rina', recordMusyawarah, meeting('kebutuhan'))
+  const said = { ke: 'tidak_disepakati', musyawarah_id, kata: WELL_OFF.kata }
+  const refuse = (alasan: string) => take('rina', perkara_id, 'decideMusyawarah', { ...said, alasan })
+  assert.equal(await refuse('menolak'), 'akomodasi.perlu_kunjungan')
+  assert.equal(await refuse('mampu'), 'tidak_disepakati')
+})
+
+test('an unmet need blocks a removal, unless only an unchecked form names it or she has died', async () => {
+  const proposal = { ...WELL_OFF, ke: 'diusulkan_tidak_layak' }
+  const { individu_id } = await createRecipient(regency, 'Bu Penerima')
+  await giveNeeds(regency, { individu_id, needs: ['dibacakan'] })
+  const review = await examine(regency, 'Bu Penerima')
+  assert.equal(await take('budi', review, 'assessKelayakan', proposal), UNMET)
+  assert.ok(await findDue(unmetWork, review))
+  await take('asep', review, 'verifyKelayakan', { ...VISITED, terpenuhi: ['dibacakan'] })
+  assert.equal(await take('budi', review, 'assessKelayakan', proposal), proposal.ke)
+  await giveNeeds(regency, { individu_id, needs: ['mudah'], taraf: 'tambah' })
+  await testDb.owner.query(
+    `insert into diberitahu (perkara_id, urutan, ke, waktu, kode_kabkota)
+     select perkara_id, urutan, status, jam() - interval '20 days', kode_kabkota from perkara where perkara_id = $1`,
+    [review],
+  )
+  assert.equal(await take('hendra', review, 'confirmKelayakan', { ...proposal, ke: 'disetujui' }), UNMET)
+  const other = await createRecipient(regency, 'Bu Diisikan')
+  const { perkara_id } = await createAsker('Orang Asing', [])
+  for (const taraf of ['kasus', 'tambah'] as const)
+    await giveNeeds(regency, { individu_id: other.individu_id, needs: ['isyarat'], taraf, perkara_id })
+  assert.equal(
+    await take('budi', await examine(regency, 'Bu Diisikan'), 'assessKelayakan', proposal),
+    proposal.ke,
+  )
+  const insured = await createInsured(regency, 'Pak Peserta')
+  await giveNeeds(regency, { individu_id: insured.individu_id, needs: ['isyarat'] })
+  const end = await proposeEnd(regency, insured)
+  await reach(regency, end, '2026-10-20T09:00:00+07:00')
+  assert.equal(await take('hendra', end, 'confirmPenghapusan', { ke: 'diusulkan' }), UNMET)
+  await reportDeath(regency, insured.individu_id)
+  assert.equal(await take('hendra', end, 'confirmPenghapusan', { ke: 'diusulkan' }), 'diusulkan')
+})
+
+/** A man of working age, whose visit finds that he can't see. */
+async function visitBlind(nama: string, more: Jawaban = {}, kesehatan = ['melihat']) {
+  const his = await createAsker(nama, [])
+  const { individu_id, keluarga_id } = his
+  const fakta = { tanggal_lahir: '1990-01-01' }
+  await act(regency, 'sistem', (own) =>
+    changeIndividu(own, { individu_id, fakta, sumber: 'impor', tanggal_sumber: TODAY }),
+  )
+  const anggota = [{ individu_id, keberadaan: 'tinggal', sulit_melihat: 'tidak_bisa', ...more }]
+  const sent = (await phone.begin(keluarga_id))({ versi: 3, jawaban: { ...MET, kesehatan }, anggota })
+  assert.equal((await phone.send(sent)).status, 'diterapkan')
+  const open = `select from ubahan where individu_id = $1 and pemutus_id is null`
+  return { ...his, countOpen: async () => (await testDb.owner.query(open, [individu_id])).rowCount }
+}
+
+test('an approval confirms the disability and nothing else, not in a batch, and not once it is taken back', async () => {
+  const ill = await visitBlind('Pak Sakit', { sakit_menahun: true, pekerjaan: 1 }, [
+    'melihat',
+    'sakit_menahun',
+  ])
+  assert.equal(await ill.countOpen(), 3)
+  await take('budi', ill.perkara_id, 'verifyUsulan', { ke: 'layak' })
+  assert.equal(await ill.countOpen(), 2)
+  await take('budi', ill.perkara_id, 'takeBackStep', {
+    ke: 'terverifikasi_lapangan',
+    sebab_ditarik: 'Salah klik.',
+  })
+  assert.equal(await ill.countOpen(), 3)
+  assert.match(await read('budi', '/petugas/usulan/verifyUsulan'), /disabilitas baru/)
+  const batch = { peristiwa_id: randomUUID(), perkara: [{ perkara_id: ill.perkara_id, ke: 'layak' }] }
+  assert.equal((await ask('budi', 'POST', '/api/v1/usulan/verifyUsulan', batch)).json()[0].status, 'layak')
+  assert.equal(await ill.countOpen(), 3)
+})
+
+test('the blindness that a visit found and a verifier approved counts for PKH in the first month', async () => {
+  const { perkara_id, individu_id, keluarga_id } = await visitBlind('Pak Netra')
+  const page = textOf(await read('budi', `/petugas/kasus/${perkara_id}`), ' ')
+  await take('budi', perkara_id, 'verifyUsulan', { ke: 'layak' })
+  const [decision = assert.fail()] = usulan.find('determine', 'langsung', 'lolos')
+  await walk(regency, usulan, perkara_id, wayTo(usulan, 'layak', decision))
+  const { owner } = testDb
+  await owner.query('update individu set nik_bi = sha256(individu_id::text::bytea) where individu_id = $1', [
+    individu_id,
+  ])
+  await owner.query(
+    `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2026-10-01', 1, '3201')`,
+    [keluarga_id],
+  )
+  await send(regency, 'ratna', recordKuota, {
+    program: 'PKH',
+    kode_kabkota: '3201',
+    periode: '2026-11',
+    jumlah: 5,
+    dasar: 'SK 8/2026',
+  })
+  await playMonth(regency, NOVEMBER)
+  const line = `select alasan, nomor is not null as "hasPlace" from penetapan_butir where program = 'PKH' and keluarga_id = $1`
+  assert.deepEqual((await owner.query(line, [keluarga_id])).rows, [
+    { alasan: 'program.masuk_kuota', hasPlace: true },
+  ])
+  assert.match(page, /Pak Netra: disabilitas .*melihat.*PKH.*Rp0 .*Rp2\.400\.000/s)
+})

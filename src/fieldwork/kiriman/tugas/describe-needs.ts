@@ -1,0 +1,46 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import type { Need } from '../../../core/form/need-question.ts'
+import { findNeeds, type NeedsOf } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
+import { formatInstructions } from '../../../core/penduduk/akomodasi/instructions.ts'
+import type { Janji, Stored } from '../../../intake/usulan/pertemuan/pertemuan-store.ts'
+import { findComing } from '../../../intake/usulan/pertemuan/read-janji.ts'
+import { formatJanji } from '../../../benefits/verifikasi/pertemuan/look-pertemuan.ts'
+import type { Family } from './find-families.ts'
+
+/** What people have asked for, and what was arranged, by case. */
+interface Wishes {
+  needs: NeedsOf
+  coming: ReadonlyMap<string, Stored<Janji>>
+}
+
+export async function readWishes(
+  act: Act,
+  families: readonly Family[],
+  people: readonly string[],
+): Promise<Wishes> {
+  const ids = families.flatMap(({ cases }) => cases.map(({ perkara_id }) => perkara_id))
+  return { needs: await findNeeds(act, people), coming: await findComing(act, ids) }
+}
+
+/** `arahan`: what the visitor reads first. */
+export function describeNeeds(
+  act: Act,
+  { cases }: Family,
+  { needs, coming }: Wishes,
+  people: readonly { individu_id: string; nama: string }[],
+): { arahan: string[]; needsOf: (individu_id: string) => readonly Need[] } {
+  const ids = cases.map(({ perkara_id }) => perkara_id)
+  const arranged = ids
+    .flatMap((id) => coming.get(id) ?? [])
+    .toSorted((a, b) => Number(a.waktu) - Number(b.waktu))
+  const arahan = people.flatMap(({ individu_id, nama }) => {
+    const janji = arranged.findLast((one) => one.individu_id === individu_id)
+    const texts = [
+      formatInstructions(act, needs.of(individu_id, ids)).join(' '),
+      janji ? `${say('pertemuan.janji')}: ${formatJanji(janji)}` : '',
+    ]
+    return texts.filter(Boolean).map((text) => (people.length > 1 ? `${nama}: ${text}` : text))
+  })
+  return { arahan, needsOf: (individu_id) => needs.of(individu_id, ids).needs }
+}
