@@ -278,28 +278,28 @@ test('the village’s meeting can’t say that she refuses, and is told of no ne
 })
 
 test('an unmet need blocks a removal, unless only an unchecked form names it or she has died', async () => {
-  const proposal = { ...WELL_OFF, ke: 'diusulkan_tidak_layak' }
+  const ending = { ...WELL_OFF, ke: 'diusulkan_tidak_layak' }
   const { individu_id } = await createRecipient(regency, 'Bu Penerima')
   await giveNeeds(regency, { individu_id, needs: ['dibacakan'] })
   const review = await examine(regency, 'Bu Penerima')
-  assert.equal(await take('budi', review, 'assessKelayakan', proposal), UNMET)
+  assert.equal(await take('budi', review, 'assessKelayakan', ending), UNMET)
   assert.ok(await findDue(unmetWork, review))
   await take('asep', review, 'verifyKelayakan', { ...VISITED, terpenuhi: ['dibacakan'] })
-  assert.equal(await take('budi', review, 'assessKelayakan', proposal), proposal.ke)
+  assert.equal(await take('budi', review, 'assessKelayakan', ending), ending.ke)
   await giveNeeds(regency, { individu_id, needs: ['mudah'], taraf: 'tambah' })
   await testDb.owner.query(
     `insert into diberitahu (perkara_id, urutan, ke, waktu, kode_kabkota)
      select perkara_id, urutan, status, jam() - interval '20 days', kode_kabkota from perkara where perkara_id = $1`,
     [review],
   )
-  assert.equal(await take('hendra', review, 'confirmKelayakan', { ...proposal, ke: 'disetujui' }), UNMET)
+  assert.equal(await take('hendra', review, 'confirmKelayakan', { ...ending, ke: 'disetujui' }), UNMET)
   const other = await createRecipient(regency, 'Bu Diisikan')
   const { perkara_id } = await createAsker('Orang Asing', [])
   for (const taraf of ['kasus', 'tambah'] as const)
     await giveNeeds(regency, { individu_id: other.individu_id, needs: ['isyarat'], taraf, perkara_id })
   assert.equal(
-    await take('budi', await examine(regency, 'Bu Diisikan'), 'assessKelayakan', proposal),
-    proposal.ke,
+    await take('budi', await examine(regency, 'Bu Diisikan'), 'assessKelayakan', ending),
+    ending.ke,
   )
   const insured = await createInsured(regency, 'Pak Peserta')
   await giveNeeds(regency, { individu_id: insured.individu_id, needs: ['isyarat'] })

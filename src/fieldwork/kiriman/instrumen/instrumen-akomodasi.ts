@@ -78,6 +78,7 @@ export const NEEDS_BLOCK: Blok = {
     {
       nama: 'nama_pendamping',
       teks: 'Nama pendamping pilihannya',
+      petunjuk: 'Isi hanya bila ia menyebutnya saat sendirian. Pendamping menerima suratnya.',
       jenis: 'teks',
       batas: NAME,
       jika: { akomodasi: ['pendamping'] },
