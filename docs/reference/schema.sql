@@ -4024,14 +4024,20 @@ create table perubahan (
   kunjungan_id uuid,
   desil_semula text,
   dibaca_kembali boolean default false not null,
+  cara_diminta text,
+  kuasa_semula uuid,
   primary key (perkara_id, kode_kabkota),
+  constraint perubahan_cara check ((cara_diminta = any (array['diantar', 'diambilkan', 'sendiri',
+      'dihentikan']))) not valid,
   constraint perubahan_perkara foreign key (perkara_id, kode_kabkota) references perkara(perkara_id, kode_kabkota)
 );
+create index perubahan_kuasa on perubahan (kode_kabkota, kuasa_semula) where (cara_diminta is not null);
 create policy lingkup on perubahan using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
 grant select on perubahan to setara_nasional, setara_pekerja, setara_petugas;
 grant update (isi_enc, hasil_enc, kunjungan_id, desil_semula, dibaca_kembali) on perubahan to setara_pekerja;
 grant insert on perubahan to setara_pekerja, setara_petugas;
-grant update (hasil_enc, kunjungan_id, desil_semula, dibaca_kembali) on perubahan to setara_petugas;
+grant update (hasil_enc, kunjungan_id, desil_semula, dibaca_kembali, cara_diminta,
+    kuasa_semula) on perubahan to setara_petugas;
 
 create table program_nilai (
   program_nilai_id uuid not null,
@@ -7282,12 +7288,14 @@ create table akomodasi (
   isi_enc bytea not null,
   kode_kabkota text not null,
   segel smallint default 0 not null,
+  soal_kuasa boolean default false not null,
   primary key (akomodasi_id, kode_kabkota),
   constraint akomodasi_kasus check (((taraf <> 'kasus') or (perkara_id is not null))),
   check ((taraf = any (array['kasus', 'tambah', 'tetap']))),
   constraint akomodasi_individu foreign key (individu_id, kode_kabkota)
       references individu(individu_id, kode_kabkota) not valid
 );
+create index akomodasi_kuasa on akomodasi (kode_kabkota, individu_id) where soal_kuasa;
 create index akomodasi_orang on akomodasi (individu_id);
 create policy baca on akomodasi for select using (dalam_lingkup(kode_kabkota, null)
     and likely((peran_sesi() <> all (array['mitra', 'provinsi', 'penandatangan', 'auditor'])))

@@ -4,6 +4,8 @@ import { sumBy } from '../../platform/lib/sum.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import { describeOffice } from '../../core/export/letterhead.ts'
 import type { Content, Row } from '../../core/export/write-file.ts'
+import { findNeeds, type NeedsOf } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
+import { formatInstructions } from '../../core/penduduk/akomodasi/instructions.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
 import { findOwnName } from '../../core/petugas/petugas-store.ts'
@@ -63,12 +65,26 @@ export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList
       ...describeVillage(state, own),
     })),
   }
+  const needs = await findNeeds(
+    act,
+    lines.filter(isBrought).map(({ signed }) => signed.individu_id),
+  )
   const tables = villages.map(([kode, own]) => ({
     name: kode,
     columns: COLUMNS,
-    rows: own.map((one, at) => formatRow(taken, one, at + 1)),
+    rows: own.map((one, at) => formatRow(taken, one, at + 1, formatForSheet(act, needs, one))),
   }))
   return { tables, print: { template: TEMPLATE, data: () => data } }
+}
+
+function isBrought({ kuasa }: Payable): boolean {
+  return kuasa?.cara_terima === 'diantar' || kuasa?.isDeliveryAsked === true
+}
+
+/** Neighbours sign the same sheet, so it says no more than she lets the village read. */
+function formatForSheet({ actor }: Act, needs: NeedsOf, { signed }: Payable): string {
+  const reader = { actor: { ...actor, peran: 'operator_desa' as const } }
+  return formatInstructions(reader, needs.of(signed.individu_id)).join(' ').replace(/\.$/, '')
 }
 
 function describeVillage({ anggaran, signed }: State, lines: readonly Payable[]): object {
@@ -84,13 +100,19 @@ function describeVillage({ anggaran, signed }: State, lines: readonly Payable[])
   }
 }
 
-function formatRow({ state: { anggaran }, tahap, isApart }: Taken, one: Payable, nomor: number): Row {
+function formatRow(
+  { state: { anggaran }, tahap, isApart }: Taken,
+  one: Payable,
+  nomor: number,
+  instructions: string,
+): Row {
   const { fakta } = one.payee
   const rupiah = formatRupiah(one.jumlah)
   const remarks = [
     isApart && `Kode ${kodeOf(one.signed.nama_id)}`,
     one.tahap !== tahap && `Untuk ${formatTahap(anggaran, one.tahap)}`,
     formatHandover(one),
+    instructions,
     formatStanding(one),
   ]
   const amount = anggaran.barang ? `${anggaran.barang} (${rupiah})` : rupiah

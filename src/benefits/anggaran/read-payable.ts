@@ -5,7 +5,8 @@ import { type Anggaran, listRounds } from '../../core/kepesertaan/anggaran.ts'
 import { listLines, type Nama, type SignedLine } from '../../core/kepesertaan/keputusan.ts'
 import { openPayees, type Payee } from '../../core/kepesertaan/open-payees.ts'
 import { findGuardians } from '../../core/kepesertaan/payee/guardians.ts'
-import { findKuasa, type Kuasa } from '../../core/kepesertaan/payee/kuasa.ts'
+import { findKuasaOrAsked } from '../../core/kepesertaan/payee/asked-delivery.ts'
+import type { Kuasa } from '../../core/kepesertaan/payee/kuasa.ts'
 import { findUnpayable, type Unpayable } from '../../core/kepesertaan/payee/unpayable.ts'
 import { openBook } from '../pembayaran/reconcile/book.ts'
 import { type FindingKind, isAmong, type Line, SHORTFALLS } from '../pembayaran/reconcile/line.ts'
@@ -209,7 +210,7 @@ async function findHandovers(
   const people = { kode_kabkota, individuIds: [...new Set(names.map((one) => one.individu_id))] }
   return withScope(act, SCOPE.handovers(isApart), async () => {
     const guardians = await findGuardians(act, people)
-    const kuasa = await findKuasa(act, people)
+    const kuasa = await findKuasaOrAsked(act, people)
     for (const [id, guardian] of guardians) if (guardian) kuasa.set(id, guardian)
     return { kuasa, withheld: await findUnpayable(act, { ...people, guardians }) }
   })

@@ -35,6 +35,7 @@ export function formatStanding(one: Payable): string {
 
 /** Who gets it in the payee's stead, or that it is brought home; '' if the payee comes. */
 export function formatHandover({ kuasa }: Payable): string {
+  if (kuasa?.isDeliveryAsked) return say('salur.cara.minta_antar')
   if (!kuasa || kuasa.isLapsed || kuasa.cara_terima === 'sendiri') return ''
   return say(`salur.cara.${kuasa.cara_terima}`, { nama: kuasa.wakil?.nama_lengkap ?? '' })
 }

@@ -6,15 +6,16 @@ import type { Part } from './list/split-list.ts'
 
 /** The columns of a payment list that say how a row is handed over. */
 export interface HandoverCells {
-  /** `ditahan`: the row ends only because its payee can't be paid. */
-  cara_terima: Handover | 'ditahan'
+  /** `ditahan`: the row ends only because its payee can't be paid. `minta_antar`: it is paid to the payee, who may be unable to come. */
+  cara_terima: Handover | 'ditahan' | 'minta_antar'
   nik_wakil: string | null
   nama_wakil: string | null
 }
 
 export function handoverOf(kuasa: Kuasa | undefined): HandoverCells {
+  const decided = !kuasa || kuasa.isLapsed ? 'sendiri' : kuasa.cara_terima
   return {
-    cara_terima: !kuasa || kuasa.isLapsed ? 'sendiri' : kuasa.cara_terima,
+    cara_terima: kuasa?.isDeliveryAsked ? 'minta_antar' : decided,
     nik_wakil: kuasa?.wakil?.nik ?? null,
     nama_wakil: kuasa?.wakil?.nama_lengkap ?? null,
   }
@@ -29,8 +30,9 @@ export async function findRearranged(
   if (kuasa.size === 0 || part.periode_lalu === null) return new Set()
   const downloads = await findDownloads(act, part, part.periode_lalu)
   const since = downloads.find(({ periode }) => periode === part.periode_lalu)?.waktu ?? new Date(0)
-  // a lapse has no date, nor has a change of a family's adult, so each month repeats it
-  const isChanged = ({ waktu, isLapsed, byFamily }: Kuasa): boolean =>
-    waktu >= since || ((isLapsed || byFamily !== undefined) && !isCorrection(part.periode))
+  // a lapse has no date, nor has a change of a family's adult or a wish for delivery, so each month repeats it
+  const isChanged = ({ waktu, isLapsed, byFamily, isDeliveryAsked }: Kuasa): boolean =>
+    waktu >= since ||
+    ((isLapsed || isDeliveryAsked === true || byFamily !== undefined) && !isCorrection(part.periode))
   return new Set([...kuasa].flatMap(([individu_id, one]) => (isChanged(one) ? individu_id : [])))
 }

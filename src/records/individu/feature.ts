@@ -47,6 +47,7 @@ import { movesWork } from './pindah/look-pindah.ts'
 import { exposedWork } from './protection/exposed-records.ts'
 import { rankingWork, askRankWork } from './ranking/look-unranked.ts'
 import { recordKuasa, chooseWakil } from './aid/record-kuasa.ts'
+import { kuasaWork } from './aid/kuasa-work.ts'
 import { unpayableWork } from './aid/unpayable-work.ts'
 import { unansweredWork } from './unanswered-work.ts'
 import { decideBeda } from './beda/decide-beda.ts'
@@ -122,6 +123,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     rankingWork,
     askRankWork,
     unpayableWork,
+    kuasaWork,
     unansweredWork,
     bedaWork,
   ],

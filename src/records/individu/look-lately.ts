@@ -10,6 +10,7 @@ import { PERAN_CARI } from '../../core/petugas/petugas.ts'
 import { lookPindah } from './pindah/look-pindah.ts'
 import { lookExposed } from './protection/exposed-records.ts'
 import { VILLAGE_NAME, joinVillage } from '../../core/wilayah/former-villages.ts'
+import { lookKuasaWork } from './aid/kuasa-work.ts'
 import { lookUnpayable } from './aid/unpayable-work.ts'
 import { lookUnanswered } from './unanswered-work.ts'
 
@@ -34,6 +35,7 @@ export async function lookIndividu(act: Act): Promise<Look> {
   const moves = [
     ...(await lookExposed(act)),
     ...(await lookUnpayable(act)),
+    ...(await lookKuasaWork(act)),
     ...(await lookPindah(act)),
     ...(await lookUnanswered(act)),
   ]

@@ -4,7 +4,7 @@ import { type Bahasa, textOf } from '../../platform/lib/words/words.ts'
 import { outsider, person, type Reader } from '../../core/perkara/citizen/audience.ts'
 import type { CitizenPage, OwnPart, OwnRow } from '../../core/perkara/citizen/citizen.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
-import { openWish, type Perubahan } from './details.ts'
+import { openWish, type Perubahan, type StoredHandover } from './details.ts'
 import { isFakta, type KolomPerubahan } from './kolom.ts'
 import { namePlace } from './read-back.ts'
 
@@ -36,12 +36,28 @@ async function readCorrection(act: Act, perkara: Perkara<Perubahan>, { pengusul 
   const { benar, isReadBack, tujuan, desa_lain, ...wish } = await openWish(act, perkara.perkara_id)
   const place = tujuan ? await namePlace(act, tujuan) : desa_lain
   const hasil = pengusul === 'lain' ? null : wish.hasil
+  if (wish.cara_diminta) return describeHandover(wish.cara_diminta, benar, hasil)
   // an officer typed this result: it is an answer, and says nothing about the register
   const isAnswer = hasil !== null && !isFakta(kolom) && !isReadBack
   return {
     ...(kolom === 'hapus' && ERASURE),
     ...(isAnswer && { answer: { status: 'dijawab', words: hasil } }),
     rows: (bahasa) => listRows(bahasa, { kolom, benar, place, hasil: isAnswer ? null : hasil }),
+  }
+}
+
+/** A request about how her aid is handed over, and what two officers have recorded since. */
+function describeHandover(cara: StoredHandover, benar: string, hasil: string | null): OwnPart {
+  const more: OwnRow[] = []
+  if (benar !== '') more.push({ key: 'kasus.perkara.perubahanBenar', value: benar })
+  if (hasil !== null) more.push({ key: 'kasus.perkara.perubahanHasil', value: hasil, isRecorded: true })
+  return {
+    title: 'kasus.serah.kasusJudul',
+    statusTexts: 'kasus.serah.keadaan',
+    rows: (bahasa) => [
+      { key: 'kasus.hapus.diminta', value: textOf(bahasa, `kasus.serah.diminta.${cara}`) },
+      ...more,
+    ],
   }
 }
 

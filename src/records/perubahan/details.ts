@@ -60,7 +60,14 @@ export function sealWish(act: Act, perkara_id: string, said: Wish): Buffer {
   return act.keystore.encryptField(openedSubjectKey(act, perkara_id), cell(perkara_id, 'isi_enc'), text)
 }
 
+/** How somebody's page asks for her aid to be handed over. */
+export const ASKED_HANDOVERS = ['diantar', 'diambilkan', 'sendiri'] as const
+export type AskedHandover = (typeof ASKED_HANDOVERS)[number]
+/** `dihentikan`: the request has stopped her collector. */
+export type StoredHandover = AskedHandover | 'dihentikan'
+
 export interface OpenedWish extends Wish {
+  cara_diminta: StoredHandover | null
   hasil: string | null
   /** `hasil` was read from the register. In older cases that are about no single fact, an officer typed it. */
   isReadBack: boolean
@@ -68,15 +75,27 @@ export interface OpenedWish extends Wish {
 
 /** The words of the request, and what stands in the register since it was settled. */
 export async function openWish(act: Act, perkara_id: string): Promise<OpenedWish> {
-  const { rows } = await sql<{ isi_enc: Buffer; hasil_enc: Buffer | null; dibaca_kembali: boolean }>`
-    select isi_enc, hasil_enc, dibaca_kembali from perubahan where perkara_id = ${perkara_id}`.execute(act.tx)
+  const { rows } = await sql<{
+    isi_enc: Buffer
+    hasil_enc: Buffer | null
+    dibaca_kembali: boolean
+    cara_diminta: StoredHandover | null
+  }>`
+    select isi_enc, hasil_enc, dibaca_kembali, cara_diminta from perubahan where perkara_id = ${perkara_id}`.execute(
+    act.tx,
+  )
   const [row] = rows
   if (!row) throw new Error('a correction without its words')
   const key = await getSubjectKey(act, perkara_id)
   const open = (name: 'isi_enc' | 'hasil_enc', value: Buffer) =>
     act.keystore.decryptField(key, cell(perkara_id, name), value)
   const said: Wish = JSON.parse(open('isi_enc', row.isi_enc))
-  return { ...said, hasil: row.hasil_enc && open('hasil_enc', row.hasil_enc), isReadBack: row.dibaca_kembali }
+  return {
+    ...said,
+    cara_diminta: row.cara_diminta,
+    hasil: row.hasil_enc && open('hasil_enc', row.hasil_enc),
+    isReadBack: row.dibaca_kembali,
+  }
 }
 
 /** Stores what the register says now, for the person's page. */

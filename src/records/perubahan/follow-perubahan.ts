@@ -12,16 +12,17 @@ import type { Moved } from '../individu/pindah/carry-out-pindah.ts'
 import { openWish, saveResult } from './details.ts'
 import { carryOutErasure, findObstacles } from './erase-perubahan.ts'
 import { findFamilyRank, versionOf } from '../individu/ranking/family-rank.ts'
+import { findOpenHandovers, settleHandover } from './kuasa-perubahan.ts'
 import { namePlace, readAddress } from './read-back.ts'
 import { perubahan } from './steps.ts'
 import { getSubject } from './subject.ts'
 
 /** Says what has happened in the register, and decides nothing. */
 export const followPerubahan = defineAct(perubahan, 'followPerubahan', {
-  ke: { dikunjungi: {}, diperingkat: {}, diubah: {}, diperiksa: {} },
+  ke: { dikunjungi: {}, diperingkat: {}, diubah: {}, dijawab: {}, diperiksa: {} },
 })
 
-type Next = 'dikunjungi' | 'diperingkat' | 'diubah' | 'diperiksa' | 'dihapus'
+type Next = 'dikunjungi' | 'diperingkat' | 'diubah' | 'dijawab' | 'diperiksa' | 'dihapus'
 
 interface Waiting {
   perkara_id: string
@@ -44,10 +45,14 @@ export async function followWaiting(deps: ActDeps, sistem: Actor): Promise<void>
     'menunggu_keluar',
     'akan_dihapus',
   ]
-  for (const one of await runAct(deps, sistem, (act) => findWaiting(act, statuses))) {
+  const waiting = await runAct(deps, sistem, async (act) => [
+    ...(await findWaiting(act, statuses)),
+    ...(await findOpenHandovers(act)),
+  ])
+  for (const one of waiting) {
     try {
       await runAct(deps, sistem, async (act) => {
-        const ke = await findNext(act, one)
+        const ke = await ('cara_diminta' in one ? settleHandover(act, one) : findNext(act, one))
         if (ke) await follow(act, one, ke)
       })
     } catch (error) {
@@ -127,7 +132,11 @@ async function isMoveOff(act: Act, one: Waiting): Promise<boolean> {
   return rows.length > 0
 }
 
-async function follow(act: Act, { perkara_id, urutan }: Waiting, ke: Next): Promise<void> {
+async function follow(
+  act: Act,
+  { perkara_id, urutan }: Pick<Waiting, 'perkara_id' | 'urutan'>,
+  ke: Next,
+): Promise<void> {
   const peristiwa_id = uuidFrom(perkara_id, 'followPerubahan', String(urutan))
   if (ke === 'dihapus') await carryOutErasure.take(act, [{ perkara_id, peristiwa_id, urutan, ke }])
   else await followPerubahan.take(act, [{ perkara_id, peristiwa_id, urutan, ke }])

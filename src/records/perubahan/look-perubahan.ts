@@ -13,6 +13,7 @@ import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { type OpenedWish, openWish, type Perubahan, type Wish } from './details.ts'
 import { isFakta, type KolomPerubahan, wordsOfKolom } from './kolom.ts'
+import { lookHandover } from './kuasa-perubahan.ts'
 import { findHolder, lookMatter, suggestMove } from './look-matter.ts'
 import { findTwins } from './settle-perubahan.ts'
 import { perubahan } from './steps.ts'
@@ -31,6 +32,7 @@ export const lookPerubahan: LookCase = async (act, perkara, wilayah) => {
   const nilai = wordsOfKolom(kolom)?.map((text) => ({ value: text, text: sayCode(text) }))
   const holder = perkara.jalur.endsWith('_khusus') ? await findHolder(act, perkara, said.nik) : null
   const asked = await lookAsked(act, perkara, said, [
+    ...(await lookHandover(act, perkara, said.cara_diminta)),
     ...tellMatter(said, wilayah),
     ...tellHolder(said, holder),
   ])

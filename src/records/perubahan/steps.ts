@@ -75,6 +75,7 @@ export const perubahan = defineKind('perubahan', {
     { dari: ['menunggu_pindah'], tindakan: 'followPerubahan', oleh: SYSTEM, ke: { diubah: '', diperiksa: '' }, jalur: ['pindah_khusus'] },
     { dari: ['menunggu_kunjungan'], tindakan: 'followPerubahan', oleh: SYSTEM, ke: { dikunjungi: '', diperiksa: '' }, jalur: ['desil_khusus'] },
     { dari: ['menunggu_peringkat'], tindakan: 'followPerubahan', oleh: SYSTEM, ke: { diperingkat: '' }, jalur: ['desil_khusus'] },
+    { dari: EXAMINED, tindakan: 'followPerubahan', oleh: SYSTEM, ke: { diubah: '', dijawab: '' }, jalur: ['laporan_khusus'] },
     { dari: ['diajukan', 'diperiksa'], tindakan: 'weighErasure', oleh: CHECKER, ke: { usul_dihapus: '', menunggu_keluar: 'kata' }, jalur: ERASURE },
     { dari: ['diajukan', 'diperiksa'], tindakan: 'checkPerubahan', oleh: CHECKER, ke: { usul_ditolak: 'kata' }, jalur: ERASURE },
     { dari: ['menunggu_keluar'], tindakan: 'resumePerubahan', oleh: CHECKER, ke: { diperiksa: 'kata' }, jalur: ERASURE },

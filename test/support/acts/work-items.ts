@@ -40,6 +40,7 @@ import { usulan } from '../../../src/intake/usulan/steps.ts'
 import { verifyUsulan } from '../../../src/benefits/verifikasi/verify-usulan.ts'
 import { readPaymentList } from '../aid/payment-list.ts'
 import { oweArrears } from '../../../src/core/kepesertaan/hak/arrears.ts'
+import { recordNeeds } from '../../../src/core/penduduk/akomodasi/akomodasi-store.ts'
 import { replaceRamalan } from '../../../src/benefits/penetapan/nilai/ramalan-store.ts'
 
 type Ask = ReturnType<typeof clientOf>
@@ -303,6 +304,12 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   },
   buka_tahap: (at) => prepareAnggaran(at, 'sah'),
   buka_tahap_desa: (at) => prepareAnggaran(at, 'sah', 'rina'),
+  async kuasa({ regency }) {
+    await runWithout(regency)
+    const { individu_id } = await createFamily(regency, 'Mbah Terbaring', DESA, { program: 'BPNT' })
+    const entry = { akomodasi_id: randomUUID(), individu_id, perkara_id: null, ...BOGOR }
+    await act(regency, 'budi', (own) => recordNeeds(own, [{ ...entry, taraf: 'tetap', needs: ['di_rumah'] }]))
+  },
   // last, because a difference from the log holds up other acts
   selisih: before('acceptSelisih'),
   selisih_pusat: before('acceptSelisih'),

@@ -45,6 +45,7 @@ export function madeUpCases(sharedCounts: SharedCounts): Omit<CaseDeps, 'now'> {
       versi: '1',
       tanggal: '2026-10-01',
     }),
+    changeNeeds: async () => null,
     report: async () => null,
     listKeyed: async ({ tiket }) => ({ subject: tiket, cases: [] }),
     lockReport: async () => false,

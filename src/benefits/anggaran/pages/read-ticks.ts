@@ -1,6 +1,8 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
+import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
+import { formatInstructions } from '../../../core/penduduk/akomodasi/instructions.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 import { type Meant, payoutAddress } from '../export-tahap.ts'
 import type { State } from '../own-anggaran.ts'
@@ -63,8 +65,18 @@ export async function readTicks(act: Act, state: State, tahap: number, asked: Ti
   )
   // who became due after the sheet was printed is not on it
   const hasSheet = all.some((one) => one.tahap === tahap && one.keluar.length > 0)
+  const needs = await findNeeds(
+    act,
+    named.filter(isOpen).map(({ signed }) => signed.individu_id),
+  )
   const rowOf = (one: Payable): TickRow => ({
-    ...showLine(state, { ...asked, tahap, hasSheet }, one, collectors),
+    ...showLine(
+      state,
+      { ...asked, tahap, hasSheet },
+      one,
+      collectors,
+      formatInstructions(act, needs.of(one.signed.individu_id)),
+    ),
     isUsual: one.withheld === null && (one.standing === 'out' || (one.standing === 'due' && !hasSheet)),
   })
   return {
@@ -89,6 +101,7 @@ function showLine(
   asked: TicksAsked & { tahap: number; hasSheet: boolean },
   one: Payable,
   collectors: ReadonlyMap<string, string>,
+  instructions: readonly string[],
 ): Omit<TickRow, 'isUsual'> {
   const { standing, withheld, payee, line } = one
   const [key, payment] = [keyOf(one), findPayment(one)]
@@ -97,6 +110,7 @@ function showLine(
     formatRupiah(standing === 'settled' ? line.paid : sumToTick(one)),
     !asked.daftar && payee.fakta.alamat,
     !asked.daftar && standing !== 'settled' && formatHandover(one),
+    instructions.join(' '),
     standing === 'settled' && formatStanding(one),
     collector && say('salur.diambil_oleh', { nama: collector }),
   ]

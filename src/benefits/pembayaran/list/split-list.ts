@@ -5,7 +5,7 @@ import { findEarlier, formatCarrier } from './earlier-lists.ts'
 import { findHeld } from '../held-places.ts'
 import { findPaidApart } from '../paid-apart.ts'
 import type { ListAsk, Split, Written } from '../payees/recipients.ts'
-import { findKuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
+import { findKuasaOrAsked } from '../../../core/kepesertaan/payee/asked-delivery.ts'
 import { findRearranged } from '../handover.ts'
 import { findResumed, requireNoneOwedSince, withhold, findDoubts } from '../withhold.ts'
 import { findTempat } from '../susulan/earlier-release.ts'
@@ -18,7 +18,7 @@ export async function findSplit(act: Act, part: Part): Promise<Split> {
   const isHeads = part.isi_daftar === 'dilindungi'
   const found = await findHeld(act, part, isHeads ? '' : monthOf(part.periode_lalu ?? part.periode))
   const before = found.downloads.filter(({ periode }) => monthOf(periode) < monthOf(part.periode))
-  const kuasa = await findKuasa(act, part)
+  const kuasa = await findKuasaOrAsked(act, part)
   const doubts = await findDoubts(act, part)
   for (const [id, guardian] of doubts.guardians) if (guardian) kuasa.set(id, guardian)
   // also those on record whose month another list has, or the head would be asked for this list again and again

@@ -18,7 +18,8 @@ import {
 } from './susulan-store.ts'
 import { type Payable, findPayable, listOf } from './find-payees.ts'
 import { fillList } from './arrears-list.ts'
-import { findKuasa, type Kuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
+import { findKuasaOrAsked } from '../../../core/kepesertaan/payee/asked-delivery.ts'
+import type { Kuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
 import { handoverOf } from '../handover.ts'
 import { mirrorSent } from './earlier-release.ts'
 
@@ -69,7 +70,7 @@ async function* readRegency(
     if (own.length === 0) continue
     // who collected for somebody before their move does so no longer
     const individuIds = own.flatMap(({ payee }) => (payee.pindah_id === null ? payee.individu_id : []))
-    const kuasa = await runAsSystem(deps, (act) => findKuasa(act, { kode_kabkota, individuIds }))
+    const kuasa = await runAsSystem(deps, (act) => findKuasaOrAsked(act, { kode_kabkota, individuIds }))
     const rows = await run((act) => nameRows(act, taken, own, { mark, kuasa, unfinished }))
     yield [...rows.values()].toSorted(
       (a, b) => a.acuan.localeCompare(b.acuan) || a.periode.localeCompare(b.periode),

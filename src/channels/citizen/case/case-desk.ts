@@ -24,6 +24,9 @@ import { type Holder, holderActor } from '../../../administration/akses/ticket/h
 import { giveOwnSurat } from '../../../administration/akses/ticket/own-surat.ts'
 import type { NewFoto } from '../../../intake/usulan/read-foto.ts'
 import type { OwnCase } from './own-case.ts'
+import { readHandover } from './aid/read-handover.ts'
+import { changeNeeds, type NeedsFault, type TypedNeeds } from './needs/change-needs.ts'
+import { readOwnNeeds } from './needs/own-needs.ts'
 import { rateAid } from './aid/rate-aid.ts'
 import { readOwnCase } from './read/read-case.ts'
 import { readReportPart, reportMatter, type SentReport, type TypedReport } from './report-matter.ts'
@@ -53,6 +56,8 @@ export interface CaseDesk {
   rate(holder: Holder, said: Omit<Penilaian, 'keluarga_id'>): Promise<boolean>
   /** Begins a correction about the holder's own money, NIK, flag or rank. Null: what was typed is not enough. */
   report(holder: Holder, typed: TypedReport): Promise<SentReport | null>
+  /** Stores what makes it easier for the person. Returns the field to correct, or null. */
+  changeNeeds(holder: Holder, typed: TypedNeeds): Promise<NeedsFault | null>
   /** The other cases that this key opens, and whom it is about. */
   listKeyed(key: Holder): Promise<{ subject: string; cases: readonly KeyedCase[] }>
   /** False: the report was not sent with this key, or has another secret number. */
@@ -100,6 +105,7 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
     readRank: (holder) => run(holder, (act) => readOwnRank(act, holder, acts)),
     rate: (holder, said) => run(holder, (act) => rateAid(act, holder, acts, said)),
     report: (holder, typed) => reportMatter(deps, holder, typed, (act) => readOwnCase(act, holder, acts)),
+    changeNeeds: (holder, typed) => run(holder, (act) => changeNeeds(act, holder, typed)),
     passOn: (holder, said) => passFromCase(deps, holder, said),
     prove: (shown) => proveOwn(deps, shown),
     revoke: (holder) =>
@@ -128,7 +134,13 @@ async function readPage(
   }
   const own = await dropPromises(act, perkara, await readOwnCase(act, holder, acts))
   const known = { ...own, ...(await readReportPart(act, perkara, holder, own)) }
-  const page = { ...known, ...(await readPelayananPart(act, perkara, known)) }
+  const needs = own.access && !own.outside ? await readOwnNeeds(act, perkara, holder, own.access) : null
+  const page = {
+    ...known,
+    needs,
+    ...(await readHandover(act, perkara, holder, { ...known, needs })),
+    ...(await readPelayananPart(act, perkara, known)),
+  }
   if (holder.key) return { ...page, isUnderKey: true }
   return {
     ...page,

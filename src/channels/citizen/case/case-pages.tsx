@@ -40,6 +40,8 @@ import { SummarySection, TurnsSection } from './sections/summary-section.tsx'
 import { SuratSection } from './surat-pages.tsx'
 import { LocalAidSection } from './sections/local-aid-section.tsx'
 import { KeyBanner, KeySection, type SecretOutcome } from './sections/key-section.tsx'
+import { HandoverSection } from './sections/handover-section.tsx'
+import { NeedsBanner, type NeedsOutcome, NeedsSection } from './needs/needs-section.tsx'
 
 interface CaseProps {
   context: PageContext
@@ -59,11 +61,12 @@ export interface Outcome {
   foto?: FotoGalat | 'ada'
   penilaian?: PenilaianOutcome
   secret?: SecretOutcome
+  needs?: NeedsOutcome
 }
 
 /** The form has errors to correct. */
-export function isWrong({ form, foto, penilaian, report, secret }: Outcome): boolean {
-  if (report?.receipt === null || secret?.isDone === false) return true
+export function isWrong({ form, foto, penilaian, report, secret, needs }: Outcome): boolean {
+  if (needs?.fault || report?.receipt === null || secret?.isDone === false) return true
   return form?.isDone === false || penilaian?.isDone === false || (foto !== undefined && foto !== 'ada')
 }
 
@@ -96,6 +99,7 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       {report && <ReportBanner {...shared} outcome={report} />}
       {foto && <FotoBanner context={context} foto={foto} />}
       {penilaian && <PenilaianBanner context={context} own={own} outcome={penilaian} />}
+      {outcome.needs && <NeedsBanner context={context} fault={outcome.needs.fault} />}
       <h1 class="govuk-heading-l">{saya ? words.judul : title}</h1>
       {!report?.receipt && <AliveSection {...forms} />}
       {(saya || isPast) && <SummarySection bahasa={bahasa} own={own} />}
@@ -106,6 +110,8 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       {saya && <TurnsSection bahasa={bahasa} saya={saya} />}
       <LocalAidSection {...forms} outcome={report} />
       {own.bantuan && <AidSection {...forms} aid={own.bantuan} outcome={outcome} />}
+      <HandoverSection {...forms} outcome={report} />
+      {own.needs && <NeedsSection {...shared} own={own.needs} outcome={outcome.needs} />}
       {isPast && state}
       <KeySection {...forms} outcome={outcome.secret} />
       {!pageOf(own.jenis).isAboutData && <WayIn context={context} own={own} />}

@@ -36,6 +36,7 @@ import { CaseSession, openSession } from './access/case-session.ts'
 import type { Holder, TicketPin } from '../../../administration/akses/ticket/holder.ts'
 import type { OwnCase } from './own-case.ts'
 import { PenilaianBody, readAnswers } from './sections/penilaian-section.tsx'
+import { NeedsBody } from './needs/change-needs.ts'
 import { addFotoRoute, type FotoForm } from './photo-route.ts'
 import { readFoto } from '../../../intake/usulan/read-foto.ts'
 import { shownOf } from './sections/proof-section.tsx'
@@ -58,6 +59,19 @@ export interface CaseDeps {
   now(): Date
 }
 
+const FORMS = [
+  'tindakan',
+  'foto',
+  'pendamping',
+  'rujukan',
+  'surat',
+  'lapor',
+  'kemudahan',
+  'nilai',
+  'catatan',
+  'urusan',
+]
+
 /**
  * GET and POST /kasus in each language: the case behind a ticket and PIN, of any kind, and what the reader can do
  * there.
@@ -72,17 +86,7 @@ export function addCaseRoutes(app: FastifyInstance, deps: CaseDeps): void {
       pages.open(request, reply, request.body),
     )
     // a GET for the page of a sent form, for example after a reload
-    for (const part of [
-      'tindakan',
-      'foto',
-      'pendamping',
-      'rujukan',
-      'surat',
-      'lapor',
-      'nilai',
-      'catatan',
-      'urusan',
-    ])
+    for (const part of FORMS)
       routes.get(`${path}/${part}`, async (_request, reply) => sendAnswer(reply, redirectAnswer(path)))
     routes.post(`${path}/tindakan`, { schema: { body: ActionBody } }, (request, reply) =>
       pages.act(request, reply, request.body),
@@ -100,6 +104,9 @@ export function addCaseRoutes(app: FastifyInstance, deps: CaseDeps): void {
     )
     routes.post(`${path}/lapor`, { schema: { body: ReportBody } }, (request, reply) =>
       pages.report(request, reply, request.body),
+    )
+    routes.post(`${path}/kemudahan`, { schema: { body: NeedsBody } }, (request, reply) =>
+      pages.changeNeeds(request, reply, request.body),
     )
     routes.post(`${path}/urusan`, { schema: { body: KeyBody } }, (request, reply) =>
       pages.openUnderKey(request, reply, request.body),
@@ -202,6 +209,17 @@ export class CasePages {
     if (opened === null) return reply
     const receipt = await this.#deps.desk.report(opened.holder, typed)
     return this.#show(request, reply, opened, { report: { receipt, typed } })
+  }
+
+  async changeNeeds(
+    request: FastifyRequest,
+    reply: FastifyReply,
+    { sesi, ...typed }: Static<typeof NeedsBody>,
+  ): Promise<FastifyReply> {
+    const opened = await this.#open(request, reply, sesi)
+    if (opened === null) return reply
+    const fault = await this.#deps.desk.changeNeeds(opened.holder, typed)
+    return this.#show(request, reply, opened, { needs: { fault, typed } })
   }
 
   async openUnderKey(

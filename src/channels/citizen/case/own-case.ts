@@ -30,6 +30,8 @@ import type { StillOwed } from '../../../benefits/pembayaran/susulan/still-owed.
 import type { ShownLocal } from './aid/read-local-aid.ts'
 import type { Access } from '../../../administration/akses/ticket/access.ts'
 import type { KeyedCase } from '../../../administration/akses/ticket/under-key.ts'
+import type { OwnHandover } from './aid/read-handover.ts'
+import type { OwnNeeds } from './needs/own-needs.ts'
 
 /** A case as the holder of its ticket may see it, of any kind. */
 export interface OwnCase {
@@ -86,6 +88,11 @@ export interface OwnCase {
   bantuan: AidPart | null
   /** Set when the ticket is tied to a person: the page is "Bantuan saya". */
   saya?: MyAid | null
+  handover?: OwnHandover | undefined
+  /** She is protected, so her case officer pays her, and no bank has her on its list. */
+  isPaidByOfficer?: boolean
+  /** Null on a page that is not about its reader. */
+  needs?: OwnNeeds | null
   /** Who opened the person's data. `nanti`: first an officer makes sure who asks. Null: the reader is somebody else. */
   openings: readonly Opening[] | 'nanti' | null
   /** An erased case has none. */
@@ -162,8 +169,6 @@ export interface MyAid {
   payments: readonly Payment[]
   /** Aid from programmes made by form, with its own payments. */
   local?: readonly ShownLocal[]
-  /** Who collects the holder's aid; without a name, it is brought home. */
-  handover?: { nama: string | null } | undefined
   /** The holder is a child whose aid is withheld. */
   isAwaitingGuardian?: boolean
   stops: readonly Stop[]

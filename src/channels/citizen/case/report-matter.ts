@@ -14,6 +14,8 @@ import { getRow, type PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { findRecord } from '../../../records/individu/open-person.ts'
 import { findRankDue } from '../../../records/individu/ranking/unranked-store.ts'
 import { type FamilyRank, findFamilyRank } from '../../../records/individu/ranking/family-rank.ts'
+import { ASKED_HANDOVERS } from '../../../records/perubahan/details.ts'
+import { askHandover } from '../../../records/perubahan/kuasa-perubahan.ts'
 import { requestPerubahan } from '../../../records/perubahan/submit-perubahan.ts'
 import { type Holder, holderActor } from '../../../administration/akses/ticket/holder.ts'
 import type { OwnCase } from './own-case.ts'
@@ -22,6 +24,10 @@ import { fileUnderKey } from '../../../administration/akses/ticket/under-key.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'
 import { findAwaited } from '../../../core/penduduk/awaited.ts'
 import { isDisputed } from '../../../core/penduduk/kematian/bantahan-kematian.ts'
+import type { Access } from '../../../administration/akses/ticket/access.ts'
+import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
+import type { Pengusul } from '../../../core/perkara/citizen/tiket.ts'
+import type { ShownLocal } from './aid/read-local-aid.ts'
 import { sayLocalName } from './words/summary-words.ts'
 
 /** What a case page reports with one form. The rank has a form of its own. */
@@ -39,6 +45,8 @@ export const ReportBody = Type.Object({
   /** The programme under which the form stands. */
   program: Type.Optional(Type.String({ maxLength: 24 })),
   isi: Type.String({ maxLength: 12_000, default: '' }),
+  /** It asks for delivery or a collector, whom `isi` names, or for the end of either. */
+  cara_terima: Type.Optional(Type.Enum([...ASKED_HANDOVERS])),
   keadaan: Type.Optional(Type.Union([Kriteria, Type.Array(Kriteria, { maxItems: KRITERIA_262.length })])),
 })
 export type TypedReport = Omit<Static<typeof ReportBody>, 'sesi'>
@@ -90,33 +98,19 @@ export interface SentReport {
 export async function reportMatter(
   deps: ActDeps,
   holder: Holder,
-  { id, kolom, isi, program, keadaan = [] }: TypedReport,
+  typed: TypedReport,
   readOwn: (act: Act) => Promise<OwnCase>,
 ): Promise<SentReport | null> {
+  const { id, kolom, isi, program, cara_terima, keadaan = [] } = typed
   const benar = isi.trim()
   const ticked = [keadaan].flat()
-  if (kolom === undefined || benar.length > MAX_REPORT || (benar === '' && kolom !== 'desil')) return null
+  if (kolom === undefined || !isEnough(typed)) return null
   // the same form sent twice is one case; with other words it is another
-  const perkara_id = uuidFrom(holder.akar_id, id, kolom, benar, ticked.join())
+  const perkara_id = uuidFrom(holder.akar_id, id, kolom, benar, cara_terima ?? ticked.join())
   const actor = { ...holderActor(holder), peran: 'pembuat' as const, perkara: [perkara_id] }
-  const { fakta, access, pengusul, local } = await runAct(deps, holderActor(holder), async (act) => {
-    const perkara = await getRow(act, holder.akar_id)
-    const { individu_id } = perkara
-    const own = await readOwn(act)
-    const { mayReport } = await readReportPart(act, perkara, holder, own)
-    const made = own.saya?.local?.find((one) => one.program === program)
-    const isShown =
-      program === undefined || made || own.bantuan?.list.some((one) => one.program.program === program)
-    if (individu_id === null || !mayReport || !isShown || !own.access)
-      throw new Problem('perkara.langkah_salah')
-    return {
-      local: made,
-      fakta: await findFakta(act, (await findRecord(act, individu_id)).individu_id),
-      access: own.access,
-      // the new ticket must not open more than this one
-      pengusul: holder.pengusul ?? (own.saya?.reach === 'family' ? 'keluarga' : 'diri'),
-    }
-  })
+  const { fakta, access, pengusul, local } = await runAct(deps, holderActor(holder), async (act) =>
+    readSender(act, holder, await readOwn(act), program),
+  )
   const wish = {
     perkara_id,
     individu_id: fakta.individu_id,
@@ -136,8 +130,46 @@ export async function reportMatter(
   return runAct(deps, actor, async (act) => {
     const [receipt = null] = await requestPerubahan(act, [wish])
     if (!receipt) return null
+    const about = { perkara_id, individu_id: fakta.individu_id, kode_kabkota: holder.kode_kabkota }
+    if (cara_terima) await askHandover(act, about, cara_terima, access.reach === 'person')
     const key = holder.key ?? holder
     await fileUnderKey(act, receipt.tiket, key, access)
     return { perkara_id, needsSecret: !access.isPrivate && key.secret === undefined }
   })
+}
+
+function isEnough({ kolom, isi, cara_terima }: TypedReport): boolean {
+  const { length } = isi.trim()
+  if (length > MAX_REPORT || (cara_terima && kolom !== 'lainnya')) return false
+  return length > 0 || (cara_terima ? cara_terima !== 'diambilkan' : kolom === 'desil')
+}
+
+interface Sender {
+  local: ShownLocal | undefined
+  fakta: IndividuVersi
+  access: Access
+  pengusul: Pengusul
+}
+
+async function readSender(
+  act: Act,
+  holder: Holder,
+  own: OwnCase,
+  program: string | undefined,
+): Promise<Sender> {
+  const perkara = await getRow(act, holder.akar_id)
+  const { individu_id } = perkara
+  const { mayReport } = await readReportPart(act, perkara, holder, own)
+  const made = own.saya?.local?.find((one) => one.program === program)
+  const isShown =
+    program === undefined || made || own.bantuan?.list.some((one) => one.program.program === program)
+  if (individu_id === null || !mayReport || !isShown || !own.access)
+    throw new Problem('perkara.langkah_salah')
+  return {
+    local: made,
+    fakta: await findFakta(act, (await findRecord(act, individu_id)).individu_id),
+    access: own.access,
+    // the new ticket must not open more than this one
+    pengusul: holder.pengusul ?? (own.saya?.reach === 'family' ? 'keluarga' : 'diri'),
+  }
 }

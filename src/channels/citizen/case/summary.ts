@@ -22,6 +22,7 @@ export interface Summary {
   /** `unknown`: they get money, and no programme has reported a payment. Null: they get none. */
   paid: Payment | 'unknown' | null
   next: Next
+  isPaidByOfficer: boolean
 }
 
 export type Next =
@@ -62,6 +63,7 @@ export function summarise(own: OwnCase): Summary {
     stops: stops.filter(({ program }) => held.every((one) => one.program !== program)),
     paid: paid ?? (given.some(({ isCash }) => isCash) ? 'unknown' : null),
     next: chooseNext(own, given, held),
+    isPaidByOfficer: own.isPaidByOfficer === true,
   }
 }
 
@@ -95,9 +97,14 @@ function chooseNext(own: OwnCase, given: readonly Account[], held: readonly Paym
     ...cash.map(({ aid }) => {
       const [newest] = saya && aid ? aid.payments : []
       const next = newest && KEADAAN[newest.keadaan].next
-      return newest && (next === 'program' || next === 'bank') && awaitPayment(newest, next, today)
+      const payer = own.isPaidByOfficer ? 'dinas' : 'bank'
+      return (
+        newest &&
+        (next === 'program' || next === 'bank') &&
+        awaitPayment(newest, next === 'bank' ? payer : next, today)
+      )
     }),
-    cash.length > 0 && !saya?.handover && { about: 'collect' },
+    cash.length > 0 && !own.handover && { about: 'collect' },
   ]
   return ranked.find(Boolean) || { about: 'nothing' }
 }

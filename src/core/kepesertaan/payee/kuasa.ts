@@ -1,15 +1,18 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { findVersionsBulk } from '../../penduduk/open-individu.ts'
 import type { IndividuVersi } from '../../penduduk/individu.ts'
 import { findSeorangBulk } from '../../penduduk/merged-store.ts'
 import { findDead, findUnderAge, type People } from './dead-or-young.ts'
+import { areRelatives, findHandoverNeeds } from './handover-needs.ts'
 
 /** A child's guardian is paid; somebody collects for the recipient; it is brought home; or, as usual, they collect it. */
 export const HANDOVERS = ['wali', 'diambilkan', 'diantar', 'sendiri'] as const
 export type Handover = (typeof HANDOVERS)[number]
 
 interface KuasaRow {
+  kuasa_id: string
   individu_id: string
   cara_terima: Handover
   wakil_id: string | null
@@ -19,10 +22,13 @@ interface KuasaRow {
 
 /** How two officers last said that a person's aid is handed over. */
 export interface Kuasa extends Pick<KuasaRow, 'cara_terima' | 'waktu'> {
+  kuasa_id?: string
   /** Who is paid in their stead, as the officers knew them. Null when nobody is, or it has lapsed. */
   wakil: IndividuVersi | null
-  /** The named person has died, left or is sealed or erased, or the child has come of age. */
+  /** The named person has died, left or is sealed or erased, the child has come of age, or she has barred them. */
   isLapsed: boolean
+  /** She may be unable to come, and two officers have yet to decide (asked-delivery.ts). */
+  isDeliveryAsked?: true
   /** Nobody was named: an adult of the child's family stands in. `hidden`: she is sealed, and the child is not. */
   byFamily?: 'plain' | 'hidden'
 }
@@ -43,7 +49,7 @@ export async function findKuasaOfRecords(
   asked: readonly string[] | undefined,
 ): Promise<Map<string, Kuasa>> {
   const { rows } = await sql<KuasaRow>`
-    select distinct on (individu_id) individu_id, cara_terima, wakil_id, versi_wakil, waktu from kuasa
+    select distinct on (individu_id) kuasa_id, individu_id, cara_terima, wakil_id, versi_wakil, waktu from kuasa
     where kode_kabkota = ${kode_kabkota} ${asked ? sql`and individu_id = any (${asked}::uuid[])` : sql``}
     order by individu_id, urutan desc`.execute(act.tx)
   const found = new Map<string, Kuasa>()
@@ -53,13 +59,42 @@ export async function findKuasaOfRecords(
     rows.map(({ individu_id }) => individu_id),
   )
   const wakilOf = await findWakil(act, kode_kabkota, rows)
+  const stopped = await findStopped(act, kode_kabkota, rows)
+  const barred = await findBarred(act, kode_kabkota, rows)
   for (const row of rows.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())) {
-    const { individu_id, cara_terima, wakil_id, waktu } = row
-    const wakil = wakilOf(row)
+    const { kuasa_id, individu_id, cara_terima, wakil_id, waktu } = row
+    const wakil = stopped.has(kuasa_id) || barred.has(kuasa_id) ? null : wakilOf(row)
+    const kuasa = { kuasa_id, cara_terima, waktu, wakil, isLapsed: wakil_id !== null && wakil === null }
+    // who needed a collector may be unable to come, and a relative may have used her key
     for (const id of records.get(individu_id) ?? [])
-      found.set(id, { cara_terima, waktu, wakil, isLapsed: wakil_id !== null && wakil === null })
+      found.set(id, stopped.has(kuasa_id) ? { ...kuasa, isDeliveryAsked: true } : kuasa)
   }
   return found
+}
+
+/** The rows whose collector her own key has stopped. Only two officers name him again, whatever becomes of her request. */
+async function findStopped(act: Act, kode_kabkota: string, all: readonly KuasaRow[]): Promise<Set<string>> {
+  const ids = all.filter((row) => row.cara_terima === 'diambilkan').map((row) => row.kuasa_id)
+  if (ids.length === 0) return new Set()
+  const { rows } = await withScope(act, SCOPE.allCases, () =>
+    sql<{ kuasa_semula: string }>`select kuasa_semula from perubahan
+      where kode_kabkota = ${kode_kabkota} and cara_diminta = 'dihentikan' and kuasa_semula = any (${ids}::uuid[])`.execute(
+      act.tx,
+    ),
+  )
+  return new Set(rows.map((row) => row.kuasa_semula))
+}
+
+/** The rows that name a relative of somebody who has told an officer to see her alone. */
+async function findBarred(act: Act, kode_kabkota: string, all: readonly KuasaRow[]): Promise<Set<string>> {
+  const people = all.filter((row) => row.wakil_id !== null).map((row) => row.individu_id)
+  const needs = await findHandoverNeeds(act, kode_kabkota, people)
+  const barred = new Set<string>()
+  for (const { kuasa_id, individu_id, wakil_id } of all) {
+    if (wakil_id === null || !needs.get(individu_id)?.isAloneHeard) continue
+    if (await areRelatives(act, kode_kabkota, individu_id, wakil_id)) barred.add(kuasa_id)
+  }
+  return barred
 }
 
 async function findWakil(

@@ -101,7 +101,18 @@ export async function recordNeeds(act: Act, list: readonly NewEntry[]): Promise<
     const key = openedSubjectKey(act, individu_id)
     const isi_enc = act.keystore.encryptField(key, akomodasiCell(akomodasi_id), isi)
     const urutan = last + at + 1
-    return { akomodasi_id, individu_id, perkara_id, petugas_id, urutan, taraf, isi_enc, kode_kabkota }
+    const soal_kuasa = said.needs?.some((need) => need === 'di_rumah' || need === 'sendirian') ?? false
+    return {
+      akomodasi_id,
+      individu_id,
+      perkara_id,
+      petugas_id,
+      urutan,
+      taraf,
+      isi_enc,
+      soal_kuasa,
+      kode_kabkota,
+    }
   })
   const before = await findNeeds(act, records)
   await insertRows(act.tx, 'akomodasi', rows)

@@ -13,6 +13,7 @@ export const COLUMNS = {
     isi_enc: 'bytea',
     kode_kabkota: 'text',
     segel: 'smallint',
+    soal_kuasa: 'boolean',
   },
   alur: {
     jenis: 'text',
@@ -2548,6 +2549,8 @@ export const COLUMNS = {
     kunjungan_id: 'uuid',
     desil_semula: 'text',
     dibaca_kembali: 'boolean',
+    cara_diminta: 'text',
+    kuasa_semula: 'uuid',
   },
   pesan_dijawab: {
     pesan_bi: 'bytea',

@@ -1,4 +1,6 @@
 import { type Kuasa, findKuasaOfRecords } from '../../../core/kepesertaan/payee/kuasa.ts'
+import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
+import { formatInstructions } from '../../../core/penduduk/akomodasi/instructions.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
@@ -22,7 +24,9 @@ export async function lookKuasa(act: Act, people: readonly Person[]): Promise<Se
   for (const id of new Set(individuIds)) {
     const kuasa = found.get(id)
     if (!kuasa || kuasa.cara_terima === 'sendiri') continue
-    const text = say(`cara_terima.${kuasa.cara_terima}`)
+    const instructions =
+      kuasa.cara_terima === 'diantar' ? formatInstructions(act, (await findNeeds(act, [id])).of(id)) : []
+    const text = [say(`cara_terima.${kuasa.cara_terima}`), ...instructions].join('\n')
     rows.push([
       shownName(await findFakta(act, id)),
       kuasa.isLapsed ? { text, tag: say('kuasa.gugur'), tone: 'warn' } : text,

@@ -2,6 +2,7 @@ import { Type } from 'typebox'
 import { sql } from 'kysely'
 import { insertKabar } from '../../../core/kabar/kabar-store.ts'
 import { findUnderAge } from '../../../core/kepesertaan/payee/dead-or-young.ts'
+import { areRelatives, findHandoverNeeds } from '../../../core/kepesertaan/payee/handover-needs.ts'
 import { HANDOVERS } from '../../../core/kepesertaan/payee/kuasa.ts'
 import { hasKeptIdentity } from '../../../core/penduduk/identitas-penerima.ts'
 import { findFakta, findFaktaBulk, lockIndividu } from '../../../core/penduduk/open-individu.ts'
@@ -22,12 +23,14 @@ import { NomorOrang } from '../keluarga/change-keluarga.ts'
 import { findPerson, findRecord, findRecordBulk, mayOpen, openPerson, type Person } from '../open-person.ts'
 import { chooseFamily } from '../keluarga/split-keluarga.ts'
 import { findAwaited } from '../../../core/penduduk/awaited.ts'
+import { findRequesting } from './find-kuasa-matters.ts'
 
 const FIELDS = {
   individu_id: Uuid,
   cara_terima: Type.Enum([...HANDOVERS]),
   wakil_id: Type.Optional(Uuid),
   nomor_wakil: Type.Optional(NomorOrang),
+  ditanya_sendirian: Type.Optional(Type.Boolean()),
 }
 type Input = OfficeInput<typeof FIELDS>
 
@@ -40,6 +43,7 @@ const declared = defineOfficeAct('individu', 'recordKuasa', {
     const person = await findPerson(act, input.individu_id)
     if (input.wakil_id !== undefined) await findPerson(act, input.wakil_id)
     await requireFit(act, person, input)
+    await requireAsked(act, person, input)
   },
   async run(act, input, first) {
     const { peristiwa_id: kuasa_id, individu_id, cara_terima } = input
@@ -122,7 +126,25 @@ async function requireFit(act: Act, person: Person, input: Input): Promise<Indiv
     (await findAwaited(act, wakil.individu_id)).length === 0 &&
     !(await hasKeptIdentity(act, wakil.individu_id))
   if (!isFit) throw unfit('nomor_wakil', 'galat.wakil_tidak_bisa')
+  await requireTrusted(act, person, wakil.individu_id, input)
   return fakta
+}
+
+/** For somebody who is to be seen alone, no relative collects. The register knows only some, so the officer asks her too. */
+async function requireTrusted(act: Act, person: Person, wakil_id: string, input: Input): Promise<void> {
+  const { individu_id, kode_kabkota } = person
+  const said = (await findHandoverNeeds(act, kode_kabkota, [individu_id])).get(individu_id)
+  if (!said?.needs.includes('sendirian')) return
+  if (await areRelatives(act, kode_kabkota, individu_id, wakil_id))
+    throw unfit('nomor_wakil', 'galat.wakil_kerabat')
+  if (!input.ditanya_sendirian) throw unfit('ditanya_sendirian', 'galat.tanya_sendirian')
+}
+
+/** A relative may have sent the request with her key: to collect for her, or to end her delivery. */
+async function requireAsked(act: Act, { records, kode_kabkota }: Person, input: Input): Promise<void> {
+  if (input.cara_terima === 'diantar' || input.ditanya_sendirian) return
+  const requesting = await findRequesting(act, kode_kabkota)
+  if (records.some((id) => requesting.includes(id))) throw unfit('ditanya_sendirian', 'galat.tanya_sendirian')
 }
 
 function unfit(field: keyof Input, fault: string): Problem {

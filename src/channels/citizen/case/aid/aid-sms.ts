@@ -19,9 +19,11 @@ import {
 
 /**
  * The reply to STATUS with the first screen of "Bantuan saya": all of it on WhatsApp, and by SMS what fits into one.
- * `status` is the reply about the ticket's own case. A protected person gets that alone, because messages stay on a telephone.
+ * `status` is the reply about the ticket's own case. A protected person gets only that and who pays her, because messages
+ * stay on a telephone.
  */
 export function sayAid(bahasa: Bahasa, own: OwnCase | null, status: string, isWhatsapp = false): string {
+  if (own?.isPaidByOfficer && !own.outside) return addPayer(bahasa, own, status, isWhatsapp)
   if (!own || own.saya?.isProtected || own.outside) return status
   if (!own.saya) {
     const led = `${status} ${wordsIn(bahasa).saya.sms.tiketLain}`
@@ -35,18 +37,30 @@ export function sayAid(bahasa: Bahasa, own: OwnCase | null, status: string, isWh
     (next.about === 'appeal' && own.contestUntil !== null) || (next.about === 'case' && next.isHere)
   const flags = listFlags(bahasa, summary)
   const facts = listFacts(bahasa, summary)
+  const handover = own.handover ? [wordsIn(bahasa).saya.sms.serah[own.handover.way]] : []
   if (isWhatsapp) {
     const ahead = summary.gets === null && next.about === 'nothing' ? [] : [sayNext(bahasa, summary)]
-    return [status, ...[...flags, ...facts].map(([whole]) => whole), ...ahead].join('\n')
+    return [status, ...[...flags, ...facts].map(([whole]) => whole), ...ahead, ...handover].join('\n')
   }
   // the way to answer or to appeal must not give way to anything
   const isEssential =
     (isAboutCase && (next.about === 'appeal' || next.party === 'anda')) || own.related !== null
   const name = own.audience.shows.includes('notes') ? `${wordsOfStatus(bahasa, own).nama}.` : ''
   const owed = isAboutCase && isEssential ? [] : [listTurn(bahasa, summary)].filter((one) => one.length > 0)
-  const rest = [...flags, ...facts.slice(0, 1), ...owed, ...facts.slice(1)]
+  const rest = [...flags, ...facts.slice(0, 1), ...owed, ...handover.map((one) => [one]), ...facts.slice(1)]
   const whole = [status, ...rest.map(([first]) => first)].join(' ')
   return fits(whole) ? toGsm7(whole) : pack(isEssential ? status : name, rest)
+}
+
+/** The sentence names no programme, amount or protection. The way to answer or to appeal does not give way to it. */
+function addPayer(bahasa: Bahasa, own: OwnCase, status: string, isWhatsapp: boolean): string {
+  const { gets, next } = summarise(own)
+  if (!gets?.some(({ isCash }) => isCash)) return status
+  const { petugas } = wordsIn(bahasa).saya.sms
+  const whole = `${status} ${petugas}`
+  if (isWhatsapp || fits(whole)) return toGsm7(whole)
+  const isEssential = next.about === 'appeal' || next.about === 'case' || own.related !== null
+  return isEssential ? status : toGsm7(`${wordsOfStatus(bahasa, own).nama}. ${petugas}`)
 }
 
 /** Why aid has not come, as far as the register knows. No reason is left out to save an SMS. */

@@ -25,9 +25,7 @@ import { readTurns } from '../read/read-turns.ts'
 import { listOwnCases, readTie, type Tie, withTie } from '../../../../administration/akses/ticket/tie.ts'
 import { findAmountNotes } from '../../../../benefits/penetapan/nilai/show-amounts.ts'
 import { findPassbook } from '../../../../benefits/pembayaran/passbook.ts'
-import { findKuasaOfRecords } from '../../../../core/kepesertaan/payee/kuasa.ts'
 import { isAwaitingGuardian } from '../../../../core/kepesertaan/payee/unpayable.ts'
-import { shownName } from '../../../../core/penduduk/individu.ts'
 import { regencyOfCode } from '../../../../core/kepesertaan/anggaran.ts'
 import { readLocalAid } from './read-local-aid.ts'
 import type { Access } from '../../../../administration/akses/ticket/access.ts'
@@ -81,23 +79,14 @@ export async function readMyAid(
     const roots = listOwnCases(tie, holder).map(({ akar_id }) => akar_id)
     const mayContest = bantuan !== null && shows.includes('contestAid')
     const contestable = mayContest ? await findContestable(act, roots, person, bantuan) : []
-    const handover = reach === 'person' ? await findHandover(act, tie) : undefined
     const child = { kode_kabkota: person.kode_kabkota, individuIds: person.records }
     const isWaiting = reach === 'person' && (await isAwaitingGuardian(act, child))
     return {
-      saya: { ...saya, handover, isAwaitingGuardian: isWaiting },
+      saya: { ...saya, isAwaitingGuardian: isWaiting },
       bantuan: bantuan && (await addLedger(act, tie, bantuan)),
       contestable,
     }
   })
-}
-
-/** An arrangement may tell of an illness, so it is the recipient's own matter. One that has lapsed is not told, whatever the cause. */
-async function findHandover(act: Act, { person }: Tie): Promise<MyAid['handover']> {
-  if (person.status_hidup !== 'hidup') return undefined
-  const kuasa = (await findKuasaOfRecords(act, person.kode_kabkota, person.records)).get(person.individu_id)
-  if (kuasa?.wakil) return { nama: shownName(kuasa.wakil) }
-  return kuasa?.cara_terima === 'diantar' ? { nama: null } : undefined
 }
 
 async function addLedger(act: Act, { family, person }: Tie, aid: AidPart): Promise<AidPart> {

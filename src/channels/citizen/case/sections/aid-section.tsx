@@ -74,7 +74,7 @@ function AidCard(props: Props & { one: ShownAid; above?: readonly ShownAid[] }) 
         {sayProgram(bahasa, program.program)}{' '}
         {alasan !== 'program.berakhir' && <StateTag bahasa={bahasa} account={account} />}
       </h3>
-      {isReceiving && account.isGiven && <Worth bahasa={bahasa} aid={one} />}
+      {isReceiving && account.isGiven && <Worth bahasa={bahasa} own={own} aid={one} />}
       {isReceiving && notes.length > 0 && <p class="govuk-body">{formatAmountNotes(bahasa, notes)}</p>}
       {account.state !== 'kendala' && (
         <Reason bahasa={bahasa} own={own} aid={one} above={props.above ?? []} />
@@ -86,7 +86,7 @@ function AidCard(props: Props & { one: ShownAid; above?: readonly ShownAid[] }) 
 }
 
 /** The rate. Nobody should wait for the money of a premium or of goods. */
-function Worth({ bahasa, aid }: { bahasa: Bahasa; aid: ShownAid }) {
+function Worth({ bahasa, own, aid }: { bahasa: Bahasa; own: OwnCase; aid: ShownAid }) {
   const { kasus, saya } = wordsIn(bahasa)
   const { bantuan: kata } = kasus
   const { bentuk, penyaluran } = aid.program.file
@@ -97,7 +97,7 @@ function Worth({ bahasa, aid }: { bahasa: Bahasa; aid: ShownAid }) {
     return (
       <p class="govuk-body">
         {saya.bentuk.lain} {amount && fill(saya.bentuk.nilai, { jumlah: amount })}{' '}
-        {penyaluran && fill(saya.bentuk.lewat, { lewat })}
+        {penyaluran && (own.isPaidByOfficer ? saya.petugas.lewat : fill(saya.bentuk.lewat, { lewat }))}
       </p>
     )
   return amount ? <p class="govuk-body">{amount}.</p> : null

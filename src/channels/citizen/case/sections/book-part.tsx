@@ -7,7 +7,7 @@ import type { Account } from '../aid/account.ts'
 import type { BookRow } from '../../../../benefits/pembayaran/list/book-rows.ts'
 import { Fold } from './fold.tsx'
 import type { OwnCase } from '../own-case.ts'
-import { findPaymentWords, sayPaymentStatus } from '../words/payment-words.ts'
+import { formatPaymentStep, sayPaymentStatus } from '../words/payment-words.ts'
 import { CORRECT } from './report-section.tsx'
 import { formatRupiah, sayName } from '../words/summary-words.ts'
 
@@ -41,7 +41,8 @@ export function BookPart(props: Props) {
       {!isPremium && rows.length > 0 && <Book {...props} rows={rows.filter(isShown)} />}
       {advised && (
         <p class="govuk-body">
-          {isPremium && sayPaymentStatus(bahasa, advised)} {findPaymentWords(bahasa, advised).langkah}{' '}
+          {isPremium && sayPaymentStatus(bahasa, advised)}{' '}
+          {formatPaymentStep(bahasa, advised, props.own.isPaidByOfficer)}{' '}
           {KEADAAN[advised.keadaan].contest === 'perubahan' && (
             <a class="govuk-link" href={addressOf(bahasa, CORRECT)}>
               {kata.gugat.perubahan}

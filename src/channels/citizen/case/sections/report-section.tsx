@@ -40,6 +40,9 @@ interface Props {
 /** The form that reports missing money, a misused NIK or a wrong flag. */
 export const REPORT = '#lapor-kolom'
 
+/** The id of the field that names a collector. */
+export const COLLECTOR_FIELD = 'serah-siapa'
+
 /** The form for a correction. */
 export const CORRECT = '/usul?untuk=diri&minta=perubahan'
 
@@ -105,7 +108,8 @@ export function AidReportForm(props: Omit<Props, 'own'> & Required<Pick<TypedRep
   )
 }
 
-function anchorOfStory({ program, kolom }: Pick<TypedReport, 'program' | 'kolom'>): string {
+function anchorOfStory({ program, kolom, cara_terima }: Omit<TypedReport, 'id' | 'isi'>): string {
+  if (cara_terima) return COLLECTOR_FIELD
   if (program !== undefined) return `keliru-${program}`
   return kolom === 'desil' ? 'desil-isi' : 'lapor-isi'
 }
@@ -228,7 +232,10 @@ export function ReportBanner({
   const { jalan, kasus, usul, umum } = wordsIn(context.bahasa)
   const { receipt, typed } = outcome
   if (receipt === null) {
-    const story = { text: kasus.lapor.galat, href: `#${anchorOfStory(typed)}` }
+    const story = {
+      text: (typed.cara_terima ? kasus.serah : kasus.lapor).galat,
+      href: `#${anchorOfStory(typed)}`,
+    }
     return (
       <ErrorSummary
         title={umum.galatJudul}
@@ -240,7 +247,8 @@ export function ReportBanner({
     <NotificationBanner title={kasus.tindakan.selesai} titleLevel={2} isSuccess role="alert">
       <BannerHeading>{usul.koreksi.terimaJudul}</BannerHeading>
       <p class="govuk-body">
-        {kasus.lapor.selesai} {!receipt.needsSecret && jalan.kunci.diSini}
+        {typed.cara_terima ? kasus.serah.selesai : kasus.lapor.selesai}{' '}
+        {!receipt.needsSecret && jalan.kunci.diSini}
       </p>
       {receipt.needsSecret && <SecretForm context={context} session={session} laporan={receipt.perkara_id} />}
     </NotificationBanner>

@@ -4,9 +4,10 @@ import { findAlasan } from '../../../../benefits/program/alasan.ts'
 import { formatMonths, formatTanggal, formatTanggalOf } from '../../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
 import type { Account } from '../aid/account.ts'
+import type { OwnHandover } from '../aid/read-handover.ts'
 import { anchorOfAid } from './aid-section.tsx'
 import type { MyAid, OwnCase, Stop } from '../own-case.ts'
-import { findPaymentWords, sayPayment, sayPaymentStatus } from '../words/payment-words.ts'
+import { formatPaymentStep, sayPayment, sayPaymentStatus } from '../words/payment-words.ts'
 import { sayAlasan } from '../words/reason-words.ts'
 import { REPORT } from './report-section.tsx'
 import { type Summary, summarise } from '../summary.ts'
@@ -62,7 +63,7 @@ export function SummarySection({ bahasa, own }: Omit<Props, 'saya'>) {
         <h2>{saya ? kata.sms.belumAda : kata.belumAda}</h2>
       )}
       {gets?.map((account) => (
-        <Given bahasa={bahasa} account={account} today={saya?.today ?? ''} />
+        <Given bahasa={bahasa} account={account} own={own} />
       ))}
       <NextStep bahasa={bahasa} summary={summary} />
       {arrears.map((one) => (
@@ -70,9 +71,7 @@ export function SummarySection({ bahasa, own }: Omit<Props, 'saya'>) {
           <strong>{sayShortProgram(bahasa, one.program)}:</strong> {sayArrear(bahasa, one)}
         </p>
       ))}
-      {saya?.handover && (
-        <p>{saya.handover.nama === null ? kata.diantar : fill(kata.wakil, { nama: saya.handover.nama })}</p>
-      )}
+      {own.handover && <p>{formatHandover(bahasa, own.handover)}</p>}
       {saya?.isAwaitingGuardian && summary.next.about !== 'guardian' && <p>{kata.tungguWali}</p>}
       {paid && paid !== 'unknown' && (
         <p>
@@ -84,7 +83,14 @@ export function SummarySection({ bahasa, own }: Omit<Props, 'saya'>) {
   )
 }
 
-function Given({ bahasa, account, today }: { bahasa: Bahasa; account: Account; today: string }) {
+function formatHandover(bahasa: Bahasa, { way, nama }: OwnHandover): string {
+  const { saya: kata } = wordsIn(bahasa)
+  if (way === 'diantar') return kata.diantar
+  if (way === 'diminta') return kata.antarDiminta
+  return nama === null ? kata.wakilTanpaNama : fill(kata.wakil, { nama })
+}
+
+function Given({ bahasa, account, own }: { bahasa: Bahasa; account: Account; own: OwnCase }) {
   const { saya: kata, kasus } = wordsIn(bahasa)
   const { aid, isCash, held, coming } = account
   const worth = sayWorth(bahasa, account)
@@ -104,7 +110,7 @@ function Given({ bahasa, account, today }: { bahasa: Bahasa; account: Account; t
       ) : (
         `: ${isCash ? `${kata.tanpaJumlah} ${kata.tanyaDinas}` : `${insured || kasus.bantuan[account.state]}.`}`
       )}{' '}
-      {isCash && !held && enlarge(sayWhen(bahasa, account, today), period)}
+      {isCash && !held && enlarge(sayWhen(bahasa, account, own), period)}
     </p>
   )
 }
@@ -117,8 +123,9 @@ function enlarge(text: string, period: string | null): ComponentChildren {
 }
 
 /** For which period the next payment is, where, and by when. */
-function sayWhen(bahasa: Bahasa, { aid, local, coming }: Account, today: string): string {
+function sayWhen(bahasa: Bahasa, { aid, local, coming }: Account, own: OwnCase): string {
   const { saya, kasus } = wordsIn(bahasa)
+  const today = own.saya?.today ?? ''
   const { bayar } = saya
   if (local && !coming) return local.ahead.length > 0 ? bayar.terakhir : ''
   const ways = local?.lewat ? [local.lewat] : (aid?.program.file.penyaluran?.lewat ?? [])
@@ -126,7 +133,7 @@ function sayWhen(bahasa: Bahasa, { aid, local, coming }: Account, today: string)
   const due = coming?.due
   return [
     coming?.jumlah === null && fill(bayar.tahap, { bulan: formatMonths(bahasa, coming.months) }),
-    lewat && fill(bayar.lewat, { lewat }),
+    own.isPaidByOfficer ? saya.petugas.lewat : lewat && fill(bayar.lewat, { lewat }),
     due
       ? fill(due < today ? bayar.terlambat : bayar.sampai, { tanggal: formatTanggal(bahasa, due) })
       : bayar.tanpaTanggal,
@@ -162,7 +169,7 @@ function NextStep({ bahasa, summary }: { bahasa: Bahasa; summary: Summary }) {
   )
 }
 
-export function sayNext(bahasa: Bahasa, { next, gets, stops }: Summary): string {
+export function sayNext(bahasa: Bahasa, { next, gets, stops, isPaidByOfficer }: Summary): string {
   const { saya: kata } = wordsIn(bahasa)
   switch (next.about) {
     case 'case': {
@@ -172,7 +179,7 @@ export function sayNext(bahasa: Bahasa, { next, gets, stops }: Summary): string 
     }
     case 'payment': {
       const { payment, party } = next
-      const { langkah } = findPaymentWords(bahasa, payment)
+      const langkah = formatPaymentStep(bahasa, payment, isPaidByOfficer)
       if (party === 'anda') return `${sayOwed(bahasa, next)} ${langkah}`
       return `${sayShortProgram(bahasa, payment.program)} – ${sayPaymentStatus(bahasa, payment)} ${sayOwed(bahasa, next)}`
     }
@@ -193,7 +200,7 @@ export function sayNext(bahasa: Bahasa, { next, gets, stops }: Summary): string 
       return [`${sayShortProgram(bahasa, program)} –`, ...why, step].join(' ')
     }
     case 'collect':
-      return kata.ambil
+      return isPaidByOfficer ? kata.petugas.ambil : kata.ambil
     case 'reason':
       return kata.tanyaSebab
     case 'guardian':

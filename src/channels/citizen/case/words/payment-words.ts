@@ -12,12 +12,23 @@ export function sayPaymentStatus(bahasa: Bahasa, payment: Payment): string {
   return fill(findPaymentWords(bahasa, payment).nama, { kata: kata_pengirim ?? '' })
 }
 
-export function findPaymentWords(
+function findPaymentWords(
   bahasa: Bahasa,
   { keadaan, kata_pengirim }: Payment,
 ): { nama: string; langkah: string } {
   const { pembayaran } = wordsIn(bahasa).kasus
   return saysCardKept(kata_pengirim ?? '') ? pembayaran.kartu : pembayaran.keadaan[keadaan]
+}
+
+/** What she can do about a report. Whom her case officer pays is sent neither to a bank nor to the village. */
+export function formatPaymentStep(
+  bahasa: Bahasa,
+  payment: Payment,
+  isPaidByOfficer: boolean | undefined,
+): string {
+  return isPaidByOfficer && payment.keadaan !== 'dibayar'
+    ? wordsIn(bahasa).saya.petugas.tanya
+    : findPaymentWords(bahasa, payment).langkah
 }
 
 /** `Rp600.000 untuk Oktober 2026, lewat bank, 21 Oktober 2026.`; without an amount `bantuan Oktober 2026, kabar 19 November 2026.` */

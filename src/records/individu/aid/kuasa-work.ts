@@ -1,0 +1,74 @@
+import type { Handover } from '../../../core/kepesertaan/payee/kuasa.ts'
+import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
+import { formatInstructions } from '../../../core/penduduk/akomodasi/instructions.ts'
+import { shownName } from '../../../core/penduduk/individu.ts'
+import { findFakta } from '../../../core/penduduk/open-individu.ts'
+import type { Cell, Section } from '../../../core/perkara/look.ts'
+import { defineWork, type Work } from '../../../core/work/work.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { mayOpen, openPerson } from '../open-person.ts'
+import { findKuasaMatters, type KuasaMatter } from './find-kuasa-matters.ts'
+
+const READERS: readonly string[] = ['verifikator', 'kepala_opd']
+const MOST_SHOWN = 20
+
+/** Without it, money waits at a bank for somebody who cannot come, or goes to a relative who keeps it. */
+export const kuasaWork: Work = defineWork('kuasa', {
+  owners: ['verifikator'],
+  whenLate: ['kepala_opd'],
+  href: '/petugas/individu',
+  waiting: async (act) => (await findOwn(act)).map(({ due }) => ({ due })),
+})
+
+/** The handovers that wait, each with how to meet the person and a link to the filled-in form. */
+export async function lookKuasaWork(act: Act): Promise<Section[]> {
+  const all = READERS.includes(act.actor.peran) ? await findOwn(act) : []
+  if (all.length === 0) return []
+  const shown: KuasaMatter[] = []
+  for (const one of all) if (shown.length < MOST_SHOWN && (await mayOpen(act, one.person))) shown.push(one)
+  const needs = await findNeeds(
+    act,
+    shown.map(({ person }) => person.individu_id),
+  )
+  const rows: Cell[][] = []
+  for (const one of shown) {
+    const { individu_id } = await openPerson(act, one.person.individu_id, 'diperiksa')
+    const text = say(`kuasa.langkah.${one.sebab}`)
+    rows.push([
+      { text: shownName(await findFakta(act, individu_id)), href: `/petugas/individu/${individu_id}` },
+      [say(`kuasa.sebab.${one.sebab}`), ...formatInstructions(act, needs.of(individu_id))].join(' '),
+      act.actor.peran === 'verifikator' ? { text, href: addressOfMatter(one) } : text,
+    ])
+  }
+  if (all.length > shown.length)
+    rows.push([say('catatan_bantuan.lainnya', { jumlah: all.length - shown.length }), '', ''])
+  const columns = [say('nama'), say('label.keadaan'), say('label.selanjutnya')]
+  return [{ title: say('tugas.kuasa'), columns, rows, isWordy: true }]
+}
+
+/** The form of `recordKuasa`, filled in. */
+export function kuasaAddress(individu_id: string, cara_terima?: Handover, wakil_id?: string): string {
+  const values = { individu_id, ...(cara_terima && { cara_terima }), ...(wakil_id && { wakil_id }) }
+  return `/petugas/individu/recordKuasa?${new URLSearchParams(values)}`
+}
+
+function addressOfMatter({ sebab, person: { individu_id }, other_id }: KuasaMatter): string {
+  switch (sebab) {
+    case 'antar':
+      return kuasaAddress(individu_id, 'diantar')
+    case 'sendirian':
+      return kuasaAddress(individu_id)
+    case 'keluarga':
+      return kuasaAddress(other_id ?? individu_id, 'diambilkan', individu_id)
+    case 'tanya':
+      return kuasaAddress(individu_id, 'diambilkan', other_id)
+  }
+}
+
+async function findOwn(act: Act): Promise<KuasaMatter[]> {
+  const found: KuasaMatter[] = []
+  for (const kode_kabkota of act.actor.kabkota.split(','))
+    found.push(...(await findKuasaMatters(act, kode_kabkota)))
+  return found
+}
