@@ -216,7 +216,14 @@ test('four regencies differ; payments, re-interviews, answers, outreach and a su
   const counted = await names(
     `select kode as nama from indikator where periode = '${SECOND}' and kode_wilayah = ''`,
   )
-  for (const kode of ['dibayar_penuh', 'dibayar_tepat', 'wawancara_sama', 'berguna', 'diberitahu'])
+  for (const kode of [
+    'dibayar_penuh',
+    'dibayar_tepat',
+    'wawancara_sama',
+    'berguna',
+    'diberitahu',
+    'akomodasi',
+  ])
     assert.ok(counted.has(kode), kode)
   const punctual = await names(`select (100 * bagian / dari)::text as nama from indikator
     where periode = '${SECOND}' and kode = 'dibayar_tepat' and program = '' and length(kode_wilayah) = 4`)

@@ -14,6 +14,8 @@ export interface Habits {
   /** Proposals that nobody comes to visit, and those that are refused as not poor. */
   unvisited: number
   refused: number
+  /** Needs that a visit does not meet. */
+  unmet: number
   /** Recipients whose payment is reported; of these, who got the whole amount, and in time. */
   reported: number
   inFull: number
@@ -30,6 +32,7 @@ export const HOME_HABITS: Habits = {
   kuota: 100,
   unvisited: 0,
   refused: 8,
+  unmet: 20,
   reported: 99,
   inFull: 99,
   inTime: 78,
@@ -47,6 +50,7 @@ const OTHERS: readonly { kode_kabkota: string; size: number; habits: Habits }[] 
       kuota: 32,
       unvisited: 15,
       refused: 20,
+      unmet: 35,
       reported: 97,
       inFull: 94,
       inTime: 61,
@@ -62,6 +66,7 @@ const OTHERS: readonly { kode_kabkota: string; size: number; habits: Habits }[] 
       kuota: 38,
       unvisited: 45,
       refused: 4,
+      unmet: 50,
       reported: 94,
       inFull: 97,
       inTime: 34,
@@ -77,6 +82,7 @@ const OTHERS: readonly { kode_kabkota: string; size: number; habits: Habits }[] 
       kuota: 60,
       unvisited: 0,
       refused: 14,
+      unmet: 10,
       reported: 100,
       inFull: 99,
       inTime: 93,

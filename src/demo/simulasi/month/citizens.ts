@@ -1,10 +1,25 @@
+import type { Need } from '../../../core/form/need-question.ts'
 import type { Resident, Stage, TryOut } from './stage.ts'
 import { type Answers, Visitor } from './visitor.ts'
 
 /** People who propose themselves with the public form. */
 export async function proposeThemselves({ address, residents, receipts }: Stage): Promise<void> {
-  for (const resident of residents)
-    receipts.push([resident, await new Visitor(address).fill('/usul', usulanOf(resident))])
+  for (const [at, resident] of residents.entries()) {
+    const answers = { ...usulanOf(resident), ...DIFFICULTIES[at] }
+    receipts.push([resident, await new Visitor(address).fill('/usul', answers)])
+  }
+}
+
+/** What a few of them, by their place in the row, say is hard and would help. */
+const DIFFICULTIES: Readonly<Record<number, Answers>> = {
+  2: askFor('melihat', 'huruf_besar'),
+  5: askFor('mendengar', 'tulisan'),
+  8: askFor('melihat', 'huruf_besar'),
+}
+
+function askFor(kesulitan: string, akomodasi: Need): Answers {
+  // the two questions share a page, which has the name of the first
+  return { akomodasi: { akomodasi, kesulitan, hamil_bulan: '' } }
 }
 
 /** One ticket for each status that these cases have reached, to try the pages with. */

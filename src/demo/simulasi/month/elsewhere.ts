@@ -6,7 +6,7 @@ import { type Scene, scenesAfterLetter } from './month.ts'
 import { payInTime, payLate, rateAid } from './payments.ts'
 import { isAmong, type Saga, type Stage } from './stage.ts'
 import { holdMeetings, sendFiles } from './village.ts'
-import { releaseHeld, verify, visitAgain, visitEach } from './visits.ts'
+import { releaseHeld, tellNeed, verify, visitAgain, visitEach } from './visits.ts'
 
 type Play = (stage: Stage) => Promise<void>
 
@@ -74,7 +74,9 @@ async function visitByHabit(stage: Stage): Promise<void> {
   const visited = listed.filter(({ perkara_id }) => !isAmong(habits.unvisited, 'unvisited', perkara_id))
   for (const { perkara_id } of visited)
     if (isAmong(habits.refused, 'refused', perkara_id)) fates.set(perkara_id, { refused: 'mampu' })
-  await visitEach(stage, team.lapangan, visited)
+  await visitEach(stage, team.lapangan, visited, (one) =>
+    tellNeed(one, fates.has(one.perkara_id) ? 0 : habits.unmet),
+  )
 }
 
 /** The villages hand over the letters that have waited longest, as many as they manage. */

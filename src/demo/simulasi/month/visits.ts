@@ -1,5 +1,6 @@
 import { addDays } from '../../../platform/lib/date.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { NEEDS } from '../../../core/form/need-question.ts'
 import { ALASAN_TIDAK_LAYAK, type AlasanTidakLayak } from '../../../intake/usulan/alasan.ts'
 import { forEachCase, type Officer, type Said, type WaitingCase } from './client.ts'
 import type { Fate } from './fate.ts'
@@ -19,7 +20,20 @@ export async function visitPeople(stage: Stage): Promise<void> {
     lapangan,
     inTime.filter((one) => direct.includes(one)),
   )
-  await visitEach(stage, lapangan, inTime)
+  await visitEach(stage, lapangan, inTime, (one) =>
+    direct.includes(one) || fateOf(stage, one.perkara_id) !== 'plain' ? {} : tellNeed(one),
+  )
+}
+
+/** Of a hundred people. Enough for the demo's few proposals to give a percentage. */
+const WITH_NEED = 18
+
+/** Some people tell their visitor of a need. It stays unmet for `unmet` of a hundred of them, who then can't be refused. */
+export function tellNeed({ perkara_id }: WaitingCase, unmet = 0): object {
+  if (!isAmong(WITH_NEED, 'akomodasi', perkara_id)) return {}
+  const terpenuhi = isAmong(unmet, 'terpenuhi', perkara_id) ? [] : NEEDS
+  // a need that changes her letters would keep them waiting: the demo's villages print none
+  return { akomodasi: ['tulisan'], terpenuhi, dijawab_sendiri: true }
 }
 
 /** Fates of the last people who proposed themselves, so that their tickets show different results. */
@@ -51,10 +65,11 @@ export async function visitEach(
   stage: VisitDay,
   officer: Officer,
   cases: readonly WaitingCase[],
+  tell: (one: WaitingCase) => object = () => ({}),
 ): Promise<void> {
   await officer.takeEach(
     'recordVerifikasiLapangan',
-    cases.map((one) => describeVisit(stage, one)),
+    cases.map((one) => ({ ...describeVisit(stage, one), ...tell(one) })),
   )
 }
 
@@ -76,7 +91,8 @@ function describeVisit(stage: VisitDay, { perkara_id, kode_desa }: WaitingCase):
         titik: generateTitik(kode_desa, perkara_id),
         akurasi_m: isAmong(5, 'akurasi', perkara_id) ? 900 : 12,
       }
-  return { perkara_id, ...found }
+  // whatever was asked for is met
+  return { perkara_id, ...found, terpenuhi: NEEDS }
 }
 
 /** By village, so that the members of a family, and whoever interviews them again, find the same dwelling. */
