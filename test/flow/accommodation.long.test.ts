@@ -92,10 +92,10 @@ for (const hasMinistry of [true, false])
     after(() => Promise.all([desk.app.close(), office.close()]))
     if (hasMinistry) await runWithout(regency, ['dukcapil', 'perguruan_tinggi', 'bupati'])
     await regency.testDb.setJam(WINDOW_OPEN)
-    const staff = await openOffice(regency, TODAY)
+    const officers = await openOffice(regency, TODAY)
     const receipts = []
     for (const her of WOMEN)
-      receipts.push(receiptOf((await fillQuestions(new Reader(staff.app), '/usul', answersOf(her))).body))
+      receipts.push(receiptOf((await fillQuestions(new Reader(officers.app), '/usul', answersOf(her))).body))
 
     await visitAll(regency)
     await office.work()
@@ -104,8 +104,8 @@ for (const hasMinistry of [true, false])
     )
     for (const { perkara_id } of cases)
       await office.post('budi', `perkara/${perkara_id}/verifyUsulan`, { ke: 'layak' })
-    await staff.endorse('usulan')
-    await (hasMinistry ? decideByMinistry(office, cases) : recordAnswer(desk, staff))
+    await officers.endorse('usulan')
+    await (hasMinistry ? decideByMinistry(office, cases) : recordAnswer(desk, officers))
     await office.work()
 
     // who takes the bank's list sees nobody who is sealed
@@ -119,9 +119,9 @@ for (const hasMinistry of [true, false])
     })
     for (const [at, { nama, tahun }] of WOMEN.entries()) {
       const asked = { kode_desa: DESA, nama_lengkap: nama, hari: '17', bulan: '8', tahun }
-      assert.match((await new Reader(staff.app).post('/cek', asked)).body, /<h1[^>]*>Terdaftar</, nama)
+      assert.match((await new Reader(officers.app).post('/cek', asked)).body, /<h1[^>]*>Terdaftar</, nama)
       assert.match(
-        wordsOf(await openCase(staff.app, receipts[at] ?? assert.fail(nama))),
+        wordsOf(await openCase(officers.app, receipts[at] ?? assert.fail(nama))),
         /Pembayaran terakhir: Sembako, Rp200\.000 untuk November/,
         nama,
       )

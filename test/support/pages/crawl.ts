@@ -29,7 +29,7 @@ export async function crawl(
 ): Promise<Visit[]> {
   const { watch = (open) => open() } = visitor
   const waiting = [...starts]
-  const shapes = new Set(starts.map(shapeOf).flatMap(traitsOf))
+  const shapes = new Set(starts.flatMap((url) => traitsOf(shapeOf(url))))
   const visits: Visit[] = []
   while (waiting.length > 0) {
     const urls = waiting.splice(0, visitor.watch ? 1 : AT_ONCE)
@@ -46,10 +46,11 @@ export async function crawl(
   return visits
 }
 
-/** What makes a link worth following. Filters combine without end, so a test takes each alone and with each other one. */
-export function traitsOf(shape: string): string[] {
+/** What makes a link worth following. Filters combine without end, so a test takes each once, or each pair once. */
+export function traitsOf(shape: string, together: 1 | 2 = 2): string[] {
   const [path, ...filters] = shape.split(/[?&]/)
   if (IS_FULL || !isLane() || filters.length < 2) return [shape]
+  if (together === 1) return filters.map((one) => `${path}?${one}`)
   return filters.sort().flatMap((one, at) => filters.slice(at + 1).map((other) => `${path}?${one}&${other}`))
 }
 

@@ -120,13 +120,13 @@ const QUERIES: readonly (readonly [RegExp, readonly string[]])[] = [
 /** A refusal of the role, which comes before anything is read. */
 const REFUSED = [401, 403]
 
-/** Asks for these routes with all their parameters, then follows one link of each shape. Returns the routes that refused the request itself. */
+/** Asks for these routes with all their parameters, then follows a link for each value of a filter. Returns the routes that refused the request itself. */
 export async function readAll(twins: Twins, role: string, paths: readonly string[], params: Params) {
   const seen = new Set<string>()
   const links: string[] = []
   const unfilled: string[] = []
   const read = async (url: string) => {
-    for (const trait of traitsOf(shapeOf(url))) seen.add(trait)
+    for (const trait of traitsOf(shapeOf(url), 1)) seen.add(trait)
     const { statusCode, body, headers } = await twins.ask(role, { url })
     const found = [...body.matchAll(/ href="(\/[^"#]*)/g)].map(([, link = '']) =>
       link.replaceAll('&amp;', '&'),
@@ -143,7 +143,7 @@ export async function readAll(twins: Twins, role: string, paths: readonly string
     }
   }
   const within = new Set(paths.map((path) => path.split('/')[1]))
-  const isNew = (link: string) => traitsOf(shapeOf(link)).some((trait) => !seen.has(trait))
+  const isNew = (link: string) => traitsOf(shapeOf(link), 1).some((trait) => !seen.has(trait))
   for (const link of links)
     if (isNew(link) && !ASIDE.test(link) && within.has(link.split(/[/?]/)[1])) await read(link)
   return [...new Set(unfilled)]
