@@ -153,8 +153,9 @@ async function completeAid(
     }
   })
   const days: string[] = []
-  for (const waktu of new Set(aid.list.flatMap(({ decided }) => decided?.waktu.getTime() ?? [])))
-    days.push(await findLastDay(act, kode_kabkota, new Date(waktu)))
+  const decisions = aid.list.flatMap(({ decided }) => decided ?? [])
+  for (const decided of new Map(decisions.map((one) => [one.waktu.getTime(), one])).values())
+    days.push(await findLastDay(act, kode_kabkota, (await findMonthTold(act, tie.person, decided)) ?? act.now))
   const today = dateOf(act.now)
   return { ...aid, list, contestUntil: days.toSorted().find((day) => day >= today) ?? today }
 }
