@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path'
 import { startEmbedded } from '../../src/platform/db/embedded/embedded.ts'
 import { findPlace } from '../../src/platform/db/embedded/embedded-place.ts'
 import { stopPostmaster } from '../../src/platform/db/embedded/embedded-process.ts'
+import { withClient } from '../../src/platform/db/prepare-database.ts'
 import { findRunUser } from '../../src/platform/db/embedded/embedded-user.ts'
 
 /** The project folder. */
@@ -40,6 +41,11 @@ export async function startCluster(): Promise<() => Promise<void>> {
   // only for the server: some tests measure the program's memory
   delete process.env['GLIBC_TUNABLES']
   process.env['SETARA_UJI_URL'] = cluster.adminUrl
+  // it would read the catalogue of each short-lived database, and replace a test's plans at a time of its own
+  await withClient(cluster.adminUrl, async (admin) => {
+    await admin.query('alter system set autovacuum = off')
+    await admin.query('select pg_reload_conf()')
+  })
   return async () => {
     await cluster.close()
     await remove(home)
