@@ -32,6 +32,7 @@ export type Next =
   | ({ about: 'rank'; party: Party } & Due)
   | { about: 'program'; aid: ShownAid; until: string | null }
   | { about: 'collect' }
+  | { about: 'delivery' }
   | { about: 'reason' }
   | { about: 'guardian' }
   | { about: 'nothing' }
@@ -104,6 +105,7 @@ function chooseNext(own: OwnCase, given: readonly Account[], held: readonly Paym
         awaitPayment(newest, next === 'bank' ? payer : next, today)
       )
     }),
+    own.handover?.way === 'diminta' && { about: 'delivery' },
     cash.length > 0 && !own.handover && { about: 'collect' },
   ]
   return ranked.find(Boolean) || { about: 'nothing' }

@@ -59,7 +59,7 @@ function formatNeeds(bahasa: Bahasa, { needs, hasInterpreter }: OwnNeeds): strin
     needs.includes('isyarat') && (hasInterpreter ? kata.isyarat : kata.cariJuru),
     others.length > 0 && fill(kata.diminta, { daftar: others.join('; ').toLowerCase() }),
   ]
-  return said.filter(Boolean).join(' ') || akomodasi.judul
+  return said.filter(Boolean).join(' ') || kata.judul
 }
 
 function SupporterFields({ context, own: { supporter }, outcome }: Props): VNode {

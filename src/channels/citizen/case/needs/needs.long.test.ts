@@ -239,7 +239,7 @@ test('who cannot leave home is listed with her twin, never as collecting herself
   const key = await giveOwnTicket(regency, her)
   await hear(her, { needs: ['di_rumah', 'dibacakan'] })
   assert.deepEqual(await listed('Mak Baring', 'Mak Jalan'), ['minta_antar', 'sendiri'])
-  assert.match(await read(key), /^(?!.*Ambil uangnya).*belum disetujui/)
+  assert.match(await read(key), /^(?!.*(Ambil uangnya|Tidak perlu mengurus)).*belum disetujui/)
   assert.match(await workOf('Mak Baring'), /Bacakan surat.*cara_terima=diantar/s)
   assert.equal(await arrange(her, { cara_terima: 'diantar' }), '')
   assert.equal(await workOf('Mak Baring'), '')

@@ -71,7 +71,7 @@ export function SummarySection({ bahasa, own }: Omit<Props, 'saya'>) {
           <strong>{sayShortProgram(bahasa, one.program)}:</strong> {sayArrear(bahasa, one)}
         </p>
       ))}
-      {own.handover && <p>{formatHandover(bahasa, own.handover)}</p>}
+      {own.handover && summary.next.about !== 'delivery' && <p>{formatHandover(bahasa, own.handover)}</p>}
       {saya?.isAwaitingGuardian && summary.next.about !== 'guardian' && <p>{kata.tungguWali}</p>}
       {paid && paid !== 'unknown' && (
         <p>
@@ -201,6 +201,8 @@ export function sayNext(bahasa: Bahasa, { next, gets, stops, isPaidByOfficer }: 
     }
     case 'collect':
       return isPaidByOfficer ? kata.petugas.ambil : kata.ambil
+    case 'delivery':
+      return `${kata.antarDiminta} ${kata.antarTanya}`
     case 'reason':
       return kata.tanyaSebab
     case 'guardian':
