@@ -5,10 +5,12 @@ import { gzipSync } from 'node:zlib'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { recordHunian262 } from '../../src/core/penduduk/hunian/record-hunian.ts'
 import { openKejadian } from '../../src/intake/kejadian/acts.ts'
+import { findPertemuan } from '../../src/intake/usulan/pertemuan/pertemuan-store.ts'
 import { assertFit } from '../support/axe.ts'
 import { createCase, readCase, step } from '../support/cases.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createFieldOffice, type Family } from '../support/field/field-office.ts'
+import { giveNeeds } from '../support/field/lapangan.ts'
 import { act, DESA, type OfficerName } from '../support/regency.ts'
 import { playSurvei } from '../support/measures/survei.ts'
 import { Phone } from './field-phone.ts'
@@ -119,6 +121,39 @@ test('an unchanged family of five takes at most 20 taps, with its place, and all
     'select lantai, aset, lantai_tanah, listrik_450 from hunian where keluarga_id = $1 order by versi desc limit 1'
   const { rows } = await office.testDb.owner.query(current, [family.keluarga_id])
   assert.deepEqual(rows, [{ lantai: 8, aset: ['sepeda'], lantai_tanah: true, listrik_450: null }])
+})
+
+test('a visitor reads the instruction first, and says without a signal which need was met', async () => {
+  const family = await office.createFamily('Tuli', 2)
+  const individu_id = uuidFrom('individu', 'Tuli', '0')
+  await giveNeeds(regency, { individu_id, needs: ['isyarat', 'mudah'] })
+  const phone = await createPhone('asep')
+  phone.setSignal(false)
+  await phone.tap(/^Tuli.*Pakai juru bahasa isyarat/)
+  await phone.choose('hasil', 'Ditemui')
+  await phone.choose('setuju', 'Ya')
+  await phone.tap('Lanjut')
+  for (const n of [0, 1])
+    await phone
+      .button(/Masih sama$/)
+      .nth(n)
+      .click()
+  await phone.tap('Lanjut')
+  await phone.choose('anggota.0.terpenuhi', 'Bahasa isyarat')
+  await phone.choose('anggota.0.dijawab_sendiri', 'Ya')
+  phone.setSignal(true)
+  await assertFit(phone.page, 'Cara menemui')
+  await phone.tap('Lanjut', 'Tidak ada satu pun')
+  await phone.choose('tanpa_tempat_tinggal', 'Ya')
+  await phone.tap('Lanjut', 'Lanjut', 'Lanjut', 'Lanjut')
+  await phone.choose('rekomendasi', 'Layak')
+  await phone.tap('Lanjut')
+  await finish(phone)
+  const meetings = await act(regency, 'budi', (own) => findPertemuan(own, 'hasil', family.cases))
+  assert.deepEqual(
+    [...meetings.values()].flat().map(({ asked, met }) => [asked, met]),
+    [[['isyarat', 'mudah'], ['isyarat']]],
+  )
 })
 
 test('axe finds nothing on any screen at 320 px, and a wrong answer is named where it stands', async () => {
