@@ -91,6 +91,8 @@ export interface OwnCase {
   handover?: OwnHandover | undefined
   /** She is protected, so her case officer pays her, and no bank has her on its list. */
   isPaidByOfficer?: boolean
+  /** Her protection ended so recently that a list which has gone out may still leave her to that officer. */
+  wasPaidByOfficer?: boolean
   /** Null on a page that is not about its reader. */
   needs?: OwnNeeds | null
   /** Who opened the person's data. `nanti`: first an officer makes sure who asks. Null: the reader is somebody else. */

@@ -155,7 +155,9 @@ async function completeAid(
   const days: string[] = []
   const decisions = aid.list.flatMap(({ decided }) => decided ?? [])
   for (const decided of new Map(decisions.map((one) => [one.waktu.getTime(), one])).values())
-    days.push(await findLastDay(act, kode_kabkota, (await findMonthTold(act, tie.person, decided)) ?? act.now))
+    days.push(
+      await findLastDay(act, kode_kabkota, (await findMonthTold(act, tie.person, decided)) ?? act.now),
+    )
   const today = dateOf(act.now)
   return { ...aid, list, contestUntil: days.toSorted().find((day) => day >= today) ?? today }
 }

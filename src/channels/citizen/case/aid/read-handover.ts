@@ -1,8 +1,10 @@
+import { sql } from 'kysely'
 import type { Act } from '../../../../platform/audit/act.ts'
 import { findKuasaOrAsked } from '../../../../core/kepesertaan/payee/asked-delivery.ts'
 import { shownName } from '../../../../core/penduduk/individu.ts'
 import type { PerkaraRow } from '../../../../core/perkara/perkara-store.ts'
 import { findWish } from '../../../../core/perkara/protection/protection-wish.ts'
+import { periodeOf, previousPeriode } from '../../../../core/periode/wib.ts'
 import { usulan } from '../../../../intake/usulan/steps.ts'
 import { findPaid } from '../../../../records/individu/aid/find-paid.ts'
 import { findRecord, type Person } from '../../../../records/individu/open-person.ts'
@@ -24,7 +26,7 @@ export async function readHandover(
   perkara: PerkaraRow,
   holder: Holder,
   { saya, bantuan, access, needs }: Known,
-): Promise<Pick<OwnCase, 'handover' | 'isPaidByOfficer'>> {
+): Promise<Pick<OwnCase, 'handover' | 'isPaidByOfficer' | 'wasPaidByOfficer'>> {
   if (perkara.individu_id === null || !(saya ?? bantuan) || !access || access.isCard) return {}
   const person = await findRecord(act, perkara.individu_id)
   const isOwnKey = access.reach === 'person'
@@ -36,7 +38,18 @@ export async function readHandover(
   return {
     handover: handover && { ...handover, nama: isOwnKey ? handover.nama : null },
     isPaidByOfficer: person.isSealed && (Boolean(saya) || (await hasAskedSecrecy(act, perkara, person))),
+    wasPaidByOfficer:
+      !person.isSealed && (isOwnKey || Boolean(bantuan?.isNewcomer)) && (await isJustUnsealed(act, person)),
   }
+}
+
+/** A place goes back to the bank only with the next month's list. */
+async function isJustUnsealed(act: Act, { records, kode_kabkota }: Person): Promise<boolean> {
+  const since = `${previousPeriode(periodeOf(act.now))}-01`
+  const { rows } = await sql`select from perlindungan
+    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
+      and arah = 'biasa' and hari >= ${since}::date limit 1`.execute(act.tx)
+  return rows.length > 0
 }
 
 /** One that has lapsed is not told, whatever the cause. */

@@ -352,4 +352,8 @@ test('a protected person reads that her case officer pays her, and of no bank', 
   assert.doesNotMatch(await read(key), /(?<!kartu )bank\b|kantor pos|Ambil uangnya/i)
   const own = await cases.desk.read((await openTicket(regency.setara, key.tiket, key.pin)) ?? assert.fail())
   assert.match(sayAid('id', own, sayStatus('id', own)), /^(?!.*Sembako).*diserahkan petugas kasus/)
+  const ending = { ...sealing, peristiwa_id: randomUUID() }
+  await ask('budi', 'POST', '/api/v1/individu/unsealIndividu', ending)
+  await ask('hendra', 'POST', '/api/v1/individu/unsealIndividu', { peristiwa_id: ending.peristiwa_id })
+  assert.match(await read(key), /bank\b.* mungkin masih diserahkan petugas kasus Anda/)
 })

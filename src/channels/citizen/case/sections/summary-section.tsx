@@ -134,6 +134,7 @@ function sayWhen(bahasa: Bahasa, { aid, local, coming }: Account, own: OwnCase):
   return [
     coming?.jumlah === null && fill(bayar.tahap, { bulan: formatMonths(bahasa, coming.months) }),
     own.isPaidByOfficer ? saya.petugas.lewat : lewat && fill(bayar.lewat, { lewat }),
+    own.wasPaidByOfficer && saya.petugas.mungkin,
     due
       ? fill(due < today ? bayar.terlambat : bayar.sampai, { tanggal: formatTanggal(bahasa, due) })
       : bayar.tanpaTanggal,
