@@ -19,9 +19,9 @@ create index pertemuan_kasus on pertemuan (perkara_id);
 create index pertemuan_orang on pertemuan (individu_id);
 alter table pertemuan enable row level security;
 -- That a row exists says that she has a need, so the village reads none. A ticket reads only what was arranged.
-create policy baca on pertemuan for select using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id)
+create policy baca on pertemuan for select using (likely(dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id)
   and (peran_sesi() in ('sistem', 'petugas_lapangan', 'verifikator', 'kepala_opd', 'pusdatin', 'dpo')
-    or peran_sesi() = 'pembuat' and jenis = 'janji'));
+    or peran_sesi() = 'pembuat' and jenis = 'janji')));
 create policy buat on pertemuan for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
   and petugas_id = petugas_sesi() and peran_sesi() = case jenis when 'janji' then 'verifikator' else 'petugas_lapangan' end);
 grant select, insert on pertemuan to setara_petugas, setara_nasional;

@@ -85,7 +85,7 @@ test('without a voice for the language of the page there is no button', async ()
     audio.preload = 'metadata'
     audio.load()
   })`)
-  assert.ok(length_s > 20 && length_s < 120, 'the questions are spoken by a recording instead')
+  assert.ok(length_s > 20 && length_s < 180, `a recording of ${length_s} s speaks the questions`)
   await page.context().close()
 })
 

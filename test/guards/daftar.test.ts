@@ -162,8 +162,12 @@ test('never shows people who came by the special path, nor the person who receiv
   assert.deepEqual((await readNames()).slice(0, 1), ['Pak Ujang'], 'the straight path is no secret')
   await askForShelter(regency, ujang.warga.individu_id)
   assert.ok((await readNames()).includes('Pak Ujang'), 'a missing name would tell of his request')
-  await assertHides('Kak Sinta', "where p.jalur = 'khusus'\n      union", 'where false\n      union')
-  await assertHides('Bu Wati', "where p.jalur = 'khusus')", 'where false)')
+  await assertHides(
+    'Kak Sinta',
+    "p.jalur = 'khusus' and not p.tak_rahasia\n      union",
+    'false\n      union',
+  )
+  await assertHides('Bu Wati', "p.jalur = 'khusus' and not p.tak_rahasia)", 'false)')
 })
 
 test('never shows people who are sealed under any of their records', async () => {

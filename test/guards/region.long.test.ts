@@ -71,7 +71,7 @@ test('every table with a region has the protection', async () => {
      where c.column_name = 'kode_kabkota' and c.table_schema in ('public', 'keys') and k.relkind in ('r', 'p')
        and not k.relrowsecurity order by 1`,
   )
-  // fakta_*: data for a month's decision, only for the ministry; lembaga, pendamping: accreditations are public
+  // fakta_*: data for a month's decision, only for the ministry
   assert.deepEqual(
     rows.map((row) => row.nama),
     [
@@ -80,8 +80,6 @@ test('every table with a region has the protection', async () => {
       'public.fakta_orang',
       'public.fakta_pecah',
       'public.fakta_program',
-      'public.lembaga',
-      'public.pendamping',
     ],
   )
 })

@@ -207,7 +207,7 @@ test('a month’s refusal is contested from the decision on, but in her own form
   assert.deepEqual(await toldOf(own), new Date('2026-11-16T09:00:00+07:00'))
 })
 
-test('an ordinary print starts no time to answer for her, and ticking needs stalls no removal', async () => {
+test('an ordinary print starts no time to answer for her, and a later need does not start it again', async () => {
   const person = await createRecipient(regency, 'Bu Ulur')
   const perkara_id = await examine(regency, 'Bu Ulur')
   await propose(regency, perkara_id)
@@ -233,7 +233,8 @@ test('an ordinary print starts no time to answer for her, and ticking needs stal
   await hand('rina', { cetakan_id })
   await assert.rejects(confirm(regency, perkara_id), { code: 'kelayakan.belum_waktunya' })
   await testDb.setJam('2026-12-10T09:00:00+07:00')
-  await confirm(regency, perkara_id)
+  // her time is over: only the meeting in her way is still missing
+  await assert.rejects(confirm(regency, perkara_id), { code: 'akomodasi.belum_terpenuhi' })
 })
 
 test('her letter leaves the family’s envelope when she is to be seen alone, and only a confirmed supporter gets one', async () => {

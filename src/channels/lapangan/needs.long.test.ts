@@ -24,7 +24,7 @@ import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { readPerkara } from '../../core/perkara/perkara-store.ts'
 import { readItems } from '../../core/work/read-work.ts'
 import type { Work } from '../../core/work/work.ts'
-import { listPertemuan } from '../../intake/usulan/pertemuan/pertemuan-store.ts'
+import { findPertemuan } from '../../intake/usulan/pertemuan/pertemuan-store.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { recordKuota } from '../../benefits/penetapan/record-kuota.ts'
 import { recordMusyawarah } from '../../benefits/verifikasi/musyawarah/record-musyawarah.ts'
@@ -71,7 +71,11 @@ test('a visit confirms her needs and stores how it went; of somebody without nee
   await (await createAsker('Bu Biasa', [])).visit({ akomodasi: [], dijawab_sendiri: true })
   const supporter = { nama: 'Tini', telepon: null, isConfirmed: true }
   assert.deepEqual(await her.record(), { needs, note: '', supporter, isShared: true, confirmedOn: TODAY })
-  const month = await act(regency, 'sistem', (own) => listPertemuan(own, '3201', '2026-11'))
+  const { rows } = await testDb.owner.query('select distinct perkara_id from pertemuan')
+  const cases = rows.map(({ perkara_id }) => perkara_id)
+  const readAs = (who: 'sistem' | 'rina') =>
+    act(regency, who, async (own) => [...(await findPertemuan(own, 'hasil', cases)).values()].flat())
+  const month = await readAs('sistem')
   assert.deepEqual(
     month.map(({ tanggal, asked, met, helper, isSelf, isVideo }) => [
       tanggal,
@@ -83,7 +87,7 @@ test('a visit confirms her needs and stores how it went; of somebody without nee
     ]),
     [[TODAY, needs, ['isyarat'], 'Mbak Juru', true, true]],
   )
-  assert.deepEqual(await act(regency, 'rina', (own) => listPertemuan(own, '3201', '2026-11')), [])
+  assert.deepEqual(await readAs('rina'), [])
   assert.equal((await testDb.owner.query('select distinct individu_id from akomodasi')).rowCount, 1)
 })
 

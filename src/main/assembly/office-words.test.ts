@@ -107,7 +107,7 @@ test('a call that lists its values gives every one that its text needs', () => {
   const calls = listCalls().filter(({ rest }) => !/^,\s*\w|\.\.\.\w/.test(rest))
   assert.ok(calls.length > 500)
   const missing = calls.flatMap(({ key, rest }) =>
-    (findText('id', `kantor.${key}`)?.match(/(?<=\{)\w+(?=[,}])/g) ?? [])
+    (findText('id', `kantor.${key}`)?.match(/(?<=\{)[a-z]\w*(?=[,}])/g) ?? [])
       .filter((name) => !new RegExp(`[{,]\\s*${name}\\s*[:,}]`).test(rest))
       .map((name) => `${key}: ${name}`),
   )

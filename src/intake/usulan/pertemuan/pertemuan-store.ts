@@ -1,10 +1,9 @@
-import { type RawBuilder, sql } from 'kysely'
+import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { openedSubjectKey, openSubjectKeys } from '../../../platform/keys/keys-store.ts'
 import type { Need } from '../../../core/form/need-question.ts'
-import { nextPeriode } from '../../../core/periode/wib.ts'
 import { stepStandsSql } from '../../../core/perkara/undo/standing.ts'
 
 /** Whose meeting it is, on which case, and its day. */
@@ -91,43 +90,22 @@ export async function findPertemuan<J extends keyof Contents>(
   perkaraIds: readonly string[],
 ): Promise<ReadonlyMap<string, Stored<Contents[J]>[]>> {
   if (perkaraIds.length === 0) return new Map()
-  const found = await readPertemuan(act, jenis, sql`m.perkara_id = any (${perkaraIds}::uuid[])`)
-  return Map.groupBy(found, ({ perkara_id }) => perkara_id)
-}
-
-/**
- * The meetings that took place in a regency's month, oldest first. A person has one for each of her cases. Sealed people
- * are among them for a session that sees them, and erased people are not.
- */
-export async function listPertemuan(
-  act: Act,
-  kode_kabkota: string,
-  periode: string,
-): Promise<Stored<Pertemuan>[]> {
-  const inMonth = sql`m.kode_kabkota = ${kode_kabkota}
-    and m.tanggal >= ${`${periode}-01`}::date and m.tanggal < ${`${nextPeriode(periode)}-01`}::date`
-  return (await readPertemuan(act, 'hasil', inMonth)).filter(({ isFound }) => isFound)
-}
-
-async function readPertemuan<J extends keyof Contents>(
-  act: Act,
-  jenis: J,
-  where: RawBuilder<unknown>,
-): Promise<Stored<Contents[J]>[]> {
   const { rows } = await sql<Stored<{ isi_enc: Buffer }>>`
     select m.pertemuan_id, m.perkara_id, m.individu_id, m.tanggal, m.waktu, m.urutan, m.isi_enc, m.kode_kabkota from pertemuan m
-    where ${where} and m.jenis = ${jenis} and ${inRegency(act.tx, 'm')} and ${stepStandsSql('m', 'pertemuan_id', act.tx)}
+    where m.perkara_id = any (${perkaraIds}::uuid[]) and m.jenis = ${jenis} and ${inRegency(act.tx, 'm')}
+      and ${stepStandsSql('m', 'pertemuan_id', act.tx)}
     order by m.waktu, m.urutan, m.pertemuan_id`.execute(act.tx)
   const keys = await openSubjectKeys(
     act,
     rows.map(({ individu_id }) => individu_id),
   )
-  return rows.flatMap(({ isi_enc, ...row }) => {
+  const found = rows.flatMap(({ isi_enc, ...row }) => {
     const key = keys.get(row.individu_id)
     if (!key) return []
     const isi: Contents[J] = JSON.parse(act.keystore.decryptField(key, cellOf(row.pertemuan_id), isi_enc))
     return [{ ...row, ...isi }]
   })
+  return Map.groupBy(found, ({ perkara_id }) => perkara_id)
 }
 
 function cellOf(id: string): Record<'table' | 'column' | 'id', string> {

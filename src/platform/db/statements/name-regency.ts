@@ -19,6 +19,7 @@ const WIDER: readonly string[] = [
   'pratinjau',
   'sidik_tindakan',
   'usul_tindakan',
+  'video_isyarat',
 ] satisfies (keyof typeof COLUMNS)[]
 
 /** Their policies show a session of one regency no row of another. A test compares this with the policies. */
