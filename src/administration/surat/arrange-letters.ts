@@ -36,7 +36,8 @@ export async function arrangeLetters(act: Act, notices: readonly Surat[]): Promi
   return letters.toSorted(compareLetters)
 }
 
-const NO_RELATION = 99
+/** Before the children: who proposed her family has no recorded place in it. */
+const NO_RELATION = 3.5
 
 function compareMembers(a: Surat, b: Surat): number {
   return (
