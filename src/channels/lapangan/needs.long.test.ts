@@ -235,6 +235,9 @@ test('an unmet need blocks a refusal and its confirmation until a meeting meets 
   await visit({ terpenuhi: [] })
   assert.equal(await take('budi', perkara_id, 'verifyUsulan', REFUSAL), UNMET)
   assert.equal(await findDue(unmetWork, perkara_id), '2026-11-17T17:00:00.000Z')
+  assert.match(await readTicket(perkara_id), /can’t be refused before an officer has come/)
+  assert.match(await read('hendra', `/petugas/kasus/${perkara_id}`), /Tidak terpenuhi: Bahasa isyarat/)
+  assert.match(await read('asep', '/petugas/tugas'), /Temui lagi/)
   const form = `/petugas/kunjungan/recordPertemuan?perkara_id=${perkara_id}`
   assert.ok((await read('asep', `/petugas/kasus/${perkara_id}`)).includes(form))
   assert.match(await read('asep', form), /Bu Tertahan[^]*Bahasa isyarat/)

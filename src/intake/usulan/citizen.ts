@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import { type Audience, outsider, person } from '../../core/perkara/citizen/audience.ts'
 import type { CitizenPage } from '../../core/perkara/citizen/citizen.ts'
 import { standsSql } from '../../core/perkara/undo/standing.ts'
-import { readJanji } from './pertemuan/read-janji.ts'
+import { readJanji, readVisited } from './pertemuan/read-janji.ts'
 
 const PERSON = person(['related', 'notes', 'reason', 'aid', 'contestAid', 'death', 'proposal', 'services'], {
   usul_tidak_layak: 'terverifikasi_lapangan',
@@ -47,6 +47,9 @@ export const citizen: CitizenPage = {
   audiences: { pembuat: PROPOSER, lain: NEIGHBOUR },
   toldTo: 'family',
   hasCounterPin: true,
-  read: (act, perkara, { pengusul }) =>
-    pengusul !== 'lain' && BEFORE_VISIT.includes(perkara.status) ? readJanji(act, perkara) : {},
+  read(act, perkara, { pengusul }) {
+    if (pengusul === 'lain') return {}
+    if (perkara.status === 'terverifikasi_lapangan') return readVisited(act, perkara)
+    return BEFORE_VISIT.includes(perkara.status) ? readJanji(act, perkara) : {}
+  },
 }

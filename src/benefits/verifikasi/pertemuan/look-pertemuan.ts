@@ -29,6 +29,7 @@ export async function lookPertemuan(act: Act, perkara: PerkaraRow): Promise<Sect
   const unmet = (await findUnmet(act, [perkara])).get(perkara_id) ?? []
   const isAwaited = jenis === 'usulan' && WAITING.includes(`${status} ${jalur}`)
   const isHeld = unmet.length > 0 && AT_STAKE[jenis]?.includes(status) === true
+  const mayRecord = isHeld && act.actor.peran === 'petugas_lapangan'
   const rows = [
     ...(isHeld
       ? [
@@ -38,10 +39,10 @@ export async function lookPertemuan(act: Act, perkara: PerkaraRow): Promise<Sect
           ],
         ]
       : []),
+    ...(isHeld && !mayRecord ? [[say('pertemuan.siapa_menemui'), say('pertemuan.petugas_lapangan')]] : []),
     ...(isAwaited ? await lookJanji(act, perkara, unmet) : []),
     ...meetings.toReversed().map((one) => [formatTanggal(one.tanggal), formatMeeting(one)]),
   ]
-  const mayRecord = isHeld && act.actor.peran === 'petugas_lapangan'
   const next = {
     href: `/petugas/kunjungan/recordPertemuan?perkara_id=${perkara_id}`,
     text: say('recordPertemuan'),
@@ -86,11 +87,13 @@ export function formatJanji({
 }
 
 function formatMeeting({ isFound, asked, met, helper, isSelf, isVideo }: Pertemuan): string {
+  const missed = isFound && met ? asked.filter((need) => !met.includes(need)) : []
   const parts = [
     isFound ? say(isVideo ? 'pertemuan.video' : 'pertemuan.ditemui') : say('pertemuan.tidak_ditemukan'),
     met === null && asked.length > 0 && say('pertemuan.tidak_dicatat'),
     met?.length &&
       say(isFound ? 'pertemuan.terpenuhi' : 'pertemuan.disiapkan', { kebutuhan: formatNeeds(met) }),
+    missed.length > 0 && say('pertemuan.tidak_terpenuhi', { kebutuhan: formatNeeds(missed) }),
     helper && say('pertemuan.dibantu', { nama: helper }),
     isSelf !== null && say(isSelf ? 'pertemuan.sendiri' : 'pertemuan.dijawabkan'),
   ]

@@ -31,7 +31,7 @@ export const arrangeWork: Work = defineWork('janji', {
 })
 
 export const unmetWork: Work = defineWork('belum_terpenuhi', {
-  owners: ['kepala_opd'],
+  owners: ['kepala_opd', 'petugas_lapangan'],
   whenLate: [],
   href: PAGE,
   waiting: async (act) => (await listUnmet(act)).map(itemOf),

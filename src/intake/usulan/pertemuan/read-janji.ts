@@ -66,6 +66,13 @@ export async function readJanji(act: Act, perkara: Which): Promise<OwnPart> {
   return { paragraphs: (bahasa) => [...(janji ? describeJanji(bahasa, janji, isDayOnly) : []), ...help] }
 }
 
+/** For the page of a visited proposal. Its ticket reads no meeting, and nothing that tells of "see me alone". */
+export async function readVisited(act: Act, perkara: Which): Promise<OwnPart> {
+  const { asked } = await findTold(act, perkara)
+  const hasAsked = asked.some((need) => need !== 'sendirian')
+  return hasAsked ? { paragraphs: () => [{ texts: ['janji.belumDitolak'] }] } : {}
+}
+
 function describeJanji(bahasa: Bahasa, janji: Stored<Janji>, isDayOnly: boolean): Paragraph[] {
   const { tanggal, pukul, tempat, tautan_video } = janji
   const day: Paragraph = {

@@ -26,7 +26,7 @@ interface Props {
   outcome: NeedsOutcome | undefined
 }
 
-/** One line that says what we do for her, which opens the form to change it. */
+/** One line that says what we have recorded for her, which opens the form to change it. */
 export function NeedsSection(props: Props): VNode {
   const { context, own, session, outcome } = props
   const { kemudahan: kata } = wordsIn(context.bahasa).kasus
@@ -51,15 +51,11 @@ export function NeedsSection(props: Props): VNode {
   )
 }
 
-function formatNeeds(bahasa: Bahasa, { needs, hasInterpreter }: OwnNeeds): string {
+function formatNeeds(bahasa: Bahasa, { needs }: OwnNeeds): string {
   const { akomodasi, kasus } = wordsIn(bahasa)
   const { kemudahan: kata } = kasus
-  const others = needs.filter((need) => need !== 'isyarat').map((need) => akomodasi.pilihan[need].teks)
-  const said = [
-    needs.includes('isyarat') && (hasInterpreter ? kata.isyarat : kata.cariJuru),
-    others.length > 0 && fill(kata.diminta, { daftar: others.join('; ').toLowerCase() }),
-  ]
-  return said.filter(Boolean).join(' ') || kata.judul
+  const asked = needs.map((need) => akomodasi.pilihan[need].teks)
+  return asked.length === 0 ? kata.judul : fill(kata.diminta, { daftar: asked.join('; ').toLowerCase() })
 }
 
 function SupporterFields({ context, own: { supporter }, outcome }: Props): VNode {

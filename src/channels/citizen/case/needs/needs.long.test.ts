@@ -121,10 +121,7 @@ test('her own key changes her record and her consent, and the page promises no i
   const key = await giveOwnTicket(regency, her)
   await hear(her, { needs: ['mudah'], note: 'Ketuk jendelanya.' })
   const saved = await save(key, ['isyarat', 'huruf_besar'], { boleh_desa: 'ya' })
-  assert.match(
-    plain(saved.body),
-    /Kami akan mencari juru bahasa isyarat\. Kami catat untuk Anda: huruf besar\./,
-  )
+  assert.match(plain(saved.body), /Kami catat untuk Anda: bahasa isyarat; huruf besar\./)
   assert.doesNotMatch(saved.body, /jendela/)
   assert.partialDeepStrictEqual(await recordOf(her), {
     isShared: true,
@@ -134,18 +131,7 @@ test('her own key changes her record and her consent, and the page promises no i
   assert.deepEqual((await recordOf(her)).needs, ['isyarat', 'huruf_besar'])
   await save(key, ['isyarat', 'huruf_besar'])
   assert.equal((await recordOf(her)).isShared, false)
-  const kantor = {
-    kode_kabkota: '3201',
-    nama_kantor: 'Dinas Sosial',
-    alamat_kantor: 'Jalan Baru 2',
-    jam_buka: 'Senin',
-  }
-  await ask('agus', 'POST', '/api/v1/kantor/recordKantor', {
-    ...kantor,
-    peristiwa_id: randomUUID(),
-    juru_isyarat: 'Bu Wulan',
-  })
-  assert.match(formOf((await openCase(app, key, '/en/kasus')).body), /We use sign language with you/)
+  assert.match(formOf((await openCase(app, key, '/en/kasus')).body), /sign language; large print/)
 })
 
 test('"see me alone" can be added under a key, and no page differs for it or removes it', async () => {

@@ -11,7 +11,6 @@ import { audienceOf } from '../../../../core/perkara/citizen/audience.ts'
 import { pageOf } from '../../../../core/perkara/citizen/citizen-texts.ts'
 import type { PerkaraRow } from '../../../../core/perkara/perkara-store.ts'
 import { findKind } from '../../../../core/perkara/steps.ts'
-import { findInterpreters } from '../../../../core/petugas/find-interpreters.ts'
 import type { Access } from '../../../../administration/akses/ticket/access.ts'
 import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
 
@@ -22,7 +21,6 @@ export type NeedsRight = 'record' | 'case' | 'add'
 export interface OwnNeeds extends Pick<Akomodasi, 'needs' | 'isShared'> {
   right: NeedsRight
   supporter: { nama: string; isConfirmed: boolean } | null
-  hasInterpreter: boolean
 }
 
 /** Null on a page that is not about its reader. */
@@ -46,7 +44,7 @@ export async function readOwnNeeds(
 ): Promise<OwnNeeds | null> {
   const right = findNeedsRight(perkara, holder, access)
   if (right === null) return null
-  const { individu_id, kode_kabkota } = perkara
+  const { individu_id } = perkara
   const entries =
     right === 'add' || individu_id === null ? [] : (await findNeeds(act, [individu_id])).entries(individu_id)
   const { needs, isShared, supporter } = selectShown(entries, right, holder.akar_id)
@@ -55,7 +53,6 @@ export async function readOwnNeeds(
     needs,
     isShared,
     supporter: supporter && { nama: supporter.nama, isConfirmed: supporter.isConfirmed },
-    hasInterpreter: needs.includes('isyarat') && (await findInterpreters(act, kode_kabkota)).isNamed,
   }
 }
 
