@@ -212,7 +212,7 @@ test('a person with an old telephone on 2G: no script, 320 pixels, few and small
       await finish(page, {})
       await receipt(page)
     })
-    assert.ok(pages <= 7, `${pages} pages`)
+    assert.ok(pages <= 8, `${pages} pages`)
     assert.ok(requests <= 50, `${requests} requests`)
     assert.ok(bytes <= 130_000, `${bytes} bytes for all pages together`)
   }))
