@@ -100,7 +100,9 @@ test('a complete form with the keyboard alone, without scripts, takes clearly fe
     await tick([true, true, true, true, true, true, true, true, true])
     await tick([false, false, false, true, false, false, false, false, false])
     await press('Tab') // not pregnant
-    await tick([true, true, true, true])
+    await tick([true, false, false, true, true, true, false, false])
+    await press('Tab') // the boxes of older sheets stay folded
+    await tick([false]) // to be met at home
     for (let stop = 0; stop < 3; stop += 1) await press('Tab') // secrecy, chosen name, helpline
     await fill('0800000001234')
     for (let box = 0; box < 3; box += 1) await press('Tab') // nothing to correct
@@ -115,7 +117,7 @@ test('a complete form with the keyboard alone, without scripts, takes clearly fe
          join hunian h on h.keluarga_id = p.keluarga_id where tiket = $1`,
       [typed[0]],
     )
-    assert.deepEqual(rows, [{ kriteria_262: 8, jalur: 'khusus' }])
+    assert.deepEqual(rows, [{ kriteria_262: 8, jalur: 'langsung' }])
     assert.ok(keys.count <= KEYS_MAX, `${keys.count} keys`)
     assert.ok(keys.count > 150, `the form was full: ${keys.count} keys`)
   }))
