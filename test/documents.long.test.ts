@@ -52,14 +52,20 @@ const SHAPES: Record<string, (of: (variable: string) => object) => object> = {
     lembar: [{ ...of('l'), qr }],
     kata: {
       ...of('k'),
-      ...fill('pembuka untukKata keadaanKata kesulitanKata caraLainKata keliruKata', row(1)),
+      ...fill('pembuka untukKata keadaanKata kesulitanKata akomodasiKata keliruKata', row(1)),
+      caraLainKata: fill('tempat_lain'),
       lindung: { ...of('lindung'), pilihan: row(1) },
     },
   }),
-  'surat/kabar': (of) => ({
-    surat: [[{ ...of('s'), bahasa: 'id', kabar: [of('k')], ...fill('kop tiket', row(2)) }]],
-  }),
-  'kartu/kartu': (of) => ({ kartu: [{ ...of('k'), bahasa: 'id', qr, ...fill('tiket pin', row(2)) }] }),
+  'surat/kabar': (of) => {
+    const letter = { ...of('s'), bahasa: 'id', kabar: [of('k')], ...fill('kop tiket', row(2)) }
+    const mudah = { baris: [{ svg: qr, tebal: true, baris: row(1) }], lengkap: ODD }
+    return { surat: [[{ ...letter, besar: false, mudah: null }], [{ ...letter, besar: true, mudah }]] }
+  },
+  'kartu/kartu': (of) => {
+    const card = { ...of('k'), bahasa: 'id', qr, ...fill('tiket pin', row(2)) }
+    return { kartu: [false, true].map((besar) => ({ ...card, besar })) }
+  },
   'panduan/panduan': () => [{ kind: 'heading', level: 1, parts: [ODD, { kind: 'em', parts: row(1) }] }],
   'kajian/kajian': () => ({ blocks: [{ kind: 'text', text: ODD }] }),
   'kejadian/sheet': () => ({ baris: 1 }),
@@ -72,7 +78,7 @@ const SHAPES: Record<string, (of: (variable: string) => object) => object> = {
   'survei/cacah': (of) => ({ lembar: [of('lembar')] }),
   'survei/wawancara': (of) => ({ lembar: [of('lembar')] }),
   'pindah/pindah': () => ({ orang: [row(4)] }),
-  'surat/surat-terdaftar': () => ({ fakta: [row(2)] }),
+  'surat/surat-terdaftar': () => ({ besar: false, fakta: [row(2)] }),
 }
 
 for (const path of listFiles().filter((one) => one.endsWith('.typ')))
