@@ -44,10 +44,7 @@ export interface Heard {
 
 /** Makes the answers to the question about needs people's records. Nothing is stored of somebody who has none. */
 export async function confirmNeeds(act: Act, list: readonly Heard[]): Promise<void> {
-  // a form sends an empty list for boxes that nobody looked at
-  const answered = list.filter(
-    ({ said }) => said.akomodasi?.length || (said.akomodasi && said.dijawab_sendiri),
-  )
+  const answered = list.filter(({ said }) => hasAnswer(said) || said.nama_pendamping)
   if (answered.length === 0) return
   const known = await findNeeds(
     act,
@@ -61,6 +58,11 @@ export async function confirmNeeds(act: Act, list: readonly Heard[]): Promise<vo
       .flatMap((one) => entryOf(one, known.of(one.individu_id, cases), changedOn.get(one.individu_id)))
   })
   await recordNeeds(act, entries)
+}
+
+/** A form sends an empty list for boxes that nobody looked at. */
+function hasAnswer({ akomodasi, dijawab_sendiri }: Said): boolean {
+  return akomodasi !== undefined && (akomodasi.length > 0 || dijawab_sendiri === true)
 }
 
 /** The day of each person's newest entry. */
@@ -87,7 +89,7 @@ function entryOf(
   const known = nama === before.supporter?.nama ? before.supporter : null
   const isConfirmed = isSelf === true || known?.isConfirmed === true
   const named = nama === undefined ? null : { nama, telepon: known?.telepon ?? null, isConfirmed }
-  if (isSelf === false || changedOn > tanggal) {
+  if (isSelf === false || !hasAnswer(said) || changedOn > tanggal) {
     const needs = akomodasi.filter((need) => !before.needs.includes(need))
     const supporter = known ? null : named
     const isShared = before.isShared
@@ -112,7 +114,7 @@ export interface Visit {
   input: Said & { peristiwa_id: string; hasil: string; kunjungan: readonly Kunjungan[] }
 }
 
-/** Confirms the needs of those who were met, and stores how it went for those who have any, or were seen by video. */
+/** Confirms the needs of those who were met, and stores how it went for those who have any, were helped or were seen by video. */
 export async function recordMeetings(act: Act, visits: readonly Visit[]): Promise<void> {
   const heard = visits.flatMap(({ perkara: { individu_id, ...perkara }, input }) => {
     if (individu_id === null) return []
@@ -132,7 +134,7 @@ export async function recordMeetings(act: Act, visits: readonly Visit[]): Promis
   const rows = []
   for (const one of heard) {
     const { needs } = known.of(one.individu_id, one.cases)
-    if (needs.length === 0 && !one.said.lewat_video) continue
+    if (needs.length === 0 && !one.said.lewat_video && !one.said.dibantu_oleh) continue
     const tries = one.said.hasil === 'ditemui' ? [] : await findVisits(act, one)
     rows.push({ ...one, pertemuan_id: one.id, isi: describeMeeting(one.said, needs, tries) })
   }
