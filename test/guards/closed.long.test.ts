@@ -29,6 +29,7 @@ const PUBLIC = [
   'public.rancangan_catatan', // public replies and reasons
   'public.survei', // what a survey has announced
   'public.survei_terbitan', // its rounded estimates
+  'public.video_isyarat', // the help pages show them
   'public.wilayah',
   'public.wilayah_riwayat',
 ]
