@@ -96,6 +96,13 @@ test('a stack of forms: each sheet has its own number and begins on a right-hand
   assert.match(all, /\/Count 6/)
 })
 
+test('a form fits on one sheet in every language', async () => {
+  for (const bahasa of BAHASA) {
+    const pdf = await renderFormulir({ bahasa, desa, isLarge: false, jumlah: 1, nomorSms: '1500' })
+    assert.match(openStreams(pdf), /\/Type \/Pages\s+\/Count 2\s/, bahasa)
+  }
+})
+
 test('GET /formulir.pdf: a new number each time, which is not stored; an unknown village gives an error', async () => {
   const app = createSampleApp({
     deps: { routes: [(to) => addFormulirRoutes(to, cari, createSharedCountsForTest())] },

@@ -29,7 +29,7 @@
 ))
 #let garis = pdf.artifact(block(above: 1.1em, below: 0.4em, line(length: 100%, stroke: 0.8pt)))
 // A question is never split over two pages.
-#let bagian(kata) = block(breakable: false, above: 1.1em, kata)
+#let bagian(kata) = block(breakable: false, above: 1em, kata)
 #let muat = calc.floor((if besar { 170mm } else { 174mm }) / kotak)
 
 #let lembar(l) = [
@@ -142,17 +142,17 @@
     )
   ]
 
-  #bagian[
-    == #k.petugas
-    #k.tiket
-    #kotakan(12)
-  ]
+  // In one line, so that the form stays on one sheet.
+  #bagian(grid(
+    columns: if besar { 1fr } else { (1fr, auto, auto) }, gutter: 0.6em, align: horizon,
+    [== #k.petugas], k.tiket, kotakan(12),
+  ))
 ]
 
 #for (at, l) in isi.lembar.enumerate() {
   set page(
     paper: "a4",
-    margin: (x: 1.8cm, top: 1.6cm, bottom: 1.7cm),
+    margin: (x: 1.8cm, top: 1.3cm, bottom: 1.5cm),
     footer: align(center, text(size: if besar { 14pt } else { 9pt })[#k.judul #l.nomor]),
   )
   lembar(l)
