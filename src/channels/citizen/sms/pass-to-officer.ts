@@ -3,8 +3,7 @@ import { hasThread, openPertolongan } from '../../../intake/pertolongan/open-per
 import type { ActDeps } from '../../../platform/audit/act.ts'
 import { splitWords } from '../../../platform/lib/text/everyday.ts'
 import { shareOfEveryday } from '../../../platform/lib/text/vocabulary.ts'
-import { formatMoment } from '../../../platform/lib/words/format.ts'
-import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
 import type { IncomingSms } from './answer-sms.ts'
 import { hidePin, isSecret, placeOf } from './call-back-sms.ts'
 import { isTelling } from './contest-sms.ts'
@@ -14,7 +13,7 @@ import { describeSender } from './sender.ts'
 import { MOST_CHARACTERS, type SmsDialog, type SmsStep } from './sms.ts'
 import { readCommand, readPin } from './read/read-sms.ts'
 import { formatHelp } from './danger-sms.ts'
-import { lastOf } from '../../../core/periode/wib.ts'
+import { formatPromise } from './format-promise.ts'
 
 /** A message for the inbox. */
 export interface ForOfficer {
@@ -77,16 +76,4 @@ export async function passToOfficer(
   if (vital)
     return lead === wordsIn(bahasa).sms.belumPaham ? formatHelp(bahasa, masuk, vital, isPromised) : lead
   return awaits === 'reply' ? `${lead} ${formatPromise(bahasa, due)}` : null
-}
-
-/** By when a person answers; without `due`, that nobody can be promised. */
-export function formatPromise(bahasa: Bahasa, due: Date | undefined): string {
-  const { petugas } = wordsIn(bahasa).sms
-  if (!due) return petugas.tanpaJanji
-  const tanggal = formatMoment(bahasa, lastOf(due), {
-    day: 'numeric',
-    month: 'short',
-    timeZone: 'Asia/Jakarta',
-  })
-  return fill(petugas.balas, { tanggal })
 }
