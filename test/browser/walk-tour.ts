@@ -37,6 +37,8 @@ export async function* walkTour(browser: Browser, address: string, walk: Walk): 
     await click(page, 'main a.button[href^="/petugas/rute/"]')
     const met = { hasil: 'ditemui', setuju: 'true', tanpa_tempat_tinggal: 'false', rekomendasi: 'layak' }
     for (const [name, value] of Object.entries(met)) await page.selectOption(`[name="${name}"]`, value)
+    await page.check('[name$=".terpenuhi"][value="isyarat"]')
+    await page.selectOption('[name$=".dijawab_sendiri"]', 'true')
     await click(page, 'main form button.plain:not([type])')
     assert.match(page.url(), /\/petugas\/kiriman\/lihat\//, await read(page))
   }

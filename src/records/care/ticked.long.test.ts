@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { after, mock, test } from 'node:test'
+import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
 import { sql } from 'kysely'
 import { createAnswerDesk, listOf, nextNik } from '../../../test/support/aid/jawaban.ts'
@@ -136,7 +136,7 @@ test('the job finds whom a box has sealed, copies the ticks, unseals nobody, and
     assert.deepEqual((await act(regency, who, ({ tx }) => sql`select from segel_kotak`.execute(tx))).rows, [])
 })
 
-test('a second run adds no row, and an idle day decrypts nothing', async () => {
+test('a second run adds no row, and an idle day decrypts nothing', async (t) => {
   const count = () =>
     query(`select (select count(*) from audit) as audit, (select count(*) from akomodasi) as akomodasi,
       (select count(*) from segel_kotak) as segel_kotak`)
@@ -144,7 +144,7 @@ test('a second run adds no row, and an idle day decrypts nothing', async () => {
   await testDb.setJam('2026-11-10T11:00:00+07:00')
   await findTicks(setara, sistem)
   assert.deepEqual(await count(), before)
-  const decrypt = mock.method(setara.keystore, 'decryptField')
+  const decrypt = t.mock.method(setara.keystore, 'decryptField')
   await findTicks(setara, sistem)
   decrypt.mock.restore()
   assert.equal(decrypt.mock.callCount(), 0)
