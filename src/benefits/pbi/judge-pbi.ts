@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { Catatan, Kata } from '../../core/perkara/fields.ts'
+import { requireNeedsMet } from '../verifikasi/pertemuan/unmet-needs.ts'
 import { requireOutsideReport } from '../verifikasi/verify-usulan.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
 import { AlasanPbi } from './alasan.ts'
@@ -81,7 +82,10 @@ async function insureAgain(act: Act, kode_kabkota: string, cases: readonly Case[
 export const confirmPenolakan = defineAct(pbi, 'confirmPenolakan', {
   correction: 'takeBack',
   ke: { ditolak: Refusal, calon: Evidence, reaktivasi_diusulkan: Evidence },
-  check: (act, one) => requireOutsideReport(act, one),
+  async check(act, one) {
+    await requireOutsideReport(act, one)
+    if (one.input.ke === 'ditolak') await requireNeedsMet(act, one.perkara, one.input.alasan)
+  },
   write: (act, cases) => insertVerifikasi(act, pbi, 'penegasan', cases),
 })
 

@@ -4,7 +4,7 @@ import { after, test } from 'node:test'
 import { walk, wayTo } from '../../../test/support/acts/walk.ts'
 import { createRecipient, examine, NOVEMBER } from '../../../test/support/aid/kelayakan.ts'
 import { playMonth, send } from '../../../test/support/aid/ministry.ts'
-import { createInsured, proposeEnd, reach } from '../../../test/support/aid/pbi.ts'
+import { askAgain, createInsured, proposeEnd, REASON, reach } from '../../../test/support/aid/pbi.ts'
 import { seal } from '../../../test/support/aid/penyerahan.ts'
 import { createCase, holderOf, meeting, sendOffice, step, WELL_OFF } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
@@ -16,7 +16,7 @@ import {
 } from '../../../test/support/field/lapangan.ts'
 import { textOf } from '../../../test/support/pages/visitor.ts'
 import { reportDeath } from '../../../test/support/records/kematian.ts'
-import { act, createRegency, type OfficerName } from '../../../test/support/regency.ts'
+import { act, createCitizen, createRegency, type OfficerName } from '../../../test/support/regency.ts'
 import { formatText } from '../../platform/lib/words/words.ts'
 import type { Need } from '../../core/form/need-question.ts'
 import { findNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
@@ -315,6 +315,22 @@ test('an unmet need blocks a removal, unless only an unchecked form names it or 
   assert.equal(await take('hendra', end, 'confirmPenghapusan', { ke: 'diusulkan' }), UNMET)
   await reportDeath(regency, insured.individu_id)
   assert.equal(await take('hendra', end, 'confirmPenghapusan', { ke: 'diusulkan' }), 'diusulkan')
+})
+
+test('an unmet need blocks the refusal of health insurance, until a field officer has met her', async () => {
+  const her = await createCitizen(regency, 'Bu Berobat')
+  await giveNeeds(regency, { individu_id: her.individu_id, needs: ['isyarat'] })
+  const id = await askAgain(regency, her, 'miskin')
+  await take('budi', id, 'decideReaktivasi', { ...REASON, ke: 'usul_ditolak' })
+  const refuse = () => take('hendra', id, 'confirmPenolakan', { ...REASON, ke: 'ditolak' })
+  assert.equal(await refuse(), UNMET)
+  assert.ok(await findDue(unmetWork, id))
+  const form = `/petugas/kunjungan/recordPertemuan?perkara_id=${id}`
+  assert.ok((await read('asep', '/petugas/kunjungan')).includes(form))
+  assert.match(await read('asep', form), /Bu Berobat[^]*Bahasa isyarat[^]*Alamat/)
+  assert.match(await read('hendra', `/petugas/kasus/${id}`), /Belum boleh ditolak/)
+  assert.equal(await meetAgain(id, { terpenuhi: ['isyarat'] }), 'recorded')
+  assert.equal(await refuse(), 'ditolak')
 })
 
 /** A man of working age, whose visit finds that he can't see. */

@@ -15,7 +15,7 @@ import {
 } from '../../../intake/usulan/pertemuan/pertemuan-store.ts'
 import { findComing, findTold } from '../../../intake/usulan/pertemuan/read-janji.ts'
 import { WAITING } from '../kunjungan/visit-villages.ts'
-import { AT_STAKE, type Awaited, listUnarranged, listUnmet } from './meeting-work.ts'
+import { AT_STAKE, type Awaited, listUnarranged, listUnmet, meetingAddress } from './meeting-work.ts'
 import { MEETING } from './record-meetings.ts'
 import { findUnmet } from './unmet-needs.ts'
 
@@ -44,7 +44,7 @@ export async function lookPertemuan(act: Act, perkara: PerkaraRow): Promise<Sect
     ...meetings.toReversed().map((one) => [formatTanggal(one.tanggal), formatMeeting(one)]),
   ]
   const next = {
-    href: `/petugas/kunjungan/recordPertemuan?perkara_id=${perkara_id}`,
+    href: meetingAddress(perkara_id),
     text: say('recordPertemuan'),
   }
   return rows.length === 0 ? [] : [{ title: say('pertemuan.judul'), rows, ...(mayRecord && { next }) }]
@@ -117,6 +117,9 @@ export async function lookMeetingWork(act: Act): Promise<Section[]> {
 async function lookAwaited(act: Act, title: string, list: readonly Awaited[]): Promise<Section[]> {
   if (list.length === 0) return []
   const linkOf = await linkCases(act, list, 'kunjungan')
-  const rows = list.map(({ perkara_id, due }) => [linkOf(perkara_id), formatTanggal(dateOf(lastOf(due)))])
+  const rows = list.map(({ perkara_id, due, href }) => {
+    const link = linkOf(perkara_id)
+    return [typeof link === 'string' ? link : { ...link, href }, formatTanggal(dateOf(lastOf(due)))]
+  })
   return [{ title, columns: [say('pertemuan.siapa'), say('pertemuan.batas')], rows }]
 }

@@ -14,6 +14,7 @@ import { findUnmet } from './unmet-needs.ts'
 export interface Awaited {
   perkara_id: string
   due: Date
+  href: string
 }
 
 const PAGE = '/petugas/kunjungan'
@@ -37,8 +38,19 @@ export const unmetWork: Work = defineWork('belum_terpenuhi', {
   waiting: async (act) => (await listUnmet(act)).map(itemOf),
 })
 
-function itemOf({ perkara_id, due }: Awaited): WorkItem {
-  return { due, href: `/petugas/kasus/${perkara_id}` }
+function itemOf({ due, href }: Awaited): WorkItem {
+  return { due, href }
+}
+
+export function meetingAddress(perkara_id: string): string {
+  return `${PAGE}/recordPertemuan?perkara_id=${perkara_id}`
+}
+
+function awaitedOf({ actor }: Act, { perkara_id, jenis, sejak }: Row, days: number): Awaited {
+  // a field officer has no step in a case of health insurance, and can't open its page
+  const isClosed = jenis === 'pbi' && actor.peran === 'petugas_lapangan'
+  const href = isClosed ? meetingAddress(perkara_id) : `/petugas/kasus/${perkara_id}`
+  return { perkara_id, due: dueAfter(sejak, days), href }
 }
 
 /** The visits that need arranging. One arrangement serves all of a person's proposals that are visited together. */
@@ -60,7 +72,7 @@ export async function listUnarranged(act: Act): Promise<Awaited[]> {
     const asking = own.find(({ perkara_id, individu_id }) =>
       known.of(individu_id, [perkara_id]).needs.some((need) => ARRANGED.includes(need)),
     )
-    return asking ? { perkara_id: asking.perkara_id, due: dueAfter(asking.sejak, ARRANGE_DAYS) } : []
+    return asking ? awaitedOf(act, asking, ARRANGE_DAYS) : []
   })
 }
 
@@ -80,7 +92,7 @@ async function findArranged({ tx }: Act, cases: readonly Row[]): Promise<Readonl
 export const AT_STAKE: Readonly<Record<string, readonly string[]>> = {
   usulan: ['terverifikasi_lapangan', 'usul_tidak_layak', 'perlu_verifikasi_ulang'],
   kelayakan: ['diperiksa', 'diusulkan_tidak_layak'],
-  pbi: ['penghapusan_diusulkan'],
+  pbi: ['penghapusan_diusulkan', 'usul_ditolak'],
 }
 
 /** A condition on the case `p`. */
@@ -93,9 +105,7 @@ export async function listUnmet(act: Act): Promise<Awaited[]> {
   const rows = await readCases(act, isAtStakeSql())
   if (rows.length === 0) return []
   const unmet = await findUnmet(act, rows)
-  return rows
-    .filter(({ perkara_id }) => unmet.has(perkara_id))
-    .map(({ perkara_id, sejak }) => ({ perkara_id, due: dueAfter(sejak, MEET_DAYS) }))
+  return rows.filter(({ perkara_id }) => unmet.has(perkara_id)).map((one) => awaitedOf(act, one, MEET_DAYS))
 }
 
 function isAmongSql(statuses: Readonly<Record<string, readonly string[]>>): RawBuilder<unknown> {

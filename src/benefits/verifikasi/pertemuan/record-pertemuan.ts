@@ -6,6 +6,7 @@ import { inRegency } from '../../../platform/db/citus.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
+import { openIndividu } from '../../../core/penduduk/open-individu.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { findCaseNames } from '../../../core/perkara/case-names.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
@@ -26,15 +27,24 @@ const lookUnmet: LookAbout = async (act, { perkara_id }) => {
   const id = perkara.perkara_id
   const unmet = (await findUnmet(act, [perkara])).get(id) ?? []
   const title = (await findCaseNames(act, [id], 'kunjungan')).get(id) ?? kodeOf(id)
+  const isInsurance = perkara.jenis === 'pbi'
+  const rows = [[say('pertemuan.belum'), formatNeeds(unmet)]]
+  // the visitor can't open that case's page, where an address would stand
+  if (isInsurance && unmet.length > 0 && perkara.individu_id !== null) {
+    const { alamat } = await openIndividu(act, perkara.individu_id, 'kunjungan')
+    rows.push([say('label.alamat'), alamat ?? say('sebutan.belum_diketahui')])
+  }
   return {
     title,
-    sections: [{ title: say('pertemuan.judul'), rows: [[say('pertemuan.belum'), formatNeeds(unmet)]] }],
+    sections: [{ title: say('pertemuan.judul'), rows }],
     beside: [],
     links: [],
     presets: [],
     values: visitToday(act),
     chosen: { perkara_id: id },
-    back: { href: `/petugas/kasus/${id}`, text: title },
+    back: isInsurance
+      ? { href: '/petugas/kunjungan', text: say('tugas.belum_terpenuhi') }
+      : { href: `/petugas/kasus/${id}`, text: title },
   }
 }
 
