@@ -7324,9 +7324,9 @@ create table pertemuan (
 );
 create index pertemuan_kasus on pertemuan (perkara_id);
 create index pertemuan_orang on pertemuan (individu_id);
-create policy baca on pertemuan for select using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id)
-    and ((peran_sesi() = any (array['sistem', 'petugas_lapangan', 'verifikator', 'kepala_opd', 'pusdatin', 'dpo']))
-      or ((peran_sesi() = 'pembuat') and (jenis = 'janji'))) and segel_tampak(segel));
+create policy baca on pertemuan for select using (likely((dalam_lingkup(kode_kabkota, null)
+    and perkara_tampak(perkara_id) and ((peran_sesi() = any (array['sistem', 'petugas_lapangan', 'verifikator',
+      'kepala_opd', 'pusdatin', 'dpo'])) or ((peran_sesi() = 'pembuat') and (jenis = 'janji'))))) and segel_tampak(segel));
 create policy buat on pertemuan for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
     and (petugas_id = petugas_sesi()) and (peran_sesi() = case jenis when 'janji' then 'verifikator' else 'petugas_lapangan' end));
 grant select on pertemuan to setara_nasional, setara_pekerja, setara_petugas;
