@@ -135,7 +135,11 @@ function koreksiOf(
   return {
     // the sheet names the village in which they live now
     rincian: kolom === 'pindah' ? { tujuan: kode_desa } : kolom === 'desil' ? { keadaan } : {},
-    ...{ perkara_id, kanal: 'kertas', kolom, salah: isian.salah.trim(), bukti },
+    perkara_id,
+    kanal: 'kertas',
+    kolom,
+    salah: isian.salah.trim(),
+    bukti,
     ...(needs.length > 0 && { needs }),
     ...readProtection(isian),
     benar: isian.benar.trim() || (own[kolom] ?? ''),
