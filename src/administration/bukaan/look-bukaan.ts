@@ -129,6 +129,7 @@ export async function chooseBukaan(act: Act): Promise<Choice[]> {
 }
 
 export const alarmsWork: Work = defineWork('bukaan', {
+  cost: { kind: 'kantor', class: 'task', unit: 'office', minutes: 10 },
   owners: ['dpo'],
   whenLate: ['auditor'],
   href: '/petugas/bukaan',

@@ -129,6 +129,7 @@ export async function chooseAsked(act: Act, chosen?: string): Promise<Choice[]> 
 }
 
 export const breachesWork: Work = defineWork('temuan_bukaan', {
+  cost: { kind: 'kantor', class: 'task', unit: 'office', minutes: 15 },
   owners: closeTemuanBukaan.oleh,
   whenLate: ['auditor'],
   href: PAGE,

@@ -27,6 +27,7 @@ export interface Todo {
 }
 
 export const KANTOR_WORK: Work = defineWork('kantor', {
+  cost: { kind: 'kantor', class: 'opportunity', unit: 'office', minutes: 10 },
   owners: ['admin_kabkota'],
   whenLate: [],
   href: KANTOR,

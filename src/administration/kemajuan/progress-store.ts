@@ -61,6 +61,7 @@ export async function readProgress(act: Act, asked: string | undefined): Promise
 
 /** For those who watch an office, and read its counts instead of its cases. */
 export const lateKindsWork: Work = defineWork('kemajuan', {
+  cost: { kind: 'kantor', class: 'opportunity', unit: 'office', minutes: 5 },
   owners: ['camat', 'admin_kabkota', 'auditor', 'provinsi', 'pusdatin', 'menteri'],
   whenLate: [],
   href: '/petugas/kemajuan',

@@ -96,6 +96,7 @@ export async function countRepairs(act: Act): Promise<RepairCount[]> {
 }
 
 export const anomaliesWork: Work = defineWork('anomali', {
+  cost: { kind: 'berkas', class: 'task', unit: 'family', minutes: 5 },
   owners: ['operator_desa', 'verifikator', 'dukcapil'],
   whenLate: ['kepala_opd'],
   href: '/petugas/perbaiki',
@@ -104,6 +105,7 @@ export const anomaliesWork: Work = defineWork('anomali', {
 })
 
 export const unreferredWork: Work = defineWork('tanpa_nik', {
+  cost: { kind: 'identitas', class: 'opportunity', unit: 'family', minutes: 5 },
   owners: referDesa.oleh,
   whenLate: [],
   href: '/petugas/perbaiki',

@@ -6,6 +6,7 @@ import { answerLuar } from './answer-luar.ts'
 import { hasOutage } from '../../platform/db/outage.ts'
 
 export const requestsWork: Work = defineWork('permintaan', {
+  cost: { kind: 'kantor', class: 'task', unit: 'office', minutes: 15 },
   owners: ['pusdatin'],
   whenLate: ['kepala_opd'],
   href: '/petugas/permintaan',
@@ -17,6 +18,7 @@ export const requestsWork: Work = defineWork('permintaan', {
 })
 
 export const outsideWork: Work = defineWork('luar', {
+  cost: { kind: 'jawab', class: 'task', unit: 'family', minutes: 15 },
   owners: answerLuar.oleh,
   whenLate: [],
   href: '/petugas/luar',

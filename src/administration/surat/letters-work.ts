@@ -6,6 +6,7 @@ import { NOTICES, waitsFor, LETTER_DAYS } from './waiting.ts'
 
 /** A late letter becomes the head's own work as well. */
 export const lettersWork: Work = defineWork('kabar', {
+  cost: { kind: 'surat', class: 'batch', unit: 'village', minutes: 1.5 },
   owners: handKabar.oleh,
   whenLate: [],
   href: '/petugas/kabar',

@@ -18,6 +18,7 @@ const STACK_DAYS = 90
 const IS_INDEXED = sql`k.kanal <> 'halaman' and k.kode not like 'pembayaran.%'`
 
 export const officeLettersWork: Work = defineWork('surat_keputusan', {
+  cost: { kind: 'surat', class: 'batch', unit: 'village', minutes: 1.5 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: '/petugas/kabar',

@@ -16,12 +16,14 @@ const DAYS_TO_HELP = 7
 
 export const ANGGARAN_WORK: readonly Work[] = [
   defineWork('penerima_pergi', {
+    cost: { kind: 'pembayaran', class: 'task', unit: 'family', minutes: 6 },
     owners: ['verifikator', 'operator_desa'],
     whenLate: ['kepala_opd'],
     href: PROGRAM_PAGE,
     waiting: findWaiting,
   }),
   defineWork('penerima_dilindungi', {
+    cost: { kind: 'pembayaran', class: 'task', unit: 'family', minutes: 6 },
     owners: ['kepala_opd'],
     whenLate: [],
     href: PROGRAM_PAGE,

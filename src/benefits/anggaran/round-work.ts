@@ -11,6 +11,7 @@ const DAYS_TO_OPEN = 14
 /** A decree has promised a round whose month has come, and nobody has opened it. */
 export const ROUND_WORK: readonly Work[] = [
   defineWork('buka_tahap', {
+    cost: { kind: 'pembayaran', class: 'task', unit: 'round', minutes: 5 },
     owners: ['verifikator'],
     whenLate: ['kepala_opd'],
     href: PROGRAM_PAGE,
@@ -21,6 +22,7 @@ export const ROUND_WORK: readonly Work[] = [
     },
   }),
   defineWork('buka_tahap_desa', {
+    cost: { kind: 'pembayaran', class: 'task', unit: 'round', minutes: 5 },
     owners: ['operator_desa'],
     whenLate: ['camat', 'verifikator'],
     href: PROGRAM_PAGE,

@@ -12,6 +12,7 @@ import { namesAddress } from './say-anggaran.ts'
 const DAYS_TO_SETTLE = 7
 
 export const ALIKE_WORK: Work = defineWork('penerima_mirip', {
+  cost: { kind: 'identitas', class: 'task', unit: 'family', minutes: 5 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: '/petugas/telaah',
@@ -19,6 +20,7 @@ export const ALIKE_WORK: Work = defineWork('penerima_mirip', {
 })
 
 export const TWICE_WORK: Work = defineWork('penerima_ganda', {
+  cost: { kind: 'pembayaran', class: 'task', unit: 'family', minutes: 6 },
   owners: ['verifikator', 'operator_desa'],
   whenLate: [],
   href: PROGRAM_PAGE,

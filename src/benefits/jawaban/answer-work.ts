@@ -13,6 +13,7 @@ const RECORD_DAYS = 3
 export const ANSWER_WORK: readonly Work[] = [
   defineMonthWork('catat_jawaban', findAnswerTurns, { owners: ['verifikator'], tanpa: 'kementerian' }),
   defineWork('sisa_jawaban', {
+    cost: { kind: 'bulan', class: 'task', unit: 'family', minutes: 5 },
     owners: ['verifikator'],
     whenLate: ['kepala_opd'],
     href: JAWABAN_PAGE,

@@ -6,6 +6,7 @@ import { findAnswered } from './penyedia-link.ts'
 import { AT_PENYEDIA } from './steps.ts'
 
 export const providersWork: Work = defineWork('jawaban_penyedia', {
+  cost: { kind: 'jawab', class: 'task', unit: 'family', minutes: 5 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: '/petugas/tugas?jenis=pelayanan',

@@ -31,6 +31,7 @@ export function defineMonthWork(
   work: Pick<Work, 'owners'> & Partial<Work>,
 ): Work {
   return defineWork(name, {
+    cost: { kind: 'bulan', class: 'task', unit: 'round', minutes: 15 },
     whenLate: ['kepala_opd'],
     href: MONTH_PAGE,
     ...work,

@@ -20,6 +20,7 @@ function isToAsk({ actor }: Act): RawBuilder<unknown> {
 
 /** Protected people who have not said yet whether their case may go to the ministry. */
 export const consentWork: Work = defineWork('izin', {
+  cost: { kind: 'bulan', class: 'task', unit: 'family', minutes: 15 },
   owners: ['verifikator', 'kepala_opd'],
   whenLate: [],
   href: '/petugas/izin',

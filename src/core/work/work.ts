@@ -2,13 +2,22 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { addDays } from '../../platform/lib/date.ts'
 import { endOfDate, dateOf } from '../periode/wib.ts'
+import type { WorkCost } from './cost.ts'
 
-/** One thing that waits for an officer, or several that are alike. */
+/** One decision that waits for an officer: about one thing, or about a batch. */
 export interface WorkItem {
   /** It is late from this moment on. Null only in work that is `undated`. */
   due: Date | null
   /** How many things it stands for, if more than one. */
   jumlah?: number
+  /** How many rows of a batch the officer must read, if not all of them. */
+  drawn?: number
+  /** Whom it is about. The inbox names them, and shows the items of one family in one row unless they are sealed. */
+  individu_id?: string | null
+  keluarga_id?: string | null
+  /** What it is about, if about no person: the name of a file or a round. */
+  subject?: string | null
+  kode_desa?: string | null
   /** Its own page, if it has one. */
   href?: string
   /** The officer whom it was given to, if it waits for one and not for a role. */
@@ -19,6 +28,7 @@ export interface WorkItem {
 export interface Work {
   /** Its title is the text `kantor.tugas.<name>`, which says what to do. */
   name: string
+  cost: WorkCost
   /** The roles that do it. */
   owners: readonly string[]
   /** The roles that hear when it is late. */

@@ -8,6 +8,7 @@ import { findWaitingFindings } from './findings/look-findings.ts'
 
 /** Without the deaths that already wait as reported ones. */
 export const findingsWork: Work = defineWork('temuan', {
+  cost: { kind: 'perubahan', class: 'task', unit: 'family', minutes: 5 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: INBOX,
@@ -26,6 +27,7 @@ export const findingsWork: Work = defineWork('temuan', {
 })
 
 export const heldWork: Work = defineWork('kiriman', {
+  cost: { kind: 'berkas', class: 'task', unit: 'family', minutes: 5 },
   owners: SETTLERS,
   whenLate: ['kepala_opd'],
   href: INBOX,
@@ -34,6 +36,7 @@ export const heldWork: Work = defineWork('kiriman', {
 })
 
 export const phonesWork: Work = defineWork('ponsel', {
+  cost: { kind: 'kantor', class: 'task', unit: 'office', minutes: 5 },
   owners: SETTLERS,
   whenLate: ['kepala_opd'],
   href: INBOX,
@@ -44,6 +47,7 @@ export const phonesWork: Work = defineWork('ponsel', {
 })
 
 export const returnedWork: Work = defineWork('dikembalikan', {
+  cost: { kind: 'berkas', class: 'opportunity', unit: 'family', minutes: 2 },
   owners: SENDERS,
   whenLate: [],
   href: INBOX,

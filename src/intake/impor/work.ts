@@ -9,6 +9,7 @@ import { holdsUsulan } from './store/held-files.ts'
 
 /** Only its sender and the administrators read an import, so nobody supervises it. */
 export const leftImporWork: Work = defineWork('impor_ditinggal', {
+  cost: { kind: 'berkas', class: 'task', unit: 'file', minutes: 5 },
   owners: ['operator_desa', 'verifikator', 'pusdatin', 'admin_kabkota'],
   whenLate: [],
   href: '/petugas/impor',
@@ -23,6 +24,7 @@ export const leftImporWork: Work = defineWork('impor_ditinggal', {
  * is no task once its file was stored by a later import.
  */
 export const readImporWork: Work = defineWork('impor_dibaca', {
+  cost: { kind: 'berkas', class: 'task', unit: 'file', minutes: 15 },
   owners: [...REGISTER_ROLES, 'operator_desa', 'verifikator'],
   whenLate: [],
   href: '/petugas/impor',
@@ -38,6 +40,7 @@ export const readImporWork: Work = defineWork('impor_dibaca', {
 
 /** Rows of a stored register that may mean somebody who is known. */
 export const doubtsWork: Work = defineWork('impor_ragu', {
+  cost: { kind: 'berkas', class: 'batch', unit: 'file', minutes: 1 },
   owners: REGISTER_ROLES,
   whenLate: [],
   href: '/petugas/impor',
@@ -71,6 +74,7 @@ type HeldFile = Record<'impor_id' | 'petugas_id' | 'kode_kabkota', string> & {
  * Once that is late, an administrator or a colleague at the ministry can step in. The ministry withdraws no proposals.
  */
 export const heldImporWork: Work = defineWork('impor_ditahan', {
+  cost: { kind: 'berkas', class: 'task', unit: 'file', minutes: 15 },
   owners: [...REGISTER_ROLES, 'operator_desa', 'verifikator'],
   whenLate: ['kepala_opd', 'menteri'],
   href: '/petugas/impor',

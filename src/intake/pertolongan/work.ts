@@ -4,6 +4,7 @@ import { ANSWERERS } from './acts.ts'
 
 /** The head reads it from the start, and the ministry once it is a day late. */
 export const dangerWork: Work = defineWork('bahaya', {
+  cost: { kind: 'bahaya', class: 'task', unit: 'family', minutes: 15 },
   owners: ANSWERERS,
   whenLate: [],
   href: '/petugas/pertolongan',
@@ -12,6 +13,7 @@ export const dangerWork: Work = defineWork('bahaya', {
 })
 
 export const messagesWork: Work = defineWork('pesan', {
+  cost: { kind: 'jawab', class: 'task', unit: 'family', minutes: 15 },
   owners: ANSWERERS,
   whenLate: [],
   href: '/petugas/pertolongan',

@@ -180,6 +180,7 @@ export function lookRegency(row: BoardRow, isOwn: boolean): Section[] {
 }
 
 export const blockedWork: Work = defineWork('hambatan', {
+  cost: { kind: 'kantor', class: 'opportunity', unit: 'office', minutes: 15 },
   owners: BOARD_READERS,
   whenLate: [],
   href: '/petugas/papan',

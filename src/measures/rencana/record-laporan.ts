@@ -61,6 +61,7 @@ export async function chooseKebijakan(act: Act): Promise<Choice[]> {
 
 /** Who announced a policy sees the missing answers on the board. */
 export const policiesWork: Work = defineWork('kebijakan', {
+  cost: { kind: 'kantor', class: 'task', unit: 'office', minutes: 15 },
   owners: PLANNERS,
   whenLate: [],
   href: '/petugas/papan',

@@ -62,6 +62,7 @@ export const lookSurvei: LookNoun = async (act, find) => {
 }
 
 export const surveysWork: Work = defineWork('survei', {
+  cost: { kind: 'kantor', class: 'opportunity', unit: 'office', minutes: 30 },
   owners: PENELITI,
   whenLate: [],
   href: '/petugas/survei',

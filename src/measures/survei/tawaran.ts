@@ -144,6 +144,7 @@ async function openOffers(act: Act, offers: readonly Offer[]): Promise<(Offer & 
 
 /** Only those who go to the door may know whom a survey found. */
 export const offersWork: Work = defineWork('tawaran', {
+  cost: { kind: 'kunjungan', class: 'task', unit: 'family', minutes: 12 },
   owners: recordTawaran.oleh,
   whenLate: [],
   href: '/petugas/tawaran',

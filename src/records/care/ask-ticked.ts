@@ -41,6 +41,7 @@ function isOwnSql({ actor }: Act): RawBuilder<unknown> {
 
 /** One item for each family, until she wants to stay hidden or nobody of it is sealed. Unasked, she misses every ordinary list. */
 export const tickedWork: Work = defineWork('segel_kotak', {
+  cost: { kind: 'jawab', class: 'task', unit: 'family', minutes: 15 },
   owners: ['verifikator', 'kepala_opd'],
   whenLate: ['kepala_opd'],
   href: PAGE,

@@ -43,6 +43,7 @@ async function findUnassigned(act: Act, reader: Reader): Promise<Unassigned[]> {
 }
 
 export const withoutVillage: Work = defineWork('desa_lama', {
+  cost: { kind: 'perubahan', class: 'task', unit: 'village', minutes: 5 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: PAGE,

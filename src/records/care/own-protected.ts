@@ -24,6 +24,7 @@ function waitsFor({ actor }: Act): RawBuilder<unknown> {
 }
 
 export const newlyNamed: Work = defineWork('penanggung', {
+  cost: { kind: 'bahaya', class: 'task', unit: 'family', minutes: 15 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: PAGE,
@@ -33,6 +34,7 @@ export const newlyNamed: Work = defineWork('penanggung', {
 })
 
 export const withoutOfficer: Work = defineWork('tanpa_penanggung', {
+  cost: { kind: 'bahaya', class: 'task', unit: 'family', minutes: 5 },
   owners: ['kepala_opd'],
   whenLate: ['kepala_opd'],
   href: PAGE,

@@ -27,6 +27,7 @@ function childrenSql(act: Act, reader: Reader): RawBuilder<unknown> {
 }
 
 export const childrenAlone: Work = defineWork('pengasuhan', {
+  cost: { kind: 'bahaya', class: 'task', unit: 'family', minutes: 15 },
   owners: ['petugas_lapangan', 'verifikator'],
   whenLate: ['kepala_opd'],
   href: PAGE,

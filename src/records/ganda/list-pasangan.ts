@@ -58,6 +58,7 @@ async function findVillages({ tx }: Act, ids: readonly string[]): Promise<Map<st
 }
 
 export const pairsWork: Work = defineWork('telaah', {
+  cost: { kind: 'identitas', class: 'task', unit: 'family', minutes: 5 },
   owners: PERAN_TELAAH,
   whenLate: ['kepala_opd'],
   href: '/petugas/telaah',

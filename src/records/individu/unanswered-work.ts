@@ -13,6 +13,7 @@ const MOST_SHOWN = 20
 
 /** A missing school or date of birth holds an amount for as long as nobody asks. It is late once the amount is held. */
 export const unansweredWork: Work = defineWork('ditanya', {
+  cost: { kind: 'kunjungan', class: 'task', unit: 'family', minutes: 5 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: '/petugas/individu',

@@ -36,6 +36,7 @@ const MOST_TICKED = 100
 
 export const PENGAKUAN_WORK: readonly Work[] = [
   defineWork('pengakuan', {
+    cost: { kind: 'kantor', class: 'task', unit: 'office', minutes: 2 },
     owners: confirmPetugas.oleh,
     whenLate: ['dpo'],
     href: PAGE.path,
@@ -50,6 +51,7 @@ export const PENGAKUAN_WORK: readonly Work[] = [
     },
   }),
   defineWork('pengakuan_alarm', {
+    cost: { kind: 'kantor', class: 'task', unit: 'office', minutes: 10 },
     owners: ['dpo', 'auditor'],
     whenLate: [],
     href: PAGE.path,

@@ -2,7 +2,8 @@ import { answerDue } from '../../../core/perkara/approval/approval.ts'
 import { defineWork, type Work } from '../../../core/work/work.ts'
 import { listOwn } from './look-selisih.ts'
 
-const OPEN: Pick<Work, 'href' | 'whenLate' | 'waiting'> = {
+const OPEN: Pick<Work, 'cost' | 'href' | 'whenLate' | 'waiting'> = {
+  cost: { kind: 'kantor', class: 'task', unit: 'office', minutes: 15 },
   href: '/petugas/selisih',
   // all who could act on it are told at once
   whenLate: [],

@@ -88,6 +88,7 @@ export function formatBerkasBpjs(file: { berkas_id: string; waktu: Date; jumlah:
 
 /** Decided cases that BPJS has not been told of. An emergency is due on the day of its request. */
 export const deliveryWork: Work = defineWork('bpjs', {
+  cost: { kind: 'bulan', class: 'batch', unit: 'round', minutes: 1 },
   owners: ['verifikator', 'kepala_opd'],
   whenLate: [],
   href: '/petugas/peserta',

@@ -197,6 +197,7 @@ async function noteOpened(
 }
 
 export const patientsWork: Work = defineWork('pasien', {
+  cost: { kind: 'putusan', class: 'task', unit: 'family', minutes: 1 },
   owners: ['petugas_faskes'],
   whenLate: [],
   href: '/petugas/peserta',

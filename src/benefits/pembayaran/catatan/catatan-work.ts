@@ -6,6 +6,7 @@ import { findDue, findUnrepaired, DIFFERENCE_DAYS } from './catatan-store.ts'
 /** The head reviews what others have noted, and a verifikator what the head has. Each hears when the other is late. */
 export const CATATAN_WORK: readonly Work[] = ['kepala_opd', 'verifikator'].map((peran) =>
   defineWork(`catatan_${peran}`, {
+    cost: { kind: 'persetujuan', class: 'task', unit: 'family', minutes: 2 },
     owners: [peran],
     whenLate: [supervisorOf(peran)],
     href: '/petugas/catatan_bantuan',
@@ -18,6 +19,7 @@ export const CATATAN_WORK: readonly Work[] = ['kepala_opd', 'verifikator'].map((
 
 /** The register still has what a second officer refused. */
 export const repairWork: Work = defineWork('ubahan_ditolak', {
+  cost: { kind: 'perubahan', class: 'task', unit: 'family', minutes: 5 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: '/petugas/catatan_bantuan',

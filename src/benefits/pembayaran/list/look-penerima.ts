@@ -19,6 +19,7 @@ const MOST = 50
 
 /** Only the head may know of such a list. */
 export const untakenWork: Work = defineWork('belum_diambil', {
+  cost: { kind: 'pembayaran', class: 'task', unit: 'round', minutes: 5 },
   owners: ['kepala_opd'],
   whenLate: [],
   href: PROGRAM_PAGE,

@@ -23,18 +23,21 @@ export function answeredAddress(program: string, periode: string, kode_kabkota =
 
 export const FINDINGS_WORK: readonly Work[] = [
   defineWork('temuan_bayar', {
+    cost: { kind: 'pembayaran', class: 'task', unit: 'family', minutes: 6 },
     owners: ['verifikator'],
     whenLate: ['kepala_opd'],
     href: PROGRAM_PAGE,
     waiting: (act) => findWaiting(act, 'verifikator'),
   }),
   defineWork('temuan_desa', {
+    cost: { kind: 'pembayaran', class: 'task', unit: 'family', minutes: 6 },
     owners: ['operator_desa'],
     whenLate: ['camat', 'verifikator'],
     href: PROGRAM_PAGE,
     waiting: (act) => findWaiting(act, 'operator_desa'),
   }),
   defineWork('temuan_warga', {
+    cost: { kind: 'pembayaran', class: 'task', unit: 'family', minutes: 6 },
     owners: ['kepala_opd'],
     whenLate: [],
     href: PROGRAM_PAGE,

@@ -18,6 +18,7 @@ const FORMS = '/petugas/penerima'
 
 export const ARREARS_WORK: readonly Work[] = [
   defineWork('susulan', {
+    cost: { kind: 'pembayaran', class: 'task', unit: 'round', minutes: 5 },
     owners: ['kepala_opd'],
     whenLate: [],
     href: PROGRAM_PAGE,
@@ -25,6 +26,7 @@ export const ARREARS_WORK: readonly Work[] = [
       (await findUntakenArrears(act)).map(({ due, ask }) => ({ due, href: programAddress(ask.program) })),
   }),
   defineWork('susulan_lama', {
+    cost: { kind: 'pembayaran', class: 'task', unit: 'family', minutes: 6 },
     owners: ['kepala_opd'],
     whenLate: [],
     href: PROGRAM_PAGE,

@@ -12,6 +12,7 @@ const DECREE_DAYS = 7
 /** What comes before and after the regent's own approval. */
 export const DAERAH_WORK: readonly Work[] = [
   defineWork('daerah_usul', {
+    cost: { kind: 'bulan', class: 'task', unit: 'round', minutes: 15 },
     owners: ['kepala_opd'],
     whenLate: ['penandatangan', 'verifikator'],
     href: PROGRAM_PAGE,
@@ -26,6 +27,7 @@ export const DAERAH_WORK: readonly Work[] = [
     },
   }),
   defineWork('daerah_catat', {
+    cost: { kind: 'bulan', class: 'task', unit: 'round', minutes: 10 },
     owners: ['verifikator'],
     whenLate: ['kepala_opd'],
     href: PROGRAM_PAGE,

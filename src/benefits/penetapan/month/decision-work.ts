@@ -30,6 +30,7 @@ export async function readDecision({ tx }: Act, periode: string): Promise<Decisi
 }
 
 export const DECISION_WORK: Work = defineWork('penetapan', {
+  cost: { kind: 'bulan', class: 'task', unit: 'round', minutes: 30 },
   owners: ['pusdatin'],
   whenLate: ['menteri'],
   href: MONTH_PAGE,

@@ -10,6 +10,7 @@ import { type Consultation, listUnexplained } from './outcome.ts'
 const REASON_DAYS = 2
 
 export const replyWork = defineWork('rancangan', {
+  cost: { kind: 'kantor', class: 'task', unit: 'office', minutes: 30 },
   owners: ['pusdatin', 'kepala_opd'],
   whenLate: ['menteri'],
   href: `${PROGRAM_PAGE}/answerRancangan`,
@@ -37,6 +38,7 @@ async function isAnswered(
 
 /** The reason stays owed after the last day has ended the hold. */
 export const reasonWork = defineWork('rancangan_dini', {
+  cost: { kind: 'kantor', class: 'task', unit: 'office', minutes: 15 },
   owners: ['menteri', 'kepala_opd'],
   whenLate: [],
   href: `${PROGRAM_PAGE}/explainRancangan`,

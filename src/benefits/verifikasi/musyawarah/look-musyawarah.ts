@@ -157,6 +157,7 @@ async function listUnallowed(act: Act): Promise<WorkItem[]> {
 }
 
 export const quorumWork: Work = defineWork('kuorum', {
+  cost: { kind: 'putusan', class: 'task', unit: 'village', minutes: 10 },
   owners: ['camat'],
   whenLate: ['kepala_opd'],
   href: '/petugas/musyawarah',
@@ -165,6 +166,7 @@ export const quorumWork: Work = defineWork('kuorum', {
 })
 
 export const quorumLetterWork: Work = defineWork('surat_camat', {
+  cost: { kind: 'putusan', class: 'task', unit: 'village', minutes: 10 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: '/petugas/musyawarah',

@@ -25,6 +25,7 @@ const MEET_DAYS = 7
 const ARRANGED: readonly Need[] = ['isyarat', 'pendamping', 'sendirian']
 
 export const arrangeWork: Work = defineWork('janji', {
+  cost: { kind: 'kunjungan', class: 'task', unit: 'family', minutes: 10 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: PAGE,
@@ -32,6 +33,7 @@ export const arrangeWork: Work = defineWork('janji', {
 })
 
 export const unmetWork: Work = defineWork('belum_terpenuhi', {
+  cost: { kind: 'kunjungan', class: 'task', unit: 'family', minutes: 10 },
   owners: ['kepala_opd', 'petugas_lapangan'],
   whenLate: [],
   href: PAGE,

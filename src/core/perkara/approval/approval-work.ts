@@ -37,6 +37,7 @@ const ONLY_WITH: Readonly<Record<string, Pick<Work, 'dengan'>>> = {
 
 function requestWork(acts: readonly AnyAct[], peran: string): Work {
   return defineWork(`persetujuan_${peran}`, {
+    cost: { kind: 'persetujuan', class: 'task', unit: 'family', minutes: 2 },
     owners: [peran],
     whenLate: [supervisorOf(peran)],
     href: WAITING_PAGE,
@@ -56,6 +57,7 @@ function requestWork(acts: readonly AnyAct[], peran: string): Work {
 
 function refusedWork(acts: readonly AnyAct[]): Work {
   return defineWork('usul_berakhir', {
+    cost: { kind: 'persetujuan', class: 'opportunity', unit: 'office', minutes: 1 },
     owners: [...new Set(listApprovals(acts).flatMap(({ first }) => first))],
     whenLate: [],
     href: WAITING_PAGE,
@@ -75,6 +77,7 @@ function takeBackWork(acts: readonly AnyAct[]): Work {
     .flatMap(stepsOfAct)
     .filter(({ peran_kedua }) => peran_kedua !== '')
   return defineWork('paraf_penarikan', {
+    cost: { kind: 'persetujuan', class: 'task', unit: 'family', minutes: 2 },
     owners: [...new Set(steps.map(({ peran }) => peran))],
     whenLate: [...new Set(steps.map(({ peran_kedua }) => peran_kedua))],
     href: '/petugas',
@@ -91,6 +94,7 @@ function takeBackWork(acts: readonly AnyAct[]): Work {
 
 /** Records for cases that have ended, or that take a step back. */
 const RECORD_WORK: Work = defineWork('pencatatan', {
+  cost: { kind: 'persetujuan', class: 'task', unit: 'family', minutes: 2 },
   owners: ['kepala_opd'],
   whenLate: ['verifikator'],
   href: '/petugas',

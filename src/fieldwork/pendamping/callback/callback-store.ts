@@ -129,6 +129,7 @@ export const recordPanggilan = defineOfficeAct('panggilan', 'recordPanggilan', {
 })
 
 export const callBacksWork: Work = defineWork('panggilan', {
+  cost: { kind: 'jawab', class: 'task', unit: 'family', minutes: 10 },
   owners: [PERAN_PANGGILAN],
   whenLate: ['kepala_opd'],
   href: '/petugas/panggilan',

@@ -91,6 +91,7 @@ async function findOpen(
 }
 
 export const newListsWork: Work = defineWork('daftar_baru', {
+  cost: { kind: 'pembayaran', class: 'opportunity', unit: 'round', minutes: 5 },
   owners: ['pemilik_program'],
   whenLate: [],
   href: '/petugas/daftar',

@@ -58,6 +58,7 @@ export async function listTugasLintas(
 
 /** The ministry has the same pairs in its own work. */
 export const lintasWork: Work = defineWork('lintas', {
+  cost: { kind: 'identitas', class: 'task', unit: 'family', minutes: 5 },
   owners: PERAN_LINTAS,
   whenLate: [],
   href: '/petugas/lintas',

@@ -1,7 +1,7 @@
-import { createHash } from 'node:crypto'
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { drawRows } from '../../../core/work/draw-rows.ts'
 import { type NewPasangan, rowOf } from '../pasangan-store.ts'
 
 /**
@@ -13,13 +13,7 @@ export function drawSamples<T extends { pasangan_id: string }>(
   jumlah: number,
   benih: string,
 ): T[] {
-  const lot = ({ pasangan_id }: T) =>
-    createHash('sha256').update(`contoh pasangan\0${benih}\0${pasangan_id}`).digest('hex')
-  return kelompok
-    .map((row) => ({ row, lot: lot(row) }))
-    .toSorted((a, b) => (a.lot < b.lot ? -1 : 1))
-    .slice(0, jumlah)
-    .map(({ row }) => row)
+  return drawRows(kelompok, ({ pasangan_id }) => pasangan_id, `contoh pasangan\0${benih}`, jumlah)
 }
 
 /**

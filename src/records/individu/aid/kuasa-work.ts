@@ -15,6 +15,7 @@ const MOST_SHOWN = 20
 
 /** Without it, money waits at a bank for somebody who cannot come, or goes to a relative who keeps it. */
 export const kuasaWork: Work = defineWork('kuasa', {
+  cost: { kind: 'pembayaran', class: 'task', unit: 'family', minutes: 6 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: '/petugas/individu',

@@ -17,6 +17,7 @@ const GUARDIAN_DAYS = 7
 const MOST_SHOWN = 20
 
 export const unpayableWork: Work = defineWork('penahanan', {
+  cost: { kind: 'bahaya', class: 'task', unit: 'family', minutes: 6 },
   owners: OWNERS,
   whenLate: [],
   href: '/petugas/individu',

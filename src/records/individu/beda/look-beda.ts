@@ -20,6 +20,7 @@ export const MOST_EVENTS = 50
 const PAGE = '/petugas/beda'
 
 export const bedaWork: Work = defineWork('beda', {
+  cost: { kind: 'berkas', class: 'task', unit: 'family', minutes: 1 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: PAGE,

@@ -61,6 +61,7 @@ interface WaitingDeath {
 }
 
 export const deathsWork: Work = defineWork('kematian', {
+  cost: { kind: 'perubahan', class: 'task', unit: 'family', minutes: 5 },
   owners: tellKematian.oleh,
   whenLate: ['kepala_opd'],
   href: KEMATIAN_PAGE,

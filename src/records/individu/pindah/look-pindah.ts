@@ -45,6 +45,7 @@ export async function lookPindah(act: Act): Promise<Section[]> {
 const ARRIVAL = 'Orangnya sudah datang? Pilih Catat pendatang dari kabupaten lain, dan tulis NIK-nya.'
 
 export const movesWork: Work = defineWork('pindah', {
+  cost: { kind: 'perubahan', class: 'task', unit: 'family', minutes: 5 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: '/petugas/individu',

@@ -18,6 +18,7 @@ interface Exposed {
 }
 
 export const exposedWork: Work = defineWork('nik_dilindungi', {
+  cost: { kind: 'bahaya', class: 'task', unit: 'family', minutes: 15 },
   owners: SEALERS,
   whenLate: [],
   href: '/petugas/individu',

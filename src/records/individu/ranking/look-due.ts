@@ -115,6 +115,7 @@ async function findOwnVisits(act: Act) {
 
 /** Visits without a case. */
 export const visitsWork: Work = defineWork('dibagikan', {
+  cost: { kind: 'kunjungan', class: 'task', unit: 'family', minutes: 45 },
   owners: ['petugas_lapangan'],
   whenLate: ['kepala_opd'],
   href: '/petugas/giliran',

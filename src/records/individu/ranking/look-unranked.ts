@@ -16,6 +16,7 @@ async function listDue(act: Act): Promise<WorkItem[]> {
 }
 
 export const rankingWork: Work = defineWork('desil', {
+  cost: { kind: 'bulan', class: 'task', unit: 'family', minutes: 1 },
   owners: ['pusdatin'],
   whenLate: ['kepala_opd'],
   href: '/petugas/desil',
@@ -24,6 +25,7 @@ export const rankingWork: Work = defineWork('desil', {
 })
 
 export const askRankWork: Work = defineWork('tanya_desil', {
+  cost: { kind: 'bulan', class: 'task', unit: 'family', minutes: 1 },
   owners: ['verifikator', 'kepala_opd'],
   whenLate: [],
   href: '/petugas/desil',
