@@ -1,10 +1,13 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { sectionsOf, type Declared } from '../../core/perkara/office/declared.ts'
 import { readWork, byDue, isLate } from '../../core/work/read-work.ts'
-import { findOwnRegency, formatWaiting } from '../../core/perkara/queue/queue-store.ts'
+import { findOwnRegency } from '../../core/perkara/queue/queue-store.ts'
 import { findAppointed } from '../kantor/stuck/stuck-store.ts'
 import { listPages } from '../../core/perkara/office/pages.ts'
-import { rowOf } from './own-work.ts'
+import { say } from '../../platform/lib/language.ts'
+import { placeWork } from '../../core/work/place-work.ts'
+import { formatTaskCount, isOpportunity, listInbox, listLate } from './inbox.ts'
+import { listItems, type Matter } from './matters.ts'
 import { listLateCases } from './look-stuck.ts'
 import { formatAwaited, formatRoles, remedyOfMissing, linkHandOver } from './awaited.ts'
 
@@ -27,7 +30,8 @@ export async function listLateWork(act: Act, deps: Declared): Promise<LateRow[]>
 }
 
 async function listLateSources(act: Act, deps: Declared): Promise<LateRow[]> {
-  const open = await readWork(act, deps.work, 'supervisor')
+  const sources = deps.work.filter((work) => !isOpportunity(work))
+  const open = await placeWork(act, await readWork(act, sources, 'supervisor'))
   if (open.length === 0) return []
   const regency = findOwnRegency(act)
   const officers = regency === null ? null : await findAppointed(act, regency)
@@ -35,24 +39,34 @@ async function listLateSources(act: Act, deps: Declared): Promise<LateRow[]> {
     ...listPages(act, deps).map(({ href }) => href),
     ...sectionsOf(act, deps).map(({ path }) => path),
   ]
-  return open.flatMap(({ work, items }): LateRow[] => {
+  return open.flatMap((source): LateRow[] => {
+    const { work, items } = source
     const owners = officers?.filter(({ peran }) => work.owners.includes(peran))
-    const isOrphaned = owners?.every(({ sampai }) => sampai) && !work.isUpkeep
+    const isOrphaned = owners?.every(({ sampai }) => sampai)
     const late = isOrphaned ? items : items.filter((one) => isLate(one, act.now))
     if (late.length === 0) return []
     const awaited = (owners ?? []).filter((one) =>
       late.some((item) => (item.petugas_id ?? one.petugas_id) === one.petugas_id),
     )
-    const row = rowOf({ work, items: late })
     return [
       {
-        text: row.text,
-        href: pages.includes(work.href) ? work.href : undefined,
-        jumlah: formatWaiting(row),
-        due: row.due,
+        text: say(`tugas.${work.name}`),
+        href: pages.includes(work.href.replace(/[?#].*/, '')) ? work.href : undefined,
+        jumlah: formatLate(listItems(source), act.now),
+        due: late[0]?.due ?? null,
         awaited: awaited.length > 0 ? formatAwaited(awaited) : formatRoles(work.owners),
         remedy: owners?.length === 0 ? remedyOfMissing(work.owners) : linkHandOver(act, awaited),
       },
     ]
   })
+}
+
+/** "133 late of 193", in the rows of the owner's inbox. */
+function formatLate(matters: readonly Matter[], now: Date): string {
+  const tasks = listInbox(matters)
+  const jumlah = listLate(tasks, now).length
+  const semua = formatTaskCount(tasks)
+  return jumlah > 0
+    ? say('kotak_tugas.terlambat_dari', { jumlah, semua })
+    : say('kotak_tugas.tertahan', { jumlah: semua })
 }

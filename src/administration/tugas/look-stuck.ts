@@ -9,7 +9,9 @@ import type { LateRow } from './late-work.ts'
 import { linkHandOver, remedyOfMissing, formatAwaited, formatRoles } from './awaited.ts'
 import { hrefOf } from '../../core/perkara/queue/queue-address.ts'
 import { findWorkName } from '../../core/perkara/queue/name-work.ts'
-import type { Declared } from '../../core/perkara/office/declared.ts'
+import { type Declared, kindsOf } from '../../core/perkara/office/declared.ts'
+import { countWaiting, openStatuses, type Waiting } from '../../core/perkara/queue/queue-store.ts'
+import { isLate } from '../../core/work/read-work.ts'
 
 /** For the head: the cases that are late with other officers, and those that no officer who is here may go on with. */
 export async function listLateCases(act: Act, deps: Declared): Promise<LateRow[]> {
@@ -23,26 +25,49 @@ export async function listLateCases(act: Act, deps: Declared): Promise<LateRow[]
   const invited = reviews.length === 0 ? [] : await findInvited(act, reviews)
   // a reviewer is invited for one appeal
   const groups = Map.groupBy(stuck, (one) =>
-    isReview(one) ? one.perkara_id : [one.jenis, nameOf(one), one.missing].join(),
+    isReview(one)
+      ? one.perkara_id
+      : [one.jenis, one.missing.length > 0 ? nameOf(one) : one.status, one.missing].join(),
+  )
+  const open = await countOpen(
+    act,
+    deps,
+    stuck.filter(({ missing }) => missing.length === 0),
   )
   return [...groups.values()].flatMap((same): LateRow[] => {
     const [first] = same
     if (!first) return []
     const { jenis, status, perkara_id, missing } = first
-    const jumlah = sumBy(same, (one) => (missing.length > 0 ? one.jumlah : one.terlambat))
+    const queue = open.find((one) => missing.length === 0 && one.jenis === jenis && one.status === status)
+    const jumlah = queue?.jumlah ?? sumBy(same, (one) => one.jumlah)
     const awaited = same.flatMap((one) => one.awaited).filter(({ sampai }) => sampai || missing.length === 0)
     const remedy = awaited.length > 0 ? linkHandOver(act, awaited) : remedyOfMissing(missing)
     return [
       {
-        text: nameOf(first),
+        text: [...new Set(same.map(nameOf))].join('; '),
         href: jumlah === 1 ? `/petugas/kasus/${perkara_id}` : hrefOf(jenis, { status, bagian: 'semua' }),
-        jumlah: say('beranda.kasus', { jumlah }),
+        jumlah: queue ? formatLate(queue, act.now) : say('beranda.kasus', { jumlah }),
         due: first.tenggat,
         awaited: awaited.length > 0 ? formatAwaited(awaited) : formatMissing(deps, same),
         remedy: isReview(first) ? linkReviewer(perkara_id, invited) : remedy,
       },
     ]
   })
+}
+
+/** All families in the statuses of these cases: the rows that the head's link opens. */
+function countOpen(act: Act, { acts }: Declared, late: readonly Stuck[]): Promise<Waiting[]> {
+  const turns = kindsOf(acts).flatMap(({ kind }) => openStatuses(kind))
+  return countWaiting(
+    act,
+    turns.filter(({ kind, status }) => late.some((one) => one.jenis === kind.jenis && one.status === status)),
+  )
+}
+
+function formatLate({ bundles, isMore }: Waiting, now: Date): string {
+  const late = bundles.filter(({ tenggat }) => isLate({ due: tenggat }, now)).length
+  const semua = `${bundles.length}${isMore ? '+' : ''}`
+  return say('kotak_tugas.terlambat_dari', { jumlah: late === bundles.length ? semua : late, semua })
 }
 
 function nameOf({ jenis, status, steps }: Stuck): string {

@@ -14,10 +14,11 @@ import { NAMA_KEGIATAN, WINDOWED_KEGIATAN } from '../../core/periode/rezim.ts'
 import { dateOf, periodeOf, addWorkingDays } from '../../core/periode/wib.ts'
 import { findActor } from '../../core/petugas/petugas-store.ts'
 import { sendSurel, type Mailed, listMailed } from '../../core/petugas/surel.ts'
-import { countWaiting, type Waiting, formatWaiting } from '../../core/perkara/queue/queue-store.ts'
+import { countWaiting, type Waiting } from '../../core/perkara/queue/queue-store.ts'
 import { kindsOf, type Declared } from '../../core/perkara/office/declared.ts'
-import { findAllTurns, listOwnWork } from './own-work.ts'
-import { readWork, isLate } from '../../core/work/read-work.ts'
+import { formatTaskCount, groupMatters, isOpportunity, listInbox } from './inbox.ts'
+import { findAllTurns, readMatters } from './matters.ts'
+import { isLate } from '../../core/work/read-work.ts'
 import { dueAfter } from '../../core/work/work.ts'
 import { listLateWork } from './late-work.ts'
 
@@ -57,7 +58,7 @@ export function remindOfficers(deps: ActDeps & Declared, sistem: Actor): Promise
       const today = dateOf(act.now)
       const waiting = await countWaiting(act, findAllTurns(act, deps))
       const closing = await listClosing(act, deps, waiting)
-      const due = (await isWorkingDay(act)) ? await listDue(act, deps, waiting) : []
+      const due = (await isWorkingDay(act)) ? await listDue(act, deps) : []
       const lines = [...closing.map((said) => say('surel.ingat.masa', said)), ...due]
       if (lines.length === 0) return
       await sendSurel(act, uuidFrom('ingat', petugas_id, peran, today), {
@@ -79,15 +80,15 @@ async function isWorkingDay(act: Act): Promise<boolean> {
   return addWorkingDays(addDays(today, -1), 1, daysOff) === today
 }
 
-async function listDue(act: Act, all: Declared, waiting: readonly Waiting[]): Promise<string[]> {
-  const deps = { ...all, work: all.work.filter(({ isUpkeep }) => !isUpkeep) }
-  const own = await listOwnWork(act, deps, { waiting, work: await readWork(act, deps.work, 'owner') })
-  const due = own.filter((row) => isLate(row, dueAfter(act.now, 0)))
+async function listDue(act: Act, all: Declared): Promise<string[]> {
+  const deps = { ...all, work: all.work.filter((work) => !isOpportunity(work)) }
+  const own = groupMatters(listInbox(await readMatters(act, deps)).flat(), ({ name }) => name)
+  const due = own.filter((same) => same.some((one) => isLate(one, dueAfter(act.now, 0))))
   return [
-    ...due.map((row) =>
-      say(isLate(row, act.now) ? 'surel.ingat.lewat' : 'surel.ingat.hari_ini', {
-        tugas: row.text,
-        jumlah: formatWaiting(row),
+    ...due.map((same) =>
+      say(same.some((one) => isLate(one, act.now)) ? 'surel.ingat.lewat' : 'surel.ingat.hari_ini', {
+        tugas: same[0].text,
+        jumlah: formatTaskCount(listInbox(same)),
       }),
     ),
     ...(await listLateWork(act, deps)).map(({ text, jumlah }) =>

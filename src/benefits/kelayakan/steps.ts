@@ -23,6 +23,11 @@ const AGREED = ['disetujui', 'menunggu_pengesahan', 'disahkan'] as const
 export const kelayakan = defineKind('kelayakan', {
   jalur: [...EXAMINED, 'khusus'],
   subject: 'perkara',
+  work: {
+    kind: 'putusan',
+    minutes: 12,
+    statuses: { diusulkan_tidak_layak: { kind: 'persetujuan', minutes: 2 } },
+  },
   family: {
     jalur: ['lain'],
     acts: ['verifyKelayakan', 'assessKelayakan', 'confirmKelayakan', 'stopKelayakan'],

@@ -19,6 +19,16 @@ const ANSWERS = { aktif: '', nonaktif: '', perlu_perbaikan: '' } as const
 export const pbi = defineKind('pbi', {
   jalur: ['tambah', 'hapus', ...REAKTIVASI],
   subject: 'individu',
+  work: {
+    kind: 'putusan',
+    minutes: 12,
+    statuses: {
+      usul_ditolak: { kind: 'persetujuan', minutes: 2 },
+      penghapusan_diusulkan: { kind: 'persetujuan', minutes: 2 },
+      didaftarkan_bpjs: { kind: 'bulan', minutes: 1 },
+      perlu_perbaikan: { kind: 'identitas', minutes: 5 },
+    },
+  },
   family: {
     jalur: ['tambah', 'hapus'],
     acts: ['verifyPbi', 'confirmPenolakan', 'confirmPenghapusan', 'stopPenghapusan', 'withdrawPbi'],

@@ -19,6 +19,7 @@ export const WITHDRAWN: readonly string[] = ['ditarik', 'dicabut', 'ditutup']
 export const pelayanan = defineKind('pelayanan', {
   jalur: ['umum', 'khusus'],
   subject: 'perkara',
+  work: { kind: 'jawab', minutes: 15, isPrivate: true },
   details: async (_act, ids) => new Map(ids.map((id) => [id, null])),
   tempo: {
     diajukan: { khusus: '1w', '': '3w' },

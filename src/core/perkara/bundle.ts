@@ -99,11 +99,16 @@ function memberCasesSql(tx: Act['tx'], family: 'own' | 'f'): RawBuilder<unknown>
 export function bundleOfCaseSql(act: Act, kind: Kind, status: string): RawBuilder<unknown> {
   const alone = sql`p.perkara_id::text`
   if (!kind.family) return alone
+  return sql`coalesce(${stepOfCaseSql(kind, status)} || ${countedFamilySql(act)}::text, ${alone})`
+}
+
+/** What the cases of one bundle share besides their family; null for a case that is in no bundle. */
+export function stepOfCaseSql(kind: Kind, status: string): RawBuilder<unknown> {
+  if (!kind.family) return sql`null::text`
   const steps = kind.family.jalur.map(
     (jalur) => sql`when ${sql.lit(jalur)} then ${sql.lit(stepOf(kind, status, jalur))}`,
   )
-  return sql`coalesce(case p.jalur ${sql.join(steps, sql` `)} end || p.kode_desa
-    || ${countedFamilySql(act)}::text, ${alone})`
+  return sql`case p.jalur ${sql.join(steps, sql` `)} end || p.kode_desa`
 }
 
 /** `familyOfCaseSql`. A session that sees everybody of its regions reads the seal from the membership, and looks up no person. */

@@ -6,6 +6,7 @@ import type { WindowedKegiatan } from '../periode/periode.ts'
 import type { PeranPetugas } from '../petugas/petugas.ts'
 import type { CitizenPage } from './citizen/citizen.ts'
 import type { DueRule } from './due.ts'
+import type { WorkCost } from '../work/cost.ts'
 
 /**
  * Who acts on cases. `pembuat` created the case; `subjek` is the person whom it is about, if somebody else created
@@ -69,12 +70,25 @@ export interface Step {
 
 type Statuses<S extends StepTable> = KeyOf<S[number]['ke']>
 
+type StepCost = Pick<WorkCost, 'kind' | 'minutes'>
+
+/** What one step at a desk costs for one family. `costOfTurn` adds what holds for all visits and second signatures. */
+interface CaseWork extends StepCost {
+  /** The statuses in which it differs. */
+  statuses?: Readonly<Record<string, StepCost>>
+  /** Statuses in which another party is awaited, so that the officer has nothing to decide until the deadline is near. */
+  awaiting?: readonly string[]
+  /** Its cases never stand in the row of their person's family. */
+  isPrivate?: true
+}
+
 interface KindSpec<S extends StepTable, D> {
   /** The branches for cases of this kind. */
   jalur: readonly string[]
   table: S
   /** When the next step is due, by status. A status that is missing here is final, except for an appeal. */
   tempo: { readonly [K in Statuses<S>]?: DueRule | Readonly<Record<string, DueRule>> }
+  work: CaseWork
   /** Statuses that the person is notified about, with the code of the text. */
   kabar?: { readonly [K in Statuses<S>]?: KodeKabar }
   /** True for a case whose person has not been told of it yet, and so gets no notice of its steps. */

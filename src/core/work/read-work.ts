@@ -3,12 +3,16 @@ import type { Act } from '../../platform/audit/act.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import type { Reader, Work, WorkItem } from './work.ts'
 import { PIHAK_OF } from '../../platform/db/installation/pihak.ts'
-import { MOST_COUNTED } from '../petugas/home.ts'
+
+/** So many of a query's items are read, the most urgent ones: a month of one officer's work at five minutes each. */
+const MOST_READ = 2_000
 
 /** The open items of one source, the earliest due date first. */
 export interface OpenWork {
   work: Work
   items: readonly WorkItem[]
+  /** Reading stopped, so later items may wait. */
+  isMore: boolean
 }
 
 /** The sources with open items that this officer owns, or supervises without owning them. */
@@ -16,7 +20,7 @@ export async function readWork(act: Act, sources: readonly Work[], reader: Reade
   const open: OpenWork[] = []
   for (const work of sources.filter((one) => findReader(act, one) === reader)) {
     const items = await readItems(act, work, reader)
-    if (countItems(items) > 0) open.push({ work, items })
+    if (countItems(items) > 0) open.push({ work, items, isMore: items.length === MOST_READ })
   }
   return open
 }
@@ -28,11 +32,10 @@ function findReader({ actor, luar }: Act, { owners, whenLate, tanpa, dengan }: W
   return whenLate.includes(actor.peran) ? 'supervisor' : null
 }
 
-/** A query is read only up to the counting limit. */
 export async function readItems(act: Act, work: Work, reader: Reader = 'owner'): Promise<WorkItem[]> {
   const waiting = work.waiting(act, reader)
   if (waiting instanceof Promise) return (await waiting).filter(({ jumlah }) => jumlah !== 0).sort(byDue)
-  const first = sql<WorkItem>`select * from (${waiting}) w order by due limit ${sql.lit(MOST_COUNTED)}`
+  const first = sql<WorkItem>`select * from (${waiting}) w order by due limit ${sql.lit(MOST_READ)}`
   return (await first.execute(act.tx)).rows
 }
 
@@ -45,6 +48,7 @@ export function byDue(a: Pick<WorkItem, 'due'>, b: Pick<WorkItem, 'due'>): numbe
   return (a.due?.getTime() ?? Number.MAX_VALUE) - (b.due?.getTime() ?? Number.MAX_VALUE)
 }
 
+/** The one definition of late, for cases and other work. */
 export function isLate({ due }: Pick<WorkItem, 'due'>, now: Date): boolean {
   return due !== null && due <= now
 }

@@ -15,6 +15,8 @@ export interface WorkItem {
   /** Whom it is about. The inbox names them, and shows the items of one family in one row unless they are sealed. */
   individu_id?: string | null
   keluarga_id?: string | null
+  /** The case that it belongs to, whose form may have told of a need. */
+  perkara_id?: string | null
   /** What it is about, if about no person: the name of a file or a round. */
   subject?: string | null
   kode_desa?: string | null

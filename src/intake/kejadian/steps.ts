@@ -15,6 +15,7 @@ const UNTIL_REVIEW = 305
 export const kejadian = defineKind('kejadian', {
   jalur: ['umum'],
   subject: 'perkara',
+  work: { kind: 'putusan', minutes: 15 },
   details: readKejadian,
   tempo: { pendataan: 14, berlaku: UNTIL_REVIEW, ditinjau: 60 },
   citizen: null,

@@ -12,6 +12,7 @@ const OPEN = ['dibuka', 'diproses'] as const
 export const rujukan = defineKind('rujukan', {
   jalur: ['umum', 'khusus'],
   subject: 'individu',
+  work: { kind: 'identitas', minutes: 5 },
   family: { jalur: ['umum'], acts: ['sendRujukan'] },
   details: readRujukan,
   tempo: { dibuka: 7, diproses: 14 },

@@ -33,6 +33,17 @@ const DISAHKAN_TO_LOLOS = [
 export const usulan = defineKind('usulan', {
   jalur: ['desa', 'langsung', 'khusus', 'kemensos'],
   subject: 'individu',
+  work: {
+    kind: 'putusan',
+    minutes: 12,
+    statuses: {
+      diajukan: { kind: 'putusan', minutes: 2 },
+      daftar_awal: { kind: 'putusan', minutes: 2 },
+      usul_tidak_layak: { kind: 'persetujuan', minutes: 2 },
+      menunggu_nik: { kind: 'identitas', minutes: 5 },
+      perlu_perbaikan: { kind: 'identitas', minutes: 5 },
+    },
+  },
   family: {
     jalur: ['desa', 'langsung', 'kemensos'],
     acts: [

@@ -13,6 +13,7 @@ const SUPERVISOR = { pengawas: 'pemeriksa' } as const
 export const pengaduan = defineKind('pengaduan', {
   jalur: ['umum'],
   subject: 'perkara',
+  work: { kind: 'jawab', minutes: 15, isPrivate: true },
   details: readPengaduan,
   tempo: { diterima: '3w', diperiksa: '14w', usul_tidak_terbukti: '5w', dijawab: 30 },
   citizen: {

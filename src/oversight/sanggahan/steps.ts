@@ -18,6 +18,7 @@ const OPEN = ['diajukan', 'mengikuti', 'disaring', 'diverifikasi'] as const
 export const sanggahan = defineKind('sanggahan', {
   jalur: ['tidak_layak', 'layak'],
   subject: 'perkara',
+  work: { kind: 'jawab', minutes: 15, isPrivate: true },
   details: readSanggahan,
   tempo: {
     diajukan: 3,

@@ -90,7 +90,8 @@ function isForWaiting(method: string, url: string): boolean {
 /** A reviewer from outside has the appeal, their account and the guides. The database shows them nothing else either. */
 function isForPenelaah(url: string, perkara_id: string): boolean {
   const [path = '', query] = url.replace(/^\/(en|jv|su)\//, '/').split('?')
-  if (path === '/petugas/tugas') return new URLSearchParams(query).get('jenis') === 'keberatan'
+  if (path === '/petugas/tugas')
+    return (new URLSearchParams(query).get('jenis') ?? 'keberatan') === 'keberatan'
   const own = /^\/petugas(\/(keberatan|akun|keluar|peran)|\/(masuk|undangan|panduan)(\/.*)?)?$/
   return own.test(path) || path === `/petugas/kasus/${perkara_id}`
 }

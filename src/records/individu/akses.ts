@@ -24,6 +24,7 @@ export const WAY_IN = '/bantuan-saya'
 export const akses = defineKind('akses', {
   jalur: ['umum', 'kartu', 'telepon'],
   subject: 'individu',
+  work: { kind: 'jawab', minutes: 15 },
   details: async (_act, ids) => new Map(ids.map((id) => [id, null])),
   tempo: {},
   citizen: {

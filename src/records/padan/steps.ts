@@ -15,6 +15,7 @@ const CHECKER = {
 export const perbaikan = defineKind('perbaikan', {
   jalur: DIFFERING_ANSWERS,
   subject: 'individu',
+  work: { kind: 'identitas', minutes: 5 },
   details: readPerbaikan,
   tempo: {
     terbuka: Object.fromEntries(

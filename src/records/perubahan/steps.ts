@@ -26,6 +26,16 @@ const EXAMINED = ['diajukan', 'diperiksa', 'ditelusuri'] as const
 export const perubahan = defineKind('perubahan', {
   jalur: BRANCHES,
   subject: 'perkara',
+  work: {
+    kind: 'perubahan',
+    minutes: 15,
+    statuses: {
+      usul_ditolak: { kind: 'persetujuan', minutes: 2 },
+      usul_dihapus: { kind: 'putusan', minutes: 15 },
+      dikunjungi: { kind: 'perubahan', minutes: 2 },
+    },
+    awaiting: ['menunggu_pindah', 'menunggu_kunjungan', 'menunggu_peringkat', 'menunggu_keluar'],
+  },
   details: readPerubahan,
   tempo: {
     diajukan: 3,

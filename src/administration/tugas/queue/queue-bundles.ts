@@ -1,6 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { findBundles, type Member } from '../../../core/perkara/bundle.ts'
 import {
+  byDueDate,
   findWaitingAmong,
   type QueuePlace,
   type QueueRow,
@@ -109,9 +110,4 @@ async function findRelatives(
     found.push(...(await findBundles(act, kind, ids)))
   }
   return new Map(found)
-}
-
-/** The order of the queue's index. */
-function byDueDate(one: QueueRow, other: QueueRow): number {
-  return one.tenggat.getTime() - other.tenggat.getTime() || (one.perkara_id < other.perkara_id ? -1 : 1)
 }

@@ -5,14 +5,14 @@ import { showIn, say } from '../../../platform/lib/language.ts'
 import { findNotice, serviceOf } from '../../../platform/http/page-context.ts'
 import { chosenBahasa, switchAddress } from '../../../platform/http/office-language.ts'
 import { requireActor } from '../../../platform/http/session.ts'
-import { INBOX } from '../../../core/perkara/queue/queue-address.ts'
 import type { Frame } from './frame.tsx'
 import { arrangeMenu } from './menu.ts'
 import type { OfficeDeps } from './office.ts'
 import { listPages } from '../../../core/perkara/office/pages.ts'
 import { countWaiting, type Waiting } from '../../../core/perkara/queue/queue-store.ts'
 import type { OpenWork } from '../../../core/work/read-work.ts'
-import { findAllTurns, rowOf } from '../../../administration/tugas/own-work.ts'
+import { countTasks, listInbox } from '../../../administration/tugas/inbox.ts'
+import { findAllTurns, listMatters } from '../../../administration/tugas/matters.ts'
 import { recallWork } from './recall-work.ts'
 
 export interface OfficeFrame extends Frame {
@@ -20,8 +20,6 @@ export interface OfficeFrame extends Frame {
   /** What else waits for the officer. */
   work: readonly OpenWork[]
 }
-
-const UNCOUNTED = { href: '', jumlah: 0, isMore: true }
 
 /** The frame of a page, with all that waits for the officer. */
 export function readFrame(act: Act, deps: OfficeDeps, request: FastifyRequest): Promise<OfficeFrame> {
@@ -31,9 +29,9 @@ export function readFrame(act: Act, deps: OfficeDeps, request: FastifyRequest): 
 async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): Promise<OfficeFrame> {
   const path = request.url.split('?')[0] ?? '/petugas'
   const waiting = await countWaiting(act, findAllTurns(act, deps))
-  const work = await recallWork(act, deps, path)
-  const counts = [...waiting.map((one) => ({ ...one, href: INBOX })), ...(work?.map(rowOf) ?? [UNCOUNTED])]
-  const menu = arrangeMenu(listPages(act, deps), counts)
+  const work = await recallWork(act, deps, request.url)
+  const count = work && countTasks(listInbox(listMatters(act, deps, { waiting, work })))
+  const menu = arrangeMenu(listPages(act, deps), count)
   const place = placeOf(act.actor.tugas, deps)
   const coach = await showIn('id', () => deps.findCoach?.(act.actor))
   return {

@@ -1,7 +1,6 @@
 import type { MenuEntry } from './frame.tsx'
 import type { MenuLink } from '../../../core/perkara/office/pages.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { sumBy } from '../../../platform/lib/sum.ts'
 import { isOfProgram, OF_PROGRAM } from '../../../core/perkara/office/moved.ts'
 import { INBOX } from '../../../core/perkara/queue/queue-address.ts'
 
@@ -34,36 +33,28 @@ export const PLACES = new Map<string, Place>(
     .map(([href, entry], order) => [href, { entry, order }]),
 )
 
-type Count = Required<Omit<MenuLink, 'text'>>
+type Count = Pick<MenuLink, 'jumlah' | 'isMore'>
 
 /**
  * The menu for a role's pages. An entry with one page has that page's name. All waiting work is counted beside the inbox,
  * or for a role without one beside the home page.
  */
-export function arrangeMenu(pages: readonly MenuLink[], counts: readonly Count[]): MenuEntry[] {
+export function arrangeMenu(pages: readonly MenuLink[], count: Count | null): MenuEntry[] {
   const hasPrograms = pages.some(({ href }) => href === '/petugas/program')
   const sorted = pages
     .filter(({ href }) => !hasPrograms || !isOfProgram(href))
     .toSorted((a, b) => placeOf(a).order - placeOf(b).order)
   const menu: MenuEntry[] = [{ href: '/petugas', text: say('menu.beranda'), pages: [] }]
   for (const [entry, own] of Map.groupBy(sorted, (page) => placeOf(page).entry)) {
-    const counted = own.map((page) => ({
-      ...page,
-      ...addUp(counts.filter(({ href }) => href === page.href)),
-    }))
     for (const { href, text } of own.slice(0, 1))
       menu.push({
         href,
         text: own.length > 1 || href === INBOX ? say(`menu.${entry}`) : text,
-        pages: counted,
+        pages: own,
       })
   }
   const withTotal = menu.find(({ href }) => href === INBOX) ?? menu[0]
-  return menu.map((one) => (one === withTotal ? { ...one, ...addUp(counts) } : one))
-}
-
-function addUp(counts: readonly Count[]): Omit<Count, 'href'> {
-  return { jumlah: sumBy(counts, ({ jumlah }) => jumlah), isMore: counts.some(({ isMore }) => isMore) }
+  return menu.map((one) => (one === withTotal ? { ...one, ...count } : one))
 }
 
 function placeOf({ href }: MenuLink): Place {

@@ -1,55 +1,60 @@
 import type { FastifyInstance } from 'fastify'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { OfficeDeps } from './office.ts'
-import { type OpenWork, readWork, countItems } from '../../../core/work/read-work.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { placeWork } from '../../../core/work/place-work.ts'
+import { type OpenWork, readWork } from '../../../core/work/read-work.ts'
 import type { Work } from '../../../core/work/work.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { INBOX } from '../../../core/perkara/queue/queue-address.ts'
-import { MOST_COUNTED } from '../../../core/petugas/home.ts'
+import { isOpportunity } from '../../../administration/tugas/inbox.ts'
 
-// Every page shows the number of waiting things, and counting all sources takes longer than most pages. So the number
-// of those that are no cases is kept for some minutes. The home page and a source's own page count again.
+// Every page shows the number of tasks, and reading all sources takes longer than most pages. So the items that are no
+// cases are kept for some minutes. A page that lists them reads them again.
 
 const KEPT_MS = 5 * 60_000
-const MOST_KEPT = 5_000
+/** Of all officers together. */
+const MOST_ITEMS = 50_000
+const OVERVIEWS: readonly string[] = ['/petugas', INBOX, '/petugas/kemajuan']
 
 interface Kept {
   session: string
   at: number
   open: OpenWork[]
+  size: number
 }
 
 const kept = new WeakMap<OfficeDeps, Map<string | null, Kept>>()
 
-/** The officer's own work other than cases, for the page at this path. Null until they have opened the home page or the inbox today. */
-export async function recallWork(act: Act, deps: OfficeDeps, path: string): Promise<OpenWork[] | null> {
+/** The officer's own work other than cases, for the page at this address. Null until they have opened an overview today. */
+export async function recallWork(act: Act, deps: OfficeDeps, url: string): Promise<OpenWork[] | null> {
   const { petugas_id, peran, tugas } = act.actor
+  const [path = '', search] = url.split('?')
+  const listsAll = OVERVIEWS.includes(path) && !new URLSearchParams(search).has('jenis')
+  const sources = listsAll ? deps.work : deps.work.filter((work) => !isOpportunity(work))
   const byOfficer = kept.get(deps) ?? new Map<string | null, Kept>()
   const session = [peran, tugas, act.luar, dateOf(act.now)].join(' ')
   const at = act.now.getTime()
   const last = byOfficer.get(petugas_id)
   if (last?.session !== session) {
-    if (path !== '/petugas' && path !== INBOX) return null
-  } else if (path !== '/petugas' && at - last.at < KEPT_MS) {
+    if (!OVERVIEWS.includes(path)) return null
+  } else if (!listsAll && at - last.at < KEPT_MS) {
     // a count at its limit costs most, and would stay there
-    const full = last.open.filter(({ items }) => countItems(items) >= MOST_COUNTED).map(({ work }) => work)
-    const here = deps.work.filter((work) => work.href === path && !full.includes(work))
-    const fresh = await readSummed(act, here)
+    const full = last.open.filter(({ isMore }) => isMore).map(({ work }) => work)
+    const here = sources.filter((work) => work.href === path && !full.includes(work))
+    const fresh = await readOwn(act, here)
     last.open = [...last.open.filter(({ work }) => !here.includes(work)), ...fresh]
     return last.open
   }
-  const open = await readSummed(act, deps.work)
-  if (byOfficer.size >= MOST_KEPT) byOfficer.clear()
-  kept.set(deps, byOfficer.set(petugas_id, { session, at, open }))
+  const open = await readOwn(act, sources)
+  if (sumBy([...byOfficer.values()], ({ size }) => size) >= MOST_ITEMS) byOfficer.clear()
+  const size = 1 + sumBy(open, ({ items }) => items.length)
+  kept.set(deps, byOfficer.set(petugas_id, { session, at, open, size }))
   return open
 }
 
-/** The first item of each source stands for all. */
-async function readSummed(act: Act, sources: readonly Work[]): Promise<OpenWork[]> {
-  return (await readWork(act, sources, 'owner')).map(({ work, items }) => ({
-    work,
-    items: items.slice(0, 1).map((first) => ({ ...first, jumlah: countItems(items) })),
-  }))
+async function readOwn(act: Act, sources: readonly Work[]): Promise<OpenWork[]> {
+  return placeWork(act, await readWork(act, sources, 'owner'))
 }
 
 /** A form may end some work, unless it is a search or a step of a case. */

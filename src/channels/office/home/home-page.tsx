@@ -6,13 +6,15 @@ import type { MenuLink } from '../../../core/perkara/office/pages.ts'
 import type { MachineLine } from '../frame/office.ts'
 import { WALKERS } from '../tasks/list-tasks.ts'
 import { MachineCard } from './machine-card.tsx'
-import type { WorkRow } from '../../../administration/tugas/own-work.ts'
+import { listInbox } from '../../../administration/tugas/inbox.ts'
+import type { Matter } from '../../../administration/tugas/matters.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { LateRow } from '../../../administration/tugas/late-work.ts'
 import type { StoredTotals } from '../../../measures/bnba/stored-totals.ts'
 import { formatDay } from '../../../core/periode/clock.ts'
 import type { PaidTile } from './read-paid.ts'
 import { Tiles, LeftBehind } from './totals-cards.tsx'
-import { OwnWork, LateWork } from './work-cards.tsx'
+import { OwnWork, LateWork, Opportunities } from '../../../administration/tugas/pages/work-cards.tsx'
 import { SetupCard } from '../kantor/setup-card.tsx'
 import type { SetupProps } from '../../../administration/kantor/read-setup.ts'
 import { MonthCard, type MonthCardProps } from '../bulan/month-card.tsx'
@@ -21,7 +23,8 @@ interface HomePageProps {
   frame: Frame
   /** Only on an empty register. Its step is then the main button. */
   setup: SetupProps | null
-  work: readonly WorkRow[]
+  work: readonly Matter[]
+  wilayah: WilayahList
   late: readonly LateRow[]
   month: MonthCardProps | null
   totals: StoredTotals | null
@@ -40,7 +43,9 @@ export function HomePage(props: HomePageProps): VNode {
   const { frame, setup, work, late, month, totals, starts, figures, machine, now } = props
   const { peran } = frame.officer
   const buttons = [
-    ...work.slice(0, setup ? 0 : 1).map(({ first }) => ({ href: first, text: say('mulai_mendesak') })),
+    ...listInbox(work)
+      .slice(0, setup ? 0 : 1)
+      .map(([{ href }]) => ({ href, text: say('mulai_mendesak') })),
     ...(WALKERS.includes(peran) ? [{ href: '/petugas/lapangan/', text: say('aplikasi_lapangan') }] : []),
   ]
   return (
@@ -59,8 +64,9 @@ export function HomePage(props: HomePageProps): VNode {
       {totals && <Tiles {...totals} paid={props.paid} />}
       <div class="two">
         <div>
-          <OwnWork rows={work} now={now} peran={peran} />
+          <OwnWork matters={work} now={now} peran={peran} />
           <LateWork rows={late} now={now} />
+          <Opportunities matters={work} wilayah={props.wilayah} />
           <MachineCard lines={machine} />
         </div>
         <div>

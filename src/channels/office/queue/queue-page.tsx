@@ -10,7 +10,6 @@ import { ORDER_NAMES } from '../../../administration/tugas/queue/queue-order.ts'
 import { Rows, type RowsProps } from './queue-rows.tsx'
 import { formatWaiting, type QueueRow, type Waiting } from '../../../core/perkara/queue/queue-store.ts'
 import type { MenuLink } from '../../../core/perkara/office/pages.ts'
-import { rowOf } from '../../../administration/tugas/own-work.ts'
 
 interface QueuePageProps extends RowsProps {
   title: string
@@ -44,73 +43,34 @@ export function QueuePage(props: QueuePageProps) {
           </a>
         )}
       </div>
-      <div class="filters">
-        <Kinds {...props} />
-      </div>
-      <div class="filters">
-        {jenis !== undefined && <Filters {...props} />}
-        <People {...props} />
+      <div class="inbox">
+        <div class="filters">
+          {jenis !== undefined && <Filters {...props} />}
+          <People {...props} />
+        </div>
+        {first ? <Rows {...props} /> : <p>{say(last ? 'siapa.belum' : 'antrean_kosong')}</p>}
+        {last && (
+          <p>
+            <a href={hrefOf(jenis, { ...query, sesudah: keyOf(last) })}>{say('halaman_berikutnya')}</a>
+          </p>
+        )}
       </div>
       <div class="filters">
         <Places {...props} />
         <Orders jenis={jenis} query={query} />
         <Acts title={say('sekaligus')} acts={bulk.map(({ declared }) => linkOfAct(declared))} />
         <Acts title={say('baru')} acts={begin} />
+        <Acts
+          title={say('kotak_tugas.jenis_lain')}
+          acts={props.kinds.filter((one) => one !== jenis).map(linkOfQueue)}
+        />
       </div>
-      {(jenis === undefined || props.kinds.length === 1) && (
-        <Acts title={say('tugas_lain')} acts={listOtherWork(props.frame)} />
-      )}
-      {first ? <Rows {...props} /> : <p>{say(last ? 'siapa.belum' : 'antrean_kosong')}</p>}
-      {last && (
-        <p>
-          <a href={hrefOf(jenis, { ...query, sesudah: keyOf(last) })}>{say('halaman_berikutnya')}</a>
-        </p>
-      )}
     </>
   )
 }
 
-/** The rest of the menu's count: work whose page does not stand beside the inbox. */
-function listOtherWork({ work, menu }: OfficeFrame): MenuLink[] {
-  const beside = menu.find(({ href }) => href === INBOX)?.pages ?? []
-  return work
-    .map(rowOf)
-    .filter((row) => row.urgency === 'danger' || !beside.some(({ href }) => href === row.href))
-    .map((row) => ({ href: row.href, text: `${row.text} (${formatWaiting(row)})` }))
-}
-
-/** Filters by kind of case: those with waiting work first, each with how many rows wait there. */
-function Kinds({ jenis, kinds, query: { wilayah, urut }, frame: { waiting } }: QueuePageProps) {
-  if (kinds.length < 2) return null
-  const all = [undefined, ...kinds].map((one) => {
-    const { jumlah, isMore } = sumWaiting(waiting.filter((turn) => one === undefined || turn.jenis === one))
-    const name = say(one === undefined ? 'kotak_tugas.semua' : `jenis.${one}`)
-    const text = jumlah === 0 ? name : `${name} ${formatWaiting({ jumlah, isMore, orang: null })}`
-    const isNow = one === jenis
-    return {
-      text,
-      isNow,
-      href: hrefOf(one, { wilayah, urut }),
-      isIdle: jumlah === 0 && !isNow && one !== undefined,
-    }
-  })
-  const idle = all.filter(({ isIdle }) => isIdle)
-  return (
-    <>
-      <Chips label={say('kotak_tugas.jenis')} chips={all.filter(({ isIdle }) => !isIdle)} />
-      {idle.length > 0 && (
-        <p class="hint idle">
-          {`${say('kotak_tugas.kosong')}: `}
-          {idle.map(({ text, href }, n) => (
-            <>
-              {n > 0 && ', '}
-              <a href={href}>{text}</a>
-            </>
-          ))}
-        </p>
-      )}
-    </>
-  )
+export function linkOfQueue(jenis: string): MenuLink {
+  return { href: hrefOf(jenis), text: say(`jenis.${jenis}`) }
 }
 
 function sumWaiting(waiting: readonly Waiting[]): Pick<Waiting, 'jumlah' | 'orang' | 'isMore'> {
@@ -141,7 +101,7 @@ export function linkOfAct({ kind, tindakan }: CaseAct): MenuLink {
   return { href: `/petugas/${kind.jenis}/${tindakan}`, text: say(tindakan) }
 }
 
-function Acts({ title, acts }: { title: string; acts: readonly MenuLink[] }) {
+export function Acts({ title, acts }: { title: string; acts: readonly MenuLink[] }) {
   if (acts.length === 0) return null
   return (
     <p>
@@ -191,7 +151,7 @@ function People({ jenis, query, marks }: QueuePageProps) {
   return <Chips label={say('siapa')} chips={chips} />
 }
 
-function Chips({
+export function Chips({
   label,
   chips,
 }: {

@@ -25,22 +25,34 @@ import {
   skipToPage,
 } from '../../../administration/tugas/queue/find-cases.ts'
 import { hrefOf, INBOX } from '../../../core/perkara/queue/queue-address.ts'
-import { linkOfAct, QueuePage } from './queue-page.tsx'
+import { linkOfAct, linkOfQueue, QueuePage } from './queue-page.tsx'
+import { INBOX_QUERY } from '../../../administration/tugas/pages/inbox-address.ts'
+import { showInbox } from '../inbox/show-inbox.tsx'
 
-/** /petugas/tugas: the waiting cases of every kind, one row a family. /petugas/{kind} redirects to its filter. */
+/** /petugas/tugas: the inbox, or with a filter of cases their queue. /petugas/{kind} redirects to that. */
 export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
   const all = kindsOf(deps.acts)
   const kindsFor = (act: Act) => all.filter(({ acts }) => acts.some((one) => isOffered(one, act)))
   addPage(scope, deps, {
     path: INBOX,
-    peran: (act) => kindsFor(act).length > 0,
+    peran: () => true,
     query: Type.Object({
       jenis: Type.Optional(Type.Enum(all.map(({ kind }) => kind.jenis))),
       ...QUEUE_QUERY.properties,
+      ...INBOX_QUERY.properties,
       baru: Type.Optional(Uuid),
     }),
-    show: (act, { query: { jenis, baru, ...query }, frame }) =>
-      showInbox(act, deps, { frame, jenis, baru, query, offered: kindsFor(act) }),
+    show(act, { query: { jenis, baru, golongan, lewat, desa, halaman, ...query }, frame }) {
+      const offered = kindsFor(act)
+      if (jenis !== undefined || Object.keys(QUEUE_QUERY.properties).some((name) => name in query))
+        return showQueue(act, deps, { frame, jenis, baru, query, offered })
+      return showInbox(act, deps, {
+        frame,
+        query: { golongan, lewat, desa, halaman },
+        saved: baru,
+        ...listCaseLinks(act, deps, offered),
+      })
+    },
   })
   const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
   const querystring = Type.Object({ ...QUEUE_QUERY.properties, halaman: Type.Optional(Type.String()) })
@@ -55,7 +67,21 @@ export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
     })
 }
 
-async function showInbox(
+/** The queues of this officer, and the forms that begin a case. */
+function listCaseLinks(
+  act: Act,
+  deps: OfficeDeps,
+  offered: readonly KindOfCase[],
+): Record<'queues' | 'begin', MenuLink[]> {
+  const own = act.actor.ditelaah ? [] : offered.filter((of) => hasWork(act, deps, of))
+  const [only] = own.length === 1 ? own : []
+  return {
+    queues: own.map(({ kind: { jenis } }) => linkOfQueue(jenis)),
+    begin: listBeginnings(act, deps, only?.kind.jenis, only?.acts.filter((one) => isOffered(one, act)) ?? []),
+  }
+}
+
+async function showQueue(
   act: Act,
   deps: OfficeDeps,
   asked: {
@@ -71,7 +97,8 @@ async function showInbox(
   // a role with one kind needs no filter
   const jenis = asked.jenis ?? (own.length === 1 ? own[0]?.kind.jenis : undefined)
   const kinds = jenis === undefined ? own : offered.filter(({ kind }) => kind.jenis === jenis)
-  if (jenis !== undefined && kinds.length === 0) throw new Problem('sesi.peran_salah')
+  if (offered.length === 0 || (jenis !== undefined && kinds.length === 0))
+    throw new Problem('sesi.peran_salah')
   // which index finds a part of a regency depends on that part
   if (findOwnRegency(act) !== null && !query.wilayah && !query.urut) await enterPlan(act, 'byKeys')
   const page = await findPage(act, kinds, query, frame.waiting)

@@ -65,6 +65,7 @@ test('initials store no outcome, so a step of two officers may have only one', (
   const spec = {
     jalur: ['umum'],
     tempo: {},
+    work: { kind: 'putusan', minutes: 5 },
     subject: 'perkara',
     citizen: null,
     details: async () => new Map(),

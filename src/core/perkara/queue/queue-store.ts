@@ -4,13 +4,14 @@ import { fence, inRegency, isKnownCitus } from '../../../platform/db/citus.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { PLAN_ONCE } from '../../../platform/db/statements/plan-once.ts'
 import type { CaseAct } from '../act.ts'
-import { bundleOfCaseSql, formatFamilies } from '../bundle.ts'
+import { bundleOfCaseSql, countedFamilySql, formatFamilies, stepOfCaseSql } from '../bundle.ts'
 import { hasWaitingSql } from '../approval/prepared-store.ts'
 import { type Kind, type Step, stepsOn } from '../steps.ts'
 import { standsSql } from '../undo/standing.ts'
 import { MOST_COUNTED } from '../../petugas/home.ts'
 import { createMemo } from '../../../platform/lib/memory/memoize.ts'
 import { classSql, isOpenToTypist, TYPIST } from '../typist.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 
 /** Rows per page. */
 export const PAGE = 25
@@ -39,6 +40,16 @@ export interface Waiting {
   orang: number | null
   /** Counting stopped at MOST_COUNTED cases. */
   isMore: boolean
+  /** What was counted, the most urgent first. */
+  bundles: readonly WaitingBundle[]
+}
+
+/** One of a family's cases at one step, with the earliest deadline among them. */
+export interface WaitingBundle extends Omit<QueueRow, 'created_at'> {
+  /** Null for a sealed person and a private case. */
+  keluarga_id: string | null
+  orang: number
+  kasus: number
 }
 
 /** "41 keluarga (123 orang)", or the number of cases. */
@@ -101,29 +112,54 @@ export function openStatuses(kind: Kind): Turn[] {
 }
 
 /**
- * How many cases wait for this officer, by kind and status. Each status is read through an index, only up to the
- * counting limit, and without sorting, because a sort would read all rows.
+ * The cases that wait for this officer, by kind and status. Each status is read through an index, and only its most
+ * urgent cases up to the counting limit.
  */
 export async function countWaiting(act: Act, all: readonly Turn[]): Promise<Waiting[]> {
   const turns = await withOpenCases(act, all)
   if (turns.length === 0) return []
   // one statement for each set of open statuses would be too many plans to keep
   const isApart = !isKnownCitus() && findOwnRegency(act) !== null
-  const rows: Waiting[] = []
+  const rows: WaitingBundle[] = []
   for (const some of isApart ? turns.map((turn) => [turn]) : [turns])
     rows.push(...(await readRows(act, recallCount(act, some), !hasProvince(act))))
-  return rows.filter(({ jumlah }) => jumlah > 0)
+  const waiting: Waiting[] = []
+  for (const turn of turns) {
+    const found = sumBundles(turn, rows)
+    // a kept plan sorts only a whole regency well, and the order matters only where counting has stopped
+    if (found.isMore && !hasOnlyRegencies(act))
+      waiting.push(sumBundles(turn, await readRows(act, countSql(act, [turn], true).compile(act.tx), false)))
+    else if (found.jumlah > 0) waiting.push(found)
+  }
+  return waiting
+}
+
+function sumBundles({ kind: { jenis, family }, status }: Turn, rows: readonly WaitingBundle[]): Waiting {
+  const bundles = rows.filter((row) => row.jenis === jenis && row.status === status).sort(byDueDate)
+  return {
+    jenis,
+    status,
+    jumlah: bundles.length,
+    orang: family ? sumBy(bundles, ({ orang }) => orang) : null,
+    isMore: sumBy(bundles, ({ kasus }) => kasus) === MOST_COUNTED,
+    bundles,
+  }
+}
+
+/** The order of the queue's index. */
+export function byDueDate(one: QueueKey, other: QueueKey): number {
+  return one.tenggat.getTime() - other.tenggat.getTime() || (one.perkara_id < other.perkara_id ? -1 : 1)
 }
 
 const MOST_RECALLED = 500
-const recalled = new Map<string, { turns: readonly Turn[]; query: CompiledQuery<Waiting> }>()
+const recalled = new Map<string, { turns: readonly Turn[]; query: CompiledQuery<WaitingBundle> }>()
 
 /** Every page counts, and building the statement takes longer than running it. */
-function recallCount(act: Act, turns: readonly Turn[]): CompiledQuery<Waiting> {
+function recallCount(act: Act, turns: readonly Turn[]): CompiledQuery<WaitingBundle> {
   const key = JSON.stringify([act.actor, turns.map(({ kind, status }) => [kind.jenis, status])])
   const known = recalled.get(key)
   if (known?.turns.every((turn, at) => turn === turns[at])) return known.query
-  const { sql: text, parameters } = countSql(act, turns).compile(act.tx)
+  const { sql: text, parameters } = countSql(act, turns, hasOnlyRegencies(act)).compile(act.tx)
   // without the builder's tree, which is many times larger
   const query = CompiledQuery.raw(text, [...parameters])
   if (recalled.size >= MOST_RECALLED) recalled.clear()
@@ -131,28 +167,30 @@ function recallCount(act: Act, turns: readonly Turn[]): CompiledQuery<Waiting> {
   return query
 }
 
-function countSql(act: Act, turns: readonly Turn[]): RawBuilder<Waiting> {
+function countSql(act: Act, turns: readonly Turn[], isSorted: boolean): RawBuilder<WaitingBundle> {
+  const first = sql`${isSorted ? sql`order by tenggat, perkara_id` : sql``} limit ${sql.lit(MOST_COUNTED)}`
   const counts = turns.map((turn) => {
-    const parts = regionsOf(act).map(
-      (region) => sql`(${selectTurn(act, turn, region, counted(act, turn))} limit ${sql.lit(MOST_COUNTED)})`,
-    )
-    const cases = sql`select * from (${sql.join(parts, sql` union all `)}) w limit ${sql.lit(MOST_COUNTED)}`
-    const people = turn.kind.family ? sql`count(distinct w.person)` : sql`null`
-    return sql`select ${sql.lit(turn.kind.jenis)} as jenis, ${sql.lit(turn.status)} as status,
-        count(distinct w.bundle)::int as jumlah, ${people}::int as orang, count(*) = ${sql.lit(MOST_COUNTED)} as "isMore"
-      from (${cases}) w`
+    const { kind, status } = turn
+    const family = kind.work.isPrivate ? sql`p.perkara_id` : countedFamilySql(act)
+    const columns = sql`p.perkara_id, p.kode_desa, p.tenggat, nullif(${family}, p.perkara_id) as keluarga_id,
+      ${stepOfCaseSql(kind, status)} as step, coalesce(p.individu_id, p.perkara_id) as person from perkara p`
+    const parts = regionsOf(act).map((region) => sql`(${selectTurn(act, turn, region, columns)} ${first})`)
+    return sql`select ${sql.lit(kind.jenis)} as jenis, ${sql.lit(status)} as status, w.keluarga_id, w.kode_desa,
+        min(w.perkara_id::text collate "C") as perkara_id, min(w.tenggat) as tenggat,
+        count(distinct w.person)::int as orang, count(*)::int as kasus
+      from (select * from (${sql.join(parts, sql` union all `)}) w ${first}) w
+      group by w.keluarga_id, w.kode_desa, w.step, case when w.keluarga_id is null or w.step is null then w.perkara_id end`
   })
   // a district is a range of villages, but always a small one
-  return sql`${act.actor.desa === '' ? sql`` : PLAN_ONCE}${sql.join(counts, sql` union all `)}`
+  return sql`${act.actor.desa === '' || isSorted ? sql`` : PLAN_ONCE}${sql.join(counts, sql` union all `)}`
 }
 
 /**
- * What is counted of each case `p` of a turn: its row of the queue, and its person. A cluster can look up the family only
+ * What is counted of each case `p` of a turn: its row of the queue. A cluster can look up the family only
  * here, beside the table.
  */
 function counted(act: Act, { kind, status }: Turn): RawBuilder<unknown> {
-  return sql`${bundleOfCaseSql(act, kind, status)} collate "C" as bundle,
-    coalesce(p.individu_id, p.perkara_id) as person from perkara p`
+  return sql`${bundleOfCaseSql(act, kind, status)} collate "C" as bundle from perkara p`
 }
 
 /**
@@ -173,19 +211,6 @@ async function withOpenCases(act: Act, turns: readonly Turn[]): Promise<readonly
 /** The regency of an officer who works in all of it, and in no other. */
 export function findOwnRegency({ actor }: Act): string | null {
   return actor.desa === '' && !actor.ditelaah && /^\d{4}$/.test(actor.kabkota) ? actor.kabkota : null
-}
-
-/** The case with the earliest due date in each status, the most urgent first. */
-export async function findFirst(act: Act, turns: readonly Turn[]): Promise<QueueRow[]> {
-  if (turns.length === 0) return []
-  const parts = turns.flatMap((turn) =>
-    regionsOf(act).map(
-      (region) => sql`(${selectTurn(act, turn, region)} order by p.tenggat, p.perkara_id limit 1)`,
-    ),
-  )
-  const query = sql<QueueRow>`
-    select * from (${sql.join(parts, sql` union all `)}) q order by tenggat, perkara_id`
-  return readRows(act, query.compile(act.tx), hasOnlyRegencies(act))
 }
 
 /** A part of a queue: the chosen region, and the last case of the previous page. */

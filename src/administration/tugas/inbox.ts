@@ -1,0 +1,55 @@
+import { sumBy } from '../../platform/lib/sum.ts'
+import { minutesOf, WORK_KINDS, type WorkKind } from '../../core/work/cost.ts'
+import { byDue, isLate } from '../../core/work/read-work.ts'
+import type { Matter } from './matters.ts'
+
+/** One row of the inbox: the matters of a family, or one that stands alone. The most urgent is first. */
+export type Task = readonly [Matter, ...Matter[]]
+
+/** The rows of the inbox: danger first, then by the earliest deadline. Opportunities are none of them. */
+export function listInbox(matters: readonly Matter[]): Task[] {
+  const sorted = matters.filter((one) => !isOpportunity(one)).sort(byUrgency)
+  return groupMatters(sorted, (one) => one.keluarga_id ?? one)
+}
+
+export function isOpportunity({ cost }: Pick<Matter, 'cost'>): boolean {
+  return cost.class === 'opportunity'
+}
+
+function byUrgency(a: Matter, b: Matter): number {
+  return Number(b.isUrgent) - Number(a.isUrgent) || byDue(a, b)
+}
+
+/** The groups, and the matters in each, keep their order. */
+export function groupMatters(matters: readonly Matter[], keyOf: (one: Matter) => unknown): Task[] {
+  return [...Map.groupBy(matters, keyOf).values()].flatMap(([first, ...others]): Task[] =>
+    first ? [[first, ...others]] : [],
+  )
+}
+
+/** Each kind that has work, with the rows that its filter shows. */
+export function listByKind(matters: readonly Matter[]): { kind: WorkKind; tasks: Task[] }[] {
+  const byKind = Map.groupBy(matters, ({ cost }) => cost.kind)
+  return WORK_KINDS.map((kind) => ({ kind, tasks: listInbox(byKind.get(kind) ?? []) })).filter(
+    ({ tasks }) => tasks.length > 0,
+  )
+}
+
+export function countTasks(tasks: readonly Task[]): { jumlah: number; isMore: boolean } {
+  return { jumlah: tasks.length, isMore: tasks.some((task) => task.some(({ isMore }) => isMore)) }
+}
+
+/** "14", or "412+" when reading stopped. */
+export function formatTaskCount(tasks: readonly Task[]): string {
+  const { jumlah, isMore } = countTasks(tasks)
+  return isMore ? `${jumlah}+` : String(jumlah)
+}
+
+export function listLate(tasks: readonly Task[], now: Date): Task[] {
+  return tasks.filter((task) => task.some((one) => isLate(one, now)))
+}
+
+/** By the declared minutes, which are assumptions. */
+export function sumMinutes(tasks: readonly Task[]): number {
+  return sumBy(tasks.flat(), (one) => minutesOf(one.cost, one))
+}
