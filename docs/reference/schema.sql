@@ -2608,6 +2608,9 @@ create table pasangan (
   lintas boolean generated always as (kode_kabkota_lain is not null) stored not null,
   kode_kabkota text not null,
   ditahan_id uuid,
+  pilahan text,
+  dipilah_pada timestamptz,
+  satu_satu boolean default false not null,
   primary key (pasangan_id, kode_kabkota),
   constraint pasangan_keadaan unique (pasangan_id, urutan, status, kode_kabkota),
   constraint pasangan_orang unique (pasangan_id, individu_id, individu_id_lain, kode_kabkota),
@@ -2623,6 +2626,7 @@ create table pasangan (
   check (kode_kabkota_lain ~ '^[0-9]{4}$'),
   constraint pasangan_lintas check (kode_kabkota_lain <> kode_kabkota),
   check (((peluang > (0)::double precision) and (peluang <= (1)::double precision))),
+  constraint pasangan_pilahan check ((pilahan = any (array['usulan', 'bantuan', 'pasti', 'luang']))) not valid,
   check ((status = any (array['terbuka', 'sama', 'beda', 'ragu']))),
   constraint pasangan_individu foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota),
   constraint pasangan_model foreign key (model) references model_pemadanan(model),
@@ -2635,8 +2639,8 @@ create index pasangan_menahan on pasangan (kode_kabkota) where (ditahan_id is no
 create policy lingkup on pasangan using likely((dalam_lingkup(kode_kabkota, null) and ((kode_kabkota_lain is null)
     or (dalam_lingkup(kode_kabkota_lain, null) and (peran_sesi() = any (array['pusdatin', 'sistem']))))));
 grant select on pasangan to setara_nasional, setara_pekerja, setara_petugas;
-grant update (status, urutan) on pasangan to setara_nasional, setara_petugas;
-grant insert, update (bobot, model, taraf, ditahan_id) on pasangan to setara_pekerja;
+grant update (status, urutan, pilahan, dipilah_pada, satu_satu) on pasangan to setara_nasional, setara_petugas;
+grant insert, update (bobot, model, taraf, ditahan_id, pilahan, dipilah_pada, satu_satu) on pasangan to setara_pekerja;
 
 create table telaah (
   pasangan_id uuid not null,

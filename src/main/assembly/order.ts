@@ -21,7 +21,7 @@ export const ACT_ORDER: readonly string[] = [
   'tellKematian', 'sealIndividu', 'unsealIndividu', 'openDarurat',
   'createKelompok', 'enterKelompok', 'listAnggota', 'proposeAnggota', 'leaveKelompok',
   'referDesa', 'takeDaftarPadan', 'recordBerkasPadan',
-  'judgePasangan', 'unmergeIndividu', 'tellLintas',
+  'judgePasangan', 'judgePasanganPasti', 'unmergeIndividu', 'tellLintas',
   'extendWindow', 'recordWindowDecree',
   'recordMusyawarah', 'allowMusyawarah', 'recordIzinMusyawarah', 'assignVisits', 'recordBeritaAcara',
     'settleKiriman', 'settleTindakLanjut',

@@ -6,18 +6,20 @@ import type { OpenModel } from '../linkage/score-online.ts'
 import { GANDA_JOB, runGanda } from './ganda-jobs.ts'
 import { judgePasangan } from './judge-pasangan.ts'
 import { cariKlaim, cariLintas, PEMADANAN_LINTAS } from './lintas/lintas-jobs.ts'
-import { PERAN_LINTAS, tellLintas, lintasWork } from './lintas/lintas-tasks.ts'
+import { PERAN_LINTAS, tellLintas } from './lintas/lintas-tasks.ts'
+import { LINTAS_WORK } from './lintas/lintas-work.ts'
 import { unmergeIndividu } from './merge-individu.ts'
 import { pairSecondHolders } from './pair-second-holders.ts'
 import { PERAN_CARI } from '../../core/petugas/petugas.ts'
 import { PERAN_TELAAH } from './telaah/telaah.ts'
-import { pairsWork } from './list-pasangan.ts'
+import { PAIR_WORK } from './pair-work.ts'
+import { judgePasanganPasti } from './triage/judge-certain.ts'
 
 type WithModel = { openModel: () => OpenModel }
 
 export const feature: Feature<WithModel, WithModel & { findTasks: FindTasks }> = {
-  acts: [judgePasangan, unmergeIndividu, tellLintas],
-  work: [pairsWork, lintasWork],
+  acts: [judgePasangan, judgePasanganPasti, unmergeIndividu, tellLintas],
+  work: [...PAIR_WORK, ...LINTAS_WORK],
   menu: [
     {
       path: '/petugas/telaah',

@@ -7,6 +7,7 @@ import { type Candidate, isSameVillage, keysByLahir, keysByNama, pairUp } from '
 import { addSamples, drawSamples } from './quality/random-pairs.ts'
 import type { OpenModel } from '../linkage/score-online.ts'
 import { type NewPasangan, putPasangan } from './pasangan-store.ts'
+import { triagePairs } from './triage/triage-pairs.ts'
 import { weighPasangan } from './weigh-pasangan.ts'
 
 export interface GandaDeps {
@@ -64,6 +65,7 @@ export async function findDuplicates(
     hasil.contoh = await runAct(deps, actor, (act) =>
       addSamples(act, light, SAMPLES_A_MONTH, input.benih, dari),
     )
+  await runAct(deps, actor, (act) => triagePairs(act, input.kode_kabkota, 'within'))
   return hasil
 }
 

@@ -6,6 +6,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { runAct } from '../../platform/audit/act.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { findDuplicates, type GandaDeps } from './find-ganda.ts'
+import { triagePairs } from './triage/triage-pairs.ts'
 import { findPopulatedKabkota } from '../padan/round-store.ts'
 
 export const GANDA_JOB = 'pemadanan.ganda'
@@ -25,6 +26,7 @@ export async function runGanda(deps: GandaDeps, sistem: Actor, isi: unknown): Pr
   const isFirst = malam.endsWith('-01')
   const sejak = isFirst ? null : new Date(Date.parse(`${malam}T00:00:00+07:00`) - SEJAK_HARI * DAY_MS)
   await findDuplicates(deps, sistem, { kode_kabkota, sejak, benih: `${kode_kabkota}/${malam}` })
+  await runAct(deps, sistem, (act) => triagePairs(act, kode_kabkota, 'across'))
 }
 
 async function spread(deps: GandaDeps, sistem: Actor): Promise<void> {

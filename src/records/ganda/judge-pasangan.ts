@@ -8,6 +8,7 @@ import { mergeIndividu } from './merge-individu.ts'
 import { lockPasangan } from './pasangan-store.ts'
 import { confirmOf, PERAN_TELAAH, PUTUSAN, STATUS_PASANGAN, type StatusPasangan } from './telaah/telaah.ts'
 import { insertTelaah, isMerged, movePasangan, recordBoth } from './telaah/telaah-store.ts'
+import { dissolveCertain } from './triage/triage-pairs.ts'
 
 /**
  * An officer judges whether two records are one person. "The same" needs two officers: after the first judgement the
@@ -35,6 +36,7 @@ export const judgePasangan = defineOfficeAct('pasangan', 'judgePasangan', {
     const said = { telaah_id, putusan, catatan, ...confirm }
     const { status, urutan } = await insertTelaah(act, pasangan, said)
     await movePasangan(act, pasangan, { status, urutan })
+    if (putusan === 'beda' && pasangan.pilahan === 'pasti') await dissolveCertain(act, pasangan.kode_kabkota)
     const { model, bobot } = pasangan
     const isi = { putusan, urutan, dikukuhkan: said.petugas_pertama !== null, model, bobot: bobot.toFixed(2) }
     await recordBoth(act, pasangan, 'telaah.judge_pasangan', isi)

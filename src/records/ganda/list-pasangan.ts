@@ -1,21 +1,33 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { seesProtected } from '../../platform/db/protection.ts'
 import type { PasanganRow } from './pasangan-store.ts'
-import { type Work, defineWork, dueAfterSql } from '../../core/work/work.ts'
-import { PERAN_TELAAH } from './telaah/telaah.ts'
+import { sortByNeed } from './triage/neediest-first.ts'
 
-export const FILTERS = ['terbuka', 'kedua', 'ragu', 'contoh', 'pindah', 'beda', 'digabung'] as const
+export const FILTERS = [
+  'terbuka',
+  'kedua',
+  'pasti',
+  'luang',
+  'sendiri',
+  'ragu',
+  'contoh',
+  'pindah',
+  'beda',
+  'digabung',
+] as const
 /**
  * `kedua`: waits for a second opinion, which this officer may not give if the first one was theirs; `contoh`: an open
  * pair of the random sample; `pindah`: judged to be one person by two officers, in two regencies, which are asked
- * where the person lives.
+ * where the person lives; `pasti` and `luang`: as in `Pilahan`; `sendiri`: has this officer's opinion, and waits for another's.
  */
 export type Filter = (typeof FILTERS)[number]
 
 export interface BarisPasangan
-  extends Pick<PasanganRow, 'pasangan_id' | 'asal' | 'bobot' | 'status' | 'created_at'> {
+  extends Pick<PasanganRow, 'pasangan_id' | 'asal' | 'bobot' | 'status' | 'created_at' | 'individu_id'> {
+  /** Who has said "the same" last. */
+  petugas_pertama: string | null
   /** The villages of both records. */
   desa: string[]
 }
@@ -27,17 +39,34 @@ export async function listPasangan(
   act: Act,
   saringan: Filter,
   halaman: number,
+  wilayah = '',
 ): Promise<{ jumlah: Readonly<Record<Filter, number>>; baris: BarisPasangan[] }> {
+  const pairs = pairsSql(act, sql`starts_with(i.kode_desa, ${wilayah})`)
   const counted = await sql<{ saringan: Filter; jumlah: number }>`
-    ${pairs(act)} select saringan, count(*)::int as jumlah from daftar group by saringan`.execute(act.tx)
-  const jumlah = { terbuka: 0, kedua: 0, ragu: 0, contoh: 0, pindah: 0, beda: 0, digabung: 0 }
+    ${pairs} select saringan, count(*)::int as jumlah from daftar group by saringan`.execute(act.tx)
+  const jumlah = {
+    terbuka: 0,
+    kedua: 0,
+    pasti: 0,
+    luang: 0,
+    sendiri: 0,
+    ragu: 0,
+    contoh: 0,
+    pindah: 0,
+    beda: 0,
+    digabung: 0,
+  }
   for (const row of counted.rows) jumlah[row.saringan] = row.jumlah
+  const first = (halaman - 1) * PER_PAGE
+  const isByNeed = saringan === 'luang' && wilayah.length === 10
   // highest score first; pairs with the same score in whole bits are sorted by waiting time
-  const { rows } = await sql<Omit<BarisPasangan, 'desa'> & { people: string[] }>`
-    ${pairs(act)} select pasangan_id, asal, bobot, status, created_at, array[individu_id, individu_id_lain] as people
+  const { rows: found } = await sql<Omit<BarisPasangan, 'desa'> & { people: string[] }>`
+    ${pairs} select pasangan_id, asal, bobot, status, created_at, individu_id, petugas_pertama,
+      array[individu_id, individu_id_lain] as people
     from daftar where saringan = ${saringan}
-    order by floor(bobot) desc, created_at, pasangan_id
-    limit ${PER_PAGE} offset ${(halaman - 1) * PER_PAGE}`.execute(act.tx)
+    order by ${saringan === 'luang' ? sql`kode_desa,` : sql``} floor(bobot) desc, created_at, pasangan_id
+    ${isByNeed ? sql`` : sql`limit ${PER_PAGE} offset ${first}`}`.execute(act.tx)
+  const rows = isByNeed ? (await sortByNeed(act, wilayah, found)).slice(first, first + PER_PAGE) : found
   const villageOf = await findVillages(
     act,
     rows.flatMap(({ people }) => people),
@@ -57,37 +86,33 @@ async function findVillages({ tx }: Act, ids: readonly string[]): Promise<Map<st
   return new Map(rows.map(({ individu_id, kode_desa }) => [individu_id, kode_desa]))
 }
 
-export const pairsWork: Work = defineWork('telaah', {
-  cost: { kind: 'identitas', class: 'task', unit: 'family', minutes: 5 },
-  owners: PERAN_TELAAH,
-  whenLate: ['kepala_opd'],
-  href: '/petugas/telaah',
-  isUpkeep: true,
-  waiting: (act) => sql`${pairs(act)}
-    select ${dueAfterSql('created_at', 30)} as due from daftar where saringan in ('terbuka', 'kedua')`,
-})
-
 /**
+ * The CTE `daftar`: the pairs `p`, with their first record `i`, that meet `where`.
  * `materialized`, because the two records of a pair may be on different machines of a Citus cluster. The records are read
  * only for the few pairs that they may take off the list.
  */
-function pairs(act: Act) {
+export function pairsSql(act: Act, where: RawBuilder<unknown>): RawBuilder<unknown> {
   const gone = sql`(select individu_id, kode_kabkota from individu
     where (digabung_ke is not null or batal_id is not null) and ${inRegency(act.tx)})`
   const seesAll = act.actor.desa === '' && seesProtected(act.actor)
   return sql`
     with p as materialized (
       select p.pasangan_id, p.individu_id, p.individu_id_lain, p.lintas, p.asal, p.bobot, p.status, p.created_at,
+        p.urutan, p.pilahan, coalesce(p.dipilah_pada, p.created_at) as sejak, i.kode_desa, p.kode_kabkota,
+        case when t.putusan = 'sama' then t.petugas_id end as petugas_pertama,
         case when p.status = 'sama' then case when p.lintas then 'pindah' else 'digabung' end
           when p.status in ('beda', 'ragu') then p.status
-          when t.putusan = 'sama' and t.petugas_id <> ${act.actor.petugas_id} then 'kedua'
+          when t.putusan = 'sama' and t.petugas_id = ${act.actor.petugas_id} then 'sendiri'
+          when p.pilahan in ('pasti', 'luang') then p.pilahan
+          when t.putusan = 'sama' then 'kedua'
           when p.benih is not null then 'contoh' else 'terbuka' end as saringan,
         ${seesAll ? sql`p.lintas or coalesce(a.individu_id, b.individu_id) is not null` : sql`true`} as in_doubt
       from pasangan p
+      join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
       left join telaah t on t.pasangan_id = p.pasangan_id and t.urutan = p.urutan and t.kode_kabkota = p.kode_kabkota
       left join ${gone} a on a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota
       left join ${gone} b on b.individu_id = p.individu_id_lain and b.kode_kabkota = p.kode_kabkota
-      where ${inRegency(act.tx, 'p')}),
+      where ${where} and ${inRegency(act.tx, 'p')}),
     orang as materialized (
       select individu_id, nik_bi, digabung_ke, protection_level from individu
       where individu_id in (select individu_id from p where in_doubt union all select individu_id_lain from p where in_doubt)

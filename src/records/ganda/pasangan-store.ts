@@ -4,6 +4,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import type { ProtectionLevel } from '../../core/penduduk/individu.ts'
 import type { LinkedRecord, StatusPasangan, Telaah } from './telaah/telaah.ts'
+import type { Pilahan } from './triage/triage.ts'
 
 export interface PasanganRow {
   pasangan_id: string
@@ -55,6 +56,7 @@ export interface OrangPasangan extends LinkedRecord {
 }
 
 export interface Pasangan extends PasanganRow {
+  pilahan: Pilahan | null
   orang: readonly [OrangPasangan, OrangPasangan]
   /** The latest judgement. */
   terakhir: Telaah | null
@@ -65,7 +67,7 @@ export interface Pasangan extends PasanganRow {
  * two regencies and one person is sealed.
  */
 export async function getPasangan(act: Act, pasangan_id: string): Promise<Pasangan> {
-  const { rows } = await sql<PasanganRow & { terakhir: Telaah | null }>`
+  const { rows } = await sql<Omit<Pasangan, 'orang'>>`
     select p.*, case when t.urutan is not null then jsonb_build_object('urutan', t.urutan, 'putusan', t.putusan,
       'dikukuhkan', t.dikukuhkan, 'petugas_id', t.petugas_id) end as terakhir
     from pasangan p

@@ -15,7 +15,8 @@ import { kejadian } from '../../../src/intake/kejadian/steps.ts'
 import type { Step } from '../../../src/core/perkara/steps.ts'
 import { createCase, meeting, sendOffice } from '../cases.ts'
 import { beginCase } from './first-case.ts'
-import { mergePasangan } from '../records/pasangan.ts'
+import { digestOf, readCertain } from '../../../src/records/ganda/triage/certain-batch.ts'
+import { createCertain, mergePasangan, triageAll } from '../records/pasangan.ts'
 import { askAgain } from '../aid/pbi.ts'
 import { orang } from '../people.ts'
 import { ANGGARAN_INPUTS } from '../aid/anggaran.ts'
@@ -29,6 +30,7 @@ import { LAPANGAN_INPUTS } from '../field/lapangan.ts'
 import { SURVEI_INPUTS } from '../measures/survei.ts'
 import { PETUGAS_INPUTS } from './petugas-inputs.ts'
 import { act, appointElsewhere, createCitizen, DESA, DESA_LAIN, listCitizen, runWithout } from '../regency.ts'
+import { nextNik } from '../aid/jawaban.ts'
 import {
   askRegency,
   batchOf,
@@ -242,6 +244,12 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     cara_terima: 'diantar',
   }),
   judgePasangan: async (at) => ({ pasangan_id: await pairOf(at) }),
+  async judgePasanganPasti({ regency, periode }) {
+    await createCertain(regency, `Pasti ${periode}`, nextNik())
+    await triageAll(regency)
+    const pairs = await act(regency, 'budi', (own) => readCertain(own, '3201'))
+    return { kode_kabkota: '3201', daftar_pasangan: digestOf(pairs) }
+  },
   async unmergeIndividu(at) {
     const pasangan_id = await pairOf(at)
     await mergePasangan(at.regency, pasangan_id)

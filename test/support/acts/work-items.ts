@@ -142,7 +142,13 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
     await at.regency.testDb.owner.query('update impor set petugas_id = $2 where impor_id = $1', left)
   },
   telaah: before('judgePasangan'),
-  lintas: before('tellLintas'),
+  telaah_pasti: before('judgePasanganPasti'),
+  async lintas(at, ask) {
+    const { pasangan_id } = await before('tellLintas')(at)
+    const asked = 'select individu_id from tugas_lintas where pasangan_id = $1'
+    const { rows } = await at.regency.testDb.owner.query(asked, [pasangan_id])
+    await post(ask, 'operator_desa', 'individu/proposePerson', rows[0])
+  },
   pindah: before('answerPindah'),
   async nik_dilindungi({ regency }) {
     const { owner } = regency.testDb

@@ -4,7 +4,11 @@ import { unmergeIndividu } from '../../../src/records/ganda/merge-individu.ts'
 import { type PasanganRow, putPasangan } from '../../../src/records/ganda/pasangan-store.ts'
 import type { Putusan } from '../../../src/records/ganda/telaah/telaah.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
-import { act, type OfficerName, type Regency } from '../regency.ts'
+import type { IndividuFakta } from '../../../src/core/penduduk/individu.ts'
+import { createIndividuBulk } from '../../../src/core/penduduk/individu-store.ts'
+import { triagePairs } from '../../../src/records/ganda/triage/triage-pairs.ts'
+import { orang } from '../people.ts'
+import { act, DESA, type OfficerName, type Regency } from '../regency.ts'
 
 /** The fingerprint of all invented models. */
 const SIDIK = 'ab'.repeat(32)
@@ -31,6 +35,28 @@ export async function createPasangan(
     putPasangan(a_, [{ ...row, kode_kabkota: '3201', kode_kabkota_lain: null }]),
   )
   return pasangan_id
+}
+
+/** Two records without a family whose NIK, birth date and mother agree. The second is the one that a merge ends. */
+export async function createCertain(
+  regency: Regency,
+  nama: string,
+  nik: string,
+  change: Partial<IndividuFakta> = {},
+): Promise<{ pasangan_id: string; kept: string; merged: string }> {
+  const [kept = '', merged = ''] = [uuidFrom(nama, 'a'), uuidFrom(nama, 'b')].toSorted()
+  const fakta = orang(nama, { nik, kode_desa: DESA, tanggal_lahir: '1980-03-15', nama_ibu_kandung: 'Tinah' })
+  const records = [
+    { ...fakta, individu_id: kept },
+    { ...fakta, ...change, individu_id: merged },
+  ]
+  await act(regency, 'sistem', (own) => createIndividuBulk(own, records))
+  return { pasangan_id: await createPasangan(regency, kept, merged), kept, merged }
+}
+
+/** Sorts the open pairs, as the nightly search does at its end. */
+export function triageAll(regency: Regency): Promise<void> {
+  return act(regency, 'sistem', (own) => triagePairs(own, '3201', 'within'))
 }
 
 /** Records a model as used, by its full name. */

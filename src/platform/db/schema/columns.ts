@@ -1682,6 +1682,9 @@ export const COLUMNS = {
     lintas: 'boolean',
     kode_kabkota: 'text',
     ditahan_id: 'uuid',
+    pilahan: 'text',
+    dipilah_pada: 'timestamp with time zone',
+    satu_satu: 'boolean',
   },
   pasangan_ragu: {
     ditahan_id: 'uuid',

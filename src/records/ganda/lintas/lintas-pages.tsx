@@ -11,7 +11,7 @@ import { Table } from '../../../platform/web/components/table/table.tsx'
 import { formatAngka, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { KABAR_WORDS, sayCause, sayTugas } from './lintas-words.ts'
-import { KABAR, LINTAS_PER_PAGE, type TugasLintas } from './lintas-tasks.ts'
+import { KABAR, LINTAS_PER_PAGE, type ListedLintas, type TugasLintas } from './lintas-tasks.ts'
 import { masked } from '../telaah/pasangan-pages.tsx'
 
 export const LINTAS = '/petugas/lintas'
@@ -21,7 +21,8 @@ interface DaftarProps {
   jumlah: number
   menunggu: number
   halaman: number
-  baris: readonly TugasLintas[]
+  luang: string | undefined
+  baris: readonly ListedLintas[]
   namaWilayah: (kode: string) => string
   now: Date
 }
@@ -37,7 +38,7 @@ export function DaftarLintasPage({ context, ...list }: DaftarProps & { context: 
 
 /** The tasks of the officer's region. The list shows no names, so that it opens nobody's record. */
 function DaftarLintas(props: DaftarProps) {
-  const { jumlah, menunggu, halaman, baris } = props
+  const { jumlah, menunggu, halaman, luang, baris } = props
   return (
     <>
       <p class="govuk-body">
@@ -57,7 +58,7 @@ function DaftarLintas(props: DaftarProps) {
         halaman={halaman}
         jumlah={jumlah}
         perPage={LINTAS_PER_PAGE}
-        hrefOf={(page) => `${LINTAS}?halaman=${page}`}
+        hrefOf={(page) => `${LINTAS}?halaman=${page}${luang ? `&luang=${luang}` : ''}`}
       />
     </>
   )
@@ -65,10 +66,12 @@ function DaftarLintas(props: DaftarProps) {
 
 function DaftarTable({ baris, namaWilayah, now }: DaftarProps) {
   const today = dateOf(now)
-  const say = ({ status, kabar, menunggu, batas }: TugasLintas) => {
+  const say = ({ status, kabar, menunggu, batas, isDue }: ListedLintas) => {
     if (kabar !== null && !menunggu) return KABAR_WORDS[kabar].text
+    const waits = status === 'sama' ? 'Satu orang menurut Pusdatin: menunggu' : 'Menunggu'
+    if (!isDue) return `${waits}, tanpa batas waktu`
     const late = batas < today ? ', lewat batas' : ''
-    return `${status === 'sama' ? 'Satu orang menurut Pusdatin: menunggu' : 'Menunggu'} sampai ${formatTanggal('id', batas)}${late}`
+    return `${waits} sampai ${formatTanggal('id', batas)}${late}`
   }
   return (
     <section class="geser" tabIndex={0} aria-label="Daftar tugas, bisa digeser">

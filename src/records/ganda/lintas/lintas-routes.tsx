@@ -12,7 +12,7 @@ import type { Keystore } from '../../../platform/keys/keys.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { openIndividu } from '../../../core/penduduk/open-individu.ts'
 import { renderPage, type PageContext } from '../../../platform/web/page.tsx'
-import { Uuid } from '../../../core/perkara/fields.ts'
+import { KodeDesa, Uuid } from '../../../core/perkara/fields.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { DaftarLintasPage, LINTAS, TugasLintasPage } from './lintas-pages.tsx'
 import { getTugasLintas, listTugasLintas, PERAN_LINTAS, tellLintas } from './lintas-tasks.ts'
@@ -27,7 +27,7 @@ export interface LintasDeps {
 const PURPOSE: Keperluan = 'lintas'
 const Params = Type.Object({ pasangan_id: Uuid })
 const Short = Type.Optional(Type.String({ maxLength: 20 }))
-const Query = Type.Object({ halaman: Short })
+const Query = Type.Object({ halaman: Short, luang: Type.Optional(KodeDesa) })
 const Body = Type.Object({ peristiwa_id: Uuid, kabar: Short })
 
 /**
@@ -44,8 +44,14 @@ export function lintasRoutes(deps: LintasDeps): (app: FastifyInstance) => void {
       isIndonesian: true,
       async show(act, { query, context }) {
         const halaman = readPage(query.halaman)
-        const found = await listTugasLintas(act, halaman)
-        const props = { ...found, halaman, now: act.now, namaWilayah: namaWilayahOf(deps) }
+        const found = await listTugasLintas(act, halaman, query.luang)
+        const props = {
+          ...found,
+          halaman,
+          luang: query.luang,
+          now: act.now,
+          namaWilayah: namaWilayahOf(deps),
+        }
         return <DaftarLintasPage context={context} {...props} />
       },
     })

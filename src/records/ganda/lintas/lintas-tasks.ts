@@ -1,14 +1,13 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { type Act, requireTugas } from '../../../platform/audit/act.ts'
-import { hasOutage } from '../../../platform/db/outage.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
-import { type Work, defineWork } from '../../../core/work/work.ts'
-import { endOfDate } from '../../../core/periode/wib.ts'
+import { sortByNeed } from '../triage/neediest-first.ts'
+import { readStakes } from '../triage/read-stakes.ts'
 
 /**
  * Roles that are told when a person of their region may also be registered in another regency, and that can answer.
@@ -42,37 +41,48 @@ export interface TugasLintas {
 
 export const LINTAS_PER_PAGE = 25
 
-/** The tasks in the session's region, waiting ones first. `jumlah` is the total, `menunggu` how many are waiting. */
+export interface ListedLintas extends TugasLintas {
+  /** It waits, and aid or a proposal depends on the record here. Only then does `batas` count. */
+  isDue: boolean
+}
+
+/**
+ * A page of tasks. `jumlah` is the total, `menunggu` how many are waiting. With `luang`: only those of this village that
+ * wait without a deadline.
+ */
 export async function listTugasLintas(
   act: Act,
   halaman: number,
-): Promise<{ jumlah: number; menunggu: number; baris: TugasLintas[] }> {
-  const { rows } = await sql<TugasLintas & { jumlah: number; semua_menunggu: number }>`
-    select t.*, count(*) over ()::int as jumlah, count(*) filter (where menunggu) over ()::int as semua_menunggu
-    from tugas_lintas_wilayah() t
-    order by menunggu desc, status = 'sama' desc, created_at, pasangan_id
-    limit ${LINTAS_PER_PAGE} offset ${(halaman - 1) * LINTAS_PER_PAGE}`.execute(act.tx)
-  const baris = rows.map(({ jumlah: _all, semua_menunggu: _waiting, ...row }) => row)
-  return { jumlah: rows[0]?.jumlah ?? 0, menunggu: rows[0]?.semua_menunggu ?? 0, baris }
+  luang?: string,
+): Promise<{ jumlah: number; menunggu: number; baris: ListedLintas[] }> {
+  const all = await readTugasLintas(act)
+  const spare = all.filter((one) => one.menunggu && !one.isDue && one.kode_desa === luang)
+  const rows = luang ? await sortByNeed(act, luang, spare) : all
+  return {
+    jumlah: rows.length,
+    menunggu: rows.filter(({ menunggu }) => menunggu).length,
+    baris: rows.slice((halaman - 1) * LINTAS_PER_PAGE, halaman * LINTAS_PER_PAGE),
+  }
 }
 
-/** The ministry has the same pairs in its own work. */
-export const lintasWork: Work = defineWork('lintas', {
-  cost: { kind: 'identitas', class: 'task', unit: 'family', minutes: 5 },
-  owners: PERAN_LINTAS,
-  whenLate: [],
-  href: '/petugas/lintas',
-  isUpkeep: true,
-  async waiting({ tx }) {
-    // Each task needs the other regency's worker too, and the home page must open without it.
-    if (hasOutage(tx)) return []
-    const { rows } = await sql<{ batas: string; jumlah: number }>`
-      select batas, count(*)::int as jumlah from tugas_lintas_wilayah() where menunggu group by batas`.execute(
-      tx,
-    )
-    return rows.map(({ batas, jumlah }) => ({ due: endOfDate(batas), jumlah }))
-  },
-})
+/**
+ * The tasks in the session's region, the due ones first. Only what this session sees makes one due: a deadline must tell
+ * neither of a secret proposal nor of aid in the other regency.
+ */
+export async function readTugasLintas(act: Act): Promise<ListedLintas[]> {
+  const { rows } = await sql<TugasLintas>`select * from tugas_lintas_wilayah()
+    order by menunggu desc, status = 'sama' desc, created_at, pasangan_id`.execute(act.tx)
+  const waiting = rows.filter(({ menunggu }) => menunggu)
+  const atStake = new Set<string>()
+  for (const [kode_kabkota, own] of Map.groupBy(waiting, (row) => row.kode_kabkota)) {
+    const ids = own.map(({ individu_id }) => individu_id)
+    for (const [id, { isAwaited, carries }] of await readStakes(act, kode_kabkota, ids))
+      if (isAwaited || carries.length > 0) atStake.add(id)
+  }
+  return rows
+    .map((row) => ({ ...row, isDue: row.menunggu && atStake.has(row.individu_id) }))
+    .toSorted((a, b) => Number(b.isDue) - Number(a.isDue))
+}
 
 /**
  * One task. Throws `lintas.tidak_ada`, also when it is out of scope, decided, or hidden because somebody was sealed.

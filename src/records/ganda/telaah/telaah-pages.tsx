@@ -7,6 +7,7 @@ import { dateOf } from '../../../core/periode/wib.ts'
 import { formatAngka, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { type BarisPasangan, FILTERS, type Filter, PER_PAGE } from '../list-pasangan.ts'
+import { CERTAIN_PAGE } from '../pair-work.ts'
 import type { UkuranModel } from '../quality/find-quality.ts'
 import { DAFTAR } from './pasangan-pages.tsx'
 import type { Selang } from '../quality/interval.ts'
@@ -16,6 +17,9 @@ import type { Pita } from '../quality/quality.ts'
 const FILTER_WORDS: Readonly<Record<Filter, string>> = {
   terbuka: 'Menunggu pendapat pertama',
   kedua: 'Menunggu pendapat kedua',
+  pasti: 'Bisa diputuskan sekaligus',
+  luang: 'Bila ada waktu',
+  sendiri: 'Menunggu petugas lain',
   ragu: 'Ragu',
   contoh: 'Contoh acak',
   pindah: 'Satu orang di dua daerah',
@@ -26,6 +30,8 @@ const FILTER_WORDS: Readonly<Record<Filter, string>> = {
 interface DaftarProps {
   saringan: Filter
   halaman: number
+  /** The regency or village that the list is narrowed to, or ''. */
+  wilayah: string
   jumlah: Readonly<Record<Filter, number>>
   baris: readonly BarisPasangan[]
   namaDesa: (kode: string) => string
@@ -43,7 +49,9 @@ export function DaftarPage({ context, ...list }: DaftarProps & { context: PageCo
 
 /** The pairs in the officer's region. The list shows no names, so that it opens nobody's record. */
 function DaftarPasangan(props: DaftarProps) {
-  const { saringan, halaman, jumlah, baris } = props
+  const { saringan, halaman, jumlah, baris, wilayah, namaDesa } = props
+  const place = wilayah && `&wilayah=${wilayah}`
+  const kabkota = baris[0]?.desa[0]?.slice(0, 4)
   return (
     <>
       <p class="govuk-body">
@@ -52,7 +60,7 @@ function DaftarPasangan(props: DaftarProps) {
       </p>
       <FilterNav
         list={FILTERS.map((kind) => ({
-          href: `${DAFTAR}?saringan=${kind}`,
+          href: `${DAFTAR}?saringan=${kind}${place}`,
           text: FILTER_WORDS[kind],
           jumlah: jumlah[kind],
           isCurrent: kind === saringan,
@@ -63,7 +71,15 @@ function DaftarPasangan(props: DaftarProps) {
           Seberapa tepat hitungannya
         </a>
       </p>
-      <h2 class="govuk-heading-m">{FILTER_WORDS[saringan]}</h2>
+      <h2 class="govuk-heading-m">{FILTER_WORDS[saringan] + (wilayah && `: ${namaDesa(wilayah)}`)}</h2>
+      {saringan === 'pasti' && kabkota && (
+        <p class="govuk-body">
+          <a
+            class="govuk-link tautan-besar"
+            href={`${CERTAIN_PAGE}?kode_kabkota=${kabkota}`}
+          >{`Baca contohnya dan putuskan untuk ${namaDesa(kabkota)}`}</a>
+        </p>
+      )}
       {baris.length === 0 ? (
         <p class="govuk-body">Tidak ada pasangan di sini.</p>
       ) : (
@@ -73,18 +89,19 @@ function DaftarPasangan(props: DaftarProps) {
         halaman={halaman}
         jumlah={jumlah[saringan]}
         perPage={PER_PAGE}
-        hrefOf={(page) => `${DAFTAR}?saringan=${saringan}&halaman=${page}`}
+        hrefOf={(page) => `${DAFTAR}?saringan=${saringan}${place}&halaman=${page}`}
       />
     </>
   )
 }
 
-function DaftarTable({ saringan, baris, namaDesa, now }: DaftarProps) {
+function DaftarTable({ saringan, baris, wilayah, namaDesa, now }: DaftarProps) {
+  const spareOrder = wilayah.length === 10 ? 'desil terendah lebih dulu' : 'menurut desa'
   const days = (since: Date) => Math.floor((now.getTime() - since.getTime()) / DAY_MS)
   return (
     <section class="geser" tabIndex={0} aria-label="Daftar pasangan, bisa digeser">
       <Table
-        caption={`${FILTER_WORDS[saringan]}, bobot terbesar lebih dulu`}
+        caption={`${FILTER_WORDS[saringan]}, ${saringan === 'luang' ? spareOrder : 'bobot terbesar lebih dulu'}`}
         head={[
           { text: 'Pasangan' },
           { text: 'Asal' },
@@ -93,11 +110,15 @@ function DaftarTable({ saringan, baris, namaDesa, now }: DaftarProps) {
           { text: 'Umur (hari)', format: 'numeric' },
         ]}
         firstCellIsHeader
-        rows={baris.map(({ pasangan_id, asal, bobot, created_at, desa }) => [
+        rows={baris.map(({ pasangan_id, asal, bobot, created_at, desa, petugas_pertama }) => [
           {
             text: <a class="govuk-link" href={`${DAFTAR}/${pasangan_id}`}>{`Buka ${kodeOf(pasangan_id)}`}</a>,
           },
-          { text: ORIGIN_WORDS[asal] },
+          {
+            text:
+              ORIGIN_WORDS[asal] +
+              (saringan === 'luang' && petugas_pertama ? '; menunggu pendapat kedua' : ''),
+          },
           { text: sayVillages(desa, namaDesa) },
           { text: sayBits(bobot), format: 'numeric' as const },
           { text: formatAngka('id', days(created_at)), format: 'numeric' as const },

@@ -32,7 +32,7 @@ export interface TelaahDeps {
 
 const Params = Type.Object({ pasangan_id: Uuid })
 const Short = Type.Optional(Type.String({ maxLength: 20 }))
-const Query = Type.Object({ saringan: Short, halaman: Short })
+const Query = Type.Object({ saringan: Short, halaman: Short, wilayah: Short })
 const AlsoBody = Type.Object({ juga: Type.Optional(Type.Union([Uuid, Type.Array(Uuid, { maxItems: 10 })])) })
 const Body = Type.Object({ peristiwa_id: Uuid, putusan: Short, catatan: Type.Optional(Type.String()) })
 const UnmergeBody = Type.Object({ peristiwa_id: Uuid })
@@ -58,8 +58,9 @@ function addDaftarRoutes(app: FastifyInstance, deps: TelaahDeps): void {
     async show(act, { query, context }) {
       const saringan = FILTERS.find((kind) => kind === query.saringan) ?? 'terbuka'
       const halaman = readPage(query.halaman)
-      const found = await listPasangan(act, saringan, halaman)
-      const props = { ...found, saringan, halaman, now: act.now, namaDesa: namaDesaOf(deps) }
+      const wilayah = /^\d{4}(\d{6})?$/.exec(query.wilayah ?? '')?.[0] ?? ''
+      const found = await listPasangan(act, saringan, halaman, wilayah)
+      const props = { ...found, saringan, halaman, wilayah, now: act.now, namaDesa: namaDesaOf(deps) }
       return <DaftarPage context={context} {...props} />
     },
   })

@@ -50,7 +50,9 @@ export async function movePasangan(
   { pasangan_id, kode_kabkota }: Pasangan,
   { status, urutan }: { status: StatusPasangan; urutan: number },
 ): Promise<void> {
-  await sql`update pasangan set status = ${status}, urutan = ${urutan}
+  await sql`update pasangan set status = ${status}, urutan = ${urutan},
+      -- an undone merge is sorted anew
+      pilahan = case when status <> 'sama' then pilahan end
     where pasangan_id = ${pasangan_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
 }
 
