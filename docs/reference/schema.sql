@@ -1399,6 +1399,7 @@ create table kabar (
   cetakan_dinas_id uuid,
   dicetak_dinas timestamptz,
   antar text,
+  berubah text,
   primary key (kabar_id, kode_kabkota),
   constraint kabar_antar check ((antar = any (array['desa', 'lisan', 'tertutup', 'dinas']))) not valid,
   check ((kanal = any (array['sms', 'surat', 'halaman']))) not valid,

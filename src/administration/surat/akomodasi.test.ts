@@ -84,10 +84,10 @@ for (const [needs, smallest] of [
     const family = await createFive(regency, `Dapat ${needs.length}${smallest}`, { desil: 1 })
     await payFive(regency, family, 'BPNT', [])
     const mother = { individu_id: family.of('Ibu') }
-    await need(mother, { needs })
+    await need(mother, { needs, isShared: true })
     await notify([mother], 'penetapan.hasil')
     const { warga } = await createCase(regency, `Bu Tolak ${needs.length}${smallest}`, 'tidak_layak')
-    await need(warga, { needs })
+    await need(warga, { needs, isShared: true })
     const { pdf, text } = await printForVillages()
     assert.match(text, /\(BPNT\): Menerima/)
     assert.match(text, /Belum memenuhi syarat Alasannya: .*22 Desember 2026/)
@@ -144,7 +144,7 @@ test('every kind of letter has easy words in every language, in sentences under 
   )
 })
 
-test('without her consent the village neither prints her form nor reads it; with it, it does both', async () => {
+test('without her consent the village neither prints her thicker letter nor carries it; with it, it does both', async () => {
   const [secret, open] = [
     await createFamily(regency, 'Diam', DESA),
     await createFamily(regency, 'Terang', DESA),
@@ -156,14 +156,37 @@ test('without her consent the village neither prints her form nor reads it; with
   const own = await print('rina')
   assert.match(own.text, /^Kabar untuk Terang .*Kami perlu sesuatu dari Anda[^\n]*$/)
   await hand('rina', { cetakan_id: own.cetakan_id })
-  const shut = await printForVillages()
-  assert.match(shut.text, /^Kabar untuk Diam .*Kami perlu sesuatu dari Anda[^\n]*$/)
-  assert.match(await pageOf('rina'), /^(?![^]*kata mudah)[^]*Diam[^]*Catat hanya sesudah surat tertutup/)
-  const again = await print('rina', '')
-  const copy = await ask('rina', 'GET', `/petugas/kabar/surat.pdf?cetakan=${shut.cetakan_id}`)
-  assert.doesNotMatch(again.text + readText(copy.rawPayload).join(), /Kami perlu sesuatu/)
-  await hand('rina', { cetakan_id: shut.cetakan_id })
+  assert.doesNotMatch((await printForVillages()).text, /Diam/)
+  // as an earlier version stored it
+  await owner.query("update kabar set antar = 'tertutup' where antar = 'dinas'")
+  assert.doesNotMatch((await printForVillages()).text, /Diam/)
+  const { cetakan_id, text } = await print('budi')
+  assert.match(text, /^Kabar untuk Diam .*Kami perlu sesuatu dari Anda[^\n]*$/)
+  assert.doesNotMatch(await pageOf('rina'), /Diam/)
+  await hand('budi', { cetakan_id })
   assert.deepEqual([await hasArrived(secret), await hasArrived(open)], [true, true])
+})
+
+test('a letter says what has changed and sends nobody to an office; what is private comes closed, to her alone', async () => {
+  const family = await createFamily(regency, 'Ubah', DESA, { others: ['Lilis'] })
+  const record = async (tindakan: string, { individu_id }: Person, sent: object): Promise<void> => {
+    const said = {
+      peristiwa_id: randomUUID(),
+      individu_id,
+      mulai: '2026-11-10',
+      bukti: 'Kunjungan.',
+      ...sent,
+    }
+    const { statusCode, body } = await ask('budi', 'POST', `/api/v1/individu/${tindakan}`, said)
+    assert.equal(statusCode, 200, body)
+  }
+  await record('correctIndividu', family, { menurut: 'dokumen', tempat_lahir: 'Garut' })
+  await record('recordKepergian', family.others[0] ?? family, { kepergian: 'pekerja_migran' })
+  const { text } = await print('rina')
+  assert.match(text, /berubah pada 10 November 2026\. Tempat lahir Anda diubah\..*Beri tahu pengantar surat/)
+  assert.doesNotMatch(text, /Lilis|Garut/)
+  assert.match((await printForVillages()).text, /^Kabar untuk Lilis .*sedang tidak tinggal di rumah/)
+  assert.doesNotMatch((await pageOf('rina')) + (await print('rina')).text, /tinggal di rumah/)
 })
 
 test('a refusal that is to be read out arrives when the office records that, and the time to appeal starts then', async () => {

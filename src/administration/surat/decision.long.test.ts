@@ -274,7 +274,7 @@ test('a month’s winner and loser look alike to the village, and its letter doe
       kode_kabkota: '3201',
     }
     await act(regency, 'budi', (a) =>
-      recordNeeds(a, [{ ...whose, perkara_id: null, taraf: 'tetap', needs: ['mudah'] }]),
+      recordNeeds(a, [{ ...whose, perkara_id: null, taraf: 'tetap', needs: ['mudah'], isShared: true }]),
     )
   }
   const periode = '2026-11'

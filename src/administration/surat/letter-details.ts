@@ -13,6 +13,7 @@ import {
 import type { Bahasa } from '../../platform/lib/words/words.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import type { Letter } from './arrange-letters.ts'
+import { readChanges } from './letter-changes.ts'
 import { type LetterAid, type LetterLocal, readLetterAid, readLetterLocal } from './read-letter-aid.ts'
 import { type Outcome, readOutcomes } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
@@ -28,6 +29,7 @@ export interface Details {
   pins: ReadonlyMap<string, string | null>
   /** By notice. */
   outcomes: ReadonlyMap<string, Outcome>
+  changes: ReadonlyMap<string, readonly string[]>
   /** By letter. */
   aid: Map<string, LetterAid[]>
   local: Map<string, LetterLocal[]>
@@ -66,6 +68,7 @@ export async function readDetails(act: Act, letters: readonly Letter[]): Promise
       readable.filter((one) => !one.isDead && (isByOffice || !opensReason(one))),
     ),
     outcomes: await readOutcomes(act, [...stated, ...(await findAnswers(act, notices))]),
+    changes: await readChanges(act, letters, isByOffice),
     aid: new Map(),
     local: new Map(),
     offices: new Map(),

@@ -8,7 +8,7 @@ import { arrangeLetters, type Letter } from './arrange-letters.ts'
 import { findLetterIds, recordCetakan, recordOfficePrint } from './cetakan-store.ts'
 import { readDetails, shareKey } from './letter-details.ts'
 import { findNoticeNeeds, pickRouted } from './letter-needs.ts'
-import { readShownForm } from '../../core/penduduk/akomodasi/letter-form.ts'
+import { readSharedForm, readShownForm } from '../../core/penduduk/akomodasi/letter-form.ts'
 import { findOfficePrint } from './office-stack.ts'
 import { findPrinted, findSurat, findUnprinted, type Surat } from './surat.ts'
 import { writeLetter } from './write-letter.ts'
@@ -64,7 +64,10 @@ async function renderLetters(
       notices.filter(({ isOpen }) => isOpen),
     )
   const surat = letters.map((letter) => {
-    const forms = letter.notices.map((one) => readShownForm(act, needsOf(one)))
+    // a need that came too late to change the route must not thicken what the village carries
+    const forms = letter.notices.map((one) =>
+      one.isOpen && one.antar === null ? readSharedForm(needsOf(one)) : readShownForm(act, needsOf(one)),
+    )
     return writeLetter(letter, details, wilayah, forms)
   })
   return renderPdf(TEMPLATE, { isi: JSON.stringify({ surat }) })

@@ -58,6 +58,8 @@ export interface Surat {
   hubungan_keluarga: number | null
   /** Why, for a notice that the person may answer. */
   alasan: string | null
+  /** What has changed in the person's data, as it is stored. */
+  berubah: string | null
   /** The person's ticket of the case, unless somebody outside the family made the proposal. */
   tiket: string | null
   /** Its case has, or had, a key in common with others. */
@@ -142,7 +144,7 @@ export async function readNotices(
       ${VILLAGE_NAME} as desa, ${IS_OPEN} as "isOpen", i.status_hidup = 'meninggal' as "isDead", i.nama_lengkap,
       ${IS_PRIVATE} as "isPrivate", i.tanggal_lahir::text, m.hubungan_keluarga, k.alasan, t.tiket, t.kiriman_id, t.pin_bi,
       i.protection_level <> 'biasa' as "isSealed", ${IS_PRINTED} as "isPrinted", k.cetakan_dinas_id is not null as "isPrintedByOffice",
-      k.antar, ${IS_SHUT} as "isShut",
+      k.antar, k.berubah, ${IS_SHUT} as "isShut",
       coalesce(p.jenis = 'usulan' and p.kanal = 'impor', false) as "isFromFile", t.kunci is not null as "isJoined"
     from ${NOTICES}
     ${joinVillage(sql`k.kode_desa`)}

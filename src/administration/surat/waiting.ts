@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
+import { CLOSED_CHANGE, OWN_CHANGES } from '../../core/kabar/changes.ts'
 import { codesWhere, NEWS } from '../../core/kabar/kabar-rules.ts'
 import { isOvertakenSql } from '../../core/kabar/overtaken.ts'
 import { caresFor, NEIGHBOURS } from '../../records/individu/protection/case-team.ts'
@@ -20,13 +21,15 @@ export const NOTICES = sql`kabar k join individu i on i.individu_id = k.individu
 export const IS_OPEN = sql`(k.pembawa = 'desa' and i.protection_level = 'biasa')`
 
 const CLOSED_DECISIONS = codesWhere(({ closed, kind }) => closed !== undefined && kind === 'decision')
-const IS_CLOSED = sql`k.kode = any (${CLOSED_DECISIONS}::text[])`
+const IS_CLOSED = sql`(k.kode = any (${CLOSED_DECISIONS}::text[]) or k.berubah ~ ${CLOSED_CHANGE})`
 
 /** The social office carries this letter in her own form. Whoever reads a decision out learns it, so the village reads none. */
-export const IS_BY_OFFICE = sql`coalesce(k.antar = 'dinas' or k.antar = 'lisan' and ${IS_CLOSED}, false)`
+export const IS_BY_OFFICE = sql`coalesce(k.antar = 'dinas' or k.antar = 'lisan' and ${IS_CLOSED}
+  or k.antar = 'tertutup' and k.dicetak_dinas is null, false)`
 
 /** Only the social office's print is her letter in her own form, so the village waits for that. */
-export const IS_SHUT = sql`coalesce(k.antar = 'tertutup' or k.antar = 'desa' and ${IS_CLOSED}, false)`
+export const IS_SHUT = sql`coalesce(k.antar = 'tertutup' or k.antar = 'desa' and ${IS_CLOSED}
+  or k.berubah ~ ${CLOSED_CHANGE} and i.status_hidup = 'hidup', false)`
 
 /** The notice waits on paper, for whichever officer. */
 export const IS_WAITING = sql`k.kanal = 'surat' and k.status = 'antre' and k.kode <> all (${NEWS}::text[])
@@ -38,6 +41,7 @@ export const IS_WAITING = sql`k.kanal = 'surat' and k.status = 'antre' and k.kod
  * not count: the village would see that the office has printed her letter apart.
  */
 export const IS_PRIVATE = sql`(k.kode = any (${codesWhere(({ isPrivate }) => isPrivate)}::text[])
+  or coalesce(string_to_array(k.berubah, ' ') && ${OWN_CHANGES}::text[], false)
   or k.perkara_id is not null and coalesce((
     select c.jenis not in ('usulan', 'perbaikan', 'rujukan', 'perubahan', 'kelayakan', 'akses', 'kejadian')
       or c.jalur = 'keinginan_sendiri'
@@ -88,7 +92,7 @@ export function isCarriedBy(act: Act): RawBuilder<unknown> {
   const regency = sql`k.kode_kabkota in (${sql.join(kabkota.split(','))})`
   if (isVillage(act))
     return sql`${regency} and ${isWithin(tugas, 'k')} and ${IS_OPEN}
-      and (k.antar is null or not ${IS_BY_OFFICE} and (k.dicetak_dinas is not null or not ${IS_SHUT}))`
+      and not ${IS_BY_OFFICE} and (k.dicetak_dinas is not null or not ${IS_SHUT})`
   const ofTeam = sql`k.pembawa = 'tim' and ${caresFor(act)}`
   if (!PRINTERS.includes(peran)) return sql`${regency} and ${ofTeam}`
   // the first condition is that of the index kabar_kantor

@@ -7,6 +7,7 @@ import { sayProgram } from '../../benefits/program/program-name.ts'
 import { isRefused } from '../../oversight/keberatan/contest-aid.ts'
 import type { Letter } from './arrange-letters.ts'
 import { drawPicture, type Picture } from './easy-pictures.ts'
+import { sayChanges } from './letter-changes.ts'
 import type { Details } from './letter-details.ts'
 import { type LetterAid, listStatedAid } from './read-letter-aid.ts'
 import type { Outcome } from './read-outcome.ts'
@@ -71,16 +72,22 @@ export function writeEasy(bahasa: Bahasa, letter: Letter, details: Details): Eas
     ...(gets ? [row('day', words.ambil), row('free', words.utuh)] : []),
     ...writeMissed(bahasa, aid),
     ...(until ? [row('speak', fill(words.keberatan, { tanggal: formatTanggal(bahasa, until) }))] : []),
-    row('ask', words.tanya[office]),
+    row('ask', words.tanya[office], first.isOpen && formatText(bahasa, 'suratKabar.dariRumah')),
   ]
   return rows.filter(({ baris }) => baris.length > 0)
 }
 
-function writeNotice(bahasa: Bahasa, notice: Surat, { outcomes, aid, isByOffice }: Details): EasyRow[] {
+function writeNotice(
+  bahasa: Bahasa,
+  notice: Surat,
+  { outcomes, aid, changes, isByOffice }: Details,
+): EasyRow[] {
   const { suratMudah: words } = wordsIn(bahasa)
   const { kode, alasan, isOpen, kabar_id, surat_id } = notice
   const outcome = outcomes.get(kabar_id)
   if (!isOpen && !outcome) return [result('letter', words.netral)]
+  const changed = sayChanges(bahasa, notice, changes.get(kabar_id))
+  if (changed) return [result('paper', changed), row('speak', formatText(bahasa, 'suratUbah.keliru'))]
   if (!isByOffice && !outcome && KABAR_RULES[kode].closed)
     return [result('letter', alasan?.startsWith('nilai.') ? sayOpenly(bahasa, notice) : words.tertutup)]
   const programs = outcome?.programs.map((one) => sayProgram(bahasa, one)).join(', ')

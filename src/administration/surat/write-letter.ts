@@ -7,6 +7,7 @@ import { KEBERATAN_WORKDAYS } from '../../oversight/keberatan/contest-aid.ts'
 import { formatTanggalOf } from '../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, formatText, wordsIn } from '../../platform/lib/words/words.ts'
 import type { Letter } from './arrange-letters.ts'
+import { sayChanges } from './letter-changes.ts'
 import type { Details } from './letter-details.ts'
 import { listStatedAid } from './read-letter-aid.ts'
 import type { Surat } from './surat.ts'
@@ -90,6 +91,8 @@ function writeIn(bahasa: Bahasa, letter: Letter, details: Details, wilayah: Wila
   const said = [...writeNotices(bahasa, letter, details), ...writePrograms(bahasa, letter, details)]
   const advice = first.isOpen ? listAdvice(bahasa, letter, details, said) : []
   if (said.some(({ keberatan }) => keberatan)) advice.push(words.keberatan[first.isOpen ? 'cara' : 'caraTim'])
+  if (notices.some((one) => sayChanges(bahasa, one, details.changes.get(one.kabar_id))))
+    advice.push(formatText(bahasa, 'suratUbah.keliru'))
   const carrier = first.isOpen ? 'desa' : 'tim'
   const ask = notices.every(({ isDead }) => isDead)
     ? words.tanyaKeluarga[carrier]
@@ -104,7 +107,7 @@ function writeIn(bahasa: Bahasa, letter: Letter, details: Details, wilayah: Wila
     tanggal: formatTanggalOf(bahasa, details.isByOffice ? details.now : newest),
     kabar: [...said, ...advice.map((kata) => ({ ...NO_MESSAGE, nama: null, kata }))],
     tiket: writeTickets(bahasa, letter, details)?.split(BOLD) ?? [],
-    tanya: joinSentences(ask, words.gratis),
+    tanya: joinSentences(ask, first.isOpen && words.dariRumah, words.gratis),
     terjemahan: bahasa === 'id' ? null : words.terjemahan,
     lembar: fill(words.lembar, { nomor: '#1', semua: '#2' }),
   }
@@ -122,7 +125,11 @@ function writeNotices(bahasa: Bahasa, { notices, isForFamily }: Letter, details:
   })
 }
 
-function writeMessage(bahasa: Bahasa, notice: Surat, { outcomes, aid, isByOffice }: Details): Message {
+function writeMessage(
+  bahasa: Bahasa,
+  notice: Surat,
+  { outcomes, aid, changes, isByOffice }: Details,
+): Message {
   const { kode, isOpen, isDead, kabar_id, surat_id } = notice
   const outcome = outcomes.get(kabar_id)
   if (!isOpen && !outcome)
@@ -133,6 +140,8 @@ function writeMessage(bahasa: Bahasa, notice: Surat, { outcomes, aid, isByOffice
       hasil: outcome?.programs.map((one) => sayProgram(bahasa, one)).join(', ') || null,
       kata: formatText(bahasa, `kabarKeluarga.${KABAR_RULES[kode].toFamily ?? 'putusan'}`),
     }
+  const changed = sayChanges(bahasa, notice, changes.get(kabar_id))
+  if (changed) return { ...NO_MESSAGE, kata: changed }
   if (!isByOffice && !outcome) return { ...NO_MESSAGE, kata: sayOpenly(bahasa, notice) }
   return writeDecision(bahasa, notice, outcome, aid.get(surat_id) ?? [])
 }

@@ -5,6 +5,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { findNeeds } from '../penduduk/akomodasi/akomodasi-store.ts'
 import { chooseRoute } from '../penduduk/akomodasi/letter-form.ts'
+import type { StoredChange } from './changes.ts'
 import type { KodeKabar, Pembawa } from './kabar.ts'
 import { LETTER_ONLY, NEWS, SMS_ONLY } from './kabar-rules.ts'
 
@@ -17,6 +18,8 @@ export interface NewKabar {
   kode: KodeKabar
   pembawa: Pembawa
   alasan?: string | null
+  /** What has changed, for `individu.berubah`. */
+  berubah?: readonly StoredChange[]
   periode: string
   kode_desa: string
   kode_kabkota: string
@@ -67,6 +70,7 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
     told.map(({ individu_id, perkara_id = null, kode, pembawa, alasan = null, periode, ...more }) => ({
       ...{ kabar_id: more.kabar_id ?? uuid7(act.now), individu_id, perkara_id, kode, alasan, periode },
       ...{ kode_desa: more.kode_desa, kode_kabkota: more.kode_kabkota },
+      berubah: more.berubah?.join(' ') || null,
       pembawa: known.get(individu_id)?.isSealed ? 'tim' : pembawa,
       kanal: more.isToRecord ? 'sms' : chooseKanal(kode, more.corrects, known.get(individu_id)),
       antar: chooseRoute(needs.of(individu_id, perkara_id === null ? [] : [perkara_id])),

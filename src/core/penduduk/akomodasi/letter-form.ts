@@ -25,15 +25,19 @@ export function readLetterForm({ needs, supporter }: Akomodasi): LetterForm {
 
 /** The form in which this actor prints and carries. A large or easy print would tell the village the need. */
 export function readShownForm({ actor }: Pick<Act, 'actor'>, akomodasi: Akomodasi): LetterForm {
-  if (!NEIGHBOURS.includes(actor.peran)) return readLetterForm(akomodasi)
+  return NEIGHBOURS.includes(actor.peran) ? readSharedForm(akomodasi) : readLetterForm(akomodasi)
+}
+
+/** The form of whatever passes through the village's hands. */
+export function readSharedForm(akomodasi: Akomodasi): LetterForm {
   const needs = akomodasi.isShared ? akomodasi.needs.filter((need) => need !== 'sendirian') : []
   return readLetterForm({ ...NO_NEEDS, needs })
 }
 
 /**
- * How a letter in her form travels. `desa`: the village may print it. `lisan`: the village may also read it out. `tertutup`: the
- * social office prints it, and the village carries it shut. `dinas`: the social office carries it, for one of several
- * reasons, so that the village can't tell which.
+ * How a letter in her form travels. `desa`: the village may print it. `lisan`: the village may also read it out. `dinas`: the
+ * social office carries it, for one of several reasons, so that the village can't tell which. `tertutup` is only in stored
+ * notices: the village carries it shut if it is printed already.
  */
 export type Route = 'desa' | 'lisan' | 'tertutup' | 'dinas'
 
@@ -42,6 +46,7 @@ export function chooseRoute(akomodasi: Akomodasi): Route | null {
   const { isLarge, isEasy, isReadAloud, isAlone, receiver } = readLetterForm(akomodasi)
   if (isAlone || receiver !== null) return 'dinas'
   if (isReadAloud) return akomodasi.isShared ? 'lisan' : 'dinas'
-  if (isLarge || isEasy) return akomodasi.isShared ? 'desa' : 'tertutup'
+  // more sheets make a thicker envelope, which would tell its carrier of the need
+  if (isLarge || isEasy) return akomodasi.isShared ? 'desa' : 'dinas'
   return null
 }

@@ -963,6 +963,7 @@ export const COLUMNS = {
     cetakan_dinas_id: 'uuid',
     dicetak_dinas: 'timestamp with time zone',
     antar: 'text',
+    berubah: 'text',
   },
   kantor: {
     kantor_id: 'uuid',

@@ -75,7 +75,7 @@ export const PEOPLE: Declarations = {
   kabar: {
     // nobody could tell to whom a waiting letter goes
     rewritten: { rows: (traces) => sql`${ofPerson(traces)} and status = 'antre'`, to: { status: 'batal' } },
-    stays: 'kode alasan',
+    stays: 'kode alasan berubah',
   },
   sms_tujuan: {
     keyed: { records: 'nomor_enc' },

@@ -2,12 +2,13 @@ import { sql } from 'kysely'
 import { type Act, requireTugas } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
-import { insertKabar } from '../../../core/kabar/kabar-store.ts'
+import { CLOSED_CHANGE, type StoredChange } from '../../../core/kabar/changes.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import { lockKeluarga } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { peristiwaCell, checkHomes } from '../../../core/penduduk/keluarga/at-home.ts'
-import { periodeOf } from '../../../core/periode/wib.ts'
+import { findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
+import { listChanges, tellChange } from './tell-change.ts'
 import { NEIGHBOURS } from '../protection/case-team.ts'
 import type { Person } from '../open-person.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -23,6 +24,9 @@ export type JenisPeristiwa = (typeof JENIS_PERISTIWA)[number]
 const PRIVATE: readonly JenisPeristiwa[] = [
   ...(['kepergian', 'kepulangan', 'kehamilan', 'disabilitas', 'pembatalan'] as const),
 ]
+export function isPrivate({ jenis }: { jenis: JenisPeristiwa }): boolean {
+  return PRIVATE.includes(jenis)
+}
 export function mayRead({ actor }: Pick<Act, 'actor'>, { jenis }: { jenis: JenisPeristiwa }): boolean {
   return !PRIVATE.includes(jenis) || !NEIGHBOURS.includes(actor.peran)
 }
@@ -101,29 +105,36 @@ export async function recordPeristiwa(
   await insertPeristiwa(act, first, said, { sebelum, sesudah })
   const keluarga_id = after.get(first.individu_id)?.keluarga_id
   if (keluarga_id) await checkHomes(act, [{ keluarga_id, kode_kabkota }])
-  // a letter to the new head of the family that she has left would tell him and the village on which day
-  const heads = people.some(({ isSealed }) => isSealed)
-    ? []
-    : sesudah.filter((one) => isHead(one) && !isHead(before.get(one.individu_id)))
-  await tellChange(act, kode_kabkota, [...ids, ...heads.map((one) => one.individu_id)])
+  await notifyPeristiwa(act, people, said, { before, after })
+}
+
+async function notifyPeristiwa(
+  act: Act,
+  people: readonly Person[],
+  { jenis, kartu }: NewPeristiwa,
+  { before, after }: Record<'before' | 'after', ReadonlyMap<string, Standing>>,
+): Promise<void> {
+  const kode_kabkota = people[0]?.kode_kabkota ?? ''
+  const ids = people.flatMap(({ records }) => records)
+  // a letter must not tell the family that she has left, or the village, what she did and on which day
+  if (people.some(({ isSealed }) => isSealed)) return tellChange(act, kode_kabkota, ids, [])
+  const heads = [...after.keys()].filter((id) => isHead(after.get(id)) && !isHead(before.get(id)))
+  const versions = await findVersionsBulk(act, jenis === 'perbaikan' ? ids : [])
+  const listOwn = (id: string): StoredChange[] => {
+    if (jenis !== 'perbaikan') return [isPrivate({ jenis }) ? CLOSED_CHANGE : jenis]
+    const [was, is] = [before, after].map((at) =>
+      versions.get(id)?.find(({ versi }) => versi === at.get(id)?.versi),
+    )
+    const isMoved = kartu !== undefined || !isSamePlace(before.get(id), after.get(id))
+    return isMoved ? [...listChanges(was, is), 'keluarga'] : listChanges(was, is)
+  }
+  for (const id of new Set([...ids, ...heads])) {
+    const own = ids.includes(id) ? listOwn(id) : []
+    await tellChange(act, kode_kabkota, [id], heads.includes(id) ? [...own, 'kepala'] : own)
+  }
 }
 
 const isHead = (one: Standing | undefined) => one?.hubungan_keluarga === HUBUNGAN.kepala_keluarga
-
-/** Tells people that their data have changed. Who has such a letter waiting needs no second one: it says nothing more. */
-export async function tellChange(act: Act, kode_kabkota: string, people: readonly string[]): Promise<void> {
-  const { rows } = await sql<{ individu_id: string; kode_desa: string }>`
-    select individu_id, kode_desa from individu i
-    where individu_id = any (${people}::uuid[]) and kode_kabkota = ${kode_kabkota} and status_hidup = 'hidup'
-      and digabung_ke is null and not exists (select from kabar k where k.individu_id = i.individu_id
-        and k.kode_kabkota = i.kode_kabkota and k.kode_desa = i.kode_desa
-        and k.kode = 'individu.berubah' and k.status = 'antre')`.execute(act.tx)
-  const notice = { kode: 'individu.berubah', pembawa: 'desa', periode: periodeOf(act.now) } as const
-  await insertKabar(
-    act,
-    rows.map((row) => ({ ...notice, ...row, kode_kabkota })),
-  )
-}
 
 /** Does the newest event of this kind say the same already? */
 async function isSaid(act: Act, person: Person, { jenis, mulai, rincian }: NewPeristiwa): Promise<boolean> {

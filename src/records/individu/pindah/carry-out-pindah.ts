@@ -287,7 +287,12 @@ async function arrive(
     ...{ jenis: 'individu.arrive', kode_kabkota, subject_id, isi: { pindah_id } },
   }))
   await recordAuditBulk(act, entries)
-  const notice = { kode: 'individu.berubah', pembawa: 'desa', periode: periodeOf(act.now) } as const
+  const notice = {
+    kode: 'individu.berubah',
+    pembawa: 'desa',
+    periode: periodeOf(act.now),
+    berubah: ['pindah_masuk'],
+  } as const
   const [first] = members
   if (first) await insertKabar(act, [{ ...notice, individu_id: first.individu_id, kode_desa, kode_kabkota }])
 }

@@ -12,7 +12,7 @@ import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Kata, KodeDesa, KodeKabkota, Tanggal, Uuid } from '../../../core/perkara/fields.ts'
 import { inForce } from '../../../core/petugas/petugas-store.ts'
 import { findPerson } from '../open-person.ts'
-import { tellChange } from '../events/peristiwa-penting.ts'
+import { tellChange } from '../events/tell-change.ts'
 import { requirePast } from '../events/require-past.ts'
 import { Tersegel } from '../../../core/perkara/protection/protection-wish.ts'
 import { requireOffered, storeProtected } from '../protection/offer-protection.ts'
@@ -208,6 +208,6 @@ async function speak(act: Act, said: Pindah, bukti: string): Promise<void> {
   const isi = { sisi, setuju, bukti }
   await recordAudit(act, { jenis: 'individu.pindah', kode_kabkota, subject_id: pindah_id, isi })
   if (sisi !== 'asal' || !setuju) return
-  await tellChange(act, kode_kabkota, [individu_id])
+  await tellChange(act, kode_kabkota, [individu_id], ['pindah_keluar'])
   await enqueueComparison(act, kode_kabkota, 'recent')
 }

@@ -17,7 +17,7 @@ import {
 import { sealLembar } from './lembar-pindah.ts'
 import { findAnswering, findOpenPindah, findPindah, PINDAH_JOB, type Pindah } from './move-regency.ts'
 import { findPerson, findRecord, type Person } from '../open-person.ts'
-import { tellChange } from '../events/peristiwa-penting.ts'
+import { tellChange } from '../events/tell-change.ts'
 import { requirePast } from '../events/require-past.ts'
 import { Tersegel } from '../../../core/perkara/protection/protection-wish.ts'
 import { storeProtected } from '../protection/offer-protection.ts'
@@ -49,7 +49,7 @@ export const recordPindahKeluar = defineOfficeAct('individu', 'recordPindahKelua
     await storeProtected(act, person, letter, () =>
       insertMove(act, person, letter, { ...places, sisi: 'asal', first, lembar_enc }),
     )
-    await tellChange(act, person.kode_kabkota, [person.individu_id])
+    await tellChange(act, person.kode_kabkota, [person.individu_id], ['pindah_keluar'])
   },
 })
 

@@ -1,0 +1,56 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { HOUR_MS } from '../../platform/lib/duration.ts'
+import { formatTanggalOf } from '../../platform/lib/words/format.ts'
+import { type Bahasa, findText, formatText } from '../../platform/lib/words/words.ts'
+import { CLOSED_CHANGE, OWN_CHANGES } from '../../core/kabar/changes.ts'
+import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
+import { findPeristiwa, isPrivate } from '../../records/individu/events/peristiwa-penting.ts'
+import { readPerubahan } from '../../records/perubahan/details.ts'
+import type { Letter } from './arrange-letters.ts'
+import type { Surat } from './surat.ts'
+
+/** What each notice of changed data may say has changed. */
+export async function readChanges(
+  act: Act,
+  letters: readonly Letter[],
+  isByOffice: boolean,
+): Promise<Map<string, string[]>> {
+  const found = new Map<string, string[]>()
+  for (const { notices, isForFamily } of letters)
+    for (const notice of notices.filter(({ isOpen, isDead }) => isOpen && !isDead)) {
+      const stored = await readStored(act, notice)
+      const told = stored.filter((one) => !isForFamily || !OWN_CHANGES.includes(one))
+      const closed = isByOffice && told.includes(CLOSED_CHANGE) ? await readClosed(act, notice) : []
+      found.set(notice.kabar_id, [...told, ...closed])
+    }
+  return found
+}
+
+async function readStored(act: Act, { kode, perkara_id, berubah }: Surat): Promise<string[]> {
+  if (kode !== 'perubahan.diubah' || perkara_id === null) return berubah?.split(' ') ?? []
+  return [...(await readPerubahan(act, [perkara_id])).values()].map(({ kolom }) => kolom)
+}
+
+async function readClosed(act: Act, { individu_id, kode_kabkota, created_at }: Surat): Promise<string[]> {
+  const records = (await findSeorangBulk(act, [individu_id])).get(individu_id) ?? [individu_id]
+  // an event is stored a moment before its notice
+  const since = created_at.getTime() - HOUR_MS
+  const events = (await findPeristiwa(act, { records, kode_kabkota })).filter(
+    (one) => isPrivate(one) && one.waktu.getTime() >= since,
+  )
+  // without such an event, it was a correction of a fact about health
+  if (events.length === 0) return ['kesehatan']
+  return [...new Set(events.map(({ jenis }) => jenis))].toReversed()
+}
+
+/** Null when it is not known what changed, as in a notice of an earlier version. */
+export function sayChanges(
+  bahasa: Bahasa,
+  { created_at }: Surat,
+  changes: readonly string[] = [],
+): string | null {
+  const sentences = changes.flatMap((one) => findText(bahasa, `suratUbah.hal.${one}`) ?? [])
+  if (sentences.length === 0) return null
+  const day = formatText(bahasa, 'suratUbah.tanggal', { tanggal: formatTanggalOf(bahasa, created_at) })
+  return [day, ...sentences].join(' ')
+}
