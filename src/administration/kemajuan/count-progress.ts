@@ -5,6 +5,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { isDeclined } from '../../benefits/pengesahan/hand-over-state.ts'
 import { addUp, type Station } from './progress.ts'
+import { bundleOfOpenCaseSql } from '../../core/perkara/bundle.ts'
 
 export const PROGRESS_JOB = 'kemajuan.hitung'
 
@@ -41,12 +42,17 @@ async function findNextRegency({ tx }: Act, after: string): Promise<string | nul
 /** Complaints are left out: the office that they are about must not learn of them. */
 async function countRegency(act: Act, kode_kabkota: string): Promise<void> {
   const { rows } = await sql<Row>`
-    select p.kode_desa as kode, right(p.jalur, 6) = 'khusus' or p.segel > 0 as "isHidden", p.jenis, p.status, count(*)::int as jumlah,
-      count(*) filter (where p.tenggat <= ${act.now})::int as terlambat, min(e.waktu) as sejak, p.segel = 2 as dilindungi
-    from perkara p join peristiwa e
-      on e.perkara_id = p.perkara_id and e.urutan = p.urutan and e.kode_kabkota = p.kode_kabkota
-    where p.kode_kabkota = ${kode_kabkota} and p.tenggat is not null and p.jenis <> 'pengaduan' and not ${isDeclined(act)}
-    group by 1, 2, 3, 4, 8 order by 1, 3, 4`.execute(act.tx)
+    select kode, "isHidden", jenis, status, dilindungi, sum(jumlah)::int as jumlah, sum(terlambat)::int as terlambat,
+      count(*)::int as baris, count(*) filter (where terlambat > 0)::int as baris_terlambat, min(sejak) as sejak
+    from (
+      select p.kode_desa as kode, right(p.jalur, 6) = 'khusus' or p.segel > 0 as "isHidden", p.jenis, p.status,
+        p.segel = 2 as dilindungi, ${bundleOfOpenCaseSql(act)} as bundle,
+        count(*) as jumlah, count(*) filter (where p.tenggat <= ${act.now}) as terlambat, min(e.waktu) as sejak
+      from perkara p join peristiwa e
+        on e.perkara_id = p.perkara_id and e.urutan = p.urutan and e.kode_kabkota = p.kode_kabkota
+      where p.kode_kabkota = ${kode_kabkota} and p.tenggat is not null and p.jenis <> 'pengaduan' and not ${isDeclined(act)}
+      group by 1, 2, 3, 4, 5, 6) b
+    group by 1, 2, 3, 4, 5 order by 1, 3, 4`.execute(act.tx)
   const isi = [...Map.groupBy(rows, ({ dilindungi }) => dilindungi).values()].flatMap((own) =>
     addUp(own, ({ jenis, status }) => `${jenis} ${status}`),
   )

@@ -76,7 +76,7 @@ function statusOf({ jenis, status }: Station): string {
   return `${jenis} ${status}`
 }
 
-const STATION = sql`jenis text, status text, jumlah int, terlambat int, sejak timestamptz`
+const STATION = sql`jenis text, status text, jumlah int, terlambat int, baris int, baris_terlambat int, sejak timestamptz`
 
 /** The sums of provinces, or of the regencies of a province. */
 async function readRegencies({ tx, actor }: Act, kode: string): Promise<Station[]> {
@@ -92,7 +92,7 @@ async function readRegencies({ tx, actor }: Act, kode: string): Promise<Station[
 
 async function readRegency({ tx, actor }: Act, kode: string): Promise<Station[]> {
   const { rows } = await sql<Station>`
-    select k.kode_kabkota as kode, x.jenis, x.status, x.jumlah, x.terlambat, x.sejak
+    select k.kode_kabkota as kode, x.jenis, x.status, x.jumlah, x.terlambat, x.baris, x.baris_terlambat, x.sejak
     from kemajuan k cross join lateral jsonb_to_recordset(k.isi) as x (${STATION}, dilindungi boolean)
     where k.kode_kabkota = ${kode} and (x.dilindungi is not true or ${seesProtected(actor)})`.execute(tx)
   return addUp(rows, statusOf)

@@ -11,6 +11,9 @@ export interface Station {
   jumlah: number
   /** How many of them are past their due date. */
   terlambat: number
+  /** The same two as rows of the queue, where a family is one. Only below a province, and not from earlier versions. */
+  baris?: number | null
+  baris_terlambat?: number | null
   /** When the longest waiting one came into this status. */
   sejak: Date | string
 }
@@ -22,8 +25,15 @@ export function addUp(list: readonly Station[], keyOf: (one: Station) => string)
     if (!first) return []
     const sum = (name: 'jumlah' | 'terlambat') => sumBy(same, (one) => one[name])
     const sejak = new Date(Math.min(...same.map((one) => new Date(one.sejak).getTime())))
-    return [{ ...first, jumlah: sum('jumlah'), terlambat: sum('terlambat'), sejak }]
+    const baris = sumBy(same, (one) => inRows(one).jumlah)
+    const baris_terlambat = sumBy(same, (one) => inRows(one).terlambat)
+    return [{ ...first, jumlah: sum('jumlah'), terlambat: sum('terlambat'), baris, baris_terlambat, sejak }]
   })
+}
+
+/** A station that counts what its link opens. */
+export function inRows(one: Station): Station {
+  return { ...one, jumlah: one.baris ?? one.jumlah, terlambat: one.baris_terlambat ?? one.terlambat }
 }
 
 /** A station as a page or file shows it. Null: too few to tell, because it could be about somebody. */

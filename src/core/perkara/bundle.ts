@@ -5,7 +5,7 @@ import { PLAN_ONCE } from '../../platform/db/statements/plan-once.ts'
 import { say } from '../../platform/lib/language.ts'
 import type { Perkara, PerkaraRow } from './perkara-store.ts'
 import { TAKE_BACK } from './undo/standing.ts'
-import type { Kind } from './steps.ts'
+import { type Kind, listFamilyKinds } from './steps.ts'
 import { seesProtected } from '../../platform/db/protection.ts'
 
 // A bundle is the cases of one kind and one family that stand at the same step. It is derived, never stored.
@@ -100,6 +100,17 @@ export function bundleOfCaseSql(act: Act, kind: Kind, status: string): RawBuilde
   const alone = sql`p.perkara_id::text`
   if (!kind.family) return alone
   return sql`coalesce(${stepOfCaseSql(kind, status)} || ${countedFamilySql(act)}::text, ${alone})`
+}
+
+/** The same for open cases of any kind and status. */
+export function bundleOfOpenCaseSql(act: Act): RawBuilder<unknown> {
+  const steps = listFamilyKinds().flatMap((kind) =>
+    Object.keys(kind.tempo).map(
+      (status) => sql`when ${sql.lit(`${kind.jenis} ${status}`)} then ${stepOfCaseSql(kind, status)}`,
+    ),
+  )
+  return sql`coalesce(case p.jenis || ' ' || p.status ${sql.join(steps, sql` `)} end
+    || ${countedFamilySql(act)}::text, p.perkara_id::text)`
 }
 
 /** What the cases of one bundle share besides their family; null for a case that is in no bundle. */

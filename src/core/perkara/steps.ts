@@ -165,6 +165,10 @@ export function findKind(jenis: string): Kind | undefined {
   return DEFINED.get(jenis)
 }
 
+export function listFamilyKinds(): Kind[] {
+  return [...DEFINED.values()].filter(({ family }) => family)
+}
+
 /** The `jenis` of each kind with a citizen's page that passes the test. */
 export function listCitizenKinds(test: (page: CitizenPage) => boolean): string[] {
   return [...DEFINED.values()].filter(({ citizen }) => citizen && test(citizen)).map(({ jenis }) => jenis)

@@ -11,6 +11,8 @@ export const PROGRESS = '/petugas/kemajuan'
 
 interface ProgressPageProps {
   progress: Progress
+  /** The work that the inbox counts. */
+  work: preact.ComponentChildren
   now: Date
   namaOf: (kode: string) => string
   /** The regions above the shown one, as far as the officer may see. */
@@ -51,7 +53,8 @@ export function showProgress(props: ProgressPageProps): Shown {
           ))}
         </span>
       </div>
-      {isPublicRule && <p class="dim">{say('kemajuan.tertutup')}</p>}
+      {props.work}
+      <p class="dim">{say(isPublicRule ? 'kemajuan.tertutup' : 'kemajuan.sekeluarga')}</p>
       {total.length === 0 ? <p>{say('kemajuan.kosong')}</p> : <Tables {...props} />}
       {props.dismissed > 0 && <p>{say('kemajuan.diskriminatif', { jumlah: props.dismissed })}</p>}
     </>

@@ -15,8 +15,12 @@ import { kindsOf } from '../../../core/perkara/office/declared.ts'
 import { progressCsv, progressXlsx } from '../progress-files.ts'
 import { PROGRESS, showProgress } from './progress-page.tsx'
 import { PROGRESS_READERS, readProgress } from '../progress-store.ts'
-import type { Station } from '../progress.ts'
+import { inRows, type Station } from '../progress.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
+import { listLateWork } from '../../tugas/late-work.ts'
+import { readMatters } from '../../tugas/matters.ts'
+import { LateWork, OwnWork } from '../../tugas/pages/work-cards.tsx'
+import type { VNode } from 'preact'
 
 const Query = Type.Object({
   wilayah: Type.Optional(Type.String({ pattern: '^([0-9]{2}|[0-9]{4}|[0-9]{6}|[0-9]{10})$' })),
@@ -54,7 +58,10 @@ export function addProgressPages(scope: FastifyInstance, deps: PageDeps): void {
       const isCounted = kode.length === 4 && !isPublicRule && DECIDERS.includes(act.actor.peran)
       const dismissed = isCounted ? await countDismissed(act, kode) : 0
       return showProgress({
-        progress,
+        progress: isPublicRule
+          ? progress
+          : { ...progress, total: progress.total.map(inRows), inside: progress.inside.map(inRows) },
+        work: !isPublicRule && above.length === 0 ? await showWork(act, deps) : null,
         now: act.now,
         namaOf,
         ownerOf: ownersOf(act.luar),
@@ -79,6 +86,16 @@ export function addProgressPages(scope: FastifyInstance, deps: PageDeps): void {
         return { name: `kemajuan-${progress.kode || 'nasional'}.${type}`, type: media, body, isReport: true }
       },
     })
+}
+
+/** The officer's own work and what they supervise, as on the home page: much of it is no case. */
+async function showWork(act: Act, deps: PageDeps): Promise<VNode> {
+  return (
+    <div class="split">
+      <OwnWork matters={await readMatters(act, deps)} now={act.now} peran={act.actor.peran} />
+      <LateWork rows={await listLateWork(act, deps)} now={act.now} />
+    </div>
+  )
 }
 
 /** The roles or outside parties whose turn it is in a status; the program itself when no human has to act. */
