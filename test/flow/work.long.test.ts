@@ -13,7 +13,7 @@ import { addPeriode } from '../../src/core/periode/wib.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { loadCalendar } from '../../src/core/periode/load-calendar.ts'
 import { tellKematian } from '../../src/records/padan/kematian/settle-kematian.ts'
-import { sumBy } from '../../src/platform/lib/sum.ts'
+import { readMenuCount, readTaskRows } from '../support/pages/inbox.ts'
 import { recordAbsence } from '../../src/administration/kantor/record-absence.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import type { Work } from '../../src/core/work/work.ts'
@@ -32,19 +32,19 @@ const app = createOfficeApp(doorsOf(regency))
 const ask = clientOf(app)
 await loadCalendar(testDb.owner, '2036-12')
 
-/** The row of some work in one of the home page's two tables. */
+/** The row of some work in one of the home page's tables. */
 async function findRow(
   who: Parameters<typeof ask>[0],
-  table: 'menunggu' | 'terlambat',
+  table: 'menunggu' | 'terlambat' | 'peluang',
   title: string,
 ): Promise<string> {
   const { statusCode, body } = await ask(who, 'GET', '/petugas')
   assert.equal(statusCode, 200, body)
   const [card = ''] = new RegExp(`id="${table}".*?</section>`, 's').exec(body) ?? []
-  return card.split('<tr>').find((row) => textOf(row).startsWith(title)) ?? ''
+  return card.split('<tr>').find((row) => textOf(row).includes(title)) ?? ''
 }
 
-test('a death that a visit found stands once, and the menu counts what the table lists', async () => {
+test('a death that a visit found stands once, and the menu counts what the inbox lists', async () => {
   const { tindak_lanjut_id } =
     (await OFFICE_INPUTS['settleTindakLanjut']?.({ regency, periode: '2026-11', hari: '2026-11-10' })) ?? {}
   const shown = async () => [
@@ -56,10 +56,9 @@ test('a death that a visit found stands once, and the menu counts what the table
   const said = { ...rows[0], arah: 'meninggal', sumber: 'kunjungan', bukti: 'Kata tetangga.' }
   await sendOffice(regency, 'asep', tellKematian, { ...said, peristiwa_id: tindak_lanjut_id })
   assert.deepEqual(await shown(), [false, true])
-  const count = async (url: string) =>
-    Number(/Tugas <span class="count">(\d+)/.exec((await ask('budi', 'GET', url)).body)?.[1])
-  const listed = [...(await ask('budi', 'GET', '/petugas')).body.matchAll(/<\/a><\/td><td class="n">(\d+)/g)]
-  const total = sumBy(listed, ([, n]) => Number(n))
+  const open = async (url: string) => (await ask('budi', 'GET', url)).body
+  const count = async (url: string) => readMenuCount(await open(url))
+  const total = (await readTaskRows(open)).length
   assert.equal(await count('/petugas/program'), total)
   await askForHelp(regency, 'Minta ditelepon')
   assert.equal(await count('/petugas/pertolongan'), total + 1, 'its own page counts at once')
@@ -77,7 +76,7 @@ test('the head sees who is awaited for a late case, and at once when that office
   await sendOffice(regency, 'hendra', recordAbsence, { ...away, peristiwa_id: uuidFrom('cuti') })
   assert.match(await row(), /rina, cuti sampai 23 Nov.*recordAbsence/)
   await testDb.setJam('2026-12-20T09:00:00+07:00')
-  assert.match(textOf(await row(), ' '), /rina · Alihkan 1 kasus lewat \d+ hari/)
+  assert.match(textOf(await row(), ' '), /rina · Alihkan 1 terlambat dari 1 lewat \d+ hari/)
 })
 
 test('an officer whose request is refused finds that on the home page', async () => {
@@ -86,13 +85,17 @@ test('an officer whose request is refused finds that on the home page', async ()
   await ask('ratna', 'POST', '/api/v1/program/publishProgram', { ...asked, peristiwa_id: usul_id })
   const refusal = { peristiwa_id: uuidFrom('tolak'), usul_id, sebab_penolakan: 'Angkanya keliru.' }
   await ask(playerOf('menteri'), 'POST', '/api/v1/usul_tindakan/refuseUsul', refusal)
-  const [link] = linksOf(await findRow('ratna', 'menunggu', 'Baca pengajuan'))
+  const [link] = linksOf(await findRow('ratna', 'peluang', 'Baca pengajuan'))
   assert.match((await ask('ratna', 'GET', link?.href ?? '')).body, /Angkanya keliru/)
 })
 
 test('every source has a title, and a deadline with an entry in work-items.ts or a reason for none', () => {
   assert.deepEqual(
     WORK.filter(({ name }) => !findWords(`tugas.${name}`)),
+    [],
+  )
+  assert.deepEqual(
+    WORK.filter(({ cost, undated }) => cost.class === 'opportunity' && !undated),
     [],
   )
   const dated = WORK.filter(({ undated }) => !undated).map(({ name }) => name)
@@ -146,11 +149,14 @@ for (const [n, [name, make]] of Object.entries(WORK_ITEMS).entries())
     const now = await act(regency, 'sistem', async (own) => own.now)
     await testDb.setJam(new Date(Math.max(now.getTime(), due.getTime() + DAY_MS)).toISOString())
     const title = say(`tugas.${name}`)
-    const own = await findRow(who, 'menunggu', title)
+    const open = async (url: string) => (await ask(who, 'GET', url)).body
+    const rows = await readTaskRows(open, `/petugas/tugas?golongan=${work.cost.kind}&lewat=ya`)
+    const own = rows.find((row) => textOf(row).includes(title)) ?? ''
     assert.match(own, /"tag bad">lewat/, who)
     for (const peran of work.whenLate.filter((one) => !work.owners.includes(one)))
       assert.match(await findRow(playerOf(peran), 'terlambat', title), /"tag bad">lewat/, peran)
-    const [{ href } = assert.fail('no link')] = linksOf(own)
+    const links = linksOf(own)
+    const { href } = links.find(({ text }) => text === title) ?? links[0] ?? assert.fail('no link')
     // this app lacks the pages of other folders
     if (app.findRoute({ method: 'GET', url: href }))
       assert.equal((await ask(who, 'GET', href)).statusCode, 200, href)

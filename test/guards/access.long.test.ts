@@ -78,10 +78,6 @@ const ACCOUNTANTS: readonly Role[] = [
   'provinsi',
 ]
 const IMPORTERS: readonly Role[] = ['operator_desa', 'admin_kabkota']
-/** Who has a queue of some kind of case. */
-const CASE_ROLES: readonly Role[] = ACTS.filter(
-  (act) => 'kind' in act && !('through' in act && act.through),
-).flatMap(humansOf)
 
 /** The same page in another language, which redirects to the page itself. */
 const LANGUAGE = /^\w+ \/(id|en|jv|su)(\/|$)/
@@ -376,7 +372,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
     ],
   },
   // show the names of waiting cases, except for sealed people
-  'GET /petugas/tugas': { open: CASE_ROLES, plain: ['verifikator'] },
+  'GET /petugas/tugas': { open: ALL },
   'GET /petugas/usulan': { plain: ['verifikator'] },
   'GET /petugas/usulan/verifyUsulan': { open: ['verifikator'], plain: ['verifikator'] },
   'POST /petugas/usulan/verifyUsulan': { open: ['verifikator'], plain: ['verifikator'] },

@@ -136,5 +136,5 @@ export const alarmsWork: Work = defineWork('bukaan', {
   waiting: async (act) =>
     (await findAlarms(act))
       .filter(({ hasil }) => hasil === null)
-      .map(({ pukul }) => ({ due: dueAfter(pukul, 3) })),
+      .map(({ pukul }) => ({ due: dueAfter(pukul, 3), since: pukul })),
 })

@@ -14,7 +14,7 @@ export const requestsWork: Work = defineWork('permintaan', {
   waiting: async (act) =>
     (await listPermintaan(act))
       .filter(({ dikabulkan }) => dikabulkan === null)
-      .map(({ waktu }) => ({ due: dueAfter(waktu, 7) })),
+      .map(({ waktu }) => ({ due: dueAfter(waktu, 7), since: waktu })),
 })
 
 export const outsideWork: Work = defineWork('luar', {
@@ -27,6 +27,9 @@ export const outsideWork: Work = defineWork('luar', {
     if (hasOutage(tx)) return []
     const { rows } = await sql<{ jalur: string; created_at: Date }>`
       select jalur, created_at from perkara_luar(${MOST_COUNTED}::int)`.execute(tx)
-    return rows.map(({ jalur, created_at }) => ({ due: dueAfter(created_at, jalur === 'darurat' ? 0 : 7) }))
+    return rows.map(({ jalur, created_at }) => ({
+      due: dueAfter(created_at, jalur === 'darurat' ? 0 : 7),
+      since: created_at,
+    }))
   },
 })

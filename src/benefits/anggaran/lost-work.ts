@@ -47,6 +47,7 @@ async function findWaiting(act: Act): Promise<WorkItem[]> {
     if (next && jumlah > 0)
       items.push({
         jumlah,
+        subject: anggaran.nama,
         due: startOfDate(`${nextPeriode(next)}-01`),
         href: namesAddress(anggaran.program),
       })
@@ -98,7 +99,7 @@ async function findUnaided(act: Act): Promise<WorkItem[]> {
     if (aid.some(({ anggaran, isReceiving }) => isReceiving && !anggaran.kode_desa && !anggaran.mendadak))
       continue
     const href = actAddress('addPenerima', { calon_dipilih: individu_id })
-    items.push({ due: dueAfter(disahkan, DAYS_TO_HELP), href })
+    items.push({ due: dueAfter(disahkan, DAYS_TO_HELP), individu_id, href })
   }
   return items
 }

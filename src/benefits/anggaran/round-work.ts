@@ -33,14 +33,15 @@ export const ROUND_WORK: readonly Work[] = [
 interface Unopened {
   anggaran_id: string
   program: string
+  nama: string
   /** The first month of its next round. */
   periode: string
   /** That month's first day, or the later day on which the first decree was confirmed. */
   sejak: string
 }
 
-function itemOf({ program, periode, sejak }: Unopened): WorkItem {
-  return { due: dueAfter(sejak, DAYS_TO_OPEN), href: programAddress(program, { periode }) }
+function itemOf({ program, nama, periode, sejak }: Unopened): WorkItem {
+  return { due: dueAfter(sejak, DAYS_TO_OPEN), subject: nama, href: programAddress(program, { periode }) }
 }
 
 /** One query, however many villages there are. A programme whose decrees have ended every place has no next round. */
@@ -52,7 +53,7 @@ async function findUnopened(act: Act, isOfVillage: boolean): Promise<Unopened[]>
     where n.${here} and n.anggaran_id = g.anggaran_id and s.sah and r.tahap between n.mulai_tahap and n.sampai_tahap`
   const { rows } = await withScope(act, SCOPE.decrees, () =>
     sql<Unopened>`
-      select g.anggaran_id, g.program, to_char(b.hari, 'YYYY-MM') as periode,
+      select g.anggaran_id, g.program, g.nama, to_char(b.hari, 'YYYY-MM') as periode,
         greatest(b.hari, (select (min(s.disahkan) at time zone 'Asia/Jakarta')::date from anggaran_sk s
           where s.${here} and s.anggaran_id = g.anggaran_id and not s.batal)) as sejak
       from anggaran g,

@@ -96,7 +96,7 @@ async function findTwice(act: Act): Promise<WorkItem[]> {
     for (const { individu_id, waktu } of rows) {
       const aid = await findLocalAid(act, { kode_kabkota, individuIds: [individu_id] })
       if (aid.some((one) => one.isTwice && one.anggaran.program === program))
-        items.push({ due: dueAfter(waktu, DAYS_TO_SETTLE), href: namesAddress(program) })
+        items.push({ due: dueAfter(waktu, DAYS_TO_SETTLE), individu_id, href: namesAddress(program) })
     }
   }
   return items

@@ -16,6 +16,10 @@ export const providersWork: Work = defineWork('jawaban_penyedia', {
       act.tx,
     )
     const answered = rows.length === 0 ? [] : await findAnswered(act, rows)
-    return [...answered].map(([id, waktu]) => ({ due: dueAfter(waktu, 0), href: `/petugas/kasus/${id}` }))
+    return [...answered].map(([id, waktu]) => ({
+      due: dueAfter(waktu, 0),
+      perkara_id: id,
+      href: `/petugas/kasus/${id}`,
+    }))
   },
 })

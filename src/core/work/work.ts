@@ -8,6 +8,8 @@ import type { WorkCost } from './cost.ts'
 export interface WorkItem {
   /** It is late from this moment on. Null only in work that is `undated`. */
   due: Date | null
+  /** When it came in, for an item that nothing else tells from the next. */
+  since?: Date
   /** How many things it stands for, if more than one. */
   jumlah?: number
   /** How many rows of a batch the officer must read, if not all of them. */

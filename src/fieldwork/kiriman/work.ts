@@ -22,7 +22,7 @@ export const findingsWork: Work = defineWork('temuan', {
         ({ jenis, individu_id }) =>
           jenis !== 'meninggal' || !deaths.some((one) => one.individu_id === individu_id),
       )
-      .map(({ tenggat }) => ({ due: tenggat }))
+      .map(({ tenggat, individu_id }) => ({ due: tenggat, individu_id }))
   },
 })
 
@@ -32,7 +32,7 @@ export const heldWork: Work = defineWork('kiriman', {
   whenLate: ['kepala_opd'],
   href: INBOX,
   waiting: (act) =>
-    sql`select k.tenggat as due from kiriman k where k.tenggat is not null and ${supervisedSql(act)}`,
+    sql`select k.tenggat as due, k.kode_wilayah as kode_desa from kiriman k where k.tenggat is not null and ${supervisedSql(act)}`,
 })
 
 export const phonesWork: Work = defineWork('ponsel', {
@@ -43,7 +43,7 @@ export const phonesWork: Work = defineWork('ponsel', {
   waiting: async (act) =>
     (await findPhones(act))
       .filter(({ isSilent }) => isSilent)
-      .map(({ days }) => ({ due: dueAfter(act.now, SILENT_DAYS + 3 - days) })),
+      .map(({ days, nama }) => ({ due: dueAfter(act.now, SILENT_DAYS + 3 - days), subject: nama })),
 })
 
 export const returnedWork: Work = defineWork('dikembalikan', {

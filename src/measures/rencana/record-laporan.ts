@@ -65,7 +65,6 @@ export const policiesWork: Work = defineWork('kebijakan', {
   owners: PLANNERS,
   whenLate: [],
   href: '/petugas/papan',
-  isUpkeep: true,
   async waiting(act) {
     const announced = await listKebijakan(act, regencyOf(act))
     if (announced.length === 0) return []
@@ -73,6 +72,6 @@ export const policiesWork: Work = defineWork('kebijakan', {
     const answered = new Set(answers.map(({ isi }) => keyOfNomor(isi.nomor_kebijakan)))
     return announced
       .filter(({ nomor }) => !answered.has(keyOfNomor(nomor)))
-      .map(({ tenggat }) => ({ due: tenggat ? endOfDate(tenggat) : null }))
+      .map(({ tenggat, nomor }) => ({ due: tenggat ? endOfDate(tenggat) : null, subject: nomor }))
   },
 })

@@ -56,6 +56,7 @@ function questionsSql({ actor }: Act): RawBuilder<Question> {
         where u.tentang_id = r.individu_id and u.kode_kabkota = ${kode} and u.hal = 'fakta' and u.waktu >= r.waktu)`,
   )
   return sql<Question>`
-    select individu_id, (min(mulai) || '-01')::timestamp at time zone 'Asia/Jakarta' as due
+    select individu_id, (min(mulai) || '-01')::timestamp at time zone 'Asia/Jakarta' as due,
+      '/petugas/individu/' || individu_id as href
     from (${sql.join(oldest, sql` union all `)}) q group by individu_id order by due, individu_id`
 }

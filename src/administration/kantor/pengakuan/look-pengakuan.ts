@@ -43,10 +43,15 @@ export const PENGAKUAN_WORK: readonly Work[] = [
     async waiting(act, reader) {
       const own = (await findAwaited(act)).filter((ways) => reader === 'supervisor' || mayConfirm(ways))
       const kode_kabkota = daerahOf(act) ?? NATION
-      const starts = own.map(([first]) => ({ kode_kabkota, waktu: first?.created_at ?? act.now }))
+      const starts = own.map(([first]) => ({
+        kode_kabkota,
+        nama: first?.nama ?? null,
+        waktu: first?.created_at ?? act.now,
+      }))
       const daysOffOf = await findDaysOffBulk(act, starts)
       return starts.map((start) => ({
         due: dueAfterWorkingDays(start.waktu, WORKING_DAYS, daysOffOf(start)),
+        subject: start.nama,
       }))
     },
   }),

@@ -94,8 +94,9 @@ export const deliveryWork: Work = defineWork('bpjs', {
   href: '/petugas/peserta',
   tanpa: 'bpjs',
   waiting: () => sql`
-    select case when p.jalur = 'darurat' then ${dueAfterSql('p.created_at', 0)} else p.tenggat end as due
-    from perkara p where ${isUndelivered}`,
+    select min(case when p.jalur = 'darurat' then ${dueAfterSql('p.created_at', 0)} else p.tenggat end) as due,
+      count(*)::int as jumlah, 'BPJS' as subject
+    from perkara p where ${isUndelivered} having count(*) > 0`,
 })
 
 /** What somebody has to bring to a BPJS that is not on this installation: emergencies one by one and today, the others by file. */

@@ -22,7 +22,11 @@ export const DAERAH_WORK: readonly Work[] = [
       for (const kode_kabkota of regenciesWithPrograms(act))
         for (const { keadaan, program } of await findDaerahMonth(act, kode_kabkota, periode))
           if (keadaan === 'belum_diusulkan')
-            items.push({ due: endOfDate(`${periode}-${PROPOSED_BY_DAY}`), href: programAddress(program) })
+            items.push({
+              due: endOfDate(`${periode}-${PROPOSED_BY_DAY}`),
+              subject: program,
+              href: programAddress(program),
+            })
       return items
     },
   }),
@@ -37,7 +41,11 @@ export const DAERAH_WORK: readonly Work[] = [
       const recorded = lists.length === 0 ? [] : await findRecorded(act)
       return lists
         .filter(({ usul_daerah_id }) => !recorded.includes(usul_daerah_id))
-        .map(({ waktu, program }) => ({ due: answerDue(waktu, DECREE_DAYS), href: programAddress(program) }))
+        .map(({ waktu, program }) => ({
+          due: answerDue(waktu, DECREE_DAYS),
+          subject: program,
+          href: programAddress(program),
+        }))
     },
   }),
 ]

@@ -153,7 +153,7 @@ export async function chooseMusyawarah(act: Act): Promise<Choice[]> {
 async function listUnallowed(act: Act): Promise<WorkItem[]> {
   return (await findMusyawarah(act))
     .filter(({ kuorum_inklusi, keterangan }) => !kuorum_inklusi && keterangan === null)
-    .map(({ tanggal }) => ({ due: dueAfter(tanggal, 7) }))
+    .map(({ tanggal, desa }) => ({ due: dueAfter(tanggal, 7), subject: desa }))
 }
 
 export const quorumWork: Work = defineWork('kuorum', {

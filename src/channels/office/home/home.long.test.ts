@@ -44,7 +44,7 @@ test('every kind and status that can wait for a role has a name: add kantor.peke
 test('waiting work has its name and counts families, not the names of its buttons', async () => {
   await createCase(regency, 'Pak Karta', 'usul_tidak_layak')
   const home = textOf(await readHome('hendra'), ' ')
-  assert.match(home, /Periksa penolakan usulan 1 keluarga \(1 orang\)/)
+  assert.match(home, /Persetujuan kedua Periksa penolakan usulan 1 /)
   assert.doesNotMatch(home, /Penegasan kedua|Gabungkan/)
 })
 

@@ -11,6 +11,7 @@ import { groupRows } from '../../../administration/tugas/queue/queue-bundles.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { type BundleLine, readBundleLines } from '../queue/bundle-lines.ts'
 import { findInstructions, findNames, type Names } from './people-store.ts'
+import { formatMinute } from '../../../core/periode/clock.ts'
 
 /** A row of the inbox in words. */
 export interface InboxRow {
@@ -93,11 +94,12 @@ function describeTask(task: Task, { wilayah }: OfficeDeps, known: Known): Omit<I
   const family = known.families.get(first.keluarga_id ?? '')
   const kode_desa = first.kode_desa ?? family?.kode_desa
   const village = kode_desa ? wilayah.find(kode_desa)?.nama : undefined
-  const id = first.perkara?.perkara_id ?? first.individu_id
+  const id = first.perkara?.perkara_id ?? first.perkara_id ?? first.individu_id
   const title =
     (family && say('keluarga.judul', { nama: family.nama })) ??
     nameOf(first, known) ??
     first.subject ??
+    (first.since && say('masuk_pada', { kapan: formatMinute(first.since) })) ??
     (id ? say('buka', { kode: kodeOf(id) }) : village) ??
     say(`golongan.${first.cost.kind}`)
   const things = sumBy(task, ({ jumlah = 1 }) => jumlah)

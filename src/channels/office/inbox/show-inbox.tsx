@@ -54,5 +54,5 @@ export async function showInbox(
 
 function listVillages(tasks: readonly Task[], chosen: string | undefined): string[] {
   const codes = [chosen, ...tasks.flat().map(({ kode_desa }) => kode_desa)]
-  return [...new Set(codes.flatMap((kode) => kode || []))].sort()
+  return [...new Set(codes.flatMap((kode) => (kode?.length === 10 ? kode : [])))].sort()
 }

@@ -23,6 +23,7 @@ interface FamilyProps {
   /** What visits found about who belongs to it. */
   findings: readonly Section[]
   open: Section
+  work: readonly Section[]
   members: Section
   details: readonly Section[]
 }
@@ -51,7 +52,7 @@ export function FamilyPage(props: FamilyProps) {
       <div class="answers">
         <Sections sections={answers} />
       </div>
-      <Sections sections={[...props.payment, ...findings, open, members]} />
+      <Sections sections={[...props.payment, ...findings, open, ...props.work, members]} />
       <Changes acts={personActs} individu_id={individu_id}>
         <a href={personHref(individu_id, keperluan)}>{say('keluarga.untuk', { nama: shownName(fakta) })}</a>
       </Changes>

@@ -31,6 +31,8 @@ import { lookFamilyAkomodasi } from '../../../records/individu/akomodasi/look-ak
 import { lookKuasa } from '../../../records/individu/aid/look-kuasa.ts'
 import { lookAmounts } from '../../../administration/loket/family-amounts.ts'
 import { lookBalance, lookLocalBalance } from '../../../administration/loket/family-balance.ts'
+import type { OpenWork } from '../../../core/work/read-work.ts'
+import { lookFamilyWork } from './family-work.ts'
 
 /**
  * GET /petugas/keluarga/:keluarga_id: what a family is asked about at the counter. It takes a member's id too, and then offers the
@@ -42,13 +44,13 @@ export function addFamilyPage(scope: FastifyInstance, deps: OfficeDeps): void {
     peran: PERAN_CARI,
     params: Type.Object({ keluarga_id: Uuid }),
     query: Type.Object({ keperluan: Type.Optional(Type.Enum([...KEPERLUAN_ORANG])) }),
-    async show(act, { params, query: { keperluan } }) {
+    async show(act, { params, query: { keperluan }, frame }) {
       const id = params.keluarga_id
       await enterPlan(act, 'byKeys')
       const [asked] = await findRecordBulk(act, [id])
       if (asked?.isSealed && (await isSealedFrom(act, id))) return offerEmergency(id)
       const family = await getFamily(act, id)
-      return keperluan ? showFamily(act, deps, family, keperluan) : askPurpose()
+      return keperluan ? showFamily(act, deps, family, keperluan, frame.work) : askPurpose()
     },
   })
 }
@@ -61,6 +63,7 @@ async function showFamily(
   deps: OfficeDeps,
   family: Family,
   keperluan: KeperluanOrang,
+  work: readonly OpenWork[],
 ): Promise<Shown> {
   const { person, members } = family
   await recordOpened(act, peopleOf(family), keperluan, person)
@@ -73,6 +76,7 @@ async function showFamily(
       title={title}
       person={person}
       keperluan={keperluan}
+      work={lookFamilyWork(work, family.keluarga_id)}
       familyActs={await findFamilyActs(act, family, aid)}
       personActs={personActs.filter(({ tindakan }) => person.isSealed || !BY_FAMILY.includes(tindakan))}
       answers={[

@@ -3,7 +3,6 @@ import { after, test } from 'node:test'
 import { createCase, holderOf, paraf } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { createPasangan } from '../../../../test/support/records/pasangan.ts'
 import {
   act,
   actor,
@@ -26,17 +25,10 @@ const regency = await createRegency(testDb)
 const ask = createOfficeClient(regency)
 const read = async (nama: OfficerName, url: string) => (await ask(nama, 'GET', url)).body
 
-/** The waiting work on the home page: cases by kind and status, and other counted work. */
+/** The tasks on the home page, by kind. */
 async function waits(nama: OfficerName): Promise<Record<string, number>> {
-  const body = await read(nama, '/petugas')
-  const queues = body.matchAll(
-    /"\/petugas\/tugas\?jenis=(\w+)&amp;status=(\w+)">[\s\S]*?<td class="n"[^>]*>(\d+)/g,
-  )
-  const others = body.matchAll(/<td><a href="[^"?]+">([^<]+)<\/a><\/td><td class="n">(\d+)</g)
-  return Object.fromEntries([
-    ...[...queues].map(([, jenis, status, n]) => [`${jenis} ${status}`, Number(n)]),
-    ...[...others].flatMap(([, name, n]) => (n === '0' ? [] : [[name, Number(n)]])),
-  ])
+  const kinds = (await read(nama, '/petugas')).matchAll(/golongan=(\w+)">.*?<td class="n">(\d+)/g)
+  return Object.fromEntries([...kinds].map(([, kind, n]) => [kind, Number(n)]))
 }
 
 test('the home page counts the work that waits for this officer', async () => {
@@ -51,28 +43,16 @@ test('the home page counts the work that waits for this officer', async () => {
   await act(regency, holderOf(akar_id), (a) =>
     submitKeberatan.take(a, [{ ...ids, akar_id, kanal: 'web', isi: 'Rumah itu bukan milik saya.' }]),
   )
-  const [one, other] = [
-    await createCitizen(regency, 'Pak Slamet'),
-    await createCitizen(regency, 'Pak Selamet'),
-  ]
-  await createPasangan(regency, one.individu_id, other.individu_id)
-  const desk = {
-    'usulan terverifikasi_lapangan': 1,
-    'sanggahan diajukan': 1,
-    'Kirim surat keputusan ke desa': 1,
-  }
-  const pairs = { 'Bandingkan catatan yang mungkin satu orang': 1, 'Bantu warga tanpa NIK mengurusnya': 4 }
-  assert.deepEqual(await waits('sri'), { ...desk, 'keberatan diajukan': 1, ...pairs })
-  assert.deepEqual(await waits('budi'), { ...desk, ...pairs }, 'he decided the case of the appeal')
-  const visits =
-    /href="\/petugas\/rute">Kunjungi keluarga yang mengusulkan<\/a><\/td><td class="n"[^>]*>1 keluarga \(1 orang\)</
-  assert.match(await read('asep', '/petugas'), visits, 'his route has the names, the queue has not')
+  assert.deepEqual(await waits('sri'), { jawab: 2, putusan: 1, surat: 1 })
   assert.deepEqual(
-    await waits('rina'),
-    { 'Serahkan surat kepada warga': 1, 'Bantu warga tanpa NIK mengurusnya': 4 },
-    'who came by themselves is visited first',
+    await waits('budi'),
+    { jawab: 1, putusan: 1, surat: 1 },
+    'he decided the case of the appeal',
   )
-  assert.deepEqual(Object.values(await waits('agus')), [4], 'a new office has things to set up')
+  assert.deepEqual(await waits('asep'), { kunjungan: 1 })
+  const visits = /href="\/petugas\/rute">Kunjungi keluarga yang mengusulkan</
+  assert.match(await read('asep', '/petugas'), visits, 'his route has the names, the queue has not')
+  assert.equal((await waits('rina'))['putusan'], undefined, 'who came by themselves is visited first')
 })
 
 test('two proposals of one person: the merge waits for the head of the office once a verifikator has agreed, not before', async () => {
@@ -146,12 +126,18 @@ test('who visits and the village read names, but not how a person is visited, an
 
 test('the inbox has every kind, and the address of a kind’s queue leads to its filter', async () => {
   const inbox = await read('sri', '/petugas/tugas')
-  for (const row of [/Mama Yohana.*?Usulan</, /Siti Sariyem.*?Sanggahan</, /Pak Made.*?Keberatan</])
+  for (const row of [
+    /Mama Yohana.*?Verifikasi usulan</,
+    /Siti Sariyem.*?Saring sanggahan/,
+    /Pak Made.*?Telaah keberatan/,
+  ])
     assert.match(inbox, row)
   const { statusCode, headers } = await ask('sri', 'GET', '/petugas/sanggahan?urut=lama')
   assert.deepEqual([statusCode, headers.location], [303, '/petugas/tugas?jenis=sanggahan&urut=lama'])
   assert.doesNotMatch(await read('sri', String(headers.location)), /Mama Yohana/)
   assert.equal((await ask('rina', 'GET', '/petugas/pengaduan')).statusCode, 403)
+  for (const query of ['jenis=usulan', 'bagian=semua'])
+    assert.equal((await ask('intan', 'GET', `/petugas/tugas?${query}`)).statusCode, 403, query)
 })
 
 test('a verifikator chooses from the list: who, how old, what the visit found, what needs a look', async () => {

@@ -133,5 +133,6 @@ export const callBacksWork: Work = defineWork('panggilan', {
   owners: [PERAN_PANGGILAN],
   whenLate: ['kepala_opd'],
   href: '/petugas/panggilan',
-  waiting: () => sql`select ${dueAfterSql('b.created_at', 14)} as due from panggilan_balik b where ${WAITS}`,
+  waiting: () =>
+    sql`select ${dueAfterSql('b.created_at', 14)} as due, b.perkara_id from panggilan_balik b where ${WAITS}`,
 })

@@ -22,7 +22,8 @@ export const unpayableWork: Work = defineWork('penahanan', {
   whenLate: [],
   href: '/petugas/individu',
   isUrgent: true,
-  waiting: async (act) => (await findOwn(act)).map((one) => ({ due: endOfDate(lastDayOf(one)) })),
+  waiting: async (act) =>
+    (await findOwn(act)).map((one) => ({ due: endOfDate(lastDayOf(one)), individu_id: one.individu_id })),
 })
 
 /** The payees whom no list may pay, with what became of their month and what to do. */

@@ -66,7 +66,10 @@ export const deathsWork: Work = defineWork('kematian', {
   whenLate: ['kepala_opd'],
   href: KEMATIAN_PAGE,
   waiting: async (act, reader) =>
-    (await listConfirmable(act, reader)).map(({ hari }) => ({ due: dueAfter(hari, DUE_DAYS) })),
+    (await listConfirmable(act, reader)).map(({ hari, individu_id }) => ({
+      due: dueAfter(hari, DUE_DAYS),
+      individu_id,
+    })),
 })
 
 /** The deaths that this officer can confirm; for a supervisor, all that nobody disputes. */

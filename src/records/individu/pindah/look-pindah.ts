@@ -51,7 +51,9 @@ export const movesWork: Work = defineWork('pindah', {
   href: '/petugas/individu',
   waiting: async (act) =>
     (await findReachablePindah(act)).flatMap(([first, second]) =>
-      first && !second && isOwn(act, nextOf(first)) ? { due: dueAfter(first.hari, 14) } : [],
+      first && !second && isOwn(act, nextOf(first))
+        ? { due: dueAfter(first.hari, 14), individu_id: first.individu_id }
+        : [],
     ),
 })
 

@@ -1,0 +1,132 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { createCase, sendOffice } from '../../../../test/support/cases.ts'
+import { askForHelp } from '../../../../test/support/citizen/pertolongan.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { createVisitedFamily, sealMember } from '../../../../test/support/field/visited-family.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import { readMenuCount, readTaskRows } from '../../../../test/support/pages/inbox.ts'
+import { linksOf } from '../../../../test/support/pages/menu.ts'
+import { mainOf, textOf } from '../../../../test/support/pages/visitor.ts'
+import { act, actor, createRegency, DESA, type OfficerName } from '../../../../test/support/regency.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { recordNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
+import { tellKematian } from '../../../records/padan/kematian/settle-kematian.ts'
+import { countProgress } from '../../../administration/kemajuan/count-progress.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const ask = createOfficeClient(regency)
+const read = async (who: OfficerName, url: string) => (await ask(who, 'GET', url)).body
+const rowsOf = (who: OfficerName, url?: string) => readTaskRows((one) => read(who, one), url)
+
+const [, , , dead, sealed] = await createVisitedFamily(regency, ['Slamet', 'Sumi', 'Dewi', 'Bayu', 'Rahasia'])
+for (const { individu_id } of [dead, sealed])
+  await sendOffice(regency, 'asep', tellKematian, {
+    individu_id,
+    arah: 'meninggal',
+    sumber: 'kunjungan',
+    bukti: 'Kata tetangga.',
+    peristiwa_id: uuidFrom('duka', individu_id),
+  })
+await sealMember(regency, sealed)
+await testDb.setJam('2026-11-19T09:00:00+07:00')
+await createVisitedFamily(regency, ['Karta', 'Euis'])
+const { warga: deaf } = await createCase(regency, 'Bu Darmi', 'diajukan', 'langsung')
+await act(regency, 'budi', (own) =>
+  recordNeeds(own, [
+    {
+      akomodasi_id: uuidFrom('isyarat'),
+      individu_id: deaf.individu_id,
+      kode_kabkota: '3201',
+      taraf: 'tetap',
+      perkara_id: null,
+      needs: ['isyarat', 'sendirian'],
+    },
+  ]),
+)
+for (let n = 10; n < 36; n++) await askForHelp(regency, `Pertanyaan ${n}`, { telepon: `628000008${n}` })
+await askForHelp(regency, 'saya dipukul', { bahaya: ['violence'], telepon: '62800000901' })
+
+test('danger stands first, above work that is late', async () => {
+  const [first = '', second = ''] = await rowsOf('budi')
+  assert.match(first, /Hubungi warga dalam bahaya.*sekarang/)
+  assert.match(second, /lewat \d+ hari/)
+})
+
+test('the head is given danger, and no ordinary message that is not late', async () => {
+  const rows = (await rowsOf('hendra')).join()
+  assert.match(rows, /Hubungi warga dalam bahaya/)
+  assert.doesNotMatch(rows, /Jawab pesan warga/)
+})
+
+test('a family is one row with all its matters, which its page lists too', async () => {
+  const [row = '', ...others] = (await rowsOf('budi')).filter((one) => /Slamet|Sumi|Dewi|Bayu/.test(one))
+  assert.deepEqual(others, [])
+  assert.match(textOf(row, ' '), /^Keluarga Slamet Pondok Rajeg · 4 orang /)
+  assert.match(textOf(row, ' '), /Verifikasi usulan Slamet dan 3 lainnya/)
+  assert.match(textOf(row, ' '), /Pastikan laporan kematian Bayu/)
+  const page = textOf(await read('budi', linksOf(row)[0]?.href ?? ''), ' ')
+  assert.match(page, /Tugas Anda untuk keluarga ini .* Pastikan laporan kematian/)
+})
+
+test('what concerns a sealed member stands alone, without her name', async () => {
+  const rows = await rowsOf('budi')
+  assert.doesNotMatch(rows.join(), /Rahasia/)
+  const coded = rows.filter((row) => textOf(row).startsWith('Buka '))
+  assert.equal(coded.filter((row) => row.includes(sealed.perkara_id)).length, 1)
+  const late = textOf(await read('hendra', '/petugas'), ' ')
+  assert.match(late, /Pastikan laporan kematian \D+ 2 terlambat dari 2 /, 'her report does not join Bayu’s')
+})
+
+test('the visitor reads how to meet her, but no list says that she wants to be alone', async () => {
+  const row = (await rowsOf('asep')).find((one) => one.includes('Darmi')) ?? ''
+  assert.match(row, /juru bahasa isyarat/)
+  assert.doesNotMatch(row, /sendiri/i)
+  assert.doesNotMatch(await read('rina', '/petugas/tugas'), /isyarat/)
+})
+
+test('each count of the home page and the inbox opens that many rows, and every page has the same total', async () => {
+  for (const who of ['budi', 'hendra', 'asep'] as const) {
+    const home = mainOf(await read(who, '/petugas'))
+    const kinds = home.matchAll(/href="([^"]+golongan=\w+)".*?<td class="n">(\d+)/g)
+    const links = linksOf(home + mainOf(await read(who, '/petugas/tugas')))
+    const counted = [
+      ...[...kinds].map(([, href = '', text = '']) => ({ href, text })),
+      ...links.filter(({ href, text }) => href.startsWith('/petugas/tugas') && /\d/.test(text)),
+    ]
+    assert.ok(counted.length >= 4, who)
+    for (const { href, text } of counted)
+      assert.equal((await rowsOf(who, href)).length, Number(/\d+/.exec(text)), `${who}: ${href}`)
+    const { length } = await rowsOf(who)
+    for (const url of ['/petugas', '/petugas/tugas?jenis=usulan', '/petugas/kematian', '/petugas/individu'])
+      assert.equal(readMenuCount(await read(who, url)), length, `${who}: ${url}`)
+  }
+})
+
+test('what blocks no aid is offered beside the tasks, and is none of them', async () => {
+  assert.match(await read('agus', '/petugas/tugas'), /0 tugas.*Bila ada waktu.*Lengkapi urusan kantor/s)
+  assert.equal(readMenuCount(await read('agus', '/petugas')), 0)
+})
+
+test('a village’s rows can be chosen, and a page past the end is the last one', async () => {
+  const rows = (await rowsOf('budi', `/petugas/tugas?desa=${DESA}`)).join()
+  assert.match(rows, /Slamet.*Karta/)
+  assert.deepEqual(await rowsOf('budi', '/petugas/tugas?desa=3201011002'), [])
+  assert.deepEqual(await rowsOf('budi', '/petugas/tugas?halaman=99'), (await rowsOf('budi')).slice(25))
+})
+
+test('the head and Progress count late families, as many as their link opens', async () => {
+  await countProgress(regency.setara, actor('sistem'))
+  const progress = await read('hendra', '/petugas/kemajuan')
+  for (const page of [await read('hendra', '/petugas'), progress])
+    assert.match(textOf(page, ' '), /Verifikasi usulan \D+ 2 terlambat dari 3 /)
+  const station = progress
+    .split('<tr>')
+    .find((row) => row.includes('/petugas/usulan?status=terverifikasi_lapangan'))
+  assert.match(textOf(station ?? '', ' '), /verifikator 3 2 /)
+  const { href } =
+    linksOf(progress).find(({ text }) => text === 'Verifikasi usulan') ?? assert.fail('no link')
+  assert.equal((await rowsOf('hendra', href)).length, 3)
+})
