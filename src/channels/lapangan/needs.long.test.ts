@@ -274,14 +274,35 @@ test('a call to a signer is no attempt, and a whole search with an interpreter e
   assert.equal(await refuse(), 'usul_tidak_layak')
 })
 
-test('the village’s meeting can’t say that she refuses, and is told of no need', async () => {
+test('the village’s meeting can’t say that she refuses, if she has let it know her need', async () => {
   const { perkara_id, warga } = await createCase(regency, 'Bu Musyawarah', 'daftar_awal')
-  await giveNeeds(regency, { individu_id: warga.individu_id, needs: ['sendirian'] })
+  await giveNeeds(regency, { individu_id: warga.individu_id, needs: ['isyarat'], isShared: true })
   const { musyawarah_id } = await sendOffice(regency, 'rina', recordMusyawarah, meeting('kebutuhan'))
   const said = { ke: 'tidak_disepakati', musyawarah_id, kata: WELL_OFF.kata }
   const refuse = (alasan: string) => take('rina', perkara_id, 'decideMusyawarah', { ...said, alasan })
   assert.equal(await refuse('menolak'), 'akomodasi.perlu_kunjungan')
   assert.equal(await refuse('mampu'), 'tidak_disepakati')
+  assert.equal(await findDue(unmetWork, perkara_id), undefined)
+})
+
+test('a need that the village may not know blocks none of its steps, and the office meets her instead', async () => {
+  const { musyawarah_id } = await sendOffice(regency, 'rina', recordMusyawarah, meeting('kebutuhan'))
+  const said = { ke: 'tidak_disepakati', musyawarah_id, kata: WELL_OFF.kata, alasan: 'menolak' }
+  for (const need of ['isyarat', 'sendirian'] as const) {
+    const { perkara_id, warga } = await createCase(regency, `Bu Diam ${need}`, 'daftar_awal')
+    await giveNeeds(regency, {
+      individu_id: warga.individu_id,
+      needs: [need],
+      isShared: need === 'sendirian',
+    })
+    assert.equal(await take('rina', perkara_id, 'decideMusyawarah', said), 'tidak_disepakati')
+    assert.equal(await findDue(unmetWork, perkara_id), '2026-11-17T17:00:00.000Z')
+    const page = `/petugas/kasus/${perkara_id}`
+    assert.match(await read('asep', page), /tanpa tahu kebutuhannya.*recordPertemuan/s)
+    await meetAgain(perkara_id, { terpenuhi: [need] })
+    assert.equal(await findDue(unmetWork, perkara_id), undefined)
+    assert.doesNotMatch(await read('rina', page), /kebutuhannya|pertemuan/i)
+  }
 })
 
 test('an unmet need blocks a removal, unless only an unchecked form names it or she has died', async () => {

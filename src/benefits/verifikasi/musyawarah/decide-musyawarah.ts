@@ -6,12 +6,9 @@ import { usulan } from '../../../intake/usulan/steps.ts'
 import { insertDissent, DissentList } from './dissent.ts'
 import { enqueueHolds, recheckHolds } from '../hold-usulan.ts'
 import { getMusyawarah } from './musyawarah-store.ts'
-import { requireNeedsMet } from '../pertemuan/unmet-needs.ts'
+import { FROM_HER, requireNeedsMet } from '../pertemuan/unmet-needs.ts'
 import { Alasan } from '../verifikasi.ts'
 import { findVillageCodes } from '../../../core/wilayah/former-villages.ts'
-
-/** The reasons that rest on what she said, or on not having reached her. */
-const FROM_HER: readonly string[] = ['tidak_ditemukan', 'menolak', 'data_tidak_benar']
 
 /**
  * Records a meeting's decision on a proposal from the first list, and who disagreed with it. A person who was not agreed on is told the reason,

@@ -15,7 +15,14 @@ import {
 } from '../../../intake/usulan/pertemuan/pertemuan-store.ts'
 import { findComing, findTold } from '../../../intake/usulan/pertemuan/read-janji.ts'
 import { WAITING } from '../kunjungan/visit-villages.ts'
-import { AT_STAKE, type Awaited, listUnarranged, listUnmet, meetingAddress } from './meeting-work.ts'
+import {
+  AT_STAKE,
+  type Awaited,
+  isUnheard,
+  listUnarranged,
+  listUnmet,
+  meetingAddress,
+} from './meeting-work.ts'
 import { MEETING } from './record-meetings.ts'
 import { findUnmet } from './unmet-needs.ts'
 
@@ -28,14 +35,19 @@ export async function lookPertemuan(act: Act, perkara: PerkaraRow): Promise<Sect
   const meetings = (await findPertemuan(act, 'hasil', [perkara_id])).get(perkara_id) ?? []
   const unmet = (await findUnmet(act, [perkara])).get(perkara_id) ?? []
   const isAwaited = jenis === 'usulan' && WAITING.includes(`${status} ${jalur}`)
-  const isHeld = unmet.length > 0 && AT_STAKE[jenis]?.includes(status) === true
+  const isRefused = unmet.length > 0 && (await isUnheard(act, perkara))
+  const isHeld = isRefused || (unmet.length > 0 && AT_STAKE[jenis]?.includes(status) === true)
   const mayRecord = isHeld && act.actor.peran === 'petugas_lapangan'
   const rows = [
     ...(isHeld
       ? [
           [
             say('pertemuan.belum'),
-            { text: say('pertemuan.ditahan'), tag: formatNeeds(unmet), tone: 'warn' } as const,
+            {
+              text: say(isRefused ? 'pertemuan.ditolak_desa' : 'pertemuan.ditahan'),
+              tag: formatNeeds(unmet),
+              tone: 'warn',
+            } as const,
           ],
         ]
       : []),

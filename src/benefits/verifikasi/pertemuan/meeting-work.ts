@@ -8,11 +8,13 @@ import { standsSql } from '../../../core/perkara/undo/standing.ts'
 import { isWithin } from '../../../core/perkara/queue/queue-store.ts'
 import { defineWork, dueAfter, type Work, type WorkItem } from '../../../core/work/work.ts'
 import { STATUSES, WAITING } from '../kunjungan/visit-villages.ts'
-import { findUnmet } from './unmet-needs.ts'
+import { findUnmet, FROM_HER } from './unmet-needs.ts'
 
 /** A case that waits because of its person's needs. */
 export interface Awaited {
   perkara_id: string
+  individu_id: string
+  keluarga_id: string | null
   due: Date
   href: string
 }
@@ -40,27 +42,29 @@ export const unmetWork: Work = defineWork('belum_terpenuhi', {
   waiting: async (act) => (await listUnmet(act)).map(itemOf),
 })
 
-function itemOf({ due, href }: Awaited): WorkItem {
-  return { due, href }
+function itemOf({ due, href, individu_id, keluarga_id }: Awaited): WorkItem {
+  return { due, href, individu_id, keluarga_id }
 }
 
 export function meetingAddress(perkara_id: string): string {
   return `${PAGE}/recordPertemuan?perkara_id=${perkara_id}`
 }
 
-function awaitedOf({ actor }: Act, { perkara_id, jenis, sejak }: Row, days: number): Awaited {
+function awaitedOf({ actor }: Act, row: Row, days: number): Awaited {
+  const { perkara_id, individu_id, jenis, jalur, sejak } = row
+  // a private case joins no family's row
+  const keluarga_id = jalur === 'khusus' ? null : row.keluarga_id
   // a field officer has no step in a case of health insurance, and can't open its page
   const isClosed = jenis === 'pbi' && actor.peran === 'petugas_lapangan'
   const href = isClosed ? meetingAddress(perkara_id) : `/petugas/kasus/${perkara_id}`
-  return { perkara_id, due: dueAfter(sejak, days), href }
+  return { perkara_id, individu_id, keluarga_id, due: dueAfter(sejak, days), href }
 }
 
 /** The visits that need arranging. One arrangement serves all of a person's proposals that are visited together. */
 export async function listUnarranged(act: Act): Promise<Awaited[]> {
   const rows = await readCases(
     act,
-    isAmongSql({ usulan: STATUSES }),
-    sql`p.status || ' ' || p.jalur = any (${WAITING}::text[])`,
+    sql`${isAmongSql({ usulan: STATUSES })} and p.status || ' ' || p.jalur = any (${WAITING}::text[])`,
   )
   if (rows.length === 0) return []
   const known = await findNeeds(
@@ -99,12 +103,36 @@ export const AT_STAKE: Readonly<Record<string, readonly string[]>> = {
 
 /** A condition on the case `p`. */
 export function isAtStakeSql(): RawBuilder<unknown> {
-  return isAmongSql(AT_STAKE)
+  return sql`(${isAmongSql(AT_STAKE)} or ${IS_UNHEARD})`
 }
 
-/** The cases that an unmet need keeps from a refusal or a removal. */
+/** The village's meeting has refused case `p` on her word or her absence, while a need of hers was on record. */
+const IS_UNHEARD = sql`p.jenis = 'usulan' and p.status = 'tidak_disepakati' and exists (select from peristiwa e
+  join individu s on s.individu_id = p.individu_id and s.kode_kabkota = e.kode_kabkota
+  join individu r on r.kode_kabkota = s.kode_kabkota
+    and (r.individu_id in (s.individu_id, s.digabung_ke) or r.digabung_ke = s.individu_id)
+  join akomodasi a on a.individu_id = r.individu_id and a.kode_kabkota = r.kode_kabkota and a.waktu <= e.waktu
+  where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.ke = p.status
+    and e.alasan = any (${FROM_HER}::text[]))`
+
+export async function isUnheard(
+  { tx }: Act,
+  { perkara_id, status, kode_kabkota }: PerkaraRow,
+): Promise<boolean> {
+  if (status !== 'tidak_disepakati') return false
+  const { rows } = await sql`select from perkara p
+    where p.perkara_id = ${perkara_id} and p.kode_kabkota = ${kode_kabkota} and ${IS_UNHEARD}`.execute(tx)
+  return rows.length > 0
+}
+
+/** The cases that an unmet need keeps from a refusal or a removal, and those that a village has refused without knowing of it. */
 export async function listUnmet(act: Act): Promise<Awaited[]> {
-  const rows = await readCases(act, isAtStakeSql())
+  // closed cases have no index by status, so these are found from the few people with needs
+  const hasNeeds = sql`p.individu_id = any (array(select unnest(array[a.individu_id, r.digabung_ke, o.individu_id]) from akomodasi a
+    join individu r on r.individu_id = a.individu_id and r.kode_kabkota = a.kode_kabkota
+    left join individu o on o.digabung_ke = a.individu_id and o.kode_kabkota = a.kode_kabkota
+    where ${inRegency(act.tx, 'a')}))`
+  const rows = await readCases(act, isAmongSql(AT_STAKE), sql`${hasNeeds} and ${IS_UNHEARD}`)
   if (rows.length === 0) return []
   const unmet = await findUnmet(act, rows)
   return rows.filter(({ perkara_id }) => unmet.has(perkara_id)).map((one) => awaitedOf(act, one, MEET_DAYS))
@@ -115,27 +143,28 @@ function isAmongSql(statuses: Readonly<Record<string, readonly string[]>>): RawB
     ([jenis, own]) =>
       sql`p.jenis = ${sql.lit(jenis)} and p.status in (${sql.join(own.map((one) => sql.lit(one)))})`,
   )
-  return sql`(${sql.join(kinds, sql` or `)})`
+  return sql`(${sql.join(kinds, sql` or `)}) and p.tenggat is not null`
 }
 
-interface Row extends Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'jalur'> {
+interface Row extends Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'jalur' | 'keluarga_id'> {
   individu_id: string
   /** When it reached its status. */
   sejak: Date
 }
 
-/** The open cases of living people of whom something about needs is stored, also under a record that was merged. */
-async function readCases({ tx, actor }: Act, ...where: readonly RawBuilder<unknown>[]): Promise<Row[]> {
-  const { rows } = await sql<Row>`
-    select p.perkara_id, p.jenis, p.jalur, p.individu_id, (select max(e.waktu) from peristiwa e
+/** The cases that meet any condition, of living people of whom something about needs is stored, also under a merged record. */
+async function readCases({ tx, actor }: Act, ...conditions: readonly RawBuilder<unknown>[]): Promise<Row[]> {
+  const select = (condition: RawBuilder<unknown>): RawBuilder<Row> => sql`
+    select p.perkara_id, p.jenis, p.jalur, p.individu_id, p.keluarga_id, p.created_at, (select max(e.waktu) from peristiwa e
       where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'e')} and e.dari <> e.ke) as sejak
     from perkara p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
-    where ${sql.join(where, sql` and `)} and p.tenggat is not null and ${inRegency(tx, 'p')} and ${isWithin(actor.tugas)}
-      and i.status_hidup <> 'meninggal'
+    where ${condition} and ${inRegency(tx, 'p')} and ${isWithin(actor.tugas)}
+      and i.status_hidup not in ('meninggal', 'pindah')
       and exists (select from akomodasi a
         join individu r on r.individu_id = a.individu_id and r.kode_kabkota = a.kode_kabkota
         where a.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'a')}
-          and coalesce(r.digabung_ke, r.individu_id) = coalesce(i.digabung_ke, i.individu_id))
-    order by p.created_at, p.perkara_id`.execute(tx)
+          and coalesce(r.digabung_ke, r.individu_id) = coalesce(i.digabung_ke, i.individu_id))`
+  const { rows } = await sql<Row>`${sql.join(conditions.map(select), sql` union all `)}
+    order by created_at, perkara_id`.execute(tx)
   return rows
 }

@@ -10,8 +10,12 @@ import { isDead } from '../../../core/penduduk/kematian/record-kematian.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { findPertemuan } from '../../../intake/usulan/pertemuan/pertemuan-store.ts'
 import { isSearchedEnough, type Kunjungan } from '../verifikasi.ts'
+import { listReadable } from '../../../core/penduduk/akomodasi/instructions.ts'
 
 export type NeedsCase = Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'individu_id'>
+
+/** A village meeting's reasons that rest on what she said, or on not having reached her. */
+export const FROM_HER: readonly string[] = ['tidak_ditemukan', 'menolak', 'data_tidak_benar']
 
 /**
  * Nobody is refused or removed before a meeting on that case has met her needs. Every step that does either calls this.
@@ -60,7 +64,10 @@ const UNCHECKED: readonly string[] = [
   'duplikat',
 ]
 
-/** By case, for those with any. Anybody can send a proposal, so an unchecked one holds up no removal. */
+/**
+ * By case, for those with any. Anybody can send a proposal, so an unchecked one holds up no removal. A refused step would
+ * betray a need, so the village is bound only by those that it may read; the office makes up for the others (`listUnmet`).
+ */
 async function findBinding(act: Act, cases: readonly NeedsCase[]): Promise<Map<string, readonly Need[]>> {
   const known = await findNeeds(
     act,
@@ -71,7 +78,7 @@ async function findBinding(act: Act, cases: readonly NeedsCase[]): Promise<Map<s
   const unchecked = await findUnchecked(act, removals.flatMap(entriesOf))
   const binding = cases.map((one): [string, readonly Need[]] => {
     const entries = entriesOf(one).filter((entry) => one.jenis === 'usulan' || !unchecked.has(entry))
-    return [one.perkara_id, combineEntries(entries, [one.perkara_id]).needs]
+    return [one.perkara_id, listReadable(act, combineEntries(entries, [one.perkara_id]))]
   })
   return new Map(binding.filter(([, needs]) => needs.length > 0))
 }

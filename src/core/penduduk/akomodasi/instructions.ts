@@ -9,15 +9,20 @@ import type { Akomodasi, Supporter } from './akomodasi.ts'
  * "see me alone". Only the social office reads the note and who her supporter is.
  */
 export function formatInstructions({ actor }: Pick<Act, 'actor'>, akomodasi: Akomodasi): string[] {
-  const { needs, note, supporter, isShared } = akomodasi
-  if (NEIGHBOURS.includes(actor.peran))
-    return isShared ? needs.filter((need) => need !== 'sendirian').map(formatNeed) : []
+  const { note, supporter } = akomodasi
+  const needs = listReadable({ actor }, akomodasi)
   if (!INSIDE.includes(actor.peran)) return needs.map(formatNeed)
   return [
     ...needs.map(formatNeed),
     ...(supporter ? [formatSupporter(supporter)] : []),
     ...(note ? [note] : []),
   ]
+}
+
+/** The needs of which this officer may learn. */
+export function listReadable({ actor }: Pick<Act, 'actor'>, { needs, isShared }: Akomodasi): readonly Need[] {
+  if (!NEIGHBOURS.includes(actor.peran)) return needs
+  return isShared ? needs.filter((need) => need !== 'sendirian') : []
 }
 
 function formatNeed(need: Need): string {

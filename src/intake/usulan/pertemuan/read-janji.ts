@@ -39,19 +39,31 @@ interface Told {
   isDayOnly: boolean
 }
 
-export async function findTold(act: Act, { perkara_id, individu_id, kode_kabkota }: Which): Promise<Told> {
+export async function findTold(act: Act, perkara: Which): Promise<Told> {
+  const { asked, isAlone, isHers } = await findAsked(act, perkara)
+  if (isAlone || isHers) return { asked, isDayOnly: isAlone }
+  const { rows: sealed } = await sql`select from individu
+    where individu_id = ${perkara.individu_id} and kode_kabkota = ${perkara.kode_kabkota} and protection_level <> 'biasa'`.execute(
+    act.tx,
+  )
+  return { asked, isDayOnly: sealed.length > 0 }
+}
+
+interface Asked extends Pick<Told, 'asked'> {
+  isAlone: boolean
+  /** The form is known to be her own. */
+  isHers: boolean
+}
+
+async function findAsked(act: Act, { perkara_id, individu_id }: Which): Promise<Asked> {
   const id = individu_id ?? ''
   const known = await findNeeds(act, [individu_id ?? []].flat())
   const { needs } = known.of(id, [perkara_id])
   const own = known.entries(id).filter((entry) => entry.perkara_id === perkara_id)
-  const { rows: sealed } = await sql`
-    select from individu where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota} and protection_level <> 'biasa'`.execute(
-    act.tx,
-  )
-  const isHers = own.some(({ taraf }) => taraf !== 'kasus')
   return {
     asked: needs.filter((need) => own.some((entry) => entry.needs.includes(need))),
-    isDayOnly: needs.includes('sendirian') || (sealed.length > 0 && !isHers),
+    isAlone: needs.includes('sendirian'),
+    isHers: own.some(({ taraf }) => taraf !== 'kasus'),
   }
 }
 
@@ -68,7 +80,7 @@ export async function readJanji(act: Act, perkara: Which): Promise<OwnPart> {
 
 /** For the page of a visited proposal. Its ticket reads no meeting, and nothing that tells of "see me alone". */
 export async function readVisited(act: Act, perkara: Which): Promise<OwnPart> {
-  const { asked } = await findTold(act, perkara)
+  const { asked } = await findAsked(act, perkara)
   const hasAsked = asked.some((need) => need !== 'sendirian')
   return hasAsked ? { paragraphs: () => [{ texts: ['janji.belumDitolak'] }] } : {}
 }
