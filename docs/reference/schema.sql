@@ -3201,16 +3201,20 @@ create table perlindungan (
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
   kode_kabkota text not null,
   segel smallint default 0 not null,
+  ikut_id uuid,
+  ikut_pertama uuid,
   primary key (perlindungan_id, kode_kabkota),
   check ((arah = any (array['tersegel', 'biasa']))),
   check ((diminta_oleh = any (array['diri', 'wali', 'petugas']))),
-  constraint perlindungan_dua_orang check ((((arah = 'biasa') = (petugas_pertama is not null))
-      and (petugas_pertama <> petugas_id))),
+  constraint perlindungan_dua_orang check ((((arah = 'biasa') = ((petugas_pertama is not null)
+      or (num_nonnulls(ikut_id, ikut_pertama) = 2))) and (petugas_pertama <> petugas_id))) not valid,
   check ((peran = any (array['verifikator', 'kepala_opd']))),
   constraint perlindungan_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
       references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
   constraint perlindungan_diusulkan foreign key (perlindungan_id, petugas_pertama, individu_id, kode_kabkota)
       references usul_tindakan(usul_id, petugas_id, tentang_id, kode_kabkota),
+  constraint perlindungan_ikut foreign key (ikut_id, ikut_pertama, petugas_id, hari, kode_kabkota)
+      references perlindungan(perlindungan_id, petugas_pertama, petugas_id, hari, kode_kabkota) not valid,
   constraint perlindungan_individu foreign key (individu_id, kode_kabkota)
       references individu(individu_id, kode_kabkota)
 );
@@ -7382,6 +7386,8 @@ create table segel_kotak (
   dibuka_pada timestamptz,
   disusulkan boolean default false not null,
   kode_kabkota text not null,
+  keluarga_id uuid,
+  giliran boolean,
   primary key (individu_id, kode_kabkota),
   check ((jawaban = any (array['tetap', 'biasa']))),
   check ((rahasia = any (array['tidak', 'kosong', 'tak_tersimpan']))),
@@ -7392,7 +7398,7 @@ create index segel_kotak_kabkota on segel_kotak (kode_kabkota);
 create policy lingkup on segel_kotak using likely((dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = any (array['verifikator', 'kepala_opd', 'sistem']))));
 grant select on segel_kotak to setara_nasional, setara_pekerja, setara_petugas;
-grant insert, update (tenggat, dibuka_pada, disusulkan) on segel_kotak to setara_pekerja;
+grant insert, update (tenggat, dibuka_pada, disusulkan, giliran) on segel_kotak to setara_pekerja;
 grant update (tenggat, jawaban, dibuka_pada) on segel_kotak to setara_petugas;
 
 create table kotak_dibaca (

@@ -46,7 +46,9 @@ export const tickedWork: Work = defineWork('segel_kotak', {
   whenLate: ['kepala_opd'],
   href: PAGE,
   waiting: (act, reader) => sql<WorkItem>`
-    select min(k.tenggat) as due, n.petugas_id from ${sealedSql(act)} and ${IS_WAITING}
+    select min(k.tenggat) as due, n.petugas_id, ${PAGE}::text as href,
+      (array_agg(i.individu_id order by i.tanggal_lahir, i.individu_id))[1] as individu_id
+    from ${sealedSql(act)} and ${IS_WAITING}
       and ${reader === 'owner' ? isOwnSql(act) : sql`true`}
     group by k.usulan_id, n.petugas_id, k.kode_kabkota`,
 })
@@ -73,6 +75,8 @@ export const recordKerahasiaan = defineOfficeAct('penanggung', 'recordKerahasiaa
 interface Asked extends Omit<TickedUsulan, 'pemohon_id'> {
   individu_id: string
   isRelative: boolean
+  /** Her form is in another regency. */
+  hasMoved: boolean
   jawaban: (typeof ANSWERS)[number] | null
   tenggat: Date
 }
@@ -80,7 +84,8 @@ interface Asked extends Omit<TickedUsulan, 'pemohon_id'> {
 /** The officer's own people, by code. Those who said no to secrecy come first. */
 export async function lookTicked(act: Act): Promise<Section[]> {
   const { rows } = await sql<Asked>`
-    select i.individu_id, k.usulan_id, k.rahasia, k.jawaban, k.tenggat, k.individu_id <> k.pemohon_id as "isRelative"
+    select i.individu_id, k.usulan_id, k.rahasia, k.jawaban, k.tenggat, k.individu_id <> k.pemohon_id as "isRelative",
+      k.keluarga_id is not null as "hasMoved"
     from ${sealedSql(act)} and ${isOwnSql(act)}
     order by array_position(${SECRECY}::text[], k.rahasia), k.tenggat, k.usulan_id, i.tanggal_lahir, i.individu_id`.execute(
     act.tx,
@@ -114,7 +119,7 @@ async function lookWaiting(act: Act, waiting: readonly Asked[]): Promise<Section
     return [
       linkToPerson(one),
       say(`segel_kotak.sebab.${isRelative ? 'anggota' : rahasia}`),
-      instructions || (isRelative ? '' : form),
+      instructions || (isRelative || one.hasMoved ? '' : form),
       dueCell(act, tenggat),
       jawaban === 'biasa' ? ending : '',
       linkToAnswer(one),

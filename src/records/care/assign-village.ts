@@ -17,6 +17,7 @@ import { isShownTo } from '../individu/protection/case-team.ts'
 import { dueCell } from './due-cell.ts'
 import { IS_RESIDENT, recodeFamilies } from './follow-villages.ts'
 import { readNamed } from './read-named.ts'
+import { SUCCESSION } from '../../core/penduduk/keluarga/head-keluarga.ts'
 
 const PAGE = '/petugas/desa_lama'
 const MOST_CHOSEN = 100
@@ -47,7 +48,13 @@ export const withoutVillage: Work = defineWork('desa_lama', {
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: PAGE,
-  waiting: findUnassigned,
+  waiting: async (act, reader) =>
+    (await findUnassigned(act, reader)).map(({ kode, due, jumlah }) => ({
+      due,
+      jumlah,
+      kode_desa: kode,
+      href: PAGE,
+    })),
 })
 
 /**
@@ -109,7 +116,7 @@ async function findFamilies(act: Act, kode: string): Promise<Family[]> {
     from individu i
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
     where i.kode_desa = ${kode} and i.kode_kabkota = ${kode.slice(0, 4)} and ${IS_RESIDENT} and ${isShownTo(act)}
-    order by id, i.protection_level, a.hubungan_keluarga, i.individu_id`.execute(act.tx)
+    order by id, i.protection_level, ${SUCCESSION}`.execute(act.tx)
   return rows
 }
 

@@ -14,6 +14,7 @@ import { nameOfficers } from './name-officers.ts'
 import { acceptProtected, lookProtected, newlyNamed, withoutOfficer } from './own-protected.ts'
 import { childrenAlone, lookChildren, recordPengasuhan } from './visit-children.ts'
 import { watchChildren } from './watch-children.ts'
+import { followTicked } from './follow-ticked.ts'
 
 export const feature: Feature = {
   acts: [acceptProtected, recordKerahasiaan, recordPengasuhan, assignVillage],
@@ -64,6 +65,13 @@ export const feature: Feature = {
       cron: '*/10 * * * *',
       atStart: true,
       run: () => nameOfficers(deps, sistem),
+    },
+    'perlindungan.kotak_pindah': {
+      about:
+        'Has whom a tick sealed asked in the regency that she has moved to, and reports the ending back.',
+      // after perlindungan.kotak, and before pembayaran.susulan
+      cron: '15 18 * * *',
+      run: () => followTicked(deps, sistem),
     },
     [ALONE_JOB]: {
       about: 'Opens an urgent visit to children who are left with no adult at home.',

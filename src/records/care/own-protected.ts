@@ -29,7 +29,7 @@ export const newlyNamed: Work = defineWork('penanggung', {
   whenLate: ['kepala_opd'],
   href: PAGE,
   waiting: (act, reader) => sql<WorkItem>`
-    select n.tenggat as due, n.petugas_id from ${namedSql(act)}
+    select n.tenggat as due, n.petugas_id, n.individu_id, ${PAGE}::text as href from ${namedSql(act)}
       and ${reader === 'owner' ? waitsFor(act) : sql`n.tenggat is not null and n.petugas_id is not null`}`,
 })
 
@@ -38,7 +38,8 @@ export const withoutOfficer: Work = defineWork('tanpa_penanggung', {
   owners: ['kepala_opd'],
   whenLate: ['kepala_opd'],
   href: PAGE,
-  waiting: (act) => sql<WorkItem>`select n.tenggat as due from ${namedSql(act)} and n.petugas_id is null`,
+  waiting: (act) => sql<WorkItem>`
+    select n.tenggat as due, n.individu_id, ${PAGE}::text as href from ${namedSql(act)} and n.petugas_id is null`,
 })
 
 /** A verifier accepts the sealed people for whom they were named. A head takes on those for whom nobody can be. */

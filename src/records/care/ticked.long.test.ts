@@ -4,7 +4,7 @@ import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
 import { sql } from 'kysely'
 import { createAnswerDesk, listOf, nextNik } from '../../../test/support/aid/jawaban.ts'
-import { playMonth, send } from '../../../test/support/aid/ministry.ts'
+import { playMonth, send, writeLists } from '../../../test/support/aid/ministry.ts'
 import { advanceCase, createCase, sendOffice } from '../../../test/support/cases.ts'
 import { createPendampingForTest, dampinganOf, dampingi } from '../../../test/support/citizen/pendamping.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
@@ -16,6 +16,7 @@ import { proposeTicked } from '../../../test/support/records/care.ts'
 import {
   act,
   actor,
+  appointElsewhere,
   createRegency,
   DESA,
   DESA_LAIN,
@@ -35,6 +36,12 @@ import { findUnranked, runUnranked } from '../individu/ranking/unranked-store.ts
 import { IS_UNPROTECTED } from '../padan/berkas/daftar-padan.ts'
 import { tickedWork } from './ask-ticked.ts'
 import { nameOfficers } from './name-officers.ts'
+import { followTicked } from './follow-ticked.ts'
+import { carryOutPindah } from '../individu/pindah/carry-out-pindah.ts'
+import { answerPindah, sendPindah } from '../individu/pindah/move-regency.ts'
+import { unsealIndividu } from '../individu/protection/seal-individu.ts'
+import { arrivedIdOf } from '../../core/penduduk/leavers.ts'
+import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -316,5 +323,127 @@ test('without the ministry, a recorded month that the head never took is owed to
   assert.deepEqual(
     [await hers('semua'), await hers('susulan')],
     [['Bu Tercatat 2027-05'], ['Bu Tercatat 2027-04']],
+  )
+})
+
+test('a family of five without a recorded head is called after its applicant, and offers only who can collect', async () => {
+  const anggota = [
+    member('Dede Lima', '2018-02-02', 4),
+    member('Neng Lima', '2015-02-02', 4),
+    member('Mang Lima', '1992-03-03', 9),
+    member('Bibi Lima', '1994-03-03', 9),
+  ]
+  const fakta = { tanggal_lahir: '1985-05-05', nik: nextNik() }
+  const her = await proposeTicked(regency, 'Bu Lima', { jawaban: {} }, { fakta, anggota, jalur: 'langsung' })
+  const source = { sumber: 'petugas', tanggal_sumber: '2026-11-10' }
+  for (const at of anggota.keys())
+    await act(regency, 'sistem', (own) =>
+      changeIndividu(own, { ...source, individu_id: memberOf(her, at), fakta: { nik: nextNik() } }),
+    )
+  await post('budi', 'individu/sealIndividu', {
+    individu_id: memberOf(her, 3),
+    diminta_oleh: 'diri',
+    anak_tidak_ikut: [memberOf(her, 0), memberOf(her, 1)],
+  })
+  for (const who of ['budi', 'rina'] as const) {
+    const family = await page(who, `/petugas/keluarga/${her.keluarga_id}?keperluan=diperiksa`)
+    assert.match(family, /Keluarga Bu Lima.*Dede Lima/s)
+    assert.doesNotMatch(family, /Bibi Lima/)
+  }
+  const form = await page('budi', `/petugas/individu/recordKuasa?individu_id=${her.individu_id}`)
+  assert.deepEqual(form.match(/(Dede|Neng|Mang|Bibi) Lima/g), ['Mang Lima'])
+})
+
+test('who has changed regency, before or after her ticks were read, is asked there and owed each lost month once', async () => {
+  await runWithout(regency, [])
+  const tarno = await appointElsewhere(regency, 'tarno', '3301')
+  const head = await appointElsewhere(regency, 'warsih', '3301', 'kepala_opd')
+  const enter = async (nama: string, relative: ReturnType<typeof member>) => {
+    const fakta = { tanggal_lahir: '1985-05-05', nik: nextNik() }
+    const one = await proposeTicked(regency, nama, site('isyarat', 'tidak'), {
+      fakta,
+      hubungan_keluarga: 1,
+      anggota: [relative],
+    })
+    await listCitizen(regency, one.individu_id, '2027-05')
+    // an open case would hold up the move
+    await query('update perkara set tenggat = null where keluarga_id = $1', one.keluarga_id)
+    return one
+  }
+  const move = async ({ individu_id }: { individu_id: string }, sekeluarga: boolean) => {
+    const pindah_id = randomUUID()
+    const bukti = 'Surat pindah, dilihat di loket.'
+    await sendOffice(regency, 'budi', sendPindah, {
+      peristiwa_id: pindah_id,
+      individu_id,
+      sekeluarga,
+      bukti,
+      mulai: `${periode}-27`,
+      kode_kabkota_tujuan: '3301',
+    })
+    await sendOffice(regency, tarno, answerPindah, {
+      peristiwa_id: randomUUID(),
+      pindah_id,
+      setuju: true,
+      bukti,
+      kode_desa: '3301012001',
+    })
+    await carryOutPindah(setara, sistem, async () => {})
+    return (id = individu_id) => arrivedIdOf(pindah_id, id)
+  }
+  const decideBoth = async (month: string) => {
+    await send(regency, 'ratna', recordKuota, {
+      kode_kabkota: '3301',
+      program: 'BPNT',
+      periode: month,
+      jumlah: 9,
+      dasar: 'SK 9/2026',
+    })
+    await decide(month)
+    await writeLists(regency, '3301')
+  }
+  const late = await enter('Bu Sesudah', member('Dede Sesudah', '2018-02-02', 4))
+  const alone = await enter('Bu Sendiri', member('Kang Tinggal', '1987-03-03', 9))
+  await runJobs()
+  const early = await enter('Bu Sebelum', member('Dede Sebelum', '2018-02-02', 4))
+  await nameOfficers(setara, sistem)
+  await query('update penanggung set petugas_id = $1, tenggat = null', regency.petugas.budi)
+  await rank(late, 1)
+  await decide('2027-06')
+  await take('semua')
+  const [lateId, earlyId, aloneId] = [
+    await move(late, true),
+    await move(early, true),
+    await move(alone, false),
+  ]
+  await decideBoth('2027-07')
+  await findTicks(setara, sistem)
+  await followTicked(setara, sistem)
+
+  const movers = [lateId(), earlyId(), aloneId()]
+  const [work] = await act(regency, tarno, (own) => readWork(own, [tickedWork], 'owner'))
+  assert.deepEqual(new Set(work?.items.map((one) => one.individu_id)), new Set(movers))
+  const needs = await act(regency, tarno, (own) => findNeeds(own, movers))
+  assert.deepEqual(needs.of(earlyId()).needs, ['isyarat'])
+  const stayer = memberOf(alone, 0)
+  assert.deepEqual(await listAsked({ stayer }), [])
+
+  for (const individu_id of movers) {
+    const ending = { peristiwa_id: randomUUID(), individu_id, diminta_oleh: 'diri' }
+    for (const who of [tarno, head]) await sendOffice(regency, who, unsealIndividu, ending)
+  }
+  assert.equal(await isSealed(earlyId(memberOf(early, 0))), false)
+  await followTicked(setara, sistem)
+  await runArrears(setara, sistem, {})
+  assert.deepEqual(await listAsked({ stayer }), ['stayer'])
+  await query(`insert into desil values ($1, 'DTSEN', '1', '2027-07-27', 1, '3301')`, earlyId('keluarga'))
+  await decideBoth('2027-08')
+  for (const _ of [1, 2]) await runArrears(setara, sistem, {})
+  const owed =
+    await query(`select nama_lengkap || ' ' || periode as text from susulan s join individu using (individu_id)
+    where s.kode_kabkota = '3301' and program = 'BPNT' order by 1`)
+  assert.deepEqual(
+    owed.map(({ text }) => text),
+    ['Bu Sebelum 2027-06', 'Bu Sebelum 2027-07', 'Bu Sesudah 2027-06'],
   )
 })

@@ -33,7 +33,9 @@ export const childrenAlone: Work = defineWork('pengasuhan', {
   href: PAGE,
   isUrgent: true,
   waiting: (act, reader) => sql<WorkItem>`
-    select min(c.tenggat) as due from ${childrenSql(act, reader)} and ${IS_WAITING} group by c.keluarga_id, c.kode_kabkota`,
+    select min(c.tenggat) as due, c.keluarga_id, ${PAGE}::text as href,
+      (array_agg(i.individu_id order by i.tanggal_lahir, i.individu_id))[1] as individu_id
+    from ${childrenSql(act, reader)} and ${IS_WAITING} group by c.keluarga_id, i.protection_level, c.kode_kabkota`,
 })
 
 /**

@@ -11,6 +11,7 @@ import { isDecidedMonthly, SERVED } from '../../program/load-programs.ts'
 import type { Program } from '../../program/program.ts'
 import { findDownloads } from '../list/download-store.ts'
 import { findCarriedIds, lockWithholding } from '../withhold.ts'
+import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 
 /** Row `k` of `segel_kotak`: a tick had sealed her, that has ended, and a month may still turn out to be lost. */
 export const IS_UNSETTLED = sql`k.dibuka_pada is not null and not k.disusulkan`
@@ -20,7 +21,8 @@ interface Unsealed {
   /** The record that hers was merged into, or her own. */
   individu_id: string
   usulan_id: string
-  /** The family that her proposal made. */
+  pindah_id: string | null
+  /** The family that her proposal made, or her move to this regency. */
   keluarga_id: string
   terdaftar_sejak: string | null
   created_at: Date
@@ -35,11 +37,11 @@ interface Regency {
 /** Owes the months that a ticked box has cost people, as the system. Each is looked at again until none is in doubt. */
 export async function oweUnsealed(act: Act, kode_kabkota: string): Promise<void> {
   const { rows: people } = await sql<Unsealed>`
-    select k.individu_id as record_id, coalesce(i.digabung_ke, i.individu_id) as individu_id, k.usulan_id, p.keluarga_id,
-      i.terdaftar_sejak, p.created_at, k.dibuka_pada
+    select k.individu_id as record_id, coalesce(i.digabung_ke, i.individu_id) as individu_id, k.usulan_id, i.pindah_id,
+      coalesce(k.keluarga_id, p.keluarga_id) as keluarga_id, i.terdaftar_sejak, coalesce(p.created_at, i.created_at) as created_at, k.dibuka_pada
     from segel_kotak k join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota
-    join perkara p on p.perkara_id = k.usulan_id and p.kode_kabkota = k.kode_kabkota
-    where k.kode_kabkota = ${kode_kabkota} and ${IS_UNSETTLED} order by p.created_at, k.dibuka_pada`.execute(
+    left join perkara p on p.perkara_id = k.usulan_id and p.kode_kabkota = k.kode_kabkota
+    where k.kode_kabkota = ${kode_kabkota} and ${IS_UNSETTLED} order by created_at, k.dibuka_pada`.execute(
     act.tx,
   )
   if (people.length === 0) return
@@ -115,6 +117,7 @@ interface Line {
   keluarga_id: string
   individu_id: string
   kode_desa: string
+  kode_kabkota: string
   periode: string
   isPlaced: boolean
   isUnranked: boolean
@@ -126,17 +129,24 @@ interface Line {
  */
 async function oweUnranked(act: Act, regency: Regency, rule: Program): Promise<string[]> {
   const { program, isPersonal } = rule
-  const lists = await findDecided(act, { ...regency, program })
-  const linesOf = Map.groupBy(await findLines(act, regency, program, lists), (line) =>
+  const decided = await findDecided(act, { ...regency, program })
+  const linesOf = Map.groupBy(await findLines(act, regency, program, decided), (line) =>
     holderOf(isPersonal, line),
   )
   const open: string[] = []
   for (const person of regency.people) {
     const { individu_id, usulan_id: dasar_id, terdaftar_sejak, dibuka_pada } = person
-    const lines = linesOf.get(holderOf(isPersonal, person)) ?? []
+    const here = {
+      lists: decided,
+      lines: linesOf.get(holderOf(isPersonal, person)) ?? [],
+      since: terdaftar_sejak,
+    }
+    const stay = { ...person, kode_kabkota: regency.kode_kabkota }
+    const { lists, lines, since } =
+      person.pindah_id === null ? here : await addLaterStays(act, rule, stay, here)
     const first = lines.find(({ isPlaced, isUnranked }) => isPlaced || isUnranked)
     if (!first?.isUnranked) continue
-    const due = nextPeriode(monthOf(terdaftar_sejak ?? first.periode))
+    const due = nextPeriode(monthOf(since ?? first.periode))
     const dari = monthOf(first.periode) > due ? monthOf(first.periode) : due
     if (dari > periodeOf(dibuka_pada)) continue
     // a list has no line for a family that it does not consider
@@ -155,21 +165,86 @@ async function oweUnranked(act: Act, regency: Regency, rule: Program): Promise<s
       digabung_ke: null,
       hasMoved: false,
       kode_desa: ranked.kode_desa,
-      kode_kabkota: regency.kode_kabkota,
+      kode_kabkota: ranked.kode_kabkota,
     })
   }
   return open
 }
 
+/** A person and her family in one regency. */
+type Stay = Pick<Line, 'individu_id' | 'keluarga_id' | 'kode_kabkota'>
+
+interface Listed {
+  lists: readonly string[]
+  lines: readonly Line[]
+  /** The month of her listing. A record that she has left loses it. */
+  since: string | null
+}
+
+/** The wait goes on in the regency that she has moved to, whose lists take over after her last line here. */
+async function addLaterStays(act: Act, rule: Program, stay: Stay, here: Listed): Promise<Listed> {
+  const { program, isPersonal } = rule
+  const next = await findNextStay(act, stay, isPersonal)
+  const last = here.lines.at(-1)?.periode
+  if (!next || last === undefined) return here
+  const { kode_kabkota } = next
+  const lists = (await findDecided(act, { kode_kabkota, program })).filter(
+    (periode) => monthOf(periode) > monthOf(last),
+  )
+  const lines = await findLines(act, { kode_kabkota, people: [next] }, program, lists)
+  const { rows } = await sql<Pick<Unsealed, 'terdaftar_sejak'>>`
+    select terdaftar_sejak from individu where individu_id = ${next.individu_id} and kode_kabkota = ${kode_kabkota}`.execute(
+    act.tx,
+  )
+  return addLaterStays(act, rule, next, {
+    since: here.since ?? rows[0]?.terdaftar_sejak ?? null,
+    lists: [
+      ...here.lists.filter((periode) => periode <= last || monthOf(periode) < periodeOf(next.since)),
+      ...lists,
+    ].toSorted(),
+    lines: [
+      ...here.lines,
+      ...lines.filter((line) => holderOf(isPersonal, line) === holderOf(isPersonal, next)),
+    ],
+  })
+}
+
+/** A family's months go along only with its last members, so that two families are never owed them. */
+async function findNextStay(
+  { tx }: Act,
+  stay: Stay,
+  isPersonal: boolean,
+): Promise<(Stay & { since: Date }) | undefined> {
+  const { rows } = await sql<{
+    individu_id: string
+    pindah_id: string | null
+    kode_kabkota: string
+    since: Date
+  }>`
+    select i.individu_id, p.pindah_id, p.kode_kabkota_tujuan as kode_kabkota, p.selesai_pada as since from anggota_keluarga a
+    join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
+    left join pindah p on p.pindah_id = i.pindah_id and p.kode_kabkota = i.kode_kabkota
+    where a.keluarga_id = ${stay.keluarga_id} and a.kode_kabkota = ${stay.kode_kabkota}
+      and (a.sampai is null or i.pindah_id is not null)
+    order by p.selesai_pada desc nulls first, p.pindah_id`.execute(tx)
+  const own = rows.find(({ individu_id }) => individu_id === stay.individu_id)
+  if (!own?.pindah_id || (!isPersonal && rows[0]?.pindah_id !== own.pindah_id)) return undefined
+  return {
+    ...own,
+    individu_id: arrivedIdOf(own.pindah_id, own.individu_id),
+    keluarga_id: arrivedIdOf(own.pindah_id, 'keluarga'),
+  }
+}
+
 /** What each decided list said about these people's families, oldest first. */
 async function findLines(
   act: Act,
-  { kode_kabkota, people }: Regency,
+  { kode_kabkota, people }: { kode_kabkota: string; people: readonly Pick<Stay, 'keluarga_id'>[] },
   program: string,
   lists: readonly string[],
 ): Promise<Line[]> {
   const { rows } = await sql<Line>`
-    select keluarga_id, individu_id, kode_desa, periode, nomor is not null as "isPlaced",
+    select keluarga_id, individu_id, kode_desa, kode_kabkota, periode, nomor is not null as "isPlaced",
       nomor is null and alasan = 'program.menunggu_desil' as "isUnranked"
     from penetapan_butir where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = any (${lists}::text[])
       and keluarga_id = any (${people.map(({ keluarga_id }) => keluarga_id)}::uuid[])

@@ -2447,6 +2447,8 @@ export const COLUMNS = {
     hari: 'date',
     kode_kabkota: 'text',
     segel: 'smallint',
+    ikut_id: 'uuid',
+    ikut_pertama: 'uuid',
   },
   permintaan: {
     permintaan_id: 'uuid',
@@ -2864,6 +2866,8 @@ export const COLUMNS = {
     dibuka_pada: 'timestamp with time zone',
     disusulkan: 'boolean',
     kode_kabkota: 'text',
+    keluarga_id: 'uuid',
+    giliran: 'boolean',
   },
   senyap: {
     pengirim_bi: 'bytea',

@@ -96,7 +96,7 @@ async function sealAll(act: Act, individuIds: readonly string[], asked: Asked): 
   await stopWithheld(act, records)
 }
 
-/** The id under which a member is sealed along with somebody else. */
+/** The id under which a member is sealed, or unsealed, along with somebody else. */
 export function coveredIdOf(perlindungan_id: string, { individu_id }: Pick<Person, 'individu_id'>): string {
   return uuidFrom('perlindungan', perlindungan_id, individu_id)
 }
@@ -114,6 +114,9 @@ function changeOf({ now }: Act, individu_id: string) {
 interface Protection extends Asked {
   arah: 'tersegel' | 'biasa'
   petugas_pertama?: string | null
+  /** The ending of somebody else's protection that has covered her, and its first officer. */
+  ikut_id?: string
+  ikut_pertama?: string | null
 }
 
 /** Stores who sealed or unsealed a person. */

@@ -6,7 +6,7 @@ import { Uuid } from '../../../core/perkara/fields.ts'
 import { Followers } from '../keluarga/change-keluarga.ts'
 import { findFollowing } from './covered.ts'
 import { findPerson, findRecordBulk, mayOpen, type Person } from '../open-person.ts'
-import { protectPeople, recordProtection, unprotectPeople } from './protect-people.ts'
+import { coveredIdOf, protectPeople, recordProtection, unprotectPeople } from './protect-people.ts'
 import { releaseTicked } from './release-ticked.ts'
 import { recordTickedAnswer } from './ticked-store.ts'
 import { findFamily } from '../keluarga/split-keluarga.ts'
@@ -53,6 +53,14 @@ export const unsealIndividu = defineOfficeAct('individu', 'unsealIndividu', {
     const petugas_pertama = first?.petugas_id ?? null
     const asked = { perlindungan_id: peristiwa_id, diminta_oleh }
     await recordProtection(act, person, { ...asked, arah: 'biasa', petugas_pertama })
+    for (const member of members.filter(({ isSealed }) => isSealed))
+      await recordProtection(act, member, {
+        perlindungan_id: coveredIdOf(peristiwa_id, member),
+        diminta_oleh,
+        arah: 'biasa',
+        ikut_id: peristiwa_id,
+        ikut_pertama: petugas_pertama,
+      })
     await unprotectPeople(act, [person, ...members])
     await recordTickedAnswer(act, person, said.anak_tidak_ikut ?? [], 'tetap')
     await releaseTicked(act, person.kode_kabkota)

@@ -29,11 +29,14 @@ export function isUnconfirmedSql(i: string): RawBuilder<boolean> {
     and s.individu_id in (${column('individu_id')}, ${column('digabung_ke')}) and s.arah = 'tersegel')`
 }
 
-/** Rows `k` with her record `r`. Her relatives have their turn once she no longer hides: asking them sooner could expose her. */
+/**
+ * Rows `k` with her record `r`. Her relatives have their turn once she no longer hides: asking them sooner could expose her.
+ * Where a move has parted them, `giliran` says so in place of her record `m`.
+ */
 export const TICKED = sql`segel_kotak k
   join individu r on r.individu_id = k.individu_id and r.kode_kabkota = k.kode_kabkota and ${isUnconfirmedSql('r')}
-  join individu m on m.individu_id = k.pemohon_id and m.kode_kabkota = k.kode_kabkota
-    and (k.individu_id = k.pemohon_id or m.protection_level = 'biasa' or m.status_hidup = 'meninggal')`
+  join individu m on m.individu_id = case when k.giliran then k.individu_id else k.pemohon_id end and m.kode_kabkota = k.kode_kabkota
+    and (k.individu_id = m.individu_id or k.giliran is null and (m.protection_level = 'biasa' or m.status_hidup = 'meninggal'))`
 
 /** Stores them once, each with those who were entered with her. One whose protection has ended may have lost months too. */
 export async function recordTicked(
@@ -70,8 +73,11 @@ interface Member {
   cases: string[]
 }
 
-/** By proposal: the sealed people whom the register first met in the family that it made, and not by a form of their own. */
-async function findEnteredWith(
+/**
+ * By proposal: the sealed people whom the register first met in the family that it made, and not by a form of their own.
+ * In a family that has moved here, who arrived counts only with a row: another reason may have sealed them.
+ */
+export async function findEnteredWith(
   { tx }: Act,
   kode_kabkota: string,
   usulanIds: readonly string[],
@@ -79,10 +85,16 @@ async function findEnteredWith(
   const { rows } = await sql<Member>`
     select distinct p.perkara_id as usulan_id, i.individu_id, array(select c.perkara_id::text from perkara c
       where c.individu_id = i.individu_id and c.kode_kabkota = ${kode_kabkota} and c.jalur = 'khusus') as cases
-    from perkara p
+    from (select perkara_id, individu_id, keluarga_id, created_at, kode_kabkota, false as tiba from perkara
+        where perkara_id = any (${usulanIds}::uuid[]) and kode_kabkota = ${kode_kabkota}
+      union select k.usulan_id, k.pemohon_id, k.keluarga_id, r.created_at, k.kode_kabkota, true from segel_kotak k
+        join individu r on r.individu_id = k.individu_id and r.kode_kabkota = k.kode_kabkota
+        where k.usulan_id = any (${usulanIds}::uuid[]) and k.kode_kabkota = ${kode_kabkota}) p
     join anggota_keluarga a on a.keluarga_id = p.keluarga_id and a.kode_kabkota = p.kode_kabkota
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
-    where p.perkara_id = any (${usulanIds}::uuid[]) and p.kode_kabkota = ${kode_kabkota} and i.individu_id <> p.individu_id
+    where a.kode_kabkota = ${kode_kabkota} and i.individu_id <> p.individu_id
+      and (not p.tiba or i.created_at > p.created_at or exists (select from segel_kotak o
+        where o.individu_id = i.individu_id and o.kode_kabkota = ${kode_kabkota} and o.usulan_id = p.perkara_id))
       and i.protection_level = 'tersegel' and i.created_at >= p.created_at and ${isUnconfirmedSql('i')}`.execute(
     tx,
   )

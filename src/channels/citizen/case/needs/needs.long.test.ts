@@ -343,3 +343,17 @@ test('a protected person reads that her case officer pays her, and of no bank', 
   await ask('hendra', 'POST', '/api/v1/individu/unsealIndividu', { peristiwa_id: ending.peristiwa_id })
   assert.match(await read(key), /bank\b.* mungkin masih diserahkan petugas kasus Anda/)
 })
+
+test('so does, for that month, an adult whose protection has ended along with a relative’s', async () => {
+  const her = await createFamily(regency, 'Teh Ikut', DESA, { ...AID, others: ['Kang Ikut'] })
+  const { rows } = await testDb.owner.query(
+    `select individu_id from individu where nama_lengkap = 'Kang Ikut'`,
+  )
+  const both = { ...rows[0], diminta_oleh: 'diri', anggota_lain: [her.individu_id] }
+  await act(regency, 'budi', (a) => sealIndividu.call(a, { ...both, peristiwa_id: randomUUID() }))
+  const key = await giveOwnTicket(regency, her)
+  const peristiwa_id = randomUUID()
+  await ask('budi', 'POST', '/api/v1/individu/unsealIndividu', { ...both, peristiwa_id })
+  await ask('hendra', 'POST', '/api/v1/individu/unsealIndividu', { peristiwa_id })
+  assert.match(await read(key), /bank\b.* mungkin masih diserahkan petugas kasus Anda/)
+})
