@@ -17,6 +17,7 @@ import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { findPlaces } from './find-places.ts'
 import { referPerson } from './open-kelayakan.ts'
+import { SUCCESSION } from '../../core/penduduk/keluarga/head-keluarga.ts'
 
 const Answers = Type.Object(
   Object.fromEntries(KRITERIA_262.map((kode) => [kode, Type.Optional(Type.Boolean())])),
@@ -93,7 +94,7 @@ async function referFamily(
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
     where a.keluarga_id = ${keluarga_id} and a.kode_kabkota = ${kode_kabkota} and a.sampai is null
       and i.status_hidup = 'hidup' and i.protection_level = 'biasa'
-    order by a.hubungan_keluarga, i.individu_id`.execute(act.tx)
+    order by ${SUCCESSION}`.execute(act.tx)
   const places = new Map<string, string>()
   for (const { individu_id } of rows)
     for (const program of await findPlaces(act, await findPerson(act, individu_id)))

@@ -7,6 +7,7 @@ import type { Perkara, PerkaraRow } from './perkara-store.ts'
 import { TAKE_BACK } from './undo/standing.ts'
 import { type Kind, listFamilyKinds } from './steps.ts'
 import { seesProtected } from '../../platform/db/protection.ts'
+import { relationOrderSql } from '../penduduk/keluarga/head-keluarga.ts'
 
 // A bundle is the cases of one kind and one family that stand at the same step. It is derived, never stored.
 
@@ -49,7 +50,9 @@ export async function findBundles(
       where i.individu_id = s.individu_id and i.kode_kabkota = f.kode_kabkota and i.protection_level = 'biasa'
         and ${inRegency(act.tx, 'i')} ${fence(act.tx)}) i
     where s.status = any (f.statuses) and s.jalur in (${branches})
-    order by a.hubungan_keluarga, i.tanggal_lahir, s.individu_id, s.created_at, s.perkara_id`.execute(act.tx)
+    order by ${relationOrderSql()}, i.tanggal_lahir, s.individu_id, s.created_at, s.perkara_id`.execute(
+    act.tx,
+  )
   const groups = Map.groupBy(
     rows,
     ({ place, status, jalur }) => `${place} ${status} ${stepOf(kind, status, jalur)}`,

@@ -6,6 +6,7 @@ import { KRITERIA_262 } from '../../core/penduduk/keluarga/keluarga.ts'
 import { DWELLING } from '../../core/penduduk/hunian/rumah.ts'
 import { LAST_CLASS, schoolYear } from '../../records/individu/sekolah.ts'
 import type { Jawaban, Nilai } from './instrumen/instrumen.ts'
+import { relationOrderSql } from '../../core/penduduk/keluarga/head-keluarga.ts'
 
 export interface Member {
   individu_id: string
@@ -20,7 +21,7 @@ export async function findMembers({ tx }: Act, keluargaIds: readonly string[]): 
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
     where a.keluarga_id = any (${keluargaIds}::uuid[]) and a.sampai is null and i.status_hidup = 'hidup'
       and i.digabung_ke is null and i.protection_level = 'biasa'
-    order by a.hubungan_keluarga, i.tanggal_lahir, a.individu_id`.execute(tx)
+    order by ${relationOrderSql()}, i.tanggal_lahir, a.individu_id`.execute(tx)
   return rows
 }
 

@@ -7,6 +7,7 @@ import { findKematian } from '../../core/penduduk/kematian/record-kematian.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { findAway, findPeristiwa, type Peristiwa } from './events/peristiwa-penting.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
+import { SUCCESSION } from '../../core/penduduk/keluarga/head-keluarga.ts'
 
 interface Member {
   individu_id: string
@@ -27,7 +28,7 @@ export async function findQuestions(
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
     where a.keluarga_id = any (${keluargaIds}::uuid[]) and a.kode_kabkota = ${kode_kabkota} and a.sampai is null
       and i.status_hidup = 'hidup' and i.protection_level = 'biasa'
-    order by a.hubungan_keluarga, a.individu_id`.execute(act.tx)
+    order by ${SUCCESSION}`.execute(act.tx)
   const records = rows.map((row) => row.individu_id)
   const facts = await findFaktaBulk(act, records)
   const eventsOf = Map.groupBy(await findPeristiwa(act, { records, kode_kabkota }), (one) => one.individu_id)

@@ -15,6 +15,7 @@ import { findReplaced, type Replaced } from '../payment-store.ts'
 import type { Line, PeriodReport } from './line.ts'
 import type { Listed } from './list-findings.ts'
 import { findRoundNumber, periodOf, type Scheme } from './scheme.ts'
+import { relationOrderSql } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 
 /** A finding's line in words. */
 export interface Told extends Listed {
@@ -73,7 +74,9 @@ async function findMembers({ tx }: Act, lines: readonly Line[]): Promise<Map<str
     select a.keluarga_id, a.individu_id from anggota_keluarga a
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
     where a.keluarga_id = any (${ids}::uuid[]) and a.sampai is null and ${inRegency(tx, 'a')}
-    order by i.protection_level = 'biasa', a.hubungan_keluarga desc, a.individu_id`.execute(tx)
+    order by i.protection_level = 'biasa', ${relationOrderSql()} desc, i.tanggal_lahir desc, a.individu_id`.execute(
+    tx,
+  )
   return new Map(rows.map(({ keluarga_id, individu_id }) => [keluarga_id, individu_id]))
 }
 

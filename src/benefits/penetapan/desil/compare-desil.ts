@@ -8,6 +8,7 @@ import { findDeciles } from '../../../core/penduduk/ubahan/uploads.ts'
 import type { ComparedRow } from '../../../core/perkara/unggahan/compared-rows.ts'
 import type { ReadRow } from '../../../core/table/read-table.ts'
 import { findMeant } from '../../../records/linkage/compare/judge-name.ts'
+import { SUCCESSION } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 
 export const BATCH = 5000
 
@@ -99,7 +100,7 @@ async function findMembers(
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
     where a.keluarga_id = any (${families}::uuid[]) and a.kode_kabkota = ${kode_kabkota}
       and i.protection_level = 'biasa' and i.nama_lengkap is not null
-    order by a.sampai desc nulls first, a.hubungan_keluarga, i.individu_id`.execute(tx)
+    order by a.sampai desc nulls first, ${SUCCESSION}`.execute(tx)
   return Map.groupBy(rows, ({ keluarga_id }) => keluarga_id)
 }
 

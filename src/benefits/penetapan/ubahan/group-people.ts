@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { relationOrderSql } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 
 /** A record, with its family of today. */
 export interface GroupPerson {
@@ -20,7 +21,7 @@ export async function findGroupPeople(
     where i.kode_kabkota = ${kode_kabkota} and i.individu_id = any (${ids}::uuid[] || array(
       select m.individu_id from anggota_keluarga m
       where m.keluarga_id = any (${ids}::uuid[]) and m.kode_kabkota = ${kode_kabkota} and m.sampai is null))
-    order by "isSealed" desc, a.hubungan_keluarga desc, i.individu_id`.execute(tx)
+    order by "isSealed" desc, ${relationOrderSql()} desc, i.tanggal_lahir desc, i.individu_id`.execute(tx)
   return new Map(
     rows.flatMap((row) =>
       [row.individu_id, row.keluarga_id ?? row.individu_id].map((id) => [id, row] as const),

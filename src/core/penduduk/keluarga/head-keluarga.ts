@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { HUBUNGAN } from './keluarga.ts'
 import { moveAnggotaBulk } from './keluarga-store.ts'
@@ -14,6 +14,17 @@ export type FamilyMember = Membership & Relative
 
 /** Orders members `a` with their people `i`: the head first, then the spouse, then by age. */
 export const SUCCESSION = sql`coalesce(a.hubungan_keluarga, 11) > 3, least(a.hubungan_keluarga, 2), i.tanggal_lahir, a.individu_id`
+
+/**
+ * Orders a family's members `a` by relation. Where no head is recorded, the applicant has no relation either: she comes
+ * before the children, so that the family is not called after one of them.
+ */
+export function relationOrderSql(a = 'a'): RawBuilder<number> {
+  return sql`coalesce(${sql.ref(`${a}.hubungan_keluarga`)}, ${sql.lit(UNKNOWN_RELATION)})`
+}
+
+/** Between spouse and child. */
+const UNKNOWN_RELATION = HUBUNGAN.anak - 0.5
 
 /** The members of today, in the order of `SUCCESSION`. */
 export async function findMembers(

@@ -7,6 +7,7 @@ import { findRecordBulk, mayOpen } from '../../individu/open-person.ts'
 import type { OpenModel } from '../../linkage/score-online.ts'
 import { recordShown, type SearchCandidate } from './search-candidates.ts'
 import { rankFound, type SearchResult } from './search-individu.ts'
+import { SUCCESSION } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 
 /**
  * The one person whom a typed number means: the holder of a NIK or provisional number, or the first member of a family card.
@@ -32,7 +33,7 @@ async function findByCard(act: Act, no_kk: string): Promise<string | null> {
       join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
       where a.keluarga_id = ${keluarga_id} and a.kode_kabkota = ${kode_kabkota} and a.sampai is null
         and i.protection_level = 'biasa' and i.status_hidup = 'hidup' and i.digabung_ke is null
-      order by a.hubungan_keluarga, i.tanggal_lahir, i.individu_id limit 1`.execute(act.tx)
+      order by ${SUCCESSION} limit 1`.execute(act.tx)
     if (rows[0]) return rows[0].individu_id
   }
   return null

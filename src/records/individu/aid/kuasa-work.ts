@@ -4,13 +4,14 @@ import { formatInstructions } from '../../../core/penduduk/akomodasi/instruction
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
-import { defineWork, type Work } from '../../../core/work/work.ts'
+import { defineWork, type Work, type WorkItem } from '../../../core/work/work.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { mayOpen, openPerson } from '../open-person.ts'
 import { findKuasaMatters, type KuasaMatter } from './find-kuasa-matters.ts'
 
 const READERS: readonly string[] = ['verifikator', 'kepala_opd']
+const PAGE = '/petugas/individu'
 const MOST_SHOWN = 20
 
 /** Without it, money waits at a bank for somebody who cannot come, or goes to a relative who keeps it. */
@@ -18,8 +19,17 @@ export const kuasaWork: Work = defineWork('kuasa', {
   cost: { kind: 'pembayaran', class: 'task', unit: 'family', minutes: 6 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
-  href: '/petugas/individu',
-  waiting: async (act) => (await findOwn(act)).map(({ due }) => ({ due })),
+  href: PAGE,
+  async waiting(act, reader) {
+    const items: WorkItem[] = []
+    for (const one of await findOwn(act)) {
+      if (reader === 'owner' && !(await mayOpen(act, one.person))) continue
+      // for the other causes, the list first says what to ask her
+      const href = reader === 'owner' && one.sebab === 'antar' ? addressOfMatter(one) : PAGE
+      items.push({ due: one.due, individu_id: one.person.individu_id, href })
+    }
+    return items
+  },
 })
 
 /** The handovers that wait, each with how to meet the person and a link to the filled-in form. */

@@ -116,7 +116,13 @@ async function requireFit(act: Act, person: Person, input: Input): Promise<Indiv
   if (wakil_id === undefined) return null
   const wakil = await findRecord(act, wakil_id)
   const fakta = await findFakta(act, wakil.individu_id)
-  const isFit =
+  if (!(await canCollect(act, person, wakil, fakta))) throw unfit('nomor_wakil', 'galat.wakil_tidak_bisa')
+  await requireTrusted(act, person, wakil.individu_id, input)
+  return fakta
+}
+
+async function canCollect(act: Act, person: Person, wakil: Person, fakta: IndividuVersi): Promise<boolean> {
+  return (
     wakil.individu_id !== person.individu_id &&
     wakil.kode_kabkota === person.kode_kabkota &&
     wakil.status_hidup === 'hidup' &&
@@ -125,9 +131,7 @@ async function requireFit(act: Act, person: Person, input: Input): Promise<Indiv
     !isUnderAge(fakta.tanggal_lahir, dateOf(act.now)) &&
     (await findAwaited(act, wakil.individu_id)).length === 0 &&
     !(await hasKeptIdentity(act, wakil.individu_id))
-  if (!isFit) throw unfit('nomor_wakil', 'galat.wakil_tidak_bisa')
-  await requireTrusted(act, person, wakil.individu_id, input)
-  return fakta
+  )
 }
 
 /** For somebody who is to be seen alone, no relative collects. The register knows only some, so the officer asks her too. */
@@ -151,7 +155,7 @@ function unfit(field: keyof Input, fault: string): Problem {
   return new Problem('masukan.tidak_sah', {}, undefined, { [field]: fault })
 }
 
-/** The family's members, and whom a request names, with the NIK that the second officer agrees to. */
+/** The family's members who can collect, and whom a request names, with the NIK that the second officer agrees to. */
 export const chooseWakil: FindChoices = async (act, chosen = '', typed = {}) => {
   const findOpen = async (id: unknown): Promise<Person | undefined> => {
     const [one] = typeof id === 'string' && isUuidText(id) ? await findRecordBulk(act, [id]) : []
@@ -161,7 +165,10 @@ export const chooseWakil: FindChoices = async (act, chosen = '', typed = {}) => 
   const person = await findOpen(typed['individu_id'])
   // an erased person has no facts
   if (!person || (await findFaktaBulk(act, [person.individu_id])).size === 0) return []
-  const family = await chooseFamily(act, chosen, typed)
+  const family = []
+  for (const one of await chooseFamily(act, chosen, typed))
+    if (await canCollect(act, person, await findRecord(act, one.value), await findFakta(act, one.value)))
+      family.push(one)
   const wakil = await findOpen(chosen)
   const fakta = wakil && (await findFaktaBulk(act, [wakil.individu_id])).get(wakil.individu_id)
   if (!fakta) return family

@@ -13,6 +13,7 @@ import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { NomorOrang } from '../keluarga/change-keluarga.ts'
 import { findKeluarga } from '../keluarga/enter-keluarga.ts'
 import { findPerson } from '../open-person.ts'
+import { SUCCESSION } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 
 const PURPOSE: Keperluan = 'keluarga'
 
@@ -66,7 +67,7 @@ export async function lookSerumah(
 ): Promise<Section[]> {
   if (families.length === 0) return []
   const { rows } = await sql<{ individu_id: string; people: number }>`
-    select (array_agg(a.individu_id order by a.hubungan_keluarga, a.individu_id))[1] as individu_id, count(*)::int as people
+    select (array_agg(a.individu_id order by ${SUCCESSION}))[1] as individu_id, count(*)::int as people
     from anggota_keluarga a
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota and i.protection_level = 'biasa'
     where a.keluarga_id = any (${families}::uuid[]) and a.kode_kabkota = ${kode_kabkota} and a.sampai is null

@@ -106,9 +106,12 @@ async function readMembers(
     const fakta = facts.get(one.individu_id)
     return fakta ? [{ ...one, fakta, hubungan_keluarga: shown.get(one.individu_id) ?? null }] : []
   })
+  // the family is called after its first member, and a form that names no head leaves its applicant without a relation
+  const hasHead = members.some((one) => one.hubungan_keluarga === HUBUNGAN.kepala_keluarga)
+  const unknown = hasHead ? HUBUNGAN.lainnya : HUBUNGAN.kepala_keluarga
   return members.toSorted(
     (a, b) =>
-      (a.hubungan_keluarga ?? HUBUNGAN.lainnya) - (b.hubungan_keluarga ?? HUBUNGAN.lainnya) ||
+      (a.hubungan_keluarga ?? unknown) - (b.hubungan_keluarga ?? unknown) ||
       (a.tanggal_lahir ?? '').localeCompare(b.tanggal_lahir ?? '') ||
       a.fakta.nama_lengkap.localeCompare(b.fakta.nama_lengkap),
   )

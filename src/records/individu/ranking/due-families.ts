@@ -9,6 +9,7 @@ import { dateOf, periodeOf, addPeriode } from '../../../core/periode/wib.ts'
 import { type FamilyState, FRESH_MONTHS } from './rank-families.ts'
 import { standsSql } from '../../../core/perkara/undo/standing.ts'
 import { findUnanswered } from '../find-questions.ts'
+import { relationOrderSql } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 
 /** Sources behind which no human looked at the person: a file that was imported again, a record that moved. */
 export const MACHINES: readonly string[] = ['impor', 'daerah_asal']
@@ -70,7 +71,7 @@ export async function findFamilies(act: Act, kode_desa: string): Promise<DueFami
           or greatest(h.tinjau, l.hari) > coalesce(greatest(h.hari, d.hari), '-infinity') as ditunggu
       from orang o left join kasus k using (individu_id) left join hidup h using (individu_id)
       left join lahir l using (individu_id) left join datang d using (keluarga_id))
-    select o.keluarga_id, (array_agg(o.individu_id order by o.hubungan_keluarga, o.individu_id))[1] as individu_id,
+    select o.keluarga_id, (array_agg(o.individu_id order by ${relationOrderSql('o')}, o.individu_id))[1] as individu_id,
       count(*)::int as people, count(*) filter (where o.hari is null or o.hari < ${since}::date)::int as stale,
       case when bool_or(o.hari is null) then null else min(o.hari) end as oldest,
       count(*) filter (where o.status_padan <> all (${AGREED}::text[]))::int as contradictions,

@@ -15,6 +15,7 @@ import { shownName } from '../../../core/penduduk/individu.ts'
 import { isOwnVisitSql, visitorSql } from '../../../core/petugas/absence.ts'
 import { type Work, defineWork, dueAfterSql } from '../../../core/work/work.ts'
 import { VILLAGE_NAME, joinVillage } from '../../../core/wilayah/former-villages.ts'
+import { SUCCESSION } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 
 const PURPOSE: Keperluan = 'kunjungan'
 /** More than a field officer visits in two weeks. */
@@ -108,7 +109,7 @@ async function findOwnVisits(act: Act) {
     join anggota_keluarga a on a.keluarga_id = k.keluarga_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota and i.protection_level = 'biasa'
     where ${isOwnVisitSql(act)}
-    order by k.kunjungan_id, a.hubungan_keluarga limit ${MOST}`.execute(act.tx)
+    order by k.kunjungan_id, ${SUCCESSION} limit ${MOST}`.execute(act.tx)
   const names = await nameAll(act, rows, rows[0]?.kode_desa ?? '')
   return rows.map((row) => ({ ...row, nama: names.get(row.individu_id) ?? 'Keluarga' }))
 }

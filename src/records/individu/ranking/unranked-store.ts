@@ -9,6 +9,7 @@ import { enqueueUnranked, RANK_DUE } from '../../../core/penduduk/unranked.ts'
 import { storeFamilyCounts } from '../keluarga/family-counts.ts'
 import type { Person } from '../open-person.ts'
 import { isShownTo } from '../protection/case-team.ts'
+import { SUCCESSION } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 
 /** A listed family without a decile, or a listed person without a family. */
 export interface Unranked {
@@ -29,7 +30,7 @@ export async function runUnranked(deps: ActDeps, sistem: Actor, isi: unknown): P
     const { tx } = act
     const unranked = sql<Unranked>`
       select coalesce(a.keluarga_id, i.individu_id) as keluarga_id, i.kode_kabkota, min(${RANK_DUE}) as tenggat,
-        (array_agg(i.individu_id order by i.protection_level <> 'biasa', a.hubungan_keluarga, i.individu_id))[1] as individu_id
+        (array_agg(i.individu_id order by i.protection_level <> 'biasa', ${SUCCESSION}))[1] as individu_id
       from individu i
       left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
       left join (select distinct on (keluarga_id) keluarga_id, desil, kode_kabkota from desil where kode_kabkota = ${kode_kabkota}
