@@ -56,6 +56,7 @@ export const usulan = defineKind('usulan', {
       'requestCompletion',
       'completeUsulan',
       'withdrawUsulan',
+      'acceptWithoutNik',
     ],
   },
   details: readUsulan,

@@ -269,6 +269,28 @@ test('a man is recorded neither as pregnant nor as a mother; somebody whose sex 
   assert.equal(await familyOf(individu_id), 'Imam Pramono 1, Bayi Imam Pramono 4')
 })
 
+test('a son moves in with his wife by one form, and one undoing brings both back', async () => {
+  const parents = await marry('Sastro', 'Painem')
+  const { husband: individu_id, wife } = await marry('Bambang', 'Wulan')
+  const peristiwa_id = newId()
+  const into = { nomor_anggota: nomorSementara(parents.wife), hubungan_keluarga: 4, mulai: '2026-11-09' }
+  await sendOffice(regency, 'rina', joinKeluarga, {
+    ...into,
+    peristiwa_id,
+    individu_id,
+    anggota_ikut: [wife],
+    bukti,
+  })
+  assert.equal(await familyOf(wife), 'Sastro 1, Painem 3, Bambang 4, Wulan 5')
+  await sendOffice(regency, 'rina', undoPeristiwa, {
+    peristiwa_id: newId(),
+    individu_id,
+    peristiwa_penting_id: peristiwa_id,
+    bukti,
+  })
+  assert.equal(await familyOf(wife), 'Bambang 1, Wulan 3')
+})
+
 test('two offices change one family at once: both changes happen, and the family has one head', async () => {
   const { husband, wife } = await marry('Wagimin', 'Ponirah')
   const son = (await createCitizen(regency, 'Sugeng')).individu_id

@@ -9,11 +9,11 @@ import { findMembers } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Kata, KodeDesa, Tanggal, Uuid } from '../../../core/perkara/fields.ts'
-import { createOwnKeluarga, enterKeluarga, findKeluarga } from './enter-keluarga.ts'
+import { createOwnKeluarga, findKeluarga } from './enter-keluarga.ts'
 import { findPerson, type Person } from '../open-person.ts'
 import { recordPeristiwa } from '../events/peristiwa-penting.ts'
 import { requirePast } from '../events/require-past.ts'
-import { splitKeluarga } from './split-keluarga.ts'
+import { enterTogether, splitKeluarga } from './split-keluarga.ts'
 import { protectPeople } from '../protection/protect-people.ts'
 import { Tersegel } from '../../../core/perkara/protection/protection-wish.ts'
 import { requireOffered, storeProtected } from '../protection/offer-protection.ts'
@@ -25,7 +25,10 @@ export const NomorOrang = Type.String({ minLength: 13, maxLength: 30 })
 /** Members of the person's family who go along. */
 export const Followers = Type.Optional(Type.Array(Uuid, { maxItems: 30 }))
 
-/** Puts a person into the family of somebody else, who is named by NIK or provisional number. Problem keluarga.tidak_ada. */
+/**
+ * Puts a person, and the members who go along, into the family of somebody who is named by NIK or provisional number.
+ * Problems: keluarga.tidak_ada, keluarga.bukan_anggota.
+ */
 export const joinKeluarga = defineOfficeAct('individu', 'joinKeluarga', {
   correction: { by: 'undoPeristiwa' },
   oleh: ['operator_desa', 'verifikator'],
@@ -33,8 +36,12 @@ export const joinKeluarga = defineOfficeAct('individu', 'joinKeluarga', {
     ...CHANGE,
     nomor_anggota: NomorOrang,
     hubungan_keluarga: Type.Integer({ minimum: 2, maximum: 11 }),
+    anggota_ikut: Followers,
   },
-  async run(act, { peristiwa_id, individu_id, nomor_anggota, hubungan_keluarga, mulai, bukti }) {
+  async run(
+    act,
+    { peristiwa_id, individu_id, nomor_anggota, hubungan_keluarga, anggota_ikut = [], mulai, bukti },
+  ) {
     requirePast(act, mulai)
     const person = await findPerson(act, individu_id)
     const member = await findByNumber(act, nomor_anggota)
@@ -43,7 +50,7 @@ export const joinKeluarga = defineOfficeAct('individu', 'joinKeluarga', {
     if (!keluarga_id || person.records.includes(member)) throw new Problem('keluarga.tidak_ada')
     const event = { peristiwa_penting_id: peristiwa_id, jenis: 'gabung', mulai, bukti } as const
     await recordPeristiwa(act, [person, other], event, () =>
-      enterKeluarga(act, person, { keluarga_id, hubungan_keluarga, mulai, bukti }),
+      enterTogether(act, person, { keluarga_id, hubungan_keluarga, mulai, bukti }, anggota_ikut),
     )
   },
 })

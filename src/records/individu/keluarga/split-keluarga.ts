@@ -25,6 +25,49 @@ export async function splitKeluarga(
   person: Person,
   { anggota_ikut = [], ...place }: Split,
 ): Promise<void> {
+  const along = await findAlong(act, person, anggota_ikut)
+  await createOwnKeluarga(act, person, place)
+  for (const [individu_id, hubungan_keluarga] of along)
+    await enterKeluarga(act, await findPerson(act, individu_id), { ...place, hubungan_keluarga })
+}
+
+const { suami, istri, anak, menantu, cucu, orang_tua, mertua } = HUBUNGAN
+
+/** By what a newcomer is to the head: what the newcomer's own relatives are. */
+const THROUGH: Readonly<Record<number, Readonly<Record<number, number>>>> = {
+  [suami]: { [anak]: anak, [cucu]: cucu, [orang_tua]: mertua },
+  [istri]: { [anak]: anak, [cucu]: cucu, [orang_tua]: mertua },
+  [anak]: { [anak]: cucu, [suami]: menantu, [istri]: menantu },
+  [menantu]: { [anak]: cucu, [suami]: anak, [istri]: anak },
+  [orang_tua]: { [suami]: orang_tua, [istri]: orang_tua },
+  [mertua]: { [suami]: mertua, [istri]: mertua },
+}
+
+/** A person enters another family with some members of their own. Problem keluarga.bukan_anggota. */
+export async function enterTogether(
+  act: Act,
+  person: Person,
+  place: Place,
+  anggota_ikut: readonly string[],
+): Promise<void> {
+  // within one family nobody goes along, or its head could lose that place
+  if (anggota_ikut.length > 0 && (await findKeluarga(act, person)) === place.keluarga_id)
+    throw new Problem('keluarga.tidak_ada')
+  const along = await findAlong(act, person, anggota_ikut)
+  await enterKeluarga(act, person, place)
+  const others = place.hubungan_keluarga > HUBUNGAN.famili_lain ? HUBUNGAN.lainnya : HUBUNGAN.famili_lain
+  for (const [individu_id, relation] of along) {
+    const hubungan_keluarga = THROUGH[place.hubungan_keluarga]?.[relation] ?? others
+    await enterKeluarga(act, await findPerson(act, individu_id), { ...place, hubungan_keluarga })
+  }
+}
+
+/** What each member who goes along is to this person. */
+async function findAlong(
+  act: Act,
+  person: Person,
+  anggota_ikut: readonly string[],
+): Promise<Map<string, number>> {
   const members = await findAll(act, person)
   const isOwn = ({ individu_id }: FamilyMember) => person.records.includes(individu_id)
   const own = members.find(isOwn)
@@ -32,11 +75,9 @@ export async function splitKeluarga(
   if (along.length < new Set(anggota_ikut).size)
     throw new Problem('keluarga.bukan_anggota', { isian: 'anggota_ikut' })
   const relations = own ? relationsTo(own, [own, ...along]) : new Map<string, number>()
-  await createOwnKeluarga(act, person, place)
-  for (const { individu_id } of along) {
-    const hubungan_keluarga = relations.get(individu_id) ?? HUBUNGAN.famili_lain
-    await enterKeluarga(act, await findPerson(act, individu_id), { ...place, hubungan_keluarga })
-  }
+  return new Map(
+    along.map(({ individu_id }) => [individu_id, relations.get(individu_id) ?? HUBUNGAN.famili_lain]),
+  )
 }
 
 async function findAll(act: Act, person: Person): Promise<FamilyMember[]> {
