@@ -78,6 +78,7 @@ const BEGUN_AT: Readonly<Record<string, string>> = {
   invitePenelaah: '/petugas',
   recordMedan: '/petugas/giliran',
   refuseUsul: '/petugas',
+  acceptDifferences: '/petugas',
 }
 
 /**

@@ -1,6 +1,8 @@
 import { type Feature, withActs } from '../../core/perkara/declare-feature.ts'
 import { IDLE_JOB } from '../../intake/impor/take-back/close-opened.ts'
 import { acceptDifference } from './perbaikan/accept-difference.ts'
+import { acceptDifferences } from './perbaikan/accept-differences.ts'
+import { WEEKLY_WORK } from './perbaikan/weekly-list.ts'
 import { takeDaftarPadan } from './berkas/daftar-padan.ts'
 import { lookBerkasPadan } from './berkas/look-berkas-padan.ts'
 import { lookPerbaikan } from './perbaikan/look-perbaikan.ts'
@@ -28,7 +30,8 @@ const PERBAIKAN = {
 export const feature: Feature = {
   exports: [exportDaftarPadan],
   kinds: [withActs(perbaikan, PERBAIKAN, lookPerbaikan)],
-  acts: [tellKematian, referDesa, takeDaftarPadan, recordBerkasPadan, takeBackPadan],
+  acts: [tellKematian, referDesa, takeDaftarPadan, recordBerkasPadan, takeBackPadan, acceptDifferences],
+  work: WEEKLY_WORK,
   nouns: { pemadanan: lookBerkasPadan },
   jobs: (deps, sistem) => ({
     [TAKE_BACK_JOB]: {

@@ -16,6 +16,7 @@ import type { Step } from '../../../src/core/perkara/steps.ts'
 import { createCase, meeting, sendOffice } from '../cases.ts'
 import { beginCase } from './first-case.ts'
 import { digestOf, readCertain } from '../../../src/records/ganda/triage/certain-batch.ts'
+import { initialDifference } from '../records/differences.ts'
 import { createCertain, mergePasangan, triageAll } from '../records/pasangan.ts'
 import { askAgain } from '../aid/pbi.ts'
 import { orang } from '../people.ts'
@@ -244,6 +245,10 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     cara_terima: 'diantar',
   }),
   judgePasangan: async (at) => ({ pasangan_id: await pairOf(at) }),
+  async acceptDifferences({ regency, periode }) {
+    const { individu_id } = await createCitizen(regency, `Beda ejaan ${periode}`)
+    return { perbedaan_dipilih: [await initialDifference(regency, individu_id)] }
+  },
   async judgePasanganPasti({ regency, periode }) {
     await createCertain(regency, `Pasti ${periode}`, nextNik())
     await triageAll(regency)

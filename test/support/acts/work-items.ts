@@ -142,6 +142,8 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
     await at.regency.testDb.owner.query('update impor set petugas_id = $2 where impor_id = $1', left)
   },
   telaah: before('judgePasangan'),
+  mingguan: before('acceptDifferences'),
+  mingguan_pusat: before('acceptDifferences'),
   telaah_pasti: before('judgePasanganPasti'),
   async lintas(at, ask) {
     const { pasangan_id } = await before('tellLintas')(at)

@@ -5,6 +5,7 @@ import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 import { followKematian } from '../kematian/follow-kematian.ts'
 import { findSaidDead } from './perbaikan-store.ts'
+import { isInWeeklySql } from './routine.ts'
 import { perbaikan } from '../steps.ts'
 
 /**
@@ -14,6 +15,7 @@ import { perbaikan } from '../steps.ts'
 export const acceptDifference = defineAct(perbaikan, 'acceptDifference', {
   correction: ({ jalur }) => (jalur === 'meninggal' ? { by: 'tellKematian' } : 'takeBack'),
   ke: { diterima: {} },
+  rests: isInWeeklySql,
   write: tellAlive,
 })
 
@@ -21,6 +23,7 @@ export const acceptDifference = defineAct(perbaikan, 'acceptDifference', {
 export const acceptMatch = defineAct(usulan, 'acceptMatch', {
   correction: { by: 'correctIndividu' },
   ke: { padan: {} },
+  rests: isInWeeklySql,
   write: tellAlive,
 })
 
