@@ -8,7 +8,10 @@ import {
 import type { Approval } from '../../../src/core/perkara/approval/requests.ts'
 import { ACTS } from '../../../src/main/assembly/features.ts'
 import { findWords } from '../../../src/platform/lib/language.ts'
-import type { clientOf } from '../office-client.ts'
+import { LIST_CHANGES } from '../../../src/channels/office/forms/list-changes.ts'
+import { findFaktaBulk } from '../../../src/core/penduduk/open-individu.ts'
+import type { clientOf, Signed } from '../office-client.ts'
+import { textOf } from '../pages/visitor.ts'
 import { act, actor, type OfficerName, type Regency } from '../regency.ts'
 import { isOfficer, playerOf } from './walk.ts'
 
@@ -66,6 +69,46 @@ function openDoors({ regency, ask }: Office, { declared, first, second: [peran] 
   }
 }
 
+/** The acts whose card has no row for each person, by the reason. */
+const WITHOUT_CHANGES: Readonly<Record<string, string>> = {
+  'it sets a rule for a region or a programme, which the card names':
+    'recordWindowDecree recordIzinMusyawarah recordKuotaDecree publishDaerah recordAngkaDaerah publishProgram decideDaftar acceptSelisih',
+  'its list is made only on approval': 'proposeDaerah recordDaerah determineMonth correctMonth',
+  'its own rows name whom or what it is about':
+    'openDarurat decideSusulan resolveTemuan appointAdmin recoverPetugas recordMitra renewKunciMitra releaseSalinan',
+}
+
+/** The second officer reads who is concerned and what changes for each: on the card, or in a file's preview before signing. */
+async function assertChanges(
+  { regency, ask }: Office,
+  { declared }: Approval,
+  second: Signed,
+  id: string,
+): Promise<void> {
+  const { tindakan, preview } = declared
+  const { body } = await ask(second, 'GET', WAITING_PAGE)
+  const card = new RegExp(` id="${id}">(.*?)</form>`, 's').exec(body)?.[1] ?? assert.fail('no card')
+  assert.doesNotMatch(textOf(card, ' '), /undefined|NaN|[0-9a-f]{8}-[0-9a-f]{4}/)
+  const isExempt = Object.values(WITHOUT_CHANGES).some((names) => names.split(' ').includes(tindakan))
+  if (isExempt || (preview && !(tindakan in LIST_CHANGES))) return
+  const [, nama, change] = /<\/h3><dl><div><dt>(.*?)<\/dt><dd>(.*?)<\/dd>/.exec(card) ?? []
+  assert.ok(nama && change, 'the card names nobody')
+  const { rows } = await regency.testDb.owner.query(
+    'select individu_id from individu where nama_lengkap = $1 or nama_lengkap is null',
+    [textOf(nama)],
+  )
+  const facts = await act(regency, 'sistem', (own) =>
+    findFaktaBulk(
+      own,
+      rows.map(({ individu_id }) => individu_id),
+    ),
+  )
+  assert.ok(
+    [...facts.values()].some(({ nama_lengkap }) => nama_lengkap === textOf(nama)),
+    `${nama} is nobody’s name`,
+  )
+}
+
 /** Proposes an act three times: it is withdrawn, refused, and at last confirmed. */
 export async function assertApproval(office: Office, approval: Approval, sent: object): Promise<void> {
   const { declared, first, second: roles } = approval
@@ -97,6 +140,7 @@ export async function assertApproval(office: Office, approval: Approval, sent: o
   assert.match(card, new RegExp(`Diajukan oleh ${proposer}[^]*Tarik kembali<`, 'i'))
   assert.ok(card.includes(findWords(`akibat.${declared.tindakan}`) ?? 'no text'), 'the card says the effect')
   assert.equal(card.includes('<dt>Nama</dt>'), 'individu_id' in sent)
+  await assertChanges(office, approval, second, id)
 
   const waiting = await countWork()
   assert.deepEqual([await confirm(id), await confirm(id)], ['ok', 'ok'])

@@ -8,11 +8,11 @@ import { act, actor, runWithout } from '../regency.ts'
 
 type Occasion = Parameters<Prepare>[0]
 
-/** A list of a village that leaves out a recipient without NIK, which is a task. */
-async function fileOf({ regency, periode, hari }: Occasion) {
+/** A list of a village that leaves out a recipient without NIK, which is a task. `isNew`: it names a new recipient. */
+async function fileOf({ regency, periode, hari }: Occasion, isNew = false) {
   const wilayah = nextVillage()
   const listed = await createFamily(regency, `Tercantum ${periode}`, wilayah, {
-    program: 'PKH',
+    ...(!isNew && { program: 'PKH' }),
     head: { terdaftar_sejak: '2026-01' },
   })
   await createFamily(regency, `Tanpa nomor ${periode}`, wilayah, { program: 'PKH', head: { nik: null } })
@@ -20,15 +20,15 @@ async function fileOf({ regency, periode, hari }: Occasion) {
   return { cakupan: 'lengkap', program_jawaban: 'PKH', wilayah, tanggal_jawaban: hari, berkas_jawaban }
 }
 
-async function compared(at: Occasion): Promise<string> {
-  const sent = { ...(await fileOf(at)), peristiwa_id: uuidFrom('jawaban', at.periode) }
+async function compared(at: Occasion, isNew = true): Promise<string> {
+  const sent = { ...(await fileOf(at, isNew)), peristiwa_id: uuidFrom('jawaban', at.periode) }
   await runWithout(at.regency)
   await act(at.regency, 'budi', (a) => checkJawaban.call(a, sent))
   return sent.peristiwa_id
 }
 
-async function applied(at: Occasion): Promise<string> {
-  const jawaban_id = await compared(at)
+async function applied(at: Occasion, isNew = true): Promise<string> {
+  const jawaban_id = await compared(at, isNew)
   const sent = {
     peristiwa_id: uuidFrom('catat', jawaban_id),
     jawaban_id,
@@ -50,5 +50,5 @@ export const JAWABAN_INPUTS: Readonly<Record<string, Prepare>> = {
   },
   recordJawaban: async (at) => ({ jawaban_id: await compared(at) }),
   takeBackJawaban: async (at) => ({ jawaban_id: await applied(at) }),
-  closeTugasJawaban: async (at) => ({ tugas_id: await applied(at), nomor_tugas: 1 }),
+  closeTugasJawaban: async (at) => ({ tugas_id: await applied(at, false), nomor_tugas: 1 }),
 }

@@ -46,7 +46,13 @@ interface Known {
 }
 
 /** One page of a programme's names: the draft, then those who died or left, then the others. */
-export async function readNames(act: Act, state: State, cari: string, halaman: number): Promise<Names> {
+export async function readNames(
+  act: Act,
+  state: State,
+  cari: string,
+  halaman: number,
+  size = PAGE_ROWS,
+): Promise<Names> {
   const { anggaran, signed, frozen, draft, opened } = state
   const lost = new Set(await findLost(act, anggaran, Math.min(opened.length + 1, anggaran.jumlah_tahap)))
   const drafted = (frozen?.names ?? draft).map((one) => ({
@@ -61,7 +67,7 @@ export async function readNames(act: Act, state: State, cari: string, halaman: n
     ),
   ]
   const found = cari === '' ? all : await searchEntries(act, state, all, cari)
-  const entries = found.slice((halaman - 1) * PAGE_ROWS, halaman * PAGE_ROWS)
+  const entries = found.slice((halaman - 1) * size, halaman * size)
   const replaced = findReplaced(state, {
     urutan: signed.length + 1,
     names: entries.filter(({ isSigned }) => !isSigned),
@@ -96,7 +102,7 @@ export async function readNames(act: Act, state: State, cari: string, halaman: n
   return {
     drafted: sorted(false).toSorted((a, b) => a.nama.localeCompare(b.nama, 'id')),
     signed: sorted(true),
-    hasMore: found.length > halaman * PAGE_ROWS,
+    hasMore: found.length > halaman * size,
   }
 }
 

@@ -80,12 +80,12 @@ export async function readCase(
     : await lookProtection(act, kind, perkara, isProtected || isErased)
   const needs =
     isWithheld || isErased ? [] : await lookAkomodasi(act, individu_id, [perkara_id, perkara.akar_id])
-  const prepared = viewPrepared(act, perkara, acts, records.at(-1))
+  const prepared = await viewPrepared(act, perkara, acts, records.at(-1), look.title)
   return {
     kind,
     acts,
     prepared,
-    initials: await readParafCards(act, perkara, options),
+    initials: await readParafCards(act, perkara, options, look.title),
     options: options.filter(({ step }) => !isErased && !(prepared?.isWaiting && step.peran === 'luar')),
     // anybody's NIK can be typed there, and must not tell where they live
     perkara: isHospital || isWithheld ? { ...perkara, kode_desa: perkara.kode_kabkota } : perkara,

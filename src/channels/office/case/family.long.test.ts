@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { readCase, verify, visit, WELL_OFF } from '../../../../test/support/cases.ts'
+import { createCase, readCase, verify, visit, WELL_OFF } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import {
   createVisitedFamily,
@@ -301,4 +301,26 @@ test('each family stands on exactly one page of the queue, in every order', asyn
     const heads = pages.flat().map((row) => /^ Pak (Keluarga \w+) /.exec(row)?.[1])
     assert.deepEqual(heads.toSorted(), names.toSorted(), `${who} ${order}`)
   }
+})
+
+test('a family without NIKs goes on by one form from each officer, and the card names every member', async () => {
+  const mother = await createCase(regency, 'Ibu Rimba', 'menunggu_nik')
+  const child = await createCase(regency, 'Anak Rimba', 'menunggu_nik')
+  const place = {
+    keluarga_id: mother.warga.keluarga_id,
+    hubungan_keluarga: 4,
+    dari: '2026-11-01',
+    kode_kabkota,
+  }
+  await act(regency, 'sistem', (own) =>
+    moveAnggotaBulk(own, [{ ...place, individu_id: child.warga.individu_id }]),
+  )
+  const { perkara_id } = mother
+  const url = `/petugas/kasus/${perkara_id}`
+  const step = { [`${perkara_id}.langkah`]: 'acceptWithoutNik.lolos' }
+  await (await openForm('sri', url))(step)
+  assert.match(await read('hendra', url), /<dt>Ibu Rimba.*? → Lolos.*?<dt>Anak Rimba.*? → Lolos/)
+  const evidence = { [`${perkara_id}.tingkat_bukti`]: 'L1', [`${perkara_id}.bukti`]: 'Surat ketua adat.' }
+  await (await openForm('hendra', url))({ ...step, ...evidence })
+  for (const one of [mother, child]) assert.equal((await readCase(regency, one.perkara_id)).status, 'lolos')
 })

@@ -19,12 +19,15 @@ import { findRefusedUsul } from '../../../core/perkara/approval/usul-store.ts'
 import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
 import { findRecordBulk, mayOpen, openPerson } from '../../../records/individu/open-person.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { tellAct } from './button-words.ts'
 import { formatProposer, offerAnswers, tellBody } from './card-words.ts'
 import { readSentChoices } from './choices.ts'
 import { formatActCorrections } from './correction-words.ts'
+import { LIST_CHANGES } from './list-changes.ts'
+import { PERSON_CHANGES } from './person-changes.ts'
 
 /** The cards of these acts: the requests that wait for a second officer, and one's own that were ended. `isMeant` gets each one's input. */
 export async function readUsul(
@@ -57,13 +60,16 @@ export async function readUsul(
     const isOwn = petugas_id === act.actor.petugas_id
     const href = pageOfRequest(one)
     const file = { text: say('pencatatan.unduh'), href: `/petugas/dokumen/${usul_id}` }
+    const isNamed = (isMine || isOwn) && !one.sebab_penolakan
     cards.push({
+      id: usul_id,
       title: say(declared.tindakan),
       by: formatProposer({ nama: names.get(petugas_id) ?? '', waktu }),
       rows: [
-        ...(await tellRequest(act, deps, one, (isMine || isOwn) && !one.sebab_penolakan)),
+        ...(await tellRequest(act, deps, one, isNamed)),
         ...('berkas_dokumen' in isi ? [[say('berkas_dokumen'), file]] : []),
       ],
+      changes: isNamed ? await readChanges(act, deps, one) : [],
       effect: say(`akibat.${declared.tindakan}`),
       page: href && hasPart(act, one) ? { href, text: say('lihat_dulu') } : undefined,
       ...offerAnswers(one, isOwn, isMine && offerConfirm(one)),
@@ -88,6 +94,23 @@ async function tellRequest(
     ...(about?.chosen ? about.sections.flatMap(({ rows }) => rows) : []),
     ...tellBody({ ...isi }, choices, { ...declared, fields }),
   ]
+}
+
+async function readChanges(
+  act: Act,
+  deps: OfficeDeps,
+  { declared, isi }: OpenRequest,
+): Promise<Card['rows']> {
+  const read = PERSON_CHANGES[declared.tindakan] ?? LIST_CHANGES[declared.tindakan]
+  // an administrator may ask to reverse a payer's file, but reads no recipient's name
+  if (!read || act.actor.peran === 'admin_kabkota') return []
+  try {
+    return await read(act, { ...isi }, deps.wilayah)
+  } catch (error) {
+    // a request that the register has overtaken keeps its card, so that it can be refused
+    if (error instanceof Problem) return []
+    throw error
+  }
 }
 
 /** The acts whose requests this officer begins, confirms or supervises. */

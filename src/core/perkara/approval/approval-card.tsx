@@ -6,9 +6,11 @@ import { CellText } from '../sections.tsx'
 
 /** The one card of everything that needs a second officer. */
 export function ApprovalCard({
+  id,
   title,
   by,
   rows,
+  changes = [],
   effect,
   page,
   hints = [],
@@ -23,6 +25,7 @@ export function ApprovalCard({
       action={(confirm?.fields && confirm.href) || undefined}
       class="card approval"
       enctype="multipart/form-data"
+      id={id}
     >
       <h2>
         <Marked text={title} />
@@ -30,19 +33,13 @@ export function ApprovalCard({
       <p class="dim">
         <Marked text={by} />
       </p>
-      <dl>
-        {all.map(([name = '', value = '', after]) => (
-          <div>
-            <dt>
-              <CellText cell={name} />
-            </dt>
-            <dd>
-              <CellText cell={value} />
-              {after !== undefined && [' → ', <CellText cell={after} />]}
-            </dd>
-          </div>
-        ))}
-      </dl>
+      <Rows rows={all} />
+      {changes.length > 0 && !ended && (
+        <>
+          <h3>{say('berubah.judul')}</h3>
+          <Rows rows={changes} />
+        </>
+      )}
       {hints.map((hint) => (
         <p class="hint">{hint}</p>
       ))}
@@ -65,5 +62,24 @@ export function ApprovalCard({
         {[page, end].map((link) => link && <CellText cell={link} />)}
       </p>
     </form>
+  )
+}
+
+function Rows({ rows }: Pick<Card, 'rows'>): VNode | null {
+  if (rows.length === 0) return null
+  return (
+    <dl>
+      {rows.map(([name = '', value = '', after]) => (
+        <div>
+          <dt>
+            <CellText cell={name} />
+          </dt>
+          <dd>
+            <CellText cell={value} />
+            {after !== undefined && [' → ', <CellText cell={after} />]}
+          </dd>
+        </div>
+      ))}
+    </dl>
   )
 }

@@ -2,10 +2,12 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { inReach } from '../../../platform/db/outage.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { defineWork, type Reader, type Work, type WorkItem } from '../../work/work.ts'
 import type { AnyAct, CaseAct } from '../act.ts'
 import { TAKE_BACK } from '../undo/standing.ts'
-import { isOn, stepsOfAct } from '../steps.ts'
+import { findKind, isOn, stepsOfAct } from '../steps.ts'
 import { answerDue } from './approval.ts'
 import { findLapsedRequests, findRequests, listApprovals, mayConfirm } from './requests.ts'
 
@@ -50,9 +52,20 @@ function requestWork(acts: readonly AnyAct[], peran: string): Work {
         .filter((one) =>
           reader === 'owner' ? mayConfirm(act, one) : !one.isOutdated && isHeard(one.petugas_id),
         )
-        .map(({ waktu }) => ({ due: answerDue(waktu) }))
+        .map((one) => ({ ...itemOf({ ...one, ...one.declared }), due: answerDue(one.waktu) }))
     },
   })
+}
+
+function itemOf({ usul_id, tindakan, isi }: Asked): WorkItem {
+  const about = 'individu_id' in isi ? { individu_id: String(isi.individu_id) } : { subject: say(tindakan) }
+  return { ...about, due: null, href: `${WAITING_PAGE}#${usul_id}` }
+}
+
+interface Asked {
+  usul_id: string
+  tindakan: string
+  isi: object
 }
 
 function refusedWork(acts: readonly AnyAct[]): Work {
@@ -63,10 +76,11 @@ function refusedWork(acts: readonly AnyAct[]): Work {
     href: WAITING_PAGE,
     undated: 'It is news for some days. What was asked for keeps its own deadline.',
     async waiting(act) {
-      const { rows } = await sql`select usul_id from usul_tindakan
+      const { rows } = await sql<Asked>`select usul_id, tindakan, isi from usul_tindakan
         where coalesce(pengusul_id, petugas_id) = ${act.actor.petugas_id} and sebab_penolakan is not null and perkara_id is null
           and diambil_pada > jam() - interval '4 days' and ${inReach(act.tx)}`.execute(act.tx)
-      return [...rows, ...(await findLapsedRequests(act, listApprovals(acts)))].map(() => ({ due: null }))
+      const lapsed = await findLapsedRequests(act, listApprovals(acts))
+      return [...rows, ...lapsed.map((one) => ({ ...one, ...one.declared }))].map(itemOf)
     },
   })
 }
@@ -112,13 +126,19 @@ async function findOnCases(
   table: 'paraf' | 'usul_tindakan',
   where: RawBuilder<unknown>,
 ): Promise<WorkItem[]> {
-  const { rows } = await sql<{ perkara_id: string; waktu: Date }>`
-    select u.perkara_id, min(u.waktu) as waktu from ${sql.table(table)} u
+  const { rows } = await sql<{ perkara_id: string; jenis: string; individu_id: string | null; waktu: Date }>`
+    select u.perkara_id, p.jenis, case when p.jalur not like '%khusus' then p.individu_id end as individu_id,
+      min(u.waktu) as waktu
+    from ${sql.table(table)} u
     join perkara p on p.perkara_id = u.perkara_id and p.urutan = u.urutan and p.kode_kabkota = u.kode_kabkota
     where ${where} and ${inRegency(tx, 'u')} and ${inReach(tx, 'u.kode_kabkota')}
       and u.petugas_id ${reader === 'owner' ? sql`<>` : sql`=`} ${actor.petugas_id}
-    group by u.perkara_id`.execute(tx)
-  return rows.map(({ perkara_id, waktu }) => ({
+    group by 1, 2, 3`.execute(tx)
+  return rows.map(({ perkara_id, jenis, individu_id, waktu }) => ({
+    // a private case joins no family's row
+    ...(individu_id && !findKind(jenis)?.work.isPrivate
+      ? { individu_id }
+      : { subject: `${say(`jenis.${jenis}`)} ${kodeOf(perkara_id)}` }),
     due: answerDue(waktu),
     href: `/petugas/kasus/${perkara_id}`,
   }))

@@ -2,11 +2,15 @@ import type { Cell, Link } from '../look.ts'
 
 /** What any second officer reads before answering, and the first one while waiting. */
 export interface Card {
+  /** The anchor that its item of work leads to. */
+  id?: string
   title: string
   /** Who asked, and when. */
   by: string
   /** Whom it is about and what was sent: a name and its value, or its values before and after. */
   rows: readonly (readonly Cell[])[]
+  /** Each person whom it concerns: the name, then what holds before and after, or only after. */
+  changes?: Card['rows']
   /** What confirming does. */
   effect?: string | undefined
   /** Where the whole of it can be read. */

@@ -72,7 +72,7 @@ interface Said {
   anggota_lain?: readonly string[]
 }
 
-async function findCovered(
+export async function findCovered(
   act: Act,
   person: Person,
   { anak_tidak_ikut = [], anggota_lain = [] }: Said,
