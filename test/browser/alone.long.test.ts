@@ -224,7 +224,7 @@ test('Ujang is proposed for health insurance; Karto’s aid is examined, and a l
 test('the month’s page leads Hendra to two letters; nobody reads "sent" for a signature', async () => {
   const hendra = await at(site, 'Hendra')
   await hendra.go('Bulan ini')
-  await hendra.sees('3 Daftar giliran Anda', 'PBI-JKN giliran Anda')
+  await hendra.sees('Daftar siap dibekukan', 'PBI-JKN giliran Anda')
   await hendra.go('Kelayakan')
   await hendra.sees('Masih boleh menjawab: 1 keluarga (1 orang)')
   await takeTurn(hendra, 'usulan', 'Bekukan daftar')

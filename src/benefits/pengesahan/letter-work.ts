@@ -6,9 +6,12 @@ import { nextPeriode, periodeOf, previousPeriode, startOfDate } from '../../core
 import type { Work } from '../../core/work/work.ts'
 import { BATCH_KINDS } from './batch/batch-kinds.ts'
 import { defineMonthWork, type MonthTurn, turnOf } from './month-turn.ts'
-import { KEGIATAN_PENGESAHAN, type KegiatanPengesahan } from './pengesahan.ts'
+import { KEGIATAN_PENGESAHAN, type KegiatanPengesahan, LETTER_DAYS } from './pengesahan.ts'
 import { type BatchAsk, findOfMonth, type PengesahanRow } from './pengesahan-store.ts'
 import { findReadyDue, findSentLetter } from './batch/read-batch.ts'
+import { hasUnfinished, warnUnfinished } from './batch/unfinished.ts'
+import type { Section } from '../../core/perkara/look.ts'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 
 const PAGE = '/petugas/pengesahan'
 
@@ -19,12 +22,38 @@ export const LETTER_WORK: readonly Work[] = [
   defineMonthWork('unggah_surat', findLetterTurns, { owners: ['verifikator'] }),
 ]
 
-/** The lists that can be frozen today. */
+/** The head's days to freeze a list that leaves families behind, before the system does or the window closes. */
+const FREEZE_DAYS = 3
+
+type ReadyList = { list: BatchAsk; due: Date; isNear: boolean }
+
+/** The lists that should be frozen today: all their families are ready, or the deadline is near. */
 export async function findFreezeTurns(
   act: Act,
   lists: readonly KegiatanPengesahan[] = KEGIATAN_PENGESAHAN,
 ): Promise<MonthTurn[]> {
   const turns: MonthTurn[] = []
+  for (const { list, due, isNear } of await findReadyLists(act, lists))
+    if (isNear || !(await hasUnfinished(act, list)))
+      turns.push({ ...list, ...turnOf(act, 'kepala_opd'), name: 'bekukan', href: freezeHref(list), due })
+  return turns
+}
+
+/** Whom each list that can be frozen today would leave behind. The form lets the head choose any of them. */
+export async function lookDelayed(act: Act): Promise<Section[]> {
+  const sections: Section[] = []
+  for (const { list } of await findReadyLists(act, KEGIATAN_PENGESAHAN))
+    sections.push(...(await warnUnfinished(act, list)))
+  return sections
+}
+
+export function freezeHref(list: BatchAsk): string {
+  return `${PAGE}/freezeBatch?${new URLSearchParams({ ...list })}`
+}
+
+/** The lists that can be frozen today. */
+async function findReadyLists(act: Act, lists: readonly KegiatanPengesahan[]): Promise<ReadyList[]> {
+  const ready: ReadyList[] = []
   for (const kode_kabkota of act.actor.kabkota.split(',')) {
     const tempat = await findPlace(act.tx, kode_kabkota)
     for (const kegiatan of lists)
@@ -32,13 +61,27 @@ export async function findFreezeTurns(
         const list = { kegiatan, kode_kabkota, periode }
         const first = await findReadyDue(act, list)
         if (first === null || (await findOfMonth(act, list))) continue
-        const href = `${PAGE}/freezeBatch?${new URLSearchParams(list)}`
         const due = closeOfList('beku', list, tempat) ?? first
-        turns.push({ ...list, ...turnOf(act, 'kepala_opd'), name: 'bekukan', href, due })
+        ready.push({ list, due, isNear: freezeTimeOf(list, act.now, tempat) === 'near' })
         break
       }
   }
-  return turns
+  return ready
+}
+
+export type FreezeTime = 'early' | 'near' | 'closed'
+
+/** Where today stands in a list's window. A disaster's list has none, and waits for nobody. */
+export function freezeTimeOf(list: BatchAsk, now: Date, tempat: Place): FreezeTime {
+  if (!listOpenMonths(list.kegiatan, now, tempat).includes(list.periode)) return 'closed'
+  const ends = [closeOfList('beku', list, tempat), systemFreezeOf(list, tempat)]
+  return ends.every((end) => end && now.getTime() < end.getTime() - FREEZE_DAYS * DAY_MS) ? 'early' : 'near'
+}
+
+/** From when the system freezes a list by itself. Null: never. */
+export function systemFreezeOf(list: BatchAsk, tempat: Place): Date | null {
+  const close = closeOfList('surat', list, tempat)
+  return close && new Date(close.getTime() - LETTER_DAYS * DAY_MS)
 }
 
 /** A decree can keep last month open. A month has one letter, so a second disaster takes that of the next. */

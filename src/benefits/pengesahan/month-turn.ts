@@ -1,6 +1,8 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { defineWork, type Work, type WorkItem } from '../../core/work/work.ts'
 import type { KegiatanPengesahan } from './pengesahan.ts'
+import { formatPeriode } from '../../core/periode/calendar.ts'
+import { noteEnglish, say } from '../../platform/lib/language.ts'
 
 export const MONTH_PAGE = '/petugas/bulan'
 
@@ -36,8 +38,18 @@ export function defineMonthWork(
     href: MONTH_PAGE,
     ...work,
     async waiting(act, reader) {
-      const turns = (await find(act)).filter((turn) => turn.name === name)
-      return reader === 'owner' ? turns.filter(({ isMine }) => isMine) : turns.map(({ due }) => ({ due }))
+      const turns = (await find(act))
+        .filter((turn) => turn.name === name)
+        .map((turn) => ({ ...turn, subject: nameList(turn) }))
+      return reader === 'owner'
+        ? turns.filter(({ isMine }) => isMine)
+        : turns.map(({ due, subject }) => ({ due, subject }))
     },
   })
+}
+
+/** "PBI-JKN, November 2026" */
+function nameList({ kegiatan, periode }: MonthTurn): string {
+  const parts = [kegiatan && say(`bulan.daftar.${kegiatan}`), periode && formatPeriode(periode)]
+  return noteEnglish(parts.filter(Boolean).join(', '))
 }

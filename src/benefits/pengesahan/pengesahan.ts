@@ -97,7 +97,7 @@ export function isTanggalSurat(tanggal: string, dibekukan: Date, sampai: Date | 
  * How many days before the close the system freezes the list, if the head of the office has not. They are needed to
  * sign the letter.
  */
-const LETTER_DAYS = 3
+export const LETTER_DAYS = 3
 
 /** Should the system freeze this month's list now? `jendela` is the window in which its letter is recorded. */
 export function isFreezeDue(jendela: WindowedKegiatan, periode: string, at: Date, tempat: Place): boolean {

@@ -5,6 +5,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import { PAYMENT_COLUMNS } from '../../benefits/pembayaran/look-pembayaran.ts'
 import { say } from '../../platform/lib/language.ts'
+import { lookDelayed } from '../../benefits/pengesahan/letter-work.ts'
 import { lookHeld } from '../../benefits/pengesahan/batch/look-held.ts'
 import { getMusyawarah } from '../../benefits/verifikasi/musyawarah/musyawarah-store.ts'
 import { NEW_MEETING } from '../../benefits/verifikasi/musyawarah/look-musyawarah.ts'
@@ -137,7 +138,7 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
 /** What an officer should know before filling in the form. */
 async function lookBefore(act: Act, { tindakan, fields }: CaseAct | OfficeAct): Promise<Section[]> {
   if ('berkas_pembayaran' in fields) return [PAYMENT_COLUMNS]
-  return tindakan === 'freezeBatch' ? lookHeld(act) : []
+  return tindakan === 'freezeBatch' ? [...(await lookDelayed(act)), ...(await lookHeld(act))] : []
 }
 
 function dropResult({ hasil: _shownNext, ...verdict }: Verdict): Verdict {

@@ -279,7 +279,7 @@ test('alone, on the last day of the year, every exercise can be prepared', async
 testEach('alone', { ...IN_BOTH, ...ONLY_ALONE })
 
 test('alone, the learners take the month’s own list through its letter to a hand-over', async () => {
-  const month = await ask(await enter('Bu Kadis', 'kepala_opd'), '/petugas/bulan')
+  const month = await ask(await enter('Bu Kadis', 'kepala_opd'), '/petugas/bulan?langkah=3')
   assert.match(month.body, /pengesahan\/freezeBatch/)
   assert.doesNotMatch(month.body, /sudah dibekukan/, 'the exercises’ hand-overs have frozen no list')
   const head = new Officer(address, await practice.enter('Bu Kadis', 'kepala_opd'))

@@ -4,6 +4,7 @@ import { isOpen } from '../../../core/periode/periode.ts'
 import { nextPeriode, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
 import { defineWork, type Work, type WorkItem } from '../../../core/work/work.ts'
 import { MONTH_PAGE } from '../../pengesahan/month-turn.ts'
+import { formatPeriode } from '../../../core/periode/calendar.ts'
 
 /** How far the ministry is with a month. */
 export interface Decision {
@@ -48,7 +49,8 @@ async function findDueMonths(act: Act): Promise<WorkItem[]> {
   for (const { periode } of isOpen('pengesahan', act.now) ? rows : [...rows, { periode: current }]) {
     const { isClosed, isProposed } = await readDecision(act, periode)
     const due = startOfDate(`${nextPeriode(periode)}-01`)
-    if (!isClosed && !isProposed) items.push({ due, href: `${MONTH_PAGE}?periode=${periode}` })
+    if (!isClosed && !isProposed)
+      items.push({ due, subject: formatPeriode(periode), href: `${MONTH_PAGE}?periode=${periode}` })
   }
   return items
 }

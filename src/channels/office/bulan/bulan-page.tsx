@@ -8,7 +8,7 @@ import { Sections } from '../../../core/perkara/sections.tsx'
 import { withQuery } from '../../../core/perkara/queue/queue-address.ts'
 import type { MonthStep } from './bulan.ts'
 import type { MonthView } from './read-view.ts'
-import { tellAwaited, tellState } from './tell-step.ts'
+import { tellAwaited, tellButton, tellState } from './tell-step.ts'
 
 interface MonthPageProps extends MonthView {
   shown: { periode: string; kegiatan: string; kode_kabkota: string | undefined }
@@ -21,7 +21,7 @@ interface MonthPageProps extends MonthView {
 const MONTHS = 6
 
 export function MonthPage(props: MonthPageProps): VNode {
-  const { shown, steps, at, checks = [], unfinished = [], lastMonth = [], pages } = props
+  const { shown, steps, at, checks = [], unfinished = [], isUnfinishedFirst, lastMonth = [], pages } = props
   const periode = previousPeriode(shown.periode)
   const next = { href: withQuery(MONTH_PAGE, { ...shown, periode }), text: say('bulan.buka_lalu') }
   const last = lastMonth.length > 0 ? [{ title: formatPeriode(periode), rows: lastMonth, next }] : []
@@ -32,10 +32,11 @@ export function MonthPage(props: MonthPageProps): VNode {
       <div class="two">
         <div>
           {steps[at] && <OpenStep {...props} step={steps[at]} />}
-          <Sections sections={checks} />
+          <OwnTurns {...props} />
+          <Sections sections={isUnfinishedFirst ? [...unfinished, ...checks] : checks} />
         </div>
         <div class="counts">
-          <Sections sections={[...unfinished, ...last]} />
+          <Sections sections={isUnfinishedFirst ? last : [...unfinished, ...last]} />
         </div>
       </div>
       {pages.length > 0 && (
@@ -83,18 +84,16 @@ function Heading({ shown, lists = [], regencies, clock, now }: MonthPageProps): 
 function Steps({ shown, steps, at, notes = [] }: MonthPageProps): VNode {
   return (
     <ol class="month-steps">
-      {steps.map(({ name, isDone, turn }, n) => (
+      {steps.map(({ name, isDone }, n) => (
         <li class={isDone ? 'done' : undefined}>
           <a
             href={withQuery(MONTH_PAGE, { ...shown, langkah: String(n + 1) })}
             aria-current={n === at ? 'step' : undefined}
           >
             <b>
-              {isDone && !(turn && n === at) ? '✓' : n + 1} {say(`bulan.langkah.${name}`)}
+              {isDone ? '✓' : n + 1} {say(`bulan.langkah.${name}`)}
             </b>{' '}
-            {turn?.isMine && (!isDone || n === at)
-              ? say('bulan.giliran_anda')
-              : notes[n] || findWords(`bulan.langkah.${name}.kata`)}
+            {notes[n] || findWords(`bulan.langkah.${name}.kata`)}
           </a>
         </li>
       ))}
@@ -103,15 +102,14 @@ function Steps({ shown, steps, at, notes = [] }: MonthPageProps): VNode {
 }
 
 function OpenStep({ step, facts = [], more, now }: MonthPageProps & { step: MonthStep }): VNode {
-  const { turn, start } = step
-  const main = turn?.isMine
-    ? { href: turn.href, text: say([`bulan.tombol.${turn.name}`, `tugas.${turn.name}`]) }
-    : start
+  const { turn, own, start } = step
+  const main = turn?.isMine ? { href: turn.href, text: tellButton(turn) } : own ? undefined : start
   const hint = findWords(turn ? `bulan.petunjuk.${turn.name}` : `bulan.diam.${step.idle}.petunjuk`)
   const said = [...facts, ...tellAwaited(step, now)]
   return (
     <section class="card next">
       <h2>{tellState(step)}</h2>
+      {turn?.isMine && <span class="tag info">{say('bulan.giliran_anda')}</span>}
       {said.length > 0 && <p>{said.join(' ')}</p>}
       {hint && <p class="dim">{hint}</p>}
       <div class="row">
@@ -122,6 +120,29 @@ function OpenStep({ step, facts = [], more, now }: MonthPageProps & { step: Mont
         )}
         {more && more.href !== main?.href && <a href={more.href}>{more.text}</a>}
       </div>
+    </section>
+  )
+}
+
+/** What waits for this officer besides the open step's own button. */
+function OwnTurns({ steps, at, now }: MonthPageProps): VNode | null {
+  const open = steps[at]
+  const turns = steps.flatMap(({ own }) => (own && own !== open?.turn ? own : [])).toReversed()
+  if (turns.length === 0) return null
+  return (
+    <section class="card">
+      <h2>{say('bulan.giliran')}</h2>
+      {turns.map((turn) => (
+        <div class="row">
+          <span>
+            {[`${say(`bulan.perlu.${turn.name}`)}.`, ...tellAwaited({ turn }, now)].join(' ')}{' '}
+            <span class="dim">{findWords(`bulan.petunjuk.${turn.name}`)}</span>
+          </span>
+          <a class={turn === open?.own ? 'button' : 'button quiet'} href={turn.href}>
+            {tellButton(turn)}
+          </a>
+        </div>
+      ))}
     </section>
   )
 }

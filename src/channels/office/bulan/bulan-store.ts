@@ -14,18 +14,7 @@ import { isSignatory } from '../../../benefits/pengesahan/read-listed.ts'
 import { isWithin } from '../../../core/perkara/queue/queue-store.ts'
 import { findRefusalsIn } from '../../../benefits/verifikasi/family-refusals.ts'
 import { hidesPersonSql } from '../../../core/perkara/secret.ts'
-
-/** Where a case can wait before it is ready for a list: in which step of the month, for whom, and in which statuses. */
-// biome-ignore format: one phase, one line
-export const UNFINISHED = [
-  { name: 'daftar_awal', step: 0, peran: 'operator_desa', statuses: ['diajukan'] },
-  { name: 'musyawarah_desa', step: 0, peran: 'operator_desa', statuses: ['daftar_awal'] },
-  { name: 'lengkapi', step: 0, peran: 'subjek', statuses: ['perlu_dilengkapi'] },
-  { name: 'putuskan', step: 1, peran: 'verifikator', statuses: ['terverifikasi_lapangan', 'calon', 'diperiksa'] },
-  { name: 'tegaskan', step: 1, peran: 'kepala_opd', statuses: ['usul_tidak_layak', 'usul_ditolak', 'penghapusan_diusulkan', 'diusulkan_tidak_layak'] },
-  { name: 'kunjungi', step: 1, peran: 'petugas_lapangan', statuses: ['diajukan', 'daftar_akhir', 'perlu_verifikasi_ulang'] },
-  { name: 'menjawab', step: 1, peran: 'subjek', statuses: ['penghapusan_diusulkan', 'diusulkan_tidak_layak'] },
-] as const
+import { UNFINISHED } from '../../../benefits/pengesahan/batch/unfinished.ts'
 
 /** Where a case stands on its way through the month. */
 export type Phase =

@@ -16,6 +16,8 @@ import { mainOf, textOf } from '../../../../test/support/pages/visitor.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { DECISION_WORK } from '../../../benefits/penetapan/month/decision-work.ts'
 import { recordPengesahan } from '../../../benefits/pengesahan/record-pengesahan.ts'
+import { LETTER_WORK } from '../../../benefits/pengesahan/letter-work.ts'
+import { readWork } from '../../../core/work/read-work.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const office = createOfficeApp(doorsOf(regency))
@@ -48,13 +50,20 @@ async function send(who: OfficerName, path: string, input: object): Promise<void
   assert.ok(statusCode < 300, body)
 }
 
+/** The subjects of the head's work on lists, and the proposals in his own queue. */
+async function listHeadTasks(): Promise<unknown[]> {
+  const work = await act(regency, 'hendra', (a) => readWork(a, LETTER_WORK, 'owner'))
+  const { perkara } = (await ask('hendra', 'GET', '/api/v1/usulan')).json<{ perkara: unknown[] }>()
+  return [...work.flatMap(({ items }) => items.map(({ subject }) => subject)), ...perkara]
+}
+
 test('where nothing happened, nothing is called done', async () => {
   for (const who of ['hendra', 'budi', 'surya'] as const)
     await sees(
       who,
       /1 Usulan masuk .*2 Verifikasi .*3 Daftar .*4 Surat .*5 Pengiriman .*6 Penetapan .*Tidak ada yang/,
     )
-  await sees('ratna', /1 Kuota giliran Anda/, 'Catat kuota')
+  await sees('ratna', /1 Kuota .*belum dicatat giliran Anda/, 'Catat kuota')
   await sees('lestari', /Menunggu Pusdatin\. Paling lambat 30 Nov/)
   const form = await sees('ratna', /perlu dijanjikan/, 'Janjikan benih', '?langkah=2')
   const sent = await fillForm(
@@ -76,6 +85,12 @@ test('an empty page says so once, and columns are explained on the form that ask
   assert.match(await open('hendra', form?.href ?? ''), /Isi berkasnya/)
 })
 
+test('once all families are ready, freezing is a task at once', async () => {
+  await createCase(regency, 'Bu Sariyem', 'layak', 'langsung')
+  await sees('hendra', /✓ Verifikasi .*3 Daftar/, 'Bekukan daftar')
+  assert.deepEqual(await listHeadTasks(), ['Usulan, November 2026'])
+})
+
 test('the signatory and the village learn nothing of a protected person', async () => {
   const read = async (): Promise<string[]> => [
     await open('surya', '/petugas/bulan'),
@@ -84,22 +99,34 @@ test('the signatory and the village learn nothing of a protected person', async 
   const before = await read()
   await createCase(regency, 'Bu Sembunyi', 'diajukan', 'khusus')
   assert.deepEqual(await read(), before)
-  await sees('hendra', /Menunggu kunjungan: 1 keluarga \(1 orang\)\. Menunggu petugas lapangan/)
+  await sees('hendra', /Menunggu kunjungan: 1 keluarga \(1 orang\)\. .*Menunggu petugas lapangan/)
 })
 
-test('each role opens at its own step, and all its links lead somewhere', async () => {
+test('all roles see the same step, freezing waits for the unfinished until the deadline is near, and all its links lead somewhere', async () => {
   await createCase(regency, 'Pak Karta', 'diajukan', 'desa')
   await createCase(regency, 'Pak Darno', 'terverifikasi_lapangan', 'langsung')
-  await createCase(regency, 'Bu Sariyem', 'layak', 'langsung')
-  await sees('rina', /1 Usulan masuk giliran Anda/, 'Susun daftar awal')
-  await sees('budi', /2 Verifikasi giliran Anda/, 'Mulai verifikasi')
-  await sees(
+  await testDb.setJam('2026-11-11T23:59:00+07:00')
+  const step = /1 Usulan masuk .*2 Verifikasi .*Ada keluarga yang perlu diverifikasi/
+  for (const who of ['hendra', 'budi', 'surya', 'rina'] as const) {
+    await sees(who, step, who === 'budi' ? 'Mulai verifikasi' : undefined)
+    assert.match(await open(who, '/petugas'), /langkah 2 dari 6/)
+  }
+  await sees('rina', /Giliran Anda .*Susun daftar awal/)
+  await sees('hendra', /Sesudah 14 Nov, Setara membekukan sendiri.*Belum selesai: 3 keluarga/)
+  assert.deepEqual(await listHeadTasks(), [])
+  await sees('hendra', /menunda 3 keluarga \(3 orang\).*Bekukan daftar lebih awal/, undefined, '?langkah=3')
+  await testDb.setJam('2026-11-12T00:00:00+07:00')
+  const form = await sees(
     'hendra',
-    /daftar: 1 keluarga \(1 orang\)\. Paling lambat 17 Nov.*Belum selesai: 3 keluarga/,
+    /2 Verifikasi .*daftar: 1 keluarga \(1 orang\)\. Membekukan sekarang menunda 3 keluarga.*Paling lambat 17 Nov/,
     'Bekukan daftar',
   )
+  assert.match(await open('hendra', form), /menunda 3 keluarga \(3 orang\)/)
+  assert.deepEqual(await listHeadTasks(), ['Usulan, November 2026'])
+  await sees('budi', /siap dibekukan .*Menunggu kepala dinas.*Giliran Anda .*Mulai verifikasi/)
   await sees('hendra', /Usulan giliran Anda PBI-JKN/, undefined, '?kegiatan=pbi')
-  assert.match(await open('hendra', '/petugas'), /Bulan ini: langkah 3 dari 6/)
+  for (const who of ['hendra', 'budi', 'surya'] as const)
+    assert.match(await open(who, '/petugas'), /Bulan ini: langkah 3 dari 6/)
   for (const who of ['rina', 'surya'] as const)
     for (const { href } of linksOf(await open(who, '/petugas/bulan'))) await open(who, href)
   await testDb.setJam(WINDOW_CLOSED)
@@ -109,10 +136,14 @@ test('each role opens at its own step, and all its links lead somewhere', async 
 
 test('a letter goes from hand to hand', async () => {
   const { pengesahan_id, kode_cek } = await freeze(regency, 'bulan ini')
-  await sees('hendra', /✓ Daftar 4 Surat/, 'Cetak surat pengesahan')
+  await sees('hendra', /2 Verifikasi .*✓ Daftar 4 Surat/, 'Cetak surat pengesahan')
   await sees('budi', /perlu dicetak .*Menunggu kepala dinas/)
   await print(regency, pengesahan_id)
-  const letter = await sees('surya', /perlu ditandatangani Paling lambat/, 'Buka surat untuk ditandatangani')
+  const letter = await sees(
+    'surya',
+    /perlu ditandatangani giliran Anda Paling lambat/,
+    'Buka surat untuk ditandatangani',
+  )
   assert.match(await open('surya', letter), /href="\/petugas\/bulan\?kegiatan=usulan"/)
   await sees('budi', /lalu diunggah/, 'Unggah surat bertanda tangan')
   const berkas = await upload(regency, scan('surat'))
@@ -127,7 +158,7 @@ test('without the ministry a list waits for its hand-over, and no answer is awai
   await testDb.setJam('2026-12-10T09:00:00+07:00')
   await createCase(regency, 'Bu Euis', 'disahkan', 'langsung')
   await runWithout(regency)
-  await sees('hendra', /5 Penyerahan giliran Anda/, 'Siapkan berkas untuk kementerian')
+  await sees('hendra', /5 Penyerahan .*perlu disiapkan giliran Anda/, 'Siapkan berkas untuk kementerian')
   await sees('hendra', /Tidak ada yang menunggu/, undefined, '?langkah=6')
   await sees('budi', /perlu disiapkan .*Menunggu kepala dinas/)
   await send('hendra', 'penyerahan/preparePenyerahan', { kode_kabkota: '3201', kegiatan: 'usulan' })
@@ -148,11 +179,14 @@ test('what a month has left undone does not vanish with it', async () => {
   await testDb.setJam('2027-01-04T09:00:00+07:00')
   await sees(
     'hendra',
-    /Terlambat: batasnya 17 Des.*Desember 2026 Belum sampai ke kementerian 1 orang/,
-    'Periksa dan setujui',
+    /Giliran Anda .*Terlambat: batasnya 17 Des\. Periksa dan setujui.*Desember 2026 Belum sampai ke kementerian 1 orang/,
   )
   await runWithout(regency, [])
   assert.deepEqual(await act(regency, 'ratna', async (a) => DECISION_WORK.waiting(a, 'owner')), [
-    { due: new Date('2026-12-01T00:00:00+07:00'), href: '/petugas/bulan?periode=2026-11' },
+    {
+      due: new Date('2026-12-01T00:00:00+07:00'),
+      subject: 'November 2026',
+      href: '/petugas/bulan?periode=2026-11',
+    },
   ])
 })

@@ -14,10 +14,12 @@ export const BULAN_SECTION: OfficeSection = {
 export interface MonthStep {
   /** Its title is the text `kantor.bulan.langkah.<name>`. */
   name: string
-  /** The month has got past it. Latecomers may still wait in it. */
+  /** The month has got past it, and no family is still on its way through it. */
   isDone: boolean
-  /** What waits in it: for this officer, or else for anybody. */
+  /** What it waits for first, whoever looks. */
   turn?: MonthTurn | undefined
+  /** What waits in it for this officer. */
+  own?: MonthTurn | undefined
   /** The text `kantor.bulan.diam.<idle>` says why no officer can go on. */
   idle?: string | undefined
   /** What this officer can begin in it while it is nobody's turn. */
@@ -27,6 +29,6 @@ export interface MonthStep {
 /** The steps of a month in their fixed order. */
 export interface Month {
   steps: readonly MonthStep[]
-  /** The index of the step that this officer should look at. */
+  /** The index of the step that the month has reached. It does not depend on whose turn it is. */
   at: number
 }

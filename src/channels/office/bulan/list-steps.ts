@@ -1,10 +1,16 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
+import { findPlace } from '../../../core/periode/periode-store.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import type { Link } from '../../../core/perkara/look.ts'
 import { findAnswerTurns } from '../../../benefits/jawaban/answer-work.ts'
 import { BATCH_KINDS } from '../../../benefits/pengesahan/batch/batch-kinds.ts'
-import { findFreezeTurns, findLetterTurns } from '../../../benefits/pengesahan/letter-work.ts'
+import {
+  findFreezeTurns,
+  findLetterTurns,
+  type FreezeTime,
+  freezeTimeOf,
+} from '../../../benefits/pengesahan/letter-work.ts'
 import type { MonthTurn } from '../../../benefits/pengesahan/month-turn.ts'
 import type { KegiatanPengesahan } from '../../../benefits/pengesahan/pengesahan.ts'
 import {
@@ -17,7 +23,8 @@ import { findDeliveryTurns, findPrepareTurns } from '../../../benefits/penyeraha
 import type { Waiting } from '../../../core/perkara/queue/queue-store.ts'
 import { hrefOf } from '../../../core/perkara/queue/queue-address.ts'
 import type { Month, MonthStep } from './bulan.ts'
-import { findPhases, hasAnswer, isPractice, type Phase, UNFINISHED } from './bulan-store.ts'
+import { findPhases, hasAnswer, isPractice, type Phase } from './bulan-store.ts'
+import { UNFINISHED } from '../../../benefits/pengesahan/batch/unfinished.ts'
 
 /** The place of each step of a regency's list. */
 export const STEP = { masuk: 0, verifikasi: 1, daftar: 2, surat: 3, serah: 4, jawaban: 5 } as const
@@ -69,41 +76,52 @@ export async function readListSteps(
     ...listCaseTurns(act, list, phases, waiting),
     ...listTurns.filter((turn) => isTurnOf(act, list, turn)),
   ]
-  const reached = await findReached(act, list, phases, batch)
-  const steps = listSteps(act, list, phases, batch).map((step, n): MonthStep => {
+  const unfinished = UNFINISHED.filter(({ name }) => phases.has(name))
+  const time = phases.has('siap')
+    ? freezeTimeOf(list, act.now, await findPlace(act.tx, list.kode_kabkota))
+    : null
+  const isToFreeze = time === 'near' || (time !== null && unfinished.length === 0)
+  const unfrozen = isToFreeze ? STEP.daftar : (unfinished.at(-1)?.step ?? STEP.masuk)
+  const reached = (await findReached(act, list, phases, batch)) ?? unfrozen
+  const whyUnfrozen = time === null || reached > STEP.daftar ? undefined : explainUnfrozen(time, isToFreeze)
+  const steps = listSteps(act, list, phases, whyUnfrozen).map((step, n): MonthStep => {
     const here = turns.filter((turn) => turn.step === n)
-    return { ...step, isDone: n < reached, turn: here.find(({ isMine }) => isMine) ?? here[0] }
+    const isAwaited = n < STEP.daftar && unfinished.some((one) => one.step <= n)
+    return {
+      ...step,
+      isDone: n < reached && !isAwaited,
+      turn: here[0],
+      own: here.find(({ isMine }) => isMine),
+    }
   })
-  // once the list is frozen, single cases are next month's work
-  const own = turns.filter(
-    ({ isMine, step }) => isMine && (isVillage(act) || reached <= STEP.daftar || step >= STEP.daftar),
-  )
-  const at = (own.find(({ step }) => step === reached) ?? own.at(-1))?.step ?? Math.min(reached, STEP.jawaban)
-  return { steps, at, batch }
+  return { steps, at: Math.min(reached, STEP.jawaban), batch }
 }
 
-/** The first step that the list has not got past. */
+function explainUnfrozen(time: FreezeTime, isToFreeze: boolean): string {
+  if (time === 'closed') return 'tutup'
+  return isToFreeze ? 'dinas' : 'dini'
+}
+
+/** The first step that a frozen list has not got past. Null before it is frozen. */
 async function findReached(
   act: Act,
   list: BatchAsk,
   phases: ReadonlySet<Phase>,
   batch: PengesahanRow | null,
-): Promise<number> {
+): Promise<number | null> {
   if (phases.has('beku') || batch?.status === 'beku') return STEP.surat
   // exercises endorse single cases, while the month's list is still to be frozen
   if ((phases.has('sah') || phases.has('dikirim')) && (batch || isVillage(act) || !(await isPractice(act))))
     return phases.has('sah') ? STEP.serah : STEP.jawaban
   if ((batch || isVillage(act)) && (await hasAnswer(act, list))) return STEP.jawaban + 1
-  if (batch) return STEP.serah
-  if (phases.has('siap')) return STEP.daftar
-  return UNFINISHED.findLast(({ name }) => phases.has(name))?.step ?? STEP.masuk
+  return batch ? STEP.serah : null
 }
 
 function listSteps(
   act: Act,
   { kegiatan }: BatchAsk,
   phases: ReadonlySet<Phase>,
-  batch: PengesahanRow | null,
+  whyUnfrozen: string | undefined,
 ): Omit<MonthStep, 'isDone'>[] {
   const isByHand = act.luar.includes('kementerian')
   const during = (phase: Phase, idle: string): string | undefined => (phases.has(phase) ? idle : undefined)
@@ -116,10 +134,7 @@ function listSteps(
       start: startOf('operator_desa', 'desa', 'startUsulan'),
     },
     { name: 'verifikasi' },
-    {
-      name: 'daftar',
-      idle: batch ? undefined : during('siap', isVillage(act) || isSignatory(act) ? 'dinas' : 'tutup'),
-    },
+    { name: 'daftar', idle: whyUnfrozen },
     { name: 'surat', idle: during('beku', 'surat') },
     { name: isByHand ? 'serah' : 'kirim', idle: during('sah', isByHand ? 'dinas' : 'kirim') },
     isByHand

@@ -9,7 +9,8 @@ import { findDueMutasi } from '../../../benefits/penyerahan/mutasi-store.ts'
 import { findPrepared } from '../../../benefits/penyerahan/penyerahan-store.ts'
 import { countFamilies } from '../../../benefits/verifikasi/families.ts'
 import { hrefOf } from '../../../core/perkara/queue/queue-address.ts'
-import { countEndorsed, ENDORSED, type MonthCase, type Phase, UNFINISHED } from './bulan-store.ts'
+import { countEndorsed, ENDORSED, type MonthCase, type Phase } from './bulan-store.ts'
+import { UNFINISHED } from '../../../benefits/pengesahan/batch/unfinished.ts'
 
 export const EARLY: readonly Phase[] = UNFINISHED.map(({ name }) => name)
 
@@ -51,6 +52,12 @@ export function tellCases(cases: readonly MonthCase[], at: number): string[] {
     ({ phase, status }) => phase === 'dikirim' && ['perlu_perbaikan', 'menunggu_nik'].includes(status),
   )
   return differing.length > 0 ? [...told, say('bulan.beda', { jumlah: countFamilies(differing) })] : told
+}
+
+/** Whom freezing now would leave for the next list. */
+export function tellDelayed(cases: readonly MonthCase[]): string[] {
+  const left = inPhases(cases, EARLY)
+  return left.length > 0 ? [say('bulan.menunda', { jumlah: countFamilies(left) })] : []
 }
 
 /** Who is not in a list that is frozen. */

@@ -24,7 +24,8 @@ export async function readMinistrySteps(act: Act, periode: string): Promise<Mont
   ]
   const steps = all.map((step): MonthStep => {
     const { name, isDone } = step
-    return isDone || isClosed ? { name, isDone, idle: isDone ? undefined : 'dilewati' } : step
+    const own = step.turn?.isMine ? step.turn : undefined
+    return isDone || isClosed ? { name, isDone, idle: isDone ? undefined : 'dilewati' } : { ...step, own }
   })
   return { steps, at: isProposed || isClosed ? steps.length - 1 : steps.findIndex(({ isDone }) => !isDone) }
 }

@@ -1,11 +1,12 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
+import type { Place } from '../../../core/periode/periode.ts'
 import { findPlace } from '../../../core/periode/periode-store.ts'
 import { lastOf, previousPeriode } from '../../../core/periode/wib.ts'
 import type { Link, Section } from '../../../core/perkara/look.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { readDecision } from '../../../benefits/penetapan/month/decision-work.ts'
-import { closeOfList } from '../../../benefits/pengesahan/letter-work.ts'
+import { closeOfList, freezeHref, systemFreezeOf } from '../../../benefits/pengesahan/letter-work.ts'
 import { KEGIATAN_PENGESAHAN } from '../../../benefits/pengesahan/pengesahan.ts'
 import { type BatchAsk, findOfMonth } from '../../../benefits/pengesahan/pengesahan-store.ts'
 import { isSignatory } from '../../../benefits/pengesahan/read-listed.ts'
@@ -23,7 +24,15 @@ import {
   readListSteps,
   STEP,
 } from './list-steps.ts'
-import { lookOutcome, lookUnfinished, noteCases, tellCases, tellLeftOver, tellReports } from './look-list.ts'
+import {
+  lookOutcome,
+  lookUnfinished,
+  noteCases,
+  tellCases,
+  tellDelayed,
+  tellLeftOver,
+  tellReports,
+} from './look-list.ts'
 import { readMinistrySteps } from './ministry-steps.ts'
 
 /** A month with what its page says around the steps. `at` is the open step. */
@@ -36,6 +45,7 @@ export interface MonthView extends Month {
   more?: Link | undefined
   checks?: readonly Section[]
   unfinished?: readonly Section[]
+  isUnfinishedFirst?: boolean
   lastMonth?: Section['rows']
 }
 
@@ -65,23 +75,29 @@ export async function readListView(
   const month = await readListSteps(act, list, turns, waiting)
   const at = asked ?? month.at
   const lists = isVillage(act) ? [] : await findLists(act, list, turns)
-  const view = { ...month, at, lists, more: linkMore({ ...month, at }) }
-  const closing = (await noteWindows(act, list)).map((note, n) =>
+  const view = { ...month, at, lists, more: linkMore(act, list, { ...month, at }) }
+  const tempat = await findPlace(act.tx, list.kode_kabkota)
+  const closing = noteWindows(list, tempat).map((note, n) =>
     month.steps[STEP.daftar + n]?.isDone ? '' : note,
   )
   // beside the annex, a count would tell the signatory how many protected people it leaves out
   if (isSignatory(act)) return { ...view, notes: ['', '', ...closing] }
   const cases = await readCases(act, list)
+  const mayFreeze = !isVillage(act) && ['dini', 'dinas'].includes(month.steps[STEP.daftar]?.idle ?? '')
   const hasReports = !isVillage(act) && month.steps[at]?.name === 'serah'
   return {
     ...view,
     notes: [...noteCases(cases), ...closing],
     facts: [
+      ...(isVillage(act) ? [say('bulan.hanya_desa')] : []),
       ...tellCases(cases, at),
+      ...(mayFreeze && at === STEP.daftar ? tellDelayed(cases) : []),
+      ...(mayFreeze && at <= STEP.daftar ? tellSystemFreeze(act, list, tempat) : []),
       ...(hasReports ? await tellReports(act, list.kode_kabkota) : []),
       ...(month.steps[STEP.daftar]?.isDone ? tellLeftOver(cases) : []),
     ],
     checks: isVillage(act) || at > STEP.surat ? [] : await lookCheckFirst(act, wilayah, list, cases),
+    isUnfinishedFirst: at < STEP.daftar,
     unfinished: lookUnfinished(list, cases),
     lastMonth: await lookOutcome(act, { ...list, periode: previousPeriode(list.periode) }),
   }
@@ -102,16 +118,23 @@ async function findLists(
   })
 }
 
-async function noteWindows(act: Act, list: BatchAsk): Promise<string[]> {
-  const tempat = await findPlace(act.tx, list.kode_kabkota)
+/** The families' real deadline comes before the window's. */
+function tellSystemFreeze({ now }: Act, list: BatchAsk, tempat: Place): string[] {
+  const from = systemFreezeOf(list, tempat)
+  return from && now < from ? [say('bulan.beku_sendiri', { hari: formatDay(lastOf(from)) })] : []
+}
+
+function noteWindows(list: BatchAsk, tempat: Place): string[] {
   return (['beku', 'surat'] as const).map((what) => {
     const close = closeOfList(what, list, tempat)
     return close ? say('bulan.sampai', { hari: formatDay(lastOf(close)) }) : ''
   })
 }
 
-function linkMore({ steps, at, batch }: ListMonth): Link | undefined {
-  const turn = steps[at]?.turn
+function linkMore({ actor }: Act, list: BatchAsk, { steps, at, batch }: ListMonth): Link | undefined {
+  const { turn, idle } = steps[at] ?? {}
+  if (idle === 'dini' && actor.peran === 'kepala_opd')
+    return { href: freezeHref(list), text: say('bulan.bekukan_dini') }
   if (turn?.name === 'musyawarah_desa' && turn.isMine)
     return { href: '/petugas/usulan/decideMusyawarah', text: say('bulan.sudah_musyawarah') }
   const text = say('bulan.lihat_daftar')

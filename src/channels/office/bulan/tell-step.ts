@@ -2,6 +2,7 @@ import { say } from '../../../platform/lib/language.ts'
 import { lastOf } from '../../../core/periode/wib.ts'
 import { formatDay } from '../../../core/periode/clock.ts'
 import type { MonthStep } from './bulan.ts'
+import type { MonthTurn } from '../../../benefits/pengesahan/month-turn.ts'
 
 /** What has to happen in a step, or why nothing does. */
 export function tellState({ name, turn, idle, isDone }: MonthStep): string {
@@ -11,11 +12,16 @@ export function tellState({ name, turn, idle, isDone }: MonthStep): string {
 }
 
 /** Who is awaited, and until when: up to two sentences. */
-export function tellAwaited({ turn }: MonthStep, now: Date): string[] {
+export function tellAwaited({ turn }: Pick<MonthStep, 'turn'>, now: Date): string[] {
   if (!turn) return []
   const { isMine, peran, due } = turn
   return [
     ...(isMine ? [] : [say('bulan.menunggu', { peran })]),
     ...(due ? [say(due > now ? 'bulan.kapan' : 'bulan.terlambat', { hari: formatDay(lastOf(due)) })] : []),
   ]
+}
+
+/** The words of a turn's button. */
+export function tellButton({ name }: MonthTurn): string {
+  return say([`bulan.tombol.${name}`, `tugas.${name}`])
 }

@@ -59,7 +59,7 @@ test('the head reads who is held and why, beside the ready families', async () =
   assert.match(page, /Siap dibekukan: Usulan data kesejahteraan sosial, 3 keluarga \(7 orang\)/)
   assert.match(await see(hendra, '/petugas/pengesahan/freezeBatch'), /tidak ikut dibekukan.*Bu Truk/)
   assert.match(
-    await see(hendra, '/petugas/bulan'),
+    await see(hendra, '/petugas/bulan?langkah=3'),
     /daftar: 3 keluarga \(7 orang\).*Periksa dahulu: 1 keluarga Bu Truk .*ada anggota yang ditolak/,
   )
   assert.doesNotMatch(await see(surya, '/petugas/pengesahan'), /Truk|\d+ orang/)
