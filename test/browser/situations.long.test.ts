@@ -271,7 +271,7 @@ for (const [mode, luar, n] of [
     await act(regency, 'sistem', (a) => recordHunian262(a, [{ ...seen, ...source }]))
     await rank(warga, 7, '2026-07-01')
     const key = await openOwnData(warga)
-    await citizen.sees('7 dari 10', 'Tercatat tidak Lantai rumah dari tanah', 'Lantai: Keramik')
+    await citizen.sees('7 dari 10', 'Keadaan lain Lantai lebih baik dari semen kasar', 'Lantai: Keramik')
     await citizen.unfold('Desil tidak sesuai')
     await assertFit(citizen.page, 'own data')
     await answer({ keadaan: 'lantai_tanah', isi: 'Rumah keramik itu milik majikan.' })

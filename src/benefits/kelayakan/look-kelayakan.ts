@@ -5,7 +5,7 @@ import { findRecord } from '../../records/individu/open-person.ts'
 import { lookUnknown } from '../../records/individu/look-unknown.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import { type Catatan, findCatatan } from '../../core/perkara/catatan.ts'
-import type { Cell, Look, Section } from '../../core/perkara/look.ts'
+import { type Cell, type Look, type Section, withLead } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { readSteps } from '../../core/perkara/read-steps.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
@@ -22,6 +22,7 @@ import { readPernyataan } from './pernyataan.ts'
 import { kelayakan } from './steps.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
 import { isRestoreWaiting } from './end-kelayakan.ts'
+import { lookTemuan } from '../verifikasi/kunjungan/look-temuan.ts'
 
 /** Roles that examine and decide. The village office sees whom it is about, and helps the person to answer. */
 const READERS: readonly string[] = ['verifikator', 'petugas_lapangan', 'kepala_opd', 'pusdatin']
@@ -70,11 +71,11 @@ export async function lookKelayakan(act: Act, perkara: Perkara): Promise<Look> {
   return {
     ...(person && { title: shownName(person) }),
     sections: [
-      about,
-      ...(rule?.sections ?? []),
-      ...(said.length > 0 ? [{ title: say('label.yang_disampaikan'), rows: said }] : []),
+      ...withLead('matter', [about, ...(rule?.sections ?? [])]),
+      ...withLead('matter', said.length > 0 ? [{ title: say('label.yang_disampaikan'), rows: said }] : []),
       ...(unknown ? [unknown.section] : []),
       ...(await lookVerifikasi(act, kelayakan, perkara)),
+      ...(await lookTemuan(act, { ...perkara, keluarga_id: null })),
     ],
     choices: { ...unknown?.choices, ...(await hideMeeting(act, perkara)) },
     words: WORDS,

@@ -5,7 +5,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { birthOf, shownName } from '../../core/penduduk/individu.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
 import { findCatatan } from '../../core/perkara/catatan.ts'
-import type { Cell, Look, Section } from '../../core/perkara/look.ts'
+import { type Cell, type Look, type Section, withLead } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { readSteps } from '../../core/perkara/read-steps.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
@@ -34,10 +34,11 @@ export async function lookPbi(act: Act, perkara: Perkara): Promise<Look> {
   if (act.actor.peran === 'petugas_faskes') return { sections: [await lookNotes(act, perkara)] }
   const fakta = await openIndividu(act, subjectOf(pbi, perkara), PURPOSE)
   const unknown = say('sebutan.belum_diketahui')
+  const asked = findWords(`permintaan_pbi.${perkara.jalur}`) ?? perkara.jalur
   const person: Section = {
     title: say('label.orangnya'),
     rows: [
-      [say('lihat_pbi.diminta'), findWords(`permintaan_pbi.${perkara.jalur}`) ?? perkara.jalur],
+      [say('lihat_pbi.diminta'), asked],
       ...(fakta.nama_pilihan ? [[say('lihat_lindung.nama_ktp'), fakta.nama_lengkap]] : []),
       [say('label.nik'), fakta.nik ?? say('sebutan.belum_ada')],
       [say('label.lahir'), birthOf(fakta) ?? unknown],
@@ -47,11 +48,14 @@ export async function lookPbi(act: Act, perkara: Perkara): Promise<Look> {
   }
   return {
     title: shownName(fakta),
+    asked,
     sections: [
       person,
-      await lookInsurance(act, perkara),
-      ...(await lookSuratReaktivasi(act, perkara)),
-      ...(await lookSaid(act, perkara)),
+      ...withLead('matter', [
+        await lookInsurance(act, perkara),
+        ...(await lookSuratReaktivasi(act, perkara)),
+        ...(await lookSaid(act, perkara)),
+      ]),
       ...(await lookVerifikasi(act, pbi, perkara)),
     ],
     words: WORDS,

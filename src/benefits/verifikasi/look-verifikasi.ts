@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { lookHunian } from '../../records/individu/hunian/look-hunian.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { findWords, say, sayCode } from '../../platform/lib/language.ts'
-import type { Cell, Section, Tone } from '../../core/perkara/look.ts'
+import { type Cell, type Section, type Tone, withLead } from '../../core/perkara/look.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import type { Kind } from '../../core/perkara/steps.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
@@ -43,7 +43,7 @@ export async function lookVerifikasi(
   kind: Pick<Kind, 'subject'>,
   perkara: PerkaraRow,
 ): Promise<Section[]> {
-  const meetings = await lookPertemuan(act, perkara)
+  const meetings = withLead('finding', await lookPertemuan(act, perkara))
   if (!DECIDERS.includes(act.actor.peran)) return meetings
   const { perkara_id, kode_kabkota } = perkara
   const { rows } = await sql<Row>`
@@ -77,9 +77,8 @@ export async function lookVerifikasi(
   }
   return [
     ...meetings,
-    ...(await lookDisabilities(act, perkara)),
-    ...looks,
-    ...(beda.length > 0 ? [meeting] : []),
+    ...withLead('matter', await lookDisabilities(act, perkara)),
+    ...withLead('finding', beda.length > 0 ? [...looks, meeting] : looks),
     ...(await lookHunian(act, perkara)),
     ...(await lookRecorded(act, perkara)),
   ]

@@ -21,8 +21,17 @@ export interface Section {
   isFolded?: true
   /** Its cells are sentences: on a telephone they stand below each other, however few its columns. */
   isWordy?: true
+  /** On a case's page it stands above the others: `matter` before the photographs, `criteria` and then `finding` after them. */
+  lead?: Lead
   /** A map above the rows. It says nothing that they do not. */
   peta?: PetaView
+}
+
+export type Lead = 'matter' | 'criteria' | 'finding'
+
+/** Those that have a place already keep it. */
+export function withLead(lead: Lead, sections: readonly Section[]): Section[] {
+  return sections.map((section) => ({ lead, ...section }))
 }
 
 export interface PetaView {
@@ -75,6 +84,8 @@ export interface Identity {
 export interface Look {
   /** Heading of the page: the person or thing that it is about. */
   title?: string
+  /** What a case asks for, in a few words beside the heading. */
+  asked?: string
   sections: readonly Section[]
   /** What waits for a second officer after the act. */
   cards?: readonly Card[]

@@ -57,7 +57,7 @@ export async function lookUsulan(act: Act, perkara: Perkara, read: ReadPernyataa
   const person = [tellPerson({ ...fakta, nik }, rinci, { isCompared: isDecider, listed })]
   if (isDecider && (await isNikElsewhere(act, perkara))) person[0]?.rows.push(tellNikElsewhere())
   if (hidesPerson(perkara)) person[0]?.rows.push(tellReach())
-  const look = { title: shownName(fakta), words: WORDS }
+  const look = { title: shownName(fakta), asked: formatAsked(rinci), words: WORDS }
   if (!PERAN_FOTO.includes(act.actor.peran)) return { ...look, sections: person }
   const catatan = await findCatatan(act, usulan, perkara)
   return {
@@ -157,10 +157,7 @@ function tellPerson(
   return {
     title: say('label.orangnya'),
     rows: [
-      [
-        say('label.diusulkan'),
-        [say(`macam_usulan.${jenis_usulan}`), formatPrograms(program)].filter(Boolean).join(': '),
-      ],
+      [say('label.diusulkan'), formatAsked({ jenis_usulan, program })],
       ...(listed === null
         ? []
         : [
@@ -176,6 +173,10 @@ function tellPerson(
       ...(kembaran === null ? [] : [[say('lihat_usulan.usulan_sama'), twin]]),
     ],
   }
+}
+
+function formatAsked({ jenis_usulan, program }: Pick<Usulan, 'jenis_usulan' | 'program'>): string {
+  return [say(`macam_usulan.${jenis_usulan}`), formatPrograms(program)].filter(Boolean).join(': ')
 }
 
 function formatPrograms(named: string | null): string {

@@ -4,7 +4,7 @@ import { lookGanda } from '../../records/ganda/look-ganda.ts'
 import { lookHealth } from '../../records/individu/look-health.ts'
 import { lookPemadanan } from '../../records/padan/look-pemadanan.ts'
 import { lookKeluarga } from '../../benefits/penetapan/look-keluarga.ts'
-import type { LookCase } from '../../core/perkara/look.ts'
+import { type LookCase, withLead } from '../../core/perkara/look.ts'
 import { lookUsulan } from '../../intake/usulan/look-usulan.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { lookVerifikasi } from '../../benefits/verifikasi/look-verifikasi.ts'
@@ -27,10 +27,13 @@ export const lookUsulanPage: LookCase = async (act, perkara, wilayah) => {
     declaredIn,
   })
   const [person, ...said] = look.sections
-  const found = [
+  const holds = [
     ...(await lookAbsence(act, perkara.individu_id)),
     ...(await lookFamilyRefusal(act, perkara)),
     ...(await lookHeldFile(act, perkara)),
+  ]
+  const found = [
+    ...withLead('matter', holds),
     ...(await lookVerifikasi(act, usulan, perkara)),
     ...(await lookTemuan(act, hidesPerson(perkara) ? { ...perkara, keluarga_id: null } : perkara)),
     ...(await lookRumah(act, perkara)),

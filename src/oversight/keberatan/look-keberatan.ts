@@ -6,7 +6,7 @@ import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
 import { say, sayCode } from '../../platform/lib/language.ts'
 import { openIndividu } from '../../core/penduduk/open-individu.ts'
-import type { Look, Section } from '../../core/perkara/look.ts'
+import { type Look, type Section, withLead } from '../../core/perkara/look.ts'
 import { getRow, type Perkara } from '../../core/perkara/perkara-store.ts'
 import { readSteps } from '../../core/perkara/read-steps.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
@@ -22,6 +22,7 @@ import { isForwarded, keberatan } from './steps.ts'
 import { textCell } from './submit-keberatan.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
 import { findCatatan } from '../../core/perkara/catatan.ts'
+import { lookTemuan } from '../../benefits/verifikasi/kunjungan/look-temuan.ts'
 
 /** The purpose for opening the person's data, as the person can read it. */
 const PURPOSE: Keperluan = 'keberatan'
@@ -53,11 +54,11 @@ export async function lookKeberatan(act: Act, perkara: Perkara): Promise<Look> {
     act.actor.peran === 'verifikator' && !isForwarded(perkara, act.luar) ? [] : await readAdvice(act, perkara)
   return {
     title: shownName(fakta),
-    sections: [
+    sections: withLead('matter', [
       { title: say('lihat_keberatan.disampaikan'), rows: [...said, ...added] },
       ...advice,
       ...(await readDecision(act, perkara)),
-    ],
+    ]),
   }
 }
 
@@ -94,7 +95,12 @@ async function readDecision(act: Act, perkara: Perkara): Promise<Section[]> {
     ...(decision?.kata ? [[say('lihat_keberatan.penjelasan_waktu_itu'), decision.kata]] : []),
   ]
   const evidence = decided.jenis === usulan.jenis ? await lookVerifikasi(act, usulan, decided) : []
-  return [{ title: say('lihat_keberatan.keputusan_yang_dilawan'), rows }, ...evidence]
+  // a reviewer from outside cannot open the decided case, and so not its visits
+  const visits = act.actor.ditelaah ? [] : await lookTemuan(act, { ...decided, keluarga_id: null })
+  return [
+    { title: say('lihat_keberatan.keputusan_yang_dilawan'), rows },
+    ...withLead('finding', [...evidence, ...visits]),
+  ]
 }
 
 /** What a month decided about a programme for the person or their family. The person's page explains it from today's data. */

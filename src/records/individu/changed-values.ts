@@ -11,6 +11,7 @@ import { type Mark, type RuleFact, hasNik, listChangedFacts } from '../../core/p
 import { FACT_NAMES, tellFact } from './tell-facts.ts'
 import { NO_SCHOOL } from './sekolah.ts'
 import { listKriteria } from '../../core/penduduk/protection/readable-kriteria.ts'
+import { formatKriteria } from './hunian/look-hunian.ts'
 
 type Change = Pick<Mark, 'ubahan_id' | 'individu_id' | 'keluarga_id' | 'versi'>
 type Value = string | number | boolean | string[] | null | undefined
@@ -37,15 +38,19 @@ export async function findChangedValues(
     const pair = [versi, Number(versi) + 1]
     if (individu_id === null) {
       const [before, after] = pair.map((n) => homes.get(keluarga_id)?.find((one) => one.versi === n))
-      return [...listKriteria(act.actor), ...DWELLING]
-        .map(
-          (name): ChangedValue => [
-            findWords(`isi_kolom.${name}`) ?? sayCode(name),
-            formatValue(before?.[name]),
-            formatValue(after?.[name]),
-          ],
-        )
-        .filter(([, was, is]) => after && was !== is)
+      const criteria = listKriteria(act.actor).map((kode): ChangedValue => {
+        const format = (value: Value): string =>
+          typeof value === 'boolean' ? formatKriteria(kode, value) : formatValue(value)
+        return [formatKriteria(kode, null), format(before?.[kode]), format(after?.[kode])]
+      })
+      const house = DWELLING.map(
+        (name): ChangedValue => [
+          findWords(`isi_kolom.${name}`) ?? sayCode(name),
+          formatValue(before?.[name]),
+          formatValue(after?.[name]),
+        ],
+      )
+      return [...criteria, ...house].filter(([, was, is]) => after && was !== is)
     }
     const [before, after] = pair.map((n) => people.get(individu_id)?.find((one) => one.versi === n))
     if (!before || !after) return []

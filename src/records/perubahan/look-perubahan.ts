@@ -44,7 +44,7 @@ export const lookPerubahan: LookCase = async (act, perkara, wilayah) => {
   const typed = isFakta(kolom) ? nilai : []
   return {
     ...found,
-    sections: [asked, ...found.sections],
+    sections: [{ ...asked, lead: 'matter' }, ...found.sections],
     choices: { ...found.choices, ...(typed && { nilai: typed }) },
     values: perkara.jalur === 'pindah_khusus' ? suggestMove(act, perkara, said) : {},
   }

@@ -9,6 +9,8 @@ import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
 import { createPositionCell } from './position-cell.ts'
 import { findAbsent } from './tindak-lanjut-store.ts'
 import { findTemuan, findWhereabouts, type Temuan, type TitikRumah } from './temuan-store.ts'
+import { KRITERIA_262 } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { formatKriteria } from '../../../records/individu/hunian/look-hunian.ts'
 
 const TONES: Readonly<Record<string, Tone>> = { layak: 'good', tidak_layak: 'bad', ragu: 'warn' }
 
@@ -29,9 +31,13 @@ export async function lookTemuan(
       ...tellTemuan(isAdvised ? temuan : { ...temuan, isi: { ...isi, rekomendasi: null } }),
       ...(await lookFotoKiriman(act, { terima_id, kode_kabkota: kode_desa.slice(0, 4) }, isi.foto)),
       ...(isi.anggota[about.individu_id ?? ''] ?? []),
-      ...isi.rincian,
+      ...isi.rincian.map(restateCriterion),
     ]
-    sections.push({ title: `${sayJudul(isi.judul)}, ${formatTanggal(tanggal)}`, rows })
+    sections.push({
+      title: `${sayJudul(isi.judul)}, ${formatTanggal(tanggal)}`,
+      rows,
+      ...(temuan === all[0] && { lead: 'finding' }),
+    })
   }
   return sections
 }
@@ -59,6 +65,13 @@ export async function lookFotoKiriman(
         ],
         ...pictures,
       ]
+}
+
+/** Attached work keeps its criteria as the visit's Indonesian questions, each with a yes or no. */
+function restateCriterion([question, answer]: readonly [string, string]): Cell[] {
+  const kode = KRITERIA_262.find((one) => textOf('id', `kantor.isi_kolom.${one}`) === question)
+  if (!kode || !['Ya', 'Tidak'].includes(answer)) return [question, answer]
+  return [formatKriteria(kode, null), formatKriteria(kode, answer === 'Ya')]
 }
 
 function tellTemuan({ oleh, isi: { rekomendasi, titik, lampiran } }: Temuan): Cell[][] {

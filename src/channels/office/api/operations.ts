@@ -151,7 +151,8 @@ function readOperation(deps: OfficeDeps): Operation {
 }
 
 /** A program gets the link to a form on another page as a section without rows. */
-function listSections({ sections, elsewhere }: Look): Look['sections'] {
+function listSections({ sections: placed, elsewhere }: Look): Look['sections'] {
+  const sections = placed.map(({ lead: _onPage, ...section }) => section)
   if (!elsewhere) return sections
   const { title, href, text } = elsewhere
   return [...sections, { title, rows: [], next: { href, text } }]

@@ -60,6 +60,7 @@ test('a case page has everything for a decision, and the person can read that it
     foto: /href="(\/petugas\/foto\/[0-9a-f-]{36})"><img src="\1\?kecil=ya" alt="Lihat"/,
     visit: /Datang ke rumah[\s\S]*Ditemui di rumah bersama ketua RT\./,
     evidence: new RegExp(WELL_OFF.bukti),
+    marked: /ditandai di bawah:[^<]*Catatan sipil/,
     registry: /Catatan sipil[\s\S]*Tanggal lahir/,
     history: new RegExp(`Riwayat: 5 langkah[\\s\\S]*${WORDS}`),
   }
@@ -70,6 +71,21 @@ test('a case page has everything for a decision, and the person can read that it
   for (const words of openings) assert.match(words, /"keperluan":"usulan"/)
 })
 
+test('a case leads with its photograph and findings, and states each criterion as it was found', async () => {
+  const { perkara_id, warga } = await createCase(regency, 'Bu Warsih', 'terverifikasi_lapangan')
+  await act(regency, 'sistem', async (a) => {
+    await addFoto(a, await getRow(a, perkara_id), { jpeg: Buffer.from('rumah'), kecil: Buffer.from('kecil') })
+  })
+  await testDb.owner.query(
+    `insert into hunian (keluarga_id, versi, lantai_tanah, tanpa_jamban, sumber, tanggal_sumber, kode_kabkota)
+     values ($1, 1, true, false, 'impor', '2026-11-01', '3201')`,
+    [warga.keluarga_id],
+  )
+  const { body } = await ask('budi', 'GET', `/petugas/kasus/${perkara_id}`)
+  assert.match(body, /<img .*Lantai tanah.*Punya jamban sendiri.*<h2>Kunjungan.*<h2>Siapa orangnya/s)
+  assert.doesNotMatch(body, /Tidak punya/)
+})
+
 test('the API returns the same data about a case as its page, and the possible steps', async () => {
   const { perkara_id } = await createCase(regency, 'Pak Slamet', 'terverifikasi_lapangan')
   const answer = await ask('budi', 'GET', `/api/v1/perkara/${perkara_id}`)
@@ -78,6 +94,7 @@ test('the API returns the same data about a case as its page, and the possible s
     bagian: { title: string }[]
     langkah: { ke: string; masalah?: object }[]
   }>()
+  assert.doesNotMatch(answer.body, /"lead"/)
   assert.equal(judul, 'Pak Slamet')
   assert.deepEqual(
     bagian.map(({ title }) => title),

@@ -18,7 +18,7 @@ import { documentHref } from '../forms/case-cards.ts'
 import { formatWaiting, type Waiting } from '../../../core/perkara/queue/queue-store.ts'
 import { Saved } from '../queue/bundle-parts.tsx'
 import { FamilyCard, FamilyFields, type FamilyView } from './family-parts.tsx'
-import { Sections } from '../../../core/perkara/sections.tsx'
+import { Evidence } from './evidence.tsx'
 import { DEATH_STEPS, TAKE_BACK } from '../../../core/perkara/undo/standing.ts'
 import { ApprovalCard } from '../../../core/perkara/approval/approval-card.tsx'
 
@@ -54,7 +54,7 @@ const ASKS: readonly string[] = ['requestCompletion', 'returnRujukan']
 
 /** One case on one screen: the known data, and beside it the possible steps. */
 export function showCase(props: CasePageProps): Shown {
-  const { frame, family, village, again, saved, queue, foto, form } = props
+  const { frame, village, again, saved, queue, foto, form } = props
   // a form that comes back keeps all its steps, so that nothing typed is lost
   const view = again ? props.view : withoutElsewhere(props.view)
   const { perkara, title, look, steps, others } = view
@@ -68,6 +68,11 @@ export function showCase(props: CasePageProps): Shown {
       <QueueRow queue={queue} saved={saved} />
       <div class="row">
         <h1 lang={langOf(title)}>{title}</h1>
+        {look.asked && (
+          <b>
+            <Marked text={look.asked} />
+          </b>
+        )}
         <span class="tag info">{say(`status.${status}`)}</span>
         <span class="dim">
           {[
@@ -97,12 +102,7 @@ export function showCase(props: CasePageProps): Shown {
         </div>
       )}
       <div class="two">
-        <div>
-          {family && <FamilyCard family={family} verdicts={again?.verdicts ?? []} />}
-          <div class="facts">
-            <Sections sections={look.sections} />
-          </div>
-        </div>
+        <Known {...props} />
         <Decide {...props} view={view} />
         <div>
           {foto !== null && <Foto view={view} result={foto} />}
@@ -112,6 +112,18 @@ export function showCase(props: CasePageProps): Shown {
     </>
   )
   return { title, body: content }
+}
+
+/** The family follows the findings, unless it says why this case stands alone or why a form was refused. */
+function Known({ view, family, again }: CasePageProps) {
+  const card = family && <FamilyCard family={family} verdicts={again?.verdicts ?? []} />
+  const isFirst = again !== undefined || family?.exception !== undefined
+  return (
+    <div>
+      {isFirst && card}
+      <Evidence sections={view.look.sections}>{!isFirst && card}</Evidence>
+    </div>
+  )
 }
 
 function withoutElsewhere(view: CaseView): CaseView {

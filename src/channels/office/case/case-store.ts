@@ -8,7 +8,7 @@ import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { noteEnglish, say } from '../../../platform/lib/language.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
-import type { Look } from '../../../core/perkara/look.ts'
+import { type Look, withLead } from '../../../core/perkara/look.ts'
 import { findOptions, type Option } from '../../../core/perkara/options.ts'
 import { getPerkara, type Perkara } from '../../../core/perkara/perkara-store.ts'
 import { findPrepared } from '../../../core/perkara/approval/prepared-store.ts'
@@ -93,7 +93,11 @@ export async function readCase(
     look: {
       ...look,
       values: { ...look.values, ...asks.values },
-      sections: await markSilenced(act, [...needs, ...asks.sections, ...sides, ...look.sections]),
+      sections: await markSilenced(act, [
+        ...withLead('matter', [...needs, ...asks.sections]),
+        ...sides,
+        ...look.sections,
+      ]),
     },
     steps: history.filter(({ stands }) => stands),
     history,

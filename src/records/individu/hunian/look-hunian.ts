@@ -28,12 +28,12 @@ export async function lookHunian(
   const [seen] = rows
   if (!seen) return []
   const tell = (answer: boolean | null) =>
-    readable.filter((kode) => seen[kode] === answer).map((kode) => say(`isi_kolom.${kode}`))
+    readable.filter((kode) => seen[kode] === answer).map((kode) => formatKriteria(kode, answer))
   const met = tell(true)
   const answers = [
-    [say('lihat_individu.ya'), met.join('\n')],
-    [say('lihat_individu.tidak'), tell(false).join('\n')],
-    [say('lihat_individu.belum_ditanyakan'), tell(null).join('\n')],
+    [say('lihat_individu.tanda_miskin'), met.join('\n')],
+    [say('lihat_individu.keadaan_lain'), tell(false).join('\n')],
+    [say('lihat_individu.belum_ditanyakan'), tell(null).join(', ')],
     [say('lihat_individu.dilihat'), seen.tanggal_sumber],
   ]
   return [
@@ -42,7 +42,14 @@ export async function lookHunian(
         jumlah: met.length,
         semua: readable.length,
       }),
+      lead: 'criteria',
       rows: answers.filter(([, words]) => words !== ''),
     },
   ]
+}
+
+/** What was found, as a statement that needs no yes or no beside it. Without an answer, only its topic. */
+export function formatKriteria(kode: keyof Kriteria262, answer: boolean | null): string {
+  if (answer === null) return say(`keadaan_rumah.hal.${kode}`)
+  return say(answer ? `isi_kolom.${kode}` : `keadaan_rumah.bukan.${kode}`)
 }

@@ -182,7 +182,10 @@ function tellHome(bahasa: Bahasa, hunian: NonNullable<FamilyRank['hunian']>) {
   ] as const
   const criteria = answers.map(([key, answer]) => {
     const met = KRITERIA_262.filter((kode) => hunian[kode] === answer)
-    return { key, value: met.map((kode) => usul.pertanyaan.keadaan.pilihan[kode].teks).join('; ') }
+    const said = met.map((kode) =>
+      answer === false ? kasus.desil.sebaliknya[kode] : usul.pertanyaan.keadaan.pilihan[kode].teks,
+    )
+    return { key, value: said.join('; ') }
   })
   const known = new Map(Object.entries(hunian))
   const house = INSTRUMEN.blok
