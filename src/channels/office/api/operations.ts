@@ -21,7 +21,7 @@ import { type KindOfCase, requirePart, kindsOf, officeActsOf } from '../../../co
 import type { OfficeDeps } from '../frame/office.ts'
 import { keyOf } from '../../../core/perkara/queue/queue-address.ts'
 import { findCases, QUEUE_QUERY } from '../../../administration/tugas/queue/find-cases.ts'
-import { formatActCorrections } from '../forms/correction-words.ts'
+import { describeCorrection, formatActCorrections } from '../forms/correction-words.ts'
 import { keepsFile } from '../forms/take-form.ts'
 
 /** The input of a call: path parameters, query and body. */
@@ -164,7 +164,7 @@ function oneOperation(declared: CaseAct): Operation {
   const ids = { peristiwa_id: Uuid, urutan: Type.Optional(Type.Integer()) }
   return {
     ...{ method: 'POST', path: `${CASE}/${tindakan}`, tag: kind.jenis, summary: say(tindakan) },
-    corrections: formatActCorrections(declared),
+    corrections: formatActCorrections(declared, undefined, describeCorrection),
     roles: [...new Set(rolesOf(declared))],
     body: anyOf([
       ...outcomesOf(declared).map((own) => strict({ ...ids, ...fields, ...own })),
@@ -209,7 +209,7 @@ function manyOperation(declared: CaseAct): Operation {
   return {
     ...{ method: 'POST', path: `/api/v1/${kind.jenis}/${tindakan}`, tag: kind.jenis },
     summary: say('api.sekaligus', { tindakan: say(tindakan) }),
-    corrections: formatActCorrections(declared, bulk),
+    corrections: formatActCorrections(declared, bulk, describeCorrection),
     roles: [...new Set(rolesOf(declared))],
     body: strict({ peristiwa_id: Uuid, ...fields, perkara: Type.Array(one, { maxItems: MOST_CASES }) }),
     answer: Type.Array(verdictOf(declared)),
@@ -235,7 +235,7 @@ function officeOperation(declared: ReturnType<typeof officeActsOf>[number]): Ope
   const former = Object.entries(formerly ?? {}).map(([was, is]) => [is, was])
   return {
     ...{ method: 'POST', path: `/api/v1/${noun}/${tindakan}`, tag: noun, summary: say(tindakan) },
-    corrections: formatActCorrections(declared),
+    corrections: formatActCorrections(declared, undefined, describeCorrection),
     roles: [...new Set(rolesOf(declared))],
     body: anyOf([
       strict(today),

@@ -86,6 +86,15 @@ test('a case leads with its photograph and findings, and states each criterion a
   assert.doesNotMatch(body, /Tidak punya/)
 })
 
+test('a form says "Bila keliru" only where its act can be undone, and warns where it is final', async () => {
+  assert.match((await ask('hendra', 'GET', '/petugas/pengesahan/freezeBatch')).body, /Bila keliru/)
+  const repeatable = await ask('hendra', 'GET', '/petugas/pengesahan/printSurat')
+  const final = await ask('rina', 'GET', '/petugas/musyawarah/recordMusyawarah')
+  assert.equal(repeatable.statusCode, 200)
+  assert.match(final.body, /Catatan musyawarah tetap tersimpan/)
+  assert.doesNotMatch(repeatable.body + final.body, /Bila keliru/)
+})
+
 test('the API returns the same data about a case as its page, and the possible steps', async () => {
   const { perkara_id } = await createCase(regency, 'Pak Slamet', 'terverifikasi_lapangan')
   const answer = await ask('budi', 'GET', `/api/v1/perkara/${perkara_id}`)

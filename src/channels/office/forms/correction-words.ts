@@ -1,14 +1,26 @@
-import { say } from '../../../platform/lib/language.ts'
+import { findWords, say } from '../../../platform/lib/language.ts'
 import type { AnyAct, CaseAct } from '../../../core/perkara/act.ts'
 import { type Correction, correctionOf } from '../../../core/perkara/undo/correction.ts'
 import type { Option } from '../../../core/perkara/options.ts'
 import { stepsOfAct } from '../../../core/perkara/steps.ts'
 
-/** One line that says how a mistake is corrected. */
-export function formatCorrection(correction: Correction): string {
+/** Final acts that harm nobody, so that a warning would only be noise. */
+const HARMLESS: readonly string[] = ['tanpa_ubah', 'disiapkan', 'catatan', 'tugas']
+
+/** How a mistake is corrected, in full, for the API's reference. */
+export function describeCorrection(correction: Correction): string {
   if (typeof correction === 'string') return say(`koreksi.${correction}`)
-  if ('final' in correction) return say(`koreksi.${correction.final}`)
-  return say(`koreksi.${correction.text ?? 'by'}`, { apa: say(correction.by.split('/').at(-1) ?? '') })
+  if ('by' in correction)
+    return say(`koreksi.${correction.text ?? 'by'}`, { apa: say(correction.by.split('/').at(-1) ?? '') })
+  const key = `koreksi.${correction.final}`
+  return [say(key), findWords(`${key}.lalu`)].filter(Boolean).join(' ')
+}
+
+/** A form says how its act is undone, or warns that it cannot be. Empty where there is nothing to undo. */
+function formatCorrection(correction: Correction): string {
+  if (correction === 'again') return ''
+  if (correction === 'takeBack' || 'by' in correction) return describeCorrection(correction)
+  return HARMLESS.includes(correction.final) ? '' : say(`koreksi.${correction.final}`)
 }
 
 /** The line for a step that this officer may take on a case. */
@@ -22,13 +34,15 @@ export function formatOptionCorrection({ act, step, isParaf }: Option): string |
 export function formatActCorrections(
   act: AnyAct,
   outcomes: readonly string[] = Object.keys(act.ke),
+  format: (correction: Correction) => string = formatCorrection,
 ): string[] {
   const { correction, tindakan } = act
   if (correction === undefined) return []
-  if (typeof correction !== 'function') return [formatCorrection(correction)]
+  if (typeof correction !== 'function') return [format(correction)].filter(Boolean)
   const steps = stepsOfAct(act as CaseAct).filter(({ ke }) => outcomes.includes(ke))
-  const lines = Map.groupBy(steps, (step) => formatCorrection(correction(step)))
-  if (lines.size === 1) return [...lines.keys()]
+  const lines = Map.groupBy(steps, (step) => format(correction(step)))
+  if (lines.size === 1) return [...lines.keys()].filter(Boolean)
+  lines.delete('')
   return [...lines].map(([line, own]) => {
     const names = new Set(own.map(({ ke }) => say([`${tindakan}.${ke}`, `status.${ke}`])))
     const origins = new Set(own.map(({ dari }) => say(`status.${dari}`)))

@@ -1,12 +1,12 @@
 import type { Step } from '../steps.ts'
 
 /**
- * How a mistake in an officer's act is corrected. Its form and its API say so beforehand.
+ * How a mistake in an officer's act is corrected. Its API says so, and its form where that matters.
  * - `takeBack`: by the act `takeBackStep`, which is derived from this declaration. Only for a step on an existing case.
  * - `again`: doing the act again replaces it.
  * - `by`: by that act. An act on a case of another kind is written `<jenis>/<act>`. Where its name alone would
  *   mislead, `koreksi.<text>` says more.
- * - `final`: not at all. The text `koreksi.<final>` says why, and what can be done instead.
+ * - `final`: not at all. The text `koreksi.<final>` says why, and `koreksi.<final>.lalu` what can be done instead.
  */
 export type Correction =
   | 'takeBack'
