@@ -11,14 +11,24 @@ import type { Filter } from './filter.ts'
 import { listReady } from './ready-lists.ts'
 import { READERS } from './conditions.ts'
 import { findPopulatedKabkota } from '../../records/padan/round-store.ts'
+import { listBases, listLacking } from './lacking.ts'
 
 export const TOTALS_JOB = 'bnba.hitung'
 
 /** The totals of an officer's region by the key of their list, and when the oldest was counted. */
 export interface StoredTotals {
-  totals: ReadonlyMap<string, Count>
+  totals: ReadonlyMap<string, StoredCount>
   dihitung: Date
 }
+
+export interface StoredCount extends Count {
+  /** It is zero for want of data. */
+  isUnrecorded: boolean
+}
+
+/** Stored beside a list, under its key with these endings: the counts of `listLacking`, and those of `listBases`. */
+const LACKING = '_kurang'
+const BASE = '_dasar'
 
 /** A regency is counted again after a minute for each 1,000 people, and at least daily. */
 const MS_PER_PERSON = 60
@@ -52,10 +62,14 @@ export async function readStoredTotals(act: Act): Promise<StoredTotals | null> {
     where ${isLocal ? sql`kode_wilayah <> kode_kabkota` : sql`kode_wilayah = kode_kabkota`} and ${inRegency(act.tx)}
     group by daftar order by 3`.execute(act.tx)
   if (!rows[0]) return null
-  const totals = [...listCounted(act, isLocal ? 'operator_desa' : peran)].map(
-    ([key, filter]) =>
-      [key, { filter, total: rows.find(({ daftar }) => daftar === key)?.jumlah ?? 0 }] as const,
-  )
+  const totalOf = (key: string): number => rows.find(({ daftar }) => daftar === key)?.jumlah ?? 0
+  const totals = [...listCounted(act, isLocal ? 'operator_desa' : peran)].map(([key, filter]) => {
+    const total = totalOf(key)
+    const needsBase = key === 'gagal_bayar' || listBases(filter).length > 0
+    const lacksData =
+      totalOf('penduduk') === 0 || totalOf(key + LACKING) > 0 || (needsBase && totalOf(key + BASE) === 0)
+    return [key, { filter, total, isUnrecorded: total === 0 && lacksData }] as const
+  })
   return { totals: new Map(totals), dihitung: rows[0].dihitung }
 }
 
@@ -85,13 +99,50 @@ async function enqueueStale(act: Act): Promise<void> {
 async function countRegency(act: Act, kode_kabkota: string): Promise<void> {
   const asHead = { ...act, actor: { ...act.actor, peran: 'kepala_opd', tugas: [kode_kabkota] } }
   const local = listCounted(act, 'operator_desa')
-  const rows = []
-  for (const [daftar, filter] of new Map([...listCounted(act, 'kepala_opd'), ...local])) {
+  const counts = new Map<string, ByPlace>()
+  for (const [daftar, listed] of new Map([...listCounted(act, 'kepala_opd'), ...local])) {
     const by = local.has(daftar) ? 'desa' : undefined
-    const { total, places } = await countBnba(asHead, { ...filter, wilayah: kode_kabkota }, { by })
-    for (const { kode, total: jumlah } of [{ kode: kode_kabkota, total }, ...places])
-      rows.push({ kode_wilayah: kode, daftar, jumlah, dihitung: act.now, kode_kabkota })
+    const filter = { ...listed, wilayah: kode_kabkota }
+    const found = await countPlaces(asHead, [filter], by)
+    counts.set(daftar, found)
+    const places = by ? [...(counts.get('penduduk')?.keys() ?? [])] : [kode_kabkota]
+    // only a zero needs explaining
+    if (places.every((kode) => found.get(kode))) continue
+    const lacking = listLacking(filter, asHead.actor).map((one) => one.filter)
+    counts.set(daftar + LACKING, await countPlaces(asHead, lacking, by))
+    counts.set(daftar + BASE, await countPlaces(asHead, listBases(filter), by))
+    if (daftar === 'gagal_bayar' && (await hasPaymentReport(act, kode_kabkota)))
+      counts.set(daftar + BASE, new Map(places.map((kode) => [kode, 1])))
   }
+  const rows = [...counts].flatMap(([daftar, found]) =>
+    [...found].map(([kode_wilayah, jumlah]) => ({
+      kode_wilayah,
+      daftar,
+      jumlah,
+      dihitung: act.now,
+      kode_kabkota,
+    })),
+  )
   await sql`delete from jumlah_daftar where kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   await insertRows(act.tx, 'jumlah_daftar', rows)
+}
+
+type ByPlace = Map<string, number>
+
+/** The sum of these filters' totals, for their regency and perhaps its villages. */
+async function countPlaces(act: Act, filters: readonly Filter[], by: 'desa' | undefined): Promise<ByPlace> {
+  const sums: ByPlace = new Map()
+  for (const filter of filters) {
+    const { total, places } = await countBnba(act, filter, { by })
+    for (const place of [{ kode: filter.wilayah, total }, ...places])
+      sums.set(place.kode, (sums.get(place.kode) ?? 0) + place.total)
+  }
+  return sums
+}
+
+/** By the sums without protected people, because villages learn the answer. */
+async function hasPaymentReport({ tx }: Act, kode_kabkota: string): Promise<boolean> {
+  const { rows } = await sql`select from rekonsiliasi
+    where kode_kabkota = ${kode_kabkota} and not lengkap and (isi ->> 'paid')::float8 > 0 limit 1`.execute(tx)
+  return rows.length > 0
 }

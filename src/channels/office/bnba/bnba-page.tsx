@@ -15,7 +15,8 @@ import { FilterForm } from '../../../measures/bnba/pages/filter-form.tsx'
 import { MATCH_PATH } from './match/match-pages.tsx'
 import { ReadyLinks } from '../../../measures/bnba/pages/ready-links.tsx'
 import { mayTake, TakeAlong } from '../../../measures/bnba/pages/take-along.tsx'
-import { type Lacking, Unknowns } from '../../../measures/bnba/pages/unknowns.tsx'
+import type { Lacking } from '../../../measures/bnba/lacking.ts'
+import { Unknowns } from '../../../measures/bnba/pages/unknowns.tsx'
 
 interface AnswerProps {
   act: Act
@@ -24,6 +25,7 @@ interface AnswerProps {
   filter: Filter
   view: View
   total: number
+  isUnrecorded: boolean
   lacking: readonly Lacking[]
   /** Nothing is asked yet. */
   isStart: boolean
@@ -68,14 +70,16 @@ function Heading({ title }: { title: string }) {
   )
 }
 
-function Answer({ act, filter, view, total, lacking, isNames }: AnswerProps) {
+function Answer({ act, filter, view, total, isUnrecorded, lacking, isNames }: AnswerProps) {
   const isEmpty = total === 0 && !filter.dilindungi && askedBy(filter).length === 0
   const unit = filter.dilindungi ? `dilindungi.${filter.unit}` : filter.unit
   return (
     <section class="card answer" aria-label={say('bnba.hasil')}>
       <div>
         <p>
-          <strong>{say(`bnba.jumlah.${unit}`, { jumlah: total })}</strong>{' '}
+          <strong>
+            {isUnrecorded ? say('bnba.belum_tercatat') : say(`bnba.jumlah.${unit}`, { jumlah: total })}
+          </strong>{' '}
           <Place reader={act.actor} filter={filter} menurut={view.menurut} />
         </p>
         <Chosen filter={filter} menurut={view.menurut} />

@@ -21,7 +21,7 @@ import { listOwnLevels, listRegions } from '../../../measures/bnba/pages/places.
 import { mayTake } from '../../../measures/bnba/pages/take-along.tsx'
 import { findServedCoverage } from '../../../measures/peta/pages/coverage.ts'
 import { TotalsView } from './totals-view.tsx'
-import { findLacking } from '../../../measures/bnba/pages/unknowns.tsx'
+import { findLacking, isUnrecorded } from '../../../measures/bnba/pages/unknowns.tsx'
 
 /** `readAddress` checks the rest, so that a fault is shown beside the form. */
 const AnyQuery = Type.Record(Type.String(), Type.Union([Type.String(), Type.Array(Type.String())]))
@@ -61,6 +61,7 @@ async function showAnswer(act: Act, query: Query, unoffered: readonly string[]):
     return { title, body: <UnansweredPage act={act} query={query} unoffered={unoffered} /> }
   const isNames = view.lihat !== undefined || view.keperluan !== undefined
   const { total, content } = await (isNames ? readNames : readTotals)(act, filter, view)
+  const lacking = await findLacking(act, filter, total)
   const body = (
     <AnswerPage
       act={act}
@@ -69,7 +70,8 @@ async function showAnswer(act: Act, query: Query, unoffered: readonly string[]):
       filter={filter}
       view={view}
       total={total}
-      lacking={await findLacking(act, filter, total)}
+      lacking={lacking}
+      isUnrecorded={total === 0 && (await isUnrecorded(act, filter, lacking))}
       isStart={isStart}
       isNames={isNames}
     >

@@ -113,9 +113,12 @@ test('those of whom an asked fact is unknown are a link away', async () => {
 test('a zero says of how many it is not known, and an empty place says how people get in', async () => {
   assert.match(
     await read('hendra', 'disabilitas=ya&desil=5'),
-    /0 orang .*Nol belum berarti tidak ada\. Data ini belum diketahui: Desil \(1 orang\) ?Disabilitas \(60 orang\)/,
+    /Belum tercatat .*Belum tentu tidak ada\. Data ini belum diketahui: Desil \(1 orang\) ?Disabilitas \(60 orang\)/,
   )
-  assert.doesNotMatch(await read('rina', 'dusun=sawah&umur_dari=90'), /Nol belum|Belum ada yang tercatat/)
+  assert.doesNotMatch(
+    await read('rina', 'dusun=sawah&umur_dari=90'),
+    /Belum tentu|Belum tercatat|Belum ada yang tercatat/,
+  )
   assert.match(await read('hendra', 'wilayah=3201011003'), /0 orang .*Belum ada yang tercatat di sini/)
   assert.match(await read('rina', 'dusun=sawah'), /2 orang .*Dusun: Sawah/)
 })
@@ -214,12 +217,22 @@ test('each number on the home page is the total of the list that it leads to, an
     ['ratna', 8],
     ['rina', 7],
   ] as const) {
-    const shown = [...(await htmlOf(who, '/petugas')).matchAll(/bnba(\?[^"]+)">[^<]+(?:<[^>]+>)+(\d+)/g)]
+    const shown = [
+      ...(await htmlOf(who, '/petugas')).matchAll(/bnba(\?[^"]+)">[^<]+(?:<[^>]+>)+(\d+|Belum tercatat)/g),
+    ]
     assert.equal(shown.length, count)
-    assert.ok(shown.some(([, , total]) => total !== '0'))
-    for (const [, query = '', total] of shown)
-      assert.equal((await call(who, query.replaceAll('&amp;', '&'))).json().jumlah, Number(total), query)
+    assert.ok(shown.some(([, , total]) => Number(total) > 0))
+    for (const [, query = '', total] of shown) {
+      const asked = query.replaceAll('&amp;', '&')
+      const isUnrecorded = total === 'Belum tercatat'
+      assert.equal((await call(who, asked)).json().jumlah, isUnrecorded ? 0 : Number(total), query)
+      assert.equal((await htmlOf(who, BNBA + asked)).includes('<strong>Belum tercatat'), isUnrecorded, query)
+    }
   }
+  assert.match(
+    textOf(await htmlOf('hendra', '/petugas'), ' '),
+    /Gagal dibayar Belum tercatat.*jaminan PBI Belum tercatat/,
+  )
   const read = await act(regency, 'rina', ({ tx }) =>
     sql<{ kode_wilayah: string; daftar: string }>`select * from jumlah_daftar`.execute(tx),
   )

@@ -23,7 +23,11 @@ export function Tiles({ totals, paid }: StoredTotals & { paid: PaidTile | null }
           count && (
             <div class="card">
               <a href={hrefOf(count.filter)}>{say(`beranda.${key}`)}</a>
-              <b>{say('beranda.keluarga', { jumlah: formatAngka(bahasaShown(), count.total) })}</b>
+              <b>
+                {count.isUnrecorded
+                  ? say('bnba.belum_tercatat')
+                  : say('beranda.keluarga', { jumlah: formatAngka(bahasaShown(), count.total) })}
+              </b>
               <span class="hint">{say(`beranda.${key}.petunjuk`, people)}</span>
             </div>
           )
@@ -47,12 +51,14 @@ export function LeftBehind({ totals, dihitung }: StoredTotals): VNode {
       <h2>{say('bnba.kelompok.tertinggal')}</h2>
       <table>
         <tbody>
-          {lists.map(([key, { filter, total }]) => (
+          {lists.map(([key, { filter, total, isUnrecorded }]) => (
             <tr>
               <td>
                 <a href={hrefOf(filter)}>{say(`bnba.siap.${key}`)}</a>
               </td>
-              <td class="n">{formatAngka(bahasaShown(), total)}</td>
+              <td class="n">
+                {isUnrecorded ? say('bnba.belum_tercatat') : formatAngka(bahasaShown(), total)}
+              </td>
             </tr>
           ))}
         </tbody>

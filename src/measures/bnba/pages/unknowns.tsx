@@ -1,24 +1,14 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { type ConditionKey, conditionOf, type Reader, UNKNOWN } from '../conditions.ts'
-import { findContradiction } from '../contradictions.ts'
-import { askedBy, type Filter } from '../filter.ts'
+import type { Filter } from '../filter.ts'
+import { type Lacking, listBases, listLacking } from '../lacking.ts'
 import { countBnba } from '../totals.ts'
-import { sayCondition } from '../words.ts'
-import { changeFilter, hrefOf } from './address.ts'
-
-/** Those who lack a fact that a filter asks, and so are not in its number. */
-export interface Lacking {
-  text: string
-  filter: Filter
-}
+import { hrefOf } from './address.ts'
+import { readStoredTotals } from '../stored-totals.ts'
 
 /** A zero must not pass for "there are none", so beside it they are counted. Elsewhere that would double the page's time. */
 export async function findLacking(act: Act, filter: Filter, total: number): Promise<Lacking[]> {
-  const found = askedBy(filter).flatMap(([key, values]) => findUnknown(key, values, filter, act.actor))
-  const all = [...new Map(found)]
-    .filter(([, other]) => findContradiction(other) === null)
-    .map(([text, other]) => ({ text, filter: other }))
+  const all = listLacking(filter, act.actor)
   if (total > 0) return all
   const counted: Lacking[] = []
   for (const one of all) {
@@ -27,6 +17,15 @@ export async function findLacking(act: Act, filter: Filter, total: number): Prom
     if (jumlah > 0) counted.push({ ...one, text: `${one.text} (${number})` })
   }
   return counted
+}
+
+/** Whether a filter that finds nobody lacks the data to find anybody. */
+export async function isUnrecorded(act: Act, filter: Filter, lacking: readonly Lacking[]): Promise<boolean> {
+  if (filter.dilindungi) return false
+  if (lacking.length > 0) return true
+  for (const base of listBases(filter)) if ((await countBnba(act, base)).total === 0) return true
+  if (filter.conditions.gagal_bayar?.join() !== 'ya') return false
+  return (await readStoredTotals(act))?.totals.get('gagal_bayar')?.isUnrecorded ?? true
 }
 
 export function Unknowns({ lacking, total }: { lacking: readonly Lacking[]; total: number }) {
@@ -39,23 +38,4 @@ export function Unknowns({ lacking, total }: { lacking: readonly Lacking[]; tota
       ))}
     </p>
   )
-}
-
-function findUnknown(
-  key: ConditionKey,
-  values: readonly string[],
-  filter: Filter,
-  reader: Reader,
-): [text: string, other: Filter][] {
-  if (key === 'layak')
-    return [[say('bnba.syarat_kurang'), changeFilter(filter, { layak: undefined, mungkin_layak: values })]]
-  if (key === 'umur_dari' || key === 'umur_sampai') {
-    const other = changeFilter(filter, { umur_dari: undefined, umur_sampai: undefined, umur: [UNKNOWN] })
-    return [[say('bnba.kolom.umur'), other]]
-  }
-  const { choices, sealed } = conditionOf(key)
-  const mayLack = sealed === 'alamat' || choices(reader).includes(UNKNOWN)
-  return mayLack && !values.includes(UNKNOWN)
-    ? [[sayCondition(key), changeFilter(filter, { [key]: [UNKNOWN] })]]
-    : []
 }
