@@ -15,6 +15,7 @@ import { mainOf, textOf } from '../support/pages/visitor.ts'
 import { runRecount } from '../../src/benefits/pembayaran/reconcile/recount.ts'
 import { recordPembayaran } from '../../src/benefits/pembayaran/laporan/record-pembayaran.ts'
 import { sealIndividu } from '../../src/records/individu/protection/seal-individu.ts'
+import { storeTotals } from '../../src/measures/bnba/stored-totals.ts'
 
 // A regency without the ministry, in November 2026. Its recorded recipients are expected from October on.
 const testDb = await createTestDatabase()
@@ -260,4 +261,20 @@ test('a village reads its own programme and only the rules of others, and a dist
   assert.match(await read('budi', INDEX), /Ada 30 program desa/)
   assert.doesNotMatch(await read('budi', INDEX), /BLT Dana Desa/)
   assert.equal((await read('budi', `${INDEX}?cari=karadenan`)).match(/BLT Dana Desa/g)?.length, 1)
+})
+
+test('in January the programmes and the head’s home show last year’s rupiah, and name that year', async () => {
+  await testDb.setJam('2027-01-02T09:00:00+07:00')
+  await storeTotals(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
+  const [, paid = ''] =
+    /Tersalur (Rp[\d.]+)/.exec(await read('hendra', `${BPNT}?tahun=2026`)) ?? assert.fail()
+  assert.ok((await read('hendra', INDEX)).includes(`(BPNT) ${paid} (tahun 2026)`))
+  const page = await read('hendra', BPNT)
+  assert.ok(page.includes(`Tersalur (tahun 2026) ${paid}`), page)
+  assert.match(page, /Ambil daftar Januari 2027/)
+  assert.match(await read('hendra', `${BPNT}?tahun=2027`), /Tersalur Belum ada laporan/)
+  assert.match(
+    await read('hendra', '/petugas'),
+    new RegExp(`Gagal dibayar \\d+ keluarga.*Tersalur 2026 ${paid}`),
+  )
 })

@@ -2,7 +2,6 @@ import type { VNode } from 'preact'
 import { say, bahasaShown } from '../../../platform/lib/language.ts'
 import type { StoredTotals } from '../../../measures/bnba/stored-totals.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
-import { PROGRAM_PAGE } from '../../../benefits/program/look-program.ts'
 import type { PaidTile } from './read-paid.ts'
 import { hrefOf } from '../../../measures/bnba/pages/address.ts'
 import { formatMinute } from '../../../core/periode/clock.ts'
@@ -35,7 +34,7 @@ export function Tiles({ totals, paid }: StoredTotals & { paid: PaidTile | null }
       })}
       {paid && (
         <div class="card">
-          <a href={PROGRAM_PAGE}>{paid.title}</a>
+          <a href={paid.href}>{paid.title}</a>
           <b>{paid.value}</b>
           <span class="hint">{say('buku.menurut_laporan')}</span>
         </div>

@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { VNode } from 'preact'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
@@ -8,7 +8,12 @@ import { listRounds } from '../../../core/kepesertaan/anggaran.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import type { Cell, Link, Section } from '../../../core/perkara/look.ts'
 import { listSchemes, type Scheme } from '../../../benefits/pembayaran/reconcile/scheme.ts'
-import { addSums, sumTotals } from '../../../benefits/pembayaran/reconcile/sum-totals.ts'
+import {
+  addSums,
+  hasReport,
+  type PeriodSums,
+  sumTotals,
+} from '../../../benefits/pembayaran/reconcile/sum-totals.ts'
 import { formatRupiah } from '../../../benefits/pembayaran/reconcile/tell-findings.ts'
 import { pickNewest, PROGRAMS } from '../../../benefits/program/load-programs.ts'
 import { lookPrograms, PROGRAM_PAGE, programAddress } from '../../../benefits/program/look-program.ts'
@@ -32,6 +37,7 @@ import {
   type Region,
 } from '../../../benefits/pembayaran/pages/readers.ts'
 import { tellOutstanding, tellPaid } from '../../../benefits/pembayaran/pages/tell-sums.ts'
+import { markLastYear, readLastYear } from './last-year.ts'
 
 export const Tahun = Type.String({ pattern: '^2[0-9]{3}$' })
 /** Empty for all. */
@@ -57,9 +63,13 @@ async function showPrograms(act: Act, deps: OfficeDeps, query: PartQuery): Promi
   const files = await listFiles(act, region)
   const waiting = await readWaiting(act, deps)
   const readable = (await listSchemes(act, region.kode_kabkota)).filter((one) => readsSums(act, one))
+  const earlier =
+    query['tahun'] || readable.length === 0 ? [] : await readLastYear(act, tahun, rowsSql(readable, region))
+  const isRunning = (program: string): boolean =>
+    waiting.has(program) || earlier.some((one) => one.program === program && !one.isClosed)
   const schemes = readable.filter(({ program, anggaran }) =>
     anggaran
-      ? waiting.has(program) || listRounds(anggaran).some(([first]) => first?.startsWith(tahun))
+      ? isRunning(program) || listRounds(anggaran).some(([first]) => first?.startsWith(tahun))
       : files.some((one) => one.program === program),
   )
   const ofVillages = schemes.filter(({ anggaran }) => anggaran?.kode_desa)
@@ -68,7 +78,9 @@ async function showPrograms(act: Act, deps: OfficeDeps, query: PartQuery): Promi
   const others = files.filter(({ program }) => schemes.every((one) => one.program !== program))
   const kode_kabkota = region.choices.length > 0 ? region.kode_kabkota : undefined
   const begun = readable.flatMap(({ anggaran }) => anggaran?.mulai.slice(0, 4) ?? [])
-  const years = [...new Set([...begun, periode.slice(0, 4), tahun])].toSorted()
+  const years = [
+    ...new Set([...begun, ...earlier.map((one) => one.periode.slice(0, 4)), periode.slice(0, 4), tahun]),
+  ].toSorted()
   const hasMore = found.length < ofVillages.length
   return {
     title: say('program.judul'),
@@ -80,14 +92,14 @@ async function showPrograms(act: Act, deps: OfficeDeps, query: PartQuery): Promi
           tahun={tahun}
           hrefOf={(year) => withQuery(PROGRAM_PAGE, { tahun: year, kode_kabkota })}
         />
-        {shown.length > 0 && <RegionForm region={region} kept={{ tahun }} />}
+        {shown.length > 0 && <RegionForm region={region} kept={query['tahun'] ? { tahun } : {}} />}
         {hasMore && <p class="dim">{say('buku.cari_desa', { jumlah: ofVillages.length })}</p>}
       </>
     ),
     find: hasMore || cari !== '' ? cari : undefined,
-    kept: { tahun, kode_kabkota },
+    kept: { tahun: query['tahun'], kode_kabkota },
     sections: [
-      await lookSums(act, deps, shown, { tahun, region, waiting }),
+      await lookSums(act, deps, shown, { tahun, region, waiting, earlier }),
       showIn('id', () =>
         lookPrograms(others, periode, shown.length > 0 ? 'Program lainnya' : 'Semua program'),
       ),
@@ -137,23 +149,37 @@ function nameOf({ wilayah }: OfficeDeps, { nama, anggaran }: Scheme): string {
   )
 }
 
+function rowsSql(schemes: readonly Scheme[], { kode_kabkota }: Region): RawBuilder<unknown> {
+  return sql`program = any (${schemes.map(({ program }) => program)}::text[])
+    and ${kode_kabkota ? sql`kode_kabkota = ${kode_kabkota}` : sql`true`}`
+}
+
+interface ShownYear {
+  tahun: string
+  region: Region
+  waiting: ReadonlyMap<string, number>
+  /** The periods of the year before, unless a year was chosen. */
+  earlier: readonly PeriodSums[]
+}
+
 async function lookSums(
   act: Act,
   deps: OfficeDeps,
   schemes: readonly Scheme[],
-  { tahun, region, waiting }: { tahun: string; region: Region; waiting: ReadonlyMap<string, number> },
+  { tahun, region, waiting, earlier }: ShownYear,
 ): Promise<Section> {
-  // another year's programme stands here while something waits in it, with its own sums
+  // another year's programme stands here while a round is open or something waits in it, with its own sums
   const byForm = schemes.flatMap(({ program, anggaran }) => (anggaran ? program : []))
-  const which = sql`program = any (${schemes.map(({ program }) => program)}::text[])
-    and (starts_with(periode, ${tahun}) or program = any (${byForm}::text[]))
-    and ${region.kode_kabkota ? sql`kode_kabkota = ${region.kode_kabkota}` : sql`true`}`
+  const which = sql`${rowsSql(schemes, region)} and (starts_with(periode, ${tahun}) or program = any (${byForm}::text[]))`
   const all = schemes.length > 0 ? await sumTotals(act, which) : []
   const kode_kabkota = region.choices.length > 0 ? region.kode_kabkota : undefined
   const isThisYear = periodeOf(act.now).startsWith(tahun)
   const rows = schemes.map((scheme): Cell[] => {
     const periods = all.filter(({ program }) => program === scheme.program)
-    const sums = addSums(periods)
+    const before = earlier.filter(({ program }) => program === scheme.program)
+    const isNew = !periods.some(hasReport) && before.some(hasReport)
+    const sums = addSums(isNew ? before : periods)
+    const amounts = [tellPaid(sums, undefined, formatRupiah), tellOutstanding(sums, formatRupiah)]
     const findings = sumBy(periods, ({ open }) => sumBy(open, ({ count }) => count))
     const text = findings > 0 ? `${say('buku.langkah.temuan', { jumlah: findings })} ` : ''
     const jumlah = waiting.get(scheme.program)
@@ -161,8 +187,7 @@ async function lookSums(
     const own = scheme.anggaran?.mulai.slice(0, 4) ?? tahun
     return [
       { text: own === tahun ? nameOf(deps, scheme) : `${nameOf(deps, scheme)} (${own})`, href },
-      tellPaid(sums, undefined, formatRupiah).value,
-      tellOutstanding(sums, formatRupiah).value,
+      ...amounts.map(({ value }) => (isNew ? markLastYear(value, tahun) : value)),
       jumlah ? { text, tag: say('buku.untuk_anda', { jumlah }), tone: 'warn' } : text,
     ]
   })

@@ -4,7 +4,7 @@ import { say } from '../../../platform/lib/language.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import type { Link } from '../../../core/perkara/look.ts'
 import type { Scheme } from '../../../benefits/pembayaran/reconcile/scheme.ts'
-import { addSums } from '../../../benefits/pembayaran/reconcile/sum-totals.ts'
+import { addSums, hasReport, type Sums } from '../../../benefits/pembayaran/reconcile/sum-totals.ts'
 import { SERVED } from '../../../benefits/program/load-programs.ts'
 import { PROGRAM_PAGE, rulesAddress } from '../../../benefits/program/look-program.ts'
 import { READERS } from '../../../measures/bnba/conditions.ts'
@@ -20,6 +20,7 @@ import {
   choosePeriod,
   isRecorded,
   readPeriods,
+  rowsOf,
   type ShownPeriod,
 } from '../../../benefits/pembayaran/pages/read-periods.ts'
 import type { Region } from '../../../benefits/pembayaran/pages/readers.ts'
@@ -31,6 +32,7 @@ import {
   tellReturned,
   type Tile,
 } from '../../../benefits/pembayaran/pages/tell-sums.ts'
+import { markLastYear, readLastYear } from './last-year.ts'
 
 /** All that a programme's page shows. */
 export interface Overview {
@@ -68,6 +70,8 @@ export async function readOverview(
   const first = anggaran
     ? tellBudget(anggaran, local?.committed ?? 0)
     : tellOwed(sums, await readKuota(act, scheme, period?.periode ?? `${tahun}-12`), isExpected)
+  const isNew = !(anggaran || asked.periode || asked.tahun || hasReport(sums))
+  const earlier = isNew ? await tellLastYear(act, scheme, tahun) : null
   const steps = period && (await readNextSteps(act, deps, scheme, period))
   return {
     scheme,
@@ -77,12 +81,22 @@ export async function readOverview(
     subtitle: local?.subtitle ?? (scheme.kode_kabkota && deps.wilayah.nama(scheme.kode_kabkota)),
     links: [...(local?.links ?? []), ...listLinks(act, scheme, tahun)],
     card: local?.card,
-    tiles: [first, tellPaid(sums, anggaran?.pagu), tellOutstanding(sums), tellReturned(sums)],
+    tiles: [first, ...(earlier ?? tellMoney(sums, anggaran?.pagu))],
     periods,
     chosen: period &&
       steps && { ...period, steps: local ? await addPayoutSteps(act, local.state, period, steps) : steps },
     details: await readDetails(act, deps, scheme, anggaran === null),
   }
+}
+
+function tellMoney(sums: Sums, pagu?: number): Tile[] {
+  return [tellPaid(sums, pagu), tellOutstanding(sums), tellReturned(sums)]
+}
+
+async function tellLastYear(act: Act, scheme: Scheme, tahun: string): Promise<Tile[] | null> {
+  const sums = addSums(await readLastYear(act, tahun, rowsOf(act, scheme)))
+  if (!hasReport(sums)) return null
+  return tellMoney(sums).map((tile) => ({ ...tile, title: markLastYear(tile.title, tahun) }))
 }
 
 /** A regency's own programme may have its number of places in its file. */
