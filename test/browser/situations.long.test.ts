@@ -292,7 +292,7 @@ for (const [mode, luar, n] of [
     await rank(warga, 6, '2026-10-01')
     await followWaiting(setara, actor('sistem'))
     await openOwn(key)
-    await citizen.sees('Tercatat ya Lantai rumah dari tanah')
+    await citizen.sees('Tercatat Lantai rumah dari tanah')
     await openReport()
     await citizen.sees('Menunggu peringkat baru', 'surat 460/12')
     await rank(warga, 2, '2026-11-10')
