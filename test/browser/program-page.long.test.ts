@@ -82,6 +82,16 @@ test('an empty register shows no amount, and a real one offers neither the examp
   await owner.query(`update installation set jenis = 'contoh'`)
 })
 
+test('a count without data says so, on the home page and on its list, and a true zero stays', async () => {
+  await storeTotals(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
+  const home = await read('hendra', '/petugas')
+  for (const title of ['Gagal dibayar', 'Hamil, tanpa jaminan PBI']) {
+    assert.ok(home.includes(`${title} Belum tercatat`), home)
+    assert.match(await open('hendra', await follow('hendra', '/petugas', title)), /<strong>Belum tercatat/)
+  }
+  assert.match(home, /Anak tidak sekolah 0/, 'there is no child')
+})
+
 test('a list is taken from the page, and its download stands there afterwards', async () => {
   for (const nama of ['Lunas', 'Lipat', 'Sepi', 'Retur', 'Sembunyi'])
     families.set(nama, await createFamily(regency, `Bu ${nama}`, DESA, { program: 'BPNT' }))

@@ -38,7 +38,7 @@ export const lookUsulanPage: LookCase = async (act, perkara, wilayah) => {
     ...(await lookTemuan(act, hidesPerson(perkara) ? { ...perkara, keluarga_id: null } : perkara)),
     ...(await lookRumah(act, perkara)),
     ...(await lookPemadanan(act, perkara)),
-    ...(await lookGanda(act, perkara)),
+    ...withLead('matter', await lookGanda(act, perkara)),
     ...(await lookKeluarga(act, perkara)),
   ]
   const isVisitor = act.actor.peran === 'petugas_lapangan'

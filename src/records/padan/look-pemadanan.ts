@@ -43,6 +43,7 @@ export async function lookPemadanan(act: Act, { individu_id, kode_kabkota }: Per
   const mayTell = tellKematian.oleh.some((peran) => peran === act.actor.peran)
   return rows.map((row) => ({
     title: say('lihat_padan.catatan_sipil'),
+    ...(row.status === 'meninggal' && { lead: 'matter' }),
     rows: [
       ...(row.sumber === TAKEN_BACK
         ? [[say('lihat_padan.jawaban'), say('lihat_padan.ditarik')]]

@@ -229,10 +229,6 @@ test('each number on the home page is the total of the list that it leads to, an
       assert.equal((await htmlOf(who, BNBA + asked)).includes('<strong>Belum tercatat'), isUnrecorded, query)
     }
   }
-  assert.match(
-    textOf(await htmlOf('hendra', '/petugas'), ' '),
-    /Gagal dibayar Belum tercatat.*jaminan PBI Belum tercatat/,
-  )
   const read = await act(regency, 'rina', ({ tx }) =>
     sql<{ kode_wilayah: string; daftar: string }>`select * from jumlah_daftar`.execute(tx),
   )

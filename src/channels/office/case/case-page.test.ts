@@ -15,6 +15,8 @@ import { ALASAN_TIDAK_LAYAK } from '../../../intake/usulan/alasan.ts'
 import { addFoto } from '../../../intake/usulan/foto-store.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 import { storeEarlier } from '../../../../test/support/aid/catatan-bantuan.ts'
+import { recordHunian262 } from '../../../core/penduduk/hunian/record-hunian.ts'
+import { tickedKriteria } from '../../../core/penduduk/keluarga/keluarga.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -60,7 +62,6 @@ test('a case page has everything for a decision, and the person can read that it
     foto: /href="(\/petugas\/foto\/[0-9a-f-]{36})"><img src="\1\?kecil=ya" alt="Lihat"/,
     visit: /Datang ke rumah[\s\S]*Ditemui di rumah bersama ketua RT\./,
     evidence: new RegExp(WELL_OFF.bukti),
-    marked: /ditandai di bawah:[^<]*Catatan sipil/,
     registry: /Catatan sipil[\s\S]*Tanggal lahir/,
     history: new RegExp(`Riwayat: 5 langkah[\\s\\S]*${WORDS}`),
   }
@@ -75,15 +76,19 @@ test('a case leads with its photograph and findings, and states each criterion a
   const { perkara_id, warga } = await createCase(regency, 'Bu Warsih', 'terverifikasi_lapangan')
   await act(regency, 'sistem', async (a) => {
     await addFoto(a, await getRow(a, perkara_id), { jpeg: Buffer.from('rumah'), kecil: Buffer.from('kecil') })
+    const seen = { ...tickedKriteria(['lantai_tanah']), tanpa_jamban: false, keluarga_id: warga.keluarga_id }
+    await recordHunian262(a, [
+      { ...seen, sumber: 'dtsen', tanggal_sumber: '2026-11-01', kode_kabkota: '3201' },
+    ])
   })
-  await testDb.owner.query(
-    `insert into hunian (keluarga_id, versi, lantai_tanah, tanpa_jamban, sumber, tanggal_sumber, kode_kabkota)
-     values ($1, 1, true, false, 'impor', '2026-11-01', '3201')`,
-    [warga.keluarga_id],
-  )
   const { body } = await ask('budi', 'GET', `/petugas/kasus/${perkara_id}`)
   assert.match(body, /<img .*Lantai tanah.*Punya jamban sendiri.*<h2>Kunjungan.*<h2>Siapa orangnya/s)
-  assert.doesNotMatch(body, /Tidak punya/)
+  assert.doesNotMatch(body, /Tidak punya|ditandai di bawah/)
+  await testDb.setJam('2026-11-10T12:00:00+07:00')
+  const card = { fakta: { tanggal_lahir: '1950-02-03' }, sumber: 'dokumen', tanggal_sumber: '2026-11-10' }
+  await act(regency, 'sistem', (a) => changeIndividu(a, { individu_id: warga.individu_id, ...card }))
+  const differing = await ask('budi', 'GET', `/petugas/kasus/${perkara_id}`)
+  assert.match(differing.body, /ditandai di bawah: Siapa orangnya.*<img /s)
 })
 
 test('a form says "Bila keliru" only where its act can be undone, and warns where it is final', async () => {

@@ -8,10 +8,10 @@ type Parts = { sections: readonly Section[] }
 
 /** What is known about a case: the matter, photographs and findings, then `children`, then who the person is and the rest. */
 export function Evidence({ sections, children }: Parts & { children: ComponentChildren }): VNode {
-  const tables = sections.flatMap(withoutPhotos)
+  const tables = sections.flatMap(withoutFoto)
   const at = (lead?: Lead): Section[] => tables.filter((one) => one.lead === lead)
   const findings = [...at('criteria'), ...at('finding')]
-  const photos = sections.filter(({ rows }) => rows.some(isPhoto))
+  const photos = sections.filter(({ rows }) => rows.some(isFoto))
   if (findings.length + photos.length === 0)
     return (
       <>
@@ -26,7 +26,7 @@ export function Evidence({ sections, children }: Parts & { children: ComponentCh
       <Warnings sections={at()} />
       <div class="facts">
         <Sections sections={at('matter')} />
-        {photos.length > 0 && <Photos sections={photos} />}
+        {photos.length > 0 && <FotoStrip sections={photos} />}
         <Sections sections={findings} />
       </div>
       {children}
@@ -37,13 +37,13 @@ export function Evidence({ sections, children }: Parts & { children: ComponentCh
   )
 }
 
-function withoutPhotos(section: Section): Section[] {
-  const rows = section.rows.filter((row) => !isPhoto(row))
+function withoutFoto(section: Section): Section[] {
+  const rows = section.rows.filter((row) => !isFoto(row))
   return rows.length === 0 && section.rows.length > 0 ? [] : [{ ...section, rows }]
 }
 
 /** A label and its picture. */
-function isPhoto([, cell]: readonly Cell[]): boolean {
+function isFoto([, cell]: readonly Cell[]): boolean {
   return typeof cell === 'object' && cell.image !== undefined
 }
 
@@ -67,11 +67,11 @@ function Warnings({ sections }: Parts): VNode | null {
 }
 
 /** One strip, however many there are. Each says where it comes from. */
-function Photos({ sections }: Parts): VNode {
+function FotoStrip({ sections }: Parts): VNode {
   return (
     <section class="card slide photos" tabIndex={0} aria-label={say('lihat_verifikasi.foto')}>
       {sections.flatMap(({ title, rows }) =>
-        rows.filter(isPhoto).map(([label = '', picture = '']) => (
+        rows.filter(isFoto).map(([label = '', picture = '']) => (
           <figure>
             <CellText cell={picture} />
             <figcaption class="hint">
