@@ -200,7 +200,7 @@ test('when the second of three photos is cut off, the answers count, both sides 
     422,
   )
   assert.deepEqual((await phone.send(sent)).foto, { jumlah: 3, diterima: [hash('sha256', front)] })
-  assert.match(await page(), /1 dari 3 sudah sampai[^]*Rumah dari depan/)
+  assert.match(await page(), /Rumah dari depan[^]*1 dari 3 sudah sampai/)
   assert.equal(
     (await query('select from foto where perkara_id = $1', perkara_id)).length,
     1,

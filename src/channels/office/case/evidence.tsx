@@ -10,9 +10,8 @@ type Parts = { sections: readonly Section[] }
 export function Evidence({ sections, children }: Parts & { children: ComponentChildren }): VNode {
   const tables = sections.flatMap(withoutFoto)
   const at = (lead?: Lead): Section[] => tables.filter((one) => one.lead === lead)
-  const findings = [...at('criteria'), ...at('finding')]
   const photos = sections.filter(({ rows }) => rows.some(isFoto))
-  if (findings.length + photos.length === 0)
+  if (at('criteria').length + at('finding').length + photos.length === 0)
     return (
       <>
         {children}
@@ -27,7 +26,10 @@ export function Evidence({ sections, children }: Parts & { children: ComponentCh
       <div class="facts">
         <Sections sections={at('matter')} />
         {photos.length > 0 && <FotoStrip sections={photos} />}
-        <Sections sections={findings} />
+        <div class="criteria">
+          <Sections sections={at('criteria')} />
+        </div>
+        <Sections sections={at('finding')} />
       </div>
       {children}
       <div class="facts">
