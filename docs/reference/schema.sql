@@ -1400,6 +1400,10 @@ create table kabar (
   dicetak_dinas timestamptz,
   antar text,
   berubah text,
+  menyusul boolean default false not null,
+  dikirim_desa timestamptz,
+  dibaca_pada timestamptz,
+  usang boolean default false not null,
   primary key (kabar_id, kode_kabkota),
   constraint kabar_antar check ((antar = any (array['desa', 'lisan', 'tertutup', 'dinas']))) not valid,
   check ((kanal = any (array['sms', 'surat', 'halaman']))) not valid,
@@ -1419,12 +1423,15 @@ create index kabar_kantor on kabar (kode_kabkota, created_at) where ((status = '
     and ((pembawa = 'tim') or (antar is not null)));
 create index kabar_keputusan on kabar (kode_kabkota, dicetak_dinas, created_at) where ((pembawa = 'desa')
     and (kanal <> 'halaman') and (kode !~~ 'pembayaran.%'));
+create index kabar_kertas on kabar (kode_kabkota) where ((status = 'terkirim') and (kanal = 'sms') and menyusul);
 create index kabar_menyusul on kabar (kode_kabkota) where ((status = 'terkirim') and (kanal = 'sms')
     and (antar is not null));
 create index kabar_orang on kabar (individu_id);
 create index kabar_surat on kabar (kode_desa, created_at) where ((status = 'antre') and (kanal = 'surat'));
 create index kabar_tim on kabar (kode_kabkota, created_at) where ((status = 'antre') and (kanal = 'surat')
     and (pembawa = 'tim'));
+create index kabar_tumpukan on kabar (kode_kabkota, created_at) where ((pembawa = 'desa') and (kanal <> 'halaman')
+    and (kode !~~ 'pembayaran.%') and (dicetak_dinas is null) and (not usang));
 create policy baca on kabar for select using (dalam_lingkup(kode_kabkota, kode_desa) and ((pembawa = 'desa')
     or (peran_sesi() <> all (array['operator_desa', 'camat']))) and likely(((current_setting('app.susulan', true) = 'ya')
       or ((kode !~ '^(kuasa|penahanan|nilai)[.]') and (not starts_with(coalesce(alasan, ''), 'nilai.')))))
@@ -1433,11 +1440,13 @@ create policy baca on kabar for select using (dalam_lingkup(kode_kabkota, kode_d
 create policy buat on kabar for insert with check dalam_lingkup(kode_kabkota, kode_desa);
 create policy sampai on kabar for update using (dalam_lingkup(kode_kabkota, kode_desa) and ((pembawa = 'desa')
     or (peran_sesi() <> all (array['operator_desa', 'camat']))));
-grant update (pembawa, status, sampai_pada, dicetak_pada, dicetak_dinas, antar) on kabar to setara_nasional;
+grant update (pembawa, status, sampai_pada, dicetak_pada, dicetak_dinas, antar,
+    dibaca_pada) on kabar to setara_nasional;
 grant insert, select on kabar to setara_nasional, setara_pekerja, setara_petugas;
-grant update (kanal, pembawa, status, sampai_pada, dicetak_pada, dicetak_dinas, antar) on kabar to setara_pekerja;
+grant update (kanal, pembawa, status, sampai_pada, dicetak_pada, dicetak_dinas, antar, dibaca_pada,
+    usang) on kabar to setara_pekerja;
 grant update (pembawa, status, sampai_pada, cetakan_id, dicetak_pada, surat_id, diserahkan_id, cetakan_dinas_id,
-    dicetak_dinas, antar) on kabar to setara_petugas;
+    dicetak_dinas, antar, menyusul, dikirim_desa, dibaca_pada) on kabar to setara_petugas;
 
 create table sms_tujuan (
   individu_id uuid not null,

@@ -15,6 +15,7 @@ import {
   findTicket,
   importRegister,
   invite,
+  printDecisions,
   printLetter,
   reads,
   readTicket,
@@ -286,10 +287,8 @@ test('each family gets one letter, and one press records them all', async (t) =>
   const rina = await at(site, 'Rina')
   let letters: string[] = []
   await stage(t, 'letters', async () => {
-    await rina.go('Serahkan surat')
-    letters = readBoldText(await rina.download(`Cetak ${families.length} surat`)).map((page) =>
-      page.replace(/ +/g, ' '),
-    )
+    letters = (await printDecisions(site)).map((page) => page.replace(/ +/g, ' '))
+    await rina.go('Tugas', 'Surat untuk diserahkan')
     await rina.send()
   })
   assert.equal(letters.join().match(/Kabar untuk /g)?.length, families.length)

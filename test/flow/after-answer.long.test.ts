@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { sendDecisions } from '../support/citizen/office-letters.ts'
 import { kelayakan } from '../../src/benefits/kelayakan/steps.ts'
 import { recordJawabanBpjs } from '../../src/benefits/pbi/bpjs/record-jawaban.ts'
 import { pbi } from '../../src/benefits/pbi/steps.ts'
@@ -176,6 +177,7 @@ test('whose health insurance the ministry stops leaves the ledger, is told, can 
   assert.equal(await countInsured(), 1)
   const { perkara_id } = await stop(individu_id, 'PBI')
   assert.equal(await countInsured(), 0)
+  await sendDecisions(regency)
   const letters = (await act(regency, 'rina', findSurat)).filter((one) => one.nama_lengkap === 'Mbah Karso')
   assert.deepEqual(
     letters.map(({ kode }) => kode),

@@ -152,8 +152,8 @@ for (const [bahasa, phoned, written] of [
 
   test(`without a telephone the letter is in /${bahasa} and in Indonesian, and the officer's list is not translated`, async () => {
     await refuse(await propose(bahasa, written))
-    assert.match((await ask('rina', 'GET', '/petugas/kabar')).body, /Ada keputusan tentang usulan Anda/)
     const pdf = await printLetters()
+    assert.match((await ask('rina', 'GET', '/petugas/kabar')).body, /Ada keputusan tentang usulan Anda/)
     const printed = [...readBoldText(pdf), ...readPlainText(pdf)].join('').replaceAll(' ', '')
     for (const one of [bahasa, 'id'] as const)
       for (const text of [

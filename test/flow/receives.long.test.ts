@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { sql } from 'kysely'
+import { sendDecisions } from '../support/citizen/office-letters.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { findSurat } from '../../src/administration/surat/surat.ts'
 import { countAngka } from '../../src/measures/published/angka/angka-store.ts'
@@ -198,6 +199,7 @@ test('after the administrator’s import a PKH recipient is found on /cek, and s
 
 test('after a later file with TIDAK she has a letter and a case with the ministry’s own words, and receives on no page', async () => {
   await answer('Sariyem', '2026-11-02', 'TIDAK', 'Graduasi <b>alamiah</b> K-17')
+  await sendDecisions(regency)
   assert.deepEqual(await lettersTo('Sariyem'), ['kelayakan.dihentikan'])
   assert.equal((await ask('rina', 'GET', '/petugas/kabar/surat.pdf')).statusCode, 200)
   const page = await readCase('Sariyem')

@@ -92,12 +92,13 @@ for (const [needs, smallest] of [
     assert.match(text, /\(BPNT\): Menerima/)
     assert.match(text, /Belum memenuhi syarat Alasannya: .*22 Desember 2026/)
     assert.ok(Math.min(...readSmallestType(pdf)) >= 12)
-    const sizes = readSmallestType(pdf, FOLD_CM)
+    // the first page is the delivery sheet
+    const sizes = readSmallestType(pdf, FOLD_CM).slice(1)
     assert.ok(
       sizes.every((size) => size >= smallest && size <= 20),
       sizes.join(),
     )
-    const sheets = readText(pdf)
+    const sheets = readText(pdf).slice(1)
     assert.ok(
       sheets.every((one) => one.startsWith('Kabar untuk ')),
       'each sheet says whose it is',
@@ -115,9 +116,9 @@ test('a letter too long for one sheet takes a second, in 12 points', async () =>
   const family = await createFamily(regency, 'Panjang', DESA)
   const codes = codesWhere(({ kind, isPrivate }) => kind !== 'news' && !isPrivate)
   for (const kode of codes) await notify([family], kode as KodeKabar)
-  const { pdf } = await print('rina')
-  assert.deepEqual(readSmallestType(pdf), [12, 12])
-  assert.match(readText(pdf)[1] ?? '', /^Kabar untuk Panjang .*Lembar 2 dari 2$/)
+  const { pdf } = await printForVillages()
+  assert.deepEqual(readSmallestType(pdf), [12, 12, 12])
+  assert.match(readText(pdf)[2] ?? '', /^Kabar untuk Panjang .*Lembar 2 dari 2$/)
 })
 
 test('every kind of letter has easy words in every language, in sentences under fifteen words', async () => {
@@ -212,7 +213,7 @@ test('a refusal that is to be read out arrives when the office records that, and
   await contest()
 })
 
-test('a month’s refusal is contested from the decision on, but in her own form from her letter’s arrival', async () => {
+test('a month’s refusal is contested from its letter’s arrival, in whatever form', async () => {
   const [twin, own] = [
     await createFamily(regency, 'Kembar', DESA),
     await createFamily(regency, 'Rabun', DESA),
@@ -222,12 +223,12 @@ test('a month’s refusal is contested from the decision on, but in her own form
   const month = { program: 'PKH', periode: '2026-11', waktu: new Date(TODAY) }
   const toldOf = ({ individu_id }: Person) =>
     act(regency, 'budi', (a) => findMonthTold(a, { individu_id, kode_kabkota: '3201' }, month))
-  assert.deepEqual([await toldOf(twin), await toldOf(own)], [month.waktu, null])
-  assert.doesNotMatch(await pageOf('rina'), /Rabun/, 'the village’s own print has no result')
+  assert.deepEqual([await toldOf(twin), await toldOf(own)], [null, null])
+  assert.doesNotMatch(await pageOf('rina'), /Rabun/, 'the village has nothing to carry yet')
   const { cetakan_id } = await printForVillages()
   await testDb.setJam('2026-11-16T09:00:00+07:00')
   await hand('rina', { cetakan_id })
-  assert.deepEqual(await toldOf(own), new Date('2026-11-16T09:00:00+07:00'))
+  for (const one of [twin, own]) assert.deepEqual(await toldOf(one), new Date('2026-11-16T09:00:00+07:00'))
 })
 
 test('an ordinary print starts no time to answer for her, and a later need does not start it again', async () => {

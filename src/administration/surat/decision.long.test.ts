@@ -5,18 +5,20 @@ import { decreeFor, signDraft } from '../../../test/support/aid/anggaran.ts'
 import { createCase, holderOf, sendOffice } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createAnswerDesk, createFamily, nextNik, nextVillage } from '../../../test/support/aid/jawaban.ts'
-import { createRecipient, examine, propose, take } from '../../../test/support/aid/kelayakan.ts'
+import { createRecipient, examine, handLetter, propose, take } from '../../../test/support/aid/kelayakan.ts'
 import { playMonth, send } from '../../../test/support/aid/ministry.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
-import { readLetterTexts } from '../../../test/support/files/pdf-text.ts'
+import { readLetterTexts, readSmallestType, readText } from '../../../test/support/files/pdf-text.ts'
 import {
   act,
+  actor,
   appointElsewhere,
   createCitizen,
   createRegency,
   DESA,
   type OfficerName,
   runWithout,
+  WINDOW_OPEN,
 } from '../../../test/support/regency.ts'
 import { seal } from '../../../test/support/twin/people.ts'
 import { endPenerima } from '../../benefits/anggaran/change-penerima.ts'
@@ -24,7 +26,7 @@ import { openTahapDesa } from '../../benefits/anggaran/open-tahap.ts'
 import { recordKuota } from '../../benefits/penetapan/record-kuota.ts'
 import type { KodeKabar } from '../../core/kabar/kabar.ts'
 import { codesWhere } from '../../core/kabar/kabar-rules.ts'
-import { insertKabar } from '../../core/kabar/kabar-store.ts'
+import { insertKabar, reachKabar } from '../../core/kabar/kabar-store.ts'
 import { recordNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
@@ -35,6 +37,10 @@ import { askFor } from '../../../test/support/aid/pelayanan.ts'
 import { closePelayanan } from '../../benefits/pelayanan/acts.ts'
 import { decideKeberatan, reviewKeberatan } from '../../oversight/keberatan/decide-keberatan.ts'
 import { submitKeberatan } from '../../oversight/keberatan/submit-keberatan.ts'
+import { sendLetters } from '../../core/kabar/send-letters.ts'
+import { readItems } from '../../core/work/read-work.ts'
+import { lettersWork } from './letters-work.ts'
+import { officeLettersWork } from './office-stack.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -106,7 +112,7 @@ test('a refusal’s reason is in the office’s letter alone, whose delivery the
   assert.match((await ask('rina', 'GET', '/petugas/kabar')).body, /Antarkan tanpa membukanya/)
   await deliver()
   await createCase(regency, 'Bu Tini', 'tidak_layak')
-  assert.doesNotMatch(letterTo(await print('rina'), 'Bu Tini'), /Alasannya|syarat/)
+  assert.doesNotMatch((await print('rina')).join(), /Tini/)
 })
 
 test('the village can’t print again the PIN and the reason that the office has closed in a letter', async () => {
@@ -115,7 +121,7 @@ test('the village can’t print again the PIN and the reason that the office has
   assert.match(letterTo(await printAtOffice(), 'Bu Ruth'), /Sembako.*14 hari.*Alasannya: .*PIN: \d{6}/)
   const { rows } = await owner.query("select lewat from tiket where sebagai = 'subjek'")
   assert.deepEqual(rows, [{ lewat: 'desa' }], 'its carrier can open it, so the PIN has a card’s rights')
-  assert.doesNotMatch(letterTo(await print('rina'), 'Bu Ruth'), /Alasannya|PIN: |30 hari/)
+  assert.deepEqual(await print('rina'), [])
 })
 
 test('a decision that went by SMS gets its letter too', async () => {
@@ -125,6 +131,137 @@ test('a decision that went by SMS gets its letter too', async () => {
   await decreeFor(regency, 'rina', [sari], { bulan_pertama: 11, jumlah_tahap: 2, nama_program: 'BLT Lain' })
   assert.doesNotMatch((await print('rina')).join(), /Sari/)
   assert.match(letterTo(await printAtOffice(), 'Sari'), /BLT Lain Rp300\.000/)
+})
+
+function notify(
+  { individu_id }: { individu_id: string },
+  codes: readonly KodeKabar[],
+  kode_desa = DESA,
+): Promise<void> {
+  const about = { individu_id, pembawa: 'desa', periode: '2026-11', kode_desa, kode_kabkota: '3201' } as const
+  return act(regency, 'sistem', (a) =>
+    insertKabar(
+      a,
+      codes.map((kode) => ({ ...about, kode })),
+    ),
+  )
+}
+
+async function createPhoned(nama: string, nomor: string): Promise<{ individu_id: string }> {
+  const { individu_id } = await createFamily(regency, nama, DESA)
+  await act(regency, 'sistem', (a) => saveTarget(a, [{ individu_id, kode_kabkota: '3201', nomor }]))
+  return { individu_id }
+}
+
+/** The operator has taken every SMS, and the letters' job runs. */
+async function finishSms(): Promise<void> {
+  await owner.query("update kabar set status = 'terkirim' where kanal = 'sms' and status = 'antre'")
+  await sendLetters(regency.setara, actor('sistem'), { hasSms: true, hasWhatsapp: false })
+}
+
+const countsOf = async (who: OfficerName, work = lettersWork): Promise<(number | undefined)[]> =>
+  (await act(regency, who, (a) => readItems(a, work))).map(({ jumlah }) => jumlah).toSorted()
+
+test('one print has a sheet for each village and an envelope for each family, and one press records a village', async (t) => {
+  t.after(() => testDb.setJam(WINDOW_OPEN))
+  const desa = nextVillage()
+  const family = await createFamily(regency, 'Karto', DESA, {
+    others: ['Sumi'],
+    head: { alamat: 'Krajan RT 2' },
+  })
+  await notify(family, ['kelayakan.berhenti'])
+  await notify(family.others[0] ?? family, ['individu.berubah', 'pbi.ditolak'])
+  await notify(await createFamily(regency, 'Jauh', desa), ['kelayakan.berhenti'], desa)
+  assert.deepEqual(await countsOf('budi', officeLettersWork), [3])
+  await testDb.setJam('2026-11-16T09:00:00+07:00')
+  const cetakan_id = randomUUID()
+  const { rawPayload } = await ask('budi', 'GET', `/petugas/kabar/surat.pdf?untuk=desa&cetakan=${cetakan_id}`)
+  const pages = readText(rawPayload)
+  assert.equal(pages.length, 5)
+  assert.equal(Math.min(...readSmallestType(rawPayload)), 12)
+  const [sheet = '', shared = '', own = ''] = pages.slice(pages.findIndex((one) => one.includes('Karto')))
+  assert.match(sheet, /^Daftar antar: Pondok Rajeg.*2 surat.*Keluarga Karto Krajan RT 2.*Sumi \(hanya kepada/)
+  assert.doesNotMatch(sheet, /Jauh|berakhir|kesehatan/)
+  assert.match(shared, /^Kabar untuk keluarga Karto(?!.*kesehatan).*berakhir.*Sumi: Ada perubahan/)
+  assert.match(own, /^Kabar untuk Sumi .*kesehatan/)
+  assert.deepEqual(readText((await ask('rina', 'GET', '/petugas/kabar/surat.pdf')).rawPayload), [sheet])
+  await testDb.setJam('2026-11-22T09:00:00+07:00')
+  assert.deepEqual(await countsOf('hendra'), [], 'the village has its own seven days')
+  assert.deepEqual(await countsOf('yanto'), [1, 2])
+  for (const { href = '', jumlah } of await act(regency, 'yanto', (a) => readItems(a, lettersWork)))
+    assert.equal((await ask('yanto', 'GET', href)).body.match(/name="belum_sampai"/g)?.length, jumlah)
+  await ask('yanto', 'POST', '/api/v1/kabar/handCetakan', {
+    peristiwa_id: randomUUID(),
+    cetakan_id,
+    kode_desa: DESA,
+  })
+  assert.deepEqual(await countsOf('yanto'), [1])
+})
+
+test('after an SMS, paper is for a refusal, a new collector and a borrowed telephone; other news is printed on request', async () => {
+  const news = ['pbi.aktif', 'kelayakan.disetujui', 'kelayakan.tetap', 'keberatan.dikabulkan'] as const
+  const glad = await createPhoned('Senang', '6281200000011')
+  await notify(glad, news)
+  await notify(await createPhoned('Sedih', '6281200000012'), ['pbi.ditolak'])
+  await notify(await createPhoned('Wakil', '6281200000013'), ['kuasa.wakil'])
+  await createPhoned('Pak RT', '6281200000014')
+  await notify(await createPhoned('Pinjam', '6281200000014'), ['pbi.aktif'])
+  await finishSms()
+  const namesOf = (letters: readonly string[]) => letters.map((one) => one.split(' ')[2])
+  assert.deepEqual(namesOf(await printAtOffice()), ['Pinjam', 'Sedih'])
+  await finishSms()
+  assert.deepEqual(namesOf(await print('rina')), ['Wakil'])
+  assert.deepEqual(await countsOf('rina'), [1, 2])
+  const { body } = await ask('rina', 'GET', `/petugas/individu/${glad.individu_id}?keperluan=dilayani`)
+  const [, query] = /kabar\/surat\.pdf(\?[^"]+)/.exec(body) ?? assert.fail(body)
+  assert.match(
+    (await print('rina', query)).join(),
+    /^(?!.*(kesehatan|dikabulkan)).*Pemeriksaan sudah selesai/,
+  )
+  assert.match((await print('budi', query)).join(), /kesehatan Anda aktif/)
+  assert.doesNotMatch((await print('mimin', query)).join(), /Senang/)
+  await seal(regency, glad)
+  assert.doesNotMatch((await print('rina', query)).join(), /Senang/)
+})
+
+test('a proposed ending that the village has printed with its reason gets no second letter', async () => {
+  await createRecipient(regency, 'Bu Sekali')
+  await propose(regency, await examine(regency, 'Bu Sekali'))
+  assert.match(letterTo(await print('rina'), 'Bu Sekali'), /Alasannya: /)
+  assert.deepEqual(await countsOf('budi', officeLettersWork), [])
+})
+
+test('a refusal that was handed over without its reason starts no time, and is still printed half a year later', async (t) => {
+  t.after(() => testDb.setJam(WINDOW_OPEN))
+  const refuse = async (nama: string) => {
+    const { perkara_id, warga } = await createCase(regency, nama, 'tidak_layak')
+    await handLetter(regency, perkara_id)
+    return { ...warga, perkara_id }
+  }
+  const contest = ({ perkara_id: akar_id }: { perkara_id: string }) =>
+    take(regency, randomUUID(), holderOf(akar_id), submitKeberatan, { akar_id, kanal: 'web', isi: 'Keliru.' })
+  const [untold, reader, last, late] = [
+    await refuse('Bu A'),
+    await refuse('Bu B'),
+    await refuse('Bu C'),
+    await refuse('Bu D'),
+  ]
+  await act(regency, 'warga', (a) => reachKabar(a, [reader]))
+  await notify(await createPhoned('Dapat', '6281200000015'), ['anggaran.masuk'])
+  await finishSms()
+  await testDb.setJam('2027-07-01T09:00:00+07:00')
+  await finishSms()
+  await contest(untold)
+  await assert.rejects(contest(reader), { code: 'keberatan.lewat_waktu' })
+  const letters = await printAtOffice()
+  assert.equal(letters.length, 4, 'old good news needs no letter')
+  assert.match(letterTo(letters, 'Bu C'), /Alasannya: .*setidaknya sampai 12 Agustus 2027/)
+  await testDb.setJam('2027-09-01T09:00:00+07:00')
+  await deliver()
+  await testDb.setJam('2027-10-13T23:00:00+07:00')
+  await contest(last)
+  await testDb.setJam('2027-10-14T01:00:00+07:00')
+  await assert.rejects(contest(late), { code: 'keberatan.lewat_waktu' })
 })
 
 test('the letter of a request that the village took gives its answer, or the reason of its refusal', async () => {
@@ -148,7 +285,7 @@ test('the letter of a request that the village took gives its answer, or the rea
   }
   const [answered, refused] = [await start('Jumi'), await start('Tuti')]
   await post('budi', `perkara/${answered}/tracePerubahan`, { ke: 'dijawab', kata: 'Keduanya tercatat.' })
-  assert.doesNotMatch(letterTo(await print('rina'), 'Jumi'), /Keduanya/)
+  assert.doesNotMatch((await print('rina')).join(), /Jumi/)
   assert.match(letterTo(await printAtOffice(), 'Jumi'), /Sudah dijawab.*Keduanya tercatat.*22 Desember/)
   await post('budi', `perkara/${refused}/checkPerubahan`, { ke: 'usul_ditolak', kata: 'Diperiksa.' })
   await post('hendra', `perkara/${refused}/confirmPerubahan`, { ke: 'ditolak', kata: 'Ia ikut neneknya.' })
@@ -262,7 +399,7 @@ test('who asked for PKH and is only listed reads no approval', async () => {
   assert.doesNotMatch(letter, /Disetujui|: Menerima/)
 })
 
-test('a month’s winner and loser look alike to the village, and its letter does not replace the office’s', async () => {
+test('a month’s winner and loser look alike to the village', async () => {
   await createPassed('Bu Menang', 'PKH', 1)
   await createPassed('Bu Kalah', 'PKH', 9)
   await createPassed('Bu Tunggu', null, null)
@@ -286,12 +423,14 @@ test('a month’s winner and loser look alike to the village, and its letter doe
     dasar: 'SK 9/2026',
   })
   await playMonth(regency, { periode, benih: 'padi menguning', dasar: 'SK 1/2026', kuota: 19 })
-  const short = await print('rina')
-  const insideOf = (nama: string): string =>
-    /PEMERINTAH.*Tiket/.exec(letterTo(short, nama))?.[0] ?? assert.fail(nama)
-  assert.equal(insideOf('Bu Menang'), insideOf('Bu Kalah'))
-  await deliver()
   const sheets = await printAtOffice()
+  const { body } = await ask('rina', 'GET', '/petugas/kabar')
+  for (const nama of ['Bu Menang', 'Bu Kalah'])
+    assert.match(
+      body.split('<tr>').find((row) => row.includes(nama)) ?? '',
+      />Keputusan bulan ini sudah keluar</,
+    )
+  await deliver()
   assert.match(
     letterTo(sheets, 'Bu Mudah'),
     /Anda mendapat .*Bantuannya Rp200\.000 untuk November 2026.*Surat lengkap/,
@@ -305,7 +444,7 @@ test('a month’s winner and loser look alike to the village, and its letter doe
   assert.match(winner, /\(PKH\): Menerima Rp600\.000 untuk .*Rp2\.400\.000 per tahun/)
   assert.match(
     letterTo(sheets, 'Bu Kalah'),
-    /\(PKH\): Tidak disetujui.*lebih mampu.*Batas mengajukan keberatan: \d/,
+    /\(PKH\): Tidak disetujui.*lebih mampu.*sejak kabar ini sampai.*sampai 7 Januari 2027/,
   )
   assert.match(
     letterTo(sheets, 'Bu Tunggu'),

@@ -5,12 +5,12 @@ import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { recordDiberitahu } from '../../benefits/kelayakan/record-told.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
-import { Uuid } from '../../core/perkara/fields.ts'
+import { KodeDesa, Uuid } from '../../core/perkara/fields.ts'
 import { findLetterIds } from './cetakan-store.ts'
 import { findNoticeNeeds, isToRead } from './letter-needs.ts'
 import { readShownForm } from '../../core/penduduk/akomodasi/letter-form.ts'
 import { MOST_LETTERS, type Surat } from './surat.ts'
-import { IS_PRINTED, IS_SHUT, letterIdSql, NOTICES, waitsFor } from './waiting.ts'
+import { IS_PRINTED, IS_WAITING, isCarriedBy, letterIdSql, NOTICES, waitsFor } from './waiting.ts'
 
 export const CARRIERS = ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'] as const
 
@@ -20,7 +20,8 @@ const LETTER_IDS = Type.Optional(Type.Array(Uuid, { maxItems: 2 * MOST_LETTERS }
 
 /**
  * An officer records which of their notices were handed over; the time for an answer or an appeal starts then. Each
- * person can read who recorded it. Notices recorded earlier don't change.
+ * person can read who recorded it. Notices recorded earlier don't change. A decision that the social office has not printed starts no
+ * time, and waits again when its letter is printed.
  */
 export const handKabar = defineOfficeAct('kabar', 'handKabar', {
   oleh: CARRIERS,
@@ -28,26 +29,33 @@ export const handKabar = defineOfficeAct('kabar', 'handKabar', {
   fields: { kabar_id: Type.Array(Uuid, { minItems: 1, maxItems: MOST_LETTERS }) },
   hands: HANDED,
   async run(act, { peristiwa_id, kabar_id }) {
-    return recordDelivery(act, peristiwa_id, sql`k.kabar_id = any (${kabar_id}::uuid[])`, [])
+    const delivered = sql`k.kabar_id = any (${kabar_id}::uuid[]) and ${isCarriedBy(act)} and ${IS_WAITING}`
+    return recordDelivery(act, peristiwa_id, delivered, [])
   },
 })
 
 /**
  * The same for all letters of one print, but those in `belum_sampai`, which go on waiting. Returns the number of letters, also when
  * it is sent again. A letter that is to be read out also goes on waiting, unless it is in `sudah_dibacakan`.
- * Problems: kabar.belum_dicetak, kabar.cetakan_berubah.
+ * With `kode_desa`, only that village's letters. Problems: kabar.belum_dicetak, kabar.cetakan_berubah.
  */
 export const handCetakan = defineOfficeAct('kabar', 'handCetakan', {
   oleh: CARRIERS,
   correction: { by: 'undoHandKabar' },
   isFromRow: true,
-  fields: { cetakan_id: Uuid, belum_sampai: LETTER_IDS, sudah_dibacakan: LETTER_IDS },
+  fields: {
+    cetakan_id: Uuid,
+    kode_desa: Type.Optional(KodeDesa),
+    belum_sampai: LETTER_IDS,
+    sudah_dibacakan: LETTER_IDS,
+  },
   hands: HANDED,
-  async run(act, { peristiwa_id, cetakan_id, belum_sampai = [], sudah_dibacakan = [] }) {
+  async run(act, { peristiwa_id, cetakan_id, kode_desa, belum_sampai = [], sudah_dibacakan = [] }) {
     const printed = await findLetterIds(act, cetakan_id)
     if (printed.length === 0) throw new Problem('kabar.belum_dicetak')
     if (belum_sampai.some((id) => !printed.includes(id))) throw new Problem('kabar.cetakan_berubah')
-    const delivered = sql`k.cetakan_id = ${cetakan_id} and ${IS_PRINTED} and k.surat_id <> all (${belum_sampai}::uuid[])`
+    const delivered = sql`k.cetakan_id = ${cetakan_id} and ${IS_PRINTED} and k.surat_id <> all (${belum_sampai}::uuid[])
+      and ${waitsFor(act, kode_desa)}`
     const handed = await recordDelivery(act, peristiwa_id, delivered, sudah_dibacakan)
     const { rows } = await sql<{ jumlah: number }>`
       select count(distinct surat_id)::int as jumlah from kabar
@@ -77,9 +85,9 @@ async function recordDelivery(
 ): Promise<Static<typeof HANDED>> {
   const found = await sql<Handed>`
     select k.kabar_id, k.individu_id, k.perkara_id, k.kode_kabkota, k.antar, i.status_hidup = 'meninggal' as "isDead",
-      ${IS_PRINTED} or ${IS_SHUT} and k.dicetak_dinas is not null as "isInForm",
+      ${IS_PRINTED} or k.dicetak_dinas is not null as "isInForm",
       case when ${IS_PRINTED} then k.surat_id else ${letterIdSql(sql`${peristiwa_id}`)} end as surat_id
-    from ${NOTICES} where ${which} and ${waitsFor(act)}`.execute(act.tx)
+    from ${NOTICES} where ${which}`.execute(act.tx)
   const formed = found.rows.filter(({ antar }) => antar !== null)
   const needsOf = await findNoticeNeeds(act, formed)
   const held = formed.filter(

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
+import { sendDecisions } from '../../../test/support/citizen/office-letters.ts'
 import { createCase, sendOffice, step } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { fillForm } from '../../../test/support/acts/forms.ts'
@@ -10,6 +11,8 @@ import { sealIndividu } from '../../records/individu/protection/seal-individu.ts
 import { insertKabar } from '../../core/kabar/kabar-store.ts'
 import { handTiket, pinIndex } from '../../core/perkara/citizen/tiket.ts'
 import { submitUsulan } from '../../intake/usulan/submit-usulan.ts'
+import { countItems, readItems } from '../../core/work/read-work.ts'
+import { lettersWork } from './letters-work.ts'
 import { findSurat } from './surat.ts'
 
 // Notices for people without a telephone: who hands them over, and who never sees them.
@@ -33,6 +36,7 @@ await act(regency, 'lestari', (a) =>
     { ...slamet, kode: 'penetapan.hasil', pembawa: 'desa', periode: '2026-11', kode_kabkota: '3201' },
   ]),
 )
+await sendDecisions(regency)
 
 /** The letters that wait for this officer, by person. */
 async function lettersOf(who: OfficerName): Promise<string[]> {
@@ -73,6 +77,7 @@ test('who works on the case brings the letters of a sealed person and of the spe
   await give('tim')
   const { body } = await ask('sri', 'GET', '/petugas/kabar')
   assert.match(body, /Nama dirahasiakan/)
+  assert.match(body, /Sampaikan langsung sebelum mencatat/)
   assert.doesNotMatch(body, /Dewi/)
   assert.equal(
     (await ask('sri', 'GET', '/petugas/kabar/surat.pdf')).headers['content-type'],
@@ -94,11 +99,8 @@ test('a letter waits until its officer records that it was handed over; nobody e
   const { kabar_id } = await readStatus(karto.warga.individu_id)
   const { kabar_id: secret } = await readStatus(wahyuni.warga.individu_id)
   const sent = { peristiwa_id: '01a1c32f-0100-7a53-995a-09920b6b65aa', kabar_id: [kabar_id, secret] }
-  const waiting = async () =>
-    /Serahkan surat kepada warga<\/a><\/td><td class="n">(\d+)/.exec(
-      (await ask('rina', 'GET', '/petugas')).body,
-    )?.[1]
-  const before = Number(await waiting())
+  const waiting = async () => countItems(await act(regency, 'rina', (a) => readItems(a, lettersWork)))
+  const before = await waiting()
   await ask('mimin', 'POST', '/api/v1/kabar/handKabar', sent)
   await ask('sri', 'POST', '/api/v1/kabar/handKabar', sent)
   assert.equal((await readStatus(karto.warga.individu_id)).status, 'antre')
@@ -106,7 +108,7 @@ test('a letter waits until its officer records that it was handed over; nobody e
   assert.match(body, /Pak Karto[^<]*Musyawarah desa belum menyepakati usulan Anda</, 'which letter it is')
   await fillForm(app, 'rina', '/petugas/kabar/handKabar', [['kabar_id', kabar_id]])
   assert.equal((await readStatus(karto.warga.individu_id)).status, 'sampai')
-  assert.equal(Number((await waiting()) ?? 0), before - 1, 'the village office’s first page counts them')
+  assert.equal(await waiting(), before - 1, 'the village office’s work counts them')
   await fillForm(app, 'budi', '/petugas/kabar/handKabar', [['kabar_id', secret]])
   assert.equal((await readStatus(wahyuni.warga.individu_id)).status, 'sampai')
   const { rows } = await testDb.owner.query(
@@ -118,7 +120,10 @@ test('a letter waits until its officer records that it was handed over; nobody e
 
 test('a letter that is no longer true is not carried: what was asked is there, or a newer one says more', async () => {
   const { perkara_id, warga } = await createCase(regency, 'Pak Ngatiman', 'perlu_dilengkapi')
-  const waits = async () => (await lettersOf('rina')).filter((id) => id === warga.individu_id).length
+  const waits = async () => {
+    await sendDecisions(regency)
+    return (await lettersOf('rina')).filter((id) => id === warga.individu_id).length
+  }
   assert.equal(await waits(), 1)
   await step(regency, perkara_id, 'rina', 'completeUsulan', 'diajukan')
   assert.equal(await waits(), 0)
@@ -154,7 +159,7 @@ test('who was proposed in a file has a PIN since the first letter, the same in e
       {
         ...warga,
         perkara_id,
-        kode: 'usulan.tidak_layak',
+        kode: 'usulan.belum_ditemui',
         pembawa: 'desa',
         periode: '2026-11',
         kode_kabkota: '3201',

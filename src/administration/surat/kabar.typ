@@ -76,8 +76,26 @@
   }
 }
 
-#if isi.surat.len() == 0 [Tidak ada surat yang menunggu diserahkan.]
-#for letter in isi.surat {
+// For the village's officer, so in Indonesian only (src/administration/surat/delivery-sheet.ts).
+#let delivery-sheet(d) = page(margin: (x: 2cm, top: 3cm, bottom: 2cm), background: none,
+  header: text(size: LARGE, strong[Daftar antar: #d.desa]))[
+  #metadata(none) <letter>
+  #d.amplop.len() surat tertutup dari Dinas Sosial. Daftar ini dicetak #d.tanggal.
+
+  Antarkan semuanya tanpa membukanya. Tulis sendiri tanggal dan penerimanya. Warga tidak perlu tanda tangan.
+  Jangan perlihatkan daftar ini kepada warga.
+
+  #table(columns: (auto, 1fr, 1fr, 4.6cm), inset: (x: 6pt, y: 9pt), stroke: 0.5pt,
+    table.header(..([No.], [Untuk], [Alamat], [Tanggal, penerima]).map(strong)),
+    ..d.amplop.enumerate(start: 1).map(((n, one)) => (
+      [#n], [#one.untuk #if one.pribadi [\ (hanya kepada orangnya)]], [#one.alamat], [],
+    )).flatten().map(table.cell.with(breakable: false)))
+
+  Sesudah mengantar, buka “Surat untuk diserahkan”. Tandai yang belum sampai, lalu catat sekaligus.
+  Surat yang isinya sudah dibaca warga di situs tidak tampil di sana. Teruskan pesan warga ke Dinas Sosial.
+]
+
+#let sheets(letter) = {
   let parts = letter.map(s => if s.mudah == none { ((s, full),) } else { ((s, easy), (s, full)) }).join()
   for (n, (s, write)) in parts.enumerate() {
     pagebreak(weak: true)
@@ -91,4 +109,10 @@
     outside(s)
     write(s)
   }
+}
+
+#if isi.berkas.len() == 0 [Tidak ada surat yang menunggu diserahkan.]
+#for bundle in isi.berkas {
+  if bundle.pengantar != none { delivery-sheet(bundle.pengantar) }
+  for letter in bundle.surat { sheets(letter) }
 }

@@ -1,5 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
+import { KABAR_RULES } from '../../core/kabar/kabar-rules.ts'
 import { type Akomodasi, NO_NEEDS } from '../../core/penduduk/akomodasi/akomodasi.ts'
 import { findNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { formatInstructions } from '../../core/penduduk/akomodasi/instructions.ts'
@@ -8,7 +9,6 @@ import { routeLetters } from '../../core/penduduk/akomodasi/route-letters.ts'
 import { findBahasaBulk } from '../../core/penduduk/bahasa-store.ts'
 import type { Letter } from './arrange-letters.ts'
 import type { Surat } from './surat.ts'
-import { isVillage } from './waiting.ts'
 
 type Addressed = Pick<Surat, 'individu_id' | 'perkara_id' | 'isDead'>
 
@@ -65,7 +65,7 @@ export async function findCarrying(act: Act, letters: readonly Letter[]): Promis
       ...(heard.includes(notice)
         ? [say('surat_bacakan', { bahasa: languages.get(notice.individu_id) ?? 'id' })]
         : []),
-      ...(isVillage(act) && notice.isShut ? [say('surat_tertutup_dinas')] : []),
+      ...(isReasonOral(notice) ? [say('surat_alasan_lisan')] : []),
     ]
     return isForFamily && sentences.length > 0
       ? [`${notice.nama_lengkap}: ${sentences.join(' ')}`]
@@ -81,6 +81,11 @@ export async function findCarrying(act: Act, letters: readonly Letter[]): Promis
       },
     ]),
   )
+}
+
+/** A case team's letter is neutral, unless it answers a report. */
+function isReasonOral({ kode, isOpen, isDead }: Surat): boolean {
+  return !isOpen && !isDead && KABAR_RULES[kode].closed !== undefined && !kode.startsWith('perubahan.')
 }
 
 /** A need that came too late to change the notice's route holds nothing up. */

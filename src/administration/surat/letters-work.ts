@@ -1,22 +1,28 @@
-import { sql } from 'kysely'
 import { type Work, defineWork, dueAfter } from '../../core/work/work.ts'
+import { type Envelope, listEnvelopes } from './count-letters.ts'
 import { handKabar } from './hand-kabar.ts'
-import { countSurat } from './surat.ts'
-import { NOTICES, waitsFor, LETTER_DAYS } from './waiting.ts'
+import { KABAR_PAGE, lettersHref } from './kabar-address.ts'
+import { isVillage, LETTER_DAYS } from './waiting.ts'
 
-/** A late letter becomes the head's own work as well. */
+/** One item for what one press records: a village's part of a print. A late letter becomes the head's own work as well. */
 export const lettersWork: Work = defineWork('kabar', {
   cost: { kind: 'surat', class: 'batch', unit: 'village', minutes: 1.5 },
   owners: handKabar.oleh,
   whenLate: [],
-  href: '/petugas/kabar',
+  href: KABAR_PAGE,
   async waiting(act) {
-    const jumlah = await countSurat(act)
-    if (jumlah === 0) return []
-    const { rows } = await sql<{ created_at: Date }>`
-      select k.created_at from ${NOTICES} where ${waitsFor(act)} order by k.created_at limit 1`.execute(
-      act.tx,
+    // the social office's own round crosses villages, and must not name a protected person's
+    const villageOf = ({ kode_desa }: Envelope): string | null => (isVillage(act) ? kode_desa : null)
+    const rounds = Map.groupBy(await listEnvelopes(act), (one) =>
+      lettersHref(KABAR_PAGE, one.cetakan_id, villageOf(one)),
     )
-    return rows.map(({ created_at }) => ({ due: dueAfter(created_at, LETTER_DAYS), jumlah }))
+    return [...rounds].flatMap(([href, letters]) =>
+      letters.slice(0, 1).map((oldest) => ({
+        due: dueAfter(oldest.since, LETTER_DAYS),
+        jumlah: letters.length,
+        kode_desa: villageOf(oldest),
+        href,
+      })),
+    )
   },
 })

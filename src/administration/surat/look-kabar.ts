@@ -29,8 +29,9 @@ type Typed = Parameters<FindChoices>[2]
 
 /** The print that a form is about: the one that its page named, or else the oldest. */
 async function findChosen(act: Act, typed: Typed): Promise<Cetakan | undefined> {
-  const [prints, named] = [await listCetakan(act), typed?.['cetakan_id']]
-  return Value.Check(Uuid, named) ? prints.find(({ cetakan_id }) => cetakan_id === named) : prints[0]
+  const named = typed?.['cetakan_id']
+  if (!Value.Check(Uuid, named)) return (await listCetakan(act))[0]
+  return (await listCetakan(act, named)).find(({ cetakan_id }) => cetakan_id === named)
 }
 
 export async function chooseCetakan(act: Act, _chosen?: string, typed?: Typed): Promise<Choice[]> {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, afterEach, test } from 'node:test'
 import { sql } from 'kysely'
+import { sendDecisions } from '../../../test/support/citizen/office-letters.ts'
 import { createCase, sendOffice, step } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createFamily, type Family, nextVillage } from '../../../test/support/aid/jawaban.ts'
@@ -21,7 +22,8 @@ import { sealIndividu } from '../../records/individu/protection/seal-individu.ts
 import { arrangeLetters } from './arrange-letters.ts'
 import { readDetails } from './letter-details.ts'
 import { comparePlaces, readPlace } from '../../core/penduduk/cells/read-place.ts'
-import { countSurat, findSurat } from './surat.ts'
+import { listEnvelopes } from './count-letters.ts'
+import { findSurat } from './surat.ts'
 import { writeLetter } from './write-letter.ts'
 
 // One letter a household: what it holds, what it never holds, and how a whole print is recorded.
@@ -69,13 +71,13 @@ async function post(tindakan: string, sent: object, who: OfficerName = 'rina'): 
   return (await ask(who, 'POST', `/api/v1/kabar/${tindakan}`, { peristiwa_id: randomUUID(), ...sent })).body
 }
 
-const count = (who: OfficerName = 'rina') => act(regency, who, countSurat)
+const count = async (who: OfficerName = 'rina') => (await act(regency, who, listEnvelopes)).length
 
 test('a family of five gets one letter that says its news once, and hints at no sealed member and nobody’s health', async () => {
   const family = await createFamily(regency, 'Karto', DESA, { others: ['Sumi', 'Tono', 'Wati', 'Yanti'] })
   const [sumi = '', , , yanti = ''] = family.others.map((one) => one.individu_id)
-  await notify(everybody(family), 'penetapan.hasil')
-  await notify([sumi], 'pbi.ditolak')
+  await notify(everybody(family), 'kelayakan.tetap')
+  await notify([sumi], 'pbi.akan_berakhir')
   await sendOffice(regency, 'sri', sealIndividu, {
     peristiwa_id: randomUUID(),
     individu_id: yanti,
@@ -90,9 +92,9 @@ test('a family of five gets one letter that says its news once, and hints at no 
     shared?.kabar
       .filter(({ nama }) => nama)
       .map(({ kata, nama }) => [kata, nama?.split(/, (?:dan )?/).toSorted()]),
-    [[sayKabar('id', 'penetapan.hasil'), ['Karto', 'Sumi', 'Tono', 'Wati']]],
+    [[sayKabar('id', 'kelayakan.tetap'), ['Karto', 'Sumi', 'Tono', 'Wati']]],
   )
-  assert.match(own?.kabar[0]?.kata ?? '', /^Ada keputusan untuk Anda\./)
+  assert.match(own?.kabar[0]?.kata ?? '', /^Jaminan kesehatan Anda/)
   assert.deepEqual([await count(), await count('sri')], [2, 1])
   const { body, pages } = await print()
   assert.match(body, /Cetak 2 surat[^]*Keluarga Karto[^]*kabar untuk 4 orang/)
@@ -107,7 +109,7 @@ test('a household’s letter has each language of its people once, and Indonesia
     await recordBahasa(a, [family.individu_id, euis], 'su')
     await recordBahasa(a, [sri], 'jv')
   })
-  await notify(everybody(family), 'penetapan.hasil')
+  await notify(everybody(family), 'kelayakan.tetap')
   assert.deepEqual(
     (await readLetters('rina')).map(({ judul }) => judul),
     ['Wartos kanggo kulawarga Ujang', 'Kabar kagem kulawarga Ujang', 'Kabar untuk keluarga Ujang'],
@@ -142,6 +144,7 @@ test('news never waits on paper, also where an earlier version stored it as a le
 
 test('a refusal that was overturned is not carried, and nobody is asked to answer what is over', async () => {
   const { perkara_id } = await createCase(regency, 'Bu Menang', 'tidak_layak')
+  await sendDecisions(regency)
   assert.equal(await count(), 1)
   await step(regency, perkara_id, 'sri', 'grantKeberatan', 'layak', { peristiwa_id: randomUUID() })
   await step(regency, perkara_id, actor('yanto', 'kepala_opd'), 'grantKeberatan', 'layak')
@@ -159,7 +162,7 @@ test('a refusal that was overturned is not carried, and nobody is asked to answe
 test('a dead man’s letter goes to his family and asks nothing of him', async () => {
   const family = await createFamily(regency, 'Parman', DESA, { others: ['Yatmi'] })
   const { individu_id } = family
-  await notify(everybody(family), 'penetapan.hasil')
+  await notify(everybody(family), 'kelayakan.tetap')
   for (const kode of ['kelayakan.diusulkan', 'pbi.akan_berakhir', 'usulan.perlu_dilengkapi'] as const)
     await notify([individu_id], kode)
   for (const [who, sumber] of [
@@ -198,7 +201,7 @@ test('letters come in the order of hamlet, RW and RT, however the address was wr
     const family = await createFamily(regency, `Warga ${'FEDCBA'[n]}`, DESA, {
       head: { alamat: addresses[n] ?? '' },
     })
-    await notify(everybody(family), 'penetapan.hasil')
+    await notify(everybody(family), 'kelayakan.tetap')
   }
   assert.deepEqual(
     (await readLetters('rina')).map(({ tempat }) => tempat.split(', Pondok')[0]),
@@ -211,7 +214,7 @@ test('a print is recorded at once, but not a letter that was excepted, nor a not
   const families = []
   for (const nama of ['Agus', 'Bayu', 'Cecep'])
     families.push(await createFamily(regency, nama, DESA, { others: [`Istri ${nama}`] }))
-  await notify(families.flatMap(everybody), 'penetapan.hasil')
+  await notify(families.flatMap(everybody), 'kelayakan.tetap')
   assert.match(await post('handCetakan', { cetakan_id: randomUUID() }), /kabar\.belum_dicetak/)
   const { cetakan_id, letters, pages } = await print()
   const again = await ask('rina', 'GET', `/petugas/kabar/surat.pdf?cetakan=${cetakan_id}`)
@@ -261,7 +264,7 @@ test('the time to answer starts with the real delivery, and a delivery that a co
 test('a wrong letter that was printed is corrected on paper, also to somebody who has a telephone since', async () => {
   const { perkara_id, warga } = await createCase(regency, 'Pak Keliru', 'tidak_layak')
   const { individu_id } = warga
-  await print()
+  await sendDecisions(regency)
   await act(regency, 'rina', (a) =>
     saveTarget(a, [{ individu_id, kode_kabkota: '3201', nomor: '62800000009' }]),
   )
@@ -280,7 +283,7 @@ test('with more than one print holds, each household is still whole and in one p
     families.push(
       await createFamily(regency, nama, desa, { others: [1, 2, 3, 4].map((n) => `${nama} ${n}`) }),
     )
-  await notify(families.flatMap(everybody), 'penetapan.hasil', desa)
+  await notify(families.flatMap(everybody), 'kelayakan.tetap', desa)
   await testDb.setJam('2026-11-10T09:01:00+07:00')
   await notify(families.flatMap(everybody), 'individu.berubah', desa)
   assert.equal(await count('yanto'), 102)

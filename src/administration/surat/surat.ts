@@ -2,14 +2,14 @@ import { type RawBuilder, sql } from 'kysely'
 import { LETTER_ONLY } from '../../core/kabar/kabar-rules.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
-import { MOST_COUNTED } from '../../core/petugas/home.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { KodeKabar } from '../../core/kabar/kabar.ts'
 import {
+  IS_BY_OFFICE,
   IS_OPEN,
   IS_PRINTED,
   IS_PRIVATE,
-  IS_SHUT,
+  WAITS_SINCE,
   LETTER_KEY,
   letterIdSql,
   NOTICES,
@@ -49,8 +49,10 @@ export interface Surat {
   isPrintedByOffice: boolean
   /** Null unless it is to arrive in her own form. */
   antar: Route | null
-  /** That form is the social office's print. */
+  /** The social office has printed it as it is to arrive, so the village only carries it. */
   isShut: boolean
+  isCarriedByOffice: boolean
+  waitsSince: Date
   /** Null for a sealed person. */
   nama_lengkap: string | null
   tanggal_lahir: string | null
@@ -78,19 +80,24 @@ export async function findSurat(act: Act, cetakan_id = ''): Promise<Surat[]> {
 }
 
 /** The same of those that nobody has printed yet. */
-export async function findUnprinted(act: Act, cetakan_id: string): Promise<Surat[]> {
+export async function findUnprinted(act: Act, cetakan_id: string, kode_desa?: string): Promise<Surat[]> {
   return readNotices(
     act,
-    await pickNotices(act, sql`not ${IS_PRINTED} and ${waitsFor(act)}`),
+    await pickNotices(act, sql`not ${IS_PRINTED} and ${waitsFor(act, kode_desa)}`),
     letterIdSql(sql`${cetakan_id}`),
   )
 }
 
 /** The notices of a print that still wait. `isAgain`: for printing again, by the households of today. */
-export async function findPrinted(act: Act, cetakan_id: string, isAgain = false): Promise<Surat[]> {
+export async function findPrinted(
+  act: Act,
+  cetakan_id: string,
+  kode_desa?: string,
+  isAgain = false,
+): Promise<Surat[]> {
   const { rows } = await sql<{ kabar_id: string }>`
     select k.kabar_id from ${NOTICES}
-    where k.cetakan_id = ${cetakan_id} and ${IS_PRINTED} and ${waitsFor(act)}`.execute(act.tx)
+    where k.cetakan_id = ${cetakan_id} and ${IS_PRINTED} and ${waitsFor(act, kode_desa)}`.execute(act.tx)
   const ids = rows.map(({ kabar_id }) => kabar_id)
   return readNotices(act, ids, isAgain ? letterIdSql(sql`${cetakan_id}`) : sql`k.surat_id`)
 }
@@ -103,17 +110,22 @@ interface Picked {
 
 /**
  * The notices of at most MOST_LETTERS whole letters, village by village. Those about a case come before monthly results, because
- * the time to answer runs. Reads a fixed number of rows, however many wait.
+ * the time to answer runs. Reads a fixed number of rows, however many wait. `along` is for the social office's stack:
+ * the notices that join these letters. Its villages are not split by that order.
  */
-export async function pickNotices(act: Act, which: RawBuilder<unknown>): Promise<string[]> {
-  const waiting = sql`select k.kabar_id, k.individu_id, ${LETTER_KEY} as letter from ${NOTICES}
-    where ${which}`
+export async function pickNotices(
+  act: Act,
+  which: RawBuilder<unknown>,
+  along?: RawBuilder<unknown>,
+): Promise<string[]> {
+  const notices = sql`select k.kabar_id, k.individu_id, ${LETTER_KEY} as letter from ${NOTICES}`
+  const order = along ? sql`k.kode_desa` : sql`k.perkara_id is null, k.kode_desa`
   const { rows } = await sql<Picked>`
-    ${waiting} order by k.perkara_id is null, k.kode_desa, k.created_at limit ${MOST_NOTICES}`.execute(act.tx)
+    ${notices} where ${which} order by ${order}, k.created_at limit ${MOST_NOTICES}`.execute(act.tx)
   const letters = new Set([...new Set(rows.map(({ letter }) => letter))].slice(0, MOST_LETTERS))
   const idsOf = (list: readonly Picked[]): string[] =>
     list.filter(({ letter }) => letters.has(letter)).map(({ kabar_id }) => kabar_id)
-  if (rows.length < MOST_NOTICES) return idsOf(rows)
+  if (rows.length < MOST_NOTICES && !along) return idsOf(rows)
   // these households may have more notices further back
   const people = rows.filter(({ letter }) => letters.has(letter)).map(({ individu_id }) => individu_id)
   const families = [...letters].map((letter) => letter.split(' ')[1])
@@ -122,7 +134,10 @@ export async function pickNotices(act: Act, which: RawBuilder<unknown>): Promise
     act.tx,
   )
   const everybody = [...people, ...members.rows.map(({ individu_id }) => individu_id)]
-  const whole = await sql<Picked>`${waiting} and k.individu_id = any (${everybody}::uuid[])`.execute(act.tx)
+  const whole = await sql<Picked>`
+    ${notices} where (${which} or ${along ?? sql`false`}) and k.individu_id = any (${everybody}::uuid[])`.execute(
+    act.tx,
+  )
   return idsOf(whole.rows)
 }
 
@@ -144,7 +159,8 @@ export async function readNotices(
       ${VILLAGE_NAME} as desa, ${IS_OPEN} as "isOpen", i.status_hidup = 'meninggal' as "isDead", i.nama_lengkap,
       ${IS_PRIVATE} as "isPrivate", i.tanggal_lahir::text, m.hubungan_keluarga, k.alasan, t.tiket, t.kiriman_id, t.pin_bi,
       i.protection_level <> 'biasa' as "isSealed", ${IS_PRINTED} as "isPrinted", k.cetakan_dinas_id is not null as "isPrintedByOffice",
-      k.antar, k.berubah, ${IS_SHUT} as "isShut",
+      k.antar, k.berubah, k.dicetak_dinas is not null as "isShut", ${WAITS_SINCE} as "waitsSince",
+      ${IS_BY_OFFICE} as "isCarriedByOffice",
       coalesce(p.jenis = 'usulan' and p.kanal = 'impor', false) as "isFromFile", t.kunci is not null as "isJoined"
     from ${NOTICES}
     ${joinVillage(sql`k.kode_desa`)}
@@ -172,46 +188,4 @@ export async function readNotices(
     })),
   )
   return rows
-}
-
-/** The notices that are read to count so many letters: first enough for monthly results, and then enough for large families. */
-const COUNTED_NOTICES = [1.5 * MOST_COUNTED, 8 * MOST_COUNTED]
-
-/** How many letters wait for this officer, up to MOST_COUNTED. A notice that `isPrinted` counts with the letter of its print. */
-export async function countSurat(
-  act: Act,
-  { which, isPrinted } = { which: waitsFor(act), isPrinted: IS_PRINTED },
-): Promise<number> {
-  let letters = 0
-  for (const most of COUNTED_NOTICES) {
-    const { rows } = await sql<Counted>`
-      select k.individu_id, k.kode_desa, case when ${isPrinted} then k.surat_id::text
-        when not ${IS_OPEN} or k.antar is not null or ${IS_PRIVATE} or i.status_hidup = 'meninggal' then ${LETTER_KEY} end as letter
-      from ${NOTICES} where ${which} limit ${most}`.execute(act.tx)
-    letters = await countLetters(act, rows)
-    if (letters >= MOST_COUNTED || rows.length < most) break
-  }
-  return Math.min(letters, MOST_COUNTED)
-}
-
-interface Counted {
-  individu_id: string
-  kode_desa: string
-  /** Null for the letter of a living person's household. */
-  letter: string | null
-}
-
-/** Reads the households together: `LETTER_KEY` looks each one up, which would be a third of a home page's reads. */
-async function countLetters({ tx, actor }: Act, notices: readonly Counted[]): Promise<number> {
-  if (notices.length === 0) return 0
-  const { rows } = await sql<{ individu_id: string; keluarga_id: string }>`
-    select individu_id, keluarga_id from anggota_keluarga
-    where individu_id = any (${notices.map(({ individu_id }) => individu_id)}::uuid[]) and sampai is null
-      and kode_kabkota in (${sql.join(actor.kabkota.split(','))})`.execute(tx)
-  const families = new Map(rows.map((row) => [row.individu_id, row.keluarga_id]))
-  const keys = notices.map(
-    ({ letter, kode_desa, individu_id }) =>
-      letter ?? `${kode_desa} ${families.get(individu_id) ?? individu_id}`,
-  )
-  return new Set(keys).size
 }

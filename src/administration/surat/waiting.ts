@@ -1,9 +1,10 @@
 import { type RawBuilder, sql } from 'kysely'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import { CLOSED_CHANGE, OWN_CHANGES } from '../../core/kabar/changes.ts'
+import { OWN_CHANGES } from '../../core/kabar/changes.ts'
 import { codesWhere, NEWS } from '../../core/kabar/kabar-rules.ts'
 import { isOvertakenSql } from '../../core/kabar/overtaken.ts'
+import { IS_CLOSED } from '../../core/kabar/paper.ts'
 import { caresFor, NEIGHBOURS } from '../../records/individu/protection/case-team.ts'
 import { isWithin } from '../../core/perkara/queue/queue-store.ts'
 
@@ -20,16 +21,16 @@ export const NOTICES = sql`kabar k join individu i on i.individu_id = k.individu
 /** The village office brings it. */
 export const IS_OPEN = sql`(k.pembawa = 'desa' and i.protection_level = 'biasa')`
 
-const CLOSED_DECISIONS = codesWhere(({ closed, kind }) => closed !== undefined && kind === 'decision')
-const IS_CLOSED = sql`(k.kode = any (${CLOSED_DECISIONS}::text[]) or k.berubah ~ ${CLOSED_CHANGE})`
-
 /** The social office carries this letter in her own form. Whoever reads a decision out learns it, so the village reads none. */
 export const IS_BY_OFFICE = sql`coalesce(k.antar = 'dinas' or k.antar = 'lisan' and ${IS_CLOSED}
   or k.antar = 'tertutup' and k.dicetak_dinas is null, false)`
 
-/** Only the social office's print is her letter in her own form, so the village waits for that. */
-export const IS_SHUT = sql`coalesce(k.antar = 'tertutup' or k.antar = 'desa' and ${IS_CLOSED}
-  or k.berubah ~ ${CLOSED_CHANGE} and i.status_hidup = 'hidup', false)`
+/** The village has nothing to carry until the social office has printed it. The letter to a dead person's family has no reason. */
+const AWAITS_OFFICE = sql`(k.dicetak_dinas is null and (${IS_CLOSED} or k.cetakan_dinas_id is not null)
+  and i.status_hidup <> 'meninggal')`
+
+/** When its carrier's days began. */
+export const WAITS_SINCE = sql<Date>`coalesce(k.dikirim_desa, k.created_at)`
 
 /** The notice waits on paper, for whichever officer. */
 export const IS_WAITING = sql`k.kanal = 'surat' and k.status = 'antre' and k.kode <> all (${NEWS}::text[])
@@ -77,9 +78,11 @@ export function isVillage({ actor }: Pick<Act, 'actor'>): boolean {
   return NEIGHBOURS.includes(actor.peran)
 }
 
-/** The notice waits on paper, and this officer hands it over. */
-export function waitsFor(act: Act): RawBuilder<unknown> {
-  return sql`${isCarriedBy(act)} and ${IS_WAITING}`
+/** The notice waits on paper, and this officer can hand it over now: anywhere, or in this village. */
+export function waitsFor(act: Act, kode_desa?: string): RawBuilder<unknown> {
+  return sql`${isCarriedBy(act)} and ${IS_WAITING}
+    and ${isVillage(act) ? sql`not ${AWAITS_OFFICE}` : sql`true`}
+    and ${kode_desa ? sql`k.kode_desa = ${kode_desa} and ${IS_OPEN}` : sql`true`}`
 }
 
 /**
@@ -91,14 +94,13 @@ export function isCarriedBy(act: Act): RawBuilder<unknown> {
   const { tugas, peran, kabkota } = act.actor
   const regency = sql`k.kode_kabkota in (${sql.join(kabkota.split(','))})`
   if (isVillage(act))
-    return sql`${regency} and ${isWithin(tugas, 'k')} and ${IS_OPEN}
-      and not ${IS_BY_OFFICE} and (k.dicetak_dinas is not null or not ${IS_SHUT})`
+    return sql`${regency} and ${isWithin(tugas, 'k')} and ${IS_OPEN} and not ${IS_BY_OFFICE}`
   const ofTeam = sql`k.pembawa = 'tim' and ${caresFor(act)}`
   if (!PRINTERS.includes(peran)) return sql`${regency} and ${ofTeam}`
   // the first condition is that of the index kabar_kantor
   const own = sql`(k.pembawa = 'tim' or k.antar is not null) and (${ofTeam} or ${IS_OPEN} and ${IS_BY_OFFICE})`
   const late = new Date(act.now.getTime() - LETTER_DAYS * DAY_MS)
   return peran === 'kepala_opd'
-    ? sql`${regency} and (k.created_at <= ${late} or ${own})`
+    ? sql`${regency} and (k.created_at <= ${late} and ${WAITS_SINCE} <= ${late} or ${own})`
     : sql`${regency} and ${own}`
 }

@@ -12,7 +12,15 @@ import type { Details } from './letter-details.ts'
 import { type LetterAid, listStatedAid } from './read-letter-aid.ts'
 import type { Outcome } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
-import { type Message, sayOpenly, sayReason, writeAid, writeDecision, writeLocal } from './write-messages.ts'
+import {
+  isForecast,
+  type Message,
+  sayOpenly,
+  sayReason,
+  writeAid,
+  writeDecision,
+  writeLocal,
+} from './write-messages.ts'
 
 /** One fact of the easy letter: a picture (SVG), and a sentence a line. */
 export interface EasyRow {
@@ -77,19 +85,14 @@ export function writeEasy(bahasa: Bahasa, letter: Letter, details: Details): Eas
   return rows.filter(({ baris }) => baris.length > 0)
 }
 
-function writeNotice(
-  bahasa: Bahasa,
-  notice: Surat,
-  { outcomes, aid, changes, isByOffice }: Details,
-): EasyRow[] {
+function writeNotice(bahasa: Bahasa, notice: Surat, { outcomes, aid, changes }: Details): EasyRow[] {
   const { suratMudah: words } = wordsIn(bahasa)
-  const { kode, alasan, isOpen, kabar_id, surat_id } = notice
+  const { kode, isOpen, kabar_id, surat_id } = notice
   const outcome = outcomes.get(kabar_id)
   if (!isOpen && !outcome) return [result('letter', words.netral)]
   const changed = sayChanges(bahasa, notice, changes.get(kabar_id))
   if (changed) return [result('paper', changed), row('speak', formatText(bahasa, 'suratUbah.keliru'))]
-  if (!isByOffice && !outcome && KABAR_RULES[kode].closed)
-    return [result('letter', alasan?.startsWith('nilai.') ? sayOpenly(bahasa, notice) : words.tertutup)]
+  if (isForecast(notice)) return [result('letter', sayOpenly(bahasa, notice))]
   const programs = outcome?.programs.map((one) => sayProgram(bahasa, one)).join(', ')
   const about = programs && fill(words.tentang, { program: programs })
   const reason = writeReason(bahasa, outcome?.alasan ?? null, outcome?.programs[0], kode)

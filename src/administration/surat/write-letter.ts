@@ -3,7 +3,6 @@ import type { LetterForm } from '../../core/penduduk/akomodasi/letter-form.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { DTKS } from '../../benefits/penetapan/rule.ts'
 import { sayProgram } from '../../benefits/program/program-name.ts'
-import { KEBERATAN_WORKDAYS } from '../../oversight/keberatan/contest-aid.ts'
 import { formatTanggalOf } from '../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, formatText, wordsIn } from '../../platform/lib/words/words.ts'
 import type { Letter } from './arrange-letters.ts'
@@ -13,7 +12,6 @@ import { listStatedAid } from './read-letter-aid.ts'
 import type { Surat } from './surat.ts'
 import { type EasyRow, writeEasy } from './write-easy.ts'
 import {
-  isForecast,
   joinSentences,
   type Message,
   NO_MESSAGE,
@@ -44,15 +42,12 @@ interface Written {
   lembar: string
 }
 
-interface Formed extends Written {
+export interface Formed extends Written {
   /** In large print. */
   besar: boolean
   /** The sheet in easy words that goes before it. */
   mudah: { baris: EasyRow[]; lengkap: string } | null
 }
-
-/** Decisions that have no time to appeal, or not always. */
-const NO_LIMIT = /^(anggaran\.|keberatan\.|perubahan\.kabar)/
 
 /** Stands around a bold part until its sentence is formatted. */
 const BOLD = '\u0001'
@@ -169,14 +164,7 @@ function listAdvice(bahasa: Bahasa, letter: Letter, details: Details, said: read
   const { suratKabar: words } = wordsIn(bahasa)
   const notices = letter.notices.filter(({ isDead }) => !isDead)
   const { outcomes, isByOffice } = details
-  if (!isByOffice) {
-    const closed = notices.filter(
-      (one) => KABAR_RULES[one.kode].closed && !outcomes.has(one.kabar_id) && !isForecast(one),
-    )
-    const hasLimit = closed.some(({ kode }) => KABAR_RULES[kode].kind === 'decision' && !NO_LIMIT.test(kode))
-    const limit = hasLimit && fill(words.keberatan.umum, { hari: KEBERATAN_WORKDAYS })
-    return closed.length > 0 ? [joinSentences(words.tertutup, limit)] : []
-  }
+  if (!isByOffice) return []
   const gets = details.aid
     .get(letter.surat_id)
     ?.some((one) => one.isReceiving && !one.isHeld && one.program.file.bentuk !== 'iuran')

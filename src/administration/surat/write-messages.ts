@@ -34,7 +34,7 @@ export interface Message {
 
 export const NO_MESSAGE: Message = { hasil: null, jumlah: null, kata: null, alasan: null, keberatan: null }
 
-/** A notice as the village may read it, on its page and in its own print: the same for who wins and who loses. */
+/** A notice as the village may read it: the same for who wins and who loses. */
 export function sayOpenly(bahasa: Bahasa, notice: Surat): string {
   const { kode, alasan } = notice
   if (kode === 'penetapan.hasil') return sayKabar(bahasa, kode, isForecast(notice) ? alasan : null)

@@ -3,7 +3,7 @@ import type { KodeKabar } from './kabar.ts'
 
 /** How the notices of one code travel, and for how long they are true. */
 export interface KabarRule {
-  /** A decision, or something that the reader must do, goes on paper. News stands on the page and goes by SMS. */
+  /** A decision, or something that the reader must do, goes on paper unless it goes by SMS. News stands on the page and goes by SMS. */
   kind: 'decision' | 'task' | 'news'
   /**
    * `letter`: also for people who asked for SMS, because it starts a time to answer, and has the reason and a PIN, which others
@@ -16,6 +16,10 @@ export interface KabarRule {
   isPrivate: boolean
   /** What the village may not read, so that the social office prints a letter with it: the reason, or the result as well. */
   closed?: 'reason' | 'result'
+  /** It lies between two letters that have its reason, and can't be contested. The social office prints none for it. */
+  isInterim?: true
+  /** A refusal, a stop, a cut, a first amount or a new collector goes on paper even after an SMS: always, or in these statuses. */
+  paper?: true | readonly string[]
   /** The statuses of its case in which it is true. Null for a notice that is about no case, or that always holds. */
   during: readonly string[] | null
   /** More statuses, in which it is true only if it has no reason, and so was no refusal. */
@@ -48,8 +52,8 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'usulan.perlu_dilengkapi': { kind: 'task', isPrivate: false, during: ['perlu_dilengkapi'] },
   'usulan.belum_ditemui': { kind: 'task', isPrivate: false, during: ['diajukan', 'daftar_akhir', 'perlu_verifikasi_ulang'] },
   'usulan.janji': { kind: 'task', isPrivate: true, during: ['diajukan', 'daftar_akhir', 'perlu_verifikasi_ulang'] },
-  'usulan.tidak_disepakati': { kind: 'decision', isPrivate: false, closed: 'reason', during: ['tidak_disepakati'] },
-  'usulan.tidak_layak': { kind: 'decision', isPrivate: false, closed: 'reason', during: ['tidak_layak'] },
+  'usulan.tidak_disepakati': { kind: 'decision', paper: true, isPrivate: false, closed: 'reason', during: ['tidak_disepakati'] },
+  'usulan.tidak_layak': { kind: 'decision', paper: true, isPrivate: false, closed: 'reason', during: ['tidak_layak'] },
   'usulan.ditarik': { kind: 'decision', isPrivate: false, during: ['ditarik'] },
   'usulan.meninggal': { kind: 'decision', isPrivate: false, during: ['ditarik'] },
   'usulan.duplikat': { kind: 'news', isPrivate: false, during: ['duplikat'] },
@@ -67,8 +71,8 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'perubahan.diubah': { kind: 'decision', isPrivate: false, during: ['diubah'] },
   'perubahan.menunggu_dukcapil': { kind: 'task', isPrivate: false, during: ['menunggu_dukcapil'] },
   // it stands for many answers, among them those that may be appealed
-  'perubahan.kabar': { kind: 'decision', isPrivate: true, closed: 'reason', during: ANSWERED },
-  'perubahan.ditolak': { kind: 'decision', isPrivate: false, closed: 'reason', during: ['ditolak'] },
+  'perubahan.kabar': { kind: 'decision', paper: ['tidak_terlayani', 'ditutup'], isPrivate: true, closed: 'reason', during: ANSWERED },
+  'perubahan.ditolak': { kind: 'decision', paper: true, isPrivate: false, closed: 'reason', during: ['ditolak'] },
   // the only way in which somebody learns of a change that they did not ask for
   'individu.berubah': { kind: 'decision', isPrivate: false, during: null },
   'individu.kabar_duka': { kind: 'task', isPrivate: false, during: null, toFamily: 'duka' },
@@ -77,39 +81,39 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'individu.masih_hidup': { kind: 'decision', isPrivate: false, during: null },
   'keberatan.diterima': { kind: 'news', isPrivate: true, during: ['diajukan', 'ditelaah'] },
   'keberatan.diteruskan': { kind: 'news', isPrivate: true, during: ['diteruskan'] },
-  'keberatan.dijawab': { kind: 'decision', isPrivate: true, closed: 'result', during: ['dikabulkan', 'ditolak'] },
+  'keberatan.dijawab': { kind: 'decision', paper: ['ditolak'], isPrivate: true, closed: 'result', during: ['dikabulkan', 'ditolak'] },
   'keberatan.dikabulkan': { kind: 'decision', isPrivate: true, closed: 'result', during: ['dikabulkan'] },
-  'keberatan.ditolak': { kind: 'decision', isPrivate: true, closed: 'result', during: ['ditolak'] },
+  'keberatan.ditolak': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: ['ditolak'] },
   'pbi.akan_berakhir': { kind: 'task', only: 'letter', isPrivate: true, closed: 'reason', during: ['penghapusan_diusulkan'], toFamily: 'jaminanAkanBerakhir' },
   'pbi.aktif': { kind: 'decision', isPrivate: true, closed: 'result', during: ['aktif'], replacedBy: 'pbi.berakhir' },
-  'pbi.berakhir': { kind: 'decision', isPrivate: true, closed: 'reason', during: ['nonaktif'], replacedBy: 'pbi.aktif', toFamily: 'jaminanBerakhir' },
-  'pbi.ditolak': { kind: 'decision', isPrivate: true, closed: 'result', during: ['ditolak'] },
+  'pbi.berakhir': { kind: 'decision', paper: true, isPrivate: true, closed: 'reason', during: ['nonaktif'], replacedBy: 'pbi.aktif', toFamily: 'jaminanBerakhir' },
+  'pbi.ditolak': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: ['ditolak'] },
   'pbi.bergeser': { kind: 'news', isPrivate: true, during: ['diusulkan', 'menunggu_pengesahan'] },
   'kelayakan.diusulkan': { kind: 'task', only: 'letter', isPrivate: false, closed: 'reason', during: ['diusulkan_tidak_layak'], toFamily: 'akanBerakhir' },
   'kelayakan.tetap': { kind: 'decision', isPrivate: false, during: ['layak'] },
-  'kelayakan.disetujui': { kind: 'decision', isPrivate: false, closed: 'reason', during: ['disetujui', 'menunggu_pengesahan', 'disahkan'] },
-  'kelayakan.berhenti': { kind: 'decision', isPrivate: false, closed: 'reason', during: ['dikecualikan'], toFamily: 'berakhir' },
+  'kelayakan.disetujui': { kind: 'decision', isInterim: true, isPrivate: false, closed: 'reason', during: ['disetujui', 'menunggu_pengesahan', 'disahkan'] },
+  'kelayakan.berhenti': { kind: 'decision', paper: true, isPrivate: false, closed: 'reason', during: ['dikecualikan'], toFamily: 'berakhir' },
   'kelayakan.dipulihkan': { kind: 'decision', isPrivate: false, during: ['dipulihkan'] },
-  'kelayakan.dihentikan': { kind: 'decision', only: 'letter', isPrivate: false, closed: 'reason', during: ['dihentikan'], toFamily: 'berakhir' },
+  'kelayakan.dihentikan': { kind: 'decision', paper: true, only: 'letter', isPrivate: false, closed: 'reason', during: ['dihentikan'], toFamily: 'berakhir' },
   'kelayakan.dilanjutkan': { kind: 'decision', isPrivate: false, during: ['dilanjutkan'] },
-  'kelayakan.dicatat_berhenti': { kind: 'decision', only: 'letter', isPrivate: false, closed: 'reason', during: ['dicatat_berhenti'], toFamily: 'berakhir' },
+  'kelayakan.dicatat_berhenti': { kind: 'decision', paper: true, only: 'letter', isPrivate: false, closed: 'reason', during: ['dicatat_berhenti'], toFamily: 'berakhir' },
   'kelayakan.dicatat_lagi': { kind: 'decision', isPrivate: false, during: ['dicatat_lagi'] },
   // as private as its case
   'kabar.ralat': { kind: 'decision', isPrivate: false, during: null, toFamily: 'ralat' },
   'kabar.ditarik': { kind: 'decision', isPrivate: false, during: null, toFamily: 'ralat' },
   'individu.darurat': { kind: 'decision', isPrivate: true, during: null },
-  'kuasa.wakil': { kind: 'decision', isPrivate: true, during: null },
+  'kuasa.wakil': { kind: 'decision', paper: true, isPrivate: true, during: null },
   'kuasa.diantar': { kind: 'decision', isPrivate: true, during: null },
   'kuasa.berakhir': { kind: 'decision', isPrivate: true, during: null },
   'penahanan.anak': { kind: 'task', isPrivate: false, during: null, replacedBy: 'kuasa.wakil' },
   'penahanan.meninggal': { kind: 'decision', isPrivate: false, during: null },
-  'anggaran.masuk': { kind: 'decision', isPrivate: true, closed: 'result', during: null },
-  'anggaran.berubah': { kind: 'decision', isPrivate: true, closed: 'result', during: null },
-  'anggaran.berhenti': { kind: 'decision', isPrivate: true, closed: 'result', during: null },
-  'anggaran.gugur': { kind: 'decision', isPrivate: true, closed: 'result', during: null },
+  'anggaran.masuk': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
+  'anggaran.berubah': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
+  'anggaran.berhenti': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
+  'anggaran.gugur': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
   'pembayaran.dibayar': { kind: 'news', only: 'sms', isPrivate: false, during: null },
   'pembayaran.tertahan': { kind: 'news', only: 'sms', isPrivate: false, during: null },
-  'penetapan.hasil': { kind: 'decision', isPrivate: false, closed: 'result', during: ['ditetapkan', 'tidak_ditetapkan', 'ditetapkan_daerah', 'tidak_ditetapkan_daerah'], duringUnrefused: ['lolos', 'lolos_daerah'] },
+  'penetapan.hasil': { kind: 'decision', paper: true, isPrivate: false, closed: 'result', during: ['ditetapkan', 'tidak_ditetapkan', 'ditetapkan_daerah', 'tidak_ditetapkan_daerah'], duringUnrefused: ['lolos', 'lolos_daerah'] },
 }
 
 /** The codes whose rule passes a test. */

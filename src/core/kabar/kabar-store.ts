@@ -7,7 +7,9 @@ import { findNeeds } from '../penduduk/akomodasi/akomodasi-store.ts'
 import { chooseRoute } from '../penduduk/akomodasi/letter-form.ts'
 import type { StoredChange } from './changes.ts'
 import type { KodeKabar, Pembawa } from './kabar.ts'
-import { LETTER_ONLY, NEWS, SMS_ONLY } from './kabar-rules.ts'
+import { codesWhere, LETTER_ONLY, NEWS, SMS_ONLY } from './kabar-rules.ts'
+import { LACKS_REASON } from './paper.ts'
+import { findBorrowers } from './sms-target.ts'
 
 /** A new notice: which text (kabar.ts), to whom, about what. */
 export interface NewKabar {
@@ -64,20 +66,40 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
     act,
     rows.filter(({ mayHaveNeeds, isDead }) => mayHaveNeeds && !isDead).map(({ individu_id }) => individu_id),
   )
-  await insertRows(
-    act.tx,
-    'kabar',
-    told.map(({ individu_id, perkara_id = null, kode, pembawa, alasan = null, periode, ...more }) => ({
-      ...{ kabar_id: more.kabar_id ?? uuid7(act.now), individu_id, perkara_id, kode, alasan, periode },
-      ...{ kode_desa: more.kode_desa, kode_kabkota: more.kode_kabkota },
-      berubah: more.berubah?.join(' ') || null,
-      pembawa: known.get(individu_id)?.isSealed ? 'tim' : pembawa,
-      kanal: more.isToRecord ? 'sms' : chooseKanal(kode, more.corrects, known.get(individu_id)),
-      antar: chooseRoute(needs.of(individu_id, perkara_id === null ? [] : [perkara_id])),
-    })),
-    sql`do nothing`,
-  )
+  const notices = told.map(({ individu_id, perkara_id = null, kode, pembawa, alasan = null, ...more }) => ({
+    kabar_id: more.kabar_id ?? uuid7(act.now),
+    individu_id,
+    perkara_id,
+    kode,
+    alasan,
+    berubah: more.berubah?.join(' ') || null,
+    periode: more.periode,
+    kode_desa: more.kode_desa,
+    kode_kabkota: more.kode_kabkota,
+    pembawa: known.get(individu_id)?.isSealed ? 'tim' : pembawa,
+    kanal: more.isToRecord ? 'sms' : chooseKanal(kode, more.corrects, known.get(individu_id)),
+    antar: chooseRoute(needs.of(individu_id, perkara_id === null ? [] : [perkara_id])),
+  }))
+  await insertRows(act.tx, 'kabar', await markFollowed(act, notices), sql`do nothing`)
 }
+
+/** Marks each SMS that a letter follows. The social office marks those of its closed letters when it prints them. */
+async function markFollowed<
+  Notice extends Pick<NewKabar, 'individu_id' | 'kode'> & Record<'kanal' | 'pembawa', string>,
+>(act: Act, notices: readonly Notice[]): Promise<(Notice & { menyusul: boolean })[]> {
+  const mayFollow = ({ kanal, pembawa, kode }: Notice): boolean =>
+    kanal === 'sms' && pembawa === 'desa' && !NEWS.includes(kode)
+  const borrowers = await findBorrowers(
+    act,
+    notices.filter(mayFollow).map(({ individu_id }) => individu_id),
+  )
+  return notices.map((one) => ({
+    ...one,
+    menyusul: mayFollow(one) && (borrowers.has(one.individu_id) || OPEN_ON_PAPER.includes(one.kode)),
+  }))
+}
+
+const OPEN_ON_PAPER = codesWhere(({ paper, closed }) => paper === true && closed === undefined)
 
 function chooseKanal(
   kode: KodeKabar,
@@ -102,9 +124,9 @@ export async function reachKabar(
   { isInPerson } = { isInPerson: false },
 ): Promise<void> {
   const people = cases.flatMap(({ individu_id }) => individu_id ?? [])
-  await sql`update kabar set status = 'sampai', sampai_pada = ${act.now}
+  await sql`update kabar k set status = 'sampai', sampai_pada = coalesce(sampai_pada, ${act.now}),
+      dibaca_pada = case when status = 'sampai' then ${act.now}::timestamptz end
     where individu_id = any (${people}::uuid[]) and perkara_id = any (${cases.map((one) => one.perkara_id)}::uuid[])
-      and status in ('antre', 'terkirim') and (antar is null or kode = any (${NEWS}::text[]) or ${isInPerson})`.execute(
-    act.tx,
-  )
+      and (status in ('antre', 'terkirim') or status = 'sampai' and dibaca_pada is null and ${LACKS_REASON})
+      and (antar is null or kode = any (${NEWS}::text[]) or ${isInPerson})`.execute(act.tx)
 }

@@ -35,6 +35,6 @@ export function isOvertakenSql(alias: string): RawBuilder<boolean> {
 }
 
 /** `<code> <value>` for each value that a rule lists. */
-function pairsOf(pick: (rule: KabarRule) => readonly string[]): string[] {
+export function pairsOf(pick: (rule: KabarRule) => readonly string[]): string[] {
   return Object.entries(KABAR_RULES).flatMap(([kode, rule]) => pick(rule).map((value) => `${kode} ${value}`))
 }

@@ -7,8 +7,8 @@ import { insertKabar, type NewKabar } from './kabar-store.ts'
 
 type Sent = Required<Pick<NewKabar, 'kabar_id'>> & Omit<NewKabar, 'kode'>
 
-/** A letter in her own form waits again once its SMS has gone. */
-const MAY_FOLLOW_SMS = sql`k.antar is not null and k.kanal = 'surat' and k.kode <> all (${LETTER_ONLY}::text[])
+/** A notice that a letter follows waits again once its SMS has gone. */
+const MAY_FOLLOW_SMS = sql`(k.antar is not null or k.menyusul) and k.kanal = 'surat' and k.kode <> all (${LETTER_ONLY}::text[])
   and exists (select from sms_tujuan t where t.individu_id = k.individu_id and t.kode_kabkota = k.kode_kabkota
     and t.berhenti is null and t.created_at <= k.created_at)`
 
@@ -34,7 +34,7 @@ export async function retractKabar(
   const wrong = sql`k.individu_id = any (${cases.flatMap(({ individu_id }) => individu_id ?? [])}::uuid[])
     and k.perkara_id = any (${cases.map(({ perkara_id }) => perkara_id)}::uuid[]) and k.kode = any (${kodeList}::text[])
     and k.created_at >= ${dari}::timestamptz and k.created_at < ${sampai}::timestamptz`
-  const onPaper = sql`(k.kanal = 'surat')`
+  const onPaper = sql`(k.kanal = 'surat' or k.cetakan_dinas_id is not null)`
   const { rows } = await sql<Sent>`
     select distinct on (k.perkara_id) k.kabar_id, k.individu_id, k.perkara_id, k.pembawa, k.periode, k.kode_desa, k.kode_kabkota,
       case when ${onPaper} then 'letter' when k.kode = any (${NEWS}::text[]) then 'news' end as corrects

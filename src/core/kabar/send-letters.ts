@@ -5,6 +5,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { dateOf } from '../periode/wib.ts'
 import { NEWS, SMS_ONLY } from './kabar-rules.ts'
 import { isOvertakenSql } from './overtaken.ts'
+import { isOwedSql, isRecentSql, MAY_BE_OWED } from './paper.ts'
 import { FALLBACK, type KabarKey, recordOutcome } from './record-report.ts'
 import { CHOSE_WHATSAPP } from './sms-target.ts'
 import { isReachableSql, type WithPurpose } from './testers.ts'
@@ -48,6 +49,7 @@ export async function sendLetters(
   const today = await runAct(setara, sistem, async ({ now }) => dateOf(now))
   if (memory.retiredOn === today) return
   for (let turned = AT_ONCE; turned === AT_ONCE; ) turned = await runAct(setara, sistem, retireLetters)
+  for (let turned = AT_ONCE; turned === AT_ONCE; ) turned = await runAct(setara, sistem, retireUnowed)
   memory.retiredOn = today
 }
 
@@ -64,10 +66,22 @@ async function retireLetters({ tx, now }: Act): Promise<number> {
   return rows.length
 }
 
-/** Who asked for letters in her own form gets the SMS, and then the letter. */
+/** The social office's stack has no age limit, so old notices that it will never print leave its index. */
+async function retireUnowed({ tx, now }: Act): Promise<number> {
+  const { rows } = await sql<{ kabar_id: string }>`
+    select k.kabar_id from kabar k
+    where ${MAY_BE_OWED} and not ${isRecentSql(now)} and k.status <> 'antre' and not ${isOwedSql(now)}
+    limit ${AT_ONCE}`.execute(tx)
+  if (rows.length === 0) return 0
+  await sql`update kabar set usang = true
+    where kabar_id = any (${rows.map(({ kabar_id }) => kabar_id)}::uuid[])`.execute(tx)
+  return rows.length
+}
+
+/** Once its SMS has gone, a notice that a letter follows waits for that letter. One in her own form always does. */
 async function turnSent({ tx }: Act): Promise<void> {
   await sql`update kabar set kanal = 'surat', status = 'antre'
-    where status = 'terkirim' and kanal = 'sms' and antar is not null and kode <> all (${NEWS}::text[])`.execute(
+    where status = 'terkirim' and kanal = 'sms' and (antar is not null or menyusul) and kode <> all (${NEWS}::text[])`.execute(
     tx,
   )
 }

@@ -77,6 +77,26 @@ export async function findTargetsOf({ tx, keystore }: Act, nomor: string): Promi
   return rows.map((row) => row.individu_id)
 }
 
+/**
+ * Those of these people whose number also gets another family's notices, so that it may be a neighbour's or the village's.
+ * A protected person does not count: the letter that follows would tell of her.
+ */
+export async function findBorrowers({ tx }: Act, people: readonly string[]): Promise<Set<string>> {
+  if (people.length === 0) return new Set()
+  const { rows } = await sql<{ individu_id: string }>`
+    select t.individu_id from sms_tujuan t
+    join anggota_keluarga a on a.individu_id = t.individu_id and a.kode_kabkota = t.kode_kabkota and a.sampai is null
+    where t.individu_id = any (${people}::uuid[]) and ${inRegency(tx, 't')} and exists (
+      select from sms_tujuan o
+      join individu i on i.individu_id = o.individu_id and i.kode_kabkota = o.kode_kabkota
+      join anggota_keluarga b on b.individu_id = o.individu_id and b.kode_kabkota = o.kode_kabkota and b.sampai is null
+      where o.pengirim_bi = t.pengirim_bi and o.kode_kabkota = t.kode_kabkota and o.berhenti is null
+        and b.keluarga_id <> a.keluarga_id and i.protection_level = 'biasa' and i.status_hidup = 'hidup')`.execute(
+    tx,
+  )
+  return new Set(rows.map(({ individu_id }) => individu_id))
+}
+
 export function targetCell(individu_id: string) {
   return { table: 'sms_tujuan', column: 'nomor_enc', id: individu_id }
 }

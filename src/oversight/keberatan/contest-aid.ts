@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { TOLD_AT } from '../../core/kabar/paper.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
 import { type Aid, type Decided, findAid } from '../../benefits/penetapan/find-aid.ts'
 import type { Perkara, PerkaraRow } from '../../core/perkara/perkara-store.ts'
@@ -17,20 +18,20 @@ export async function findLastDay(act: Act, kode_kabkota: string, told: Date): P
 }
 
 /**
- * When the time to contest a month's refusal starts: with the decision, or for somebody who gets letters in her own form, when that
- * month's letter arrived. Null while it has not.
+ * When the time to contest a month's refusal starts: when that month's letter arrived, or with the decision if it repeats what
+ * an earlier letter has told. Null while no reason has arrived.
  */
 export async function findMonthTold(
   { tx }: Act,
   { individu_id, kode_kabkota }: Pick<PerkaraRow, 'individu_id' | 'kode_kabkota'>,
   { waktu }: Decided,
 ): Promise<Date | null> {
-  const { rows } = await sql<{ sampai_pada: Date | null }>`
-    select sampai_pada from kabar where individu_id = ${individu_id}::uuid and kode_kabkota = ${kode_kabkota}
-      and kode = 'penetapan.hasil' and antar is not null and status <> 'batal' and created_at >= ${waktu}
-      and coalesce(alasan not like 'nilai.%', true)
-    order by sampai_pada limit 1`.execute(tx)
-  return rows[0] ? rows[0].sampai_pada : waktu
+  const { rows } = await sql<{ told: Date | null }>`
+    select ${TOLD_AT} as told from kabar k where individu_id = ${individu_id}::uuid and kode_kabkota = ${kode_kabkota}
+      and kode = 'penetapan.hasil' and status <> 'batal' and coalesce(alasan not like 'nilai.%', true)
+    order by least(created_at, ${waktu}) desc, antar is null, told limit 1`.execute(tx)
+  const told = rows[0]?.told ?? null
+  return told && (told > waktu ? told : waktu)
 }
 
 /** Who waits for a fact was not refused, and who is counted next month needs no appeal. */

@@ -208,8 +208,8 @@ test('a letter that waited for her case team states the decision, and the villag
   await unseal(individu_id)
   const print = async (who: OfficerName, url: string) =>
     readText((await ask(who, 'GET', url)).rawPayload).join()
-  assert.match(await print('rina', '/petugas/kabar/surat.pdf'), /Pak Ditolak/)
   const stated = await print('budi', `/petugas/kabar/surat.pdf?untuk=desa&cetakan=${randomUUID()}`)
+  assert.match(await print('rina', '/petugas/kabar/surat.pdf'), /Pak Ditolak/)
   assert.match(stated, /Pak Ditolak.*Kami sudah memeriksa keterangan Anda/s)
 })
 

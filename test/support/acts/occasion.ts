@@ -103,7 +103,7 @@ export const storeRegister: typeof runImpor = async (deps, sender, input) => {
 
 /** A meeting rejected a person without a telephone, and the letter about it is waiting. */
 export async function letterOf({ regency, periode }: Occasion): Promise<string> {
-  const { perkara_id } = await createCase(regency, `Tanpa telepon ${periode}`, 'tidak_disepakati')
+  const { perkara_id } = await createCase(regency, `Tanpa telepon ${periode}`, 'perlu_dilengkapi')
   const { rows } = await regency.testDb.owner.query<{ kabar_id: string }>(
     'select kabar_id from kabar where perkara_id = $1',
     [perkara_id],
@@ -113,7 +113,7 @@ export async function letterOf({ regency, periode }: Occasion): Promise<string> 
 
 /** A print with a letter that waits in Rina's village. */
 export async function printOf({ regency, periode }: Occasion): Promise<string> {
-  await createCase(regency, `Surat dicetak ${periode}`, 'tidak_disepakati')
+  await createCase(regency, `Surat dicetak ${periode}`, 'perlu_dilengkapi')
   const cetakan_id = uuidFrom('cetakan', periode)
   await act(regency, 'rina', async (rina) =>
     recordCetakan(rina, cetakan_id, await findSurat(rina, cetakan_id)),

@@ -249,7 +249,7 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   permintaan: before('refusePermintaan'),
   luar: before('answerLuar'),
   kabar: before('handKabar'),
-  surat_keputusan: before('handKabar'),
+  surat_keputusan: before('undoHandKabar'),
   janji: ({ regency, periode }) => createSigner(regency, `Berisyarat ${periode}`, 'diajukan'),
   belum_terpenuhi: before('recordPertemuan'),
   temuan: before('settleTindakLanjut'),

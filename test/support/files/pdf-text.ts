@@ -40,10 +40,10 @@ export function readText(pdf: Buffer): string[] {
     })
 }
 
-/** The words of each of our letters, whatever the number of its sheets. */
+/** The words of each of our letters, whatever the number of its sheets. Delivery sheets are left out. */
 export function readLetterTexts(pdf: Buffer): string[] {
   const letters: string[] = []
-  for (const sheet of readText(pdf)) {
+  for (const sheet of readText(pdf).filter((one) => !one.startsWith('Daftar antar: '))) {
     const [, text = sheet, nomor = '1'] = /^(.*) Lembar (\d+) dari \d+$/.exec(sheet) ?? []
     const begun = nomor === '1' ? undefined : letters.pop()
     if (begun === undefined) letters.push(text)

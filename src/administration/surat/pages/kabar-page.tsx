@@ -8,18 +8,19 @@ import { CellText, Sections } from '../../../core/perkara/sections.tsx'
 import { KARTU_PAGE } from '../kartu/kartu-address.ts'
 import type { Letter } from '../arrange-letters.ts'
 import type { Cetakan } from '../cetakan-store.ts'
+import { KABAR_PAGE, KABAR_PDF, lettersHref } from '../kabar-address.ts'
 import type { Carrying } from '../letter-needs.ts'
 import { type Delivery, formatAddressee, formatCetakan, formatSubjects } from '../look-kabar.ts'
 import type { OfficeStack } from '../office-stack.ts'
 import { MOST_LETTERS } from '../surat.ts'
 import { LETTER_DAYS } from '../waiting.ts'
 
-export const KABAR_PAGE = '/petugas/kabar'
-export const KABAR_PDF = '/petugas/kabar/surat.pdf'
-
 interface Props {
   /** The print that is shown: one of `prints`, or the next one. */
   cetakan_id: string
+  /** Only this village's letters are shown and recorded. */
+  kode_desa: string | undefined
+  isVillage: boolean
   letters: readonly Letter[]
   /** By letter. */
   carrying: ReadonlyMap<string, Carrying>
@@ -59,7 +60,7 @@ export function KabarPage(props: Props): VNode {
   )
 }
 
-function Stack({ jumlah, prints, cetakan_id }: Props['stack']): VNode {
+function Stack({ jumlah, villages, prints, cetakan_id }: Props['stack']): VNode {
   const href = `${KABAR_PDF}?untuk=desa&cetakan=`
   return (
     <section class="card">
@@ -71,6 +72,15 @@ function Stack({ jumlah, prints, cetakan_id }: Props['stack']): VNode {
             {say('surat_dinas.cetak', { jumlah: Math.min(jumlah, MOST_LETTERS) })}
           </a>
         </p>
+      )}
+      {jumlah > 0 && (
+        <ul>
+          {villages.map((one) => (
+            <li>
+              <span lang="id">{one.desa}</span>: {say('surat_jumlah', { jumlah: one.jumlah })}
+            </li>
+          ))}
+        </ul>
       )}
       {jumlah > MOST_LETTERS && <p class="dim">{say('surat_dinas.lebih')}</p>}
       {prints.map((one) => (
@@ -84,13 +94,13 @@ function Stack({ jumlah, prints, cetakan_id }: Props['stack']): VNode {
   )
 }
 
-function Prints({ prints, cetakan_id, hasUnprinted }: Props): VNode {
+function Prints({ prints, cetakan_id, kode_desa, hasUnprinted }: Props): VNode {
   const isNew = prints.every((one) => one.cetakan_id !== cetakan_id)
   return (
     <ul class="chips">
       {hasUnprinted && (
         <li>
-          <a href={KABAR_PAGE} aria-current={isNew ? 'true' : undefined}>
+          <a href={lettersHref(KABAR_PAGE, null, kode_desa)} aria-current={isNew ? 'true' : undefined}>
             {say('surat_belum_dicetak')}
           </a>
         </li>
@@ -98,7 +108,7 @@ function Prints({ prints, cetakan_id, hasUnprinted }: Props): VNode {
       {prints.map((one) => (
         <li>
           <a
-            href={`${KABAR_PAGE}?cetakan=${one.cetakan_id}`}
+            href={lettersHref(KABAR_PAGE, one.cetakan_id, kode_desa)}
             aria-current={one.cetakan_id === cetakan_id ? 'true' : undefined}
           >
             {formatCetakan(one)}
@@ -110,19 +120,26 @@ function Prints({ prints, cetakan_id, hasUnprinted }: Props): VNode {
 }
 
 function PrintForm(props: Props): VNode {
-  const { cetakan_id, letters, prints, peristiwa_id } = props
+  const { cetakan_id, kode_desa, letters, prints, peristiwa_id } = props
   const isNew = prints.every((one) => one.cetakan_id !== cetakan_id)
   const jumlah = letters.length
+  const closed = letters.filter(
+    ({ notices }) => props.isVillage && notices.every(({ isShut }) => isShut),
+  ).length
   return (
     <form method="post" action={`${KABAR_PAGE}/handCetakan`} class="card">
       <input type="hidden" name="peristiwa_id" value={peristiwa_id} />
       <input type="hidden" name="cetakan_id" value={cetakan_id} />
-      {letters.some(({ first }) => first.isOpen && first.isPrintedByOffice) && (
+      {kode_desa && <input type="hidden" name="kode_desa" value={kode_desa} />}
+      <Villages {...props} />
+      {props.isVillage && letters.some(({ notices }) => notices.some(({ isShut }) => isShut)) && (
         <p>{say('surat_dinas.dicetak')}</p>
       )}
       <p>
-        <a class={isNew ? 'button' : undefined} href={`${KABAR_PDF}?cetakan=${cetakan_id}`}>
-          {say(isNew ? 'cetak_surat' : 'cetak_surat_lagi', { jumlah })}
+        <a class={isNew ? 'button' : undefined} href={lettersHref(KABAR_PDF, cetakan_id, kode_desa)}>
+          {closed === jumlah
+            ? say('cetak_daftar_antar')
+            : say(isNew ? 'cetak_surat' : 'cetak_surat_lagi', { jumlah })}
         </a>
       </p>
       {isNew && jumlah === MOST_LETTERS && <p class="dim">{say('surat_lebih', { jumlah })}</p>}
@@ -143,6 +160,24 @@ function PrintForm(props: Props): VNode {
       <p class="dim">{say('belum_sampai.petunjuk')}</p>
       <button class="send">{say('handCetakan')}</button>
     </form>
+  )
+}
+
+/** Each village's delivery can be recorded by itself. */
+function Villages({ letters, cetakan_id, kode_desa }: Props): VNode | null {
+  const names = new Map(
+    letters.filter(({ first }) => first.isOpen).map(({ first }) => [first.kode_desa, first.desa]),
+  )
+  if (kode_desa) return <h2 lang="id">{names.get(kode_desa) || kode_desa}</h2>
+  if (names.size < 2) return null
+  return (
+    <ul class="chips" lang="id">
+      {[...names].map(([kode, desa]) => (
+        <li>
+          <a href={lettersHref(KABAR_PAGE, letters[0]?.first.isPrinted ? cetakan_id : null, kode)}>{desa}</a>
+        </li>
+      ))}
+    </ul>
   )
 }
 
@@ -215,7 +250,7 @@ function hrefOf({ perkara_id, individu_id, nama_lengkap }: Letter['first']): str
 }
 
 function formatDue({ notices }: Letter, now: Date): Cell {
-  const oldest = Math.min(...notices.map(({ created_at }) => created_at.getTime()))
+  const oldest = Math.min(...notices.map(({ waitsSince }) => waitsSince.getTime()))
   const due = new Date(oldest + LETTER_DAYS * DAY_MS)
   const left = daysUntil(now, due)
   if (left >= 0) return formatDay(due)

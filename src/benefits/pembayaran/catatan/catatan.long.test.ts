@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { sql } from 'kysely'
+import { sendDecisions } from '../../../../test/support/citizen/office-letters.ts'
 import { openCase } from '../../../../test/support/browser.ts'
 import {
   appointSecondAdmin,
@@ -123,6 +124,7 @@ test('one verifikator puts nobody on the list and takes nobody off, until the he
 })
 
 test('who is taken off gets a letter, appeals from its ticket, and is back on the list when two others agree', async () => {
+  await sendDecisions(regency)
   const letters = (await act(regency, 'rina', findSurat)).map(({ nama_lengkap, kode }) => [
     nama_lengkap,
     kode,

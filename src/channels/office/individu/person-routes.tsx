@@ -15,6 +15,7 @@ import {
   type Person,
   requireKept,
 } from '../../../records/individu/open-person.ts'
+import { lookRequested } from '../../../administration/surat/on-request.ts'
 import { createSuratTerdaftar, lookSurat } from '../../../records/individu/surat/surat-terdaftar.ts'
 import { lookOwnKelompok } from '../../../records/kelompok/look-kelompok.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
@@ -100,6 +101,7 @@ async function showPerson(
     ...(await lookLembar(act, person)),
     ...(hasLetter ? await lookSurat(act, person) : []),
     ...look.sections,
+    ...(isToday ? await lookRequested(act, person.individu_id) : []),
     ...(await lookOwnKelompok(act, person, hari)),
     ...(await lookCases(act, deps, person, isToday ? null : endOfDate(hari))),
     ...(isToday ? await lookToday(act, person) : []),

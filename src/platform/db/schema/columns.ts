@@ -964,6 +964,10 @@ export const COLUMNS = {
     dicetak_dinas: 'timestamp with time zone',
     antar: 'text',
     berubah: 'text',
+    menyusul: 'boolean',
+    dikirim_desa: 'timestamp with time zone',
+    dibaca_pada: 'timestamp with time zone',
+    usang: 'boolean',
   },
   kantor: {
     kantor_id: 'uuid',

@@ -1,0 +1,27 @@
+import { formatTanggalOf } from '../../platform/lib/words/format.ts'
+import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+import type { Letter } from './arrange-letters.ts'
+
+/** What a village gets with the social office's closed letters, in kabar.typ. It has no result, reason or need. */
+export interface DeliverySheet {
+  desa: string
+  tanggal: string
+  amplop: { untuk: string; alamat: string; pribadi: boolean }[]
+}
+
+export function writeSheet(
+  kode_desa: string,
+  letters: readonly Letter[],
+  wilayah: WilayahList,
+  now: Date,
+): DeliverySheet {
+  return {
+    desa: wilayah.path(kode_desa).slice(-2).toReversed().join(', '),
+    tanggal: formatTanggalOf('id', now),
+    amplop: letters.map(({ first, isForFamily, alamat }) => ({
+      untuk: [isForFamily && 'Keluarga', first.nama_lengkap].filter(Boolean).join(' '),
+      alamat: alamat?.replaceAll(/\s+/g, ' ') ?? '',
+      pribadi: first.isPrivate,
+    })),
+  }
+}
