@@ -7,7 +7,7 @@ import { findSurat } from '../../src/administration/surat/surat.ts'
 import { createPublicParts } from '../../src/main/assembly/citizen.ts'
 import { NEIGHBOURS } from '../../src/platform/db/protection.ts'
 import { normalizeNama } from '../../src/platform/lib/text/name.ts'
-import { tellChange } from '../../src/records/individu/events/peristiwa-penting.ts'
+import { tellChange } from '../../src/records/individu/events/tell-change.ts'
 import { openCase, Reader } from '../support/browser.ts'
 import { act, actor, DESA } from '../support/regency.ts'
 import { liveAndAsk, OLD_PHONE } from '../support/twin/asked.ts'
@@ -99,7 +99,7 @@ async function useOldPhone(register: Register): Promise<string[]> {
     send: async ({ text }: { text: string }) => String(got.push(text)),
     close: async () => {},
   })
-  await act(register, 'sistem', (a) => tellChange(a, '3201', [MOTHER.individu_id]))
+  await act(register, 'sistem', (a) => tellChange(a, '3201', [MOTHER.individu_id], ['alamat']))
   await sendKabar({ ...setara, open: { sms } }, actor('sistem'))
   const { smsDesk } = createPublicParts(whole)
   for (const text of ['STATUS', 'bantuan saya belum cair'])

@@ -183,11 +183,19 @@ test('a letter says what has changed and sends nobody to an office; what is priv
   }
   await record('correctIndividu', family, { menurut: 'dokumen', tempat_lahir: 'Garut' })
   await record('recordKepergian', family.others[0] ?? family, { kepergian: 'pekerja_migran' })
+  await record('recordKehamilan', family.others[0] ?? family, {
+    mulai: undefined,
+    perkiraan_lahir: '2027-03-01',
+  })
   const { text } = await print('rina')
   assert.match(text, /berubah pada 10 November 2026\. Tempat lahir Anda diubah\..*Beri tahu pengantar surat/)
   assert.doesNotMatch(text, /Lilis|Garut/)
-  assert.match((await printForVillages()).text, /^Kabar untuk Lilis .*sedang tidak tinggal di rumah/)
-  assert.doesNotMatch((await pageOf('rina')) + (await print('rina')).text, /tinggal di rumah/)
+  const closed = await printForVillages()
+  assert.match(closed.text, /^Kabar untuk Lilis (?!.*kehamilan).*sedang tidak tinggal di rumah/m)
+  assert.match(closed.text, /^Kabar untuk Lilis (?!.*di rumah).*Catatan kehamilan Anda diubah/m)
+  const { body } = await ask('rina', 'GET', `/petugas/kabar?cetakan=${closed.cetakan_id}`)
+  assert.equal(body.match(/hanya kepada orangnya/g)?.length, 1, 'her family takes the letter of her absence')
+  assert.doesNotMatch(body + (await print('rina')).text, /tinggal di rumah|kehamilan|Ada perubahan/)
 })
 
 test('a refusal that is to be read out arrives when the office records that, and the time to appeal starts then', async () => {

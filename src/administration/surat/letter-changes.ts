@@ -2,7 +2,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { HOUR_MS } from '../../platform/lib/duration.ts'
 import { formatTanggalOf } from '../../platform/lib/words/format.ts'
 import { type Bahasa, findText, formatText } from '../../platform/lib/words/words.ts'
-import { CLOSED_CHANGE, OWN_CHANGES } from '../../core/kabar/changes.ts'
+import { ABSENCES, CLOSED_ABSENCE, CLOSED_CHANGE, OWN_CHANGES } from '../../core/kabar/changes.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
 import { findPeristiwa, isPrivate } from '../../records/individu/events/peristiwa-penting.ts'
 import { readPerubahan } from '../../records/perubahan/details.ts'
@@ -20,7 +20,8 @@ export async function readChanges(
     for (const notice of notices.filter(({ isOpen, isDead }) => isOpen && !isDead)) {
       const stored = await readStored(act, notice)
       const told = stored.filter((one) => !isForFamily || !OWN_CHANGES.includes(one))
-      const closed = isByOffice && told.includes(CLOSED_CHANGE) ? await readClosed(act, notice) : []
+      const closed =
+        isByOffice && told.some((one) => one.startsWith(CLOSED_CHANGE)) ? await readClosed(act, notice) : []
       found.set(notice.kabar_id, [...told, ...closed])
     }
   return found
@@ -31,15 +32,19 @@ async function readStored(act: Act, { kode, perkara_id, berubah }: Surat): Promi
   return [...(await readPerubahan(act, [perkara_id])).values()].map(({ kolom }) => kolom)
 }
 
-async function readClosed(act: Act, { individu_id, kode_kabkota, created_at }: Surat): Promise<string[]> {
+async function readClosed(
+  act: Act,
+  { individu_id, kode_kabkota, created_at, berubah }: Surat,
+): Promise<string[]> {
+  const isAbsence = berubah?.includes(CLOSED_ABSENCE) === true
   const records = (await findSeorangBulk(act, [individu_id])).get(individu_id) ?? [individu_id]
   // an event is stored a moment before its notice
   const since = created_at.getTime() - HOUR_MS
   const events = (await findPeristiwa(act, { records, kode_kabkota })).filter(
-    (one) => isPrivate(one) && one.waktu.getTime() >= since,
+    (one) => isPrivate(one) && ABSENCES.includes(one.jenis) === isAbsence && one.waktu.getTime() >= since,
   )
   // without such an event, it was a correction of a fact about health
-  if (events.length === 0) return ['kesehatan']
+  if (events.length === 0 && !isAbsence) return ['kesehatan']
   return [...new Set(events.map(({ jenis }) => jenis))].toReversed()
 }
 

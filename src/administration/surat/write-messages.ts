@@ -5,6 +5,7 @@ import {
   formatTanggalOf,
 } from '../../platform/lib/words/format.ts'
 import { type Bahasa, fill, findText, formatText, wordsIn } from '../../platform/lib/words/words.ts'
+import { CLOSED_CHANGE } from '../../core/kabar/changes.ts'
 import { KABAR_RULES } from '../../core/kabar/kabar-rules.ts'
 import { findAmountText, sayKabar } from '../../core/kabar/kabar.ts'
 import { monthOf } from '../../core/periode/wib.ts'
@@ -38,7 +39,8 @@ export const NO_MESSAGE: Message = { hasil: null, jumlah: null, kata: null, alas
 export function sayOpenly(bahasa: Bahasa, notice: Surat): string {
   const { kode, alasan } = notice
   if (kode === 'penetapan.hasil') return sayKabar(bahasa, kode, isForecast(notice) ? alasan : null)
-  return KABAR_RULES[kode].closed === 'result'
+  // a change of data in a closed envelope would hint at her health
+  return KABAR_RULES[kode].closed === 'result' || notice.berubah?.includes(CLOSED_CHANGE)
     ? formatText(bahasa, 'suratKabar.putusan')
     : sayKabar(bahasa, kode)
 }

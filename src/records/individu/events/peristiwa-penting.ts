@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import { type Act, requireTugas } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
-import { CLOSED_CHANGE, type StoredChange } from '../../../core/kabar/changes.ts'
+import { ABSENCES, CLOSED_ABSENCE, CLOSED_CHANGE, type StoredChange } from '../../../core/kabar/changes.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import { lockKeluarga } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
@@ -121,6 +121,7 @@ async function notifyPeristiwa(
   const heads = [...after.keys()].filter((id) => isHead(after.get(id)) && !isHead(before.get(id)))
   const versions = await findVersionsBulk(act, jenis === 'perbaikan' ? ids : [])
   const listOwn = (id: string): StoredChange[] => {
+    if (ABSENCES.includes(jenis)) return [CLOSED_ABSENCE]
     if (jenis !== 'perbaikan') return [isPrivate({ jenis }) ? CLOSED_CHANGE : jenis]
     const [was, is] = [before, after].map((at) =>
       versions.get(id)?.find(({ versi }) => versi === at.get(id)?.versi),
