@@ -3,6 +3,7 @@ import { answerDue } from '../../../core/perkara/approval/approval.ts'
 import { defineWork, type Work, type WorkItem } from '../../../core/work/work.ts'
 import { PROGRAM_PAGE, programAddress } from '../../program/look-program.ts'
 import { findDaerahMonth, findRecorded, listOwnUndecided, regenciesWithPrograms } from './daerah-store.ts'
+import { nameOfProgram } from '../../program/load-programs.ts'
 
 /** Leaves the regent time to decide within the month. */
 const PROPOSED_BY_DAY = 20
@@ -20,11 +21,11 @@ export const DAERAH_WORK: readonly Work[] = [
       const periode = periodeOf(act.now)
       const items: WorkItem[] = []
       for (const kode_kabkota of regenciesWithPrograms(act))
-        for (const { keadaan, program } of await findDaerahMonth(act, kode_kabkota, periode))
+        for (const { keadaan, program, nama } of await findDaerahMonth(act, kode_kabkota, periode))
           if (keadaan === 'belum_diusulkan')
             items.push({
               due: endOfDate(`${periode}-${PROPOSED_BY_DAY}`),
-              subject: program,
+              subject: nama,
               href: programAddress(program),
             })
       return items
@@ -43,7 +44,7 @@ export const DAERAH_WORK: readonly Work[] = [
         .filter(({ usul_daerah_id }) => !recorded.includes(usul_daerah_id))
         .map(({ waktu, program }) => ({
           due: answerDue(waktu, DECREE_DAYS),
-          subject: program,
+          subject: nameOfProgram(program),
           href: programAddress(program),
         }))
     },

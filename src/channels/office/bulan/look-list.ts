@@ -73,13 +73,17 @@ export async function tellReports(act: Act, kode_kabkota: string): Promise<strin
   return jumlah > 0 ? [say('bulan.mutasi', { jumlah })] : []
 }
 
-/** The families that are not ready for the list, by what they wait for. */
+/** The families that are not ready for the list, by what they wait for. A row is a status, because its link opens one. */
 export function lookUnfinished({ kegiatan }: BatchAsk, cases: readonly MonthCase[]): Section[] {
-  const rows = EARLY.flatMap((phase) => {
-    const own = inPhases(cases, [phase])
-    const [status, other] = new Set(own.map((one) => one.status))
-    const href = hrefOf(BATCH_KINDS[kegiatan].jenis, { bagian: 'semua', status: other ? undefined : status })
-    return status ? [[{ text: say(`bulan.di.${phase}`), href }, tellFamilies(own)]] : []
+  const early = EARLY.flatMap((phase) => inPhases(cases, [phase]))
+  const rows = [...Map.groupBy(early, ({ status }) => status)].map(([status, own]) => {
+    const phases = EARLY.filter((phase) => own.some((one) => one.phase === phase))
+    const name = phases.map((phase) => say(`bulan.di.${phase}`)).join('; ')
+    const text = inPhases(early, phases).length > own.length ? `${name} (${say(`status.${status}`)})` : name
+    return [
+      { text, href: hrefOf(BATCH_KINDS[kegiatan].jenis, { bagian: 'semua', status }) },
+      tellFamilies(own),
+    ]
   })
   const title = say('bulan.belum_selesai', { jumlah: tellFamilies(inPhases(cases, EARLY)) })
   return rows.length > 0 ? [{ title, rows }] : []

@@ -29,7 +29,7 @@ export function readFrame(act: Act, deps: OfficeDeps, request: FastifyRequest): 
 async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): Promise<OfficeFrame> {
   const path = request.url.split('?')[0] ?? '/petugas'
   const waiting = await countWaiting(act, findAllTurns(act, deps))
-  const work = await recallWork(act, deps, request.url)
+  const work = await recallWork(act, deps, request)
   const count = work && countTasks(listInbox(listMatters(act, deps, { waiting, work })))
   const menu = arrangeMenu(listPages(act, deps), count)
   const place = placeOf(act.actor.tugas, deps)

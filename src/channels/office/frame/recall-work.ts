@@ -1,4 +1,4 @@
-import type { FastifyInstance } from 'fastify'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { OfficeDeps } from './office.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
@@ -26,8 +26,12 @@ interface Kept {
 
 const kept = new WeakMap<OfficeDeps, Map<string | null, Kept>>()
 
-/** The officer's own work other than cases, for the page at this address. Null until they have opened an overview today. */
-export async function recallWork(act: Act, deps: OfficeDeps, url: string): Promise<OpenWork[] | null> {
+/** The officer's own work other than cases. Null for a program with a token, which needs no menu, until it opens an overview. */
+export async function recallWork(
+  act: Act,
+  deps: OfficeDeps,
+  { url, headers }: FastifyRequest,
+): Promise<OpenWork[] | null> {
   const { petugas_id, peran, tugas } = act.actor
   const [path = '', search] = url.split('?')
   const listsAll = OVERVIEWS.includes(path) && !new URLSearchParams(search).has('jenis')
@@ -37,7 +41,7 @@ export async function recallWork(act: Act, deps: OfficeDeps, url: string): Promi
   const at = act.now.getTime()
   const last = byOfficer.get(petugas_id)
   if (last?.session !== session) {
-    if (!OVERVIEWS.includes(path)) return null
+    if (headers.authorization && !OVERVIEWS.includes(path)) return null
   } else if (!listsAll && at - last.at < KEPT_MS) {
     // a count at its limit costs most, and would stay there
     const full = last.open.filter(({ isMore }) => isMore).map(({ work }) => work)
