@@ -7,7 +7,7 @@ import { PERAN_TELAAH } from './telaah/telaah.ts'
 
 const DAYS_TO_JUDGE = 30
 /** A proposal that waits longer misses its month. */
-const DAYS_FOR_PROPOSAL = 7
+const DAYS_FOR_USULAN = 7
 
 export const CERTAIN_PAGE = '/petugas/pasangan/judgePasanganPasti'
 
@@ -19,7 +19,7 @@ const tasks = defineWork('telaah', {
   whenLate: ['kepala_opd'],
   href: '/petugas/telaah',
   waiting: (act) => sql`${pairsSql(act, isTaskSql(act))}
-    select case when pilahan = 'usulan' then ${dueAfterSql('sejak', DAYS_FOR_PROPOSAL)}
+    select case when pilahan = 'usulan' then ${dueAfterSql('sejak', DAYS_FOR_USULAN)}
         else ${dueAfterSql('sejak', DAYS_TO_JUDGE)} end as due,
       individu_id, '/petugas/telaah/' || pasangan_id as href
     from daftar where saringan in ('terbuka', 'kedua')`,

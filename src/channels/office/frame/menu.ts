@@ -11,7 +11,7 @@ import { INBOX } from '../../../core/perkara/queue/queue-address.ts'
 // biome-ignore format: one entry, one paragraph
 const ENTRIES = {
   tugas: ['tugas', 'pertolongan', 'rute', 'giliran', 'kunjungan', 'kematian', 'kabar', 'panggilan', 'perbaiki', 'telaah',
-    'lintas', 'catatan_bantuan', 'usul_tindakan'],
+    'lintas', 'pasangan', 'catatan_bantuan', 'usul_tindakan'],
   warga: ['cari', 'individu', 'desa', 'formulir', 'kelompok', 'kartu', 'pendataan', 'penjangkauan', 'impor',
     'impor/register', 'pemadanan', 'desil'],
   bulan: ['bulan', 'penetapan', 'benih', 'musyawarah', 'pengesahan', 'izin', 'penyerahan', 'jawaban', 'perpanjangan'],

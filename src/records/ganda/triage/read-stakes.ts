@@ -10,12 +10,9 @@ import type { Stakes } from './triage.ts'
 /** These pay a family one amount, whoever its members are. In any other programme each member may count. */
 const FLAT: readonly string[] = ['BPNT', 'BST']
 
-interface RecordRow extends Omit<Stakes, 'receives' | 'carries' | 'isPayee'> {
-  /** Another living member of its family is listed and has a NIK. */
-  hasStandIn: boolean
-}
+type RecordRow = Omit<Stakes, 'receives' | 'carries' | 'paid' | 'hasOwnInsurance'>
 
-type Aid = Pick<Receives, 'program' | 'individu_id' | 'keluarga_id' | 'penerima_id'>
+type Aid = Pick<Receives, 'program' | 'individu_id' | 'keluarga_id' | 'penerima_id' | 'sumber'>
 
 /** What depends on these records of one regency and on those merged into them, as far as the session sees it. */
 export async function readStakes(
@@ -48,7 +45,10 @@ export async function readStakes(
     const carried = received.filter((one) => isPaid(one) || !FLAT.includes(one.program) || !row.hasStandIn)
     stakes.set(id, {
       ...row,
-      isPayee: received.some(isPaid),
+      paid: received.filter(isPaid).map(({ program }) => program),
+      hasOwnInsurance: received.some(
+        ({ program, sumber }) => program === 'PBI' && ['bpjs', 'penetapan'].includes(sumber),
+      ),
       isAwaited: all.some(({ isAwaited }) => isAwaited),
       isBound: all.some(({ isBound }) => isBound),
       receives: received.map(({ program }) => program),
@@ -63,7 +63,7 @@ async function readRecords({ tx }: Act, kode_kabkota: string, ids: readonly stri
   const cases = sql`select p.perkara_id from perkara p where p.individu_id = i.individu_id and p.${here}`
   const { rows } = await sql<RecordRow>`
     select i.individu_id, a.keluarga_id, i.status_hidup, i.created_at, i.nik_bi is not null as ada_nik,
-      i.terdaftar_sejak is not null as terdaftar, i.protection_level = 'tersegel' as "isSealed",
+      encode(i.nik_bi, 'hex') as nik_bi, i.terdaftar_sejak is not null as terdaftar, i.protection_level = 'tersegel' as "isSealed",
       exists (${cases} and p.jenis in ('usulan', 'pbi', 'kelayakan') and p.tenggat is not null)
         or i.individu_id in (select unnest(array[r.ditahan_id, r.dikenal_id]) from pasangan_ragu r
           where r.${here} and ${IS_OPEN_DOUBT}) as "isAwaited",
@@ -91,7 +91,7 @@ async function findAid(
   const counted = await findReceives(act, asked)
   const waiting = await findReceives(act, { ...asked, assumed: 'waiting' })
   const { rows: decreed } = await sql<Aid>`
-    select g.program, n.individu_id, null as keluarga_id, null as penerima_id from anggaran_nama n
+    select g.program, n.individu_id, null as keluarga_id, null as penerima_id, 'anggaran' as sumber from anggaran_nama n
     join anggaran g on g.anggaran_id = n.anggaran_id and g.kode_kabkota = n.kode_kabkota
     where n.individu_id = any (${individuIds}::uuid[]) and n.kode_kabkota = ${kode_kabkota} and n.berjalan
       and g.mulai >= ${periodeOf(act.now).slice(0, 4)}`.execute(act.tx)

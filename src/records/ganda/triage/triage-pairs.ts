@@ -3,9 +3,10 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { findAkarBulk } from '../../../core/penduduk/merged-store.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
 import type { PasanganRow } from '../pasangan-store.ts'
 import { readStakes } from './read-stakes.ts'
-import { areCertain, areTogether, type Pilahan, type Stakes, triagePair } from './triage.ts'
+import { areCertain, areTogether, mayBeComponent, type Pilahan, type Stakes, triagePair } from './triage.ts'
 
 interface OpenPair extends PasanganRow {
   /** It is in one regency, no officer has doubted or undone it, and its batch was not dissolved. */
@@ -38,7 +39,7 @@ export function triagePairs(act: Act, kode_kabkota: string, which: keyof typeof 
 async function sortPairs(act: Act, pairs: readonly OpenPair[]): Promise<Map<OpenPair, Pilahan>> {
   const stakes = await readBothSides(act, pairs)
   const merged = await findAkarBulk(act, [...stakes.keys()])
-  const facts = await findFaktaBulk(act, pairs.filter(({ mayJoin }) => mayJoin).flatMap(recordsOf))
+  const facts = await findFaktaBulk(act, pairs.flatMap(recordsOf))
   const sorted = new Map<OpenPair, Pilahan>()
   // a batch has each record once, so that any of its merges can be undone alone
   const taken = new Set<string>()
@@ -49,7 +50,10 @@ async function sortPairs(act: Act, pairs: readonly OpenPair[]): Promise<Map<Open
     const [one, other] = ids.map((id) => facts.get(id))
     const names = { nameLevel: pair.taraf['nama_lengkap'] ?? '', isOneFamily: areTogether(a, b) }
     const isFree = pair.mayJoin && !ids.some((id) => taken.has(id))
-    const pilahan = triagePair(a, b, isFree && !!one && !!other && areCertain(one, other, names))
+    const pilahan = triagePair(a, b, {
+      isCertain: isFree && !!one && !!other && areCertain(one, other, names),
+      mayCount: [one, other].some((fakta) => mayBeComponent(fakta, dateOf(act.now))),
+    })
     if (pilahan === 'pasti') for (const id of ids) taken.add(id)
     sorted.set(pair, pilahan)
   }

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { fillForm } from '../../../../test/support/acts/forms.ts'
 import { askRegency } from '../../../../test/support/acts/occasion.ts'
+import { storeEarlier } from '../../../../test/support/aid/catatan-bantuan.ts'
 import { createFamily, nextNik } from '../../../../test/support/aid/jawaban.ts'
 import { readPaymentList } from '../../../../test/support/aid/payment-list.ts'
 import { seal } from '../../../../test/support/aid/penyerahan.ts'
@@ -61,6 +62,20 @@ async function houseApart(
   return house([merged], programs[1])
 }
 
+function insure(...records: string[]): Promise<void> {
+  const said = {
+    program: 'PBI',
+    status: 'ikut',
+    sumber: 'impor',
+    tanggal_sumber: '2026-10-01',
+    kode_kabkota: '3201',
+  }
+  return storeEarlier(
+    regency,
+    records.map((individu_id) => ({ ...said, kepesertaan_id: individu_id, individu_id })),
+  )
+}
+
 async function propose(individu_id: string): Promise<void> {
   const sent = { peristiwa_id: randomUUID(), individu_id }
   assert.equal((await ask('rina', 'POST', '/api/v1/individu/proposePerson', sent)).statusCode, 200)
@@ -86,7 +101,16 @@ const CASES: readonly [string, string, ((pair: Pair) => Promise<unknown>) | null
     ['no NIK', 'luang', null, { nik: null }],
     ['a dead record without aid', 'luang', ({ merged }) => reportDeath(regency, merged)],
     ['an amount that a merge may lower', 'luang', (pair) => houseApart(pair, undefined, 'PKH')],
-    ['a member who counts twice', 'bantuan', (pair) => houseApart(pair, 'PKH', 'PKH')],
+    ['an adult for whom PKH pays nothing', 'luang', (pair) => houseApart(pair, 'PKH', 'PKH')],
+    [
+      'a member who may count twice',
+      'bantuan',
+      (pair) => houseApart(pair, 'PKH', 'PKH'),
+      { hamil_sampai: '2027-03-01' },
+    ],
+    ['one insured NIK', 'pasti', ({ kept, merged }) => insure(kept, merged)],
+    ['two insured NIKs', 'bantuan', ({ kept, merged }) => insure(kept, merged), { nik: nextNik() }],
+    ['insurance only where the NIK is missing', 'bantuan', ({ merged }) => insure(merged), { nik: null }],
     [
       'a payee who is in another aided family',
       'bantuan',

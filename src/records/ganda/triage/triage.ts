@@ -1,4 +1,5 @@
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
+import { fromIso, yearsBetween } from '../../../platform/lib/date.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
 import { type LinkedRecord, pickTujuan } from '../telaah/telaah.ts'
 
@@ -13,8 +14,12 @@ export interface Stakes extends LinkedRecord {
   keluarga_id: string | null
   status_hidup: string
   isSealed: boolean
-  /** A list of recipients names it. */
-  isPayee: boolean
+  /** The keyed hash of its NIK. */
+  nik_bi: string | null
+  /** Another living member of its family is listed and has a NIK. */
+  hasStandIn: boolean
+  /** BPJS has confirmed insurance for this very record, or it holds a place of the quota. */
+  hasOwnInsurance: boolean
   /** A case about its aid is open, or a doubt holds aid back. */
   isAwaited: boolean
   /** It has had a review of eligibility, or has or is a collector. A merge would pass that to the other record. */
@@ -23,29 +28,56 @@ export interface Stakes extends LinkedRecord {
   receives: readonly string[]
   /** Those whose place, payee or amount may change without this record. */
   carries: readonly string[]
+  /** Those whose list names it. */
+  paid: readonly string[]
 }
 
-/** `isCertain`: the facts agree as `areCertain` demands, and no officer has doubted it. */
-export function triagePair(a: Stakes, b: Stakes, isCertain: boolean): Pilahan {
+interface Findings {
+  /** The facts agree as `areCertain` demands, and no officer has doubted it. */
+  isCertain: boolean
+  /** `mayBeComponent` holds for either record. */
+  mayCount: boolean
+}
+
+export function triagePair(a: Stakes, b: Stakes, { isCertain, mayCount }: Findings): Pilahan {
   if (a.isAwaited || b.isAwaited) return 'usulan'
-  if (a.isSealed || b.isSealed || isAidInDoubt(a, b) || isAidInDoubt(b, a)) return 'bantuan'
-  const areHere = a.status_hidup === 'hidup' && b.status_hidup === 'hidup'
-  return isCertain && areHere && !mayMoveAid(a, b) ? 'pasti' : 'luang'
-}
-
-/** If the two are one person, the aid of `one` is given twice, goes to somebody who is gone, or names no NIK although one is known. */
-function isAidInDoubt(one: Stakes, other: Stakes): boolean {
-  if (one.status_hidup !== 'hidup' || one.carries.length === 0) return false
-  if (other.status_hidup !== 'hidup' || (one.isPayee && !one.ada_nik && other.ada_nik)) return true
-  const also = areTogether(one, other) ? other.carries : other.receives
-  return one.carries.some((program) => also.includes(program))
-}
-
-function mayMoveAid(a: Stakes, b: Stakes): boolean {
+  if (a.isSealed || b.isSealed) return 'bantuan'
+  const here = [a, b].filter(({ status_hidup }) => status_hidup === 'hidup')
+  // aid may be going to somebody who has died or left
+  if (here.length < 2) return here.some(({ carries }) => carries.length > 0) ? 'bantuan' : 'luang'
   const { tujuan, lebur } = pickTujuan(a, b)
+  const moved = lebur.carries.filter((program) => program !== 'PBI' || !isInsuredOnce(tujuan, lebur))
+  const lacksNik = !lebur.ada_nik && tujuan.ada_nik && moved.some((program) => lebur.paid.includes(program))
+  if (lacksNik || moved.some((program) => isGivenTwice(program, tujuan, lebur, mayCount))) return 'bantuan'
   // a record without a family enters that of the merged one
-  const joinsAided = tujuan.keluarga_id === null && lebur.receives.length > 0
-  return lebur.carries.length > 0 || lebur.isBound || joinsAided
+  const joinsAided = tujuan.keluarga_id === null && lebur.keluarga_id !== null && lebur.receives.length > 0
+  return isCertain && moved.length === 0 && !lebur.isBound && !joinsAided ? 'pasti' : 'luang'
+}
+
+/** BPJS insures a NIK. A file that says "insured" of both records tells of one membership, unless they have two NIKs. */
+function isInsuredOnce(tujuan: Stakes, lebur: Stakes): boolean {
+  const hasOneNik = lebur.nik_bi === null || lebur.nik_bi === tujuan.nik_bi
+  return hasOneNik && tujuan.paid.includes('PBI') && !lebur.hasOwnInsurance
+}
+
+/** The person is paid twice, has a second place that rests on nobody else, or counts twice towards an amount. */
+function isGivenTwice(program: string, tujuan: Stakes, lebur: Stakes, mayCount: boolean): boolean {
+  if (!tujuan.receives.includes(program)) return false
+  if (tujuan.paid.includes(program) && lebur.paid.includes(program)) return true
+  if (!lebur.hasStandIn && !areTogether(tujuan, lebur)) return true
+  return tujuan.carries.includes(program) && (program !== 'PKH' || mayCount)
+}
+
+/** The ages at which PKH's rules count nobody for age or school, whatever its parameters. */
+const UNCOUNTED_YEARS = { from: 22, until: 59 }
+
+/** Whether PKH may pay something for this member. It decides only how urgent a pair is, never that a merge is harmless. */
+export function mayBeComponent(fakta: IndividuFakta | undefined, today: string): boolean {
+  if (!fakta?.tanggal_lahir) return true
+  const age = yearsBetween(fromIso(fakta.tanggal_lahir), fromIso(today))
+  const hasNeed =
+    (fakta.hamil_sampai ?? '') >= today || Boolean(fakta.disabilitas?.length || fakta.disabilitas_berat)
+  return hasNeed || age < UNCOUNTED_YEARS.from || age > UNCOUNTED_YEARS.until
 }
 
 export function areTogether(a: Stakes, b: Stakes): boolean {

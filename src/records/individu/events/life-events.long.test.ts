@@ -270,8 +270,8 @@ test('a man is recorded neither as pregnant nor as a mother; somebody whose sex 
 })
 
 test('a son moves in with his wife by one form, and one undoing brings both back', async () => {
-  const parents = await marry('Sastro', 'Painem')
-  const { husband: individu_id, wife } = await marry('Bambang', 'Wulan')
+  const parents = await marry('Kromo', 'Tumirah')
+  const { husband: individu_id, wife } = await marry('Gunarto', 'Larasati')
   const peristiwa_id = newId()
   const into = { nomor_anggota: nomorSementara(parents.wife), hubungan_keluarga: 4, mulai: '2026-11-09' }
   await sendOffice(regency, 'rina', joinKeluarga, {
@@ -281,14 +281,14 @@ test('a son moves in with his wife by one form, and one undoing brings both back
     anggota_ikut: [wife],
     bukti,
   })
-  assert.equal(await familyOf(wife), 'Sastro 1, Painem 3, Bambang 4, Wulan 5')
+  assert.equal(await familyOf(wife), 'Kromo 1, Tumirah 3, Gunarto 4, Larasati 5')
   await sendOffice(regency, 'rina', undoPeristiwa, {
     peristiwa_id: newId(),
     individu_id,
     peristiwa_penting_id: peristiwa_id,
     bukti,
   })
-  assert.equal(await familyOf(wife), 'Bambang 1, Wulan 3')
+  assert.equal(await familyOf(wife), 'Gunarto 1, Larasati 3')
 })
 
 test('two offices change one family at once: both changes happen, and the family has one head', async () => {
