@@ -26,7 +26,7 @@ interface Initialled {
   kode_kabkota: string
 }
 
-/** For a second officer those that they may sign, for a supervisor those that they have initialled. */
+/** For a second officer those that they may sign, for a supervisor all. */
 export async function findWeekly({ tx, actor }: Act, reader: Reader = 'owner'): Promise<Initialled[]> {
   // in these steps each second role is its own duty class
   const isFree = sql`not exists (select a.kelas from pelaku a where a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota
@@ -38,7 +38,7 @@ export async function findWeekly({ tx, actor }: Act, reader: Reader = 'owner'): 
     join petugas g on g.petugas_id = f.petugas_id
     left join wilayah d on d.kode = p.kode_desa left join wilayah k on k.kode = p.kode_kabkota
     where p.jenis in ('usulan', 'perbaikan') and p.paraf_urutan is not null and p.tenggat is not null
-      and ${inReach(tx, 'p.kode_kabkota')} and ${reader === 'owner' ? isFree : sql`f.petugas_id = ${actor.petugas_id}`}
+      and ${inReach(tx, 'p.kode_kabkota')} and ${reader === 'owner' ? isFree : sql`true`}
     order by p.kode_desa, p.perkara_id, f.waktu`.execute(tx)
   return rows
 }
