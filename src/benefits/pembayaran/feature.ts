@@ -6,7 +6,7 @@ import { lookPenerima, untakenWork } from './list/look-penerima.ts'
 import { recordPembayaran } from './laporan/record-pembayaran.ts'
 import { takePenerima } from './list/take-penerima.ts'
 import { traceDaftar } from './list/trace-daftar.ts'
-import { CATATAN_WORK, repairWork } from './catatan/catatan-work.ts'
+import { CATATAN_WORK, repairWork, sampleWork } from './catatan/catatan-work.ts'
 import { confirmCatatan, refuseCatatan } from './catatan/decide-catatan.ts'
 import { CATATAN_SECTION, chooseCatatan, lookCatatan } from './catatan/look-catatan.ts'
 import { decideSusulan } from './susulan/decide-susulan.ts'
@@ -34,7 +34,7 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
     resolveTemuan,
     closeTahap,
   ],
-  work: [untakenWork, ...ARREARS_WORK, ...CATATAN_WORK, repairWork, ...FINDINGS_WORK],
+  work: [untakenWork, ...ARREARS_WORK, ...CATATAN_WORK, sampleWork, repairWork, ...FINDINGS_WORK],
   nouns: { pembayaran: lookPembayaran, penerima: lookPenerima, catatan_bantuan: lookCatatan },
   choices: { catatan_dipilih: chooseCatatan },
   menu: [CATATAN_SECTION],

@@ -297,6 +297,16 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
     await noteChanges(regency)
     await post(ask, 'kepala_opd', 'catatan_bantuan/refuseCatatan', { catatan_dipilih: [keluarga_id] })
   },
+  async ubahan_sampel({ regency, periode, hari }, ask) {
+    const { individu_id } = await createCitizen(regency, 'Bu Terundi')
+    await listCitizen(regency, individu_id, periode)
+    const kuota = { ...BOGOR, program: 'BPNT', periode, jumlah: 10, dasar: 'SK 9/2026' }
+    await post(ask, 'pusdatin', 'kuota/recordKuota', kuota)
+    const said = { individu_id, menurut: 'dokumen', mulai: hari, bukti: 'KTP dilihat.' }
+    await post(ask, 'verifikator', 'individu/correctIndividu', { ...said, pekerjaan: 9 })
+    await regency.testDb.setJam(`${nextPeriode(periode)}-01T09:00:00+07:00`)
+    await noteChanges(regency)
+  },
   async ditanya({ regency, periode }) {
     const { individu_id, keluarga_id } = await createCitizen(regency, 'Dik Adit')
     const list = { ...BOGOR, program: 'PKH', periode }

@@ -7,8 +7,6 @@ import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { isUndecidedSql, type JenisCatatanBantuan } from '../../../core/penduduk/catatan-bantuan.ts'
 import { ACT_KINDS, actStandsSql } from './act-notes.ts'
-import { answerDue } from '../../../core/perkara/approval/approval.ts'
-import type { WorkItem } from '../../../core/work/work.ts'
 import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.ts'
 import { PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
 import { listUnsettled } from '../../../intake/impor/compare/unsettled.ts'
@@ -68,7 +66,10 @@ function isMineSql({ actor: { petugas_id, peran } }: Act): RawBuilder<unknown> {
  * A condition for the notes `c` that wait for this officer; null when all are decided. Nearly all notes are, so those are set aside
  * first: in one statement the planner asks of each of them whether its act still stands.
  */
-async function findMineSql(act: Act, whose = isMineSql(act)): Promise<RawBuilder<unknown> | null> {
+export async function findMineSql(
+  act: Act,
+  whose: RawBuilder<unknown> = isMineSql(act),
+): Promise<RawBuilder<unknown> | null> {
   const undecided = sql<{ catatan_id: string }>`
     select c.catatan_id from catatan_bantuan c
     where ${inRegency(act.tx, 'c')} and ${whose} and ${isUndecidedSql('c')}`
@@ -76,23 +77,6 @@ async function findMineSql(act: Act, whose = isMineSql(act)): Promise<RawBuilder
   if (rows.length === 0) return null
   const heldFiles = await findHeldFiles(act, act.actor.kabkota)
   return sql`c.catatan_id = any (${rows.map(({ catatan_id }) => catatan_id)}::uuid[]) and ${waitingSql(act, heldFiles)}`
-}
-
-/** A note that is about no act changes nothing while it waits, and a file takes longer to read. */
-const NOTE_DAYS = 7
-/** A difference may need a visit, and its confirmation is backdated. A sealed person's is due like an act. */
-export const DIFFERENCE_DAYS = 14
-
-/** When each family or file is due: of those that wait for this officer, or of the notes `c` that `whose` selects. */
-export async function findDue(act: Act, whose?: RawBuilder<unknown>): Promise<WorkItem[]> {
-  const mine = await findMineSql(act, whose)
-  if (!mine) return []
-  const { rows } = await sql<{ waktu: Date; is_act: boolean; is_held: boolean }>`
-    select min(c.waktu) as waktu, bool_or(c.jenis = any (${ACT_KINDS}::text[]) or c.jenis = 'ubahan' and c.segel = 2) as is_act, bool_and(c.jenis = 'ubahan') as is_held
-    from catatan_bantuan c where ${mine} group by c.bundel_id`.execute(act.tx)
-  return rows.map(({ waktu, is_act, is_held }) => ({
-    due: is_act ? answerDue(waktu) : answerDue(waktu, is_held ? DIFFERENCE_DAYS : NOTE_DAYS),
-  }))
 }
 
 /** The bundles that wait for this officer: acts that are due, then files, then families, each oldest first. */

@@ -20,6 +20,8 @@ import { findActNote } from './act-notes.ts'
 import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
 import { settleNoted } from '../../../core/penduduk/ubahan/settle-changes.ts'
 import { enqueuePassing } from '../../../core/kepesertaan/passed-on.ts'
+import { enqueueComparison } from '../../../core/penduduk/ubahan/ubahan.ts'
+import { findShown } from '../../penetapan/ubahan/shown-store.ts'
 
 const DECIDERS = ['kepala_opd', 'verifikator'] as const
 /** Families and files, by their `bundel_id`. */
@@ -46,6 +48,7 @@ export const confirmCatatan = defineOfficeAct('catatan_bantuan', 'confirmCatatan
     for (const [kode_kabkota, own] of Map.groupBy(notes, (note) => note.kode_kabkota)) {
       const { added, removed, joined, replaced } = await findChanges(act, kode_kabkota, own)
       await insertPutusan(act, { putusan_id, diterima: true }, own)
+      await compareAgain(act, own, true)
       await followNotes(act, kode_kabkota, own)
       await openStops(act, putusan_id, removed)
       if (added.length > 0) await resumeStops(act, putusan_id, kode_kabkota)
@@ -74,6 +77,7 @@ export const refuseCatatan = defineOfficeAct('catatan_bantuan', 'refuseCatatan',
     const { peristiwa_id: putusan_id } = input
     const notes = requireNew(await lockWaiting(act, input, 'refuse'))
     await insertPutusan(act, { putusan_id, diterima: false }, notes)
+    await compareAgain(act, notes, false)
     for (const { jenis, kode_kabkota } of notes)
       if (jenis === 'bpjs') await enqueueAwaiting(act, kode_kabkota)
     await recordAuditBulk(
@@ -125,6 +129,21 @@ function requireNew(notes: Catatan[]): Catatan[] {
   if (notes.some((note) => findActNote(note)?.isCorrected))
     throw new Problem('catatan.perlu_dibetulkan', { isian: 'catatan_dipilih' })
   return notes
+}
+
+/** A decision about a rank may put another family's change at stake, and a refusal in the sample opens other changes. */
+async function compareAgain(act: Act, notes: readonly Catatan[], diterima: boolean): Promise<void> {
+  const changes = notes.filter(({ jenis }) => jenis === 'ubahan')
+  for (const [kode_kabkota, own] of Map.groupBy(changes, (note) => note.kode_kabkota)) {
+    const shown = await findShown(
+      act,
+      own.map(({ catatan_id }) => catatan_id),
+    )
+    const reachesOthers = [...shown.values()].some(
+      ({ effects, tinjauan }) => effects.some(({ stake }) => stake) || (!diterima && tinjauan === 'sampel'),
+    )
+    if (reachesOthers) await enqueueComparison(act, kode_kabkota, 'all')
+  }
 }
 
 /** What had to wait with the notes: places in the ledger, the listing of a file's recipients, rows for BPJS. */

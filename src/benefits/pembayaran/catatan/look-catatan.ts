@@ -1,17 +1,23 @@
+import { Value } from 'typebox/value'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Choice, Look } from '../../../core/perkara/look.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
-import { findBundles, findWaiting, findDue, findUnrepaired } from './catatan-store.ts'
+import { findBundles, findWaiting, findUnrepaired } from './catatan-store.ts'
 import { type Bundle, describeBundles } from './tell-catatan.ts'
 import { findOtherFamilies } from './find-chosen.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
 import { lookReranked } from '../../penetapan/ubahan/look-uploads.ts'
 import { MOST_NAMED, namedHref } from './tell-ubahan.ts'
+import { findOpenBundles } from './open-bundles.ts'
+import { formatBatch } from './catatan-work.ts'
 
 const PAGE = '/petugas/catatan_bantuan'
 /** Families and files on one page. The next ones follow when these are decided. */
 const MOST_SHOWN = 50
+/** The id of a bundle, or the key of a batch. */
+const ONE_ITEM = /^([\da-f-]{36}|(sampel|penolakan)-.+)$/
 
 export const CATATAN_SECTION: OfficeSection = {
   path: PAGE,
@@ -22,12 +28,19 @@ export const CATATAN_SECTION: OfficeSection = {
   isRare: true,
 }
 
-/** The notes that wait for this officer, a card for each family or file. */
+/** The notes that wait for this officer, a card for each family or file. `find` names one of them, or a batch. */
 export async function lookCatatan(act: Act, find = ''): Promise<Look> {
   const names = (await lookReranked(act, 'kepala_opd', find)) ?? (await lookNamed(act, find))
   if (names) return names
-  const bundles = await findShown(act)
-  const refused = (await findRefused(act, bundles)).map(({ isMine, ...bundle }): Card => {
+  const only = ONE_ITEM.test(find) ? find : null
+  const open = (await findOpenBundles(act)).filter(
+    ({ bundel_id, batch }) => !only || only === bundel_id || only === batch?.key,
+  )
+  const ids = only
+    ? open.slice(0, MOST_SHOWN).map(({ bundel_id }) => bundel_id)
+    : await findBundles(act, MOST_SHOWN)
+  const bundles = await findShown(act, ids)
+  const refused = (await findRefused(act, bundles, only ? [only] : [])).map(({ isMine, ...bundle }): Card => {
     const card = cardOf(bundle)
     return {
       ...card,
@@ -37,9 +50,15 @@ export async function lookCatatan(act: Act, find = ''): Promise<Look> {
     }
   })
   const cards = [...bundles.map(cardOf), ...refused]
+  if (cards.length === 0 && only) {
+    const next = { href: PAGE, text: say('catatan_bantuan.lihat_semua') }
+    return { sections: [{ title: say('catatan_bantuan.tidak_lagi'), rows: [], next }] }
+  }
   if (cards.length === 0) return { sections: [{ title: say('catatan_bantuan.kosong'), rows: [] }] }
   if (bundles.length === 0) return { sections: [{ title: say('tugas.ubahan_ditolak'), rows: [] }], cards }
-  const title = say('catatan_bantuan.menunggu', { jumlah: (await findDue(act)).length })
+  const count = say('catatan_bantuan.menunggu', { jumlah: open.length })
+  const batch = only && open[0]?.batch
+  const title = batch ? `${await formatBatch(act, batch)}: ${count}` : count
   const next = {
     href: linkTo('confirmCatatan', bundles),
     text: say('catatan_bantuan.semua', { jumlah: bundles.length }),
@@ -64,13 +83,17 @@ async function lookNamed(act: Act, find: string): Promise<Look | null> {
 }
 
 function cardOf(bundle: Bundle): Card {
+  const identities = bundle.identities.map((both): Bundle['effects'][number] => [
+    say('catatan_bantuan.identitas_berubah'),
+    ...both,
+  ])
   return {
     title: bundle.title,
     by: bundle.by && `${say('catatan_bantuan.oleh')} ${bundle.by}`,
     rows: [
       [say('catatan_bantuan.isi'), bundle.lines.join('\n')],
-      ...bundle.effects.map(([program, before, after]): [string, string] => [
-        program,
+      ...[...identities, ...bundle.effects].map(([about, before, after]): [string, string] => [
+        about,
         `${say('ubahan.tanpa')}: ${before}\n${say('ubahan.dengan')}: ${after}`,
       ]),
     ],
@@ -86,25 +109,42 @@ function linkTo(tindakan: string, chosen: readonly Bundle[]): string {
   return `${PAGE}/${tindakan}?${new URLSearchParams(chosen.map(({ bundel_id }) => ['catatan_dipilih', bundel_id]))}`
 }
 
-export async function chooseCatatan(act: Act): Promise<Choice[]> {
-  const waiting = await findShown(act)
-  const refused = (await findRefused(act, waiting)).filter(({ isMine }) => isMine)
+/** Those that a link has chosen, wherever they stand in the queue; otherwise the first ones. */
+export async function chooseCatatan(
+  act: Act,
+  _chosen?: string,
+  typed: Readonly<Record<string, unknown>> = {},
+): Promise<Choice[]> {
+  const ids = [typed['catatan_dipilih']].flat().filter((id) => Value.Check(Uuid, id))
+  const chosen = ids.length > 0 ? await listChoices(act, ids) : []
+  return chosen.length > 0 ? chosen : listChoices(act, [])
+}
+
+async function listChoices(act: Act, only: readonly string[]): Promise<Choice[]> {
+  const ids = only.length > 0 ? only : await findBundles(act, MOST_SHOWN)
+  const waiting = await findShown(act, ids)
+  const refused = (await findRefused(act, waiting, only)).filter(({ isMine }) => isMine)
   return [...waiting, ...refused].map(({ bundel_id, title, lines }) => ({
     value: bundel_id,
     text: `${title} (${lines.join('; ')})`,
   }))
 }
 
-async function findShown(act: Act): Promise<Bundle[]> {
-  const ids = await findBundles(act, MOST_SHOWN)
+async function findShown(act: Act, ids: readonly string[]): Promise<Bundle[]> {
   if (ids.length === 0) return []
   const bundles = await describeBundles(act, await findWaiting(act, ids))
   return bundles.toSorted((a, b) => ids.indexOf(a.bundel_id) - ids.indexOf(b.bundel_id))
 }
 
 /** Refused differences, besides those that are `shown` with a waiting note. `isMine`: this officer may still confirm it. */
-async function findRefused(act: Act, shown: readonly Bundle[]): Promise<(Bundle & { isMine: boolean })[]> {
-  const notes = await findUnrepaired(act)
+async function findRefused(
+  act: Act,
+  shown: readonly Bundle[],
+  only: readonly string[],
+): Promise<(Bundle & { isMine: boolean })[]> {
+  const notes = (await findUnrepaired(act)).filter(
+    ({ bundel_id, catatan_id }) => only.length === 0 || only.includes(bundel_id) || only.includes(catatan_id),
+  )
   const shared = await findOtherFamilies(act, notes)
   const named = notes.map((note) =>
     shared.has(note.catatan_id) ? { ...note, bundel_id: note.catatan_id } : note,

@@ -1,10 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { findKeptVersions } from '../../../core/penduduk/identitas-penerima.ts'
-import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
-import { findListed } from '../../../core/penduduk/list-individu.ts'
-import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { formatBantuan } from '../../../records/individu/aid/look-catatan-bantuan.ts'
@@ -37,7 +33,7 @@ export async function previewConfirm(act: Act, notes: readonly Catatan[]): Promi
   }
   const bundles = await describeBundles(act, notes)
   changes.push(...lookEffects(bundles))
-  changes.push(...(await lookIdentities(act, notes)))
+  changes.push(...lookIdentities(bundles))
   changes.push(...lookActs(notes, 'disetujui'))
   const unchanged = { title: say('catatan_bantuan.akibat'), rows: [[say('catatan_bantuan.tanpa_perubahan')]] }
   changes.unshift(...(await lookFiles(act, notes)))
@@ -120,25 +116,14 @@ async function lookPlaces(
 }
 
 /** The name and NIK that lists show, beside those that they will. */
-async function lookIdentities(act: Act, notes: readonly Catatan[]): Promise<Section[]> {
-  const ids = [
-    ...new Set(notes.flatMap(({ jenis, individu_id }) => (jenis === 'identitas' && individu_id) || [])),
-  ]
-  if (ids.length === 0) return []
-  const people = ids.map((individu_id) => ({ individu_id, perkara_id: null }))
-  const listed = await findListed(act, people, 'penyaluran')
-  const [before, after] = [await findKeptVersions(act, ids), await findFaktaBulk(act, ids)]
-  const format = (id: string, fakta: IndividuFakta | undefined) => {
-    if (!fakta || !listed.has(id)) return say('catatan_bantuan.tanpa_nama')
-    const isRedated = before.get(id)?.tanggal_lahir !== after.get(id)?.tanggal_lahir
-    const born = isRedated && fakta.tanggal_lahir ? `\n${formatTanggal(fakta.tanggal_lahir)}` : ''
-    return `${fakta.nama_lengkap}\n${fakta.nik ?? ''}${born}`
-  }
+function lookIdentities(bundles: readonly Bundle[]): Section[] {
+  const rows = bundles.flatMap(({ identities }) => identities)
+  if (rows.length === 0) return []
   return [
     {
       title: say('catatan_bantuan.identitas_berubah'),
       columns: [say('catatan_bantuan.semula'), say('catatan_bantuan.sesudahnya')],
-      rows: ids.map((id) => [format(id, before.get(id)), format(id, after.get(id))]),
+      rows,
     },
   ]
 }

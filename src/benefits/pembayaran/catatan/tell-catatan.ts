@@ -12,6 +12,7 @@ import { isAboutAct, findActNote } from './act-notes.ts'
 import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 import { findNames } from './find-names.ts'
 import { describeDifferences, namedHref, type ToldDifference } from './tell-ubahan.ts'
+import { describeIdentities } from './tell-identities.ts'
 import { FROM_SPLIT } from '../../../core/kepesertaan/passed-on.ts'
 import { rerankedHref } from '../../penetapan/ubahan/look-uploads.ts'
 
@@ -24,6 +25,8 @@ export interface Bundle {
   lines: string[]
   /** What changes in the register do to decided lists. */
   effects: ToldDifference['rows']
+  /** Names and NIKs, before and after. */
+  identities: [string, string][]
   /** Who noted it, and when first. */
   by: string
   mayRefuse: boolean
@@ -33,6 +36,7 @@ export interface Bundle {
 export async function describeBundles(act: Act, notes: readonly Catatan[]): Promise<Bundle[]> {
   const said = Map.groupBy(await countSaid(act, notes), ({ catatan_id }) => catatan_id)
   const differences = await describeDifferences(act, notes)
+  const identities = await describeIdentities(act, notes)
   const files = await findFileNames(act, notes)
   const nameOf = await findNames(
     act,
@@ -75,11 +79,16 @@ export async function describeBundles(act: Act, notes: readonly Catatan[]): Prom
         files.get(bundel_id),
       ),
       effects: own.flatMap(({ catatan_id }) => differences.get(catatan_id)?.rows ?? []),
+      identities: [...identities].flatMap(([id, both]) => (own.some(isRenaming(id)) ? [both] : [])),
       lines: [...new Set(lines)],
       mayRefuse: !isEarlier && !own.some((note) => findActNote(note)?.isCorrected),
       by: isEarlier ? '' : `${[...who].join(', ')}, ${formatTanggal(hari)}`,
     }
   })
+}
+
+function isRenaming(id: string | null): (note: Catatan) => boolean {
+  return ({ jenis, individu_id }) => jenis === 'identitas' && individu_id === id
 }
 
 /** `changes` has an item for each note about a change of the register. */

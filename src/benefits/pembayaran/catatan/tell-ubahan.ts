@@ -19,7 +19,7 @@ export interface ToldDifference {
   isHidden: boolean
   /** For an upload of deciles: how many families it changes. */
   reranked: number | undefined
-  /** The programme, and a holder's standing before and after. */
+  /** The holder and programme, and the standing before and after. */
   rows: [string, string, string][]
 }
 
@@ -75,16 +75,15 @@ export async function describeDifferences(
     })
     const reranked = first?.what === 'desil' ? first.jumlah : undefined
     if (act.luar.includes('kementerian') && one.effects.some(isEmptied)) lines.push(say('ubahan.beralih'))
-    if (!isHidden && one.effects.some(({ endsHold }) => endsHold)) lines.push(say('ubahan.terjawab'))
-    if (!isHidden && one.effects.some(({ startsHold }) => startsHold)) lines.push(say('ubahan.tak_terjawab'))
+    if (!isHidden) lines.push(...one.effects.flatMap((effect) => formatRisks(effect, name)))
+    if (one.tinjauan || (one.effects.length === 0 && reranked === undefined))
+      lines.push(say('ubahan.belum_berakibat'))
+    if (one.tinjauan === 'sampel') lines.push(say('ubahan.terundi'))
     return {
       isHidden,
       reranked,
       hari: first?.hari,
-      lines:
-        one.effects.length === 0 && reranked === undefined
-          ? [...lines, say('ubahan.belum_berakibat')]
-          : lines,
+      lines,
       rows: one.effects.map((effect) => formatEffect(effect, { nameOf: name, isChild }, villages)),
     }
   }
@@ -112,6 +111,18 @@ function listConcerned({ changes, effects }: Shown): (string | null)[] {
   return [...changes.map(({ individu_id }) => individu_id), ...members]
 }
 
+/** Why an effect matters although today's payment is the same on both sides. */
+function formatRisks(
+  { program, before, endsHold, startsHold, losesHeir, stake }: Effect,
+  nameOf: NameOf,
+): string[] {
+  const nama = nameOf(before?.individu_id ?? null)
+  if (stake) return [say(`ubahan.perkiraan.${stake}`, { nama, program: formatProgram(program) })]
+  if (losesHeir) return [say('ubahan.penerus', { nama })]
+  if (endsHold) return [say('ubahan.terjawab')]
+  return startsHold ? [say('ubahan.tak_terjawab')] : []
+}
+
 function formatValues(values: readonly ChangedValue[] = []): string[] {
   return values.map(([kolom, semula, baru]) => say('ubahan.menjadi', { kolom, semula, baru }))
 }
@@ -122,8 +133,9 @@ function formatEffect(
   villages: ReadonlyMap<string, string>,
 ): [string, string, string] {
   const named = { nameOf, isChild: (id: string) => !isForPupils(program) && isChild(id) }
+  const nama = nameOf((before ?? after)?.individu_id ?? null)
   return [
-    formatProgram(program),
+    nama === nameOf(null) ? formatProgram(program) : `${nama}: ${formatProgram(program)}`,
     formatStanding([before, after], per, named, villages),
     formatStanding([after, before], per, named, villages),
   ]

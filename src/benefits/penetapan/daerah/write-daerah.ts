@@ -29,6 +29,7 @@ import { recordHeldBack } from '../ubahan/held-back.ts'
 import type { Difference } from '../ubahan/compare-changes.ts'
 import { enqueueForecast } from '../nilai/announce-falls.ts'
 import { decideProgram } from '../month/decide-program.ts'
+import { enqueueComparison } from '../../../core/penduduk/ubahan/ubahan.ts'
 import { hidesPersonSql } from '../../../core/perkara/secret.ts'
 
 /** A list that the regent has decided. */
@@ -85,7 +86,8 @@ export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> 
  * that the regent signs the names that the annex has. The seed stays secret, and nobody can get another one.
  */
 export async function countDaerah(act: Act, list: Daerah): Promise<void> {
-  const { scope, own } = await readMonth(act, list, seedOf(act, list))
+  const { scope, own, held } = await readMonth(act, list, seedOf(act, list))
+  if (held.length > 0) await enqueueComparison(act, list.kode_kabkota, 'all')
   await withPlan(act, 'decision', async () => {
     await replaceTable(act, 'fakta_butir')
     await insertProgram(act, scope, own, { into: 'fakta_butir', decided: [] })

@@ -7,6 +7,7 @@ import { insertProgramFacts } from './program-facts.ts'
 import type { MonthRules } from '../programs.ts'
 import { transferPlaces } from '../owed/transfer-places.ts'
 import { findHeld, type Difference } from '../ubahan/compare-changes.ts'
+import type { Earlier } from '../ubahan/earlier-facts.ts'
 import { readRegister } from './read-register.ts'
 
 /** They hold everything that decides a month, besides last month's lines. Only lists of rule version 5 have rows of `fakta_pecah`. */
@@ -23,14 +24,24 @@ export async function readFacts(
   scope: Scope,
   rules: MonthRules,
 ): Promise<Difference[]> {
-  const { programs } = rules
   for (const name of FACT_TABLES) await replaceTable(act, name)
   const { differences, earlier } = await findHeld(act, scope, rules)
+  await fillFacts(act, scope, rules, earlier)
+  return differences
+}
+
+/** Fills the empty tables of facts, with `earlier` in place of today's register. */
+export async function fillFacts(
+  act: Pick<Act, 'tx' | 'keystore'>,
+  scope: Scope,
+  rules: MonthRules,
+  earlier: Earlier,
+): Promise<void> {
+  const { programs } = rules
   await readRegister(act, scope, rules, { earlier })
   await transferPlaces(act, scope, programs, earlier.marks)
   await insertProgramFacts(act, scope, programs)
   if (!(await isCitus(act.tx))) await sql`analyze fakta_orang, fakta_keluarga, fakta_program`.execute(act.tx)
-  return differences
 }
 
 /**

@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Tx } from '../../../platform/db/transaction.ts'
 import { KRITERIA_262 } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { nextPeriode } from '../../../core/periode/periode.ts'
@@ -12,9 +12,11 @@ import { findHeldFiles } from '../../../intake/impor/store/held-files.ts'
 
 const ANSWERS = sql.join(KRITERIA_262.map((kode) => sql.ref(kode)))
 
+/** Of a family's rows of `peopleSql`, the first in this order receives. */
+export const PAYEE_ORDER: RawBuilder<unknown> = sql`urutan % 4 = 3, terdaftar desc, urutan, kepala_keluarga is not true, individu_id`
+
 /** A column of the member who receives. All of them have the same order, so that one sort is enough. */
-const receiver = (column: string) =>
-  sql`(array_agg(${sql.ref(column)} order by urutan % 4 = 3, terdaftar desc, urutan, kepala_keluarga is not true, individu_id))[1]`
+const receiver = (column: string) => sql`(array_agg(${sql.ref(column)} order by ${PAYEE_ORDER}))[1]`
 
 /**
  * Families with a living member: the person who receives for it, and every fact that a rule may ask, except what it

@@ -47,7 +47,8 @@ export async function insertProgram(
   { into, decided }: Before,
 ): Promise<void> {
   const { rule, kuota, isPerDesa } = own
-  const { periode, benih } = scope
+  const { periode, benih, ties } = scope
+  const luck = ties ? sql`id <> all (${ties.first}::uuid[]), id = any (${ties.last}::uuid[]),` : sql``
   const moved = scope.aturan === 5 ? await movedPlaces({ tx }, scope, own) : transferredLines(scope, own)
   const isOver = own.isKuotaKept ? sql`false` : sql`urutan > ${kuota}::int and not ${IS_RESTORED}`
   const keys = rule.urutan.map(({ arah }, n) => `u${n} ${arah === 'turun' ? 'desc ' : ''}nulls last`)
@@ -72,7 +73,7 @@ export async function insertProgram(
       from (
         select *, row_number() over (partition by kode_kabkota ${isPerDesa ? sql`, kode_desa` : sql``}
           order by hambatan is not null and not pegang, not pegang, ${sql.raw(keys.map((key) => `${key}, `).join(''))}
-            sha256(convert_to(${benih} || id::text, 'UTF8')), id)::int as urutan
+            ${luck} sha256(convert_to(${benih} || id::text, 'UTF8')), id)::int as urutan
         from (${candidates(scope, own, { into, decided }, moved)}) c
         where dulu or minta or hambatan is null or starts_with(hambatan, 'menunggu')) u) b
     order by keluarga_id, individu_id`.execute(tx)

@@ -7,6 +7,7 @@ import { obstacleSql, countedSql, priceAnswers } from '../../program/rules/answe
 import { orderSql } from '../../program/rules/rule-sql.ts'
 import { type Asker, askedPrograms } from '../recipients.ts'
 import { MAX_WAIT } from '../../program/facts/facts-sql.ts'
+import { PAYEE_ORDER } from '../facts/family-facts.ts'
 import { FOR_PEOPLE } from '../../program/load-programs.ts'
 
 /** What a programme's rule says about a family or a person. */
@@ -22,6 +23,8 @@ export interface Answer {
   rank: Record<string, number | boolean | string | null>
   /** The living people for whom it stands. */
   members: string[]
+  /** The member who would be paid after the payee's death. */
+  heir: string | null
   /** Those of them who are in the register. */
   listed: string[]
   /** Those who lack a school or a birth date, and which, where that can hold an amount above `nilai`. */
@@ -62,8 +65,9 @@ export async function findAnswers(
     then concat(o.individu_id, o.jenjang_sekolah is null, o.umur is null) end`
   const own = rule.isPersonal
     ? sql`o.individu_id as id, o.individu_id, o.kode_desa, array[${sql.raw(tanda)}] as tanda,
-        array[o.individu_id::text] as members, array[o.individu_id::text] as listed, array_remove(array[${unanswered}], null) as unanswered`
-    : sql`k.keluarga_id as id, k.individu_id, k.kode_desa, m.tanda, m.members, m.listed, m.unanswered`
+        null as heir, array[o.individu_id::text] as members, array[o.individu_id::text] as listed, array_remove(array[${unanswered}], null) as unanswered`
+    : sql`k.keluarga_id as id, k.individu_id, k.kode_desa, m.tanda, (array_remove(m.succession, k.individu_id))[1] as heir,
+        m.members, m.listed, m.unanswered`
   const { rows } = await sql<Omit<Answer, 'nilai'> & { tanda: number[] }>`
     select k.keluarga_id, ${own}, ${sql.raw(hambatan)} as hambatan, json_build_object(${sql.join(keys)}) as rank
     from (
@@ -76,6 +80,7 @@ export async function findAnswers(
     join (
       select o.keluarga_id, o.kode_kabkota, array_agg(${sql.raw(rule.isPersonal ? '0' : tanda)}) as tanda,
         array_agg(o.individu_id::text order by o.individu_id) as members,
+        array_agg(o.individu_id order by ${PAYEE_ORDER}) as succession,
         array_remove(array_agg(${unanswered} order by o.individu_id), null) as unanswered,
         coalesce(array_agg(o.individu_id::text order by o.individu_id) filter (where o.terdaftar), '{}') as listed
         ${sql.raw(members.map((text, n) => `, ${text} as m${n}`).join(''))}

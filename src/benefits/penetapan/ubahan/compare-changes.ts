@@ -39,10 +39,15 @@ export function findHeld(
     const groups = await findGroups(act, kode_kabkota, marks)
     const earlier = await findEarlier(act, kode_kabkota, marks)
     const differences = await compareChanges(act, scope, rules, { groups, earlier })
-    const held = new Set(differences.flatMap(({ group }) => group.ids))
-    const people = earlier.people.filter(({ individu_id }) => held.has(individu_id))
-    return { differences, earlier: { people, marks: differences.flatMap(({ group }) => group.marks) } }
+    return { differences, earlier: selectHeld(earlier, differences) }
   })
+}
+
+/** The earlier facts of only these groups. */
+export function selectHeld(earlier: Earlier, differences: readonly Difference[]): Earlier {
+  const held = new Set(differences.flatMap(({ group }) => group.ids))
+  const people = earlier.people.filter(({ individu_id }) => held.has(individu_id))
+  return { people, marks: differences.flatMap(({ group }) => group.marks) }
 }
 
 /** Asks a list's rules about these groups twice. It needs the tables of facts empty, and leaves them so. */

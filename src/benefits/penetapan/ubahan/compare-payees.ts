@@ -6,7 +6,7 @@ import {
   findCollected,
 } from '../../../core/kepesertaan/payee/chosen-payees.ts'
 import type { Difference } from './compare-changes.ts'
-import type { Effect, Standing } from './effects.ts'
+import { type Effect, movesAid, type Standing } from './effects.ts'
 import type { Group } from './groups.ts'
 import { sql } from 'kysely'
 import { mayHoldPayee } from '../../../core/penduduk/ubahan/ubahan.ts'
@@ -26,7 +26,11 @@ export async function comparePayees(
   const effects = [...new Map([...held, ...today])].flatMap(
     ([place, { program, keluarga_id: id }]): Effect[] => {
       const [before, after] = [standingOf(held.get(place)), standingOf(today.get(place))]
-      return isDeepStrictEqual(before, after) ? [] : [{ program, per: undefined, id, before, after }]
+      if (isDeepStrictEqual(before, after)) return []
+      const effect = { program, per: undefined, id, before, after }
+      const heir = held.get(place)?.adults.find((one) => one !== before?.individu_id)
+      const hasLeft = heir !== undefined && !after?.members.includes(heir)
+      return [hasLeft && !movesAid(effect) ? { ...effect, losesHeir: true } : effect]
     },
   )
   return [...Map.groupBy(effects, ({ id }) => groupOf.get(id))].flatMap(([group, own]) => {
@@ -56,7 +60,7 @@ async function releaseUnaided(act: Act, kode_kabkota: string, groups: readonly G
 
 function standingOf(payee: ChosenPayee | undefined): Standing | null {
   if (!payee) return null
-  const { keluarga_id, individu_id, kode_desa, adults: members } = payee
+  const { keluarga_id, individu_id, kode_desa, adults } = payee
   return {
     place: 'dapat',
     isEligible: true,
@@ -65,6 +69,6 @@ function standingOf(payee: ChosenPayee | undefined): Standing | null {
     kode_desa,
     nilai: 0,
     rank: {},
-    members,
+    members: adults.toSorted(),
   }
 }

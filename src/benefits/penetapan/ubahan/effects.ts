@@ -22,6 +22,10 @@ export interface Effect {
   endsHold?: true
   /** The rule gives the same, but a fact that goes missing may hold an amount up. */
   startsHold?: true
+  /** The payment stays, but who would be paid after the payee's death has left the family. */
+  losesHeir?: true
+  /** In a queue: by the forecast the change wins a place, costs one, or alters the terms of one that is won anyway. */
+  stake?: 'menang' | 'kalah' | 'masuk'
 }
 
 /** One programme's answers without and with the open changes. */
@@ -60,13 +64,36 @@ export function listEffects(trial: Trial): Effect[] {
       after: stand(is, hadPlace || inherits ? 'dapat' : origin && 'pecah'),
     }
     if (origin && effect.after?.place === 'pecah') effect.after.asal_id = origin.id
-    if (termsOf(effect.before) !== termsOf(effect.after)) return effect
-    if (!hadPlace || !was || !is || was.unanswered.join() === is.unanswered.join()) return []
-    // a question that is opened holds an amount up, as one that is answered lets it fall
-    return was.unanswered.every((one) => is.unanswered.includes(one))
-      ? { ...effect, startsHold: true as const }
-      : { ...effect, endsHold: true as const }
+    const risks = hadPlace && was && is && !movesAid(effect) ? findRisks(was, is) : {}
+    const isDifferent = termsOf(effect.before) !== termsOf(effect.after) || risks.startsHold || risks.endsHold
+    return isDifferent ? { ...effect, ...risks } : []
   })
+}
+
+function findRisks(was: Answer, is: Answer): Pick<Effect, 'startsHold' | 'endsHold' | 'losesHeir'> {
+  if (was.unanswered.join() === is.unanswered.join())
+    return was.heir === null || is.members.includes(was.heir) ? {} : { losesHeir: true }
+  // a question that is opened holds an amount up, as one that is answered lets it fall
+  return was.unanswered.every((one) => is.unanswered.includes(one))
+    ? { startsHold: true }
+    : { endsHold: true }
+}
+
+/**
+ * It changes a place, its payee or its amount. Entering a queue counts, because until then each list refuses the family for a
+ * reason that no longer holds.
+ */
+export function movesAid(effect: Effect): boolean {
+  const { before, after, startsHold, endsHold, losesHeir } = effect
+  if (startsHold || endsHold || losesHeir) return true
+  if (isAboutQueue(effect)) return false
+  const terms = ['place', 'isEligible', 'individu_id', 'kode_desa', 'nilai'] as const
+  return terms.some((name) => before?.[name] !== after?.[name])
+}
+
+/** Its holder waits for a place, and gets none by the change alone. */
+export function isAboutQueue({ before, after }: Effect): boolean {
+  return before?.place === 'antre' && after?.place !== 'dapat' && after?.place !== 'pecah'
 }
 
 function standingOf(answer: Answer, held: 'dapat' | 'pecah' | undefined): Standing | null {

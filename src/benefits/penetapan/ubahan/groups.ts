@@ -20,7 +20,7 @@ export async function findOpenMarks(
 ): Promise<Mark[]> {
   const { rows } = await sql<Mark>`
     select * from ubahan where kode_kabkota = ${kode_kabkota} and pemutus_id is null and hal <> 'desil'
-      ${which === 'payees' ? sql`and (catatan_id is not null or not lepas and (hal = 'anggota' or anak is not null))` : sql``} order by n`.execute(
+      ${which === 'payees' ? sql`and (catatan_id is not null or tinjauan is not null or not lepas and (hal = 'anggota' or anak is not null))` : sql``} order by n`.execute(
     tx,
   )
   return rows

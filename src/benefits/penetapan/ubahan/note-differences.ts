@@ -17,7 +17,7 @@ import { findShown, type Shown, type ShownChange, insertShown } from './shown-st
 import { findNotesToKeep, oweHeldBack } from './held-back.ts'
 import { findEarlier } from './earlier-facts.ts'
 import { replaceTable } from '../facts/facts.ts'
-import { compareChanges } from './compare-changes.ts'
+import { compareChanges, type Difference } from './compare-changes.ts'
 import type { Scope } from '../scope.ts'
 import { type MonthRules, findRules } from '../programs.ts'
 import { periodeOf, nextPeriode, monthOf, dateOf } from '../../../core/periode/wib.ts'
@@ -31,17 +31,20 @@ import { sweepUploads } from './upload-store.ts'
 import { findDeparting, findGroupPeople, type GroupPerson } from './group-people.ts'
 import { splitByFamily } from './split-group.ts'
 import { comparePayees } from './compare-payees.ts'
+import { chooseNoted, type Judged } from './choose-noted.ts'
+import type { NextList } from './forecast-places.ts'
+import { openAfterRefusals } from './sample-changes.ts'
 
 const JobInput = Type.Object({ kode_kabkota: Type.String(), reach: Type.Optional(Type.String()) })
 
-/** A change without a difference may matter later. It is compared for so long, and then shown all the same. */
-const QUIET_DAYS = 90
+/** The page of notes compares changes for so long. Older ones are left to the job, because most never get a note. */
+const PENDING_DAYS = 14
 
 /** These roles change the register only by files. */
 const FILE_SENDERS: readonly string[] = ['admin_kabkota', 'pusdatin']
 
 /**
- * Job penetapan.ubahan: gives each difference a note for the second officer, ends the notes that are obsolete, and
+ * Job penetapan.ubahan: writes the notes for the second officer, ends the notes that are obsolete, and
  * backdates the confirmed ones. Without a regency, enqueues a job for each that has open changes.
  */
 export async function runComparison(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
@@ -66,7 +69,7 @@ export async function runComparison(deps: ActDeps, sistem: Actor, isi: unknown):
 export async function comparePending(deps: ActDeps, kode_kabkota: string): Promise<void> {
   const compare = async (act: Act): Promise<void> => {
     if (!act.luar.includes('kementerian')) return
-    if (!(await findOpenMarks(act, kode_kabkota, 'payees')).some(isPending)) return
+    if (!(await findOpenMarks(act, kode_kabkota, 'payees')).some((mark) => isPending(act, mark))) return
     await enterPlan(act, 'onePass')
     await renewNotes(act, kode_kabkota, await describeGroups(act, kode_kabkota, 'pending'))
   }
@@ -81,8 +84,12 @@ export async function comparePending(deps: ActDeps, kode_kabkota: string): Promi
   await runAct(deps, sistem, compare, 'repeatable read')
 }
 
-function isPending(mark: Mark): boolean {
-  return mark.catatan_id === null && mayHoldPayee(mark)
+function isPending(act: Act, mark: Mark): boolean {
+  return mark.catatan_id === null && mayHoldPayee(mark) && daysOf(act, mark) < PENDING_DAYS
+}
+
+function daysOf({ now }: Act, { waktu }: Mark): number {
+  return (now.getTime() - waktu.getTime()) / DAY_MS
 }
 
 async function spread(act: Act): Promise<void> {
@@ -119,15 +126,17 @@ async function describeGroups(
   kode_kabkota: string,
   reach: string | undefined,
 ): Promise<Map<Group, Shown>> {
+  await openAfterRefusals(act, kode_kabkota)
   const lists = await findNextLists(act, kode_kabkota)
   const open = await findOpenMarks(act, kode_kabkota, lists.length > 0 ? 'all' : 'payees')
   if (open.length === 0) return new Map()
   // the next regency could not compare them
   const departing = lists.length > 0 ? await findDeparting(act, kode_kabkota) : new Set()
   const isDeparting = (mark: Mark): boolean => departing.has(mark.individu_id ?? mark.keluarga_id)
-  const daysOf = ({ waktu }: Mark): number => (act.now.getTime() - waktu.getTime()) / DAY_MS
   const wanted = open.filter((mark) =>
-    reach === 'pending' ? isPending(mark) : reach !== 'recent' || daysOf(mark) < 1 || isDeparting(mark),
+    reach === 'pending'
+      ? isPending(act, mark)
+      : reach !== 'recent' || daysOf(act, mark) < 1 || isDeparting(mark),
   )
   const groups = await findGroups(act, kode_kabkota, open, wanted)
   if (groups.length === 0) return new Map()
@@ -139,23 +148,40 @@ async function describeGroups(
   await replaceTable(act, 'fakta_orang')
   await replaceTable(act, 'fakta_keluarga')
   const payees = await comparePayees(act, kode_kabkota, groups)
-  const differences = [payees]
+  const next: NextList[] = []
   for (const { scope, rules } of lists)
-    differences.push(await compareChanges(act, scope, rules, { groups, earlier }))
-  const byGroup = Map.groupBy(differences.flat(), ({ group }) => group)
-  const parts = groups.flatMap((group) => {
-    const own = byGroup.get(group) ?? []
-    const whole = { group, effects: own.flatMap((one) => one.effects) }
-    // a decided list holds its group as a whole
-    return own.every((one) => payees.includes(one)) ? splitByFamily(whole) : whole
+    next.push({ scope, rules, differences: await compareChanges(act, scope, rules, { groups, earlier }) })
+  const listed = next.flatMap(({ differences }) => differences)
+  const byGroup = Map.groupBy([...payees, ...listed], ({ group }) => group)
+  const judged = await chooseNoted(act, kode_kabkota, {
+    differences: groups.map((group) => ({
+      group,
+      effects: byGroup.get(group)?.flatMap((one) => one.effects) ?? [],
+    })),
+    urgent: new Set([
+      ...groups.filter(({ marks }) => marks.some(isDeparting)),
+      ...listed.filter(isListedAlone).map(({ group }) => group),
+    ]),
+    whole: reach === 'recent' || reach === 'pending' ? null : { lists: next, earlier },
   })
-  return new Map(
-    parts.map(({ group, effects }) => {
-      const isDue =
-        effects.length > 0 || group.marks.some((mark) => daysOf(mark) >= QUIET_DAYS || isDeparting(mark))
-      return [group, { changes: isDue ? group.marks.map(changeOf) : [], effects }]
-    }),
-  )
+  const held = new Set(listed.map(({ group }) => group))
+  return new Map(judged.flatMap((one) => describeParts(one, held.has(one.group))))
+}
+
+/** Until somebody's first membership is confirmed, lists would judge them as a family of one. */
+function isListedAlone({ group, effects }: Difference): boolean {
+  const members = new Set<string | null>(effects.flatMap(({ after }) => after?.members ?? []))
+  return group.marks.some((mark) => kindOf(mark) === 'masuk' && members.has(mark.individu_id))
+}
+
+/** A decided list holds its group as a whole, and a sample draws it so. */
+function describeParts(judged: Judged, isHeld: boolean): [Group, Shown][] {
+  const { reason } = judged
+  const parts = reason === 'tugas' && !isHeld ? splitByFamily(judged) : [judged]
+  return parts.map(({ group, effects }) => {
+    const shown = { changes: reason ? group.marks.map(changeOf) : [], effects }
+    return [group, reason && reason !== 'tugas' ? { ...shown, tinjauan: reason } : shown]
+  })
 }
 
 /** The ministry's and each of the regency's own: this month's, or the next one's when it is decided. */
@@ -245,10 +271,11 @@ type Note = Pick<NewCatatanBantuan, 'jenis' | 'bundel_id'> &
 /** If a head is among its authors, it is the head's, so that a verifier may decide it. */
 function noteOf(
   { marks }: Group,
-  { changes, effects }: Shown,
+  { changes, effects, tinjauan }: Shown,
   people: ReadonlyMap<string | null, GroupPerson>,
 ): Note | null {
-  const last = marks.findLast((mark) => mark.peran_pencatat === 'kepala_opd') ?? marks.at(-1)
+  const opened = tinjauan && marks.findLast((mark) => mark.tinjauan === tinjauan)
+  const last = marks.findLast((mark) => mark.peran_pencatat === 'kepala_opd') ?? opened ?? marks.at(-1)
   if (changes.length === 0 || !last) return null
   const standings = [
     ...effects.flatMap(({ before }) => before ?? []),
@@ -257,9 +284,10 @@ function noteOf(
   const changed = marks.flatMap((mark) => people.get(mark.individu_id ?? mark.keluarga_id) ?? [])
   const about = standings.find(({ place }) => place === 'dapat') ?? standings[0] ?? changed[0]
   const { pencatat_id, peran_pencatat, sumber_desil, kode_kabkota } = last
-  const bundel_id = marks.every((mark) => FILE_SENDERS.includes(mark.peran_pencatat))
-    ? uuidFrom('ubahan', kode_kabkota, pencatat_id, dateOf(last.waktu), sumber_desil ?? '')
-    : (about?.keluarga_id ?? last.ubahan_id)
+  const bundel_id =
+    !tinjauan && marks.every((mark) => FILE_SENDERS.includes(mark.peran_pencatat))
+      ? uuidFrom('ubahan', kode_kabkota, pencatat_id, dateOf(last.waktu), sumber_desil ?? '')
+      : (about?.keluarga_id ?? last.ubahan_id)
   // a change of a sealed person stands neither on another's page nor among a family's notes
   const sealed = changed.find(({ isSealed }) => isSealed)?.individu_id
   return {

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import type { Mark } from '../../../core/penduduk/ubahan/ubahan.ts'
+import type { Mark, Tinjauan } from '../../../core/penduduk/ubahan/ubahan.ts'
 import type { Effect } from './effects.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 
@@ -17,6 +17,8 @@ export interface ShownChange
 export interface Shown {
   changes: ShownChange[]
   effects: Effect[]
+  /** Set when nothing else calls for the note. */
+  tinjauan?: Tinjauan
 }
 
 interface Which {
@@ -31,6 +33,7 @@ export async function insertShown(act: Act, notes: readonly (Which & { shown: Sh
     return {
       catatan_id,
       kode_kabkota,
+      tinjauan: shown.tinjauan ?? null,
       isi_enc: act.keystore.encryptField(key, cellOf(catatan_id), JSON.stringify(shown)),
     }
   })

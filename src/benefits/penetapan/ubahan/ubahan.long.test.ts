@@ -25,6 +25,10 @@ import { findBundles } from '../../pembayaran/catatan/catatan-store.ts'
 import { copyDesil } from '../../../records/individu/ranking/copy-desil.ts'
 import { findDeciles } from '../../../core/penduduk/ubahan/uploads.ts'
 import { correctMonth } from '../month/correct-month.ts'
+import { CATATAN_WORK, sampleWork } from '../../pembayaran/catatan/catatan-work.ts'
+import { runComparison } from './note-differences.ts'
+import { readItems } from '../../../core/work/read-work.ts'
+import type { WorkItem } from '../../../core/work/work.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const { owner } = testDb
@@ -117,6 +121,11 @@ async function readPage(who: Signed = 'hendra', path = PAGE): Promise<string> {
   return body.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')
 }
 
+function listWork(name: string): Promise<WorkItem[]> {
+  const work = [...CATATAN_WORK, sampleWork].find((one) => one.name === name) ?? assert.fail(name)
+  return act(regency, 'hendra', (own) => readItems(own, work))
+}
+
 /** Decides a month. Returns who is paid Sembako. */
 async function decide(periode: string): Promise<string[]> {
   await playMonth(regency, { ...NOVEMBER, periode, benih: `ubi ${periode}`, kuota: null })
@@ -182,7 +191,7 @@ test('what one officer changed moves no place, payee or amount, also when no job
   assert.deepEqual(await listAmounts('penetapan_nilai'), ['2026-11 3000000', '2026-12 3000000'])
 })
 
-test('the head reads who did what, with before and after, and nothing that makes no difference', async () => {
+test('the head reads who did what, with before and after, and has no task for what makes no difference', async () => {
   await noteChanges(regency)
   await noteChanges(regency)
   const page = await readPage()
@@ -192,8 +201,14 @@ test('the head reads who did what, with before and after, and nothing that makes
   assert.match(page, /kehamilan.*Rp3.000.000.*Rp6.000.000/)
   assert.match(page, /25 November 2026.*Rp3.000.000 per tahun/)
   assert.match(page, /rentan tidak.*rentan ya/)
-  assert.doesNotMatch(page, /Keluarga Tetap/)
-  assert.equal((await owner.query('select from catatan_bantuan')).rowCount, 4, 'one note for each')
+  const tasks = await listWork('catatan_kepala_opd')
+  assert.deepEqual(
+    new Set(tasks.map((one) => one.individu_id)),
+    new Set(['Wati', 'Induk', 'Hamil', 'Antre'].map(individuOf)),
+  )
+  const own = await readPage('hendra', tasks.find((one) => one.individu_id === individuOf('Hamil'))?.href)
+  assert.match(own, /1 keluarga atau berkas menunggu.*Hamil: .*PKH/)
+  assert.doesNotMatch(own, /Wati/)
 })
 
 test('the minister’s preview counts the families that wait', async () => {
@@ -418,11 +433,11 @@ test('the minister confirms Pusdatin’s deciles from before the proposal, and t
   for (const nama of ['Kaya', 'Baru']) assert.equal(await reasonOf(nama), 'program.di_luar_kuota')
 })
 
-test('a change without a difference is shown with its values after 90 days, or before a move', async () => {
+test('a change without a difference is shown with its values in the next month’s sample, or before a move', async () => {
   await testDb.setJam('2028-01-17T10:00:00+07:00')
   await change('budi', 'correctIndividu', 'Induk', { ...SAID, menurut: 'dokumen', pekerjaan: 9 })
   await noteChanges(regency)
-  assert.doesNotMatch(await readPage(), /Keluarga (Tetap|Induk)/)
+  assert.doesNotMatch(await readPage(), /Keluarga Induk/)
   await change('budi', 'sendPindah', 'Induk', {
     ...SAID,
     mulai: '2028-01-17',
@@ -508,4 +523,87 @@ test('a correction of the month confirms Pusdatin’s deciles', async () => {
     await send(regency, who, correctMonth, { ...input, peristiwa_id })
   await writeLists(regency)
   assert.notEqual(await reasonOf('Jauh'), 'program.di_luar_kuota')
+})
+
+const correct = (who: Signed, nama: string, facts: object): Promise<void> =>
+  change(who, 'correctIndividu', nama, { ...SAID, menurut: 'dokumen', ...facts })
+
+async function listAsked(): Promise<unknown[]> {
+  await noteChanges(regency)
+  return (await listWork('catatan_kepala_opd')).map(({ individu_id }) => individu_id)
+}
+
+test('a rank is asked about only when it would win or cost a place', async () => {
+  await confirmChanges(regency)
+  // both are old enough for PKH, and from 70 they rank higher for Sembako
+  for (const [nama, born, desil] of [
+    ['Naik', 1963, 1],
+    ['Susul', 1963, 2],
+  ] as const) {
+    await createMember(nama, `${born}-01-01`)
+    await owner.query(
+      `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2028-04-01', $2, '3201')`,
+      [familyOf(nama), desil],
+    )
+  }
+  const paid = await decide('2028-05')
+  await confirmChanges(regency)
+  await correct('budi', 'Naik', { tanggal_lahir: '1950-01-01' })
+  await correct('budi', 'Susul', { tanggal_lahir: '1950-01-01' })
+  assert.deepEqual(await listAsked(), [], 'no place is free')
+  const kuota = { program: 'BPNT', kode_kabkota: '3201', periode: '2028-06', dasar: 'SK 10/2028' }
+  await send(regency, 'ratna', recordKuota, { ...kuota, jumlah: paid.length + 1 })
+  assert.deepEqual(await listAsked(), [individuOf('Naik')])
+  assert.match(await readPage(), /Bila disetujui, Naik bisa mendapat tempat/)
+  await runComparison(regency.setara, actor('sistem'), { kode_kabkota: '3201', reach: 'recent' })
+  await post('hendra', 'catatan_bantuan/confirmCatatan', chosen('Naik'))
+  await correct('budi', 'Naik', { tanggal_lahir: '1963-01-01' })
+  assert.deepEqual(await listAsked(), [individuOf('Naik')])
+  assert.match(await readPage(), /Naik bisa batal mendapat tempat/)
+  await post('hendra', 'catatan_bantuan/refuseCatatan', chosen('Naik'))
+  assert.deepEqual(await listAsked(), [])
+  assert.match(await readPage('budi'), /Keluarga Naik.*Perubahan ini ditolak/)
+  assert.deepEqual(await decide('2028-06'), [...paid, 'Naik'].toSorted())
+})
+
+test('a member who moves is no task, until a death makes her the next to be paid', async () => {
+  await createMember('Suami', '1985-01-01', 'Wafat')
+  await createMember('Kakak', '2000-01-01', 'Wafat')
+  await owner.query('update anggota_keluarga set hubungan_keluarga = 2 where individu_id = $1', [
+    individuOf('Suami'),
+  ])
+  await confirmChanges(regency)
+  await join('Kakak', 'Jauh')
+  assert.deepEqual(await listAsked(), [])
+  const said = { individu_id: individuOf('Suami'), bukti: SAID.bukti, arah: 'meninggal' }
+  await send(regency, 'rina', tellKematian, { ...said, sumber: 'keluarga' })
+  await send(regency, 'asep', tellKematian, { ...said, sumber: 'desa' })
+  assert.deepEqual(await listAsked(), [individuOf('Wafat')])
+  assert.match(await readPage(), /memasukkan Kakak.*dibayar bila Wafat meninggal/)
+  await confirmChanges(regency)
+})
+
+test('a month’s sample is one item of 30 with every officer in it, and a refusal opens that officer’s other changes', async () => {
+  const names = Array.from({ length: 34 }, (_, n) => `Warga ${n + 10}`)
+  for (const [n, nama] of names.entries()) {
+    await listCitizen(regency, (await createCitizen(regency, nama)).individu_id, '2026-10')
+    await correct(n < 2 ? 'rina' : 'budi', nama, { pekerjaan: 9 })
+  }
+  const listBatches = async (): Promise<string[]> => {
+    assert.deepEqual(await listAsked(), [])
+    return (await listWork('ubahan_sampel')).map(({ subject, jumlah }) => `${subject} ${jumlah}`).toSorted()
+  }
+  assert.deepEqual(await listBatches(), [])
+  await testDb.setJam('2028-07-01T03:00:00+07:00')
+  for (const _ of [1, 2]) assert.deepEqual(await listBatches(), ['Sampel Juli 2028 30'])
+  const page = await readPage('hendra', (await listWork('ubahan_sampel'))[0]?.href)
+  const drawn = names.filter((nama) => page.includes(`Keluarga ${nama}`))
+  assert.deepEqual([drawn.length, ...drawn.slice(0, 2)], [30, 'Warga 10', 'Warga 11'])
+  await post('hendra', 'catatan_bantuan/refuseCatatan', chosen('Warga 10'))
+  assert.deepEqual(await listBatches(), ['Sampel Juli 2028 29'])
+  await post('hendra', 'catatan_bantuan/refuseCatatan', chosen(...drawn.slice(2, 3)))
+  assert.deepEqual(await listBatches(), ['Perubahan lain oleh budi 4', 'Sampel Juli 2028 28'])
+  await confirmChanges(regency)
+  assert.deepEqual(await listBatches(), [])
+  assert.match(await readPage('budi'), /Keluarga Warga 10.*Perubahan ini ditolak/)
 })

@@ -6,7 +6,7 @@ import { findGuardians } from './guardians.ts'
 /** Who gets the money of a place. */
 export interface ChosenPayee extends Omit<Penerima, 'kode_kabkota'> {
   program: string
-  /** Of a family with recorded aid: each of them may be paid next. */
+  /** Of a family with recorded aid: each of them may be paid next, in this order. */
   adults: string[]
 }
 
@@ -42,7 +42,7 @@ export async function findChosenPayees(
       keluarga_id,
       individu_id,
       kode_desa,
-      adults: [...new Set(adults)].toSorted(),
+      adults: [...new Set(adults)],
     })
   }
   return chosen

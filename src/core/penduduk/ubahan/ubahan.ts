@@ -24,6 +24,9 @@ const RULE_FACTS = [
 
 export type RuleFact = (typeof RULE_FACTS)[number]
 
+/** Why a change that moves no aid is shown: it was drawn, or a drawn change of its officer was refused. */
+export type Tinjauan = 'sampel' | 'penolakan'
+
 /** A row of `ubahan`: one officer's change, with what held before it. */
 export interface Mark {
   ubahan_id: string
@@ -42,6 +45,7 @@ export interface Mark {
   peran_pencatat: string
   waktu: Date
   catatan_id: string | null
+  tinjauan: Tinjauan | null
   kode_kabkota: string
 }
 
