@@ -10,6 +10,7 @@ import { CATATAN_WORK, repairWork, sampleWork } from './catatan/catatan-work.ts'
 import { confirmCatatan, refuseCatatan } from './catatan/decide-catatan.ts'
 import { CATATAN_SECTION, chooseCatatan, lookCatatan } from './catatan/look-catatan.ts'
 import { decideSusulan } from './susulan/decide-susulan.ts'
+import { decideSusulanBulk } from './susulan/decide-round.ts'
 import { ARREARS_WORK } from './susulan/look-susulan.ts'
 import { ARREARS_JOB } from '../../core/kepesertaan/hak/arrears.ts'
 import { runArrears } from './susulan/follow-arrears.ts'
@@ -28,6 +29,7 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
     restoreLaporan,
     takePenerima,
     decideSusulan,
+    decideSusulanBulk,
     traceDaftar,
     confirmCatatan,
     refuseCatatan,

@@ -6,7 +6,8 @@ import { addPeriode } from '../../../src/core/periode/wib.ts'
 import { sendOffice } from '../cases.ts'
 import { createFamily, type Family } from '../aid/jawaban.ts'
 import type { Occasion, Prepare } from './occasion.ts'
-import { actor, DESA } from '../regency.ts'
+import { readPaymentList } from '../aid/payment-list.ts'
+import { actor, DESA, runWithout } from '../regency.ts'
 import { atFileStart } from '../lane.ts'
 
 /** A family without aid, and a bank's report that it was paid Sembako. */
@@ -17,6 +18,18 @@ export async function payStranger({ regency, periode, hari }: Occasion): Promise
   const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
   await sendOffice(regency, 'agus', recordPembayaran, { peristiwa_id: randomUUID(), berkas_pembayaran })
   return family
+}
+
+/** A list has gone out, and its reports are long due. */
+export async function leaveUnreported(
+  { regency, periode }: Occasion,
+  ask: Parameters<typeof readPaymentList>[0],
+): Promise<void> {
+  await runWithout(regency)
+  await createFamily(regency, `Tanpa kabar ${periode}`, DESA, { program: 'BPNT' })
+  await readPaymentList(ask, 'BPNT', periode)
+  await regency.testDb.setJam(`${addPeriode(periode, 2)}-01T09:00:00+07:00`)
+  await runRecount(regency.setara, actor('sistem'), {})
 }
 
 /** That family says on its scorecard that the money was cut. */

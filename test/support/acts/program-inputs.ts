@@ -68,6 +68,20 @@ export const PROGRAM_INPUTS: Readonly<Record<string, Prepare>> = {
     )
     return { individu_id, program: 'BPNT', periode }
   },
+  async decideSusulanBulk({ regency, periode }) {
+    const { individu_id } = await createCitizen(regency, `Terutang bersama ${periode}`)
+    await reportDeath(regency, individu_id)
+    await regency.testDb.owner.query(
+      `insert into kelayakan_utang (individu_id, program, dari, sampai, kematian_id, kode_kabkota)
+       select individu_id, 'BPNT', $2, $2, kematian_id, kode_kabkota from kematian where individu_id = $1`,
+      [individu_id, periode],
+    )
+    await regency.testDb.owner.query(`update individu set status_hidup = 'hidup' where individu_id = $1`, [
+      individu_id,
+    ])
+    const round = { program: 'BPNT', periode, sebab_susulan: 'lama', jumlah_susulan: 10 }
+    return { ...round, keterangan_temuan: 'Belum pernah dibayar.' }
+  },
   takeBnba: () => ({ saringan_bnba: 'unit=keluarga', kolom_bnba: ['nama', 'nik'] }),
   confirmCatatan: (at) => noteOf(at, 'disetujui'),
   refuseCatatan: (at) => noteOf(at, 'ditolak'),

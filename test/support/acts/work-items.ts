@@ -21,7 +21,7 @@ import { insertRows } from '../../../src/platform/db/insert-rows.ts'
 import { anomaliOf } from '../../../src/intake/usulan/record-nik-elsewhere.ts'
 import { nextPeriode } from '../../../src/core/periode/wib.ts'
 import { createFamily } from '../aid/jawaban.ts'
-import { payStranger, sayCut } from './finding-inputs.ts'
+import { leaveUnreported, payStranger, sayCut } from './finding-inputs.ts'
 import {
   dropSealed,
   listAlike,
@@ -212,6 +212,7 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
     await act(regency, 'sistem', (own) => oweArrears(own, [{ ...place, ...month }]))
   },
   temuan_bayar: payStranger,
+  tanya_penyalur: leaveUnreported,
   penerima_mirip: (at) => listAlike(at),
   penerima_ganda: listTwice,
   penerima_pergi: async (at) => reportDeath(at.regency, (await prepareAnggaran(at, 'sah')).individu_id),

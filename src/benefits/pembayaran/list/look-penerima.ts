@@ -12,7 +12,7 @@ import type { TakenList } from './take-penerima.ts'
 import { findUntaken } from './untaken-lists.ts'
 import { type Work, defineWork } from '../../../core/work/work.ts'
 import { lookWithheld } from '../look-withheld.ts'
-import { lookUndecided, lookUntakenArrears, takeAddress } from '../susulan/look-susulan.ts'
+import { formatRound, lookUndecided, lookUntakenArrears, takeAddress } from '../susulan/look-susulan.ts'
 
 export const PENERIMA = '/petugas/penerima'
 const MOST = 50
@@ -26,6 +26,7 @@ export const untakenWork: Work = defineWork('belum_diambil', {
   waiting: async (act) =>
     (await findUntaken(act)).map(({ due, program, periode }) => ({
       due,
+      subject: formatRound({ program, periode }),
       href: programAddress(program, { periode: monthOf(periode) }),
     })),
 })

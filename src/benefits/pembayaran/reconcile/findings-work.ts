@@ -3,8 +3,12 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
 import { defineWork, type Work, type WorkItem } from '../../../core/work/work.ts'
 import { PROGRAM_PAGE, programAddress } from '../../program/look-program.ts'
-import type { FindingKind, Owner } from './line.ts'
-import { readTotals } from './totals.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { formatPeriode } from '../../../core/periode/calendar.ts'
+import { nameOfProgram } from '../../program/load-programs.ts'
+import { COMPLAINTS, type FindingKind, isAmong, type Owner } from './line.ts'
+import { findScheme } from './scheme.ts'
+import { type OpenFindings, readTotals, type StoredTotals } from './totals.ts'
 
 /** The page that lists a period's open findings of one kind. An officer of one regency needs no `kode_kabkota`. */
 export function findingsAddress(
@@ -27,41 +31,94 @@ export const FINDINGS_WORK: readonly Work[] = [
     owners: ['verifikator'],
     whenLate: ['kepala_opd'],
     href: PROGRAM_PAGE,
-    waiting: (act) => findWaiting(act, 'verifikator'),
+    waiting: (act) => listTasks(act, 'verifikator'),
+  }),
+  defineWork('tanya_penyalur', {
+    cost: { kind: 'pembayaran', class: 'batch', unit: 'round', minutes: 6 },
+    owners: ['verifikator'],
+    whenLate: ['kepala_opd'],
+    href: PROGRAM_PAGE,
+    waiting: listQuestions,
   }),
   defineWork('temuan_desa', {
     cost: { kind: 'pembayaran', class: 'task', unit: 'family', minutes: 6 },
     owners: ['operator_desa'],
     whenLate: ['camat', 'verifikator'],
     href: PROGRAM_PAGE,
-    waiting: (act) => findWaiting(act, 'operator_desa'),
+    waiting: (act) => listTasks(act, 'operator_desa'),
   }),
   defineWork('temuan_warga', {
     cost: { kind: 'pembayaran', class: 'task', unit: 'family', minutes: 6 },
     owners: ['kepala_opd'],
     whenLate: [],
     href: PROGRAM_PAGE,
-    waiting: (act) => findWaiting(act, 'kepala_opd'),
+    waiting: (act) => listTasks(act, 'kepala_opd'),
   }),
 ]
 
-async function findWaiting(act: Act, owner: Owner): Promise<WorkItem[]> {
+/** A period's open findings of one kind, with their page. */
+interface Waiting {
+  open: OpenFindings
+  item: WorkItem
+  scheme: Pick<StoredTotals, 'program' | 'periode' | 'kode_kabkota'>
+}
+
+async function findWaiting(act: Act, owner: Owner, jenis?: FindingKind): Promise<Waiting[]> {
   const isOwn = sql`kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and tenggat is not null
-    and isi -> 'open' @> ${JSON.stringify([{ owner }])}::jsonb`
+    and isi -> 'open' @> ${JSON.stringify([{ owner, jenis }])}::jsonb`
   const hasSeveral = act.actor.kabkota.includes(',')
-  return (await readTotals(act, isOwn)).flatMap(({ program, periode, open, kode_kabkota }) =>
-    open.flatMap(({ jenis, count: jumlah, due, ...one }) =>
-      one.owner === owner && due !== null
-        ? {
-            due: new Date(due),
-            jumlah,
-            // an office that pays by itself finds the file, the sheet and the ticks on the programme's page
-            href:
-              jenis === 'tanpa_kabar' && regencyOfCode(program)
-                ? programAddress(program, { periode })
-                : findingsAddress(program, periode, jenis, hasSeveral ? kode_kabkota : ''),
-          }
-        : [],
-    ),
+  return (await readTotals(act, isOwn)).flatMap(({ program, periode, open: kinds, kode_kabkota }) =>
+    kinds.flatMap((open) => {
+      if (open.owner !== owner || open.due === null || open.jenis !== (jenis ?? open.jenis)) return []
+      // an office that pays by itself finds the file, the sheet and the ticks on the programme's page
+      const href =
+        open.jenis === 'tanpa_kabar' && regencyOfCode(program)
+          ? programAddress(program, { periode })
+          : findingsAddress(program, periode, open.jenis, hasSeveral ? kode_kabkota : '')
+      return { open, item: { due: new Date(open.due), href }, scheme: { program, periode, kode_kabkota } }
+    }),
   )
+}
+
+/** One item for each finding that the totals name, and one for the rest. A complaint is an item that names nobody. */
+async function listTasks(act: Act, owner: Owner): Promise<WorkItem[]> {
+  const items: WorkItem[] = []
+  for (const waiting of await findWaiting(act, owner)) {
+    const { open, item } = waiting
+    const isUnreported = open.jenis === 'tanpa_kabar'
+    if (isUnreported && owner === 'verifikator') continue
+    // a village is its own payer, and ticks a round on one sheet
+    const named = isUnreported ? [] : (open.tasks ?? []).filter((one) => one.individu_id ?? one.keluarga_id)
+    for (const { due, ...whom } of named)
+      items.push({ ...item, ...whom, due: due ? new Date(due) : item.due })
+    const jumlah = open.count - named.length
+    if (jumlah === 0) continue
+    const rest = { ...item, subject: await formatSubject(act, waiting) }
+    if (isAmong(COMPLAINTS, open.jenis)) items.push(...Array.from({ length: jumlah }, () => ({ ...rest })))
+    else items.push({ ...rest, jumlah })
+  }
+  return items
+}
+
+/** The payer is asked once about a period, so the office handles one question and reads no names. */
+async function listQuestions(act: Act): Promise<WorkItem[]> {
+  const items: WorkItem[] = []
+  for (const waiting of await findWaiting(act, 'verifikator', 'tanpa_kabar'))
+    items.push({
+      ...waiting.item,
+      jumlah: waiting.open.count,
+      drawn: 1,
+      subject: await formatSubject(act, waiting),
+    })
+  return items
+}
+
+async function formatSubject(
+  act: Act,
+  { open, scheme: { program, periode, kode_kabkota } }: Waiting,
+): Promise<string> {
+  const nama = regencyOfCode(program)
+    ? (await findScheme(act, kode_kabkota, program))?.nama
+    : nameOfProgram(program)
+  return `${nama ?? program}, ${formatPeriode(periode)}: ${say(`jenis_temuan.${open.jenis}`)}`
 }

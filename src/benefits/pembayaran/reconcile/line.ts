@@ -71,6 +71,8 @@ export const ABOUT_PAYMENT = [
 export const SHORTFALLS = ['kurang', 'tanpa_kabar', 'kartu', 'tidak_dipakai', 'gagal', 'ditahan'] as const
 /** What a recipient answered on the scorecard. Of the office only the head may know who. */
 export const COMPLAINTS = ['dipotong', 'tidak_sampai'] as const
+/** No page offers one answer for all of these. */
+export const ANSWERED_ALONE = ['meninggal', 'ditahan', ...COMPLAINTS] as const
 export const FINDING_KINDS = [...ABOUT_PAYMENT, ...SHORTFALLS, ...COMPLAINTS] as const
 export type FindingKind = (typeof FINDING_KINDS)[number]
 

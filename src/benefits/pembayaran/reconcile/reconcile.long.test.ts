@@ -31,6 +31,9 @@ import { reconcile } from './reconcile.ts'
 import { runRecount } from './recount.ts'
 import { findScheme } from './scheme.ts'
 import { readTotals } from './totals.ts'
+import { readItems } from '../../../core/work/read-work.ts'
+import type { WorkItem } from '../../../core/work/work.ts'
+import { feature } from '../feature.ts'
 
 // A regency without the ministry. November has a round, and December has none.
 const testDb = await createTestDatabase()
@@ -522,4 +525,98 @@ test('a bare number under the heading of a quarter is no month', async () => {
     `select periode, jumlah_bulan from pembayaran where tanggal = '2027-08-01'`,
   )
   assert.deepEqual(rows, [{ periode: '2027-07', jumlah_bulan: 3 }])
+})
+
+const SEPTEMBER = '2027-09'
+const FAILING = Array.from({ length: 33 }, (_, n) => `Gagal${n + 10}`)
+
+async function listWork(who: OfficerName, name: string, periode = SEPTEMBER): Promise<WorkItem[]> {
+  const work = feature.work?.find((one) => one.name === name) ?? assert.fail(name)
+  const items = await act(regency, who, (own) => readItems(own, work))
+  return items.filter(({ href }) => href?.includes(periode) && href.includes('BPNT'))
+}
+
+const fail = (day: string, names: string[], keadaan = 'gagal_omspan'): Promise<string> =>
+  upload(
+    day,
+    names.map((nama) => `${nama},BPNT,${SEPTEMBER},${keadaan},${day},200000`),
+  )
+
+test('a round’s failures are one item for each cause, but a dead or sealed payee’s is a task', async () => {
+  await addFamilies([...FAILING, 'Balik', 'Pulang', 'Tiada', 'Aman', 'Telat'])
+  await setDay('2027-09-05')
+  await readPaymentList(ask, 'BPNT', SEPTEMBER)
+  await fail('2027-09-09', [...FAILING, 'Tiada', 'Aman'])
+  await fail('2027-09-09', ['Balik', 'Pulang'], 'dikembalikan')
+  await reportDeath(regency, familyOf('Tiada').individu_id, '2027-09-08')
+  await send(regency, 'budi', sealIndividu, {
+    individu_id: familyOf('Aman').individu_id,
+    diminta_oleh: 'diri',
+  })
+  const rounds = await listWork('hendra', 'susulan_tahap')
+  assert.deepEqual(rounds.map(({ jumlah, drawn }) => `${drawn} of ${jumlah}`).toSorted(), [
+    '2 of 2',
+    '30 of 33',
+  ])
+  assert.deepEqual(
+    new Set((await listWork('hendra', 'susulan_lama')).map(({ individu_id }) => individu_id)),
+    new Set(['Tiada', 'Aman'].map((nama) => familyOf(nama).individu_id)),
+  )
+  const { body } = await ask('hendra', 'GET', rounds.find(({ jumlah }) => jumlah === 33)?.href ?? '')
+  assert.deepEqual(body.match(/Gagal\d\d|Tiada|Aman\b|Balik/g)?.toSorted(), FAILING)
+  assert.match(body, /Rp6\.600\.000/)
+})
+
+test('two officers owe a round again, without who was decided alone, paid meanwhile or reported later', async () => {
+  const sent = {
+    peristiwa_id: randomUUID(),
+    program: 'BPNT',
+    periode: SEPTEMBER,
+    sebab_susulan: 'gagal_omspan',
+    jumlah_susulan: 32,
+    putusan_susulan: 'terutang',
+    keterangan_temuan: 'Bank tidak akan mengulang.',
+  }
+  const sign = (who: OfficerName): ReturnType<typeof ask> =>
+    ask(who, 'POST', '/api/v1/penerima/decideSusulanBulk', sent)
+  const listOwed = async (): Promise<string[]> => {
+    const { rows } = await testDb.owner.query('select keluarga_id from susulan where periode = $1', [
+      SEPTEMBER,
+    ])
+    return rows.flatMap(({ keluarga_id }) => nameOf(keluarga_id) ?? []).toSorted()
+  }
+  assert.match((await sign('hendra')).body, /susulan_bertambah/)
+  await decide('hendra', { ...decisionOf('Gagal10', 'dibayar'), periode: SEPTEMBER })
+  for (const _ of [1, 2]) assert.ok((await sign('hendra')).statusCode < 300)
+  assert.deepEqual(await listOwed(), [])
+  assert.equal((await listWork('hendra', 'susulan_tahap')).length, 1)
+  await fail('2027-09-10', ['Telat'])
+  await report('2027-09-10', [['Gagal11', 'dibayar', 200_000]], SEPTEMBER)
+  const { body } = await ask('budi', 'GET', '/petugas/usul_tindakan')
+  assert.equal(new Set(body.match(/Gagal(?!10)\d\d/g)).size, 30)
+  assert.match(body, /Rp6\.200\.000/)
+  for (const _ of [1, 2]) assert.equal((await sign('budi')).statusCode, 200)
+  assert.deepEqual(await listOwed(), FAILING.slice(2))
+  assert.equal((await listWork('hendra', 'susulan_lama')).length, 3)
+})
+
+test('unreported payments are one question to the payer, and a payment to the dead is that person’s task', async () => {
+  await setDay('2027-11-01')
+  await recountAll()
+  const silent = (await readOpen('budi', SEPTEMBER)).filter((one) => one.startsWith('tanpa_kabar'))
+  const questions = await listWork('budi', 'tanya_penyalur')
+  assert.ok(silent.length > 1)
+  assert.deepEqual(
+    questions.map(({ jumlah }) => jumlah),
+    [silent.length],
+  )
+  assert.match(
+    (await ask('budi', 'GET', questions[0]?.href ?? '')).body,
+    /Mohon kirim laporan.*September 2027/,
+  )
+  const tasks = await listWork('budi', 'temuan_bayar', '2027-08')
+  assert.deepEqual(
+    tasks.map(({ individu_id }) => individu_id),
+    [familyOf('Rantau').individu_id],
+  )
 })

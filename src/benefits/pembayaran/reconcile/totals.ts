@@ -40,6 +40,8 @@ export interface OpenFindings {
   due: string | null
   /** The first few, by which their lines are found again. */
   holders: string[]
+  /** Whom those are about, and when each is due. Missing in an earlier release's totals. */
+  tasks?: (Pick<Line, 'individu_id' | 'keluarga_id'> & { due: string | null })[]
 }
 
 /** A row of `rekonsiliasi`. */
@@ -93,7 +95,9 @@ export function addAmounts(totals: Totals, line: Line): void {
   totals.adjusted += line.paid - before
 }
 
-export function addFindings(totals: Totals, { findings, holder_id }: Line): void {
+export function addFindings(totals: Totals, line: Line): void {
+  const { findings, holder_id, individu_id } = line
+  const keluarga_id = line.segel === 0 ? line.keluarga_id : null
   for (const { jenis, owner, jumlah, due, putusan } of findings) {
     if (putusan) {
       totals.resolved += 1
@@ -106,7 +110,10 @@ export function addFindings(totals: Totals, { findings, holder_id }: Line): void
     // the whole case team reads this row, and an id or an amount would tell it who has complained
     if (isAmong(COMPLAINTS, jenis)) continue
     same.rupiah += jumlah ?? 0
-    if (same.holders.length < HOLDERS_KEPT) same.holders.push(holder_id)
+    if (same.holders.length >= HOLDERS_KEPT) continue
+    same.holders.push(holder_id)
+    same.tasks ??= []
+    same.tasks.push({ individu_id, keluarga_id, due: due?.toISOString() ?? null })
   }
 }
 

@@ -2,7 +2,7 @@ import { type Static, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { sql, type RawBuilder } from 'kysely'
 import { type Act, requireTugas } from '../../../platform/audit/act.ts'
-import { recordAudit } from '../../../platform/audit/audit-store.ts'
+import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import { createSign, insertGuarded } from '../../../platform/audit/ledger.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
@@ -10,7 +10,7 @@ import { formatPeriode } from '../../../core/periode/calendar.ts'
 import type { About } from '../../../core/perkara/look.ts'
 import { programAddress } from '../../program/look-program.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { defineOfficeAct } from '../../../core/perkara/act.ts'
+import { defineOfficeAct, type Proposer } from '../../../core/perkara/act.ts'
 import { Uuid, PeriodeDaftar } from '../../../core/perkara/fields.ts'
 import { SERVED, isDecidedMonthly, nameOfProgram } from '../../program/load-programs.ts'
 import { type Debt, findDebts, oweDebt } from '../../penetapan/owed/owe-debt.ts'
@@ -59,34 +59,56 @@ export const decideSusulan = defineOfficeAct('penerima', 'decideSusulan', {
     await getWaiting(act, input, act.now)
   },
   async run(act, input, first) {
-    const { individu_id, program, periode, putusan_susulan } = input
     // no report may be reversed, corrected or decided while an arrear comes to rest on it
     for (const kode_kabkota of act.actor.kabkota.split(',').toSorted()) await lockReports(act, kode_kabkota)
     const proposed = (await findUsul(act, input.peristiwa_id))?.waktu ?? act.now
-    const { debts, failures } = await getWaiting(act, input, proposed)
-    const disusulkan = putusan_susulan === 'terutang'
-    const ids = failures.flatMap(({ reportIds }) => reportIds)
-    for (const kode_kabkota of new Set([...debts, ...failures].map((one) => one.kode_kabkota))) {
-      requireTugas(act, kode_kabkota)
-      await sql`update kelayakan_utang u set disusulkan = ${disusulkan}
-        where u.kode_kabkota = ${kode_kabkota} and ${isDebtSql(input)} and ${IS_UNDECIDED}`.execute(act.tx)
-      await sql`update pembayaran set putusan_susulan = ${putusan_susulan}, diputus_pada = ${act.now}
-        where kode_kabkota = ${kode_kabkota} and pembayaran_id = any (${ids}::uuid[])`.execute(act.tx)
-      await enqueueRecount(act, kode_kabkota, 'susulan')
-      const isi = { program, periode, putusan_susulan }
-      await recordAudit(act, { jenis: 'penerima.decide_susulan', kode_kabkota, subject_id: individu_id, isi })
-    }
-    await recordAnswers(act, failures, {
-      hasil: disusulkan ? 'dibawa' : 'sesuai',
-      keterangan: input.keterangan_temuan ?? '',
-      petugas_pertama: first?.petugas_id,
-      sampai: proposed,
-    })
-    if (!disusulkan) return
-    for (const debt of debts) await oweDebt(act, debt)
-    await oweArrears(act, failures)
+    await recordDecision(act, await getWaiting(act, input, proposed), { ...input, first, proposed })
   },
 })
+
+interface Decision {
+  program: string
+  periode: string
+  putusan_susulan: 'terutang' | 'dibayar'
+  keterangan_temuan?: string
+  first: Proposer | null
+  proposed: Date
+}
+
+/** Stores two officers' answer, and owes what is still to be paid. The caller holds `lockReports`. */
+export async function recordDecision(
+  act: Act,
+  { debts, failures }: Waiting,
+  decision: Decision,
+): Promise<void> {
+  const { program, periode, putusan_susulan } = decision
+  const disusulkan = putusan_susulan === 'terutang'
+  const ids = failures.flatMap(({ reportIds }) => reportIds)
+  for (const [kode_kabkota, own] of Map.groupBy([...debts, ...failures], (one) => one.kode_kabkota)) {
+    requireTugas(act, kode_kabkota)
+    await sql`update kelayakan_utang u set disusulkan = ${disusulkan}
+      where u.kode_kabkota = ${kode_kabkota} and u.individu_id = any (${debts.map((one) => one.individu_id)}::uuid[])
+        and u.program = ${program} and u.dari = ${periode} and ${IS_UNDECIDED}`.execute(act.tx)
+    await sql`update pembayaran set putusan_susulan = ${putusan_susulan}, diputus_pada = ${act.now}
+      where kode_kabkota = ${kode_kabkota} and pembayaran_id = any (${ids}::uuid[])`.execute(act.tx)
+    await enqueueRecount(act, kode_kabkota, 'susulan')
+    const isi = { program, periode, putusan_susulan }
+    const people = [...new Set(own.map(({ individu_id }) => individu_id))]
+    await recordAuditBulk(
+      act,
+      people.map((subject_id) => ({ jenis: 'penerima.decide_susulan', kode_kabkota, subject_id, isi })),
+    )
+  }
+  await recordAnswers(act, failures, {
+    hasil: disusulkan ? 'dibawa' : 'sesuai',
+    keterangan: decision.keterangan_temuan ?? '',
+    petugas_pertama: decision.first?.petugas_id,
+    sampai: decision.proposed,
+  })
+  if (!disusulkan) return
+  for (const debt of debts) await oweDebt(act, debt)
+  await oweArrears(act, failures)
+}
 
 /** One for each report, which the year's account shows as its answered finding. */
 async function recordAnswers(
@@ -138,7 +160,7 @@ async function aboutDebt(act: Act, typed: Readonly<Record<string, unknown>>): Pr
   }
 }
 
-interface Waiting {
+export interface Waiting {
   debts: Debt[]
   failures: Failure[]
 }

@@ -5,12 +5,9 @@ import { type Owed, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
 import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
 import { listMonths } from '../../penetapan/owed/owed-months.ts'
 import { findBalances } from './balance.ts'
-import { FAILED } from '../keadaan.ts'
+import { FAILED, type KodeKeadaan } from '../keadaan.ts'
 import type { Claim } from './claims.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-
-/** No further lists are read once so many months wait. */
-const MOST = 400
 
 /** A month whose payment, or a part of it, was reported failed or returned, as it would be owed again. */
 export interface Failure extends Owed {
@@ -19,6 +16,8 @@ export interface Failure extends Owed {
   reportIds: string[]
   /** When its report was stored. */
   sejak: Date
+  /** What that report said. */
+  keadaan: KodeKeadaan
   /** Rupiah that did not arrive, if known. */
   jumlah: number | null
 }
@@ -30,27 +29,33 @@ interface Reported extends Cut {
   holders: string[]
   /** In the order of `ids`. */
   times: Date[]
+  states: KodeKeadaan[]
 }
 
 /** What the reports `p` leave to `decideSusulan`: lines and arrears that no later report calls paid. */
 export async function findFailures(act: Act, which: RawBuilder<unknown> = sql`true`): Promise<Failure[]> {
   const { rows } = await sql<Reported>`
     select kode_kabkota, program, periode, coalesce(jumlah_bulan, 1) as months, array_agg(pembayaran_id::text) as ids,
-      array_agg(coalesce(individu_id, keluarga_id)::text) as holders, array_agg(waktu) as times
+      array_agg(coalesce(individu_id, keluarga_id)::text) as holders, array_agg(waktu) as times, array_agg(keadaan) as states
     from pembayaran p
     where kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and putusan_susulan = 'menunggu'
       and keadaan in (${sql.join(FAILED.map((one) => sql.lit(one)))}) and ${which}
     group by 1, 2, 3, 4 order by 3, 2, 1, 4`.execute(act.tx)
   const failures: Failure[] = []
   for (const reported of rows) {
-    if (failures.length >= MOST) break
-    const times = new Map(reported.ids.map((id, at) => [id, reported.times[at]]))
+    const places = new Map(reported.ids.map((id, at) => [id, at]))
     const months = listMonths(reported.periode, addPeriode(reported.periode, reported.months))
     for (const { claims } of await findBalances(act, { ...reported, ids: reported.holders, months }))
       for (const claim of claims) {
-        const sejak = claim.failure?.waiting.map((id) => times.get(id)).findLast(Boolean)
-        if (claim.failure && sejak && hasGoneOut(claim))
-          failures.push({ ...oweAgain(act, claim, claim.failure, claims), dari: reported.periode, sejak })
+        const at = claim.failure?.waiting.flatMap((id) => places.get(id) ?? []).at(-1) ?? -1
+        const [sejak, keadaan] = [reported.times[at], reported.states[at]]
+        if (claim.failure && sejak && keadaan && hasGoneOut(claim))
+          failures.push({
+            ...oweAgain(act, claim, claim.failure, claims),
+            dari: reported.periode,
+            sejak,
+            keadaan,
+          })
       }
   }
   return failures
@@ -66,7 +71,7 @@ function oweAgain(
   claim: Claim,
   { jumlah, isWhole, waiting }: NonNullable<Claim['failure']>,
   others: readonly Claim[],
-): Omit<Failure, 'dari' | 'sejak'> {
+): Omit<Failure, 'dari' | 'sejak' | 'keadaan'> {
   const { keluarga_id, individu_id } = claim.keluar ?? claim
   const again = { ...claim, keluarga_id, individu_id, jumlah, reportIds: waiting }
   const dasar_id = uuidFrom(claim.susulan_id, ...waiting)

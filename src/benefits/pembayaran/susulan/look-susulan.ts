@@ -1,18 +1,15 @@
-import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import type { Section, Cell, Link } from '../../../core/perkara/look.ts'
-import { findWaitingUsul, type Usul } from '../../../core/perkara/approval/usul-store.ts'
+import { DRAWN_ROWS } from '../../../core/work/draw-rows.ts'
 import { type Work, defineWork, dueAfter } from '../../../core/work/work.ts'
 import { nameOfProgram } from '../../program/load-programs.ts'
 import { PROGRAM_PAGE, programAddress } from '../../program/look-program.ts'
 import type { ListAsk } from '../payees/recipients.ts'
 import { ANSWER_DAYS } from '../reconcile/find-findings.ts'
 import { findUntakenArrears } from './untaken-arrears.ts'
-import { findOldDebts } from './decide-susulan.ts'
-import { findFailures } from './find-failures.ts'
-import { sumBy } from '../../../platform/lib/sum.ts'
+import { findUndecided, groupRounds, type Round, type Undecided } from './find-undecided.ts'
 
 const FORMS = '/petugas/penerima'
 
@@ -23,7 +20,11 @@ export const ARREARS_WORK: readonly Work[] = [
     whenLate: [],
     href: PROGRAM_PAGE,
     waiting: async (act) =>
-      (await findUntakenArrears(act)).map(({ due, ask }) => ({ due, href: programAddress(ask.program) })),
+      (await findUntakenArrears(act)).map(({ due, ask }) => ({
+        due,
+        subject: formatRound(ask),
+        href: programAddress(ask.program),
+      })),
   }),
   defineWork('susulan_lama', {
     cost: { kind: 'pembayaran', class: 'task', unit: 'family', minutes: 6 },
@@ -32,12 +33,57 @@ export const ARREARS_WORK: readonly Work[] = [
     href: PROGRAM_PAGE,
     undated: 'An earlier release stored no day for its debts.',
     waiting: async (act) =>
-      (await findUndecided(act)).map(({ program, sejak }) => ({
-        due: sejak ? dueAfter(sejak, ANSWER_DAYS) : null,
-        href: programAddress(program),
+      (await readForWork(act)).singles.map((one) => ({
+        due: dueOf([one]),
+        individu_id: one.individu_id,
+        href: decideAddress(one),
+      })),
+  }),
+  defineWork('susulan_tahap', {
+    cost: { kind: 'pembayaran', class: 'batch', unit: 'round', minutes: 6 },
+    owners: ['kepala_opd'],
+    whenLate: [],
+    href: PROGRAM_PAGE,
+    undated: 'An earlier release stored no day for its debts.',
+    waiting: async (act) =>
+      (await readForWork(act)).rounds.map((round) => ({
+        due: dueOf(round.rows),
+        jumlah: round.rows.length,
+        drawn: Math.min(round.rows.length, DRAWN_ROWS),
+        subject: `${formatRound(round)}: ${say(`sebab_susulan.${round.sebab_susulan}`)}`,
+        href: roundAddress(round),
       })),
   }),
 ]
+
+type Decisions = ReturnType<typeof groupRounds>
+
+const readOnce = new WeakMap<Act, Decisions>()
+
+/** Two sources share one reading of the ledger. */
+async function readForWork(act: Act): Promise<Decisions> {
+  const decisions = readOnce.get(act) ?? (await findDecisions(act))
+  readOnce.set(act, decisions)
+  return decisions
+}
+
+/** Those that the head has yet to propose. */
+async function findDecisions(act: Act, program?: string): Promise<Decisions> {
+  return groupRounds(act.actor.peran === 'kepala_opd' ? await findUndecided(act, program) : [])
+}
+
+function dueOf(rows: readonly Undecided[]): Date | null {
+  const [oldest] = rows.flatMap(({ sejak }) => sejak ?? []).toSorted((a, b) => a.getTime() - b.getTime())
+  return oldest ? dueAfter(oldest, ANSWER_DAYS) : null
+}
+
+export function formatRound({ program, periode }: Pick<Round, 'program' | 'periode'>): string {
+  return `${nameOfProgram(program)}, ${formatPeriode(periode)}`
+}
+
+function roundAddress({ program, periode, sebab_susulan }: Round): string {
+  return `${FORMS}/decideSusulanBulk?${new URLSearchParams({ program, periode, sebab_susulan })}`
+}
 
 /** The form that takes this list. */
 export function takeAddress({ program, periode, wilayah, isi_daftar }: ListAsk): string {
@@ -55,10 +101,7 @@ export function decideAddress({
 
 /** The lists of arrears that the head has to take. */
 export async function lookUntakenArrears(act: Act): Promise<Section[]> {
-  const rows = (await findUntakenArrears(act)).map(({ ask }): Cell[] => [
-    `${nameOfProgram(ask.program)}, ${formatPeriode(ask.periode)}`,
-    linkList(ask),
-  ])
+  const rows = (await findUntakenArrears(act)).map(({ ask }): Cell[] => [formatRound(ask), linkList(ask)])
   const columns = [say('belum_diambil.daftar'), say('label.selanjutnya')]
   return rows.length > 0 ? [{ title: say('susulan.belum_diambil'), columns, rows }] : []
 }
@@ -66,11 +109,17 @@ export async function lookUntakenArrears(act: Act): Promise<Section[]> {
 /** The same for one programme, and the first of its debts to decide. */
 export async function linkArrears(act: Act, program: string): Promise<Link[]> {
   const lists = (await findUntakenArrears(act)).filter(({ ask }) => ask.program === program)
-  const debts = await findUndecided(act, program)
-  const text = say('buku.putuskan', { jumlah: debts.length })
+  const { rounds, singles } = await findDecisions(act, program)
+  const text = say('buku.putuskan', { jumlah: singles.length })
   return [
     ...lists.map(({ ask }) => linkList(ask)),
-    ...debts.slice(0, 1).map((one) => ({ href: decideAddress(one), text })),
+    ...rounds
+      .slice(0, 1)
+      .map((round) => ({
+        href: roundAddress(round),
+        text: say('buku.putuskan_sekaligus', { jumlah: round.rows.length }),
+      })),
+    ...singles.slice(0, 1).map((one) => ({ href: decideAddress(one), text })),
   ]
 }
 
@@ -83,15 +132,22 @@ function linkList(ask: ListAsk): Link {
 
 /** The debts that the head has to decide, of one programme or of all. */
 export async function lookUndecided(act: Act, program?: string): Promise<Section[]> {
-  const rows = (await findUndecided(act, program)).map((one): Cell[] => [
+  const { rounds, singles } = await findDecisions(act, program)
+  const together = rounds.map((round): Cell[] => [
+    nameOfProgram(round.program),
+    formatPeriode(round.periode),
+    say(`sebab_susulan.${round.sebab_susulan}`),
+    say('susulan.penerima', { jumlah: round.rows.length }),
+    { text: say('decideSusulanBulk'), href: roundAddress(round) },
+  ])
+  const alone = singles.map((one): Cell[] => [
     nameOfProgram(one.program),
-    one.dari === one.sampai
-      ? formatPeriode(one.dari)
-      : say('lihat_kelayakan.rentang', { dari: formatPeriode(one.dari), until: formatPeriode(one.sampai) }),
-    one.why,
+    formatMonths(one),
+    formatWhy(one),
     { text: say('susulan.lama.orang'), href: `/petugas/individu/${one.individu_id}` },
     { text: say('decideSusulan'), href: decideAddress(one) },
   ])
+  const rows = [...together, ...alone]
   const columns = [
     say('label.program'),
     say('periode'),
@@ -102,30 +158,12 @@ export async function lookUndecided(act: Act, program?: string): Promise<Section
   return rows.length > 0 ? [{ title: say('susulan.belum_diputus'), columns, rows }] : []
 }
 
-type Undecided = Record<'individu_id' | 'program' | 'dari' | 'sampai' | 'why', string> & { sejak?: Date }
-
-/** One for each decision that the head has yet to propose, however many months it is about. */
-async function findUndecided(act: Act, program?: string): Promise<Undecided[]> {
-  if (act.actor.peran !== 'kepala_opd') return []
-  const isMeant = (table: string): RawBuilder<unknown> =>
-    program ? sql`${sql.ref(`${table}.program`)} = ${program}` : sql`true`
-  const months = (await findFailures(act, isMeant('p'))).toSorted((a, b) =>
-    b.periode.localeCompare(a.periode),
-  )
-  const decisions = Map.groupBy(months, (one) => `${one.individu_id} ${one.program} ${one.dari}`)
-  const failed = [...decisions.values()].flatMap((own) => {
-    const jumlah = sumBy(own, (one) => one.jumlah ?? NaN)
-    const why = jumlah > 0 ? say('susulan.gagal_sebesar', { jumlah }) : say('susulan.keadaan.gagal')
-    return own.slice(0, 1).map((last) => ({ ...last, sampai: last.periode, why }))
-  })
-  const debts = (await findOldDebts(act, isMeant('u'))).map((debt) => ({ ...debt, why: say('susulan.lama') }))
-  const all = [...debts, ...failed.toReversed()]
-  const requests = all.length > 0 ? await findWaitingUsul(act, false, ['decideSusulan']) : []
-  return all.filter((one) => !requests.some((request) => covers(request, one)))
+export function formatMonths({ dari, sampai }: Undecided): string {
+  if (dari === sampai) return formatPeriode(dari)
+  return say('lihat_kelayakan.rentang', { dari: formatPeriode(dari), until: formatPeriode(sampai) })
 }
 
-function covers({ isi, waktu }: Usul, one: Undecided): boolean {
-  const { individu_id, program, periode }: Readonly<Record<string, unknown>> = { ...isi }
-  const isMeant = individu_id === one.individu_id && program === one.program && periode === one.dari
-  return isMeant && (one.sejak ?? waktu) <= waktu
+function formatWhy({ sejak, jumlah }: Undecided): string {
+  if (!sejak) return say('susulan.lama')
+  return jumlah ? say('susulan.gagal_sebesar', { jumlah }) : say('susulan.keadaan.gagal')
 }

@@ -6,7 +6,13 @@ import { dateOf } from '../../../core/periode/wib.ts'
 import type { Cell, Link, Section } from '../../../core/perkara/look.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import { linkReversal } from '../../../benefits/pembayaran/look-pembayaran.ts'
-import { FINDING_KINDS, type Finding, type FindingKind } from '../../../benefits/pembayaran/reconcile/line.ts'
+import {
+  ANSWERED_ALONE,
+  FINDING_KINDS,
+  type Finding,
+  type FindingKind,
+  isAmong,
+} from '../../../benefits/pembayaran/reconcile/line.ts'
 import {
   countOpen,
   findTotals,
@@ -21,6 +27,7 @@ import {
   type Told,
 } from '../../../benefits/pembayaran/reconcile/tell-findings.ts'
 import { HOLDERS_KEPT, type StoredTotals } from '../../../benefits/pembayaran/reconcile/totals.ts'
+import { lookQuestion } from '../../../benefits/pembayaran/reconcile/ask-payer.ts'
 import { findFailures } from '../../../benefits/pembayaran/susulan/find-failures.ts'
 import { decideAddress } from '../../../benefits/pembayaran/susulan/look-susulan.ts'
 import { programAddress } from '../../../benefits/program/look-program.ts'
@@ -124,9 +131,17 @@ async function readOpen(act: Act, counted: Counted, jenis: FindingKind): Promise
     linkOf(one),
   ])
   const { count } = countOpen(totals, jenis)
-  const mayAnswerAll = mayAnswer && act.actor.peran !== 'operator_desa' && answerable.length > 1
+  const mayAnswerAll =
+    mayAnswer &&
+    act.actor.peran !== 'operator_desa' &&
+    answerable.length > 1 &&
+    !isAmong(ANSWERED_ALONE, jenis)
+  const asksPayer = jenis === 'tanpa_kabar' && mayAnswer && !scheme.anggaran && count > 0
   return {
-    sections: [{ title: formatPeriod(scheme, periode), columns, rows }],
+    sections: [
+      ...(asksPayer ? [lookQuestion(scheme, periode)] : []),
+      { title: formatPeriod(scheme, periode), columns, rows },
+    ],
     note: count > HOLDERS_KEPT ? say('buku.terpotong', { jumlah: told.length, semua: count }) : undefined,
     acts: mayAnswerAll ? [{ href: answerAddress(counted, jenis), text: say('buku.jawab_semua') }] : [],
   }
