@@ -6567,9 +6567,13 @@ create table ubahan (
   anak boolean,
   lepas boolean default false not null,
   segel smallint default 0 not null,
+  tinjauan text,
+  ditinjau_pada timestamptz,
   primary key (ubahan_id, kode_kabkota),
   constraint ubahan_dua_orang check (pemutus_id <> pencatat_id),
   check ((hal = any (array['anggota', 'fakta', 'hunian', 'desil']))),
+  constraint ubahan_tinjauan check (((tinjauan = any (array['sampel', 'penolakan']))
+      and ((tinjauan is null) = (ditinjau_pada is null)))) not valid,
   constraint ubahan_utuh check ((((hal = any (array['anggota', 'fakta'])) = (individu_id is not null))
       and ((hal = any (array['fakta', 'hunian'])) = (versi is not null)) and ((hal = 'desil') = (sumber_desil is not null))
       and ((pemutus_id is null) = (diputus_pada is null))))
@@ -6578,6 +6582,7 @@ create index ubahan_dicatat on ubahan (catatan_id) where (catatan_id is not null
 create index ubahan_kabkota on ubahan (kode_kabkota) where (pemutus_id is null);
 create index ubahan_keluarga on ubahan (keluarga_id) where (pemutus_id is null);
 create index ubahan_orang on ubahan (individu_id);
+create index ubahan_sampel on ubahan (kode_kabkota, ditinjau_pada) where (tinjauan = 'sampel');
 create index ubahan_tentang on ubahan (tentang_id);
 create index ubahan_tujuan on ubahan (tujuan_id) where (tujuan_id is not null);
 create policy baca on ubahan for select using (dalam_lingkup(kode_kabkota, null)
@@ -6599,14 +6604,17 @@ create policy putus on ubahan for update to setara_nasional, setara_petugas usin
       and (peran_pencatat = 'pusdatin'))));
 grant insert, select on ubahan to setara_nasional, setara_pekerja, setara_petugas;
 grant update (pemutus_id, diputus_pada) on ubahan to setara_nasional, setara_petugas;
-grant update (keluarga_berubah, catatan_id, lepas) on ubahan to setara_pekerja;
+grant update (keluarga_berubah, catatan_id, lepas, tinjauan, ditinjau_pada) on ubahan to setara_pekerja;
 
 create table ubahan_catatan (
   catatan_id uuid not null,
   isi_enc bytea not null,
   kode_kabkota text not null,
-  primary key (catatan_id, kode_kabkota)
+  tinjauan text,
+  primary key (catatan_id, kode_kabkota),
+  constraint ubahan_catatan_tinjauan check ((tinjauan = any (array['sampel', 'penolakan']))) not valid
 );
+create index ubahan_catatan_ditinjau on ubahan_catatan (kode_kabkota) where (tinjauan is not null);
 create policy lingkup on ubahan_catatan using (dalam_lingkup(kode_kabkota, null)
     and likely((peran_sesi() = any (array['sistem', 'kepala_opd', 'verifikator']))));
 grant select on ubahan_catatan to setara_nasional, setara_pekerja, setara_petugas;

@@ -3201,11 +3201,14 @@ export const COLUMNS = {
     anak: 'boolean',
     lepas: 'boolean',
     segel: 'smallint',
+    tinjauan: 'text',
+    ditinjau_pada: 'timestamp with time zone',
   },
   ubahan_catatan: {
     catatan_id: 'uuid',
     isi_enc: 'bytea',
     kode_kabkota: 'text',
+    tinjauan: 'text',
   },
   ubahan_tahan: {
     ubahan_id: 'uuid',
