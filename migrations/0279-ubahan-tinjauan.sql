@@ -10,3 +10,6 @@ grant update (tinjauan, ditinjau_pada) on ubahan to setara_pekerja;
 alter table ubahan_catatan add column tinjauan text;
 alter table ubahan_catatan add constraint ubahan_catatan_tinjauan check (tinjauan in ('sampel', 'penolakan')) not valid;
 create index ubahan_catatan_ditinjau on ubahan_catatan (kode_kabkota) where tinjauan is not null;
+
+-- The note may decide a place in the next list, which does not wait for it.
+alter table ubahan_catatan add column mendesak boolean not null default false;

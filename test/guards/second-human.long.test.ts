@@ -19,7 +19,7 @@ import { createPasangan, mergePasangan, unmergePasangan } from '../support/recor
 import { readPaymentList } from '../support/aid/payment-list.ts'
 import { askAgain, createByNik, createInsured } from '../support/aid/pbi.ts'
 import { act, actor, createRegency, DESA, type OfficerName, runWithout } from '../support/regency.ts'
-import { findDue } from '../../src/benefits/pembayaran/catatan/catatan-store.ts'
+import { findOpenBundles } from '../../src/benefits/pembayaran/catatan/open-bundles.ts'
 import { endOfDate } from '../../src/core/periode/wib.ts'
 
 // The acts that one officer takes alone and that lists, partners or BPJS would follow. The ministry is elsewhere; BPJS is here.
@@ -47,7 +47,8 @@ async function post(who: OfficerName, path: string, input: object) {
 }
 
 const read = async (who: OfficerName, url: string) => (await ask(who, 'GET', url)).body
-const workOf = (who: OfficerName) => act(regency, who, findDue)
+const workOf = async (who: OfficerName) =>
+  (await act(regency, who, findOpenBundles)).map(({ due }) => ({ due }))
 const lists = async () =>
   [await readPaymentList(ask, 'PKH'), await searchNames(partners, keys.PKH)].map(String)
 const isInsured = async (id: string) =>

@@ -1,9 +1,7 @@
 import { KELAHIRAN_JOB } from '../../core/penduduk/tell-kelahiran.ts'
 import type { Feature } from '../../core/perkara/declare-feature.ts'
-import { PINDAH_JOB } from '../../records/individu/pindah/move-regency.ts'
 import { chooseBerkasBpjs, deliverBerkasBpjs } from './bpjs/deliver-bpjs.ts'
 import { choosePengganti, lookPeserta, patientsWork } from './peserta/look-peserta.ts'
-import { runPindah } from './move-insured.ts'
 import { PASSED_ON_JOB } from './pass-on.ts'
 import { PLACES_JOB, runAwaiting, runPlaces } from './pbi-jobs.ts'
 import { chooseUninsured, proposePbi } from './propose-pbi.ts'
@@ -55,11 +53,6 @@ export const feature: Feature = {
         await runTakeBack(deps, sistem, isi, planBpjs)
         await runAwaiting(deps, sistem, isi)
       },
-    },
-    [PINDAH_JOB]: {
-      about: 'Carries out agreed moves between regencies, also those that waited for an open case.',
-      cron: '8 17 * * *',
-      run: (isi) => runPindah(deps, sistem, isi),
     },
     [PLACES_JOB]: {
       about:

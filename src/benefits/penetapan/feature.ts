@@ -20,7 +20,9 @@ import { REPEAT_JOB, repeatList, runRepeat } from './list/repeat-list.ts'
 import { DAERAH_WORK } from './daerah/daerah-work.ts'
 import { DECISION_WORK } from './month/decision-work.ts'
 import { COMPARE_JOB } from '../../core/penduduk/ubahan/ubahan.ts'
-import { runComparison } from './ubahan/note-differences.ts'
+import { PINDAH_JOB } from '../../records/individu/pindah/move-regency.ts'
+import { runPindah } from '../pbi/move-insured.ts'
+import { compareDeparting, runComparison } from './ubahan/note-differences.ts'
 import { FORECAST_JOB, announceFalls } from './nilai/announce-falls.ts'
 import { exportLampiranDaerah } from './daerah/export-lampiran.ts'
 import { runTakeBack } from '../../core/perkara/unggahan/take-back-file.ts'
@@ -104,6 +106,14 @@ export const feature: Feature<{ sampel_per_10000: number }> = {
       about: 'Shows a second officer what one officer’s changes would do to aid.',
       cron: '50 19 * * *',
       run: (isi) => runComparison(deps, sistem, isi),
+    },
+    [PINDAH_JOB]: {
+      about: 'Carries out agreed moves between regencies, also those that waited for an open case.',
+      cron: '8 17 * * *',
+      async run(isi) {
+        await compareDeparting(deps, sistem)
+        await runPindah(deps, sistem, isi)
+      },
     },
     [PREVIEW_JOB]: {
       about: 'Counts what the month’s decision would give each regency.',

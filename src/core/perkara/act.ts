@@ -192,6 +192,8 @@ export interface OfficeAct extends AnyAct, Takers, Parties {
   /** Started from a link beside the thing that it is about, so the page has no button for it. */
   readonly isFromRow?: true
   readonly about?: LookAbout
+  /** It decides many rows, which this field counts. The second officer reads the drawn ones, as a batch. */
+  readonly countedBy?: string
   readonly approval?: Before
   /** Today's name of each field that had another one in a released version. Both are taken, also in a waiting proposal. */
   readonly formerly?: Readonly<Record<string, string>>
@@ -253,6 +255,7 @@ interface OfficeSpec<F extends TProperties, R extends TSchema> extends Parties {
   correction?: Exclude<Correction, 'takeBack'>
   isFromRow?: true
   about?: LookAbout
+  countedBy?: string
   fileBytes?: number
   fields: F
   formerly?: Readonly<Record<string, string>>

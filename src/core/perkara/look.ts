@@ -93,6 +93,8 @@ export interface Look {
   declared?: Identity
   /** There are more rows than the sections show, so the page offers a search. */
   hasMore?: boolean
+  /** Only links fill in its search text, so the page offers no search. */
+  hasNoSearch?: true
   /** Choices that depend on this case, by field name: for example the visits that may prove a refusal. */
   choices?: Readonly<Record<string, readonly Choice[]>>
   /** Initial values of the fields. */

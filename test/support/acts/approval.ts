@@ -59,7 +59,9 @@ function openDoors({ regency, ask }: Office, { declared, first, second: [peran] 
         sebab_penolakan: `Keliru ${usul_id}`,
       }),
     async countWork(): Promise<number[]> {
-      const work = listApprovalWork(ACTS).find(({ name }) => name === `persetujuan_${peran}`)
+      const work = listApprovalWork(ACTS).find(
+        ({ name }) => name === `persetujuan_${declared.countedBy ? 'tahap' : peran}`,
+      )
       const owned = await act(regency, actor(nama, peran), async (own) => work?.waiting(own, 'owner'))
       const heard = await act(regency, playerOf(supervisorOf(peran)), async (own) =>
         work?.waiting(own, 'supervisor'),
@@ -75,7 +77,7 @@ const WITHOUT_CHANGES: Readonly<Record<string, string>> = {
     'recordWindowDecree recordIzinMusyawarah recordKuotaDecree publishDaerah recordAngkaDaerah publishProgram decideDaftar acceptSelisih',
   'its list is made only on approval': 'proposeDaerah recordDaerah determineMonth correctMonth',
   'its own rows name whom or what it is about':
-    'openDarurat decideSusulan resolveTemuan appointAdmin recoverPetugas recordMitra renewKunciMitra releaseSalinan',
+    'openDarurat decideSusulan decideSusulanBulk resolveTemuan appointAdmin recoverPetugas recordMitra renewKunciMitra releaseSalinan',
 }
 
 /** The second officer reads who is concerned and what changes for each: on the card, or in a file's preview before signing. */

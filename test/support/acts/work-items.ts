@@ -263,6 +263,7 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
     ),
   persetujuan_kepala_opd: after('verifikator', 'recordPengesahan'),
   persetujuan_verifikator: recordForVillage,
+  persetujuan_tahap: after('kepala_opd', 'decideSusulanBulk'),
   persetujuan_camat: recordForVillage,
   persetujuan_admin_kabkota: fileTakenBack('admin_kabkota'),
   persetujuan_pusdatin: fileTakenBack('pusdatin'),

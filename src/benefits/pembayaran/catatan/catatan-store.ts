@@ -79,17 +79,25 @@ export async function findMineSql(
   return sql`c.catatan_id = any (${rows.map(({ catatan_id }) => catatan_id)}::uuid[]) and ${waitingSql(act, heldFiles)}`
 }
 
-/** The bundles that wait for this officer: acts that are due, then files, then families, each oldest first. */
+/** The bundles that wait for this officer: acts that are due, then files, then families, then samples, each oldest first. */
 export async function findBundles(act: Act, most: number): Promise<string[]> {
   const mine = await findMineSql(act)
   if (!mine) return []
   const { rows } = await sql<{ bundel_id: string }>`
     select c.bundel_id from catatan_bantuan c where ${mine}
     group by c.bundel_id
-    order by bool_or(c.jenis = any (${ACT_KINDS}::text[])) desc, bool_or(c.individu_id is not null), min(c.waktu), c.bundel_id limit ${most}`.execute(
-    act.tx,
-  )
+    order by bool_or(c.jenis = any (${ACT_KINDS}::text[])) desc, bool_and(c.catatan_id = any (${await findSampled(act)}::uuid[])),
+      bool_or(c.individu_id is not null), min(c.waktu), c.bundel_id limit ${most}`.execute(act.tx)
   return rows.map(({ bundel_id }) => bundel_id)
+}
+
+/** The notes that only a sample, or a refusal in one, has called for. */
+export async function findSampled({ tx }: Act): Promise<string[]> {
+  const { rows } = await sql<{ catatan_id: string }>`
+    select s.catatan_id from ubahan_catatan s where s.tinjauan is not null and ${inRegency(tx, 's')}`.execute(
+    tx,
+  )
+  return rows.map(({ catatan_id }) => catatan_id)
 }
 
 /** The notes of these bundles that wait for this officer, oldest first. A refused difference can still be confirmed. */

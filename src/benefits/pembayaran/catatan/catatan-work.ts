@@ -6,8 +6,8 @@ import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { supervisorOf } from '../../../core/perkara/approval/approval-work.ts'
 import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 import { defineWork, type Work, type WorkItem, dueAfter } from '../../../core/work/work.ts'
-import { type Catatan, findUnrepaired } from './catatan-store.ts'
-import { DIFFERENCE_DAYS, findOpenBundles, mayHaveBatch, type OpenBundle } from './open-bundles.ts'
+import { type Catatan, findSampled, findUnrepaired } from './catatan-store.ts'
+import { DIFFERENCE_DAYS, findOpenBundles, type OpenBundle } from './open-bundles.ts'
 
 const PAGE = '/petugas/catatan_bantuan'
 
@@ -36,7 +36,7 @@ export const sampleWork: Work = defineWork('ubahan_sampel', {
   whenLate: [],
   href: PAGE,
   async waiting(act) {
-    if (!(await mayHaveBatch(act))) return []
+    if ((await findSampled(act)).length === 0) return []
     const items: WorkItem[] = []
     for (const own of Map.groupBy(await findOpenBundles(act), ({ batch }) => batch?.key).values()) {
       const [first] = own

@@ -30,6 +30,10 @@ export const CATATAN_SECTION: OfficeSection = {
 
 /** The notes that wait for this officer, a card for each family or file. `find` names one of them, or a batch. */
 export async function lookCatatan(act: Act, find = ''): Promise<Look> {
+  return { ...(await lookCards(act, find)), hasNoSearch: true }
+}
+
+async function lookCards(act: Act, find: string): Promise<Look> {
   const names = (await lookReranked(act, 'kepala_opd', find)) ?? (await lookNamed(act, find))
   if (names) return names
   const only = ONE_ITEM.test(find) ? find : null

@@ -1,6 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { inRegency } from '../../../platform/db/citus.ts'
 import type { Tinjauan } from '../../../core/penduduk/ubahan/ubahan.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { answerDue } from '../../../core/perkara/approval/approval.ts'
@@ -9,7 +8,7 @@ import { type Catatan, findMineSql } from './catatan-store.ts'
 
 /** A note that is about no act changes nothing while it waits, and a file takes longer to read. */
 const NOTE_DAYS = 7
-/** A difference may need a visit, and its confirmation is backdated. A sealed person's is due like an act. */
+/** A difference may need a visit, and its confirmation is backdated. A sealed person's is due like an act, and so is a rank's. */
 export const DIFFERENCE_DAYS = 14
 
 /** The waiting notes of a family or a file. */
@@ -22,15 +21,16 @@ export interface OpenBundle {
   batch: { key: string; tinjauan: Tinjauan; periode: string; pencatat_id: string } | null
 }
 
-type OpenNote = Catatan & { segel: number; tinjauan: Tinjauan | null }
+type OpenNote = Catatan & { segel: number; tinjauan: Tinjauan | null; mendesak: boolean | null }
 
 /** Those that wait for this officer, or whose notes `c` meet `whose`. */
 export async function findOpenBundles(act: Act, whose?: RawBuilder<unknown>): Promise<OpenBundle[]> {
   const mine = await findMineSql(act, whose)
   if (!mine) return []
+  const shown = (column: string): RawBuilder<unknown> => sql`(select ${sql.ref(column)} from ubahan_catatan s
+    where s.catatan_id = c.catatan_id and s.kode_kabkota = c.kode_kabkota) as ${sql.ref(column)}`
   const { rows } = await sql<OpenNote>`
-    select c.*, (select s.tinjauan from ubahan_catatan s
-      where s.catatan_id = c.catatan_id and s.kode_kabkota = c.kode_kabkota) as tinjauan
+    select c.*, ${shown('tinjauan')}, ${shown('mendesak')}
     from catatan_bantuan c where ${mine} order by c.waktu, c.catatan_id`.execute(act.tx)
   return [...Map.groupBy(rows, ({ bundel_id }) => bundel_id).values()].flatMap(describeBundle)
 }
@@ -39,20 +39,15 @@ function describeBundle(notes: readonly OpenNote[]): OpenBundle[] {
   const [first] = notes
   if (!first) return []
   const { bundel_id, waktu, tinjauan, pencatat_id } = first
-  if (notes.some(({ jenis, segel }) => isAboutAct(jenis) || (jenis === 'ubahan' && segel === 2)))
+  if (
+    notes.some(
+      ({ jenis, segel, mendesak }) => isAboutAct(jenis) || mendesak || (jenis === 'ubahan' && segel === 2),
+    )
+  )
     return [{ bundel_id, notes, due: answerDue(waktu), batch: null }]
   const due = answerDue(waktu, notes.every(({ jenis }) => jenis === 'ubahan') ? DIFFERENCE_DAYS : NOTE_DAYS)
   if (!tinjauan || notes.some((note) => !note.tinjauan)) return [{ bundel_id, notes, due, batch: null }]
   const periode = periodeOf(waktu)
   const key = `${tinjauan}-${tinjauan === 'sampel' ? periode : pencatat_id}`
   return [{ bundel_id, notes, due, batch: { key, tinjauan, periode, pencatat_id } }]
-}
-
-/** Much cheaper than `findOpenBundles`, and mostly false. */
-export async function mayHaveBatch({ tx }: Act): Promise<boolean> {
-  const { rows } = await sql`
-    select s.catatan_id from ubahan_catatan s where s.tinjauan is not null and ${inRegency(tx, 's')} limit 1`.execute(
-    tx,
-  )
-  return rows.length > 0
 }

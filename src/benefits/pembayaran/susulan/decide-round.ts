@@ -12,7 +12,7 @@ import type { About, Cell, Section } from '../../../core/perkara/look.ts'
 import { DRAWN_ROWS, drawRows } from '../../../core/work/draw-rows.ts'
 import { nameOfProgram } from '../../program/load-programs.ts'
 import { programAddress } from '../../program/look-program.ts'
-import { findNames } from '../catatan/find-names.ts'
+import { findNames, findVillages } from '../catatan/find-names.ts'
 import { lockReports } from '../laporan/sending.ts'
 import { decideSusulan, recordDecision } from './decide-susulan.ts'
 import { CAUSES, findUndecided, type Undecided } from './find-undecided.ts'
@@ -36,6 +36,7 @@ type Asked = Static<typeof Asked>
 export const decideSusulanBulk = defineOfficeAct('penerima', 'decideSusulanBulk', {
   isFromRow: true,
   about: aboutRound,
+  countedBy: 'jumlah_susulan',
   correction: { final: 'susulan' },
   kedua: 'kepala_opd',
   oleh: ['verifikator'],
@@ -132,8 +133,9 @@ async function tellRows(act: Act, rows: readonly Undecided[]): Promise<Cell[][]>
     act,
     rows.map(({ individu_id }) => individu_id),
   )
+  const villages = await findVillages(act, rows)
   return rows.map((one) => {
-    const text = nameOf(one.individu_id)
+    const text = `${nameOf(one.individu_id)}, ${villages.get(one.kode_desa) ?? one.kode_desa}`
     return [
       isHead ? { text, href: decideAddress(one) } : text,
       `${formatMonths(one)}: ${formatAmount(one.jumlah)}`,

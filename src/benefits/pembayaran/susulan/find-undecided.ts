@@ -13,6 +13,7 @@ export type Cause = (typeof CAUSES)[number]
 
 /** What one `decideSusulan` would decide, however many months it is about. */
 export interface Undecided extends Waiting, Record<'individu_id' | 'program' | 'dari' | 'sampai', string> {
+  kode_desa: string
   /** When its newest report was stored. Null for a debt. */
   sejak: Date | null
   /** Rupiah that did not arrive, if known. */
@@ -45,7 +46,7 @@ function keyOf({ individu_id, program, dari }: Debt | Failure): string {
 function describe(debts: Debt[], failures: Failure[]): Undecided[] {
   const first = failures[0] ?? debts[0]
   if (!first) return []
-  const { individu_id, program, dari } = first
+  const { individu_id, program, dari, kode_desa } = first
   const months = [...debts.map(({ sampai }) => sampai), ...failures.map(({ periode }) => periode)]
   const causes = new Set<string>([...debts.map(() => 'lama'), ...failures.map(({ keadaan }) => keadaan)])
   return [
@@ -53,6 +54,7 @@ function describe(debts: Debt[], failures: Failure[]): Undecided[] {
       individu_id,
       program,
       dari,
+      kode_desa,
       sampai: months.toSorted().at(-1) ?? dari,
       sejak: failures.length > 0 ? new Date(maxBy(failures, ({ sejak }) => sejak.getTime())) : null,
       jumlah: sumBy(failures, ({ jumlah }) => jumlah ?? NaN) || null,

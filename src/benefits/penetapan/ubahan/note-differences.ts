@@ -28,7 +28,7 @@ import { isUndecidedSql, type NewCatatanBantuan } from '../../../core/penduduk/c
 import { uuid7, uuidFrom } from '../../../platform/lib/uuid.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import { sweepUploads } from './upload-store.ts'
-import { findDeparting, findGroupPeople, type GroupPerson } from './group-people.ts'
+import { findDeparting, findGroupPeople, findUnnotedDepartures, type GroupPerson } from './group-people.ts'
 import { splitByFamily } from './split-group.ts'
 import { comparePayees } from './compare-payees.ts'
 import { chooseNoted, type Judged } from './choose-noted.ts'
@@ -84,6 +84,12 @@ export async function comparePending(deps: ActDeps, kode_kabkota: string): Promi
   await runAct(deps, sistem, compare, 'repeatable read')
 }
 
+/** Call it before moves are carried out: they wait only for changes that have a note, and may run before the job does. */
+export async function compareDeparting(deps: ActDeps, sistem: Actor): Promise<void> {
+  for (const kode_kabkota of await runAct(deps, sistem, findUnnotedDepartures))
+    await runComparison(deps, sistem, { kode_kabkota, reach: 'recent' })
+}
+
 function isPending(act: Act, mark: Mark): boolean {
   return mark.catatan_id === null && mayHoldPayee(mark) && daysOf(act, mark) < PENDING_DAYS
 }
@@ -131,7 +137,7 @@ async function describeGroups(
   const open = await findOpenMarks(act, kode_kabkota, lists.length > 0 ? 'all' : 'payees')
   if (open.length === 0) return new Map()
   // the next regency could not compare them
-  const departing = lists.length > 0 ? await findDeparting(act, kode_kabkota) : new Set()
+  const departing = await findDeparting(act, kode_kabkota)
   const isDeparting = (mark: Mark): boolean => departing.has(mark.individu_id ?? mark.keluarga_id)
   const wanted = open.filter((mark) =>
     reach === 'pending'
@@ -159,7 +165,7 @@ async function describeGroups(
       effects: byGroup.get(group)?.flatMap((one) => one.effects) ?? [],
     })),
     urgent: new Set([
-      ...groups.filter(({ marks }) => marks.some(isDeparting)),
+      ...(lists.length > 0 ? groups : [...byGroup.keys()]).filter(({ marks }) => marks.some(isDeparting)),
       ...listed.filter(isListedAlone).map(({ group }) => group),
     ]),
     whole: reach === 'recent' || reach === 'pending' ? null : { lists: next, earlier },

@@ -34,6 +34,7 @@ export async function insertShown(act: Act, notes: readonly (Which & { shown: Sh
       catatan_id,
       kode_kabkota,
       tinjauan: shown.tinjauan ?? null,
+      mendesak: shown.effects.some(({ stake }) => stake),
       isi_enc: act.keystore.encryptField(key, cellOf(catatan_id), JSON.stringify(shown)),
     }
   })

@@ -26,7 +26,7 @@ import { copyDesil } from '../../../records/individu/ranking/copy-desil.ts'
 import { findDeciles } from '../../../core/penduduk/ubahan/uploads.ts'
 import { correctMonth } from '../month/correct-month.ts'
 import { CATATAN_WORK, sampleWork } from '../../pembayaran/catatan/catatan-work.ts'
-import { runComparison } from './note-differences.ts'
+import { compareDeparting, runComparison } from './note-differences.ts'
 import { readItems } from '../../../core/work/read-work.ts'
 import type { WorkItem } from '../../../core/work/work.ts'
 
@@ -445,7 +445,7 @@ test('a change without a difference is shown with its values in the next monthâ€
     sekeluarga: true,
   })
   await testDb.setJam('2028-01-18T10:00:00+07:00')
-  await noteChanges(regency)
+  await compareDeparting(regency.setara, actor('sistem'))
   const page = await readPage()
   assert.match(page, /dari 15 Mei 1990 menjadi 15 Mei 1975.*kelak bisa/)
   assert.match(page, /Keluarga Induk/)
@@ -555,6 +555,7 @@ test('a rank is asked about only when it would win or cost a place', async () =>
   await send(regency, 'ratna', recordKuota, { ...kuota, jumlah: paid.length + 1 })
   assert.deepEqual(await listAsked(), [individuOf('Naik')])
   assert.match(await readPage(), /Bila disetujui, Naik bisa mendapat tempat/)
+  assert.deepEqual((await listWork('catatan_kepala_opd'))[0]?.due, new Date('2028-05-24T00:00:00+07:00'))
   await runComparison(regency.setara, actor('sistem'), { kode_kabkota: '3201', reach: 'recent' })
   await post('hendra', 'catatan_bantuan/confirmCatatan', chosen('Naik'))
   await correct('budi', 'Naik', { tanggal_lahir: '1963-01-01' })
@@ -603,6 +604,11 @@ test('a monthâ€™s sample is one item of 30 with every officer in it, and a refus
   assert.deepEqual(await listBatches(), ['Sampel Juli 2028 29'])
   await post('hendra', 'catatan_bantuan/refuseCatatan', chosen(...drawn.slice(2, 3)))
   assert.deepEqual(await listBatches(), ['Perubahan lain oleh budi 4', 'Sampel Juli 2028 28'])
+  const opened = (await listWork('ubahan_sampel')).find(({ jumlah }) => jumlah === 4)
+  const rest = names.filter((nama) => !drawn.includes(nama))
+  const form = `${PAGE}/confirmCatatan?${rest.map((nama) => `catatan_dipilih=${familyOf(nama)}`).join('&')}`
+  for (const path of [opened?.href, form])
+    assert.deepEqual(new Set((await readPage('hendra', path)).match(/Warga \d\d/g)), new Set(rest))
   await confirmChanges(regency)
   assert.deepEqual(await listBatches(), [])
   assert.match(await readPage('budi'), /Keluarga Warga 10.*Perubahan ini ditolak/)

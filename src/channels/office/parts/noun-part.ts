@@ -51,7 +51,7 @@ async function showNoun(act: Act, deps: OfficeDeps, noun: string, cari: string):
     acts: startable.map(({ tindakan }) => ({ href: `/petugas/${noun}/${tindakan}`, text: say(tindakan) })),
     sections: look.sections,
     usulList: [...usulList, ...(look.cards ?? [])],
-    find: cari !== '' || look.hasMore ? typed : undefined,
+    find: (cari !== '' && !look.hasNoSearch) || look.hasMore ? typed : undefined,
   }
 }
 

@@ -4,6 +4,7 @@ import { inRegency } from '../../../platform/db/citus.ts'
 import { inReach } from '../../../platform/db/outage.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
+import { DRAWN_ROWS } from '../../work/draw-rows.ts'
 import { defineWork, type Reader, type Work, type WorkItem } from '../../work/work.ts'
 import type { AnyAct, CaseAct } from '../act.ts'
 import { TAKE_BACK } from '../undo/standing.ts'
@@ -23,8 +24,10 @@ export function supervisorOf(peran: string): string {
 /** All that waits for a second officer before it is done, and stands in no queue of cases. */
 export function listApprovalWork(acts: readonly AnyAct[]): Work[] {
   const roles = new Set(listApprovals(acts).flatMap(({ second }) => second))
+  const { single = [], batch = [] } = Object.groupBy(acts, (one) => ('countedBy' in one ? 'batch' : 'single'))
   return [
-    ...[...roles].map((peran) => requestWork(acts, peran)),
+    ...[...roles].map((peran) => requestWork(single, peran)),
+    batchWork(batch),
     takeBackWork(acts),
     RECORD_WORK,
     refusedWork(acts),
@@ -53,6 +56,27 @@ function requestWork(acts: readonly AnyAct[], peran: string): Work {
           reader === 'owner' ? mayConfirm(act, one) : !one.isOutdated && isHeard(one.petugas_id),
         )
         .map((one) => ({ ...itemOf({ ...one, ...one.declared }), due: answerDue(one.waktu) }))
+    },
+  })
+}
+
+function batchWork(acts: readonly AnyAct[]): Work {
+  const owners = [...new Set(listApprovals(acts).flatMap(({ second }) => second))]
+  return defineWork('persetujuan_tahap', {
+    cost: { kind: 'persetujuan', class: 'batch', unit: 'round', minutes: 2 },
+    owners,
+    whenLate: owners.map(supervisorOf),
+    href: WAITING_PAGE,
+    async waiting(act, reader) {
+      const requests = await findRequests(act, listApprovals(acts, act.luar))
+      return requests
+        .filter((one) => reader === 'supervisor' || mayConfirm(act, one))
+        .map((one) => {
+          const sent: Readonly<Record<string, unknown>> = { ...one.isi }
+          const jumlah = Number(sent[one.declared.countedBy ?? ''])
+          const drawn = Math.min(jumlah, DRAWN_ROWS)
+          return { ...itemOf({ ...one, ...one.declared }), due: answerDue(one.waktu), jumlah, drawn }
+        })
     },
   })
 }
