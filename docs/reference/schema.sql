@@ -6611,6 +6611,7 @@ create table ubahan_catatan (
   isi_enc bytea not null,
   kode_kabkota text not null,
   tinjauan text,
+  mendesak boolean default false not null,
   primary key (catatan_id, kode_kabkota),
   constraint ubahan_catatan_tinjauan check ((tinjauan = any (array['sampel', 'penolakan']))) not valid
 );

@@ -3209,6 +3209,7 @@ export const COLUMNS = {
     isi_enc: 'bytea',
     kode_kabkota: 'text',
     tinjauan: 'text',
+    mendesak: 'boolean',
   },
   ubahan_tahan: {
     ubahan_id: 'uuid',
