@@ -14,6 +14,8 @@ import { sendOffice } from '../cases.ts'
 import { recordKepesertaan } from '../../../src/records/individu/aid/record-kepesertaan.ts'
 import { openRancangan } from '../../../src/benefits/program/rancangan/open-rancangan.ts'
 import { publishProgram } from '../../../src/benefits/program/publish/publish-program.ts'
+import { tellKematian } from '../../../src/records/padan/kematian/settle-kematian.ts'
+import { confirmCatatan } from '../../../src/benefits/pembayaran/catatan/decide-catatan.ts'
 import { reportDeath } from '../records/kematian.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
@@ -76,9 +78,9 @@ export const PROGRAM_INPUTS: Readonly<Record<string, Prepare>> = {
        select individu_id, 'BPNT', $2, $2, kematian_id, kode_kabkota from kematian where individu_id = $1`,
       [individu_id, periode],
     )
-    await regency.testDb.owner.query(`update individu set status_hidup = 'hidup' where individu_id = $1`, [
-      individu_id,
-    ])
+    const alive = { individu_id, arah: 'hidup', sumber: 'keluarga', bukti: 'Ia datang ke loket.' }
+    await send(regency, 'rina', tellKematian, alive)
+    await send(regency, 'hendra', confirmCatatan, { catatan_dipilih: [uuidFrom('hidup', individu_id)] })
     const round = { program: 'BPNT', periode, sebab_susulan: 'lama', jumlah_susulan: 10 }
     return { ...round, keterangan_temuan: 'Belum pernah dibayar.' }
   },
