@@ -7203,10 +7203,12 @@ create table impor_beda (
   kode_desa text not null,
   kode_kabkota text not null,
   segel smallint default 0 not null,
+  kolom jsonb,
   primary key (impor_id, baris, hal, individu_id, kode_kabkota),
   constraint impor_beda_hal check ((hal = any (array['baru', 'mungkin', 'ragu', 'lengkap', 'bantuan', 'anak', 'keluarga',
       'alamat', 'data', 'meninggal', 'pindah', 'hidup', 'sendiri', 'kesehatan', 'tetap', 'diganti']))) not valid,
-  check ((hasil = any (array['sama', 'lain', 'diterapkan', 'diabaikan', 'dibatalkan']))),
+  constraint impor_beda_hasil check ((hasil = any (array['sama', 'lain', 'diterapkan', 'diabaikan', 'dibatalkan',
+      'tak_beda']))) not valid,
   check (kode_desa ~ '^[0-9]{10}$')
 );
 create index impor_beda_orang on impor_beda (individu_id);
@@ -7215,8 +7217,8 @@ create index impor_beda_tenggat on impor_beda (tenggat) where (tenggat is not nu
 create policy lingkup on impor_beda using (dalam_lingkup(kode_kabkota, kode_desa)
     and likely((peran_sesi() = any (array['operator_desa', 'verifikator', 'kepala_opd', 'admin_kabkota', 'pusdatin',
       'sistem']))) and segel_tampak(segel));
-grant delete, insert, select, update (isi_enc, tenggat, hasil, pengganti_id, ditarik) on impor_beda to setara_nasional,
-    setara_pekerja, setara_petugas;
+grant delete, insert, select, update (isi_enc, tenggat, hasil, pengganti_id, ditarik,
+    kolom) on impor_beda to setara_nasional, setara_pekerja, setara_petugas;
 
 create table unggahan (
   unggahan_id uuid not null,

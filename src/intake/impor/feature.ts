@@ -15,6 +15,7 @@ import { doubtsWork, heldImporWork, leftImporWork, readImporWork } from './work.
 import { exportRegister } from './register/export-register.ts'
 import { answerImpor, chooseAsked } from './compare/answer-impor.ts'
 import { ANSWERS_JOB, followAnswers } from './compare/follow-answers.ts'
+import { sortStored } from './compare/sort-stored.ts'
 import { confirmImpor } from './compare/confirm-impor.ts'
 
 export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
@@ -64,6 +65,11 @@ export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
       about: 'Takes an imported register back.',
       atStart: true,
       run: (isi) => runTakeBack(deps, sistem, isi),
+    },
+    'impor.beda': {
+      about: 'Closes or groups the differences of files that an earlier version left waiting.',
+      atStart: true,
+      run: () => sortStored(deps, sistem),
     },
     [ANOMALI_JOB]: {
       about: 'Opens and closes the anomalies of imported registers.',

@@ -51,6 +51,8 @@ import { kuasaWork } from './aid/kuasa-work.ts'
 import { unpayableWork } from './aid/unpayable-work.ts'
 import { unansweredWork } from './unanswered-work.ts'
 import { decideBeda } from './beda/decide-beda.ts'
+import { decideKolom } from './beda/decide-kolom.ts'
+import { groupsWork } from './beda/look-groups.ts'
 import { bedaWork, chooseBeda, lookBeda } from './beda/look-beda.ts'
 import { recordAkomodasi } from './akomodasi/record-akomodasi.ts'
 import { encryptStored } from './encrypt-stored.ts'
@@ -97,12 +99,14 @@ export const feature: Feature<unknown, { alamat: string }> = {
     recordKuasa,
     rankKeluarga,
     decideBeda,
+    decideKolom,
   ],
   nouns: { individu: lookIndividu, beda: lookBeda },
   choices: {
     kunjungan_id: chooseVisit,
     // they are chosen on a list, so the act's own form does not ask for them
     keluarga_dipilih: async () => [],
+    beda_keliru: async () => [],
     peristiwa_penting_id: choosePeristiwa,
     hubungan_keluarga: chooseHubungan,
     anggota_ikut: chooseFamily,
@@ -126,6 +130,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     kuasaWork,
     unansweredWork,
     bedaWork,
+    groupsWork,
   ],
   menu: [
     KEMATIAN_SECTION,

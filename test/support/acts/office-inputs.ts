@@ -50,7 +50,7 @@ import {
   inventName,
 } from './occasion.ts'
 import { CARE_INPUTS } from '../records/care.ts'
-import { createBeda } from './second-file.ts'
+import { createBeda, createGroup } from './second-file.ts'
 import { recordPeserta } from '../../../src/benefits/pbi/peserta/record-peserta.ts'
 import { recordDesil } from '../../../src/benefits/penetapan/desil/record-desil.ts'
 import { recordBerkasPadan } from '../../../src/records/padan/berkas/record-berkas-padan.ts'
@@ -318,7 +318,8 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     const { impor_id, beda_id } = await createBeda(regency, 'ragu')
     return { impor_id, baris_ragu: [beda_id] }
   },
-  decideBeda: async ({ regency }) => ({ beda_dipilih: [(await createBeda(regency, 'alamat')).beda_id] }),
+  decideBeda: async ({ regency }) => ({ beda_dipilih: [(await createBeda(regency, 'data')).beda_id] }),
+  decideKolom: ({ regency }) => createGroup(regency),
   takeBackImpor: async (at) => ({ impor_id: await imporOf(at) }),
   async takeBackRegister(at) {
     const impor_id = await imporOf(

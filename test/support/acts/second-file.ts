@@ -7,16 +7,23 @@ import { resumeImpor, runImpor } from '../../../src/intake/impor/run-impor.ts'
 import { createImporFiles } from '../../../src/intake/impor/store/impor-files.ts'
 import { runTakeBack } from '../../../src/intake/impor/take-back/run-take-back.ts'
 import { sendOffice } from '../cases.ts'
-import { actor, DESA, type Regency } from '../regency.ts'
+import { drawGroup, listGroups } from '../../../src/records/individu/beda/groups.ts'
+import { act, actor, DESA, type Regency } from '../regency.ts'
 import { atFileStart } from '../lane.ts'
 
 let serial = 0
 atFileStart(() => (serial = 0))
 
-/** Stores two files about one NIK. The second has a stranger's name (`ragu`) or another address. Returns that difference. */
+const SECOND_ROWS = {
+  ragu: 'Komariah,RT 1,Bogor',
+  alamat: 'Tarsinah Beda,RT 2,Bogor',
+  data: 'Tarsinah Beda,RT 1,Cianjur',
+}
+
+/** Stores two files about one NIK. The second has a stranger's name (`ragu`), another address or birthplace. Returns that difference. */
 export async function createBeda(
   regency: Regency,
-  hal: 'ragu' | 'alamat',
+  hal: keyof typeof SECOND_ROWS,
 ): Promise<{ impor_id: string; beda_id: string }> {
   serial += 1
   // no register is stored while another is being taken back
@@ -24,8 +31,8 @@ export async function createBeda(
   for (const one of taken.rows) await runTakeBack(regency.setara, actor('sistem'), one)
   const deps = { ...regency.setara, wilayah: loadWilayah(), files: createImporFiles(regency.setara.db) }
   let impor_id = ''
-  for (const cells of ['Tarsinah Beda,RT 1', hal === 'ragu' ? 'Komariah,RT 1' : 'Tarsinah Beda,RT 2']) {
-    const text = `nik,nama_lengkap,alamat,kode_desa\n320101470771${String(serial + 10).repeat(2)},${cells},${DESA}\n`
+  for (const cells of ['Tarsinah Beda,RT 1,Bogor', SECOND_ROWS[hal]]) {
+    const text = `nik,nama_lengkap,alamat,tempat_lahir,kode_desa\n320101470771${String(serial + 10).repeat(2)},${cells},${DESA}\n`
     const file = { chunks: Readable.from([Buffer.from(text)]), nama_berkas: 'warga.csv', asal: 'SIKS-NG' }
     const impor = await runImpor(deps, actor('agus'), { ...file, tujuan: 'register' })
     impor_id = impor.impor_id
@@ -37,4 +44,13 @@ export async function createBeda(
     [impor_id],
   )
   return rows[0] ?? assert.fail('the second file differs in nothing')
+}
+
+/** A file's column that waits for one decision, as its form names it. */
+export async function createGroup(regency: Regency): Promise<{ kumpulan_id: string; undian_id: string }> {
+  const { impor_id } = await createBeda(regency, 'alamat')
+  return act(regency, 'budi', async (own) => {
+    const group = (await listGroups(own)).find((one) => one.impor_id === impor_id) ?? assert.fail('no group')
+    return { kumpulan_id: group.kumpulan_id, undian_id: (await drawGroup(own, group)).undian_id }
+  })
 }

@@ -129,6 +129,7 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
     askForHelp(regency, 'saya dipukul', { bahaya: ['violence'], telepon: '62800000901' }),
   pesan: before('replyPertolongan'),
   beda: before('decideBeda'),
+  beda_kolom: before('decideKolom'),
   impor_ragu: before('answerImpor'),
   async impor_ditahan(at) {
     const held = `update impor set susunan = susunan || '{"ditahan": "tanya"}' where impor_id = $1`

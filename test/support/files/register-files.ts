@@ -58,9 +58,10 @@ export async function createRegisterDesk(regency: Regency) {
     const head = [...COLUMNS, ...OPTIONAL.filter((name) => rows.some((row) => name in row))]
     const lines = [head, ...rows.map((row) => head.map((name) => row[name] ?? USUAL[name] ?? ''))]
     const purpose = { tujuan: 'register', asal: 'SIKS-NG', tanggal: '2026-10-01', ...fields }
+    const query = purpose.tujuan === 'usulan' ? { tanggal: purpose.tanggal } : purpose
     const sent = await client.app.inject({
       method: 'POST',
-      url: `/impor/usulan?${new URLSearchParams(purpose)}`,
+      url: `/impor/usulan?${new URLSearchParams(query)}`,
       headers: { ...client.as(nama), 'content-type': 'text/csv' },
       payload: lines.map((line) => `${line.join()}\n`).join(''),
     })

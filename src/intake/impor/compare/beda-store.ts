@@ -9,6 +9,8 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { type Beda, type Hal, STAYS, WORK } from './beda.ts'
+import { type FieldStates, withoutDecided } from './field-states.ts'
+import { type Sorted, sortWork } from './sort-work.ts'
 import { isSecretRow } from '../read/values/wish.ts'
 import { type Placed, readPrograms } from '../register/aid.ts'
 import type { BatchContext } from '../store/store-batch.ts'
@@ -26,7 +28,8 @@ interface Row {
   individu_id: string
   beda_id: string
   tenggat: Date | null
-  hasil: 'sama' | 'lain' | 'diterapkan' | 'diabaikan' | 'dibatalkan' | null
+  hasil: 'sama' | 'lain' | 'diterapkan' | 'diabaikan' | 'dibatalkan' | 'tak_beda' | null
+  kolom: FieldStates | null
   pengganti_id: string | null
   ditarik: boolean
   kode_desa: string
@@ -134,10 +137,13 @@ async function addWork(act: Act, impor: Impor, list: readonly Beda[]): Promise<v
   const older = await findBeda(
     act,
     sql`b.individu_id = any (${[...newer.keys()]}::uuid[]) and b.impor_id <> ${impor_id}
-    and ${IS_OPEN} and not b.ditarik and b.hal <> 'ragu'`,
+    and (${IS_OPEN} or b.hasil = 'diabaikan' or b.kolom <> '{}') and not b.ditarik and b.hal <> 'ragu'`,
   )
   const replaced = older.filter(
-    (old) => old.tanggal <= impor.tanggal && newer.get(old.individu_id)?.some((one) => covers(one, old)),
+    (old) =>
+      old.isOpen &&
+      old.tanggal <= impor.tanggal &&
+      newer.get(old.individu_id)?.some((one) => covers(one, withoutDecided(old))),
   )
   if (replaced.length > 0)
     await sql`update impor_beda set pengganti_id = ${impor_id}
@@ -145,7 +151,30 @@ async function addWork(act: Act, impor: Impor, list: readonly Beda[]): Promise<v
         and beda_id::text || baris::text = any (${replaced.map((one) => `${one.beda_id}${one.baris}`)}::text[])`.execute(
       act.tx,
     )
-  await insertBeda(act, impor, list, dueAfter(act.now, DUE_DAYS))
+  await insertBeda(act, impor, await sortWork(act, list, older, impor.tanggal), dueAfter(act.now, DUE_DAYS))
+}
+
+/** Lines for what storing has done itself, where the comparison has left none. */
+export function saveCompleted(act: Act, impor: Impor, list: readonly Beda[]): Promise<void> {
+  return insertBeda(act, impor, list, null)
+}
+
+/** The new state of a waiting difference. With `hasil` it ends. */
+export interface Outcome extends Pick<Row, 'kolom' | 'hasil'> {
+  row: StoredBeda
+}
+
+export async function saveOutcomes({ tx }: Act, list: readonly Outcome[]): Promise<void> {
+  const alike = Map.groupBy(list, ({ kolom, hasil }) => JSON.stringify([kolom, hasil]))
+  for (const own of alike.values()) {
+    const { kolom, hasil } = own[0] ?? {}
+    await sql`update impor_beda
+      set kolom = ${JSON.stringify(kolom)}::jsonb ${hasil ? sql`, hasil = ${hasil}, tenggat = null` : sql``}
+      where beda_id = any (${own.map(({ row }) => row.beda_id)}::uuid[]) and tenggat is not null and ${inRegency(tx)}
+        and beda_id::text || baris::text = any (${own.map(({ row }) => `${row.beda_id}${row.baris}`)}::text[])`.execute(
+      tx,
+    )
+  }
 }
 
 /** Makes work of people who stay when their file is taken back. Their rows are not known any more. */
@@ -162,7 +191,7 @@ function covers(one: Beda, old: StoredBeda): boolean {
 async function insertBeda(
   act: Act,
   impor: Impor,
-  list: readonly Beda[],
+  list: readonly Sorted[],
   tenggat: Date | null,
 ): Promise<void> {
   const { impor_id, tanggal, asal } = impor
@@ -170,7 +199,7 @@ async function insertBeda(
     act,
     list.map(({ person }) => person.individu_id),
   )
-  const rows = list.flatMap(({ baris, hal, person, event, ...said }) => {
+  const rows = list.flatMap(({ baris, hal, person, event, kolom = {}, isDismissed, ...said }) => {
     const { individu_id, kode_desa, keluarga_id } = person
     const key = keys.get(individu_id)
     if (!key) return []
@@ -181,7 +210,20 @@ async function insertBeda(
     const isi_enc = act.keystore.encryptField(key, cellOf(beda_id), JSON.stringify(content))
     const kode_kabkota = kode_desa.slice(0, 4)
     const ditarik = hal === 'tetap'
-    return { impor_id, baris, hal, individu_id, beda_id, isi_enc, tenggat, ditarik, kode_desa, kode_kabkota }
+    return {
+      impor_id,
+      baris,
+      hal,
+      individu_id,
+      beda_id,
+      isi_enc,
+      kolom,
+      tenggat: isDismissed ? null : tenggat,
+      hasil: isDismissed ? 'diabaikan' : null,
+      ditarik,
+      kode_desa,
+      kode_kabkota,
+    }
   })
   await insertRows(act.tx, 'impor_beda', rows, sql`do nothing`)
 }
@@ -265,6 +307,11 @@ export async function eraseBeda(
 
 /** The file is taken back: its open work ends, older work is open again, and a verifier is asked to undo what was applied. */
 export async function withdrawBeda({ tx, now }: Act, impor_id: string): Promise<void> {
+  // the fields that were applied in groups are undone in groups, and no others
+  await sql`update impor_beda set hasil = 'diterapkan', pengganti_id = null,
+      kolom = replace(regexp_replace(kolom::text, '"(sampel|penuh|sendiri)"', '"diabaikan"', 'g'), '"diterapkan"', '"sampel"')::jsonb
+    where impor_id = ${impor_id} and not ditarik and jsonb_path_exists(kolom, '$.* ? (@ == "diterapkan")')
+      and ${inRegency(tx)}`.execute(tx)
   await sql`update impor_beda
     set ditarik = true, tenggat = case when hasil = 'diterapkan' then ${dueAfter(now, DUE_DAYS)}::timestamptz end
     where impor_id = ${impor_id} and not ditarik and ${inRegency(tx)}`.execute(tx)

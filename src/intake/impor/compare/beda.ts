@@ -59,6 +59,9 @@ export interface Beda {
   isReplaced?: boolean
 }
 
+/** Whether a row differs in these must not tell a village what the register has. */
+export const HEALTH: readonly string[] = ['disabilitas', 'hamil_sampai']
+
 export const STAYS = { hal: 'tetap', semula: {}, menjadi: { status: 'tetap' } } as const
 
 export function isWork(hal: Hal): hal is (typeof WORK)[number] {

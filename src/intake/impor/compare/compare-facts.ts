@@ -6,10 +6,10 @@ import { weighFacts } from '../mend/mend-facts.ts'
 import { NOT_ASKED, type RowToStore } from '../read/facts.ts'
 import { newFacts } from '../store/new-facts.ts'
 import type { BatchContext } from '../store/store-batch.ts'
-import type { Beda, Values } from './beda.ts'
+import { type Beda, HEALTH, type Values } from './beda.ts'
 import type { FileContext } from './find-changes.ts'
 import { joinAddress } from './join-address.ts'
-import { soundOf } from './judge-person.ts'
+import { isNews } from './is-news.ts'
 import type { Registered } from './registered.ts'
 import { isListOfRecipients } from './find-candidates.ts'
 import { hasWordCode } from '../read/values/codes.ts'
@@ -18,7 +18,6 @@ import { NEIGHBOURS } from '../../../platform/db/protection.ts'
 type Name = keyof IndividuFakta
 
 const PLACE: readonly Name[] = ['kode_desa', 'alamat']
-const REGION_LABEL = /^(?:kab|kabupaten|kota)\b/i
 
 /** What a row adds to somebody's facts, and where it contradicts them. Another spelling contradicts nothing. */
 export function compareFacts(
@@ -28,10 +27,10 @@ export function compareFacts(
   context: FileContext,
 ): Beda[] {
   const { baris, kode_desa } = row
-  // whether a row differs must not tell a village about somebody's health
-  const stored = NEIGHBOURS.includes(context.impor.peran)
-    ? { ...known, disabilitas: [], hamil_sampai: null }
-    : known
+  const { peran, tanggal } = context.impor
+  const isNeighbour = NEIGHBOURS.includes(peran)
+  // what a village is shown must not tell it about somebody's health
+  const stored = isNeighbour && !context.isStored ? { ...known, disabilitas: [], hamil_sampai: null } : known
   const said = { ...row.fakta }
   if (kode_desa !== stored.kode_desa && isVillageOfList(row, context)) said.kode_desa = stored.kode_desa
   const denied = listDenied(row, known, context)
@@ -39,9 +38,11 @@ export function compareFacts(
   if (said.alamat && stored.alamat && said.kode_desa === stored.kode_desa)
     said.alamat = joinAddress(stored.alamat, said.alamat) ?? said.alamat
   const added = listAdded(row, stored, context)
-  const others = (Object.keys(newFacts(stored, said, context.impor.tanggal)) as Name[])
-    .filter((name) => !added.includes(name) && isNews(name, stored, said))
+  const news = (Object.keys(newFacts(stored, said, tanggal)) as Name[])
+    .filter((name) => !added.includes(name) && isNews(name, stored, said, tanggal))
     .map((name): Name => (name === 'presisi_tanggal' ? 'tanggal_lahir' : name))
+  const health = news.filter((name) => isNeighbour && HEALTH.includes(name))
+  const others = news.filter((name) => !health.includes(name))
   const unshown = denied.filter((name) => !isShown(name, context))
   others.push(...denied.filter((name) => !unshown.includes(name) && !added.includes(name)))
   const found = (hal: Beda['hal'], names: readonly Name[]): Beda[] =>
@@ -55,7 +56,7 @@ export function compareFacts(
       'data',
       others.filter((name) => !PLACE.includes(name)),
     ),
-    ...found('kesehatan', context.isStored ? unshown : []),
+    ...found('kesehatan', context.isStored ? [...health, ...unshown] : health),
   ]
 }
 
@@ -76,11 +77,23 @@ function isShown(name: Name, { impor }: FileContext): boolean {
 
 /** The facts that storing the row fills in by itself. */
 function listAdded(row: RowToStore, stored: IndividuVersi, context: FileContext): Name[] {
-  // a village's proposal completes nobody's identity without a verifier
-  if (context.impor.tujuan === 'usulan') return []
   const names = Object.keys(weighFacts([stored], row, 'add', context).fakta) as Name[]
+  // a village's proposal completes nobody's identity without a verifier
+  if (context.impor.tujuan === 'usulan')
+    return names.filter(
+      (name) => name === 'alamat' && !context.isStored && mayCompleteAddress(row, stored, context),
+    )
   // what storing has left out is work, except a NIK that is not free
   return context.isStored ? names.filter((name) => name === 'nik') : names
+}
+
+/** For a proposal's row. One that was corrected by hand is an import of its own, which no withdrawal would undo. */
+export function mayCompleteAddress(
+  row: RowToStore,
+  person: { kode_desa: string },
+  { impor }: FileContext,
+): boolean {
+  return row.fakta.alamat !== null && row.kode_desa === person.kode_desa && impor.mengganti_id === null
 }
 
 /** The village that was given for a whole list of recipients says whose list it is, not where each of them lives. */
@@ -97,26 +110,6 @@ function isKnown(said: RowToStore['fakta'], stored: IndividuVersi): boolean {
   return (
     (stored.nik === said.nik || stored.nik === null || isWellFormed(stored.nik)) &&
     !stored.disabilitas?.length
-  )
-}
-
-function isNews(name: Name, stored: IndividuFakta, said: IndividuFakta): boolean {
-  const [before, after] = [String(stored[name] ?? ''), String(said[name] ?? '')]
-  if (name === 'nama_lengkap') return false
-  if (name === 'presisi_tanggal') return after === 'hari'
-  if (name === 'nik') return isWellFormed(after)
-  if (before === '') return after !== ''
-  if (name === 'telepon') return before.replace(/^\+?62|^0|\D/g, '') !== after.replace(/^\+?62|^0|\D/g, '')
-  return name === 'nama_ibu_kandung' || name === 'tempat_lahir' ? !isShortFor(after, before) : true
-}
-
-/** Whether a name only respells, shortens or leaves out words of the whole one. */
-function isShortFor(name: string, whole: string): boolean {
-  const soundsOf = (text: string): string[] => soundOf(text.replace(REGION_LABEL, '')).split(' ')
-  const known = soundsOf(whole)
-  return (
-    soundOf(name.replaceAll(' ', '')) === soundOf(whole.replaceAll(' ', '')) ||
-    soundsOf(name).every((word) => known.some((one) => one.startsWith(word)))
   )
 }
 

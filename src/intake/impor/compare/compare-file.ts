@@ -143,17 +143,20 @@ async function compareGone(
   return listGone(gone, context).map((one) => ({ ...one, isMisread: misread.has(one.person.individu_id) }))
 }
 
-/** A file of proposals itself corrects those whose proposal is still open. */
+/** A file of proposals itself corrects those whose proposal is still open. Of the others' health it shows nothing. */
 async function withProposals(act: Act, changes: readonly Beda[]): Promise<Beda[]> {
   const open = await findOpenUsulan(
     act,
     changes.map(({ person }) => person.individu_id),
   )
-  return changes.map((one) =>
-    open.has(one.person.individu_id) && !one.menjadi.status && !one.bersama
-      ? { ...one, hal: 'lengkap' }
-      : one,
-  )
+  return changes
+    .map(
+      (one): Beda =>
+        open.has(one.person.individu_id) && !one.menjadi.status && !one.bersama
+          ? { ...one, hal: 'lengkap' }
+          : one,
+    )
+    .filter(({ hal }) => hal !== 'kesehatan')
 }
 
 function count(

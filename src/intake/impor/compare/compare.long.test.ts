@@ -325,7 +325,7 @@ test('a newer file replaces open work, a take-back reopens it, and no file overr
   const older = await store([{ ...head, alamat: 'Jl. Mawar' }])
   const newer = await store([{ ...head, alamat: 'Jl. Kenanga' }], { tanggal: '2026-11-05' })
   const waiting = async (): Promise<unknown> =>
-    (await office('budi', 'GET', '/petugas/beda')).body.match(/Mawar|Kenanga/g)
+    (await office('budi', 'GET', '/petugas/beda?cari=Sukirno')).body.match(/Mawar|Kenanga/g)
   assert.deepEqual(await waiting(), ['Kenanga'])
   await post('agus', 'impor/takeBackRegister', { impor_id: newer, sebab_ditarik: 'Berkas yang keliru.' })
   assert.deepEqual(await waiting(), ['Mawar'])
@@ -380,7 +380,7 @@ test('no page of differences tells of a sealed person, whoever sent the file and
   const pages = [
     await page(`${earlier}/beda`),
     await page(`${earlier}/beda`, 'hendra'),
-    (await office('budi', 'GET', '/petugas/beda')).body,
+    (await office('budi', 'GET', '/petugas/beda?cari=Hanggara')).body,
   ]
   for (const text of pages) assert.doesNotMatch(text, /Jl. Rahasia/)
   for (const who of ['agus', 'ratna'] as const)

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { NEIGHBOURS } from '../../../platform/db/protection.ts'
 import { say } from '../../../platform/lib/language.ts'
 import {
   DIFFERENCE_KINDS,
@@ -13,9 +14,10 @@ import { openNames } from '../mend/tell-ralat.ts'
 import { isFamilyAid } from '../register/aid.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { idRange, MOST_ROWS } from '../store/row-ids.ts'
-import { type Hal, isWork, WORK } from './beda.ts'
+import { type Hal, HEALTH, isWork, WORK } from './beda.ts'
 import { findBeda, type StoredBeda } from './beda-store.ts'
-import { formatValues, PRIVATE } from './tell-beda.ts'
+import { fieldsOf, listFields } from './field-states.ts'
+import { formatField, formatValues, PRIVATE } from './tell-beda.ts'
 
 const LINES: Readonly<Partial<Record<DifferenceKind, readonly Hal[]>>> = {
   ragu: ['ragu'],
@@ -117,7 +119,7 @@ function mayAnswer({ actor }: Act, one: StoredBeda, { tahap }: Impor): boolean {
   return (tahap === 'ditinjau' || one.isOpen) && actor.peran !== 'kepala_opd'
 }
 
-function formatEffect(one: StoredBeda, { tahap, tujuan }: Impor): string {
+function formatEffect(one: StoredBeda, { tahap, tujuan, peran }: Impor): string {
   const { hal, hasil, held, isOpen, menjadi } = one
   if (one.ditarik || hal === 'tetap' || tahap === 'ditarik')
     return say(
@@ -127,6 +129,12 @@ function formatEffect(one: StoredBeda, { tahap, tujuan }: Impor): string {
           ? 'beda.hasil.dibiarkan'
           : 'beda.hasil.dibatalkan',
     )
+  // an earlier version showed the village such lines, and their end would tell it what the register has
+  if (hal === 'data' && NEIGHBOURS.includes(peran) && HEALTH.some((name) => name in menjadi))
+    return say('beda.hasil.tertutup')
+  const applied = listFields(one.kolom, ['diterapkan'])
+  if (applied.length > 0 && applied.length < fieldsOf(one.kolom ?? {}).length)
+    return say('beda.hasil.sebagian', { kolom: applied.map(formatField).join(', ') })
   if (hasil) return say(`beda.hasil.${hasil}`)
   if (one.isMisread) return say('beda.akibat.salah_baca')
   if (hal === 'ragu') {

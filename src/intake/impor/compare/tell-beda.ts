@@ -24,13 +24,16 @@ export function formatValues(values: Values, withheld: readonly string[] = []): 
   const parts = (Object.keys(values) as Name[]).flatMap((name) => {
     const text = withheld.includes(name) ? say('beda.tertutup') : formatValue(name, values)
     if (text === '' || name === 'presisi_tanggal') return []
-    const label = findWords([`beda.kolom.${name}`, `isi_kolom.${name}`]) ?? sayCode(name)
-    return UNLABELLED.includes(name) ? text : `${label}: ${text}`
+    return UNLABELLED.includes(name) ? text : `${formatField(name)}: ${text}`
   })
   return parts.join(' · ') || say('belum_ada')
 }
 
-function formatValue(name: Name, values: Values): string {
+export function formatField(name: Name): string {
+  return findWords([`beda.kolom.${name}`, `isi_kolom.${name}`]) ?? sayCode(name)
+}
+
+export function formatValue(name: Name, values: Values): string {
   const value = values[name] ?? ''
   if (value === '') return ''
   if (name === 'program') return (values.program ?? []).map((one) => say(`nama_bantuan.${one}`)).join(', ')

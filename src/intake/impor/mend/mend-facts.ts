@@ -48,13 +48,16 @@ export function weighFacts(
     reach !== 'reread' && !told.kode_desa && now.alamat && told.alamat && joinAddress(now.alamat, told.alamat)
   if (fuller && fuller !== now.alamat) told.alamat = fuller
   const isAdded = (name: Name): boolean => now[name] === null || (name === 'alamat' && told.alamat === fuller)
+  // detail contradicts no correction, unless somebody has taken just that out
+  const isNewDetail =
+    !!fuller && versions.every(({ alamat }) => !alamat || joinAddress(alamat, fuller) !== alamat)
   const weighed: Weighed = { fakta: {}, kept: [] }
   for (const name of Object.keys(told) as Name[]) {
     const main = name === 'presisi_tanggal' ? 'tanggal_lahir' : name
     const change = lastChange(versions, main)
     const isCorrected = change !== undefined && (reach === 'reread' || change.sumber !== 'impor')
     const mayReplace = !isCorrected && (reach !== 'add' || isAdded(main))
-    if (mayReplace || (isMisread(name) && isFromFile(name)))
+    if (mayReplace || (name === 'alamat' && isNewDetail) || (isMisread(name) && isFromFile(name)))
       Object.assign(weighed.fakta, { [name]: told[name] })
     else if (isCorrected && reach !== 'add' && name === main) weighed.kept.push(name)
   }

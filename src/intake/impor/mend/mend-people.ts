@@ -13,6 +13,7 @@ import type { Holders } from '../compare/match-people.ts'
 export interface About {
   simpan: RowToStore
   individu_id: string
+  isSealed?: boolean
 }
 
 /**
@@ -30,12 +31,14 @@ export async function mendPeople(
     act,
     list.map((one) => one.individu_id),
   )
-  const weighed = list.map(({ simpan, individu_id }) => {
+  const weighed = list.map(({ simpan, individu_id, isSealed }) => {
     const versions = versionsOf.get(individu_id) ?? []
     const isOwn = earlier.get(simpan)?.isOwn === true
     const { fakta, kept } = weighFacts(versions, simpan, isOwn ? 'reread' : 'add', context)
     if (fakta.nik && !isFree(simpan, holders)) delete fakta.nik
     if (simpan.mask & BIT.A13) delete fakta.nama_lengkap
+    // a file has the place that she fled from
+    if (isSealed) delete fakta.alamat
     const about = { baris: simpan.baris, individu_id }
     // a move is more than a fact: the family and the open cases go along
     const moved = fakta.kode_desa === undefined ? [] : noteColumns('tak_disimpan', about, ['kode_desa'])

@@ -67,6 +67,6 @@ async function joinKnown(
   return compareFamilies(act, list, known)
 }
 
-function aboutOf([simpan, { individu_id }]: Entry): About {
-  return { simpan, individu_id }
+function aboutOf([simpan, { individu_id, nama_lengkap }]: Entry): About {
+  return { simpan, individu_id, isSealed: nama_lengkap === null }
 }

@@ -161,7 +161,10 @@ export function isTold(dwelling: Dwelling): boolean {
 const FACTS = sql.join([...DWELLING, ...KRITERIA_262].map((kolom) => sql.ref(kolom)))
 
 /** The newest version of each family's dwelling. */
-async function findDwellings({ tx }: Act, ids: readonly string[]): Promise<ReadonlyMap<string, Stored>> {
+export async function findDwellings(
+  { tx }: Act,
+  ids: readonly string[],
+): Promise<ReadonlyMap<string, Stored>> {
   const { rows } = await sql<Stored>`
     select distinct on (keluarga_id) hunian_id, keluarga_id, versi, sumber, tanggal_sumber, kode_kabkota, ${FACTS}
     from hunian where keluarga_id = any (${ids}::uuid[]) order by keluarga_id, versi desc`.execute(tx)

@@ -25,6 +25,7 @@ import type { Earlier } from '../mend/find-earlier.ts'
 import { mendUsulan, updateUsulan } from './update-usulan.ts'
 import { isSecretRow } from '../read/values/wish.ts'
 import { passWishes } from './pass-wishes.ts'
+import { completeAddresses } from './complete-addresses.ts'
 import { Turns } from './turns.ts'
 import { withholdCase } from '../../../core/kabar/withheld.ts'
 import { doubtUnseen } from '../compare/doubt-unseen.ts'
@@ -96,6 +97,7 @@ async function storeRound(
     context.impor,
   )
   await mendMisread(act, known, context)
+  await completeAddresses(act, { fresh, people }, context)
   await storeFresh(act, fresh, { ...context, keluargaOf })
   await updateUsulan(act, again, { ...context, keluargaOf, holders })
   await passWishes(

@@ -12,7 +12,8 @@ import type { Impor } from '../store/impor-store.ts'
 import { findIds, findStored, type Stored, uuids } from './find-reach.ts'
 import { findNoKkBulk, moveAnggotaBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import type { Beda } from '../compare/beda.ts'
-import { DUE_DAYS, findBeda, saveStaying } from '../compare/beda-store.ts'
+import { DUE_DAYS, findBeda, saveStaying, type StoredBeda } from '../compare/beda-store.ts'
+import { joinAddress } from '../compare/join-address.ts'
 import { findOpenUsulan } from '../store/known-store.ts'
 import { weighFacts } from '../mend/mend-facts.ts'
 import type { About } from '../mend/mend-people.ts'
@@ -136,7 +137,7 @@ export async function askAboutRest(
   await saveStaying(act, impor, rows)
 }
 
-/** Undoes what a file of proposals changed about people whose proposal is still open, and asks about the others. */
+/** Undoes what a file of proposals changed about people whose proposal is still open or whose address it only completed, and asks about the others. */
 export async function restoreProposed(act: Act, impor: Impor): Promise<void> {
   const { impor_id, kode_kabkota, tanggal: dari } = impor
   const found = await findBeda(
@@ -146,6 +147,9 @@ export async function restoreProposed(act: Act, impor: Impor): Promise<void> {
   )
   const ids = found.map((one) => one.individu_id)
   const people = new Set((await findOpenUsulan(act, ids)).keys())
+  const completed = found.filter(({ hal }) => hal === 'lengkap')
+  for (const [id, lines] of Map.groupBy(completed, (one) => one.individu_id))
+    if (lines.every(isAddedDetail)) people.add(id)
   const decided = ids.filter((id) => !people.has(id))
   await askAboutKept(act, impor, decided)
   // the village can't see who was sealed since, so `withdrawBeda` hands these to her team
@@ -164,6 +168,11 @@ export async function restoreProposed(act: Act, impor: Impor): Promise<void> {
       : [],
   )
   await moveAnggotaBulk(act, [...new Map(back.map((one) => [one.individu_id, one])).values()])
+}
+
+function isAddedDetail({ semula, menjadi: { alamat, ...others }, nama_lengkap }: StoredBeda): boolean {
+  if (!alamat || nama_lengkap === null || Object.keys(others).length > 0) return false
+  return !semula.alamat || joinAddress(semula.alamat, alamat) !== null
 }
 
 /** A fact that is no longer what the file wrote stays. */

@@ -329,7 +329,7 @@ test('a fuller or other mother, birthplace or dwelling is work, and another spel
     ['lantai', 'keramik', 2],
   ] as const) {
     const impor_id = await store([{ ...row, [name]: cell }])
-    assert.match(await open('budi', '/petugas/beda'), new RegExp(cell, 'i'))
+    assert.match(await open('budi', `/petugas/beda?cari=${row.nama_lengkap}`), new RegExp(cell, 'i'))
     await applyWork(impor_id)
     assert.equal((await factsOf(row))[name], value)
     await takeBack(impor_id)

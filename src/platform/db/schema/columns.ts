@@ -705,6 +705,7 @@ export const COLUMNS = {
     kode_desa: 'text',
     kode_kabkota: 'text',
     segel: 'smallint',
+    kolom: 'jsonb',
   },
   impor_berdua: {
     impor_id: 'uuid',

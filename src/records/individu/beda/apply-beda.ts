@@ -10,6 +10,7 @@ import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import type { Values } from '../../../intake/impor/compare/beda.ts'
 import type { StoredBeda } from '../../../intake/impor/compare/beda-store.ts'
+import { listFields, WAITING } from '../../../intake/impor/compare/field-states.ts'
 import { changeDwelling, isOfDwelling } from '../../../intake/impor/register/dwelling.ts'
 import { tellKematian } from '../../padan/kematian/settle-kematian.ts'
 import { findKeluarga } from '../keluarga/enter-keluarga.ts'
@@ -102,6 +103,15 @@ export async function undoBeda(act: Act, rows: EventRows, bukti: string): Promis
   if (hal === 'lengkap') {
     const reversed = { ...rows[0], semula: menjadi, menjadi: semula }
     return applyFacts(act, [reversed], { mulai: dateOf(act.now), bukti, sekeluarga: false })
+  }
+  // a group's decision left no event to undo
+  if (listFields(rows[0].kolom, WAITING).length > 0) {
+    for (const row of rows) {
+      const id = uuidFrom(beda_id, row.individu_id, 'batal')
+      const reversed = { ...row, beda_id: id, semula: row.menjadi, menjadi: row.semula }
+      await applyFacts(act, [reversed], { mulai: dateOf(act.now), bukti, sekeluarga: false })
+    }
+    return
   }
   const said = { peristiwa_id: uuidFrom(beda_id, 'batal'), individu_id, bukti }
   if (hal === 'meninggal') {

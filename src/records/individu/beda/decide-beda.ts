@@ -1,11 +1,13 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
-import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Kata, Uuid } from '../../../core/perkara/fields.ts'
 import type { StoredBeda } from '../../../intake/impor/compare/beda-store.ts'
+import { DECIDED, listFields, WAITING } from '../../../intake/impor/compare/field-states.ts'
+import { doubtGroup } from './groups.ts'
+import { recordDecisions } from './record-decisions.ts'
 import { applyBeda, undoBeda } from './apply-beda.ts'
 import { findEvents, MOST_EVENTS } from './look-beda.ts'
 
@@ -29,9 +31,10 @@ export const decideBeda = defineOfficeAct('beda', 'decideBeda', {
         act.tx,
       )
     for (const rows of (await findEvents(act, isChosen)).sort((a, b) => rankOf(a[0]) - rankOf(b[0]))) {
-      const [{ ditarik, nama_lengkap }] = rows
+      const [{ ditarik, nama_lengkap, impor_id, kolom }] = rows
       if (putusan_beda === 'diabaikan') {
-        await close(act, rows, ditarik ? 'diterapkan' : 'diabaikan', bukti)
+        await close(act, rows, false, bukti)
+        for (const field of listFields(kolom, ['sampel'])) await doubtGroup(act, impor_id, field)
         continue
       }
       try {
@@ -43,7 +46,7 @@ export const decideBeda = defineOfficeAct('beda', 'decideBeda', {
         const isChanged = error instanceof Problem && error.code === 'peristiwa.sudah_berubah'
         throw isChanged ? new Problem('beda.sudah_berubah', { nama: nama_lengkap ?? '' }) : error
       }
-      await close(act, rows, ditarik ? 'dibatalkan' : 'diterapkan', bukti)
+      await close(act, rows, true, bukti)
     }
   },
 })
@@ -58,19 +61,12 @@ function rankOf({ hal, semula, menjadi, ditarik }: StoredBeda): number {
 async function close(
   act: Act,
   rows: readonly StoredBeda[],
-  hasil: StoredBeda['hasil'],
+  isApplied: boolean,
   bukti: string,
 ): Promise<void> {
-  for (const { beda_id, baris, kode_kabkota } of rows)
-    await sql`update impor_beda set tenggat = null, hasil = ${hasil}
-      where beda_id = ${beda_id} and baris = ${baris} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
-  await recordAuditBulk(
-    act,
-    rows.map(({ individu_id, kode_kabkota, impor_id, baris, hal }) => ({
-      jenis: 'impor.decide_beda',
-      kode_kabkota,
-      subject_id: individu_id,
-      isi: { impor_id, baris, hal, hasil, bukti },
-    })),
-  )
+  const decisions = rows.map((row) => {
+    const isWhole = listFields(row.kolom, DECIDED).length === 0
+    return { row, fields: isWhole ? [] : listFields(row.kolom, WAITING), isApplied, isRead: true }
+  })
+  await recordDecisions(act, decisions, bukti)
 }

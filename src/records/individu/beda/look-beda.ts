@@ -1,9 +1,11 @@
 import { type RawBuilder, sql } from 'kysely'
+import { Value } from 'typebox/value'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Cell, FindChoices, LookNoun } from '../../../core/perkara/look.ts'
 import { defineWork, type Work } from '../../../core/work/work.ts'
 import { APPLIED, STAYS } from '../../../intake/impor/compare/beda.ts'
@@ -11,21 +13,25 @@ import { findBeda, IS_OPEN, type StoredBeda, WITH_PEOPLE } from '../../../intake
 import { formatAfter } from '../../../intake/impor/compare/read-differences.ts'
 import { formatValues } from '../../../intake/impor/compare/tell-beda.ts'
 import { openNames } from '../../../intake/impor/mend/tell-ralat.ts'
+import { withoutDecided } from '../../../intake/impor/compare/field-states.ts'
+import { IS_GROUPED } from './groups.ts'
+import { BEDA_PAGE, lookGroups } from './look-groups.ts'
 import { caresFor } from '../protection/case-team.ts'
 
 /** The rows of a file that tell one event. */
 export type EventRows = readonly [StoredBeda, ...StoredBeda[]]
 
 export const MOST_EVENTS = 50
-const PAGE = '/petugas/beda'
 
 export const bedaWork: Work = defineWork('beda', {
   cost: { kind: 'berkas', class: 'task', unit: 'family', minutes: 1 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
-  href: PAGE,
-  waiting: (act) =>
-    sql`select distinct b.tenggat as due, b.beda_id from ${WITH_PEOPLE} where ${isWaiting(act)}`,
+  href: BEDA_PAGE,
+  waiting: (act) => sql`
+    select distinct on (b.beda_id) b.tenggat as due, b.individu_id, ${`${BEDA_PAGE}?cari=`}::text || b.beda_id::text as href
+    from ${WITH_PEOPLE}
+    where ${isWaiting(act)} and not ${IS_GROUPED} order by b.beda_id, b.baris`,
 })
 
 /** Of somebody who was sealed since, a file has the place that she fled from. Her team gets a death, and what is to be undone. */
@@ -49,7 +55,7 @@ export async function findEvents(act: Act, condition: RawBuilder<unknown>): Prom
     sql`b.beda_id = any (${ids}::uuid[]) and ${isWaiting(act)} order by b.baris`,
   )
   return ids.flatMap((id): EventRows[] => {
-    const [first, ...others] = found.filter(({ beda_id }) => beda_id === id)
+    const [first, ...others] = found.filter(({ beda_id }) => beda_id === id).map(withoutDecided)
     return first ? [[first, ...others]] : []
   })
 }
@@ -78,11 +84,12 @@ export const lookBeda: LookNoun = async (act, find) => {
   ])
   const next = rows.length > 0 &&
     act.actor.peran === 'verifikator' && {
-      next: { href: `${PAGE}/decideBeda?${query}`, text: say('beda.putuskan_ini') },
+      next: { href: `${BEDA_PAGE}/decideBeda?${query}`, text: say('beda.putuskan_ini') },
     }
+  const groups = find === '' ? await lookGroups(act) : []
   return {
-    sections: [{ title: say('beda.menunggu'), columns, rows, ...next }],
-    hasMore: rows.length === MOST_EVENTS,
+    sections: [{ title: say('beda.menunggu'), columns, rows, ...next }, ...groups],
+    hasMore: rows.length === MOST_EVENTS || groups.length > 0,
   }
 }
 
@@ -98,11 +105,15 @@ interface Described extends Record<'who' | 'before' | 'after' | 'effect', string
   first: StoredBeda
 }
 
+/** An event's id or a name finds also what waits in a group. */
+function searchSql(find: string): RawBuilder<unknown> {
+  if (find === '') return sql`not ${IS_GROUPED}`
+  if (Value.Check(Uuid, find)) return sql`b.beda_id = ${find}`
+  return sql`strpos(i.nama_norm, ${normalizeNama(find).norm}) > 0`
+}
+
 async function describeEvents(act: Act, find: string): Promise<Described[]> {
-  const events = await findEvents(
-    act,
-    find === '' ? sql`true` : sql`strpos(i.nama_norm, ${normalizeNama(find).norm}) > 0`,
-  )
+  const events = await findEvents(act, searchSql(find))
   if (events.length === 0) return []
   const all = events.flat()
   const names = await openNames(

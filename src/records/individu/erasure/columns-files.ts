@@ -22,7 +22,7 @@ export const FILES: Declarations = {
   },
   impor_tarik: { mentions: { column: 'sebab', id: 'tarik_id' }, nobody: 'sidik_bi' },
   impor_baris: { stays: 'kode' },
-  impor_beda: { keyed: { records: 'isi_enc' } },
+  impor_beda: { keyed: { records: 'isi_enc' }, stays: 'kolom' },
   impor_orang: { stays: 'berkas' },
   impor_ralat: { stays: 'kolom' },
   susunan: { mentions: { column: 'nama', id: 'susunan_id' }, nobody: 'judul_bi isi pintu layout' },

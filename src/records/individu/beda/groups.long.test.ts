@@ -1,0 +1,234 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { fillForm } from '../../../../test/support/acts/forms.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { createRegisterDesk, type RegisterRow } from '../../../../test/support/files/register-files.ts'
+import { clientOf } from '../../../../test/support/office-client.ts'
+import { act, actor, createRegency, DESA, DESA_LAIN, runWithout } from '../../../../test/support/regency.ts'
+import { changeIndividu, sealIndividu } from '../../../core/penduduk/change-individu.ts'
+import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
+import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { readItems } from '../../../core/work/read-work.ts'
+import type { WorkItem } from '../../../core/work/work.ts'
+import type { Beda, Values } from '../../../intake/impor/compare/beda.ts'
+import { saveWork } from '../../../intake/impor/compare/beda-store.ts'
+import { sortStored } from '../../../intake/impor/compare/sort-stored.ts'
+import { getImpor } from '../../../intake/impor/store/impor-store.ts'
+import { bedaWork } from './look-beda.ts'
+import { groupsWork } from './look-groups.ts'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+const { app, close, open, send, store, takeBack, wait } = await createRegisterDesk(regency)
+const ask = clientOf(app)
+await runWithout(regency)
+after(async () => {
+  await close()
+  await testDb.close()
+})
+
+const SAID = { sumber: 'warga', tanggal_sumber: '2026-10-02' }
+const LATER = { tanggal: '2026-11-01' }
+const PROPOSALS = { ...LATER, tujuan: 'usulan' }
+const SYLLABLES = ['bam', 'cir', 'dul', 'gen', 'hos', 'kat', 'lim', 'nur', 'pan', 'wes']
+let serial = 100
+
+/** Women who each head a family, in an office where nothing else waits. */
+async function settle(count: number, facts: RegisterRow = {}): Promise<RegisterRow[]> {
+  await testDb.owner.query('delete from impor_beda')
+  const rows = Array.from({ length: count }, () => {
+    serial += 1
+    const [month, day] = [10 + (serial % 3), 10 + (serial % 19)]
+    return {
+      nik: `320101${day + 40}${month}800${serial}`,
+      no_kk: `3201010101100${serial}`,
+      nama_lengkap: `Ni ${String(serial).replaceAll(/\d/g, (digit) => SYLLABLES[Number(digit)] ?? '')}`,
+      tanggal_lahir: `1980-${month}-${day}`,
+      alamat: 'Kp. Babakan',
+      ...facts,
+    }
+  })
+  await store(rows)
+  return rows
+}
+
+async function idsOf(rows: readonly RegisterRow[]): Promise<string[]> {
+  const found = await testDb.owner.query(
+    'select individu_id from individu where nama_lengkap = any ($1) order by array_position($1, nama_lengkap)',
+    [rows.map((row) => row.nama_lengkap)],
+  )
+  return found.rows.map((row) => row.individu_id)
+}
+
+async function readFact(ids: readonly string[], name: keyof IndividuFakta): Promise<unknown[]> {
+  const facts = await act(regency, 'sistem', (own) => findFaktaBulk(own, ids))
+  return ids.map((id) => facts.get(id)?.[name])
+}
+
+const change = (rows: readonly RegisterRow[], facts: RegisterRow): RegisterRow[] =>
+  rows.map((row) => ({ ...row, ...facts }))
+const correct = (individu_id: string | undefined, fakta: Partial<IndividuFakta>): Promise<number> =>
+  act(regency, 'budi', (own) => changeIndividu(own, { ...SAID, individu_id: individu_id ?? '', fakta }))
+const listTasks = (): Promise<WorkItem[]> => act(regency, 'budi', (own) => readItems(own, bedaWork))
+const listBatches = (): Promise<WorkItem[]> => act(regency, 'budi', (own) => readItems(own, groupsWork))
+
+/** Each batch as its field, rows to read and rows; each task as `sendiri`. */
+async function waiting(): Promise<string[]> {
+  const batches = (await listBatches()).map(
+    (one) => `${one.subject?.split(/\W/)[0]} ${one.drawn}/${one.jumlah}`,
+  )
+  return [...batches.toSorted(), ...(await listTasks()).map(() => 'sendiri')]
+}
+
+/** Returns the form that was read. */
+async function decide(field: string, putusan = 'diterapkan', hasWrongRow = false): Promise<string> {
+  const href = (await listBatches()).find((one) => one.subject?.startsWith(field))?.href ?? assert.fail(field)
+  const page = await open('budi', href)
+  const typed = {
+    putusan_kolom: putusan,
+    bukti: 'Sesuai kartu keluarga',
+    ...(hasWrongRow && { beda_keliru: valueOf(page, 'beda_keliru') }),
+  }
+  await fillForm(app, 'budi', href, Object.entries(typed))
+  return page
+}
+
+function valueOf(page: string, name: string): string {
+  return new RegExp(`name="${name}"[^>]* value="([^"]+)"`).exec(page)?.[1] ?? assert.fail(name)
+}
+
+async function post(who: 'budi' | 'rina', path: string, input: object): Promise<number> {
+  return (await ask(who, 'POST', `/api/v1/${path}`, { peristiwa_id: randomUUID(), ...input })).statusCode
+}
+
+test('a repeated or vaguer file raises nothing, and a village can’t tell that from news about health', async () => {
+  const rows = await settle(2, { disabilitas: 'berjalan; mendengar', hamil: 'ya', rt: '2', rw: '5' })
+  await store(rows, LATER)
+  await store(change(rows, { disabilitas: 'fisik; rungu wicara', alamat: 'Babakan', rt: '' }), LATER)
+  const same = await send(rows.slice(0, 1), PROPOSALS, 'rina')
+  assert.deepEqual(await waiting(), [])
+  const other = await send(change(rows.slice(1), { disabilitas: 'netra' }), PROPOSALS, 'rina')
+  assert.deepEqual(await waiting(), ['sendiri'])
+  const told = async (id: string): Promise<unknown> => (await ask('rina', 'GET', `/impor/${id}/beda`)).json()
+  assert.deepEqual(await told(other), await told(same))
+  assert.match(JSON.stringify(await told(other)), /"berubah":0/)
+})
+
+test('RT and RW in proposals are stored and leave with the file, and a birthplace waits for a verifier', async () => {
+  const rows = await settle(2)
+  const ids = await idsOf(rows)
+  const [first = {}, second = {}] = change(rows, { rt: '2', rw: '5' })
+  const impor_id = await send([first, { ...second, tempat_lahir: 'Garut' }], PROPOSALS, 'rina')
+  assert.deepEqual(await readFact(ids, 'alamat'), ['Kp. Babakan RT 2 RW 5', 'Kp. Babakan RT 2 RW 5'])
+  assert.deepEqual([await waiting(), await readFact(ids, 'tempat_lahir')], [['sendiri'], [null, null]])
+  await wait()
+  assert.equal(await post('rina', 'impor/takeBackImpor', { impor_id }), 200)
+  assert.deepEqual([await waiting(), await readFact(ids, 'alamat')], [[], ['Kp. Babakan', 'Kp. Babakan']])
+})
+
+test('a register adds RT to a corrected address, but not for a sealed woman or where it was taken out', async () => {
+  const rows = await settle(3, { alamat: 'Babakan' })
+  const ids = await idsOf(rows)
+  await correct(ids[0], { alamat: 'Kp. Babakan' })
+  for (const alamat of ['Babakan RT 2', 'Babakan']) await correct(ids[1], { alamat })
+  await act(regency, 'budi', (own) => sealIndividu(own, { ...SAID, individu_id: ids[2] ?? '' }))
+  await store(change(rows, { rt: '2' }), LATER)
+  assert.deepEqual(await readFact(ids, 'alamat'), ['Kp. Babakan RT 2', 'Babakan', 'Babakan'])
+  assert.deepEqual(await waiting(), ['Alamat 1/1'])
+})
+
+test('each field is one decision after 30 rows, is not asked twice, and is undone in one', async () => {
+  const rows = await settle(34, { pekerjaan: '2', lantai: 'tanah', dinding: 'bambu' })
+  const ids = await idsOf(rows)
+  const file = change(rows, { pekerjaan: '9', lantai: 'keramik', dinding: 'tembok' })
+  const impor_id = await store(file, LATER)
+  assert.deepEqual(await waiting(), ['Dinding 30/34', 'Lantai 30/34', 'Pekerjaan 30/34'])
+  assert.equal((await decide('Pekerjaan')).match(/name="beda_keliru"/g)?.length, 30)
+  await decide('Lantai')
+  await decide('Dinding', 'diabaikan')
+  assert.deepEqual(new Set(await readFact(ids, 'pekerjaan')), new Set([9]))
+  assert.match(await open('agus', `/petugas/impor/${impor_id}`), /verifikator hanya: Lantai, Pekerjaan/)
+  await store(file, { tanggal: '2026-11-05' })
+  assert.deepEqual(await waiting(), [])
+  await takeBack(impor_id)
+  assert.deepEqual(await waiting(), ['Lantai 30/34', 'Pekerjaan 30/34'])
+  const one = await testDb.owner.query('select beda_id from impor_beda where tenggat is not null limit 1')
+  const alone = { beda_dipilih: [one.rows[0].beda_id], putusan_beda: 'diterapkan', bukti: 'Berkasnya keliru' }
+  assert.equal(await post('budi', 'beda/decideBeda', alone), 200)
+  for (const field of ['Lantai', 'Pekerjaan']) await decide(field)
+  await store(rows, { tanggal: '2026-11-06' })
+  assert.deepEqual(await waiting(), [], 'the first file is true again')
+})
+
+test('one wrong row has every row read, also when the file comes again', async () => {
+  const rows = await settle(63)
+  const ids = await idsOf(rows)
+  const countMoved = async (): Promise<number> =>
+    (await readFact(ids, 'alamat')).filter((one) => one === 'Jl. Mawar').length
+  await store(change(rows, { alamat: 'Jl. Mawar' }), LATER)
+  const page = await decide('Alamat', 'diterapkan', true)
+  const stale = Object.fromEntries(['kumpulan_id', 'undian_id'].map((name) => [name, valueOf(page, name)]))
+  assert.equal(
+    await post('budi', 'beda/decideKolom', {
+      ...stale,
+      putusan_kolom: 'diterapkan',
+      bukti: 'Dikirim sekali lagi',
+    }),
+    409,
+  )
+  assert.deepEqual([await waiting(), await countMoved()], [['Alamat 33/33'], 29])
+  await store(change(rows, { alamat: 'Jl. Mawar' }), { tanggal: '2026-11-05' })
+  await decide('Alamat')
+  assert.deepEqual([await waiting(), await countMoved()], [['Alamat 3/3'], 59])
+})
+
+test('no sample decides identity, family, village, death, a state job, a pupil or a later correction', async () => {
+  const planted: RegisterRow[] = [
+    { nama_ibu_kandung: 'Maemunah', pekerjaan: '9' },
+    { no_kk: '3201010101109999' },
+    { kode_desa: DESA_LAIN },
+    { status_dasar: 'meninggal' },
+    { pekerjaan: '5' },
+    { pekerjaan: '3', tanggal_lahir: '2006-01-01' },
+    { pekerjaan: '9' },
+    { pekerjaan: '9' },
+  ]
+  const rows = await settle(planted.length, { pekerjaan: '2' })
+  const ids = await idsOf(rows)
+  await correct(ids[5], { tanggal_lahir: '2006-01-01' })
+  await store(
+    rows.map((row, n) => ({ ...row, ...planted[n] })),
+    LATER,
+  )
+  await correct(ids[6], { pekerjaan: 8 })
+  await decide('Pekerjaan')
+  assert.deepEqual(await readFact(ids, 'pekerjaan'), [2, 2, 2, 2, 2, 2, 8, 9])
+  const tasks = await listTasks()
+  assert.deepEqual(new Set(tasks.map((one) => one.individu_id)), new Set(ids.slice(0, -1)))
+  assert.equal((await open('budi', tasks[0]?.href ?? '')).match(/>Ni \w+</g)?.length, 1)
+})
+
+test('of an earlier version’s work, what reads the same ends and what is routine is grouped', async () => {
+  const sides: [Beda['hal'], Values, Values][] = [
+    ['data', { disabilitas: ['melihat'] }, { disabilitas: ['melihat'] }],
+    ['data', { hamil_sampai: '2027-02-01' }, { hamil_sampai: '2027-08-08' }],
+    ['kesehatan', { disabilitas: ['melihat'] }, { disabilitas: [] }],
+    ['data', { telepon: '081234567890' }, { telepon: '081234567899' }],
+    ['alamat', { kode_desa: DESA, alamat: 'Kp. Babakan' }, { kode_desa: DESA, alamat: 'Kp. Babakan RT 2' }],
+  ]
+  const rows = await settle(sides.length)
+  const ids = await idsOf(rows)
+  const impor_id = await send(rows, PROPOSALS, 'rina')
+  const lines = sides.map(([hal, semula, menjadi], n) => {
+    const person = { individu_id: ids[n] ?? '', kode_desa: DESA, keluarga_id: null }
+    return { baris: n + 2, hal, person, semula, menjadi }
+  })
+  await act(regency, 'rina', async (own) => saveWork(own, await getImpor(own, impor_id), lines, lines))
+  await testDb.owner.query('update impor_beda set kolom = null')
+  assert.equal((await listTasks()).length, sides.length)
+  const told = await open('rina', `/impor/${impor_id}/beda`)
+  await sortStored(regency.setara, actor('sistem'))
+  assert.deepEqual(await waiting(), ['Alamat 1/1', 'sendiri', 'sendiri'])
+  assert.equal(await open('rina', `/impor/${impor_id}/beda`), told, 'the village learns nothing about health')
+})
