@@ -5823,6 +5823,8 @@ create index anomali_individu_desa on anomali_individu (kode_desa, tenggat, indi
 create policy lingkup on anomali_individu using likely((dalam_lingkup(kode_kabkota, null) and segel_tampak(segel)
     and (peran_sesi() = any (array['operator_desa', 'verifikator', 'kepala_opd', 'dukcapil', 'admin_kabkota', 'pusdatin',
       'sistem']))));
+create policy pengunjung_baca on anomali_individu for select to setara_petugas
+    using likely(((peran_sesi() = 'petugas_lapangan') and dalam_lingkup(kode_kabkota, kode_desa) and segel_tampak(segel)));
 grant insert, select, update (kode, tenggat, kode_desa) on anomali_individu to setara_nasional, setara_pekerja,
     setara_petugas;
 
@@ -7428,6 +7430,19 @@ create table kotak_dibaca (
 );
 create policy sistem on kotak_dibaca to setara_pekerja using dalam_lingkup(kode_kabkota, null);
 grant insert, select, update (sampai) on kotak_dibaca to setara_pekerja;
+
+create table permintaan_desil (
+  periode text not null,
+  waktu timestamptz default jam() not null,
+  kode_kabkota text not null,
+  primary key (periode, kode_kabkota),
+  check (periode ~ '^[0-9]{4}-[0-9]{2}$')
+);
+create policy baca on permintaan_desil for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on permintaan_desil for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd'])) and baru_saja(waktu));
+grant select on permintaan_desil to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on permintaan_desil to setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

@@ -2,19 +2,16 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
-import { CATALOGUE } from '../../intake/impor/check/catalogue.ts'
-import { recheckPeople } from '../../intake/impor/check/recheck-people.ts'
-import type { Kode } from '../../intake/impor/read/values/codes.ts'
-import { countUnreferred, referDesa } from '../../records/padan/without-nik/refer-desa.ts'
 import { MOST_COUNTED } from '../../core/petugas/home.ts'
 import type { StatusPadan } from '../../records/padan/pemadanan.ts'
-import { type Work, defineWork } from '../../core/work/work.ts'
+
+export const BOARD = '/petugas/perbaiki'
 
 /** Repairs per page. */
 export const PAGE = 25
 
 /** The purpose of showing the names, as the people can read it. */
-const PURPOSE: Keperluan = 'perbaikan'
+export const PURPOSE: Keperluan = 'perbaikan'
 
 /** Statuses of proposals that are not repairs themselves: their findings are listed as `anomali`. */
 const RUNNING = [
@@ -88,36 +85,16 @@ export async function countRepairs(act: Act): Promise<RepairCount[]> {
       where ${KINDS[macam]} and ${scopeOf(act)}
         and ${macam === 'anomali' ? sql`p.status = any (${RUNNING}::text[])` : sql`true`} limit ${MOST_COUNTED})`,
   )
-  parts.push(sql`(select macam, pemilik, tenggat from (${registerSql(act)}) p limit ${MOST_COUNTED})`)
   const { rows } = await sql<RepairCount>`
     select macam, pemilik, count(*)::int as jumlah, count(*) filter (where tenggat <= ${act.now})::int as terlambat
     from (${sql.join(parts, sql` union all `)}) r group by macam, pemilik`.execute(act.tx)
   return rows
 }
 
-export const anomaliesWork: Work = defineWork('anomali', {
-  cost: { kind: 'berkas', class: 'task', unit: 'family', minutes: 5 },
-  owners: ['operator_desa', 'verifikator', 'dukcapil'],
-  whenLate: ['kepala_opd'],
-  href: '/petugas/perbaiki',
-  isUpkeep: true,
-  waiting: (act) => sql`select tenggat as due from (${registerSql(act)}) p`,
-})
-
-export const unreferredWork: Work = defineWork('tanpa_nik', {
-  cost: { kind: 'identitas', class: 'opportunity', unit: 'family', minutes: 5 },
-  owners: referDesa.oleh,
-  whenLate: [],
-  href: '/petugas/perbaiki',
-  undated: 'Nobody has asked yet. The referral that follows has a deadline.',
-  waiting: async (act) => [{ due: null, jumlah: await countUnreferred(act, MOST_COUNTED) }],
-})
-
 /** A person with something to mend. */
 export interface RepairRow extends Known {
   macam: RepairKind
   pemilik: (typeof OWNERS)[number]
-  /** For a finding of a register, which has no case, the person's id. */
   perkara_id: string
   individu_id: string
   kode_desa: string
@@ -160,12 +137,10 @@ export async function listRepairs(act: Act, query: BoardQuery, limit = PAGE): Pr
     act,
     cases.map(({ perkara_id }) => perkara_id),
   )
-  const ofCases = cases.flatMap((row) => {
+  const rows = cases.flatMap((row) => {
     const known = knownOf.get(row.perkara_id)
     return known ? [{ ...row, ...known }] : []
   })
-  const ofRegister = await listOfRegister(act, query, limit)
-  const rows = [...ofCases, ...ofRegister].toSorted(byUrgency).slice(0, limit)
   const named = rows.filter(({ nama_lengkap }) => nama_lengkap !== null)
   await recordAuditBulk(
     act,
@@ -173,48 +148,11 @@ export async function listRepairs(act: Act, query: BoardQuery, limit = PAGE): Pr
       jenis: 'individu.open',
       kode_kabkota: row.kode_kabkota,
       subject_id: row.individu_id,
-      perkara_id: ofCases.includes(row) ? row.perkara_id : null,
+      perkara_id: row.perkara_id,
       isi: { keperluan: PURPOSE },
     })),
   )
   return rows
-}
-
-function byUrgency(a: RepairRow, b: RepairRow): number {
-  return a.tenggat.getTime() - b.tenggat.getTime() || (a.perkara_id < b.perkara_id ? -1 : 1)
-}
-
-/** The findings of imported registers, in the columns of the board. Protected people are left to their case team. */
-function registerSql(act: Act): RawBuilder<unknown> {
-  return sql`select 'anomali'::text as macam, 'operator_desa'::text as pemilik, p.individu_id as perkara_id, p.individu_id,
-      i.kode_desa, p.kode_kabkota, p.created_at, p.tenggat, p.kode,
-      concat_ws(', ', i.nama_lengkap, left(i.tanggal_lahir::text, 4)) as nama_lengkap
-    from anomali_individu p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
-    where ${scopeOf(act)} and i.status_hidup = 'hidup' and i.digabung_ke is null and i.protection_level = 'biasa'`
-}
-
-/** How often a page of findings is read again when some of them turn out to be mended. */
-const MOST_RECHECKS = 3
-
-async function listOfRegister(
-  act: Act,
-  query: BoardQuery,
-  limit: number,
-  rechecks = MOST_RECHECKS,
-): Promise<RepairRow[]> {
-  const { macam = 'anomali', pemilik = 'operator_desa', umur, sesudah } = query
-  if (macam !== 'anomali' || pemilik !== 'operator_desa') return []
-  const { rows } = await sql<Omit<RepairRow, 'jawaban' | 'kolom_beda' | 'kolom_anomali'> & { kode: Kode[] }>`
-    ${registerSql(act)} and ${umur ? sql`p.tenggat <= ${act.now}` : sql`true`}
-      and ${sesudah ? sql`(p.tenggat, p.individu_id) > (${sesudah.tenggat}, ${sesudah.perkara_id}::uuid)` : sql`true`}
-    order by p.tenggat, p.individu_id limit ${limit}`.execute(act.tx)
-  // they may have been mended on the person's page
-  const ids = rows.map((row) => row.individu_id)
-  if (rechecks > 0 && (await recheckPeople(act, ids))) return listOfRegister(act, query, limit, rechecks - 1)
-  return rows.map(({ kode, ...row }) => {
-    const kolom_anomali = [...new Set(kode.map((one) => CATALOGUE[one].kolom))]
-    return { ...row, jawaban: null, kolom_beda: [], kolom_anomali }
-  })
 }
 
 async function findKnown({ tx }: Act, cases: readonly string[]): Promise<Map<string, Known>> {
@@ -235,7 +173,7 @@ async function findKnown({ tx }: Act, cases: readonly string[]): Promise<Map<str
 }
 
 /** The officer's villages, or regencies. Row-level security has the same condition, but can't use the index. */
-function scopeOf({ actor: { tugas } }: Act): RawBuilder<unknown> {
+export function scopeOf({ actor: { tugas } }: Act): RawBuilder<unknown> {
   const [first, ...more] = [...new Set(tugas.map((kode) => kode.slice(0, 4)))]
   const isOwn =
     more.length === 0

@@ -1,10 +1,11 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { mendIndividu } from '../../records/individu/mend-individu.ts'
-import { anomaliesWork, unreferredWork } from './board-store.ts'
+import { anomaliesWork, unreferredWork } from './village-store.ts'
+import { blockedAidWork } from './blocked-work.ts'
 import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
 
 export const feature: Feature<unknown, { office: PageDeps }> = {
-  work: [anomaliesWork, unreferredWork],
+  work: [blockedAidWork, anomaliesWork, unreferredWork],
   menu: [
     {
       path: '/petugas/perbaiki',

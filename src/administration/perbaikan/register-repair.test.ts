@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { after, beforeEach, test } from 'node:test'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { fillForm } from '../../../test/support/acts/forms.ts'
 import { clientOf } from '../../../test/support/office-client.ts'
@@ -8,6 +8,14 @@ import { createRegisterDesk } from '../../../test/support/files/register-files.t
 import { runUnmatched } from '../../benefits/penetapan/sample/skip-checks.ts'
 import { changeIndividu, sealIndividu } from '../../core/penduduk/change-individu.ts'
 import { runRegisterAnomali } from '../../intake/impor/register/register-anomali.ts'
+import { confirmNotes } from '../../../test/support/aid/catatan-bantuan.ts'
+import { NOVEMBER } from '../../../test/support/aid/kelayakan.ts'
+import { playMonth } from '../../../test/support/aid/ministry.ts'
+import { readItems } from '../../core/work/read-work.ts'
+import type { Work, WorkItem } from '../../core/work/work.ts'
+import { visitsWork } from '../../records/individu/ranking/look-due.ts'
+import { blockedAidWork } from './blocked-work.ts'
+import { anomaliesWork, unreferredWork } from './village-store.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -23,10 +31,13 @@ const SAID = { sumber: 'desa', tanggal_sumber: '2026-11-10' }
 const read = async (text: string, ...values: unknown[]) => (await testDb.owner.query(text, values)).rows
 const idOf = async (nama: string): Promise<string> =>
   (await read('select individu_id from individu where nama_lengkap = $1', nama))[0]?.individu_id
-const countOnHome = async (nama: 'rina' | 'budi') =>
-  /href="\/petugas\/perbaiki"[^>]*>[^<]*<\/a><\/td><td class="n">(\d+)</.exec(
-    await open(nama, '/petugas'),
-  )?.[1]
+const itemsOf = (nama: 'rina' | 'budi' | 'asep', work: Work): Promise<WorkItem[]> =>
+  act(regency, nama, (own) => readItems(own, work))
+const countByVillage = async (nama: 'rina' | 'budi', work = unreferredWork): Promise<unknown[]> =>
+  (await itemsOf(nama, work)).map(({ jumlah }) => jumlah)
+
+// the desk runs only an import's jobs, and would wait for those of a repair
+beforeEach(() => read('delete from graphile_worker._private_jobs'))
 
 test('people of a register who have no NIK get no case until the office takes up their village', async () => {
   await store([
@@ -39,7 +50,9 @@ test('people of a register who have no NIK get no case until the office takes up
   await act(regency, 'budi', (a) => sealIndividu(a, { ...SAID, individu_id }))
   await runUnmatched(regency.setara, actor('sistem'))
   assert.deepEqual(await read('select from perkara'), [])
-  assert.deepEqual([await countOnHome('rina'), await countOnHome('budi')], ['2', '3'])
+  assert.deepEqual([await countByVillage('rina'), await countByVillage('budi')], [[2], [2, 1]])
+  const village = await open('budi', (await itemsOf('budi', unreferredWork))[0]?.href ?? '')
+  assert.deepEqual(village.match(/Petrus|Yohana|Siti|Mince/g), ['Petrus', 'Yohana'])
   const url = `/petugas/anomali/referDesa?kode_desa=${DESA}`
   const board = await open('rina', BOARD)
   assert.ok(
@@ -56,7 +69,7 @@ test('people of a register who have no NIK get no case until the office takes up
   assert.deepEqual(await read('select jenis, kode_desa, count(*)::int from perkara group by 1, 2'), [
     { jenis: 'rujukan', kode_desa: DESA, count: 2 },
   ])
-  assert.deepEqual([await countOnHome('rina'), await countOnHome('budi')], [undefined, '1'])
+  assert.deepEqual([await countByVillage('rina'), await countByVillage('budi')], [[], [1]])
   assert.match(await open('rina', BOARD), /Tanpa NIK 2[^]*Petrus Wenda/)
 })
 
@@ -75,14 +88,19 @@ test('the findings of a register reach the board, and leave when they are mended
     { ...rowOf(5, 'Komang Ayu'), ...headless },
   ])
   const listed = async () =>
-    (await open('rina', `${BOARD}?macam=anomali`)).match(/(Ketut|Made|Nyoman|Wayan|Komang) \w+/g)
+    (await open('rina', `${BOARD}?macam=anomali&kode_desa=${DESA}`)).match(
+      /(Ketut|Made|Nyoman|Wayan|Komang) \w+/g,
+    )
   assert.deepEqual(
     await listed(),
     ['Ketut Sari', 'Made Asih', 'Nyoman Rai', 'Wayan Murni'],
     'one task for a family',
   )
-  assert.equal(await countOnHome('rina'), '4')
-  assert.doesNotMatch(await open('mimin', BOARD), /Ketut/)
+  assert.deepEqual(
+    [await countByVillage('rina', anomaliesWork), await itemsOf('budi', blockedAidWork)],
+    [[4], []],
+  )
+  assert.doesNotMatch(await open('mimin', `${BOARD}?kode_desa=${DESA}`), /Ketut/)
   const url = `${BOARD}/${await idOf('Ketut Sari')}`
   assert.equal(
     (await fillForm(app, 'rina', url, [['nama_ibu_kandung', 'IBU']])).headers.location,
@@ -90,7 +108,7 @@ test('the findings of a register reach the board, and leave when they are mended
   )
   assert.equal(
     (await fillForm(app, 'rina', url, [['nama_ibu_kandung', 'Ni Luh']])).headers.location,
-    `${BOARD}?beres=ya`,
+    `${BOARD}?macam=anomali&kode_desa=${DESA}&beres=ya`,
   )
   await fillForm(app, 'rina', `${BOARD}/${await idOf('Wayan Murni')}`, [['sudah_benar', 'A10']])
   const individu_id = await idOf('Made Asih')
@@ -103,5 +121,58 @@ test('the findings of a register reach the board, and leave when they are mended
   await read('delete from anomali_individu')
   await read('update impor set anomali_dibuka = null')
   await runRegisterAnomali(regency.setara, actor('sistem'))
-  assert.equal(await countOnHome('rina'), '2')
+  assert.deepEqual(await countByVillage('rina', anomaliesWork), [2])
+})
+
+test('a missing NIK is a task only where no member of an aided family has one, until one is referred', async () => {
+  const [stuck, paid] = [
+    { no_kk: '3201010101100021', pkh: 'YA' },
+    { no_kk: '3201010101100022', pkh: 'YA' },
+  ]
+  const child = { hubungan_keluarga: 'anak', tanggal_lahir: '2005-01-03' }
+  await store([
+    { ...stuck, nama_lengkap: 'Debora Murib' },
+    { ...stuck, ...child, nama_lengkap: 'Ester Murib' },
+    { ...paid, nama_lengkap: 'Lince Yikwa', nik: '3201014207800022', nama_ibu_kandung: '-' },
+    { ...paid, ...child, nama_lengkap: 'Orpa Yikwa' },
+  ])
+  await confirmNotes(regency)
+  const [task, ...others] = await itemsOf('budi', blockedAidWork)
+  assert.deepEqual([task?.individu_id, others], [await idOf('Debora Murib'), []])
+  await fillForm(app, 'budi', task?.href ?? '', [])
+  assert.deepEqual(await itemsOf('budi', blockedAidWork), [])
+
+  const [{ keluarga_id }] = await read(
+    'select keluarga_id from anggota_keluarga where individu_id = $1',
+    await idOf('Lince Yikwa'),
+  )
+  const visit = {
+    peristiwa_id: keluarga_id,
+    kode_desa: DESA,
+    jumlah_kunjungan: 1,
+    keluarga_dipilih: [keluarga_id],
+    pengunjung_id: regency.petugas.asep,
+  }
+  const given = await clientOf(app)('budi', 'POST', '/api/v1/kunjungan/assignFamilies', visit)
+  assert.equal(given.statusCode, 200, given.body)
+  assert.match(
+    await open('asep', '/petugas/giliran'),
+    /Lince Yikwa: cocokkan.*ibu.*Orpa Yikwa: apakah sudah punya NIK/,
+  )
+  assert.equal((await itemsOf('asep', visitsWork))[0]?.keluarga_id, keluarga_id)
+})
+
+test('a family for whose NIK a decided list waits is a task, and one that would not qualify is not', async () => {
+  await runWithout(regency, [])
+  const rows = [
+    { no_kk: '3201010101100031', nama_lengkap: 'Marta Gobai', desil: '1' },
+    { no_kk: '3201010101100032', nama_lengkap: 'Selfina Pigome', desil: '9' },
+  ]
+  await store(rows, { terdaftar_sejak: '2026-09' })
+  await playMonth(regency, NOVEMBER)
+  const blocked = (await itemsOf('budi', blockedAidWork)).map((one) => one.individu_id)
+  assert.deepEqual(
+    [blocked.includes(await idOf('Marta Gobai')), blocked.includes(await idOf('Selfina Pigome'))],
+    [true, false],
+  )
 })

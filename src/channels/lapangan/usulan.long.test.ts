@@ -349,6 +349,12 @@ test('a survey’s offer is on the list without any id of the survey, ends with 
   // 173 days ago
   await query(`update tawaran set waktu = '2026-05-21T09:00:00+07:00'`)
   assert.deepEqual(await listOffers(), [])
+  const [, path = ''] = /href="([^"]+mau=ya)"/.exec((await ask('budi', 'GET', '/petugas/tawaran')).body) ?? []
+  assert.match(
+    (await ask('budi', 'GET', path)).body,
+    /name="alamat"[^<]*Dekat sumur[^]*name="anggota.0.nama_lengkap"[^<]*Mbah Karto/,
+    'until then the office’s page opens a proposal that is filled in',
+  )
 })
 
 test('the plain page proposes a family too, and shows its tickets', async () => {

@@ -317,7 +317,8 @@ const countOffers = async () =>
 test('the office is sent to every poor family that was missed or is doubtful, and to no other', async () => {
   const names = (await read('asep', '/petugas/tawaran')).match(/Warga \d+/g)
   assert.deepEqual(names?.toSorted(), ['Warga 5', 'Warga 7', ...missed.map(({ nama }) => nama)].toSorted())
-  assert.match(await read('asep', '/petugas'), /href="\/petugas\/tawaran"/)
+  assert.match(await read('asep', '/petugas'), /href="\/petugas\/tawaran\?cari=\d{10}"/)
+  assert.doesNotMatch(await read('asep', '/petugas'), /survei dihapus/)
   assert.equal((await ask('ayu', 'GET', '/petugas/tawaran')).statusCode, 403)
   const sent = {
     peristiwa_id: randomUUID(),
@@ -347,6 +348,7 @@ test('erasing a person destroys their survey family’s key, and all names go 18
   await testDb.setJam('2027-05-09T08:00:00+07:00')
   await act(regency, 'sistem', eraseNames)
   assert.equal(await countOffers(), missed.length + 1)
+  assert.match(await read('asep', '/petugas'), /Nama dari survei dihapus 9 Mei 2027/)
   await testDb.setJam('2027-05-09T10:00:00+07:00')
   await act(regency, 'sistem', eraseNames)
   assert.deepEqual([await keysOf(3), await countOffers()], [0, 0])

@@ -8,6 +8,9 @@ import { openedSubjectKey } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { addDays } from '../../platform/lib/date.ts'
+import { say } from '../../platform/lib/language.ts'
+import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
@@ -18,6 +21,10 @@ import type { Compared } from './find-outcomes.ts'
 import type { Survei } from './published-store.ts'
 import { type Address, cellOf, openAddresses, openRows } from './survei-store.ts'
 import { type Work, defineWork, dueAfter } from '../../core/work/work.ts'
+
+const VISIT_DAYS = 30
+/** Once a name is erased, nobody can find the family again. */
+const WARNING_DAYS = 30
 
 /**
  * Hands the office the names and addresses of poor families that are not known to receive and to be registered. Not
@@ -70,17 +77,37 @@ export const recordTawaran = defineOfficeAct('tawaran', 'recordTawaran', {
   },
 })
 
-export const lookTawaran: LookNoun = async (act) => {
+/** By village. `find`: a village's code, or a part of its name. */
+export const lookTawaran: LookNoun = async (act, find) => {
   const wilayah = loadWilayah()
-  const rows = (await openOffers(act, await listOpen(act))).map((one): Cell[] => [
-    one.nama_kepala,
-    `${one.alamat}, ${wilayah.nama(one.kode_desa)}`,
-    dateOf(one.waktu),
-    { text: 'Buka formulir usulan', href: '/usul' },
-    { text: 'Catat hasilnya', href: `/petugas/tawaran/recordTawaran?tawaran_id=${one.cacah_id}` },
-  ])
-  const columns = ['Kepala keluarga', 'Alamat', 'Sejak', 'Bila mau', 'Sesudah didatangi']
-  return { sections: [{ title: 'Belum didatangi', columns, rows }] }
+  const found = (await listOpen(act)).filter(
+    ({ kode_desa }) =>
+      kode_desa === find || wilayah.nama(kode_desa).toLowerCase().includes(find.toLowerCase()),
+  )
+  const columns = ['Kepala keluarga', 'Alamat', 'Bila mau', 'Bila tidak', 'Nama dihapus']
+  const villages = Map.groupBy(await openOffers(act, found), (one) => one.kode_desa)
+  const sections = [...villages].map(([kode_desa, own]) => ({
+    title: `${wilayah.nama(kode_desa)}: ${own.length} keluarga belum didatangi`,
+    columns,
+    rows: own.map((one): Cell[] => [
+      one.nama_kepala,
+      one.alamat,
+      { text: 'Buka formulir usulan', href: `/petugas/rute/${tugasIdOf(act, one)}?mau=ya` },
+      { text: 'Catat hasilnya', href: `/petugas/tawaran/recordTawaran?tawaran_id=${one.cacah_id}` },
+      isErasedSoon(act, one.waktu)
+        ? { text: erasedOn(one.waktu), tag: 'segera', tone: 'bad' }
+        : erasedOn(one.waktu),
+    ]),
+  }))
+  return { sections }
+}
+
+function erasedOn(published: Date): string {
+  return addDays(dateOf(published), AFTER_PUBLICATION_DAYS)
+}
+
+function isErasedSoon({ now }: Act, published: Date): boolean {
+  return erasedOn(published) <= addDays(dateOf(now), WARNING_DAYS)
 }
 
 /** Only the one that a link has chosen. */
@@ -107,10 +134,11 @@ export async function listFieldOffers(
       waktu.getTime() > oldest_ms && regions.some((kode) => kode_desa.startsWith(kode)),
   )
   if (own.length === 0) return []
-  return (await openOffers(act, own)).map((one) => {
-    const mark = createHmac('sha256', openedSubjectKey(act, one.cacah_id)).update('tugas').digest('hex')
-    return { ...one, tugas_id: uuidFrom(mark) }
-  })
+  return (await openOffers(act, own)).map((one) => ({ ...one, tugas_id: tugasIdOf(act, one) }))
+}
+
+function tugasIdOf(act: Act, { cacah_id }: Offer): string {
+  return uuidFrom(createHmac('sha256', openedSubjectKey(act, cacah_id)).update('tugas').digest('hex'))
 }
 
 interface Offer {
@@ -144,9 +172,20 @@ async function openOffers(act: Act, offers: readonly Offer[]): Promise<(Offer & 
 
 /** Only those who go to the door may know whom a survey found. */
 export const offersWork: Work = defineWork('tawaran', {
-  cost: { kind: 'kunjungan', class: 'task', unit: 'family', minutes: 12 },
+  cost: { kind: 'kunjungan', class: 'batch', unit: 'village', minutes: 12 },
   owners: recordTawaran.oleh,
   whenLate: [],
   href: '/petugas/tawaran',
-  waiting: async (act) => (await listOpen(act)).map(({ waktu }) => ({ due: dueAfter(waktu, 30) })),
+  waiting: async (act) =>
+    [...Map.groupBy(await listOpen(act), (one) => one.kode_desa)].map(([kode_desa, own]) => {
+      const oldest = new Date(Math.min(...own.map(({ waktu }) => waktu.getTime())))
+      const tanggal = formatTanggal(erasedOn(oldest))
+      return {
+        due: dueAfter(oldest, VISIT_DAYS),
+        kode_desa,
+        jumlah: own.length,
+        subject: isErasedSoon(act, oldest) ? say('tawaran.segera_dihapus', { tanggal }) : null,
+        href: `/petugas/tawaran?cari=${kode_desa}`,
+      }
+    }),
 })

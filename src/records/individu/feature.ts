@@ -31,6 +31,7 @@ import { mendIndividu } from './mend-individu.ts'
 import { answerPindah, askPindah, sendPindah, withdrawPindah } from './pindah/move-regency.ts'
 import { openDarurat } from './protection/open-darurat.ts'
 import { proposePerson } from './propose-person.ts'
+import { askDesil } from './ranking/ask-desil.ts'
 import { rankKeluarga } from './ranking/rank-keluarga.ts'
 import { recordKepesertaan } from './aid/record-kepesertaan.ts'
 import { recordPindahKeluar, recordPindahMasuk } from './pindah/record-pindah.ts'
@@ -98,6 +99,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     openDarurat,
     recordKuasa,
     rankKeluarga,
+    askDesil,
     decideBeda,
     decideKolom,
   ],

@@ -238,11 +238,11 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   kebijakan: before('reportKebijakan'),
   panggilan: before('recordPanggilan'),
   pengakuan: before('confirmPetugas'),
-  async anomali({ regency }) {
-    const { individu_id } = await createCitizen(regency, 'Made Asih')
+  async terhalang({ regency }) {
+    const { individu_id } = (await createCase(regency, 'Made Asih', 'perlu_perbaikan')).warga
     await regency.testDb.owner.query(
       `insert into anomali_individu (individu_id, kode, tenggat, kode_desa, kode_kabkota)
-       values ($1, '{nama_ibu_kosong}', jam() + interval '30 days', $2, '3201')`,
+       values ($1, '{A15}', jam() + interval '30 days', $2, '3201')`,
       [individu_id, DESA],
     )
   },

@@ -6,6 +6,7 @@ import { tellCount, MOST_COUNTED } from '../../../core/petugas/home.ts'
 import { keyOf } from '../../../core/perkara/queue/queue-address.ts'
 import { Due } from '../../../core/perkara/queue/due-tag.tsx'
 import {
+  BOARD,
   type BoardQuery,
   OWNERS,
   PAGE,
@@ -13,9 +14,9 @@ import {
   type RepairCount,
   type RepairRow,
 } from '../board-store.ts'
-import { UnreferredVillages } from './unreferred-desa.tsx'
-
-export const BOARD = '/petugas/perbaiki'
+import { Sections } from '../../../core/perkara/sections.tsx'
+import { type FaultyVillage, hrefOfVillage } from '../village-store.ts'
+import { FIRST_VILLAGES, UnreferredVillages } from './unreferred-desa.tsx'
 
 /** The filters as in the address. */
 type Chosen = Pick<BoardQuery, 'macam' | 'pemilik' | 'umur'>
@@ -25,6 +26,7 @@ interface BoardPageProps {
   counts: readonly RepairCount[]
   rows: readonly RepairRow[]
   unreferred: readonly UnreferredDesa[]
+  faulty: readonly FaultyVillage[]
   /** Somebody was finished just before. */
   isDone: boolean
   now: Date
@@ -33,7 +35,7 @@ interface BoardPageProps {
 
 /** Everything that is to be mended in the officer's region: by kind, by owner, and by age. */
 export function BoardPage(props: BoardPageProps) {
-  const { query, counts, rows, unreferred, isDone, villageOf } = props
+  const { query, counts, rows, unreferred, faulty, isDone, villageOf } = props
   const [first] = rows.filter(({ nama_lengkap }) => nama_lengkap !== null)
   const kinds = [...Map.groupBy(counts, ({ macam }) => macam).values()]
   const isCut = kinds.some((own) => sumBy(own, ({ jumlah }) => jumlah) >= MOST_COUNTED)
@@ -56,17 +58,36 @@ export function BoardPage(props: BoardPageProps) {
           <span class="tag good">{say('perbaiki.beres')}</span>
         </p>
       )}
+      <Filters {...props} />
+      {rows.length > 0 && <Rows {...props} />}
+      {rows.length + unreferred.length + faulty.length === 0 && <p>{say('perbaiki.kosong')}</p>}
+      {rows.length === PAGE && <NextPage {...props} />}
       <UnreferredVillages
         villages={unreferred}
         allHref={query.macam === 'tanpa_nik' ? null : hrefOf({ macam: 'tanpa_nik' })}
         villageOf={villageOf}
       />
-      <Filters {...props} />
-      {rows.length > 0 && <Rows {...props} />}
-      {rows.length + unreferred.length === 0 && <p>{say('perbaiki.kosong')}</p>}
-      {rows.length === PAGE && <NextPage {...props} />}
+      {faulty.length > 0 && <FaultyVillages {...props} />}
     </>
   )
+}
+
+function FaultyVillages({ query, faulty, villageOf }: BoardPageProps) {
+  const shown = query.macam === 'anomali' ? faulty : faulty.slice(0, FIRST_VILLAGES)
+  const next = {
+    href: hrefOf({ macam: 'anomali' }),
+    text: say('perbaiki.semua_desa', { jumlah: faulty.length }),
+  }
+  const section = {
+    title: say('perbaiki.dari_register', { jumlah: sumBy(faulty, (one) => one.jumlah) }),
+    columns: [say('kolom.desa'), say('perbaiki.macam.anomali')],
+    rows: shown.map(({ kode_desa, jumlah }) => [
+      { text: villageOf(kode_desa), href: hrefOfVillage('anomali', kode_desa) },
+      String(jumlah),
+    ]),
+    ...(shown.length < faulty.length && { next }),
+  }
+  return <Sections sections={[section]} />
 }
 
 /** One row of links for each question: what, whose, how old. The counts of a row fit what the others have chosen. */

@@ -4,7 +4,7 @@ import { errorsOf, sayFault } from '../../../core/perkara/office/form-state.ts'
 import type { Shown } from '../../../platform/http/add-page.ts'
 import { Due } from '../../../core/perkara/queue/due-tag.tsx'
 import { nikSide, tellValue } from '../../../records/padan/say-sides.ts'
-import { BOARD } from './board-page.tsx'
+import { BOARD } from '../board-store.ts'
 import type { Mend } from '../mend-store.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
 

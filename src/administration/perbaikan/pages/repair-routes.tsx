@@ -11,15 +11,18 @@ import { mendIndividu } from '../../../records/individu/mend-individu.ts'
 import { openKelayakan } from '../../../benefits/kelayakan/open-kelayakan.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { Uuid } from '../../../core/perkara/fields.ts'
+import { KodeDesa, Uuid } from '../../../core/perkara/fields.ts'
 import { readForm } from '../../../core/perkara/read-input.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import { listUnreferred } from '../../../records/padan/without-nik/refer-desa.ts'
 import { addPage, sendPage, type Shown } from '../../../platform/http/add-page.ts'
 import { hasPart, rolesOf } from '../../../core/perkara/act-roles.ts'
 import type { FormBody } from '../../../core/perkara/office/form-state.ts'
-import { BOARD, BoardPage } from './board-page.tsx'
-import { type BoardQuery, countRepairs, listRepairs, OWNERS, REPAIR_KINDS } from '../board-store.ts'
+import { BoardPage } from './board-page.tsx'
+import { BOARD, type BoardQuery, countRepairs, listRepairs, OWNERS, REPAIR_KINDS } from '../board-store.ts'
+import { findPeopleAnomali } from '../../../intake/impor/check/recheck-people.ts'
+import { hrefOfVillage, listFaultyVillages, listVillagers, type Opportunity } from '../village-store.ts'
+import { VillagePage } from './village-page.tsx'
 import { showMend } from './mend-page.tsx'
 import { hasRepairs, readMend, type Mend, type MendDeps } from '../mend-store.ts'
 
@@ -28,6 +31,8 @@ const BoardSearch = Type.Object({
   pemilik: Type.Optional(Type.Enum([...OWNERS])),
   umur: Type.Optional(Type.Enum(['terlambat'])),
   sesudah: Type.Optional(Type.String({ pattern: '^[0-9T:.Z-]{24}_[0-9a-f-]{36}$' })),
+  kode_desa: Type.Optional(KodeDesa),
+  halaman: Type.Optional(Type.String({ pattern: '^[1-9][0-9]{0,3}$' })),
   beres: Type.Optional(Type.String({ maxLength: 20 })),
 })
 /** Roles that mend data or explain them. */
@@ -56,9 +61,13 @@ export function addRepairPages(scope: FastifyInstance, deps: MendDeps): void {
     const actor = requireRole(request, MENDERS)
     const { individu_id } = request.params
     const body = request.body as FormBody
+    const [finding] = await runAct(deps, actor, (act) => findPeopleAnomali(act, [individu_id]))
     const refused = await correct(deps, actor, individu_id, body)
     if (!refused)
-      return sendAnswer(reply, redirectAnswer(await runAct(deps, actor, (act) => findNext(act, individu_id))))
+      return sendAnswer(
+        reply,
+        redirectAnswer(await runAct(deps, actor, (act) => findNext(act, individu_id, finding?.kode_desa))),
+      )
     const again = { ...(await readMend(deps, actor, individu_id, false)), body, verdicts: [refused] }
     return sendPage(reply, deps, {
       isIndonesian: true,
@@ -78,16 +87,28 @@ function addBoard(scope: FastifyInstance, deps: MendDeps): void {
     path: BOARD,
     peran: mendIndividu.oleh,
     query: BoardSearch,
-    async show(act, { query: { sesudah, beres, ...query } }) {
+    async show(act, { query: { sesudah, beres, kode_desa, halaman = '1', ...query } }) {
+      const isDone = beres !== undefined
+      if (kode_desa) {
+        const macam: Opportunity = query.macam === 'tanpa_nik' ? query.macam : 'anomali'
+        const asked = { macam, kode_desa, halaman: Number(halaman) }
+        const found = await listVillagers(act, asked)
+        const page = (
+          <VillagePage {...asked} {...found} village={villageIn(deps, kode_desa)} isDone={isDone} />
+        )
+        return { title: say('perbaiki'), body: page }
+      }
       const rows = await listRepairs(act, { ...query, ...(sesudah && { sesudah: readKey(sesudah) }) })
-      const hasVillages = (query.macam ?? 'tanpa_nik') === 'tanpa_nik' && !sesudah && !query.umur
+      const hasVillages = (macam: Opportunity): boolean =>
+        (query.macam ?? macam) === macam && !sesudah && !query.umur
       const body = (
         <BoardPage
           query={query}
           counts={await countRepairs(act)}
           rows={rows}
-          unreferred={hasVillages ? await listUnreferred(act) : []}
-          isDone={beres !== undefined}
+          unreferred={hasVillages('tanpa_nik') ? await listUnreferred(act) : []}
+          faulty={hasVillages('anomali') ? await listFaultyVillages(act) : []}
+          isDone={isDone}
           now={act.now}
           villageOf={(kode) => villageIn(deps, kode)}
         />
@@ -116,9 +137,10 @@ async function correct(
   return null
 }
 
-/** The same person while something is left to mend; otherwise the board, where the next one is on top. */
-async function findNext(act: Act, individu_id: string): Promise<string> {
-  return (await hasRepairs(act, individu_id)) ? `${BOARD}/${individu_id}?masih=ya` : `${BOARD}?beres=ya`
+/** The same person while something is left to mend; otherwise the board, or the village of a register's finding. */
+async function findNext(act: Act, individu_id: string, kode_desa: string | undefined): Promise<string> {
+  if (await hasRepairs(act, individu_id)) return `${BOARD}/${individu_id}?masih=ya`
+  return kode_desa ? `${hrefOfVillage('anomali', kode_desa)}&beres=ya` : `${BOARD}?beres=ya`
 }
 
 function refusalOf(error: unknown): Verdict {

@@ -1,9 +1,10 @@
 import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import type { UnreferredDesa } from '../../../records/padan/without-nik/refer-desa.ts'
+import { hrefOfVillage } from '../village-store.ts'
 
 /** Villages that are shown before the officer asks for all. */
-const FIRST_VILLAGES = 5
+export const FIRST_VILLAGES = 5
 
 interface UnreferredProps {
   villages: readonly UnreferredDesa[]
@@ -37,7 +38,9 @@ export function UnreferredVillages({ villages, allHref, villageOf }: UnreferredP
         <tbody>
           {shown.map((one) => (
             <tr>
-              <td>{villageOf(one.kode_desa)}</td>
+              <td>
+                <a href={hrefOfVillage('tanpa_nik', one.kode_desa)}>{villageOf(one.kode_desa)}</a>
+              </td>
               <td class="n" data-kolom={say('perbaiki.macam.tanpa_nik')}>
                 {one.jumlah}
               </td>

@@ -55,6 +55,10 @@ export function createDraft(tugas: Tugas, list: { daftar_id: string; days: ListD
     foto: {},
     jawaban: tugas.anggota.some(({ akomodasi }) => akomodasi) ? { kebutuhan: true } : {},
     anggota: known.length > 0 ? known : [{}],
+    ...(tugas.sasaran.tujuan === 'tawaran' && {
+      jawaban: { alamat: tugas.alamat ?? '' },
+      anggota: [{ nama_lengkap: tugas.judul }],
+    }),
   }
 }
 

@@ -44,8 +44,12 @@ import { type VisitPageProps, showVisit } from './visit-page.tsx'
 
 const PATH = '/petugas/rute/:tugas_id'
 const schema = { params: Type.Object({ tugas_id: Uuid }) }
-/** With `koreksi` the address names a submission, whose answers the form begins with. */
-const After = Type.Object({ sesudah: Type.Optional(Uuid), koreksi: Type.Optional(Type.Literal('ya')) })
+/** With `koreksi` the address names a submission, whose answers the form begins with. `mau`: the family takes up an offer. */
+const After = Type.Object({
+  sesudah: Type.Optional(Uuid),
+  koreksi: Type.Optional(Type.Literal('ya')),
+  mau: Type.Optional(Type.Literal('ya')),
+})
 
 /** One form for a whole family, without a script. It goes through the inbox, as a phone's work does. */
 export function addVisitPage(scope: FastifyInstance, deps: OfficeDeps): void {
@@ -60,7 +64,9 @@ export function addVisitPage(scope: FastifyInstance, deps: OfficeDeps): void {
       const tugas = earlier?.tugas ?? (await openTugas(act, deps.wilayah, params.tugas_id))
       if (!tugas) throw new Problem('kunjungan.tidak_ada')
       const blocks = blocksFor(INSTRUMEN, tugas.sasaran.tujuan)
-      const typed = earlier ? startCorrection(act, earlier) : startForm(act, tugas)
+      const typed = earlier
+        ? startCorrection(act, earlier)
+        : { ...startForm(act, tugas), ...(query.mau && startOffer(tugas)) }
       return showWithNames(act, { tugas, blocks, typed, faults: [], previous: query.sesudah })
     },
   })
@@ -135,6 +141,12 @@ function startForm(act: Act, { sasaran, anggota }: NewTugas): Typed {
     sasaran: JSON.stringify(sasaran),
   }
   return { ...Object.fromEntries(rows.flat()), ...start, tanggal: todayOf(act) }
+}
+
+/** All that a survey has handed over about the family. */
+function startOffer({ sasaran, judul, alamat }: NewTugas): Typed {
+  if (sasaran.tujuan !== 'tawaran') return {}
+  return { hasil_tawaran: 'diusulkan', alamat: alamat ?? '', 'anggota.0.nama_lengkap': judul }
 }
 
 async function reopen(act: Act, { wilayah }: OfficeDeps, terima_id: string): Promise<Reopened> {

@@ -61,10 +61,14 @@ async function readKnown(act: Act, families: readonly Family[]) {
   const members = await findMembers(act, keluargaIds)
   const people = [...members, ...families.flatMap(({ cases }) => cases)].map((one) => one.individu_id)
   const questions = new Map<string, readonly { text: string }[]>()
-  const given = seen.filter(({ kunjungan_id }) => kunjungan_id !== undefined)
-  for (const [kode_kabkota, own] of Map.groupBy(given, ({ kode_desa }) => kode_desa.slice(0, 4))) {
+  const absent = new Set(seen.flatMap((family) => family.absent ?? []))
+  for (const [kode_kabkota, own] of Map.groupBy(seen, ({ kode_desa }) => kode_desa.slice(0, 4))) {
     const ids = own.map(({ tugas_id }) => tugas_id)
-    for (const [id, list] of await findQuestions(act, ids, kode_kabkota)) questions.set(id, list)
+    for (const [id, list] of await findQuestions(act, ids, kode_kabkota))
+      questions.set(
+        id,
+        list.filter(({ individu_id }) => !absent.has(individu_id)),
+      )
   }
   return {
     isVisit,

@@ -92,7 +92,10 @@ export async function openTugas(
   if (sealed) return describeSealed(act, sealed)
   const isAsked = (one: NewTugas): boolean => one.tugas_id === tugas_id
   const lists = [...listProposing(act, wilayah), ...(await findLists(act, wilayah))]
-  return lists.find(isAsked) ?? (await findOffers(act, wilayah, [])).find(isAsked)
+  const list = lists.find(isAsked)
+  if (list || !hasTujuan(act, 'tawaran')) return list
+  // unlike a phone, a page keeps no name, so it opens until the last day
+  return describeOffers(wilayah, await listFieldOffers(act, act.actor.tugas, 0)).find(isAsked)
 }
 
 /** The form of a protected person says only how to meet her: name and address are on her case's page. */
@@ -195,6 +198,13 @@ export async function findOffers(
 ): Promise<NewTugas[]> {
   if (!hasTujuan(act, 'kunjungan')) return []
   const offers = await listFieldOffers(act, villages.length > 0 ? villages : act.actor.tugas, VALID_DAYS + 1)
+  return describeOffers(wilayah, offers)
+}
+
+function describeOffers(
+  wilayah: WilayahList,
+  offers: Awaited<ReturnType<typeof listFieldOffers>>,
+): NewTugas[] {
   return offers.map(({ tugas_id, kode_desa, nama_kepala, alamat }) => ({
     ...NOBODY,
     tugas_id,

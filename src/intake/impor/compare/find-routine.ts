@@ -9,7 +9,7 @@ import type { Beda } from './beda.ts'
 import { type Field, fieldsOf } from './field-states.ts'
 
 /** Civil servant, soldier, police: the jobs that a national programme asks about. */
-const STATE_JOBS: readonly number[] = [5, 6, 7]
+export const STATE_JOBS: readonly number[] = [5, 6, 7]
 /** Below this age, job and schooling say whether somebody is a pupil. */
 const PAST_SCHOOL_YEARS = 26
 

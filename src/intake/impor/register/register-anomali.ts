@@ -11,7 +11,7 @@ import { idsOf } from '../store/row-ids.ts'
 
 export const ANOMALI_JOB = 'impor.anomali'
 
-/** A finding holds nobody up, and a register brings many at once. */
+/** `tenggat` marks a finding as open. It is late only if it holds up aid or a proposal, which have their own dates. */
 const DUE_MS = 60 * DAY_MS
 const ROWS_AT_ONCE = 5_000
 
@@ -23,7 +23,7 @@ interface Place {
 }
 
 /**
- * Makes a task of the hard findings about each person whom a register brought in. A row about somebody who was here does not
+ * Opens the hard findings about each person whom a register brought in. A row about somebody who was here does not
  * replace their facts, so its findings are not theirs.
  */
 export async function openRegisterAnomali(act: Act, impor: Impor): Promise<void> {

@@ -2468,6 +2468,11 @@ export const COLUMNS = {
     hari: 'date',
     kode_kabkota: 'text',
   },
+  permintaan_desil: {
+    periode: 'text',
+    waktu: 'timestamp with time zone',
+    kode_kabkota: 'text',
+  },
   permintaan_jawaban: {
     permintaan_id: 'uuid',
     dikabulkan: 'boolean',

@@ -8,7 +8,7 @@ import type { Field } from '../../../intake/impor/compare/field-states.ts'
 import { findRoutine } from '../../../intake/impor/compare/find-routine.ts'
 import { findDwellings, isOfDwelling } from '../../../intake/impor/register/dwelling.ts'
 import { findHiding } from '../../../intake/impor/store/find-hiding.ts'
-import { tellChange } from '../events/peristiwa-penting.ts'
+import { listChanges, tellChange } from '../events/tell-change.ts'
 
 /**
  * Writes one field as these rows have it, or as it was before if their file was taken back. Returns the ids of the events
@@ -48,7 +48,7 @@ export async function applyField(
       return last ? { ...last, ...row.fakta, versi: last.versi + 1 } : []
     })
     await insertHunian(act, versions)
-  } else await changePeople(act, changes, bukti)
+  } else await changePeople(act, field, changes, bukti)
   return left
 }
 
@@ -60,6 +60,7 @@ function isAsCompared(field: Field, { semula, menjadi }: StoredBeda, now: Values
 /** The source stays the file: nobody has looked at most of these people, so they are as due for a visit as before. */
 async function changePeople(
   act: Act,
+  field: Field,
   changes: readonly (StoredBeda & { fakta: Values })[],
   bukti: string,
 ): Promise<void> {
@@ -78,6 +79,7 @@ async function changePeople(
       act,
       kode_kabkota,
       own.map((row) => row.individu_id),
+      listChanges({}, { [field]: own[0]?.menjadi[field] }),
     )
   }
 }

@@ -6,6 +6,7 @@ import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createRegisterDesk, type RegisterRow } from '../../../../test/support/files/register-files.ts'
 import { clientOf } from '../../../../test/support/office-client.ts'
 import { act, actor, createRegency, DESA, DESA_LAIN, runWithout } from '../../../../test/support/regency.ts'
+import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
 import { changeIndividu, sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
@@ -13,6 +14,8 @@ import { readItems } from '../../../core/work/read-work.ts'
 import type { WorkItem } from '../../../core/work/work.ts'
 import type { Beda, Values } from '../../../intake/impor/compare/beda.ts'
 import { saveWork } from '../../../intake/impor/compare/beda-store.ts'
+import { STATE_JOBS } from '../../../intake/impor/compare/find-routine.ts'
+import { DWELLING_COLUMNS } from '../../../intake/impor/read/values/dwelling-words.ts'
 import { sortStored } from '../../../intake/impor/compare/sort-stored.ts'
 import { getImpor } from '../../../intake/impor/store/impor-store.ts'
 import { bedaWork } from './look-beda.ts'
@@ -227,8 +230,23 @@ test('of an earlier version’s work, what reads the same ends and what is routi
   await act(regency, 'rina', async (own) => saveWork(own, await getImpor(own, impor_id), lines, lines))
   await testDb.owner.query('update impor_beda set kolom = null')
   assert.equal((await listTasks()).length, sides.length)
-  const told = await open('rina', `/impor/${impor_id}/beda`)
+  const told = (await ask('rina', 'GET', `/impor/${impor_id}/beda`)).body
+  assert.match(told, /Menyangkut kesehatan/)
   await sortStored(regency.setara, actor('sistem'))
   assert.deepEqual(await waiting(), ['Alamat 1/1', 'sendiri', 'sendiri'])
-  assert.equal(await open('rina', `/impor/${impor_id}/beda`), told, 'the village learns nothing about health')
+  assert.equal(
+    (await ask('rina', 'GET', `/impor/${impor_id}/beda`)).body,
+    told,
+    'the village learns nothing about health',
+  )
+})
+
+test('no national programme asks about a job or a part of a house that a sample decides', () => {
+  const rules = JSON.stringify(PROGRAMS.map(({ file }) => file))
+  assert.doesNotMatch(rules, new RegExp(`hunian\\.(${DWELLING_COLUMNS.join('|')})\\b`))
+  assert.doesNotMatch(rules, /\.pekerjaan\b(?! in pekerjaan_negara)/)
+  assert.deepEqual(
+    new Set(rules.match(/(?<="pekerjaan_negara":\{"nilai":\[)[^\]]*/g)),
+    new Set([STATE_JOBS.join()]),
+  )
 })

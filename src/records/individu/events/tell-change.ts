@@ -50,7 +50,7 @@ const CHANGE_OF: Readonly<Record<keyof IndividuFakta, StoredChange>> = {
 }
 
 /** The facts in which two versions of a person differ. */
-export function listChanges(before?: IndividuFakta, after?: IndividuFakta): StoredChange[] {
+export function listChanges(before?: Partial<IndividuFakta>, after?: Partial<IndividuFakta>): StoredChange[] {
   const facts = Object.keys(CHANGE_OF) as (keyof IndividuFakta)[]
   const changed = facts.filter((one) => !isDeepStrictEqual(before?.[one] ?? null, after?.[one] ?? null))
   return [...new Set(changed.map((one) => CHANGE_OF[one]))]

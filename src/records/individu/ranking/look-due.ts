@@ -121,7 +121,8 @@ export const visitsWork: Work = defineWork('dibagikan', {
   whenLate: ['kepala_opd'],
   href: '/petugas/giliran',
   waiting: ({ tx, actor }, reader) => sql`
-    select ${dueAfterSql('waktu', 30)} as due, ${visitorSql(sql`k.pengunjung_id`, sql`k.kode_desa`)} as petugas_id
+    select ${dueAfterSql('waktu', 30)} as due, ${visitorSql(sql`k.pengunjung_id`, sql`k.kode_desa`)} as petugas_id,
+      k.keluarga_id, k.kode_desa ${reader === 'owner' ? sql`, '/petugas/rute/' || k.keluarga_id::text as href` : sql``}
     from kunjungan_keluarga k
     where hasil is null and ${reader === 'owner' ? isOwnVisitSql({ actor }) : inRegency(tx)}`,
 })

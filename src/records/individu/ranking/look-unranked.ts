@@ -1,36 +1,54 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
+import { addDays } from '../../../platform/lib/date.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { findNoKkBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
-import { dateOf, endOfDate } from '../../../core/periode/wib.ts'
+import { addPeriode, dateOf, endOfDate, periodeOf } from '../../../core/periode/wib.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
-import { MOST_COUNTED } from '../../../core/petugas/home.ts'
+import { MOST_COUNTED, tellCount } from '../../../core/petugas/home.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
-import { countUnranked, findUnranked } from './unranked-store.ts'
+import { findLastRequest } from './ask-desil.ts'
+import { countUnranked, findUnranked, type Unranked } from './unranked-store.ts'
 import { type Work, type WorkItem, defineWork } from '../../../core/work/work.ts'
 
-async function listDue(act: Act): Promise<WorkItem[]> {
-  return (await findUnranked(act, MOST_COUNTED)).map(({ tenggat }) => ({ due: endOfDate(tenggat) }))
+/** One item for all of them: the answer is one file, and nobody reads the families one by one. */
+function toBatch(waiting: readonly Unranked[], earliest = ''): WorkItem[] {
+  const [first] = waiting
+  if (!first) return []
+  const size =
+    waiting.length < MOST_COUNTED
+      ? { jumlah: waiting.length }
+      : { subject: say('lihat_individu.tanpa_desil', { jumlah: tellCount(waiting.length) }) }
+  return [{ ...size, drawn: 0, due: endOfDate(first.tenggat > earliest ? first.tenggat : earliest) }]
+}
+
+/** One request a month. A protected person is on no list that is sent, so she stays with her case team. */
+async function listRequest(act: Act): Promise<WorkItem[]> {
+  const asked = await findLastRequest(act)
+  if (!asked) return toBatch(await findUnranked(act, MOST_COUNTED))
+  if (periodeOf(asked) === periodeOf(act.now))
+    return toBatch(await findUnranked(act, MOST_COUNTED, 'tersegel'))
+  return toBatch(await findUnranked(act, MOST_COUNTED), addDays(`${addPeriode(periodeOf(asked), 2)}-01`, -1))
 }
 
 export const rankingWork: Work = defineWork('desil', {
-  cost: { kind: 'bulan', class: 'task', unit: 'family', minutes: 1 },
+  cost: { kind: 'bulan', class: 'batch', unit: 'round', minutes: 1 },
   owners: ['pusdatin'],
   whenLate: ['kepala_opd'],
   href: '/petugas/desil',
   dengan: 'kementerian',
-  waiting: listDue,
+  waiting: async (act) => toBatch(await findUnranked(act, MOST_COUNTED)),
 })
 
 export const askRankWork: Work = defineWork('tanya_desil', {
-  cost: { kind: 'bulan', class: 'task', unit: 'family', minutes: 1 },
+  cost: { kind: 'bulan', class: 'batch', unit: 'round', minutes: 1 },
   owners: ['verifikator', 'kepala_opd'],
   whenLate: [],
   href: '/petugas/desil',
   tanpa: 'kementerian',
-  waiting: listDue,
+  waiting: listRequest,
 })
 
 const MOST_SHOWN = 20
@@ -78,5 +96,15 @@ export async function lookListedUnranked(act: Act): Promise<Section[]> {
     say('label.desa'),
   ]
   const all = { text: say('lihat_individu.semua_tanpa_desil'), href: ALL_UNRANKED }
-  return [{ title, columns, rows, ...(jumlah > MOST_SHOWN && { next: all }) }]
+  const request = act.luar.includes('kementerian') ? [await lookRequest(act)] : []
+  return [...request, { title, columns, rows, ...(jumlah > MOST_SHOWN && { next: all }) }]
+}
+
+async function lookRequest(act: Act): Promise<Section> {
+  const asked = await findLastRequest(act)
+  return {
+    title: say('lihat_individu.permintaan_desil'),
+    rows: [[say('lihat_individu.terakhir_diminta'), asked ? dateOf(asked) : say('sebutan.belum_ada')]],
+    next: { text: say('lihat_individu.daftar_diminta'), href: ALL_UNRANKED },
+  }
 }

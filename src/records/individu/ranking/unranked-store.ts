@@ -69,9 +69,10 @@ function waitingSql(act: Act): RawBuilder<unknown> {
 }
 
 /** Those that are due first. */
-export async function findUnranked(act: Act, most: number): Promise<Unranked[]> {
+export async function findUnranked(act: Act, most: number, only?: 'tersegel'): Promise<Unranked[]> {
   const { rows } = await sql<Unranked>`
-    select m.* from ${waitingSql(act)} order by m.tenggat, m.keluarga_id limit ${most}`.execute(act.tx)
+    select m.* from ${waitingSql(act)} ${only ? sql`and i.protection_level = ${sql.lit(only)}` : sql``}
+    order by m.tenggat, m.keluarga_id limit ${most}`.execute(act.tx)
   return rows
 }
 

@@ -22,6 +22,9 @@ import { wordsOf } from '../../../../test/support/pages/small-office.ts'
 import { renewPin } from '../../../administration/loket/give-pin.ts'
 import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
 import { UNRANKED_JOB } from '../../../core/penduduk/unranked.ts'
+import { dateOf, lastOf } from '../../../core/periode/wib.ts'
+import { readItems } from '../../../core/work/read-work.ts'
+import { askRankWork, rankingWork } from './look-unranked.ts'
 import { runUnranked } from './unranked-store.ts'
 
 const testDb = await createTestDatabase()
@@ -52,6 +55,11 @@ for (const id of [alone.individu_id, ...couple.ids, hiding]) await listCitizen(r
 await seal(regency, hiding)
 await runUnranked(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
 
+async function waiting(who: OfficerName, work = askRankWork): Promise<string[]> {
+  const items = await act(regency, who, (own) => readItems(own, work))
+  return items.map(({ jumlah, due }) => `${jumlah} by ${due && dateOf(lastOf(due))}`)
+}
+
 async function readOwn(): Promise<string> {
   const { rows } = await owner.query('select perkara_id from perkara where individu_id = $1', [
     individuOf('Bu Banjir'),
@@ -66,8 +74,8 @@ test('the month’s list starts the job that finds them', async () => {
   assert.equal(rowCount, 1)
 })
 
-test('Pusdatin has them on its home page with a date, and the citizen reads who acts by when', async () => {
-  assert.match(await see('ratna', '/petugas'), /keluarga tanpa desil 3 36 hari lagi/)
+test('Pusdatin has them as one task with a date, and the citizen reads who acts by when', async () => {
+  assert.deepEqual(await waiting('ratna', rankingWork), ['3 by 2026-12-31'])
   const page = await see('ratna', '/petugas/desil')
   for (const nama of ['Bu Banjir', 'Pak Sendiri', 'Karto'])
     assert.match(page, new RegExp(`${nama} 31 Des.*?Catat desil`))
@@ -81,16 +89,20 @@ test('a decile needs no family card and no family, and a second one replaces it'
   for (const desil of [9, 1])
     assert.equal((await rank('ratna', individuOf('Bu Banjir'), desil)).statusCode, 200)
   await rank('ratna', alone.individu_id, 2)
-  assert.match(await see('ratna', '/petugas'), /keluarga tanpa desil 1 /)
+  assert.deepEqual(await waiting('ratna', rankingWork), ['1 by 2026-12-31'])
   const own = await readOwn()
   assert.match(own, /keluarga Anda: 1 dari 10/)
   assert.doesNotMatch(own, /yang menghitungnya/)
 })
 
-test('without the ministry the office owns it, two officers record it, and only the case team sees who is sealed', async () => {
+test('without the ministry the office asks once a month, two officers record it, and only the case team sees who is sealed', async () => {
   await runWithout(regency)
   await testDb.setJam('2027-01-02T09:00:00+07:00')
-  assert.match(await see('sri', '/petugas'), /keluarga tanpa desil 1 lewat 2 hari/)
+  assert.deepEqual(await waiting('sri'), ['1 by 2026-12-31'])
+  await ask('sri', 'POST', '/api/v1/desil/askDesil', { peristiwa_id: randomUUID() })
+  assert.deepEqual([await waiting('sri'), await waiting('budi')], [[], ['1 by 2026-12-31']])
+  await testDb.setJam('2027-02-01T09:00:00+07:00')
+  assert.deepEqual(await waiting('sri'), ['1 by 2027-02-28'])
   assert.doesNotMatch(await see('sri', '/petugas/desil'), /Ningsih/)
   assert.match(await see('budi', '/petugas/desil'), /Ningsih/)
   const peristiwa_id = randomUUID()

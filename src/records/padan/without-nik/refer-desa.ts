@@ -9,14 +9,14 @@ import { KodeDesa } from '../../../core/perkara/fields.ts'
 import { openRujukan } from '../../../intake/rujukan/open-rujukan.ts'
 import { IS_UNPROTECTED } from '../berkas/daftar-padan.ts'
 
-/**
- * A person `i` without a NIK whom nobody helps yet. A proposal opens its own referral, and whoever has declined one is not
- * asked again.
- */
-const IS_UNREFERRED = sql`i.nomor_sementara is not null and i.nik_bi is null and i.status_hidup = 'hidup'
-  and i.digabung_ke is null and ${IS_UNPROTECTED}
-  and not exists (select from perkara r where r.individu_id = i.individu_id and r.kode_kabkota = i.kode_kabkota
-    and (r.jenis = 'rujukan' and r.status not in ('selesai', 'ditarik') or r.jenis = 'usulan' and r.tenggat is not null))`
+export const LACKS_NIK = sql`i.nomor_sementara is not null and i.nik_bi is null`
+
+/** For a person `i` without a NIK. A proposal opens its own referral, and whoever has declined one is not asked again. */
+export const IS_HELPED = sql`exists (select from perkara r where r.individu_id = i.individu_id and r.kode_kabkota = i.kode_kabkota
+  and (r.jenis = 'rujukan' and r.status not in ('selesai', 'ditarik') or r.jenis = 'usulan' and r.tenggat is not null))`
+
+const IS_UNREFERRED = sql`${LACKS_NIK} and i.status_hidup = 'hidup' and i.digabung_ke is null and ${IS_UNPROTECTED}
+  and not ${IS_HELPED}`
 
 /** The office takes up a village: opens a referral for everybody there who has no NIK and no help yet. */
 export const referDesa = defineOfficeAct('anomali', 'referDesa', {
@@ -76,20 +76,14 @@ export interface UnreferredDesa {
 /** The officer's villages that wait for `referDesa`, those with the most listed people first. */
 export async function listUnreferred(act: Act): Promise<UnreferredDesa[]> {
   const { rows } = await sql<UnreferredDesa>`
-    select i.kode_desa, count(*)::int as jumlah, count(i.terdaftar_sejak)::int as terdaftar from individu i
-    where ${inReach(act)} and ${IS_UNREFERRED} group by i.kode_desa order by 3 desc, 2 desc, 1`.execute(
-    act.tx,
-  )
+    select i.kode_desa, count(*)::int as jumlah, count(i.terdaftar_sejak)::int as terdaftar
+    from ${unreferredSql(act)} group by i.kode_desa order by 3 desc, 2 desc, 1`.execute(act.tx)
   return rows
 }
 
-/** How many people wait for this officer's `referDesa`, up to `most`. */
-export async function countUnreferred(act: Act, most: number): Promise<number> {
-  const { rows } = await sql<{ jumlah: number }>`select count(*)::int as jumlah from (
-    select i.individu_id from individu i where ${inReach(act)} and ${IS_UNREFERRED} limit ${most}) u`.execute(
-    act.tx,
-  )
-  return rows[0]?.jumlah ?? 0
+/** The people `i` who wait for this officer's `referDesa`. It ends in a condition. */
+export function unreferredSql(act: Act): RawBuilder<unknown> {
+  return sql`individu i where ${inReach(act)} and ${IS_UNREFERRED}`
 }
 
 /** As ranges of the index on villages. Nobody for a role that can't open referrals. */

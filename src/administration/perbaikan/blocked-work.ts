@@ -1,0 +1,130 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { findReceives, inForceSql, listsSql } from '../../core/kepesertaan/receives.ts'
+import { defineWork, dueAfter, type Work, type WorkItem } from '../../core/work/work.ts'
+import { isFamilyAid } from '../../intake/impor/register/aid.ts'
+import { uuids } from '../../intake/impor/take-back/find-reach.ts'
+import { isShownTo } from '../../records/individu/protection/case-team.ts'
+import { IS_UNPROTECTED } from '../../records/padan/berkas/daftar-padan.ts'
+import { LACKS_NIK, IS_HELPED } from '../../records/padan/without-nik/refer-desa.ts'
+import { BOARD } from './board-store.ts'
+
+const DUE_DAYS = 30
+const WAITS_FOR_NIK = 'program.menunggu_nik'
+/** The reason with which a list waits for the fact that a finding is about. A faulty NIK is stored as none. */
+const WAITS_FOR: Readonly<Record<string, string>> = {
+  A10: 'program.menunggu_hubungan',
+  A16: 'program.menunggu_tanggal_lahir',
+}
+
+/** Missing NIKs and findings of registers that hold up a payment or a proposal. All are read, however many. */
+export const blockedAidWork: Work = defineWork('terhalang', {
+  cost: { kind: 'identitas', class: 'task', unit: 'family', minutes: 5 },
+  owners: ['verifikator'],
+  whenLate: ['kepala_opd'],
+  href: BOARD,
+  async waiting(act) {
+    const items: WorkItem[] = []
+    for (const kode of act.actor.kabkota.split(',')) items.push(...(await findBlocked(act, kode)))
+    return items
+  },
+})
+
+/** Somebody with a fault that could hold something up. */
+interface Faulty {
+  individu_id: string
+  /** Their own id if they have no family, as the lists have it. */
+  keluarga_id: string
+  kode: readonly string[]
+  isPlain: boolean
+  lacksNik: boolean
+  /** Nobody who could be paid for the family has a NIK, or is being helped to get one. */
+  lacksPayee: boolean
+  /** When they were both here and listed. */
+  since: Date
+  /** Of their proposal that waits for a repair. */
+  tenggat: Date | null
+}
+
+async function findBlocked(act: Act, kode_kabkota: string): Promise<WorkItem[]> {
+  const faulty = await findFaulty(act, kode_kabkota)
+  if (faulty.length === 0) return []
+  const linesOf = Map.groupBy(await findWaiting(act, kode_kabkota, faulty), (line) => line.keluarga_id)
+  const keluargaIds = faulty.filter((one) => one.lacksPayee).map((one) => one.keluarga_id)
+  const aid = keluargaIds.length === 0 ? [] : await findReceives(act, { kode_kabkota, keluargaIds })
+  const aided = new Set(aid.filter(({ status }) => status === 'ikut').map((one) => one.keluarga_id))
+  const blocked = faulty.filter(
+    (one) =>
+      one.tenggat !== null ||
+      (one.lacksPayee && aided.has(one.keluarga_id)) ||
+      linesOf.get(one.keluarga_id)?.some((line) => isAwaited(one, line)),
+  )
+  // one NIK is enough to pay a family
+  const matters = Map.groupBy(blocked, (one) => (one.lacksPayee && !one.tenggat ? one.keluarga_id : one))
+  return [...matters.values()]
+    .flatMap((members) => members.slice(0, 1))
+    .map((one) => ({
+      due: one.tenggat ?? dueAfter(one.since, DUE_DAYS),
+      individu_id: one.individu_id,
+      href: hrefOf(one),
+    }))
+}
+
+/** The village sees an ordinary referral, so none is offered for somebody protected. */
+function hrefOf({ individu_id, kode, isPlain }: Faulty): string {
+  if (!isPlain) return `/petugas/individu/${individu_id}`
+  return kode.length > 0
+    ? `${BOARD}/${individu_id}`
+    : `/petugas/rujukan/openRujukan?individu_id=${individu_id}`
+}
+
+/** Heads first. */
+async function findFaulty(act: Act, kode_kabkota: string): Promise<Faulty[]> {
+  const here = sql`kode_kabkota = ${kode_kabkota}`
+  const { rows } = await sql<Faulty>`
+    with tertahan as (
+      select individu_id, min(tenggat) as tenggat from perkara
+      where ${here} and jenis = 'usulan' and status in ('perlu_perbaikan', 'menunggu_nik') and tenggat is not null
+      group by individu_id),
+    keliru as (
+      select i.individu_id, true as tanpa_nik, null::timestamptz as tenggat from individu i
+      where i.${here} and ${LACKS_NIK} and not ${IS_HELPED}
+      union all
+      select n.individu_id, false, t.tenggat from anomali_individu n left join tertahan t using (individu_id)
+      where n.${here} and n.tenggat is not null
+        and (n.kode && ${Object.keys(WAITS_FOR)}::text[] or t.tenggat is not null))
+    select i.individu_id, coalesce(a.keluarga_id, i.individu_id) as keluarga_id, k.tenggat, k.tanpa_nik as "lacksNik",
+      ${IS_UNPROTECTED} as "isPlain",
+      coalesce((select n.kode from anomali_individu n where n.individu_id = k.individu_id and n.${here}), '{}') as kode,
+      greatest(i.created_at, (left(i.terdaftar_sejak, 7) || '-01')::timestamp at time zone 'Asia/Jakarta') as since,
+      k.tanpa_nik and (
+        select true from anggota_keluarga m join individu o using (individu_id, kode_kabkota)
+        where m.keluarga_id = a.keluarga_id and m.${here} and m.sampai is null and o.status_hidup = 'hidup'
+          and (o.terdaftar_sejak is not null or i.terdaftar_sejak is null)
+          and (o.nik_bi is not null or (select true from perkara r
+            where r.individu_id = o.individu_id and r.${here} and r.jenis = 'rujukan' and r.tenggat is not null limit 1))
+        limit 1) is null as "lacksPayee"
+    from (select individu_id, bool_or(tanpa_nik) as tanpa_nik, min(tenggat) as tenggat from keliru group by 1) k
+    join individu i on i.individu_id = k.individu_id and i.${here}
+    left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
+    where i.status_hidup = 'hidup' and i.digabung_ke is null and ${isShownTo(act)}
+    order by a.hubungan_keluarga, i.individu_id`.execute(act.tx)
+  return rows
+}
+
+type Line = Record<'keluarga_id' | 'individu_id' | 'program' | 'alasan', string>
+
+/** Their families' lines in the lists in force that wait for a fact. */
+async function findWaiting({ tx }: Act, kode_kabkota: string, faulty: readonly Faulty[]): Promise<Line[]> {
+  const { rows } = await sql<Line>`
+    select b.keluarga_id, b.individu_id, b.program, b.alasan from (${listsSql({ kode_kabkota })}) l
+    join penetapan_butir b on b.periode = l.periode and b.kode_kabkota = l.kode_kabkota and b.program = l.program
+    where b.kode_kabkota = ${kode_kabkota} ${inForceSql({ kode_kabkota }, 'b')} and starts_with(b.alasan, 'program.menunggu')
+      and b.keluarga_id = any (${uuids(faulty.map((one) => one.keluarga_id))})`.execute(tx)
+  return rows
+}
+
+function isAwaited(one: Faulty, { alasan, individu_id, program }: Line): boolean {
+  if (alasan !== WAITS_FOR_NIK) return one.kode.some((kode) => WAITS_FOR[kode] === alasan)
+  return one.lacksPayee || (one.lacksNik && individu_id === one.individu_id && !isFamilyAid(program))
+}
