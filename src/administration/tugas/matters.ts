@@ -66,16 +66,17 @@ export function listMatters(
 }
 
 function listCases(act: Act, turn: Turn, { jenis, status, bundles, isMore }: Waiting): Matter[] {
-  const cost = costOfTurn(act.actor.peran, turn)
-  const text = findWorkName(act.actor.peran, turn) ?? say(`jenis.${jenis}`)
+  const { peran } = act.actor
+  const stepsOf = Map.groupBy(turn.steps, ({ jalur }) => jalur)
+  const text = findWorkName(peran, turn) ?? say(`jenis.${jenis}`)
   const listHref = hrefOfTurn(act, turn)
   const isWithin = ({ tenggat }: WaitingBundle, ms: number): boolean =>
     tenggat.getTime() <= act.now.getTime() + ms
-  const due = turn.kind.work.awaiting?.includes(status)
-    ? bundles.filter((one) => isWithin(one, CHASE_MS))
-    : bundles
+  const isAwaiting = peran === 'verifikator' && turn.kind.work.awaiting?.includes(status)
+  const due = isAwaiting ? bundles.filter((one) => isWithin(one, CHASE_MS)) : bundles
   const canBeUrgent = hasHourlyDeadline(turn)
   return due.map((perkara) => {
+    const cost = costOfTurn(peran, { ...turn, steps: stepsOf.get(perkara.jalur) ?? [] })
     const isUrgent = canBeUrgent && isWithin(perkara, DAY_MS)
     return {
       name: `${jenis}.${status}`,

@@ -76,7 +76,7 @@ type StepCost = Pick<WorkCost, 'kind' | 'minutes'>
 interface CaseWork extends StepCost {
   /** The statuses in which it differs. */
   statuses?: Readonly<Record<string, StepCost>>
-  /** Statuses in which another party is awaited, so that the officer has nothing to decide until the deadline is near. */
+  /** Statuses in which another party is awaited, so that the verifier has nothing to decide until the deadline is near. */
   awaiting?: readonly string[]
   /** Its cases never stand in the row of their person's family. */
   isPrivate?: true

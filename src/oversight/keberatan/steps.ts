@@ -19,7 +19,7 @@ const PUTUSAN = { dikabulkan: 'kata', ditolak: 'kata' } as const
 export const keberatan = defineKind('keberatan', {
   jalur: [...DAERAH, ...KEMENTERIAN],
   subject: 'individu',
-  work: { kind: 'jawab', minutes: 15 },
+  work: { kind: 'jawab', minutes: 15, awaiting: ['diteruskan'] },
   details: readKeberatan,
   tempo: { diajukan: '5w', ditelaah: '5w', diteruskan: 30 },
   kabar: {

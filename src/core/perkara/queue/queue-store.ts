@@ -48,6 +48,8 @@ export interface Waiting {
 export interface WaitingBundle extends Omit<QueueRow, 'created_at'> {
   /** Null for a sealed person and a private case. */
   keluarga_id: string | null
+  /** It decides which steps are possible. No list shows it. */
+  jalur: string
   orang: number
   kasus: number
 }
@@ -172,11 +174,11 @@ function countSql(act: Act, turns: readonly Turn[], isSorted: boolean): RawBuild
   const counts = turns.map((turn) => {
     const { kind, status } = turn
     const family = kind.work.isPrivate ? sql`p.perkara_id` : countedFamilySql(act)
-    const columns = sql`p.perkara_id, p.kode_desa, p.tenggat, nullif(${family}, p.perkara_id) as keluarga_id,
+    const columns = sql`p.perkara_id, p.kode_desa, p.jalur, p.tenggat, nullif(${family}, p.perkara_id) as keluarga_id,
       ${stepOfCaseSql(kind, status)} as step, coalesce(p.individu_id, p.perkara_id) as person from perkara p`
     const parts = regionsOf(act).map((region) => sql`(${selectTurn(act, turn, region, columns)} ${first})`)
     return sql`select ${sql.lit(kind.jenis)} as jenis, ${sql.lit(status)} as status, w.keluarga_id, w.kode_desa,
-        min(w.perkara_id::text collate "C") as perkara_id, min(w.tenggat) as tenggat,
+        min(w.perkara_id::text collate "C") as perkara_id, min(w.tenggat) as tenggat, min(w.jalur) as jalur,
         count(distinct w.person)::int as orang, count(*)::int as kasus
       from (select * from (${sql.join(parts, sql` union all `)}) w ${first}) w
       group by w.keluarga_id, w.kode_desa, w.step, case when w.keluarga_id is null or w.step is null then w.perkara_id end`
