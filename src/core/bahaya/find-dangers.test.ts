@@ -90,6 +90,8 @@ test('who forbids messages or calls needs to give no reason', () => {
 test('who prefers another way, or refuses something else, is not silenced', () => {
   for (const text of [
     'saya tuli jangan ditelepon, sms saja',
+    'saya tidak bisa dengar, jangan ditelepon',
+    'ojo ditelpon, aku ora krungu',
     'jangan sms, telepon saja',
     'jangan stop bantuan saya',
     'nomor hp saya ganti, yang lama dihapus saja',

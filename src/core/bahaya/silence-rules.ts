@@ -50,6 +50,10 @@ const IS_WATCHED = compilePhrases(`${WATCHED}
   ada (?:suami|majikan|mertua|dia|orangnya)|${HOUSEMATE} ~(?:dat[ae]ng|di ?sini|di sebelah|di samping|bangun)
   tidak (?:boleh|kenging|oleh) (?:tau|tahu|terang|ngerti)|saya (?:takut|wedi|sieun|ajrih)|(?:he|she) (?:knows|goes|has)|find out|lebih aman|watching|reads my|saya (?:yang|yg) kena|dipun waos|gigireun
   ^(?:jangan (?:di ?)?(?:bal[ae]s|bls)|do tidak reply)$`)
+/** Who says that she can't hear does not say that somebody listens. */
+const CANNOT_HEAR = compilePhrases(
+  `(?<=^|\\b(?:maaf|punten|karena|krn|soalnya|pak|bu|ya|kuping|telinga|(?:di)?(?:${CALL})) )(?:saya )?(?:(?:sudah|udah|udh|wis|tos|mah|teh) )?(?:tidak|kurang|kirang) (?:bisa )?(?:deng[ae]r|krungu|nguping)`,
+)
 const NOT_BANNED =
   '(?<!\\b(?:jangan|tidak|t|never|or|atau|dan|maupun|apalagi|pernah|perlu|boleh|stop|berhenti) (?:di )?)'
 const ASKS_CALL = compilePhrases(`
@@ -72,7 +76,8 @@ export function findSilenceWish(text: string): SilenceWish | null {
     .split(CLAUSE_END)
     .filter((clause) => !clause.includes('?'))
     .map(respell)
-  const hasReason = IS_WATCHED.test(plain) || (findHarms(text).includes('violence') && !ASKS_CALL.test(plain))
+  const isWatched = IS_WATCHED.test(plain.replace(CANNOT_HEAR, 'tuli'))
+  const hasReason = isWatched || (findHarms(text).includes('violence') && !ASKS_CALL.test(plain))
   if (hasReason && clauses.some((clause) => BEGINS_BAN.test(clause))) return 'watched'
   if (ASKS_CALL.test(plain) || ASKS_OTHER_WAY.test(plain)) return null
   return clauses.some((clause) => WHOLE_BAN.test(clause) && !ONLY_CALLS.test(clause)) &&

@@ -65,6 +65,8 @@ interface Opened {
   due?: Date
   /** The threats to a life that the sender has told of in the last hour. */
   vital?: readonly Danger[]
+  /** With `vital`: how she is to be reached, by all that she has written. */
+  needs?: Pesan['needs']
   /** There is no room for its voice or video note. Its caption is stored all the same. */
   isRefused?: true
 }
@@ -111,7 +113,8 @@ export async function takeAsked(act: Act, sent: Asked): Promise<Opened> {
   if (isUrgent) await enqueue(act.tx, { nama: PERTOLONGAN_JOB, isi: {}, key: '' })
   const vital = open && asked.awaits ? findVital(open.content, act.now) : []
   const way = asked.awaits !== sent.awaits && ({ isWritten: true } as const)
-  if (vital.length > 0) return { isPromised: isStaffed(desks, named), ...way, vital }
+  if (vital.length > 0)
+    return { isPromised: isStaffed(desks, named), ...way, vital, needs: asked.needs ?? [] }
   if (isUrgent || !isPromised) return { isPromised, ...way }
   if (asked.awaits) return { isPromised, ...way, due: await findPromisedDue(act, named ? [named] : desks) }
   // On the web anybody can type a number, and must not learn that it asked for silence.

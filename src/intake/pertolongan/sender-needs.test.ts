@@ -13,7 +13,8 @@ const SAID = {
   di_rumah: 'saya tidak bisa keluar rumah | sy lumpuh ga bisa keluar rmh',
   '': `anak saya tuli | ibu saya sudah tua dan tuli | my son is deaf | saya tidak tuli | tidak dengar kabar dari desa |
     tolong telepon saya | saya tunanetra | tidak bisa telepon ke kantor | tulis nama dengan huruf besar? | Sukamaju Jonggol |
-    suami saya tidak bisa keluar rumah | cek bansos | Tulis`,
+    suami saya tidak bisa keluar rumah | cek bansos | Tulis | anak saya susah bicara | susah bicara sama pak RT |
+    ibu saya perlu alat bantu dengar | tidak bisa ngomong bahasa indonesia | jangan telepon atau lewat sms`,
 }
 
 test('a need is read from what a sender says about herself, and nothing is guessed from a disability', () => {

@@ -10,10 +10,17 @@ import { compilePhrases } from '../../platform/lib/text/phrases.ts'
 import { type Content, needsOf, type Pesan } from './pertolongan.ts'
 
 const CALL = 'tele?[pf]h?[ou]?n\\w*|nele?[pf]on|telp|tlp|tlpn|calls?'
-const HEAR = '(?:men)?d[ae]ng[ae]r|dgr|krungu|mireng|ngadangu|ngadenge|kadenge|hear'
-const DEAF = 'tuli|tuna ?(?:rungu|wicara)|bude[gk]|bisu|torek|bonge|deaf'
-const CANNOT = '(?:tidak|kurang|susah|sulit|can t) (?:bisa |kuat )?'
-const WRITING = '(?:di ?|lewat |pakai |via )?(?:sms|wa|chat|ketik|tulis\\w*|teks)'
+const HEAR =
+  '(?:men)?d[ae]ng[ae]r|dgr|krungu|mireng|midh?anget|ngadangu|ngadenge|kadenge|nguping|ngupingkeun|hear'
+const SPEAK = '(?:ber)?bicara|(?:ng)?omong|nyarios|nyarita|wicanten|speak|talk'
+const DEAF =
+  'tuli|(?:tuna ?|disabilitas |difabel )(?:rungu|wicara)|budh?e[gk]|pekak|bisu|gagu|pireu|torek|bonge|deaf'
+const EARS = '(?:pendeng[ae]ran|pangrungu|pamireng|pangdangu|dedengean)\\w*'
+const HEARS_BADLY = `(?:gangguan|masalah|hambatan) ${EARS}|alat bantu deng[ae]r|hearing aids?|hard of hearing
+  |${EARS} ~(?:(?:ber)?kurang|kirang|terganggu|lemah|rusak|hilang|bermasalah|suda)`
+const CANNOT =
+  '(?:tidak|kurang|kirang|susah|sesah|sulit|kesulitan|hese|angel|(?:ng)?ga?k?bi?sa?|o?raiso|can t) (?:bisa |saged |kuat )?'
+const WRITING = '(?:di ?|lewat |pakai |via )?(?:sms|wa|chat|ketik|tulis\\w*|teks|serat)'
 const RELATIVE =
   `(?:anak|ibu|bapak|ayah|suami|istri|adik|kakak|nenek|kakek|cucu|mertua|tetangga|saudara|emak|bojo|pun|dia|ia
   |son|daughter|mother|father|husband|wife|child|neighbour)(?:ku|nya|ne|na)?`.replaceAll(/\s/g, '')
@@ -26,7 +33,10 @@ const SAYS: Readonly<Partial<Record<Need, RegExp>>> = {
     `(?<!tidak (?:bisa |paham |ngerti )?)(?:(?:bahasa|bhs|basa) isyarat|bisindo|sign language)|jbi`,
   ),
   tulisan:
-    compilePhrases(`${OWN}(?:${DEAF}|${CANNOT}(?:${HEAR})(?! (?:kabar|berita|info\\w*|ada))|hard of hearing)
+    compilePhrases(`${OWN}(?:${DEAF}|${CANNOT}(?:${HEAR})(?! (?:kabar|berita|info\\w*|ada))|${HEARS_BADLY})
+    ${OWN}${CANNOT}(?:${SPEAK})(?! (?:bahasa|basa|bhs|indonesia\\w*|dengan|dgn|sama|ke|karo|to|with|apa))
+    (?:${DEAF}) (?:\\w+ ){0,6}jangan (?:di ?)?(?:${CALL})
+    jangan (?:di ?)?(?:${CALL}) ~(?<!(?:atau|dan|maupun|jangan|apalagi) )(?:lewat|pakai|pake|via|cukup) (?:sms|chat|tulisan|teks)
     ${CANNOT}(?:di ?|terima |angkat |take )?(?:${CALL})(?! (?:ke|kantor|dinas|1\\d\\d))
     (?:jangan|don t|do tidak) (?:di ?)?(?:${CALL}) ~(?:${WRITING} (?:saja|aja|aj|wae|mawon)|text)
     ${WRITING} (?:saja|aja|aj|wae|mawon) ~jangan (?:di ?)?(?:${CALL})|text only`),

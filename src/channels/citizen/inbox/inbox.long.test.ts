@@ -81,8 +81,39 @@ test('who says that she is deaf is promised a written answer, and the officer is
   assert.match(await send('PETUGAS', '628120009999'), /akan menelepon/)
 })
 
+test('however she says that a call is of no use, by SMS or WhatsApp, none is promised', async () => {
+  const texts = [
+    'pak saya ada gangguan pendengaran, mau tanya bansos',
+    'kuping sy udh ga denger pak',
+    'kulo mboten saged midhanget, nyuwun dipun serat mawon',
+    'aku ra iso omong, ojo ditelpon',
+    'abdi teu tiasa nguping, ulah nelepon',
+    'punten abdi pireu',
+    'gue gabisa denger min, chat aja',
+    'Ibu saya tunarungu ini hpnya, tlg jgn ditelp ya lewat sms',
+    'saya penyandang disabilitas rungu',
+    'habis stroke saya susah bicara',
+    'pendengaran saya kurang',
+    'sy pake alat bantu dengar, kalo telpon ga jelas',
+  ]
+  const called = []
+  for (const [n, text] of texts.entries()) {
+    const from = { nomor: `6281300000${10 + n}`, ...(n % 2 === 1 && { isWhatsapp: true as const }) }
+    const first = await smsDesk.answer({ ...from, text, pesan_id: randomUUID() })
+    const second = await smsDesk.answer({ ...from, text: 'PETUGAS', pesan_id: randomUUID() })
+    if (first?.includes('menelepon') || !second?.includes('Anda tidak ditelepon')) called.push([text, second])
+  }
+  assert.deepEqual(called, [])
+})
+
 test('a deaf sender in danger is not only told to call', async () => {
   assert.match(await send('saya tuli, suami saya memukuli saya setiap hari'), /WhatsApp SAPA 08111129129/)
+  await send('saya tuli, anak saya kejang dan tidak sadar', '628120009997')
+  assert.ok(
+    (await send('Kantornya buka jam berapa?', '628120009997')).includes(
+      wordsIn('id').bahaya.sms.tanpaTelepon,
+    ),
+  )
   assert.doesNotMatch(await send('suami saya memukuli saya setiap hari', '628120009998'), /WhatsApp/)
 })
 

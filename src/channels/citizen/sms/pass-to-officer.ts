@@ -71,9 +71,11 @@ export async function passToOfficer(
   if (isUnderstood && !(await hasThread(deps, asked))) return null
   // an answer days later could expose a sender who asked for secrecy
   const awaits = isSecret(dialog) ? 'nothing' : 'reply'
-  const { due, vital, isPromised } = await openPertolongan(deps, { ...asked, awaits })
+  const { due, vital, needs, isPromised } = await openPertolongan(deps, { ...asked, awaits })
   // nobody is told to wait while a life is at stake
   if (vital)
-    return lead === wordsIn(bahasa).sms.belumPaham ? formatHelp(bahasa, masuk, vital, isPromised) : lead
+    return lead === wordsIn(bahasa).sms.belumPaham
+      ? formatHelp(bahasa, masuk, vital, isPromised, needs)
+      : lead
   return awaits === 'reply' ? `${lead} ${formatPromise(bahasa, due)}` : null
 }
