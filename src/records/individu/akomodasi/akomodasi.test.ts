@@ -13,6 +13,7 @@ import {
   DESA,
 } from '../../../../test/support/regency.ts'
 import { enterFamily, moveAway, type Sought, woman } from '../../../../test/support/twin/people.ts'
+import { findHandoverNeeds } from '../../../core/kepesertaan/payee/handover-needs.ts'
 import { findNeeds, recordNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
@@ -20,6 +21,7 @@ import { eraseIndividu } from '../erasure/erase-individu.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
+await appointElsewhere(regency, 'tarno', '3301')
 const ask = createOfficeClient(regency)
 const site = createSampleApp({ setara: regency.setara })
 after(async () => {
@@ -107,6 +109,13 @@ test('what a form asks for a known person stays on its case', async () => {
   assert.deepEqual(await needsOf(individu_id), [])
 })
 
+test('the form that replaces her record begins with what her cases have asked, so that it ends nothing unseen', async () => {
+  const her = await enter('Tati Sumiati', 6)
+  await propose(her, { akomodasi: { akomodasi: 'isyarat' } })
+  const url = `/petugas/individu/recordAkomodasi?individu_id=${her.individu_id}`
+  assert.match((await ask('budi', 'GET', url)).body, /belum dipastikan.*value="isyarat" checked/s)
+})
+
 test('who asks to be met elsewhere must say whether she hides, and is hidden only if she does', async () => {
   const her = woman('Kokom Komariah', 4)
   await assert.rejects(propose(her, { cara: { cara: 'tempat_lain' } }), /422[^]*apakah nama ini dirahasiakan/)
@@ -140,10 +149,29 @@ test('a client that does not know the question about needs still sends its form'
 test('needs move with her to another regency', async () => {
   const her = await enter('Nenden Sari', 5)
   await record('budi', her, { akomodasi: ['dibacakan'] })
-  await appointElsewhere(regency, 'tarno', '3301')
   await moveAway(regency, her, '2026-11-01')
   const arrived = arrivedIdOf(uuidFrom('pindah', her.individu_id), her.individu_id)
   assert.deepEqual(await needsOf(arrived), ['dibacakan'])
+})
+
+test('after a move, "see me alone" bars relatives from her money only if an officer had heard it', async () => {
+  const barred = []
+  for (const isHeard of [true, false]) {
+    const her = await (isHeard ? enter('Yayah Didengar', 7) : enter('Odah Dititipi', 8))
+    const { individu_id } = her
+    await record('budi', her, { akomodasi: [isHeard ? 'sendirian' : 'mudah'] })
+    // as her own key stores it, or the family's card
+    const which = { akomodasi_id: randomUUID(), individu_id, kode_kabkota: '3201', perkara_id: null }
+    await act(regency, 'sistem', (a) =>
+      recordNeeds(a, [{ ...which, taraf: isHeard ? 'tetap' : 'tambah', needs: ['mudah', 'sendirian'] }]),
+    )
+    await moveAway(regency, her, '2026-11-01')
+    const arrived = arrivedIdOf(uuidFrom('pindah', individu_id), individu_id)
+    assert.deepEqual(await needsOf(arrived), ['mudah', 'sendirian'])
+    const found = await act(regency, 'sistem', (a) => findHandoverNeeds(a, '3301', [arrived]))
+    barred.push(found.get(arrived)?.isAloneHeard)
+  }
+  assert.deepEqual(barred, [true, false])
 })
 
 test('erasure reaches her needs', async () => {

@@ -67,17 +67,20 @@ async function lookForm(act: Act, typed: Readonly<Record<string, unknown>>): Pro
   if (!isUuidText(id)) return null
   const { individu_id } = await openPerson(act, id, 'dilayani')
   const title = shownName(await findFakta(act, individu_id))
+  const known = await findNeeds(act, [individu_id])
+  const isVillage = NEIGHBOURS.includes(act.actor.peran)
+  // saving ends what her cases have asked too, so the officer must see it
+  const cases = isVillage ? [] : known.entries(individu_id).flatMap(({ perkara_id }) => perkara_id ?? [])
   const page = {
     title,
-    sections: await lookAkomodasi(act, individu_id),
+    sections: await lookAkomodasi(act, individu_id, cases),
     beside: [],
     links: [],
     presets: [],
     back: { href: `/petugas/individu/${individu_id}?keperluan=dilayani`, text: title },
   }
-  if (NEIGHBOURS.includes(act.actor.peran))
-    return { ...page, values: {}, chosen: { individu_id, desa_boleh_tahu: 'ya' } }
-  const { needs, note, supporter, isShared } = (await findNeeds(act, [individu_id])).of(individu_id)
+  if (isVillage) return { ...page, values: {}, chosen: { individu_id, desa_boleh_tahu: 'ya' } }
+  const { needs, note, supporter, isShared } = known.of(individu_id, cases)
   const confirmed = supporter?.isConfirmed ? supporter : null
   const values = {
     akomodasi: needs,
