@@ -197,6 +197,31 @@ test('a ticket shows only the day of somebody who is met alone, or who hides fro
   assert.deepEqual(rows, [{ segel: 2 }])
 })
 
+test('an ordinary form’s ticket reads no hour or place once she hides', async () => {
+  const { perkara_id, individu_id } = await createAsker('Bu Mengungsi', [])
+  await giveNeeds(regency, { individu_id, perkara_id, needs: ['mudah'], taraf: 'tambah' })
+  await seal(regency, individu_id)
+  await take('budi', perkara_id, 'arrangeVisit', ARRANGED)
+  assert.equal(await readTicket(perkara_id), 'An officer will meet you on 12 November 2026.')
+})
+
+test('the inbox tells the verifier to bring an interpreter, and names nobody whose case is private', async () => {
+  const open = await createAsker('Bu Terbuka', ['isyarat'])
+  const hidden = await createAsker('Bu Tertutup', ['isyarat'], 'khusus')
+  const check = async (who: OfficerName): Promise<void> => {
+    const rows = (await read(who, '/petugas/tugas')).split('<tr')
+    const rowOf = (id: string): string => rows.find((row) => row.includes(id)) ?? assert.fail('no row')
+    assert.doesNotMatch(rowOf(hidden.perkara_id), /Tertutup|isyarat/)
+    assert.match(rowOf(open.perkara_id), /Bu Terbuka.*Pakai juru bahasa isyarat/s)
+  }
+  await check('budi')
+  assert.partialDeepStrictEqual(await act(regency, 'budi', (own) => readItems(own, arrangeWork)), [
+    { perkara_id: hidden.perkara_id, individu_id: null },
+  ])
+  for (const { visit } of [open, hidden]) await visit({ terpenuhi: [] })
+  await check('hendra')
+})
+
 test('a visit confirms the needs of a member without a case, and an older app erases none', async () => {
   const { keluarga_id, members } = await createWaitingFamily(regency, ['Bu Induk', 'Dik Tanpa Kasus'])
   const [mother = assert.fail(), child = assert.fail()] = members

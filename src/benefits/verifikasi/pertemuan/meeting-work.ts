@@ -4,17 +4,18 @@ import { inRegency } from '../../../platform/db/citus.ts'
 import type { Need } from '../../../core/form/need-question.ts'
 import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import { hidesPerson } from '../../../core/perkara/secret.ts'
 import { standsSql } from '../../../core/perkara/undo/standing.ts'
 import { isWithin } from '../../../core/perkara/queue/queue-store.ts'
-import { defineWork, dueAfter, type Work, type WorkItem } from '../../../core/work/work.ts'
+import { defineWork, dueAfter, type Work } from '../../../core/work/work.ts'
 import { STATUSES, WAITING } from '../kunjungan/visit-villages.ts'
 import { findUnmet, FROM_HER } from './unmet-needs.ts'
 
 /** A case that waits because of its person's needs. */
 export interface Awaited {
   perkara_id: string
-  individu_id: string
-  keluarga_id: string | null
+  /** Null for a private case, which is not named and joins no family's row. */
+  individu_id: string | null
   due: Date
   href: string
 }
@@ -31,7 +32,7 @@ export const arrangeWork: Work = defineWork('janji', {
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: PAGE,
-  waiting: async (act) => (await listUnarranged(act)).map(itemOf),
+  waiting: listUnarranged,
 })
 
 export const unmetWork: Work = defineWork('belum_terpenuhi', {
@@ -39,25 +40,20 @@ export const unmetWork: Work = defineWork('belum_terpenuhi', {
   owners: ['kepala_opd', 'petugas_lapangan'],
   whenLate: [],
   href: PAGE,
-  waiting: async (act) => (await listUnmet(act)).map(itemOf),
+  waiting: listUnmet,
 })
-
-function itemOf({ due, href, individu_id, keluarga_id }: Awaited): WorkItem {
-  return { due, href, individu_id, keluarga_id }
-}
 
 export function meetingAddress(perkara_id: string): string {
   return `${PAGE}/recordPertemuan?perkara_id=${perkara_id}`
 }
 
 function awaitedOf({ actor }: Act, row: Row, days: number): Awaited {
-  const { perkara_id, individu_id, jenis, jalur, sejak } = row
-  // a private case joins no family's row
-  const keluarga_id = jalur === 'khusus' ? null : row.keluarga_id
+  const { perkara_id, jenis, sejak } = row
+  const individu_id = hidesPerson(row) ? null : row.individu_id
   // a field officer has no step in a case of health insurance, and can't open its page
   const isClosed = jenis === 'pbi' && actor.peran === 'petugas_lapangan'
   const href = isClosed ? meetingAddress(perkara_id) : `/petugas/kasus/${perkara_id}`
-  return { perkara_id, individu_id, keluarga_id, due: dueAfter(sejak, days), href }
+  return { perkara_id, individu_id, due: dueAfter(sejak, days), href }
 }
 
 /** The visits that need arranging. One arrangement serves all of a person's proposals that are visited together. */
@@ -146,7 +142,7 @@ function isAmongSql(statuses: Readonly<Record<string, readonly string[]>>): RawB
   return sql`(${sql.join(kinds, sql` or `)}) and p.tenggat is not null`
 }
 
-interface Row extends Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'jalur' | 'keluarga_id'> {
+interface Row extends Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'jalur' | 'tak_rahasia'> {
   individu_id: string
   /** When it reached its status. */
   sejak: Date
@@ -155,7 +151,7 @@ interface Row extends Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'jalur' | 'kelua
 /** The cases that meet any condition, of living people of whom something about needs is stored, also under a merged record. */
 async function readCases({ tx, actor }: Act, ...conditions: readonly RawBuilder<unknown>[]): Promise<Row[]> {
   const select = (condition: RawBuilder<unknown>): RawBuilder<Row> => sql`
-    select p.perkara_id, p.jenis, p.jalur, p.individu_id, p.keluarga_id, p.created_at, (select max(e.waktu) from peristiwa e
+    select p.perkara_id, p.jenis, p.jalur, p.individu_id, p.tak_rahasia, p.created_at, (select max(e.waktu) from peristiwa e
       where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'e')} and e.dari <> e.ke) as sejak
     from perkara p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
     where ${condition} and ${inRegency(tx, 'p')} and ${isWithin(actor.tugas)}

@@ -45,6 +45,17 @@ test('only a verifikator can see who was drawn, or that a case came through a co
   assert.doesNotMatch(body, /Sariyem|Made/, 'a list opens nobody')
 })
 
+test('the work names the client and her case to the verifikator alone', async () => {
+  const own = await act(regency, 'budi', (a) => readItems(a, callBacksWork))
+  const { rows } = await testDb.owner.query('select perkara_id, individu_id from persetujuan')
+  for (const row of rows) assert.partialDeepStrictEqual(own, [{ ...row, href: url(row) }])
+  const late = await act(regency, 'hendra', (a) => readItems(a, callBacksWork, 'supervisor'))
+  assert.deepEqual(
+    late.map(({ individu_id, perkara_id }) => individu_id ?? perkara_id),
+    [undefined, undefined],
+  )
+})
+
 test("opening the client's data for a call is logged, and the client can see it", async () => {
   const { body } = await ask('budi', 'GET', url(satu))
   assert.match(body, /Bu Sariyem/)

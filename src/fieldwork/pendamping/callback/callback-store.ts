@@ -9,6 +9,7 @@ import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { tugasFor } from '../../../core/perkara/options.ts'
+import { hidesPersonSql } from '../../../core/perkara/secret.ts'
 import { type Work, defineWork, dueAfterSql } from '../../../core/work/work.ts'
 
 export interface Panggilan {
@@ -133,6 +134,14 @@ export const callBacksWork: Work = defineWork('panggilan', {
   owners: [PERAN_PANGGILAN],
   whenLate: ['kepala_opd'],
   href: '/petugas/panggilan',
-  waiting: () =>
-    sql`select ${dueAfterSql('b.created_at', 14)} as due, b.perkara_id from panggilan_balik b where ${WAITS}`,
+  waiting(_act, reader) {
+    const due = dueAfterSql('b.created_at', 14)
+    // only the caller may know who was drawn
+    if (reader !== 'owner') return sql`select ${due} as due from panggilan_balik b where ${WAITS}`
+    return sql`
+      select ${due} as due, b.perkara_id, p.individu_id, '/petugas/panggilan/' || b.perkara_id::text as href
+      from panggilan_balik b
+      left join perkara p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota and not ${hidesPersonSql()}
+      where ${WAITS}`
+  },
 })

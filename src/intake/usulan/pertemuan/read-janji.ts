@@ -8,9 +8,10 @@ import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { todayOf } from '../../../core/periode/local-day.ts'
 import type { OwnPart, Paragraph } from '../../../core/perkara/citizen/citizen.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import { hidesPerson } from '../../../core/perkara/secret.ts'
 import { findPertemuan, type Janji, type Stored } from './pertemuan-store.ts'
 
-type Which = Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'kode_kabkota'>
+type Which = Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'kode_kabkota' | 'jalur' | 'tak_rahasia'>
 
 /** By case, the newest arrangement, unless its day is over or the visit has followed it. */
 export async function findComing(
@@ -41,7 +42,8 @@ interface Told {
 
 export async function findTold(act: Act, perkara: Which): Promise<Told> {
   const { asked, isAlone, isHers } = await findAsked(act, perkara)
-  if (isAlone || isHers) return { asked, isDayOnly: isAlone }
+  // a form that asked for no secrecy may be his from whom she has fled since
+  if (isAlone || (isHers && hidesPerson(perkara))) return { asked, isDayOnly: isAlone }
   const { rows: sealed } = await sql`select from individu
     where individu_id = ${perkara.individu_id} and kode_kabkota = ${perkara.kode_kabkota} and protection_level <> 'biasa'`.execute(
     act.tx,
@@ -61,7 +63,8 @@ async function findAsked(act: Act, { perkara_id, individu_id }: Which): Promise<
   const { needs } = known.of(id, [perkara_id])
   const own = known.entries(id).filter((entry) => entry.perkara_id === perkara_id)
   return {
-    asked: needs.filter((need) => own.some((entry) => entry.needs.includes(need))),
+    // a box that was unticked since would show whether her record has that need
+    asked: needs.filter((need) => own.at(-1)?.needs.includes(need)),
     isAlone: needs.includes('sendirian'),
     isHers: own.some(({ taraf }) => taraf !== 'kasus'),
   }

@@ -199,6 +199,13 @@ test('a form’s ticket reads and changes only what its case asked, and her own 
   assert.equal(await workOf('Pak Baru'), '', 'he has no aid yet')
 })
 
+test('ticking and unticking a need tells a form’s sender nothing of her record', async () => {
+  const known = await createCase(regency, 'Bu Diintip', 'diajukan', 'langsung')
+  await hear(known.warga, { needs: ['isyarat'] })
+  assert.match(plain((await save(known, ['isyarat'])).body), /juru bahasa/i)
+  assert.doesNotMatch(plain((await save(known, [])).body), /juru bahasa/i)
+})
+
 test('a correction that found nobody looks like one that did, and its officer reads the need', async () => {
   const { individu_id } = await createFamily(regency, 'Bu Ketemu', DESA)
   const found = await act(regency, 'sistem', (a) => findFakta(a, individu_id))
@@ -294,6 +301,33 @@ test('with "see me alone" his brother collects no more, and somebody else only o
   assert.match(await workOf('Kang Asep'), /apakah uangnya sampai/)
   assert.equal(await arrange(him, { ...friend, ditanya_sendirian: true }), '')
   assert.equal(await workOf('Kang Asep'), '')
+})
+
+test('in a family of five, a signer and a collector change nothing for its aid or for the member who hides', async () => {
+  const others = ['Isyana Lima', 'Wakil Lima', 'Sembunyi Lima', 'Bungsu Lima']
+  const head = await createFamily(regency, 'Mbah Lima', DESA, { ...AID, others })
+  const [signer = assert.fail(), collector = assert.fail(), hidden = assert.fail()] = head.others
+  const seal = ({ individu_id }: Someone) => {
+    const sealing = { peristiwa_id: randomUUID(), individu_id, diminta_oleh: 'diri' }
+    return act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
+  }
+  const hers = await giveOwnTicket(regency, signer)
+  await save(hers, ['isyarat'])
+  await hear(hidden, { needs: ['dibacakan', 'sendirian'], isShared: true })
+  await seal(hidden)
+  assert.equal(await arrange(head, { cara_terima: 'diambilkan', wakil_id: collector.individu_id }), '')
+  await request(hers, 'sendiri')
+  assert.deepEqual(await listed('Mbah Lima', 'Sembunyi Lima'), ['diambilkan Wakil Lima', 'missing'])
+  const family = `/petugas/keluarga/${head.keluarga_id}?keperluan=dilayani`
+  const [office, village] = [(await ask('budi', 'GET', family)).body, (await ask('rina', 'GET', family)).body]
+  assert.match(office, /Isyana Lima.*Pakai juru bahasa isyarat/s)
+  assert.match(village, /^(?!.*Pakai juru).*Isyana Lima/s)
+  for (const page of [office, village, await read(hers), await read(await giveOwnTicket(regency, head))])
+    assert.doesNotMatch(page, /Sembunyi Lima|Temui sendirian/)
+  const exposing = { cara_terima: 'diambilkan', wakil_id: hidden.individu_id }
+  assert.match(await arrange(head, exposing), /nomor_wakil/)
+  await seal(collector)
+  assert.equal(await cellOf(head), 'sendiri')
 })
 
 test('where a relative is the family’s payee, "see me alone" becomes an officer’s work', async () => {
