@@ -5,7 +5,8 @@ import { findNeedsInWords } from './sender-needs.ts'
 const SAID = {
   tulisan: `saya tuli | sy tunarungu mau tanya bansos | Permisi, saya tuli, tidak bisa telepon | I am deaf | abdi torek |
     kulo budeg pak | maaf sy gk bisa dengar | pendengaran terganggu, kurang dengar | jangan ditelpon, sms saja |
-    wa aja jgn telp | saya tidak bisa angkat telepon | ibu saya sakit, saya tuli | I can't hear, text only | saya tuna wicara`,
+    wa aja jgn telp | saya tidak bisa angkat telepon | ibu saya sakit, saya tuli | I can't hear, text only | saya tuna wicara |
+    saya tidak dapat mendengar | telinga saya bermasalah | kupingku wis ora pati krungu`,
   isyarat: 'perlu juru bahasa isyarat | bisa pakai bisindo? | I use sign language | ada JBI?',
   'isyarat,tulisan': 'saya tuli pakai bahasa isyarat',
   dibacakan: 'saya tunanetra, suratnya tolong dibacakan',
@@ -14,7 +15,8 @@ const SAID = {
   '': `anak saya tuli | ibu saya sudah tua dan tuli | my son is deaf | saya tidak tuli | tidak dengar kabar dari desa |
     tolong telepon saya | saya tunanetra | tidak bisa telepon ke kantor | tulis nama dengan huruf besar? | Sukamaju Jonggol |
     suami saya tidak bisa keluar rumah | cek bansos | Tulis | anak saya susah bicara | susah bicara sama pak RT |
-    ibu saya perlu alat bantu dengar | tidak bisa ngomong bahasa indonesia | jangan telepon atau lewat sms`,
+    ibu saya perlu alat bantu dengar | tidak bisa ngomong bahasa indonesia | jangan telepon atau lewat sms |
+    saya belum dapat telepon dari petugas`,
 }
 
 test('a need is read from what a sender says about herself, and nothing is guessed from a disability', () => {

@@ -15,11 +15,11 @@ const HEAR =
 const SPEAK = '(?:ber)?bicara|(?:ng)?omong|nyarios|nyarita|wicanten|speak|talk'
 const DEAF =
   'tuli|(?:tuna ?|disabilitas |difabel )(?:rungu|wicara)|budh?e[gk]|pekak|bisu|gagu|pireu|torek|bonge|deaf'
-const EARS = '(?:pendeng[ae]ran|pangrungu|pamireng|pangdangu|dedengean)\\w*'
+const EARS = '(?:pendeng[ae]ran|telinga|kuping|pangrungu|pamireng|pangdangu|dedengean)\\w*'
 const HEARS_BADLY = `(?:gangguan|masalah|hambatan) ${EARS}|alat bantu deng[ae]r|hearing aids?|hard of hearing
   |${EARS} ~(?:(?:ber)?kurang|kirang|terganggu|lemah|rusak|hilang|bermasalah|suda)`
 const CANNOT =
-  '(?:tidak|kurang|kirang|susah|sesah|sulit|kesulitan|hese|angel|(?:ng)?ga?k?bi?sa?|o?raiso|can t) (?:bisa |saged |kuat )?'
+  '(?:tidak|kurang|kirang|susah|sesah|sulit|kesulitan|hese|angel|(?:ng)?ga?k?bi?sa?|o?raiso|can t) (?:(?:bisa|dapat|mampu|saged|kuat|pati|begitu|terlalu) )?'
 const WRITING = '(?:di ?|lewat |pakai |via )?(?:sms|wa|chat|ketik|tulis\\w*|teks|serat)'
 const RELATIVE =
   `(?:anak|ibu|bapak|ayah|suami|istri|adik|kakak|nenek|kakek|cucu|mertua|tetangga|saudara|emak|bojo|pun|dia|ia
@@ -37,7 +37,7 @@ const SAYS: Readonly<Partial<Record<Need, RegExp>>> = {
     ${OWN}${CANNOT}(?:${SPEAK})(?! (?:bahasa|basa|bhs|indonesia\\w*|dengan|dgn|sama|ke|karo|to|with|apa))
     (?:${DEAF}) (?:\\w+ ){0,6}jangan (?:di ?)?(?:${CALL})
     jangan (?:di ?)?(?:${CALL}) ~(?<!(?:atau|dan|maupun|jangan|apalagi) )(?:lewat|pakai|pake|via|cukup) (?:sms|chat|tulisan|teks)
-    ${CANNOT}(?:di ?|terima |angkat |take )?(?:${CALL})(?! (?:ke|kantor|dinas|1\\d\\d))
+    ${CANNOT}(?<!dapat )(?:di ?|terima |angkat |take )?(?:${CALL})(?! (?:ke|kantor|dinas|1\\d\\d))
     (?:jangan|don t|do tidak) (?:di ?)?(?:${CALL}) ~(?:${WRITING} (?:saja|aja|aj|wae|mawon)|text)
     ${WRITING} (?:saja|aja|aj|wae|mawon) ~jangan (?:di ?)?(?:${CALL})|text only`),
   dibacakan: compilePhrases('surat\\w* ~dibacakan|(?:minta|tolong|mohon) dibacakan|read ~aloud'),
