@@ -18,7 +18,10 @@ export interface KabarRule {
   closed?: 'reason' | 'result'
   /** It lies between two letters that have its reason, and can't be contested. The social office prints none for it. */
   isInterim?: true
-  /** A refusal, a stop, a cut, a first amount or a new collector goes on paper even after an SMS: always, or in these statuses. */
+  /**
+   * A refusal, a stop, a cut, a first amount or a new collector goes on paper even after an SMS: always, or in these statuses.
+   * So does each outcome whose result is closed, or the village would read a refusal from the envelope alone.
+   */
   paper?: true | readonly string[]
   /** The statuses of its case in which it is true. Null for a notice that is about no case, or that always holds. */
   during: readonly string[] | null
@@ -81,11 +84,11 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'individu.masih_hidup': { kind: 'decision', isPrivate: false, during: null },
   'keberatan.diterima': { kind: 'news', isPrivate: true, during: ['diajukan', 'ditelaah'] },
   'keberatan.diteruskan': { kind: 'news', isPrivate: true, during: ['diteruskan'] },
-  'keberatan.dijawab': { kind: 'decision', paper: ['ditolak'], isPrivate: true, closed: 'result', during: ['dikabulkan', 'ditolak'] },
-  'keberatan.dikabulkan': { kind: 'decision', isPrivate: true, closed: 'result', during: ['dikabulkan'] },
+  'keberatan.dijawab': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: ['dikabulkan', 'ditolak'] },
+  'keberatan.dikabulkan': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: ['dikabulkan'] },
   'keberatan.ditolak': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: ['ditolak'] },
   'pbi.akan_berakhir': { kind: 'task', only: 'letter', isPrivate: true, closed: 'reason', during: ['penghapusan_diusulkan'], toFamily: 'jaminanAkanBerakhir' },
-  'pbi.aktif': { kind: 'decision', isPrivate: true, closed: 'result', during: ['aktif'], replacedBy: 'pbi.berakhir' },
+  'pbi.aktif': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: ['aktif'], replacedBy: 'pbi.berakhir' },
   'pbi.berakhir': { kind: 'decision', paper: true, isPrivate: true, closed: 'reason', during: ['nonaktif'], replacedBy: 'pbi.aktif', toFamily: 'jaminanBerakhir' },
   'pbi.ditolak': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: ['ditolak'] },
   'pbi.bergeser': { kind: 'news', isPrivate: true, during: ['diusulkan', 'menunggu_pengesahan'] },
