@@ -15,7 +15,7 @@ const PLAYED_YEAR = addPeriode(periodeOf(new Date()), -1).slice(0, 4)
 
 /** A page of each duty as its officer sees it in the demo; with a selector, what it leads to on that page. */
 const DUTIES = [
-  ['antrean-1366', 'verifikator', '/petugas/tugas?jenis=usulan', ''],
+  ['antrean-1366', 'verifikator', '/petugas/tugas', ''],
   ['bnba-1366', 'kepala_opd', '/petugas/bnba?unit=keluarga&bantuan=tidak', ''],
   ['bukaan-1366', 'dpo', '/petugas/bukaan', ''],
   ['desa-1366', 'operator_desa', '/petugas/desa', ''],

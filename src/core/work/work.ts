@@ -41,8 +41,6 @@ export interface Work {
   href: string
   /** Somebody may be in danger, so it stands above all other work. */
   isUrgent?: true
-  /** Nobody's aid waits for it, so it stands last and causes no e-mail. */
-  isUpkeep?: true
   /** Why it has no deadline. */
   undated?: string
   /** Only while this party is not on the installation. */
