@@ -139,6 +139,7 @@ test('a missing NIK is a task only where no member of an aided family has one, u
   await confirmNotes(regency)
   const [task, ...others] = await itemsOf('budi', blockedAidWork)
   assert.deepEqual([task?.individu_id, others], [await idOf('Debora Murib'), []])
+  assert.match(await open('budi', BOARD), /menahan bantuan.*Debora Murib/)
   await fillForm(app, 'budi', task?.href ?? '', [])
   assert.deepEqual(await itemsOf('budi', blockedAidWork), [])
 

@@ -24,6 +24,7 @@ import {
   uploadOf,
 } from '../../../test/support/measures/survei.ts'
 import { sendTable } from '../../../test/support/files/table-form.ts'
+import { INBOX } from '../../core/perkara/queue/queue-address.ts'
 import { eraseNames } from './erase-names.ts'
 import { addPublicRoutes } from './public-routes.tsx'
 import { findNilai, pickNilai } from '../indikator/find-indikator.ts'
@@ -318,7 +319,7 @@ test('the office is sent to every poor family that was missed or is doubtful, an
   const names = (await read('asep', '/petugas/tawaran')).match(/Warga \d+/g)
   assert.deepEqual(names?.toSorted(), ['Warga 5', 'Warga 7', ...missed.map(({ nama }) => nama)].toSorted())
   assert.match(await read('asep', '/petugas'), /href="\/petugas\/tawaran\?cari=\d{10}"/)
-  assert.doesNotMatch(await read('asep', '/petugas'), /survei dihapus/)
+  assert.doesNotMatch(await read('asep', INBOX), /survei dihapus/)
   assert.equal((await ask('ayu', 'GET', '/petugas/tawaran')).statusCode, 403)
   const sent = {
     peristiwa_id: randomUUID(),
@@ -348,7 +349,7 @@ test('erasing a person destroys their survey family’s key, and all names go 18
   await testDb.setJam('2027-05-09T08:00:00+07:00')
   await act(regency, 'sistem', eraseNames)
   assert.equal(await countOffers(), missed.length + 1)
-  assert.match(await read('asep', '/petugas'), /Nama dari survei dihapus 9 Mei 2027/)
+  assert.match(await read('asep', INBOX), /Nama dari survei dihapus 9 Mei 2027/)
   await testDb.setJam('2027-05-09T10:00:00+07:00')
   await act(regency, 'sistem', eraseNames)
   assert.deepEqual([await keysOf(3), await countOffers()], [0, 0])

@@ -15,6 +15,7 @@ import {
   type RepairRow,
 } from '../board-store.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
+import type { Blocked } from '../look-blocked.ts'
 import { type FaultyVillage, hrefOfVillage } from '../village-store.ts'
 import { FIRST_VILLAGES, UnreferredVillages } from './unreferred-desa.tsx'
 
@@ -26,6 +27,7 @@ interface BoardPageProps {
   counts: readonly RepairCount[]
   rows: readonly RepairRow[]
   unreferred: readonly UnreferredDesa[]
+  blocked: Blocked | null
   faulty: readonly FaultyVillage[]
   /** Somebody was finished just before. */
   isDone: boolean
@@ -35,11 +37,12 @@ interface BoardPageProps {
 
 /** Everything that is to be mended in the officer's region: by kind, by owner, and by age. */
 export function BoardPage(props: BoardPageProps) {
-  const { query, counts, rows, unreferred, faulty, isDone, villageOf } = props
+  const { query, counts, rows, unreferred, faulty, blocked, isDone, villageOf } = props
   const [first] = rows.filter(({ nama_lengkap }) => nama_lengkap !== null)
   const kinds = [...Map.groupBy(counts, ({ macam }) => macam).values()]
   const isCut = kinds.some((own) => sumBy(own, ({ jumlah }) => jumlah) >= MOST_COUNTED)
-  const sum = (name: 'jumlah' | 'terlambat') => `${sumBy(counts, (one) => one[name])}${isCut ? '+' : ''}`
+  const sum = (name: 'jumlah' | 'terlambat') =>
+    `${sumBy(counts, (one) => one[name]) + (blocked?.[name] ?? 0)}${isCut ? '+' : ''}`
   return (
     <>
       <div class="row">
@@ -58,9 +61,10 @@ export function BoardPage(props: BoardPageProps) {
           <span class="tag good">{say('perbaiki.beres')}</span>
         </p>
       )}
-      <Filters {...props} />
+      {blocked && <Sections sections={[blocked.section]} />}
+      {counts.length > 0 && <Filters {...props} />}
       {rows.length > 0 && <Rows {...props} />}
-      {rows.length + unreferred.length + faulty.length === 0 && <p>{say('perbaiki.kosong')}</p>}
+      {rows.length + unreferred.length + faulty.length === 0 && !blocked && <p>{say('perbaiki.kosong')}</p>}
       {rows.length === PAGE && <NextPage {...props} />}
       <UnreferredVillages
         villages={unreferred}

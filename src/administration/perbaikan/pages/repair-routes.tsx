@@ -22,6 +22,7 @@ import { BoardPage } from './board-page.tsx'
 import { BOARD, type BoardQuery, countRepairs, listRepairs, OWNERS, REPAIR_KINDS } from '../board-store.ts'
 import { findPeopleAnomali } from '../../../intake/impor/check/recheck-people.ts'
 import { hrefOfVillage, listFaultyVillages, listVillagers, type Opportunity } from '../village-store.ts'
+import { lookBlocked } from '../look-blocked.ts'
 import { VillagePage } from './village-page.tsx'
 import { showMend } from './mend-page.tsx'
 import { hasRepairs, readMend, type Mend, type MendDeps } from '../mend-store.ts'
@@ -106,6 +107,7 @@ function addBoard(scope: FastifyInstance, deps: MendDeps): void {
           query={query}
           counts={await countRepairs(act)}
           rows={rows}
+          blocked={await lookBlocked(act)}
           unreferred={hasVillages('tanpa_nik') ? await listUnreferred(act) : []}
           faulty={hasVillages('anomali') ? await listFaultyVillages(act) : []}
           isDone={isDone}

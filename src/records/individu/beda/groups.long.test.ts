@@ -148,7 +148,7 @@ test('each field is one decision after 30 rows, is not asked twice, and is undon
   const impor_id = await store(file, LATER)
   assert.deepEqual(await waiting(), ['Dinding 30/34', 'Lantai 30/34', 'Pekerjaan 30/34'])
   assert.equal((await decide('Pekerjaan')).match(/name="beda_keliru"/g)?.length, 30)
-  await decide('Lantai')
+  assert.doesNotMatch(await decide('Lantai'), /<summary>Baca/, 'the rows are not folded away')
   await decide('Dinding', 'diabaikan')
   assert.deepEqual(new Set(await readFact(ids, 'pekerjaan')), new Set([9]))
   assert.match(await open('agus', `/petugas/impor/${impor_id}`), /verifikator hanya: Lantai, Pekerjaan/)
