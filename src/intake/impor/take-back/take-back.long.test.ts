@@ -299,10 +299,9 @@ test('what a row adds to an address is stored, shown, and leaves with the file',
   }
   await applyWork(await store([{ ...row, alamat: 'Gang Mawar 2' }]))
   const later = await store([{ ...row, rt: '1', rw: '2' }])
-  assert.equal(await kindsOf(later), 'alamat', 'an officer wrote this address')
-  await applyWork(later)
+  assert.equal(await kindsOf(later), '', 'detail contradicts no officer’s address')
   assert.equal((await factsOf(row)).alamat, 'Gang Mawar 2 RT 1 RW 2')
-  await applyWork(await store([{ ...row, alamat: 'Gang Mawar 2 No 3' }]))
+  await store([{ ...row, alamat: 'Gang Mawar 2 No 3' }])
   assert.equal(await kindsOf(await store([{ ...row, alamat: 'Gang Mawar 3 No 2' }])), 'alamat')
   assert.equal(await kindsOf(await store([{ ...row, alamat: 'Gg. Mawar 2/3' }])), '')
 })

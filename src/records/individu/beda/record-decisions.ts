@@ -25,7 +25,7 @@ export async function recordDecisions(act: Act, list: readonly Decided[], bukti:
         impor_id: row.impor_id,
         baris: row.baris,
         hal: row.hal,
-        hasil: hasilOf(row, isApplied),
+        hasil: resultOf(row, isApplied),
         bukti,
         ...(fields.length > 0 && { kolom: [...fields], dibaca: isRead }),
       },
@@ -34,13 +34,13 @@ export async function recordDecisions(act: Act, list: readonly Decided[], bukti:
 }
 
 function outcomeOf({ row, fields, isApplied }: Decided): Outcome {
-  if (fields.length === 0) return { row, kolom: {}, hasil: hasilOf(row, isApplied) }
+  if (fields.length === 0) return { row, kolom: {}, hasil: resultOf(row, isApplied) }
   const kolom = withState(row.kolom, fields, isApplied ? 'diterapkan' : 'diabaikan')
   if (listFields(kolom, WAITING).length > 0) return { row, kolom, hasil: null }
-  return { row, kolom, hasil: hasilOf(row, listFields(kolom, ['diterapkan']).length > 0) }
+  return { row, kolom, hasil: resultOf(row, listFields(kolom, ['diterapkan']).length > 0) }
 }
 
-function hasilOf({ ditarik }: StoredBeda, isApplied: boolean): StoredBeda['hasil'] {
+function resultOf({ ditarik }: StoredBeda, isApplied: boolean): StoredBeda['hasil'] {
   if (ditarik) return isApplied ? 'dibatalkan' : 'diterapkan'
   return isApplied ? 'diterapkan' : 'diabaikan'
 }
