@@ -64,11 +64,11 @@ async function assertAsPage(rows: readonly Row[]): Promise<void> {
   const page = rowsOf((await ask('hendra', 'GET', '/petugas/rencana')).body).split('\n')
   const isAssumed = page.some((line) => line.includes('Bila medan terberat'))
   const shown = rows.filter(
-    ({ part, unit }) => /^(Masukan|Beban|Kebutuhan|Biaya|Pemb)/.test(part) && unit[0] !== '(',
+    ({ part, unit }) => /^(Masukan|Beban|Kebutuhan|Biaya|Pemb|Jam)/.test(part) && unit[0] !== '(',
   )
   assert.ok(shown.length > 55)
   for (const { part, label, value, worst, unit } of shown) {
-    const figures = part === 'Masukan' || !isAssumed ? [value] : [value, worst]
+    const figures = ['Masukan', 'Jam kantor'].includes(part) || !isAssumed ? [value] : [value, worst]
     const start = [label, ...figures.map((one) => formatAmount(Number(one), unit))].join(' | ')
     assert.ok(
       page.some((line) => `${line} |`.startsWith(`${start} |`)),

@@ -5,7 +5,7 @@ export interface Term {
 }
 type Operand = Term | number
 
-function termOf(one: Operand): Term {
+export function termOf(one: Operand): Term {
   return typeof one === 'number' ? { value: one, formula: String(one) } : one
 }
 
@@ -35,6 +35,11 @@ export function round({ value, formula }: Term): Term {
 export function largest(...operands: Operand[]): Term {
   const { value, formula } = join(',', operands, (a, b) => Math.max(a, b))
   return { value, formula: `MAX${formula}` }
+}
+
+export function smallest(...operands: Operand[]): Term {
+  const { value, formula } = join(',', operands, (a, b) => Math.min(a, b))
+  return { value, formula: `MIN${formula}` }
 }
 
 /** `place` counts from 1. */

@@ -47,6 +47,26 @@ test('an empty register needs an unknown budget, not none', async () => {
     )
 })
 
+test('the office’s hours are its expected items times their declared minutes, and are called assumptions', async () => {
+  await post('rencana/recordRencana', {
+    tahun_anggaran: 2026,
+    keluarga_rencana: 10_000,
+    usulan_setahun: 840,
+    khusus_setahun: 0,
+  })
+  const page = await read()
+  assert.match(page, /^Memverifikasi usulan \| verifikator \| 70 × 12 menit \| 14 jam$/m)
+  // 110 notes × 2, a sample of 30 × 2 + 5, arrears 30 × 6 + 5, and five steps × 15: 545 minutes
+  assert.match(page, /^Di antaranya jam kepala dinas \| 9,1 jam$/m)
+  // and 70 × 12, 70 × 15, 110 × 5, 100 × 6, 280 letters × 1.5 + 4 × 5, and three steps × 15: 4,070 minutes
+  assert.match(page, /^Jam meja di dinas, sebulan \| 67,8 jam$/m)
+  // 390 letters × 6.5: in 435 villages each goes alone
+  assert.match(page, /^Penyerahan surat di desa.* \| 42,3 jam$/m)
+  // 15 + 2 + 70 × 5 + 192.5 × 1
+  assert.match(page, /^Impor pertama: tugas bertenggat \| 9,3 jam$/m)
+  assert.match((await ask('agus', 'GET', '/petugas/rencana')).body, /asumsi, belum pernah diukur di kantor/)
+})
+
 test('a typed number of families gives the team and the rupiah that were worked by hand', async () => {
   await post('rencana/recordRencana', WORKED)
   const page = await read()

@@ -1,5 +1,6 @@
 import { writeXlsx } from '../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import { type Basis, type Cells, cellsOf, FIRST_ROW, type Given, ORIGINS } from './basis.ts'
+import { HOURS_NOTE, type OfficeHours } from './compute-hours.ts'
 import { computeRencana, type Rencana } from './compute-rencana.ts'
 import { divide, largest, roundUp, subtract, type Term } from './formula.ts'
 import type { Planning } from './rencana-store.ts'
@@ -15,7 +16,13 @@ const EARLIER_NOTE =
   'Rencana ini disimpan sebelum keluarga di luar register dibagi rata: medannya mengikuti register saja.'
 
 /** The budget annex: the inputs as numbers, everything that follows from them as a formula. */
-export function writeAnnex(planning: Planning, basis: Basis, nama: string, hari: string) {
+export function writeAnnex(
+  planning: Planning,
+  basis: Basis,
+  { totals }: OfficeHours,
+  nama: string,
+  hari: string,
+) {
   const rencana = computeRencana(basis)
   const cells = cellsOf(basis)
   const title = `Pemutakhiran data ${nama}, ${planning.said.tahun_anggaran}`
@@ -36,6 +43,15 @@ export function writeAnnex(planning: Planning, basis: Basis, nama: string, hari:
       return [line.part, line.label, line, rencana.worst.lines[at] ?? null, line.unit, 'rumus', note]
     }),
     ...writeMoney(planning, rencana, firstLine + rencana.lines.length),
+    ...totals.map(({ label, hours }) => [
+      'Jam kantor',
+      label,
+      hours,
+      null,
+      'jam',
+      ORIGINS.assumed,
+      HOURS_NOTE,
+    ]),
     ...[...NOTES, ...(basis.isEarlier ? [EARLIER_NOTE] : [])].map((note) => ['Catatan', note]),
   ]
   return writeXlsx({ nama: 'Anggaran', widths: [13, 56, 18, 20, 18, 14, 130], rows })

@@ -1,6 +1,8 @@
 import { Type } from 'typebox'
 import { say } from '../../../platform/lib/language.ts'
 import type { MedanDesa } from '../../../records/individu/medan.ts'
+import { HOURS_NOTE, type OfficeHours } from '../compute-hours.ts'
+import { lookHours } from '../look-hours.ts'
 import { EARLIER } from '../inputs.ts'
 import { totalsOf } from '../kebutuhan.ts'
 import { BOARD } from '../look-board.ts'
@@ -18,12 +20,13 @@ export const RENCANA = '/petugas/rencana'
 export function showRencana(props: {
   actor: Actor
   planning: Planning
+  hours: OfficeHours | null
   recorded: ReadonlyMap<string, MedanDesa>
   tried: number | undefined
   form: FormState
   Fields: PageDeps['Fields']
 }): Shown {
-  const { actor, planning, recorded, tried, form } = props
+  const { actor, planning, hours, recorded, tried, form } = props
   const { said, sarana, basis, isEarlier } = planning
   const { first, rest } = lookRencana(planning, recorded, tried)
   const { tahun_anggaran } = said
@@ -53,6 +56,8 @@ export function showRencana(props: {
         isHead={actor.peran === 'kepala_opd'}
       />
       <Sections sections={first} />
+      {hours && <Sections sections={lookHours(hours)} />}
+      {hours && <p class="dim">{HOURS_NOTE}</p>}
       {basis && (
         <form class="card" id="coba" action={`${RENCANA}#coba`}>
           <props.Fields properties={{ anggaran_coba: Type.Integer() }} at="" form={form} />

@@ -10,6 +10,7 @@ import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { readForm } from '../../../core/perkara/read-input.ts'
 import { listMedan } from '../../../records/individu/medan.ts'
+import { computeHours } from '../compute-hours.ts'
 import { PLANNERS, Sarana } from '../laporan.ts'
 import { writeMedanFile } from '../medan-file.ts'
 import { printDecree } from '../print-decree.ts'
@@ -40,6 +41,7 @@ export function addRencanaPages(scope: FastifyInstance, deps: PageDeps): void {
         actor: act.actor,
         Fields: deps.Fields,
         planning,
+        hours: planning.basis && computeHours(act, deps, planning.basis),
         recorded: await listMedan(act, planning.kode_kabkota),
         tried: isRead ? typed.anggaran_coba : undefined,
         form: { body, errors: isRead ? {} : { anggaran_coba: 'galat.anggaran_coba' }, choices: {} },
@@ -51,7 +53,8 @@ export function addRencanaPages(scope: FastifyInstance, deps: PageDeps): void {
     peran: PLANNERS,
     async answer(act) {
       const { planning, basis, nama } = await getComputable(act, deps)
-      const body = await buffer(writeAnnex(planning, basis, nama, formatTanggal(dateOf(act.now))))
+      const hours = computeHours(act, deps, basis)
+      const body = await buffer(writeAnnex(planning, basis, hours, nama, formatTanggal(dateOf(act.now))))
       return { name: 'lampiran-anggaran.xlsx', type: XLSX_TYPE, body }
     },
   })
