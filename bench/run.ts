@@ -26,6 +26,8 @@ const BENCHES: Readonly<Record<string, () => Promise<{ bench: Bench }>>> = {
   'cek-waktu': () => import('./cek-waktu.ts'),
   kantor: () => import('./kantor.ts'),
   halaman: () => import('./halaman.ts'),
+  'tugas-mandiri': () => loadYear(false),
+  'tugas-kementerian': () => loadYear(true),
   keluarga: () => import('./keluarga.ts'),
   klaster: () => import('./klaster.ts'),
   cari: () => import('./cari.ts'),
@@ -38,6 +40,11 @@ const BENCHES: Readonly<Record<string, () => Promise<{ bench: Bench }>>> = {
   'kacau-jaringan': async () => ({ bench: (await import('./kacau.ts')).breakSeveralMachines }),
   'kacau-siaga': async () => ({ bench: (await import('./mesin-hilang.ts')).loseMachine }),
   'kacau-pembaruan': async () => ({ bench: (await import('./pembaruan.ts')).upgrade }),
+}
+
+async function loadYear(hasMinistry: boolean): Promise<{ bench: Bench }> {
+  const { measureYear } = await import('./tugas.ts')
+  return { bench: (jumlah) => measureYear(hasMinistry, jumlah) }
 }
 
 /** These measure the other commit themselves, so it need not have them. */

@@ -4,6 +4,8 @@ import { pino } from 'pino'
 import { addCaseRoutes } from '../../../src/channels/citizen/case/case-routes.tsx'
 import { createPenugasan, createPetugas } from '../../../src/core/petugas/petugas-store.ts'
 import { actorOf, type PeranPetugas } from '../../../src/core/petugas/petugas.ts'
+import { imporRoutes } from '../../../src/intake/impor/pages/impor-routes.tsx'
+import { createImporDeps } from '../../../src/main/assembly/impor-deps.ts'
 import { createJobs } from '../../../src/main/assembly/job-list.ts'
 import { readConfig } from '../../../src/main/settings/config.ts'
 import type { Actor } from '../../../src/platform/db/transaction.ts'
@@ -51,8 +53,8 @@ export class Office {
   #sent = 0
   today = ''
 
-  static async open(hasMinistry: boolean): Promise<Office> {
-    const regency = await createRegency(await createTestDatabase())
+  static async open(hasMinistry: boolean, wishes?: { hasRealPlans: boolean }): Promise<Office> {
+    const regency = await createRegency(await createTestDatabase(wishes))
     await appointPenandatangan(regency)
     await act(regency, 'sistem', async (sistem) => {
       const term = { mulai: '2022-01-01', sampai: null, dasar: 'SK 1/2022' }
@@ -82,7 +84,11 @@ export class Office {
       isDemo: false,
       proxies: 0,
       perMinute: 1e9,
-      routes: [doorsOf(regency), (app) => addCaseRoutes(app, cases)],
+      routes: [
+        doorsOf(regency),
+        imporRoutes(createImporDeps(regency.setara)),
+        (app) => addCaseRoutes(app, cases),
+      ],
     })
   }
 
@@ -106,6 +112,16 @@ export class Office {
     const answer = await this.app.inject({ method: 'POST', url: `/api/v1/${path}`, headers, payload })
     assert.ok(answer.statusCode === 200, `${path}: ${answer.body}`)
     return { id: payload.peristiwa_id, hasil: answer.json().hasil }
+  }
+
+  /** Sends a register, which is then checked and waits for approval. */
+  async sendRegister(payload: string): Promise<void> {
+    const [nama, listed] = this.hasMinistry ? ['joko', '&terdaftar_sejak=2026-10'] : ['agus', '']
+    const url = `/impor/usulan?tujuan=register&asal=SIKS-NG&tanggal=${this.today}${listed}`
+    const headers = { authorization: `Bearer ${TOKEN}${nama}`, 'content-type': 'text/csv' }
+    const answer = await this.app.inject({ method: 'POST', url, headers, payload })
+    assert.ok(answer.statusCode === 202, answer.body)
+    await this.work()
   }
 
   async get(nama: Officer, url: string): Promise<string> {
@@ -137,9 +153,10 @@ export class Office {
     }
   }
 
-  /** Runs every job that has a schedule. */
-  async passNight(): Promise<void> {
-    for (const [nama, { cron }] of Object.entries(this.#jobs)) if (cron) await this.work(nama)
+  /** Runs every job that has a schedule, but for these. */
+  async passNight(except: readonly string[] = []): Promise<void> {
+    for (const [nama, { cron }] of Object.entries(this.#jobs))
+      if (cron && !except.includes(nama)) await this.work(nama)
   }
 
   readSizes(): Promise<Sizes> {

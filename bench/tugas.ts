@@ -1,0 +1,55 @@
+import { sum } from '../src/platform/lib/sum.ts'
+import { playWorkload } from '../test/support/workload/play-workload.ts'
+import { computeFigures, formatMonth, formatWorkload } from '../test/support/workload/report.ts'
+import { type BenchRow, printCount, printTarget } from './row.ts'
+
+const MONTHS = 12
+
+/** An office's work in a simulated year. `families` are played, and the results are per 1,000 of a median regency. */
+export async function measureYear(hasMinistry: boolean, families = 2000): Promise<BenchRow[]> {
+  const workload = await playWorkload({
+    families,
+    months: MONTHS,
+    seed: 1,
+    hasMinistry,
+    onMonth: (periode, month) => console.log(formatMonth(periode, month)),
+  })
+  console.log(`${formatWorkload(workload)}\n`)
+  const { deskHours, headHours, letters, items, backlog } = computeFigures(workload)
+  const { plants } = workload
+  const reached = plants.filter(({ isReached }) => isReached).length
+  const rows: BenchRow[] = [
+    limitRow('Desk hours a month', deskHours, 5.5),
+    limitRow('Heads’ hours a month', headHours, 0.9),
+    limitRow('Office letters a month', letters, 26),
+    limitRow('Dated items after a first import', items.first, 10),
+    limitRow('Dated items from a repeated file', items.repeated, 0),
+    limitRow('Dated items from added RT/RW', items.withRtRw, 0),
+    backlogRow(backlog),
+    {
+      nama: 'Lies that reach a second officer',
+      hasil: `${reached} of ${plants.length}`,
+      allowance: printTarget('all', reached === plants.length),
+    },
+  ]
+  const mode = hasMinistry ? 'with the ministry' : 'on its own'
+  return rows.map((row) => ({ ...row, nama: `${row.nama}, ${mode}, ${printCount(families)} played` }))
+}
+
+function limitRow(nama: string, value: number, most: number): BenchRow {
+  return {
+    nama,
+    hasil: value.toFixed(2),
+    allowance: printTarget(most > 0 ? `≤ ${most}` : '0', value <= most),
+  }
+}
+
+/** Quarters are compared, because PKH is paid by the quarter and single months vary. */
+function backlogRow(hours: readonly number[]): BenchRow {
+  const [second, last] = [sum(hours.slice(3, 6)) / 3, sum(hours.slice(-3)) / 3]
+  return {
+    nama: 'Open desk hours at a month’s end',
+    hasil: `${hours[2]?.toFixed(2)} in month 3; means of ${second.toFixed(2)} in months 4–6 and ${last.toFixed(2)} in 10–12`,
+    allowance: printTarget('no growth', last <= second),
+  }
+}

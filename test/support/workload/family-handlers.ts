@@ -1,0 +1,82 @@
+import { KABAR_PDF } from '../../../src/administration/surat/kabar-address.ts'
+import { NEEDS } from '../../../src/core/form/need-question.ts'
+import { dwellingOf } from '../../../src/demo/simulasi/month/visits.ts'
+import { BUKTI } from '../years/life-events.ts'
+import { getRow, type Handler, linkedId, queryOf } from './world.ts'
+
+/** Visits, answers and letters. */
+export const FAMILY_HANDLERS: Readonly<Record<string, Handler>> = {
+  async dibagikan(world, nama, { keluarga_id }) {
+    const { office } = world
+    const visit = await getRow(
+      world,
+      'select kunjungan_id from kunjungan_keluarga where hasil is null and keluarga_id = $1',
+      keluarga_id,
+    )
+    await office.post(nama, 'kunjungan/recordKunjungan', {
+      ...visit,
+      hasil: 'ditemui',
+      mulai: office.today,
+      kriteria: dwellingOf(office.newId()),
+    })
+  },
+  janji: ({ office }, nama, matter) =>
+    office.post(nama, `perkara/${linkedId(matter)}/arrangeVisit`, {
+      ke: 'daftar_akhir',
+      hari_janji: office.today,
+      juru_bahasa: 'Bu Imas',
+      nama_pendamping: 'Pak Ujang',
+    }),
+  belum_terpenuhi: ({ office }, _, matter) =>
+    office.post('asep', 'kunjungan/recordPertemuan', {
+      perkara_id: linkedId(matter),
+      hasil: 'ditemui',
+      kunjungan: [{ tanggal: office.today, cara: 'kunjungan' }],
+      terpenuhi: NEEDS,
+      dijawab_sendiri: true,
+    }),
+  pengasuhan: ({ office }, nama, matter) =>
+    office.post(nama, 'pengasuhan/recordPengasuhan', {
+      individu_id: matter.individu_id,
+      hasil_pengasuhan: 'diasuh',
+      bukti: BUKTI,
+    }),
+  ditanya({ office, residents }, nama, { individu_id }) {
+    const born = residents.get(individu_id ?? '')?.tanggal_lahir ?? office.today
+    const age = Number.parseInt(office.today, 10) - Number.parseInt(born, 10)
+    const kelas_sekolah = Math.min(Math.max(age - 6, 1), 12)
+    return office.post(nama, 'individu/recordSekolah', {
+      individu_id,
+      kelas_sekolah,
+      mulai: office.today,
+      bukti: BUKTI,
+    })
+  },
+  async pesan(world, nama) {
+    const oldest = await getRow(
+      world,
+      'select pertolongan_id from pertolongan where selesai is null order by tenggat',
+    )
+    await world.office.post(nama, 'pertolongan/answerPertolongan', {
+      ...oldest,
+      hasil_pertolongan: 'terhubung',
+      catatan: 'Sudah ditelepon.',
+    })
+  },
+  surat_keputusan: ({ office }, nama) =>
+    office.download(nama, `${KABAR_PDF}?untuk=desa&cetakan=${office.newId()}`),
+  async kabar({ office }, nama, matter) {
+    const { cetakan: printed, ...village } = queryOf(matter)
+    const cetakan = printed ?? office.newId()
+    if (!printed) await office.download(nama, `${KABAR_PDF}?${new URLSearchParams({ ...village, cetakan })}`)
+    const letters = await office.query<{ surat_id: string }>(
+      'select distinct surat_id from kabar where cetakan_id = $1',
+      cetakan,
+    )
+    await office.post(nama, 'kabar/handCetakan', {
+      ...village,
+      cetakan_id: cetakan,
+      sudah_dibacakan: letters.map(({ surat_id }) => surat_id),
+    })
+  },
+}
