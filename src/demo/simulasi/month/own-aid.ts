@@ -44,7 +44,19 @@ export function ownAid(first: string, today: string): readonly Scene<Saga>[] {
     [`${second}-28`, '16:00', '', inRegency(paySecondRound)],
     [`${second}-28`, '16:00', '', inVillage((saga, own) => handOver(saga, own, 2))],
     [today, '00:10', 'adegan.penerimaDiganti', inRegency(replaceDead)],
+    ...(today.slice(0, 4) > first.slice(0, 4) ? [[today, '00:10', '', beginYear] as const] : []),
   ]
+}
+
+/** In January and February those programmes are last year's. Each is decreed again, and pays its first round. */
+async function beginYear(saga: Saga): Promise<void> {
+  const { team, periode } = saga
+  const regency = ownOf(saga.kode_kabkota, periode, [team.verifikator, team.kepala])
+  await decreeElders(saga, regency, saga.cast.elders.filter((one) => one !== rolesOf(saga).dead))
+  await transfer(saga, regency, 1, new Map())
+  const village = ownOf(villageOf(saga), periode, [team.operator, team.camat])
+  await decreeVillagers(saga, village)
+  await handOver(saga, village, 1)
 }
 
 function ownOf(owner: string, mulai: string, pair: Own['pair']): Own {
@@ -122,8 +134,7 @@ function rolesOf({ cast: { elders } }: Saga) {
   }
 }
 
-async function decreeElders(saga: Saga, own: Own): Promise<void> {
-  const { named } = rolesOf(saga)
+async function decreeElders(saga: Saga, own: Own, named: readonly Known[] = rolesOf(saga).named): Promise<void> {
   await create(own, named.length, FOR_ELDERS, {
     nama_program: 'Bantuan Lansia',
     untuk_siapa: 'individu',
