@@ -30,6 +30,12 @@ import { type Walk, walkTour } from './walk-tour.ts'
 import type { Totals } from '../../src/benefits/pembayaran/reconcile/totals.ts'
 import { sumBy } from '../../src/platform/lib/sum.ts'
 import { openChromium } from '../support/chromium.ts'
+import { findSignedIn } from '../../src/core/petugas/session-store.ts'
+import { runAct } from '../../src/platform/audit/act.ts'
+import { readMatters } from '../../src/administration/tugas/matters.ts'
+import { listInbox, listLate } from '../../src/administration/tugas/inbox.ts'
+import { DECLARED } from '../../src/main/assembly/features.ts'
+import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 
 // The three months that `npm start` plays, with fewer families. They are played once, also for the tour's tests at the end.
 const FIRST = '2026-10'
@@ -418,6 +424,26 @@ test('who enters the demo as an officer finds something that waits for them', as
   // the visitor freezes the month's list, as the head
   assert.deepEqual(idle, ['penandatangan'])
   assert.match((await open('penandatangan')).body, /datang ke sini setelah daftarnya dibekukan/)
+})
+
+test('the office copes: each inbox is short, little is late, and citizens have written', async () => {
+  for (const name of ['verifikator', 'kepala', 'lapangan', 'pusdatin'] as const) {
+    const officer = (await findSignedIn(whole.db, played.tokens[name])) ?? assert.fail(name)
+    await runAct(whole, officer, async (act) => {
+      const matters = await readMatters(act, DECLARED)
+      const tasks = listInbox(matters)
+      const late = listLate(tasks, act.now)
+      assert.ok(tasks.length <= 60 && late.length <= 12, `${name}: ${late.length} late of ${tasks.length}`)
+      if (name === 'verifikator') assert.equal(matters.filter((one) => one.name === 'pesan').length, 3)
+    })
+  }
+})
+
+test('the operator’s home is a village’s, the camat’s its district’s, and the head’s has rupiah', async () => {
+  const [desa = ''] = await names('select kode_desa as nama from anggaran where kode_desa is not null')
+  for (const [peran, kode] of Object.entries({ operator_desa: desa, camat: desa.slice(0, 6) }))
+    assert.match((await open(peran)).body, new RegExp(`<h1[^>]*>[^<]*${loadWilayah().nama(kode)}`))
+  assert.match((await open('kepala_opd')).body, /Tersalur 2026<\/a><b>Rp[1-9]/)
 })
 
 test('the field officer has a day waiting in the app, which their home page links to', async () => {

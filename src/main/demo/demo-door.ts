@@ -12,13 +12,14 @@ import { PERAN_PETUGAS, type PeranPetugas } from '../../core/petugas/petugas.ts'
 import { tokenPetugas } from '../../core/petugas/petugas-command.ts'
 import { startSession } from '../../core/petugas/session-store.ts'
 import { setSession } from '../../fieldwork/pendamping/pendamping-routes.tsx'
-import { OFFICERS } from '../../demo/simulasi/month/officers.ts'
+import { LOCAL_OFFICERS, OFFICERS } from '../../demo/simulasi/month/officers.ts'
 import type { Saga, TryOut } from '../../demo/simulasi/month/stage.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { openPendamping } from './demo-pendamping.ts'
 import type { Day } from '../../demo/simulasi/month/month.ts'
 import type { TourGuests } from './tour-guests.ts'
 import type { TourHelpers } from './pass-month.ts'
+import { findPetugas } from '../../core/petugas/petugas-store.ts'
 
 /** The demo's own words are in the two languages of the workbench. */
 export const DEMO_BAHASA: readonly OfficeBahasa[] = ['id', 'en']
@@ -93,7 +94,10 @@ export async function signInAs(
   reply: FastifyReply,
   { peran, bahasa }: { peran: PeranPetugas; bahasa: OfficeBahasa },
 ): Promise<void> {
-  const officer = Object.values(OFFICERS).find((one) => one.peran === peran)
+  const local = LOCAL_OFFICERS.find((one) => one.peran === peran)
+  // a demo that an earlier version played has none
+  const isAppointed = local && (await findPetugas(setara.db, local.nama)).length > 0
+  const officer = isAppointed ? local : Object.values(OFFICERS).find((one) => one.peran === peran)
   const token = await tokenPetugas(setara, officer?.nama ?? '', TOKEN_DAYS).catch(refuseEarly)
   const begun = await startSession(setara.db, token)
   if (!begun) throw new Problem('contoh.disiapkan')

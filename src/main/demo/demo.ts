@@ -23,6 +23,7 @@ import {
   appointOtherTeam,
   appointTeam,
   FIRST,
+  LOCAL_OFFICERS,
   nameIn,
   OFFICERS,
   signIn,
@@ -45,6 +46,7 @@ import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { startWorker, type Worker } from '../worker/worker.ts'
 import { insertBatas } from '../../measures/peta/batas-store.ts'
 import { GENERATED, generateBatas } from '../../demo/simulasi/generate-batas.ts'
+import { findPetugas } from '../../core/petugas/petugas-store.ts'
 
 export interface DemoPlan {
   kode_kabkota: string
@@ -196,6 +198,7 @@ async function playOn(
       const { kemudian, terdaftar, newcomers } = contoh
       const readLetter = (perkara_id: string) => openLetter(setara, perkara_id)
       const people = { cast: chooseCast(terdaftar), newcomers, stories: notes.stories }
+      await appointLocal(setara, people.cast.villagers[0]?.kode_desa, periode)
       notes.others ??= await joinOthers(setara, stage, others, notes.tokens)
       const saga: Saga = {
         ...stage,
@@ -216,6 +219,18 @@ async function playOn(
   } finally {
     await clock.stop()
   }
+}
+
+async function appointLocal(setara: Setara, kode_desa: string | undefined, periode: string): Promise<void> {
+  for (const { nama, peran, digits } of LOCAL_OFFICERS)
+    if (kode_desa && (await findPetugas(setara.db, nama)).length === 0)
+      await addPetugas(setara, {
+        nama,
+        peran,
+        wilayah: kode_desa.slice(0, digits),
+        dasar: DASAR,
+        mulai: `${periode}-01`,
+      })
 }
 
 function drawRegions(setara: Setara, regencies: readonly string[]): Promise<void> {

@@ -7,6 +7,13 @@ export interface WaitingCase {
   kode_desa: string
 }
 
+/** An item of an officer's inbox. */
+export interface WaitingItem {
+  href: string
+  individu_id?: string | null
+  kode_desa?: string | null
+}
+
 interface Verdict<R = unknown> {
   perkara_id: string
   status?: string
@@ -37,6 +44,12 @@ export interface Backstage {
   ): Promise<{ perkara_id: string; masalah?: { code: string } }[]>
   /** Records that the officer has opened these people. */
   open(token: string, individuIds: readonly string[]): Promise<void>
+  /** The officer's open items of one source of work, the earliest deadline first. */
+  listWork(token: string, source: string): Promise<WaitingItem[]>
+  /** The ids of a print's letters. */
+  listLetters(token: string, cetakan_id: string): Promise<string[]>
+  listUnranked(token: string): Promise<{ individu_id: string; tenggat: string }[]>
+  listOffers(token: string): Promise<{ cacah_id: string; kode_desa: string; nama_kepala: string }[]>
   /** The case belongs to a visitor on the tour, so the officers leave it alone. */
   isReserved(perkara_id: string): boolean
 }
@@ -101,8 +114,28 @@ export class Officer {
 
   /** Opens many people without their pages. Only backstage. */
   async openAll(individuIds: readonly string[]): Promise<void> {
+    await this.#getBackstage().open(this.#token, individuIds)
+  }
+
+  listWork(source: string): Promise<WaitingItem[]> {
+    return this.#getBackstage().listWork(this.#token, source)
+  }
+
+  listLetters(cetakan_id: string): Promise<string[]> {
+    return this.#getBackstage().listLetters(this.#token, cetakan_id)
+  }
+
+  listUnranked(): ReturnType<Backstage['listUnranked']> {
+    return this.#getBackstage().listUnranked(this.#token)
+  }
+
+  listOffers(): ReturnType<Backstage['listOffers']> {
+    return this.#getBackstage().listOffers(this.#token)
+  }
+
+  #getBackstage(): Backstage {
     if (!this.#backstage) throw new Error('this officer has only the API')
-    await this.#backstage.open(this.#token, individuIds)
+    return this.#backstage
   }
 
   /** Performs an act on many cases. The first refusal stops the demo, because there is no human to handle it. */

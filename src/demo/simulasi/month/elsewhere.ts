@@ -7,6 +7,7 @@ import { payInTime, payLate, rateAid } from './payments.ts'
 import { isAmong, type Saga, type Stage } from './stage.ts'
 import { holdMeetings, sendFiles } from './village.ts'
 import { releaseHeld, tellNeed, verify, visitAgain, visitEach } from './visits.ts'
+import { printClosed } from './routine/letters.ts'
 
 type Play = (stage: Stage) => Promise<void>
 
@@ -56,6 +57,9 @@ export function ordinaryMonth(periode: string, month: 0 | 1): readonly Scene<Sag
       'adegan.penilaian',
       (saga) => everywhere((stage) => rateAid(stage, saga.rate, first))(saga),
     ],
+    // the first month's refusals, and then its results; printing is slow, so the other regencies print once
+    [on(month === 0 ? '16' : '09'), '09:00', '', (saga) => printClosed(saga, saga.habits.letters)],
+    [on(month === 0 ? '16' : '09'), '09:00', '', elsewhere((stage) => printClosed(stage, 1))],
     ...(['09', '16'] as const).map((day) => [on(day), '09:00', '', everywhere(handLetters)] as const),
     ...(month === 1 ? [[on('09'), '09:00', '', everywhere((stage) => payLate(stage, first))] as const] : []),
   ]

@@ -55,6 +55,10 @@ import {
 } from './unlisted.ts'
 import { completeAll, meetWithoutQuorum } from './village.ts'
 import { visitAgain } from './visits.ts'
+import { clearDesks, doUrgent } from './routine/desk.ts'
+import { deliverLetters } from './routine/letters.ts'
+import { makeOffers } from './routine/offers.ts'
+import { askOffice } from './routine/requests.ts'
 
 /** The first of the three months that end on this day (YYYY-MM-DD). */
 export const firstMonthOf = (today: string) => addPeriode(today.slice(0, 7), -2)
@@ -90,6 +94,7 @@ function besides(periode: string): readonly Scene<Saga>[] {
     [on('01'), '10:00', 'adegan.diberiTahu', proposeLeaving],
     [on('02'), '08:30', 'adegan.kuotaPbi', recordKuotaPbi],
     [on('02'), '10:00', 'adegan.pesertaPbi', recordInsured],
+    [on('02'), '10:00', '', doUrgent],
     [on('03'), '09:00', 'adegan.tanpaNik', proposeWithoutNik],
     [on('04'), '09:00', 'adegan.banjir', listByEvent],
     [on('04'), '14:00', 'adegan.dilengkapi', completeAll],
@@ -147,13 +152,23 @@ function lastDays(today: string): readonly Scene<Saga>[] {
     [ago(6), '09:00', '', openNarrowing],
     [ago(5), '09:00', 'adegan.daftarAwal', listMost],
     [ago(4), '09:00', 'adegan.musyawarahDesa', meetInMostVillages],
-    [ago(3), '09:00', 'adegan.tanpaKuorum', meetWithoutQuorum],
+    [
+      ago(3),
+      '09:00',
+      'adegan.tanpaKuorum',
+      (saga) => meetWithoutQuorum({ ...saga, residents: saga.cast.villagers }),
+    ],
     [ago(2), '14:00', 'adegan.kunjungan', visitMost],
     [ago(1), '09:00', 'adegan.verifikasiMulai', verifySome],
     [ago(1), '10:00', 'adegan.permintaan', askToday],
     [ago(1), '10:00', 'adegan.tanggapan', answerNarrowing],
     [ago(1), '14:00', 'adegan.banyakDibuka', lookUpMany],
     [today, '00:10', '', everywhere((stage) => payLate(stage, firstMonthOf(today)))],
+    [today, '00:10', '', doUrgent],
+    [today, '00:10', '', makeOffers],
+    [today, '00:10', 'adegan.rutin', clearDesks],
+    [today, '00:10', '', deliverLetters],
+    [today, '00:10', '', askOffice],
     [today, '00:10', 'adegan.rancangan', beginNext],
     [today, '00:10', 'adegan.surveiBerikutnya', announceSurvey],
     [today, '00:20', '', nothing],

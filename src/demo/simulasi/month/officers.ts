@@ -31,6 +31,15 @@ export const OFFICERS = {
 export type OfficerName = keyof typeof OFFICERS
 export type Team = Readonly<Record<OfficerName, Officer>>
 
+/**
+ * The playing operator and camat stand for those of all villages. A visitor enters as these instead, who have one village and
+ * its district. `digits`: the length of that region's code.
+ */
+export const LOCAL_OFFICERS = [
+  { nama: 'Imas Masitoh', peran: 'operator_desa', digits: 10 },
+  { nama: 'Dadang Supriatna', peran: 'camat', digits: 6 },
+] as const
+
 /** These can appoint the others. In a new installation they are created on the command line. */
 export const FIRST = ['admin', 'pusdatin'] as const satisfies readonly OfficerName[]
 /** The length of the code of the region where these roles work; the ministry appoints them. */

@@ -52,7 +52,11 @@ export function ownAid(first: string, today: string): readonly Scene<Saga>[] {
 async function beginYear(saga: Saga): Promise<void> {
   const { team, periode } = saga
   const regency = ownOf(saga.kode_kabkota, periode, [team.verifikator, team.kepala])
-  await decreeElders(saga, regency, saga.cast.elders.filter((one) => one !== rolesOf(saga).dead))
+  await decreeElders(
+    saga,
+    regency,
+    saga.cast.elders.filter((one) => one !== rolesOf(saga).dead),
+  )
   await transfer(saga, regency, 1, new Map())
   const village = ownOf(villageOf(saga), periode, [team.operator, team.camat])
   await decreeVillagers(saga, village)
@@ -134,7 +138,11 @@ function rolesOf({ cast: { elders } }: Saga) {
   }
 }
 
-async function decreeElders(saga: Saga, own: Own, named: readonly Known[] = rolesOf(saga).named): Promise<void> {
+async function decreeElders(
+  saga: Saga,
+  own: Own,
+  named: readonly Known[] = rolesOf(saga).named,
+): Promise<void> {
   await create(own, named.length, FOR_ELDERS, {
     nama_program: 'Bantuan Lansia',
     untuk_siapa: 'individu',

@@ -55,6 +55,11 @@ export class Visitor {
     await this.#post('/rancangan', { rancangan_id, nama: '', isi })
   }
 
+  /** Asks an officer to call or write back. */
+  async askForCall(typed: Answers[string]): Promise<void> {
+    await this.#post('/cek/petugas', typed)
+  }
+
   /** The status that the page of a case shows. */
   async readStatus({ tiket, pin }: Receipt, path = '/kasus'): Promise<string> {
     const page = await this.#post(path, { tiket, pin })
