@@ -303,7 +303,7 @@ test('a visit’s answers about a listed family wait for the desk check, which s
   await noteChanges(regency)
   assert.match(
     await readPage('budi', `/petugas/kasus/${perkara_id}`),
-    /rumah yang berubah.*plesteran belum diketahui ya/i,
+    /rumah yang berubah.*Mutu lantai belum diketahui Lantai tanah atau plesteran/i,
   )
   await post('budi', `perkara/${perkara_id}/verifyUsulan`, { ke: 'layak' })
   assert.equal(await open(), 1)
