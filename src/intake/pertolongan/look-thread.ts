@@ -131,6 +131,8 @@ function describeThread(thread: readonly Pertolongan[], kode_wilayah: string): S
 function describeAdvice(content: Content, { isSilenced, mayCall, replyTo }: Reach): Section[] {
   const { pesan } = content
   const keys: string[] = dangersOf(content).filter((danger) => danger !== 'silence')
+  // no list of phrases finds everybody who can't take a call
+  if (keys.length === 0 && mayCall && replyTo !== null && !endsInWriting(content)) keys.push('cara')
   if (isSilenced && pesan.some(({ awaits }) => awaits === 'review')) keys.push('tinjau')
   if (isSilenced && replyTo === null) keys.push(mayCall ? 'telepon_saja' : 'silence')
   if (!isSilenced && replyTo === null && pesan.at(-1)?.awaits === 'nothing') keys.push('silence')

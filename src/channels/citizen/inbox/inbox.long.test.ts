@@ -78,7 +78,20 @@ test('who says that she is deaf is promised a written answer, and the officer is
   assert.deepEqual(await listRequests(regency), [])
   await owner.query('delete from sms_dialog')
   assert.match(await send('PETUGAS'), /Anda tidak ditelepon/, 'also days later')
-  assert.match(await send('PETUGAS', '628120009999'), /akan menelepon/)
+  assert.match(await send('PETUGAS', '628120009999'), /akan menghubungi/)
+})
+
+test('words that no rule knows are promised no call either, and the officer is told to read them first', async () => {
+  for (const [n, text] of ['sy HoH', 'suara saya hilang, balas tulisan ya'].entries()) {
+    const nomor = `62814000001${n}`
+    const answers = [await send(text, nomor), await send('PETUGAS', nomor)]
+    assert.match(answers.join(' '), /^(?!.*menelepon).*akan menghubungi/s)
+  }
+  assert.match(await inbox(), /tidak semua orang bisa ditelepon/)
+  for (const bahasa of ['id', 'en', 'jv', 'su'] as const) {
+    const { janji, lanjut } = wordsIn(bahasa).sms.petugas
+    assert.doesNotMatch(janji + lanjut, /le?pon|call/)
+  }
 })
 
 test('however she says that a call is of no use, by SMS or WhatsApp, none is promised', async () => {
@@ -193,10 +206,10 @@ test('silence stops a reply that waits; what she writes later is read, and for d
 })
 
 test('"do not text, call me" is a request for a call, which a written reply does not end', async () => {
-  assert.match(await send('jangan sms, telepon saya saja'), /akan menelepon/)
+  assert.match(await send('jangan sms, telepon saya saja'), /akan menghubungi/)
   await take('replyPertolongan', { balasan: 'Kami telepon besok.' })
   await deliver()
-  assert.match(await inbox(), /Telepon balik.*tel:\+628/s)
+  assert.match(await inbox(), /Hubungi kembali.*tel:\+628/s)
 })
 
 for (const [tindakan, jenis, fields] of [

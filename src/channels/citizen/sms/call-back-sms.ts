@@ -12,7 +12,7 @@ export interface CallBack {
   sebab: 'minta_petugas' | 'tidak_dipahami'
   kata: string
   kode_wilayah?: string
-  /** In a dialogue, the answer for when no call can be promised. */
+  /** In a dialogue, the answer for when no contact can be promised. */
   hint?: string
 }
 
@@ -62,7 +62,10 @@ export function hidePin(text: string): string {
   )
 }
 
-/** Opens the call-back. The answer promises a call only where an officer can make it. Null: the number is hidden. */
+/**
+ * Opens the call-back. Where there is an officer, the answer promises contact, but never a call: who writes may be unable to
+ * take one. Null: the number is hidden.
+ */
 export async function openCallBack(
   deps: ActDeps,
   masuk: IncomingSms,
