@@ -12,6 +12,7 @@ import { act, createRegency, DESA, type OfficerName } from '../../../test/suppor
 import { type KodeKabar, sayKabar } from '../../core/kabar/kabar.ts'
 import { codesWhere } from '../../core/kabar/kabar-rules.ts'
 import { insertKabar, reachKabar } from '../../core/kabar/kabar-store.ts'
+import { saveTarget } from '../../core/kabar/sms-target.ts'
 import type { Akomodasi } from '../../core/penduduk/akomodasi/akomodasi.ts'
 import { recordNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { recordBahasa } from '../../core/penduduk/bahasa-store.ts'
@@ -196,6 +197,52 @@ test('a letter says what has changed and sends nobody to an office; what is priv
   const { body } = await ask('rina', 'GET', `/petugas/kabar?cetakan=${closed.cetakan_id}`)
   assert.equal(body.match(/hanya kepada orangnya/g)?.length, 1, 'her family takes the letter of her absence')
   assert.doesNotMatch(body + (await print('rina')).text, /tinggal di rumah|kehamilan|Ada perubahan/)
+})
+
+test('each private change is printed once, under its own day', async () => {
+  const { others } = await createFamily(regency, 'Tunggu', DESA, { others: ['Rantau'] })
+  for (const [tindakan, mulai, more] of [
+    ['recordKepergian', '2026-11-10', { kepergian: 'pekerja_migran' }],
+    ['recordKepulangan', '2026-11-13', {}],
+  ] as const) {
+    await testDb.setJam(`${mulai}T09:00:00+07:00`)
+    const said = {
+      peristiwa_id: randomUUID(),
+      individu_id: others[0]?.individu_id,
+      mulai,
+      bukti: 'Kunjungan.',
+    }
+    const { statusCode, body } = await ask('budi', 'POST', `/api/v1/individu/${tindakan}`, {
+      ...said,
+      ...more,
+    })
+    assert.equal(statusCode, 200, body)
+  }
+  const { text } = await printForVillages()
+  assert.deepEqual(text.match(/berubah pada \d+|tidak tinggal di rumah|sudah pulang/g), [
+    'berubah pada 10',
+    'tidak tinggal di rumah',
+    'berubah pada 13',
+    'sudah pulang',
+  ])
+})
+
+test('every closed result goes on paper after its SMS, so that an envelope tells no refusal', async () => {
+  const codes = codesWhere(({ closed }) => closed === 'result') as KodeKabar[]
+  for (const [n, kode] of codes.entries()) {
+    const { individu_id } = await createFamily(regency, `Ponsel ${n}`, DESA)
+    const target = { individu_id, kode_kabkota: '3201', nomor: `628000001${10 + n}` }
+    await act(regency, 'rina', (a) => saveTarget(a, [target]))
+    await notify([target], kode)
+  }
+  await owner.query("update kabar set status = 'terkirim' where kanal = 'sms' and status = 'antre'")
+  // these notices have no case, so a rule that depends on the outcome would print none
+  const { text } = await printForVillages()
+  assert.ok(codes.includes('keberatan.dikabulkan') && codes.includes('keberatan.ditolak'))
+  assert.deepEqual(
+    codes.filter((_, n) => !text.includes(`Ponsel ${n} `)),
+    [],
+  )
 })
 
 test('a refusal that is to be read out arrives when the office records that, and the time to appeal starts then', async () => {

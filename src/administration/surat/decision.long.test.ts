@@ -199,19 +199,21 @@ test('one print has a sheet for each village and an envelope for each family, an
 })
 
 test('after an SMS, paper is for a refusal, a new collector and a borrowed telephone; other news is printed on request', async () => {
-  const news = ['pbi.aktif', 'kelayakan.disetujui', 'kelayakan.tetap', 'keberatan.dikabulkan'] as const
+  const news = ['perubahan.kabar', 'kelayakan.disetujui', 'kelayakan.tetap'] as const
   const glad = await createPhoned('Senang', '6281200000011')
   await notify(glad, news)
   await notify(await createPhoned('Sedih', '6281200000012'), ['pbi.ditolak'])
   await notify(await createPhoned('Wakil', '6281200000013'), ['kuasa.wakil'])
   await createPhoned('Pak RT', '6281200000014')
-  await notify(await createPhoned('Pinjam', '6281200000014'), ['pbi.aktif'])
+  await notify(await createPhoned('Pinjam', '6281200000014'), ['perubahan.kabar'])
   await finishSms()
   const namesOf = (letters: readonly string[]) => letters.map((one) => one.split(' ')[2])
   assert.deepEqual(namesOf(await printAtOffice()), ['Pinjam', 'Sedih'])
   await finishSms()
   assert.deepEqual(namesOf(await print('rina')), ['Wakil'])
   assert.deepEqual(await countsOf('rina'), [1, 2])
+  await notify(glad, ['pbi.aktif', 'keberatan.dikabulkan'])
+  await finishSms()
   const { body } = await ask('rina', 'GET', `/petugas/individu/${glad.individu_id}?keperluan=dilayani`)
   const [, query] = /kabar\/surat\.pdf(\?[^"]+)/.exec(body) ?? assert.fail(body)
   assert.match(

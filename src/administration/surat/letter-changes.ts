@@ -1,9 +1,9 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { HOUR_MS } from '../../platform/lib/duration.ts'
 import { formatTanggalOf } from '../../platform/lib/words/format.ts'
 import { type Bahasa, findText, formatText } from '../../platform/lib/words/words.ts'
 import { ABSENCES, CLOSED_ABSENCE, CLOSED_CHANGE, OWN_CHANGES } from '../../core/kabar/changes.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
+import { dateOf } from '../../core/periode/wib.ts'
 import { findPeristiwa, isPrivate } from '../../records/individu/events/peristiwa-penting.ts'
 import { readPerubahan } from '../../records/perubahan/details.ts'
 import type { Letter } from './arrange-letters.ts'
@@ -38,10 +38,10 @@ async function readClosed(
 ): Promise<string[]> {
   const isAbsence = berubah?.includes(CLOSED_ABSENCE) === true
   const records = (await findSeorangBulk(act, [individu_id])).get(individu_id) ?? [individu_id]
-  // an event is stored a moment before its notice
-  const since = created_at.getTime() - HOUR_MS
+  // a notice has the time of its first event, and stands for the rest of that day (`tellChange`)
+  const isCovered = (waktu: Date): boolean => waktu >= created_at && dateOf(waktu) === dateOf(created_at)
   const events = (await findPeristiwa(act, { records, kode_kabkota })).filter(
-    (one) => isPrivate(one) && ABSENCES.includes(one.jenis) === isAbsence && one.waktu.getTime() >= since,
+    (one) => isPrivate(one) && ABSENCES.includes(one.jenis) === isAbsence && isCovered(one.waktu),
   )
   // without such an event, it was a correction of a fact about health
   if (events.length === 0 && !isAbsence) return ['kesehatan']
