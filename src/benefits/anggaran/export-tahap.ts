@@ -9,6 +9,7 @@ import { type Anggaran, findAnggaran, regencyOfCode } from '../../core/kepeserta
 import { requireConfirmed } from '../../core/perkara/approval/approval.ts'
 import { KodeDesa, Periode } from '../../core/perkara/fields.ts'
 import { requireLogged } from '../log/require-logged.ts'
+import { findNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { handoverOf } from '../pembayaran/handover.ts'
 import { KodeProgram } from '../pembayaran/reconcile/decide-findings.ts'
 import { PROGRAM_PAGE, programAddress } from '../program/look-program.ts'
@@ -16,7 +17,7 @@ import { insertKeluar } from './keluar-store.ts'
 import { lockState, OWNERS } from './own-anggaran.ts'
 import { describeSheet, type Taken } from './print-sheet.ts'
 import { findOpened, isDue, mayPay, type Payable, readPayout } from './read-payable.ts'
-import { formatStanding, isToPay, listNamed } from './say-payable.ts'
+import { formatStanding, isToPay, listNamed, showKuasa } from './say-payable.ts'
 
 export const PAYOUT_PATH = `${PROGRAM_PAGE}/:program/tahap/:periode`
 export const PAYOUT_PARAMS = { program: KodeProgram, periode: Periode }
@@ -73,7 +74,12 @@ export const exportBank = defineExport('tahap_bank', {
   formats: ['xlsx', 'csv'],
   async open(act, meant) {
     const taken = await takeLines(act, meant, 'bank')
-    const rows = showIn('id', () => taken.lines.map((one) => formatTransfer(taken.state.anggaran, one)))
+    const asking = taken.lines.flatMap(({ kuasa, signed }) =>
+      kuasa?.isDeliveryAsked ? signed.individu_id : [],
+    )
+    const needs = await findNeeds(act, asking)
+    const lines = taken.lines.map((one) => ({ ...one, kuasa: showKuasa(act, one, needs) }))
+    const rows = showIn('id', () => lines.map((one) => formatTransfer(taken.state.anggaran, one)))
     const tables = [{ name: 'Transfer', columns: BANK_COLUMNS, rows }]
     return { ...describeFile(meant, taken, 'bank'), tables, isFixedLayout: true }
   },

@@ -5,12 +5,12 @@ import { DeflateRaw } from 'node:zlib'
 import { NodeCompiler } from '@myriaddreamin/typst-ts-node-compiler'
 import { parse } from 'csv-parse/sync'
 import { sql } from 'kysely'
-import { decreeFor, termsOf } from '../../../test/support/aid/anggaran.ts'
+import { decreeFor, signDraft, termsOf } from '../../../test/support/aid/anggaran.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createFamily } from '../../../test/support/aid/jawaban.ts'
 import { createOfficeApp, clientOf, doorsOf, postForm } from '../../../test/support/office-client.ts'
 import { createPasangan, mergePasangan } from '../../../test/support/records/pasangan.ts'
-import { readBoldText } from '../../../test/support/files/pdf-text.ts'
+import { readBoldText, readText } from '../../../test/support/files/pdf-text.ts'
 import {
   act,
   createRegency,
@@ -22,6 +22,7 @@ import {
 import { mainOf, textOf } from '../../../test/support/pages/visitor.ts'
 import { findAnggaran } from '../../core/kepesertaan/anggaran.ts'
 import { getDecrees } from '../../core/kepesertaan/keputusan.ts'
+import { recordNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { csvLine } from '../../platform/lib/formats/csv/csv-write.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -552,6 +553,41 @@ test('of two merged records, the place that has gone out is the one that is paid
   await mergePasangan(regency, await createPasangan(regency, root.individu_id, again.individu_id))
   assert.match(await read('budi', program, `tunai?desa=${DESA}`), /Ditahan: tercantum dua kali/)
   assert.doesNotMatch(await read('budi', program, `tunai?desa=${DESA_LAIN}`), /Ditahan/)
+})
+
+test('the village reads of a wish for delivery only with her consent: on the sheet, the page and the bank’s file', async () => {
+  const her = await createFamily(regency, 'Mak Baring', DESA)
+  const { anggaran_id, program } = await decreeFor(regency, 'rina', [her], {
+    ...TERMS,
+    nama_program: 'Tikar',
+  })
+  await post(['rina'], 'anggaran/openTahapDesa', { anggaran_id, nomor_tahap: 1 })
+  const bank = { anggaran_id: randomUUID() }
+  const terms = { ...TERMS, nama_program: 'Kasur', disalurkan: 'bank' }
+  await post(['rina'], 'anggaran/createAnggaran', { ...terms, peristiwa_id: bank.anggaran_id })
+  await post(['rina'], 'anggaran/uploadPenerima', {
+    ...bank,
+    tabel: `NIK,Bank,No Rekening\n${her.nik},BJB,009988776`,
+  })
+  const transfers = await signDraft(regency, 'rina', bank)
+  await post(['rina'], 'anggaran/openTahapDesa', { ...bank, nomor_tahap: 1 })
+  for (const isShared of [false, true]) {
+    const entry = {
+      akomodasi_id: randomUUID(),
+      individu_id: her.individu_id,
+      kode_kabkota: '3201',
+      perkara_id: null,
+    }
+    await act(regency, 'budi', (a) =>
+      recordNeeds(a, [{ ...entry, taraf: 'tetap', needs: ['di_rumah'], isShared }]),
+    )
+    const file = await get('rina', transfers.program, 'bank.csv')
+    const sheet = readText((await get('rina', program, 'tanda-terima.pdf')).rawPayload).join(' ')
+    for (const text of [sheet, await read('rina', program, 'tunai'), file.body]) {
+      assert.match(text, /Mak Baring/)
+      assert.equal(/Minta diantar|minta_antar/.test(text), isShared, text)
+    }
+  }
 })
 
 test('no file leaves while the ledger differs from the public log', async () => {

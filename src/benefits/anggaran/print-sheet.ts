@@ -82,9 +82,10 @@ function isBrought({ kuasa }: Payable): boolean {
 }
 
 /** Neighbours sign the same sheet, so it says no more than she lets the village read. */
-function formatForSheet({ actor }: Act, needs: NeedsOf, { signed }: Payable): string {
+function formatForSheet({ actor }: Act, needs: NeedsOf, one: Payable): string[] {
   const reader = { actor: { ...actor, peran: 'operator_desa' as const } }
-  return formatInstructions(reader, needs.of(signed.individu_id)).join(' ').replace(/\.$/, '')
+  const instructions = formatInstructions(reader, needs.of(one.signed.individu_id))
+  return [formatHandover(reader, one, needs), instructions.join(' ').replace(/\.$/, '')]
 }
 
 function describeVillage({ anggaran, signed }: State, lines: readonly Payable[]): object {
@@ -104,15 +105,14 @@ function formatRow(
   { state: { anggaran }, tahap, isApart }: Taken,
   one: Payable,
   nomor: number,
-  instructions: string,
+  handover: readonly string[],
 ): Row {
   const { fakta } = one.payee
   const rupiah = formatRupiah(one.jumlah)
   const remarks = [
     isApart && `Kode ${kodeOf(one.signed.nama_id)}`,
     one.tahap !== tahap && `Untuk ${formatTahap(anggaran, one.tahap)}`,
-    formatHandover(one),
-    instructions,
+    ...handover,
     formatStanding(one),
   ]
   const amount = anggaran.barang ? `${anggaran.barang} (${rupiah})` : rupiah

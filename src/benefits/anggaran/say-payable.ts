@@ -1,5 +1,9 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { NEIGHBOURS } from '../../platform/db/protection.ts'
 import { say } from '../../platform/lib/language.ts'
 import type { Named } from '../../core/export/record-named.ts'
+import type { NeedsOf } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
+import { listReadable } from '../../core/penduduk/akomodasi/instructions.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { StoredReport } from '../pembayaran/laporan/stored-reports.ts'
@@ -33,8 +37,20 @@ export function formatStanding(one: Payable): string {
   return [withheld && say(`salur.ditahan.${withheld}`), said].filter(Boolean).join('. ')
 }
 
+/** A wish for delivery tells of her need, which the village reads only with her consent. */
+export function showKuasa(
+  reader: Pick<Act, 'actor'>,
+  { kuasa, signed }: Payable,
+  needs: NeedsOf,
+): Payable['kuasa'] {
+  if (!kuasa || !NEIGHBOURS.includes(reader.actor.peran)) return kuasa
+  const { isDeliveryAsked: _asked, ...decided } = kuasa
+  return listReadable(reader, needs.of(signed.individu_id)).includes('di_rumah') ? kuasa : decided
+}
+
 /** Who gets it in the payee's stead, or that it is brought home; '' if the payee comes. */
-export function formatHandover({ kuasa }: Payable): string {
+export function formatHandover(reader: Pick<Act, 'actor'>, one: Payable, needs: NeedsOf): string {
+  const kuasa = showKuasa(reader, one, needs)
   if (kuasa?.isDeliveryAsked) return say('salur.cara.minta_antar')
   if (!kuasa || kuasa.isLapsed || kuasa.cara_terima === 'sendiri') return ''
   return say(`salur.cara.${kuasa.cara_terima}`, { nama: kuasa.wakil?.nama_lengkap ?? '' })

@@ -75,6 +75,7 @@ export async function readTicks(act: Act, state: State, tahap: number, asked: Ti
       { ...asked, tahap, hasSheet },
       one,
       collectors,
+      formatHandover(act, one, needs),
       formatInstructions(act, needs.of(one.signed.individu_id)),
     ),
     isUsual: one.withheld === null && (one.standing === 'out' || (one.standing === 'due' && !hasSheet)),
@@ -101,6 +102,7 @@ function showLine(
   asked: TicksAsked & { tahap: number; hasSheet: boolean },
   one: Payable,
   collectors: ReadonlyMap<string, string>,
+  handover: string,
   instructions: readonly string[],
 ): Omit<TickRow, 'isUsual'> {
   const { standing, withheld, payee, line } = one
@@ -109,7 +111,7 @@ function showLine(
   const facts = [
     formatRupiah(standing === 'settled' ? line.paid : sumToTick(one)),
     !asked.daftar && payee.fakta.alamat,
-    !asked.daftar && standing !== 'settled' && formatHandover(one),
+    !asked.daftar && standing !== 'settled' && handover,
     instructions.join(' '),
     standing === 'settled' && formatStanding(one),
     collector && say('salur.diambil_oleh', { nama: collector }),
