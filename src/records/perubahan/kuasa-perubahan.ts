@@ -9,6 +9,7 @@ import type { Cell } from '../../core/perkara/look.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { findPaid } from '../individu/aid/find-paid.ts'
 import { kuasaAddress } from '../individu/aid/kuasa-work.ts'
+import { mayStopCollector } from '../individu/aid/may-stop-collector.ts'
 import { findRecord } from '../individu/open-person.ts'
 import { type AskedHandover, saveResult, type StoredHandover } from './details.ts'
 
@@ -16,7 +17,7 @@ type Case = Pick<PerkaraRow, 'perkara_id' | 'kode_kabkota'> & { individu_id: str
 
 /**
  * Marks a new correction as a request about the handover of aid. It changes nothing, but for one thing: her own key stops
- * a collector at once, as that sends the money to nobody else. A child's guardian stays.
+ * a collector at once, where that takes the money from nobody. A child's guardian stays.
  */
 export async function askHandover(
   act: Act,
@@ -25,7 +26,7 @@ export async function askHandover(
   isOwnKey: boolean,
 ): Promise<void> {
   const kuasa = await findOwnKuasa(act, one)
-  const stops = isOwnKey && cara === 'sendiri' && kuasa?.cara_terima === 'diambilkan' && !kuasa.isLapsed
+  const stops = isOwnKey && cara === 'sendiri' && (await mayStopCollector(act, one, kuasa))
   await sql`update perubahan set cara_diminta = ${stops ? 'dihentikan' : cara}, kuasa_semula = ${kuasa?.kuasa_id ?? null}
     where perkara_id = ${one.perkara_id} and kode_kabkota = ${one.kode_kabkota} and cara_diminta is null`.execute(
     act.tx,

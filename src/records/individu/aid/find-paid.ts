@@ -11,6 +11,8 @@ export interface Paid {
   isPayee: boolean
   /** Another member, who is paid for the family. */
   relative_id: string | undefined
+  /** Everybody who is paid aid of her whole family. */
+  familyPayees: string[]
   /** The day of the newest word about that aid; '' if none has one. */
   since: string
 }
@@ -19,7 +21,7 @@ export interface Paid {
 export function findPaid(
   act: Act,
   kode_kabkota: string,
-  people: readonly Person[],
+  people: readonly Pick<Person, 'individu_id' | 'records'>[],
 ): Promise<Map<string, Paid>> {
   return withScope(act, SCOPE.allCases, async () => {
     const found = new Map<string, Paid>()
@@ -39,8 +41,14 @@ export function findPaid(
       const shared = own.flatMap((id) => byFamily.get(familyOf.get(id) ?? '') ?? [])
       const days = [...hers, ...shared].map(({ since }) => since).toSorted()
       const relative_id = shared.find(({ payee }) => !own.includes(payee))?.payee
+      const familyPayees = shared.map(({ payee }) => payee)
       if (days.length > 0)
-        found.set(individu_id, { isPayee: hers.length > 0, relative_id, since: days.at(-1) ?? '' })
+        found.set(individu_id, {
+          isPayee: hers.length > 0,
+          relative_id,
+          familyPayees,
+          since: days.at(-1) ?? '',
+        })
     }
     return found
   })

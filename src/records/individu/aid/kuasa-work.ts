@@ -1,14 +1,15 @@
 import type { Handover } from '../../../core/kepesertaan/payee/kuasa.ts'
 import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { formatInstructions } from '../../../core/penduduk/akomodasi/instructions.ts'
-import { shownName } from '../../../core/penduduk/individu.ts'
+import { type IndividuVersi, shownName } from '../../../core/penduduk/individu.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { defineWork, type Work, type WorkItem } from '../../../core/work/work.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { mayOpen, openPerson } from '../open-person.ts'
+import { findRecordBulk, mayOpen, openPerson } from '../open-person.ts'
 import { findKuasaMatters, type KuasaMatter } from './find-kuasa-matters.ts'
+import { canCollect } from './record-kuasa.ts'
 
 const READERS: readonly string[] = ['verifikator', 'kepala_opd']
 const PAGE = '/petugas/individu'
@@ -45,17 +46,33 @@ export async function lookKuasaWork(act: Act): Promise<Section[]> {
   const rows: Cell[][] = []
   for (const one of shown) {
     const { individu_id } = await openPerson(act, one.person.individu_id, 'diperiksa')
-    const text = say(`kuasa.langkah.${one.sebab}`)
+    const fakta = await findFakta(act, individu_id)
+    const step = await suggestStep(act, one, fakta)
     rows.push([
-      { text: shownName(await findFakta(act, individu_id)), href: `/petugas/individu/${individu_id}` },
+      { text: shownName(fakta), href: `/petugas/individu/${individu_id}` },
       [say(`kuasa.sebab.${one.sebab}`), ...formatInstructions(act, needs.of(individu_id))].join(' '),
-      act.actor.peran === 'verifikator' ? { text, href: addressOfMatter(one) } : text,
+      act.actor.peran === 'verifikator' ? step : step.text,
     ])
   }
   if (all.length > shown.length)
     rows.push([say('catatan_bantuan.lainnya', { jumlah: all.length - shown.length }), '', ''])
   const columns = [say('nama'), say('label.keadaan'), say('label.selanjutnya')]
   return [{ title: say('tugas.kuasa'), columns, rows, isWordy: true }]
+}
+
+/** Suggests her as the family's collector only if `recordKuasa` would take her. */
+async function suggestStep(
+  act: Act,
+  matter: KuasaMatter,
+  fakta: IndividuVersi,
+): Promise<{ text: string; href: string }> {
+  const { sebab, person, other_id } = matter
+  if (sebab === 'keluarga' && other_id) {
+    const [payee] = await findRecordBulk(act, [other_id])
+    if (!payee || !(await canCollect(act, payee, person, fakta)))
+      return { text: say('kuasa.langkah.bukan_pengambil'), href: kuasaAddress(person.individu_id) }
+  }
+  return { text: say(`kuasa.langkah.${sebab}`), href: addressOfMatter(matter) }
 }
 
 /** The form of `recordKuasa`, filled in. */

@@ -121,7 +121,12 @@ async function requireFit(act: Act, person: Person, input: Input): Promise<Indiv
   return fakta
 }
 
-async function canCollect(act: Act, person: Person, wakil: Person, fakta: IndividuVersi): Promise<boolean> {
+export async function canCollect(
+  act: Act,
+  person: Person,
+  wakil: Person,
+  fakta: IndividuVersi,
+): Promise<boolean> {
   return (
     wakil.individu_id !== person.individu_id &&
     wakil.kode_kabkota === person.kode_kabkota &&

@@ -7,6 +7,7 @@ import { findWish } from '../../../../core/perkara/protection/protection-wish.ts
 import { periodeOf, previousPeriode } from '../../../../core/periode/wib.ts'
 import { usulan } from '../../../../intake/usulan/steps.ts'
 import { findPaid } from '../../../../records/individu/aid/find-paid.ts'
+import { mayStopCollector } from '../../../../records/individu/aid/may-stop-collector.ts'
 import { findRecord, type Person } from '../../../../records/individu/open-person.ts'
 import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
 import type { OwnCase } from '../own-case.ts'
@@ -16,6 +17,8 @@ export interface OwnHandover {
   way: 'wali' | 'diambilkan' | 'diantar' | 'diminta'
   /** Who collects it. Only her own key reads the name. */
   nama: string | null
+  /** Her own key ends it at once. */
+  isStoppable?: boolean
 }
 
 type Known = Pick<OwnCase, 'saya' | 'bantuan' | 'access' | 'needs'>
@@ -58,7 +61,11 @@ async function findHandover(act: Act, person: Person): Promise<OwnHandover | und
   if (status_hidup !== 'hidup') return undefined
   const kuasa = (await findKuasaOrAsked(act, { kode_kabkota, individuIds: [individu_id] })).get(individu_id)
   if (kuasa?.wakil)
-    return { way: kuasa.cara_terima === 'wali' ? 'wali' : 'diambilkan', nama: shownName(kuasa.wakil) }
+    return {
+      way: kuasa.cara_terima === 'wali' ? 'wali' : 'diambilkan',
+      nama: shownName(kuasa.wakil),
+      isStoppable: await mayStopCollector(act, person, kuasa),
+    }
   if (kuasa?.cara_terima === 'diantar') return { way: 'diantar', nama: null }
   const paid = kuasa?.isDeliveryAsked && (await findPaid(act, kode_kabkota, [person])).get(individu_id)
   return paid?.isPayee ? { way: 'diminta', nama: null } : undefined

@@ -246,8 +246,9 @@ test('who cannot leave home is listed with her twin, never as collecting herself
 })
 
 test('a collector is only requested, is stopped at once by her own key alone, and she reads what came of each request', async () => {
-  const her = await createFamily(regency, 'Mbah Titip', DESA, { ...AID, others: ['Cucu Titip'] })
-  const collector = { cara_terima: 'diambilkan', wakil_id: her.others[0]?.individu_id }
+  const her = await createFamily(regency, 'Mbah Titip', DESA, AID)
+  const grandson = await createFamily(regency, 'Cucu Titip', DESA)
+  const collector = { cara_terima: 'diambilkan', wakil_id: grandson.individu_id }
   const key = await giveOwnTicket(regency, her)
   const openNewest = async () => {
     await followWaiting(regency.setara, actor('sistem'))
@@ -264,6 +265,7 @@ test('a collector is only requested, is stopped at once by her own key alone, an
   assert.match((await openNewest()).page, /Sudah dicatat/)
   await request(await cardOf(her), 'sendiri')
   assert.equal(await cellOf(her), 'diambilkan Cucu Titip')
+  assert.match(await read(key), /Hentikan pengambil saya/)
   await request(key, 'sendiri')
   assert.equal(await cellOf(her), 'minta_antar')
   assert.equal(await arrange(her, { cara_terima: 'diantar' }), '')
@@ -337,6 +339,37 @@ test('where a relative is the family’s payee, "see me alone" becomes an office
   assert.match(await workOf('Adik Kepala'), new RegExp(`${head.individu_id}.*wakil_id=${him.individu_id}`))
   assert.equal(await arrange(head, { cara_terima: 'diambilkan', wakil_id: him.individu_id }), '')
   assert.equal(await workOf('Adik Kepala'), '')
+})
+
+test('a payee’s key only asks to end a member’s collecting of the family’s aid, whatever she has asked', async () => {
+  const pages = []
+  for (const nama of ['Sepi', 'Riuh']) {
+    const head = await createFamily(regency, `Abang ${nama}`, DESA, { ...AID, others: [`Adik ${nama}`] })
+    const [her = assert.fail()] = head.others
+    if (nama === 'Sepi') await hear(her, { needs: ['sendirian'] })
+    assert.equal(await arrange(head, { cara_terima: 'diambilkan', wakil_id: her.individu_id }), '')
+    const key = await giveOwnTicket(regency, head)
+    assert.equal((await request(key, 'sendiri')).statusCode, 200)
+    assert.equal(await cellOf(head), `diambilkan Adik ${nama}`)
+    const [section = ''] =
+      /<details[^>]*id="serah".*?<\/details>/s.exec((await openCase(app, key)).body) ?? []
+    pages.push(textOf(section, ' '))
+    assert.equal(await arrange(head, { cara_terima: 'sendiri', ditanya_sendirian: true }), '')
+    assert.equal(await cellOf(head), 'sendiri')
+  }
+  assert.equal(pages[0], pages[1])
+  assert.match(pages.join(), /^(?!.*Hentikan).*Minta mengambil sendiri/s)
+})
+
+test('a sealed member is not suggested as her family’s collector, and her work can end', async () => {
+  const head = await createFamily(regency, 'Abang Terang', DESA, { ...AID, others: ['Adik Samar'] })
+  const [her = assert.fail()] = head.others
+  await hear(her, { needs: ['sendirian'] })
+  const sealing = { peristiwa_id: randomUUID(), individu_id: her.individu_id, diminta_oleh: 'diri' }
+  await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
+  assert.match(await workOf('Adik Samar'), /^(?!.*wakil_id).*tidak bisa menjadi pengambil/s)
+  assert.equal(await arrange(her, { cara_terima: 'sendiri' }), '')
+  assert.equal(await workOf('Adik Samar'), '')
 })
 
 test('no key ends a child’s guardian', async () => {

@@ -49,7 +49,8 @@ function listAsks({ access, handover }: OwnCase): Ask[] {
   if (access?.reach !== 'person') return ['antar', 'pengambil', 'sendiri']
   if (!handover) return ['antar', 'pengambil']
   if (handover.way === 'wali') return ['wali']
-  return handover.way === 'diambilkan' ? ['hentikan', 'antar', 'pengambil'] : ['pengambil', 'sendiri']
+  if (handover.way !== 'diambilkan') return ['pengambil', 'sendiri']
+  return [handover.isStoppable ? 'hentikan' : 'sendiri', 'antar', 'pengambil']
 }
 
 function AskForm({ context, session, newId, outcome, ask }: Props & { ask: Ask }): VNode {
