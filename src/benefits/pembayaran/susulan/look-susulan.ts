@@ -113,12 +113,10 @@ export async function linkArrears(act: Act, program: string): Promise<Link[]> {
   const text = say('buku.putuskan', { jumlah: singles.length })
   return [
     ...lists.map(({ ask }) => linkList(ask)),
-    ...rounds
-      .slice(0, 1)
-      .map((round) => ({
-        href: roundAddress(round),
-        text: say('buku.putuskan_sekaligus', { jumlah: round.rows.length }),
-      })),
+    ...rounds.slice(0, 1).map((round) => ({
+      href: roundAddress(round),
+      text: say('buku.putuskan_sekaligus', { jumlah: round.rows.length }),
+    })),
     ...singles.slice(0, 1).map((one) => ({ href: decideAddress(one), text })),
   ]
 }
