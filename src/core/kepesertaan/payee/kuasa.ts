@@ -85,13 +85,19 @@ async function findStopped(act: Act, kode_kabkota: string, all: readonly KuasaRo
   return new Set(rows.map((row) => row.kuasa_semula))
 }
 
-/** The rows that name a relative of somebody who has told an officer to see her alone. */
+/**
+ * The rows that name a relative of somebody who has told an officer to see her alone. Not a collector who had asked the same
+ * when two officers named her: the payee could otherwise take her money back through one officer.
+ */
 async function findBarred(act: Act, kode_kabkota: string, all: readonly KuasaRow[]): Promise<Set<string>> {
-  const people = all.filter((row) => row.wakil_id !== null).map((row) => row.individu_id)
+  const people = all.flatMap(({ individu_id, wakil_id }) =>
+    wakil_id === null ? [] : [individu_id, wakil_id],
+  )
   const needs = await findHandoverNeeds(act, kode_kabkota, people)
   const barred = new Set<string>()
-  for (const { kuasa_id, individu_id, wakil_id } of all) {
+  for (const { kuasa_id, individu_id, cara_terima, wakil_id, waktu } of all) {
     if (wakil_id === null || !needs.get(individu_id)?.isAloneHeard) continue
+    if (cara_terima === 'diambilkan' && needs.get(wakil_id)?.had('sendirian', waktu)) continue
     if (await areRelatives(act, kode_kabkota, individu_id, wakil_id)) barred.add(kuasa_id)
   }
   return barred

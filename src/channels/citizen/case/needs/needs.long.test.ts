@@ -361,6 +361,15 @@ test('a payee’s key only asks to end a member’s collecting of the family’s
   assert.match(pages.join(), /^(?!.*Hentikan).*Minta mengambil sendiri/s)
 })
 
+test('a payee who asks to be seen alone too cannot take her money back through one officer', async () => {
+  const head = await createFamily(regency, 'Abang Licik', DESA, { ...AID, others: ['Adik Takut'] })
+  const [her = assert.fail()] = head.others
+  await hear(her, { needs: ['sendirian'] })
+  assert.equal(await arrange(head, { cara_terima: 'diambilkan', wakil_id: her.individu_id }), '')
+  await hear(head, { needs: ['sendirian'] })
+  assert.equal(await cellOf(head), 'diambilkan Adik Takut')
+})
+
 test('a sealed member is not suggested as her family’s collector, and her work can end', async () => {
   const head = await createFamily(regency, 'Abang Terang', DESA, { ...AID, others: ['Adik Samar'] })
   const [her = assert.fail()] = head.others
