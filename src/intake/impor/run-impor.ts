@@ -51,6 +51,7 @@ import { isGone } from './mend/settle-left.ts'
 import { replaceHeld } from './store/held-files.ts'
 import { judgeWhole } from './susunan/judge-whole.ts'
 import { compareReadings, withdrawAttempts } from './store/replace-readings.ts'
+import { groupSecondCards } from './compare/group-second-cards.ts'
 
 export interface ImporInput {
   /** The file's bytes; the stream is read once. */
@@ -199,6 +200,7 @@ async function takeSteps(run: ImporRun, actor: Actor, begun: Impor, onProgress?:
     await recordDone(act, begun)
     if (begun.tujuan !== 'register') return
     await openRegisterAnomali(act, checked)
+    await groupSecondCards(act, begun.impor_id)
     await enqueueRecipients(act, begun.impor_id, begun.kode_kabkota)
   })
   const done = await reread()

@@ -23,7 +23,7 @@ const COLUMNS = [
 ] as const
 
 /** A file has these only if a row does. */
-const OPTIONAL = ['alamat', 'rt', 'rw', 'tempat_lahir', 'pekerjaan', 'disabilitas', 'hamil'] as const
+const OPTIONAL = ['alamat', 'rt', 'rw', 'tempat_lahir', 'pekerjaan', 'disabilitas', 'hamil', 'bpnt'] as const
 
 export type RegisterRow = Partial<Record<(typeof COLUMNS | typeof OPTIONAL)[number], string>>
 

@@ -9,7 +9,8 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { type Beda, type Hal, STAYS, WORK } from './beda.ts'
-import { type FieldStates, withoutDecided } from './field-states.ts'
+import type { FieldStates } from './field-states.ts'
+import { followOlder } from './follow-older.ts'
 import { type Sorted, sortWork } from './sort-work.ts'
 import { isSecretRow } from '../read/values/wish.ts'
 import { type Placed, readPrograms } from '../register/aid.ts'
@@ -133,25 +134,21 @@ export async function replaceGone(act: Act, impor: Impor, rows: readonly { baris
 async function addWork(act: Act, impor: Impor, list: readonly Beda[]): Promise<void> {
   if (list.length === 0) return
   const { impor_id } = impor
-  const newer = Map.groupBy(list, ({ person }) => person.individu_id)
+  const people = list.map(({ person }) => person.individu_id)
   const older = await findBeda(
     act,
-    sql`b.individu_id = any (${[...newer.keys()]}::uuid[]) and b.impor_id <> ${impor_id}
-    and (${IS_OPEN} or b.hasil = 'diabaikan' or b.kolom <> '{}') and not b.ditarik and b.hal <> 'ragu'`,
+    sql`b.individu_id = any (${people}::uuid[]) and b.impor_id <> ${impor_id}
+    and (b.tenggat is not null or b.hasil is not null) and not b.ditarik and b.hal <> 'ragu'`,
   )
-  const replaced = older.filter(
-    (old) =>
-      old.isOpen &&
-      old.tanggal <= impor.tanggal &&
-      newer.get(old.individu_id)?.some((one) => covers(one, withoutDecided(old))),
-  )
+  const sorted = await sortWork(act, list, older, impor.tanggal)
+  const { work, replaced } = followOlder(sorted, older, impor.tanggal)
   if (replaced.length > 0)
     await sql`update impor_beda set pengganti_id = ${impor_id}
       where beda_id = any (${replaced.map((one) => one.beda_id)}::uuid[]) and ${inRegency(act.tx)}
         and beda_id::text || baris::text = any (${replaced.map((one) => `${one.beda_id}${one.baris}`)}::text[])`.execute(
       act.tx,
     )
-  await insertBeda(act, impor, await sortWork(act, list, older, impor.tanggal), dueAfter(act.now, DUE_DAYS))
+  await insertBeda(act, impor, work, dueAfter(act.now, DUE_DAYS))
 }
 
 /** Lines for what storing has done itself, where the comparison has left none. */
@@ -183,11 +180,6 @@ export async function saveStaying(act: Act, impor: Impor, people: readonly Beda[
   await insertBeda(act, impor, list, dueAfter(act.now, DUE_DAYS))
 }
 
-function covers(one: Beda, old: StoredBeda): boolean {
-  const isHeld = !old.held || JSON.stringify(old.held) === JSON.stringify(one.held)
-  return one.hal === old.hal && isHeld && Object.keys(old.menjadi).every((name) => name in one.menjadi)
-}
-
 async function insertBeda(
   act: Act,
   impor: Impor,
@@ -199,32 +191,37 @@ async function insertBeda(
     act,
     list.map(({ person }) => person.individu_id),
   )
-  const rows = list.flatMap(({ baris, hal, person, event, kolom = {}, isDismissed, ...said }) => {
-    const { individu_id, kode_desa, keluarga_id } = person
-    const key = keys.get(individu_id)
-    if (!key) return []
-    // an event's text may hold a card's number
-    const name = event ? act.keystore.blindIndex('berkas', event).toString('hex') : `${baris} ${individu_id}`
-    const beda_id = uuidFrom(impor_id, hal, name)
-    const content: Content = { ...said, keluarga_id, tanggal, asal }
-    const isi_enc = act.keystore.encryptField(key, cellOf(beda_id), JSON.stringify(content))
-    const kode_kabkota = kode_desa.slice(0, 4)
-    const ditarik = hal === 'tetap'
-    return {
-      impor_id,
-      baris,
-      hal,
-      individu_id,
-      beda_id,
-      isi_enc,
-      kolom,
-      tenggat: isDismissed ? null : tenggat,
-      hasil: isDismissed ? 'diabaikan' : null,
-      ditarik,
-      kode_desa,
-      kode_kabkota,
-    }
-  })
+  const rows = list.flatMap(
+    ({ baris, hal, person, event, kolom = {}, isDismissed, due, pengganti_id = null, ...said }) => {
+      const { individu_id, kode_desa, keluarga_id } = person
+      const key = keys.get(individu_id)
+      if (!key) return []
+      // an event's text may hold a card's number
+      const name = event
+        ? act.keystore.blindIndex('berkas', event).toString('hex')
+        : `${baris} ${individu_id}`
+      const beda_id = uuidFrom(impor_id, hal, name)
+      const content: Content = { ...said, keluarga_id, tanggal, asal }
+      const isi_enc = act.keystore.encryptField(key, cellOf(beda_id), JSON.stringify(content))
+      const kode_kabkota = kode_desa.slice(0, 4)
+      const ditarik = hal === 'tetap'
+      return {
+        impor_id,
+        baris,
+        hal,
+        individu_id,
+        beda_id,
+        isi_enc,
+        kolom,
+        tenggat: isDismissed ? null : (due ?? tenggat),
+        pengganti_id,
+        hasil: isDismissed ? 'diabaikan' : null,
+        ditarik,
+        kode_desa,
+        kode_kabkota,
+      }
+    },
+  )
   await insertRows(act.tx, 'impor_beda', rows, sql`do nothing`)
 }
 

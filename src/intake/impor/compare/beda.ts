@@ -49,6 +49,8 @@ export interface Beda {
   /** For a family that no card names: a member of it, or its founder. */
   bersama?: { individu_id: string; isFounder: boolean }
   held?: Held
+  /** A register has this person on another card too. */
+  isSecondCard?: boolean
   /** The row's aid waits for a change of its family's head or spouse in another row. */
   isUnsettled?: boolean
   /** Only a wrong reading brought the person in, so storing takes them out and makes no work. */

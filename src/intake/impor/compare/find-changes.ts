@@ -13,6 +13,7 @@ import { compareFacts, pick } from './compare-facts.ts'
 import type { Placement } from './compare-families.ts'
 import type { Registered } from './registered.ts'
 import { isGone } from '../mend/settle-left.ts'
+import { BIT } from '../read/values/codes.ts'
 
 export type FileContext = Pick<BatchContext, 'impor' | 'header' | 'extra' | 'diedAt'> & { isStored?: true }
 type Known = Iterable<readonly [RowToStore, Registered]>
@@ -86,7 +87,7 @@ export async function listBeside(
 
 /** A change of family, with what the row says about the family that its person would enter. */
 export function toFamilyChange(
-  { baris, cells }: RowToStore,
+  { baris, cells, mask }: RowToStore,
   person: Beda['person'],
   { isElsewhere, ...placement }: Placement,
   { impor, extra }: FileContext,
@@ -96,5 +97,6 @@ export function toFamilyChange(
   const held = { program, desil: rank?.desil ? rank : null, hunian: isTold(dwelling) ? dwelling : null }
   const isHeld =
     isElsewhere && impor.tujuan === 'register' && (program.length > 0 || !!held.desil || !!held.hunian)
-  return { baris, hal: 'keluarga', person, ...placement, ...(isHeld && { held }) }
+  const isSecondCard = isElsewhere && impor.tujuan === 'register' && (mask & BIT.A09) !== 0
+  return { baris, hal: 'keluarga', person, ...placement, isSecondCard, ...(isHeld && { held }) }
 }

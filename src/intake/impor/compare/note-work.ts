@@ -29,7 +29,7 @@ export async function findWork(
     ...(await findChanges(act, plain, { ...context, isStored: true })),
     ...(await compareDwellings(act, atHome, context)),
   ]
-  return [...moves, ...joinLines(changes).filter(({ hal }) => isWork(hal))]
+  return joinLines([...moves, ...changes]).filter(({ hal }) => isWork(hal))
 }
 
 /** One line for all that storing a row does itself, and one for all its corrections. */
@@ -46,7 +46,10 @@ export function joinLines(changes: readonly Beda[]): Beda[] {
       menjadi: { ...first?.menjadi, ...menjadi },
     })
   }
-  return [...changes.filter((one) => !isJoined(one)), ...joined.values()]
+  // the address on a second card is that family's, and no move
+  const second = new Set(changes.filter((one) => one.isSecondCard).map(({ baris }) => baris))
+  const isOthers = ({ hal, baris }: Beda): boolean => hal === 'alamat' && second.has(baris)
+  return [...changes.filter((one) => !isJoined(one) && !isOthers(one)), ...joined.values()]
 }
 
 /** For known people who are proposed. An open proposal's row has corrected its person, unless no card names the family. */

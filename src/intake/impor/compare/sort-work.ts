@@ -1,13 +1,17 @@
-import { isDeepStrictEqual } from 'node:util'
 import type { Act } from '../../../platform/audit/act.ts'
 import { APPLIED, type Beda, HEALTH } from './beda.ts'
 import { type Field, type FieldStates, fieldsOf, listFields, withState } from './field-states.ts'
 import { findRoutine } from './find-routine.ts'
+import { isRepeat } from './is-repeat.ts'
 
 export interface Sorted extends Beda {
   kolom?: FieldStates
   /** A verifier has dismissed just this in another file. */
   isDismissed?: boolean
+  /** The file whose open difference asks the same. */
+  pengganti_id?: string
+  /** The deadline of the difference that it replaces. */
+  due?: Date
 }
 
 /** What another file said about somebody, and what became of it. */
@@ -51,10 +55,15 @@ export async function sortWork(
 }
 
 function wasDismissed(name: Field, one: Beda, old: Earlier, tanggal: string): boolean {
+  if (one.isSecondCard && wasChosen(one, old)) return true
   // a wrong report of a death, a departure or a disability can come true later
   const mayRecur = one.hal === 'meninggal' || !APPLIED.some((hal) => hal === one.hal) || HEALTH.includes(name)
   if (mayRecur && tanggal > old.tanggal) return false
-  const told = ({ semula, menjadi, held, bersama, isReplaced }: Beda | Earlier): unknown[] =>
-    [semula[name], menjadi[name], held, bersama, isReplaced].map((value) => value ?? null)
-  return (old.kolom?.[name] ?? old.hasil) === 'diabaikan' && isDeepStrictEqual(told(one), told(old))
+  return (old.kolom?.[name] ?? old.hasil) === 'diabaikan' && isRepeat(name, one, old)
+}
+
+/** A verifier has moved her between just these two cards, and the file still has both. */
+function wasChosen({ semula, menjadi }: Beda, old: Earlier): boolean {
+  const isReverse = old.semula.no_kk === menjadi.no_kk && old.menjadi.no_kk === semula.no_kk
+  return old.hasil === 'diterapkan' && isReverse
 }

@@ -83,12 +83,20 @@ export async function compareDwellings(
   const { impor, extra } = context
   if (impor.tujuan !== 'register' || !DWELLING_COLUMNS.some((kolom) => extra.has(kolom))) return []
   const told = atHome.filter(([row]) => isTold(readDwelling(row.cells, extra)))
-  const firstRows = new Map(told.toReversed().map((one) => [one[1].keluarga_id, one]))
+  const families = Map.groupBy(told, ([, person]) => person.keluarga_id)
   const stored = await findDwellings(
     act,
-    [...firstRows.keys()].filter((id) => id !== null),
+    [...families.keys()].filter((id) => id !== null),
   )
-  return [...firstRows.values()].flatMap(([row, person]) => {
+  const textOf = (row?: RowToStore): string => JSON.stringify(row && readDwelling(row.cells, extra))
+  // of the rows that agree with the first, the same member's in any order, so that a repeat is known
+  const telling = [...families.values()].flatMap((own) =>
+    own
+      .filter(([row]) => textOf(row) === textOf(own[0]?.[0]))
+      .toSorted(([, a], [, b]) => a.individu_id.localeCompare(b.individu_id))
+      .slice(0, 1),
+  )
+  return telling.flatMap(([row, person]) => {
     const [said, last] = [readDwelling(row.cells, extra), stored.get(person.keluarga_id ?? '')]
     return DWELLING_COLUMNS.filter((kolom) => said[kolom] !== null && said[kolom] !== last?.[kolom]).map(
       (kolom): Beda => ({

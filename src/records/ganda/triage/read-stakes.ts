@@ -8,7 +8,7 @@ import { periodeOf } from '../../../core/periode/wib.ts'
 import type { Stakes } from './triage.ts'
 
 /** These pay a family one amount, whoever its members are. In any other programme each member may count. */
-const FLAT: readonly string[] = ['BPNT', 'BST']
+export const FLAT: readonly string[] = ['BPNT', 'BST']
 
 type RecordRow = Omit<Stakes, 'receives' | 'carries' | 'paid' | 'hasOwnInsurance'>
 

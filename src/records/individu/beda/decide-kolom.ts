@@ -7,6 +7,7 @@ import { Kata, Uuid } from '../../../core/perkara/fields.ts'
 import { DRAWN_ROWS } from '../../../core/work/draw-rows.ts'
 import { type Outcome, saveOutcomes, type StoredBeda } from '../../../intake/impor/compare/beda-store.ts'
 import { listFields, WAITING, withState } from '../../../intake/impor/compare/field-states.ts'
+import { applyCards } from './apply-cards.ts'
 import { applyField } from './apply-field.ts'
 import { recordDecisions } from './record-decisions.ts'
 import { doubtGroup, drawGroup, findRows, getGroup, type Group } from './groups.ts'
@@ -36,6 +37,7 @@ export const decideKolom = defineOfficeAct('beda', 'decideKolom', {
     if (draw.undian_id !== undian_id || beda_keliru.some((id) => !drawn.includes(id)))
       throw new Problem('beda.kumpulan_berubah')
     const { impor_id, field } = group
+    const isCard = field === 'no_kk'
     const isApplied = putusan_kolom === 'diterapkan'
     const isDoubted = group.isDoubted || beda_keliru.length > 0
     if (isDoubted) await doubtGroup(act, impor_id, field)
@@ -43,13 +45,14 @@ export const decideKolom = defineOfficeAct('beda', 'decideKolom', {
     for (let at = 0; at < due.length; at += EVENTS_AT_ONCE) {
       const rows = await findRows(act, group, due.slice(at, at + EVENTS_AT_ONCE))
       const isRight = ({ beda_id }: StoredBeda): boolean => isApplied && !beda_keliru.includes(beda_id)
-      const left = await applyField(act, field, rows.filter(isRight), bukti)
+      const right = rows.filter(isRight)
+      const left = await (isCard ? applyCards(act, right, bukti) : applyField(act, field, right, bukti))
       await saveOutcomes(act, rows.filter((row) => left.has(row.beda_id)).map(leaveGroups))
       const decisions = rows
         .filter((row) => !left.has(row.beda_id))
         .map((row) => ({
           row,
-          fields: [field],
+          fields: isCard ? [] : [field],
           isApplied: isRight(row),
           isRead: drawn.includes(row.beda_id),
         }))

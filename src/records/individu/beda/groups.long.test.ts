@@ -164,6 +164,51 @@ test('each field is one decision after 30 rows, is not asked twice, and is undon
   assert.deepEqual(await waiting(), [], 'the first file is true again')
 })
 
+test('an open difference is asked once in any order, and stays when its first file is taken back', async () => {
+  const [moving = {}, dead = {}] = await settle(2)
+  const file = [
+    { ...moving, alamat: 'Jl. Mawar' },
+    { ...dead, status_dasar: 'meninggal' },
+  ]
+  const impor_id = await store(file, LATER)
+  const before = [await listTasks(), await listBatches()]
+  await store(change(file, { rt: '2' }).toReversed(), { tanggal: '2026-11-05' })
+  assert.deepEqual([await listTasks(), await listBatches()], before)
+  await takeBack(impor_id)
+  assert.deepEqual(await waiting(), ['Alamat 1/1', 'sendiri'])
+})
+
+test('people on two cards are one group unless aid depends on the card, and no repeat asks again', async () => {
+  const heads = await settle(5, { hubungan_keluarga: '1', desil: '2', bpnt: 'ya' })
+  const [home = {}, host = {}, other = {}, third = {}, counting = {}] = heads
+  const [first, second, pupil] = ['Asih', 'Wulandari', 'Komariah'].map((nama_lengkap, n) => ({
+    ...(nama_lengkap === 'Komariah' ? { ...counting, pkh: 'ya' } : home),
+    nama_lengkap,
+    nik: `3201014${n + 1}0${n + 1}150001`,
+    tanggal_lahir: `2015-0${n + 1}-0${n + 1}`,
+    hubungan_keluarga: '4',
+  }))
+  const twice = (row: RegisterRow | undefined, { no_kk = '' }: RegisterRow): RegisterRow[] => [
+    { ...row },
+    { ...row, no_kk, alamat: 'Jl. Mawar', hubungan_keluarga: '9', pkh: '' },
+  ]
+  const file = [...twice(first, host), ...twice(second, other), ...twice(pupil, third), ...twice(third, home)]
+  await store(file, LATER)
+  assert.deepEqual(await waiting(), ['Orang 2/2', 'sendiri', 'sendiri'])
+  const before = [await listTasks(), await listBatches()]
+  await store(file.toReversed(), { tanggal: '2026-11-05' })
+  await store(change(file, { rt: '2' }), { tanggal: '2026-11-06' })
+  assert.deepEqual([await listTasks(), await listBatches()], before)
+  await decide('Orang', 'diterapkan', true)
+  const families = await testDb.owner.query(
+    'select distinct keluarga_id from anggota_keluarga where individu_id = any ($1) and sampai is null',
+    [await idsOf(file.slice(0, 4))],
+  )
+  assert.equal(families.rowCount, 2, 'one has moved, and the other has stayed')
+  await store(change(file, { alamat: '' }), { tanggal: '2026-11-07' })
+  assert.deepEqual(await waiting(), ['sendiri', 'sendiri'])
+})
+
 test('one wrong row has every row read, also when the file comes again', async () => {
   const rows = await settle(63)
   const ids = await idsOf(rows)

@@ -56,6 +56,7 @@ export const aboutGroup: LookAbout = async (act, { kumpulan_id }) => {
   const facts = [
     [say('noun.berkas'), source.filter(Boolean).join(', ')],
     [say('beda.bila_diterapkan'), say(`beda.kumpulan.akibat.${reach}`, counts)],
+    ...(group.field === 'no_kk' ? [[formatField('no_kk'), say('beda.kumpulan.dua_kk.akibat')]] : []),
   ]
   return {
     title: formatTitle(group),
@@ -87,6 +88,7 @@ function countToRead({ jumlah, isDoubted }: Group): number {
 }
 
 function formatTitle({ field, ditarik }: Group): string {
+  if (field === 'no_kk') return say('beda.kumpulan.dua_kk')
   return say(ditarik ? 'beda.kumpulan.ditarik' : 'beda.kumpulan.nama', { kolom: formatField(field) })
 }
 
