@@ -50,7 +50,7 @@ import { rankingWork, askRankWork } from './ranking/look-unranked.ts'
 import { recordKuasa, chooseWakil } from './aid/record-kuasa.ts'
 import { kuasaWork } from './aid/kuasa-work.ts'
 import { unpayableWork } from './aid/unpayable-work.ts'
-import { unansweredWork } from './unanswered-work.ts'
+import { unansweredSpareWork, unansweredWork } from './unanswered-work.ts'
 import { decideBeda } from './beda/decide-beda.ts'
 import { decideKolom } from './beda/decide-kolom.ts'
 import { groupsWork } from './beda/look-groups.ts'
@@ -131,6 +131,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     unpayableWork,
     kuasaWork,
     unansweredWork,
+    unansweredSpareWork,
     bedaWork,
     groupsWork,
   ],

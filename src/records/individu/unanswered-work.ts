@@ -7,6 +7,7 @@ import type { Section, Cell } from '../../core/perkara/look.ts'
 import { findRecordBulk, mayOpen } from './open-person.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
+import { listsSql } from '../../core/kepesertaan/receives.ts'
 
 const READERS: readonly string[] = ['verifikator', 'kepala_opd']
 const MOST_SHOWN = 20
@@ -17,7 +18,18 @@ export const unansweredWork: Work = defineWork('ditanya', {
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: '/petugas/individu',
-  waiting: questionsSql,
+  waiting: (act) => questionsSql(act, true),
+})
+
+export const unansweredSpareWork: Work = defineWork('ditanya_luang', {
+  cost: { kind: 'kunjungan', class: 'opportunity', unit: 'office', minutes: 5 },
+  owners: ['verifikator'],
+  whenLate: [],
+  href: '/petugas/individu',
+  tanpa: 'kementerian',
+  undated: 'The ministry sets these amounts by its own data, and the family has had its notice.',
+  waiting: (act) => sql`select null::timestamptz as due, count(*)::int as jumlah
+    from (${questionsSql(act, false)}) q having count(*) > 0`,
 })
 
 interface Question {
@@ -28,7 +40,12 @@ interface Question {
 /** The oldest questions, each as a link to its person. */
 export async function lookUnanswered(act: Act): Promise<Section[]> {
   if (!READERS.includes(act.actor.peran)) return []
-  const questions = (await questionsSql(act).execute(act.tx)).rows.slice(0, MOST_SHOWN)
+  const dated = await lookQuestions(act, true)
+  return act.luar.includes('kementerian') ? [...dated, ...(await lookQuestions(act, false))] : dated
+}
+
+async function lookQuestions(act: Act, isDecidedHere: boolean): Promise<Section[]> {
+  const questions = (await questionsSql(act, isDecidedHere).execute(act.tx)).rows.slice(0, MOST_SHOWN)
   if (questions.length === 0) return []
   const open: string[] = []
   for (const person of await findRecordBulk(
@@ -42,16 +59,22 @@ export async function lookUnanswered(act: Act): Promise<Section[]> {
       : say('catatan_bantuan.tanpa_nama'),
     formatPeriode(periodeOf(due)),
   ])
-  return [{ title: say('tugas.ditanya'), columns: [say('label.selanjutnya'), say('ditanya.mulai')], rows }]
+  const title = say(isDecidedHere ? 'tugas.ditanya' : 'tugas.ditanya_luang')
+  return [{ title, columns: [say('label.selanjutnya'), say('ditanya.mulai')], rows }]
 }
 
 /** Whose facts have changed since the forecast counts as answered, until the next one says otherwise. */
-function questionsSql({ actor }: Act): RawBuilder<Question> {
+function questionsSql({ actor, luar }: Act, isDecidedHere: boolean): RawBuilder<Question> {
+  const hasList = (kode_kabkota: string): RawBuilder<unknown> =>
+    luar.includes('kementerian')
+      ? sql`program in (select program from (${listsSql({ kode_kabkota })}) l)`
+      : sql`true`
   const oldest = actor.kabkota.split(',').map(
     (kode) => sql`
       select individu_id, mulai from (
         select unnest(ditanya) as individu_id, mulai, waktu from (
-          select * from ramalan where kode_kabkota = ${kode} and ditanya <> '{}' order by mulai limit ${sql.lit(MOST_COUNTED)}) r) r
+          select * from ramalan where kode_kabkota = ${kode} and ditanya <> '{}' and (${hasList(kode)}) = ${sql.lit(isDecidedHere)}
+          order by mulai limit ${sql.lit(MOST_COUNTED)}) r) r
       where not exists (select u.ubahan_id from ubahan u
         where u.tentang_id = r.individu_id and u.kode_kabkota = ${kode} and u.hal = 'fakta' and u.waktu >= r.waktu)`,
   )

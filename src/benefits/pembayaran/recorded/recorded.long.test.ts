@@ -37,6 +37,8 @@ import { announceFalls } from '../../penetapan/nilai/announce-falls.ts'
 import { readPerkara } from '../../../core/perkara/perkara-store.ts'
 import { lookKelayakan } from '../../kelayakan/look-kelayakan.ts'
 import { kelayakan } from '../../kelayakan/steps.ts'
+import { readItems } from '../../../core/work/read-work.ts'
+import { unansweredSpareWork, unansweredWork } from '../../../records/individu/unanswered-work.ts'
 
 // Two regencies without the ministry. Each test takes further months of one register.
 const testDb = await createTestDatabase()
@@ -697,6 +699,11 @@ test('a family is asked once about school before its child outgrows a part of PK
     { individu_id: enok.individu_id, alasan: 'nilai.waktu' },
   ])
   assert.deepEqual(await query('select unnest(ditanya) as id from ramalan'), [{ id: child?.individu_id }])
+  const work = await act(regency, 'budi', async (own) => [
+    await readItems(own, unansweredWork),
+    await readItems(own, unansweredSpareWork),
+  ])
+  assert.deepEqual(work, [[], [{ due: null, jumlah: 1 }]], 'no amount here waits for the answer')
 })
 
 test('a family that split off is reviewed once after the head agrees, and one that only moved is not', async () => {
