@@ -202,6 +202,8 @@ test('after an SMS, paper is for a refusal, a new collector and a borrowed telep
   const news = ['perubahan.kabar', 'kelayakan.disetujui', 'kelayakan.tetap'] as const
   const glad = await createPhoned('Senang', '6281200000011')
   await notify(glad, news)
+  // an interim approval needs no paper even without a telephone
+  await notify(await createFamily(regency, 'Antara', DESA), ['kelayakan.disetujui'])
   await notify(await createPhoned('Sedih', '6281200000012'), ['pbi.ditolak'])
   await notify(await createPhoned('Wakil', '6281200000013'), ['kuasa.wakil'])
   await createPhoned('Pak RT', '6281200000014')

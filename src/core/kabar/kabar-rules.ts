@@ -16,8 +16,6 @@ export interface KabarRule {
   isPrivate: boolean
   /** What the village may not read, so that the social office prints a letter with it: the reason, or the result as well. */
   closed?: 'reason' | 'result'
-  /** It lies between two letters that have its reason, and can't be contested. The social office prints none for it. */
-  isInterim?: true
   /**
    * A refusal, a stop, a cut, a first amount or a new collector goes on paper even after an SMS: always, or in these statuses.
    * So does each outcome whose result is closed, or the village would read a refusal from the envelope alone.
@@ -94,7 +92,8 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'pbi.bergeser': { kind: 'news', isPrivate: true, during: ['diusulkan', 'menunggu_pengesahan'] },
   'kelayakan.diusulkan': { kind: 'task', only: 'letter', isPrivate: false, closed: 'reason', during: ['diusulkan_tidak_layak'], toFamily: 'akanBerakhir' },
   'kelayakan.tetap': { kind: 'decision', isPrivate: false, during: ['layak'] },
-  'kelayakan.disetujui': { kind: 'decision', isInterim: true, isPrivate: false, closed: 'reason', during: ['disetujui', 'menunggu_pengesahan', 'disahkan'] },
+  // it lies between two letters that have its reason, and can't be contested
+  'kelayakan.disetujui': { kind: 'news', isPrivate: false, closed: 'reason', during: ['disetujui', 'menunggu_pengesahan', 'disahkan'] },
   'kelayakan.berhenti': { kind: 'decision', paper: true, isPrivate: false, closed: 'reason', during: ['dikecualikan'], toFamily: 'berakhir' },
   'kelayakan.dipulihkan': { kind: 'decision', isPrivate: false, during: ['dipulihkan'] },
   'kelayakan.dihentikan': { kind: 'decision', paper: true, only: 'letter', isPrivate: false, closed: 'reason', during: ['dihentikan'], toFamily: 'berakhir' },

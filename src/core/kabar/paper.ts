@@ -6,9 +6,7 @@ import { isOvertakenSql, pairsOf } from './overtaken.ts'
 
 // Which notices get the social office's closed letter, and when their reason has arrived. `k` is the notice.
 
-const CLOSED_DECISIONS = codesWhere(
-  ({ closed, kind, isInterim }) => closed !== undefined && kind === 'decision' && !isInterim,
-)
+const CLOSED_DECISIONS = codesWhere(({ closed, kind }) => closed !== undefined && kind === 'decision')
 const TO_ANSWER = codesWhere(({ closed, kind }) => closed !== undefined && kind === 'task')
 const ALWAYS_ON_PAPER = codesWhere(({ paper }) => paper === true)
 const SOMETIMES_ON_PAPER = codesWhere(({ paper }) => Array.isArray(paper))

@@ -8,7 +8,7 @@ import { findKind } from '../../../core/perkara/steps.ts'
 
 /** The statuses whose reason only the social office prints. */
 const DECIDED: readonly string[] = Object.values(KABAR_RULES).flatMap(({ closed, kind, during }) =>
-  closed && kind === 'decision' ? (during ?? []) : [],
+  closed && kind !== 'task' ? (during ?? []) : [],
 )
 const TO_ANSWER = codesWhere(({ closed, kind }) => closed !== undefined && kind === 'task')
 
