@@ -20,6 +20,8 @@ import { runKelahiran } from '../record-kelahiran.ts'
 import { runBpjs } from './send-bpjs.ts'
 import { readLedger } from '../tempat.ts'
 import { confirmNotes } from '../../../../test/support/aid/catatan-bantuan.ts'
+import { readMatters } from '../../../administration/tugas/matters.ts'
+import { DECLARED } from '../../../main/assembly/features.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const HARI = '2026-11-10'
@@ -30,6 +32,11 @@ const { hendra, budi, record, freeze, endorse, read } = await openOffice(regency
 
 const statusOf = async (perkara_id: string) => (await readCase(regency, perkara_id)).status
 const runJob = () => runBpjs(regency.setara, actor('sistem'), BOGOR)
+
+async function listWork(): Promise<string[]> {
+  const matters = await act(regency, 'budi', (own) => readMatters(own, DECLARED))
+  return matters.map(({ name }) => name).filter((name) => name.endsWith('bpjs'))
+}
 
 /** Budi prepares a step of BPJS on the page of the case, Hendra confirms it. */
 async function recordOn(perkara_id: string, langkah: string): Promise<void> {
@@ -61,6 +68,7 @@ test('an emergency is delivered and answered on the same day, and nobody reads o
   assert.match(wordsOf(await budi.browser.get('/petugas/peserta')), /Darurat: hubungi BPJS hari ini/)
   await recordOn(perkara_id, 'deliverBpjs.didaftarkan_bpjs')
   assert.match(await read(perkara_id), /Menunggu jawaban BPJS/)
+  assert.deepEqual(await listWork(), ['pbi.didaftarkan_bpjs'])
   await runJob()
   assert.equal(
     (await testDb.owner.query('select from bpjs_berkas')).rowCount,
@@ -77,12 +85,14 @@ test('an addition under an unknown quota goes to BPJS by file, and is in the led
   await recordBare(regency, 'kementerian', uuidFrom('jawaban'), (a) => takeAll(a, determinePbi, [decided]))
   await runJob()
   assert.doesNotMatch(await read(addition), TOLD)
+  assert.deepEqual(await listWork(), ['bpjs'])
   const [, berkas_bpjs_id = ''] =
     /berkas_bpjs_id=([\w-]+)/.exec((await budi.browser.get('/petugas/peserta')).body) ?? []
   const file = await budi.send(`/petugas/peserta/${berkas_bpjs_id}.csv`, { isi_tanda: '', tanda: '' })
   const [acuan] = new RegExp(`${addition}-\\d+`).exec(file.body) ?? []
   await record('/petugas/peserta/deliverBerkasBpjs', { berkas_bpjs_id })
   assert.match(await read(addition), /Menunggu jawaban BPJS/)
+  assert.deepEqual(await listWork(), [])
   assert.match(
     wordsOf(await record('/petugas/peserta/deliverBerkasBpjs', { berkas_bpjs_id })),
     /sudah dicatat/,

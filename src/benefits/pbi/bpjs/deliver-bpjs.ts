@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -14,11 +14,14 @@ import type { Cell, Choice, Section } from '../../../core/perkara/look.ts'
 import { defineRecordedAct } from '../../../core/perkara/recorded/pencatatan.ts'
 import { pbi } from '../steps.ts'
 import { type Work, defineWork, dueAfterSql } from '../../../core/work/work.ts'
+import { hasWaitingSql } from '../../../core/perkara/approval/prepared-store.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 
 /** A BPJS that is not on this installation has been told of one case, for example of an emergency by telephone. */
 export const deliverBpjs = defineAct(pbi, 'deliverBpjs', {
   correction: { final: 'diterima' },
   ke: { didaftarkan_bpjs: {} },
+  rests: awaitsBpjsSql,
   blocked: ({ rinci }) => (rinci.isDelivered ? 'pbi.sudah_disampaikan' : null),
 })
 
@@ -27,6 +30,16 @@ export const isDelivered = sql`exists (select from peristiwa v
   where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota and v.urutan = p.urutan and v.tindakan = 'deliverBpjs')`
 
 const isUndelivered = sql`p.jenis = 'pbi' and p.status = 'didaftarkan_bpjs' and p.tenggat is not null and not ${isDelivered}`
+
+/**
+ * The case `p` is no task of its own: it is in the batch to deliver, or BPJS still has time to answer. An emergency always is
+ * one, and so is a record that waits for the head.
+ */
+export function awaitsBpjsSql(tx: Act['tx']): RawBuilder<unknown> {
+  const isUnsent = sql`not exists (select from peristiwa v where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
+    and ${inRegency(tx, 'v')} and v.urutan = p.urutan and v.tindakan = 'deliverBpjs')`
+  return sql`(p.jalur <> 'darurat' and (p.tenggat > jam() or ${isUnsent}) and not ${hasWaitingSql(tx)})`
+}
 
 const IN_FILES = sql`bpjs_butir b
   join perkara p on p.perkara_id = b.perkara_id and p.urutan = b.urutan and p.kode_kabkota = b.kode_kabkota`

@@ -36,6 +36,7 @@ import { findCases, lookAnswer, readKnownAnswers } from './compare-answers.ts'
 import { keepAnswerFile } from './take-back-bpjs.ts'
 import { findUnggahan } from '../../../core/perkara/unggahan/unggahan-store.ts'
 import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
+import { awaitsBpjsSql } from './deliver-bpjs.ts'
 
 /** Job: takes the steps that an uploaded answer of BPJS calls for. */
 export const ANSWER_JOB = 'pbi.jawaban'
@@ -43,6 +44,7 @@ export const ANSWER_JOB = 'pbi.jawaban'
 /** BPJS has done what it was asked, or says why not. */
 export const recordJawabanBpjs = defineAct(pbi, 'recordJawabanBpjs', {
   correction: { final: 'jawaban_bpjs' },
+  rests: awaitsBpjsSql,
   ke: { aktif: {}, nonaktif: {}, perlu_perbaikan: { kata: Type.Optional(Catatan) } },
   async write(act, cases) {
     for (const [kode_kabkota, own] of Map.groupBy(cases, ({ perkara }) => perkara.kode_kabkota)) {
