@@ -1,9 +1,10 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { DRAWN_ROWS } from '../../core/work/draw-rows.ts'
-import { defineWork, dueAfterSql, type Work } from '../../core/work/work.ts'
+import { defineWork, dueAfterSql, type Work, type WorkItem } from '../../core/work/work.ts'
 import { pairsSql } from './list-pasangan.ts'
 import { PERAN_TELAAH } from './telaah/telaah.ts'
+import { findDecreed } from './aided-pairs.ts'
 
 const DAYS_TO_JUDGE = 30
 /** A proposal that waits longer misses its month. */
@@ -18,12 +19,23 @@ const tasks = defineWork('telaah', {
   owners: PERAN_TELAAH,
   whenLate: ['kepala_opd'],
   href: '/petugas/telaah',
-  waiting: (act) => sql`${pairsSql(act, isTaskSql(act))}
+  waiting: (act) => (act.actor.peran === 'pusdatin' ? tasksSql(act) : findUndecreed(act)),
+})
+
+function tasksSql(act: Act): RawBuilder<WorkItem> {
+  return sql`${pairsSql(act, isTaskSql(act))}
     select case when pilahan = 'usulan' then ${dueAfterSql('sejak', DAYS_FOR_USULAN)}
         else ${dueAfterSql('sejak', DAYS_TO_JUDGE)} end as due,
       individu_id, '/petugas/telaah/' || pasangan_id as href
-    from daftar where saringan in ('terbuka', 'kedua')`,
-})
+    from daftar where saringan in ('terbuka', 'kedua')`
+}
+
+/** A pair that decrees name twice is the work `penerima_mirip`, which is due sooner. */
+async function findUndecreed(act: Act): Promise<WorkItem[]> {
+  const { rows } = await tasksSql(act).execute(act.tx)
+  const decreed = rows.length > 0 ? await findDecreed(act) : []
+  return rows.filter(({ href }) => !decreed.some(({ pasangan_id }) => href?.endsWith(pasangan_id)))
+}
 
 /** In a regency, the pairs from a doubt are the work `penerima_mirip`. */
 function isTaskSql({ actor }: Act): RawBuilder<unknown> {

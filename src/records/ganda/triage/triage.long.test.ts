@@ -25,6 +25,8 @@ import { feature } from '../feature.ts'
 import { listPasangan } from '../list-pasangan.ts'
 import { CERTAIN_PAGE } from '../pair-work.ts'
 import { triagePairs } from './triage-pairs.ts'
+import { listAlike } from '../../../../test/support/aid/anggaran.ts'
+import { ALIKE_WORK } from '../../../benefits/anggaran/twice-work.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -196,4 +198,12 @@ test('a pair across regencies has a deadline only once a proposal depends on it'
   assert.deepEqual(await count(), [1, 0, 0])
   await propose(rows[0].individu_id)
   assert.deepEqual(await count(), [0, 1, 1])
+})
+
+test('a pair that a decree names twice is one task', async () => {
+  const pasangan_id = await listAlike({ regency, periode: '2026-11', hari: '2026-11-10' })
+  await triageAll(regency)
+  const has = (items: readonly WorkItem[]): boolean => items.some(({ href }) => href?.endsWith(pasangan_id))
+  const alike = await act(regency, 'budi', (own) => readItems(own, ALIKE_WORK))
+  assert.deepEqual([has(alike), has(await itemsOf('telaah'))], [true, false])
 })
