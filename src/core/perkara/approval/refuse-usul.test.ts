@@ -6,6 +6,7 @@ import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/off
 import { act, createRegency, type OfficerName } from '../../../../test/support/regency.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { defineKind } from '../steps.ts'
+import { findWaitingUsul } from './usul-store.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -52,6 +53,14 @@ test('who proposed it takes it back, but can never confirm it, not even by SQL',
   await assert.rejects(confirmAlone, { code: '42501' })
   assert.equal((await refuse('ratna', usul_id, 'Salah bulan.')).statusCode, 200)
   assert.equal((await confirm('lestari', usul_id)).json().code, 'perkara.usul_ditolak')
+})
+
+test('the oldest and the newest request of a long backlog can both be answered', async () => {
+  const ids: string[] = []
+  for (let n = 0; n < 102; n += 1) ids.push(await propose(300_000 + n))
+  const waiting = await act(regency, 'lestari', (own) => findWaitingUsul(own))
+  assert.deepEqual(new Set(waiting.map(({ usul_id }) => usul_id)), new Set(ids))
+  for (const id of [ids[0], ids.at(-1)]) assert.equal((await refuse('lestari', id ?? '')).statusCode, 200)
 })
 
 test('initials store no outcome, so a step of two officers may have only one', () => {

@@ -96,7 +96,7 @@ export async function findRefusedUsul(act: Act): Promise<Usul[]> {
 }
 
 /**
- * The latest proposals in this region that wait for a second officer, oldest first. Neither forgotten ones nor the villages' may hide them.
+ * All proposals in this region that wait for a second officer, oldest first.
  * `needsNation`: false when the ministry's own may be left out, which on Citus lie on another machine.
  */
 export async function findWaitingUsul(
@@ -108,6 +108,6 @@ export async function findWaitingUsul(
     select ${COLUMNS} from usul_tindakan
     where diambil_pada is null and perkara_id is null and ${needsNation ? inReach(act.tx) : inRegency(act.tx)}
       and ${acts ? sql`tindakan = any (${acts}::text[])` : sql`true`}
-    order by peran = 'operator_desa', waktu desc, usul_id desc limit 100`.execute(act.tx)
-  return rows.toReversed().map((row) => decryptUsul(act, row))
+    order by waktu, usul_id`.execute(act.tx)
+  return rows.map((row) => decryptUsul(act, row))
 }
