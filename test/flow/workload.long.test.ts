@@ -14,13 +14,14 @@ const RUNS = [
     hasMinistry: true,
     months: 2,
     visits: 17,
-    most: { deskHours: 11.5, headHours: 1.7, letters: 45, first: 21, repeated: 21, withRtRw: 21 },
+    most: { deskHours: 11.5, headHours: 1.7, letters: 45, first: 5.1, repeated: 0, withRtRw: 0 },
   },
   {
     hasMinistry: false,
     months: 1,
     visits: 8,
-    most: { deskHours: 7, headHours: 1.3, letters: 40, first: 41, repeated: 21, withRtRw: 21 },
+    // a file of a later day says anew who receives, which is one note for the head of a whole regency
+    most: { deskHours: 7, headHours: 1.3, letters: 40, first: 10.1, repeated: 0.03, withRtRw: 0.03 },
   },
 ]
 /** The ministry's ranking, and the wait for the insurer's answer. */
