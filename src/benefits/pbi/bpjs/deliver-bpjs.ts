@@ -32,13 +32,13 @@ export const isDelivered = sql`exists (select from peristiwa v
 const isUndelivered = sql`p.jenis = 'pbi' and p.status = 'didaftarkan_bpjs' and p.tenggat is not null and not ${isDelivered}`
 
 /**
- * The case `p` is no task of its own: it is in the batch to deliver, or BPJS still has time to answer. An emergency always is
- * one, and so is a record that waits for the head.
+ * The case `p` is no task of its own: it is in the batch to deliver, or BPJS still has time to answer. An emergency makes
+ * the batch due today, and is a task once it is delivered. So is a record that waits for the head.
  */
 export function awaitsBpjsSql(tx: Act['tx']): RawBuilder<unknown> {
   const isUnsent = sql`not exists (select from peristiwa v where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
     and ${inRegency(tx, 'v')} and v.urutan = p.urutan and v.tindakan = 'deliverBpjs')`
-  return sql`(p.jalur <> 'darurat' and (p.tenggat > jam() or ${isUnsent}) and not ${hasWaitingSql(tx)})`
+  return sql`((${isUnsent} or p.jalur <> 'darurat' and p.tenggat > jam()) and not ${hasWaitingSql(tx)})`
 }
 
 const IN_FILES = sql`bpjs_butir b
