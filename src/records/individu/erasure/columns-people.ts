@@ -105,7 +105,7 @@ export const PEOPLE: Declarations = {
 
   kepesertaan: { stays: 'sumber' },
   catatan_bantuan: { nobody: 'peran_pencatat' },
-  ubahan: { nobody: 'peran_pencatat sumber_desil' },
+  ubahan: { nobody: 'peran_pencatat sumber_desil tinjauan' },
   // by id and without names; the nightly comparison replaces it
   ubahan_catatan: { stays: 'isi_enc' },
   ubahan_tahan: { stays: 'nilai_enc' },
