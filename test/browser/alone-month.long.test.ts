@@ -158,7 +158,7 @@ test('the meeting agrees to all of them, and its minutes are signed', async (t) 
 
 test('Budi visits every family once, and advises against one', async (t) => {
   const budi = await at(site, 'Budi')
-  await budi.sees(formatSize(families))
+  await budi.sees(`lewat desa ${families.length} `)
   await stage(t, 'visits', async () => {
     await budi.go('Kunjungi keluarga', 'Catat hasil')
     for (const n of families.keys()) {
@@ -175,7 +175,7 @@ test('Budi visits every family once, and advises against one', async (t) => {
 
 test('"Tandai semua" leaves out the family that Budi advised against, and those with an anomaly', async (t) => {
   const sri = await at(site, 'Sri')
-  await sri.sees(formatSize(families))
+  await sri.sees(`Verifikasi usulan ${families.length} `)
   await stage(t, 'verification', async () => {
     await sri.go('Verifikasi usulan', 'Verifikasi', 'Tandai semua')
     await sri.send()
@@ -204,7 +204,7 @@ test('Sri finds that family eligible by mistake, and takes it back for all its m
     await sri.tick('Tarik kembali langkah terakhir')
     await sri.send({ sebab_ditarik: 'Salah tandai.' })
     await sri.go('Beranda')
-    await sri.sees(`Verifikasi usulan ${formatSize([rich])}`)
+    await sri.sees('Verifikasi usulan 1 ')
     // back to where she stood before the mistake
     await sri.go('Verifikasi usulan', 'Verifikasi')
   })
@@ -216,7 +216,7 @@ test('Sri refuses the family as a whole, and Hendra confirms it', async (t) => {
     await sri.go(RICH)
     await sri.send({ langkah: 'verifyUsulan.usul_tidak_layak', alasan: 'mampu', bukti: TRUCK })
     const hendra = await at(site, 'Hendra')
-    await hendra.sees(`Periksa penolakan usulan ${formatSize([rich])}`)
+    await hendra.sees('Periksa penolakan usulan 1 ')
     await hendra.go('Mulai dari yang paling mendesak')
     await hendra.tick('Tegaskan tidak layak')
     await hendra.send({ bukti: 'Catatan kunjungan.' })
@@ -436,5 +436,5 @@ test('a family walks in; Dewi enters it, and its receipt opens its case', async 
     /Wagiyem Masuk daftar.* Tole Masuk daftar.* Program Sembako \(BPNT\)/,
   )
   await reads(site, await readTicket(dewi), 'Sudah sampai di petugas')
-  await (await at(site, 'Budi')).sees('1 keluarga (2 orang)')
+  await (await at(site, 'Budi')).sees('Kunjungi keluarga yang mengusulkan 1 ')
 })

@@ -372,7 +372,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
     ],
   },
   // show the names of waiting cases, except for sealed people
-  'GET /petugas/tugas': { open: ALL },
+  'GET /petugas/tugas': { open: ALL, plain: ['verifikator', 'pusdatin'] },
   'GET /petugas/usulan': { plain: ['verifikator'] },
   'GET /petugas/usulan/verifyUsulan': { open: ['verifikator'], plain: ['verifikator'] },
   'POST /petugas/usulan/verifyUsulan': { open: ['verifikator'], plain: ['verifikator'] },
