@@ -55,7 +55,7 @@ export function showProgress(props: ProgressPageProps): Shown {
       </div>
       {props.work}
       <p class="dim">{say(isPublicRule ? 'kemajuan.tertutup' : 'kemajuan.sekeluarga')}</p>
-      {total.length === 0 ? <p>{say('kemajuan.kosong')}</p> : <Tables {...props} />}
+      {total.length === 0 ? dihitung && <p>{say('kemajuan.kosong')}</p> : <Tables {...props} />}
       {props.dismissed > 0 && <p>{say('kemajuan.diskriminatif', { jumlah: props.dismissed })}</p>}
     </>
   )

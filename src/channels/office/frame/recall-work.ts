@@ -61,10 +61,14 @@ async function readOwn(act: Act, sources: readonly Work[]): Promise<OpenWork[]> 
   return placeWork(act, await readWork(act, sources, 'owner'))
 }
 
-/** A form may end some work, unless it is a search or a step of a case. */
+/** A form may end some work, unless it is a search, or a step of a case that no item belongs to. */
 export function forgetWorkOnForms(scope: FastifyInstance, deps: OfficeDeps): void {
   scope.addHook('onResponse', async ({ method, url, actor }, { statusCode }) => {
     const last = actor && kept.get(deps)?.get(actor.petugas_id)
-    if (last && method === 'POST' && statusCode < 400 && !/^\/petugas\/(cari|kasus)\b/.test(url)) last.at = 0
+    if (!last || method !== 'POST' || statusCode >= 400) return
+    const hasItem = last.open.some(({ items }) =>
+      items.some(({ perkara_id }) => perkara_id && url.includes(perkara_id)),
+    )
+    if (hasItem || !/^\/petugas\/(cari|kasus)\b/.test(url)) last.at = 0
   })
 }

@@ -27,6 +27,8 @@ interface Props {
   wilayah: WilayahList
   queues: readonly MenuLink[]
   begin: readonly MenuLink[]
+  /** The officer's other roles. */
+  roles: readonly string[]
   now: Date
 }
 
@@ -62,6 +64,7 @@ export function InboxPage(props: Props): VNode {
           />
         </div>
         <div>
+          <OtherRoles roles={props.roles} />
           <Opportunities matters={props.matters} wilayah={props.wilayah} />
           <Villages {...props} />
           <Acts title={say('kotak_tugas.per_jenis')} acts={props.queues} />
@@ -150,6 +153,21 @@ function Pages({ tasks, page, query }: Props): VNode | null {
       <span class="dim">{say('label.bagian_dari', { jumlah: page, semua: last })}</span>
       {page < last && <a href={hrefOf(page + 1)}>{say('halaman_berikutnya')}</a>}
     </p>
+  )
+}
+
+/** A session reads only what its role may, so the work of another role can't stand in the same list. */
+function OtherRoles({ roles }: Pick<Props, 'roles'>): VNode | null {
+  if (roles.length === 0) return null
+  return (
+    <form class="card" method="post" action="/petugas/peran">
+      <p>{say('kotak_tugas.peran_lain')}</p>
+      {roles.map((peran) => (
+        <button class="plain" name="peran" value={peran}>
+          {say('ganti_peran', { peran })}
+        </button>
+      ))}
+    </form>
   )
 }
 

@@ -99,7 +99,7 @@ function describeTask(task: Task, { wilayah }: OfficeDeps, known: Known): Omit<I
   const title =
     (family && say('keluarga.judul', { nama: family.nama })) ??
     nameOf(first, known) ??
-    first.subject ??
+    (first.subject || undefined) ??
     (first.since && say('masuk_pada', { kapan: formatMinute(first.since) })) ??
     (id ? say('buka', { kode: kodeOf(id) }) : village) ??
     say(`golongan.${first.cost.kind}`)

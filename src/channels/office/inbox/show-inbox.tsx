@@ -44,6 +44,7 @@ export async function showInbox(
       tasks={tasks}
       rows={await readInboxRows(act, deps, tasks.slice((page - 1) * PAGE, page * PAGE))}
       page={page}
+      roles={frame.officer.roles?.filter((peran) => peran !== act.actor.peran) ?? []}
       villages={listVillages(all, desa)}
       wilayah={deps.wilayah}
       now={act.now}
