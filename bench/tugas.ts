@@ -1,5 +1,5 @@
 import { sum } from '../src/platform/lib/sum.ts'
-import { playWorkload } from '../test/support/workload/play-workload.ts'
+import { playWorkload, type Workload } from '../test/support/workload/play-workload.ts'
 import { computeFigures, formatMonth, formatWorkload } from '../test/support/workload/report.ts'
 import { type BenchRow, printCount, printTarget } from './row.ts'
 
@@ -7,13 +7,7 @@ const MONTHS = 12
 
 /** An office's work in a simulated year. `families` are played, and the results are per 1,000 of a median regency. */
 export async function measureYear(hasMinistry: boolean, families = 2000): Promise<BenchRow[]> {
-  const workload = await playWorkload({
-    families,
-    months: MONTHS,
-    seed: 1,
-    hasMinistry,
-    onMonth: (periode, month) => console.log(formatMonth(periode, month)),
-  })
+  const workload = await playYear(hasMinistry, families)
   console.log(`${formatWorkload(workload)}\n`)
   const { deskHours, headHours, letters, items, backlog } = computeFigures(workload)
   const { plants } = workload
@@ -34,6 +28,23 @@ export async function measureYear(hasMinistry: boolean, families = 2000): Promis
   ]
   const mode = hasMinistry ? 'with the ministry' : 'on its own'
   return rows.map((row) => ({ ...row, nama: `${row.nama}, ${mode}, ${printCount(families)} played` }))
+}
+
+/** No time is measured here, so the server may keep each statement's first plan. */
+async function playYear(hasMinistry: boolean, families: number): Promise<Workload> {
+  const options = process.env['PGOPTIONS'] ?? ''
+  process.env['PGOPTIONS'] = `${options} -c plan_cache_mode=force_generic_plan`
+  try {
+    return await playWorkload({
+      families,
+      months: MONTHS,
+      seed: 1,
+      hasMinistry,
+      onMonth: (periode, month) => console.log(formatMonth(periode, month)),
+    })
+  } finally {
+    process.env['PGOPTIONS'] = options
+  }
 }
 
 function limitRow(nama: string, value: number, most: number): BenchRow {

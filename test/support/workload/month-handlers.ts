@@ -97,8 +97,11 @@ export const MONTH_HANDLERS: Readonly<Record<string, Handler>> = {
 /** Each finding costs its minutes, and one answer goes to the head for all of a cause. */
 async function answerFindings({ office }: World, nama: Officer, matter: Matter): Promise<void> {
   const { periode, jenis: jenis_temuan } = queryOf(matter)
+  const peristiwa_id = uuidFrom(matter.href, office.today)
+  const sent = await office.query('select from usul_tindakan where usul_id = $1', peristiwa_id)
+  if (sent.length > 0) return
   await office.post(nama, 'pembayaran/resolveTemuan', {
-    peristiwa_id: uuidFrom(matter.href, office.today),
+    peristiwa_id,
     program: programOf(matter),
     periode,
     jenis_temuan,

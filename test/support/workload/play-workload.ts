@@ -59,7 +59,7 @@ const SLOW_JOBS = ['pemadanan.ganda', 'pemadanan.lintas', 'log.bandingkan', 'pen
 
 /** Imports a register, and lets a regency's officers work for some months. */
 export async function playWorkload(plan: Plan): Promise<Workload> {
-  const office = await Office.open(plan.hasMinistry, { hasRealPlans: plan.families >= 1000 })
+  const office = await Office.open(plan.hasMinistry)
   try {
     if (plan.hasMinistry)
       await runWithout(

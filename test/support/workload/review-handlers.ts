@@ -10,6 +10,7 @@ import { type Handler, linkedId, type Plant, queryOf, type World } from './world
 export const REVIEW_HANDLERS: Readonly<Record<string, Handler>> = {
   persetujuan_kepala_opd: approve,
   persetujuan_verifikator: approve,
+  persetujuan_tahap: approve,
   catatan_kepala_opd: decideNote,
   catatan_verifikator: decideNote,
   async ubahan_sampel({ office }, nama, matter) {

@@ -53,8 +53,8 @@ export class Office {
   #sent = 0
   today = ''
 
-  static async open(hasMinistry: boolean, wishes?: { hasRealPlans: boolean }): Promise<Office> {
-    const regency = await createRegency(await createTestDatabase(wishes))
+  static async open(hasMinistry: boolean): Promise<Office> {
+    const regency = await createRegency(await createTestDatabase())
     await appointPenandatangan(regency)
     await act(regency, 'sistem', async (sistem) => {
       const term = { mulai: '2022-01-01', sampai: null, dasar: 'SK 1/2022' }
