@@ -19,8 +19,8 @@ const REFUSED = 15
 const UNMET = 25
 
 const DISMISSED = { ke: 'ditolak', kata: 'Keadaannya sudah diperiksa lagi.' }
-const decideAppeal = step('decideKeberatan', () => DISMISSED)
-const forwardAppeal = recordedStep('forwardKeberatan', { ke: 'diteruskan' })
+const decideKeberatan = step('decideKeberatan', () => DISMISSED)
+const forwardKeberatan = recordedStep('forwardKeberatan', { ke: 'diteruskan' })
 
 /** By `jenis.status`. */
 export const CASE_HANDLERS: Readonly<Record<string, Handler>> = {
@@ -49,7 +49,7 @@ export const CASE_HANDLERS: Readonly<Record<string, Handler>> = {
   'kelayakan.diusulkan_tidak_layak': step('confirmKelayakan', () => ({ ke: 'disetujui', ...WELL_OFF })),
   'keberatan.diajukan': step('reviewKeberatan', () => ({ alasan: 'tolak' })),
   'keberatan.ditelaah': (world, ...item) =>
-    (world.office.hasMinistry ? decideAppeal : forwardAppeal)(world, ...item),
+    (world.office.hasMinistry ? decideKeberatan : forwardKeberatan)(world, ...item),
   'keberatan.diteruskan': recordedStep('answerKeberatan', DISMISSED),
 }
 

@@ -2,8 +2,8 @@ import { NEEDS } from '../../../src/core/form/need-question.ts'
 import { HUBUNGAN } from '../../../src/core/penduduk/keluarga/keluarga.ts'
 import { MONTHLY } from '../../../src/measures/rencana/office-rates.ts'
 import { askForHelp } from '../citizen/pertolongan.ts'
-import type { Household } from './register.ts'
-import { countIn, drawHousehold, idOf, OPERATOR, recognise, type World } from './world.ts'
+import type { Family } from './register.ts'
+import { countIn, drawFamily, idOf, OPERATOR, recognise, type World } from './world.ts'
 
 /** In one applying family of so many, somebody needs an accommodation. */
 const ONE_NEED_IN = 6
@@ -20,7 +20,7 @@ export async function feedProposals(world: World, month: number): Promise<void> 
     })
 }
 
-async function propose({ office }: World, { kode_desa, alamat, no_kk, members }: Household): Promise<void> {
+async function propose({ office }: World, { kode_desa, alamat, no_kk, members }: Family): Promise<void> {
   const anggota_keluarga = members.map(({ hubungan_keluarga, ...one }) => ({
     ...one,
     hubungan: Object.entries(HUBUNGAN).find(([, kode]) => kode === hubungan_keluarga)?.[0],
@@ -47,13 +47,13 @@ export async function feedVisits(world: World, month: number): Promise<void> {
 
 /** Corrections, messages and appeals, in equal parts. */
 export async function feedRequests(world: World, month: number): Promise<void> {
-  const requests = [askCorrection, sendMessage, appeal]
+  const requests = [askCorrection, sendMessage, sendKeberatan]
   for (let at = 0; at < countIn(world, month, MONTHLY.requests); at += 1)
     await requests[(month + at) % requests.length]?.(world)
 }
 
 async function askCorrection(world: World): Promise<void> {
-  const [head] = drawHousehold(world, ({ members }) => !members[0]?.slip).members
+  const [head] = drawFamily(world, ({ members }) => !members[0]?.slip).members
   await world.office.post(OPERATOR, 'individu/startPerubahan', {
     individu_id: idOf(world, head),
     kanal: 'loket',
@@ -68,7 +68,7 @@ async function sendMessage({ office, random }: World): Promise<void> {
 }
 
 /** Against the newest stop. Before there is one, the family sends a message. */
-async function appeal(world: World): Promise<void> {
+async function sendKeberatan(world: World): Promise<void> {
   const { office } = world
   const [stop] = await office.query<{ akar_id: string }>(
     `select p.perkara_id as akar_id from perkara p join individu i using (individu_id, kode_kabkota)

@@ -4,15 +4,15 @@ import { MONTHLY } from '../../../src/measures/rencana/office-rates.ts'
 import { BUKTI } from '../years/life-events.ts'
 import type { Officer } from '../years/office.ts'
 import { takeList } from './feed-outside.ts'
-import type { Household, Resident } from './register.ts'
-import { countIn, drawHousehold, getRow, idOf, OPERATOR, type Plant, type World } from './world.ts'
+import type { Family, Resident } from './register.ts'
+import { countIn, drawFamily, getRow, idOf, OPERATOR, type Plant, type World } from './world.ts'
 
 interface LifeEvent {
   tindakan: string
   /** Who records it, if not the village. */
   nama?: Officer
   /** To whom of a family it can happen. */
-  whom(household: Household): Resident | undefined
+  whom(family: Family): Resident | undefined
   fields(today: string): object
 }
 
@@ -81,8 +81,8 @@ export async function feedEvents(world: World, month: number): Promise<void> {
   if (hasLies) await plantLies(world)
   for (let at = hasLies ? LIES.length : 0; at < countIn(world, month, MONTHLY.lifeEvents); at += 1) {
     const event = world.random.weighted(MIX)
-    const household = drawHousehold(world, (one) => event.whom(one) && !event.whom(one)?.slip)
-    await record(world, event, idOf(world, event.whom(household)))
+    const family = drawFamily(world, (one) => event.whom(one) && !event.whom(one)?.slip)
+    await record(world, event, idOf(world, event.whom(family)))
   }
 }
 
@@ -90,15 +90,15 @@ async function plantLies(world: World): Promise<void> {
   const { hasMinistry, periode } = world.office
   const newest = { periode: hasMinistry ? addPeriode(periode, -1) : periode }
   const payees = new Set((await takeList(world, 'PKH', newest)).map(({ nik }) => nik))
-  const payeeOf = ({ members }: Household): Resident | undefined => members.find(({ nik }) => payees.has(nik))
+  const payeeOf = ({ members }: Family): Resident | undefined => members.find(({ nik }) => payees.has(nik))
   // a young couple has somebody else to collect, and room for one more component
-  const fits = ({ members }: Household): boolean =>
+  const fits = ({ members }: Family): boolean =>
     members.length <= 4 &&
     members.some(isWife) &&
     members.every((one) => !one.slip && one.tanggal_lahir > '1970')
   for (const [kind, lie] of LIES) {
     const event = lie === DISABILITY && !hasMinistry ? MORE_AID : lie
-    const individu_id = idOf(world, payeeOf(drawHousehold(world, (one) => fits(one) && payeeOf(one))))
+    const individu_id = idOf(world, payeeOf(drawFamily(world, (one) => fits(one) && payeeOf(one))))
     const { keluarga_id } = await getRow<Plant>(
       world,
       'select keluarga_id from anggota_keluarga where individu_id = $1 and sampai is null',

@@ -3,7 +3,7 @@ import { decideMonth } from '../years/authorities.ts'
 import { BUKTI } from '../years/life-events.ts'
 import { HOME, PROGRAMS } from '../years/story.ts'
 import { formatTable, type Resident } from './register.ts'
-import { countIn, drawHousehold, idOf, OPERATOR, upload, type World } from './world.ts'
+import { countIn, drawFamily, idOf, OPERATOR, upload, type World } from './world.ts'
 
 /** The quotas have room for the imported recipients, and no more. */
 export async function decideFirstMonth({ office, listed }: World): Promise<void> {
@@ -32,7 +32,7 @@ export async function feedReviews(world: World, month: number): Promise<void> {
 
 function drawStopped(world: World, month: number): Resident[] {
   return Array.from({ length: countIn(world, month, MONTHLY.stops) }).flatMap(() =>
-    drawHousehold(world, ({ aid, members }) => aid.includes('BPNT') && !members[0]?.slip).members.slice(0, 1),
+    drawFamily(world, ({ aid, members }) => aid.includes('BPNT') && !members[0]?.slip).members.slice(0, 1),
   )
 }
 

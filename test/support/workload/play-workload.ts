@@ -9,8 +9,8 @@ import { feedProposals, feedRequests, feedVisits } from './feed-citizens.ts'
 import { feedEvents } from './feed-events.ts'
 import { decideFirstMonth, feedAnswer, feedListing, feedReviews } from './feed-ministry.ts'
 import { feedInsurer, feedPayments } from './feed-outside.ts'
-import { createHouseholds, formatRegister, plantSlips } from './register.ts'
-import { Staff } from './staff.ts'
+import { createFamilies, formatRegister, plantSlips } from './register.ts'
+import { Officers } from './officers.ts'
 import { type Period, REGENCY_FAMILIES } from './tally.ts'
 import { type Plant, recognise, type World } from './world.ts'
 
@@ -67,18 +67,18 @@ export async function playWorkload(plan: Plan): Promise<Workload> {
         PIHAK.filter((pihak) => pihak !== 'kementerian'),
       )
     const world = createWorld(office, plan)
-    const staff = new Staff(world)
+    const officers = new Officers(world)
     const imports = {
-      first: await playImport(world, staff, 14, formatRegister(world.listed)),
+      first: await playImport(world, officers, 14, formatRegister(world.listed)),
       // in another order, or the program would know the file by its hash
-      repeated: await playImport(world, staff, 15, formatRegister(world.listed.toReversed())),
-      withRtRw: await playImport(world, staff, 16, formatRegister(world.listed, true)),
+      repeated: await playImport(world, officers, 15, formatRegister(world.listed.toReversed())),
+      withRtRw: await playImport(world, officers, 16, formatRegister(world.listed, true)),
     }
     await recognise(world, world.listed)
-    const firstList = await playFirstList(world, staff)
+    const firstList = await playFirstList(world, officers)
     const months: Period[] = []
     for (let month = 0; month < plan.months; month += 1) {
-      const played = await playMonth(world, staff, month)
+      const played = await playMonth(world, officers, month)
       months.push(played)
       plan.onMonth?.(office.periode, played)
     }
@@ -91,7 +91,7 @@ export async function playWorkload(plan: Plan): Promise<Workload> {
 function createWorld(office: Office, { families, months, seed }: Plan): World {
   const random = new Random('workload', seed)
   const more = Math.ceil((families * months * MONTHLY.proposals) / 1000)
-  const applicants = createHouseholds(random, families + more, families)
+  const applicants = createFamilies(random, families + more, families)
   const listed = applicants.splice(0, families)
   plantSlips(random, listed)
   return {
@@ -107,28 +107,28 @@ function createWorld(office: Office, { families, months, seed }: Plan): World {
 }
 
 /** The officers only approve the file and confirm its aid. All else that it raises waits. */
-async function playImport({ office }: World, staff: Staff, day: number, file: string): Promise<Period> {
+async function playImport({ office }: World, officers: Officers, day: number, file: string): Promise<Period> {
   await office.setDay(day, IMPORT_MONTH)
   await office.sendRegister(file)
-  await staff.work(WEEK_MINUTES, ({ source }) => source === 'impor_dibaca')
+  await officers.work(WEEK_MINUTES, ({ source }) => source === 'impor_dibaca')
   await analyze(office)
-  await staff.work(WEEK_MINUTES, ({ source }) => source.startsWith('catatan_'))
+  await officers.work(WEEK_MINUTES, ({ source }) => source.startsWith('catatan_'))
   await office.passNight(COUNTING_JOBS)
-  await staff.look()
-  return staff.tally.close()
+  await officers.look()
+  return officers.tally.close()
 }
 
-async function playFirstList(world: World, staff: Staff): Promise<Period> {
+async function playFirstList(world: World, officers: Officers): Promise<Period> {
   const { office } = world
   if (office.hasMinistry) await decideFirstMonth(world)
   await office.setDay(21)
   await feedPayments(world, 0)
   await office.passNight([...COUNTING_JOBS, ...SLOW_JOBS])
-  await staff.work(WEEK_MINUTES)
-  return staff.tally.close()
+  await officers.work(WEEK_MINUTES)
+  return officers.tally.close()
 }
 
-async function playMonth(world: World, staff: Staff, month: number): Promise<Period> {
+async function playMonth(world: World, officers: Officers, month: number): Promise<Period> {
   const { office } = world
   await analyze(office)
   for (const [week, { day, always, alone, withMinistry }] of WEEKS.entries()) {
@@ -137,10 +137,10 @@ async function playMonth(world: World, staff: Staff, month: number): Promise<Per
     await office.setDay(day, addPeriode(IMPORT_MONTH, month + 1))
     for (const feed of feeds) await feed(world, month)
     await office.passNight(week === 0 ? COUNTING_JOBS : [...COUNTING_JOBS, ...SLOW_JOBS])
-    await staff.work(WEEK_MINUTES)
+    await officers.work(WEEK_MINUTES)
   }
-  await staff.look()
-  return staff.tally.close()
+  await officers.look()
+  return officers.tally.close()
 }
 
 /** Months pass faster than autovacuum comes. */

@@ -24,7 +24,7 @@ export interface Resident {
 
 type Slip = Partial<Pick<Resident, 'nik' | 'nama_lengkap' | 'jenis_kelamin' | 'nama_ibu_kandung'>>
 
-export interface Household {
+export interface Family {
   no_kk: string
   kode_desa: string
   alamat: string
@@ -43,7 +43,7 @@ const LAST_SERIAL = 5000
 const DISTRICT = DESA.slice(0, 6)
 
 /** Generated families without faults, in as many villages as `listed` of them fill. */
-export function createHouseholds(random: Random, keluarga: number, listed: number): Household[] {
+export function createFamilies(random: Random, keluarga: number, listed: number): Family[] {
   const issuer = new Issuer(LAST_SERIAL)
   const wilayah = loadWilayah()
   const villages = wilayah
@@ -51,7 +51,7 @@ export function createHouseholds(random: Random, keluarga: number, listed: numbe
     .flatMap(({ kode }) => wilayah.children(kode))
     .slice(0, Math.ceil(listed / FAMILIES_A_VILLAGE))
   const generated = generatePopulation({ kode_kabkota: HOME, keluarga, seed: random.int(2 ** 30) })
-  return Array.from(generated, (family): Household => {
+  return Array.from(generated, (family): Family => {
     const rank = random.next()
     return {
       no_kk: family.no_kk ?? issuer.noKk(DISTRICT, '2020-01-01'),
@@ -89,8 +89,8 @@ const FAULTS: readonly ((one: Resident) => Slip)[] = [
 ]
 
 /** Gives the file its faults. A duplicate stands on another family's card, every second one without a NIK. */
-export function plantSlips(random: Random, households: readonly Household[]): void {
-  const people = households.flatMap(({ members }) => members)
+export function plantSlips(random: Random, families: readonly Family[]): void {
+  const people = families.flatMap(({ members }) => members)
   const total = people.length
   const draw = (share: number): Resident[] =>
     Array.from({ length: Math.round(total * share) }).flatMap(() =>
@@ -100,15 +100,15 @@ export function plantSlips(random: Random, households: readonly Household[]): vo
   for (const one of draw(IMPORTED.withoutNik)) one.slip = { nik: '' }
   for (const [at, one] of draw(IMPORTED.duplicates).entries()) {
     one.slip = {}
-    const host = random.pick(households.filter(({ members }) => !members.includes(one)))
+    const host = random.pick(families.filter(({ members }) => !members.includes(one)))
     host.members.push({ ...one, hubungan_keluarga: HUBUNGAN.famili_lain, slip: at % 2 ? { nik: '' } : {} })
   }
 }
 
-export function formatRegister(households: readonly Household[], hasRtRw = false): string {
-  const rows = households.flatMap(({ members, aid, ...household }, at) =>
+export function formatRegister(families: readonly Family[], hasRtRw = false): string {
+  const rows = families.flatMap(({ members, aid, ...family }, at) =>
     members.map(({ slip, ...one }) => ({
-      ...household,
+      ...family,
       ...one,
       ...slip,
       bpnt: aid.includes('BPNT') ? 'ya' : '',

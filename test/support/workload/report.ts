@@ -1,6 +1,6 @@
 import { sumBy } from '../../../src/platform/lib/sum.ts'
 import type { Workload } from './play-workload.ts'
-import { isDesk } from './staff.ts'
+import { isDesk } from './officers.ts'
 import { type Entry, type Load, type Period, REGENCY_FAMILIES } from './tally.ts'
 
 /** Per 1,000 families. Hours and letters are the means of all months. */

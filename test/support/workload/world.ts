@@ -2,17 +2,17 @@ import assert from 'node:assert/strict'
 import type { Matter } from '../../../src/administration/tugas/matters.ts'
 import type { Random } from '../../../src/demo/simulasi/random.ts'
 import type { Office, Officer } from '../years/office.ts'
-import type { Household, Resident } from './register.ts'
+import type { Family, Resident } from './register.ts'
 
 /** The installation, and the truth that its officers find when they look into something. */
 export interface World {
   office: Office
   random: Random
-  listed: readonly Household[]
+  listed: readonly Family[]
   /** Not in the register yet. */
-  applicants: Household[]
+  applicants: Family[]
   /** Nothing has happened to them yet. */
-  untouched: Set<Household>
+  untouched: Set<Family>
   /** By the id of each record. */
   residents: Map<string, Resident>
   plants: Plant[]
@@ -44,22 +44,19 @@ export function countIn({ listed }: World, month: number, rate: number): number 
   return until(month + 1) - until(month)
 }
 
-export function drawHousehold(
+export function drawFamily(
   { random, untouched }: World,
-  fits: (one: Household) => unknown = () => true,
-): Household {
+  fits: (one: Family) => unknown = () => true,
+): Family {
   const drawn = random.pick([...untouched].filter(fits))
   untouched.delete(drawn)
   return drawn
 }
 
 /** Finds the stored records of these families' members. */
-export async function recognise(
-  { office, residents }: World,
-  households: readonly Household[],
-): Promise<void> {
+export async function recognise({ office, residents }: World, families: readonly Family[]): Promise<void> {
   const keyOf = (one: Resident): string => `${one.nama_lengkap.toLowerCase()} ${one.tanggal_lahir}`
-  const people = households.flatMap(({ members }) => members)
+  const people = families.flatMap(({ members }) => members)
   const known = new Map(people.map((one) => [keyOf({ ...one, ...one.slip }), one]))
   const stored = await office.query<Resident & { individu_id: string }>(
     'select individu_id, nama_lengkap, tanggal_lahir::text from individu where nama_lengkap is not null',

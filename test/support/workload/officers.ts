@@ -38,7 +38,7 @@ interface Waiting extends Entry {
 }
 
 /** The officers, who do only what their inboxes show. */
-export class Staff {
+export class Officers {
   readonly tally = new Tally()
   /** Why the program refused what an officer tried, by item. */
   readonly #refusals = new Map<string, string>()
