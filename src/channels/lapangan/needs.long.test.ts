@@ -145,6 +145,12 @@ test('a signer’s visit is arranged, she is told, and a list from before still 
     await findDue(arrangeWork, (await createAsker('Bu Besar', ['huruf_besar'])).perkara_id),
     undefined,
   )
+  const readVillage = async (): Promise<unknown[]> => [
+    textOf(await read('rina', `/petugas/kasus/${perkara_id}`), ' '),
+    textOf(await read('rina', '/petugas/kabar'), ' '),
+    { ...JSON.parse(await read('rina', `/api/v1/perkara/${perkara_id}`)), urutan: 0 },
+  ]
+  const unarranged = await readVillage()
   const arrange = (said: object) => take('budi', perkara_id, 'arrangeVisit', { ...ARRANGED, ...said })
   assert.equal(await arrange({ hari_janji: '2026-11-09' }), 'masukan.tidak_sah')
   assert.equal(await arrange({ juru_bahasa: 'belum ada' }), 'diajukan')
@@ -166,7 +172,10 @@ test('a signer’s visit is arranged, she is told, and a list from before still 
     /<\/h1><p class="arahan">Pakai juru[^]*name="anggota.0.akomodasi" value="isyarat" checked/,
   )
   assert.doesNotMatch(await read('rina', `/petugas/kasus/${perkara_id}`), /Balai RW|isyarat/)
+  assert.deepEqual(await readVillage(), unarranged)
+  assert.match(await read('budi', '/petugas/kabar'), /Bu Janji/)
   await take('budi', perkara_id, 'takeBackStep', { ke: 'diajukan', sebab_ditarik: 'Salah orang.' })
+  assert.deepEqual(await readVillage(), unarranged)
   assert.match(await readTicket(perkara_id), /will look for/)
   const said = {
     individu_id,

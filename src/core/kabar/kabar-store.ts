@@ -78,7 +78,7 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
     kode_kabkota: more.kode_kabkota,
     pembawa: known.get(individu_id)?.isSealed ? 'tim' : pembawa,
     kanal: more.isToRecord ? 'sms' : chooseKanal(kode, more.corrects, known.get(individu_id)),
-    antar: chooseRoute(needs.of(individu_id, perkara_id === null ? [] : [perkara_id])),
+    antar: chooseRoute(needs.of(individu_id, perkara_id === null ? [] : [perkara_id]), kode),
   }))
   await insertRows(act.tx, 'kabar', await markFollowed(act, notices), sql`do nothing`)
 }

@@ -41,8 +41,12 @@ export function readSharedForm(akomodasi: Akomodasi): LetterForm {
  */
 export type Route = 'desa' | 'lisan' | 'tertutup' | 'dinas'
 
-/** Null for an ordinary letter. */
-export function chooseRoute(akomodasi: Akomodasi): Route | null {
+/** Visits are arranged for people with needs, so such a letter tells its carrier of one. So does its correction. */
+const TELLING: readonly string[] = ['usulan.janji', 'kabar.ditarik']
+
+/** For a notice with this code. Null for an ordinary letter. */
+export function chooseRoute(akomodasi: Akomodasi, kode: string): Route | null {
+  if (TELLING.includes(kode) && akomodasi.needs.length > 0 && !akomodasi.isShared) return 'dinas'
   const { isLarge, isEasy, isReadAloud, isAlone, receiver } = readLetterForm(akomodasi)
   if (isAlone || receiver !== null) return 'dinas'
   if (isReadAloud) return akomodasi.isShared ? 'lisan' : 'dinas'

@@ -18,6 +18,7 @@ interface Waiting {
   kabar_id: string
   individu_id: string
   perkara_id: string | null
+  kode: string
   kode_kabkota: string
   antar: Route | null
   created_at: Date
@@ -38,7 +39,7 @@ export async function routeLetters(
   const changed = (await listWaiting(act, records)).flatMap((one) => {
     const cases = one.perkara_id === null ? [] : [one.perkara_id]
     const needs = now.of(one.individu_id, cases)
-    const antar = chooseRoute(needs)
+    const antar = chooseRoute(needs, one.kode)
     const isOld = act.now.getTime() - one.created_at.getTime() >= OPEN_DAYS * DAY_MS
     const isSettled = isOld && one.antar !== null && !isByOffice
     if (isSettled && (one.isPrinted || antar === null)) return []
@@ -60,7 +61,7 @@ export async function routeLetters(
 async function listWaiting({ tx, now }: Act, records: readonly string[]): Promise<Waiting[]> {
   if (records.length === 0) return []
   const { rows } = await sql<Waiting>`
-    select kabar_id, individu_id, perkara_id, kode_kabkota, antar, created_at,
+    select kabar_id, individu_id, perkara_id, kode, kode_kabkota, antar, created_at,
       dicetak_pada is not null or dicetak_dinas is not null as "isPrinted"
     from kabar where individu_id = any (${records}::uuid[]) and ${inRegency(tx)} and kanal <> 'halaman'
       and (status = 'antre' or status = 'terkirim' and created_at >= ${new Date(now.getTime() - SMS_DAYS * DAY_MS)})`.execute(
