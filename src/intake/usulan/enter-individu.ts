@@ -11,7 +11,8 @@ import {
 import { createHunianBulk } from '../../core/penduduk/hunian/hunian-store.ts'
 import { type IndividuFakta, NOT_ASKED, type ProtectionLevel } from '../../core/penduduk/individu.ts'
 import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
-import type { Kriteria262, NewKeluarga } from '../../core/penduduk/keluarga/keluarga.ts'
+import { ADULT_YEARS } from '../../core/penduduk/keluarga/find-children.ts'
+import { HUBUNGAN, type Kriteria262, type NewKeluarga } from '../../core/penduduk/keluarga/keluarga.ts'
 import {
   addAnggotaBulk,
   addFirstAnggota,
@@ -171,10 +172,10 @@ async function createKeluarga(act: Act, placed: readonly Entered[]): Promise<voi
   const addAnggota = rows.some(({ joins }) => joins) ? addAnggotaBulk : addFirstAnggota
   await addAnggota(
     act,
-    [
-      ...rows.map((one) => ({ ...one, hubungan_keluarga: (one.joins ?? one).hubungan_keluarga ?? null })),
-      ...others,
-    ].map((one) => ({ ...one, dari })),
+    [...rows.map((one) => ({ ...one, hubungan_keluarga: relationOf(act, one) })), ...others].map((one) => ({
+      ...one,
+      dari,
+    })),
   )
   const seen = rows.filter(
     ({ isNew, kriteria }) => isNew && Object.values(kriteria).some((jawaban) => jawaban !== null),
@@ -189,6 +190,18 @@ async function createKeluarga(act: Act, placed: readonly Entered[]): Promise<voi
       ...{ luas_lantai: null, aset: null },
     })),
   )
+}
+
+/** A form does not ask who the head is. A man who lists his wife, and no other head or husband, has said so. */
+function relationOf({ now }: Act, one: Entered): number | null {
+  const { joins, isNew, fakta, anggota = [] } = one
+  if (joins) return joins.hubungan_keluarga
+  const lists = (kode: number): boolean => anggota.some((other) => other.hubungan_keluarga === kode)
+  const years = Number.parseInt(dateOf(now), 10) - Number.parseInt(fakta.tanggal_lahir ?? '0', 10)
+  const mayBeHusband = fakta.jenis_kelamin !== 'P' && years >= ADULT_YEARS
+  const hasOther = lists(HUBUNGAN.kepala_keluarga) || lists(HUBUNGAN.suami)
+  const isHead = isNew && mayBeHusband && lists(HUBUNGAN.istri) && !hasOther
+  return one.hubungan_keluarga ?? (isHead ? HUBUNGAN.kepala_keluarga : null)
 }
 
 /** Creates people who are new in the register. Returns those whose NIK already belongs to somebody else. */

@@ -157,6 +157,29 @@ test('somebody new on the special path is sealed with the members named, unless 
   assert.deepEqual(await levelsOf(alone), ['tersegel', 'biasa'])
 })
 
+test('a man who lists his wife heads the family, unless the form names another head', async () => {
+  const forms = [
+    ['Parman', 'L', [3, 4], 1],
+    ['Parjo', 'L', [1, 3], null],
+    ['Parmi', 'P', [2, 4], null],
+  ] as const
+  for (const [nama, jenis_kelamin, relations, expected] of forms) {
+    const anggota = relations.map((hubungan_keluarga) => ({
+      nama_lengkap: `Kerabat ${nama}`,
+      tanggal_lahir: null,
+      presisi_tanggal: 'hari' as const,
+      hubungan_keluarga,
+    }))
+    const sent = usul(nama, { anggota })
+    await propose('warga', { ...sent, fakta: { ...sent.fakta, jenis_kelamin } })
+    const { rows } = await testDb.owner.query(
+      'select hubungan_keluarga from anggota_keluarga join perkara using (individu_id) where perkara_id = $1',
+      [sent.perkara_id],
+    )
+    assert.deepEqual(rows, [{ hubungan_keluarga: expected }], nama)
+  }
+})
+
 test('a stranger who types a known person onto the special path does not hide her from her village', async () => {
   const known = usul('Tuminah', {}, '3201015708610077')
   await propose('warga', known)
