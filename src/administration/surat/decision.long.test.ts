@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, afterEach, test } from 'node:test'
 import { decreeFor, signDraft } from '../../../test/support/aid/anggaran.ts'
-import { createCase, holderOf, sendOffice } from '../../../test/support/cases.ts'
+import { createCase, holderOf, sendOffice, step } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createAnswerDesk, createFamily, nextNik, nextVillage } from '../../../test/support/aid/jawaban.ts'
 import { createRecipient, examine, handLetter, propose, take } from '../../../test/support/aid/kelayakan.ts'
@@ -102,11 +102,17 @@ async function createPassed(nama: string, program: string | null, desil: number 
 }
 
 test('a refusal’s reason is in the office’s letter alone, whose delivery the village records', async () => {
-  await createCase(regency, 'Bu Siti', 'tidak_layak')
+  const { perkara_id } = await createCase(regency, 'Bu Siti', 'usul_tidak_layak')
+  const prepared = 'Menurut pemeriksaan, keluarga ini belum memenuhi kriteria miskin.'
+  await step(regency, perkara_id, 'hendra', 'confirmTidakLayak', 'tidak_layak', {
+    kata: `${prepared} Ada mobil.`,
+  })
   assert.match((await ask('budi', 'GET', '/petugas')).body, /Kirim surat keputusan/)
   assert.deepEqual(await print('rina', '?untuk=desa'), ['Tidak ada surat yang menunggu diserahkan.'])
+  const letter = letterTo(await printAtOffice(), 'Bu Siti')
+  assert.ok(letter.includes(`${prepared} “Ada mobil”.`), letter)
   assert.match(
-    letterTo(await printAtOffice(), 'Bu Siti'),
+    letter,
     /KABUPATEN BOGOR DINAS SOSIAL.*Belum memenuhi syarat Alasannya: .*30 hari kerja.*sampai 22 Desember 2026.*lisan/,
   )
   assert.match((await ask('rina', 'GET', '/petugas/kabar')).body, /Antarkan tanpa membukanya/)

@@ -129,7 +129,10 @@ function writeReason(
   program?: string,
 ): string {
   const reason = alasan === null ? undefined : sayReason(bahasa, alasan, program)
-  const line = kata?.replaceAll(/\s+/g, ' ').replace(/\.$/, '')
+  // the officer's form begins with the reason's own words, which the letter has already
+  const prepared = alasan === null ? undefined : sayReason('id', alasan, program)
+  const own = kata?.replace(prepared?.kata ?? '', '').replace(isProposed ? '' : (prepared?.ubah ?? ''), '')
+  const line = own?.replaceAll(/\s+/g, ' ').trim().replace(/\.$/, '')
   const quoted = line && `“${line.slice(0, MOST_CHARACTERS)}${line.length > MOST_CHARACTERS ? ' …' : ''}”.`
   const isMinistrys = alasan?.startsWith('kementerian.')
   return joinSentences(
