@@ -15,6 +15,7 @@ import { openOffice, wordsOf } from '../../../test/support/pages/small-office.ts
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { countProgress } from '../../administration/kemajuan/count-progress.ts'
 import { readProgress } from '../../administration/kemajuan/progress-store.ts'
+import { findFreezeTurns } from '../pengesahan/letter-work.ts'
 import { runRollOver, runSend } from '../pengesahan/pengesahan-jobs.ts'
 import { readTable } from '../../core/table/read-table.ts'
 import { getRow } from '../../core/perkara/perkara-store.ts'
@@ -133,7 +134,13 @@ test('protected people wait in the office’s queue, without their names, until 
 })
 
 test('the letter leaves out who declined or has not answered, and the system sends it nowhere', async () => {
+  const turns = await act(regency, 'hendra', (a) => findFreezeTurns(a, ['usulan']))
+  assert.deepEqual(turns, [], 'freezing is no task while somebody is unasked')
+  assert.match(await see(hendra, '/petugas/bulan'), /menunda 1 keluarga.*Bekukan daftar lebih awal/)
+  assert.match(await see(hendra, '/petugas/pengesahan/freezeBatch'), /menunda 1 keluarga.*Tanyakan izin/)
+  assert.doesNotMatch(await see(rina, '/petugas/bulan'), /menunda|Daftar menunggu keluarga/)
   usulanBatch = await endorse('usulan')
+  assert.match(await see(hendra, usulanBatch), /hanya masuk bila sudah memberi izin/)
   const pengesahan_id = usulanBatch.split('/').at(-1)
   await runSend(regency.setara, actor('sistem'), { kode_kabkota: '3201', pengesahan_id })
   const statuses = await Promise.all([sariyem, hiding, special, declining, silent].map(statusOf))

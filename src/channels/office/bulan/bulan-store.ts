@@ -14,11 +14,12 @@ import { isSignatory } from '../../../benefits/pengesahan/read-listed.ts'
 import { isWithin } from '../../../core/perkara/queue/queue-store.ts'
 import { findRefusalsIn } from '../../../benefits/verifikasi/family-refusals.ts'
 import { hidesPersonSql } from '../../../core/perkara/secret.ts'
-import { UNFINISHED } from '../../../benefits/pengesahan/batch/unfinished.ts'
+import { isUnaskedSql, UNFINISHED } from '../../../benefits/pengesahan/batch/unfinished.ts'
 
 /** Where a case stands on its way through the month. */
 export type Phase =
   | (typeof UNFINISHED)[number]['name']
+  | 'izin'
   | 'siap'
   | 'beku'
   | 'sah'
@@ -51,6 +52,7 @@ function listPhases(act: Act, list: BatchAsk): [Phase, Condition][] {
       name,
       sql`${unlisted} and ${isIn(statuses)} and ${only[name] ?? sql`true`}`,
     ]),
+    ['izin', sql`${unlisted} and ${isUnaskedSql(act, list)}`],
     ['siap', sql`${unlisted} and ${isReadySql(act, list)}`],
     ['beku', sql`${ofMonth} and ${isIn(['menunggu_pengesahan'])}`],
     // a protected person who has not agreed waits neither for the hand-over nor for an answer

@@ -80,8 +80,9 @@ export async function readListSteps(
   const time = phases.has('siap')
     ? freezeTimeOf(list, act.now, await findPlace(act.tx, list.kode_kabkota))
     : null
-  const isToFreeze = time === 'near' || (time !== null && unfinished.length === 0)
-  const unfrozen = isToFreeze ? STEP.daftar : (unfinished.at(-1)?.step ?? STEP.masuk)
+  const isAtList = time === 'near' || (time !== null && unfinished.length === 0)
+  const isToFreeze = time === 'near' || (isAtList && !phases.has('izin'))
+  const unfrozen = isAtList ? STEP.daftar : (unfinished.at(-1)?.step ?? STEP.masuk)
   const reached = (await findReached(act, list, phases, batch)) ?? unfrozen
   const whyUnfrozen = time === null || reached > STEP.daftar ? undefined : explainUnfrozen(time, isToFreeze)
   const steps = listSteps(act, list, phases, whyUnfrozen).map((step, n): MonthStep => {

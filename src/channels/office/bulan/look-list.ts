@@ -56,13 +56,13 @@ export function tellCases(cases: readonly MonthCase[], at: number): string[] {
 
 /** Whom freezing now would leave for the next list. */
 export function tellDelayed(cases: readonly MonthCase[]): string[] {
-  const left = inPhases(cases, EARLY)
+  const left = inPhases(cases, [...EARLY, 'izin'])
   return left.length > 0 ? [say('bulan.menunda', { jumlah: countFamilies(left) })] : []
 }
 
 /** Who is not in a list that is frozen. */
 export function tellLeftOver(cases: readonly MonthCase[]): string[] {
-  const left = inPhases(cases, [...EARLY, 'siap'])
+  const left = inPhases(cases, [...EARLY, 'izin', 'siap'])
   return left.length > 0 ? [say('bulan.sisa', { jumlah: countFamilies(left) })] : []
 }
 

@@ -29,6 +29,8 @@ interface BatchPageProps {
   listed: readonly Listed[]
   /** False for the signatory, who opens no case. */
   isOffice: boolean
+  /** Without the ministry, a list has protected people only if they have agreed. */
+  needsConsent: boolean
   people: BatchPeople
   sent: SentLetter | null
   /** Why the uploaded letter can't endorse the batch now. */
@@ -96,7 +98,7 @@ export function BatchPage(props: BatchPageProps) {
             {...props}
             some={changes.leftOut}
             title="batch.tertinggal"
-            none="batch.lengkap"
+            none={props.needsConsent ? 'batch.lengkap_izin' : 'batch.lengkap'}
             why={reasonOf}
           >
             {status === 'beku' && <p class="dim">{say('batch.ikut')}</p>}

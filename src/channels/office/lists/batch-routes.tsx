@@ -69,6 +69,7 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
           batch={batch}
           listed={listed}
           isOffice={isOffice}
+          needsConsent={act.luar.includes('kementerian')}
           people={await findBatchPeople(act, batch)}
           sent={sent}
           problem={sent && (await findSignedProblem(act, batch, sent))}
