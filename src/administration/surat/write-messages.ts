@@ -131,7 +131,7 @@ function writeReason(
   const reason = alasan === null ? undefined : sayReason(bahasa, alasan, program)
   // the officer's form begins with the reason's own words, which the letter has already
   const prepared = alasan === null ? undefined : sayReason('id', alasan, program)
-  const own = kata?.replace(prepared?.kata ?? '', '').replace(isProposed ? '' : (prepared?.ubah ?? ''), '')
+  const own = kata?.replace(prepared?.kata ?? '', '')
   const line = own?.replaceAll(/\s+/g, ' ').trim().replace(/\.$/, '')
   const quoted = line && `“${line.slice(0, MOST_CHARACTERS)}${line.length > MOST_CHARACTERS ? ' …' : ''}”.`
   const isMinistrys = alasan?.startsWith('kementerian.')
