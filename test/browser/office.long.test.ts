@@ -121,6 +121,7 @@ async function findStates(): Promise<State[]> {
     ['yanto', '/petugas/peran'],
     ['budi', '/petugas'],
     ['agus', '/petugas'],
+    ['budi', '/petugas/tugas'],
     ['budi', '/petugas/tugas?jenis=usulan&bagian=semua'],
     ['budi', kasus, 'button.send'],
     ['budi', '/petugas/usulan/verifyUsulan?tandai=semua'],

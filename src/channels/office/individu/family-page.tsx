@@ -52,11 +52,11 @@ export function FamilyPage(props: FamilyProps) {
       <div class="answers">
         <Sections sections={answers} />
       </div>
-      <Sections sections={[...props.payment, ...findings, open, ...props.work, members]} />
+      <Sections sections={[...props.payment, ...findings, open, members]} />
       <Changes acts={personActs} individu_id={individu_id}>
         <a href={personHref(individu_id, keperluan)}>{say('keluarga.untuk', { nama: shownName(fakta) })}</a>
       </Changes>
-      <Sections sections={details} />
+      <Sections sections={[...props.work, ...details]} />
       {!isSealed && <p class="hint">{say('keluarga.tanpa_dilindungi')}</p>}
     </div>
   )
