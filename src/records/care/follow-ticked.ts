@@ -20,6 +20,8 @@ interface Move {
   first_id: string
   from: string
   to: string
+  /** Recorded from its letter: the new regency is not on this installation. */
+  isOutside: boolean
 }
 
 /**
@@ -28,15 +30,19 @@ interface Move {
  */
 export async function followTicked(deps: ActDeps, sistem: Actor): Promise<void> {
   const moves = await runAct(deps, sistem, findSealedMoves)
-  for (const move of moves) await runAct(deps, sistem, (act) => carryTicked(act, move))
-  for (const move of moves.toReversed()) await runAct(deps, sistem, (act) => reportEnding(act, move))
+  for (const move of moves)
+    await runAct(deps, sistem, (act) => (move.isOutside ? closeOutside(act, move) : carryTicked(act, move)))
+  const inside = moves.filter(({ isOutside }) => !isOutside)
+  for (const move of inside.toReversed()) await runAct(deps, sistem, (act) => reportEnding(act, move))
   await runAct(deps, sistem, updateTurns)
 }
 
 /** Oldest first, so that one run follows several moves of a person. */
 async function findSealedMoves({ tx }: Act): Promise<Move[]> {
   const { rows } = await sql<Move>`
-    select p.pindah_id, p.individu_id as first_id, p.kode_kabkota as "from", p.kode_kabkota_tujuan as "to" from pindah p
+    select p.pindah_id, p.individu_id as first_id, p.kode_kabkota as "from", p.kode_kabkota_tujuan as "to",
+      p.petugas_kedua_id is not null as "isOutside"
+    from pindah p
     where p.sisi = 'asal' and exists (select from individu i
       where i.pindah_id = p.pindah_id and i.kode_kabkota = p.kode_kabkota and i.protection_level = 'tersegel')
     order by p.selesai_pada, p.pindah_id`.execute(tx)
@@ -121,6 +127,18 @@ async function addCovered(
     const isCovered = !one.isSealed || members.some(({ individu_id }) => individu_id === one.individu_id)
     return isCovered && !tickOf(one) ? { ...one, ticked: { ...ticked, jawaban: null } } : one
   })
+}
+
+/**
+ * Who has left the installation is owed her lost months unasked. Her record stays sealed whatever she would answer, so they go
+ * on the head's own arrears list.
+ */
+async function closeOutside(act: Act, move: Move): Promise<void> {
+  const ids = (await findLeavers(act, move)).flatMap(({ record_id, ticked }) => (ticked ? record_id : []))
+  await sql`update segel_kotak set dibuka_pada = ${act.now}
+    where individu_id = any (${ids}::uuid[]) and kode_kabkota = ${move.from} and dibuka_pada is null`.execute(
+    act.tx,
+  )
 }
 
 /** The record that she left stays sealed: she was not asked about her old village. */

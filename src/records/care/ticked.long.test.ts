@@ -48,6 +48,7 @@ after(() => testDb.close())
 const regency = await createRegency(testDb)
 const { setara } = regency
 const ask = createOfficeClient(regency)
+const desk = createAnswerDesk(regency)
 const sistem = actor('sistem')
 const BOGOR = { kode_kabkota: '3201' }
 const query = async (text: string, ...values: unknown[]) => (await testDb.owner.query(text, values)).rows
@@ -306,7 +307,6 @@ test('without the ministry, a recorded month that the head never took is owed to
   await runJobs()
   periode = '2027-03'
   await tick()
-  const desk = createAnswerDesk(regency)
   const answered = { cakupan: 'lengkap', program_jawaban: 'BPNT', tanggal_jawaban: '2027-03-20' }
   await desk.record(await desk.compare(listOf({ nik, nama: 'Bu Tercatat' }), DESA_LAIN, answered), {
     tanggal_dokumen: '2027-03-20',
@@ -446,4 +446,44 @@ test('who has changed regency, before or after her ticks were read, is asked the
     owed.map(({ text }) => text),
     ['Bu Sebelum 2027-06', 'Bu Sebelum 2027-07', 'Bu Sesudah 2027-06'],
   )
+})
+
+test('who has left the installation stays sealed, and the head’s arrears list pays her lost month once', async () => {
+  const nik = nextNik()
+  const { individu_id } = await listTicked('Bu Merantau', { nik, kode_desa: DESA_LAIN })
+  await runJobs()
+  const answered = { cakupan: 'lengkap', program_jawaban: 'BPNT', tanggal_jawaban: '2027-09-20' }
+  await runWithout(regency)
+  periode = '2027-09'
+  await tick()
+  await desk.record(await desk.compare(listOf({ nik, nama: 'Bu Merantau' }), DESA_LAIN, answered), {
+    tanggal_dokumen: '2027-09-20',
+  })
+  const hers = async (isi_daftar: string, more: object = {}) =>
+    (await take(isi_daftar, more)).filter((row) => row.includes('Merantau'))
+  assert.deepEqual([await hers('semua'), await hers('dilindungi')], [[], ['Bu Merantau 2027-09']])
+  periode = '2027-10'
+  assert.deepEqual(await hers('semua'), [])
+  periode = '2027-11'
+  await tick()
+  await query('update perkara set tenggat = null where individu_id = $1', individu_id)
+  const move = {
+    peristiwa_id: randomUUID(),
+    individu_id,
+    kode_kabkota_tujuan: '3471',
+    sekeluarga: true,
+    mulai: '2027-11-01',
+    nomor_dokumen: 'SKPWNI/7/2027',
+    tanggal_dokumen: '2027-11-01',
+  }
+  for (const who of ['budi', 'hendra'] as const) await post(who, 'individu/recordPindahKeluar', move)
+  await carryOutPindah(setara, sistem, async () => {})
+  for (const expected of [['Bu Merantau 2027-10'], []]) {
+    await followTicked(setara, sistem)
+    await runArrears(setara, sistem, {})
+    assert.deepEqual([await hers('susulan'), await hers('susulan_dilindungi')], [[], expected])
+    periode = '2027-12'
+  }
+  assert.deepEqual(await hers('dilindungi', { periode: '2027-10' }), [])
+  assert.ok(await isSealed(individu_id))
 })

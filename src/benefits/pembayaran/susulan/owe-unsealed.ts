@@ -13,7 +13,7 @@ import { findDownloads } from '../list/download-store.ts'
 import { findCarriedIds, lockWithholding } from '../withhold.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 
-/** Row `k` of `segel_kotak`: a tick had sealed her, that has ended, and a month may still turn out to be lost. */
+/** Row `k` of `segel_kotak`: a tick had sealed her, that has ended or she has left, and a month may still turn out to be lost. */
 export const IS_UNSETTLED = sql`k.dibuka_pada is not null and not k.disusulkan`
 
 interface Unsealed {
