@@ -16,7 +16,7 @@ import {
 } from '../../../test/support/field/lapangan.ts'
 import { textOf } from '../../../test/support/pages/visitor.ts'
 import { reportDeath } from '../../../test/support/records/kematian.ts'
-import { act, createCitizen, createRegency, type OfficerName } from '../../../test/support/regency.ts'
+import { act, actor, createCitizen, createRegency, type OfficerName } from '../../../test/support/regency.ts'
 import { formatText } from '../../platform/lib/words/words.ts'
 import type { Need } from '../../core/form/need-question.ts'
 import { findNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
@@ -30,6 +30,7 @@ import { recordKuota } from '../../benefits/penetapan/record-kuota.ts'
 import { recordMusyawarah } from '../../benefits/verifikasi/musyawarah/record-musyawarah.ts'
 import { arrangeWork, unmetWork } from '../../benefits/verifikasi/pertemuan/meeting-work.ts'
 import { INSTRUMEN, type Jawaban } from '../../fieldwork/kiriman/instrumen/instrumen.ts'
+import { runRetraction } from '../../core/perkara/undo/retract-notices.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -449,4 +450,41 @@ test('the blindness that a visit found and a verifier approved counts for PKH in
     { alasan: 'program.masuk_kuota', hasPlace: true },
   ])
   assert.match(page, /Pak Netra: disabilitas .*melihat.*PKH.*Rp0 .*Rp2\.400\.000/s)
+})
+
+test('the village takes back its step as if no visit were arranged, and she learns that the day is off', async () => {
+  const { perkara_id } = await createCase(regency, 'Bu Urung', 'daftar_akhir')
+  const query = async (text: string) => (await testDb.owner.query(text, [perkara_id])).rows
+  const [{ individu_id, now }] = await query(
+    'select individu_id, jam() as now from perkara where perkara_id = $1',
+  )
+  const passDays = (days: number) => testDb.setJam(new Date(now.getTime() + days * 86_400_000).toISOString())
+  await giveNeeds(regency, { individu_id, needs: ['isyarat'] })
+  await passDays(1)
+  const readVillage = async (): Promise<string[]> => [
+    textOf(await read('rina', `/petugas/kasus/${perkara_id}`), ' '),
+    textOf(await read('rina', `/petugas/individu/${individu_id}?keperluan=diperiksa`), ' '),
+  ]
+  const unarranged = await readVillage()
+  for (const text of unarranged) assert.match(text, /Bu Urung/)
+  const hari_janji = new Date(now.getTime() + 9 * 86_400_000).toISOString().slice(0, 10)
+  assert.equal(
+    await take('budi', perkara_id, 'arrangeVisit', { ke: 'daftar_akhir', hari_janji }),
+    'daftar_akhir',
+  )
+  assert.deepEqual(await readVillage(), unarranged)
+
+  await query(`update kabar set status = 'sampai', sampai_pada = jam() where perkara_id = $1`)
+  await passDays(2)
+  const back = { ke: 'daftar_awal', sebab_ditarik: 'Salah baris.' }
+  assert.equal(await take('rina', perkara_id, 'takeBackStep', back), 'daftar_awal')
+  const jobs = await query(`select payload from graphile_worker._private_jobs
+    where payload::text like '%usulan.janji%' and strpos(payload::text, $1) > 0`)
+  for (const { payload } of jobs) await runRetraction(regency.setara, actor('sistem'), payload)
+  assert.deepEqual(await query(`select kode from kabar where perkara_id = $1 and status = 'antre'`), [
+    { kode: 'kabar.ditarik' },
+  ])
+  assert.match(await read('budi', '/petugas/kabar'), /Bu Urung/)
+  assert.doesNotMatch(await read('rina', '/petugas/kabar'), /Bu Urung/)
+  assert.doesNotMatch(await readTicket(perkara_id), /will meet you/)
 })

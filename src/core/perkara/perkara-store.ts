@@ -10,6 +10,7 @@ import type { Roots } from './roots.ts'
 import { standsSql } from './undo/standing.ts'
 import type { Kind, Step } from './steps.ts'
 import { classSql } from './typist.ts'
+import { listHiddenActs } from './hidden-steps.ts'
 
 export type Kanal = 'web' | 'kertas' | 'sms' | 'loket' | 'suara' | 'impor' | 'pendamping' | 'sistem'
 
@@ -173,7 +174,7 @@ async function selectPerkara<D>(
       (select jsonb_build_object('urutan', e.urutan, 'tindakan', e.tindakan, 'dari', e.dari, 'ke', e.ke, 'peran', e.peran,
           'kelas', e.kelas, 'waktu', e.waktu, 'tenggat_sebelum', e.tenggat_sebelum, 'mengenali', e.mengenali)
         from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and ${inRegency(act.tx, 'e')}
-          and e.tindakan <> all (${passing}::text[]) and ${standsSql('e', act.tx)}
+          and e.tindakan <> all (${[...passing, ...listHiddenActs(act)]}::text[]) and ${standsSql('e', act.tx)}
         order by e.urutan desc limit 1) as last,
       (select jsonb_build_object('asal', s.dari, 'urutan_standing', s.urutan)
         from peristiwa s where s.perkara_id = p.perkara_id and s.kode_kabkota = p.kode_kabkota and ${inRegency(act.tx, 's')}

@@ -1,12 +1,12 @@
-import { type RawBuilder, sql } from 'kysely'
+import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { NEIGHBOURS } from '../../platform/db/protection.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import type { PerkaraRow } from './perkara-store.ts'
 import { type Pencatatan, readPencatatan } from './recorded/read-pencatatan.ts'
-import { standsSql, TAKE_BACK } from './undo/standing.ts'
+import { standsSql } from './undo/standing.ts'
 import type { Kind } from './steps.ts'
 import { wordsCell, subjectOf } from './write-steps.ts'
+import { isShownSql } from './hidden-steps.ts'
 
 /** A step that was taken, with its decrypted texts. */
 export interface TakenStep {
@@ -45,7 +45,7 @@ export async function readHistory(
     select urutan, tindakan, ke, peran, waktu, alasan, kata_enc, pencatatan_id, ${standsSql('e', act.tx)} as stands,
       penerap_id is not null as "wasHeld"
     from peristiwa e
-    where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} and ${isShownSql(act, perkara)}
+    where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} and ${isShownSql(act, kode_kabkota)}
     order by urutan`.execute(act.tx)
   const subject = subjectOf(kind, perkara)
   // the steps of an erased person stay, without their texts
@@ -57,15 +57,6 @@ export async function readHistory(
     kata:
       key && kata_enc ? act.keystore.decryptField(key, wordsCell(perkara_id, row.urutan), kata_enc) : null,
   }))
-}
-
-/** An arranged visit tells of a need, so neighbours read neither that step `e` nor its take-back. */
-function isShownSql({ actor }: Act, { perkara_id, kode_kabkota }: Which): RawBuilder<unknown> {
-  if (!NEIGHBOURS.includes(actor.peran)) return sql`true`
-  return sql`not exists (select from peristiwa j
-    where j.perkara_id = ${perkara_id} and j.kode_kabkota = ${kode_kabkota} and j.kode_kabkota = e.kode_kabkota
-      and j.tindakan = 'arrangeVisit'
-      and (j.urutan = e.urutan or e.tindakan = ${TAKE_BACK} and j.urutan = e.urutan_pulih + 1))`
 }
 
 /** Whether the key of a case's texts was destroyed with its person. Only its steps are left then. */

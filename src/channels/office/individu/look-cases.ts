@@ -19,6 +19,7 @@ import { REAKTIVASI } from '../../../benefits/pbi/details.ts'
 import { isOffered } from '../../../core/perkara/act-roles.ts'
 import { kindsOf } from '../../../core/perkara/office/declared.ts'
 import type { OfficeDeps } from '../frame/office.ts'
+import { isShownSql } from '../../../core/perkara/hidden-steps.ts'
 
 /** The oldest month with decisions in the database. */
 const FIRST_MONTH = '2022-01'
@@ -114,6 +115,7 @@ export async function readCases(
     join lateral (
       select e.ke, e.tindakan, e.waktu from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
         and (${before}::timestamptz is null or e.waktu < ${before}::timestamptz)
+        and e.kode_kabkota = ${kode_kabkota} and ${isShownSql(act, kode_kabkota)}
       order by e.urutan desc limit 1) t on true
     where p.individu_id = any (${records}::uuid[]) and p.kode_kabkota = ${kode_kabkota}
       and p.jenis = any (${kinds.map(({ kind }) => kind.jenis)}::text[]) and not ${isQuietSql('p')}

@@ -21,13 +21,24 @@ const Retraction = Type.Object({
 
 /** Cancels the notice that the last step of a case has sent, or corrects it if it has arrived. */
 export async function retractNotices(act: Act, perkara: Perkara, kode: KodeKabar | undefined): Promise<void> {
-  const { perkara_id, individu_id, kode_kabkota, last } = perkara
+  const { individu_id, last } = perkara
   if (kode === undefined || individu_id === null || !last) return
   await retractKabar(act, [perkara], [kode], { ralat: 'kabar.ditarik', dari: last.waktu })
   if (act.actor.peran !== 'operator_desa') return
   // The village can't see a letter that a case team brings. The job runs for everybody, so it tells nothing.
+  await enqueueRetraction(act, perkara, kode)
+}
+
+/** Has the system retract the notices of this code that were written since the last step. */
+export async function enqueueRetraction(
+  act: Act,
+  perkara: Perkara,
+  kode: KodeKabar | undefined,
+): Promise<void> {
+  const { perkara_id, individu_id, kode_kabkota, last } = perkara
+  if (kode === undefined || individu_id === null || !last) return
   const isi = { perkara_id, individu_id, kode_kabkota, kode, dari: last.waktu, sampai: act.now.toISOString() }
-  await enqueue(act.tx, { nama: RETRACT_JOB, isi, key: `${perkara_id} ${last.urutan}` })
+  await enqueue(act.tx, { nama: RETRACT_JOB, isi, key: `${perkara_id} ${last.urutan} ${kode}` })
 }
 
 /** Job kabar.tarik: the same as the system, which sees all notices. */

@@ -6,9 +6,10 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { type Case, type CaseAct, type CaseInput, withCall } from '../act.ts'
 import { correctionOf } from './correction.ts'
 import type { LastStep, Perkara } from '../perkara-store.ts'
-import { retractNotices } from './retract-notices.ts'
+import { enqueueRetraction, retractNotices } from './retract-notices.ts'
 import { TAKE_BACK } from './standing.ts'
 import { isOn, type Kind, RECORDERS, type Step } from '../steps.ts'
+import { listHiddenActs } from '../hidden-steps.ts'
 
 /** What citizens and the system did is not an officer's to take back. */
 const NOT_OFFICERS: readonly string[] = ['pembuat', 'subjek', 'sistem']
@@ -62,6 +63,10 @@ export function deriveTakeBack(kind: Kind, acts: readonly CaseAct[]): CaseAct[] 
         for (const perkara of list)
           await retractNotices(act, perkara, undone?.kabar ?? kind.kabar?.[lastOf(perkara).ke])
       }
+      // a later step that is hidden from this officer falls too, so its notice is wrong
+      const followed = cases.filter(({ perkara }) => perkara.urutan_standing !== lastOf(perkara).urutan)
+      for (const tindakan of listHiddenActs(act))
+        for (const { perkara } of followed) await enqueueRetraction(act, perkara, actOf.get(tindakan)?.kabar)
     },
   })
   return [takeBack]
