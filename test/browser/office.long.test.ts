@@ -199,6 +199,9 @@ async function findCases(): Promise<State[]> {
 async function findForms(): Promise<State[]> {
   // a form names the person whom it is about
   const { individu_id } = await createCitizen(regency, 'Bu Formulir')
+  // the form for a file's column opens only while that column waits
+  const column = await OFFICE_INPUTS['decideKolom']?.({ regency, periode: '2026-11', hari: '2026-11-10' })
+  const known: Record<string, string> = { individu_id, kumpulan_id: String(column?.['kumpulan_id']) }
   const begun = kindsOf(ACTS).flatMap(({ kind, acts }) =>
     acts
       .filter(({ begin }) => begin)
@@ -217,7 +220,7 @@ async function findForms(): Promise<State[]> {
   )
   const forms = office.map((act): State => {
     const ids = Object.entries(act.fields).flatMap(([name, schema]) =>
-      isUuid(schema) ? [[name, name === 'individu_id' ? individu_id : uuidFrom(name)]] : [],
+      isUuid(schema) ? [[name, known[name] ?? uuidFrom(name)]] : [],
     )
     return [whoseOf(act), `/petugas/${act.noun}/${act.tindakan}?${new URLSearchParams(ids)}`]
   })
