@@ -149,7 +149,7 @@ test('a signer’s visit is arranged, she is told, and a list from before still 
   const readVillage = async (): Promise<unknown[]> => [
     textOf(await read('rina', `/petugas/kasus/${perkara_id}`), ' '),
     textOf(await read('rina', '/petugas/kabar'), ' '),
-    { ...JSON.parse(await read('rina', `/api/v1/perkara/${perkara_id}`)), urutan: 0 },
+    JSON.parse(await read('rina', `/api/v1/perkara/${perkara_id}`)),
   ]
   const unarranged = await readVillage()
   const arrange = (said: object) => take('budi', perkara_id, 'arrangeVisit', { ...ARRANGED, ...said })
@@ -466,6 +466,10 @@ test('the village takes back its step as if no visit were arranged, and she lear
     textOf(await read('rina', `/petugas/individu/${individu_id}?keperluan=diperiksa`), ' '),
   ]
   const unarranged = await readVillage()
+  const readNumbers = async () =>
+    (await read('rina', `/petugas/kasus/${perkara_id}`)).match(/(urutan|shown_bundle)" value="[^"]+/g)
+  const numbers = (await readNumbers()) ?? assert.fail('no form')
+  const { urutan } = JSON.parse(await read('rina', `/api/v1/perkara/${perkara_id}`))
   for (const text of unarranged) assert.match(text, /Bu Urung/)
   const hari_janji = new Date(now.getTime() + 9 * 86_400_000).toISOString().slice(0, 10)
   assert.equal(
@@ -473,10 +477,15 @@ test('the village takes back its step as if no visit were arranged, and she lear
     'daftar_akhir',
   )
   assert.deepEqual(await readVillage(), unarranged)
+  assert.deepEqual(await readNumbers(), numbers, 'no form counts the hidden step')
 
   await query(`update kabar set status = 'sampai', sampai_pada = jam() where perkara_id = $1`)
   await passDays(2)
-  const back = { ke: 'daftar_awal', sebab_ditarik: 'Salah baris.' }
+  const back = { ke: 'daftar_awal', sebab_ditarik: 'Salah baris.', urutan }
+  assert.equal(
+    await take('rina', perkara_id, 'takeBackStep', { ...back, urutan: urutan - 1 }),
+    'perkara.berubah',
+  )
   assert.equal(await take('rina', perkara_id, 'takeBackStep', back), 'daftar_awal')
   const jobs = await query(`select payload from graphile_worker._private_jobs
     where payload::text like '%usulan.janji%' and strpos(payload::text, $1) > 0`)

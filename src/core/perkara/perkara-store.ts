@@ -10,7 +10,7 @@ import type { Roots } from './roots.ts'
 import { standsSql } from './undo/standing.ts'
 import type { Kind, Step } from './steps.ts'
 import { classSql } from './typist.ts'
-import { listHiddenActs } from './hidden-steps.ts'
+import { countShownSql, listHiddenActs } from './hidden-steps.ts'
 
 export type Kanal = 'web' | 'kertas' | 'sms' | 'loket' | 'suara' | 'impor' | 'pendamping' | 'sistem'
 
@@ -42,6 +42,8 @@ export interface Perkara<D = unknown> extends PerkaraRow {
   asal: string
   /** The number of that step. It is lower than `urutan` after a take-back. */
   urutan_standing?: number
+  /** `urutan` without the steps that are hidden from this reader. */
+  urutan_shown?: number
   /** The last step that stands and did more than carry the case along. A new case has none. */
   last?: LastStep | null
   /** The class in which each officer has acted on this case and its related cases. The reader's own may be `TYPIST`. */
@@ -170,7 +172,7 @@ async function selectPerkara<D>(
       ? sql`case when a.petugas_id = ${petugas_id}::uuid then ${classSql(act.tx)} else a.kelas end`
       : sql`a.kelas`
   const { rows } = await sql<Selected<D>>`${PLAN_ONCE}
-    select p.*,
+    select p.*, ${countShownSql(act)} as urutan_shown,
       (select jsonb_build_object('urutan', e.urutan, 'tindakan', e.tindakan, 'dari', e.dari, 'ke', e.ke, 'peran', e.peran,
           'kelas', e.kelas, 'waktu', e.waktu, 'tenggat_sebelum', e.tenggat_sebelum, 'mengenali', e.mengenali)
         from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and ${inRegency(act.tx, 'e')}

@@ -10,6 +10,7 @@ import { Roots } from './roots.ts'
 import { stepsOfAct } from './steps.ts'
 import { writeSteps } from './write-steps.ts'
 import { keepAnswers, requireSameAnswers, type SentAct } from './approval/same-answers.ts'
+import { shownUrutan } from './hidden-steps.ts'
 
 /** The result for one case: its status and the returned data, or the Problem that prevented it. */
 export interface Verdict<R = unknown> {
@@ -164,7 +165,8 @@ function hasInitialled({ actor }: Act, { paraf }: Perkara, { isParaf, step }: Op
 }
 
 async function judge(act: Act, declared: CaseAct, { perkara, input }: Case): Promise<Option> {
-  if (input.urutan !== undefined && input.urutan !== perkara.urutan) throw new Problem('perkara.berubah')
+  if (input.urutan !== undefined && input.urutan !== shownUrutan(perkara))
+    throw new Problem('perkara.berubah')
   const option = findOptions(act, perkara, [declared]).find(({ step }) => step.ke === input.ke)
   const absent = declared.derived?.absent ?? 'perkara.langkah_salah'
   if (!option) throw new Problem(absent, { status: perkara.status, tindakan: declared.tindakan })

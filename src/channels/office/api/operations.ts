@@ -23,6 +23,7 @@ import { keyOf } from '../../../core/perkara/queue/queue-address.ts'
 import { findCases, QUEUE_QUERY } from '../../../administration/tugas/queue/find-cases.ts'
 import { describeCorrection, formatActCorrections } from '../forms/correction-words.ts'
 import { keepsFile } from '../forms/take-form.ts'
+import { shownUrutan } from '../../../core/perkara/hidden-steps.ts'
 
 /** The input of a call: path parameters, query and body. */
 export interface Call {
@@ -135,7 +136,8 @@ function readOperation(deps: OfficeDeps): Operation {
         look,
         prepared,
       } = await readCase(act, deps, params['perkara_id'] ?? '')
-      const { perkara_id, jenis, status, urutan, periode, kode_desa, tenggat } = perkara
+      const { perkara_id, jenis, status, periode, kode_desa, tenggat } = perkara
+      const urutan = shownUrutan(perkara)
       const langkah = options.map(({ step: { tindakan, ke }, isParaf: paraf, isPreparing, problem }) => ({
         ...{ tindakan, ke, paraf },
         ...(isPreparing && { pencatatan: true }),

@@ -98,7 +98,7 @@ export function showCase(props: CasePageProps): Shown {
       {again?.verdicts.some(({ masalah }) => masalah?.code === 'perkara.berubah') && (
         <div class="card">
           <h2>{say('yang_berubah')}</h2>
-          <Steps perkara_id={perkara.perkara_id} steps={view.history.filter(({ urutan }) => urutan > seen)} />
+          <Steps perkara_id={perkara.perkara_id} steps={view.history.filter((_, at) => at >= seen)} />
         </div>
       )}
       <div class="two">

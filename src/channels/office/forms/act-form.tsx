@@ -12,10 +12,11 @@ import { tellSend, tellStep } from './button-words.ts'
 import { formatActCorrections, formatOptionCorrection, formatUndone } from './correction-words.ts'
 import { Fields } from './fields.tsx'
 import { type FormState, sayFault } from '../../../core/perkara/office/form-state.ts'
+import { shownUrutan } from '../../../core/perkara/hidden-steps.ts'
 
 /** A case with the steps that are possible from its current status. On its own page it needs no title. */
 export interface CaseRow {
-  perkara: Pick<Perkara, 'perkara_id' | 'urutan'>
+  perkara: Pick<Perkara, 'perkara_id' | 'urutan' | 'urutan_shown'>
   title?: string
   options: readonly Option[]
   /** What an officer reads before choosing. */
@@ -129,7 +130,7 @@ function CaseSteps({
       )}
       {about}
       <NothingChosen id={`${at}langkah-galat`} fault={form.errors[`${at}langkah`]} />
-      <input type="hidden" name={`${at}urutan`} value={perkara.urutan} />
+      <input type="hidden" name={`${at}urutan`} value={shownUrutan(perkara)} />
       {open.map((option, n) => (
         <Choice
           option={option}

@@ -8,6 +8,7 @@ import { findBundles, type Member } from '../../../core/perkara/bundle.ts'
 import { isUuidText } from '../../../core/perkara/read-input.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import type { FormState } from '../../../core/perkara/office/form-state.ts'
+import { countShownSql, shownUrutan } from '../../../core/perkara/hidden-steps.ts'
 
 /** The hidden field in which a form carries the bundle as it was shown. */
 export const SHOWN_FIELD = 'shown_bundle'
@@ -22,7 +23,7 @@ export interface Shown {
 
 /** The value of SHOWN_FIELD: the ids, with `:urutan` behind those to which the decision applies. */
 export function formatShown({ all, taken }: Shown): string {
-  const seen = new Map(taken.map(({ perkara_id, urutan }) => [perkara_id, `${perkara_id}:${urutan}`]))
+  const seen = new Map(taken.map((one) => [one.perkara_id, `${one.perkara_id}:${shownUrutan(one)}`]))
   return all.map((id) => seen.get(id) ?? id).join(' ')
 }
 
@@ -114,7 +115,7 @@ async function findChanged(
   const ids = bundles.flatMap(({ shown }) => shown.taken[0]?.perkara_id ?? [])
   const now = await findBundles(act, kind, ids)
   // read last, so that the first of two equal forms can't end between the two readings unnoticed
-  const { rows } = await sql<Member>`select perkara_id, urutan from perkara
+  const { rows } = await sql<Member>`select perkara_id, ${countShownSql(act)} as urutan from perkara p
     where perkara_id = any (${ids}::uuid[]) and ${inRegency(act.tx)}`.execute(act.tx)
   return bundles.filter(
     ({
