@@ -287,8 +287,8 @@ test('each family gets one letter, and one press records them all', async (t) =>
   const rina = await at(site, 'Rina')
   let letters: string[] = []
   await stage(t, 'letters', async () => {
-    letters = (await printDecisions(site)).map((page) => page.replace(/ +/g, ' '))
-    await rina.go('Tugas', 'Surat untuk diserahkan')
+    letters = (await printDecisions(site, 'Sri')).map((page) => page.replace(/ +/g, ' '))
+    await (await at(site, 'Rina')).go('Serahkan surat')
     await rina.send()
   })
   assert.equal(letters.join().match(/Kabar untuk /g)?.length, families.length)

@@ -164,12 +164,12 @@ export async function handLetters(site: Site): Promise<string[]> {
   return letters
 }
 
-/** Budi prints the office's letters for the villages. Returns their bold words. */
-export async function printDecisions(site: Site): Promise<string[]> {
-  const budi = await at(site, 'Budi', 'verifikator')
-  await budi.go('Tugas', 'Surat untuk diserahkan')
-  const [print] = /Cetak \d+ surat keputusan/.exec(await budi.read()) ?? assert.fail('no letter waits')
-  return readBoldText(await budi.download(print))
+/** A verifier prints the office's letters for the villages. Returns their bold words. */
+export async function printDecisions(site: Site, nama = 'Budi'): Promise<string[]> {
+  const clerk = await at(site, nama, 'verifikator')
+  await clerk.go('Kirim surat keputusan')
+  const [print] = /Cetak \d+ surat keputusan/.exec(await clerk.read()) ?? assert.fail('no letter waits')
+  return readBoldText(await clerk.download(print))
 }
 
 /** The ticket and PIN that stand in a letter to this person. */
