@@ -60,7 +60,9 @@ const SHAPES: Record<string, (of: (variable: string) => object) => object> = {
   'surat/kabar': (of) => {
     const letter = { ...of('s'), bahasa: 'id', kabar: [of('k')], ...fill('kop tiket', row(2)) }
     const mudah = { baris: [{ svg: qr, tebal: true, baris: row(1) }], lengkap: ODD }
-    return { surat: [[{ ...letter, besar: false, mudah: null }], [{ ...letter, besar: true, mudah }]] }
+    const surat = [[{ ...letter, besar: false, mudah: null }], [{ ...letter, besar: true, mudah }]]
+    const pengantar = { ...of('d'), amplop: [{ ...fill('untuk alamat'), pribadi: true }] }
+    return { berkas: [{ pengantar, surat }] }
   },
   'kartu/kartu': (of) => {
     const card = { ...of('k'), bahasa: 'id', qr, ...fill('tiket pin', row(2)) }

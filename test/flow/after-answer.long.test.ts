@@ -21,6 +21,7 @@ import { walk, wayTo } from '../support/acts/walk.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 import { DOKUMEN_SAMPLE, findFree } from '../support/acts/without.ts'
 import { confirmNotes } from '../support/aid/catatan-bantuan.ts'
+import { readText } from '../support/files/pdf-text.ts'
 
 // What follows a recorded answer of the ministry: the ledger, appeals, a taking back, and a ministry that joins.
 const testDb = await createTestDatabase()
@@ -177,14 +178,17 @@ test('whose health insurance the ministry stops leaves the ledger, is told, can 
   assert.equal(await countInsured(), 1)
   const { perkara_id } = await stop(individu_id, 'PBI')
   assert.equal(await countInsured(), 0)
-  await sendDecisions(regency)
+  const printed = readText(await sendDecisions(regency)).find(
+    (sheet) => sheet.includes('Karso') && sheet.includes('PIN'),
+  )
+  assert.match(printed ?? '', /Desil\s*7/)
   const letters = (await act(regency, 'rina', findSurat)).filter((one) => one.nama_lengkap === 'Mbah Karso')
   assert.deepEqual(
     letters.map(({ kode }) => kode),
     ['kelayakan.dihentikan'],
   )
   const page = await read(perkara_id)
-  assert.match(page, /Dihentikan Kementerian Sosial.*Desil 7/)
+  assert.match(page, /Dihentikan Kementerian Sosial.*Desa mungkin tahu PIN ini/)
   assert.match(page, /Perlu berobat\? Minta aktif lagi/)
   assert.doesNotMatch(page, INSURED)
   await contest(perkara_id)

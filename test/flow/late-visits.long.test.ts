@@ -140,7 +140,7 @@ test('"Simpan foto" keeps what was typed, also when the citizen has sent three p
     /<input id="foto"[^>]* form="formulir-langkah"/,
   ])
     assert.match(body, part)
-  assert.match(body, /Yang disampaikan[^]*Foto 3[^]*Foto dari petugas[^]*Foto 1/)
+  assert.match(body, /Foto dari petugas: Foto 1[^]*Yang disampaikan[^]*Foto 3/)
   assert.doesNotMatch(body, /Foto 4/)
 })
 

@@ -19,7 +19,7 @@ const PAGES: Readonly<Record<PeranPetugas, readonly [all: number, alone: number]
   camat: [3, 2],
   petugas_lapangan: [11, 11],
   verifikator: [23, 33],
-  kepala_opd: [24, 34],
+  kepala_opd: [24, 35],
   penandatangan: [3, 3],
   admin_kabkota: [12, 11],
   pengawas: [3, 3],
@@ -32,7 +32,7 @@ const PAGES: Readonly<Record<PeranPetugas, readonly [all: number, alone: number]
   dukcapil: [2, 0],
   petugas_faskes: [2, 2],
   pemilik_program: [2, 0],
-  pusdatin: [27, 0],
+  pusdatin: [28, 0],
   menteri: [8, 0],
 }
 

@@ -316,6 +316,7 @@ test('an approval that was taken back is no decision in the public figures', asy
 
 test('the time to appeal runs from the day on which the letter was handed over', async () => {
   for (const nama of ['Nunung', 'Euis']) await answer(nama, TODAY, 'TIDAK')
+  await sendDecisions(regency)
   await handLetter(regency, (await stopOf('Nunung')).perkara_id)
   await testDb.setJam('2027-02-01T09:00:00+07:00')
   const mayContest = async (nama: string) =>
