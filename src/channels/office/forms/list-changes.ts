@@ -13,6 +13,7 @@ import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { ReadChanges } from './person-changes.ts'
+import { openPayees } from '../../../core/kepesertaan/open-payees.ts'
 
 /** A card names so many people of a list, those who lose first. */
 const NAMED = 10
@@ -57,7 +58,16 @@ export const LIST_CHANGES: Readonly<Record<string, ReadChanges>> = {
     const anggaran = await findServed(act, isi['anggaran_id'])
     if (!anggaran) return []
     const lines = listLines(anggaran, (await getState(act, anggaran)).signed, Number(isi['nomor_tahap']))
-    return nameFirst(act, [...lines.values()], 'penyaluran', ({ jumlah }) => [formatRupiah(jumlah)])
+    const first = [...lines.values()].slice(0, NAMED)
+    const people = first.map(({ individu_id }) => ({ individu_id, perkara_id: null }))
+    const listed = await findListed(act, people, 'penyaluran')
+    // the round pays the names that were signed, whatever they are today
+    const payees = await openPayees(act, anggaran, first, [])
+    const named = first.flatMap(({ nama_id, individu_id, jumlah }) => {
+      const payee = listed.has(individu_id) && payees.get(nama_id)
+      return payee ? [[payee.fakta.nama_lengkap, formatRupiah(jumlah)]] : []
+    })
+    return withRest(named, lines.size)
   },
 }
 
