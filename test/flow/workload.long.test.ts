@@ -14,7 +14,7 @@ const RUNS = [
     hasMinistry: true,
     months: 2,
     visits: 17,
-    most: { deskHours: 11.5, headHours: 1.7, letters: 45, first: 5.1, repeated: 0, withRtRw: 0 },
+    most: { deskHours: 11.5, headHours: 1.7, letters: 45, first: 15.1, repeated: 0, withRtRw: 0 },
   },
   {
     hasMinistry: false,

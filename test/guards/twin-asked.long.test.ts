@@ -32,20 +32,14 @@ function assertSame(): void {
   assert.ok(differences.length === 0, differences.join('\n'))
 }
 
-test('her letters still wait in the village; only the social office sees a difference', async () => {
-  const letters = await act(twins.real, 'rina', findSurat)
-  for (const her of twins.hidden)
-    assert.ok(
-      letters.some((one) => one.individu_id === her.individu_id),
-      her.nama_lengkap,
-    )
+test('only the social office sees a difference', async () => {
   for (const url of ['/api/v1/bnba?khawatir_makan=ya', '/petugas']) {
     await twins.ask('verifikator', { url })
     assert.equal(twins.takeDifferences().length, 1, url)
   }
 })
 
-test('the closed letters that the village carries are the same, inside too', async () => {
+test('her closed letters still go through the village, and are the same, inside too', async () => {
   const url = `/petugas/kabar/surat.pdf?untuk=desa&cetakan=${uuidFrom('cetakan')}`
   const { rawPayload } = await twins.ask('verifikator', { url })
   assert.match(
@@ -53,6 +47,12 @@ test('the closed letters that the village carries are the same, inside too', asy
     new RegExp(`untuk keluarga .*${MOTHER.nama_lengkap}.*Alasannya`),
   )
   assertSame()
+  const letters = await act(twins.real, 'rina', findSurat)
+  for (const her of twins.hidden)
+    assert.ok(
+      letters.some((one) => one.individu_id === her.individu_id),
+      her.nama_lengkap,
+    )
 })
 
 for (const role of NEIGHBOURS)

@@ -121,7 +121,10 @@ async function readBody(bytes: Buffer): Promise<string> {
   const start = bytes.subarray(0, 4).toString('latin1')
   // where a line ends depends on the width of a ticket's random letters
   if (start === '%PDF')
-    return [...readBoldText(bytes), ...readPlainText(bytes)].join(' ').replaceAll(/\s+/g, ' ')
+    return [...readBoldText(bytes), ...readPlainText(bytes)]
+      .join(' ')
+      .replaceAll(/\s+/g, ' ')
+      .replaceAll(/(?<=[/-]) /g, '')
   if (start !== 'PK\x03\x04') return bytes.toString()
   const rows = []
   for (const sheet of (await openTableFile(sourceOf(bytes), () => 0)).sheets)
