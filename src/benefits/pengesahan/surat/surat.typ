@@ -51,7 +51,7 @@ Dengan surat ini #isi.penandatangan mengesahkan daftar #isi.satuan berikut untuk
   )
 ]
 
-Daftar ini dibekukan sebelum surat dicetak. Bila satu #isi.satuan saja diubah, ditambah, atau dikurangi, sidik dan kode ceknya tidak lagi sama dengan yang tertulis di sini. Nama warga ada di lampiran. Orang yang dilindungi, bila ada di daftar ini, ikut disahkan tanpa disebut atau dihitung.
+Daftar ini dibekukan sebelum surat dicetak. Bila satu #isi.satuan saja diubah, ditambah, atau dikurangi, sidik dan kode ceknya tidak lagi sama dengan yang tertulis di sini. Nama warga ada di lampiran. Orang dilindungi, bila termuat, ikut disahkan tanpa disebut atau dihitung.
 
 #v(1.2em)
 #align(right, block(width: 8.2cm, breakable: false)[
