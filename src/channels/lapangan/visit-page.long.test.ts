@@ -66,7 +66,7 @@ test('a family of five is saved once, also when the button is pressed twice, and
   assert.equal((await upload('asep', `${location}/foto`, form)).headers.location, `${location}?foto=ada`)
   assert.match(
     await read('budi', caseUrl),
-    /geo:-6.48231,106.83117[^]*Ruang dalam[^]*Yang dimiliki keluarga<\/th><td>Tidak ada/,
+    /Ruang dalam[^]*geo:-6.48231,106.83117[^]*Yang dimiliki keluarga<\/th><td>Tidak ada/,
   )
 })
 
