@@ -7,7 +7,7 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { sortByNeed } from '../triage/neediest-first.ts'
-import { readStakes } from '../triage/read-stakes.ts'
+import { readStakes } from '../../../core/kepesertaan/stakes.ts'
 
 /**
  * Roles that are told when a person of their region may also be registered in another regency, and that can answer.

@@ -5,8 +5,8 @@ import { findAkarBulk } from '../../../core/penduduk/merged-store.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import type { PasanganRow } from '../pasangan-store.ts'
-import { readStakes } from './read-stakes.ts'
-import { areCertain, areTogether, mayBeComponent, type Pilahan, type Stakes, triagePair } from './triage.ts'
+import { mayBeComponent, readStakes, type Stakes } from '../../../core/kepesertaan/stakes.ts'
+import { areCertain, areTogether, type Pilahan, triagePair } from './triage.ts'
 
 interface OpenPair extends PasanganRow {
   /** It is in one regency, no officer has doubted or undone it, and its batch was not dissolved. */

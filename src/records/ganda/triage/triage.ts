@@ -1,36 +1,13 @@
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
-import { fromIso, yearsBetween } from '../../../platform/lib/date.ts'
+import type { Stakes } from '../../../core/kepesertaan/stakes.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
-import { type LinkedRecord, pickTujuan } from '../telaah/telaah.ts'
+import { pickTujuan } from '../telaah/telaah.ts'
 
 /**
  * What kind of work an open pair is. A task when a case waits for it (`usulan`), or aid or protection depends on it
  * (`bantuan`). `pasti`: part of the batch. `luang`: an opportunity.
  */
 export type Pilahan = 'usulan' | 'bantuan' | 'pasti' | 'luang'
-
-/** What depends on one record. */
-export interface Stakes extends LinkedRecord {
-  keluarga_id: string | null
-  status_hidup: string
-  isSealed: boolean
-  /** The keyed hash of its NIK. */
-  nik_bi: string | null
-  /** Another living member of its family is listed and has a NIK. */
-  hasStandIn: boolean
-  /** BPJS has confirmed insurance for this very record, or it holds a place of the quota. */
-  hasOwnInsurance: boolean
-  /** A case about its aid is open, or a doubt holds aid back. */
-  isAwaited: boolean
-  /** It has had a review of eligibility, or has or is a collector. A merge would pass that to the other record. */
-  isBound: boolean
-  /** The programmes that it or its family receives. */
-  receives: readonly string[]
-  /** Those whose place, payee or amount may change without this record. */
-  carries: readonly string[]
-  /** Those whose list names it. */
-  paid: readonly string[]
-}
 
 interface Findings {
   /** The facts agree as `areCertain` demands, and no officer has doubted it. */
@@ -66,18 +43,6 @@ function isGivenTwice(program: string, tujuan: Stakes, lebur: Stakes, mayCount: 
   if (tujuan.paid.includes(program) && lebur.paid.includes(program)) return true
   if (!lebur.hasStandIn && !areTogether(tujuan, lebur)) return true
   return tujuan.carries.includes(program) && (program !== 'PKH' || mayCount)
-}
-
-/** The ages at which PKH's rules count nobody for age or school, whatever its parameters. */
-const UNCOUNTED_YEARS = { from: 22, until: 59 }
-
-/** Whether PKH may pay something for this member. It decides only how urgent a pair is, never that a merge is harmless. */
-export function mayBeComponent(fakta: IndividuFakta | undefined, today: string): boolean {
-  if (!fakta?.tanggal_lahir) return true
-  const age = yearsBetween(fromIso(fakta.tanggal_lahir), fromIso(today))
-  const hasNeed =
-    (fakta.hamil_sampai ?? '') >= today || Boolean(fakta.disabilitas?.length || fakta.disabilitas_berat)
-  return hasNeed || age < UNCOUNTED_YEARS.from || age > UNCOUNTED_YEARS.until
 }
 
 export function areTogether(a: Stakes, b: Stakes): boolean {

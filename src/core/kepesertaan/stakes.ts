@@ -1,11 +1,39 @@
 import { sql } from 'kysely'
-import type { Act } from '../../../platform/audit/act.ts'
-import { findReceives, type Receives } from '../../../core/kepesertaan/receives.ts'
-import { findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
-import { findPenerima } from '../../../core/penduduk/penerima.ts'
-import { IS_OPEN_DOUBT } from '../../../core/penduduk/search/second-holder.ts'
-import { periodeOf } from '../../../core/periode/wib.ts'
-import type { Stakes } from './triage.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { findReceives, type Receives } from './receives.ts'
+import { findSeorangBulk } from '../penduduk/merged-store.ts'
+import { findPenerima } from '../penduduk/penerima.ts'
+import { IS_OPEN_DOUBT } from '../penduduk/search/second-holder.ts'
+import { periodeOf } from '../periode/wib.ts'
+import { fromIso, yearsBetween } from '../../platform/lib/date.ts'
+import type { IndividuFakta } from '../penduduk/individu.ts'
+
+/** What depends on one record. */
+export interface Stakes {
+  individu_id: string
+  created_at: Date
+  ada_nik: boolean
+  terdaftar: boolean
+  keluarga_id: string | null
+  status_hidup: string
+  isSealed: boolean
+  /** The keyed hash of its NIK. */
+  nik_bi: string | null
+  /** Another living member of its family is listed and has a NIK. */
+  hasStandIn: boolean
+  /** BPJS has confirmed insurance for this very record, or it holds a place of the quota. */
+  hasOwnInsurance: boolean
+  /** A case about its aid is open, or a doubt holds aid back. */
+  isAwaited: boolean
+  /** It has had a review of eligibility, or has or is a collector. A merge would pass that to the other record. */
+  isBound: boolean
+  /** The programmes that it or its family receives. */
+  receives: readonly string[]
+  /** Those whose place, payee or amount may change without this record. */
+  carries: readonly string[]
+  /** Those whose list names it. */
+  paid: readonly string[]
+}
 
 /** These pay a family one amount, whoever its members are. In any other programme each member may count. */
 export const FLAT: readonly string[] = ['BPNT', 'BST']
@@ -96,4 +124,16 @@ async function findAid(
     where n.individu_id = any (${individuIds}::uuid[]) and n.kode_kabkota = ${kode_kabkota} and n.berjalan
       and g.mulai >= ${periodeOf(act.now).slice(0, 4)}`.execute(act.tx)
   return [...[...counted, ...waiting].filter(({ status }) => status === 'ikut'), ...decreed]
+}
+
+/** The ages at which PKH's rules count nobody for age or school, whatever its parameters. */
+const UNCOUNTED_YEARS = { from: 22, until: 59 }
+
+/** Whether PKH may pay something for this member. It decides only how urgent a doubt is, never that a change is harmless. */
+export function mayBeComponent(fakta: IndividuFakta | undefined, today: string): boolean {
+  if (!fakta?.tanggal_lahir) return true
+  const age = yearsBetween(fromIso(fakta.tanggal_lahir), fromIso(today))
+  const hasNeed =
+    (fakta.hamil_sampai ?? '') >= today || Boolean(fakta.disabilitas?.length || fakta.disabilitas_berat)
+  return hasNeed || age < UNCOUNTED_YEARS.from || age > UNCOUNTED_YEARS.until
 }
