@@ -35,7 +35,7 @@ export function noteCases(cases: readonly MonthCase[]): string[] {
 const TOLD: readonly (readonly Phase[])[] = [
   [],
   [],
-  ['siap'],
+  ['siap', 'izin'],
   ['beku'],
   ['sah'],
   ['diterima', 'ditolak', 'dikirim'],
