@@ -6,7 +6,7 @@ import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { hidesPerson } from '../../../core/perkara/secret.ts'
 import { standsSql } from '../../../core/perkara/undo/standing.ts'
-import { isWithin } from '../../../core/perkara/queue/queue-store.ts'
+import { findOwnRegency, isWithin } from '../../../core/perkara/queue/queue-store.ts'
 import { defineWork, dueAfter, type Work } from '../../../core/work/work.ts'
 import { STATUSES, WAITING } from '../kunjungan/visit-villages.ts'
 import { findUnmet, FROM_HER } from './unmet-needs.ts'
@@ -149,12 +149,16 @@ interface Row extends Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'jalur' | 'tak_r
 }
 
 /** The cases that meet any condition, of living people of whom something about needs is stored, also under a merged record. */
-async function readCases({ tx, actor }: Act, ...conditions: readonly RawBuilder<unknown>[]): Promise<Row[]> {
+async function readCases(act: Act, ...conditions: readonly RawBuilder<unknown>[]): Promise<Row[]> {
+  const { tx, actor } = act
+  const regency = findOwnRegency(act)
+  // with a range of villages, every home page would plan the statement again
+  const isHere = regency === null ? isWithin(actor.tugas) : sql`p.kode_kabkota = ${regency}`
   const select = (condition: RawBuilder<unknown>): RawBuilder<Row> => sql`
     select p.perkara_id, p.jenis, p.jalur, p.individu_id, p.tak_rahasia, p.created_at, (select max(e.waktu) from peristiwa e
       where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'e')} and e.dari <> e.ke) as sejak
     from perkara p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
-    where ${condition} and ${inRegency(tx, 'p')} and ${isWithin(actor.tugas)}
+    where ${condition} and ${inRegency(tx, 'p')} and ${isHere}
       and i.status_hidup not in ('meninggal', 'pindah')
       and exists (select from akomodasi a
         join individu r on r.individu_id = a.individu_id and r.kode_kabkota = a.kode_kabkota
