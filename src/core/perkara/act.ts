@@ -124,6 +124,8 @@ export interface CaseAct extends AnyAct, Rules<Perkara, CaseInput, unknown> {
   readonly aside?: boolean
   /** A condition on the case `p`: while it holds, the case waits for something else, and is not in this act's queue. */
   readonly rests?: (tx: Act['tx']) => RawBuilder<unknown>
+  /** The same for the pages and their counts only, as when a batch stands for the case. The API still lists it. */
+  readonly noTask?: (tx: Act['tx']) => RawBuilder<unknown>
   /** The notice to the person, if the new status does not already have one. */
   readonly kabar?: KodeKabar
   /** `batch`: one audit entry holds the hash of all steps, and the caller writes what the batch is. */
@@ -160,7 +162,7 @@ export function defineAct<
   tindakan: T,
   spec: { ke: O; fields?: F; bulk?: readonly (keyof O & string)[]; hands?: R } & Pick<
     CaseAct,
-    'through' | 'aside' | 'rests' | 'kabar' | 'audit' | 'correction'
+    'through' | 'aside' | 'rests' | 'noTask' | 'kabar' | 'audit' | 'correction'
   > &
     Rules<Perkara<D>, InputOf<F, O>, Static<R>>,
 ) {

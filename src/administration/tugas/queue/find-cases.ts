@@ -37,7 +37,7 @@ export type QueueQuery = Static<typeof QUEUE_QUERY>
  */
 export async function findCases(act: Act, of: KindOfCase, query: QueueQuery): Promise<QueuePart> {
   const { wilayah = '', sesudah, siapa, urut } = query
-  const turns = turnsOf(act, of, query)
+  const turns = turnsOf(act, of, query).map((turn) => ({ ...turn, isWhole: true }))
   if (urut) return readSorted(act, turns, { wilayah, siapa, urut }, sesudah && readKey(sesudah).perkara_id)
   if (siapa) return pickMarked(await readMarked(act, turns, placeOf(query)), siapa)
   const rows = await readQueue(act, turns, placeOf(query))

@@ -21,7 +21,7 @@ import { inRegency } from '../../../platform/db/citus.ts'
 export const deliverBpjs = defineAct(pbi, 'deliverBpjs', {
   correction: { final: 'diterima' },
   ke: { didaftarkan_bpjs: {} },
-  rests: awaitsBpjsSql,
+  noTask: awaitsBpjsSql,
   blocked: ({ rinci }) => (rinci.isDelivered ? 'pbi.sudah_disampaikan' : null),
 })
 

@@ -44,7 +44,7 @@ export const ANSWER_JOB = 'pbi.jawaban'
 /** BPJS has done what it was asked, or says why not. */
 export const recordJawabanBpjs = defineAct(pbi, 'recordJawabanBpjs', {
   correction: { final: 'jawaban_bpjs' },
-  rests: awaitsBpjsSql,
+  noTask: awaitsBpjsSql,
   ke: { aktif: {}, nonaktif: {}, perlu_perbaikan: { kata: Type.Optional(Catatan) } },
   async write(act, cases) {
     for (const [kode_kabkota, own] of Map.groupBy(cases, ({ perkara }) => perkara.kode_kabkota)) {

@@ -71,6 +71,8 @@ export interface Turn {
   steps: readonly Step[]
   /** The acts of those steps. */
   acts?: readonly CaseAct[]
+  /** With the cases that are no task. */
+  isWhole?: boolean
 }
 
 const knownTurns = createMemo<readonly Turn[]>()
@@ -330,13 +332,15 @@ const LISTED = sql`p.perkara_id, p.jenis, p.status, p.kode_desa, p.created_at, p
  */
 function selectTurn(
   act: Act,
-  { kind, status, steps, acts = [] }: Turn,
+  { kind, status, steps, acts = [], isWhole }: Turn,
   where: readonly RawBuilder<unknown>[],
   from: RawBuilder<unknown> = sql`${LISTED} from perkara p`,
 ) {
   const ways = [...Map.groupBy(steps, wayOf).values()].map((same) => {
-    const rests = acts.find(({ tindakan }) => tindakan === same[0]?.tindakan)?.rests?.(act.tx)
-    return rests ? sql`(${isTurn(act, same)} and not ${rests})` : isTurn(act, same)
+    const { rests, noTask } = acts.find(({ tindakan }) => tindakan === same[0]?.tindakan) ?? {}
+    const leftOut = isWhole ? [rests] : [rests, noTask]
+    const conditions = leftOut.flatMap((holds) => (holds ? sql`not ${holds(act.tx)}` : []))
+    return sql`(${sql.join([isTurn(act, same), ...conditions], sql` and `)})`
   })
   const branches = [...new Set(steps.map(({ jalur }) => jalur))]
   const all = [

@@ -15,7 +15,7 @@ import { perbaikan } from '../steps.ts'
 export const acceptDifference = defineAct(perbaikan, 'acceptDifference', {
   correction: ({ jalur }) => (jalur === 'meninggal' ? { by: 'tellKematian' } : 'takeBack'),
   ke: { diterima: {} },
-  rests: isInWeeklySql,
+  noTask: isInWeeklySql,
   write: tellAlive,
 })
 
@@ -23,7 +23,7 @@ export const acceptDifference = defineAct(perbaikan, 'acceptDifference', {
 export const acceptMatch = defineAct(usulan, 'acceptMatch', {
   correction: { by: 'correctIndividu' },
   ke: { padan: {} },
-  rests: isInWeeklySql,
+  noTask: isInWeeklySql,
   write: tellAlive,
 })
 

@@ -41,6 +41,15 @@ test('the head signs routine differences at once; a death, another’s NIK and a
     readQueue(own, findTurns(own, [acceptMatch, acceptDifference]), {}),
   )
   assert.deepEqual(new Set(queued.map(({ perkara_id }) => perkara_id)), new Set(single.map(caseOf)))
+  const lists = await Promise.all(
+    ['usulan', 'perbaikan'].map((jenis) => ask('hendra', 'GET', `/api/v1/${jenis}`)),
+  )
+  const listed = lists.flatMap((list) => list.json<{ perkara: { perkara_id: string }[] }>().perkara)
+  assert.deepEqual(
+    new Set(listed.map(({ perkara_id }) => perkara_id)),
+    new Set([...routine, ...single].map(caseOf)),
+    'a program still gets every case',
+  )
   const [open] = await act(regency, 'hendra', (own) => readWork(own, WEEKLY_WORK, 'owner'))
   assert.deepEqual(
     open?.items.map(({ jumlah, due }) => [jumlah, due]),
