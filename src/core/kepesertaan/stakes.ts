@@ -127,7 +127,7 @@ async function findAid(
 }
 
 /** The ages at which PKH's rules count nobody for age or school, whatever its parameters. */
-const UNCOUNTED_YEARS = { from: 22, until: 59 }
+export const UNCOUNTED_YEARS = { from: 22, until: 59 }
 
 /** Whether PKH may pay something for this member. It decides only how urgent a doubt is, never that a change is harmless. */
 export function mayBeComponent(fakta: IndividuFakta | undefined, today: string): boolean {
