@@ -192,16 +192,19 @@ async function createKeluarga(act: Act, placed: readonly Entered[]): Promise<voi
   )
 }
 
-/** A form does not ask who the head is. A man who lists his wife, and no other head or husband, has said so. */
+/** Where a form does not say who the head is, a man who lists his wife, and no other head or husband, has said so. */
 function relationOf({ now }: Act, one: Entered): number | null {
   const { joins, isNew, fakta, anggota = [] } = one
   if (joins) return joins.hubungan_keluarga
+  // the others are not entered with a known person
+  if (!isNew && anggota.length > 0) return null
+  if (one.hubungan_keluarga !== undefined) return one.hubungan_keluarga
   const lists = (kode: number): boolean => anggota.some((other) => other.hubungan_keluarga === kode)
   const years = Number.parseInt(dateOf(now), 10) - Number.parseInt(fakta.tanggal_lahir ?? '0', 10)
   const mayBeHusband = fakta.jenis_kelamin !== 'P' && years >= ADULT_YEARS
   const hasOther = lists(HUBUNGAN.kepala_keluarga) || lists(HUBUNGAN.suami)
-  const isHead = isNew && mayBeHusband && lists(HUBUNGAN.istri) && !hasOther
-  return one.hubungan_keluarga ?? (isHead ? HUBUNGAN.kepala_keluarga : null)
+  const isHead = mayBeHusband && lists(HUBUNGAN.istri) && !hasOther
+  return isHead ? HUBUNGAN.kepala_keluarga : null
 }
 
 /** Creates people who are new in the register. Returns those whose NIK already belongs to somebody else. */

@@ -16,6 +16,7 @@ import { HOUSE_FACTS, recordedName } from './house.ts'
 import { type Filter, requireReadable } from './filter.ts'
 import { placeOf } from './place.ts'
 import { ask, compile, withListed } from './question.ts'
+import { withSuccessors } from '../../core/penduduk/with-successors.ts'
 
 /** A person, or a family by its head. */
 export interface BnbaRow {
@@ -123,9 +124,7 @@ export async function describe(
   const cards = await findNoKkBulk(act, columns.includes('no_kk') ? ids : [])
   const wilayah = loadWilayah()
   const memberIds = new Map([...families].map(([id, own]) => [id, own.map((one) => one.individu_id)]))
-  const relations = new Map(
-    columns.includes('hubungan') ? [...families.values()].flatMap((own) => [...relationsOf(own)]) : [],
-  )
+  const relations = new Map(columns.includes('hubungan') ? await findRelations(act, circle, all) : [])
   return shown.map((one) => {
     const { individu_id, keluarga_id, kode_desa } = one
     const members = familyOf(one)
@@ -181,9 +180,19 @@ async function findPeople(
   )
 }
 
-/** The members are in the order of succession already. */
-function relationsOf(members: readonly Person[]): ReadonlyMap<string, number | null> {
-  return relationsShown(members.map((one) => ({ ...one, tanggal_lahir: null })))
+/** Each family's members are in the order of succession already. */
+async function findRelations(
+  act: Act,
+  { kode_kabkota }: Circle,
+  people: readonly Person[],
+): Promise<[string, number][]> {
+  const members = await withSuccessors(
+    act,
+    people.map((one) => ({ ...one, kode_kabkota, tanggal_lahir: null })),
+  )
+  return [...Map.groupBy(members, ({ keluarga_id }) => keluarga_id).values()].flatMap((own) => [
+    ...relationsShown(own),
+  ])
 }
 
 function toldValues(fakta: IndividuFakta): Partial<Record<ColumnKey, Value>> {

@@ -23,6 +23,7 @@ import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts
 import { wordsOfQuestion } from '../form/question-words.ts'
 import { USUL } from './questions.ts'
 import { sayWishes } from './say-usul.ts'
+import { relationsShown } from '../../../core/penduduk/keluarga/new-head.ts'
 
 const DESA = '3201011001'
 
@@ -620,4 +621,37 @@ test('what was typed about the birthday, the family and the telephone is asked o
     { nama: 'Neng Lilis', umur: 0 },
     { nama: 'Ujang', umur: 12 },
   ])
+})
+
+test('the form asks who heads a family with another adult, and makes no head of an answer that fits two', async () => {
+  const anggota = 'Aman, 50 tahun, suami\nBejo, 75 tahun, ayah\nCicih, 70 tahun, ibu\nDewi, 8 tahun, anak'
+  const forms = [
+    ['Yati', anggota, { kepala: 'sendiri' }, [2, 7, 7, 4, 1]],
+    ['Yayah', anggota, { kepala: 'pasangan' }, [1, 8, 8, 4, 3]],
+    ['Yeni', anggota, { kepala: 'lain', nama_kepala: 'bejo' }, [5, 1, null, 6, 4]],
+    ['Yuyun', anggota, { kepala: 'lain' }, [2, 7, 7, 4, null]],
+    ['Yoyoh', anggota, {}, [2, 7, 7, 4, null]],
+    ['Yulia', 'Dewi, 8 tahun, anak', { kepala: 'sendiri' }, [4, null]],
+  ] as const
+  for (const [nama_lengkap, lines, kepala, expected] of forms) {
+    const answers = { ...SARIYEM, nama: { nama_lengkap }, keadaan: { anggota: lines }, kepala }
+    const { tiket } = receiptOf((await propose(new Reader(app), answers)).body)
+    const { rows } = await testDb.owner.query(
+      `select i.individu_id, i.jenis_kelamin, i.tanggal_lahir::text, a.hubungan_keluarga
+       from tiket t join perkara p using (perkara_id) join anggota_keluarga a on a.keluarga_id = p.keluarga_id
+       join individu i on i.individu_id = a.individu_id where t.tiket = $1 order by i.nama_lengkap`,
+      [tiket],
+    )
+    const shown = relationsShown(rows)
+    assert.deepEqual(
+      rows.map((row) => row.hubungan_keluarga),
+      expected,
+      nama_lengkap,
+    )
+    assert.deepEqual(
+      rows.map((row) => shown.get(row.individu_id) ?? null),
+      expected,
+      nama_lengkap,
+    )
+  }
 })

@@ -8,6 +8,7 @@ import { isDecidedMonthly, programsOf, SERVED } from '../../../benefits/program/
 import type { Program } from '../../../benefits/program/program.ts'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import {
+  MAX_NAMA,
   readMonth,
   readPicked,
   readSixteen,
@@ -25,11 +26,12 @@ import {
 import { ASK_LAHIR, ASK_NAMA, ASK_PHONE } from '../../../core/form/person-questions.ts'
 import { askDaerah, DAERAH_PROGRAMS } from './daerah-questions.ts'
 import { MOVE_QUESTIONS } from './move-questions.ts'
-import { readAnggotaLines } from '../../../intake/usulan/anggota/read-anggota.ts'
+import { readAnggota, readAnggotaLines } from '../../../intake/usulan/anggota/read-anggota.ts'
 import { sayAnggota } from '../../../intake/usulan/anggota/say-anggota.ts'
 import { readProtection, withProtection } from '../../../core/form/protection-question.ts'
 import { ASK_NEEDS } from '../../../core/form/need-question.ts'
 import { ELSEWHERE, readWays } from './meeting-ways.ts'
+import { HEADS, isHeadOpen } from '../../../intake/usulan/anggota/name-head.ts'
 
 export const FOR_WHOM = ['diri', 'keluarga', 'lain'] as const
 /** The programmes that people can ask for by name. A village chooses who gets its own aid in its meeting. */
@@ -172,6 +174,18 @@ const DETAILS: readonly Question[] = [
     (jawaban) => !isMan(jawaban),
   ),
   kesulitan([], isMan),
+  {
+    nama: 'kepala',
+    isBeside: true,
+    mayBeSkipped: true,
+    kendali: [
+      { kendali: 'pilih', isian: 'kepala', pilihan: HEADS },
+      { kendali: 'teks', isian: 'nama_kepala' },
+    ],
+    isAsked: (jawaban) => isUsulan(jawaban) && jawaban['keadaan']?.['tanya_kepala'] === 'ya',
+    read: (typed) =>
+      together(readPicked(typed, 'kepala', HEADS, true), readTyped(typed, 'nama_kepala', MAX_NAMA)),
+  },
   withProtection({
     nama: 'cara',
     kendali: [
@@ -268,8 +282,13 @@ function readPlace(typed: GivenAnswer): Reading {
 function readFamily(typed: GivenAnswer, today: string): Reading {
   const read = readTyped(typed, 'anggota', MAX_STORY)
   if ('galat' in read) return read
-  const unclear = readAnggotaLines(read.jawaban['anggota'] ?? '', today).find((line) => line.jenis === 'ragu')
-  return unclear ? { galat: { anggota: { key: unclear.doubt, tertulis: unclear.typed } } } : read
+  const text = read.jawaban['anggota'] ?? ''
+  const unclear = readAnggotaLines(text, today).find((line) => line.jenis === 'ragu')
+  if (unclear) return { galat: { anggota: { key: unclear.doubt, tertulis: unclear.typed } } }
+  // ages depend on the day, which `isAsked` does not know
+  return isHeadOpen(readAnggota(text, today), today)
+    ? together(read, { jawaban: { tanya_kepala: 'ya' } })
+    : read
 }
 
 /** Who asks to be met elsewhere may be hiding, or may not: that is asked, and not guessed. */

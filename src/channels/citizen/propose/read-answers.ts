@@ -20,6 +20,7 @@ import { type ProtectionWish, readProtection } from '../../../core/form/protecti
 import { readNeeds } from '../../../core/form/need-question.ts'
 import { isHiding, needsOfWays, readWays } from './meeting-ways.ts'
 import { describeCover } from '../../../intake/usulan/enter-individu.ts'
+import { nameHead } from '../../../intake/usulan/anggota/name-head.ts'
 
 /** The version of the questions, stored with the answers so that they can be shown with the right questions. */
 const VERSI = 1
@@ -50,7 +51,7 @@ export function usulanOf(perkara_id: string, jawaban: Answers, today: string): U
     fakta: namedIn(jawaban, faktaOf(said, today)),
     no_kk: said('kk', 'no_kk'),
     kriteria: tickedKriteria(said('keadaan')?.split(',') ?? []),
-    anggota: readAnggota(said('keadaan', 'anggota') ?? '', today),
+    ...nameHead(readAnggota(said('keadaan', 'anggota') ?? '', today), jawaban['kepala'] ?? {}, today),
     ...describeCover(protectionIn(jawaban)),
     kenal: 'semua',
     bukti: BUKTI.filter((satu) => said('bukti')?.split(',').includes(satu)),

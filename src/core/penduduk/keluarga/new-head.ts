@@ -60,8 +60,19 @@ export function relationsTo(head: Relative, members: readonly Relative[]): Reado
 }
 
 /**
+ * What a relative of somebody is to that person's relative `head`. Null where it does not follow: her mother may or may
+ * not be her father's wife.
+ */
+export function relationThrough(own: number | null, head: number | null): number | null {
+  if (own === null || head === null) return null
+  if ((head === suami || head === istri) && own >= famili_lain) return own
+  return TO_NEW_HEAD[head]?.[own] ?? null
+}
+
+/**
  * The relations of the members whom somebody may see. Where the head is not among them, they are those that the family
  * would have if the head had moved away (`passHead`): a wife without a head would tell that somebody is protected.
+ * Pass the members through `withSuccessors` first.
  */
 export function relationsShown(
   members: readonly (Relative & { tanggal_lahir: string | null })[],
@@ -71,8 +82,8 @@ export function relationsShown(
   const [next] = members.toSorted(
     (a, b) => rankOf(a) - rankOf(b) || (a.tanggal_lahir ?? '9').localeCompare(b.tanggal_lahir ?? '9'),
   )
-  if (next && next.hubungan_keluarga !== null) return relationsTo(next, members)
-  // a form that names no head: nothing is made up
+  if (next && members.every((one) => one.hubungan_keluarga !== null)) return relationsTo(next, members)
+  // whoever has no relation may be the head: nothing is made up
   return new Map(
     members.flatMap(({ individu_id, hubungan_keluarga: own }) => (own === null ? [] : [[individu_id, own]])),
   )
