@@ -2356,7 +2356,7 @@ create unlogged table fakta_butir (
   kode_kabkota text not null,
   keraguan text[]
 );
-grant delete, insert, select on fakta_butir to setara_pekerja;
+grant delete, insert, select on fakta_butir to setara_nasional, setara_pekerja;
 
 create table pratinjau (
   periode text not null,
@@ -3846,10 +3846,11 @@ create table kelayakan_utang (
   kematian_id uuid,
   kode_kabkota text not null,
   disusulkan boolean,
+  ubahan_id uuid,
   primary key (individu_id, program, dari, kode_kabkota),
   check ((ke = any (array['dipulihkan', 'dikabulkan']))),
   constraint utang_sebab check ((((perkara_id is null) = (urutan is null))
-      and ((perkara_id is null) = (kematian_id is not null)))),
+      and (num_nonnulls(perkara_id, kematian_id, ubahan_id) = 1))) not valid,
   constraint utang_kematian foreign key (kematian_id, individu_id, kode_kabkota)
       references kematian(kematian_id, individu_id, kode_kabkota),
   constraint utang_langkah foreign key (perkara_id, urutan, ke, kode_kabkota)
@@ -3858,6 +3859,10 @@ create table kelayakan_utang (
 create index kelayakan_utang_buka on kelayakan_utang (kode_kabkota) where (sampai is null);
 create policy lingkup on kelayakan_utang using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id)
     and likely(((current_setting('app.susulan', true) = 'ya') or (disusulkan is null) or (peran_sesi() = 'sistem'))));
+create policy tertunda on kelayakan_utang using likely(((ubahan_id is null)
+    or (current_setting('app.utang_ubahan', true) = 'ya')));
+create policy tertunda_sistem on kelayakan_utang for insert to setara_nasional, setara_petugas
+    with check (ubahan_id is null);
 grant update (sampai, disusulkan) on kelayakan_utang to setara_nasional, setara_pekerja;
 grant insert, select on kelayakan_utang to setara_nasional, setara_pekerja, setara_petugas;
 grant update (disusulkan) on kelayakan_utang to setara_petugas;
@@ -6634,7 +6639,7 @@ create table ubahan_tahan (
   kode_kabkota text not null,
   primary key (ubahan_id, program, periode, keluarga_id, individu_id, kode_kabkota),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
-  constraint ubahan_tahan_utuh check (((asal_id is null) <> (nilai_enc is null)))
+  constraint ubahan_tahan_utuh check (((asal_id is null) or (nilai_enc is null))) not valid
 );
 create policy baca on ubahan_tahan for select using (dalam_lingkup(kode_kabkota, null)
     and likely((peran_sesi() = any (array['sistem', 'menteri']))));

@@ -148,6 +148,7 @@ export function sessionSettings(actor: Actor): Readonly<Record<`app.${string}`, 
     // the policies hide from a release without the ledger what it would misread
     'app.susulan': 'ya',
     'app.kabar_anggaran': 'ya',
+    'app.utang_ubahan': 'ya',
     ...(actor.isUnconfirmed && { 'app.belum_diakui': 'ya' }),
     ...(actor.ditelaah && { 'app.ditelaah': actor.ditelaah.ids.join() }),
     ...(mitra && { 'app.mitra': mitra.mitra_id, 'app.kolom': mitra.kolom.join() }),

@@ -8,6 +8,7 @@ import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 import { formatProgram } from '../../penetapan/preview/look-pratinjau.ts'
 import { say, sayCode } from '../../../platform/lib/language.ts'
 import { findChangedValues, type ChangedValue } from '../../../records/individu/changed-values.ts'
+import { formatPeriode } from '../../../core/periode/calendar.ts'
 
 /** A difference in words. */
 export interface ToldDifference {
@@ -76,7 +77,8 @@ export async function describeDifferences(
     const reranked = first?.what === 'desil' ? first.jumlah : undefined
     if (act.luar.includes('kementerian') && one.effects.some(isEmptied)) lines.push(say('ubahan.beralih'))
     if (!isHidden) lines.push(...one.effects.flatMap((effect) => formatRisks(effect, name)))
-    if (one.tinjauan || (one.effects.length === 0 && reranked === undefined))
+    if (one.missed) lines.push(...formatMissed(one))
+    else if (one.tinjauan || (one.effects.length === 0 && reranked === undefined))
       lines.push(say('ubahan.belum_berakibat'))
     if (one.tinjauan === 'sampel') lines.push(say('ubahan.terundi'))
     return {
@@ -121,6 +123,12 @@ function formatRisks(
   if (losesHeir) return [say('ubahan.penerus', { nama })]
   if (endsHold) return [say('ubahan.terjawab')]
   return startsHold ? [say('ubahan.tak_terjawab')] : []
+}
+
+function formatMissed({ missed = [] }: Shown): string[] {
+  return missed.map(({ program, periode }) =>
+    say('ubahan.terlewat', { program: formatProgram(program), bulan: formatPeriode(periode) }),
+  )
 }
 
 function formatValues(values: readonly ChangedValue[] = []): string[] {

@@ -26,7 +26,7 @@ import { tellLines } from '../list/tell-lines.ts'
 import { lockRegency } from '../../../core/kepesertaan/lock-lists.ts'
 import { hashOf } from '../../program/file/program-hash.ts'
 import { recordHeldBack } from '../ubahan/held-back.ts'
-import type { Difference } from '../ubahan/compare-changes.ts'
+import { readFactsToDecide } from '../ubahan/read-held.ts'
 import { enqueueForecast } from '../nilai/announce-falls.ts'
 import { decideProgram } from '../month/decide-program.ts'
 import { enqueueComparison } from '../../../core/penduduk/ubahan/ubahan.ts'
@@ -43,12 +43,13 @@ export type DecidedDaerah = Daerah & Record<'penetapan_id' | 'dasar' | 'benih', 
 export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> {
   const { penetapan_id, program, periode, kode_kabkota } = list
   if (!(await lockRegency(act, kode_kabkota)) || (await findDaerah(act, list.usul_daerah_id))?.akar) return
-  const { scope, rules, own, leaving, held } = await readMonth(act, list, list.benih)
+  const { scope, rules, own, leaving } = await readMonth(act, list, list.benih)
+  const held = await withPlan(act, 'decision', () => readFactsToDecide(act, scope, rules))
   await enterScope(act, SCOPE.regionalList(kode_kabkota, periode, program))
   const { akar, manifes } = await withPlan(act, 'decision', async () => {
-    await recordHeldBack(act, scope, held)
     const fakta = await saveFacts(act, scope, rules)
     await decideProgram(act, scope, own, [])
+    await recordHeldBack(act, scope, held)
     await insertCounts(act.tx, scope, [own])
     return nameList(act, scope, own, fakta)
   })
@@ -86,7 +87,8 @@ export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> 
  * that the regent signs the names that the annex has. The seed stays secret, and nobody can get another one.
  */
 export async function countDaerah(act: Act, list: Daerah): Promise<void> {
-  const { scope, own, held } = await readMonth(act, list, seedOf(act, list))
+  const { scope, rules, own } = await readMonth(act, list, seedOf(act, list))
+  const held = await withPlan(act, 'decision', () => readFacts(act, scope, rules))
   if (held.length > 0) await enqueueComparison(act, list.kode_kabkota, 'all')
   await withPlan(act, 'decision', async () => {
     await replaceTable(act, 'fakta_butir')
@@ -131,11 +133,10 @@ interface Month {
   scope: Scope
   rules: MonthRules
   own: Listed
-  held: Difference[]
   leaving: Awaited<ReturnType<typeof findLeaving>>
 }
 
-/** Reads the rule and the facts of a list. */
+/** Reads the scope and the rule of a list. */
 async function readMonth(act: Act, list: Daerah, benih: string): Promise<Month> {
   const { program: daerah, periode, kode_kabkota } = list
   const lalu = await findPrevious(act, list)
@@ -145,8 +146,7 @@ async function readMonth(act: Act, list: Daerah, benih: string): Promise<Month> 
   const rules = await findRules(act, scope)
   const [own] = rules.programs
   if (!own) throw new Error(`the file of ${daerah} is missing, or names no places`)
-  const held = await withPlan(act, 'decision', () => readFacts(act, scope, rules))
-  return { scope, rules, own, leaving, held }
+  return { scope, rules, own, leaving }
 }
 
 /** The list whose places go on. Nobody keeps a place over months in which the programme had ended. */

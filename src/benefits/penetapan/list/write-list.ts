@@ -13,7 +13,7 @@ import { closeList } from './close-list.ts'
 import { determineInsurance } from '../month/determine-pbi.ts'
 import { determineKelayakan, findLeaving, settleRestored } from '../month/determine-kelayakan.ts'
 import { determineUsulan } from '../month/determine-usulan.ts'
-import { clearFacts, readFacts } from '../facts/facts.ts'
+import { clearFacts } from '../facts/facts.ts'
 import { type Scope, within } from '../scope.ts'
 import { insertDtks } from './lines.ts'
 import { findRules, type MonthRules } from '../programs.ts'
@@ -25,6 +25,7 @@ import { tellLines } from './tell-lines.ts'
 import { recordHeldBack } from '../ubahan/held-back.ts'
 import { enqueueForecast } from '../nilai/announce-falls.ts'
 import { decideProgram } from '../month/decide-program.ts'
+import { readFactsToDecide } from '../ubahan/read-held.ts'
 
 /** The part of the ministry's decision that the lists need. */
 export interface Penetapan {
@@ -93,13 +94,13 @@ async function writeRegency(act: Act, penetapan: Penetapan, kode_kabkota: string
 }
 
 async function writeLines(act: Act, scope: Scope, rules: MonthRules): ReturnType<typeof closeList> {
-  const held = await readFacts(act, scope, rules)
+  const held = await readFactsToDecide(act, scope, rules)
   await enterScope(act, SCOPE.monthlyList(scope.kode_kabkota))
-  await recordHeldBack(act, scope, held)
   const fakta = await saveFacts(act, scope, rules)
   await insertDtks(act, scope)
   for (const [n, program] of rules.programs.entries())
     await decideProgram(act, scope, program, rules.programs.slice(0, n))
+  await recordHeldBack(act, scope, held)
   return closeList(act, scope, rules, fakta)
 }
 

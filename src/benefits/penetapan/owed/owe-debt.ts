@@ -26,7 +26,8 @@ export async function findDebts(
   const listed = SERVED.filter(isDecidedMonthly).map(({ program }) => program)
   const { rows } = await sql<Debt>`
     select u.individu_id, u.program, u.dari, coalesce(u.sampai, '') as sampai,
-      case when u.kematian_id is null then u.ke else 'hidup' end as sebab, coalesce(u.perkara_id, u.kematian_id) as dasar_id,
+      case when u.ubahan_id is not null then 'tertunda' when u.kematian_id is null then u.ke else 'hidup' end as sebab,
+      coalesce(u.perkara_id, u.kematian_id, u.ubahan_id) as dasar_id,
       i.digabung_ke, i.status_hidup = 'pindah' as "hasMoved", i.kode_desa, u.kode_kabkota
     from kelayakan_utang u join individu i on i.individu_id = u.individu_id and i.kode_kabkota = u.kode_kabkota
     where u.kode_kabkota = ${kode_kabkota} and u.program = any (${listed}::text[]) and ${which}

@@ -83,7 +83,8 @@ async function findAskedAnyway(
   return new Set(moves.filter((group) => group.ids.some((id) => waiting.has(id) || people.get(id)?.isSealed)))
 }
 
-async function findRefused(
+/** Those of these notes that a second officer has refused. */
+export async function findRefused(
   { tx }: Act,
   kode_kabkota: string,
   ids: readonly string[],

@@ -10,6 +10,7 @@ import { type Difference, selectHeld } from './compare-changes.ts'
 import type { Earlier } from './earlier-facts.ts'
 import { type Effect, isAboutQueue } from './effects.ts'
 import type { Group } from './groups.ts'
+import { selectPlaced } from './select-placed.ts'
 
 /** A list that is not decided yet, with the differences that it would hold back. */
 export interface NextList {
@@ -67,8 +68,16 @@ function listStakes({ rules, differences }: NextList, groups: ReadonlySet<Group>
   return stakes
 }
 
+/** The change lets its holder enter the queue, or rise in it. */
+export function mayWin(own: Pick<Listed, 'rule'>, effect: Effect): boolean {
+  const { before, after } = effect
+  if (effect.program !== own.rule.program || after?.place !== 'antre' || before?.place === 'dapat')
+    return false
+  return before?.place !== 'antre' || compareRanks(own, effect) === 'menang'
+}
+
 /** By the first key of the ranking that differs. An unknown value ranks last. */
-function compareRanks({ rule }: Listed, { before, after }: Effect): Stake | null {
+function compareRanks({ rule }: Pick<Listed, 'rule'>, { before, after }: Effect): Stake | null {
   if (after?.place !== 'antre') return 'kalah'
   for (const { kode, arah } of rule.urutan) {
     const [was, is] = [before?.rank[kode] ?? null, after.rank[kode] ?? null]
@@ -83,36 +92,33 @@ function changesPayment({ before, after }: Effect): boolean {
   return (['individu_id', 'kode_desa', 'nilai'] as const).some((name) => before?.[name] !== after?.[name])
 }
 
-/** The effects whose holders get a place with these facts. Those with the stake `unlucky` lose every tie, and the others win it. */
-function findPlaced(
+/**
+ * The effects whose holders get a place with these facts. Those with the stake `unlucky` lose every tie, and the others
+ * win it. With null, the list's seed decides.
+ */
+export function findPlaced(
   act: Act,
   { scope, rules }: NextList,
   earlier: Earlier,
   stakes: ReadonlyMap<Effect, Stake>,
-  unlucky: Stake,
+  unlucky: Stake | null,
 ): Promise<Set<Effect>> {
   const { kode_kabkota } = scope
   return withPlan(act, 'decision', async () => {
     await fillFacts(act, scope, rules, earlier)
     const placed = new Set<Effect>()
     for (const [n, own] of rules.programs.entries()) {
-      const { program, isPersonal } = own.rule
+      const { program } = own.rule
       const effects = [...stakes.keys()].filter((one) => one.program === program)
       const ties = {
         first: effects.filter((one) => stakes.get(one) !== unlucky).map(({ id }) => id),
         last: effects.filter((one) => stakes.get(one) === unlucky).map(({ id }) => id),
       }
-      await insertProgram(act, { ...scope, ties }, own, {
+      await insertProgram(act, unlucky ? { ...scope, ties } : scope, own, {
         into: 'fakta_butir',
         decided: rules.programs.slice(0, n),
       })
-      const holder = sql.ref(isPersonal ? 'individu_id' : 'keluarga_id')
-      const { rows } = await sql<{ id: string }>`
-        select ${holder} as id from fakta_butir
-        where kode_kabkota = ${kode_kabkota} and program = ${program} and nomor is not null
-          and ${holder} = any (${effects.map(({ id }) => id)}::uuid[])`.execute(act.tx)
-      const ids = new Set(rows.map(({ id }) => id))
-      for (const effect of effects) if (ids.has(effect.id)) placed.add(effect)
+      for (const effect of await selectPlaced(act, scope, effects, 'fakta_butir')) placed.add(effect)
     }
     for (const table of ['fakta_orang', 'fakta_keluarga', 'fakta_program', 'fakta_butir'])
       await sql`delete from ${sql.table(table)} where kode_kabkota = ${kode_kabkota}`.execute(act.tx)

@@ -1,7 +1,8 @@
 import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Scope } from '../scope.ts'
-import type { Difference } from './compare-changes.ts'
+import { selectPlaced } from './select-placed.ts'
+import type { Held } from './read-held.ts'
 import { riseOf } from './effects.ts'
 import { sealAmount, openAmount, type Valued } from '../../../core/kepesertaan/hak/sealed-amount.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
@@ -21,23 +22,22 @@ import { type Owed, oweArrears, worthOf } from '../../../core/kepesertaan/hak/ar
 import { listOwedMonths, listMonths, listPeriod } from '../owed/owed-months.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
 
-/** Keeps what this list does not give because these differences wait, and has them shown to a second officer. */
-export async function recordHeldBack(
-  act: Act,
-  { kode_kabkota, periode }: Scope,
-  differences: readonly Difference[],
-): Promise<void> {
+/** Keeps what the list that was just written does not give because these differences wait, and has them shown to a second officer. */
+export async function recordHeldBack(act: Act, scope: Scope, { differences, winners }: Held): Promise<void> {
   if (differences.length === 0) return
+  const { kode_kabkota, periode } = scope
+  const missed = winners.difference(new Set(await selectPlaced(act, scope, [...winners], 'penetapan_butir')))
   const rows = differences.flatMap(({ group, effects }) =>
     effects.flatMap((effect) => {
       const { program, before, after } = effect
       // a family that only waiting members keep alive is its own origin (held-heirs.ts)
       const isHeir = !before && after?.place === 'dapat' && effect.id === after.keluarga_id
       const asal_id = isHeir ? effect.id : (after?.asal_id ?? null)
-      const [rise, holder] = [riseOf(effect), before ?? after]
-      if (!holder || !after || (asal_id === null && rise === 0)) return []
+      const isMissed = missed.has(effect)
+      const holder = isMissed ? after : (before ?? after)
+      if (!holder || !after || (asal_id === null && !isMissed && riseOf(effect) === 0)) return []
       const place = { keluarga_id: holder.keluarga_id, individu_id: holder.individu_id, program, periode }
-      const nilai_enc = asal_id === null ? sealAmount(act, place, after.nilai) : null
+      const nilai_enc = asal_id === null && !isMissed ? sealAmount(act, place, after.nilai) : null
       return { ...place, ubahan_id: group.marks.at(-1)?.ubahan_id, asal_id, nilai_enc, kode_kabkota }
     }),
   )

@@ -34,6 +34,7 @@ import { comparePayees } from './compare-payees.ts'
 import { chooseNoted, type Judged } from './choose-noted.ts'
 import type { NextList } from './forecast-places.ts'
 import { openAfterRefusals } from './sample-changes.ts'
+import { findMissed, type Missed, oweMissed, selectMissed } from './missed-places.ts'
 
 const JobInput = Type.Object({ kode_kabkota: Type.String(), reach: Type.Optional(Type.String()) })
 
@@ -110,7 +111,9 @@ async function closeSettled(act: Act, kode_kabkota: string): Promise<void> {
     act.tx,
   )
   const ids = rows.map(({ catatan_id }) => catatan_id)
-  for (const shown of (await findShown(act, ids)).values()) await oweHeldBack(act, kode_kabkota, shown)
+  const settled = [...(await findShown(act, ids)).values()]
+  for (const shown of settled) await oweHeldBack(act, kode_kabkota, shown)
+  await oweMissed(act, kode_kabkota, settled)
   const kept = await findNotesToKeep(act, kode_kabkota)
   await deleteShown(
     act,
@@ -159,19 +162,22 @@ async function describeGroups(
     next.push({ scope, rules, differences: await compareChanges(act, scope, rules, { groups, earlier }) })
   const listed = next.flatMap(({ differences }) => differences)
   const byGroup = Map.groupBy([...payees, ...listed], ({ group }) => group)
+  const compared = groups.map((group) => ({
+    group,
+    effects: byGroup.get(group)?.flatMap((one) => one.effects) ?? [],
+  }))
+  const missed = await findMissed(act, kode_kabkota, 'open')
+  const owed = compared.filter(({ group, effects }) => selectMissed(missed, group.marks, effects).length > 0)
   const judged = await chooseNoted(act, kode_kabkota, {
-    differences: groups.map((group) => ({
-      group,
-      effects: byGroup.get(group)?.flatMap((one) => one.effects) ?? [],
-    })),
+    differences: compared,
     urgent: new Set([
       ...(lists.length > 0 ? groups : [...byGroup.keys()]).filter(({ marks }) => marks.some(isDeparting)),
-      ...listed.filter(isListedAlone).map(({ group }) => group),
+      ...[...listed.filter(isListedAlone), ...owed].map(({ group }) => group),
     ]),
     whole: reach === 'recent' || reach === 'pending' ? null : { lists: next, earlier },
   })
-  const held = new Set(listed.map(({ group }) => group))
-  return new Map(judged.flatMap((one) => describeParts(one, held.has(one.group))))
+  const held = new Set([...listed, ...owed].map(({ group }) => group))
+  return new Map(judged.flatMap((one) => describeParts(one, held.has(one.group), missed)))
 }
 
 /** Until somebody's first membership is confirmed, lists would judge them as a family of one. */
@@ -181,11 +187,14 @@ function isListedAlone({ group, effects }: Difference): boolean {
 }
 
 /** A decided list holds its group as a whole, and a sample draws it so. */
-function describeParts(judged: Judged, isHeld: boolean): [Group, Shown][] {
+function describeParts(judged: Judged, isHeld: boolean, missed: readonly Missed[]): [Group, Shown][] {
   const { reason } = judged
   const parts = reason === 'tugas' && !isHeld ? splitByFamily(judged) : [judged]
   return parts.map(({ group, effects }) => {
-    const shown = { changes: reason ? group.marks.map(changeOf) : [], effects }
+    const shown: Shown = { changes: reason ? group.marks.map(changeOf) : [], effects }
+    const own = selectMissed(missed, group.marks, effects)
+    if (own.length > 0)
+      shown.missed = own.map(({ program, periode }) => ({ program, periode: monthOf(periode) }))
     return [group, reason && reason !== 'tugas' ? { ...shown, tinjauan: reason } : shown]
   })
 }

@@ -17,6 +17,8 @@ export interface ShownChange
 export interface Shown {
   changes: ShownChange[]
   effects: Effect[]
+  /** The places that lists did not give while these changes waited. */
+  missed?: Record<'program' | 'periode', string>[]
   /** Set when nothing else calls for the note. */
   tinjauan?: Tinjauan
 }
@@ -34,7 +36,7 @@ export async function insertShown(act: Act, notes: readonly (Which & { shown: Sh
       catatan_id,
       kode_kabkota,
       tinjauan: shown.tinjauan ?? null,
-      mendesak: shown.effects.some(({ stake }) => stake),
+      mendesak: shown.missed !== undefined || shown.effects.some(({ stake }) => stake),
       isi_enc: act.keystore.encryptField(key, cellOf(catatan_id), JSON.stringify(shown)),
     }
   })

@@ -366,7 +366,9 @@ test('a sealed woman who flees keeps her place where she is now; a second place 
   assert.doesNotMatch(page, /Antre|Lama/)
   await confirmChanges(regency)
   assert.equal((await decide('2027-06')).length, paid.length + 1)
-  assert.deepEqual([...(await listOwed('Lama')), ...(await listOwed('Antre'))], ['2027-05'])
+  // Antre's corrected age would have won PKH in December
+  const missedQuarter = ['2026-10', '2026-11', '2026-12']
+  assert.deepEqual([...(await listOwed('Lama')), ...(await listOwed('Antre'))], ['2027-05', ...missedQuarter])
 })
 
 test('an erasure leaves the page, the job and the decision working', async () => {
@@ -612,4 +614,41 @@ test('a month’s sample is one item of 30 with every officer in it, and a refus
   await confirmChanges(regency)
   assert.deepEqual(await listBatches(), [])
   assert.match(await readPage('budi'), /Keluarga Warga 10.*Perubahan ini ditolak/)
+})
+
+test('a place that was missed while its note waited is given above the quota, with the months between', async () => {
+  await confirmChanges(regency)
+  // Saing is old enough to rank before the two others, until they are too: they have waited longer
+  const enter = async (nama: string, born: string, listed: string, desil = 1): Promise<void> => {
+    await createMember(nama, born)
+    await owner.query('update individu set terdaftar_sejak = $2 where individu_id = $1', [
+      individuOf(nama),
+      listed,
+    ])
+    await owner.query(
+      `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2028-06-01', $2, '3201')`,
+      [familyOf(nama), desil],
+    )
+  }
+  const paid = await decide('2028-07')
+  for (const nama of ['Sabar', 'Keliru']) await enter(nama, '1963-01-01', '2026-10')
+  for (const nama of ['Saing', 'Saingan']) await enter(nama, '1950-01-01', '2028-07')
+  await enter('Belakang', '1963-01-01', '2026-10', 3)
+  for (const nama of ['Sabar', 'Keliru', 'Belakang'])
+    await correct('budi', nama, { tanggal_lahir: '1950-01-01' })
+  const kuota = { program: 'BPNT', kode_kabkota: '3201', periode: '2028-08', dasar: 'SK 11/2028' }
+  await send(regency, 'ratna', recordKuota, { ...kuota, jumlah: paid.length + 2 })
+  const full = [...paid, 'Saing', 'Saingan'].toSorted()
+  assert.deepEqual(await decide('2028-08'), full)
+  assert.deepEqual(await decide('2028-09'), full)
+  assert.deepEqual(new Set(await listAsked()), new Set(['Sabar', 'Keliru'].map(individuOf)))
+  assert.match(await readPage(), /Keluarga Sabar.*terlewat pada Agustus 2028/)
+  await correct('budi', 'Keliru', { tanggal_lahir: '1963-01-01' })
+  assert.deepEqual(await listAsked(), [individuOf('Sabar')])
+  await confirmChanges(regency)
+  await noteChanges(regency)
+  assert.deepEqual(await decide('2028-10'), [...full, 'Sabar'].toSorted())
+  await noteChanges(regency)
+  assert.deepEqual(await listOwed('Sabar'), ['2028-08', '2028-09'])
+  assert.deepEqual(await listOwed('Keliru'), [])
 })

@@ -1117,6 +1117,7 @@ export const COLUMNS = {
     kematian_id: 'uuid',
     kode_kabkota: 'text',
     disusulkan: 'boolean',
+    ubahan_id: 'uuid',
   },
   kelompok: {
     kelompok_id: 'uuid',
