@@ -84,7 +84,7 @@ function assertNone(found: readonly string[], why: string): void {
 test('the region is the last column of every primary key', () => {
   const primary = keys.filter((key) => key.jenis === 'p' && isRegional(key.tabel))
   // written region by region, in this order; its index is read that way
-  const lists = ['penetapan_butir']
+  const lists = ['penetapan_butir', 'perintah']
   assertNone(
     primary
       .filter(

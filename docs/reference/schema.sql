@@ -4212,6 +4212,7 @@ create table mitra_izin (
   waktu timestamptz default jam() not null,
   daerah text,
   pihak_luar text,
+  membayar text,
   primary key (izin_id),
   constraint mitra_izin_isi unique (izin_id, mitra_id, nama, tujuan),
   check (((batas_semenit >= 1) and (batas_semenit <= 6000))),
@@ -4219,6 +4220,7 @@ create table mitra_izin (
   check (dasar ~ '\S'),
   constraint mitra_izin_dua_orang check (petugas_id <> petugas_kedua_id),
   constraint mitra_izin_kunci check (((cara_tanda = 'tanpa') or (kunci_publik is not null))),
+  constraint mitra_izin_membayar check ((membayar = any (array['ya', 'tidak', 'lama']))) not valid,
   check (nama ~ '\S'),
   constraint mitra_izin_peran check (case when (daerah is null) then ((peran = 'pusdatin')
       and (peran_kedua = 'pusdatin')) else ((peran = 'kepala_opd') and (peran_kedua = 'verifikator') and (tugas = daerah)
@@ -4475,8 +4477,11 @@ create table penerima_berkas (
   periode_daftar text generated always as (case when (not tercatat) then periode else null end) stored,
   cermin boolean default false not null,
   putaran integer[],
+  guna text default 'serahkan' not null,
+  diperintahkan boolean default false not null,
   primary key (berkas_id, kode_kabkota),
   check ((bentuk = any (array['csv', 'xlsx', 'parquet']))),
+  constraint penerima_berkas_guna check ((guna = any (array['serahkan', 'lihat', 'ditarik']))) not valid,
   constraint penerima_berkas_isi check (((isi_daftar = any (array['semua', 'perubahan', 'susulan']))
       or ((isi_daftar = any (array['dilindungi', 'susulan_dilindungi'])) and (peran = 'kepala_opd')))) not valid,
   check (kode ~ '^[0-9A-Z]{8}$'),
@@ -4490,6 +4495,8 @@ create table penerima_berkas (
   constraint penerima_berkas_izin foreign key (izin_id, pengambil_id, mitra, tujuan)
       references mitra_izin(izin_id, mitra_id, nama, tujuan)
 );
+create index penerima_berkas_lama on penerima_berkas (kode_kabkota) where ((not diperintahkan)
+    and (guna = 'serahkan'));
 create index penerima_berkas_program on penerima_berkas (program, periode, kode_kabkota);
 create policy baca on penerima_berkas for select using (dalam_lingkup(kode_kabkota, null)
     and ((peran_sesi() <> 'mitra') or (pengambil_id = mitra_sesi()))
@@ -4501,12 +4508,12 @@ create policy buat on penerima_berkas for insert with check (dalam_lingkup(kode_
     and (peran = peran_sesi()) and (pengambil_id = coalesce(petugas_sesi(), mitra_sesi())) and dalam_program(program));
 create policy buat_cermin on penerima_berkas for insert to setara_pekerja with check (cermin
     and (peran_sesi() = 'sistem'));
-create policy dibukukan on penerima_berkas for update to setara_pekerja using (tercatat and (peran_sesi() = 'sistem'));
+create policy dibukukan on penerima_berkas for update to setara_pekerja using (peran_sesi() = 'sistem');
 create policy selesai on penerima_berkas for update using (dalam_lingkup(kode_kabkota, null)
     and (peran = peran_sesi()) and (pengambil_id = coalesce(petugas_sesi(), mitra_sesi())));
 grant insert, select on penerima_berkas to setara_nasional, setara_pekerja, setara_petugas;
 grant update (jumlah, sidik) on penerima_berkas to setara_nasional, setara_petugas;
-grant update (jumlah, sidik, putaran) on penerima_berkas to setara_pekerja;
+grant update (jumlah, sidik, putaran, diperintahkan) on penerima_berkas to setara_pekerja;
 
 create table pihak_luar (
   pihak text not null,
@@ -6765,7 +6772,8 @@ create index susulan_keluar_keluarga on susulan_keluar (keluarga_id);
 create policy baca on susulan_keluar for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on susulan_keluar for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 create policy kirim on susulan_keluar for update to setara_pekerja using ((peran_sesi() = 'sistem')
-    and (berkas_id is null)) with check (lewat = any (array['susulan', 'susulan_dilindungi', 'daftar']));
+    and ((berkas_id is null) or (lewat = 'susulan')))
+      with check (lewat = any (array['susulan', 'susulan_dilindungi', 'daftar']));
 grant select on susulan_keluar to setara_nasional, setara_pekerja, setara_petugas;
 grant insert, update (berkas_id, lewat) on susulan_keluar to setara_pekerja;
 
@@ -7448,6 +7456,55 @@ create policy buat on permintaan_desil for insert with check (dalam_lingkup(kode
     and (peran_sesi() = any (array['verifikator', 'kepala_opd'])) and baru_saja(waktu));
 grant select on permintaan_desil to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on permintaan_desil to setara_petugas;
+
+create table perintah_serah (
+  serah_id uuid not null,
+  berkas_id uuid not null,
+  penyalur_id uuid,
+  sidik uuid not null,
+  waktu timestamptz not null,
+  nomor integer not null,
+  dilindungi boolean not null,
+  jenis text not null,
+  program text not null,
+  periode text not null,
+  daftar text not null,
+  kode_kabkota text not null,
+  primary key (serah_id, kode_kabkota),
+  constraint perintah_serah_nomor unique (kode_kabkota, program, periode, nomor),
+  check ((daftar ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$')),
+  check ((jenis = any (array['serah', 'bawa', 'lepas', 'tarik', 'alih']))),
+  check (nomor > 0),
+  check (periode ~ '^[0-9]{4}-[0-9]{2}$'),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$')
+);
+create policy baca on perintah_serah for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
+    and ((not dilindungi) or segel_tampak((2)::smallint)));
+create policy buat on perintah_serah for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+grant select on perintah_serah to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on perintah_serah to setara_pekerja;
+
+create table perintah (
+  tempat_id uuid not null,
+  keluarga_id uuid not null,
+  individu_id uuid not null,
+  serah integer not null,
+  batal integer default 0 not null,
+  program text not null,
+  periode text not null,
+  nilai_enc bytea,
+  kode_desa text not null,
+  kode_kabkota text not null,
+  primary key (kode_kabkota, program, periode, tempat_id, batal),
+  constraint perintah_batal check (((batal = 0) or (batal > serah))),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$')
+);
+create policy baca on perintah for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
+create policy batalkan on perintah for update to setara_pekerja using ((peran_sesi() = 'sistem') and (batal = 0))
+    with check (batal > 0);
+create policy buat on perintah for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+grant select on perintah to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, update (batal) on perintah to setara_pekerja;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

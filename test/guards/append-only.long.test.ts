@@ -206,6 +206,7 @@ const CHANGEABLE = [
   'update penyerahan_butir', // the tick of who types it
   'update penyerahan_mutasi', // likewise
   'update peristiwa_penting', // a text about somebody who is erased, by setara_pekerja
+  'update perintah', // the change that ended it, once
   'update perkara', // the status that results from its steps; that it no longer hides its person
   'update permintaan', // a text about somebody who is erased, by setara_pekerja
   'update permintaan_jawaban', // a text about somebody who is erased, by setara_pekerja

@@ -21,6 +21,7 @@ import { closeTahap, resolveTemuan } from './reconcile/decide-findings.ts'
 import { FINDINGS_WORK } from './reconcile/findings-work.ts'
 import { runRecount } from './reconcile/recount.ts'
 import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
+import { ADOPT_JOB, adoptDownloads } from './perintah/adopt-downloads.ts'
 
 export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps }> = {
   acts: [
@@ -50,6 +51,11 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
       about: 'Reconciles each period whose lists, payment reports or people have changed.',
       cron: '20 19 * * *',
       run: (isi) => runRecount(deps, sistem, isi),
+    },
+    [ADOPT_JOB]: {
+      about: 'Writes the payment orders of lists that an earlier release has sent.',
+      atStart: true,
+      run: () => adoptDownloads(deps),
     },
     [ARREARS_JOB]: {
       about:

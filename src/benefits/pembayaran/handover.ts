@@ -6,8 +6,11 @@ import type { Part } from './list/split-list.ts'
 
 /** The columns of a payment list that say how a row is handed over. */
 export interface HandoverCells {
-  /** `ditahan`: the row ends only because its payee can't be paid. `minta_antar`: it is paid to the payee, who may be unable to come. */
-  cara_terima: Handover | 'ditahan' | 'minta_antar'
+  /**
+   * `ditahan`: the row ends only because its payee can't be paid. `minta_antar`: it is paid to the payee, who may be unable to come.
+   * `penyalur_lain`: another payer has its period.
+   */
+  cara_terima: Handover | 'ditahan' | 'minta_antar' | 'penyalur_lain'
   nik_wakil: string | null
   nama_wakil: string | null
 }

@@ -11,6 +11,7 @@ import { act, actor, createRegency, DESA, listCitizen, runWithout } from '../../
 import { sealIndividu, unsealIndividu } from '../../records/individu/protection/seal-individu.ts'
 import type { ListAsk } from './payees/recipients.ts'
 import { findUntaken } from './list/untaken-lists.ts'
+import { forgetOrders } from '../../../test/support/aid/payment-list.ts'
 
 type Row = Record<string, string>
 
@@ -143,6 +144,7 @@ for (const [way, isAlone] of [
 
     // as the upgrade finds it: no download is on record, and somebody is sealed whom no officer sealed
     await testDb.owner.query(`delete from penerima_unduhan`)
+    await forgetOrders(testDb)
     await testDb.owner.query(`delete from penerima_berkas where isi_daftar = 'dilindungi'`)
     await testDb.owner.query(
       `update individu set protection_level = 'tersegel', nama_lengkap = null, nama_norm = null, kunci_cari = null,

@@ -23,7 +23,8 @@ import {
 import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
 import { sealIndividu } from '../../records/individu/protection/seal-individu.ts'
 import { correctIndividu } from '../../records/individu/correct-individu.ts'
-import { findSplit, recordSplit } from './list/split-list.ts'
+import { beginHandOver } from './list/hand-over.ts'
+import { findSplit } from './list/split-list.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { requestPerubahan } from '../../records/perubahan/submit-perubahan.ts'
 import { storeEarlier, confirmChanges, confirmNotes } from '../../../test/support/aid/catatan-bantuan.ts'
@@ -198,9 +199,9 @@ test('a death between approval and download: never paid twice, never lost', asyn
   })
   assert.deepEqual(whole, { ...changes, Bakri: 'tetap 2026-12 Rp' })
   await assert.rejects(
-    act(regency, 'sistem', (own) => recordSplit(own, slow, begun)),
+    act(regency, 'sistem', async (own) => (await beginHandOver(own, slow, begun))(own, [])),
     { code: 'perkara.berubah' },
-    'a download that began before the deaths does not finish',
+    'a download that began before the deaths orders no further row',
   )
   await reportDeath(regency, idOf('Bakri'))
   assert.deepEqual(await read('semua'), { ...changes, Bakri: 'berakhir 2027-01 ditahan' })

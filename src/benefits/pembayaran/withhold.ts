@@ -27,9 +27,8 @@ import { findRecordBulk } from '../../records/individu/open-person.ts'
 import { openLedger } from '../penetapan/owed/book-list.ts'
 import { oweEnded } from '../penetapan/owed/owe-ended.ts'
 import { findHistories, pricePeriod } from '../penetapan/owed/period-price.ts'
-import { findCarried } from './list/earlier-lists.ts'
-import { findHeld } from './held-places.ts'
-import { findCarriers } from './paid-apart.ts'
+import { settleSent } from './perintah/find-sent.ts'
+import { lockOrders } from '../../core/kepesertaan/perintah/order-store.ts'
 import type { Part } from './list/split-list.ts'
 import { FOR_PEOPLE } from '../program/load-programs.ts'
 import { findGuardians } from '../../core/kepesertaan/payee/guardians.ts'
@@ -49,19 +48,22 @@ type UnpayablePlace = Entry & { cause: Unpayable }
  * The system asks, at read committed.
  */
 export async function withhold(act: Act, part: Part, doubts: Doubts): Promise<Map<string, Withheld>> {
-  await lockWithholding(act, part)
-  await oweEnded(act, part, (periode, entries) => findCarriedIds(act, { ...part, periode }, entries))
+  await lockOrders(act, part)
+  await oweEnded(act, part, (periode, entries) => settleSent(act, { ...part, periode }, entries))
   const owed = await findOwed(act, part)
   const withheld = new Map(owed.map((place) => [holderIn(part, place), { isCarried: false }]))
   const { places, history } = await findUnpayablePlaces(act, part, doubts)
   const isOwed = ({ tempat_id }: Entry): boolean => owed.some((one) => one.tempat_id === tempat_id)
-  const carried = await findCarriedIds(act, part, history)
   const opened = new Set(
     history.filter(({ sebab }) => sebab === 'dibuka').map(({ individu_id }) => individu_id),
   )
+  const staysPaid = (place: UnpayablePlace): boolean =>
+    place.cause === 'anak' && opened.has(place.individu_id)
+  const stopped = places.filter((place) => !staysPaid(place))
+  const carried = await settleSent(act, part, stopped)
   const resultOf = (place: UnpayablePlace): Penahanan['hasil'] => {
     if (isOwed(place)) return 'ditahan'
-    if (place.cause === 'anak' && opened.has(place.individu_id)) return 'tetap'
+    if (staysPaid(place)) return 'tetap'
     return carried.has(place.tempat_id) ? 'sudah_keluar' : 'ditahan'
   }
   const found = places.map((place) => ({ ...place, hasil: resultOf(place) }))
@@ -92,7 +94,7 @@ export async function withhold(act: Act, part: Part, doubts: Doubts): Promise<Ma
 }
 
 /**
- * Before a download is recorded, in that transaction. Problem perkara.berubah breaks it off when another download has
+ * Before rows are ordered, in that transaction. Problem perkara.berubah breaks their download off when another has
  * meanwhile made one of its rows an arrear.
  */
 export async function requireNoneOwedSince(
@@ -100,7 +102,7 @@ export async function requireNoneOwedSince(
   part: Part,
   withheld: ReadonlyMap<string, Withheld>,
 ): Promise<void> {
-  await lockWithholding(act, part)
+  await lockOrders(act, part)
   const owed = (await findOwed(act, part)).filter(({ kode_desa }) => kode_desa.startsWith(part.wilayah))
   if (owed.some((place) => !withheld.has(holderIn(part, place)))) throw new Problem('perkara.berubah')
 }
@@ -119,13 +121,6 @@ export async function findResumed(act: Act, part: Part): Promise<string[]> {
 
 function holderIn(part: Part, place: Entry): string {
   return holderOf(FOR_PEOPLE.includes(part.program), place)
-}
-
-export async function lockWithholding(
-  { tx }: Act,
-  { kode_kabkota, program }: Pick<Part, 'kode_kabkota' | 'program'>,
-): Promise<void> {
-  await sql`select pg_advisory_xact_lock(hashtext(${`penahanan ${kode_kabkota} ${program}`}))`.execute(tx)
 }
 
 async function findOwed(act: Act, part: Part): Promise<Entry[]> {
@@ -233,17 +228,6 @@ async function findApproval(
     approved: rows[0]?.waktu,
     isUnbooked: rows.length === 1 && rounds.every((one) => one.periode < periode),
   }
-}
-
-/** The places that a download of this month had, or of its quarter or year, for the bank or the head, under any of their holders. */
-export async function findCarriedIds(act: Act, part: Part, history: readonly Entry[]): Promise<Set<string>> {
-  if (history.length === 0) return new Set()
-  const places = history.map((entry) => ({ ...entry, id: holderIn(part, entry), isSealed: false }))
-  const ids = places.map(({ id }) => id)
-  const holders = new Set((await findCarriers(act, part, ids)).keys())
-  for (const download of (await findHeld(act, part)).downloads)
-    for (const { id } of await findCarried(act, download, places)) holders.add(id)
-  return new Set(places.filter(({ id }) => holders.has(id)).map(({ tempat_id }) => tempat_id))
 }
 
 async function oweMonth(act: Act, part: Part, places: readonly Entry[]): Promise<void> {

@@ -20,6 +20,7 @@ const GUARDED = {
   pencatatan_batal: 'pencatatan_id pembatal_id',
   kuasa: 'kuasa_id individu_id urutan cara_terima wakil_id versi_wakil petugas_pertama petugas_id waktu',
   susulan_keluar: 'susulan_id keluarga_id individu_id periode kode_desa waktu',
+  perintah_serah: 'serah_id berkas_id penyalur_id sidik waktu nomor dilindungi jenis program periode daftar',
   pembayaran_kiriman: 'kiriman_id berkas_id sidik jumlah',
   pembayaran_batal: 'batal_id jenis berkas_id pulih_id program sidik petugas_pertama petugas_id waktu',
   pembayaran_putusan:
@@ -51,6 +52,7 @@ export const SIGNED = [
   'pbi_jejak',
   'kuasa',
   'susulan_keluar',
+  'perintah_serah',
 ] as const satisfies readonly Guarded[]
 
 /** In place of a table's name: this fact about aid may be gone, because its import was taken back. */
@@ -64,7 +66,7 @@ export function createSign(keystore: Keystore): Sign {
   return (...parts) => asUuid(createHmac('sha256', key).update(JSON.stringify(parts)).digest('hex'))
 }
 
-function asUuid(hex: string): string {
+export function asUuid(hex: string): string {
   return hex.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5')
 }
 

@@ -87,6 +87,19 @@ export async function withSavepoint<T>(tx: Tx, fn: () => Promise<T>): Promise<T>
   }
 }
 
+/** Runs `fn` for its result, and undoes its writes. */
+export async function withTrial<T>(tx: Tx, fn: () => Promise<T>): Promise<T> {
+  const trial = Promise.withResolvers<T>()
+  const undo = new Error('a trial is rolled back')
+  await withSavepoint(tx, async () => {
+    trial.resolve(await fn())
+    throw undo
+  }).catch((error: unknown) => {
+    if (error !== undo) throw error
+  })
+  return trial.promise
+}
+
 function sessionOf(tx: Tx): Session {
   const session = sessions.get(tx) ?? { base: { values: {} }, layers: [] }
   sessions.set(tx, session)

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import type { clientOf } from '../office-client.ts'
+import type { TestDatabase } from '../database.ts'
 
 /** The NIK and name of everybody on a month's payment list, as the head takes and downloads it. */
 export async function readPaymentList(
@@ -22,4 +23,10 @@ export async function readPaymentList(
     .filter((row) => row.length > nama && row[perubahan] !== 'berakhir')
     .map((row) => `${row[nama]} ${row[nik]}`)
     .toSorted()
+}
+
+/** Leaves the downloads as a release without orders stores them. */
+export async function forgetOrders({ owner }: TestDatabase): Promise<void> {
+  await owner.query(`delete from perintah; delete from perintah_serah;
+    delete from log_baris where tabel = 'perintah_serah'; update penerima_berkas set diperintahkan = false`)
 }

@@ -1,7 +1,7 @@
 import { type Static, type TObject, Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { seesProtected } from '../../../platform/db/protection.ts'
-import { withSavepoint } from '../../../platform/db/session.ts'
+import { withTrial } from '../../../platform/db/session.ts'
 import { TableProblem } from '../../../platform/lib/formats/table/table-problem.ts'
 import { isOpenQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
@@ -144,14 +144,9 @@ async function tryFile(act: Act, input: Input): Promise<StoredFile> {
   const key = JSON.stringify(input)
   const known = results.get(act.tx)
   if (known?.key === key) return known.stored
-  const undo = new Error('a trial is rolled back')
-  await withSavepoint(act.tx, async () => {
-    results.set(act.tx, { key, stored: await storeFile(act, fileOf(input), true) })
-    throw undo
-  }).catch((error: unknown) => {
-    if (error !== undo) throw error
-  })
-  return tryFile(act, input)
+  const stored = await withTrial(act.tx, () => storeFile(act, fileOf(input), true))
+  results.set(act.tx, { key, stored })
+  return stored
 }
 
 /** How the table is read, with the questions that its rows raise once they can be read. */

@@ -39,7 +39,7 @@ export async function findDownloads(
     left join petugas g on g.petugas_id = b.pengambil_id
     where b.program = ${program} and b.kode_kabkota = ${kode_kabkota} and b.periode >= ${since}
       and left(b.periode, 7) <= ${monthOf(periode)} and (b.sidik is not null or u.berkas_id is not null)
-      and b.isi_daftar not like 'susulan%'
+      and b.isi_daftar not like 'susulan%' and b.guna = 'serahkan'
     order by left(b.periode, 7), 7, u.unduhan_id`.execute(tx)
   return rows
 }
@@ -59,4 +59,16 @@ export async function recordDownload(
   await sql`insert into penerima_unduhan (unduhan_id, berkas_id, tempat, pasti, waktu, urutan, dilindungi, kode_kabkota)
     values (${uuid7(act.now)}, ${download.berkas_id}, ${download.tempat}::uuid[], ${download.pasti}, ${act.now},
       ${download.urutan}, ${download.dilindungi}::uuid[], ${download.kode_kabkota})`.execute(act.tx)
+}
+
+/** This list's downloads write their own orders. False: that was known. */
+export async function noteOrdered(
+  { tx }: Act,
+  { berkas_id, kode_kabkota }: Pick<Download, 'berkas_id' | 'kode_kabkota'>,
+): Promise<boolean> {
+  const { rows } = await sql`update penerima_berkas set diperintahkan = true
+    where berkas_id = ${berkas_id} and kode_kabkota = ${kode_kabkota} and not diperintahkan returning berkas_id`.execute(
+    tx,
+  )
+  return rows.length > 0
 }

@@ -29,11 +29,14 @@ const COLUMNS = {
   nama_wakil: { ...TEXT, width: 28 },
   // never empty: some readers of a sheet drop the empty cells at a row's end
   cara_terima: { ...TEXT, width: 12 },
+  peringatan: { ...TEXT, width: 40 },
 } as const satisfies Record<keyof Recipient, object>
 export type Column = keyof Recipient
 /** What the head's list of the protected, and a list of arrears, have besides `ALL_COLUMNS`. */
 export const HEADS_COLUMNS: readonly Column[] = ['sudah_keluar', 'jumlah_sudah_keluar']
-export const ALL_COLUMNS = (Object.keys(COLUMNS) as Column[]).filter((name) => !HEADS_COLUMNS.includes(name))
+export const ALL_COLUMNS = (Object.keys(COLUMNS) as Column[]).filter(
+  (name) => !HEADS_COLUMNS.includes(name) && name !== 'peringatan',
+)
 
 /** A released column keeps its position, so newer ones come last. */
 export function inFileOrder(columns: readonly Column[]): Column[] {

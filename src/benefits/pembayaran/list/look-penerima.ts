@@ -71,7 +71,7 @@ export async function lookTaken(act: Act, which: RawBuilder<unknown>): Promise<S
 async function findTaken({ tx, actor }: Act, which: RawBuilder<unknown>): Promise<TakenRow[]> {
   const { rows } = await sql<TakenRow>`
     select b.*, coalesce(g.nama, b.mitra) as nama, w.nama as tempat from (
-      select distinct on (berkas_id) berkas_id, kode, mitra, program, periode, wilayah, isi_daftar, bentuk, pengambil_id, jumlah, waktu,
+      select distinct on (berkas_id) berkas_id, kode, mitra, program, periode, wilayah, isi_daftar, bentuk, guna, pengambil_id, jumlah, waktu,
         encode(sidik, 'hex') as sidik, pengambil_id = ${actor.petugas_id} and waktu > jam() - interval '1 day' as "isOpen"
       from penerima_berkas where dalam_program(program) and ${which} order by berkas_id, kode_kabkota) b
     left join petugas g on g.petugas_id = b.pengambil_id

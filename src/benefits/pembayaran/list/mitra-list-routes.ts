@@ -66,7 +66,15 @@ export function addMitraListRoutes(app: FastifyInstance, deps: ActDeps & { findM
     const { program, periode, wilayah = '', isi_daftar = 'semua' } = request.query
     if (!maySee(mitra, { program, kode_wilayah: wilayah })) throw new Problem('mitra.di_luar_izin')
     const { bentuk } = request.params
-    const taken = { berkas_id: uuid7(new Date()), program, periode, wilayah, isi_daftar, bentuk }
+    const taken = {
+      berkas_id: uuid7(new Date()),
+      program,
+      periode,
+      wilayah,
+      isi_daftar,
+      bentuk,
+      guna: 'serahkan' as const,
+    }
     const written = await run(async (act) => {
       const regencies = await findWritten(act, taken)
       if (regencies.length === 0) throw new Problem('halaman.tidak_ada')

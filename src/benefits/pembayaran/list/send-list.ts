@@ -1,5 +1,8 @@
 import { Readable } from 'node:stream'
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { withTrial } from '../../../platform/db/session.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { findDiffering, requireLogged, SISTEM } from '../../log/require-logged.ts'
 import { type Column, HEADS_COLUMNS, TYPES, writeList, inFileOrder } from './list-file.ts'
@@ -8,8 +11,10 @@ import { readRecipients, type Recipient, type RunAct, type Written } from '../pa
 import { findSplit, recordSplit } from './split-list.ts'
 import { noteSent, type TakenList } from './take-penerima.ts'
 import { bookDownload } from '../recorded/book-download.ts'
-import { type ArrearsList, isArrearsList } from '../susulan/susulan-store.ts'
+import { isArrearsList } from '../susulan/susulan-store.ts'
 import { readArrears } from '../susulan/read-arrears.ts'
+import { adoptDownloads } from '../perintah/adopt-downloads.ts'
+import { beginHandOver } from './hand-over.ts'
 
 interface ListFile {
   name: string
@@ -17,8 +22,10 @@ interface ListFile {
   body: string | Readable
 }
 
+type Taken = Omit<TakenList, 'sidik'>
+
 /** How a list is read and for whom. */
-export interface Sending {
+interface Sending {
   deps: ActDeps
   run: RunAct
   written: readonly Written[]
@@ -26,15 +33,16 @@ export interface Sending {
   columns: readonly Column[]
 }
 
+/** `run` acts as who takes the list. `asSystem` is not in one snapshot: after a lock it must see what another download has done. */
+export interface Reader extends Pick<Sending, 'run' | 'mark'> {
+  asSystem: RunAct
+}
+
 /** A list that is sent while it is being read. Problem log.selisih; a change made meanwhile breaks the download off. */
-export async function listFile(taken: Omit<TakenList, 'sidik'>, sending: Sending): Promise<ListFile> {
-  if (isArrearsList(taken.isi_daftar)) return arrearsFile({ ...taken, isi_daftar: taken.isi_daftar }, sending)
-  const { deps, run, written, mark } = sending
-  const columns = inFileOrder([
-    ...sending.columns,
-    ...(taken.isi_daftar === 'dilindungi' ? HEADS_COLUMNS : []),
-  ])
+export async function listFile(taken: Taken, sending: Sending): Promise<ListFile> {
+  const { deps, run, written } = sending
   const compare = ({ kode_kabkota, periode_lalu, isRecorded }: Written) => {
+    if (isArrearsList(taken.isi_daftar)) return requireLogged(deps, [{ kode_kabkota, isLedger: true }])
     const months = periode_lalu === null ? [taken.periode] : [taken.periode, periode_lalu]
     return requireLogged(deps, [
       { kode_kabkota, program: taken.program, months, isRecorded: isRecorded === true },
@@ -44,36 +52,70 @@ export async function listFile(taken: Omit<TakenList, 'sidik'>, sending: Sending
   const differing = await findDiffering(deps)
   for (const [n, regency] of written.entries())
     if (n === 0 || differing.has(regency.kode_kabkota)) await compare(regency)
+  await adoptDownloads(deps)
   async function* readCompared(): AsyncGenerator<Recipient[]> {
-    for (const [n, next] of written.entries()) {
-      if (n > 0) await compare(next)
-      const regency = await bookDownload(deps, taken, next)
-      const part = { ...taken, ...regency }
-      // not in one snapshot: after a lock these must see what another download has done
-      const split = await runAct(deps, SISTEM, (act) => findSplit(act, part))
-      yield* readRecipients(run, taken, [regency], mark, split)
-      await runAct(deps, SISTEM, (act) => recordSplit(act, part, split))
+    for (const [n, regency] of written.entries()) {
+      if (n > 0) await compare(regency)
+      if (taken.guna === 'lihat') yield* await lookAt(taken, regency, sending)
+      else yield* handOver(taken, regency, { ...sending, asSystem: (fn) => runAct(deps, SISTEM, fn) })
       await compare({ ...regency, periode_lalu: null })
     }
   }
-  const pieces = writeList({ ...taken, columns }, readCompared(), (sent) =>
+  const pieces = writeList({ ...taken, columns: listColumns(taken, sending) }, readCompared(), (sent) =>
     run((act) => noteSent(act, taken.berkas_id, sent)),
   )
-  return { name: nameOf(taken), type: TYPES[taken.bentuk], body: Readable.from(pieces) }
+  // a batch is ordered only once the one before it has been read
+  return {
+    name: nameOf(taken),
+    type: TYPES[taken.bentuk],
+    body: Readable.from(pieces, { objectMode: false }),
+  }
 }
 
-async function arrearsFile(
-  taken: Omit<TakenList, 'sidik'> & { isi_daftar: ArrearsList },
-  sending: Sending,
-): Promise<ListFile> {
-  const columns = inFileOrder([
-    ...sending.columns,
-    ...(sending.columns.includes('jumlah') ? HEADS_COLUMNS : ['sudah_keluar' as const]),
+function listColumns({ isi_daftar, guna }: Taken, { columns }: Sending): Column[] {
+  const marks: readonly Column[] = columns.includes('jumlah') ? HEADS_COLUMNS : ['sudah_keluar']
+  return inFileOrder([
+    ...columns,
+    ...(isi_daftar === 'dilindungi' || isArrearsList(isi_daftar) ? marks : []),
+    ...(guna === 'lihat' ? (['peringatan'] as const) : []),
   ])
-  const pieces = writeList({ ...taken, columns }, await readArrears(taken, sending), (sent) =>
-    sending.run((act) => noteSent(act, taken.berkas_id, sent)),
-  )
-  return { name: nameOf(taken), type: TYPES[taken.bentuk], body: Readable.from(pieces) }
+}
+
+async function* handOver(taken: Taken, written: Written, reader: Reader): AsyncGenerator<Recipient[]> {
+  const { run, asSystem, mark } = reader
+  const { isi_daftar } = taken
+  if (isArrearsList(isi_daftar)) {
+    yield* readArrears({ ...taken, isi_daftar, kode_kabkota: written.kode_kabkota }, reader)
+    return
+  }
+  const regency = written.isRecorded ? await asSystem((act) => bookDownload(act, taken, written)) : written
+  const part = { ...taken, ...regency }
+  const split = await asSystem((act) => findSplit(act, part))
+  const order = await asSystem((act) => beginHandOver(act, part, split))
+  yield* readRecipients(run, taken, [regency], {
+    mark,
+    split,
+    order: (lines) => asSystem((act) => order(act, lines)),
+  })
+  await asSystem((act) => recordSplit(act, part, split))
+}
+
+/** Hands the list over and takes that back, so a look shows just what would be sent. It holds no lock while its reader is slow. */
+function lookAt(taken: Taken, regency: Written, { deps, mark }: Sending): Promise<Recipient[][]> {
+  const peringatan = say('penerima.bukan_untuk_bayar')
+  const sight = SCOPE.handovers(taken.isi_daftar.endsWith('dilindungi'))
+  return runAct(deps, SISTEM, (act) => {
+    const reader: Reader = {
+      mark,
+      asSystem: (fn) => fn(act),
+      run: (fn) => withScope(act, sight, () => fn(act)),
+    }
+    return withTrial(act.tx, () =>
+      Array.fromAsync(handOver(taken, regency, reader), (rows) =>
+        rows.map((row) => ({ ...row, peringatan })),
+      ),
+    )
+  })
 }
 
 /** The fingerprint of a list, as `sha256sum -c` reads it. Problem halaman.tidak_ada when the list was never sent whole. */
@@ -83,6 +125,7 @@ export function sidikFile(taken: TakenList): ListFile {
   return { name: `${nameOf(taken)}.sha256`, type: 'text/plain; charset=utf-8', body }
 }
 
-function nameOf({ program, periode, wilayah, isi_daftar, bentuk }: Omit<TakenList, 'sidik'>): string {
-  return `${[program.toLowerCase(), periode, wilayah || 'semua', isi_daftar].join('-')}.${bentuk}`
+function nameOf({ program, periode, wilayah, isi_daftar, bentuk, guna }: Taken): string {
+  const warning = guna === 'lihat' ? ['bukan-untuk-pembayaran'] : []
+  return `${[program.toLowerCase(), periode, wilayah || 'semua', isi_daftar, ...warning].join('-')}.${bentuk}`
 }

@@ -1,13 +1,11 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
 import { recordDownload } from './download-store.ts'
-import { findEarlier, formatCarrier } from './earlier-lists.ts'
 import { findHeld } from '../held-places.ts'
-import { findPaidApart } from '../paid-apart.ts'
 import type { ListAsk, Split, Written } from '../payees/recipients.ts'
 import { findKuasaOrAsked } from '../../../core/kepesertaan/payee/asked-delivery.ts'
 import { findRearranged } from '../handover.ts'
-import { findResumed, requireNoneOwedSince, withhold, findDoubts } from '../withhold.ts'
+import { findResumed, withhold, findDoubts } from '../withhold.ts'
 import { findTempat } from '../susulan/earlier-release.ts'
 
 /** One regency's part of a list that somebody took. */
@@ -16,7 +14,7 @@ export type Part = Written & ListAsk & { berkas_id: string }
 /** How a list that is about to be read is divided between the bank and the head. The system asks: it sees who is protected. */
 export async function findSplit(act: Act, part: Part): Promise<Split> {
   const isHeads = part.isi_daftar === 'dilindungi'
-  const found = await findHeld(act, part, isHeads ? '' : monthOf(part.periode_lalu ?? part.periode))
+  const found = await findHeld(act, part, monthOf(part.periode_lalu ?? part.periode))
   const before = found.downloads.filter(({ periode }) => monthOf(periode) < monthOf(part.periode))
   const kuasa = await findKuasaOrAsked(act, part)
   const doubts = await findDoubts(act, part)
@@ -24,14 +22,11 @@ export async function findSplit(act: Act, part: Part): Promise<Split> {
   // also those on record whose month another list has, or the head would be asked for this list again and again
   const onRecord = isHeads && part.isRecorded ? (await findHeld(act, { ...part, urutan: null })).places : []
   const held = [...new Set([...found.places, ...onRecord].map(({ id }) => id))]
-  const apart = await findPaidApart(act, part, held)
   return {
     held,
     returned: new Set(
       isHeads ? [] : [...before.flatMap(({ tempat }) => tempat), ...(await findResumed(act, part))],
     ),
-    earlier: isHeads ? await findEarlier(act, part, found) : new Map(),
-    apart: new Map([...apart].map(([id, download]) => [id, formatCarrier(download)])),
     withheld: await withhold(act, part, doubts),
     kuasa,
     rearranged: await findRearranged(act, part, kuasa),
@@ -39,8 +34,7 @@ export async function findSplit(act: Act, part: Part): Promise<Split> {
 }
 
 /** Remembers how a list was divided, once its rows have gone out. */
-export async function recordSplit(act: Act, part: Part, { held, withheld }: Split): Promise<void> {
-  await requireNoneOwedSince(act, part, withheld)
+export async function recordSplit(act: Act, part: Part, { held }: Split): Promise<void> {
   const known = new Set(held)
   const { places } = await findHeld(act, part)
   const { berkas_id, kode_kabkota } = part

@@ -29,9 +29,13 @@ export const takePenerima = defineOfficeAct('penerima', 'takePenerima', {
     wilayah: Type.Optional(Type.String({ pattern: '^([0-9]{2}){1,3}$|^[0-9]{10}$' })),
     isi_daftar: Type.Enum(['semua', 'perubahan', 'dilindungi', ...ARREARS_LISTS]),
     bentuk: Type.Enum([...BENTUK]),
+    guna_daftar: Type.Optional(Type.Enum(['serahkan', 'lihat'])),
   },
   tanda: () => ({}),
-  async run(act, { peristiwa_id: berkas_id, wilayah = '', bentuk, ...asked }) {
+  async run(
+    act,
+    { peristiwa_id: berkas_id, wilayah = '', bentuk, guna_daftar: guna = 'serahkan', ...asked },
+  ) {
     if (wilayah !== '') requireTugas(act, wilayah)
     if (asked.isi_daftar.endsWith('dilindungi') && act.actor.peran !== 'kepala_opd')
       throw new Problem('masukan.tidak_sah', {}, undefined, { isi_daftar: 'galat.hanya_kepala' })
@@ -42,7 +46,7 @@ export const takePenerima = defineOfficeAct('penerima', 'takePenerima', {
     if (written.length === 0)
       throw new Problem('masukan.tidak_sah', {}, undefined, { periode: 'galat.belum_ditetapkan' })
     const { petugas_id } = act.actor
-    await noteTaken(act, { berkas_id, ...asked, wilayah, bentuk }, written, {
+    await noteTaken(act, { berkas_id, ...asked, wilayah, bentuk, guna }, written, {
       pengambil_id: petugas_id ?? '',
     })
   },
@@ -96,6 +100,8 @@ async function noteIn(
 export interface TakenList extends ListAsk {
   berkas_id: string
   bentuk: Bentuk
+  /** A look changes nothing; any other download hands the list over to a payer. */
+  guna: 'serahkan' | 'lihat'
   /** SHA-256 in hex; null: it was never sent whole. */
   sidik: string | null
 }
@@ -103,9 +109,9 @@ export interface TakenList extends ListAsk {
 /** A list that this receiver took within the last day. Each opening is an entry of the audit. Problem halaman.tidak_ada. */
 export async function openTaken(act: Act, berkas_id: string, pengambil_id: string): Promise<TakenList> {
   const { rows } = await sql<TakenList & { kode_kabkota: string }>`
-    select berkas_id, program, periode, wilayah, isi_daftar, bentuk, encode(sidik, 'hex') as sidik, kode_kabkota
+    select berkas_id, program, periode, wilayah, isi_daftar, bentuk, guna, encode(sidik, 'hex') as sidik, kode_kabkota
     from penerima_berkas
-    where berkas_id = ${berkas_id} and pengambil_id = ${pengambil_id} and waktu > jam() - interval '1 day'
+    where berkas_id = ${berkas_id} and pengambil_id = ${pengambil_id} and waktu > jam() - interval '1 day' and guna <> 'ditarik'
     order by kode_kabkota`.execute(act.tx)
   const [first] = rows
   if (!first) throw new Problem('halaman.tidak_ada')

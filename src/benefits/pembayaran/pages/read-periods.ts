@@ -42,7 +42,11 @@ export async function readPeriods(
   const lists = anggaran ? [] : await findMonths(act, 'penetapan_program', own)
   const sent = anggaran
     ? (await findTahap(act, anggaran)).map(({ periode }) => periode)
-    : await findMonths(act, 'penerima_berkas', sql`${own} and sidik is not null and isi_daftar = 'semua'`)
+    : await findMonths(
+        act,
+        'penerima_berkas',
+        sql`${own} and sidik is not null and guna = 'serahkan' and isi_daftar = 'semua'`,
+      )
   const month = periodeOf(act.now)
   const current = programsOf(month).some((one) => one.program === program) ? [month] : []
   const known = anggaran

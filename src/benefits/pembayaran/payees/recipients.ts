@@ -18,6 +18,8 @@ import type { Withheld } from '../withhold.ts'
 import { type ArrearsList, isArrearsList } from '../susulan/susulan-store.ts'
 import { findArrearsWritten, countArrears } from '../susulan/arrears-list.ts'
 import { findInstalments } from '../../penetapan/owed/period-price.ts'
+import { listPeriod, MONTHS_IN } from '../../penetapan/owed/owed-months.ts'
+import type { DueLine } from '../perintah/place-orders.ts'
 
 /** Which list: who gets a programme in a decided month, or by its correction, in a region. `perubahan`: only what differs from the list before. */
 export interface ListAsk {
@@ -44,11 +46,34 @@ export interface Recipient extends HandoverCells {
   /** Rupiah, for the time that `per` names. */
   jumlah: number | null
   per: string
-  /** Of a programme by components: rupiah to pay once for the whole quarter or year, the same on each of its lists. 0 where `findPaidApart` has it. */
+  /** Of a programme by components: rupiah to pay once for the whole quarter or year, the same on each of its lists. 0 where its order is not this row's. */
   jumlah_tahap: number | null
   /** On the head's list and for arrears, where another list had the place's month: which one, and the amount in place of `jumlah`. */
   sudah_keluar: string | null
   jumlah_sudah_keluar: number | null
+  /** Only in a file that is not for payment. */
+  peringatan: string | null
+}
+
+/** A line to be paid, with its holder and the amount in its list's unit. */
+export interface ListedLine extends DueLine {
+  id: string
+  jumlah: number | null
+}
+
+type Cells = Pick<
+  Recipient,
+  'jumlah' | 'jumlah_tahap' | 'sudah_keluar' | 'jumlah_sudah_keluar' | 'cara_terima'
+>
+
+/** The cells that a line's earlier order changes. `isNews`: a list of changes must have the row. */
+export type Overrides = Map<DueLine, Partial<Cells> & { isNews?: true }>
+
+interface Reading {
+  mark: Mark
+  split: Split
+  /** Gets each batch once its rows can be made, and before they leave. */
+  order: (lines: readonly ListedLine[]) => Promise<Overrides>
 }
 
 /** How a month is divided between the bank and the head, by the ids of places. A sealed payee's place is the head's in any case. */
@@ -56,10 +81,6 @@ export interface Split {
   held: readonly string[]
   /** The head's or withheld in the month before, and so new to a bank. */
   returned: ReadonlySet<string>
-  /** What `sudah_keluar` says. */
-  earlier: ReadonlyMap<string, string>
-  /** The same, where only the quarter or year has gone out. */
-  apart: ReadonlyMap<string, string>
   /** Neither pays these. */
   withheld: ReadonlyMap<string, Withheld>
   /** By payee; and those whose handover has changed. */
@@ -67,11 +88,9 @@ export interface Split {
   rearranged: ReadonlySet<string>
 }
 
-const BY_SEALING: Split = {
+export const BY_SEALING: Split = {
   held: [],
   returned: new Set(),
-  earlier: new Map(),
-  apart: new Map(),
   withheld: new Map(),
   kuasa: new Map(),
   rearranged: new Set(),
@@ -130,11 +149,10 @@ export async function* readRecipients(
   run: RunAct,
   ask: ListAsk,
   written: readonly Written[],
-  mark: Mark,
-  split: Split = BY_SEALING,
+  reading: Reading,
 ): AsyncGenerator<Recipient[]> {
-  for await (const { wanted, villages } of walkVillages(run, ask, written, split)) {
-    const rows = await run((act) => readVillages(act, wanted, villages, mark))
+  for await (const { wanted, villages } of walkVillages(run, ask, written, reading.split)) {
+    const rows = await readVillages(run, wanted, villages, reading)
     yield rows.toSorted((a, b) => order(a.kode_desa, b.kode_desa) || order(a.acuan, b.acuan))
   }
 }
@@ -155,7 +173,7 @@ export async function isLongerThan(
   if (bothMonths <= most) return false
   let rows = 0
   for await (const { wanted, villages } of walkVillages((fn) => fn(act), ask, written, BY_SEALING)) {
-    rows += (await findListed(act, wanted, villages)).length
+    rows += (await findListed(act, wanted, villages)).filter((one) => isShown(ask, one)).length
     if (rows > most) return true
   }
   return false
@@ -266,7 +284,10 @@ async function findListed(act: Act, wanted: Wanted, villages: readonly string[])
   return lines
     .flatMap((line) => endWithheld(wanted.split, line))
     .map((line) => ({ line, perubahan: changeOf(act, wanted, line) }))
-    .filter(({ perubahan }) => wanted.ask.isi_daftar !== 'perubahan' || perubahan !== 'tetap')
+}
+
+function isShown({ isi_daftar }: ListAsk, { perubahan }: Pick<Recipient, 'perubahan'>): boolean {
+  return isi_daftar !== 'perubahan' || perubahan !== 'tetap'
 }
 
 /** A withheld place ends, so that a bank with a standing list stops. One that no bank knows is left out. */
@@ -276,60 +297,90 @@ function endWithheld({ withheld }: Split, line: Line): Line[] {
   return line.individu_lalu === null && !one.isCarried ? [] : [{ ...line, isEnded: true }]
 }
 
+type Priced = Line & ListedLine & Pick<Recipient, 'perubahan' | 'jumlah_tahap'>
+
+/** A list of changes also orders its unchanged lines: its receiver goes on paying them. */
 async function readVillages(
-  act: Act,
+  run: RunAct,
   wanted: Wanted,
   villages: readonly string[],
-  mark: Mark,
+  { mark, order: handOver }: Reading,
 ): Promise<Recipient[]> {
-  const { ask, program } = wanted
-  const lines = await findListed(act, wanted, villages)
-  const ids = lines.map(({ line }) => line.individu_id)
-  const facts = await findFaktaPenerima(act, ids)
-  const cardOf = await findCards(
-    act,
-    lines.map(({ line }) => line),
-  )
-  const { file, komponen, isPersonal } = program
-  const instalmentOf = await findInstalments(
-    act,
-    { ...ask, ...wanted.regency },
-    program,
-    lines.map(({ line }) => line),
-  )
-  return lines.flatMap(({ line, perubahan }) => {
-    const { individu_id, keluarga_id, kode_desa, nilai_enc, isEnded } = line
-    const fakta = facts.get(individu_id)
-    if (!fakta) return []
-    const full = nilai_enc ? openWorth(act, wanted, line, nilai_enc) : (file.jumlah?.nilai ?? null)
-    const withheld = wanted.split.withheld.get(line.id)
-    const jumlah = isEnded ? null : full
-    const sudah_keluar = withheld?.isCarried === false ? null : (wanted.split.earlier.get(line.id) ?? null)
-    const apart = isEnded ? undefined : wanted.split.apart.get(line.id)
-    const instalment = jumlah === null || sudah_keluar !== null ? null : instalmentOf(line.id, jumlah)
-    return [
-      {
-        ...{
-          acuan: isPersonal ? mark.acuanOf('individu', individu_id) : mark.acuanOf('keluarga', keluarga_id),
-          perubahan,
-        },
-        program: program.program,
-        periode: monthFor(ask, isEnded, withheld),
-        // a protected person is never called back to the village that she has fled
-        kode_desa: ask.isi_daftar === 'dilindungi' ? fakta.kode_desa : kode_desa,
-        nik: fakta.nik,
-        no_kk: cardOf(line),
-        ...{ nama_lengkap: fakta.nama_lengkap, alamat: fakta.alamat },
-        jumlah: sudah_keluar === null ? jumlah : null,
-        per: komponen.length > 0 ? 'tahun' : (file.jumlah?.per ?? 'tahun'),
-        jumlah_tahap: apart === undefined ? instalment : 0,
-        sudah_keluar: apart ?? sudah_keluar,
-        jumlah_sudah_keluar: sudah_keluar === null ? null : jumlah,
-        ...handoverOf(isEnded ? undefined : wanted.split.kuasa.get(individu_id)),
-        ...(withheld && { cara_terima: 'ditahan' as const }),
-      },
-    ]
+  const { ask } = wanted
+  const { lines, rows } = await run(async (act) => {
+    const priced = await priceLines(act, wanted, villages)
+    const shown = priced.filter((line) => isShown(ask, line))
+    return { lines: priced, rows: await nameLines(act, wanted, shown, mark) }
   })
+  const overrides = await handOver(
+    lines.filter((line) => !line.isEnded && (rows.has(line) || !isShown(ask, line))),
+  )
+  const news = lines.filter((line) => !rows.has(line) && overrides.get(line)?.isNews)
+  for (const [line, row] of news.length > 0 ? await run((act) => nameLines(act, wanted, news, mark)) : [])
+    rows.set(line, { ...row, perubahan: 'berubah' })
+  return [...rows].map(([line, row]) => Object.assign(row, overrides.get(line)))
+}
+
+async function priceLines(act: Act, wanted: Wanted, villages: readonly string[]): Promise<Priced[]> {
+  const { ask, program, regency } = wanted
+  const listed = await findListed(act, wanted, villages)
+  const lines = listed.map(({ line }) => line)
+  const instalmentOf = await findInstalments(act, { ...ask, ...regency }, program, lines)
+  const share = listPeriod(ask.program, monthOf(ask.periode)).length / MONTHS_IN[perOf(program)]
+  return listed.map(({ line, perubahan }) => {
+    const { nilai_enc, isEnded } = line
+    const full = nilai_enc ? openWorth(act, wanted, line, nilai_enc) : (program.file.jumlah?.nilai ?? null)
+    const jumlah = isEnded ? null : full
+    const jumlah_tahap = jumlah === null ? null : instalmentOf(line.id, jumlah)
+    const rupiah = jumlah_tahap ?? (jumlah && Math.round(jumlah * share))
+    return Object.assign(line, { perubahan, jumlah, jumlah_tahap, rupiah })
+  })
+}
+
+function perOf({ komponen, file }: Program): keyof typeof MONTHS_IN {
+  return komponen.length > 0 ? 'tahun' : (file.jumlah?.per ?? 'tahun')
+}
+
+/** Without those whom the session can't name. */
+async function nameLines(
+  act: Act,
+  { ask, program, split }: Wanted,
+  lines: readonly Priced[],
+  mark: Mark,
+): Promise<Map<Priced, Recipient>> {
+  const ids = lines.map(({ individu_id }) => individu_id)
+  const facts = await findFaktaPenerima(act, ids)
+  const cardOf = await findCards(act, lines)
+  const rows = new Map<Priced, Recipient>()
+  for (const line of lines) {
+    const { individu_id, keluarga_id, kode_desa, isEnded } = line
+    const fakta = facts.get(individu_id)
+    if (!fakta) continue
+    const withheld = split.withheld.get(line.id)
+    rows.set(line, {
+      acuan: program.isPersonal
+        ? mark.acuanOf('individu', individu_id)
+        : mark.acuanOf('keluarga', keluarga_id),
+      perubahan: line.perubahan,
+      program: program.program,
+      periode: monthFor(ask, isEnded, withheld),
+      // a protected person is never called back to the village that she has fled
+      kode_desa: ask.isi_daftar === 'dilindungi' ? fakta.kode_desa : kode_desa,
+      nik: fakta.nik,
+      no_kk: cardOf(line),
+      nama_lengkap: fakta.nama_lengkap,
+      alamat: fakta.alamat,
+      jumlah: line.jumlah,
+      per: perOf(program),
+      jumlah_tahap: line.jumlah_tahap,
+      sudah_keluar: null,
+      jumlah_sudah_keluar: null,
+      peringatan: null,
+      ...handoverOf(isEnded ? undefined : split.kuasa.get(individu_id)),
+      ...(withheld && { cara_terima: 'ditahan' as const }),
+    })
+  }
+  return rows
 }
 
 /** A correction takes no month away that was decided, nor a withholding one that has gone out. */

@@ -7,7 +7,7 @@ import { addPeriode, dateOf, endOfDate, monthOf, startOfDate } from '../../../co
 import { MONTHS_IN } from '../../penetapan/owed/owed-months.ts'
 import { countedSql } from '../../../core/penduduk/catatan-bantuan.ts'
 import { lastDayOf } from '../recorded-places.ts'
-import { findMoversDue } from '../paid-apart.ts'
+import { findMoversDue } from '../perintah/movers-due.ts'
 import { type Complaint, findComplaints } from './complaints.ts'
 import type { Resolution } from './line.ts'
 import { listPeriods, periodOf, type Scheme } from './scheme.ts'
@@ -186,7 +186,9 @@ async function findRounds(act: Act, { kode_kabkota, program, anggaran }: Scheme)
 async function findSent({ tx }: Act, { kode_kabkota, program, anggaran }: Scheme): Promise<string[]> {
   if (anggaran) return []
   const { rows } = await sql<{ periode: string }>`select distinct periode from penerima_berkas
-    where kode_kabkota = ${kode_kabkota} and program = ${program} and sidik is not null`.execute(tx)
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and sidik is not null and guna = 'serahkan'`.execute(
+    tx,
+  )
   return rows.map(({ periode }) => monthOf(periode))
 }
 

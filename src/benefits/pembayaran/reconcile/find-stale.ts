@@ -96,7 +96,7 @@ async function readSources(act: Act, kode_kabkota: string): Promise<Source[]> {
     rowsOf(ROUND, '1', 'max(urutan)', IS_NO_BASELINE),
     rowsOf('penetapan_program', '1', `''`),
     rowsOf('anggaran_tahap', '1', 'max(jatuh_tempo)'),
-    sql`select distinct program, periode, 1 as months, 'penerima_berkas' as state from penerima_berkas where ${here} and sidik is not null`,
+    sql`select distinct program, periode, 1 as months, 'penerima_berkas' as state from penerima_berkas where ${here} and sidik is not null and guna = 'serahkan'`,
     sql`select s.program, s.periode, 1 as months, concat_ws(' ', 'susulan', count(*), count(k.lewat), count(k.berkas_id)) as state
       from susulan s left join susulan_keluar k on k.susulan_id = s.susulan_id and k.kode_kabkota = s.kode_kabkota
       where s.${here} group by 1, 2`,

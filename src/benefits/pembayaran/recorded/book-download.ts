@@ -1,8 +1,8 @@
-import { type Act, type ActDeps, runBulkAct } from '../../../platform/audit/act.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
 import { findRounds } from '../../../core/kepesertaan/hak/rounds.ts'
 import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import { previousPeriode } from '../../../core/periode/wib.ts'
-import { SISTEM } from '../../log/require-logged.ts'
 import type { ListAsk, Written } from '../payees/recipients.ts'
 import { type Sent, findSent, findReceiver, recordSent } from './sent-rounds.ts'
 import { bookMonth } from './book-month.ts'
@@ -12,14 +12,12 @@ import { findStale } from './stale-copies.ts'
 
 type Taken = ListAsk & { berkas_id: string }
 
-/** Books a recorded list that is about to be read, and returns it with its rounds. A decided list is booked already. */
-export async function bookDownload(deps: ActDeps, taken: Taken, regency: Written): Promise<Written> {
-  if (!regency.isRecorded) return regency
+/** Books a recorded list that is about to be read, and returns it with its rounds. As the system, at read committed. */
+export function bookDownload(act: Act, taken: Taken, regency: Written): Promise<Written> {
   const { kode_kabkota } = regency
   const { berkas_id, program, periode } = taken
   const list = { kode_kabkota, program, periode }
-  // not in one snapshot: after the lock it must see what another download has booked
-  return runBulkAct(deps, SISTEM, async (act) => {
+  return withPlan(act, 'bulk', async () => {
     await holdLists(act, kode_kabkota)
     await passAid(act, kode_kabkota)
     const sent = await findSent(act, list)

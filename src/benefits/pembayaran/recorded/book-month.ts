@@ -14,7 +14,7 @@ import { compareLines } from '../../../core/kepesertaan/hak/compare-lines.ts'
 import { toldSql } from '../../../core/kepesertaan/receives.ts'
 import { recordedSql } from '../recorded-places.ts'
 import { FROM_SPLIT } from '../../../core/kepesertaan/passed-on.ts'
-import { findGoneOut, findOwedLate } from './sent-rounds.ts'
+import { findFixed, findOwedLate } from './sent-rounds.ts'
 import { type Former, findFormerHolders, findFormerGoneOut, findPaidBeforeArrival } from './former-holders.ts'
 import { type Ending, findEndings } from './find-endings.ts'
 import { pinToVillages } from './village-lists.ts'
@@ -72,7 +72,7 @@ interface Ended {
 async function findKept(act: Act, list: Cut, { ended, endings, passed }: Ended): Promise<Set<Entry>> {
   const holders = ended.map(({ keluarga_id }) => keluarga_id)
   if (holders.length === 0) return new Set()
-  const goneOut = await findGoneOut(act, list, holders)
+  const goneOut = await findFixed(act, list, holders)
   const { kode_kabkota, program } = list
   const words = await findAidWords(act, { kode_kabkota, program }, holders)
   const dissolved = new Set(words.filter(isPassedOn).map(({ id }) => id))

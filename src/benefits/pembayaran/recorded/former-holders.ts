@@ -2,7 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { sql } from 'kysely'
 import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
 import { countedSql } from '../../../core/penduduk/catatan-bantuan.ts'
-import { findGoneOut, findOwedLate } from './sent-rounds.ts'
+import { findFixed, findOwedLate } from './sent-rounds.ts'
 import { startOfDate } from '../../../core/periode/wib.ts'
 
 /** Who had a holder's recorded aid before a life event passed it on. */
@@ -74,7 +74,7 @@ export async function findFormerGoneOut(
   let goneOut = new Set<string>()
   for (const [kode_kabkota, own] of Map.groupBy(formers, (one) => one.kode_kabkota))
     goneOut = goneOut.union(
-      await findGoneOut(
+      await findFixed(
         act,
         { ...list, kode_kabkota },
         own.map(({ id }) => id),

@@ -92,7 +92,7 @@ async function findReopenedMonth(act: Act, list: Cut): Promise<string> {
   const since = new Date(startOfDate(`${periode}-01`).getTime() - DAY_MS)
   const { rows } = await sql<{ periode: string | null }>`
     select min(periode) as periode from penerima_berkas
-    where kode_kabkota = any (${[...regencies]}::text[]) and program = ${program} and tercatat
+    where kode_kabkota = any (${[...regencies]}::text[]) and program = ${program} and tercatat and guna = 'serahkan'
       and periode < ${periode} and waktu >= ${since}`.execute(act.tx)
   return rows[0]?.periode ?? periode
 }
@@ -151,7 +151,7 @@ async function withoutPaid(act: Act, list: Cut, due: readonly Due[]): Promise<Ow
     ...(leftOf.get(id) ?? []),
   ]
   const paid = await findFormerPaid(act, list, ids.flatMap(relatedTo))
-  // any list of a quarter pays all of it, and `findPeriodStates` sees only this regency's
+  // any list of a quarter pays all of it, and `findCovered` sees only this regency's
   const elsewhere = [...formers.values()].flat().filter((one) => one.kode_kabkota !== kode_kabkota)
   for (const other of listPeriod(program, periode).filter((month) => month !== periode))
     for (const id of await findFormerGoneOut(act, { ...list, periode: other }, elsewhere)) paid.add(id)

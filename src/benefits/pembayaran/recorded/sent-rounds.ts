@@ -1,9 +1,11 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { sql } from 'kysely'
-import type { Cut, Entry } from '../../../core/kepesertaan/hak/entries.ts'
+import { type Cut, type Entry, findEntries } from '../../../core/kepesertaan/hak/entries.ts'
 import type { ListAsk } from '../payees/recipients.ts'
 import { findDownloads } from '../list/download-store.ts'
-import { findPlaces } from '../held-places.ts'
+import { findSentOrders } from '../../../core/kepesertaan/perintah/order-store.ts'
+import { monthOf } from '../../../core/periode/wib.ts'
+import { periodOfList } from '../perintah/find-sent.ts'
 
 /** A round of recorded aid that a download has read, or is reading. */
 export interface Sent extends Required<Cut>, Pick<ListAsk, 'wilayah' | 'isi_daftar'> {
@@ -24,7 +26,7 @@ export async function findSent(
     from penerima_berkas b
     join putaran p on p.program = b.program and p.periode = b.periode and p.kode_kabkota = b.kode_kabkota
     where b.kode_kabkota = ${kode_kabkota} and b.program = ${program} and p.urutan = any (b.putaran)
-      and b.isi_daftar in ('semua', 'perubahan', 'dilindungi')
+      and b.isi_daftar in ('semua', 'perubahan', 'dilindungi') and b.guna = 'serahkan'
     order by p.urutan`.execute(tx)
   return rows
 }
@@ -51,21 +53,19 @@ export async function recordSent(
       and (putaran @> ${rounds}::int[]) is not true`.execute(tx)
 }
 
-/** The holders among these who have gone out on a list of the month, to a bank or to the head. */
-export async function findGoneOut(act: Act, list: Cut, holders: readonly string[]): Promise<Set<string>> {
-  const goneOut = new Set<string>()
-  if (holders.length === 0) return goneOut
-  const sent = (await findSent(act, list)).filter(({ periode }) => periode === list.periode)
-  const held = new Set((await findDownloads(act, list, list.periode)).flatMap(({ tempat }) => tempat ?? []))
-  for (const [urutan, downloads] of Map.groupBy(sent, (one) => one.urutan)) {
-    const places = await findPlaces(act, { ...list, urutan, isRecorded: true }, { keluargaIds: holders })
-    for (const { id, kode_desa, isSealed } of places) {
-      const here = downloads.filter(({ wilayah }) => kode_desa.startsWith(wilayah))
-      if (here.some(({ isi_daftar }) => isi_daftar !== 'dilindungi' || isSealed || held.has(id)))
-        goneOut.add(id)
-    }
-  }
-  return goneOut
+/** The holders among these whose month is fixed: its list has ordered it, withheld it, or left it to the head. */
+export async function findFixed(act: Act, list: Cut, holders: readonly string[]): Promise<Set<string>> {
+  if (holders.length === 0) return new Set()
+  const { kode_kabkota, program, periode } = list
+  const places = (await findEntries(act, kode_kabkota, holders)).map(({ tempat_id }) => tempat_id)
+  const orders = await findSentOrders(act, periodOfList(list), places)
+  const ordered = orders.filter(({ dispatch }) => monthOf(dispatch.daftar) === periode)
+  const { rows: withheld } = await sql<Pick<Entry, 'keluarga_id'>>`
+    select keluarga_id from susulan where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode}
+      and sebab = 'ditahan' and tempat_id = any (${places}::uuid[])`.execute(act.tx)
+  const heads = (await findDownloads(act, list, periode)).flatMap(({ tempat }) => tempat ?? [])
+  const fixed = [...ordered, ...withheld].map(({ keluarga_id }) => keluarga_id)
+  return new Set([...fixed, ...heads]).intersection(new Set(holders))
 }
 
 /** The holders who get this month as an arrear, and so on none of its lists. */

@@ -7,7 +7,7 @@ import { readPrograms } from '../../program/publish/published-store.ts'
 import { listMonthsFrom, MONTHS_IN, listPeriod } from '../../penetapan/owed/owed-months.ts'
 import { byTime, readReports, shareOf, type StoredReport } from '../laporan/stored-reports.ts'
 import type { Payee } from './susulan-store.ts'
-import { findPeriodStates } from './whole-period.ts'
+import { findCovered } from './whole-period.ts'
 import {
   type Priced,
   type Report,
@@ -68,7 +68,7 @@ export async function settleClaims(
     const isPersonal = FOR_PEOPLE.includes(program)
     const cut = { kode_kabkota, program, periode: '9999-12' }
     const places = await findNewest(act, cut, own, all?.entries ?? [])
-    const states = await findPeriodStates(act, cut, own)
+    const states = await findCovered(act, cut, own)
     const histories = await findHistories(act, cut, own.filter(isReissuedPart))
     const priced = own.map((one): Unsettled => {
       const rule = rules.get(one.periode)?.find((each) => each.program === program)

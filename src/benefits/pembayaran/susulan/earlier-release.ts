@@ -7,7 +7,7 @@ import { monthOf } from '../../../core/periode/wib.ts'
 import { FOR_PEOPLE } from '../../program/load-programs.ts'
 import { type Download, recordDownload } from '../list/download-store.ts'
 import { findHeld } from '../held-places.ts'
-import { IS_UNSENT, findArrears, recordExits, recordSent } from './susulan-store.ts'
+import { IS_UNSENT, findArrears, recordExits } from './susulan-store.ts'
 import { type Cut, type Entry, IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
 
 // A release without arrears, which serves again after a rollback, reads who had a month only from `penerima_unduhan.tempat`.
@@ -148,10 +148,8 @@ export async function closeCarried(act: Act, kode_kabkota: string): Promise<void
     const carried = await findArrears(act, kode_kabkota, which)
     const unlisted = carried.filter(({ keluar }) => keluar === null)
     await recordExits({ ...act, now: waktu }, { lewat: 'daftar', periode: download.periode }, unlisted)
-    await recordSent(
-      act,
-      { ...download, isi_daftar: 'daftar' },
-      carried.map((one) => one.susulan_id),
-    )
+    await sql`update susulan_keluar set berkas_id = ${download.berkas_id}, lewat = 'daftar'
+      where kode_kabkota = ${kode_kabkota} and berkas_id is null
+        and susulan_id = any (${carried.map((one) => one.susulan_id)}::uuid[])`.execute(act.tx)
   }
 }

@@ -14,6 +14,7 @@ import { settleClaims } from './claims.ts'
 import { type Payable, findPayees } from './find-payees.ts'
 import { IS_UNSETTLED, oweUnsealed } from './owe-unsealed.ts'
 import { closeCarried } from './earlier-release.ts'
+import { adoptDownloads } from '../perintah/adopt-downloads.ts'
 
 const Region = Type.Object({ kode_kabkota: Type.String() })
 
@@ -24,6 +25,7 @@ export async function runArrears(deps: ActDeps, sistem: Actor, isi: unknown): Pr
       await sql<{ kode_kabkota: string }>`select kode_kabkota from susulan
       union select kode_kabkota from segel_kotak k where ${IS_UNSETTLED}`.execute(tx)
     ).rows
+  await adoptDownloads(deps)
   for (const { kode_kabkota } of Value.Check(Region, isi) ? [isi] : await runAct(deps, sistem, findAll)) {
     await runAct(deps, sistem, (act) => oweUnsealed(act, kode_kabkota))
     await runAct(deps, sistem, (act) => followArrears(act, kode_kabkota))

@@ -10,7 +10,8 @@ import { findHistories, pricePeriod } from '../../penetapan/owed/period-price.ts
 import { isDecidedMonthly, SERVED } from '../../program/load-programs.ts'
 import type { Program } from '../../program/program.ts'
 import { findDownloads } from '../list/download-store.ts'
-import { findCarriedIds, lockWithholding } from '../withhold.ts'
+import { settleSent } from '../perintah/find-sent.ts'
+import { lockOrders } from '../../../core/kepesertaan/perintah/order-store.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 
 /** Row `k` of `segel_kotak`: a tick had sealed her, that has ended or she has left, and a month may still turn out to be lost. */
@@ -47,7 +48,7 @@ export async function oweUnsealed(act: Act, kode_kabkota: string): Promise<void>
   if (people.length === 0) return
   const rules = SERVED.filter(isDecidedMonthly)
   // in the order of a download
-  for (const { program } of rules) await lockWithholding(act, { kode_kabkota, program })
+  for (const { program } of rules) await lockOrders(act, { kode_kabkota, program })
   await holdLists(act, kode_kabkota)
   const open: string[] = []
   for (const rule of rules) {
@@ -89,14 +90,7 @@ async function oweUntaken(
       }
       const histories = await findHistories(act, { ...today, periode: `${last}.999` }, [place])
       const history = histories.get(place.tempat_id) ?? []
-      const { isRecorded, urutan, ...list } = download
-      const part = {
-        ...list,
-        periode_lalu: null,
-        ...(isRecorded && { isRecorded }),
-        ...(urutan && { urutan }),
-      }
-      if ((await findCarriedIds(act, part, history)).size > 0) continue
+      if ((await settleSent(act, download, [place])).size > 0) continue
       const nilai = place.nilai_enc && (pricePeriod(act, history, period) ?? 0)
       await oweArrears(
         act,

@@ -7,7 +7,6 @@ import type { Terms } from '../../../core/kepesertaan/hak/entries.ts'
 import { isForPupils } from '../payees/pupils.ts'
 import { SERVED } from '../../program/load-programs.ts'
 import { findLoneChildren } from '../../../core/kepesertaan/payee/lone-children.ts'
-import { Problem } from '../../../platform/lib/problem.ts'
 
 /** The values of `isi_daftar` that ask for arrears: the bank's list, and the head's of sealed payees. */
 export const ARREARS_LISTS = ['susulan', 'susulan_dilindungi'] as const
@@ -109,25 +108,6 @@ export async function recordExits(
 }
 
 /**
- * These arrears have gone out, on the head's list also those whose payee was sealed before any bank got them. Returns those
- * for which it is the first time. Problem perkara.berubah breaks the download off when another has carried one meanwhile.
- */
-export async function recordSent(
-  { tx }: Act,
-  { berkas_id, isi_daftar, kode_kabkota }: Record<'berkas_id' | 'isi_daftar' | 'kode_kabkota', string>,
-  ids: readonly string[],
-): Promise<string[]> {
-  const isMeant = sql`kode_kabkota = ${kode_kabkota} and susulan_id = any (${ids}::uuid[])`
-  const { rows } = await sql<Pick<Arrear, 'susulan_id'>>`
-    update susulan_keluar set berkas_id = ${berkas_id}, lewat = ${isi_daftar}
-    where ${isMeant} and berkas_id is null returning susulan_id`.execute(tx)
-  const others = await sql`
-    select lewat from susulan_keluar where ${isMeant} and berkas_id <> ${berkas_id} limit 1`.execute(tx)
-  if (others.rows.length > 0) throw new Problem('perkara.berubah')
-  return rows.map(({ susulan_id }) => susulan_id)
-}
-
-/**
  * The downloads of a regency's arrears that have not ended. One that breaks off in a later regency has marked this one's
  * rows. `isRepeated`: the same list has been sent whole since.
  */
@@ -138,7 +118,7 @@ export async function findUnfinished(
   const { rows } = await sql<{ berkas_id: string; isRepeated: boolean }>`
     select b.berkas_id, count(w.berkas_id) > 0 as "isRepeated" from penerima_berkas b
     left join penerima_berkas w on w.kode_kabkota = b.kode_kabkota and w.program = b.program and w.periode = b.periode
-      and w.isi_daftar = b.isi_daftar and w.sidik is not null and w.waktu >= b.waktu
+      and w.isi_daftar = b.isi_daftar and w.sidik is not null and w.guna = 'serahkan' and w.waktu >= b.waktu
       and (starts_with(b.wilayah, w.wilayah) or starts_with(b.kode_kabkota, w.wilayah))
     where b.kode_kabkota = ${kode_kabkota} and b.isi_daftar = any (${ARREARS_LISTS}::text[]) and b.sidik is null
     group by b.berkas_id`.execute(tx)

@@ -17,21 +17,21 @@ interface Ending extends Entry {
 /** `isOver`: a later quarter or year has a list. */
 type List = Cut & Record<'wilayah' | 'berkas_id', string> & { isOver?: boolean }
 
-/** Which of these entries' places a download of that list's month had. */
-type FindCarried = (periode: string, entries: readonly Entry[]) => Promise<ReadonlySet<string>>
+/** Which of these entries' places a payer has in that list's period. */
+type SettleSent = (periode: string, entries: readonly Entry[]) => Promise<ReadonlySet<string>>
 
 /**
  * A correction takes no month away, but has no payable row for a place that it ends. So its download withholds that month,
  * unless an earlier one carried it. Whether a mover's new regency pays a quarter or year is known only after it, so the downloads
  * of later ones look again.
  */
-export async function oweEnded(act: Act, list: List, findCarried: FindCarried): Promise<void> {
+export async function oweEnded(act: Act, list: List, settleSent: SettleSent): Promise<void> {
   for (const periode of await findLastCorrections(act, list)) {
     const earlier = { ...list, periode, isOver: true }
     const movers = (await findEndings(act, earlier)).filter(({ sebab }) => sebab === 'pindah')
-    await oweEndings(act, earlier, movers, findCarried)
+    await oweEndings(act, earlier, movers, settleSent)
   }
-  if (isCorrection(list.periode)) await oweEndings(act, list, await findEndings(act, list), findCarried)
+  if (isCorrection(list.periode)) await oweEndings(act, list, await findEndings(act, list), settleSent)
 }
 
 /** Each month's last correction, in the quarters or years before this list's. */
@@ -48,11 +48,14 @@ async function oweEndings(
   act: Act,
   list: List,
   endings: readonly Ending[],
-  findCarried: FindCarried,
+  settleSent: SettleSent,
 ): Promise<void> {
   const month = monthOf(list.periode)
   const histories = await findHistories(act, list, endings)
-  const carried = await findCarried(list.periode, [...histories.values()].flat())
+  const carried = await settleSent(
+    list.periode,
+    endings.filter(({ tempat_id }) => histories.get(tempat_id)?.at(-1)?.berjalan === false),
+  )
   const period = listPeriod(list.program, month)
   const owed: Owed[] = []
   for (const ending of endings.filter(({ tempat_id }) => !carried.has(tempat_id))) {

@@ -103,7 +103,7 @@ async function oweSkipped(
 async function findLastRecorded({ tx }: Act, { kode_kabkota, program }: Cut): Promise<string> {
   const { rows } = await sql<{ periode: string | null }>`
     select max(periode) as periode from penerima_berkas
-    where kode_kabkota = ${kode_kabkota} and program = ${program} and tercatat
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and tercatat and guna = 'serahkan'
       and isi_daftar in ('semua', 'perubahan')`.execute(tx)
   return rows[0]?.periode ?? ''
 }

@@ -111,6 +111,8 @@ export interface PenerimaBerkas {
   periode_daftar: GeneratedAlways<string | null>
   cermin: Generated<boolean>
   putaran: number[] | null
+  guna: Generated<string>
+  diperintahkan: Generated<boolean>
 }
 
 export interface PenetapanProgram {

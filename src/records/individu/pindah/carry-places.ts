@@ -14,6 +14,7 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import type { Moved } from './carry-out-pindah.ts'
 import { findMembers } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { carryOrders } from '../../../core/kepesertaan/perintah/carry-orders.ts'
 
 /** A place of the last list, or one that came from elsewhere since. */
 interface Place extends Belonging {
@@ -45,6 +46,7 @@ export async function carryPlaces(act: Act, moved: Moved, { whole, keluarga_id }
   const newOf = new Map(moved.people.flatMap((one) => one.records.map((old) => [old, one.individu_id])))
   const records = [...newOf.keys()]
   const families = (await findBelonging(act, list, 'individu_id', records)).map((one) => one.keluarga_id)
+  await carryOrders(act, moved, [...families, ...records])
   const places = await findPlaces(act, list, records, families)
   const belonging = await findBelonging(
     act,

@@ -1,0 +1,42 @@
+import { findPayers } from '../../../core/kepesertaan/perintah/payers.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { findHeld } from '../held-places.ts'
+import type { ListedLine, Overrides, Split } from '../payees/recipients.ts'
+import { findMovers } from '../perintah/find-sent.ts'
+import { placeOrders } from '../perintah/place-orders.ts'
+import { findReceiver } from '../recorded/sent-rounds.ts'
+import { requireNoneOwedSince } from '../withhold.ts'
+import { noteOrdered } from './download-store.ts'
+import { findRevived, markForHead, priceRepeats } from './mark-repeats.ts'
+import type { Part } from './split-list.ts'
+
+/** Orders a batch of lines before any of them leaves, and returns what differs for those that were ordered before. */
+type HandOver = (act: Act, lines: readonly ListedLine[]) => Promise<Overrides>
+
+/** Both this and its result run as the system, at read committed. */
+export async function beginHandOver(opening: Act, part: Part, { withheld }: Split): Promise<HandOver> {
+  await noteOrdered(opening, part)
+  const receiver = await findReceiver(opening, part)
+  const payer = receiver
+    ? (await findPayers(opening, part)).find((one) => one.mitra_id === receiver)
+    : undefined
+  const dispatch = {
+    berkas_id: part.berkas_id,
+    daftar: part.periode,
+    penyalur_id: payer?.mitra_id ?? null,
+    dilindungi: part.isi_daftar === 'dilindungi',
+    waktu: opening.now,
+  }
+  const list = { ...part, dispatch, movers: await findMovers(opening, part) }
+  const held = dispatch.dilindungi ? await findHeld(opening, part, '') : null
+  return async (act, lines) => {
+    await requireNoneOwedSince(act, part, withheld)
+    const repeats = await placeOrders(act, list, lines)
+    if (held) return markForHead(act, { ...list, held }, lines, repeats)
+    const overrides = priceRepeats(act, list, repeats)
+    if (part.isi_daftar === 'perubahan' && part.periode_lalu !== null)
+      for (const line of await findRevived(act, list, part.periode_lalu, lines))
+        overrides.set(line, { ...overrides.get(line), isNews: true })
+    return overrides
+  }
+}

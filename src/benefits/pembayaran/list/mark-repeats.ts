@@ -1,0 +1,141 @@
+import { openAmounts } from '../../../core/kepesertaan/hak/sealed-amount.ts'
+import { findSentOrders, originOf, type SentOrder } from '../../../core/kepesertaan/perintah/order-store.ts'
+import { formatTanggal } from '../../../core/periode/calendar.ts'
+import { dateOf, monthOf, previousPeriode } from '../../../core/periode/wib.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { listPeriod } from '../../penetapan/owed/owed-months.ts'
+import type { Held } from '../held-places.ts'
+import type { ListedLine, Overrides } from '../payees/recipients.ts'
+import { findPlacesOfLines, periodOfList } from '../perintah/find-sent.ts'
+import { compareOrder, type DueLine, type Outgoing, type Repeat } from '../perintah/place-orders.ts'
+import type { Download } from './download-store.ts'
+
+type Repeats = ReadonlyMap<DueLine, Repeat>
+
+/** What a list says in place of the usual amount: a copy has its order's, any other repeat 0. */
+export function priceRepeats(act: Act, list: Outgoing, repeats: Repeats): Overrides {
+  const isMonthly = listPeriod(list.program, monthOf(list.periode)).length === 1
+  const overrides: Overrides = new Map()
+  const copies: (SentOrder & { line: DueLine; nilai_enc: Buffer })[] = []
+  for (const [line, { order, kind }] of repeats) {
+    if (kind !== 'copy')
+      overrides.set(line, {
+        ...(isMonthly ? { jumlah: 0 } : { jumlah_tahap: 0 }),
+        ...(kind === 'anotherPayer' && { cara_terima: 'penyalur_lain', isNews: true }),
+      })
+    else if (order.nilai_enc && !isMonthly) copies.push({ ...order, line, nilai_enc: order.nilai_enc })
+  }
+  const amounts = copies.length > 0 ? openAmounts(act, copies) : []
+  for (const [at, { line }] of copies.entries())
+    if (amounts[at] !== line.rupiah) overrides.set(line, { jumlah_tahap: amounts[at] ?? null })
+  return overrides
+}
+
+/** The lines for which this receiver read 0 in the period before. If it takes only changes, it would go on paying that. */
+export async function findRevived(
+  act: Act,
+  list: Outgoing,
+  periode_lalu: string,
+  lines: readonly ListedLine[],
+): Promise<ListedLine[]> {
+  const before = periodOfList({ ...list, periode: periode_lalu })
+  if (before.periode === periodOfList(list).periode) return []
+  const placeOf = await findPlacesOfLines(act, list, lines)
+  const orders = new Map(
+    (await findSentOrders(act, before, lines.map(placeOf))).map((one) => [one.tempat_id, one]),
+  )
+  return lines.filter((line) => {
+    const order = orders.get(placeOf(line))
+    return order !== undefined && compareOrder(list, line, order) !== 'copy'
+  })
+}
+
+/**
+ * The head pays by hand, so her list says where else a line has gone out. An order is no payment: the row stays, with its
+ * amount apart. `held` has all downloads of the programme.
+ */
+export async function markForHead(
+  act: Act,
+  list: Outgoing & { held: Held },
+  lines: readonly ListedLine[],
+  repeats: Repeats,
+): Promise<Overrides> {
+  const { places, downloads } = list.held
+  const isOfMonth = (periode: string): boolean => monthOf(periode) === monthOf(list.periode)
+  // the same link gives the same file, until the list grows: then it is a second list
+  const earlier = downloads.filter(
+    ({ berkas_id, isi_daftar, periode, tempat }) =>
+      isi_daftar === 'dilindungi' &&
+      isOfMonth(periode) &&
+      (berkas_id !== list.dispatch.berkas_id || places.some(({ id }) => !tempat.includes(id))),
+  )
+  const standing = await findStanding(act, list, downloads, lines)
+  const overrides = priceRepeats(act, list, repeats)
+  for (const line of lines) {
+    const { order, kind } = repeats.get(line) ?? {}
+    const again = earlier.find(
+      ({ tempat, wilayah }) => tempat.includes(line.id) && line.kode_desa.startsWith(wilayah),
+    )
+    const isOut =
+      order && order.dispatch.berkas_id !== list.dispatch.berkas_id && isOfMonth(order.dispatch.daftar)
+    const carrier = again ?? standing.get(line)
+    const sudah_keluar =
+      order && (isOut || kind !== 'copy')
+        ? formatOrder(order, list, downloads)
+        : carrier && formatDownload(carrier)
+    if (!sudah_keluar) continue
+    const jumlah_tahap = overrides.get(line)?.jumlah_tahap === 0 ? 0 : null
+    const amounts =
+      isOut || carrier
+        ? { jumlah: null, jumlah_sudah_keluar: line.jumlah, jumlah_tahap }
+        : overrides.get(line)
+    overrides.set(line, { ...amounts, sudah_keluar })
+  }
+  return overrides
+}
+
+/** Who takes only changes goes on paying from the last whole list, and no list tells them that somebody was sealed. */
+async function findStanding(
+  act: Act,
+  list: Outgoing,
+  downloads: readonly Download[],
+  lines: readonly ListedLine[],
+): Promise<Map<ListedLine, Download>> {
+  const forBanks = downloads.filter(({ isi_daftar }) => isi_daftar !== 'dilindungi')
+  const receivers = Map.groupBy(forBanks, ({ receiver, wilayah }) => `${receiver} ${wilayah}`)
+  const inUse = [...receivers.values()].flatMap((own) => {
+    const last = own.at(-1)
+    if (last?.isi_daftar !== 'perubahan' || last.periode < previousPeriode(monthOf(list.periode))) return []
+    const start = own.findLastIndex(({ isi_daftar }) => isi_daftar === 'semua')
+    return own.slice(Math.max(start, 0))
+  })
+  const standing = new Map<ListedLine, Download>()
+  if (inUse.length === 0) return standing
+  const placeOf = await findPlacesOfLines(act, list, lines)
+  for (const download of inUse.toReversed()) {
+    const orders = await findSentOrders(act, periodOfList(download), lines.map(placeOf))
+    const sent = orders.filter(
+      (one) => !one.dispatch.dilindungi && one.kode_desa.startsWith(download.wilayah),
+    )
+    for (const line of lines)
+      if (!download.tempat?.includes(line.id) && sent.some(({ tempat_id }) => tempat_id === placeOf(line)))
+        standing.set(line, { ...download, isi_daftar: 'perubahan' })
+  }
+  return standing
+}
+
+function formatOrder(order: SentOrder, list: Outgoing, downloads: readonly Download[]): string {
+  const { berkas_id, waktu } = order.dispatch
+  const hari = formatTanggal(dateOf(waktu))
+  if (originOf(order) !== list.kode_kabkota) return say('sudah_keluar.daerah_lain', { hari })
+  const download = downloads.find((one) => one.berkas_id === berkas_id)
+  return download ? formatDownload(download) : say('sudah_keluar.terputus', { hari })
+}
+
+function formatDownload({ isi_daftar, isWhole, isExact, nama, waktu }: Download): string {
+  const said = { nama, hari: formatTanggal(dateOf(waktu)) }
+  if (isi_daftar === 'perubahan') return say('sudah_keluar.perubahan', said)
+  const whose = isi_daftar === 'dilindungi' ? 'dilindungi' : 'bank'
+  return say(`sudah_keluar.${whose}${isWhole && isExact ? '' : '.mungkin'}`, said)
+}

@@ -1,0 +1,37 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { findEntries } from '../hak/entries.ts'
+import { changeOrders, findOrders, findSentOrders, lockOrders } from './order-store.ts'
+import { awaitsPayer, findPayers } from './payers.ts'
+
+/** A list may be taken in the period after its own. */
+const RUNNING_PERIODS = 2
+
+/** Copies what payers have for these holders' places to the new regency, whose downloads then need not ask the old one. */
+export async function carryOrders(
+  act: Act,
+  { from, to }: Record<'from' | 'to', string>,
+  holders: readonly string[],
+): Promise<void> {
+  const entries = await findEntries(act, from, holders)
+  for (const [program, places] of Map.groupBy(entries, (one) => one.program)) {
+    const ids = places.map(({ tempat_id }) => tempat_id)
+    const payers = await findPayers(act, { kode_kabkota: from, program })
+    const { rows: periods } = await sql<{ periode: string }>`
+      select distinct periode from perintah_serah where kode_kabkota = ${from} and program = ${program}
+      order by periode desc limit ${sql.lit(RUNNING_PERIODS)}`.execute(act.tx)
+    for (const { periode } of periods) {
+      const there = { kode_kabkota: to, program, periode }
+      await lockOrders(act, there)
+      const known = new Set((await findOrders(act, there, ids)).map(({ tempat_id }) => tempat_id))
+      for (const order of await findSentOrders(act, { ...there, kode_kabkota: from }, ids))
+        if (!known.has(order.tempat_id) && !awaitsPayer(order, payers))
+          await changeOrders(act, there, {
+            jenis: 'bawa',
+            dispatch: order.dispatch,
+            made: [order],
+            ended: [],
+          })
+    }
+  }
+}

@@ -1,0 +1,135 @@
+import { hash, randomUUID } from 'node:crypto'
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { asUuid, insertGuarded } from '../../../platform/audit/ledger.ts'
+import { isKnownCitus } from '../../../platform/db/citus.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
+import type { Terms } from '../hak/entries.ts'
+
+/** One regency's orders of a programme. `periode` is the first month of a period. */
+export interface OrderPeriod {
+  kode_kabkota: string
+  program: string
+  periode: string
+}
+
+/** Pay this place. Its amount is for the whole period, and sealed for the period's first month. */
+export interface OrderTerms extends Terms {
+  tempat_id: string
+}
+
+/** A row of `perintah`. */
+export interface Order extends OrderTerms, OrderPeriod {
+  serah: number
+}
+
+/** By which list some orders were sent, and to whom. */
+export interface Dispatch {
+  berkas_id: string
+  /** The list's month or correction. */
+  daftar: string
+  /** The partner that pays. Null: whoever gets the file. */
+  penyalur_id: string | null
+  /** The head pays. */
+  dilindungi: boolean
+  waktu: Date
+}
+
+export interface SentOrder extends Order {
+  dispatch: Dispatch
+}
+
+/** A row of `perintah_serah`, with the orders that it makes and the places whose orders it ends. */
+interface Change {
+  jenis: 'serah' | 'bawa' | 'lepas' | 'tarik' | 'alih'
+  dispatch: Dispatch
+  made: readonly OrderTerms[]
+  ended: readonly string[]
+}
+
+/** Until the commit, nobody else orders or withholds a place of this programme here. */
+export async function lockOrders(
+  { tx }: Pick<Act, 'tx'>,
+  { kode_kabkota, program }: Omit<OrderPeriod, 'periode'>,
+): Promise<void> {
+  await sql`select pg_advisory_xact_lock(hashtext(${`penahanan ${kode_kabkota} ${program}`}))`.execute(tx)
+}
+
+/** The live orders of these places, also those that a move has brought. */
+export async function findOrders(
+  { tx }: Pick<Act, 'tx'>,
+  { kode_kabkota, program, periode }: OrderPeriod,
+  tempatIds: readonly string[],
+): Promise<Order[]> {
+  if (tempatIds.length === 0) return []
+  const ids = uuidArray(new Set(tempatIds))
+  const live = sql`select * from perintah
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode} and batal = 0`
+  // a new period has no statistics, so each place is looked up
+  const query = isKnownCitus()
+    ? sql<Order>`${live} and tempat_id = any (${ids})`
+    : sql<Order>`select o.* from unnest(${ids}) i (id), lateral (${live} and tempat_id = i.id offset 0) o`
+  return (await query.execute(tx)).rows
+}
+
+/** The same with their dispatch. The session must see protected people. */
+export async function findSentOrders(
+  act: Pick<Act, 'tx'>,
+  period: OrderPeriod,
+  tempatIds: readonly string[],
+): Promise<SentOrder[]> {
+  const orders = await findOrders(act, period, tempatIds)
+  if (orders.length === 0) return []
+  const { rows } = await sql<Dispatch & { nomor: number }>`
+    select nomor, berkas_id, daftar, penyalur_id, dilindungi, waktu from perintah_serah
+    where kode_kabkota = ${period.kode_kabkota} and program = ${period.program} and periode = ${period.periode}
+      and nomor = any (${[...new Set(orders.map(({ serah }) => serah))]}::int[])`.execute(act.tx)
+  const dispatches = new Map(rows.map(({ nomor, ...dispatch }) => [nomor, dispatch]))
+  return orders.map((order) => {
+    const dispatch = dispatches.get(order.serah)
+    if (!dispatch) throw new Error(`an order of ${period.program} ${period.periode} has no dispatch`)
+    return Object.assign(order, { dispatch })
+  })
+}
+
+/** The regency whose list carried an order. */
+export function originOf({ kode_desa }: OrderTerms): string {
+  return kode_desa.slice(0, 4)
+}
+
+/** The only writer of orders. The database refuses a second live one for a place. The caller holds `lockOrders`. */
+export async function changeOrders(
+  act: Pick<Act, 'tx' | 'keystore'>,
+  { kode_kabkota, program, periode }: OrderPeriod,
+  { jenis, dispatch, made, ended }: Change,
+): Promise<void> {
+  if (made.length + ended.length === 0) return
+  const isOwn = sql`kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode}`
+  const { rows } = await sql<{ nomor: number | null }>`
+    select max(nomor) as nomor from perintah_serah where ${isOwn}`.execute(act.tx)
+  const nomor = (rows[0]?.nomor ?? 0) + 1
+  const period = { kode_kabkota, program, periode }
+  const change = { serah_id: randomUUID(), ...dispatch, ...period, jenis, nomor, sidik: digest(made, ended) }
+  await insertGuarded(act, 'perintah_serah', [change])
+  if (ended.length > 0)
+    await sql`update perintah set batal = ${nomor}
+      where ${isOwn} and batal = 0 and tempat_id = any (${uuidArray(ended)})`.execute(act.tx)
+  const orders = made.map(({ tempat_id, keluarga_id, individu_id, nilai_enc, kode_desa }) => ({
+    tempat_id,
+    keluarga_id,
+    individu_id,
+    nilai_enc,
+    kode_desa,
+    serah: nomor,
+    ...period,
+  }))
+  await insertRows(act.tx, 'perintah', orders)
+}
+
+function digest(made: readonly OrderTerms[], ended: readonly string[]): string {
+  const lines = made.map((one) =>
+    [one.tempat_id, one.keluarga_id, one.individu_id, one.kode_desa, one.nilai_enc?.toString('hex')].join(),
+  )
+  return asUuid(hash('sha256', [...lines, ...ended].toSorted().join(';')))
+}
