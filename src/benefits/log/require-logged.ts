@@ -14,9 +14,11 @@ import { lockSequencer } from './log-store.ts'
 import { type Compared, listOpen, recordResult } from './compare/selisih-store.ts'
 import { compareReports } from './compare/compare-reports.ts'
 import { compareLedger } from './compare/compare-ledger.ts'
+import { findAlteredOrders, type OrderPeriod } from '../../core/kepesertaan/perintah/order-store.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 
 /** What a door is about to read in one regency. */
-export type Read = { kode_kabkota: string } & (OfMonths | OfVillages | OfInsured | OfLedger)
+export type Read = { kode_kabkota: string } & (OfMonths | OfVillages | OfInsured | OfLedger | OfOrders)
 
 /** `isRecorded`: what the ministry's answers said, beside any list that was still in force. */
 type OfMonths = { program: string; months: readonly string[]; isRecorded?: boolean }
@@ -26,6 +28,8 @@ type OfVillages = { villages: readonly string[]; ids?: readonly string[] }
 type OfInsured = { isInsured: true }
 /** The ledger's entries, rounds and arrears. */
 type OfLedger = { isLedger: true }
+/** One period's payment orders. */
+type OfOrders = OrderPeriod
 
 /** The `bagian` of recorded aid that is health insurance. */
 export const INSURED = 'pbi'
@@ -35,6 +39,9 @@ const LEDGER = 'hak'
 
 /** And that of guardians and collectors. */
 export const KUASA = 'kuasa'
+
+/** And that of payment orders. */
+export const ORDERS = 'perintah'
 
 /** And that of payment reports. No door waits for it. */
 export const REPORTS = 'laporan'
@@ -117,6 +124,10 @@ export function kuasaOf(kode_wilayah: string): Compared {
   return { hal: 'catatan', kode_wilayah, bagian: KUASA }
 }
 
+export function ordersOf(kode_wilayah: string): Compared {
+  return { hal: 'catatan', kode_wilayah, bagian: ORDERS }
+}
+
 export function reportsOf(kode_wilayah: string): Compared {
   return { hal: 'catatan', kode_wilayah, bagian: REPORTS }
 }
@@ -145,6 +156,7 @@ export function compareWhole(deps: Deps, compared: Compared): Promise<Result> {
         ...(await compareSigned(act, state, kode_kabkota, REPORTED)),
         ...(await compareReports(act, kode_kabkota)),
       ]
+    if (bagian === ORDERS) return compareOrders(act, state, { kode_kabkota })
     if (bagian === KUASA) return compareSigned(act, state, kode_kabkota, ['kuasa'])
     return (bagian === INSURED ? compareInsured : compareRecorded)(act, state, kode_kabkota)
   })
@@ -155,6 +167,7 @@ async function findDoubted(act: Act, read: Read): Promise<Compared[]> {
   const { kode_kabkota } = read
   if ('isLedger' in read) return [ledgerOf(kode_kabkota)]
   if ('isInsured' in read) return [insuredOf(kode_kabkota)]
+  if ('periode' in read) return (await areOrdersSound(act, read)) ? [] : [ordersOf(kode_kabkota)]
   const keys = await listKeys(act, kode_kabkota)
   if ('months' in read && read.isRecorded) {
     const inForce = read.months.flatMap((month) =>
@@ -188,6 +201,29 @@ async function findDoubted(act: Act, read: Read): Promise<Compared[]> {
   const ids = read.ids ?? (await findHolders(act, kode_kabkota, read.villages))
   const isSigned = state !== 'rusak' && (await areFactsSigned(act, state, { kode_kabkota, ids }))
   return isSigned ? doubted : [...doubted, recordedOf(kode_kabkota)]
+}
+
+async function compareOrders(
+  act: Act,
+  state: Parameters<typeof compareSigned>[1],
+  which: Parameters<typeof findAlteredOrders>[1],
+): Promise<Differences> {
+  const altered = await withPlan(act, 'onePass', () => findAlteredOrders(act, which))
+  return [
+    ...altered.map((change) => `perintah bayar ${change} tidak sama dengan yang ditandai`),
+    ...(await compareSigned(act, state, which.kode_kabkota, ['perintah_serah'])),
+  ]
+}
+
+/** Spares a download the orders of all other periods. */
+async function areOrdersSound(act: Act, period: OrderPeriod): Promise<boolean> {
+  const state = await readLedgerState(act)
+  // the list's own comparison says whether it may leave without the check's state
+  if (state === 'rusak') return true
+  const isOpen = (await listOpen(act)).some(
+    (one) => one.kode_wilayah === period.kode_kabkota && one.bagian === ORDERS,
+  )
+  return !isOpen && (await compareOrders(act, state, period)).length === 0
 }
 
 /** A payment list names guardians and collectors, where the regency has any. */

@@ -19,6 +19,7 @@ import {
   runAsSystem,
   ledgerOf,
   kuasaOf,
+  ordersOf,
   reportsOf,
 } from '../require-logged.ts'
 import { type Compared, listOpen } from './selisih-store.ts'
@@ -98,6 +99,7 @@ async function chooseAid(act: Act, isAll: boolean, night: number): Promise<Compa
       insuredOf(kode_kabkota),
       kuasaOf(kode_kabkota),
       ledgerOf(kode_kabkota),
+      ordersOf(kode_kabkota),
       reportsOf(kode_kabkota),
       ...[...byProgram.flatMap((keys) => keys.slice(0, NEWEST)), ...due].map(comparedOf),
     )

@@ -7,7 +7,7 @@ import { dateOf } from '../../../core/periode/wib.ts'
 import { takersOf } from '../../../core/perkara/act.ts'
 import type { FindChoices, Look } from '../../../core/perkara/look.ts'
 import { acceptSelisih } from './accept-selisih.ts'
-import { INSURED, KUASA, REPORTS } from '../require-logged.ts'
+import { INSURED, KUASA, ORDERS, REPORTS } from '../require-logged.ts'
 import { listOpen, type Selisih } from './selisih-store.ts'
 
 /** The open differences of the officer's regions, with the way to accept one. */
@@ -39,7 +39,7 @@ export async function listOwn(act: Act): Promise<(Selisih & { text: string })[]>
   )
   return own.map((one) => {
     const wilayah = rows.find(({ kode }) => kode === one.kode_wilayah)?.nama ?? ''
-    const hal = [INSURED, KUASA, REPORTS].includes(one.bagian) ? one.bagian : one.hal
+    const hal = [INSURED, KUASA, ORDERS, REPORTS].includes(one.bagian) ? one.bagian : one.hal
     return { ...one, text: say(`selisih.hal.${hal}`, { wilayah, bagian: one.bagian }) }
   })
 }

@@ -15,6 +15,7 @@ import { isArrearsList } from '../susulan/susulan-store.ts'
 import { readArrears } from '../susulan/read-arrears.ts'
 import { adoptDownloads } from '../perintah/adopt-downloads.ts'
 import { beginHandOver } from './hand-over.ts'
+import { periodOfList } from '../perintah/find-sent.ts'
 
 interface ListFile {
   name: string
@@ -48,14 +49,18 @@ export async function listFile(taken: Taken, sending: Sending): Promise<ListFile
       { kode_kabkota, program: taken.program, months, isRecorded: isRecorded === true },
     ])
   }
+  const compareFirst = async (regency: Written): Promise<void> => {
+    await compare(regency)
+    await requireLogged(deps, [periodOfList({ ...taken, ...regency })])
+  }
   // Of many regencies the later ones are compared when their turn comes: nobody would wait for them all.
   const differing = await findDiffering(deps)
   for (const [n, regency] of written.entries())
-    if (n === 0 || differing.has(regency.kode_kabkota)) await compare(regency)
+    if (n === 0 || differing.has(regency.kode_kabkota)) await compareFirst(regency)
   await adoptDownloads(deps)
   async function* readCompared(): AsyncGenerator<Recipient[]> {
     for (const [n, regency] of written.entries()) {
-      if (n > 0) await compare(regency)
+      if (n > 0) await compareFirst(regency)
       if (taken.guna === 'lihat') yield* await lookAt(taken, regency, sending)
       else yield* handOver(taken, regency, { ...sending, asSystem: (fn) => runAct(deps, SISTEM, fn) })
       await compare({ ...regency, periode_lalu: null })

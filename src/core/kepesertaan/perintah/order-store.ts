@@ -133,3 +133,25 @@ function digest(made: readonly OrderTerms[], ended: readonly string[]): string {
   )
   return asUuid(hash('sha256', [...lines, ...ended].toSorted().join(';')))
 }
+
+/** The changes whose orders are not as `digest` had them, or that are missing: of one period, or else of a whole regency. */
+export async function findAlteredOrders(
+  { tx }: Pick<Act, 'tx'>,
+  { kode_kabkota, program, periode }: Partial<OrderPeriod> & Pick<OrderPeriod, 'kode_kabkota'>,
+): Promise<string[]> {
+  const isOwn = sql`kode_kabkota = ${kode_kabkota}
+    ${program === undefined ? sql`` : sql`and program = ${program} and periode = ${periode}`}`
+  const { rows } = await sql<{ change: string }>`
+    select concat_ws(' ', program, periode, nomor, o.sidik) as change from (
+      select program, periode, nomor,
+        left(encode(sha256(convert_to(string_agg(line, ';' order by line collate "C"), 'UTF8')), 'hex'), 32)::uuid as sidik
+      from (
+        select program, periode, serah as nomor,
+          concat_ws(',', tempat_id, keluarga_id, individu_id, kode_desa, coalesce(encode(nilai_enc, 'hex'), '')) as line
+        from perintah where ${isOwn}
+        union all select program, periode, batal, tempat_id::text from perintah where ${isOwn} and batal > 0) l
+      group by program, periode, nomor) o
+    full join (select program, periode, nomor, sidik from perintah_serah where ${isOwn}) s using (program, periode, nomor)
+    where o.sidik is distinct from s.sidik order by 1`.execute(tx)
+  return rows.map(({ change }) => change)
+}
