@@ -57,6 +57,8 @@ create index if not exists penerima_berkas_lama on penerima_berkas (kode_kabkota
 alter policy dibukukan on penerima_berkas using (peran_sesi() = 'sistem');
 grant update (diperintahkan) on penerima_berkas to setara_pekerja;
 
+create index if not exists pindah_program_tempat on pindah_program (tempat_id);
+
 -- A payer takes over the arrears that only an officer's file has carried.
 alter policy kirim on susulan_keluar using (peran_sesi() = 'sistem' and (berkas_id is null or lewat = 'susulan'));
 

@@ -25,7 +25,7 @@ import { withPlan } from '../../platform/db/plans.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findRecordBulk } from '../../records/individu/open-person.ts'
 import { openLedger } from '../penetapan/owed/book-list.ts'
-import { oweEnded } from '../penetapan/owed/owe-ended.ts'
+import { oweUnsent } from './perintah/owe-unsent.ts'
 import { findHistories, pricePeriod } from '../penetapan/owed/period-price.ts'
 import { settleSent } from './perintah/find-sent.ts'
 import { lockOrders } from '../../core/kepesertaan/perintah/order-store.ts'
@@ -49,7 +49,7 @@ type UnpayablePlace = Entry & { cause: Unpayable }
  */
 export async function withhold(act: Act, part: Part, doubts: Doubts): Promise<Map<string, Withheld>> {
   await lockOrders(act, part)
-  await oweEnded(act, part, (periode, entries) => settleSent(act, { ...part, periode }, entries))
+  await oweUnsent(act, part)
   const owed = await findOwed(act, part)
   const withheld = new Map(owed.map((place) => [holderIn(part, place), { isCarried: false }]))
   const { places, history } = await findUnpayablePlaces(act, part, doubts)
