@@ -12,10 +12,12 @@ import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { openCase } from '../support/browser.ts'
 import { createCase, readCase } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
+import { fillForm } from '../support/acts/forms.ts'
 import { beginCase } from '../support/acts/first-case.ts'
 import { createAnswerDesk, createFamily } from '../support/aid/jawaban.ts'
 import { createAddition, payFor, step } from '../support/aid/pbi.ts'
 import { act, actor, createRegency, DESA, type OfficerName, runWithout } from '../support/regency.ts'
+import { createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { openOffice } from '../support/pages/small-office.ts'
 import { walk, wayTo } from '../support/acts/walk.ts'
 import { createWholeApp } from '../support/whole-app.ts'
@@ -267,6 +269,33 @@ test('the village sees neither the stop of somebody of the special path, nor its
   assert.ok(await sees('hendra', perkara_id))
   await endKeberatan(keberatan, 'dikabulkan')
   assert.match(await read(perkara_id), /Bantuan belum jalan lagi/)
+})
+
+test('one form reviews an appeal and records its letter, so that only the head has it next', async (t) => {
+  const office = createOfficeApp(doorsOf(regency))
+  t.after(() => office.close())
+  const id = await contest((await stopPkh('Bu Sekali')).perkara_id)
+  const path = `/api/v1/perkara/${id}/reviewKeberatan`
+  const review = { alasan: 'kabul', nomor_penerusan: '460/17' }
+  for (const wrong of [{}, { tanggal_penerusan: '2099-01-01' }]) {
+    const { body } = await ask('sri', 'POST', path, { peristiwa_id: newId(), ...review, ...wrong })
+    assert.match(body, /tanggal_penerusan/)
+    assert.equal(await statusOf(id), 'diajukan')
+  }
+  const typed = { ...review, langkah: 'reviewKeberatan.ditelaah', tanggal_penerusan: '2026-11-01' }
+  await fillForm(
+    office,
+    'sri',
+    `/petugas/kasus/${id}`,
+    Object.entries(typed).map(([name, value]) => [`${id}.${name}`, value]),
+  )
+  for (const who of ['sri', 'budi', 'hendra'] as const) {
+    const { body } = await ask(who, 'GET', '/petugas/tugas?jenis=keberatan&status=ditelaah')
+    assert.equal(body.includes(id), who === 'hendra', who)
+  }
+  const peristiwa_id = await findOne('select usul_id as id from usul_tindakan where perkara_id = $1', id)
+  await post('hendra', `perkara/${id}/forwardKeberatan`, { peristiwa_id })
+  assert.equal(await statusOf(id), 'diteruskan')
 })
 
 test('a ministry that joins finds the appeals under way in its queue, and what it grants takes effect', async () => {

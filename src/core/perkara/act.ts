@@ -52,6 +52,8 @@ interface Rules<P, I, R> {
   begin?(act: Act, input: I, roots: Roots): Begun | Promise<Begun>
   /** False for a case that never has this act, although its branch does. Pages then say nothing of it. */
   applies?(perkara: P): boolean
+  /** Optional fields that this case's form does not ask. */
+  unasked?(perkara: P, act: Act): readonly string[]
   /** The new status when nobody chooses one, for example the status before the last step. */
   follow?(perkara: P): string | undefined
   /** The record that the step refers to, when it follows from the case or the input. */
@@ -126,8 +128,8 @@ export interface CaseAct extends AnyAct, Rules<Perkara, CaseInput, unknown> {
   readonly rests?: (tx: Act['tx']) => RawBuilder<unknown>
   /** The same for the pages and their counts only, as when a batch stands for the case. The API still lists it. */
   readonly noTask?: (tx: Act['tx']) => RawBuilder<unknown>
-  /** The notice to the person, if the new status does not already have one. */
-  readonly kabar?: KodeKabar
+  /** The notice to the person, in place of the new status's own. Null: the person knows already. */
+  readonly kabar?: KodeKabar | null
   /** `batch`: one audit entry holds the hash of all steps, and the caller writes what the batch is. */
   readonly audit?: 'case' | 'batch'
   /** For an act that follows from the declarations of others, and so has no rows in the step table. */

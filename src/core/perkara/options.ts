@@ -17,6 +17,8 @@ export interface Option {
   isParaf: boolean
   /** It is the step of an outside party: this officer prepares its record, and a head confirms it. */
   isPreparing: boolean
+  /** Optional fields that its form leaves out. */
+  unasked?: readonly string[]
   /** For a take-back: the step that it undoes. */
   undone?: LastStep
   problem: Problem | null
@@ -83,6 +85,7 @@ function optionOf(act: Act, perkara: Perkara, declared: CaseAct, step: Step): Op
     langkah: `${step.tindakan}.${step.ke}`,
     isParaf,
     isPreparing,
+    unasked: declared.unasked?.(perkara, act) ?? [],
     problem,
   }
   return step.tindakan === TAKE_BACK && perkara.last ? { ...option, undone: perkara.last } : option

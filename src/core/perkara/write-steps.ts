@@ -280,7 +280,7 @@ function sealsOf(taken: readonly Taken[]) {
 
 async function tellKabar(act: Act, declared: CaseAct, taken: readonly Taken[]): Promise<void> {
   // the person was told of the earlier status when the case first reached it
-  if (declared.tindakan === TAKE_BACK) return
+  if (declared.tindakan === TAKE_BACK || declared.kabar === null) return
   const told = taken.flatMap(({ perkara, input, option: { step } }) => {
     const kode = declared.kabar ?? declared.kind.kabar?.[step.ke]
     const { individu_id } = perkara

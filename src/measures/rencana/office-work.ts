@@ -48,7 +48,7 @@ export function listMonthWork(c: Cells, hasMinistry: boolean): Expected[] {
   ]
   return [
     expectWork('verifikator', 'usulan.terverifikasi_lapangan', 'Memverifikasi usulan', proposals),
-    expectWork('verifikator', 'keberatan.diajukan', 'Menjawab permintaan dan keberatan', requests),
+    expectWork('verifikator', 'pesan', 'Menjawab permintaan dan keberatan', requests),
     expectWork('verifikator', 'kematian', 'Memeriksa perubahan keluarga', events),
     expectWork('verifikator', 'temuan_bayar', 'Menelusuri pembayaran gagal', atRate(MONTHLY.failedPayments)),
     { ...expectWork('verifikator', 'surat_keputusan', 'Mencetak surat keputusan', letters), batches: WEEKS },

@@ -5,7 +5,15 @@ import { beginCase } from '../../../test/support/acts/first-case.ts'
 import { freeze } from '../../../test/support/aid/pengesahan.ts'
 import { walk, wayTo } from '../../../test/support/acts/walk.ts'
 import { createTestDatabase, type TestDatabase } from '../../../test/support/database.ts'
-import { act, actor, createRegency, type OfficerName, type Regency } from '../../../test/support/regency.ts'
+import { createOfficeClient } from '../../../test/support/office-client.ts'
+import {
+  act,
+  actor,
+  createRegency,
+  type OfficerName,
+  type Regency,
+  WINDOW_OPEN,
+} from '../../../test/support/regency.ts'
 import { reachKabar } from '../../core/kabar/kabar-store.ts'
 import { kelayakan } from '../../benefits/kelayakan/steps.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
@@ -48,6 +56,21 @@ const look = (nama: string, who: OfficerName) =>
     return lookKeberatan(a, perkara)
   })
 const statusOf = async (perkara_id: string) => (await readCase(regency, perkara_id)).status
+
+test('a reviewed appeal is no colleague’s task until its decision is late, and asks for no letter to the ministry', async (t) => {
+  t.after(() => testDb.setJam(WINDOW_OPEN))
+  const ask = createOfficeClient(regency)
+  await contest('kedua', (await createCase(regency, 'Bu Kedua', 'tidak_disepakati')).perkara_id)
+  await review('kedua', 'sri', 'tolak')
+  const { body } = await ask('budi', 'GET', `/petugas/kasus/${idOf('kedua')}`)
+  assert.match(body, /reviewKeberatan\.ditelaah/)
+  assert.doesNotMatch(body, /nomor_penerusan/)
+  const isTask = async (who: OfficerName): Promise<boolean> =>
+    (await ask(who, 'GET', '/petugas/tugas?jenis=keberatan&status=ditelaah')).body.includes(idOf('kedua'))
+  assert.deepEqual([await isTask('budi'), await isTask('hendra')], [false, true])
+  await testDb.setJam('2026-11-20T09:00:00+07:00')
+  assert.ok(await isTask('budi'))
+})
 
 test('contested, reviewed by an officer who had no part in it, granted by another officer: the case continues', async () => {
   const { perkara_id } = await createCase(regency, 'Bu Sariyem', 'tidak_layak', 'langsung')

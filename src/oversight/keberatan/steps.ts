@@ -19,7 +19,13 @@ const PUTUSAN = { dikabulkan: 'kata', ditolak: 'kata' } as const
 export const keberatan = defineKind('keberatan', {
   jalur: [...DAERAH, ...KEMENTERIAN],
   subject: 'individu',
-  work: { kind: 'jawab', minutes: 15, awaiting: ['diteruskan'] },
+  // an appeal is assumed to take 15 minutes: its review, and then its decision or the ministry's answer
+  work: {
+    kind: 'jawab',
+    minutes: 10,
+    statuses: { ditelaah: { kind: 'jawab', minutes: 5 }, diteruskan: { kind: 'jawab', minutes: 5 } },
+    awaiting: ['diteruskan'],
+  },
   details: readKeberatan,
   tempo: { diajukan: '5w', ditelaah: '5w', diteruskan: 30 },
   kabar: {

@@ -108,9 +108,7 @@ function CaseSteps({
 }: CaseRow & { isMany: boolean; form: FormState }) {
   const at = `${perkara.perkara_id}.`
   const open = options.filter(isOpen)
-  const asked = open.map(({ act, step, isParaf, isPreparing }) =>
-    isParaf ? {} : { ...act.ke[step.ke], ...(!isMany && act.fields), ...(isPreparing && DOKUMEN) },
-  )
+  const asked = open.map((option) => listAsked(option, isMany))
   const [tindakan, ...others] = new Set(open.map(({ act }) => act.tindakan))
   const only = others.length === 0 && tindakan !== undefined ? { tindakan } : {}
   const shownFor = (field: string) =>
@@ -153,6 +151,12 @@ function CaseSteps({
       <Closed options={options} />
     </fieldset>
   )
+}
+
+function listAsked({ act, step, isParaf, isPreparing, unasked = [] }: Option, isMany: boolean): TProperties {
+  if (isParaf) return {}
+  const all = { ...act.ke[step.ke], ...(!isMany && act.fields), ...(isPreparing && DOKUMEN) }
+  return Object.fromEntries(Object.entries(all).filter(([name]) => !unasked.includes(name)))
 }
 
 /** How the chosen step is corrected. Like a field, each line shows while one of its steps is chosen. */

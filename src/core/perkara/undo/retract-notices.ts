@@ -33,10 +33,10 @@ export async function retractNotices(act: Act, perkara: Perkara, kode: KodeKabar
 export async function enqueueRetraction(
   act: Act,
   perkara: Perkara,
-  kode: KodeKabar | undefined,
+  kode: KodeKabar | null | undefined,
 ): Promise<void> {
   const { perkara_id, individu_id, kode_kabkota, last } = perkara
-  if (kode === undefined || individu_id === null || !last) return
+  if (!kode || individu_id === null || !last) return
   const isi = { perkara_id, individu_id, kode_kabkota, kode, dari: last.waktu, sampai: act.now.toISOString() }
   await enqueue(act.tx, { nama: RETRACT_JOB, isi, key: `${perkara_id} ${last.urutan} ${kode}` })
 }
