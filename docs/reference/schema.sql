@@ -1404,6 +1404,7 @@ create table kabar (
   dikirim_desa timestamptz,
   dibaca_pada timestamptz,
   usang boolean default false not null,
+  ditunda_sampai timestamptz,
   primary key (kabar_id, kode_kabkota),
   constraint kabar_antar check ((antar = any (array['desa', 'lisan', 'tertutup', 'dinas']))) not valid,
   check ((kanal = any (array['sms', 'surat', 'halaman']))) not valid,
@@ -1443,8 +1444,8 @@ create policy sampai on kabar for update using (dalam_lingkup(kode_kabkota, kode
 grant update (pembawa, status, sampai_pada, dicetak_pada, dicetak_dinas, antar,
     dibaca_pada) on kabar to setara_nasional;
 grant insert, select on kabar to setara_nasional, setara_pekerja, setara_petugas;
-grant update (kanal, pembawa, status, sampai_pada, dicetak_pada, dicetak_dinas, antar, dibaca_pada,
-    usang) on kabar to setara_pekerja;
+grant update (kanal, pembawa, status, sampai_pada, dicetak_pada, dicetak_dinas, antar, dibaca_pada, usang,
+    ditunda_sampai) on kabar to setara_pekerja;
 grant update (pembawa, status, sampai_pada, cetakan_id, dicetak_pada, surat_id, diserahkan_id, cetakan_dinas_id,
     dicetak_dinas, antar, menyusul, dikirim_desa, dibaca_pada) on kabar to setara_petugas;
 

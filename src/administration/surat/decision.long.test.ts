@@ -409,6 +409,37 @@ test('who asked for PKH and is only listed reads no approval', async () => {
   assert.doesNotMatch(letter, /Disetujui|: Menerima/)
 })
 
+test('a listing shares the envelope of the answer about aid, and goes alone after 14 days', async (t) => {
+  t.after(() => testDb.setJam(WINDOW_OPEN))
+  t.after(() => runWithout(regency, []))
+  const desa = nextVillage()
+  const rows: string[] = []
+  for (const nama of ['Bu Cepat', 'Bu Lama']) {
+    rows.push(`${await createPassed(nama, null, null, desa)},YA`)
+    await createPassed(`${nama} Lagi`, 'BPNT', null, desa)
+    await owner.query('update perkara set individu_id = $1, keluarga_id = $2 where individu_id = $3', [
+      uuidFrom('individu', nama),
+      uuidFrom('keluarga', nama),
+      uuidFrom('individu', `${nama} Lagi`),
+    ])
+  }
+  await runWithout(regency)
+  const answer = (program_jawaban: string, own: readonly string[]): Promise<unknown> =>
+    answers.apply(['nik,status', ...own].join('\n'), desa, { cakupan: 'sebagian', program_jawaban })
+  await answer('DTKS', rows)
+  assert.deepEqual(await print('budi', '?untuk=desa'), ['Tidak ada surat yang menunggu diserahkan.'])
+  await answer('BPNT', rows.slice(0, 1))
+  const both = await printAtOffice()
+  assert.equal(both.length, 1)
+  assert.match(letterTo(both, 'Bu Cepat'), /\(DTSEN\): Terdaftar.*: Menerima/)
+  await testDb.setJam('2026-11-23T23:00:00+07:00')
+  assert.doesNotMatch((await print('hendra')).join(), /Bu Lama/, 'it is not late')
+  await testDb.setJam('2026-11-24T23:00:00+07:00')
+  const late = await printAtOffice()
+  assert.equal(late.length, 1)
+  assert.match(letterTo(late, 'Bu Lama'), /\(DTSEN\): Terdaftar/)
+})
+
 test('a month’s winner and loser look alike to the village', async () => {
   await createPassed('Bu Menang', 'PKH', 1)
   await createPassed('Bu Kalah', 'PKH', 9)

@@ -3,8 +3,10 @@ import { formatTanggalOf } from '../../platform/lib/words/format.ts'
 import { type Bahasa, findText, formatText } from '../../platform/lib/words/words.ts'
 import { ABSENCES, CLOSED_ABSENCE, CLOSED_CHANGE, OWN_CHANGES } from '../../core/kabar/changes.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
+import { findVersionsBulk } from '../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
-import { findPeristiwa, isPrivate } from '../../records/individu/events/peristiwa-penting.ts'
+import { findPeristiwa, isPrivate, type Peristiwa } from '../../records/individu/events/peristiwa-penting.ts'
+import { listChanges } from '../../records/individu/events/tell-change.ts'
 import { readPerubahan } from '../../records/perubahan/details.ts'
 import type { Letter } from './arrange-letters.ts'
 import type { Surat } from './surat.ts'
@@ -40,12 +42,28 @@ async function readClosed(
   const records = (await findSeorangBulk(act, [individu_id])).get(individu_id) ?? [individu_id]
   // a notice has the time of its first event, and stands for the rest of that day (`tellChange`)
   const isCovered = (waktu: Date): boolean => waktu >= created_at && dateOf(waktu) === dateOf(created_at)
-  const events = (await findPeristiwa(act, { records, kode_kabkota })).filter(
-    (one) => isPrivate(one) && ABSENCES.includes(one.jenis) === isAbsence && isCovered(one.waktu),
+  const covered = (await findPeristiwa(act, { records, kode_kabkota })).filter(({ waktu }) =>
+    isCovered(waktu),
   )
+  const events = covered.filter((one) => isPrivate(one) && ABSENCES.includes(one.jenis) === isAbsence)
+  const kinds = [...new Set(events.map(({ jenis }) => jenis))].toReversed()
+  if (isAbsence) return kinds
   // without such an event, it was a correction of a fact about health
-  if (events.length === 0 && !isAbsence) return ['kesehatan']
-  return [...new Set(events.map(({ jenis }) => jenis))].toReversed()
+  return kinds.length === 0 || (await hasHealthCorrection(act, covered)) ? [...kinds, 'kesehatan'] : kinds
+}
+
+async function hasHealthCorrection(act: Act, events: readonly Peristiwa[]): Promise<boolean> {
+  const corrections = events.filter(({ jenis }) => jenis === 'perbaikan')
+  const versions = await findVersionsBulk(act, [
+    ...new Set(corrections.map(({ individu_id }) => individu_id)),
+  ])
+  return corrections.some(({ individu_id, sebelum, sesudah }) => {
+    const [was, is] = [sebelum, sesudah].map((standings) => {
+      const own = standings.find((one) => one.individu_id === individu_id)
+      return versions.get(individu_id)?.find(({ versi }) => versi === own?.versi)
+    })
+    return listChanges(was, is).includes(CLOSED_CHANGE)
+  })
 }
 
 /** Null when it is not known what changed, as in a notice of an earlier version. */

@@ -14,6 +14,7 @@ import type { Bahasa } from '../../platform/lib/words/words.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import type { Letter } from './arrange-letters.ts'
 import { readChanges } from './letter-changes.ts'
+import { readDeaths } from './letter-deaths.ts'
 import { type LetterAid, type LetterLocal, readLetterAid, readLetterLocal } from './read-letter-aid.ts'
 import { type Outcome, readOutcomes } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
@@ -30,6 +31,7 @@ export interface Details {
   /** By notice. */
   outcomes: ReadonlyMap<string, Outcome>
   changes: ReadonlyMap<string, readonly string[]>
+  deaths: ReadonlyMap<string, string>
   /** By letter. */
   aid: Map<string, LetterAid[]>
   local: Map<string, LetterLocal[]>
@@ -69,6 +71,7 @@ export async function readDetails(act: Act, letters: readonly Letter[]): Promise
     ),
     outcomes: await readOutcomes(act, [...stated, ...(await findAnswers(act, notices))]),
     changes: await readChanges(act, letters, isByOffice),
+    deaths: await readDeaths(act, notices),
     aid: new Map(),
     local: new Map(),
     offices: new Map(),

@@ -63,12 +63,17 @@ function listUnprinted(act: Act): Promise<Envelope[]> {
 }
 
 function isUnprinted(act: Act): RawBuilder<unknown> {
+  return sql`${isOwed(act)} and coalesce(k.ditunda_sampai <= ${act.now}, true)`
+}
+
+function isOwed(act: Act): RawBuilder<unknown> {
   return sql`${isForVillage(act)} and ${MAY_BE_OWED} and ${isOwedSql(act.now)}`
 }
 
 /** The family's other unprinted notices share the envelope. A visit's day and a reported death can't wait for its journey. */
 function goesAlong(act: Act): RawBuilder<unknown> {
-  return sql`${isForVillage(act)} and ${IS_WAITING} and k.dicetak_pada is null and k.dicetak_dinas is null
+  return sql`k.ditunda_sampai is not null and ${isOwed(act)}
+    or ${isForVillage(act)} and ${IS_WAITING} and k.dicetak_pada is null and k.dicetak_dinas is null
     and k.kode not in ('usulan.janji', 'individu.kabar_duka')`
 }
 

@@ -188,6 +188,25 @@ test('a dead man’s letter goes to his family and asks nothing of him', async (
   assert.doesNotMatch(JSON.stringify(his), /Anda|14 hari|[Jj]awab|dilengkapi/)
 })
 
+test('the letter about a death says who has died, and the page tells of letters in another print', async () => {
+  const { individu_id, others } = await createFamily(regency, 'Warsih', DESA, { others: ['Mbah Karyo'] })
+  for (const [who, sumber] of [
+    ['rina', 'desa'],
+    ['budi', 'kunjungan'],
+  ] as const) {
+    const said = { individu_id: others[0]?.individu_id, arah: 'meninggal', sumber, bukti: 'Surat desa' }
+    await ask(who, 'POST', '/api/v1/individu/tellKematian', { peristiwa_id: randomUUID(), ...said })
+  }
+  const [letter] = await readLetters('rina')
+  assert.deepEqual(
+    [letter?.judul, letter?.kabar[0]?.hasil],
+    ['Kabar untuk Warsih', 'Mbah Karyo dicatat meninggal dunia.'],
+  )
+  assert.doesNotMatch((await print()).body, /cetakan lain/)
+  await notify([individu_id], 'individu.berubah')
+  assert.match((await print()).body, /Masih ada 1 surat di cetakan lain/)
+})
+
 test('letters come in the order of hamlet, RW and RT, however the address was written', async () => {
   const addresses = [
     'Dsn. Krajan RT 002/001',

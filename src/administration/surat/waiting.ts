@@ -30,7 +30,7 @@ const AWAITS_OFFICE = sql`(k.dicetak_dinas is null and (${IS_CLOSED} or k.cetaka
   and i.status_hidup <> 'meninggal')`
 
 /** When its carrier's days began. */
-export const WAITS_SINCE = sql<Date>`coalesce(k.dikirim_desa, k.created_at)`
+export const WAITS_SINCE = sql<Date>`coalesce(k.dikirim_desa, k.ditunda_sampai, k.created_at)`
 
 /** The notice waits on paper, for whichever officer. */
 export const IS_WAITING = sql`k.kanal = 'surat' and k.status = 'antre' and k.kode <> all (${NEWS}::text[])

@@ -115,7 +115,9 @@ function writeNotices(bahasa: Bahasa, { notices, isForFamily }: Letter, details:
     .filter(({ message }) => Object.values(message).some(Boolean))
   return [...Map.groupBy(said, ({ message }) => JSON.stringify(message)).values()].flatMap((same) => {
     const people = new Map(same.map(({ notice }) => [notice.individu_id, formatName(bahasa, notice)]))
-    const nama = isForFamily ? new Intl.ListFormat(bahasa).format(people.values()) : null
+    // the reader's name above a death would read as that of the dead
+    const isDeath = same.some(({ notice }) => details.deaths.has(notice.kabar_id))
+    const nama = isForFamily && !isDeath ? new Intl.ListFormat(bahasa).format(people.values()) : null
     return same.slice(0, 1).map(({ message }) => ({ ...message, nama }))
   })
 }
@@ -123,12 +125,19 @@ function writeNotices(bahasa: Bahasa, { notices, isForFamily }: Letter, details:
 function writeMessage(
   bahasa: Bahasa,
   notice: Surat,
-  { outcomes, aid, changes, isByOffice }: Details,
+  { outcomes, aid, changes, deaths, isByOffice }: Details,
 ): Message {
   const { kode, isOpen, isDead, kabar_id, surat_id } = notice
   const outcome = outcomes.get(kabar_id)
   if (!isOpen && !outcome)
     return { ...NO_MESSAGE, kata: formatText(bahasa, `suratKabar.${isDead ? 'netralKeluarga' : 'netral'}`) }
+  const nama = deaths.get(kabar_id)
+  if (nama)
+    return {
+      ...NO_MESSAGE,
+      hasil: formatText(bahasa, 'suratKabar.duka', { nama }),
+      kata: sayOpenly(bahasa, notice),
+    }
   if (isDead)
     return {
       ...NO_MESSAGE,

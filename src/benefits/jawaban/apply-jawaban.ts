@@ -12,6 +12,7 @@ import { determine } from '../penetapan/month/determine-usulan.ts'
 import { DTKS } from '../penetapan/rule.ts'
 import type { RecordingAct } from '../../core/perkara/recorded/pencatatan.ts'
 import { alasanKementerian } from '../../intake/usulan/alasan.ts'
+import { deferListings } from './defer-listings.ts'
 import { isStop } from './efek.ts'
 import { IS_WAITING } from './find-stored.ts'
 import { isForFamily, type Jawaban } from './jawaban.ts'
@@ -109,7 +110,13 @@ async function endCases(
   const plain = <const K extends string>(jenis: string, ke: K) => stepsTo(jenis, ke).map(({ step }) => step)
   const reasoned = <const K extends string>(jenis: string, ke: K) =>
     stepsTo(jenis, ke).map(({ step, reason }) => ({ ...step, ...reason }))
-  await determine.take(act, [...plain('usulan', 'ditetapkan'), ...reasoned('usulan', 'tidak_ditetapkan')])
+  const granted = plain('usulan', 'ditetapkan')
+  await determine.take(act, [...granted, ...reasoned('usulan', 'tidak_ditetapkan')])
+  await deferListings(
+    act,
+    kode_kabkota,
+    granted.map(({ perkara_id }) => perkara_id),
+  )
   await endAid.take(act, [...plain('kelayakan', 'layak'), ...reasoned('kelayakan', 'dikecualikan')])
   const decided = plain('pbi', 'ditetapkan')
   await determinePbi.take(act, [...decided, ...plain('pbi', 'aktif'), ...reasoned('pbi', 'ditolak')])

@@ -49,8 +49,10 @@ export async function findTasks(act: Act, most: number): Promise<(Task & { jumla
   return rows
 }
 
-/** A task is due two weeks after its answer was recorded. */
-export const DUE_TASKS = sql<{ due: Date }>`select dicatat_pada + interval '14 days' as due from (${OPEN}) t`
+/** A task is due two weeks after its answer was recorded. Those of one family share its row in the inbox. */
+export const DUE_TASKS = sql<{
+  due: Date
+}>`select dicatat_pada + interval '14 days' as due, individu_id from (${OPEN}) t`
 
 /** An officer has looked into a task, and says what came of it. It changes nobody's aid. Problem jawaban.tidak_ada. */
 export const closeTugasJawaban = defineOfficeAct('jawaban', 'closeTugasJawaban', {

@@ -166,6 +166,11 @@ test('a letter that was not signed in time: the consent holds, and the next mont
   const april = { kode_kabkota: '3201', periode: '2027-04', kegiatan: 'kelayakan' } as const
   await act(regency, 'sistem', (a) => rollOver(a, april))
   assert.equal(await statusOf(id), 'disetujui')
+  const told = await testDb.owner.query(
+    "select from kabar where perkara_id = $1 and kode = 'kelayakan.disetujui'",
+    [id],
+  )
+  assert.equal(told.rowCount, 1, 'she is not told twice')
   await testDb.setJam('2027-05-03T09:00:00+07:00')
   await signLetter(regency, '2027-05', '2027-05-03')
   assert.equal(await statusOf(id), 'disahkan')

@@ -27,6 +27,8 @@ export interface NewKabar {
   kode_kabkota: string
   /** Only for the correction of a notice: it goes on paper if that one did, and never if that one was news. */
   corrects?: 'letter' | 'news'
+  /** It decides nothing, although others of its code do, so nobody carries a letter for it. */
+  isNews?: boolean
   /** It goes to the number that `savePhoneOnRecord` has stored. */
   isToRecord?: boolean
 }
@@ -77,7 +79,7 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
     kode_desa: more.kode_desa,
     kode_kabkota: more.kode_kabkota,
     pembawa: known.get(individu_id)?.isSealed ? 'tim' : pembawa,
-    kanal: more.isToRecord ? 'sms' : chooseKanal(kode, more.corrects, known.get(individu_id)),
+    kanal: more.isToRecord ? 'sms' : chooseKanal(kode, more, known.get(individu_id)),
     antar: chooseRoute(needs.of(individu_id, perkara_id === null ? [] : [perkara_id]), kode),
   }))
   await insertRows(act.tx, 'kabar', await markFollowed(act, notices), sql`do nothing`)
@@ -103,10 +105,10 @@ const OPEN_ON_PAPER = codesWhere(({ paper, closed }) => paper === true && closed
 
 function chooseKanal(
   kode: KodeKabar,
-  corrects: NewKabar['corrects'],
+  { corrects, isNews }: Pick<NewKabar, 'corrects' | 'isNews'>,
   person: Addressee | undefined,
 ): 'sms' | 'surat' | 'halaman' {
-  if (NEWS.includes(kode) || corrects === 'news') return person?.hasSms ? 'sms' : 'halaman'
+  if (NEWS.includes(kode) || isNews || corrects === 'news') return person?.hasSms ? 'sms' : 'halaman'
   // an SMS speaks to the person; only the report of their death must reach their telephone, because it may be false
   const isForFamily = person?.isDead && kode !== 'individu.kabar_duka'
   const needsPaper = LETTER_ONLY.includes(kode) || corrects === 'letter' || isForFamily

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { langOf, say } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 import { familyHref } from '../../../core/penduduk/keluarga/family-href.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 import { daysUntil, formatDay, formatMinute } from '../../../core/periode/clock.ts'
@@ -41,6 +42,7 @@ interface Props {
 export function KabarPage(props: Props): VNode {
   const { letters, prints, deliveries, stack } = props
   const hasStack = stack.jumlah + stack.prints.length > 0
+  const elsewhere = sumBy(prints, (one) => (one.cetakan_id === props.cetakan_id ? 0 : one.jumlah))
   const recorded = deliveries.map(({ diserahkan_id, sampai_pada, jumlah }) => [
     formatMinute(sampai_pada),
     say('surat_jumlah', { jumlah }),
@@ -53,6 +55,7 @@ export function KabarPage(props: Props): VNode {
         {props.hasKartu && <a href={KARTU_PAGE}>{say('menu.kartu')}</a>}
       </div>
       {hasStack && <Stack {...stack} />}
+      {elsewhere > 0 && <p>{say('surat_cetakan_lain', { jumlah: elsewhere })}</p>}
       {prints.length > 0 && <Prints {...props} />}
       {letters.length === 0 ? !hasStack && <p>{say('surat_habis')}</p> : <PrintForm {...props} />}
       {recorded.length > 0 && <Sections sections={[{ title: say('surat_sudah_dicatat'), rows: recorded }]} />}

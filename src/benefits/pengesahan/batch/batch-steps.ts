@@ -39,11 +39,12 @@ export const KELAYAKAN_BATCH = {
   dissolveBatch: defineAct(kelayakan, 'dissolveBatch', {
     ke: { disetujui: {} },
     ...through('dissolveBatch'),
+    kabar: null,
   }),
   recordPengesahan: defineAct(kelayakan, 'recordPengesahan', {
     ke: { disahkan: {} },
     ...through('recordPengesahan'),
   }),
-  rollOver: defineAct(kelayakan, 'rollOver', { ke: { disetujui: {} }, ...through('rollOver') }),
+  rollOver: defineAct(kelayakan, 'rollOver', { ke: { disetujui: {} }, ...through('rollOver'), kabar: null }),
   recordPenyerahan: defineAct(kelayakan, 'recordPenyerahan', { ke: { disahkan: {} }, ...HANDED_OVER }),
 }

@@ -969,6 +969,7 @@ export const COLUMNS = {
     dikirim_desa: 'timestamp with time zone',
     dibaca_pada: 'timestamp with time zone',
     usang: 'boolean',
+    ditunda_sampai: 'timestamp with time zone',
   },
   kantor: {
     kantor_id: 'uuid',

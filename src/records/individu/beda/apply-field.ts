@@ -10,6 +10,9 @@ import { findDwellings, isOfDwelling } from '../../../intake/impor/register/dwel
 import { findHiding } from '../../../intake/impor/store/find-hiding.ts'
 import { listChanges, tellChange } from '../events/tell-change.ts'
 
+/** A file brings these up to date for thousands. Where aid depends on one, it is not routine and gets its letter. */
+const NEWS_FIELDS: readonly Field[] = ['pekerjaan', 'pendidikan']
+
 /**
  * Writes one field as these rows have it, or as it was before if their file was taken back. Returns the ids of the events
  * that it left out, because they are routine no longer or the register has changed since.
@@ -80,6 +83,7 @@ async function changePeople(
       kode_kabkota,
       own.map((row) => row.individu_id),
       listChanges({}, { [field]: own[0]?.menjadi[field] }),
+      { isNews: NEWS_FIELDS.includes(field) },
     )
   }
 }

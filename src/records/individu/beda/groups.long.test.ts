@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { fillForm } from '../../../../test/support/acts/forms.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
+import { readLetterTexts } from '../../../../test/support/files/pdf-text.ts'
 import { createRegisterDesk, type RegisterRow } from '../../../../test/support/files/register-files.ts'
 import { clientOf } from '../../../../test/support/office-client.ts'
 import { act, actor, createRegency, DESA, DESA_LAIN, runWithout } from '../../../../test/support/regency.ts'
@@ -118,6 +119,27 @@ test('a repeated or vaguer file raises nothing, and a village can’t tell that 
   assert.match(JSON.stringify(await told(other)), /"berubah":0/)
 })
 
+test('her letter tells of a file’s correction of her health beside a pregnancy of the same day', async () => {
+  const rows = await settle(1, { disabilitas: 'berjalan' })
+  const [individu_id] = await idsOf(rows)
+  await store(change(rows, { disabilitas: 'netra' }), LATER)
+  const beda_dipilih = (await listTasks()).map(({ href = '' }) => /[0-9a-f-]{36}/.exec(href)?.[0])
+  const bukti = 'Surat puskesmas'
+  assert.equal(
+    await post('budi', 'beda/decideBeda', { beda_dipilih, putusan_beda: 'diterapkan', bukti }),
+    200,
+  )
+  assert.equal(
+    await post('budi', 'individu/recordKehamilan', { individu_id, perkiraan_lahir: '2027-03-01', bukti }),
+    200,
+  )
+  const { rawPayload } = await ask('budi', 'GET', `/petugas/kabar/surat.pdf?individu_id=${individu_id}`)
+  assert.match(
+    readLetterTexts(rawPayload).join(),
+    /kehamilan Anda diubah.*kesehatan atau disabilitas Anda diubah/,
+  )
+})
+
 test('RT and RW in proposals are stored and leave with the file, and a birthplace waits for a verifier', async () => {
   const rows = await settle(2)
   const ids = await idsOf(rows)
@@ -151,6 +173,10 @@ test('each field is one decision after 30 rows, is not asked twice, and is undon
   assert.doesNotMatch(await decide('Lantai'), /<summary>Baca/, 'the rows are not folded away')
   await decide('Dinding', 'diabaikan')
   assert.deepEqual(new Set(await readFact(ids, 'pekerjaan')), new Set([9]))
+  const told = await testDb.owner.query('select distinct kanal from kabar where individu_id = any ($1)', [
+    ids,
+  ])
+  assert.deepEqual(told.rows, [{ kanal: 'halaman' }], 'a job that moves no aid makes no letter')
   assert.match(await open('agus', `/petugas/impor/${impor_id}`), /verifikator hanya: Lantai, Pekerjaan/)
   await store(file, { tanggal: '2026-11-05' })
   assert.deepEqual(await waiting(), [])

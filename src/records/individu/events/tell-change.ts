@@ -12,6 +12,7 @@ export async function tellChange(
   kode_kabkota: string,
   people: readonly string[],
   berubah: readonly StoredChange[],
+  { isNews } = { isNews: false },
 ): Promise<void> {
   // a letter that names a change also names its day
   const since = berubah.length > 0 ? startOfDate(dateOf(act.now)) : new Date(0)
@@ -20,12 +21,12 @@ export async function tellChange(
     where individu_id = any (${people}::uuid[]) and kode_kabkota = ${kode_kabkota} and status_hidup = 'hidup'
       and digabung_ke is null and not exists (select from kabar k where k.individu_id = i.individu_id
         and k.kode_kabkota = i.kode_kabkota and k.kode_desa = i.kode_desa
-        and k.kode = 'individu.berubah' and k.status = 'antre' and k.dicetak_pada is null
+        and k.kode = 'individu.berubah' and k.status = 'antre' and k.kanal <> 'halaman' and k.dicetak_pada is null
         and k.created_at >= ${since} and coalesce(k.berubah, '') = ${berubah.join(' ')})`.execute(act.tx)
   const notice = { kode: 'individu.berubah', pembawa: 'desa', periode: periodeOf(act.now), berubah } as const
   await insertKabar(
     act,
-    rows.map((row) => ({ ...notice, ...row, kode_kabkota })),
+    rows.map((row) => ({ ...notice, ...row, kode_kabkota, isNews })),
   )
 }
 

@@ -46,10 +46,15 @@ export async function followKematian(act: Act, said: NewKeterangan): Promise<'hi
     (await findHead(act, person)).map((one) => ({
       ...one,
       ...notice,
-      kabar_id: uuidFrom('kabar_duka', said.keterangan_id),
+      kabar_id: deathNoticeId(said.keterangan_id),
     })),
   )
   return status
+}
+
+/** The id of the family's notice, from the statement by which the death took effect. */
+export function deathNoticeId(keterangan_id: string): string {
+  return uuidFrom('kabar_duka', keterangan_id)
 }
 
 /** The notice of a wrong death is cancelled, or corrected if it may have arrived. */
@@ -59,7 +64,7 @@ async function retractKabarDuka(
   keterangan_id: string,
 ): Promise<void> {
   const { rows } = await sql<{ isPrinted: boolean }>`update kabar set status = 'batal'
-    where kabar_id = ${uuidFrom('kabar_duka', keterangan_id)} and kode_kabkota = ${kode_kabkota} and status = 'antre'
+    where kabar_id = ${deathNoticeId(keterangan_id)} and kode_kabkota = ${kode_kabkota} and status = 'antre'
     returning cetakan_id is not null as "isPrinted"`.execute(act.tx)
   if (rows.some(({ isPrinted }) => !isPrinted)) return
   const notice = { kode: 'individu.masih_hidup', pembawa: 'desa', periode: periodeOf(act.now) } as const
