@@ -14,18 +14,18 @@ const RUNS = [
     hasMinistry: true,
     months: 2,
     visits: 17,
-    most: { deskHours: 11.5, headHours: 1.7, letters: 45, first: 15.1, repeated: 0, withRtRw: 0 },
+    most: { deskHours: 11, headHours: 1.6, letters: 45, first: 15.1, repeated: 0, withRtRw: 0 },
   },
   {
     hasMinistry: false,
     months: 1,
     visits: 8,
     // a file of a later day says anew who receives, which is one note for the head of a whole regency
-    most: { deskHours: 7, headHours: 1.3, letters: 40, first: 10.1, repeated: 0.03, withRtRw: 0.03 },
+    most: { deskHours: 6.8, headHours: 1.1, letters: 35, first: 10.1, repeated: 0.03, withRtRw: 0.03 },
   },
 ]
-/** The ministry's ranking, and the wait for the insurer's answer. */
-const UNPLAYED = ['desil (no handler)', 'pbi.didaftarkan_bpjs (no handler)']
+/** The wait for the insurer's answer. */
+const UNPLAYED = ['pbi.didaftarkan_bpjs (no handler)']
 
 for (const { hasMinistry, months, visits, most } of RUNS)
   test(`${hasMinistry ? 'with' : 'without'} the ministry, an office’s work has not grown, and each lie reaches a second officer`, async () => {

@@ -47,7 +47,13 @@ export const CASE_HANDLERS: Readonly<Record<string, Handler>> = {
     return fed.length > 0 ? { ke: 'diusulkan_tidak_layak', ...WELL_OFF } : { ke: 'layak' }
   }),
   'kelayakan.diusulkan_tidak_layak': step('confirmKelayakan', () => ({ ke: 'disetujui', ...WELL_OFF })),
-  'keberatan.diajukan': step('reviewKeberatan', () => ({ alasan: 'tolak' })),
+  'keberatan.diajukan': step('reviewKeberatan', ({ office }, { perkara_id }) => ({
+    alasan: 'tolak',
+    ...(!office.hasMinistry && {
+      nomor_penerusan: `460/${perkara_id.slice(0, 8)}`,
+      tanggal_penerusan: office.today,
+    }),
+  })),
   'keberatan.ditelaah': (world, ...item) =>
     (world.office.hasMinistry ? decideKeberatan : forwardKeberatan)(world, ...item),
   'keberatan.diteruskan': recordedStep('answerKeberatan', DISMISSED),

@@ -1,8 +1,9 @@
+import assert from 'node:assert/strict'
 import { KABAR_PDF } from '../../../src/administration/surat/kabar-address.ts'
 import { NEEDS } from '../../../src/core/form/need-question.ts'
 import { dwellingOf } from '../../../src/demo/simulasi/month/visits.ts'
 import { BUKTI } from '../years/life-events.ts'
-import { getRow, type Handler, linkedId, queryOf } from './world.ts'
+import { drawFamily, getRow, type Handler, idOf, linkedId, queryOf } from './world.ts'
 
 /** Visits, answers and letters. */
 export const FAMILY_HANDLERS: Readonly<Record<string, Handler>> = {
@@ -41,6 +42,26 @@ export const FAMILY_HANDLERS: Readonly<Record<string, Handler>> = {
       hasil_pengasuhan: 'diasuh',
       bukti: BUKTI,
     }),
+  kuasa: ({ office }, nama, matter) =>
+    office.post(nama, 'individu/recordKuasa', {
+      individu_id: matter.individu_id,
+      cara_terima: queryOf(matter)['cara_terima'] ?? 'sendiri',
+      ditanya_sendirian: true,
+    }),
+  async penahanan(world, nama, { individu_id }) {
+    const { office } = world
+    const held = await office.query(
+      `select from penahanan where individu_id = $1 and sebab = 'anak'`,
+      individu_id,
+    )
+    assert.ok(held.length > 0, 'only the next list replaces a dead payee')
+    const [guardian] = drawFamily(world, ({ members }) => !members[0]?.slip).members
+    await office.post(nama, 'individu/recordKuasa', {
+      individu_id,
+      cara_terima: 'wali',
+      wakil_id: idOf(world, guardian),
+    })
+  },
   ditanya({ office, residents }, nama, { individu_id }) {
     const born = residents.get(individu_id ?? '')?.tanggal_lahir ?? office.today
     const age = Number.parseInt(office.today, 10) - Number.parseInt(born, 10)

@@ -4,6 +4,7 @@ import { countStops } from '../../../src/benefits/jawaban/jawaban.ts'
 import { findTasks } from '../../../src/benefits/jawaban/tasks.ts'
 import { chooseBerkasBpjs } from '../../../src/benefits/pbi/bpjs/deliver-bpjs.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
+import { findUnranked } from '../../../src/records/individu/ranking/unranked-store.ts'
 import { BUPATI, readSurat, sign } from '../aid/pengesahan.ts'
 import { act } from '../regency.ts'
 import { BUKTI } from '../years/life-events.ts'
@@ -66,8 +67,9 @@ export const MONTH_HANDLERS: Readonly<Record<string, Handler>> = {
       ...createDokumen(world),
     })
   },
-  async sisa_jawaban({ office }, nama) {
-    const [task] = await act(office.regency, signIn(nama), (own) => findTasks(own, 1))
+  async sisa_jawaban({ office, listed }, nama, { individu_id }) {
+    const open = await act(office.regency, signIn(nama), (own) => findTasks(own, listed.length))
+    const task = open.find((one) => one.individu_id === individu_id)
     await office.post(nama, 'jawaban/closeTugasJawaban', {
       tugas_id: task?.jawaban_id,
       nomor_tugas: task?.nomor,
@@ -80,6 +82,16 @@ export const MONTH_HANDLERS: Readonly<Record<string, Handler>> = {
       await world.office.post(nama, 'peserta/deliverBerkasBpjs', { berkas_bpjs_id, ...createDokumen(world) })
   },
   tanya_desil: ({ office }, nama) => office.post(nama, 'desil/askDesil', {}),
+  async desil({ office, listed }, nama) {
+    const waiting = await act(office.regency, signIn(nama), (own) => findUnranked(own, listed.length))
+    // the same four deciles as in the imported file
+    for (const [at, { individu_id }] of waiting.entries())
+      await office.post(nama, 'desil/rankKeluarga', {
+        individu_id,
+        desil: 1 + (at % 4),
+        sumber_desil: 'DTSEN',
+      })
+  },
   temuan_bayar: answerFindings,
   tanya_penyalur: answerFindings,
   susulan: (world, _, matter) =>

@@ -115,7 +115,8 @@ export class Officers {
       alike.map((matter, at): [string, Waiting] => {
         const { name: source, cost, isMore } = matter
         assert.ok(!isMore, `${source} has more items than an inbox counts`)
-        const key = `${about} ${at}`
+        // the oldest is done first, and the others must keep their keys or they would count again
+        const key = `${about} ${alike.length - at}`
         const load = scaleItem(matter, REGENCY_FAMILIES / listed.length)
         const obstacle = source in HANDLERS ? this.#refusals.get(key) : 'no handler'
         const isDated = cost.class !== 'opportunity'
