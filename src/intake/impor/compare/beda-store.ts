@@ -10,7 +10,7 @@ import { dueAfter } from '../../../core/work/work.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { type Beda, type Hal, STAYS, WORK } from './beda.ts'
 import type { FieldStates } from './field-states.ts'
-import { followOlder } from './follow-older.ts'
+import { findRepeats, followOlder } from './follow-older.ts'
 import { type Sorted, sortWork } from './sort-work.ts'
 import { isSecretRow } from '../read/values/wish.ts'
 import { type Placed, readPrograms } from '../register/aid.ts'
@@ -142,13 +142,18 @@ async function addWork(act: Act, impor: Impor, list: readonly Beda[]): Promise<v
   )
   const sorted = await sortWork(act, list, older, impor.tanggal)
   const { work, replaced } = followOlder(sorted, older, impor.tanggal)
-  if (replaced.length > 0)
-    await sql`update impor_beda set pengganti_id = ${impor_id}
-      where beda_id = any (${replaced.map((one) => one.beda_id)}::uuid[]) and ${inRegency(act.tx)}
-        and beda_id::text || baris::text = any (${replaced.map((one) => `${one.beda_id}${one.baris}`)}::text[])`.execute(
-      act.tx,
-    )
+  await putBehind(act, impor_id, replaced)
   await insertBeda(act, impor, work, dueAfter(act.now, DUE_DAYS))
+}
+
+/** These differences are not asked, unless that file is taken back. */
+async function putBehind({ tx }: Act, impor_id: string, list: readonly StoredBeda[]): Promise<void> {
+  if (list.length === 0) return
+  await sql`update impor_beda set pengganti_id = ${impor_id}
+    where beda_id = any (${list.map((one) => one.beda_id)}::uuid[]) and ${inRegency(tx)}
+      and beda_id::text || baris::text = any (${list.map((one) => `${one.beda_id}${one.baris}`)}::text[])`.execute(
+    tx,
+  )
 }
 
 /** Lines for what storing has done itself, where the comparison has left none. */
@@ -303,7 +308,8 @@ export async function eraseBeda(
 }
 
 /** The file is taken back: its open work ends, older work is open again, and a verifier is asked to undo what was applied. */
-export async function withdrawBeda({ tx, now }: Act, impor_id: string): Promise<void> {
+export async function withdrawBeda(act: Act, impor_id: string): Promise<void> {
+  const { tx, now } = act
   // the fields that were applied in groups are undone in groups, and no others
   await sql`update impor_beda set hasil = 'diterapkan', pengganti_id = null,
       kolom = replace(regexp_replace(kolom::text, '"(sampel|penuh|sendiri)"', '"diabaikan"', 'g'), '"diterapkan"', '"sampel"')::jsonb
@@ -312,8 +318,14 @@ export async function withdrawBeda({ tx, now }: Act, impor_id: string): Promise<
   await sql`update impor_beda
     set ditarik = true, tenggat = case when hasil = 'diterapkan' then ${dueAfter(now, DUE_DAYS)}::timestamptz end
     where impor_id = ${impor_id} and not ditarik and ${inRegency(tx)}`.execute(tx)
-  await sql`update impor_beda set pengganti_id = null
-    where tenggat is not null and pengganti_id = ${impor_id} and ${inRegency(tx)}`.execute(tx)
+  const { rows } = await sql<Pick<Row, 'beda_id' | 'impor_id'>>`update impor_beda set pengganti_id = null
+    where tenggat is not null and pengganti_id = ${impor_id} and ${inRegency(tx)} returning beda_id, impor_id`.execute(
+    tx,
+  )
+  if (new Set(rows.map((row) => row.impor_id)).size < 2) return
+  const ids = rows.map(({ beda_id }) => beda_id)
+  const opened = await findBeda(act, sql`b.beda_id = any (${ids}::uuid[]) and not b.ditarik and ${IS_OPEN}`)
+  for (const [older, repeats] of findRepeats(opened)) await putBehind(act, older, repeats)
 }
 
 function inRange({ tx }: Act, { impor_id }: Impor, rows: readonly { baris: number }[]): RawBuilder<unknown> {

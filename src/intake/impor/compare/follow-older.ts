@@ -20,7 +20,10 @@ export function followOlder(
   const replaced: StoredBeda[] = []
   const work = events.flatMap((event) => {
     const [pengganti_id, ...others] = new Set(
-      event.map((one) => alike(one).find((old) => isAsked(one, old))?.impor_id),
+      event.map(
+        (one) =>
+          alike(one).find((old) => isAsked({ ...one, keluarga_id: one.person.keluarga_id }, old))?.impor_id,
+      ),
     )
     if (pengganti_id && others.length === 0) return event.map((one): Sorted => ({ ...one, pengganti_id }))
     const covered = event.flatMap((one) => listCovered(one, alike(one), tanggal))
@@ -31,12 +34,31 @@ export function followOlder(
   return { work, replaced }
 }
 
+/** Of differences that have opened together, the events that repeat an older file's, by the file that they wait behind. */
+export function findRepeats(opened: readonly StoredBeda[]): Map<string, StoredBeda[]> {
+  const oldestFirst = opened.toSorted(
+    (a, b) => a.tanggal.localeCompare(b.tanggal) || a.impor_id.localeCompare(b.impor_id),
+  )
+  const asked = new Map<string, StoredBeda[]>()
+  const behind = new Map<StoredBeda, string>()
+  const keyOf = ({ individu_id, hal }: StoredBeda): string => `${individu_id} ${hal}`
+  const findFile = (one: StoredBeda): string | undefined =>
+    asked.get(keyOf(one))?.find((old) => old.impor_id !== one.impor_id && isAsked(one, old))?.impor_id
+  for (const event of Map.groupBy(oldestFirst, (one) => one.beda_id).values()) {
+    const [file, ...others] = new Set(event.map(findFile))
+    for (const one of event)
+      if (file && others.length === 0) behind.set(one, file)
+      else asked.set(keyOf(one), [...(asked.get(keyOf(one)) ?? []), one])
+  }
+  return Map.groupBy(behind.keys(), (one) => behind.get(one) ?? '')
+}
+
 /** The older one must still be applicable: neither her family nor her stored address has changed since. */
-function isAsked(one: Beda, old: StoredBeda): boolean {
+function isAsked(one: Omit<Beda, 'person'> & Pick<StoredBeda, 'keluarga_id'>, old: StoredBeda): boolean {
   const names = fieldsOf(one.menjadi)
   return (
     old.isOpen &&
-    old.keluarga_id === one.person.keluarga_id &&
+    old.keluarga_id === one.keluarga_id &&
     old.semula.alamat === one.semula.alamat &&
     names.every(
       (name) => name in old.menjadi && old.kolom?.[name] !== 'diterapkan' && isRepeat(name, one, old),

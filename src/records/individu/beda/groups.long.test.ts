@@ -198,10 +198,13 @@ test('an open difference is asked once in any order, and stays when its first fi
   ]
   const impor_id = await store(file, LATER)
   const before = [await listTasks(), await listBatches()]
-  await store(change(file, { rt: '2' }).toReversed(), { tanggal: '2026-11-05' })
+  const second = await store(change(file, { rt: '2' }).toReversed(), { tanggal: '2026-11-05' })
+  await store(change(file, { rt: '2' }), { tanggal: '2026-11-06' })
   assert.deepEqual([await listTasks(), await listBatches()], before)
-  await takeBack(impor_id)
-  assert.deepEqual(await waiting(), ['Alamat 1/1', 'sendiri'])
+  for (const taken of [impor_id, second]) {
+    await takeBack(taken)
+    assert.deepEqual(await waiting(), ['Alamat 1/1', 'sendiri'])
+  }
 })
 
 test('people on two cards are one group unless aid depends on the card, and no repeat asks again', async () => {
