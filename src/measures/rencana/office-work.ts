@@ -75,6 +75,9 @@ export function listMonthWork(c: Cells, hasMinistry: boolean): Expected[] {
 /** Of the people without a NIK, the share whose family has nobody else to be paid. */
 const BLOCKING = 0.1
 
+/** Of the people on two cards, the share assumed to decide a payee or an amount. The others are one batch. */
+const MOVING_AID = 0.25
+
 /** A first import. Half of its duplicates have the same NIK, and two officers judge each of the others. */
 export function listImportWork(c: Cells): Expected[] {
   const people = (...shares: number[]): Term => multiply(c.keluarga_rencana, PEOPLE_A_FAMILY, ...shares)
@@ -90,8 +93,14 @@ export function listImportWork(c: Cells): Expected[] {
     expectWork(
       'verifikator',
       'beda',
-      'Memutuskan orang yang ada di dua KK',
-      people(IMPORTED.duplicates, 0.5),
+      'Memutuskan orang di dua KK yang memengaruhi bantuan',
+      people(IMPORTED.duplicates, 0.5, MOVING_AID),
+    ),
+    expectWork(
+      'verifikator',
+      'beda_kolom',
+      'Membaca orang lain di dua KK, sekali putus',
+      people(IMPORTED.duplicates, 0.5, 1 - MOVING_AID),
     ),
     expectWork(
       'verifikator',

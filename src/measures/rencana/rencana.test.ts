@@ -62,8 +62,9 @@ test('the office’s hours are its expected items times their declared minutes, 
   assert.match(page, /^Jam meja di dinas, sebulan \| 67,8 jam$/m)
   // 390 letters × 6.5: in 435 villages each goes alone
   assert.match(page, /^Penyerahan surat di desa.* \| 42,3 jam$/m)
-  // 15 + 2 + 70 × 5 + 192.5 × 1
-  assert.match(page, /^Impor pertama: tugas bertenggat \| 9,3 jam$/m)
+  // 15 + 2 + 70 × 5 + 48.1 × 1, and one batch of 144.4 × 1 + 5
+  assert.match(page, /^Memutuskan orang di dua KK.* \| 48(,1)? × 1 menit/m)
+  assert.match(page, /^Impor pertama: tugas bertenggat \| 9,4 jam$/m)
   assert.match((await ask('agus', 'GET', '/petugas/rencana')).body, /asumsi, belum pernah diukur di kantor/)
 })
 
