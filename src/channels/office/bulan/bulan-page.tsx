@@ -34,6 +34,7 @@ export function MonthPage(props: MonthPageProps): VNode {
           {steps[at] && <OpenStep {...props} step={steps[at]} />}
           <OwnTurns {...props} />
           <Sections sections={isUnfinishedFirst ? [...unfinished, ...checks] : checks} />
+          {props.hasCounts && <p class="hint">{say('bulan.yang_dihitung')}</p>}
         </div>
         <div class="counts">
           <Sections sections={isUnfinishedFirst ? last : [...unfinished, ...last]} />

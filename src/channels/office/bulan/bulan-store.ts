@@ -15,6 +15,7 @@ import { isWithin } from '../../../core/perkara/queue/queue-store.ts'
 import { findRefusalsIn } from '../../../benefits/verifikasi/family-refusals.ts'
 import { hidesPersonSql } from '../../../core/perkara/secret.ts'
 import { isUnaskedSql, UNFINISHED } from '../../../benefits/pengesahan/batch/unfinished.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 
 /** Where a case stands on its way through the month. */
 export type Phase =
@@ -70,11 +71,15 @@ function listPhases(act: Act, list: BatchAsk): [Phase, Condition][] {
 const ANSWER = sql`(select e.ke from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
   and e.tindakan in ('determine', 'takeBackDecision') order by e.urutan desc limit 1)`
 
-function casesSql(act: Act, { kegiatan, kode_kabkota }: BatchAsk): RawBuilder<unknown> {
+/** `own`: those that the officer may count. `shared`: the regency's, without protected people, whoever asks. */
+type Whose = 'own' | 'shared'
+
+function casesSql(act: Act, { kegiatan, kode_kabkota }: BatchAsk, whose: Whose = 'own'): RawBuilder<unknown> {
   const { jenis, jalur } = BATCH_KINDS[kegiatan]
+  const isShared = whose === 'shared'
   return sql`perkara p where p.kode_kabkota = ${kode_kabkota} and p.jenis = ${jenis} and p.jalur = any (${jalur}::text[])
-    and ${act.actor.desa === '' ? sql`true` : isWithin(act.actor.tugas)}
-    and ${isSignatory(act) ? sql`p.segel = 0 and not ${hidesPersonSql()}` : sql`true`}`
+    and ${isShared || act.actor.desa === '' ? sql`true` : isWithin(act.actor.tugas)}
+    and ${isShared || isSignatory(act) ? sql`p.segel = 0 and not ${hidesPersonSql()}` : sql`true`}`
 }
 
 export const ENDORSED: readonly Phase[] = ['sah', 'dikirim', 'diterima', 'ditolak']
@@ -82,26 +87,44 @@ export const ENDORSED: readonly Phase[] = ['sah', 'dikirim', 'diterima', 'ditola
 const ANSWERED: readonly Phase[] = ['diterima', 'ditolak']
 
 /** The phases in which any case waits. It counts none. */
-export async function findPhases(act: Act, list: BatchAsk): Promise<Set<Phase>> {
+export function findPhases(act: Act, list: BatchAsk): Promise<Set<Phase>> {
+  return probePhases(act, list, 'own', (phase) => !ANSWERED.includes(phase))
+}
+
+/** The same for the cases that set the month's step. `among`: no case waits in any other phase. */
+export function findSharedPhases(act: Act, list: BatchAsk, among?: ReadonlySet<Phase>): Promise<Set<Phase>> {
+  return probePhases(act, list, 'shared', (phase) => among?.has(phase) ?? !ANSWERED.includes(phase))
+}
+
+/** Whether the ministry has decided any of those cases. */
+export async function hasAnswer(act: Act, list: BatchAsk): Promise<boolean> {
+  const answered = listPhases(act, list).flatMap(([phase, holds]) => (ANSWERED.includes(phase) ? holds : []))
+  const first = sql`select from ${casesSql(act, list, 'shared')} and (${sql.join(answered, sql` or `)}) limit 1`
+  return (await readAs(act, 'shared', first)).length > 0
+}
+
+async function probePhases(
+  act: Act,
+  list: BatchAsk,
+  whose: Whose,
+  isAsked: (phase: Phase) => boolean,
+): Promise<Set<Phase>> {
   const probes = listPhases(act, list)
-    .filter(([phase]) => !ANSWERED.includes(phase))
+    .filter(([phase]) => isAsked(phase))
     .map(
       ([phase, holds]) =>
-        sql`(select ${sql.lit(phase)} as phase from ${casesSql(act, list)} and ${holds}
+        sql`(select ${sql.lit(phase)} as phase from ${casesSql(act, list, whose)} and ${holds}
           order by p.status, p.tenggat limit 1)`,
     )
-  const { rows } = await sql<{ phase: Phase }>`${sql.join(probes, sql` union all `)}`.execute(act.tx)
+  if (probes.length === 0) return new Set()
+  const rows = await readAs(act, whose, sql<{ phase: Phase }>`${sql.join(probes, sql` union all `)}`)
   return new Set(rows.map(({ phase }) => phase))
 }
 
-/** Whether the ministry has decided any case of the list. */
-export async function hasAnswer(act: Act, list: BatchAsk): Promise<boolean> {
-  const answered = listPhases(act, list).flatMap(([phase, holds]) => (ANSWERED.includes(phase) ? holds : []))
-  const { rows } =
-    await sql`select from ${casesSql(act, list)} and (${sql.join(answered, sql` or `)}) limit 1`.execute(
-      act.tx,
-    )
-  return rows.length > 0
+function readAs<Row>(act: Act, whose: Whose, query: RawBuilder<Row>): Promise<Row[]> {
+  const read = async (): Promise<Row[]> => (await query.execute(act.tx)).rows
+  const seesLess = act.actor.desa !== '' || isSignatory(act)
+  return whose === 'shared' && seesLess ? withScope(act, SCOPE.allCases, read) : read()
 }
 
 export async function isPractice({ tx }: Act): Promise<boolean> {

@@ -7,6 +7,7 @@ import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/off
 import { createPengesahanTest, freeze, print, scan, upload } from '../../../../test/support/aid/pengesahan.ts'
 import {
   act,
+  DESA_LAIN,
   type OfficerName,
   runWithout,
   WINDOW_CLOSED,
@@ -40,6 +41,11 @@ async function sees(who: OfficerName, words: RegExp, button?: string, query = ''
   )
   for (const { href } of buttons) await open(who, href)
   return buttons[0]?.href ?? ''
+}
+
+async function assertStep(step: number): Promise<void> {
+  for (const who of ['hendra', 'budi', 'surya', 'rina'] as const)
+    assert.match(await open(who, '/petugas/bulan'), new RegExp(`aria-current="step"><b>${step} `), who)
 }
 
 async function send(who: OfficerName, path: string, input: object): Promise<void> {
@@ -86,7 +92,8 @@ test('an empty page says so once, and columns are explained on the form that ask
 })
 
 test('once all families are ready, freezing is a task at once', async () => {
-  await createCase(regency, 'Bu Sariyem', 'layak', 'langsung')
+  await createCase(regency, 'Bu Sariyem', 'layak', 'langsung', DESA_LAIN)
+  await assertStep(3)
   await sees('hendra', /✓ Verifikasi .*3 Daftar/, 'Bekukan daftar')
   assert.deepEqual(await listHeadTasks(), ['Usulan, November 2026'])
 })
@@ -99,7 +106,14 @@ test('the signatory and the village learn nothing of a protected person', async 
   const before = await read()
   await createCase(regency, 'Bu Sembunyi', 'diajukan', 'khusus')
   assert.deepEqual(await read(), before)
-  await sees('hendra', /Menunggu kunjungan: 1 keluarga \(1 orang\)\. .*Menunggu petugas lapangan/)
+  await sees(
+    'hendra',
+    /Menunggu kunjungan: 1 keluarga \(1 orang\)\. .*Menunggu petugas lapangan/,
+    undefined,
+    '?langkah=2',
+  )
+  await sees('hendra', /2 Verifikasi .*menunda 1 keluarga.*hanya menghitung yang diusulkan/)
+  await assertStep(3)
 })
 
 test('all roles see the same step, freezing waits for the unfinished until the deadline is near, and all its links lead somewhere', async () => {
@@ -136,6 +150,7 @@ test('all roles see the same step, freezing waits for the unfinished until the d
 
 test('a letter goes from hand to hand', async () => {
   const { pengesahan_id, kode_cek } = await freeze(regency, 'bulan ini')
+  await assertStep(4)
   await sees('hendra', /2 Verifikasi .*✓ Daftar 4 Surat/, 'Cetak surat pengesahan')
   await sees('budi', /perlu dicetak .*Menunggu kepala dinas/)
   await print(regency, pengesahan_id)
@@ -152,6 +167,7 @@ test('a letter goes from hand to hand', async () => {
   await sees('hendra', /perlu disahkan/, 'Periksa surat dan sahkan')
   await sendOffice(regency, 'hendra', recordPengesahan, signed)
   await sees('hendra', /✓ Surat pengesahan 5 Pengiriman .*akan terkirim sendiri/)
+  await assertStep(5)
 })
 
 test('without the ministry a list waits for its hand-over, and no answer is awaited before', async () => {

@@ -23,7 +23,7 @@ import { findDeliveryTurns, findPrepareTurns } from '../../../benefits/penyeraha
 import type { Waiting } from '../../../core/perkara/queue/queue-store.ts'
 import { hrefOf } from '../../../core/perkara/queue/queue-address.ts'
 import type { Month, MonthStep } from './bulan.ts'
-import { findPhases, hasAnswer, isPractice, type Phase } from './bulan-store.ts'
+import { findPhases, findSharedPhases, hasAnswer, isPractice, type Phase } from './bulan-store.ts'
 import { UNFINISHED } from '../../../benefits/pengesahan/batch/unfinished.ts'
 
 /** The place of each step of a regency's list. */
@@ -31,7 +31,7 @@ export const STEP = { masuk: 0, verifikasi: 1, daftar: 2, surat: 3, serah: 4, ja
 
 export type ListTurn = MonthTurn & { step: number }
 
-/** The village follows its own proposals, and reads nothing about the regency's lists. */
+/** The village follows its own proposals, and of the regency's list only the step. */
 export function isVillage({ actor }: Act): boolean {
   return actor.peran === 'operator_desa'
 }
@@ -70,8 +70,8 @@ export async function readListSteps(
   listTurns: readonly ListTurn[],
   waiting: readonly Waiting[],
 ): Promise<ListMonth> {
-  const batch = isVillage(act) ? null : await findOfMonth(act, list)
-  const phases = await findPhases(act, list)
+  const batch = await findOfMonth(act, list)
+  const { phases, shared } = await readPhases(act, list)
   const turns = [
     ...listCaseTurns(act, list, phases, waiting),
     ...listTurns.filter((turn) => isTurnOf(act, list, turn)),
@@ -80,10 +80,8 @@ export async function readListSteps(
   const time = phases.has('siap')
     ? freezeTimeOf(list, act.now, await findPlace(act.tx, list.kode_kabkota))
     : null
-  const isAtList = time === 'near' || (time !== null && unfinished.length === 0)
-  const isToFreeze = time === 'near' || (isAtList && !phases.has('izin'))
-  const unfrozen = isAtList ? STEP.daftar : (unfinished.at(-1)?.step ?? STEP.masuk)
-  const reached = (await findReached(act, list, phases, batch)) ?? unfrozen
+  const isToFreeze = time === 'near' || (unfinished.length === 0 && !phases.has('izin'))
+  const reached = (await findReached(act, list, shared, batch)) ?? findUnfrozen(shared, time)
   const whyUnfrozen = time === null || reached > STEP.daftar ? undefined : explainUnfrozen(time, isToFreeze)
   const steps = listSteps(act, list, phases, whyUnfrozen).map((step, n): MonthStep => {
     const here = turns.filter((turn) => turn.step === n)
@@ -95,7 +93,20 @@ export async function readListSteps(
       own: here.find(({ isMine }) => isMine),
     }
   })
-  return { steps, at: Math.min(reached, STEP.jawaban), batch }
+  return { steps, at: Math.min(reached, STEP.jawaban), batch: isVillage(act) ? null : batch }
+}
+
+/** The step follows `shared`, so it is the same for all and tells of no protected person. The office also reads what waits for those. */
+async function readPhases(act: Act, list: BatchAsk): Promise<Record<'phases' | 'shared', Set<Phase>>> {
+  const own = isVillage(act) || isSignatory(act) ? undefined : await findPhases(act, list)
+  const shared = await findSharedPhases(act, list, act.actor.desa === '' ? own : undefined)
+  return { phases: own?.union(shared) ?? shared, shared }
+}
+
+function findUnfrozen(phases: ReadonlySet<Phase>, time: FreezeTime | null): number {
+  const unfinished = UNFINISHED.findLast(({ name }) => phases.has(name))
+  if (phases.has('siap') && (time === 'near' || !unfinished)) return STEP.daftar
+  return unfinished?.step ?? STEP.masuk
 }
 
 function explainUnfrozen(time: FreezeTime, isToFreeze: boolean): string {
@@ -112,9 +123,9 @@ async function findReached(
 ): Promise<number | null> {
   if (phases.has('beku') || batch?.status === 'beku') return STEP.surat
   // exercises endorse single cases, while the month's list is still to be frozen
-  if ((phases.has('sah') || phases.has('dikirim')) && (batch || isVillage(act) || !(await isPractice(act))))
+  if ((phases.has('sah') || phases.has('dikirim')) && (batch || !(await isPractice(act))))
     return phases.has('sah') ? STEP.serah : STEP.jawaban
-  if ((batch || isVillage(act)) && (await hasAnswer(act, list))) return STEP.jawaban + 1
+  if (batch && (await hasAnswer(act, list))) return STEP.jawaban + 1
   return batch ? STEP.serah : null
 }
 

@@ -5,14 +5,12 @@ import { periodeOf } from '../../../core/periode/wib.ts'
 import { sectionsOf } from '../../../core/perkara/office/declared.ts'
 import type { Waiting } from '../../../core/perkara/queue/queue-store.ts'
 import { BULAN_SECTION, MINISTRY, type Month } from './bulan.ts'
-import { findListTurns, isVillage, readListSteps } from './list-steps.ts'
+import { findListTurns, readListSteps } from './list-steps.ts'
 import { readMinistrySteps } from './ministry-steps.ts'
 import { tellAwaited, tellButton, tellState } from './tell-step.ts'
 
 export interface MonthCardProps extends Month {
   now: Date
-  /** The village knows only how far its own proposals are. */
-  isOfVillage?: boolean
 }
 
 export function hasMonth(act: Act): boolean {
@@ -30,16 +28,16 @@ export async function readMonthCard(
   if (MINISTRY.includes(actor.peran)) return { ...(await readMinistrySteps(act, periode)), now }
   const list = { kegiatan: 'usulan', periode, kode_kabkota: actor.kabkota.slice(0, 4) } as const
   const month = await readListSteps(act, list, await findListTurns(act, ['usulan']), waiting)
-  return { ...month, now, isOfVillage: isVillage(act) }
+  return { ...month, now }
 }
 
 /** The month on the home page. */
-export function MonthCard({ steps, at, now, isOfVillage }: MonthCardProps): VNode {
+export function MonthCard({ steps, at, now }: MonthCardProps): VNode {
   const step = steps[at]
   const mine = steps.flatMap(({ own }) => (own ? tellButton(own) : []))
   return (
     <section class="card">
-      <h2>{say(isOfVillage ? 'bulan.kartu_desa' : 'bulan.kartu', { nomor: at + 1, semua: steps.length })}</h2>
+      <h2>{say('bulan.kartu', { nomor: at + 1, semua: steps.length })}</h2>
       <div class="month-bar">
         {steps.map(({ isDone }, n) => (
           <i class={n === at && !steps.every((one) => one.isDone) ? 'now' : isDone ? 'done' : undefined} />

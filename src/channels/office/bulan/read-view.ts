@@ -46,6 +46,7 @@ export interface MonthView extends Month {
   checks?: readonly Section[]
   unfinished?: readonly Section[]
   isUnfinishedFirst?: boolean
+  hasCounts?: boolean
   lastMonth?: Section['rows']
 }
 
@@ -98,6 +99,7 @@ export async function readListView(
     ],
     checks: isVillage(act) || at > STEP.surat ? [] : await lookCheckFirst(act, wilayah, list, cases),
     isUnfinishedFirst: at < STEP.daftar,
+    hasCounts: cases.length > 0,
     unfinished: lookUnfinished(list, cases),
     lastMonth: await lookOutcome(act, { ...list, periode: previousPeriode(list.periode) }),
   }
