@@ -50,7 +50,7 @@ async function answer(
   phone: Phone,
   at: { foto?: () => Promise<void>; letak?: () => Promise<void> } = {},
 ): Promise<void> {
-  await phone.choose('tanpa_tempat_tinggal', 'Ya')
+  await phone.choose('tanpa_tempat_tinggal', 'Tidak punya')
   await phone.tap('Lanjut', 'Lanjut')
   await at.foto?.()
   await phone.tap('Lanjut')
@@ -284,7 +284,7 @@ test('6. an attempt after its visit is kept, a withdrawn case holds the visit, a
   await office.testDb.setJam('2026-11-12T09:00:00+07:00')
   const colleague = await setOut('dewi')
   await begin(colleague, twice)
-  await colleague.choose('tanpa_tempat_tinggal', 'Tidak')
+  await colleague.choose('tanpa_tempat_tinggal', 'Punya')
   await colleague.tap('Lanjut', 'Lanjut', 'Lanjut', 'Lanjut', 'Lanjut')
   await colleague.choose('rekomendasi', 'Layak')
   await colleague.tap('Lanjut')
@@ -329,7 +329,7 @@ test('7. an upgrade with work waiting: old drafts open and arrive, and a bad sub
     return text
       .replace(versi, 'berikutnya')
       .replace(/versi:\d+,blok/g, 'versi:999,blok')
-      .replace('Tidak punya tempat tinggal tetap', 'Tunawisma')
+      .replace('Tempat tinggal tetap', 'Tunawisma')
   }
   phone.line.mischief = (path) => (path.includes('/api/') ? { isCut: true } : { rewrite })
   await phone.page.evaluate(`caches.open('setara-lain').then(() => navigator.serviceWorker.ready).then((own) => new Promise((resolve) => {
@@ -347,7 +347,7 @@ test('7. an upgrade with work waiting: old drafts open and arrive, and a bad sub
   await answer(phone)
   await finish(phone)
   await phone.tap(/Karta/)
-  await phone.see('Tidak punya tempat tinggal tetap')
+  await phone.see('Tempat tinggal tetap')
   await answer(phone)
   await finish(phone)
   await sendWithSignal(phone)

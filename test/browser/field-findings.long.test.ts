@@ -72,7 +72,7 @@ async function visitFamily(): Promise<void> {
   await asep.tap('Lanjut')
   await asep.choose('anggota.2.sulit_berjalan', 'Sama sekali tidak bisa')
   await asep.tap('Lanjut')
-  await asep.choose('tanpa_tempat_tinggal', 'Ya')
+  await asep.choose('tanpa_tempat_tinggal', 'Tidak punya')
   await asep.tap('Lanjut', 'Lanjut', 'Lanjut', 'Lanjut')
   await asep.choose('rekomendasi', 'Layak')
   await asep.tap('Lanjut')

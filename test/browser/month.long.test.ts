@@ -166,7 +166,7 @@ test('Dedi visits the four of them', async () => {
     await dedi.type('Tanggal', `${MONTH}-07`)
     await dedi.type(/^Apakah keluarganya ditemui/, 'Ditemui')
     await dedi.type(/^Keluarga bersedia ditanya/, 'Ya')
-    await dedi.type(/^Tidak punya tempat tinggal tetap/, 'Tidak')
+    await dedi.type(/^Tempat tinggal/, 'Punya')
     await dedi.type(/^Lantai tanah atau plesteran/, 'Ya')
     await dedi.type(/^Rekomendasi Anda/, 'Layak')
     await dedi.send()
@@ -296,7 +296,7 @@ test('Wahyu of the university asks the other three again', async () => {
   for (let n = 0; n < 3; n++) {
     await wahyu.press('Catat hasil')
     await wahyu.type(/^Keluarga bersedia ditanya/, 'Ya')
-    await wahyu.type(/^Tidak punya tempat tinggal tetap/, 'Tidak')
+    await wahyu.type(/^Tempat tinggal/, 'Punya')
     await wahyu.type(/^Kesimpulan wawancara/, 'Usulan diteruskan')
     await wahyu.send()
     await wahyu.open('/petugas/rute')

@@ -47,7 +47,7 @@ test('a verifikator assigns a village to a field officer, whose telephone shows 
   assert.match(day, /Data orang ini dilindungi/)
   assert.doesNotMatch(day, /Mas Lain|Kak Rahasia/)
   const sheet = await read('asep', `/petugas/rute?desa=${DESA}&lembar=ya`)
-  assert.match(sheet, /Bu Dekat[\s\S]*Tidak punya tempat tinggal tetap[\s\S]*Listrik 450/)
+  assert.match(sheet, /Bu Dekat[\s\S]*Tempat tinggal tetap[\s\S]*Listrik 450/)
 })
 
 test('nobody at home: the attempt is recorded, the case still waits, and the page shows when somebody was there', async () => {

@@ -16,6 +16,7 @@ import { kejadian } from '../../intake/kejadian/steps.ts'
 import { DWELLING_WORDS } from '../../intake/impor/read/values/dwelling-words.ts'
 import { blocksFor } from '../../fieldwork/kiriman/instrumen/check-answers.ts'
 import { findInstrumen, INSTRUMEN } from '../../fieldwork/kiriman/instrumen/instrumen.ts'
+import { listYesNo } from './pages/sheet.tsx'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -177,7 +178,12 @@ test('the paper sheet has every question, and the instrument has the register’
   const sheet = await read('asep', '/petugas/rute?lembar=ya')
   for (const { teks } of QUESTIONS) assert.ok(sheet.includes(teks), teks)
   const soalOf = (name: string) => QUESTIONS.find(({ nama }) => nama === name)
-  for (const nama of KRITERIA_262) assert.equal(soalOf(nama)?.teks, textOf('id', `kantor.isi_kolom.${nama}`))
+  for (const nama of KRITERIA_262.filter((one) => !soalOf(one)?.kata))
+    assert.equal(soalOf(nama)?.teks, textOf('id', `kantor.isi_kolom.${nama}`))
+  assert.deepEqual(listYesNo(soalOf('tanpa_jamban') ?? assert.fail()), [
+    ['true', 'Tidak punya'],
+    ['false', 'Punya'],
+  ])
   for (const [nama, words] of Object.entries(DWELLING_WORDS))
     assert.equal(soalOf(nama)?.pilihan?.length, words.length, nama)
 })

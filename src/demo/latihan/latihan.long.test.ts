@@ -129,7 +129,7 @@ test('the administrator sees who has finished which; others see only their own',
 const LATER = [
   'Ditemui',
   'Belum, akan dicoba lagi',
-  'Tidak punya tempat tinggal tetap',
+  'Tempat tinggal tetap',
   'Tarik atas permintaan',
   'Bukan dari daftar kami',
 ]

@@ -6,7 +6,7 @@ import type { Frame } from '../../office/frame/frame.tsx'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import type { Correctable } from '../../../fieldwork/kiriman/correct-held.ts'
 import type { Pilihan } from '../../../fieldwork/kiriman/instrumen/instrumen.ts'
-import { YES_NO } from './sheet.tsx'
+import { listYesNo } from './sheet.tsx'
 import { FOTO_SOAL } from '../../../fieldwork/kiriman/kiriman-foto.ts'
 import { INBOX } from '../../../fieldwork/kiriman/look-kiriman.ts'
 import { WALKERS } from '../../../fieldwork/kiriman/roles.ts'
@@ -160,8 +160,9 @@ function Correction({ one, at }: { one: Correctable; at: string }) {
 }
 
 /** Of a list, the items that are options can be kept. */
-function optionsOf({ soal: { jenis, pilihan = [] }, nilai }: Correctable): readonly Pilihan[] | undefined {
-  if (jenis === 'ya_tidak') return YES_NO
+function optionsOf({ soal, nilai }: Correctable): readonly Pilihan[] | undefined {
+  const { jenis, pilihan = [] } = soal
+  if (jenis === 'ya_tidak') return listYesNo(soal)
   if (jenis !== 'banyak') return jenis === 'pilihan' ? pilihan : undefined
   const kept = pilihan.filter(([value]) => [nilai].flat().includes(value))
   return kept.length === 0

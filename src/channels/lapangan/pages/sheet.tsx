@@ -1,5 +1,5 @@
 import { kodeOf } from '../../../platform/lib/uuid.ts'
-import { blocksFor } from '../../../fieldwork/kiriman/instrumen/check-answers.ts'
+import { blocksFor, tellAnswer } from '../../../fieldwork/kiriman/instrumen/check-answers.ts'
 import type { NewTugas } from '../../../fieldwork/kiriman/tugas/describe-families.ts'
 import {
   type Blok,
@@ -15,10 +15,9 @@ const NEW_PEOPLE = { kunjungan: 2, bencana: 12, wawancara: 0, cacah: 0, usulan: 
 /** A listing has many dwellings on one sheet. */
 const DWELLINGS = 20
 
-export const YES_NO: readonly Pilihan[] = [
-  ['true', 'Ya'],
-  ['false', 'Tidak'],
-]
+export function listYesNo(soal: Soal): Pilihan[] {
+  return [true, false].map((value) => [String(value), tellAnswer(soal, value)])
+}
 
 /** The instrument's questions for one task, with room for a pen, in the order of the page that they are typed into. */
 export function Sheet({ tugas }: { tugas: NewTugas }) {
@@ -103,9 +102,10 @@ function Who({ blok }: { blok: Blok }) {
   )
 }
 
-function Boxes({ soal: { jenis, pilihan = [] } }: { soal: Soal }) {
+function Boxes({ soal }: { soal: Soal }) {
+  const { jenis, pilihan = [] } = soal
   if (jenis === 'foto') return <Box teks="Sudah difoto" />
-  const options = jenis === 'ya_tidak' ? YES_NO : pilihan
+  const options = jenis === 'ya_tidak' ? listYesNo(soal) : pilihan
   return (
     <>
       {options.map(([, teks]) => (

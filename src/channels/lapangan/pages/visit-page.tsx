@@ -6,7 +6,7 @@ import type { NewTugas } from '../../../fieldwork/kiriman/tugas/describe-familie
 import type { Blok, Jawaban, Pilihan, Soal } from '../../../fieldwork/kiriman/instrumen/instrumen.ts'
 import { NONE, rowsOf, type Typed, typedTexts } from '../../../fieldwork/kiriman/instrumen/read-form.ts'
 import { Saved, Whereabouts } from './route-page.tsx'
-import { YES_NO } from './sheet.tsx'
+import { listYesNo } from './sheet.tsx'
 import { PlaceButton } from '../../office/forms/place-button.tsx'
 
 export interface VisitPageProps {
@@ -288,7 +288,7 @@ function Field({ soal, at, known, form }: FieldProps) {
       </fieldset>
     )
   return (
-    <div class={soal.jenis === 'ya_tidak' ? 'field short' : 'field'}>
+    <div class={soal.jenis === 'ya_tidak' && !soal.kata ? 'field short' : 'field'}>
       <label for={name}>
         {soal.teks}
         {said}
@@ -352,7 +352,8 @@ function Control({ soal, name, form, isInLabel = false }: ControlProps) {
   )
 }
 
-function optionsOf({ jenis, pilihan }: Soal, { tugas }: Form, value: string): readonly Pilihan[] | undefined {
+function optionsOf(soal: Soal, { tugas }: Form, value: string): readonly Pilihan[] | undefined {
+  const { jenis, pilihan } = soal
   if (jenis === 'desa') return tugas?.desa ?? [[value, value]]
-  return jenis === 'ya_tidak' ? YES_NO : pilihan
+  return jenis === 'ya_tidak' ? listYesNo(soal) : pilihan
 }

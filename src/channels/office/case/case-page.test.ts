@@ -84,6 +84,8 @@ test('a case leads with its photograph and findings, and states each criterion a
   const { body } = await ask('budi', 'GET', `/petugas/kasus/${perkara_id}`)
   assert.match(body, /<img .*Lantai tanah.*Punya jamban sendiri.*<h2>Kunjungan.*<h2>Siapa orangnya/s)
   assert.doesNotMatch(body, /Tidak punya|ditandai di bawah/)
+  assert.match(body, /Belum ditanyakan<.*?>Tempat tinggal(, [^,<]+){5}, Listrik</)
+  assert.match(body, /class="to-decision" href="#([\w-]+)".*<form id="\1"/s)
   await testDb.setJam('2026-11-10T12:00:00+07:00')
   const card = { fakta: { tanggal_lahir: '1950-02-03' }, sumber: 'dokumen', tanggal_sumber: '2026-11-10' }
   await act(regency, 'sistem', (a) => changeIndividu(a, { individu_id: warga.individu_id, ...card }))

@@ -6,7 +6,7 @@ import { familyHref } from '../../../core/penduduk/keluarga/family-href.ts'
 import type { Pencatatan } from '../../../core/perkara/recorded/read-pencatatan.ts'
 import type { TakenStep } from '../../../core/perkara/read-steps.ts'
 import { formatTanggal } from '../../../platform/lib/words/format.ts'
-import { ActForm, type ActFormProps } from '../forms/act-form.tsx'
+import { ACT_FORM, ActForm, type ActFormProps } from '../forms/act-form.tsx'
 import type { CaseView } from './case-store.ts'
 import { formatDay, formatDayAfter } from '../../../core/periode/clock.ts'
 import { lastOf } from '../../../core/periode/wib.ts'
@@ -48,6 +48,8 @@ export interface Around {
   previous?: string | undefined
   before?: number | null
 }
+
+const PREPARED = 'disiapkan'
 
 /** Steps whose words say what is missing. */
 const ASKS: readonly string[] = ['requestCompletion', 'returnRujukan']
@@ -122,7 +124,19 @@ function Known({ view, family, again }: CasePageProps) {
     <div>
       {isFirst && card}
       <Evidence sections={view.look.sections}>{!isFirst && card}</Evidence>
+      <ToDecision view={view} />
     </div>
+  )
+}
+
+/** On a telephone the decision stands below all the evidence, so this link stays in view until then. */
+function ToDecision({ view: { initials, prepared, look, options } }: Pick<CasePageProps, 'view'>) {
+  const hasCards = initials.length > 0 || prepared || look.elsewhere
+  if (!hasCards && options.every(({ problem }) => problem !== null)) return null
+  return (
+    <a class="to-decision" href={`#${hasCards ? PREPARED : ACT_FORM}`}>
+      {say('ke_putusan')}
+    </a>
   )
 }
 
@@ -158,7 +172,7 @@ function Decide({ view, family, form, peristiwa_id }: CasePageProps) {
   const cards = [...view.initials, ...(prepared ? [prepared.card(form.choices)] : [])]
   if (cards.length === 0 && !elsewhere) return steps
   return (
-    <div class="prepared">
+    <div class="prepared" id={PREPARED}>
       {cards.map((card) => (
         <ApprovalCard {...card} />
       ))}

@@ -10,6 +10,8 @@ import { isUuid } from '../../../core/perkara/office/declared.ts'
 import { findOption } from '../frame/words.ts'
 import { sayFault, type FormState } from '../../../core/perkara/office/form-state.ts'
 import { PlaceButton } from './place-button.tsx'
+import { KRITERIA_262, type Kriteria262 } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { formatKriteria } from '../../../records/individu/hunian/look-hunian.ts'
 
 export interface FieldProps {
   /** The field's own name; `name` also includes its position in the form. */
@@ -39,6 +41,7 @@ export function Fields(props: {
   const labelOf = (field: string) => {
     const own = `${tindakan}.${field}`
     if (findWords(own)) return own
+    if (isKriteria(field)) return `keadaan_rumah.hal.${field}`
     return field === 'mulai' && !('sampai' in properties) ? 'mulai.saja' : field
   }
   return Object.entries(properties)
@@ -68,6 +71,11 @@ export function Fields(props: {
         </details>
       )
     })
+}
+
+/** Its options are statements, since "no" to "has no toilet" is easily misread. */
+function isKriteria(field: string): field is keyof Kriteria262 {
+  return KRITERIA_262.some((kode) => kode === field)
 }
 
 /** Nobody types an id, and nobody chooses from an empty list: such an optional field is left out. */
@@ -135,7 +143,7 @@ function Field(props: FieldProps) {
     )
   }
   return (
-    <div class={`field ${Type.IsBoolean(schema) ? 'short' : ''} ${shownFor}`}>
+    <div class={`field ${Type.IsBoolean(schema) && !isKriteria(field) ? 'short' : ''} ${shownFor}`}>
       <label for={name}>{label}</label>
       {said}
       {isChosen ? ' ' : ''}
@@ -219,6 +227,8 @@ function Group({ field, name, schema, form }: FieldProps): ComponentChildren {
 function choicesOf(field: string, schema: TSchema, form: FormState): readonly Choice[] {
   const own = form.choices[field]
   if (own) return own
+  if (isKriteria(field))
+    return [true, false].map((one) => ({ value: String(one), text: formatKriteria(field, one) }))
   if (Type.IsBoolean(schema)) return ['true', 'false'].map((value) => ({ value, text: say(value) }))
   const listed = Type.IsEnum(schema) ? schema.enum.map(String) : []
   return listed.map((value) => ({ value, text: findOption(field, value) ?? say(value) }))

@@ -83,9 +83,9 @@ export function isTitik(nilai: unknown): nilai is Titik {
 }
 
 /** An answer in words. */
-export function tellAnswer({ pilihan = [] }: Soal, nilai: Nilai): string {
+export function tellAnswer({ pilihan = [], kata = ['Ya', 'Tidak'] }: Soal, nilai: Nilai): string {
   const tell = (one: unknown) => pilihan.find(([value]) => value === one)?.[1] ?? String(one)
-  if (typeof nilai === 'boolean') return nilai ? 'Ya' : 'Tidak'
+  if (typeof nilai === 'boolean') return kata[nilai ? 0 : 1]
   if (isTitik(nilai)) return tellTitik(nilai)
   if (Array.isArray(nilai)) return nilai.map(tell).join(', ') || 'Tidak ada'
   return typeof nilai === 'object' ? JSON.stringify(nilai) : tell(nilai)

@@ -38,6 +38,8 @@ export interface Soal {
   /** `banyak`: any of the options. `desa`: one of the task's villages. A `foto` travels beside the answers. A `tanggal` is not after the visit. */
   jenis: 'ya_tidak' | 'pilihan' | 'banyak' | 'angka' | 'teks' | 'tanggal' | 'desa' | 'titik' | 'foto'
   pilihan?: readonly Pilihan[]
+  /** The words for true and for false, if not "Ya" and "Tidak". */
+  kata?: readonly [string, string]
   /** The range of a number, or of a text's length. */
   batas?: readonly [number, number]
   wajib?: true | Syarat
@@ -502,10 +504,19 @@ const THIRD: Instrumen = {
   ],
 }
 
+/** True means that something is lacking. "No" to that would be a double negative, so the answers say it themselves. */
+const LACKS: Readonly<Record<string, Pick<Soal, 'teks' | 'kata'>>> = {
+  tanpa_tempat_tinggal: { teks: 'Tempat tinggal tetap', kata: ['Tidak punya', 'Punya'] },
+  kepala_tidak_bekerja: { teks: 'Pekerjaan kepala keluarga', kata: ['Tidak bekerja', 'Bekerja'] },
+  tanpa_belanja_pakaian: { teks: 'Pakaian setahun terakhir', kata: ['Tidak membeli', 'Membeli'] },
+  tanpa_jamban: { teks: 'Jamban sendiri', kata: ['Tidak punya', 'Punya'] },
+}
+
 /** The blocks that take the place of one of the third version. */
 const WITH_NEEDS: Readonly<Record<string, readonly Blok[]>> = {
   hasil: [{ ...RESULT, soal: [...RESULT.soal, ...ANY_NEEDS] }],
   anggota: [MEMBERS, NEEDS_BLOCK],
+  kriteria: [{ ...KRITERIA, soal: KRITERIA.soal.map((one) => ({ ...one, ...LACKS[one.nama] })) }],
   kesehatan: [HEALTH_WITH_CHILD],
   siapa: [WHO_WITH_CHILD],
 }

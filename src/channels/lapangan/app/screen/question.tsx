@@ -1,4 +1,4 @@
-import type { Fault } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
+import { type Fault, tellAnswer } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
 import type { Nilai, Soal } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
 import { Place } from './place.tsx'
 
@@ -13,10 +13,6 @@ interface InputProps {
 /** More options than these stand in the phone's own list. */
 const FEW = 5
 const ONE_LINE = 200
-const YES_NO = [
-  [true, 'Ya'],
-  [false, 'Tidak'],
-] as const
 
 export function Question({ faults, ...props }: InputProps & { faults: readonly Fault[] }) {
   const { id, soal } = props
@@ -52,9 +48,10 @@ export function Question({ faults, ...props }: InputProps & { faults: readonly F
 
 function One({ id, soal, nilai, onAnswer }: InputProps) {
   const isShort = soal.jenis === 'ya_tidak'
+  const yesNo = [true, false].map((value) => [value, tellAnswer(soal, value)] as const)
   return (
     <div class={isShort ? 'choices short' : 'choices'}>
-      {(isShort ? YES_NO : (soal.pilihan ?? [])).map(([value, text]) => (
+      {(isShort ? yesNo : (soal.pilihan ?? [])).map(([value, text]) => (
         <label class={value === nilai ? 'chosen' : ''}>
           <input type="radio" name={id} checked={value === nilai} onChange={() => onAnswer(value)} />
           {text}
