@@ -63,7 +63,7 @@ test("the camat's note waits on the head's home page with its file, and then let
   form.set('berkas_dokumen', new Blob(['%PDF-1.4 surat camat']), 'surat.pdf')
   assert.equal((await ask('budi', 'POST', url, form)).headers.location, '/petugas/usul_tindakan')
   assert.equal(await agree(), 409)
-  assert.match(await page('hendra', '/petugas'), /href="\/petugas\/usul_tindakan#/)
+  assert.match(await page('hendra', '/petugas'), /href="\/petugas\/usul_tindakan\?usul=/)
   assert.match(
     await page('hendra', '/petugas/usul_tindakan'),
     /Catat surat izin camat.*BA\/tanpa kuorum.*Banjir menutup jalan/s,

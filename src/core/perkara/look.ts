@@ -89,6 +89,8 @@ export interface Look {
   sections: readonly Section[]
   /** What waits for a second officer after the act. */
   cards?: readonly Card[]
+  /** The pages of cards before and after this one. */
+  pages?: readonly Link[]
   /** Shown to those who decide, beside the register and the civil registry. */
   declared?: Identity
   /** There are more rows than the sections show, so the page offers a search. */

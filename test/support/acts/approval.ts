@@ -14,6 +14,7 @@ import type { clientOf, Signed } from '../office-client.ts'
 import { textOf } from '../pages/visitor.ts'
 import { act, actor, type OfficerName, type Regency } from '../regency.ts'
 import { isOfficer, playerOf } from './walk.ts'
+import { RULE_CHANGES } from '../../../src/channels/office/forms/rule-changes.ts'
 
 interface Office {
   regency: Regency
@@ -91,6 +92,7 @@ async function assertChanges(
   const { body } = await ask(second, 'GET', WAITING_PAGE)
   const card = new RegExp(` id="${id}">(.*?)</form>`, 's').exec(body)?.[1] ?? assert.fail('no card')
   assert.doesNotMatch(textOf(card, ' '), /undefined|NaN|[0-9a-f]{8}-[0-9a-f]{4}/)
+  if (tindakan in RULE_CHANGES) assert.match(card, /<\/h3><dl>/, 'the card says what changes')
   const isExempt = Object.values(WITHOUT_CHANGES).some((names) => names.split(' ').includes(tindakan))
   if (isExempt || (preview && !(tindakan in LIST_CHANGES))) return
   const [, nama, change] = /<\/h3><dl><div><dt>(.*?)<\/dt><dd>(.*?)<\/dd>/.exec(card) ?? []

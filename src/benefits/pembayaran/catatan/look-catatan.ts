@@ -2,7 +2,7 @@ import { Value } from 'typebox/value'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
-import type { Choice, Look } from '../../../core/perkara/look.ts'
+import type { Choice, Link, Look } from '../../../core/perkara/look.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
 import { findBundles, findWaiting, findUnrepaired } from './catatan-store.ts'
 import { type Bundle, describeBundles } from './tell-catatan.ts'
@@ -14,7 +14,7 @@ import { findOpenBundles } from './open-bundles.ts'
 import { formatBatch } from './catatan-work.ts'
 
 const PAGE = '/petugas/catatan_bantuan'
-/** Families and files on one page. The next ones follow when these are decided. */
+/** Families and files on one page. */
 const MOST_SHOWN = 50
 /** The id of a bundle, or the key of a batch. */
 const ONE_ITEM = /^([\da-f-]{36}|(sampel|penolakan)-.+)$/
@@ -36,14 +36,14 @@ export async function lookCatatan(act: Act, find = ''): Promise<Look> {
 async function lookCards(act: Act, find: string): Promise<Look> {
   const names = (await lookReranked(act, 'kepala_opd', find)) ?? (await lookNamed(act, find))
   if (names) return names
-  const only = ONE_ITEM.test(find) ? find : null
+  const [item = '', asked] = find.split('~')
+  const only = ONE_ITEM.test(item) ? item : null
   const open = (await findOpenBundles(act)).filter(
     ({ bundel_id, batch }) => !only || only === bundel_id || only === batch?.key,
   )
-  const ids = only
-    ? open.slice(0, MOST_SHOWN).map(({ bundel_id }) => bundel_id)
-    : await findBundles(act, MOST_SHOWN)
-  const bundles = await findShown(act, ids)
+  const first = /^\d+$/.test(asked ?? '') && Number(asked) < open.length ? Number(asked) : 0
+  const ids = only ? open.map(({ bundel_id }) => bundel_id) : await findBundles(act, first + MOST_SHOWN)
+  const bundles = await findShown(act, ids.slice(first, first + MOST_SHOWN))
   const refused = (await findRefused(act, bundles, only ? [only] : [])).map(({ isMine, ...bundle }): Card => {
     const card = cardOf(bundle)
     return {
@@ -67,7 +67,16 @@ async function lookCards(act: Act, find: string): Promise<Look> {
     href: linkTo('confirmCatatan', bundles),
     text: say('catatan_bantuan.semua', { jumlah: bundles.length }),
   }
-  return { sections: [{ title, rows: [], next }], cards }
+  return { sections: [{ title, rows: [], next }], cards, pages: linkPages(only ?? '', first, open.length) }
+}
+
+/** After `~`, a search says how many cards to skip. */
+function linkPages(item: string, first: number, count: number): Link[] {
+  const link = (skipped: number, text: string): Link => ({ href: `${PAGE}?cari=${item}~${skipped}`, text })
+  return [
+    ...(first > 0 ? [link(Math.max(0, first - MOST_SHOWN), say('sebelumnya'))] : []),
+    ...(first + MOST_SHOWN < count ? [link(first + MOST_SHOWN, say('persetujuan.berikutnya'))] : []),
+  ]
 }
 
 /** The page of `namedHref`: a file's changes, waiting or refused. Null for any other search. */

@@ -76,6 +76,28 @@ export async function lookPratinjau(act: Act): Promise<Section[]> {
   ]
 }
 
+/**
+ * For the card of a month's decision or correction: each programme's totals by the preview. `kabkota` may name the only
+ * regency that is meant. A preview keeps no names.
+ */
+export async function summarizePratinjau({ tx }: Act, bulan: string, kabkota = ''): Promise<string[][]> {
+  const { rows: all } = await sql<Row & { periode: string }>`
+    select periode, kode_kabkota as kode, program, perubahan, sum(jumlah)::int as jumlah from pratinjau p
+    where left(periode, 7) = ${bulan} and ${/^\d{4}$/.test(kabkota) ? sql`kode_kabkota = ${kabkota}` : sql`true`}
+      and not exists (select from penetapan t where t.periode >= p.periode and t.kode_wilayah in ('', p.kode_kabkota))
+    group by periode, kode_kabkota, program, perubahan order by periode desc, program`.execute(tx)
+  // a correction that was refused has left its preview behind
+  const rows = all.filter(({ periode }) => periode === all[0]?.periode)
+  if (rows.length === 0) return [[say('berubah.penerima'), say('berubah.belum_dihitung')]]
+  const programs = new Set(rows.flatMap(({ program, perubahan }) => (perubahan === 'ditahan' ? [] : program)))
+  const totals = [...programs].map((program) => {
+    const count = (perubahan: Change): string => tell(sumWhere(rows, { program, perubahan }))
+    const counts = { masuk: count('masuk'), keluar: count('keluar'), tetap: count('tetap') }
+    return [formatProgram(program), say('berubah.hitungan', counts)]
+  })
+  return [...totals, [say('berubah.dihitung'), String(new Set(rows.map(({ kode }) => kode)).size)]]
+}
+
 function lookHeld(rows: readonly Row[]): Section[] {
   const held = sumWhere(rows, { perubahan: 'ditahan' })
   return held === 0

@@ -67,6 +67,12 @@ test('a preview changes nothing, and gives the same numbers as the decision afte
       ['Karadenan, Kabupaten Bogor', 'Data Terpadu Kesejahteraan Sosial', 'ditutup', '0'],
     ],
   )
+  const office = createOfficeClient(regency)
+  const proposed = { peristiwa_id: uuidFrom('kartu'), periode: NOVEMBER.periode, dasar: 'Kepmensos 9/2026' }
+  await office('ratna', 'POST', '/api/v1/penetapan/determineMonth', proposed)
+  const { body: card } = await office('lestari', 'GET', '/petugas/usul_tindakan')
+  assert.match(card, /\(BPNT\)<\/dt><dd>masuk: 10, keluar: 0, tetap: 0/)
+  await testDb.owner.query('delete from usul_tindakan where usul_id = $1', [proposed.peristiwa_id])
   await decideMonth(regency, NOVEMBER)
   await writeLists(regency)
   const done = { 'dtks.ditetapkan': 14, 'program.di_luar_kuota': 4, 'program.masuk_kuota': 10 }
@@ -92,4 +98,24 @@ test('only the ministry can start a preview, on the page where it decides', asyn
     (await ask('ratna', 'GET', '/petugas/penetapan')).body,
     /Bila Desember 2026 ditetapkan sekarang/,
   )
+})
+
+test('a rule’s card has its numbers before and after, and the 51st card stands on the next page', async () => {
+  const office = createOfficeClient(regency)
+  for (let n = 0; n < 51; n++) {
+    const { statusCode, body } = await office('ratna', 'POST', '/api/v1/program/publishProgram', {
+      peristiwa_id: uuidFrom('angka', String(n)),
+      kode_program: 'BPNT',
+      angka_baru: `jumlah: ${300_000 + n}`,
+      periode: '2027-06',
+      dasar: `Kepmensos ${n}/2027`,
+    })
+    assert.equal(statusCode, 200, body)
+  }
+  const { body: first } = await office('lestari', 'GET', '/petugas/usul_tindakan')
+  const [, next = ''] = /href="([^"]+)">Halaman berikutnya/.exec(first) ?? []
+  const { body: second } = await office('lestari', 'GET', next)
+  assert.equal(first.match(/class="card approval"/g)?.length, 50)
+  assert.equal(new Set((first + second).match(/200\.000 → 300\.0\d\d/g)).size, 51)
+  assert.doesNotMatch(second, /Halaman berikutnya/)
 })

@@ -16,7 +16,7 @@ import type { ReadChanges } from './person-changes.ts'
 import { openPayees } from '../../../core/kepesertaan/open-payees.ts'
 
 /** A card names so many people of a list, those who lose first. */
-const NAMED = 10
+export const NAMED = 10
 
 /** For the acts about a stored list of people, by their name. */
 export const LIST_CHANGES: Readonly<Record<string, ReadChanges>> = {
@@ -156,7 +156,7 @@ async function nameFirst<Row extends { individu_id: string | null }>(
   return withRest(named, rows.length)
 }
 
-function withRest(named: Card['rows'], count: number): Card['rows'] {
+export function withRest(named: Card['rows'], count: number): Card['rows'] {
   const jumlah = count - named.length
   return jumlah > 0 ? [...named, [say('berubah.lainnya'), say('berubah.baris', { jumlah })]] : named
 }

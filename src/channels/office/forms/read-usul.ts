@@ -28,6 +28,7 @@ import { readSentChoices } from './choices.ts'
 import { formatActCorrections } from './correction-words.ts'
 import { LIST_CHANGES } from './list-changes.ts'
 import { PERSON_CHANGES } from './person-changes.ts'
+import { RULE_CHANGES } from './rule-changes.ts'
 
 /** The cards of these acts: the requests that wait for a second officer, and one's own that were ended. `isMeant` gets each one's input. */
 export async function readUsul(
@@ -36,6 +37,36 @@ export async function readUsul(
   acts: readonly OfficeAct[],
   isMeant?: (isi: object) => Promise<boolean>,
 ): Promise<Card[]> {
+  return readCards(act, deps, await findReadable(act, acts, isMeant))
+}
+
+const CARDS_A_PAGE = 50
+
+/** One page of them: that with the request `shown`, or the first. `previous` and `next` are requests on the pages around it. */
+export async function readUsulPage(
+  act: Act,
+  deps: OfficeDeps,
+  acts: readonly OfficeAct[],
+  shown: string | undefined,
+): Promise<{ cards: Card[] } & Record<'previous' | 'next', string | undefined>> {
+  const requests = await findReadable(act, acts)
+  const at = Math.max(
+    0,
+    requests.findIndex(({ usul_id }) => usul_id === shown),
+  )
+  const first = at - (at % CARDS_A_PAGE)
+  return {
+    cards: await readCards(act, deps, requests.slice(first, first + CARDS_A_PAGE)),
+    previous: requests[first - CARDS_A_PAGE]?.usul_id,
+    next: requests[first + CARDS_A_PAGE]?.usul_id,
+  }
+}
+
+async function findReadable(
+  act: Act,
+  acts: readonly OfficeAct[],
+  isMeant?: (isi: object) => Promise<boolean>,
+): Promise<OpenRequest[]> {
   // another pair's request may be about a sealed person
   const approvals = listApprovals(acts, act.luar).filter((one) => !one.declared.pairs || follows(act, one))
   if (approvals.length === 0) return []
@@ -47,6 +78,16 @@ export async function readUsul(
   )
   const lapsed = await findLapsedRequests(act, approvals)
   const requests: OpenRequest[] = [...(await findRequests(act, approvals)), ...refused, ...lapsed]
+  const readable: OpenRequest[] = []
+  for (const one of requests) {
+    if (isMeant && !(await isMeant(one.isi))) continue
+    if (mayConfirm(act, one) || !(await isClosedTo(act, one))) readable.push(one)
+  }
+  return readable
+}
+
+async function readCards(act: Act, deps: OfficeDeps, requests: readonly OpenRequest[]): Promise<Card[]> {
+  if (requests.length === 0) return []
   const names = await findOfficerNames(
     act,
     requests.map((one) => one.petugas_id),
@@ -54,9 +95,7 @@ export async function readUsul(
   const cards: Card[] = []
   for (const one of requests) {
     const { declared, usul_id, isi, petugas_id, waktu } = one
-    if (isMeant && !(await isMeant(isi))) continue
     const isMine = mayConfirm(act, one)
-    if (!isMine && (await isClosedTo(act, one))) continue
     const isOwn = petugas_id === act.actor.petugas_id
     const href = pageOfRequest(one)
     const file = { text: say('pencatatan.unduh'), href: `/petugas/dokumen/${usul_id}` }
@@ -101,7 +140,8 @@ async function readChanges(
   deps: OfficeDeps,
   { declared, isi }: OpenRequest,
 ): Promise<Card['rows']> {
-  const read = PERSON_CHANGES[declared.tindakan] ?? LIST_CHANGES[declared.tindakan]
+  const read =
+    PERSON_CHANGES[declared.tindakan] ?? LIST_CHANGES[declared.tindakan] ?? RULE_CHANGES[declared.tindakan]
   // an administrator may ask to reverse a payer's file, but reads no recipient's name
   if (!read || act.actor.peran === 'admin_kabkota') return []
   try {

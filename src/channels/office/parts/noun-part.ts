@@ -5,13 +5,13 @@ import { bahasaShown, findWords, say, showIn } from '../../../platform/lib/langu
 import { type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { readChoices } from '../forms/choices.ts'
-import { listFollowed, readUsul } from '../forms/read-usul.ts'
+import { listFollowed, readUsulPage } from '../forms/read-usul.ts'
 import { isOffered } from '../../../core/perkara/act-roles.ts'
 import { isReader, isTypable, isUuid, officeActsOf } from '../../../core/perkara/office/declared.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import type { Part, PartView } from './part.ts'
+import type { Part, PartQuery, PartView } from './part.ts'
 import { WAITING_NOUN } from '../../../core/perkara/approval/approval-work.ts'
-import type { Look } from '../../../core/perkara/look.ts'
+import type { Link, Look } from '../../../core/perkara/look.ts'
 
 /** What exists of something that is not a case, derived from its look and its acts. */
 export function nounPart(deps: OfficeDeps, noun: string): Part {
@@ -20,21 +20,29 @@ export function nounPart(deps: OfficeDeps, noun: string): Part {
     mayOpen: (act) =>
       officeActsOf(deps.acts).some((one) => one.noun === noun && isOffered(one, act)) ||
       isReader(noun, deps, act),
-    show: (act, { cari = '' }) => showNoun(act, deps, noun, cari),
+    show: (act, query) => showNoun(act, deps, noun, query),
   }
 }
 
 /** The tables of other nouns have no English. */
 const TRANSLATED: readonly string[] = ['penetapan']
 
-async function showNoun(act: Act, deps: OfficeDeps, noun: string, cari: string): Promise<PartView> {
+async function showNoun(
+  act: Act,
+  deps: OfficeDeps,
+  noun: string,
+  { cari = '', usul }: PartQuery,
+): Promise<PartView> {
   const acts = officeActsOf(deps.acts).filter((one) => one.noun === noun && isOffered(one, act))
   const followed = listFollowed(act, deps)
-  const usulList = await readUsul(
+  const { cards, previous, next } = await readUsulPage(
     act,
     deps,
     followed.filter((one) => [one.noun, WAITING_NOUN].includes(noun)),
+    usul,
   )
+  const linkPage = (id: string | undefined, text: string): Link[] =>
+    id ? [{ href: `/petugas/${noun}?usul=${id}`, text }] : []
   const bahasa = TRANSLATED.includes(noun) ? bahasaShown() : 'id'
   const look: Look = (await showIn(bahasa, () => deps.nouns[noun]?.(act, cari))) ?? { sections: [] }
   // the second of two officers confirms what the first one sent, and starts nothing
@@ -50,7 +58,12 @@ async function showNoun(act: Act, deps: OfficeDeps, noun: string, cari: string):
     hint: findWords(`noun.${noun}.petunjuk`),
     acts: startable.map(({ tindakan }) => ({ href: `/petugas/${noun}/${tindakan}`, text: say(tindakan) })),
     sections: look.sections,
-    usulList: [...usulList, ...(look.cards ?? [])],
+    usulList: [...cards, ...(look.cards ?? [])],
+    pages: [
+      ...linkPage(previous, say('sebelumnya')),
+      ...linkPage(next, say('persetujuan.berikutnya')),
+      ...(look.pages ?? []),
+    ],
     find: (cari !== '' && !look.hasNoSearch) || look.hasMore ? typed : undefined,
   }
 }

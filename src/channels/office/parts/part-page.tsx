@@ -6,7 +6,18 @@ import { ApprovalCard } from '../../../core/perkara/approval/approval-card.tsx'
 
 /** What exists of one subject, with the acts that can be begun and those that wait for a second officer. */
 export function PartPage({ name, view }: { name: string; view: PartView }): VNode {
-  const { title, acts = [], hint, body, find, kept = {}, sections = [], usulList = [], footer } = view
+  const {
+    title,
+    acts = [],
+    hint,
+    body,
+    find,
+    kept = {},
+    sections = [],
+    usulList = [],
+    pages = [],
+    footer,
+  } = view
   return (
     <>
       <div class="row">
@@ -41,6 +52,13 @@ export function PartPage({ name, view }: { name: string; view: PartView }): VNod
           ))}
         </div>
       </div>
+      {pages.length > 0 && (
+        <p class="row">
+          {pages.map(({ href, text }) => (
+            <a href={href}>{text}</a>
+          ))}
+        </p>
+      )}
       {footer}
     </>
   )

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import type { TProperties } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
-import type { Section } from '../../../core/perkara/look.ts'
+import type { Link, Section } from '../../../core/perkara/look.ts'
 import type { MenuLink } from '../../../core/perkara/office/pages.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
 
@@ -27,6 +27,8 @@ export interface PartView {
   sections?: readonly Section[]
   /** Acts sent by a first officer that wait for a second one. */
   usulList?: readonly Card[]
+  /** The pages of cards before and after this one. */
+  pages?: readonly Link[]
   /** The search text; undefined when the part has no search. */
   find?: string | undefined
   /** The parameters of the address that a search keeps. */

@@ -83,7 +83,7 @@ function batchWork(acts: readonly AnyAct[]): Work {
 
 function itemOf({ usul_id, tindakan, isi }: Asked): WorkItem {
   const about = 'individu_id' in isi ? { individu_id: String(isi.individu_id) } : { subject: say(tindakan) }
-  return { ...about, due: null, href: `${WAITING_PAGE}#${usul_id}` }
+  return { ...about, due: null, href: `${WAITING_PAGE}?usul=${usul_id}#${usul_id}` }
 }
 
 interface Asked {
