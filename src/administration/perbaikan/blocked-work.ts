@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { findReceives, inForceSql, listsSql } from '../../core/kepesertaan/receives.ts'
+import { inForceSql, listsSql } from '../../core/kepesertaan/receives.ts'
 import { defineWork, dueAfter, type Work, type WorkItem } from '../../core/work/work.ts'
 import { isFamilyAid } from '../../intake/impor/register/aid.ts'
 import { uuids } from '../../intake/impor/take-back/find-reach.ts'
@@ -8,6 +8,7 @@ import { isShownTo } from '../../records/individu/protection/case-team.ts'
 import { IS_UNPROTECTED } from '../../records/padan/berkas/daftar-padan.ts'
 import { LACKS_NIK, IS_HELPED } from '../../records/padan/without-nik/refer-desa.ts'
 import { BOARD } from './board-store.ts'
+import { findUnpaid } from './find-unpaid.ts'
 
 const DUE_DAYS = 30
 const WAITS_FOR_NIK = 'program.menunggu_nik'
@@ -47,16 +48,19 @@ interface Faulty {
 }
 
 async function findBlocked(act: Act, kode_kabkota: string): Promise<WorkItem[]> {
-  const faulty = await findFaulty(act, kode_kabkota)
-  if (faulty.length === 0) return []
-  const linesOf = Map.groupBy(await findWaiting(act, kode_kabkota, faulty), (line) => line.keluarga_id)
-  const keluargaIds = faulty.filter((one) => one.lacksPayee).map((one) => one.keluarga_id)
-  const aid = keluargaIds.length === 0 ? [] : await findReceives(act, { kode_kabkota, keluargaIds })
-  const aided = new Set(aid.filter(({ status }) => status === 'ikut').map((one) => one.keluarga_id))
+  const linesOf = Map.groupBy(await findWaiting(act, kode_kabkota), (line) => line.keluarga_id)
+  const unpaid = new Map((await findUnpaid(act, kode_kabkota)).map((one) => [one.individu_id, one]))
+  const faulty = await findFaulty(
+    act,
+    kode_kabkota,
+    [...unpaid.keys(), ...linesOf.keys()],
+    [...linesOf.keys()],
+  )
   const blocked = faulty.filter(
     (one) =>
       one.tenggat !== null ||
-      (one.lacksPayee && aided.has(one.keluarga_id)) ||
+      (one.lacksPayee && unpaid.has(one.individu_id)) ||
+      (one.lacksNik && unpaid.get(one.individu_id)?.isPayee) ||
       linesOf.get(one.keluarga_id)?.some((line) => isAwaited(one, line)),
   )
   // one NIK is enough to pay a family
@@ -78,24 +82,32 @@ function hrefOf({ individu_id, kode, isPlain }: Faulty): string {
     : `/petugas/rujukan/openRujukan?individu_id=${individu_id}`
 }
 
-/** Heads first. */
-async function findFaulty(act: Act, kode_kabkota: string): Promise<Faulty[]> {
+/** Among these people, these families, and those whose proposal waits for a repair. Heads first. */
+async function findFaulty(
+  act: Act,
+  kode_kabkota: string,
+  people: readonly string[],
+  families: readonly string[],
+): Promise<Faulty[]> {
   const here = sql`kode_kabkota = ${kode_kabkota}`
   const { rows } = await sql<Faulty>`
     with tertahan as (
       select individu_id, min(tenggat) as tenggat from perkara
       where ${here} and jenis = 'usulan' and status in ('perlu_perbaikan', 'menunggu_nik') and tenggat is not null
       group by individu_id),
-    keliru as (
-      select i.individu_id, true as tanpa_nik, null::timestamptz as tenggat from individu i
-      where i.${here} and ${LACKS_NIK} and not ${IS_HELPED}
-      union all
-      select n.individu_id, false, t.tenggat from anomali_individu n left join tertahan t using (individu_id)
-      where n.${here} and n.tenggat is not null
-        and (n.kode && ${Object.keys(WAITS_FOR)}::text[] or t.tenggat is not null))
+    keliru as materialized (
+      select i.individu_id, ${LACKS_NIK} and not ${IS_HELPED} as tanpa_nik, n.kode,
+        case when n.tenggat is not null then t.tenggat end as tenggat,
+        n.tenggat is not null and n.kode && ${Object.keys(WAITS_FOR)}::text[] as ditunggu
+      from individu i left join tertahan t using (individu_id)
+      left join anomali_individu n on n.individu_id = i.individu_id and n.kode_kabkota = i.kode_kabkota
+      where i.${here} and i.individu_id = any (${uuids(people)} || array(
+        select individu_id from tertahan
+        union all
+        select individu_id from anggota_keluarga where keluarga_id = any (${uuids(families)}) and ${here} and sampai is null)))
     select i.individu_id, coalesce(a.keluarga_id, i.individu_id) as keluarga_id, k.tenggat, k.tanpa_nik as "lacksNik",
       ${IS_UNPROTECTED} as "isPlain",
-      coalesce((select n.kode from anomali_individu n where n.individu_id = k.individu_id and n.${here}), '{}') as kode,
+      coalesce(k.kode, '{}') as kode,
       greatest(i.created_at, (left(i.terdaftar_sejak, 7) || '-01')::timestamp at time zone 'Asia/Jakarta') as since,
       k.tanpa_nik and (
         select true from anggota_keluarga m join individu o using (individu_id, kode_kabkota)
@@ -104,23 +116,25 @@ async function findFaulty(act: Act, kode_kabkota: string): Promise<Faulty[]> {
           and (o.nik_bi is not null or (select true from perkara r
             where r.individu_id = o.individu_id and r.${here} and r.jenis = 'rujukan' and r.tenggat is not null limit 1))
         limit 1) is null as "lacksPayee"
-    from (select individu_id, bool_or(tanpa_nik) as tanpa_nik, min(tenggat) as tenggat from keliru group by 1) k
+    from keliru k
     join individu i on i.individu_id = k.individu_id and i.${here}
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
-    where i.status_hidup = 'hidup' and i.digabung_ke is null and ${isShownTo(act)}
+    where (k.tanpa_nik or k.ditunggu or k.tenggat is not null)
+      and i.status_hidup = 'hidup' and i.digabung_ke is null and ${isShownTo(act)}
     order by a.hubungan_keluarga, i.individu_id`.execute(act.tx)
   return rows
 }
 
 type Line = Record<'keluarga_id' | 'individu_id' | 'program' | 'alasan', string>
 
-/** Their families' lines in the lists in force that wait for a fact. */
-async function findWaiting({ tx }: Act, kode_kabkota: string, faulty: readonly Faulty[]): Promise<Line[]> {
+/** The lines of the lists in force that wait for such a fault to be mended. */
+async function findWaiting({ tx }: Act, kode_kabkota: string): Promise<Line[]> {
   const { rows } = await sql<Line>`
     select b.keluarga_id, b.individu_id, b.program, b.alasan from (${listsSql({ kode_kabkota })}) l
     join penetapan_butir b on b.periode = l.periode and b.kode_kabkota = l.kode_kabkota and b.program = l.program
     where b.kode_kabkota = ${kode_kabkota} ${inForceSql({ kode_kabkota }, 'b')} and starts_with(b.alasan, 'program.menunggu')
-      and b.keluarga_id = any (${uuids(faulty.map((one) => one.keluarga_id))})`.execute(tx)
+      and b.kode_desa >= ${kode_kabkota.padEnd(10, '0')} and b.kode_desa <= ${kode_kabkota.padEnd(10, '9')}
+      and b.alasan = any (${[WAITS_FOR_NIK, ...Object.values(WAITS_FOR)]}::text[])`.execute(tx)
   return rows
 }
 

@@ -124,7 +124,7 @@ test('the findings of a register reach the board, and leave when they are mended
   assert.deepEqual(await countByVillage('rina', anomaliesWork), [2])
 })
 
-test('a missing NIK is a task only where no member of an aided family has one, until one is referred', async () => {
+test('a missing NIK is a task where no member of an aided family has one, until one is referred', async () => {
   const [stuck, paid] = [
     { no_kk: '3201010101100021', pkh: 'YA' },
     { no_kk: '3201010101100022', pkh: 'YA' },
@@ -161,6 +161,20 @@ test('a missing NIK is a task only where no member of an aided family has one, u
     /Lince Yikwa: cocokkan.*ibu.*Orpa Yikwa: apakah sudah punya NIK/,
   )
   assert.equal((await itemsOf('asep', visitsWork))[0]?.keluarga_id, keluarga_id)
+})
+
+test('a payee whose NIK is cut short is a task, although her child has one', async () => {
+  const family = { no_kk: '3201010101100023', pkh: 'YA' }
+  const child = { hubungan_keluarga: 'anak', tanggal_lahir: '2005-01-03', nik: '3201014301050023' }
+  await store([
+    { ...family, nama_lengkap: 'Yuliana Magai', nik: '32010142' },
+    { ...family, ...child, nama_lengkap: 'Naomi Magai' },
+  ])
+  await confirmNotes(regency)
+  assert.deepEqual(
+    (await itemsOf('budi', blockedAidWork)).map((one) => one.individu_id),
+    [await idOf('Yuliana Magai')],
+  )
 })
 
 test('a family for whose NIK a decided list waits is a task, and one that would not qualify is not', async () => {
