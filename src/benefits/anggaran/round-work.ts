@@ -16,9 +16,11 @@ export const ROUND_WORK: readonly Work[] = [
     whenLate: ['kepala_opd'],
     href: PROGRAM_PAGE,
     async waiting(act) {
+      const unopened = await findUnopened(act, false)
+      if (unopened.length === 0) return []
       const asked = await findWaitingUsul(act, false, ['openTahap'])
       const ids = new Set(asked.map(({ isi }) => 'anggaran_id' in isi && isi.anggaran_id))
-      return (await findUnopened(act, false)).flatMap((one) => (ids.has(one.anggaran_id) ? [] : itemOf(one)))
+      return unopened.flatMap((one) => (ids.has(one.anggaran_id) ? [] : itemOf(one)))
     },
   }),
   defineWork('buka_tahap_desa', {

@@ -1,7 +1,7 @@
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findWords, say } from '../../../platform/lib/language.ts'
-import { type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
+import { type AnyAct, type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
 import type { FoundTask } from '../../../core/petugas/home.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import { type MenuLink, listPages } from '../../../core/perkara/office/pages.ts'
@@ -26,6 +26,8 @@ export interface Task extends FoundTask {
   about: string
 }
 
+type IsListed = (declared: AnyAct) => boolean
+
 const CARI = '/petugas/cari'
 
 /** Their work is at people's doors. */
@@ -41,12 +43,12 @@ const STARTS: readonly string[] = [
 
 /** The tasks that this officer starts from the home page. */
 export function listStarts(act: Act, deps: OfficeDeps): Task[] {
-  const tasks = listTasks(act, deps)
+  const tasks = listTasks(act, deps, STARTS)
   return STARTS.flatMap((key) => tasks.find((task) => task.key === key) ?? [])
 }
 
-/** Every page and act of an officer's role on this installation. It asks no database. */
-export function listTasks(act: Act, deps: OfficeDeps): Task[] {
+/** Every page and act of an officer's role on this installation. It asks no database. `only`: of the acts, just these. */
+export function listTasks(act: Act, deps: OfficeDeps, only?: readonly string[]): Task[] {
   if (act.actor.ditelaah) return []
   const pages = listPages(act, deps)
   // a rare notice that leads to a public page is no task
@@ -66,7 +68,14 @@ export function listTasks(act: Act, deps: OfficeDeps): Task[] {
       return { key: keyOf(href), href, text, hint, about: '' }
     })
   const all = [...pages, ...sections]
-  return [...sections, ...others, ...officeTasks(act, deps, all), ...caseTasks(act, deps), ...ownTasks(act)]
+  const isListed: IsListed = (one) => (!only || only.includes(one.tindakan)) && isOffered(one, act)
+  return [
+    ...sections,
+    ...others,
+    ...officeTasks(act, deps, all, isListed),
+    ...caseTasks(act, deps, isListed),
+    ...ownTasks(act),
+  ]
 }
 
 function keyOf(href: string): string {
@@ -74,8 +83,8 @@ function keyOf(href: string): string {
 }
 
 /** An act on an existing thing leads to where the thing is, never to a form that would ask for it. */
-function officeTasks(act: Act, deps: OfficeDeps, pages: readonly MenuLink[]): Task[] {
-  const own = officeActsOf(deps.acts).filter((one) => isOffered(one, act))
+function officeTasks(act: Act, deps: OfficeDeps, pages: readonly MenuLink[], isListed: IsListed): Task[] {
+  const own = officeActsOf(deps.acts).filter(isListed)
   return own.flatMap((one) => {
     const { noun, tindakan } = one
     const about = say(`noun.${noun}`)
@@ -104,10 +113,10 @@ function onPerson({ actor }: Act, task: Omit<Task, 'href' | 'hint'>): Task[] {
   return PERAN_CARI.includes(actor.peran) ? [{ ...task, href: CARI, hint: say('tugas.di_orang') }] : []
 }
 
-function caseTasks(act: Act, deps: OfficeDeps): Task[] {
+function caseTasks(act: Act, deps: OfficeDeps, isListed: IsListed): Task[] {
   return kindsOf(deps.acts).flatMap(({ kind: { jenis }, acts }) => {
     const about = say(`jenis.${jenis}`)
-    const own = acts.filter((one) => isOffered(one, act))
+    const own = acts.filter(isListed)
     const tasks = own.flatMap((one) => {
       const task = { key: one.tindakan, text: say(one.tindakan), about }
       if (!one.begin)

@@ -5,6 +5,7 @@ import type { Peran } from '../steps.ts'
 import { findWaitingUsul } from './usul-store.ts'
 import type { ApprovalRequest } from './approval.ts'
 import { say } from '../../../platform/lib/language.ts'
+import { createMemo } from '../../../platform/lib/memory/memoize.ts'
 
 /** An office act that needs two officers, with the roles of each. */
 export interface Approval {
@@ -19,8 +20,14 @@ export interface OpenRequest extends ApprovalRequest, Approval {
   sebab_penolakan?: string | null
 }
 
+const known = createMemo<readonly Approval[]>()
+
 /** Those of these acts that need two officers: without these parties, or on any installation. */
-export function listApprovals(acts: readonly AnyAct[], luar?: Act['luar']): Approval[] {
+export function listApprovals(acts: readonly AnyAct[], luar?: Act['luar']): readonly Approval[] {
+  return known(acts, luar?.join() ?? 'any', () => deriveApprovals(acts, luar))
+}
+
+function deriveApprovals(acts: readonly AnyAct[], luar?: Act['luar']): Approval[] {
   return acts
     .filter((one): one is OfficeAct => 'oleh' in one)
     .filter((one) => !luar || !findAbsence(one, luar))

@@ -86,12 +86,13 @@ export function unreferredSql(act: Act): RawBuilder<unknown> {
   return sql`individu i where ${inReach(act)} and ${IS_UNREFERRED}`
 }
 
-/** As ranges of the index on villages. Nobody for a role that can't open referrals. */
+/** A whole regency needs no range of villages, so its plan can be kept. Nobody for a role that can't open referrals. */
 function inReach({ actor: { tugas, peran } }: Act): RawBuilder<unknown> {
   if (!referDesa.oleh.some((one) => one === peran)) return sql`false`
-  const ranges = tugas.map(
-    (kode) =>
-      sql`i.kode_kabkota = ${kode.slice(0, 4)} and i.kode_desa between ${kode.padEnd(10, '0')} and ${kode.padEnd(10, '9')}`,
+  const ranges = tugas.map((kode) =>
+    kode.length === 4
+      ? sql`i.kode_kabkota = ${kode}`
+      : sql`i.kode_kabkota = ${kode.slice(0, 4)} and i.kode_desa between ${kode.padEnd(10, '0')} and ${kode.padEnd(10, '9')}`,
   )
   return sql`(${sql.join(ranges, sql` or `)})`
 }
