@@ -156,6 +156,7 @@ for (const [n, [name, make]] of Object.entries(WORK_ITEMS).entries())
     for (const peran of work.whenLate.filter((one) => !work.owners.includes(one)))
       assert.match(await findRow(playerOf(peran), 'terlambat', title), /"tag bad">lewat/, peran)
     const links = linksOf(own)
+    assert.notEqual(links[0]?.text, say(`golongan.${work.cost.kind}`), 'the row says what it is about')
     const { href } = links.find(({ text }) => text === title) ?? links[0] ?? assert.fail('no link')
     // this app lacks the pages of other folders
     if (app.findRoute({ method: 'GET', url: href }))

@@ -7,7 +7,7 @@ import { say } from '../../platform/lib/language.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Choice, Look, Section } from '../../core/perkara/look.ts'
-import { type Work, defineWork, dueAfter } from '../../core/work/work.ts'
+import { type Work, defineWork, dueAfterSql } from '../../core/work/work.ts'
 
 interface Alarm {
   bukaan_id: string
@@ -133,8 +133,8 @@ export const alarmsWork: Work = defineWork('bukaan', {
   owners: ['dpo'],
   whenLate: ['auditor'],
   href: '/petugas/bukaan',
-  waiting: async (act) =>
-    (await findAlarms(act))
-      .filter(({ hasil }) => hasil === null)
-      .map(({ pukul }) => ({ due: dueAfter(pukul, 3), since: pukul })),
+  waiting: ({ tx, actor }) => sql`
+    select ${dueAfterSql('b.pukul', 3)} as due, b.pukul as since from bukaan b
+    left join bukaan_periksa c on c.bukaan_id = b.bukaan_id and c.kode_kabkota = b.kode_kabkota
+    where b.penuh_pada is not null and c.hasil is null and b.petugas_id <> ${actor.petugas_id} and ${inRegency(tx, 'b')}`,
 })

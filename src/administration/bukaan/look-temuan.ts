@@ -134,5 +134,6 @@ export const breachesWork: Work = defineWork('temuan_bukaan', {
   whenLate: ['auditor'],
   href: PAGE,
   waiting: () => sql`
-    select (tenggat + 1)::timestamp at time zone 'Asia/Jakarta' as due from temuan_bukaan where hasil is null`,
+    select (tenggat + 1)::timestamp at time zone 'Asia/Jakarta' as due, waktu as since
+    from temuan_bukaan where hasil is null`,
 })

@@ -1,7 +1,5 @@
 import { sql } from 'kysely'
-import { type Work, defineWork, dueAfter } from '../../core/work/work.ts'
-import { MOST_COUNTED } from '../../core/petugas/home.ts'
-import { listPermintaan } from '../../core/petugas/permintaan-store.ts'
+import { type Work, defineWork, dueAfter, dueAfterSql } from '../../core/work/work.ts'
 import { answerLuar } from './answer-luar.ts'
 import { hasOutage } from '../../platform/db/outage.ts'
 
@@ -11,10 +9,11 @@ export const requestsWork: Work = defineWork('permintaan', {
   whenLate: ['kepala_opd'],
   href: '/petugas/permintaan',
   dengan: 'kementerian',
-  waiting: async (act) =>
-    (await listPermintaan(act))
-      .filter(({ dikabulkan }) => dikabulkan === null)
-      .map(({ waktu }) => ({ due: dueAfter(waktu, 7), since: waktu })),
+  waiting: () => sql`
+    select ${dueAfterSql('m.waktu', 7)} as due, w.nama as subject from permintaan m
+    left join permintaan_jawaban j on j.permintaan_id = m.permintaan_id and j.kode_kabkota = m.kode_kabkota
+    join wilayah w on w.kode = m.kode_kabkota
+    where j.dikabulkan is null`,
 })
 
 export const outsideWork: Work = defineWork('luar', {
@@ -26,7 +25,7 @@ export const outsideWork: Work = defineWork('luar', {
     // These cases lie on any worker, and the home page must open without one.
     if (hasOutage(tx)) return []
     const { rows } = await sql<{ jalur: string; created_at: Date }>`
-      select jalur, created_at from perkara_luar(${MOST_COUNTED}::int)`.execute(tx)
+      select jalur, created_at from perkara_luar()`.execute(tx)
     return rows.map(({ jalur, created_at }) => ({
       due: dueAfter(created_at, jalur === 'darurat' ? 0 : 7),
       since: created_at,

@@ -21,6 +21,7 @@ export const lettersWork: Work = defineWork('kabar', {
         due: dueAfter(oldest.since, LETTER_DAYS),
         jumlah: letters.length,
         kode_desa: villageOf(oldest),
+        ...(!isVillage(act) && { since: oldest.since }),
         href,
       })),
     )

@@ -21,14 +21,17 @@ export const officeLettersWork: Work = defineWork('surat_keputusan', {
   href: KABAR_PAGE,
   async waiting(act) {
     const letters = await listUnprinted(act)
-    return letters
-      .slice(0, 1)
-      .map(({ since }) => ({ due: dueAfter(since, LETTER_DAYS), jumlah: letters.length, href: KABAR_PAGE }))
+    return letters.slice(0, 1).map(({ since }) => ({
+      due: dueAfter(since, LETTER_DAYS),
+      since,
+      jumlah: letters.length,
+      href: KABAR_PAGE,
+    }))
   },
 })
 
 export interface OfficeStack {
-  /** Letters to print, up to MOST_COUNTED. */
+  /** Letters to print. */
   jumlah: number
   villages: readonly { desa: string; jumlah: number }[]
   /** The newest prints, which can be fetched again. */

@@ -26,7 +26,7 @@ export const consentWork: Work = defineWork('izin', {
   href: '/petugas/izin',
   tanpa: 'kementerian',
   waiting: (act) =>
-    sql`select p.tenggat as due from perkara p where ${isToAsk(act)} and ${lastSetuju} is null`,
+    sql`select p.tenggat as due, p.perkara_id from perkara p where ${isToAsk(act)} and ${lastSetuju} is null`,
 })
 
 interface Row {

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import { type Work, defineWork, dueAfter, dueAfterSql } from '../../core/work/work.ts'
-import { findKnownImpor, findOpenImpor } from './store/impor-store.ts'
+import { findOpenImpor } from './store/impor-store.ts'
 import { REGISTER_ROLES } from './run-impor.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
@@ -16,7 +16,7 @@ export const leftImporWork: Work = defineWork('impor_ditinggal', {
   waiting: async (act) =>
     (await findOpenImpor(act))
       .filter(({ is_left }) => is_left)
-      .map(({ created_at }) => ({ due: dueAfter(created_at, 7) })),
+      .map(({ created_at, nama_berkas }) => ({ due: dueAfter(created_at, 7), subject: nama_berkas })),
 })
 
 /**
@@ -28,7 +28,9 @@ export const readImporWork: Work = defineWork('impor_dibaca', {
   owners: [...REGISTER_ROLES, 'operator_desa', 'verifikator'],
   whenLate: [],
   href: '/petugas/impor',
-  waiting: ({ actor }) => sql`select ${dueAfterSql('created_at', 7)} as due from impor i
+  waiting: ({
+    actor,
+  }) => sql`select ${dueAfterSql('created_at', 7)} as due, nama_berkas as subject from impor i
     where (tahap = 'ditinjau' and (terdaftar_sejak is null or petugas_id <> ${actor.petugas_id})
       and (tujuan <> 'usulan' or petugas_id = ${actor.petugas_id})
       or tahap = 'disusun' and tujuan = 'usulan' and susunan ->> 'jenis' is not null and ${REGISTER_ROLES.includes(actor.peran)}::boolean)
@@ -51,19 +53,23 @@ export const doubtsWork: Work = defineWork('impor_ragu', {
       act.tx,
     )
     if (rows.length === 0) return []
-    const own = await findKnownImpor(
-      act,
-      rows.map(({ impor_id }) => impor_id),
-    )
+    const files = await sql<{ impor_id: string; nama_berkas: string }>`
+      select impor_id, nama_berkas from impor
+      where impor_id = any (${rows.map(({ impor_id }) => impor_id)}::uuid[])`.execute(act.tx)
+    const own = new Map(files.rows.map((file) => [file.impor_id, file.nama_berkas]))
     return rows
       .filter(({ impor_id }) => own.has(impor_id))
-      .map(({ impor_id, ...item }) => ({ ...item, href: `/petugas/impor/${impor_id}` }))
+      .map(({ impor_id, ...item }) => ({
+        ...item,
+        subject: own.get(impor_id) ?? null,
+        href: `/petugas/impor/${impor_id}`,
+      }))
   },
 })
 
 const DAYS_TO_CONFIRM = 3
 
-type HeldFile = Record<'impor_id' | 'petugas_id' | 'kode_kabkota', string> & {
+type HeldFile = Record<'impor_id' | 'nama_berkas' | 'petugas_id' | 'kode_kabkota', string> & {
   due: Date
   /** Its task ends with its last held proposal. */
   is_by_usulan: boolean
@@ -83,7 +89,7 @@ export const heldImporWork: Work = defineWork('impor_ditahan', {
     const scope = reader === 'supervisor' ? SCOPE.heldFiles(home) : {}
     const found = await withScope(act, scope, () =>
       sql<HeldFile>`
-        select impor_id, petugas_id, kode_kabkota, ${dueAfterSql('selesai_at', DAYS_TO_CONFIRM)} as due,
+        select impor_id, nama_berkas, petugas_id, kode_kabkota, ${dueAfterSql('selesai_at', DAYS_TO_CONFIRM)} as due,
           tujuan = 'usulan' and (dihapus_pada is not null
             or susunan ->> 'ditahan' = 'tanya' and susunan ->> 'baris_ditahan' is not null) as is_by_usulan from impor
         where susunan ->> 'ditahan' is not null and tahap = 'selesai' and ${inRegency(act.tx)}
@@ -95,6 +101,10 @@ export const heldImporWork: Work = defineWork('impor_ditahan', {
     if (reader === 'supervisor') return rows.map(({ due, petugas_id }) => ({ due, petugas_id }))
     return rows
       .filter(({ petugas_id, due }) => petugas_id === act.actor.petugas_id || due <= act.now)
-      .map(({ impor_id, due }) => ({ due, href: `/petugas/impor/${impor_id}` }))
+      .map(({ impor_id, due, nama_berkas }) => ({
+        due,
+        subject: nama_berkas,
+        href: `/petugas/impor/${impor_id}`,
+      }))
   },
 })

@@ -2,7 +2,6 @@ import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
 import { type Work, defineWork } from '../../core/work/work.ts'
-import { MOST_COUNTED } from '../../core/petugas/home.ts'
 import type { Section, Cell } from '../../core/perkara/look.ts'
 import { findRecordBulk, mayOpen } from './open-person.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
@@ -69,17 +68,16 @@ function questionsSql({ actor, luar }: Act, isDecidedHere: boolean): RawBuilder<
     luar.includes('kementerian')
       ? sql`program in (select program from (${listsSql({ kode_kabkota })}) l)`
       : sql`true`
-  const oldest = actor.kabkota.split(',').map(
+  const open = actor.kabkota.split(',').map(
     (kode) => sql`
       select individu_id, mulai from (
-        select unnest(ditanya) as individu_id, mulai, waktu from (
-          select * from ramalan where kode_kabkota = ${kode} and ditanya <> '{}' and (${hasList(kode)}) = ${sql.lit(isDecidedHere)}
-          order by mulai limit ${sql.lit(MOST_COUNTED)}) r) r
+        select unnest(ditanya) as individu_id, mulai, waktu from ramalan
+        where kode_kabkota = ${kode} and ditanya <> '{}' and (${hasList(kode)}) = ${sql.lit(isDecidedHere)}) r
       where not exists (select u.ubahan_id from ubahan u
         where u.tentang_id = r.individu_id and u.kode_kabkota = ${kode} and u.hal = 'fakta' and u.waktu >= r.waktu)`,
   )
   return sql<Question>`
     select individu_id, (min(mulai) || '-01')::timestamp at time zone 'Asia/Jakarta' as due,
       '/petugas/individu/' || individu_id as href
-    from (${sql.join(oldest, sql` union all `)}) q group by individu_id order by due, individu_id`
+    from (${sql.join(open, sql` union all `)}) q group by individu_id order by due, individu_id`
 }

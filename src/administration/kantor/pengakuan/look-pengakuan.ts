@@ -61,7 +61,13 @@ export const PENGAKUAN_WORK: readonly Work[] = [
     whenLate: [],
     href: PAGE.path,
     undated: 'It ends with the confirmation, which has its own deadline.',
-    waiting: async (act) => [...(await findUsed(act, await findAccounts(act)))].map(() => ({ due: null })),
+    async waiting(act) {
+      const accounts = await findAccounts(act)
+      return [...(await findUsed(act, accounts)).keys()].map((id) => ({
+        due: null,
+        subject: accounts.get(id)?.[0]?.nama ?? null,
+      }))
+    },
   }),
 ]
 

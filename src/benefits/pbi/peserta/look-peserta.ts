@@ -203,7 +203,7 @@ export const patientsWork: Work = defineWork('pasien', {
   href: '/petugas/peserta',
   undated: 'The office decides, and its case has the deadline.',
   waiting: ({ actor }) => sql`
-    select null::timestamptz as due from perkara p
+    select null::timestamptz as due, p.perkara_id from perkara p
     where p.jenis = 'pbi' and p.status = 'reaktivasi_diusulkan' and p.tenggat is not null
       and exists (select from peristiwa e where e.perkara_id = p.perkara_id
         and e.kode_kabkota = p.kode_kabkota and e.urutan = 1 and e.petugas_id = ${actor.petugas_id})`,

@@ -79,11 +79,12 @@ export async function formatBatch(
 async function listTasks(act: Act, bundles: readonly Omit<OpenBundle, 'batch'>[]): Promise<WorkItem[]> {
   const people = await findPeople(
     act,
-    bundles.flatMap(({ notes }) => notes.slice(0, 1)),
+    bundles.flatMap(({ notes }) => (formatFile(notes) ? [] : notes.slice(0, 1))),
   )
   return bundles.map(({ bundel_id, notes, due }) => {
     const subject = formatFile(notes)
-    return { due, href: `${PAGE}?cari=${bundel_id}`, ...(subject ? { subject } : people.get(bundel_id)) }
+    const about = subject ? { subject } : (people.get(bundel_id) ?? { since: notes[0]?.waktu ?? act.now })
+    return { due, href: `${PAGE}?cari=${bundel_id}`, ...about }
   })
 }
 

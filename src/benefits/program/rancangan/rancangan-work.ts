@@ -6,6 +6,7 @@ import { PROGRAM_PAGE } from '../look-program.ts'
 import { hasTanggapanAfter } from './tanggapan-store.ts'
 import { linkAct, readOwnDrafts } from './look-rancangan.ts'
 import { type Consultation, listUnexplained } from './outcome.ts'
+import { nameOfProgram } from '../load-programs.ts'
 
 const REASON_DAYS = 2
 
@@ -18,7 +19,11 @@ export const replyWork = defineWork('rancangan', {
     const items: WorkItem[] = []
     for (const draft of await readOwnDrafts(act))
       if (!(await isAnswered(act, draft)))
-        items.push({ due: endOfDate(draft.replyBy), href: linkAct('answerRancangan', draft).href })
+        items.push({
+          due: endOfDate(draft.replyBy),
+          subject: nameOfProgram(draft.program),
+          href: linkAct('answerRancangan', draft).href,
+        })
     return items
   },
 })
@@ -48,6 +53,7 @@ export const reasonWork = defineWork('rancangan_dini', {
         .slice(0, 1)
         .map(({ waktu }) => ({
           due: dueAfter(waktu, REASON_DAYS),
+          subject: nameOfProgram(draft.program),
           href: linkAct('explainRancangan', draft).href,
         })),
     ),

@@ -151,9 +151,11 @@ export async function chooseMusyawarah(act: Act): Promise<Choice[]> {
 }
 
 async function listUnallowed(act: Act): Promise<WorkItem[]> {
-  return (await findMusyawarah(act))
-    .filter(({ kuorum_inklusi, keterangan }) => !kuorum_inklusi && keterangan === null)
-    .map(({ tanggal, desa }) => ({ due: dueAfter(tanggal, 7), subject: desa }))
+  const { rows } = await sql<Pick<Row, 'tanggal' | 'desa'>>`
+    select m.tanggal, ${VILLAGE_NAME} as desa from musyawarah m ${joinVillage(sql`m.kode_desa`)}
+    left join musyawarah_izin i on i.musyawarah_id = m.musyawarah_id and i.kode_kabkota = m.kode_kabkota
+    where not m.kuorum_inklusi and m.dasar <> 'sptjm' and i.keterangan is null`.execute(act.tx)
+  return rows.map(({ tanggal, desa }) => ({ due: dueAfter(tanggal, 7), subject: desa }))
 }
 
 export const quorumWork: Work = defineWork('kuorum', {

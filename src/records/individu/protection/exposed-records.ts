@@ -24,7 +24,10 @@ export const exposedWork: Work = defineWork('nik_dilindungi', {
   href: '/petugas/individu',
   isUrgent: true,
   waiting: async (act) =>
-    (await findExposed(act)).map(({ created_at }) => ({ due: dueAfter(created_at, 0) })),
+    (await findExposed(act)).map(({ created_at, perkara_id }) => ({
+      due: dueAfter(created_at, 0),
+      perkara_id,
+    })),
 })
 
 /** The open cases of such records, the oldest first: those that job pemadanan.nik_dilindungi has marked. */

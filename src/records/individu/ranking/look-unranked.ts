@@ -7,30 +7,25 @@ import { findNoKkBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { addPeriode, dateOf, endOfDate, periodeOf } from '../../../core/periode/wib.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
-import { MOST_COUNTED, tellCount } from '../../../core/petugas/home.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { findLastRequest } from './ask-desil.ts'
 import { countUnranked, findUnranked, type Unranked } from './unranked-store.ts'
 import { type Work, type WorkItem, defineWork } from '../../../core/work/work.ts'
 
-/** One item for all of them: the answer is one file, and nobody reads the families one by one. */
+/** One item for all of them: the answer is one file, and nobody reads the families one by one. Its page counts them. */
 function toBatch(waiting: readonly Unranked[], earliest = ''): WorkItem[] {
   const [first] = waiting
   if (!first) return []
-  const size =
-    waiting.length < MOST_COUNTED
-      ? { jumlah: waiting.length }
-      : { subject: say('lihat_individu.tanpa_desil', { jumlah: tellCount(waiting.length) }) }
-  return [{ ...size, drawn: 0, due: endOfDate(first.tenggat > earliest ? first.tenggat : earliest) }]
+  const subject = say('lihat_individu.keluarga_tanpa_desil')
+  return [{ subject, drawn: 0, due: endOfDate(first.tenggat > earliest ? first.tenggat : earliest) }]
 }
 
 /** One request a month. A protected person is on no list that is sent, so she stays with her case team. */
 async function listRequest(act: Act): Promise<WorkItem[]> {
   const asked = await findLastRequest(act)
-  if (!asked) return toBatch(await findUnranked(act, MOST_COUNTED))
-  if (periodeOf(asked) === periodeOf(act.now))
-    return toBatch(await findUnranked(act, MOST_COUNTED, 'tersegel'))
-  return toBatch(await findUnranked(act, MOST_COUNTED), addDays(`${addPeriode(periodeOf(asked), 2)}-01`, -1))
+  if (!asked) return toBatch(await findUnranked(act, 1))
+  if (periodeOf(asked) === periodeOf(act.now)) return toBatch(await findUnranked(act, 1, 'tersegel'))
+  return toBatch(await findUnranked(act, 1), addDays(`${addPeriode(periodeOf(asked), 2)}-01`, -1))
 }
 
 export const rankingWork: Work = defineWork('desil', {
@@ -39,7 +34,7 @@ export const rankingWork: Work = defineWork('desil', {
   whenLate: ['kepala_opd'],
   href: '/petugas/desil',
   dengan: 'kementerian',
-  waiting: async (act) => toBatch(await findUnranked(act, MOST_COUNTED)),
+  waiting: async (act) => toBatch(await findUnranked(act, 1)),
 })
 
 export const askRankWork: Work = defineWork('tanya_desil', {

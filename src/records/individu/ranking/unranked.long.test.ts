@@ -57,7 +57,8 @@ await runUnranked(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
 
 async function waiting(who: OfficerName, work = askRankWork): Promise<string[]> {
   const items = await act(regency, who, (own) => readItems(own, work))
-  return items.map(({ jumlah, due }) => `${jumlah} by ${due && dateOf(lastOf(due))}`)
+  const [, jumlah] = /Terdaftar tanpa desil: (\d+)/.exec(await see(who, '/petugas/desil')) ?? []
+  return items.map(({ due }) => `${jumlah} by ${due && dateOf(lastOf(due))}`)
 }
 
 async function readOwn(): Promise<string> {
@@ -100,7 +101,7 @@ test('without the ministry the office asks once a month, two officers record it,
   await testDb.setJam('2027-01-02T09:00:00+07:00')
   assert.deepEqual(await waiting('sri'), ['1 by 2026-12-31'])
   await ask('sri', 'POST', '/api/v1/desil/askDesil', { peristiwa_id: randomUUID() })
-  assert.deepEqual([await waiting('sri'), await waiting('budi')], [[], ['1 by 2026-12-31']])
+  assert.deepEqual([await waiting('sri'), await waiting('budi')], [[], ['2 by 2026-12-31']])
   await testDb.setJam('2027-02-01T09:00:00+07:00')
   assert.deepEqual(await waiting('sri'), ['1 by 2027-02-28'])
   assert.doesNotMatch(await see('sri', '/petugas/desil'), /Ningsih/)
