@@ -33,3 +33,10 @@ export function linkHandOver({ actor }: Act, officers: readonly Officer[]): Menu
   if (!one || actor.peran !== 'kepala_opd' || BY_MINISTRY.includes(one.peran)) return undefined
   return { text: say('beranda.alihkan'), href: `/petugas/petugas/recordAbsence?petugas_id=${one.petugas_id}` }
 }
+
+/** "133 late of 193", in the rows of the owner's inbox. Work that is not late is told because it is held up. */
+export function formatLate(jumlah: number, semua: number): string {
+  return jumlah > 0
+    ? say('kotak_tugas.terlambat_dari', { jumlah, semua })
+    : say('kotak_tugas.tertahan', { jumlah: semua })
+}

@@ -9,7 +9,11 @@ export type Task = readonly [Matter, ...Matter[]]
 /** The rows of the inbox: danger first, then by the earliest deadline. Opportunities are none of them. */
 export function listInbox(matters: readonly Matter[]): Task[] {
   const sorted = matters.filter((one) => !isOpportunity(one)).sort(byUrgency)
-  return groupMatters(sorted, (one) => one.keluarga_id ?? one)
+  return groupMatters(sorted, rowOf)
+}
+
+function rowOf(matter: Matter): unknown {
+  return matter.keluarga_id ?? matter
 }
 
 export function isOpportunity({ cost }: Pick<Matter, 'cost'>): boolean {
@@ -35,14 +39,9 @@ export function listByKind(matters: readonly Matter[]): { kind: WorkKind; tasks:
   )
 }
 
-export function countTasks(tasks: readonly Task[]): { jumlah: number; isMore: boolean } {
-  return { jumlah: tasks.length, isMore: tasks.some((task) => task.some(({ isMore }) => isMore)) }
-}
-
-/** "14", or "412+" when reading stopped. */
-export function formatTaskCount(tasks: readonly Task[]): string {
-  const { jumlah, isMore } = countTasks(tasks)
-  return isMore ? `${jumlah}+` : String(jumlah)
+/** The length of `listInbox`, without its sorting. */
+export function countTasks(matters: readonly Matter[]): number {
+  return new Set(matters.filter((one) => !isOpportunity(one)).map(rowOf)).size
 }
 
 export function listLate(tasks: readonly Task[], now: Date): Task[] {

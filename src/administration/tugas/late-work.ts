@@ -6,10 +6,10 @@ import { findAppointed } from '../kantor/stuck/stuck-store.ts'
 import { listPages } from '../../core/perkara/office/pages.ts'
 import { say } from '../../platform/lib/language.ts'
 import { placeWork } from '../../core/work/place-work.ts'
-import { formatTaskCount, isOpportunity, listInbox, listLate } from './inbox.ts'
-import { listItems, type Matter } from './matters.ts'
+import { isOpportunity, listInbox, listLate } from './inbox.ts'
+import { listItems } from './matters.ts'
 import { listLateCases } from './look-stuck.ts'
-import { formatAwaited, formatRoles, remedyOfMissing, linkHandOver } from './awaited.ts'
+import { formatAwaited, formatLate, formatRoles, remedyOfMissing, linkHandOver } from './awaited.ts'
 
 /** Work of other officers that is late, or that nobody who is here can do. */
 export interface LateRow {
@@ -48,25 +48,16 @@ async function listLateSources(act: Act, deps: Declared): Promise<LateRow[]> {
     const awaited = (owners ?? []).filter((one) =>
       late.some((item) => (item.petugas_id ?? one.petugas_id) === one.petugas_id),
     )
+    const tasks = listInbox(listItems(source))
     return [
       {
         text: say(`tugas.${work.name}`),
         href: pages.includes(work.href.replace(/[?#].*/, '')) ? work.href : undefined,
-        jumlah: formatLate(listItems(source), act.now),
+        jumlah: formatLate(listLate(tasks, act.now).length, tasks.length),
         due: late[0]?.due ?? null,
         awaited: awaited.length > 0 ? formatAwaited(awaited) : formatRoles(work.owners),
         remedy: owners?.length === 0 ? remedyOfMissing(work.owners) : linkHandOver(act, awaited),
       },
     ]
   })
-}
-
-/** "133 late of 193", in the rows of the owner's inbox. */
-function formatLate(matters: readonly Matter[], now: Date): string {
-  const tasks = listInbox(matters)
-  const jumlah = listLate(tasks, now).length
-  const semua = formatTaskCount(tasks)
-  return jumlah > 0
-    ? say('kotak_tugas.terlambat_dari', { jumlah, semua })
-    : say('kotak_tugas.tertahan', { jumlah: semua })
 }

@@ -6,7 +6,7 @@ import { findInvited, type Invited } from '../../core/petugas/penelaah-store.ts'
 import { REVIEW } from '../kantor/stuck/invite-penelaah.ts'
 import { findStuck, type Stuck, type Officer } from '../kantor/stuck/stuck-store.ts'
 import type { LateRow } from './late-work.ts'
-import { linkHandOver, remedyOfMissing, formatAwaited, formatRoles } from './awaited.ts'
+import { linkHandOver, remedyOfMissing, formatAwaited, formatLate, formatRoles } from './awaited.ts'
 import { hrefOf } from '../../core/perkara/queue/queue-address.ts'
 import { findWorkName } from '../../core/perkara/queue/name-work.ts'
 import { type Declared, kindsOf } from '../../core/perkara/office/declared.ts'
@@ -40,13 +40,14 @@ export async function listLateCases(act: Act, deps: Declared): Promise<LateRow[]
     const { jenis, status, perkara_id, missing } = first
     const queue = open.find((one) => missing.length === 0 && one.jenis === jenis && one.status === status)
     const jumlah = queue?.jumlah ?? sumBy(same, (one) => one.jumlah)
+    const late = queue?.bundles.filter(({ tenggat }) => isLate({ due: tenggat }, act.now))
     const awaited = same.flatMap((one) => one.awaited).filter(({ sampai }) => sampai || missing.length === 0)
     const remedy = awaited.length > 0 ? linkHandOver(act, awaited) : remedyOfMissing(missing)
     return [
       {
         text: [...new Set(same.map(nameOf))].join('; '),
         href: jumlah === 1 ? `/petugas/kasus/${perkara_id}` : hrefOf(jenis, { status, bagian: 'semua' }),
-        jumlah: queue ? formatLate(queue, act.now) : say('beranda.kasus', { jumlah }),
+        jumlah: late ? formatLate(late.length, jumlah) : say('beranda.kasus', { jumlah }),
         due: first.tenggat,
         awaited: awaited.length > 0 ? formatAwaited(awaited) : formatMissing(deps, same),
         remedy: isReview(first) ? linkReviewer(perkara_id, invited) : remedy,
@@ -62,12 +63,6 @@ function countOpen(act: Act, { acts }: Declared, late: readonly Stuck[]): Promis
     act,
     turns.filter(({ kind, status }) => late.some((one) => one.jenis === kind.jenis && one.status === status)),
   )
-}
-
-function formatLate({ bundles, isMore }: Waiting, now: Date): string {
-  const late = bundles.filter(({ tenggat }) => isLate({ due: tenggat }, now)).length
-  const semua = `${bundles.length}${isMore ? '+' : ''}`
-  return say('kotak_tugas.terlambat_dari', { jumlah: late === bundles.length ? semua : late, semua })
 }
 
 function nameOf({ jenis, status, steps }: Stuck): string {

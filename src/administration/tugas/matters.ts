@@ -32,8 +32,6 @@ export interface Matter extends WorkItem {
   listHref: string
   /** Somebody is in danger or waits for a doctor, however late other work is. */
   isUrgent: boolean
-  /** Reading stopped, so that page has later matters of this name. */
-  isMore: boolean
   perkara?: WaitingBundle
 }
 
@@ -65,9 +63,10 @@ export function listMatters(
   return [...cases, ...work.flatMap(listItems)]
 }
 
-function listCases(act: Act, turn: Turn, { jenis, status, bundles, isMore }: Waiting): Matter[] {
+function listCases(act: Act, turn: Turn, { jenis, status, bundles }: Waiting): Matter[] {
   const { peran } = act.actor
-  const stepsOf = Map.groupBy(turn.steps, ({ jalur }) => jalur)
+  const branches = [...Map.groupBy(turn.steps, ({ jalur }) => jalur)]
+  const costs = new Map(branches.map(([jalur, steps]) => [jalur, costOfTurn(peran, { ...turn, steps })]))
   const text = findWorkName(peran, turn) ?? say(`jenis.${jenis}`)
   const listHref = hrefOfTurn(act, turn)
   const isWithin = ({ tenggat }: WaitingBundle, ms: number): boolean =>
@@ -76,7 +75,7 @@ function listCases(act: Act, turn: Turn, { jenis, status, bundles, isMore }: Wai
   const due = isAwaiting ? bundles.filter((one) => isWithin(one, CHASE_MS)) : bundles
   const canBeUrgent = hasHourlyDeadline(turn)
   return due.map((perkara) => {
-    const cost = costOfTurn(peran, { ...turn, steps: stepsOf.get(perkara.jalur) ?? [] })
+    const cost = costs.get(perkara.jalur) ?? costOfTurn(peran, turn)
     const isUrgent = canBeUrgent && isWithin(perkara, DAY_MS)
     return {
       name: `${jenis}.${status}`,
@@ -85,7 +84,6 @@ function listCases(act: Act, turn: Turn, { jenis, status, bundles, isMore }: Wai
       href: `/petugas/kasus/${perkara.perkara_id}`,
       listHref,
       isUrgent,
-      isMore: isMore && due.length === bundles.length,
       due: perkara.tenggat,
       keluarga_id: perkara.keluarga_id,
       kode_desa: perkara.kode_desa,
@@ -107,7 +105,7 @@ function hrefOfTurn({ actor }: Act, { kind: { jenis }, status, steps, acts = [] 
   return isMany && !DECIDERS.includes(actor.peran) ? `/petugas/${jenis}/${only}` : hrefOf(jenis, { status })
 }
 
-export function listItems({ work, items, isMore }: OpenWork): Matter[] {
+export function listItems({ work, items }: OpenWork): Matter[] {
   const text = say(`tugas.${work.name}`)
   return items.map((item) => ({
     ...item,
@@ -117,6 +115,5 @@ export function listItems({ work, items, isMore }: OpenWork): Matter[] {
     href: item.href ?? work.href,
     listHref: work.href,
     isUrgent: work.isUrgent === true,
-    isMore,
   }))
 }

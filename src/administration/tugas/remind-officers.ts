@@ -16,7 +16,7 @@ import { findActor } from '../../core/petugas/petugas-store.ts'
 import { sendSurel, type Mailed, listMailed } from '../../core/petugas/surel.ts'
 import { countWaiting, type Waiting } from '../../core/perkara/queue/queue-store.ts'
 import { kindsOf, type Declared } from '../../core/perkara/office/declared.ts'
-import { formatTaskCount, groupMatters, isOpportunity, listInbox } from './inbox.ts'
+import { countTasks, groupMatters, isOpportunity, listInbox } from './inbox.ts'
 import { findAllTurns, readMatters } from './matters.ts'
 import { isLate } from '../../core/work/read-work.ts'
 import { dueAfter } from '../../core/work/work.ts'
@@ -88,7 +88,7 @@ async function listDue(act: Act, all: Declared): Promise<string[]> {
     ...due.map((same) =>
       say(same.some((one) => isLate(one, act.now)) ? 'surel.ingat.lewat' : 'surel.ingat.hari_ini', {
         tugas: same[0].text,
-        jumlah: formatTaskCount(listInbox(same)),
+        jumlah: countTasks(same),
       }),
     ),
     ...(await listLateWork(act, deps)).map(({ text, jumlah }) =>

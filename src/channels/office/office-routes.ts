@@ -26,6 +26,7 @@ import { addTeamPage } from './kantor/team-routes.ts'
 import { addMonthPage } from './bulan/bulan-routes.tsx'
 import { compareBeforeNotes } from './compare-first.ts'
 import { forgetWorkOnForms } from './frame/recall-work.ts'
+import { forgetCasesOnForms } from './frame/recall-cases.ts'
 
 /**
  * All pages and API operations of all acts, derived from their declarations: pages under /petugas, operations under
@@ -40,6 +41,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addGate(scope)
       addJoinedRedirect(scope)
       forgetWorkOnForms(scope, deps)
+      forgetCasesOnForms(scope, deps)
       addAccountPage(scope, deps)
       addHomePage(scope, deps)
       addQueuePages(scope, deps)

@@ -2,10 +2,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import type { Pihak } from '../../platform/db/installation/pihak.ts'
 import type { OfficeKey } from '../../platform/lib/language.ts'
 
-/**
- * Counting stops here and shows "more than", because counting all cases takes time and nobody can work on four hundred
- * in a day.
- */
+/** The repair board's filters and a case's place in its queue count up to here. Tasks are always counted in full. */
 export const MOST_COUNTED = 400
 
 /** An officers' page, for the menu and the search box. */

@@ -46,6 +46,11 @@ export async function findSignedIn(db: Database, text: string, peran?: string): 
   return isToken(text) ? findByToken(db, text, peran) : findBySession(db, text)
 }
 
+/** The same officer as after a switch to this role. The session keeps the role that it has. */
+export function findInRole(db: Database, text: string, peran: string): Promise<SignedIn | null> {
+  return isToken(text) ? findByToken(db, text, peran) : findBySession(db, text, peran)
+}
+
 async function findByToken(db: Database, token: string, peran?: string): Promise<SignedIn | null> {
   const roles = await findRoles(db, { token_hash: hashToken(token) })
   return roles && signIn(roles, peran)
@@ -60,7 +65,7 @@ interface SessionRow extends SessionTimes {
 
 const TOUCH_MS = 60_000
 
-async function findBySession(db: Database, session: string): Promise<SignedIn | null> {
+async function findBySession(db: Database, session: string, asked?: string): Promise<SignedIn | null> {
   const sesi_hash = hashToken(session)
   const { rows } = await sql<SessionRow>`
     select s.token_hash, s.kunci_id, s.peran, s.created_at, s.dipakai_pada, jam() as now,
@@ -76,10 +81,11 @@ async function findBySession(db: Database, session: string): Promise<SignedIn | 
   if (!roles) return null
   if (now.getTime() - dipakai_pada.getTime() >= TOUCH_MS)
     await sql`update petugas_sesi set dipakai_pada = jam() where sesi_hash = ${sesi_hash}`.execute(db.petugas)
+  const chosen = asked ?? row.peran
   // The role may have ended while the session was open.
-  const isHeld = roles.tugas.some(({ peran }) => peran === row.peran)
+  const isHeld = roles.tugas.some(({ peran }) => peran === chosen)
   return {
-    ...signIn(roles, isHeld ? row.peran : firstRole(roles.tugas)),
+    ...signIn(roles, isHeld ? chosen : firstRole(roles.tugas)),
     ...(hasNewDevice && { hasNewDevice }),
   }
 }

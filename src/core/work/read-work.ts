@@ -4,15 +4,10 @@ import { sumBy } from '../../platform/lib/sum.ts'
 import type { Reader, Work, WorkItem } from './work.ts'
 import { PIHAK_OF } from '../../platform/db/installation/pihak.ts'
 
-/** So many of a query's items are read, the most urgent ones: a month of one officer's work at five minutes each. */
-const MOST_READ = 2_000
-
 /** The open items of one source, the earliest due date first. */
 export interface OpenWork {
   work: Work
   items: readonly WorkItem[]
-  /** Reading stopped, so later items may wait. */
-  isMore: boolean
 }
 
 /** The sources with open items that this officer owns, or supervises without owning them. */
@@ -20,7 +15,7 @@ export async function readWork(act: Act, sources: readonly Work[], reader: Reade
   const open: OpenWork[] = []
   for (const work of sources.filter((one) => findReader(act, one) === reader)) {
     const items = await readItems(act, work, reader)
-    if (countItems(items) > 0) open.push({ work, items, isMore: items.length === MOST_READ })
+    if (countItems(items) > 0) open.push({ work, items })
   }
   return open
 }
@@ -35,8 +30,7 @@ function findReader({ actor, luar }: Act, { owners, whenLate, tanpa, dengan }: W
 export async function readItems(act: Act, work: Work, reader: Reader = 'owner'): Promise<WorkItem[]> {
   const waiting = work.waiting(act, reader)
   if (waiting instanceof Promise) return (await waiting).filter(({ jumlah }) => jumlah !== 0).sort(byDue)
-  const first = sql<WorkItem>`select * from (${waiting}) w order by due limit ${sql.lit(MOST_READ)}`
-  return (await first.execute(act.tx)).rows
+  return (await sql<WorkItem>`select * from (${waiting}) w order by due`.execute(act.tx)).rows
 }
 
 export function countItems(items: readonly Pick<WorkItem, 'jumlah'>[]): number {

@@ -113,8 +113,7 @@ export class Officers {
     markReached(this.#world, nama, matters)
     return [...Map.groupBy(matters, aboutOf)].flatMap(([about, alike]) =>
       alike.map((matter, at): [string, Waiting] => {
-        const { name: source, cost, isMore } = matter
-        assert.ok(!isMore, `${source} has more items than an inbox counts`)
+        const { name: source, cost } = matter
         // the oldest is done first, and the others must keep their keys or they would count again
         const key = `${about} ${alike.length - at}`
         const load = scaleItem(matter, REGENCY_FAMILIES / listed.length)

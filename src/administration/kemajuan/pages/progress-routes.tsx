@@ -18,7 +18,7 @@ import { PROGRESS_READERS, readProgress } from '../progress-store.ts'
 import { inRows, type Station } from '../progress.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
 import { listLateWork } from '../../tugas/late-work.ts'
-import { readMatters } from '../../tugas/matters.ts'
+import { listMatters } from '../../tugas/matters.ts'
 import { LateWork, OwnWork } from '../../tugas/pages/work-cards.tsx'
 import type { VNode } from 'preact'
 
@@ -42,7 +42,7 @@ export function addProgressPages(scope: FastifyInstance, deps: PageDeps): void {
     path: PROGRESS,
     peran: PROGRESS_READERS,
     query: Query,
-    async show(act, { query }) {
+    async show(act, { query, frame }) {
       const progress = await readProgress(act, query.wilayah)
       const { kode, isPublicRule } = progress
       const open = kindsOf(deps.acts).filter(({ acts }) => acts.some((one) => isOffered(one, act)))
@@ -61,7 +61,7 @@ export function addProgressPages(scope: FastifyInstance, deps: PageDeps): void {
         progress: isPublicRule
           ? progress
           : { ...progress, total: progress.total.map(inRows), inside: progress.inside.map(inRows) },
-        work: !isPublicRule && above.length === 0 ? await showWork(act, deps) : null,
+        work: !isPublicRule && above.length === 0 ? await showWork(act, deps, frame) : null,
         now: act.now,
         namaOf,
         ownerOf: ownersOf(act.luar),
@@ -89,10 +89,10 @@ export function addProgressPages(scope: FastifyInstance, deps: PageDeps): void {
 }
 
 /** The officer's own work and what they supervise, as on the home page: much of it is no case. */
-async function showWork(act: Act, deps: PageDeps): Promise<VNode> {
+async function showWork(act: Act, deps: PageDeps, frame: unknown): Promise<VNode> {
   return (
     <div class="split">
-      <OwnWork matters={await readMatters(act, deps)} now={act.now} peran={act.actor.peran} />
+      <OwnWork matters={listMatters(act, deps, deps.workOf(frame))} now={act.now} peran={act.actor.peran} />
       <LateWork rows={await listLateWork(act, deps)} now={act.now} />
     </div>
   )

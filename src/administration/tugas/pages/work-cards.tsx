@@ -5,7 +5,6 @@ import { Due } from '../../../core/perkara/queue/due-tag.tsx'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { countItems, isLate } from '../../../core/work/read-work.ts'
 import {
-  formatTaskCount,
   groupMatters,
   isOpportunity,
   listByKind,
@@ -35,7 +34,7 @@ export function OwnWork({ matters, now, peran }: Props & { peran: string }): VNo
       ) : (
         <>
           <p class="row">
-            <a href={inboxHref()}>{say('kotak_tugas.jumlah', { jumlah: formatTaskCount(all) })}</a>
+            <a href={inboxHref()}>{say('kotak_tugas.jumlah', { jumlah: all.length })}</a>
             <Load tasks={all} query={{}} now={now} />
           </p>
           <table>
@@ -57,7 +56,7 @@ export function OwnWork({ matters, now, peran }: Props & { peran: string }): VNo
                     <a href={inboxHref({ golongan: kind })}>{say(`golongan.${kind}`)}</a>{' '}
                     <Reasons matters={tasks.flat()} />
                   </td>
-                  <td class="n">{formatTaskCount(tasks)}</td>
+                  <td class="n">{tasks.length}</td>
                   <td class="n">
                     <TaskDue matters={tasks.flat()} now={now} />
                   </td>
@@ -79,7 +78,7 @@ function Reasons({ matters }: Pick<Props, 'matters'>): VNode {
     <span class="hint reasons">
       {groupMatters(matters, ({ name }) => name).map(([{ text, href, listHref, perkara }], at) => (
         <>
-          {at > 0 && ' · '}
+          {at > 0 && ' '}
           <a href={perkara ? listHref : href}>{text}</a>
         </>
       ))}
@@ -112,7 +111,7 @@ export function Load({
       </span>
       {late.length > 0 && (
         <a href={inboxHref({ ...query, lewat: 'ya' })}>
-          {say('kotak_tugas.terlambat', { jumlah: formatTaskCount(late) })}
+          {say('kotak_tugas.terlambat', { jumlah: late.length })}
         </a>
       )}
     </>
@@ -144,7 +143,7 @@ export function Opportunities({
       <table>
         <tbody>
           {groupMatters(largestFirst, ({ name }) => name).map((same) => {
-            const [{ text, listHref, kode_desa, isMore }] = same
+            const [{ text, listHref, kode_desa }] = same
             const most =
               kode_desa && same.length > 1 && say('kotak_tugas.terbanyak', { desa: wilayah.nama(kode_desa) })
             return (
@@ -157,7 +156,7 @@ export function Opportunities({
                     </span>
                   )}
                 </td>
-                <td class="n">{`${countItems(same)}${isMore ? '+' : ''}`}</td>
+                <td class="n">{countItems(same)}</td>
               </tr>
             )
           })}

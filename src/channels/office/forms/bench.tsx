@@ -16,6 +16,7 @@ import { readUsul } from './read-usul.ts'
 import { readChoices } from './choices.ts'
 import { Fields } from './fields.tsx'
 import { Again } from './again.tsx'
+import { forgetCasesOnForms } from '../frame/recall-cases.ts'
 
 type Routes = (app: FastifyInstance) => void
 
@@ -29,6 +30,7 @@ export function inBench(deps: OfficeDeps, routes: readonly Routes[]): Routes {
       addGate(scope)
       addJoinedRedirect(scope)
       forgetWorkOnForms(scope, deps)
+      forgetCasesOnForms(scope, deps)
       scope.addHook('preHandler', (request) => prepareBench(request, deps))
       for (const add of routes) add(scope)
     })
@@ -53,6 +55,7 @@ export const BENCH_PARTS: Omit<PageDeps<OfficeFrame>, keyof ActDeps | keyof Decl
     openFrame(act, request) {
       return readFrame(act, this, request)
     },
+    workOf: (frame) => frame,
     drawFrame: (frame, title, body) => (
       <OfficePage frame={frame} title={title}>
         {body}

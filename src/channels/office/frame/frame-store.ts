@@ -9,16 +9,19 @@ import type { Frame } from './frame.tsx'
 import { arrangeMenu } from './menu.ts'
 import type { OfficeDeps } from './office.ts'
 import { listPages } from '../../../core/perkara/office/pages.ts'
-import { countWaiting, type Waiting } from '../../../core/perkara/queue/queue-store.ts'
+import type { Waiting } from '../../../core/perkara/queue/queue-store.ts'
 import type { OpenWork } from '../../../core/work/read-work.ts'
-import { countTasks, listInbox } from '../../../administration/tugas/inbox.ts'
-import { findAllTurns, listMatters } from '../../../administration/tugas/matters.ts'
+import { countTasks } from '../../../administration/tugas/inbox.ts'
+import { listMatters, type Matter } from '../../../administration/tugas/matters.ts'
 import { recallWork } from './recall-work.ts'
+import { recallCases } from './recall-cases.ts'
 
 export interface OfficeFrame extends Frame {
   waiting: readonly Waiting[]
   /** What else waits for the officer. */
   work: readonly OpenWork[]
+  /** Both together. */
+  matters: readonly Matter[]
 }
 
 /** The frame of a page, with all that waits for the officer. */
@@ -28,9 +31,10 @@ export function readFrame(act: Act, deps: OfficeDeps, request: FastifyRequest): 
 
 async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): Promise<OfficeFrame> {
   const path = request.url.split('?')[0] ?? '/petugas'
-  const waiting = await countWaiting(act, findAllTurns(act, deps))
+  const waiting = await recallCases(act, deps, request.url)
   const work = await recallWork(act, deps, request)
-  const count = work && countTasks(listInbox(listMatters(act, deps, { waiting, work })))
+  const matters = listMatters(act, deps, { waiting, work: work ?? [] })
+  const count = work && { jumlah: countTasks(matters) }
   const menu = arrangeMenu(listPages(act, deps), count)
   const place = placeOf(act.actor.tugas, deps)
   const coach = await showIn('id', () => deps.findCoach?.(act.actor))
@@ -47,6 +51,7 @@ async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): P
     notice: () => findNotice(request),
     waiting,
     work: work ?? [],
+    matters,
   }
 }
 

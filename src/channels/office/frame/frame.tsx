@@ -276,8 +276,7 @@ function Links(props: { links: readonly MenuLink[]; current: MenuLink | undefine
       {links.map((link) => (
         <li>
           <a href={link.href} aria-current={link === current ? here : undefined}>
-            {link.text}{' '}
-            {link.jumlah ? <span class="count">{link.isMore ? `${link.jumlah}+` : link.jumlah}</span> : null}
+            {link.text} {link.jumlah ? <span class="count">{link.jumlah}</span> : null}
           </a>
         </li>
       ))}

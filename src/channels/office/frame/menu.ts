@@ -33,7 +33,7 @@ export const PLACES = new Map<string, Place>(
     .map(([href, entry], order) => [href, { entry, order }]),
 )
 
-type Count = Pick<MenuLink, 'jumlah' | 'isMore'>
+type Count = Pick<MenuLink, 'jumlah'>
 
 /**
  * The menu for a role's pages. An entry with one page has that page's name. All waiting work is counted beside the inbox,

@@ -12,9 +12,9 @@ import { isOpportunity } from '../../../administration/tugas/inbox.ts'
 // Every page shows the number of tasks, and reading all sources takes longer than most pages. So the items that are no
 // cases are kept for some minutes. A page that lists them reads them again.
 
-const KEPT_MS = 5 * 60_000
+export const KEPT_MS = 5 * 60_000
 /** Of all officers together. */
-const MOST_ITEMS = 50_000
+export const MOST_ITEMS = 50_000
 const OVERVIEWS: readonly string[] = ['/petugas', INBOX, '/petugas/kemajuan']
 
 interface Kept {
@@ -32,20 +32,18 @@ export async function recallWork(
   deps: OfficeDeps,
   { url, headers }: FastifyRequest,
 ): Promise<OpenWork[] | null> {
-  const { petugas_id, peran, tugas } = act.actor
-  const [path = '', search] = url.split('?')
-  const listsAll = OVERVIEWS.includes(path) && !new URLSearchParams(search).has('jenis')
+  const { petugas_id } = act.actor
+  const [path = ''] = url.split('?')
+  const listsAll = listsAllWork(url)
   const sources = listsAll ? deps.work : deps.work.filter((work) => !isOpportunity(work))
   const byOfficer = kept.get(deps) ?? new Map<string | null, Kept>()
-  const session = [peran, tugas, act.luar, dateOf(act.now)].join(' ')
+  const session = sessionOf(act)
   const at = act.now.getTime()
   const last = byOfficer.get(petugas_id)
   if (last?.session !== session) {
     if (headers.authorization && !OVERVIEWS.includes(path)) return null
   } else if (!listsAll && at - last.at < KEPT_MS) {
-    // a count at its limit costs most, and would stay there
-    const full = last.open.filter(({ isMore }) => isMore).map(({ work }) => work)
-    const here = sources.filter((work) => work.href === path && !full.includes(work))
+    const here = sources.filter((work) => work.href === path)
     const fresh = await readOwn(act, here)
     last.open = [...last.open.filter(({ work }) => !here.includes(work)), ...fresh]
     return last.open
@@ -55,6 +53,16 @@ export async function recallWork(
   const size = 1 + sumBy(open, ({ items }) => items.length)
   kept.set(deps, byOfficer.set(petugas_id, { session, at, open, size }))
   return open
+}
+
+export function listsAllWork(url: string): boolean {
+  const [path = '', search] = url.split('?')
+  return OVERVIEWS.includes(path) && !new URLSearchParams(search).has('jenis')
+}
+
+/** What was kept holds only while this stays the same. */
+export function sessionOf({ actor, luar, now }: Act): string {
+  return [actor.peran, actor.tugas, luar, dateOf(now)].join(' ')
 }
 
 async function readOwn(act: Act, sources: readonly Work[]): Promise<OpenWork[]> {

@@ -10,7 +10,6 @@ import type { OfficeDeps } from '../frame/office.ts'
 import { showWaiting } from './waiting-page.tsx'
 import { listStarts } from '../tasks/list-tasks.ts'
 import { CASE_READERS } from '../../../measures/indikator/indikator.ts'
-import { listMatters } from '../../../administration/tugas/matters.ts'
 import { listLateWork } from '../../../administration/tugas/late-work.ts'
 import { readStoredTotals } from '../../../measures/bnba/stored-totals.ts'
 import { READERS } from '../../../measures/bnba/conditions.ts'
@@ -48,7 +47,7 @@ async function showHome(act: Act, deps: OfficeDeps, frame: OfficeFrame): Promise
     <HomePage
       frame={frame}
       setup={await readSetup(act, deps)}
-      work={listMatters(act, deps, frame)}
+      work={frame.matters}
       wilayah={deps.wilayah}
       late={await listLateWork(act, deps)}
       month={await readMonthCard(act, frame.waiting)}

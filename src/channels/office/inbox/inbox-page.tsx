@@ -5,13 +5,14 @@ import type { MenuLink } from '../../../core/perkara/office/pages.ts'
 import { INBOX } from '../../../core/perkara/queue/queue-address.ts'
 import { PAGE } from '../../../core/perkara/queue/queue-store.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { formatTaskCount, groupMatters, listByKind, type Task } from '../../../administration/tugas/inbox.ts'
+import { listByKind, type Task } from '../../../administration/tugas/inbox.ts'
 import type { Matter } from '../../../administration/tugas/matters.ts'
 import { inboxHref, type InboxQuery } from '../../../administration/tugas/pages/inbox-address.ts'
 import { Load, Opportunities, TaskDue } from '../../../administration/tugas/pages/work-cards.tsx'
 import { Doubts, Note, Saved } from '../queue/bundle-parts.tsx'
 import { Acts, Chips } from '../queue/queue-page.tsx'
 import type { InboxRow, Reason } from './read-rows.ts'
+import type { RoleCount } from './other-roles.ts'
 
 interface Props {
   query: InboxQuery
@@ -28,7 +29,7 @@ interface Props {
   queues: readonly MenuLink[]
   begin: readonly MenuLink[]
   /** The officer's other roles. */
-  roles: readonly string[]
+  roles: readonly RoleCount[]
   now: Date
 }
 
@@ -36,11 +37,7 @@ interface Props {
 export function InboxPage(props: Props): VNode {
   const { query, tasks, rows, now } = props
   const first = props.page === 1 && rows[0]?.reasons[0]
-  const jumlah = formatTaskCount(tasks)
-  const unread = groupMatters(
-    tasks.flat().filter(({ isMore }) => isMore),
-    ({ name }) => name,
-  )
+  const jumlah = tasks.length
   return (
     <>
       <div class="row">
@@ -58,10 +55,6 @@ export function InboxPage(props: Props): VNode {
           <Kinds {...props} />
           {rows.length > 0 ? <Rows rows={rows} now={now} /> : <p>{say('antrean_kosong')}</p>}
           <Pages {...props} />
-          <Acts
-            title={say('kotak_tugas.selebihnya')}
-            acts={unread.map(([{ text, listHref }]) => ({ text, href: listHref }))}
-          />
         </div>
         <div>
           <OtherRoles roles={props.roles} />
@@ -78,7 +71,7 @@ export function InboxPage(props: Props): VNode {
 function Kinds({ here, query: { golongan, lewat, desa } }: Props): VNode | null {
   if (here.length === 0) return null
   const chips = [{ kind: undefined, tasks: here }, ...listByKind(here.flat())].map(({ kind, tasks }) => ({
-    text: `${say(`golongan.${kind ?? 'semua'}`)} ${formatTaskCount(tasks)}`,
+    text: `${say(`golongan.${kind ?? 'semua'}`)} ${tasks.length}`,
     href: inboxHref({ golongan: kind, desa }),
     isNow: kind === golongan && !lewat,
   }))
@@ -162,10 +155,17 @@ function OtherRoles({ roles }: Pick<Props, 'roles'>): VNode | null {
   return (
     <form class="card" method="post" action="/petugas/peran">
       <p>{say('kotak_tugas.peran_lain')}</p>
-      {roles.map((peran) => (
-        <button class="plain" name="peran" value={peran}>
-          {say('ganti_peran', { peran })}
-        </button>
+      {roles.map(({ peran, jumlah, terlambat, isUrgent }) => (
+        <p class="row">
+          <button class="plain" name="peran" value={peran}>
+            {say('ganti_peran', { peran })}
+          </button>
+          <span>{say('kotak_tugas.jumlah', { jumlah })}</span>
+          {terlambat > 0 && (
+            <span class="tag bad">{say('kotak_tugas.terlambat', { jumlah: terlambat })}</span>
+          )}
+          {isUrgent && <span class="tag bad">{say('golongan.bahaya')}</span>}
+        </p>
       ))}
     </form>
   )

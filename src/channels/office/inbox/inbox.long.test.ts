@@ -4,20 +4,36 @@ import { createCase, sendOffice } from '../../../../test/support/cases.ts'
 import { askForHelp } from '../../../../test/support/citizen/pertolongan.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createVisitedFamily, sealMember } from '../../../../test/support/field/visited-family.ts'
-import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/office-client.ts'
 import { readMenuCount, readTaskRows } from '../../../../test/support/pages/inbox.ts'
 import { linksOf } from '../../../../test/support/pages/menu.ts'
 import { mainOf, textOf } from '../../../../test/support/pages/visitor.ts'
-import { act, actor, createRegency, DESA, type OfficerName } from '../../../../test/support/regency.ts'
+import {
+  act,
+  actor,
+  createRegency,
+  DESA,
+  DESA_LAIN,
+  NOTHING_KNOWN,
+  type OfficerName,
+} from '../../../../test/support/regency.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { recordNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { tellKematian } from '../../../records/padan/kematian/settle-kematian.ts'
 import { countProgress } from '../../../administration/kemajuan/count-progress.ts'
+import { fillForm } from '../../../../test/support/acts/forms.ts'
+import { createWholeApp } from '../../../../test/support/whole-app.ts'
+import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
+import { tokenPetugas } from '../../../core/petugas/petugas-command.ts'
+import { startSession } from '../../../core/petugas/session-store.ts'
+import { submitUsulan } from '../../../intake/usulan/submit-usulan.ts'
+import { recordVerifikasiLapangan } from '../../../benefits/verifikasi/record-verifikasi-lapangan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)
-const ask = createOfficeClient(regency)
+const app = createOfficeApp(doorsOf(regency))
+const ask = clientOf(app)
 const read = async (who: OfficerName, url: string) => (await ask(who, 'GET', url)).body
 const rowsOf = (who: OfficerName, url?: string) => readTaskRows((one) => read(who, one), url)
 
@@ -129,4 +145,84 @@ test('the head and Progress count late families, as many as their link opens', a
   const { href } =
     linksOf(progress).find(({ text }) => text === 'Verifikasi usulan') ?? assert.fail('no link')
   assert.equal((await rowsOf('hendra', href)).length, 3)
+})
+
+test('an officer with two roles reads how much waits in the other', async (t) => {
+  const { app: whole } = createWholeApp(regency, 'contoh')
+  t.after(() => whole.close())
+  const begun = await startSession(testDb.db, await tokenPetugas(regency.setara, regency.petugas.yanto, 1))
+  const headers = { cookie: `petugas=${begun?.session}`, origin: 'http://localhost:80' }
+  const open = async (url: string) => (await whole.inject({ url, headers })).body
+  const page = textOf(mainOf(await open('/petugas/tugas')), ' ')
+  await whole.inject({ method: 'POST', url: '/petugas/peran', headers, payload: { peran: 'verifikator' } })
+  const all = await readTaskRows(open)
+  const late = await readTaskRows(open, '/petugas/tugas?lewat=ya')
+  assert.match(
+    page,
+    new RegExp(`sebagai verifikator ${all.length} tugas ${late.length} terlambat \\D*[Bb]ahaya`),
+  )
+})
+
+/** So many people without a family, whose proposals wait for the verifier. */
+async function createVisited(count: number): Promise<string[]> {
+  const people = Array.from({ length: count }, (_, n) => ({
+    individu_id: uuidFrom('antre', String(n)),
+    perkara_id: uuidFrom('usulan antre', String(n)),
+    kode_desa: DESA_LAIN,
+  }))
+  const facts = {
+    ...NOTHING_KNOWN,
+    nama_lengkap: 'Warga Antre',
+    sumber: 'warga',
+    tanggal_sumber: '2026-11-01',
+  }
+  await act(regency, 'sistem', (own) =>
+    createIndividuBulk(
+      own,
+      people.map((one) => ({ ...facts, ...one })),
+    ),
+  )
+  await act(regency, 'sri', (own) =>
+    submitUsulan.take(
+      own,
+      people.map((one) => ({
+        ...one,
+        peristiwa_id: one.perkara_id,
+        ke: 'diajukan',
+        jalur: 'langsung',
+        kanal: 'loket',
+        jenis_usulan: 'masuk_dtks',
+        sumber_usulan: 'warga',
+      })),
+    ),
+  )
+  await act(regency, 'asep', (own) =>
+    recordVerifikasiLapangan.take(
+      own,
+      people.map(({ perkara_id }) => ({
+        perkara_id,
+        peristiwa_id: uuidFrom(perkara_id, 'kunjungan'),
+        ke: 'terverifikasi_lapangan',
+        hasil: 'ditemui',
+        kunjungan: [{ tanggal: '2026-11-19', cara: 'kunjungan' }],
+        bukti: 'Ditemui di rumah bersama ketua RT.',
+      })),
+    ),
+  )
+  return people.map(({ perkara_id }) => perkara_id)
+}
+
+test('a long queue is counted and listed to its end, and every page follows the officer’s own step', async () => {
+  const [first = ''] = await createVisited(410)
+  const lastPage = `/petugas/tugas?desa=${DESA_LAIN}&golongan=putusan&halaman=17`
+  assert.match(await read('budi', lastPage), /410 tugas/)
+  assert.equal((await rowsOf('budi', lastPage)).length, 10)
+  const total = readMenuCount(await read('budi', '/petugas'))
+  assert.equal(readMenuCount(await read('budi', '/petugas/individu')), total)
+  const sent = await fillForm(app, 'budi', `/petugas/kasus/${first}`, [
+    [`${first}.langkah`, 'verifyUsulan.layak'],
+  ])
+  assert.equal(sent.statusCode, 303)
+  assert.equal(readMenuCount(await read('budi', '/petugas/individu')), total - 1)
+  assert.match(await read('budi', lastPage), /409 tugas/)
 })

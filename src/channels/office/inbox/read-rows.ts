@@ -12,7 +12,6 @@ import type { OfficeDeps } from '../frame/office.ts'
 import { type BundleLine, readBundleLines } from '../queue/bundle-lines.ts'
 import { findInstructions, findNames, type Names } from './people-store.ts'
 import { formatMinute } from '../../../core/periode/clock.ts'
-import { MOST_COUNTED, tellCount } from '../../../core/petugas/home.ts'
 
 /** A row of the inbox in words. */
 export interface InboxRow {
@@ -108,10 +107,7 @@ function describeTask(task: Task, { wilayah }: OfficeDeps, known: Known): Omit<I
     village,
     first.subject,
     family && say('lihat_verifikasi.jumlah_orang', { jumlah: family.jumlah }),
-    // some batches are counted only up to the limit
-    !family &&
-      things > 1 &&
-      say('kotak_tugas.sekaligus', { jumlah: things === MOST_COUNTED ? tellCount(things) : things }),
+    !family && things > 1 && say('kotak_tugas.sekaligus', { jumlah: things }),
   ]
   return {
     task,

@@ -4,12 +4,12 @@ import { say } from '../../../platform/lib/language.ts'
 import type { MenuLink } from '../../../core/perkara/office/pages.ts'
 import { PAGE } from '../../../core/perkara/queue/queue-store.ts'
 import { listInbox, listLate, type Task } from '../../../administration/tugas/inbox.ts'
-import { listMatters } from '../../../administration/tugas/matters.ts'
 import type { InboxQuery } from '../../../administration/tugas/pages/inbox-address.ts'
 import type { OfficeFrame } from '../frame/frame-store.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { InboxPage } from './inbox-page.tsx'
 import { readInboxRows } from './read-rows.ts'
+import type { RoleCount } from './other-roles.ts'
 
 interface Asked {
   frame: OfficeFrame
@@ -19,6 +19,7 @@ interface Asked {
   /** The lists of each kind of case, and the forms that begin one. */
   queues: readonly MenuLink[]
   begin: readonly MenuLink[]
+  roles: readonly RoleCount[]
 }
 
 /** All that waits for an officer, one row for a family or a batch. */
@@ -28,7 +29,7 @@ export async function showInbox(
   { frame, query, ...rest }: Asked,
 ): Promise<Shown> {
   const { golongan, lewat, desa, halaman = '1' } = query
-  const matters = listMatters(act, deps, frame)
+  const { matters } = frame
   const all = listInbox(matters)
   const here = desa ? all.filter((task) => task.some(({ kode_desa }) => kode_desa === desa)) : all
   const ofKind = golongan ? listInbox(here.flat().filter(({ cost }) => cost.kind === golongan)) : here
@@ -44,7 +45,6 @@ export async function showInbox(
       tasks={tasks}
       rows={await readInboxRows(act, deps, tasks.slice((page - 1) * PAGE, page * PAGE))}
       page={page}
-      roles={frame.officer.roles?.filter((peran) => peran !== act.actor.peran) ?? []}
       villages={listVillages(all, desa)}
       wilayah={deps.wilayah}
       now={act.now}

@@ -73,9 +73,9 @@ export function linkOfQueue(jenis: string): MenuLink {
   return { href: hrefOf(jenis), text: say(`jenis.${jenis}`) }
 }
 
-function sumWaiting(waiting: readonly Waiting[]): Pick<Waiting, 'jumlah' | 'orang' | 'isMore'> {
+function sumWaiting(waiting: readonly Waiting[]): Pick<Waiting, 'jumlah' | 'orang'> {
   const sum = (key: 'jumlah' | 'orang') => sumBy(waiting, (one) => one[key] ?? 0)
-  return { jumlah: sum('jumlah'), orang: sum('orang') || null, isMore: waiting.some(({ isMore }) => isMore) }
+  return { jumlah: sum('jumlah'), orang: sum('orang') || null }
 }
 
 /** The order of the list; the chosen one is no link. */
@@ -122,8 +122,8 @@ function Filters({ jenis, query, frame }: QueuePageProps) {
   const mayAll = query.wilayah || !frame.officer.tugas.includes('')
   const links = [
     { text: `${say('menunggu_anda')} ${formatWaiting(sumWaiting(waiting))}`, change: {} },
-    ...waiting.map(({ status, jumlah, isMore }) => ({
-      text: `${say(`status.${status}`)} ${formatWaiting({ jumlah, isMore, orang: null })}`,
+    ...waiting.map(({ status, jumlah }) => ({
+      text: `${say(`status.${status}`)} ${jumlah}`,
       change: { status },
     })),
     ...(mayAll ? [{ text: say('semua_berjalan'), change: { bagian: 'semua' } }] : []),

@@ -28,6 +28,8 @@ import { hrefOf, INBOX } from '../../../core/perkara/queue/queue-address.ts'
 import { linkOfAct, linkOfQueue, QueuePage } from './queue-page.tsx'
 import { INBOX_QUERY } from '../../../administration/tugas/pages/inbox-address.ts'
 import { showInbox } from '../inbox/show-inbox.tsx'
+import { countOtherRoles } from '../inbox/other-roles.ts'
+import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 
 /** /petugas/tugas: the inbox, or with a filter of cases their queue. /petugas/{kind} redirects to that. */
 export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
@@ -35,21 +37,23 @@ export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
   const kindsFor = (act: Act) => all.filter(({ acts }) => acts.some((one) => isOffered(one, act)))
   addPage(scope, deps, {
     path: INBOX,
-    peran: () => true,
+    peran: PERAN_PETUGAS,
     query: Type.Object({
       jenis: Type.Optional(Type.Enum(all.map(({ kind }) => kind.jenis))),
       ...QUEUE_QUERY.properties,
       ...INBOX_QUERY.properties,
       baru: Type.Optional(Uuid),
     }),
-    show(act, { query: { jenis, baru, golongan, lewat, desa, halaman, ...query }, frame }) {
+    prepare: async ({ query, request }) => (isQueue(query) ? [] : countOtherRoles(deps, request)),
+    show(act, { query: asked, frame, prepared: roles }) {
+      const { jenis, baru, golongan, lewat, desa, halaman, ...query } = asked
       const offered = kindsFor(act)
-      if (jenis !== undefined || Object.keys(QUEUE_QUERY.properties).some((name) => name in query))
-        return showQueue(act, deps, { frame, jenis, baru, query, offered })
+      if (isQueue(asked)) return showQueue(act, deps, { frame, jenis, baru, query, offered })
       return showInbox(act, deps, {
         frame,
         query: { golongan, lewat, desa, halaman },
         saved: baru,
+        roles,
         ...listCaseLinks(act, deps, offered),
       })
     },
@@ -65,6 +69,10 @@ export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
       })
       return sendAnswer(reply, redirectAnswer(hrefOf(of.kind.jenis, query)))
     })
+}
+
+function isQueue(query: object): boolean {
+  return ['jenis', ...Object.keys(QUEUE_QUERY.properties)].some((name) => name in query)
 }
 
 /** The queues of this officer, and the forms that begin a case. */

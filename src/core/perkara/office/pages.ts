@@ -58,6 +58,4 @@ export interface MenuLink {
   href: string
   text: string
   jumlah?: number
-  /** Counting stopped, so more than `jumlah` wait. */
-  isMore?: boolean
 }

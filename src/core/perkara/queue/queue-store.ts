@@ -38,8 +38,6 @@ export interface Waiting {
   jumlah: number
   /** The people in those families; null for another kind. */
   orang: number | null
-  /** Counting stopped at MOST_COUNTED cases. */
-  isMore: boolean
   /** What was counted, the most urgent first. */
   bundles: readonly WaitingBundle[]
 }
@@ -55,13 +53,8 @@ export interface WaitingBundle extends Omit<QueueRow, 'created_at'> {
 }
 
 /** "41 keluarga (123 orang)", or the number of cases. */
-export function formatWaiting({
-  jumlah,
-  orang,
-  isMore,
-}: Pick<Waiting, 'jumlah' | 'orang' | 'isMore'>): string {
-  const more = isMore ? '+' : ''
-  return orang === null ? `${jumlah}${more}` : formatFamilies(`${jumlah}${more}`, `${orang}${more}`)
+export function formatWaiting({ jumlah, orang }: Pick<Waiting, 'jumlah' | 'orang'>): string {
+  return orang === null ? String(jumlah) : formatFamilies(jumlah, orang)
 }
 
 /** A status in which cases of a kind wait for this officer, with the officer's possible steps. */
@@ -115,39 +108,44 @@ export function openStatuses(kind: Kind): Turn[] {
   return Object.keys(kind.tempo).map((status) => ({ kind, status, steps: [] }))
 }
 
-/**
- * The cases that wait for this officer, by kind and status. Each status is read through an index, and only its most
- * urgent cases up to the counting limit.
- */
+/** All cases that wait for this officer, by kind and status. Each status is read through an index. */
 export async function countWaiting(act: Act, all: readonly Turn[]): Promise<Waiting[]> {
   const turns = await withOpenCases(act, all)
   if (turns.length === 0) return []
   // one statement for each set of open statuses would be too many plans to keep
   const isApart = !isKnownCitus() && findOwnRegency(act) !== null
-  const rows: WaitingBundle[] = []
+  const parts: WaitingBundle[][] = []
   for (const some of isApart ? turns.map((turn) => [turn]) : [turns])
-    rows.push(...(await readRows(act, recallCount(act, some), !hasProvince(act))))
-  const waiting: Waiting[] = []
-  for (const turn of turns) {
-    const found = sumBundles(turn, rows)
-    // a kept plan sorts only a whole regency well, and the order matters only where counting has stopped
-    if (found.isMore && !hasOnlyRegencies(act))
-      waiting.push(sumBundles(turn, await readRows(act, countSql(act, [turn], true).compile(act.tx), false)))
-    else if (found.jumlah > 0) waiting.push(found)
-  }
-  return waiting
+    parts.push(await readRows(act, recallCount(act, some), !hasProvince(act)))
+  return sumBundles(turns, parts.flat())
 }
 
-function sumBundles({ kind: { jenis, family }, status }: Turn, rows: readonly WaitingBundle[]): Waiting {
-  const bundles = rows.filter((row) => row.jenis === jenis && row.status === status).sort(byDueDate)
-  return {
-    jenis,
-    status,
-    jumlah: bundles.length,
-    orang: family ? sumBy(bundles, ({ orang }) => orang) : null,
-    isMore: sumBy(bundles, ({ kasus }) => kasus) === MOST_COUNTED,
-    bundles,
-  }
+/** Queues that were counted earlier, with these villages read again. */
+export async function recountVillages(
+  act: Act,
+  all: readonly Turn[],
+  earlier: readonly Waiting[],
+  villages: readonly string[],
+): Promise<readonly Waiting[]> {
+  const turns = withCases(all, earlier)
+  if (turns.length === 0 || villages.length === 0) return earlier
+  const fresh = await readRows(act, countSql(act, turns, [isWithin(villages)]).compile(act.tx), false)
+  const others = earlier.flatMap(({ bundles }) => bundles).filter((one) => !villages.includes(one.kode_desa))
+  return sumBundles(turns, [...others, ...fresh])
+}
+
+function sumBundles(turns: readonly Turn[], rows: readonly WaitingBundle[]): Waiting[] {
+  return turns.flatMap((turn) => {
+    const { kind, status } = turn
+    const bundles = rows.filter((row) => isOfTurn(row, turn)).sort(byDueDate)
+    if (bundles.length === 0) return []
+    const orang = kind.family ? sumBy(bundles, (one) => one.orang) : null
+    return { jenis: kind.jenis, status, jumlah: bundles.length, orang, bundles }
+  })
+}
+
+export function isOfTurn({ jenis, status }: Pick<Waiting, 'jenis' | 'status'>, turn: Turn): boolean {
+  return jenis === turn.kind.jenis && status === turn.status
 }
 
 /** The order of the queue's index. */
@@ -163,7 +161,7 @@ function recallCount(act: Act, turns: readonly Turn[]): CompiledQuery<WaitingBun
   const key = JSON.stringify([act.actor, turns.map(({ kind, status }) => [kind.jenis, status])])
   const known = recalled.get(key)
   if (known?.turns.every((turn, at) => turn === turns[at])) return known.query
-  const { sql: text, parameters } = countSql(act, turns, hasOnlyRegencies(act)).compile(act.tx)
+  const { sql: text, parameters } = countSql(act, turns).compile(act.tx)
   // without the builder's tree, which is many times larger
   const query = CompiledQuery.raw(text, [...parameters])
   if (recalled.size >= MOST_RECALLED) recalled.clear()
@@ -171,22 +169,28 @@ function recallCount(act: Act, turns: readonly Turn[]): CompiledQuery<WaitingBun
   return query
 }
 
-function countSql(act: Act, turns: readonly Turn[], isSorted: boolean): RawBuilder<WaitingBundle> {
-  const first = sql`${isSorted ? sql`order by tenggat, perkara_id` : sql``} limit ${sql.lit(MOST_COUNTED)}`
+function countSql(
+  act: Act,
+  turns: readonly Turn[],
+  where: readonly RawBuilder<unknown>[] = [],
+): RawBuilder<WaitingBundle> {
   const counts = turns.map((turn) => {
     const { kind, status } = turn
     const family = kind.work.isPrivate ? sql`p.perkara_id` : countedFamilySql(act)
     const columns = sql`p.perkara_id, p.kode_desa, p.jalur, p.tenggat, nullif(${family}, p.perkara_id) as keluarga_id,
       ${stepOfCaseSql(kind, status)} as step, coalesce(p.individu_id, p.perkara_id) as person from perkara p`
-    const parts = regionsOf(act).map((region) => sql`(${selectTurn(act, turn, region, columns)} ${first})`)
+    // the offset keeps each case's family from being looked up once for each use
+    const parts = regionsOf(act).map(
+      (region) => sql`(${selectTurn(act, turn, [...region, ...where], columns)} offset 0)`,
+    )
     return sql`select ${sql.lit(kind.jenis)} as jenis, ${sql.lit(status)} as status, w.keluarga_id, w.kode_desa,
         min(w.perkara_id::text collate "C") as perkara_id, min(w.tenggat) as tenggat, min(w.jalur) as jalur,
         count(distinct w.person)::int as orang, count(*)::int as kasus
-      from (select * from (${sql.join(parts, sql` union all `)}) w ${first}) w
+      from (${sql.join(parts, sql` union all `)}) w
       group by w.keluarga_id, w.kode_desa, w.step, case when w.keluarga_id is null or w.step is null then w.perkara_id end`
   })
   // a district is a range of villages, but always a small one
-  return sql`${act.actor.desa === '' || isSorted ? sql`` : PLAN_ONCE}${sql.join(counts, sql` union all `)}`
+  return sql`${act.actor.desa === '' ? sql`` : PLAN_ONCE}${sql.join(counts, sql` union all `)}`
 }
 
 /**
@@ -454,7 +458,5 @@ export function isWithin(codes: readonly string[], table = 'p'): RawBuilder<unkn
 /** Only the statuses in which cases wait, if they were counted: each one left out saves the planning of a subquery. */
 export function withCases(turns: readonly Turn[], waiting: readonly Waiting[] | undefined): readonly Turn[] {
   if (!waiting) return turns
-  return turns.filter(({ kind, status }) =>
-    waiting.some((one) => one.jenis === kind.jenis && one.status === status),
-  )
+  return turns.filter((turn) => waiting.some((one) => isOfTurn(one, turn)))
 }
