@@ -31,6 +31,7 @@ async function findAlike(act: Act): Promise<WorkItem[]> {
   const pairs = new Map([...rows, ...(await findDoubted(act))].map((one) => [one.pasangan_id, one.sejak]))
   return [...pairs].map(([pasangan_id, sejak]) => ({
     due: dueAfter(sejak, DAYS_TO_SETTLE),
+    since: sejak,
     href: `/petugas/telaah/${pasangan_id}`,
   }))
 }

@@ -7,7 +7,7 @@ const OPEN: Pick<Work, 'cost' | 'href' | 'whenLate' | 'waiting'> = {
   href: '/petugas/selisih',
   // all who could act on it are told at once
   whenLate: [],
-  waiting: async (act) => (await listOwn(act)).map(({ waktu }) => ({ due: answerDue(waktu) })),
+  waiting: async (act) => (await listOwn(act)).map(({ waktu }) => ({ due: answerDue(waktu), since: waktu })),
 }
 const OFFICE = ['kepala_opd', 'verifikator']
 

@@ -93,7 +93,7 @@ function describeTask(task: Task, { wilayah }: OfficeDeps, known: Known): Omit<I
   )
   const family = known.families.get(first.keluarga_id ?? '')
   const kode_desa = first.kode_desa ?? family?.kode_desa
-  const village = kode_desa ? wilayah.find(kode_desa)?.nama : undefined
+  const village = kode_desa ? (wilayah.find(kode_desa) ?? wilayah.findRiwayat(kode_desa))?.nama : undefined
   const id = first.perkara?.perkara_id ?? first.perkara_id ?? first.individu_id
   const title =
     (family && say('keluarga.judul', { nama: family.nama })) ??
@@ -101,6 +101,7 @@ function describeTask(task: Task, { wilayah }: OfficeDeps, known: Known): Omit<I
     (first.subject || undefined) ??
     (first.since && say('masuk_pada', { kapan: formatMinute(first.since) })) ??
     (id ? say('buka', { kode: kodeOf(id) }) : village) ??
+    kode_desa ??
     say(`golongan.${first.cost.kind}`)
   const things = sumBy(task, ({ jumlah = 1 }) => jumlah)
   const notes = [
