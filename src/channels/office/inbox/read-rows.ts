@@ -12,7 +12,6 @@ import type { OfficeDeps } from '../frame/office.ts'
 import { type BundleLine, readBundleLines } from '../queue/bundle-lines.ts'
 import { findInstructions, findNames, type Names } from './people-store.ts'
 import { formatMinute } from '../../../core/periode/clock.ts'
-import { MOST_COUNTED, tellCount } from '../../../core/petugas/home.ts'
 
 /** A row of the inbox in words. */
 export interface InboxRow {
@@ -94,7 +93,7 @@ function describeTask(task: Task, { wilayah }: OfficeDeps, known: Known): Omit<I
   )
   const family = known.families.get(first.keluarga_id ?? '')
   const kode_desa = first.kode_desa ?? family?.kode_desa
-  const village = kode_desa ? wilayah.find(kode_desa)?.nama : undefined
+  const village = kode_desa ? (wilayah.find(kode_desa) ?? wilayah.findRiwayat(kode_desa))?.nama : undefined
   const id = first.perkara?.perkara_id ?? first.perkara_id ?? first.individu_id
   const title =
     (family && say('keluarga.judul', { nama: family.nama })) ??
@@ -102,16 +101,14 @@ function describeTask(task: Task, { wilayah }: OfficeDeps, known: Known): Omit<I
     (first.subject || undefined) ??
     (first.since && say('masuk_pada', { kapan: formatMinute(first.since) })) ??
     (id ? say('buka', { kode: kodeOf(id) }) : village) ??
+    kode_desa ??
     say(`golongan.${first.cost.kind}`)
   const things = sumBy(task, ({ jumlah = 1 }) => jumlah)
   const notes = [
     village,
     first.subject,
     family && say('lihat_verifikasi.jumlah_orang', { jumlah: family.jumlah }),
-    // some batches are counted only up to the limit
-    !family &&
-      things > 1 &&
-      say('kotak_tugas.sekaligus', { jumlah: things === MOST_COUNTED ? tellCount(things) : things }),
+    !family && things > 1 && say('kotak_tugas.sekaligus', { jumlah: things }),
   ]
   return {
     task,
