@@ -143,7 +143,7 @@ const ANSWER = sql`case when b.pindah_id is not null or b.sumber in (${sql.join(
   then b.pencatatan_asal else b.pencatatan_id end`
 
 /** The facts about aid that count, and whose record was not taken back. */
-function factsSql(asked: Asked): RawBuilder<unknown> {
+export function factsSql(asked: Asked): RawBuilder<unknown> {
   const { individuIds = [], keluargaIds = [] } = asked
   const whose = sql`and (b.individu_id = any (${arrayOf('uuid', individuIds)}) or b.keluarga_id = any (${arrayOf('uuid', keluargaIds)}))`
   const counted = countedSql(
