@@ -118,6 +118,7 @@ await playMonth(regency, { ...MONTH, periode: '2026-11', kuota: 50 })
 const kunci = await createMitra(regency)
 
 interface Told {
+  registration_date?: string
   group_size?: number
   poverty_score?: number
   group_identifier?: { identifier_value: string }[]
@@ -382,6 +383,15 @@ test('a partner sees and asks only what its permission names', async () => {
     },
   )
   assert.equal(asked.status, 'rjct')
+})
+
+test('who was registered in May and has aid since November is enrolled since May', async () => {
+  const as = await createMitra(regency, { kode_mitra: 'sejak', program_mitra: ['BPNT', 'DTKS'] })
+  const { data } = await search(where({}), as, { sender_id: 'sejak' })
+  assert.deepEqual(
+    new Set(data?.reg_records.map((one) => one.registration_date)),
+    new Set(['2026-05-01T00:00:00+07:00']),
+  )
 })
 
 test('who may see the register itself finds everybody in it, also in another order', async () => {

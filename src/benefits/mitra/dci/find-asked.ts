@@ -11,6 +11,8 @@ import { findRegencies, type Found, readPeople, type Wanted, type Whom } from '.
 import { PSEUDONYM } from './records.ts'
 import { Refused } from './refused.ts'
 import { homesSql } from '../../../core/kepesertaan/follow-payees.ts'
+import { listPlacesSql } from '../../../core/kepesertaan/ask/list-lines.ts'
+import { ANY_REGENCY } from '../../../core/kepesertaan/ask/regency.ts'
 
 /** Names of the same identifier in other systems, and what the partner must be allowed to see to ask by it. */
 const TYPES: Readonly<Record<string, { kind: 'nik' | 'no_kk'; kolom: KolomMitra }>> = {
@@ -120,8 +122,9 @@ async function findHeirs(act: Act, { program }: Mitra, keluarga_id: string): Pro
   const { rows } = await sql<{ individu_id: string }>`
     select b.individu_id from keluarga k
     join penetapan_kabkota p on p.kode_kabkota = k.kode_kabkota
-    join penetapan_butir b on b.keluarga_id = k.keluarga_id and b.kode_kabkota = k.kode_kabkota and b.periode = p.periode
-    where k.keluarga_id = ${keluarga_id} and b.program = any (${program}::text[]) and b.nomor is not null
+    join (${listPlacesSql(ANY_REGENCY)}) b
+      on b.holder_id = k.keluarga_id and b.kode_kabkota = k.kode_kabkota and b.periode = p.periode
+    where k.keluarga_id = ${keluarga_id} and b.program = any (${program}::text[])
     order by b.periode desc limit 1`.execute(act.tx)
   const [last] = rows
   if (!last) return []

@@ -2,7 +2,6 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
 import { openVersi } from '../../../core/penduduk/open-individu.ts'
-import { DTKS } from '../../penetapan/rule.ts'
 import type { Mitra } from '../mitra.ts'
 import {
   type Found,
@@ -16,6 +15,7 @@ import {
   type Whom,
 } from './find-people.ts'
 import { findFaktaPenerima, findRenamed } from '../../../core/penduduk/identitas-penerima.ts'
+import { isPlaceLostSql, lastListSql, listLinesSql } from '../../../core/kepesertaan/ask/list-lines.ts'
 
 export interface Span {
   kode_kabkota: string
@@ -78,19 +78,16 @@ export async function findGone(act: Act, wanted: Wanted, regency: Regency, slice
     and (${entity === 'Group'} or r.program = any (${sharedOf(program)}::text[]) or r.individu_id = any (${whom?.individu_ids}::uuid[]))`
   const { rows } = await sql<Found>`
     select distinct on (r.kode_desa, ${idOf(wanted)}) r.kode_desa, r.keluarga_id, r.individu_id, r.sejak
-    from penetapan_butir r
+    from (select *, holder_id as keluarga_id from (${listLinesSql(kode_kabkota)}) l) r
     join individu i on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota
-    where r.kode_kabkota = ${kode_kabkota} and r.program = any (${program}::text[])
+    where r.program = any (${program}::text[])
       and ${villagesSql('r', wilayah, kode_kabkota)}
       ${filter ? sql`and (${filter(kode_kabkota)})` : sql``} ${whom ? sql`and ${named}` : sql``}
-      and case when r.program = ${DTKS} then r.periode = ${periode} and starts_with(r.alasan, 'dtks.dikeluarkan')
-        else r.periode = (select max(l.periode) from penetapan_kabkota l
-            where l.kode_kabkota = ${kode_kabkota} and l.periode < ${periode})
+      and case when not r.is_aid then r.periode = ${periode} and r.has_left_register
+        else r.periode = (${lastListSql(kode_kabkota, sql`periode < ${periode}`)})
           -- a programme that the regency has taken over is missing from the ministry's list, and has not ended
           and r.program not in (select t.program from penetapan_daerah t where t.kode_kabkota = ${kode_kabkota})
-          and r.nomor is not null and not exists (select from penetapan_butir b
-            where b.kode_kabkota = r.kode_kabkota and b.program = r.program and b.keluarga_id = r.keluarga_id
-              and b.periode = ${periode} and b.nomor is not null) end
+          and ${isPlaceLostSql(kode_kabkota, 'r', sql`${periode}`)} end
       ${pageSql(wanted, slice)}`.execute(act.tx)
   return rows
 }

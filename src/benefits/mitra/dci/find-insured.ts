@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { Span } from './find-events.ts'
 import { type Found, pageSql, type Regency, type Slice, villagesSql, type Wanted } from './find-people.ts'
 import { countedSql } from '../../../core/penduduk/catatan-bantuan.ts'
+import { insuredPlacesSql } from '../../../core/kepesertaan/ask/insured.ts'
 
 /** Of whom BPJS said in this time that their insurance began (`ikut`) or ended. No monthly list decides it. `only`: of these. */
 export async function findInsuredNews(
@@ -39,7 +40,8 @@ export async function findUninsured(
       left join anggota_keluarga a on a.individu_id = l.individu_id and a.kode_kabkota = l.kode_kabkota and a.sampai is null
       where l.kode_kabkota = ${kode_kabkota} and l.individu_id = any (${whom?.individu_ids}::uuid[])
         and ${villagesSql('l', wilayah, kode_kabkota)}
-        and not exists (select from pbi_tempat t where t.individu_id = l.individu_id and t.kode_kabkota = l.kode_kabkota)) r
+        and not exists (select t.program from (${insuredPlacesSql(kode_kabkota)}) t
+          where t.individu_id = l.individu_id and t.kode_kabkota = l.kode_kabkota)) r
     join individu i on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota
     where ${filter ? sql`(${filter(kode_kabkota)})` : sql`true`} ${pageSql(wanted, slice)}`.execute(tx)
   return rows

@@ -1,11 +1,13 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { listsSql } from '../../../core/kepesertaan/receives.ts'
 import { DTKS } from '../../penetapan/rule.ts'
 import { isDecidedMonthly, SERVED, FOR_PEOPLE } from '../../program/load-programs.ts'
-import { heldSql, type List, type Sources } from './held-places.ts'
+import { addSources, heldLinesSql, type Sources } from '../../../core/kepesertaan/ask/held-lines.ts'
 import { isListableSql, isLivingSql, mergedIntoSql } from '../../../core/penduduk/awaited.ts'
 import { homesSql } from '../../../core/kepesertaan/follow-payees.ts'
+import { listLinesSql } from '../../../core/kepesertaan/ask/list-lines.ts'
+import { ANY_REGENCY } from '../../../core/kepesertaan/ask/regency.ts'
+import { insuredPlacesSql } from '../../../core/kepesertaan/ask/insured.ts'
 
 /** Which of a partner's regions and programmes are asked about. */
 export interface Places {
@@ -49,19 +51,15 @@ export interface Wanted extends Places {
 }
 
 /** The regencies in which the wanted regions lie. */
-export async function findRegencies({ tx, luar }: Act, { wilayah }: Places): Promise<Regency[]> {
+export async function findRegencies(act: Act, { wilayah }: Places): Promise<Regency[]> {
   const starts = wilayah.map((kode) => kode.slice(0, 4))
   const { rows } = await sql<Regency>`
     select w.kode as kode_kabkota, p.periode, coalesce(p.jumlah, 0) as baris from wilayah w
     left join (select distinct on (kode_kabkota) kode_kabkota, periode, jumlah from penetapan_kabkota
       order by kode_kabkota, periode desc) p on p.kode_kabkota = w.kode
     where w.tingkat = 2 and exists (select 1 from unnest(${starts}::text[]) as s (kode) where starts_with(w.kode, s.kode))
-    order by w.kode`.execute(tx)
-  const kode_kabkota = rows.map((row) => row.kode_kabkota)
-  const inForce = await sql<List & { kode_kabkota: string }>`${listsSql({ kode_kabkota })}`.execute(tx)
-  const lists = Map.groupBy(inForce.rows, (row) => row.kode_kabkota)
-  const isRecorded = luar.includes('kementerian')
-  return rows.map((row) => ({ ...row, lists: lists.get(row.kode_kabkota) ?? [], isRecorded }))
+    order by w.kode`.execute(act.tx)
+  return addSources(act, rows)
 }
 
 /** How many there are in each village of a regency. */
@@ -110,11 +108,11 @@ export async function readPeople(
   return rows
 }
 
-/** The end of a statement on `r`, after its conditions. */
+/** The end of a statement on `r`, after its conditions. Of somebody's several places the oldest comes first. */
 export function pageSql(wanted: Wanted, { after, skip, limit }: Slice): RawBuilder<unknown> {
   const id = idOf(wanted)
   const start = after ? sql`and (r.kode_desa, ${id}) > (${after.kode_desa}, ${after.id}::uuid)` : sql``
-  return sql`${start} order by r.kode_desa, ${id}, r.individu_id offset ${skip} limit ${limit}`
+  return sql`${start} order by r.kode_desa, ${id}, r.individu_id, r.sejak offset ${skip} limit ${limit}`
 }
 
 /** What to order by: an attribute of `r` and `i`. */
@@ -137,7 +135,7 @@ export async function sortPeople(
     (
       regency,
     ) => sql`(select distinct on (${id}) r.kode_desa, r.keluarga_id, r.individu_id, r.sejak, ${columnsOf(regency)}
-      from ${peopleSql(wanted, regency)} order by ${id}, r.individu_id)`,
+      from ${peopleSql(wanted, regency)} order by ${id}, r.individu_id, r.sejak)`,
   )
   const order = keys.map(({ isDescending }, n) =>
     isDescending ? sql`${sql.ref(`u${n}`)} desc nulls last` : sql`${sql.ref(`u${n}`)} nulls last`,
@@ -201,13 +199,15 @@ export function monthlyOf(program: readonly string[]): string[] {
 function onceSql(program: readonly string[], { kode_kabkota }: Regency): RawBuilder<unknown> {
   const isListed = program.includes(DTKS) ? sql`i.terdaftar_sejak is not null` : sql`false`
   const isInsured = program.includes('PBI')
-    ? sql`exists (select from pbi_tempat t
-        where t.individu_id = i.individu_id and t.kode_kabkota = ${kode_kabkota} and t.aktif_sejak is not null)`
+    ? sql`exists (select t.program from (${insuredPlacesSql(kode_kabkota)}) t
+        where t.individu_id = i.individu_id and t.is_active)`
     : sql`false`
   return sql`(r.kode_desa = i.kode_desa or not (${isListed} or ${isInsured}))`
 }
 
-const NOBODY = sql`select kode_desa, keluarga_id, individu_id, sejak, program, kode_kabkota from penetapan_butir where false`
+const NOBODY = sql`
+  select kode_desa, holder_id as keluarga_id, individu_id, sejak, program, kode_kabkota
+  from (${listLinesSql(ANY_REGENCY)}) l where false`
 
 /**
  * Places that the newest month gave. A family's aid is in one member's name, and meant for all. Until the next list, a place follows
@@ -235,7 +235,7 @@ function placesSql(
       not o.hidup and o.digabung_ke is null and ${isShared} as diganti,
       case when a.keluarga_id is distinct from b.keluarga_id and ${isShared} and exists (select ${members})
         then b.keluarga_id else coalesce(a.keluarga_id, o.digabung_ke, o.individu_id) end as keluarga_id
-    from (${heldSql(regency, program, whom && { ...whom, keluarga_ids: [...whom.keluarga_ids, ...(whom.held_ids ?? [])] })}) b
+    from (${heldLinesSql(regency, program, whom && { ...whom, keluarga_ids: [...whom.keluarga_ids, ...(whom.held_ids ?? [])] })}) b
     join ${personSql(sql`b.individu_id`, kode_kabkota)} o on o.kode_kabkota = b.kode_kabkota
     left join ${memberSql(sql`o.merged_id`, kode_kabkota)} a on a.kode_kabkota = o.kode_kabkota
     where ${villagesSql('b', wilayah, kode_kabkota, villages)}
@@ -284,10 +284,10 @@ function insuredSql({ wilayah, whom, villages }: Wanted, { kode_kabkota }: Regen
   return sql`
     select l.kode_desa, coalesce(a.keluarga_id, l.individu_id) as keluarga_id, l.individu_id,
       to_char(t.aktif_sejak, 'YYYY-MM') as sejak, t.program, l.kode_kabkota
-    from pbi_tempat t
+    from (${insuredPlacesSql(kode_kabkota)}) t
     join ${personSql(sql`t.individu_id`, kode_kabkota)} l on l.kode_kabkota = t.kode_kabkota
     left join ${memberSql(sql`l.individu_id`, kode_kabkota)} a on a.kode_kabkota = l.kode_kabkota
-    where t.kode_kabkota = ${kode_kabkota} and t.aktif_sejak is not null and ${villagesSql('l', wilayah, kode_kabkota, villages)}
+    where t.is_active and ${villagesSql('l', wilayah, kode_kabkota, villages)}
       ${whom ? sql`and l.individu_id = any (${whom.individu_ids}::uuid[])` : sql``}`
 }
 

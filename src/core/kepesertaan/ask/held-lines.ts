@@ -1,8 +1,10 @@
 import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
 import { firstIdSql } from '../../../platform/db/statements/by-ids.ts'
-import { receivesSql } from '../../../core/kepesertaan/receives.ts'
-import { candidatesSql, FIRST_PAID } from '../../../core/penduduk/penerima.ts'
-import { isLivingSql } from '../../../core/penduduk/awaited.ts'
+import { listsSql, receivesSql } from '../receives.ts'
+import { candidatesSql, FIRST_PAID } from '../../penduduk/penerima.ts'
+import { isLivingSql } from '../../penduduk/awaited.ts'
+import { listPlacesSql } from './list-lines.ts'
 
 /** What says who receives in a regency. */
 export interface Sources {
@@ -15,7 +17,7 @@ export interface Sources {
   isRecorded?: boolean
 }
 
-export interface List {
+interface List {
   program: string
   periode: string
 }
@@ -24,7 +26,7 @@ export interface List {
  * Who receives these programmes by `receivesSql`, in the shape of a list's lines. Lines are read from their table, so that one village
  * is found by its index. No answer says who receives for a family, so `candidatesSql` does.
  */
-export function heldSql(
+export function heldLinesSql(
   { kode_kabkota, periode, lists, isRecorded }: Sources,
   program: readonly string[],
   whom?: { keluarga_ids: readonly string[]; individu_ids: readonly string[] },
@@ -37,16 +39,16 @@ export function heldSql(
       sql`b.periode = ${month} and b.program = any (${all.map((one) => one.program)}::text[])`,
   )
   const lines = sql`
-    select b.kode_desa, b.keluarga_id, b.individu_id, b.sejak, b.program, b.kode_kabkota from penetapan_butir b
-    where b.kode_kabkota = ${kode_kabkota} and b.nomor is not null
-      and (${inForce.length > 0 ? sql.join(inForce, sql` or `) : sql`false`})`
+    select b.kode_desa, b.holder_id as keluarga_id, b.individu_id, b.sejak, b.program, b.kode_kabkota
+    from (${listPlacesSql(kode_kabkota)}) b
+    where (${inForce.length > 0 ? sql.join(inForce, sql` or `) : sql`false`})`
   if (!isRecorded) return lines
   const whose = whom && { keluargaIds: whom.keluarga_ids, individuIds: whom.individu_ids }
   const told = sql`
     select * from (${receivesSql({ kode_kabkota, ...whose })}) r where periode is null and program = any (${program}::text[])`
   return sql`${lines}
       and not exists (select t.program from (${told}) t
-        where t.kode_kabkota = b.kode_kabkota and t.program = b.program and t.keluarga_id = b.keluarga_id)
+        where t.kode_kabkota = b.kode_kabkota and t.program = b.program and t.keluarga_id = b.holder_id)
       and not exists (select t.program from (${told}) t
         where t.kode_kabkota = b.kode_kabkota and t.program = b.program and t.individu_id = b.individu_id)
     union all (
@@ -57,4 +59,16 @@ export function heldSql(
       join individu i on i.individu_id = ${firstIdSql('t.individu_id', 'a.individu_id')} and i.kode_kabkota = t.kode_kabkota
       where t.status = 'ikut' and ${isLivingSql('i', { kode_kabkota })}
       order by t.kode_kabkota, t.program, t.keluarga_id, t.individu_id, ${FIRST_PAID})`
+}
+
+/** Adds to each regency what says who receives there today. */
+export async function addSources<T extends Sources>(
+  { tx, luar }: Act,
+  regencies: readonly T[],
+): Promise<T[]> {
+  const kode_kabkota = regencies.map((row) => row.kode_kabkota)
+  const inForce = await sql<List & { kode_kabkota: string }>`${listsSql({ kode_kabkota })}`.execute(tx)
+  const lists = Map.groupBy(inForce.rows, (row) => row.kode_kabkota)
+  const isRecorded = luar.includes('kementerian')
+  return regencies.map((row) => ({ ...row, lists: lists.get(row.kode_kabkota) ?? [], isRecorded }))
 }
