@@ -14,6 +14,7 @@ import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import { findAwaited } from '../../../core/penduduk/awaited.ts'
 import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.ts'
 import { findHeldFiles } from '../../../intake/impor/store/held-files.ts'
+import { statementsSql } from '../../../core/kepesertaan/ask/statements.ts'
 
 /** The notes about a person and their family that no list follows: those that wait, and refused ones. Not for the village. `withheld`: programmes that the page must not name. */
 export async function lookCatatanBantuan(
@@ -28,11 +29,11 @@ export async function lookCatatanBantuan(
   const isOpen = sql`c.kode_kabkota = ${kode_kabkota} and ${isUndecidedSql('c', 'confirmed')}`
   const { rows: facts } = await sql<Kepesertaan & { isRefused: boolean; bundel_id: string | null }>`
     select c.program, c.status, c.individu_id, c.keluarga_id, c.sumber, c.tanggal_sumber, d.catatan_id is not null as "isRefused",
-      n.bundel_id from kepesertaan c
+      n.bundel_id
+    from (${statementsSql(kode_kabkota, { people: records, families: keluargaIds })}) c
     left join catatan_bantuan n on n.catatan_id = c.catatan_id and n.kode_kabkota = c.kode_kabkota
     left join catatan_putusan d on d.catatan_id = c.catatan_id and d.kode_kabkota = c.kode_kabkota
-    where (c.individu_id = any (${records}::uuid[]) or c.keluarga_id = any (${keluargaIds}::uuid[]))
-      and c.catatan_id is not null and ${isOpen} and (d.waktu is null or d.waktu > jam() - interval '60 days')
+    where c.catatan_id is not null and ${isOpen} and (d.waktu is null or d.waktu > jam() - interval '60 days')
     order by c.created_at, c.program`.execute(tx)
   const { rows: changes } = await sql<{ jenis: string; isRefused: boolean }>`
     select c.jenis, bool_and(d.catatan_id is not null) as "isRefused" from catatan_bantuan c

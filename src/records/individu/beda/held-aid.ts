@@ -12,6 +12,7 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { findHeldFiles } from '../../../intake/impor/store/held-files.ts'
 import { markDeciles } from '../../../core/penduduk/ubahan/uploads.ts'
+import { statementsSql } from '../../../core/kepesertaan/ask/statements.ts'
 
 /** Gives the family what its rows said about it. Aid and decile wait for the head, as the rest of the file's did. */
 export async function giveHeld(act: Act, rows: EventRows, keluarga_id: string): Promise<void> {
@@ -61,8 +62,9 @@ export async function giveHeld(act: Act, rows: EventRows, keluarga_id: string): 
 /** Notes the end of the aid that `giveHeld` noted, for the head to confirm. */
 export async function takeHeld(act: Act, rows: EventRows, bukti: string): Promise<void> {
   const [{ beda_id, individu_id, kode_kabkota }] = rows
-  const { rows: given } = await sql<{ program: string }>`select program from kepesertaan
-    where kepesertaan_id = any (${listPrograms(rows).map((one) => uuidFrom(beda_id, one))}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(
+  const { rows: given } = await sql<{ program: string }>`
+    select program from (${statementsSql(kode_kabkota)}) b
+    where kepesertaan_id = any (${listPrograms(rows).map((one) => uuidFrom(beda_id, one))}::uuid[])`.execute(
     act.tx,
   )
   const ended = { individu_id, status_kepesertaan: 'berhenti', mulai: dateOf(act.now), bukti } as const

@@ -3,6 +3,8 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
 import { preparedCell } from '../../../core/perkara/approval/prepared-store.ts'
 import { findRelatives, type Sought } from './marks.ts'
+import { listLinesSql } from '../../../core/kepesertaan/ask/list-lines.ts'
+import { ANY_REGENCY } from '../../../core/kepesertaan/ask/regency.ts'
 
 /** The scans that are about a person, by their names in the file store. */
 export interface Scans {
@@ -95,7 +97,8 @@ async function findLists(
     union select jawaban_id from jawaban_kementerian where berkas = any (${tables}::text[])
     union select berkas_id from bpjs_butir where perkara_id = any (${cases}::uuid[])
     union select u.usul_daerah_id from usul_daerah u where u.calon && ${records}::uuid[] or exists (
-      select from penetapan_butir b where b.periode = u.periode and b.kode_kabkota = u.kode_kabkota
+      select b.program from (${listLinesSql(ANY_REGENCY)}) b
+      where b.periode = u.periode and b.kode_kabkota = u.kode_kabkota
         and b.program = u.program and b.individu_id = ${people})`.execute(tx)
   return rows.map(({ id }) => id)
 }

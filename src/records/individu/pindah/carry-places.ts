@@ -15,6 +15,7 @@ import type { Moved } from './carry-out-pindah.ts'
 import { findMembers } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { carryOrders } from '../../../core/kepesertaan/perintah/carry-orders.ts'
+import { findLastList, listPlacesSql, registerLinesSql } from '../../../core/kepesertaan/ask/list-lines.ts'
 
 /** A place of the last list, or one that came from elsewhere since. */
 interface Place extends Belonging {
@@ -42,7 +43,7 @@ interface Families {
  * gives them. A family that has split off since the last list brings the new place that it would have got here.
  */
 export async function carryPlaces(act: Act, moved: Moved, { whole, keluarga_id }: Families): Promise<void> {
-  const list = { kode_kabkota: moved.from, periode: await findLastMonth(act, moved.from) }
+  const list = { kode_kabkota: moved.from, periode: await findLastList(act, moved.from) }
   const newOf = new Map(moved.people.flatMap((one) => one.records.map((old) => [old, one.individu_id])))
   const records = [...newOf.keys()]
   const families = (await findBelonging(act, list, 'individu_id', records)).map((one) => one.keluarga_id)
@@ -92,7 +93,7 @@ export async function carryOwed(
 ): Promise<void> {
   const stays = old === null ? [] : await findMembers(act, old, from)
   const head = stays.find((one) => one.hubungan_keluarga === HUBUNGAN.kepala_keluarga) ?? stays[0]
-  const terakhir = await findLastMonth(act, from)
+  const terakhir = await findLastList(act, from)
   for (const { records, individu_id } of people) {
     const own = sql`kode_kabkota = ${from} and individu_id = any (${records}::uuid[])`
     const { rows } = await sql<Pick<Place, 'program' | 'sejak' | 'terakhir'>>`
@@ -113,13 +114,6 @@ function isOfFamily({ program }: { program: string }): boolean {
   return !isProgramBantuan(program) || PROGRAM_BANTUAN[program].unit === 'keluarga'
 }
 
-/** '' before the first list. */
-async function findLastMonth({ tx }: Act, kode_kabkota: string): Promise<string> {
-  const { rows } = await sql<{ periode: string | null }>`
-    select max(periode) as periode from penetapan_kabkota where kode_kabkota = ${kode_kabkota}`.execute(tx)
-  return rows[0]?.periode ?? ''
-}
-
 type List = Pick<Cut, 'kode_kabkota' | 'periode'>
 
 async function findPlaces(
@@ -133,12 +127,12 @@ async function findPlaces(
   const { rows } = await sql<Place>`
     select l.program, l.keluarga_id, l.individu_id, l.sejak, l.periode as terakhir, null::uuid as tempat_id,
       null::boolean as pecah, n.nilai_enc, s.ditahan, s.sejak as ditahan_sejak, false as "isArrival"
-    from penetapan_butir l
+    from (select *, holder_id as keluarga_id from (${listPlacesSql(kode_kabkota)}) b) l
     left join penetapan_nilai n on n.kode_kabkota = l.kode_kabkota and n.program = l.program
       and n.keluarga_id = l.keluarga_id and n.individu_id = l.individu_id and n.periode = l.periode
     left join nilai_sebab s on s.kode_kabkota = l.kode_kabkota and s.program = l.program
       and s.keluarga_id = l.keluarga_id and s.individu_id = l.individu_id and s.periode = l.periode
-    where ${isTheirs} and l.periode = ${periode} and l.nomor is not null
+    where ${isTheirs} and l.periode = ${periode}
     union all
     select program, keluarga_id, individu_id, sejak, terakhir, tempat_id, pecah, nilai_enc, ditahan, ditahan_sejak, true
     from pindah_program l
@@ -171,10 +165,8 @@ async function isNewSince(
   keluarga_id: string,
 ): Promise<boolean> {
   const { rows } = await sql`
-    select individu_id from penetapan_butir
-    where kode_kabkota = ${kode_kabkota} and periode = ${periode} and program = 'DTKS' and keluarga_id = ${keluarga_id}`.execute(
-    tx,
-  )
+    select individu_id from (${registerLinesSql(kode_kabkota)}) l
+    where periode = ${periode} and holder_id = ${keluarga_id}`.execute(tx)
   return rows.length === 0
 }
 

@@ -10,6 +10,7 @@ import { type FamilyState, FRESH_MONTHS } from './rank-families.ts'
 import { standsSql } from '../../../core/perkara/undo/standing.ts'
 import { findUnanswered } from '../find-questions.ts'
 import { relationOrderSql } from '../../../core/penduduk/keluarga/head-keluarga.ts'
+import { lastListSql, listLinesSql } from '../../../core/kepesertaan/ask/list-lines.ts'
 
 /** Sources behind which no human looked at the person: a file that was imported again, a record that moved. */
 export const MACHINES: readonly string[] = ['impor', 'daerah_asal']
@@ -89,10 +90,10 @@ export async function findFamilies(act: Act, kode_desa: string): Promise<DueFami
 function awaitedSql(kode_desa: string, unanswered: readonly string[]): RawBuilder<unknown> {
   const kode_kabkota = kode_desa.slice(0, 4)
   return sql`
-    select distinct keluarga_id from penetapan_butir
-    where kode_desa = ${kode_desa} and kode_kabkota = ${kode_kabkota} and starts_with(alasan, 'program.menunggu')
+    select distinct holder_id as keluarga_id from (${listLinesSql(kode_kabkota)}) l
+    where kode_desa = ${kode_desa} and awaits_fact
       and alasan not in ('program.menunggu_desil', 'program.menunggu_nik')
-      and periode = (select max(periode) from penetapan_kabkota where kode_kabkota = ${kode_kabkota})
+      and periode = (${lastListSql(kode_kabkota)})
     union select keluarga_id from orang where individu_id = any (${unanswered}::uuid[])`
 }
 

@@ -21,6 +21,7 @@ import { lawAt } from '../../../core/periode/law.ts'
 import { tellDesil } from '../../../core/penduduk/desil.ts'
 import { type FamilyRank, findFamilyRank } from '../ranking/family-rank.ts'
 import { tellSource } from '../tell-facts.ts'
+import { registerLinesSql } from '../../../core/kepesertaan/ask/list-lines.ts'
 
 /** How long a letter is valid, the first day included. */
 const VALID_DAYS = 90
@@ -162,9 +163,9 @@ async function wasListedHere(
     select keluarga_id from anggota_keluarga
     where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(tx)
   const { rows } = await sql`
-    select from penetapan_butir
-    where periode = ${terdaftar_sejak} and kode_kabkota = ${kode_kabkota} and program = 'DTKS' and baru
-      and keluarga_id = any (${[...records, ...families.map(({ keluarga_id }) => keluarga_id)]}::uuid[])
+    select individu_id from (${registerLinesSql(kode_kabkota)}) l
+    where periode = ${terdaftar_sejak} and baru
+      and holder_id = any (${[...records, ...families.map(({ keluarga_id }) => keluarga_id)]}::uuid[])
       and individu_id = any (${records}::uuid[]) limit 1`.execute(tx)
   return rows.length > 0
 }
