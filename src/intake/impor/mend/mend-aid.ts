@@ -2,6 +2,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { NewKepesertaan } from '../../../core/kepesertaan/kepesertaan-store.ts'
+import { ANY_REGENCY } from '../../../core/kepesertaan/ask/regency.ts'
+import { statementsSql } from '../../../core/kepesertaan/ask/statements.ts'
 
 /** What a file says about one programme and one person or family. */
 export type Told = Omit<NewKepesertaan, 'kepesertaan_id'>
@@ -27,10 +29,13 @@ export async function findSaid(
   list: readonly Told[],
   tanggal: string,
 ): Promise<{ ids: ReadonlySet<string>; corrected: ReadonlySet<string> }> {
-  const { rows } = await sql<NewKepesertaan>`
-    select kepesertaan_id, individu_id, keluarga_id, program, tanggal_sumber, sumber from kepesertaan
-    where tanggal_sumber = ${tanggal} and (individu_id = any (${list.flatMap((one) => one.individu_id ?? [])}::uuid[])
-      or keluarga_id = any (${list.flatMap((one) => one.keluarga_id ?? [])}::uuid[]))`.execute(tx)
-  const others = rows.filter(({ sumber }) => sumber !== 'impor' && sumber !== 'ralat')
+  const people = list.flatMap((one) => one.individu_id ?? [])
+  const families = list.flatMap((one) => one.keluarga_id ?? [])
+  const { rows } = await sql<NewKepesertaan & { is_from_file: boolean }>`
+    select kepesertaan_id, individu_id, keluarga_id, program, tanggal_sumber, is_from_file
+    from (${statementsSql(ANY_REGENCY, { people, families })}) b where tanggal_sumber = ${tanggal}`.execute(
+    tx,
+  )
+  const others = rows.filter((row) => !row.is_from_file)
   return { ids: new Set(rows.map((row) => row.kepesertaan_id)), corrected: new Set(others.map(firstIdOf)) }
 }

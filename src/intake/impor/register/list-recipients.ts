@@ -13,6 +13,7 @@ import { findImpor } from '../store/impor-store.ts'
 import { berkasOf, berkasOfFile } from '../store/row-ids.ts'
 import { recordJejak } from './jejak-store.ts'
 import { isExcludedSql } from '../../../core/penduduk/awaited.ts'
+import { statementsSql } from '../../../core/kepesertaan/ask/statements.ts'
 
 export const RECIPIENTS_JOB = 'impor.penerima'
 
@@ -133,12 +134,13 @@ async function noteListed(act: Act, kode_kabkota: string, people: readonly strin
 async function findAidFiles({ tx }: Act, kode_kabkota: string, people: readonly string[]): Promise<Cause[]> {
   if (people.length === 0) return []
   const { rows } = await sql<Cause>`
-    select distinct coalesce(b.individu_id, a.individu_id) as individu_id, p.bundel_id as impor_id from kepesertaan b
+    select distinct coalesce(b.individu_id, a.individu_id) as individu_id, p.bundel_id as impor_id
+    from (${statementsSql(kode_kabkota)}) b
     left join (select * from anggota_keluarga where kode_kabkota = ${kode_kabkota} and sampai is null) a
       on a.keluarga_id = b.keluarga_id and a.kode_kabkota = b.kode_kabkota
     left join (select * from catatan_putusan where kode_kabkota = ${kode_kabkota} and diterima) p
       on p.catatan_id = b.catatan_id and p.kode_kabkota = b.kode_kabkota
-    where b.kode_kabkota = ${kode_kabkota} and b.status = 'ikut' and b.sumber = 'impor' and b.program = any (${FOR_LISTED}::text[])
+    where b.status = 'ikut' and b.sumber = 'impor' and b.program = any (${FOR_LISTED}::text[])
       and (b.warisan or b.pindah_id is not null or p.diterima)
       and coalesce(b.individu_id, a.individu_id) = any (${arrayOf('uuid', people)})`.execute(tx)
   return rows

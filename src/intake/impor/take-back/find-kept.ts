@@ -7,6 +7,8 @@ import { berkasOf, berkasOfFile, idRange, MOST_ROWS } from '../store/row-ids.ts'
 import { findIds, type Reach, uuids } from './find-reach.ts'
 import { countedAidSql, isTakenAlone } from './needs-two.ts'
 import { isReplaced } from '../store/held-files.ts'
+import { listLinesSql } from '../../../core/kepesertaan/ask/list-lines.ts'
+import { statementsSql } from '../../../core/kepesertaan/ask/statements.ts'
 
 /** What stays as it is when a file is taken back. */
 export interface Kept {
@@ -129,9 +131,9 @@ function workSql(reach: Reach, { people, families, here }: Asked): RawBuilder<un
       and ${isNew('keluarga_id', 'waktu')}`,
     sql`select keluarga_id as id from hunian where keluarga_id = any (${families}) and ${here}
       and (created_at > ${until} or sumber <> 'impor' and ${isMade('keluarga_id')})`,
-    sql`select coalesce(individu_id, keluarga_id) as id from kepesertaan
-      where (individu_id = any (${people}) or keluarga_id = any (${families})) and ${here} and pencatatan_id is null
-        and (created_at > ${until} or sumber not in ('impor', 'ralat')
+    sql`select holder_id as id from (${statementsSql(reach.kode_kabkota, { people, families })}) b
+      where not is_answer
+        and (created_at > ${until} or not is_from_file
           and (created_at > ${since} or ${isMade('individu_id')} or ${isMade('keluarga_id')}))`,
   ]
 }
@@ -153,10 +155,9 @@ function laterFiles({ others, since }: Reach): string[] {
 }
 
 /** Who receives something by this file. */
-function aidSql({ since, until }: Reach, { people, families, here }: Asked): RawBuilder<unknown> {
-  return sql`select coalesce(individu_id, keluarga_id) as id from kepesertaan
-    where (individu_id = any (${people}) or keluarga_id = any (${families})) and ${here}
-      and sumber = 'impor' and created_at between ${since} and ${until}`
+function aidSql({ kode_kabkota, since, until }: Reach, asked: Asked): RawBuilder<unknown> {
+  return sql`select holder_id as id from (${statementsSql(kode_kabkota, asked)}) b
+    where sumber = 'impor' and created_at between ${since} and ${until}`
 }
 
 /** Whose aid counts, and would leave with the file. */
@@ -169,7 +170,7 @@ function confirmedSql(reach: Reach, { people, families, here }: Asked): RawBuild
 /** Lists, payments and the ministry's recorded answers. */
 function decisionsSql(
   { actor }: Act,
-  { since }: Reach,
+  { kode_kabkota, since }: Reach,
   { people, families, here }: Asked,
 ): RawBuilder<unknown>[] {
   const isAnswer = sql`j.tahap in ('dicatat', 'selesai') and j.dicatat_pada >= ${since} and j.${here}`
@@ -182,8 +183,9 @@ function decisionsSql(
       join individu i on i.kode_kabkota = j.kode_kabkota and starts_with(i.kode_desa, j.kode_wilayah)
       where ${isAnswer} and j.cakupan = 'lengkap' and i.individu_id = any (${people}) and i.terdaftar_sejak is not null`,
   ]
-  const lines = (lists: string) => sql`select distinct individu_id as id from penetapan_butir
-    where ${here} and individu_id = any (${people})
+  const lines = (lists: string) => sql`
+    select distinct individu_id as id from (${listLinesSql(kode_kabkota)}) l
+    where individu_id = any (${people})
       and periode = any (array(select periode from ${sql.table(lists)} where ${here} and waktu >= ${since}))`
   return [
     lines('penetapan_kabkota'),

@@ -4,6 +4,7 @@ import { NASIONAL } from '../../../platform/audit/entry.ts'
 import { countedSql } from '../../../core/penduduk/catatan-bantuan.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { withScope, SCOPE } from '../../../platform/db/scopes.ts'
+import { statementsSql } from '../../../core/kepesertaan/ask/statements.ts'
 
 /** Two officers take back a file that listed people, or whose aid or deciles count. */
 export async function needsTwo(act: Act, impor: Impor): Promise<boolean> {
@@ -19,8 +20,8 @@ export async function needsTwo(act: Act, impor: Impor): Promise<boolean> {
   )
   if (confirmed.length > 0) return true
   const { rows: earlier } = await sql`
-    select b.kepesertaan_id from kepesertaan b
-    where b.kode_kabkota = ${kode_kabkota} and b.warisan and b.sumber in ('impor', 'ralat') and b.created_at between ${created_at} and ${selesai_at}
+    select b.kepesertaan_id from (${statementsSql(kode_kabkota)}) b
+    where b.warisan and b.is_from_file and b.created_at between ${created_at} and ${selesai_at}
     limit 1`.execute(tx)
   return earlier.length > 0
 }

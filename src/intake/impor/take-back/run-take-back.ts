@@ -28,6 +28,7 @@ import { withdrawUploads } from '../../../core/penduduk/ubahan/uploads.ts'
 import { withdrawBeda } from '../compare/beda-store.ts'
 import { findHeldReadings, findReread } from '../store/held-files.ts'
 import { isOfFile } from '../store/row-ids.ts'
+import { statementsSql } from '../../../core/kepesertaan/ask/statements.ts'
 
 export const TAKE_BACK_JOB = 'impor.tarik'
 
@@ -140,13 +141,10 @@ async function recordLeavingAid(act: Act, reach: Reach, kept: Kept): Promise<boo
   const people = uuids(reach.made.union(reach.known).difference(kept.ids))
   const families = uuids(reach.madeFamilies.union(reach.knownFamilies).difference(kept.ids))
   const { rows } = await sql<{ id: string }>`
-    select kepesertaan_id as id from kepesertaan
-    where kode_kabkota = ${reach.kode_kabkota} and sumber in ('impor', 'ralat') and pencatatan_id is null
-      and (individu_id = any (${people}) or keluarga_id = any (${families}))
+    select kepesertaan_id as id from (${statementsSql(reach.kode_kabkota, { people, families })}) b
+    where is_from_file and not is_answer
       and not exists (select from log_baris l where l.baris_id = kepesertaan_id and l.tabel = ${REMOVED}
-        and l.kode_kabkota = ${reach.kode_kabkota} and l.kode_kabkota = kepesertaan.kode_kabkota)`.execute(
-    act.tx,
-  )
+        and l.kode_kabkota = ${reach.kode_kabkota} and l.kode_kabkota = b.kode_kabkota)`.execute(act.tx)
   return recordRemoval(
     act,
     reach.kode_kabkota,
