@@ -1,8 +1,8 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
-import { periodeOf } from '../../core/periode/wib.ts'
 import { ownKabkota } from '../../core/perkara/approval/usul-store.ts'
+import { decreedSql } from '../../core/kepesertaan/ask/decreed.ts'
 
 interface Alike {
   pasangan_id: string
@@ -33,14 +33,11 @@ export async function findDoubted(act: Act): Promise<Alike[]> {
 export async function findDecreed(act: Act): Promise<Alike[]> {
   const here = sql`kode_kabkota = ${ownKabkota(act)}`
   const namedSince = (column: string): RawBuilder<unknown> => sql`lateral (
-    select s.disahkan from anggaran_nama n
-    join anggaran_sk s on s.sk_id = n.sk_id and s.${here}
-    join anggaran g on g.anggaran_id = n.anggaran_id and g.${here}
+    select n.disahkan from (${decreedSql(ownKabkota(act), act.now)}) n
     join individu i on i.individu_id = n.individu_id and i.${here}
-    where n.individu_id = ${sql.ref(column)} and n.${here} and n.berjalan and s.sah and not g.mendadak
-      and g.mulai >= ${periodeOf(act.now).slice(0, 4)} and num_nonnulls(i.digabung_ke, i.batal_id, i.dihapus_pada) = 0
+    where n.individu_id = ${sql.ref(column)} and num_nonnulls(i.digabung_ke, i.batal_id, i.dihapus_pada) = 0
       and i.kode_desa ^@ any (${act.actor.tugas}::text[])
-    order by s.disahkan limit 1)`
+    order by n.disahkan limit 1)`
   const { rows } = await withScope(act, SCOPE.decrees, () =>
     sql<Alike>`
       select p.pasangan_id, greatest(p.created_at, a.disahkan, b.disahkan) as sejak
