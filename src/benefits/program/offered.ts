@@ -3,6 +3,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { inReach } from '../../platform/db/outage.ts'
 import { periodeOf, previousPeriode } from '../../core/periode/wib.ts'
 import { PROGRAMS } from './load-programs.ts'
+import { ANY_REGENCY } from '../../core/kepesertaan/ask/regency.ts'
+import { statementsSql } from '../../core/kepesertaan/ask/statements.ts'
 
 /** The village's programme that is shipped to show how a file is written. */
 const EXAMPLE = 'BLT_DESA'
@@ -41,7 +43,7 @@ async function findUnused({ tx }: Pick<Act, 'tx'>, doubted: readonly string[]): 
     for (const { program } of rows) unused.delete(program)
   }
   for (const kode of RECORDED.filter((one) => unused.has(one))) {
-    const { rows } = await sql`select kode_kabkota from kepesertaan
+    const { rows } = await sql`select kode_kabkota from (${statementsSql(ANY_REGENCY)}) b
       where program = ${sql.lit(kode)} and ${inReach(tx)} order by kode_kabkota limit 1`.execute(tx)
     if (rows.length > 0) unused.delete(kode)
   }
