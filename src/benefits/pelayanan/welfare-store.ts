@@ -9,9 +9,10 @@ import { textOf } from '../../platform/lib/words/words.ts'
 import { tellSource } from '../../records/individu/tell-facts.ts'
 import { nameOfProgram } from '../program/load-programs.ts'
 import { standsSql } from '../../core/perkara/undo/standing.ts'
-import { countedSql } from '../../core/penduduk/catatan-bantuan.ts'
 import { listKriteria } from '../../core/penduduk/protection/readable-kriteria.ts'
 import { hidesPersonSql } from '../../core/perkara/secret.ts'
+import { listPlacesSql } from '../../core/kepesertaan/ask/list-lines.ts'
+import { historySql } from '../../core/kepesertaan/ask/history.ts'
 
 /** One dated fact about a family's welfare. */
 export interface Fact<Said extends Cell = Cell> {
@@ -68,16 +69,9 @@ export async function findAidFacts({ tx }: Act, whose: Whose): Promise<Fact[]> {
   const { rows } = await sql<
     Record<'hari' | 'program' | 'sumber' | 'siapa', string> & { status: keyof typeof TAKES_PART }
   >`
-    select hari, program, status, sumber, siapa from (
-      select b.tanggal_sumber as hari, b.created_at, b.program, b.status, b.sumber, coalesce(b.individu_id, b.keluarga_id) as siapa
-      from ${countedSql()} b
-      where b.kode_kabkota = ${kode_kabkota} and b.program <> all (${['DTKS', ...whose.withheld]}::text[])
-        and (b.individu_id = any (${people}::uuid[]) or b.keluarga_id = any (${familiesOf(whose)}::uuid[]))
-        and not exists (select from pencatatan_batal x
-          where x.pencatatan_id = b.pencatatan_id and x.kode_kabkota = b.kode_kabkota)
-      union all
-      select aktif_sejak, null, program, 'ikut', 'bpjs', individu_id from pbi_tempat
-      where kode_kabkota = ${kode_kabkota} and individu_id = any (${people}::uuid[]) and aktif_sejak is not null) f
+    select hari, program, status, sumber, holder_id as siapa
+    from (${historySql({ kode_kabkota, individuIds: people, keluargaIds: familiesOf(whose) })}) f
+    where program <> all (${whose.withheld}::text[])
     order by hari, created_at`.execute(tx)
   const said = new Map<string, string>()
   const changes = rows.filter(({ program, sumber, siapa, status }) => {
@@ -120,10 +114,9 @@ export async function findListFacts({ tx }: Act, whose: Whose): Promise<Fact[]> 
   if (lists.length === 0) return []
   const all = (name: keyof List) => [...new Set(lists.map((one) => one[name]))]
   const { rows: lines } = await sql<Omit<List, 'hari'> & { individu_id: string }>`
-    select program, periode, individu_id from penetapan_butir
-    where periode = any (${all('periode')}::text[]) and kode_kabkota = ${kode_kabkota}
-      and program = any (${all('program')}::text[])
-      and keluarga_id = any (${[...familiesOf(whose), ...people]}::uuid[]) and nomor is not null`.execute(tx)
+    select program, periode, individu_id from (${listPlacesSql(kode_kabkota)}) l
+    where periode = any (${all('periode')}::text[]) and program = any (${all('program')}::text[])
+      and holder_id = any (${[...familiesOf(whose), ...people]}::uuid[])`.execute(tx)
   const shown = lines.filter(
     ({ program, individu_id }) =>
       people.includes(individu_id) ||

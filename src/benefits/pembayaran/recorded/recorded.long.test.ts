@@ -351,9 +351,15 @@ test('an answer that is taken back takes along what a marriage, a split or a mov
   await confirm()
   const both = async () => [...(await paid(all)), ...(await paid(all, { wilayah: '3301' }))]
   assert.deepEqual(await both(), ['Asep', 'Atikah', 'Yusuf', 'Zaenal', 'Zainab'])
+  const readPage = async () =>
+    (await desk.ask('budi', 'GET', `/petugas/keluarga/${yusuf.keluarga_id}?keperluan=dilayani`)).body
+  assert.match(await readPage(), /PKH\)?: menerima/)
   assert.equal(await desk.takeBack(jawaban_id), null)
   await pass()
   assert.deepEqual(await both(), ['Zaenal'], 'he keeps what Bibah brought')
+  const page = await readPage()
+  assert.match(page, /Yusuf/)
+  assert.doesNotMatch(page, /PKH\)?: menerima/, 'nor does the family’s history keep it')
 })
 
 test('one officer who undoes a marriage brings back no aid that the ministry has stopped since', async () => {
