@@ -23,6 +23,7 @@ import { textCell } from './submit-keberatan.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
 import { findCatatan } from '../../core/perkara/catatan.ts'
 import { lookTemuan } from '../../benefits/verifikasi/kunjungan/look-temuan.ts'
+import { listLinesSql } from '../../core/kepesertaan/ask/list-lines.ts'
 
 /** The purpose for opening the person's data, as the person can read it. */
 const PURPOSE: Keperluan = 'keberatan'
@@ -112,10 +113,10 @@ async function readMonth(
   // otherwise it may be the line of a brother or sister
   const isPersonal = FOR_PEOPLE.includes(program)
   const { rows } = await sql<{ alasan: string }>`
-    select alasan from penetapan_butir
-    where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode}
+    select alasan from (${listLinesSql(kode_kabkota)}) l
+    where program = ${program} and periode = ${periode}
       and (${!isPersonal} or individu_id = ${individu_id})
-      and keluarga_id = any (array[${individu_id}, ${keluarga_id}]::uuid[] || array(select keluarga_id from anggota_keluarga
+      and holder_id = any (array[${individu_id}, ${keluarga_id}]::uuid[] || array(select keluarga_id from anggota_keluarga
         where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota} and sampai is null))`.execute(
     tx,
   )
