@@ -3,15 +3,19 @@ import type pg from 'pg'
 import type { Act } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
-import { nextPeriode } from '../../../core/periode/periode.ts'
 import { keberatanRows, USULAN_ENDS, usulanRows } from '../../indikator/rows/case-rows.ts'
 import { inMonth, type Month, STANDS, within } from '../../indikator/rows/month.ts'
 import { recordsSql } from '../../indikator/rows/people-rows.ts'
-import { placesSql } from '../../indikator/rows/place-rows.ts'
 import { findVillageSql } from '../../indikator/rows/unlisted.ts'
 import { unlistedIn } from '../../indikator/village-tree.ts'
 import { ALASAN, type Angka, type Figures, type MonthCounts, type Penduduk } from './angka.ts'
 import { startOfDate } from '../../../core/periode/wib.ts'
+import { listLinesSql } from '../../../core/kepesertaan/ask/list-lines.ts'
+import {
+  monthListSql,
+  monthRecipientsSql,
+  registeredSql,
+} from '../../../core/kepesertaan/ask/month-recipients.ts'
 
 /** A month of one regency. */
 export async function countAngka(act: Act, periode: string, kode_kabkota: string): Promise<MonthCounts> {
@@ -112,32 +116,24 @@ function selectTidak(month: Month) {
  */
 function selectProgram(act: Act, month: Month, village: RawBuilder<unknown>) {
   const { kode_kabkota, periode } = month
-  const isRecorded = act.luar.includes('kementerian')
-  const waits = sql`(alasan = 'program.di_luar_kuota' or starts_with(alasan, 'program.menunggu'))`
+  const waiting = sql`select *, holder_id as keluarga_id from (${listLinesSql(kode_kabkota)}) l
+    where is_aid and not has_place and (awaits_quota or awaits_fact)`
   // the regency's own lists have corrections of their own
   const local = sql`select program, max(periode) from daftar_daerah
     where kode_kabkota = ${kode_kabkota} and left(periode, 7) = ${periode} group by program`
   return sql<MonthCounts['program'][number]>`
-    select case when program = 'DTKS' then 'terdaftar' else 'menunggu.' || program end as hal, ${village} as kode_wilayah,
-      count(*)::int as jumlah
-    from penetapan_butir
-    where kode_kabkota = ${kode_kabkota}
-      and periode = coalesce((select max(periode) from penetapan_kabkota where kode_kabkota = ${kode_kabkota}
-        and periode >= ${periode} and periode < ${nextPeriode(periode)}), ${periode})
-      and nomor is null and (alasan = 'dtks.ditetapkan' and not ${isRecorded} or ${waits})
-      and program not in (select program from (${local}) l)
+    select 'menunggu.' || program as hal, ${village} as kode_wilayah, count(*)::int as jumlah from (${waiting}) w
+    where periode = ${monthListSql(month)} and program not in (select program from (${local}) l)
     group by 1, 2
     union all
-    select 'menunggu.' || program, ${village}, count(*)::int from penetapan_butir
-    where kode_kabkota = ${kode_kabkota} and (program, periode) in (${local}) and nomor is null and ${waits}
+    select 'menunggu.' || program, ${village}, count(*)::int from (${waiting}) w where (program, periode) in (${local})
     group by 1, 2
     union all
-    select 'terdaftar', ${village}, count(*)::int from (select *, '' as program, null::uuid as keluarga_id from individu) i
-    where ${isRecorded} and kode_kabkota = ${kode_kabkota} and terdaftar_sejak < ${nextPeriode(periode)}
-      and status_hidup = 'hidup' and digabung_ke is null
+    select 'terdaftar', ${village}, count(*)::int
+    from (select *, '' as program, null::uuid as keluarga_id from (${registeredSql(act, month)}) r) i
     group by 2
     union all
-    select 'penerima.' || program, ${village}, count(*)::int from (${placesSql(act, month)}) r group by 1, 2`
+    select 'penerima.' || program, ${village}, count(*)::int from (${monthRecipientsSql(act, month)}) r group by 1, 2`
 }
 
 /** Numbers of more than one regency belong to none. */
