@@ -5,6 +5,7 @@ import { type Candidates, type Month, type Rows, within } from './rows/month.ts'
 import { amountRows, timeRows } from './rows/payment-rows.ts'
 import { peopleRows } from './rows/people-rows.ts'
 import { kuotaRows, placeRows, removalCandidates, removalRows, reviewCandidates } from './rows/place-rows.ts'
+import { listPlacesSql } from '../../core/kepesertaan/ask/list-lines.ts'
 
 /** Where a list is searched: up to the village `last`, or in all. Its `holders` include everybody who is listed there. */
 interface Scope extends Pick<Month, 'holders'> {
@@ -81,7 +82,7 @@ function holdersUpToSql(month: Month, last: string): RawBuilder<unknown> {
     union all
     select keluarga_id from keluarga t where ${isThere}
     union all
-    select unnest(array[individu_id, keluarga_id]) from penetapan_butir t where ${isThere} and nomor is not null`
+    select unnest(array[individu_id, holder_id]) from (${listPlacesSql(month.kode_kabkota)}) t where ${isThere}`
 }
 
 /** Null: they are too many. */

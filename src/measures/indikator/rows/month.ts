@@ -59,22 +59,6 @@ export function within({ kode_kabkota }: Pick<Month, 'kode_kabkota'>, table: str
     and ${sql.ref(`${table}.kode_desa`)} between ${`${kode_kabkota}000000`} and ${`${kode_kabkota}999999`}`
 }
 
-/** The row is about one of the month's `holders`. PostgreSQL applies this before it sorts or groups by holder. */
-export function ofHolders({ holders }: Month, table: string): RawBuilder<unknown> {
-  if (!holders) return sql`true`
-  return sql`(${sql.ref(`${table}.individu_id`)} = any (${holders}::uuid[])
-    or ${sql.ref(`${table}.keluarga_id`)} = any (${holders}::uuid[]))`
-}
-
-/** The regency's people or families, as a subquery to join: only the month's `holders`, if it names any. */
-export function holdersSql(
-  { kode_kabkota, holders }: Month,
-  table: 'individu' | 'keluarga',
-): RawBuilder<unknown> {
-  const named = holders ? sql`and ${sql.ref(`${table}_id`)} = any (${holders}::uuid[])` : sql``
-  return sql`(select * from ${sql.table(table)} where kode_kabkota = ${kode_kabkota} ${named})`
-}
-
 /** For `with recursive`: `lebur` has each merged record with the one that it leads to in the end, `akar`. */
 export function mergedSql(month: Month): RawBuilder<unknown> {
   return sql`

@@ -3,8 +3,9 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
 import { judgeAmounts, type Payment } from './judge-amounts.ts'
 import { isLocalSql } from './local-programs.ts'
-import { countsIn, holdersSql, type Month, ofHolders, type Rows, within } from './month.ts'
+import { countsIn, type Month, type Rows, within } from './month.ts'
 import { findRoundLines } from './round-lines.ts'
+import { holdersSql, ofHolders } from '../../../core/kepesertaan/ask/month-recipients.ts'
 
 /** News about aid for a month that is longer ago is not counted. */
 const LONGEST_MONTHS = 24

@@ -1,16 +1,15 @@
 import { type RawBuilder, sql } from 'kysely'
-import type { Act } from '../../../platform/audit/act.ts'
-import {
-  endingsSql,
-  everListedSql,
-  inForceSql,
-  listsSql,
-  receivesSql,
-} from '../../../core/kepesertaan/receives.ts'
+import { endingsSql, everListedSql, receivesSql } from '../../../core/kepesertaan/receives.ts'
 import { addPeriode, previousPeriode } from '../../../core/periode/wib.ts'
 import { listPeriod } from '../../../benefits/penetapan/owed/owed-months.ts'
 import { SERVED } from '../../../benefits/program/load-programs.ts'
-import { type Candidates, endOf, holdersSql, lastDayOf, type Month, ofHolders, type Rows } from './month.ts'
+import { type Candidates, endOf, lastDayOf, type Month, type Rows } from './month.ts'
+import { linesInForceSql } from '../../../core/kepesertaan/ask/list-lines.ts'
+import {
+  countsForMonthSql,
+  monthRecipientsSql,
+  ofHolders,
+} from '../../../core/kepesertaan/ask/month-recipients.ts'
 
 export const MONTHS_IN = { bulan: 1, triwulan: 3, tahun: 12 } as const
 
@@ -25,19 +24,16 @@ export const placeRows: Rows = (act, month) => sql`
   select r.program, r.kode_desa, coalesce(r.individu_id, r.penerima_id) as individu_id, r.keluarga_id, null::uuid as perkara_id,
     coalesce(t.pemilik_id, d.pemilik_id) is not null as is_ditinjau, b.pemilik_id is not null as is_dilaporkan,
     r.program <> ${INSURANCE} as is_disalurkan
-  from (${placesSql(act, month)}) r
+  from (${monthRecipientsSql(act, month)}) r
   left join (${reviewsSql(month)}) t on t.pemilik_id = r.pemilik_id and t.program = r.program
   left join (${reviewsSql(month)}) d on d.pemilik_id = r.pemilik_id and d.program = 'DTKS'
   left join (${newsSql(month)}) b on b.pemilik_id = r.pemilik_id and b.program = r.program`
 
 /** Who has a place in the month's own lists, or would have one if the quota were larger. A recorded list does not say who waits. */
 export const kuotaRows: Rows = (_act, { kode_kabkota, periode }) => sql`
-  select b.program, b.kode_desa, b.individu_id, b.keluarga_id, null::uuid as perkara_id, b.nomor is null as is_menunggu
-  from (${listsSql({ kode_kabkota, hari: lastDayOf(periode) })}) l
-  join penetapan_butir b on b.periode = l.periode and b.kode_kabkota = l.kode_kabkota and b.program = l.program
-  where b.kode_kabkota = ${kode_kabkota} and b.periode >= ${periode} and b.periode < ${addPeriode(periode, 1)}
-    and (b.nomor is not null or b.alasan = 'program.di_luar_kuota')
-    ${inForceSql({ kode_kabkota, hari: lastDayOf(periode) }, 'b')}`
+  select b.program, b.kode_desa, b.individu_id, b.holder_id as keluarga_id, null::uuid as perkara_id, not b.has_place as is_menunggu
+  from (${linesInForceSql({ kode_kabkota, hari: lastDayOf(periode) })}) b
+  where b.periode >= ${periode} and b.periode < ${addPeriode(periode, 1)} and (b.has_place or b.awaits_quota)`
 
 /** The recipients of the month before. `is_keluar`: the place was gone when this month ended. */
 export const removalRows: Rows = (act, month) => {
@@ -45,7 +41,7 @@ export const removalRows: Rows = (act, month) => {
   return sql`
     select r.program, r.kode_desa, coalesce(r.individu_id, r.penerima_id) as individu_id, r.keluarga_id, null::uuid as perkara_id,
       k.pemilik_id is null as is_keluar
-    from (${placesSql(act, { ...month, periode: previousPeriode(periode) })}) r
+    from (${monthRecipientsSql(act, { ...month, periode: previousPeriode(periode) })}) r
     left join (
       select distinct n.program, coalesce(n.individu_id, n.keluarga_id) as pemilik_id
       from (${receivesSql({ kode_kabkota, periode, hari: lastDayOf(periode) })}) n
@@ -54,47 +50,17 @@ export const removalRows: Rows = (act, month) => {
 }
 
 /** Includes everybody for whom `is_keluar` holds. Most places are in health insurance, and it reads only their endings. */
-export const removalCandidates: Candidates = ({ luar }, { kode_kabkota, periode }) => {
+export const removalCandidates: Candidates = (act, { kode_kabkota, periode }) => {
   const askedOf = (month: string) => ({ kode_kabkota, periode: month, hari: lastDayOf(month) })
   const [before, now] = [askedOf(previousPeriode(periode)), askedOf(periode)]
   const listed = (asked: typeof now) => sql`
     select program, coalesce(individu_id, keluarga_id) as pemilik_id from (${receivesSql(asked)}) r
     where status = 'ikut' and program = any (${everListedSql(now)})`
-  const isPlace = luar.includes('kementerian')
-    ? sql`true`
-    : sql`(periode is not null or program = ${INSURANCE})`
   return sql`
-    select pemilik_id from (${listed(before)} and ${isPlace}) g
+    select pemilik_id from (${listed(before)} and ${countsForMonthSql(act)}) g
     where not exists (select n.program from (${listed(now)}) n where n.program = g.program and n.pemilik_id = g.pemilik_id)
     union all
     select coalesce(individu_id, keluarga_id) from (${endingsSql(now, before.hari)}) e`
-}
-
-/** The month's decision. For health insurance, and where the ministry decides elsewhere: what held on the month's last day. */
-export function placesSql({ luar }: Act, month: Month): RawBuilder<unknown> {
-  const { kode_kabkota, periode } = month
-  const asked = { kode_kabkota, periode, hari: lastDayOf(periode) }
-  const places = receivesSql(asked)
-  const receives = sql`r.status = 'ikut' and ${ofHolders(month, 'r')}`
-  // naming the programmes spares sorting the insured twice
-  const listed = sql`array(select program from (${listsSql(asked)}) l where starts_with(periode, ${periode}))`
-  const whose = sql`r.program, coalesce(r.individu_id, r.keluarga_id) as pemilik_id, r.individu_id, r.keluarga_id, r.penerima_id`
-  if (!luar.includes('kementerian'))
-    return sql`
-      select ${whose}, r.kode_desa from (${places}) r
-      where ${receives} and starts_with(r.periode, ${periode}) and r.program = any (${listed})
-      union all
-      select ${whose}, i.kode_desa from (${receivesSql({ ...asked, program: INSURANCE })}) r
-      join ${holdersSql(month, 'individu')} i
-        on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota
-      where ${receives} and r.periode is null and i.status_hidup = 'hidup'`
-  return sql`
-    select ${whose}, coalesce(r.kode_desa, k.kode_desa, i.kode_desa) as kode_desa from (${places}) r
-    left join ${holdersSql(month, 'keluarga')} k
-      on k.keluarga_id = r.keluarga_id and k.kode_kabkota = r.kode_kabkota and r.kode_desa is null
-    left join ${holdersSql(month, 'individu')} i
-      on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota and r.kode_desa is null
-    where ${receives} and (i.individu_id is null or i.status_hidup = 'hidup')`
 }
 
 export const reviewCandidates: Candidates = (_act, month) => reviewsSql(month)
