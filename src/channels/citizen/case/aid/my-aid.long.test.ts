@@ -333,6 +333,15 @@ test('a granted proposal shows the payments, rank and letter that came of it, an
   for (const ticket of [own, kasus]) assert.match(await letterOf(ticket), /Terdaftar sejak November 2026/)
   assert.match(await letterOf(own), /Cantumkan desil/)
   assert.doesNotMatch(await letterOf(kasus), /Cantumkan desil/, 'anybody could have sent that form')
+
+  // a place that was kept while a fact was missing is earlier aid too
+  await owner.query(
+    `insert into penetapan_butir (keluarga_id, individu_id, kode_desa, nomor, baru, periode, sejak, program, alasan, kode_kabkota)
+     values ($1, $2, $3, 1, false, '2026-10', '2026-10', 'PKH', 'program.menunggu_disabilitas', '3201')`,
+    [kasus.warga.keluarga_id, kasus.warga.individu_id, kasus.warga.kode_desa],
+  )
+  assert.doesNotMatch(mainOf((await openCase(app, kasus)).body), /Rp2\.400\.000|dari 10/)
+  await owner.query(`delete from penetapan_butir where periode = '2026-10'`)
   assert.match(await letterOf(sariyem), /Lahir 17 Agustus 1961 Diterbitkan/)
 })
 

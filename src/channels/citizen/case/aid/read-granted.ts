@@ -8,11 +8,12 @@ import { namesProgram } from '../../../../intake/usulan/family-program.ts'
 import { usulan } from '../../../../intake/usulan/steps.ts'
 import { findRecordBulk, type Person } from '../../../../records/individu/open-person.ts'
 import { type Aid, type FamilyAid, findAid } from '../../../../benefits/penetapan/find-aid.ts'
-import { RECEIVES } from '../../../../benefits/penetapan/rule.ts'
 import { findOwnFamily, type OwnFamily } from '../../../../benefits/program/facts/own-family.ts'
 import type { ShownAid } from '../own-case.ts'
 import { isDecided } from '../../../../administration/akses/ticket/own-surat.ts'
 import { hidesPerson } from '../../../../core/perkara/secret.ts'
+import { listPlacesSql } from '../../../../core/kepesertaan/ask/list-lines.ts'
+import { statementsSql } from '../../../../core/kepesertaan/ask/statements.ts'
 
 const GRANTED: readonly string[] = ['ditetapkan', 'ditetapkan_daerah']
 /** A place in one of so many lists before the proposal's own is earlier aid. */
@@ -64,14 +65,15 @@ async function findEarlier(
   { list }: FamilyAid,
 ): Promise<ReadonlySet<string>> {
   const ids = sql`any (${[keluarga_id, ...individuIds, ...list.flatMap(({ whose }) => whose)]}::uuid[])`
-  const isTheirs = sql`kode_kabkota = ${kode_kabkota} and (individu_id = ${ids} or keluarga_id = ${ids})`
+  const isTheirs = sql`(individu_id = ${ids} or keluarga_id = ${ids})`
   const months = Array.from({ length: MONTHS_BACK }, (_, n) => addPeriode(monthOf(periode), -n - 1))
   const queries = [
-    sql`kepesertaan where ${isTheirs} and status = 'ikut'
+    sql`(${statementsSql(kode_kabkota)}) b where ${isTheirs} and status = 'ikut'
       and (created_at < ${created_at} or tanggal_sumber < ${dateOf(created_at)})`,
-    sql`pembayaran where ${isTheirs} and (waktu < ${created_at} or tanggal < ${dateOf(created_at)})`,
-    sql`penetapan_butir where periode = any (${months}::text[]) and kode_kabkota = ${kode_kabkota}
-      and keluarga_id = ${ids} and alasan = any (${RECEIVES}::text[])`,
+    sql`pembayaran where kode_kabkota = ${kode_kabkota} and ${isTheirs}
+      and (waktu < ${created_at} or tanggal < ${dateOf(created_at)})`,
+    sql`(select *, holder_id as keluarga_id from (${listPlacesSql(kode_kabkota)}) l) l
+      where periode = any (${months}::text[]) and holder_id = ${ids}`,
   ]
   const found = new Set<string>()
   for (const from of queries) {
