@@ -309,7 +309,7 @@ async function findEnded(
       and (periode, program) in (select * from unnest(${ended.map(({ berlaku }) => berlaku.sampai)}::text[],
         ${ended.map(({ program }) => program)}::text[])
         union all select max(periode), program from daftar_daerah where kode_kabkota = ${kode_kabkota} group by program)
-      and alasan = any (${RECEIVES}::text[])`.execute(tx)
+      and nomor is not null`.execute(tx)
   return ended.filter(({ program }) => rows.some((row) => row.program === program))
 }
 
