@@ -7,6 +7,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { addPeriode, previousPeriode } from '../../core/periode/wib.ts'
 import { type Counted, countGroups, type Member } from './count-groups.ts'
 import { judgeLeaving, type Leaving, NOBODY, sumLeaving } from './leaving.ts'
+import { findLastList, listPlacesSql, registerLinesSql } from '../../core/kepesertaan/ask/list-lines.ts'
 
 interface Month {
   kode_kabkota: string
@@ -89,9 +90,7 @@ export async function countLeaving(
 ): Promise<Leaving[]> {
   if (perkara_ids.length === 0) return []
   const { kode_kabkota } = month
-  const { rows: lists } = await sql<{ lalu: string | null }>`
-    select max(periode) as lalu from penetapan_kabkota where kode_kabkota = ${kode_kabkota}`.execute(act.tx)
-  const lalu = lists[0]?.lalu ?? ''
+  const lalu = await findLastList(act, kode_kabkota)
   const leaving = await countLeavers(act, { kode_kabkota, lalu }, perkara_ids)
   const programs = [...new Set(leaving.map(({ program }) => program))]
   const recipients = await countRecipients(act, { kode_kabkota, lalu }, programs)
@@ -133,9 +132,8 @@ async function countLeavers(
     pergi as (
       select program, perkara_id as id, individu_id, keluarga_id, kode_desa, sendiri from kasus
       union
-      select l.program, l.keluarga_id, k.individu_id, l.keluarga_id, k.kode_desa, false
-      from kasus k join penetapan_butir l on l.keluarga_id = k.keluarga_id and l.kode_kabkota = ${kode_kabkota}
-        and l.periode = ${lalu} and l.nomor is not null
+      select l.program, l.holder_id, k.individu_id, l.holder_id, k.kode_desa, false
+      from kasus k join (${listPlacesSql(kode_kabkota)}) l on l.holder_id = k.keluarga_id and l.periode = ${lalu}
       where k.program = 'DTKS' and not exists (
         select from anggota_keluarga a
         join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
@@ -170,9 +168,8 @@ async function countRecipients(
     where r.status = 'ikut' and r.program = any (${others}::text[]) and coalesce(r.kode_desa, k.kode_desa) is not null
     group by 1, 2
     union all
-    select program, kode_desa, count(*)::int from penetapan_butir
-    where ${programs.includes(REGISTER)} and kode_kabkota = ${kode_kabkota} and periode = ${lalu}
-      and program = ${REGISTER} and alasan = 'dtks.ditetapkan'
+    select program, kode_desa, count(*)::int from (${registerLinesSql(kode_kabkota)}) l
+    where ${programs.includes(REGISTER)} and periode = ${lalu} and is_registered
     group by program, kode_desa order by 1, 2`.execute(act.tx)
   return rows
 }

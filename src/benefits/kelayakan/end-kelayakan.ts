@@ -21,6 +21,7 @@ import { holdLists } from '../../core/kepesertaan/lock-lists.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { PINDAH_JOB } from '../../records/individu/pindah/move-regency.ts'
+import { isPlaceLostSql, listLinesSql } from '../../core/kepesertaan/ask/list-lines.ts'
 
 type Ended = Case<Case['perkara'] & { rinci: Kelayakan }>
 
@@ -207,13 +208,9 @@ async function oweMissed(act: Act, cases: readonly { perkara: Restored }[]): Pro
         and e.ke in ('dikecualikan', 'dihentikan')
       group by k.program
       union
-      select l.program, a.dari from akhir a join penetapan_butir l on l.periode = a.lalu
-      where a.program = 'DTKS' and l.kode_kabkota = ${kode_kabkota} and l.nomor is not null
-        and l.keluarga_id = ${perkara.keluarga_id ?? individu_id}::uuid
-        and not exists (select from penetapan_butir n where n.kode_kabkota = ${kode_kabkota} and n.periode = a.dari
-          and n.program = l.program and n.keluarga_id = l.keluarga_id and n.nomor is not null)`.execute(
-      act.tx,
-    )
+      select l.program, a.dari from akhir a join (${listLinesSql(kode_kabkota)}) l on l.periode = a.lalu
+      where a.program = 'DTKS' and l.holder_id = ${perkara.keluarga_id ?? individu_id}::uuid
+        and ${isPlaceLostSql(kode_kabkota, 'l', sql`a.dari`)}`.execute(act.tx)
     const owed = rows.map((row) => ({ ...row, perkara_id, urutan: urutan + 1, individu_id, kode_kabkota }))
     await insertRows(act.tx, 'kelayakan_utang', owed, sql`do nothing`)
     if (individu_id === null) continue

@@ -7,6 +7,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { FOR_PEOPLE } from '../program/load-programs.ts'
 import { PROGRAM_KELAYAKAN } from './details.ts'
 import { homesSql } from '../../core/kepesertaan/follow-payees.ts'
+import { listPlacesSql } from '../../core/kepesertaan/ask/list-lines.ts'
 
 const REGISTER = 'DTKS'
 
@@ -24,10 +25,11 @@ export async function findPlaces(act: Act, person: Person): Promise<string[]> {
     union select program from (${receivesSql({ kode_kabkota, individuIds: records, keluargaIds })}) r
     where status = 'ikut' and (coalesce(individu_id, penerima_id) = any (${records}::uuid[]) or program <> all (${FOR_PEOPLE}::text[]))
     union select b.program from (${listsSql({ kode_kabkota })}) l
-    join penetapan_butir b on b.periode = l.periode and b.program = l.program and b.kode_kabkota = l.kode_kabkota
-    where b.kode_kabkota = ${kode_kabkota} and b.nomor is not null and b.individu_id = any (${records}::uuid[])
-      and b.keluarga_id = any (array(select keluarga_id from (${homesSql(kode_kabkota, records)}) h))
-      and b.keluarga_id <> all (${[...keluargaIds, ...records]}::uuid[])
+    join (${listPlacesSql(kode_kabkota)}) b
+      on b.periode = l.periode and b.program = l.program and b.kode_kabkota = l.kode_kabkota
+    where b.individu_id = any (${records}::uuid[])
+      and b.holder_id = any (array(select keluarga_id from (${homesSql(kode_kabkota, records)}) h))
+      and b.holder_id <> all (${[...keluargaIds, ...records]}::uuid[])
     union select program from pindah_program
     where kode_kabkota = ${kode_kabkota} and dipakai is null and (individu_id = any (${records}::uuid[])
       or keluarga_id = any (${keluargaIds}::uuid[]) and program <> all (${FOR_PEOPLE}::text[]))`.execute(

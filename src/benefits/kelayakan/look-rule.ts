@@ -12,6 +12,7 @@ import type { Answer } from '../program/rules/answer.ts'
 import { ANSWER_COLUMNS, askPrograms } from '../program/look-answers.ts'
 import type { Kelayakan } from './details.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { listLinesSql } from '../../core/kepesertaan/ask/list-lines.ts'
 
 const PURPOSE: Keperluan = 'diperiksa'
 
@@ -85,12 +86,12 @@ async function findPlace(
 ): Promise<Place | null> {
   const { rows } = await sql<Place>`
     select t.penerima > t.kuota as "isOver", b.sejak < b.periode and not exists (
-      select from penetapan_butir l where l.kode_kabkota = b.kode_kabkota and l.program = b.program
-        and l.keluarga_id = b.keluarga_id and l.periode = t.periode_lalu) as "isSplit"
-    from penetapan_butir b
+      select l.program from (${listLinesSql(kode_kabkota)}) l where l.kode_kabkota = b.kode_kabkota and l.program = b.program
+        and l.holder_id = b.holder_id and l.periode = t.periode_lalu) as "isSplit"
+    from (${listLinesSql(kode_kabkota)}) b
     join penetapan_program t on t.program = b.program and t.periode = b.periode and t.kode_kabkota = b.kode_kabkota
-    where b.kode_kabkota = ${kode_kabkota} and b.program = ${program} and t.periode < ${nextPeriode(periode)}
-      and b.keluarga_id = any (${families}::uuid[]) and b.alasan = 'program.ditinjau'
+    where b.program = ${program} and t.periode < ${nextPeriode(periode)}
+      and b.holder_id = any (${families}::uuid[]) and b.is_under_review
     order by b.periode desc limit 1`.execute(tx)
   return rows[0] ?? null
 }

@@ -9,6 +9,7 @@ import { findOpenPindah } from '../../records/individu/pindah/move-regency.ts'
 import { PROGRAM_KELAYAKAN } from './details.ts'
 import { splitStepOf } from './look-rule.ts'
 import { referKelayakan } from './open-kelayakan.ts'
+import { statementsSql } from '../../core/kepesertaan/ask/statements.ts'
 
 /** Aid that `keluarga_id` has from `asal_id`, by the note `acuan`. `perkara_id`: its review, in whichever regency. */
 type Split = Record<'perkara_id' | 'program' | 'keluarga_id' | 'asal_id' | 'acuan', string>
@@ -42,9 +43,10 @@ async function openReviews(act: Act, kode_kabkota: string, due: readonly Review[
 
 async function findSplits({ tx }: Act, kode_kabkota: string): Promise<Split[]> {
   const { rows } = await sql<Omit<Split, 'perkara_id'>>`
-    select b.program, b.keluarga_id, p.bundel_id as asal_id, b.catatan_id as acuan from kepesertaan b
+    select b.program, b.keluarga_id, p.bundel_id as asal_id, b.catatan_id as acuan
+    from (${statementsSql(kode_kabkota)}) b
     join catatan_putusan p on p.catatan_id = b.catatan_id and p.kode_kabkota = b.kode_kabkota and p.diterima
-    where b.kode_kabkota = ${kode_kabkota} and b.sumber = ${sql.lit(FROM_SPLIT)}
+    where b.sumber = ${sql.lit(FROM_SPLIT)}
       and b.program = any (${PROGRAM_KELAYAKAN}::text[])`.execute(tx)
   return rows.map((row) => ({
     ...row,
