@@ -12,6 +12,7 @@ import { type Entry, findEntries } from '../../core/kepesertaan/hak/entries.ts'
 import { findRounds } from '../../core/kepesertaan/hak/rounds.ts'
 import { findPlaces, type Place } from '../../benefits/pembayaran/held-places.ts'
 import { bookedHomesSql } from '../../core/kepesertaan/follow-payees.ts'
+import { listPlacesSql } from '../../core/kepesertaan/ask/list-lines.ts'
 
 /** One opening of a person's data. */
 export interface Opened {
@@ -86,11 +87,12 @@ export async function findTaken(
   const isSealed = sealed.length > 0
   const { rows } = await sql<Taken>`
     select distinct t.waktu, t.pengambil_id as petugas_id, t.peran, t.mitra, t.tujuan from penerima_berkas t
-    join penetapan_butir b on b.kode_kabkota = t.kode_kabkota and b.program = t.program and b.periode = t.periode
-    where t.kode_kabkota = ${kode_kabkota} and b.kode_kabkota = ${kode_kabkota} and b.individu_id = any (${records}::uuid[])
-      and b.keluarga_id = any (${records}::uuid[] || array(select a.keluarga_id from anggota_keluarga a
+    join (${listPlacesSql(kode_kabkota)}) b
+      on b.kode_kabkota = t.kode_kabkota and b.program = t.program and b.periode = t.periode
+    where t.kode_kabkota = ${kode_kabkota} and b.individu_id = any (${records}::uuid[])
+      and b.holder_id = any (${records}::uuid[] || array(select a.keluarga_id from anggota_keluarga a
         where a.individu_id = any (${records}::uuid[]) and a.kode_kabkota = ${kode_kabkota}))
-      and b.nomor is not null and starts_with(b.kode_desa, t.wilayah)
+      and starts_with(b.kode_desa, t.wilayah)
       and not t.tercatat and (t.isi_daftar <> 'dilindungi' or ${isSealed}) and t.isi_daftar not like 'susulan%'
     union
     select t.waktu, t.pengambil_id, t.peran, t.mitra, t.tujuan from susulan_keluar k
