@@ -1,6 +1,5 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { inForceSql, listsSql } from '../../core/kepesertaan/receives.ts'
 import { defineWork, dueAfter, type Work, type WorkItem } from '../../core/work/work.ts'
 import { isFamilyAid } from '../../intake/impor/register/aid.ts'
 import { uuids } from '../../intake/impor/take-back/find-reach.ts'
@@ -9,6 +8,7 @@ import { IS_UNPROTECTED } from '../../records/padan/berkas/daftar-padan.ts'
 import { LACKS_NIK, IS_HELPED } from '../../records/padan/without-nik/refer-desa.ts'
 import { BOARD } from './board-store.ts'
 import { findUnpaid } from './find-unpaid.ts'
+import { linesInForceSql } from '../../core/kepesertaan/ask/list-lines.ts'
 
 const DUE_DAYS = 30
 const WAITS_FOR_NIK = 'program.menunggu_nik'
@@ -130,9 +130,8 @@ type Line = Record<'keluarga_id' | 'individu_id' | 'program' | 'alasan', string>
 /** The lines of the lists in force that wait for such a fault to be mended. */
 async function findWaiting({ tx }: Act, kode_kabkota: string): Promise<Line[]> {
   const { rows } = await sql<Line>`
-    select b.keluarga_id, b.individu_id, b.program, b.alasan from (${listsSql({ kode_kabkota })}) l
-    join penetapan_butir b on b.periode = l.periode and b.kode_kabkota = l.kode_kabkota and b.program = l.program
-    where b.kode_kabkota = ${kode_kabkota} ${inForceSql({ kode_kabkota }, 'b')} and starts_with(b.alasan, 'program.menunggu')
+    select b.holder_id as keluarga_id, b.individu_id, b.program, b.alasan from (${linesInForceSql({ kode_kabkota })}) b
+    where b.awaits_fact
       and b.kode_desa >= ${kode_kabkota.padEnd(10, '0')} and b.kode_desa <= ${kode_kabkota.padEnd(10, '9')}
       and b.alasan = any (${[WAITS_FOR_NIK, ...Object.values(WAITS_FOR)]}::text[])`.execute(tx)
   return rows
