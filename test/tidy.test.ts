@@ -69,6 +69,68 @@ test('oversight looks at benefits, never the other way', () => {
   assertNone(broken, 'imports of src/oversight')
 })
 
+/** Who may name the tables of aid. */
+const AID_OWNERS: readonly string[] = [
+  'core/kepesertaan/',
+  'benefits/anggaran/',
+  'benefits/pbi/',
+  'benefits/pembayaran/',
+  'benefits/penetapan/',
+  // these hash, copy, erase, convert or describe rows as they are stored
+  'benefits/log/',
+  'oversight/salinan/',
+  'records/individu/erasure/',
+  'main/format1/',
+  'platform/db/schema/',
+  // guards on changes to people, which core/kepesertaan imports and which therefore cannot import it
+  'core/penduduk/catatan-bantuan.ts',
+  'core/penduduk/identitas-penerima.ts',
+  'core/penduduk/kematian/void-misread.ts',
+  'core/penduduk/ubahan/mark-changes.ts',
+].map((path) => `src/${path}`)
+
+const INSTEAD_OF: Readonly<Record<string, string>> = {
+  penetapan_butir: 'receivesSql, listPlacesSql or listLinesSql',
+  kepesertaan: 'receivesSql, historySql or statementsSql',
+  anggaran_nama: 'findLocalAid or decreedSql',
+  pbi_tempat: 'receivesSql or insuredPlacesSql',
+  hak: 'findMonthsLines or findEntries',
+  perintah: 'perintah/order-store.ts',
+}
+
+/** A name without an underscore is also a plain word, so it counts only where a table stands. */
+function findAidTables(text: string): string[] {
+  const inSql = String.raw`\b(from|join|into|update|using)\s+|\bsql\x60\s*`
+  const inCall = String.raw`\b(table|byIdsSql|insert\w+|\w+Join|(select|delete)From|updateTable)\(\s*([\w.]+,\s*)?'`
+  return Object.keys(INSTEAD_OF)
+    .filter((table) => text.includes(table))
+    .filter(
+      (table) => table.includes('_') || new RegExp(String.raw`(${inSql}|${inCall})${table}\b`).test(text),
+    )
+}
+
+test('outside the aid folders, only core/kepesertaan is asked who receives what', () => {
+  for (const sample of [
+    'join hak h',
+    'sql`kepesertaan where',
+    "insertRows(act.tx, 'perintah'",
+    "['pbi_tempat']",
+  ])
+    assert.equal(findAidTables(sample).length, 1, sample)
+  assert.deepEqual(findAidTables("topik === 'hak'; from '../kepesertaan/receives.ts'"), [])
+  const found = program.flatMap(({ path, text }) =>
+    findAidTables(text).map((table) => `${path} names ${table}: use ${INSTEAD_OF[table]}`),
+  )
+  assertNone(
+    found.filter((one) => !AID_OWNERS.some((start) => one.startsWith(start))),
+    'ask src/core/kepesertaan; see "Who receives what" in docs/manual/data-model.md',
+  )
+  assertNone(
+    AID_OWNERS.filter((start) => !found.some((one) => one.startsWith(start))),
+    'no longer needed in AID_OWNERS',
+  )
+})
+
 test('the platform has no rule about danger, the wish for secrecy or disclosure', () => {
   const rule = /danger(?!ously)|violen|disclos|small-?cell|\bSENSITIVE\b|protection-?(wish|question|fields)/i
   const paths = program.filter(({ path, code }) => rule.test(`${path} ${code}`)).map(({ path }) => path)
