@@ -13,7 +13,7 @@ import { Bacaan, TABLE_PARAMETER } from '../../../core/perkara/fields.ts'
 import type { FindMitra } from '../../mitra/find-mitra.ts'
 import { type KolomMitra, maySee, type Mitra, mitraActor } from '../../mitra/mitra.ts'
 import { ASK, ONE, SINCE } from './describe-mitra-lists.ts'
-import { ALL_COLUMNS } from './list-file.ts'
+import { ALL_COLUMNS, type Column } from './list-file.ts'
 import { openMark } from './mark.ts'
 import { findWritten } from '../payees/recipients.ts'
 import { readNews } from '../laporan/record-pembayaran.ts'
@@ -81,9 +81,7 @@ export function addMitraListRoutes(app: FastifyInstance, deps: ActDeps & { findM
       await noteTaken(act, taken, regencies, { pengambil_id, izin_id, mitra: nama, tujuan })
       return regencies
     })
-    const columns = ALL_COLUMNS.filter((name) =>
-      (NEEDS[name] ?? []).every((kolom) => maySee(mitra, { kolom })),
-    )
+    const columns = listPermitted(mitra)
     reply.header('link', `</mitra/penerima/${taken.berkas_id}/sidik>; rel="describedby"`)
     return sendDownload(
       reply,
@@ -107,6 +105,10 @@ export function addMitraListRoutes(app: FastifyInstance, deps: ActDeps & { findM
       return sendAnswer(reply, jsonAnswer(await run((act) => readNews(act, file))))
     })
   })
+}
+
+function listPermitted(mitra: Mitra): Column[] {
+  return ALL_COLUMNS.filter((name) => (NEEDS[name] ?? []).every((kolom) => maySee(mitra, { kolom })))
 }
 
 /** A file with the parameters of its query that say how it is read. With other answers the same bytes are other news. */

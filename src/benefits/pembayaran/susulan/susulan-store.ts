@@ -51,21 +51,18 @@ function fromSql(kode_kabkota: string, which: RawBuilder<unknown>): RawBuilder<u
         and r.kode_kabkota = s.kode_kabkota)`
 }
 
-/** Oldest first; with `most`, only the newest so many. Those that are not as they were signed are left out. */
+/** Oldest first. Those that are not as they were signed are left out. */
 export async function findArrears(
   { tx, keystore }: Act,
   kode_kabkota: string,
   which: RawBuilder<unknown>,
-  most?: number,
 ): Promise<StoredArrear[]> {
   const { rows } = await sql<StoredArrear>`
     select s.*, case when k.lewat is not null then json_build_object('lewat', k.lewat, 'periode', k.periode,
       'keluarga_id', k.keluarga_id, 'individu_id', k.individu_id, 'kode_desa', k.kode_desa, 'berkas_id', k.berkas_id,
       'waktu', k.waktu) end as keluar
     ${fromSql(kode_kabkota, which)}
-    order by s.waktu desc, s.periode desc, s.susulan_id ${most === undefined ? sql`` : sql`limit ${sql.lit(most)}`}`.execute(
-    tx,
-  )
+    order by s.waktu desc, s.periode desc, s.susulan_id`.execute(tx)
   const sign = createSign(keystore)
   return rows.filter((row) => row.tanda === signArrear(sign, row)).toReversed()
 }
@@ -82,6 +79,23 @@ export async function findBatches(
     ${fromSql(kode_kabkota, which)} group by 1 order by 1`.execute(tx),
   )
   return rows.map(({ ids }) => ids)
+}
+
+/** The newest ids of each programme, month, cause and list, those of sealed payees apart: a large group hides no small one. */
+export async function findSamples(
+  { tx }: Act,
+  kode_kabkota: string,
+  which: RawBuilder<unknown>,
+  most: number,
+): Promise<string[]> {
+  const { rows } = await sql<{ ids: string[] }>`
+    select (array_agg(s.susulan_id::text order by s.waktu desc, s.susulan_id))[1:${sql.lit(most)}] as ids
+    ${fromSql(kode_kabkota, which)}
+    group by s.program, s.periode, s.sebab, k.lewat, k.periode, s.individu_id = any (array(
+      select individu_id from individu where kode_kabkota = ${kode_kabkota} and protection_level = 'tersegel'))`.execute(
+    tx,
+  )
+  return rows.flatMap(({ ids }) => ids)
 }
 
 export function findBatch(act: Act, kode_kabkota: string, ids: readonly string[]): Promise<StoredArrear[]> {

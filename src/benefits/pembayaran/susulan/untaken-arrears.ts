@@ -3,13 +3,13 @@ import { withPlan } from '../../../platform/db/plans.ts'
 import { monthOf, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import type { ListAsk } from '../payees/recipients.ts'
-import { IS_UNSENT, findArrears, findUnfinished, mayBePayableSql } from './susulan-store.ts'
+import { IS_UNSENT, findBatch, findSamples, findUnfinished, mayBePayableSql } from './susulan-store.ts'
 import { type Payable, findPayable, listOf } from './find-payees.ts'
 import { findLastRound, isOpenList } from './arrears-list.ts'
 import { sql } from 'kysely'
 
-/** The newest so many tell which lists wait, however many rows those have. */
-const MOST = 500
+/** So many arrears of one kind tell which lists wait, however many rows those have. */
+const MOST = 100
 const DUE_DAYS = 14
 
 /** An arrears list with a row that nobody has downloaded to its end. */
@@ -26,7 +26,8 @@ export async function findUntakenArrears(act: Act): Promise<Untaken[]> {
       one.isRepeated ? [] : one.berkas_id,
     )
     const which = sql`(${IS_UNSENT} or k.berkas_id = any (${broken}::uuid[])) and ${await mayBePayableSql(act, kode_kabkota)}`
-    const found = await withPlan(act, 'bulk', () => findArrears(act, kode_kabkota, which, MOST))
+    const ids = await withPlan(act, 'bulk', () => findSamples(act, kode_kabkota, which, MOST))
+    const found = ids.length > 0 ? await findBatch(act, kode_kabkota, ids) : []
     const payable = (await findPayable(act, found)).filter(
       (one) => !one.keluar?.berkas_id || one.keluar.lewat === listOf(one),
     )
