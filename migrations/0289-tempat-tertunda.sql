@@ -9,8 +9,13 @@ alter table kelayakan_utang add column ubahan_id uuid;
 alter table kelayakan_utang drop constraint utang_sebab;
 alter table kelayakan_utang add constraint utang_sebab
   check ((perkara_id is null) = (urutan is null) and num_nonnulls(perkara_id, kematian_id, ubahan_id) = 1) not valid;
-create policy tertunda_sistem on kelayakan_utang as restrictive for insert to setara_petugas, setara_nasional
-  with check (ubahan_id is null);
--- An earlier release would find no authority for its arrears. After a rollback, the debt waits for the next upgrade.
-create policy tertunda on kelayakan_utang as restrictive
-  using (likely(ubahan_id is null or current_setting('app.utang_ubahan', true) = 'ya'));
+-- Only a job adds one. An earlier release would find no authority for its arrears, so after a rollback it waits for the next upgrade.
+alter policy lingkup on kelayakan_utang
+  using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id)
+    and likely(current_setting('app.susulan', true) = 'ya' or disusulkan is null or peran_sesi() = 'sistem')
+    and likely(ubahan_id is null or current_setting('app.utang_ubahan', true) = 'ya'))
+  with check (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id)
+    and (ubahan_id is null or current_user = 'setara_pekerja'));
+-- Whoever settles other debts settles it too.
+create policy lunasi on kelayakan_utang for update using (false)
+  with check (dalam_lingkup(kode_kabkota, null) and ubahan_id is not null);

@@ -3338,6 +3338,7 @@ create table pindah_program (
       references individu(individu_id, kode_kabkota)
 );
 create index pindah_program_keluarga on pindah_program (keluarga_id) where (keluarga_id is not null);
+create index pindah_program_tempat on pindah_program (tempat_id);
 create policy baca on pindah_program for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on pindah_program for insert with check ((current_user = 'setara_pekerja') and (dipakai is null));
 create policy pakai on pindah_program for update using (dalam_lingkup(kode_kabkota, null) and (dipakai is null))
@@ -3859,11 +3860,12 @@ create table kelayakan_utang (
 );
 create index kelayakan_utang_buka on kelayakan_utang (kode_kabkota) where (sampai is null);
 create policy lingkup on kelayakan_utang using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id)
-    and likely(((current_setting('app.susulan', true) = 'ya') or (disusulkan is null) or (peran_sesi() = 'sistem'))));
-create policy tertunda on kelayakan_utang using likely(((ubahan_id is null)
-    or (current_setting('app.utang_ubahan', true) = 'ya')));
-create policy tertunda_sistem on kelayakan_utang for insert to setara_nasional, setara_petugas
-    with check (ubahan_id is null);
+    and likely(((current_setting('app.susulan', true) = 'ya') or (disusulkan is null) or (peran_sesi() = 'sistem')))
+      and likely(((ubahan_id is null) or (current_setting('app.utang_ubahan', true) = 'ya'))))
+      with check (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id) and ((ubahan_id is null)
+      or (current_user = 'setara_pekerja')));
+create policy lunasi on kelayakan_utang for update using false with check (dalam_lingkup(kode_kabkota, null)
+    and (ubahan_id is not null));
 grant update (sampai, disusulkan) on kelayakan_utang to setara_nasional, setara_pekerja;
 grant insert, select on kelayakan_utang to setara_nasional, setara_pekerja, setara_petugas;
 grant update (disusulkan) on kelayakan_utang to setara_petugas;
