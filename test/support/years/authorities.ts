@@ -5,7 +5,7 @@ import { IZIN } from '../aid/mitra.ts'
 import { act } from '../regency.ts'
 import { type Office, officersOf, signIn } from './office.ts'
 import type { Partner } from './read-month.ts'
-import { copyPeople, PROGRAMS, REGENCIES, type Story } from './story.ts'
+import { copyPeople, type Program, PROGRAMS, REGENCIES, type Story } from './story.ts'
 
 /** Each head confirms or refuses what waits, as its story says. */
 export async function decideNotes(office: Office, stories: readonly Story[]): Promise<void> {
@@ -51,20 +51,37 @@ export async function decideMonth(office: Office): Promise<void> {
 /** A bank for each regency, for a year. */
 export async function admitPartners(office: Office): Promise<Partner[]> {
   const partners: Partner[] = []
-  for (const kode of REGENCIES) {
-    const { verifier, head } = officersOf(kode)
-    const sender_id = `bank-${kode}-${office.periode}`
-    const izin = {
-      ...IZIN,
-      peristiwa_id: office.newId(),
-      kode_mitra: sender_id,
-      program_mitra: PROGRAMS,
-      wilayah_mitra: kode,
-      hari_terakhir: addDays(office.today, 365),
-    }
-    await office.post(office.hasMinistry ? 'ratna' : verifier, 'mitra/recordMitra', izin)
-    const { hasil } = await office.post(office.hasMinistry ? 'joko' : head, 'mitra/recordMitra', izin)
-    partners.push({ sender_id, kunci: hasil.kunci_mitra })
-  }
+  for (const kode of REGENCIES)
+    partners.push(await admitPartner(office, `bank-${kode}-${office.periode}`, [kode]))
   return partners
+}
+
+/** The regions lie in one regency. */
+export async function admitPartner(
+  office: Office,
+  sender_id: string,
+  regions: readonly string[],
+): Promise<Partner> {
+  const { verifier, head } = officersOf(regions[0]?.slice(0, 4) ?? '')
+  const izin = {
+    ...IZIN,
+    peristiwa_id: office.newId(),
+    kode_mitra: sender_id,
+    program_mitra: PROGRAMS,
+    wilayah_mitra: regions.join('\n'),
+    hari_terakhir: addDays(office.today, 365),
+  }
+  await office.post(office.hasMinistry ? 'ratna' : verifier, 'mitra/recordMitra', izin)
+  const { hasil } = await office.post(office.hasMinistry ? 'joko' : head, 'mitra/recordMitra', izin)
+  return { sender_id, kunci: hasil.kunci_mitra }
+}
+
+export async function recordKuota(
+  office: Office,
+  kode_kabkota: string,
+  program: Program,
+  jumlah: number,
+): Promise<void> {
+  const decree = { program, kode_kabkota, periode: office.periode, jumlah, dasar: 'SK 9/2026' }
+  await office.post('ratna', 'kuota/recordKuota', decree)
 }

@@ -11,11 +11,10 @@ import { openCase } from '../browser.ts'
 import { act } from '../regency.ts'
 import { type Office, officersOf, signIn } from './office.ts'
 import { type Outcome, PLANTS, type Said } from './plants.ts'
+import { UNKNOWN_QUARTER } from './price.ts'
 import type { Month, Row } from './read-month.ts'
 import { type Person, type Program, PROGRAMS, REGENCIES, type Story } from './story.ts'
 
-/** What the bank pays for a quarter of PKH whose amount the list does not know. */
-const UNKNOWN_QUARTER = 600_000
 const COLUMNS = [
   'nik',
   'nama',
@@ -172,7 +171,7 @@ export class Bank {
     const names = new Map(stories.flatMap(({ records }) => [...records]))
     for (const kode of REGENCIES)
       for (const program of PROGRAMS) {
-        const { totals, lines } = await this.#read(kode, program)
+        const { totals, lines } = await readAccount(office, kode, program)
         const where = `${office.periode}, ${program} in ${kode}`
         const found = lines.flatMap(({ findings, periode, individu_id }) =>
           findings.map(({ jenis }) => `${periode} ${jenis} ${names.get(individu_id ?? '') ?? ''}`),
@@ -202,18 +201,23 @@ export class Bank {
         assert.equal(total('owed') + excess, paid + total('outstanding') + total('cancelled'), where)
       }
   }
+}
 
-  #read(kode: string, program: Program) {
-    return act(this.#office.regency, signIn(officersOf(kode).head), async (own) => {
-      const totals = await readTotals(own, sql`kode_kabkota = ${kode} and program = ${program}`)
-      const scheme = (await findScheme(own, kode, program)) ?? assert.fail(program)
-      const book = await openBook(
-        own,
-        scheme,
-        totals.map(({ periode }) => periode),
-      )
-      const lines: Line[] = (await Array.fromAsync(walkLines((step) => step(own), book))).flat()
-      return { totals, lines }
-    })
-  }
+/** A regency's stored totals, and the lines of their periods. */
+export function readAccount(
+  office: Office,
+  kode: string,
+  program: Program,
+): Promise<{ totals: Awaited<ReturnType<typeof readTotals>>; lines: Line[] }> {
+  return act(office.regency, signIn(officersOf(kode).head), async (own) => {
+    const totals = await readTotals(own, sql`kode_kabkota = ${kode} and program = ${program}`)
+    const scheme = (await findScheme(own, kode, program)) ?? assert.fail(program)
+    const book = await openBook(
+      own,
+      scheme,
+      totals.map(({ periode }) => periode),
+    )
+    const lines: Line[] = (await Array.fromAsync(walkLines((step) => step(own), book))).flat()
+    return { totals, lines }
+  })
 }

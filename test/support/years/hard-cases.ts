@@ -12,6 +12,9 @@ export const UNCHANGED: Script = {
   events: {},
 }
 
+/** With `UNCHANGED`, it gives both regencies their lists when only some stories are played. */
+export const AT_HOME: Script = { title: 'nothing happens at home', family: COUPLE, events: {} }
+
 /** Lives in which aid is easily lost, or gained by one officer's word. */
 export const HARD_CASES: readonly Script[] = [
   {

@@ -206,9 +206,9 @@ async function moveVillage(scene: Scene): Promise<void> {
   if (scene.she.isSealed) for (const one of membersOf(scene.story, family)) one.isSealed = true
 }
 
-async function die({ office }: Scene, person: Person): Promise<void> {
+export async function die({ office }: Scene, person: Person, tanggal_meninggal?: string): Promise<void> {
   const { verifier, colleague } = officersOf(regencyOf(person.family))
-  const said = { individu_id: person.individu_id, arah: 'meninggal', bukti: BUKTI }
+  const said = { individu_id: person.individu_id, arah: 'meninggal', bukti: BUKTI, tanggal_meninggal }
   await office.post(verifier, 'individu/tellKematian', { ...said, sumber: 'desa' })
   await office.post(colleague, 'individu/tellKematian', { ...said, sumber: 'kunjungan' })
   person.isDead = true

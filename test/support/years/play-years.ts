@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { FINDING_KINDS } from '../../../src/benefits/pembayaran/reconcile/line.ts'
 import { addPeriode } from '../../../src/core/periode/wib.ts'
 import { Random } from '../../../src/demo/simulasi/random.ts'
-import { admitPartners, decideMonth, decideNotes } from './authorities.ts'
+import { admitPartners, decideMonth, decideNotes, recordKuota } from './authorities.ts'
 import { Bank } from './bank.ts'
 import { formatGrowth, listGrown, listUnexplained, type Sizes } from './growth.ts'
 import { judgeArrears, oweRises, oweSplits } from './judge-arrears.ts'
@@ -34,7 +34,7 @@ export interface Plan {
   months: number
   scripts: readonly Script[]
   /** The scripts have enough families, and a death, for the bank to plant every kind of finding. */
-  plantsAll?: true
+  plantsAll?: boolean
   /** Hears of each month as it ends, and of the stories that went wrong in it; then of the disk's growth. */
   log?: (text: string) => void
 }
@@ -56,6 +56,8 @@ const ROOMY_MONTHS: readonly number[] = [5, 15]
 const ROOM = 10_000
 /** Of the families to whom nothing has happened, this share opens its pages in a month. */
 const SAMPLE = 0.02
+/** The first is a local programme's, and `playPaying` has the second. */
+const UNPLANTED: readonly string[] = ['ditahan', 'tanpa_perintah']
 
 /** Plays the scripts in one new register. Returns their stories, each with the invariants that broke in it. */
 export async function playYears({ hasMinistry, months, scripts, plantsAll, log }: Plan): Promise<Story[]> {
@@ -82,9 +84,8 @@ export async function playYears({ hasMinistry, months, scripts, plantsAll, log }
       if (at === 0) first = await office.readSizes()
       log?.(`${office.periode}: ${formatReport(sound)}`)
     }
-    // `ditahan` is a local programme's
     if (plantsAll)
-      assert.deepEqual(run.bank.kinds, new Set(FINDING_KINDS.filter((jenis) => jenis !== 'ditahan')))
+      assert.deepEqual(run.bank.kinds, new Set(FINDING_KINDS.filter((jenis) => !UNPLANTED.includes(jenis))))
     await judgeGrowth(office, first, log)
   } finally {
     await office.close()
@@ -161,13 +162,7 @@ async function setKuota({ office, stories, kuota }: Run, at: number): Promise<vo
     for (const program of PROGRAMS) {
       const held = places.filter((one) => one.program === program && regencyOf(one.family) === kode_kabkota)
       const jumlah = ROOMY_MONTHS.includes(at) ? ROOM : held.length
-      await office.post('ratna', 'kuota/recordKuota', {
-        program,
-        kode_kabkota,
-        periode: office.periode,
-        jumlah,
-        dasar: 'SK 9/2026',
-      })
+      await recordKuota(office, kode_kabkota, program, jumlah)
       kuota.set(kode_kabkota + program, jumlah)
     }
 }

@@ -2,6 +2,8 @@ import { sum } from '../../../src/platform/lib/sum.ts'
 import { ageIn, type Person } from './story.ts'
 
 export const SEMBAKO = 200_000
+/** What the bank pays for a quarter of PKH whose amount the list does not know. */
+export const UNKNOWN_QUARTER = 600_000
 const MOST_MEMBERS = 4
 
 interface Component {

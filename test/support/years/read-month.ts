@@ -102,14 +102,8 @@ async function readList(
   const asked = { program, periode: office.periode, isi_daftar, bentuk: 'csv' }
   const { id } = await office.post(head, 'penerima/takePenerima', asked)
   const file = await office.get(head, `/petugas/penerima/${id}/daftar.csv`)
-  const [columns = [], ...lines] = file
-    .trim()
-    .split(/\r?\n/)
-    .map((line) => line.replaceAll('"', '').split(/[,;]/))
-  return lines.flatMap((cells) => {
-    const cell = (name: string): string => cells[columns.indexOf(name)] ?? ''
+  return readCells(file).map((cell) => {
     const amount = (name: string): number | null => (cell(name) === '' ? null : Number(cell(name)))
-    if (cell('perubahan') === 'berakhir') return []
     return {
       nama: cell('nama_lengkap'),
       program,
@@ -121,6 +115,24 @@ async function readList(
       isForBank: !isi_daftar.endsWith('dilindungi'),
     }
   })
+}
+
+/** Gives a row's cell by its column; '' if the file has no such column. */
+export type Cells = (name: string) => string
+
+/** The rows of a payment list, without the places that have ended. */
+export function readCells(file: string): Cells[] {
+  const [columns = [], ...lines] = file
+    .trim()
+    .split(/\r?\n/)
+    .map((line) => line.slice(1, -1).split('","'))
+  return lines
+    .map(
+      (cells): Cells =>
+        (name) =>
+          cells[columns.indexOf(name)] ?? '',
+    )
+    .filter((cell) => cell('perubahan') !== 'berakhir')
 }
 
 /** The places that run, by replaying every entry. */

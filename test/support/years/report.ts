@@ -3,13 +3,13 @@ import { PROGRAMS, type Story } from './story.ts'
 const STORIES_A_KIND = 3
 
 /** Every story that went wrong, by the kind of its first fault. The shortest of each kind are told whole. */
-export function formatReport(stories: readonly Story[]): string {
+export function formatReport(stories: readonly Story[], told = STORIES_A_KIND): string {
   const broken = stories
     .filter(({ faults }) => faults.length > 0)
     .toSorted((one, other) => one.diary.length - other.diary.length)
   const kinds = [...Map.groupBy(broken, kindOf)].flatMap(([kind, own]) => [
     `## ${own.length} times: ${kind}\n${own.map(({ title }) => title).join('; ')}`,
-    ...own.slice(0, STORIES_A_KIND).map(formatStory),
+    ...own.slice(0, told).map(formatStory),
   ])
   return [`${broken.length} of ${stories.length} stories went wrong`, ...kinds].join('\n\n')
 }
