@@ -63,7 +63,8 @@ async function undoBirth(scene: Scene, tale: Tale): Promise<void> {
 
 async function dieEarlier(scene: Scene, tale: Tale, person: Person): Promise<void> {
   const { periode } = scene.office
-  await die(scene, person, `${addPeriode(periode, -2)}-28`)
+  tale.death = { person, tanggal: `${addPeriode(periode, -2)}-28` }
+  await die(scene, person, tale.death.tanggal)
   correctSince(tale, addPeriode(periode, -1))
 }
 

@@ -33,9 +33,10 @@ function* judgePeriod(tale: Tale, period: Period, lines: readonly Line[]): Gener
   const byHand = hasMinistry ? tale.script.owed?.[`${program} ${periode}`] : undefined
   if (byHand !== undefined) assert.deepEqual(owed, { least: byHand, most: byHand }, tale.story.title)
   const hasAmounts = hasMinistry || program === 'BPNT'
-  const paid = sumBy(tale.payments, (one) =>
-    one.program === program && periodOf(program, one.periode) === periode ? one.jumlah : 0,
+  const payments = tale.payments.filter(
+    (one) => one.program === program && periodOf(program, one.periode) === periode,
   )
+  const paid = sumBy(payments, ({ jumlah }) => jumlah)
   // what went out before a later fact was known is an excess, and no fault of the list
   const due = {
     least: hasAmounts ? owed.least : Math.min(owed.least, believed.least),
@@ -60,6 +61,10 @@ function* judgePeriod(tale: Tale, period: Period, lines: readonly Line[]): Gener
   if (hasAmounts && excess.least > 0 && !found.some((one) => ABOUT_EXCESS.includes(one)))
     yield 'the excess is no finding'
   const explained = [...(hasComplaint ? ['tidak_sampai'] : []), ...(excess.most > 0 ? ABOUT_EXCESS : [])]
+  // a late list can pay a month that he lived to see
+  const { death } = tale
+  if (death && payments.some(({ payee, tanggal }) => payee === death.person && tanggal > death.tanggal))
+    explained.push('meninggal')
   for (const jenis of found) if (!explained.includes(jenis)) yield `the finding ${jenis} is false`
 }
 

@@ -19,6 +19,7 @@ interface Paid {
 
 export interface Payment extends Paid {
   payee: Person
+  tanggal: string
   isReported: boolean
 }
 
@@ -71,7 +72,7 @@ export class Payer {
     const list = `${asked.isi_daftar} ${asked.periode}`
     story.diary.push(`${this.#office.today} ${this.#nama} pays ${nama} ${what} (${list})`)
     if (paid.jumlah === 0) return
-    const payment = { ...paid, payee, isReported: false }
+    const payment = { ...paid, payee, tanggal: this.#office.today, isReported: false }
     judgePayee(tale, payment)
     tale.payments.push(payment)
     this.#paid.set(key, { tale, payment })

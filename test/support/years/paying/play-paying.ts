@@ -16,7 +16,7 @@ import { insure, judgeInsurance } from './insurance.ts'
 import { judgeMoney } from './judge-money.ts'
 import { NEW_RATE } from './owed.ts'
 import { admitPayers, type Payers, payLate, payOnTime } from './payers.ts'
-import type { PayingScript } from './scripts.ts'
+import { MOVE, type PayingScript } from './scripts.ts'
 import { listHouseholds, type Tale } from './tale.ts'
 
 interface PayingPlan extends Pick<Plan, 'hasMinistry' | 'months' | 'log'> {
@@ -44,6 +44,7 @@ export async function playPaying({ hasMinistry, months, scripts, log }: PayingPl
     const payers = await admitPayers(office, app, tales)
     for (let at = 0; at < months; at += 1) {
       await playMonth(payers, at)
+      await analyzeChanged(office)
       log?.(`${office.periode} is paid`)
     }
     for (const program of PROGRAMS) {
@@ -127,6 +128,9 @@ async function playHappenings(
 ): Promise<void> {
   for (const tale of tales) {
     const { story, script, villages } = tale
+    // a late list may look for a mover on the list of her new village
+    if ([script.events[at + 1], script.between?.[at + 1]].includes(MOVE))
+      villages.add(tale.area.villages.post)
     const name = script[when]?.[at]
     const played = name && HAPPENINGS[name](sceneOf(office, story), tale)
     if (!played) continue
@@ -136,6 +140,14 @@ async function playHappenings(
     for (const { family } of story.people) villages.add(family.kode_desa)
   }
   await office.work()
+}
+
+/** Tests run without autovacuum, whose work this is. */
+async function analyzeChanged(office: Office): Promise<void> {
+  const tables = await office.query<{ name: string }>(
+    'select relid::regclass::text as name from pg_stat_user_tables where n_mod_since_analyze > 50 + n_live_tup / 3',
+  )
+  if (tables.length > 0) await office.query(`analyze ${tables.map(({ name }) => name).join()}`)
 }
 
 /** The account of both regencies. A line that is about nobody of the stories is a fault of the first. */

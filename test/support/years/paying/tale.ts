@@ -19,7 +19,7 @@ export interface Tale {
   story: Story
   script: PayingScript
   area: Area
-  /** Wherever its people have lived. */
+  /** Wherever its people have lived, or will next month. */
   villages: Set<string>
   /** What the office knew when it made each list, and what has turned out to be so. */
   known: History
@@ -31,6 +31,8 @@ export interface Tale {
   sumsIn?: string
   /** Months of Sembako that an administrator calls paid, and his file once he has sent it. */
   falseReport?: { months: readonly string[]; berkas_id?: string }
+  /** A death that was recorded late. */
+  death?: { person: Person; tanggal: string }
   /** A payee who has been sealed. */
   hiding?: Person
 }
