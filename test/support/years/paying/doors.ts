@@ -70,8 +70,8 @@ export function officerDoor(office: Office, nama: Officer): Door {
 
 /** A release that has no looks gives a plain download. */
 export function lookAt(office: Office, asked: Asked): Promise<string> {
-  const hasLooks = 'keperluan' in takePenerima.fields
-  return takeList(office, 'agus', { ...asked, ...(hasLooks && { keperluan: 'lihat' }) })
+  const hasLooks = 'guna_daftar' in takePenerima.fields
+  return takeList(office, 'agus', { ...asked, ...(hasLooks && { guna_daftar: 'lihat' }) })
 }
 
 export async function takeList(office: Office, nama: Officer, asked: Asked): Promise<string> {
