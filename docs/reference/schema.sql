@@ -6391,6 +6391,10 @@ create table penanggung (
   diwakili_id uuid,
   tenggat timestamptz,
   kode_kabkota text not null,
+  rumah_id uuid,
+  tenggat_rumah timestamptz,
+  tenggat_uang timestamptz,
+  uang_aman timestamptz,
   primary key (individu_id, kode_kabkota),
   constraint penanggung_ditunggu check (((petugas_id is not null) or (tenggat is not null))),
   constraint penanggung_orang foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
@@ -6404,8 +6408,9 @@ create policy terima on penanggung for update to setara_petugas using likely((da
     and ((petugas_id = petugas_sesi()) or ((petugas_id is null) and (peran_sesi() = 'kepala_opd')))))
       with check ((petugas_id = petugas_sesi()) and diakui_sesi());
 grant select on penanggung to setara_nasional, setara_pekerja, setara_petugas;
-grant delete, insert, update (petugas_id, diwakili_id, tenggat) on penanggung to setara_pekerja;
-grant update (petugas_id, tenggat) on penanggung to setara_petugas;
+grant delete, insert, update (petugas_id, diwakili_id, tenggat, rumah_id, tenggat_rumah,
+    tenggat_uang) on penanggung to setara_pekerja;
+grant update (petugas_id, tenggat, tenggat_rumah, tenggat_uang, uang_aman) on penanggung to setara_petugas;
 
 create table pengasuhan (
   individu_id uuid not null,

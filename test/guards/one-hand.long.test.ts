@@ -30,7 +30,7 @@ await createCitizen(regency, 'Bu Sariyem')
 const EXEMPT: Readonly<Record<string, string>> = {
   confirmCatatan: 'this officer is the second human',
   sealIndividu:
-    'safety does not wait: her line leaves the list that others read, and another payee is reviewed afterwards',
+    'safety does not wait: her line leaves the list that others read, and that is reviewed afterwards',
 }
 
 /**

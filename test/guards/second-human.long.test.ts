@@ -125,10 +125,10 @@ test('a merged line returns with the second human; merging again ends the note',
   assert.deepEqual(await lists(), both)
 })
 
-test('sealing a payee pays another member at once, and the head is asked afterwards without her name', async () => {
+test('sealing a payee pays no other member, and the head is asked afterwards without her name', async () => {
   const { individu_id } = await createFamily(regency, 'Euis', DESA, { program: 'PKH', others: ['Ujang'] })
   await post('budi', 'individu/sealIndividu', { individu_id, diminta_oleh: 'diri' })
-  assert.match(String(await readPaymentList(ask, 'PKH')), /Ujang/)
+  assert.doesNotMatch(String(await readPaymentList(ask, 'PKH')), /Ujang|Euis/)
   const page = await read('hendra', PAGE)
   assert.match(page, /melindungi seorang penerima/)
   assert.doesNotMatch(page, /Euis/)

@@ -2,7 +2,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import type { IndividuVersi } from '../../core/penduduk/individu.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
-import { findPenerima } from '../../core/penduduk/penerima.ts'
+import { findApparentPenerima } from '../../core/penduduk/penerima.ts'
 import { levelFor } from '../pembayaran/reconcile/walk-lines.ts'
 import type { Laporan } from './laporan.ts'
 import { type AccountLine, payeeOf } from './walk-account.ts'
@@ -32,7 +32,7 @@ export function readRecipients(
 ): Promise<(line: AccountLine) => IndividuVersi | undefined> {
   const named = lines.filter(({ shown }) => shown === 'named')
   return withPeople(act, laporan, async () => {
-    const families = await findPenerima(
+    const families = await findApparentPenerima(
       act,
       named.flatMap((line) => (payeeOf(line) === null ? line.holder_id : [])),
     )

@@ -22,6 +22,8 @@ import { FINDINGS_WORK } from './reconcile/findings-work.ts'
 import { runRecount } from './reconcile/recount.ts'
 import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
 import { ADOPT_JOB, adoptDownloads } from './perintah/adopt-downloads.ts'
+import { lookSealedPayees, recordJawabanPenerima, SEALED_PAGE, sealedPayeeWork } from './sealed/ask-sealed.ts'
+import { watchSealedPayees } from './sealed/watch-sealed.ts'
 
 export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps }> = {
   acts: [
@@ -34,18 +36,47 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
     traceDaftar,
     confirmCatatan,
     refuseCatatan,
+    recordJawabanPenerima,
     resolveTemuan,
     closeTahap,
   ],
-  work: [untakenWork, ...ARREARS_WORK, ...CATATAN_WORK, sampleWork, repairWork, ...FINDINGS_WORK],
-  nouns: { pembayaran: lookPembayaran, penerima: lookPenerima, catatan_bantuan: lookCatatan },
+  work: [
+    untakenWork,
+    sealedPayeeWork,
+    ...ARREARS_WORK,
+    ...CATATAN_WORK,
+    sampleWork,
+    repairWork,
+    ...FINDINGS_WORK,
+  ],
+  nouns: {
+    pembayaran: lookPembayaran,
+    penerima: lookPenerima,
+    penerima_dilindungi: lookSealedPayees,
+    catatan_bantuan: lookCatatan,
+  },
   choices: { catatan_dipilih: chooseCatatan },
-  menu: [CATATAN_SECTION],
+  menu: [
+    CATATAN_SECTION,
+    {
+      path: SEALED_PAGE,
+      nama: 'noun.penerima_dilindungi',
+      keterangan: 'noun.penerima_dilindungi.petunjuk',
+      peran: recordJawabanPenerima.oleh,
+      isDerived: true,
+      isRare: true,
+    },
+  ],
   jobs: (deps, sistem) => ({
     [PASS_JOB]: {
       about:
         'Passes recorded aid on when a family or record has nobody left, gives it back, and opens the review of a split.',
       run: (isi) => runPassing(deps, sistem, isi),
+    },
+    'pembayaran.dilindungi': {
+      about: 'Has a sealed payee asked about her household, and about money that a bank has not reported.',
+      cron: '*/10 * * * *',
+      run: () => watchSealedPayees(deps, sistem),
     },
     [RECOUNT_JOB]: {
       about: 'Reconciles each period whose lists, payment reports or people have changed.',

@@ -110,8 +110,7 @@ for (const [way, isAlone] of [
     const first = await read('dilindungi', link)
     assert.deepEqual(toPay(first), ['Ani'])
     assert.match(noteOf(first, 'Bunga'), /^JANGAN DIBAYAR DUA KALI.*untuk bank.*27 November 2026/)
-    // without a decided line, her husband receives for the family
-    assert.equal(first.length, isAlone ? 2 : 3)
+    assert.equal(first.length, 3)
     assert.ok(!(await isReminded()))
 
     await seal('Citra')
@@ -119,7 +118,7 @@ for (const [way, isAlone] of [
     const second = await read('dilindungi')
     assert.deepEqual(toPay(second), [])
     assert.match(noteOf(second, 'Ani'), /^JANGAN DIBAYAR DUA KALI.*dilindungi/)
-    assert.deepEqual(toPay(await read('semua')), isAlone ? ['Eko'] : [], 'Ani stays with the head')
+    assert.deepEqual(toPay(await read('semua')), [], 'Ani stays with the head')
     await assert.rejects(direct(testDb, actor('hendra'), [['delete from penerima_unduhan']]), {
       code: '42501',
     })

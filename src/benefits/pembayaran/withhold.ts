@@ -17,7 +17,7 @@ import {
   type Unpayable,
   type Payees,
 } from '../../core/kepesertaan/payee/unpayable.ts'
-import { findPenerima } from '../../core/penduduk/penerima.ts'
+import { findApparentPenerima } from '../../core/penduduk/penerima.ts'
 import { monthOf } from '../../core/periode/wib.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
@@ -258,7 +258,7 @@ async function notifyWithheld(act: Act, part: Part, places: readonly UnpayablePl
   const bereaved = places.filter(
     (one) => one.cause === 'meninggal' && !FOR_PEOPLE.includes(part.program) && !untold.has(one.individu_id),
   )
-  const successors = await findPenerima(
+  const successors = await findApparentPenerima(
     act,
     bereaved.map(({ keluarga_id }) => keluarga_id),
   )

@@ -7,7 +7,7 @@ import { uuid7, uuidFrom } from '../../platform/lib/uuid.ts'
  * One officer's act that is stored at once. Lists wait for its note: `hidup` (a recorded death was undone), `pisah` (a merge), `pulih`
  * (a removal), `batal_lahir` (a birth), `jawaban_…` (an uploaded answer of BPJS that is the opposite of what was asked). Medicine can't
  * wait, so `kelahiran` and `reaktivasi` go to BPJS at once, and are reviewed afterwards. So is `segel`: sealing a payee,
- * whose family's aid then goes to another member, or past those who stay.
+ * whose family's aid then goes past those who stay, or a child's guardian, for whom another member then stands in.
  */
 export type JenisTindakan =
   | 'hidup'

@@ -36,11 +36,11 @@ const IS_CHILD = sql`coalesce(a.anak,
 
 /**
  * Of a family's rows `a` of `candidatesSql`, with their people `i`, the first living one in this order is paid: what held before one
- * officer's change comes first, then an adult before a child. A protected member comes last, so that the list is the same for those
- * who see her and those who don't.
+ * officer's change comes first, then an adult before a child. Sealing changes nothing, or the man whom she fled would collect.
+ * A session that does not see her finds the next member, as after a move, so only one that does may book a list.
  */
-export const FIRST_PAID = sql`i.protection_level, a.dicatat nulls last, a.diubah nulls first, ${IS_CHILD}, a.hubungan_keluarga,
-  a.individu_id`
+export const FIRST_PAID = sql`i.dihapus_pada is not null, a.dicatat nulls last, a.diubah nulls first, ${IS_CHILD},
+  a.hubungan_keluarga, a.individu_id`
 
 /**
  * Who may be paid for a family where no decided line names somebody: today's memberships, and those that an open change ended
@@ -131,6 +131,19 @@ export async function findPenerima(
 ): Promise<Map<string, Penerima>> {
   const candidates = await findCandidates(act, keluargaIds, assumed)
   return new Map(candidates.toReversed().map((one) => [one.keluarga_id, one]))
+}
+
+/** By family, the member whom outsiders take for its payee; a sealed one only where all are. */
+export async function findApparentPenerima(
+  act: Pick<Act, 'tx'>,
+  keluargaIds: readonly string[],
+): Promise<Map<string, Penerima>> {
+  const candidates = sortSealedLast(await findCandidates(act, keluargaIds))
+  return new Map(candidates.toReversed().map((one) => [one.keluarga_id, one]))
+}
+
+export function sortSealedLast(candidates: readonly Candidate[]): Candidate[] {
+  return candidates.toSorted((a, b) => Number(a.isSealed) - Number(b.isSealed))
 }
 
 /** The families for which these people may be paid. */

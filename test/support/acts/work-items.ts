@@ -277,6 +277,7 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   penanggung: before('acceptProtected'),
   tanpa_penanggung: ({ regency }) => handOverSealed(regency, 'Tanpa petugas', null),
   segel_kotak: before('recordKerahasiaan'),
+  tanya_dilindungi: before('recordJawabanPenerima'),
   desa_lama: before('assignVillage'),
   // by now some data are two years old
   dibagikan: before('recordKunjungan'),

@@ -110,6 +110,14 @@ export const CARE_INPUTS: Readonly<Record<string, Prepare>> = {
     })
     return { individu_id }
   },
+  async recordJawabanPenerima({ regency, periode }) {
+    const individu_id = await handOverSealed(regency, `Penerima dilindungi ${periode}`)
+    await regency.testDb.owner.query(
+      'update penanggung set tenggat_uang = tenggat, tenggat = null where individu_id = $1',
+      [individu_id],
+    )
+    return { individu_id, jawaban_penerima: 'uang_aman' }
+  },
   async acceptProtected({ regency, periode }) {
     await handOverSealed(regency, `Diserahkan ${periode}`)
     return {}

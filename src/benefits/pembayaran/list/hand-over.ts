@@ -2,7 +2,7 @@ import { findPayers } from '../../../core/kepesertaan/perintah/payers.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findHeld } from '../held-places.ts'
 import type { ListedLine, Overrides, Split } from '../payees/recipients.ts'
-import { findMovers } from '../perintah/find-sent.ts'
+import { findAbsent, findMovers } from '../perintah/find-sent.ts'
 import { placeOrders } from '../perintah/place-orders.ts'
 import { findReceiver } from '../recorded/sent-rounds.ts'
 import { requireNoneOwedSince } from '../withhold.ts'
@@ -27,7 +27,8 @@ export async function beginHandOver(opening: Act, part: Part, { withheld }: Spli
     dilindungi: part.isi_daftar === 'dilindungi',
     waktu: opening.now,
   }
-  const list = { ...part, dispatch, movers: await findMovers(opening, part) }
+  const absent = await findAbsent(opening, part.kode_kabkota)
+  const list = { ...part, dispatch, absent, movers: await findMovers(opening, part) }
   const held = dispatch.dilindungi ? await findHeld(opening, part, '') : null
   return async (act, lines) => {
     await requireNoneOwedSince(act, part, withheld)

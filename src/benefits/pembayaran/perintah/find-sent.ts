@@ -56,6 +56,15 @@ export async function findMovers({ tx, luar }: Act, list: OrderPeriod): Promise<
   return new Set(rows.map(({ tempat_id }) => tempat_id))
 }
 
+/** The people whose orders no copy hands to another member: the sealed, and movers, from whom they must not differ. */
+export async function findAbsent({ tx }: Act, kode_kabkota: string): Promise<Set<string>> {
+  const here = sql`select individu_id from individu where kode_kabkota = ${kode_kabkota}`
+  const { rows } = await sql<Pick<Entry, 'individu_id'>>`
+    ${here} and protection_level = 'tersegel' and dihapus_pada is null and digabung_ke is null
+    union all ${here} and pindah_id is not null`.execute(tx)
+  return new Set(rows.map(({ individu_id }) => individu_id))
+}
+
 /** The other regencies whose ledgers have one of these places. */
 export async function findOtherRegencies(
   { tx }: Act,

@@ -21,6 +21,8 @@ export interface Outgoing extends OrderPeriod {
   dispatch: Dispatch
   /** From `findMovers`. */
   movers: ReadonlySet<string>
+  /** From `findAbsent`. */
+  absent?: ReadonlySet<string>
 }
 
 /** A line to be paid. `rupiah`: for its whole period, if that is known here. */
@@ -84,6 +86,7 @@ export function compareOrder(list: Outgoing, line: DueLine, order: SentOrder): R
   const isPersonal = FOR_PEOPLE.includes(list.program)
   if (originOf(order) !== list.kode_kabkota || order.dispatch.dilindungi !== dilindungi) return 'apart'
   if (holderOf(isPersonal, order) !== holderOf(isPersonal, line)) return 'apart'
+  if (order.individu_id !== line.individu_id && list.absent?.has(order.individu_id)) return 'apart'
   if (dilindungi) return 'copy'
   // nobody knows who gets an officer's file, but another district's may go to another payer
   const isSamePayer =

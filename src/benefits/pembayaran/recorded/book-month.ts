@@ -20,6 +20,7 @@ import { type Ending, findEndings } from './find-endings.ts'
 import { pinToVillages } from './village-lists.ts'
 import { findAidWords } from '../../../core/kepesertaan/kepesertaan-store.ts'
 import { isPassedOn } from './find-transfers.ts'
+import { withoutPartings } from '../sealed/keep-sealed.ts'
 
 /**
  * Books what is recorded for a month. A place is on one month's lists under one holder only, whatever happens to its people
@@ -31,9 +32,10 @@ export async function bookMonth(act: Act, list: Cut): Promise<Round> {
   const rounds = await findRounds(act, list)
   // an earlier month that was booked since has entries that would run on into this one
   const base = rounds.findLast(({ periode }) => periode === list.periode) ?? list
-  const compared = await withPlan(act, 'hashJoins', () =>
+  const differences = await withPlan(act, 'hashJoins', () =>
     compareLines(act, { ...listing, ...base, lines: recordedSql(list) }),
   )
+  const compared = await withoutPartings(act, base, differences)
   const { begun, ended } = compared
   const formers = await findFormerHolders(
     act,

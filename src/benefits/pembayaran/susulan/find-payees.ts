@@ -20,15 +20,14 @@ export interface Payable extends Claim {
 /**
  * Those of a regency's arrears for which somebody lives. That is the payee in the place's newest entry. If they are gone,
  * a running place waits for its next round, and otherwise the arrear goes where `transferPlace` would take the place.
+ * What was owed to a sealed payee stays hers, when the place has stayed with those whom she left.
  */
 export async function findPayees(act: Act, claims: readonly Claim[]): Promise<Payable[]> {
   const kode_kabkota = claims[0]?.kode_kabkota
   if (kode_kabkota === undefined) return []
-  const named = await findLiving(
-    act,
-    kode_kabkota,
-    claims.map(({ place }) => place.individu_id),
-  )
+  const named = await findLiving(act, kode_kabkota, [
+    ...new Set(claims.flatMap(({ individu_id, place }) => [individu_id, place.individu_id])),
+  ])
   const isHere = ({ place }: Claim): boolean => named.get(place.individu_id)?.pindah_id === null
   const families = claims.flatMap((one) => (one.isPersonal || isHere(one) ? [] : one.place.keluarga_id))
   const { rows } = await sql<Belonging & { dari: string; sampai: string | null }>`
@@ -43,6 +42,9 @@ export async function findPayees(act: Act, claims: readonly Claim[]): Promise<Pa
   return claims.flatMap((one): Payable[] => {
     const { place } = one
     const first = named.get(place.individu_id)
+    const owed = named.get(one.individu_id)
+    if (owed?.isSealed && first && !first.isSealed)
+      return [{ ...one, payee: { ...owed, keluarga_id: one.keluarga_id } }]
     // not under a family that she has joined since, whose own payments would settle it
     if (first && isHere(one)) return [{ ...one, payee: { ...first, keluarga_id: place.keluarga_id } }]
     const members = (one.isPersonal ? [] : (byFamily.get(place.keluarga_id) ?? []))

@@ -1,6 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { findFaktaPenerima } from '../../penduduk/identitas-penerima.ts'
-import { findCandidacies, findCandidates, type Assumed } from '../../penduduk/penerima.ts'
+import { findCandidacies, findCandidates, sortSealedLast, type Assumed } from '../../penduduk/penerima.ts'
 import { type People, findUnderAge } from './dead-or-young.ts'
 import { findHandoverNeeds } from './handover-needs.ts'
 import { type Kuasa, findKuasa } from './kuasa.ts'
@@ -28,7 +28,8 @@ export async function findGuardians(
     act,
     adults.map(({ individu_id }) => individu_id),
   )
-  const adultsOf = Map.groupBy(adults, (one) => one.keluarga_id)
+  // a child who was not sealed with her has stayed, and so does its aid
+  const adultsOf = Map.groupBy(sortSealedLast(adults), (one) => one.keluarga_id)
   const own = Map.groupBy(members, (one) => one.individu_id)
   const standIn = (id: string): Kuasa | null => {
     // a second row comes of an earlier release's note, which does not say how the family stood

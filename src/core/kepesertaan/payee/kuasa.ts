@@ -118,11 +118,30 @@ async function findWakil(
   const dead = await findDead(act, { kode_kabkota, individuIds: named })
   const children = await findUnderAge(act, { kode_kabkota, individuIds: wards })
   const versions = await findVersionsBulk(act, named)
-  return ({ individu_id, cara_terima, wakil_id, versi_wakil }) => {
+  const isSealed = (id: string): boolean | undefined => present.get(id)?.isSealed
+  const apart = all.filter((row) => isSealed(row.individu_id) && isSealed(row.wakil_id ?? '') === false)
+  const fled = await findFled(act, kode_kabkota, apart)
+  return ({ kuasa_id, individu_id, cara_terima, wakil_id, versi_wakil }) => {
+    if (fled.has(kuasa_id)) return null
     if (wakil_id === null || !present.has(wakil_id) || dead.has(wakil_id)) return null
     if (cara_terima === 'wali' && !children.has(individu_id)) return null
     // only the head's list may name a sealed person
-    if (present.get(wakil_id)?.isSealed && !present.get(individu_id)?.isSealed) return null
+    if (isSealed(wakil_id) && !isSealed(individu_id)) return null
     return versions.get(wakil_id)?.find(({ versi }) => versi === versi_wakil) ?? null
   }
+}
+
+/** Those of these rows of sealed people that named a relative before the sealing. He may be the one whom she hides from. */
+async function findFled(act: Act, kode_kabkota: string, all: readonly KuasaRow[]): Promise<Set<string>> {
+  const fled = new Set<string>()
+  if (all.length === 0) return fled
+  const { rows } = await sql<Pick<KuasaRow, 'individu_id' | 'waktu'>>`
+    select individu_id, waktu from perlindungan where kode_kabkota = ${kode_kabkota} and arah = 'tersegel'
+      and individu_id = any (${all.map((row) => row.individu_id)}::uuid[])`.execute(act.tx)
+  for (const { kuasa_id, individu_id, wakil_id, waktu } of all) {
+    const isEarlier = rows.some((row) => row.individu_id === individu_id && row.waktu > waktu)
+    if (isEarlier && wakil_id !== null && (await areRelatives(act, kode_kabkota, individu_id, wakil_id)))
+      fled.add(kuasa_id)
+  }
+  return fled
 }

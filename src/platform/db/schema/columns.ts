@@ -1918,6 +1918,10 @@ export const COLUMNS = {
     diwakili_id: 'uuid',
     tenggat: 'timestamp with time zone',
     kode_kabkota: 'text',
+    rumah_id: 'uuid',
+    tenggat_rumah: 'timestamp with time zone',
+    tenggat_uang: 'timestamp with time zone',
+    uang_aman: 'timestamp with time zone',
   },
   pencatatan: {
     pencatatan_id: 'uuid',

@@ -33,14 +33,14 @@ export async function protectPeople(act: Act, individuIds: readonly string[], as
   if (first === undefined || !isOneHand(act)) return sealAll(act, individuIds, asked)
   const { kode_kabkota } = await findRecord(act, first)
   const before = await findPayees(act, kode_kabkota, individuIds)
-  const hidden = await findHiddenPayees(act, kode_kabkota, individuIds)
+  const hidden = await findUnparted(act, kode_kabkota, individuIds)
   await sealAll(act, individuIds, asked)
   // safety does not wait, so where another member is paid now, a second human reviews that afterwards
   const after = before.size === 0 ? before : await findPayees(act, kode_kabkota, individuIds)
   const replaced = [...before].filter(
     ([place, one]) => after.has(place) && after.get(place)?.individu_id !== one.individu_id,
   )
-  const unparted = (await findHiddenPayees(act, kode_kabkota, individuIds)).difference(hidden)
+  const unparted = new Set((await findUnparted(act, kode_kabkota, individuIds)).keys()).difference(hidden)
   for (const individu_id of unparted.union(new Set(replaced.map(([, one]) => one.individu_id))))
     await withScope(act, SCOPE.protected, () => noteTindakan(act, 'segel', { individu_id, kode_kabkota }))
 }
@@ -60,21 +60,29 @@ function findPayees(
   })
 }
 
-/** Sealed people whom a decided list pays for members who are not sealed. Only a human can ask whether she still lives with them. */
-function findHiddenPayees(
+/**
+ * The sealed payees in these people's families who collect for members who are not sealed, each with that family. Only a human
+ * can ask whether she still lives with them.
+ */
+export function findUnparted(
   act: Act,
   kode_kabkota: string,
   individuIds: readonly string[],
-): Promise<Set<string>> {
+): Promise<Map<string, string>> {
   return withScope(act, SCOPE.protected, async () => {
     const members = await findCandidates(act, await findCandidacies(act, kode_kabkota, individuIds))
-    const open = members.flatMap((one) => (one.isSealed ? [] : one.keluarga_id))
-    const sealed = members.filter((one) => one.isSealed && open.includes(one.keluarga_id))
-    if (sealed.length === 0) return new Set<string>()
-    const paid = (await findCollected(act, kode_kabkota, open)).filter(({ periode }) => periode !== null)
-    return new Set(
-      sealed.map((one) => one.individu_id).filter((id) => paid.some((one) => one.penerima_id === id)),
+    const families = Map.groupBy(members, (one) => one.keluarga_id)
+    const mixed = [...families].flatMap(([id, own]) =>
+      own.some((one) => one.isSealed) && own.some((one) => !one.isSealed) ? id : [],
     )
+    const unparted = new Map<string, string>()
+    if (mixed.length === 0) return unparted
+    for (const { keluarga_id, penerima_id } of await findCollected(act, kode_kabkota, mixed)) {
+      const own = families.get(keluarga_id ?? '') ?? []
+      const payee = penerima_id === null ? own[0] : own.find((one) => one.individu_id === penerima_id)
+      if (payee?.isSealed) unparted.set(payee.individu_id, payee.keluarga_id)
+    }
+    return unparted
   })
 }
 

@@ -1,0 +1,44 @@
+import { sql } from 'kysely'
+import { dueAfter } from '../../../core/work/work.ts'
+import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { findUnparted } from '../../../records/individu/protection/protect-people.ts'
+import { findExposedOrders } from './find-exposed.ts'
+
+export const PARTING_DAYS = 3
+export const MONEY_DAYS = 1
+
+/** Job: opens and ends the questions to sealed payees, however they were sealed or came to be paid. */
+export async function watchSealedPayees(deps: ActDeps, sistem: Actor): Promise<void> {
+  const { rows } = await runAct(deps, sistem, ({ tx }) =>
+    sql<{ kode_kabkota: string }>`select distinct kode_kabkota from penanggung`.execute(tx),
+  )
+  for (const { kode_kabkota } of rows)
+    await runAct(deps, { ...sistem, kabkota: kode_kabkota }, async (act) => {
+      await watchPartings(act, kode_kabkota)
+      await watchOrders(act, kode_kabkota)
+    })
+}
+
+async function watchPartings(act: Act, kode_kabkota: string): Promise<void> {
+  const { rows } = await sql<{ individu_id: string; rumah_id: string | null }>`
+    select individu_id, rumah_id from penanggung where kode_kabkota = ${kode_kabkota}
+    order by individu_id for update`.execute(act.tx)
+  const ids = rows.map(({ individu_id }) => individu_id)
+  const families = await findUnparted(act, kode_kabkota, ids)
+  for (const { individu_id, rumah_id: before } of rows) {
+    const rumah_id = families.get(individu_id) ?? null
+    if (rumah_id === before) continue
+    const tenggat = rumah_id === null ? null : dueAfter(act.now, PARTING_DAYS)
+    await sql`update penanggung set rumah_id = ${rumah_id}, tenggat_rumah = ${tenggat}
+      where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  }
+}
+
+async function watchOrders(act: Act, kode_kabkota: string): Promise<void> {
+  const ids = (await findExposedOrders(act, kode_kabkota)).map(({ individu_id }) => individu_id)
+  const isExposed = sql`(individu_id = any (${ids}::uuid[]))`
+  await sql`
+    update penanggung set tenggat_uang = case when ${isExposed} then ${dueAfter(act.now, MONEY_DAYS)}::timestamptz end
+    where kode_kabkota = ${kode_kabkota} and ${isExposed} = (tenggat_uang is null)`.execute(act.tx)
+}
