@@ -7514,6 +7514,47 @@ create policy buat on perintah for insert to setara_pekerja with check (peran_se
 grant select on perintah to setara_nasional, setara_pekerja, setara_petugas;
 grant insert, update (batal) on perintah to setara_pekerja;
 
+create table hak_ralat (
+  tempat_id uuid not null,
+  keluarga_id uuid not null,
+  individu_id uuid not null,
+  tanda uuid not null,
+  waktu timestamptz default jam() not null,
+  nomor integer not null,
+  program text not null,
+  periode text not null,
+  daftar text not null,
+  sebab text not null,
+  terhitung uuid[] not null,
+  meninggal uuid[] not null,
+  batal uuid[] not null,
+  gugur uuid[] not null,
+  nilai_enc bytea,
+  kode_kabkota text not null,
+  primary key (tempat_id, program, periode, nomor, kode_kabkota),
+  check ((daftar ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$')),
+  check (nomor > 0),
+  check (periode ~ '^[0-9]{4}-[0-9]{2}$'),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  check ((sebab = any (array['terhitung', 'meninggal', 'batal', 'pulih', 'susulan'])))
+);
+create index hak_ralat_periode on hak_ralat (kode_kabkota, program, periode);
+create policy baca on hak_ralat for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
+create policy buat on hak_ralat for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+grant select on hak_ralat to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on hak_ralat to setara_pekerja;
+
+create table putaran_diperiksa (
+  urutan integer not null,
+  program text not null,
+  kode_kabkota text not null,
+  primary key (program, urutan, kode_kabkota),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$')
+);
+create policy baca on putaran_diperiksa for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on putaran_diperiksa for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+grant insert, select on putaran_diperiksa to setara_pekerja;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

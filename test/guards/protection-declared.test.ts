@@ -20,7 +20,7 @@ const WITHOUT_LEVEL: Readonly<Record<string, string>> = {
   'ids in what an outside role has sent itself': `
     impor_baris impor_jejak impor_orang impor_ralat survei_telaah`,
   'lines of a list whose root or quota must include her; named only through `individu`': `
-    hak hak_pindah penetapan_butir penetapan_nilai pengesahan_butir kelayakan_keluar pbi_tempat
+    hak hak_pindah hak_ralat penetapan_butir penetapan_nilai pengesahan_butir kelayakan_keluar pbi_tempat
     nilai_sebab ramalan susulan susulan_keluar perintah`,
   'what the system computes a list with; no role of a regency may read them': `
     fakta_orang fakta_keluarga fakta_pecah fakta_butir`,

@@ -12,7 +12,7 @@ const REASONS = {
     'ubahan ubahan_catatan ubahan_tahan catatan_bantuan catatan_putusan',
   'what a person was told, from which her time to appeal runs': 'kabar diberitahu',
   'a month’s list, and what computes it again': `penetapan penetapan_butir penetapan_desa penetapan_fakta
-    penetapan_kabkota penetapan_nilai penetapan_program penetapan_sebab nilai_sebab kuota benih`,
+    penetapan_kabkota penetapan_nilai penetapan_program penetapan_sebab nilai_sebab kuota benih hak_ralat putaran_diperiksa`,
   'the account of what is owed and paid': `hak hak_pindah kepesertaan putaran susulan susulan_keluar penahanan pembayaran
     pembayaran_berkas pembayaran_kiriman pembayaran_lepas rekonsiliasi perintah perintah_serah penerima_berkas penerima_unduhan`,
   'files that an act rests on': 'berkas berkas_aturan berkas_dipakai',

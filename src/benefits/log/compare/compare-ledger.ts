@@ -5,6 +5,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import type { Differences } from './compare-rows.ts'
 import { findAlteredArrears } from '../../../core/kepesertaan/hak/arrears.ts'
+import { findAlteredCorrections } from '../../../core/kepesertaan/hak/corrections.ts'
 
 /** Compares a regency's ledger of aid with the signatures of its rounds and arrears. */
 export function compareLedger(act: Act, kode_kabkota: string): Promise<Differences> {
@@ -18,6 +19,8 @@ export function compareLedger(act: Act, kode_kabkota: string): Promise<Differenc
         found.push(`putaran ${urutan} ${program} tidak sama dengan yang ditandai, sidik sekarang ${sidik}`)
     for (const id of await findAlteredArrears(act, kode_kabkota))
       found.push(`susulan ${id} tidak sama dengan yang ditandai`)
+    for (const key of await findAlteredCorrections(act, kode_kabkota))
+      found.push(`ralat ${key} tidak sama dengan yang ditandai`)
     return found
   })
 }

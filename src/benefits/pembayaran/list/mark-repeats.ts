@@ -10,6 +10,8 @@ import type { ListedLine, Overrides } from '../payees/recipients.ts'
 import { findPlacesOfLines, periodOfList } from '../perintah/find-sent.ts'
 import { compareOrder, type DueLine, type Outgoing, type Repeat } from '../perintah/place-orders.ts'
 import type { Download } from './download-store.ts'
+import { sql } from 'kysely'
+import { findCorrections, sumDeductions } from '../../../core/kepesertaan/hak/corrections.ts'
 
 type Repeats = ReadonlyMap<DueLine, Repeat>
 
@@ -32,7 +34,7 @@ export function priceRepeats(act: Act, list: Outgoing, repeats: Repeats): Overri
   return overrides
 }
 
-/** The lines for which this receiver read 0 in the period before. If it takes only changes, it would go on paying that. */
+/** The lines for which this receiver read 0 in the period before, or that a correction sets apart from it. If it takes only changes, it would go on paying that. */
 export async function findRevived(
   act: Act,
   list: Outgoing,
@@ -45,7 +47,13 @@ export async function findRevived(
   const orders = new Map(
     (await findSentOrders(act, before, lines.map(placeOf))).map((one) => [one.tempat_id, one]),
   )
+  const isOfBoth = sql`program = ${list.program} and periode in (${before.periode}, ${periodOfList(list).periode})`
+  const corrections = [...(await findCorrections(act, list.kode_kabkota, isOfBoth)).values()]
+  const corrected = new Set(
+    corrections.filter((own) => sumDeductions(act, own) > 0).map((own) => own[0]?.tempat_id),
+  )
   return lines.filter((line) => {
+    if (corrected.has(placeOf(line))) return true
     const order = orders.get(placeOf(line))
     return order !== undefined && compareOrder(list, line, order) !== 'copy'
   })

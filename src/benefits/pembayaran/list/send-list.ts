@@ -16,6 +16,7 @@ import { readArrears } from '../susulan/read-arrears.ts'
 import { adoptDownloads } from '../perintah/adopt-downloads.ts'
 import { beginHandOver } from './hand-over.ts'
 import { periodOfList } from '../perintah/find-sent.ts'
+import { correctLedger } from '../../penetapan/ralat/correct-ledger.ts'
 
 interface ListFile {
   name: string
@@ -95,6 +96,7 @@ async function* handOver(taken: Taken, written: Written, reader: Reader): AsyncG
   }
   const regency = written.isRecorded ? await asSystem((act) => bookDownload(act, taken, written)) : written
   const part = { ...taken, ...regency }
+  await asSystem((act) => correctLedger(act, part.kode_kabkota, part.program))
   const split = await asSystem((act) => findSplit(act, part))
   const order = await asSystem((act) => beginHandOver(act, part, split))
   yield* readRecipients(run, taken, [regency], {

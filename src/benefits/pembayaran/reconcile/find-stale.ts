@@ -94,6 +94,7 @@ async function readSources(act: Act, kode_kabkota: string): Promise<Source[]> {
     rowsOf('pembayaran_lepas', '1', 'bit_xor(uuid_hash(lepas_id))'),
     rowsOf('pembayaran_putusan', 'jumlah_bulan', `''`),
     rowsOf(ROUND, '1', 'max(urutan)', IS_NO_BASELINE),
+    rowsOf('hak_ralat', '1', `''`),
     rowsOf('penetapan_program', '1', `''`),
     rowsOf('anggaran_tahap', '1', 'max(jatuh_tempo)'),
     sql`select distinct program, periode, 1 as months, 'penerima_berkas' as state from penerima_berkas where ${here} and sidik is not null and guna = 'serahkan'`,

@@ -15,6 +15,7 @@ import { addAmounts, addFindings, createTotals, type Totals } from './totals.ts'
 import { walkLines, withoutComplaints } from './walk-lines.ts'
 import { findWithdrawn } from './withdrawn.ts'
 import type { Written } from './write-line.ts'
+import { correctLedger } from '../../penetapan/ralat/correct-ledger.ts'
 
 const Region = Type.Object({ kode_kabkota: Type.String() })
 /** Up to so many families or entries, an act waits for the count. */
@@ -35,7 +36,10 @@ export interface Counted {
 
 /** Job pembayaran.rekonsiliasi, for one regency or for all. */
 export async function runRecount(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
-  for (const { kode_kabkota } of Value.Check(Region, isi) ? [isi] : await runAct(deps, sistem, listRegencies))
+  for (const { kode_kabkota } of Value.Check(Region, isi)
+    ? [isi]
+    : await runAct(deps, sistem, listRegencies)) {
+    await runAct(deps, sistem, (act) => correctLedger(act, kode_kabkota))
     for (const { scheme, sources } of await runAct(deps, sistem, (act) => findStale(act, kode_kabkota))) {
       const periods = [...sources.keys()].toSorted()
       for (let at = 0; at < periods.length; at += PERIODS_AT_ONCE)
@@ -43,6 +47,7 @@ export async function runRecount(deps: ActDeps, sistem: Actor, isi: unknown): Pr
           recount(act, scheme, periods.slice(at, at + PERIODS_AT_ONCE), sources),
         )
     }
+  }
 }
 
 /** Call it after changing what a programme owes or has paid in these months. A large one is left to the job: false. */

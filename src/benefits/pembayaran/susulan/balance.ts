@@ -88,6 +88,8 @@ export async function findBalances(act: Act, asked: Asked): Promise<Balance[]> {
   return [...periods.values()].flatMap(([first, ...more]) => {
     if (!first) return []
     const own: [Claim, ...Claim[]] = [first, ...more]
+    // a period that corrections have emptied is neither open nor paid
+    if (own.every((one) => one.deduction > 0 && one.owed === 0 && one.shares.length === 0)) return []
     const history = histories.get(placeOf(first)) ?? []
     const isDue = asked.moversDue
       ?.get(listPeriod(first.program, first.periode)[0] ?? '')

@@ -21,6 +21,12 @@ import {
 } from './settle.ts'
 import { findHistories, pricePeriod } from '../../penetapan/owed/period-price.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
+import {
+  type Corrections,
+  findCorrectionsOf,
+  keyOfPeriod,
+  sumDeductions,
+} from '../../../core/kepesertaan/hak/corrections.ts'
 
 /** A month that a place is owed, with what was reported about its payment. */
 export interface Claim extends Priced, Settled {
@@ -29,6 +35,8 @@ export interface Claim extends Priced, Settled {
   place: Payee & { berjalan: boolean }
   /** False while a month's own list may still pay it. */
   isDue: boolean
+  /** What its period's corrections have taken off its rate. Infinity: all of it. */
+  deduction: number
   /** How many months the amounts of its programme's lists are for. */
   months: number
   /** Of a part that is issued again: rupiah of the whole month, if known. */
@@ -63,6 +71,7 @@ export async function settleClaims(
   const rules = new Map<string, Program[]>()
   for (const periode of new Set(asked.map((one) => one.periode)))
     rules.set(periode, await readPrograms(act, periode))
+  const corrections = await findCorrectionsOf(act, asked)
   const claims: Claim[][] = []
   for (const [program, own] of Map.groupBy(asked, (one) => one.program)) {
     const isPersonal = FOR_PEOPLE.includes(program)
@@ -75,14 +84,17 @@ export async function settleClaims(
       const rate = rule?.komponen.length === 0 ? rule.file.jumlah : undefined
       const months = MONTHS_IN[rate?.per ?? 'tahun']
       const state = states.get(one.susulan_id)
-      const nilai = state === 'paid' ? 0 : (worthOf(act, one) ?? rate?.nilai)
+      const less = findDeduction(act, corrections, one)
+      const deduction = one.tambahan && less < Infinity ? 0 : less
+      const listed = state === 'paid' || less === Infinity ? 0 : (worthOf(act, one) ?? rate?.nilai)
+      const nilai = listed && Math.max(listed - deduction, 0)
       const owed = nilai === undefined ? null : shareOf(nilai, months, one.periode)
       const place = places.get(one.tempat_id) ?? { ...one, berjalan: false }
       const history = histories.get(one.tempat_id) ?? []
       const price =
         isReissuedPart(one) && (pricePeriod(act, history, listPeriod(program, one.periode)) ?? rate?.nilai)
-      const whole = price ? shareOf(price, months, one.periode) : null
-      return { ...one, isPersonal, place, months, owed, whole, isDue: state !== 'open' }
+      const whole = price ? shareOf(Math.max(price - less, 0), months, one.periode) : null
+      return { ...one, isPersonal, place, months, owed, whole, deduction, isDue: state !== 'open' }
     })
     const months = [...rules.keys(), ...(all?.months ?? [])].flatMap((month) => [
       month,
@@ -93,6 +105,18 @@ export async function settleClaims(
     claims.push(shareReports(priced, { stored, reports, isWhole: all !== undefined }))
   }
   return claims.flat()
+}
+
+function findDeduction(
+  act: Act,
+  corrections: Corrections,
+  { susulan_id, program, tempat_id, periode }: Omit<Priced, 'owed'>,
+): number {
+  if (corrections.size === 0) return 0
+  const [first = periode] = listPeriod(program, periode)
+  const own = corrections.get(keyOfPeriod({ program, tempat_id, periode: first }))
+  if (!own) return 0
+  return own.at(-1)?.gugur.includes(susulan_id) ? Infinity : sumDeductions(act, own)
 }
 
 /** The newest entry of each claim's place. */

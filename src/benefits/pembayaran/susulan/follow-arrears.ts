@@ -15,6 +15,7 @@ import { type Payable, findPayees } from './find-payees.ts'
 import { IS_UNSETTLED, oweUnsealed } from './owe-unsealed.ts'
 import { closeCarried } from './earlier-release.ts'
 import { adoptDownloads } from '../perintah/adopt-downloads.ts'
+import { correctLedger } from '../../penetapan/ralat/correct-ledger.ts'
 
 const Region = Type.Object({ kode_kabkota: Type.String() })
 
@@ -38,12 +39,14 @@ export async function runArrears(deps: ActDeps, sistem: Actor, isi: unknown): Pr
  */
 export async function followArrears(act: Act, kode_kabkota: string): Promise<void> {
   await holdLists(act, kode_kabkota)
+  await correctLedger(act, kode_kabkota)
   await closeCarried(act, kode_kabkota)
   await reopenUnpaid(act, kode_kabkota)
   const which = sql`k.lewat is null and ${await mayBePayableSql(act, kode_kabkota)}`
   for (const ids of await findBatches(act, kode_kabkota, which)) {
     const claims = await settleClaims(act, await findBatch(act, kode_kabkota, ids))
-    const settled = claims.filter(({ outstanding }) => outstanding === 0)
+    // what a death has cancelled is owed again if that was a mistake
+    const settled = claims.filter(({ outstanding, deduction }) => outstanding === 0 && deduction < Infinity)
     await recordExits(act, { lewat: 'dibayar', periode: periodeOf(act.now) }, settled)
     const national = claims.filter(
       (one) => one.outstanding === one.owed && one.owed !== 0 && NATIONAL_PROGRAMS.includes(one.program),
@@ -85,7 +88,8 @@ async function carryOver(act: Act, arrear: Payable): Promise<void> {
   const [arrived] = rows
   if (!arrived) return
   const keluarga_id = arrivedIdOf(pindah_id, 'keluarga')
-  const nilai = worthOf(act, arrear)
+  const listed = worthOf(act, arrear)
+  const nilai = listed && Math.max(listed - arrear.deduction, 0)
   await oweArrears(act, [
     { ...arrear, ...arrived, keluarga_id, sebab: 'dibawa', nilai, dasar_id: arrear.susulan_id },
   ])

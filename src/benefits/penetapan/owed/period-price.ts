@@ -8,6 +8,8 @@ import { findRounds } from '../../../core/kepesertaan/hak/rounds.ts'
 import { isCorrection, monthOf } from '../../../core/periode/wib.ts'
 import type { Program } from '../../program/program.ts'
 import { listPeriod, MONTHS_IN } from './owed-months.ts'
+import { findCorrections, sumDeductions } from '../../../core/kepesertaan/hak/corrections.ts'
+import { SERVED } from '../../program/load-programs.ts'
 
 export interface PricedEntry extends Entry {
   /** The top-ups that pay a part of its rate already. */
@@ -16,7 +18,7 @@ export interface PricedEntry extends Entry {
 
 /**
  * The rate at which lists pay a place's quarter or year: that of its first month in it, as last corrected. `history`: its entries
- * from `markTopUps`, oldest first. Null: none has an amount.
+ * from `markTopUps`, oldest first. Null: none has an amount. Lists and claims take the period's corrections off it.
  */
 export function pricePeriod(
   act: Act,
@@ -31,6 +33,11 @@ export function pricePeriod(
     return Math.max(0, nilai - sumBy(entry.toppedUp ?? [], (one) => (one.periode === month ? one.rise : 0)))
   }
   return null
+}
+
+/** Does a programme's amount depend on the members? */
+export function hasComponents(program: string): boolean {
+  return SERVED.some((one) => one.program === program && one.komponen.length > 0)
 }
 
 /** Is this the place's first month in its quarter or year, also counting the regency from which it came? */
@@ -49,7 +56,7 @@ export async function isFirstMonth({ tx }: Act, history: readonly Entry[], month
 }
 
 /** A rise that waited for approval, owed in the first month of its period. */
-interface TopUp extends Pick<Arrear, 'tempat_id' | 'program' | 'periode'> {
+interface TopUp extends Pick<Arrear, 'susulan_id' | 'tempat_id' | 'program' | 'periode'> {
   /** The list that held it back. */
   daftar: string
   /** By how much it raises the period's rate. */
@@ -129,11 +136,20 @@ export async function findInstalments(
 ): Promise<(holder: string, listed: number) => number | null> {
   if (komponen.length === 0) return () => null
   const months = listPeriod(list.program, monthOf(list.periode))
-  const later = months[0] === list.periode ? [] : lines.filter(({ nilai_enc }) => nilai_enc)
+  const valued = lines.filter(({ nilai_enc }) => nilai_enc)
+  const isOwn = sql`program = ${list.program} and periode = ${months[0] ?? ''} and daftar <= ${list.periode}`
+  const stored =
+    valued.length > 0 ? [...(await findCorrections(act, list.kode_kabkota, isOwn)).values()].flat() : []
+  const corrections = Map.groupBy(stored, ({ tempat_id }) => tempat_id)
+  const corrected = new Set(stored.map(({ keluarga_id }) => keluarga_id))
+  const later = valued.filter(({ keluarga_id }) => months[0] !== list.periode || corrected.has(keluarga_id))
   const rates = new Map<string, number | null>()
-  for (const history of (await findHistories(act, list, later)).values()) {
+  for (const [tempat_id, history] of await findHistories(act, list, later)) {
     const last = history.at(-1)
-    if (last?.berjalan) rates.set(holderOf(isPersonal, last), pricePeriod(act, history, months))
+    if (!last?.berjalan) continue
+    const rate = pricePeriod(act, history, months)
+    const deduction = sumDeductions(act, corrections.get(tempat_id) ?? [])
+    rates.set(holderOf(isPersonal, last), rate && Math.max(rate - deduction, 0))
   }
   return (holder, listed) => Math.round(((rates.get(holder) ?? listed) * months.length) / MONTHS_IN.tahun)
 }

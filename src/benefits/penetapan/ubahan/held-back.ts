@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { Scope } from '../scope.ts'
 import { selectPlaced } from './select-placed.ts'
 import type { Held } from './read-held.ts'
-import { riseOf } from './effects.ts'
+import { type Effect, riseOf } from './effects.ts'
 import { sealAmount, openAmount, type Valued } from '../../../core/kepesertaan/hak/sealed-amount.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { enqueueComparison } from '../../../core/penduduk/ubahan/ubahan.ts'
@@ -14,6 +14,7 @@ import { sumBy } from '../../../platform/lib/sum.ts'
 import {
   findHistories,
   findTopUps,
+  hasComponents,
   isFirstMonth,
   type PricedEntry,
   pricePeriod,
@@ -21,6 +22,7 @@ import {
 import { type Owed, oweArrears, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
 import { listOwedMonths, listMonths, listPeriod } from '../owed/owed-months.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
+import { FOR_PEOPLE } from '../../program/load-programs.ts'
 
 /** Keeps what the list that was just written does not give because these differences wait, and has them shown to a second officer. */
 export async function recordHeldBack(act: Act, scope: Scope, { differences, winners }: Held): Promise<void> {
@@ -68,8 +70,19 @@ export async function oweHeldBack(
     const key = `${program} ${effect?.id} ${monthOf(periode)}`
     if (!effect || seen.has(key)) continue
     seen.add(key)
-    await oweRise(act, { ...row, kode_kabkota }, openAmount(act, row, row.nilai_enc), riseOf(effect))
+    const most = riseOf(effect) - sumPaidElsewhere(effect, effects)
+    await oweRise(act, { ...row, kode_kabkota }, openAmount(act, row, row.nilai_enc), most)
   }
+}
+
+/** While members waited to join, the places that they leave were paid for them. */
+function sumPaidElsewhere(rise: Effect, effects: readonly Effect[]): number {
+  if (FOR_PEOPLE.includes(rise.program)) return 0
+  return sumBy(effects, ({ program, before, after }) =>
+    program === rise.program && before?.place === 'dapat'
+      ? Math.max(before.nilai - (after?.nilai ?? 0), 0)
+      : 0,
+  )
 }
 
 /** The notes of the rises that the last list held back are kept for this one, and the job backdates them once more. */
@@ -128,7 +141,7 @@ async function findHistory(
   return [...histories.values()].find((own) => lineIn(own, held)?.individu_id === held.individu_id)
 }
 
-/** Backdates the places that this list gives to confirmed splits. What the old family was paid meanwhile offsets nothing. */
+/** Backdates the places that this list gives to confirmed splits. Components were paid to the old family meanwhile. */
 export async function oweHeldSplits(act: Act, { kode_kabkota, periode }: Scope): Promise<void> {
   const { rows } = await sql<Entry & { dari: string; dasar_id: string }>`
     select h.*, t.periode as dari, t.ubahan_id as dasar_id from ubahan_tahan t
@@ -136,7 +149,8 @@ export async function oweHeldSplits(act: Act, { kode_kabkota, periode }: Scope):
     join hak h on h.keluarga_id = t.keluarga_id and h.program = t.program and h.kode_kabkota = t.kode_kabkota
     where t.kode_kabkota = ${kode_kabkota} and t.asal_id <> t.keluarga_id
       and h.periode = ${periode} and h.sebab = 'pecah' order by t.periode`.execute(act.tx)
-  const owed = rows.flatMap((place) =>
+  const flat = rows.filter(({ program }) => !hasComponents(program))
+  const owed = flat.flatMap((place) =>
     listOwedMonths(place.program, listMonths(place.dari, periode), [monthOf(periode)])
       // until it split off, it was paid with the old family
       .filter((month) => month >= monthOf(place.dari))

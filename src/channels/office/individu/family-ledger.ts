@@ -11,11 +11,17 @@ import { type Family, peopleOf } from '../../../records/individu/keluarga/open-f
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
 import { type Aid, findPlainRecipients, formatProgram } from '../../../administration/loket/family-aid.ts'
 import { wordsIn, fill } from '../../../platform/lib/words/words.ts'
+import { type Correction, deductionOf, findCorrectionsOf } from '../../../core/kepesertaan/hak/corrections.ts'
+import { listPeriod, MONTHS_IN } from '../../../benefits/penetapan/owed/owed-months.ts'
 
 const MOST_ROWS = 24
 
 /** An entry as this family's page tells it. `dialihkan`: the place went to another family. */
-type Told = Omit<Entry, 'sebab'> & { sebab: Entry['sebab'] | 'dialihkan' }
+interface Told extends Omit<Entry, 'sebab' | 'kode_desa'> {
+  sebab: Entry['sebab'] | 'dialihkan' | `ralat_${Exclude<Correction['sebab'], 'susulan'>}`
+  /** Of a correction. */
+  deduction?: number
+}
 
 /** Why the family is paid what it is: the ledger's entries, newest first. Not for neighbours in the village office. */
 export async function lookLedger(act: Act, family: Family, { receives }: Aid): Promise<Section[]> {
@@ -30,9 +36,13 @@ export async function lookLedger(act: Act, family: Family, { receives }: Aid): P
   )
   // an amount counts the members, and those of another family may be protected too
   const hasAmount = ({ keluarga_id }: Told): boolean => !family.hasHidden && own.includes(keluarga_id)
+  const corrections = [...(await findCorrectionsOf(act, entries)).values()]
+    .flatMap((period) => tellCorrections(act, period))
+    .filter((one) => hasAmount(one) && plain.includes(one.individu_id))
   const told = [...Map.groupBy(entries, ({ program, tempat_id }) => `${program} ${tempat_id}`).values()]
     .flatMap((place) => selectOwn(dropProtected(place, plain), own))
     .filter((one) => one.sebab !== 'nilai' || hasAmount(one))
+    .concat(corrections)
     .toSorted(
       (a, b) =>
         b.periode.localeCompare(a.periode) || a.program.localeCompare(b.program) || b.urutan - a.urutan,
@@ -57,6 +67,25 @@ export async function lookLedger(act: Act, family: Family, { receives }: Aid): P
     say('riwayat_hak.besaran'),
   ]
   return [{ title, columns, rows }]
+}
+
+/** Those of a period's corrections that changed what is owed. They sort after their list's entries. */
+function tellCorrections(act: Act, period: readonly Correction[]): Told[] {
+  const told: Told[] = []
+  for (const [at, one] of period.entries()) {
+    const deduction = deductionOf(act, one)
+    const endsTopUp = one.gugur.length > (period[at - 1]?.gugur.length ?? 0)
+    if (one.sebab === 'susulan' || (deduction === (told.at(-1)?.deduction ?? 0) && !endsTopUp)) continue
+    const periode = `${monthOf(one.daftar > one.periode ? one.daftar : one.periode)}.999`
+    told.push({ ...one, sebab: `ralat_${one.sebab}`, periode, urutan: one.nomor, berjalan: true, deduction })
+  }
+  return told
+}
+
+function formatDeduction({ program, periode }: Told, deduction: number): string {
+  if (deduction === Infinity) return say('riwayat_hak.tanpa_hak')
+  const rupiah = Math.round((deduction * listPeriod(program, monthOf(periode)).length) / MONTHS_IN.tahun)
+  return rupiah === 0 ? '' : say('riwayat_hak.dikurangi', { jumlah: formatAngka(bahasaShown(), rupiah) })
 }
 
 /** A place's history begins after its last protected or erased payee, as if the ledger had been opened then. */
@@ -84,7 +113,8 @@ function formatPayee(family: Family, { individu_id }: Told): string {
 }
 
 function formatAmount(act: Act, entry: Told, isShown: boolean): string {
-  const { program, nilai_enc } = entry
+  const { program, nilai_enc, deduction } = entry
+  if (deduction !== undefined) return formatDeduction(entry, deduction)
   const rule = PROGRAMS.findLast((one) => one.program === program)
   const rate = rule?.komponen.length === 0 ? rule.file.jumlah : null
   if (nilai_enc === null) return rate ? say('riwayat_hak.tarif') : ''

@@ -17,7 +17,7 @@ export type ArrearCause =
   | 'pindah' // between the lists of two regencies
   | 'ditahan' // withheld at download; no later download of that month may carry the row
   | 'tertunda' // the place itself was approved late
-  | 'disetujui' // a higher amount was approved late: only the difference
+  | 'disetujui' // a higher amount was approved late, or after the period had gone out: only the difference
   | 'gagal' // the month's own line was reported failed or returned; as a top-up, a part of any payment
   | 'ulang' // replaces an arrear whose payment was reported failed or returned
   | 'dibawa' // replaces an arrear of the regency that the holder has left

@@ -143,6 +143,7 @@ export const PEOPLE: Declarations = {
   ramalan: { stays: 'nilai_enc' },
   penetapan_nilai: { stays: 'nilai_enc' },
   susulan: { stays: 'nilai_enc' },
+  hak_ralat: { stays: 'nilai_enc' },
   perintah: { stays: 'nilai_enc' },
   // by id and without names; an auditor computes the month again from it
   penetapan_fakta: { stays: 'isi_enc' },

@@ -1,0 +1,113 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import {
+  type Correction,
+  findCorrections,
+  findCorrectionsOf,
+  keyOfPeriod,
+  selectStanding,
+} from '../../../core/kepesertaan/hak/corrections.ts'
+import { IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
+import { findOrders } from '../../../core/kepesertaan/perintah/order-store.ts'
+import { addPeriode, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
+import { FOR_PEOPLE } from '../../program/load-programs.ts'
+import { countMembers } from './count-members.ts'
+import { findDoubted, type Hindsight } from './find-doubted.ts'
+import { type DiedBefore, findExtinct, findLateDeaths, findUndoings, readDiedBefore } from './later-facts.ts'
+import type { DatedRound, Ledger, PlacePeriod } from './place-period.ts'
+import { recordCorrection } from './record-correction.ts'
+import { hasComponents } from '../owed/period-price.ts'
+
+/** Older news has been examined on many nights. It corrects periods of any age. */
+const NEWS_MONTHS = 3
+
+/**
+ * Brings what a regency owes in line with what it has learnt since each list. It runs before anything is sent or reconciled, as the
+ * system, and a repetition changes nothing.
+ */
+export async function correctLedger(act: Act, kode_kabkota: string, only?: string): Promise<void> {
+  const since = startOfDate(`${addPeriode(periodeOf(act.now), -NEWS_MONTHS)}-01`)
+  const isAsked = only === undefined ? IS_IN_FILE : sql`${IS_IN_FILE} and program = ${only}`
+  const { rows } = await sql<DatedRound>`
+    select program, urutan, periode, tercatat, waktu,
+      not tercatat and waktu >= ${since} and d.urutan is null as "isNew"
+    from putaran left join putaran_diperiksa d using (kode_kabkota, program, urutan)
+    where kode_kabkota = ${kode_kabkota} and ${isAsked} order by program, periode, urutan`.execute(act.tx)
+  if (rows.length === 0) return
+  const deaths = await findLateDeaths(act, kode_kabkota, since)
+  const bereaved = await findCorrections(
+    act,
+    kode_kabkota,
+    sql`${isAsked} and (meninggal <> '{}' or nomor > 1)`,
+  )
+  const diedBefore = await readDiedBefore(act, kode_kabkota, [
+    ...deaths.map(({ individu_id }) => individu_id),
+    ...[...bereaved.values()].flat().flatMap(({ meninggal }) => meninggal),
+  ])
+  const hindsight = { deaths, bereaved, diedBefore, undoings: await findUndoings(act, kode_kabkota, since) }
+  const dated = rows.map((round) => ({ ...round, isNew: round.isNew && hasComponents(round.program) }))
+  for (const [program, rounds] of Map.groupBy(dated, (one) => one.program)) {
+    const examined = rounds.flatMap(({ isNew, urutan }) => (isNew ? { kode_kabkota, program, urutan } : []))
+    await insertRows(act.tx, 'putaran_diperiksa', examined, sql`do nothing`)
+    await correctProgram(act, { kode_kabkota, program, rounds }, hindsight)
+  }
+}
+
+async function correctProgram(act: Act, ledger: Ledger, hindsight: Hindsight): Promise<void> {
+  const { kode_kabkota, program } = ledger
+  const doubted = await findDoubted(act, ledger, hindsight)
+  const stored = await findCorrectionsOf(
+    act,
+    doubted.map(({ entry }) => entry),
+  )
+  const earlierOf = (place: PlacePeriod): readonly Correction[] => stored.get(keyOfPeriod(place)) ?? []
+  const open = doubted
+    .map((place) => addStored(place, earlierOf(place), hindsight.diedBefore))
+    .filter((place) => hasNews(ledger, place, selectStanding(earlierOf(place))))
+    .toSorted((a, b) => keyOfPeriod(a).localeCompare(keyOfPeriod(b)))
+  const extinct = await findExtinct(
+    act,
+    kode_kabkota,
+    open.filter(({ meninggal }) => meninggal.length > 0),
+  )
+  const countsMembers = hasComponents(program) && !FOR_PEOPLE.includes(program)
+  for (const places of Map.groupBy(open, ({ periode, daftar }) => `${periode} ${daftar}`).values()) {
+    const priced = places.filter((place) => countsMembers && place.entry.nilai_enc && !extinct.has(place))
+    const counted = await countMembers(act, ledger, priced)
+    const period = { kode_kabkota, program, periode: places[0]?.periode ?? '' }
+    const ids = places.flatMap(({ entry }) => (entry.nilai_enc ? entry.tempat_id : []))
+    const orders = new Map((await findOrders(act, period, ids)).map((one) => [one.tempat_id, one]))
+    for (const place of places) {
+      const { terhitung = [], gugur = [], deduction = 0 } = counted.get(place) ?? {}
+      const dead = extinct.get(place)
+      await recordCorrection(act, {
+        place: { ...place, terhitung, gugur, meninggal: unite(place.meninggal, dead) },
+        deduction: dead ? Infinity : deduction,
+        earlier: earlierOf(place),
+        order: orders.get(place.tempat_id),
+      })
+    }
+  }
+}
+
+/** With the members whom earlier corrections name, as far as that still holds. */
+function addStored(place: PlacePeriod, earlier: readonly Correction[], diedBefore: DiedBefore): PlacePeriod {
+  const standing = selectStanding(earlier)
+  const dead = earlier
+    .flatMap(({ meninggal }) => meninggal)
+    .filter((id) => diedBefore(id, place.month) ?? standing?.meninggal.includes(id))
+  return { ...place, meninggal: unite(place.meninggal, dead), batal: unite(place.batal, standing?.batal) }
+}
+
+function hasNews({ rounds }: Ledger, place: PlacePeriod, standing: Correction | undefined): boolean {
+  const isRepriced = standing
+    ? standing.daftar !== place.daftar
+    : rounds.some(({ isNew, periode }) => isNew && periode === place.daftar)
+  const causes = ['meninggal', 'batal'] as const
+  return isRepriced || causes.some((one) => place[one].join() !== (standing?.[one].join() ?? ''))
+}
+
+function unite(ids: readonly string[], more: readonly string[] = []): string[] {
+  return [...new Set([...ids, ...more])].toSorted()
+}

@@ -1,0 +1,180 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
+import { isCorrection, monthOf } from '../../../core/periode/wib.ts'
+import { readSavedMembers, type SavedMembers } from '../facts/saved-members.ts'
+import { findEndedComponents } from '../nilai/ended-components.ts'
+import { type MemberRow, priceMembers, readShift } from '../nilai/members.ts'
+import { findHistories, findTopUps, isFirstMonth } from '../owed/period-price.ts'
+import { type Ledger, openPeriod, type PlacePeriod } from './place-period.ts'
+
+type Price = (members: readonly MemberRow[]) => number
+
+/** Some families of a list, and what that list gave for members. */
+interface Listed extends SavedMembers {
+  price: Price
+}
+
+/** A place whose period an earlier list has priced, with its members then. */
+interface Earlier {
+  tempat_id: string
+  members: readonly MemberRow[]
+  price: Price
+}
+
+/** `deduction`: rupiah off the yearly rate. */
+export interface Counted {
+  deduction: number
+  terhitung: string[]
+  gugur: string[]
+}
+
+/** Prices again the places of one period that one list has priced, by that list's own facts and rule. */
+export async function countMembers(
+  act: Act,
+  ledger: Ledger,
+  places: readonly PlacePeriod[],
+): Promise<Map<PlacePeriod, Counted>> {
+  const counted = new Map<PlacePeriod, Counted>()
+  const [first] = places
+  const families = places.map(({ entry }) => entry.keluarga_id)
+  const list = first && (await readListed(act, ledger, first.daftar, families))
+  if (!list) return counted
+  const earlier = await findEarlier(act, ledger, first, list)
+  const arrived = await findArrived(act, ledger, first)
+  const listed = new Set([...list.families.values()].flat().map(({ individu_id }) => individu_id))
+  for (const place of places) {
+    const all = list.families.get(place.entry.keluarga_id)
+    if (!all) continue
+    const gone = [...place.meninggal, ...place.batal]
+    const members = all.filter(({ individu_id }) => !gone.includes(individu_id))
+    const formersOf = ({ individu_id }: MemberRow): Earlier[] =>
+      (earlier.get(individu_id) ?? []).filter(({ tempat_id }) => tempat_id !== place.tempat_id)
+    const mayRepeat = !place.isReturned && (await isFirstMonth(act, place.history, place.month))
+    const repeated = mayRepeat
+      ? members.filter((one) => arrived.has(one.individu_id) || formersOf(one)[0])
+      : []
+    const terhitung = repeated.map(({ individu_id }) => individu_id)
+    const paid =
+      list.price(repeated.filter(({ individu_id }) => arrived.has(individu_id))) +
+      sumBy([...new Set(repeated.flatMap(formersOf))], (former) => sumPaidFor(former, terhitung, listed))
+    const others = members.filter((one) => !repeated.includes(one))
+    const due = Math.max(list.price(others), list.price(members) - paid)
+    const rate = worthOf(act, place.entry) ?? 0
+    // what is held above the rule was the old family's too
+    const isSplitOff = others.length === 0 || (repeated.length > 0 && place.entry.sebab === 'pecah')
+    const held = isSplitOff ? 0 : Math.max(rate - list.price(all), 0)
+    const least = isSplitOff || repeated.length > 0 ? 0 : priceEmpty(list, rate)
+    const deduction = Math.max(rate - (due + held || least), 0)
+    counted.set(place, { terhitung, ...(await lapseTopUps(act, list, place, deduction)) })
+  }
+  return counted
+}
+
+/** A member who waited for approval is not in the list's facts, and was owed by a top-up. Taking her back ends that first. */
+async function lapseTopUps(
+  act: Act,
+  list: Listed,
+  place: PlacePeriod,
+  listed: number,
+): Promise<Omit<Counted, 'terhitung'>> {
+  const { entry, batal, program, month } = place
+  const found = batal.length > 0 ? await findTopUps(act, [entry]) : []
+  const topUps = found.filter((one) => one.program === program && one.periode === month)
+  if (topUps.length === 0) return { deduction: listed, gugur: [] }
+  const members = list.families.get(entry.keluarga_id) ?? []
+  const waited = batal
+    .filter((id) => members.every(({ individu_id }) => individu_id !== id))
+    .map((individu_id) => ({ individu_id, keluarga_id: entry.keluarga_id }))
+  const shift = await readShift(act, { ...entry, periode: month }, waited)
+  const worth = list.price([...members, ...shift(waited)]) - list.price(members)
+  let deduction =
+    listed +
+    Math.min(
+      worth,
+      sumBy(topUps, ({ rise }) => rise),
+    )
+  const gugur: string[] = []
+  for (const { susulan_id, rise } of topUps) {
+    if (rise > deduction) continue
+    deduction -= rise
+    gugur.push(susulan_id)
+  }
+  return { deduction, gugur }
+}
+
+/** As a list pays a family whose last member with a component is gone. */
+function priceEmpty({ rule }: Listed, rate: number): number {
+  return Math.min(...rule.komponen.map(({ jumlah }) => jumlah), Math.ceil(rate / 2))
+}
+
+/** Nothing for a member above a component's limit, whom those who stay make up for. `left`: all who may have gone to new places. */
+function sumPaidFor(
+  { members, price }: Earlier,
+  movers: readonly string[],
+  left: ReadonlySet<string>,
+): number {
+  const own = members.filter(({ individu_id }) => movers.includes(individu_id))
+  const staying = members.filter(({ individu_id }) => !left.has(individu_id))
+  return Math.min(price(own), price(members) - price(staying))
+}
+
+async function readListed(
+  act: Act,
+  ledger: Ledger,
+  periode: string,
+  ids: readonly string[],
+): Promise<Listed | null> {
+  const saved = await readSavedMembers(act, { ...ledger, periode }, new Set(ids))
+  if (!saved) return null
+  const ended = await findEndedComponents(act, { ...ledger, periode, keluar: [] }, ledger.program)
+  return { ...saved, price: (members) => priceMembers(saved.rule, ended, members) }
+}
+
+/** By member of these families: the places that had them when an earlier list of the period priced those. */
+async function findEarlier(
+  act: Act,
+  ledger: Ledger,
+  { periode, daftar }: PlacePeriod,
+  list: Listed,
+): Promise<Map<string, Earlier[]>> {
+  const found = new Map<string, Earlier[]>()
+  // a double record's place that a correction ends is not owed
+  const merged = isCorrection(daftar) ? new Map<string, string>() : list.merged
+  const ids = [...[...list.families.values()].flat().map((one) => one.individu_id), ...merged.keys()]
+  for (const round of ledger.rounds) {
+    if (round.tercatat || round.periode < periode || round.periode >= daftar) continue
+    const before = await readListed(act, ledger, round.periode, ids)
+    if (!before) continue
+    const holders = [...before.families.keys()].map((keluarga_id) => ({ keluarga_id }))
+    for (const [tempat_id, history] of await findHistories(act, { ...ledger, periode: daftar }, holders)) {
+      const place = openPeriod(ledger, history, periode)
+      if (place?.daftar !== round.periode) continue
+      const members = (before.families.get(place.entry.keluarga_id) ?? []).map((one) => ({
+        ...one,
+        individu_id: merged.get(one.individu_id) ?? one.individu_id,
+      }))
+      const former = { tempat_id, members, price: before.price }
+      for (const { individu_id } of members)
+        found.set(individu_id, [...(found.get(individu_id) ?? []), former])
+    }
+  }
+  return found
+}
+
+/** Who came from a family that another regency had listed earlier in the period. One move makes all its records at once. */
+async function findArrived(
+  { tx }: Act,
+  { kode_kabkota, program }: Ledger,
+  { periode, daftar }: PlacePeriod,
+): Promise<Set<string>> {
+  const { rows } = await sql<{ individu_id: string }>`
+    select i.individu_id from pindah_program p
+    join individu c on c.individu_id = p.individu_id and c.kode_kabkota = p.kode_kabkota
+    join anggota_keluarga a on a.keluarga_id = p.keluarga_id and a.kode_kabkota = p.kode_kabkota
+    join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota and i.created_at = c.created_at
+    where p.kode_kabkota = ${kode_kabkota} and p.program = ${program}
+      and p.terakhir >= ${periode} and p.terakhir < ${monthOf(daftar)}`.execute(tx)
+  return new Set(rows.map(({ individu_id }) => individu_id))
+}

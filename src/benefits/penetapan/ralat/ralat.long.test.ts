@@ -1,0 +1,285 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { type TestContext, test } from 'node:test'
+import { parse } from 'csv-parse/sync'
+import { confirmChanges } from '../../../../test/support/aid/catatan-bantuan.ts'
+import { createFamily, type Family } from '../../../../test/support/aid/jawaban.ts'
+import { NOVEMBER } from '../../../../test/support/aid/kelayakan.ts'
+import { playMonth, send, writeLists } from '../../../../test/support/aid/ministry.ts'
+import { createMitra, createMitraApp } from '../../../../test/support/aid/mitra.ts'
+import { sendOffice } from '../../../../test/support/cases.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import { textOf } from '../../../../test/support/pages/visitor.ts'
+import { createFive } from '../../../../test/support/records/family-of-five.ts'
+import { reportAlive, reportDeath } from '../../../../test/support/records/kematian.ts'
+import {
+  act,
+  actor,
+  appointElsewhere,
+  createRegency,
+  DESA,
+  listCitizen,
+  runWithout,
+} from '../../../../test/support/regency.ts'
+import { answerPindah } from '../../../records/individu/pindah/move-regency.ts'
+import { compareLedger } from '../../log/compare/compare-ledger.ts'
+import { runPindah } from '../../pbi/move-insured.ts'
+import { runRecount } from '../../pembayaran/reconcile/recount.ts'
+import { findBalances } from '../../pembayaran/susulan/balance.ts'
+import { correctMonth } from '../month/correct-month.ts'
+import { recordKuota } from '../record-kuota.ts'
+
+type Row = Record<string, string>
+
+const bukti = 'Suratnya dilihat.'
+const ELDER = { tanggal_lahir: '1945-05-01' }
+
+function listAmounts(rows: readonly Row[]): string[] {
+  return rows.map((row) => `${row['nama_lengkap']} ${row['jumlah_tahap'] || row['jumlah']}`).toSorted()
+}
+
+async function createOffice(t: TestContext, program: 'PKH' | 'BPNT', isAlone = false) {
+  const testDb = await createTestDatabase()
+  t.after(() => testDb.close())
+  const regency = await createRegency(testDb)
+  const ask = createOfficeClient(regency)
+  if (isAlone) await runWithout(regency)
+  for (const kode_kabkota of program === 'PKH' ? ['3201', '3301'] : [])
+    await send(regency, 'ratna', recordKuota, {
+      program,
+      kode_kabkota,
+      periode: '2027-01',
+      jumlah: 20,
+      dasar: 'SK 9/2026',
+    })
+  let [periode, minute] = ['2026-12', 10]
+  const tick = () => testDb.setJam(`${periode.slice(0, 7)}-28T09:${(minute += 1)}:00+07:00`)
+  const post = async (who: Parameters<typeof ask>[0], path: string, fields: object): Promise<string> => {
+    await tick()
+    const peristiwa_id = randomUUID()
+    const answer = await ask(who, 'POST', `/api/v1/${path}`, { peristiwa_id, ...fields })
+    assert.equal(answer.statusCode, 200, answer.body)
+    return peristiwa_id
+  }
+  const take = async (isi_daftar = 'semua'): Promise<Row[]> => {
+    const id = await post('hendra', 'penerima/takePenerima', { program, periode, isi_daftar, bentuk: 'csv' })
+    const { body } = await ask('hendra', 'GET', `/petugas/penerima/${id}/daftar.csv`)
+    return parse<Row>(body, { bom: true, columns: true }).filter((row) => row['perubahan'] !== 'berakhir')
+  }
+  const record = (name: string, individu_id: string, fields: object): Promise<string> =>
+    post('budi', `individu/${name}`, { individu_id, bukti, mulai: `${periode}-20`, ...fields })
+  return {
+    regency,
+    ask,
+    take,
+    record,
+    marry: (bride: Family, groom: Family) =>
+      record('recordPerkawinan', bride.individu_id, {
+        nomor_pasangan: groom.nik,
+        tinggal: 'keluarga_pasangan',
+      }),
+    undo: ({ individu_id }: Family, peristiwa_penting_id: string) =>
+      post('budi', 'individu/undoPeristiwa', { individu_id, peristiwa_penting_id, bukti }),
+    async add(nama: string, wanted: Parameters<typeof createFamily>[3] = {}): Promise<Family> {
+      const family = await createFamily(regency, nama, DESA, isAlone ? { ...wanted, program } : wanted)
+      if (isAlone) return family
+      for (const one of [family, ...family.others]) await listCitizen(regency, one.individu_id, '2026-10')
+      await testDb.owner.query(
+        `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2026-10-01', 1, '3201')`,
+        [family.keluarga_id],
+      )
+      return family
+    },
+    async decide(month: string, unconfirmed?: () => Promise<void>): Promise<void> {
+      await confirmChanges(regency)
+      await unconfirmed?.()
+      await testDb.owner.query(
+        'update individu set nik_bi = sha256(individu_id::text::bytea) where nik_bi is null and terdaftar_sejak is not null',
+      )
+      periode = month
+      if (!isAlone) await playMonth(regency, { ...NOVEMBER, periode, benih: `padi ${periode}`, kuota: 20 })
+      if (program === 'PKH') await writeLists(regency, '3301')
+      await tick()
+    },
+    async correct(): Promise<void> {
+      await confirmChanges(regency)
+      const input = {
+        peristiwa_id: randomUUID(),
+        periode,
+        kabkota_daftar: '3201',
+        sebab_perbaikan: 'Datanya keliru.',
+        dasar: 'SK 1/2027',
+      }
+      for (const who of ['ratna', 'lestari'] as const) await send(regency, who, correctMonth, input)
+      await writeLists(regency)
+      periode = `${periode}.1`
+    },
+    /** Hands a list over, and reports all of it as paid. */
+    async pay(isi_daftar = 'semua'): Promise<string[]> {
+      const rows = await take(isi_daftar)
+      const lines = rows.map((row) =>
+        [
+          row['acuan'],
+          program,
+          row['periode'],
+          'dibayar',
+          `${periode.slice(0, 7)}-28`,
+          row['jumlah_tahap'] || row['jumlah'],
+        ].join(';'),
+      )
+      const table = ['nik;program;periode;keadaan;tanggal;jumlah', ...lines].join('\n')
+      const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+      await post('agus', 'pembayaran/recordPembayaran', { berkas_pembayaran })
+      return listAmounts(rows)
+    },
+    /** Owed, outstanding and excess after the night's job. */
+    async account({ keluarga_id }: Pick<Family, 'keluarga_id'>, month: string): Promise<unknown[]> {
+      await runRecount(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
+      const asked = { kode_kabkota: '3201', program, ids: [keluarga_id], months: [month] }
+      const balances = await act(regency, 'hendra', (own) => findBalances(own, asked))
+      return balances
+        .filter(({ months }) => months.includes(month))
+        .flatMap((one) => [one.owed, one.outstanding, one.excess])
+    },
+  }
+}
+
+for (const isAlone of [false, true])
+  test(`food aid follows a late death and an undone marriage, ${isAlone ? 'without' : 'with'} the ministry`, async (t) => {
+    const { regency, add, decide, pay, take, marry, undo, account } = await createOffice(t, 'BPNT', isAlone)
+    const [bride, groom, lone] = [await add('Ani'), await add('Bejo'), await add('Cecep')]
+    const [husband, later] = [await add('Dadang', { others: ['Dedeh'] }), await add('Eman')]
+    await decide('2027-01')
+    await pay()
+    for (const one of [lone, husband]) await reportDeath(regency, one.individu_id, '2026-12-31')
+    await reportDeath(regency, later.individu_id, '2027-01-01')
+    assert.deepEqual(await account(lone, '2027-01'), [0, 0, 200_000])
+    for (const one of [husband, later]) assert.deepEqual(await account(one, '2027-01'), [200_000, 0, 0])
+    await reportAlive(regency, lone.individu_id)
+    assert.deepEqual(await account(lone, '2027-01'), [0, 0, 200_000], 'one officer’s word')
+
+    const wedding = await marry(bride, groom)
+    for (const month of ['2027-02', '2027-03']) {
+      await decide(month)
+      assert.ok(!listAmounts(await take()).includes('Ani 200000'))
+    }
+    assert.deepEqual(await account(lone, '2027-01'), [200_000, 0, 0])
+    await undo(bride, wedding)
+    assert.deepEqual(await take('susulan'), [])
+    await decide('2027-04')
+    assert.ok(listAmounts(await take()).includes('Ani 200000'))
+    assert.deepEqual(await pay('susulan'), ['Ani 200000', 'Ani 200000'])
+    assert.deepEqual(await account(bride, '2027-03'), [200_000, 0, 0])
+  })
+
+test('a member counts once in a quarter, after a divorce, a move and an undone marriage', async (t) => {
+  const { regency, ask, add, decide, pay, take, record, marry, undo, account } = await createOffice(t, 'PKH')
+  const [near, far] = [
+    await createFive(regency, 'Dekat', { desil: 1 }),
+    await createFive(regency, 'Jauh', { desil: 1 }),
+  ]
+  const [bride, groom] = [
+    await add('Nenek', { head: ELDER }),
+    await add('Oman', { head: { disabilitas: ['melihat'], disabilitas_berat: true } }),
+  ]
+  const tarno = await appointElsewhere(regency, 'tarno', '3301')
+  const key = await createMitra(regency, {
+    program_mitra: ['PKH'],
+    wilayah_mitra: '3301',
+    hari_terakhir: '2027-10-31',
+  })
+  const readElsewhere = async (periode: string): Promise<string[]> => {
+    const { body } = await createMitraApp(regency).inject({
+      url: `/mitra/penerima/daftar.csv?program=PKH&periode=${periode}&wilayah=3301`,
+      headers: { authorization: `Bearer ${key}` },
+    })
+    return listAmounts(parse<Row>(body, { bom: true, columns: true }))
+  }
+  await decide('2027-02')
+  const fathers = ['Bapak Dekat 750000', 'Bapak Jauh 750000']
+  assert.deepEqual(await pay(), [...fathers, 'Nenek 600000', 'Oman 600000'])
+  for (const { of } of [near, far])
+    await record('recordPerceraian', of('Ibu'), { anggota_ikut: [of('Bayi'), of('Tengah')] })
+  await record('recordSekolah', near.of('Tengah'), { kelas_sekolah: 5 })
+  const wedding = await marry(bride, groom)
+  await confirmChanges(regency)
+  const pindah_id = await record('sendPindah', far.of('Ibu'), {
+    sekeluarga: true,
+    kode_kabkota_tujuan: '3301',
+  })
+  await sendOffice(regency, tarno, answerPindah, {
+    peristiwa_id: randomUUID(),
+    pindah_id,
+    setuju: true,
+    kode_desa: '3301012001',
+    bukti,
+  })
+  await runPindah(regency.setara, actor('sistem'))
+  await decide('2027-03')
+  assert.deepEqual(
+    listAmounts(await take()),
+    [...fathers, 'Ibu Dekat 225000', 'Oman 600000'],
+    'only the pupil is new',
+  )
+  assert.deepEqual(await readElsewhere('2027-03'), ['Ibu Jauh 0'])
+  assert.deepEqual(await account(near, '2027-02'), [750_000, 0, 0])
+
+  await decide('2027-04')
+  assert.ok(listAmounts(await take('perubahan')).includes('Ibu Dekat 975000'))
+  assert.deepEqual((await pay()).slice(2), ['Ibu Dekat 975000', 'Oman 1200000'])
+  assert.deepEqual(await readElsewhere('2027-04'), ['Ibu Jauh 750000'])
+  await undo(bride, wedding)
+  await decide('2027-05')
+  assert.ok(listAmounts(await take()).includes('Nenek 600000'))
+  assert.deepEqual(await take('susulan'), [])
+  assert.deepEqual(await account(groom, '2027-04'), [600_000, 0, 600_000])
+  const page = await ask('hendra', 'GET', `/petugas/keluarga/${groom.keluarga_id}?keperluan=dilayani`)
+  assert.match(textOf(page.body), /April 2027.*anggota dibatalkan.*dikurangi Rp600\.000/)
+})
+
+test('a fall after payment is an excess, and a rise after the order is an arrear of the difference', async (t) => {
+  const { regency, add, decide, correct, pay, take, record, undo, account } = await createOffice(t, 'PKH')
+  const [bereaved, rising] = [
+    await createFive(regency, 'Duka', { desil: 1 }),
+    await createFive(regency, 'Naik', { desil: 1 }),
+  ]
+  await decide('2027-01')
+  await reportDeath(regency, bereaved.of('Bayi'), '2026-12-15')
+  // without the baby, the family has the cheapest component
+  const sent = ['Bapak Duka 225000', 'Bapak Naik 750000']
+  assert.deepEqual(await pay(), sent)
+  await reportAlive(regency, bereaved.of('Bayi'))
+  await record('recordSekolah', rising.of('Tengah'), { kelas_sekolah: 5 })
+  await correct()
+  assert.deepEqual(listAmounts(await take()), sent)
+  assert.deepEqual(await account(rising, '2027-01'), [975_000, 225_000, 0])
+  assert.deepEqual(await pay('susulan'), ['Bapak Duka 525000', 'Bapak Naik 225000'])
+  assert.deepEqual(await account(bereaved, '2027-01'), [750_000, 0, 0])
+  assert.deepEqual(await account(rising, '2027-01'), [975_000, 0, 0])
+
+  const head = { jenis_kelamin: 'P' as const, disabilitas: ['melihat'], disabilitas_berat: true }
+  const [listed, waiting] = [await add('Wulan', { head }), await add('Yuni', { head })]
+  const births = new Map<Family, string>()
+  const bear = async (mother: Family): Promise<void> => {
+    births.set(mother, await record('reportKelahiran', mother.individu_id, { jenis_kelamin: 'L' }))
+  }
+  await decide('2027-03')
+  await bear(listed)
+  await decide('2027-04', () => bear(waiting))
+  assert.deepEqual((await pay()).slice(2), ['Wulan 1350000', 'Yuni 600000'])
+  await confirmChanges(regency)
+  assert.deepEqual(await pay('susulan'), ['Yuni 750000'])
+  for (const [mother, birth] of births) {
+    await undo(mother, birth)
+    assert.deepEqual(await account(mother, '2027-04'), [1_350_000, 0, 0], 'one officer’s word')
+    await confirmChanges(regency)
+    assert.deepEqual(await account(mother, '2027-04'), [600_000, 0, 750_000])
+  }
+
+  await regency.testDb.owner.query(`update hak_ralat set nilai_enc = null where sebab = 'meninggal'`)
+  assert.match(
+    (await act(regency, 'sistem', (own) => compareLedger(own, '3201'))).join(),
+    /^ralat PKH [^,]*$/,
+  )
+})
