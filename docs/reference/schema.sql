@@ -1437,6 +1437,7 @@ create policy baca on kabar for select using (dalam_lingkup(kode_kabkota, kode_d
     or (peran_sesi() <> all (array['operator_desa', 'camat']))) and likely(((current_setting('app.susulan', true) = 'ya')
       or ((kode !~ '^(kuasa|penahanan|nilai)[.]') and (not starts_with(coalesce(alasan, ''), 'nilai.')))))
       and likely(((current_setting('app.kabar_anggaran', true) = 'ya') or (not starts_with(kode, 'anggaran.'))))
+      and likely(((current_setting('app.kabar_aduan', true) = 'ya') or (not starts_with(kode, 'aduan.'))))
       and segel_tampak(segel));
 create policy buat on kabar for insert with check dalam_lingkup(kode_kabkota, kode_desa);
 create policy sampai on kabar for update using (dalam_lingkup(kode_kabkota, kode_desa) and ((pembawa = 'desa')
@@ -4052,15 +4053,21 @@ create table perubahan (
   dibaca_kembali boolean default false not null,
   cara_diminta text,
   kuasa_semula uuid,
+  program text,
+  periode text,
+  pemilik_id uuid,
+  menunggu_temuan boolean default false not null,
   primary key (perkara_id, kode_kabkota),
   constraint perubahan_cara check ((cara_diminta = any (array['diantar', 'diambilkan', 'sendiri',
       'dihentikan']))) not valid,
   constraint perubahan_perkara foreign key (perkara_id, kode_kabkota) references perkara(perkara_id, kode_kabkota)
 );
+create index perubahan_aduan on perubahan (kode_kabkota) where (pemilik_id is not null);
 create index perubahan_kuasa on perubahan (kode_kabkota, kuasa_semula) where (cara_diminta is not null);
 create policy lingkup on perubahan using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
 grant select on perubahan to setara_nasional, setara_pekerja, setara_petugas;
-grant update (isi_enc, hasil_enc, kunjungan_id, desil_semula, dibaca_kembali) on perubahan to setara_pekerja;
+grant update (isi_enc, hasil_enc, kunjungan_id, desil_semula, dibaca_kembali, program, periode, pemilik_id,
+    menunggu_temuan) on perubahan to setara_pekerja;
 grant insert on perubahan to setara_pekerja, setara_petugas;
 grant update (hasil_enc, kunjungan_id, desil_semula, dibaca_kembali, cara_diminta,
     kuasa_semula) on perubahan to setara_petugas;
@@ -4407,6 +4414,9 @@ create table pembayaran (
   berlaku boolean default true not null,
   diputus_pada timestamptz,
   kata_pengirim_enc bytea,
+  perlu_perintah boolean default false not null,
+  bulan_diakui text[],
+  bulan_disangkal text[],
   primary key (pembayaran_id, kode_kabkota),
   constraint pembayaran_berlaku check (((batal_id is null) or (not berlaku))) not valid,
   constraint pembayaran_bulan check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))) not valid,
@@ -4457,7 +4467,8 @@ create policy ralat on pembayaran for update using (dalam_lingkup(kode_kabkota, 
 grant update (berlaku) on pembayaran to setara_nasional;
 grant insert, select on pembayaran to setara_nasional, setara_pekerja, setara_petugas;
 grant update (kata_pengirim, berlaku, kata_pengirim_enc) on pembayaran to setara_pekerja;
-grant update (putusan_susulan, batal_id, berlaku, diputus_pada) on pembayaran to setara_petugas;
+grant update (putusan_susulan, batal_id, berlaku, diputus_pada, bulan_diakui,
+    bulan_disangkal) on pembayaran to setara_petugas;
 
 create table penerima_berkas (
   berkas_id uuid not null,
@@ -5110,6 +5121,7 @@ create table penilaian (
   waktu timestamptz default jam() not null,
   kode_desa text not null,
   kode_kabkota text not null,
+  boleh_dialihkan boolean default false not null,
   primary key (penilaian_id, kode_kabkota),
   check ((kanal = any (array['web', 'sms']))),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
@@ -6758,6 +6770,9 @@ create policy buat_lama on susulan for insert with check (dalam_lingkup(kode_kab
     and (peran_sesi() = 'verifikator') and ((sebab = 'gagal')
       or ((sebab = any (array['hidup', 'dipulihkan', 'dikabulkan', 'ulang'])) and (not tambahan))));
 create policy buat_sistem on susulan for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+create policy buat_temuan on susulan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['kepala_opd', 'verifikator'])) and diakui_sesi()
+      and (current_setting('app.bayar_ulang', true) = 'ya') and (sebab = any (array['gagal', 'ulang', 'ditahan'])));
 grant insert, select on susulan to setara_nasional, setara_pekerja, setara_petugas;
 
 create table susulan_keluar (
@@ -6914,6 +6929,7 @@ create table pembayaran_kiriman (
   sidik uuid not null,
   jumlah integer not null,
   kode_kabkota text not null,
+  pencatat_id uuid,
   primary key (kiriman_id, kode_kabkota),
   check (jumlah > 0)
 );

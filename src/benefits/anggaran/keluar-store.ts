@@ -69,5 +69,7 @@ export function findFailure(
   const { keadaan, kata_pengirim } = report
   // a transfer that nobody has withdrawn lies in the payee's account
   const isUncollected = lewat === 'tunai' && keadaan === 'tidak_transaksi'
-  return FAILED.includes(keadaan) || isUncollected || REFUSED.test(kata_pengirim ?? '') ? report : undefined
+  return report.isDenied || FAILED.includes(keadaan) || isUncollected || REFUSED.test(kata_pengirim ?? '')
+    ? report
+    : undefined
 }

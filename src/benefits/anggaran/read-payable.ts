@@ -159,7 +159,7 @@ async function findPaid(
   const { rows } = await withScope(act, SCOPE.reconciliation, () =>
     sql<{ id: string }>`select coalesce(individu_id, keluarga_id) as id from pembayaran
       where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode}
-      group by 1 having bool_and(keadaan = 'dibayar')`.execute(act.tx),
+      group by 1 having bool_and(keadaan = 'dibayar' and bulan_disangkal is null)`.execute(act.tx),
   )
   return new Set(rows.map(({ id }) => id))
 }

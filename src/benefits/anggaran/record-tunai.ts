@@ -120,7 +120,9 @@ function describeTick(one: Payable, said: Said, { tanggal_serah: tanggal }: Sent
     jumlah: said.hasil_tunai === 'diserahkan' ? (wrong?.jumlah ?? sumToTick(one)) : null,
     tanggal,
     collector: said.nama_pengambil ? { nama: said.nama_pengambil.trim() } : findGuardian(one),
-    kept: line.reports.flatMap(({ of }) => (of.keadaan === 'dibayar' && of !== wrong ? of.ids : [])),
+    kept: line.reports.flatMap(({ of }) =>
+      (of.keadaan === 'dibayar' || of.isDenied) && of !== wrong ? of.ids : [],
+    ),
     isCorrection: wrong !== undefined,
   }
 }

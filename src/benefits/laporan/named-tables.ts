@@ -105,7 +105,7 @@ function recipientCells(line: AccountLine, numbers: FileNumbers): Cell[] {
     ...(line.shown === 'named' && payeeOf(line) === null ? [say('lpj.baris_wakil')] : []),
   ]
   return [
-    say(`lpj.keadaan.${line.state}`),
+    say(line.isInDispute && line.state === 'dibayar' ? 'lpj.dibantah' : `lpj.keadaan.${line.state}`),
     ...AMOUNTS.map((name) => amountCell(line, isUnknown(name) ? null : line[name])),
     line.findings.map(({ jenis }) => tellKind(line, jenis)).join('; '),
     // with its day and row, her name could be found in the sender's file

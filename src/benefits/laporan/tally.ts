@@ -1,5 +1,12 @@
 import type { Period } from '../pembayaran/reconcile/book.ts'
-import type { Finding, FindingKind, Resolution } from '../pembayaran/reconcile/line.ts'
+import {
+  COMPLAINTS,
+  type Finding,
+  type FindingKind,
+  isAmong,
+  reopensPeriod,
+  type Resolution,
+} from '../pembayaran/reconcile/line.ts'
 import { addAmounts, createTotals, type Totals } from '../pembayaran/reconcile/totals.ts'
 import type { Run } from '../pembayaran/reconcile/walk-lines.ts'
 import { Checks } from './checks.ts'
@@ -84,10 +91,12 @@ function addLine(tally: Tally, round: Round, line: AccountLine, mayName: boolean
   tally.villages.set(place, village)
   addAmounts(village, line)
   round.hasFindings ||= line.findings.length > 0
+  if (reopensPeriod({ findings: [...line.findings, ...line.counted], outstanding: line.outstanding }))
+    round.period = { ...round.period, closed: null }
   // an officer's words may name somebody
   const isTold = mayName && place !== 'sealed'
   for (const finding of line.findings)
-    addFinding(tally.findings, finding, isTold && finding.owner !== 'kepala_opd', line.hidesAmounts)
+    addFinding(tally.findings, finding, isTold && !isAmong(COMPLAINTS, finding.jenis), line.hidesAmounts)
   // the amount would lead to the line of who complained
   for (const finding of line.counted) addFinding(tally.findings, { ...finding, jumlah: null }, false)
 }

@@ -7,6 +7,7 @@ import type { Finding, Line } from '../pembayaran/reconcile/line.ts'
 import { isInOutsideSums } from '../pembayaran/reconcile/recount.ts'
 import { type Run, selectVisible, walkLines } from '../pembayaran/reconcile/walk-lines.ts'
 import type { Laporan } from './laporan.ts'
+import { reconcile } from '../pembayaran/reconcile/reconcile.ts'
 
 /** A line that counts in the reader's sums. Its `findings` are those that the reader may know of it. */
 export interface AccountLine extends Line {
@@ -17,6 +18,8 @@ export interface AccountLine extends Line {
   shown: 'named' | 'sealed' | 'gone' | 'nobody'
   /** Recipients' complaints that this reader may only count. */
   counted: readonly Finding[]
+  /** Some recipient disputes a payment of its period. Every line says so, since the reader must not learn which. */
+  isInDispute?: boolean
 }
 
 export function openPeriod(run: Run, { scheme }: Laporan, periode: string): Promise<Book> {
@@ -25,22 +28,36 @@ export function openPeriod(run: Run, { scheme }: Laporan, periode: string): Prom
 
 /** The lines of a period in batches, as `countPeriods` sums them for this reader. */
 export async function* walkAccount(run: Run, laporan: Laporan, book: Book): AsyncGenerator<AccountLine[]> {
+  const isInDispute = book.complaints.size > 0 && (await run((act) => hasDispute(act, laporan, book)))
   for await (const batch of walkLines(run, book)) {
     // in the order of all holders, so that no batch's end shows how many lines were left out
     const sorted = batch.toSorted(
       (a, b) => Number(a.holder_id > b.holder_id) - Number(a.holder_id < b.holder_id),
     )
     const lines = sorted.flatMap((line) => selectLine(laporan, line))
+    for (const line of lines) line.isInDispute = isInDispute
     const isPlaced = lines.every((line) => line.kode_desa !== null || line.shown !== 'named')
     yield isPlaced ? lines : await run((act) => addVillages(act, laporan, lines))
   }
+}
+
+async function hasDispute(act: Act, laporan: Laporan, book: Book): Promise<boolean> {
+  return (await reconcile(act, book, [...book.complaints.keys()]))
+    .flatMap((line) => selectLine(laporan, line))
+    .flatMap(({ counted }) => counted)
+    .some(
+      ({ jenis, putusan, isDenied }) => jenis === 'tidak_sampai' && putusan?.hasil !== 'sesuai' && !isDenied,
+    )
 }
 
 function selectLine({ actor, scheme }: Laporan, line: Line): AccountLine[] {
   const [visible] = selectVisible(actor, scheme, [line])
   if (!visible)
     return isInOutsideSums(scheme, line) ? [{ ...line, shown: 'gone', findings: [], counted: [] }] : []
-  const counted = seesProtected(actor) ? line.findings.filter((one) => !visible.findings.includes(one)) : []
+  const isCounted = ({ jenis }: Finding): boolean =>
+    seesProtected(actor) ||
+    (jenis === 'tidak_sampai' && (actor.peran === 'auditor' || !scheme.anggaran?.kode_desa))
+  const counted = line.findings.filter((one) => !visible.findings.includes(one) && isCounted(one))
   if (line.source === 'lepas' && line.individu_id === null) return [{ ...visible, shown: 'nobody', counted }]
   const isMasked = line.segel > 1 && actor.peran !== 'kepala_opd'
   return [{ ...visible, shown: isMasked ? 'sealed' : 'named', counted }]

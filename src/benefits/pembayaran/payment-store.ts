@@ -23,6 +23,8 @@ export interface Payment extends Pick<PaymentRow, Said> {
   keluarga_id: string | null
   /** How many months it is for, if it says so. */
   jumlah_bulan?: number | null
+  /** Those of its months that two officers have found not paid. */
+  denied?: string[]
   /** Its programme, if that was made by form. */
   local?: Pick<Anggaran, 'nama' | 'barang'>
 }
@@ -35,14 +37,15 @@ export async function findPayments(
 ): Promise<Payment[]> {
   const news = sql`program, periode, keadaan, kata_pengirim, tanggal, jumlah, individu_id, keluarga_id`
   const { rows: stored } = await sql<Stored>`
-    select ${news}, lewat, max(jatuh_tempo) as jatuh_tempo, max(jumlah_bulan) as jumlah_bulan,
+    select ${news}, lewat, max(jatuh_tempo) as jatuh_tempo, max(jumlah_bulan) as jumlah_bulan, max(bulan_disangkal) as denied,
       ulangan, kata_pengirim_enc, min(pembayaran_id::text) as pembayaran_id from (
-      select ${news}, ulangan, jatuh_tempo, jumlah_bulan, waktu, pembayaran_id, kata_pengirim_enc,
+      select ${news}, ulangan, jatuh_tempo, jumlah_bulan, bulan_disangkal, waktu, pembayaran_id, kata_pengirim_enc,
         coalesce(lewat, min(lewat) over (partition by ${news}, ulangan)) as lewat
       from pembayaran
       where kode_kabkota = ${kode_kabkota} and (periode >= ${since} or to_char(tanggal, 'YYYY-MM') >= ${since})
         and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))) p
     group by ${news}, lewat, ulangan, kata_pengirim_enc
+    having coalesce(max(cardinality(bulan_disangkal)), 0) < coalesce(max(jumlah_bulan), 1)
     order by tanggal desc, min(waktu) desc, min(pembayaran_id::text)`.execute(tx)
   const rows = joinSame(openTexts({ keystore }, 'pembayaran', stored))
   const codes = rows.flatMap(({ program }) => (regencyOfCode(program) ? program : []))
@@ -65,6 +68,7 @@ function joinSame(rows: readonly Stored[]): Payment[] {
     ulangan,
     jatuh_tempo,
     jumlah_bulan,
+    denied,
     ...news
   } of rows) {
     const key = JSON.stringify([news, ulangan])
@@ -73,6 +77,7 @@ function joinSame(rows: readonly Stored[]): Payment[] {
     joined.delete(key)
     joined.set(key, {
       ...news,
+      ...(denied && { denied }),
       jatuh_tempo: newer?.jatuh_tempo ?? jatuh_tempo,
       jumlah_bulan: newer?.jumlah_bulan ?? jumlah_bulan ?? null,
     })

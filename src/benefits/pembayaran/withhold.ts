@@ -34,6 +34,7 @@ import { FOR_PEOPLE } from '../program/load-programs.ts'
 import { findGuardians } from '../../core/kepesertaan/payee/guardians.ts'
 import { isForPupils } from './payees/pupils.ts'
 import { listPeriod } from '../penetapan/owed/owed-months.ts'
+import { holdReported } from './susulan/hold-reported.ts'
 
 /** A place that a list does not pay. `isCarried`: an earlier download has, so it stops with the next month. */
 export interface Withheld {
@@ -50,6 +51,7 @@ type UnpayablePlace = Entry & { cause: Unpayable }
 export async function withhold(act: Act, part: Part, doubts: Doubts): Promise<Map<string, Withheld>> {
   await lockOrders(act, part)
   await oweUnsent(act, part)
+  await holdReported(act, part)
   const owed = await findOwed(act, part)
   const withheld = new Map(owed.map((place) => [holderIn(part, place), { isCarried: false }]))
   const { places, history } = await findUnpayablePlaces(act, part, doubts)
@@ -113,7 +115,9 @@ export async function findResumed(act: Act, part: Part): Promise<string[]> {
   if (before === monthOf(part.periode)) return []
   const { rows } = await sql<Pick<Entry, 'tempat_id'>>`
     select tempat_id from penahanan
-    where kode_kabkota = ${part.kode_kabkota} and program = ${part.program} and periode = ${before} and hasil <> 'tetap'`.execute(
+    where kode_kabkota = ${part.kode_kabkota} and program = ${part.program} and periode = ${before} and hasil <> 'tetap'
+    union select tempat_id from susulan
+    where kode_kabkota = ${part.kode_kabkota} and program = ${part.program} and periode = ${before} and sebab = 'ditahan'`.execute(
     act.tx,
   )
   return (await findNewest(act, part, rows)).map((place) => holderIn(part, place))

@@ -6,6 +6,7 @@ import { uuid7 } from '../../platform/lib/uuid.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { startOf } from './rows/month.ts'
+import { enqueueRecount } from '../../core/kepesertaan/enqueue-recount.ts'
 
 /** The scorecard's questions, in their order: did the aid arrive, in full, on time, and could it be used? */
 export const QUESTIONS = ['sampai', 'utuh', 'tepat_waktu', 'berguna'] as const
@@ -46,10 +47,12 @@ export async function recordPenilaian(act: Act, perkara: PerkaraRow, said: Penil
     program,
     perkara_id,
     kanal,
+    boleh_dialihkan: true,
     kode_desa,
     kode_kabkota,
   }
   await insertRows(act.tx, 'penilaian', [{ ...row, ...whose, ...answers }])
+  if (!answers.sampai) await enqueueRecount(act, kode_kabkota, 'aduan')
   await recordAudit(act, {
     jenis: 'penilaian.record',
     kode_kabkota,

@@ -38,6 +38,8 @@ export const SCOPE = {
   reversedReports: { 'app.dibatalkan': 'ya' },
   /** A correction or reversal reaches protected people's reports too. The role stays, because it says whose may be changed. */
   correctReports: { 'app.dibatalkan': 'ya', 'app.segel': '2' },
+  /** Allows owing what two officers have found not paid. */
+  payAgain: { 'app.bayar_ulang': 'ya' },
   /** Every report and reversal, to tell new from known and to sign it. Only what the sender may know may reach the answer. */
   allReports: { ...ALL_CASES, 'app.dibatalkan': 'ya' },
   /** Whoever reads a decile may know whether it still waits for a second person. */

@@ -147,6 +147,7 @@ export function sessionSettings(actor: Actor): Readonly<Record<`app.${string}`, 
     'app.pendamping': pendamping,
     // the policies hide from a release without the ledger what it would misread
     'app.susulan': 'ya',
+    'app.kabar_aduan': 'ya',
     'app.kabar_anggaran': 'ya',
     'app.utang_ubahan': 'ya',
     ...(actor.isUnconfirmed && { 'app.belum_diakui': 'ya' }),

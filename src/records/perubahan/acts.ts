@@ -4,9 +4,11 @@ import { FACT_BRANCHES } from './branch.ts'
 import { isFakta } from './kolom.ts'
 import { perubahan } from './steps.ts'
 import { admitChosen, WHO } from './subject.ts'
+import { awaitsFindingSql } from './awaits-finding.ts'
 
 /** The Dinas Sosial tells whom it has asked, or answers without a change in the register. An answer can be appealed. */
 export const tracePerubahan = defineAct(perubahan, 'tracePerubahan', {
+  noTask: awaitsFindingSql,
   correction: 'takeBack',
   ke: { ditelusuri: { kata: Kata }, dijawab: { kata: Kata } },
   fields: WHO,

@@ -36,6 +36,8 @@ export const MATTER = Type.Object({
   siapa: Line,
   /** The criteria that they say are true of their family. */
   keadaan: Type.Optional(Type.Array(Type.Enum([...KRITERIA_262]))),
+  /** The programme under which her page had the form. */
+  program: Line,
   nik: Line,
   telepon: Line,
 })
@@ -52,6 +54,8 @@ export interface Wish extends Matter {
   benar: string
   /** What shows it; may be ''. */
   bukti: string
+  /** It also asks for secrecy or a chosen name. */
+  hasWish?: true
 }
 
 /** Encrypts the words with the key of the case, which must be open. */
@@ -98,15 +102,16 @@ export async function openWish(act: Act, perkara_id: string): Promise<OpenedWish
   }
 }
 
-/** Stores what the register says now, for the person's page. */
+/** Stores what the register says now, or else an answer, for the person's page. */
 export async function saveResult(
   act: Act,
   { perkara_id, kode_kabkota }: { perkara_id: string; kode_kabkota: string },
   hasil: string,
+  isReadBack = true,
 ): Promise<void> {
   const key = await getSubjectKey(act, perkara_id)
   const hasil_enc = act.keystore.encryptField(key, cell(perkara_id, 'hasil_enc'), hasil)
-  await sql`update perubahan set hasil_enc = ${hasil_enc}, dibaca_kembali = true
+  await sql`update perubahan set hasil_enc = ${hasil_enc}, dibaca_kembali = ${isReadBack}
     where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
 }
 

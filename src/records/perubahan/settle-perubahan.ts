@@ -19,6 +19,7 @@ import { findWish, PROTECTION_FIELDS } from '../../core/perkara/protection/prote
 import { requireOffered } from '../individu/protection/offer-protection.ts'
 import { storeAsked } from './store-asked.ts'
 import type { ProtectionWish } from '../../core/form/protection-question.ts'
+import { awaitsFindingSql } from './awaits-finding.ts'
 
 /** How the officer made sure, and what is stored. Without `nilai` it is what the person asked for. */
 const CHANGE = {
@@ -60,6 +61,7 @@ export const settlePerubahan = defineAct(perubahan, 'settlePerubahan', {
  * confirms before the person hears of it. What is no single fact is changed by its own act first: problem perubahan.belum_berubah.
  */
 export const checkPerubahan = defineAct(perubahan, 'checkPerubahan', {
+  noTask: awaitsFindingSql,
   correction: ({ ke }) => (ke === 'diubah' ? { by: 'correctIndividu' } : 'takeBack'),
   ke: {
     diubah: { ...CHANGE, ...PROTECTION_FIELDS },

@@ -17,11 +17,12 @@ import { isFakta, KOLOM_PERUBAHAN, type KolomPerubahan, readNilai } from './kolo
 import { perubahan } from './steps.ts'
 import { noteWish, PROTECTION_FIELDS } from '../../core/perkara/protection/protection-wish.ts'
 import { recordCatatan } from '../../core/perkara/catatan.ts'
-import { isSecret } from '../../core/form/protection-question.ts'
+import { hasWish, isSecret } from '../../core/form/protection-question.ts'
 import type { Need } from '../../core/form/need-question.ts'
 import { type NewEntry, recordNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { withholdCase } from '../../core/kabar/withheld.ts'
 import { readPhoneNumber } from '../../platform/lib/fields/phone-number.ts'
+import { enqueueRecount } from '../../core/kepesertaan/enqueue-recount.ts'
 
 const Text = CitizenText(Type.String({ maxLength: 2000 }))
 /** What is wrong, what is right, what shows it. Only the first is needed: nothing right means that nothing should stand there. */
@@ -61,10 +62,22 @@ export const submitPerubahan = defineAct(perubahan, 'submitPerubahan', {
       const { salah = '', benar = '', bukti = '', kolom, nama_lengkap, tanggal_lahir, rincian } = input
       return {
         ...{ perkara_id, kolom, kode_kabkota },
-        isi_enc: sealWish(act, perkara_id, { ...rincian, nama_lengkap, tanggal_lahir, salah, benar, bukti }),
+        isi_enc: sealWish(act, perkara_id, {
+          ...rincian,
+          nama_lengkap,
+          tanggal_lahir,
+          salah,
+          benar,
+          bukti,
+          ...(hasWish(input) && { hasWish: true }),
+        }),
       }
     })
     await insertRows(act.tx, 'perubahan', rows)
+    // that job finds the reported payment which the case disputes
+    for (const { perkara, input } of cases)
+      if (input.kolom === 'pembayaran' || input.rincian?.program)
+        await enqueueRecount(act, perkara.kode_kabkota, 'aduan')
     const wishes = cases.flatMap(({ perkara, input }) => noteWish(perkara, input))
     if (wishes.length > 0) await recordCatatan(act, perubahan, wishes)
     await handTiket(act, cases.map(tiketOf))

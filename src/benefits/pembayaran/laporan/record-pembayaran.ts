@@ -45,6 +45,11 @@ export const FILE_RESULT = {
         'Paid rows that another cell or a note contradicts. They count as paid, and officers check them.',
     }),
   ),
+  peringatan_laporan: Type.Optional(
+    Type.String({
+      description: 'What becomes of rows that came before their list, or that no list has ordered.',
+    }),
+  ),
   daftar_temuan: Type.Optional(FileFindings),
   ...WRONG_ROWS,
   ...RINCIAN,
@@ -122,7 +127,9 @@ function countKnown({ summary, dicatat, unknown, misnamed }: StoredFile): number
 
 function handResult(stored: StoredFile): Static<TObject<typeof FILE_RESULT>> {
   const { diralat, dibatalkan, findings, wrong, account, summary } = stored
+  const warnings = listWarnings(stored)
   return {
+    ...(warnings.length > 0 && { peringatan_laporan: warnings.join(' ') }),
     ...(diralat > 0 && { baris_diralat: diralat }),
     ...(dibatalkan > 0 && { sudah_dibatalkan: dibatalkan }),
     ...(summary.doubted.length > 0 && { baris_diragukan: summary.doubted.map(({ baris }) => baris) }),
@@ -130,6 +137,11 @@ function handResult(stored: StoredFile): Static<TObject<typeof FILE_RESULT>> {
     ...handWrong(wrong),
     ...handAccount(account),
   }
+}
+
+function listWarnings({ early, findings }: StoredFile): string[] {
+  const isUnordered = findings.some(({ jenis }) => jenis === 'tanpa_perintah')
+  return [...(early ? [early] : []), ...(isUnordered ? [say('lihat_laporan.tanpa_perintah')] : [])]
 }
 
 function fileOf(input: Input): SentFile {
@@ -194,6 +206,7 @@ function formatTrial(tried: StoredFile, programs: Programs): Section[] {
     tak_ada: unknown.length,
   }
   const sentences = [
+    ...listWarnings(tried),
     dibatalkan > 0 && say('lihat_laporan.tetap_batal', { jumlah: dibatalkan }),
     unknown.length > 0 &&
       say('lihat_laporan.tanpa_orang', {

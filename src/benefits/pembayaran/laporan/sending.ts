@@ -77,7 +77,7 @@ export async function signSending(act: Act, { kiriman_id, berkas_id, touched }: 
     await insertGuarded(
       act,
       'pembayaran_kiriman',
-      rows.map((row) => ({ ...row, berkas_id, kode_kabkota })),
+      rows.map((row) => ({ ...row, berkas_id, pencatat_id: act.actor.petugas_id, kode_kabkota })),
     )
   }
 }

@@ -36,6 +36,7 @@ import { addTouched, createSending, type Sending, signSending } from './sending.
 import { type Outcome, storeReports } from './store-reports.ts'
 import { type FileFindings, sumFindings } from './sum-findings.ts'
 import { UNMASKERS, unmaskRows } from './unmask-rows.ts'
+import { findEarlyWarning } from './find-early.ts'
 
 export interface SentFile extends Answered {
   berkas_id: string
@@ -63,6 +64,8 @@ export interface StoredFile
     Omit<Tally, 'named' | 'differing'> {
   misnamed: RowPlace[]
   findings: FileFindings
+  /** From `findEarlyWarning`. */
+  early: string | null
   /** What only the rows and the register could ask. */
   questions: TableQuestion[]
 }
@@ -122,6 +125,7 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
     ...read,
     ...counts,
     misnamed: named.filter(({ otherName }) => otherName !== null),
+    early: await findEarlyWarning(act, sending),
     findings: await sumFindings(act, sending, read.summary.count),
     questions: [...read.questions, ...askCorrection(differing, answers), ...askNames(named, answers)],
   }
@@ -208,7 +212,7 @@ function countRival(row: PaymentRow, { rival: [old] }: Outcome, { sending, tally
 async function recordFile(
   act: Act,
   { berkas_id, nama_berkas }: SentFile,
-  { summary, unknown, unknownPaid, dicatat, diralat }: Omit<StoredFile, 'misnamed' | 'findings'>,
+  { summary, unknown, unknownPaid, dicatat, diralat }: Omit<StoredFile, 'misnamed' | 'findings' | 'early'>,
 ): Promise<void> {
   const { petugas_id, mitra, peran, kabkota } = act.actor
   const kode_kabkota = kabkota === '*' ? NASIONAL : kabkota.slice(0, 4)

@@ -1,11 +1,11 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { byIdsSql, uuidArray } from '../../../platform/db/statements/by-ids.ts'
-import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
-import { addPeriode, readPeriode } from '../../../core/periode/wib.ts'
+import { addPeriode } from '../../../core/periode/wib.ts'
 import { MONTHS_IN } from '../../penetapan/owed/owed-months.ts'
 import type { KodeKeadaan } from '../keadaan.ts'
 import { openRemark, openTexts } from '../../../core/kepesertaan/payment-texts.ts'
+import { divideReports, type Reporting } from './divide-reports.ts'
 
 /** One thing that a programme said about a family or person. News that was sent again with more columns is one. */
 export interface StoredReport {
@@ -31,6 +31,15 @@ export interface StoredReport {
   /** Of a failure: what the head has said. Null: it is older than the ledger. */
   putusan: 'menunggu' | 'terutang' | 'dibayar' | null
   diputus_pada?: Date | null
+  /** Missing or false: a release without orders stored it. */
+  needsOrder?: boolean
+  /** The months that two officers have found paid without an order, and those that they have found not paid. */
+  accepted?: string[] | null
+  denied?: string[] | null
+  /** Set by `selectReports` on a payment that was denied for the period. Its `keadaan` is then `lain`. */
+  isDenied?: true
+  /** By month, the rupiah of a sum for several periods. Missing: it is divided evenly. */
+  parts?: ReadonlyMap<string, number>
 }
 
 type Row = StoredReport & {
@@ -42,22 +51,27 @@ type Row = StoredReport & {
 
 /** By holder: at least the reports that touch these months, in the order of the events. */
 export async function readReports(
-  { tx, keystore }: Pick<Act, 'tx' | 'keystore'>,
-  { kode_kabkota, program }: Omit<Cut, 'periode'>,
+  act: Act,
+  scheme: Reporting,
   ids: readonly string[],
   months: readonly string[],
 ): Promise<Map<string, StoredReport[]>> {
+  const { tx, keystore } = act
+  const { kode_kabkota, program } = scheme
   const sorted = months.toSorted()
   const [first, last] = [sorted[0], sorted.at(-1)]
   if (ids.length === 0 || first === undefined) return new Map()
+  const before = Array.from({ length: MONTHS_IN.tahun - 1 }, (_, back) => addPeriode(first, -back - 1))
   const of = (column: string): unknown => byIdsSql('pembayaran', column, uuidArray(ids), kode_kabkota)
   const { rows } = await sql<Row>`
     select pembayaran_id, coalesce(individu_id, keluarga_id) as pemilik_id, disebut_id, periode, jumlah_bulan as months,
       keadaan, kata_pengirim, jumlah, tanggal, waktu, berkas_id, baris, ulangan, lewat, ditandai, putusan_susulan as putusan,
-      diputus_pada, kata_pengirim_enc
+      diputus_pada, kata_pengirim_enc, perlu_perintah as "needsOrder", bulan_diakui as accepted, bulan_disangkal as denied
     from (${of('keluarga_id')} union all ${of('individu_id')}) b
-    where program = ${program} and periode between ${addPeriode(first, 1 - MONTHS_IN.tahun)} and ${last}
-      and (periode >= ${first} or jumlah_bulan > 1 or keadaan <> 'dibayar')`.execute(tx)
+    where program = ${program} and periode between ${before.at(-1)} and ${last}
+      and (periode >= ${first} or jumlah_bulan > array_position(${before}::text[], periode) or keadaan <> 'dibayar')`.execute(
+    tx,
+  )
   for (const row of openTexts({ keystore }, 'pembayaran', rows)) {
     row.ids = [row.pembayaran_id]
     if (row.keadaan === 'dibayar' && row.kata_pengirim_enc)
@@ -66,6 +80,7 @@ export async function readReports(
   const reports = new Map<string, StoredReport[]>()
   for (const [id, own] of Map.groupBy(rows, ({ pemilik_id }) => pemilik_id))
     reports.set(id, own.length === 1 ? own : groupSame(own).flatMap(joinRows).toSorted(byTime))
+  await divideReports(act, scheme, [...reports.values()].flat())
   return reports
 }
 
@@ -115,12 +130,13 @@ export function byTime(a: Timed, b: Timed): number {
 
 const IN_TURN: readonly KodeKeadaan[] = ['dibayar', 'dikembalikan', 'gagal_omspan']
 
-/** One month's part of an amount for so many months, rounded so that the months add up to it. */
-export function shareOf(amount: number, months: number, periode: string): number {
-  if (amount % months === 0) return amount / months
-  const { tahun, bulan } = readPeriode(periode)
-  const before = (tahun * MONTHS_IN.tahun + bulan - 1) % months
-  return Math.round((amount * (before + 1)) / months) - Math.round((amount * before) / months)
+/** Whether two officers' answer about these months of a report holds for this one. Without a number of months, it has one period. */
+export function isAnswered(
+  { months }: StoredReport,
+  answered: readonly string[] | null | undefined,
+  month: string,
+): boolean {
+  return answered?.some((one) => months === null || one === month) ?? false
 }
 
 /** Two officers had called this failure paid in another way before that payment was stored. */

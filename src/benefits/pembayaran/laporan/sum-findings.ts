@@ -72,8 +72,8 @@ export async function refreshTouched(act: Act, touched: Touched): Promise<void> 
 function listTold({ mitra }: Actor): readonly FindingKind[] {
   if (!mitra) return FINDING_KINDS.filter((jenis) => !isAmong(COMPLAINTS, jenis))
   return mitra.kolom.includes('bantuan')
-    ? ['tanpa_hak', 'dua_kali', 'lebih', 'kurang']
-    : ['tanpa_hak', 'dua_kali']
+    ? ['tanpa_hak', 'tanpa_perintah', 'dua_kali', 'lebih', 'kurang']
+    : ['tanpa_hak', 'tanpa_perintah', 'dua_kali']
 }
 
 /** The lines of the holders of the file's rows. */

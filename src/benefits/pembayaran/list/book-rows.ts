@@ -2,7 +2,7 @@ import { FAILED, KEADAAN } from '../keadaan.ts'
 import type { LedgerRow } from '../passbook.ts'
 import type { Payment } from '../payment-store.ts'
 import { listRowMonths } from './row-months.ts'
-import { shareOf } from '../laporan/stored-reports.ts'
+import { divideSums, type Rate, shareOf } from '../laporan/divide-sum.ts'
 import { listMonthsFrom } from '../../penetapan/owed/owed-months.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 
@@ -23,10 +23,13 @@ export function listBookRows(ledger: readonly LedgerRow[], payments: readonly Pa
     for (const months of Map.groupBy(free, (month, at) => all.indexOf(month) - at).values())
       periods.push({ program: payment.program, months, owed: null })
   }
+  const parts = dividePayments(periods, payments)
   return periods
     .map(({ settled, ...row }) => {
-      const news = payments.filter((one) => monthsOf(one).some((month) => row.months.includes(month)))
-      return { ...row, news, ...(settled ?? sumReports(row, news)) }
+      const news = payments.filter((one) =>
+        monthsOf(one).some((month) => row.months.includes(month) && !one.denied?.includes(month)),
+      )
+      return { ...row, news, ...(settled ?? sumReports(row, news, parts)) }
     })
     .toSorted((a, b) => String(b.months[0]).localeCompare(String(a.months[0])))
 }
@@ -35,12 +38,38 @@ function monthsOf({ program, periode, jumlah_bulan = null }: Payment): string[] 
   return listRowMonths({ program, periode, jumlah_bulan }).toSorted()
 }
 
-function sumReports({ months, owed }: LedgerRow, news: readonly Payment[]): Settled {
+type Parts = Map<Payment, ReadonlyMap<string, number>>
+
+/** By month, the rupiah of each sum for several rows. */
+function dividePayments(rows: readonly LedgerRow[], payments: readonly Payment[]): Parts {
+  const spans = Map.groupBy(payments.toReversed(), (one) => `${one.periode} ${one.jumlah_bulan}`)
+  return new Map([...spans.values()].flatMap((same) => [...divideSums(same, listRates(rows, same))]))
+}
+
+/** Months whose amount the book doesn't have share what the others leave. */
+function listRates(rows: readonly LedgerRow[], same: readonly Payment[]): Rate[] {
+  const first = same.find(({ keadaan }) => keadaan === 'dibayar')
+  if (!first?.jumlah) return []
+  const spanned = listMonthsFrom(first.periode, first.jumlah_bulan ?? 1)
+  const owed = spanned.map((month) => {
+    const row = rows.find(({ months }) => months.includes(month))
+    return row?.owed ? shareOf(row.owed, row.months.length, month) : null
+  })
+  const rest = Math.max(first.jumlah - sumBy(owed, (one) => one ?? 0), 0)
+  const unknown = owed.filter((one) => one === null).length
+  if (unknown === spanned.length) return []
+  return spanned.map((month, at) => ({ months: [month], rupiah: owed[at] ?? shareOf(rest, unknown, month) }))
+}
+
+function sumReports({ months, owed }: LedgerRow, news: readonly Payment[], parts: Parts): Settled {
   let net = 0
-  for (const { keadaan, jumlah, periode, jumlah_bulan } of news.toReversed()) {
+  for (const payment of news.toReversed()) {
+    const { keadaan, jumlah, periode, jumlah_bulan } = payment
     const spanned = listMonthsFrom(periode, jumlah_bulan ?? 1)
     const inside = spanned.filter((month) => months.includes(month))
-    const share = jumlah ? sumBy(inside, (month) => shareOf(jumlah, spanned.length, month)) : null
+    const share = jumlah
+      ? sumBy(inside, (month) => parts.get(payment)?.get(month) ?? shareOf(jumlah, spanned.length, month))
+      : null
     if (keadaan === 'dibayar') net += share ?? Infinity
     else if (FAILED.includes(keadaan)) net = share === null ? 0 : Math.max(net - share, 0)
   }

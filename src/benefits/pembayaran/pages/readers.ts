@@ -13,13 +13,14 @@ import { officeActsOf } from '../../../core/perkara/office/declared.ts'
 import { KodeKabkota } from '../../../core/perkara/fields.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
 
-/** Who reads findings by name. The others read how many there are, and an auditor the names in the year's account. */
+/** Who reads findings by name. The others read how many there are. */
 export const NAME_READERS: readonly string[] = [
   ...NEIGHBOURS,
   'verifikator',
   'kepala_opd',
   'pusdatin',
   'pengawas',
+  'auditor',
 ]
 
 /** The regencies whose sums a page shows. */

@@ -26,13 +26,20 @@ export const aboutFinding: LookAbout = async (act, typed) => {
   const found = temuan_id ? await findMeantFinding(act, meant, jenis, temuan_id) : undefined
   const isReopened = temuan_id ? Boolean(found?.finding.putusan) : typed['jawaban_temuan'] === 'dibuka'
   const mayWriteOff = temuan_id && meant.scheme.anggaran && isAmong(SHORTFALLS, jenis)
-  const answers = isReopened ? ['dibuka'] : ['sesuai', 'dibawa', ...(mayWriteOff ? ['gugur'] : [])]
+  const mayPayAgain = jenis === 'tidak_sampai' && found?.line.source === 'ledger'
+  const usual = ['sesuai', 'dibawa', ...(mayWriteOff ? ['gugur'] : []), ...(mayPayAgain ? ['ulang'] : [])]
+  const open = jenis === 'tanpa_perintah' ? ['sesuai', 'ulang'] : usual
+  const answers = isReopened ? ['dibuka'] : open
+  const textOf = (value: string): string =>
+    value === 'sesuai' && jenis === 'tanpa_perintah'
+      ? say('buku.memang_dibayar')
+      : say([`jawaban_temuan.${value}`])
   const whom = temuan_id ? await tellOne(act, jenis, found) : tellAll(meant, jenis, isReopened)
   const about = describe(meant, [[say('jenis_temuan'), say(`jenis_temuan.${jenis}`)], ...whom])
   return {
     ...about,
     chosen: { ...about.chosen, jenis_temuan: jenis, temuan_id },
-    choices: { jawaban_temuan: answers.map((value) => ({ value, text: say(`jawaban_temuan.${value}`) })) },
+    choices: { jawaban_temuan: answers.map((value) => ({ value, text: textOf(value) })) },
   }
 }
 
@@ -71,15 +78,21 @@ async function findMeantFinding(
 
 async function tellOne(act: Act, jenis: FindingKind, found: Listed | undefined): Promise<Cell[][]> {
   const [told] = found ? await tellFindings(act, [found]) : []
-  if (!told) return [[say('nama'), say(mayList(act, jenis) ? 'buku.tak_terdaftar' : 'buku.dirahasiakan')]]
+  if (!told)
+    return [[say('nama'), say(isAmong(COMPLAINTS, jenis) ? 'buku.dirahasiakan' : 'buku.tak_terdaftar')]]
   const { jumlah, putusan } = told.finding
-  const rows = [
+  const cases = told.finding.complaints?.filter(({ isCase }) => isCase) ?? []
+  const rows: Cell[][] = [
     [say('nama'), told.nama],
     [say('desa'), told.desa],
     [say('buku.hak'), told.owed],
     [say('buku.dibayar'), told.paid],
     [say('buku.nilai_temuan'), jumlah === null ? say('buku.tidak_diketahui') : formatRupiah(jumlah)],
     [say('buku.laporan'), told.reports],
+    ...cases.map(({ perkara_id }) => [
+      say('lihat_perubahan.kata_orangnya'),
+      { text: say('buku.baca_aduan'), href: `/petugas/kasus/${perkara_id}` },
+    ]),
     [say('buku.jawaban_lalu'), putusan ? say([`jawaban_temuan.${putusan.hasil}`]) : ''],
     [say('buku.perhatian'), isAmong(COMPLAINTS, jenis) ? say('buku.jangan_sebut') : ''],
   ]

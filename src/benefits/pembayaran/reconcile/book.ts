@@ -12,6 +12,7 @@ import { type Complaint, findComplaints } from './complaints.ts'
 import type { Resolution } from './line.ts'
 import { listPeriods, periodOf, type Scheme } from './scheme.ts'
 import { openTexts } from '../../../core/kepesertaan/payment-texts.ts'
+import { findRecorders, type Recorder } from './recorders.ts'
 
 /** What holds for all lines of some periods of a programme. It is read once, and then serves any number of batches. */
 export interface Book {
@@ -24,6 +25,8 @@ export interface Book {
   resolutions: ReadonlyMap<string, readonly Resolution[]>
   /** By holder. */
   complaints: ReadonlyMap<string, readonly Complaint[]>
+  /** By `berkas_id`. Empty without a complaint. */
+  recorders: ReadonlyMap<string, Recorder>
   /** At least all who are dead. */
   doubted: ReadonlySet<string>
   /** Which of the periods' months have arrears, and whether any row counts for nobody: most have neither. */
@@ -78,6 +81,7 @@ export function openBook(act: Act, scheme: Scheme, months: Iterable<string>): Pr
       hidden,
       resolutions: Map.groupBy(resolutions, (one) => one.temuan_id ?? `${one.periode} ${one.jenis}`),
       complaints: Map.groupBy(complaints, ({ holder_id }) => holder_id),
+      recorders: complaints.length > 0 ? await findRecorders(act, scheme.kode_kabkota) : new Map(),
       ...(await findRare(act, scheme, periods)),
       moversDue: await findMovers(act, scheme, periods),
       sign: createSign(act.keystore),

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { COMPLAINTS } from './line.ts'
 
-/** A recipient's newest scorecard of a month says that the aid was cut, or did not arrive. */
+/** A recipient's case, or newest scorecard of a month, says that the aid was cut, or did not arrive. */
 export interface Complaint {
   program: string
   holder_id: string
@@ -10,10 +10,17 @@ export interface Complaint {
   /** The month that it is about: of a cut, that of the last payment before it. */
   periode: string
   waktu: Date
+  /** Its own case, or for a scorecard the case whose ticket sent it. */
+  perkara_id: string
+  isCase: boolean
+  /** Of an open case. */
+  tenggat: Date | null
+  /** False: she was promised that only the head would read it. */
+  mayPassOn: boolean
 }
 
-/** A cut is taken to be about no older payment. */
-const RECENT_DAYS = 120
+/** A complaint that names no month is taken to be about no older payment. */
+export const RECENT_DAYS = 120
 
 /** Of a regency, as the system reads them. */
 export async function findComplaints(
@@ -27,7 +34,8 @@ export async function findComplaints(
         where b.kode_kabkota = ${kode_kabkota} and b.program || '' = n.program and b.keadaan = 'dibayar'
           and (b.individu_id = n.holder_id or b.keluarga_id = n.holder_id)
           and b.tanggal between n.hari - ${RECENT_DAYS}::int and n.hari
-        order by b.tanggal desc, b.periode desc limit 1) end, n.bulan) as periode
+        order by b.tanggal desc, b.periode desc limit 1) end, n.bulan) as periode,
+      n.perkara_id, false as "isCase", null as tenggat, n.boleh_dialihkan as "mayPassOn"
     from (
       select distinct on (program, holder_id, bulan, kode_kabkota) * from (
         select *, coalesce(individu_id, keluarga_id) as holder_id, (waktu at time zone 'Asia/Jakarta')::date as hari,
@@ -35,5 +43,12 @@ export async function findComplaints(
         from penilaian where kode_kabkota = ${kode_kabkota} ${program ? sql`and program = ${program}` : sql``}) n
       order by program, holder_id, bulan, kode_kabkota, waktu desc, urutan desc) n
     where not n.sampai or not n.utuh order by n.waktu`.execute(tx)
-  return rows
+  // one officer's answer to the case ends no finding
+  const { rows: cases } = await sql<Complaint>`
+    select u.program, u.pemilik_id as holder_id, p.created_at as waktu, 'tidak_sampai' as jenis, u.periode,
+      p.perkara_id, true as "isCase", p.tenggat, true as "mayPassOn"
+    from perubahan u join perkara p on p.perkara_id = u.perkara_id and p.kode_kabkota = u.kode_kabkota
+    where u.kode_kabkota = ${kode_kabkota} and u.pemilik_id is not null and p.status <> 'ditarik'
+      ${program ? sql`and u.program = ${program}` : sql``}`.execute(tx)
+  return [...rows, ...cases]
 }

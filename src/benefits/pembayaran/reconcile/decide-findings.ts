@@ -17,6 +17,7 @@ import { recount, refreshTotals } from './recount.ts'
 import { findOwnScheme, periodOf, type Scheme } from './scheme.ts'
 import { selectVisible, walkLines } from './walk-lines.ts'
 import { lockText } from '../../../core/kepesertaan/payment-texts.ts'
+import { answerDisputes, DISPUTES, findDisputeFault } from './answer-disputes.ts'
 
 export const KodeProgram = Type.String({ pattern: '^[A-Z][A-Z0-9_]{1,23}$' })
 
@@ -44,7 +45,8 @@ interface Asked {
 
 /**
  * Two officers answer a finding, or without `temuan_id` all of one kind in a period. The answer covers what was known when the
- * first of them sent it. Only a local programme's debt can be written off (`gugur`). Problem masukan.tidak_sah.
+ * first of them sent it. Only a local programme's debt can be written off (`gugur`). `ulang` answers `tanpa_perintah` or one
+ * `tidak_sampai`: it was not paid, and is sent. Problem masukan.tidak_sah.
  */
 export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
   isFromRow: true,
@@ -58,12 +60,15 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
     periode: Periode,
     jenis_temuan: Type.Enum([...FINDING_KINDS]),
     temuan_id: Type.Optional(Uuid),
-    jawaban_temuan: Type.Enum(['sesuai', 'dibawa', 'gugur', 'dibuka']),
+    jawaban_temuan: Type.Enum(['sesuai', 'dibawa', 'gugur', 'dibuka', 'ulang']),
     keterangan_temuan: Type.String({ minLength: 10, maxLength: 500, pattern: '\\S' }),
   },
   async check(act, input) {
     const scheme = await getOwnScheme(act, input.program)
-    if (isAmong(COMPLAINTS, input.jenis_temuan) && act.actor.peran !== 'kepala_opd')
+    // a verifier finds only those about what the head has recorded
+    const isPassedOn =
+      input.jenis_temuan === 'tidak_sampai' && input.temuan_id && act.actor.peran === 'verifikator'
+    if (isAmong(COMPLAINTS, input.jenis_temuan) && act.actor.peran !== 'kepala_opd' && !isPassedOn)
       throw refuse('jenis_temuan', 'galat.temuan_warga')
     // the village's answer for all of a kind would also cover people whom it can't see
     if (act.actor.peran === 'operator_desa' && input.temuan_id === undefined)
@@ -71,13 +76,17 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
     await getSpan(act, scheme, input, act.actor)
   },
   async run(act, input, first) {
-    const { peristiwa_id: putusan_id, temuan_id = null, jenis_temuan: jenis, jawaban_temuan: hasil } = input
+    const { peristiwa_id: putusan_id, temuan_id = null, jenis_temuan: jenis, jawaban_temuan } = input
+    const hasil = jawaban_temuan === 'ulang' ? 'dibawa' : jawaban_temuan
     const scheme = await getOwnScheme(act, input.program)
     const { program, kode_kabkota } = scheme
     const { span, payee } = await getSpan(act, scheme, input, { ...act.actor, peran: 'sistem' })
     const isi = { ...span, putusan_id, program, temuan_id, jenis, hasil }
-    const meliputi = temuan_id === null && hasil !== 'dibuka' ? await listAll(act, scheme, input) : null
     const sampai = (await findUsul(act, putusan_id))?.waktu ?? act.now
+    const answered = isAmong(DISPUTES, jenis)
+      ? await answerDisputes(act, scheme, { ...input, sampai, first })
+      : null
+    const meliputi = temuan_id === null ? (answered?.join(' ') ?? (await listAll(act, scheme, input))) : null
     const by = { petugas_pertama: first?.petugas_id, petugas_id: act.actor.petugas_id }
     const reason = lockText(act, 'pembayaran_putusan', putusan_id, input.keterangan_temuan)
     const row = { ...isi, ...by, meliputi, sampai, waktu: act.now, ...reason, kode_kabkota }
@@ -90,7 +99,12 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
 })
 
 /** A reversal, a later list or time alone gives other lines the same finding, and nobody has answered for those. */
-async function listAll(act: Act, scheme: Scheme, { periode, jenis_temuan }: Asked): Promise<string> {
+async function listAll(
+  act: Act,
+  scheme: Scheme,
+  { periode, jenis_temuan, jawaban_temuan }: Asked,
+): Promise<string | null> {
+  if (jawaban_temuan === 'dibuka') return null
   const ids: string[] = []
   for await (const lines of walkLines((step) => step(act), await openBook(act, scheme, [periode])))
     for (const { jenis, temuan_id } of lines.flatMap(({ findings }) => findings))
@@ -111,9 +125,13 @@ async function getSpan(
   const book = await openBook(act, scheme, [asked.periode])
   for await (const lines of walkLines((step) => step(act), book)) {
     const found = selectVisible(reader, scheme, lines)
-      .flatMap(({ findings, individu_id }) => findings.map((one) => ({ ...one, payee: individu_id })))
+      .flatMap(({ findings, individu_id, source }) =>
+        findings.map((one) => ({ ...one, source, payee: individu_id })),
+      )
       .find((one) => one.jenis === jenis_temuan && (temuan_id ?? one.temuan_id) === one.temuan_id)
     if (temuan_id && found?.owner === 'susulan') throw refuse('jenis_temuan', 'galat.temuan_susulan')
+    const fault = found && findDisputeFault(asked, found)
+    if (fault) throw refuse('jawaban_temuan', fault)
     const months = periodOf(scheme, asked.periode)
     if (found && temuan_id) return found
     if (found) return { span: { periode: months[0] ?? asked.periode, jumlah_bulan: months.length } }
@@ -138,6 +156,8 @@ export const closeTahap = defineOfficeAct('pembayaran', 'closeTahap', {
     if (!counted || (counted.period.ledger === null && counted.inside.places === 0))
       throw refuse('periode', 'galat.tanpa_tahap')
     const { period, inside } = counted
+    if (period.closed && !inside.closed && !scheme.anggaran?.kode_desa)
+      throw new Problem('pembayaran.temuan_terbuka')
     if (period.closed) return
     // a recipient's complaint is not the village's to know of, so it holds up nothing there
     const isHeard = (jenis: FindingKind): boolean =>

@@ -10,8 +10,9 @@ import { wasMadeGood } from '../laporan/stored-reports.ts'
 import type { Claim } from '../susulan/claims.ts'
 import type { Book } from './book.ts'
 import type { Place } from './find-places.ts'
-import type { Amounts, FindingKind, LineState, PeriodReport } from './line.ts'
+import type { Amounts, Dispute, FindingKind, LineState, PeriodReport } from './line.ts'
 import { settleAlone } from './settle-place.ts'
+import { sumHeld } from './judge-disputes.ts'
 
 /** A finding is answered within so many days. */
 export const ANSWER_DAYS = 14
@@ -41,14 +42,19 @@ export interface Found {
   from?: string
   /** The head has it as a failure to decide. */
   isForArrears?: boolean
+  /** Money waits for it, whatever was answered before. */
+  isHeld?: boolean
+  dispute?: Dispute
 }
 
 /** What is wrong with the payments that were reported. */
 export function judgePayments({ place, amounts, reports, deaths }: Evidence): Found[] {
   const payments = reports.filter(({ of }) => of.keadaan === 'dibayar')
+  const reported = amounts.paid + sumHeld(place)
   const found: Found[] = []
   const add = (jenis: FindingKind, shown: readonly PeriodReport[], jumlah?: number, since?: Date): void => {
     const report = shown.at(-1)
+    if (!report) return
     const newest = Math.max(
       maxBy(shown, ({ of }) => of.waktu.getTime()),
       since?.getTime() ?? 0,
@@ -56,10 +62,10 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
     const rupiah =
       jumlah ??
       Math.min(
-        amounts.paid,
+        reported,
         sumBy(shown, (one) => one.jumlah ?? 0),
       )
-    if (report) found.push({ jenis, jumlah: rupiah, sejak: new Date(newest), report })
+    found.push({ jenis, jumlah: rupiah, sejak: new Date(newest), report })
   }
   add(
     'diralat',
@@ -71,7 +77,7 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
     refunds,
     sumBy(refunds, ({ jumlah }) => jumlah ?? 0),
   )
-  if (amounts.paid === 0) return found
+  if (reported === 0) return found
   const deathOf = ({ of }: PeriodReport): Death | undefined =>
     deaths.get(of.disebut_id ?? place.individu_id ?? '')
   const afterDeath = payments.filter((one) => (deathOf(one)?.tanggal ?? one.of.tanggal) < one.of.tanggal)
@@ -90,7 +96,7 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
   )
   const again = reports.length > 1 ? sumAgain(place, reports, amounts.paid) : 0
   if (place.owed === 0) {
-    if (afterDeath.length === 0) add('tanpa_hak', payments, amounts.paid)
+    if (afterDeath.length === 0 && amounts.paid > 0) add('tanpa_hak', payments, amounts.paid)
   } else if (place.owed === null) {
     if (amounts.excess > again) add('lebih', payments, amounts.excess)
     else if (again > 0) add('dua_kali', payments, again)
@@ -154,6 +160,7 @@ function sumOnce({ period: { months } }: Place, payments: readonly PeriodReport[
 export function judgeShortfall(evidence: Evidence): { state: LineState; found?: Found } {
   const { book, place, amounts, reports, deaths } = evidence
   if (place.source === 'laporan' && place.owed === 0) return { state: 'tanpa_hak' }
+  if (sumHeld(place) > 0) return { state: 'ditahan' }
   const claims = place.balance?.claims ?? []
   const isOpen =
     place.owed === null ? amounts.paid === 0 || claims.some((one) => one.failure) : amounts.outstanding > 0
@@ -176,6 +183,9 @@ export function judgeShortfall(evidence: Evidence): { state: LineState; found?: 
   const report = reports.findLast(({ of }) => of.keadaan === 'dibayar')
   if (amounts.paid > 0 && isPartial && report && (!left || report.of.waktu >= left))
     return { state: 'sebagian', found: { jenis: 'kurang', jumlah, sejak: report.of.waktu, report } }
+  // a sum for several periods has run out before this one
+  if (report?.jumlah === 0 && !left)
+    return { state: 'belum', found: { jenis: 'kurang', jumlah, sejak: report.of.waktu, report } }
   const state = amounts.paid > 0 ? 'sebagian' : 'belum'
   if (left) {
     const from = addDays(dateOf(left), ARREARS_DAYS)
@@ -210,6 +220,8 @@ function judgeLastReport(
   const report = reports.at(-1)
   if (!report) return undefined
   const { keadaan, kata_pengirim, waktu: sejak } = report.of
+  if (report.of.isDenied && book.scheme.anggaran)
+    return { state: 'gagal', found: { jenis: 'gagal', jumlah, sejak, report } }
   if (kata_pengirim !== null && saysCardKept(kata_pengirim))
     return { state: 'tidak_diambil', found: { jenis: 'kartu', jumlah, sejak, report } }
   if (keadaan === 'tidak_transaksi') {
@@ -230,23 +242,4 @@ function judgeLastReport(
   const isForArrears = place.balance?.claims.some(({ failure }) => failure?.waiting.length) ?? false
   const state = keadaan === 'dikembalikan' ? keadaan : 'gagal'
   return { state, found: { jenis: 'gagal', jumlah, sejak, report, isForArrears } }
-}
-
-/** That aid did not arrive is a finding only where a report had called it paid. */
-export function judgeComplaints({ book, place, reports, amounts }: Evidence): Found[] {
-  if (book.complaints.size === 0) return []
-  const own = place.ids
-    .flatMap((id) => book.complaints.get(id) ?? [])
-    .filter(({ periode }) => place.period.months.includes(periode))
-    .filter(
-      ({ jenis, waktu }) =>
-        jenis === 'dipotong' ||
-        (amounts.paid > 0 &&
-          reports.some(({ of }) => of.keadaan === 'dibayar' && of.tanggal <= dateOf(waktu))),
-    )
-  return [...new Map(own.map((one) => [one.jenis, one])).values()].map(({ jenis, waktu }) => ({
-    jenis,
-    jumlah: jenis === 'dipotong' ? null : amounts.paid,
-    sejak: waktu,
-  }))
 }

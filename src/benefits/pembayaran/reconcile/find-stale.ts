@@ -14,7 +14,7 @@ import { findComplaints } from './complaints.ts'
 import { listPeriods, listSchemes, periodOf, type Scheme } from './scheme.ts'
 
 /** Raise it when the rules of reconciliation change, so that every period is counted again. */
-const RULES = 2
+const RULES = 3
 
 /** A programme's periods that must be counted, each with the digest of its sources. */
 export interface Stale {
@@ -96,6 +96,7 @@ async function readSources(act: Act, kode_kabkota: string): Promise<Source[]> {
     rowsOf(ROUND, '1', 'max(urutan)', IS_NO_BASELINE),
     rowsOf('hak_ralat', '1', `''`),
     rowsOf('penetapan_program', '1', `''`),
+    rowsOf('perintah_serah', '1', `''`),
     rowsOf('anggaran_tahap', '1', 'max(jatuh_tempo)'),
     sql`select distinct program, periode, 1 as months, 'penerima_berkas' as state from penerima_berkas where ${here} and sidik is not null and guna = 'serahkan'`,
     sql`select s.program, s.periode, 1 as months, concat_ws(' ', 'susulan', count(*), count(k.lewat), count(k.berkas_id)) as state

@@ -88,7 +88,8 @@ async function listTasks(act: Act, owner: Owner): Promise<WorkItem[]> {
     const isUnreported = open.jenis === 'tanpa_kabar'
     if (isUnreported && owner === 'verifikator') continue
     // a village is its own payer, and ticks a round on one sheet
-    const named = isUnreported ? [] : (open.tasks ?? []).filter((one) => one.individu_id ?? one.keluarga_id)
+    const isOneDecision = isUnreported || (open.jenis === 'tanpa_perintah' && open.count > 1)
+    const named = isOneDecision ? [] : (open.tasks ?? []).filter((one) => one.individu_id ?? one.keluarga_id)
     for (const { due, ...whom } of named)
       items.push({ ...item, ...whom, due: due ? new Date(due) : item.due })
     const jumlah = open.count - named.length

@@ -1,4 +1,6 @@
 import type { StoredReport } from '../laporan/stored-reports.ts'
+import type { Complaint } from './complaints.ts'
+import type { Recorder } from './recorders.ts'
 
 /** In rupiah, for a line or a sum of lines: owed + excess = paid + outstanding + cancelled. */
 export interface Amounts {
@@ -21,7 +23,7 @@ export type LineState =
   | 'tidak_diambil'
   | 'gagal'
   | 'dikembalikan'
-  | 'ditahan' // it waits for a payee or for a list of arrears
+  | 'ditahan' // it waits for a payee, for a list of arrears, or for the answer to `tanpa_perintah`
   | 'gugur'
   | 'tanpa_hak' // only a report names it
 
@@ -58,6 +60,7 @@ export interface PeriodReport {
 /** Money went where it should not, or a report needs a second look. */
 export const ABOUT_PAYMENT = [
   'tanpa_hak',
+  'tanpa_perintah',
   'meninggal',
   'dua_kali',
   'lebih',
@@ -69,7 +72,7 @@ export const ABOUT_PAYMENT = [
 ] as const
 /** Money has not arrived. At most one of these is open on a line. */
 export const SHORTFALLS = ['kurang', 'tanpa_kabar', 'kartu', 'tidak_dipakai', 'gagal', 'ditahan'] as const
-/** What a recipient answered on the scorecard. Of the office only the head may know who. */
+/** What a recipient says. Of the office only its owner may know who. */
 export const COMPLAINTS = ['dipotong', 'tidak_sampai'] as const
 /** No page offers one answer for all of these. */
 export const ANSWERED_ALONE = ['meninggal', 'ditahan', ...COMPLAINTS] as const
@@ -79,7 +82,18 @@ export type FindingKind = (typeof FINDING_KINDS)[number]
 /** `susulan`: the head decides it with `decideSusulan`, which has its own work. */
 export type Owner = 'verifikator' | 'kepala_opd' | 'operator_desa' | 'susulan'
 
-export interface Finding {
+/** Of a finding that doubts whether a payment was made. */
+export interface Dispute {
+  /** The reports that an answer is about. */
+  payments: readonly StoredReport[]
+  /** Two officers have found that it was not, and it is paid again. That is final. */
+  isDenied: boolean
+  complaints?: readonly Complaint[]
+  /** Who must not look into a complaint. */
+  recorder?: Recorder | undefined
+}
+
+export interface Finding extends Partial<Dispute> {
   /** The same for all periods that one report spans. */
   temuan_id: string
   jenis: FindingKind
@@ -108,6 +122,13 @@ export interface Resolution {
   meliputi: ReadonlySet<string> | null
   sampai: Date
   waktu: Date
+}
+
+/** A complaint opens a closed period again, until it is answered and what it has won is paid. */
+export function reopensPeriod({ findings, outstanding }: Pick<Line, 'findings' | 'outstanding'>): boolean {
+  return findings.some(
+    ({ jenis, putusan, isDenied }) => jenis === 'tidak_sampai' && (!putusan || (isDenied && outstanding > 0)),
+  )
 }
 
 export function isAmong(kinds: readonly FindingKind[], jenis: FindingKind | null): boolean {

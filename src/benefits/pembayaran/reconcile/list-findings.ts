@@ -13,8 +13,9 @@ export interface Listed {
   finding: Finding
 }
 
-/** Only the head learns which recipient has complained. */
+/** Whether a kind has a page for this reader. Of complaints it names only those that `selectVisible` leaves. */
 export function mayList({ actor }: Pick<Act, 'actor'>, jenis: FindingKind): boolean {
+  if (jenis === 'tidak_sampai' && ['verifikator', 'auditor'].includes(actor.peran)) return true
   return actor.peran === 'kepala_opd' || !isAmong(COMPLAINTS, jenis)
 }
 
@@ -55,7 +56,7 @@ export async function listOpen(
   )
 }
 
-/** The stored totals have no holders of these, so the scorecards say whose lines to read. */
+/** The stored totals have no holders of these, so the complaints say whose lines to read. */
 async function listComplaints(
   act: Act,
   scheme: Scheme,

@@ -186,7 +186,10 @@ function findStrays(
       if (places.some(({ balance }) => !balance)) return []
       const left = withoutTaken(selectReports(period, own), places)
       // one officer may have corrected a payment away
-      if (left.every(({ of }) => of.keadaan !== 'dibayar' && of.ditandai !== 'ralat')) return []
+      if (
+        left.every(({ of, jumlah }) => (of.keadaan !== 'dibayar' || jumlah === 0) && of.ditandai !== 'ralat')
+      )
+        return []
       const individu_id = left.findLast(({ of }) => of.disebut_id)?.of.disebut_id ?? null
       const keluarga_id = book.scheme.isPersonal || individu_id === holder_id ? null : holder_id
       const whose = {

@@ -16,6 +16,8 @@ import { walkLines, withoutComplaints } from './walk-lines.ts'
 import { findWithdrawn } from './withdrawn.ts'
 import type { Written } from './write-line.ts'
 import { correctLedger } from '../../penetapan/ralat/correct-ledger.ts'
+import { followComplaints } from './follow-complaints.ts'
+import { reopensPeriod } from './line.ts'
 
 const Region = Type.Object({ kode_kabkota: Type.String() })
 /** Up to so many families or entries, an act waits for the count. */
@@ -40,6 +42,7 @@ export async function runRecount(deps: ActDeps, sistem: Actor, isi: unknown): Pr
     ? [isi]
     : await runAct(deps, sistem, listRegencies)) {
     await runAct(deps, sistem, (act) => correctLedger(act, kode_kabkota))
+    await followComplaints(deps, sistem, kode_kabkota)
     for (const { scheme, sources } of await runAct(deps, sistem, (act) => findStale(act, kode_kabkota))) {
       const periods = [...sources.keys()].toSorted()
       for (let at = 0; at < periods.length; at += PERIODS_AT_ONCE)
@@ -136,6 +139,7 @@ export async function countPeriods(act: Act, book: Book, visit?: Visit): Promise
     ]),
   )
   const isVillage = Boolean(book.scheme.anggaran?.kode_desa)
+  const reopened = new Set<Totals>()
   for await (const lines of walkLines((step) => step(act), book)) {
     visit?.(lines)
     for (const line of lines) {
@@ -144,8 +148,15 @@ export async function countPeriods(act: Act, book: Book, visit?: Visit): Promise
       addAmounts(sums.inside, line)
       addFindings(sums.inside, line)
       if (isInOutsideSums(book.scheme, line)) addAmounts(sums.outside, line)
-      if (line.segel < (isVillage ? 1 : 2) && line.findings.length > 0)
-        addFindings(sums.outside, withoutComplaints(line))
+      if (line.segel < (isVillage ? 1 : 2) && line.findings.length > 0) {
+        // outside roles count what keeps a period open; a village could guess who has complained
+        const seen = withoutComplaints(line, ({ jenis }) => !isVillage && jenis === 'tidak_sampai')
+        addFindings(sums.outside, seen)
+        // but it must pay again what two officers have found not paid
+        if (reopensPeriod(line.findings.some(({ isDenied }) => isDenied) ? line : seen))
+          reopened.add(sums.outside)
+      }
+      if (reopensPeriod(line)) reopened.add(sums.inside)
       if (line.changesOn !== null && line.changesOn < (sums.changesOn ?? '9')) sums.changesOn = line.changesOn
     }
   }
@@ -154,6 +165,7 @@ export async function countPeriods(act: Act, book: Book, visit?: Visit): Promise
       inside.adjusted += change.rupiah
       if (isInOutsideSums(book.scheme, change)) outside.adjusted += change.rupiah
     }
+  for (const totals of reopened) totals.closed = null
   return [...counted.values()]
 }
 

@@ -1,10 +1,11 @@
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { listMonthsFrom } from '../../penetapan/owed/owed-months.ts'
-import { byTime, shareOf, type StoredReport } from '../laporan/stored-reports.ts'
+import { byTime, type StoredReport } from '../laporan/stored-reports.ts'
 import { movesMoney, partOf, settle, takeRefunds } from '../susulan/settle.ts'
 import type { Period } from './book.ts'
 import type { Place } from './find-places.ts'
 import type { Amounts, PeriodReport } from './line.ts'
+import { shareOf } from '../laporan/divide-sum.ts'
 
 /** Each of these reports that touches the period, with its rupiah there. */
 export function selectReports({ months }: Period, reports: readonly StoredReport[]): PeriodReport[] {
@@ -15,8 +16,11 @@ export function selectReports({ months }: Period, reports: readonly StoredReport
     const { jumlah } = of
     if (inside.length > 0)
       selected.push({
-        of,
-        jumlah: jumlah && sumBy(inside, (month) => shareOf(jumlah, spanned.length, month)),
+        of: of.denied?.some((month) => inside.includes(month))
+          ? { ...of, keadaan: 'lain', isDenied: true }
+          : of,
+        jumlah:
+          jumlah && sumBy(inside, (month) => of.parts?.get(month) ?? shareOf(jumlah, spanned.length, month)),
       })
   }
   return selected

@@ -16,6 +16,7 @@ import type { Line, PeriodReport } from './line.ts'
 import type { Listed } from './list-findings.ts'
 import { findRoundNumber, periodOf, type Scheme } from './scheme.ts'
 import { relationOrderSql } from '../../../core/penduduk/keluarga/head-keluarga.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 
 /** A finding's line in words. */
 export interface Told extends Listed {
@@ -29,13 +30,21 @@ export interface Told extends Listed {
 }
 
 const PURPOSE = 'penyaluran'
+/** The auditor has no register, and reads the same people as in the year's account: none who is sealed. */
+const AUDITED = SCOPE.accountNames(1)
 
 /** Each person can read that their name was shown. A sealed one has a name and a village only for her case team. */
 export async function tellFindings(act: Act, listed: readonly Listed[]): Promise<Told[]> {
   const lines = listed.map(({ line }) => line)
-  const members = await findMembers(act, lines)
+  const isAuditor = act.actor.peran === 'auditor'
+  const members = await (isAuditor
+    ? withScope(act, AUDITED, () => findMembers(act, lines))
+    : findMembers(act, lines))
   const idOf = (line: Line): string => line.individu_id ?? members.get(line.keluarga_id ?? '') ?? ''
-  const people = await openPeople(act, [...new Set(lines.map(idOf))].filter(Boolean))
+  const people = await (isAuditor ? openAudited : openPeople)(
+    act,
+    [...new Set(lines.map(idOf))].filter(Boolean),
+  )
   const placeOf = (line: Line): string => line.kode_desa ?? people.get(idOf(line))?.kode_desa ?? ''
   const villages = await findVillages(
     act,
@@ -49,7 +58,7 @@ export async function tellFindings(act: Act, listed: readonly Listed[]): Promise
     const person = people.get(idOf(line))
     const hidden = line.hidesAmounts && say('lpj.tidak_dirinci')
     // a remark may name somebody whom this reader must not know
-    const remarks = person ? line.reports.flatMap(({ of }) => of.keterangan ?? []) : []
+    const remarks = person && !isAuditor ? line.reports.flatMap(({ of }) => of.keterangan ?? []) : []
     return {
       line,
       finding,
@@ -78,6 +87,23 @@ async function findMembers({ tx }: Act, lines: readonly Line[]): Promise<Map<str
     tx,
   )
   return new Map(rows.map(({ keluarga_id, individu_id }) => [keluarga_id, individu_id]))
+}
+
+async function openAudited(
+  act: Act,
+  ids: readonly string[],
+): Promise<Map<string, { nama: string; kode_desa: string }>> {
+  const people = [...(await withScope(act, AUDITED, () => findFaktaBulk(act, ids)))]
+  await recordAuditBulk(
+    act,
+    people.map(([subject_id, { kode_desa }]) => ({
+      jenis: 'individu.open',
+      kode_kabkota: kode_desa.slice(0, 4),
+      subject_id,
+      isi: { keperluan: PURPOSE },
+    })),
+  )
+  return new Map(people.map(([id, fakta]) => [id, { nama: shownName(fakta), kode_desa: fakta.kode_desa }]))
 }
 
 async function openPeople(
@@ -136,7 +162,10 @@ function tellReport({ of, jumlah }: PeriodReport, replaced: ReadonlyMap<string, 
 }
 
 /** Cash that nobody fetched is stored under the status of an untouched account, whose name no village knows. */
-export function tellStatus(report: Pick<Replaced, 'keadaan' | 'kata_pengirim'>): string {
+export function tellStatus(
+  report: Pick<Replaced, 'keadaan' | 'kata_pengirim'> & { isDenied?: true },
+): string {
+  if (report.isDenied) return say('buku.disangkal')
   return report.keadaan === 'tidak_transaksi' ? say('buku.belum_diambil') : formatStatus(report)
 }
 

@@ -10,7 +10,7 @@ import { isAboutHealth } from '../../program/facts/facts-in.ts'
 import { SERVED } from '../../program/load-programs.ts'
 import type { Book } from './book.ts'
 import { listDays, receiversSql } from './find-expected.ts'
-import { ABOUT_PAYMENT, COMPLAINTS, isAmong, type Line } from './line.ts'
+import { ABOUT_PAYMENT, COMPLAINTS, type Finding, isAmong, type Line } from './line.ts'
 import { reconcile } from './reconcile.ts'
 import type { Scheme } from './scheme.ts'
 import type { Written } from './write-line.ts'
@@ -82,7 +82,10 @@ export function selectVisible<T extends Line>(actor: Actor, scheme: Scheme, line
   const level = levelFor(actor, scheme)
   const allowed = lines.filter(({ segel }) => segel <= level)
   const visible = wouldRevealHealth(actor, scheme) ? allowed.map(hideAmounts) : allowed
-  return HEAR_COMPLAINTS.includes(actor.peran) ? visible : visible.map(withoutComplaints)
+  const isHeard = ({ owner, recorder }: Finding): boolean =>
+    recorder?.petugas_id !== actor.petugas_id &&
+    (HEAR_COMPLAINTS.includes(actor.peran) || owner === actor.peran)
+  return actor.peran === 'sistem' ? visible : visible.map((line) => withoutComplaints(line, isHeard))
 }
 
 const PRICED_BY_HEALTH: ReadonlySet<string> = new Set(
@@ -109,7 +112,7 @@ function hideAmounts<T extends Line>(line: T): T {
   return isQuestioned ? line : { ...line, hidesAmounts: true }
 }
 
-export function withoutComplaints<T extends Line>(line: T): T {
-  const findings = line.findings.filter(({ jenis }) => !isAmong(COMPLAINTS, jenis))
+export function withoutComplaints<T extends Line>(line: T, isKept: (complaint: Finding) => boolean): T {
+  const findings = line.findings.filter((one) => !isAmong(COMPLAINTS, one.jenis) || isKept(one))
   return findings.length === line.findings.length ? line : { ...line, findings }
 }

@@ -1,14 +1,7 @@
 import { maxBy } from '../../../platform/lib/sum.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import type { Book } from './book.ts'
-import {
-  ANSWER_DAYS,
-  type Evidence,
-  type Found,
-  judgeComplaints,
-  judgePayments,
-  judgeShortfall,
-} from './find-findings.ts'
+import { ANSWER_DAYS, type Evidence, type Found, judgePayments, judgeShortfall } from './find-findings.ts'
 import {
   COMPLAINTS,
   type Finding,
@@ -18,6 +11,7 @@ import {
   type Resolution,
   SHORTFALLS,
 } from './line.ts'
+import { judgeComplaints, judgeOrders } from './judge-disputes.ts'
 
 /** A line, and the first day on which time alone gives it another finding. */
 export interface Written extends Line {
@@ -51,11 +45,25 @@ export function writeLine(evidence: Evidence, more: readonly Found[] = []): Writ
     findings: [],
     changesOn: isEarly ? (shortfall.from ?? null) : null,
   }
-  const found = source === 'lepas' ? [...more] : [...judgePayments(evidence), ...judgeComplaints(evidence)]
+  const found =
+    source === 'lepas'
+      ? [...more]
+      : [...judgeOrders(evidence), ...judgePayments(evidence), ...judgeComplaints(evidence)]
   if (shortfall && !isEarly) found.push(shortfall)
-  line.findings = found.map((one) => describeFinding(evidence, line, one))
+  line.findings = found
+    .map((one) => describeFinding(evidence, line, one))
+    // a denied payment keeps only the finding whose answer denied it
+    .filter(({ isDenied, putusan }) => !isDenied || putusan?.hasil === 'dibawa')
+  if (shortfall?.report?.of.isDenied) carryDenied(line)
   if (book.resolutions.size > 0) line.findings.push(...listDecided(evidence))
   return writeOff(line)
+}
+
+/** In a programme made by form, a denied payment is a failure that is carried forward. The village reads no reason. */
+function carryDenied({ findings }: Line): void {
+  const answer = findings.find(({ isDenied }) => isDenied)?.putusan
+  const failure = findings.find(({ jenis }) => jenis === 'gagal')
+  if (answer && failure) failure.putusan ??= { ...answer, jenis: 'gagal', keterangan: null }
 }
 
 /** A line is as hidden as its payee. An outside role was told that her row is about nobody, so such rows are hidden too. */
@@ -91,13 +99,17 @@ function describeFinding({ book, place }: Evidence, line: Line, found: Found): F
   ]
   const last = said.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime()).at(-1)
   return {
+    ...found.dispute,
     temuan_id,
     jenis,
     jumlah,
     sejak,
     span,
     owner: ownerOf(book, line, found),
-    due: isOld ? null : (found.due ?? dueAfter(sejak, ANSWER_DAYS)),
+    due:
+      isOld && !found.dispute?.complaints?.some(({ isCase }) => isCase)
+        ? null
+        : (found.due ?? dueAfter(sejak, ANSWER_DAYS)),
     putusan: [findWriteOff(said), last].find((one) => one && covers(one, found)) ?? null,
   }
 }
@@ -123,14 +135,14 @@ function findWriteOff(said: readonly Resolution[]): Resolution | undefined {
 }
 
 function covers({ hasil, jenis, sampai }: Resolution, found: Found): boolean {
-  if (found.isForArrears) return false
+  if (found.isForArrears || found.isHeld) return false
   return hasil === 'gugur' || (hasil !== 'dibuka' && jenis === found.jenis && sampai >= found.sejak)
 }
 
 /** A village answers for its own programme, except about people whom it can't see, and for what is said of it. */
-function ownerOf({ scheme }: Book, { segel }: Line, { jenis, isForArrears }: Found): Owner {
+function ownerOf({ scheme }: Book, { segel }: Line, { jenis, isForArrears, dispute }: Found): Owner {
   if (isForArrears) return 'susulan'
-  if (isAmong(COMPLAINTS, jenis)) return 'kepala_opd'
+  if (isAmong(COMPLAINTS, jenis)) return dispute?.recorder?.isHead ? 'verifikator' : 'kepala_opd'
   return scheme.anggaran?.kode_desa && segel === 0 ? 'operator_desa' : 'verifikator'
 }
 

@@ -5,7 +5,7 @@ import type { Program } from '../../program/program.ts'
 import { FOR_PEOPLE } from '../../program/load-programs.ts'
 import { readPrograms } from '../../program/publish/published-store.ts'
 import { listMonthsFrom, MONTHS_IN, listPeriod } from '../../penetapan/owed/owed-months.ts'
-import { byTime, readReports, shareOf, type StoredReport } from '../laporan/stored-reports.ts'
+import { byTime, isAnswered, readReports, type StoredReport } from '../laporan/stored-reports.ts'
 import type { Payee } from './susulan-store.ts'
 import { findCovered } from './whole-period.ts'
 import {
@@ -27,6 +27,8 @@ import {
   keyOfPeriod,
   sumDeductions,
 } from '../../../core/kepesertaan/hak/corrections.ts'
+import { shareOf } from '../laporan/divide-sum.ts'
+import { findUnordered, lacksOrder, takeUnordered, type Unordered } from './unordered.ts'
 
 /** A month that a place is owed, with what was reported about its payment. */
 export interface Claim extends Priced, Settled {
@@ -49,9 +51,10 @@ export interface Claim extends Priced, Settled {
   shares: readonly Report[]
   /** By holder, all that was read to settle it and the claims beside it. */
   reports: Reported['stored']
+  unordered: Unordered | undefined
 }
 
-type Unsettled = Omit<Claim, keyof Settled | 'surplus' | 'refunded' | 'shares' | 'reports'>
+type Unsettled = Omit<Claim, keyof Settled | 'surplus' | 'refunded' | 'shares' | 'reports' | 'unordered'>
 
 /** Given by who asks for all claims of some places and months. Only then can a refund be told from a failure. */
 interface AllClaims {
@@ -101,8 +104,10 @@ export async function settleClaims(
       ...listPeriod(program, month),
     ])
     const stored = await readReports(act, cut, [...new Set(priced.flatMap(holdersOf))], months)
-    const reports = spreadReports(program, priced, stored)
-    claims.push(shareReports(priced, { stored, reports, isWhole: all !== undefined }))
+    const reported = priced.filter((one) => holdersOf(one).some((id) => stored.has(id)))
+    const unsent = await findUnordered(act, cut, reported, all?.entries ?? [])
+    const reports = spreadReports(program, priced, { stored, unsent })
+    claims.push(shareReports(priced, { stored, unsent, reports, isWhole: all !== undefined }))
   }
   return claims.flat()
 }
@@ -139,10 +144,12 @@ async function findNewest(
 interface Reported {
   stored: ReadonlyMap<string, readonly StoredReport[]>
   reports: readonly Report[]
+  /** From `findUnordered`. */
+  unsent: ReadonlyMap<Unsettled, Date>
   isWhole: boolean
 }
 
-function shareReports(claims: readonly Unsettled[], { stored, reports, isWhole }: Reported): Claim[] {
+function shareReports(claims: readonly Unsettled[], { stored, reports, unsent, isWhole }: Reported): Claim[] {
   const byKey = Map.groupBy(reports, ({ pemilik_id, periode }) => `${pemilik_id} ${periode}`)
   const reportsOf = (claim: Unsettled): Report[] =>
     holdersOf(claim)
@@ -166,7 +173,16 @@ function shareReports(claims: readonly Unsettled[], { stored, reports, isWhole }
       if (berkas_id && one.jumlah === null && isSince(claim, one) && isAbout(claim, one))
         lastOut.set(one, berkas_id)
     const refunded = refunds.get(claim) ?? 0
-    return { ...claim, ...settle(claim, own), surplus: 0, refunded, shares, reports: stored }
+    const since = unsent.get(claim)
+    const unordered = since && takeUnordered(claim, since, own)
+    // a copy of each claim would cost more than settling it
+    return Object.assign(claim, settle(claim, own), {
+      surplus: 0,
+      refunded,
+      shares,
+      unordered,
+      reports: stored,
+    })
   })
   for (const claim of settled.toReversed())
     for (const report of claim.shares.filter((one) => one.keadaan === 'dibayar' && isAbout(claim, one))) {
@@ -227,7 +243,7 @@ export function holdersOf(claim: Unsettled): string[] {
 function spreadReports(
   program: string,
   claims: readonly Unsettled[],
-  stored: ReadonlyMap<string, readonly StoredReport[]>,
+  { stored, unsent }: Pick<Reported, 'stored' | 'unsent'>,
 ): Report[] {
   let held: Map<string, { claim: Unsettled }[]> | undefined
   const monthsOf = (row: StoredReport): readonly string[] => {
@@ -241,6 +257,8 @@ function spreadReports(
     const near = (held.get(row.pemilik_id) ?? [])
       .map(({ claim }) => claim)
       .filter((one) => period.includes(one.periode) && one.owed !== 0 && isAbout(one, row))
+    const owed = near.filter((one) => !one.isLine && !one.tambahan && lacksOrder(row, unsent.get(one)))
+    if (owed.length > 0) return findUnorderedMonths(row, owed) ?? period
     const isOfLine = (one: Priced): boolean => one.sebab === 'gagal' && !one.tambahan && !isSince(one, row)
     const isSpread = near.some(isOfLine) && near.every((one) => one.periode !== row.periode || isOfLine(one))
     return isSpread ? period : [row.periode]
@@ -249,8 +267,22 @@ function spreadReports(
     .flat()
     .filter(movesMoney)
     .flatMap((row) =>
-      monthsOf(row).map((periode, _at, months) =>
-        partOf(row, periode, row.jumlah && shareOf(row.jumlah, months.length, periode)),
-      ),
+      monthsOf(row)
+        .map((periode, _at, { length }) =>
+          partOf(
+            row,
+            periode,
+            row.jumlah && (row.parts?.get(periode) ?? shareOf(row.jumlah, length, periode)),
+          ),
+        )
+        .filter(({ periode }) => !isAnswered(row, row.denied, periode)),
     )
+}
+
+/** No list gave these arrears a row each, so only its amount shows that a report is about less than its period. */
+function findUnorderedMonths(row: StoredReport, arrears: readonly Unsettled[]): string[] | undefined {
+  const own = arrears.filter(({ periode }) => periode === row.periode)
+  return [own, arrears]
+    .find((some) => row.jumlah === sumBy(some, ({ owed }) => owed ?? NaN))
+    ?.map(({ periode }) => periode)
 }

@@ -61,12 +61,12 @@ export async function findFailures(act: Act, which: RawBuilder<unknown> = sql`tr
   return failures
 }
 
-function hasGoneOut({ isLine, keluar }: Claim): boolean {
+export function hasGoneOut({ isLine, keluar }: Claim): boolean {
   return Boolean(isLine ?? keluar?.berkas_id) || keluar?.lewat === 'dibayar'
 }
 
 /** A month that failed as a whole is replaced. Otherwise only what failed is owed again, on top: the rest may have arrived. */
-function oweAgain(
+export function oweAgain(
   act: Act,
   claim: Claim,
   { jumlah, isWhole, waiting }: NonNullable<Claim['failure']>,

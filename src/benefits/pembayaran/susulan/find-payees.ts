@@ -65,7 +65,7 @@ async function findLiving(act: Act, kode_kabkota: string, ids: string[]): Promis
 /** Those of a regency's arrears that a list may carry today. */
 export async function findPayable(act: Act, arrears: readonly StoredArrear[]): Promise<Payable[]> {
   const open = (await settleClaims(act, arrears)).filter(
-    ({ outstanding, isDue }) => isDue && outstanding !== 0,
+    ({ outstanding, isDue, unordered }) => isDue && outstanding !== 0 && !unordered?.held,
   )
   const payable: Payable[][] = []
   const payees = await findPayees(act, open)

@@ -49,7 +49,11 @@ export async function followArrears(act: Act, kode_kabkota: string): Promise<voi
     const settled = claims.filter(({ outstanding, deduction }) => outstanding === 0 && deduction < Infinity)
     await recordExits(act, { lewat: 'dibayar', periode: periodeOf(act.now) }, settled)
     const national = claims.filter(
-      (one) => one.outstanding === one.owed && one.owed !== 0 && NATIONAL_PROGRAMS.includes(one.program),
+      (one) =>
+        one.outstanding === one.owed &&
+        one.owed !== 0 &&
+        !one.unordered?.held &&
+        NATIONAL_PROGRAMS.includes(one.program),
     )
     for (const one of await findPayees(act, national)) await carryOver(act, one)
   }
@@ -67,7 +71,9 @@ async function reopenUnpaid(act: Act, kode_kabkota: string): Promise<void> {
   for (const ids of await findBatches(act, kode_kabkota, which)) {
     const claims = await settleClaims(act, await findBatch(act, kode_kabkota, ids))
     // a failure is the head's to decide
-    const open = claims.filter(({ outstanding, failure }) => outstanding !== 0 && !failure)
+    const open = claims.filter(
+      ({ outstanding, failure, unordered }) => outstanding !== 0 && !failure && !unordered?.held,
+    )
     await oweArrears(
       act,
       open.map((one) => ({ ...one, nilai: worthOf(act, one), sebab: 'ulang', dasar_id: one.susulan_id })),

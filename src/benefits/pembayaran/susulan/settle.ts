@@ -67,6 +67,8 @@ export function settle(claim: Due, reports: readonly Report[]): Settled {
     returned = Math.min(paid, claim.owed === null ? returned + taken : Math.max(returned, paid - owed + lost))
   }
   const { failures } = losses
+  if (failures.length === 0 && claim.owed !== null)
+    return { paid, returned, outstanding: owed - paid + returned, failure: undefined }
   const decided = Map.groupBy(failures, ({ putusan }) => putusan ?? 'menunggu')
   const amountOf = (putusan: NonNullable<Report['putusan']>, most: number): number =>
     Math.min(sumLost(decided.get(putusan) ?? []), most)

@@ -125,6 +125,7 @@ export async function reportMatter(
       ...(program ? [`Tentang: ${local ? sayLocalName('id', local) : sayProgram('id', program)}.`] : []),
     ].join(' '),
     isAboutAid: true,
+    ...(program && { rincian: { program } }),
     ...(kolom === 'desil' && { rincian: { keadaan: ticked } }),
   }
   return runAct(deps, actor, async (act) => {

@@ -136,15 +136,24 @@ async function readOpen(act: Act, counted: Counted, jenis: FindingKind): Promise
     act.actor.peran !== 'operator_desa' &&
     answerable.length > 1 &&
     !isAmong(ANSWERED_ALONE, jenis)
+  const unnamed = jenis === 'tidak_sampai' ? count - told.length : 0
   const asksPayer = jenis === 'tanpa_kabar' && mayAnswer && !scheme.anggaran && count > 0
   return {
     sections: [
       ...(asksPayer ? [lookQuestion(scheme, periode)] : []),
       { title: formatPeriod(scheme, periode), columns, rows },
     ],
-    note: count > HOLDERS_KEPT ? say('buku.terpotong', { jumlah: told.length, semua: count }) : undefined,
+    note:
+      count > HOLDERS_KEPT
+        ? say('buku.terpotong', { jumlah: told.length, semua: count })
+        : explain(jenis, unnamed),
     acts: mayAnswerAll ? [{ href: answerAddress(counted, jenis), text: say('buku.jawab_semua') }] : [],
   }
+}
+
+function explain(jenis: FindingKind, unnamed: number): string | undefined {
+  if (jenis === 'tanpa_perintah') return say('lihat_laporan.tanpa_perintah')
+  return unnamed > 0 ? say('buku.aduan_lain', { jumlah: unnamed }) : undefined
 }
 
 async function readAnswered(act: Act, counted: Counted): Promise<Found> {
@@ -167,7 +176,7 @@ async function readAnswered(act: Act, counted: Counted): Promise<Found> {
       ...tellLine(act, one),
       say(`jenis_temuan.${jenis}`),
       say([`jawaban_temuan.${putusan?.hasil}`]),
-      mayAnswer && one.finding.owner !== 'susulan'
+      mayAnswer && one.finding.owner !== 'susulan' && !one.finding.isDenied
         ? { href: answerAddress(counted, jenis, one.finding), text: say('buku.buka_lagi') }
         : '',
     ]

@@ -1840,6 +1840,9 @@ export const COLUMNS = {
     berlaku: 'boolean',
     diputus_pada: 'timestamp with time zone',
     kata_pengirim_enc: 'bytea',
+    perlu_perintah: 'boolean',
+    bulan_diakui: 'text[]',
+    bulan_disangkal: 'text[]',
   },
   pembayaran_batal: {
     batal_id: 'uuid',
@@ -1874,6 +1877,7 @@ export const COLUMNS = {
     sidik: 'uuid',
     jumlah: 'integer',
     kode_kabkota: 'text',
+    pencatat_id: 'uuid',
   },
   pembayaran_lepas: {
     lepas_id: 'uuid',
@@ -2273,6 +2277,7 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     kode_desa: 'text',
     kode_kabkota: 'text',
+    boleh_dialihkan: 'boolean',
   },
   penjangkauan: {
     penjangkauan_id: 'uuid',
@@ -2620,6 +2625,10 @@ export const COLUMNS = {
     dibaca_kembali: 'boolean',
     cara_diminta: 'text',
     kuasa_semula: 'uuid',
+    program: 'text',
+    periode: 'text',
+    pemilik_id: 'uuid',
+    menunggu_temuan: 'boolean',
   },
   pesan_dijawab: {
     pesan_bi: 'bytea',

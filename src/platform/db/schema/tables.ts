@@ -144,6 +144,7 @@ export interface Penilaian {
   waktu: Generated<Date>
   kode_desa: string
   kode_kabkota: string
+  boleh_dialihkan: Generated<boolean>
 }
 
 export interface Perkara {

@@ -99,7 +99,7 @@ export const CASES: Declarations = {
   perubahan: {
     keyed: { cases: 'isi_enc hasil_enc' },
     mentions: ofRelatives('isi_enc', 'perkara_id'),
-    stays: 'kolom desil_semula',
+    stays: 'kolom desil_semula program periode',
   },
   pelayanan: {
     keyed: { cases: 'isi_enc' },

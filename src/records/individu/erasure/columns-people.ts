@@ -114,6 +114,7 @@ export const PEOPLE: Declarations = {
   kelayakan_utang: { stays: 'dari sampai' },
   pembayaran: {
     keyed: { records: 'pengambil_enc' },
+    stays: 'bulan_diakui bulan_disangkal',
     rewritten: {
       rows: (
         traces,

@@ -1,0 +1,314 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { test, type TestContext } from 'node:test'
+import { parse } from 'csv-parse/sync'
+import { sql } from 'kysely'
+import { decreeFor } from '../../../../test/support/aid/anggaran.ts'
+import { createFamily, type Family } from '../../../../test/support/aid/jawaban.ts'
+import { NOVEMBER } from '../../../../test/support/aid/kelayakan.ts'
+import { playMonth, send } from '../../../../test/support/aid/ministry.ts'
+import { openCase } from '../../../../test/support/browser.ts'
+import { caseWeb } from '../../../../test/support/citizen/case-web.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { readSheets } from '../../../../test/support/files/sheets.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import { textOf } from '../../../../test/support/pages/visitor.ts'
+import {
+  act,
+  actor,
+  createRegency,
+  DESA,
+  DESA_LAIN,
+  listCitizen,
+  type OfficerName,
+  runWithout,
+} from '../../../../test/support/regency.ts'
+import { seal } from '../../../../test/support/twin/people.ts'
+import { findTurns, readQueue } from '../../../core/perkara/queue/queue-store.ts'
+import { openAkses } from '../../../records/individu/akses.ts'
+import { PERUBAHAN } from '../../../records/perubahan/feature.ts'
+import { recordKuota } from '../../penetapan/record-kuota.ts'
+import { publishProgram } from '../../program/publish/publish-program.ts'
+import { runRecount } from './recount.ts'
+import { readTotals } from './totals.ts'
+
+const plain = (html: string) => textOf(html, ' ').replaceAll(/\s+/g, ' ')
+
+async function createOffice(t: TestContext) {
+  const testDb = await createTestDatabase()
+  const regency = await createRegency(testDb)
+  const app = createSampleApp({ cases: caseWeb(regency.setara) })
+  t.after(async () => {
+    await app.close()
+    await testDb.close()
+  })
+  const ask = createOfficeClient(regency)
+  /** A minute passes. Returns the day. */
+  const tick = async () => {
+    const { rows } = await testDb.owner.query(`select jam() + interval '1 minute' as next`)
+    const next: string = rows[0].next.toISOString()
+    await testDb.setJam(next)
+    return next.slice(0, 10)
+  }
+  const post = async (officers: OfficerName[], path: string, input: object) => {
+    await tick()
+    const sent = { peristiwa_id: randomUUID(), ...input }
+    let body = ''
+    for (const nama of officers) {
+      const answer = await ask(nama, 'POST', `/api/v1/${path}`, sent)
+      assert.ok(answer.statusCode < 300, answer.body)
+      body = answer.body
+    }
+    return { id: sent.peristiwa_id, body }
+  }
+  const recount = () => runRecount(regency.setara, actor('sistem'), {})
+  const page = async (nama: OfficerName, jenis: string, periode = '2026-11', program = 'BPNT') => {
+    const answer = await ask(
+      nama,
+      'GET',
+      `/petugas/program/${program}/temuan?periode=${periode}&jenis=${jenis}`,
+    )
+    assert.equal(answer.statusCode, 200, answer.body)
+    return answer.body
+  }
+  return {
+    testDb,
+    regency,
+    app,
+    ask,
+    post,
+    page,
+    recount,
+    tick,
+    decide: (periode: string) => playMonth(regency, { ...NOVEMBER, periode, benih: `padi ${periode}` }),
+    async add(nama: string) {
+      const family = await createFamily(regency, nama, DESA, { head: { tanggal_lahir: '1950-03-15' } })
+      await listCitizen(regency, family.individu_id, '2026-10')
+      await testDb.owner.query(
+        `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2026-10-01', 1, '3201')`,
+        [family.keluarga_id],
+      )
+      return family
+    },
+    async take(periode: string, isi_daftar = 'semua', more: object = {}) {
+      const { id } = await post(['hendra'], 'penerima/takePenerima', {
+        program: 'BPNT',
+        periode,
+        isi_daftar,
+        bentuk: 'csv',
+        ...more,
+      })
+      const { body } = await ask('hendra', 'GET', `/petugas/penerima/${id}/daftar.csv`)
+      return parse<Record<string, string>>(body, { bom: true, columns: true })
+        .filter((row) => row['perubahan'] !== 'berakhir')
+        .map((row) => `${row['nama_lengkap']} ${row['periode']} ${row['jumlah_tahap'] || row['jumlah']}`)
+        .toSorted()
+    },
+    /** `said`: programme, month, rupiah and number of months. */
+    async report(families: readonly Family[], said: string, sender: OfficerName = 'agus') {
+      const day = await tick()
+      const rows = families.map(({ nik }) => `${nik},dibayar,${day},${said}`)
+      const table = ['nik,keadaan,tanggal,program,periode,jumlah,jumlah_bulan', ...rows].join('\n')
+      const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+      return (await post([sender], 'pembayaran/recordPembayaran', { berkas_pembayaran })).body
+    },
+    /** Paid and outstanding rupiah, the open findings, and whether it is closed. */
+    async totals(periode = '2026-11', program = 'BPNT', reader: OfficerName = 'hendra') {
+      await recount()
+      const [{ paid, outstanding, open, closed } = assert.fail()] = await act(regency, reader, (own) =>
+        readTotals(own, sql`program = ${program} and periode = ${periode}`),
+      )
+      return [
+        paid,
+        outstanding,
+        ...open.map(({ jenis, count }) => `${jenis} ${count}`).toSorted(),
+        ...(closed ? ['closed'] : []),
+      ]
+    },
+    answer: (officers: OfficerName[], jawaban_temuan: string, finding: object) =>
+      post(officers, 'pembayaran/resolveTemuan', {
+        jawaban_temuan,
+        keterangan_temuan: 'Rekeningnya sudah dilihat.',
+        ...finding,
+      }),
+    async open({ individu_id }: Family) {
+      await tick()
+      const ids = { perkara_id: randomUUID(), peristiwa_id: randomUUID(), individu_id }
+      const [made] = await act(regency, 'budi', (own) =>
+        openAkses.take(own, [{ ...ids, ke: 'diserahkan', dikenal: 'KTP-nya dilihat.' }]),
+      )
+      return openCase(app, { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' })
+    },
+    countCases: async () =>
+      (await act(regency, 'budi', (own) => readQueue(own, findTurns(own, Object.values(PERUBAHAN)), {})))
+        .length,
+  }
+}
+
+/** What the link in somebody's row of a page of findings fills in. */
+function findingOf(page: string, nama: string): object {
+  const query = /resolveTemuan\?([^"]+)/.exec(page.slice(page.indexOf(`>${nama}<`)))?.[1] ?? assert.fail(nama)
+  return Object.fromEntries(new URLSearchParams(query.replaceAll('&amp;', '&')))
+}
+
+test('one sum fills three months in order, each at its own rate, also ahead of their lists', async (t) => {
+  const { regency, add, decide, take, report, totals, open } = await createOffice(t)
+  const [ani, bibah] = [await add('Ani'), await add('Bibah')]
+  const rate = { kode_program: 'BPNT', periode: '2027-01', angka_baru: 'jumlah: 250000', dasar: 'SK 9/2026' }
+  for (const nama of ['ratna', 'lestari'] as const) await send(regency, nama, publishProgram, rate)
+  await decide('2026-11')
+  await take('2026-11')
+  assert.match(await report([ani], 'BPNT,2026-11,650000,3'), /Januari 2027 belum diserahkan/)
+  await report([bibah], 'BPNT,2026-11,600000,3')
+  for (const month of ['2026-12', '2027-01']) {
+    await decide(month)
+    assert.equal((await take(month)).length, 2)
+  }
+  for (const month of ['2026-11', '2026-12']) assert.deepEqual(await totals(month), [400_000, 0])
+  assert.deepEqual(await totals('2027-01'), [450_000, 50_000, 'kurang 1'])
+  assert.match(
+    plain((await open(ani)).body),
+    /Januari 2027 Rp250\.000 Rp250\.000.*Desember 2026 Rp200\.000 Rp200\.000/,
+  )
+})
+
+test('arrears that no list carried are neither settled nor sent until two officers have answered', async (t) => {
+  const { regency, add, decide, take, report, totals, answer, page } = await createOffice(t)
+  const [ani, bibah, cucu] = [await add('Ani'), await add('Bibah'), await add('Cucu')]
+  await decide('2026-11')
+  await take('2026-11')
+  await decide('2027-02')
+  assert.match(
+    await report([ani, bibah, cucu], 'BPNT,2026-12,400000,2'),
+    /belum dihitung lunas.*"tanpa_perintah","jumlah":3,"rupiah":1200000/,
+  )
+  assert.deepEqual(await take('2027-02', 'susulan'), [])
+  assert.deepEqual(await totals('2026-12'), [0, 600_000, 'tanpa_perintah 3'])
+  await seal(regency, cucu)
+  await totals('2026-12')
+  const audited = await page('melati', 'tanpa_perintah', '2026-12')
+  assert.match(audited, />Bibah</)
+  assert.doesNotMatch(audited, /Cucu|resolveTemuan|petugas\/individu\//)
+  for (const periode of ['2026-12', '2027-01']) {
+    await answer(['budi', 'hendra'], 'ulang', findingOf(await page('budi', 'tanpa_perintah', periode), 'Ani'))
+    await answer(['budi', 'hendra'], 'sesuai', { program: 'BPNT', periode, jenis_temuan: 'tanpa_perintah' })
+  }
+  assert.deepEqual(await take('2027-02', 'susulan'), ['Ani 2026-12 200000', 'Ani 2027-01 200000'])
+  assert.deepEqual(await totals('2026-12'), [400_000, 200_000])
+  await report([ani], 'BPNT,2026-12,200000,')
+  assert.deepEqual(await totals('2026-12'), [600_000, 0])
+})
+
+test('a quarter that is reported without an order leaves its lists, and goes out once if it was not paid', async (t) => {
+  const { regency, add, decide, take, report, totals, answer, page } = await createOffice(t)
+  const pkh = { program: 'PKH' }
+  await send(regency, 'ratna', recordKuota, {
+    ...pkh,
+    kode_kabkota: '3201',
+    periode: '2027-01',
+    jumlah: 20,
+    dasar: 'SK 9/2026',
+  })
+  const ani = await add('Ani')
+  await decide('2027-01')
+  await take('2027-01', 'semua', pkh)
+  const later = [await add('Bibah'), await add('Cucu')]
+  await decide('2027-02')
+  await report([ani, ...later], 'PKH,2027-02,600000,')
+  assert.deepEqual(await take('2027-02', 'semua', pkh), ['Ani 2027-02 600000'])
+  assert.deepEqual(await totals('2027-01', 'PKH'), [600_000, 1_200_000, 'tanpa_perintah 2'])
+  const found = await page('budi', 'tanpa_perintah', '2027-01', 'PKH')
+  await answer(['budi', 'hendra'], 'sesuai', findingOf(found, 'Bibah'))
+  await answer(['budi', 'hendra'], 'ulang', findingOf(found, 'Cucu'))
+  await decide('2027-03')
+  assert.deepEqual(await take('2027-03', 'semua', pkh), ['Ani 2027-03 600000'])
+  assert.deepEqual(await take('2027-03', 'susulan', pkh), [
+    'Cucu 2027-01 200000',
+    'Cucu 2027-02 200000',
+    'Cucu 2027-03 200000',
+  ])
+  assert.deepEqual(await totals('2027-01', 'PKH'), [1_200_000, 600_000])
+})
+
+test('without the ministry, "I did not get this" reopens the round, is one task, and is paid again', async (t) => {
+  const { regency, testDb, app, ask, post, take, report, totals, answer, page, open, countCases } =
+    await createOffice(t)
+  await runWithout(regency)
+  await testDb.setJam('2026-11-10T09:00:00+07:00')
+  const [ani, bibah] = [
+    await createFamily(regency, 'Ani', DESA, { program: 'BPNT' }),
+    await createFamily(regency, 'Bibah', DESA, { program: 'BPNT' }),
+  ]
+  // nobody takes her village's list, so her report counts as it is
+  const cucu = await createFamily(regency, 'Cucu', DESA_LAIN, { program: 'BPNT' })
+  await take('2026-11', 'semua', { wilayah: DESA })
+  await report([ani, cucu], 'BPNT,2026-11,200000,')
+  await report([bibah], 'BPNT,2026-11,200000,', 'hendra')
+  await post(['hendra'], 'pembayaran/closeTahap', { program: 'BPNT', periode: '2026-11' })
+  const { body, reader, sesi } = await open(ani)
+  const isi = /name="isi" value="([^"]+November[^"]+)"/.exec(body)?.[1] ?? assert.fail()
+  await reader.post('/kasus/lapor', { sesi, id: randomUUID(), kolom: 'pembayaran', program: 'BPNT', isi })
+  const wish = { individu_id: bibah.individu_id, kanal: 'loket', kolom: 'pembayaran', benar: 'Belum cair.' }
+  const receipt = JSON.parse((await post(['rina'], 'individu/startPerubahan', wish)).body)
+  assert.equal(await countCases(), 2)
+  assert.deepEqual(await totals(), [600_000, 0, 'tidak_sampai 1', 'tidak_sampai 1'])
+  assert.equal(await countCases(), 0)
+  assert.match(plain(await page('melati', 'tidak_sampai')), /^(?!.*(Ani|Bibah)).*petugas lain: 2/)
+  const file = await ask('melati', 'GET', '/petugas/program/BPNT/laporan-nama.xlsx?tahun=2026')
+  assert.equal(JSON.stringify(await readSheets(file.rawPayload)).match(/yang membantah/g)?.length, 3)
+  const [heads, verifiers] = [await page('hendra', 'tidak_sampai'), await page('budi', 'tidak_sampai')]
+  assert.ok(!heads.includes('>Bibah<') && !verifiers.includes('>Ani<'))
+  await assert.rejects(answer(['hendra'], 'sesuai', findingOf(verifiers, 'Bibah')))
+  await assert.rejects(
+    answer(['budi', 'hendra'], 'sesuai', findingOf(verifiers, 'Bibah')),
+    /pencatat|mencatat/,
+  )
+  await testDb.owner.query(`update penugasan set sampai = '2026-11-10' where petugas_id = $1`, [
+    regency.petugas.yanto,
+  ])
+  await answer(['hendra', 'budi'], 'sesuai', findingOf(heads, 'Ani'))
+  await answer(['sri', 'hendra'], 'ulang', findingOf(verifiers, 'Bibah'))
+  await assert.rejects(answer(['sri'], 'ulang', findingOf(verifiers, 'Bibah')))
+  assert.deepEqual(await totals(), [400_000, 200_000])
+  assert.equal(await countCases(), 0)
+  assert.match((await openCase(app, receipt.hasil ?? receipt)).body, /Sudah dijawab/)
+  const told = await testDb.owner.query(`select individu_id, kode from kabar where kode like 'aduan.%'`)
+  assert.deepEqual(told.rows, [{ individu_id: bibah.individu_id, kode: 'aduan.ulang' }])
+  assert.deepEqual(await take('2026-11', 'susulan'), ['Bibah 2026-11 200000'])
+  await testDb.setJam('2026-11-12T09:00:00+07:00')
+  await report([bibah], 'BPNT,2026-11,200000,')
+  assert.deepEqual(await totals(), [600_000, 0, 'closed'])
+})
+
+test('a scorecard disputes a village’s cash without the village learning of it, and she hears the answer', async (t) => {
+  const { regency, testDb, post, totals, answer, page, open } = await createOffice(t)
+  await testDb.setJam('2026-11-10T09:00:00+07:00')
+  const ani = await createFamily(regency, 'Ani', DESA)
+  const { anggaran_id, program } = await decreeFor(regency, 'rina', [ani], {
+    bulan_pertama: 11,
+    jumlah_tahap: 2,
+  })
+  await post(['rina'], 'anggaran/openTahapDesa', { anggaran_id, nomor_tahap: 1 })
+  const penerima_tunai = [{ tercantum_id: ani.individu_id, hasil_tunai: 'diserahkan' }]
+  const pay = (tanggal_serah: string) =>
+    post(['rina'], 'anggaran/recordTunai', { anggaran_id, periode: '2026-11', tanggal_serah, penerima_tunai })
+  await pay('2026-11-10')
+  await post(['rina'], 'pembayaran/closeTahap', { program, periode: '2026-11' })
+  const { reader, sesi } = await open(ani)
+  await reader.post('/kasus/nilai', { sesi, program, sampai: 'tidak' })
+  assert.deepEqual(await totals('2026-11', program), [300_000, 0, 'tidak_sampai 1'])
+  assert.deepEqual(await totals('2026-11', program, 'rina'), [300_000, 0, 'closed'])
+  await answer(
+    ['hendra', 'budi'],
+    'ulang',
+    findingOf(await page('hendra', 'tidak_sampai', '2026-11', program), 'Ani'),
+  )
+  const { rows } = await testDb.owner.query(`select kode, pembawa from kabar where kode like 'aduan.%'`)
+  assert.deepEqual(rows, [{ kode: 'aduan.ulang', pembawa: 'tim' }])
+  assert.deepEqual(await totals('2026-11', program, 'rina'), [0, 300_000])
+  assert.doesNotMatch(plain((await open(ani)).body), /Rp300\.000 Rp300\.000/)
+  await testDb.setJam('2026-11-12T09:00:00+07:00')
+  await pay('2026-11-12')
+  assert.deepEqual(await totals('2026-11', program), [300_000, 0, 'closed'])
+})

@@ -1,0 +1,98 @@
+import { sql } from 'kysely'
+import { addPeriode, dateOf, periodeOf } from '../../../core/periode/wib.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { addDays } from '../../../platform/lib/date.ts'
+import { formatPeriode } from '../../../platform/lib/words/format.ts'
+import { findKeluarga } from '../../../records/individu/keluarga/enter-keluarga.ts'
+import { findRecord } from '../../../records/individu/open-person.ts'
+import type { Wish } from '../../../records/perubahan/details.ts'
+import { listMonthsFrom, MONTHS_IN } from '../../penetapan/owed/owed-months.ts'
+import { sayProgram } from '../../program/program-name.ts'
+import { RECENT_DAYS } from './complaints.ts'
+import { listSchemes, periodOf, type Scheme } from './scheme.ts'
+
+/** A period that was reported as paid to a family or person. */
+export interface Disputed {
+  program: string
+  periode: string
+  pemilik_id: string
+}
+
+interface Sender {
+  individu_id: string
+  kode_kabkota: string
+  waktu: Date
+}
+
+/** How the button in her book begins its report (`saya.buku.laporan`). */
+const FROM_BUTTON = /^Saya tidak menerima .+ untuk (.+)\.$/
+/** Money that was cut has arrived. */
+const ABOUT_CUT = /potong|pungut|pungli|\bcut\b/i
+
+/** The button names programme and period, so nothing is guessed. */
+export function isFromButton({ program, benar }: Wish): boolean {
+  return program !== undefined && FROM_BUTTON.test(benar)
+}
+
+/** The payment that somebody says has not arrived: the newest that fits the programme and month which they name. */
+export async function findDisputed(act: Act, sender: Sender, wish: Wish): Promise<Disputed | undefined> {
+  if (!isFromButton(wish) && ABOUT_CUT.test(wish.benar)) return undefined
+  const schemes = await listSchemes(act, sender.kode_kabkota)
+  const named = schemes.filter((one) =>
+    wish.program ? one.program === wish.program : isNamed(one, wish.benar),
+  )
+  const month = readMonth(FROM_BUTTON.exec(wish.benar)?.[1] ?? wish.benar, periodeOf(sender.waktu))
+  for (const { program, periode, months, tanggal, pemilik_id } of await findPaid(act, sender)) {
+    const scheme = (wish.program || named.length > 0 ? named : schemes).find((one) => one.program === program)
+    if (!scheme) continue
+    const paid = listMonthsFrom(periode, months).flatMap((one) => periodOf(scheme, one))
+    if (month ? paid.includes(month) : tanggal >= addDays(dateOf(sender.waktu), -RECENT_DAYS))
+      return { program, periode: month ?? periode, pemilik_id }
+  }
+  return undefined
+}
+
+function isNamed({ program, nama }: Scheme, text: string): boolean {
+  return [program, nama, sayProgram('id', program)].some((name) => spaced(text).includes(spaced(name)))
+}
+
+function spaced(text: string): string {
+  return ` ${text
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\d]+/gu, ' ')
+    .trim()} `
+}
+
+/** The first month that a text names. Without a year, the last one of that name. */
+function readMonth(text: string, now: string): string | undefined {
+  const words = spaced(text).split(' ')
+  const months = listMonthsFrom(addPeriode(now, 1 - MONTHS_IN.tahun), MONTHS_IN.tahun)
+  const byName = new Map(months.map((one) => [formatPeriode('id', one).split(' ')[0]?.toLowerCase(), one]))
+  const at = words.findIndex((word) => byName.has(word))
+  const month = byName.get(words[at])
+  const year = words.slice(at).find((word) => /^20\d\d$/.test(word))
+  return month && year ? year + month.slice(year.length) : month
+}
+
+type Paid = Disputed & { months: number; tanggal: string }
+
+/** To the sender, their family and its members, newest first. Only a protected person is told of her own. */
+async function findPaid(act: Act, { individu_id, kode_kabkota, waktu }: Sender): Promise<Paid[]> {
+  const person = await findRecord(act, individu_id)
+  const keluarga_id = await findKeluarga(act, person)
+  const { rows: members } = await sql<{ id: string }>`select individu_id as id from anggota_keluarga
+    where kode_kabkota = ${kode_kabkota} and keluarga_id = ${keluarga_id}::uuid and sampai is null`.execute(
+    act.tx,
+  )
+  const people = [...person.records, ...members.map(({ id }) => id)]
+  const { rows } = await sql<Paid>`
+    select program, periode, coalesce(jumlah_bulan, 1) as months, tanggal, coalesce(individu_id, keluarga_id) as pemilik_id
+    from pembayaran
+    where kode_kabkota = ${kode_kabkota} and keadaan = 'dibayar' and tanggal <= ${dateOf(waktu)}
+      and (individu_id = any (${people}::uuid[]) or keluarga_id = ${keluarga_id}::uuid)
+      and (segel = 0 or ${person.isSealed})
+    order by coalesce(individu_id = any (${person.records}::uuid[]), true) desc, tanggal desc, periode desc, program`.execute(
+    act.tx,
+  )
+  return rows
+}

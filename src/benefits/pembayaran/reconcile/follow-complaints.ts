@@ -1,0 +1,131 @@
+import { sql } from 'kysely'
+import { insertKabar } from '../../../core/kabar/kabar-store.ts'
+import { periodeOf } from '../../../core/periode/wib.ts'
+import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { textOf } from '../../../platform/lib/words/words.ts'
+import { openWish, saveResult } from '../../../records/perubahan/details.ts'
+import { followPerubahan } from '../../../records/perubahan/follow-perubahan.ts'
+import { openBook } from './book.ts'
+import { type Disputed, findDisputed, isFromButton } from './find-disputed.ts'
+import type { Finding } from './line.ts'
+import type { Listed } from './list-findings.ts'
+import { reconcile } from './reconcile.ts'
+import { findScheme } from './scheme.ts'
+
+/** An open case that may say that aid has not arrived. */
+interface Reported extends Record<'perkara_id' | 'individu_id' | 'kode_kabkota' | 'kolom' | 'kanal', string> {
+  urutan: number
+  waktu: Date
+  disputed: Disputed | null
+  isWaiting: boolean
+}
+
+/**
+ * Every door opens a case for "I did not get this". Where a report calls the aid paid, the case becomes a finding on that
+ * payment and leaves the verifier's inbox. Two officers' answer to the finding ends it.
+ */
+export async function followComplaints(deps: ActDeps, sistem: Actor, kode_kabkota: string): Promise<void> {
+  for (const one of await runAct(deps, sistem, (act) => findReported(act, kode_kabkota))) {
+    try {
+      await runAct(deps, sistem, (act) => follow(act, one))
+    } catch (error) {
+      // an officer was faster, or the person was erased: the other cases must go on
+      if (!(error instanceof Problem)) throw error
+    }
+  }
+}
+
+async function findReported({ tx }: Act, kode_kabkota: string): Promise<Reported[]> {
+  const { rows } = await sql<Reported>`
+    select p.perkara_id, p.individu_id, p.kode_kabkota, p.kanal, p.urutan, p.created_at as waktu, u.kolom, u.menunggu_temuan as "isWaiting",
+      case when u.pemilik_id is not null
+        then json_build_object('program', u.program, 'periode', u.periode, 'pemilik_id', u.pemilik_id) end as disputed
+    from perkara p join perubahan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+    where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'perubahan' and p.tenggat is not null and p.jalur = 'laporan_khusus'
+      and p.status in ('diajukan', 'diperiksa', 'ditelusuri') and p.individu_id is not null
+      and u.kolom in ('pembayaran', 'lainnya') and u.cara_diminta is null
+    order by p.created_at, p.perkara_id`.execute(tx)
+  return rows
+}
+
+async function follow(act: Act, one: Reported): Promise<void> {
+  const { perkara_id, kode_kabkota, urutan } = one
+  const wish = await openWish(act, perkara_id)
+  // the button under goods reports "something else"
+  if (one.kolom !== 'pembayaran' && !isFromButton(wish)) return
+  const disputed = one.disputed ?? (await findDisputed(act, one, wish))
+  if (!disputed) return
+  const isOwn = sql`perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}`
+  if (!one.disputed)
+    await sql`update perubahan set program = ${disputed.program}, periode = ${disputed.periode},
+      pemilik_id = ${disputed.pemilik_id} where ${isOwn}`.execute(act.tx)
+  const finding = await findFinding(act, one, disputed)
+  // a wish for secrecy that came with it is still the verifier's
+  const isWaiting = !wish.hasWish && finding?.putusan === null
+  if (isWaiting !== one.isWaiting)
+    await sql`update perubahan set menunggu_temuan = ${isWaiting} where ${isOwn}`.execute(act.tx)
+  if (!one.isWaiting || !finding?.putusan) return
+  const isRight = finding.putusan.hasil === 'dibawa'
+  // her own words may be about another payment, or be a stranger's, who must not learn of this one
+  if (!isRight && !isFromButton(wish)) return
+  const upheld = finding.isDenied ? 'ulang' : 'dibawa'
+  await saveResult(act, one, textOf('id', `kabar.aduan.${isRight ? upheld : 'sesuai'}`), false)
+  const peristiwa_id = uuidFrom(perkara_id, 'followPerubahan', String(urutan))
+  await followPerubahan.take(act, [{ perkara_id, peristiwa_id, urutan, ke: 'dijawab' }])
+  // the village may know the PIN of its counter's ticket, so that page shows no answer
+  if (isRight && ['loket', 'kertas', 'suara'].includes(one.kanal))
+    await notify(act, kode_kabkota, [perkara_id], upheld)
+}
+
+async function findFinding(
+  act: Act,
+  { perkara_id, kode_kabkota }: Reported,
+  { program, periode, pemilik_id }: Disputed,
+): Promise<Finding | undefined> {
+  const scheme = await findScheme(act, kode_kabkota, program)
+  const lines = scheme ? await reconcile(act, await openBook(act, scheme, [periode]), [pemilik_id]) : []
+  return lines
+    .flatMap(({ findings }) => findings)
+    .find(({ complaints }) => complaints?.some((one) => one.isCase && one.perkara_id === perkara_id))
+}
+
+type Answer = 'sesuai' | 'dibawa' | 'ulang'
+
+/** A scorecard has no case that could hold the answer. */
+export async function notifyRaters(
+  act: Act,
+  kode_kabkota: string,
+  listed: readonly Listed[],
+  answer: Answer,
+): Promise<void> {
+  const keys = listed
+    .flatMap(({ finding }) => finding.complaints ?? [])
+    .flatMap(({ isCase, perkara_id }) => (isCase ? [] : perkara_id))
+  if (keys.length > 0) await notify(act, kode_kabkota, keys, answer)
+}
+
+/** Tells the people of these cases. The village brings no letter about a complaint. */
+async function notify(
+  act: Act,
+  kode_kabkota: string,
+  keys: readonly string[],
+  answer: Answer,
+): Promise<void> {
+  await withScope(act, SCOPE.reconciliation, async () => {
+    const { rows } = await sql<Record<'individu_id' | 'kode_desa' | 'kode_kabkota', string>>`
+      select distinct i.individu_id, i.kode_desa, i.kode_kabkota from perkara p
+      join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
+      where p.kode_kabkota = ${kode_kabkota} and p.perkara_id = any (${keys}::uuid[]) and i.dihapus_pada is null`.execute(
+      act.tx,
+    )
+    const notice = { kode: `aduan.${answer}`, pembawa: 'tim', periode: periodeOf(act.now) } as const
+    await insertKabar(
+      act,
+      rows.map((row) => ({ ...row, ...notice })),
+    )
+  })
+}

@@ -1,0 +1,81 @@
+import { dateOf } from '../../../core/periode/wib.ts'
+import { maxBy, sumBy } from '../../../platform/lib/sum.ts'
+import type { StoredReport } from '../laporan/stored-reports.ts'
+import type { Complaint } from './complaints.ts'
+import type { Evidence, Found } from './find-findings.ts'
+import type { Place } from './find-places.ts'
+import type { PeriodReport } from './line.ts'
+
+/** The rupiah that are reported as paid without an order, and wait for two officers. */
+export function sumHeld({ balance }: Place): number {
+  return sumBy(balance?.claims ?? [], ({ unordered }) => unordered?.held ?? 0)
+}
+
+/** A payment that no list has ordered. Once answered, it stays in the account with that answer. */
+export function judgeOrders({ place, reports }: Evidence): Found[] {
+  if (!place.balance) return []
+  const payments = place.balance.claims.flatMap(({ unordered }) => unordered?.reports ?? [])
+  const isDenied = payments.length === 0
+  const shown = reports.filter(({ of }) => (isDenied ? of.isDenied : payments.includes(of)))
+  if (isDenied && shown.length === 0) return []
+  const held = sumHeld(place)
+  const waiting = payments.filter(
+    ({ accepted }) => !accepted?.some((one) => place.period.months.includes(one)),
+  )
+  const dated = isDenied ? shown.slice(0, 1).map(({ of }) => of) : payments
+  return [
+    {
+      jenis: 'tanpa_perintah',
+      jumlah: held || sumReports(shown),
+      sejak: new Date(maxBy(dated, ({ waktu }) => waktu.getTime())),
+      isHeld: held > 0,
+      dispute: { isDenied, payments: held > 0 ? waiting : payments },
+    },
+  ]
+}
+
+/** That aid did not arrive is a finding only where a report had called it paid. */
+export function judgeComplaints(evidence: Evidence): Found[] {
+  const { book, place } = evidence
+  if (book.complaints.size === 0) return []
+  const own = place.ids
+    .flatMap((id) => book.complaints.get(id) ?? [])
+    .filter(({ periode }) => place.period.months.includes(periode))
+    .toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
+  if (own.length === 0) return []
+  const cut = own.findLast(({ jenis }) => jenis === 'dipotong')
+  const missing = judgeMissing(
+    evidence,
+    own.filter(({ jenis }) => jenis === 'tidak_sampai'),
+  )
+  return cut ? [{ jenis: 'dipotong', jumlah: null, sejak: cut.waktu }, ...missing] : missing
+}
+
+function judgeMissing({ book, reports, amounts }: Evidence, complaints: readonly Complaint[]): Found[] {
+  const [first, last] = [complaints[0], complaints.at(-1)]
+  if (!first || !last) return []
+  const denied = reports.filter(({ of }) => of.isDenied)
+  // the payment that makes up for a denied one may be of the complaint's own day
+  const isDisputed = ({ keadaan, tanggal, waktu }: StoredReport): boolean =>
+    keadaan === 'dibayar' && tanggal <= dateOf(last.waktu) && (denied.length === 0 || waktu < last.waktu)
+  const payments = amounts.paid > 0 ? reports.map(({ of }) => of).filter(isDisputed) : []
+  const isDenied = payments.length === 0
+  const newest = payments.at(-1) ?? denied.at(-1)?.of
+  if (!newest) return []
+  const recorder = book.recorders.get(newest.berkas_id)
+  const isPromised = recorder?.isHead && complaints.every(({ mayPassOn }) => !mayPassOn)
+  const due = complaints.find(({ tenggat }) => tenggat)?.tenggat
+  return [
+    {
+      jenis: 'tidak_sampai',
+      jumlah: isDenied ? sumReports(denied) : amounts.paid,
+      sejak: isDenied ? first.waktu : last.waktu,
+      ...(due && { due }),
+      dispute: { isDenied, payments, complaints, recorder: isPromised ? undefined : recorder },
+    },
+  ]
+}
+
+function sumReports(reports: readonly PeriodReport[]): number {
+  return sumBy(reports, ({ jumlah }) => jumlah ?? 0)
+}
