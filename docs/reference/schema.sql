@@ -4493,8 +4493,10 @@ create table penerima_berkas (
   putaran integer[],
   guna text default 'serahkan' not null,
   diperintahkan boolean default false not null,
+  putusan_id uuid,
   primary key (berkas_id, kode_kabkota),
   check ((bentuk = any (array['csv', 'xlsx', 'parquet']))),
+  constraint penerima_berkas_ditarik check (((guna = 'ditarik') = (putusan_id is not null))) not valid,
   constraint penerima_berkas_guna check ((guna = any (array['serahkan', 'lihat', 'ditarik']))) not valid,
   constraint penerima_berkas_isi check (((isi_daftar = any (array['semua', 'perubahan', 'susulan']))
       or ((isi_daftar = any (array['dilindungi', 'susulan_dilindungi'])) and (peran = 'kepala_opd')))) not valid,
@@ -4507,7 +4509,9 @@ create table penerima_berkas (
   constraint penerima_berkas_daftar foreign key (program, periode_daftar, kode_kabkota)
       references penetapan_program(program, periode, kode_kabkota) not valid,
   constraint penerima_berkas_izin foreign key (izin_id, pengambil_id, mitra, tujuan)
-      references mitra_izin(izin_id, mitra_id, nama, tujuan)
+      references mitra_izin(izin_id, mitra_id, nama, tujuan),
+  constraint penerima_berkas_putusan foreign key (putusan_id, kode_kabkota)
+      references perintah_putusan(putusan_id, kode_kabkota) not valid
 );
 create index penerima_berkas_lama on penerima_berkas (kode_kabkota) where ((not diperintahkan)
     and (guna = 'serahkan'));
@@ -4524,10 +4528,15 @@ create policy buat_cermin on penerima_berkas for insert to setara_pekerja with c
     and (peran_sesi() = 'sistem'));
 create policy dibukukan on penerima_berkas for update to setara_pekerja using (peran_sesi() = 'sistem');
 create policy selesai on penerima_berkas for update using (dalam_lingkup(kode_kabkota, null)
-    and (peran = peran_sesi()) and (pengambil_id = coalesce(petugas_sesi(), mitra_sesi())));
+    and (peran = peran_sesi()) and (pengambil_id = coalesce(petugas_sesi(), mitra_sesi())) and ((guna = 'serahkan')
+      or ((guna = 'lihat') and (not diperintahkan))));
+create policy tarik on penerima_berkas for update to setara_petugas using (dalam_lingkup(kode_kabkota, null)
+    and (current_setting('app.perintah', true) <> '') and (guna = 'serahkan'))
+      with check ((putusan_id) = current_setting('app.perintah', true));
+grant update (jumlah, sidik) on penerima_berkas to setara_nasional;
 grant insert, select on penerima_berkas to setara_nasional, setara_pekerja, setara_petugas;
-grant update (jumlah, sidik) on penerima_berkas to setara_nasional, setara_petugas;
 grant update (jumlah, sidik, putaran, diperintahkan) on penerima_berkas to setara_pekerja;
+grant update (jumlah, sidik, guna, putusan_id) on penerima_berkas to setara_petugas;
 
 create table pihak_luar (
   pihak text not null,
@@ -6766,6 +6775,8 @@ create unique index susulan_sekali on susulan (tempat_id, program, periode, kode
 create policy baca on susulan for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
 create policy buat on susulan for insert with check ((kode_kabkota = current_setting('app.tetap', true))
     and (peran_sesi() = 'menteri'));
+create policy buat_ditarik on susulan for insert to setara_petugas with check (dalam_lingkup(kode_kabkota, null)
+    and (sebab = 'ditahan') and ((dasar_id) = current_setting('app.perintah', true)));
 create policy buat_lama on susulan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = 'verifikator') and ((sebab = 'gagal')
       or ((sebab = any (array['hidup', 'dipulihkan', 'dikabulkan', 'ulang'])) and (not tambahan))));
@@ -6785,9 +6796,12 @@ create table susulan_keluar (
   periode text not null,
   kode_desa text not null,
   kode_kabkota text not null,
+  putusan_id uuid,
   primary key (susulan_id, kode_kabkota),
   check ((lewat = any (array['susulan', 'susulan_dilindungi', 'daftar', 'pindah', 'dibayar']))),
-  check ((periode ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$'))
+  check ((periode ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$')),
+  constraint susulan_keluar_putusan foreign key (putusan_id, kode_kabkota)
+      references perintah_putusan(putusan_id, kode_kabkota) not valid
 );
 create index susulan_keluar_daftar on susulan_keluar (kode_kabkota, periode);
 create index susulan_keluar_individu on susulan_keluar (individu_id);
@@ -6797,8 +6811,12 @@ create policy buat on susulan_keluar for insert to setara_pekerja with check (pe
 create policy kirim on susulan_keluar for update to setara_pekerja using ((peran_sesi() = 'sistem')
     and ((berkas_id is null) or (lewat = 'susulan')))
       with check (lewat = any (array['susulan', 'susulan_dilindungi', 'daftar']));
+create policy tarik on susulan_keluar for update to setara_petugas using (dalam_lingkup(kode_kabkota, null)
+    and (current_setting('app.perintah', true) <> '')) with check ((berkas_id is null)
+      and ((putusan_id) = current_setting('app.perintah', true)));
 grant select on susulan_keluar to setara_nasional, setara_pekerja, setara_petugas;
 grant insert, update (berkas_id, lewat) on susulan_keluar to setara_pekerja;
+grant update (berkas_id, putusan_id) on susulan_keluar to setara_petugas;
 
 create table anggota_pindah (
   individu_id uuid not null,
@@ -7494,19 +7512,31 @@ create table perintah_serah (
   periode text not null,
   daftar text not null,
   kode_kabkota text not null,
+  putusan_id uuid,
+  hitungan_enc bytea,
   primary key (serah_id, kode_kabkota),
   constraint perintah_serah_nomor unique (kode_kabkota, program, periode, nomor),
   check ((daftar ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$')),
+  constraint perintah_serah_diputus check (((jenis = any (array['tarik',
+      'alih'])) = (putusan_id is not null))) not valid,
   check ((jenis = any (array['serah', 'bawa', 'lepas', 'tarik', 'alih']))),
   check (nomor > 0),
   check (periode ~ '^[0-9]{4}-[0-9]{2}$'),
-  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$')
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  constraint perintah_serah_putusan foreign key (putusan_id, kode_kabkota)
+      references perintah_putusan(putusan_id, kode_kabkota) not valid
 );
 create policy baca on perintah_serah for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
     and ((not dilindungi) or segel_tampak((2)::smallint)));
 create policy buat on perintah_serah for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+create policy buat_anggaran on perintah_serah for insert to setara_petugas
+    with check (dalam_lingkup(kode_kabkota, null) and (program = current_setting('app.anggaran', true))
+      and (jenis = any (array['serah', 'lepas'])) and diakui_sesi());
+create policy putus on perintah_serah for insert to setara_petugas with check (dalam_lingkup(kode_kabkota, null)
+    and (((putusan_id) = current_setting('app.perintah', true)) or ((jenis = 'lepas')
+      and (current_setting('app.perintah', true) <> ''))));
 grant select on perintah_serah to setara_nasional, setara_pekerja, setara_petugas;
-grant insert on perintah_serah to setara_pekerja;
+grant insert on perintah_serah to setara_pekerja, setara_petugas;
 
 create table perintah (
   tempat_id uuid not null,
@@ -7519,16 +7549,55 @@ create table perintah (
   nilai_enc bytea,
   kode_desa text not null,
   kode_kabkota text not null,
+  rekening_id uuid,
   primary key (kode_kabkota, program, periode, tempat_id, batal),
   constraint perintah_batal check (((batal = 0) or (batal > serah))),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$')
 );
+create policy alih on perintah for insert to setara_petugas with check (dalam_lingkup(kode_kabkota, null)
+    and (current_setting('app.perintah', true) <> ''));
 create policy baca on perintah for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
 create policy batalkan on perintah for update to setara_pekerja using ((peran_sesi() = 'sistem') and (batal = 0))
     with check (batal > 0);
 create policy buat on perintah for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+create policy buat_anggaran on perintah for insert to setara_petugas with check (dalam_lingkup(kode_kabkota, null)
+    and (program = current_setting('app.anggaran', true)) and diakui_sesi());
+create policy ganti_anggaran on perintah for update to setara_petugas using (dalam_lingkup(kode_kabkota, null)
+    and (program = current_setting('app.anggaran', true)) and diakui_sesi() and (batal = 0)) with check (batal > 0);
+create policy tarik on perintah for update to setara_petugas using (dalam_lingkup(kode_kabkota, null)
+    and (current_setting('app.perintah', true) <> '') and (batal = 0)) with check (batal > 0);
 grant select on perintah to setara_nasional, setara_pekerja, setara_petugas;
-grant insert, update (batal) on perintah to setara_pekerja;
+grant insert, update (batal) on perintah to setara_pekerja, setara_petugas;
+
+create table perintah_putusan (
+  putusan_id uuid not null,
+  berkas_id uuid not null,
+  petugas_pertama uuid not null,
+  petugas_id uuid not null,
+  waktu timestamptz default jam() not null,
+  hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  dinyatakan boolean not null,
+  mitra uuid[] not null,
+  jenis text not null,
+  peran text not null,
+  tugas text not null,
+  kode_kabkota text not null,
+  primary key (putusan_id, kode_kabkota),
+  constraint perintah_dinyatakan check ((dinyatakan or (cardinality(mitra) = 0))),
+  constraint perintah_dua_orang check (petugas_pertama <> petugas_id),
+  check ((jenis = any (array['tarik', 'alih']))),
+  check (peran = 'verifikator'),
+  constraint perintah_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
+      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
+  constraint perintah_diusulkan foreign key (putusan_id, petugas_pertama, berkas_id, kode_kabkota)
+      references usul_tindakan(usul_id, petugas_id, tentang_id, kode_kabkota)
+);
+create policy baca on perintah_putusan for select using (dalam_lingkup(kode_kabkota, null)
+    and segel_tampak((2)::smallint));
+create policy buat on perintah_putusan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and diakui_sesi() and baru_saja(waktu));
+grant select on perintah_putusan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on perintah_putusan to setara_petugas;
 
 create table hak_ralat (
   tempat_id uuid not null,

@@ -67,7 +67,7 @@ const confirm = (who: OfficerName, url: string) =>
   fillForm(app, who, url, [], '/petugas/pembayaran/resolveTemuan')
 
 test('an empty register shows no amount, and a real one offers neither the example nor an ended programme', async () => {
-  assert.match(await read('hendra', BPNT), /November 2026: daftar belum diambil/)
+  assert.match(await read('hendra', BPNT), /November 2026: daftar belum diserahkan/)
   assert.doesNotMatch(await read('hendra', BPNT), /Rp0/)
   await assertFits('hendra', BPNT)
   const pages = [INDEX, '/petugas/daerah', '/petugas/penerima/takePenerima', '/petugas/bnba']
@@ -96,12 +96,15 @@ test('a list is taken from the page, and its download stands there afterwards', 
   for (const nama of ['Lunas', 'Lipat', 'Sepi', 'Retur', 'Sembunyi'])
     families.set(nama, await createFamily(regency, `Bu ${nama}`, DESA, { program: 'BPNT' }))
   families.set('Asing', await createFamily(regency, 'Bu Asing', DESA))
-  const form = await follow('hendra', BPNT, 'Ambil daftar November 2026')
+  const form = await follow('hendra', BPNT, 'Serahkan kepada penyalur: November 2026')
   assert.match(await open('hendra', form), /value="BPNT" selected/)
   const typed = Object.entries({ program: 'BPNT', periode: '2026-11', isi_daftar: 'semua', bentuk: 'csv' })
   const landed = String((await fillForm(app, 'hendra', form, typed)).headers.location)
   assert.equal(landed, `${BPNT}?periode=2026-11`)
-  assert.equal(await statusOf('hendra', await follow('hendra', landed, 'Unduh daftar November 2026')), 200)
+  assert.equal(
+    await statusOf('hendra', await follow('hendra', landed, 'Unduh daftar November 2026 untuk dibayarkan')),
+    200,
+  )
   await recount()
   const page = await read('hendra', BPNT)
   assert.match(page, /Rp1\.000\.000 Perkiraan .* Tersalur Belum ada laporan Belum dilaporkan Rp1\.000\.000/)
@@ -281,7 +284,7 @@ test('in January the programmes and the head’s home show last year’s rupiah,
   assert.ok((await read('hendra', INDEX)).includes(`(BPNT) ${paid} (tahun 2026)`))
   const page = await read('hendra', BPNT)
   assert.ok(page.includes(`Tersalur (tahun 2026) ${paid}`), page)
-  assert.match(page, /Ambil daftar Januari 2027/)
+  assert.match(page, /Serahkan kepada penyalur: Januari 2027/)
   assert.match(await read('hendra', `${BPNT}?tahun=2027`), /Tersalur Belum ada laporan/)
   assert.match(
     await read('hendra', '/petugas'),

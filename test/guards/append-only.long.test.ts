@@ -194,7 +194,7 @@ const CHANGEABLE = [
   'update pendamping_daftar', // replaced by a newer one
   'update pendamping_kunci', // its counter; revoked
   'update pendamping_sesi', // the last use; ended
-  'update penerima_berkas', // how many rows were sent, and their fingerprint
+  'update penerima_berkas', // how many rows were sent, their fingerprint, and its withdrawal
   'update penetapan', // a text about somebody who is erased, by setara_pekerja
   'update pengaduan', // a text about somebody who is erased, by setara_pekerja
   'update pengasuhan', // the visit's result
@@ -230,7 +230,7 @@ const CHANGEABLE = [
   'update sms_kirim', // the next attempt, and that the operator accepted the message
   'update sms_tujuan', // another number, or STOP
   'update subject_key', // encrypted again, by setara_pekerja
-  'update susulan_keluar', // the first download that carried it, once
+  'update susulan_keluar', // the first download that carried it, until two officers withdraw that
   'update susunan', // renamed
   'update tanggapan', // a text about somebody who is erased, by setara_pekerja
   'update tawaran', // its result, once

@@ -73,6 +73,7 @@ interface Taken {
   peran: Opened['peran']
   mitra: string | null
   tujuan: string | null
+  guna: string
 }
 
 /** Lists of recipients that somebody took, with this person in them. */
@@ -86,7 +87,7 @@ export async function findTaken(
     and kode_kabkota = ${kode_kabkota} and protection_level = 'tersegel'`.execute(tx)
   const isSealed = sealed.length > 0
   const { rows } = await sql<Taken>`
-    select distinct t.waktu, t.pengambil_id as petugas_id, t.peran, t.mitra, t.tujuan from penerima_berkas t
+    select distinct t.waktu, t.pengambil_id as petugas_id, t.peran, t.mitra, t.tujuan, t.guna from penerima_berkas t
     join (${listPlacesSql(kode_kabkota)}) b
       on b.kode_kabkota = t.kode_kabkota and b.program = t.program and b.periode = t.periode
     where t.kode_kabkota = ${kode_kabkota} and b.individu_id = any (${records}::uuid[])
@@ -95,18 +96,26 @@ export async function findTaken(
       and starts_with(b.kode_desa, t.wilayah)
       and not t.tercatat and (t.isi_daftar <> 'dilindungi' or ${isSealed}) and t.isi_daftar not like 'susulan%'
     union
-    select t.waktu, t.pengambil_id, t.peran, t.mitra, t.tujuan from susulan_keluar k
+    select t.waktu, t.pengambil_id, t.peran, t.mitra, t.tujuan, t.guna from susulan_keluar k
     join susulan s on s.susulan_id = k.susulan_id and s.kode_kabkota = k.kode_kabkota
     join penerima_berkas t on t.program = s.program and t.periode = k.periode and t.kode_kabkota = k.kode_kabkota
     where k.kode_kabkota = ${kode_kabkota} and k.individu_id = any (${records}::uuid[])
       and t.isi_daftar = k.lewat and starts_with(k.kode_desa, t.wilayah)
+    union
+    -- a look puts no arrear on its list, and shows those that waited
+    select t.waktu, t.pengambil_id, t.peran, t.mitra, t.tujuan, t.guna from susulan s
+    join penerima_berkas t on t.program = s.program and t.kode_kabkota = s.kode_kabkota
+    left join susulan_keluar k on k.susulan_id = s.susulan_id and k.kode_kabkota = s.kode_kabkota
+    where s.kode_kabkota = ${kode_kabkota} and s.individu_id = any (${records}::uuid[]) and t.guna = 'lihat'
+      and t.isi_daftar = ${isSealed ? 'susulan_dilindungi' : 'susulan'} and starts_with(s.kode_desa, t.wilayah)
+      and s.waktu < t.waktu + interval '1 day' and (k.waktu < t.waktu) is not true
     order by waktu desc limit ${MOST_LISTS}`.execute(tx)
   return [...rows, ...(await findTakenRecorded(act, records, kode_kabkota, isSealed))].map(
-    ({ waktu, petugas_id, peran, mitra, tujuan }) => ({
+    ({ waktu, petugas_id, peran, mitra, tujuan, guna }) => ({
       waktu,
       petugas_id,
       peran,
-      keperluan: 'penyaluran',
+      keperluan: guna === 'lihat' ? 'lihat_daftar' : 'penyaluran',
       ...(mitra !== null && tujuan !== null && { mitra, tujuan }),
     }),
   )
@@ -120,7 +129,7 @@ async function findTakenRecorded(
   isSealed: boolean,
 ): Promise<Taken[]> {
   const { rows } = await sql<Taken & RecordedList & { wilayah: string; putaran: number[] | null }>`
-    select waktu, pengambil_id as petugas_id, peran, mitra, tujuan, program, periode, wilayah, putaran, kode_kabkota
+    select waktu, pengambil_id as petugas_id, peran, mitra, tujuan, guna, program, periode, wilayah, putaran, kode_kabkota
     from penerima_berkas
     where kode_kabkota = ${kode_kabkota} and tercatat and isi_daftar not like 'susulan%'
       and (isi_daftar <> 'dilindungi' or ${isSealed})

@@ -24,6 +24,8 @@ import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
 import { ADOPT_JOB, adoptDownloads } from './perintah/adopt-downloads.ts'
 import { lookSealedPayees, recordJawabanPenerima, SEALED_PAGE, sealedPayeeWork } from './sealed/ask-sealed.ts'
 import { watchSealedPayees } from './sealed/watch-sealed.ts'
+import { reassignPerintah, withdrawPerintah } from './perintah/putusan/decide-orders.ts'
+import { chooseMitra } from '../mitra/look-mitra.ts'
 
 export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps }> = {
   acts: [
@@ -31,6 +33,8 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
     reverseLaporan,
     restoreLaporan,
     takePenerima,
+    withdrawPerintah,
+    reassignPerintah,
     decideSusulan,
     decideSusulanBulk,
     traceDaftar,
@@ -55,7 +59,7 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
     penerima_dilindungi: lookSealedPayees,
     catatan_bantuan: lookCatatan,
   },
-  choices: { catatan_dipilih: chooseCatatan },
+  choices: { catatan_dipilih: chooseCatatan, penyalur_baru: chooseMitra },
   menu: [
     CATATAN_SECTION,
     {

@@ -234,7 +234,11 @@ async function findApproval(
   }
 }
 
-async function oweMonth(act: Act, part: Part, places: readonly Entry[]): Promise<void> {
+export async function oweMonth(
+  act: Act,
+  part: Pick<Part, 'kode_kabkota' | 'program' | 'periode' | 'urutan' | 'berkas_id'>,
+  places: readonly Entry[],
+): Promise<void> {
   const histories = await findHistories(act, part, places)
   const period = listPeriod(part.program, monthOf(part.periode))
   await oweArrears(

@@ -39,7 +39,7 @@ export const ACT_ORDER: readonly string[] = [
   'promiseBenih', 'openBenih', 'previewMonth', 'repeatList', 'determineMonth', 'correctMonth', 'decideDaftar',
   'checkJawaban', 'typeJawaban', 'recordJawaban', 'takeBackJawaban', 'closeTugasJawaban',
   'confirmCatatan', 'refuseCatatan', 'recordPembayaran', 'takePenerima', 'decideSusulan', 'decideSusulanBulk',
-    'traceDaftar',
+    'withdrawPerintah', 'reassignPerintah', 'traceDaftar',
   'extendBukaan', 'checkBukaan', 'findBukaan', 'recordTemuanBukaan', 'closeTemuanBukaan',
   'appointAdmin', 'confirmPetugas', 'invitePenelaah', 'invitePetugas', 'invitePetugasBulk', 'renewUndangan',
     'recoverPetugas', 'appointPetugas', 'endPenugasan', 'createToken', 'revokeToken', 'handOverWork',

@@ -41,6 +41,8 @@ export type Keperluan =
   | 'penyerahan'
   // a list of recipients for their programme
   | 'penyaluran'
+  // the same, in a file that is not for payment
+  | 'lihat_daftar'
   // to find out which records are the same person
   | 'formulir'
   | 'ganda'

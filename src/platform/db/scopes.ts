@@ -32,6 +32,10 @@ export const SCOPE = {
   decrees: ALL_CASES,
   /** Allows confirming a decree of a programme made by form, and booking its rounds. */
   localLedger: (program: string): Scope => ({ ...ALL_CASES, 'app.anggaran': program }),
+  /** Allows carrying out this decision of two officers about payment orders. */
+  decidedOrders: (putusan_id: string): Scope => ({ ...ALL_CASES, 'app.perintah': putusan_id.toLowerCase() }),
+  /** Whoever reads a programme's sums may know which partners pay it, and nothing else of their permissions. */
+  payers: { 'app.peran': 'verifikator' },
   /** Who is paid for a round's payees. Only on the head's own list may that be a sealed person. */
   handovers: (withSealed: boolean): Scope => ({ ...ALL_CASES, 'app.segel': withSealed ? '2' : '1' }),
   /** Payment reports that were reversed or corrected, beside those that count. */

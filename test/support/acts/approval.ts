@@ -76,6 +76,8 @@ function openDoors({ regency, ask }: Office, { declared, first, second: [peran] 
 const WITHOUT_CHANGES: Readonly<Record<string, string>> = {
   'it sets a rule for a region or a programme, which the card names':
     'recordWindowDecree recordIzinMusyawarah recordKuotaDecree publishDaerah recordAngkaDaerah publishProgram decideDaftar acceptSelisih',
+  'it changes no payee or amount, and the card names its files with their sum':
+    'withdrawPerintah reassignPerintah',
   'its list is made only on approval': 'proposeDaerah recordDaerah determineMonth correctMonth',
   'its own rows name whom or what it is about':
     'openDarurat decideSusulan decideSusulanBulk resolveTemuan appointAdmin recoverPetugas recordMitra renewKunciMitra releaseSalinan',

@@ -17,6 +17,7 @@ import { publishProgram } from '../../../src/benefits/program/publish/publish-pr
 import { tellKematian } from '../../../src/records/padan/kematian/settle-kematian.ts'
 import { confirmCatatan } from '../../../src/benefits/pembayaran/catatan/decide-catatan.ts'
 import { reportDeath } from '../records/kematian.ts'
+import { ORDER_INPUTS } from './order-inputs.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
 const MONTH = { benih: 'benih-uji', kuota: 1, dasar: 'SK 9/2026' }
@@ -89,6 +90,7 @@ export const PROGRAM_INPUTS: Readonly<Record<string, Prepare>> = {
   refuseCatatan: (at) => noteOf(at, 'ditolak'),
   ...DAERAH_INPUTS,
   ...FINDING_INPUTS,
+  ...ORDER_INPUTS,
   ...SALINAN_INPUTS,
   traceDaftar: () => ({ potongan: `K7QF93MX-${'0'.repeat(32)}` }),
   recordKuota: ({ periode }) => ({ ...BOGOR, periode }),

@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
 import type { ListAsk } from '../payees/recipients.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
 
 /** One download of one regency's part of a list. */
 export interface Download extends ListAsk {
@@ -71,4 +72,14 @@ export async function noteOrdered(
     tx,
   )
   return rows.length > 0
+}
+
+/** Problem perkara.berubah breaks off a download that two officers have withdrawn meanwhile. The caller holds `lockOrders`. */
+export async function requireNotWithdrawn(
+  { tx }: Act,
+  { berkas_id, kode_kabkota }: Pick<Download, 'berkas_id' | 'kode_kabkota'>,
+): Promise<void> {
+  const { rows } = await sql`select berkas_id from penerima_berkas
+    where berkas_id = ${berkas_id} and kode_kabkota = ${kode_kabkota} and guna = 'ditarik'`.execute(tx)
+  if (rows.length > 0) throw new Problem('perkara.berubah')
 }

@@ -6,7 +6,7 @@ import { findAbsent, findMovers } from '../perintah/find-sent.ts'
 import { placeOrders } from '../perintah/place-orders.ts'
 import { findReceiver } from '../recorded/sent-rounds.ts'
 import { requireNoneOwedSince } from '../withhold.ts'
-import { noteOrdered } from './download-store.ts'
+import { noteOrdered, requireNotWithdrawn } from './download-store.ts'
 import { findRevived, markForHead, priceRepeats } from './mark-repeats.ts'
 import type { Part } from './split-list.ts'
 
@@ -32,6 +32,7 @@ export async function beginHandOver(opening: Act, part: Part, { withheld }: Spli
   const held = dispatch.dilindungi ? await findHeld(opening, part, '') : null
   return async (act, lines) => {
     await requireNoneOwedSince(act, part, withheld)
+    await requireNotWithdrawn(act, part)
     const repeats = await placeOrders(act, list, lines)
     if (held) return markForHead(act, { ...list, held }, lines, repeats)
     const overrides = priceRepeats(act, list, repeats)

@@ -31,7 +31,10 @@ export const untakenWork: Work = defineWork('belum_diambil', {
     })),
 })
 
-interface TakenRow extends TakenList {
+interface TakenRow extends Omit<TakenList, 'guna'> {
+  guna: TakenList['guna'] | 'ditarik'
+  /** Its download has begun. */
+  diperintahkan: boolean
   waktu: Date
   nama: string | null
   tempat: string | null
@@ -57,7 +60,7 @@ export async function lookPenerima(act: Act): Promise<Look> {
 export async function lookTaken(act: Act, which: RawBuilder<unknown>): Promise<Section[]> {
   const rows = await findTaken(act, which)
   const title = 'Daftar yang sudah diambil'
-  const columns = ['Daftar', 'Wilayah', 'Oleh', 'Pada', 'Baris']
+  const columns = ['Daftar', 'Wilayah', 'Oleh', 'Pada', 'Baris', 'Keadaan']
   const hashes = rows.flatMap(tellHash)
   const folded: Section = {
     title: 'Untuk pemeriksa: keaslian berkas',
@@ -72,7 +75,8 @@ async function findTaken({ tx, actor }: Act, which: RawBuilder<unknown>): Promis
   const { rows } = await sql<TakenRow>`
     select b.*, coalesce(g.nama, b.mitra) as nama, w.nama as tempat from (
       select distinct on (berkas_id) berkas_id, kode, mitra, program, periode, wilayah, isi_daftar, bentuk, guna, pengambil_id, jumlah, waktu,
-        encode(sidik, 'hex') as sidik, pengambil_id = ${actor.petugas_id} and waktu > jam() - interval '1 day' as "isOpen"
+        diperintahkan, encode(sidik, 'hex') as sidik,
+        guna <> 'ditarik' and pengambil_id = ${actor.petugas_id} and waktu > jam() - interval '1 day' as "isOpen"
       from penerima_berkas where dalam_program(program) and ${which} order by berkas_id, kode_kabkota) b
     left join petugas g on g.petugas_id = b.pengambil_id
     left join wilayah w on w.kode = b.wilayah
@@ -81,14 +85,16 @@ async function findTaken({ tx, actor }: Act, which: RawBuilder<unknown>): Promis
 }
 
 /** The lists of a programme that this officer has taken, and has still to download. */
-export async function linkDownloads(act: Act, program: string): Promise<Link[]> {
+export async function linkDownloads(act: Act, program: string): Promise<(Link & { isLook: boolean })[]> {
   const isOwn = sql`program = ${program} and pengambil_id = ${act.actor.petugas_id} and sidik is null and ${inReach(act.tx)}`
   return (await findTaken(act, isOwn))
     .filter(({ isOpen }) => isOpen)
-    .map(({ berkas_id, bentuk, periode, isi_daftar }) => ({
-      href: `${PENERIMA}/${berkas_id}/daftar.${bentuk}`,
-      text: say(`buku.unduh.${isi_daftar}`, { bulan: formatPeriode(periode) }),
-    }))
+    .map(({ berkas_id, bentuk, periode, isi_daftar, guna }) => {
+      const teks = say(`buku.unduh.${isi_daftar}`, { bulan: formatPeriode(periode) })
+      const isLook = guna === 'lihat'
+      const text = say(isLook ? 'buku.unduh_lihat' : 'buku.unduh_serahkan', { teks })
+      return { href: `${PENERIMA}/${berkas_id}/daftar.${bentuk}`, text, isLook }
+    })
 }
 
 /** The head's own lists of a programme that nobody has downloaded. */
@@ -139,6 +145,14 @@ function tellTaken(row: TakenRow): Cell[] {
     row.tempat ?? 'seluruhnya',
     `${nama ?? 'petugas'} (${kode})`,
     dateOf(row.waktu),
-    row.jumlah === null ? 'belum diunduh' : formatAngka('id', row.jumlah),
+    row.jumlah === null ? '' : formatAngka('id', row.jumlah),
+    formatUse(row),
   ]
+}
+
+function formatUse({ guna, sidik, diperintahkan }: TakenRow): Cell {
+  if (guna !== 'serahkan' || sidik !== null) return say(`perintah.guna.${guna}`)
+  return diperintahkan
+    ? { text: '', tag: say('perintah.terputus'), tone: 'warn' }
+    : say('perintah.guna.belum')
 }

@@ -106,17 +106,17 @@ export interface TakenList extends ListAsk {
   sidik: string | null
 }
 
-/** A list that this receiver took within the last day. Each opening is an entry of the audit. Problem halaman.tidak_ada. */
+/** A list that this receiver took within the last day, unless it is withdrawn. Each opening is an entry of the audit. Problem halaman.tidak_ada. */
 export async function openTaken(act: Act, berkas_id: string, pengambil_id: string): Promise<TakenList> {
-  const { rows } = await sql<TakenList & { kode_kabkota: string }>`
-    select berkas_id, program, periode, wilayah, isi_daftar, bentuk, guna, encode(sidik, 'hex') as sidik, kode_kabkota
+  const { rows } = await sql<TakenList & { kode_kabkota: string; putusan_id: string | null }>`
+    select berkas_id, program, periode, wilayah, isi_daftar, bentuk, guna, encode(sidik, 'hex') as sidik, putusan_id, kode_kabkota
     from penerima_berkas
-    where berkas_id = ${berkas_id} and pengambil_id = ${pengambil_id} and waktu > jam() - interval '1 day' and guna <> 'ditarik'
+    where berkas_id = ${berkas_id} and pengambil_id = ${pengambil_id} and waktu > jam() - interval '1 day'
     order by kode_kabkota`.execute(act.tx)
   const [first] = rows
-  if (!first) throw new Problem('halaman.tidak_ada')
+  if (!first || rows.some(({ putusan_id }) => putusan_id !== null)) throw new Problem('halaman.tidak_ada')
   await noteIn(act, 'penerima.open', rows, { berkas_id })
-  const { kode_kabkota: _kode, ...taken } = first
+  const { kode_kabkota: _kode, putusan_id: _putusan, ...taken } = first
   return taken
 }
 

@@ -15,7 +15,7 @@ import {
   runWithout,
 } from '../../../../test/support/regency.ts'
 
-const NOTICE = /Daftar orang yang dilindungi belum diunduh|Ambil daftar penerima yang dilindungi/
+const NOTICE = /Daftar orang yang dilindungi belum diambil|Ambil daftar penerima yang dilindungi/
 const PAGE = '/petugas/penerima'
 
 /** Three people who live alone and receive BPNT in November. */

@@ -30,7 +30,7 @@ export interface NextSteps {
   notes?: readonly string[]
 }
 
-type Step = 'take' | 'upload' | 'findings' | 'close'
+type Step = 'take' | 'look' | 'upload' | 'findings' | 'close'
 
 const MAIN: Readonly<Partial<Record<Stage, Step>>> = {
   tercatat: 'take',
@@ -52,7 +52,9 @@ export async function readNextSteps(
   const name = MAIN[period.stage]
   const step = name && steps[name]
   const mayTake = !anggaran && mayBegin(act, deps, 'takePenerima')
-  const downloads = mayTake ? await linkDownloads(act, program) : []
+  const taken = mayTake ? await linkDownloads(act, program) : []
+  const downloads = taken.filter(({ isLook }) => !isLook)
+  const looks = taken.filter(({ isLook }) => isLook)
   const due = anggaran
     ? []
     : [
@@ -62,7 +64,7 @@ export async function readNextSteps(
       ]
   // a list that was just taken has still to be downloaded
   const [main, ...waiting] = [...downloads, ...(step && downloads.length === 0 ? [step] : []), ...due]
-  const others = steps.take && steps.take !== main ? [steps.take] : []
+  const others = [...looks, steps.take ?? [], steps.look ?? []].flat().filter((one) => one !== main)
   return {
     main,
     waiting,
@@ -81,11 +83,12 @@ function listSteps(
   const steps: Partial<Record<Step, Link>> = {}
   const month = list ?? months.findLast((one) => one <= periodeOf(act.now))
   const hasList = list !== undefined || isRecorded(act, program)
-  if (!anggaran && month && hasList && mayBegin(act, deps, 'takePenerima'))
-    steps.take = {
-      href: takeAddress({ program, periode: month, wilayah: kode_kabkota, isi_daftar: 'semua' }),
-      text: say('buku.ambil', { bulan: formatPeriode(month) }),
-    }
+  if (!anggaran && month && hasList && mayBegin(act, deps, 'takePenerima')) {
+    const form = takeAddress({ program, periode: month, wilayah: kode_kabkota, isi_daftar: 'semua' })
+    const bulan = formatPeriode(month)
+    steps.take = { href: `${form}&guna_daftar=serahkan`, text: say('buku.ambil', { bulan }) }
+    steps.look = { href: `${form}&guna_daftar=lihat`, text: say('buku.lihat_daftar', { bulan }) }
+  }
   const formOf = (tindakan: string): Link => ({
     href: withQuery(`/petugas/pembayaran/${tindakan}`, { program, periode }),
     text: say(tindakan),

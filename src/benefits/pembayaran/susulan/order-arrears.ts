@@ -3,6 +3,7 @@ import { lockOrders } from '../../../core/kepesertaan/perintah/order-store.ts'
 import { awaitsPayer, findPayers } from '../../../core/kepesertaan/perintah/payers.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findReceiver } from '../recorded/sent-rounds.ts'
+import { requireNotWithdrawn } from '../list/download-store.ts'
 
 type Download = Record<'berkas_id' | 'isi_daftar' | 'program' | 'kode_kabkota', string>
 
@@ -27,6 +28,7 @@ export async function orderArrears(
 ): Promise<{ fresh: string[]; others: Map<string, ArrearOrder> }> {
   const { berkas_id, isi_daftar, kode_kabkota } = download
   await lockOrders(act, download)
+  await requireNotWithdrawn(act, download)
   const { rows } = await sql<ArrearOrder>`
     select k.susulan_id, k.berkas_id, k.lewat, k.kode_desa, b.pengambil_id, coalesce(b.waktu, k.waktu) as waktu
     from susulan_keluar k

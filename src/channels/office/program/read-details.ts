@@ -19,6 +19,9 @@ import type { OfficeDeps } from '../frame/office.ts'
 import { withQuery } from '../../../core/perkara/queue/queue-address.ts'
 import { rowsOf } from '../../../benefits/pembayaran/pages/read-periods.ts'
 import { mayBegin } from '../../../benefits/pembayaran/pages/readers.ts'
+import { Value } from 'typebox/value'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import { inReach } from '../../../platform/db/outage.ts'
 
 type Meant = Pick<Scheme, 'program' | 'kode_kabkota'>
 
@@ -73,9 +76,18 @@ export async function readDetails(
 
 /** The code of the programme that a sent form is about. */
 export async function findProgramOf(act: Act, sent: object): Promise<string | undefined> {
-  const { program, kode_program, usul_daerah_id }: Readonly<Record<string, unknown>> = { ...sent }
+  const { program, kode_program, usul_daerah_id, penerima_id }: Readonly<Record<string, unknown>> = {
+    ...sent,
+  }
   const named = program ?? kode_program
   if (typeof named === 'string') return named
+  if (Value.Check(Uuid, penerima_id)) {
+    const { rows } = await sql<Meant>`
+      select program from penerima_berkas where berkas_id = ${penerima_id} and ${inReach(act.tx)}`.execute(
+      act.tx,
+    )
+    return rows[0]?.program
+  }
   return typeof usul_daerah_id === 'string' ? (await findDaerah(act, usul_daerah_id))?.program : undefined
 }
 

@@ -33,6 +33,7 @@ import {
   type Tile,
 } from '../../../benefits/pembayaran/pages/tell-sums.ts'
 import { markLastYear, readLastYear } from './last-year.ts'
+import { lookSent } from '../../../benefits/pembayaran/pages/look-sent.ts'
 
 /** All that a programme's page shows. */
 export interface Overview {
@@ -73,6 +74,8 @@ export async function readOverview(
   const isNew = !(anggaran || asked.periode || asked.tahun || hasReport(sums))
   const earlier = isNew ? await tellLastYear(act, scheme, tahun) : null
   const steps = period && (await readNextSteps(act, deps, scheme, period))
+  const details = await readDetails(act, deps, scheme, anggaran === null)
+  const sent = period ? await lookSent(act, deps, scheme, period) : []
   return {
     scheme,
     region: anggaran ? { kode_kabkota: scheme.kode_kabkota, choices: [] } : asked.region,
@@ -85,7 +88,7 @@ export async function readOverview(
     periods,
     chosen: period &&
       steps && { ...period, steps: local ? await addPayoutSteps(act, local.state, period, steps) : steps },
-    details: await readDetails(act, deps, scheme, anggaran === null),
+    details: { ...details, sections: [...sent, ...details.sections] },
   }
 }
 

@@ -6,6 +6,7 @@ import { isKnownCitus } from '../../../platform/db/citus.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import type { Terms } from '../hak/entries.ts'
+import { sealSums, sumOrders } from './order-sums.ts'
 
 /** One regency's orders of a programme. `periode` is the first month of a period. */
 export interface OrderPeriod {
@@ -17,6 +18,8 @@ export interface OrderPeriod {
 /** Pay this place. Its amount is for the whole period, and sealed for the period's first month. */
 export interface OrderTerms extends Terms {
   tempat_id: string
+  /** Of a local programme's transfer: the `nama_id` of the decree's row that has its account. */
+  rekening_id?: string | null
 }
 
 /** A row of `perintah`. */
@@ -43,6 +46,8 @@ export interface SentOrder extends Order {
 /** A row of `perintah_serah`, with the orders that it makes and the places whose orders it ends. */
 interface Change {
   jenis: 'serah' | 'bawa' | 'lepas' | 'tarik' | 'alih'
+  /** The two officers' decision, for `tarik` and `alih`. */
+  putusan_id?: string
   dispatch: Dispatch
   made: readonly OrderTerms[]
   ended: readonly string[]
@@ -102,7 +107,7 @@ export function originOf({ kode_desa }: OrderTerms): string {
 export async function changeOrders(
   act: Pick<Act, 'tx' | 'keystore'>,
   { kode_kabkota, program, periode }: OrderPeriod,
-  { jenis, dispatch, made, ended }: Change,
+  { jenis, putusan_id, dispatch, made, ended }: Change,
 ): Promise<void> {
   if (made.length + ended.length === 0) return
   const isOwn = sql`kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode}`
@@ -110,26 +115,46 @@ export async function changeOrders(
     select max(nomor) as nomor from perintah_serah where ${isOwn}`.execute(act.tx)
   const nomor = (rows[0]?.nomor ?? 0) + 1
   const period = { kode_kabkota, program, periode }
-  const change = { serah_id: randomUUID(), ...dispatch, ...period, jenis, nomor, sidik: digest(made, ended) }
-  await insertGuarded(act, 'perintah_serah', [change])
-  if (ended.length > 0)
-    await sql`update perintah set batal = ${nomor}
-      where ${isOwn} and batal = 0 and tempat_id = any (${uuidArray(ended)})`.execute(act.tx)
-  const orders = made.map(({ tempat_id, keluarga_id, individu_id, nilai_enc, kode_desa }) => ({
-    tempat_id,
-    keluarga_id,
-    individu_id,
-    nilai_enc,
-    kode_desa,
-    serah: nomor,
+  const ending = sql<Order>`update perintah set batal = ${nomor}
+    where ${isOwn} and batal = 0 and tempat_id = any (${uuidArray(ended)}) returning *`
+  const gone = ended.length > 0 ? (await ending.execute(act.tx)).rows : []
+  const orders = made.map(
+    ({ tempat_id, keluarga_id, individu_id, nilai_enc, kode_desa, rekening_id = null }) => ({
+      tempat_id,
+      keluarga_id,
+      individu_id,
+      nilai_enc,
+      kode_desa,
+      rekening_id,
+      serah: nomor,
+      ...period,
+    }),
+  )
+  const serah_id = randomUUID()
+  const change = {
+    serah_id,
+    ...dispatch,
     ...period,
-  }))
+    jenis,
+    nomor,
+    putusan_id: putusan_id ?? null,
+    sidik: digest(made, ended),
+    hitungan_enc: sealSums(act, serah_id, [...sumOrders(act, orders), ...sumOrders(act, gone, -1)]),
+  }
+  await insertGuarded(act, 'perintah_serah', [change])
   await insertRows(act.tx, 'perintah', orders)
 }
 
 function digest(made: readonly OrderTerms[], ended: readonly string[]): string {
   const lines = made.map((one) =>
-    [one.tempat_id, one.keluarga_id, one.individu_id, one.kode_desa, one.nilai_enc?.toString('hex')].join(),
+    [
+      one.tempat_id,
+      one.keluarga_id,
+      one.individu_id,
+      one.kode_desa,
+      one.nilai_enc?.toString('hex'),
+      ...(one.rekening_id ? [one.rekening_id] : []),
+    ].join(),
   )
   return asUuid(hash('sha256', [...lines, ...ended].toSorted().join(';')))
 }
@@ -147,7 +172,7 @@ export async function findAlteredOrders(
         left(encode(sha256(convert_to(string_agg(line, ';' order by line collate "C"), 'UTF8')), 'hex'), 32)::uuid as sidik
       from (
         select program, periode, serah as nomor,
-          concat_ws(',', tempat_id, keluarga_id, individu_id, kode_desa, coalesce(encode(nilai_enc, 'hex'), '')) as line
+          concat_ws(',', tempat_id, keluarga_id, individu_id, kode_desa, coalesce(encode(nilai_enc, 'hex'), ''), rekening_id) as line
         from perintah where ${isOwn}
         union all select program, periode, batal, tempat_id::text from perintah where ${isOwn} and batal > 0) l
       group by program, periode, nomor) o

@@ -7,7 +7,13 @@ import { LOCKED } from '../../../platform/keys/keys.ts'
 const SECRET_FIELD = '(sebab|alasan|bukti|keterangan|catatan|kata|kode_kabkota_)[a-z_]*'
 const IS_SECRET = new RegExp(`^${SECRET_FIELD}$`)
 /** A request with one of these fields is about a person, or about people's payments. */
-const PERSONAL = ['individu_id', 'keterangan_temuan', 'sebab_batal_laporan', 'sebab_pulih_laporan']
+const PERSONAL = [
+  'individu_id',
+  'keterangan_temuan',
+  'sebab_batal_laporan',
+  'sebab_pulih_laporan',
+  'sebab_perintah',
+]
 
 type Keys = Pick<Act, 'keystore'>
 

@@ -2047,6 +2047,7 @@ export const COLUMNS = {
     putaran: 'integer[]',
     guna: 'text',
     diperintahkan: 'boolean',
+    putusan_id: 'uuid',
   },
   penerima_unduhan: {
     unduhan_id: 'uuid',
@@ -2405,6 +2406,21 @@ export const COLUMNS = {
     nilai_enc: 'bytea',
     kode_desa: 'text',
     kode_kabkota: 'text',
+    rekening_id: 'uuid',
+  },
+  perintah_putusan: {
+    putusan_id: 'uuid',
+    berkas_id: 'uuid',
+    petugas_pertama: 'uuid',
+    petugas_id: 'uuid',
+    waktu: 'timestamp with time zone',
+    hari: 'date',
+    dinyatakan: 'boolean',
+    mitra: 'uuid[]',
+    jenis: 'text',
+    peran: 'text',
+    tugas: 'text',
+    kode_kabkota: 'text',
   },
   perintah_serah: {
     serah_id: 'uuid',
@@ -2419,6 +2435,8 @@ export const COLUMNS = {
     periode: 'text',
     daftar: 'text',
     kode_kabkota: 'text',
+    putusan_id: 'uuid',
+    hitungan_enc: 'bytea',
   },
   peristiwa: {
     perkara_id: 'uuid',
@@ -3105,6 +3123,7 @@ export const COLUMNS = {
     periode: 'text',
     kode_desa: 'text',
     kode_kabkota: 'text',
+    putusan_id: 'uuid',
   },
   susunan: {
     susunan_id: 'uuid',

@@ -113,6 +113,7 @@ export interface PenerimaBerkas {
   putaran: number[] | null
   guna: Generated<string>
   diperintahkan: Generated<boolean>
+  putusan_id: string | null
 }
 
 export interface PenetapanProgram {

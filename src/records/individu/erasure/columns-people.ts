@@ -145,6 +145,7 @@ export const PEOPLE: Declarations = {
   penetapan_nilai: { stays: 'nilai_enc' },
   susulan: { stays: 'nilai_enc' },
   hak_ralat: { stays: 'nilai_enc' },
+  perintah_serah: { stays: 'hitungan_enc' },
   perintah: { stays: 'nilai_enc' },
   // by id and without names; an auditor computes the month again from it
   penetapan_fakta: { stays: 'isi_enc' },

@@ -1,0 +1,77 @@
+import type { Payer } from '../../../core/kepesertaan/perintah/payers.ts'
+import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import type { Cell, Section } from '../../../core/perkara/look.ts'
+import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
+import { withQuery } from '../../../core/perkara/queue/queue-address.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { PENERIMA } from '../list/look-penerima.ts'
+import { formatHandedFile, formatOrderSums } from '../perintah/taken-files.ts'
+import type { Scheme } from '../reconcile/scheme.ts'
+import { formatPeriod } from '../reconcile/tell-findings.ts'
+import type { ShownPeriod } from './read-periods.ts'
+import { readSentParts, type SentPart } from './read-sent.ts'
+import { mayBegin } from './readers.ts'
+
+/** What one regency has sent to payers for a period, and what is still to send. */
+export async function lookSent(
+  act: Act,
+  deps: PageDeps,
+  scheme: Scheme,
+  { periode, stage, sums }: ShownPeriod,
+): Promise<Section[]> {
+  const { kode_kabkota, program, anggaran } = scheme
+  if (anggaran || kode_kabkota === '') return []
+  const { parts, payers } = await readSentParts(act, { kode_kabkota, program, periode })
+  // a period may also be paid without any list from here
+  if (parts.length === 0 && !(sums && (stage === 'daftar' || stage === 'tercatat'))) return []
+  const mayDecide = mayBegin(act, deps, 'withdrawPerintah')
+  const columns = [
+    say('belum_diambil.daftar'),
+    say('perintah.kepada'),
+    say('perintah.pada'),
+    say('perintah.banyaknya'),
+    ...(mayDecide ? [say('perintah.tak_sampai'), say('perintah.penyalur_lain')] : []),
+  ]
+  const rows = parts.map((part) => [...formatPart(part), ...(mayDecide ? linkDecisions(part, payers) : [])])
+  const sent = parts.flatMap((part) => (part.state === 'serah' || part.state === 'alih' ? part.sums : []))
+  return [
+    { title: say('perintah.judul', { tahap: formatPeriod(scheme, periode) }), columns, rows },
+    { title: say('perintah.sisa'), rows: [[say('perintah.sisa.arti'), formatUnsent(sums, sent)]] },
+  ]
+}
+
+function formatPart({ file, payer, waktu, state, sums }: SentPart): Cell[] {
+  const text = say(`perintah.daftar.${file.isi_daftar}`, { bulan: formatPeriode(file.periode) })
+  const nama = payer ?? say('perintah.lewat_berkas', { nama: file.nama })
+  return [
+    file.isWhole ? text : { text, tag: say('perintah.terputus'), tone: 'warn' },
+    state === 'serah' ? nama : say(`perintah.keadaan.${state}`, { nama }),
+    formatTanggal(dateOf(waktu)),
+    say('perintah.baris', { jumlah: sumBy(sums, ({ count }) => count), rupiah: formatOrderSums(sums) }),
+  ]
+}
+
+function linkDecisions({ file, payer }: SentPart, payers: readonly Payer[]): Cell[] {
+  const { berkas_id: penerima_id, kode_kabkota, isi_daftar, isWithdrawn } = file
+  if (isWithdrawn) return [say('perintah.sisanya_ditarik'), '']
+  const link = (tindakan: string, text: string): Cell => ({
+    text,
+    href: withQuery(`${PENERIMA}/${tindakan}`, { penerima_id, kode_kabkota }),
+    hiddenText: formatHandedFile(file),
+  })
+  const hasOther = payers.some(({ mitra_id }) => payer === null || mitra_id !== file.mitra_id)
+  const canMove = hasOther && (isi_daftar === 'semua' || isi_daftar === 'perubahan')
+  return [
+    link('withdrawPerintah', say('perintah.tarik')),
+    canMove ? link('reassignPerintah', say('perintah.alih')) : '',
+  ]
+}
+
+function formatUnsent(totals: ShownPeriod['sums'], sent: SentPart['sums']): string {
+  if (!totals) return say('buku.tanpa_hitungan')
+  const rupiah = Math.max(0, totals.owed - sumBy(sent, (one) => one.rupiah))
+  return formatOrderSums([{ rupiah, unknown: totals.unknown + sumBy(sent, ({ unknown }) => unknown) }])
+}

@@ -1,0 +1,108 @@
+import { sql } from 'kysely'
+import { type Arrear, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
+import type { Dispatch, OrderPeriod } from '../../../core/kepesertaan/perintah/order-store.ts'
+import { findOrderSums, type OrderSum } from '../../../core/kepesertaan/perintah/order-sums.ts'
+import { awaitsPayer, type Payer, selectFetching } from '../../../core/kepesertaan/perintah/payers.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { seesProtected } from '../../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { listPeriod, MONTHS_IN } from '../../penetapan/owed/owed-months.ts'
+import { readPrograms } from '../../program/publish/published-store.ts'
+import { shareOf } from '../laporan/stored-reports.ts'
+import { findSealedOrders, sealedPayeesSql } from '../perintah/sealed-orders.ts'
+import { findHandedFiles, findNamedPayers, type HandedFile } from '../perintah/taken-files.ts'
+
+type Amount = Pick<OrderSum, 'count' | 'rupiah' | 'unknown'>
+
+/** What one file has given one payer for a period, and is still in force. */
+export interface SentPart {
+  file: HandedFile
+  /** The partner's name. Null: whoever got the file. */
+  payer: string | null
+  waktu: Date
+  /** `menunggu`: only an officer's file has it, where a partner fetches its own. `ulang`: it had gone out and failed. */
+  state: 'serah' | 'alih' | 'menunggu' | 'ulang'
+  sums: Amount[]
+}
+
+interface Found extends Pick<SentPart, 'state'>, Pick<Dispatch, 'berkas_id'>, Amount {
+  dispatch?: Dispatch
+}
+
+/** An outside role gets them without sealed payees and the head's lists, as it gets the totals. */
+export function readSentParts(
+  act: Act,
+  period: OrderPeriod,
+): Promise<{ parts: SentPart[]; payers: Payer[] }> {
+  return withScope(act, SCOPE.reconciliation, async () => {
+    const { payers, names } = await findNamedPayers(act, period)
+    const found = [
+      ...(await findOrdered(act, period, selectFetching(payers))),
+      ...(await findSentArrears(act, period)),
+    ]
+    const byFile = Map.groupBy(found, ({ berkas_id }) => berkas_id)
+    const files = await findHandedFiles(
+      act,
+      period.kode_kabkota,
+      sql`b.berkas_id = any (${[...byFile.keys()]}::uuid[])`,
+    )
+    const shown = files.filter(
+      ({ isi_daftar }) => seesProtected(act.actor) || !isi_daftar.endsWith('dilindungi'),
+    )
+    const parts = shown.flatMap((file) => {
+      const groups = Map.groupBy(
+        byFile.get(file.berkas_id) ?? [],
+        (one) => `${one.state} ${one.dispatch?.penyalur_id}`,
+      )
+      return [...groups.values()].flatMap((sums): SentPart | [] => {
+        if (!sums[0] || sumBy(sums, ({ count }) => count) === 0) return []
+        const { state, dispatch } = sums[0]
+        const payer = names.get((dispatch ? dispatch.penyalur_id : file.mitra_id) ?? '') ?? null
+        return { file, payer, waktu: dispatch?.waktu ?? file.waktu, state, sums }
+      })
+    })
+    return { parts, payers }
+  })
+}
+
+async function findOrdered(act: Act, period: OrderPeriod, fetching: readonly Payer[]): Promise<Found[]> {
+  const hidden = seesProtected(act.actor) ? [] : await findSealedOrders(act, period)
+  return (await findOrderSums(act, period, hidden))
+    .filter(({ jenis }) => jenis !== 'bawa')
+    .flatMap(({ sums, jenis, ...dispatch }) =>
+      sums.map((one): Found => {
+        const sent = awaitsPayer({ ...one, dispatch }, fetching) ? 'menunggu' : 'serah'
+        return { ...one, berkas_id: dispatch.berkas_id, dispatch, state: jenis === 'alih' ? 'alih' : sent }
+      }),
+    )
+}
+
+async function findSentArrears(act: Act, { kode_kabkota, program, periode }: OrderPeriod): Promise<Found[]> {
+  const { rows } = await sql<Arrear & { berkas_id: string; isAgain: boolean }>`
+    select s.keluarga_id, s.individu_id, s.program, s.periode, s.nilai_enc, k.berkas_id,
+      s.sebab = 'gagal' or s.sebab = 'ulang' and f.berkas_id is not null as "isAgain"
+    from susulan s join susulan_keluar k on k.susulan_id = s.susulan_id and k.kode_kabkota = s.kode_kabkota
+    left join susulan_keluar f on f.susulan_id = s.dasar_id and f.kode_kabkota = s.kode_kabkota
+    where s.kode_kabkota = ${kode_kabkota} and s.program = ${program} and s.periode = any (${listPeriod(program, periode)}::text[])
+      and k.berkas_id is not null
+      and ${seesProtected(act.actor) ? sql`true` : sql`k.individu_id <> all (${sealedPayeesSql(kode_kabkota)})`}`.execute(
+    act.tx,
+  )
+  const found: Found[] = []
+  for (const [month, own] of Map.groupBy(rows, (row) => row.periode)) {
+    const rule = (await readPrograms(act, month)).find((one) => one.program === program)
+    const rate = rule?.komponen.length === 0 ? rule.file.jumlah : undefined
+    for (const row of own) {
+      const nilai = worthOf(act, row) ?? rate?.nilai
+      found.push({
+        berkas_id: row.berkas_id,
+        state: row.isAgain ? 'ulang' : 'serah',
+        count: 1,
+        rupiah: shareOf(nilai ?? 0, MONTHS_IN[rate?.per ?? 'tahun'], month),
+        unknown: Number(nilai === undefined),
+      })
+    }
+  }
+  return found
+}

@@ -1,0 +1,69 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { OrderPeriod } from '../../../core/kepesertaan/perintah/order-store.ts'
+import type { OrderSum } from '../../../core/kepesertaan/perintah/order-sums.ts'
+import { findPayers, type Payer } from '../../../core/kepesertaan/perintah/payers.ts'
+import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import type { ListAsk } from '../payees/recipients.ts'
+
+/** One regency's part of a list that was handed over and downloaded, perhaps not to its end. */
+export interface HandedFile extends ListAsk {
+  berkas_id: string
+  kode_kabkota: string
+  /** Who took it, for people. */
+  nama: string
+  mitra_id: string | null
+  waktu: Date
+  lastDownload: Date
+  isWhole: boolean
+  isWithdrawn: boolean
+}
+
+/** Oldest first. `which` is about the file `b`. As the system. */
+export async function findHandedFiles(
+  { tx }: Act,
+  kode_kabkota: string,
+  which: RawBuilder<unknown>,
+): Promise<HandedFile[]> {
+  const { rows } = await sql<HandedFile>`
+    select distinct on (b.waktu, b.berkas_id) b.berkas_id, b.program, b.periode, b.wilayah, b.isi_daftar, b.kode_kabkota,
+      coalesce(b.mitra, g.nama, b.kode) as nama, case when b.mitra is not null then b.pengambil_id end as mitra_id, b.waktu,
+      coalesce(u.waktu, b.waktu) as "lastDownload", b.sidik is not null as "isWhole", b.guna = 'ditarik' as "isWithdrawn"
+    from penerima_berkas b
+    left join penerima_unduhan u on u.berkas_id = b.berkas_id and u.kode_kabkota = b.kode_kabkota
+    left join petugas g on g.petugas_id = b.pengambil_id
+    where b.kode_kabkota = ${kode_kabkota} and b.guna <> 'lihat' and (b.diperintahkan or b.sidik is not null) and ${which}
+    order by b.waktu, b.berkas_id, u.waktu desc`.execute(tx)
+  return rows
+}
+
+export function formatHandedFile({ isi_daftar, periode, nama, waktu }: HandedFile): string {
+  const daftar = say(`perintah.daftar.${isi_daftar}`, { bulan: formatPeriode(periode) })
+  return say('perintah.berkas', { daftar, nama, hari: formatTanggal(dateOf(waktu)) })
+}
+
+export function formatOrderSums(sums: readonly Pick<OrderSum, 'rupiah' | 'unknown'>[]): string {
+  if (sumBy(sums, ({ unknown }) => unknown) > 0) return say('buku.tidak_diketahui')
+  return say('buku.rupiah', { jumlah: sumBy(sums, ({ rupiah }) => rupiah) })
+}
+
+/** The partners that pay a programme here, and the names of all partners, for any officer. */
+export function findNamedPayers(
+  act: Act,
+  ledger: Omit<OrderPeriod, 'periode'>,
+): Promise<{ payers: Payer[]; names: Map<string, string> }> {
+  return withScope(act, SCOPE.payers, async () => {
+    const { rows } = await sql<{ mitra_id: string; nama: string }>`
+      select distinct on (mitra_id) mitra_id, nama from mitra_izin order by mitra_id, waktu desc`.execute(
+      act.tx,
+    )
+    return {
+      payers: await findPayers(act, ledger),
+      names: new Map(rows.map((row) => [row.mitra_id, row.nama])),
+    }
+  })
+}
