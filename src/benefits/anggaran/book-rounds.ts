@@ -13,6 +13,7 @@ import { dateOf, monthOf, nextPeriode } from '../../core/periode/wib.ts'
 import { refreshTotals } from '../pembayaran/reconcile/recount.ts'
 import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
 import type { State } from './own-anggaran.ts'
+import { freeDropped } from './round-orders.ts'
 
 /** A round that is opened late still gets so many days. */
 const DAYS_TO_PAY = 14
@@ -78,6 +79,7 @@ export async function bookRounds(
         tercatat: false,
       }
       await withPlan(act, 'hashJoins', () => bookRound(act, listing, BY_DECREE))
+      if (count > 0) await freeDropped(act, { kode_kabkota, program, periode: month })
     }
   })
   await refreshTotals(

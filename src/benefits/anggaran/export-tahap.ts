@@ -1,3 +1,4 @@
+import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act, ActDeps } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
@@ -8,7 +9,7 @@ import type { Row } from '../../core/export/write-file.ts'
 import { type Anggaran, findAnggaran, regencyOfCode } from '../../core/kepesertaan/anggaran.ts'
 import { requireConfirmed } from '../../core/perkara/approval/approval.ts'
 import { KodeDesa, Periode } from '../../core/perkara/fields.ts'
-import { requireLogged } from '../log/require-logged.ts'
+import { requireLogged, runAsSystem } from '../log/require-logged.ts'
 import { findNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { handoverOf } from '../pembayaran/handover.ts'
 import { KodeProgram } from '../pembayaran/reconcile/decide-findings.ts'
@@ -18,6 +19,8 @@ import { lockState, OWNERS } from './own-anggaran.ts'
 import { describeSheet, type Taken } from './print-sheet.ts'
 import { findOpened, isDue, mayPay, type Payable, readPayout } from './read-payable.ts'
 import { formatStanding, isToPay, listNamed, showKuasa } from './say-payable.ts'
+import { orderLines } from './round-orders.ts'
+import type { OrderPeriod } from '../../core/kepesertaan/perintah/order-store.ts'
 
 export const PAYOUT_PATH = `${PROGRAM_PAGE}/:program/tahap/:periode`
 export const PAYOUT_PARAMS = { program: KodeProgram, periode: Periode }
@@ -99,8 +102,13 @@ export const exportTandaTerima = defineExport('tahap_tanda_terima', {
 
 async function compareWithLog(deps: ActDeps, { tugas }: Actor, { program }: Meant): Promise<void> {
   const kode_kabkota = regencyOfCode(program)
-  if (kode_kabkota && tugas.some((kode) => kode.startsWith(kode_kabkota)))
-    await requireLogged(deps, [{ kode_kabkota, isLedger: true }])
+  if (!kode_kabkota || !tugas.some((kode) => kode.startsWith(kode_kabkota))) return
+  // a file also carries what is left of earlier rounds
+  const { rows: rounds } = await runAsSystem(deps, ({ tx }) =>
+    sql<OrderPeriod>`select kode_kabkota, program, periode from anggaran_tahap
+      where kode_kabkota = ${kode_kabkota} and program = ${program}`.execute(tx),
+  )
+  await requireLogged(deps, [{ kode_kabkota, isLedger: true }, ...rounds])
 }
 
 /**
@@ -131,9 +139,20 @@ async function takeLines(act: Act, meant: Meant, lewat: Anggaran['lewat']): Prom
       return { periode, holder_id, urutan, nama_id, laporan_id, jumlah, lewat, terpisah: isApart }
     }),
   )
+  await adoptLines(act, anggaran, all)
+  await orderLines(act, anggaran, due, { dilindungi: isApart, waktu: act.now })
   const isCopy = due.length === 0
   const lines = isCopy ? own : own.filter(({ standing }) => standing === 'due')
   return { state, tahap, lines, unnamed, isCopy, isApart }
+}
+
+/** Writes the orders of lines that a release without orders has sent. */
+async function adoptLines(act: Act, anggaran: Anggaran, lines: readonly Payable[]): Promise<void> {
+  const older = lines.filter(({ hasOrder, standing }) => !hasOrder && standing !== 'due')
+  for (const own of Map.groupBy(older, ({ keluar }) => keluar.at(-1)?.waktu.getTime()).values()) {
+    const last = own[0]?.keluar.at(-1)
+    if (last) await orderLines(act, anggaran, own, { dilindungi: last.terpisah, waktu: last.waktu })
+  }
 }
 
 function describeFile(

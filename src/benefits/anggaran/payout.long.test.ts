@@ -32,6 +32,7 @@ import { reconcile } from '../pembayaran/reconcile/reconcile.ts'
 import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
 import { readTotals } from '../pembayaran/reconcile/totals.ts'
 import { ANGGARAN_WORK } from './lost-work.ts'
+import { forgetOrders } from '../../../test/support/aid/payment-list.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -588,6 +589,51 @@ test('the village reads of a wish for delivery only with her consent: on the she
       assert.equal(/Minta diantar|minta_antar/.test(text), isShared, text)
     }
   }
+})
+
+test('a copy keeps the account of its order after a decree has changed it, also for a file of an earlier release', async () => {
+  await testDb.setJam('2026-12-27T09:00:00+07:00')
+  const id = randomUUID()
+  await post(['budi'], 'anggaran/createAnggaran', {
+    ...TERMS,
+    jumlah_tahap: 2,
+    disalurkan: 'bank',
+    peristiwa_id: id,
+  })
+  const { program } = (await testDb.owner.query('select program from anggaran where anggaran_id = $1', [id]))
+    .rows[0]
+  ids.set(program, id)
+  const { nik, individu_id } = await createFamily(regency, 'Ganti Rekening', DESA)
+  await take(['budi'], 'uploadPenerima', program, { tabel: `NIK,Bank,No Rekening\n${nik},BJB,111222333` })
+  await decree(OFFICE, program)
+  await take(OFFICE, 'openTahap', program, { nomor_tahap: 1 })
+  const countOrders = async () =>
+    (
+      await testDb.owner.query('select from perintah where program = $1 and rekening_id is not null', [
+        program,
+      ])
+    ).rowCount
+  await readPage('budi', `/program/${program}`)
+  assert.equal(await countOrders(), 0)
+  assert.match((await get('budi', program, 'bank.csv')).body, /111222333/)
+  await testDb.setJam('2026-12-28T09:00:00+07:00')
+  await take(['budi'], 'changePenerima', program, {
+    tercantum_id: individu_id,
+    mulai_tahap: 2,
+    nama_bank: 'BJB',
+    nomor_rekening: '444555666',
+  })
+  await decree(OFFICE, program)
+  assert.match((await get('budi', program, 'bank.csv')).body, /111222333.*Sudah ada/)
+  await forgetOrders(testDb)
+  assert.match((await get('budi', program, 'bank.csv')).body, /111222333.*Sudah ada/)
+  assert.equal(await countOrders(), 1)
+  await take(OFFICE, 'openTahap', program, { nomor_tahap: 2 })
+  assert.match((await get('budi', program, 'bank.csv', '2026-12')).body, /444555666/)
+  await testDb.owner.query('update perintah set rekening_id = null')
+  assert.notEqual((await get('budi', program, 'bank.csv')).statusCode, 200)
+  await forgetOrders(testDb)
+  assert.equal((await get('budi', program, 'bank.csv')).statusCode, 200)
 })
 
 test('no file leaves while the ledger differs from the public log', async () => {

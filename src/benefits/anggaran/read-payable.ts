@@ -13,9 +13,10 @@ import { type FindingKind, isAmong, type Line, SHORTFALLS } from '../pembayaran/
 import { reconcile } from '../pembayaran/reconcile/reconcile.ts'
 import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
 import { BATCH } from '../pembayaran/reconcile/walk-lines.ts'
-import { findFailure, findKeluar, type Keluar } from './keluar-store.ts'
+import { findFailure, type Keluar } from './keluar-store.ts'
 import { isOwner, isServing, type State } from './own-anggaran.ts'
 import { findSecondPlaces } from './second-places.ts'
+import { findSentLines } from './sent-lines.ts'
 
 export type Standing =
   | 'due' // the next file or sheet carries it
@@ -35,7 +36,12 @@ export interface Payable extends Place {
   lewat: Anggaran['lewat']
   /** The failure by which it is due again. */
   laporan_id: string | null
+  /** Of a transfer that has gone out: with the account to which it was ordered. */
   payee: Payee
+  /** The decree's row that has a transfer's account. */
+  rekening_id: string | null
+  /** False also when a release without orders sent it last. */
+  hasOrder: boolean
   kuasa: Kuasa | undefined
   /** `ganda`: another place of this round pays the same person. */
   withheld: Unpayable | 'ganda' | null
@@ -91,10 +97,16 @@ export async function readPayout(act: Act, state: State, asked: Asked): Promise<
   const periods = [...new Set(places.map(({ periode }) => periode))]
   const holders = [...new Set(places.map(({ holder_id }) => holder_id))]
   const lineOf = await findLines(act, anggaran, periods, holders)
-  const keluarOf = await findKeluar(act, anggaran, periods, holders)
+  const sentOf = await findSentLines(act, state, places)
   const rowOf = findNewestRows(state)
   const listed = places.filter(isListed).map(({ signed }) => rowOf(signed))
-  const payees = await openPayees(act, anggaran, listed, asked.isApart ? [...apart] : [])
+  const ordered = places.filter(isListed).flatMap((place) => sentOf(place).account ?? [])
+  const payees = await openPayees(
+    act,
+    anggaran,
+    [...new Set([...listed, ...ordered])],
+    asked.isApart ? [...apart] : [],
+  )
   const { kuasa, withheld } = await findHandovers(act, anggaran, listed, asked.isApart)
   const second = new Map<number, Set<string>>()
   for (const tahap of new Set(places.map((one) => one.tahap)))
@@ -105,12 +117,16 @@ export async function readPayout(act: Act, state: State, asked: Asked): Promise<
     const [line, payee] = [lineOf(periode, holder_id), payees.get(rowOf(signed).nama_id)]
     if (line && !payee && tahap === asked.tahap && line.outstanding > 0) payout.unnamed += 1
     if (!line || !payee || (tahap !== asked.tahap && !isCarried(line, SHORTFALLS))) continue
-    const known = { ...place, line, payee, keluar: keluarOf(periode, holder_id) }
+    const { account, ...sent } = sentOf(place)
+    const known = { ...place, ...sent, line, payee }
     const judged = judgeLine(anggaran, known)
     const isSecond = judged.standing === 'due' && second.get(tahap)?.has(holder_id)
+    const { nama_id } = (judged.standing !== 'due' && account) || rowOf(signed)
     payout.lines.push({
       ...known,
       ...judged,
+      payee: payees.get(nama_id) ?? payee,
+      rekening_id: judged.lewat === 'bank' ? nama_id : null,
       isCarried: isCarried(line, SHORTFALLS),
       kuasa: kuasa.get(signed.individu_id),
       withheld: isSecond ? 'ganda' : (withheld.get(signed.individu_id) ?? null),
@@ -194,7 +210,7 @@ async function findLines(
   return (periode, holder_id) => lines.get(`${periode} ${holder_id}`)
 }
 
-/** A transfer goes to the account that the newest decree gives its payee, whichever round it is for. */
+/** A new transfer goes to the account that the newest decree gives its payee, whichever round it is for. */
 function findNewestRows({ anggaran, signed }: State): (line: SignedLine) => Nama {
   const rows = anggaran.lewat === 'bank' ? signed.flatMap(({ names }) => names) : []
   const newest = new Map(rows.filter((one) => one.rekening_enc).map((one) => [one.individu_id, one]))
