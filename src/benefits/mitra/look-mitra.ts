@@ -21,6 +21,8 @@ interface Row {
   /** As the form reads them: a village's name alone would be that of others too. */
   kode_wilayah: string[]
   kolom: KolomMitra[]
+  /** Null: the permission does not say. */
+  membayar: 'ya' | 'tidak' | null
   batas_semenit: number
   sampai: string
   cara_tanda: CaraTanda
@@ -32,7 +34,18 @@ interface Row {
 }
 
 const SOON_DAYS = 30
-const COLUMNS = ['Mitra', 'Untuk apa', 'Program', 'Wilayah', 'Data', 'Keadaan', 'Izin', 'Kunci', 'Hentikan']
+const COLUMNS = [
+  'Mitra',
+  'Untuk apa',
+  'Program',
+  'Wilayah',
+  'Data',
+  'Membayar',
+  'Keadaan',
+  'Izin',
+  'Kunci',
+  'Hentikan',
+]
 
 /** Every partner with its permission, and links to change it, to renew its key and to stop it. */
 export async function lookMitra(act: Act, find: string): Promise<Look> {
@@ -45,7 +58,7 @@ export async function lookMitra(act: Act, find: string): Promise<Look> {
 
 async function findIzin(act: Act, find: string): Promise<Row[]> {
   const { rows } = await sql<Row>`
-    select m.mitra_id, m.kode, i.nama, i.tujuan, i.dasar, i.program, i.kolom,
+    select m.mitra_id, m.kode, i.nama, i.tujuan, i.dasar, i.program, i.kolom, nullif(i.membayar, 'lama') as membayar,
       i.batas_semenit, i.sampai, i.cara_tanda, i.kunci_publik, i.alamat_balik, i.daerah,
       coalesce(m.dihentikan >= i.waktu, false) as dihentikan,
       array(select coalesce(w.nama, 'Indonesia') from unnest(i.wilayah) as u (kode)
@@ -66,6 +79,7 @@ function tellRow(act: Act, row: Row, today: string): Cell[] {
   return [
     ...[`${nama} (${kode})`, tujuan, program.map(nameOfProgram).join(', '), wilayah.join(', ')],
     kolom.map((one) => textOf('id', `kantor.data_mitra.${one}`)).join(', ') || 'hanya id samaran',
+    row.membayar ?? 'belum disebut',
     stateOf(row, today),
     mayPropose ? { text: 'Ubah izin', href: `/petugas/mitra/recordMitra?${formOf(row)}` } : '',
     mayPropose ? { text: 'Kunci baru', href: `/petugas/mitra/renewKunciMitra?mitra_id=${mitra_id}` } : '',
@@ -95,6 +109,7 @@ function formOf(row: Row): string {
     ...{ hari_terakhir: addDays(row.sampai, -1), cara_tanda: row.cara_tanda },
     ...{ kunci_publik: row.kunci_publik ?? '', alamat_balik: row.alamat_balik.join('\n') },
   })
+  if (row.membayar) form.set('membayar', row.membayar)
   for (const one of row.program) form.append('program_mitra', one)
   for (const one of row.kolom) form.append('kolom_mitra', one)
   return form.toString()

@@ -21,6 +21,7 @@ export interface IzinInput {
   /** A region a line, by name or code; "Indonesia" is the whole nation. */
   wilayah_mitra: string
   kolom_mitra: string[]
+  membayar?: 'ya' | 'tidak'
   hari_terakhir: string
   batas_semenit: number
   cara_tanda: CaraTanda
@@ -43,6 +44,7 @@ export async function readIzin(act: Act, input: IzinInput) {
       program_mitra: 'galat.enum',
     }),
     ...(kolom.length < input.kolom_mitra.length && { kolom_mitra: 'galat.enum' }),
+    ...(input.membayar === 'ya' && !kolom.includes('bantuan') && { membayar: 'galat.membayar' }),
     ...(wilayah.some((kode) => !kode?.startsWith(daerahOf(act) ?? '')) && {
       wilayah_mitra: 'galat.wilayah_sendiri',
     }),

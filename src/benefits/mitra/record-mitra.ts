@@ -41,6 +41,7 @@ export const recordMitra = defineOfficeAct('mitra', 'recordMitra', {
     program_mitra: Type.Array(Kode, { minItems: 1 }),
     wilayah_mitra: Type.String({ minLength: 2, maxLength: 20_000 }),
     kolom_mitra: Type.Array(Kode),
+    membayar: Type.Optional(Type.Enum(['ya', 'tidak'])),
     hari_terakhir: Tanggal,
     batas_semenit: Type.Integer({ minimum: 1, maximum: 6000 }),
     cara_tanda: Type.Enum([...CARA_TANDA]),
@@ -58,6 +59,7 @@ export const recordMitra = defineOfficeAct('mitra', 'recordMitra', {
     await requireOwn(act, known)
     const izin = await readIzin(act, input)
     const mitra_id = known ?? uuidFrom('mitra', izin_id)
+    const membayar = input.membayar ?? (await findMembayar(act, mitra_id))
     if (known === undefined)
       await insertRows(
         act.tx,
@@ -67,16 +69,24 @@ export const recordMitra = defineOfficeAct('mitra', 'recordMitra', {
       )
     const row = {
       ...{ ...izin, izin_id, mitra_id, dasar },
+      membayar,
       ...(await findDeciders(act, first)),
       daerah: daerahOf(act),
       waktu: act.now,
     }
     if (await insertRows(act.tx, 'mitra_izin', [row], sql`do nothing`))
-      await recordMitraAudit(act, 'mitra.record', { ...tellIzin(input), mitra_id })
+      await recordMitraAudit(act, 'mitra.record', { ...tellIzin(input), mitra_id, membayar })
     if (known !== undefined && (await hasKunci(act, mitra_id, { except: izin_id }))) return
     return { kunci_mitra: await createKunci(act, { mitra_id, from: izin_id, first }) }
   },
 })
+
+/** What the partner's permission has said so far. */
+async function findMembayar({ tx }: Act, mitra_id: string): Promise<string | null> {
+  const { rows } = await sql<{ membayar: string | null }>`
+    select membayar from mitra_izin where mitra_id = ${mitra_id} order by waktu desc limit 1`.execute(tx)
+  return rows[0]?.membayar ?? null
+}
 
 /** What everybody may know of a permission. */
 function tellIzin(input: IzinInput): JsonObject {

@@ -51,6 +51,12 @@ const ANSWERS = {
   tersembunyi: answer('`tidak`: leave out hidden rows.'),
   dicoret: answer('`ya`: read rows that are struck through.'),
 }
+const ORDERS = [
+  'If you pay this programme, your first download of a period makes its rows your payment orders.',
+  'Later downloads are copies with the same `acuan` and amount: pay each once a period.',
+  'Pay nothing where `jumlah_tahap` is 0, or `jumlah` in a monthly programme: that period has gone out under another row or list.',
+  'With `cara_terima` `penyalur_lain`, another payer has its order.',
+].join(' ')
 const FILE = { '*/*': {} }
 
 /** These routes as paths of an OpenAPI document. */
@@ -59,7 +65,10 @@ export function describeMitraLists(): Record<string, object> {
   return {
     '/mitra/penerima': { get: describe('daftar_baru', json(Lists), {}, SINCE.querystring.properties) },
     '/mitra/penerima/daftar.{bentuk}': {
-      get: describe('daftar', FILE, ASK.params.properties, ASK.querystring.properties),
+      get: {
+        ...describe('daftar', FILE, ASK.params.properties, ASK.querystring.properties),
+        description: ORDERS,
+      },
     },
     '/mitra/penerima/{berkas_id}/sidik': {
       get: describe('sidik', { 'text/plain': {} }, ONE.params.properties, {}),
