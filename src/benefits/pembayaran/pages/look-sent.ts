@@ -39,7 +39,7 @@ export async function lookSent(
   const sent = parts.flatMap((part) => (part.state === 'serah' || part.state === 'alih' ? part.sums : []))
   return [
     { title: say('perintah.judul', { tahap: formatPeriod(scheme, periode) }), columns, rows },
-    { title: say('perintah.sisa'), rows: [[say('perintah.sisa.arti'), formatUnsent(sums, sent)]] },
+    { title: say('perintah.sisa'), columns: [say('perintah.sisa.arti')], rows: [[formatUnsent(sums, sent)]] },
   ]
 }
 

@@ -35,6 +35,7 @@ type Step = 'take' | 'look' | 'upload' | 'findings' | 'close'
 const MAIN: Readonly<Partial<Record<Stage, Step>>> = {
   tercatat: 'take',
   daftar: 'take',
+  terputus: 'take',
   keluar: 'upload',
   sebagian: 'upload',
   temuan: 'findings',

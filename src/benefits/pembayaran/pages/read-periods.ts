@@ -13,6 +13,7 @@ export type Stage =
   | 'kosong' // no list is decided
   | 'tercatat' // its list is made from recorded aid when it is downloaded
   | 'daftar' // its list is ready
+  | 'terputus' // a hand-over has begun, and none was downloaded to its end
   | 'keluar' // it has gone out, and nothing is reported
   | 'sebagian'
   | 'temuan'
@@ -30,6 +31,8 @@ export interface ShownPeriod {
   list: string | undefined
 }
 
+const IS_HANDED_OVER = sql`guna = 'serahkan' and isi_daftar in ('semua', 'perubahan')`
+
 /** The periods that exist or are planned, and the years that have any. A programme made by form shows all its rounds. */
 export async function readPeriods(
   act: Act,
@@ -42,11 +45,10 @@ export async function readPeriods(
   const lists = anggaran ? [] : await findMonths(act, 'penetapan_program', own)
   const sent = anggaran
     ? (await findTahap(act, anggaran)).map(({ periode }) => periode)
-    : await findMonths(
-        act,
-        'penerima_berkas',
-        sql`${own} and sidik is not null and guna = 'serahkan' and isi_daftar = 'semua'`,
-      )
+    : await findMonths(act, 'penerima_berkas', sql`${own} and sidik is not null and ${IS_HANDED_OVER}`)
+  const begun = anggaran
+    ? []
+    : await findMonths(act, 'penerima_berkas', sql`${own} and diperintahkan and ${IS_HANDED_OVER}`)
   const month = periodeOf(act.now)
   const current = programsOf(month).some((one) => one.program === program) ? [month] : []
   const known = anggaran
@@ -61,7 +63,8 @@ export async function readPeriods(
       const isOwn = (one: string): boolean => months.includes(monthOf(one))
       const sums = all.find((one) => one.periode === periode)
       const list = lists.findLast(isOwn)
-      const unsent = anggaran ? 'rencana' : list ? 'daftar' : undecided
+      const untaken = anggaran ? 'rencana' : list ? 'daftar' : undecided
+      const unsent = begun.some(isOwn) ? 'terputus' : untaken
       return { periode, months, sums, list, stage: stageOf(sums) ?? (sent.some(isOwn) ? 'keluar' : unsent) }
     })
     // one-off aid plans no rounds

@@ -39,7 +39,7 @@ interface Input extends OrderRequest {
  */
 export const withdrawPerintah = defineOfficeAct('penerima', 'withdrawPerintah', {
   ...BY_TWO,
-  correction: { by: 'takePenerima' },
+  correction: { final: 'perintah' },
   fields: { penerima_id, kode_kabkota, ...REASONS },
   check,
   async run(act, input, first) {
