@@ -9,7 +9,7 @@ import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { listPeriod, MONTHS_IN } from '../../penetapan/owed/owed-months.ts'
 import { readPrograms } from '../../program/publish/published-store.ts'
-import { shareOf } from '../laporan/stored-reports.ts'
+import { shareOf } from '../laporan/divide-sum.ts'
 import { findSealedOrders, sealedPayeesSql } from '../perintah/sealed-orders.ts'
 import { findHandedFiles, findNamedPayers, type HandedFile } from '../perintah/taken-files.ts'
 

@@ -208,6 +208,7 @@ async function findReported(
   const { rows: reports } = await sql<{ id: string; periode: string; months: number }>`
     select coalesce(individu_id, keluarga_id) as id, periode, coalesce(jumlah_bulan, 1) as months from pembayaran
     where ${isOwn} and keadaan = any (${MOVED}::text[]) and periode <= ${listPeriod(program, periode).at(-1)}
+      and (bulan_disangkal && ${listPeriod(program, periode)}::text[]) is not true
       and (periode >= ${periode} or jumlah_bulan > 1 and periode > ${addPeriode(periode, -MONTHS_IN.tahun)})`.execute(
     tx,
   )
