@@ -9,6 +9,8 @@ import { entryIn, markTopUps, type PricedEntry, pricePeriod } from '../../peneta
 import { readPrograms } from '../../program/publish/published-store.ts'
 import { divideSums, hasOneRate, type Rate } from './divide-sum.ts'
 import type { StoredReport } from './stored-reports.ts'
+import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
+import { findOrders } from '../../../core/kepesertaan/perintah/order-store.ts'
 
 /** A programme in one regency. `anggaran`: it was made by form. */
 export type Reporting = Omit<Cut, 'periode'> & { anggaran?: Anggaran | null }
@@ -18,6 +20,8 @@ interface Touched extends Rate {
   period: readonly string[]
   /** How many months an amount of its lists is for. */
   per: number
+  /** By place, the rupiah of its order for the whole period. */
+  ordered?: ReadonlyMap<string, number | null>
 }
 
 /** Gives `parts` to each report for several periods. They never depend on which of those periods a reader asks for. */
@@ -35,6 +39,11 @@ export async function divideReports(
     const unusual = same.filter(({ jumlah }) => jumlah !== null && (jumlah !== usual || scheme.anggaran))
     const places = await findPlaces(act, scheme, unusual)
     if (unusual.length === 0 && hasOneRate(touched)) continue
+    const tempatIds = [...places.values()].flat().flatMap(([first]) => first?.tempat_id ?? [])
+    for (const one of scheme.anggaran ? [] : touched) {
+      const orders = await findOrders(act, { ...scheme, periode: one.period[0] ?? '' }, tempatIds)
+      one.ordered = new Map(orders.map((order) => [order.tempat_id, worthOf(act, order)]))
+    }
     for (const [id, own] of Map.groupBy(same, ({ pemilik_id }) => pemilik_id)) {
       const rates = findRates(act, touched, places.get(id) ?? [], own)
       // an earlier release divided evenly, and its findings were answered so
@@ -88,7 +97,7 @@ async function findPlaces(
 }
 
 /**
- * The rates at which lists order a holder's periods. A period without a place gets nothing of a sum that is right for the
+ * The rates of a holder's orders, or else of the ledger. A period without a place gets nothing of a sum that is right for the
  * others, and otherwise the flat rate. None if a rate is unknown.
  */
 function findRates(
@@ -97,9 +106,11 @@ function findRates(
   histories: readonly PricedEntry[][],
   reports: readonly StoredReport[],
 ): Rate[] {
-  const booked = touched.map(({ months, period, per, rupiah: flat }) => {
+  const booked = touched.map(({ months, period, per, ordered, rupiah: flat }) => {
     const history = histories.findLast((own) => period.some((month) => entryIn(own, month)))
     if (!history) return { months, flat, rupiah: 0 }
+    const sent = ordered?.get(history[0]?.tempat_id ?? '')
+    if (sent) return { months, flat, rupiah: Math.round((sent * months.length) / period.length) }
     const nilai = pricePeriod(act, history, period)
     return { months, flat, rupiah: nilai === null ? flat : Math.round((nilai * months.length) / per) }
   })

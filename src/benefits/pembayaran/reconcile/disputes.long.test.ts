@@ -32,6 +32,7 @@ import { recordKuota } from '../../penetapan/record-kuota.ts'
 import { publishProgram } from '../../program/publish/publish-program.ts'
 import { runRecount } from './recount.ts'
 import { readTotals } from './totals.ts'
+import { oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
 
 const plain = (html: string) => textOf(html, ' ').replaceAll(/\s+/g, ' ')
 
@@ -229,6 +230,23 @@ test('a quarter that is reported without an order leaves its lists, and goes out
     'Cucu 2027-03 200000',
   ])
   assert.deepEqual(await totals('2027-01', 'PKH'), [1_200_000, 600_000])
+  // a rise of Rp225,000 for the quarter, which the ledger stores as a year's worth in one month
+  const { rows } = await regency.testDb.owner.query(
+    `select * from hak where program = 'PKH' and keluarga_id = $1`,
+    [ani.keluarga_id],
+  )
+  const rise = {
+    ...rows[0],
+    periode: '2027-01',
+    sebab: 'disetujui',
+    nilai: 2_700_000,
+    dasar_id: randomUUID(),
+  }
+  await act(regency, 'sistem', (own) => oweArrears(own, [rise]))
+  await report([ani], 'PKH,2027-01,225000,')
+  assert.deepEqual(await totals('2027-01', 'PKH'), [1_200_000, 825_000, 'tanpa_perintah 1'])
+  await decide('2027-04')
+  assert.deepEqual(await take('2027-04', 'susulan', pkh), [])
 })
 
 test('without the ministry, "I did not get this" reopens the round, is one task, and is paid again', async (t) => {

@@ -28,7 +28,7 @@ import {
   sumDeductions,
 } from '../../../core/kepesertaan/hak/corrections.ts'
 import { shareOf } from '../laporan/divide-sum.ts'
-import { findUnordered, lacksOrder, takeUnordered, type Unordered } from './unordered.ts'
+import { findEarlyIds, findUnordered, lacksOrder, takeUnordered, type Unordered } from './unordered.ts'
 
 /** A month that a place is owed, with what was reported about its payment. */
 export interface Claim extends Priced, Settled {
@@ -106,6 +106,13 @@ export async function settleClaims(
     const stored = await readReports(act, cut, [...new Set(priced.flatMap(holdersOf))], months)
     const reported = priced.filter((one) => holdersOf(one).some((id) => stored.has(id)))
     const unsent = await findUnordered(act, cut, reported, all?.entries ?? [])
+    for (const [claim, since] of unsent)
+      if (claim.tambahan)
+        claim.earlyIds = findEarlyIds(
+          claim,
+          since,
+          holdersOf(claim).flatMap((id) => stored.get(id) ?? []),
+        )
     const reports = spreadReports(program, priced, { stored, unsent })
     claims.push(shareReports(priced, { stored, unsent, reports, isWhole: all !== undefined }))
   }

@@ -5,18 +5,18 @@ import { type StoredReport, wasMadeGood } from '../laporan/stored-reports.ts'
 import type { StoredArrear } from './susulan-store.ts'
 
 /** One month's part of a payment report. */
-export interface Report extends Said, Pick<StoredReport, 'periode' | 'ids'> {
+export interface Report extends Said, Pick<StoredReport, 'periode'> {
   of: StoredReport
   /** What no claim has taken of it. A failure without an amount has no end. */
   left: number
 }
 
-type Said = Pick<StoredReport, 'pemilik_id' | 'keadaan' | 'jumlah' | 'tanggal' | 'waktu' | 'putusan'>
+type Said = Pick<StoredReport, 'pemilik_id' | 'keadaan' | 'jumlah' | 'tanggal' | 'waktu' | 'putusan' | 'ids'>
 
 /** What `settle` needs to know of a claim. */
 type Due = Pick<
   Priced,
-  'isLine' | 'owed' | 'tambahan' | 'sebab' | 'keluar' | 'waktu' | 'keluarga_id' | 'individu_id'
+  'isLine' | 'owed' | 'tambahan' | 'sebab' | 'keluar' | 'waktu' | 'keluarga_id' | 'individu_id' | 'earlyIds'
 >
 
 export function movesMoney({ keadaan }: Pick<StoredReport, 'keadaan'>): boolean {
@@ -31,6 +31,8 @@ export function partOf(of: StoredReport, periode: string, jumlah: number | null)
 /** An arrear, or a month of a list's own line in the same shape. */
 export interface Priced extends StoredArrear {
   isLine?: true
+  /** Of a top-up that no list has carried: the reports that call it paid. */
+  earlyIds?: readonly string[]
   /** Rupiah. Null: nobody here knows the amount. */
   owed: number | null
 }
@@ -159,7 +161,8 @@ export function isAbout(claim: Due, report: Said): boolean {
   const { tambahan, sebab, owed, waktu, keluarga_id, individu_id } = claim
   const isOut = isSince(claim, report)
   if (!tambahan) return isOut || [keluarga_id, individu_id].includes(report.pemilik_id)
-  if (sebab !== 'gagal') return isOut && report.jumlah === owed
+  const isEarly = report.ids.some((id) => claim.earlyIds?.includes(id))
+  if (sebab !== 'gagal') return (isOut || isEarly) && report.jumlah === owed
   const isLater = isOut || (report.waktu >= waktu && report.tanggal >= dateOf(waktu))
   if (!isLater || owed === null) return isLater
   return report.keadaan === 'dibayar' ? report.jumlah === owed : (report.jumlah ?? 0) <= owed

@@ -100,6 +100,17 @@ export function lacksOrder(report: StoredReport, since: Date | undefined): boole
   )
 }
 
+/** A report is about an unsent top-up if it has that amount, and follows a payment for the whole period. */
+export function findEarlyIds(topUp: Priced, since: Date, reports: readonly StoredReport[]): string[] {
+  const period = listPeriod(topUp.program, topUp.periode)
+  const paid = reports.filter(({ keadaan, periode }) => keadaan === 'dibayar' && period.includes(periode))
+  const own = paid.find(({ months, denied }) => !denied && (months ?? period.length) >= period.length)
+  return paid
+    .filter((one) => own && one !== own && one.jumlah === topUp.owed)
+    .filter((one) => one.waktu >= topUp.waktu && lacksOrder(one, since))
+    .flatMap(({ ids }) => ids)
+}
+
 /** What was reported as paid for a claim without an order. */
 export interface Unordered {
   reports: StoredReport[]
