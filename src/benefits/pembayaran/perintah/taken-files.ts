@@ -18,7 +18,6 @@ export interface HandedFile extends ListAsk {
   nama: string
   mitra_id: string | null
   waktu: Date
-  lastDownload: Date
   isWhole: boolean
   isWithdrawn: boolean
 }
@@ -30,15 +29,28 @@ export async function findHandedFiles(
   which: RawBuilder<unknown>,
 ): Promise<HandedFile[]> {
   const { rows } = await sql<HandedFile>`
-    select distinct on (b.waktu, b.berkas_id) b.berkas_id, b.program, b.periode, b.wilayah, b.isi_daftar, b.kode_kabkota,
+    select b.berkas_id, b.program, b.periode, b.wilayah, b.isi_daftar, b.kode_kabkota,
       coalesce(b.mitra, g.nama, b.kode) as nama, case when b.mitra is not null then b.pengambil_id end as mitra_id, b.waktu,
-      coalesce(u.waktu, b.waktu) as "lastDownload", b.sidik is not null as "isWhole", b.guna = 'ditarik' as "isWithdrawn"
+      b.sidik is not null as "isWhole", b.guna = 'ditarik' as "isWithdrawn"
     from penerima_berkas b
-    left join penerima_unduhan u on u.berkas_id = b.berkas_id and u.kode_kabkota = b.kode_kabkota
     left join petugas g on g.petugas_id = b.pengambil_id
     where b.kode_kabkota = ${kode_kabkota} and b.guna <> 'lihat' and (b.diperintahkan or b.sidik is not null) and ${which}
-    order by b.waktu, b.berkas_id, u.waktu desc`.execute(tx)
+    order by b.waktu, b.berkas_id`.execute(tx)
   return rows
+}
+
+/** Returns a function that gives when one of a regency's files was last downloaded, or else taken. No national role may ask. */
+export async function findLastDownloads(
+  act: Act,
+  files: readonly HandedFile[],
+): Promise<(file: HandedFile) => Date> {
+  const { rows } = await withScope(act, SCOPE.reconciliation, () =>
+    sql<Pick<HandedFile, 'berkas_id' | 'waktu'>>`select berkas_id, max(waktu) as waktu from penerima_unduhan
+      where kode_kabkota = ${files[0]?.kode_kabkota ?? ''} and berkas_id = any (${files.map(({ berkas_id }) => berkas_id)}::uuid[])
+      group by berkas_id`.execute(act.tx),
+  )
+  const times = new Map(rows.map(({ berkas_id, waktu }) => [berkas_id, waktu]))
+  return ({ berkas_id, waktu }) => times.get(berkas_id) ?? waktu
 }
 
 export function formatHandedFile({ isi_daftar, periode, nama, waktu }: HandedFile): string {

@@ -78,7 +78,9 @@ async function createOffice(t: TestContext, program: 'PKH' | 'BPNT') {
     async read(who: OfficerName) {
       await runRecount(regency.setara, actor('sistem'), {})
       return textOf(
-        mainOf((await ask(who, 'GET', `/petugas/program/${program}?periode=${periode}`)).body),
+        mainOf(
+          (await ask(who, 'GET', `/petugas/program/${program}?periode=${periode}&kode_kabkota=3201`)).body,
+        ),
         ' ',
       )
     },
@@ -131,8 +133,10 @@ test('a lost file is withdrawn with its copy, and what it kept from a mover, a s
   const lost = await take()
   await onDay(28)
   await post(['budi'], 'individu/sealIndividu', { individu_id: sealed.individu_id, diminta_oleh: 'diri' })
-  assert.match(await read('hendra'), /4 baris: Rp2\.400\.000 .* pada penyalur Rp0/)
-  assert.match(await read('agus'), /3 baris: Rp1\.800\.000 .* pada penyalur Rp0/)
+  for (const who of ['hendra', 'ratna'] as const)
+    assert.match(await read(who), /4 baris: Rp2\.400\.000 .* pada penyalur Rp0/)
+  for (const who of ['agus', 'galih'] as const)
+    assert.match(await read(who), /3 baris: Rp1\.800\.000 .* pada penyalur Rp0/)
   await reportDeath(regency, dead.individu_id)
   const move = { individu_id: mover.individu_id, mulai: '2027-01-28', sekeluarga: true, bukti: 'Suratnya.' }
   const pindah_id = await post(['budi'], 'individu/sendPindah', { ...move, kode_kabkota_tujuan: '3301' })

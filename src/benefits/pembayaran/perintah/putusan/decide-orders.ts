@@ -11,7 +11,7 @@ import { SCOPE, withScope } from '../../../../platform/db/scopes.ts'
 import { Problem } from '../../../../platform/lib/problem.ts'
 import { lockReports } from '../../laporan/sending.ts'
 import { periodOfList } from '../find-sent.ts'
-import type { HandedFile } from '../taken-files.ts'
+import { findLastDownloads, type HandedFile } from '../taken-files.ts'
 import type { Reach } from './find-reach.ts'
 import { freeWithdrawn } from './free-withdrawn.ts'
 import { aboutOrders, findReach, findRequestedFile, listFetchers, OrderRequest } from './read-request.ts'
@@ -106,8 +106,9 @@ async function recordDecision(
   await lockReports(act, region.kode_kabkota)
   await lockOrders(act, await getFile(act, { ...input, ...region }))
   const reach = await getReach(act, { ...input, ...region })
+  const lastDownloadOf = await findLastDownloads(act, reach.files)
   // neither the first officer nor a partner has spoken of such a file
-  if (reach.files.some(({ lastDownload }) => lastDownload > request.waktu))
+  if (reach.files.some((file) => lastDownloadOf(file) > request.waktu))
     throw new Problem('perintah.diunduh_lagi')
   const decision = {
     putusan_id: input.peristiwa_id,

@@ -19,7 +19,7 @@ import { type Claim, settleClaims } from '../../susulan/claims.ts'
 import { findArrears, isArrearsList, type StoredArrear } from '../../susulan/susulan-store.ts'
 import { periodOfList } from '../find-sent.ts'
 import { findSealedOrders } from '../sealed-orders.ts'
-import { findHandedFiles, findNamedPayers, type HandedFile } from '../taken-files.ts'
+import { findHandedFiles, findLastDownloads, findNamedPayers, type HandedFile } from '../taken-files.ts'
 
 /** What a decision about a hand-over concerns. */
 export interface Reach {
@@ -131,10 +131,11 @@ async function findCopies(
   const isAlike = sql`left(b.periode, 7) = any (${months}::text[]) and b.isi_daftar = any (${kinds}::text[])`
   const others = await findOtherFiles(act, file, isAlike)
   const { payers } = await findNamedPayers(act, file)
+  const lastDownloadOf = await findLastDownloads(act, others)
   const repeats = (other: HandedFile, { dispatch, kode_desa }: SentOrder): boolean => {
     // nothing says when a download broke off, and an officer's link holds for a day
     const end =
-      other.isWhole || other.mitra_id ? other.lastDownload.getTime() : other.waktu.getTime() + DAY_MS
+      other.isWhole || other.mitra_id ? lastDownloadOf(other).getTime() : other.waktu.getTime() + DAY_MS
     if (end < dispatch.waktu.getTime()) return false
     const isInside = kode_desa.startsWith(other.wilayah)
     if (dispatch.penyalur_id === null || payers.every(({ mitra_id }) => mitra_id !== other.mitra_id))
