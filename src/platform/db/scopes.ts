@@ -36,6 +36,8 @@ export const SCOPE = {
   decidedOrders: (putusan_id: string): Scope => ({ ...ALL_CASES, 'app.perintah': putusan_id.toLowerCase() }),
   /** Whoever reads a programme's sums may know which partners pay it, and nothing else of their permissions. */
   payers: { 'app.peran': 'verifikator' },
+  /** A district's payer reads its own list's payees, also those who have left the district since. Never their new address. */
+  listedPayees: { 'app.desa': '' },
   /** Who is paid for a round's payees. Only on the head's own list may that be a sealed person. */
   handovers: (withSealed: boolean): Scope => ({ ...ALL_CASES, 'app.segel': withSealed ? '2' : '1' }),
   /** Payment reports that were reversed or corrected, beside those that count. */

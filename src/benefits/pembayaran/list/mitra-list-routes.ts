@@ -15,10 +15,11 @@ import { type KolomMitra, maySee, type Mitra, mitraActor } from '../../mitra/mit
 import { ASK, ONE, SINCE } from './describe-mitra-lists.ts'
 import { ALL_COLUMNS, type Column } from './list-file.ts'
 import { openMark } from './mark.ts'
-import { findWritten } from '../payees/recipients.ts'
+import { findWritten, type RunAct } from '../payees/recipients.ts'
 import { readNews } from '../laporan/record-pembayaran.ts'
 import { listFile, sidikFile } from './send-list.ts'
 import { noteTaken, openTaken } from './take-penerima.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 
 const FILE_BYTES = LIMITS.fileBytes
 /** Lists in one answer. */
@@ -85,7 +86,13 @@ export function addMitraListRoutes(app: FastifyInstance, deps: ActDeps & { findM
     reply.header('link', `</mitra/penerima/${taken.berkas_id}/sidik>; rel="describedby"`)
     return sendDownload(
       reply,
-      await listFile(taken, { deps, run, written, mark: openMark(deps.keystore, pengambil_id), columns }),
+      await listFile(taken, {
+        deps,
+        run: seeingMovers(run),
+        written,
+        mark: openMark(deps.keystore, pengambil_id),
+        columns,
+      }),
     )
   })
   routes.get('/mitra/penerima/:berkas_id/sidik', { ...FOR_MITRA, schema: ONE }, async (request, reply) => {
@@ -105,6 +112,10 @@ export function addMitraListRoutes(app: FastifyInstance, deps: ActDeps & { findM
       return sendAnswer(reply, jsonAnswer(await run((act) => readNews(act, file))))
     })
   })
+}
+
+function seeingMovers(run: RunAct): RunAct {
+  return (fn) => run((act) => withScope(act, SCOPE.listedPayees, () => fn(act)))
 }
 
 function listPermitted(mitra: Mitra): Column[] {

@@ -20,6 +20,7 @@ import { findArrearsWritten, countArrears } from '../susulan/arrears-list.ts'
 import { findInstalments } from '../../penetapan/owed/period-price.ts'
 import { listPeriod, MONTHS_IN } from '../../penetapan/owed/owed-months.ts'
 import type { DueLine } from '../perintah/place-orders.ts'
+import { showAddress } from './shown-address.ts'
 
 /** Which list: who gets a programme in a decided month, or by its correction, in a region. `perubahan`: only what differs from the list before. */
 export interface ListAsk {
@@ -369,7 +370,7 @@ async function nameLines(
       nik: fakta.nik,
       no_kk: cardOf(line),
       nama_lengkap: fakta.nama_lengkap,
-      alamat: fakta.alamat,
+      alamat: showAddress(act, fakta),
       jumlah: line.jumlah,
       per: perOf(program),
       jumlah_tahap: line.jumlah_tahap,
@@ -394,7 +395,7 @@ function monthFor({ periode }: ListAsk, isEnded: boolean, withheld: Withheld | u
  * `recorded`: the lines of a recorded list, by month.
  */
 async function findLines(
-  { tx }: Act,
+  { tx, actor }: Act,
   { ask, regency: { kode_kabkota, periode_lalu }, program, split }: Wanted,
   here: RawBuilder<unknown>,
   recorded: ReadonlyMap<string | null, RawBuilder<unknown>> | undefined,
@@ -413,6 +414,11 @@ async function findLines(
         (program.isPersonal ? ` and ${one}.individu_id = ${other}.individu_id` : ''),
     )
   const id = sql.ref(program.isPersonal ? 'p.individu_id' : 'p.keluarga_id')
+  // to a district's payer a place ends when it leaves, or a standing list would pay it beside the new one's
+  const permitted =
+    actor.peran === 'mitra' && actor.desa !== ''
+      ? sql`and b.kode_desa ^@ any (${actor.tugas}::text[])`
+      : sql``
   const isHeld = sql`(i.protection_level = 'tersegel' or ${id} = any (${split.held}::uuid[]))`
   const { rows } = await sql<Line>`
     select ${id} as id, p.* from (
@@ -422,7 +428,7 @@ async function findLines(
       union all
       select l.keluarga_id, l.individu_id, l.kode_desa, null, l.individu_id, l.kode_desa, l.nilai_enc, true, l.kode_kabkota
       from (${placesOf(periode_lalu, here)}) l
-      where not exists (select k.keluarga_id from (${placesOf(ask.periode, sql``)}) k where ${isSame('k', 'l')})) p
+      where not exists (select k.keluarga_id from (${placesOf(ask.periode, permitted)}) k where ${isSame('k', 'l')})) p
     where (select ${ask.isi_daftar === 'dilindungi' ? isHeld : sql`not ${isHeld}`} from individu i
       where i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota and i.kode_kabkota = ${kode_kabkota})`.execute(
     tx,

@@ -98,6 +98,7 @@ async function isOwedHere(
 
 /** `dipakai`: the list that has taken the place over. */
 interface Arrival {
+  individu_id: string
   kode_kabkota: string
   dipakai: string | null
 }
@@ -105,12 +106,12 @@ interface Arrival {
 /** None when the place has left this installation. */
 async function findArrivals({ tx }: Act, { program, tempat_id, kode_kabkota }: Ending): Promise<Arrival[]> {
   const { rows } = await sql<Arrival>`
-    select kode_kabkota, dipakai from pindah_program
+    select individu_id, kode_kabkota, dipakai from pindah_program
     where program = ${program} and tempat_id = ${tempat_id} and kode_kabkota <> ${kode_kabkota}`.execute(tx)
   return rows
 }
 
-/** A new regency's list up to the month `last` has the place, or is still to be written. */
+/** A new regency's list up to the month `last` has the place or a new one for her, or is still to be written. */
 async function isListedOnArrival(
   act: Act,
   ending: Ending,
@@ -118,9 +119,12 @@ async function isListedOnArrival(
   last: string,
 ): Promise<boolean> {
   const { rows } = await sql`
-    select periode from hak where tempat_id = ${ending.tempat_id} and program = ${ending.program} and berjalan
+    select periode from hak where program = ${ending.program} and berjalan and left(periode, 7) <= ${last}
       and kode_kabkota = any (${arrivals.map((one) => one.kode_kabkota)}::text[])
-      and left(periode, 7) between ${monthOf(ending.periode)} and ${last}`.execute(act.tx)
+      and (tempat_id = ${ending.tempat_id} and periode >= ${monthOf(ending.periode)}
+        or sebab = 'ditetapkan' and individu_id = any (${arrivals.map((one) => one.individu_id)}::uuid[]))`.execute(
+    act.tx,
+  )
   if (rows.length > 0) return true
   const unlisted = arrivals.flatMap(({ kode_kabkota, dipakai }) => (dipakai === null ? kode_kabkota : []))
   const open = unlisted.length > 0 ? await findOpenLists(act) : []

@@ -98,6 +98,11 @@ test('who moves from the bank’s village to the post’s is paid the quarter on
   assert.deepEqual(amountsOf(await bank('2027-01')), ['Ani 600000'])
   await inFebruary('moveIndividu', ani, { kode_desa: DESA_LAIN, sekeluarga: true })
   await decide('2027-02')
+  const [copy] = await bank('2027-01')
+  assert.deepEqual(
+    [copy?.['jumlah_tahap'], copy?.['kode_desa'], copy?.['alamat'] ?? ''],
+    ['600000', DESA, ''],
+  )
   const [row] = await post('2027-02')
   assert.deepEqual([row?.['jumlah_tahap'], row?.['cara_terima']], ['0', 'penyalur_lain'])
   assert.deepEqual(amountsOf(await take('2027-02', { wilayah: DESA_LAIN })), ['Ani 0'])

@@ -16,6 +16,7 @@ import { handoverOf } from '../handover.ts'
 import { mirrorSent } from './earlier-release.ts'
 import { noteOrdered } from '../list/download-store.ts'
 import { type ArrearOrder, orderArrears } from './order-arrears.ts'
+import { showAddress } from '../payees/shown-address.ts'
 
 type Taken = ListAsk & { berkas_id: string; isi_daftar: ArrearsList; kode_kabkota: string }
 
@@ -92,7 +93,7 @@ async function nameRows(
       nik: fakta.nik,
       no_kk: cardOf(payee),
       nama_lengkap: fakta.nama_lengkap,
-      alamat: fakta.alamat,
+      alamat: showAddress(act, fakta),
       jumlah: outstanding,
       per: 'bulan',
       sudah_keluar: null,

@@ -24,7 +24,7 @@ export async function findPayers(act: Pick<Act, 'tx' | 'now'>, ledger: Ledger): 
   const permits = await findPermits(act, ledger)
   if (permits.length === 0) return []
   const rivalsOf = (one: Permit): Permit[] => permits.filter((other) => other !== one && overlap(one, other))
-  const isDoubted = permits.some((one) => one.membayar !== 'ya' && rivalsOf(one).length > 0)
+  const isDoubted = permits.some((one) => one.membayar === 'lama' && rivalsOf(one).length > 0)
   const reporters = isDoubted ? await findReporters(act, permits) : new Set<string>()
   const { rows: fetched } = await sql<{ pengambil_id: string }>`
     select distinct pengambil_id from penerima_berkas
@@ -37,21 +37,21 @@ export async function findPayers(act: Pick<Act, 'tx' | 'now'>, ledger: Ledger): 
 }
 
 /**
- * A permission may not say whether its partner pays, and one that only reads must not take a bank's places. So it yields to a
- * rival that is known to pay. Partners that shared their lists before there were orders go on doing so.
+ * An earlier release could not say whether a partner pays, and one that only reads must not take a bank's places. So such a
+ * partner yields to a rival that is known to pay, and those that shared their lists go on doing so.
  */
 function pays(permit: Permit, rivals: readonly Permit[], reporters: ReadonlySet<string>): boolean {
-  if (permit.membayar === 'ya' || rivals.length === 0) return true
+  if (permit.membayar !== 'lama') return true
   const isKnown = ({ membayar, mitra_id }: Permit): boolean => membayar === 'ya' || reporters.has(mitra_id)
-  const isShared = permit.membayar === 'lama' && rivals.some(({ membayar }) => membayar === 'lama')
-  return isShared ? isKnown(permit) && !rivals.some(isKnown) : isKnown(permit) || !rivals.some(isKnown)
+  const sharing = rivals.filter(({ membayar }) => membayar === 'lama')
+  return isKnown(permit) ? !sharing.some(isKnown) : sharing.length === 0 && !rivals.some(isKnown)
 }
 
 function overlap(one: Permit, other: Permit): boolean {
   return one.wilayah.some((a) => other.wilayah.some((b) => a.startsWith(b) || b.startsWith(a)))
 }
 
-/** Those in force that show the programme's amounts in this regency. */
+/** Those in force that show whom the programme pays how much in this regency. */
 async function findPermits(
   { tx, now }: Pick<Act, 'tx' | 'now'>,
   { kode_kabkota, program }: Ledger,
@@ -61,6 +61,7 @@ async function findPermits(
     from (select distinct on (mitra_id) * from mitra_izin order by mitra_id, waktu desc) i
     join mitra m on m.mitra_id = i.mitra_id
     where ${program} = any (i.program) and 'bantuan' = any (i.kolom) and i.membayar is distinct from 'tidak'
+      and (i.membayar = 'ya' or i.kolom && array['nik', 'nama_lengkap'])
       and i.sampai > ${dateOf(now)}::date and (m.dihentikan >= i.waktu) is not true`.execute(tx)
   return rows.flatMap((row) => {
     const wilayah = row.wilayah

@@ -1,7 +1,7 @@
 import { sumBy } from '../../../../src/platform/lib/sum.ts'
 import { priceOf, SEMBAKO, UNKNOWN_QUARTER } from '../price.ts'
 import { monthAt, type Program } from '../story.ts'
-import { type History, type Household, periodOf } from './tale.ts'
+import { type History, type Home, periodOf } from './tale.ts'
 
 /** What a ministry on the installation publishes for Sembako. */
 export const NEW_RATE = { periode: monthAt(3), jumlah: 250_000 }
@@ -29,24 +29,24 @@ export function rateIn(periode: string, hasMinistry: boolean): number {
 export function computeOwed(history: History, { program, periode, hasMinistry }: Period): Range {
   const months = [...history]
     .filter(([month]) => periodOf(program, month) === periode)
-    .map(([month, all]): [string, Household[]] => [month, all.filter(({ aid }) => aid.has(program))])
+    .map(([month, all]): [string, Home[]] => [month, all.filter(({ aid }) => aid.has(program))])
   if (program === 'PKH') return priceQuarter(months, hasMinistry)
   const owed = sumBy(months, ([, { length }]) => length * rateIn(periode, hasMinistry))
   return { least: owed, most: owed }
 }
 
 /** The first month sets the price. A family that appears later can add only members whom nobody has counted. */
-function priceQuarter(months: readonly [string, Household[]][], hasMinistry: boolean): Range {
+function priceQuarter(months: readonly [string, Home[]][], hasMinistry: boolean): Range {
   const range = { least: 0, most: 0 }
-  const families = new Set<Household['family']>()
+  const families = new Set<Home['family']>()
   const counted = new Set<string>()
-  for (const [at, [month, households]] of months.entries())
-    for (const { family, members } of households) {
+  for (const [at, [month, homes]] of months.entries())
+    for (const { family, members } of homes) {
       if (families.has(family)) continue
       families.add(family)
       const fresh = members.filter(({ nama }) => !counted.has(nama))
       for (const { nama } of members) counted.add(nama)
-      const isNewPlace = households.length > (months[at - 1]?.[1].length ?? 0)
+      const isNewPlace = homes.length > (months[at - 1]?.[1].length ?? 0)
       // without amounts, nobody here knows which members the ministry has counted
       const price = hasMinistry ? priceOf(month, fresh) / 4 : Number(isNewPlace) * UNKNOWN_QUARTER
       const keeps = hasMinistry && isNewPlace && priceOf(month, members) === 0

@@ -17,7 +17,7 @@ import { judgeMoney } from './judge-money.ts'
 import { NEW_RATE } from './owed.ts'
 import { admitPayers, type Payers, payLate, payOnTime } from './payers.ts'
 import { MOVE, type PayingScript } from './scripts.ts'
-import { listHouseholds, type Tale } from './tale.ts'
+import { listHomes, type Tale } from './tale.ts'
 
 interface PayingPlan extends Pick<Plan, 'hasMinistry' | 'months' | 'log'> {
   scripts: readonly PayingScript[]
@@ -104,7 +104,7 @@ async function playMonth(payers: Payers, at: number): Promise<void> {
   await decideNotes(office, stories)
   if (office.hasMinistry) await decideMonth(office)
   for (const { story, known, truth } of tales)
-    for (const history of [known, truth]) history.set(office.periode, listHouseholds(story))
+    for (const history of [known, truth]) history.set(office.periode, listHomes(story))
   await office.setDay(21)
   await payOnTime(payers, at)
   await office.setDay(22)

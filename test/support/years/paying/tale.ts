@@ -5,14 +5,14 @@ import type { Payment } from './payer.ts'
 import type { PayingScript } from './scripts.ts'
 
 /** A family as it was in one month. Its members are copies. */
-export interface Household {
+export interface Home {
   family: Family
   aid: ReadonlySet<Program>
   members: readonly Person[]
 }
 
 /** By month. */
-export type History = Map<string, readonly Household[]>
+export type History = Map<string, readonly Home[]>
 
 /** A story, with what became of its money. */
 export interface Tale {
@@ -37,7 +37,7 @@ export interface Tale {
   hiding?: Person
 }
 
-export function listHouseholds(story: Story): Household[] {
+export function listHomes(story: Story): Home[] {
   return familiesOf(story).map((family) => ({
     family,
     aid: new Set(family.claims),
@@ -47,7 +47,7 @@ export function listHouseholds(story: Story): Household[] {
 
 /** The families have been as they are today from this month on. */
 export function correctSince({ story, truth }: Tale, first: string): void {
-  for (const periode of truth.keys()) if (periode >= first) truth.set(periode, listHouseholds(story))
+  for (const periode of truth.keys()) if (periode >= first) truth.set(periode, listHomes(story))
 }
 
 /** The first month of the period that has this month. */
