@@ -18,6 +18,7 @@ export async function countVillages(act: Act, kode_kabkota: string): Promise<Vil
       union all
       select p.kode_desa, 0, 1, (p.periode = ${addPeriode(month, -1)})::int from perkara p
       where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'pbi' and p.jalur = 'hapus' and p.status = 'nonaktif'
+        and p.kanal <> 'sistem'
         and p.periode < ${month} and p.periode >= ${addPeriode(month, -MONTHS)}) v
     group by v.kode_desa`.execute(act.tx)
   return rows

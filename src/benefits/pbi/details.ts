@@ -38,11 +38,18 @@ export interface Pbi {
   dirawat_sampai: string | null
   /** Two officers have recorded that BPJS has the case as it is now. */
   isDelivered: boolean
+  /** It only tells BPJS that the person has left the regency. */
+  isMove: boolean
 }
 
 /** Whether this case of any kind is a removal that waits for a list. */
 export function isAwaitingList({ rinci }: { rinci?: unknown }): boolean {
   return typeof rinci === 'object' && rinci !== null && 'awaitsList' in rinci && rinci.awaitsList === true
+}
+
+/** Whether this case of any kind reports a move, which changes nothing for the person. */
+export function isMoveReport({ rinci }: { rinci?: unknown }): boolean {
+  return typeof rinci === 'object' && rinci !== null && 'isMove' in rinci && rinci.isMove === true
 }
 
 /** Reads the PBI-specific fields for several cases at once. */
@@ -55,7 +62,9 @@ export async function readPbi(act: Act, ids: readonly string[]): Promise<Readonl
       (select max(w.sampai) from perawatan w where w.individu_id = p.individu_id and w.kode_kabkota = p.kode_kabkota
         and w.sampai >= (jam() at time zone 'Asia/Jakarta')::date) as dirawat_sampai,
       exists (select from peristiwa v where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
-        and v.urutan = p.urutan and v.tindakan = 'deliverBpjs') as "isDelivered"
+        and v.urutan = p.urutan and v.tindakan = 'deliverBpjs') as "isDelivered",
+      exists (select from peristiwa v where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
+        and v.urutan = 1 and v.tindakan = 'reportMoved') as "isMove"
     from pbi d join perkara p on p.perkara_id = d.perkara_id and p.kode_kabkota = d.kode_kabkota
     where d.perkara_id = any (${ids}::uuid[])`.execute(act.tx)
   return new Map(rows.map(({ perkara_id, ...row }) => [perkara_id, row]))

@@ -16,6 +16,8 @@ import { linePbi } from './line-pbi.ts'
 import { exportBpjs } from './bpjs/export-bpjs.ts'
 import { runTakeBack } from '../../core/perkara/unggahan/take-back-file.ts'
 import { planBpjs, TAKE_BACK_JOB, takeBackBpjs } from './bpjs/take-back-bpjs.ts'
+import { MUTASI_JOB, reportMutasi, runMutasi } from './mutasi/report-mutasi.ts'
+import { mutasiWork } from './mutasi/mutasi-work.ts'
 
 export const feature: Feature = {
   exports: [exportBpjs],
@@ -28,6 +30,7 @@ export const feature: Feature = {
     recordPeserta,
     takeBackBpjs,
     proposePbi,
+    reportMutasi,
   ],
   lines: { pbi: linePbi },
   nouns: { peserta: lookPeserta },
@@ -37,7 +40,7 @@ export const feature: Feature = {
     berkas_bpjs_id: chooseBerkasBpjs,
     pengganti_id: choosePengganti,
   },
-  work: [patientsWork],
+  work: [patientsWork, mutasiWork],
   menu: [
     {
       path: '/petugas/peserta#halaman',
@@ -59,6 +62,10 @@ export const feature: Feature = {
         'Fits each regency’s PBI places to its newest decree, and moves the removals that waited for a list from BPJS.',
       cron: '6 17 * * *',
       run: (isi) => runPlaces(deps, sistem, isi),
+    },
+    [MUTASI_JOB]: {
+      about: 'Opens a case for BPJS about each insured person on an approved list of deaths and moves.',
+      run: (isi) => runMutasi(deps, sistem, isi),
     },
     [ANSWER_JOB]: {
       about: 'Records the answers in a file from BPJS.',

@@ -14,7 +14,7 @@ import { dateOf } from '../../core/periode/wib.ts'
 import { getAlasan } from '../../intake/usulan/alasan.ts'
 import { lookVerifikasi } from '../verifikasi/look-verifikasi.ts'
 import { KODE_ALASAN_PBI } from './alasan.ts'
-import { hasReachedBpjs, type Pbi, POOR_AND_LISTED } from './details.ts'
+import { hasReachedBpjs, type Pbi, POOR_AND_LISTED, isMoveReport } from './details.ts'
 import { endableFrom } from './removal/end-limits.ts'
 import { lookListing } from './poor-and-listed.ts'
 import { pbi } from './steps.ts'
@@ -34,7 +34,8 @@ export async function lookPbi(act: Act, perkara: Perkara): Promise<Look> {
   if (act.actor.peran === 'petugas_faskes') return { sections: [await lookNotes(act, perkara)] }
   const fakta = await openIndividu(act, subjectOf(pbi, perkara), PURPOSE)
   const unknown = say('sebutan.belum_diketahui')
-  const asked = findWords(`permintaan_pbi.${perkara.jalur}`) ?? perkara.jalur
+  const asked =
+    findWords(`permintaan_pbi.${isMoveReport(perkara) ? 'pindah' : perkara.jalur}`) ?? perkara.jalur
   const person: Section = {
     title: say('label.orangnya'),
     rows: [
@@ -75,11 +76,13 @@ async function lookInsurance(act: Act, perkara: Perkara): Promise<Section> {
         tone: 'warn',
       }
   const { sumber_pbi, pasangan_id, sampai_pada, dirawat_sampai } = rinci
+  const isReported = jalur === 'hapus' && perkara.kanal === 'sistem'
   const hold = rinci.awaitsList ? 'daftar' : await findHold(act, perkara)
   return {
     title: say('lihat_pbi.jaminan_kesehatannya'),
     rows: [
-      [say('label.sekarang'), now],
+      // a reported person may be insured without a place here
+      ...(isReported && !since ? [] : [[say('label.sekarang'), now]]),
       ...(hold ? [[say('lihat_pbi.ditahan'), say(`lihat_pbi.ditahan_${hold}`)]] : []),
       ...(perkara.status === 'didaftarkan_bpjs' && act.luar.includes('bpjs')
         ? [
@@ -102,7 +105,7 @@ async function lookInsurance(act: Act, perkara: Perkara): Promise<Section> {
           ]
         : []),
       ...(dirawat_sampai ? [[say('lihat_pbi.dalam_perawatan_sampai'), dirawat_sampai]] : []),
-      ...(jalur === 'hapus'
+      ...(jalur === 'hapus' && !isReported
         ? [
             [say('lihat_pbi.kabarnya_sampai_pada'), sampai_pada ?? say('sebutan.belum_sampai')],
             [say('lihat_pbi.paling_cepat'), endableFrom(rinci) ?? say('lihat_pbi.masa_tunggu')],

@@ -1,5 +1,5 @@
 import { defineKind } from '../../core/perkara/steps.ts'
-import { isAwaitingList, readPbi, REAKTIVASI } from './details.ts'
+import { isAwaitingList, isMoveReport, readPbi, REAKTIVASI } from './details.ts'
 import { citizen } from './citizen.ts'
 import { recordSteps } from './jejak-store.ts'
 
@@ -49,7 +49,7 @@ export const pbi = defineKind('pbi', {
     perlu_perbaikan: 7,
   },
   kabar: { aktif: 'pbi.aktif', nonaktif: 'pbi.berakhir', ditolak: 'pbi.ditolak' },
-  isUntold: isAwaitingList,
+  isUntold: (perkara) => isAwaitingList(perkara) || isMoveReport(perkara),
   citizen,
   // biome-ignore format: one row of the table, one line
   table: [
@@ -96,6 +96,9 @@ export const pbi = defineKind('pbi', {
     { dari: ['calon', 'diusulkan', 'disahkan'], tindakan: 'closeDeceased', oleh: SISTEM, ke: { ditarik: '' }, jalur: ['tambah'] },
     { dari: ['ditarik'], tindakan: 'reopenDeceased', oleh: SISTEM, ke: { calon: '', diusulkan: '', disahkan: '' }, jalur: ['tambah'], syarat: 'kembali' },
     { dari: ['penghapusan_diusulkan', 'diusulkan', 'menunggu_pengesahan', 'disahkan', 'ditetapkan', 'didaftarkan_bpjs'], tindakan: 'closeAlive', oleh: SISTEM, ke: { aktif: '' }, jalur: ['hapus'] },
+    { dari: ['belum_ada'], tindakan: 'reportDeceased', oleh: SISTEM, ke: { didaftarkan_bpjs: 'alasan' }, jalur: ['hapus'] },
+    { dari: ['belum_ada'], tindakan: 'reportMoved', oleh: SISTEM, ke: { didaftarkan_bpjs: '' }, jalur: ['hapus'] },
+    { dari: ['didaftarkan_bpjs', 'perlu_perbaikan', 'nonaktif'], tindakan: 'restoreAlive', oleh: SISTEM, ke: { didaftarkan_bpjs: '' }, jalur: ['hapus'] },
     { dari: ['penghapusan_diusulkan', 'aktif'], tindakan: 'closeUnlisted', oleh: SISTEM, ke: { ditarik: '' }, jalur: ['hapus'] },
     { dari: ['calon'], tindakan: 'withdrawPbi', oleh: { verifikator: 'pengisi' }, ke: { ditarik: '' }, jalur: ['tambah'] },
     { dari: ['reaktivasi_diusulkan'], tindakan: 'withdrawPbi', oleh: { ...MAKER, petugas_faskes: 'pengisi', verifikator: 'pengisi' }, ke: { ditarik: '' }, jalur: REAKTIVASI },

@@ -16,6 +16,8 @@ import {
   reopenDeceasedUsulan,
 } from './deceased-acts.ts'
 import { hasLeft, hasLeftBefore, isRemoval } from '../pbi/bpjs/held-rows.ts'
+import { restoreAlive } from '../pbi/mutasi/mutasi-steps.ts'
+import { isLivingSql } from '../../core/penduduk/awaited.ts'
 
 type Found = Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'jalur' | 'status' | 'urutan' | 'kode_kabkota'> & {
   ke: string
@@ -33,6 +35,7 @@ export async function followDeaths(deps: ActDeps, sistem: Actor, isi: unknown): 
     [findDeceased, [closeDeceasedUsulan, closeDeceasedPbi]],
     [findClosed, [reopenDeceasedUsulan, reopenDeceasedPbi]],
     [findRemovals, [closeAlive]],
+    [findReported, [restoreAlive]],
   ] as const
   for (const [find, acts] of work)
     for (const kabkota of new Set((await runAct(deps, scope, find)).map((one) => one.kode_kabkota)))
@@ -92,5 +95,21 @@ async function findRemovals({ tx }: Act): Promise<Found[]> {
     join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.urutan = 1
     where i.status_hidup = 'hidup' and p.jenis = 'pbi' and p.tenggat is not null and e.alasan = 'meninggal'
       and ${isRemoval} and not ${hasLeft} and not ${hasLeftBefore}`.execute(tx)
+  return rows
+}
+
+/** BPJS has been told, and a second human has confirmed that they live. Not when a later case has taken over. */
+async function findReported({ tx }: Act): Promise<Found[]> {
+  const { rows } = await sql<Found>`
+    select distinct ${COLUMNS}, 'didaftarkan_bpjs' as ke from ${CASES}
+    join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.urutan = 1
+    where ${isLivingSql('i')} and i.dihapus_pada is null and p.jenis = 'pbi' and e.alasan = 'meninggal' and ${isRemoval}
+      and p.status in ('didaftarkan_bpjs', 'perlu_perbaikan', 'nonaktif')
+      and (p.tenggat is not null or not exists (select from perkara n
+        where n.individu_id = p.individu_id and n.kode_kabkota = p.kode_kabkota and n.jenis = 'pbi'
+          and (n.tenggat is not null and n.jalur in ('tambah', 'hapus')
+            or n.created_at > p.created_at and n.status in ('didaftarkan_bpjs', 'aktif', 'nonaktif'))))`.execute(
+    tx,
+  )
   return rows
 }

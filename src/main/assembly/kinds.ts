@@ -91,6 +91,7 @@ import { lookUsulanPage } from './look-usulan-page.ts'
 import { passOnUsulan } from '../../records/perubahan/pass-on.ts'
 import { endStop, recordStop } from '../../benefits/kelayakan/catatan-berhenti.ts'
 import { takeBackAnswer } from '../../benefits/pbi/bpjs/take-back-bpjs.ts'
+import { reportDeceased, reportMoved, restoreAlive } from '../../benefits/pbi/mutasi/mutasi-steps.ts'
 
 /** The acts on a proposal: one declaration for each act of its step table. */
 const USULAN = {
@@ -185,6 +186,9 @@ const PBI = {
   closeDeceased: closeDeceasedPbi,
   reopenDeceased: reopenDeceasedPbi,
   closeAlive,
+  reportDeceased,
+  reportMoved,
+  restoreAlive,
 }
 
 /** The kinds of case that take acts from folders after their own. */

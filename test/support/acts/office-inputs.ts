@@ -18,7 +18,7 @@ import { beginCase } from './first-case.ts'
 import { digestOf, readCertain } from '../../../src/records/ganda/triage/certain-batch.ts'
 import { initialDifference } from '../records/differences.ts'
 import { createCertain, mergePasangan, triageAll } from '../records/pasangan.ts'
-import { askAgain } from '../aid/pbi.ts'
+import { askAgain, createInsured } from '../aid/pbi.ts'
 import { orang } from '../people.ts'
 import { ANGGARAN_INPUTS } from '../aid/anggaran.ts'
 import { PROGRAM_INPUTS } from './program-inputs.ts'
@@ -55,6 +55,7 @@ import { recordPeserta } from '../../../src/benefits/pbi/peserta/record-peserta.
 import { recordDesil } from '../../../src/benefits/penetapan/desil/record-desil.ts'
 import { recordBerkasPadan } from '../../../src/records/padan/berkas/record-berkas-padan.ts'
 import { uploadPenerima } from '../../../src/benefits/anggaran/upload-penerima.ts'
+import { reportDeath } from '../records/kematian.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
 
@@ -386,6 +387,10 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     nik: await patientOf(regency, periode),
     dirawat_sampai: hari,
   }),
+  async reportMutasi({ regency, periode }) {
+    await reportDeath(regency, (await createInsured(regency, `Mendiang ${periode}`)).individu_id)
+    return BOGOR
+  },
   async recordBerkasBpjs({ regency, periode }) {
     const acuan = await askAgain(regency, await createCitizen(regency, `Pasien ${periode}`))
     return { ...BOGOR, jawaban_bpjs: `acuan,nik,status,keterangan\n${acuan}-1,,AKTIF,` }

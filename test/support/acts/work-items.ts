@@ -184,6 +184,7 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   tanda_terima: before('recordPenyerahan'),
   izin: async ({ regency }) =>
     seal(regency, (await createCase(regency, 'Ditanya', 'layak')).warga.individu_id),
+  mutasi_bpjs: before('reportMutasi'),
   bpjs: before('deliverBerkasBpjs'),
   async penetapan(at, ask) {
     const sent = { ...(await before('recordPengesahan')(at)), peristiwa_id: randomUUID() }

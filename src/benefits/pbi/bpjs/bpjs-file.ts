@@ -16,7 +16,7 @@ import type { RowPlace } from '../../../core/table/table-gather.ts'
 import { NAME_HEADINGS } from '../../../records/linkage/compare/judge-name.ts'
 
 /** What BPJS is asked to do. */
-export type Change = 'TAMBAH' | 'HAPUS' | 'AKTIFKAN' | 'BAYI'
+export type Change = 'TAMBAH' | 'HAPUS' | 'AKTIFKAN' | 'BAYI' | 'PINDAH'
 
 /** Which step of a case a row is about: an old answer does not count for a case that was sent again since. */
 export interface Acuan {

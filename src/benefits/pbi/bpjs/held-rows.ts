@@ -13,7 +13,11 @@ function hasStepSql(...tindakan: readonly string[]): RawBuilder<unknown> {
 }
 
 /** BPJS is asked to end the insurance. */
-export const isRemoval = sql`(p.jalur = 'hapus' and not ${hasStepSql('grantKeberatan')} or ${hasStepSql('undoKelahiran')})`
+export const isRemoval = sql`(p.jalur = 'hapus' and not ${hasStepSql('grantKeberatan', 'restoreAlive', 'reportMoved')}
+  or ${hasStepSql('undoKelahiran')})`
+
+/** BPJS is told of a move, and asked to end nothing. */
+export const isMove = hasStepSql('reportMoved')
 
 /** Its last step is in a file, or BPJS was told of it. */
 export const hasLeft = sql`(${isDelivered} or exists (select b.urutan from bpjs_butir b

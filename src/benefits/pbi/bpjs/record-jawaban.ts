@@ -37,6 +37,7 @@ import { keepAnswerFile } from './take-back-bpjs.ts'
 import { findUnggahan } from '../../../core/perkara/unggahan/unggahan-store.ts'
 import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import { awaitsBpjsSql } from './deliver-bpjs.ts'
+import { endMerged } from '../mutasi/end-merged.ts'
 
 /** Job: takes the steps that an uploaded answer of BPJS calls for. */
 export const ANSWER_JOB = 'pbi.jawaban'
@@ -47,7 +48,9 @@ export const recordJawabanBpjs = defineAct(pbi, 'recordJawabanBpjs', {
   noTask: awaitsBpjsSql,
   ke: { aktif: {}, nonaktif: {}, perlu_perbaikan: { kata: Type.Optional(Catatan) } },
   async write(act, cases) {
-    for (const [kode_kabkota, own] of Map.groupBy(cases, ({ perkara }) => perkara.kode_kabkota)) {
+    // a mover's place is in the new regency
+    const staying = cases.filter(({ perkara }) => !perkara.rinci.isMove)
+    for (const [kode_kabkota, own] of Map.groupBy(staying, ({ perkara }) => perkara.kode_kabkota)) {
       const peopleOf = (ke: string) =>
         own
           .filter(({ input }) => input.ke === ke)
@@ -66,6 +69,7 @@ export const recordJawabanBpjs = defineAct(pbi, 'recordJawabanBpjs', {
       for (const ke of ['nonaktif', 'aktif'] as const) {
         const answered = own.flatMap(({ perkara, input }) => (input.ke === ke ? perkara : []))
         await noteInsured(act, { tanggal: said.tanggal, ke }, answered)
+        if (ke === 'nonaktif') await endMerged(act, said, answered)
       }
     }
   },

@@ -15,7 +15,7 @@ import { openCoverVillages } from '../cover-village.ts'
 import { isDelivered } from './deliver-bpjs.ts'
 import { BPJS_JOB } from '../judge-pbi.ts'
 import { pbi } from '../steps.ts'
-import { awaitsDeath, awaitsIdentity, isRemoval } from './held-rows.ts'
+import { awaitsDeath, awaitsIdentity, isRemoval, isMove } from './held-rows.ts'
 
 /** What the ministry has decided goes to BPJS. */
 export const sendBpjs = defineAct(pbi, 'sendBpjs', { ke: { didaftarkan_bpjs: {} }, audit: 'batch' })
@@ -55,6 +55,7 @@ interface Unsent {
   perubahan: 'tambah' | 'hapus' | 'reaktivasi'
   sumber_pbi: string | null
   isRemoval: boolean
+  hasMoved: boolean
   isSealed: boolean
 }
 
@@ -63,7 +64,7 @@ async function writeNext(act: Act, kode_kabkota: string): Promise<boolean> {
   await sendDecided(act, kode_kabkota)
   const { rows } = await sql<Unsent>`
     select p.perkara_id, p.individu_id, p.urutan, d.perubahan, d.sumber_pbi,
-      ${isRemoval} as "isRemoval",
+      ${isRemoval} as "isRemoval", ${isMove} as "hasMoved",
       i.protection_level = 'tersegel' as "isSealed"
     from perkara p
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
@@ -116,7 +117,8 @@ async function sendDecided(act: Act, kode_kabkota: string): Promise<void> {
   await (act.luar.includes('bpjs') ? listBpjs : sendBpjs).take(act, inputs)
 }
 
-function changeOf({ perubahan, sumber_pbi, isRemoval: isEnd }: Unsent): Change {
+function changeOf({ perubahan, sumber_pbi, isRemoval: isEnd, hasMoved }: Unsent): Change {
+  if (hasMoved) return 'PINDAH'
   if (isEnd) return 'HAPUS'
   if (sumber_pbi === 'bayi') return 'BAYI'
   return perubahan === 'tambah' ? 'TAMBAH' : 'AKTIFKAN'

@@ -20,17 +20,21 @@ import { readLedger } from '../tempat.ts'
 import { type Work, defineWork } from '../../../core/work/work.ts'
 import { lookUnggahan } from '../../../core/perkara/unggahan/look-unggahan.ts'
 import { BPJS_FILES } from '../bpjs/take-back-bpjs.ts'
+import { lookGone } from '../mutasi/look-gone.ts'
+import { ownKabkota } from '../../../core/perkara/approval/usul-store.ts'
+import { say } from '../../../platform/lib/language.ts'
 
 /** Hospitals see their own patients; the social office sees the ledger and the files for BPJS. */
 export async function lookPeserta(act: Act): Promise<Look> {
   const { peran } = act.actor
   if (peran === 'petugas_faskes') return { sections: [ASK, await lookPatients(act)] }
   if (peran === 'operator_desa') return { sections: [] }
-  const dead = peran === 'verifikator' ? await lookDead(act) : []
+  const gone = await lookGone(act, ownKabkota(act))
+  const next = { text: say('reportMutasi'), href: '/petugas/peserta/reportMutasi' }
   return {
     sections: [
       ...(await lookForBpjs(act)),
-      ...dead,
+      ...gone.map((list) => (peran === 'verifikator' ? { ...list, next } : list)),
       ...(await lookLedger(act)),
       ...(await lookLeaving(act)),
       ...(seesProtected(act.actor)
@@ -52,41 +56,6 @@ const ASK: Section = {
       'pilih "Jaminan kesehatan (BPJS) aktif lagi". Tulis nama rumah sakit dan nomor telepon Anda, supaya petugas bisa memastikannya.',
     ],
   ],
-}
-
-const CONDOLENCE =
-  'Kami turut berduka cita. Jaminan kesehatan almarhum akan berakhir. Jaminan keluarganya tidak berubah.'
-
-/** Who has died and still has a place, unless somebody has proposed the end already. */
-async function lookDead(act: Act): Promise<Section[]> {
-  const { rows } = await sql<{
-    individu_id: string
-    nama_lengkap: string | null
-    sejak: Date
-    kode_kabkota: string
-  }>`
-    select i.individu_id, i.nama_lengkap, k.waktu as sejak, i.kode_kabkota
-    from pbi_tempat t
-    join individu i on i.individu_id = t.individu_id and i.kode_kabkota = t.kode_kabkota
-    join kematian k on k.kematian_id = i.kematian_id and k.kode_kabkota = i.kode_kabkota
-    where not exists (select from perkara p where p.individu_id = i.individu_id and p.kode_kabkota = i.kode_kabkota
-      and p.jenis = 'pbi' and p.jalur = 'hapus' and p.tenggat is not null)
-    order by k.waktu, i.individu_id limit ${MOST}`.execute(act.tx)
-  if (rows.length === 0) return []
-  await noteOpened(
-    act,
-    rows.filter((row) => row.nama_lengkap !== null),
-  )
-  const said = { alasan: 'meninggal', bukti: 'Kematiannya tercatat di register.', kata: CONDOLENCE }
-  const list = rows.map(({ individu_id, nama_lengkap, sejak }): Cell[] => [
-    { text: nama_lengkap ?? 'Data orang ini dilindungi', href: `/petugas/individu/${individu_id}` },
-    dateOf(sejak),
-    {
-      text: 'Usulkan berhenti',
-      href: `/petugas/pbi/proposePenghapusan?${new URLSearchParams({ individu_id, ...said })}`,
-    },
-  ])
-  return [{ title: 'Meninggal, masih memegang tempat', columns: ['Nama', 'Tercatat', ''], rows: list }]
 }
 
 /** Everybody who is insured, with a place of the quota or without; then the places. */

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import type { JenisCatatanBantuan, JenisTindakan } from '../../../core/penduduk/catatan-bantuan.ts'
-import { ALIVE_JOB } from '../../../core/penduduk/kematian/record-kematian.ts'
+import { ALIVE_JOB, DEATHS_JOB } from '../../../core/penduduk/kematian/record-kematian.ts'
 import { oweRestored } from '../../kelayakan/end-kelayakan.ts'
 import { ANSWER_JOB } from '../../pbi/bpjs/record-jawaban.ts'
 import { followVoided } from '../../pbi/record-kelahiran.ts'
@@ -35,7 +35,8 @@ const ACT_NOTES: Readonly<Record<JenisTindakan, ActNote>> = {
     isCorrected: true,
     follow: async (act, { catatan_id, kode_kabkota }) => {
       await settleAlong(act, kode_kabkota, catatan_id)
-      await enqueue(act.tx, { nama: ALIVE_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+      for (const nama of [ALIVE_JOB, DEATHS_JOB])
+        await enqueue(act.tx, { nama, isi: { kode_kabkota }, key: kode_kabkota })
     },
   },
   pisah: { stands: person(sql`x.digabung_ke is null`), isCorrected: true },

@@ -14,6 +14,7 @@ import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { ReadChanges } from './person-changes.ts'
 import { openPayees } from '../../../core/kepesertaan/open-payees.ts'
+import { isRemoval } from '../../../benefits/pbi/bpjs/held-rows.ts'
 
 /** A card names so many people of a list, those who lose first. */
 export const NAMED = 10
@@ -76,7 +77,7 @@ async function readCases(act: Act, list: RawBuilder<unknown>, keperluan: Keperlu
   const { rows } = await sql<{ individu_id: string | null; program: string | null; isLoss: boolean }>`
     select case when p.jalur not like '%khusus' then p.individu_id end as individu_id,
       case when p.jenis = 'pbi' then 'PBI' when p.jenis = 'usulan' then coalesce(u.program, 'DTKS') end as program,
-      p.jenis = 'kelayakan' or p.jalur = 'hapus' or u.jenis_usulan is not distinct from 'keluar' as "isLoss"
+      p.jenis = 'kelayakan' or p.jalur = 'hapus' and ${isRemoval} or u.jenis_usulan is not distinct from 'keluar' as "isLoss"
     from (select perkara_id, kode_kabkota from ${list}) b
     join perkara p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
     left join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
