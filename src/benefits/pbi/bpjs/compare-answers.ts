@@ -13,7 +13,7 @@ import { refuseRows, type WrongRow } from '../../../core/table/read-table.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
 import { type AnswerColumn, type AnswerRow, type BpjsAnswer, readBpjsAnswer, wordOf } from './bpjs-file.ts'
 import { openNameJudge } from '../peserta/compare-peserta.ts'
-import { isRemoval } from './held-rows.ts'
+import { isRemoval, isMove } from './held-rows.ts'
 
 interface Known {
   perkara_id: string
@@ -24,7 +24,14 @@ interface Known {
   urutan_diminta: number
   nik_bi: Buffer | null
   isRemoval: boolean
+  isMove: boolean
 }
+
+/** Nobody asked for that, so it counts as a failure, which is somebody's task. */
+const ENDED_MOVER = {
+  ke: 'perlu_perbaikan',
+  keterangan: 'BPJS menjawab NONAKTIF, padahal orangnya hanya pindah. Minta BPJS mengaktifkannya lagi.',
+} as const
 
 /** A row with its case, which may wait for it. */
 export interface KnownRow extends AnswerRow {
@@ -69,7 +76,7 @@ export async function findCases(
   answers: readonly AnswerRow[],
 ): Promise<{ rows: KnownRow[]; wrong: WrongRow[] }> {
   const { rows: cases } = await sql<Known>`
-    select p.perkara_id, p.individu_id, p.status, p.urutan, i.nik_bi, ${isRemoval} as "isRemoval",
+    select p.perkara_id, p.individu_id, p.status, p.urutan, i.nik_bi, ${isRemoval} as "isRemoval", ${isMove} as "isMove",
       (select max(e.urutan) from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
         and e.tindakan not in ('deliverBpjs', 'recordJawabanBpjs', 'takeBackAnswer')) as urutan_diminta
     from perkara p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
@@ -88,7 +95,13 @@ export async function findCases(
         ...row,
         faults: [{ column: 'acuan', cell: `${perkara_id}-${urutan}`, galat: 'galat.acuan' }],
       })
-    else if (fits(nik, known)) rows.push({ ...row, known, isAwaited: false })
+    else if (fits(nik, known))
+      rows.push({
+        ...row,
+        ...(known.isMove && row.ke === 'nonaktif' && ENDED_MOVER),
+        known,
+        isAwaited: false,
+      })
     else wrong.push({ ...row, faults: [{ column: 'nik', cell: nik, galat: 'galat.nik_lain' }] })
   }
   // a request that was sent twice may be answered twice: the later answer counts

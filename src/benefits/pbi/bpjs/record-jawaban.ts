@@ -47,6 +47,7 @@ export const recordJawabanBpjs = defineAct(pbi, 'recordJawabanBpjs', {
   correction: { final: 'jawaban_bpjs' },
   noTask: awaitsBpjsSql,
   ke: { aktif: {}, nonaktif: {}, perlu_perbaikan: { kata: Type.Optional(Catatan) } },
+  blocked: ({ rinci }, _act, ke) => (rinci.isMove && ke === 'nonaktif' ? 'pbi.hanya_pindah' : null),
   async write(act, cases) {
     // a mover's place is in the new regency
     const staying = cases.filter(({ perkara }) => !perkara.rinci.isMove)

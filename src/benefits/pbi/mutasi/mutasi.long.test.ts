@@ -27,7 +27,7 @@ for (const isAlone of [false, true])
     t.after(() => testDb.close())
     const regency = await createRegency(testDb)
     const ask = createOfficeClient(regency)
-    const post = async (officers: readonly string[], tindakan: string, input: object) => {
+    const post = async (officers: readonly ('budi' | 'hendra')[], tindakan: string, input: object) => {
       const sent = { peristiwa_id: randomUUID(), ...input }
       for (const who of officers) {
         const answer = await ask(who, 'POST', `/api/v1/peserta/${tindakan}`, sent)
@@ -46,7 +46,7 @@ for (const isAlone of [false, true])
       return word?.status === 'ikut' && word.tanggal_sumber !== null
     }
     const hasTask = async () => (await ask('budi', 'GET', '/petugas')).body.includes('meninggal atau pindah')
-    /** BPJS does what the next file asks. */
+    /** BPJS does what the next file asks. Its table also ends the mover, by mistake. */
     const exchange = async () => {
       await runBpjs(regency.setara, actor('sistem'), BOGOR)
       const file = await act(regency, 'budi', async (a) =>
@@ -54,7 +54,7 @@ for (const isAlone of [false, true])
       )
       const rows = parse<Record<string, string>>(file.isi, { bom: true, columns: true })
       const lines = rows.map(
-        (row) => `${row['acuan']},${row['nik']},${row['perubahan'] === 'HAPUS' ? 'NON' : ''}AKTIF`,
+        (row) => `${row['acuan']},${row['nik']},${row['perubahan'] === 'AKTIFKAN' ? '' : 'NON'}AKTIF`,
       )
       const table = ['acuan,nik,status', ...lines].join('\n')
       if (isAlone)
@@ -95,6 +95,7 @@ for (const isAlone of [false, true])
     )
     const { rows: places } = await testDb.owner.query('select from pbi_tempat where individu_id is not null')
     assert.equal(places.length, 0)
+    assert.equal((await ask('budi', 'GET', page)).body.includes('padahal orangnya hanya pindah'), !isAlone)
 
     await testDb.setJam('2027-04-12T09:00:00+07:00')
     await reportDeath(regency, later)

@@ -86,7 +86,11 @@ function bundlesOf(cases: readonly Row[]): Bundle[] {
 function formatBundle(family: Family, bundle: Bundle): Cell[] {
   const [{ perkara_id, jenis, jalur, status }] = bundle
   const asked = [...new Set(bundle.flatMap(({ program }) => program ?? []))].toSorted()
-  const what = jenis === 'pbi' && jalur === 'hapus' ? [say('keluarga.berhenti')] : asked
+  // the report of a move ends no insurance
+  const what =
+    jenis === 'pbi' && jalur === 'hapus' && family.person.status_hidup !== 'pindah'
+      ? [say('keluarga.berhenti')]
+      : asked
   const text = say(`jenis.${jenis}`) + (what.length > 0 ? `: ${what.join(', ').replaceAll('_', ' ')}` : '')
   const people = peopleOf(family).filter(({ records }) =>
     bundle.some((row) => records.includes(row.individu_id)),
