@@ -1405,6 +1405,7 @@ create table kabar (
   dibaca_pada timestamptz,
   usang boolean default false not null,
   ditunda_sampai timestamptz,
+  jadwal_id uuid,
   primary key (kabar_id, kode_kabkota),
   constraint kabar_antar check ((antar = any (array['desa', 'lisan', 'tertutup', 'dinas']))) not valid,
   check ((kanal = any (array['sms', 'surat', 'halaman']))) not valid,
@@ -7639,6 +7640,31 @@ create table putaran_diperiksa (
 create policy baca on putaran_diperiksa for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on putaran_diperiksa for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 grant insert, select on putaran_diperiksa to setara_pekerja;
+
+create table jadwal_bayar (
+  jadwal_id uuid not null,
+  tanggal date not null,
+  berlaku boolean default true not null,
+  program text not null,
+  periode text not null,
+  kode_wilayah text not null,
+  tempat text not null,
+  kode_kabkota text not null,
+  primary key (jadwal_id, kode_kabkota),
+  check ((kode_kabkota = left(kode_wilayah, 4))),
+  check ((kode_wilayah ~ '^[0-9]{4}([0-9]{2}([0-9]{4})?)?$')),
+  check (periode ~ '^[0-9]{4}-[0-9]{2}$'),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$')
+);
+create unique index jadwal_bayar_satu on jadwal_bayar (kode_kabkota, program, periode, kode_wilayah) where berlaku;
+create index jadwal_bayar_tanggal on jadwal_bayar (kode_kabkota, tanggal);
+create policy baca on jadwal_bayar for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
+create policy buat on jadwal_bayar for insert with check (dalam_lingkup(kode_kabkota, kode_wilayah)
+    and (peran_sesi() = any (array['kepala_opd', 'verifikator', 'operator_desa'])));
+create policy tarik on jadwal_bayar for update using (dalam_lingkup(kode_kabkota, kode_wilayah)
+    and (peran_sesi() = any (array['kepala_opd', 'verifikator', 'operator_desa']))) with check (not berlaku);
+grant select on jadwal_bayar to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, update (berlaku) on jadwal_bayar to setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

@@ -16,6 +16,7 @@ import type { Outcome } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
 import { findPayments } from '../../benefits/pembayaran/payment-store.ts'
 import { findHeld, listBookRows } from '../../benefits/pembayaran/list/book-rows.ts'
+import { findPayDays, type PayDay } from '../../benefits/pembayaran/jadwal/pay-days.ts'
 
 /** A programme in a letter, read as the family's own page reads it. */
 export interface LetterAid extends Aid {
@@ -26,6 +27,7 @@ export interface LetterAid extends Aid {
   /** Its money is held back. The bank's words for why stay behind the key. */
   isHeld: boolean
   notes: readonly AmountNote[]
+  payDays: readonly PayDay[]
   /** The last day to contest a refusal, unless it is past. */
   until: string | null
   /** False while her letter has not arrived in her own form: `until` is then the earliest that this day can be. */
@@ -103,6 +105,7 @@ async function completeAid(
       : null
   const ids = received.flatMap(({ whose }) => [...whose, ...person.records])
   const said = ids.length > 0 ? await findPayments(act, { ids, kode_kabkota: person.kode_kabkota }) : []
+  const days = received.length > 0 ? await findPayDays(act, person.kode_kabkota, [person.individu_id]) : []
   const completed: LetterAid[] = []
   for (const one of list) {
     const told = isRefused(one) && one.decided ? await findMonthTold(act, person, one.decided) : undefined
@@ -115,6 +118,7 @@ async function completeAid(
       period: ledger.find(({ months }) => months.includes(periodeOf(act.now))),
       isHeld: findHeld(payments, listBookRows(ledger, payments)) !== null,
       notes: notesOf(one),
+      payDays: days.filter(isOwn),
       until: until && until >= dateOf(act.now) ? until : null,
       isRunning: told !== null,
     })
@@ -128,6 +132,7 @@ export interface LetterLocal extends LocalAid {
   /** The day by which that round must be paid, once it is opened. */
   due: string | undefined
   writtenOff: readonly string[]
+  payDays: readonly PayDay[]
 }
 
 /** A decree that ends aid may be recorded some months after its last round. */
@@ -137,6 +142,7 @@ export async function readLetterLocal(act: Act, { notices }: Letter): Promise<Le
   const notice = notices.find(({ kode, isOpen, isDead }) => kode.startsWith('anggaran.') && isOpen && !isDead)
   if (!notice) return []
   const { kode_kabkota, individu_id, created_at } = notice
+  const days = await findPayDays(act, kode_kabkota, [individu_id])
   const found: LetterLocal[] = []
   for (const aid of await findLocalAid(act, { kode_kabkota, individuIds: [individu_id] })) {
     const round = pickRound(aid, periodeOf(act.now))
@@ -145,7 +151,8 @@ export async function readLetterLocal(act: Act, { notices }: Letter): Promise<Le
     if (!round || (isOld && writtenOff.length === 0)) continue
     const opened = await withScope(act, SCOPE.decrees, () => findTahap(act, aid.anggaran))
     const due = opened.find(({ periode }) => periode === round.months[0])?.jatuh_tempo
-    found.push({ ...aid, round, due, writtenOff })
+    const payDays = days.filter(({ program }) => program === aid.anggaran.program)
+    found.push({ ...aid, round, due, writtenOff, payDays })
   }
   return found
 }

@@ -21,6 +21,7 @@ import type { LetterAid, LetterLocal } from './read-letter-aid.ts'
 import { ENDINGS, type Outcome } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
 import { DTKS } from '../../benefits/penetapan/rule.ts'
+import { sayPayDays } from '../../benefits/pembayaran/jadwal/say-pay-day.ts'
 
 /** One thing that a letter says, in the order of kabar.typ. */
 export interface Message {
@@ -201,7 +202,7 @@ export function writeAid(bahasa: Bahasa, aid: LetterAid): Message {
 
 function writeWorth(
   bahasa: Bahasa,
-  { program, jumlah, period }: LetterAid,
+  { program, jumlah, period, payDays }: LetterAid,
 ): Pick<Message, 'jumlah' | 'kata'> {
   const { kasus, saya, suratKabar } = wordsIn(bahasa)
   const { bentuk, penyaluran } = program.file
@@ -213,7 +214,12 @@ function writeWorth(
   if (bentuk !== 'uang' && bentuk !== 'belanja')
     return {
       jumlah: null,
-      kata: joinSentences(saya.bentuk.lain, worth, penyaluran && fill(saya.bentuk.lewat, { lewat })),
+      kata: joinSentences(
+        saya.bentuk.lain,
+        worth,
+        penyaluran && fill(saya.bentuk.lewat, { lewat }),
+        sayPayDays(bahasa, payDays),
+      ),
     }
   const owed = period?.owed ? sayFor(bahasa, formatRupiah(period.owed), period.months) : null
   return {
@@ -221,6 +227,7 @@ function writeWorth(
     kata: joinSentences(
       owed ? worth : !rate && suratKabar.tanpaJumlah,
       penyaluran && fill(kasus.bantuan.bayar[penyaluran.irama], { lewat }),
+      sayPayDays(bahasa, payDays),
     ),
   }
 }
@@ -228,7 +235,7 @@ function writeWorth(
 /** A programme made by form: its round as the decrees give it. */
 export function writeLocal(
   bahasa: Bahasa,
-  { anggaran, rounds, round, due, writtenOff }: LetterLocal,
+  { anggaran, rounds, round, due, writtenOff, payDays }: LetterLocal,
 ): Message {
   const { saya, suratKabar } = wordsIn(bahasa)
   const { nama, barang, lewat, kode_desa, mendadak } = anggaran
@@ -245,7 +252,8 @@ export function writeLocal(
     kata: joinSentences(
       suratKabar.dari[kode_desa === null ? 'daerah' : 'desa'],
       isOwed && barang === null && suratKabar.lewat[lewat],
-      isOwed && due && fill(suratKabar.tempo, { tanggal: formatTanggal(bahasa, due) }),
+      sayPayDays(bahasa, payDays) ||
+        (isOwed && due && fill(suratKabar.tempo, { tanggal: formatTanggal(bahasa, due) })),
       ...(barang === null ? changes : []).map(({ months, jumlah }) =>
         fill(suratKabar.mulai, { ...nameMonth(months[0]), jumlah: formatRupiah(jumlah) }),
       ),

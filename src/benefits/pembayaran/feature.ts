@@ -26,6 +26,8 @@ import { lookSealedPayees, recordJawabanPenerima, SEALED_PAGE, sealedPayeeWork }
 import { watchSealedPayees } from './sealed/watch-sealed.ts'
 import { reassignPerintah, withdrawPerintah } from './perintah/putusan/decide-orders.ts'
 import { chooseMitra } from '../mitra/look-mitra.ts'
+import { announceJadwal, withdrawJadwal } from './jadwal/announce-jadwal.ts'
+import { JADWAL_JOB, runJadwal } from './jadwal/tell-jadwal.ts'
 
 export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps }> = {
   acts: [
@@ -43,6 +45,8 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
     recordJawabanPenerima,
     resolveTemuan,
     closeTahap,
+    announceJadwal,
+    withdrawJadwal,
   ],
   work: [
     untakenWork,
@@ -81,6 +85,11 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
       about: 'Has a sealed payee asked about her household, and about money that a bank has not reported.',
       cron: '*/10 * * * *',
       run: () => watchSealedPayees(deps, sistem),
+    },
+    [JADWAL_JOB]: {
+      about: 'Tells those who asked for SMS when and where their aid is paid.',
+      cron: '5 0 * * *',
+      run: (isi) => runJadwal(deps, sistem, isi),
     },
     [RECOUNT_JOB]: {
       about: 'Reconciles each period whose lists, payment reports or people have changed.',

@@ -30,8 +30,7 @@ export async function findPassbook(
   list: readonly Aid[],
   records: readonly string[],
 ): Promise<{ ledger: LedgerRow[]; arrears: StillOwed[] }> {
-  const months = listMonthsFrom(addPeriode(periodeOf(act.now), 1 - MONTHS_SHOWN), MONTHS_SHOWN)
-  const balances = await findOwnBalances(act, family, months)
+  const balances = await findOwnBalances(act, family, listShownMonths(act))
   if (balances.length === 0) return { ledger: [], arrears: [] }
   const mayRead = (claim: Claim): boolean => {
     const aid = list.find(({ program }) => program.program === claim.program)
@@ -41,7 +40,22 @@ export async function findPassbook(
     // not what a wife's former family got, nor what goes to a payee who has left
     return aid.whose.includes(claim.keluarga_id) && aid.alasan !== 'program.menunggu_penerima'
   }
-  const firsts = await findFirstMonths(act, family.kode_kabkota)
+  const ledger = await sumPeriods(act, family.kode_kabkota, balances, mayRead)
+  return { ledger, arrears: listStillOwed(balances, mayRead) }
+}
+
+export function listShownMonths({ now }: Act): readonly string[] {
+  return listMonthsFrom(addPeriode(periodeOf(now), 1 - MONTHS_SHOWN), MONTHS_SHOWN)
+}
+
+/** The periods of which the reader may know every claim, newest first. */
+export async function sumPeriods(
+  act: Act,
+  kode_kabkota: string,
+  balances: readonly ShownBalance[],
+  mayRead: (claim: Claim) => boolean,
+): Promise<LedgerRow[]> {
+  const firsts = await findFirstMonths(act, kode_kabkota)
   const isOwed = ({ program, periode, isLine }: Claim): boolean =>
     !isLine || periode >= (firsts.get(program) ?? '9999-12')
   const own = balances.filter(
@@ -52,10 +66,7 @@ export async function findPassbook(
     own,
     (one) => `${listPeriod(one.program, one.months[0] ?? '')[0]} ${one.program}`,
   )
-  const ledger = [...periods]
-    .toSorted(([a], [b]) => b.localeCompare(a))
-    .map(([, places]) => sumPlaces(places))
-  return { ledger, arrears: listStillOwed(balances, mayRead) }
+  return [...periods].toSorted(([a], [b]) => b.localeCompare(a)).map(([, places]) => sumPlaces(places))
 }
 
 /** By programme, the first month that the ledger owes anybody. */

@@ -117,6 +117,9 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'anggaran.berhenti': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
   'anggaran.gugur': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
   'pembayaran.dibayar': { kind: 'news', only: 'sms', isPrivate: false, during: null },
+  'pembayaran.jadwal': { kind: 'news', only: 'sms', isPrivate: false, during: null },
+  'pembayaran.jadwal_ubah': { kind: 'news', only: 'sms', isPrivate: false, during: null },
+  'pembayaran.jadwal_batal': { kind: 'news', only: 'sms', isPrivate: false, during: null },
   'pembayaran.tertahan': { kind: 'news', only: 'sms', isPrivate: false, during: null },
   'penetapan.hasil': { kind: 'decision', paper: true, isPrivate: false, closed: 'result', during: ['ditetapkan', 'tidak_ditetapkan', 'ditetapkan_daerah', 'tidak_ditetapkan_daerah'], duringUnrefused: ['lolos', 'lolos_daerah'] },
 }

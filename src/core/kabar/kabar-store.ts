@@ -20,6 +20,8 @@ export interface NewKabar {
   kode: KodeKabar
   pembawa: Pembawa
   alasan?: string | null
+  /** The announced day of payment that it is about. */
+  jadwal_id?: string
   /** What has changed, for `individu.berubah`. */
   berubah?: readonly StoredChange[]
   periode: string
@@ -75,6 +77,7 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
     kode,
     alasan,
     berubah: more.berubah?.join(' ') || null,
+    ...(more.jadwal_id && { jadwal_id: more.jadwal_id }),
     periode: more.periode,
     kode_desa: more.kode_desa,
     kode_kabkota: more.kode_kabkota,

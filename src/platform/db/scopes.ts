@@ -85,6 +85,8 @@ export const SCOPE = {
       widen(held, 'app.kabkota', codes),
   /** Somebody who is owed aid has moved there. Only whether and how they can be paid may reach the answer. */
   movedTo: (kode_kabkota: string): Scope => ({ 'app.kabkota': kode_kabkota }),
+  /** The reader has come from there. Only her own household's aid until then may reach the answer. */
+  movedFrom: (kode_kabkota: string): Scope => ({ ...ALL_CASES, 'app.kabkota': kode_kabkota }),
   /** The office answers cases from regencies that nobody serves. */
   outsideCases:
     (codes: Ids): Scope =>

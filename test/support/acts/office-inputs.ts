@@ -56,6 +56,7 @@ import { recordDesil } from '../../../src/benefits/penetapan/desil/record-desil.
 import { recordBerkasPadan } from '../../../src/records/padan/berkas/record-berkas-padan.ts'
 import { uploadPenerima } from '../../../src/benefits/anggaran/upload-penerima.ts'
 import { reportDeath } from '../records/kematian.ts'
+import { announceJadwal } from '../../../src/benefits/pembayaran/jadwal/announce-jadwal.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
 
@@ -387,6 +388,15 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     nik: await patientOf(regency, periode),
     dirawat_sampai: hari,
   }),
+  announceJadwal: jadwalOf,
+  async withdrawJadwal(at) {
+    const { program, periode, wilayah } = jadwalOf(at)
+    await sendOffice(at.regency, 'rina', announceJadwal, {
+      ...jadwalOf(at),
+      peristiwa_id: uuidFrom('jadwal', at.periode),
+    })
+    return { program, periode, wilayah }
+  },
   async reportMutasi({ regency, periode }) {
     await reportDeath(regency, (await createInsured(regency, `Mendiang ${periode}`)).individu_id)
     return BOGOR
@@ -414,4 +424,8 @@ function afterFile(
       await sendOffice(at.regency, who, declared, { ...sent, peristiwa_id: unggahan_id })
     return { ...sent, unggahan_id }
   }
+}
+
+function jadwalOf({ periode, hari }: { periode: string; hari: string }): Record<string, string> {
+  return { program: 'BPNT', periode, wilayah: DESA, hari_salur: hari, tempat_salur: 'Balai Desa' }
 }

@@ -11,6 +11,8 @@ type Settled = NonNullable<LedgerRow['settled']>
 /** One period of a programme, with its reports, newest first. */
 export interface BookRow extends Omit<LedgerRow, 'settled'>, Settled {
   news: readonly Payment[]
+  /** Of a family or regency that the reader has left. */
+  isFormer?: true
 }
 
 /** One programme's periods, newest first. Months that only a report names get a row that says nothing of what is owed. */

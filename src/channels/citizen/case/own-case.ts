@@ -32,6 +32,8 @@ import type { Access } from '../../../administration/akses/ticket/access.ts'
 import type { KeyedCase } from '../../../administration/akses/ticket/under-key.ts'
 import type { OwnHandover } from './aid/read-handover.ts'
 import type { OwnNeeds } from './needs/own-needs.ts'
+import type { PayDay } from '../../../benefits/pembayaran/jadwal/pay-days.ts'
+import type { FormerRow } from '../../../benefits/pembayaran/former-book.ts'
 
 /** A case as the holder of its ticket may see it, of any kind. */
 export interface OwnCase {
@@ -155,6 +157,8 @@ export interface ShownAid extends Aid {
   /** Not on a card, whose PIN the village has seen. */
   arrears?: readonly StillOwed[]
   ledger?: readonly LedgerRow[]
+  former?: readonly FormerRow[]
+  payDays?: readonly PayDay[]
   /** This ticket reads no payment of it. */
   isPlaceOnly?: true
 }

@@ -179,9 +179,18 @@ export function splitAid(
   { list }: AidPart,
   stops: readonly Stop[],
 ): [theirs: ShownAid[], others: ShownAid[]] {
-  const isTheirs = ({ program, isAsked, payments, alasan, insured, arrears = [], ledger = [] }: ShownAid) =>
+  const isTheirs = ({
+    program,
+    isAsked,
+    payments,
+    alasan,
+    insured,
+    arrears = [],
+    ledger = [],
+    former = [],
+  }: ShownAid) =>
     isAsked ||
-    arrears.length + ledger.length > 0 ||
+    arrears.length + ledger.length + former.length > 0 ||
     payments.length > 0 ||
     Boolean(insured?.jumlah) ||
     !NOT_THEIRS.includes(alasan) ||

@@ -44,6 +44,7 @@ import { readDetails } from './read-details.ts'
 import { readOverview } from './read-overview.ts'
 import { findReadable, NAME_READERS, readRegion } from '../../../benefits/pembayaran/pages/readers.ts'
 import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
+import { lookJadwal } from '../../../benefits/pembayaran/jadwal/look-jadwal.ts'
 
 const KodeProgram = Type.String({ pattern: '^[A-Z][A-Z0-9_]{1,23}$' })
 const ofProgram = Type.Object({ program: KodeProgram })
@@ -80,7 +81,11 @@ export function addProgramPages(scope: FastifyInstance, deps: OfficeDeps): void 
         !SUM_READERS.includes(act.actor.peran) ||
         NEIGHBOURS.includes(act.actor.peran)
       )
-        return showRules({ ...rules, back })
+        return showRules({
+          ...rules,
+          back,
+          more: { ...(await lookJadwal(act, params.program)), cards: [], links: [] },
+        })
       const details = await readDetails(act, deps, { ...region, program: INSURANCE }, false)
       const links = listPages(act, deps).filter(({ href }) => href === '/petugas/peserta')
       return showRules({ ...rules, back, more: { ...details, links } })

@@ -22,6 +22,7 @@ import { mayBegin } from '../../../benefits/pembayaran/pages/readers.ts'
 import { Value } from 'typebox/value'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { inReach } from '../../../platform/db/outage.ts'
+import { lookJadwal } from '../../../benefits/pembayaran/jadwal/look-jadwal.ts'
 
 type Meant = Pick<Scheme, 'program' | 'kode_kabkota'>
 
@@ -71,7 +72,8 @@ export async function readDetails(
     followed,
     async (isi) => (await findProgramOf(act, isi)) === program,
   )
-  return { cards, sections, acts }
+  const jadwal = await lookJadwal(act, program)
+  return { cards, sections: [...jadwal.sections, ...sections], acts: [...jadwal.acts, ...acts] }
 }
 
 /** The code of the programme that a sent form is about. */

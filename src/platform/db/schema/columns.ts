@@ -873,6 +873,16 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     segel: 'smallint',
   },
+  jadwal_bayar: {
+    jadwal_id: 'uuid',
+    tanggal: 'date',
+    berlaku: 'boolean',
+    program: 'text',
+    periode: 'text',
+    kode_wilayah: 'text',
+    tempat: 'text',
+    kode_kabkota: 'text',
+  },
   jawaban_butir: {
     jawaban_id: 'uuid',
     nomor: 'integer',
@@ -988,6 +998,7 @@ export const COLUMNS = {
     dibaca_pada: 'timestamp with time zone',
     usang: 'boolean',
     ditunda_sampai: 'timestamp with time zone',
+    jadwal_id: 'uuid',
   },
   kantor: {
     kantor_id: 'uuid',

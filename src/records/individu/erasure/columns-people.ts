@@ -130,6 +130,7 @@ export const PEOPLE: Declarations = {
   pembayaran_berkas: { nobody: 'program' },
   pembayaran_putusan: reachReason('pembayaran_putusan', 'putusan_id'),
   rekonsiliasi: { stays: 'isi' },
+  jadwal_bayar: { nobody: 'tempat' },
   anggaran: { nobody: 'nama barang sumber_dana' },
   anggaran_sk: {
     rewritten: {

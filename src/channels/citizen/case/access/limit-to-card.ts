@@ -79,6 +79,7 @@ function limitAid(aid: ShownAid): ShownAid {
     nasihat: [],
     decided: null,
     payments: listPaid(payments),
+    payDays: isReceiving ? (aid.payDays ?? []) : [],
   }
 }
 

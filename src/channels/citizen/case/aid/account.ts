@@ -6,6 +6,7 @@ import { nextPeriode } from '../../../../core/periode/wib.ts'
 import { type BookRow, findHeld, listBookRows } from '../../../../benefits/pembayaran/list/book-rows.ts'
 import type { OwnCase, ShownAid } from '../own-case.ts'
 import type { ShownLocal } from './read-local-aid.ts'
+import type { PayDay } from '../../../../benefits/pembayaran/jadwal/pay-days.ts'
 
 /** One programme as the first screen, its own part of the page and the SMS all tell it. */
 export interface Account {
@@ -21,6 +22,8 @@ export interface Account {
   rows: readonly BookRow[]
   /** The period whose payment comes next. `jumlah` is what is left of it; null where no ledger or decree says so. */
   coming: { months: readonly string[]; jumlah: number | null; due?: string | undefined } | null
+  /** When and where an office has said that it is paid. */
+  payDays: readonly PayDay[]
   /** Rupiah of one payment at today's rate. */
   rate: { jumlah: number; per: keyof typeof MONTHS_IN } | null
 }
@@ -49,7 +52,8 @@ export function openAccount(aid: ShownAid, { saya, bantuan }: Pick<OwnCase, 'say
     state: isReceiving ? (held || stop ? 'kendala' : 'terima') : without,
     held,
     isGiven,
-    rows,
+    rows: addFormer(rows, aid),
+    payDays: held || stop ? [] : (aid.payDays ?? []),
     coming: isArrear ? null : coming,
     rate: findRate(aid),
   }
@@ -74,7 +78,22 @@ export function openLocalAccount(local: ShownLocal): Account {
     rows,
     coming,
     rate: null,
+    payDays: held ? [] : (local.payDays ?? []),
   }
+}
+
+/** A period from before a move takes the place of a row that says nothing. */
+function addFormer(rows: readonly BookRow[], { former = [], whose }: ShownAid): BookRow[] {
+  const isIn = (list: readonly BookRow[], { months }: BookRow): boolean =>
+    list.some((row) => row.months.some((month) => months.includes(month)))
+  const isBlank = ({ owed, isPaid, news }: BookRow): boolean => owed === null && !isPaid && news.length === 0
+  const kept = rows.filter((row) => !(isBlank(row) && isIn(former, row)))
+  const added = former.filter(
+    (row) => !((row.isBooked || whose.includes(row.keluarga_id)) && isIn(kept, row)),
+  )
+  return [...kept, ...added.map((row): BookRow => ({ ...row, isFormer: true }))].toSorted((a, b) =>
+    endOf(b).localeCompare(endOf(a)),
+  )
 }
 
 function isDoubt({ keadaan, kata_pengirim }: Payment): boolean {

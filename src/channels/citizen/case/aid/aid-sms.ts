@@ -16,6 +16,7 @@ import {
   sayStop,
   sayStopped,
 } from '../words/summary-words.ts'
+import { sayPayDayBriefly } from '../../../../benefits/pembayaran/jadwal/say-pay-day.ts'
 
 /**
  * The reply to STATUS with the first screen of "Bantuan saya": all of it on WhatsApp, and by SMS what fits into one.
@@ -69,10 +70,12 @@ export function sayWhyUnpaid(bahasa: Bahasa, own: OwnCase): string | null {
   const summary = summarise(own)
   const said = [...listFlags(bahasa, summary), ...listFacts(bahasa, summary)].map(([whole]) => whole)
   const { next, paid, held, stops } = summary
+  const hasDay = summary.gets?.some(({ payDays }) => payDays.length > 0)
   const isExplained = held.length + stops.length > 0
   if ('party' in next) said.push(isExplained ? sayOwed(bahasa, next) : sayNext(bahasa, summary))
   else if (next.about === 'guardian') said.push(sayNext(bahasa, summary))
-  else if (!isExplained && paid !== null && paid !== 'unknown') said.push(wordsIn(bahasa).sms.cairBerikut)
+  else if (!isExplained && !hasDay && paid !== null && paid !== 'unknown')
+    said.push(wordsIn(bahasa).sms.cairBerikut)
   return said.length === 0 ? null : toGsm7([...said, wordsIn(bahasa).sms.cairLagi].join(' '))
 }
 
@@ -113,7 +116,11 @@ function listFacts(bahasa: Bahasa, { gets, local, paid, held, stops, arrears }: 
     return fill(sms.dapat, { program: named.join(', ') })
   })
   const none = held.length + stops.length > 0 ? [] : [[sms.belumAda]]
+  const days = gets.flatMap((one) =>
+    one.payDays.map((day) => [`${sayName(bahasa, one)}: ${sayPayDayBriefly(bahasa, day, 'jadwal')}`]),
+  )
   const facts = [
+    ...days,
     ...(gets.length > 0 ? [given] : none),
     ...arrears.map((one) => [`${sayShortProgram(bahasa, one.program)}: ${sayArrear(bahasa, one)}`]),
   ]

@@ -29,6 +29,8 @@ import { isAwaitingGuardian } from '../../../../core/kepesertaan/payee/unpayable
 import { regencyOfCode } from '../../../../core/kepesertaan/anggaran.ts'
 import { readLocalAid } from './read-local-aid.ts'
 import type { Access } from '../../../../administration/akses/ticket/access.ts'
+import { findPayDays, type PayDay } from '../../../../benefits/pembayaran/jadwal/pay-days.ts'
+import { findFormerRows } from '../../../../benefits/pembayaran/former-book.ts'
 
 interface Read {
   saya: MyAid | null
@@ -58,7 +60,8 @@ export async function readMyAid(
     const own = mayReadPersonal ? person.records : []
     const ids = [family.keluarga_id, ...own, ...(aid?.list.flatMap(({ whose }) => whose) ?? [])]
     const said = await findPayments(act, { ids, kode_kabkota: person.kode_kabkota })
-    const bantuan = aid && (await completeAid(act, tie, aid, said))
+    const days = await findPayDays(act, person.kode_kabkota, [person.individu_id])
+    const bantuan = aid && (await completeAid(act, tie, aid, said, days))
     const counted = new Set(bantuan?.list.flatMap(({ payments }) => payments))
     const saya = {
       reach,
@@ -70,6 +73,7 @@ export async function readMyAid(
         : said.filter(({ program }) => regencyOfCode(program) === null),
       local: await readLocalAid(act, tie, {
         mayReadPersonal,
+        days,
         card: access.isCard ? perkara : null,
       }),
       stops: await findStops(act, tie, holder, bantuan),
@@ -89,13 +93,15 @@ export async function readMyAid(
   })
 }
 
-async function addLedger(act: Act, { family, person }: Tie, aid: AidPart): Promise<AidPart> {
+async function addLedger(act: Act, { family, person, reach }: Tie, aid: AidPart): Promise<AidPart> {
   const { ledger, arrears } = await findPassbook(act, family, aid.list, person.records)
+  const former = await findFormerRows(act, family, person.records, reach === 'person')
   const list = aid.list.map((one) => {
     const isOwn = ({ program }: { program: string }): boolean => program === one.program.program
     return {
       ...one,
       ledger: isCash(one.program.program) ? ledger.filter(isOwn) : [],
+      former: isCash(one.program.program) ? former.filter(isOwn) : [],
       arrears: arrears.filter(isOwn),
     }
   })
@@ -110,7 +116,13 @@ async function readResult(act: Act, perkara: Perkara, { isCard }: Access): Promi
   const { kode_kabkota, records } = person
   const ids = [...records, ...aid.list.flatMap(({ whose }) => whose)]
   const said = await findPayments(act, { ids, kode_kabkota }, periodeOf(perkara.created_at))
-  const own = await completeAid(act, { person, cases: [perkara] }, aid, said)
+  // the place would tell whoever sent the form where she has moved to
+  const days = await findPayDays(
+    act,
+    kode_kabkota,
+    person.kode_desa === perkara.kode_desa ? [person.individu_id] : [],
+  )
+  const own = await completeAid(act, { person, cases: [perkara] }, aid, said, days)
   if (isCard) return { ...NOTHING, bantuan: limitList({ ...own, isNewcomer }, [...places, ...own.list]) }
   const contestable = await findContestable(act, [perkara.akar_id], person, own)
   return { saya: null, bantuan: { ...own, list: [...places, ...own.list], isNewcomer }, contestable }
@@ -126,6 +138,7 @@ async function completeAid(
   tie: Pick<Tie, 'person' | 'cases'>,
   aid: FamilyAid,
   said: readonly Payment[],
+  payDays: readonly PayDay[],
 ): Promise<AidPart> {
   const { records, kode_kabkota } = tie.person
   const proposed = await findProposed(act, tie)
@@ -148,6 +161,7 @@ async function completeAid(
       ...one,
       payments: said.filter(isOwn),
       notes: notesOf(one),
+      payDays: payDays.filter(({ program }) => program === name),
       isAsked: asked.length > 0,
       isProposed: !one.isReceiving && (isUnlisted || asked.some(({ isOpen }) => isOpen)),
     }

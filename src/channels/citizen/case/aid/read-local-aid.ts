@@ -6,6 +6,7 @@ import { type LedgerRow, MONTHS_SHOWN } from '../../../../benefits/pembayaran/pa
 import { findTahap } from '../../../../core/kepesertaan/anggaran.ts'
 import type { Payment } from '../../../../benefits/pembayaran/payment-store.ts'
 import type { Tie } from '../../../../administration/akses/ticket/tie.ts'
+import type { PayDay } from '../../../../benefits/pembayaran/jadwal/pay-days.ts'
 
 /** Aid from a programme made by form, as far as the ticket may tell it. */
 export interface ShownLocal extends Pick<LocalAid, 'individu_id' | 'isReceiving'> {
@@ -26,6 +27,7 @@ export interface ShownLocal extends Pick<LocalAid, 'individu_id' | 'isReceiving'
   ledger: readonly LedgerRow[]
   /** This month's round and the later ones, opened or not. */
   ahead: readonly LedgerRow[]
+  payDays?: readonly PayDay[]
   /** Null: in cash, at a place that the decree does not name. */
   lewat: 'bank' | 'desa' | null
 }
@@ -37,7 +39,11 @@ const UNNAMED = 'SETEMPAT'
 export async function readLocalAid(
   act: Act,
   { person, family }: Tie,
-  { mayReadPersonal, card }: { mayReadPersonal: boolean; card: { kode_desa: string } | null },
+  {
+    mayReadPersonal,
+    card,
+    days,
+  }: { mayReadPersonal: boolean; days: readonly PayDay[]; card: { kode_desa: string } | null },
 ): Promise<ShownLocal[]> {
   // the family that a sealed person has left keeps its own places
   const all = await findLocalAid(act, person.isSealed ? { ...family, keluarga_id: null } : family)
@@ -64,6 +70,7 @@ export async function readLocalAid(
       jumlah: isNamed && anggaran.barang === null ? round.jumlah : null,
       months: round.months,
       until,
+      payDays: days.filter((day) => day.program === program),
       payments: card ? paid.map((one) => ({ ...one, program, jumlah: null })) : payments,
       ...(isNamed ? await readRounds(act, aid) : { ledger: [], ahead: [], lewat: null }),
     })

@@ -87,8 +87,11 @@ function Book(props: Props & { rows: readonly BookRow[] }) {
             </tr>
             <tr>
               <td colSpan={hasOwed ? 3 : 2}>
+                {row.isFormer && `${buku.sebelumPindah} `}
                 {sayNews(bahasa, account, row)}
-                {own.mayReport && <MissingButton bahasa={bahasa} account={account} row={row} />}
+                {own.mayReport && !row.isFormer && (
+                  <MissingButton bahasa={bahasa} account={account} row={row} />
+                )}
               </td>
             </tr>
           </tbody>

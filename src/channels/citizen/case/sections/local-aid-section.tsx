@@ -8,6 +8,7 @@ import { BookPart, StateTag } from './book-part.tsx'
 import type { ShownLocal } from '../aid/read-local-aid.ts'
 import { AidReportForm, type ReportOutcome } from './report-section.tsx'
 import { sayLocalName } from '../words/summary-words.ts'
+import { sayPayDays } from '../../../../benefits/pembayaran/jadwal/say-pay-day.ts'
 
 interface Props {
   context: PageContext
@@ -42,6 +43,9 @@ function LocalCard({ own, aid, ...form }: Props & { aid: ShownLocal }) {
         {sayLocalName(bahasa, aid)} {isReceiving && <StateTag bahasa={bahasa} account={account} />}
       </h3>
       <p class="govuk-body">{fill(saya.setempat.sampai, { bulan: formatPeriode(bahasa, aid.until) })}</p>
+      {!isReceiving && account.payDays.length > 0 && (
+        <p class="govuk-body">{sayPayDays(bahasa, account.payDays)}</p>
+      )}
       <BookPart {...form} own={own} account={account} />
       {own.mayReport && (
         <AidReportForm {...form} program={program} kolom={isCash ? 'pembayaran' : 'lainnya'} />

@@ -22,6 +22,7 @@ import {
   sayTitle,
   sayWorth,
 } from '../words/summary-words.ts'
+import { sayPayDays } from '../../../../benefits/pembayaran/jadwal/say-pay-day.ts'
 
 interface Props {
   bahasa: Bahasa
@@ -92,7 +93,7 @@ function formatHandover(bahasa: Bahasa, { way, nama }: OwnHandover): string {
 
 function Given({ bahasa, account, own }: { bahasa: Bahasa; account: Account; own: OwnCase }) {
   const { saya: kata, kasus } = wordsIn(bahasa)
-  const { aid, isCash, held, coming } = account
+  const { aid, isCash, held, coming, payDays } = account
   const worth = sayWorth(bahasa, account)
   const [before, ...after] = worth?.whole.split(worth.isi) ?? []
   const period = coming && formatMonths(bahasa, coming.months)
@@ -110,7 +111,9 @@ function Given({ bahasa, account, own }: { bahasa: Bahasa; account: Account; own
       ) : (
         `: ${isCash ? `${kata.tanpaJumlah} ${kata.tanyaDinas}` : `${insured || kasus.bantuan[account.state]}.`}`
       )}{' '}
-      {isCash && !held && enlarge(sayWhen(bahasa, account, own), period)}
+      {payDays.length > 0
+        ? sayPayDays(bahasa, payDays)
+        : isCash && !held && enlarge(sayWhen(bahasa, account, own), period)}
     </p>
   )
 }

@@ -16,6 +16,9 @@ import { type Carrier, Refused } from './carrier.ts'
 import { referenceOf } from './smpp-link.ts'
 import { IS_WITHHELD } from '../../../../core/kabar/withheld.ts'
 import { findAmountText } from '../../../../core/kabar/kabar.ts'
+import { findPayDays, type PayDay } from '../../../../benefits/pembayaran/jadwal/pay-days.ts'
+import { sayPayDayBriefly } from '../../../../benefits/pembayaran/jadwal/say-pay-day.ts'
+import { toGsm7 } from './gsm7.ts'
 
 export const KABAR_SMS = 'kabar.sms'
 
@@ -34,6 +37,7 @@ interface Outgoing {
   perkara_id: string | null
   kode: string
   alasan: string | null
+  jadwal_id: string | null
   kode_kabkota: string
   nomor_enc: Buffer
   /** The number of this try, from 1. */
@@ -126,14 +130,16 @@ async function claim(
 ): Promise<Claimed[]> {
   const locked = await lockDue(act, due, kode_kabkota)
   // read again under the lock, since another process may have claimed some just before
-  const { rows } = await sql<Outgoing>`
-    select kabar_id, individu_id, p.perkara_id, p.kode, p.alasan, kode_kabkota, t.nomor_enc,
+  const { rows: waiting } = await sql<Outgoing>`
+    select kabar_id, individu_id, p.perkara_id, p.kode, p.alasan, p.jadwal_id, kode_kabkota, t.nomor_enc,
       coalesce(k.percobaan, 0) + 1 as percobaan,
       exists (select from kabar p2 join sms_kirim k2 using (kabar_id, kode_kabkota)
         where p2.individu_id = p.individu_id and p2.kode_kabkota = p.kode_kabkota
           and p2.kabar_id <> p.kabar_id and k2.diterima > jam() - interval '3 days') as ada_lain
     ${due} and kode_kabkota = ${kode_kabkota} and kabar_id = any (${locked}::uuid[])
     order by p.created_at`.execute(act.tx)
+  const rows = await addPayDays(act, kode_kabkota, waiting)
+  if (rows.length === 0 && waiting.length > 0) return claim(act, due, kode_kabkota, lewat)
   await insertRows(
     act.tx,
     'sms_kirim',
@@ -155,12 +161,46 @@ async function claim(
     const key = keys.get(message.individu_id)
     const bahasa = languages.get(message.individu_id) ?? 'id'
     // a later version may have written a code that this one does not know
-    const text = findAmountText(bahasa, message.alasan) ?? findText(bahasa, `kabar.${message.kode}`)
+    const text = message.day
+      ? toGsm7(
+          sayPayDayBriefly(
+            bahasa,
+            message.day,
+            message.kode === 'pembayaran.jadwal' ? 'jadwalBaru' : 'jadwalUbah',
+          ),
+        )
+      : (findAmountText(bahasa, message.alasan) ?? findText(bahasa, `kabar.${message.kode}`))
     if (!key || text === undefined) return []
     const nomor = act.keystore.decryptField(key, targetCell(message.individu_id), message.nomor_enc)
     return [{ message, nomor, text }]
   })
   return dropSilenced(act, claimed)
+}
+
+/** A notice may have waited, so its day is read now. One that is no longer true for its reader is cancelled. */
+async function addPayDays(
+  act: Act,
+  kode_kabkota: string,
+  waiting: readonly Outgoing[],
+): Promise<(Outgoing & { day: PayDay | undefined })[]> {
+  const needsDay = (one: Outgoing): boolean =>
+    one.jadwal_id !== null && one.kode !== 'pembayaran.jadwal_batal'
+  const days = await findPayDays(
+    act,
+    kode_kabkota,
+    waiting.filter(needsDay).map(({ individu_id }) => individu_id),
+  )
+  const all = waiting.map((one) => ({
+    ...one,
+    day: days.find(
+      ({ reader_id, jadwal_id }) => reader_id === one.individu_id && jadwal_id === one.jadwal_id,
+    ),
+  }))
+  const untrue = all.filter((one) => needsDay(one) && !one.day).map(({ kabar_id }) => kabar_id)
+  if (untrue.length > 0)
+    await sql`update kabar set status = 'batal'
+      where kabar_id = any (${untrue}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  return all.filter(({ kabar_id }) => !untrue.includes(kabar_id))
 }
 
 /** A form may have subscribed a silenced number again. It is stopped here, and its notices become letters. */
