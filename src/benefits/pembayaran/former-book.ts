@@ -25,7 +25,7 @@ interface Reader {
   kode_kabkota: string
   records: readonly string[]
   /** Her records, and those of whom she lives with today and may know of. */
-  household: readonly string[]
+  relatives: readonly string[]
   /** False for a key that the whole family holds. */
   isOwnKey: boolean
 }
@@ -50,7 +50,7 @@ export async function findFormerRows(
     const rows: FormerRow[] = []
     for (const stay of await findStays(act, reader, since)) {
       const isShared =
-        reader.household.filter((id) => stay.members.includes(id)).length >= family.individuIds.length
+        reader.relatives.filter((id) => stay.members.includes(id)).length >= family.individuIds.length
       if (stay.keluarga_id !== family.keluarga_id && (isOwnKey || isShared))
         rows.push(...(await readStay(act, reader, stay, isHere)))
     }
@@ -61,8 +61,8 @@ export async function findFormerRows(
       })
     return rows
   }
-  const { kode_kabkota, individuIds: household } = family
-  const all = await read({ kode_kabkota, records, household, isOwnKey }, true)
+  const { kode_kabkota, individuIds: relatives } = family
+  const all = await read({ kode_kabkota, records, relatives, isOwnKey }, true)
   // a pupil's periods are found with each family that she was in
   const holderOf = (row: FormerRow): string =>
     FOR_PEOPLE.includes(row.program) ? String(row.paid) : row.keluarga_id
@@ -108,14 +108,14 @@ async function findBefore(
     rows
       .filter(({ root }) => ids.includes(arrivedIdOf(pindah_id, root)))
       .map(({ individu_id }) => individu_id)
-  return { ...reader, kode_kabkota, records: oldOf(reader.records), household: oldOf(reader.household) }
+  return { ...reader, kode_kabkota, records: oldOf(reader.records), relatives: oldOf(reader.relatives) }
 }
 
 /** What was paid to her, and what the family had while she belonged to it. Nothing of a payee who hides or is gone. */
 async function readStay(act: Act, reader: Reader, stay: Stay, isHere: boolean): Promise<FormerRow[]> {
-  const { kode_kabkota, records, household, isOwnKey } = reader
+  const { kode_kabkota, records, relatives, isOwnKey } = reader
   const { keluarga_id, dari, sampai } = stay
-  const together = household.filter((id) => stay.members.includes(id))
+  const together = relatives.filter((id) => stay.members.includes(id))
   const wasMember = (month: string): boolean => month >= dari.slice(0, 7) && month < sampai.slice(0, 7)
   // aid to one person stays in the book within a regency
   const mayReadPersonal = (program: string, id: string): boolean =>

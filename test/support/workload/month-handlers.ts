@@ -12,6 +12,7 @@ import { type Officer, signIn } from '../years/office.ts'
 import { HOME } from '../years/story.ts'
 import { payArrears } from './feed-outside.ts'
 import { createDokumen, getRow, type Handler, linkedId, queryOf, upload, type World } from './world.ts'
+import { chooseUnanswered } from '../../../src/benefits/pbi/bpjs/record-surat-bpjs.ts'
 
 const OWED = {
   putusan_susulan: 'terutang',
@@ -80,6 +81,16 @@ export const MONTH_HANDLERS: Readonly<Record<string, Handler>> = {
     const files = await act(world.office.regency, signIn(nama), chooseBerkasBpjs)
     for (const { value: berkas_bpjs_id } of files)
       await world.office.post(nama, 'peserta/deliverBerkasBpjs', { berkas_bpjs_id, ...createDokumen(world) })
+  },
+  async mutasi_bpjs(world, nama, { href }) {
+    const { office } = world
+    if (href.endsWith('recordSuratBpjs')) {
+      const [file] = await act(office.regency, signIn(nama), chooseUnanswered)
+      await office.post(nama, 'peserta/recordSuratBpjs', {
+        berkas_dijawab_id: file?.value,
+        ...createDokumen(world),
+      })
+    } else await office.post(nama, 'peserta/reportMutasi', { kode_kabkota: HOME })
   },
   tanya_desil: ({ office }, nama) => office.post(nama, 'desil/askDesil', {}),
   async desil({ office, listed }, nama) {

@@ -38,7 +38,15 @@ const isUndelivered = sql`p.jenis = 'pbi' and p.status = 'didaftarkan_bpjs' and 
 export function awaitsBpjsSql(tx: Act['tx']): RawBuilder<unknown> {
   const isUnsent = sql`not exists (select from peristiwa v where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
     and ${inRegency(tx, 'v')} and v.urutan = p.urutan and v.tindakan = 'deliverBpjs')`
-  return sql`((${isUnsent} or p.jalur <> 'darurat' and p.tenggat > jam()) and not ${hasWaitingSql(tx)})`
+  return sql`((${isUnsent} or p.jalur <> 'darurat' and p.tenggat > jam() or ${isReportSql(tx)})
+    and not ${hasWaitingSql(tx)})`
+}
+
+/** The case `p` reports a death or a move. BPJS answers those together, so they stay one item (mutasi-work.ts). */
+export function isReportSql(tx: Act['tx']): RawBuilder<unknown> {
+  return sql`(p.jalur = 'hapus' and p.kanal = 'sistem' and not exists (select from peristiwa v
+    where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'v')}
+      and v.tindakan in ('restoreAlive', 'grantKeberatan')))`
 }
 
 const IN_FILES = sql`bpjs_butir b

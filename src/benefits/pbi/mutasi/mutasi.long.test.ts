@@ -88,6 +88,15 @@ for (const isAlone of [false, true])
       404,
       'to a village, who moved looks like who hides',
     )
+    if (isAlone) {
+      await runBpjs(regency.setara, actor('sistem'), BOGOR)
+      const [file] = await act(regency, 'budi', listBpjsFiles)
+      await post(['budi', 'hendra'], 'deliverBerkasBpjs', { ...LETTER, berkas_bpjs_id: file?.berkas_id })
+      await testDb.setJam('2027-04-10T09:00:00+07:00')
+      const { body } = await ask('budi', 'GET', '/petugas/tugas')
+      assert.match(body, /Jawaban BPJS belum dicatat/)
+      assert.ok(!body.includes(page), 'a late answer is one item, not one for each person')
+    }
     assert.deepEqual(await exchange(), ['Imam HAPUS', 'Karto HAPUS', 'Mira PINDAH'])
     assert.deepEqual(
       [await isInsured(karto), await isInsured(imam), await isInsured(mover, '3301')],
