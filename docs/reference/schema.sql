@@ -6122,14 +6122,16 @@ create table penerima_unduhan (
   kode_kabkota text not null,
   dilindungi uuid[],
   urutan integer,
+  tertunda uuid[],
   primary key (berkas_id, unduhan_id, kode_kabkota)
 );
+create index penerima_unduhan_tertunda on penerima_unduhan (kode_kabkota) where (tertunda is not null);
 create policy baca on penerima_unduhan for select using likely((dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = any (array['kepala_opd', 'sistem']))));
 create policy buat on penerima_unduhan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = 'sistem'));
+grant select on penerima_unduhan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on penerima_unduhan to setara_pekerja;
-grant select on penerima_unduhan to setara_pekerja, setara_petugas;
 
 create table pbi_jejak (
   jejak_id uuid not null,
@@ -7570,36 +7572,6 @@ create policy tarik on perintah for update to setara_petugas using (dalam_lingku
 grant select on perintah to setara_nasional, setara_pekerja, setara_petugas;
 grant insert, update (batal) on perintah to setara_pekerja, setara_petugas;
 
-create table perintah_putusan (
-  putusan_id uuid not null,
-  berkas_id uuid not null,
-  petugas_pertama uuid not null,
-  petugas_id uuid not null,
-  waktu timestamptz default jam() not null,
-  hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
-  dinyatakan boolean not null,
-  mitra uuid[] not null,
-  jenis text not null,
-  peran text not null,
-  tugas text not null,
-  kode_kabkota text not null,
-  primary key (putusan_id, kode_kabkota),
-  constraint perintah_dinyatakan check ((dinyatakan or (cardinality(mitra) = 0))),
-  constraint perintah_dua_orang check (petugas_pertama <> petugas_id),
-  check ((jenis = any (array['tarik', 'alih']))),
-  check (peran = 'verifikator'),
-  constraint perintah_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
-      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
-  constraint perintah_diusulkan foreign key (putusan_id, petugas_pertama, berkas_id, kode_kabkota)
-      references usul_tindakan(usul_id, petugas_id, tentang_id, kode_kabkota)
-);
-create policy baca on perintah_putusan for select using (dalam_lingkup(kode_kabkota, null)
-    and segel_tampak((2)::smallint));
-create policy buat on perintah_putusan for insert with check (dalam_lingkup(kode_kabkota, null)
-    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and diakui_sesi() and baru_saja(waktu));
-grant select on perintah_putusan to setara_nasional, setara_pekerja, setara_petugas;
-grant insert on perintah_putusan to setara_petugas;
-
 create table hak_ralat (
   tempat_id uuid not null,
   keluarga_id uuid not null,
@@ -7640,6 +7612,36 @@ create table putaran_diperiksa (
 create policy baca on putaran_diperiksa for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on putaran_diperiksa for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 grant insert, select on putaran_diperiksa to setara_pekerja;
+
+create table perintah_putusan (
+  putusan_id uuid not null,
+  berkas_id uuid not null,
+  petugas_pertama uuid not null,
+  petugas_id uuid not null,
+  waktu timestamptz default jam() not null,
+  hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  dinyatakan boolean not null,
+  mitra uuid[] not null,
+  jenis text not null,
+  peran text not null,
+  tugas text not null,
+  kode_kabkota text not null,
+  primary key (putusan_id, kode_kabkota),
+  constraint perintah_dinyatakan check ((dinyatakan or (cardinality(mitra) = 0))),
+  constraint perintah_dua_orang check (petugas_pertama <> petugas_id),
+  check ((jenis = any (array['tarik', 'alih']))),
+  check (peran = 'verifikator'),
+  constraint perintah_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
+      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
+  constraint perintah_diusulkan foreign key (putusan_id, petugas_pertama, berkas_id, kode_kabkota)
+      references usul_tindakan(usul_id, petugas_id, tentang_id, kode_kabkota)
+);
+create policy baca on perintah_putusan for select using (dalam_lingkup(kode_kabkota, null)
+    and segel_tampak((2)::smallint));
+create policy buat on perintah_putusan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and diakui_sesi() and baru_saja(waktu));
+grant select on perintah_putusan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on perintah_putusan to setara_petugas;
 
 create table jadwal_bayar (
   jadwal_id uuid not null,

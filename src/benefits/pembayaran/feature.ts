@@ -28,6 +28,8 @@ import { reassignPerintah, withdrawPerintah } from './perintah/putusan/decide-or
 import { chooseMitra } from '../mitra/look-mitra.ts'
 import { announceJadwal, withdrawJadwal } from './jadwal/announce-jadwal.ts'
 import { JADWAL_JOB, runJadwal } from './jadwal/tell-jadwal.ts'
+import { MIRROR_JOB, runMirror } from './susulan/earlier-release.ts'
+import { deferredWork } from './outage/deferred-work.ts'
 
 export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps }> = {
   acts: [
@@ -50,6 +52,7 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
   ],
   work: [
     untakenWork,
+    deferredWork,
     sealedPayeeWork,
     ...ARREARS_WORK,
     ...CATATAN_WORK,
@@ -100,6 +103,10 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
       about: 'Writes the payment orders of lists that an earlier release has sent.',
       atStart: true,
       run: () => adoptDownloads(deps),
+    },
+    [MIRROR_JOB]: {
+      about: 'Files arrears that were sent during an outage in the regencies that they came from.',
+      run: (isi) => runMirror(deps, sistem, isi),
     },
     [ARREARS_JOB]: {
       about:

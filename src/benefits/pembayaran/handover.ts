@@ -8,9 +8,9 @@ import type { Part } from './list/split-list.ts'
 export interface HandoverCells {
   /**
    * `ditahan`: the row ends only because its payee can't be paid. `minta_antar`: it is paid to the payee, who may be unable to come.
-   * `penyalur_lain`: another payer has its period.
+   * `penyalur_lain`: another payer has its period. `tertunda`: it waits for a worker of the cluster, and a later download pays it.
    */
-  cara_terima: Handover | 'ditahan' | 'minta_antar' | 'penyalur_lain'
+  cara_terima: Handover | 'ditahan' | 'minta_antar' | 'penyalur_lain' | 'tertunda'
   nik_wakil: string | null
   nama_wakil: string | null
 }

@@ -35,6 +35,7 @@ import { findGuardians } from '../../core/kepesertaan/payee/guardians.ts'
 import { isForPupils } from './payees/pupils.ts'
 import { listPeriod } from '../penetapan/owed/owed-months.ts'
 import { holdReported } from './susulan/hold-reported.ts'
+import { findCutOff } from '../../core/kepesertaan/payee/cut-off.ts'
 
 /** A place that a list does not pay. `isCarried`: an earlier download has, so it stops with the next month. */
 export interface Withheld {
@@ -163,7 +164,10 @@ async function findUnpayablePlaces(
   const { kode_kabkota, program, periode } = part
   if (doubted.length === 0) return { places: [], history: [] }
   const { approved, isUnbooked } = await findApproval(act, part)
-  const individuIds = doubted.map(({ individu_id }) => individu_id)
+  const payees = doubted.map(({ individu_id }) => individu_id)
+  const cutOff = await findCutOff(act, kode_kabkota, payees)
+  for (const id of cutOff) part.deferred?.people.add(id)
+  const individuIds = payees.filter((id) => !cutOff.has(id))
   const causes = await findUnpayable(act, { kode_kabkota, individuIds, guardians, approved })
   if (causes.size === 0) return { places: [], history: [] }
   if (isUnbooked) {
@@ -174,7 +178,7 @@ async function findUnpayablePlaces(
   const history = (await findEntries(act, kode_kabkota, families)).filter((one) => one.program === program)
   const places = (await findNewest(act, part, history)).flatMap((place) => {
     const cause = causes.get(place.individu_id)
-    return cause && place.berjalan ? { ...place, cause } : []
+    return cause && place.berjalan && !part.deferred?.places.has(place.tempat_id) ? { ...place, cause } : []
   })
   return { places, history }
 }

@@ -107,7 +107,7 @@ async function runRetried<T>(
       } else if (!isCollision(error) && !isStalePlan(error)) {
         // Once a lost worker is known, the act may do without it.
         const isNewlyLost = (await outage.explains(error)) && outage.down > down
-        if (!isNewlyLost || outage.isAway(actor.kabkota)) throw error
+        if (!isNewlyLost || actor.kabkota.split(',').every((kode) => outage.isAway(kode))) throw error
       }
     }
   }

@@ -25,6 +25,13 @@ export function narrowNation(tx: Tx, regencies: readonly string[]): void {
   narrowed.set(tx, regencies)
 }
 
+const narrowedScopes = new WeakMap<Tx, readonly string[]>()
+
+/** The same for any scope of more than one regency, from the next `routeScope` on. */
+export function narrowScopes(tx: Tx, regencies: readonly string[]): void {
+  narrowedScopes.set(tx, regencies)
+}
+
 /** On Citus: the regency of a session that sees only one. Otherwise null. */
 export function findOnlyRegency(tx: Tx): string | null {
   const kode = scopes.get(tx) ?? ''
@@ -53,5 +60,5 @@ export function fence(tx: Tx): RawBuilder<unknown> {
 export function routeScope(tx: Tx, kabkota: string | undefined): RawBuilder<unknown> {
   if (kabkota !== undefined) scopes.set(tx, kabkota)
   const routed = scopes.get(tx) === '*' ? narrowed.get(tx) : findOnlyRegency(tx)
-  return sql.raw(markRegency(routed ?? null))
+  return sql.raw(markRegency(routed ?? narrowedScopes.get(tx) ?? null))
 }

@@ -114,6 +114,11 @@ export function noteReach(tx: Transaction<DB>, reachable: readonly string[] | nu
   if (reachable) reaches.set(tx, reachable)
 }
 
+/** The regencies that this transaction can read during an outage. */
+export function findReach(tx: Transaction<DB>): readonly string[] | undefined {
+  return reaches.get(tx)
+}
+
 /** Whether a worker was known to be down when this transaction began. */
 export function hasOutage(tx: Transaction<DB>): boolean {
   return reaches.has(tx)

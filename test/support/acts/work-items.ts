@@ -201,6 +201,16 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
     await runWithout(regency)
     await seal(regency, (await createFamily(regency, 'Kak Sinta', DESA, { program: 'BPNT' })).individu_id)
   },
+  async daftar_tertunda({ regency, periode }) {
+    await regency.testDb.owner.query(
+      `with taken as (
+         insert into penerima_berkas (berkas_id, kode, program, periode, wilayah, isi_daftar, bentuk, pengambil_id, peran, tercatat, kode_kabkota)
+         values ($1, 'TERTUNDA', 'BPNT', $2, '3201', 'susulan', 'csv', $3, 'kepala_opd', true, '3201') returning *)
+       insert into penerima_unduhan (unduhan_id, berkas_id, tempat, dilindungi, tertunda, pasti, waktu, kode_kabkota)
+       select berkas_id, berkas_id, '{}', '{}', '{}', true, waktu, kode_kabkota from taken`,
+      [randomUUID(), periode, regency.petugas.hendra],
+    )
+  },
   async susulan({ regency, periode }) {
     const { individu_id, keluarga_id } = await createCitizen(regency, 'Bu Terlewat')
     const place = { tempat_id: keluarga_id, keluarga_id, individu_id, kode_desa: DESA, ...BOGOR }

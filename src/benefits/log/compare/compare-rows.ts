@@ -166,7 +166,7 @@ function findChanged(
   where: RawBuilder<unknown>,
 ): Promise<Differences> {
   const isRemoved = sql`exists (select from log_baris x
-    where x.baris_id = l.baris_id and x.tabel = ${REMOVED} and x.kode_kabkota = l.kode_kabkota)`
+    where x.baris_id = l.baris_id and x.tabel = ${REMOVED} and x.kode_kabkota = ${kode_kabkota})`
   return summarise(
     act,
     tabel,

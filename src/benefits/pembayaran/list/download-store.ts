@@ -19,6 +19,8 @@ export interface Download extends ListAsk {
   urutan: number | null
   /** The places that were the head's then. Null: an earlier version sent it. */
   tempat: string[] | null
+  /** The holders whose rows it held back during an outage. */
+  tertunda: string[] | null
   isWhole: boolean
   /** Nobody was sealed while it was read. */
   isExact: boolean
@@ -34,7 +36,7 @@ export async function findDownloads(
     select b.berkas_id, b.program, b.periode, b.wilayah, b.isi_daftar, b.kode_kabkota, coalesce(u.waktu, b.waktu) as waktu,
       case when b.mitra is null then '' else b.pengambil_id::text end as receiver, coalesce(b.mitra, g.nama, b.kode) as nama,
       b.tercatat as "isRecorded", u.urutan, coalesce(u.dilindungi, u.tempat) as tempat,
-      b.sidik is not null as "isWhole", coalesce(u.pasti, false) as "isExact"
+      b.sidik is not null as "isWhole", coalesce(u.pasti, false) as "isExact", u.tertunda
     from penerima_berkas b
     left join penerima_unduhan u on u.berkas_id = b.berkas_id and u.kode_kabkota = b.kode_kabkota
     left join petugas g on g.petugas_id = b.pengambil_id
@@ -55,11 +57,14 @@ export async function recordDownload(
     dilindungi: readonly string[]
     pasti: boolean
     urutan: number | null
+    tertunda?: readonly string[] | null
   },
 ): Promise<void> {
-  await sql`insert into penerima_unduhan (unduhan_id, berkas_id, tempat, pasti, waktu, urutan, dilindungi, kode_kabkota)
+  await sql`insert into penerima_unduhan (unduhan_id, berkas_id, tempat, pasti, waktu, urutan, dilindungi, tertunda, kode_kabkota)
     values (${uuid7(act.now)}, ${download.berkas_id}, ${download.tempat}::uuid[], ${download.pasti}, ${act.now},
-      ${download.urutan}, ${download.dilindungi}::uuid[], ${download.kode_kabkota})`.execute(act.tx)
+      ${download.urutan}, ${download.dilindungi}::uuid[], ${download.tertunda ?? null}::uuid[], ${download.kode_kabkota})`.execute(
+    act.tx,
+  )
 }
 
 /** This list's downloads write their own orders. False: that was known. */

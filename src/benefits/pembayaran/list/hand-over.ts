@@ -7,7 +7,7 @@ import { placeOrders } from '../perintah/place-orders.ts'
 import { findReceiver } from '../recorded/sent-rounds.ts'
 import { requireNoneOwedSince } from '../withhold.ts'
 import { noteOrdered, requireNotWithdrawn } from './download-store.ts'
-import { findRevived, markForHead, priceRepeats } from './mark-repeats.ts'
+import { findRevived, markDeferred, markForHead, priceRepeats } from './mark-repeats.ts'
 import type { Part } from './split-list.ts'
 
 /** Orders a batch of lines before any of them leaves, and returns what differs for those that were ordered before. */
@@ -34,11 +34,11 @@ export async function beginHandOver(opening: Act, part: Part, { withheld }: Spli
     await requireNoneOwedSince(act, part, withheld)
     await requireNotWithdrawn(act, part)
     const repeats = await placeOrders(act, list, lines)
-    if (held) return markForHead(act, { ...list, held }, lines, repeats)
+    if (held) return markDeferred(list, lines, await markForHead(act, { ...list, held }, lines, repeats))
     const overrides = priceRepeats(act, list, repeats)
     if (part.isi_daftar === 'perubahan' && part.periode_lalu !== null)
       for (const line of await findRevived(act, list, part.periode_lalu, lines))
         overrides.set(line, { ...overrides.get(line), isNews: true })
-    return overrides
+    return markDeferred(list, lines, overrides)
   }
 }

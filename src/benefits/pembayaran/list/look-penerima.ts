@@ -13,6 +13,7 @@ import { findUntaken } from './untaken-lists.ts'
 import { type Work, defineWork } from '../../../core/work/work.ts'
 import { lookWithheld } from '../look-withheld.ts'
 import { formatRound, lookUndecided, lookUntakenArrears, takeAddress } from '../susulan/look-susulan.ts'
+import { lookDeferred } from '../outage/deferred-work.ts'
 
 export const PENERIMA = '/petugas/penerima'
 const MOST = 50
@@ -48,6 +49,7 @@ export async function lookPenerima(act: Act): Promise<Look> {
   return {
     sections: [
       ...(await lookUntaken(act)),
+      ...(await lookDeferred(act)),
       ...(await lookWithheld(act)),
       ...(await lookUntakenArrears(act)),
       ...(await lookUndecided(act)),

@@ -34,6 +34,15 @@ export function priceRepeats(act: Act, list: Outgoing, repeats: Repeats): Overri
   return overrides
 }
 
+/** A row that an outage has held back pays nothing, also to a reader who knows no such `cara_terima`. */
+export function markDeferred(list: Outgoing, lines: readonly ListedLine[], overrides: Overrides): Overrides {
+  const jumlah_tahap = listPeriod(list.program, monthOf(list.periode)).length === 1 ? null : 0
+  for (const line of lines)
+    if (list.deferred?.holders.has(line.id))
+      overrides.set(line, { jumlah: 0, jumlah_tahap, cara_terima: 'tertunda', isNews: true })
+  return overrides
+}
+
 /** The lines for which this receiver read 0 in the period before, or that a correction sets apart from it. If it takes only changes, it would go on paying that. */
 export async function findRevived(
   act: Act,
@@ -83,7 +92,8 @@ export async function markForHead(
   for (const line of lines) {
     const { order, kind } = repeats.get(line) ?? {}
     const again = earlier.find(
-      ({ tempat, wilayah }) => tempat.includes(line.id) && line.kode_desa.startsWith(wilayah),
+      ({ tempat, tertunda, wilayah }) =>
+        tempat.includes(line.id) && !tertunda?.includes(line.id) && line.kode_desa.startsWith(wilayah),
     )
     const isOut =
       order && order.dispatch.berkas_id !== list.dispatch.berkas_id && isOfMonth(order.dispatch.daftar)

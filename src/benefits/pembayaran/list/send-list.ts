@@ -17,6 +17,8 @@ import { adoptDownloads } from '../perintah/adopt-downloads.ts'
 import { beginHandOver } from './hand-over.ts'
 import { periodOfList } from '../perintah/find-sent.ts'
 import { correctLedger } from '../../penetapan/ralat/correct-ledger.ts'
+import { keepToReach } from '../../../platform/db/reach.ts'
+import { createDeferred } from '../outage/deferred.ts'
 
 interface ListFile {
   name: string
@@ -58,7 +60,8 @@ export async function listFile(taken: Taken, sending: Sending): Promise<ListFile
   const differing = await findDiffering(deps)
   for (const [n, regency] of written.entries())
     if (n === 0 || differing.has(regency.kode_kabkota)) await compareFirst(regency)
-  await adoptDownloads(deps)
+  const regencies = written.map(({ kode_kabkota }) => kode_kabkota)
+  await adoptDownloads(deps, regencies)
   async function* readCompared(): AsyncGenerator<Recipient[]> {
     for (const [n, regency] of written.entries()) {
       if (n > 0) await compareFirst(regency)
@@ -68,7 +71,7 @@ export async function listFile(taken: Taken, sending: Sending): Promise<ListFile
     }
   }
   const pieces = writeList({ ...taken, columns: listColumns(taken, sending) }, readCompared(), (sent) =>
-    run((act) => noteSent(act, taken.berkas_id, sent)),
+    withinReach(run, regencies)((act) => noteSent(act, taken.berkas_id, sent)),
   )
   // a batch is ordered only once the one before it has been read
   return {
@@ -87,14 +90,26 @@ function listColumns({ isi_daftar, guna }: Taken, { columns }: Sending): Column[
   ])
 }
 
+/** Goes on while a worker of the cluster is down, unless it has one of these regencies. */
+function withinReach(run: RunAct, regencies: readonly string[]): RunAct {
+  return (fn) =>
+    run(async (act) => {
+      await keepToReach(act.tx, regencies)
+      return fn(act)
+    })
+}
+
 async function* handOver(taken: Taken, written: Written, reader: Reader): AsyncGenerator<Recipient[]> {
-  const { run, asSystem, mark } = reader
+  const { mark } = reader
+  const run = withinReach(reader.run, [written.kode_kabkota])
+  const asSystem = withinReach(reader.asSystem, [written.kode_kabkota])
   const { isi_daftar } = taken
   if (isArrearsList(isi_daftar)) {
-    yield* readArrears({ ...taken, isi_daftar, kode_kabkota: written.kode_kabkota }, reader)
+    yield* readArrears({ ...taken, isi_daftar, kode_kabkota: written.kode_kabkota }, { run, asSystem, mark })
     return
   }
-  const regency = written.isRecorded ? await asSystem((act) => bookDownload(act, taken, written)) : written
+  const begun = { ...written, deferred: createDeferred() }
+  const regency = written.isRecorded ? await asSystem((act) => bookDownload(act, taken, begun)) : begun
   const part = { ...taken, ...regency }
   await asSystem((act) => correctLedger(act, part.kode_kabkota, part.program))
   const split = await asSystem((act) => findSplit(act, part))

@@ -7,6 +7,7 @@ import { findKuasaOrAsked } from '../../../core/kepesertaan/payee/asked-delivery
 import { findRearranged } from '../handover.ts'
 import { findResumed, withhold, findDoubts } from '../withhold.ts'
 import { findTempat } from '../susulan/earlier-release.ts'
+import { deferMovers, listDeferred } from '../outage/deferred.ts'
 
 /** One regency's part of a list that somebody took. */
 export type Part = Written & ListAsk & { berkas_id: string }
@@ -17,15 +18,21 @@ export async function findSplit(act: Act, part: Part): Promise<Split> {
   const found = await findHeld(act, part, monthOf(part.periode_lalu ?? part.periode))
   const before = found.downloads.filter(({ periode }) => monthOf(periode) < monthOf(part.periode))
   const kuasa = await findKuasaOrAsked(act, part)
+  await deferMovers(act, part)
   const doubts = await findDoubts(act, part)
   for (const [id, guardian] of doubts.guardians) if (guardian) kuasa.set(id, guardian)
   // also those on record whose month another list has, or the head would be asked for this list again and again
   const onRecord = isHeads && part.isRecorded ? (await findHeld(act, { ...part, urutan: null })).places : []
   const held = [...new Set([...found.places, ...onRecord].map(({ id }) => id))]
+  // not on a correction, whose new rows are paid on top of its month's list
+  const same = found.downloads.filter(({ periode }) => periode === part.periode)
+  const waited = [...before, ...same].flatMap(({ tertunda }) => tertunda ?? [])
   return {
     held,
     returned: new Set(
-      isHeads ? [] : [...before.flatMap(({ tempat }) => tempat), ...(await findResumed(act, part))],
+      isHeads
+        ? []
+        : [...before.flatMap(({ tempat }) => tempat), ...waited, ...(await findResumed(act, part))],
     ),
     withheld: await withhold(act, part, doubts),
     kuasa,
@@ -43,6 +50,7 @@ export async function recordSplit(act: Act, part: Part, { held }: Split): Promis
     kode_kabkota,
     tempat: await findTempat(act, part, held),
     dilindungi: held,
+    tertunda: listDeferred(part.deferred),
     urutan: part.urutan ?? null,
     pasti: places.every(({ id }) => known.has(id)),
   })

@@ -13,6 +13,7 @@ import { BENTUK, type Bentuk } from './list-file.ts'
 import { openMark } from './mark.ts'
 import { findWritten, isLongerThan, type ListAsk, type Written } from '../payees/recipients.ts'
 import { ARREARS_LISTS } from '../susulan/susulan-store.ts'
+import { keepToReach, requireRegions } from '../../../platform/db/reach.ts'
 
 const LISTED = SERVED.filter(isDecidedMonthly).map(({ program }) => program)
 
@@ -108,12 +109,14 @@ export interface TakenList extends ListAsk {
 
 /** A list that this receiver took within the last day, unless it is withdrawn. Each opening is an entry of the audit. Problem halaman.tidak_ada. */
 export async function openTaken(act: Act, berkas_id: string, pengambil_id: string): Promise<TakenList> {
+  await keepToReach(act.tx)
   const { rows } = await sql<TakenList & { kode_kabkota: string; putusan_id: string | null }>`
     select berkas_id, program, periode, wilayah, isi_daftar, bentuk, guna, encode(sidik, 'hex') as sidik, putusan_id, kode_kabkota
     from penerima_berkas
     where berkas_id = ${berkas_id} and pengambil_id = ${pengambil_id} and waktu > jam() - interval '1 day'
     order by kode_kabkota`.execute(act.tx)
   const [first] = rows
+  if (!first) await requireRegions(act.tx, [''])
   if (!first || rows.some(({ putusan_id }) => putusan_id !== null)) throw new Problem('halaman.tidak_ada')
   await noteIn(act, 'penerima.open', rows, { berkas_id })
   const { kode_kabkota: _kode, putusan_id: _putusan, ...taken } = first

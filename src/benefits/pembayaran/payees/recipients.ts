@@ -21,6 +21,8 @@ import { findInstalments } from '../../penetapan/owed/period-price.ts'
 import { listPeriod, MONTHS_IN } from '../../penetapan/owed/owed-months.ts'
 import type { DueLine } from '../perintah/place-orders.ts'
 import { showAddress } from './shown-address.ts'
+import { keepToReach, requireRegions } from '../../../platform/db/reach.ts'
+import type { Deferred } from '../outage/deferred.ts'
 
 /** Which list: who gets a programme in a decided month, or by its correction, in a region. `perubahan`: only what differs from the list before. */
 export interface ListAsk {
@@ -110,10 +112,14 @@ export interface Written {
   urutan_lalu?: number
   /** By holder: what the receiver of changes has in place of that month's line. */
   stale?: ReadonlyMap<string, Entry | undefined>
+  /** Once its download has begun. */
+  deferred?: Deferred
 }
 
-/** The regencies of the region that have this list, in order. */
+/** The regencies of the region that have this list, in order. It fails if one is lost: a file never lacks a regency. */
 export async function findWritten(act: Act, ask: ListAsk): Promise<Written[]> {
+  await requireRegions(act.tx, [ask.wilayah])
+  await keepToReach(act.tx)
   const { rows } = await sql<Written>`
     select kode_kabkota, periode_lalu from penetapan_program
     where program = ${ask.program} and periode = ${ask.periode}
@@ -219,7 +225,7 @@ async function findRecordedMonths(
   const before = { ...list, periode: previousPeriode(periode), urutan: regency.urutan_lalu }
   const whose = villages && (await findInhabitants(act, list, villages))
   return new Map([
-    [periode, await findRecordedLines(act, list, whose)],
+    [periode, replaceLines(await findRecordedLines(act, list, whose), regency.deferred?.unbooked)],
     [before.periode, replaceLines(await findRecordedLines(act, before, whose), regency.stale)],
   ])
 }

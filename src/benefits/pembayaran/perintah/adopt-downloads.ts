@@ -12,6 +12,7 @@ import { noteOrdered } from '../list/download-store.ts'
 import { recordedSql } from '../recorded-places.ts'
 import { findMovers, findPlacesOfLines } from './find-sent.ts'
 import { type DueLine, placeOrders } from './place-orders.ts'
+import { keepToReach, isKeptToReach } from '../../../platform/db/reach.ts'
 
 export const ADOPT_JOB = 'pembayaran.perintah'
 
@@ -20,13 +21,21 @@ type Pending = List & { berkas_id: string }
 /**
  * Writes the orders of lists that a release without orders has sent, before an upgrade or after a rollback. Nothing else
  * infers from a download what it carried. All regencies' go in the order of their time, because a mover's first one counts.
+ * During an outage only the `needed` regencies' do, whose downloads then hold their movers back.
  */
-export async function adoptDownloads(deps: Pick<ActDeps, 'db' | 'keystore'>): Promise<void> {
-  for (const list of await runAct(deps, SISTEM, findPending))
-    await runBulkAct(deps, SISTEM, (act) => adopt(act, list))
+export async function adoptDownloads(
+  deps: Pick<ActDeps, 'db' | 'keystore'>,
+  needed?: readonly string[],
+): Promise<void> {
+  for (const list of await runAct(deps, SISTEM, (act) => findPending(act, needed)))
+    await runBulkAct(deps, SISTEM, async (act) => {
+      await keepToReach(act.tx, [list.kode_kabkota])
+      await adopt(act, list)
+    })
 }
 
-async function findPending({ tx }: Act): Promise<Pending[]> {
+async function findPending({ tx }: Act, needed?: readonly string[]): Promise<Pending[]> {
+  if (needed) await keepToReach(tx, needed)
   const { rows } = await sql<Pending>`
     select b.berkas_id, b.program, b.periode, b.tercatat as "isRecorded", b.kode_kabkota from penerima_berkas b
     left join penerima_unduhan u on u.berkas_id = b.berkas_id and u.kode_kabkota = b.kode_kabkota
@@ -34,7 +43,7 @@ async function findPending({ tx }: Act): Promise<Pending[]> {
       and (b.sidik is not null or u.berkas_id is not null)
     group by b.berkas_id, b.program, b.periode, b.tercatat, b.kode_kabkota
     order by min(coalesce(u.waktu, b.waktu)), b.periode, b.berkas_id`.execute(tx)
-  return rows
+  return isKeptToReach(tx) ? rows.filter(({ kode_kabkota }) => needed?.includes(kode_kabkota)) : rows
 }
 
 async function adopt(act: Act, list: Pending): Promise<void> {

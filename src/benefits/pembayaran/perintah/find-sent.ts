@@ -17,6 +17,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { byIdsSql, uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import { listPeriod } from '../../penetapan/owed/owed-months.ts'
 import { FOR_PEOPLE } from '../../program/load-programs.ts'
+import { requireAllWorkers } from '../../../platform/db/outage.ts'
 
 /** The period that a list pays. */
 export function periodOfList({ kode_kabkota, program, periode }: OrderPeriod): OrderPeriod {
@@ -72,6 +73,7 @@ export async function findOtherRegencies(
   tempatIds: readonly string[],
 ): Promise<string[]> {
   if (tempatIds.length === 0) return []
+  requireAllWorkers(tx)
   const { rows } = await sql<Pick<Entry, 'kode_kabkota'>>`
     select distinct kode_kabkota from hak
     where tempat_id = any (${tempatIds}::uuid[]) and program = ${program} and kode_kabkota <> ${kode_kabkota}

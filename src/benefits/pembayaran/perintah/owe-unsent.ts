@@ -8,12 +8,13 @@ import { listPeriod } from '../../penetapan/owed/owed-months.ts'
 import { entryIn, findHistories, isFirstMonth, pricePeriod } from '../../penetapan/owed/period-price.ts'
 import { findOpenLists } from '../../penetapan/penetapan-store.ts'
 import { findLiveOrders, findWaiting, periodOfList, settleSent } from './find-sent.ts'
+import type { Deferred } from '../outage/deferred.ts'
 
 interface Ending extends Entry {
   isMerged: boolean
 }
 
-type List = Cut & Record<'wilayah' | 'berkas_id', string>
+type List = Cut & Record<'wilayah' | 'berkas_id', string> & { deferred?: Deferred }
 
 /**
  * A decided place that ends within its period is on no later list of it. If no payer has its order, the period becomes an
@@ -32,6 +33,10 @@ export async function oweUnsent(act: Act, list: List): Promise<void> {
         (one) => monthOf(one.periode) <= (period.at(-1) ?? month),
       )
       if (all.at(-1)?.urutan !== ending.urutan || period.every((one) => !entryIn(all, one))) continue
+      if (list.deferred?.places.has(ending.tempat_id)) {
+        list.deferred.mayOwe = true
+        continue
+      }
       const history = all.filter((one) => one.berjalan || one.periode < month)
       const nilai = pricePeriod(act, history, period)
       const isFirst = isCorrection(periode) && (await isFirstMonth(act, history, month))
@@ -89,8 +94,11 @@ async function isOwedHere(
   const last = listPeriod(ending.program, monthOf(ending.periode)).at(-1) ?? ''
   if (ending.sebab !== 'pindah' || (isFirst && last === monthOf(ending.periode))) return isFirst
   const isOver = monthOf(list.periode) > last
-  // a later download looks again
-  if (hasOutage(act.tx) || !(isOver || isFirst)) return false
+  if (!isOver && !isFirst) return false
+  if (list.deferred && hasOutage(act.tx)) {
+    list.deferred.mayOwe = true
+    return false
+  }
   const arrivals = await findArrivals(act, ending)
   if (arrivals.length === 0) return isFirst
   return isOver && !(await isListedOnArrival(act, ending, arrivals, last))

@@ -13,6 +13,7 @@ import {
 import type { Act } from '../../../platform/audit/act.ts'
 import { FOR_PEOPLE } from '../../program/load-programs.ts'
 import { findLiveOrders, findPlacesOfLines, findWaiting, freeOrders, periodOfList } from './find-sent.ts'
+import type { Deferred } from '../outage/deferred.ts'
 
 /** One regency's part of a list that is being handed over. */
 export interface Outgoing extends OrderPeriod {
@@ -21,6 +22,7 @@ export interface Outgoing extends OrderPeriod {
   dispatch: Dispatch
   /** From `findMovers`. */
   movers: ReadonlySet<string>
+  deferred?: Deferred
   /** From `findAbsent`. */
   absent?: ReadonlySet<string>
 }
@@ -40,13 +42,18 @@ export interface Repeat {
   kind: 'copy' | 'apart' | 'anotherPayer'
 }
 
-/** Orders the lines that no payer has for their period, and returns the others. As the system, at read committed. */
+/** Orders the lines that no payer has for their period, and returns those that one has. A deferred line is only noted. As the system, at read committed. */
 export async function placeOrders(
   act: Act,
   list: Outgoing,
-  lines: readonly DueLine[],
+  due: readonly DueLine[],
 ): Promise<Map<DueLine, Repeat>> {
-  const placeOf = await findPlacesOfLines(act, list, lines)
+  const placeOf = await findPlacesOfLines(act, list, due)
+  const { deferred } = list
+  const lines: DueLine[] = []
+  for (const line of due)
+    if (deferred?.unbooked.has(line.keluarga_id) || deferred?.places.has(placeOf(line))) hold(list, line)
+    else lines.push(line)
   const ids = lines.map(placeOf)
   await lockOrders(act, list)
   // no key spans two regencies
@@ -66,6 +73,10 @@ export async function placeOrders(
       repeats.set(line, repeat)
       continue
     }
+    if (deferred?.people.has(line.individu_id)) {
+      hold(list, line)
+      continue
+    }
     const { keluarga_id, individu_id, kode_desa, rupiah } = line
     const nilai_enc =
       rupiah === null ? null : sealAmount(act, { keluarga_id, individu_id, ...period }, rupiah)
@@ -78,6 +89,10 @@ export async function placeOrders(
   const ended = replaced.filter(isHere).map(({ tempat_id }) => tempat_id)
   await changeOrders(act, period, { jenis: 'serah', dispatch: list.dispatch, made, ended })
   return repeats
+}
+
+function hold({ program, deferred }: Outgoing, line: DueLine): void {
+  deferred?.holders.add(holderOf(FOR_PEOPLE.includes(program), line))
 }
 
 /** What a line is to the order that its place has. */

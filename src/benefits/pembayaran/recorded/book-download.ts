@@ -9,12 +9,13 @@ import { bookMonth } from './book-month.ts'
 import { oweLate } from './owe-late.ts'
 import { passAid } from './pass-aid.ts'
 import { findStale } from './stale-copies.ts'
+import { createDeferred } from '../outage/deferred.ts'
 
 type Taken = ListAsk & { berkas_id: string }
 
 /** Books a recorded list that is about to be read, and returns it with its rounds. As the system, at read committed. */
 export function bookDownload(act: Act, taken: Taken, regency: Written): Promise<Written> {
-  const { kode_kabkota } = regency
+  const { kode_kabkota, deferred = createDeferred() } = regency
   const { berkas_id, program, periode } = taken
   const list = { kode_kabkota, program, periode }
   return withPlan(act, 'bulk', async () => {
@@ -28,10 +29,10 @@ export function bookDownload(act: Act, taken: Taken, regency: Written): Promise<
         (one.isi_daftar === 'dilindungi') === (taken.isi_daftar === 'dilindungi'),
     )
     const urutan_lalu = await openMonthBefore(act, { ...taken, kode_kabkota }, own)
-    const round = await bookMonth(act, list)
-    await oweLate(act, round, sent)
+    const round = await bookMonth(act, { ...list, deferred })
+    await oweLate(act, round, sent, deferred)
     await recordSent(act, { berkas_id, kode_kabkota }, [urutan_lalu, round.urutan])
-    const booked = { ...regency, urutan: round.urutan, urutan_lalu }
+    const booked = { ...regency, deferred, urutan: round.urutan, urutan_lalu }
     if (taken.isi_daftar !== 'perubahan') return booked
     return { ...booked, stale: await findStale(act, round, urutan_lalu, own) }
   })

@@ -21,12 +21,15 @@ import { pinToVillages } from './village-lists.ts'
 import { findAidWords } from '../../../core/kepesertaan/kepesertaan-store.ts'
 import { isPassedOn } from './find-transfers.ts'
 import { withoutPartings } from '../sealed/keep-sealed.ts'
+import { isCutOff } from '../../../platform/db/reach.ts'
+import type { Deferred } from '../outage/deferred.ts'
+import { deferBooking } from '../outage/defer-recorded.ts'
 
 /**
  * Books what is recorded for a month. A place is on one month's lists under one holder only, whatever happens to its people
  * after it has gone out. The caller holds the regency's lock.
  */
-export async function bookMonth(act: Act, list: Cut): Promise<Round> {
+export async function bookMonth(act: Act, list: Cut & { deferred?: Deferred }): Promise<Round> {
   // a person's own aid has their id as `keluarga_id`
   const listing = { ...list, isPersonal: false, tercatat: true }
   const rounds = await findRounds(act, list)
@@ -43,13 +46,17 @@ export async function bookMonth(act: Act, list: Cut): Promise<Round> {
     begun.map(({ keluarga_id }) => keluarga_id),
   )
   const { changed, holders } = await pinToVillages(act, base, compared, formers)
-  const passed = holders.union(await findFormerGoneOut(act, list, [...formers.values()].flat()))
+  const known = [...formers.values()].flat().filter((one) => !isCutOff(act.tx, one.kode_kabkota))
+  const passed = holders.union(await findFormerGoneOut(act, list, known))
   const endings = await findEndings(act, list, ended)
   const kept = await findKept(act, list, { ended, endings, passed })
-  const left = ended.filter((place) => !kept.has(place))
+  const waiting = await deferBooking(act, list, { begun, ended, formers, endings })
+  const left = ended.filter((place) => !kept.has(place) && !waiting.has(place.keluarga_id))
   const owed = await findOwedLate(act, list)
   const started = begun.filter(
-    ({ keluarga_id }) => !formers.get(keluarga_id)?.some(({ id }) => passed.has(id) || owed.has(id)),
+    ({ keluarga_id }) =>
+      !waiting.has(keluarga_id) &&
+      !formers.get(keluarga_id)?.some(({ id }) => passed.has(id) || owed.has(id)),
   )
   // these may run on from an earlier month
   const barred = [...owed, ...(await findPaidBeforeArrival(act, list))]

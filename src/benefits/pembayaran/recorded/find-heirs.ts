@@ -7,6 +7,8 @@ import { isListableSql } from '../../../core/penduduk/awaited.ts'
 import { candidatesSql } from '../../../core/penduduk/penerima.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 import { IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
+import { isKeptToReach } from '../../../platform/db/reach.ts'
+import { findCutOff } from '../../../core/kepesertaan/payee/cut-off.ts'
 
 /** A regency, and the notes that count as confirmed. */
 export interface Register {
@@ -38,6 +40,19 @@ export interface Traced extends Leaver {
   isRecent: boolean
   /** They were its last people, and have taken it to a regency that is not on this installation. */
   isOutside: boolean
+}
+
+/** Those of these holders that somebody has left for a regency that is cut off. */
+export async function findUntraceable(
+  act: Act,
+  register: Register,
+  ids: readonly string[],
+): Promise<Set<string>> {
+  if (ids.length === 0 || !isKeptToReach(act.tx)) return new Set()
+  const leavers = await findLeavers(act, register, ids)
+  const records = leavers.map(({ individu_id }) => individu_id)
+  const cutOff = await findCutOff(act, register.kode_kabkota, records)
+  return new Set(leavers.flatMap(({ id, individu_id }) => (cutOff.has(individu_id) ? id : [])))
 }
 
 /** By holder. */

@@ -4,6 +4,7 @@ import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
 import { countedSql } from '../../../core/penduduk/catatan-bantuan.ts'
 import { findFixed, findOwedLate } from './sent-rounds.ts'
 import { startOfDate } from '../../../core/periode/wib.ts'
+import { isCutOff } from '../../../platform/db/reach.ts'
 
 /** Who had a holder's recorded aid before a life event passed it on. */
 export interface Former {
@@ -13,7 +14,7 @@ export interface Former {
 
 type Ledger = Omit<Cut, 'periode'>
 
-/** For each of these holders, those before it, newest first, through any number of events and regencies. */
+/** For each of these holders, those before it, newest first, through any number of events and regencies, up to one that is cut off. */
 export async function findFormerHolders(
   act: Act,
   { program, kode_kabkota }: Ledger,
@@ -28,7 +29,7 @@ export async function findFormerHolders(
       const ids = own.flatMap(({ id }) => (links.has(id) ? [] : id))
       for (const [id, former] of await findLinks(act, { program, kode_kabkota: kode }, ids)) {
         links.set(id, former)
-        open.push(former)
+        if (!isCutOff(act.tx, former.kode_kabkota)) open.push(former)
       }
     }
   }
@@ -91,19 +92,26 @@ export async function findFormerPaid(act: Act, list: Cut, formers: readonly Form
   return paid
 }
 
-/** The holders who have arrived since the month began, and get it from another regency. */
-export async function findPaidBeforeArrival(act: Act, list: Cut): Promise<string[]> {
+/** The holders who have arrived since the month began, with those before them. */
+export async function findArrivedHolders(act: Act, list: Cut): Promise<Map<string, Former[]>> {
   const { kode_kabkota, program, periode } = list
   const { rows } = await sql<{ id: string }>`
     select distinct coalesce(keluarga_id, individu_id) as id from kepesertaan
     where kode_kabkota = ${kode_kabkota} and program = ${program} and pindah_id is not null
       and created_at >= ${startOfDate(`${periode}-01`)}`.execute(act.tx)
-  const formers = await findFormerHolders(
+  return findFormerHolders(
     act,
     list,
     rows.map(({ id }) => id),
   )
-  const elsewhere = [...formers.values()].flat().filter((one) => one.kode_kabkota !== kode_kabkota)
+}
+
+/** Those of them who get the month from another regency. `deferBooking` holds back those whose regency is cut off. */
+export async function findPaidBeforeArrival(act: Act, list: Cut): Promise<string[]> {
+  const formers = await findArrivedHolders(act, list)
+  const elsewhere = [...formers.values()]
+    .flat()
+    .filter(({ kode_kabkota }) => kode_kabkota !== list.kode_kabkota && !isCutOff(act.tx, kode_kabkota))
   const paid = await findFormerPaid(act, list, elsewhere)
   return [...formers].flatMap(([holder, chain]) => (chain.some(({ id }) => paid.has(id)) ? holder : []))
 }

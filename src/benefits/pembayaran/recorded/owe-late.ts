@@ -15,6 +15,9 @@ import { findListedBefore } from './listed-before.ts'
 import { findMonthsWords } from './find-endings.ts'
 import { listPeriod } from '../../penetapan/owed/owed-months.ts'
 import { SERVED } from '../../program/load-programs.ts'
+import { isCutOff } from '../../../platform/db/reach.ts'
+import type { Deferred } from '../outage/deferred.ts'
+import { hasCutOffFormer } from '../outage/defer-recorded.ts'
 
 /** A place that has started since the last list of an earlier month went out. */
 interface Late extends Entry {
@@ -30,7 +33,12 @@ interface Late extends Entry {
  * Owes the earlier months whose lists went out without a place that had a right to them. Such a month is paid one way: by
  * its own list if that is downloaded again first, or else as an arrear. The caller holds the regency's lock.
  */
-export async function oweLate(act: Act, round: Round, sent: readonly Sent[]): Promise<void> {
+export async function oweLate(
+  act: Act,
+  round: Round,
+  sent: readonly Sent[],
+  deferred: Deferred,
+): Promise<void> {
   const earlier = sent.filter(
     ({ periode, isi_daftar }) => periode < round.periode && isi_daftar !== 'dilindungi',
   )
@@ -40,7 +48,7 @@ export async function oweLate(act: Act, round: Round, sent: readonly Sent[]): Pr
   const since = months[0]?.[1][0]
   if (!since) return
   const { kode_kabkota, program } = round
-  const late = await findLate(act, round, since)
+  const late = await findLate(act, round, since, deferred)
   for (const [periode, downloads] of months) {
     const list = { kode_kabkota, program, periode }
     const here = late.filter(({ kode_desa }) =>
@@ -51,12 +59,12 @@ export async function oweLate(act: Act, round: Round, sent: readonly Sent[]): Pr
   }
 }
 
-async function findLate(act: Act, round: Round, since: Sent): Promise<Late[]> {
+async function findLate(act: Act, round: Round, since: Sent, deferred: Deferred): Promise<Late[]> {
   const ledger = sql`kode_kabkota = ${round.kode_kabkota} and program = ${round.program}`
   const { rows: started } = await sql<Pick<Entry, 'tempat_id'>>`
     select distinct tempat_id from hak
     where ${ledger} and (urutan > ${since.urutan} and sebab in ('ditetapkan', 'kembali', 'datang', 'pecah')
-      or sebab = 'datang' and periode >= ${await findReopenedMonth(act, since)})`.execute(act.tx)
+      or sebab = 'datang' and periode >= ${await findReopenedMonth(act, since, deferred)})`.execute(act.tx)
   if (started.length === 0) return []
   const { rows } = await sql<Late>`
     select h.*, (select min(periode) from hak e where ${ledger} and e.tempat_id = h.tempat_id and sebab = 'meninggal') as meninggal
@@ -66,8 +74,12 @@ async function findLate(act: Act, round: Round, since: Sent): Promise<Late[]> {
     )}) h`.execute(act.tx)
   const ids = rows.map(({ keluarga_id }) => keluarga_id)
   const formers = await findFormerHolders(act, round, ids)
+  const cutOff = new Set(ids.filter((id) => hasCutOffFormer(act, formers.get(id))))
+  for (const id of cutOff) formers.delete(id)
+  deferred.mayOwe ||= cutOff.size > 0
   const listed = await findListedBefore(act, round, formers)
-  return rows.map((place) => {
+  const judged = rows.filter(({ keluarga_id }) => !cutOff.has(keluarga_id))
+  return judged.map((place) => {
     const before = (formers.get(place.keluarga_id) ?? []).filter(
       (one) => one.kode_kabkota === round.kode_kabkota,
     )
@@ -77,7 +89,7 @@ async function findLate(act: Act, round: Round, since: Sent): Promise<Late[]> {
 }
 
 /** An old regency may take a list late, and without a mover. Returns the earliest month that any of them has downloaded since this list's month began. */
-async function findReopenedMonth(act: Act, list: Cut): Promise<string> {
+async function findReopenedMonth(act: Act, list: Cut, deferred: Deferred): Promise<string> {
   const { kode_kabkota, program, periode } = list
   const { rows: arrived } = await sql<Pick<Entry, 'keluarga_id'>>`
     select distinct keluarga_id from hak
@@ -88,11 +100,13 @@ async function findReopenedMonth(act: Act, list: Cut): Promise<string> {
     arrived.map(({ keluarga_id }) => keluarga_id),
   )
   const regencies = new Set([...formers.values()].flat().map((one) => one.kode_kabkota))
+  const reached = [...regencies].filter((kode) => !isCutOff(act.tx, kode))
+  deferred.mayOwe ||= reached.length < regencies.size
   // a link is good for a day
   const since = new Date(startOfDate(`${periode}-01`).getTime() - DAY_MS)
   const { rows } = await sql<{ periode: string | null }>`
     select min(periode) as periode from penerima_berkas
-    where kode_kabkota = any (${[...regencies]}::text[]) and program = ${program} and tercatat and guna = 'serahkan'
+    where kode_kabkota = any (${reached}::text[]) and program = ${program} and tercatat and guna = 'serahkan'
       and periode < ${periode} and waktu >= ${since}`.execute(act.tx)
   return rows[0]?.periode ?? periode
 }

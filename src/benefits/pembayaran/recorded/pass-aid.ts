@@ -7,7 +7,7 @@ import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { findTransfers, overrule } from './find-transfers.ts'
 import { startOfDate } from '../../../core/periode/wib.ts'
-import { findLastListDay, mergedSql } from './find-heirs.ts'
+import { findLastListDay, findUntraceable, mergedSql } from './find-heirs.ts'
 import { type AidWord, findAidWords } from '../../../core/kepesertaan/kepesertaan-store.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import { IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
@@ -28,8 +28,11 @@ export async function runPassing(deps: ActDeps, sistem: Actor, isi: unknown): Pr
 
 /** Lets a regency's recorded aid follow its people, whatever has happened to them. The system holds the regency's lock. */
 export async function passAid(act: Act, kode_kabkota: string): Promise<void> {
-  const ids = await withPlan(act, 'hashJoins', () => findLoose(act, kode_kabkota))
-  await insertPassed(act, await findTransfers(act, { kode_kabkota, assumed: [] }, ids))
+  const register = { kode_kabkota, assumed: [] }
+  const loose = await withPlan(act, 'hashJoins', () => findLoose(act, kode_kabkota))
+  const untraceable = await findUntraceable(act, register, loose)
+  const ids = loose.filter((id) => !untraceable.has(id))
+  await insertPassed(act, await findTransfers(act, register, ids))
 }
 
 /** At least the holders that have lost their people or passed aid on. What ended before the ledger stays ended. */

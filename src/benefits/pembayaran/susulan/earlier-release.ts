@@ -1,5 +1,7 @@
 import { sql, type RawBuilder } from 'kysely'
-import type { Act } from '../../../platform/audit/act.ts'
+import { Type } from 'typebox'
+import { Value } from 'typebox/value'
+import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import type { Arrear } from '../../../core/kepesertaan/hak/arrears.ts'
@@ -9,6 +11,9 @@ import { type Download, recordDownload } from '../list/download-store.ts'
 import { findHeld } from '../held-places.ts'
 import { IS_UNSENT, findArrears, recordExits } from './susulan-store.ts'
 import { type Cut, type Entry, IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
+import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { isKeptToReach } from '../../../platform/db/reach.ts'
 
 // A release without arrears, which serves again after a rollback, reads who had a month only from `penerima_unduhan.tempat`.
 // It keeps a place that stands there off the bank's list, and marks it on the head's if a download has carried it.
@@ -79,8 +84,27 @@ export async function mirrorSent(
       { ...takers[0], isi_daftar: download.isi_daftar === 'susulan' ? 'semua' : 'dilindungi' },
       new Set(ids),
     )
-    await mirrorSent(act, download, origins ?? [], sql`true`)
+    if (!origins) continue
+    const { berkas_id, isi_daftar, kode_kabkota } = download
+    const isi = { berkas_id, isi_daftar, kode_kabkota, ids: origins.join() }
+    if (isKeptToReach(act.tx)) await enqueue(act.tx, { nama: MIRROR_JOB, isi, key: uuid7(act.now) })
+    else await mirrorSent(act, download, origins, sql`true`)
   }
+}
+
+export const MIRROR_JOB = 'pembayaran.cermin'
+
+const Origins = Type.Object({
+  berkas_id: Type.String(),
+  isi_daftar: Type.String(),
+  kode_kabkota: Type.String(),
+  ids: Type.String(),
+})
+
+/** The part of `mirrorSent` that an outage has put off. */
+export async function runMirror(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
+  if (Value.Check(Origins, isi))
+    await runAct(deps, sistem, (act) => mirrorSent(act, isi, isi.ids.split(','), sql`true`))
 }
 
 async function mirrorMonth(

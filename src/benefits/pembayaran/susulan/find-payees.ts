@@ -9,6 +9,7 @@ import type { Kuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
 import { isForPupils } from '../payees/pupils.ts'
 import { type Present, findPresent } from '../../../core/kepesertaan/payee/present-records.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { findCutOff } from '../../../core/kepesertaan/payee/cut-off.ts'
 
 /** An arrear with the person whom a list would name for it today. */
 export interface Payable extends Claim {
@@ -21,11 +22,12 @@ export interface Payable extends Claim {
  * Those of a regency's arrears for which somebody lives. That is the payee in the place's newest entry. If they are gone,
  * a running place waits for its next round, and otherwise the arrear goes where `transferPlace` would take the place.
  * What was owed to a sealed payee stays hers, when the place has stayed with those whom she left.
+ * An arrear waits while somebody who could be its payee is cut off.
  */
 export async function findPayees(act: Act, claims: readonly Claim[]): Promise<Payable[]> {
   const kode_kabkota = claims[0]?.kode_kabkota
   if (kode_kabkota === undefined) return []
-  const named = await findLiving(act, kode_kabkota, [
+  const { living: named, cutOff } = await findLiving(act, kode_kabkota, [
     ...new Set(claims.flatMap(({ individu_id, place }) => [individu_id, place.individu_id])),
   ])
   const isHere = ({ place }: Claim): boolean => named.get(place.individu_id)?.pindah_id === null
@@ -33,7 +35,7 @@ export async function findPayees(act: Act, claims: readonly Claim[]): Promise<Pa
   const { rows } = await sql<Belonging & { dari: string; sampai: string | null }>`
     select keluarga_id, individu_id, dari, sampai from anggota_keluarga
     where kode_kabkota = ${kode_kabkota} and keluarga_id = any (${families}::uuid[])`.execute(act.tx)
-  const others = await findLiving(
+  const { living: others, cutOff: cutOffMembers } = await findLiving(
     act,
     kode_kabkota,
     rows.map(({ individu_id }) => individu_id),
@@ -41,14 +43,18 @@ export async function findPayees(act: Act, claims: readonly Claim[]): Promise<Pa
   const byFamily = Map.groupBy(rows, ({ keluarga_id }) => keluarga_id)
   return claims.flatMap((one): Payable[] => {
     const { place } = one
+    if (cutOff.has(one.individu_id) || cutOff.has(place.individu_id)) return []
     const first = named.get(place.individu_id)
     const owed = named.get(one.individu_id)
     if (owed?.isSealed && first && !first.isSealed)
       return [{ ...one, payee: { ...owed, keluarga_id: one.keluarga_id } }]
     // not under a family that she has joined since, whose own payments would settle it
     if (first && isHere(one)) return [{ ...one, payee: { ...first, keluarga_id: place.keluarga_id } }]
-    const members = (one.isPersonal ? [] : (byFamily.get(place.keluarga_id) ?? []))
-      .filter(({ dari, sampai }) => dari <= dateOf(one.waktu) && (sampai === null || sampai >= one.periode))
+    const then = (one.isPersonal ? [] : (byFamily.get(place.keluarga_id) ?? [])).filter(
+      ({ dari, sampai }) => dari <= dateOf(one.waktu) && (sampai === null || sampai >= one.periode),
+    )
+    if (then.some(({ individu_id }) => cutOffMembers.has(individu_id))) return []
+    const members = then
       .flatMap(({ individu_id }) => others.get(individu_id) ?? [])
       .toSorted((a, b) => Number(a.isSealed) - Number(b.isSealed) || (b.umur ?? 0) - (a.umur ?? 0))
     const people = first ? [first, ...members] : members
@@ -58,8 +64,15 @@ export async function findPayees(act: Act, claims: readonly Claim[]): Promise<Pa
   })
 }
 
-async function findLiving(act: Act, kode_kabkota: string, ids: string[]): Promise<Map<string, Present>> {
-  return new Map([...(await findPresent(act, kode_kabkota, ids))].filter(([, one]) => one.isLiving))
+async function findLiving(
+  act: Act,
+  kode_kabkota: string,
+  ids: string[],
+): Promise<{ living: Map<string, Present>; cutOff: Set<string> }> {
+  const cutOff = await findCutOff(act, kode_kabkota, ids)
+  const reached = ids.filter((id) => !cutOff.has(id))
+  const present = await findPresent(act, kode_kabkota, reached)
+  return { living: new Map([...present].filter(([, one]) => one.isLiving)), cutOff }
 }
 
 /** Those of a regency's arrears that a list may carry today. */

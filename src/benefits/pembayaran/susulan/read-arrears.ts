@@ -14,9 +14,10 @@ import { findKuasaOrAsked } from '../../../core/kepesertaan/payee/asked-delivery
 import type { Kuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
 import { handoverOf } from '../handover.ts'
 import { mirrorSent } from './earlier-release.ts'
-import { noteOrdered } from '../list/download-store.ts'
+import { noteOrdered, recordDownload } from '../list/download-store.ts'
 import { type ArrearOrder, orderArrears } from './order-arrears.ts'
 import { showAddress } from '../payees/shown-address.ts'
+import { isKeptToReach } from '../../../platform/db/reach.ts'
 
 type Taken = ListAsk & { berkas_id: string; isi_daftar: ArrearsList; kode_kabkota: string }
 
@@ -42,7 +43,7 @@ export async function* readArrears(
     and ${unfinished.includes(taken.berkas_id) ? sql`true` : isNoNews}`
   const sent: string[][] = []
   for (const ids of await asSystem((act) => findBatches(act, kode_kabkota, isListed))) {
-    const payable = await asSystem(async (act) => findPayable(act, await findBatch(act, kode_kabkota, ids)))
+    const payable = await asSystem((act) => findListed(act, taken, ids))
     const own = payable.filter((one) => listOf(one) === taken.isi_daftar)
     if (own.length === 0) continue
     // who collected for somebody before their move does so no longer
@@ -56,6 +57,22 @@ export async function* readArrears(
       .toSorted((a, b) => a.acuan.localeCompare(b.acuan) || a.periode.localeCompare(b.periode))
   }
   await asSystem((act) => mirrorSent(act, taken, sent.flat()))
+}
+
+/** Who is cut off may hide by now, so no file names her. The list then has to be taken again. */
+async function findListed(act: Act, taken: Taken, ids: readonly string[]): Promise<Payable[]> {
+  const arrears = await findBatch(act, taken.kode_kabkota, ids)
+  const payable = await findPayable(act, arrears)
+  if (isKeptToReach(act.tx) && payable.length < arrears.length)
+    await recordDownload(act, {
+      ...taken,
+      tempat: [],
+      dilindungi: [],
+      pasti: true,
+      urutan: null,
+      tertunda: [],
+    })
+  return payable
 }
 
 function markRow(row: Recipient, order: ArrearOrder | undefined, unfinished: readonly string[]): Recipient {

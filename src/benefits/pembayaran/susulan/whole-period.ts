@@ -26,8 +26,10 @@ export async function findCovered(
   if (waiting.length === 0) return states
   const isOwn = sql`kode_kabkota = ${kode_kabkota} and program = ${program}`
   const ofPlaces = sql`${isOwn} and tempat_id = any (${waiting.map((one) => one.tempat_id)}::uuid[])`
-  const { rows: sent } = await sql<{ periode: string; wilayah: string }>`
-    select distinct periode, wilayah from penerima_berkas
+  const { rows: sent } = await sql<{ periode: string; wilayah: string; tertunda: string[] | null }>`
+    select distinct periode, wilayah, tertunda from penerima_berkas
+    left join (select berkas_id, tertunda from penerima_unduhan
+      where kode_kabkota = ${kode_kabkota} and tertunda is not null) u using (berkas_id)
     where ${isOwn} and sidik is not null and guna = 'serahkan' and isi_daftar in ('semua', 'perubahan')`.execute(
     act.tx,
   )
@@ -40,12 +42,17 @@ export async function findCovered(
   const ordered = await findOrdered(act, { kode_kabkota, program }, waiting)
   const owedOf = Map.groupBy(owed, ({ tempat_id, periode }) => `${tempat_id} ${periode}`)
   const histories = Map.groupBy(entries, ({ tempat_id }) => tempat_id)
-  for (const { susulan_id, tempat_id, periode: month, sebab, kode_desa } of waiting) {
+  for (const { susulan_id, tempat_id, periode: month, sebab, kode_desa, ...holder } of waiting) {
     const period = listPeriod(program, month)
     const history = histories.get(tempat_id) ?? []
     const last = period.at(-1) ?? month
     const village = lineIn(history, { periode: last })?.kode_desa ?? kode_desa
-    const isSent = sent.some(({ periode, wilayah }) => periode >= last && village.startsWith(wilayah))
+    const ids = [holder, ...history].flatMap((one) => [one.keluarga_id, one.individu_id])
+    // a list that has held the place back will be taken again
+    const isSent = sent.some(
+      ({ periode, wilayah, tertunda }) =>
+        periode >= last && village.startsWith(wilayah) && !tertunda?.some((id) => ids.includes(id)),
+    )
     // a month's list may be decided and taken in the month after it
     const isOver = periodeOf(act.now) > nextPeriode(last) || isSent
     const isWithheld = sebab === 'ditahan' && owedOf.has(`${tempat_id} ${last}`)

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { dateOf } from '../../periode/wib.ts'
 import type { Dispatch, OrderPeriod } from './order-store.ts'
+import { requireRegions } from '../../../platform/db/reach.ts'
 
 /** A partner that pays a programme in a part of a regency. */
 export interface Payer {
@@ -15,6 +16,8 @@ export interface Payer {
 
 interface Permit extends Omit<Payer, 'hasFetched'> {
   membayar: 'ya' | 'lama' | null
+  /** All of the permission's regions. */
+  regions: readonly string[]
 }
 
 type Ledger = Omit<OrderPeriod, 'periode'>
@@ -57,7 +60,7 @@ async function findPermits(
   { kode_kabkota, program }: Ledger,
 ): Promise<Permit[]> {
   const { rows } = await sql<Permit>`
-    select i.mitra_id, i.wilayah, i.membayar, m.created_at as admitted
+    select i.mitra_id, i.wilayah, i.wilayah as regions, i.membayar, m.created_at as admitted
     from (select distinct on (mitra_id) * from mitra_izin order by mitra_id, waktu desc) i
     join mitra m on m.mitra_id = i.mitra_id
     where ${program} = any (i.program) and 'bantuan' = any (i.kolom) and i.membayar is distinct from 'tidak'
@@ -75,7 +78,13 @@ async function findReporters({ tx }: Pick<Act, 'tx'>, permits: readonly Permit[]
   const { rows } = await sql<{ pengirim_id: string }>`
     select distinct pengirim_id from pembayaran_berkas
     where pengirim_id = any (${permits.map(({ mitra_id }) => mitra_id)}::uuid[])`.execute(tx)
-  return new Set(rows.map(({ pengirim_id }) => pengirim_id))
+  const reporters = new Set(rows.map(({ pengirim_id }) => pengirim_id))
+  // a partner's files lie in one of its regencies, and a guess could give a bank's places to a reader
+  const regions = permits.flatMap((one) =>
+    one.membayar === 'ya' || reporters.has(one.mitra_id) ? [] : one.regions,
+  )
+  await requireRegions(tx, regions)
+  return reporters
 }
 
 interface Sent {

@@ -2069,6 +2069,7 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     dilindungi: 'uuid[]',
     urutan: 'integer',
+    tertunda: 'uuid[]',
   },
   penetapan: {
     penetapan_id: 'uuid',
