@@ -238,5 +238,5 @@ test('a partner’s orders move or end only on its word, and never one that is r
     penerima_berkas_ditarik: `penerima_berkas set guna = 'ditarik'`,
   }
   for (const [constraint, change] of Object.entries(guards))
-    await assert.rejects(select(`update ${change}`), { constraint })
+    await assert.rejects(select(`update ${change}`), new RegExp(constraint))
 })
