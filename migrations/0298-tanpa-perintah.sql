@@ -3,7 +3,9 @@ alter table pembayaran add column perlu_perintah boolean not null default false;
 -- Those of its months of which two officers have said that they were paid all the same, or that they were not paid.
 alter table pembayaran add column bulan_diakui text[];
 alter table pembayaran add column bulan_disangkal text[];
-grant update (bulan_diakui, bulan_disangkal) on pembayaran to setara_petugas;
+-- When the last of them was denied.
+alter table pembayaran add column disangkal_pada timestamptz;
+grant update (bulan_diakui, bulan_disangkal, disangkal_pada) on pembayaran to setara_petugas;
 
 -- What was not paid is owed again. Either role may be the second officer.
 create policy buat_temuan on susulan for insert with check (

@@ -4418,6 +4418,7 @@ create table pembayaran (
   perlu_perintah boolean default false not null,
   bulan_diakui text[],
   bulan_disangkal text[],
+  disangkal_pada timestamptz,
   primary key (pembayaran_id, kode_kabkota),
   constraint pembayaran_berlaku check (((batal_id is null) or (not berlaku))) not valid,
   constraint pembayaran_bulan check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))) not valid,
@@ -4468,8 +4469,8 @@ create policy ralat on pembayaran for update using (dalam_lingkup(kode_kabkota, 
 grant update (berlaku) on pembayaran to setara_nasional;
 grant insert, select on pembayaran to setara_nasional, setara_pekerja, setara_petugas;
 grant update (kata_pengirim, berlaku, kata_pengirim_enc) on pembayaran to setara_pekerja;
-grant update (putusan_susulan, batal_id, berlaku, diputus_pada, bulan_diakui,
-    bulan_disangkal) on pembayaran to setara_petugas;
+grant update (putusan_susulan, batal_id, berlaku, diputus_pada, bulan_diakui, bulan_disangkal,
+    disangkal_pada) on pembayaran to setara_petugas;
 
 create table penerima_berkas (
   berkas_id uuid not null,

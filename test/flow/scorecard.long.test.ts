@@ -153,7 +153,7 @@ test('by SMS, an answer that could mean both is asked again, each answer is kept
   assert.equal(await say('tidak, dipotong'), `${sms.nilai.ulang} ${sms.nilai.tanya.utuh}`)
   assert.match(await say('darurat tolong ambulans'), /119 atau 112/)
   await say(`nilai ${tiket} ${pin}`)
-  assert.equal(await say('blm cair'), `${sms.nilai.jadi} ${sms.nilai.adukan}`)
+  assert.equal(await say('blm cair'), `${sms.nilai.jadi} ${sms.nilai.diperiksa}`)
   assert.equal(await answersOf('Pak Made'), 'BPNT sms: f,,,')
   assert.equal(
     await say(`NILAI ${kasusOf('Mama Yohana').tiket} ${kasusOf('Mama Yohana').pin}`),

@@ -9,6 +9,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import { SERVED } from '../program/load-programs.ts'
 import { KEADAAN, type KodeKeadaan } from './keadaan.ts'
+import { isDeniedSql } from '../../core/kepesertaan/denied-reports.ts'
 
 /** Nobody gets a message about what happened longer ago. */
 const RECENT_DAYS = 31
@@ -91,9 +92,10 @@ export async function retractPayments(act: Act, kode_kabkota: string, ids: reado
   if (ids.length === 0) return
   const here = sql`kode_kabkota = ${kode_kabkota}`
   await withScope(act, SCOPE.allReports, async () => {
+    const counts = sql`(berlaku and not ${isDeniedSql('pembayaran')})`
     const columns = sql`coalesce(individu_id, keluarga_id) as pemilik_id, program, keadaan, waktu, berlaku`
     const { rows: undone } = await sql<Reported>`select ${columns} from pembayaran
-      where ${here} and pembayaran_id = any (${ids}::uuid[]) and not berlaku`.execute(act.tx)
+      where ${here} and pembayaran_id = any (${ids}::uuid[]) and not ${counts}`.execute(act.tx)
     const causes = new Map(
       undone.flatMap((one) => {
         const id = idOf(one, periodeOf(one.waktu))
@@ -107,7 +109,7 @@ export async function retractPayments(act: Act, kode_kabkota: string, ids: reado
       from kabar k where k.${here} and k.kabar_id = any (${[...causes.keys()]}::uuid[])`.execute(act.tx)
     const holders = sent.flatMap(({ kabar_id }) => causes.get(kabar_id)?.pemilik_id ?? [])
     const { rows: standing } = await sql<Reported>`select ${columns} from pembayaran
-      where ${here} and berlaku and (individu_id = any (${holders}::uuid[]) or keluarga_id = any (${holders}::uuid[]))`.execute(
+      where ${here} and ${counts} and (individu_id = any (${holders}::uuid[]) or keluarga_id = any (${holders}::uuid[]))`.execute(
       act.tx,
     )
     const stillTrue = new Set(standing.map((one) => `${idOf(one, periodeOf(one.waktu))} ${kodeOf(one)}`))

@@ -13,6 +13,7 @@ import { findPeristiwa, isSamePlace } from '../individu/events/peristiwa-penting
 import { FACT_NAMES, type FactName, tellFact } from '../individu/tell-facts.ts'
 import type { KolomLaporan } from './kolom.ts'
 import { withSuccessors } from '../../core/penduduk/with-successors.ts'
+import { isPaidSql } from '../../core/kepesertaan/denied-reports.ts'
 
 type Reader = (act: Act, person: Person, since: Date) => Promise<string[]>
 
@@ -145,7 +146,7 @@ async function readPayment(act: Act, person: Person, since: Date): Promise<strin
   const keluarga_id = await findKeluarga(act, person)
   const { rows } = await sql<{ program: string; periode: string; jumlah: number | null }>`
     select distinct program, periode, jumlah, tanggal, ulangan from pembayaran
-    where kode_kabkota = ${person.kode_kabkota} and keadaan = 'dibayar' and waktu >= ${since}
+    where kode_kabkota = ${person.kode_kabkota} and ${isPaidSql('pembayaran')} and waktu >= ${since}
       and (individu_id = any (${person.records}::uuid[]) or keluarga_id = ${keluarga_id}::uuid)
     order by periode, program, jumlah`.execute(act.tx)
   const said: string[] = []

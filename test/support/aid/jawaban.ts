@@ -43,6 +43,8 @@ interface Wanted {
   others?: readonly string[]
   /** What the family receives since October. */
   program?: string
+  /** The aid is recorded for the head, so no other member becomes its payee. */
+  isHeadsOwn?: boolean
   head?: Partial<NewIndividu>
 }
 
@@ -51,7 +53,7 @@ export async function createFamily(
   regency: Regency,
   nama: string,
   kode_desa: string,
-  { others = [], program, head }: Wanted = {},
+  { others = [], program, isHeadsOwn, head }: Wanted = {},
 ): Promise<Family> {
   const [keluarga_id, no_kk, kode_kabkota] = [uuidFrom('keluarga', nama), nextNik(), kode_desa.slice(0, 4)]
   const people = [nama, ...others].map((one, at) =>
@@ -79,7 +81,8 @@ export async function createFamily(
       sumber: 'impor',
       tanggal_sumber: '2026-10-01',
     } as const
-    await storeEarlier(regency, [{ ...fact, individu_id: null, keluarga_id, kode_kabkota }])
+    const holder = isHeadsOwn ? { individu_id: people[0]?.individu_id } : { keluarga_id }
+    await storeEarlier(regency, [{ ...fact, ...holder, kode_kabkota }])
   }
   const [first, ...rest] = people.map(({ individu_id, nama_lengkap, nik }) => ({
     individu_id,

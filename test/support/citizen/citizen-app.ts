@@ -56,7 +56,7 @@ export interface SampleOptions {
 }
 
 export const SAMPLE_NOW = new Date('2026-11-21T03:00:00Z')
-const LOOSE: CheckLimitOptions = {
+export const LOOSE: CheckLimitOptions = {
   perNetworkAnHour: 1e9,
   perVillageADay: 1e9,
   perPersonADay: 1e9,

@@ -12,6 +12,8 @@ import { groupSame, type StoredReport } from './stored-reports.ts'
 import type { Sending } from './sending.ts'
 import { type Group, type Index, type Said, type Search, Shelf, type Stored } from './shelf.ts'
 import { openTexts } from '../../../core/kepesertaan/payment-texts.ts'
+import { isDeniedSql } from '../../../core/kepesertaan/denied-reports.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
 
 /** A row, and whom it is about. */
 export interface Report {
@@ -157,7 +159,8 @@ async function findStored(act: Act, kode_kabkota: string, all: readonly Placed[]
     select p.pembayaran_id, coalesce(p.individu_id, p.keluarga_id) as pemilik_id, coalesce(d.digabung_ke, p.disebut_id) as disebut_id,
       p.program, p.periode, p.keadaan, p.kata_pengirim, p.tanggal, p.jumlah, p.lewat, p.jatuh_tempo, p.jumlah_bulan, p.berkas_id,
       p.kata_pengirim_enc, p.baris, p.kiriman_id, p.mitra_id, p.ulangan, p.ditandai, p.berlaku,
-      coalesce(p.putusan_susulan <> 'menunggu', false) as "isDecided"
+      coalesce(p.putusan_susulan <> 'menunggu', false) or p.disangkal_pada is not null as "isDecided",
+      p.disangkal_pada as "deniedAt", ${isDeniedSql('p')} as "isDenied"
     from (${of('individu_id', people)} union all ${of('keluarga_id', families)}) p
     left join (select individu_id, digabung_ke, kode_kabkota from individu where kode_kabkota = ${kode_kabkota}) d
       on d.individu_id = p.disebut_id and d.kode_kabkota = p.kode_kabkota
@@ -239,6 +242,7 @@ function matchKnown<P extends Placed>(pool: Pool, placed: P, isExact: boolean): 
   const same = shelves.flatMap((shelf) => findSame(pool, placed, shelf, isExact) ?? [])[0]?.rows
   const [first] = same ?? []
   if (!same || !first) return null
+  if (first.deniedAt) return matchDenied(pool, placed, first, same)
   take(pool, same)
   const { pembayaran_id, ulangan } = first
   // a remark and another mark don't stand in for each other
@@ -249,6 +253,34 @@ function matchKnown<P extends Placed>(pool: Pool, placed: P, isExact: boolean): 
   if (doubt || first.pemilik_id !== placed.holder_id || (same.some(hasColumns) && hasMark))
     return { placed, fate: 'known', pembayaran_id, ulangan, rival: [] }
   return add(pool, placed, { fate: same.some(hasColumns) ? 'mark' : 'detail', ulangan, rival: [] })
+}
+
+/**
+ * A payer's files repeat old rows, and that must not undo a denial. So the row is a repayment (null) only in another file, and
+ * with a date that is not before the denial. Further columns are not stored: they would count as paid.
+ */
+function matchDenied<P extends Placed>(
+  pool: Pool,
+  placed: P,
+  first: Stored,
+  same: readonly Stored[],
+): Match<P> | null {
+  const { row, one, doubt } = placed.report
+  const { pembayaran_id, ulangan, deniedAt } = first
+  const isCounted = [first.pemilik_id, placed.holder_id]
+    .flatMap((id) => pool.held.get(keyOf(id, row))?.counted ?? [])
+    .some((stored) => !stored.isDenied && saysSame(stored, placed))
+  const isOpenAgain = !isCounted && !doubt
+  const isResent = same.some(({ berkas_id }) => pool.sending.sameFiles.has(berkas_id))
+  if (isOpenAgain && !isResent && deniedAt && row.tanggal >= dateOf(deniedAt)) return null
+  take(pool, same)
+  return {
+    placed,
+    fate: isOpenAgain && !one.isSealed ? 'reversed' : 'known',
+    pembayaran_id,
+    ulangan,
+    rival: [],
+  }
 }
 
 function hasSameColumns(a: Said, b: Said): boolean {
@@ -436,7 +468,7 @@ const LIKENESSES: readonly Likeness[] = [
   defineLikeness('tanggal'),
 ]
 
-/** The last of the most alike reports that a row may correct. A failure that the head has decided stays: an arrear may rest on it. */
+/** The last of the most alike reports that a row may correct. A decided failure or denied payment stays: an arrear may rest on it. */
 function findRival(pool: Pool, placed: Placed, shelves: readonly Shelf[]): Stored[] | undefined {
   const { mitra_id, isCash } = pool.sending
   const { row, one } = placed.report

@@ -36,7 +36,8 @@ export const FILE_RESULT = {
   baris_diralat: Type.Optional(Type.Integer({ description: 'New rows that replaced a stored one.' })),
   sudah_dibatalkan: Type.Optional(
     Type.Integer({
-      description: 'Known rows of this very file that were reversed or corrected, and stay so.',
+      description:
+        'Known rows of this very file that were reversed or corrected, and rows that two officers found not paid. They stay so: a repayment needs its own date.',
     }),
   ),
   baris_diragukan: Type.Optional(

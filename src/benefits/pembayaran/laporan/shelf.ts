@@ -13,6 +13,9 @@ export interface Stored
   ulangan: number
   berlaku: boolean
   isDecided: boolean
+  /** When two officers last denied a month of it, and whether they have denied all. */
+  deniedAt?: Date | null
+  isDenied?: boolean
   kata_pengirim_enc?: Buffer | null
 }
 

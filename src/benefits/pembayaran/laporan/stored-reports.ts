@@ -36,6 +36,7 @@ export interface StoredReport {
   /** The months that two officers have found paid without an order, and those that they have found not paid. */
   accepted?: string[] | null
   denied?: string[] | null
+  deniedAt?: Date | null
   /** Set by `selectReports` on a payment that was denied for the period. Its `keadaan` is then `lain`. */
   isDenied?: true
   /** By month, the rupiah of a sum for several periods. Missing: it is divided evenly. */
@@ -66,7 +67,8 @@ export async function readReports(
   const { rows } = await sql<Row>`
     select pembayaran_id, coalesce(individu_id, keluarga_id) as pemilik_id, disebut_id, periode, jumlah_bulan as months,
       keadaan, kata_pengirim, jumlah, tanggal, waktu, berkas_id, baris, ulangan, lewat, ditandai, putusan_susulan as putusan,
-      diputus_pada, kata_pengirim_enc, perlu_perintah as "needsOrder", bulan_diakui as accepted, bulan_disangkal as denied
+      diputus_pada, kata_pengirim_enc, perlu_perintah as "needsOrder", bulan_diakui as accepted, bulan_disangkal as denied,
+      disangkal_pada as "deniedAt"
     from (${of('keluarga_id')} union all ${of('individu_id')}) b
     where program = ${program} and periode between ${before.at(-1)} and ${last}
       and (periode >= ${first} or jumlah_bulan > array_position(${before}::text[], periode) or keadaan <> 'dibayar')`.execute(

@@ -9,6 +9,7 @@ import { findWithoutOrder } from '../susulan/unordered.ts'
 import type { Book } from './book.ts'
 import { findPlaces } from './find-places.ts'
 import type { Listed } from './list-findings.ts'
+import { retractPayments } from '../tell-payments.ts'
 
 /** Two officers say that these findings' payments were made without an order, or take that back. `book`: of their period. */
 export async function acceptPayments(
@@ -32,6 +33,13 @@ export async function denyPayments(
   putusan_id: string,
 ): Promise<void> {
   await markMonths(act, book, listed, 'bulan_disangkal', true)
+  // a complainant gets an answer of her own
+  const unasked = listed.flatMap(({ finding }) => (finding.complaints ? [] : (finding.payments ?? [])))
+  await retractPayments(
+    act,
+    book.scheme.kode_kabkota,
+    unasked.flatMap(({ ids }) => ids),
+  )
   if (book.scheme.anggaran) return
   const owed = await withScope(act, SCOPE.reconciliation, () => findUnpaid(act, book, listed, putusan_id))
   await withScope(act, SCOPE.payAgain, () => oweArrears(act, owed))
@@ -54,6 +62,7 @@ async function markMonths(
   for (const [month, own] of Map.groupBy(marks, (one) => one.month))
     await withScope(act, SCOPE.correctReports, () =>
       sql`update pembayaran set ${column} = array_remove(${column}, ${month}::text) || ${isSet ? [month] : []}::text[]
+        ${name === 'bulan_disangkal' ? sql`, disangkal_pada = ${act.now}` : sql``}
         where kode_kabkota = ${scheme.kode_kabkota} and pembayaran_id = any (${own.flatMap(({ ids }) => ids)}::uuid[])`.execute(
         act.tx,
       ),

@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { COMPLAINTS } from './line.ts'
 
@@ -13,6 +13,8 @@ export interface Complaint {
   /** Its own case, or for a scorecard the case whose ticket sent it. */
   perkara_id: string
   isCase: boolean
+  /** Who filled in the scorecard. */
+  rater_id?: string | null
   /** Of an open case. */
   tenggat: Date | null
   /** False: she was promised that only the head would read it. */
@@ -28,20 +30,25 @@ export async function findComplaints(
   kode_kabkota: string,
   program?: string,
 ): Promise<Complaint[]> {
+  // a family's last word counts, but nobody who stayed replaces a sealed member's
   const { rows } = await sql<Complaint>`
     select n.program, n.holder_id, n.waktu, case when n.sampai then 'dipotong' else 'tidak_sampai' end as jenis,
       coalesce(case when n.sampai then (select b.periode from pembayaran b
         where b.kode_kabkota = ${kode_kabkota} and b.program || '' = n.program and b.keadaan = 'dibayar'
           and (b.individu_id = n.holder_id or b.keluarga_id = n.holder_id)
           and b.tanggal between n.hari - ${RECENT_DAYS}::int and n.hari
-        order by b.tanggal desc, b.periode desc limit 1) end, n.bulan) as periode,
-      n.perkara_id, false as "isCase", null as tenggat, n.boleh_dialihkan as "mayPassOn"
+        order by b.tanggal desc, b.periode desc limit 1)
+      when n.boleh_dialihkan then (${paidLateSql(kode_kabkota)}) end, n.bulan) as periode,
+      n.perkara_id, false as "isCase", null as tenggat, n.boleh_dialihkan as "mayPassOn", n.rater_id
     from (
-      select distinct on (program, holder_id, bulan, kode_kabkota) * from (
+      select distinct on (program, holder_id, bulan, is_sealed, kode_kabkota) * from (
         select *, coalesce(individu_id, keluarga_id) as holder_id, (waktu at time zone 'Asia/Jakarta')::date as hari,
           to_char(waktu at time zone 'Asia/Jakarta', 'YYYY-MM') as bulan
-        from penilaian where kode_kabkota = ${kode_kabkota} ${program ? sql`and program = ${program}` : sql``}) n
-      order by program, holder_id, bulan, kode_kabkota, waktu desc, urutan desc) n
+        from penilaian left join (select perkara_id, kode_kabkota, individu_id as rater_id from perkara) p using (perkara_id, kode_kabkota)
+        left join (select individu_id as rater_id, kode_kabkota, protection_level = 'tersegel' as is_sealed from individu) i
+          using (rater_id, kode_kabkota)
+        where kode_kabkota = ${kode_kabkota} ${program ? sql`and program = ${program}` : sql``}) n
+      order by program, holder_id, bulan, is_sealed, kode_kabkota, waktu desc, urutan desc) n
     where not n.sampai or not n.utuh order by n.waktu`.execute(tx)
   // one officer's answer to the case ends no finding
   const { rows: cases } = await sql<Complaint>`
@@ -51,4 +58,13 @@ export async function findComplaints(
     where u.kode_kabkota = ${kode_kabkota} and u.pemilik_id is not null and p.status <> 'ditarik'
       ${program ? sql`and u.program = ${program}` : sql``}`.execute(tx)
   return [...rows, ...cases]
+}
+
+/** The scorecard `n` is about its own month, unless all that was paid in that month was for earlier ones. */
+function paidLateSql(kode_kabkota: string): RawBuilder<unknown> {
+  const last = sql`to_date(b.periode, 'YYYY-MM') + make_interval(months => coalesce(b.jumlah_bulan, 1) - 1)`
+  return sql`select least(max(to_char(${last}, 'YYYY-MM')), n.bulan) from pembayaran b
+    where b.kode_kabkota = ${kode_kabkota} and b.program || '' = n.program and b.keadaan = 'dibayar'
+      and (b.individu_id = n.holder_id or b.keluarga_id = n.holder_id)
+      and to_char(b.tanggal, 'YYYY-MM') = n.bulan and b.waktu <= n.waktu`
 }

@@ -9,7 +9,7 @@ import { NOVEMBER } from '../../../../test/support/aid/kelayakan.ts'
 import { playMonth, send } from '../../../../test/support/aid/ministry.ts'
 import { openCase } from '../../../../test/support/browser.ts'
 import { caseWeb } from '../../../../test/support/citizen/case-web.ts'
-import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
+import { createSampleApp, LOOSE } from '../../../../test/support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { readSheets } from '../../../../test/support/files/sheets.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
@@ -33,6 +33,20 @@ import { publishProgram } from '../../program/publish/publish-program.ts'
 import { runRecount } from './recount.ts'
 import { readTotals } from './totals.ts'
 import { oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
+import { storeEarlier } from '../../../../test/support/aid/catatan-bantuan.ts'
+import {
+  createPendampingForTest,
+  dampingi,
+  dampinganOf,
+} from '../../../../test/support/citizen/pendamping.ts'
+import { createSharedCountsForTest } from '../../../../test/support/citizen/shared-counts.ts'
+import { CheckLimits } from '../../../channels/citizen/check/check-limits.ts'
+import { StatusCheck } from '../../../channels/citizen/check/check-store.ts'
+import { SmsDesk } from '../../../channels/citizen/sms/answer-sms.ts'
+import { CariDesa } from '../../../core/wilayah/village-search.ts'
+import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
+import { correctClient } from '../../../fieldwork/pendamping/client/correct-client.ts'
+import { amountRows, timeRows } from '../../../measures/indikator/rows/payment-rows.ts'
 
 const plain = (html: string) => textOf(html, ' ').replaceAll(/\s+/g, ' ')
 
@@ -139,7 +153,8 @@ async function createOffice(t: TestContext) {
       const [made] = await act(regency, 'budi', (own) =>
         openAkses.take(own, [{ ...ids, ke: 'diserahkan', dikenal: 'KTP-nya dilihat.' }]),
       )
-      return openCase(app, { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' })
+      const key = { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' }
+      return { ...key, ...(await openCase(app, key)) }
     },
     countCases: async () =>
       (await act(regency, 'budi', (own) => readQueue(own, findTurns(own, Object.values(PERUBAHAN)), {})))
@@ -329,4 +344,140 @@ test('a scorecard disputes a village’s cash without the village learning of it
   await testDb.setJam('2026-11-12T09:00:00+07:00')
   await pay('2026-11-12')
   assert.deepEqual(await totals('2026-11', program), [300_000, 0, 'closed'])
+})
+
+test('a report prevents no debt for a month whose list went out without her', async (t) => {
+  const { regency, testDb, take, report, totals, answer, page } = await createOffice(t)
+  await runWithout(regency)
+  await testDb.setJam('2026-11-10T09:00:00+07:00')
+  const ani = await createFamily(regency, 'Ani', DESA, { program: 'BPNT' })
+  const late = [await createFamily(regency, 'Bibah', DESA), await createFamily(regency, 'Cucu', DESA)]
+  await take('2026-11')
+  await report([ani, ...late], 'BPNT,2026-11,200000,')
+  await testDb.setJam('2026-12-05T09:00:00+07:00')
+  const won = {
+    program: 'BPNT',
+    status: 'ikut',
+    sumber: 'keberatan',
+    tanggal_sumber: '2026-11-01',
+    kode_kabkota: '3201',
+  }
+  await storeEarlier(
+    regency,
+    late.map(({ keluarga_id }) => ({ ...won, keluarga_id, kepesertaan_id: keluarga_id })),
+  )
+  await take('2026-12')
+  assert.deepEqual(await take('2026-12', 'susulan'), [])
+  assert.deepEqual(await totals(), [200_000, 400_000, 'tanpa_perintah 2'])
+  const found = await page('budi', 'tanpa_perintah')
+  assert.doesNotMatch(plain(found), /2026 terlambat/)
+  await answer(['budi', 'hendra'], 'ulang', findingOf(found, 'Bibah'))
+  await answer(['budi', 'hendra'], 'sesuai', findingOf(found, 'Cucu'))
+  assert.deepEqual(await take('2026-12', 'susulan'), ['Bibah 2026-11 200000'])
+})
+
+test('a payment disputed by SMS or through a companion stays denied in figures and files until it is repaid', async (t) => {
+  const { regency, testDb, post, take, totals, answer, page, open, tick } = await createOffice(t)
+  const { setara } = regency
+  await runWithout(regency)
+  await testDb.setJam('2026-11-10T09:00:00+07:00')
+  const ani = await createFamily(regency, 'Ani', DESA, { program: 'BPNT' })
+  const bibah = await createFamily(regency, 'Bibah', DESA, { program: 'BPNT' })
+  await take('2026-11')
+  await testDb.setJam('2026-12-03T09:00:00+07:00')
+  const rowOf = ({ nik }: Family, day: string, lewat = '') =>
+    `${nik},BPNT,2026-11,dibayar,200000,2026-12-10,${day},${lewat}`
+  /** How many rows are new, and how many stay uncounted. */
+  const upload = async (...rows: string[]) => {
+    const table = ['nik,program,periode,keadaan,jumlah,jatuh_tempo,tanggal,lewat', ...rows].join('\n')
+    const berkas_pembayaran = await setara.berkas.put(Buffer.from(table), 'expires')
+    const { body } = await post(['agus'], 'pembayaran/recordPembayaran', { berkas_pembayaran })
+    return [/"pembayaran_dicatat":(\d+)/, /"sudah_dibatalkan":(\d+)/].map((count) =>
+      Number(count.exec(body)?.[1] ?? 0),
+    )
+  }
+  const [anis, bibahs] = [rowOf(ani, '2026-12-02'), rowOf(bibah, '2026-12-03')]
+  assert.deepEqual(await upload(anis, bibahs), [2, 0])
+  await post(['hendra'], 'pembayaran/closeTahap', { program: 'BPNT', periode: '2026-11' })
+
+  const sharedCounts = createSharedCountsForTest()
+  const desk = new SmsDesk({
+    db: setara.db,
+    desa: new CariDesa(loadWilayah()),
+    status: new StatusCheck(setara.db.publik, setara.keystore),
+    batas: new CheckLimits(LOOSE, sharedCounts),
+    ...caseWeb(setara),
+    sharedCounts,
+    onError: assert.ifError,
+  })
+  const sms = (text: string) => desk.answer({ nomor: '62800000200', text, pesan_id: randomUUID() })
+  const { tiket, pin } = await open(ani)
+  await sms(`NILAI ${tiket} ${pin}`)
+  assert.match(String(await sms('belum')), /Dinas Sosial memeriksanya/)
+  const pendamping = await createPendampingForTest(regency, 'Ningsih')
+  const client = dampinganOf('Bibah')
+  const klien = { ...client.klien, nik: bibah.nik, tanggal_lahir: '1980-03-15' }
+  const known = await dampingi(regency, setara.berkas, pendamping, { ...client, klien })
+  await correctClient(setara, pendamping, known.tiket, {
+    id: randomUUID(),
+    kolom: 'pembayaran',
+    salah: '',
+    benar: 'Belum cair.',
+    bukti: '',
+  })
+  assert.deepEqual(await totals(), [400_000, 0, 'tidak_sampai 2'])
+
+  const readNow = () => act(regency, 'sistem', async ({ now }) => now)
+  /** How many were paid on time, and in full. */
+  const count = (dihitung: Date) =>
+    act(regency, 'sistem', async (own) => {
+      const month = { kode_kabkota: '3201', periode: '2026-12', dihitung, dihitung_lalu: null }
+      const punctual = await sql`select from (${await timeRows(own, month)}) r where is_tepat`.execute(own.tx)
+      const full = await sql`select from (${await amountRows(own, month)}) r where is_penuh`.execute(own.tx)
+      return [punctual.rows.length, full.rows.length]
+    })
+  const before = await readNow()
+  const found = await page('hendra', 'tidak_sampai')
+  for (const nama of ['Ani', 'Bibah']) await answer(['hendra', 'budi'], 'ulang', findingOf(found, nama))
+  assert.deepEqual(await take('2026-12', 'susulan'), ['Ani 2026-11 200000', 'Bibah 2026-11 200000'])
+  assert.deepEqual(await upload(anis, bibahs), [0, 2])
+  assert.deepEqual(await upload(rowOf(ani, '2026-12-02', 'BRI')), [0, 1])
+  assert.deepEqual(await totals(), [0, 400_000])
+  assert.deepEqual(await count(before), [2, 2])
+  assert.deepEqual(await count(await readNow()), [0, 0])
+
+  // Bibah is repaid on the day of the denied report
+  assert.deepEqual(await upload(bibahs), [1, 0])
+  assert.deepEqual(await upload(bibahs, bibahs, rowOf(ani, await tick())), [1, 0])
+  assert.deepEqual(await totals(), [400_000, 0, 'closed'])
+  const [closed] = await act(regency, 'hendra', (own) => readTotals(own, sql`periode = '2026-11'`))
+  assert.equal(closed?.adjusted, 0)
+  assert.deepEqual(await count(await readNow()), [2, 2])
+})
+
+test('a husband or child who stays behind neither reads nor disputes a sealed payee’s payment', async (t) => {
+  const { regency, testDb, take, open, report, totals } = await createOffice(t)
+  await runWithout(regency)
+  await testDb.setJam('2026-11-10T09:00:00+07:00')
+  const head = { tanggal_lahir: '2014-04-01' }
+  const child = await createFamily(regency, 'Kiki', DESA, { program: 'BPNT', head, others: ['Maryam'] })
+  const wife = await createFamily(regency, 'Wati', DESA, { program: 'BPNT', others: ['Ujang'] })
+  const sealed = [wife, { ...child, ...child.others[0] }]
+  for (const one of sealed) await seal(regency, one)
+  assert.deepEqual(await take('2026-11', 'dilindungi'), ['Maryam 2026-11 200000', 'Wati 2026-11 200000'])
+  await report(sealed, 'BPNT,2026-11,200000,', 'hendra')
+  for (const one of [child, { ...wife, ...wife.others[0] }]) {
+    const { body, reader, sesi } = await open(one)
+    assert.match(plain(body), /November 2026 Belum ada kabar/)
+    assert.doesNotMatch(plain(body), /Wati|Maryam|petugas kasus|menunjuk wali/)
+    const isi = /name="isi" value="([^"]+November[^"]+)"/.exec(body)?.[1] ?? assert.fail()
+    await reader.post('/kasus/lapor', { sesi, id: randomUUID(), kolom: 'pembayaran', program: 'BPNT', isi })
+    await reader.post('/kasus/nilai', { sesi, program: 'BPNT', sampai: 'tidak' })
+  }
+  assert.deepEqual(await totals(), [400_000, 0])
+  const { reader, sesi } = await open(wife)
+  await reader.post('/kasus/nilai', { sesi, program: 'BPNT', sampai: 'tidak' })
+  const his = await open({ ...wife, ...wife.others[0] })
+  await his.reader.post('/kasus/nilai', { sesi: his.sesi, program: 'BPNT', sampai: 'ya' })
+  assert.deepEqual(await totals(), [400_000, 0, 'tidak_sampai 1'])
 })

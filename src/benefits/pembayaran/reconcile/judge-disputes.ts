@@ -23,11 +23,15 @@ export function judgeOrders({ place, reports }: Evidence): Found[] {
     ({ accepted }) => !accepted?.some((one) => place.period.months.includes(one)),
   )
   const dated = isDenied ? shown.slice(0, 1).map(({ of }) => of) : payments
+  // a debt may be found long after its report, and nobody could have answered before
+  const debts = place.balance.claims.filter(
+    (one) => one.unordered?.held && !one.isLine && one.sebab !== 'ditahan',
+  )
   return [
     {
       jenis: 'tanpa_perintah',
       jumlah: held || sumReports(shown),
-      sejak: new Date(maxBy(dated, ({ waktu }) => waktu.getTime())),
+      sejak: new Date(maxBy([...dated, ...debts], ({ waktu }) => waktu.getTime())),
       isHeld: held > 0,
       dispute: { isDenied, payments: held > 0 ? waiting : payments },
     },
@@ -46,9 +50,15 @@ export function judgeComplaints(evidence: Evidence): Found[] {
   const cut = own.findLast(({ jenis }) => jenis === 'dipotong')
   const missing = judgeMissing(
     evidence,
-    own.filter(({ jenis }) => jenis === 'tidak_sampai'),
+    own.filter((one) => one.jenis === 'tidak_sampai' && !isLeftBehind(evidence, one)),
   )
   return cut ? [{ jenis: 'dipotong', jumlah: null, sejak: cut.waktu }, ...missing] : missing
+}
+
+/** A member who stayed can't know whether a sealed payee was paid, and any answer would tell him that she still is. */
+function isLeftBehind({ book, reports }: Evidence, { rater_id }: Complaint): boolean {
+  const isSealed = (id: string): boolean => book.hidden.get(id) === 2
+  return !!rater_id && !isSealed(rater_id) && reports.some(({ of }) => isSealed(of.pemilik_id))
 }
 
 function judgeMissing({ book, reports, amounts }: Evidence, complaints: readonly Complaint[]): Found[] {

@@ -7,10 +7,11 @@ import { groupSame, type StoredReport } from '../laporan/stored-reports.ts'
 import type { Book, Period } from './book.ts'
 import type { Line } from './line.ts'
 import { selectReports } from './settle-place.ts'
+import { isDeniedSql } from '../../../core/kepesertaan/denied-reports.ts'
 
 type Row = StoredReport & { berlaku: boolean; ulangan: number; lewat: string | null }
 
-/** What a reversal or correction has added to a closed period's `paid`, mostly below zero. */
+/** What a reversal, correction or denial has added to a closed period's `paid`, mostly below zero. */
 type Change = Pick<Line, 'segel' | 'source'> & { rupiah: number }
 
 /** The lines have only the reports that count today. These are the ones that counted at the closing and do no longer, or the other way round. */
@@ -23,12 +24,14 @@ export async function findWithdrawn(act: Act, { scheme, hidden }: Book, period: 
   const isReversed = sql`batal_id = any (array(select batal_id from pembayaran_batal where ${here} and waktu > ${closed}))`
   const isReplacedBy = (which: unknown): unknown =>
     sql`pembayaran_id in (select unnest(meralat) from pembayaran where ${own} and meralat is not null and ${which})`
+  const isDenied = isDeniedSql('pembayaran', { months })
   return withScope(act, SCOPE.allReports, async () => {
     const { rows } = await sql<Row>`
       select coalesce(individu_id, keluarga_id) as pemilik_id, periode, jumlah_bulan as months, keadaan, kata_pengirim, jumlah,
-        tanggal, ulangan, lewat, berlaku
+        tanggal, ulangan, lewat, berlaku and not ${isDenied} as berlaku
       from pembayaran where ${own} and waktu <= ${closed} and keadaan in ('dibayar', 'dikembalikan')
-        and (${isReversed} or not berlaku and batal_id is null and ${isReplacedBy(sql`waktu > ${closed}`)}
+        and not ${isDeniedSql('pembayaran', { months, asOf: closed })}
+        and (${isReversed} or ${isDenied} or not berlaku and batal_id is null and ${isReplacedBy(sql`waktu > ${closed}`)}
           or berlaku and ${isReplacedBy(sql`waktu <= ${closed} and ${isReversed}`)})`.execute(act.tx)
     const { rows: loose } = await sql<{ individu_id: string | null; jumlah: number }>`
       select distinct kunci, individu_id, jumlah from pembayaran_lepas

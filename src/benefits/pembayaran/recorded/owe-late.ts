@@ -174,7 +174,10 @@ async function withoutPaid(act: Act, list: Cut, due: readonly Due[]): Promise<Ow
   return due.filter(({ keluarga_id }) => !relatedTo(keluarga_id).some(({ id }) => paid.has(id)))
 }
 
-/** Those whose own regency has a report that this month was paid; in another regency, any month of its quarter or year. */
+/**
+ * Those whose own regency has a report that this month was paid; in another regency, any month of its quarter or year. Here, a
+ * report that needs an order prevents no debt: it holds the arrear until two officers have answered.
+ */
 async function findReported({ tx }: Act, list: Cut, holders: readonly Former[]): Promise<string[]> {
   const { program, periode } = list
   const paid: string[] = []
@@ -184,6 +187,7 @@ async function findReported({ tx }: Act, list: Cut, holders: readonly Former[]):
     const { rows } = await sql<{ id: string; periode: string; jumlah_bulan: number | null }>`
       select coalesce(keluarga_id, individu_id) as id, periode, jumlah_bulan from pembayaran
       where kode_kabkota = ${kode} and program = ${program} and keadaan = 'dibayar'
+        and not (perlu_perintah and ${kode === list.kode_kabkota})
         and (keluarga_id = any (${ids}::uuid[]) or individu_id = any (${ids}::uuid[]))`.execute(tx)
     for (const one of rows) {
       const end = addPeriode(one.periode, one.jumlah_bulan ?? 1)

@@ -19,6 +19,7 @@ export interface ExposedOrder {
 interface Report extends Pick<ExposedOrder, 'program' | 'periode' | 'waktu'> {
   holder_id: string
   jumlah_bulan: number | null
+  denied: string[] | null
 }
 
 /** Reaches last year's order of a programme that pays once a year. */
@@ -31,7 +32,8 @@ export async function findExposedOrders(act: Act, kode_kabkota: string): Promise
   const ids = [...new Set(orders.flatMap((one) => [one.individu_id, one.keluarga_id]))]
   // a failure is work of its own
   const { rows } = await sql<Report>`
-    select coalesce(individu_id, keluarga_id) as holder_id, program, periode, jumlah_bulan, waktu from pembayaran
+    select coalesce(individu_id, keluarga_id) as holder_id, program, periode, jumlah_bulan, waktu, bulan_disangkal as denied
+    from pembayaran
     where kode_kabkota = ${kode_kabkota} and keadaan = any (${['dibayar', ...FAILED]}::text[])
       and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))`.execute(act.tx)
   const reports = Map.groupBy(rows, ({ holder_id }) => holder_id)
@@ -67,5 +69,7 @@ function ordersSql({ now }: Act, kode_kabkota: string): RawBuilder<ExposedOrder>
 function isAbout(report: Report, { program, periode, daftar, waktu, isArrear }: ExposedOrder): boolean {
   if (report.program !== program || (isArrear && report.waktu < waktu)) return false
   const months = [periode, monthOf(daftar), ...listPeriod(program, periode)]
-  return listMonthsFrom(report.periode, report.jumlah_bulan ?? 1).some((month) => months.includes(month))
+  return listMonthsFrom(report.periode, report.jumlah_bulan ?? 1).some(
+    (month) => months.includes(month) && !report.denied?.includes(month),
+  )
 }

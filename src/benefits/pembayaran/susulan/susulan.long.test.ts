@@ -425,7 +425,12 @@ test('the family’s adult stands in for a child, and a sealed one only on the h
   const own = { kepesertaan_id: individu_id, individu_id, keluarga_id: null, kode_kabkota: '3201' }
   const said = { program: 'PKH', status: 'ikut', sumber: 'impor', tanggal_sumber: '2027-09-01' } as const
   await storeEarlier(regency, [{ ...own, ...said }])
-  const kiki = await createFamily(regency, 'Kiki', DESA, { head, others: ['Bu Kiki'], program: 'PKH' })
+  const kiki = await createFamily(regency, 'Kiki', DESA, {
+    head,
+    others: ['Bu Kiki'],
+    program: 'PKH',
+    isHeadsOwn: true,
+  })
   await seal(kiki.others[0]?.individu_id ?? '')
   const read = async (isi_daftar: string): Promise<string[]> =>
     (await takeAsHead('2027-09', isi_daftar, 'PKH'))
@@ -442,7 +447,7 @@ test('the family’s adult stands in for a child, and a sealed one only on the h
 })
 
 test('a child reads that his aid waits for a guardian, alone or with a sealed adult; a card and a child with an adult do not', async () => {
-  const child = { head: { tanggal_lahir: '2014-04-01' }, program: 'PKH' }
+  const child = { head: { tanggal_lahir: '2014-04-01' }, program: 'PKH', isHeadsOwn: true }
   const alone = await createFamily(regency, 'Opik', DESA, child)
   const hidden = await createFamily(regency, 'Pipit', DESA, { ...child, others: ['Bu Pipit'] })
   const joined = await createFamily(regency, 'Qori', DESA, child)

@@ -61,7 +61,11 @@ test('a sealed mother gets her child’s quarter at once, and the child hears wh
   await testDb.setJam('2026-11-27T09:00:00+07:00')
   const child = { head: { tanggal_lahir: '2014-04-01' }, program: 'PKH' } as const
   await createFamily(regency, 'Yatim', DESA, child)
-  const { others } = await createFamily(regency, 'Kiki', DESA, { ...child, others: ['Bu Kiki'] })
+  const { others } = await createFamily(regency, 'Kiki', DESA, {
+    ...child,
+    others: ['Bu Kiki'],
+    isHeadsOwn: true,
+  })
   await send(regency, 'budi', sealIndividu, { individu_id: others[0]?.individu_id, diminta_oleh: 'diri' })
   assert.deepEqual(await take('2026-11', 'semua'), ['Lama 2026-11'])
   assert.deepEqual(await take('2026-11', 'susulan_dilindungi'), ['Kiki 2026-11', 'Kiki 2026-12'])

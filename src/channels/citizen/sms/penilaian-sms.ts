@@ -99,7 +99,8 @@ async function answer(
   const program = draft.programs[0]?.program ?? ''
   const answers = { sampai, utuh, tepat_waktu, berguna }
   if (!(await desk.rate(draft.holder, { program, answers, kanal: 'sms' }))) return end(bahasa, kata.kosong)
-  if (sampai && all.length < QUESTIONS.length) return ask(bahasa, { ...draft, answers: all })
+  if (!sampai) return end(bahasa, `${kata.jadi} ${kata.diperiksa}`)
+  if (all.length < QUESTIONS.length) return ask(bahasa, { ...draft, answers: all })
   return end(bahasa, all.includes(false) ? `${kata.jadi} ${kata.adukan}` : kata.jadi)
 }
 

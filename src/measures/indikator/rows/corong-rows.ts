@@ -4,6 +4,7 @@ import { receivesSql } from '../../../core/kepesertaan/receives.ts'
 import { addPeriode, lastOf } from '../../../core/periode/wib.ts'
 import { cohortOf, monthsOf, triwulanOf } from '../triwulan.ts'
 import { endOf, lastDayOf, mergedSql, type Month, type Rows, STANDS, startOf, within } from './month.ts'
+import { isPaidSql } from '../../../core/kepesertaan/denied-reports.ts'
 
 /** From the first month of a cohort to the one in which its last 180 days end. */
 const SPAN_MONTHS = 9
@@ -40,7 +41,7 @@ export async function cohortRows(act: Act, month: Month, triwulan: string): Prom
   ), bayar as (
     select distinct m.akar from pemilik m
     join pembayaran b on coalesce(b.individu_id, b.keluarga_id) = m.pemilik_id and b.kode_kabkota = ${month.kode_kabkota}
-    where b.keadaan = 'dibayar' and b.tanggal between m.dari and m.sampai and b.waktu <= ${month.dihitung})
+    where ${isPaidSql('b', { asOf: month.dihitung })} and b.tanggal between m.dari and m.sampai and b.waktu <= ${month.dihitung})
   select distinct on (u.akar) '' as program, u.kode_desa, u.akar as individu_id, u.keluarga_id, u.perkara_id, u.kanal, u.jalur,
     ${dayOf(sql`awal`)} as hari,
     case when s.is_layak is not true then 0

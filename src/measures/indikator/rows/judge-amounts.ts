@@ -14,6 +14,7 @@ import { BATCH } from '../../../benefits/pembayaran/reconcile/walk-lines.ts'
 import { listMonthsFrom } from '../../../benefits/penetapan/owed/owed-months.ts'
 import { SERVED } from '../../../benefits/program/load-programs.ts'
 import type { Month } from './month.ts'
+import type { StoredReport } from '../../../benefits/pembayaran/laporan/stored-reports.ts'
 
 /** All that was paid to one holder from one first month on. */
 export interface Payment {
@@ -123,9 +124,9 @@ function sumMonths(
   // what has moved to another regency is paid too much here
   const whole = sumBy(lines, (line) => (line.excess > 0 ? line.paid - line.excess : line.owed))
   const reports = lines.flatMap((line) => line.reports.map(({ of }) => of))
-  const known = reports.filter(({ waktu }) => waktu <= dihitung)
+  const known = reports.filter(({ waktu }) => waktu <= dihitung).map((of) => withoutLaterDenial(of, dihitung))
   const isWhole = months.length === period.months.length || paid === whole
-  if (!first || (isWhole && known.length === reports.length)) return { owed: whole, paid }
+  if (!first || (isWhole && reports.every((of) => known.includes(of)))) return { owed: whole, paid }
   const owed = (whole * months.length) / period.months.length
   const spanned = [...new Map(known.map((of) => [of.ids[0], of])).values()].map((of) =>
     of.months === null ? { ...of, periode: period.periode, months: period.months.length } : of,
@@ -133,4 +134,11 @@ function sumMonths(
   const place = { holder_id: first.holder_id, period: { ...period, months }, owed: Math.round(owed) }
   const settled = settleAlone(place, selectReports(place.period, spanned))
   return { owed, paid: settled.paid - settled.returned }
+}
+
+function withoutLaterDenial(report: StoredReport, dihitung: Date): StoredReport {
+  const { isDenied, ...said } = report
+  return isDenied && said.deniedAt && said.deniedAt > dihitung
+    ? { ...said, keadaan: 'dibayar', denied: null }
+    : report
 }

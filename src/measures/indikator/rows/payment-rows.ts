@@ -6,6 +6,7 @@ import { isLocalSql } from './local-programs.ts'
 import { countsIn, type Month, type Rows, within } from './month.ts'
 import { findRoundLines } from './round-lines.ts'
 import { holdersSql, ofHolders } from '../../../core/kepesertaan/ask/month-recipients.ts'
+import { isPaidSql } from '../../../core/kepesertaan/denied-reports.ts'
 
 /** News about aid for a month that is longer ago is not counted. */
 const LONGEST_MONTHS = 24
@@ -37,7 +38,8 @@ export const timeRows: Rows = async (act, month) => sql`
   select b.program, ${villageSql(month)} as kode_desa, b.individu_id, b.keluarga_id, null::uuid as perkara_id,
     coalesce(b.tanggal <= b.jatuh_tempo, false) as is_tepat
   from (
-    select program, individu_id, keluarga_id, kode_kabkota, min(tanggal) filter (where keadaan = 'dibayar') as tanggal,
+    select program, individu_id, keluarga_id, kode_kabkota,
+      min(tanggal) filter (where ${isPaidSql('b', { asOf: month.dihitung })}) as tanggal,
       min(jatuh_tempo) as jatuh_tempo, min(waktu) filter (where jatuh_tempo is not null) as dicatat
     from pembayaran b where ${isKnown(month)} and ${ofHolders(month, 'b')} and not ${isLocalSql(sql`program`)}
     group by program, periode, individu_id, keluarga_id, kode_kabkota) b

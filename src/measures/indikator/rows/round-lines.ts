@@ -6,6 +6,7 @@ import type { Terms } from '../../../core/kepesertaan/hak/entries.ts'
 import { periodOf, schemeOf } from '../../../benefits/pembayaran/reconcile/scheme.ts'
 import { listMonthsFrom } from '../../../benefits/penetapan/owed/owed-months.ts'
 import { countsIn, type Month } from './month.ts'
+import { isPaidSql } from '../../../core/kepesertaan/denied-reports.ts'
 
 /** A line of a round of a programme made by form. */
 interface RoundLine extends Omit<Terms, 'nilai_enc'> {
@@ -46,7 +47,7 @@ async function judgeRound({ tx }: Act, month: Month, anggaran: Anggaran, tahap: 
   const months = periodOf(schemeOf(anggaran), tahap.periode)
   const { rows } = await sql<Said>`
     select coalesce(individu_id, keluarga_id) as pemilik_id, periode, jumlah_bulan as months, jatuh_tempo,
-      case when keadaan = 'dibayar' then tanggal end as dibayar
+      case when ${isPaidSql('pembayaran', { months, asOf: month.dihitung })} then tanggal end as dibayar
     from pembayaran where kode_kabkota = ${kode_kabkota} and program = ${program} and waktu <= ${month.dihitung}
       and periode <= ${months.at(-1)} and (periode >= ${tahap.periode} or jumlah_bulan > 1)`.execute(tx)
   const touching = rows.filter((row) =>

@@ -1854,6 +1854,7 @@ export const COLUMNS = {
     perlu_perintah: 'boolean',
     bulan_diakui: 'text[]',
     bulan_disangkal: 'text[]',
+    disangkal_pada: 'timestamp with time zone',
   },
   pembayaran_batal: {
     batal_id: 'uuid',

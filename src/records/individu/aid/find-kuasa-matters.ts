@@ -8,6 +8,7 @@ import { dueAfter } from '../../../core/work/work.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findRecordBulk, type Person } from '../open-person.ts'
 import { findPaid, type Paid } from './find-paid.ts'
+import { isPaidSql } from '../../../core/kepesertaan/denied-reports.ts'
 
 /**
  * A handover that waits for an officer. `antar`: she cannot come, or has stopped her collector. `sendirian`: she is to be seen
@@ -104,7 +105,7 @@ async function findFirstCollected({ tx }: Act, kode_kabkota: string): Promise<Ma
   return new Map(rows.filter((row) => row.paidAt ?? row.stoppedAt).map((row) => [row.individu_id, row]))
 }
 
-const IS_COLLECTED = sql`b.keadaan = 'dibayar' and b.program <> 'PBI' and b.tanggal >= k.hari`
+const IS_COLLECTED = sql`${isPaidSql('b')} and b.program <> 'PBI' and b.tanggal >= k.hari`
 
 async function findBusy(act: Act, kode_kabkota: string): Promise<Set<string>> {
   const { rows } = await sql<{ tentang_id: string }>`

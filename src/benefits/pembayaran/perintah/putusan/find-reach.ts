@@ -20,6 +20,7 @@ import { findArrears, isArrearsList, type StoredArrear } from '../../susulan/sus
 import { periodOfList } from '../find-sent.ts'
 import { findSealedOrders } from '../sealed-orders.ts'
 import { findHandedFiles, findLastDownloads, findNamedPayers, type HandedFile } from '../taken-files.ts'
+import { isDeniedSql } from '../../../../core/kepesertaan/denied-reports.ts'
 
 /** What a decision about a hand-over concerns. */
 export interface Reach {
@@ -209,7 +210,7 @@ async function findReported(
   const { rows: reports } = await sql<{ id: string; periode: string; months: number }>`
     select coalesce(individu_id, keluarga_id) as id, periode, coalesce(jumlah_bulan, 1) as months from pembayaran
     where ${isOwn} and keadaan = any (${MOVED}::text[]) and periode <= ${listPeriod(program, periode).at(-1)}
-      and (bulan_disangkal && ${listPeriod(program, periode)}::text[]) is not true
+      and not ${isDeniedSql('pembayaran', { months: listPeriod(program, periode) })}
       and (periode >= ${periode} or jumlah_bulan > 1 and periode > ${addPeriode(periode, -MONTHS_IN.tahun)})`.execute(
     tx,
   )
