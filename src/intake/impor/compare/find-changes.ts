@@ -97,6 +97,15 @@ export function toFamilyChange(
   const held = { program, desil: rank?.desil ? rank : null, hunian: isTold(dwelling) ? dwelling : null }
   const isHeld =
     isElsewhere && impor.tujuan === 'register' && (program.length > 0 || !!held.desil || !!held.hunian)
-  const isSecondCard = isElsewhere && impor.tujuan === 'register' && (mask & BIT.A09) !== 0
+  const isSecondCard = isOnSecondCard({ mask }, { isElsewhere }, { impor })
   return { baris, hal: 'keluarga', person, ...placement, isSecondCard, ...(isHeld && { held }) }
+}
+
+/** A register has this row's person on two cards, and the row names the one that she is not stored on. */
+export function isOnSecondCard(
+  { mask }: Pick<RowToStore, 'mask'>,
+  placement: Pick<Placement, 'isElsewhere'> | undefined,
+  { impor }: Pick<FileContext, 'impor'>,
+): boolean {
+  return placement?.isElsewhere === true && impor.tujuan === 'register' && (mask & BIT.A09) !== 0
 }

@@ -36,7 +36,7 @@ export async function findWork(
 export function joinLines(changes: readonly Beda[]): Beda[] {
   const isJoined = ({ hal }: Beda): boolean => hal === 'lengkap' || hal === 'data'
   const joined = new Map<string, Beda>()
-  for (const { baris, hal, person, semula, menjadi } of changes.filter(isJoined)) {
+  for (const { baris, hal, person, semula, menjadi } of withoutOthersDetail(changes).filter(isJoined)) {
     const first = joined.get(`${baris} ${hal}`)
     joined.set(`${baris} ${hal}`, {
       baris,
@@ -50,6 +50,19 @@ export function joinLines(changes: readonly Beda[]): Beda[] {
   const second = new Set(changes.filter((one) => one.isSecondCard).map(({ baris }) => baris))
   const isOthers = ({ hal, baris }: Beda): boolean => hal === 'alamat' && second.has(baris)
   return [...changes.filter((one) => !isJoined(one) && !isOthers(one)), ...joined.values()]
+}
+
+/** Storing completes no address from a second card. */
+function withoutOthersDetail(changes: readonly Beda[]): Beda[] {
+  const second = new Set(
+    changes.filter((one) => one.isSecondCard && one.hal === 'keluarga').map(({ baris }) => baris),
+  )
+  return changes.flatMap((one) => {
+    if (one.hal !== 'lengkap' || !second.has(one.baris)) return one
+    const { alamat: _stored, ...semula } = one.semula
+    const { alamat: _said, ...menjadi } = one.menjadi
+    return Object.keys(menjadi).length > 0 ? { ...one, semula, menjadi } : []
+  })
 }
 
 /** For known people who are proposed. An open proposal's row has corrected its person, unless no card names the family. */

@@ -14,6 +14,8 @@ export interface About {
   simpan: RowToStore
   individu_id: string
   isSealed?: boolean
+  /** The row has another family's address. */
+  isSecondCard?: boolean
 }
 
 /**
@@ -31,7 +33,7 @@ export async function mendPeople(
     act,
     list.map((one) => one.individu_id),
   )
-  const weighed = list.map(({ simpan, individu_id, isSealed }) => {
+  const weighed = list.map(({ simpan, individu_id, isSealed, isSecondCard }) => {
     const versions = versionsOf.get(individu_id) ?? []
     const isOwn = earlier.get(simpan)?.isOwn === true
     const { fakta, kept } = weighFacts(versions, simpan, isOwn ? 'reread' : 'add', context)
@@ -39,6 +41,7 @@ export async function mendPeople(
     if (simpan.mask & BIT.A13) delete fakta.nama_lengkap
     // a file has the place that she fled from
     if (isSealed) delete fakta.alamat
+    if (isSecondCard) delete fakta.alamat
     const about = { baris: simpan.baris, individu_id }
     // a move is more than a fact: the family and the open cases go along
     const moved = fakta.kode_desa === undefined ? [] : noteColumns('tak_disimpan', about, ['kode_desa'])

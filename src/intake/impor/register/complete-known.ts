@@ -2,7 +2,9 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { Beda } from '../compare/beda.ts'
 import { findDiffering } from '../compare/beda-store.ts'
 import { compareFamilies, type Placement } from '../compare/compare-families.ts'
-import { isPlain } from '../compare/find-changes.ts'
+import { isOnSecondCard, isPlain } from '../compare/find-changes.ts'
+import { followJoined } from '../compare/follow-joined.ts'
+import { isOfFile } from '../store/row-ids.ts'
 import type { Matches } from '../compare/match-people.ts'
 import { findWork } from '../compare/note-work.ts'
 import { findRegistered, type Registered } from '../compare/registered.ts'
@@ -41,7 +43,10 @@ export async function completeKnown(
   // the village reads the facts of somebody known until an officer has sealed her
   const living = open.filter(([row, person]) => !isSecretRow(row) && person.status_hidup === 'hidup')
   await mendMisread(act, living.map(aboutOf), context)
-  await mendPeople(act, living.map(aboutOf), holders, context)
+  const about = living
+    .map(aboutOf)
+    .map((one) => ({ ...one, isSecondCard: isOnSecondCard(one.simpan, placements.get(one.simpan), context) }))
+  await mendPeople(act, about, holders, context)
   return { placements, work: await findWork(act, new Map(open), placements, context) }
 }
 
@@ -64,7 +69,13 @@ async function joinKnown(
     incomplete.map(([, person]) => person.individu_id),
   )
   for (const [row, person] of incomplete) known.set(row, now.get(person.individu_id) ?? person)
-  return compareFamilies(act, list, known)
+  const left = await compareFamilies(act, list, known)
+  const isJoined = ([row, { individu_id }]: Entry): boolean =>
+    isOnSecondCard(row, placements.get(row), context) &&
+    !left.get(row)?.isElsewhere &&
+    isOfFile(context.impor.sidik_bi, individu_id)
+  await followJoined(act, context.impor, [...known].filter(isJoined))
+  return left
 }
 
 function aboutOf([simpan, { individu_id, nama_lengkap }]: Entry): About {

@@ -238,6 +238,27 @@ test('people on two cards are one group unless aid depends on the card, and no r
   assert.deepEqual(await waiting(), ['sendiri', 'sendiri'])
 })
 
+test('a new person on two cards, one of a family still to be founded, is asked about once and can be moved', async () => {
+  const [founder = {}, home = {}] = await settle(2, { hubungan_keluarga: '1' })
+  const founded = { ...founder, no_kk: '3201010101108888' }
+  const twice = { nama_lengkap: 'Ningsih', nik: '3201014505900001', tanggal_lahir: '1990-05-05' }
+  const file = [
+    founded,
+    { ...founded, ...twice, alamat: 'Jl. Mawar', hubungan_keluarga: '9' },
+    { ...home, ...twice, hubungan_keluarga: '4' },
+  ]
+  await store(file, LATER)
+  const before = [await listTasks(), await listBatches()]
+  await store(file.toReversed(), { tanggal: '2026-11-05' })
+  await store(change(file, { rt: '2' }), { tanggal: '2026-11-06' })
+  assert.deepEqual([await listTasks(), await listBatches()], before)
+  assert.deepEqual(await readFact(await idsOf([twice]), 'alamat'), ['Jl. Mawar'])
+  const [head] = await idsOf([founder])
+  const event = (await listTasks()).find((one) => one.individu_id === head)?.href?.split('=')[1]
+  const decision = { beda_dipilih: [event], putusan_beda: 'diterapkan', bukti: 'Sesuai kartu keluarga' }
+  assert.equal(await post('budi', 'beda/decideBeda', decision), 200)
+})
+
 test('one wrong row has every row read, also when the file comes again', async () => {
   const rows = await settle(63)
   const ids = await idsOf(rows)
