@@ -1,22 +1,9 @@
-import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { defineWork, dueAfter, type Work, type WorkItem } from '../../core/work/work.ts'
-import { isFamilyAid } from '../../intake/impor/register/aid.ts'
-import { uuids } from '../../intake/impor/take-back/find-reach.ts'
-import { isShownTo } from '../../records/individu/protection/case-team.ts'
-import { IS_UNPROTECTED } from '../../records/padan/berkas/daftar-padan.ts'
-import { LACKS_NIK, IS_HELPED } from '../../records/padan/without-nik/refer-desa.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { byDue } from '../../core/work/read-work.ts'
+import { defineWork, type Work, type WorkItem } from '../../core/work/work.ts'
 import { BOARD } from './board-store.ts'
-import { findUnpaid } from './find-unpaid.ts'
-import { linesInForceSql } from '../../core/kepesertaan/ask/list-lines.ts'
-
-const DUE_DAYS = 30
-const WAITS_FOR_NIK = 'program.menunggu_nik'
-/** The reason with which a list waits for the fact that a finding is about. A faulty NIK is stored as none. */
-const WAITS_FOR: Readonly<Record<string, string>> = {
-  A10: 'program.menunggu_hubungan',
-  A16: 'program.menunggu_tanggal_lahir',
-}
+import { type BlockedPerson, findBlocked } from './find-blocked.ts'
 
 /** Missing NIKs and findings of registers that hold up a payment or a proposal. All are read, however many. */
 export const blockedAidWork: Work = defineWork('terhalang', {
@@ -24,120 +11,46 @@ export const blockedAidWork: Work = defineWork('terhalang', {
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: BOARD,
-  async waiting(act) {
-    const items: WorkItem[] = []
-    for (const kode of act.actor.kabkota.split(',')) items.push(...(await findBlocked(act, kode)))
-    return items
-  },
+  waiting: async (act) =>
+    (await readDecisions(act))
+      .filter((people) => people.length === 1)
+      .flat()
+      .map(({ due, individu_id, href }) => ({ due, individu_id, href })),
 })
 
-/** Somebody with a fault that could hold something up. */
-interface Faulty {
-  individu_id: string
-  /** Their own id if they have no family, as the lists have it. */
-  keluarga_id: string
-  kode: readonly string[]
-  isPlain: boolean
-  lacksNik: boolean
-  /** Nobody who could be paid for the family has a NIK, or is being helped to get one. */
-  lacksPayee: boolean
-  /** When they were both here and listed. */
-  since: Date
-  /** Of their proposal that waits for a repair. */
-  tenggat: Date | null
+/** All who need only a referral are one decision, if they are several. It is due with the first of them. */
+export const blockedBatchWork: Work = defineWork('terhalang_rujuk', {
+  cost: { kind: 'identitas', class: 'batch', unit: 'office', minutes: 5 },
+  owners: ['verifikator'],
+  whenLate: ['kepala_opd'],
+  href: BOARD,
+  waiting: async (act, reader) =>
+    (await readDecisions(act)).flatMap(([first, ...others]): WorkItem[] => {
+      if (!first || others.length === 0) return []
+      const kode = kabkotaOf(first)
+      const href = reader === 'owner' ? `/petugas/anomali/referTerhalang?kode_kabkota=${kode}` : BOARD
+      return [{ due: first.due, subject: loadWilayah().nama(kode), jumlah: others.length + 1, href }]
+    }),
+})
+
+/** A home page reads both sources, and searches once. */
+const decisions = new WeakMap<Act, Promise<BlockedPerson[][]>>()
+
+function readDecisions(act: Act): Promise<BlockedPerson[][]> {
+  const found = decisions.get(act) ?? findDecisions(act)
+  decisions.set(act, found)
+  return found
 }
 
-async function findBlocked(act: Act, kode_kabkota: string): Promise<WorkItem[]> {
-  const linesOf = Map.groupBy(await findWaiting(act, kode_kabkota), (line) => line.keluarga_id)
-  const unpaid = new Map((await findUnpaid(act, kode_kabkota)).map((one) => [one.individu_id, one]))
-  const faulty = await findFaulty(
-    act,
-    kode_kabkota,
-    [...unpaid.keys(), ...linesOf.keys()],
-    [...linesOf.keys()],
-  )
-  const blocked = faulty.filter(
-    (one) =>
-      one.tenggat !== null ||
-      (one.lacksPayee && unpaid.has(one.individu_id)) ||
-      (one.lacksNik && unpaid.get(one.individu_id)?.isPayee) ||
-      linesOf.get(one.keluarga_id)?.some((line) => isAwaited(one, line)),
-  )
-  // one NIK is enough to pay a family
-  const matters = Map.groupBy(blocked, (one) => (one.lacksPayee && !one.tenggat ? one.keluarga_id : one))
-  return [...matters.values()]
-    .flatMap((members) => members.slice(0, 1))
-    .map((one) => ({
-      due: one.tenggat ?? dueAfter(one.since, DUE_DAYS),
-      individu_id: one.individu_id,
-      href: hrefOf(one),
-    }))
+/** The people of each decision, the most urgent first. */
+async function findDecisions(act: Act): Promise<BlockedPerson[][]> {
+  const people: BlockedPerson[] = []
+  for (const kode of act.actor.kabkota.split(',')) people.push(...(await findBlocked(act, kode)))
+  return [
+    ...Map.groupBy(people.toSorted(byDue), (one) => (one.needsReferral ? kabkotaOf(one) : one)).values(),
+  ]
 }
 
-/** The village sees an ordinary referral, so none is offered for somebody protected. */
-function hrefOf({ individu_id, kode, isPlain }: Faulty): string {
-  if (!isPlain) return `/petugas/individu/${individu_id}`
-  return kode.length > 0
-    ? `${BOARD}/${individu_id}`
-    : `/petugas/rujukan/openRujukan?individu_id=${individu_id}`
-}
-
-/** Among these people, these families, and those whose proposal waits for a repair. Heads first. */
-async function findFaulty(
-  act: Act,
-  kode_kabkota: string,
-  people: readonly string[],
-  families: readonly string[],
-): Promise<Faulty[]> {
-  const here = sql`kode_kabkota = ${kode_kabkota}`
-  const { rows } = await sql<Faulty>`
-    with tertahan as (
-      select individu_id, min(tenggat) as tenggat from perkara
-      where ${here} and jenis = 'usulan' and status in ('perlu_perbaikan', 'menunggu_nik') and tenggat is not null
-      group by individu_id),
-    keliru as materialized (
-      select i.individu_id, ${LACKS_NIK} and not ${IS_HELPED} as tanpa_nik, n.kode,
-        case when n.tenggat is not null then t.tenggat end as tenggat,
-        n.tenggat is not null and n.kode && ${Object.keys(WAITS_FOR)}::text[] as ditunggu
-      from individu i left join tertahan t using (individu_id)
-      left join anomali_individu n on n.individu_id = i.individu_id and n.kode_kabkota = i.kode_kabkota
-      where i.${here} and i.individu_id = any (${uuids(people)} || array(
-        select individu_id from tertahan
-        union all
-        select individu_id from anggota_keluarga where keluarga_id = any (${uuids(families)}) and ${here} and sampai is null)))
-    select i.individu_id, coalesce(a.keluarga_id, i.individu_id) as keluarga_id, k.tenggat, k.tanpa_nik as "lacksNik",
-      ${IS_UNPROTECTED} as "isPlain",
-      coalesce(k.kode, '{}') as kode,
-      greatest(i.created_at, (left(i.terdaftar_sejak, 7) || '-01')::timestamp at time zone 'Asia/Jakarta') as since,
-      k.tanpa_nik and (
-        select true from anggota_keluarga m join individu o using (individu_id, kode_kabkota)
-        where m.keluarga_id = a.keluarga_id and m.${here} and m.sampai is null and o.status_hidup = 'hidup'
-          and (o.terdaftar_sejak is not null or i.terdaftar_sejak is null)
-          and (o.nik_bi is not null or (select true from perkara r
-            where r.individu_id = o.individu_id and r.${here} and r.jenis = 'rujukan' and r.tenggat is not null limit 1))
-        limit 1) is null as "lacksPayee"
-    from keliru k
-    join individu i on i.individu_id = k.individu_id and i.${here}
-    left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
-    where (k.tanpa_nik or k.ditunggu or k.tenggat is not null)
-      and i.status_hidup = 'hidup' and i.digabung_ke is null and ${isShownTo(act)}
-    order by a.hubungan_keluarga, i.individu_id`.execute(act.tx)
-  return rows
-}
-
-type Line = Record<'keluarga_id' | 'individu_id' | 'program' | 'alasan', string>
-
-/** The lines of the lists in force that wait for such a fault to be mended. */
-async function findWaiting({ tx }: Act, kode_kabkota: string): Promise<Line[]> {
-  const { rows } = await sql<Line>`
-    select b.holder_id as keluarga_id, b.individu_id, b.program, b.alasan from (${linesInForceSql({ kode_kabkota })}) b
-    where b.awaits_fact
-      and b.kode_desa >= ${kode_kabkota.padEnd(10, '0')} and b.kode_desa <= ${kode_kabkota.padEnd(10, '9')}
-      and b.alasan = any (${[WAITS_FOR_NIK, ...Object.values(WAITS_FOR)]}::text[])`.execute(tx)
-  return rows
-}
-
-function isAwaited(one: Faulty, { alasan, individu_id, program }: Line): boolean {
-  if (alasan !== WAITS_FOR_NIK) return one.kode.some((kode) => WAITS_FOR[kode] === alasan)
-  return one.lacksPayee || (one.lacksNik && individu_id === one.individu_id && !isFamilyAid(program))
+function kabkotaOf({ kode_desa }: BlockedPerson): string {
+  return kode_desa.slice(0, 4)
 }

@@ -1,11 +1,13 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { mendIndividu } from '../../records/individu/mend-individu.ts'
 import { anomaliesWork, unreferredWork } from './village-store.ts'
-import { blockedAidWork } from './blocked-work.ts'
+import { blockedAidWork, blockedBatchWork } from './blocked-work.ts'
+import { referTerhalang } from './refer-blocked.ts'
 import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
 
 export const feature: Feature<unknown, { office: PageDeps }> = {
-  work: [blockedAidWork, anomaliesWork, unreferredWork],
+  acts: [referTerhalang],
+  work: [blockedAidWork, blockedBatchWork, anomaliesWork, unreferredWork],
   menu: [
     {
       path: '/petugas/perbaiki',

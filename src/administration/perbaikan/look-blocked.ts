@@ -3,9 +3,9 @@ import { say } from '../../platform/lib/language.ts'
 import { dateOf, lastOf } from '../../core/periode/wib.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import { INBOX, withQuery } from '../../core/perkara/queue/queue-address.ts'
-import { isLate, readWork } from '../../core/work/read-work.ts'
+import { byDue, isLate, readWork } from '../../core/work/read-work.ts'
 import { openNames } from '../../intake/impor/mend/tell-ralat.ts'
-import { blockedAidWork } from './blocked-work.ts'
+import { blockedAidWork, blockedBatchWork } from './blocked-work.ts'
 import { BOARD, PAGE } from './board-store.ts'
 
 export interface Blocked {
@@ -16,16 +16,21 @@ export interface Blocked {
 
 /** The most urgent faults that hold something up, if they are this officer's. Each name that is shown is logged. */
 export async function lookBlocked(act: Act): Promise<Blocked | null> {
-  const [open] = await readWork(act, [blockedAidWork], 'owner')
-  if (!open) return null
-  const { items } = open
+  const open = await readWork(act, [blockedAidWork, blockedBatchWork], 'owner')
+  const items = open.flatMap((one) => one.items).toSorted(byDue)
+  if (items.length === 0) return null
   const shown = items.slice(0, PAGE)
   const names = await openNames(
     act,
     shown.flatMap((one) => one.individu_id ?? []),
   )
-  const rows = shown.map(({ individu_id, due, href = BOARD }): Cell[] => [
-    { text: names.get(individu_id ?? '')?.nama_lengkap ?? say('orang.dilindungi'), href },
+  const rows = shown.map(({ individu_id, jumlah, due, href = BOARD }): Cell[] => [
+    {
+      text: jumlah
+        ? say('terhalang.jumlah', { jumlah })
+        : (names.get(individu_id ?? '')?.nama_lengkap ?? say('orang.dilindungi')),
+      href,
+    },
     due ? dateOf(lastOf(due)) : '',
   ])
   const next = { href: withQuery(INBOX, { golongan: blockedAidWork.cost.kind }), text: say('kotak_tugas') }

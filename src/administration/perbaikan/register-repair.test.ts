@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
 import { after, beforeEach, test } from 'node:test'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { fillForm } from '../../../test/support/acts/forms.ts'
@@ -12,9 +13,14 @@ import { confirmNotes } from '../../../test/support/aid/catatan-bantuan.ts'
 import { NOVEMBER } from '../../../test/support/aid/kelayakan.ts'
 import { playMonth } from '../../../test/support/aid/ministry.ts'
 import { readItems } from '../../core/work/read-work.ts'
-import type { Work, WorkItem } from '../../core/work/work.ts'
+import { dueAfter, type Work, type WorkItem } from '../../core/work/work.ts'
+import { DECLARED } from '../../main/assembly/features.ts'
+import { readMatters } from '../tugas/matters.ts'
 import { visitsWork } from '../../records/individu/ranking/look-due.ts'
-import { blockedAidWork } from './blocked-work.ts'
+import { fieldsOf } from '../../../test/support/files/impor.ts'
+import { createBlocked } from '../../../test/support/records/blocked.ts'
+import { createPasangan, judge, triageAll } from '../../../test/support/records/pasangan.ts'
+import { blockedAidWork, blockedBatchWork } from './blocked-work.ts'
 import { anomaliesWork, unreferredWork } from './village-store.ts'
 
 const testDb = await createTestDatabase()
@@ -31,7 +37,7 @@ const SAID = { sumber: 'desa', tanggal_sumber: '2026-11-10' }
 const read = async (text: string, ...values: unknown[]) => (await testDb.owner.query(text, values)).rows
 const idOf = async (nama: string): Promise<string> =>
   (await read('select individu_id from individu where nama_lengkap = $1', nama))[0]?.individu_id
-const itemsOf = (nama: 'rina' | 'budi' | 'asep', work: Work): Promise<WorkItem[]> =>
+const itemsOf = (nama: 'rina' | 'budi' | 'sri' | 'asep', work: Work): Promise<WorkItem[]> =>
   act(regency, nama, (own) => readItems(own, work))
 const countByVillage = async (nama: 'rina' | 'budi', work = unreferredWork): Promise<unknown[]> =>
   (await itemsOf(nama, work)).map(({ jumlah }) => jumlah)
@@ -177,6 +183,56 @@ test('a payee whose NIK is cut short is a task, although her child has one', asy
   )
 })
 
+test('blocked payees are one decision, which refers only those whom its page has named', async () => {
+  const aided = { pkh: 'YA' }
+  await store([
+    { ...aided, no_kk: '3201010101100041', nama_lengkap: 'Agustina Dogopia' },
+    { ...aided, no_kk: '3201010101100042', nama_lengkap: 'Bertha Kayame', nik: '32010143' },
+    { ...aided, no_kk: '3201010101100043', nama_lengkap: 'Dorkas Tebai' },
+    { ...aided, no_kk: '3201010101100044', nama_lengkap: 'Hana Yeimo', kode_desa: DESA_LAIN },
+    { no_kk: '3201010101100045', nama_lengkap: 'Rut Nawipa' },
+  ])
+  await confirmNotes(regency)
+  const individu_id = await idOf('Dorkas Tebai')
+  await act(regency, 'budi', (a) => sealIndividu(a, { ...SAID, individu_id }))
+  const [{ href = '', jumlah = 0 } = assert.fail(), ...others] = await itemsOf('budi', blockedBatchWork)
+  const page = await open('budi', href)
+  assert.deepEqual(
+    [page.match(/Agustina|Bertha|Dorkas|Hana |Rut /g), others],
+    [['Agustina', 'Bertha', 'Hana '], []],
+  )
+  assert.ok((await open('budi', BOARD)).includes(href))
+  const send = (fields: object) => clientOf(app)('budi', 'POST', '/api/v1/anomali/referTerhalang', fields)
+  const sent = { ...(await createBlocked(regency, 'Menyusul')), peristiwa_id: randomUUID() }
+  assert.match(
+    (await send({ ...sent, daftar_rujukan: fieldsOf(page)['daftar_rujukan'] })).body,
+    /daftar_berubah/,
+  )
+  assert.match((await send({ ...sent, kode_kabkota: '3202' })).body, /di_luar_wilayah/)
+  const alone = await itemsOf('budi', blockedAidWork)
+  const before = (await read('select from rujukan')).length
+  for (const answer of [await send(sent), await send(sent)])
+    assert.equal(answer.json().hasil.dirujuk, jumlah + 2)
+  assert.equal((await read('select from rujukan')).length, before + jumlah + 2)
+  assert.deepEqual(
+    [await itemsOf('budi', blockedBatchWork), await itemsOf('budi', blockedAidWork)],
+    [[], alone],
+  )
+  const hasReferral = async (nama: 'rina' | 'budi'): Promise<boolean> =>
+    (await act(regency, nama, (own) => readMatters(own, DECLARED))).some(
+      ({ name }) => name === 'rujukan.dibuka',
+    )
+  assert.deepEqual(
+    [await hasReferral('rina'), await hasReferral('budi')],
+    [true, false],
+    'the village’s turn',
+  )
+  const today = await act(regency, 'budi', ({ now }) => Promise.resolve(now))
+  await testDb.setJam(dueAfter(today, 20).toISOString())
+  assert.ok(await hasReferral('budi'), 'until it is late')
+  await testDb.setJam(today.toISOString())
+})
+
 test('a family for whose NIK a decided list waits is a task, and one that would not qualify is not', async () => {
   await runWithout(regency, [])
   const rows = [
@@ -184,10 +240,31 @@ test('a family for whose NIK a decided list waits is a task, and one that would 
     { no_kk: '3201010101100032', nama_lengkap: 'Selfina Pigome', desil: '9' },
   ]
   await store(rows, { terdaftar_sejak: '2026-09' })
+  await store([{ no_kk: '3201010101100033', nama_lengkap: 'Mama Paniai', nik: '3201014207800033' }])
   await playMonth(regency, NOVEMBER)
   const blocked = (await itemsOf('budi', blockedAidWork)).map((one) => one.individu_id)
   assert.deepEqual(
     [blocked.includes(await idOf('Marta Gobai')), blocked.includes(await idOf('Selfina Pigome'))],
     [true, false],
   )
+
+  // her NIK may be on another record, and could then not be entered
+  const marta = await idOf('Marta Gobai')
+  const pasangan_id = await createPasangan(regency, marta, await idOf('Mama Paniai'))
+  await triageAll(regency)
+  const findStep = async (nama: 'budi' | 'sri'): Promise<string | undefined> =>
+    (await itemsOf(nama, blockedAidWork)).find((one) => one.individu_id === marta)?.href
+  const pair = `/petugas/telaah/${pasangan_id}`
+  assert.deepEqual(
+    [await read('select pilahan from pasangan'), await findStep('budi')],
+    [[{ pilahan: 'bantuan' }], undefined],
+    'the pair is the task',
+  )
+  // as it is sorted while she receives nothing
+  await read(`update pasangan set pilahan = 'luang'`)
+  assert.equal(await findStep('budi'), pair)
+  await judge(regency, 'budi', pasangan_id, 'sama')
+  assert.deepEqual([await findStep('budi'), await findStep('sri')], [undefined, pair])
+  await judge(regency, 'sri', pasangan_id, 'beda')
+  assert.match((await findStep('budi')) ?? '', /openRujukan/)
 })

@@ -20,7 +20,7 @@ export const ACT_ORDER: readonly string[] = [
   'assignFamilies', 'recordKunjungan', 'recordMedan',
   'tellKematian', 'sealIndividu', 'unsealIndividu', 'openDarurat',
   'createKelompok', 'enterKelompok', 'listAnggota', 'proposeAnggota', 'leaveKelompok',
-  'referDesa', 'takeDaftarPadan', 'recordBerkasPadan',
+  'referDesa', 'referTerhalang', 'takeDaftarPadan', 'recordBerkasPadan',
   'judgePasangan', 'judgePasanganPasti', 'unmergeIndividu', 'tellLintas',
   'extendWindow', 'recordWindowDecree',
   'recordMusyawarah', 'allowMusyawarah', 'recordIzinMusyawarah', 'assignVisits', 'recordBeritaAcara',

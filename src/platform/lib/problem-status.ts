@@ -147,6 +147,7 @@ export const STATUS = {
   'usulan.keluarga_ditolak': 422,
   'usulan.kunjungan_kurang': 422,
   'pelayanan.tanpa_lembar': 409,
+  'rujukan.daftar_berubah': 409,
   'rujukan.sudah_ada': 409,
   'rujukan.nik_ada': 409,
   'musyawarah.tanpa_kuorum': 409,

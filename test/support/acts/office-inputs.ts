@@ -16,6 +16,7 @@ import type { Step } from '../../../src/core/perkara/steps.ts'
 import { createCase, meeting, sendOffice } from '../cases.ts'
 import { beginCase } from './first-case.ts'
 import { digestOf, readCertain } from '../../../src/records/ganda/triage/certain-batch.ts'
+import { createBlocked } from '../records/blocked.ts'
 import { initialDifference } from '../records/differences.ts'
 import { createCertain, mergePasangan, triageAll } from '../records/pasangan.ts'
 import { askAgain, createInsured } from '../aid/pbi.ts'
@@ -113,6 +114,7 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   startPerubahan: async ({ regency, periode }) => ({
     individu_id: (await createCitizen(regency, `Salah catat ${periode}`)).individu_id,
   }),
+  referTerhalang: ({ regency, periode }) => createBlocked(regency, `Terhalang ${periode}`),
   async mendIndividu({ regency, periode }) {
     const { warga } = await createCase(regency, `Beda ${periode}`, 'perlu_perbaikan')
     return { individu_id: warga.individu_id, nama_lengkap: 'Bu Sariyem' }

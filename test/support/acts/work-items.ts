@@ -257,6 +257,7 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
       [individu_id, DESA],
     )
   },
+  terhalang_rujuk: before('referTerhalang'),
   bukaan: before('checkBukaan'),
   temuan_bukaan: before('closeTemuanBukaan'),
   permintaan: before('refusePermintaan'),

@@ -3,6 +3,20 @@ import { BUKTI } from '../years/life-events.ts'
 import { HOME } from '../years/story.ts'
 import { getRow, type Handler, linkedId } from './world.ts'
 
+const judgePair: Handler = async (world, nama, matter) => {
+  const pasangan_id = linkedId(matter)
+  const { pair } = await getRow<{ pair: string[] }>(
+    world,
+    'select array[individu_id, individu_id_lain] as pair from pasangan where pasangan_id = $1',
+    pasangan_id,
+  )
+  const [one, other] = pair.map((id) => world.residents.get(id)?.nik ?? id)
+  await world.office.post(nama, 'pasangan/judgePasangan', {
+    pasangan_id,
+    putusan: one === other ? 'sama' : 'beda',
+  })
+}
+
 /** What an import leaves behind. */
 export const FILE_HANDLERS: Readonly<Record<string, Handler>> = {
   async impor_dibaca(world, nama) {
@@ -24,27 +38,31 @@ export const FILE_HANDLERS: Readonly<Record<string, Handler>> = {
       bukti: BUKTI,
     })
   },
-  terhalang: ({ office, residents }, nama, { individu_id }) =>
-    office.post(nama, 'individu/correctIndividu', {
-      individu_id,
-      nik: residents.get(individu_id ?? '')?.nik,
+  terhalang(world, nama, matter) {
+    if (matter.href.startsWith('/petugas/telaah/')) return judgePair(world, nama, matter)
+    return world.office.post(nama, 'individu/correctIndividu', {
+      individu_id: matter.individu_id,
+      nik: world.residents.get(matter.individu_id ?? '')?.nik,
       menurut: 'dokumen',
-      mulai: office.today,
+      mulai: world.office.today,
       bukti: BUKTI,
-    }),
-  async telaah(world, nama, matter) {
-    const pasangan_id = linkedId(matter)
-    const { pair } = await getRow<{ pair: string[] }>(
-      world,
-      'select array[individu_id, individu_id_lain] as pair from pasangan where pasangan_id = $1',
-      pasangan_id,
-    )
-    const [one, other] = pair.map((id) => world.residents.get(id)?.nik ?? id)
-    await world.office.post(nama, 'pasangan/judgePasangan', {
-      pasangan_id,
-      putusan: one === other ? 'sama' : 'beda',
     })
   },
+  async terhalang_rujuk({ office }, nama, { href }) {
+    const { daftar_rujukan } = fieldsOf(await office.get(nama, href))
+    await office.post(nama, 'anomali/referTerhalang', { kode_kabkota: HOME, daftar_rujukan })
+  },
+  async 'rujukan.dibuka'(world, nama, { perkara }) {
+    const { individu_id } = await getRow<{ individu_id: string }>(
+      world,
+      'select individu_id from perkara where perkara_id = $1',
+      perkara?.perkara_id,
+    )
+    await world.office.post(nama, `perkara/${perkara?.perkara_id}/finishRujukan`, {
+      nik: world.residents.get(individu_id)?.nik,
+    })
+  },
+  telaah: judgePair,
   async telaah_pasti({ office }, nama, { href }) {
     const { daftar_pasangan } = fieldsOf(await office.get(nama, href))
     await office.post(nama, 'pasangan/judgePasanganPasti', { kode_kabkota: HOME, daftar_pasangan })

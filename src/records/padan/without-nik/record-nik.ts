@@ -24,6 +24,9 @@ interface WithNik {
 export const finishRujukan = defineAct(rujukan, 'finishRujukan', {
   correction: { by: 'correctIndividu' },
   ke: { selesai: {} },
+  // the registry has no answer to record while the village still has the papers, so the office sees it once it is late
+  noTask: () =>
+    sql`(peran_sesi() = 'verifikator' and p.status = 'dibuka' and p.jalur = 'umum' and p.tenggat > jam())`,
   fields: { nik: Nik },
   write: (act, cases) => passOn(act, cases, continueUsulan),
 })

@@ -29,21 +29,31 @@ export const referDesa = defineOfficeAct('anomali', 'referDesa', {
     requireTugas(act, kode_desa)
     // asked twice, because another officer may have taken up the village while this one waited for the lock
     await lockIndividuBulk(act, await findUnreferred(act, kode_desa))
-    const steps = (await findUnreferred(act, kode_desa)).map((individu_id) => {
-      const perkara_id = uuidFrom(peristiwa_id, individu_id)
-      return { perkara_id, peristiwa_id: perkara_id, ke: 'dibuka' as const, individu_id }
-    })
-    await openRujukan.take(act, steps)
-    const isi = { kode_desa, dirujuk: steps.length }
-    await recordAudit(act, {
-      jenis: 'rujukan.refer_desa',
-      kode_kabkota: kode_desa.slice(0, 4),
-      subject_id: null,
-      isi,
-    })
+    await referPeople(act, peristiwa_id, kode_desa, await findUnreferred(act, kode_desa))
     return { dirujuk: await countOpened(act, peristiwa_id, kode_desa) }
   },
 })
+
+/** Opens the referrals of one decision about a village. */
+export async function referPeople(
+  act: Act,
+  peristiwa_id: string,
+  kode_desa: string,
+  ids: readonly string[],
+): Promise<void> {
+  const steps = ids.map((individu_id) => {
+    const perkara_id = uuidFrom(peristiwa_id, individu_id)
+    return { perkara_id, peristiwa_id: perkara_id, ke: 'dibuka' as const, individu_id }
+  })
+  await openRujukan.take(act, steps)
+  const isi = { kode_desa, dirujuk: steps.length }
+  await recordAudit(act, {
+    jenis: 'rujukan.refer_desa',
+    kode_kabkota: kode_desa.slice(0, 4),
+    subject_id: null,
+    isi,
+  })
+}
 
 async function findUnreferred({ tx }: Act, kode_desa: string): Promise<string[]> {
   const { rows } = await sql<{ individu_id: string }>`select i.individu_id from individu i
@@ -54,14 +64,13 @@ async function findUnreferred({ tx }: Act, kode_desa: string): Promise<string[]>
 }
 
 /** By their ids, so that a form that is sent twice says the same number. */
-async function countOpened({ tx }: Act, peristiwa_id: string, kode_desa: string): Promise<number> {
+export async function countOpened({ tx }: Act, peristiwa_id: string, wilayah: string): Promise<number> {
   const { rows } = await sql<{
     perkara_id: string
     individu_id: string
   }>`select perkara_id, individu_id from perkara
-    where kode_desa = ${kode_desa} and kode_kabkota = ${kode_desa.slice(0, 4)} and jenis = 'rujukan' and tenggat is not null`.execute(
-    tx,
-  )
+    where kode_desa between ${wilayah.padEnd(10, '0')} and ${wilayah.padEnd(10, '9')}
+      and kode_kabkota = ${wilayah.slice(0, 4)} and jenis = 'rujukan' and tenggat is not null`.execute(tx)
   return rows.filter(({ perkara_id, individu_id }) => perkara_id === uuidFrom(peristiwa_id, individu_id))
     .length
 }
