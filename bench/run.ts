@@ -28,6 +28,7 @@ const BENCHES: Readonly<Record<string, () => Promise<{ bench: Bench }>>> = {
   halaman: () => import('./halaman.ts'),
   'tugas-mandiri': () => loadYear(false),
   'tugas-kementerian': () => loadYear(true),
+  'tugas-impor': async () => ({ bench: (await import('./tugas.ts')).measureImports }),
   keluarga: () => import('./keluarga.ts'),
   klaster: () => import('./klaster.ts'),
   cari: () => import('./cari.ts'),

@@ -1,24 +1,27 @@
 import { sum } from '../src/platform/lib/sum.ts'
-import { playWorkload, type Workload } from '../test/support/workload/play-workload.ts'
-import { computeFigures, formatMonth, formatWorkload } from '../test/support/workload/report.ts'
+import { type Plan, playImports, playWorkload } from '../test/support/workload/play-workload.ts'
+import {
+  computeFigures,
+  countRaised,
+  formatImports,
+  formatMonth,
+  formatWorkload,
+} from '../test/support/workload/report.ts'
 import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const MONTHS = 12
 
 /** An office's work in a simulated year. `families` are played, and the results are per 1,000 of a median regency. */
 export async function measureYear(hasMinistry: boolean, families = 2000): Promise<BenchRow[]> {
-  const workload = await playYear(hasMinistry, families)
+  const workload = await runPlan(playWorkload, hasMinistry, families)
   console.log(`${formatWorkload(workload)}\n`)
-  const { deskHours, headHours, letters, items, backlog } = computeFigures(workload)
+  const { deskHours, headHours, letters, backlog } = computeFigures(workload)
   const { plants } = workload
   const reached = plants.filter(({ isReached }) => isReached).length
   const rows: BenchRow[] = [
     limitRow('Desk hours a month', deskHours, 5.5),
     limitRow('Heads’ hours a month', headHours, 0.9),
     limitRow('Office letters a month', letters, 26),
-    limitRow('Dated items after a first import', items.first, 10),
-    limitRow('Dated items from a repeated file', items.repeated, 0),
-    limitRow('Dated items from added RT/RW', items.withRtRw, 0),
     backlogRow(backlog),
     {
       nama: 'Lies that reach a second officer',
@@ -26,16 +29,40 @@ export async function measureYear(hasMinistry: boolean, families = 2000): Promis
       allowance: printTarget('all', reached === plants.length),
     },
   ]
+  return nameRows(rows, hasMinistry, families)
+}
+
+/** The three imports with which that year begins, in both ways of running. */
+export async function measureImports(families = 2000): Promise<BenchRow[]> {
+  const all: BenchRow[] = []
+  for (const hasMinistry of [false, true]) {
+    const imports = await runPlan(playImports, hasMinistry, families)
+    console.log(`${formatImports(imports)}\n`)
+    const rows = [
+      limitRow('Dated items after a first import', countRaised(imports.first), 10),
+      limitRow('Dated items from a repeated file', countRaised(imports.repeated), 0),
+      limitRow('Dated items from added RT/RW', countRaised(imports.withRtRw), 0),
+    ]
+    all.push(...nameRows(rows, hasMinistry, families))
+  }
+  return all
+}
+
+function nameRows(rows: readonly BenchRow[], hasMinistry: boolean, families: number): BenchRow[] {
   const mode = hasMinistry ? 'with the ministry' : 'on its own'
   return rows.map((row) => ({ ...row, nama: `${row.nama}, ${mode}, ${printCount(families)} played` }))
 }
 
 /** No time is measured here, so the server may keep each statement's first plan. */
-async function playYear(hasMinistry: boolean, families: number): Promise<Workload> {
+async function runPlan<T>(
+  play: (plan: Plan) => Promise<T>,
+  hasMinistry: boolean,
+  families: number,
+): Promise<T> {
   const options = process.env['PGOPTIONS'] ?? ''
   process.env['PGOPTIONS'] = `${options} -c plan_cache_mode=force_generic_plan`
   try {
-    return await playWorkload({
+    return await play({
       families,
       months: MONTHS,
       seed: 1,

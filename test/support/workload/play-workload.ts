@@ -58,7 +58,27 @@ const COUNTING_JOBS = ['angka.hitung', 'indikator.hitung', 'bulan.hitung', 'bnba
 const SLOW_JOBS = ['pemadanan.ganda', 'pemadanan.lintas', 'log.bandingkan', 'penetapan.ramalan']
 
 /** Imports a register, and lets a regency's officers work for some months. */
-export async function playWorkload(plan: Plan): Promise<Workload> {
+export function playWorkload(plan: Plan): Promise<Workload> {
+  return withWorld(plan, async (world, officers) => {
+    const imports = await playFiles(world, officers)
+    await recognise(world, world.listed)
+    const firstList = await playFirstList(world, officers)
+    const months: Period[] = []
+    for (let month = 0; month < plan.months; month += 1) {
+      const played = await playMonth(world, officers, month)
+      months.push(played)
+      plan.onMonth?.(world.office.periode, played)
+    }
+    return { imports, firstList, months, plants: world.plants }
+  })
+}
+
+/** Only the imports with which that plan begins. */
+export function playImports(plan: Plan): Promise<Workload['imports']> {
+  return withWorld(plan, playFiles)
+}
+
+async function withWorld<T>(plan: Plan, play: (world: World, officers: Officers) => Promise<T>): Promise<T> {
   const office = await Office.open(plan.hasMinistry)
   try {
     if (plan.hasMinistry)
@@ -67,22 +87,7 @@ export async function playWorkload(plan: Plan): Promise<Workload> {
         PIHAK.filter((pihak) => pihak !== 'kementerian'),
       )
     const world = createWorld(office, plan)
-    const officers = new Officers(world)
-    const imports = {
-      first: await playImport(world, officers, 14, formatRegister(world.listed)),
-      // in another order, or the program would know the file by its hash
-      repeated: await playImport(world, officers, 15, formatRegister(world.listed.toReversed())),
-      withRtRw: await playImport(world, officers, 16, formatRegister(world.listed, true)),
-    }
-    await recognise(world, world.listed)
-    const firstList = await playFirstList(world, officers)
-    const months: Period[] = []
-    for (let month = 0; month < plan.months; month += 1) {
-      const played = await playMonth(world, officers, month)
-      months.push(played)
-      plan.onMonth?.(office.periode, played)
-    }
-    return { imports, firstList, months, plants: world.plants }
+    return await play(world, new Officers(world))
   } finally {
     await office.close()
   }
@@ -103,6 +108,15 @@ function createWorld(office: Office, { families, months, seed }: Plan): World {
     residents: new Map(),
     plants: [],
     paid: new Set(),
+  }
+}
+
+async function playFiles(world: World, officers: Officers): Promise<Workload['imports']> {
+  return {
+    first: await playImport(world, officers, 14, formatRegister(world.listed)),
+    // in another order, or the program would know the file by its hash
+    repeated: await playImport(world, officers, 15, formatRegister(world.listed.toReversed())),
+    withRtRw: await playImport(world, officers, 16, formatRegister(world.listed, true)),
   }
 }
 

@@ -32,7 +32,7 @@ function selectDesk(entries: readonly Entry[]): Entry[] {
 }
 
 /** Approving the file is part of sending it. */
-function countRaised({ arrived }: Period): number {
+export function countRaised({ arrived }: Period): number {
   return perThousand(
     arrived.filter(({ isDated, source }) => isDated && source !== 'impor_dibaca'),
     'items',
@@ -50,9 +50,7 @@ function hoursOf(entries: readonly Entry[]): number {
 /** Tables by source and role, per 1,000 families. */
 export function formatWorkload({ imports, firstList, months }: Workload): string {
   return [
-    formatEntries('First import', imports.first.arrived),
-    formatEntries('The same file again', imports.repeated.arrived),
-    formatEntries('The file with RT/RW', imports.withRtRw.arrived),
+    formatImports(imports),
     formatEntries('The first list and its payment', firstList.arrived),
     formatEntries(
       'A month',
@@ -60,6 +58,14 @@ export function formatWorkload({ imports, firstList, months }: Workload): string
       months.length,
     ),
     formatEntries('Open at the end', months.at(-1)?.backlog ?? []),
+  ].join('\n\n')
+}
+
+export function formatImports(imports: Workload['imports']): string {
+  return [
+    formatEntries('First import', imports.first.arrived),
+    formatEntries('The same file again', imports.repeated.arrived),
+    formatEntries('The file with RT/RW', imports.withRtRw.arrived),
   ].join('\n\n')
 }
 
