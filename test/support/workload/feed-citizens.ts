@@ -8,7 +8,7 @@ import { countIn, drawFamily, idOf, OPERATOR, recognise, type World } from './wo
 /** In one applying family of so many, somebody needs an accommodation. */
 const ONE_NEED_IN = 6
 /** Thirty working days are never shorter. */
-const APPEAL_DAYS = 40
+const KEBERATAN_DAYS = 40
 
 export async function feedProposals(world: World, month: number): Promise<void> {
   const { office, applicants, random } = world
@@ -76,7 +76,7 @@ async function sendKeberatan(world: World): Promise<void> {
     `select p.perkara_id as akar_id from perkara p join individu i using (individu_id, kode_kabkota)
      where p.status in ('dihentikan', 'dikecualikan')
        and not exists (select from perkara k where k.jenis = 'keberatan' and k.individu_id = p.individu_id)
-       and not exists (select from kabar b where b.perkara_id = p.perkara_id and b.sampai_pada < $1::date - ${APPEAL_DAYS}
+       and not exists (select from kabar b where b.perkara_id = p.perkara_id and b.sampai_pada < $1::date - ${KEBERATAN_DAYS}
          and b.kode in ('kelayakan.dihentikan', 'kelayakan.berhenti'))
      order by p.created_at desc, i.nama_lengkap limit 1`,
     office.today,
