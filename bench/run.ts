@@ -17,6 +17,7 @@ const BENCHES: Readonly<Record<string, () => Promise<{ bench: Bench }>>> = {
   register: () => import('./register.ts'),
   jawaban: () => import('./jawaban.ts'),
   pembayaran: () => import('./pembayaran.ts'),
+  perintah: () => import('./perintah.ts'),
   log: () => import('./log.ts'),
   penetapan: () => import('./penetapan.ts'),
   bnba: () => import('./bnba.ts'),
@@ -49,7 +50,7 @@ async function loadYear(hasMinistry: boolean): Promise<{ bench: Bench }> {
 }
 
 /** These measure the other commit themselves, so it need not have them. */
-const SELF_COMPARING = new Set(['keluarga', 'memori'])
+const SELF_COMPARING = new Set(['keluarga', 'memori', 'perintah'])
 
 export const BENCH_NAMES = Object.keys(BENCHES)
 
