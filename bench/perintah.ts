@@ -6,6 +6,7 @@ import { root } from '../test/support/cluster.ts'
 import { withCommit } from './beside.ts'
 import type { Figures } from './perintah-child.ts'
 import { type BenchRow, printCount } from './row.ts'
+import { pathToFileURL } from 'node:url'
 
 const PEOPLE = 30_000
 const CHILD = join('bench', 'perintah-child.ts')
@@ -34,7 +35,8 @@ export async function bench(people = PEOPLE, _sets?: string, commit?: string | n
 }
 
 async function runChild(cwd: string, people: number): Promise<Figures> {
-  const child = spawn(process.execPath, [CHILD, String(people)], {
+  const hook = pathToFileURL(join(cwd, 'bin', 'tsx-hook.mjs')).href
+  const child = spawn(process.execPath, ['--import', hook, CHILD, String(people)], {
     cwd,
     stdio: ['ignore', 'pipe', 'inherit'],
   })

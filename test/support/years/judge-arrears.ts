@@ -81,8 +81,7 @@ function quarterOf(periode: string): string {
 /** PKH pays a quarter once and whole, from any list of it. */
 function isPaidWithQuarter({ quarters }: Story, { place, periode, rise, waitsSince }: Debt): boolean {
   if (place.program !== 'PKH' || rise) return false
-  // what the old family was paid offsets nothing of a split
-  if (waitsSince) return quarterOf(periode) === quarterOf(place.periode)
+  if (waitsSince && quarterOf(periode) === quarterOf(place.periode)) return true
   return quarters.some(
     ({ quarter, members }) =>
       quarter === quarterOf(periode) && members.some((one) => place.members.includes(one)),

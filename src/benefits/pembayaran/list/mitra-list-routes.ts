@@ -67,33 +67,18 @@ export function addMitraListRoutes(app: FastifyInstance, deps: ActDeps & { findM
     const { program, periode, wilayah = '', isi_daftar = 'semua' } = request.query
     if (!maySee(mitra, { program, kode_wilayah: wilayah })) throw new Problem('mitra.di_luar_izin')
     const { bentuk } = request.params
-    const taken = {
-      berkas_id: uuid7(new Date()),
-      program,
-      periode,
-      wilayah,
-      isi_daftar,
-      bentuk,
-      guna: 'serahkan' as const,
-    }
+    const asked = { program, periode, wilayah, isi_daftar, bentuk }
+    const taken = { berkas_id: uuid7(new Date()), ...asked, guna: 'serahkan' as const }
     const written = await run(async (act) => {
       const regencies = await findWritten(act, taken)
       if (regencies.length === 0) throw new Problem('halaman.tidak_ada')
       await noteTaken(act, taken, regencies, { pengambil_id, izin_id, mitra: nama, tujuan })
       return regencies
     })
-    const columns = listPermitted(mitra)
+    const mark = openMark(deps.keystore, pengambil_id)
+    const sending = { deps, run: seeingMovers(run), written, mark, columns: listPermitted(mitra) }
     reply.header('link', `</mitra/penerima/${taken.berkas_id}/sidik>; rel="describedby"`)
-    return sendDownload(
-      reply,
-      await listFile(taken, {
-        deps,
-        run: seeingMovers(run),
-        written,
-        mark: openMark(deps.keystore, pengambil_id),
-        columns,
-      }),
-    )
+    return sendDownload(reply, await listFile(taken, sending))
   })
   routes.get('/mitra/penerima/:berkas_id/sidik', { ...FOR_MITRA, schema: ONE }, async (request, reply) => {
     const { mitra, run } = await enter(request)

@@ -10,6 +10,7 @@ import { type Claim, settleClaims } from './claims.ts'
 import type { Priced } from './settle.ts'
 import { type StoredArrear, findArrears } from './susulan-store.ts'
 import { entryIn, markTopUps, pricePeriod } from '../../penetapan/owed/period-price.ts'
+import { withOrderedHolders } from './ordered-holders.ts'
 
 /**
  * One place in one period of its programme, in rupiah: owed + excess = paid − returned + outstanding + cancelled.
@@ -76,10 +77,14 @@ export async function findBalances(act: Act, asked: Asked): Promise<Balance[]> {
       lines.push(listLines(act, history, late, late.length > 0 ? monthsOf(late) : usual))
     }
   }
-  const claims = await settleClaims(act, [...arrears, ...lines.flat()], {
-    entries,
-    months: asked.reportsOf ?? [],
-  })
+  const claims = await settleClaims(
+    act,
+    [...arrears, ...(await withOrderedHolders(act, lines.flat(), entries))],
+    {
+      entries,
+      months: asked.reportsOf ?? [],
+    },
+  )
   const periods = Map.groupBy(
     claims,
     (one) => `${placeOf(one)} ${listPeriod(one.program, one.periode)[0] ?? one.periode}`,

@@ -40,7 +40,7 @@ function* judgePeriod(tale: Tale, period: Period, lines: readonly Line[]): Gener
   // what went out before a later fact was known is an excess, and no fault of the list
   const due = {
     least: hasAmounts ? owed.least : Math.min(owed.least, believed.least),
-    most: Math.max(owed.most, believed.most),
+    most: hasLostPlace(tale, period) ? owed.most + believed.most : Math.max(owed.most, believed.most),
   }
   if (!isWithin(paid, due)) yield `the payers paid Rp${paid} for ${formatRange(due)}`
   const booked = sumBy(lines, (line) => line.owed - line.cancelled)
@@ -66,6 +66,11 @@ function* judgePeriod(tale: Tale, period: Period, lines: readonly Line[]): Gener
   if (death && payments.some(({ payee, tanggal }) => payee === death.person && tanggal > death.tanggal))
     explained.push('meninggal')
   for (const jenis of found) if (!explained.includes(jenis)) yield `the finding ${jenis} is false`
+}
+
+/** A mistaken marriage sent her components to another family. She is still owed them, and that family's share is an excess. */
+function hasLostPlace({ truth, known }: Tale, { program, periode }: Period): boolean {
+  return program === 'PKH' && (truth.get(periode)?.length ?? 0) > (known.get(periode)?.length ?? 0)
 }
 
 function isWithin(rupiah: number, { least, most }: Range): boolean {
