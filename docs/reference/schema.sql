@@ -7590,12 +7590,16 @@ create table hak_ralat (
   gugur uuid[] not null,
   nilai_enc bytea,
   kode_kabkota text not null,
+  dilepas uuid[] default '{}'::uuid[] not null,
+  dipegang uuid[] default '{}'::uuid[] not null,
+  naik boolean default false not null,
   primary key (tempat_id, program, periode, nomor, kode_kabkota),
   check ((daftar ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$')),
   check (nomor > 0),
   check (periode ~ '^[0-9]{4}-[0-9]{2}$'),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
-  check ((sebab = any (array['terhitung', 'meninggal', 'batal', 'pulih', 'susulan'])))
+  constraint hak_ralat_sebab check ((sebab = any (array['terhitung', 'meninggal', 'batal', 'pulih', 'susulan', 'dilepas',
+      'dipegang', 'dibawa']))) not valid
 );
 create index hak_ralat_periode on hak_ralat (kode_kabkota, program, periode);
 create policy baca on hak_ralat for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));

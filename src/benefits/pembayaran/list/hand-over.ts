@@ -9,6 +9,7 @@ import { requireNoneOwedSince } from '../withhold.ts'
 import { noteOrdered, requireNotWithdrawn } from './download-store.ts'
 import { findRevived, markDeferred, markForHead, priceRepeats } from './mark-repeats.ts'
 import type { Part } from './split-list.ts'
+import { findCountedSplits } from '../recorded/counted-splits.ts'
 
 /** Orders a batch of lines before any of them leaves, and returns what differs for those that were ordered before. */
 type HandOver = (act: Act, lines: readonly ListedLine[]) => Promise<Overrides>
@@ -30,12 +31,17 @@ export async function beginHandOver(opening: Act, part: Part, { withheld }: Spli
   const absent = await findAbsent(opening, part.kode_kabkota)
   const list = { ...part, dispatch, absent, movers: await findMovers(opening, part) }
   const held = dispatch.dilindungi ? await findHeld(opening, part, '') : null
+  const counted = part.isRecorded ? await findCountedSplits(opening, part) : null
   return async (act, lines) => {
     await requireNoneOwedSince(act, part, withheld)
     await requireNotWithdrawn(act, part)
+    const emptied = lines.filter(({ keluarga_id }) => counted?.has(keluarga_id))
+    for (const line of emptied) line.rupiah = 0
     const repeats = await placeOrders(act, list, lines)
-    if (held) return markDeferred(list, lines, await markForHead(act, { ...list, held }, lines, repeats))
-    const overrides = priceRepeats(act, list, repeats)
+    const overrides = held
+      ? await markForHead(act, { ...list, held }, lines, repeats)
+      : priceRepeats(act, list, repeats)
+    for (const line of emptied) overrides.set(line, { ...overrides.get(line), jumlah_tahap: 0 })
     if (part.isi_daftar === 'perubahan' && part.periode_lalu !== null)
       for (const line of await findRevived(act, list, part.periode_lalu, lines))
         overrides.set(line, { ...overrides.get(line), isNews: true })

@@ -56,14 +56,17 @@ export async function findRevived(
   const orders = new Map(
     (await findSentOrders(act, before, lines.map(placeOf))).map((one) => [one.tempat_id, one]),
   )
-  const isOfBoth = sql`program = ${list.program} and periode in (${before.periode}, ${periodOfList(list).periode})`
+  const isOfBoth = sql`program = ${list.program} and periode in (${before.periode}, ${periodOfList(list).periode})
+    and tempat_id = any (${lines.map(placeOf)}::uuid[])`
   const corrections = [...(await findCorrections(act, list.kode_kabkota, isOfBoth)).values()]
   const corrected = new Set(
-    corrections.filter((own) => sumDeductions(act, own) > 0).map((own) => own[0]?.tempat_id),
+    corrections.filter((own) => sumDeductions(act, own) !== 0).map((own) => own[0]?.tempat_id),
   )
   return lines.filter((line) => {
     if (corrected.has(placeOf(line))) return true
     const order = orders.get(placeOf(line))
+    // the only known amount of recorded components is a split's 0
+    if (order?.nilai_enc && line.rupiah === null) return true
     return order !== undefined && compareOrder(list, line, order) !== 'copy'
   })
 }

@@ -23,6 +23,7 @@ import type { DueLine } from '../perintah/place-orders.ts'
 import { showAddress } from './shown-address.ts'
 import { keepToReach, requireRegions } from '../../../platform/db/reach.ts'
 import type { Deferred } from '../outage/deferred.ts'
+import { findFlatRises } from './flat-rises.ts'
 
 /** Which list: who gets a programme in a decided month, or by its correction, in a region. `perubahan`: only what differs from the list before. */
 export interface ListAsk {
@@ -333,11 +334,12 @@ async function priceLines(act: Act, wanted: Wanted, villages: readonly string[])
   const listed = await findListed(act, wanted, villages)
   const lines = listed.map(({ line }) => line)
   const instalmentOf = await findInstalments(act, { ...ask, ...regency }, program, lines)
+  const riseOf = await findFlatRises(act, { ...ask, ...regency }, lines)
   const share = listPeriod(ask.program, monthOf(ask.periode)).length / MONTHS_IN[perOf(program)]
   return listed.map(({ line, perubahan }) => {
     const { nilai_enc, isEnded } = line
     const full = nilai_enc ? openWorth(act, wanted, line, nilai_enc) : (program.file.jumlah?.nilai ?? null)
-    const jumlah = isEnded ? null : full
+    const jumlah = isEnded ? null : full && Math.max(full - riseOf(line), 0)
     const jumlah_tahap = jumlah === null ? null : instalmentOf(line.id, jumlah)
     const rupiah = jumlah_tahap ?? (jumlah && Math.round(jumlah * share))
     return Object.assign(line, { perubahan, jumlah, jumlah_tahap, rupiah })
@@ -363,7 +365,8 @@ async function nameLines(
     const { individu_id, keluarga_id, kode_desa, isEnded } = line
     const fakta = facts.get(individu_id)
     if (!fakta) continue
-    const withheld = split.withheld.get(line.id)
+    const isReplaced = isEnded && ask.isi_daftar === 'perubahan' && split.held.includes(line.id)
+    const withheld = isReplaced ? undefined : split.withheld.get(line.id)
     rows.set(line, {
       acuan: program.isPersonal
         ? mark.acuanOf('individu', individu_id)
@@ -425,7 +428,13 @@ async function findLines(
     actor.peran === 'mitra' && actor.desa !== ''
       ? sql`and b.kode_desa ^@ any (${actor.tugas}::text[])`
       : sql``
-  const isHeld = sql`(i.protection_level = 'tersegel' or ${id} = any (${split.held}::uuid[]))`
+  const held = sql`any (${split.held}::uuid[])`
+  // a bank that takes only changes would go on paying the member who had the place before its sealed payee
+  const mayReplace = ask.isi_daftar === 'perubahan' && split.held.length > 0
+  const isKept = mayReplace
+    ? sql`and not (k.keluarga_id = ${held} and k.individu_id <> l.individu_id)`
+    : sql``
+  const isHeld = sql`(i.protection_level = 'tersegel' or ${id} = ${held} ${mayReplace ? sql`and not p."isEnded"` : sql``})`
   const { rows } = await sql<Line>`
     select ${id} as id, p.* from (
       select k.keluarga_id, k.individu_id, k.kode_desa, k.nilai_enc, l.individu_id as individu_lalu,
@@ -434,7 +443,7 @@ async function findLines(
       union all
       select l.keluarga_id, l.individu_id, l.kode_desa, null, l.individu_id, l.kode_desa, l.nilai_enc, true, l.kode_kabkota
       from (${placesOf(periode_lalu, here)}) l
-      where not exists (select k.keluarga_id from (${placesOf(ask.periode, permitted)}) k where ${isSame('k', 'l')})) p
+      where not exists (select k.keluarga_id from (${placesOf(ask.periode, permitted)}) k where ${isSame('k', 'l')} ${isKept})) p
     where (select ${ask.isi_daftar === 'dilindungi' ? isHeld : sql`not ${isHeld}`} from individu i
       where i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota and i.kode_kabkota = ${kode_kabkota})`.execute(
     tx,

@@ -18,6 +18,7 @@ import type { Written } from './write-line.ts'
 import { correctLedger } from '../../penetapan/ralat/correct-ledger.ts'
 import { followComplaints } from './follow-complaints.ts'
 import { reopensPeriod } from './line.ts'
+import { adoptDownloads } from '../perintah/adopt-downloads.ts'
 
 const Region = Type.Object({ kode_kabkota: Type.String() })
 /** Up to so many families or entries, an act waits for the count. */
@@ -38,6 +39,7 @@ export interface Counted {
 
 /** Job pembayaran.rekonsiliasi, for one regency or for all. */
 export async function runRecount(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
+  await adoptDownloads(deps)
   for (const { kode_kabkota } of Value.Check(Region, isi)
     ? [isi]
     : await runAct(deps, sistem, listRegencies)) {

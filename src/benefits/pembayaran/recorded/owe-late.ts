@@ -18,6 +18,8 @@ import { SERVED } from '../../program/load-programs.ts'
 import { isCutOff } from '../../../platform/db/reach.ts'
 import type { Deferred } from '../outage/deferred.ts'
 import { hasCutOffFormer } from '../outage/defer-recorded.ts'
+import { oweStayers } from '../../penetapan/owed/owe-stayers.ts'
+import { findOrders } from '../../../core/kepesertaan/perintah/order-store.ts'
 
 /** A place that has started since the last list of an earlier month went out. */
 interface Late extends Entry {
@@ -54,7 +56,12 @@ export async function oweLate(
     const here = late.filter(({ kode_desa }) =>
       downloads.some(({ wilayah }) => kode_desa.startsWith(wilayah)),
     )
-    const due = await findDue(act, list, here, round.tanda)
+    const found = await findDue(act, list, here, round.tanda)
+    const splits = await oweStayers(
+      act,
+      found.filter(({ isSplit }) => isSplit),
+    )
+    const due = [...found.filter(({ isSplit }) => !isSplit), ...splits]
     if (due.length > 0) await oweArrears(act, await withoutPaid(act, list, due))
   }
 }
@@ -171,6 +178,9 @@ async function withoutPaid(act: Act, list: Cut, due: readonly Due[]): Promise<Ow
     for (const id of await findFormerGoneOut(act, { ...list, periode: other }, elsewhere)) paid.add(id)
   const holders = [...ids.map((id) => ({ id, kode_kabkota })), ...elsewhere]
   for (const id of await findReported(act, list, holders)) paid.add(id)
+  // a sealed payee brings her order to her new place
+  const splits = due.flatMap(({ tempat_id, isSplit }) => (isSplit ? tempat_id : []))
+  for (const { tempat_id } of await findOrders(act, list, splits)) paid.add(tempat_id)
   return due.filter(({ keluarga_id }) => !relatedTo(keluarga_id).some(({ id }) => paid.has(id)))
 }
 

@@ -68,14 +68,14 @@ export async function findFixed(act: Act, list: Cut, holders: readonly string[])
   return new Set([...fixed, ...heads]).intersection(new Set(holders))
 }
 
-/** The holders who get this month as an arrear, and so on none of its lists. */
+/** The holders who get this month as an arrear, or whose month `oweStayers` has passed on, and so on none of its lists. */
 export async function findOwedLate(
   { tx }: Act,
   { kode_kabkota, program, periode }: Cut,
 ): Promise<Set<string>> {
   const { rows } = await sql<Pick<Entry, 'keluarga_id'>>`
-    select keluarga_id from susulan
+    select case when sebab = 'disetujui' then dasar_id else keluarga_id end as keluarga_id from susulan
     where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode}
-      and sebab in ('hidup', 'dikabulkan', 'tertunda', 'pindah', 'dibawa')`.execute(tx)
+      and sebab in ('hidup', 'dikabulkan', 'tertunda', 'pindah', 'dibawa', 'disetujui')`.execute(tx)
   return new Set(rows.map(({ keluarga_id }) => keluarga_id))
 }

@@ -134,7 +134,9 @@ for (const [way, isAlone] of [
       putusan_susulan: 'terutang',
     })
     await post('budi', 'penerima/decideSusulan', { peristiwa_id })
-    assert.deepEqual([await read('susulan'), await read('susulan_dilindungi')], [[], ['Dewi 200000']])
+    // a decided list gives a split no month that was decided before it
+    const stayed = isAlone ? ['Eko 200000'] : []
+    assert.deepEqual([await read('susulan'), await read('susulan_dilindungi')], [stayed, ['Dewi 200000']])
   })
 
 test('a quarter that was ordered in her name is not his on a later list', async (t) => {
@@ -172,6 +174,7 @@ test('where he has become the payee, she is paid from the first month without an
   assert.deepEqual(await read('dilindungi'), ['Dewi'])
   for (const question of [MONEY, PARTING]) assert.match(await readQuestions(), question)
   await begin('2026-12')
+  assert.deepEqual(await read('perubahan', 'perubahan'), ['Eko berakhir'])
   assert.deepEqual([await read('semua'), await read('dilindungi')], [[], ['Dewi 200000']])
   assert.deepEqual(await read('dilindungi', 'cara_terima'), ['Dewi sendiri'])
 })

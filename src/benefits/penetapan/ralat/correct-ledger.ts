@@ -9,8 +9,8 @@ import {
   selectStanding,
 } from '../../../core/kepesertaan/hak/corrections.ts'
 import { IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
-import { findOrders } from '../../../core/kepesertaan/perintah/order-store.ts'
-import { addPeriode, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
+import { findOrders, type OrderPeriod } from '../../../core/kepesertaan/perintah/order-store.ts'
+import { addPeriode, isCorrection, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
 import { FOR_PEOPLE } from '../../program/load-programs.ts'
 import { countMembers } from './count-members.ts'
 import { findDoubted, type Hindsight } from './find-doubted.ts'
@@ -18,6 +18,10 @@ import { type DiedBefore, findExtinct, findLateDeaths, findUndoings, readDiedBef
 import type { DatedRound, Ledger, PlacePeriod } from './place-period.ts'
 import { recordCorrection } from './record-correction.ts'
 import { hasComponents } from '../owed/period-price.ts'
+import { addParted } from './find-parted.ts'
+import { oweFlatRise } from './owe-flat-rise.ts'
+import { priceArrivals } from './price-arrivals.ts'
+import { hasOutage } from '../../../platform/db/outage.ts'
 
 /** Older news has been examined on many nights. It corrects periods of any age. */
 const NEWS_MONTHS = 3
@@ -46,17 +50,26 @@ export async function correctLedger(act: Act, kode_kabkota: string, only?: strin
     ...[...bereaved.values()].flat().flatMap(({ meninggal }) => meninggal),
   ])
   const hindsight = { deaths, bereaved, diedBefore, undoings: await findUndoings(act, kode_kabkota, since) }
-  const dated = rows.map((round) => ({ ...round, isNew: round.isNew && hasComponents(round.program) }))
+  const dated = rows.map((round) => ({
+    ...round,
+    isNew: round.isNew && (hasComponents(round.program) || isCorrection(round.periode)),
+  }))
   for (const [program, rounds] of Map.groupBy(dated, (one) => one.program)) {
     const examined = rounds.flatMap(({ isNew, urutan }) => (isNew ? { kode_kabkota, program, urutan } : []))
-    await insertRows(act.tx, 'putaran_diperiksa', examined, sql`do nothing`)
-    await correctProgram(act, { kode_kabkota, program, rounds }, hindsight)
+    // arrivals are priced once their old regency answers again
+    if (!hasOutage(act.tx)) await insertRows(act.tx, 'putaran_diperiksa', examined, sql`do nothing`)
+    const ledger = { kode_kabkota, program, rounds }
+    await correctProgram(act, ledger, hindsight)
+    for (const { isNew, periode } of rounds)
+      if (isNew && !hasComponents(program)) await oweFlatRise(act, ledger, periode)
   }
 }
 
 async function correctProgram(act: Act, ledger: Ledger, hindsight: Hindsight): Promise<void> {
-  const { kode_kabkota, program } = ledger
-  const doubted = await findDoubted(act, ledger, hindsight)
+  const { kode_kabkota, program, rounds } = ledger
+  const countsMembers = hasComponents(program) && !FOR_PEOPLE.includes(program)
+  const found = await findDoubted(act, ledger, hindsight)
+  const doubted = countsMembers ? await addParted(act, ledger, found) : found
   const stored = await findCorrectionsOf(
     act,
     doubted.map(({ entry }) => entry),
@@ -71,24 +84,48 @@ async function correctProgram(act: Act, ledger: Ledger, hindsight: Hindsight): P
     kode_kabkota,
     open.filter(({ meninggal }) => meninggal.length > 0),
   )
-  const countsMembers = hasComponents(program) && !FOR_PEOPLE.includes(program)
+  // only a new round asks, so two regencies cannot ask each other for ever
+  const correctOther = async (other: string): Promise<void> => {
+    if (rounds.some(({ isNew }) => isNew)) await correctLedger(act, other, program)
+  }
   for (const places of Map.groupBy(open, ({ periode, daftar }) => `${periode} ${daftar}`).values()) {
-    const priced = places.filter((place) => countsMembers && place.entry.nilai_enc && !extinct.has(place))
-    const counted = await countMembers(act, ledger, priced)
+    const priced = places.filter(
+      (place) => hasComponents(program) && place.entry.nilai_enc && !extinct.has(place),
+    )
     const period = { kode_kabkota, program, periode: places[0]?.periode ?? '' }
+    const counted = countsMembers
+      ? await countMembers(act, ledger, priced, await findParted(act, period, open))
+      : null
     const ids = places.flatMap(({ entry }) => (entry.nilai_enc ? entry.tempat_id : []))
     const orders = new Map((await findOrders(act, period, ids)).map((one) => [one.tempat_id, one]))
+    const brought = await priceArrivals(act, priced, orders, correctOther)
     for (const place of places) {
-      const { terhitung = [], gugur = [], deduction = 0 } = counted.get(place) ?? {}
+      if (brought.get(place) === null) continue
+      const { terhitung = [], gugur = [], deduction = 0 } = counted?.get(place) ?? {}
       const dead = extinct.get(place)
       await recordCorrection(act, {
         place: { ...place, terhitung, gugur, meninggal: unite(place.meninggal, dead) },
-        deduction: dead ? Infinity : deduction,
+        deduction: dead || place.isVoid ? Infinity : (brought.get(place) ?? deduction),
+        isBrought: brought.has(place),
         earlier: earlierOf(place),
         order: orders.get(place.tempat_id),
       })
     }
   }
+}
+
+/** The places of a period that members have left: as stored, and as just found. */
+async function findParted(
+  act: Act,
+  { kode_kabkota, program, periode }: OrderPeriod,
+  open: readonly PlacePeriod[],
+): Promise<(Correction | PlacePeriod)[]> {
+  const isParted = sql`program = ${program} and periode = ${periode} and (dilepas <> '{}' or dipegang <> '{}')`
+  const stored = [...(await findCorrections(act, kode_kabkota, isParted)).values()].flat()
+  return [
+    ...stored,
+    ...open.filter((one) => one.periode === periode && one.dilepas.length + one.dipegang.length > 0),
+  ]
 }
 
 /** With the members whom earlier corrections name, as far as that still holds. */
@@ -97,14 +134,21 @@ function addStored(place: PlacePeriod, earlier: readonly Correction[], diedBefor
   const dead = earlier
     .flatMap(({ meninggal }) => meninggal)
     .filter((id) => diedBefore(id, place.month) ?? standing?.meninggal.includes(id))
-  return { ...place, meninggal: unite(place.meninggal, dead), batal: unite(place.batal, standing?.batal) }
+  return {
+    ...place,
+    meninggal: unite(place.meninggal, dead),
+    batal: unite(place.batal, standing?.batal),
+    dilepas: unite(place.dilepas, standing?.dilepas),
+    dipegang: unite(place.dipegang, standing?.dipegang),
+    isVoid: place.isVoid || earlier.some(({ sebab, nilai_enc }) => sebab === 'batal' && nilai_enc === null),
+  }
 }
 
 function hasNews({ rounds }: Ledger, place: PlacePeriod, standing: Correction | undefined): boolean {
   const isRepriced = standing
     ? standing.daftar !== place.daftar
     : rounds.some(({ isNew, periode }) => isNew && periode === place.daftar)
-  const causes = ['meninggal', 'batal'] as const
+  const causes = ['meninggal', 'batal', 'dilepas', 'dipegang'] as const
   return isRepriced || causes.some((one) => place[one].join() !== (standing?.[one].join() ?? ''))
 }
 

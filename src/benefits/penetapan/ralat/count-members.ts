@@ -3,25 +3,13 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
 import { isCorrection, monthOf } from '../../../core/periode/wib.ts'
-import { readSavedMembers, type SavedMembers } from '../facts/saved-members.ts'
-import { findEndedComponents } from '../nilai/ended-components.ts'
-import { type MemberRow, priceMembers, readShift } from '../nilai/members.ts'
-import { findHistories, findTopUps, isFirstMonth } from '../owed/period-price.ts'
-import { type Ledger, openPeriod, type PlacePeriod } from './place-period.ts'
+import { type MemberRow, readShift } from '../nilai/members.ts'
+import { findTopUps, isFirstMonth } from '../owed/period-price.ts'
+import type { Ledger, PlacePeriod } from './place-period.ts'
+import { findFormers, type Former, type Listed, readListed } from './read-listed.ts'
 
-type Price = (members: readonly MemberRow[]) => number
-
-/** Some families of a list, and what that list gave for members. */
-interface Listed extends SavedMembers {
-  price: Price
-}
-
-/** A place whose period an earlier list has priced, with its members then. */
-interface Earlier {
-  tempat_id: string
-  members: readonly MemberRow[]
-  price: Price
-}
+/** A place of the same period that members have left. */
+type Parted = Pick<PlacePeriod, 'tempat_id' | 'dilepas' | 'dipegang'>
 
 /** `deduction`: rupiah off the yearly rate. */
 export interface Counted {
@@ -35,29 +23,32 @@ export async function countMembers(
   act: Act,
   ledger: Ledger,
   places: readonly PlacePeriod[],
+  parted: readonly Parted[],
 ): Promise<Map<PlacePeriod, Counted>> {
   const counted = new Map<PlacePeriod, Counted>()
   const [first] = places
-  const families = places.map(({ entry }) => entry.keluarga_id)
+  const families = places.flatMap(({ entry, dipegang }) => [entry.keluarga_id, ...dipegang])
   const list = first && (await readListed(act, ledger, first.daftar, families))
   if (!list) return counted
-  const earlier = await findEarlier(act, ledger, first, list)
+  const earlier = await findEarlier(act, ledger, first, { list, parted })
   const arrived = await findArrived(act, ledger, first)
-  const listed = new Set([...list.families.values()].flat().map(({ individu_id }) => individu_id))
+  const listed = new Map([...list.families.values()].flat().map((one) => [one.individu_id, one]))
+  const keepers = new Map(parted.flatMap(({ tempat_id, dipegang }) => dipegang.map((id) => [id, tempat_id])))
   for (const place of places) {
-    const all = list.families.get(place.entry.keluarga_id)
-    if (!all) continue
-    const gone = [...place.meninggal, ...place.batal]
+    const own = list.families.get(place.entry.keluarga_id)
+    if (!own) continue
+    const all = [...new Set([...own, ...place.dipegang.flatMap((id) => listed.get(id) ?? [])])]
+    const isPaidWhole = ({ individu_id }: MemberRow): boolean =>
+      arrived.has(individu_id) || (keepers.get(individu_id) ?? place.tempat_id) !== place.tempat_id
+    const gone = [...place.meninggal, ...place.batal, ...place.dilepas]
     const members = all.filter(({ individu_id }) => !gone.includes(individu_id))
-    const formersOf = ({ individu_id }: MemberRow): Earlier[] =>
-      (earlier.get(individu_id) ?? []).filter(({ tempat_id }) => tempat_id !== place.tempat_id)
+    const formersOf = ({ individu_id }: MemberRow): Former[] =>
+      (earlier.get(individu_id) ?? []).filter((former) => former.place.tempat_id !== place.tempat_id)
     const mayRepeat = !place.isReturned && (await isFirstMonth(act, place.history, place.month))
-    const repeated = mayRepeat
-      ? members.filter((one) => arrived.has(one.individu_id) || formersOf(one)[0])
-      : []
+    const repeated = mayRepeat ? members.filter((one) => isPaidWhole(one) || formersOf(one)[0]) : []
     const terhitung = repeated.map(({ individu_id }) => individu_id)
     const paid =
-      list.price(repeated.filter(({ individu_id }) => arrived.has(individu_id))) +
+      list.price(repeated.filter(isPaidWhole)) +
       sumBy([...new Set(repeated.flatMap(formersOf))], (former) => sumPaidFor(former, terhitung, listed))
     const others = members.filter((one) => !repeated.includes(one))
     const due = Math.max(list.price(others), list.price(members) - paid)
@@ -65,8 +56,8 @@ export async function countMembers(
     // what is held above the rule was the old family's too
     const isSplitOff = others.length === 0 || (repeated.length > 0 && place.entry.sebab === 'pecah')
     const held = isSplitOff ? 0 : Math.max(rate - list.price(all), 0)
-    const least = isSplitOff || repeated.length > 0 ? 0 : priceEmpty(list, rate)
-    const deduction = Math.max(rate - (due + held || least), 0)
+    const least = isSplitOff || repeated.length + place.dilepas.length > 0 ? 0 : priceEmpty(list, rate)
+    const deduction = Math.max(rate - (due + held || least), list.price(own) - list.price(all))
     counted.set(place, { terhitung, ...(await lapseTopUps(act, list, place, deduction)) })
   }
   return counted
@@ -111,25 +102,13 @@ function priceEmpty({ rule }: Listed, rate: number): number {
 
 /** Nothing for a member above a component's limit, whom those who stay make up for. `left`: all who may have gone to new places. */
 function sumPaidFor(
-  { members, price }: Earlier,
+  { members, price }: Former,
   movers: readonly string[],
-  left: ReadonlySet<string>,
+  left: ReadonlyMap<string, MemberRow>,
 ): number {
   const own = members.filter(({ individu_id }) => movers.includes(individu_id))
   const staying = members.filter(({ individu_id }) => !left.has(individu_id))
   return Math.min(price(own), price(members) - price(staying))
-}
-
-async function readListed(
-  act: Act,
-  ledger: Ledger,
-  periode: string,
-  ids: readonly string[],
-): Promise<Listed | null> {
-  const saved = await readSavedMembers(act, { ...ledger, periode }, new Set(ids))
-  if (!saved) return null
-  const ended = await findEndedComponents(act, { ...ledger, periode, keluar: [] }, ledger.program)
-  return { ...saved, price: (members) => priceMembers(saved.rule, ended, members) }
 }
 
 /** By member of these families: the places that had them when an earlier list of the period priced those. */
@@ -137,28 +116,21 @@ async function findEarlier(
   act: Act,
   ledger: Ledger,
   { periode, daftar }: PlacePeriod,
-  list: Listed,
-): Promise<Map<string, Earlier[]>> {
-  const found = new Map<string, Earlier[]>()
+  { list, parted }: { list: Listed; parted: readonly Parted[] },
+): Promise<Map<string, Former[]>> {
+  const found = new Map<string, Former[]>()
   // a double record's place that a correction ends is not owed
   const merged = isCorrection(daftar) ? new Map<string, string>() : list.merged
   const ids = [...[...list.families.values()].flat().map((one) => one.individu_id), ...merged.keys()]
-  for (const round of ledger.rounds) {
-    if (round.tercatat || round.periode < periode || round.periode >= daftar) continue
-    const before = await readListed(act, ledger, round.periode, ids)
-    if (!before) continue
-    const holders = [...before.families.keys()].map((keluarga_id) => ({ keluarga_id }))
-    for (const [tempat_id, history] of await findHistories(act, { ...ledger, periode: daftar }, holders)) {
-      const place = openPeriod(ledger, history, periode)
-      if (place?.daftar !== round.periode) continue
-      const members = (before.families.get(place.entry.keluarga_id) ?? []).map((one) => ({
-        ...one,
-        individu_id: merged.get(one.individu_id) ?? one.individu_id,
-      }))
-      const former = { tempat_id, members, price: before.price }
-      for (const { individu_id } of members)
-        found.set(individu_id, [...(found.get(individu_id) ?? []), former])
-    }
+  for (const { place, ...before } of await findFormers(act, ledger, { periode, daftar }, ids)) {
+    if (place.daftar !== before.daftar) continue
+    const members = before.members.map((one) => ({
+      ...one,
+      individu_id: merged.get(one.individu_id) ?? one.individu_id,
+    }))
+    const released = parted.flatMap((one) => (one.tempat_id === place.tempat_id ? one.dilepas : []))
+    const former = { ...before, place, members: members.filter((one) => !released.includes(one.individu_id)) }
+    for (const { individu_id } of members) found.set(individu_id, [...(found.get(individu_id) ?? []), former])
   }
   return found
 }

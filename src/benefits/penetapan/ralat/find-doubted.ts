@@ -5,7 +5,7 @@ import { type Entry, holderOf } from '../../../core/kepesertaan/hak/entries.ts'
 import { isCorrection, monthOf, nextPeriode } from '../../../core/periode/wib.ts'
 import { FOR_PEOPLE } from '../../program/load-programs.ts'
 import { listMonths, listPeriod } from '../owed/owed-months.ts'
-import { findHistories, type PricedEntry } from '../owed/period-price.ts'
+import { findHistories, hasComponents, type PricedEntry } from '../owed/period-price.ts'
 import type { DiedBefore, LateFact, Undoing } from './later-facts.ts'
 import { oweReturned } from './owe-returned.ts'
 import { type Ledger, openPeriod, type PlacePeriod } from './place-period.ts'
@@ -61,6 +61,8 @@ export async function findDoubted(act: Act, ledger: Ledger, hindsight: Hindsight
     for (const place of periodsOf(keluarga_id, months))
       if (place.listedAt >= undoing.created_at) doubt(place).batal.push(individu_id)
     for (const place of periodsOf(tujuan_id ?? '', months)) doubt(place).isReturned = true
+    for (const place of periodsOf(keluarga_id, months))
+      if (place.history.some((one) => one.keluarga_id === tujuan_id)) doubt(place).isVoid = true
   }
   return [...doubted.values()]
 }
@@ -92,7 +94,7 @@ function listMonthsBefore({ rounds }: Ledger, { known }: LateFact): string[] {
 /** The places that a new round has started within their period, or has changed by a correction. */
 async function findRepriced({ tx }: Act, { kode_kabkota, program, rounds }: Ledger): Promise<Named[]> {
   const found: Named[][] = []
-  for (const { urutan, periode } of rounds.filter(({ isNew }) => isNew)) {
+  for (const { urutan, periode } of rounds.filter(({ isNew }) => isNew && hasComponents(program))) {
     const [first = periode] = listPeriod(program, monthOf(periode))
     if (first === periode) continue
     const isFirstHere = rounds.every((one) => one.periode < first || one.periode >= periode)

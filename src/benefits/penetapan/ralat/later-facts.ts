@@ -57,7 +57,7 @@ export async function readDiedBefore(
   const deaths = await findDeaths(act, { kode_kabkota, individuIds: [...dead] })
   return (id, month) => {
     const death = deaths.get(id)
-    return dead.has(id) && death && death.tanggal < `${month}-01`
+    return dead.has(id) && death && death.agreed < `${month}-01`
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Uncounted } from '../../../core/kepesertaan/hak/corrections.ts'
+import { createUncounted, type Uncounted } from '../../../core/kepesertaan/hak/corrections.ts'
 import { type Entry, lineIn } from '../../../core/kepesertaan/hak/entries.ts'
 import type { Round } from '../../../core/kepesertaan/hak/rounds.ts'
 import { listPeriod } from '../owed/owed-months.ts'
@@ -27,6 +27,8 @@ export interface PlacePeriod extends Pick<Entry, 'program' | 'tempat_id' | 'peri
   listedAt: Date
   /** It is back because a marriage was taken back, so its members were never another's. */
   isReturned: boolean
+  /** Its holder had it only by such a marriage. */
+  isVoid: boolean
 }
 
 /** Undefined: no list gave the place any of the period with this month. */
@@ -51,9 +53,7 @@ export function openPeriod(
     daftar: round.periode,
     listedAt: round.waktu,
     isReturned: false,
-    terhitung: [],
-    meninggal: [],
-    batal: [],
-    gugur: [],
+    isVoid: false,
+    ...createUncounted(),
   }
 }

@@ -29,6 +29,7 @@ import { runRecount } from '../../pembayaran/reconcile/recount.ts'
 import { findBalances } from '../../pembayaran/susulan/balance.ts'
 import { correctMonth } from '../month/correct-month.ts'
 import { recordKuota } from '../record-kuota.ts'
+import { publishProgram } from '../../program/publish/publish-program.ts'
 
 type Row = Record<string, string>
 
@@ -44,12 +45,17 @@ async function createOffice(t: TestContext, program: 'PKH' | 'BPNT', isAlone = f
   t.after(() => testDb.close())
   const regency = await createRegency(testDb)
   const ask = createOfficeClient(regency)
+  const key = await createMitra(regency, {
+    program_mitra: [program],
+    wilayah_mitra: '3301',
+    hari_terakhir: '2027-10-31',
+  })
   if (isAlone) await runWithout(regency)
-  for (const kode_kabkota of program === 'PKH' ? ['3201', '3301'] : [])
+  for (const kode_kabkota of isAlone ? [] : program === 'PKH' ? ['3201', '3301'] : ['3301'])
     await send(regency, 'ratna', recordKuota, {
       program,
       kode_kabkota,
-      periode: '2027-01',
+      periode: '2026-12',
       jumlah: 20,
       dasar: 'SK 9/2026',
     })
@@ -69,7 +75,26 @@ async function createOffice(t: TestContext, program: 'PKH' | 'BPNT', isAlone = f
   }
   const record = (name: string, individu_id: string, fields: object): Promise<string> =>
     post('budi', `individu/${name}`, { individu_id, bukti, mulai: `${periode}-20`, ...fields })
+  let tarno: Awaited<ReturnType<typeof appointElsewhere>> | undefined
   return {
+    post,
+    async move(individu_id: string, sekeluarga: boolean): Promise<void> {
+      tarno ??= await appointElsewhere(regency, 'tarno', '3301')
+      await confirmChanges(regency)
+      const pindah_id = await record('sendPindah', individu_id, { sekeluarga, kode_kabkota_tujuan: '3301' })
+      const answer = { peristiwa_id: randomUUID(), pindah_id, setuju: true, kode_desa: '3301012001', bukti }
+      await sendOffice(regency, tarno, answerPindah, answer)
+      await runPindah(regency.setara, actor('sistem'))
+    },
+    /** As the other regency's bank. */
+    async readElsewhere(month: string, isi_daftar = 'semua'): Promise<string[]> {
+      const { body } = await createMitraApp(regency).inject({
+        url: `/mitra/penerima/daftar.csv?program=${program}&periode=${month}&wilayah=3301&isi_daftar=${isi_daftar}`,
+        headers: { authorization: `Bearer ${key}` },
+      })
+      assert.match(body, /acuan/)
+      return listAmounts(parse<Row>(body, { bom: true, columns: true }))
+    },
     regency,
     ask,
     take,
@@ -99,7 +124,7 @@ async function createOffice(t: TestContext, program: 'PKH' | 'BPNT', isAlone = f
       )
       periode = month
       if (!isAlone) await playMonth(regency, { ...NOVEMBER, periode, benih: `padi ${periode}`, kuota: 20 })
-      if (program === 'PKH') await writeLists(regency, '3301')
+      if (!isAlone) await writeLists(regency, '3301')
       await tick()
     },
     async correct(): Promise<void> {
@@ -147,11 +172,20 @@ async function createOffice(t: TestContext, program: 'PKH' | 'BPNT', isAlone = f
 
 for (const isAlone of [false, true])
   test(`food aid follows a late death and an undone marriage, ${isAlone ? 'without' : 'with'} the ministry`, async (t) => {
-    const { regency, add, decide, pay, take, marry, undo, account } = await createOffice(t, 'BPNT', isAlone)
+    const { regency, post, add, decide, pay, take, marry, undo, account } = await createOffice(
+      t,
+      'BPNT',
+      isAlone,
+    )
     const [bride, groom, lone] = [await add('Ani'), await add('Bejo'), await add('Cecep')]
     const [husband, later] = [await add('Dadang', { others: ['Dedeh'] }), await add('Eman')]
+    const undated = await add('Fajar')
     await decide('2027-01')
     await pay()
+    const died = { individu_id: undated.individu_id, arah: 'meninggal', bukti }
+    await post('rina', 'individu/tellKematian', { ...died, sumber: 'desa', tanggal_meninggal: '2026-12-01' })
+    await post('asep', 'individu/tellKematian', { ...died, sumber: 'kunjungan' })
+    assert.deepEqual(await account(undated, '2027-01'), [200_000, 0, 0], 'one officer’s date')
     for (const one of [lone, husband]) await reportDeath(regency, one.individu_id, '2026-12-31')
     await reportDeath(regency, later.individu_id, '2027-01-01')
     assert.deepEqual(await account(lone, '2027-01'), [0, 0, 200_000])
@@ -174,7 +208,8 @@ for (const isAlone of [false, true])
   })
 
 test('a member counts once in a quarter, after a divorce, a move and an undone marriage', async (t) => {
-  const { regency, ask, add, decide, pay, take, record, marry, undo, account } = await createOffice(t, 'PKH')
+  const { regency, ask, add, decide, pay, take, record, marry, undo, account, move, readElsewhere } =
+    await createOffice(t, 'PKH')
   const [near, far] = [
     await createFive(regency, 'Dekat', { desil: 1 }),
     await createFive(regency, 'Jauh', { desil: 1 }),
@@ -183,19 +218,6 @@ test('a member counts once in a quarter, after a divorce, a move and an undone m
     await add('Nenek', { head: ELDER }),
     await add('Oman', { head: { disabilitas: ['melihat'], disabilitas_berat: true } }),
   ]
-  const tarno = await appointElsewhere(regency, 'tarno', '3301')
-  const key = await createMitra(regency, {
-    program_mitra: ['PKH'],
-    wilayah_mitra: '3301',
-    hari_terakhir: '2027-10-31',
-  })
-  const readElsewhere = async (periode: string): Promise<string[]> => {
-    const { body } = await createMitraApp(regency).inject({
-      url: `/mitra/penerima/daftar.csv?program=PKH&periode=${periode}&wilayah=3301`,
-      headers: { authorization: `Bearer ${key}` },
-    })
-    return listAmounts(parse<Row>(body, { bom: true, columns: true }))
-  }
   await decide('2027-02')
   const fathers = ['Bapak Dekat 750000', 'Bapak Jauh 750000']
   assert.deepEqual(await pay(), [...fathers, 'Nenek 600000', 'Oman 600000'])
@@ -203,19 +225,7 @@ test('a member counts once in a quarter, after a divorce, a move and an undone m
     await record('recordPerceraian', of('Ibu'), { anggota_ikut: [of('Bayi'), of('Tengah')] })
   await record('recordSekolah', near.of('Tengah'), { kelas_sekolah: 5 })
   const wedding = await marry(bride, groom)
-  await confirmChanges(regency)
-  const pindah_id = await record('sendPindah', far.of('Ibu'), {
-    sekeluarga: true,
-    kode_kabkota_tujuan: '3301',
-  })
-  await sendOffice(regency, tarno, answerPindah, {
-    peristiwa_id: randomUUID(),
-    pindah_id,
-    setuju: true,
-    kode_desa: '3301012001',
-    bukti,
-  })
-  await runPindah(regency.setara, actor('sistem'))
+  await move(far.of('Ibu'), true)
   await decide('2027-03')
   assert.deepEqual(
     listAmounts(await take()),
@@ -282,4 +292,132 @@ test('a fall after payment is an excess, and a rise after the order is an arrear
     (await act(regency, 'sistem', (own) => compareLedger(own, '3201'))).join(),
     /^ralat PKH [^,]*$/,
   )
+})
+
+test('a quarter without an order follows the children, and keeps its price through a move', async (t) => {
+  const { regency, post, decide, take, record, move, readElsewhere, account } = await createOffice(t, 'PKH')
+  const create = (nama: string) => createFive(regency, nama, { desil: 1 })
+  const [fled, far, rising, bereaved] = [
+    await create('Lari'),
+    await create('Jauh'),
+    await create('Naik'),
+    await create('Duka'),
+  ]
+  await decide('2026-12')
+  await record('recordSekolah', fled.of('Tengah'), { kelas_sekolah: 5 })
+  await decide('2027-01')
+  assert.deepEqual(await account(fled, '2027-01'), [975_000, 975_000, 0])
+  for (const { of } of [fled, far])
+    await record('recordPerceraian', of('Ibu'), { anggota_ikut: [of('Bayi')] })
+  await post('budi', 'individu/sealIndividu', { individu_id: fled.of('Ibu'), diminta_oleh: 'diri' })
+  await record('recordSekolah', rising.of('Tengah'), { kelas_sekolah: 5 })
+  await reportDeath(regency, bereaved.of('Bayi'), '2026-12-15')
+  for (const id of [far.of('Ibu'), rising.of('Bapak'), bereaved.of('Bapak')]) await move(id, true)
+  await decide('2027-02')
+  assert.deepEqual(await readElsewhere('2027-02'), ['Bapak Duka 225000', 'Bapak Naik 750000', 'Ibu Jauh 0'])
+  assert.deepEqual(listAmounts(await take()), ['Bapak Jauh 0', 'Bapak Lari 225000'])
+  assert.deepEqual(listAmounts(await take('dilindungi')), ['Ibu Lari 750000'])
+  assert.deepEqual(await account(fled, '2027-01'), [225_000, 225_000, 0])
+  assert.deepEqual(await take('susulan'), [])
+  assert.deepEqual(await readElsewhere('2027-02', 'susulan'), ['Ibu Jauh 750000'])
+})
+
+test('an order keeps its members through a corrected list, and its period through its payee’s move', async (t) => {
+  const { regency, post, decide, correct, pay, take, record, move, account } = await createOffice(t, 'PKH')
+  const [split, left] = [
+    await createFive(regency, 'Pisah', { desil: 1 }),
+    await createFive(regency, 'Pergi', { desil: 1 }),
+  ]
+  await decide('2027-01')
+  const sent = await pay()
+  await record('recordPerceraian', split.of('Ibu'), { anggota_ikut: [split.of('Bayi')] })
+  await correct()
+  assert.deepEqual(listAmounts(await take()), [...sent, 'Ibu Pisah 0'])
+  assert.deepEqual(await account(split, '2027-01'), [750_000, 0, 0])
+
+  await decide('2027-02')
+  await move(left.of('Bapak'), false)
+  await decide('2027-03')
+  const row = (await take()).find((one) => one['nama_lengkap'] === 'Ibu Pergi')
+  assert.equal(row?.['jumlah_tahap'], '0')
+  const table = `nik;program;periode;keadaan;tanggal;jumlah\n${row['acuan']};PKH;2027-01;dikembalikan;2027-03-28;750000`
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  await post('agus', 'pembayaran/recordPembayaran', { berkas_pembayaran })
+  const returned = {
+    individu_id: left.of('Bapak'),
+    program: 'PKH',
+    periode: '2027-01',
+    putusan_susulan: 'terutang',
+  }
+  await post('budi', 'penerima/decideSusulan', {
+    peristiwa_id: await post('hendra', 'penerima/decideSusulan', returned),
+  })
+  assert.deepEqual(listAmounts(await take('susulan')), Array(3).fill('Ibu Pergi 250000'))
+  await decide('2027-04')
+  assert.ok(listAmounts(await take('perubahan')).includes('Ibu Pergi 750000'))
+})
+
+test('a flat rate that is corrected after the order is owed its difference once', async (t) => {
+  const { regency, add, decide, correct, pay, take, account } = await createOffice(t, 'BPNT')
+  const family = await add('Ani')
+  await decide('2027-01')
+  await pay()
+  const right = { kode_program: 'BPNT', angka_baru: 'jumlah: 250000', periode: '2027-01', dasar: 'SK 2/2027' }
+  for (const who of ['ratna', 'lestari'] as const) await send(regency, who, publishProgram, right)
+  await correct()
+  assert.deepEqual(listAmounts(await take()), ['Ani 200000'])
+  assert.deepEqual(await pay('susulan'), ['Ani 50000'])
+  assert.deepEqual(await account(family, '2027-01'), [250_000, 0, 0])
+  await decide('2027-02')
+  assert.deepEqual(listAmounts(await take('perubahan')), ['Ani 250000'])
+})
+
+for (const isAlone of [false, true])
+  test(`a bride gets back what a groom collected, and a sealed mover has a place, ${isAlone ? 'without' : 'with'} the ministry`, async (t) => {
+    const { regency, post, add, decide, take, marry, undo, move, readElsewhere } = await createOffice(
+      t,
+      'BPNT',
+      isAlone,
+    )
+    const [bride, dewi] = [await add('Ani'), await add('Dewi', { others: ['Eko'] })]
+    const groom = await createFamily(regency, 'Bejo', DESA, {})
+    await listCitizen(regency, groom.individu_id, '2026-10')
+    await decide('2027-01')
+    assert.deepEqual(listAmounts(await take()), ['Ani 200000', 'Dewi 200000'])
+    const wedding = await marry(bride, groom)
+    await post('budi', 'individu/sealIndividu', { individu_id: dewi.individu_id, diminta_oleh: 'diri' })
+    await move(dewi.individu_id, false)
+    const locals = isAlone ? ['Tuan 200000'] : []
+    if (isAlone) {
+      await createFamily(regency, 'Tuan', '3301012001', { program: 'BPNT' })
+      assert.deepEqual(await readElsewhere('2027-01'), locals)
+    }
+    await decide('2027-02')
+    assert.deepEqual(listAmounts(await take()), ['Bejo 200000', 'Eko 200000'])
+    assert.deepEqual(await readElsewhere('2027-02'), locals)
+    const { rows } = await regency.testDb.owner.query(
+      `select periode, (select periode from perintah o where o.tempat_id = h.tempat_id) as ordered
+       from hak h where kode_kabkota = '3301' and program = 'BPNT' and individu_id in (select individu_id from penanggung)`,
+    )
+    assert.deepEqual(rows, [
+      isAlone ? { periode: '2027-01', ordered: '2027-01' } : { periode: '2027-02', ordered: null },
+    ])
+    await undo(bride, wedding)
+    await decide('2027-03')
+    assert.ok(listAmounts(await take()).includes('Ani 200000'))
+    assert.deepEqual(listAmounts(await take('susulan')), ['Ani 200000'])
+  })
+
+test('a recorded quarter that has gone out reads 0 for who splits off', async (t) => {
+  const { add, decide, take, record } = await createOffice(t, 'PKH', true)
+  const { others } = await add('Dadang', { others: ['Dedeh'] })
+  await decide('2027-01')
+  await take()
+  await record('leaveKeluarga', others[0]?.individu_id ?? '', {})
+  for (const month of ['2027-02', '2027-03']) {
+    await decide(month)
+    assert.deepEqual(listAmounts(await take()), ['Dadang ', 'Dedeh 0'])
+  }
+  await decide('2027-04')
+  assert.deepEqual(listAmounts(await take('perubahan')), ['Dedeh '])
 })

@@ -17,6 +17,8 @@ import type { PlacePeriod } from './place-period.ts'
 interface Examined {
   place: PlacePeriod
   deduction: number
+  /** Another regency has priced the period. */
+  isBrought: boolean
   earlier: readonly Correction[]
   order: Order | undefined
 }
@@ -24,7 +26,19 @@ interface Examined {
 /** Stores the result. What it leaves above the amount that has gone out becomes an arrear, and leaves the list's own line. */
 export async function recordCorrection(act: Act, examined: Examined): Promise<void> {
   const { place, deduction, earlier } = examined
-  const { program, tempat_id, periode, daftar, terhitung, meninggal, batal, gugur, entry } = place
+  const {
+    program,
+    tempat_id,
+    periode,
+    daftar,
+    terhitung,
+    meninggal,
+    batal,
+    gugur,
+    dilepas,
+    dipegang,
+    entry,
+  } = place
   const { keluarga_id, individu_id, kode_kabkota } = entry
   const said = {
     program,
@@ -35,6 +49,8 @@ export async function recordCorrection(act: Act, examined: Examined): Promise<vo
     meninggal,
     batal,
     gugur,
+    dilepas,
+    dipegang,
     keluarga_id,
     individu_id,
     kode_kabkota,
@@ -56,11 +72,13 @@ export async function recordCorrection(act: Act, examined: Examined): Promise<vo
 }
 
 /** Null: there is nothing to store. A member who was worth nothing is stored too, so that the list's facts are read once. */
-function causeOf(act: Act, { place, deduction, earlier }: Examined): Correction['sebab'] | null {
+function causeOf(act: Act, { place, deduction, earlier, isBrought }: Examined): Correction['sebab'] | null {
   const standing = selectStanding(earlier)
+  if (isBrought && deduction !== deductionOf(act, standing)) return 'dibawa'
+  if (deduction < 0) return isBrought ? 'dibawa' : 'dipegang'
   if (deduction < deductionOf(act, standing)) return 'pulih'
   if (!standing && deduction === 0 && place.entry.nilai_enc === null) return null
-  const causes = ['meninggal', 'batal', 'terhitung'] as const
+  const causes = ['meninggal', 'batal', 'dilepas', 'dipegang', 'terhitung'] as const
   return causes.find((one) => place[one].length > (standing?.[one].length ?? 0)) ?? standing?.sebab ?? null
 }
 

@@ -12,6 +12,7 @@ import { type Cut, type Entry, lineIn } from '../../../core/kepesertaan/hak/entr
 import { findRounds } from '../../../core/kepesertaan/hak/rounds.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import {
+  entryIn,
   findHistories,
   findTopUps,
   hasComponents,
@@ -23,6 +24,7 @@ import { type Owed, oweArrears, worthOf } from '../../../core/kepesertaan/hak/ar
 import { listOwedMonths, listMonths, listPeriod } from '../owed/owed-months.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
 import { FOR_PEOPLE } from '../../program/load-programs.ts'
+import { oweStayers } from '../owed/owe-stayers.ts'
 
 /** Keeps what the list that was just written does not give because these differences wait, and has them shown to a second officer. */
 export async function recordHeldBack(act: Act, scope: Scope, { differences, winners }: Held): Promise<void> {
@@ -141,22 +143,65 @@ async function findHistory(
   return [...histories.values()].find((own) => lineIn(own, held)?.individu_id === held.individu_id)
 }
 
-/** Backdates the places that this list gives to confirmed splits. Components were paid to the old family meanwhile. */
+/** Backdates the places that this list gives to confirmed splits. */
 export async function oweHeldSplits(act: Act, { kode_kabkota, periode }: Scope): Promise<void> {
-  const { rows } = await sql<Entry & { dari: string; dasar_id: string }>`
-    select h.*, t.periode as dari, t.ubahan_id as dasar_id from ubahan_tahan t
+  const { rows } = await sql<Entry & { dari: string; asal_id: string; dasar_id: string }>`
+    select h.*, t.periode as dari, t.asal_id, t.ubahan_id as dasar_id from ubahan_tahan t
     join ubahan u on u.ubahan_id = t.ubahan_id and u.kode_kabkota = t.kode_kabkota and u.pemutus_id is not null
     join hak h on h.keluarga_id = t.keluarga_id and h.program = t.program and h.kode_kabkota = t.kode_kabkota
     where t.kode_kabkota = ${kode_kabkota} and t.asal_id <> t.keluarga_id
       and h.periode = ${periode} and h.sebab = 'pecah' order by t.periode`.execute(act.tx)
-  const flat = rows.filter(({ program }) => !hasComponents(program))
-  const owed = flat.flatMap((place) =>
+  const owed = rows.flatMap((place) =>
     listOwedMonths(place.program, listMonths(place.dari, periode), [monthOf(periode)])
       // until it split off, it was paid with the old family
       .filter((month) => month >= monthOf(place.dari))
-      .map((month): Owed => ({ ...place, periode: month, sebab: 'tertunda', nilai: worthOf(act, place) })),
+      .map(
+        (month): SplitMonth => ({ ...place, periode: month, sebab: 'tertunda', nilai: worthOf(act, place) }),
+      ),
   )
-  await oweArrears(act, owed)
+  const flat = owed.filter(({ program }) => !hasComponents(program))
+  await oweArrears(act, await oweStayers(act, flat))
+  for (const month of owed.filter(({ program }) => hasComponents(program)))
+    await oweArrears(act, [{ ...month, nilai: Math.min(month.nilai ?? 0, await findUnpaidRate(act, month)) }])
+}
+
+type SplitMonth = Owed & { asal_id: string }
+
+/** Components went to the old family meanwhile, except those that it gained after its period was priced. */
+async function findUnpaidRate(act: Act, month: SplitMonth): Promise<number> {
+  const { program, periode, asal_id } = month
+  const period = listPeriod(program, periode)
+  const histories = await findHistories(act, { ...month, periode: `${periode}.999` }, [
+    { keluarga_id: asal_id },
+  ])
+  for (const history of histories.values()) {
+    const entry = entryIn(history, periode)
+    if (entry?.keluarga_id !== asal_id) continue
+    const first = period.find((one) => entryIn(history, one)) ?? periode
+    if (!(await hasMemberBy(act, month, first))) return Infinity
+    const topUps = (await findTopUps(act, [entry])).filter(
+      (one) => one.program === program && period.includes(one.periode),
+    )
+    const paid = (pricePeriod(act, history, period) ?? 0) + sumBy(topUps, ({ rise }) => rise)
+    return Math.max((worthOf(act, entry) ?? 0) - paid, 0)
+  }
+  return 0
+}
+
+/** Was anybody of this family in the register before the list that is in force in that month? */
+async function hasMemberBy(
+  { tx }: Act,
+  { kode_kabkota, program, keluarga_id }: Owed,
+  month: string,
+): Promise<boolean> {
+  const { rows } = await sql`
+    select a.individu_id from anggota_keluarga a
+    join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
+    where a.kode_kabkota = ${kode_kabkota} and a.keluarga_id = ${keluarga_id} and i.created_at < (select max(waktu) from putaran
+      where kode_kabkota = ${kode_kabkota} and program = ${program} and periode <= ${`${month}.999`})`.execute(
+    tx,
+  )
+  return rows.length > 0
 }
 
 /** The splits that a regency's last list held back. The next one can't tell them by the age of the family. */

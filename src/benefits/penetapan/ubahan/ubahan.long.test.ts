@@ -368,7 +368,8 @@ test('a sealed woman who flees keeps her place where she is now; a second place 
   assert.equal((await decide('2027-06')).length, paid.length + 1)
   // Antre's corrected age would have won PKH in December
   const missedQuarter = ['2026-10', '2026-11', '2026-12']
-  assert.deepEqual([...(await listOwed('Lama')), ...(await listOwed('Antre'))], ['2027-05', ...missedQuarter])
+  assert.deepEqual(await listOwed('Antre'), [...missedQuarter, '2027-05'])
+  assert.deepEqual(await listOwed('Lama'), [], 'she has collected May')
 })
 
 test('an erasure leaves the page, the job and the decision working', async () => {

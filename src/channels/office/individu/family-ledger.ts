@@ -85,7 +85,8 @@ function tellCorrections(act: Act, period: readonly Correction[]): Told[] {
 function formatDeduction({ program, periode }: Told, deduction: number): string {
   if (deduction === Infinity) return say('riwayat_hak.tanpa_hak')
   const rupiah = Math.round((deduction * listPeriod(program, monthOf(periode)).length) / MONTHS_IN.tahun)
-  return rupiah === 0 ? '' : say('riwayat_hak.dikurangi', { jumlah: formatAngka(bahasaShown(), rupiah) })
+  const jumlah = formatAngka(bahasaShown(), Math.abs(rupiah))
+  return rupiah === 0 ? '' : say(rupiah < 0 ? 'riwayat_hak.ditambah' : 'riwayat_hak.dikurangi', { jumlah })
 }
 
 /** A place's history begins after its last protected or erased payee, as if the ledger had been opened then. */

@@ -8,7 +8,7 @@ import { worthOf } from './arrears.ts'
 import type { Entry } from './entries.ts'
 import { sealAmount, type Valued } from './sealed-amount.ts'
 
-/** The members who do not count for a place in a period. */
+/** The members who count otherwise for a place in a period than its list says. */
 export interface Uncounted {
   /** Another place had them first. */
   terhitung: string[]
@@ -18,6 +18,14 @@ export interface Uncounted {
   batal: string[]
   /** The top-ups that were owed for those, and lapse. */
   gugur: string[]
+  /** They split off before it had an order, and count where they went. */
+  dilepas: string[]
+  /** Its order has them, so they count here although a corrected list has them elsewhere. */
+  dipegang: string[]
+}
+
+export function createUncounted(): Uncounted {
+  return { terhitung: [], meninggal: [], batal: [], gugur: [], dilepas: [], dipegang: [] }
 }
 
 /** A row of `hak_ralat`. `periode` is the period's first month. */
@@ -26,8 +34,13 @@ export interface Correction extends Valued, Uncounted {
   nomor: number
   /** The list that priced the period. */
   daftar: string
-  /** `pulih`: less is taken off than before. `susulan`: this part of the rate is an arrear of its own. */
-  sebab: 'terhitung' | 'meninggal' | 'batal' | 'pulih' | 'susulan'
+  /**
+   * `pulih`: less is taken off than before. `susulan`: this part of the rate is an arrear of its own. `dibawa`: another regency
+   * had priced the period.
+   */
+  sebab: 'terhitung' | 'meninggal' | 'batal' | 'pulih' | 'susulan' | 'dilepas' | 'dipegang' | 'dibawa'
+  /** The amount is added to the rate. */
+  naik: boolean
   nilai_enc: Buffer | null
   tanda: string
   waktu: Date
@@ -69,9 +82,9 @@ export function selectStanding(own: readonly Correction[]): Correction | undefin
   return own.findLast(({ sebab }) => sebab !== 'susulan')
 }
 
-/** Rupiah that one correction takes off the yearly rate. Infinity: all, whatever the rate is. */
+/** Rupiah that one correction takes off the list's rate, or adds if negative. Infinity: all, whatever the rate is. */
 export function deductionOf(act: Act, correction: Correction | undefined): number {
-  return correction ? (worthOf(act, correction) ?? Infinity) : 0
+  return correction ? (worthOf(act, correction) ?? Infinity) * (correction.naik ? -1 : 1) : 0
 }
 
 /** The same for all corrections of a place's period. */
@@ -80,20 +93,33 @@ export function sumDeductions(act: Act, own: readonly Correction[]): number {
   return sumBy([selectStanding(own), ...apart], (one) => deductionOf(act, one))
 }
 
-/** Appends one after `earlier`, as the system. Null: another process has just done so. */
-export async function appendCorrection(
+type Said = Omit<Correction, 'nomor' | 'nilai_enc' | 'naik' | 'tanda' | 'waktu'>
+
+/** The signed row that follows `earlier`. */
+export function draftCorrection(
   act: Act,
   earlier: readonly Correction[],
-  said: Omit<Correction, 'nomor' | 'nilai_enc' | 'tanda' | 'waktu'>,
+  said: Said,
   deduction: number,
-): Promise<Correction | null> {
+): Correction {
   const unsigned = {
     ...said,
     nomor: (earlier.at(-1)?.nomor ?? 0) + 1,
-    nilai_enc: deduction === Infinity ? null : sealAmount(act, said, deduction),
+    nilai_enc: deduction === Infinity ? null : sealAmount(act, said, Math.abs(deduction)),
+    naik: deduction < 0,
     waktu: act.now,
   }
-  const row = { ...unsigned, tanda: signCorrection(createSign(act.keystore), unsigned) }
+  return { ...unsigned, tanda: signCorrection(createSign(act.keystore), unsigned) }
+}
+
+/** Appends one, as the system. Null: another process has just done so. */
+export async function appendCorrection(
+  act: Act,
+  earlier: readonly Correction[],
+  said: Said,
+  deduction: number,
+): Promise<Correction | null> {
+  const row = draftCorrection(act, earlier, said, deduction)
   return (await insertRows(act.tx, 'hak_ralat', [row], sql`do nothing`)) > 0 ? row : null
 }
 
@@ -113,15 +139,23 @@ async function readRows(
 ): Promise<Correction[]> {
   const { rows } = await sql<Correction>`
     select tempat_id, keluarga_id, individu_id, tanda, waktu, nomor, program, periode, daftar, sebab,
-      terhitung::text[], meninggal::text[], batal::text[], gugur::text[], nilai_enc, kode_kabkota
+      terhitung::text[], meninggal::text[], batal::text[], gugur::text[], dilepas::text[], dipegang::text[],
+      naik, nilai_enc, kode_kabkota
     from hak_ralat where kode_kabkota = ${kode_kabkota} and ${which} order by nomor`.execute(tx)
   return rows
 }
 
 function signCorrection(sign: Sign, row: Omit<Correction, 'tanda'>): string {
-  const people = [row.keluarga_id, row.individu_id, row.terhitung, row.meninggal, row.batal, row.gugur].join(
-    ';',
-  )
-  const what = [row.nomor, row.daftar, row.sebab, row.nilai_enc?.toString('hex') ?? '']
+  const people = [
+    row.keluarga_id,
+    row.individu_id,
+    row.terhitung,
+    row.meninggal,
+    row.batal,
+    row.gugur,
+    row.dilepas,
+    row.dipegang,
+  ].join(';')
+  const what = [row.nomor, row.daftar, row.sebab, String(row.naik), row.nilai_enc?.toString('hex') ?? '']
   return sign('hak_ralat', row.kode_kabkota, keyOfPeriod(row), people, ...what)
 }

@@ -10,6 +10,8 @@ export interface Death {
   tanggal: string
   /** A source has said the day. */
   isDated: boolean
+  /** The day by which both sources have her dead: one without a date speaks only for the day of its report. */
+  agreed: string
   waktu: Date
 }
 
@@ -50,7 +52,7 @@ async function readDeaths({ tx }: Act, { kode_kabkota, individuIds }: People): P
   if (individuIds.length === 0) return new Map()
   const { rows } = await sql<Death & { individu_id: string }>`
     select r.individu_id, k.waktu, coalesce(max(w.tanggal_meninggal), min(w.hari)) as tanggal,
-      count(w.tanggal_meninggal) > 0 as "isDated"
+      count(w.tanggal_meninggal) > 0 as "isDated", max(coalesce(w.tanggal_meninggal, w.hari)) as agreed
     from individu r
     join individu i on i.individu_id = ${firstIdSql('r.digabung_ke', 'r.individu_id')} and i.kode_kabkota = r.kode_kabkota
     join kematian k on k.kematian_id = i.kematian_id and k.kode_kabkota = i.kode_kabkota

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findEntries } from '../hak/entries.ts'
-import { changeOrders, findOrders, findSentOrders, lockOrders } from './order-store.ts'
+import { changeOrders, findOrders, findSentOrders, lockOrders, type Order } from './order-store.ts'
 import { awaitsPayer, findPayers } from './payers.ts'
 
 /** A list may be taken in the period after its own. */
@@ -12,6 +12,7 @@ export async function carryOrders(
   act: Act,
   { from, to }: Record<'from' | 'to', string>,
   holders: readonly string[],
+  placeThere: (order: Order) => string = ({ tempat_id }) => tempat_id,
 ): Promise<void> {
   const entries = await findEntries(act, from, holders)
   for (const [program, places] of Map.groupBy(entries, (one) => one.program)) {
@@ -23,8 +24,11 @@ export async function carryOrders(
     for (const { periode } of periods) {
       const there = { kode_kabkota: to, program, periode }
       await lockOrders(act, there)
-      const known = new Set((await findOrders(act, there, ids)).map(({ tempat_id }) => tempat_id))
-      for (const order of await findSentOrders(act, { ...there, kode_kabkota: from }, ids))
+      const sent = await findSentOrders(act, { ...there, kode_kabkota: from }, ids)
+      const known = new Set(
+        (await findOrders(act, there, sent.map(placeThere))).map(({ tempat_id }) => tempat_id),
+      )
+      for (const order of sent.map((one) => ({ ...one, tempat_id: placeThere(one) })))
         if (!known.has(order.tempat_id) && !awaitsPayer(order, payers))
           await changeOrders(act, there, {
             jenis: 'bawa',

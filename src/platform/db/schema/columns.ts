@@ -611,6 +611,9 @@ export const COLUMNS = {
     gugur: 'uuid[]',
     nilai_enc: 'bytea',
     kode_kabkota: 'text',
+    dilepas: 'uuid[]',
+    dipegang: 'uuid[]',
+    naik: 'boolean',
   },
   hari_libur: {
     peristiwa_id: 'uuid',

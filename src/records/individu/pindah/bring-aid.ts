@@ -1,13 +1,21 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { findKepesertaan, recordKepesertaanBulk } from '../../../core/kepesertaan/kepesertaan-store.ts'
+import {
+  findAidWords,
+  findKepesertaan,
+  recordKepesertaanBulk,
+} from '../../../core/kepesertaan/kepesertaan-store.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { findMembers } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 import type { Moved } from './carry-out-pindah.ts'
 import { carryPlaces, carryOwed } from './carry-places.ts'
+import { FROM_SPLIT } from '../../../core/kepesertaan/passed-on.ts'
+import { carryOrders } from '../../../core/kepesertaan/perintah/carry-orders.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
 
 /**
  * What people receive goes with them to another regency: the aid that is on record, and their places in programmes, which the
- * next decision gives there. What the family receives goes along only when nobody of it stays.
+ * next decision gives there. What the family receives goes along only when nobody of it stays. A sealed payee gets a
+ * place of her own, as after a split.
  */
 export async function bringAid(
   act: Act,
@@ -20,6 +28,32 @@ export async function bringAid(
   await copyKepesertaan(act, moved, left, keluarga_id)
   await carryPlaces(act, moved, { whole: left[0] ?? null, keluarga_id })
   await carryOwed(act, moved, old)
+  if (moved.isParting && old !== null && act.luar.includes('kementerian'))
+    await shareRecorded(act, moved, old, keluarga_id)
+}
+
+/** The two regencies' verifiers have decided this. What has gone out in her name is not sent again for her new place. */
+async function shareRecorded(act: Act, moved: Moved, old: string, keluarga_id: string): Promise<void> {
+  const words = await findAidWords(act, { kode_kabkota: moved.from }, [old])
+  const facts = words
+    .filter(({ status }) => status === 'ikut')
+    .map(({ program, status, pencatatan_asal }) => ({
+      kepesertaan_id: uuidFrom(FROM_SPLIT, keluarga_id, program),
+      program,
+      status,
+      individu_id: null,
+      keluarga_id,
+      sumber: FROM_SPLIT,
+      tanggal_sumber: dateOf(act.now),
+      pencatatan_asal,
+      pindah_id: moved.pindah_id,
+      kode_kabkota: moved.to,
+    }))
+  await recordKepesertaanBulk(act, facts)
+  const records = moved.people.flatMap((one) => one.records)
+  await carryOrders(act, moved, [old], (order) =>
+    records.includes(order.individu_id) ? keluarga_id : order.tempat_id,
+  )
 }
 
 async function copyKepesertaan(

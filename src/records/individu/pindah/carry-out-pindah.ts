@@ -34,6 +34,7 @@ import { carryExclusions } from './carry-exclusions.ts'
 import { enqueueArrears } from '../../../core/kepesertaan/hak/arrears.ts'
 import { enqueuePassing } from '../../../core/kepesertaan/passed-on.ts'
 import { carryOwed } from './carry-places.ts'
+import { findUnparted } from '../protection/protect-people.ts'
 
 /** People who have moved together, with their old records and the new one. */
 export interface Moved {
@@ -43,6 +44,8 @@ export interface Moved {
   to: string
   /** The new regency is not on this installation, so they have no new records. */
   isOutside?: true
+  /** A sealed payee leaves those for whom she collected, so the move parts the family. */
+  isParting?: boolean
   people: readonly { records: readonly string[]; individu_id: string }[]
 }
 
@@ -104,8 +107,10 @@ async function carryOut(
     const rows = await lockIndividuBulk(act, records)
     if ((await hasOpenCase(act, records)) || (await hasWaitingChange(act, pindah, movers))) return
     await carryExclusions(act, movedOf(pindah, movers), movers.keluarga_id, newIdOf(pindah, 'keluarga'))
+    const unparted = await findUnparted(act, pindah.kode_kabkota_asal, records)
     await arrive(act, pindah, movers, await leave(act, pindah, movers, [...rows.values()]))
-    const moved = movedOf(pindah, movers)
+    const isParting = !pindah.sekeluarga && records.some((id) => unparted.has(id))
+    const moved = { ...movedOf(pindah, movers), isParting }
     await bringAid(act, moved, movers.keluarga_id, newIdOf(pindah, 'keluarga'))
     await bringEvents(act, moved, pindah.kode_desa ?? '')
     await checkHomes(act, [{ keluarga_id: newIdOf(pindah, 'keluarga'), kode_kabkota: moved.to }])

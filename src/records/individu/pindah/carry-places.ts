@@ -56,7 +56,7 @@ export async function carryPlaces(act: Act, moved: Moved, { whole, keluarga_id }
     places.map((one) => one.keluarga_id),
   )
   const people = await findMembersNow(act, moved, [...places, ...belonging], keluarga_id)
-  const isSplitOff = whole !== null && (await isNewSince(act, list, whole))
+  const isSplitOff = moved.isParting || (whole !== null && (await isNewSince(act, list, whole)))
   const carried: Pick<Place, 'individu_id' | 'program'>[] = []
   const shared: object[] = []
   const isPayees = (place: Place): number => Number(newOf.has(place.individu_id))
