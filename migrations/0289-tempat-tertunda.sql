@@ -1,4 +1,5 @@
 -- A row with neither an origin nor an amount is a place from the queue, which the list would have given with the change.
+-- squawk-ignore ban-drop-constraint
 alter table ubahan_tahan drop constraint ubahan_tahan_utuh;
 alter table ubahan_tahan add constraint ubahan_tahan_utuh check (asal_id is null or nilai_enc is null) not valid;
 -- To find those, the minister's list is first computed with the waiting changes.
@@ -6,6 +7,7 @@ grant select, insert, delete on fakta_butir to setara_nasional;
 
 -- Once the change is confirmed, that place is a debt.
 alter table kelayakan_utang add column ubahan_id uuid;
+-- squawk-ignore ban-drop-constraint
 alter table kelayakan_utang drop constraint utang_sebab;
 alter table kelayakan_utang add constraint utang_sebab
   check ((perkara_id is null) = (urutan is null) and num_nonnulls(perkara_id, kematian_id, ubahan_id) = 1) not valid;

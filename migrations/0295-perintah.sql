@@ -64,5 +64,6 @@ alter policy kirim on susulan_keluar using (peran_sesi() = 'sistem' and (berkas_
 
 -- Whether a partner pays what its lists say. Null: the permission does not say; 'lama': it could not.
 alter table mitra_izin add column membayar text default 'lama';
+-- squawk-ignore ban-drop-default
 alter table mitra_izin alter column membayar drop default;
 alter table mitra_izin add constraint mitra_izin_membayar check (membayar in ('ya', 'tidak', 'lama')) not valid;
