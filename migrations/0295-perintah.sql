@@ -37,7 +37,7 @@ select sebar('perintah', 'kode_kabkota');
 
 alter table perintah_serah enable row level security;
 create policy baca on perintah_serah for select using (
-  dalam_lingkup(kode_kabkota, null) and dalam_program(program) and (not dilindungi or segel_tampak(2::smallint)));
+  dalam_lingkup(kode_kabkota, null) and dalam_program(program) and likely(not dilindungi or segel_tampak(2::smallint)));
 create policy buat on perintah_serah for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 alter table perintah enable row level security;
 create policy baca on perintah for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));

@@ -16,6 +16,9 @@ import type { Listed } from './list-findings.ts'
 import { reconcile } from './reconcile.ts'
 import { findScheme } from './scheme.ts'
 
+/** Anybody can write in her name, so the answer itself goes to her by letter. */
+const EXAMINED = 'Laporan ini sudah diperiksa. Bila ada hasilnya, Dinas Sosial mengabari orangnya langsung.'
+
 /** An open case that may say that aid has not arrived. */
 interface Reported extends Record<'perkara_id' | 'individu_id' | 'kode_kabkota' | 'kolom' | 'kanal', string> {
   urutan: number
@@ -73,11 +76,12 @@ async function follow(act: Act, one: Reported): Promise<void> {
   // her own words may be about another payment, or be a stranger's, who must not learn of this one
   if (!isRight && !isFromButton(wish)) return
   const upheld = finding.isDenied ? 'ulang' : 'dibawa'
-  await saveResult(act, one, textOf('id', `kabar.aduan.${isRight ? upheld : 'sesuai'}`), false)
+  const answer = isFromButton(wish) ? textOf('id', `kabar.aduan.${isRight ? upheld : 'sesuai'}`) : EXAMINED
+  await saveResult(act, one, answer, false)
   const peristiwa_id = uuidFrom(perkara_id, 'followPerubahan', String(urutan))
   await followPerubahan.take(act, [{ perkara_id, peristiwa_id, urutan, ke: 'dijawab' }])
   // the village may know the PIN of its counter's ticket, so that page shows no answer
-  if (isRight && ['loket', 'kertas', 'suara'].includes(one.kanal))
+  if (isRight && (answer === EXAMINED || ['loket', 'kertas', 'suara'].includes(one.kanal)))
     await notify(act, kode_kabkota, [perkara_id], upheld)
 }
 
