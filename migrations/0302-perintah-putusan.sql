@@ -22,7 +22,7 @@ create table perintah_putusan (
 );
 select sebar('perintah_putusan', 'kode_kabkota');
 alter table perintah_putusan enable row level security;
-create policy baca on perintah_putusan for select using (dalam_lingkup(kode_kabkota, null) and segel_tampak(2::smallint));
+create policy baca on perintah_putusan for select using (dalam_lingkup(kode_kabkota, null) and likely(segel_tampak(2::smallint)));
 create policy buat on perintah_putusan for insert with check (dalam_lingkup(kode_kabkota, null)
   and petugas_id = petugas_sesi() and peran = peran_sesi() and diakui_sesi() and baru_saja(waktu));
 grant select on perintah_putusan to setara_petugas, setara_nasional, setara_pekerja;

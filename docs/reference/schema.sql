@@ -6416,8 +6416,8 @@ create table penanggung (
   diwakili_id uuid,
   tenggat timestamptz,
   kode_kabkota text not null,
-  rumah_id uuid,
-  tenggat_rumah timestamptz,
+  ditanya_id uuid,
+  tenggat_tanya timestamptz,
   tenggat_uang timestamptz,
   uang_aman timestamptz,
   primary key (individu_id, kode_kabkota),
@@ -6433,9 +6433,9 @@ create policy terima on penanggung for update to setara_petugas using likely((da
     and ((petugas_id = petugas_sesi()) or ((petugas_id is null) and (peran_sesi() = 'kepala_opd')))))
       with check ((petugas_id = petugas_sesi()) and diakui_sesi());
 grant select on penanggung to setara_nasional, setara_pekerja, setara_petugas;
-grant delete, insert, update (petugas_id, diwakili_id, tenggat, rumah_id, tenggat_rumah,
+grant delete, insert, update (petugas_id, diwakili_id, tenggat, ditanya_id, tenggat_tanya,
     tenggat_uang) on penanggung to setara_pekerja;
-grant update (petugas_id, tenggat, tenggat_rumah, tenggat_uang, uang_aman) on penanggung to setara_petugas;
+grant update (petugas_id, tenggat, tenggat_tanya, tenggat_uang, uang_aman) on penanggung to setara_petugas;
 
 create table pengasuhan (
   individu_id uuid not null,
@@ -7531,7 +7531,7 @@ create table perintah_serah (
       references perintah_putusan(putusan_id, kode_kabkota) not valid
 );
 create policy baca on perintah_serah for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
-    and ((not dilindungi) or segel_tampak((2)::smallint)));
+    and likely(((not dilindungi) or segel_tampak((2)::smallint))));
 create policy buat on perintah_serah for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 create policy buat_anggaran on perintah_serah for insert to setara_petugas
     with check (dalam_lingkup(kode_kabkota, null) and (program = current_setting('app.anggaran', true))
@@ -7642,7 +7642,7 @@ create table perintah_putusan (
       references usul_tindakan(usul_id, petugas_id, tentang_id, kode_kabkota)
 );
 create policy baca on perintah_putusan for select using (dalam_lingkup(kode_kabkota, null)
-    and segel_tampak((2)::smallint));
+    and likely(segel_tampak((2)::smallint)));
 create policy buat on perintah_putusan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and diakui_sesi() and baru_saja(waktu));
 grant select on perintah_putusan to setara_nasional, setara_pekerja, setara_petugas;

@@ -57,7 +57,7 @@ async function findRecords(
     left join pindah m on m.pindah_id = i.pindah_id and m.kode_kabkota = i.kode_kabkota and m.${here}
     where i.${here} and i.status_hidup in ('meninggal', 'pindah') and i.digabung_ke is null and i.dihapus_pada is null
       and ${mayBeInsured}
-      and case i.status_hidup when 'meninggal' then not ${mayLive} else i.pindah_id not in (${hiddenMoves}) end
+      and case when i.status_hidup = 'meninggal' then not ${mayLive} else i.pindah_id not in (${hiddenMoves}) end
       and not exists (select from perkara p where p.individu_id = i.individu_id and p.${here} and p.jenis = 'pbi'
         and p.jalur in ('tambah', 'hapus') and (p.tenggat is not null or ${isMove}))
     order by sejak, i.individu_id`.execute(tx)

@@ -23,7 +23,7 @@ const ANSWERS = ['serumah', 'uang_aman', 'belum'] as const
 interface Asked {
   individu_id: string
   kode_kabkota: string
-  tenggat_rumah: Date | null
+  tenggat_tanya: Date | null
   tenggat_uang: Date | null
   hasAnswered: boolean
 }
@@ -33,12 +33,12 @@ function askedSql({ tx, actor }: Act, reader: Reader): RawBuilder<Asked> {
   const isOwn = actor.isUnconfirmed ? sql`false` : sql`n.petugas_id = ${actor.petugas_id}`
   return sql<Asked>`
     select n.individu_id, n.kode_kabkota, n.petugas_id, n.tenggat_uang,
-      case when a.keluarga_id = n.rumah_id then n.tenggat_rumah end as tenggat_rumah,
-      n.uang_aman is not null or n.rumah_id is not null and n.tenggat_rumah is null as "hasAnswered"
+      case when a.keluarga_id = n.ditanya_id then n.tenggat_tanya end as tenggat_tanya,
+      n.uang_aman is not null or n.ditanya_id is not null and n.tenggat_tanya is null as "hasAnswered"
     from penanggung n
     join individu i on i.individu_id = n.individu_id and i.kode_kabkota = n.kode_kabkota
     left join anggota_keluarga a on a.individu_id = n.individu_id and a.kode_kabkota = n.kode_kabkota and a.sampai is null
-    where num_nonnulls(n.rumah_id, n.tenggat_uang, n.uang_aman) > 0 and ${inRegency(tx, 'n')}
+    where num_nonnulls(n.ditanya_id, n.tenggat_uang, n.uang_aman) > 0 and ${inRegency(tx, 'n')}
       and i.protection_level = 'tersegel' and i.status_hidup = 'hidup' and ${reader === 'owner' ? isOwn : sql`true`}`
 }
 
@@ -50,8 +50,8 @@ export const sealedPayeeWork: Work = defineWork('tanya_dilindungi', {
   href: SEALED_PAGE,
   isUrgent: true,
   waiting: (act, reader) => sql<WorkItem>`
-    select least(tenggat_rumah, tenggat_uang) as due, petugas_id, individu_id, ${SEALED_PAGE}::text as href
-    from (${askedSql(act, reader)}) t where least(tenggat_rumah, tenggat_uang) is not null`,
+    select least(tenggat_tanya, tenggat_uang) as due, petugas_id, individu_id, ${SEALED_PAGE}::text as href
+    from (${askedSql(act, reader)}) t where least(tenggat_tanya, tenggat_uang) is not null`,
 })
 
 /**
@@ -70,9 +70,9 @@ export const recordJawabanPenerima = defineOfficeAct('penerima_dilindungi', 'rec
       sql`${sql.ref(column)} = coalesce(${sql.ref(column)},
         case when ${sql.ref(by)} is not null then ${dueAfter(act.now, days)}::timestamptz end)`
     const changes = {
-      serumah: sql`tenggat_rumah = null`,
+      serumah: sql`tenggat_tanya = null`,
       uang_aman: sql`tenggat_uang = null, uang_aman = ${act.now}`,
-      belum: sql`${reopen('tenggat_rumah', 'rumah_id', PARTING_DAYS)},
+      belum: sql`${reopen('tenggat_tanya', 'ditanya_id', PARTING_DAYS)},
         ${reopen('tenggat_uang', 'uang_aman', MONEY_DAYS)}, uang_aman = null`,
     }
     const { numAffectedRows } = await sql`update penanggung set ${changes[jawaban]}
@@ -122,7 +122,7 @@ function askMoney(act: Act, asked: Asked, orders: readonly ExposedOrder[]): Cell
 }
 
 function askParting(act: Act, asked: Asked): Cell[][] {
-  if (!asked.tenggat_rumah) return []
+  if (!asked.tenggat_tanya) return []
   const href = `/petugas/individu/leaveKeluarga?individu_id=${asked.individu_id}`
   return [
     [
@@ -130,7 +130,7 @@ function askParting(act: Act, asked: Asked): Cell[][] {
       say('penerima_dilindungi.rumah'),
       { text: say('leaveKeluarga'), href },
       linkToRecord(asked, 'serumah'),
-      dueCell(act, asked.tenggat_rumah),
+      dueCell(act, asked.tenggat_tanya),
     ],
   ]
 }

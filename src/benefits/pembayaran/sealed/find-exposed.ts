@@ -54,7 +54,7 @@ function ordersSql({ now }: Act, kode_kabkota: string): RawBuilder<ExposedOrder>
     select n.individu_id, o.keluarga_id, o.program, o.periode, s.daftar, s.waktu, false as "isArrear" from penanggung n
     join hak h on h.individu_id = n.individu_id and h.kode_kabkota = n.kode_kabkota
     join perintah o on o.tempat_id = h.tempat_id and o.program = h.program and o.kode_kabkota = h.kode_kabkota
-      and o.periode = any (${months}::text[]) and o.batal = 0 and (o.individu_id = n.individu_id or o.keluarga_id = n.rumah_id)
+      and o.periode = any (${months}::text[]) and o.batal = 0 and (o.individu_id = n.individu_id or o.keluarga_id = n.ditanya_id)
     join perintah_serah s on s.nomor = o.serah and s.program = o.program and s.periode = o.periode and s.kode_kabkota = o.kode_kabkota
     where ${isOpen(sql`s.waktu`)} and not s.dilindungi
     union

@@ -21,16 +21,16 @@ export async function watchSealedPayees(deps: ActDeps, sistem: Actor): Promise<v
 }
 
 async function watchPartings(act: Act, kode_kabkota: string): Promise<void> {
-  const { rows } = await sql<{ individu_id: string; rumah_id: string | null }>`
-    select individu_id, rumah_id from penanggung where kode_kabkota = ${kode_kabkota}
+  const { rows } = await sql<{ individu_id: string; ditanya_id: string | null }>`
+    select individu_id, ditanya_id from penanggung where kode_kabkota = ${kode_kabkota}
     order by individu_id for update`.execute(act.tx)
   const ids = rows.map(({ individu_id }) => individu_id)
   const families = await findUnparted(act, kode_kabkota, ids)
-  for (const { individu_id, rumah_id: before } of rows) {
-    const rumah_id = families.get(individu_id) ?? null
-    if (rumah_id === before) continue
-    const tenggat = rumah_id === null ? null : dueAfter(act.now, PARTING_DAYS)
-    await sql`update penanggung set rumah_id = ${rumah_id}, tenggat_rumah = ${tenggat}
+  for (const { individu_id, ditanya_id: before } of rows) {
+    const ditanya_id = families.get(individu_id) ?? null
+    if (ditanya_id === before) continue
+    const tenggat = ditanya_id === null ? null : dueAfter(act.now, PARTING_DAYS)
+    await sql`update penanggung set ditanya_id = ${ditanya_id}, tenggat_tanya = ${tenggat}
       where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   }
 }

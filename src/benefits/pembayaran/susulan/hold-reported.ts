@@ -38,12 +38,14 @@ async function findReportedLines(act: Act, list: Cut & { wilayah: string }): Pro
   const [first = month] = months
   const own = sql`kode_kabkota = ${kode_kabkota} and program = ${program}`
   const { rows } = await sql<{ id: string }>`
-    select coalesce(individu_id, keluarga_id) as id from pembayaran
-    where ${own} and keadaan = 'dibayar' and perlu_perintah and waktu >= ${earlier.waktu}
-      and (periode = any (${months}::text[])
-        or jumlah_bulan > 1 and periode between ${addPeriode(first, 1 - MONTHS_IN.tahun)} and ${first})
-    except select unnest(array[keluarga_id, individu_id]) from perintah
-    where ${own} and periode = ${first} and batal = 0`.execute(act.tx)
+    select id from (
+      select coalesce(individu_id, keluarga_id) as id, false as is_ordered from pembayaran
+      where ${own} and keadaan = 'dibayar' and perlu_perintah and waktu >= ${earlier.waktu}
+        and (periode = any (${months}::text[])
+          or jumlah_bulan > 1 and periode between ${addPeriode(first, 1 - MONTHS_IN.tahun)} and ${first})
+      union all select unnest(array[keluarga_id, individu_id]), true from perintah
+      where ${own} and periode = ${first} and batal = 0) h
+    group by id having not bool_or(is_ordered)`.execute(act.tx)
   const claims: Claim[] = []
   for (let at = 0; at < rows.length; at += HOLDERS_AT_ONCE) {
     const ids = rows.slice(at, at + HOLDERS_AT_ONCE).map(({ id }) => id)

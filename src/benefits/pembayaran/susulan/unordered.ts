@@ -82,16 +82,18 @@ export async function findWithoutOrder(
   { kode_kabkota, program, periode }: OrderPeriod,
   places: readonly Pick<Entry, 'tempat_id'>[],
 ): Promise<Set<string>> {
-  const ids = uuidArray(new Set(places.map(({ tempat_id }) => tempat_id)))
+  const asked = new Set(places.map(({ tempat_id }) => tempat_id))
+  const ids = uuidArray(asked)
   const live = sql`select tempat_id from perintah
     where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode} and batal = 0`
+  if (isKnownCitus()) {
+    const { rows } = await sql<Pick<Entry, 'tempat_id'>>`${live} and tempat_id = any (${ids})`.execute(tx)
+    return asked.difference(new Set(rows.map(({ tempat_id }) => tempat_id)))
+  }
   // a new period has no statistics, so each place is looked up
-  const query = isKnownCitus()
-    ? sql<{ id: string }>`select unnest(${ids}) as id except ${live} and tempat_id = any (${ids})`
-    : sql<{
-        id: string
-      }>`select id from unnest(${ids}) i (id) where not exists (${live} and tempat_id = i.id offset 0)`
-  return new Set((await query.execute(tx)).rows.map(({ id }) => id))
+  const { rows } = await sql<{ id: string }>`
+    select id from unnest(${ids}) i (id) where not exists (${live} and tempat_id = i.id offset 0)`.execute(tx)
+  return new Set(rows.map(({ id }) => id))
 }
 
 export function lacksOrder(report: StoredReport, since: Date | undefined): boolean {
