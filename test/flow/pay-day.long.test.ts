@@ -185,7 +185,7 @@ for (const isAlone of [false, true])
       await announce('rina', { ...near, program, periode: '2027-02', hari_salur: '2027-02-20' })
       const day = /Februari 2027 dibagikan 20 Februari 2027\. Tempatnya: Balai Desa/
       assert.match((await read(ani)).page, day)
-      assert.match((await readLetterTexts(await sendDecisions(regency))).join(), day)
+      assert.match(readLetterTexts(await sendDecisions(regency)).join(), day)
     })
 
     const kept = /Januari 2027 Rp200\.000 Rp200\.000 Sebelum pindah\. 28 Januari 2027/

@@ -145,7 +145,7 @@ test('a look shows what a hand-over would send, and changes nothing', async (t) 
   assert.match(rowsOf(look)[0]?.['peringatan'] ?? '', /^BUKAN UNTUK PEMBAYARAN/)
   for (const table of ['perintah', 'putaran', 'susulan', 'penerima_unduhan'])
     assert.equal((await testDb.owner.query(`select 1 from ${table}`)).rowCount, 0, table)
-  const shown = rowsOf(look).map(({ peringatan: _, ...row }) => row)
+  const shown = rowsOf(look).map(({ peringatan: _warning, ...row }) => row)
   assert.deepEqual(await take('2026-11', { program: 'BPNT' }), shown)
 })
 

@@ -22,7 +22,7 @@ export const RULE_CHANGES: Readonly<Record<string, ReadChanges>> = {
     summarizePratinjau(
       act,
       String(isi['periode']),
-      String(isi['kabkota_daftar'] ?? isi['kode_kabkota'] ?? ''),
+      [isi['kabkota_daftar'], isi['kode_kabkota']].find((kode) => typeof kode === 'string') ?? '',
     ),
   proposeDaerah: (act, isi) =>
     readProposed(

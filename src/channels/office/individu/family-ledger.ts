@@ -18,7 +18,7 @@ const MOST_ROWS = 24
 
 /** An entry as this family's page tells it. `dialihkan`: the place went to another family. */
 interface Told extends Omit<Entry, 'sebab' | 'kode_desa'> {
-  sebab: Entry['sebab'] | 'dialihkan' | `ralat_${Exclude<Correction['sebab'], 'susulan'>}`
+  sebab: Entry['sebab'] | 'dialihkan' | `ralat.${Exclude<Correction['sebab'], 'susulan'>}`
   /** Of a correction. */
   deduction?: number
 }
@@ -77,7 +77,7 @@ function tellCorrections(act: Act, period: readonly Correction[]): Told[] {
     const endsTopUp = one.gugur.length > (period[at - 1]?.gugur.length ?? 0)
     if (one.sebab === 'susulan' || (deduction === (told.at(-1)?.deduction ?? 0) && !endsTopUp)) continue
     const periode = `${monthOf(one.daftar > one.periode ? one.daftar : one.periode)}.999`
-    told.push({ ...one, sebab: `ralat_${one.sebab}`, periode, urutan: one.nomor, berjalan: true, deduction })
+    told.push({ ...one, sebab: `ralat.${one.sebab}`, periode, urutan: one.nomor, berjalan: true, deduction })
   }
   return told
 }

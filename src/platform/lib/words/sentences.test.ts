@@ -10,6 +10,9 @@ const NOT_COUNTED: readonly WordKey[] = [
   'bukti.hasil.lewat',
   // a date
   'kasus.foto.dihapus',
+  'saya.bayar.jadwal',
+  // a name
+  'suratKabar.duka',
   // a sum in tens, or words such as "below 10"
   'angka.kajian.jangkauKata',
 ]
