@@ -34,10 +34,18 @@ export async function countMembers(
   const arrived = await findArrived(act, ledger, first)
   const listed = new Map([...list.families.values()].flat().map((one) => [one.individu_id, one]))
   const keepers = new Map(parted.flatMap(({ tempat_id, dipegang }) => dipegang.map((id) => [id, tempat_id])))
+  const departed = await findDeparted(
+    act,
+    ledger,
+    first,
+    places.flatMap(({ dipegang }) => dipegang.filter((id) => !listed.has(id))),
+  )
   for (const place of places) {
     const own = list.families.get(place.entry.keluarga_id)
     if (!own) continue
-    const all = [...new Set([...own, ...place.dipegang.flatMap((id) => listed.get(id) ?? [])])]
+    const all = [
+      ...new Set([...own, ...place.dipegang.flatMap((id) => listed.get(id) ?? departed.get(id) ?? [])]),
+    ]
     const isPaidWhole = ({ individu_id }: MemberRow): boolean =>
       arrived.has(individu_id) || (keepers.get(individu_id) ?? place.tempat_id) !== place.tempat_id
     const gone = [...place.meninggal, ...place.batal, ...place.dilepas]
@@ -61,6 +69,17 @@ export async function countMembers(
     counted.set(place, { terhitung, ...(await lapseTopUps(act, list, place, deduction)) })
   }
   return counted
+}
+
+/** Members whom an order keeps although they have left the regency, as the last list with them had them. */
+async function findDeparted(
+  act: Act,
+  ledger: Ledger,
+  place: PlacePeriod,
+  ids: readonly string[],
+): Promise<Map<string, MemberRow>> {
+  const formers = await findFormers(act, ledger, place, ids)
+  return new Map(formers.flatMap(({ members }) => members).map((one) => [one.individu_id, one]))
 }
 
 /** A member who waited for approval is not in the list's facts, and was owed by a top-up. Taking her back ends that first. */

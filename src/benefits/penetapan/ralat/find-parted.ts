@@ -102,7 +102,7 @@ interface Move {
   isParted: boolean
 }
 
-/** Their new regency takes them as counted here, so their components follow them as an arrear. */
+/** Their new regency takes them as counted here, so their components follow them as an arrear, or stay with an order. */
 async function partMovers(act: Act, later: Later): Promise<void> {
   const moves = await findMoves(act, later)
   const found = await findFormers(
@@ -112,6 +112,14 @@ async function partMovers(act: Act, later: Later): Promise<void> {
     moves.flatMap(({ people }) => people),
   )
   const formers = await selectUnsent(act, later, found)
+  const repriced = selectRepriced(later, found)
+  const unsent = await findUnsent(
+    act,
+    later,
+    repriced.map(({ place }) => place),
+  )
+  const sent = new Set(repriced.map(({ place }) => place).filter(({ tempat_id }) => !unsent.has(tempat_id)))
+  formers.push(...repriced)
   const stored = await findCorrectionsOf(
     act,
     formers.map(({ place }) => place.entry),
@@ -127,6 +135,10 @@ async function partMovers(act: Act, later: Later): Promise<void> {
       const counted = members.filter((one) => !gone.includes(one.individu_id))
       const rate = price(counted) - price(counted.filter((one) => !people.includes(one.individu_id)))
       if (rate === 0) continue
+      if (sent.has(place)) {
+        own.dipegang.push(...counted.map((one) => one.individu_id).filter((id) => people.includes(id)))
+        continue
+      }
       own.dilepas.push(...people)
       const hers = { ...place.entry, tempat_id: individu_id, keluarga_id: individu_id, individu_id }
       const nilai = rate * listPeriod(later.program, later.periode).length
@@ -134,6 +146,12 @@ async function partMovers(act: Act, later: Later): Promise<void> {
         { ...hers, periode: place.month, sebab: 'disetujui', dasar_id: pindah_id, nilai },
       ])
     }
+}
+
+/** Those whose period this correction prices anew, as the list before it had them. */
+function selectRepriced({ rounds, daftar }: Later, formers: readonly Former[]): Former[] {
+  const before = rounds.findLast(({ periode }) => periode < daftar)?.periode
+  return formers.filter((one) => one.place.daftar === daftar && one.daftar === before)
 }
 
 /** Of split families and sealed people, between the period's first list and this one. */

@@ -421,3 +421,66 @@ test('a recorded quarter that has gone out reads 0 for who splits off', async (t
   await decide('2027-04')
   assert.deepEqual(listAmounts(await take('perubahan')), ['Dedeh '])
 })
+
+test('a recorded month that is taken again after its payee split off reaches each part once', async (t) => {
+  const { add, decide, take, record } = await createOffice(t, 'BPNT', true)
+  const { individu_id } = await add('Dewi', { others: ['Eko'] })
+  await decide('2027-01')
+  const sent = await take()
+  assert.deepEqual(listAmounts(sent), ['Dewi 200000'])
+  await record('leaveKeluarga', individu_id, {})
+  await decide('2027-01')
+  assert.deepEqual(
+    (await take()).map((row) => row['acuan']),
+    [sent[0]?.['acuan']],
+  )
+  await decide('2027-02')
+  assert.deepEqual(listAmounts(await take()), ['Dewi 200000', 'Eko 200000'])
+  assert.deepEqual(listAmounts(await take('susulan')), ['Eko 200000'])
+})
+
+for (const isPaid of [false, true])
+  test(`a corrected list loses no child who split off and moved, ${isPaid ? 'after' : 'before'} the order`, async (t) => {
+    const { regency, post, add, decide, correct, pay, take, record, move, readElsewhere, account } =
+      await createOffice(t, 'PKH')
+    const hiding = await add('Nenek', { head: ELDER })
+    const far = await createFive(regency, 'Jauh', { desil: 1 })
+    await decide('2026-12')
+    await record('recordSekolah', far.of('Tengah'), { kelas_sekolah: 5 })
+    await decide('2027-01')
+    if (isPaid) assert.deepEqual(await pay(), ['Bapak Jauh 975000', 'Nenek 600000'])
+    await post('budi', 'individu/sealIndividu', { individu_id: hiding.individu_id, diminta_oleh: 'diri' })
+    await move(hiding.individu_id, true)
+    await record('recordPerceraian', far.of('Ibu'), { anggota_ikut: [far.of('Bayi')] })
+    await move(far.of('Ibu'), true)
+    await correct()
+    await decide('2027-02')
+    assert.deepEqual(await account(far, '2027-01'), isPaid ? [975_000, 0, 0] : [225_000, 225_000, 0])
+    assert.deepEqual(await take('susulan'), [])
+    assert.deepEqual(await readElsewhere('2027-02'), ['Ibu Jauh 0'])
+    assert.deepEqual(await readElsewhere('2027-02', 'susulan'), isPaid ? [] : ['Ibu Jauh 750000'])
+    const { rows } = await regency.testDb.owner.query(
+      'select from susulan where individu_id = $1 and tambahan',
+      [hiding.individu_id],
+    )
+    assert.deepEqual(rows, [], 'a whole family takes its quarter along')
+  })
+
+test('a recorded quarter reads 0 for a split in another regency, until its order is withdrawn', async (t) => {
+  const { regency, post, add, decide, take, record, move, readElsewhere } = await createOffice(t, 'PKH', true)
+  const { others } = await add('Dadang', { others: ['Dedeh'] })
+  const dedeh = others[0]?.individu_id ?? ''
+  await decide('2027-01')
+  await take()
+  const { rows } = await regency.testDb.owner.query('select berkas_id from perintah_serah')
+  await record('leaveKeluarga', dedeh, {})
+  await move(dedeh, true)
+  await decide('2027-02')
+  assert.deepEqual(await readElsewhere('2027-02'), ['Dedeh 0'])
+  const unsent = { penerima_id: rows[0].berkas_id, sebab_perintah: 'Berkasnya tidak sampai ke bank.' }
+  await post('budi', 'penerima/withdrawPerintah', {
+    ...unsent,
+    peristiwa_id: await post('hendra', 'penerima/withdrawPerintah', unsent),
+  })
+  assert.deepEqual(await readElsewhere('2027-02'), ['Dedeh '])
+})

@@ -7,12 +7,15 @@ import { awaitsPayer, findPayers } from './payers.ts'
 /** A list may be taken in the period after its own. */
 const RUNNING_PERIODS = 2
 
-/** Copies what payers have for these holders' places to the new regency, whose downloads then need not ask the old one. */
+/**
+ * Copies what payers have for these holders' places to the new regency, whose downloads then need not ask the old one.
+ * `placeThere`: null leaves an order behind.
+ */
 export async function carryOrders(
   act: Act,
   { from, to }: Record<'from' | 'to', string>,
   holders: readonly string[],
-  placeThere: (order: Order) => string = ({ tempat_id }) => tempat_id,
+  placeThere: (order: Order) => string | null = ({ tempat_id }) => tempat_id,
 ): Promise<void> {
   const entries = await findEntries(act, from, holders)
   for (const [program, places] of Map.groupBy(entries, (one) => one.program)) {
@@ -25,17 +28,17 @@ export async function carryOrders(
       const there = { kode_kabkota: to, program, periode }
       await lockOrders(act, there)
       const sent = await findSentOrders(act, { ...there, kode_kabkota: from }, ids)
-      const known = new Set(
-        (await findOrders(act, there, sent.map(placeThere))).map(({ tempat_id }) => tempat_id),
-      )
-      for (const order of sent.map((one) => ({ ...one, tempat_id: placeThere(one) })))
-        if (!known.has(order.tempat_id) && !awaitsPayer(order, payers))
-          await changeOrders(act, there, {
-            jenis: 'bawa',
-            dispatch: order.dispatch,
-            made: [order],
-            ended: [],
-          })
+      for (const order of sent) {
+        const tempat_id = placeThere(order)
+        if (tempat_id === null || awaitsPayer(order, payers)) continue
+        if ((await findOrders(act, there, [tempat_id])).length > 0) continue
+        await changeOrders(act, there, {
+          jenis: 'bawa',
+          dispatch: order.dispatch,
+          made: [{ ...order, tempat_id }],
+          ended: [],
+        })
+      }
     }
   }
 }

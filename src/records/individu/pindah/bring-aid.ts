@@ -1,3 +1,4 @@
+import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import {
   findAidWords,
@@ -10,6 +11,7 @@ import type { Moved } from './carry-out-pindah.ts'
 import { carryPlaces, carryOwed } from './carry-places.ts'
 import { FROM_SPLIT } from '../../../core/kepesertaan/passed-on.ts'
 import { carryOrders } from '../../../core/kepesertaan/perintah/carry-orders.ts'
+import { findEntries } from '../../../core/kepesertaan/hak/entries.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 
 /**
@@ -28,8 +30,23 @@ export async function bringAid(
   await copyKepesertaan(act, moved, left, keluarga_id)
   await carryPlaces(act, moved, { whole: left[0] ?? null, keluarga_id })
   await carryOwed(act, moved, old)
-  if (moved.isParting && old !== null && act.luar.includes('kementerian'))
-    await shareRecorded(act, moved, old, keluarga_id)
+  if (old === null || !act.luar.includes('kementerian')) return
+  if (moved.isParting) await shareRecorded(act, moved, old, keluarga_id)
+  else if (stays.length === 0) await carrySharedQuarter(act, moved, old, keluarga_id)
+}
+
+/** A split that no list has booked yet was paid its PKH with the family that it left, which the new regency cannot see. */
+async function carrySharedQuarter(act: Act, moved: Moved, old: string, keluarga_id: string): Promise<void> {
+  const program = 'PKH'
+  const words = await findAidWords(act, { kode_kabkota: moved.from, program }, [old])
+  if (!words.some(({ status, sumber }) => status === 'ikut' && sumber === FROM_SPLIT)) return
+  if ((await findEntries(act, moved.from, [old])).some((one) => one.program === program)) return
+  const { rows } = await sql<{ asal_id: string }>`
+    select asal_id from anggota_pindah where kode_kabkota = ${moved.from} and tujuan_id = ${old} and pendiri`.execute(
+    act.tx,
+  )
+  const origins = rows.map(({ asal_id }) => asal_id)
+  await carryOrders(act, moved, origins, (order) => (order.program === program ? keluarga_id : null))
 }
 
 /** The two regencies' verifiers have decided this. What has gone out in her name is not sent again for her new place. */
@@ -51,9 +68,7 @@ async function shareRecorded(act: Act, moved: Moved, old: string, keluarga_id: s
     }))
   await recordKepesertaanBulk(act, facts)
   const records = moved.people.flatMap((one) => one.records)
-  await carryOrders(act, moved, [old], (order) =>
-    records.includes(order.individu_id) ? keluarga_id : order.tempat_id,
-  )
+  await carryOrders(act, moved, [old], (order) => (records.includes(order.individu_id) ? keluarga_id : null))
 }
 
 async function copyKepesertaan(

@@ -42,8 +42,13 @@ export async function freeWithdrawn(
   for (const there of await findCarriedTo(act, file, orders))
     await withScope(act, SCOPE.movedTo(there.kode_kabkota), async () => {
       await lockOrders(act, there)
+      // who split off has her copy under a new place
       const copies = (await findOrdersOfFiles(act, there, files)).filter((one) =>
-        ended.includes(one.tempat_id),
+        orders.some(
+          ({ tempat_id, keluarga_id, individu_id }) =>
+            tempat_id === one.tempat_id ||
+            (keluarga_id === one.keluarga_id && individu_id === one.individu_id),
+        ),
       )
       const unowed = copies.filter(({ tempat_id }) => !owed.has(tempat_id))
       for (const id of await oweSkipped(act, putusan_id, there, unowed)) owed.add(id)
