@@ -35,7 +35,9 @@ const ONE_AIDED_IN = 4
 const TICKS_A_SECOND = 100
 
 const families = Math.round(Number(process.argv[2]) / MEMBERS.length)
-const villages = [...loadWilayah().keys()].filter((kode) => /^3201\d{6}$/.test(kode))
+const villages = [...loadWilayah().values()]
+  .map(({ kode }) => kode)
+  .filter((kode) => /^3201\d{6}$/.test(kode))
 const figures: Figures = {}
 // a server of its own, because the other commit has another schema
 const home = join(root, '.setara', `uji-${process.pid}`)
