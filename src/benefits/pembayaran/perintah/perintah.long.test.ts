@@ -192,3 +192,20 @@ test('the database refuses a second live order, and one that its owner frees hol
   await testDb.owner.query('delete from perintah')
   assert.notEqual((await download('2027-01')).statusCode, 200)
 })
+
+test('an arrear that came onto a list which the bank will not fetch again is on its next one, once', async (t) => {
+  const { add, admit, decide, inFebruary } = await createOffice(t)
+  const [bride, groom] = [await add('Bibah'), await add('Bakri')]
+  const [bank, post] = [await admit('bank', DESA), await admit('pos', DESA_LAIN)]
+  await decide('2027-01')
+  await inFebruary('recordPerkawinan', bride, { nomor_pasangan: groom.nik, tinggal: 'keluarga_pasangan' })
+  await decide('2027-02')
+  assert.deepEqual(await bank('2027-02', 'susulan'), [])
+  await bank('2027-02')
+  await post('2027-02', 'susulan')
+  await decide('2027-03')
+  const owed = ['Bibah 200000', 'Bibah 200000', 'Bibah 200000']
+  assert.deepEqual(amountsOf(await bank('2027-03', 'susulan'), 'jumlah'), owed)
+  for (const periode of ['2027-02', '2027-03'])
+    assert.deepEqual(amountsOf(await bank(periode, 'susulan'), 'jumlah_sudah_keluar'), owed)
+})

@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { holderOf } from '../../../core/kepesertaan/hak/entries.ts'
@@ -18,6 +18,8 @@ import { noteOrdered, recordDownload } from '../list/download-store.ts'
 import { type ArrearOrder, orderArrears } from './order-arrears.ts'
 import { showAddress } from '../payees/shown-address.ts'
 import { isKeptToReach } from '../../../platform/db/reach.ts'
+import { findPayers } from '../../../core/kepesertaan/perintah/payers.ts'
+import { findReceiver } from '../recorded/sent-rounds.ts'
 
 type Taken = ListAsk & { berkas_id: string; isi_daftar: ArrearsList; kode_kabkota: string }
 
@@ -38,7 +40,8 @@ export async function* readArrears(
   // the same link gives the same file, so once that is whole it takes no row that has become payable since
   const isNoNews = sql`(k.berkas_id is not null or not exists (select e.lewat from susulan_keluar e
     where e.kode_kabkota = ${kode_kabkota} and e.periode = ${taken.periode} and e.berkas_id = ${taken.berkas_id}))`
-  const isListed = sql`s.program = ${taken.program} and k.periode = ${taken.periode}
+  const isLeftOver = await asSystem((act) => leftOverSql(act, taken))
+  const isListed = sql`s.program = ${taken.program} and (k.periode = ${taken.periode} or ${isLeftOver})
     and k.lewat = any (${ARREARS_LISTS}::text[]) and starts_with(k.kode_desa, ${taken.wilayah})
     and ${unfinished.includes(taken.berkas_id) ? sql`true` : isNoNews}`
   const sent: string[][] = []
@@ -57,6 +60,16 @@ export async function* readArrears(
       .toSorted((a, b) => a.acuan.localeCompare(b.acuan) || a.periode.localeCompare(b.periode))
   }
   await asSystem((act) => mirrorSent(act, taken, sent.flat()))
+}
+
+/** A payer fetches each list once. So it also gets what has come onto an earlier one since, and no download has had. */
+async function leftOverSql(act: Act, taken: Taken): Promise<RawBuilder<unknown>> {
+  const receiver = await findReceiver(act, taken)
+  const payers = receiver ? await findPayers(act, taken) : []
+  if (payers.every(({ mitra_id }) => mitra_id !== receiver)) return sql`false`
+  return sql`k.periode < ${taken.periode} and (k.berkas_id is null or k.berkas_id = any (array(
+    select berkas_id from penerima_berkas
+    where kode_kabkota = ${taken.kode_kabkota} and program = ${taken.program} and periode = ${taken.periode})))`
 }
 
 /** Who is cut off may hide by now, so no file names her. The list then has to be taken again. */

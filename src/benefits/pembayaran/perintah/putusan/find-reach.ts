@@ -64,7 +64,7 @@ async function findWithdrawnArrears(act: Act, file: HandedFile): Promise<Reach> 
     const own = await findArrears(
       act,
       kode_kabkota,
-      sql`k.periode = ${periode} and k.berkas_id = ${berkas_id}`,
+      sql`k.periode <= ${periode} and k.berkas_id = ${berkas_id}`,
     )
     const isCopy = (other: HandedFile): boolean =>
       other.waktu >= waktu && own.some(({ keluar }) => keluar?.kode_desa.startsWith(other.wilayah))
