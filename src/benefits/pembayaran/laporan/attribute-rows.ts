@@ -3,18 +3,13 @@ import { fitsNama } from '../../../platform/lib/text/shortened-name.ts'
 import { mapPaced } from '../../../platform/lib/memory/pace.ts'
 import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
 import { choosePayees } from '../payees/choose-payee.ts'
-import {
-  findListedHomes,
-  findRecipients,
-  findServed,
-  type Recipient,
-  whoseOf,
-} from '../payees/find-recipients.ts'
+import { findListedHomes, findServed, type Recipient, whoseOf } from '../payees/find-recipients.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { findFormer } from './find-former.ts'
 import { findSigned } from './find-signed.ts'
 import { findStrangers } from './find-strangers.ts'
 import type { Report } from './match-stored.ts'
+import { findWithDeparted } from './find-departed.ts'
 
 /** What the sender may know, and has answered. */
 export interface Sender {
@@ -46,7 +41,7 @@ export async function attributeRows(
   sender: Sender,
 ): Promise<Attributed[]> {
   const { personal, mitra_id, seesNames } = sender
-  const recipients = await findRecipients(act, [...new Set(rows.map(({ nik }) => nik))], mitra_id)
+  const recipients = await findWithDeparted(act, [...new Set(rows.map(({ nik }) => nik))], mitra_id)
   const payeeOf = await choosePayees(act, rows, recipients)
   const signed = await findSigned(act, rows)
   const known = new Map(recipients)

@@ -64,10 +64,23 @@ async function createOffice(t: TestContext) {
       }
       const headers = { authorization: `Bearer ${await createMitra(regency, permit)}` }
       const app = createMitraApp(regency)
-      return async (periode: string, isi_daftar = 'semua') => {
+      const fetchList = async (periode: string, isi_daftar = 'semua') => {
         const query = { program: 'PKH', periode, wilayah, isi_daftar }
         return rowsOf(await app.inject({ url: '/mitra/penerima/daftar.csv', query, headers }))
       }
+      const report = async (nik = '') => {
+        const payload = `nik,program,periode,keadaan,tanggal,jumlah\n${nik},PKH,2027-01,dibayar,2027-01-30,600000`
+        const sent = {
+          url: '/mitra/pembayaran',
+          headers: { ...headers, 'content-type': 'text/csv' },
+          payload,
+        }
+        const { dicatat, sudah_tercatat, tanpa_orang } = (
+          await app.inject({ ...sent, method: 'POST' })
+        ).json()
+        return { dicatat, sudah_tercatat, tanpa_orang }
+      }
+      return Object.assign(fetchList, { report })
     },
     async inFebruary(tindakan: string, { individu_id }: Family, input: object) {
       await testDb.setJam('2027-02-02T09:00:00+07:00')
@@ -208,4 +221,16 @@ test('an arrear that came onto a list which the bank will not fetch again is on 
   assert.deepEqual(amountsOf(await bank('2027-03', 'susulan'), 'jumlah'), owed)
   for (const periode of ['2027-02', '2027-03'])
     assert.deepEqual(amountsOf(await bank(periode, 'susulan'), 'jumlah_sudah_keluar'), owed)
+})
+
+test('a bank reports whom it has paid after she has left its district, and learns of nobody else', async (t) => {
+  const { add, admit, decide, inFebruary } = await createOffice(t)
+  const [ani, bibah] = [await add('Ani'), await add('Bibah')]
+  const [bank, post] = [await admit('bank', DESA), await admit('pos', DESA_LAIN)]
+  await decide('2027-01')
+  const row = (await bank('2027-01')).find((one) => one['nama_lengkap'] === 'Ani')
+  await inFebruary('moveIndividu', ani, { kode_desa: DESA_LAIN, sekeluarga: true })
+  assert.deepEqual(await bank.report(row?.['acuan']), { dicatat: 1, sudah_tercatat: 0, tanpa_orang: [] })
+  assert.deepEqual(await bank.report(ani.nik), { dicatat: 0, sudah_tercatat: 1, tanpa_orang: [] })
+  assert.deepEqual(await post.report(bibah.nik), { dicatat: 0, sudah_tercatat: 0, tanpa_orang: [2] })
 })

@@ -8,14 +8,14 @@ import type { Priced } from './settle.ts'
 
 type Line = Omit<Priced, 'owed'>
 
-/** A place that has changed hands within a period is paid, and reported, under the holder whom its order names. */
+/** A place that has changed hands within a period is paid, and reported, under the holder and payee whom its order names. */
 export async function withOrderedHolders(
   act: Act,
   lines: readonly Line[],
   entries: readonly Entry[],
 ): Promise<readonly Line[]> {
   const passed = new Set(
-    entries.flatMap((one) => (['beralih', 'kembali'].includes(one.sebab) ? one.tempat_id : [])),
+    entries.flatMap((one) => (['beralih', 'kembali', 'penerima'].includes(one.sebab) ? one.tempat_id : [])),
   )
   if (passed.size === 0) return lines
   const doubted = lines.filter(({ tempat_id }) => passed.has(tempat_id))
@@ -26,8 +26,9 @@ export async function withOrderedHolders(
     const orders = new Map(found.map((order) => [order.tempat_id, order]))
     for (const line of own) {
       const order = orders.get(line.tempat_id)
-      if (!order || order.keluarga_id === line.keluarga_id || originOf(order) !== line.kode_kabkota) continue
+      if (!order || originOf(order) !== line.kode_kabkota) continue
       const { keluarga_id, individu_id, kode_desa } = order
+      if (keluarga_id === line.keluarga_id && individu_id === line.individu_id) continue
       const theirs = { ...line, keluarga_id, individu_id, kode_desa }
       const nilai = worthOf(act, line)
       ordered.set(line, { ...theirs, nilai_enc: nilai === null ? null : sealAmount(act, theirs, nilai) })
