@@ -219,7 +219,7 @@ test('who has complained is named to the head, and not to the officer who confir
     Object.entries({ jawaban_temuan: 'dibawa', keterangan_temuan: 'Agen sudah dipanggil.' }),
   )
   for (const url of [BPNT, form, '/petugas/usul_tindakan']) {
-    assert.match(await read('budi', url), /dipotong Nama Hanya kepala dinas yang tahu/)
+    assert.match(await read('budi', url), /dipotong Nama Hanya petugas yang menanganinya yang tahu/)
     assert.doesNotMatch(await read('budi', url), /Bu Lunas|Pondok Rajeg/)
   }
 })

@@ -81,7 +81,7 @@ async function takeByPage({ noun, tindakan, oleh: [peran], kedua, fields, pihak 
   await passPreview(kedua ?? peran, url, await fillForm(app, playerOf(kedua ?? peran), url, flatten(sent)))
   const waiting = `/petugas/${pihak ? 'usul_tindakan' : noun}`
   if (pihak && kedua)
-    assert.ok((await ask(playerOf(peran), 'GET', '/petugas')).body.includes(`href="${waiting}#`))
+    assert.ok((await ask(playerOf(peran), 'GET', '/petugas')).body.includes(`href="${waiting}?usul=`))
   const action = `/petugas/${noun}/${tindakan}`
   if (kedua)
     await passPreview(

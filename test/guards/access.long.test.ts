@@ -174,7 +174,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/program/:program/aturan': { open: ALL },
   // the village's offices read only a village's own programme
   'GET /petugas/program/:program/temuan': {
-    open: ['verifikator', 'kepala_opd', 'pusdatin', 'pengawas'],
+    open: ['verifikator', 'kepala_opd', 'pusdatin', 'pengawas', 'auditor'],
   },
   // an officer of the whole nation first chooses a regency
   'GET /petugas/program/:program/laporan': {
