@@ -249,6 +249,7 @@ test('axe and the HTML check find nothing on the officers’ pages, A to AAA, at
       if (answer?.status() !== 200) faults.push(`${who} ${path}: ${answer?.status()}`)
       if (isExpired) await signIn(page, '')
       if (press) await Promise.all([page.waitForEvent('framenavigated'), page.click(press)])
+      await page.waitForLoadState()
       const html = await page.content()
       const bytes = Buffer.byteLength(html)
       if (bytes > MOST_BYTES && path !== API) faults.push(`${path} has ${bytes} bytes`)

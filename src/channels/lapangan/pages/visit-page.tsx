@@ -287,6 +287,15 @@ function Field({ soal, at, known, form }: FieldProps) {
         ))}
       </fieldset>
     )
+  // repeated for each member, so it is kept as light as in `Who`
+  if (at !== '' && soal.jenis !== 'ya_tidak')
+    return (
+      <label class="field">
+        {soal.teks}
+        {said}
+        <Control soal={soal} name={name} form={form} isInLabel />
+      </label>
+    )
   return (
     <div class={soal.jenis === 'ya_tidak' && !soal.kata ? 'field short' : 'field'}>
       <label for={name}>

@@ -42,9 +42,10 @@ export async function judgeInsurance(office: Office, tales: readonly Tale[]): Pr
   // a batch names nobody, so it must be large enough
   let room = sumBy(work, ({ individu_id, jumlah }) => (individu_id ? 0 : (jumlah ?? 1)))
   for (const tale of tales)
-    for (const { nama, isDead, family } of listInsured(tale)) {
+    for (const { nama, isDead, isSealed, family } of listInsured(tale)) {
       const { story } = tale
-      const hasGone = isDead || regencyOf(family) !== HOME
+      // a report on a sealed mover would help to find her
+      const hasGone = isDead || (!isSealed && regencyOf(family) !== HOME)
       const isWork = work.some(({ individu_id }) => story.records.get(individu_id ?? '') === nama)
       const isUnnamed = hasGone && !isWork && !files.includes(nama)
       if (isUnnamed) room -= 1
