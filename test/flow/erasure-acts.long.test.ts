@@ -29,7 +29,7 @@ const query = async (text: string) => (await testDb.owner.query(text)).rows
 
 /** Texts that must be a code or a number, or that name an officer, a decree or a source. */
 const NOT_FREE =
-  /^(nomor_(anggota|pasangan|wakil)|telepon(_pendukung)?|nik|no_kk|kode_desa|nilai|alasan|program_dihentikan|dasar|sumber_desil)$/
+  /^(nomor_(anggota|pasangan|penerusan|wakil)|telepon(_pendukung)?|nik|no_kk|kode_desa|nilai|alasan|program_dihentikan|dasar|sumber_desil)$/
 const NO_PERSON = ['pengaduan', 'kejadian']
 
 function hasText(fields: CaseAct['fields'], isKept = (name: string) => NOT_FREE.test(name)): boolean {
