@@ -142,6 +142,7 @@ const CHANGEABLE = [
   'update impor_tarik', // that the file is taken back, by setara_pekerja
   'update individu', // the current facts; each version stays in individu_versi
   'update isian', // the answers so far
+  'update jadwal_bayar', // taken back or replaced
   'update jawaban_butir', // who closed its task, once
   'update jawaban_kementerian', // its stage and cursor; the records that carry it out and take it back
   'update kabar', // sent, printed, delivered
@@ -205,8 +206,8 @@ const CHANGEABLE = [
   'update penyerahan', // the record of its delivery, once
   'update penyerahan_butir', // the tick of who types it
   'update penyerahan_mutasi', // likewise
-  'update peristiwa_penting', // a text about somebody who is erased, by setara_pekerja
   'update perintah', // the change that ended it, once
+  'update peristiwa_penting', // a text about somebody who is erased, by setara_pekerja
   'update perkara', // the status that results from its steps; that it no longer hides its person
   'update permintaan', // a text about somebody who is erased, by setara_pekerja
   'update permintaan_jawaban', // a text about somebody who is erased, by setara_pekerja
