@@ -24,9 +24,8 @@ export const outsideWork: Work = defineWork('luar', {
   async waiting({ tx }) {
     // These cases lie on any worker, and the home page must open without one.
     if (hasOutage(tx)) return []
-    // with an argument, here no limit, it gives only the unanswered ones
     const { rows } = await sql<{ jalur: string; created_at: Date }>`
-      select jalur, created_at from perkara_luar(null::int)`.execute(tx)
+      select jalur, created_at from perkara_luar() where dijawab is null`.execute(tx)
     return rows.map(({ jalur, created_at }) => ({
       due: dueAfter(created_at, jalur === 'darurat' ? 0 : 7),
       since: created_at,

@@ -15,11 +15,13 @@ export async function withOrderedHolders(
   entries: readonly Entry[],
 ): Promise<readonly Line[]> {
   const passed = new Set(
-    entries.flatMap((one) => (['beralih', 'kembali', 'penerima'].includes(one.sebab) ? one.tempat_id : [])),
+    entries.flatMap((one) =>
+      ['beralih', 'kembali', 'penerima', 'pecah'].includes(one.sebab) ? one.tempat_id : [],
+    ),
   )
   if (passed.size === 0) return lines
   const doubted = lines.filter(({ tempat_id }) => passed.has(tempat_id))
-  const ordered = new Map<Line, Line>()
+  const ordered = new Map<Line, Line | []>()
   for (const own of Map.groupBy(doubted, (one) => `${one.program} ${periodOfList(one).periode}`).values()) {
     const ids = own.map(({ tempat_id }) => tempat_id)
     const found = own[0] ? await findOrders(act, periodOfList(own[0]), ids) : []
@@ -27,6 +29,11 @@ export async function withOrderedHolders(
     for (const line of own) {
       const order = orders.get(line.tempat_id)
       if (!order || originOf(order) !== line.kode_kabkota) continue
+      // recorded aid of a split, whose period went out with the old family
+      if (line.nilai_enc === null && worthOf(act, order) === 0) {
+        ordered.set(line, [])
+        continue
+      }
       const { keluarga_id, individu_id, kode_desa } = order
       if (keluarga_id === line.keluarga_id && individu_id === line.individu_id) continue
       const theirs = { ...line, keluarga_id, individu_id, kode_desa }
@@ -34,5 +41,5 @@ export async function withOrderedHolders(
       ordered.set(line, { ...theirs, nilai_enc: nilai === null ? null : sealAmount(act, theirs, nilai) })
     }
   }
-  return lines.map((line) => ordered.get(line) ?? line)
+  return lines.flatMap((line) => ordered.get(line) ?? line)
 }
