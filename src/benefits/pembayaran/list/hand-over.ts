@@ -1,10 +1,9 @@
-import { findPayers } from '../../../core/kepesertaan/perintah/payers.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findHeld } from '../held-places.ts'
 import type { ListedLine, Overrides, Split } from '../payees/recipients.ts'
 import { findAbsent, findMovers } from '../perintah/find-sent.ts'
 import { placeOrders } from '../perintah/place-orders.ts'
-import { findReceiver } from '../recorded/sent-rounds.ts'
+import { findPayingReceiver } from '../perintah/paying-receiver.ts'
 import { requireNoneOwedSince } from '../withhold.ts'
 import { noteOrdered, requireNotWithdrawn } from './download-store.ts'
 import { findRevived, markDeferred, markForHead, priceRepeats } from './mark-repeats.ts'
@@ -17,10 +16,7 @@ type HandOver = (act: Act, lines: readonly ListedLine[]) => Promise<Overrides>
 /** Both this and its result run as the system, at read committed. */
 export async function beginHandOver(opening: Act, part: Part, { withheld }: Split): Promise<HandOver> {
   await noteOrdered(opening, part)
-  const receiver = await findReceiver(opening, part)
-  const payer = receiver
-    ? (await findPayers(opening, part)).find((one) => one.mitra_id === receiver)
-    : undefined
+  const payer = await findPayingReceiver(opening, part)
   const dispatch = {
     berkas_id: part.berkas_id,
     daftar: part.periode,

@@ -1,7 +1,6 @@
 import { sql } from 'kysely'
 import { type Cut, type Entry, holderOf, placesSql } from '../../../core/kepesertaan/hak/entries.ts'
 import { lockOrders } from '../../../core/kepesertaan/perintah/order-store.ts'
-import { findPayers } from '../../../core/kepesertaan/perintah/payers.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
 import { type Act, type ActDeps, runAct, runBulkAct } from '../../../platform/audit/act.ts'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
@@ -11,6 +10,7 @@ import { findHeld, type KnownDownload, type List } from '../held-places.ts'
 import { noteOrdered } from '../list/download-store.ts'
 import { recordedSql } from '../recorded-places.ts'
 import { findMovers, findPlacesOfLines } from './find-sent.ts'
+import { findPayingReceiver } from './paying-receiver.ts'
 import { type DueLine, placeOrders } from './place-orders.ts'
 import { keepToReach, isKeptToReach } from '../../../platform/db/reach.ts'
 
@@ -50,12 +50,11 @@ async function adopt(act: Act, list: Pending): Promise<void> {
   await lockOrders(act, list)
   if (!(await noteOrdered(act, list))) return
   const { places, downloads } = await findHeld(act, list)
-  const payers = await findPayers(act, list)
+  const penyalur_id = (await findPayingReceiver(act, list))?.mitra_id ?? null
   const movers = await findMovers(act, list)
   for (const download of downloads.filter(({ berkas_id }) => berkas_id === list.berkas_id)) {
-    const { berkas_id, periode: daftar, waktu, receiver, isExact, tempat } = download
+    const { berkas_id, periode: daftar, waktu, isExact, tempat } = download
     const dilindungi = download.isi_daftar === 'dilindungi'
-    const penyalur_id = payers.some(({ mitra_id }) => mitra_id === receiver) ? receiver : null
     // in doubt a place counts as sent, and the head's list says to check it
     const heads = new Set([...tempat, ...(dilindungi && !isExact ? places.map(({ id }) => id) : [])])
     const lines = (await findLines(act, download)).filter(

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import { lockOrders } from '../../../core/kepesertaan/perintah/order-store.ts'
 import { awaitsPayer, findPayers } from '../../../core/kepesertaan/perintah/payers.ts'
 import type { Act } from '../../../platform/audit/act.ts'
-import { findReceiver } from '../recorded/sent-rounds.ts'
+import { findPayingReceiver } from '../perintah/paying-receiver.ts'
 import { requireNotWithdrawn } from '../list/download-store.ts'
 
 type Download = Record<'berkas_id' | 'isi_daftar' | 'program' | 'kode_kabkota', string>
@@ -48,9 +48,9 @@ async function findFree(
   download: Download,
   orders: readonly ArrearOrder[],
 ): Promise<(order: ArrearOrder) => boolean> {
-  const receiver = orders.some((one) => one.berkas_id !== null) && (await findReceiver(act, download))
+  const receiver = orders.some((one) => one.berkas_id !== null) && (await findPayingReceiver(act, download))
   const payers = receiver ? await findPayers(act, download) : []
-  const own = payers.filter(({ mitra_id }) => mitra_id === receiver)
+  const own = receiver ? [receiver] : []
   return ({ berkas_id, lewat, kode_desa, pengambil_id, waktu }) => {
     if (berkas_id === null) return true
     const penyalur_id = payers.some(({ mitra_id }) => mitra_id === pengambil_id) ? pengambil_id : null

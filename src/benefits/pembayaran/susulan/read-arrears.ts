@@ -18,8 +18,7 @@ import { noteOrdered, recordDownload } from '../list/download-store.ts'
 import { type ArrearOrder, orderArrears } from './order-arrears.ts'
 import { showAddress } from '../payees/shown-address.ts'
 import { isKeptToReach } from '../../../platform/db/reach.ts'
-import { findPayers } from '../../../core/kepesertaan/perintah/payers.ts'
-import { findReceiver } from '../recorded/sent-rounds.ts'
+import { findPayingReceiver } from '../perintah/paying-receiver.ts'
 
 type Taken = ListAsk & { berkas_id: string; isi_daftar: ArrearsList; kode_kabkota: string }
 
@@ -64,9 +63,7 @@ export async function* readArrears(
 
 /** A payer fetches each list once. So it also gets what has come onto an earlier one since, and no download has had. */
 async function leftOverSql(act: Act, taken: Taken): Promise<RawBuilder<unknown>> {
-  const receiver = await findReceiver(act, taken)
-  const payers = receiver ? await findPayers(act, taken) : []
-  if (payers.every(({ mitra_id }) => mitra_id !== receiver)) return sql`false`
+  if (!(await findPayingReceiver(act, taken))) return sql`false`
   return sql`k.periode < ${taken.periode} and (k.berkas_id is null or k.berkas_id = any (array(
     select berkas_id from penerima_berkas
     where kode_kabkota = ${taken.kode_kabkota} and program = ${taken.program} and periode = ${taken.periode})))`
