@@ -25,7 +25,8 @@ import { readXlsx } from '../../../test/support/files/workbook.ts'
 import { writeXlsx } from '../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { sealIndividu } from '../../records/individu/protection/seal-individu.ts'
-import { findWritten, isLongerThan } from './payees/recipients.ts'
+import { findWritten } from './payees/find-written.ts'
+import { isLongerThan } from './payees/count-rows.ts'
 import { CODES, KEADAAN } from './keadaan.ts'
 
 const testDb = await createTestDatabase()

@@ -12,14 +12,9 @@ import { submitKeberatan } from '../../../oversight/keberatan/submit-keberatan.t
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { proposeAct } from '../../../core/perkara/approval/usul-store.ts'
 import { openMark } from '../../pembayaran/list/mark.ts'
-import {
-  findWritten,
-  type ListAsk,
-  BY_SEALING,
-  readRecipients,
-  type Recipient,
-  type RunAct,
-} from '../../pembayaran/payees/recipients.ts'
+import { findWritten } from '../../pembayaran/payees/find-written.ts'
+import { readRecipients } from '../../pembayaran/payees/read-recipients.ts'
+import { type ListAsk, BY_SEALING, type Recipient, type RunAct } from '../../pembayaran/payees/recipients.ts'
 import { correctMonth } from './correct-month.ts'
 import { determine } from './determine-usulan.ts'
 import { findAid } from '../find-aid.ts'
