@@ -7593,13 +7593,14 @@ create table hak_ralat (
   dilepas uuid[] default '{}'::uuid[] not null,
   dipegang uuid[] default '{}'::uuid[] not null,
   naik boolean default false not null,
+  ganda uuid[] default '{}'::uuid[] not null,
   primary key (tempat_id, program, periode, nomor, kode_kabkota),
   check ((daftar ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$')),
   check (nomor > 0),
   check (periode ~ '^[0-9]{4}-[0-9]{2}$'),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   constraint hak_ralat_sebab check ((sebab = any (array['terhitung', 'meninggal', 'batal', 'pulih', 'susulan', 'dilepas',
-      'dipegang', 'dibawa']))) not valid
+      'dipegang', 'dibawa', 'ganda']))) not valid
 );
 create index hak_ralat_periode on hak_ralat (kode_kabkota, program, periode);
 create policy baca on hak_ralat for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));

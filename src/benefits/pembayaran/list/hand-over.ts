@@ -6,9 +6,10 @@ import { placeOrders } from '../perintah/place-orders.ts'
 import { findPayingReceiver } from '../perintah/paying-receiver.ts'
 import { requireNoneOwedSince } from '../withhold.ts'
 import { noteOrdered, requireNotWithdrawn } from './download-store.ts'
-import { findRevived, markDeferred, markForHead, priceRepeats } from './mark-repeats.ts'
+import { findRevived, markDeferred, markForHead, priceNothing, priceRepeats } from './mark-repeats.ts'
 import type { Part } from './split-list.ts'
 import { findCountedSplits } from '../recorded/counted-splits.ts'
+import { findVoidHolders } from './void-lines.ts'
 
 /** Orders a batch of lines before any of them leaves, and returns what differs for those that were ordered before. */
 type HandOver = (act: Act, lines: readonly ListedLine[]) => Promise<Overrides>
@@ -28,7 +29,11 @@ export async function beginHandOver(opening: Act, part: Part, { withheld }: Spli
   const list = { ...part, dispatch, absent, movers: await findMovers(opening, part) }
   const held = dispatch.dilindungi ? await findHeld(opening, part, '') : null
   const counted = part.isRecorded ? await findCountedSplits(opening, part) : null
-  return async (act, lines) => {
+  const voided = await findVoidHolders(opening, part)
+  return async (act, listed) => {
+    // without an order, the period can still go out if its correction is taken back
+    const unowed = listed.filter(({ id, rupiah }) => voided.has(id) && rupiah !== 0)
+    const lines = listed.filter((line) => !unowed.includes(line))
     await requireNoneOwedSince(act, part, withheld)
     await requireNotWithdrawn(act, part)
     const emptied = lines.filter(({ keluarga_id }) => counted?.has(keluarga_id))
@@ -41,6 +46,7 @@ export async function beginHandOver(opening: Act, part: Part, { withheld }: Spli
     if (part.isi_daftar === 'perubahan' && part.periode_lalu !== null)
       for (const line of await findRevived(act, list, part.periode_lalu, lines))
         overrides.set(line, { ...overrides.get(line), isNews: true })
+    for (const line of unowed) overrides.set(line, { ...priceNothing(list), isNews: true })
     return markDeferred(list, lines, overrides)
   }
 }

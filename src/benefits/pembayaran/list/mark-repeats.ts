@@ -15,6 +15,11 @@ import { findCorrections, sumDeductions } from '../../../core/kepesertaan/hak/co
 
 type Repeats = ReadonlyMap<DueLine, Repeat>
 
+/** The cell by which a row pays nothing. */
+export function priceNothing({ program, periode }: Outgoing): { jumlah: 0 } | { jumlah_tahap: 0 } {
+  return listPeriod(program, monthOf(periode)).length === 1 ? { jumlah: 0 } : { jumlah_tahap: 0 }
+}
+
 /** What a list says in place of the usual amount: a copy has its order's, any other repeat 0. */
 export function priceRepeats(act: Act, list: Outgoing, repeats: Repeats): Overrides {
   const isMonthly = listPeriod(list.program, monthOf(list.periode)).length === 1
@@ -23,7 +28,7 @@ export function priceRepeats(act: Act, list: Outgoing, repeats: Repeats): Overri
   for (const [line, { order, kind }] of repeats) {
     if (kind !== 'copy')
       overrides.set(line, {
-        ...(isMonthly ? { jumlah: 0 } : { jumlah_tahap: 0 }),
+        ...priceNothing(list),
         ...(kind === 'anotherPayer' && { cara_terima: 'penyalur_lain', isNews: true }),
       })
     else if (order.nilai_enc && !isMonthly) copies.push({ ...order, line, nilai_enc: order.nilai_enc })

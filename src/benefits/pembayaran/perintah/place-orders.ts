@@ -14,6 +14,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { FOR_PEOPLE } from '../../program/load-programs.ts'
 import { findLiveOrders, findPlacesOfLines, findWaiting, freeOrders, periodOfList } from './find-sent.ts'
 import type { Deferred } from '../outage/deferred.ts'
+import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
 
 /** One regency's part of a list that is being handed over. */
 export interface Outgoing extends OrderPeriod {
@@ -69,7 +70,9 @@ export async function placeOrders(
     const tempat_id = placeOf(line)
     const order = orders.get(tempat_id)
     const repeat = order && { order, kind: compareOrder(list, line, order) }
-    if (repeat && !takesOver(repeat)) {
+    // a split of recorded aid read 0 only because of an order that has been withdrawn since
+    const isFreed = repeat?.kind === 'copy' && line.rupiah === null && worthOf(act, repeat.order) === 0
+    if (repeat && !takesOver(repeat) && !isFreed) {
       repeats.set(line, repeat)
       continue
     }

@@ -20,6 +20,7 @@ import type { Deferred } from '../outage/deferred.ts'
 import { hasCutOffFormer } from '../outage/defer-recorded.ts'
 import { oweStayers } from '../../penetapan/owed/owe-stayers.ts'
 import { findOrders } from '../../../core/kepesertaan/perintah/order-store.ts'
+import { oweLeftBehind } from './owe-left-behind.ts'
 
 /** A place that has started since the last list of an earlier month went out. */
 interface Late extends Entry {
@@ -50,6 +51,7 @@ export async function oweLate(
   const since = months[0]?.[1][0]
   if (!since) return
   const { kode_kabkota, program } = round
+  await oweLeftBehind(act, { kode_kabkota, program, periode: since.periode })
   const late = await findLate(act, round, since, deferred)
   for (const [periode, downloads] of months) {
     const list = { kode_kabkota, program, periode }
@@ -178,8 +180,10 @@ async function withoutPaid(act: Act, list: Cut, due: readonly Due[]): Promise<Ow
     for (const id of await findFormerGoneOut(act, { ...list, periode: other }, elsewhere)) paid.add(id)
   const holders = [...ids.map((id) => ({ id, kode_kabkota })), ...elsewhere]
   for (const id of await findReported(act, list, holders)) paid.add(id)
-  // a sealed payee brings her order to her new place
-  const splits = due.flatMap(({ tempat_id, isSplit }) => (isSplit ? tempat_id : []))
+  // a payee who is sealed or has split off brings her order to her new place
+  const splits = due.flatMap(({ tempat_id, isSplit, sebab }) =>
+    isSplit || sebab === 'pindah' ? tempat_id : [],
+  )
   for (const { tempat_id } of await findOrders(act, list, splits)) paid.add(tempat_id)
   return due.filter(({ keluarga_id }) => !relatedTo(keluarga_id).some(({ id }) => paid.has(id)))
 }

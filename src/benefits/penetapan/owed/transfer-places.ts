@@ -16,6 +16,7 @@ import { findUnmerged, findLostByMerge } from '../unmerged.ts'
 import { findConfirmedHeirs } from '../ubahan/held-heirs.ts'
 import { DTKS } from '../rule.ts'
 import type { Mark } from '../../../core/penduduk/ubahan/ubahan.ts'
+import { findHomecomings } from './find-homecomings.ts'
 
 /** A place of the last list, or one that came from another regency. */
 interface Place extends Belonging {
@@ -32,7 +33,7 @@ interface Loose extends Place {
   alasan: string | null
 }
 
-/** A row of `fakta_program`: the holder `id` gets a place. `pecah`: a new one, by a split; `pulih`: one that a merge took, or whose heir waited. */
+/** A row of `fakta_program`: the holder `id` gets a place. `pecah`: a new one, by a split; `pulih`: one that a merge or marriage took, or whose heir waited. */
 interface Transfer extends Pick<Loose, 'program' | 'dari'>, Partial<Pick<Loose, 'pecah' | 'alasan'>> {
   id: string
   hal: Loose['hal'] | 'pecah' | 'pulih'
@@ -79,7 +80,7 @@ export async function transferPlaces(
   for (const { individu_id } of unmerged) known.add(individu_id)
   const served = new Set([...moved, ...inherited].map(({ program, id }) => `${program} ${id}`))
   const parts = Map.groupBy(departures, ({ asal_id }) => asal_id)
-  const split = left
+  const parted = left
     .filter(({ program }) => programs.some(({ rule }) => rule.program === program && !rule.isPersonal))
     .flatMap(({ program, asal_id, dari }) =>
       (parts.get(asal_id) ?? [])
@@ -87,6 +88,8 @@ export async function transferPlaces(
         .filter((id) => !known.has(id) && !served.has(`${program} ${id}`))
         .map((id): Transfer => ({ program, id, dari, hal: 'pecah', asal_id, pecah: true })),
     )
+  const home = await findHomecomings(act, scope, parted)
+  const split = parted.map((one): Transfer => (home.has(one) ? { ...one, hal: 'pulih', pecah: null } : one))
   const rows = [...moved, ...returned, ...inherited, ...split].map((one) => ({
     pecah: null,
     alasan: null,

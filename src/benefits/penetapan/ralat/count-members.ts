@@ -31,6 +31,7 @@ export async function countMembers(
   const list = first && (await readListed(act, ledger, first.daftar, families))
   if (!list) return counted
   const earlier = await findEarlier(act, ledger, first, { list, parted })
+  const twinWorth = await priceTwins(act, ledger, first, places)
   const arrived = await findArrived(act, ledger, first)
   const listed = new Map([...list.families.values()].flat().map((one) => [one.individu_id, one]))
   const keepers = new Map(parted.flatMap(({ tempat_id, dipegang }) => dipegang.map((id) => [id, tempat_id])))
@@ -55,10 +56,15 @@ export async function countMembers(
     const mayRepeat = !place.isReturned && (await isFirstMonth(act, place.history, place.month))
     const repeated = mayRepeat ? members.filter((one) => isPaidWhole(one) || formersOf(one)[0]) : []
     const terhitung = repeated.map(({ individu_id }) => individu_id)
+    const doubles = members.filter(
+      (one) =>
+        place.ganda.includes(one.individu_id) && twinWorth.has(one.individu_id) && !repeated.includes(one),
+    )
     const paid =
       list.price(repeated.filter(isPaidWhole)) +
-      sumBy([...new Set(repeated.flatMap(formersOf))], (former) => sumPaidFor(former, terhitung, listed))
-    const others = members.filter((one) => !repeated.includes(one))
+      sumBy([...new Set(repeated.flatMap(formersOf))], (former) => sumPaidFor(former, terhitung, listed)) +
+      sumBy(doubles, ({ individu_id }) => twinWorth.get(individu_id) ?? 0)
+    const others = members.filter((one) => !repeated.includes(one) && !doubles.includes(one))
     const due = Math.max(list.price(others), list.price(members) - paid)
     const rate = worthOf(act, place.entry) ?? 0
     // what is held above the rule was the old family's too
@@ -69,6 +75,38 @@ export async function countMembers(
     counted.set(place, { terhitung, ...(await lapseTopUps(act, list, place, deduction)) })
   }
   return counted
+}
+
+/** By double record of these places: what the list gave for the person under her other one. */
+async function priceTwins(
+  act: Act,
+  ledger: Ledger,
+  { daftar }: PlacePeriod,
+  places: readonly PlacePeriod[],
+): Promise<Map<string, number>> {
+  const worth = new Map<string, number>()
+  const twins = places.flatMap((place) => [...(place.twins ?? [])])
+  const list =
+    twins.length > 0 &&
+    (await readListed(
+      act,
+      ledger,
+      daftar,
+      twins.map(([, twin]) => twin),
+    ))
+  if (!list) return worth
+  const recordsOf = Map.groupBy(twins, ([, twin]) => twin)
+  for (const members of list.families.values()) {
+    let rest = members
+    // one by one, since a member above a component's limit was worth nothing
+    for (const twin of members.filter(({ individu_id }) => recordsOf.has(individu_id))) {
+      const fewer = rest.filter((one) => one !== twin)
+      for (const [record] of recordsOf.get(twin.individu_id) ?? [])
+        worth.set(record, list.price(rest) - list.price(fewer))
+      rest = fewer
+    }
+  }
+  return worth
 }
 
 /** Members whom an order keeps although they have left the regency, as the last list with them had them. */

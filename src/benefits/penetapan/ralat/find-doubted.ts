@@ -9,13 +9,16 @@ import { findHistories, hasComponents, type PricedEntry } from '../owed/period-p
 import type { DiedBefore, LateFact, Undoing } from './later-facts.ts'
 import { oweReturned } from './owe-returned.ts'
 import { type Ledger, openPeriod, type PlacePeriod } from './place-period.ts'
+import { findDoubles } from './find-doubles.ts'
+import type { Merges } from './find-merges.ts'
 
 /** What a regency has learnt since its lists. */
 export interface Hindsight {
   deaths: readonly LateFact[]
   undoings: readonly Undoing[]
-  /** The corrections that a death has caused. */
-  bereaved: Corrections
+  merges: Merges
+  /** The corrections that a death or merge has caused. */
+  stored: Corrections
   diedBefore: DiedBefore
 }
 
@@ -23,12 +26,12 @@ type Named = Pick<Entry, 'tempat_id' | 'keluarga_id' | 'periode'>
 
 /** The periods of a programme's places that may be worth something else than the ledger says, with the members in doubt. */
 export async function findDoubted(act: Act, ledger: Ledger, hindsight: Hindsight): Promise<PlacePeriod[]> {
-  const { deaths, diedBefore } = hindsight
+  const { deaths, diedBefore, merges } = hindsight
   const isPersonal = FOR_PEOPLE.includes(ledger.program)
   const undoings = isPersonal ? [] : hindsight.undoings
   const named = [...(await findRepriced(act, ledger)), ...selectRevived(ledger, hindsight)]
   const places = await readPlaces(act, ledger, [
-    ...named.map(({ keluarga_id }) => keluarga_id),
+    ...[...named, ...merges.facts].map(({ keluarga_id }) => keluarga_id),
     ...deaths.flatMap(({ keluarga_id, individu_id }) => [keluarga_id, individu_id]),
     ...undoings.flatMap(({ keluarga_id, tujuan_id }) => [keluarga_id, tujuan_id ?? keluarga_id]),
   ])
@@ -55,14 +58,22 @@ export async function findDoubted(act: Act, ledger: Ledger, hindsight: Hindsight
   }
   for (const undoing of undoings) {
     const { individu_id, keluarga_id, tujuan_id } = undoing
-    const months = tujuan_id
+    const { months, passed } = tujuan_id
       ? await oweReturned(act, ledger, undoing, places.heldBy(tujuan_id))
-      : listMonthsBefore(ledger, undoing)
+      : { months: listMonthsBefore(ledger, undoing), passed: [] }
     for (const place of periodsOf(keluarga_id, months))
       if (place.listedAt >= undoing.created_at) doubt(place).batal.push(individu_id)
     for (const place of periodsOf(tujuan_id ?? '', months)) doubt(place).isReturned = true
-    for (const place of periodsOf(keluarga_id, months))
-      if (place.history.some((one) => one.keluarga_id === tujuan_id)) doubt(place).isVoid = true
+    for (const place of passed.map(doubt)) {
+      place.isVoid = true
+      place.batal.push(individu_id)
+    }
+  }
+  const merged = merges.facts.flatMap((fact) => periodsOf(fact.keluarga_id, listMonthsBefore(ledger, fact)))
+  const distinct = [...new Map(merged.map((place) => [keyOfPeriod(place), place])).values()]
+  for (const { place, twins, isVoid } of await findDoubles(act, ledger, distinct, hindsight)) {
+    const own = Object.assign(doubt(place), { twins, ganda: [...twins.keys()].toSorted() })
+    own.isVoid ||= isVoid
   }
   return [...doubted.values()]
 }
@@ -108,11 +119,12 @@ async function findRepriced({ tx }: Act, { kode_kabkota, program, rounds }: Ledg
   return found.flat()
 }
 
-/** The periods whose correction rests on a death that no longer holds, or was withdrawn for one that holds again. */
-function selectRevived({ program }: Ledger, { bereaved, diedBefore }: Hindsight): Named[] {
-  return [...bereaved.values()].flatMap((own) => {
+/** The periods whose correction rests on a merge or on a death that no longer holds, or was withdrawn for one that holds again. */
+function selectRevived({ program }: Ledger, { stored, diedBefore }: Hindsight): Named[] {
+  return [...stored.values()].flatMap((own) => {
     const standing = selectStanding(own)
     if (standing?.program !== program) return []
+    if (standing.ganda.length > 0) return standing
     const isOutdated = (id: string): boolean =>
       diedBefore(id, monthOf(standing.daftar)) === !standing.meninggal.includes(id)
     return own.some(({ meninggal }) => meninggal.some(isOutdated)) ? standing : []

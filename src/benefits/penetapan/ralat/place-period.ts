@@ -4,10 +4,11 @@ import type { Round } from '../../../core/kepesertaan/hak/rounds.ts'
 import { listPeriod } from '../owed/owed-months.ts'
 import { entryIn, type PricedEntry } from '../owed/period-price.ts'
 
-/** `isNew`: its places have not been examined yet. */
+/** `isNew`: its places are to be examined. `isReopened`: again, because orders of its period were withdrawn. */
 export type DatedRound = Pick<Round, 'program' | 'urutan' | 'periode' | 'tercatat'> & {
   waktu: Date
   isNew: boolean
+  isReopened: boolean
 }
 
 /** A programme in a regency, with its rounds by month. */
@@ -27,8 +28,10 @@ export interface PlacePeriod extends Pick<Entry, 'program' | 'tempat_id' | 'peri
   listedAt: Date
   /** It is back because a marriage was taken back, so its members were never another's. */
   isReturned: boolean
-  /** Its holder had it only by such a marriage. */
+  /** Its holder had it only by such a marriage, or had it twice. */
   isVoid: boolean
+  /** By each record in `ganda`, the one under which the person counts. */
+  twins?: ReadonlyMap<string, string>
 }
 
 /** Undefined: no list gave the place any of the period with this month. */

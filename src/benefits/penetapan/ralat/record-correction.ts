@@ -37,6 +37,7 @@ export async function recordCorrection(act: Act, examined: Examined): Promise<vo
     gugur,
     dilepas,
     dipegang,
+    ganda,
     entry,
   } = place
   const { keluarga_id, individu_id, kode_kabkota } = entry
@@ -51,6 +52,7 @@ export async function recordCorrection(act: Act, examined: Examined): Promise<vo
     gugur,
     dilepas,
     dipegang,
+    ganda,
     keluarga_id,
     individu_id,
     kode_kabkota,
@@ -74,12 +76,20 @@ export async function recordCorrection(act: Act, examined: Examined): Promise<vo
 /** Null: there is nothing to store. A member who was worth nothing is stored too, so that the list's facts are read once. */
 function causeOf(act: Act, { place, deduction, earlier, isBrought }: Examined): Correction['sebab'] | null {
   const standing = selectStanding(earlier)
+  if (standing && deduction === deductionOf(act, standing) && !differsFrom(place, standing)) return null
   if (isBrought && deduction !== deductionOf(act, standing)) return 'dibawa'
   if (deduction < 0) return isBrought ? 'dibawa' : 'dipegang'
   if (deduction < deductionOf(act, standing)) return 'pulih'
   if (!standing && deduction === 0 && place.entry.nilai_enc === null) return null
-  const causes = ['meninggal', 'batal', 'dilepas', 'dipegang', 'terhitung'] as const
+  const causes = ['meninggal', 'batal', 'dilepas', 'dipegang', 'ganda', 'terhitung'] as const
   return causes.find((one) => place[one].length > (standing?.[one].length ?? 0)) ?? standing?.sebab ?? null
+}
+
+/** Has another list priced the period, or are other members in doubt? */
+export function differsFrom(place: PlacePeriod, standing: Correction | undefined): boolean {
+  if (standing && standing.daftar !== place.daftar) return true
+  const causes = ['meninggal', 'batal', 'dilepas', 'dipegang', 'ganda'] as const
+  return causes.some((one) => place[one].join() !== (standing?.[one].join() ?? ''))
 }
 
 /** Of the yearly rate. */

@@ -22,10 +22,12 @@ export interface Uncounted {
   dilepas: string[]
   /** Its order has them, so they count here although a corrected list has them elsewhere. */
   dipegang: string[]
+  /** They count under another record of the same person. */
+  ganda: string[]
 }
 
 export function createUncounted(): Uncounted {
-  return { terhitung: [], meninggal: [], batal: [], gugur: [], dilepas: [], dipegang: [] }
+  return { terhitung: [], meninggal: [], batal: [], gugur: [], dilepas: [], dipegang: [], ganda: [] }
 }
 
 /** A row of `hak_ralat`. `periode` is the period's first month. */
@@ -38,7 +40,16 @@ export interface Correction extends Valued, Uncounted {
    * `pulih`: less is taken off than before. `susulan`: this part of the rate is an arrear of its own. `dibawa`: another regency
    * had priced the period.
    */
-  sebab: 'terhitung' | 'meninggal' | 'batal' | 'pulih' | 'susulan' | 'dilepas' | 'dipegang' | 'dibawa'
+  sebab:
+    | 'terhitung'
+    | 'meninggal'
+    | 'batal'
+    | 'pulih'
+    | 'susulan'
+    | 'dilepas'
+    | 'dipegang'
+    | 'dibawa'
+    | 'ganda'
   /** The amount is added to the rate. */
   naik: boolean
   nilai_enc: Buffer | null
@@ -140,7 +151,7 @@ async function readRows(
   const { rows } = await sql<Correction>`
     select tempat_id, keluarga_id, individu_id, tanda, waktu, nomor, program, periode, daftar, sebab,
       terhitung::text[], meninggal::text[], batal::text[], gugur::text[], dilepas::text[], dipegang::text[],
-      naik, nilai_enc, kode_kabkota
+      ganda::text[], naik, nilai_enc, kode_kabkota
     from hak_ralat where kode_kabkota = ${kode_kabkota} and ${which} order by nomor`.execute(tx)
   return rows
 }
@@ -155,6 +166,8 @@ function signCorrection(sign: Sign, row: Omit<Correction, 'tanda'>): string {
     row.gugur,
     row.dilepas,
     row.dipegang,
+    // rows from before this column keep their signatures
+    ...(row.ganda.length > 0 ? [row.ganda] : []),
   ].join(';')
   const what = [row.nomor, row.daftar, row.sebab, String(row.naik), row.nilai_enc?.toString('hex') ?? '']
   return sign('hak_ralat', row.kode_kabkota, keyOfPeriod(row), people, ...what)

@@ -614,6 +614,7 @@ export const COLUMNS = {
     dilepas: 'uuid[]',
     dipegang: 'uuid[]',
     naik: 'boolean',
+    ganda: 'uuid[]',
   },
   hari_libur: {
     peristiwa_id: 'uuid',

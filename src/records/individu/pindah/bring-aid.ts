@@ -32,21 +32,28 @@ export async function bringAid(
   await carryOwed(act, moved, old)
   if (old === null || !act.luar.includes('kementerian')) return
   if (moved.isParting) await shareRecorded(act, moved, old, keluarga_id)
-  else if (stays.length === 0) await carrySharedQuarter(act, moved, old, keluarga_id)
+  else if (stays.length === 0) await carryShared(act, moved, old, keluarga_id)
 }
 
-/** A split that no list has booked yet was paid its PKH with the family that it left, which the new regency cannot see. */
-async function carrySharedQuarter(act: Act, moved: Moved, old: string, keluarga_id: string): Promise<void> {
-  const program = 'PKH'
-  const words = await findAidWords(act, { kode_kabkota: moved.from, program }, [old])
-  if (!words.some(({ status, sumber }) => status === 'ikut' && sumber === FROM_SPLIT)) return
-  if ((await findEntries(act, moved.from, [old])).some((one) => one.program === program)) return
+/**
+ * A split that no list has booked yet was paid with the family that it left, which the new regency cannot see: its PKH, and
+ * whatever went out in a mover's name.
+ */
+async function carryShared(act: Act, moved: Moved, old: string, keluarga_id: string): Promise<void> {
+  const words = await findAidWords(act, { kode_kabkota: moved.from }, [old])
+  const shared = words.filter(({ status, sumber }) => status === 'ikut' && sumber === FROM_SPLIT)
+  if (shared.length === 0) return
+  const unbooked = new Set<string>(shared.map(({ program }) => program))
+  for (const { program } of await findEntries(act, moved.from, [old])) unbooked.delete(program)
+  const records = moved.people.flatMap((one) => one.records)
   const { rows } = await sql<{ asal_id: string }>`
     select asal_id from anggota_pindah where kode_kabkota = ${moved.from} and tujuan_id = ${old} and pendiri`.execute(
     act.tx,
   )
   const origins = rows.map(({ asal_id }) => asal_id)
-  await carryOrders(act, moved, origins, (order) => (order.program === program ? keluarga_id : null))
+  await carryOrders(act, moved, origins, ({ program, individu_id }) =>
+    unbooked.has(program) && (program === 'PKH' || records.includes(individu_id)) ? keluarga_id : null,
+  )
 }
 
 /** The two regencies' verifiers have decided this. What has gone out in her name is not sent again for her new place. */

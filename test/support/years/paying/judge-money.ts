@@ -68,9 +68,23 @@ function* judgePeriod(tale: Tale, period: Period, lines: readonly Line[]): Gener
   for (const jenis of found) if (!explained.includes(jenis)) yield `the finding ${jenis} is false`
 }
 
-/** A mistaken marriage sent her components to another family. She is still owed them, and that family's share is an excess. */
-function hasLostPlace({ truth, known }: Tale, { program, periode }: Period): boolean {
-  return program === 'PKH' && (truth.get(periode)?.length ?? 0) > (known.get(periode)?.length ?? 0)
+/** A mistaken marriage sent her aid to another family. She is still owed it, and that family's share is an excess. */
+function hasLostPlace({ truth, known, payments }: Tale, { program, periode }: Period): boolean {
+  const homes = truth.get(periode) ?? []
+  const unaided = homes.flatMap(({ aid, members }) =>
+    aid.has(program) ? [] : members.map(({ nama }) => nama),
+  )
+  const isUndone = [...truth].some(
+    ([month, { length }]) => periodOf(program, month) === periode && length > (known.get(month)?.length ?? 0),
+  )
+  const wentToGroom = payments.some(
+    (one) =>
+      one.program === program &&
+      periodOf(program, one.periode) === periode &&
+      one.jumlah > 0 &&
+      unaided.includes(one.payee.nama),
+  )
+  return (isUndone && wentToGroom) || (program === 'PKH' && homes.length > (known.get(periode)?.length ?? 0))
 }
 
 function isWithin(rupiah: number, { least, most }: Range): boolean {

@@ -1,0 +1,23 @@
+import { sql } from 'kysely'
+import { findCorrections, sumDeductions } from '../../../core/kepesertaan/hak/corrections.ts'
+import { holderOf, placesSql } from '../../../core/kepesertaan/hak/entries.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { findWithPayer } from '../../penetapan/ralat/gone-out.ts'
+import { FOR_PEOPLE } from '../../program/load-programs.ts'
+import { periodOfList } from '../perintah/find-sent.ts'
+import type { Part } from './split-list.ts'
+
+/** The holders on a signed list whose period has turned out not to be owed, and which no payer has yet. */
+export async function findVoidHolders(act: Act, part: Part): Promise<Set<string>> {
+  const period = periodOfList(part)
+  const isOwn = sql`program = ${period.program} and periode = ${period.periode}`
+  const corrections = await findCorrections(act, part.kode_kabkota, isOwn)
+  const ids = [...corrections.values()].flatMap((own) =>
+    own[0] && sumDeductions(act, own) === Infinity ? own[0].tempat_id : [],
+  )
+  if (ids.length === 0) return new Set()
+  const sent = await findWithPayer(act, period, ids)
+  const { rows } = await placesSql(part, ids).execute(act.tx)
+  const isPersonal = FOR_PEOPLE.includes(part.program)
+  return new Set(rows.flatMap((place) => (sent.has(place.tempat_id) ? [] : holderOf(isPersonal, place))))
+}
