@@ -69,8 +69,14 @@ export function oweSplits({ story, hasMinistry }: Judged, before: readonly Place
     // the ministry's ranking admits new families too; without it only the head's confirmation of a split does
     const isEntrant = hasMinistry && sources.length === 0
     if (!isNew || !waitsSince || isEntrant || isHeir) continue
+    // where its payee went on collecting for the old family, those who stayed went without
+    const collected = sources.find(({ program, payee }) => program === 'BPNT' && payee === place.payee)
+    const stayed = story.places.find(
+      ({ program, family }) =>
+        program === 'BPNT' && collected && findHeirs(place.periode, collected).includes(family),
+    )
     for (let periode = waitsSince; periode < place.periode; periode = addPeriode(periode, 1))
-      story.debts.push({ place, periode, waitsSince })
+      story.debts.push({ place: stayed ?? place, periode, waitsSince })
   }
 }
 

@@ -157,14 +157,16 @@ function listOwed(page: string, program: string): (number | null)[] {
 /** The newest period of each programme is owed what the bank's list pays for it, and the first screen has the unpaid amount. */
 function* judgeBook(story: Story, places: readonly Place[], page: string): Generator<string> {
   const top = plain(/<section id="saya".*?<\/section>/s.exec(page)?.[0] ?? '')
-  for (const { program, instalment, periode, family } of places) {
+  for (const { program, instalment, periode, family, payee } of places) {
     if (instalment === undefined || instalment === 0) continue
     const [card = ''] = page.split(`id="bantuan-${program}"`)[1]?.split('</details>') ?? []
     const [, months, owed, paid] = /"rowgroup">([^<]*)<\/th><td>(Rp[\d.]+)<\/td><td>([^<]*)/.exec(card) ?? []
     const shown = owed ? Number(owed.replaceAll(/\D/g, '')) : null
-    // PKH's periods may have counted somebody who has gone since
+    // PKH's periods may have counted somebody who has gone since, or whom she has left
     const mayHide =
-      couldTell(story, family, periode) || (program === 'PKH' && (hasSealed(story) || story.leftIn))
+      couldTell(story, family, periode) ||
+      (program === 'PKH' && payee && payee.family !== family) ||
+      (program === 'PKH' && (hasSealed(story) || story.leftIn))
     // a rise that waited, or a second place that has joined, is owed besides
     const mayAdd =
       places.filter((one) => one.program === program).length > 1 || (program === 'PKH' && story.changedIn)
