@@ -4,7 +4,7 @@ import { isProgramBantuan } from '../../../core/kepesertaan/program-bantuan.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { findKeluargaByNoKkBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
-import { findPenerima } from '../../../core/penduduk/penerima.ts'
+import { findPenerima, lastPayeeBirth } from '../../../core/penduduk/penerima.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { FLAT, mayBeComponent, readStakes } from '../../../core/kepesertaan/stakes.ts'
 import { isFamilyAid } from '../register/aid.ts'
@@ -46,10 +46,14 @@ async function findHarmless(
     act,
     rows.flatMap(({ menjadi }) => menjadi.no_kk ?? []),
   )
-  const payees = await findPenerima(act, [...families.values()])
-  const hosts = Array.from(payees.values(), (one) => one.individu_id)
-  const stakes = await readStakes(act, kode_kabkota, [...ids, ...hosts])
+  const payees = await findPenerima(act, [
+    ...families.values(),
+    ...rows.flatMap((row) => row.keluarga_id ?? []),
+  ])
+  const paid = Array.from(payees.values(), (one) => one.individu_id)
+  const stakes = await readStakes(act, kode_kabkota, [...ids, ...paid])
   const facts = await findFaktaBulk(act, ids)
+  const headed = await findHeaded(act, kode_kabkota, paid)
   return rows.filter(({ individu_id, semula, menjadi, held }) => {
     const payee = payees.get(families.get(menjadi.no_kk ?? '') ?? '')
     const own = stakes.get(individu_id)
@@ -62,8 +66,10 @@ async function findHarmless(
         .filter(isShared)
         .every((one) => !mayBePaid && (FLAT.includes(one) || (one === 'PKH' && !mayCount)))
     return (
-      isUnmoved(own.receives, isHeadOrSpouse(semula) || !own.hasStandIn || own.paid.some(isShared)) &&
-      isUnmoved(host.receives, isHeadOrSpouse(menjadi) || !host.ada_nik)
+      isUnmoved(
+        own.receives,
+        mayLead(semula, headed.has(own.keluarga_id)) || !own.hasStandIn || own.paid.some(isShared),
+      ) && isUnmoved(host.receives, mayLead(menjadi, headed.has(host.keluarga_id)) || !host.ada_nik)
     )
   })
 }
@@ -73,6 +79,22 @@ function isShared(program: string): boolean {
   return !isProgramBantuan(program) || isFamilyAid(program)
 }
 
-function isHeadOrSpouse({ hubungan_keluarga }: Values): boolean {
-  return (hubungan_keluarga ?? 0) < HUBUNGAN.anak
+/** A spouse is paid only where the head can't be. */
+function mayLead({ hubungan_keluarga }: Values, isHeaded: boolean): boolean {
+  const hubungan = hubungan_keluarga ?? HUBUNGAN.kepala_keluarga
+  return isHeaded ? hubungan === HUBUNGAN.kepala_keluarga : hubungan < HUBUNGAN.anak
+}
+
+/** The families that one of these payees heads, who is an adult with a NIK and is not sealed. */
+async function findHeaded(
+  { tx, now }: Act,
+  kode_kabkota: string,
+  payees: readonly string[],
+): Promise<Set<string | null>> {
+  const { rows } = await sql<{ keluarga_id: string }>`
+    select a.keluarga_id from anggota_keluarga a join individu i using (individu_id, kode_kabkota)
+    where a.individu_id = any (${payees}::uuid[]) and a.kode_kabkota = ${kode_kabkota} and a.sampai is null
+      and a.hubungan_keluarga = ${HUBUNGAN.kepala_keluarga} and i.nik_bi is not null and i.protection_level = 'biasa'
+      and i.tanggal_lahir <= ${lastPayeeBirth(dateOf(now))}::date`.execute(tx)
+  return new Set(rows.map(({ keluarga_id }) => keluarga_id))
 }

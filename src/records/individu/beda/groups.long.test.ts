@@ -238,6 +238,27 @@ test('people on two cards are one group unless aid depends on the card, and no r
   assert.deepEqual(await waiting(), ['sendiri', 'sendiri'])
 })
 
+test('a wife on two cards is in the group where her husband is paid, whichever row comes first', async () => {
+  const [one = {}, other = {}, host = {}] = await settle(3, {
+    hubungan_keluarga: '1',
+    desil: '2',
+    bpnt: 'ya',
+  })
+  const [first = [], second = []] = [one, other].map((home, n) => {
+    const wife = {
+      nama_lengkap: n === 0 ? 'Juariah' : 'Rohayati',
+      nik: `3201014${n + 1}06850001`,
+      tanggal_lahir: `1985-06-0${n + 1}`,
+    }
+    return [
+      { ...home, ...wife, hubungan_keluarga: '3' },
+      { ...host, ...wife, hubungan_keluarga: '9' },
+    ]
+  })
+  await store([...first, ...second.toReversed()], LATER)
+  assert.deepEqual(await waiting(), ['Orang 2/2'])
+})
+
 test('a new person on two cards, one of a family still to be founded, is asked about once and can be moved', async () => {
   const [founder = {}, home = {}] = await settle(2, { hubungan_keluarga: '1' })
   const founded = { ...founder, no_kk: '3201010101108888' }
