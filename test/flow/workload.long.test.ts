@@ -24,8 +24,6 @@ const RUNS = [
     most: { deskHours: 6.8, headHours: 1.1, letters: 35, first: 10.1, repeated: 0.03, withRtRw: 0.03 },
   },
 ]
-/** The wait for the insurer's answer. */
-const UNPLAYED = ['pbi.didaftarkan_bpjs (no handler)']
 
 for (const { hasMinistry, months, visits, most } of RUNS)
   test(`${hasMinistry ? 'with' : 'without'} the ministry, an office’s work has not grown, and each lie reaches a second officer`, async () => {
@@ -34,10 +32,7 @@ for (const { hasMinistry, months, visits, most } of RUNS)
       workload.plants.filter(({ isReached }) => isReached).map(({ kind }) => kind),
       ['false death', 'changed payee', 'raised amount'],
     )
-    assert.deepEqual(
-      workload.months.flatMap(listObstacles).filter((one) => !UNPLAYED.includes(one)),
-      [],
-    )
+    assert.deepEqual(workload.months.flatMap(listObstacles), [])
     const assigned = workload.months.flatMap(({ arrived }) =>
       arrived.filter(({ source }) => source === 'dibagikan'),
     )

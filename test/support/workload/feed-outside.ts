@@ -5,11 +5,12 @@ import { countIn, createDokumen, upload, type World } from './world.ts'
 
 // What the health insurer and the bank send each month.
 
-/** BPJS has insured the newborns of whom it was told. */
+/** BPJS has done what its files asked. No letter is recorded while another waits for the head. */
 export async function feedInsurer(world: World): Promise<void> {
   const files = await world.office.query<{ berkas_dijawab_id: string }>(
     `select distinct b.berkas_id as berkas_dijawab_id from bpjs_butir b join perkara p using (perkara_id, kode_kabkota)
-     where p.status = 'didaftarkan_bpjs' and p.urutan > b.urutan`,
+     where p.status = 'didaftarkan_bpjs' and p.urutan > b.urutan and not exists (select from usul_tindakan
+       where tindakan = 'recordSuratBpjs' and diambil_pada is null)`,
   )
   for (const file of files)
     await world.office.post('budi', 'peserta/recordSuratBpjs', { ...file, ...createDokumen(world) })

@@ -10,9 +10,8 @@ import { act } from '../regency.ts'
 import { BUKTI } from '../years/life-events.ts'
 import { type Officer, signIn } from '../years/office.ts'
 import { HOME } from '../years/story.ts'
-import { payArrears } from './feed-outside.ts'
+import { feedInsurer, payArrears } from './feed-outside.ts'
 import { createDokumen, getRow, type Handler, linkedId, queryOf, upload, type World } from './world.ts'
-import { chooseUnanswered } from '../../../src/benefits/pbi/bpjs/record-surat-bpjs.ts'
 
 const OWED = {
   putusan_susulan: 'terutang',
@@ -77,21 +76,14 @@ export const MONTH_HANDLERS: Readonly<Record<string, Handler>> = {
       hasil_tugas: BUKTI,
     })
   },
-  async bpjs(world, nama) {
+  async bpjs(world, nama, { drawn }) {
+    // asked for an overdue answer, BPJS gives it
+    if (drawn !== undefined) return feedInsurer(world)
     const files = await act(world.office.regency, signIn(nama), chooseBerkasBpjs)
     for (const { value: berkas_bpjs_id } of files)
       await world.office.post(nama, 'peserta/deliverBerkasBpjs', { berkas_bpjs_id, ...createDokumen(world) })
   },
-  async mutasi_bpjs(world, nama, { href }) {
-    const { office } = world
-    if (href.endsWith('recordSuratBpjs')) {
-      const [file] = await act(office.regency, signIn(nama), chooseUnanswered)
-      await office.post(nama, 'peserta/recordSuratBpjs', {
-        berkas_dijawab_id: file?.value,
-        ...createDokumen(world),
-      })
-    } else await office.post(nama, 'peserta/reportMutasi', { kode_kabkota: HOME })
-  },
+  mutasi_bpjs: ({ office }, nama) => office.post(nama, 'peserta/reportMutasi', { kode_kabkota: HOME }),
   tanya_desil: ({ office }, nama) => office.post(nama, 'desil/askDesil', {}),
   async desil({ office, listed }, nama) {
     const waiting = await act(office.regency, signIn(nama), (own) => findUnranked(own, listed.length))

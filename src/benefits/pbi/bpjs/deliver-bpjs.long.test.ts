@@ -93,6 +93,10 @@ test('an addition under an unknown quota goes to BPJS by file, and is in the led
   await record('/petugas/peserta/deliverBerkasBpjs', { berkas_bpjs_id })
   assert.match(await read(addition), /Menunggu jawaban BPJS/)
   assert.deepEqual(await listWork(), [])
+  const today = await act(regency, 'budi', ({ now }) => Promise.resolve(now))
+  await testDb.setJam('2026-11-20T09:00:00+07:00')
+  assert.deepEqual(await listWork(), ['bpjs'], 'a late answer is asked for by file')
+  await testDb.setJam(today.toISOString())
   assert.match(
     wordsOf(await record('/petugas/peserta/deliverBerkasBpjs', { berkas_bpjs_id })),
     /sudah dicatat/,

@@ -13,7 +13,7 @@ import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Cell, Choice, Section } from '../../../core/perkara/look.ts'
 import { defineRecordedAct } from '../../../core/perkara/recorded/pencatatan.ts'
 import { pbi } from '../steps.ts'
-import { type Work, defineWork, dueAfterSql } from '../../../core/work/work.ts'
+import { type Work, type WorkItem, defineWork, dueAfterSql } from '../../../core/work/work.ts'
 import { hasWaitingSql } from '../../../core/perkara/approval/prepared-store.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 
@@ -32,18 +32,25 @@ export const isDelivered = sql`exists (select from peristiwa v
 const isUndelivered = sql`p.jenis = 'pbi' and p.status = 'didaftarkan_bpjs' and p.tenggat is not null and not ${isDelivered}`
 
 /**
- * The case `p` is no task of its own: it is in the batch to deliver, or BPJS still has time to answer. An emergency makes
- * the batch due today, and is a task once it is delivered. So is a record that waits for the head.
+ * The case `p` is no task of its own: it is in the batch to deliver, or BPJS still has time to answer, or is asked about
+ * its whole file. An emergency makes the batch due today, and is a task once it is delivered. So is a record that
+ * waits for the head.
  */
 export function awaitsBpjsSql(tx: Act['tx']): RawBuilder<unknown> {
   const isUnsent = sql`not exists (select from peristiwa v where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
     and ${inRegency(tx, 'v')} and v.urutan = p.urutan and v.tindakan = 'deliverBpjs')`
-  return sql`((${isUnsent} or p.jalur <> 'darurat' and p.tenggat > jam() or ${isReportSql(tx)})
+  return sql`((${isUnsent} or p.jalur <> 'darurat' and p.tenggat > jam() or ${isAskedTogetherSql(tx)})
     and not ${hasWaitingSql(tx)})`
 }
 
-/** The case `p` reports a death or a move. BPJS answers those together, so they stay one item (mutasi-work.ts). */
-export function isReportSql(tx: Act['tx']): RawBuilder<unknown> {
+/** The delivered case `p` is an addition in a file, or a report. Whoever is to get their insurance back is asked about alone. */
+function isAskedTogetherSql(tx: Act['tx']): RawBuilder<unknown> {
+  return sql`(${isReportSql(tx)} or p.jalur = 'tambah' and exists (select from bpjs_butir b
+    where b.perkara_id = p.perkara_id and b.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'b')} and b.urutan = p.urutan - 1))`
+}
+
+/** The case `p` reports a death or a move. */
+function isReportSql(tx: Act['tx']): RawBuilder<unknown> {
   return sql`(p.jalur = 'hapus' and p.kanal = 'sistem' and not exists (select from peristiwa v
     where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'v')}
       and v.tindakan in ('restoreAlive', 'grantKeberatan')))`
@@ -107,18 +114,34 @@ export function formatBerkasBpjs(file: { berkas_id: string; waktu: Date; jumlah:
   }
 }
 
-/** Decided cases that BPJS has not been told of. An emergency is due on the day of its request. */
+/**
+ * Decided cases that BPJS has not been told of. An emergency is due on the day of its request. Overdue answers are a second item:
+ * one question about the files, for which nobody reads names.
+ */
 export const deliveryWork: Work = defineWork('bpjs', {
   cost: { kind: 'bulan', class: 'batch', unit: 'round', minutes: 1 },
   owners: ['verifikator', 'kepala_opd'],
   whenLate: [],
   href: '/petugas/peserta',
   tanpa: 'bpjs',
-  waiting: () => sql`
-    select min(case when p.jalur = 'darurat' then ${dueAfterSql('p.created_at', 0)} else p.tenggat end) as due,
-      count(*)::int as jumlah, 'BPJS' as subject
-    from perkara p where ${isUndelivered} having count(*) > 0`,
+  waiting: findBatches,
 })
+
+async function findBatches({ tx, actor }: Act): Promise<WorkItem[]> {
+  const { rows } = await sql<{ isSent: boolean; due: Date; jumlah: number }>`
+    select "isSent", min(due) as due, count(*)::int as jumlah from (
+      select ${isDelivered} as "isSent", p.tenggat <= jam() and ${isAskedTogetherSql(tx)} as is_asked,
+        case when p.jalur = 'darurat' then ${dueAfterSql('p.created_at', 0)} else p.tenggat end as due
+      from perkara p
+      where p.jenis = 'pbi' and p.status = 'didaftarkan_bpjs' and p.tenggat is not null and ${inRegency(tx, 'p')}) t
+    where not "isSent" or is_asked group by "isSent"`.execute(tx)
+  const question = {
+    drawn: 1,
+    subject: say('mutasi_bpjs.jawaban'),
+    ...(actor.peran === 'verifikator' && { href: '/petugas/peserta/recordSuratBpjs' }),
+  }
+  return rows.map(({ isSent, ...row }) => ({ ...row, subject: 'BPJS', ...(isSent && question) }))
+}
 
 /** What somebody has to bring to a BPJS that is not on this installation: emergencies one by one and today, the others by file. */
 export async function lookForBpjs(act: Act): Promise<Section[]> {

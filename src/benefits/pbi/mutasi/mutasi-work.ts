@@ -6,8 +6,6 @@ import { defineWork, type Work, type WorkItem } from '../../../core/work/work.ts
 import { findGone } from './find-gone.ts'
 import { NAMES_SHOWN } from './look-gone.ts'
 import { reportMutasi } from './report-mutasi.ts'
-import { isDelivered, isReportSql } from '../bpjs/deliver-bpjs.ts'
-import { say } from '../../../platform/lib/language.ts'
 
 /** Of the month after the oldest death or move. */
 const DUE_DAY = 10
@@ -18,10 +16,7 @@ export const mutasiWork: Work = defineWork('mutasi_bpjs', {
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: '/petugas/peserta',
-  async waiting(act) {
-    const kode_kabkota = ownKabkota(act)
-    return [...(await findUnreported(act, kode_kabkota)), ...(await findUnanswered(act, kode_kabkota))]
-  },
+  waiting: (act) => findUnreported(act, ownKabkota(act)),
 })
 
 async function findUnreported(act: Act, kode_kabkota: string): Promise<WorkItem[]> {
@@ -29,20 +24,6 @@ async function findUnreported(act: Act, kode_kabkota: string): Promise<WorkItem[
   if (!gone[0] || (await hasMonthsList(act, kode_kabkota))) return []
   const due = endOfDate(`${nextPeriode(periodeOf(gone[0].sejak))}-${DUE_DAY}`)
   return [{ due, jumlah: gone.length, drawn: Math.min(gone.length, NAMES_SHOWN), subject: 'BPJS' }]
-}
-
-/** The delivered reports whose answer is overdue. */
-async function findUnanswered({ tx, luar }: Act, kode_kabkota: string): Promise<WorkItem[]> {
-  if (!luar.includes('bpjs')) return []
-  const { rows } = await sql<WorkItem>`
-    select min(p.tenggat) as due, count(*)::int as jumlah from perkara p
-    where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'pbi' and p.status = 'didaftarkan_bpjs' and p.tenggat <= jam()
-      and ${isReportSql(tx)} and ${isDelivered} having count(*) > 0`.execute(tx)
-  return rows.map((row) => ({
-    ...row,
-    subject: say('mutasi_bpjs.jawaban'),
-    href: '/petugas/peserta/recordSuratBpjs',
-  }))
 }
 
 /** It has been made, or waits for the head. */
