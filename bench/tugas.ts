@@ -1,5 +1,10 @@
 import { sum } from '../src/platform/lib/sum.ts'
-import { type Plan, playImports, playWorkload } from '../test/support/workload/play-workload.ts'
+import {
+  type Plan,
+  playImports,
+  playWorkload,
+  type Workload,
+} from '../test/support/workload/play-workload.ts'
 import {
   computeFigures,
   countRaised,
@@ -22,6 +27,7 @@ export async function measureYear(hasMinistry: boolean, families = 2000): Promis
     limitRow('Desk hours a month', deskHours, 5.5),
     limitRow('Heads’ hours a month', headHours, 0.9),
     limitRow('Office letters a month', letters, 26),
+    ...importRows(workload.imports),
     backlogRow(backlog),
     {
       nama: 'Lies that reach a second officer',
@@ -38,14 +44,17 @@ export async function measureImports(families = 2000): Promise<BenchRow[]> {
   for (const hasMinistry of [false, true]) {
     const imports = await runPlan(playImports, hasMinistry, families)
     console.log(`${formatImports(imports)}\n`)
-    const rows = [
-      limitRow('Dated items after a first import', countRaised(imports.first), 10),
-      limitRow('Dated items from a repeated file', countRaised(imports.repeated), 0),
-      limitRow('Dated items from added RT/RW', countRaised(imports.withRtRw), 0),
-    ]
-    all.push(...nameRows(rows, hasMinistry, families))
+    all.push(...nameRows(importRows(imports), hasMinistry, families))
   }
   return all
+}
+
+function importRows(imports: Workload['imports']): BenchRow[] {
+  return [
+    limitRow('Dated items after a first import', countRaised(imports.first), 10),
+    limitRow('Dated items from a repeated file', countRaised(imports.repeated), 0),
+    limitRow('Dated items from added RT/RW', countRaised(imports.withRtRw), 0),
+  ]
 }
 
 function nameRows(rows: readonly BenchRow[], hasMinistry: boolean, families: number): BenchRow[] {
