@@ -6,7 +6,7 @@ import { PROGRAM_PAGE, programAddress } from '../../program/look-program.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { nameOfProgram } from '../../program/load-programs.ts'
-import { COMPLAINTS, type FindingKind, isAmong, type Owner } from './line.ts'
+import { ASKED_OF_PAYER, COMPLAINTS, type FindingKind, isAmong, type Owner } from './line.ts'
 import { findScheme } from './scheme.ts'
 import { type OpenFindings, readTotals, type StoredTotals } from './totals.ts'
 
@@ -63,13 +63,13 @@ interface Waiting {
   scheme: Pick<StoredTotals, 'program' | 'periode' | 'kode_kabkota'>
 }
 
-async function findWaiting(act: Act, owner: Owner, jenis?: FindingKind): Promise<Waiting[]> {
+async function findWaiting(act: Act, owner: Owner): Promise<Waiting[]> {
   const isOwn = sql`kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and tenggat is not null
-    and isi -> 'open' @> ${JSON.stringify([{ owner, jenis }])}::jsonb`
+    and isi -> 'open' @> ${JSON.stringify([{ owner }])}::jsonb`
   const hasSeveral = act.actor.kabkota.includes(',')
   return (await readTotals(act, isOwn)).flatMap(({ program, periode, open: kinds, kode_kabkota }) =>
     kinds.flatMap((open) => {
-      if (open.owner !== owner || open.due === null || open.jenis !== (jenis ?? open.jenis)) return []
+      if (open.owner !== owner || open.due === null) return []
       // an office that pays by itself finds the file, the sheet and the ticks on the programme's page
       const href =
         open.jenis === 'tanpa_kabar' && regencyOfCode(program)
@@ -85,8 +85,8 @@ async function listTasks(act: Act, owner: Owner): Promise<WorkItem[]> {
   const items: WorkItem[] = []
   for (const waiting of await findWaiting(act, owner)) {
     const { open, item } = waiting
+    if (isQuestion(waiting)) continue
     const isUnreported = open.jenis === 'tanpa_kabar'
-    if (isUnreported && owner === 'verifikator') continue
     // a village is its own payer, and ticks a round on one sheet
     const isOneDecision = isUnreported || (open.jenis === 'tanpa_perintah' && open.count > 1)
     const named = isOneDecision ? [] : (open.tasks ?? []).filter((one) => one.individu_id ?? one.keluarga_id)
@@ -101,10 +101,16 @@ async function listTasks(act: Act, owner: Owner): Promise<WorkItem[]> {
   return items
 }
 
+/** In its own programme, the office looks after each card itself. */
+function isQuestion({ open: { owner, jenis }, scheme }: Waiting): boolean {
+  const isOwnCard = jenis === 'kartu' && Boolean(regencyOfCode(scheme.program))
+  return owner === 'verifikator' && isAmong(ASKED_OF_PAYER, jenis) && !isOwnCard
+}
+
 /** The payer is asked once about a period, so the office handles one question and reads no names. */
 async function listQuestions(act: Act): Promise<WorkItem[]> {
   const items: WorkItem[] = []
-  for (const waiting of await findWaiting(act, 'verifikator', 'tanpa_kabar'))
+  for (const waiting of (await findWaiting(act, 'verifikator')).filter(isQuestion))
     items.push({
       ...waiting.item,
       jumlah: waiting.open.count,

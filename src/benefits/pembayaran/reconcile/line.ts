@@ -72,6 +72,8 @@ export const ABOUT_PAYMENT = [
 ] as const
 /** Money has not arrived. At most one of these is open on a line. */
 export const SHORTFALLS = ['kurang', 'tanpa_kabar', 'kartu', 'tidak_dipakai', 'gagal', 'ditahan'] as const
+/** Only the payer can settle these, so it is asked once about a period. */
+export const ASKED_OF_PAYER = ['tanpa_kabar', 'kartu'] as const
 /** What a recipient says. Of the office only its owner may know who. */
 export const COMPLAINTS = ['dipotong', 'tidak_sampai'] as const
 /** No page offers one answer for all of these. */

@@ -486,6 +486,15 @@ test("the findings page calls no widow dead, and keeps the sender's words", asyn
   await setDay('2027-07-20')
   await recountAll()
   assert.match(await read('tidak_dipakai'), /10 Juni 2027: belum diambil/)
+  assert.match(await read('kartu'), /Juni 2027, ada kartu yang belum dibagikan/)
+  const listKinds = async (name: string): Promise<string[]> =>
+    (await listWork('budi', name, '2027-06')).flatMap(
+      ({ href = '' }) => href.match(/kartu|tidak_dipakai/) ?? [],
+    )
+  assert.deepEqual(
+    [await listKinds('tanya_penyalur'), await listKinds('temuan_bayar')],
+    [['kartu'], ['tidak_dipakai']],
+  )
 })
 
 test('a death that her new regency records later is a finding where she was paid after it', async () => {
