@@ -20,7 +20,10 @@ import { visitsWork } from '../../records/individu/ranking/look-due.ts'
 import { fieldsOf } from '../../../test/support/files/impor.ts'
 import { createBlocked } from '../../../test/support/records/blocked.ts'
 import { createPasangan, judge, triageAll } from '../../../test/support/records/pasangan.ts'
+import { SECOND_HOLDER_JOB } from '../../core/penduduk/search/second-holder.ts'
+import { runQueued } from '../../../test/support/queued-jobs.ts'
 import { blockedAidWork, blockedBatchWork } from './blocked-work.ts'
+import { findBlocked } from './find-blocked.ts'
 import { anomaliesWork, unreferredWork } from './village-store.ts'
 
 const testDb = await createTestDatabase()
@@ -267,4 +270,43 @@ test('a family for whose NIK a decided list waits is a task, and one that would 
   assert.deepEqual([await findStep('budi'), await findStep('sri')], [undefined, pair])
   await judge(regency, 'sri', pasangan_id, 'beda')
   assert.match((await findStep('budi')) ?? '', /openRujukan/)
+})
+
+test('a payee whose NIK is on a record that the search has missed is compared with it, which ends her task', async () => {
+  await runWithout(regency)
+  const nik = '3201014207800052'
+  await store([
+    { no_kk: '3201010101100051', nama_lengkap: 'Mama Enarotali', pkh: 'YA', bst: 'YA' },
+    { no_kk: '3201010101100052', nama_lengkap: 'Yosina Degei', nik },
+  ])
+  await confirmNotes(regency)
+  const individu_id = await idOf('Mama Enarotali')
+  const isBlocked = async (): Promise<boolean> =>
+    (await act(regency, 'budi', (own) => findBlocked(own, '3201'))).some(
+      (one) => one.individu_id === individu_id,
+    )
+  const send = async (tindakan: string, fields: object): Promise<string> => {
+    const sent = { peristiwa_id: randomUUID(), individu_id, ...fields }
+    return (await clientOf(app)('budi', 'POST', `/api/v1/individu/${tindakan}`, sent)).body
+  }
+  assert.ok(await isBlocked())
+  assert.match(
+    await send('correctIndividu', {
+      nik,
+      menurut: 'dokumen',
+      mulai: '2026-11-01',
+      bukti: 'Sesuai kartu keluarga',
+    }),
+    /Bandingkan dengan pemilik NIK/,
+  )
+  assert.match(await send('compareHolder', { nik: '3201014207800059' }), /telaah.tanpa_pemilik/)
+  await send('compareHolder', { nik })
+  await runQueued(regency, SECOND_HOLDER_JOB)
+  const [{ pasangan_id }] = await read(
+    'select pasangan_id from pasangan where $1 in (individu_id, individu_id_lain)',
+    individu_id,
+  )
+  assert.equal(await judge(regency, 'budi', pasangan_id, 'sama'), 'terbuka')
+  assert.equal(await judge(regency, 'sri', pasangan_id, 'sama'), 'sama')
+  assert.equal(await isBlocked(), false)
 })

@@ -21,7 +21,7 @@ export const ACT_ORDER: readonly string[] = [
   'tellKematian', 'sealIndividu', 'unsealIndividu', 'openDarurat',
   'createKelompok', 'enterKelompok', 'listAnggota', 'proposeAnggota', 'leaveKelompok',
   'referDesa', 'referTerhalang', 'takeDaftarPadan', 'recordBerkasPadan',
-  'judgePasangan', 'judgePasanganPasti', 'unmergeIndividu', 'tellLintas',
+  'compareHolder', 'judgePasangan', 'judgePasanganPasti', 'unmergeIndividu', 'tellLintas',
   'extendWindow', 'recordWindowDecree',
   'recordMusyawarah', 'allowMusyawarah', 'recordIzinMusyawarah', 'assignVisits', 'recordBeritaAcara',
     'settleKiriman', 'settleTindakLanjut',

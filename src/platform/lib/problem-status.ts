@@ -355,6 +355,7 @@ export const STATUS = {
   'mitra.kode_dipakai': 409,
   'telaah.tidak_ada': 404,
   'telaah.orang_sama': 409,
+  'telaah.tanpa_pemilik': 409,
   'telaah.sudah': 409,
   'telaah.belum_sama': 409,
   'penggabungan.lain_dulu': 409,

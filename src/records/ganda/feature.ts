@@ -3,6 +3,7 @@ import type { Feature } from '../../core/perkara/declare-feature.ts'
 import type { FindTasks } from '../../core/petugas/home.ts'
 import { PEMADANAN_KLAIM } from '../../intake/usulan/record-nik-elsewhere.ts'
 import type { OpenModel } from '../linkage/score-online.ts'
+import { compareHolder } from './compare-holder.ts'
 import { GANDA_JOB, runGanda } from './ganda-jobs.ts'
 import { judgePasangan } from './judge-pasangan.ts'
 import { cariKlaim, cariLintas, PEMADANAN_LINTAS } from './lintas/lintas-jobs.ts'
@@ -18,7 +19,7 @@ import { judgePasanganPasti } from './triage/judge-certain.ts'
 type WithModel = { openModel: () => OpenModel }
 
 export const feature: Feature<WithModel, WithModel & { findTasks: FindTasks }> = {
-  acts: [judgePasangan, judgePasanganPasti, unmergeIndividu, tellLintas],
+  acts: [compareHolder, judgePasangan, judgePasanganPasti, unmergeIndividu, tellLintas],
   work: [...PAIR_WORK, ...LINTAS_WORK],
   menu: [
     {

@@ -16,6 +16,11 @@ const Hidden = Type.Object({
   kode_kabkota: Type.String(),
 })
 const Doubted = Type.Object({ diragukan: Type.String(), kode_kabkota: Type.String() })
+const Compared = Type.Object({
+  individu_id: Type.String(),
+  pemilik_id: Type.String(),
+  kode_kabkota: Type.String(),
+})
 
 interface Holder {
   individu_id: string
@@ -30,8 +35,13 @@ interface Holder {
  * Job pemadanan.nik_dilindungi: an outside role or a public form gave these records the NIK of a protected person. Their
  * open requests get a mark that only the case team reads. In her regency the two records also go to the verifiers as a pair,
  * and so does a record that was recognised without a NIK (`dilindungi`), and one from a file's row in doubt (`diragukan`).
+ * It also makes the pair that a verifier has asked for with `compareHolder`.
  */
 export async function pairSecondHolders(deps: GandaDeps, sistem: Actor, isi: unknown): Promise<void> {
+  if (Value.Check(Compared, isi))
+    return runAct(deps, { ...sistem, kabkota: isi.kode_kabkota }, async (act) =>
+      putPasangan(act, await weighPasangan(act, deps.openModel(), [pairOf('ganda', isi)])),
+    )
   if (Value.Check(Doubted, isi))
     return runAct(deps, { ...sistem, kabkota: isi.kode_kabkota }, (act) => weighDoubted(act, deps, isi))
   if (Value.Check(Hidden, isi)) {

@@ -253,6 +253,12 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     const { individu_id } = await createCitizen(regency, `Beda ejaan ${periode}`)
     return { perbedaan_dipilih: [await initialDifference(regency, individu_id)] }
   },
+  async compareHolder({ regency, periode }) {
+    const nik = nextNik()
+    const holder = orang(`Pemilik NIK ${periode}`, { nik, kode_desa: DESA })
+    await act(regency, 'sistem', (own) => createIndividuBulk(own, [holder]))
+    return { individu_id: (await createCitizen(regency, `Tanpa NIK ${periode}`)).individu_id, nik }
+  },
   async judgePasanganPasti({ regency, periode }) {
     await createCertain(regency, `Pasti ${periode}`, nextNik())
     await triageAll(regency)

@@ -8,6 +8,7 @@ import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import { linkReversal } from '../../../benefits/pembayaran/look-pembayaran.ts'
 import {
   ANSWERED_ALONE,
+  ASKED_OF_PAYER,
   FINDING_KINDS,
   type Finding,
   type FindingKind,
@@ -137,10 +138,10 @@ async function readOpen(act: Act, counted: Counted, jenis: FindingKind): Promise
     answerable.length > 1 &&
     !isAmong(ANSWERED_ALONE, jenis)
   const unnamed = jenis === 'tidak_sampai' ? count - told.length : 0
-  const asksPayer = jenis === 'tanpa_kabar' && mayAnswer && !scheme.anggaran && count > 0
+  const asksPayer = isAmong(ASKED_OF_PAYER, jenis) && mayAnswer && !scheme.anggaran && count > 0
   return {
     sections: [
-      ...(asksPayer ? [lookQuestion(scheme, periode)] : []),
+      ...(asksPayer ? [lookQuestion(scheme, periode, jenis)] : []),
       { title: formatPeriod(scheme, periode), columns, rows },
     ],
     note:
