@@ -18,6 +18,13 @@ export interface Expected {
 const WEEKS = 4
 const PEOPLE_A_FAMILY = 3.5
 
+// The shares in this file are rounded from the simulated year (docs/reference/benchmarks.md).
+
+/** Of the failed payments, the share that lies unused. The others are decided or asked about by round. */
+const UNUSED = 0.25
+/** Of the families that an absent ministry stops, the share with a vulnerable member. */
+const VULNERABLE = 0.3
+
 function expectWork(
   peran: Expected['peran'],
   name: string,
@@ -33,8 +40,8 @@ export function listMonthWork(c: Cells, hasMinistry: boolean): Expected[] {
   const proposals = divide(add(c.usulan_setahun, c.khusus_setahun), 12)
   const requests = largest(atRate(MONTHLY.requests), divide(c.sanggahan_setahun, 12))
   const [events, stops] = [atRate(MONTHLY.lifeEvents), atRate(MONTHLY.stops)]
-  // a reviewed stop is announced, confirmed and decided, and another family gets its place
-  const letters = add(proposals, requests, multiply(stops, hasMinistry ? 4 : 1))
+  // a reviewed stop is announced and decided, and another family gets its place
+  const letters = add(proposals, requests, multiply(stops, hasMinistry ? 3 : 1))
   const carried = add(letters, events)
   const reviews = [
     expectWork('verifikator', 'kelayakan.diperiksa', 'Menilai kelayakan', stops),
@@ -45,12 +52,23 @@ export function listMonthWork(c: Cells, hasMinistry: boolean): Expected[] {
     expectWork('kepala_opd', 'serahkan_berkas', 'Menyerahkan berkas'),
     expectWork('verifikator', 'tanda_terima', 'Mencatat tanda terima'),
     expectWork('verifikator', 'catat_jawaban', 'Mencatat jawaban kementerian'),
+    expectWork(
+      'verifikator',
+      'sisa_jawaban',
+      'Menindaklanjuti keluarga rentan yang dihentikan',
+      multiply(stops, VULNERABLE),
+    ),
   ]
   return [
     expectWork('verifikator', 'usulan.terverifikasi_lapangan', 'Memverifikasi usulan', proposals),
     expectWork('verifikator', 'pesan', 'Menjawab permintaan dan keberatan', requests),
     expectWork('verifikator', 'kematian', 'Memeriksa perubahan keluarga', events),
-    expectWork('verifikator', 'temuan_bayar', 'Menelusuri pembayaran gagal', atRate(MONTHLY.failedPayments)),
+    expectWork(
+      'verifikator',
+      'temuan_bayar',
+      'Menelusuri bantuan yang tidak diambil',
+      atRate(MONTHLY.failedPayments * UNUSED),
+    ),
     { ...expectWork('verifikator', 'surat_keputusan', 'Mencetak surat keputusan', letters), batches: WEEKS },
     expectWork('kepala_opd', 'catatan_kepala_opd', 'Menyetujui perubahan bantuan', events),
     expectWork('kepala_opd', 'ubahan_sampel', 'Membaca sampel perubahan', DRAWN_ROWS),
@@ -72,11 +90,11 @@ export function listMonthWork(c: Cells, hasMinistry: boolean): Expected[] {
   ]
 }
 
-/** Of the people without a NIK, the share whose family has nobody else to be paid. */
-const BLOCKING = 0.1
+/** Payees without a valid NIK, as a share of the people who have none. */
+const BLOCKING = 0.25
 
 /** Of the people on two cards, the share assumed to decide a payee or an amount. The others are one batch. */
-const MOVING_AID = 0.25
+const MOVING_AID = 0.5
 
 /** A first import. Half of its duplicates have the same NIK, and two officers judge each of the others. */
 export function listImportWork(c: Cells): Expected[] {
@@ -86,7 +104,7 @@ export function listImportWork(c: Cells): Expected[] {
     expectWork('kepala_opd', 'catatan_kepala_opd', 'Menyetujui bantuan menurut berkas'),
     expectWork(
       'verifikator',
-      'terhalang',
+      'terhalang_rujuk',
       'Mengurus NIK yang menahan bantuan',
       people(IMPORTED.withoutNik, BLOCKING),
     ),
