@@ -276,7 +276,7 @@ test('a payee whose NIK is on a record that the search has missed is compared wi
   await runWithout(regency)
   const nik = '3201014207800052'
   await store([
-    { no_kk: '3201010101100051', nama_lengkap: 'Mama Enarotali', pkh: 'YA', bst: 'YA' },
+    { no_kk: '3201010101100051', nama_lengkap: 'Mama Enarotali', pkh: 'YA' },
     { no_kk: '3201010101100052', nama_lengkap: 'Yosina Degei', nik },
   ])
   await confirmNotes(regency)
