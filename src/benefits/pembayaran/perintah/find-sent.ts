@@ -6,12 +6,7 @@ import {
   type OrderPeriod,
   type SentOrder,
 } from '../../../core/kepesertaan/perintah/order-store.ts'
-import {
-  awaitsPayer,
-  findPayers,
-  type Payer,
-  selectFetching,
-} from '../../../core/kepesertaan/perintah/payers.ts'
+import { findWaiting } from '../../../core/kepesertaan/perintah/payers.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { byIdsSql, uuidArray } from '../../../platform/db/statements/by-ids.ts'
@@ -98,21 +93,6 @@ export async function findLiveOrders(
     for (const order of await findSentOrders(act, { ...period, kode_kabkota }, open))
       orders.set(order.tempat_id, order)
   return orders
-}
-
-/** Those of these orders that no payer has yet. `select` chooses among the partners of each order's regency. */
-export async function findWaiting(
-  act: Act,
-  orders: Iterable<SentOrder>,
-  select: (payers: Payer[]) => Payer[] = selectFetching,
-): Promise<SentOrder[]> {
-  const open = [...orders].filter(({ dispatch }) => dispatch.penyalur_id === null && !dispatch.dilindungi)
-  const waiting: SentOrder[][] = []
-  for (const own of Map.groupBy(open, (one) => one.kode_kabkota).values()) {
-    const payers = own[0] ? select(await findPayers(act, own[0])) : []
-    waiting.push(own.filter((order) => awaitsPayer(order, payers)))
-  }
-  return waiting.flat()
 }
 
 /** Ends orders that no payer has. */

@@ -1,11 +1,11 @@
 import { sql } from 'kysely'
-import { enqueueArrears, type Owed, oweArrears, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
+import { enqueueArrears, type Owed, oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { listMonthsFrom } from '../../penetapan/owed/owed-months.ts'
 import type { Claim } from '../susulan/claims.ts'
 import { hasGoneOut, oweAgain } from '../susulan/find-failures.ts'
-import { findWithoutOrder } from '../susulan/unordered.ts'
+import { findWithoutOrder } from '../../../core/kepesertaan/perintah/order-store.ts'
 import type { Book } from './book.ts'
 import { findPlaces } from './find-places.ts'
 import type { Listed } from './list-findings.ts'
@@ -93,14 +93,14 @@ async function findUnpaid(
     for (const claim of balance.claims.filter(hasGoneOut)) {
       if (claim.isLine && unordered.has(claim.tempat_id)) {
         // this cause keeps the month off its own list
-        owed.push({ ...claim, sebab: 'ditahan', nilai: worthOf(act, claim), dasar_id })
+        owed.push({ ...claim, sebab: 'ditahan', dasar_id })
         continue
       }
       const jumlah = claim.keluar?.lewat === 'dibayar' ? claim.owed : sumUnpaid(claim, lost)
       if (jumlah === 0 || claim.outstanding === 0) continue
       lost = Math.max(lost - (jumlah ?? 0), 0)
       const failure = { jumlah, isWhole: jumlah === claim.owed, waiting: [dasar_id] }
-      owed.push(oweAgain(act, claim, failure, balance.claims))
+      owed.push(oweAgain(claim, failure, balance.claims))
     }
   }
   return owed

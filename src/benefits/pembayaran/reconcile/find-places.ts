@@ -4,7 +4,7 @@ import { type Anggaran, roundLinesSql } from '../../../core/kepesertaan/anggaran
 import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
 import { type Entry, holderOf } from '../../../core/kepesertaan/hak/entries.ts'
 import { type Balance, findBalances } from '../susulan/balance.ts'
-import { holdersOf } from '../susulan/claims.ts'
+import { listHolders } from '../susulan/claims.ts'
 import type { Book, Period } from './book.ts'
 import type { Line } from './line.ts'
 
@@ -51,7 +51,7 @@ export async function findPlaces(act: Act, book: Book, ids: readonly string[]): 
       individu_id: terms.individu_id,
       kode_desa: terms.kode_desa,
       source: 'ledger' as const,
-      ids: balance.claims.length > 1 ? [...new Set(balance.claims.flatMap(holdersOf))] : holdersOf(first),
+      ids: listHolders(balance.claims),
       owed: balance.owed,
       balance,
     }

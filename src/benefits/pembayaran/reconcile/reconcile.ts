@@ -4,6 +4,7 @@ import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { type Death, findDeaths } from '../../../core/kepesertaan/payee/deaths.ts'
 import { readReports, type StoredReport } from '../laporan/stored-reports.ts'
+import type { Report } from '../susulan/settle.ts'
 import type { Book, Period } from './book.ts'
 import { findCeilings, findExpected } from './find-expected.ts'
 import type { Evidence } from './find-findings.ts'
@@ -219,7 +220,9 @@ async function limitUnknown(act: Act, book: Book, all: readonly Reported[]): Pro
 
 function withoutTaken(reports: PeriodReport[], places: readonly Place[]): PeriodReport[] {
   if (places.length === 0) return reports
-  const shares = new Set(places.flatMap(({ balance }) => balance?.claims ?? []).flatMap((one) => one.shares))
+  const shares = new Set<Report>()
+  for (const { balance } of places)
+    for (const claim of balance?.claims ?? []) for (const share of claim.shares) shares.add(share)
   const taken = new Map<StoredReport, number>()
   for (const { of, jumlah, left } of shares) taken.set(of, (taken.get(of) ?? 0) + (jumlah ?? 0) - left)
   return reports.flatMap(({ of, jumlah }) => {

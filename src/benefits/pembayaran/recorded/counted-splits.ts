@@ -1,9 +1,10 @@
 import { sql } from 'kysely'
 import { findEntries } from '../../../core/kepesertaan/hak/entries.ts'
 import { findSentOrders, type OrderPeriod } from '../../../core/kepesertaan/perintah/order-store.ts'
+import { findWaiting } from '../../../core/kepesertaan/perintah/payers.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { hasComponents } from '../../penetapan/owed/period-price.ts'
-import { findWaiting, periodOfList } from '../perintah/find-sent.ts'
+import { periodOfList } from '../perintah/find-sent.ts'
 
 /**
  * The families that split off after their period had gone out for the whole family. Recorded aid has no amounts by which to tell

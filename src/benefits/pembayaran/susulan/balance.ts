@@ -3,7 +3,6 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { byIdsSql } from '../../../platform/db/statements/by-ids.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { heldSql, type Entry, IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
-import { sealAmount } from '../../../core/kepesertaan/hak/sealed-amount.ts'
 import { listOwedMonths, listPeriod } from '../../penetapan/owed/owed-months.ts'
 import { findLastRound } from './arrears-list.ts'
 import { type Claim, settleClaims } from './claims.ts'
@@ -85,22 +84,22 @@ export async function findBalances(act: Act, asked: Asked): Promise<Balance[]> {
       months: asked.reportsOf ?? [],
     },
   )
-  const periods = Map.groupBy(
-    claims,
-    (one) => `${placeOf(one)} ${listPeriod(one.program, one.periode)[0] ?? one.periode}`,
-  )
+  const periods = Map.groupBy(claims, (one) => `${placeOf(one)} ${firstMonthOf(one)}`)
   const arrivals = await findArrivals(act, kode_kabkota, entries)
   return [...periods.values()].flatMap(([first, ...more]) => {
     if (!first) return []
     const own: [Claim, ...Claim[]] = [first, ...more]
     // a period that corrections have emptied is neither open nor paid
     if (own.every((one) => one.deduction > 0 && one.owed === 0 && one.shares.length === 0)) return []
-    const history = histories.get(placeOf(first)) ?? []
-    const isDue = asked.moversDue
-      ?.get(listPeriod(first.program, first.periode)[0] ?? '')
-      ?.get(first.tempat_id)
-    return sumClaims(own, history, isDue ?? guessDue(own, history, arrivals.get(placeOf(first))))
+    const place = placeOf(first)
+    const history = histories.get(place) ?? []
+    const isDue = asked.moversDue?.get(firstMonthOf(first))?.get(first.tempat_id)
+    return sumClaims(own, history, isDue ?? guessDue(own, history, arrivals.get(place)))
   })
+}
+
+function firstMonthOf({ program, periode }: Claim): string {
+  return listPeriod(program, periode)[0] ?? periode
 }
 
 /** `terakhir`: the last month that the old regency's list gave the place. */
@@ -139,19 +138,37 @@ function listLines(
   const apart = whole.filter(
     ({ sebab, keluar }) => ['gagal', 'ulang'].includes(sebab) || (keluar && keluar.lewat !== 'dibayar'),
   )
-  const unstored = { susulan_id: '', dasar_id: '', tanda: '', tambahan: false, waktu: act.now, keluar: null }
   const lines = new Map<string, Line>()
   for (const month of months.filter((one) => missed.every(({ periode }) => periode !== one))) {
     const entry = !lines.has(month) && entryIn(history, month)
     if (!entry) continue
     const period = listPeriod(entry.program, month)
-    const nilai = entry.nilai_enc && (pricePeriod(act, history, period) ?? 0)
-    for (const periode of period.filter((one) => !lines.has(one))) {
-      const nilai_enc = nilai === null ? null : sealAmount(act, { ...entry, periode }, nilai)
-      lines.set(periode, { ...entry, ...unstored, periode, nilai_enc, sebab: 'gagal', isLine: true })
-    }
+    const nilai = entry.nilai_enc && Math.floor(pricePeriod(act, history, period) ?? 0)
+    for (const periode of period)
+      if (!lines.has(periode)) lines.set(periode, createLine(act, entry, periode, nilai))
   }
   return [...lines.values()].filter((line) => apart.every(({ periode }) => periode !== line.periode))
+}
+
+function createLine({ now }: Act, entry: Entry, periode: string, nilai: number | null): Line {
+  return {
+    susulan_id: '',
+    tempat_id: entry.tempat_id,
+    keluarga_id: entry.keluarga_id,
+    individu_id: entry.individu_id,
+    dasar_id: '',
+    tanda: '',
+    waktu: now,
+    program: entry.program,
+    periode,
+    sebab: 'gagal',
+    tambahan: false,
+    nilai,
+    kode_desa: entry.kode_desa,
+    kode_kabkota: entry.kode_kabkota,
+    keluar: null,
+    isLine: true,
+  }
 }
 
 /** Within a place's period, what was paid too much for one claim makes up for another. Never between places or periods. */
@@ -161,7 +178,7 @@ function sumClaims(
   isDueHere: boolean | null,
 ): Balance {
   const [{ program, periode }] = claims
-  const lined = claims.flatMap((one) => (one.isLine ? one.periode : []))
+  const lined = claims.filter((one) => one.isLine).map((one) => one.periode)
   const due = claims.filter((one) =>
     one.isLine ? isDueHere !== false : one.tambahan || !lined.includes(one.periode),
   )
@@ -203,7 +220,7 @@ function isOldRegencys(
   history: readonly Entry[],
   arrivals: readonly Arrival[],
 ): boolean {
-  if (claims.some(isReported)) return false
+  if (arrivals.length === 0 || claims.some(isReported)) return false
   const period = listPeriod(claims[0].program, claims[0].periode)
   const first = period.find((month) => entryIn(history, month)) ?? ''
   return arrivals.some(({ terakhir }) => period.includes(terakhir) && terakhir < first)

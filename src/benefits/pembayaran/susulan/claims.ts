@@ -6,7 +6,7 @@ import { FOR_PEOPLE } from '../../program/load-programs.ts'
 import { readPrograms } from '../../program/publish/published-store.ts'
 import { listMonthsFrom, MONTHS_IN, listPeriod } from '../../penetapan/owed/owed-months.ts'
 import { byTime, isAnswered, readReports, type StoredReport } from '../laporan/stored-reports.ts'
-import type { Payee } from './susulan-store.ts'
+import type { Payee, StoredArrear } from './susulan-store.ts'
 import { findCovered } from './whole-period.ts'
 import {
   type Priced,
@@ -56,6 +56,9 @@ export interface Claim extends Priced, Settled {
 
 type Unsettled = Omit<Claim, keyof Settled | 'surplus' | 'refunded' | 'shares' | 'reports' | 'unordered'>
 
+/** An arrear, or a month of a list's own line. */
+type Asked = StoredArrear | Omit<Priced, 'owed'>
+
 /** Given by who asks for all claims of some places and months. Only then can a refund be told from a failure. */
 interface AllClaims {
   /** Of those places, oldest first. */
@@ -65,11 +68,7 @@ interface AllClaims {
 }
 
 /** Of one regency. Top-ups take their reports first, and the lists' own lines last. */
-export async function settleClaims(
-  act: Act,
-  asked: readonly Omit<Priced, 'owed'>[],
-  all?: AllClaims,
-): Promise<Claim[]> {
+export async function settleClaims(act: Act, asked: readonly Asked[], all?: AllClaims): Promise<Claim[]> {
   const kode_kabkota = asked[0]?.kode_kabkota ?? ''
   const rules = new Map<string, Program[]>()
   for (const periode of new Set(asked.map((one) => one.periode)))
@@ -82,28 +81,38 @@ export async function settleClaims(
     const places = await findNewest(act, cut, own, all?.entries ?? [])
     const states = await findCovered(act, cut, own)
     const histories = await findHistories(act, cut, own.filter(isReissuedPart))
-    const priced = own.map((one): Unsettled => {
+    const priced = own.map((one): Claim => {
       const rule = rules.get(one.periode)?.find((each) => each.program === program)
       const rate = rule?.komponen.length === 0 ? rule.file.jumlah : undefined
       const months = MONTHS_IN[rate?.per ?? 'tahun']
       const state = states.get(one.susulan_id)
       const less = findDeduction(act, corrections, one)
       const deduction = one.tambahan && less < Infinity ? 0 : less
-      const listed = state === 'paid' || less === Infinity ? 0 : (worthOf(act, one) ?? rate?.nilai)
-      const nilai = listed && Math.max(listed - deduction, 0)
-      const owed = nilai === undefined ? null : shareOf(nilai, months, one.periode)
+      const nilai = 'nilai_enc' in one ? worthOf(act, one) : one.nilai
+      const listed = state === 'paid' || less === Infinity ? 0 : (nilai ?? rate?.nilai)
+      const rest = listed && Math.max(listed - deduction, 0)
+      const owed = rest === undefined ? null : shareOf(rest, months, one.periode)
       const place = places.get(one.tempat_id) ?? { ...one, berjalan: false }
       const history = histories.get(one.tempat_id) ?? []
       const price =
         isReissuedPart(one) && (pricePeriod(act, history, listPeriod(program, one.periode)) ?? rate?.nilai)
       const whole = price ? shareOf(Math.max(price - less, 0), months, one.periode) : null
-      return { ...one, isPersonal, place, months, owed, whole, deduction, isDue: state !== 'open' }
+      return createClaim(one, {
+        nilai,
+        isPersonal,
+        place,
+        months,
+        owed,
+        whole,
+        deduction,
+        isDue: state !== 'open',
+      })
     })
     const months = [...rules.keys(), ...(all?.months ?? [])].flatMap((month) => [
       month,
       ...listPeriod(program, month),
     ])
-    const stored = await readReports(act, cut, [...new Set(priced.flatMap(holdersOf))], months)
+    const stored = await readReports(act, cut, listHolders(priced), months)
     const reported = priced.filter((one) => holdersOf(one).some((id) => stored.has(id)))
     const unsent = await findUnordered(act, cut, reported, all?.entries ?? [])
     for (const [claim, since] of unsent)
@@ -122,13 +131,60 @@ export async function settleClaims(
 function findDeduction(
   act: Act,
   corrections: Corrections,
-  { susulan_id, program, tempat_id, periode }: Omit<Priced, 'owed'>,
+  { susulan_id, program, tempat_id, periode }: Asked,
 ): number {
   if (corrections.size === 0) return 0
   const [first = periode] = listPeriod(program, periode)
   const own = corrections.get(keyOfPeriod({ program, tempat_id, periode: first }))
   if (!own) return 0
   return own.at(-1)?.gugur.includes(susulan_id) ? Infinity : sumDeductions(act, own)
+}
+
+const NO_REPORTS: Reported['stored'] = new Map()
+
+/** Not yet settled. Every field is named, because V8 makes a slow dictionary of a large object that is extended. */
+function createClaim(asked: Asked, price: Omit<Unsettled, keyof StoredArrear>): Claim {
+  return {
+    susulan_id: asked.susulan_id,
+    tempat_id: asked.tempat_id,
+    keluarga_id: asked.keluarga_id,
+    individu_id: asked.individu_id,
+    dasar_id: asked.dasar_id,
+    tanda: asked.tanda,
+    waktu: asked.waktu,
+    program: asked.program,
+    periode: asked.periode,
+    sebab: asked.sebab,
+    tambahan: asked.tambahan,
+    kode_desa: asked.kode_desa,
+    kode_kabkota: asked.kode_kabkota,
+    keluar: asked.keluar,
+    isLine: 'isLine' in asked ? asked.isLine : undefined,
+    nilai: price.nilai,
+    isPersonal: price.isPersonal,
+    place: price.place,
+    months: price.months,
+    owed: price.owed,
+    whole: price.whole,
+    deduction: price.deduction,
+    isDue: price.isDue,
+    paid: 0,
+    returned: 0,
+    outstanding: price.owed,
+    failure: undefined,
+    surplus: 0,
+    refunded: 0,
+    shares: [],
+    unordered: undefined,
+    reports: NO_REPORTS,
+  }
+}
+
+/** `holdersOf` for several claims, each id once. */
+export function listHolders(claims: readonly Unsettled[]): string[] {
+  const ids = new Set<string>()
+  for (const claim of claims) for (const id of holdersOf(claim)) ids.add(id)
+  return [...ids]
 }
 
 /** The newest entry of each claim's place. */
@@ -156,12 +212,19 @@ interface Reported {
   isWhole: boolean
 }
 
-function shareReports(claims: readonly Unsettled[], { stored, reports, unsent, isWhole }: Reported): Claim[] {
-  const byKey = Map.groupBy(reports, ({ pemilik_id, periode }) => `${pemilik_id} ${periode}`)
-  const reportsOf = (claim: Unsettled): Report[] =>
-    holdersOf(claim)
-      .flatMap((id) => byKey.get(`${id} ${claim.periode}`) ?? [])
-      .toSorted(byTime)
+function shareReports(claims: readonly Claim[], { stored, reports, unsent, isWhole }: Reported): Claim[] {
+  const byMonth = new Map<string, Map<string, Report[]>>()
+  for (const [periode, own] of Map.groupBy(reports, (one) => one.periode))
+    byMonth.set(
+      periode,
+      Map.groupBy(own, (one) => one.pemilik_id),
+    )
+  const reportsOf = (claim: Unsettled): Report[] => {
+    const byHolder = byMonth.get(claim.periode)
+    const own: Report[] = []
+    for (const id of holdersOf(claim)) for (const report of byHolder?.get(id) ?? []) own.push(report)
+    return own.length > 1 ? own.toSorted(byTime) : own
+  }
   const refunds = isWhole ? findRefunds(claims, reports, reportsOf) : new Map<Unsettled, number>()
   const inTurn = [
     ...claims.filter((one) => one.tambahan).toReversed(),
@@ -170,7 +233,7 @@ function shareReports(claims: readonly Unsettled[], { stored, reports, unsent, i
   ]
   // a failure without an amount is about all that went out last
   const lastOut = new Map<Report, string | undefined>()
-  const settled = inTurn.map((claim) => {
+  for (const claim of inTurn) {
     const { berkas_id } = claim.keluar ?? {}
     const shares = reportsOf(claim)
     const own = withoutRest(claim, shares).filter(
@@ -179,24 +242,19 @@ function shareReports(claims: readonly Unsettled[], { stored, reports, unsent, i
     for (const one of own)
       if (berkas_id && one.jumlah === null && isSince(claim, one) && isAbout(claim, one))
         lastOut.set(one, berkas_id)
-    const refunded = refunds.get(claim) ?? 0
     const since = unsent.get(claim)
-    const unordered = since && takeUnordered(claim, since, own)
-    // a copy of each claim would cost more than settling it
-    return Object.assign(claim, settle(claim, own), {
-      surplus: 0,
-      refunded,
-      shares,
-      unordered,
-      reports: stored,
-    })
-  })
-  for (const claim of settled.toReversed())
+    claim.unordered = since && takeUnordered(claim, since, own)
+    claim.refunded = refunds.get(claim) ?? 0
+    claim.shares = shares
+    claim.reports = stored
+    Object.assign(claim, settle(claim, own))
+  }
+  for (const claim of inTurn.toReversed())
     for (const report of claim.shares.filter((one) => one.keadaan === 'dibayar' && isAbout(claim, one))) {
       claim.surplus += report.left
       report.left = 0
     }
-  return settled.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
+  return inTurn.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
 }
 
 /** Takes out of the reports what came back of a month that had been paid too much: that is no failure. */
@@ -221,7 +279,7 @@ function findRefunds(
   return refunds
 }
 
-function isReissuedPart({ tambahan, sebab }: Omit<Priced, 'owed'>): boolean {
+function isReissuedPart({ tambahan, sebab }: Asked): boolean {
   return tambahan && sebab === 'gagal'
 }
 
@@ -239,7 +297,7 @@ function withoutRest({ whole, owed }: Unsettled, reports: Report[]): Report[] {
 }
 
 /** The families and people under whom a claim's payment may be reported. */
-export function holdersOf(claim: Unsettled): string[] {
+function holdersOf(claim: Unsettled): string[] {
   const { isPersonal, individu_id, keluar } = claim
   const holder = holderOf(isPersonal, claim)
   const own = holder === individu_id ? [holder] : [holder, individu_id]

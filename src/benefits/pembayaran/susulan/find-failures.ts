@@ -1,7 +1,7 @@
 import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
-import { type Owed, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
+import type { Owed } from '../../../core/kepesertaan/hak/arrears.ts'
 import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
 import { listMonths } from '../../penetapan/owed/owed-months.ts'
 import { findBalances } from './balance.ts'
@@ -51,7 +51,7 @@ export async function findFailures(act: Act, which: RawBuilder<unknown> = sql`tr
         const [sejak, keadaan] = [reported.times[at], reported.states[at]]
         if (claim.failure && sejak && keadaan && hasGoneOut(claim))
           failures.push({
-            ...oweAgain(act, claim, claim.failure, claims),
+            ...oweAgain(claim, claim.failure, claims),
             dari: reported.periode,
             sejak,
             keadaan,
@@ -67,7 +67,6 @@ export function hasGoneOut({ isLine, keluar }: Claim): boolean {
 
 /** A month that failed as a whole is replaced. Otherwise only what failed is owed again, on top: the rest may have arrived. */
 export function oweAgain(
-  act: Act,
   claim: Claim,
   { jumlah, isWhole, waiting }: NonNullable<Claim['failure']>,
   others: readonly Claim[],
@@ -78,8 +77,5 @@ export function oweAgain(
   const isShared = others.some((one) => one !== claim && one.periode === claim.periode && !one.tambahan)
   if (!isWhole || claim.tambahan || isShared)
     return { ...again, sebab: 'gagal', tambahan: true, nilai: jumlah && jumlah * claim.months, dasar_id }
-  const nilai = worthOf(act, claim)
-  return claim.isLine
-    ? { ...again, nilai, dasar_id }
-    : { ...again, nilai, sebab: 'ulang', dasar_id: claim.susulan_id }
+  return claim.isLine ? { ...again, dasar_id } : { ...again, sebab: 'ulang', dasar_id: claim.susulan_id }
 }

@@ -4,7 +4,7 @@ import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
-import { type Owed, oweArrears, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
+import { type Owed, oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
@@ -76,7 +76,7 @@ async function reopenUnpaid(act: Act, kode_kabkota: string): Promise<void> {
     )
     await oweArrears(
       act,
-      open.map((one) => ({ ...one, nilai: worthOf(act, one), sebab: 'ulang', dasar_id: one.susulan_id })),
+      open.map((one) => ({ ...one, sebab: 'ulang', dasar_id: one.susulan_id })),
     )
   }
 }
@@ -94,8 +94,7 @@ async function carryOver(act: Act, arrear: Payable): Promise<void> {
   const [arrived] = rows
   if (!arrived) return
   const keluarga_id = arrivedIdOf(pindah_id, 'keluarga')
-  const listed = worthOf(act, arrear)
-  const nilai = listed && Math.max(listed - arrear.deduction, 0)
+  const nilai = arrear.nilai && Math.max(arrear.nilai - arrear.deduction, 0)
   await oweArrears(act, [
     { ...arrear, ...arrived, keluarga_id, sebab: 'dibawa', nilai, dasar_id: arrear.susulan_id },
   ])

@@ -7,7 +7,7 @@ import { listPeriod, MONTHS_IN } from '../../penetapan/owed/owed-months.ts'
 import { findBalances } from './balance.ts'
 import type { Claim } from './claims.ts'
 import { findHandedOver } from './unordered.ts'
-import { oweArrears, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
+import { oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
 
 const HOLDERS_AT_ONCE = 2000
 
@@ -22,7 +22,7 @@ export async function holdReported(
   const lines = await findReportedLines(act, list)
   await oweArrears(
     act,
-    lines.map((one) => ({ ...one, sebab: 'ditahan', nilai: worthOf(act, one), dasar_id: list.berkas_id })),
+    lines.map((one) => ({ ...one, sebab: 'ditahan', dasar_id: list.berkas_id })),
   )
 }
 

@@ -1,6 +1,5 @@
 import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
 import type { Entry } from '../../../core/kepesertaan/hak/entries.ts'
-import { sealAmount } from '../../../core/kepesertaan/hak/sealed-amount.ts'
 import { findOrders, originOf } from '../../../core/kepesertaan/perintah/order-store.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { periodOfList } from '../perintah/find-sent.ts'
@@ -30,15 +29,13 @@ export async function withOrderedHolders(
       const order = orders.get(line.tempat_id)
       if (!order || originOf(order) !== line.kode_kabkota) continue
       // recorded aid of a split, whose period went out with the old family
-      if (line.nilai_enc === null && worthOf(act, order) === 0) {
+      if (line.nilai === null && worthOf(act, order) === 0) {
         ordered.set(line, [])
         continue
       }
       const { keluarga_id, individu_id, kode_desa } = order
       if (keluarga_id === line.keluarga_id && individu_id === line.individu_id) continue
-      const theirs = { ...line, keluarga_id, individu_id, kode_desa }
-      const nilai = worthOf(act, line)
-      ordered.set(line, { ...theirs, nilai_enc: nilai === null ? null : sealAmount(act, theirs, nilai) })
+      ordered.set(line, { ...line, keluarga_id, individu_id, kode_desa })
     }
   }
   return lines.flatMap((line) => ordered.get(line) ?? line)

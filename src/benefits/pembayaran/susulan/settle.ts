@@ -29,8 +29,10 @@ export function partOf(of: StoredReport, periode: string, jumlah: number | null)
 }
 
 /** An arrear, or a month of a list's own line in the same shape. */
-export interface Priced extends StoredArrear {
-  isLine?: true
+export interface Priced extends Omit<StoredArrear, 'nilai_enc'> {
+  isLine?: true | undefined
+  /** In the unit of the programme's list, before corrections. Null: the programme's rate. */
+  nilai: number | null
   /** Of a top-up that no list has carried: the reports that call it paid. */
   earlyIds?: readonly string[]
   /** Rupiah. Null: nobody here knows the amount. */
@@ -118,6 +120,7 @@ class Losses {
   }
 
   sumMadeGood(payment: StoredReport): number {
+    if (this.#decided.length === 0) return 0
     const time = payment.waktu.getTime()
     const sum =
       this.#madeGood.get(time) ?? sumLost(this.#decided.filter(({ of }) => wasMadeGood(of, payment)))

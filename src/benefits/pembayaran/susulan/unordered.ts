@@ -1,9 +1,7 @@
 import { sql } from 'kysely'
 import type { Cut, Entry } from '../../../core/kepesertaan/hak/entries.ts'
-import type { OrderPeriod } from '../../../core/kepesertaan/perintah/order-store.ts'
+import { findWithoutOrder } from '../../../core/kepesertaan/perintah/order-store.ts'
 import type { Act } from '../../../platform/audit/act.ts'
-import { isKnownCitus } from '../../../platform/db/citus.ts'
-import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import { listPeriod } from '../../penetapan/owed/owed-months.ts'
 import { isAnswered, type StoredReport } from '../laporan/stored-reports.ts'
 import { isAbout, type Priced, type Report } from './settle.ts'
@@ -74,26 +72,6 @@ export async function findUnordered<T extends Priced>(
 
 function isUnsent({ keluar }: Priced): boolean {
   return keluar === null || (keluar.berkas_id === null && !['pindah', 'daftar'].includes(keluar.lewat))
-}
-
-/** Those of these places that have no live order. Few have none, so no order is fetched. */
-export async function findWithoutOrder(
-  { tx }: Act,
-  { kode_kabkota, program, periode }: OrderPeriod,
-  places: readonly Pick<Entry, 'tempat_id'>[],
-): Promise<Set<string>> {
-  const asked = new Set(places.map(({ tempat_id }) => tempat_id))
-  const ids = uuidArray(asked)
-  const live = sql`select tempat_id from perintah
-    where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode} and batal = 0`
-  if (isKnownCitus()) {
-    const { rows } = await sql<Pick<Entry, 'tempat_id'>>`${live} and tempat_id = any (${ids})`.execute(tx)
-    return asked.difference(new Set(rows.map(({ tempat_id }) => tempat_id)))
-  }
-  // a new period has no statistics, so each place is looked up
-  const { rows } = await sql<{ id: string }>`
-    select id from unnest(${ids}) i (id) where not exists (${live} and tempat_id = i.id offset 0)`.execute(tx)
-  return new Set(rows.map(({ id }) => id))
 }
 
 export function lacksOrder(report: StoredReport, since: Date | undefined): boolean {

@@ -13,7 +13,7 @@ type PeriodState = 'paid' | 'open'
 export async function findCovered(
   act: Act,
   { kode_kabkota, program }: Omit<Cut, 'periode'>,
-  arrears: readonly StoredArrear[],
+  arrears: readonly Omit<StoredArrear, 'nilai_enc'>[],
 ): Promise<Map<string, PeriodState>> {
   const states = new Map<string, PeriodState>()
   const waiting = arrears.filter(
@@ -68,7 +68,7 @@ export async function findCovered(
 async function findOrdered(
   act: Act,
   ledger: Omit<Cut, 'periode'>,
-  arrears: readonly StoredArrear[],
+  arrears: readonly Omit<StoredArrear, 'nilai_enc'>[],
 ): Promise<Set<string>> {
   const ordered = new Set<string>()
   for (const [periode = '', own] of Map.groupBy(arrears, (one) => listPeriod(one.program, one.periode)[0])) {

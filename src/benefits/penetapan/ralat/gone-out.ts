@@ -5,7 +5,7 @@ import {
   type OrderPeriod,
   type SentOrder,
 } from '../../../core/kepesertaan/perintah/order-store.ts'
-import { awaitsPayer, findPayers, selectFetching } from '../../../core/kepesertaan/perintah/payers.ts'
+import { findWaiting } from '../../../core/kepesertaan/perintah/payers.ts'
 import { listPeriod } from '../owed/owed-months.ts'
 import type { PlacePeriod } from './place-period.ts'
 
@@ -16,8 +16,8 @@ export async function findWithPayer(
   tempatIds: readonly string[],
 ): Promise<Map<string, SentOrder>> {
   const orders = await findSentOrders(act, period, tempatIds)
-  const payers = orders.length > 0 ? selectFetching(await findPayers(act, period)) : []
-  return new Map(orders.filter((one) => !awaitsPayer(one, payers)).map((one) => [one.tempat_id, one]))
+  const waiting = new Set(await findWaiting(act, orders))
+  return new Map(orders.filter((one) => !waiting.has(one)).map((one) => [one.tempat_id, one]))
 }
 
 /** The ids of the places whose period no payer has, no list of arrears has carried, and no report calls paid. */

@@ -1,5 +1,5 @@
 import { hash, randomUUID } from 'node:crypto'
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { asUuid, insertGuarded } from '../../../platform/audit/ledger.ts'
 import { isKnownCitus } from '../../../platform/db/citus.ts'
@@ -64,18 +64,11 @@ export async function lockOrders(
 /** The live orders of these places, also those that a move has brought. */
 export async function findOrders(
   { tx }: Pick<Act, 'tx'>,
-  { kode_kabkota, program, periode }: OrderPeriod,
+  period: OrderPeriod,
   tempatIds: readonly string[],
 ): Promise<Order[]> {
   if (tempatIds.length === 0) return []
-  const ids = uuidArray(new Set(tempatIds))
-  const live = sql`select * from perintah
-    where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode} and batal = 0`
-  // a new period has no statistics, so each place is looked up
-  const query = isKnownCitus()
-    ? sql<Order>`${live} and tempat_id = any (${ids})`
-    : sql<Order>`select o.* from unnest(${ids}) i (id), lateral (${live} and tempat_id = i.id offset 0) o`
-  return (await query.execute(tx)).rows
+  return (await liveOrdersSql(period, new Set(tempatIds)).execute(tx)).rows
 }
 
 /** The same with their dispatch. The session must see protected people. */
@@ -96,6 +89,33 @@ export async function findSentOrders(
     if (!dispatch) throw new Error(`an order of ${period.program} ${period.periode} has no dispatch`)
     return Object.assign(order, { dispatch })
   })
+}
+
+/** Those of these places that have no live order. */
+export async function findWithoutOrder(
+  { tx }: Pick<Act, 'tx'>,
+  period: OrderPeriod,
+  places: readonly Pick<Order, 'tempat_id'>[],
+): Promise<Set<string>> {
+  const asked = new Set(places.map(({ tempat_id }) => tempat_id))
+  // nearly all have one, and then no id is fetched
+  const { rows } = await sql<{ ids: string[] | null }>`
+    select array_agg(tempat_id)::text[] as ids from (${liveOrdersSql(period, asked)}) o
+    having count(*) < ${asked.size}`.execute(tx)
+  return rows[0] ? asked.difference(new Set(rows[0].ids)) : new Set()
+}
+
+function liveOrdersSql(
+  { kode_kabkota, program, periode }: OrderPeriod,
+  tempatIds: ReadonlySet<string>,
+): RawBuilder<Order> {
+  const ids = uuidArray(tempatIds)
+  const live = sql`select * from perintah
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode} and batal = 0`
+  // a new period has no statistics, so each place is looked up
+  return isKnownCitus()
+    ? sql<Order>`${live} and tempat_id = any (${ids})`
+    : sql<Order>`select o.* from unnest(${ids}) i (id), lateral (${live} and tempat_id = i.id offset 0) o`
 }
 
 /** The regency whose list carried an order. */

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { dateOf } from '../../periode/wib.ts'
-import type { Dispatch, OrderPeriod } from './order-store.ts'
+import type { Dispatch, OrderPeriod, SentOrder } from './order-store.ts'
 import { requireRegions } from '../../../platform/db/reach.ts'
 
 /** A partner that pays a programme in a part of a regency. */
@@ -85,6 +85,21 @@ async function findReporters({ tx }: Pick<Act, 'tx'>, permits: readonly Permit[]
   )
   await requireRegions(tx, regions)
   return reporters
+}
+
+/** Those of these orders that no payer has yet. `select` chooses among the partners of each order's regency. */
+export async function findWaiting(
+  act: Act,
+  orders: Iterable<SentOrder>,
+  select: (payers: Payer[]) => Payer[] = selectFetching,
+): Promise<SentOrder[]> {
+  const open = [...orders].filter(({ dispatch }) => dispatch.penyalur_id === null && !dispatch.dilindungi)
+  const waiting: SentOrder[][] = []
+  for (const own of Map.groupBy(open, (one) => one.kode_kabkota).values()) {
+    const payers = own[0] ? select(await findPayers(act, own[0])) : []
+    waiting.push(own.filter((order) => awaitsPayer(order, payers)))
+  }
+  return waiting.flat()
 }
 
 interface Sent {
