@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { insertRows } from '../../platform/db/insert-rows.ts'
+import { arrayOf, insertRows } from '../../platform/db/insert-rows.ts'
 import { IS_PUBLIC_FORM, seesProtected } from '../../platform/db/protection.ts'
 import { withoutLeavers } from './leavers.ts'
 import { findAkarBulk } from './merged-store.ts'
@@ -145,7 +145,7 @@ export function indexNik({ keystore }: Act, nikList: readonly string[]): Readonl
 /** The claims with these hashes. For an outside role a second holder stands in for a claim that it can't see. */
 export async function findClaims(act: Act, hashes: readonly Buffer[]): Promise<NikClaim[]> {
   const { rows } = await sql<NikClaim>`select nik_bi, individu_id, kode_kabkota from nik_indeks
-    where nik_bi = any(${hashes}::bytea[])`.execute(act.tx)
+    where nik_bi = any(${arrayOf('bytea', hashes)})`.execute(act.tx)
   if (seesProtected(act.actor)) return rows
   const seen = await withoutLeavers(act, rows)
   const claimed = new Set(seen.map(({ nik_bi }) => nik_bi.toString('hex')))

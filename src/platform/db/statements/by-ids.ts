@@ -1,9 +1,10 @@
 import { type RawBuilder, sql } from 'kysely'
 import { isKnownCitus } from '../citus.ts'
+import { arrayOf } from '../insert-rows.ts'
 
-/** Thousands of ids as one parameter. The driver would quote and escape each, which costs as much as finding its row. */
+/** Thousands of ids as one binary parameter. Quoting and parsing each as text costs as much as finding its row. */
 export function uuidArray(ids: Iterable<string>): RawBuilder<unknown> {
-  return sql`${`{${[...ids].join()}}`}::uuid[]`
+  return arrayOf('uuid', [...ids])
 }
 
 /**
