@@ -90,6 +90,8 @@ function ownWordsOf({ kata_pengirim }: Said): string | null {
 interface Pool extends Pick<Act, 'keystore'> {
   sending: Sending
   held: Map<string, Held>
+  /** Whom `held` has anything about. In a period's first file, hardly any row meets one of them. */
+  holders: Set<string | null>
   ids: Set<string>
   mayCorrect: boolean
 }
@@ -127,6 +129,7 @@ export async function matchStored<P extends Placed>(
     keystore: act.keystore,
     sending,
     held: new Map(),
+    holders: new Set(),
     ids: new Set(stored.map(({ pembayaran_id }) => pembayaran_id)),
     mayCorrect: !act.actor.isUnconfirmed,
   }
@@ -150,7 +153,11 @@ export async function matchStored<P extends Placed>(
 }
 
 async function findStored(act: Act, kode_kabkota: string, all: readonly Placed[]): Promise<Stored[]> {
-  const distinct = (pick: (placed: Placed) => string | string[]): string[] => [...new Set(all.flatMap(pick))]
+  const distinct = (pick: (placed: Placed) => string[]): string[] => {
+    const values = new Set<string>()
+    for (const placed of all) for (const value of pick(placed)) values.add(value)
+    return [...values]
+  }
   const people = distinct(({ report, holder_id }) => listHolders(report, holder_id, 'individu_id'))
   const families = distinct(({ report, holder_id }) => listHolders(report, holder_id, 'keluarga_id'))
   const of = (column: string, ids: readonly string[]): unknown =>
@@ -164,8 +171,8 @@ async function findStored(act: Act, kode_kabkota: string, all: readonly Placed[]
     from (${of('individu_id', people)} union all ${of('keluarga_id', families)}) p
     left join (select individu_id, digabung_ke, kode_kabkota from individu where kode_kabkota = ${kode_kabkota}) d
       on d.individu_id = p.disebut_id and d.kode_kabkota = p.kode_kabkota
-    where p.program = any (${distinct(({ report }) => report.row.program)}::text[])
-      and p.periode = any (${distinct(({ report }) => report.row.periode)}::text[])
+    where p.program = any (${distinct(({ report }) => [report.row.program])}::text[])
+      and p.periode = any (${distinct(({ report }) => [report.row.periode])}::text[])
     order by p.waktu, p.ulangan, p.baris, p.pembayaran_id`
   return withScope(act, SCOPE.allReports, () =>
     withPlan(act, 'byKeys', async () => openTexts(act, 'pembayaran', (await query.execute(act.tx)).rows)),
@@ -183,10 +190,11 @@ function keyOf(holder_id: string, { program, periode }: Said): string {
   return `${holder_id} ${program} ${periode}`
 }
 
-function openHeld({ held }: Pool, stored: Stored): Held {
+function openHeld({ held, holders }: Pool, stored: Stored): Held {
   const key = keyOf(stored.pemilik_id, stored)
   const own: Held = held.get(key) ?? { counted: [], undone: [], views: new Map(), numbered: new Map() }
   held.set(key, own)
+  holders.add(stored.pemilik_id)
   return own
 }
 
@@ -197,6 +205,7 @@ function openHeld({ held }: Pool, stored: Stored): Held {
 function listViews(pool: Pool, placed: Placed): View[] {
   const { row, one, whose } = placed.report
   const ids = [placed.holder_id, one.individu_id, whose.keluarga_id, seemingOf(placed)]
+  if (!ids.some((id) => pool.holders.has(id))) return []
   return [...new Set(ids)].flatMap((id) => {
     const held = id && pool.held.get(keyOf(id, row))
     return held ? openView(pool, held, isOpen(placed, id) ? '' : seemingOf(placed)) : []

@@ -42,6 +42,8 @@ export async function choosePayees(
   }
   const chosen = new Map<string, Payee>()
   return (row) => {
+    const [only, other] = holders.get(row.nik) ?? []
+    if (only && !other && !only.isSealed) return { meant: only, apparent: only }
     const key = `${row.nik} ${row.program} ${row.periode} ${row.jumlah_bulan} ${row.tanggal}`
     const payee = chosen.get(key) ?? choose(row)
     chosen.set(key, payee)

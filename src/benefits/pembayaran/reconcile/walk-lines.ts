@@ -4,6 +4,7 @@ import { withPlan } from '../../../platform/db/plans.ts'
 import { levelOf } from '../../../platform/db/protection.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
+import { uuidText } from '../../../platform/lib/uuid.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
 import { MONTHS_IN } from '../../penetapan/owed/owed-months.ts'
 import { isAboutHealth } from '../../program/facts/facts-in.ts'
@@ -26,10 +27,9 @@ export type Run = <T>(step: (act: Act) => Promise<T>) => Promise<T>
 export async function* walkLines(run: Run, book: Book): AsyncGenerator<Written[]> {
   const all = await run((act) => listHolders(act, book))
   for (let at = 0; at < all.length; at += BATCH * ID_BYTES) {
-    const hex = all.toString('hex', at, at + BATCH * ID_BYTES)
-    const ids = new Set(
-      hex.match(/.{32}/g)?.map((id) => id.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')),
-    )
+    const ids = new Set<string>()
+    for (let from = at; from < Math.min(at + BATCH * ID_BYTES, all.length); from += ID_BYTES)
+      ids.add(uuidText(all.toString('hex', from, from + ID_BYTES)))
     const lines = await run((act) => reconcile(act, book, [...ids]))
     yield lines.filter(({ holder_id }) => ids.has(holder_id))
   }

@@ -38,6 +38,8 @@ const CHUNK_BYTES = 256 * 1024
 const DELIMITERS = [',', ';', '\t', '|'] as const
 /** So many records show the delimiter: titles may stand above the names of the columns. */
 const FIRST_RECORDS = 20
+/** They usually lie within so much text. */
+const FIRST_CHARACTERS = 16 * 1024
 const SEPARATOR_LINE = /^sep=(.)\r?\n/i
 /** A first line that ends with CR alone, as in a spreadsheet's "CSV (Macintosh)" format. */
 const CR_LINE = /^[^\r\n]*\r[^\r\n]/
@@ -135,8 +137,13 @@ function beginCsv(piece: string, countKnown: (cells: readonly string[]) => numbe
 
 /** The first records that are not blank. */
 function firstRecords(piece: string, delimiter: string): string[][] {
-  const records = new CsvSplitter(delimiter).push(`${piece.slice(0, CHUNK_BYTES)}\n`)
-  return records.filter((cells) => cells.some((cell) => NOT_BLANK.test(cell))).slice(0, FIRST_RECORDS)
+  const split = (text: string): string[][] =>
+    new CsvSplitter(delimiter)
+      .push(text)
+      .filter((cells) => cells.some((cell) => NOT_BLANK.test(cell)))
+      .slice(0, FIRST_RECORDS)
+  const records = split(piece.slice(0, FIRST_CHARACTERS))
+  return records.length === FIRST_RECORDS ? records : split(`${piece.slice(0, CHUNK_BYTES)}\n`)
 }
 
 /** The number of cells that most of these records have. Titles may outnumber the rows of a short table. */
