@@ -5,7 +5,7 @@ import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
 import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import type { ListAsk, Written } from '../payees/recipients.ts'
 import { type ArrearsList, findBatches, findBatch, recordExits } from './susulan-store.ts'
-import { oweArrears, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
+import { oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
 import { listPeriod } from '../../penetapan/owed/owed-months.ts'
 import { entryIn, findHistories } from '../../penetapan/owed/period-price.ts'
 import { findPayable, listOf } from './find-payees.ts'
@@ -88,7 +88,7 @@ async function oweRestOfPeriods(act: Act, part: Part): Promise<void> {
     const rest = payable.flatMap((one) =>
       listPeriod(program, one.periode)
         .filter((month) => one.sebab !== 'ditahan' || entryIn(histories.get(one.tempat_id) ?? [], month))
-        .map((periode) => ({ ...one, periode, nilai: worthOf(act, one) })),
+        .map((periode) => ({ ...one, periode })),
     )
     await oweArrears(act, rest)
   }

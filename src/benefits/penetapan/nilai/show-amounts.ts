@@ -17,10 +17,11 @@ import { listPeriod } from '../owed/owed-months.ts'
 export async function hasUnseen(
   act: Act,
   kode_kabkota: string,
-  lines: readonly (Valued & { nilai_enc: Buffer | null })[],
+  lines: readonly (Valued & ({ nilai_enc: Buffer | null } | { nilai: number | null }))[],
   seen: readonly string[],
 ): Promise<boolean> {
-  const [oldest] = lines.flatMap(({ periode, nilai_enc }) => (nilai_enc ? monthOf(periode) : [])).toSorted()
+  const priced = lines.filter((one) => ('nilai_enc' in one ? one.nilai_enc : one.nilai) !== null)
+  const [oldest] = priced.map(({ periode }) => monthOf(periode)).toSorted()
   if (oldest === undefined) return false
   const { rows } = await withScope(act, SCOPE.protected, () =>
     sql<{ individu_id: string; isAway: boolean }>`
