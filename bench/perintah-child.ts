@@ -33,6 +33,8 @@ const MEMBERS = [
 ]
 const ONE_AIDED_IN = 4
 const TICKS_A_SECOND = 100
+/** Less than a pool keeps an idle connection. */
+const SAMPLE_MS = 4000
 
 const families = Math.round(Number(process.argv[2]) / MEMBERS.length)
 const villages = [...loadWilayah().values()]
@@ -155,8 +157,12 @@ async function pay(way: string, program: string, periode: string): Promise<void>
 /** Adds the processor time of this process and of its connections. */
 async function time<T>(name: string, work: () => Promise<T>): Promise<T> {
   const before = await readTicks()
-  const result = await work()
-  const ticks = sumBy([...(await readTicks())], ([pid, now]) => now - (before.get(pid) ?? 0))
+  // a connection that its pool closes meanwhile would take its time along
+  const samples: Promise<Map<number, number>>[] = []
+  const timer = setInterval(() => samples.push(readTicks()), SAMPLE_MS)
+  const result = await work().finally(() => clearInterval(timer))
+  const after = new Map([...(await Promise.all(samples)), await readTicks()].flatMap((one) => [...one]))
+  const ticks = sumBy([...after], ([pid, now]) => now - (before.get(pid) ?? 0))
   figures[name] = { value: (figures[name]?.value ?? 0) + ticks / TICKS_A_SECOND, unit: 's' }
   console.error(`${basename(root)}, ${name}: ${ticks / TICKS_A_SECOND} s`)
   return result
