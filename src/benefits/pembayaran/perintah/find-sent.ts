@@ -120,3 +120,5 @@ export async function settleSent(
   for (const { tempat_id } of waiting) orders.delete(tempat_id)
   return new Set(orders.keys())
 }
+
+export { findWaiting }
