@@ -16,8 +16,11 @@ import { findOwnBalances } from './susulan/still-owed.ts'
 /** A period from before a move. */
 export interface FormerRow extends BookRow {
   keluarga_id: string
-  /** The book of today has it too, because she was its payee in this regency. */
-  isBooked: boolean
+  kode_kabkota: string
+  /** The day on which she left that family. */
+  sampai: string
+  /** All whom she lives with today were in it. */
+  isShared: boolean
 }
 
 /** The reader as one regency knows her. */
@@ -52,7 +55,7 @@ export async function findFormerRows(
       const isShared =
         reader.relatives.filter((id) => stay.members.includes(id)).length >= family.individuIds.length
       if (stay.keluarga_id !== family.keluarga_id && (isOwnKey || isShared))
-        rows.push(...(await readStay(act, reader, stay, isHere)))
+        for (const row of await readStay(act, reader, stay, isHere)) rows.push({ ...row, isShared })
     }
     for (const { pindah_id, asal } of await findArrivals(act, reader, since))
       await withScope(act, SCOPE.movedFrom(asal), async () => {
@@ -112,7 +115,12 @@ async function findBefore(
 }
 
 /** What was paid to her, and what the family had while she belonged to it. Nothing of a payee who hides or is gone. */
-async function readStay(act: Act, reader: Reader, stay: Stay, isHere: boolean): Promise<FormerRow[]> {
+async function readStay(
+  act: Act,
+  reader: Reader,
+  stay: Stay,
+  isHere: boolean,
+): Promise<Omit<FormerRow, 'isShared'>[]> {
   const { kode_kabkota, records, relatives, isOwnKey } = reader
   const { keluarga_id, dari, sampai } = stay
   const together = relatives.filter((id) => stay.members.includes(id))
@@ -128,7 +136,7 @@ async function readStay(act: Act, reader: Reader, stay: Stay, isHere: boolean): 
   const shown = listShownMonths(act)
   const members = { kode_kabkota, keluarga_id, individuIds: together }
   const balances = await findOwnBalances(act, members, shown)
-  const ledger = await sumPeriods(act, kode_kabkota, balances, mayRead)
+  const ledger = await sumPeriods(act, kode_kabkota, balances, mayRead, keluarga_id)
   const covers = (
     row: Pick<BookRow, 'program' | 'months'>,
     one: Pick<Payment, 'program' | 'periode'>,
@@ -141,19 +149,17 @@ async function readStay(act: Act, reader: Reader, stay: Stay, isHere: boolean): 
     const hasAllLeft = stay.members.every((id) => together.includes(id))
     return !isPartial && one.tanggal >= dari && (hasAllLeft || one.tanggal <= sampai)
   })
-  const hers = balances.filter(({ claims }) =>
-    claims.some(({ individu_id }) => records.includes(individu_id)),
-  )
   return [...new Set([...ledger, ...payments].map(({ program }) => program))].flatMap((program) => {
     const isOwn = (one: { program: string }): boolean => one.program === program
     return listBookRows(ledger.filter(isOwn), payments.filter(isOwn))
-      .filter((row) => row.owed !== null || row.isPaid)
+      .filter((row) => row.owed !== null || row.isPaid || row.arrear)
       .map((row) => ({
         ...row,
         keluarga_id,
         // why a bank held money back may tell of another member
-        news: row.isPaid ? row.news.filter(({ keadaan }) => keadaan === 'dibayar') : [],
-        isBooked: isHere && hers.some((one) => covers(one, { program, periode: row.months[0] ?? '' })),
+        news: row.isPaid || row.paid !== null ? row.news.filter(({ keadaan }) => keadaan === 'dibayar') : [],
+        kode_kabkota,
+        sampai,
       }))
   })
 }

@@ -19,6 +19,10 @@ export interface LedgerRow {
   /** YYYY-MM-DD */
   due?: string
   isWrittenOff?: boolean
+  /** The families whose places it sums. */
+  families?: readonly string[]
+  /** How far its arrears are, if it has had any. */
+  arrear?: StillOwed['keadaan'] | 'lunas'
 }
 
 export const MONTHS_SHOWN = 12
@@ -40,7 +44,7 @@ export async function findPassbook(
     // not what a wife's former family got, nor what goes to a payee who has left
     return aid.whose.includes(claim.keluarga_id) && aid.alasan !== 'program.menunggu_penerima'
   }
-  const ledger = await sumPeriods(act, family.kode_kabkota, balances, mayRead)
+  const ledger = await sumPeriods(act, family.kode_kabkota, balances, mayRead, family.keluarga_id)
   return { ledger, arrears: listStillOwed(balances, mayRead) }
 }
 
@@ -48,12 +52,13 @@ export function listShownMonths({ now }: Act): readonly string[] {
   return listMonthsFrom(addPeriode(periodeOf(now), 1 - MONTHS_SHOWN), MONTHS_SHOWN)
 }
 
-/** The periods of which the reader may know every claim, newest first. */
+/** The periods of which the reader may know every claim, newest first. Each is one family's, if possible that of `keluarga_id`. */
 export async function sumPeriods(
   act: Act,
   kode_kabkota: string,
   balances: readonly ShownBalance[],
   mayRead: (claim: Claim) => boolean,
+  keluarga_id: string,
 ): Promise<LedgerRow[]> {
   const firsts = await findFirstMonths(act, kode_kabkota)
   const isOwed = ({ program, periode, isLine }: Claim): boolean =>
@@ -66,7 +71,17 @@ export async function sumPeriods(
     own,
     (one) => `${listPeriod(one.program, one.months[0] ?? '')[0]} ${one.program}`,
   )
-  return [...periods].toSorted(([a], [b]) => b.localeCompare(a)).map(([, places]) => sumPlaces(places))
+  return [...periods]
+    .toSorted(([a], [b]) => b.localeCompare(a))
+    .map(([, places]) => sumPlaces(selectFamily(places, keluarga_id)))
+}
+
+/** Two families that have joined each had a place before, and nobody was owed their sum. */
+function selectFamily(places: readonly ShownBalance[], keluarga_id: string): ShownBalance[] {
+  const heldBy = (id: string | undefined): ShownBalance[] =>
+    places.filter(({ claims }) => claims.some((one) => one.isPersonal || one.keluarga_id === id))
+  const own = heldBy(keluarga_id)
+  return own.length > 0 ? own : heldBy(places[0]?.claims[0]?.keluarga_id)
 }
 
 /** By programme, the first month that the ledger owes anybody. */
@@ -82,7 +97,10 @@ function sumPlaces(places: readonly ShownBalance[]): LedgerRow {
   const mayTell = places.every(({ mayTellAmounts }) => mayTellAmounts)
   const isKnown = mayTell && places.every(({ owed }) => owed !== null)
   const paid = sumBy(places, (one) => one.paid - one.returned)
+  const claims = places.flatMap((one) => one.claims)
   return {
+    families: [...new Set(claims.map(({ keluarga_id }) => keluarga_id))],
+    ...(claims.some(({ isLine }) => !isLine) && { arrear: listStillOwed(places)[0]?.keadaan ?? 'lunas' }),
     program: places[0]?.program ?? '',
     months: [...new Set(places.flatMap(({ months }) => months))].toSorted(),
     owed: isKnown ? sumBy(places, ({ owed, cancelled }) => (owed ?? 0) - cancelled) : null,

@@ -43,6 +43,8 @@ export async function denyPayments(
   if (book.scheme.anggaran) return
   const owed = await withScope(act, SCOPE.reconciliation, () => findUnpaid(act, book, listed, putusan_id))
   await withScope(act, SCOPE.payAgain, () => oweArrears(act, owed))
+  // that job takes them to a payee who has moved
+  await enqueueArrears(act, book.scheme.kode_kabkota)
 }
 
 async function markMonths(

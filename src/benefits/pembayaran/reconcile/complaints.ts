@@ -56,7 +56,9 @@ export async function findComplaints(
       p.perkara_id, true as "isCase", p.tenggat, true as "mayPassOn"
     from perubahan u join perkara p on p.perkara_id = u.perkara_id and p.kode_kabkota = u.kode_kabkota
     where u.kode_kabkota = ${kode_kabkota} and u.pemilik_id is not null and p.status <> 'ditarik'
-      ${program ? sql`and u.program = ${program}` : sql``}`.execute(tx)
+      and u.kode_kabkota_asal is null ${program ? sql`and u.program = ${program}` : sql``}
+    union all select program, pemilik_id, waktu, 'tidak_sampai', periode, perkara_id, true, tenggat, true from aduan_pindah
+    where kode_kabkota = ${kode_kabkota} ${program ? sql`and program = ${program}` : sql``}`.execute(tx)
   return [...rows, ...cases]
 }
 

@@ -8,6 +8,8 @@ import { findRecord } from '../../../records/individu/open-person.ts'
 import type { Wish } from '../../../records/perubahan/details.ts'
 import { listMonthsFrom, MONTHS_IN } from '../../penetapan/owed/owed-months.ts'
 import { sayProgram } from '../../program/program-name.ts'
+import { findOwnFamily } from '../../program/facts/own-family.ts'
+import { findFormerRows } from '../former-book.ts'
 import { RECENT_DAYS } from './complaints.ts'
 import { listSchemes, periodOf, type Scheme } from './scheme.ts'
 
@@ -16,6 +18,7 @@ export interface Disputed {
   program: string
   periode: string
   pemilik_id: string
+  kode_kabkota: string
 }
 
 interface Sender {
@@ -26,6 +29,8 @@ interface Sender {
 
 /** How the button in her book begins its report (`saya.buku.laporan`). */
 const FROM_BUTTON = /^Saya tidak menerima .+ untuk (.+)\.$/
+/** How it ends beside a period from before a move (`saya.buku.laporanLama`). */
+const FROM_BEFORE = /sebelum pindah/i
 /** Money that was cut has arrived. */
 const ABOUT_CUT = /potong|pungut|pungli|\bcut\b/i
 
@@ -42,12 +47,16 @@ export async function findDisputed(act: Act, sender: Sender, wish: Wish): Promis
     wish.program ? one.program === wish.program : isNamed(one, wish.benar),
   )
   const month = readMonth(FROM_BUTTON.exec(wish.benar)?.[1] ?? wish.benar, periodeOf(sender.waktu))
-  for (const { program, periode, months, tanggal, pemilik_id } of await findPaid(act, sender)) {
+  for (const { program, periode, months, tanggal, pemilik_id, kode_kabkota } of await findMeant(
+    act,
+    sender,
+    wish,
+  )) {
     const scheme = (wish.program || named.length > 0 ? named : schemes).find((one) => one.program === program)
     if (!scheme) continue
     const paid = listMonthsFrom(periode, months).flatMap((one) => periodOf(scheme, one))
     if (month ? paid.includes(month) : tanggal >= addDays(dateOf(sender.waktu), -RECENT_DAYS))
-      return { program, periode: month ?? periode, pemilik_id }
+      return { program, periode: month ?? periode, pemilik_id, kode_kabkota }
   }
   return undefined
 }
@@ -76,6 +85,32 @@ function readMonth(text: string, now: string): string | undefined {
 
 type Paid = Disputed & { months: number; tanggal: string }
 
+/** A month can have two payments: her family's of today, and that of the one which she has left. */
+async function findMeant(act: Act, sender: Sender, wish: Wish): Promise<Paid[]> {
+  if (FROM_BEFORE.test(wish.benar)) return findPaidBefore(act, sender)
+  const paid = await findPaid(act, sender)
+  return isFromButton(wish) ? paid : [...paid, ...(await findPaidBefore(act, sender))]
+}
+
+/** In the families and regencies that she has left, as far as her book shows it. Newest first. */
+async function findPaidBefore(act: Act, { individu_id, waktu }: Sender): Promise<Paid[]> {
+  const person = await findRecord(act, individu_id)
+  const rows = await findFormerRows(act, await findOwnFamily(act, person), person.records, true)
+  return rows
+    .flatMap(({ program, months, news, keluarga_id, kode_kabkota }) =>
+      news.map((one) => ({
+        program,
+        periode: months[0] ?? one.periode,
+        months: months.length,
+        tanggal: one.tanggal,
+        pemilik_id: one.individu_id ?? keluarga_id,
+        kode_kabkota,
+      })),
+    )
+    .filter(({ tanggal }) => tanggal <= dateOf(waktu))
+    .toSorted((a, b) => b.tanggal.localeCompare(a.tanggal))
+}
+
 /** To the sender, their family and its members, newest first. Only a protected person is told of her own. */
 async function findPaid(act: Act, { individu_id, kode_kabkota, waktu }: Sender): Promise<Paid[]> {
   const person = await findRecord(act, individu_id)
@@ -86,7 +121,8 @@ async function findPaid(act: Act, { individu_id, kode_kabkota, waktu }: Sender):
   )
   const people = [...person.records, ...members.map(({ id }) => id)]
   const { rows } = await sql<Paid>`
-    select program, periode, coalesce(jumlah_bulan, 1) as months, tanggal, coalesce(individu_id, keluarga_id) as pemilik_id
+    select program, periode, coalesce(jumlah_bulan, 1) as months, tanggal, coalesce(individu_id, keluarga_id) as pemilik_id,
+      kode_kabkota
     from pembayaran
     where kode_kabkota = ${kode_kabkota} and keadaan = 'dibayar' and tanggal <= ${dateOf(waktu)}
       and (individu_id = any (${people}::uuid[]) or keluarga_id = ${keluarga_id}::uuid)

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { insertKabar } from '../../../core/kabar/kabar-store.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { isInReach } from '../../../platform/db/outage.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -13,6 +14,7 @@ import { openBook } from './book.ts'
 import { type Disputed, findDisputed, isFromButton } from './find-disputed.ts'
 import type { Finding } from './line.ts'
 import type { Listed } from './list-findings.ts'
+import { forwardComplaint, refreshForwarded } from './movers-complaints.ts'
 import { reconcile } from './reconcile.ts'
 import { findScheme } from './scheme.ts'
 
@@ -23,6 +25,7 @@ const EXAMINED = 'Laporan ini sudah diperiksa. Bila ada hasilnya, Dinas Sosial m
 interface Reported extends Record<'perkara_id' | 'individu_id' | 'kode_kabkota' | 'kolom' | 'kanal', string> {
   urutan: number
   waktu: Date
+  tenggat: Date
   disputed: Disputed | null
   isWaiting: boolean
 }
@@ -32,7 +35,15 @@ interface Reported extends Record<'perkara_id' | 'individu_id' | 'kode_kabkota' 
  * payment and leaves the verifier's inbox. Two officers' answer to the finding ends it.
  */
 export async function followComplaints(deps: ActDeps, sistem: Actor, kode_kabkota: string): Promise<void> {
-  for (const one of await runAct(deps, sistem, (act) => findReported(act, kode_kabkota))) {
+  const cases = await runAct(deps, sistem, async (act) => {
+    const found = await findReported(act, kode_kabkota)
+    for (const other of await refreshForwarded(act, kode_kabkota))
+      found.push(
+        ...(await findReported(act, other)).filter(({ disputed }) => disputed?.kode_kabkota === kode_kabkota),
+      )
+    return found
+  })
+  for (const one of cases) {
     try {
       await runAct(deps, sistem, (act) => follow(act, one))
     } catch (error) {
@@ -45,8 +56,9 @@ export async function followComplaints(deps: ActDeps, sistem: Actor, kode_kabkot
 async function findReported({ tx }: Act, kode_kabkota: string): Promise<Reported[]> {
   const { rows } = await sql<Reported>`
     select p.perkara_id, p.individu_id, p.kode_kabkota, p.kanal, p.urutan, p.created_at as waktu, u.kolom, u.menunggu_temuan as "isWaiting",
-      case when u.pemilik_id is not null
-        then json_build_object('program', u.program, 'periode', u.periode, 'pemilik_id', u.pemilik_id) end as disputed
+      p.tenggat, case when u.pemilik_id is not null
+        then json_build_object('program', u.program, 'periode', u.periode, 'pemilik_id', u.pemilik_id,
+          'kode_kabkota', coalesce(u.kode_kabkota_asal, u.kode_kabkota)) end as disputed
     from perkara p join perubahan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'perubahan' and p.tenggat is not null and p.jalur = 'laporan_khusus'
       and p.status in ('diajukan', 'diperiksa', 'ditelusuri') and p.individu_id is not null
@@ -61,11 +73,13 @@ async function follow(act: Act, one: Reported): Promise<void> {
   // the button under goods reports "something else"
   if (one.kolom !== 'pembayaran' && !isFromButton(wish)) return
   const disputed = one.disputed ?? (await findDisputed(act, one, wish))
-  if (!disputed) return
+  if (!disputed || !isInReach(act.tx, disputed.kode_kabkota)) return
+  const asal = disputed.kode_kabkota === kode_kabkota ? null : disputed.kode_kabkota
+  if (asal) await forwardComplaint(act, one, disputed)
   const isOwn = sql`perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}`
   if (!one.disputed)
     await sql`update perubahan set program = ${disputed.program}, periode = ${disputed.periode},
-      pemilik_id = ${disputed.pemilik_id} where ${isOwn}`.execute(act.tx)
+      pemilik_id = ${disputed.pemilik_id}, kode_kabkota_asal = ${asal} where ${isOwn}`.execute(act.tx)
   const finding = await findFinding(act, one, disputed)
   // a wish for secrecy that came with it is still the verifier's
   const isWaiting = !wish.hasWish && finding?.putusan === null
@@ -87,8 +101,8 @@ async function follow(act: Act, one: Reported): Promise<void> {
 
 async function findFinding(
   act: Act,
-  { perkara_id, kode_kabkota }: Reported,
-  { program, periode, pemilik_id }: Disputed,
+  { perkara_id }: Reported,
+  { program, periode, pemilik_id, kode_kabkota }: Disputed,
 ): Promise<Finding | undefined> {
   const scheme = await findScheme(act, kode_kabkota, program)
   const lines = scheme ? await reconcile(act, await openBook(act, scheme, [periode]), [pemilik_id]) : []

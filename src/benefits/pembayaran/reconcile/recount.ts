@@ -16,6 +16,7 @@ import { walkLines, withoutComplaints } from './walk-lines.ts'
 import { findWithdrawn } from './withdrawn.ts'
 import type { Written } from './write-line.ts'
 import { correctLedger } from '../../penetapan/ralat/correct-ledger.ts'
+import { followCorrections } from '../../penetapan/ralat/follow-corrections.ts'
 import { followComplaints } from './follow-complaints.ts'
 import { reopensPeriod } from './line.ts'
 import { adoptDownloads } from '../perintah/adopt-downloads.ts'
@@ -44,6 +45,7 @@ export async function runRecount(deps: ActDeps, sistem: Actor, isi: unknown): Pr
     ? [isi]
     : await runAct(deps, sistem, listRegencies)) {
     await runAct(deps, sistem, (act) => correctLedger(act, kode_kabkota))
+    await runAct(deps, sistem, (act) => followCorrections(act, kode_kabkota))
     await followComplaints(deps, sistem, kode_kabkota)
     for (const { scheme, sources } of await runAct(deps, sistem, (act) => findStale(act, kode_kabkota))) {
       const periods = [...sources.keys()].toSorted()

@@ -11,6 +11,7 @@ import { type AidWord, findKepesertaan } from '../../../core/kepesertaan/kepeser
 import { lastDayOf } from '../recorded-places.ts'
 import type { Sent } from './sent-rounds.ts'
 import { type Former, findFormerGoneOut, findFormerHolders, findFormerPaid } from './former-holders.ts'
+import { placeBesideReport } from './reported-movers.ts'
 import { findListedBefore } from './listed-before.ts'
 import { findMonthsWords } from './find-endings.ts'
 import { listPeriod } from '../../penetapan/owed/owed-months.ts'
@@ -64,7 +65,7 @@ export async function oweLate(
       found.filter(({ isSplit }) => isSplit),
     )
     const due = [...found.filter(({ isSplit }) => !isSplit), ...splits]
-    if (due.length > 0) await oweArrears(act, await withoutPaid(act, list, due))
+    if (due.length > 0) await oweArrears(act, await withoutPaid(act, list, due, round.periode))
   }
 }
 
@@ -154,7 +155,7 @@ function causeOf({ program, periode }: Cut, place: Late, word: AidWord): Owed['s
 }
 
 /** Without those that may have had the month: themselves, under a former holder, or in a family that a member has left. */
-async function withoutPaid(act: Act, list: Cut, due: readonly Due[]): Promise<Owed[]> {
+async function withoutPaid(act: Act, list: Cut, due: readonly Due[], now: string): Promise<Owed[]> {
   const { kode_kabkota, program, periode } = list
   const downloads = await findDownloads(act, list, periode)
   // nobody knows what an earlier release has sent
@@ -179,33 +180,45 @@ async function withoutPaid(act: Act, list: Cut, due: readonly Due[]): Promise<Ow
   for (const other of listPeriod(program, periode).filter((month) => month !== periode))
     for (const id of await findFormerGoneOut(act, { ...list, periode: other }, elsewhere)) paid.add(id)
   const holders = [...ids.map((id) => ({ id, kode_kabkota })), ...elsewhere]
-  for (const id of await findReported(act, list, holders)) paid.add(id)
+  const reported = await findReported(act, list, holders)
+  for (const { id, needsOrder } of reported) if (!needsOrder) paid.add(id)
   // a payee who is sealed or has split off brings her order to her new place
   const splits = due.flatMap(({ tempat_id, isSplit, sebab }) =>
     isSplit || sebab === 'pindah' ? tempat_id : [],
   )
   for (const { tempat_id } of await findOrders(act, list, splits)) paid.add(tempat_id)
-  return due.filter(({ keluarga_id }) => !relatedTo(keluarga_id).some(({ id }) => paid.has(id)))
+  const unpaid = due.filter(({ keluarga_id }) => !relatedTo(keluarga_id).some(({ id }) => paid.has(id)))
+  // a running quarter is paid by this regency's list, whatever anybody reports
+  if (listPeriod(program, periode).includes(now)) return unpaid
+  const doubted = reported.filter((one) => one.kode_kabkota !== kode_kabkota)
+  const owed: Owed[] = []
+  for (const one of unpaid) {
+    const former = formers.get(one.keluarga_id)?.find(({ id }) => doubted.some((each) => each.id === id))
+    owed.push(...(former ? await placeBesideReport(act, one, former) : [one]))
+  }
+  return owed
 }
 
+type Reported = Former & { needsOrder: boolean }
+
 /**
- * Those whose own regency has a report that this month was paid; in another regency, any month of its quarter or year. Here, a
+ * Those whose own regency has a report that this month was paid; in another regency, any month of its quarter or year. A
  * report that needs an order prevents no debt: it holds the arrear until two officers have answered.
  */
-async function findReported({ tx }: Act, list: Cut, holders: readonly Former[]): Promise<string[]> {
+async function findReported({ tx }: Act, list: Cut, holders: readonly Former[]): Promise<Reported[]> {
   const { program, periode } = list
-  const paid: string[] = []
+  const paid: Reported[] = []
   for (const [kode, own] of Map.groupBy(holders, (one) => one.kode_kabkota)) {
     const ids = own.map(({ id }) => id)
     const months = kode === list.kode_kabkota ? [periode] : listPeriod(program, periode)
-    const { rows } = await sql<{ id: string; periode: string; jumlah_bulan: number | null }>`
-      select coalesce(keluarga_id, individu_id) as id, periode, jumlah_bulan from pembayaran
+    const { rows } = await sql<Reported & { periode: string; jumlah_bulan: number | null }>`
+      select coalesce(keluarga_id, individu_id) as id, periode, jumlah_bulan, kode_kabkota, perlu_perintah as "needsOrder"
+      from pembayaran
       where kode_kabkota = ${kode} and program = ${program} and keadaan = 'dibayar'
-        and not (perlu_perintah and ${kode === list.kode_kabkota})
         and (keluarga_id = any (${ids}::uuid[]) or individu_id = any (${ids}::uuid[]))`.execute(tx)
     for (const one of rows) {
       const end = addPeriode(one.periode, one.jumlah_bulan ?? 1)
-      if (months.some((month) => one.periode <= month && month < end)) paid.push(one.id)
+      if (months.some((month) => one.periode <= month && month < end)) paid.push(one)
     }
   }
   return paid

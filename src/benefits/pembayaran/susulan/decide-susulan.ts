@@ -18,7 +18,7 @@ import { enqueueRecount } from '../../../core/kepesertaan/enqueue-recount.ts'
 import { findUsul } from '../../../core/perkara/approval/usul-store.ts'
 import { lockReports } from '../laporan/sending.ts'
 import { type Failure, findFailures } from './find-failures.ts'
-import { oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
+import { enqueueArrears, oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
 import { lockText } from '../../../core/kepesertaan/payment-texts.ts'
 
 /** An earlier release showed these months as owed and put them on no list, so the office may have paid them in another way. */
@@ -108,6 +108,9 @@ export async function recordDecision(
   if (!disusulkan) return
   for (const debt of debts) await oweDebt(act, debt)
   await oweArrears(act, failures)
+  // that job takes them to a payee who has moved
+  for (const kode of new Set([...debts, ...failures].map((one) => one.kode_kabkota)))
+    await enqueueArrears(act, kode)
 }
 
 /** One for each report, which the year's account shows as its answered finding. */

@@ -58,23 +58,26 @@ export async function findCovered(
     const isWithheld = sebab === 'ditahan' && owedOf.has(`${tempat_id} ${last}`)
     // a place that ended after an undecided month may be restored within its period
     const mayBeListed = sebab === 'terlewat' || history.at(-1)?.berjalan !== false
-    if (ordered.has(`${tempat_id} ${period[0]}`)) states.set(susulan_id, 'paid')
-    else if (!isOver && !isWithheld && mayBeListed) states.set(susulan_id, 'open')
+    const origin = ordered.get(`${tempat_id} ${period[0]}`)
+    // what came along with an order is that order's failure, and no list here can pay its period
+    const isReissued = sebab === 'dibawa' && origin !== undefined
+    if (origin === kode_kabkota) states.set(susulan_id, 'paid')
+    else if (!isOver && !isWithheld && !isReissued && mayBeListed) states.set(susulan_id, 'open')
   }
   return states
 }
 
-/** Each place with its period's first month. Not what a move has brought: an arrear that came along may be that order's failure. */
+/** By place and its period's first month, the regency that has ordered it. */
 async function findOrdered(
   act: Act,
   ledger: Omit<Cut, 'periode'>,
   arrears: readonly Omit<StoredArrear, 'nilai_enc'>[],
-): Promise<Set<string>> {
-  const ordered = new Set<string>()
+): Promise<Map<string, string>> {
+  const ordered = new Map<string, string>()
   for (const [periode = '', own] of Map.groupBy(arrears, (one) => listPeriod(one.program, one.periode)[0])) {
     const ids = own.map(({ tempat_id }) => tempat_id)
     for (const order of await findOrders(act, { ...ledger, periode }, ids))
-      if (originOf(order) === ledger.kode_kabkota) ordered.add(`${order.tempat_id} ${periode}`)
+      ordered.set(`${order.tempat_id} ${periode}`, originOf(order))
   }
   return ordered
 }

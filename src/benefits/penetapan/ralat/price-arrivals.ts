@@ -16,7 +16,7 @@ export async function priceArrivals(
   act: Act,
   places: readonly PlacePeriod[],
   orders: ReadonlyMap<string, Order>,
-  correct: (kode_kabkota: string) => Promise<void>,
+  correct?: (kode_kabkota: string) => Promise<void>,
 ): Promise<Map<PlacePeriod, number | null>> {
   const deductions = new Map<PlacePeriod, number | null>()
   const corrected = new Set<string>()
@@ -33,7 +33,7 @@ export async function priceArrivals(
     const history = await findFirstHistory(act, place, earlier)
     const from = history[0]?.kode_kabkota
     if (from === undefined) continue
-    if (!corrected.has(from)) await correct(from)
+    if (!corrected.has(from)) await correct?.(from)
     corrected.add(from)
     const there = pricePeriod(act, await markTopUps(act, history), earlier)
     const here = pricePeriod(act, place.history, months)

@@ -82,16 +82,25 @@ export function openLocalAccount(local: ShownLocal): Account {
   }
 }
 
-/** A period from before a move takes the place of a row that says nothing. */
-function addFormer(rows: readonly BookRow[], { former = [], whose }: ShownAid): BookRow[] {
-  const isIn = (list: readonly BookRow[], { months }: BookRow): boolean =>
-    list.some((row) => row.months.some((month) => months.includes(month)))
-  const isBlank = ({ owed, isPaid, news }: BookRow): boolean => owed === null && !isPaid && news.length === 0
-  const kept = rows.filter((row) => !(isBlank(row) && isIn(former, row)))
-  const added = former.filter(
-    (row) => !((row.isBooked || whose.includes(row.keluarga_id)) && isIn(kept, row)),
-  )
-  return [...kept, ...added.map((row): BookRow => ({ ...row, isFormer: true }))].toSorted((a, b) =>
+/** A period from before a move takes the place of a row that says nothing, or that tells what others got before she joined them. */
+function addFormer(rows: readonly BookRow[], { former = [], whose, program }: ShownAid): BookRow[] {
+  const added = new Set(former)
+  const kept = rows.flatMap((row): BookRow | [] => {
+    const { months, owed, isPaid, news, arrear, families = whose } = row
+    const beside = former.filter((one) => one.months.some((month) => months.includes(month)))
+    if (beside.length === 0) return row
+    const same = beside.find(({ keluarga_id }) => families.includes(keluarga_id))
+    if (same && news.length === 0) return []
+    if (same) {
+      added.delete(same)
+      return { ...row, isFormer: true }
+    }
+    const isBlank = owed === null && !isPaid && news.length === 0
+    const isOthers =
+      !program.isPersonal && beside.some((one) => endOf(row) < one.sampai.slice(0, 7) && !one.isShared)
+    return !arrear && (isBlank || isOthers) ? [] : row
+  })
+  return [...kept, ...[...added].map((row): BookRow => ({ ...row, isFormer: true }))].toSorted((a, b) =>
     endOf(b).localeCompare(endOf(a)),
   )
 }

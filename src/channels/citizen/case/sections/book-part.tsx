@@ -33,7 +33,7 @@ export function BookPart(props: Props) {
   const { pembayaran: kata } = wordsIn(bahasa).kasus
   const isPremium = aid?.program.file.bentuk === 'iuran'
   const isShown = (row: BookRow, at: number): boolean =>
-    at < NEWEST_ROWS || (!row.isPaid && row.news.length > 0)
+    at < NEWEST_ROWS || (!row.isPaid && (row.news.length > 0 || row.arrear !== undefined))
   const older = rows.filter((row, at) => !isShown(row, at))
   const advised = held ?? (isCash && !rows[0]?.isPaid ? rows[0]?.news[0] : undefined)
   return (
@@ -88,10 +88,8 @@ function Book(props: Props & { rows: readonly BookRow[] }) {
             <tr>
               <td colSpan={hasOwed ? 3 : 2}>
                 {row.isFormer && `${buku.sebelumPindah} `}
-                {sayNews(bahasa, account, row)}
-                {own.mayReport && !row.isFormer && (
-                  <MissingButton bahasa={bahasa} account={account} row={row} />
-                )}
+                {[sayNews(bahasa, account, row), sayArrearState(bahasa, row)].join(' ').trim()}
+                {own.mayReport && <MissingButton bahasa={bahasa} account={account} row={row} />}
               </td>
             </tr>
           </tbody>
@@ -101,11 +99,16 @@ function Book(props: Props & { rows: readonly BookRow[] }) {
   )
 }
 
-function sayPaid(bahasa: Bahasa, { isCash }: Account, { paid, isPaid, news, isWrittenOff }: BookRow): string {
+function sayPaid(
+  bahasa: Bahasa,
+  { isCash }: Account,
+  { paid, isPaid, news, isWrittenOff, arrear }: BookRow,
+): string {
   const { buku } = wordsIn(bahasa).saya
   if (isCash && paid !== null) return formatRupiah(paid)
   if (isPaid) return buku.sudah
   if (isWrittenOff) return buku.batal
+  if (arrear === 'menunggu' || arrear === 'gagal') return buku.belum
   return news.every(({ keadaan }) => keadaan === 'lain' || keadaan === 'dibayar')
     ? buku.tanpaKabar
     : buku.belum
@@ -119,6 +122,8 @@ function sayNews(bahasa: Bahasa, { isCash, held }: Account, row: BookRow): strin
   if (!newest) return ''
   const { keadaan, lewat } = newest
   const tanggal = formatTanggal(bahasa, newest.tanggal)
+  // a report that has settled nothing gives no day of payment
+  if (keadaan === 'dibayar' && !row.isPaid && row.paid === null) return ''
   if (keadaan === 'dibayar')
     return lewat ? fill(saya.buku.lewat, { tanggal, lewat: kasus.bantuan.lewat[lewat] }) : `${tanggal}.`
   // how money travels is no news about goods
@@ -127,11 +132,17 @@ function sayNews(bahasa: Bahasa, { isCash, held }: Account, row: BookRow): strin
     : ''
 }
 
+/** A failure is told by its report. */
+function sayArrearState(bahasa: Bahasa, { arrear }: BookRow): string {
+  return arrear === 'menunggu' || arrear === 'keluar' ? wordsIn(bahasa).saya.buku.susulan[arrear] : ''
+}
+
 /** Nobody has to write: the button carries the report, in the officer's language. */
 function MissingButton({ bahasa, account, row }: { bahasa: Bahasa; account: Account; row: BookRow }) {
   const about = { program: sayName('id', account), bulan: formatMonths('id', row.months) }
+  const { buku } = wordsIn('id').saya
   return (
-    <button class="govuk-link" name="isi" value={fill(wordsIn('id').saya.buku.laporan, about)}>
+    <button class="govuk-link" name="isi" value={fill(row.isFormer ? buku.laporanLama : buku.laporan, about)}>
       {wordsIn(bahasa).saya.buku.lapor}
       <span class="govuk-visually-hidden">
         : {sayName(bahasa, account)}, {formatMonths(bahasa, row.months)}
