@@ -5,11 +5,13 @@ import { outsider, person, type Reader } from '../../core/perkara/citizen/audien
 import type { CitizenPage, OwnPart, OwnRow } from '../../core/perkara/citizen/citizen.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { openWish, type Perubahan, type StoredHandover } from './details.ts'
+import { isFromButton } from './from-button.ts'
 import { isFakta, type KolomPerubahan } from './kolom.ts'
 import { namePlace } from './read-back.ts'
 
 export const citizen: CitizenPage<Perubahan> = {
   title: 'kasus.perkara.perubahanJudul',
+  titleOf: ({ rinci }) => (rinci.kolom === 'pembayaran' ? MISSING.title : undefined),
   statusTexts: ['kasus.perkara.perubahan'],
   historyTexts: 'bulan.langkahKata',
   audiences: {
@@ -31,6 +33,8 @@ const ERASURE: OwnPart = {
   isErasure: true,
 }
 
+const MISSING: OwnPart = { title: 'kasus.salur.judul', statusTexts: 'kasus.salur.keadaan' }
+
 async function readCorrection(act: Act, perkara: Perkara<Perubahan>, { pengusul }: Reader): Promise<OwnPart> {
   const { kolom } = perkara.rinci
   const { benar, isReadBack, tujuan, desa_lain, ...wish } = await openWish(act, perkara.perkara_id)
@@ -41,6 +45,7 @@ async function readCorrection(act: Act, perkara: Perkara<Perubahan>, { pengusul 
   const isAnswer = hasil !== null && !isFakta(kolom) && !isReadBack
   return {
     ...(kolom === 'hapus' && ERASURE),
+    ...((kolom === 'pembayaran' || isFromButton({ ...wish, benar })) && MISSING),
     ...(isAnswer && { answer: { status: 'dijawab', words: hasil } }),
     rows: (bahasa) => listRows(bahasa, { kolom, benar, place, hasil: isAnswer ? null : hasil }),
   }
@@ -69,6 +74,11 @@ interface Correction {
   hasil: string | null
 }
 
+const MATTER_LABELS: Partial<Record<KolomPerubahan, OwnRow['key']>> = {
+  hapus: 'kasus.hapus.diminta',
+  pembayaran: 'kasus.salur.tentang',
+}
+
 /** What was asked to be corrected, and what is on record now. */
 function listRows(bahasa: Bahasa, { kolom, benar, place, hasil }: Correction): OwnRow[] {
   const right = /^\d{4}-\d\d-\d\d$/.test(benar) ? formatTanggal(bahasa, benar) : benar
@@ -76,7 +86,7 @@ function listRows(bahasa: Bahasa, { kolom, benar, place, hasil }: Correction): O
   const said = [right, place].filter(Boolean).join(', ') || empty
   const rows: OwnRow[] = [
     {
-      key: kolom === 'hapus' ? 'kasus.hapus.diminta' : 'kasus.perkara.perubahanKeliru',
+      key: MATTER_LABELS[kolom] ?? 'kasus.perkara.perubahanKeliru',
       value: textOf(bahasa, `usul.pertanyaan.keliru.pilihan.${kolom}.teks`),
     },
   ]

@@ -22,8 +22,10 @@ import {
   DESA_LAIN,
   listCitizen,
   type OfficerName,
+  type Regency,
   runWithout,
 } from '../../../../test/support/regency.ts'
+import { recordPhone } from '../../../../test/support/citizen/way-in.ts'
 import { seal } from '../../../../test/support/twin/people.ts'
 import { findTurns, readQueue } from '../../../core/perkara/queue/queue-store.ts'
 import { openAkses } from '../../../records/individu/akses.ts'
@@ -160,6 +162,22 @@ async function createOffice(t: TestContext) {
       (await act(regency, 'budi', (own) => readQueue(own, findTurns(own, Object.values(PERUBAHAN)), {})))
         .length,
   }
+}
+
+const PHONE = '6281234567200'
+
+function createPhone({ setara }: Regency, nomor = PHONE): (text: string) => Promise<string | null> {
+  const sharedCounts = createSharedCountsForTest()
+  const desk = new SmsDesk({
+    db: setara.db,
+    desa: new CariDesa(loadWilayah()),
+    status: new StatusCheck(setara.db.publik, setara.keystore),
+    batas: new CheckLimits(LOOSE, sharedCounts),
+    ...caseWeb(setara),
+    sharedCounts,
+    onError: assert.ifError,
+  })
+  return (text: string) => desk.answer({ nomor, text, pesan_id: randomUUID() })
 }
 
 /** What the link in somebody's row of a page of findings fills in. */
@@ -305,7 +323,7 @@ test('without the ministry, "I did not get this" reopens the round, is one task,
   await assert.rejects(answer(['sri'], 'ulang', findingOf(verifiers, 'Bibah')))
   assert.deepEqual(await totals(), [400_000, 200_000])
   assert.equal(await countCases(), 0)
-  assert.match((await openCase(app, receipt.hasil ?? receipt)).body, /Sudah dijawab/)
+  assert.match((await openCase(app, receipt.hasil ?? receipt)).body, /Laporan penyaluran.*Sudah dijawab/s)
   const told = await testDb.owner.query(`select individu_id, kode from kabar where kode like 'aduan.%'`)
   assert.deepEqual(told.rows, [{ individu_id: bibah.individu_id, kode: 'aduan.ulang' }])
   assert.deepEqual(await take('2026-11', 'susulan'), ['Bibah 2026-11 200000'])
@@ -329,7 +347,8 @@ test('a scorecard disputes a village’s cash without the village learning of it
   await pay('2026-11-10')
   await post(['rina'], 'pembayaran/closeTahap', { program, periode: '2026-11' })
   const { reader, sesi } = await open(ani)
-  await reader.post('/kasus/nilai', { sesi, program, sampai: 'tidak' })
+  const rated = await reader.post('/kasus/nilai', { sesi, program, sampai: 'tidak' })
+  assert.match(plain(rated.body), /^(?!.*belum menjadi aduan).*Dinas Sosial memeriksanya/)
   assert.deepEqual(await totals('2026-11', program), [300_000, 0, 'tidak_sampai 1'])
   assert.deepEqual(await totals('2026-11', program, 'rina'), [300_000, 0, 'closed'])
   await answer(
@@ -400,17 +419,7 @@ test('a payment disputed by SMS or through a companion stays denied in figures a
   assert.deepEqual(await upload(anis, bibahs), [2, 0])
   await post(['hendra'], 'pembayaran/closeTahap', { program: 'BPNT', periode: '2026-11' })
 
-  const sharedCounts = createSharedCountsForTest()
-  const desk = new SmsDesk({
-    db: setara.db,
-    desa: new CariDesa(loadWilayah()),
-    status: new StatusCheck(setara.db.publik, setara.keystore),
-    batas: new CheckLimits(LOOSE, sharedCounts),
-    ...caseWeb(setara),
-    sharedCounts,
-    onError: assert.ifError,
-  })
-  const sms = (text: string) => desk.answer({ nomor: '62800000200', text, pesan_id: randomUUID() })
+  const sms = createPhone(regency)
   const { tiket, pin } = await open(ani)
   await sms(`NILAI ${tiket} ${pin}`)
   assert.match(String(await sms('belum')), /Dinas Sosial memeriksanya/)
@@ -453,6 +462,37 @@ test('a payment disputed by SMS or through a companion stays denied in figures a
   const [closed] = await act(regency, 'hendra', (own) => readTotals(own, sql`periode = '2026-11'`))
   assert.equal(closed?.adjusted, 0)
   assert.deepEqual(await count(await readNow()), [2, 2])
+})
+
+test('BELUM TERIMA disputes a payment with her ticket or from her telephone, and not from a stranger’s', async (t) => {
+  const { regency, testDb, take, open, report, totals, answer, page } = await createOffice(t)
+  await runWithout(regency)
+  await testDb.setJam('2026-11-10T09:00:00+07:00')
+  const ani = await createFamily(regency, 'Ani', DESA, { program: 'BPNT' })
+  const bibah = await createFamily(regency, 'Bibah', DESA, { program: 'BPNT' })
+  await listCitizen(regency, bibah.individu_id, '2026-10')
+  await recordPhone(regency, bibah.individu_id, `+${PHONE}`)
+  await take('2026-11')
+  await report([ani, bibah], 'BPNT,2026-11,200000,')
+  const [hers, other] = [createPhone(regency), createPhone(regency, '6281234567201')]
+  const tell = async (sms: typeof hers) => {
+    for (const text of ['Belum terima.', DESA, 'Bibah']) await sms(text)
+    return String(await sms('15-3-1980'))
+  }
+  const { tiket, pin } = await open(ani)
+  for (const text of [
+    `BELUM TERIMA ${tiket} ${pin} sembako november`,
+    `sy blm terima sembako november ${tiket} ${pin}`,
+  ])
+    assert.match(String(await other(text)), /^Laporan Anda sudah kami terima/)
+  assert.match(await tell(other), /^Data bantuan belum bisa dikirim/)
+  assert.deepEqual(await totals(), [400_000, 0, 'tidak_sampai 1'])
+  assert.match(await tell(hers), /^Laporan Anda sudah kami terima/)
+  assert.deepEqual(await totals(), [400_000, 0, 'tidak_sampai 2'])
+  await answer(['hendra', 'budi'], 'ulang', findingOf(await page('hendra', 'tidak_sampai'), 'Ani'))
+  assert.deepEqual(await totals(), [200_000, 200_000, 'tidak_sampai 1'])
+  const told = await testDb.owner.query(`select individu_id from kabar where kode = 'aduan.ulang'`)
+  assert.deepEqual(told.rows, [{ individu_id: ani.individu_id }])
 })
 
 test('a husband or child who stays behind neither reads nor disputes a sealed payee’s payment', async (t) => {

@@ -6,6 +6,7 @@ import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { findKeluarga } from '../../../records/individu/keluarga/enter-keluarga.ts'
 import { findRecord } from '../../../records/individu/open-person.ts'
 import type { Wish } from '../../../records/perubahan/details.ts'
+import { FROM_BUTTON, isFromButton } from '../../../records/perubahan/from-button.ts'
 import { listMonthsFrom, MONTHS_IN } from '../../penetapan/owed/owed-months.ts'
 import { sayProgram } from '../../program/program-name.ts'
 import { findOwnFamily } from '../../program/facts/own-family.ts'
@@ -27,17 +28,10 @@ interface Sender {
   waktu: Date
 }
 
-/** How the button in her book begins its report (`saya.buku.laporan`). */
-const FROM_BUTTON = /^Saya tidak menerima .+ untuk (.+)\.$/
-/** How it ends beside a period from before a move (`saya.buku.laporanLama`). */
+/** How the button's report ends beside a period from before a move (`saya.buku.laporanLama`). */
 const FROM_BEFORE = /sebelum pindah/i
 /** Money that was cut has arrived. */
 const ABOUT_CUT = /potong|pungut|pungli|\bcut\b/i
-
-/** The button names programme and period, so nothing is guessed. */
-export function isFromButton({ program, benar }: Wish): boolean {
-  return program !== undefined && FROM_BUTTON.test(benar)
-}
 
 /** The payment that somebody says has not arrived: the newest that fits the programme and month which they name. */
 export async function findDisputed(act: Act, sender: Sender, wish: Wish): Promise<Disputed | undefined> {

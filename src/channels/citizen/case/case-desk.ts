@@ -55,7 +55,7 @@ export interface CaseDesk {
   /** Stores what a recipient says about their aid. False: they don't receive that programme, or may not answer for it. */
   rate(holder: Holder, said: Omit<Penilaian, 'keluarga_id'>): Promise<boolean>
   /** Begins a correction about the holder's own money, NIK, flag or rank. Null: what was typed is not enough. */
-  report(holder: Holder, typed: TypedReport): Promise<SentReport | null>
+  report(holder: Holder, typed: TypedReport, kanal?: 'sms'): Promise<SentReport | null>
   /** Stores what makes it easier for the person. Returns the field to correct, or null. */
   changeNeeds(holder: Holder, typed: TypedNeeds): Promise<NeedsFault | null>
   /** The other cases that this key opens, and whom it is about. */
@@ -104,7 +104,8 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
     giveSurat: (holder, isNew) => run(holder, (act) => giveOwnSurat(act, holder, isNew)),
     readRank: (holder) => run(holder, (act) => readOwnRank(act, holder, acts)),
     rate: (holder, said) => run(holder, (act) => rateAid(act, holder, acts, said)),
-    report: (holder, typed) => reportMatter(deps, holder, typed, (act) => readOwnCase(act, holder, acts)),
+    report: (holder, typed, kanal) =>
+      reportMatter(deps, holder, typed, (act) => readOwnCase(act, holder, acts), kanal),
     changeNeeds: (holder, typed) => run(holder, (act) => changeNeeds(act, holder, typed)),
     passOn: (holder, said) => passFromCase(deps, holder, said),
     prove: (shown) => proveOwn(deps, shown),

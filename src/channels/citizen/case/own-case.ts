@@ -196,7 +196,7 @@ export interface Stop {
 export type Party = keyof Words['saya']['pihak']
 
 /** An open case, and who has to act on it. */
-export interface Turn extends Due {
+export interface Turn extends Due, Pick<OwnPart, 'title'> {
   jenis: string
   status: string
   party: Party

@@ -33,7 +33,10 @@ import { sayLocalName } from './words/summary-words.ts'
 /** What a case page reports with one form. The rank has a form of its own. */
 export const REPORTS = ['pembayaran', 'nik_dipakai', 'ditandai'] as const
 export const MAX_REPORT = 2_000
-const SENT_FROM_PAGE = 'Dikirim dari halaman kasusnya sendiri, dengan tiket dan PIN.'
+const SENT_BY = {
+  web: 'Dikirim dari halaman kasusnya sendiri, dengan tiket dan PIN.',
+  sms: 'Dikirim lewat SMS, dengan tiket dan PIN atau dari nomornya yang tercatat.',
+}
 const SENT_WITH_CARD =
   'Dikirim dengan kartu keluarga atau tiket dari desa. Desa juga tahu PIN-nya: pastikan dulu siapa pengirimnya.'
 
@@ -100,6 +103,7 @@ export async function reportMatter(
   holder: Holder,
   typed: TypedReport,
   readOwn: (act: Act) => Promise<OwnCase>,
+  kanal: keyof typeof SENT_BY = 'web',
 ): Promise<SentReport | null> {
   const { id, kolom, isi, program, cara_terima, keadaan = [] } = typed
   const benar = isi.trim()
@@ -115,13 +119,13 @@ export async function reportMatter(
     perkara_id,
     individu_id: fakta.individu_id,
     fakta,
-    kanal: 'web' as const,
+    kanal,
     pengusul,
     kolom,
     benar,
     salah: '',
     bukti: [
-      access.isCard ? SENT_WITH_CARD : SENT_FROM_PAGE,
+      access.isCard ? SENT_WITH_CARD : SENT_BY[kanal],
       ...(program ? [`Tentang: ${local ? sayLocalName('id', local) : sayProgram('id', program)}.`] : []),
     ].join(' '),
     isAboutAid: true,

@@ -6,9 +6,10 @@ import { openByPhone } from '../../../administration/akses/code/open-by-phone.ts
 import type { IncomingSms, SmsDeps } from './answer-sms.ts'
 import { type CallBack, openCallBack } from './call-back-sms.ts'
 import { formatPromise } from './format-promise.ts'
+import { reportMissing } from './missing-sms.ts'
 import { passToOfficer } from './pass-to-officer.ts'
 import { describeSender } from './sender.ts'
-import type { SmsAnswer, SmsDialog } from './sms.ts'
+import type { SmsAnswer, SmsDialog, SmsTask } from './sms.ts'
 import type { CheckQuestion } from '../../../core/penduduk/search/check-question.ts'
 
 /** The rule's answer; from the register where it asks why aid has not come; and with a person's where one must read it. */
@@ -20,14 +21,16 @@ export async function answerSentence(deps: SmsDeps, masuk: IncomingSms, step: Sm
   return passed ?? aid ?? jawab
 }
 
-/** The end of CAIR. Any telephone but the one on record gets the same answer, whoever was named. */
+/** The end of CAIR and BELUM TERIMA. Any telephone but the one on record gets the same answer, whoever was named. */
 export async function answerAboutAid(
   deps: SmsDeps,
   masuk: IncomingSms,
   { bahasa }: SmsDialog,
-  { tanya, nama }: { tanya: CheckQuestion; nama: string },
+  { tanya, nama, isMissing, now }: Extract<SmsTask, { tugas: 'cair' }> & { now: Date },
 ): Promise<string> {
-  const aid = await readAid(deps, masuk, bahasa, tanya)
+  const holder = isMissing && (await openByPhone(deps, masuk.nomor, tanya))
+  if (holder && (await reportMissing(deps, holder, now))) return wordsIn(bahasa).sms.belumTerima.jadi
+  const aid = isMissing ? null : await readAid(deps, masuk, bahasa, tanya)
   if (aid !== null) return aid
   const { due, vital } = await openPertolongan(deps, {
     ...describeSender(masuk),

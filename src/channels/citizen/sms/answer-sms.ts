@@ -29,6 +29,7 @@ import { answerOfficer, markUnread } from './pass-to-officer.ts'
 import { countMisses } from './call-back-sms.ts'
 import { converseContest } from './contest-sms.ts'
 import { DangerDesk } from './danger-sms.ts'
+import { answerMissing } from './missing-sms.ts'
 import { converseRating } from './penilaian-sms.ts'
 import { namesBahasa } from './read/read-sms.ts'
 import {
@@ -59,7 +60,7 @@ export interface SmsDeps extends ActDeps {
   status: StatusCheck
   batas: CheckLimits
   lock: TicketLock
-  desk: Pick<CaseDesk, 'read' | 'rate' | 'act'>
+  desk: Pick<CaseDesk, 'read' | 'rate' | 'act' | 'report'>
   sharedCounts: SharedCounts
   onError(error: unknown): void
 }
@@ -226,8 +227,12 @@ export class SmsDesk {
       }
       case 'cair': {
         const jawab = this.#deps.batas.take(asal, tugas.tanya)
-          ? await answerAboutAid(this.#deps, masuk, langkah.dialog, tugas)
+          ? await answerAboutAid(this.#deps, masuk, langkah.dialog, { ...tugas, now })
           : sayAnswer(bahasa, 'coba_lagi')
+        return { jawab, usul: null, isStop: false }
+      }
+      case 'lapor': {
+        const jawab = await answerMissing(this.#deps, masuk, langkah.dialog, { ...tugas, asal, now })
         return { jawab, usul: null, isStop: false }
       }
       case 'status':

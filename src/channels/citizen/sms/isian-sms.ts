@@ -35,6 +35,8 @@ export interface SmsDraft {
   tersegel?: 'ya'
   /** The check asks why aid has not come. */
   isAboutAid?: true
+  /** It also reports that a payment has not reached her. */
+  isMissing?: true
 }
 
 const EMPTY = { kode_desa: null, nama_lengkap: null, tanggal_lahir: null }
@@ -53,7 +55,7 @@ const SHORT_WORDS = 4
 /** Begins a form with the fields of one message, and asks for the first one that is missing or invalid. */
 export function beginIsian(
   dialog: SmsDialog,
-  kind: Pick<SmsDraft, 'untuk' | 'tersegel' | 'isAboutAid'>,
+  kind: Pick<SmsDraft, 'untuk' | 'tersegel' | 'isAboutAid' | 'isMissing'>,
   parts: readonly string[],
   tahu: SmsContext,
 ): SmsStep {
@@ -257,7 +259,9 @@ function next({ bahasa }: SmsDialog, isian: SmsDraft, tahu: SmsContext): SmsStep
     const tanya = { kode_desa, nama_norm: normalizeNama(nama_lengkap).norm, tanggal_lahir }
     return {
       dialog: { bahasa, isian: null },
-      tugas: isian.isAboutAid ? { tugas: 'cair', tanya, nama: nama_lengkap } : { tugas: 'cek', tanya },
+      tugas: isian.isAboutAid
+        ? { tugas: 'cair', tanya, nama: nama_lengkap, ...(isian.isMissing && { isMissing: true }) }
+        : { tugas: 'cek', tanya },
       ...(lahir && { lahir: tanggal_lahir }),
     }
   }

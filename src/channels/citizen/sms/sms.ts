@@ -16,6 +16,7 @@ import type { ForOfficer } from './pass-to-officer.ts'
 import type { PenilaianDraft } from './penilaian-sms.ts'
 import { isEnglish, needsReader, readIntent } from './read/read-intent.ts'
 import { findStatus, type ReadCommand, readIsian, readCommand, readStatus } from './read/read-sms.ts'
+import { type Missing, readMissing } from './read/read-missing.ts'
 import { isDenial, readAside } from './read/read-talk.ts'
 import { readVillageReply } from './read/read-village.ts'
 import { say } from './say-sms.ts'
@@ -55,7 +56,9 @@ export function isAsking(dialog: SmsDialog | null): boolean {
 export type SmsTask =
   | { tugas: 'cek'; tanya: CheckQuestion }
   /** Why aid has not come: of the person whose telephone this is. */
-  | { tugas: 'cair'; tanya: CheckQuestion; nama: string }
+  | { tugas: 'cair'; tanya: CheckQuestion; nama: string; isMissing?: true }
+  /** A payment has not reached her. */
+  | { tugas: 'lapor'; tiket: string; pin: string; about: string }
   | { tugas: 'status'; tiket: string; pin: string }
   | {
       tugas: 'usul'
@@ -115,6 +118,9 @@ function takeStep(dialog: SmsDialog, text: string, tahu: SmsContext): SmsStep {
   const { heard, ...rest } = dialog
   const { isian } = dialog
   const isFresh = isian === null || (!hasAnswers(isian) && !isian.tersegel)
+  const missing = readMissing(text)
+  // in a form, the words alone may answer its question
+  if (missing && (isFresh || missing.ticket)) return beginMissing(dialog, missing, tahu)
   const isDenied = readAside(text) === 'wrong' || (heard !== undefined && isian === null && isDenial(text))
   if (isFresh && isDenied) return deny(dialog, text)
   const read = readCommand(text, isian !== null)
@@ -132,6 +138,13 @@ function takeStep(dialog: SmsDialog, text: string, tahu: SmsContext): SmsStep {
       ? STARTED_BY[keyword.command]
       : null
   return follow({ ...dialog, bahasa, isian: null }, text, readIntent(text) ?? started ?? null, tahu)
+}
+
+/** Without a ticket, the questions of CAIR find out whose telephone it is. */
+function beginMissing(dialog: SmsDialog, { bahasa, ticket, about }: Missing, tahu: SmsContext): SmsStep {
+  const now = { bahasa: bahasa ?? dialog.bahasa, isian: null }
+  if (ticket) return { dialog: now, tugas: { tugas: 'lapor', ...ticket, about } }
+  return beginIsian(now, { untuk: 'cek', isAboutAid: true, isMissing: true }, [], tahu)
 }
 
 /** What a sentence asks for when only its first word is understood. */

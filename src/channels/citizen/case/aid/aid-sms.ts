@@ -76,6 +76,7 @@ export function sayWhyUnpaid(bahasa: Bahasa, own: OwnCase): string | null {
   else if (next.about === 'guardian') said.push(sayNext(bahasa, summary))
   else if (!isExplained && !hasDay && paid !== null && paid !== 'unknown')
     said.push(wordsIn(bahasa).sms.cairBerikut)
+  if (paid !== null && paid !== 'unknown') said.push(wordsIn(bahasa).sms.belumTerima.cara)
   return said.length === 0 ? null : toGsm7([...said, wordsIn(bahasa).sms.cairLagi].join(' '))
 }
 

@@ -52,7 +52,8 @@ async function readTurn(
   const party = ANSWERS.includes(status) && !isAnswered ? 'anda' : partyOf(act, kind, { ...perkara, status })
   const hasDue = audience.hasDue && shown.hasDue && status !== 'diteruskan'
   const due = party === 'anda' && lastDay !== null ? endOfDate(lastDay) : hasDue ? dueOf(act, perkara) : null
-  return { jenis, status, party, ...readDue(act.now, due) }
+  const title = kind.citizen?.titleOf?.(perkara)
+  return { jenis, status, party, ...(title && { title }), ...readDue(act.now, due) }
 }
 
 function lastDayToAnswer({ rinci }: Perkara): string | null {

@@ -99,7 +99,7 @@ export function PenilaianSection(props: Props & { session: string; outcome: Peni
   )
 }
 
-/** What became of the answers. They are no complaint, so who was not served is shown the way to one. */
+/** What became of the answers. Only "it did not arrive" disputes a payment, so the others lead to a complaint. */
 export function PenilaianBanner({ context, own, outcome }: Props & { outcome: PenilaianOutcome }) {
   const { kasus, umum } = wordsIn(context.bahasa)
   const { isDone, typed } = outcome
@@ -115,11 +115,12 @@ export function PenilaianBanner({ context, own, outcome }: Props & { outcome: Pe
       <BannerHeading>{kasus.nilai.jadi}</BannerHeading>
       {QUESTIONS.some((one) => typed[one] === 'tidak') && (
         <p class="govuk-body">
+          {typed.sampai === 'tidak' && `${kasus.nilai.diperiksa} `}
           <a
             class="govuk-link"
             href={typed.sampai === 'tidak' ? REPORT : addressOf(context.bahasa, '/aduan')}
           >
-            {kasus.nilai.adukan}
+            {typed.sampai === 'tidak' ? kasus.nilai.lapor : kasus.nilai.adukan}
           </a>
         </p>
       )}

@@ -85,8 +85,8 @@ export function sayStop(
   return { kata, quoted: alasan === 'kementerian.beralasan' ? words : null }
 }
 
-export function sayTitle(bahasa: Bahasa, { jenis, isOwn }: Turn): string {
-  return isOwn ? textOf(bahasa, pageOf(jenis).title) : wordsIn(bahasa).saya.usulanKeluarga
+export function sayTitle(bahasa: Bahasa, { jenis, isOwn, title }: Turn): string {
+  return isOwn ? textOf(bahasa, title ?? pageOf(jenis).title) : wordsIn(bahasa).saya.usulanKeluarga
 }
 
 /** Who owes the next step, and by when. A day that nobody has promised is said to be unknown. */
