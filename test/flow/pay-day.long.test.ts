@@ -2,6 +2,8 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test, type TestContext } from 'node:test'
 import { openTicket } from '../../src/administration/akses/ticket/holder.ts'
+import { printKabar } from '../../src/administration/surat/print-kabar.ts'
+import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import { JADWAL_JOB } from '../../src/benefits/pembayaran/jadwal/tell-jadwal.ts'
 import { recordKuota } from '../../src/benefits/penetapan/record-kuota.ts'
 import { sayAid } from '../../src/channels/citizen/case/aid/aid-sms.ts'
@@ -179,14 +181,34 @@ for (const isAlone of [false, true])
       assert.doesNotMatch((await read(bela)).page, /Tempatnya/)
     })
 
-    await t.test('a village’s own programme has its day in the decree’s letter', async () => {
-      const terms = { tahun_anggaran: 2027, bulan_pertama: 2, jumlah_tahap: 1 }
-      const { program } = await decreeFor(regency, 'rina', [ani], terms)
-      await announce('rina', { ...near, program, periode: '2027-02', hari_salur: '2027-02-20' })
-      const day = /Februari 2027 dibagikan 20 Februari 2027\. Tempatnya: Balai Desa/
-      assert.match((await read(ani)).page, day)
-      assert.match(readLetterTexts(await sendDecisions(regency)).join(), day)
-    })
+    await t.test(
+      'a village’s own programme has its day in the decree’s letter, and a letter corrects it',
+      async () => {
+        const terms = { tahun_anggaran: 2027, bulan_pertama: 2, jumlah_tahap: 1 }
+        const { program } = await decreeFor(regency, 'rina', [ani], terms)
+        await announce('rina', { ...near, program, periode: '2027-02', hari_salur: '2027-02-20' })
+        const day = /Februari 2027 dibagikan 20 Februari 2027\. Tempatnya: Balai Desa/
+        assert.match((await read(ani)).page, day)
+        assert.match(readLetterTexts(await sendDecisions(regency)).join(), day)
+        const round = { program, periode: '2027-02', wilayah: DESA }
+        const printNew = async () => {
+          await runQueued(regency, JADWAL_JOB)
+          const pdf = await act(regency, 'rina', (a) => printKabar(a, loadWilayah(), randomUUID()))
+          return readLetterTexts(pdf)
+            .filter((text) => text.includes('tidak berlaku lagi'))
+            .join()
+        }
+        for (const hari_salur of ['2027-02-21', '2027-02-22']) {
+          await announce('rina', { ...round, hari_salur, tempat_salur: 'Pasar' })
+          await runQueued(regency, JADWAL_JOB)
+        }
+        assert.match(await printNew(), /Ani.*dibagikan 22 Februari 2027\. Tempatnya: Pasar/s)
+        await post('rina', 'pembayaran/withdrawJadwal', round)
+        assert.match(await printNew(), /^(?!.*Tempatnya).*Ani/s)
+        const { rows } = await testDb.owner.query(`select from kabar where kode = 'jadwal.ralat'`)
+        assert.equal(rows.length, 2)
+      },
+    )
 
     const kept = /Januari 2027 Rp200\.000 Rp200\.000 Sebelum pindah\. 28 Januari 2027/
     await t.test('she keeps her former family’s January, and does not read its February', async () => {

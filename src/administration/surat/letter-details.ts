@@ -14,6 +14,8 @@ import type { Bahasa } from '../../platform/lib/words/words.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import type { Letter } from './arrange-letters.ts'
 import { readChanges } from './letter-changes.ts'
+import type { PayDay } from '../../benefits/pembayaran/jadwal/pay-days.ts'
+import { readNewDays } from './letter-days.ts'
 import { readDeaths } from './letter-deaths.ts'
 import { type LetterAid, type LetterLocal, readLetterAid, readLetterLocal } from './read-letter-aid.ts'
 import { type Outcome, readOutcomes } from './read-outcome.ts'
@@ -32,6 +34,7 @@ export interface Details {
   outcomes: ReadonlyMap<string, Outcome>
   changes: ReadonlyMap<string, readonly string[]>
   deaths: ReadonlyMap<string, string>
+  newDays: ReadonlyMap<string, readonly PayDay[]>
   /** By letter. */
   aid: Map<string, LetterAid[]>
   local: Map<string, LetterLocal[]>
@@ -72,6 +75,7 @@ export async function readDetails(act: Act, letters: readonly Letter[]): Promise
     outcomes: await readOutcomes(act, [...stated, ...(await findAnswers(act, notices))]),
     changes: await readChanges(act, letters, isByOffice),
     deaths: await readDeaths(act, notices),
+    newDays: await readNewDays(act, notices, isByOffice),
     aid: new Map(),
     local: new Map(),
     offices: new Map(),

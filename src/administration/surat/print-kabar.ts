@@ -6,6 +6,7 @@ import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { arrangeLetters, type Letter } from './arrange-letters.ts'
 import { findLetterIds, recordCetakan, recordOfficePrint, recordSent } from './cetakan-store.ts'
+import { recordPrintedDays } from './letter-days.ts'
 import { readDetails, shareKey } from './letter-details.ts'
 import { findNoticeNeeds, pickRouted } from './letter-needs.ts'
 import { type LetterForm, readSharedForm, readShownForm } from '../../core/penduduk/akomodasi/letter-form.ts'
@@ -97,6 +98,7 @@ async function writeLetters(
   for (const letter of addressed) letters.push(await shareKey(act, letter))
   const notices = letters.flatMap((one) => one.notices)
   const details = await readDetails(act, letters)
+  await recordPrintedDays(act, letters, details)
   const stated = notices.filter((one) =>
     one.isOpen ? details.isByOffice : details.outcomes.has(one.kabar_id),
   )

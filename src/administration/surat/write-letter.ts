@@ -1,6 +1,7 @@
 import { KABAR_RULES, LETTER_ONLY } from '../../core/kabar/kabar-rules.ts'
 import type { LetterForm } from '../../core/penduduk/akomodasi/letter-form.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+import { sayPayDays } from '../../benefits/pembayaran/jadwal/say-pay-day.ts'
 import { DTKS } from '../../benefits/penetapan/rule.ts'
 import { sayProgram } from '../../benefits/program/program-name.ts'
 import { formatTanggalOf } from '../../platform/lib/words/format.ts'
@@ -125,7 +126,7 @@ function writeNotices(bahasa: Bahasa, { notices, isForFamily }: Letter, details:
 function writeMessage(
   bahasa: Bahasa,
   notice: Surat,
-  { outcomes, aid, changes, deaths, isByOffice }: Details,
+  { outcomes, aid, changes, deaths, newDays, isByOffice }: Details,
 ): Message {
   const { kode, isOpen, isDead, kabar_id, surat_id } = notice
   const outcome = outcomes.get(kabar_id)
@@ -144,6 +145,8 @@ function writeMessage(
       hasil: outcome?.programs.map((one) => sayProgram(bahasa, one)).join(', ') || null,
       kata: formatText(bahasa, `kabarKeluarga.${KABAR_RULES[kode].toFamily ?? 'putusan'}`),
     }
+  const day = sayPayDays(bahasa, newDays.get(kabar_id) ?? [])
+  if (day) return { ...NO_MESSAGE, hasil: day, kata: sayOpenly(bahasa, notice) }
   const changed = sayChanges(bahasa, notice, changes.get(kabar_id))
   if (changed) return { ...NO_MESSAGE, kata: changed }
   if (!isByOffice && !outcome) return { ...NO_MESSAGE, kata: sayOpenly(bahasa, notice) }

@@ -90,7 +90,8 @@ export const feature: Feature<unknown, { findMitra: FindMitra; office: PageDeps 
       run: () => watchSealedPayees(deps, sistem),
     },
     [JADWAL_JOB]: {
-      about: 'Tells those who asked for SMS when and where their aid is paid.',
+      about:
+        'Tells those who asked for SMS when and where their aid is paid, and corrects letters that say otherwise.',
       cron: '5 0 * * *',
       run: (isi) => runJadwal(deps, sistem, isi),
     },

@@ -120,6 +120,7 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'pembayaran.jadwal': { kind: 'news', only: 'sms', isPrivate: false, during: null },
   'pembayaran.jadwal_ubah': { kind: 'news', only: 'sms', isPrivate: false, during: null },
   'pembayaran.jadwal_batal': { kind: 'news', only: 'sms', isPrivate: false, during: null },
+  'jadwal.ralat': { kind: 'task', isPrivate: true, during: null },
   'pembayaran.tertahan': { kind: 'news', only: 'sms', isPrivate: false, during: null },
   'penetapan.hasil': { kind: 'decision', paper: true, isPrivate: false, closed: 'result', during: ['ditetapkan', 'tidak_ditetapkan', 'ditetapkan_daerah', 'tidak_ditetapkan_daerah'], duringUnrefused: ['lolos', 'lolos_daerah'] },
 }

@@ -16,6 +16,8 @@ export interface PayDay extends Jadwal {
   /** The reader's family. */
   keluarga_id: string
   isPayee: boolean
+  /** False: it is the payee's own matter. */
+  isShared: boolean
 }
 
 interface Member {
@@ -75,6 +77,7 @@ export async function findPayDays(
               reader_id,
               keluarga_id,
               isPayee,
+              isShared,
             })
         }
       }

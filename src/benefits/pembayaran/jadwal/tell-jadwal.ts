@@ -7,6 +7,7 @@ import type { Actor } from '../../../platform/db/transaction.ts'
 import type { KodeKabar } from '../../../core/kabar/kabar.ts'
 import { insertKabar } from '../../../core/kabar/kabar-store.ts'
 import { dateOf, periodeOf } from '../../../core/periode/wib.ts'
+import { correctLetters } from './correct-letters.ts'
 import type { Jadwal } from './jadwal-store.ts'
 import { findPayDays } from './pay-days.ts'
 
@@ -35,6 +36,7 @@ export async function runJadwal(deps: ActDeps, sistem: Actor, isi: unknown): Pro
   if (!Value.Check(Regency, isi)) return runAct(deps, sistem, spread)
   const { kode_kabkota } = isi
   const here = { ...sistem, kabkota: kode_kabkota }
+  await runAct(deps, here, (act) => correctLetters(act, kode_kabkota))
   const readers = await runAct(deps, here, (act) => findReaders(act, kode_kabkota))
   const families = [...Map.groupBy(readers, ({ keluarga_id }) => keluarga_id).values()]
   for (let at = 0; at < families.length; at += FAMILIES_AT_ONCE)
@@ -98,6 +100,7 @@ async function findSent({ tx, now }: Act, kode_kabkota: string, ids: readonly st
       k.individu_id as reader_id, k.kode, j.jadwal_id, j.program, j.periode, j.berlaku, j.tanggal
     from kabar k join jadwal_bayar j on j.jadwal_id = k.jadwal_id and j.kode_kabkota = k.kode_kabkota
     where k.kode_kabkota = ${kode_kabkota} and k.individu_id = any (${ids}::uuid[]) and k.status <> 'batal'
+      and k.kode <> 'jadwal.ralat'
       and (k.status <> 'antre' or j.berlaku or k.kode = ${WITHDRAWN})
     order by k.individu_id, j.program, j.periode, k.created_at desc`.execute(tx)
   return rows.filter(({ tanggal }) => tanggal >= dateOf(now))
