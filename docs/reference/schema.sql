@@ -1406,6 +1406,7 @@ create table kabar (
   usang boolean default false not null,
   ditunda_sampai timestamptz,
   jadwal_id uuid,
+  jadwal_dicetak uuid[],
   primary key (kabar_id, kode_kabkota),
   constraint kabar_antar check ((antar = any (array['desa', 'lisan', 'tertutup', 'dinas']))) not valid,
   check ((kanal = any (array['sms', 'surat', 'halaman']))) not valid,
@@ -1421,6 +1422,7 @@ create index kabar_dicetak on kabar (kode_kabkota, kode_desa) where ((status = '
 create index kabar_diserahkan on kabar (kode_kabkota, sampai_pada) where (diserahkan_id is not null);
 create index kabar_giliran on kabar (kode_kabkota, (perkara_id is null), kode_desa, created_at)
     where ((status = 'antre') and (kanal = 'surat'));
+create index kabar_jadwal_dicetak on kabar (kode_kabkota) where (jadwal_dicetak is not null);
 create index kabar_kantor on kabar (kode_kabkota, created_at) where ((status = 'antre') and (kanal = 'surat')
     and ((pembawa = 'tim') or (antar is not null)));
 create index kabar_keputusan on kabar (kode_kabkota, dicetak_dinas, created_at) where ((pembawa = 'desa')
@@ -1438,7 +1440,7 @@ create policy baca on kabar for select using (dalam_lingkup(kode_kabkota, kode_d
     or (peran_sesi() <> all (array['operator_desa', 'camat']))) and likely(((current_setting('app.susulan', true) = 'ya')
       or ((kode !~ '^(kuasa|penahanan|nilai)[.]') and (not starts_with(coalesce(alasan, ''), 'nilai.')))))
       and likely(((current_setting('app.kabar_anggaran', true) = 'ya') or (not starts_with(kode, 'anggaran.'))))
-      and likely(((current_setting('app.kabar_aduan', true) = 'ya') or (not starts_with(kode, 'aduan.'))))
+      and likely(((current_setting('app.kabar_aduan', true) = 'ya') or (kode !~ '^(aduan|jadwal)[.]')))
       and segel_tampak(segel));
 create policy buat on kabar for insert with check dalam_lingkup(kode_kabkota, kode_desa);
 create policy sampai on kabar for update using (dalam_lingkup(kode_kabkota, kode_desa) and ((pembawa = 'desa')
@@ -1447,9 +1449,9 @@ grant update (pembawa, status, sampai_pada, dicetak_pada, dicetak_dinas, antar,
     dibaca_pada) on kabar to setara_nasional;
 grant insert, select on kabar to setara_nasional, setara_pekerja, setara_petugas;
 grant update (kanal, pembawa, status, sampai_pada, dicetak_pada, dicetak_dinas, antar, dibaca_pada, usang,
-    ditunda_sampai) on kabar to setara_pekerja;
+    ditunda_sampai, jadwal_dicetak) on kabar to setara_pekerja;
 grant update (pembawa, status, sampai_pada, cetakan_id, dicetak_pada, surat_id, diserahkan_id, cetakan_dinas_id,
-    dicetak_dinas, antar, menyusul, dikirim_desa, dibaca_pada) on kabar to setara_petugas;
+    dicetak_dinas, antar, menyusul, dikirim_desa, dibaca_pada, jadwal_dicetak) on kabar to setara_petugas;
 
 create table sms_tujuan (
   individu_id uuid not null,
@@ -4058,6 +4060,7 @@ create table perubahan (
   periode text,
   pemilik_id uuid,
   menunggu_temuan boolean default false not null,
+  kode_kabkota_asal text,
   primary key (perkara_id, kode_kabkota),
   constraint perubahan_cara check ((cara_diminta = any (array['diantar', 'diambilkan', 'sendiri',
       'dihentikan']))) not valid,
@@ -4068,7 +4071,7 @@ create index perubahan_kuasa on perubahan (kode_kabkota, kuasa_semula) where (ca
 create policy lingkup on perubahan using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
 grant select on perubahan to setara_nasional, setara_pekerja, setara_petugas;
 grant update (isi_enc, hasil_enc, kunjungan_id, desil_semula, dibaca_kembali, program, periode, pemilik_id,
-    menunggu_temuan) on perubahan to setara_pekerja;
+    menunggu_temuan, kode_kabkota_asal) on perubahan to setara_pekerja;
 grant insert on perubahan to setara_pekerja, setara_petugas;
 grant update (hasil_enc, kunjungan_id, desil_semula, dibaca_kembali, cara_diminta,
     kuasa_semula) on perubahan to setara_petugas;
@@ -7673,6 +7676,23 @@ create policy tarik on jadwal_bayar for update using (dalam_lingkup(kode_kabkota
     and (peran_sesi() = any (array['kepala_opd', 'verifikator', 'operator_desa']))) with check (not berlaku);
 grant select on jadwal_bayar to setara_nasional, setara_pekerja, setara_petugas;
 grant insert, update (berlaku) on jadwal_bayar to setara_petugas;
+
+create table aduan_pindah (
+  perkara_id uuid not null,
+  pemilik_id uuid not null,
+  waktu timestamptz not null,
+  tenggat timestamptz not null,
+  program text not null,
+  periode text not null,
+  kode_kabkota_tujuan text not null,
+  kode_kabkota text not null,
+  primary key (kode_kabkota, perkara_id),
+  check (periode ~ '^[0-9]{4}-[0-9]{2}$'),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$')
+);
+create policy lingkup on aduan_pindah using (dalam_lingkup(kode_kabkota, null) and likely((peran_sesi() = 'sistem')));
+grant select on aduan_pindah to setara_nasional, setara_pekerja, setara_petugas;
+grant delete, insert on aduan_pindah to setara_pekerja;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

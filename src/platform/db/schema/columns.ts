@@ -2,6 +2,16 @@
 
 /** The type of each column as SQL spells it, for bulk writes. */
 export const COLUMNS = {
+  aduan_pindah: {
+    perkara_id: 'uuid',
+    pemilik_id: 'uuid',
+    waktu: 'timestamp with time zone',
+    tenggat: 'timestamp with time zone',
+    program: 'text',
+    periode: 'text',
+    kode_kabkota_tujuan: 'text',
+    kode_kabkota: 'text',
+  },
   akomodasi: {
     akomodasi_id: 'uuid',
     individu_id: 'uuid',
@@ -1003,6 +1013,7 @@ export const COLUMNS = {
     usang: 'boolean',
     ditunda_sampai: 'timestamp with time zone',
     jadwal_id: 'uuid',
+    jadwal_dicetak: 'uuid[]',
   },
   kantor: {
     kantor_id: 'uuid',
@@ -2664,6 +2675,7 @@ export const COLUMNS = {
     periode: 'text',
     pemilik_id: 'uuid',
     menunggu_temuan: 'boolean',
+    kode_kabkota_asal: 'text',
   },
   pesan_dijawab: {
     pesan_bi: 'bytea',
