@@ -72,7 +72,7 @@ const WRITTEN_ONCE = {
 
 /** In all other tables rows can only be inserted. Each new line here is a decision that needs a reason. */
 const CHANGEABLE = [
-  'delete aduan_pindah', // the copy of a complaint that she has withdrawn
+  'delete aduan_pindah', // the copy of a complaint that is withdrawn or erased
   'delete anggaran_nama', // a name of a draft that is not frozen
   'delete angka_berjalan', // counted again every few minutes
   'delete berkas', // the file of an import that was not begun; by erasure or expiry

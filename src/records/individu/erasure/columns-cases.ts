@@ -99,7 +99,22 @@ export const CASES: Declarations = {
   perubahan: {
     keyed: { cases: 'isi_enc hasil_enc' },
     mentions: ofRelatives('isi_enc', 'perkara_id'),
+    // a complaint about another regency's payment would tell where they had moved
+    rewritten: {
+      rows: (traces) =>
+        sql`${isAmong('perkara_id', traces.cases)} and ${inRegencies(traces)} and kode_kabkota_asal is not null`,
+      to: { kode_kabkota_asal: null, pemilik_id: null },
+    },
     stays: 'kolom desil_semula program periode',
+  },
+  aduan_pindah: {
+    custom: {
+      columns: 'kode_kabkota_tujuan',
+      async erase({ tx }, traces) {
+        const isOwn = sql`${isAmong('perkara_id', traces.cases)} and ${inRegencies(traces)}`
+        await sql`delete from aduan_pindah where ${isOwn}`.execute(tx)
+      },
+    },
   },
   pelayanan: {
     keyed: { cases: 'isi_enc' },
