@@ -60,7 +60,7 @@ async function openOffice(t: TestContext, hasMinistry: boolean, stories: readonl
       const rows = parse<Record<string, string>>(table, { bom: true, columns: true })
       return stories.flatMap(({ title, surname }) =>
         rows
-          .filter((row) => row['nama_lengkap']?.endsWith(surname))
+          .filter((row) => row['nama_lengkap']?.endsWith(surname) && row['perubahan'] !== 'berakhir')
           .map((row) => `${title} ${row['periode']} ${row['jumlah_tahap'] || row['jumlah']}`)
           .toSorted(),
       )
@@ -142,14 +142,6 @@ for (const hasMinistry of [true, false])
     await t.test('each book has January once, as it was paid to its reader', async () => {
       const stayed = [february, 'Januari 2027 Rp200.000 Rp200.000 21 Januari 2027.']
       const left = [february, 'Januari 2027 Rp200.000 Rp200.000 Sebelum pindah. 21 Januari 2027.']
-      for (const s of stories)
-        for (const at of s.people.keys())
-          if (!s.people[at].isDead)
-            console.log(
-              s.title,
-              at,
-              (await openBook(s.people[at], s == mother ? 'PKH' : 'BPNT')).rows.join(' | '),
-            ) //DBG
       for (const story of [mover, bride, divorced, founder, heiress])
         assert.deepEqual(await read(story), left, story.title)
       assert.deepEqual([await read(bride, 1), await read(widow)], [stayed, stayed])
@@ -177,7 +169,8 @@ for (const hasMinistry of [true, false])
     await t.test('a disputed quarter does not wait for its end, and the answers end the cases', async () => {
       await (await openBook(wifeOf(mother), 'PKH')).disputeJanuary()
       await answer(mother, `PKH/temuan?periode=${JANUARY}&jenis=tidak_sampai`, 'ulang')
-      console.log((await openBook(wifeOf(mother), 'PKH')).rows) //DBG
+      const { rows } = await openBook(wifeOf(mother), 'PKH')
+      assert.deepEqual(rows, ['Januari–Maret 2027 Belum Yang belum dibayar akan disusulkan.'])
       // only the ministry knows the amount of recorded PKH
       const months = [JANUARY, FEBRUARY, MARCH].map(
         (month) => `mother ${month} ${hasMinistry ? 250_000 : ''}`,

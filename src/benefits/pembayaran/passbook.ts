@@ -61,8 +61,9 @@ export async function sumPeriods(
   keluarga_id: string,
 ): Promise<LedgerRow[]> {
   const firsts = await findFirstMonths(act, kode_kabkota)
-  const isOwed = ({ program, periode, isLine }: Claim): boolean =>
-    !isLine || periode >= (firsts.get(program) ?? '9999-12')
+  // an arrear that has followed her stands in the new regency's row
+  const isOwed = ({ program, periode, isLine, keluar }: Claim): boolean =>
+    isLine ? periode >= (firsts.get(program) ?? '9999-12') : keluar?.lewat !== 'pindah'
   const own = balances.filter(
     ({ claims, owed, cancelled, isWhole }) =>
       isWhole && owed !== cancelled && claims.some(isOwed) && claims.every(mayRead),
