@@ -135,15 +135,20 @@ test('the mother has a case of every kind that can be about a person; the protec
   assert.ok(rows[0].hasAll)
 })
 
-test('the protected have places, owed months, a handover and a change that waits', async () => {
+test('the protected have places, orders, corrections, owed months, a handover and a change that waits', async () => {
   const ids = twins.hidden.map(({ individu_id }) => individu_id)
-  for (const table of ['hak', 'susulan', 'kuasa', 'ubahan']) {
+  for (const table of ['hak', 'perintah', 'hak_ralat', 'susulan', 'kuasa', 'ubahan']) {
     const { rows } = await twins.real.testDb.owner.query(
       `select from ${table} where individu_id = any ($1)`,
       [ids],
     )
     assert.notEqual(rows.length, 0, table)
   }
+  const payers = await twins.both(async ({ testDb }) => {
+    const { rows } = await testDb.owner.query('select distinct dilindungi from perintah_serah order by 1')
+    return rows.map(({ dilindungi }) => (dilindungi ? 'head' : 'bank'))
+  })
+  assert.deepEqual(payers, [['bank', 'head'], ['bank']])
 })
 
 test('the comparison sees a leak: for her case team the registers differ, in a page, an answer and a count', async () => {

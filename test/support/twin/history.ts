@@ -42,6 +42,7 @@ import {
 import type { Register } from './registers.ts'
 import { workInField } from './field-work.ts'
 import { fillDecree, fillLedger, arrangeHandover } from './ledger.ts'
+import { fillOrders } from './orders.ts'
 
 /** Whom the register first meets through the special path, by three doors. */
 const BY_WEB = woman('Lestari Laman', 6)
@@ -68,6 +69,7 @@ export async function liveHistory(register: Register, hasProtected: boolean): Pr
   // notices of one instant would stand in the order of their random ids
   await register.testDb.setJam(`${TODAY}T07:00:00+07:00`)
   await fillDecree(register, 'budi', [NEIGHBOUR, ...hidden.slice(0, 1)])
+  await fillOrders(register, hasProtected)
   await register.testDb.setJam(`${TODAY}T09:00:00+07:00`)
   for (const one of [NEIGHBOUR, ...hidden.slice(0, 1)]) await openLaterCases(register, one)
   await pay(register, [NEIGHBOUR, HUSBAND, MOTHER, BY_WEB])
