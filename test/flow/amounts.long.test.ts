@@ -242,7 +242,7 @@ test('a split or a joining pays no component twice, each part reads what it gets
   assert.doesNotMatch(await readCard('Fatimah'), /tetap berhak/, 'one officer promises nothing')
   await confirmChanges(regency)
   assert.match(await readCard('Fatimah'), /tetap berhak/)
-  assert.match(await readCard('Soleh'), /Belum menerima.*tidak ada penerima dari rumah tangga/s)
+  assert.match(await readCard('Soleh'), /Belum menerima.*belum ada bantuan yang bisa Anda ambil/s)
   assert.match(await readCard('Sari'), /Rp2\.400\.000/)
   const left = await ask('budi', 'GET', `/petugas/keluarga/${individuOf('Soleh')}?keperluan=dilayani`)
   assert.match(left.body, /orang di luar rumah tangga ini/)
@@ -380,8 +380,8 @@ test('a letter ends the last component too: the place has the lowest amount, and
 })
 
 test('a sealed payee’s husband reads what a mover’s reads, and is paid like him once her parting is confirmed', async () => {
-  const assertAlike = async (): Promise<void> => {
-    assert.equal(textOf(await readCard('Tono'), ' '), textOf(await readCard('Udin'), ' '))
+  const assertAlike = async (card?: string): Promise<void> => {
+    assert.equal(textOf(await readCard('Tono'), ' '), textOf(card ?? (await readCard('Udin')), ' '))
     for (const nama of ['Tono', 'Udin']) {
       const { body } = await ask('rina', 'GET', `/petugas/keluarga/${individuOf(nama)}?keperluan=dilayani`)
       assert.match(textOf(body, ' '), /\(PKH\)\s+keluarganya\s+menerima/, `the village, about ${nama}`)
@@ -407,13 +407,16 @@ test('a sealed payee’s husband reads what a mover’s reads, and is paid like 
   }
   await sendOffice(regency, tarno, answerPindah, welcome)
   await runPindah(regency.setara, actor('sistem'))
-  await assertAlike()
+  const waiting = await readCard('Udin')
+  assert.match(waiting, /belum ada bantuan yang bisa Anda ambil/)
+  await assertAlike(waiting)
   await record(leaveKeluarga, 'Tini', { mulai: '2027-05-20' })
   // sealing has rewritten her row without the invented NIK
   await owner.query('update individu set nik_bi = uuid_send($1) where individu_id = $1', [individuOf('Tini')])
   await decide('2027-06')
   await assertPaid('2027-06', { sealed: 2400, Tono: undefined, Udin: 2400 })
-  await assertAlike()
+  // no bank has him yet, as after any parting that waits
+  await assertAlike(waiting)
   await confirmChanges(regency)
   await decide('2027-07')
   await assertPaid('2027-07', { sealed: 900, Tono: 2400, Udin: 2400 })

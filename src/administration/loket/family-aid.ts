@@ -19,6 +19,7 @@ import { regencyOfCode } from '../../core/kepesertaan/anggaran.ts'
 import { findLocalAid, type Members, type LocalAid, mayName } from '../../core/kepesertaan/local-aid.ts'
 import { findLocalPayments } from '../../benefits/pembayaran/local-payments.ts'
 import { formatLocalName, formatLocalState } from '../../records/individu/aid/look-local-aid.ts'
+import { withoutGonePayees } from '../../benefits/pembayaran/payees/gone-payees.ts'
 
 /** What a family receives, as far as this officer may read it. */
 export interface Aid {
@@ -65,7 +66,7 @@ export async function findAid(act: Act, family: Family): Promise<Aid> {
   const payees = receives.flatMap(({ penerima_id }) => penerima_id ?? [])
   return {
     receives,
-    payments,
+    payments: isNeighbour ? await withoutGonePayees(act, { kode_kabkota, individuIds }, payments) : payments,
     withheld,
     away: await findPayeesAway(act, { individuIds, kode_kabkota }, payees),
     local: await findLocal(act, { kode_kabkota, individuIds, keluarga_id }),

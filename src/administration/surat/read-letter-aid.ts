@@ -17,6 +17,7 @@ import type { Surat } from './surat.ts'
 import { findPayments } from '../../benefits/pembayaran/payment-store.ts'
 import { findHeld, listBookRows } from '../../benefits/pembayaran/list/book-rows.ts'
 import { findPayDays, type PayDay } from '../../benefits/pembayaran/jadwal/pay-days.ts'
+import { withoutGonePayees } from '../../benefits/pembayaran/payees/gone-payees.ts'
 
 /** A programme in a letter, read as the family's own page reads it. */
 export interface LetterAid extends Aid {
@@ -69,7 +70,8 @@ export async function readLetterAid(
       const isNews =
         (!one.program.isPersonal && !FOR_OTHERS.includes(one.alasan)) ||
         results.some(({ alasan }) => alasan === one.alasan)
-      return mayTell && (isAsked || one.isReceiving || (one.decided !== null && isNews))
+      const hasPlace = one.isReceiving || one.alasan === 'program.menunggu_penerima'
+      return mayTell && (isAsked || hasPlace || (one.decided !== null && isNews))
     })
     found.push(...(await completeAid(act, person, notice, told)))
   }
@@ -104,7 +106,8 @@ async function completeAid(
       ? await findPassbook(act, await findOwnFamily(act, person), received, person.records)
       : null
   const ids = received.flatMap(({ whose }) => [...whose, ...person.records])
-  const said = ids.length > 0 ? await findPayments(act, { ids, kode_kabkota: person.kode_kabkota }) : []
+  const reports = ids.length > 0 ? await findPayments(act, { ids, kode_kabkota: person.kode_kabkota }) : []
+  const said = await withoutGonePayees(act, { ...person, individuIds: person.records }, reports)
   const days = received.length > 0 ? await findPayDays(act, person.kode_kabkota, [person.individu_id]) : []
   const completed: LetterAid[] = []
   for (const one of list) {

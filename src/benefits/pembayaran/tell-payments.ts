@@ -10,6 +10,7 @@ import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import { SERVED } from '../program/load-programs.ts'
 import { KEADAAN, type KodeKeadaan } from './keadaan.ts'
 import { isDeniedSql } from '../../core/kepesertaan/denied-reports.ts'
+import { withoutGonePayees } from './payees/gone-payees.ts'
 
 /** Nobody gets a message about what happened longer ago. */
 const RECENT_DAYS = 31
@@ -19,6 +20,8 @@ const CONTRIBUTIONS = SERVED.filter(({ file }) => file.bentuk === 'iuran').map((
 /** What a programme said about somebody for the first time. */
 export interface News {
   program: string
+  periode: string
+  kode_kabkota: string
   keadaan: KodeKeadaan
   tanggal: string
   /** Whose aid it is: a person or a family. */
@@ -43,13 +46,17 @@ export async function tellPayments(act: Act, news: readonly News[]): Promise<voi
   const readers = await findReaders(act, recent)
   if (readers.size === 0) return
   const periode = periodeOf(act.now)
+  const shared = await findShared(
+    act,
+    recent.filter((one) => !one.isSealed && readers.has(one.keluarga_id ?? '')),
+  )
   const offered = new Set<string>()
   const notices = recent.flatMap((one): Notice[] => {
     const kode = kodeOf(one)
     if (kode === null) return []
     const kabar_id = idOf(one, periode)
     // one notice, offered to each of them: the first who asked for SMS gets it
-    return [one.individu_id, one.isSealed ? null : one.keluarga_id]
+    return [one.individu_id, shared.has(one) ? one.keluarga_id : null]
       .flatMap((id) => {
         const key = `${kabar_id} ${kode} ${id}`
         if (offered.has(key)) return []
@@ -70,6 +77,14 @@ export async function tellPayments(act: Act, news: readonly News[]): Promise<voi
       cancelled.has(one.kabar_id) ? { ...one, kabar_id: secondIdOf(one.kabar_id) } : one,
     ),
   )
+}
+
+/** The news that another member of the family may get. */
+async function findShared(act: Act, news: readonly News[]): Promise<Set<News>> {
+  const shared: News[][] = []
+  for (const [kode_kabkota, own] of Map.groupBy(news, (one) => one.kode_kabkota))
+    shared.push(await withoutGonePayees(act, { kode_kabkota, individuIds: [] }, own))
+  return new Set(shared.flat())
 }
 
 type Notice = NewKabar & { kabar_id: string }

@@ -23,7 +23,8 @@ import {
   followPayees,
 } from '../../core/kepesertaan/follow-payees.ts'
 import { hasUnseen } from './nilai/show-amounts.ts'
-import { findPayeesAway, findPromised } from './since-list.ts'
+import { findPromised } from './since-list.ts'
+import { findAbsentPayees, findUncollectable } from './absent-payees.ts'
 
 /** What one programme means for a family: whether it receives, how much, and the reason. */
 export interface Aid {
@@ -104,7 +105,7 @@ export async function findAid(
       if (awaitsBpjs(said)) return { program, ...AWAITED, alasan: 'program.menunggu_bpjs', whose }
       const isMinistrys = isRecorded && decided === null && NATIONAL_PROGRAMS.includes(program.program)
       if (isMinistrys || said.some(({ pencatatan_id }) => pencatatan_id !== null)) {
-        const recorded = tellRecorded(program, said)
+        const recorded = tellRecorded(program, said, places)
         const isAwaited = !recorded.isReceiving && awaited.includes(program.program)
         return isAwaited ? { program, ...AWAITED, whose } : { ...recorded, nasihat: [], decided: null, whose }
       }
@@ -141,8 +142,9 @@ interface OwnPlaces {
   lines: Line[]
   words: Followed[]
   arrivals: Arrival[]
-  /** Payees and programmes, as since-list.ts finds them. */
+  /** Payees and programmes, as absent-payees.ts and since-list.ts find them. */
   away: string[]
+  uncollectable: string[]
   promised: string[]
 }
 
@@ -168,15 +170,17 @@ async function findOwnPlaces(
   const theirs = lines.filter((line) => here.includes(line.keluarga_id) || isPaidHere(line))
   const seen = { ...family, individuIds }
   const isListed = lists.every(({ program }) => theirs.some((line) => line.program === program))
+  const words = (await followPayees(act, asked, homes)).filter((word) => !word.isFollowed || mayKnow(word))
   return {
-    away: await findPayeesAway(
+    uncollectable: await findUncollectable(act, seen, words),
+    away: await findAbsentPayees(
       act,
       seen,
       theirs.map(({ individu_id }) => individu_id),
     ),
     promised: isListed ? [] : await findPromised(act, seen, lists),
     lines: await withReviewsEnded(act, family.kode_kabkota, theirs),
-    words: (await followPayees(act, asked, homes)).filter((word) => !word.isFollowed || mayKnow(word)),
+    words,
     arrivals: arrivals.filter((one) => records.includes(one.individu_id) || mayKnow(one)),
   }
 }
@@ -197,7 +201,7 @@ function selectOwn<T extends Pick<Line, 'program' | 'individu_id'> & { alasan?: 
   return isPersonal || named.some(({ alasan = '' }) => RECEIVES.includes(alasan)) ? named : rows
 }
 
-/** The reason for a family that the list in force does not pay, because it has split since. */
+/** The reason for a family that the list in force does not pay, because it has split or lost its payee since. */
 function tellChanged(
   { program, isPersonal }: Program,
   lines: readonly Line[],
@@ -274,7 +278,9 @@ async function findNewest(
 }
 
 /** Our rules don't say why a ministry that decides elsewhere gives nothing, so they are not asked. */
-function tellRecorded(program: Program, said: readonly Receives[]): Told {
+function tellRecorded(program: Program, said: readonly Receives[], { uncollectable }: OwnPlaces): Told {
+  if (!program.isPersonal && uncollectable.includes(program.program))
+    return { program, isReceiving: false, jumlah: null, alasan: 'program.menunggu_penerima' }
   if (said.some(({ status }) => status === 'ikut'))
     return {
       program,

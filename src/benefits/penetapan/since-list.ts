@@ -9,7 +9,7 @@ import { DTKS } from './rule.ts'
 
 /**
  * The payees of a family's places who live in another household of the regency. Not one who is sealed or has moved away: the
- * next list names a mover's husband, but a sealed payee again, so that he could tell the two apart.
+ * next list names a mover's husband, but a sealed payee again, so that the village could tell the two apart.
  */
 export async function findPayeesAway(
   act: Act,

@@ -1,5 +1,4 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { findMonthsLines, holderOf } from '../../../core/kepesertaan/hak/entries.ts'
 import { findLocalAid } from '../../../core/kepesertaan/local-aid.ts'
 import { findKuasaOrAsked } from '../../../core/kepesertaan/payee/asked-delivery.ts'
@@ -15,6 +14,7 @@ import { isForPupils } from '../payees/pupils.ts'
 import { findPayments } from '../payment-store.ts'
 import type { Scheme } from '../reconcile/scheme.ts'
 import { addDays } from '../../../platform/lib/date.ts'
+import { hasRecentList } from '../../penetapan/absent-payees.ts'
 
 export interface Round extends Scheme {
   periode: string
@@ -85,9 +85,8 @@ async function findListed(act: Act, round: Round, among: Among): Promise<Place[]
     (one) => one.status === 'ikut' && (one.periode ?? periode) >= periode,
   )
   if (words.length === 0) return []
-  // as the family may know it: a member who hides has moved away
   const unnamed = words.flatMap(({ penerima_id, keluarga_id }) => (penerima_id ? [] : (keluarga_id ?? [])))
-  const firsts = await withScope(act, SCOPE.publicList, () => findPenerima(act, unnamed))
+  const firsts = await findPenerima(act, unnamed)
   const lines = await findMonthsLines(act, { kode_kabkota, program, periode: last }, [
     ...among.records,
     ...among.families,
@@ -99,6 +98,9 @@ async function findListed(act: Act, round: Round, among: Among): Promise<Place[]
   )
   const orders = new Map(sent.map((one) => [one.tempat_id, one]))
   const orderOf = new Map(lines.map((one) => [holderOf(round.isPersonal, one), orders.get(one.tempat_id)]))
+  // a new payee of recorded aid waits for a list that names him, as the husband of a sealed one must
+  const replaced = lines.filter((one) => (firsts.get(one.keluarga_id) ?? one).individu_id !== one.individu_id)
+  const waiting = replaced.length > 0 && (await hasRecentList(act, round)) ? replaced : []
   return words.flatMap((word) => {
     const individu_id =
       word.penerima_id ?? word.individu_id ?? firsts.get(word.keluarga_id ?? '')?.individu_id
@@ -106,7 +108,7 @@ async function findListed(act: Act, round: Round, among: Among): Promise<Place[]
     const place = { individu_id, keluarga_id: word.keluarga_id ?? individu_id, kode_desa: word.kode_desa }
     // a payer goes by the order that it has, whatever has changed since
     const order = orderOf.get(holderOf(round.isPersonal, place))
-    if (!order) return place
+    if (!order) return waiting.some((one) => one.keluarga_id === word.keluarga_id) ? [] : place
     return order.dispatch.dilindungi
       ? []
       : { ...place, individu_id: order.individu_id, kode_desa: order.kode_desa }

@@ -64,7 +64,10 @@ async function placeReports(act: Act, reports: readonly Report[]): Promise<Held[
     // on the page of the family that she has left behind, news under her NIK would tell of her
     const isApart = one.isSealed && shared.has(whose.keluarga_id ?? '')
     const own = (isApart ? one.individu_id : (whose.individu_id ?? whose.keluarga_id)) ?? ''
-    const payee = isApart ? undefined : payeeOf({ ...whose, program: row.program, periode: row.periode })
+    const named = one.individu_id ?? row.nik
+    const payee = isApart
+      ? undefined
+      : payeeOf({ ...whose, program: row.program, periode: row.periode, named })
     // the id that the row would have without her, so that the sender's counts tell nothing
     const apparentId = apparent?.individu_id ?? apparent?.keluarga_id ?? own
     const plainId = idOf(act, apparentId, row)
@@ -161,6 +164,8 @@ async function followReports(act: Act, outcomes: readonly Outcome[], { berkas_id
       const { row, one, whose } = report
       return {
         program: row.program,
+        periode: row.periode,
+        kode_kabkota: one.kode_kabkota,
         keadaan: row.keadaan,
         tanggal: row.tanggal,
         pemilik_id: (isApart ? one.individu_id : (whose.individu_id ?? whose.keluarga_id)) ?? '',

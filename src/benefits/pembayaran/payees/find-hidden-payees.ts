@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
@@ -12,6 +12,12 @@ interface Paid {
   periode: string
 }
 
+/** A report's row about it. */
+interface Reported extends Paid {
+  /** The person whom it names, or else its reference. */
+  named: string
+}
+
 export interface HiddenPayee {
   individu_id: string
   /** The village still sees the family, because somebody stayed there. */
@@ -20,12 +26,12 @@ export interface HiddenPayee {
 
 /**
  * The sealed person whom a list names for a family, if it names one. News of that aid is hers, whether its row names her,
- * another member or the family. The sender must not learn the result.
+ * another member or the family, unless it answers an arrear of those who stayed. The sender must not learn the result.
  */
 export function findHiddenPayees(
   act: Act,
   keluargaIds: readonly string[],
-): Promise<(paid: Paid) => HiddenPayee | undefined> {
+): Promise<(paid: Reported) => HiddenPayee | undefined> {
   return withScope(act, SCOPE.protected, async () => {
     const { rows: sealed } = await sql<HiddenPayee & { keluarga_id: string; kode_kabkota: string }>`
       select a.keluarga_id, a.individu_id, a.kode_kabkota, k.segel < 2 as "isShared" from anggota_keluarga a
@@ -39,11 +45,35 @@ export function findHiddenPayees(
       union all select keluarga_id, individu_id, program, periode, urutan from hak where ${isTheirs} and berjalan and ${IS_IN_FILE}
       order by periode desc, urutan desc`.execute(act.tx)
     const lines = Map.groupBy(rows, ({ keluarga_id, program }) => `${keluarga_id} ${program}`)
-    return ({ keluarga_id, program, periode }: Paid) => {
+    const arrears = Map.groupBy(await findStayersArrears(act, isTheirs), ({ keluarga_id }) => keluarga_id)
+    return ({ keluarga_id, program, periode, named }: Reported) => {
+      const own = arrears
+        .get(keluarga_id)
+        ?.filter((one) => one.program === program && one.periode === periode)
+      if (own?.some((one) => one.individu_id === named || one.kode === named.slice(0, 8).toUpperCase()))
+        return undefined
       const line = lines.get(`${keluarga_id} ${program}`)?.find((one) => monthOf(one.periode) <= periode)
       return (
         line && sealed.find((one) => one.keluarga_id === keluarga_id && one.individu_id === line.individu_id)
       )
     }
   })
+}
+
+/** `kode` begins the references of its list. Null: the head's own list of that month has the same ones. */
+type SentArrear = Paid & { individu_id: string; kode: string | null }
+
+/** The months that went to a bank on top of these families' lines, in the name of a member who is not sealed. */
+async function findStayersArrears(act: Act, isTheirs: RawBuilder<unknown>): Promise<SentArrear[]> {
+  const { rows } = await withScope(act, SCOPE.allCases, () =>
+    sql<SentArrear>`
+      select distinct k.keluarga_id, k.individu_id, s.program, s.periode, case when h.berkas_id is null then b.kode end as kode
+      from (select * from susulan_keluar where ${isTheirs} and lewat = 'susulan') k
+      join susulan s on s.susulan_id = k.susulan_id and s.kode_kabkota = k.kode_kabkota and s.tambahan
+      join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota and i.protection_level = 'biasa'
+      join penerima_berkas b on b.berkas_id = k.berkas_id and b.kode_kabkota = k.kode_kabkota
+      left join (select * from penerima_berkas where isi_daftar = 'dilindungi') h on h.kode_kabkota = b.kode_kabkota
+        and h.kode = b.kode and h.program = s.program and left(h.periode, 7) = s.periode`.execute(act.tx),
+  )
+  return rows
 }

@@ -508,9 +508,9 @@ test('a husband or child who stays behind neither reads nor disputes a sealed pa
   await report(sealed, 'BPNT,2026-11,200000,', 'hendra')
   for (const one of [child, { ...wife, ...wife.others[0] }]) {
     const { body, reader, sesi } = await open(one)
-    assert.match(plain(body), /November 2026 Belum ada kabar/)
+    assert.match(plain(body), /belum ada bantuan yang bisa Anda ambil/)
     assert.doesNotMatch(plain(body), /Wati|Maryam|petugas kasus|menunjuk wali/)
-    const isi = /name="isi" value="([^"]+November[^"]+)"/.exec(body)?.[1] ?? assert.fail()
+    const isi = 'Bantuan November 2026 belum saya terima.'
     await reader.post('/kasus/lapor', { sesi, id: randomUUID(), kolom: 'pembayaran', program: 'BPNT', isi })
     await reader.post('/kasus/nilai', { sesi, program: 'BPNT', sampai: 'tidak' })
   }

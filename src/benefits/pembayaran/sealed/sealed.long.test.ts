@@ -18,6 +18,11 @@ import { nameOfficers } from '../../../records/care/name-officers.ts'
 import { SEALED_PAGE } from './ask-sealed.ts'
 import { watchSealedPayees } from './watch-sealed.ts'
 import { recordKuota } from '../../penetapan/record-kuota.ts'
+import { giveOwnTicket } from '../../../../test/support/aid/pelayanan.ts'
+import { openCase } from '../../../../test/support/browser.ts'
+import { caseWeb } from '../../../../test/support/citizen/case-web.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
+import { textOf } from '../../../../test/support/pages/visitor.ts'
 
 const [MONEY, PARTING] = [/BPNT November 2026 sudah dikirim/, /meninggalkan rumah tangganya/]
 const TASK = /Tanyakan bantuannya kepada penerima yang dilindungi/
@@ -89,8 +94,8 @@ async function createOffice(t: TestContext, isAlone: boolean, program = 'BPNT') 
       await watchSealedPayees(regency.setara, actor('sistem'))
       return (await ask('budi', 'GET', SEALED_PAGE)).body
     },
-    async report({ nik }: Relative, keadaan: string): Promise<void> {
-      const table = `nik;program;periode;keadaan;tanggal;jumlah\n${nik};BPNT;2026-11;${keadaan};2026-11-27;200000`
+    async report({ nik }: Relative, keadaan: string, month = '2026-11'): Promise<void> {
+      const table = `nik;program;periode;keadaan;tanggal;jumlah\n${nik};BPNT;${month};${keadaan};${periode}-27;200000`
       const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
       await post('agus', 'pembayaran/recordPembayaran', { berkas_pembayaran })
     },
@@ -137,6 +142,42 @@ for (const [way, isAlone] of [
     // a decided list gives a split no month that was decided before it
     const stayed = isAlone ? ['Eko 200000'] : []
     assert.deepEqual([await read('susulan'), await read('susulan_dilindungi')], [stayed, ['Dewi 200000']])
+  })
+
+for (const isAlone of [false, true])
+  test(`${isAlone ? 'without' : 'with'} the ministry, who stays is told to wait, and is owed the month in which nobody asked her`, async (t) => {
+    const { regency, ask, dewi, eko, read, seal, begin, report, readQuestions } = await createOffice(
+      t,
+      isAlone,
+    )
+    const site = createSampleApp({ cases: caseWeb(regency.setara) })
+    const ticket = await giveOwnTicket(regency, eko)
+    const readPage = async (): Promise<string> =>
+      textOf((await openCase(site, ticket)).body, ' ').replaceAll(/\s+/g, ' ')
+    await seal()
+    await begin('2026-12')
+    assert.deepEqual([await read('semua'), await read('dilindungi')], [[], ['Dewi 200000']])
+    assert.match(await readPage(), /^(?!.*Ambil uangnya).*belum ada bantuan yang bisa Anda ambil/)
+    await regency.testDb.setJam('2027-01-02T09:00:00+07:00')
+    const left = { individu_id: dewi.individu_id, mulai: '2026-11-27', bukti: 'Katanya sendiri.' }
+    await ask('budi', 'POST', '/api/v1/individu/leaveKeluarga', { ...left, peristiwa_id: randomUUID() })
+    await readQuestions()
+    assert.equal((await regency.testDb.owner.query('select from susulan')).rowCount, 0, 'one officer’s word')
+    await confirmChanges(regency)
+    await begin('2027-01')
+    assert.deepEqual(await read('semua'), ['Eko 200000'])
+    await readQuestions()
+    await readQuestions()
+    assert.deepEqual(await read('susulan'), ['Eko 200000'])
+    await report(dewi, 'dibayar', '2026-12')
+    assert.match(
+      await readPage(),
+      /^(?!.*Rp200\.000 27 Januari).*Belum ada kabar bahwa sudah lunas\. Bantuan untuk Anda/,
+      'her payment is not his',
+    )
+    const [reference = ''] = await read('susulan', 'acuan')
+    await report(isAlone ? eko : { ...eko, nik: reference.replace('Eko ', '') }, 'dibayar', '2026-12')
+    assert.match(await readPage(), /^(?!.*tetap hak).*Desember 2026.{0,40}Rp200\.000/)
   })
 
 test('a quarter that was ordered in her name is not his on a later list', async (t) => {

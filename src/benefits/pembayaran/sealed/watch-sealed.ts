@@ -4,17 +4,22 @@ import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { findUnparted } from '../../../records/individu/protection/protect-people.ts'
 import { findExposedOrders } from './find-exposed.ts'
+import { oweUnparted } from './owe-unparted.ts'
 
 export const PARTING_DAYS = 3
 export const MONEY_DAYS = 1
 
-/** Job: opens and ends the questions to sealed payees, however they were sealed or came to be paid. */
+/** Job: opens and ends the questions to sealed payees, however they were sealed or came to be paid, and owes what a late one has cost. */
 export async function watchSealedPayees(deps: ActDeps, sistem: Actor): Promise<void> {
   const { rows } = await runAct(deps, sistem, ({ tx }) =>
-    sql<{ kode_kabkota: string }>`select distinct kode_kabkota from penanggung`.execute(tx),
+    sql<{ kode_kabkota: string }>`
+      select kode_kabkota from penanggung union select kode_kabkota from anggota_keluarga where segel > 0`.execute(
+      tx,
+    ),
   )
   for (const { kode_kabkota } of rows)
     await runAct(deps, { ...sistem, kabkota: kode_kabkota }, async (act) => {
+      await oweUnparted(act, kode_kabkota)
       await watchPartings(act, kode_kabkota)
       await watchOrders(act, kode_kabkota)
     })

@@ -23,6 +23,8 @@ export interface Summary {
   paid: Payment | 'unknown' | null
   next: Next
   isPaidByOfficer: boolean
+  /** The family has a place, and the list names nobody of the household for it. */
+  awaitsPayee: boolean
 }
 
 export type Next =
@@ -65,7 +67,12 @@ export function summarise(own: OwnCase): Summary {
     paid: paid ?? (given.some(({ isCash }) => isCash) ? 'unknown' : null),
     next: chooseNext(own, given, held),
     isPaidByOfficer: own.isPaidByOfficer === true,
+    awaitsPayee: list.some(awaitsPayee),
   }
+}
+
+function awaitsPayee({ alasan }: ShownAid): boolean {
+  return alasan === 'program.menunggu_penerima'
 }
 
 /** What the reader must do comes first, then what keeps aid from the family, then what only takes its course. */
@@ -120,6 +127,7 @@ function findMissing({ saya, access, bantuan, forms }: OwnCase): Extract<Next, {
   )
   const aid =
     missing.find(({ program }) => stops.some((one) => one.program === program.program)) ??
+    missing.find(awaitsPayee) ??
     missing.find(({ isAsked }) => isAsked) ??
     missing.find(({ program, decided }) => decided && !program.isPersonal) ??
     missing.find(({ program }) => !program.isPersonal)

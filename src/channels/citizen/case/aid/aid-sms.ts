@@ -107,7 +107,10 @@ function listFlags(bahasa: Bahasa, { held, stops, local }: Summary): string[][] 
 }
 
 /** Each fact in its wordings, the longest first. */
-function listFacts(bahasa: Bahasa, { gets, local, paid, held, stops, arrears }: Summary): string[][] {
+function listFacts(
+  bahasa: Bahasa,
+  { gets, local, paid, held, stops, arrears, awaitsPayee }: Summary,
+): string[][] {
   const { sms } = wordsIn(bahasa).saya
   if (gets === null) return []
   const given = (['whole', 'isi', null] as const).map((part) => {
@@ -116,7 +119,7 @@ function listFacts(bahasa: Bahasa, { gets, local, paid, held, stops, arrears }: 
     )
     return fill(sms.dapat, { program: named.join(', ') })
   })
-  const none = held.length + stops.length > 0 ? [] : [[sms.belumAda]]
+  const none = held.length + stops.length > 0 ? [] : [[awaitsPayee ? sms.tungguDaftar : sms.belumAda]]
   const days = gets.flatMap((one) =>
     one.payDays.map((day) => [`${sayName(bahasa, one)}: ${sayPayDayBriefly(bahasa, day, 'jadwal')}`]),
   )

@@ -31,6 +31,7 @@ import { readLocalAid } from './read-local-aid.ts'
 import type { Access } from '../../../../administration/akses/ticket/access.ts'
 import { findPayDays, type PayDay } from '../../../../benefits/pembayaran/jadwal/pay-days.ts'
 import { findFormerRows } from '../../../../benefits/pembayaran/former-book.ts'
+import { withoutGonePayees } from '../../../../benefits/pembayaran/payees/gone-payees.ts'
 
 interface Read {
   saya: MyAid | null
@@ -59,7 +60,8 @@ export async function readMyAid(
     const aid = found && { ...found, list: found.list.filter((one) => mayReadPersonal || isOfFamily(one)) }
     const own = mayReadPersonal ? person.records : []
     const ids = [family.keluarga_id, ...own, ...(aid?.list.flatMap(({ whose }) => whose) ?? [])]
-    const said = await findPayments(act, { ids, kode_kabkota: person.kode_kabkota })
+    const reports = await findPayments(act, { ids, kode_kabkota: person.kode_kabkota })
+    const said = await withoutGonePayees(act, family, reports)
     const days = await findPayDays(act, person.kode_kabkota, [person.individu_id])
     const bantuan = aid && (await completeAid(act, tie, aid, said, days))
     const counted = new Set(bantuan?.list.flatMap(({ payments }) => payments))
@@ -115,7 +117,8 @@ async function readResult(act: Act, perkara: Perkara, { isCard }: Access): Promi
   const { person, aid, places, isNewcomer } = granted
   const { kode_kabkota, records } = person
   const ids = [...records, ...aid.list.flatMap(({ whose }) => whose)]
-  const said = await findPayments(act, { ids, kode_kabkota }, periodeOf(perkara.created_at))
+  const reports = await findPayments(act, { ids, kode_kabkota }, periodeOf(perkara.created_at))
+  const said = await withoutGonePayees(act, { kode_kabkota, individuIds: records }, reports)
   // the place would tell whoever sent the form where she has moved to
   const days = await findPayDays(
     act,

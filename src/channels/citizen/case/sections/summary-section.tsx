@@ -36,6 +36,7 @@ export function SummarySection({ bahasa, own }: Omit<Props, 'saya'>) {
   const { saya } = own
   const summary = summarise(own)
   const { gets, local, held, stops, paid, arrears } = summary
+  const none = saya ? kata.sms.belumAda : kata.belumAda
   const wrong = (name: string) => {
     const hasCard =
       own.bantuan?.list.some(({ program }) => program.program === name) ||
@@ -61,7 +62,7 @@ export function SummarySection({ bahasa, own }: Omit<Props, 'saya'>) {
         </p>
       ))}
       {gets?.length === 0 && held.length + stops.length === 0 && (
-        <h2>{saya ? kata.sms.belumAda : kata.belumAda}</h2>
+        <h2>{summary.awaitsPayee ? kata.sms.tungguDaftar : none}</h2>
       )}
       {gets?.map((account) => (
         <Given bahasa={bahasa} account={account} own={own} />
