@@ -7169,10 +7169,13 @@ create table anggaran_keluar (
   periode text not null,
   lewat text not null,
   kode_kabkota text not null,
+  kode_wilayah text,
+  disalin timestamptz,
   primary key (program, periode, holder_id, urutan, kode_kabkota),
   check (jumlah > 0),
   check ((lewat = any (array['tunai', 'bank']))),
   check (urutan >= 1),
+  constraint anggaran_keluar_wilayah check (kode_wilayah ~ '^[0-9]{4,10}$') not valid,
   foreign key (program, periode, kode_kabkota) references anggaran_tahap(program, periode, kode_kabkota)
 );
 create unique index anggaran_keluar_lagi on anggaran_keluar (laporan_id, periode, kode_kabkota)
@@ -7183,8 +7186,12 @@ create policy baca on anggaran_keluar for select using (dalam_lingkup(kode_kabko
     and likely((peran_sesi() = 'sistem')));
 create policy buat on anggaran_keluar for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
     and (program = current_setting('app.anggaran', true)) and (petugas_id = petugas_sesi()) and diakui_sesi());
+create policy salin on anggaran_keluar for update to setara_petugas using (dalam_lingkup(kode_kabkota, null)
+    and (program = current_setting('app.anggaran', true)) and diakui_sesi());
+create policy tarik on anggaran_keluar for delete to setara_petugas using (dalam_lingkup(kode_kabkota, null)
+    and (current_setting('app.perintah', true) <> ''));
 grant select on anggaran_keluar to setara_nasional, setara_pekerja, setara_petugas;
-grant insert on anggaran_keluar to setara_petugas;
+grant delete, insert, update (disalin) on anggaran_keluar to setara_petugas;
 
 create table pembayaran_putusan (
   putusan_id uuid not null,
@@ -7639,7 +7646,7 @@ create table perintah_putusan (
   constraint perintah_dinyatakan check ((dinyatakan or (cardinality(mitra) = 0))),
   constraint perintah_dua_orang check (petugas_pertama <> petugas_id),
   check ((jenis = any (array['tarik', 'alih']))),
-  check (peran = 'verifikator'),
+  constraint perintah_putusan_peran check ((peran = any (array['verifikator', 'camat']))) not valid,
   constraint perintah_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
       references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
   constraint perintah_diusulkan foreign key (putusan_id, petugas_pertama, berkas_id, kode_kabkota)

@@ -73,6 +73,7 @@ const WRITTEN_ONCE = {
 /** In all other tables rows can only be inserted. Each new line here is a decision that needs a reason. */
 const CHANGEABLE = [
   'delete aduan_pindah', // the copy of a complaint that is withdrawn or erased
+  'delete anggaran_keluar', // a line whose order two officers have withdrawn
   'delete anggaran_nama', // a name of a draft that is not frozen
   'delete angka_berjalan', // counted again every few minutes
   'delete berkas', // the file of an import that was not begun; by erasure or expiry
@@ -117,6 +118,7 @@ const CHANGEABLE = [
   'delete usul_daerah', // withdrawn or refused before it was decided
   'delete video_isyarat', // replaced or taken off its page
   'update anggaran', // its terms before the first decree; then the rate and budget of each decree
+  'update anggaran_keluar', // when it was last copied
   'update anggaran_nama', // the decree into which it is frozen, once
   'update anggaran_sk', // confirmed or made void, once; its number, when somebody is erased
   'update anggota_kelompok', // the day on which a person left; another group on the same day

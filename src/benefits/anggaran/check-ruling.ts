@@ -10,7 +10,7 @@ import {
   sumLines,
 } from '../../core/kepesertaan/keputusan.ts'
 import { openBook } from '../pembayaran/reconcile/book.ts'
-import type { Line } from '../pembayaran/reconcile/line.ts'
+import { awaitsAnswer, type Line } from '../pembayaran/reconcile/line.ts'
 import { reconcile } from '../pembayaran/reconcile/reconcile.ts'
 import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
 import type { State } from './own-anggaran.ts'
@@ -67,7 +67,7 @@ export async function checkOpenRounds(act: Act, state: State, ruling: Ruling): P
     const byHolder = new Map(lines.map((line) => [line.holder_id, line]))
     for (const [holder, { rekening_enc }] of changed) {
       const line = byHolder.get(holder)
-      if (line && line.paid > 0)
+      if (line && (line.paid > 0 || awaitsAnswer(line)))
         throw new Problem('anggaran.sudah_dibayar', { tahap: nameTahap(anggaran, at + 1) })
       const keluar = keluarOf(periode, holder)
       const lewat = keluar.at(-1)?.lewat ?? (rekening_enc ? anggaran.lewat : 'tunai')

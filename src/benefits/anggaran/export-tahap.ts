@@ -2,9 +2,9 @@ import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act, ActDeps } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
-import { showIn } from '../../platform/lib/language.ts'
+import { say, showIn } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { defineExport } from '../../core/export/define-export.ts'
+import { defineExport, type ExportFile } from '../../core/export/define-export.ts'
 import type { Row } from '../../core/export/write-file.ts'
 import { type Anggaran, findAnggaran, regencyOfCode } from '../../core/kepesertaan/anggaran.ts'
 import { requireConfirmed } from '../../core/perkara/approval/approval.ts'
@@ -14,13 +14,15 @@ import { findNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { handoverOf } from '../pembayaran/handover.ts'
 import { KodeProgram } from '../pembayaran/reconcile/decide-findings.ts'
 import { PROGRAM_PAGE, programAddress } from '../program/look-program.ts'
-import { insertKeluar } from './keluar-store.ts'
+import { insertKeluar, noteCopied } from './keluar-store.ts'
 import { lockState, OWNERS } from './own-anggaran.ts'
 import { describeSheet, type Taken } from './print-sheet.ts'
 import { findOpened, isDue, mayPay, type Payable, readPayout } from './read-payable.ts'
 import { formatStanding, isToPay, listNamed, showKuasa } from './say-payable.ts'
 import { orderLines } from './round-orders.ts'
 import type { OrderPeriod } from '../../core/kepesertaan/perintah/order-store.ts'
+import { refreshTotals } from '../pembayaran/reconcile/recount.ts'
+import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
 
 export const PAYOUT_PATH = `${PROGRAM_PAGE}/:program/tahap/:periode`
 export const PAYOUT_PARAMS = { program: KodeProgram, periode: Periode }
@@ -50,7 +52,7 @@ const SHARED = {
   roles: OWNERS,
   people: { purpose: 'penyaluran' },
   params: PAYOUT_PARAMS,
-  query: PAYOUT_QUERY,
+  query: { ...PAYOUT_QUERY, guna_daftar: Type.Optional(Type.Enum(['serahkan', 'lihat'])) },
   before: compareWithLog,
 } as const
 
@@ -82,7 +84,7 @@ export const exportBank = defineExport('tahap_bank', {
     )
     const needs = await findNeeds(act, asking)
     const lines = taken.lines.map((one) => ({ ...one, kuasa: showKuasa(act, one, needs) }))
-    const rows = showIn('id', () => lines.map((one) => formatTransfer(taken.state.anggaran, one)))
+    const rows = showIn('id', () => lines.map((one) => formatTransfer(taken, one)))
     const tables = [{ name: 'Transfer', columns: BANK_COLUMNS, rows }]
     return { ...describeFile(meant, taken, 'bank'), tables, isFixedLayout: true }
   },
@@ -113,9 +115,13 @@ async function compareWithLog(deps: ActDeps, { tugas }: Actor, { program }: Mean
 
 /**
  * The lines that are due, which from now on have gone out. When none is, a copy with every line marked: a payer never gets new
- * and old lines in one file. Problem halaman.tidak_ada.
+ * and old lines in one file. A look has the same lines, and changes nothing. Problem halaman.tidak_ada.
  */
-async function takeLines(act: Act, meant: Meant, lewat: Anggaran['lewat']): Promise<Taken> {
+async function takeLines(
+  act: Act,
+  meant: Meant & { guna_daftar?: string },
+  lewat: Anggaran['lewat'],
+): Promise<Taken> {
   const isApart = meant.daftar !== undefined
   const anggaran = await findAnggaran(act, meant.program)
   if (!anggaran || !mayPay(act, anggaran, isApart)) throw new Problem('halaman.tidak_ada')
@@ -130,20 +136,44 @@ async function takeLines(act: Act, meant: Meant, lewat: Anggaran['lewat']): Prom
     (one) => one.lewat === lewat && (lewat === 'tunai' || one.standing !== 'due' || isDue(one)),
   )
   if (own.length === 0) throw new Problem('halaman.tidak_ada')
-  const due = own.filter(isDue)
+  const isCopy = !own.some(isDue)
+  const lines = isCopy ? own : own.filter(({ standing }) => standing === 'due')
+  const taken = { state, tahap, lines, unnamed, isCopy, isApart, isLook: meant.guna_daftar === 'lihat' }
+  if (taken.isLook) return taken
+  await adoptLines(act, anggaran, all)
+  if (isCopy) await noteCopied(act, anggaran, lines.filter(isToPay))
+  else await handOver(act, taken, kode_desa ?? anggaran.kode_kabkota)
+  return taken
+}
+
+async function handOver(
+  act: Act,
+  { state: { anggaran }, tahap, lines, isApart }: Taken,
+  region: string,
+): Promise<void> {
+  const due = lines.filter(isDue)
   await insertKeluar(
     act,
     anggaran,
-    due.map(({ periode, holder_id, keluar, signed: { nama_id, jumlah }, laporan_id }) => {
-      const urutan = keluar.length + 1
-      return { periode, holder_id, urutan, nama_id, laporan_id, jumlah, lewat, terpisah: isApart }
-    }),
+    due.map((one) => ({
+      periode: one.periode,
+      holder_id: one.holder_id,
+      urutan: one.keluar.length + 1,
+      nama_id: one.signed.nama_id,
+      laporan_id: one.laporan_id,
+      jumlah: one.signed.jumlah,
+      lewat: one.lewat,
+      terpisah: isApart,
+      // unplanned aid is given one by one, so one sheet says nothing about the next
+      kode_wilayah: one.tahap === tahap && !anggaran.mendadak ? region : null,
+    })),
   )
-  await adoptLines(act, anggaran, all)
   await orderLines(act, anggaran, due, { dilindungi: isApart, waktu: act.now })
-  const isCopy = due.length === 0
-  const lines = isCopy ? own : own.filter(({ standing }) => standing === 'due')
-  return { state, tahap, lines, unnamed, isCopy, isApart }
+  await refreshTotals(
+    act,
+    schemeOf(anggaran),
+    due.map(({ periode }) => periode),
+  )
 }
 
 /** Writes the orders of lines that a release without orders has sent. */
@@ -157,21 +187,24 @@ async function adoptLines(act: Act, anggaran: Anggaran, lines: readonly Payable[
 
 function describeFile(
   { program, periode, desa }: Meant,
-  { state, tahap, isCopy }: Taken,
+  { state, tahap, isCopy, isLook }: Taken,
   what: string,
-): { name: string; kode_kabkota: string; from: string } {
+): Pick<ExportFile, 'name' | 'kode_kabkota' | 'from' | 'purpose'> {
   return {
-    name: [what, program, `tahap${tahap}`, desa, isCopy && 'salinan'].filter(Boolean).join('-'),
+    name: [what, program, `tahap${tahap}`, desa, isCopy && 'salinan', isLook && 'bukan-untuk-pembayaran']
+      .filter(Boolean)
+      .join('-'),
     kode_kabkota: state.anggaran.kode_kabkota,
     from: programAddress(program, { periode }),
+    ...(isLook && { purpose: 'lihat_daftar' }),
   }
 }
 
-function formatTransfer({ program }: Anggaran, one: Payable): Row {
+function formatTransfer({ state, isLook }: Taken, one: Payable): Row {
   const { fakta, rekening } = one.payee
   const { cara_terima, nik_wakil, nama_wakil } = handoverOf(one.kuasa)
   const cells = [
-    program,
+    state.anggaran.program,
     one.periode,
     fakta.nik,
     fakta.nama_lengkap,
@@ -182,7 +215,7 @@ function formatTransfer({ program }: Anggaran, one: Payable): Row {
     null,
     nik_wakil,
     nama_wakil,
-    formatStanding(one) || null,
+    [isLook && say('penerima.bukan_untuk_bayar'), formatStanding(one)].filter(Boolean).join(' ') || null,
     cara_terima,
   ]
   return { cells, people: listNamed(one) }

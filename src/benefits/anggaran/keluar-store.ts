@@ -21,6 +21,8 @@ export interface Keluar {
   lewat: Anggaran['lewat']
   /** It was on the head's own list. */
   terpisah: boolean
+  /** The region in which "paid" needs an order from then on. */
+  kode_wilayah?: string | null
   waktu: Date
 }
 
@@ -49,6 +51,36 @@ export async function insertKeluar(
   const own = { program, kode_kabkota, waktu: act.now, petugas_id: act.actor.petugas_id }
   const rows = lines.map((line) => ({ ...line, ...own }))
   await withScope(act, SCOPE.localLedger(program), () => insertRows(act.tx, 'anggaran_keluar', rows))
+}
+
+/** Whoever withdraws these lines must know that a copy has repeated their amounts. */
+export async function noteCopied(
+  act: Act,
+  { program, kode_kabkota }: Anggaran,
+  lines: readonly Pick<Keluar, 'periode' | 'holder_id'>[],
+): Promise<void> {
+  for (const [periode, own] of Map.groupBy(lines, (one) => one.periode))
+    await withScope(act, SCOPE.localLedger(program), () =>
+      sql`update anggaran_keluar set disalin = ${act.now} where kode_kabkota = ${kode_kabkota} and program = ${program}
+        and periode = ${periode} and holder_id = any (${own.map(({ holder_id }) => holder_id)}::uuid[])`.execute(
+        act.tx,
+      ),
+    )
+}
+
+/** Whether a receipt sheet of this round was printed for a line's village, or on the head's own list. */
+export async function findPrinted(
+  act: Act,
+  { program, kode_kabkota }: Anggaran,
+  periode: string,
+  isApart: boolean,
+): Promise<(kode_desa: string) => boolean> {
+  const { rows } = await withScope(act, SCOPE.decrees, () =>
+    sql<{ kode_wilayah: string }>`select distinct kode_wilayah from anggaran_keluar
+      where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode}
+        and lewat = 'tunai' and terpisah = ${isApart} and kode_wilayah is not null`.execute(act.tx),
+  )
+  return (kode_desa) => rows.some(({ kode_wilayah }) => kode_desa.startsWith(kode_wilayah))
 }
 
 /** A bank's own word for a transfer that failed. */

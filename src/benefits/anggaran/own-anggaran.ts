@@ -3,7 +3,13 @@ import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import type { JsonObject } from '../../platform/lib/codes/jcs.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { type Anggaran, findTahap, listAnggaran, type Tahap } from '../../core/kepesertaan/anggaran.ts'
+import {
+  type Anggaran,
+  findTahap,
+  listAnggaran,
+  lockAnggaran,
+  type Tahap,
+} from '../../core/kepesertaan/anggaran.ts'
 import { type Decrees, getDecrees } from '../../core/kepesertaan/keputusan.ts'
 import { isUuidText } from '../../core/perkara/read-input.ts'
 import { ownKabkota } from '../../core/perkara/approval/usul-store.ts'
@@ -64,7 +70,7 @@ export async function lockState(
   anggaran_id: string,
   as: 'owner' | 'second' = 'owner',
 ): Promise<State> {
-  await sql`select pg_advisory_xact_lock(hashtextextended(${`anggaran ${anggaran_id}`}, 0))`.execute(act.tx)
+  await lockAnggaran(act, anggaran_id)
   const anggaran = await findServed(act, anggaran_id)
   if (!anggaran || (as === 'owner' && !isOwner(act, anggaran)))
     throw refuse('anggaran_id', 'galat.program_lain')

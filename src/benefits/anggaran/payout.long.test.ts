@@ -127,9 +127,9 @@ async function report(row: Transfer | undefined, status: string, tanggal = DAY):
   })
 }
 
-const carry = (jenis_temuan: string) =>
+const carry = (jenis_temuan: string, program = BANK) =>
   post(OFFICE, 'pembayaran/resolveTemuan', {
-    program: BANK,
+    program,
     periode: '2026-11',
     jenis_temuan,
     jawaban_temuan: 'dibawa',
@@ -634,6 +634,134 @@ test('a copy keeps the account of its order after a decree has changed it, also 
   assert.notEqual((await get('budi', program, 'bank.csv')).statusCode, 200)
   await forgetOrders(testDb)
   assert.equal((await get('budi', program, 'bank.csv')).statusCode, 200)
+})
+
+const later = async () =>
+  testDb.setJam(
+    (await testDb.owner.query(`select jam() + interval '1 minute' as next`)).rows[0].next.toISOString(),
+  )
+
+/** The last file that the programme's page offers to withdraw. */
+async function findWithdrawal(nama: OfficerName, program: string, periode = '2026-11'): Promise<object> {
+  const { body } = await ask(nama, 'GET', `/petugas/program/${program}?periode=${periode}`)
+  const penerima_id =
+    [...body.matchAll(/withdrawPerintah\?penerima_id=([\w-]+)/g)].at(-1)?.[1] ?? assert.fail()
+  return { penerima_id, sebab_perintah: 'Hilang di jalan.' }
+}
+
+const WITHDRAW = 'penerima/withdrawPerintah'
+
+test('a village looks at its sheet, withdraws a lost one, and two officers answer a tick that no sheet has', async () => {
+  const [ani, bibah, cucu, dedeh, euis] = [
+    await createFamily(regency, 'Ani', DESA),
+    await createFamily(regency, 'Bibah', DESA),
+    await createFamily(regency, 'Cucu', DESA),
+    await createFamily(regency, 'Dedeh', DESA),
+    await createFamily(regency, 'Euis', DESA),
+  ]
+  const terms = { ...TERMS, nama_program: 'Hilang' }
+  const { anggaran_id, program } = await decreeFor(regency, 'rina', [ani, bibah, cucu, dedeh, euis], terms)
+  ids.set(program, anggaran_id)
+  await take(['rina'], 'openTahapDesa', program, { nomor_tahap: 1 })
+  assert.match(await print('rina', program, '?guna_daftar=lihat'), /BUKAN UNTUK PEMBAYARAN.*5 bantuan/)
+  await tick('rina', program, ani)
+  assert.match(await print('rina', program), /4 bantuan, Rp1\.200\.000/)
+  await tick('rina', program, bibah)
+  assert.deepEqual(await sumUp(program), [600_000, 'tanpa_kabar'])
+
+  const lost = await findWithdrawal('rina', program)
+  await assert.rejects(post(['mimin'], WITHDRAW, lost), /perintah.tidak_ada/)
+  const asked = { ...lost, peristiwa_id: randomUUID() }
+  await post(['rina'], WITHDRAW, asked)
+  await later()
+  assert.match(await print('rina', program), /Ini salinan/)
+  assert.match(
+    await readPage('darma', '/usul_tindakan'),
+    /Tiap salinannya.* 3 baris: Rp900\.000 .*dilaporkan 1/,
+  )
+  await assert.rejects(post(['darma'], WITHDRAW, asked), /diunduh_lagi/)
+  const peristiwa_id = randomUUID()
+  await post(['rina'], WITHDRAW, { ...lost, peristiwa_id })
+  assert.equal((await postForm(app, 'darma', `/petugas/${WITHDRAW}`, { peristiwa_id })).statusCode, 303)
+  assert.doesNotMatch(await readPage('rina', '/penerima'), /Daftar yang sudah diambil/)
+  assert.match(
+    await readPage('rina', `/program/${program}`),
+    /Belum tersalur Rp900\.000 3 belum ada di daftar/,
+  )
+  const reminder = /Hilang[^:]*: serahkan lagi/
+  assert.match(await readPage('rina', '/tugas'), reminder)
+
+  await later()
+  for (const one of [cucu, cucu, dedeh]) await tick('rina', program, one)
+  assert.deepEqual(await sumUp(program), [600_000, 'tanpa_kabar', 'tanpa_perintah'])
+  assert.match(await print('rina', program), /Euis.*1 bantuan, Rp300\.000/)
+  assert.match(await print('rina', program), /Ini salinan.*1 bantuan, Rp300\.000/)
+  assert.doesNotMatch(await readPage('rina', '/tugas'), reminder)
+  for (const [jawaban_temuan, one] of Object.entries({ sesuai: cucu, ulang: dedeh }))
+    await post(['rina', 'darma'], 'pembayaran/resolveTemuan', {
+      program,
+      periode: '2026-11',
+      temuan_id: (await lineOf(program, one)).findings[0]?.temuan_id,
+      jenis_temuan: 'tanpa_perintah',
+      jawaban_temuan,
+      keterangan_temuan: 'Sudah ditanyakan.',
+    })
+  assert.deepEqual(await sumUp(program), [900_000, 'tanpa_kabar'])
+  await later()
+  assert.match(await print('rina', program), /^(?!.*salinan).*Dedeh.*1 bantuan, Rp300\.000/)
+  for (const one of [dedeh, euis]) await tick('rina', program, one, {}, { tanggal_serah: '2026-12-28' })
+  assert.deepEqual(await sumUp(program), [1_500_000])
+})
+
+test("a regency's bank file is withdrawn, also the one that repeats a failed transfer", async () => {
+  const bank = { anggaran_id: randomUUID() }
+  const terms = { ...TERMS, nama_program: 'Nyasar', disalurkan: 'bank' }
+  await post(['budi'], 'anggaran/createAnggaran', { ...terms, peristiwa_id: bank.anggaran_id })
+  await post(['budi'], 'anggaran/uploadPenerima', {
+    ...bank,
+    tabel: `NIK,Bank,No Rekening\n${tono.nik},BJB,555666777`,
+  })
+  const { program } = await signDraft(regency, 'budi', bank)
+  await post(OFFICE, 'anggaran/openTahap', { ...bank, nomor_tahap: 1 })
+  const download = async (query = ''): Promise<Transfer[]> => {
+    await later()
+    return parse((await get('budi', program, `bank.csv${query}`)).body, { columns: true, bom: true })
+  }
+  const loseFile = async () => {
+    assert.deepEqual(tell(await download()), ['Tono,300000,'])
+    const lost = await findWithdrawal('hendra', program)
+    await assert.rejects(post(['rina'], WITHDRAW, lost), /perintah.tidak_ada/)
+    await post(['hendra', 'budi'], WITHDRAW, lost)
+    assert.match(await readPage('hendra', '/penerima'), /Nyasar[^:]*: serahkan lagi/)
+    assert.deepEqual(tell(await download()), ['Tono,300000,'])
+    assert.doesNotMatch(await readPage('hendra', '/penerima'), /serahkan lagi/)
+  }
+  const look = await download('?guna_daftar=lihat')
+  assert.deepEqual(tell(look), ['Tono,300000,BUKAN UNT'])
+  await loseFile()
+  await report({ ...look[0], sudah_keluar: '' }, 'retur', '2026-12-28')
+  await assert.rejects(
+    post(['hendra'], WITHDRAW, await findWithdrawal('hendra', program)),
+    /perintah.tidak_ada/,
+  )
+  await carry('gagal', program)
+  await loseFile()
+  assert.deepEqual(tell(await download()), ['Tono,300000,Sudah ada'])
+})
+
+test('withdrawing the sheet of further unplanned aid leaves the first with its payer', async () => {
+  const her = await createFamily(regency, 'Dua Lembar', DESA)
+  for (const rupiah of [50_000, 20_000]) {
+    await later()
+    await grant(her, `471/${rupiah}`, rupiah)
+    await get('budi', MENDADAK, 'tanda-terima.pdf', '2026-12')
+  }
+  const asked = { ...(await findWithdrawal('hendra', MENDADAK, '2026-12')), peristiwa_id: randomUUID() }
+  await post(['hendra'], WITHDRAW, asked)
+  assert.match(await readPage('budi', '/usul_tindakan'), /diserahkan lagi 1 baris: Rp20\.000/)
+  await post(['budi'], WITHDRAW, asked)
+  const { rawPayload } = await get('budi', MENDADAK, 'tanda-terima.pdf', '2026-12')
+  assert.match(readBoldText(rawPayload).join(' '), /1 bantuan, Rp20\.000/)
 })
 
 test('no file leaves while the ledger differs from the public log', async () => {

@@ -15,6 +15,7 @@ import type { State } from './own-anggaran.ts'
 import type { Payable, Payout } from './read-payable.ts'
 import { formatTahap } from './say-anggaran.ts'
 import { formatHandover, formatStanding, isToPay, listNamed } from './say-payable.ts'
+import { say } from '../../platform/lib/language.ts'
 
 const TEMPLATE = readFileSync(new URL('tanda-terima.typ', import.meta.url), 'utf8')
 const COLUMNS = [
@@ -33,11 +34,12 @@ export interface Taken extends Payout {
   tahap: number
   isCopy: boolean
   isApart: boolean
+  isLook: boolean
 }
 
 /** A table for each village. The head's own list names no place. */
 export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList): Promise<Content> {
-  const { state, tahap, lines, unnamed, isCopy, isApart } = taken
+  const { state, tahap, lines, unnamed, isCopy, isApart, isLook } = taken
   const { anggaran } = state
   const villages = [
     ...Map.groupBy(lines, ({ signed }) => (isApart ? '' : (anggaran.kode_desa ?? signed.kode_desa))),
@@ -54,6 +56,7 @@ export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList
     sumber: anggaran.sumber_dana,
     dicetak: `Dicetak ${formatTanggal(todayOf(act))} oleh ${await findOwnName(act)}.`,
     catatan: [
+      isLook && say('penerima.bukan_untuk_bayar'),
       isCopy && 'Ini salinan. Jangan serahkan lagi bantuan yang sudah ditandatangani di lembar sebelumnya.',
       isApart && 'Rahasia: hanya untuk kepala dinas. Jangan diberikan kepada desa.',
       anggaran.kode_desa &&
@@ -102,7 +105,7 @@ function describeVillage({ anggaran, signed }: State, lines: readonly Payable[])
 }
 
 function formatRow(
-  { state: { anggaran }, tahap, isApart }: Taken,
+  { state: { anggaran }, tahap, isApart, isLook }: Taken,
   one: Payable,
   nomor: number,
   handover: readonly string[],
@@ -123,7 +126,7 @@ function formatRow(
     isApart ? '' : (fakta.alamat ?? ''),
     isToPay(one) ? amount : '',
     remarks.filter(Boolean).join('. '),
-    isToPay(one) ? `${nomor}.` : '',
+    isToPay(one) && !isLook ? `${nomor}.` : '',
   ]
   return { cells, people: listNamed(one) }
 }

@@ -9,7 +9,13 @@ import { findKuasaOrAsked } from '../../core/kepesertaan/payee/asked-delivery.ts
 import type { Kuasa } from '../../core/kepesertaan/payee/kuasa.ts'
 import { findUnpayable, type Unpayable } from '../../core/kepesertaan/payee/unpayable.ts'
 import { openBook } from '../pembayaran/reconcile/book.ts'
-import { type FindingKind, isAmong, type Line, SHORTFALLS } from '../pembayaran/reconcile/line.ts'
+import {
+  awaitsAnswer,
+  type FindingKind,
+  isAmong,
+  type Line,
+  SHORTFALLS,
+} from '../pembayaran/reconcile/line.ts'
 import { reconcile } from '../pembayaran/reconcile/reconcile.ts'
 import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
 import { BATCH } from '../pembayaran/reconcile/walk-lines.ts'
@@ -44,7 +50,7 @@ export interface Payable extends Place {
   hasOrder: boolean
   kuasa: Kuasa | undefined
   /** `ganda`: another place of this round pays the same person. */
-  withheld: Unpayable | 'ganda' | null
+  withheld: Unpayable | 'ganda' | 'tanpa_perintah' | null
 }
 
 interface Place {
@@ -122,6 +128,7 @@ export async function readPayout(act: Act, state: State, asked: Asked): Promise<
     const judged = judgeLine(anggaran, known)
     const isSecond = judged.standing === 'due' && second.get(tahap)?.has(holder_id)
     const { nama_id } = (judged.standing !== 'due' && account) || rowOf(signed)
+    const reason = isSecond ? 'ganda' : (withheld.get(signed.individu_id) ?? null)
     payout.lines.push({
       ...known,
       ...judged,
@@ -129,7 +136,7 @@ export async function readPayout(act: Act, state: State, asked: Asked): Promise<
       rekening_id: judged.lewat === 'bank' ? nama_id : null,
       isCarried: isCarried(line, SHORTFALLS),
       kuasa: kuasa.get(signed.individu_id),
-      withheld: isSecond ? 'ganda' : (withheld.get(signed.individu_id) ?? null),
+      withheld: awaitsAnswer(line) ? 'tanpa_perintah' : reason,
     })
   }
   const keyOf = ({ signed, payee, periode }: Payable): string =>

@@ -10,6 +10,8 @@ import { aboutAnggaran } from './look-anggaran.ts'
 import { lockState, OWNERS, refuse, type State } from './own-anggaran.ts'
 import { findOpened, mayPay, type Payable, readPayout } from './read-payable.ts'
 import { findPayment, sumToTick } from './say-payable.ts'
+import { listRounds } from '../../core/kepesertaan/anggaran.ts'
+import { findPrinted } from './keluar-store.ts'
 
 export const MOST_TICKS = 1000
 export const LONGEST_COLLECTOR = 100
@@ -74,20 +76,27 @@ export const recordTunai = defineOfficeAct('anggaran', 'recordTunai', {
   },
 })
 
+/** An office that prints no sheet ticks without orders. */
+type OwnLine = Payable & { hasSheet: boolean }
+
 /** By payee, the round's lines that this officer pays. */
 async function findOwnLines(
   act: Act,
   state: State,
   tahap: number,
   said: readonly Said[],
-): Promise<Map<string, Payable>> {
+): Promise<Map<string, OwnLine>> {
   const lists = [false, true].filter((isApart) => mayPay(act, state.anggaran, isApart))
   if (lists.length === 0) throw refuse('anggaran_id', 'galat.program_lain')
   const payees = new Set(said.map(({ tercantum_id }) => tercantum_id))
-  const lines = new Map<string, Payable>()
-  for (const isApart of lists)
+  const lines = new Map<string, OwnLine>()
+  const [periode = ''] = listRounds(state.anggaran)[tahap - 1] ?? []
+  for (const isApart of lists) {
+    const isPrinted = await findPrinted(act, state.anggaran, periode, isApart)
     for (const one of (await readPayout(act, state, { tahap, isApart, payees })).lines)
-      if (one.tahap === tahap) lines.set(one.signed.individu_id, one)
+      if (one.tahap === tahap)
+        lines.set(one.signed.individu_id, { ...one, hasSheet: isPrinted(one.signed.kode_desa) })
+  }
   return lines
 }
 
@@ -96,6 +105,7 @@ function findFault(one: Payable, said: Said, { ralat_tunai }: Sent): string | nu
   const isHanded = said.hasil_tunai === 'diserahkan'
   if (one.lewat === 'bank') return 'galat.tunai_bank'
   if (!isHanded && said.nama_pengambil) return 'galat.tunai_pengambil'
+  if (one.withheld === 'tanpa_perintah') return isHanded ? null : 'galat.tunai_temuan'
   if (one.standing !== 'settled')
     return isHanded && one.withheld === 'anak' && one.keluar.length === 0 ? 'galat.tunai_anak' : null
   if (!findPayment(one)) return 'galat.tunai_gugur'
@@ -103,6 +113,7 @@ function findFault(one: Payable, said: Said, { ralat_tunai }: Sent): string | nu
 }
 
 function isNews(one: Payable, said: Said, sent: Sent, collectors: ReadonlyMap<string, string>): boolean {
+  if (one.withheld === 'tanpa_perintah') return false
   if (one.line.reports.some(({ of }) => of.berkas_id === sent.peristiwa_id)) return false
   if (one.standing !== 'settled' || said.hasil_tunai !== 'diserahkan') return true
   const payment = findPayment(one)
@@ -111,7 +122,7 @@ function isNews(one: Payable, said: Said, sent: Sent, collectors: ReadonlyMap<st
   return payment.tanggal !== sent.tanggal_serah || collector !== said.nama_pengambil?.trim()
 }
 
-function describeTick(one: Payable, said: Said, { tanggal_serah: tanggal }: Sent): Tick {
+function describeTick(one: OwnLine, said: Said, { tanggal_serah: tanggal }: Sent): Tick {
   const { signed, line, standing } = one
   const wrong = standing === 'settled' ? findPayment(one) : undefined
   return {
@@ -124,6 +135,7 @@ function describeTick(one: Payable, said: Said, { tanggal_serah: tanggal }: Sent
       (of.keadaan === 'dibayar' || of.isDenied) && of !== wrong ? of.ids : [],
     ),
     isCorrection: wrong !== undefined,
+    needsOrder: one.hasSheet && wrong === undefined,
   }
 }
 

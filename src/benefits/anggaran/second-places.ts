@@ -4,7 +4,7 @@ import { listRounds } from '../../core/kepesertaan/anggaran.ts'
 import { listLines } from '../../core/kepesertaan/keputusan.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { openBook } from '../pembayaran/reconcile/book.ts'
-import type { Line } from '../pembayaran/reconcile/line.ts'
+import { awaitsAnswer, type Line } from '../pembayaran/reconcile/line.ts'
 import { reconcile } from '../pembayaran/reconcile/reconcile.ts'
 import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
 import { findKeluar } from './keluar-store.ts'
@@ -28,7 +28,8 @@ export async function findSecondPlaces(
   if (holders.length === 0) return new Set()
   const [periode = ''] = listRounds(anggaran)[tahap - 1] ?? []
   const keluarOf = await findKeluar(act, anggaran, [periode], holders)
-  const isOut = ({ holder_id, paid }: Line): boolean => paid > 0 || keluarOf(periode, holder_id).length > 0
+  const isOut = (line: Line): boolean =>
+    line.paid > 0 || awaitsAnswer(line) || keluarOf(periode, line.holder_id).length > 0
   const rankOf = (line: Line): string =>
     [line.paid === 0, !isOut(line), roots.has(payeeOf(line.holder_id)), line.holder_id].join()
   const lines = (await reconcile(act, await openBook(act, schemeOf(anggaran), [periode]), holders))

@@ -105,13 +105,18 @@ function recipientCells(line: AccountLine, numbers: FileNumbers): Cell[] {
     ...(line.shown === 'named' && payeeOf(line) === null ? [say('lpj.baris_wakil')] : []),
   ]
   return [
-    say(line.isInDispute && line.state === 'dibayar' ? 'lpj.dibantah' : `lpj.keadaan.${line.state}`),
+    formatState(line),
     ...AMOUNTS.map((name) => amountCell(line, isUnknown(name) ? null : line[name])),
     line.findings.map(({ jenis }) => tellKind(line, jenis)).join('; '),
     // with its day and row, her name could be found in the sender's file
     line.shown === 'sealed' ? null : tellReports(line, numbers),
     notes.join(' '),
   ]
+}
+
+function formatState({ isUnordered, isInDispute, state }: AccountLine): string {
+  if (isUnordered) return say('perintah.tanpa')
+  return say(isInDispute && state === 'dibayar' ? 'lpj.dibantah' : `lpj.keadaan.${state}`)
 }
 
 function amountCell({ hidesAmounts }: AccountLine, rupiah: number | null): Cell {

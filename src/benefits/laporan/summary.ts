@@ -194,8 +194,12 @@ function roundCells(round: Round): Cell[] {
     : say('lpj.belum_ditutup')
   const adjusted = period.closed ? totals.adjusted : null
   const isSilent = totals.paid === 0 && totals.places > 0 && totals.states.belum === totals.places
-  const notes = [isSilent ? say('lpj.tanpa_laporan') : '', tellDoubts(totals, isRecorded(round))]
-  return [state, totals.places, ...amountCells(totals), adjusted, notes.join(' ').trim()]
+  const notes = [
+    isSilent ? say('lpj.tanpa_laporan') : '',
+    totals.unordered > 0 ? `${say('buku.keadaan.belum_serah', { jumlah: totals.unordered })}.` : '',
+    tellDoubts(totals, isRecorded(round)),
+  ]
+  return [state, totals.places, ...amountCells(totals), adjusted, notes.filter(Boolean).join(' ')]
 }
 
 export function formatVillage(wilayah: WilayahList, kode_desa: string): string {

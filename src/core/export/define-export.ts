@@ -36,6 +36,8 @@ interface About {
   kode_kabkota: string
   /** The page with its link. */
   from: string
+  /** In place of the declared one. */
+  purpose?: Keperluan
 }
 
 /** A file that is stored, or has a writer of its own. The officer signs its hash, so it must stay the same all day. */

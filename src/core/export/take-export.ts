@@ -29,7 +29,7 @@ export async function takeExport(
   file: ExportFile,
   { peristiwa_id, alamat }: { peristiwa_id: string; alamat: string },
 ): Promise<void> {
-  const keperluan = purposeOf(declared)
+  const keperluan = file.purpose ?? purposeOf(declared)
   if (keperluan === null) return
   if ('stream' in file) throw new Error(`The export "${declared.name}" must say whom it names.`)
   const { kode_kabkota, from } = file
@@ -84,11 +84,11 @@ function createRecorder(
 export async function recordPeople(
   act: Act,
   declared: Export,
-  { kode_kabkota }: ExportFile,
+  { kode_kabkota, purpose }: ExportFile,
   named: readonly Named[],
 ): Promise<void> {
   if (named.length === 0) return
-  const keperluan = purposeOf(declared)
+  const keperluan = purpose ?? purposeOf(declared)
   if (keperluan === null) throw new Error(`The export "${declared.name}" names people without a purpose.`)
   await recordNamed(act, { keperluan, kode_kabkota }, named)
 }

@@ -88,3 +88,8 @@ export function roundLinesSql(
 ): RawBuilder<Entry> {
   return placesSql({ kode_kabkota, program, periode: `${periode}.999` }, tempatIds)
 }
+
+/** Until the commit, nobody else changes the programme or sends its lines. */
+export async function lockAnggaran(act: Pick<Act, 'tx'>, anggaran_id: string): Promise<void> {
+  await sql`select pg_advisory_xact_lock(hashtextextended(${`anggaran ${anggaran_id}`}, 0))`.execute(act.tx)
+}

@@ -81,17 +81,22 @@ function isAnswered({ line }: Payable): boolean {
 
 function listOffers(meant: Meant, lines: readonly Payable[]): Offers {
   const link = (what: string, text: string): Link => ({ href: payoutAddress(meant, what), text })
+  const look = (what: string, text: string): Link => ({
+    href: payoutAddress(meant, what, { guna_daftar: 'lihat' }),
+    text,
+  })
   const offers: Offers = { todo: [], others: [], hints: [], awaitsBank: false }
   const { bank = [], tunai = [] } = Object.groupBy(lines, ({ lewat }) => lewat)
   const [transfers, handovers] = [bank.filter(isDue).length, tunai.filter(isDue).length]
   if (transfers > 0) {
     offers.todo.push(link('bank.xlsx', say('salur.ambil', { jumlah: transfers })))
-    offers.others.push(link('bank.csv', say('salur.ambil_csv')))
+    offers.others.push(link('bank.csv', say('salur.ambil_csv')), look('bank.xlsx', say('salur.lihat_bank')))
     offers.hints.push(say('salur.langkah.ambil'))
   } else if (bank.some(({ standing }) => standing !== 'due'))
     offers.others.push(link('bank.xlsx', say('salur.salinan_bank')))
   if (handovers > 0) {
     offers.todo.push(link('tanda-terima.pdf', say('salur.cetak', { jumlah: handovers })))
+    offers.others.push(look('tanda-terima.pdf', say('salur.lihat_daftar')))
     offers.hints.push(say('salur.langkah.cetak'))
   }
   if (tunai.some(({ standing, withheld }) => standing === 'out' && !withheld)) {

@@ -29,6 +29,8 @@ export interface Report {
   collector?: { individu_id: string } | { nama: string } | undefined
   /** Of cash: the stored payment is wrong, even if it has this day and amount. */
   isReplacing?: boolean | undefined
+  /** Of cash. A file's row always does. */
+  needsOrder?: boolean
 }
 
 /** A report, with the person or family under whom it is stored. */

@@ -28,6 +28,8 @@ export interface Tick {
   kept?: readonly string[]
   /** It replaces the stored payment even if only the collector differs. */
   isCorrection?: boolean
+  /** A sheet of its round was printed, so it settles only a line that was on one. */
+  needsOrder?: boolean
 }
 
 export interface Ticked {
@@ -121,6 +123,7 @@ function readTick(act: Act, { scheme, periode, people }: Round, tick: Tick, n: n
     ditandai: null,
     collector,
     isReplacing: tick.isCorrection,
+    needsOrder: tick.needsOrder ?? false,
   }
 }
 

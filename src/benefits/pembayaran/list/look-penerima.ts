@@ -14,6 +14,7 @@ import { type Work, defineWork } from '../../../core/work/work.ts'
 import { lookWithheld } from '../look-withheld.ts'
 import { formatRound, lookUndecided, lookUntakenArrears, takeAddress } from '../susulan/look-susulan.ts'
 import { lookDeferred } from '../outage/deferred-work.ts'
+import { NEIGHBOURS } from '../../../platform/db/protection.ts'
 
 export const PENERIMA = '/petugas/penerima'
 const MOST = 50
@@ -46,6 +47,13 @@ interface TakenRow extends Omit<TakenList, 'guna'> {
 
 /** The lists of all programmes: those that wait, and those that were taken. */
 export async function lookPenerima(act: Act): Promise<Look> {
+  // a village's offices only withdraw its own sheets, and read nothing of the regency's lists
+  if (NEIGHBOURS.includes(act.actor.peran)) {
+    const link = { text: say('perintah.di_program'), href: PROGRAM_PAGE }
+    return {
+      sections: [{ title: say('withdrawPerintah'), columns: [say('label.selanjutnya')], rows: [[link]] }],
+    }
+  }
   return {
     sections: [
       ...(await lookUntaken(act)),

@@ -20,6 +20,7 @@ import { periodOfList } from '../perintah/find-sent.ts'
 import { correctLedger } from '../../penetapan/ralat/correct-ledger.ts'
 import { keepToReach } from '../../../platform/db/reach.ts'
 import { createDeferred } from '../outage/deferred.ts'
+import { enqueueRecount } from '../../../core/kepesertaan/enqueue-recount.ts'
 
 interface ListFile {
   name: string
@@ -67,7 +68,7 @@ export async function listFile(taken: Taken, sending: Sending): Promise<ListFile
     for (const [n, regency] of written.entries()) {
       if (n > 0) await compareFirst(regency)
       if (taken.guna === 'lihat') yield* await lookAt(taken, regency, sending)
-      else yield* handOver(taken, regency, { ...sending, asSystem: (fn) => runAct(deps, SISTEM, fn) })
+      else yield* handOverAndCount(taken, regency, sending)
       await compare({ ...regency, periode_lalu: null })
     }
   }
@@ -98,6 +99,20 @@ function withinReach(run: RunAct, regencies: readonly string[]): RunAct {
       await keepToReach(act.tx, regencies)
       return fn(act)
     })
+}
+
+/** The stored totals say what is still to send, also after a download that broke off. */
+async function* handOverAndCount(
+  taken: Taken,
+  written: Written,
+  sending: Sending,
+): AsyncGenerator<Recipient[]> {
+  const asSystem: RunAct = (fn) => runAct(sending.deps, SISTEM, fn)
+  try {
+    yield* handOver(taken, written, { ...sending, asSystem })
+  } finally {
+    await asSystem((act) => enqueueRecount(act, written.kode_kabkota, 'serah'))
+  }
 }
 
 async function* handOver(taken: Taken, written: Written, reader: Reader): AsyncGenerator<Recipient[]> {

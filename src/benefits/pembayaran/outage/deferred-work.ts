@@ -5,6 +5,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { ListAsk } from '../payees/recipients.ts'
 import { formatRound, takeAddress } from '../susulan/look-susulan.ts'
+import { findHeadsHandovers } from '../reconcile/findings-work.ts'
 
 const DUE_DAYS = 7
 /** A partner that has not come back by then may never do so, and the office takes the list to it. */
@@ -17,17 +18,19 @@ interface Incomplete extends ListAsk {
   waktu: Date
 }
 
-/** Without it, a mover whose row was held would not be paid for that month. */
+/** Without it, nobody would pay a mover whose row was held, or a family whose order was withdrawn or never made. */
 export const deferredWork: Work = defineWork('daftar_tertunda', {
   cost: { kind: 'pembayaran', class: 'task', unit: 'round', minutes: 5 },
   owners: ['kepala_opd'],
   whenLate: [],
   href: '/petugas/penerima',
-  waiting: async (act) =>
-    (await findIncomplete(act)).map((one) => ({
+  waiting: async (act) => [
+    ...(await findIncomplete(act)).map((one) => ({
       due: dueAfter(one.waktu, DUE_DAYS),
       subject: formatRound(one),
     })),
+    ...(await findHeadsHandovers(act)),
+  ],
 })
 
 export async function lookDeferred(act: Act): Promise<Section[]> {
@@ -38,7 +41,13 @@ export async function lookDeferred(act: Act): Promise<Section[]> {
       : say('daftar_tertunda.minta', { nama: one.mitra, isi: one.isi_daftar }),
   ])
   const columns = [say('belum_diambil.daftar'), say('label.selanjutnya')]
-  return rows.length > 0 ? [{ title: say('daftar_tertunda'), columns, rows }] : []
+  const unsent = (await findHeadsHandovers(act)).map(({ subject = '', href = '' }) => [
+    { text: subject, href },
+  ])
+  return [
+    { title: say('daftar_tertunda'), columns, rows },
+    { title: say('perintah.sisa'), columns: columns.slice(0, 1), rows: unsent },
+  ].filter((section) => section.rows.length > 0)
 }
 
 /** An officer's file does not reach a partner that fetches its own, so only the same receiver completes a list. */

@@ -1,5 +1,5 @@
 import type { Payer } from '../../../core/kepesertaan/perintah/payers.ts'
-import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
+import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
@@ -8,7 +8,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { PENERIMA } from '../list/look-penerima.ts'
-import { formatHandedFile, formatOrderSums } from '../perintah/taken-files.ts'
+import { formatHandedFile, formatList, formatOrderSums } from '../perintah/taken-files.ts'
 import type { Scheme } from '../reconcile/scheme.ts'
 import { formatPeriod } from '../reconcile/tell-findings.ts'
 import type { ShownPeriod } from './read-periods.ts'
@@ -23,8 +23,8 @@ export async function lookSent(
   { periode, stage, sums }: ShownPeriod,
 ): Promise<Section[]> {
   const { kode_kabkota, program, anggaran } = scheme
-  if (anggaran || kode_kabkota === '') return []
-  const { parts, payers } = await readSentParts(act, { kode_kabkota, program, periode })
+  if (kode_kabkota === '') return []
+  const { parts, payers } = await readSentParts(act, { kode_kabkota, program, periode }, anggaran)
   // a period may also be paid without any list from here
   if (parts.length === 0 && !(sums && (stage === 'daftar' || stage === 'tercatat'))) return []
   const mayDecide = mayBegin(act, deps, 'withdrawPerintah')
@@ -33,18 +33,21 @@ export async function lookSent(
     say('perintah.kepada'),
     say('perintah.pada'),
     say('perintah.banyaknya'),
-    ...(mayDecide ? [say('perintah.tak_sampai'), say('perintah.penyalur_lain')] : []),
+    ...(mayDecide ? [say('perintah.tak_sampai')] : []),
+    ...(mayDecide && !anggaran ? [say('perintah.penyalur_lain')] : []),
   ]
   const rows = parts.map((part) => [...formatPart(part), ...(mayDecide ? linkDecisions(part, payers) : [])])
-  const sent = parts.flatMap((part) => (part.state === 'serah' || part.state === 'alih' ? part.sums : []))
+  const sent = { title: say('perintah.judul', { tahap: formatPeriod(scheme, periode) }), columns, rows }
+  // a local round's card counts what is due
+  if (anggaran) return [sent]
   return [
-    { title: say('perintah.judul', { tahap: formatPeriod(scheme, periode) }), columns, rows },
-    { title: say('perintah.sisa'), columns: [say('perintah.sisa.arti')], rows: [[formatUnsent(sums, sent)]] },
+    sent,
+    { title: say('perintah.sisa'), columns: [say('perintah.sisa.arti')], rows: [[formatUnsent(sums)]] },
   ]
 }
 
 function formatPart({ file, payer, waktu, state, sums }: SentPart): Cell[] {
-  const text = say(`perintah.daftar.${file.isi_daftar}`, { bulan: formatPeriode(file.periode) })
+  const text = formatList(file)
   const nama = payer ?? say('perintah.lewat_berkas', { nama: file.nama })
   return [
     file.isWhole ? text : { text, tag: say('perintah.terputus'), tone: 'warn' },
@@ -62,16 +65,15 @@ function linkDecisions({ file, payer }: SentPart, payers: readonly Payer[]): Cel
     href: withQuery(`${PENERIMA}/${tindakan}`, { penerima_id, kode_kabkota }),
     hiddenText: formatHandedFile(file),
   })
+  const withdrawal = link('withdrawPerintah', say('perintah.tarik'))
+  if (file.local) return [withdrawal]
   const hasOther = payers.some(({ mitra_id }) => payer === null || mitra_id !== file.mitra_id)
   const canMove = hasOther && (isi_daftar === 'semua' || isi_daftar === 'perubahan')
-  return [
-    link('withdrawPerintah', say('perintah.tarik')),
-    canMove ? link('reassignPerintah', say('perintah.alih')) : '',
-  ]
+  return [withdrawal, canMove ? link('reassignPerintah', say('perintah.alih')) : '']
 }
 
-function formatUnsent(totals: ShownPeriod['sums'], sent: SentPart['sums']): string {
-  if (!totals) return say('buku.tanpa_hitungan')
-  const rupiah = Math.max(0, totals.owed - sumBy(sent, (one) => one.rupiah))
-  return formatOrderSums([{ rupiah, unknown: totals.unknown + sumBy(sent, ({ unknown }) => unknown) }])
+/** Added up line by line, so that what one family was sent too much hides no other's debt. */
+function formatUnsent(totals: ShownPeriod['sums']): string {
+  if (!totals?.hasUnsent) return say('buku.tanpa_hitungan')
+  return formatOrderSums([{ rupiah: totals.unsent, unknown: totals.unpriced }])
 }

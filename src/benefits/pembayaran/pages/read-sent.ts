@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import { type Arrear, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
-import type { Dispatch, OrderPeriod } from '../../../core/kepesertaan/perintah/order-store.ts'
+import type { Dispatch, Order, OrderPeriod } from '../../../core/kepesertaan/perintah/order-store.ts'
 import { findOrderSums, type OrderSum } from '../../../core/kepesertaan/perintah/order-sums.ts'
 import { awaitsPayer, type Payer, selectFetching } from '../../../core/kepesertaan/perintah/payers.ts'
 import type { Act } from '../../../platform/audit/act.ts'
@@ -12,6 +12,8 @@ import { readPrograms } from '../../program/publish/published-store.ts'
 import { shareOf } from '../laporan/divide-sum.ts'
 import { findSealedOrders, sealedPayeesSql } from '../perintah/sealed-orders.ts'
 import { findHandedFiles, findNamedPayers, type HandedFile } from '../perintah/taken-files.ts'
+import type { Anggaran } from '../../../core/kepesertaan/anggaran.ts'
+import { findLocalFiles } from '../perintah/local-files.ts'
 
 type Amount = Pick<OrderSum, 'count' | 'rupiah' | 'unknown'>
 
@@ -34,19 +36,23 @@ interface Found extends Pick<SentPart, 'state'>, Pick<Dispatch, 'berkas_id'>, Am
 export function readSentParts(
   act: Act,
   period: OrderPeriod,
+  anggaran: Anggaran | null,
 ): Promise<{ parts: SentPart[]; payers: Payer[] }> {
   return withScope(act, SCOPE.reconciliation, async () => {
-    const { payers, names } = await findNamedPayers(act, period)
+    const { payers, names } = anggaran
+      ? { payers: [], names: new Map<string, string>() }
+      : await findNamedPayers(act, period)
+    // a village has chosen every name, so its sums stay whole whoever leaves
+    const hidden = seesProtected(act.actor) || anggaran?.kode_desa ? [] : await findSealedOrders(act, period)
     const found = [
-      ...(await findOrdered(act, period, selectFetching(payers))),
-      ...(await findSentArrears(act, period)),
+      ...(await findOrdered(act, period, selectFetching(payers), hidden)),
+      ...(anggaran ? [] : await findSentArrears(act, period)),
     ]
     const byFile = Map.groupBy(found, ({ berkas_id }) => berkas_id)
-    const files = await findHandedFiles(
-      act,
-      period.kode_kabkota,
-      sql`b.berkas_id = any (${[...byFile.keys()]}::uuid[])`,
-    )
+    const ids = [...byFile.keys()]
+    const files = anggaran
+      ? await findLocalFiles(act, period.kode_kabkota, ids)
+      : await findHandedFiles(act, period.kode_kabkota, sql`b.berkas_id = any (${ids}::uuid[])`)
     const shown = files.filter(
       ({ isi_daftar }) => seesProtected(act.actor) || !isi_daftar.endsWith('dilindungi'),
     )
@@ -66,8 +72,12 @@ export function readSentParts(
   })
 }
 
-async function findOrdered(act: Act, period: OrderPeriod, fetching: readonly Payer[]): Promise<Found[]> {
-  const hidden = seesProtected(act.actor) ? [] : await findSealedOrders(act, period)
+async function findOrdered(
+  act: Act,
+  period: OrderPeriod,
+  fetching: readonly Payer[],
+  hidden: readonly Order[],
+): Promise<Found[]> {
   return (await findOrderSums(act, period, hidden))
     .filter(({ jenis }) => jenis !== 'bawa')
     .flatMap(({ sums, jenis, ...dispatch }) =>

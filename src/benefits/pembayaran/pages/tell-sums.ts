@@ -13,7 +13,15 @@ export interface Tile {
 /** A longer amount does not fit a tile on a telephone. */
 const EXACT_BELOW = 1e7
 const ROUNDED = { notation: 'compact', compactDisplay: 'long', maximumFractionDigits: 2 } as const
-const UNSETTLED = ['belum', 'sebagian', 'tidak_diambil', 'gagal', 'dikembalikan', 'ditahan'] as const
+const UNSETTLED = [
+  'belum_serah',
+  'belum',
+  'sebagian',
+  'tidak_diambil',
+  'gagal',
+  'dikembalikan',
+  'ditahan',
+] as const
 
 /** "Rp600.000", "Rp892,8 juta". */
 export function formatShort(jumlah: number): string {
@@ -56,18 +64,19 @@ export function tellPaid(sums: Sums, pagu?: number, format = formatShort): Tile 
   return { title, value: format(reached), hints }
 }
 
-/** What no report mentions may have been paid, so it is called unreported. */
+/** What no report mentions may have been paid, so it is called unreported, unless no list has carried it. */
 export function tellOutstanding(sums: Sums, format = formatShort): Tile {
   const unsettled = countUnsettled(sums)
-  const unreported = unsettled === sums.belum ? 'buku.belum_lapor' : 'buku.belum_keduanya'
-  const title = say(sums.belum > 0 ? unreported : 'buku.belum')
+  const counts = { ...sums, belum: sums.belum - sums.unordered, belum_serah: sums.unordered }
+  const unreported = unsettled === counts.belum ? 'buku.belum_lapor' : 'buku.belum_keduanya'
+  const title = say(counts.belum > 0 ? unreported : 'buku.belum')
   if (sums.places === 0) return { title, value: say('buku.tanpa_hitungan'), hints: [] }
   const isUnknown = sums.unknown > 0 && unsettled > 0
-  const states = UNSETTLED.filter((state) => sums[state] > 0)
+  const states = UNSETTLED.filter((state) => counts[state] > 0)
   return {
     title,
     value: isUnknown ? say('buku.tidak_diketahui') : format(sums.outstanding),
-    hints: states.map((state) => say(`buku.keadaan.${state}`, { jumlah: sums[state] })),
+    hints: states.map((state) => say(`buku.keadaan.${state}`, { jumlah: counts[state] })),
   }
 }
 

@@ -20,6 +20,8 @@ export interface HandedFile extends ListAsk {
   waktu: Date
   isWhole: boolean
   isWithdrawn: boolean
+  /** Of a programme made by form. `periods`: the rounds of which it has lines. `disalin`: its last copy. */
+  local?: { nama: string; lewat: 'bank' | 'tunai'; periods: readonly string[]; disalin: Date | null }
 }
 
 /** Oldest first. `which` is about the file `b`. As the system. */
@@ -50,12 +52,17 @@ export async function findLastDownloads(
       group by berkas_id`.execute(act.tx),
   )
   const times = new Map(rows.map(({ berkas_id, waktu }) => [berkas_id, waktu]))
-  return ({ berkas_id, waktu }) => times.get(berkas_id) ?? waktu
+  return ({ berkas_id, waktu, local }) => times.get(berkas_id) ?? local?.disalin ?? waktu
 }
 
-export function formatHandedFile({ isi_daftar, periode, nama, waktu }: HandedFile): string {
+export function formatHandedFile(file: HandedFile): string {
+  const hari = formatTanggal(dateOf(file.waktu))
+  return say('perintah.berkas', { daftar: formatList(file), nama: file.nama, hari })
+}
+
+export function formatList({ isi_daftar, periode, local }: HandedFile): string {
   const daftar = say(`perintah.daftar.${isi_daftar}`, { bulan: formatPeriode(periode) })
-  return say('perintah.berkas', { daftar, nama, hari: formatTanggal(dateOf(waktu)) })
+  return local ? say(`perintah.lewat.${local.lewat}`, { daftar }) : daftar
 }
 
 export function formatOrderSums(sums: readonly Pick<OrderSum, 'rupiah' | 'unknown'>[]): string {

@@ -13,6 +13,7 @@ import type { Resolution } from './line.ts'
 import { listPeriods, periodOf, type Scheme } from './scheme.ts'
 import { openTexts } from '../../../core/kepesertaan/payment-texts.ts'
 import { findRecorders, type Recorder } from './recorders.ts'
+import { findHandovers, type Handovers } from './handovers.ts'
 
 /** What holds for all lines of some periods of a programme. It is read once, and then serves any number of batches. */
 export interface Book {
@@ -34,6 +35,8 @@ export interface Book {
   hasUnmatched: boolean
   /** By period: `findMoversDue`. */
   moversDue: ReadonlyMap<string, ReadonlyMap<string, boolean>>
+  /** By period. */
+  handovers: ReadonlyMap<string, Handovers>
   sign: Sign
 }
 
@@ -69,9 +72,12 @@ export function openBook(act: Act, scheme: Scheme, months: Iterable<string>): Pr
     const resolutions = await findResolutions(act, scheme, firsts)
     const history = { rounds: await findRounds(act, scheme), sent: await findSent(act, scheme), resolutions }
     const periods: Period[] = []
+    const handovers = new Map<string, Handovers>()
     for (const periode of firsts) {
       const reported = await findReported(act, scheme, periodOf(scheme, periode), hidden)
-      periods.push(describePeriod(act, scheme, periode, { ...history, ...reported }))
+      const period = describePeriod(act, scheme, periode, { ...history, ...reported })
+      periods.push(period)
+      handovers.set(periode, await findHandovers(act, scheme, period, reported.hasPayment))
     }
     const complaints = await findComplaints(act, scheme.kode_kabkota, scheme.program)
     return {
@@ -84,6 +90,7 @@ export function openBook(act: Act, scheme: Scheme, months: Iterable<string>): Pr
       recorders: complaints.length > 0 ? await findRecorders(act, scheme.kode_kabkota) : new Map(),
       ...(await findRare(act, scheme, periods)),
       moversDue: await findMovers(act, scheme, periods),
+      handovers,
       sign: createSign(act.keystore),
     }
   })

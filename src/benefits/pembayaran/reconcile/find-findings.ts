@@ -13,6 +13,7 @@ import type { Place } from './find-places.ts'
 import type { Amounts, Dispute, FindingKind, LineState, PeriodReport } from './line.ts'
 import { settleAlone } from './settle-place.ts'
 import { sumHeld } from './judge-disputes.ts'
+import type { Unsent } from './match-orders.ts'
 
 /** A finding is answered within so many days. */
 export const ANSWER_DAYS = 14
@@ -28,6 +29,8 @@ export interface Evidence {
   amounts: Amounts
   reports: readonly PeriodReport[]
   deaths: ReadonlyMap<string, Death>
+  /** Only of a place with something outstanding. */
+  unsent?: Unsent | undefined
 }
 
 /** A finding before its owner and resolution are known. */

@@ -7,6 +7,7 @@ import { type Balance, findBalances } from '../susulan/balance.ts'
 import { listHolders } from '../susulan/claims.ts'
 import type { Book, Period } from './book.ts'
 import type { Line } from './line.ts'
+import type { Unordered } from '../susulan/unordered.ts'
 
 /** What is owed to one holder in one period. */
 export interface Place
@@ -20,6 +21,10 @@ export interface Place
   most?: number | undefined
   /** Of a programme in a file, whose places also have arrears. */
   balance?: Balance
+  /** Missing where the ledger has no such place. */
+  tempat_id?: string
+  /** Of a programme made by form. Otherwise each claim has its own. */
+  unordered?: Unordered
 }
 
 /** The places that the ledger has for these families and people in the book's periods. */
@@ -52,6 +57,7 @@ export async function findPlaces(act: Act, book: Book, ids: readonly string[]): 
       kode_desa: terms.kode_desa,
       source: 'ledger' as const,
       ids: listHolders(balance.claims),
+      tempat_id: first.tempat_id,
       owed: balance.owed,
       balance,
     }
@@ -79,6 +85,7 @@ async function findLocalPlaces(
         keluarga_id,
         individu_id,
         kode_desa,
+        tempat_id: entry.tempat_id,
         source: 'ledger',
         ids: [...new Set([holder_id, individu_id])],
         owed: worthOf(act, entry) ?? anggaran.nilai,

@@ -6,7 +6,7 @@ import { PROGRAM_PAGE, programAddress } from '../../program/look-program.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { nameOfProgram } from '../../program/load-programs.ts'
-import { ASKED_OF_PAYER, COMPLAINTS, type FindingKind, isAmong, type Owner } from './line.ts'
+import { ASKED_OF_PAYER, COMPLAINTS, type FindingKind, isAmong, type Owner, type Sender } from './line.ts'
 import { findScheme } from './scheme.ts'
 import { type OpenFindings, readTotals, type StoredTotals } from './totals.ts'
 
@@ -63,27 +63,57 @@ interface Waiting {
   scheme: Pick<StoredTotals, 'program' | 'periode' | 'kode_kabkota'>
 }
 
-async function findWaiting(act: Act, owner: Owner): Promise<Waiting[]> {
+/** The periods that have findings for this owner, or a list to hand over. */
+function readOwn(act: Act, owner: Owner): Promise<StoredTotals[]> {
   const isOwn = sql`kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and tenggat is not null
-    and isi -> 'open' @> ${JSON.stringify([{ owner }])}::jsonb`
+    and (isi -> 'open' @> ${JSON.stringify([{ owner }])}::jsonb or isi -> 'handover' ->> ${owner}::text is not null)`
+  return readTotals(act, isOwn)
+}
+
+/** The lists that the head has to hand over, because they were withdrawn or have missed somebody. */
+export async function findHeadsHandovers(act: Act): Promise<WorkItem[]> {
+  if (act.actor.peran !== 'kepala_opd') return []
+  return listHandovers(act, await readOwn(act, 'kepala_opd'), 'kepala_opd')
+}
+
+async function listHandovers(act: Act, all: readonly StoredTotals[], owner: Sender): Promise<WorkItem[]> {
+  const items: WorkItem[] = []
+  for (const totals of all) {
+    const { program, periode, handover } = totals
+    const due = handover?.[owner]
+    if (!due) continue
+    const subject = `${await formatRound(act, totals)}: ${say('perintah.serahkan_lagi')}`
+    items.push({ due: new Date(due), subject, href: programAddress(program, { periode }) })
+  }
+  return items
+}
+
+function selectWaiting(act: Act, all: readonly StoredTotals[], owner: Owner): Waiting[] {
   const hasSeveral = act.actor.kabkota.includes(',')
-  return (await readTotals(act, isOwn)).flatMap(({ program, periode, open: kinds, kode_kabkota }) =>
+  return all.flatMap(({ program, periode, open: kinds, kode_kabkota }) =>
     kinds.flatMap((open) => {
       if (open.owner !== owner || open.due === null) return []
+      const count = open.count - (open.toHandOver ?? 0)
+      if (count === 0) return []
       // an office that pays by itself finds the file, the sheet and the ticks on the programme's page
       const href =
         open.jenis === 'tanpa_kabar' && regencyOfCode(program)
           ? programAddress(program, { periode })
           : findingsAddress(program, periode, open.jenis, hasSeveral ? kode_kabkota : '')
-      return { open, item: { due: new Date(open.due), href }, scheme: { program, periode, kode_kabkota } }
+      return {
+        open: { ...open, count },
+        item: { due: new Date(open.due), href },
+        scheme: { program, periode, kode_kabkota },
+      }
     }),
   )
 }
 
 /** One item for each finding that the totals name, and one for the rest. A complaint is an item that names nobody. */
 async function listTasks(act: Act, owner: Owner): Promise<WorkItem[]> {
-  const items: WorkItem[] = []
-  for (const waiting of await findWaiting(act, owner)) {
+  const all = await readOwn(act, owner)
+  const items = owner === 'operator_desa' ? await listHandovers(act, all, owner) : []
+  for (const waiting of selectWaiting(act, all, owner)) {
     const { open, item } = waiting
     if (isQuestion(waiting)) continue
     const isUnreported = open.jenis === 'tanpa_kabar'
@@ -110,7 +140,8 @@ function isQuestion({ open: { owner, jenis }, scheme }: Waiting): boolean {
 /** The payer is asked once about a period, so the office handles one question and reads no names. */
 async function listQuestions(act: Act): Promise<WorkItem[]> {
   const items: WorkItem[] = []
-  for (const waiting of (await findWaiting(act, 'verifikator')).filter(isQuestion))
+  const all = await readOwn(act, 'verifikator')
+  for (const waiting of selectWaiting(act, all, 'verifikator').filter(isQuestion))
     items.push({
       ...waiting.item,
       jumlah: waiting.open.count,
@@ -120,12 +151,13 @@ async function listQuestions(act: Act): Promise<WorkItem[]> {
   return items
 }
 
-async function formatSubject(
-  act: Act,
-  { open, scheme: { program, periode, kode_kabkota } }: Waiting,
-): Promise<string> {
+async function formatSubject(act: Act, { open, scheme }: Waiting): Promise<string> {
+  return `${await formatRound(act, scheme)}: ${say(`jenis_temuan.${open.jenis}`)}`
+}
+
+async function formatRound(act: Act, { program, periode, kode_kabkota }: Waiting['scheme']): Promise<string> {
   const nama = regencyOfCode(program)
     ? (await findScheme(act, kode_kabkota, program))?.nama
     : nameOfProgram(program)
-  return `${nama ?? program}, ${formatPeriode(periode)}: ${say(`jenis_temuan.${open.jenis}`)}`
+  return `${nama ?? program}, ${formatPeriode(periode)}`
 }

@@ -5,26 +5,29 @@ import type { Complaint } from './complaints.ts'
 import type { Evidence, Found } from './find-findings.ts'
 import type { Place } from './find-places.ts'
 import type { PeriodReport } from './line.ts'
+import { isAccepted } from './settle-place.ts'
+
+/** A claim, or the place of a programme made by form, which has none. */
+type Doubted = { unordered?: Place['unordered'] | undefined }
 
 /** The rupiah that are reported as paid without an order, and wait for two officers. */
-export function sumHeld({ balance }: Place): number {
-  return sumBy(balance?.claims ?? [], ({ unordered }) => unordered?.held ?? 0)
+export function sumHeld(place: Place): number {
+  return sumBy<Doubted>(place.balance?.claims ?? [place], ({ unordered }) => unordered?.held ?? 0)
 }
 
 /** A payment that no list has ordered. Once answered, it stays in the account with that answer. */
 export function judgeOrders({ place, reports }: Evidence): Found[] {
-  if (!place.balance) return []
-  const payments = place.balance.claims.flatMap(({ unordered }) => unordered?.reports ?? [])
+  if (place.source !== 'ledger') return []
+  const doubted: readonly Doubted[] = place.balance?.claims ?? [place]
+  const payments = doubted.flatMap(({ unordered }) => unordered?.reports ?? [])
   const isDenied = payments.length === 0
   const shown = reports.filter(({ of }) => (isDenied ? of.isDenied : payments.includes(of)))
   if (isDenied && shown.length === 0) return []
   const held = sumHeld(place)
-  const waiting = payments.filter(
-    ({ accepted }) => !accepted?.some((one) => place.period.months.includes(one)),
-  )
+  const waiting = payments.filter((one) => !isAccepted(place.period, one))
   const dated = isDenied ? shown.slice(0, 1).map(({ of }) => of) : payments
   // a debt may be found long after its report, and nobody could have answered before
-  const debts = place.balance.claims.filter(
+  const debts = (place.balance?.claims ?? []).filter(
     (one) => one.unordered?.held && !one.isLine && one.sebab !== 'ditahan',
   )
   return [

@@ -45,6 +45,12 @@ export interface Line extends Amounts {
   /** Set by `selectVisible`: the amounts count in sums, and must not stand beside the name. */
   hidesAmounts?: true
   state: LineState
+  /** The part of `outstanding` that no payer has. Null: of an unknown amount. */
+  unsent: number | null
+  /** Its state is `belum` because no list has carried it, so no payer could report it. */
+  isUnordered: boolean
+  /** Somebody has to hand it over by then. */
+  handover: { owner: Sender; due: Date } | null
   /** As the column `segel`: 1 is hidden from the village's offices, 2 from every outside role. */
   segel: number
   /** Oldest first, each with its rupiah in this period. */
@@ -83,6 +89,9 @@ export type FindingKind = (typeof FINDING_KINDS)[number]
 
 /** `susulan`: the head decides it with `decideSusulan`, which has its own work. */
 export type Owner = 'verifikator' | 'kepala_opd' | 'operator_desa' | 'susulan'
+
+/** Who sees to it that a list is handed over. */
+export type Sender = Extract<Owner, 'kepala_opd' | 'operator_desa'>
 
 /** Of a finding that doubts whether a payment was made. */
 export interface Dispute {
@@ -131,6 +140,11 @@ export function reopensPeriod({ findings, outstanding }: Pick<Line, 'findings' |
   return findings.some(
     ({ jenis, putusan, isDenied }) => jenis === 'tidak_sampai' && (!putusan || (isDenied && outstanding > 0)),
   )
+}
+
+/** It is reported as paid without an order, and nothing is sent for it until two officers have answered. */
+export function awaitsAnswer({ findings }: Pick<Line, 'findings'>): boolean {
+  return findings.some(({ jenis, putusan }) => jenis === 'tanpa_perintah' && !putusan)
 }
 
 export function isAmong(kinds: readonly FindingKind[], jenis: FindingKind | null): boolean {

@@ -13,6 +13,7 @@ import type { Amounts, Line, PeriodReport } from './line.ts'
 import { selectReports, settlePlace } from './settle-place.ts'
 import { findUnmatched } from './unmatched.ts'
 import { writeLine, type Written } from './write-line.ts'
+import { findUnsent, isOutstanding, markUnordered } from './match-orders.ts'
 
 type Reports = Map<string, readonly StoredReport[]>
 type Reported = Pick<Evidence, 'place' | 'reports'>
@@ -24,8 +25,19 @@ type Reported = Pick<Evidence, 'place' | 'reports'>
 export function reconcile(act: Act, book: Book, ids: readonly string[]): Promise<Written[]> {
   return compare(act, book, ids, async (all) => {
     const deaths = await findNamedDeaths(act, book, all)
-    return all.map(({ place, reports }) =>
-      writeLine({ book, place, reports, deaths, amounts: settlePlace(place, reports) }),
+    const settled = all.map(({ place, reports }) => ({
+      place,
+      reports,
+      amounts: settlePlace(place, reports),
+    }))
+    const open = settled.filter(({ place, amounts }) => isOutstanding(place, amounts))
+    const unsent = await findUnsent(
+      act,
+      book,
+      open.map(({ place }) => place),
+    )
+    return settled.map(({ place, reports, amounts }) =>
+      writeLine({ book, place, reports, deaths, amounts, unsent: unsent.get(place) }),
     )
   })
 }
@@ -74,6 +86,7 @@ function compare<T extends Settled>(
         expected.flatMap((one) => one.ids),
       )
       const placed = shareReports([...booked, ...expected], reports)
+      if (book.scheme.anggaran) await markUnordered(act, book, placed)
       const strays = findStrays(book, placed, ids, reports)
       const all = [...(await dropEmptied(act, book, placed)), ...strays]
       await limitUnknown(act, book, all)

@@ -95,7 +95,9 @@ export async function recount(
       program,
       periode,
       lengkap: isi === inside,
-      tenggat: isi.open.flatMap(({ due }) => due ?? []).toSorted()[0] ?? null,
+      tenggat:
+        [...isi.open.flatMap(({ due }) => due ?? []), ...Object.values(isi.handover ?? {})].toSorted()[0] ??
+        null,
       berlaku_sampai: changesOn,
       sumber: sources.get(periode) ?? null,
       waktu: act.now,
@@ -152,7 +154,7 @@ export async function countPeriods(act: Act, book: Book, visit?: Visit): Promise
       addAmounts(sums.inside, line)
       addFindings(sums.inside, line)
       if (isInOutsideSums(book.scheme, line)) addAmounts(sums.outside, line)
-      if (line.segel < (isVillage ? 1 : 2) && line.findings.length > 0) {
+      if (line.segel < (isVillage ? 1 : 2) && (line.findings.length > 0 || line.handover)) {
         // outside roles count what keeps a period open; a village could guess who has complained
         const seen = withoutComplaints(line, ({ jenis }) => !isVillage && jenis === 'tidak_sampai')
         addFindings(sums.outside, seen)

@@ -28,19 +28,38 @@ export function selectReports({ months }: Period, reports: readonly StoredReport
 
 /** Sets a place against its reports. Of an unknown amount, what was paid counts as owed, up to `most`. */
 export function settlePlace(place: Place, reports: readonly PeriodReport[]): Amounts {
-  const { paid, returned, cancelled } = place.balance ?? settleAlone(place, reports)
+  const { paid, returned, cancelled } = place.balance ?? settleAlone(place, withoutHeld(place, reports))
   const net = paid - returned
   const owed = place.owed ?? Math.min(net, place.most ?? net) + cancelled
   const rest = owed - net - cancelled
-  const sentBack = sumBy(reports, ({ of, jumlah }) => (of.keadaan === 'dikembalikan' ? (jumlah ?? owed) : 0))
   return {
     owed,
     paid: net,
     excess: Math.max(-rest, 0),
     outstanding: Math.max(rest, 0),
     cancelled,
-    returned: Math.max(returned, sentBack),
+    returned: sumSentBack(reports, returned, rest > 0 || returned === 0 ? owed : 0),
   }
+}
+
+function withoutHeld(
+  { unordered, period }: Place,
+  reports: readonly PeriodReport[],
+): readonly PeriodReport[] {
+  if (!unordered?.held) return reports
+  return reports.filter(({ of }) => !unordered.reports.includes(of) || isAccepted(period, of))
+}
+
+/** Two officers have found it paid in this period, although no list had ordered it. */
+export function isAccepted({ months }: Period, { accepted }: StoredReport): boolean {
+  return accepted?.some((month) => months.includes(month)) ?? false
+}
+
+/** A failed transfer also takes a "paid" back, but returns nothing. A return without an amount is of what it has `undone`, or of the `whole`. */
+function sumSentBack(reports: readonly PeriodReport[], undone: number, whole: number): number {
+  const returns = reports.filter(({ of }) => of.keadaan === 'dikembalikan')
+  const rupiah = sumBy(returns, ({ jumlah }) => jumlah ?? whole)
+  return returns.some(({ jumlah }) => jumlah === null) ? Math.max(rupiah, undone) : rupiah
 }
 
 /** A place without arrears is one claim. */

@@ -6,7 +6,17 @@ import { sumBy } from '../../../platform/lib/sum.ts'
 import { FINDING_KINDS, type LineState } from './line.ts'
 import { AMOUNTS, type OpenFindings } from './totals.ts'
 
-const COUNTS = [...AMOUNTS, 'places', 'unknown', 'expected', 'adjusted', 'resolved'] as const
+const COUNTS = [
+  ...AMOUNTS,
+  'places',
+  'unknown',
+  'expected',
+  'unordered',
+  'unsent',
+  'unpriced',
+  'adjusted',
+  'resolved',
+] as const
 const STATES = [
   'dibayar',
   'sebagian',
@@ -28,6 +38,8 @@ export interface PeriodSums extends Sums {
   periode: string
   /** In every one of them. */
   isClosed: boolean
+  /** False: an earlier release has counted it. */
+  hasUnsent: boolean
   /** The oldest count among them. */
   waktu: Date
   open: OpenKind[]
@@ -45,7 +57,8 @@ export async function sumTotals({ tx, actor }: Act, which: RawBuilder<unknown>):
     ...STATES.map((name) => sumOf(sql`isi -> 'states'`, name)),
   ]
   const { rows } = await sql<Omit<PeriodSums, 'open'>>`
-    select program, periode, bool_and(isi ->> 'closed' is not null) as "isClosed", min(waktu) as waktu, ${sql.join(sums)}
+    select program, periode, bool_and(isi ->> 'closed' is not null) as "isClosed", min(waktu) as waktu,
+      bool_and(isi ->> 'unsent' is not null) as "hasUnsent", ${sql.join(sums)}
     from rekonsiliasi where ${isMeant} group by program, periode order by program, periode`.execute(tx)
   if (rows.length === 0) return []
   const { rows: open } = await sql<OpenKind & Pick<PeriodSums, 'program' | 'periode'>>`

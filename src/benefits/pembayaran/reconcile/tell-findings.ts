@@ -66,7 +66,10 @@ export async function tellFindings(act: Act, listed: readonly Listed[]): Promise
       individu_id: person ? idOf(line) : null,
       desa: (person && villages.get(placeOf(line))) ?? '',
       owed: hidden ?? tellOwed(line),
-      paid: line.reports.length === 0 ? say('buku.tanpa_laporan') : (hidden ?? formatRupiah(line.paid)),
+      paid:
+        line.reports.length === 0
+          ? say(line.isUnordered ? 'perintah.tanpa' : 'buku.tanpa_laporan')
+          : (hidden ?? formatRupiah(line.paid)),
       reports: line.reports
         .map((one) => tellReport(hidden ? { ...one, jumlah: null } : one, replaced))
         .concat(remarks)

@@ -10,6 +10,7 @@ import {
   type Line,
   type LineState,
   type Owner,
+  type Sender,
 } from './line.ts'
 
 /** The sum of a period's lines. */
@@ -20,6 +21,13 @@ export interface Totals extends Amounts {
   unknown: number
   expected: number
   states: Partial<Record<LineState, number>>
+  /** Of the lines in the state `belum`, how many no list has carried. */
+  unordered: number
+  /** Rupiah that are outstanding and with no payer, and how many lines add an unknown amount to that. */
+  unsent: number
+  unpriced: number
+  /** Who has to hand lines over, with the earliest deadline as an ISO time. */
+  handover?: Partial<Record<Sender, string>>
   /** By how much reports, corrections and reversals have changed `paid` since the period was closed. */
   adjusted: number
   /** Findings that wait. */
@@ -34,6 +42,8 @@ export interface OpenFindings {
   jenis: FindingKind
   owner: Owner
   count: number
+  /** How many of them are work for a `Sender` instead. */
+  toHandOver?: number
   /** Of those whose amount is known. */
   rupiah: number
   /** The earliest, as an ISO time. Null: they raise no work. */
@@ -71,6 +81,9 @@ export function createTotals({ closed }: Pick<Period, 'closed'>): Totals {
     unknown: 0,
     expected: 0,
     states: {},
+    unordered: 0,
+    unsent: 0,
+    unpriced: 0,
     adjusted: 0,
     open: [],
     resolved: 0,
@@ -84,6 +97,9 @@ export function addAmounts(totals: Totals, line: Line): void {
   if (line.state !== 'tanpa_hak') totals.places += 1
   if (line.isUnknown) totals.unknown += 1
   if (line.source === 'tercatat') totals.expected += 1
+  if (line.isUnordered) totals.unordered += 1
+  if (line.unsent === null) totals.unpriced += 1
+  else totals.unsent += line.unsent
   if (totals.closed === null) return
   const closed = new Date(totals.closed)
   const later = line.reports.filter(({ of }) => of.waktu > closed)
@@ -92,12 +108,14 @@ export function addAmounts(totals: Totals, line: Line): void {
   for (const { of, jumlah } of line.reports.filter((one) => !later.includes(one)))
     if (of.keadaan === 'dibayar') before += jumlah ?? 0
     else if (of.keadaan === 'dikembalikan') before = Math.max(before - (jumlah ?? before), 0)
+    else if (of.keadaan === 'gagal_omspan' && (jumlah ?? before) >= before) before = 0
   totals.adjusted += line.paid - before
 }
 
 export function addFindings(totals: Totals, line: Line): void {
   const { findings, holder_id, individu_id } = line
   const keluarga_id = line.segel === 0 ? line.keluarga_id : null
+  if (line.handover) addHandover(totals, line.handover)
   for (const { jenis, owner, jumlah, due, putusan } of findings) {
     if (putusan) {
       totals.resolved += 1
@@ -106,6 +124,7 @@ export function addFindings(totals: Totals, line: Line): void {
     let same = totals.open.find((one) => one.jenis === jenis && one.owner === owner)
     if (!same) totals.open.push((same = { jenis, owner, count: 0, rupiah: 0, due: null, holders: [] }))
     same.count += 1
+    if (line.handover && jenis === 'tanpa_kabar') same.toHandOver = (same.toHandOver ?? 0) + 1
     if (due && (same.due === null || due.getTime() < Date.parse(same.due))) same.due = due.toISOString()
     // the whole case team reads this row, and an id or an amount would tell it who has complained
     if (isAmong(COMPLAINTS, jenis)) continue
@@ -115,6 +134,12 @@ export function addFindings(totals: Totals, line: Line): void {
     same.tasks ??= []
     same.tasks.push({ individu_id, keluarga_id, due: due?.toISOString() ?? null })
   }
+}
+
+function addHandover(totals: Totals, { owner, due }: NonNullable<Line['handover']>): void {
+  totals.handover ??= {}
+  const earliest = totals.handover[owner]
+  if (!earliest || due.getTime() < Date.parse(earliest)) totals.handover[owner] = due.toISOString()
 }
 
 /** The stored totals that this session may read, by programme and period. `which`: a condition on `rekonsiliasi`. */

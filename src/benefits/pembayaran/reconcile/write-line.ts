@@ -12,6 +12,10 @@ import {
   SHORTFALLS,
 } from './line.ts'
 import { judgeComplaints, judgeOrders } from './judge-disputes.ts'
+import { sumUnsent } from './match-orders.ts'
+
+/** A withdrawn list is handed over again within so many days. */
+const HANDOVER_DAYS = 7
 
 /** A line, and the first day on which time alone gives it another finding. */
 export interface Written extends Line {
@@ -25,6 +29,9 @@ export function writeLine(evidence: Evidence, more: readonly Found[] = []): Writ
   const { state, found: shortfall } =
     source === 'lepas' ? { state: 'tanpa_hak' as const } : judgeShortfall(evidence)
   const isEarly = shortfall?.from !== undefined && shortfall.from > book.today
+  const unsent = sumUnsent(evidence)
+  const hasNoOrder = evidence.unsent === 'unordered' && unsent !== 0
+  const isByOrders = book.handovers.get(period.periode)?.isByOrders ?? false
   const line: Written = {
     periode: period.periode,
     holder_id,
@@ -40,6 +47,9 @@ export function writeLine(evidence: Evidence, more: readonly Found[] = []): Writ
     returned: amounts.returned,
     isUnknown: place.owed === null,
     state,
+    unsent,
+    isUnordered: state === 'belum' && reports.length === 0 && hasNoOrder && isByOrders,
+    handover: null,
     segel: levelOf(evidence),
     reports,
     findings: [],
@@ -56,7 +66,26 @@ export function writeLine(evidence: Evidence, more: readonly Found[] = []): Writ
     .filter(({ isDenied, putusan }) => !isDenied || putusan?.hasil === 'dibawa')
   if (shortfall?.report?.of.isDenied) carryDenied(line)
   if (book.resolutions.size > 0) line.findings.push(...listDecided(evidence))
+  if (hasNoOrder) line.handover = findHandover(evidence, line)
   return writeOff(line)
+}
+
+/** A line that was withdrawn, or that its period's lists have missed, is work until it has an order or two officers have answered for it. */
+function findHandover({ book, place }: Evidence, line: Line): Line['handover'] {
+  const { anggaran } = book.scheme
+  // arrears and held lines have their own work
+  if (line.state === 'ditahan' || place.balance?.claims.every(({ isLine }) => !isLine)) return null
+  const owner = anggaran?.kode_desa && line.segel === 0 ? 'operator_desa' : 'kepala_opd'
+  const shortfall = line.findings.find(({ jenis }) => isAmong(SHORTFALLS, jenis))
+  const withdrawn = book.handovers.get(line.periode)?.withdrawn.get(place.tempat_id ?? '')
+  if (withdrawn) {
+    const isAnswered = shortfall?.putusan && shortfall.putusan.waktu > withdrawn
+    const isReported = line.reports.some(({ of }) => of.waktu > withdrawn)
+    return isAnswered || isReported ? null : { owner, due: dueAfter(withdrawn, HANDOVER_DAYS) }
+  }
+  // a local programme's finding leads to its files already, and the head's own list is work by itself
+  const isMissed = line.isUnordered && !anggaran && line.segel < 2
+  return isMissed && shortfall?.due && !shortfall.putusan ? { owner, due: shortfall.due } : null
 }
 
 /** In a programme made by form, a denied payment is a failure that is carried forward. The village reads no reason. */
@@ -149,5 +178,6 @@ function ownerOf({ scheme }: Book, { segel }: Line, { jenis, isForArrears, dispu
 function writeOff(line: Written): Written {
   if (line.findings.every(({ putusan }) => putusan?.hasil !== 'gugur')) return line
   const state = line.paid > 0 ? line.state : 'gugur'
-  return { ...line, state, cancelled: line.cancelled + line.outstanding, outstanding: 0 }
+  const cancelled = line.cancelled + line.outstanding
+  return { ...line, state, cancelled, outstanding: 0, unsent: 0, isUnordered: false, handover: null }
 }

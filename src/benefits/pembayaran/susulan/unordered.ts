@@ -70,7 +70,7 @@ export async function findUnordered<T extends Priced>(
   return unordered
 }
 
-function isUnsent({ keluar }: Priced): boolean {
+export function isUnsent({ keluar }: Priced): boolean {
   return keluar === null || (keluar.berkas_id === null && !['pindah', 'daftar'].includes(keluar.lewat))
 }
 

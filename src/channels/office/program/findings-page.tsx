@@ -138,7 +138,8 @@ async function readOpen(act: Act, counted: Counted, jenis: FindingKind): Promise
     answerable.length > 1 &&
     !isAmong(ANSWERED_ALONE, jenis)
   const unnamed = jenis === 'tidak_sampai' ? count - told.length : 0
-  const asksPayer = isAmong(ASKED_OF_PAYER, jenis) && mayAnswer && !scheme.anggaran && count > 0
+  const unordered = told.filter(({ line }) => line.isUnordered).length
+  const asksPayer = isAmong(ASKED_OF_PAYER, jenis) && mayAnswer && !scheme.anggaran && count > unordered
   return {
     sections: [
       ...(asksPayer ? [lookQuestion(scheme, periode, jenis)] : []),

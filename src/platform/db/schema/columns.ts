@@ -72,6 +72,8 @@ export const COLUMNS = {
     periode: 'text',
     lewat: 'text',
     kode_kabkota: 'text',
+    kode_wilayah: 'text',
+    disalin: 'timestamp with time zone',
   },
   anggaran_nama: {
     nama_id: 'uuid',

@@ -27,6 +27,7 @@ import { answerPindah } from '../../../../records/individu/pindah/move-regency.t
 import { runPindah } from '../../../pbi/move-insured.ts'
 import { recordKuota } from '../../../penetapan/record-kuota.ts'
 import { runRecount } from '../../reconcile/recount.ts'
+import { readSheets } from '../../../../../test/support/files/sheets.ts'
 
 const BOTH: OfficerName[] = ['hendra', 'budi']
 const WORD = { keterangan_penyalur: 'Kepala cabang, surat 12/2027.' }
@@ -164,11 +165,17 @@ test('a lost file is withdrawn with its copy, and what it kept from a mover, a s
     '2027-01',
   ])
   assert.equal((await ask('hendra', 'GET', `/petugas/penerima/${copy.id}/daftar.csv`)).statusCode, 404)
+  const readWork = async () => {
+    await read('hendra')
+    return (await ask('hendra', 'GET', '/petugas/tugas')).body
+  }
+  assert.match(await readWork(), /Januari 2027: serahkan lagi daftarnya/)
   assert.deepEqual((await take()).rows, ['Ani 600000', 'Bibah 600000'])
   const arrears = await take({ isi_daftar: 'susulan_dilindungi' })
   assert.deepEqual(arrears.rows, ['Cucu 200000', 'Cucu 200000', 'Cucu 200000'])
   assert.match(await read('hendra'), /2 baris: Rp1\.200\.000/)
   assert.doesNotMatch(await read('agus'), /dilindungi/)
+  assert.doesNotMatch(await readWork(), /serahkan lagi daftarnya/)
   await decide(BOTH, 'withdrawPerintah', arrears.id)
   assert.deepEqual((await take({ isi_daftar: 'susulan_dilindungi' })).rows, arrears.rows)
 })
@@ -239,4 +246,37 @@ test('a partner’s orders move or end only on its word, and never one that is r
   }
   for (const [constraint, change] of Object.entries(guards))
     await assert.rejects(select(`update ${change}`), new RegExp(constraint))
+})
+
+test('the account adds up line by line, and calls nothing returned or unreported that was not', async (t) => {
+  const { regency, add, ask, onDay, post, read, take } = await createOffice(t, 'PKH')
+  const [ani, bibah, cucu] = [await add('Ani'), await add('Bibah'), await add('Cucu')]
+  await playMonth(regency, { ...NOVEMBER, periode: '2027-01' })
+  await onDay(27)
+  assert.match(await read('hendra'), /Belum tersalur Rp1\.800\.000 3 belum ada di daftar/)
+  await take()
+  const report = async (day: number, rows: string[]) => {
+    const lines = rows.map((row) => `PKH,2027-01,3,2027-01-${day},${row}`)
+    const table = ['program,periode,jumlah_bulan,tanggal,nik,keadaan,jumlah', ...lines].join('\n')
+    await onDay(day)
+    await post(['agus'], 'pembayaran/recordPembayaran', {
+      berkas_pembayaran: await regency.setara.berkas.put(Buffer.from(table), 'expires'),
+    })
+  }
+  await report(28, [`${ani.nik},dibayar,600000`, `${bibah.nik},dibayar,690000`, `${cucu.nik},dibayar,600000`])
+  // Ani's "paid" was false, and Bibah gives her excess back
+  await report(29, [`${ani.nik},gagal_omspan,600000`, `${bibah.nik},dikembalikan,`])
+  // Cucu was sent Rp600,000 that she is not owed, and Dedeh is owed as much and was not sent it
+  await reportDeath(regency, cucu.individu_id, '2026-12-20')
+  await confirmChanges(regency)
+  await add('Dedeh')
+  await playMonth(regency, { ...NOVEMBER, periode: '2027-02', benih: 'padi Februari' })
+  const page = await read('hendra')
+  assert.match(page, /Hak penerima Rp1\.800\.000 .*Tersalur Rp600\.000 .*kelebihan bayar Rp600\.000/)
+  assert.match(page, /Belum tersalur Rp1\.200\.000 1 belum ada di daftar .*1 gagal Dikembalikan Rp90\.000/)
+  assert.match(page, /3 baris: Rp1\.800\.000 .* pada penyalur Rp600\.000/)
+  const workbook = await ask('hendra', 'GET', '/petugas/program/PKH/laporan-nama.xlsx?tahun=2027')
+  assert.match(JSON.stringify(await readSheets(workbook.rawPayload)), /Dedeh[^}]*Belum ada di daftar/)
+  assert.match((await ask('hendra', 'GET', '/petugas/tugas')).body, /serahkan lagi daftarnya/)
+  assert.doesNotMatch((await ask('budi', 'GET', '/petugas/tugas')).body, /Tanyakan pembayaran/)
 })

@@ -14,7 +14,18 @@ import { periodOfList } from '../find-sent.ts'
 import { findLastDownloads, type HandedFile } from '../taken-files.ts'
 import type { Reach } from './find-reach.ts'
 import { freeWithdrawn } from './free-withdrawn.ts'
-import { aboutOrders, findReach, findRequestedFile, listFetchers, OrderRequest } from './read-request.ts'
+import {
+  aboutOrders,
+  findReach,
+  findRequestedFile,
+  findRequestedVillage,
+  listFetchers,
+  OrderRequest,
+} from './read-request.ts'
+import { findAnggaran, lockAnggaran } from '../../../../core/kepesertaan/anggaran.ts'
+import { VILLAGE_PAIR } from '../../reconcile/decide-findings.ts'
+import { refreshTotals } from '../../reconcile/recount.ts'
+import { findScheme } from '../../reconcile/scheme.ts'
 
 const Words = Type.String({ minLength: 10, maxLength: 500, pattern: '\\S' })
 const { penerima_id, kode_kabkota, wilayah } = OrderRequest.properties
@@ -39,6 +50,7 @@ interface Input extends OrderRequest {
  */
 export const withdrawPerintah = defineOfficeAct('penerima', 'withdrawPerintah', {
   ...BY_TWO,
+  pairs: [{ ...VILLAGE_PAIR, placeOf: findRequestedVillage }],
   correction: { final: 'perintah' },
   fields: { penerima_id, kode_kabkota, ...REASONS },
   check,
@@ -47,6 +59,14 @@ export const withdrawPerintah = defineOfficeAct('penerima', 'withdrawPerintah', 
     await withScope(act, SCOPE.decidedOrders(input.peristiwa_id), () =>
       freeWithdrawn(act, input.peristiwa_id, reach),
     )
+    const [file] = reach.files
+    const scheme = file.local && (await findScheme(act, file.kode_kabkota, file.program))
+    if (scheme)
+      await refreshTotals(
+        act,
+        scheme,
+        reach.orders.map(({ periode }) => periode),
+      )
   },
 })
 
@@ -102,9 +122,12 @@ async function recordDecision(
   const request = await findUsul(act, input.peristiwa_id)
   if (!request || !first) throw new Error('proposed by nobody')
   const region = { kode_kabkota: request.kode_kabkota }
-  const tugas = requireTugas(act, region.kode_kabkota)
+  const meant = await getFile(act, { ...input, ...region })
+  const anggaran = meant.local && (await findAnggaran(act, meant.program))
+  const tugas = requireTugas(act, anggaran?.kode_desa ?? region.kode_kabkota)
+  if (anggaran) await lockAnggaran(act, anggaran.anggaran_id)
   await lockReports(act, region.kode_kabkota)
-  await lockOrders(act, await getFile(act, { ...input, ...region }))
+  await lockOrders(act, meant)
   const reach = await getReach(act, { ...input, ...region })
   const lastDownloadOf = await findLastDownloads(act, reach.files)
   // neither the first officer nor a partner has spoken of such a file

@@ -21,6 +21,10 @@ import { periodOfList } from '../find-sent.ts'
 import { findSealedOrders } from '../sealed-orders.ts'
 import { findHandedFiles, findLastDownloads, findNamedPayers, type HandedFile } from '../taken-files.ts'
 import { isDeniedSql } from '../../../../core/kepesertaan/denied-reports.ts'
+import { openBook } from '../../reconcile/book.ts'
+import { settleLines } from '../../reconcile/reconcile.ts'
+import { findScheme } from '../../reconcile/scheme.ts'
+import { findCarriedBefore } from '../local-files.ts'
 
 /** What a decision about a hand-over concerns. */
 export interface Reach {
@@ -30,6 +34,8 @@ export interface Reach {
   arrears: Claim[]
   /** How many stay as they are. */
   kept: number
+  /** Rupiah of these orders that went out by an earlier file, and stay out. */
+  earlier?: number
 }
 
 /**
@@ -37,6 +43,7 @@ export interface Reach {
  * were the first to carry. As the system.
  */
 export async function findWithdrawn(act: Act, file: HandedFile): Promise<Reach> {
+  if (file.local) return findWithdrawnLocal(act, file, file.local.periods)
   if (isArrearsList(file.isi_daftar)) return findWithdrawnArrears(act, file)
   const copiesOf = await findCopies(act, file)
   const files: Reach['files'] = [file]
@@ -49,6 +56,30 @@ export async function findWithdrawn(act: Act, file: HandedFile): Promise<Reach> 
   }
   const orders = await withoutReported(act, file, carried.flat())
   return { files, orders, arrears: [], kept: carried.flat().length - orders.length }
+}
+
+/** A local line may have gone out after a failure, so only the reports since its file show that a payer has it. */
+async function findWithdrawnLocal(act: Act, file: HandedFile, periods: readonly string[]): Promise<Reach> {
+  const reach: Required<Reach> = { files: [file], orders: [], arrears: [], kept: 0, earlier: 0 }
+  const scheme = await findScheme(act, file.kode_kabkota, file.program)
+  if (!scheme) return reach
+  for (const periode of periods) {
+    const orders = await findOrdersOfFiles(act, { ...file, periode }, [file])
+    const holders = orders.map((order) => holderOf(scheme.isPersonal, order))
+    const lines = await settleLines(act, await openBook(act, scheme, [periode]), holders)
+    const byHolder = new Map(lines.map((line) => [line.holder_id, line]))
+    const before = scheme.anggaran?.mendadak ? await findCarriedBefore(act, file, periode) : undefined
+    for (const order of orders) {
+      const line = byHolder.get(holderOf(scheme.isPersonal, order))
+      if (!line || line.reports.some(({ of }) => of.waktu >= file.waktu)) {
+        reach.kept += 1
+        continue
+      }
+      reach.orders.push(order)
+      reach.earlier += Math.max(line.paid, before?.get(line.holder_id) ?? 0)
+    }
+  }
+  return reach
 }
 
 async function findWithdrawnArrears(act: Act, file: HandedFile): Promise<Reach> {

@@ -16,6 +16,7 @@ import { oweMonth } from '../../withhold.ts'
 import { freeOrders, periodOfList } from '../find-sent.ts'
 import { findCarriedTo, findOrdersOfFiles, findStopped, type Reach } from './find-reach.ts'
 import { byIdsSql, uuidArray } from '../../../../platform/db/statements/by-ids.ts'
+import { forgetLocalLines } from '../local-files.ts'
 
 /** Makes it as if these files had never been handed over. In `SCOPE.decidedOrders`; the caller holds `lockOrders`. */
 export async function freeWithdrawn(
@@ -24,6 +25,13 @@ export async function freeWithdrawn(
   { files, orders, arrears }: Reach,
 ): Promise<void> {
   const [file] = files
+  if (file.local) {
+    for (const [periode, own] of Map.groupBy(orders, (order) => order.periode)) {
+      await endOrders(act, putusan_id, own)
+      await forgetLocalLines(act, file, periode, own)
+    }
+    return
+  }
   const { kode_kabkota } = file
   const period = periodOfList(file)
   await sql`update penerima_berkas set guna = 'ditarik', putusan_id = ${putusan_id}
@@ -36,9 +44,7 @@ export async function freeWithdrawn(
   )
   if (!orders[0]) return
   const owed = new Set(await oweSkipped(act, putusan_id, period, orders))
-  const ended = orders.map(({ tempat_id }) => tempat_id)
-  const dispatch = { ...orders[0].dispatch, waktu: act.now }
-  await changeOrders(act, period, { jenis: 'tarik', putusan_id, dispatch, made: [], ended })
+  await endOrders(act, putusan_id, orders)
   for (const there of await findCarriedTo(act, file, orders))
     await withScope(act, SCOPE.movedTo(there.kode_kabkota), async () => {
       await lockOrders(act, there)
@@ -55,6 +61,15 @@ export async function freeWithdrawn(
       await freeOrders(act, copies)
       await enqueueRecount(act, there.kode_kabkota, 'perintah')
     })
+}
+
+/** Of one period. */
+async function endOrders(act: Act, putusan_id: string, orders: readonly SentOrder[]): Promise<void> {
+  const [first] = orders
+  if (!first) return
+  const ended = orders.map(({ tempat_id }) => tempat_id)
+  const dispatch = { ...first.dispatch, waktu: act.now }
+  await changeOrders(act, first, { jenis: 'tarik', putusan_id, dispatch, made: [], ended })
 }
 
 /** Owes the rows that a list has left unpaid because of these orders: withheld, or marked on the head's list. Returns their places. */

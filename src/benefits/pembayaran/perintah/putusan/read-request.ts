@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import { type Static, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { sumOrders } from '../../../../core/kepesertaan/perintah/order-sums.ts'
-import { monthOf } from '../../../../core/periode/wib.ts'
+import { dateOf, monthOf } from '../../../../core/periode/wib.ts'
 import { ownKabkota } from '../../../../core/perkara/approval/usul-store.ts'
 import { KodeKabkota, Uuid } from '../../../../core/perkara/fields.ts'
 import type { About } from '../../../../core/perkara/look.ts'
@@ -19,6 +19,9 @@ import {
   type HandedFile,
 } from '../taken-files.ts'
 import { findReassigned, findWithdrawn, type Reach } from './find-reach.ts'
+import { NEIGHBOURS } from '../../../../platform/db/protection.ts'
+import { formatTanggal } from '../../../../core/periode/calendar.ts'
+import { findLocalFiles } from '../local-files.ts'
 
 /** `penerima_id` is the id of a taken list, as in its address. The database ties a decision to the field with its noun's name. */
 export const OrderRequest = Type.Object({
@@ -29,14 +32,26 @@ export const OrderRequest = Type.Object({
 })
 export type OrderRequest = Static<typeof OrderRequest>
 
-/** Undefined once it is withdrawn, and for a role that decides no orders. */
+/** Undefined once it is withdrawn, and for a role that decides no orders. A village's offices find only its own files. */
 export async function findRequestedFile(
   act: Act,
   { penerima_id, kode_kabkota = ownKabkota(act) }: OrderRequest,
 ): Promise<HandedFile | undefined> {
-  if (!['kepala_opd', 'verifikator'].includes(act.actor.peran)) return undefined
+  const { peran, tugas } = act.actor
+  const isVillage = NEIGHBOURS.includes(peran)
+  if (!isVillage && !['kepala_opd', 'verifikator'].includes(peran)) return undefined
   const which = sql`b.berkas_id = ${penerima_id} and b.guna = 'serahkan'`
-  return (await withScope(act, SCOPE.reconciliation, () => findHandedFiles(act, kode_kabkota, which)))[0]
+  return withScope(act, SCOPE.reconciliation, async () => {
+    const [local] = await findLocalFiles(act, kode_kabkota, [penerima_id])
+    if (!isVillage) return local ?? (await findHandedFiles(act, kode_kabkota, which))[0]
+    const isOwn = local?.isi_daftar === 'semua' && tugas.some((kode) => local.wilayah.startsWith(kode))
+    return isOwn ? local : undefined
+  })
+}
+
+/** The village whose file a request names. */
+export async function findRequestedVillage(act: Act, input: object): Promise<string | undefined> {
+  return Value.Check(OrderRequest, input) ? (await findRequestedFile(act, input))?.wilayah : undefined
 }
 
 /** With `penyalur_baru` what would be reassigned, and otherwise what would be withdrawn. */
@@ -48,7 +63,7 @@ export function findReach(
   return withScope(act, SCOPE.reconciliation, async () => {
     if (penyalur_baru === undefined) return findWithdrawn(act, file)
     const payer = (await findNamedPayers(act, file)).payers.find(({ mitra_id }) => mitra_id === penyalur_baru)
-    return payer
+    return payer && !file.local
       ? findReassigned(act, file, payer, wilayah)
       : { files: [file], orders: [], arrears: [], kept: 0 }
   })
@@ -73,7 +88,7 @@ export async function aboutOrders(
   const isWithdrawal = tindakan === 'withdrawPerintah'
   const reach = isWithdrawal || asked.penyalur_baru ? await findReach(act, file, asked) : undefined
   const fetchers = reach ? listFetchers(reach, asked) : [file.mitra_id ?? []].flat()
-  const title = nameOfProgram(file.program)
+  const title = file.local?.nama ?? nameOfProgram(file.program)
   const rows = [
     [say('program'), title],
     [say('penerima_id'), formatHandedFile(file)],
@@ -96,10 +111,18 @@ export async function aboutOrders(
   }
 }
 
-function formatReach(act: Act, { files, orders, arrears, kept }: Reach, jenis: 'tarik' | 'alih'): string[][] {
+function formatReach(
+  act: Act,
+  { files, orders, arrears, kept, earlier = 0 }: Reach,
+  jenis: 'tarik' | 'alih',
+): string[][] {
   const owed = arrears.map((one) => ({ rupiah: one.owed ?? 0, unknown: Number(one.owed === null) }))
-  const rupiah = formatOrderSums([...sumOrders(act, orders), ...owed])
+  const rupiah = formatOrderSums([...sumOrders(act, orders), ...owed, { rupiah: -earlier, unknown: 0 }])
+  const copied = files[0].local?.disalin
   return [
+    ...(copied
+      ? [[say('perintah.tarik.salinan'), say('perintah.disalin', { hari: formatTanggal(dateOf(copied)) })]]
+      : []),
     ...files.slice(1).map((copy) => [say(`perintah.${jenis}.salinan`), formatHandedFile(copy)]),
     [
       say(`perintah.${jenis}.jumlah`),
