@@ -37,7 +37,10 @@ export async function lookSent(
     ...(mayDecide && !anggaran ? [say('perintah.penyalur_lain')] : []),
   ]
   const rows = parts.map((part) => [...formatPart(part), ...(mayDecide ? linkDecisions(part, payers) : [])])
-  const sent = { title: say('perintah.judul', { tahap: formatPeriod(scheme, periode) }), columns, rows }
+  const title = say(anggaran ? 'perintah.judul_sendiri' : 'perintah.judul', {
+    tahap: formatPeriod(scheme, periode),
+  })
+  const sent = { title, columns, rows }
   // a local round's card counts what is due
   if (anggaran) return [sent]
   return [
@@ -75,5 +78,7 @@ function linkDecisions({ file, payer }: SentPart, payers: readonly Payer[]): Cel
 /** Added up line by line, so that what one family was sent too much hides no other's debt. */
 function formatUnsent(totals: ShownPeriod['sums']): string {
   if (!totals?.hasUnsent) return say('buku.tanpa_hitungan')
+  // beside unknown amounts, Rp0 would read as their sum
+  if (totals.unknown > 0 && totals.unsent + totals.unpriced === 0) return say('perintah.sisa.tidak_ada')
   return formatOrderSums([{ rupiah: totals.unsent, unknown: totals.unpriced }])
 }
