@@ -41,8 +41,8 @@ export async function lookDeferred(act: Act): Promise<Section[]> {
       : say('daftar_tertunda.minta', { nama: one.mitra, isi: one.isi_daftar }),
   ])
   const columns = [say('belum_diambil.daftar'), say('label.selanjutnya')]
-  const unsent = (await findHeadsHandovers(act)).map(({ subject = '', href = '' }) => [
-    { text: subject, href },
+  const unsent = (await findHeadsHandovers(act)).map(({ subject, href = '' }) => [
+    { text: subject ?? '', href },
   ])
   return [
     { title: say('daftar_tertunda'), columns, rows },
