@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createHousehold, type Household } from '../support/twin/payee.ts'
+import { createScene, type Scene } from '../support/twin/payee.ts'
 import { HUSBAND, MOTHER, NEIGHBOUR } from '../support/twin/people.ts'
 import { askBySms } from '../support/twin/posts.ts'
 import { Twins } from '../support/twin/twins.ts'
@@ -18,16 +18,16 @@ const VILLAGE = [
 
 for (const isAlone of [false, true])
   test(`a sealed payee and one who has moved, ${isAlone ? 'without' : 'with'} the ministry`, async (t) => {
-    const homes: Household[] = []
+    const homes: Scene[] = []
     const twins = await Twins.open({
       haveMoved: true,
       async live(register, hides) {
         t.after(() => register.close())
-        homes[hides ? 0 : 1] = await createHousehold(register, { isAlone, hides })
+        homes[hides ? 0 : 1] = await createScene(register, { isAlone, hides })
         return [MOTHER]
       },
     })
-    const both = <T>(fn: (home: Household) => Promise<T>): Promise<T[]> => Promise.all(homes.map(fn))
+    const both = <T>(fn: (home: Scene) => Promise<T>): Promise<T[]> => Promise.all(homes.map(fn))
     /** Returns all that he is told. */
     const compare = async (): Promise<string> => {
       const [real = [], twin = []] = await both((home) => home.readHis())

@@ -28,10 +28,10 @@ import { orderTransfers } from '../aid/transfers.ts'
 const FOOD = { program: 'BPNT', kode_kabkota: '3201' }
 const HIS = { individu_id: HUSBAND.individu_id, kode_kabkota: '3201' }
 
-export type Household = Awaited<ReturnType<typeof createHousehold>>
+export type Scene = Awaited<ReturnType<typeof createScene>>
 
 /** A family whose November has gone to the bank in the mother's name, and what happens to it in December. */
-export async function createHousehold(
+export async function createScene(
   register: Register,
   { isAlone, hides }: Record<'isAlone' | 'hides', boolean>,
 ) {
