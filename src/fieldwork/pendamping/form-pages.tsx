@@ -17,6 +17,8 @@ import { CONSENT_LANGUAGES, WAYS } from './pendamping.ts'
 import type { Limits } from './client/persetujuan-store.ts'
 import { LimitsNote } from './limits-note.tsx'
 import { ProtectionFields } from '../../core/form/protection-fields.tsx'
+import { HEADS } from '../../intake/usulan/anggota/name-head.ts'
+import type { VNode } from 'preact'
 
 export interface IsianProps {
   context: PageContext
@@ -62,6 +64,7 @@ export function IsianPage(props: IsianProps) {
         {props.isian?.jalur === 'khusus' && <input type="hidden" name="jalur" value="khusus" />}
         <ClientSection {...props} words={words} />
         <FamilySection {...props} words={words} />
+        <HeadSection {...props} />
         <NeedFields
           context={context}
           ticked={readNeeds(props.isian?.akomodasi)}
@@ -233,6 +236,31 @@ function FamilySection(props: Section) {
         error={errorOf(props, 'anggota')}
       />
       {isian?.anggota_dibaca && <input type="hidden" name="anggota_dibaca" value={isian.anggota_dibaca} />}
+    </>
+  )
+}
+
+function HeadSection({ context, isian }: IsianProps): VNode {
+  const { judul, petunjuk, isian: fields, pilihan } = wordsIn(context.bahasa).usul.pertanyaan.kepala
+  return (
+    <>
+      <Radios
+        name="kepala"
+        fieldset={{ legend: { text: judul, classes: 'govuk-fieldset__legend--m' } }}
+        hint={{ text: petunjuk }}
+        items={HEADS.map((value) => ({
+          value,
+          text: pilihan[value].teks,
+          isChecked: value === isian?.kepala,
+        }))}
+      />
+      <Input
+        name="nama_kepala"
+        label={{ children: fields.nama_kepala.label, classes: 'govuk-label--s' }}
+        value={isian?.nama_kepala}
+        autocomplete="off"
+        spellcheck={false}
+      />
     </>
   )
 }

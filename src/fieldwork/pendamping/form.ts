@@ -9,6 +9,7 @@ import { readTypedPhone } from '../../platform/lib/fields/phone-number.ts'
 import { WAYS, hasBukti, type Purpose, type NewPersetujuan } from './pendamping.ts'
 import type { NewClientCase } from './start-case.ts'
 import { PROTECTION_NAMES, readProtection } from '../../core/form/protection-question.ts'
+import { type HeadAnswer, HEADS } from '../../intake/usulan/anggota/name-head.ts'
 
 /** The fields of the companion's form, as they were typed, without the file. */
 export const FORM_FIELDS = [
@@ -23,6 +24,8 @@ export const FORM_FIELDS = [
   'alamat',
   'anggota',
   'anggota_dibaca',
+  'kepala',
+  'nama_kepala',
   'akomodasi',
   'kesulitan',
   // no longer asked; a form of an earlier version may send it
@@ -91,7 +94,15 @@ export function readIsian(
   const kesulitan = readTicks(isian, 'kesulitan', RANAH)['kesulitan']?.split(',').filter(Boolean) ?? []
   const needs = readNeeds(isian.akomodasi)
   const wish = readProtection(isian)
-  return { input: { id, klien, persetujuan, jalur, catatan, anggota, needs, kesulitan, ...wish } }
+  return {
+    input: { id, klien, persetujuan, jalur, catatan, anggota, needs, kesulitan, ...readHead(isian), ...wish },
+  }
+}
+
+function readHead(isian: TypedForm): HeadAnswer {
+  const kepala = HEADS.find((one) => one === isian.kepala)
+  const nama_kepala = isian.nama_kepala?.trim().slice(0, MAX_NAMA)
+  return { ...(kepala && { kepala }), ...(nama_kepala && { nama_kepala }) }
 }
 
 function textOf(typed: string | undefined): string | null {

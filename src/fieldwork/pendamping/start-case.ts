@@ -35,6 +35,7 @@ import {
 import { sessionOf } from './run-pendamping.ts'
 import type { ProtectionWish } from '../../core/form/protection-question.ts'
 import { describeCover } from '../../intake/usulan/enter-individu.ts'
+import { type HeadAnswer, nameHead } from '../../intake/usulan/anggota/name-head.ts'
 
 /** What a companion states about a client. */
 export type Klien = Pick<
@@ -49,7 +50,7 @@ export type Klien = Pick<
   | 'kode_desa'
 >
 
-export interface NewClientCase extends ProtectionWish {
+export interface NewClientCase extends ProtectionWish, HeadAnswer {
   /** Created with the form: the same form sent twice gives one case. */
   id: string
   klien: Klien
@@ -153,7 +154,7 @@ async function propose(act: Act, { pendamping }: Deps, input: NewClientCase): Pr
       no_kk: null,
       bukti: [],
       kriteria: tickedKriteria([]),
-      anggota: readAnggota(anggota, dateOf(act.now)),
+      ...nameHead(readAnggota(anggota, dateOf(act.now)), input, dateOf(act.now)),
       needs: input.needs,
       kenal: 'tidak',
       dipilih: await findKlien(act, fakta, sama),
@@ -190,8 +191,11 @@ function sayStatement(pendamping: Pendamping, input: NewClientCase): string {
       perkara: caseOf(pendamping, id),
     },
   })
+  const { kepala = '', nama_kepala = '' } = input
+  const hasHead = kepala !== '' || nama_kepala !== ''
   const answers = {
-    ...(anggota && { keadaan: { keadaan: '', anggota } }),
+    ...(anggota && { keadaan: { keadaan: '', anggota, ...(hasHead && { tanya_kepala: 'ya' }) } }),
+    ...(hasHead && { kepala: { kepala, nama_kepala } }),
     ...(kesulitan.length > 0 && { kesulitan: { kesulitan: kesulitan.join() } }),
   }
   return writeForm(klien, { persetujuan: sha256(Buffer.from(said)), jalur, tersegel }, answers)

@@ -128,6 +128,12 @@ test('what can’t work is refused at its field, and nothing is stored', async (
   assert.deepEqual([await count('lembaga'), await count('pendamping_kini')], [1, 1])
 })
 
+const HEAD_ANSWERS: Readonly<Record<string, Record<string, string>>> = {
+  a: { kepala: 'sendiri' },
+  b: { kepala: 'pasangan' },
+  c: { kepala: 'lain', nama_kepala: 'Ujang' },
+}
+
 test('she enters twenty families of three on her first day, and nobody is sealed', async () => {
   await begin()
   for (const letter of 'abcdefghijklmnopqrst') {
@@ -135,12 +141,21 @@ test('she enters twenty families of three on her first day, and nobody is sealed
       nama_lengkap: `Sari ${letter.toUpperCase()}ani`,
       alamat: 'Asrama Melati',
       anggota: `Ujang ${letter.toUpperCase()}ani, 45 tahun, suami\r\nSiti ${letter.toUpperCase()}ani, 8 tahun, anak`,
+      ...HEAD_ANSWERS[letter],
       akomodasi: ['isyarat', 'di_rumah'],
       kesulitan: ['mendengar', 'bicara'],
     })
     assert.match(body, SENT, letter)
   }
   assert.equal(await count('keluarga'), 20)
+  assert.match((await ningsih.get('/pendamping/usulan')).body, /Siapa kepala keluarganya/)
+  const heads =
+    await ask(`select nama_lengkap from individu join anggota_keluarga using (individu_id, kode_kabkota)
+    where hubungan_keluarga = 1 order by 1`)
+  assert.deepEqual(
+    heads.map((one) => one.nama_lengkap),
+    ['Sari Aani', 'Ujang Bani', 'Ujang Cani'],
+  )
   assert.equal(await count(`individu where protection_level = 'biasa'`), 60)
   assert.match((await ningsih.get('/pendamping')).body, /masih bisa memasukkan 5 keluarga/)
   assert.equal((await ningsih.get('/pendamping/kasus')).body.match(/>Sari \w+</g)?.length, 20)

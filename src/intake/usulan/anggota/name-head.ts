@@ -7,7 +7,7 @@ import type { Anggota, Described } from '../enter-individu.ts'
 /** Who heads the family: the proposed person, their husband or wife, or another member. */
 export const HEADS = ['sendiri', 'pasangan', 'lain'] as const
 
-interface HeadAnswer {
+export interface HeadAnswer {
   kepala?: string
   nama_kepala?: string
 }
