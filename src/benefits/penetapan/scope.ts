@@ -15,6 +15,8 @@ export interface Scope {
   daerah?: string
   /** Only in a forecast: Pusdatin's deciles up to this time count, as they will with the minister's decision. */
   uploadedBy?: Date
+  /** Only in a forecast: these waiting uploads of deciles count. */
+  uploads?: readonly string[]
   /** Only in a forecast: the holders who win every tie, and those who lose it. */
   ties?: Record<'first' | 'last', readonly string[]>
   /** Only when a list is computed again: the version of the rules that decided it. */

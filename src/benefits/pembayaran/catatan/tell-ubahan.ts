@@ -126,9 +126,12 @@ function formatRisks(
 }
 
 function formatMissed({ missed = [] }: Shown): string[] {
-  return missed.map(({ program, periode }) =>
-    say('ubahan.terlewat', { program: formatProgram(program), bulan: formatPeriode(periode) }),
-  )
+  const byList = Map.groupBy(missed, ({ program, periode }) => `${program} ${periode}`)
+  return [...byList.values()].flatMap(([first, ...others]) => {
+    if (!first) return []
+    const list = { program: formatProgram(first.program), bulan: formatPeriode(first.periode) }
+    return say('ubahan.terlewat', { ...list, jumlah: others.length + 1 })
+  })
 }
 
 function formatValues(values: readonly ChangedValue[] = []): string[] {

@@ -53,7 +53,7 @@ export async function replaceTable(
   name: (typeof FACT_TABLES)[number] | 'fakta_butir',
 ): Promise<void> {
   if (await isCitus(tx)) return
-  await sql`create temp table ${sql.table(name)} (like ${sql.table(`public.${name}`)}) on commit drop`.execute(
+  await sql`create temp table if not exists ${sql.table(name)} (like ${sql.table(`public.${name}`)}) on commit drop`.execute(
     tx,
   )
 }

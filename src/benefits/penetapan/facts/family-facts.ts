@@ -34,6 +34,8 @@ export async function insertKeluarga(
   const names = [sql`kode_kabkota`, ...house.map((name) => sql.ref(name))]
   const isRead = ids ? sql`keluarga_id = any (${ids}::uuid[])` : sql`true`
   const heldFiles = scope.uploadedBy ? [...(await findHeldFiles({ tx }, kode_kabkota)).keys()] : []
+  const isCounted = await findCountedSql({ tx }, kode_kabkota, scope.uploadedBy, heldFiles)
+  const isAssumed = scope.uploads ? sql`ubahan_id = any (${scope.uploads}::uuid[])` : sql`false`
   await sql`
     insert into fakta_keluarga (keluarga_id, individu_id, jumlah_anggota, terdaftar, nik_sah, desil, desil_sampai, ${ANSWERS},
       kriteria_262, sejak, kode_desa, ${sql.join(names)})
@@ -49,7 +51,7 @@ export async function insertKeluarga(
     left join (
       select distinct on (keluarga_id, kode_kabkota) keluarga_id, kode_kabkota, desil, desil_sampai from desil
       where kode_kabkota = ${kode_kabkota} and tanggal < ${`${nextPeriode(periode)}-01`}::date
-        and ${isRead} and ${await findCountedSql({ tx }, kode_kabkota, scope.uploadedBy, heldFiles)}
+        and ${isRead} and (${isCounted} or ${isAssumed})
       order by keluarga_id, kode_kabkota, tanggal desc, versi collate "C" desc, sumber collate "C") d
       on d.keluarga_id = k.keluarga_id and d.kode_kabkota = k.kode_kabkota
     left join (

@@ -103,25 +103,40 @@ export function findPlaced(
   stakes: ReadonlyMap<Effect, Stake>,
   unlucky: Stake | null,
 ): Promise<Set<Effect>> {
-  const { kode_kabkota } = scope
+  const effects = [...stakes.keys()]
+  const tiesOf = (program: string): Scope['ties'] => {
+    if (!unlucky) return undefined
+    const own = effects.filter((one) => one.program === program)
+    return {
+      first: own.filter((one) => stakes.get(one) !== unlucky).map(({ id }) => id),
+      last: own.filter((one) => stakes.get(one) === unlucky).map(({ id }) => id),
+    }
+  }
+  const read = async (): Promise<Set<Effect>> =>
+    new Set(await selectPlaced(act, scope, effects, 'fakta_butir'))
+  return withTrialList(act, { scope, rules, earlier, tiesOf }, read)
+}
+
+interface Trial extends Pick<NextList, 'scope' | 'rules'> {
+  earlier: Earlier
+  tiesOf(program: string): Scope['ties']
+}
+
+/** Computes a list into `fakta_butir` for `read`. It needs the tables of facts empty, and leaves them so. */
+export function withTrialList<T>(act: Act, trial: Trial, read: () => Promise<T>): Promise<T> {
+  const { scope, rules, earlier } = trial
   return withPlan(act, 'decision', async () => {
     await fillFacts(act, scope, rules, earlier)
-    const placed = new Set<Effect>()
     for (const [n, own] of rules.programs.entries()) {
-      const { program } = own.rule
-      const effects = [...stakes.keys()].filter((one) => one.program === program)
-      const ties = {
-        first: effects.filter((one) => stakes.get(one) !== unlucky).map(({ id }) => id),
-        last: effects.filter((one) => stakes.get(one) === unlucky).map(({ id }) => id),
-      }
-      await insertProgram(act, unlucky ? { ...scope, ties } : scope, own, {
+      const ties = trial.tiesOf(own.rule.program)
+      await insertProgram(act, ties ? { ...scope, ties } : scope, own, {
         into: 'fakta_butir',
         decided: rules.programs.slice(0, n),
       })
-      for (const effect of await selectPlaced(act, scope, effects, 'fakta_butir')) placed.add(effect)
     }
+    const found = await read()
     for (const table of ['fakta_orang', 'fakta_keluarga', 'fakta_program', 'fakta_butir'])
-      await sql`delete from ${sql.table(table)} where kode_kabkota = ${kode_kabkota}`.execute(act.tx)
-    return placed
+      await sql`delete from ${sql.table(table)} where kode_kabkota = ${scope.kode_kabkota}`.execute(act.tx)
+    return found
   })
 }

@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { monthOf, previousPeriode } from '../../../core/periode/wib.ts'
@@ -21,11 +21,12 @@ export interface Missed {
   kode_kabkota: string
 }
 
-/** Those whose change is in this state, oldest first. */
+/** The rows `t` whose change `u` is in this state and meets `which`, oldest first. */
 export async function findMissed(
   { tx }: Act,
   kode_kabkota: string,
   state: 'open' | 'confirmed',
+  which: RawBuilder<unknown> = sql`u.hal <> 'desil'`,
 ): Promise<Missed[]> {
   const { rows } = await sql<Missed>`
     select t.ubahan_id, t.program, t.periode, t.keluarga_id, t.individu_id, i.digabung_ke, i.kode_desa, t.kode_kabkota
@@ -33,7 +34,7 @@ export async function findMissed(
     join ubahan u on u.ubahan_id = t.ubahan_id and u.kode_kabkota = t.kode_kabkota
     join individu i on i.individu_id = t.individu_id and i.kode_kabkota = t.kode_kabkota
     where t.kode_kabkota = ${kode_kabkota} and t.asal_id is null and t.nilai_enc is null
-      and (u.pemutus_id is null) = ${state === 'open'}
+      and (u.pemutus_id is null) = ${state === 'open'} and ${which}
     order by t.periode, t.program, t.individu_id`.execute(tx)
   return rows
 }
@@ -54,7 +55,12 @@ export function selectMissed(
     const effect = effects.find(({ program, id }) => program === row.program && id === row[holderColumn(row)])
     return rule && effect && mayWin({ rule }, effect)
   })
-  const byHolder = Map.groupBy(standing, (row) => `${row.program} ${row[holderColumn(row)]}`)
+  return selectFirst(standing)
+}
+
+/** The first of each holder and programme. */
+export function selectFirst(missed: readonly Missed[]): Missed[] {
+  const byHolder = Map.groupBy(missed, (row) => `${row.program} ${row[holderColumn(row)]}`)
   return [...byHolder.values()].flatMap((own) => own.slice(0, 1))
 }
 
@@ -65,18 +71,23 @@ export function selectMissed(
 export async function oweMissed(act: Act, kode_kabkota: string, notes: readonly Shown[]): Promise<void> {
   if (notes.length === 0) return
   const missed = await findMissed(act, kode_kabkota, 'confirmed')
-  for (const row of notes.flatMap(({ changes, effects }) => selectMissed(missed, changes, effects))) {
-    const { individu_id, program, ubahan_id } = row
-    const dari = monthOf(row.periode)
-    const placed = await findFirstPlace(act, row)
-    if (placed === null) {
-      const debt = { individu_id, program, dari, ubahan_id, kode_kabkota }
-      await insertRows(act.tx, 'kelayakan_utang', [debt], sql`do nothing`)
-    } else {
-      const sampai = previousPeriode(placed)
-      await oweDebt(act, { ...row, dari, sampai, sebab: 'tertunda', dasar_id: ubahan_id, hasMoved: false })
-    }
+  for (const row of notes.flatMap(({ changes, effects }) => selectMissed(missed, changes, effects)))
+    await owePlace(act, row)
+}
+
+/** Returns the last month that is owed, or null while no list has given the place. */
+export async function owePlace(act: Act, row: Missed): Promise<string | null> {
+  const { individu_id, program, ubahan_id, kode_kabkota } = row
+  const dari = monthOf(row.periode)
+  const placed = await findFirstPlace(act, row)
+  if (placed === null) {
+    const debt = { individu_id, program, dari, ubahan_id, kode_kabkota }
+    await insertRows(act.tx, 'kelayakan_utang', [debt], sql`do nothing`)
+    return null
   }
+  const sampai = previousPeriode(placed)
+  await oweDebt(act, { ...row, dari, sampai, sebab: 'tertunda', dasar_id: ubahan_id, hasMoved: false })
+  return sampai
 }
 
 /** The first later list that gave the holder a place. */
@@ -89,6 +100,6 @@ async function findFirstPlace({ tx }: Act, row: Missed): Promise<string | null> 
   return rows[0]?.periode ?? null
 }
 
-function holderColumn({ program }: Missed): 'individu_id' | 'keluarga_id' {
+export function holderColumn({ program }: Pick<Missed, 'program'>): 'individu_id' | 'keluarga_id' {
   return FOR_PEOPLE.includes(program) ? 'individu_id' : 'keluarga_id'
 }

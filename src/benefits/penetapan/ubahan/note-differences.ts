@@ -34,7 +34,8 @@ import { comparePayees } from './compare-payees.ts'
 import { chooseNoted, type Judged } from './choose-noted.ts'
 import type { NextList } from './forecast-places.ts'
 import { openAfterRefusals } from './sample-changes.ts'
-import { findMissed, type Missed, oweMissed, selectMissed } from './missed-places.ts'
+import { findMissed, type Missed, oweMissed, selectFirst, selectMissed } from './missed-places.ts'
+import { findMissedByUploads, oweMissedByUploads } from './missed-by-upload.ts'
 
 const JobInput = Type.Object({ kode_kabkota: Type.String(), reach: Type.Optional(Type.String()) })
 
@@ -56,8 +57,10 @@ export async function runComparison(deps: ActDeps, sistem: Actor, isi: unknown):
     const uploads = await sweepUploads(act, kode_kabkota, reach)
     await closeSettled(act, kode_kabkota)
     const described = await describeGroups(act, kode_kabkota, reach)
-    for (const mark of uploads)
-      described.set({ ids: [], marks: [mark] }, { changes: [changeOf(mark)], effects: [] })
+    const missed = uploads.length > 0 ? await findMissedByUploads(act, kode_kabkota, 'open') : []
+    // a new note would undo the refusal
+    for (const mark of uploads.filter(({ isRefused }) => !isRefused))
+      described.set({ ids: [], marks: [mark] }, describeUpload(mark, missed))
     await renewNotes(act, kode_kabkota, described)
   }
   await runAct(deps, { ...sistem, kabkota: kode_kabkota }, compare, 'repeatable read')
@@ -114,6 +117,7 @@ async function closeSettled(act: Act, kode_kabkota: string): Promise<void> {
   const settled = [...(await findShown(act, ids)).values()]
   for (const shown of settled) await oweHeldBack(act, kode_kabkota, shown)
   await oweMissed(act, kode_kabkota, settled)
+  await oweMissedByUploads(act, kode_kabkota)
   const kept = await findNotesToKeep(act, kode_kabkota)
   await deleteShown(
     act,
@@ -193,10 +197,18 @@ function describeParts(judged: Judged, isHeld: boolean, missed: readonly Missed[
   return parts.map(({ group, effects }) => {
     const shown: Shown = { changes: reason ? group.marks.map(changeOf) : [], effects }
     const own = selectMissed(missed, group.marks, effects)
-    if (own.length > 0)
-      shown.missed = own.map(({ program, periode }) => ({ program, periode: monthOf(periode) }))
+    if (own.length > 0) shown.missed = own.map(listOf)
     return [group, reason && reason !== 'tugas' ? { ...shown, tinjauan: reason } : shown]
   })
+}
+
+function describeUpload(mark: Mark, missed: readonly Missed[]): Shown {
+  const own = selectFirst(missed.filter(({ ubahan_id }) => ubahan_id === mark.ubahan_id))
+  return { changes: [changeOf(mark)], effects: [], ...(own.length > 0 && { missed: own.map(listOf) }) }
+}
+
+function listOf({ program, periode }: Missed): Pick<Missed, 'program' | 'periode'> {
+  return { program, periode: monthOf(periode) }
 }
 
 /** The ministry's and each of the regency's own: this month's, or the next one's when it is decided. */

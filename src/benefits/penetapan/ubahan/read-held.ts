@@ -7,12 +7,14 @@ import { type Difference, findHeld, selectHeld } from './compare-changes.ts'
 import type { Earlier } from './earlier-facts.ts'
 import type { Effect } from './effects.ts'
 import { findPlaced, mayWin, type NextList } from './forecast-places.ts'
+import { findUploadWinners, type UploadWinners } from './missed-by-upload.ts'
 
 /** What a list holds back. */
 export interface Held {
   differences: readonly Difference[]
   /** Their holders would get a place from the queue, if the unanswered changes that help somebody were confirmed. */
   winners: ReadonlySet<Effect>
+  reranked: UploadWinners
 }
 
 /** `readFacts` for a list that will be written: it also finds who would win a place with the waiting changes. */
@@ -20,8 +22,9 @@ export async function readFactsToDecide(act: Act, scope: Scope, rules: MonthRule
   for (const name of FACT_TABLES) await replaceTable(act, name)
   const { differences, earlier } = await findHeld(act, scope, rules)
   const winners = await findWinners(act, { scope, rules, differences }, earlier)
+  const reranked = await findUploadWinners(act, scope, rules, earlier)
   await fillFacts(act, scope, rules, earlier)
-  return { differences, winners }
+  return { differences, winners, reranked }
 }
 
 async function findWinners(act: Act, list: NextList, earlier: Earlier): Promise<Set<Effect>> {

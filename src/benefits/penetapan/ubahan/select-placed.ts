@@ -6,13 +6,13 @@ import type { Scope } from '../scope.ts'
 import type { Effect } from './effects.ts'
 
 /** The effects whose holders have a place among this list's lines. */
-export async function selectPlaced(
+export async function selectPlaced<Holder extends Pick<Effect, 'program' | 'id'>>(
   { tx }: Act,
   { kode_kabkota, periode }: Scope,
-  effects: readonly Effect[],
+  effects: readonly Holder[],
   lines: LineTable,
-): Promise<Effect[]> {
-  const placed: Effect[][] = []
+): Promise<Holder[]> {
+  const placed: Holder[][] = []
   for (const [program, own] of Map.groupBy(effects, (one) => one.program)) {
     const holder = sql.ref(FOR_PEOPLE.includes(program) ? 'individu_id' : 'keluarga_id')
     const { rows } = await sql<{ id: string }>`

@@ -7,7 +7,7 @@ import { createOfficeClient, type Signed } from '../../../../test/support/office
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { createCitizen, listCitizen, act, actor } from '../../../../test/support/regency.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
-import { moveAnggotaBulk, giveCards } from '../../../core/penduduk/keluarga/keluarga-store.ts'
+import { moveAnggotaBulk, giveCards, replaceCard } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import { send, playMonth, prepareMonth, writeLists } from '../../../../test/support/aid/ministry.ts'
 import { recordKuota } from '../record-kuota.ts'
 import { NOVEMBER, individuOf } from '../../../../test/support/aid/kelayakan.ts'
@@ -29,6 +29,8 @@ import { CATATAN_WORK, sampleWork } from '../../pembayaran/catatan/catatan-work.
 import { compareDeparting, runComparison } from './note-differences.ts'
 import { readItems } from '../../../core/work/read-work.ts'
 import type { WorkItem } from '../../../core/work/work.ts'
+import { runTakeBack } from '../../../core/perkara/unggahan/take-back-file.ts'
+import { planDesil, takeBackDesil } from '../desil/take-back-desil.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const { owner } = testDb
@@ -652,4 +654,52 @@ test('a place that was missed while its note waited is given above the quota, wi
   await noteChanges(regency)
   assert.deepEqual(await listOwed('Sabar'), ['2028-08', '2028-09'])
   assert.deepEqual(await listOwed('Keliru'), [])
+})
+
+test('a place that was missed while its decile waited is owed too, whether the head or the minister confirms it', async () => {
+  const names = ['Telat', 'Pusat', 'Ralat', 'Ditarik']
+  const cardFor = (nama: string): string => `320101010101009${names.indexOf(nama)}`
+  const rank = async (who: Signed, nama: string, desil: number, tanggal = '2028-11-01'): Promise<string> => {
+    const peristiwa_id = randomUUID()
+    const version = { kode_kabkota: '3201', sumber_desil: 'DTSEN', versi: `${nama} ${desil}`, tanggal }
+    await post(who, 'desil/recordDesil', {
+      ...version,
+      peristiwa_id,
+      tabel: `no_kk,desil\n${cardFor(nama)},${desil}`,
+    })
+    return peristiwa_id
+  }
+  for (const nama of names) {
+    await createMember(nama, '1990-05-15')
+    const card = { keluarga_id: familyOf(nama), kode_kabkota: '3201', no_kk: cardFor(nama) }
+    await act(regency, 'sistem', (own) => replaceCard(own, card))
+  }
+  const month = { ...NOVEMBER, periode: '2028-11', benih: 'ubi 2028-11', kuota: 100 }
+  const decree = { periode: month.periode, dasar: month.dasar }
+  await prepareMonth(regency, month)
+  for (const nama of ['Telat', 'Ralat']) await rank('agus', nama, 1)
+  const unggahan_id = await rank('agus', 'Ditarik', 1)
+  await send(regency, 'ratna', determineMonth, decree)
+  await testDb.setJam('2028-11-21T09:00:00+07:00')
+  await rank('ratna', 'Pusat', 1)
+  await send(regency, 'lestari', determineMonth, decree)
+  await writeLists(regency)
+  await rank('agus', 'Ralat', 9, '2028-11-02')
+  await noteChanges(regency)
+  assert.match(await readPage(), /1 tempat [^.]* terlewat pada November 2028/)
+  await confirmChanges(regency)
+  await noteChanges(regency)
+  const back = { peristiwa_id: randomUUID(), unggahan_id, sebab_ditarik: 'Berkasnya keliru.' }
+  for (const who of ['agus', 'hendra'] as const) await send(regency, who, takeBackDesil, back)
+  await runTakeBack(regency.setara, actor('sistem'), { unggahan_id, kode_kabkota: '3201' }, planDesil)
+  await noteChanges(regency)
+  const paid = await decide('2028-12')
+  assert.deepEqual(
+    names.filter((nama) => paid.includes(nama)),
+    ['Telat', 'Pusat'],
+  )
+  for (const _again of [1, 2]) await noteChanges(regency)
+  const owed: string[][] = []
+  for (const nama of names) owed.push(await listOwed(nama))
+  assert.deepEqual(owed, [['2028-11'], ['2028-11'], [], []])
 })

@@ -2,7 +2,7 @@ import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
 import { isUndecidedSql } from '../../../core/penduduk/catatan-bantuan.ts'
-import type { Mark } from '../../../core/penduduk/ubahan/ubahan.ts'
+import { enqueueComparison, type Mark } from '../../../core/penduduk/ubahan/ubahan.ts'
 import { findDeciles } from '../../../core/penduduk/ubahan/uploads.ts'
 import { findUsul } from '../../../core/perkara/approval/usul-store.ts'
 import { findHeldFiles } from '../../../intake/impor/store/held-files.ts'
@@ -19,6 +19,8 @@ function waitsForSql({ luar }: Act, second: 'menteri' | 'kepala_opd'): RawBuilde
     and ${second === 'menteri' ? isMinistrys : sql`not ${isMinistrys}`}`
 }
 
+type Upload = Mark & { isRefused: boolean }
+
 /**
  * A regency's own uploads that need a note; with `recent`, those without one. First ends those that change nobody, were
  * taken back, or were refused and replaced by newer deciles: they stay open, and so never count.
@@ -27,12 +29,12 @@ export async function sweepUploads(
   act: Act,
   kode_kabkota: string,
   reach: string | undefined,
-): Promise<Mark[]> {
-  const { rows } = await sql<Mark & { isRefused: boolean }>`
+): Promise<Upload[]> {
+  const { rows } = await sql<Upload>`
     select u.*, not ${isUndecidedSql('u', 'refused')} as "isRefused" from ubahan u
     where u.kode_kabkota = ${kode_kabkota} and ${waitsForSql(act, 'kepala_opd')}
       ${reach === 'recent' ? sql`and u.catatan_id is null` : sql``} order by u.n`.execute(act.tx)
-  const uploads: Mark[] = []
+  const uploads: Upload[] = []
   for (const upload of rows) {
     const families = (upload.keluarga_berubah ?? []).map((keluarga_id) => ({ keluarga_id }))
     const stored = await findDeciles(act, kode_kabkota, families)
@@ -62,7 +64,13 @@ export async function findUploadCutoff({ tx, now }: Act): Promise<Date> {
 export async function confirmUploads(act: Act, usul_id: string, kode_kabkota: string): Promise<void> {
   const { petugas_id } = act.actor
   const usul = await findUsul(act, usul_id)
-  await sql`update ubahan set pemutus_id = ${petugas_id}, diputus_pada = ${act.now}
+  const { rows } = await sql<
+    Pick<Mark, 'kode_kabkota'>
+  >`update ubahan set pemutus_id = ${petugas_id}, diputus_pada = ${act.now}
     where ${await findReadySql(act, 'menteri')} and waktu <= ${usul?.waktu} and pencatat_id <> ${petugas_id}
-      ${kode_kabkota === NASIONAL ? sql`` : sql`and kode_kabkota = ${kode_kabkota}`}`.execute(act.tx)
+      ${kode_kabkota === NASIONAL ? sql`` : sql`and kode_kabkota = ${kode_kabkota}`}
+    returning kode_kabkota`.execute(act.tx)
+  // the job owes the places that were missed meanwhile
+  for (const kode of new Set(rows.map((row) => row.kode_kabkota)))
+    await enqueueComparison(act, kode, 'recent')
 }

@@ -29,6 +29,7 @@ import { withdrawBeda } from '../compare/beda-store.ts'
 import { findHeldReadings, findReread } from '../store/held-files.ts'
 import { isOfFile } from '../store/row-ids.ts'
 import { statementsSql } from '../../../core/kepesertaan/ask/statements.ts'
+import { enqueueComparison } from '../../../core/penduduk/ubahan/ubahan.ts'
 
 export const TAKE_BACK_JOB = 'impor.tarik'
 
@@ -97,6 +98,8 @@ async function undoRegency(run: Run, impor: Impor, kode_kabkota: string): Promis
   await runInParts(run, rest, (act, part) => askAboutRest(act, reach, part))
   while (await run((act) => closeOpened(act, reach, unlisted)));
   await run((act) => enqueueUnranked(act, kode_kabkota))
+  // a place may be owed for one of its deciles
+  await run((act) => enqueueComparison(act, kode_kabkota, 'recent'))
 }
 
 async function runInParts<T>(
