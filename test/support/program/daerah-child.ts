@@ -30,7 +30,7 @@ import { playList, proposeList, writeOwnLists } from '../aid/daerah.ts'
 import { createTestDatabase } from '../database.ts'
 import { fillForm } from '../acts/forms.ts'
 import { findHtmlFaults } from '../pages/html.ts'
-import { confirm, handLetter, propose as proposeLeaving, signLetter } from '../aid/kelayakan.ts'
+import { confirm, handLetter, individuOf, propose as proposeLeaving, signLetter } from '../aid/kelayakan.ts'
 import { appointPenandatangan } from '../aid/pengesahan.ts'
 import { playMonth, send } from '../aid/ministry.ts'
 import { createMitra, createMitraApp, searchNames } from '../aid/mitra.ts'
@@ -47,6 +47,7 @@ import {
   runWithout,
 } from '../regency.ts'
 import { confirmChanges } from '../aid/catatan-bantuan.ts'
+import { sealIndividu } from '../../../src/core/penduduk/change-individu.ts'
 
 const testDb = await createTestDatabase()
 const nationDb = await createTestDatabase()
@@ -506,6 +507,32 @@ test('a place follows a family that splits, comes back after a wrong death, and 
   assert.deepEqual(owed.rows, [{ program: 'BERAS', dari: '2026-12', sampai: '2026-12' }])
   await villageDb.setJam('2027-02-01T09:00:00+07:00')
   assert.equal((await listRecipients(villageDb.db.publik, DESA, 1)).semua, 0, 'the programme has ended')
+})
+
+test('no sum on the regent’s page counts a sealed person, before or after the decision', async (t) => {
+  const own = await createRegency(await createTestDatabase())
+  t.after(() => own.testDb.close())
+  const open = clientOf(createOfficeApp(doorsOf(own)))
+  const pageOf = async (who: 'surya' | 'hendra'): Promise<string> =>
+    plain((await open(who, 'GET', '/petugas/daerah')).body)
+  const seal = (nama: string): Promise<unknown> =>
+    act(own, 'sistem', (a) =>
+      sealIndividu(a, { individu_id: individuOf(nama), sumber: 'warga', tanggal_sumber: '2026-11-10' }),
+    )
+  for (const [nama, desil] of Object.entries({ Satu: 1, Dua: 1, Sembunyi: 1, Antre: 2, Lari: 2 }))
+    await createElder(own, nama, desil)
+  await seal('Lari')
+  const usul_daerah_id = await proposeList(own, { ...BERAS, periode: '2026-11' })
+  await writeOwnLists(own)
+  await seal('Sembunyi')
+  assert.match(await pageOf('hendra'), / masuk 3 0 3 .* di luar kuota 2 0 2 /)
+  const proposed = await pageOf('surya')
+  assert.match(proposed, /2 keluarga .2 orang.* di luar kuota 1 0 1 /)
+  assert.doesNotMatch(proposed, /masuk 3|3 masuk|3 keluarga/)
+  await send(own, 'surya', decideDaerah, { usul_daerah_id, dasar: 'SK Beras' })
+  await writeOwnLists(own)
+  assert.match(await pageOf('hendra'), /SK Beras 3 /)
+  assert.match(await pageOf('surya'), /SK Beras Lihat di halaman program/)
 })
 
 test('an account that nobody has confirmed proposes no list', async () => {

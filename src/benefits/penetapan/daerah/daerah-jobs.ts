@@ -34,7 +34,7 @@ export async function runDaerah(setara: ActDeps, sistem: Actor, isi: unknown): P
       'repeatable read',
     )
   for (const list of await runAct(setara, own, (act) => listUndecided(act, kode_kabkota)))
-    if (list.pratinjau === null || !list.hasNames || list.usul_daerah_id === usul_daerah_id)
+    if (!list.pratinjau?.tanpa_dilindungi || !list.hasNames || list.usul_daerah_id === usul_daerah_id)
       await runAct(setara, own, (act) => countDaerah(act, list), 'repeatable read')
   while ((await runAct(setara, own, (act) => endSome(act, kode_kabkota))) > 0);
 }

@@ -4,6 +4,8 @@ import { monthOf } from '../../../core/periode/wib.ts'
 import { findWaitingUsul } from '../../../core/perkara/approval/usul-store.ts'
 import { findProgramsOf, isOfVillage, lastMonthOf, programsIn } from '../../program/daerah.ts'
 import { PROGRAMS, programsOf } from '../../program/load-programs.ts'
+import { seesProtected } from '../../../platform/db/protection.ts'
+import { hidesPersonSql } from '../../../core/perkara/secret.ts'
 
 /** The page of a regency's own programmes. */
 export const DAERAH_PAGE = '/petugas/daerah'
@@ -19,7 +21,12 @@ export interface Daerah {
   periode: string
   sebab: string | null
   komitmen: Buffer
-  pratinjau: { waktu: string; perubahan: Readonly<Record<string, Counts>> } | null
+  pratinjau: {
+    waktu: string
+    perubahan: Readonly<Record<string, Counts>>
+    /** The same without protected people. Earlier versions did not count it. */
+    tanpa_dilindungi?: Readonly<Record<string, Counts>>
+  } | null
   /** False while it is not counted, and when an earlier version counted it. */
   hasNames: boolean
   pengusul_id: string
@@ -148,11 +155,15 @@ function stateOf(list: Daerah | undefined, prepared: readonly unknown[]): Daerah
 }
 
 /** Checked proposals that wait for a list, by programme. */
-export async function countWaiting({ tx }: Act, kode_kabkota: string): Promise<ReadonlyMap<string, number>> {
+export async function countWaiting(
+  { tx, actor }: Act,
+  kode_kabkota: string,
+): Promise<ReadonlyMap<string, number>> {
   const { rows } = await sql<{ program: string; jumlah: number }>`
     select u.program, count(*)::int as jumlah
     from perkara p join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan' and p.status = 'lolos_daerah' and p.tenggat is not null
+      and ${seesProtected(actor) ? sql`true` : sql`p.segel = 0 and not ${hidesPersonSql()}`}
     group by u.program`.execute(tx)
   return new Map(rows.map(({ program, jumlah }) => [program, jumlah]))
 }

@@ -7,7 +7,7 @@ import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf, monthOf, periodeOf } from '../../../core/periode/wib.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
 import { findAnnexParts } from '../../pengesahan/surat/print-lampiran.ts'
-import { countNamed } from '../../pengesahan/read-listed.ts'
+import { countNamed, isSignatory } from '../../pengesahan/read-listed.ts'
 import { findProgramsOf, isOfVillage, programsIn } from '../../program/daerah.ts'
 import { nameOfProgram, programsOf } from '../../program/load-programs.ts'
 import { programAddress } from '../../program/look-program.ts'
@@ -175,20 +175,32 @@ function lookProposed(act: Act, list: Daerah, annexes: readonly Cell[][]): Secti
     rows: [['Sidik benih undian (SHA-256)', spaced(komitmen.toString('hex'))]],
   }
   if (!pratinjau) return [proposed, promised]
-  const groups = ['jumlah', 'disabilitas', 'lansia', 'anak', 'hamil'] as const
-  const counted: Section = {
-    title: `Bila ditetapkan (dihitung ${formatTanggal(dateOf(new Date(pratinjau.waktu)))})`,
-    columns: ['Perubahan', 'Semua', ...Object.values(GROUPS)],
-    rows: Object.entries(CHANGES).map(([change, text]) => [
-      text,
-      ...groups.map((group) => formatAngka('id', pratinjau.perubahan[change]?.[group] ?? 0)),
-    ]),
-  }
+  const counted = lookCounted(act, pratinjau)
   return [
     proposed,
     peran === 'verifikator' ? counted : { ...counted, next: link('previewDaerah', 'Hitung lagi') },
     promised,
   ]
+}
+
+/** For the signatory only the annex counts these: a stored sum would differ from it by whoever is sealed later. */
+const IN_ANNEX: readonly string[] = ['masuk', 'tetap']
+
+function lookCounted(act: Act, pratinjau: NonNullable<Daerah['pratinjau']>): Section {
+  const isOutside = isSignatory(act)
+  const title = `Bila ditetapkan (dihitung ${formatTanggal(dateOf(new Date(pratinjau.waktu)))})`
+  const counts = isOutside ? pratinjau.tanpa_dilindungi : pratinjau.perubahan
+  if (!counts) return { title, rows: [['Akibatnya', 'Perlu dihitung lagi.']] }
+  const groups = ['jumlah', 'disabilitas', 'lansia', 'anak', 'hamil'] as const
+  const changes = Object.entries(CHANGES).filter(([change]) => !isOutside || !IN_ANNEX.includes(change))
+  return {
+    title: isOutside ? say('batch.tanpa_dilindungi', { jumlah: title }) : title,
+    columns: [isOutside ? 'Yang tidak menerima' : 'Perubahan', 'Semua', ...Object.values(GROUPS)],
+    rows: changes.map(([change, text]) => [
+      text,
+      ...groups.map((group) => formatAngka('id', counts[change]?.[group] ?? 0)),
+    ]),
+  }
 }
 
 /** In groups of eight, so that it can be compared by eye and fits a telephone. */
@@ -222,9 +234,7 @@ async function lookDecided(act: Act, kode_kabkota: string, only?: string): Promi
     const row = written.find((one) => one.program === program && one.periode === periode)
     const told = [titleOf(list), dasar ?? '']
     if (!row) return [...told, { text: '', tag: 'sedang ditulis', tone: 'info' }, '']
-    const text = formatAngka('id', row.penerima)
-    const href = `/petugas/penerima/takePenerima?program=${program}&periode=${periode}`
-    return [...told, act.actor.peran === 'kepala_opd' ? { text, href } : text, tellRepeated(act, list, row)]
+    return [...told, formatRecipients(act, row), tellRepeated(act, list, row)]
   })
   const columns = ['Daftar', 'Keputusan', 'Penerima', 'Hitung ulang']
   const seeds = lists.slice(-MOST).map((list) => [titleOf(list), spaced(list.benih ?? '')])
@@ -237,6 +247,15 @@ async function lookDecided(act: Act, kode_kabkota: string, only?: string): Promi
       rows: seeds.toReversed(),
     },
   ]
+}
+
+/** A list's own count includes protected people. The programme's page leaves them out for the signatory. */
+function formatRecipients(act: Act, { program, periode, penerima }: Written): Cell {
+  if (isSignatory(act))
+    return { text: 'Lihat di halaman program', href: programAddress(program, { periode: monthOf(periode) }) }
+  const text = formatAngka('id', penerima)
+  const href = `/petugas/penerima/takePenerima?program=${program}&periode=${periode}`
+  return act.actor.peran === 'kepala_opd' ? { text, href } : text
 }
 
 function tellRepeated({ actor }: Act, { usul_daerah_id }: Daerah, { sama, isRepeated }: Written): Cell {

@@ -14,7 +14,7 @@ import { type Counts, type Daerah, findDaerah, findNewest } from './daerah-store
 import { determineKelayakanDaerah, determineUsulanDaerah } from './determine-daerah.ts'
 import { findLeaving, settleRestored } from '../month/determine-kelayakan.ts'
 import { clearFacts, readFacts, replaceTable } from '../facts/facts.ts'
-import type { Scope } from '../scope.ts'
+import { type Scope, within } from '../scope.ts'
 import { insertProgram } from '../list/lines.ts'
 import { countChanges } from '../preview/preview-list.ts'
 import { findRules, type Listed, type MonthRules } from '../programs.ts'
@@ -93,15 +93,37 @@ export async function countDaerah(act: Act, list: Daerah): Promise<void> {
   await withPlan(act, 'decision', async () => {
     await replaceTable(act, 'fakta_butir')
     await insertProgram(act, scope, own, { into: 'fakta_butir', decided: [] })
-    const byChange = Map.groupBy(await countChanges(act, scope), (row) => row.perubahan)
-    const perubahan = Object.fromEntries([...byChange].map(([name, villages]) => [name, sumOf(villages)]))
+    const perubahan = await sumChanges(act, scope, [])
+    const hidden = await findProtected(act, scope)
+    const tanpa_dilindungi = hidden.length > 0 ? await sumChanges(act, scope, hidden) : perubahan
     const calon = await findReceiving(act, scope, own)
     await sql`delete from fakta_butir where kode_kabkota = ${list.kode_kabkota}`.execute(act.tx)
     await clearFacts(act, scope)
-    await sql`update usul_daerah set pratinjau = ${JSON.stringify({ waktu: act.now, perubahan })}::jsonb,
+    await sql`update usul_daerah set pratinjau = ${JSON.stringify({ waktu: act.now, perubahan, tanpa_dilindungi })}::jsonb,
       calon = ${calon}::uuid[]
     where usul_daerah_id = ${list.usul_daerah_id} and kode_kabkota = ${list.kode_kabkota}`.execute(act.tx)
   })
+}
+
+async function sumChanges(
+  act: Act,
+  scope: Scope,
+  without: readonly string[],
+): Promise<Record<string, Counts>> {
+  const byChange = Map.groupBy(await countChanges(act, scope, without), (row) => row.perubahan)
+  return Object.fromEntries([...byChange].map(([name, villages]) => [name, sumOf(villages)]))
+}
+
+/** Who is sealed, or has asked for this programme on the special path. */
+async function findProtected({ tx }: Act, scope: Scope): Promise<string[]> {
+  const { rows } = await sql<{ individu_id: string }>`
+    select i.individu_id from individu i where ${within(scope, 'i')} and i.protection_level <> 'biasa'
+    union all
+    select p.individu_id from perkara p join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
+    where ${within(scope, 'p')} and ${hidesPersonSql()} and u.program = ${scope.daerah} and p.individu_id is not null`.execute(
+    tx,
+  )
+  return rows.map(({ individu_id }) => individu_id)
 }
 
 /** The people of the lines that have a place. Not who asked for it on the special path. */

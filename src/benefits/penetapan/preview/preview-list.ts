@@ -69,9 +69,13 @@ function countHeld({ periode, kode_kabkota }: Scope, held: readonly Difference[]
 
 /**
  * Counts people for the register and families for programmes. A family belongs to a vulnerable group when one of its
- * members does.
+ * members does. `without`: people who are left out, with their lines.
  */
-export async function countChanges({ tx }: Act, scope: Scope): Promise<Pratinjau[]> {
+export async function countChanges(
+  { tx }: Act,
+  scope: Scope,
+  without: readonly string[] = [],
+): Promise<Pratinjau[]> {
   const { kode_kabkota, periode } = scope
   const yearsAgo = (years: number) => `${addPeriode(periode, -12 * years)}-01`
   const has = (name: string) => sql`count(*) filter (where ${sql.ref(`c.${name}`)})::int as ${sql.ref(name)}`
@@ -82,7 +86,8 @@ export async function countChanges({ tx }: Act, scope: Scope): Promise<Pratinjau
         coalesce(i.tanggal_lahir > ${yearsAgo(6)}::date, false) as anak,
         o.hamil
       from fakta_orang o join individu i on i.individu_id = o.individu_id and i.kode_kabkota = o.kode_kabkota
-      where o.kode_kabkota = ${kode_kabkota} and ${within(scope, 'i')} and not o.lebur),
+      where o.kode_kabkota = ${kode_kabkota} and ${within(scope, 'i')} and not o.lebur
+        and o.individu_id <> all (${without}::uuid[])),
     ciri as (
       select individu_id as id, disabilitas, lansia, anak, hamil, true as is_orang from orang
       union all
@@ -93,7 +98,7 @@ export async function countChanges({ tx }: Act, scope: Scope): Promise<Pratinjau
     from (${changes(scope, await ofList({ tx }, scope, 'l.program'))}) b
     left join ciri c on c.is_orang = (b.program = ${DTKS})
       and c.id = case when b.program = ${DTKS} then b.individu_id else b.keluarga_id end
-    where b.perubahan is not null
+    where b.perubahan is not null and b.individu_id <> all (${without}::uuid[])
     group by b.program, b.perubahan, b.kode_desa`.execute(tx)
   return rows
 }
