@@ -2,7 +2,6 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
-import { MOST_COUNTED } from '../../core/petugas/home.ts'
 import type { StatusPadan } from '../../records/padan/pemadanan.ts'
 
 export const BOARD = '/petugas/perbaiki'
@@ -78,12 +77,12 @@ function statusesOf(kind: RepairKind): RawBuilder<unknown>[] {
   return kind === 'anomali' ? RUNNING.map((status) => sql`p.status = ${status}`) : [sql`true`]
 }
 
-/** How many repairs are open in the officer's region, by kind and owner. Each kind is counted up to a limit. */
+/** How many repairs are open in the officer's region, by kind and owner. */
 export async function countRepairs(act: Act): Promise<RepairCount[]> {
   const parts = REPAIR_KINDS.map(
     (macam) => sql`(select ${macam}::text as macam, ${ownerOf(act)} as pemilik, p.tenggat from perkara p
       where ${KINDS[macam]} and ${scopeOf(act)}
-        and ${macam === 'anomali' ? sql`p.status = any (${RUNNING}::text[])` : sql`true`} limit ${MOST_COUNTED})`,
+        and ${macam === 'anomali' ? sql`p.status = any (${RUNNING}::text[])` : sql`true`})`,
   )
   const { rows } = await sql<RepairCount>`
     select macam, pemilik, count(*)::int as jumlah, count(*) filter (where tenggat <= ${act.now})::int as terlambat

@@ -310,3 +310,14 @@ test('a payee whose NIK is on a record that the search has missed is compared wi
   assert.equal(await judge(regency, 'sri', pasangan_id, 'sama'), 'sama')
   assert.equal(await isBlocked(), false)
 })
+
+test('the board’s filters count every repair, however many', async () => {
+  const syllables = ['ba', 'di', 'ku', 'le', 'mo', 'na', 'ri', 'su']
+  const nameOf = (n: number): string =>
+    n.toString(8).replaceAll(/./g, (digit) => syllables[Number(digit)] ?? '')
+  await store(Array.from({ length: 401 }, (_, n) => ({ nama_lengkap: `Yunus Wa${nameOf(n)}` })))
+  await fillForm(app, 'budi', `/petugas/anomali/referDesa?kode_desa=${DESA}`, [['kode_desa', DESA]])
+  const referrals = await read(`select from perkara where jenis = 'rujukan' and tenggat is not null`)
+  assert.ok(referrals.length > 400)
+  assert.match(await open('budi', BOARD), new RegExp(`Tanpa NIK ${referrals.length}<`))
+})

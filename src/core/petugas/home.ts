@@ -2,7 +2,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import type { Pihak } from '../../platform/db/installation/pihak.ts'
 import type { OfficeKey } from '../../platform/lib/language.ts'
 
-/** The repair board's filters and a case's place in its queue count up to here. Tasks are always counted in full. */
+/** A case's place in its queue is counted up to here. Tasks are always counted in full. */
 export const MOST_COUNTED = 400
 
 /** An officers' page, for the menu and the search box. */
@@ -34,8 +34,3 @@ export interface FoundTask {
 
 /** The tasks of an officer's role that typed words can mean. */
 export type FindTasks = (act: Act, typed: string) => readonly FoundTask[]
-
-/** "312", or "400+" when counting stopped there. */
-export function tellCount(jumlah: number): string {
-  return jumlah >= MOST_COUNTED ? `${MOST_COUNTED}+` : String(jumlah)
-}

@@ -2,7 +2,6 @@ import { findWords, say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import type { UnreferredDesa } from '../../../records/padan/without-nik/refer-desa.ts'
 import { daysUntil } from '../../../core/periode/clock.ts'
-import { tellCount, MOST_COUNTED } from '../../../core/petugas/home.ts'
 import { keyOf } from '../../../core/perkara/queue/queue-address.ts'
 import { Due } from '../../../core/perkara/queue/due-tag.tsx'
 import {
@@ -39,10 +38,8 @@ interface BoardPageProps {
 export function BoardPage(props: BoardPageProps) {
   const { query, counts, rows, unreferred, faulty, blocked, isDone, villageOf } = props
   const [first] = rows.filter(({ nama_lengkap }) => nama_lengkap !== null)
-  const kinds = [...Map.groupBy(counts, ({ macam }) => macam).values()]
-  const isCut = kinds.some((own) => sumBy(own, ({ jumlah }) => jumlah) >= MOST_COUNTED)
-  const sum = (name: 'jumlah' | 'terlambat') =>
-    `${sumBy(counts, (one) => one[name]) + (blocked?.[name] ?? 0)}${isCut ? '+' : ''}`
+  const sum = (name: 'jumlah' | 'terlambat'): number =>
+    sumBy(counts, (one) => one[name]) + (blocked?.[name] ?? 0)
   return (
     <>
       <div class="row">
@@ -122,7 +119,7 @@ function Filters({ query, counts }: BoardPageProps) {
           return (
             <li>
               <a href={hrefOf({ ...query, ...change })} {...(isNow && { 'aria-current': 'page' })}>
-                {`${text} ${tellCount(jumlah)}`}
+                {`${text} ${jumlah}`}
               </a>
             </li>
           )
