@@ -13,6 +13,7 @@ import { findAppointed } from './stuck/stuck-store.ts'
 import { KANTOR, KANTOR_READERS } from './kantor.ts'
 import { readOfficeFacts } from './look-kantor.ts'
 import type { Declared } from '../../core/perkara/office/declared.ts'
+import { PLAN_ONCE } from '../../platform/db/statements/plan-once.ts'
 
 export interface SetupStep {
   name: 'tim' | 'kontak' | 'penandatangan' | 'akui' | 'kementerian' | 'warga'
@@ -72,7 +73,7 @@ export async function readSetup(act: Act, deps: Pick<Declared, 'wilayah'>): Prom
 
 async function hasPeople({ tx }: Act, kabkota: string): Promise<boolean> {
   // by the index on villages, so that no other regency's rows are read
-  const { rows } = await sql`select from individu
+  const { rows } = await sql`${PLAN_ONCE} select from individu
     where kode_kabkota = ${kabkota} and kode_desa between ${kabkota} and ${kabkota.padEnd(10, '9')}
     order by kode_desa limit 1`.execute(tx)
   return rows.length > 0

@@ -29,7 +29,8 @@ export const blockedBatchWork: Work = defineWork('terhalang_rujuk', {
       if (!first || others.length === 0) return []
       const kode = kabkotaOf(first)
       const href = reader === 'owner' ? `/petugas/anomali/referTerhalang?kode_kabkota=${kode}` : BOARD
-      return [{ due: first.due, subject: loadWilayah().nama(kode), jumlah: others.length + 1, href }]
+      const rows = [first, ...others]
+      return [{ due: first.due, subject: loadWilayah().nama(kode), jumlah: rows.length, rows, href }]
     }),
 })
 

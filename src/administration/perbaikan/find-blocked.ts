@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { dueAfter } from '../../core/work/work.ts'
+import { type BatchRow, dueAfter } from '../../core/work/work.ts'
 import { isFamilyAid } from '../../intake/impor/register/aid.ts'
 import { uuids } from '../../intake/impor/take-back/find-reach.ts'
 import { isShownTo } from '../../records/individu/protection/case-team.ts'
@@ -20,12 +20,7 @@ const WAITS_FOR: Readonly<Record<string, string>> = {
 }
 
 /** Somebody whose missing NIK or faulty entry holds up a payment or a proposal. */
-export interface BlockedPerson {
-  individu_id: string
-  kode_desa: string
-  due: Date
-  /** Where it is mended for them alone. */
-  href: string
+export interface BlockedPerson extends BatchRow {
   /** An ordinary referral is all that the office has to do. */
   needsReferral: boolean
 }

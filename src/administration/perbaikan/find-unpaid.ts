@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { findReceives } from '../../core/kepesertaan/receives.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga/keluarga.ts'
@@ -38,17 +38,32 @@ export async function findUnpaid(act: Act, kode_kabkota: string): Promise<Unpaid
 async function findPossiblePayees({ tx, now }: Act, kode_kabkota: string): Promise<Member[]> {
   const here = sql`kode_kabkota = ${kode_kabkota}`
   const isHead = sql`hubungan_keluarga = ${sql.lit(HUBUNGAN.kepala_keluarga)}`
+  // An array of ids reads each page once. `not in` and `is true` make hash tables, where a join would expect ten rows and loop.
+  const paidFamilies = (head: RawBuilder<unknown>): RawBuilder<unknown> =>
+    sql`select keluarga_id from kepala where (individu_id in (select individu_id from dibayar where ${head})) is true`
   const { rows } = await sql<Member>`
-    select i.individu_id, coalesce(a.keluarga_id, i.individu_id) as keluarga_id from individu i
-    left join lateral (select a.keluarga_id, a.hubungan_keluarga from anggota_keluarga a
-      where a.individu_id = i.individu_id and a.${here} and a.sampai is null limit 1) a on true
-    where i.${here} and ${LACKS_NIK} and i.status_hidup = 'hidup' and i.digabung_ke is null
-      and (a.${isHead} or (
-        select true from anggota_keluarga m join individu o using (individu_id, kode_kabkota)
-        where m.keluarga_id = a.keluarga_id and m.${here} and m.sampai is null and m.${isHead}
-          and o.nik_bi is not null and o.status_hidup = 'hidup' and o.protection_level = 'biasa'
-          and o.tanggal_lahir <= ${lastPayeeBirth(periodeOf(now))}::date
-          and (o.terdaftar_sejak is not null or i.terdaftar_sejak is null)
-        limit 1) is null)`.execute(tx)
+    with tanpa_nik as materialized (
+      select i.individu_id, i.terdaftar_sejak from individu i
+      where i.${here} and ${LACKS_NIK} and i.status_hidup = 'hidup' and i.digabung_ke is null),
+    anggota as materialized (
+      select individu_id, keluarga_id, hubungan_keluarga from anggota_keluarga
+      where individu_id = any (array(select individu_id from tanpa_nik)) and ${here} and sampai is null),
+    kepala as materialized (
+      select individu_id, keluarga_id from anggota_keluarga
+      where keluarga_id = any (array(select keluarga_id from anggota where (${isHead}) is not true))
+        and ${here} and sampai is null and ${isHead}),
+    dibayar as materialized (
+      select individu_id, terdaftar_sejak from individu
+      where individu_id = any (array(select individu_id from kepala)) and ${here}
+        and nik_bi is not null and status_hidup = 'hidup' and protection_level = 'biasa'
+        and tanggal_lahir <= ${lastPayeeBirth(periodeOf(now))}::date)
+    select individu_id, keluarga_id from anggota
+    where ${isHead} or keluarga_id not in (${paidFamilies(sql`true`)})
+      or keluarga_id not in (${paidFamilies(sql`terdaftar_sejak is not null`)})
+        and individu_id in (select individu_id from tanpa_nik where terdaftar_sejak is not null)
+    union all
+    select individu_id, individu_id from tanpa_nik where individu_id not in (select individu_id from anggota)`.execute(
+    tx,
+  )
   return rows
 }

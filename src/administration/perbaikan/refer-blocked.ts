@@ -1,3 +1,4 @@
+import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import type { Act } from '../../platform/audit/act.ts'
@@ -12,14 +13,17 @@ import { KodeKabkota, Uuid } from '../../core/perkara/fields.ts'
 import type { Cell, LookAbout } from '../../core/perkara/look.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { openNames } from '../../intake/impor/mend/tell-ralat.ts'
-import { countOpened, referPeople } from '../../records/padan/without-nik/refer-desa.ts'
+import { countOpened, IS_UNREFERRED, referPeople } from '../../records/padan/without-nik/refer-desa.ts'
 import { BOARD } from './board-store.ts'
 import { type BlockedPerson, findBlocked } from './find-blocked.ts'
+import type { OpenWork } from '../../core/work/read-work.ts'
+import type { BatchRow } from '../../core/work/work.ts'
+import { blockedBatchWork } from './blocked-work.ts'
 
 /** Everybody whom the act would refer. Each name is logged. */
-const aboutBlocked: LookAbout = async (act, { kode_kabkota: typed }) => {
+const aboutBlocked: LookAbout = async (act, { kode_kabkota: typed }, _tindakan, counted = []) => {
   const kode_kabkota = Value.Check(KodeKabkota, typed) ? typed : ownKabkota(act)
-  const people = await findReferable(act, kode_kabkota)
+  const people = (await findCounted(act, kode_kabkota, counted)) ?? (await findReferable(act, kode_kabkota))
   const names = await openNames(act, idsOf(people))
   const rows = people.map(({ individu_id, kode_desa, href, due }): Cell[] => [
     { text: names.get(individu_id)?.nama_lengkap ?? '', href },
@@ -37,6 +41,28 @@ const aboutBlocked: LookAbout = async (act, { kode_kabkota: typed }) => {
     back: { href: BOARD, text: say('menu.perbaiki') },
     chosen: { kode_kabkota, daftar_rujukan: digestOf(people) },
   }
+}
+
+/** The batch that the inbox has counted, unless one of its people has been protected or helped since. The act searches again. */
+async function findCounted(
+  { tx }: Act,
+  kode_kabkota: string,
+  counted: readonly OpenWork[],
+): Promise<BatchRow[] | null> {
+  const batches = counted.find(({ work }) => work.name === blockedBatchWork.name)?.items ?? []
+  const people = batches
+    .flatMap(({ rows = [] }) => rows)
+    .filter(({ kode_desa }) => kode_desa.startsWith(kode_kabkota))
+  if (people.length === 0) return null
+  const { rows } = await sql`select i.individu_id from individu i
+    where i.individu_id = any (${idsOf(people)}::uuid[]) and i.kode_kabkota = ${kode_kabkota} and ${IS_UNREFERRED}`.execute(
+    tx,
+  )
+  return rows.length === people.length ? people.toSorted(byVillage) : null
+}
+
+function byVillage(a: BatchRow, b: BatchRow): number {
+  return a.kode_desa.localeCompare(b.kode_desa)
 }
 
 /**
@@ -67,13 +93,13 @@ export const referTerhalang = defineOfficeAct('anomali', 'referTerhalang', {
 export async function findReferable(act: Act, kode_kabkota: string): Promise<BlockedPerson[]> {
   if (!act.actor.kabkota.split(',').includes(kode_kabkota)) throw new Problem('sesi.di_luar_wilayah')
   const blocked = await findBlocked(act, kode_kabkota)
-  return blocked.filter((one) => one.needsReferral).toSorted((a, b) => a.kode_desa.localeCompare(b.kode_desa))
+  return blocked.filter((one) => one.needsReferral).toSorted(byVillage)
 }
 
-export function digestOf(people: readonly BlockedPerson[]): string {
+export function digestOf(people: readonly BatchRow[]): string {
   return uuidFrom('terhalang', idsOf(people).toSorted().join())
 }
 
-function idsOf(people: readonly BlockedPerson[]): string[] {
+function idsOf(people: readonly BatchRow[]): string[] {
   return people.map((one) => one.individu_id)
 }

@@ -6,6 +6,7 @@ import { recheckPeople } from '../../intake/impor/check/recheck-people.ts'
 import type { Kode } from '../../intake/impor/read/values/codes.ts'
 import { listUnreferred, referDesa, unreferredSql } from '../../records/padan/without-nik/refer-desa.ts'
 import { BOARD, PAGE, PURPOSE, scopeOf } from './board-store.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 
 /** What an office takes up village by village, when it has time. */
 export type Opportunity = 'anomali' | 'tanpa_nik'
@@ -51,15 +52,20 @@ export interface FaultyVillage {
 /** The villages with findings of imported registers, those with the most listed people first. */
 export async function listFaultyVillages(act: Act): Promise<FaultyVillage[]> {
   const { rows } = await sql<FaultyVillage>`
-    select i.kode_desa, count(*)::int as jumlah from ${faultySql(act)}
+    select i.kode_desa, count(*)::int as jumlah from individu i
+    where i.individu_id = any (array(select p.individu_id from anomali_individu p where ${scopeOf(act)}))
+      and ${inRegency(act.tx, 'i')} and ${IS_SHOWN}
     group by i.kode_desa order by count(${listedSql(act)}) desc, 2 desc, 1`.execute(act.tx)
   return rows
 }
 
-/** The open findings `p` with their people `i`. Protected people are left to their case team. */
+/** Protected people are left to their case team. */
+const IS_SHOWN = sql`i.status_hidup = 'hidup' and i.digabung_ke is null and i.protection_level = 'biasa'`
+
+/** The open findings `p` with their people `i`. */
 function faultySql(act: Act): RawBuilder<unknown> {
   return sql`anomali_individu p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
-    where ${scopeOf(act)} and i.status_hidup = 'hidup' and i.digabung_ke is null and i.protection_level = 'biasa'`
+    where ${scopeOf(act)} and ${IS_SHOWN}`
 }
 
 /** No order tells the civil registry who is poor. */

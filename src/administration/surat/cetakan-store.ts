@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { TOLD_AT } from '../../core/kabar/paper.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import type { Surat } from './surat.ts'
-import { IS_PRINTED, NOTICES, waitsFor } from './waiting.ts'
+import { IS_PRINTED, noticesSql, waitsFor } from './waiting.ts'
 
 /** Letters that were printed together, and whose delivery is not recorded yet. */
 export interface Cetakan {
@@ -19,7 +19,7 @@ export const MOST_PRINTS = 12
 export async function listCetakan(act: Act, asked?: string, kode_desa?: string): Promise<Cetakan[]> {
   const { rows } = await sql<Cetakan>`
     select k.cetakan_id, min(k.dicetak_pada) as dicetak_pada, count(distinct k.surat_id)::int as jumlah
-    from ${NOTICES} where ${IS_PRINTED} and ${waitsFor(act, kode_desa)}
+    from ${noticesSql(act)} where ${IS_PRINTED} and ${waitsFor(act, kode_desa)}
     group by k.cetakan_id order by k.cetakan_id = ${asked ?? null}::uuid desc, 2, 1 limit ${MOST_PRINTS}`.execute(
     act.tx,
   )

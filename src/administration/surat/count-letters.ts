@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { IS_OPEN, IS_PRINTED, IS_PRIVATE, LETTER_KEY, NOTICES, WAITS_SINCE, waitsFor } from './waiting.ts'
+import { IS_OPEN, IS_PRINTED, IS_PRIVATE, LETTER_KEY, noticesSql, WAITS_SINCE, waitsFor } from './waiting.ts'
+import { uuidArray } from '../../platform/db/statements/by-ids.ts'
 
 /** A letter, as far as counting needs it. */
 export interface Envelope {
@@ -29,7 +30,7 @@ export async function listEnvelopes(
     select k.individu_id, k.kode_desa, ${WAITS_SINCE} as since, case when ${isPrinted} then k.cetakan_id end as cetakan_id,
       case when ${isPrinted} then k.surat_id::text
         when not ${IS_OPEN} or k.antar is not null or ${IS_PRIVATE} or i.status_hidup = 'meninggal' then ${LETTER_KEY} end as letter
-    from ${NOTICES} where ${which} order by k.created_at`.execute(act.tx)
+    from ${noticesSql(act)} where ${which} order by k.created_at`.execute(act.tx)
   const letters = await groupNotices(act, rows)
   return letters.toSorted((a, b) => a.since.getTime() - b.since.getTime())
 }
@@ -39,7 +40,7 @@ async function groupNotices({ tx, actor }: Act, notices: readonly Counted[]): Pr
   if (notices.length === 0) return []
   const { rows } = await sql<{ individu_id: string; keluarga_id: string }>`
     select individu_id, keluarga_id from anggota_keluarga
-    where individu_id = any (${notices.map(({ individu_id }) => individu_id)}::uuid[]) and sampai is null
+    where individu_id = any (${uuidArray(notices.map(({ individu_id }) => individu_id))}) and sampai is null
       and kode_kabkota in (${sql.join(actor.kabkota.split(','))})`.execute(tx)
   const families = new Map(rows.map((row) => [row.individu_id, row.keluarga_id]))
   const letters = Map.groupBy(

@@ -13,6 +13,7 @@ import {
   LETTER_KEY,
   letterIdSql,
   NOTICES,
+  noticesSql,
   waitsFor,
 } from './waiting.ts'
 import type { Route } from '../../core/penduduk/akomodasi/letter-form.ts'
@@ -118,7 +119,7 @@ export async function pickNotices(
   which: RawBuilder<unknown>,
   along?: RawBuilder<unknown>,
 ): Promise<string[]> {
-  const notices = sql`select k.kabar_id, k.individu_id, ${LETTER_KEY} as letter from ${NOTICES}`
+  const notices = sql`select k.kabar_id, k.individu_id, ${LETTER_KEY} as letter from ${noticesSql(act)}`
   const order = along ? sql`k.kode_desa` : sql`k.perkara_id is null, k.kode_desa`
   const { rows } = await sql<Picked>`
     ${notices} where ${which} order by ${order}, k.created_at limit ${MOST_NOTICES}`.execute(act.tx)

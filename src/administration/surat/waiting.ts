@@ -18,6 +18,21 @@ export const PRINTERS: readonly string[] = ['verifikator', 'kepala_opd']
 
 export const NOTICES = sql`kabar k join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota`
 
+/**
+ * `NOTICES` without a look-up of each person: whoever is not in the index `individu_lain` is alive and unprotected. That
+ * follows only for an officer from whom the row policies hide nobody in the regency. `i` has only these columns.
+ */
+export function noticesSql({ actor }: Act): RawBuilder<unknown> {
+  if (!PRINTERS.includes(actor.peran) || actor.kabkota.length !== 4 || actor.desa !== '') return NOTICES
+  return sql`kabar k
+    left join (select individu_id, protection_level, status_hidup, dihapus_pada, kode_kabkota from individu
+      where kode_kabkota = ${actor.kabkota}
+        and (protection_level <> 'biasa' or status_hidup <> 'hidup' or dihapus_pada is not null)) lain
+      on lain.individu_id = k.individu_id and lain.kode_kabkota = k.kode_kabkota
+    cross join lateral (select k.individu_id, k.kode_kabkota, lain.dihapus_pada,
+      coalesce(lain.protection_level, 'biasa') as protection_level, coalesce(lain.status_hidup, 'hidup') as status_hidup) i`
+}
+
 /** The village office brings it. */
 export const IS_OPEN = sql`(k.pembawa = 'desa' and i.protection_level = 'biasa')`
 

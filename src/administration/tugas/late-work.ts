@@ -1,6 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { sectionsOf, type Declared } from '../../core/perkara/office/declared.ts'
-import { readWork, byDue, isLate } from '../../core/work/read-work.ts'
+import { type OpenWork, readWork, byDue, isLate } from '../../core/work/read-work.ts'
 import { findOwnRegency } from '../../core/perkara/queue/queue-store.ts'
 import { findAppointed } from '../kantor/stuck/stuck-store.ts'
 import { listPages } from '../../core/perkara/office/pages.ts'
@@ -24,14 +24,22 @@ export interface LateRow {
 }
 
 /** What this officer supervises and must hear of, the longest overdue first. */
-export async function listLateWork(act: Act, deps: Declared): Promise<LateRow[]> {
+export async function listLateWork(
+  act: Act,
+  deps: Declared,
+  supervised?: readonly OpenWork[],
+): Promise<LateRow[]> {
   const cases = act.actor.peran === 'kepala_opd' ? await listLateCases(act, deps) : []
-  return [...cases, ...(await listLateSources(act, deps))].sort(byDue)
+  const open = supervised ?? (await readSupervised(act, deps))
+  return [...cases, ...(await listLateSources(act, deps, open))].sort(byDue)
 }
 
-async function listLateSources(act: Act, deps: Declared): Promise<LateRow[]> {
+export async function readSupervised(act: Act, deps: Pick<Declared, 'work'>): Promise<OpenWork[]> {
   const sources = deps.work.filter((work) => !isOpportunity(work))
-  const open = await placeWork(act, await readWork(act, sources, 'supervisor'))
+  return placeWork(act, await readWork(act, sources, 'supervisor'))
+}
+
+async function listLateSources(act: Act, deps: Declared, open: readonly OpenWork[]): Promise<LateRow[]> {
   if (open.length === 0) return []
   const regency = findOwnRegency(act)
   const officers = regency === null ? null : await findAppointed(act, regency)

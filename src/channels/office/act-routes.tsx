@@ -90,14 +90,17 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
   return {
     path,
     acts: [declared],
-    async show(act, { request, again }) {
+    async show(act, { request, again, frame }) {
       requirePart(act, declared)
       const fields = askWho(aloneFields(declared), request.query['individu_id'] !== undefined)
       const today = todayOf(act)
       const fresh = { periode: periodeOf(act.now), mulai: today, tanggal_surat: today }
       const isMeeting = declared.tindakan === 'recordMusyawarah' && !('dasar' in request.query) && !again
       const typed = { ...request.query, ...again?.body }
-      const about = 'about' in declared ? await declared.about?.(act, typed, declared.tindakan) : null
+      // a form may have come back because that work has changed
+      const counted = again ? [] : frame.work
+      const about =
+        'about' in declared ? await declared.about?.(act, typed, declared.tindakan, counted) : null
       const body = { ...fresh, ...(isMeeting && NEW_MEETING), ...about?.values, ...typed }
       const errors = errorsOf(again?.verdicts ?? [], fields)
       const choices = await readChoices(act, deps, [fields], { ...body, tindakan: declared.tindakan })

@@ -2,6 +2,7 @@ import type { Card } from './approval/card.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import type { WilayahList } from '../wilayah/wilayah.ts'
 import type { Perkara } from './perkara-store.ts'
+import type { OpenWork } from '../work/read-work.ts'
 
 /**
  * What officers see beside a form, as plain data, so that the folders of each subject need no HTML. The `look...`
@@ -132,11 +133,12 @@ export interface Link {
   text: string
 }
 
-/** Null when the form's values name nothing that this officer may see. */
+/** Null when the form's values name nothing that this officer may see. `counted`: their work as the menu counts it, some minutes old at most. */
 export type LookAbout = (
   act: Act,
   typed: Readonly<Record<string, unknown>>,
   tindakan: string,
+  counted?: readonly OpenWork[],
 ) => Promise<About | null>
 
 export interface Choice {

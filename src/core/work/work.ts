@@ -14,6 +14,8 @@ export interface WorkItem {
   jumlah?: number
   /** How many rows of a batch the officer must read, if not all of them. */
   drawn?: number
+  /** Whom a batch has counted, so that its form need not search for them again. */
+  rows?: readonly BatchRow[]
   /** Whom it is about. The inbox names them, and shows the items of one family in one row unless they are sealed. */
   individu_id?: string | null
   keluarga_id?: string | null
@@ -26,6 +28,14 @@ export interface WorkItem {
   href?: string
   /** The officer whom it was given to, if it waits for one and not for a role. */
   petugas_id?: string | null
+}
+
+export interface BatchRow {
+  individu_id: string
+  kode_desa: string
+  due: Date
+  /** Where it is done for them alone. */
+  href: string
 }
 
 /** A source of waiting work. The list of work, the menu's count and the reminders are derived from it. */

@@ -93,7 +93,10 @@ async function showWork(act: Act, deps: PageDeps, frame: unknown): Promise<VNode
   return (
     <div class="split">
       <OwnWork matters={listMatters(act, deps, deps.workOf(frame))} now={act.now} peran={act.actor.peran} />
-      <LateWork rows={await listLateWork(act, deps)} now={act.now} />
+      <LateWork
+        rows={await listLateWork(act, deps, await deps.workOf(frame).readSupervised())}
+        now={act.now}
+      />
     </div>
   )
 }

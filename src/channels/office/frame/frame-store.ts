@@ -13,7 +13,7 @@ import type { Waiting } from '../../../core/perkara/queue/queue-store.ts'
 import type { OpenWork } from '../../../core/work/read-work.ts'
 import { countTasks } from '../../../administration/tugas/inbox.ts'
 import { listMatters, type Matter } from '../../../administration/tugas/matters.ts'
-import { recallWork } from './recall-work.ts'
+import { recallSupervised, recallWork } from './recall-work.ts'
 import { recallCases } from './recall-cases.ts'
 
 export interface OfficeFrame extends Frame {
@@ -22,6 +22,7 @@ export interface OfficeFrame extends Frame {
   work: readonly OpenWork[]
   /** Both together. */
   matters: readonly Matter[]
+  readSupervised(): Promise<OpenWork[]>
 }
 
 /** The frame of a page, with all that waits for the officer. */
@@ -52,6 +53,7 @@ async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): P
     waiting,
     work: work ?? [],
     matters,
+    readSupervised: () => recallSupervised(act, deps),
   }
 }
 

@@ -8,19 +8,22 @@ import type { Work } from '../../../core/work/work.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { INBOX } from '../../../core/perkara/queue/queue-address.ts'
 import { isOpportunity } from '../../../administration/tugas/inbox.ts'
+import { readSupervised } from '../../../administration/tugas/late-work.ts'
 
 // Every page shows the number of tasks, and reading all sources takes longer than most pages. So the items that are no
-// cases are kept for some minutes. A page that lists them reads them again.
+// cases are kept for some minutes. The home page, the inbox and a source's own page read them again.
 
 export const KEPT_MS = 5 * 60_000
 /** Of all officers together. */
 export const MOST_ITEMS = 50_000
-const OVERVIEWS: readonly string[] = ['/petugas', INBOX, '/petugas/kemajuan']
+const PROGRESS = '/petugas/kemajuan'
+const OVERVIEWS: readonly string[] = ['/petugas', INBOX, PROGRESS]
 
 interface Kept {
   session: string
   at: number
   open: OpenWork[]
+  supervised?: OpenWork[]
   size: number
 }
 
@@ -34,7 +37,7 @@ export async function recallWork(
 ): Promise<OpenWork[] | null> {
   const { petugas_id } = act.actor
   const [path = ''] = url.split('?')
-  const listsAll = listsAllWork(url)
+  const listsAll = path !== PROGRESS && listsAllWork(url)
   const sources = listsAll ? deps.work : deps.work.filter((work) => !isOpportunity(work))
   const byOfficer = kept.get(deps) ?? new Map<string | null, Kept>()
   const session = sessionOf(act)
@@ -50,9 +53,25 @@ export async function recallWork(
   }
   const open = await readOwn(act, sources)
   if (sumBy([...byOfficer.values()], ({ size }) => size) >= MOST_ITEMS) byOfficer.clear()
-  const size = 1 + sumBy(open, ({ items }) => items.length)
+  const size =
+    1 +
+    sumBy(
+      open.flatMap(({ items }) => items),
+      ({ rows = [] }) => 1 + rows.length,
+    )
   kept.set(deps, byOfficer.set(petugas_id, { session, at, open, size }))
   return open
+}
+
+/** The work that the officer supervises, kept as long as their own. Call it after `recallWork`. */
+export async function recallSupervised(act: Act, deps: OfficeDeps): Promise<OpenWork[]> {
+  const last = kept.get(deps)?.get(act.actor.petugas_id)
+  if (last?.session !== sessionOf(act)) return readSupervised(act, deps)
+  if (!last.supervised) {
+    last.supervised = await readSupervised(act, deps)
+    last.size += sumBy(last.supervised, ({ items }) => items.length)
+  }
+  return last.supervised
 }
 
 export function listsAllWork(url: string): boolean {
@@ -69,11 +88,11 @@ async function readOwn(act: Act, sources: readonly Work[]): Promise<OpenWork[]> 
   return placeWork(act, await readWork(act, sources, 'owner'))
 }
 
-/** A form may end some work, unless it is a search, or a step of a case that no item belongs to. */
+/** A form may end some work, or be refused because it has changed, unless it is a search, or a step of a case that no item belongs to. */
 export function forgetWorkOnForms(scope: FastifyInstance, deps: OfficeDeps): void {
-  scope.addHook('onResponse', async ({ method, url, actor }, { statusCode }) => {
+  scope.addHook('onResponse', async ({ method, url, actor }) => {
     const last = actor && kept.get(deps)?.get(actor.petugas_id)
-    if (!last || method !== 'POST' || statusCode >= 400) return
+    if (!last || method !== 'POST') return
     const hasItem = last.open.some(({ items }) =>
       items.some(({ perkara_id }) => perkara_id && url.includes(perkara_id)),
     )

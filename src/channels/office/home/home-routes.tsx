@@ -49,7 +49,7 @@ async function showHome(act: Act, deps: OfficeDeps, frame: OfficeFrame): Promise
       setup={await readSetup(act, deps)}
       work={frame.matters}
       wilayah={deps.wilayah}
-      late={await listLateWork(act, deps)}
+      late={await listLateWork(act, deps, await frame.readSupervised())}
       month={await readMonthCard(act, frame.waiting)}
       totals={totals}
       paid={totals && (await readPaid(act))}

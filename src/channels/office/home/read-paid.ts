@@ -5,6 +5,7 @@ import { say } from '../../../platform/lib/language.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { PROGRAM_PAGE, SUM_READERS } from '../../../benefits/program/look-program.ts'
 import { formatShort, type Tile } from '../../../benefits/pembayaran/pages/tell-sums.ts'
+import { PLAN_ONCE } from '../../../platform/db/statements/plan-once.ts'
 
 export type PaidTile = Pick<Tile, 'title' | 'value'> & { href: string }
 
@@ -15,7 +16,7 @@ export type PaidTile = Pick<Tile, 'title' | 'value'> & { href: string }
 export async function readPaid({ tx, actor, now }: Act): Promise<PaidTile | null> {
   if (actor.kabkota.length !== 4 || !SUM_READERS.includes(actor.peran)) return null
   const year = Number(periodeOf(now).slice(0, 4))
-  const { rows } = await sql<{ tahun: string; jumlah: number }>`
+  const { rows } = await sql<{ tahun: string; jumlah: number }>`${PLAN_ONCE}
     select left(periode, 4) as tahun, sum((isi ->> 'paid')::float8 - (isi ->> 'excess')::float8) as jumlah from rekonsiliasi
     where kode_kabkota = ${actor.kabkota} and lengkap = ${seesProtected(actor)}
       and periode between ${`${year - 1}-01`} and ${`${year}-12`}

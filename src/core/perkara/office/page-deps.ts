@@ -17,7 +17,11 @@ export interface PageDeps<Frame = unknown> extends ActDeps, Declared {
   openFrame(act: Act, request: FastifyRequest): Promise<Frame>
   drawFrame(frame: Frame, title: string, body: ComponentChildren): VNode
   /** What the frame has read of the officer's work. */
-  workOf(frame: Frame): { waiting: readonly Waiting[]; work: readonly OpenWork[] }
+  workOf(frame: Frame): {
+    waiting: readonly Waiting[]
+    work: readonly OpenWork[]
+    readSupervised(): Promise<OpenWork[]>
+  }
   /** The requests for these acts that wait for a second officer. `isMeant` gets each one's input. */
   readUsul(act: Act, acts: readonly OfficeAct[], isMeant?: (isi: object) => Promise<boolean>): Promise<Card[]>
   Fields: (props: { properties: TProperties; at: string; form: FormState }) => ComponentChildren

@@ -8,15 +8,19 @@ import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { KodeDesa } from '../../../core/perkara/fields.ts'
 import { openRujukan } from '../../../intake/rujukan/open-rujukan.ts'
 import { IS_UNPROTECTED } from '../berkas/daftar-padan.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
+import { hidesPersonSql } from '../../../core/perkara/secret.ts'
 
 export const LACKS_NIK = sql`i.nomor_sementara is not null and i.nik_bi is null`
 
+const HELPS = sql`r.jenis = 'rujukan' and r.status not in ('selesai', 'ditarik') or r.jenis = 'usulan' and r.tenggat is not null`
+
 /** For a person `i` without a NIK. A proposal opens its own referral, and whoever has declined one is not asked again. */
 export const IS_HELPED = sql`exists (select from perkara r where r.individu_id = i.individu_id and r.kode_kabkota = i.kode_kabkota
-  and (r.jenis = 'rujukan' and r.status not in ('selesai', 'ditarik') or r.jenis = 'usulan' and r.tenggat is not null))`
+  and (${HELPS}))`
 
-const IS_UNREFERRED = sql`${LACKS_NIK} and i.status_hidup = 'hidup' and i.digabung_ke is null and ${IS_UNPROTECTED}
-  and not ${IS_HELPED}`
+const NEEDS_NIK = sql`${LACKS_NIK} and i.status_hidup = 'hidup' and i.digabung_ke is null`
+export const IS_UNREFERRED = sql`${NEEDS_NIK} and ${IS_UNPROTECTED} and not ${IS_HELPED}`
 
 /** The office takes up a village: opens a referral for everybody there who has no NIK and no help yet. */
 export const referDesa = defineOfficeAct('anomali', 'referDesa', {
@@ -84,9 +88,18 @@ export interface UnreferredDesa {
 
 /** The officer's villages that wait for `referDesa`, those with the most listed people first. */
 export async function listUnreferred(act: Act): Promise<UnreferredDesa[]> {
+  // `IS_UNREFERRED`, with everybody's cases read in one pass over their index
   const { rows } = await sql<UnreferredDesa>`
+    with tanpa_nik as materialized (
+      select i.individu_id, i.kode_desa, i.terdaftar_sejak, i.kode_kabkota from individu i
+      where ${inReach(act)} and ${NEEDS_NIK} and i.protection_level = 'biasa'),
+    diurus as materialized (
+      select r.individu_id, r.kode_kabkota from perkara r
+      where r.individu_id = any (array(select individu_id from tanpa_nik)) and r.individu_id is not null
+        and ${inRegency(act.tx, 'r')} and (${HELPS} or ${hidesPersonSql('r')}))
     select i.kode_desa, count(*)::int as jumlah, count(i.terdaftar_sejak)::int as terdaftar
-    from ${unreferredSql(act)} group by i.kode_desa order by 3 desc, 2 desc, 1`.execute(act.tx)
+    from tanpa_nik i where (i.individu_id, i.kode_kabkota) not in (select individu_id, kode_kabkota from diurus)
+    group by i.kode_desa order by 3 desc, 2 desc, 1`.execute(act.tx)
   return rows
 }
 
