@@ -77,7 +77,15 @@ export async function findSentOrders(
   period: OrderPeriod,
   tempatIds: readonly string[],
 ): Promise<SentOrder[]> {
-  const orders = await findOrders(act, period, tempatIds)
+  return withDispatches(act, period, await findOrders(act, period, tempatIds))
+}
+
+/** For orders of this period that have been read already. */
+export async function withDispatches(
+  act: Pick<Act, 'tx'>,
+  period: OrderPeriod,
+  orders: readonly Order[],
+): Promise<SentOrder[]> {
   if (orders.length === 0) return []
   const { rows } = await sql<Dispatch & { nomor: number }>`
     select nomor, berkas_id, daftar, penyalur_id, dilindungi, waktu from perintah_serah

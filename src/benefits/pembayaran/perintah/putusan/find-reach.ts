@@ -1,10 +1,10 @@
 import { type RawBuilder, sql } from 'kysely'
 import { type Entry, holderOf, placesSql } from '../../../../core/kepesertaan/hak/entries.ts'
 import {
-  findSentOrders,
   type Order,
   type OrderPeriod,
   type SentOrder,
+  withDispatches,
 } from '../../../../core/kepesertaan/perintah/order-store.ts'
 import type { Payer } from '../../../../core/kepesertaan/perintah/payers.ts'
 import { addPeriode, monthOf } from '../../../../core/periode/wib.ts'
@@ -185,17 +185,13 @@ export async function findOrdersOfFiles(
   files: readonly HandedFile[],
 ): Promise<SentOrder[]> {
   const isOwn = sql`kode_kabkota = ${period.kode_kabkota} and program = ${period.program} and periode = ${period.periode}`
-  const { rows } = await sql<{ tempat_id: string }>`
-    select tempat_id from perintah where ${isOwn} and batal = 0 and starts_with(kode_desa, ${files[0]?.kode_kabkota})
+  const { rows } = await sql<Order>`
+    select * from perintah where ${isOwn} and batal = 0 and starts_with(kode_desa, ${files[0]?.kode_kabkota})
       and serah = any (array(select nomor from perintah_serah
         where ${isOwn} and berkas_id = any (${files.map(({ berkas_id }) => berkas_id)}::uuid[])))`.execute(
     act.tx,
   )
-  return findSentOrders(
-    act,
-    period,
-    rows.map(({ tempat_id }) => tempat_id),
-  )
+  return withDispatches(act, period, rows)
 }
 
 /** The other regencies to which moves have carried orders of this file's period. */
