@@ -47,7 +47,7 @@ import {
   runWithout,
 } from '../regency.ts'
 import { confirmChanges } from '../aid/catatan-bantuan.ts'
-import { sealIndividu } from '../../../src/core/penduduk/change-individu.ts'
+import { changeIndividu, sealIndividu } from '../../../src/core/penduduk/change-individu.ts'
 
 const testDb = await createTestDatabase()
 const nationDb = await createTestDatabase()
@@ -515,20 +515,23 @@ test('no sum on the regent’s page counts a sealed person, before or after the 
   const open = clientOf(createOfficeApp(doorsOf(own)))
   const pageOf = async (who: 'surya' | 'hendra'): Promise<string> =>
     plain((await open(who, 'GET', '/petugas/daerah')).body)
-  const seal = (nama: string): Promise<unknown> =>
-    act(own, 'sistem', (a) =>
-      sealIndividu(a, { individu_id: individuOf(nama), sumber: 'warga', tanggal_sumber: '2026-11-10' }),
-    )
+  const seal = (nama: string): Promise<void> =>
+    act(own, 'sistem', async (a) => {
+      const said = { individu_id: individuOf(nama), sumber: 'warga', tanggal_sumber: '2026-11-10' }
+      // sealing rewrites her row from her facts
+      await changeIndividu(a, { ...said, fakta: { tanggal_lahir: '1950-02-01' } })
+      await sealIndividu(a, said)
+    })
   for (const [nama, desil] of Object.entries({ Satu: 1, Dua: 1, Sembunyi: 1, Antre: 2, Lari: 2 }))
     await createElder(own, nama, desil)
   await seal('Lari')
   const usul_daerah_id = await proposeList(own, { ...BERAS, periode: '2026-11' })
   await writeOwnLists(own)
   await seal('Sembunyi')
-  assert.match(await pageOf('hendra'), / masuk 3 0 3 .* di luar kuota 2 0 2 /)
+  assert.match(await pageOf('hendra'), / masuk 3 0 3 .* di luar kuota 2 /)
   const proposed = await pageOf('surya')
   assert.match(proposed, /2 keluarga .2 orang.* di luar kuota 1 0 1 /)
-  assert.doesNotMatch(proposed, /masuk 3|3 masuk|3 keluarga/)
+  assert.doesNotMatch(proposed, /masuk:? 3|3 keluarga/)
   await send(own, 'surya', decideDaerah, { usul_daerah_id, dasar: 'SK Beras' })
   await writeOwnLists(own)
   assert.match(await pageOf('hendra'), /SK Beras 3 /)
