@@ -31,6 +31,7 @@ import { enqueueForecast } from '../nilai/announce-falls.ts'
 import { decideProgram } from '../month/decide-program.ts'
 import { enqueueComparison } from '../../../core/penduduk/ubahan/ubahan.ts'
 import { hidesPersonSql } from '../../../core/perkara/secret.ts'
+import { recordMissedByUploads } from '../ubahan/missed-by-upload.ts'
 
 /** A list that the regent has decided. */
 export type DecidedDaerah = Daerah & Record<'penetapan_id' | 'dasar' | 'benih', string>
@@ -50,6 +51,7 @@ export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> 
     const fakta = await saveFacts(act, scope, rules)
     await decideProgram(act, scope, own, [])
     await recordHeldBack(act, scope, held)
+    await recordMissedByUploads(act, scope, held.reranked)
     await insertCounts(act.tx, scope, [own])
     return nameList(act, scope, own, fakta)
   })

@@ -26,6 +26,7 @@ import { recordHeldBack } from '../ubahan/held-back.ts'
 import { enqueueForecast } from '../nilai/announce-falls.ts'
 import { decideProgram } from '../month/decide-program.ts'
 import { readFactsToDecide } from '../ubahan/read-held.ts'
+import { recordMissedByUploads } from '../ubahan/missed-by-upload.ts'
 
 /** The part of the ministry's decision that the lists need. */
 export interface Penetapan {
@@ -101,6 +102,7 @@ async function writeLines(act: Act, scope: Scope, rules: MonthRules): ReturnType
   for (const [n, program] of rules.programs.entries())
     await decideProgram(act, scope, program, rules.programs.slice(0, n))
   await recordHeldBack(act, scope, held)
+  await recordMissedByUploads(act, scope, held.reranked)
   return closeList(act, scope, rules, fakta)
 }
 

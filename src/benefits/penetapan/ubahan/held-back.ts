@@ -25,15 +25,9 @@ import { listOwedMonths, listMonths, listPeriod } from '../owed/owed-months.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
 import { FOR_PEOPLE } from '../../program/load-programs.ts'
 import { oweStayers } from '../owed/owe-stayers.ts'
-import { recordMissedByUploads } from './missed-by-upload.ts'
 
 /** Keeps what the list that was just written does not give because these differences wait, and has them shown to a second officer. */
-export async function recordHeldBack(
-  act: Act,
-  scope: Scope,
-  { differences, winners, reranked }: Held,
-): Promise<void> {
-  await recordMissedByUploads(act, scope, reranked)
+export async function recordHeldBack(act: Act, scope: Scope, { differences, winners }: Held): Promise<void> {
   if (differences.length === 0) return
   const { kode_kabkota, periode } = scope
   const missed = winners.difference(new Set(await selectPlaced(act, scope, [...winners], 'penetapan_butir')))
