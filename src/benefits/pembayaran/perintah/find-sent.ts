@@ -120,5 +120,3 @@ export async function settleSent(
   for (const { tempat_id } of waiting) orders.delete(tempat_id)
   return new Set(orders.keys())
 }
-
-export { findWaiting }
