@@ -6571,6 +6571,8 @@ create table hak (
       'pecah', 'beralih', 'penerima', 'alamat', 'nilai'])) else (sebab = any (array['meninggal', 'pindah', 'dikecualikan',
       'bergabung', 'berhenti'])) end)
 );
+create index hak_berakhir on hak (kode_kabkota, program, urutan) where (not berjalan);
+create index hak_berpindah on hak (kode_kabkota, program, periode) where (sebab = any (array['datang', 'pindah']));
 create index hak_keluarga on hak (keluarga_id);
 create index hak_penerima on hak (individu_id);
 create index hak_putaran on hak (kode_kabkota, program, urutan);
