@@ -5,7 +5,7 @@ import { findReceives } from '../../core/kepesertaan/receives.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
 import { findProgramsOf } from '../program/daerah.ts'
 import { isDisputedSql } from '../../core/penduduk/kematian/bantahan-kematian.ts'
-import { hidesPersonSql } from '../../core/perkara/secret.ts'
+import { hasHidingCaseSql } from '../../records/individu/protection/hiding-case.ts'
 
 // A mutasi reports that somebody died or moved away. It is a fact and no decision, so it needs no case and no letter. What is due is
 // derived from the register, whichever door changed it and whenever.
@@ -22,8 +22,7 @@ export interface Mutasi {
 export const LISTING = 'DTKS'
 
 /** Person `i` has moved and is protected. Nobody can ask for their consent any more, and the report would help to find them. */
-const isHiding = sql`(i.status_hidup = 'pindah' and (i.protection_level = 'tersegel' or exists (select from perkara k
-  where k.individu_id = i.individu_id and k.kode_kabkota = i.kode_kabkota and ${hidesPersonSql('k')})))`
+const isHiding = sql`(i.status_hidup = 'pindah' and (i.protection_level = 'tersegel' or ${hasHidingCaseSql('i')}))`
 
 /** The ministry would stop the aid of person `i`, who says that they live. */
 const isContested = sql`(i.status_hidup = 'meninggal' and ${isDisputedSql('i')})`

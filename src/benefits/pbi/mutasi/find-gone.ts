@@ -4,8 +4,8 @@ import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import { isDisputedSql } from '../../../core/penduduk/kematian/bantahan-kematian.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
-import { hidesPersonSql } from '../../../core/perkara/secret.ts'
 import { isMove } from '../bpjs/held-rows.ts'
+import { hasHidingCaseSql } from '../../../records/individu/protection/hiding-case.ts'
 
 /** An insured person who has died or left the regency. */
 export interface Gone {
@@ -45,8 +45,7 @@ async function findRecords(
     where w.individu_id = i.individu_id and w.${here} and w.sampai >= ${dateOf(now)}::date))`
   // a report on her, or on a child who went with her, would help to find her
   const hiddenMoves = sql`select h.pindah_id from individu h where h.${here} and h.pindah_id is not null
-    and (h.protection_level = 'tersegel' or exists (select from perkara c
-      where c.individu_id = h.individu_id and c.${here} and ${hidesPersonSql('c')}))`
+    and (h.protection_level = 'tersegel' or ${hasHidingCaseSql('h')})`
   const { rows } = await sql<Gone & { record_id: string }>`
     select r.record_id, i.individu_id, i.status_hidup, i.protection_level = 'tersegel' as "isSealed", i.kode_desa,
       coalesce(k.waktu, m.selesai_pada, m.waktu) as sejak

@@ -6,7 +6,7 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { joinCurrent, openOrang, type Place } from '../pemadanan-store.ts'
-import { hidesPersonSql } from '../../../core/perkara/secret.ts'
+import { hasHidingCaseSql } from '../../individu/protection/hiding-case.ts'
 
 /** A list that a clerk can still work through, and whose answer is previewed while the officer waits. */
 export const LIST_MAX = 10_000
@@ -15,8 +15,7 @@ export const LIST_MAX = 10_000
  * A condition on `individu i`, for sessions that see the special path. Whoever hides is named to no other office, and gets no task
  * that their village would see.
  */
-export const IS_UNPROTECTED = sql`i.protection_level = 'biasa' and not exists (select from perkara h
-  where h.individu_id = i.individu_id and h.kode_kabkota = i.kode_kabkota and ${hidesPersonSql('h')})`
+export const IS_UNPROTECTED = sql`i.protection_level = 'biasa' and not ${hasHidingCaseSql('i')}`
 
 /**
  * An officer takes a list of people for the local civil registry office to check, signed with their passkey: those with an open
