@@ -15,6 +15,8 @@ import { hasComponents, markTopUps } from '../owed/period-price.ts'
 import { type DatedRound, openPeriod, type PlacePeriod } from './place-period.ts'
 import { priceArrivals } from './price-arrivals.ts'
 import { recordCorrection } from './record-correction.ts'
+import { correctCarried } from './correct-carried.ts'
+import { listPeriod } from '../owed/owed-months.ts'
 
 /** An older correction has been passed on in many nights. */
 const NEWS_DAYS = 90
@@ -29,6 +31,7 @@ export async function followCorrections(act: Act, from: string): Promise<void> {
     const { rows } = await sql<Entry>`select * from hak
       where tempat_id = ${tempat_id} and program = ${program} and kode_kabkota <> ${from}
       order by periode, urutan`.execute(act.tx)
+    const repriced = new Set<string>()
     for (const [kode_kabkota, history] of Map.groupBy(rows, (one) => one.kode_kabkota)) {
       const { rows: rounds } =
         await sql<DatedRound>`select program, urutan, periode, tercatat, waktu from putaran
@@ -36,8 +39,11 @@ export async function followCorrections(act: Act, from: string): Promise<void> {
           act.tx,
         )
       const place = openPeriod({ kode_kabkota, program, rounds }, await markTopUps(act, history), periode)
-      if (place?.entry.nilai_enc) await reprice(act, place)
+      if (hasComponents(program) && place?.entry.nilai_enc && (await reprice(act, place)))
+        repriced.add(kode_kabkota)
     }
+    const [first = periode] = listPeriod(program, periode)
+    await correctCarried(act, { kode_kabkota: from, program, tempat_id, periode: first }, repriced)
   }
 }
 
@@ -55,11 +61,14 @@ async function findCorrectedLeavers({ tx, now }: Act, kode_kabkota: string): Pro
       where kode_kabkota = ${kode_kabkota}) c
     where exists (select from hak h where h.kode_kabkota = ${kode_kabkota} and h.program = c.program
       and h.tempat_id = c.tempat_id and h.sebab = 'pindah')
+      or exists (select from susulan s join susulan_keluar k using (susulan_id, kode_kabkota)
+        where s.kode_kabkota = ${kode_kabkota} and s.program = c.program and s.tempat_id = c.tempat_id and k.lewat = 'pindah')
     order by 1, 2, 3`.execute(tx)
-  return rows.filter(({ program }) => hasComponents(program))
+  return rows
 }
 
-async function reprice(act: Act, place: PlacePeriod): Promise<void> {
+/** False: its lists don't pay the period at another regency's price. */
+async function reprice(act: Act, place: PlacePeriod): Promise<boolean> {
   const { program, periode, tempat_id, daftar, entry } = place
   const period = { kode_kabkota: entry.kode_kabkota, program, periode }
   await lockOrders(act, period)
@@ -67,7 +76,8 @@ async function reprice(act: Act, place: PlacePeriod): Promise<void> {
   const deduction = (await priceArrivals(act, [place], orders)).get(place) ?? null
   const earlier = (await findCorrectionsOf(act, [entry])).get(keyOfPeriod(place)) ?? []
   const standing = selectStanding(earlier)
-  if (deduction === null || [deduction, Infinity].includes(deductionOf(act, standing))) return
+  if (deduction === null) return false
+  if ([deduction, Infinity].includes(deductionOf(act, standing))) return true
   const order = orders.get(tempat_id)
   await recordCorrection(act, {
     place: { ...place, ...standing, daftar },
@@ -77,4 +87,5 @@ async function reprice(act: Act, place: PlacePeriod): Promise<void> {
     order,
   })
   await enqueueRecount(act, entry.kode_kabkota, 'ralat')
+  return true
 }

@@ -6,6 +6,7 @@ import { act, DESA, listCitizen, type Regency } from '../../../../test/support/r
 import { compareLedger } from '../../log/compare/compare-ledger.ts'
 import { createOffice, ELDER, listAmounts } from '../../../../test/support/aid/paying-office.ts'
 import { createPasangan, mergePasangan, unmergePasangan } from '../../../../test/support/records/pasangan.ts'
+import { reportDeath } from '../../../../test/support/records/kematian.ts'
 
 async function merge(regency: Regency, a = '', b = ''): Promise<string> {
   const pasangan_id = await createPasangan(regency, a, b)
@@ -127,4 +128,31 @@ test('a recorded payee who splits off and changes regency gets an ordered month 
   assert.deepEqual(listAmounts(await take()), ['Eko 200000'])
   assert.deepEqual(listAmounts(await take('susulan')), ['Eko 200000'])
   assert.deepEqual(await readElsewhere('2027-02', 'susulan'), [])
+})
+
+test('an arrear that has followed a mover falls with the old regency’s correction', async (t) => {
+  const { regency, post, decide, take, record, move, readElsewhere, account } = await createOffice(t, 'PKH')
+  const { of, keluarga_id } = await createFive(regency, 'Jauh', { desil: 1 })
+  await decide('2026-12')
+  await record('recordSekolah', of('Tengah'), { kelas_sekolah: 5 })
+  await decide('2027-01')
+  const [row] = await take()
+  const table = `nik;program;periode;keadaan;tanggal;jumlah\n${row?.['acuan']};PKH;2027-01;dikembalikan;2027-01-28;975000`
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  await post('agus', 'pembayaran/recordPembayaran', { berkas_pembayaran })
+  const returned = {
+    individu_id: of('Bapak'),
+    program: 'PKH',
+    periode: '2027-01',
+    putusan_susulan: 'terutang',
+  }
+  const peristiwa_id = await post('hendra', 'penerima/decideSusulan', returned)
+  await post('budi', 'penerima/decideSusulan', { peristiwa_id })
+  await record('recordPerceraian', of('Ibu'), { anggota_ikut: [of('Bayi')] })
+  await move(of('Bapak'), true)
+  await decide('2027-02')
+  assert.deepEqual(await take('susulan'), [])
+  await reportDeath(regency, of('Bayi'), '2026-12-15')
+  await account({ keluarga_id }, '2027-01')
+  assert.deepEqual(await readElsewhere('2027-02', 'susulan'), Array(3).fill('Bapak Jauh 75000'))
 })
