@@ -131,7 +131,9 @@ async function correctProgram(act: Act, ledger: Ledger, hindsight: Hindsight): P
     const orders = new Map((await findOrders(act, period, ids)).map((one) => [one.tempat_id, one]))
     const brought = await priceArrivals(act, priced, orders, correctOther)
     for (const place of places) {
-      if (brought.get(place) === null) continue
+      // what went out elsewhere is corrected from there
+      const isOthers = !brought.has(place) && selectStanding(earlierOf(place))?.sebab === 'dibawa'
+      if (isOthers || brought.get(place) === null) continue
       const { terhitung = [], gugur = [], deduction = 0 } = counted?.get(place) ?? {}
       const dead = extinct.get(place)
       await recordCorrection(act, {
