@@ -46,6 +46,7 @@ import {
 } from '../keadaan.ts'
 import { findPeriodUnit, isPeriod, type Period, readPeriod } from './read-period.ts'
 import { isAcuan } from '../receivers.ts'
+import { listPeriod } from '../../penetapan/owed/owed-months.ts'
 
 /** The form's field with the file. */
 export const FILE_FIELD = 'berkas_pembayaran'
@@ -344,6 +345,11 @@ function hasMasked({ nik, no_kk }: TableRow<Column>, { mayUnmask = false }: Spea
   return mayUnmask && no_kk !== '' && isMasked(nik)
 }
 
+/** A programme made by form may pay a round ahead, and a list of arrears the rest of a running quarter or year. */
+function mayPayAhead(program: string, periode: string, { programs, month }: Known): boolean {
+  return programs.local.has(program) || listPeriod(program, month).includes(periode)
+}
+
 function checkRow(row: TableRow<Column>, fault: Fault<Column>, known: Known): void {
   const { nik, keadaan, tanggal, jumlah, lewat, jatuh_tempo, jumlah_bulan } = row
   const kode = findKeadaan(keadaan)
@@ -353,8 +359,7 @@ function checkRow(row: TableRow<Column>, fault: Fault<Column>, known: Known): vo
   if (program === '') fault('program', 'galat.kode_program')
   else if (!known.programs.own.includes(program)) fault('program', 'galat.program_lain')
   if (!period) fault('periode', 'galat.bulan')
-  // a programme made by form may pay a round ahead
-  else if (period.periode > known.month && !known.programs.local.has(program))
+  else if (period.periode > known.month && !mayPayAhead(program, period.periode, known))
     fault('periode', 'galat.belum_terjadi')
   if (!kode && !isStatus(keadaan)) fault('keadaan', 'galat.keadaan')
   // who has not been paid has no day of payment

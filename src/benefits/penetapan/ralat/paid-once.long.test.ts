@@ -57,7 +57,7 @@ for (const isAlone of [false, true]) {
   })
 
   test(`a bride is owed the quarter that a groom without aid got, and he keeps no place, ${how}`, async (t) => {
-    const { regency, add, decide, take, marry, undo } = await createOffice(t, 'PKH', isAlone)
+    const { regency, add, decide, take, pay, marry, undo } = await createOffice(t, 'PKH', isAlone)
     const bride = await add('Nenek', { head: ELDER })
     const groom = await createFamily(regency, 'Bejo', DESA, {})
     await listCitizen(regency, groom.individu_id, '2026-10')
@@ -70,7 +70,8 @@ for (const isAlone of [false, true]) {
     await undo(bride, wedding)
     await decide('2027-02')
     assert.deepEqual(listAmounts(await take()), ['Nenek 0'])
-    assert.deepEqual(listAmounts(await take('susulan')), Array(3).fill(`Nenek ${month}`))
+    const arrears = isAlone ? listAmounts(await take('susulan')) : await pay('susulan')
+    assert.deepEqual(arrears, Array(3).fill(`Nenek ${month}`))
     await decide('2027-03')
     assert.deepEqual(listAmounts(await take()), ['Nenek 0'])
     await decide('2027-04')
