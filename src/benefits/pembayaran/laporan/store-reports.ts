@@ -67,7 +67,7 @@ async function placeReports(act: Act, reports: readonly Report[]): Promise<Held[
     const named = one.individu_id ?? row.nik
     const payee = isApart
       ? undefined
-      : payeeOf({ ...whose, program: row.program, periode: row.periode, named })
+      : payeeOf({ ...whose, program: row.program, periode: row.periode, tanggal: row.tanggal, named })
     // the id that the row would have without her, so that the sender's counts tell nothing
     const apparentId = apparent?.individu_id ?? apparent?.keluarga_id ?? own
     const plainId = idOf(act, apparentId, row)

@@ -2,7 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
-import { monthOf } from '../../../core/periode/wib.ts'
+import { dateOf, monthOf } from '../../../core/periode/wib.ts'
 import { IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
 
 /** A family's aid in a month. */
@@ -16,6 +16,7 @@ interface Paid {
 interface Reported extends Paid {
   /** The person whom it names, or else its reference. */
   named: string
+  tanggal: string
 }
 
 export interface HiddenPayee {
@@ -46,13 +47,19 @@ export function findHiddenPayees(
       order by periode desc, urutan desc`.execute(act.tx)
     const lines = Map.groupBy(rows, ({ keluarga_id, program }) => `${keluarga_id} ${program}`)
     const arrears = Map.groupBy(await findStayersArrears(act, isTheirs), ({ keluarga_id }) => keluarga_id)
-    return ({ keluarga_id, program, periode, named }: Reported) => {
+    return ({ keluarga_id, program, periode, named, tanggal }: Reported) => {
       const own = arrears
         .get(keluarga_id)
         ?.filter((one) => one.program === program && one.periode === periode)
-      if (own?.some((one) => one.individu_id === named || one.kode === named.slice(0, 8).toUpperCase()))
-        return undefined
       const line = lines.get(`${keluarga_id} ${program}`)?.find((one) => monthOf(one.periode) <= periode)
+      const isStayers = (one: SentArrear): boolean => {
+        if (one.kode !== named.slice(0, 8).toUpperCase()) return one.individu_id === named
+        if (!one.isShared) return true
+        // the head pays her, and only once
+        const mayBeHers = act.actor.peran === 'kepala_opd' && !one.paid.includes(line?.individu_id ?? '')
+        return tanggal >= dateOf(one.waktu) && !mayBeHers
+      }
+      if (own?.some(isStayers)) return undefined
       return (
         line && sealed.find((one) => one.keluarga_id === keluarga_id && one.individu_id === line.individu_id)
       )
@@ -60,14 +67,26 @@ export function findHiddenPayees(
   })
 }
 
-/** `kode` begins the references of its list. Null: the head's own list of that month has the same ones. */
-type SentArrear = Paid & { individu_id: string; kode: string | null }
+interface SentArrear extends Paid {
+  individu_id: string
+  waktu: Date
+  /** It begins the references of its list. */
+  kode: string
+  /** The head's own list of that month has the same references. */
+  isShared: boolean
+  /** The members whose own month was paid before the day on which it left. */
+  paid: string[]
+}
 
 /** The months that went to a bank on top of these families' lines, in the name of a member who is not sealed. */
 async function findStayersArrears(act: Act, isTheirs: RawBuilder<unknown>): Promise<SentArrear[]> {
   const { rows } = await withScope(act, SCOPE.allCases, () =>
     sql<SentArrear>`
-      select distinct k.keluarga_id, k.individu_id, s.program, s.periode, case when h.berkas_id is null then b.kode end as kode
+      select distinct k.keluarga_id, k.individu_id, s.program, s.periode, k.waktu, b.kode, h.berkas_id is not null as "isShared",
+        array(select p.individu_id::text from anggota_keluarga a
+          join pembayaran p on p.individu_id = a.individu_id and p.kode_kabkota = a.kode_kabkota
+          where a.keluarga_id = k.keluarga_id and a.kode_kabkota = k.kode_kabkota and p.program = s.program
+            and p.periode = s.periode and p.keadaan = 'dibayar' and p.tanggal < (k.waktu at time zone 'Asia/Jakarta')::date) as paid
       from (select * from susulan_keluar where ${isTheirs} and lewat = 'susulan') k
       join susulan s on s.susulan_id = k.susulan_id and s.kode_kabkota = k.kode_kabkota and s.tambahan
       join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota and i.protection_level = 'biasa'

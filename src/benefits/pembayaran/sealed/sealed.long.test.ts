@@ -77,7 +77,7 @@ async function createOffice(t: TestContext, isAlone: boolean, program = 'BPNT') 
     answer: (jawaban_penerima: string) =>
       post('budi', 'penerima_dilindungi/recordJawabanPenerima', { individu_id, jawaban_penerima }),
     async read(isi_daftar: string, column = 'jumlah'): Promise<string[]> {
-      const who = isi_daftar.endsWith('dilindungi') ? 'hendra' : 'agus'
+      const who = isi_daftar.endsWith('dilindungi') || isi_daftar === 'susulan' ? 'hendra' : 'agus'
       const id = await post(who, 'penerima/takePenerima', { program, periode, isi_daftar, bentuk: 'csv' })
       const { body } = await ask(who, 'GET', `/petugas/penerima/${id}/daftar.csv`)
       const [head = [], ...lines] = body
