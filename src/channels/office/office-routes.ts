@@ -36,12 +36,12 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
   return (app) => {
     addLanguageChoice(app)
     compareBeforeNotes(app, deps)
+    forgetWorkOnForms(app, deps)
+    forgetCasesOnForms(app, deps)
     app.register(async (scope) => {
       acceptForms(scope)
       addGate(scope)
       addJoinedRedirect(scope)
-      forgetWorkOnForms(scope, deps)
-      forgetCasesOnForms(scope, deps)
       addAccountPage(scope, deps)
       addHomePage(scope, deps)
       addQueuePages(scope, deps)

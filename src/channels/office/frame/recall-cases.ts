@@ -11,14 +11,13 @@ import {
 } from '../../../core/perkara/queue/queue-store.ts'
 import { findAllTurns } from '../../../administration/tugas/matters.ts'
 import type { OfficeDeps } from './office.ts'
-import { KEPT_MS, listsAllWork, MOST_ITEMS, sessionOf } from './recall-work.ts'
+import { CASE_DOOR, KEPT_MS, listsAllWork, MOST_ITEMS, sessionOf } from './recall-work.ts'
 
 // Every page counts the waiting cases. A long queue would slow each of them, so it is kept like the other work, and the
 // officer's own steps are followed village by village.
 
 /** A queue is long above so many cases. */
 const LONG = 400
-const CASE_PAGE = /^\/petugas\/kasus\/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/
 
 interface Kept {
   session: string
@@ -74,7 +73,7 @@ export function forgetCasesOnForms(scope: FastifyInstance, deps: OfficeDeps): vo
   scope.addHook('onResponse', async ({ method, url, actor }, { statusCode }) => {
     const last = actor && kept.get(deps)?.get(actor.petugas_id)
     if (!last || method !== 'POST' || statusCode >= 400 || url.startsWith('/petugas/cari')) return
-    const [, perkara_id] = CASE_PAGE.exec(url) ?? []
+    const [, perkara_id] = CASE_DOOR.exec(url) ?? []
     if (perkara_id) last.touched.add(perkara_id)
     else last.at = 0
   })

@@ -1,10 +1,12 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { sql } from 'kysely'
+import { inRegency } from '../../../platform/db/citus.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { OfficeDeps } from './office.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { placeWork } from '../../../core/work/place-work.ts'
 import { type OpenWork, readWork } from '../../../core/work/read-work.ts'
-import type { Work } from '../../../core/work/work.ts'
+import type { Work, WorkItem } from '../../../core/work/work.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { INBOX } from '../../../core/perkara/queue/queue-address.ts'
 import { isOpportunity } from '../../../administration/tugas/inbox.ts'
@@ -16,6 +18,8 @@ import { readSupervised } from '../../../administration/tugas/late-work.ts'
 export const KEPT_MS = 5 * 60_000
 /** Of all officers together. */
 export const MOST_ITEMS = 50_000
+export const CASE_DOOR =
+  /^\/(?:petugas\/kasus|api\/v1\/perkara)\/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/
 const PROGRESS = '/petugas/kemajuan'
 const OVERVIEWS: readonly string[] = ['/petugas', INBOX, PROGRESS]
 
@@ -24,6 +28,8 @@ interface Kept {
   at: number
   open: OpenWork[]
   supervised?: OpenWork[]
+  /** The cases whose steps are still to follow. Once it is set, work may have begun that `open` lacks. */
+  touched?: Set<string>
   size: number
 }
 
@@ -45,10 +51,13 @@ export async function recallWork(
   const last = byOfficer.get(petugas_id)
   if (last?.session !== session) {
     if (headers.authorization && !OVERVIEWS.includes(path)) return null
-  } else if (!listsAll && at - last.at < KEPT_MS) {
-    const here = sources.filter((work) => work.href === path)
+  } else if (!listsAll && at - last.at < KEPT_MS && !(path === PROGRESS && last.touched)) {
+    const touched = [...(last.touched ?? [])]
+    const concerned = await findConcerned(act, last.open, touched)
+    const here = sources.filter((work) => work.href === path || concerned.includes(work))
     const fresh = await readOwn(act, here)
     last.open = [...last.open.filter(({ work }) => !here.includes(work)), ...fresh]
+    for (const id of touched) last.touched?.delete(id)
     return last.open
   }
   const open = await readOwn(act, sources)
@@ -88,14 +97,33 @@ async function readOwn(act: Act, sources: readonly Work[]): Promise<OpenWork[]> 
   return placeWork(act, await readWork(act, sources, 'owner'))
 }
 
-/** A form may end some work, or be refused because it has changed, unless it is a search, or a step of a case that no item belongs to. */
+/** The sources that have an item about the person or family of one of these cases. */
+async function findConcerned(
+  { tx }: Act,
+  open: readonly OpenWork[],
+  cases: readonly string[],
+): Promise<Work[]> {
+  if (cases.length === 0) return []
+  const { rows: people } = await sql<Record<'individu_id' | 'keluarga_id', string | null>>`
+    select p.individu_id, coalesce(a.keluarga_id, p.keluarga_id) as keluarga_id from perkara p
+    left join anggota_keluarga a on a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
+    where p.perkara_id = any (${cases}::uuid[]) and ${inRegency(tx, 'p')}`.execute(tx)
+  const ids = new Set(people.flatMap(({ individu_id, keluarga_id }) => [individu_id, keluarga_id]))
+  const isConcerned = ({ individu_id, keluarga_id, rows = [] }: WorkItem): boolean =>
+    ids.has(individu_id ?? '') || ids.has(keluarga_id ?? '') || rows.some((row) => ids.has(row.individu_id))
+  return open.filter(({ items }) => items.some(isConcerned)).map(({ work }) => work)
+}
+
+/** A form or a download may end any work. A search ends none, and a step of a case that no item belongs to only its family's. */
 export function forgetWorkOnForms(scope: FastifyInstance, deps: OfficeDeps): void {
-  scope.addHook('onResponse', async ({ method, url, actor }) => {
+  scope.addHook('onResponse', async ({ method, url, actor }, reply) => {
     const last = actor && kept.get(deps)?.get(actor.petugas_id)
-    if (!last || method !== 'POST') return
-    const hasItem = last.open.some(({ items }) =>
-      items.some(({ perkara_id }) => perkara_id && url.includes(perkara_id)),
-    )
-    if (hasItem || !/^\/petugas\/(cari|kasus)\b/.test(url)) last.at = 0
+    if (!last || url.startsWith('/petugas/cari')) return
+    const [, id] = CASE_DOOR.exec(url) ?? []
+    const isDownload = String(reply.getHeader('content-disposition')).startsWith('attachment')
+    if (method !== 'POST' && !isDownload) return
+    const hasItem = last.open.some(({ items }) => items.some(({ perkara_id }) => perkara_id === id))
+    if (!id || hasItem) last.at = 0
+    else last.touched = (last.touched ?? new Set<string>()).add(id)
   })
 }

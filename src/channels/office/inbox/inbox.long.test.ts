@@ -226,3 +226,17 @@ test('a long queue is counted and listed to its end, and every page follows the 
   assert.equal(readMenuCount(await read('budi', '/petugas/individu')), total - 1)
   assert.match(await read('budi', lastPage), /409 tugas/)
 })
+
+test('the menu follows a step that was sent to the API, and Progress then reads all work again', async () => {
+  const { perkara_id } = await createCase(regency, 'Pak Odang', 'terverifikasi_lapangan')
+  const total = readMenuCount(await read('budi', '/petugas'))
+  const step = { ke: 'layak', peristiwa_id: uuidFrom('odang') }
+  assert.equal(
+    (await ask('budi', 'POST', `/api/v1/perkara/${perkara_id}/verifyUsulan`, step)).statusCode,
+    200,
+  )
+  assert.equal(readMenuCount(await read('budi', '/petugas/individu')), total - 1)
+  await askForHelp(regency, 'Pertanyaan baru', { telepon: '62800000902' })
+  for (const url of ['/petugas/kemajuan', '/petugas/individu', '/petugas'])
+    assert.equal(readMenuCount(await read('budi', url)), total, url)
+})
