@@ -9,6 +9,9 @@ import { nameOfProgram } from '../../program/load-programs.ts'
 import { ASKED_OF_PAYER, COMPLAINTS, type FindingKind, isAmong, type Owner, type Sender } from './line.ts'
 import { findScheme } from './scheme.ts'
 import { type OpenFindings, readTotals, type StoredTotals } from './totals.ts'
+import { monthOf } from '../../../core/periode/wib.ts'
+import { listPeriod } from '../../penetapan/owed/owed-months.ts'
+import { findUntaken } from '../list/untaken-lists.ts'
 
 /** The page that lists a period's open findings of one kind. An officer of one regency needs no `kode_kabkota`. */
 export function findingsAddress(
@@ -73,7 +76,18 @@ function readOwn(act: Act, owner: Owner): Promise<StoredTotals[]> {
 /** The lists that the head has to hand over, because they were withdrawn or have missed somebody. */
 export async function findHeadsHandovers(act: Act): Promise<WorkItem[]> {
   if (act.actor.peran !== 'kepala_opd') return []
-  return listHandovers(act, await readOwn(act, 'kepala_opd'), 'kepala_opd')
+  const all = await readOwn(act, 'kepala_opd')
+  // the head's own list is a task already while it counts as not taken
+  const untaken = all.some(({ isHandoverSealed }) => isHandoverSealed) ? await findUntaken(act) : []
+  const isUntaken = ({ program, periode, kode_kabkota }: StoredTotals): boolean =>
+    untaken.some(
+      (one) =>
+        one.program === program &&
+        one.wilayah === kode_kabkota &&
+        listPeriod(program, periode).includes(monthOf(one.periode)),
+    )
+  const others = all.filter((one) => !one.isHandoverSealed || !isUntaken(one))
+  return listHandovers(act, others, 'kepala_opd')
 }
 
 async function listHandovers(act: Act, all: readonly StoredTotals[], owner: Sender): Promise<WorkItem[]> {

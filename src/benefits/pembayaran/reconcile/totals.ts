@@ -28,6 +28,8 @@ export interface Totals extends Amounts {
   unpriced: number
   /** Who has to hand lines over, with the earliest deadline as an ISO time. */
   handover?: Partial<Record<Sender, string>>
+  /** All of those lines belong on the head's own list. */
+  isHandoverSealed?: boolean
   /** By how much reports, corrections and reversals have changed `paid` since the period was closed. */
   adjusted: number
   /** Findings that wait. */
@@ -115,7 +117,7 @@ export function addAmounts(totals: Totals, line: Line): void {
 export function addFindings(totals: Totals, line: Line): void {
   const { findings, holder_id, individu_id } = line
   const keluarga_id = line.segel === 0 ? line.keluarga_id : null
-  if (line.handover) addHandover(totals, line.handover)
+  if (line.handover) addHandover(totals, line.handover, line.segel === 2)
   for (const { jenis, owner, jumlah, due, putusan } of findings) {
     if (putusan) {
       totals.resolved += 1
@@ -136,7 +138,8 @@ export function addFindings(totals: Totals, line: Line): void {
   }
 }
 
-function addHandover(totals: Totals, { owner, due }: NonNullable<Line['handover']>): void {
+function addHandover(totals: Totals, { owner, due }: NonNullable<Line['handover']>, isSealed: boolean): void {
+  totals.isHandoverSealed = isSealed && (totals.isHandoverSealed ?? true)
   totals.handover ??= {}
   const earliest = totals.handover[owner]
   if (!earliest || due.getTime() < Date.parse(earliest)) totals.handover[owner] = due.toISOString()

@@ -28,6 +28,7 @@ import { runPindah } from '../../../pbi/move-insured.ts'
 import { recordKuota } from '../../../penetapan/record-kuota.ts'
 import { runRecount } from '../../reconcile/recount.ts'
 import { readSheets } from '../../../../../test/support/files/sheets.ts'
+import { readMenuCount } from '../../../../../test/support/pages/inbox.ts'
 
 const BOTH: OfficerName[] = ['hendra', 'budi']
 const WORD = { keterangan_penyalur: 'Kepala cabang, surat 12/2027.' }
@@ -178,6 +179,29 @@ test('a lost file is withdrawn with its copy, and what it kept from a mover, a s
   assert.doesNotMatch(await readWork(), /serahkan lagi daftarnya/)
   await decide(BOTH, 'withdrawPerintah', arrears.id)
   assert.deepEqual((await take({ isi_daftar: 'susulan_dilindungi' })).rows, arrears.rows)
+})
+
+test('each withdrawn list is one task, also the head’s own, and no page counts it after its download', async (t) => {
+  const { add, ask, decide, onDay, post, read, take } = await createOffice(t, 'BPNT')
+  const [, { individu_id }] = [await add('Ani'), await add('Bibah')]
+  await post(['budi'], 'individu/sealIndividu', { individu_id, diminta_oleh: 'diri' })
+  const count = async (path: string) => readMenuCount((await ask('hendra', 'GET', `/petugas/${path}`)).body)
+  const recount = async () => {
+    await read('hendra')
+    return count('tugas')
+  }
+  await onDay(20)
+  const [banks, own] = [await take(), await take({ isi_daftar: 'dilindungi' })]
+  await onDay(21)
+  const before = await recount()
+  await decide(BOTH, 'withdrawPerintah', own.id)
+  assert.equal(await recount(), before + 1)
+  await decide(BOTH, 'withdrawPerintah', banks.id)
+  const again = { program: 'BPNT', periode: '2026-11', isi_daftar: 'dilindungi', bentuk: 'csv' }
+  const id = await post(['hendra'], 'penerima/takePenerima', again)
+  assert.equal(await recount(), before + 2)
+  await ask('hendra', 'GET', `/petugas/penerima/${id}/daftar.csv`)
+  for (const path of ['individu', 'kemajuan', 'tugas']) assert.equal(await count(path), before + 1, path)
 })
 
 test('a partner’s orders move or end only on its word, and never one that is reported paid', async (t) => {
