@@ -11,7 +11,7 @@ import { namePlace } from './read-back.ts'
 
 export const citizen: CitizenPage<Perubahan> = {
   title: 'kasus.perkara.perubahanJudul',
-  titleOf: ({ rinci }) => (rinci.kolom === 'pembayaran' ? MISSING.title : undefined),
+  titleOf: async (act, perkara) => ((await isAboutMissing(act, perkara)) ? MISSING.title : undefined),
   statusTexts: ['kasus.perkara.perubahan'],
   historyTexts: 'bulan.langkahKata',
   audiences: {
@@ -34,6 +34,12 @@ const ERASURE: OwnPart = {
 }
 
 const MISSING: OwnPart = { title: 'kasus.salur.judul', statusTexts: 'kasus.salur.keadaan' }
+
+/** By her words, as on its own page: the stored payment comes later, and only if there is one. */
+async function isAboutMissing(act: Act, { perkara_id, rinci }: Perkara<Perubahan>): Promise<boolean> {
+  if (rinci.kolom === 'lainnya') return isFromButton(await openWish(act, perkara_id))
+  return rinci.kolom === 'pembayaran'
+}
 
 async function readCorrection(act: Act, perkara: Perkara<Perubahan>, { pengusul }: Reader): Promise<OwnPart> {
   const { kolom } = perkara.rinci

@@ -495,6 +495,17 @@ test('BELUM TERIMA disputes a payment with her ticket or from her telephone, and
   assert.deepEqual(told.rows, [{ individu_id: ani.individu_id }])
 })
 
+test('her summary calls missing goods a report, not a correction of data', async (t) => {
+  const { regency, app, open } = await createOffice(t)
+  await runWithout(regency)
+  const { reader, sesi, ...key } = await open(await createFamily(regency, 'Ani', DESA, { program: 'BPNT' }))
+  const isi = 'Saya tidak menerima Sembako untuk November 2026.'
+  await reader.post('/kasus/lapor', { sesi, id: randomUUID(), kolom: 'lainnya', program: 'BPNT', isi })
+  const page = plain((await openCase(app, key)).body)
+  assert.match(page, /Laporan penyaluran/)
+  assert.doesNotMatch(page, /Perbaikan data/)
+})
+
 test('a husband or child who stays behind neither reads nor disputes a sealed payee’s payment', async (t) => {
   const { regency, testDb, take, open, report, totals } = await createOffice(t)
   await runWithout(regency)

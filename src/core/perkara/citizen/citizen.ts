@@ -12,7 +12,7 @@ import type { Kind } from '../steps.ts'
 export interface CitizenPage<D = unknown> {
   title: WordKey
   /** The name of one case among her open ones, where that of its kind would mislead. */
-  titleOf?(perkara: Perkara<D>): WordKey | undefined
+  titleOf?(act: Act, perkara: Perkara<D>): Promise<WordKey | undefined>
   /** Groups of texts with `<status>.nama` and `<status>.berikutnya`. The first group that has the status counts. */
   statusTexts: readonly string[]
   /** The group of texts with a line of the history for each act. */

@@ -52,7 +52,7 @@ async function readTurn(
   const party = ANSWERS.includes(status) && !isAnswered ? 'anda' : partyOf(act, kind, { ...perkara, status })
   const hasDue = audience.hasDue && shown.hasDue && status !== 'diteruskan'
   const due = party === 'anda' && lastDay !== null ? endOfDate(lastDay) : hasDue ? dueOf(act, perkara) : null
-  const title = kind.citizen?.titleOf?.(perkara)
+  const title = await kind.citizen?.titleOf?.(act, perkara)
   return { jenis, status, party, ...(title && { title }), ...readDue(act.now, due) }
 }
 
