@@ -24,6 +24,11 @@ const REPETITIONS = 3
 const GROWING: Readonly<Record<string, RegExp>> = {
   'jobs that check or count everything again':
     /^job (log\.bandingkan|keluarga\.menunggu_desil|impor\.anomali|bnba\.hitung|keluarga\.pengasuhan|penetapan\.ramalan)$/,
+  'doors that work on a whole batch of pairs, or a whole payment list':
+    /^job pemadanan\.ganda$|\/(judgePasanganPasti|withdrawPerintah)\b/,
+  // `surat.pdf` alone and with `untuk` write full prints by the same code, and stay checked
+  'prints of a village’s letters, or of those that the walk’s earlier prints have left':
+    /^kepala_opd \/petugas\/kabar\/surat\.pdf\?cetakan\b/,
   'lists of people that are nearly empty, so no village fills their page':
     /\/indikator\/(padan|mutakhir|diperbarui)\?.*sisi/,
   'totals of everybody': / \/petugas\/(bnba|cakupan(\?wilayah)?)$/,
