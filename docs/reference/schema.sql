@@ -7173,6 +7173,7 @@ create table anggaran_keluar (
   periode text not null,
   lewat text not null,
   kode_kabkota text not null,
+  sebelumnya integer,
   kode_wilayah text,
   disalin timestamptz,
   primary key (program, periode, holder_id, urutan, kode_kabkota),

@@ -162,6 +162,7 @@ async function handOver(
       nama_id: one.signed.nama_id,
       laporan_id: one.laporan_id,
       jumlah: one.signed.jumlah,
+      sebelumnya: one.signed.jumlah - one.jumlah,
       lewat: one.lewat,
       terpisah: isApart,
       // unplanned aid is given one by one, so one sheet says nothing about the next

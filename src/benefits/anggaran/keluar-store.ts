@@ -46,7 +46,7 @@ export async function findKeluar(
 export async function insertKeluar(
   act: Act,
   { program, kode_kabkota }: Anggaran,
-  lines: readonly Omit<Keluar, 'waktu'>[],
+  lines: readonly (Omit<Keluar, 'waktu'> & { sebelumnya: number })[],
 ): Promise<void> {
   const own = { program, kode_kabkota, waktu: act.now, petugas_id: act.actor.petugas_id }
   const rows = lines.map((line) => ({ ...line, ...own }))

@@ -13,6 +13,8 @@ import { createPasangan, mergePasangan } from '../../../test/support/records/pas
 import { readBoldText, readText } from '../../../test/support/files/pdf-text.ts'
 import {
   act,
+  actor,
+  appointElsewhere,
   createRegency,
   DESA,
   DESA_LAIN,
@@ -33,6 +35,9 @@ import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
 import { readTotals } from '../pembayaran/reconcile/totals.ts'
 import { ANGGARAN_WORK } from './lost-work.ts'
 import { forgetOrders } from '../../../test/support/aid/payment-list.ts'
+import { sendOffice } from '../../../test/support/cases.ts'
+import { answerPindah } from '../../records/individu/pindah/move-regency.ts'
+import { runPindah } from '../pbi/move-insured.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -756,12 +761,64 @@ test('withdrawing the sheet of further unplanned aid leaves the first with its p
     await grant(her, `471/${rupiah}`, rupiah)
     await get('budi', MENDADAK, 'tanda-terima.pdf', '2026-12')
   }
+  const readSheets = async () =>
+    (await readPage('hendra', `/program/${MENDADAK}?periode=2026-12`)).match(/\d+ baris: Rp[\d.]+/g) ?? []
+  const both = ['1 baris: Rp50.000', '1 baris: Rp20.000']
+  assert.deepEqual((await readSheets()).slice(-2), both)
   const asked = { ...(await findWithdrawal('hendra', MENDADAK, '2026-12')), peristiwa_id: randomUUID() }
   await post(['hendra'], WITHDRAW, asked)
   assert.match(await readPage('budi', '/usul_tindakan'), /diserahkan lagi 1 baris: Rp20\.000/)
   await post(['budi'], WITHDRAW, asked)
+  assert.equal((await readSheets()).at(-1), both[0])
   const { rawPayload } = await get('budi', MENDADAK, 'tanda-terima.pdf', '2026-12')
   assert.match(readBoldText(rawPayload).join(' '), /1 bantuan, Rp20\.000/)
+  assert.deepEqual((await readSheets()).slice(-2), both)
+})
+
+test('a village’s approval card reads the same whether its payees were sealed or have moved away', async () => {
+  const tarno = await appointElsewhere(regency, 'tarno', '3301')
+  const seal = (individu_id: string) =>
+    post(['budi'], 'individu/sealIndividu', { individu_id, diminta_oleh: 'diri' })
+  const move = async (individu_id: string) => {
+    const [pindah_id, bukti] = [randomUUID(), 'Suratnya.']
+    const to = { mulai: '2026-12-28', sekeluarga: false, kode_kabkota_tujuan: '3301' }
+    await post(['budi'], 'individu/sendPindah', { peristiwa_id: pindah_id, individu_id, bukti, ...to })
+    const answer = { pindah_id, bukti, setuju: true, kode_desa: '3301012001' }
+    await sendOffice(regency, tarno, answerPindah, { peristiwa_id: randomUUID(), ...answer })
+    await runPindah(regency.setara, actor('sistem'))
+  }
+  const cards: string[] = []
+  for (const [mark, leave] of Object.entries({ Utara: seal, Selatan: move })) {
+    const payees = [
+      await createFamily(regency, `Tinggal ${mark}`, DESA),
+      await createFamily(regency, `Sendiri ${mark}`, DESA),
+      await createFamily(regency, `Istri ${mark}`, DESA, { others: [`Suami ${mark}`] }),
+    ]
+    const { anggaran_id, program } = await decreeFor(regency, 'rina', payees, {
+      ...TERMS,
+      nama_program: mark,
+    })
+    ids.set(program, anggaran_id)
+    await take(['rina'], 'openTahapDesa', program, { nomor_tahap: 1 })
+    const berkas_laporan_id = randomUUID()
+    await take(['rina'], 'recordTunai', program, {
+      peristiwa_id: berkas_laporan_id,
+      periode: '2026-11',
+      tanggal_serah: DAY,
+      penerima_tunai: payees.map((one) => ({ tercantum_id: one.individu_id, hasil_tunai: 'diserahkan' })),
+    })
+    await post(['rina'], 'pembayaran/reverseLaporan', {
+      program,
+      berkas_laporan_id,
+      sebab_batal_laporan: 'Salah mencentang.',
+    })
+    for (const one of payees.slice(1)) await leave(one.individu_id)
+    const page = await readPage('darma', `/program/${program}`)
+    const [card] = /Yang berubah bila disetujui.*?Bila keliru/.exec(page) ?? assert.fail(page)
+    cards.push(card.replaceAll(mark, ''))
+  }
+  assert.match(cards.join(), /^(?!.*(Sendiri|Istri)).*Tinggal/)
+  assert.equal(cards[0], cards[1])
 })
 
 test('no file leaves while the ledger differs from the public log', async () => {

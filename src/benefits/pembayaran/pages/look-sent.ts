@@ -60,7 +60,7 @@ function formatPart({ file, payer, waktu, state, sums }: SentPart): Cell[] {
   ]
 }
 
-function linkDecisions({ file, payer }: SentPart, payers: readonly Payer[]): Cell[] {
+function linkDecisions({ file, payer, sums }: SentPart, payers: readonly Payer[]): Cell[] {
   const { berkas_id: penerima_id, kode_kabkota, isi_daftar, isWithdrawn } = file
   if (isWithdrawn) return [say('perintah.sisanya_ditarik'), '']
   const link = (tindakan: string, text: string): Cell => ({
@@ -69,7 +69,7 @@ function linkDecisions({ file, payer }: SentPart, payers: readonly Payer[]): Cel
     hiddenText: formatHandedFile(file),
   })
   const withdrawal = link('withdrawPerintah', say('perintah.tarik'))
-  if (file.local) return [withdrawal]
+  if (file.local) return [sums.every(({ isFollowed }) => isFollowed) ? '' : withdrawal]
   const hasOther = payers.some(({ mitra_id }) => payer === null || mitra_id !== file.mitra_id)
   const canMove = hasOther && (isi_daftar === 'semua' || isi_daftar === 'perubahan')
   return [withdrawal, canMove ? link('reassignPerintah', say('perintah.alih')) : '']

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import { type Arrear, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
-import type { Dispatch, Order, OrderPeriod } from '../../../core/kepesertaan/perintah/order-store.ts'
+import type { Dispatch, OrderPeriod } from '../../../core/kepesertaan/perintah/order-store.ts'
 import { findOrderSums, type OrderSum } from '../../../core/kepesertaan/perintah/order-sums.ts'
 import { awaitsPayer, type Payer, selectFetching } from '../../../core/kepesertaan/perintah/payers.ts'
 import type { Act } from '../../../platform/audit/act.ts'
@@ -14,8 +14,12 @@ import { findSealedOrders, sealedPayeesSql } from '../perintah/sealed-orders.ts'
 import { findHandedFiles, findNamedPayers, type HandedFile } from '../perintah/taken-files.ts'
 import type { Anggaran } from '../../../core/kepesertaan/anggaran.ts'
 import { findLocalFiles } from '../perintah/local-files.ts'
+import { findSheetAmounts } from '../perintah/unplanned-sheets.ts'
 
-type Amount = Pick<OrderSum, 'count' | 'rupiah' | 'unknown'>
+interface Amount extends Pick<OrderSum, 'count' | 'rupiah' | 'unknown'> {
+  /** Its order has passed to a later sheet. */
+  isFollowed?: boolean
+}
 
 /** What one file has given one payer for a period, and is still in force. */
 export interface SentPart {
@@ -43,15 +47,17 @@ export function readSentParts(
       ? { payers: [], names: new Map<string, string>() }
       : await findNamedPayers(act, period)
     // a village has chosen every name, so its sums stay whole whoever leaves
-    const hidden = seesProtected(act.actor) || anggaran?.kode_desa ? [] : await findSealedOrders(act, period)
+    const withSealed = seesProtected(act.actor) || Boolean(anggaran?.kode_desa)
     const found = [
-      ...(await findOrdered(act, period, selectFetching(payers), hidden)),
+      ...(anggaran?.mendadak
+        ? await findUnplanned(act, anggaran, period.periode, withSealed)
+        : await findOrdered(act, period, selectFetching(payers), withSealed)),
       ...(anggaran ? [] : await findSentArrears(act, period)),
     ]
     const byFile = Map.groupBy(found, ({ berkas_id }) => berkas_id)
     const ids = [...byFile.keys()]
     const files = anggaran
-      ? await findLocalFiles(act, period.kode_kabkota, ids)
+      ? await findLocalFiles(act, period.kode_kabkota, ids, anggaran.mendadak)
       : await findHandedFiles(act, period.kode_kabkota, sql`b.berkas_id = any (${ids}::uuid[])`)
     const shown = files.filter(
       ({ isi_daftar }) => seesProtected(act.actor) || !isi_daftar.endsWith('dilindungi'),
@@ -76,8 +82,9 @@ async function findOrdered(
   act: Act,
   period: OrderPeriod,
   fetching: readonly Payer[],
-  hidden: readonly Order[],
+  withSealed: boolean,
 ): Promise<Found[]> {
+  const hidden = withSealed ? [] : await findSealedOrders(act, period)
   return (await findOrderSums(act, period, hidden))
     .filter(({ jenis }) => jenis !== 'bawa')
     .flatMap(({ sums, jenis, ...dispatch }) =>
@@ -86,6 +93,16 @@ async function findOrdered(
         return { ...one, berkas_id: dispatch.berkas_id, dispatch, state: jenis === 'alih' ? 'alih' : sent }
       }),
     )
+}
+
+async function findUnplanned(
+  act: Act,
+  anggaran: Anggaran,
+  periode: string,
+  withSealed: boolean,
+): Promise<Found[]> {
+  const lines = await findSheetAmounts(act, anggaran, periode, withSealed)
+  return lines.map((line): Found => ({ ...line, state: 'serah', count: 1, unknown: 0 }))
 }
 
 async function findSentArrears(act: Act, { kode_kabkota, program, periode }: OrderPeriod): Promise<Found[]> {

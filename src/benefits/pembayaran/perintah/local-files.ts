@@ -9,13 +9,14 @@ import { findAnggaran } from '../../../core/kepesertaan/anggaran.ts'
 type Row = Omit<HandedFile, 'local'> & NonNullable<HandedFile['local']>
 
 /**
- * Those of one programme's hand-overs that are bank files or receipt sheets of a programme made by form, and have a live order. Oldest
- * first. `wilayah` is the programme's owner. As the system.
+ * Those of one programme's hand-overs that are bank files or receipt sheets of a programme made by form, and have a live order, or
+ * `withEnded` any. Oldest first. `wilayah` is the programme's owner. As the system.
  */
 export async function findLocalFiles(
   act: Act,
   kode_kabkota: string,
   ids: readonly string[],
+  withEnded = false,
 ): Promise<HandedFile[]> {
   const { tx } = act
   if (ids.length === 0) return []
@@ -33,7 +34,8 @@ export async function findLocalFiles(
     join anggaran_keluar k on k.program = o.program and k.periode = o.periode and k.waktu = s.waktu and k.kode_kabkota = o.kode_kabkota
       and k.holder_id = o.${sql.ref(anggaran.unit === 'individu' ? 'individu_id' : 'keluarga_id')}
     join petugas g on g.petugas_id = k.petugas_id
-    where s.kode_kabkota = ${kode_kabkota} and s.program = ${program} and s.berkas_id = any (${ids}::uuid[]) and o.batal = 0
+    where s.kode_kabkota = ${kode_kabkota} and s.program = ${program} and s.berkas_id = any (${ids}::uuid[])
+      and ${withEnded ? sql`true` : sql`o.batal = 0`}
     group by 1, 2, 3, 4, 5 order by s.waktu, s.berkas_id`
   const { rows } = await withPlan(act, 'hashJoins', () => files.execute(tx))
   return rows.map(({ lewat, periods, disalin, ...file }) => ({
@@ -44,19 +46,6 @@ export async function findLocalFiles(
     isWithdrawn: false,
     local: { nama: anggaran.nama, lewat, periods, disalin },
   }))
-}
-
-/** By holder, the unplanned aid that earlier sheets have carried. An order is for all of a holder's month. */
-export async function findCarriedBefore(
-  { tx }: Act,
-  file: HandedFile,
-  periode: string,
-): Promise<Map<string, number>> {
-  const { rows } = await sql<{ holder_id: string; jumlah: number }>`select holder_id, earlier as jumlah from (
-      select holder_id, waktu, laporan_id, jumlah, lag(jumlah) over (partition by holder_id order by urutan) as earlier
-      from anggaran_keluar where kode_kabkota = ${file.kode_kabkota} and program = ${file.program} and periode = ${periode}) k
-    where waktu = ${file.waktu} and laporan_id is null and earlier < jumlah`.execute(tx)
-  return new Map(rows.map(({ holder_id, jumlah }) => [holder_id, jumlah]))
 }
 
 /** Lets a round's withdrawn lines go out again. In `SCOPE.decidedOrders`. */

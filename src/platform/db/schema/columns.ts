@@ -72,6 +72,7 @@ export const COLUMNS = {
     periode: 'text',
     lewat: 'text',
     kode_kabkota: 'text',
+    sebelumnya: 'integer',
     kode_wilayah: 'text',
     disalin: 'timestamp with time zone',
   },

@@ -24,7 +24,7 @@ import { isDeniedSql } from '../../../../core/kepesertaan/denied-reports.ts'
 import { openBook } from '../../reconcile/book.ts'
 import { settleLines } from '../../reconcile/reconcile.ts'
 import { findScheme } from '../../reconcile/scheme.ts'
-import { findCarriedBefore } from '../local-files.ts'
+import { findCarriedBefore } from '../unplanned-sheets.ts'
 
 /** What a decision about a hand-over concerns. */
 export interface Reach {
