@@ -7689,7 +7689,7 @@ create policy tarik on jadwal_bayar for update using (dalam_lingkup(kode_kabkota
 grant select on jadwal_bayar to setara_nasional, setara_pekerja, setara_petugas;
 grant insert, update (berlaku) on jadwal_bayar to setara_petugas;
 
-create table aduan_pindah (
+create table temuan_pindah (
   perkara_id uuid not null,
   pemilik_id uuid not null,
   waktu timestamptz not null,
@@ -7698,13 +7698,14 @@ create table aduan_pindah (
   periode text not null,
   kode_kabkota_tujuan text not null,
   kode_kabkota text not null,
-  primary key (kode_kabkota, perkara_id),
+  primary key (perkara_id, kode_kabkota),
   check (periode ~ '^[0-9]{4}-[0-9]{2}$'),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$')
 );
-create policy lingkup on aduan_pindah using (dalam_lingkup(kode_kabkota, null) and likely((peran_sesi() = 'sistem')));
-grant select on aduan_pindah to setara_nasional, setara_pekerja, setara_petugas;
-grant delete, insert on aduan_pindah to setara_pekerja;
+create index temuan_pindah_program on temuan_pindah (kode_kabkota, program);
+create policy lingkup on temuan_pindah using (dalam_lingkup(kode_kabkota, null) and likely((peran_sesi() = 'sistem')));
+grant select on temuan_pindah to setara_nasional, setara_pekerja, setara_petugas;
+grant delete, insert on temuan_pindah to setara_pekerja;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

@@ -72,7 +72,7 @@ const WRITTEN_ONCE = {
 
 /** In all other tables rows can only be inserted. Each new line here is a decision that needs a reason. */
 const CHANGEABLE = [
-  'delete aduan_pindah', // the copy of a complaint that is withdrawn or erased
+  'delete temuan_pindah', // the copy of a complaint that is withdrawn or erased
   'delete anggaran_keluar', // a line whose order two officers have withdrawn
   'delete anggaran_nama', // a name of a draft that is not frozen
   'delete angka_berjalan', // counted again every few minutes

@@ -5,7 +5,7 @@ import { findReceives } from '../../core/kepesertaan/receives.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
 import { findProgramsOf } from '../program/daerah.ts'
 import { isDisputedSql } from '../../core/penduduk/kematian/bantahan-kematian.ts'
-import { hasHidingCaseSql } from '../../records/individu/protection/hiding-case.ts'
+import { hasHidingCaseSql } from '../../core/perkara/protection/hiding-case.ts'
 
 // A mutasi reports that somebody died or moved away. It is a fact and no decision, so it needs no case and no letter. What is due is
 // derived from the register, whichever door changed it and whenever.

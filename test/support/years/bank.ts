@@ -14,6 +14,7 @@ import { type Outcome, PLANTS, type Said } from './plants.ts'
 import { UNKNOWN_QUARTER } from './price.ts'
 import type { Month, Row } from './read-month.ts'
 import { type Person, type Program, PROGRAMS, REGENCIES, type Story } from './story.ts'
+import { addDays } from '../../../src/platform/lib/date.ts'
 
 const COLUMNS = [
   'nik',
@@ -30,7 +31,7 @@ const COLUMNS = [
 
 const CORRECTION = { bacaan: { 'semua.ralat': 'ya' } }
 
-/** A finding that must stand from a month on. */
+/** A finding that must stand from a day on. */
 interface Planted extends Pick<Row, 'kode_kabkota' | 'nama' | 'periode'> {
   jenis: FindingKind
   from: string
@@ -125,7 +126,7 @@ export class Bank {
       sums.excess += excess
       sums.short += short
       for (const { jenis, nama = row.nama, after = 0 } of findings) {
-        this.#planted.push({ ...row, jenis, nama, from: addPeriode(row.periode, after) })
+        this.#planted.push({ ...row, jenis, nama, from: addDays(this.#office.today, after) })
         this.kinds.add(jenis)
       }
       if (scorecard) await this.#rate(people.get(row.nama) ?? assert.fail(row.nama), kode, scorecard)
@@ -177,7 +178,7 @@ export class Bank {
           findings.map(({ jenis }) => `${periode} ${jenis} ${names.get(individu_id ?? '') ?? ''}`),
         )
         const planted = this.#planted
-          .filter((one) => program === 'BPNT' && one.kode_kabkota === kode && one.from <= office.periode)
+          .filter((one) => program === 'BPNT' && one.kode_kabkota === kode && one.from <= office.today)
           .map(({ periode, jenis, nama }) => `${periode} ${jenis} ${nama}`)
         assert.deepEqual(found.toSorted(), planted.toSorted(), where)
         assert.equal(

@@ -26,7 +26,7 @@ export interface Outcome {
   /** Rupiah too much, and too little. */
   excess?: number
   short?: number
-  /** About the row's payee, unless `nama` says otherwise; `after` so many months. */
+  /** About the row's payee, unless `nama` says otherwise; `after` so many days. */
   findings?: { jenis: FindingKind; nama?: string; after?: number }[]
 }
 
@@ -78,7 +78,7 @@ export const PLANTS: readonly Plant[] = [
   },
   { pay: () => ({ said: [], short: AMOUNT, findings: [{ jenis: 'tanpa_kabar' }] }) },
   unpaid('KKS belum didistribusikan', 'kartu'),
-  unpaid('tidak transaksi', 'tidak_dipakai', 1),
+  unpaid('tidak transaksi', 'tidak_dipakai', 30),
   unpaid('gagal omspan', 'gagal'),
   { pay: (row) => ({ said: [{ ...row, keterangan: 'hangus' }], findings: [{ jenis: 'keterangan' }] }) },
   {

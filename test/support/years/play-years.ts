@@ -28,6 +28,7 @@ import {
   type Story,
 } from './story.ts'
 import { formatReport } from './report.ts'
+import { analyzeChanged } from './analyze.ts'
 
 export interface Plan {
   hasMinistry: boolean
@@ -171,6 +172,7 @@ async function judgeMonth({ office, stories, kuota, partners, judgePages, bank }
   const { periode, hasMinistry } = office
   const isKuotaCut = ROOMY_MONTHS.some((at) => monthAt(at + 1) === periode)
   const month = await readMonth(office, partners, stories)
+  await analyzeChanged(office)
   const partOf = splitMonth(month)
   const taken = Map.groupBy(month.ledger, (one) => one.kode_kabkota + one.program)
   const countFree = (kode: string, program: string): number =>

@@ -5,7 +5,7 @@ import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import { isDisputedSql } from '../../../core/penduduk/kematian/bantahan-kematian.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { isMove } from '../bpjs/held-rows.ts'
-import { hasHidingCaseSql } from '../../../records/individu/protection/hiding-case.ts'
+import { hasHidingCaseSql } from '../../../core/perkara/protection/hiding-case.ts'
 
 /** An insured person who has died or left the regency. */
 export interface Gone {

@@ -85,7 +85,7 @@ async function findStayersArrears(act: Act, isTheirs: RawBuilder<unknown>): Prom
       select distinct k.keluarga_id, k.individu_id, s.program, s.periode, k.waktu, b.kode, h.berkas_id is not null as "isShared",
         array(select p.individu_id::text from anggota_keluarga a
           join pembayaran p on p.individu_id = a.individu_id and p.kode_kabkota = a.kode_kabkota
-          where a.keluarga_id = k.keluarga_id and a.kode_kabkota = k.kode_kabkota and p.program = s.program
+          where a.keluarga_id = k.keluarga_id and a.kode_kabkota = s.kode_kabkota and p.program = s.program
             and p.periode = s.periode and p.keadaan = 'dibayar' and p.tanggal < (k.waktu at time zone 'Asia/Jakarta')::date) as paid
       from (select * from susulan_keluar where ${isTheirs} and lewat = 'susulan') k
       join susulan s on s.susulan_id = k.susulan_id and s.kode_kabkota = k.kode_kabkota and s.tambahan

@@ -57,7 +57,7 @@ export async function findComplaints(
     from perubahan u join perkara p on p.perkara_id = u.perkara_id and p.kode_kabkota = u.kode_kabkota
     where u.kode_kabkota = ${kode_kabkota} and u.pemilik_id is not null and p.status <> 'ditarik'
       and u.kode_kabkota_asal is null ${program ? sql`and u.program = ${program}` : sql``}
-    union all select program, pemilik_id, waktu, 'tidak_sampai', periode, perkara_id, true, tenggat, true from aduan_pindah
+    union all select program, pemilik_id, waktu, 'tidak_sampai', periode, perkara_id, true, tenggat, true from temuan_pindah
     where kode_kabkota = ${kode_kabkota} ${program ? sql`and program = ${program}` : sql``}`.execute(tx)
   return [...rows, ...cases]
 }

@@ -11,20 +11,20 @@ type Case = Record<'perkara_id' | 'kode_kabkota', string> & Record<'waktu' | 'te
 export async function forwardComplaint(act: Act, one: Case, disputed: Disputed): Promise<void> {
   const { perkara_id, waktu, tenggat, kode_kabkota: kode_kabkota_tujuan } = one
   const row = { ...disputed, perkara_id, waktu, tenggat, kode_kabkota_tujuan }
-  if (await insertRows(act.tx, 'aduan_pindah', [row], sql`do nothing`))
+  if (await insertRows(act.tx, 'temuan_pindah', [row], sql`do nothing`))
     await enqueueRecount(act, disputed.kode_kabkota, 'aduan')
 }
 
 /** Drops the complaints that movers have withdrawn. Returns the regencies whose cases dispute payments of this one. */
 export async function refreshForwarded({ tx }: Act, kode_kabkota: string): Promise<string[]> {
   const { rows } = await sql<{ kode: string; ids: string[] }>`
-    select kode_kabkota_tujuan as kode, array_agg(perkara_id::text) as ids from aduan_pindah
+    select kode_kabkota_tujuan as kode, array_agg(perkara_id::text) as ids from temuan_pindah
     where kode_kabkota = ${kode_kabkota} group by 1 order by 1`.execute(tx)
   const reached = rows.filter(({ kode }) => isInReach(tx, kode))
   for (const { kode, ids } of reached) {
     const { rows: withdrawn } = await sql<{ id: string }>`select perkara_id as id from perkara
       where kode_kabkota = ${kode} and perkara_id = any (${ids}::uuid[]) and status = 'ditarik'`.execute(tx)
-    await sql`delete from aduan_pindah
+    await sql`delete from temuan_pindah
       where kode_kabkota = ${kode_kabkota} and perkara_id = any (${withdrawn.map(({ id }) => id)}::uuid[])`.execute(
       tx,
     )

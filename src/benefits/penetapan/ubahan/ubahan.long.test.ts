@@ -698,7 +698,8 @@ test('a place that was missed while its decile waited is owed too, whether the h
     names.filter((nama) => paid.includes(nama)),
     ['Telat', 'Pusat'],
   )
-  for (const _again of [1, 2]) await noteChanges(regency)
+  await noteChanges(regency)
+  await noteChanges(regency)
   const owed: string[][] = []
   for (const nama of names) owed.push(await listOwed(nama))
   assert.deepEqual(owed, [['2028-11'], ['2028-11'], [], []])

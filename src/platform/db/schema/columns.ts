@@ -2,16 +2,6 @@
 
 /** The type of each column as SQL spells it, for bulk writes. */
 export const COLUMNS = {
-  aduan_pindah: {
-    perkara_id: 'uuid',
-    pemilik_id: 'uuid',
-    waktu: 'timestamp with time zone',
-    tenggat: 'timestamp with time zone',
-    program: 'text',
-    periode: 'text',
-    kode_kabkota_tujuan: 'text',
-    kode_kabkota: 'text',
-  },
   akomodasi: {
     akomodasi_id: 'uuid',
     individu_id: 'uuid',
@@ -3247,6 +3237,16 @@ export const COLUMNS = {
     ditutup_pada: 'timestamp with time zone',
     hasil: 'text',
     dasar: 'text',
+    kode_kabkota: 'text',
+  },
+  temuan_pindah: {
+    perkara_id: 'uuid',
+    pemilik_id: 'uuid',
+    waktu: 'timestamp with time zone',
+    tenggat: 'timestamp with time zone',
+    program: 'text',
+    periode: 'text',
+    kode_kabkota_tujuan: 'text',
     kode_kabkota: 'text',
   },
   tiket: {

@@ -107,12 +107,12 @@ export const CASES: Declarations = {
     },
     stays: 'kolom desil_semula program periode',
   },
-  aduan_pindah: {
+  temuan_pindah: {
     custom: {
       columns: 'kode_kabkota_tujuan',
       async erase({ tx }, traces) {
         const isOwn = sql`${isAmong('perkara_id', traces.cases)} and ${inRegencies(traces)}`
-        await sql`delete from aduan_pindah where ${isOwn}`.execute(tx)
+        await sql`delete from temuan_pindah where ${isOwn}`.execute(tx)
       },
     },
   },

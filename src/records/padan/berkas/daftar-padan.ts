@@ -6,7 +6,7 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { joinCurrent, openOrang, type Place } from '../pemadanan-store.ts'
-import { hasHidingCaseSql } from '../../individu/protection/hiding-case.ts'
+import { hasHidingCaseSql } from '../../../core/perkara/protection/hiding-case.ts'
 
 /** A list that a clerk can still work through, and whose answer is previewed while the officer waits. */
 export const LIST_MAX = 10_000

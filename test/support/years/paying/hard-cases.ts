@@ -77,9 +77,9 @@ export const PAYING_CASES: readonly PayingScript[] = [
   },
   { title: 'an insured man dies', family: MAN, events: { 1: 'the payee dies' }, isInsured: true },
   {
-    title: 'an insured mother leaves the regency after a complaint',
+    title: 'an insured mother leaves the regency',
     family: MOTHER,
-    events: { 1: 'she did not get last month’s Sembako', 3: 'they move to another regency' },
+    events: { 3: 'they move to another regency' },
     isInsured: true,
   },
   { title: 'an insured man stays', family: MAN, events: {}, isInsured: true },

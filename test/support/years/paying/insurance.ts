@@ -45,7 +45,9 @@ export async function judgeInsurance(office: Office, tales: readonly Tale[]): Pr
     for (const { nama, isDead, isSealed, family } of listInsured(tale)) {
       const { story } = tale
       // a report on a sealed mover would help to find her
-      const hasGone = isDead || (!isSealed && regencyOf(family) !== HOME)
+      const hasMoved = !isSealed && regencyOf(family) !== HOME
+      // a move waits for her open cases, and nobody answers a complaint here
+      const hasGone = isDead || (hasMoved && tale.complaints.length === 0)
       const isWork = work.some(({ individu_id }) => story.records.get(individu_id ?? '') === nama)
       const isUnnamed = hasGone && !isWork && !files.includes(nama)
       if (isUnnamed) room -= 1

@@ -18,6 +18,7 @@ import { NEW_RATE } from './owed.ts'
 import { admitPayers, type Payers, payLate, payOnTime } from './payers.ts'
 import { MOVE, type PayingScript } from './scripts.ts'
 import { listHomes, type Tale } from './tale.ts'
+import { analyzeChanged } from '../analyze.ts'
 
 interface PayingPlan extends Pick<Plan, 'hasMinistry' | 'months' | 'log'> {
   scripts: readonly PayingScript[]
@@ -140,14 +141,6 @@ async function playHappenings(
     for (const { family } of story.people) villages.add(family.kode_desa)
   }
   await office.work()
-}
-
-/** Tests run without autovacuum, whose work this is. */
-async function analyzeChanged(office: Office): Promise<void> {
-  const tables = await office.query<{ name: string }>(
-    'select relid::regclass::text as name from pg_stat_user_tables where n_mod_since_analyze > 50 + n_live_tup / 3',
-  )
-  if (tables.length > 0) await office.query(`analyze ${tables.map(({ name }) => name).join()}`)
 }
 
 /** The account of both regencies. A line that is about nobody of the stories is a fault of the first. */

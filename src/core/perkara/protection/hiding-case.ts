@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
-import { hidesPersonSql } from '../../../core/perkara/secret.ts'
-import { PROTECTION } from '../../../core/perkara/catatan.ts'
+import { hidesPersonSql } from '../secret.ts'
+import { PROTECTION } from '../catatan.ts'
 
 /**
  * A condition on a row of `individu`, for sessions that see the special path: a case keeps the person from other offices. Every
