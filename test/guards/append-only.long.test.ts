@@ -72,7 +72,6 @@ const WRITTEN_ONCE = {
 
 /** In all other tables rows can only be inserted. Each new line here is a decision that needs a reason. */
 const CHANGEABLE = [
-  'delete temuan_pindah', // the copy of a complaint that is withdrawn or erased
   'delete anggaran_keluar', // a line whose order two officers have withdrawn
   'delete anggaran_nama', // a name of a draft that is not frozen
   'delete angka_berjalan', // counted again every few minutes
@@ -113,6 +112,7 @@ const CHANGEABLE = [
   'delete subject_key', // erasure, by setara_pekerja
   'delete susunan', // an office's layout
   'delete tantangan', // used once
+  'delete temuan_pindah', // the copy of a complaint that is withdrawn or erased
   'delete ubahan_catatan', // confirmed or obsolete, by setara_pekerja
   'delete unduhan', // a day after the file was ready, by setara_pekerja
   'delete usul_daerah', // withdrawn or refused before it was decided

@@ -17,6 +17,8 @@ import { listBpjsFiles, openBpjsFile } from '../bpjs/bpjs-store.ts'
 import { ANSWER_JOB } from '../bpjs/record-jawaban.ts'
 import { runBpjs } from '../bpjs/send-bpjs.ts'
 import { MUTASI_JOB } from './report-mutasi.ts'
+import { runAct } from '../../../platform/audit/act.ts'
+import { submitPerubahan } from '../../../records/perubahan/submit-perubahan.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
 const LETTER = { nomor_dokumen: 'BPJS 12/2027', tanggal_dokumen: '2027-04-05' }
@@ -38,6 +40,32 @@ for (const isAlone of [false, true])
       const { individu_id } = await createFamily(regency, nama, DESA)
       const fact = { program: 'PBI', status: 'ikut', sumber: 'impor', tanggal_sumber: '2026-10-01' }
       await storeEarlier(regency, [{ ...fact, ...BOGOR, individu_id, kepesertaan_id: individu_id }])
+      return individu_id
+    }
+    /** Her complaint about a payment has ended. */
+    const createComplainer = async (nama_lengkap: string, tersegel: boolean) => {
+      const [individu_id, perkara_id] = [await createImported(nama_lengkap), randomUUID()]
+      const maker = {
+        petugas_id: null,
+        peran: 'pembuat',
+        tugas: [],
+        kabkota: '3201',
+        desa: '',
+        perkara: [perkara_id],
+      } as const
+      const who = { individu_id, nama_lengkap, tanggal_lahir: '1980-03-15', kode_desa: DESA, tersegel }
+      const said = {
+        ke: 'diajukan',
+        kanal: 'web',
+        jalur: 'laporan_khusus',
+        kolom: 'pembayaran',
+        benar: 'Belum cair.',
+      } as const
+      await runAct(regency.setara, maker, (a) =>
+        submitPerubahan.take(a, [{ ...who, ...said, perkara_id, peristiwa_id: randomUUID() }]),
+      )
+      await testDb.owner.query(`begin; set local session_replication_role = replica;
+        update perkara set status = 'dijawab', tenggat = null where jenis = 'perubahan'; commit`)
       return individu_id
     }
     const isInsured = async (id: string, kode_kabkota = '3201') => {
@@ -68,7 +96,8 @@ for (const isAlone of [false, true])
     const { individu_id: karto } = await createInsured(regency, 'Karto')
     const imam = await createImported('Imam')
     const later = await createImported('Lasmi')
-    const mover = await moveToCilacap(regency, await createImported('Mira'))
+    const mover = await moveToCilacap(regency, await createComplainer('Mira', false))
+    await moveToCilacap(regency, await createComplainer('Nani', true))
     if (isAlone) await runWithout(regency)
     const uninsured = await createFamily(regency, 'Umar', DESA)
     for (const id of [karto, imam, uninsured.individu_id]) await reportDeath(regency, id)
