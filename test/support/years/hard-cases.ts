@@ -41,6 +41,11 @@ export const HARD_CASES: readonly Script[] = [
     events: { 1: ['they move to another regency'] },
   },
   {
+    title: 'a family moves after an undecided month',
+    family: COUPLE,
+    events: { 5: ['they move to another regency'] },
+  },
+  {
     title: 'the payee leaves, and the others move',
     family: COUPLE,
     events: { 1: ['another adult leaves', 'they move to another regency'] },

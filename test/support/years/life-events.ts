@@ -228,6 +228,8 @@ async function moveRegency({ office, story }: Scene, person: Person, sekeluarga:
   story.leftIn = office.periode
   for (const one of membersOf(story, person.family)) {
     one.individu_id = arrivedIdOf(id, one.individu_id)
+    // who moves with a sealed person would lead to her
+    one.isSealed ||= person.isSealed
     story.records.set(one.individu_id, one.nama)
   }
 }

@@ -10,6 +10,7 @@ import type { Priced } from './settle.ts'
 import { type StoredArrear, findArrears } from './susulan-store.ts'
 import { entryIn, markTopUps, pricePeriod } from '../../penetapan/owed/period-price.ts'
 import { withOrderedHolders } from './ordered-holders.ts'
+import { findRounds, type Round } from '../../../core/kepesertaan/hak/rounds.ts'
 
 /**
  * One place in one period of its programme, in rupiah: owed + excess = paid − returned + outstanding + cancelled.
@@ -71,9 +72,14 @@ export async function findBalances(act: Act, asked: Asked): Promise<Balance[]> {
         (month) => month <= last,
       )
     const usual = monthsOf([])
+    const leavers = new Set(own.filter(({ sebab }) => sebab === 'pindah').map(placeOf))
+    const rounds = leavers.size > 0 ? await findRounds(act, { kode_kabkota, program }) : []
     for (const [place, history] of Map.groupBy(own, placeOf)) {
       const late = owed.get(place) ?? []
-      lines.push(listLines(act, history, late, late.length > 0 ? monthsOf(late) : usual))
+      const months = late.length > 0 ? monthsOf(late) : usual
+      lines.push(
+        listLines(act, history, late, leavers.has(place) ? withoutGap(months, history, rounds) : months),
+      )
     }
   }
   const claims = await settleClaims(
@@ -100,6 +106,19 @@ export async function findBalances(act: Act, asked: Asked): Promise<Balance[]> {
 
 function firstMonthOf({ program, periode }: Claim): string {
   return listPeriod(program, periode)[0] ?? periode
+}
+
+/** The undecided months before the list that ends a mover's place are her new regency's to owe. */
+function withoutGap(
+  months: readonly string[],
+  history: readonly Entry[],
+  rounds: readonly Round[],
+): string[] {
+  return months.filter((month) => {
+    const next = history.find(({ periode }) => periode >= month)
+    if (next?.sebab !== 'pindah' || rounds.find(({ urutan }) => urutan === next.urutan)?.tercatat) return true
+    return rounds.some(({ periode }) => periode >= month && periode < next.periode)
+  })
 }
 
 /** `terakhir`: the last month that the old regency's list gave the place. */
