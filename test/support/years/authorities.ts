@@ -7,8 +7,12 @@ import { type Office, officersOf, signIn } from './office.ts'
 import type { Partner } from './read-month.ts'
 import { copyPeople, type Program, PROGRAMS, REGENCIES, type Story } from './story.ts'
 
-/** Each head confirms or refuses what waits, as its story says. */
-export async function decideNotes(office: Office, stories: readonly Story[]): Promise<void> {
+/** Each head confirms or refuses what waits, as its story says. `others`: what becomes of the notes of no story. */
+export async function decideNotes(
+  office: Office,
+  stories: readonly Story[],
+  others: Story['verdict'] = 'confirm',
+): Promise<void> {
   const notes = await office.query<{ bundel_id: string; individu_id: string }>(
     'select bundel_id, individu_id from catatan_bantuan where individu_id is not null',
   )
@@ -20,7 +24,7 @@ export async function decideNotes(office: Office, stories: readonly Story[]): Pr
     const waiting = await act(office.regency, signIn(head), (own) => findBundles(own, 1000))
     for (const id of waiting)
       storyOf(id)?.diary.push(`${office.today} a note for the head of ${kode}: ${storyOf(id)?.verdict}`)
-    for (const [verdict, catatan_dipilih] of Map.groupBy(waiting, (id) => storyOf(id)?.verdict ?? 'confirm'))
+    for (const [verdict, catatan_dipilih] of Map.groupBy(waiting, (id) => storyOf(id)?.verdict ?? others))
       if (verdict !== 'wait')
         await office.post(head, `catatan_bantuan/${verdict}Catatan`, { catatan_dipilih })
     await office.work()

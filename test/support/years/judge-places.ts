@@ -123,7 +123,11 @@ function judgeFamily(judged: Judged, family: Family, program: Program): Place | 
   if (second) fault('it is paid twice')
   if (isExcluded(periode, family, program)) fault('it is paid against the regent’s letter')
   else if (!isBrought && !(free >= 0 && fits.includes(true))) fault('it has a place without a cause')
-  if (isSplitOff && !judged.reviews.some(isTheirs)) fault('nobody reviews the place of its split')
+  // recorded aid gets no review that would betray that only sealed people stayed behind
+  const stayed = sources.flatMap((one) => membersOf(story, one.family))
+  const wouldBetray = !hasMinistry && stayed.length > 0 && stayed.every(({ isSealed }) => isSealed)
+  if (isSplitOff && !wouldBetray && !judged.reviews.some(isTheirs))
+    fault('nobody reviews the place of its split')
   const payee = members.find(({ nama }) => nama === row?.nama) ?? null
   if (inherited.some((one) => one.payee && one.payee !== payee && !mayChangePayee(story, one, family)))
     fault(`${payee?.nama} is paid now, without a confirmed cause`)

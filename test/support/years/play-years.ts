@@ -122,6 +122,7 @@ async function playEvents(office: Office, cast: ReadonlyMap<Story, Script>, at: 
       const scene = sceneOf(office, story)
       // after a fault the story and the register have parted
       if (!name || story.faults.length > 0 || (scene.she.isDead && name in LIFE_EVENTS)) continue
+      if (story.leftIn === office.periode) await finishMove(office, story, scene.she.individu_id)
       const played = EVENTS[name](scene)
       if (!played) continue
       story.diary.push(`${office.today} ${name}`)
@@ -130,6 +131,12 @@ async function playEvents(office: Office, cast: ReadonlyMap<Story, Script>, at: 
     }
     await office.work()
   }
+}
+
+/** A move waits until the head has seen the family's unconfirmed changes, however old and harmless. */
+async function finishMove(office: Office, story: Story, individu_id: string): Promise<void> {
+  const arrived = await office.query('select from individu where individu_id = $1', individu_id)
+  if (arrived.length === 0) await decideNotes(office, [story], 'wait')
 }
 
 async function closeMonth(run: Run, at: number): Promise<void> {

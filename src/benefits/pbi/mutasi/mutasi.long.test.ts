@@ -19,6 +19,7 @@ import { runBpjs } from '../bpjs/send-bpjs.ts'
 import { MUTASI_JOB } from './report-mutasi.ts'
 import { runAct } from '../../../platform/audit/act.ts'
 import { submitPerubahan } from '../../../records/perubahan/submit-perubahan.ts'
+import { withdrawPerubahan } from '../../../records/perubahan/acts.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
 const LETTER = { nomor_dokumen: 'BPJS 12/2027', tanggal_dokumen: '2027-04-05' }
@@ -43,7 +44,7 @@ for (const isAlone of [false, true])
       return individu_id
     }
     /** Her complaint about a payment has ended. */
-    const createComplainer = async (nama_lengkap: string, tersegel: boolean) => {
+    const createComplainer = async (nama_lengkap: string, wish: { tersegel?: 'ya' } = {}) => {
       const [individu_id, perkara_id] = [await createImported(nama_lengkap), randomUUID()]
       const maker = {
         petugas_id: null,
@@ -53,7 +54,7 @@ for (const isAlone of [false, true])
         desa: '',
         perkara: [perkara_id],
       } as const
-      const who = { individu_id, nama_lengkap, tanggal_lahir: '1980-03-15', kode_desa: DESA, tersegel }
+      const who = { individu_id, nama_lengkap, tanggal_lahir: '1980-03-15', kode_desa: DESA, ...wish }
       const said = {
         ke: 'diajukan',
         kanal: 'web',
@@ -64,8 +65,9 @@ for (const isAlone of [false, true])
       await runAct(regency.setara, maker, (a) =>
         submitPerubahan.take(a, [{ ...who, ...said, perkara_id, peristiwa_id: randomUUID() }]),
       )
-      await testDb.owner.query(`begin; set local session_replication_role = replica;
-        update perkara set status = 'dijawab', tenggat = null where jenis = 'perubahan'; commit`)
+      await runAct(regency.setara, maker, (a) =>
+        withdrawPerubahan.take(a, [{ perkara_id, peristiwa_id: randomUUID(), ke: 'ditarik' }]),
+      )
       return individu_id
     }
     const isInsured = async (id: string, kode_kabkota = '3201') => {
@@ -96,8 +98,8 @@ for (const isAlone of [false, true])
     const { individu_id: karto } = await createInsured(regency, 'Karto')
     const imam = await createImported('Imam')
     const later = await createImported('Lasmi')
-    const mover = await moveToCilacap(regency, await createComplainer('Mira', false))
-    await moveToCilacap(regency, await createComplainer('Nani', true))
+    const mover = await moveToCilacap(regency, await createComplainer('Mira'))
+    await moveToCilacap(regency, await createComplainer('Nani', { tersegel: 'ya' }))
     if (isAlone) await runWithout(regency)
     const uninsured = await createFamily(regency, 'Umar', DESA)
     for (const id of [karto, imam, uninsured.individu_id]) await reportDeath(regency, id)
