@@ -29,6 +29,7 @@ import {
 } from './story.ts'
 import { formatReport } from './report.ts'
 import { analyzeChanged } from './analyze.ts'
+import { COMPARE_JOB } from '../../../src/core/penduduk/ubahan/ubahan.ts'
 
 export interface Plan {
   hasMinistry: boolean
@@ -143,6 +144,9 @@ async function closeMonth(run: Run, at: number): Promise<void> {
   const { office, stories } = run
   await office.setDay(17, monthAt(at))
   if (at % 12 === 0) run.partners = await admitPartners(office)
+  if (office.hasMinistry) await setKuota(run, at)
+  // the night's job finds the changes that a new quota or a death has made matter
+  await office.work(COMPARE_JOB)
   await decideNotes(office, stories)
   if (office.hasMinistry && at === UNDECIDED_MONTH) {
     for (const story of stories) skipMonth(story, office.periode)
@@ -150,7 +154,6 @@ async function closeMonth(run: Run, at: number): Promise<void> {
   }
   if (office.hasMinistry) {
     await signEndings(office, stories)
-    await setKuota(run, at)
     await decideMonth(office)
   }
   await office.setDay(21)

@@ -3,7 +3,13 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { monthOf, nextPeriode, previousPeriode } from '../../../core/periode/wib.ts'
-import { type Owed, oweArrears, worthOf, enqueueArrears } from '../../../core/kepesertaan/hak/arrears.ts'
+import {
+  type Arrear,
+  type Owed,
+  oweArrears,
+  worthOf,
+  enqueueArrears,
+} from '../../../core/kepesertaan/hak/arrears.ts'
 import { type Entry, type Cut, holderOf, placesSql } from '../../../core/kepesertaan/hak/entries.ts'
 import { findRounds } from '../../../core/kepesertaan/hak/rounds.ts'
 import type { Program } from '../../program/program.ts'
@@ -67,6 +73,11 @@ async function oweSkipped(
   const cut = { kode_kabkota, program, periode: lalu }
   const recorded = await findLastRecorded(act, cut)
   const had = [monthOf(lalu), ...missed.filter((month) => month <= recorded)]
+  await oweRestOfWithheld(
+    act,
+    cut,
+    missed.filter((month) => month > recorded),
+  )
   const months = listOwedMonths(program, missed, had)
   if (months.length === 0) return
   // a programme that has ended meanwhile was not booked with this list
@@ -96,6 +107,20 @@ async function oweSkipped(
         nilai: worthOf(act, place),
         dasar_id,
       })),
+    )
+}
+
+/** A list pays the undecided rest of its quarter or year, except to the rows that it has withheld. */
+async function oweRestOfWithheld(act: Act, last: Cut, missed: readonly string[]): Promise<void> {
+  const { kode_kabkota, program } = last
+  const rest = listPeriod(program, monthOf(last.periode)).filter((month) => missed.includes(month))
+  if (rest.length === 0) return
+  const { rows } = await sql<Arrear>`select * from susulan where kode_kabkota = ${kode_kabkota}
+    and program = ${program} and periode = ${monthOf(last.periode)} and sebab = 'ditahan'`.execute(act.tx)
+  for (const periode of rest)
+    await oweArrears(
+      act,
+      rows.map((one) => ({ ...one, periode, sebab: 'terlewat', nilai: worthOf(act, one) })),
     )
 }
 
