@@ -90,6 +90,11 @@ export const HARD_CASES: readonly Script[] = [
     events: { 2: ['the payee dies'], 3: ['the operator joins him to her family'] },
   },
   {
+    title: 'an orphan’s quarter ends undecided',
+    family: aided(WIFE, PUPIL),
+    events: { 2: ['the payee dies'] },
+  },
+  {
     title: 'a member is sealed, and then leaves',
     family: COUPLE,
     events: { 1: ['she is sealed'], 3: ['she divorces'] },
