@@ -136,7 +136,7 @@ async function readStay(
   const shown = listShownMonths(act)
   const members = { kode_kabkota, keluarga_id, individuIds: together }
   const balances = await findOwnBalances(act, members, shown)
-  const ledger = await sumPeriods(act, kode_kabkota, balances, mayRead, keluarga_id)
+  const ledger = await sumPeriods(act, kode_kabkota, balances, mayRead, [keluarga_id])
   const covers = (
     row: Pick<BookRow, 'program' | 'months'>,
     one: Pick<Payment, 'program' | 'periode'>,

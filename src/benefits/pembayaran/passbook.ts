@@ -44,7 +44,10 @@ export async function findPassbook(
     // not what a wife's former family got, nor what goes to a payee who has left
     return aid.whose.includes(claim.keluarga_id) && aid.alasan !== 'program.menunggu_penerima'
   }
-  const ledger = await sumPeriods(act, family.kode_kabkota, balances, mayRead, family.keluarga_id)
+  const ledger = await sumPeriods(act, family.kode_kabkota, balances, mayRead, [
+    ...records,
+    family.keluarga_id,
+  ])
   return { ledger, arrears: listStillOwed(balances, mayRead) }
 }
 
@@ -52,13 +55,13 @@ export function listShownMonths({ now }: Act): readonly string[] {
   return listMonthsFrom(addPeriode(periodeOf(now), 1 - MONTHS_SHOWN), MONTHS_SHOWN)
 }
 
-/** The periods of which the reader may know every claim, newest first. Each is one family's, if possible that of `keluarga_id`. */
+/** The periods of which the reader may know every claim, newest first. Each is one family's, by the first of the payees and families in `whose`. */
 export async function sumPeriods(
   act: Act,
   kode_kabkota: string,
   balances: readonly ShownBalance[],
   mayRead: (claim: Claim) => boolean,
-  keluarga_id: string,
+  whose: readonly string[],
 ): Promise<LedgerRow[]> {
   const firsts = await findFirstMonths(act, kode_kabkota)
   // an arrear that has followed her stands in the new regency's row
@@ -74,15 +77,18 @@ export async function sumPeriods(
   )
   return [...periods]
     .toSorted(([a], [b]) => b.localeCompare(a))
-    .map(([, places]) => sumPlaces(selectFamily(places, keluarga_id)))
+    .map(([, places]) => sumPlaces(selectFamily(places, whose)))
 }
 
 /** Two families that have joined each had a place before, and nobody was owed their sum. */
-function selectFamily(places: readonly ShownBalance[], keluarga_id: string): ShownBalance[] {
-  const heldBy = (id: string | undefined): ShownBalance[] =>
-    places.filter(({ claims }) => claims.some((one) => one.isPersonal || one.keluarga_id === id))
-  const own = heldBy(keluarga_id)
-  return own.length > 0 ? own : heldBy(places[0]?.claims[0]?.keluarga_id)
+function selectFamily(places: readonly ShownBalance[], whose: readonly string[]): ShownBalance[] {
+  const all = places.flatMap(({ claims }) => claims)
+  const [first = all[0]] = whose.flatMap((id) =>
+    all.filter((one) => one.individu_id === id || one.keluarga_id === id),
+  )
+  return places.filter(({ claims }) =>
+    claims.some((one) => one.isPersonal || one.keluarga_id === first?.keluarga_id),
+  )
 }
 
 /** By programme, the first month that the ledger owes anybody. */

@@ -59,7 +59,8 @@ export function judgeComplaints(evidence: Evidence): Found[] {
 }
 
 /** A member who stayed can't know whether a sealed payee was paid, and any answer would tell him that she still is. */
-function isLeftBehind({ book, reports }: Evidence, { rater_id }: Complaint): boolean {
+function isLeftBehind({ book, place, reports }: Evidence, { rater_id }: Complaint): boolean {
+  if (rater_id === place.individu_id) return false
   const isSealed = (id: string): boolean => book.hidden.get(id) === 2
   return !!rater_id && !isSealed(rater_id) && reports.some(({ of }) => isSealed(of.pemilik_id))
 }
