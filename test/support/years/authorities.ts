@@ -24,6 +24,9 @@ export async function decideNotes(
     const waiting = await act(office.regency, signIn(head), (own) => findBundles(own, 1000))
     for (const id of waiting)
       storyOf(id)?.diary.push(`${office.today} a note for the head of ${kode}: ${storyOf(id)?.verdict}`)
+    for (const story of waiting.flatMap((id) => storyOf(id) ?? []))
+      if (story.verdict === 'confirm' && story.unseen?.family === story.people[0]?.family)
+        story.unseen = undefined
     for (const [verdict, catatan_dipilih] of Map.groupBy(waiting, (id) => storyOf(id)?.verdict ?? others))
       if (verdict !== 'wait')
         await office.post(head, `catatan_bantuan/${verdict}Catatan`, { catatan_dipilih })

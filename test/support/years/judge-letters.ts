@@ -40,7 +40,8 @@ export function* judgeLetter(letter: string, expect: Expect): Generator<string> 
     const rate = readRupiah(said?.match(/Rp[\d.]+(?= per )/)?.[0])
     const period = readRupiah(said?.match(/Rp[\d.]+(?= untuk )/)?.[0])
     const isRate = places.some(({ jumlah }) => jumlah === rate) || (rate === null && mayHide)
-    const isPeriod = period === null ? !owed[0] || places.every((one) => !one.instalment) : period === owed[0]
+    const isPeriod =
+      period === null ? mayHide || !owed[0] || places.every((one) => !one.instalment) : period === owed[0]
     if (said === undefined || !isRate || !isPeriod) yield `letter says of ${program}: ${said ?? letter}`
   }
 }

@@ -111,7 +111,8 @@ function judgeFamily(judged: Judged, family: Family, program: Program): Place | 
   // children alone keep their place, but no list pays it
   const line = row ?? (members.some((one) => isAdult(periode, one)) ? undefined : entry)
   if (!line) {
-    if (isSplitOff) fault('the confirmed split gave it no place')
+    if (isSplitOff && members.some((one) => one !== story.unseen))
+      fault('the confirmed split gave it no place')
     if (free > 0 && !fits.includes(false) && members.some((one) => one.nik && isAdult(periode, one)))
       fault('it qualifies, and a place stays empty')
     return null

@@ -183,6 +183,7 @@ function marry(scene: Scene, tinggal: string): ReturnType<LifeEvent> {
     anggota_ikut: children.map((one) => one.individu_id),
   }
   const host = tinggal === 'keluarga_pasangan' ? groom : she
+  if (host === she && tinggal !== 'keluarga_baru') story.unseen = groom
   const home = tinggal === 'keluarga_baru' ? branchOff(she) : host.family
   return record(scene, 'recordPerkawinan', she, said).then(() =>
     rehouse(story, [she, ...children, ...membersOf(story, groom.family)], home),

@@ -76,6 +76,8 @@ export interface Story {
   surname: string
   /** The woman whom the story follows stands first. */
   people: Person[]
+  /** A groom who has moved in without a note for the head. He takes no aid along when he leaves. */
+  unseen?: Person | undefined
   /** The men who wait for a wedding, each in a family of his own. */
   suitors: Person[]
   /** The name of each record that its people have had. */
