@@ -95,6 +95,7 @@ async function openOffice(t: TestContext, hasMinistry: boolean, stories: readonl
             .replaceAll(/\s+/g, ' ')
             .trim(),
         ),
+        rateCut: () => reader.post('/kasus/nilai', { sesi, program, sampai: 'ya', utuh: 'tidak' }),
         async disputeJanuary() {
           const isi = /name="isi" value="([^"]+Januari[^"]+)"/.exec(card)?.[1] ?? assert.fail(card)
           await reader.post('/kasus/lapor', { sesi, id: office.newId(), kolom: 'pembayaran', program, isi })
@@ -232,4 +233,19 @@ test('the old regency’s later correction reaches a quarter that the new one ha
   )
   const { lines } = await readAccount(office, AWAY, 'PKH')
   assert.equal(lines.find((one) => one.individu_id === wifeOf(story).individu_id)?.owed, 1_350_000)
+})
+
+test('while a marriage waits, each payee’s scorecard is about their own payment', async (t) => {
+  const story = createStory('bride', [cast('BPNT', WIFE), cast('BPNT', SUITOR)], 1)
+  const { office, happen, take, report, openBook } = await openOffice(t, false, [story])
+  await take(HOME, 'BPNT')
+  await report(story.people, `BPNT,${JANUARY},1,200000,dibayar`)
+  await happen(story, 'she marries into a family with aid')
+  for (const one of story.people) await (await openBook(one, 'BPNT')).rateCut()
+  await office.work('pembayaran.rekonsiliasi')
+  const { lines } = await readAccount(office, HOME, 'BPNT')
+  assert.deepEqual(
+    lines.map(({ findings }) => findings.map(({ jenis }) => jenis)),
+    [['dipotong'], ['dipotong']],
+  )
 })

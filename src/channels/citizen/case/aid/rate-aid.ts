@@ -6,6 +6,8 @@ import { type Penilaian, recordPenilaian } from '../../../../measures/indikator/
 import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
 import type { OwnCase } from '../own-case.ts'
 import { readOwnCase } from '../read/read-case.ts'
+import { findMonthsLines } from '../../../../core/kepesertaan/hak/entries.ts'
+import { periodeOf } from '../../../../core/periode/wib.ts'
 
 export interface Ratable {
   program: string
@@ -50,8 +52,15 @@ export async function rateAid(
   const { rows } = await sql<{ keluarga_id: string }>`
     select keluarga_id from keluarga
     where keluarga_id = any (${aid.whose}::uuid[]) and kode_kabkota = ${holder.kode_kabkota}`.execute(act.tx)
-  const keluarga_id = aid.payee ? (aid.whose[0] ?? null) : (rows[0]?.keluarga_id ?? null)
   const perkara = await getRow(act, holder.akar_id)
+  // while two families wait to become one, a payee speaks of the place that she collects
+  const month = { kode_kabkota: holder.kode_kabkota, program: aid.program, periode: periodeOf(act.now) }
+  const lines =
+    rows.length > 0 && !aid.payee && perkara.individu_id
+      ? await findMonthsLines(act, month, [perkara.individu_id])
+      : []
+  const family = lines.find((one) => one.keluarga_id !== one.individu_id) ?? rows[0]
+  const keluarga_id = aid.payee ? (aid.whose[0] ?? null) : (family?.keluarga_id ?? null)
   const individu_id = (keluarga_id === null && aid.payee) || perkara.individu_id
   await recordPenilaian(act, { ...perkara, individu_id }, { ...said, keluarga_id })
   return true
