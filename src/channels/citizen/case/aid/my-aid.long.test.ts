@@ -410,7 +410,7 @@ test('an amount that only a sealed member explains is not told to those who stay
   const sealing = { peristiwa_id: randomUUID(), individu_id: individuOf('Bu Halimah'), diminta_oleh: 'diri' }
   await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
   assert.doesNotMatch(await summary(halim), /PKH Rp/)
-  assert.match(await text(halim), /belum ada bantuan yang bisa Anda ambil/)
+  assert.match(plain((await openCase(app, halim)).body), /belum ada bantuan yang bisa Anda ambil/)
 })
 
 test('she reads who collects her aid, or that it is brought; no other member, no card, and no sealed name', async () => {
