@@ -1,0 +1,113 @@
+import type { RowFate } from './table-account.ts'
+import type { TableChoice, TableQuestion } from './table-question.ts'
+import type { ChosenColumn, Word } from './table-reading.ts'
+
+/** A sent file as its sender sees it, at any door. */
+export interface Sheet {
+  columns: readonly ChosenColumn[]
+  /** What a column can be read as, besides "not read". */
+  choices: readonly TableChoice[]
+  fields: readonly SheetField[]
+  page: SheetPage
+  checks: readonly SheetCheck[]
+  ranges?: SheetRanges
+}
+
+/** A row by the number of its sheet, from 0, and its own number as a spreadsheet shows it. */
+export interface RowAt {
+  sheet: number
+  baris: number
+}
+
+/** Something that the sender can say. It stands beside what it is about; without a place it is about the whole list. */
+export interface SheetField extends TableQuestion {
+  /** One to three words. Without it the label is `teks`. */
+  label?: string
+  column?: number
+  /** The value in `column` that it gives a meaning. */
+  word?: Word
+  row?: RowAt
+}
+
+/** In the order of the filters. `ikut`: read, at a door that compares nothing. `dilihat`: a failed check holds it. */
+export const RESULT_KINDS = ['dilihat', 'baru', 'berubah', 'sama', 'ikut', 'keluar'] as const
+export type ResultKind = (typeof RESULT_KINDS)[number]
+
+export interface RowResult {
+  kind: ResultKind
+  /** A few words: what changes, or why the row is held or left out. */
+  text?: string
+  /** The columns whose cells are marked. */
+  columns?: readonly number[]
+}
+
+export interface SheetRow extends RowAt {
+  /** Counted on through the sheets that are read, as an import numbers its rows. */
+  number: number
+  fate: RowFate
+  isHead: boolean
+  /** As they were sent. */
+  cells: readonly string[]
+  /** The file's column of each cell; -1 for none. */
+  places: readonly number[]
+  /** Titles and notes have none. */
+  result?: RowResult
+}
+
+/** Which rows the sender wants to see. Without `sheet`, those of the first that is read. */
+export interface SheetView {
+  sheet?: number
+  from: number
+  only?: ResultKind
+}
+
+export interface SheetPage {
+  view: SheetView & { sheet: number }
+  sheets: readonly { nama: string; isRead: boolean }[]
+  /** The file's column of each of this sheet's. */
+  places: readonly number[]
+  rows: readonly SheetRow[]
+  counts: Partial<Record<ResultKind, number>>
+  /** The rows that are counted. A long sheet is counted one block at a time. */
+  block: { first: number; last: number; isWhole: boolean }
+  /** Where the pages before and after this one begin. */
+  previous: number | null
+  next: number | null
+}
+
+/** `gagal` holds its rows until it is answered; `perhatikan` holds nothing. */
+export interface SheetCheck {
+  state: 'lulus' | 'perhatikan' | 'gagal'
+  text: string
+  /** The first row, or the column, that it is about. */
+  row?: RowAt
+  column?: number
+  /** Its answers. One without choices is typed. */
+  fields?: readonly SheetField[]
+  /** What is not in the sheet, such as the families that it lacks. */
+  list?: { label: string; items: readonly { text: string; href?: string }[] }
+}
+
+/** What a range of rows can be given. The form sends `rentang.lembar`, `rentang.dari`, `rentang.sampai` and `rentang.<name>`. */
+export interface SheetRanges {
+  /** Without choices it is typed. */
+  gives: readonly { name: string; label: string; pilihan: readonly TableChoice[] }[]
+  /** What ranges have got. An empty answer takes it back. */
+  given: readonly SheetField[]
+}
+
+/** The form's field with the view that is shown, and the name of the buttons that ask for another. */
+export const SHOWN_VIEW = 'tampilan'
+export const NEXT_VIEW = 'tampilkan'
+
+export function formatView({ sheet, from, only }: SheetView): string {
+  return [sheet, from, only].join('.')
+}
+
+export function readView(form: Readonly<Record<string, unknown>> = {}): SheetView {
+  const text = form[NEXT_VIEW] ?? form[SHOWN_VIEW]
+  const [, sheet, from = 1, kind] =
+    (typeof text === 'string' && /^(\d{0,4})\.(\d{1,9})\.(\w*)$/.exec(text)) || []
+  const only = RESULT_KINDS.find((one) => one === kind)
+  return { ...(sheet && { sheet: Number(sheet) }), from: Number(from), ...(only && { only }) }
+}
