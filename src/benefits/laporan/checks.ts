@@ -21,7 +21,7 @@ import {
 import { isForPupils } from '../pembayaran/payees/pupils.ts'
 import { periodOf } from '../pembayaran/reconcile/scheme.ts'
 import type { Laporan } from './laporan.ts'
-import { readHouseholds } from './read-households.ts'
+import { readHouseholds } from '../anggaran/checks/read-households.ts'
 import { withPeople } from './read-people.ts'
 import { type AccountLine, payeeOf } from './walk-account.ts'
 

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import { addDays } from '../../../platform/lib/date.ts'
 import { say } from '../../../platform/lib/language.ts'
@@ -15,9 +16,10 @@ import { findNameable, findResidents, IS_OFFERED, type Resident } from '../find-
 import type { State } from '../own-anggaran.ts'
 import { narrowByAccount, narrowByPhone } from './narrow-list.ts'
 import { findOtherAid, type Span } from './other-aid.ts'
+import { readRelativesSince } from './read-households.ts'
 import { type CheckName, CHECKS, findOfficialJob, listPhones, SharedNumbers } from './rules.ts'
 
-/** A job that was edited away is still told for so long, or one officer could silence the warning. */
+/** A job or relative that was edited away is still told for so long, or one officer could silence the warning. */
 const RECENT_DAYS = 180
 const SHOWN_DIGITS = 4
 
@@ -62,10 +64,13 @@ export async function checkPeople(
   const familyOf = ({ keluarga_id }: Resident): Resident[] => households.get(keluarga_id) ?? []
   const sharesPhone = (member: Resident): boolean =>
     phonesOf(member).some((one) => phones.isShared(member, one))
+  const parted = await findPartedOfficials(act, anggaran, people, familyOf)
   const checks: Record<CheckName, (person: Resident) => string[]> = {
     meninggal: ({ status_hidup }) => (status_hidup === 'meninggal' ? [say('anggaran.ragu.meninggal')] : []),
-    pegawai: (person) =>
-      familyOf(person).flatMap((one) => sayJob(factsOf(one), one.individu_id === person.individu_id)),
+    pegawai: (person) => [
+      ...familyOf(person).flatMap((one) => sayJob(factsOf(one), one.individu_id === person.individu_id)),
+      ...(parted.get(person.individu_id) ?? []),
+    ],
     anak: ({ tanggal_lahir }) => (isUnderAge(tanggal_lahir, today) ? [say('anggaran.ragu.anak')] : []),
     telepon: (person) => (familyOf(person).some(sharesPhone) ? [say('anggaran.ragu.telepon')] : []),
     rekening: ({ individu_id }) => accounts.get(individu_id) ?? [],
@@ -92,6 +97,41 @@ async function findHouseholds(
     sql`${IS_OFFERED} and a.keluarga_id = any (${families})`,
   )
   return [...new Map([...people, ...relatives].map((one) => [one.individu_id, one])).values()]
+}
+
+/** In words, by person: the officials who were on their card until lately, and still live in the region unprotected. */
+async function findPartedOfficials(
+  act: Act,
+  anggaran: Anggaran,
+  people: readonly Resident[],
+  familyOf: (person: Resident) => Resident[],
+): Promise<Map<string, string[]>> {
+  const { kode_kabkota } = anggaran
+  const since = addDays(dateOf(act.now), -RECENT_DAYS)
+  // the family from which somebody hides does not count against her
+  const asked = people.flatMap((one) => (one.isSealed ? [] : one.individu_id))
+  const relatives = await withScope(act, SCOPE.decrees, () =>
+    readRelativesSince(act, kode_kabkota, asked, since),
+  )
+  const listParted = (person: Resident): string[] =>
+    (relatives.get(person.individu_id) ?? []).filter((id) =>
+      familyOf(person).every((one) => one.individu_id !== id),
+    )
+  const parted = people.flatMap(listParted)
+  if (parted.length === 0) return new Map()
+  const shown = await findResidents(
+    act,
+    anggaran,
+    sql`${IS_OFFERED} and i.individu_id = any (${uuidArray(parted)})`,
+  )
+  const shownIds = shown.map((one) => one.individu_id)
+  const facts = await findFactsSince(act, kode_kabkota, shownIds, since)
+  const sayParted = (id: string): string[] => {
+    const nama = findOfficialJob(facts.get(id) ?? [])
+    if (!nama) return []
+    return [say('anggaran.ragu.baru_diubah', { kata: say('anggaran.ragu.keluarga_pegawai', { nama }) })]
+  }
+  return new Map(people.map((person) => [person.individu_id, listParted(person).flatMap(sayParted)]))
 }
 
 async function collectPhones(

@@ -234,3 +234,32 @@ test('the year’s checks keep the jobs, families, births, numbers and aid of th
   await signDraft(regency, 'budi', other)
   assert.deepEqual(await readHits(), hits)
 })
+
+test('parting an official’s card keeps the warning for 180 days, whoever leaves it, unless he is sealed', async () => {
+  await testDb.setJam('2027-03-01T09:00:00+07:00')
+  const stays = await createFamily(regency, 'Tinggal', DESA, { others: ['Tentara'] })
+  const leaves = await createFamily(regency, 'Kades', DESA, { others: ['Pergi'], head: { pekerjaan: 86 } })
+  const [soldier = assert.fail(), wife = assert.fail()] = [...stays.others, ...leaves.others]
+  await setFacts(soldier, { pekerjaan: 6 })
+  for (const { individu_id } of [soldier, wife])
+    await post('rina', 'individu/leaveKeluarga', {
+      individu_id,
+      mulai: '2020-01-01',
+      bukti: 'Menurut kartunya.',
+    })
+  const peristiwa_id = randomUUID()
+  await post('rina', 'anggaran/createAnggaran', { ...termsOf(2027), peristiwa_id })
+  const calon_dipilih = [stays.individu_id, wife.individu_id]
+  await post('rina', 'anggaran/addPenerima', { anggaran_id: peristiwa_id, calon_dipilih })
+  const listWarned = async (day: string): Promise<string[]> => {
+    await testDb.setJam(`${day}T09:00:00+07:00`)
+    const page = await read('rina', `program/D${DESA}_2027_1`)
+    return ['(TNI)', 'Kepala Desa'].filter((job) =>
+      page.includes(`${job} di keluarganya, sebelum datanya diubah`),
+    )
+  }
+  assert.deepEqual(await listWarned('2027-03-01'), ['(TNI)', 'Kepala Desa'])
+  await seal(soldier)
+  assert.deepEqual(await listWarned('2027-08-28'), ['Kepala Desa'])
+  assert.deepEqual(await listWarned('2027-08-29'), [])
+})

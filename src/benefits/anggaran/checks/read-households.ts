@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
-import type { Act } from '../../platform/audit/act.ts'
-import { byIdsSql, uuidArray } from '../../platform/db/statements/by-ids.ts'
-import type { Member } from '../anggaran/checks/rules.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { byIdsSql, uuidArray } from '../../../platform/db/statements/by-ids.ts'
+import type { Member } from './rules.ts'
 
 /** A payment, to a family or to somebody whose family the line does not say. */
 interface Paid {
@@ -36,6 +36,26 @@ export async function readHouseholds(
     if (families.length === 0) return [{ individu_id: paid.holder_id, keluarga_id: paid.holder_id }]
     return families.flatMap((id) => selectOn(stays.get(id), paid.hari))
   })
+}
+
+/** By person, everybody who has been on one card with them since that day, whichever of the two has left it. */
+export async function readRelativesSince(
+  act: Act,
+  kode_kabkota: string,
+  individuIds: readonly string[],
+  since: string,
+): Promise<Map<string, string[]>> {
+  const lastsBeyond = ({ sampai }: Stay, day: string | null): boolean => !sampai || !day || sampai > day
+  const selectRecent = (stays: readonly Stay[] = []): Stay[] => stays.filter((one) => lastsBeyond(one, since))
+  const homes = await readStays(act, kode_kabkota, 'individu_id', individuIds)
+  const families = selectRecent([...homes.values()].flat()).map((one) => one.keluarga_id)
+  const stays = await readStays(act, kode_kabkota, 'keluarga_id', families)
+  const listOthers = (own: Stay): string[] =>
+    selectRecent(stays.get(own.keluarga_id))
+      .filter((one) => one.individu_id !== own.individu_id)
+      .filter((one) => lastsBeyond(one, own.dari) && lastsBeyond(own, one.dari))
+      .map((one) => one.individu_id)
+  return new Map([...homes].map(([id, own]) => [id, selectRecent(own).flatMap(listOthers)]))
 }
 
 /** Of a day before the register knew them, their first day in it. */
