@@ -55,7 +55,7 @@ export function openSheet<C extends string>(
     replace?.(record, fate === 'isi')
     return fate
   }
-  return { isRead: true, head, forAll, fateOf, replaced }
+  return { isRead: true, head, forAll, fateOf, replaced, places: one.places }
 }
 
 /** For the sender's page. Of a sheet that is read as a stream, only the beginning counts. */

@@ -8,6 +8,7 @@ import { readCell } from '../penduduk/cells/cell.ts'
 import { speaksAgainst } from './table-titles.ts'
 import { sumRows } from './table-choose.ts'
 import type { Layout } from './table-layout.ts'
+import type { SheetWindow } from './sheet-window.ts'
 
 /** A column with more different cells holds names or numbers, and the rest of them are not counted. */
 export const MOST_WORDS = 100
@@ -92,6 +93,8 @@ export class RowTally {
   seen = 0
   /** The pass has ended before the file. */
   isSample = false
+  /** For a page that shows the sheet. */
+  window: SheetWindow | undefined
 
   /** `mostWords`: how many different cells of each column are counted, if not the usual number. */
   seeCells(cells: readonly string[], mostWords?: readonly number[]): void {

@@ -21,6 +21,8 @@ export interface SheetWalk<R> {
   fateOf: FateOf
   /** What each cell is read as, for the tally of what is left out. */
   names?: readonly string[]
+  /** The file's column of each cell, where `fateOf` leaves them in the sheet's own order. */
+  places?: readonly number[]
   /** Makes the door's row of a record of any fate, if it wants one. `baris` counts on through the sheets that are read. */
   take?: (record: FileRecord, fate: RowFate, baris: number) => R | null
   /** The sheet is left before this batch. */
@@ -49,7 +51,9 @@ export async function* walkTable<S extends LaidSheet, R>(
 ): AsyncGenerator<R[]> {
   let last = 0
   for (const one of sheets) {
-    const { isRead, fateOf, names, take, endsAt, end } = await open(one)
+    const walk = await open(one)
+    const { isRead, names, take, endsAt, end } = walk
+    const fateOf = tally?.window?.watch(one, walk, last) ?? walk.fateOf
     const counted = { nama: one.sheet.nama, isHidden: one.sheet.isHidden, isRead, rows: 0, after: last }
     tally?.sheets.push(counted)
     for await (const batch of one.sheet.read()) {
@@ -133,6 +137,7 @@ function moveCells(record: FileRecord, places: readonly number[], width: number)
   const length = Math.max(width, ...cells.map((cell, n) => (cell === '' ? 0 : placeOf(n) + 1)))
   record.cells = Array.from({ length }, () => '')
   for (const [n, cell] of cells.entries()) if (cell !== '') record.cells[placeOf(n)] = cell
+  record.movedTo = places
   record.numbers = numbers.map(placeOf)
   if (struck) record.struck = struck.map(placeOf)
 }

@@ -92,6 +92,37 @@ function sendFile(event) {
   request.send(new FormData(form))
 }
 
+// A sheet shows what a choice does at once. Its button does the same without this script.
+let edits = 0
+for (const kind of ['input', 'submit'])
+  addEventListener(kind, () => {
+    edits += 1
+  })
+addEventListener('change', ({ target }) => {
+  if (target.matches('.sent select:not(.sent-range *)')) void reread(target.form)
+})
+const REREAD_MS = 400
+async function reread(form) {
+  const edit = edits
+  // arrow keys pass through every choice
+  await new Promise((resolve) => setTimeout(resolve, REREAD_MS))
+  if (edit !== edits) return
+  const fields = new FormData(form, form.querySelector('[data-reread]'))
+  const body = form.enctype === 'multipart/form-data' ? fields : new URLSearchParams(fields)
+  const sent = { method: 'POST', body, headers: { accept: 'text/html' } }
+  const answer = await fetch(form.action, sent).catch(() => null)
+  if (answer?.redirected) return location.assign(answer.url)
+  const page = new DOMParser().parseFromString((await answer?.text()) ?? '', 'text/html')
+  if (edit !== edits || !page.querySelector('.sent-grid')) return
+  const focused = document.activeElement.id
+  const { scrollLeft, scrollTop } = form.querySelector('.sent-grid')
+  document.querySelector('main').replaceChildren(...page.querySelector('main').childNodes)
+  document.querySelector('.sent-grid').scrollTo(scrollLeft, scrollTop)
+  const control = document.getElementById(focused)
+  control?.closest('details')?.setAttribute('open', '')
+  control?.focus({ preventScroll: true })
+}
+
 // While a file is checked and stored, its page follows.
 const FOLLOW_MS = 2000
 void follow()

@@ -13,12 +13,12 @@ export interface Style {
 /** The style sheet of our pages, as built by build.ts. */
 export const STYLE: Style = readStyle('govuk.css')
 /** The style sheet of the officers' workbench: dense, for people who use it eight hours a day. */
-export const OFFICE_STYLE: Style = readStyle('office.css')
+export const OFFICE_STYLE: Style = readStyle('office.css', 'sheet.css')
 /** The style sheet of figures and their charts, for both kinds of pages. */
 export const FIGURES_STYLE: Style = readStyle('figures.css')
 
-function readStyle(file: string): Style {
-  const css = minifyCss(readFileSync(new URL(file, import.meta.url), 'utf8'))
+function readStyle(...files: string[]): Style {
+  const css = minifyCss(files.map((file) => readFileSync(new URL(file, import.meta.url), 'utf8')).join(''))
   const digest = createHash('sha256').update(css).digest()
   const nama = digest.toString('hex').slice(0, 16)
   return { css, path: `/gaya-${nama}.css`, csp: `'sha256-${digest.toString('base64')}'` }

@@ -22,6 +22,8 @@ export interface FileRecord {
   merged?: number[]
   /** Cells that are merged across columns. The text stands in the first. */
   spans?: [first: number, last: number][]
+  /** Where a reader has put each cell of the row as it was sent. */
+  movedTo?: readonly number[]
   /** The person in whose place the row names another, and what a remark says has become of them. */
   replaced?: { cells: string[]; gone: string } | undefined
 }

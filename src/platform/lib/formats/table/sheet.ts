@@ -56,7 +56,7 @@ export interface SheetRow extends RowAt {
 
 /** Which rows the sender wants to see. Without `sheet`, those of the first that is read. */
 export interface SheetView {
-  sheet?: number
+  sheet?: number | undefined
   from: number
   only?: ResultKind
 }
@@ -99,13 +99,14 @@ export interface SheetRanges {
 /** The form's field with the view that is shown, and the name of the buttons that ask for another. */
 export const SHOWN_VIEW = 'tampilan'
 export const NEXT_VIEW = 'tampilkan'
+export const SAME_VIEW = 'lagi'
 
 export function formatView({ sheet, from, only }: SheetView): string {
   return [sheet, from, only].join('.')
 }
 
 export function readView(form: Readonly<Record<string, unknown>> = {}): SheetView {
-  const text = form[NEXT_VIEW] ?? form[SHOWN_VIEW]
+  const text = (form[NEXT_VIEW] ?? SAME_VIEW) === SAME_VIEW ? form[SHOWN_VIEW] : form[NEXT_VIEW]
   const [, sheet, from = 1, kind] =
     (typeof text === 'string' && /^(\d{0,4})\.(\d{1,9})\.(\w*)$/.exec(text)) || []
   const only = RESULT_KINDS.find((one) => one === kind)

@@ -1,0 +1,186 @@
+import { columnName } from '../../lib/formats/spreadsheet/xlsx-write.ts'
+import type { ResultKind, Sheet, SheetField, SheetRow } from '../../lib/formats/table/sheet.ts'
+import type { TableChoice } from '../../lib/formats/table/table-question.ts'
+import type { ChosenColumn } from '../../lib/formats/table/table-reading.ts'
+import { say } from '../../lib/language.ts'
+import { Field } from './sheet-field.tsx'
+
+/** `n`: its number on this sheet. A sheet without a list has no `column`. */
+export interface GridColumn {
+  n: number
+  column: ChosenColumn | undefined
+}
+
+interface GridProps {
+  sheet: Sheet
+  shown: readonly GridColumn[]
+  /** Those that stand at a column or a row of this page. */
+  fields: readonly SheetField[]
+  /** The parameters whose fields stand outside the table. */
+  asked: ReadonlySet<string>
+}
+
+const LONGEST_CELL = 300
+/** Further values of a column are folded. */
+const OPEN_VALUES = 4
+const TONES: Readonly<Record<ResultKind, string>> = {
+  dilihat: 'bad',
+  baru: 'good',
+  berubah: 'warn',
+  sama: '',
+  ikut: 'good',
+  keluar: '',
+}
+
+/** The columns of the shown sheet in its own order, without those that are empty throughout. */
+export function listGridColumns({ columns, page: { places, rows } }: Sheet): GridColumn[] {
+  const byPlace = new Map(columns.map((column) => [column.place, column]))
+  const length = Math.max(places.length, ...rows.map(({ cells }) => cells.length))
+  return Array.from({ length }, (_, n) => ({ n, column: byPlace.get(places[n] ?? -1) })).filter(
+    ({ n, column }) => column?.sebagai || column?.filled || rows.some(({ cells }) => cells[n]?.trim()),
+  )
+}
+
+/** The rows as they were sent, each with its result, under a chooser for each column. */
+export function SheetGrid({ sheet: { columns, choices, page }, shown, fields, asked }: GridProps) {
+  const read = new Set(columns.filter(isRead).map(({ place }) => place))
+  const byColumn = Map.groupBy(
+    fields.filter(({ row }) => !row),
+    ({ column }) => column,
+  )
+  return (
+    <section class="sent-grid" id="kolom" tabIndex={0} aria-label={say('lembaran.isi')}>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{say('lembaran.baris')}</th>
+            <th scope="col">{say('lembaran.hasil')}</th>
+            {shown.map((one) => (
+              <th scope="col">
+                <ColumnChooser {...one} choices={choices} asked={asked} />
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {(byColumn.size > 0 || shown.some(({ column }) => noteOf(column))) && (
+            <tr class="values">
+              <td colSpan={2} />
+              {shown.map(({ column }) => (
+                <Values note={noteOf(column)} fields={byColumn.get(column?.place ?? -1) ?? []} />
+              ))}
+            </tr>
+          )}
+          {page.rows.map((row) => (
+            <Row
+              row={row}
+              shown={shown}
+              read={read}
+              fields={fields.filter((one) => one.row?.baris === row.baris)}
+            />
+          ))}
+        </tbody>
+      </table>
+    </section>
+  )
+}
+
+function isRead({ sebagai, isReplacing = false }: ChosenColumn): boolean {
+  return sebagai !== '' || isReplacing
+}
+
+function noteOf(column: ChosenColumn | undefined): string {
+  return [column?.note, column?.isHidden && say('pratinjau.sebab.tersembunyi')].filter(Boolean).join('; ')
+}
+
+type ChooserProps = GridColumn & Pick<GridProps, 'asked'> & { choices: readonly TableChoice[] }
+
+function ColumnChooser({ n, column, choices, asked }: ChooserProps) {
+  if (!column) return <>{columnName(n)}</>
+  const parameter = `kolom.${column.place}`
+  if (asked.has(parameter)) return <a href={`#${parameter}`}>{say('pratinjau.ditanyakan')}</a>
+  return (
+    <>
+      <label class="govuk-visually-hidden" for={parameter}>
+        {`${columnName(n)}. ${column.judul.trim() || say('pratinjau.tanpa_judul')}`}
+      </label>
+      <select id={parameter} name={parameter} class={isRead(column) ? undefined : 'unread'}>
+        <option value="">{say(column.isReplacing ? 'tabel.nomor.pengganti' : 'pratinjau.lewati')}</option>
+        {choices.map(({ nilai, label }) => (
+          <option value={nilai} selected={nilai === column.sebagai}>
+            {label}
+          </option>
+        ))}
+      </select>
+    </>
+  )
+}
+
+function Values({ note, fields }: { note: string; fields: readonly SheetField[] }) {
+  const all = fields.map((field) => <Field field={field} />)
+  const open = all.length > OPEN_VALUES + 1 ? OPEN_VALUES : all.length
+  return (
+    <td>
+      {note && <span class="hint">{note}</span>}
+      {all.slice(0, open)}
+      {open < all.length && (
+        <details>
+          <summary>{say('lembaran.isi_lain', { jumlah: all.length - open })}</summary>
+          {all.slice(open)}
+        </details>
+      )}
+    </td>
+  )
+}
+
+type RowProps = Pick<GridProps, 'shown' | 'fields'> & { row: SheetRow; read: ReadonlySet<number> }
+
+function Row({ row, shown, read, fields }: RowProps) {
+  const { baris, cells, places, result, isHead, fate } = row
+  const texts = cells.filter((cell) => cell.trim() !== '')
+  // a title runs across the columns, as it does in a spreadsheet
+  const isTitle = !result && !isHead && fate !== 'induk' && texts.length <= 2
+  const toneOf = (place = -1): string | undefined => {
+    if (fate === 'induk') return undefined
+    if (result?.columns?.includes(place)) return `marked ${TONES[result.kind]}`
+    return result && read.has(place) ? undefined : 'unread'
+  }
+  return (
+    <>
+      <tr class={isHead ? 'head' : result?.kind} id={`baris-${baris}`}>
+        <th scope="row">{baris}</th>
+        <td class="result">
+          <Result {...row} />
+        </td>
+        {isTitle ? (
+          <td class="unread" colSpan={shown.length}>
+            {shorten(texts.join(' '))}
+          </td>
+        ) : (
+          shown.map(({ n }) => <td class={toneOf(places[n])}>{shorten(cells[n] ?? '')}</td>)
+        )}
+      </tr>
+      {fields.length > 0 && (
+        <tr class="values">
+          <td />
+          <td colSpan={shown.length + 1}>
+            {fields.map((field) => (
+              <Field field={field} />
+            ))}
+          </td>
+        </tr>
+      )}
+    </>
+  )
+}
+
+function Result({ result, isHead, fate }: SheetRow) {
+  if (!result) return <>{isHead ? say('lembaran.kepala') : say([`pratinjau.sebab.${fate}`])}</>
+  const { kind, text } = result
+  const told = [say(`lembaran.hasil.${kind}`), text].filter(Boolean).join(': ')
+  return <span class={`tag ${TONES[kind]}`}>{told}</span>
+}
+
+function shorten(cell: string): string {
+  return cell.length > LONGEST_CELL ? `${cell.slice(0, LONGEST_CELL)}…` : cell
+}
