@@ -28,9 +28,9 @@ interface Splitting {
 
 export const ALL_ROWS = 'semua'
 /** With this answer each value has a question of its own, `saring.6.<hash>`. */
-const BY_VALUE = 'tiap'
+export const BY_VALUE = 'tiap'
 /** In place of a hash: the values that were not counted. */
-const OTHER_VALUES = 'lain'
+export const OTHER_VALUES = 'lain'
 const MOST_PARTS = 5
 const MOST_QUOTED = 30
 const LONGEST_REMARK = 200
@@ -106,7 +106,7 @@ export function askSplits(
 }
 
 /** Whether a column only describes people, like "Desa Asal". One with ticks or refusals, like "Desa Menyetujui", may be a verdict. */
-function describes({ judul, words }: SeenColumn): boolean {
+export function describes({ judul, words }: SeenColumn): boolean {
   const heading = splitHeading(judul)
   const isVerdict = ({ text }: Word): boolean => MARK.test(text) || speaksAgainst(text)
   return DESCRIBES.test(heading.join(' ')) && (heading.length === 1 || !words.some(isVerdict))
@@ -187,13 +187,23 @@ function findParts(column: SeenColumn): Record<'parts' | 'refused', readonly Wor
   // a long list may be sorted by its verdict
   const mayDiffer = parts.length > 1 || (isSample && filled > 0 && isAboutList(column))
   const isFew = mayDiffer && parts.length <= MOST_PARTS && (parts.length < rows || isAboutList(column))
-  const isFigure =
-    (/^(no|nomor|jumlah|jml)\b/i.test(judul) && words.some(({ text }) => /\d/.test(text))) ||
-    words.some(({ text }) => /^\W*(rp\W*)?\d\W?\d/i.test(text))
-  return { parts: isFew && !isFigure ? parts : refused, refused }
+  return { parts: isFew && !isFigure(column) ? parts : refused, refused }
 }
 
-function listValues({ words, rows, filled }: SeenColumn): readonly Word[] {
+export function isFigure({ judul, words }: SeenColumn): boolean {
+  return (
+    (/^(no|nomor|jumlah|jml)\b/i.test(judul) && words.some(({ text }) => /\d/.test(text))) ||
+    words.some(({ text }) => /^\W*(rp\W*)?\d\W?\d/i.test(text))
+  )
+}
+
+/** Whether a cell refuses its row in so many words, under a heading about the list. */
+export function refusesPlainly(column: SeenColumn, text: string): boolean {
+  if (!PLAIN_REFUSAL.test(looseKey(text)) || !isAboutList(column)) return false
+  return findParts({ ...column, words: [{ text, rows: 1 }] }).refused.length > 0
+}
+
+export function listValues({ words, rows, filled }: SeenColumn): readonly Word[] {
   return filled < rows ? [...words, { text: '', rows: rows - filled }] : words
 }
 
@@ -220,7 +230,7 @@ export function isUsual({ text }: Word): boolean {
   return words.every((word) => USUAL.test(word) || findMonth(word) > 0)
 }
 
-function isAboutList({ judul }: SeenColumn): boolean {
+export function isAboutList({ judul }: SeenColumn): boolean {
   const words = splitHeading(judul)
   return words.length > 0 && words.every((word) => VERDICT.test(word) || ABOUT_LIST.test(word))
 }
@@ -246,19 +256,49 @@ export function rowDecider(
   names: readonly string[],
   places: readonly number[] = [...names.keys()],
 ): (cells: readonly string[]) => string | null {
+  const find = decidingCellFinder(answers, names, places)
+  return (cells) => find(cells)?.said ?? null
+}
+
+/** What a page takes a value of an unread column to say until the sender says otherwise: `tidak`, or one of the door's meanings. */
+export type ValueGuess = (place: number, text: string) => string | undefined
+
+/** Like `rowDecider`, with the cell that decides. */
+export function decidingCellFinder(
+  answers: TableAnswers,
+  names: readonly string[],
+  places: readonly number[],
+  guess?: ValueGuess,
+): (cells: readonly string[]) => { at: number; said: string } | null {
+  const answered = new Set(
+    Object.keys(answers).map((one) => answers[one] !== ALL_ROWS && /^saring\.(\d+)/.exec(one)?.[1]),
+  )
   const splits = places.flatMap((place, at) => {
-    const parameter = `saring.${place}`
-    const [how, ...hashes] = answers[parameter]?.split('.') ?? []
+    const isAnswered = answered.has(String(place))
+    if (names[at] || !(isAnswered || guess) || answers[`saring.${place}`] === ALL_ROWS) return []
     const decide = oncePerCell((cell): string => {
-      const hash = hashWord(readCell(cell))
-      if (how !== BY_VALUE) return how === (hashes.includes(hash) ? 'tanpa' : 'hanya') ? 'tidak' : 'ya'
-      return answers[`${parameter}.${hash}`] || answers[`${parameter}.${OTHER_VALUES}`] || 'ya'
+      const text = readCell(cell)
+      return (isAnswered && findValueAnswer(answers, place, hashWord(text))) || guess?.(place, text) || 'ya'
     })
-    return (how === BY_VALUE || hashes.length > 0) && !names[at] ? [{ at, decide }] : []
+    return { at, decide }
   })
-  if (splits.length === 0) return () => null
   return (cells) => {
-    const said = splits.map(({ at, decide }) => decide(cells[at]))
-    return said.includes('tidak') ? 'tidak' : (said.find((one) => one !== 'ya') ?? null)
+    let found: { at: number; said: string } | null = null
+    for (const { at, decide } of splits) {
+      const said = decide(cells[at])
+      if (said === 'tidak') return { at, said }
+      if (said !== 'ya') found ??= { at, said }
+    }
+    return found
   }
+}
+
+/** An answer about the whole column stands over those about its values, which may be left from an earlier choice. */
+export function findValueAnswer(answers: TableAnswers, place: number, hash: string): string | undefined {
+  const parameter = `saring.${place}`
+  const [how = BY_VALUE, ...hashes] = answers[parameter]?.split('.') ?? []
+  if (how === BY_VALUE)
+    return answers[`${parameter}.${hash}`] || answers[`${parameter}.${OTHER_VALUES}`] || undefined
+  if (how === '') return undefined
+  return hashes.length > 0 && how === (hashes.includes(hash) ? 'tanpa' : 'hanya') ? 'tidak' : 'ya'
 }
