@@ -50,6 +50,7 @@ import { seeColumns } from './table-tally.ts'
 import { type ListKind, suggestKind } from './table-titles.ts'
 import { askOrders } from './table-cells.ts'
 import { findAlike, holdsOtherAmounts } from './table-likeness.ts'
+import { keepPeopleWhole } from './checks/pair-columns.ts'
 
 /** The sheets and columns of a file as they are read: what every question is asked about. */
 export interface Chosen<C extends string = string> {
@@ -115,7 +116,7 @@ export function chooseReading<C extends string>(
   const answers = withPlaces(sent)
   const guesses = guessColumns(survey, wanted, named)
   const proposed = guesses.map(({ name }, n) => findColumn(wanted, own?.columns[n]?.as ?? name))
-  const all = chooseNames(survey, wanted, proposed, answers)
+  const all = keepPeopleWhole(survey, chooseNames(survey, wanted, proposed, answers), answers)
   const { sheets, questions: aboutSheets } = askSheets(survey, wanted, all, answers)
   const seen = seeColumns({ ...survey, sheets }, sheets, all)
   const columns = guesses.flatMap((guess, place): ReadColumn<C> | [] => {
@@ -188,7 +189,9 @@ function askParts({ wanted, columns, answers }: Chosen): Question[] {
 
 function pin({ columns, answers }: Chosen, questions: readonly TableQuestion[]): TableAnswers {
   // a word or a title may first stand in a row that was not looked at
-  const standing = Object.entries(answers).filter(([name]) => /^(kata\.|bagian\.|keliru$)/.test(name))
+  const standing = Object.entries(answers).filter(([name]) =>
+    /^(kata\.|bagian\.|periksa\.|keliru$)/.test(name),
+  )
   const held = columns.map(({ place, sebagai }) => [`kolom.${place}`, sebagai || UNREAD] as const)
   const said = questions.map(({ parameter, jawaban, bawaan }) => [parameter, jawaban ?? bawaan] as const)
   const all = [...new Map<string, string | null>([...standing, ...held, ...said])]

@@ -14,10 +14,9 @@ import {
 } from './table-replace.ts'
 import { ALL_ROWS } from './table-splits.ts'
 import { hasNik } from './table-tally.ts'
+import { findNumberKind, OF_ACCOUNT, pairColumns, roleOf, type SampledColumn } from './checks/pair-columns.ts'
 
-/** Numbers of a parent, and those that only look like a NIK. */
-const NO_RIVAL = /\b(nik)?(ayah|bapak|ibu)\b|\b((no)?rek(ening)?|kks|account|ref(erensi)?|transaksi)\b/
-const LABELS = /\b(no|nomor|nik|ktp|nama|lengkap)\b| /g
+const OF_PARENT = /\b(nik)?(ayah|bapak|ibu)\b/
 
 /**
  * For an unread column with other NIKs or card numbers than the one that is read: asks which is meant. Null for any other column.
@@ -31,10 +30,9 @@ export function askRival(
   const { sebagai, words, place } = column
   const figures = words.filter(({ text }) => /\d{4}/.test(text))
   if (sebagai !== '' || figures.filter(({ text }) => hasNik(text)).length * 2 <= figures.length) return null
-  const heading = headingOf(column)
   const owner = findRelatives(columns.map(({ judul }) => judul))[columns.indexOf(column)] ?? ''
-  const kind = /nik|ktp/.test(heading) ? 'nik' : /kk\b|kartu keluarga/.test(heading) ? 'no_kk' : null
-  if (NO_RIVAL.test(`${heading} ${owner}`) || !(isAboutAid || (kind && !owner))) return null
+  const kind = findNumberKind(column.judul)
+  if (isNoRival(column, owner) || !(isAboutAid || (kind && !owner))) return null
   const rivals = columns.filter((one) => (kind ? [kind] : ['nik', 'no_kk']).includes(one.sebagai))
   if (rivals.length === 0 || rivals.some((read) => repeats(column, read))) return null
   const kept = {
@@ -52,9 +50,30 @@ export function askRival(
   }
 }
 
+/** The unread columns whose numbers need no answer: a parent's, an account's, or a card that the door has no use for. */
+export function listBystanders(columns: readonly SampledColumn[], isAboutAid: boolean): number[] {
+  const owners = findRelatives(columns.map(({ judul }) => judul))
+  const [nik, card] = ['nik', 'no_kk'].map((name) => columns.find(({ sebagai }) => sebagai === name))
+  return columns
+    .filter((column, n) => {
+      if (column.sebagai !== '') return false
+      if (isNoRival(column, owners[n] ?? '') || (owners[n] && !isAboutAid)) return true
+      return nik && ((!card && findNumberKind(column.judul) === 'no_kk') || isOfHeads(column, nik))
+    })
+    .map(({ place }) => place)
+}
+
+function isNoRival({ judul }: SampledColumn, owner: string): boolean {
+  const heading = [...splitHeading(judul), owner].join(' ')
+  return OF_PARENT.test(heading) || OF_ACCOUNT.test(heading)
+}
+
 /** A copy of the column that is read, or the NIK of each family's head beside all its members. */
-function repeats({ words, filled, rows }: ChosenColumn, read: ChosenColumn): boolean {
-  if (JSON.stringify(words) === JSON.stringify(read.words)) return true
+function repeats(column: ChosenColumn, read: ChosenColumn): boolean {
+  return JSON.stringify(column.words) === JSON.stringify(read.words) || isOfHeads(column, read)
+}
+
+function isOfHeads({ words, filled, rows }: SampledColumn, read: SampledColumn): boolean {
   const own = new Set(read.words.flatMap((one) => (one.rows === 1 ? one.text : [])))
   return read.sebagai === 'nik' && filled === rows && words.some((one) => one.rows > 1 && own.has(one.text))
 }
@@ -128,18 +147,14 @@ export function askOwners(
   })
 }
 
-/** "Nama Pengganti" or "Pengganti", for "NIK Pengganti". */
+/** The name that stands with it, or else "Nama Pengganti" or "Pengganti" for "NIK Pengganti". */
 function findName(numbers: ChosenColumn, columns: readonly ChosenColumn[]): ChosenColumn | undefined {
-  const roleOf = (one: ChosenColumn): string => headingOf(one).replace(LABELS, '')
+  const pair = pairColumns(columns).find(({ nik }) => nik === numbers.place)
   return columns.find(
     (one) =>
       one !== numbers &&
       one.sebagai === '' &&
-      roleOf(one) === roleOf(numbers) &&
+      (pair ? one.place === pair.name : roleOf(one.judul) === roleOf(numbers.judul)) &&
       one.words.some(({ text }) => /\p{L}{3}/u.test(text)),
   )
-}
-
-function headingOf({ judul }: ChosenColumn): string {
-  return splitHeading(judul).join(' ')
 }

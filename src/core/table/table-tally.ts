@@ -119,7 +119,8 @@ export class RowTally {
     if (fate === 'isi') {
       for (let n = 0; n < cells.length; n += 1) {
         const name = names[n]
-        if ((!name || name.startsWith('nik')) && hasNik(cells[n])) nik[name ? 'read' : 'inColumns'] += 1
+        if ((!name || name.startsWith('nik')) && hasNik(cells[n]))
+          nik[name && isOnlyNumber(cells[n]) ? 'read' : 'inColumns'] += 1
       }
     } else {
       const text = cells.filter((cell, n) => cell.trim() !== '' && !merged?.includes(n)).join(' · ')
@@ -135,7 +136,12 @@ export class RowTally {
   }
 }
 
+/** A NIK among words, or beside a second one, matches nobody. */
+function isOnlyNumber(cell = ''): boolean {
+  return cell.length === 16 || readCodeCell(cell).length === 16 || isMasked(cell)
+}
+
 export function hasNik(cell = ''): boolean {
   if (cell.length < 16) return false
-  return NIK.test(cell) || (/^\W?\d/.test(cell) && (NIK.test(readCodeCell(cell)) || isMasked(cell)))
+  return NIK.test(cell) || (/^\W*\d/.test(cell) && (NIK.test(readCodeCell(cell)) || isMasked(cell)))
 }

@@ -1,6 +1,6 @@
 /** Dates and numbers as offices, banks and spreadsheets write them into cells. */
 import { isFullTanggal, readTanggal, toIso } from '../../date.ts'
-import { readDigits } from '../../fields/nik.ts'
+import { isSixteenDigits, isWellFormed, readDigits } from '../../fields/nik.ts'
 import type { FileRecord } from '../csv/csv-file.ts'
 
 /** Each month: its names, of which three letters or more stand for it, and other short forms. */
@@ -121,7 +121,31 @@ export function readCodeCell(cell: string): string {
     .normalize('NFKC')
     .trim()
     .replace(/^['‘’`]\s*|^="|"$/g, '')
-  return readDigits(text.replace(/^(\d{6,})[.,]0{1,2}$/, '$1').replace(/,(?=\d{3}(,|$))/g, ''))
+  return withoutSigns(readDigits(text.replace(/^(\d{6,})[.,]0{1,2}$/, '$1').replace(/,(?=\d{3}(,|$))/g, '')))
+}
+
+/** Unicode counts some apostrophes among the letters. */
+const SIGNED = /^(?:[^\p{L}\p{N}]|\p{Lm})*(\d[\d\s.,\-\u2010]*\d)(?:[^\p{L}\p{N}]|\p{Lm})*$/u
+
+/** The 16 digits of a cell that has nothing else but signs around them; any other cell as it is. */
+export function withoutSigns(cell: string): string {
+  if (cell.length <= 16 || cell.length > VALUE_CHARS_MAX) return cell
+  const inner = SIGNED.exec(cell.normalize('NFKC'))?.[1] ?? ''
+  const digits = readDigits(inner.replace(/,(?=\d{3})/g, ''))
+  return isSixteenDigits(digits) ? digits : cell
+}
+
+/** Not the decimals of a coordinate, nor a part of a hash. */
+const LONG_NUMBER =
+  /(?<!\d|\d[a-f]{1,9}|(?<!\d)\d{1,3}[.,])\d{16}(?![a-f]{0,9}\d)|(?<!\d[ .-]?)(?:\d{4}(?:[ .-]\d{4}){3}|\d{6}[ .-]\d{6}[ .-]\d{4})(?![ .-]?\d)/g
+const DECIMAL = /^\W*\d{1,5}[.,]\d+\W*$/
+
+/** The numbers of 16 digits anywhere in a cell. One that begins with 0, or repeats one digit, only fills it. */
+export function listLongNumbers(cell: string): string[] {
+  if (cell.length < 16 || !/\d{3}/.test(cell) || DECIMAL.test(cell)) return []
+  const whole = withoutSigns(cell)
+  const all = isSixteenDigits(whole) ? [whole] : (cell.match(LONG_NUMBER) ?? []).map(readDigits)
+  return all.filter((number) => isWellFormed(number) && !number.startsWith('0'))
 }
 
 const SCIENTIFIC = /^\s*['‘’]?\s*\d(?:[.,]\d*)?E\+?\d{1,3}\s*$/i

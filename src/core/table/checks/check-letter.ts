@@ -1,0 +1,31 @@
+import { readNumberCell } from '../../../platform/lib/formats/table/cell-values.ts'
+import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
+import { askQuestion, type TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { CHECK } from './row-checks.ts'
+
+/**
+ * Compares the covering letter's count of rows, or its total in rupiah, with the `result`; null while that is not known yet.
+ * No row can be blamed for a difference, so a door stores nothing while this fails. The sender may clear the figure.
+ */
+export function checkLetter(
+  what: 'count' | 'total',
+  result: number | null,
+  answers: TableAnswers,
+): SheetCheck {
+  const teks = say('periksa_lembar.surat', { what })
+  const field = askQuestion(
+    { tentang: 'baris', parameter: CHECK[what], teks, pilihan: [], bawaan: '' },
+    answers,
+  )
+  const line = (state: SheetCheck['state'], text: string): SheetCheck => ({ state, text, fields: [field] })
+  const typed = field.jawaban?.trim() ?? ''
+  const surat = readNumberCell(typed)
+  if (typed !== '' && surat === null) return line('gagal', say('periksa_lembar.surat.angka'))
+  if (result === null) return line('lulus', say('periksa_lembar.surat.nanti'))
+  const found = say('periksa_lembar.surat.hasil', { what, result })
+  if (surat === null) return line('lulus', found)
+  return surat === result
+    ? line('lulus', `${found} ${say('periksa_lembar.surat.sama')}`)
+    : line('gagal', `${found} ${say('periksa_lembar.surat.beda', { surat })}`)
+}

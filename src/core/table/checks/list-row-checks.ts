@@ -1,0 +1,106 @@
+import type { RowResult, SheetCheck, SheetField } from '../../../platform/lib/formats/table/sheet.ts'
+import { askQuestion, type TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
+import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { tellColumn } from '../table-choose.ts'
+import { listReplacements } from '../table-replace.ts'
+import { askRival } from '../table-rivals.ts'
+import { CHECK, type Checked, DISMISSED, type Hold, isDismissed } from './row-checks.ts'
+
+interface Read {
+  columns: readonly ChosenColumn[]
+  answers: TableAnswers
+}
+
+/** The lines for what `RowChecks` has found. An answered line stays, so that its answer can be changed. */
+export function listRowChecks(checked: Checked, read: Read): SheetCheck[] {
+  return [
+    ...checkCount(checked, read),
+    ...checkColumns(checked, read),
+    ...checkOutside(checked, read),
+    ...checkMixed(checked, read),
+  ]
+}
+
+/** What stands beside a row that a check holds. */
+export function resultOfHold({ check, columns }: Hold): RowResult {
+  return { kind: 'dilihat', text: say('periksa_lembar.sebab', { check }), columns }
+}
+
+/** The field that lets a check's rows go on. */
+export function offerDismissal(parameter: string, label: string, answers: TableAnswers): SheetField {
+  const pilihan = [
+    { nilai: '', label: say('periksa_lembar.belum') },
+    { nilai: DISMISSED, label },
+  ]
+  const teks = say('periksa_lembar.jawaban')
+  return askQuestion({ tentang: 'baris', parameter, teks, pilihan, bawaan: '' }, answers)
+}
+
+function checkCount({ read, unread, outside }: Checked, { columns, answers }: Read): SheetCheck[] {
+  const jumlah = read + sumBy(unread, (one) => one.jumlah) + (outside?.jumlah ?? 0)
+  if (jumlah === 0) return []
+  if (jumlah === read) return [{ state: 'lulus', text: say('periksa_lembar.nomor.semua', { jumlah }) }]
+  const known = unread.filter(({ isKnown }) => isKnown).map(({ place }) => nameColumn(place, columns))
+  const count = say('periksa_lembar.nomor.sebagian', { read, jumlah })
+  const others = known.length > 0 ? ` ${say('tabel.nomor.dilewati', { kolom: known.join(', ') })}` : ''
+  const isSettled =
+    unread.every(({ place }) => isDismissed(place, answers)) &&
+    (!outside || answers[CHECK.outside] === DISMISSED)
+  return [{ state: isSettled ? 'lulus' : 'perhatikan', text: count + others }]
+}
+
+function checkColumns({ unread }: Checked, read: Read): SheetCheck[] {
+  const { columns, answers } = read
+  const open = unread
+    .filter(({ isKnown }) => !isKnown)
+    .map(({ place, jumlah, row }): SheetCheck => {
+      const state = isDismissed(place, answers) ? 'lulus' : 'gagal'
+      const text = say('periksa_lembar.nomor.kolom', { jumlah, judul: nameColumn(place, columns), state })
+      return { state, text, row, fields: [offerNumbers(place, read)] }
+    })
+  const replacing = listReplacements(answers)
+    .filter(({ from }) => columns.some(({ place, sebagai }) => place === from && sebagai === ''))
+    .filter(({ from }) => unread.every(({ place }) => place !== from))
+    .map(({ from }): SheetCheck => {
+      const text = say('periksa_lembar.nomor.ganti', { judul: nameColumn(from, columns) })
+      return { state: 'lulus', text, column: from, fields: [offerNumbers(from, read)] }
+    })
+  return [...open, ...replacing]
+}
+
+/** A column of nothing but numbers may also be read in place of the one that is. */
+function offerNumbers(place: number, { columns, answers }: Read): SheetField {
+  const field = offerDismissal(CHECK.numbers(place), say('periksa_lembar.nomor.lewati'), answers)
+  const column = columns.find((one) => one.place === place)
+  const isPlain = column?.words.some(({ text }) => /\d{4}/.test(text) && !/\p{L}/u.test(text))
+  const rival = column && isPlain && !field.jawaban && askRival(column, columns, true)
+  if (!rival) return field
+  const pilihan = [...field.pilihan.slice(0, 1), ...rival.pilihan]
+  return {
+    ...askQuestion({ ...rival, pilihan, bawaan: '' }, answers),
+    label: say('periksa_lembar.nomor.berlaku'),
+  }
+}
+
+function checkOutside({ outside }: Checked, { answers }: Read): SheetCheck[] {
+  if (!outside) return []
+  const field = offerDismissal(CHECK.outside, say('periksa_lembar.nomor.lewati'), answers)
+  const text = say('periksa_lembar.nomor.luar', { jumlah: outside.jumlah })
+  return [{ state: field.jawaban ? 'lulus' : 'gagal', text, row: outside.row, fields: [field] }]
+}
+
+function checkMixed({ mixed }: Checked, { columns, answers }: Read): SheetCheck[] {
+  if (!mixed) return []
+  const field = offerDismissal(CHECK.people, say('periksa_lembar.orang.satu'), answers)
+  const state = field.jawaban ? 'lulus' : 'gagal'
+  const [nik = '', lain = ''] = mixed.columns.map((place) => nameColumn(place, columns))
+  const text = say('periksa_lembar.orang', { jumlah: mixed.jumlah, nik, lain, state })
+  return [{ state, text, row: mixed.row, fields: [field] }]
+}
+
+function nameColumn(place: number, columns: readonly ChosenColumn[]): string {
+  const column = columns.find((one) => one.place === place)
+  return column ? tellColumn(column) : say('tabel.kolom_ke', { nomor: place + 1 })
+}

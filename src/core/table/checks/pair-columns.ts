@@ -1,0 +1,165 @@
+import { readFullDate, withoutSigns } from '../../../platform/lib/formats/table/cell-values.ts'
+import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
+import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
+import { isSixteenDigits, nikBirth } from '../../../platform/lib/fields/nik.ts'
+import { readOptionalCell } from '../../penduduk/cells/cell.ts'
+import { withPlaces } from '../table-choose.ts'
+import type { Layout } from '../table-layout.ts'
+import { holdsNames } from '../table-likeness.ts'
+import { dropOwner, findRelatives, isNameHeading, splitHeading } from '../table-relatives.ts'
+import { isName } from '../table-replace.ts'
+import { hasNik } from '../table-tally.ts'
+
+/** `cells`: one for each row of the sample. */
+export type SampledColumn = Pick<
+  ChosenColumn,
+  'judul' | 'place' | 'sebagai' | 'words' | 'rows' | 'filled'
+> & {
+  cells?: readonly string[]
+}
+
+/** The columns with the NIK and the name of one of a row's people. */
+export type Pair = Record<'nik' | 'name', number>
+
+interface Identifying {
+  place: number
+  isNik: boolean
+  /** What its heading says besides "NIK" or "name". */
+  role: string
+}
+
+const MOST_SAMPLED = 200
+const LABELS = /\b(no|nomor|nik|ktp|nama|lengkap)\b| /g
+/** Numbers that only look like a NIK. */
+export const OF_ACCOUNT = /\b((no)?rek(ening)?|kks|account|ref(erensi)?|transaksi)\b/
+
+/** A file's columns in its first rows that have a long number. `names`: what each is read as. */
+export function sampleColumns({ headings, sheets }: Layout, names: readonly string[]): SampledColumn[] {
+  const rows = sheets.flatMap(({ head, sample, places }) => {
+    const own = headings.map((_, place) => places.indexOf(place))
+    return sample
+      .slice(0, MOST_SAMPLED)
+      .filter(({ baris, cells }) => head && baris > head.last && cells.some((cell) => hasNik(cell)))
+      .map(({ cells }) => ({ cells, own }))
+  })
+  return headings.map((judul, place) => {
+    const cells = rows.map((row) => withoutSigns(readOptionalCell(row.cells[row.own[place] ?? -1])))
+    const filled = cells.filter(Boolean)
+    const words = [...Map.groupBy(filled, String)]
+      .map(([text, same]) => ({ text, rows: same.length }))
+      .toSorted((a, b) => b.rows - a.rows)
+    return {
+      judul,
+      place,
+      sebagai: names[place] ?? '',
+      cells,
+      words,
+      rows: rows.length,
+      filled: filled.length,
+    }
+  })
+}
+
+/** Which name goes with which NIK: by headings that are alike, then by where they stand. A doubtful column is in no pair. */
+export function pairColumns(columns: readonly SampledColumn[]): Pair[] {
+  const all = listIdentifying(columns)
+  const headed = [...Map.groupBy(all, ({ role }) => role).values()].filter(
+    ([one, other, third]) => one && other && !third && one.isNik !== other.isNik,
+  )
+  // a bare "NIK" and a bare "Nama" with others between them may be two people's
+  const sure = headed.filter(([one, other]) => one && (one.role || all[all.indexOf(one) + 1] === other))
+  const rest = all.filter((one) => !sure.flat().includes(one))
+  const numbers = rest.filter(({ isNik }) => isNik)
+  const sides = [-1, 1]
+    .map((side) => numbers.map((one) => [one, rest[rest.indexOf(one) + side]]))
+    .filter((side) => side.every(([, name]) => name?.isNik === false))
+  const isTelling = numbers.length > 1 || numbers.some(({ place }) => weighBirths(columns, place) < 0)
+  const pairs = isTelling && sides.length === 1 ? [...sure, ...sides.flat()] : headed
+  return pairs.map((two) => ({
+    nik: two.find((one) => one?.isNik)?.place ?? -1,
+    name: two.find((one) => !one?.isNik)?.place ?? -1,
+  }))
+}
+
+function listIdentifying(columns: readonly SampledColumn[]): Identifying[] {
+  // behind a plain name, every relative's column gets its owner
+  const [, ...owners] = findRelatives(['nama', ...columns.map(({ judul }) => judul)])
+  return columns.flatMap((column, n): Identifying | [] => {
+    const { judul, place, sebagai, words } = column
+    const bare = dropOwner(judul).replace(LABELS, '')
+    const role = bare === roleOf(judul) || bare !== '' ? roleOf(judul) : (owners[n] ?? '')
+    if (holdsNikList(column)) return { place, role, isNik: true }
+    if (sebagai !== '')
+      return /^nama(_lengkap|_ibu_kandung)?$/.test(sebagai) ? { place, role, isNik: false } : []
+    const isText =
+      words.filter(({ text }) => /^\D*\p{L}{3}\D*$/u.test(text.slice(0, 60))).length * 2 > words.length
+    const isNamed = isNameHeading(judul) || (owners[n] && bare === '')
+    return isText && (isNamed || holdsNames({ ...column, judul: dropOwner(judul) }))
+      ? { place, role, isNik: false }
+      : []
+  })
+}
+
+export function roleOf(heading: string): string {
+  return splitHeading(heading).join(' ').replace(LABELS, '')
+}
+
+export function findNumberKind(heading: string): 'nik' | 'no_kk' | null {
+  const text = splitHeading(heading).join(' ')
+  return /nik|ktp/.test(text) ? 'nik' : /kk\b|kartu keluarga/.test(text) ? 'no_kk' : null
+}
+
+export function holdsNikList({ judul, sebagai, words }: SampledColumn): boolean {
+  if (sebagai !== '') return sebagai === 'nik'
+  if (findNumberKind(judul) === 'no_kk' || OF_ACCOUNT.test(splitHeading(judul).join(' '))) return false
+  return words.filter(({ text }) => hasNik(text)).length * 2 > words.length
+}
+
+/** How many more birth dates agree with the NIKs of this column than differ from them. */
+function weighBirths(columns: readonly SampledColumn[], place: number): number {
+  const births = columns.find(({ sebagai }) => sebagai === 'tanggal_lahir')?.cells ?? []
+  const votes = births.map((birth, n) => isBirthOf(birth, columns[place]?.cells?.[n] ?? ''))
+  return votes.filter(Boolean).length - votes.filter((vote) => vote === false).length
+}
+
+/** Null unless both can be read. */
+export function isBirthOf(date: string, nik: string): boolean | null {
+  const birth = isSixteenDigits(nik) && nikBirth(nik)
+  if (!birth) return null
+  const parts = [birth.tahun_dua_angka, birth.bulan, birth.hari]
+  const carried = parts.map((part) => String(part).padStart(2, '0')).join('-')
+  const days = [readFullDate(date, 'hari'), readFullDate(date, 'bulan')]
+  return days.some(Boolean) ? days.some((day) => day?.endsWith(carried)) : null
+}
+
+/** The pairs of which only one half is read, while the other half is read from elsewhere. */
+export function listSplitPairs(columns: readonly SampledColumn[]): Pair[] {
+  const nik = columns.find(({ sebagai }) => sebagai === 'nik')?.place
+  const name = columns.find(({ sebagai }) => isName(sebagai))?.place
+  if (nik === undefined || name === undefined) return []
+  return pairColumns(columns).filter((pair) => (pair.nik === nik) !== (pair.name === name))
+}
+
+/** Where a guess or a layout reads one person's name with another's NIK, moves one of the two. What the sender said stays. */
+export function keepPeopleWhole<C extends string>(
+  layout: Layout,
+  names: readonly (C | '')[],
+  sent: TableAnswers,
+): (C | '')[] {
+  const answers = withPlaces(sent)
+  const columns = sampleColumns(layout, names)
+  const [nik, name] = [names.findIndex((one) => one === 'nik'), names.findIndex(isName)]
+  const isFree = (at: number): boolean =>
+    !(`kolom.${at}` in answers) && !answers[`saring.${at}`]?.startsWith('ambil')
+  const filledOf = (at: number): number => columns[at]?.filled ?? 0
+  const [move] = listSplitPairs(columns)
+    .map((pair) => ({
+      from: pair.nik === nik ? name : nik,
+      to: pair.nik === nik ? pair.name : pair.nik,
+      weight: 2 * weighBirths(columns, pair.nik) + Number(pair.name === name),
+    }))
+    .filter(({ from, to }) => isFree(from) && isFree(to) && !names[to] && filledOf(to) * 2 > filledOf(from))
+    .filter(({ from, to }) => weighBirths(columns, from === nik ? to : nik) >= 0)
+    .toSorted((a, b) => b.weight - a.weight)
+  return move ? names.with(move.from, '').with(move.to, names[move.from] ?? '') : [...names]
+}

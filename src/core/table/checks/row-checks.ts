@@ -1,0 +1,201 @@
+import type { FileRecord } from '../../../platform/lib/formats/csv/csv-file.ts'
+import { listLongNumbers, withoutSigns } from '../../../platform/lib/formats/table/cell-values.ts'
+import type { RowAt } from '../../../platform/lib/formats/table/sheet.ts'
+import type { RowFate } from '../../../platform/lib/formats/table/table-account.ts'
+import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
+import { isSixteenDigits } from '../../../platform/lib/fields/nik.ts'
+import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
+import { readOptionalCell } from '../../penduduk/cells/cell.ts'
+import type { Layout } from '../table-layout.ts'
+import { isName, listReplacements } from '../table-replace.ts'
+import { listBystanders } from '../table-rivals.ts'
+import { ALL_ROWS } from '../table-splits.ts'
+import { holdsNikList, isBirthOf, listSplitPairs, sampleColumns } from './pair-columns.ts'
+
+/** The parameters that answer the checks. */
+export const CHECK = {
+  numbers: (place: number) => `periksa.nomor.${place}`,
+  outside: 'periksa.nomor',
+  people: 'periksa.orang',
+  holder: 'periksa.nik',
+  whole: 'periksa.lengkap',
+  count: 'periksa.jumlah',
+  total: 'periksa.total',
+} as const
+/** The answer that lets a check's rows go on. */
+export const DISMISSED = 'lewati'
+
+/** Why a row waits: a number that is not read, two people, somebody else's NIK, or a day that is not read. */
+export interface Hold {
+  check: 'nomor' | 'orang' | 'nik' | 'hari'
+  columns: readonly number[]
+}
+
+/** So many, and where the first stands. */
+export interface Counted {
+  jumlah: number
+  row: RowAt
+}
+
+/** What a pass has found. It quotes no cell. */
+export interface Checked {
+  rows: number
+  /** The numbers of 16 digits that are read. */
+  read: number
+  /** Those that are not, by their column. `isKnown`: they hold no row, even without an answer. */
+  unread: (Counted & { place: number; isKnown: boolean })[]
+  /** Those in titles, notes, hidden rows and unread sheets. */
+  outside?: Counted | undefined
+  /** Rows that mix two people, and the columns that show it in the first. */
+  mixed?: Counted & Pick<Hold, 'columns'>
+}
+
+export interface Checking {
+  layout: Layout
+  /** What each of the file's columns is read as. */
+  names: readonly string[]
+  answers: TableAnswers
+  isAboutAid: boolean
+  /** Columns whose numbers a named layout or the office has explained. */
+  known?: readonly number[]
+}
+
+type CellAt = (place: number) => string
+
+/** Of the columns that are read, only these would lose a NIK. An account's number is read as what it is. */
+const FREE_TEXT = /^(nama(_lengkap)?|alasan|keterangan|catatan|)$/
+const IDENTIFIES = /^(nik|no_kk)/
+/** The sheet shows these rows with the reason, or they are read with others. */
+const EXPLAINED: readonly RowFate[] = ['disaring', 'dicoret', 'bagian_lain', 'induk']
+const MOST_PENDING = 100
+
+/** The checks that need only the file, for one pass at any door: every long number is read, and no row mixes two people. */
+export class RowChecks {
+  readonly #checked: Checked = { rows: 0, read: 0, unread: [] }
+  readonly #answers: TableAnswers
+  readonly #numbered: readonly number[]
+  readonly #texts: readonly number[]
+  readonly #known: readonly number[]
+  readonly #findMix: (cellAt: CellAt) => number[] | null
+  /** A title's number may be the card of the rows below it. */
+  readonly #pending = new Map<string, RowAt>()
+
+  constructor(checking: Checking) {
+    const { layout, names, answers, isAboutAid, known = [] } = checking
+    const columns = sampleColumns(layout, names)
+    const replacing = listReplacements(answers).map(({ from }) => from)
+    const places = [...names.keys()]
+    this.#answers = answers
+    this.#numbered = places.filter((at) => IDENTIFIES.test(names[at] ?? '') || replacing.includes(at))
+    this.#texts = places.filter((at) => FREE_TEXT.test(names[at] ?? '') && !replacing.includes(at))
+    this.#known = [...known, ...listBystanders(columns, isAboutAid)]
+    this.#findMix = mixFinder(columns, checking)
+  }
+
+  /**
+   * Returns a function for every record of a sheet, before a replacement changes its cells. It says why a row of data must wait.
+   * `places`: the file's column of each cell, unless they stand in those already.
+   */
+  watch(sheet: number, places?: readonly number[]): (record: FileRecord, fate: RowFate) => Hold | null {
+    const own = places && new Map(places.map((place, n) => [place, n]))
+    return ({ baris, cells }, fate) => {
+      const row = { sheet, baris }
+      if (fate === 'isi') return this.#seeRow((at) => cells[own ? (own.get(at) ?? -1) : at] ?? '', row)
+      if (!EXPLAINED.includes(fate)) this.#seeOutside(cells, row)
+      return null
+    }
+  }
+
+  /** For a number that a row got from a title. */
+  seeCarried(number: string): void {
+    if (this.#pending.size > 0 && this.#pending.delete(number)) this.#checked.read += 1
+  }
+
+  toChecked(): Checked {
+    const { outside } = this.#checked
+    const [first] = this.#pending.values()
+    const row = outside?.row ?? first
+    return { ...this.#checked, outside: row && { row, jumlah: (outside?.jumlah ?? 0) + this.#pending.size } }
+  }
+
+  #seeRow(cellAt: CellAt, row: RowAt): Hold | null {
+    const checked = this.#checked
+    const read: string[] = []
+    const open: number[] = []
+    for (const at of this.#numbered) {
+      const number = withoutSigns(cellAt(at))
+      if (isSixteenDigits(number)) read.push(number)
+      else if (this.#seeUnread(at, number, [], row)) open.push(at)
+      this.seeCarried(number)
+    }
+    for (const at of this.#texts) if (this.#seeUnread(at, cellAt(at), read, row)) open.push(at)
+    checked.rows += 1
+    checked.read += read.length
+    const columns = this.#findMix(cellAt)
+    if (columns) (checked.mixed ??= { jumlah: 0, row, columns }).jumlah += 1
+    if (columns && this.#answers[CHECK.people] !== DISMISSED) return { check: 'orang', columns }
+    return open.length > 0 ? { check: 'nomor', columns: open } : null
+  }
+
+  /** Counts the cell's numbers, and says whether one holds the row. A copy of a number that is `read` does not. */
+  #seeUnread(place: number, cell: string, read: readonly string[], row: RowAt): boolean {
+    if (cell.length < 16) return false
+    const all = listLongNumbers(cell)
+    const jumlah = all.filter((number) => !read.includes(number)).length
+    this.#checked.read += all.length - jumlah
+    if (jumlah === 0) return false
+    const { unread } = this.#checked
+    let column = unread.find((one) => one.place === place)
+    if (!column) unread.push((column = { place, row, jumlah: 0, isKnown: this.#known.includes(place) }))
+    column.jumlah += jumlah
+    return !column.isKnown && !isDismissed(place, this.#answers)
+  }
+
+  #seeOutside(cells: readonly string[], row: RowAt): void {
+    for (const number of cells.flatMap(listLongNumbers)) this.#pending.set(number, row)
+    for (const [number, at] of this.#pending) {
+      if (this.#pending.size <= MOST_PENDING) return
+      this.#pending.delete(number)
+      this.#checked.outside ??= { jumlah: 0, row: at }
+      this.#checked.outside.jumlah += 1
+    }
+  }
+}
+
+/** Has the sender said that this column's numbers need not be read? */
+export function isDismissed(place: number, answers: TableAnswers): boolean {
+  const said = [answers[CHECK.numbers(place)], answers['nik_lain']]
+  return said.includes(DISMISSED) || answers[`saring.${place}`] === ALL_ROWS
+}
+
+/** Returns a function that gives the NIK's column and the one that is somebody else's, in a row that mixes two people. */
+function mixFinder(
+  columns: ReturnType<typeof sampleColumns>,
+  { names, answers }: Checking,
+): (cellAt: CellAt) => number[] | null {
+  const [nik, name, birth] = [names.indexOf('nik'), names.findIndex(isName), names.indexOf('tanggal_lahir')]
+  const replacing = listReplacements(answers).map(({ from }) => from)
+  const split = listSplitPairs(columns)
+  const isMended = split.some((pair) => replacing.includes(pair.nik))
+  const others = columns.filter(
+    (one) => one.place !== nik && holdsNikList(one) && !replacing.includes(one.place),
+  )
+  if (nik < 0 || isMended || split.length + others.length === 0) return () => null
+  return (cellAt) => {
+    const own = withoutSigns(cellAt(nik))
+    if (!isSixteenDigits(own)) return null
+    const votes = split.map((pair) => {
+      const half = withoutSigns(readOptionalCell(cellAt(pair.nik === nik ? pair.name : pair.nik)))
+      if (half === '') return null
+      return pair.nik === nik ? isLikeNama(half.slice(0, 200), cellAt(name).slice(0, 200)) : half === own
+    })
+    if (votes.includes(false) && !votes.includes(true)) return [nik, name]
+    const date = cellAt(birth)
+    const isOthers = ({ place }: { place: number }): boolean => {
+      const other = withoutSigns(cellAt(place))
+      // the year rules out most rows without reading a date
+      return other !== own && date.includes(other.slice(10, 12)) && isBirthOf(date, other) === true
+    }
+    return date !== '' && others.some(isOthers) && !isBirthOf(date, own) ? [nik, birth] : null
+  }
+}
