@@ -163,12 +163,12 @@ async function findStates(): Promise<State[]> {
 
 /** The list of files, one whose columns are unclear, and a row to mend. */
 async function findImports(): Promise<State[]> {
-  const send = async (text: string) => {
-    const { headers, body } = await importer.form(fileForm('usulan.csv', text))
+  const send = async (text: string, upload = importer.form) => {
+    const { headers, body } = await upload(fileForm('usulan.csv', text))
     return /[0-9a-f-]{36}/.exec(String(headers.location))?.[0] ?? assert.fail(body)
   }
   const unclear = await send('a;b;c\nSITI AMINAH;3201014107800001;Pondok Rajeg\n')
-  const impor_id = await send(`nik,nama_lengkap,kode_desa\n12,Orang Impor,${DESA}\n`)
+  const impor_id = await send(`nik,nama_lengkap,kode_desa\n12,Orang Impor,${DESA}\n`, importer.accept)
   await continueImpor(importer.deps, actor('sistem'), { impor_id })
   return [
     ['rina', '/petugas/impor'],

@@ -79,7 +79,7 @@ async function importRegister(tanggal: string): Promise<string> {
     asal: 'SIKS-NG',
     tanggal,
   })
-  const [at = ''] = String((await impor.form(file, 'agus')).headers.location).split('?')
+  const [at = ''] = String((await impor.accept(file, 'agus')).headers.location).split('?')
   await impor.drain()
   await post('agus', 'impor/approveImpor', { impor_id: at.split('/').at(-1) })
   await impor.drain()

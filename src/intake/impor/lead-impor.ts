@@ -32,6 +32,12 @@ export function findAstray({ tahap, tujuan, susunan }: Impor): string | null {
   return tahap === 'disusun' && susunan?.jenis && doorOf(susunan.jenis) !== tujuan ? susunan.jenis : null
 }
 
+/** What the answers on a sheet call its list, if that belongs to another door. */
+export function findOtherKind({ tujuan, susunan }: Pick<Impor, 'tujuan' | 'susunan'>): string | null {
+  const kind = susunan?.jawaban?.['daftar'] ?? ''
+  return (doorOf(kind) ?? tujuan) === tujuan ? null : kind
+}
+
 /** Stores the encrypted file, and enqueues its job. */
 export async function takeFile(
   run: ImporRun,

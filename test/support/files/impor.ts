@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict'
 import { pino } from 'pino'
 import { createApp } from '../../../src/platform/http/app.ts'
 import { createImporFiles } from '../../../src/intake/impor/store/impor-files.ts'
@@ -34,7 +35,7 @@ export async function createImporClient(regency: Regency) {
   const as = (nama: OfficerName) => ({ authorization: `Bearer token-petugas-${nama}` })
   const post = (url: string, payload: string, nama: OfficerName, type: string) =>
     app.inject({ method: 'POST', url, headers: { ...as(nama), 'content-type': type }, payload })
-  return {
+  const client = {
     ...{ app, deps, as },
     get: (url: string, nama: OfficerName = 'rina') => app.inject({ url, headers: as(nama) }),
     /** Sends the fields of a page's form. */
@@ -55,6 +56,16 @@ export async function createImporClient(regency: Regency) {
       }),
     close: () => app.close(),
   }
+  /** Sends a form with a file, and accepts its sheet as it is filled in. */
+  async function accept(payload: string, nama: OfficerName = 'rina') {
+    const sent = await client.form(payload, nama)
+    const at = String(sent.headers.location)
+    if (!at.endsWith('/kolom')) return sent
+    const answer = await client.submit(at, fieldsOf((await client.get(at, nama)).body), nama)
+    assert.equal(answer.statusCode, 303, findUnanswered(answer.body).join())
+    return answer
+  }
+  return { ...client, accept }
 }
 
 /** One part of a form with a file. */
@@ -97,4 +108,10 @@ export function findUnanswered(body: string): string[] {
     ...lists.filter((name) => !fields[name] && name !== 'kode_desa'),
     ...[...new Set(names)].filter((name) => fields[name] === undefined),
   ]
+}
+
+/** The results on a sheet, by the number of their row. */
+export function resultsOf(body: string): Record<string, string> {
+  const rows = body.matchAll(/<th scope="row">(\d+)<\/th><td class="result"><span[^>]*>([^<]*)/g)
+  return Object.fromEntries([...rows].map(([, baris, text]) => [baris, unescape(text)]))
 }

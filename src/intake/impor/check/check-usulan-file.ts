@@ -1,7 +1,6 @@
 import type { FileRecord, FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { fromIso } from '../../../platform/lib/date.ts'
-import { explainFault } from '../../../platform/lib/formats/table/table-fault.ts'
 import { checkLimit } from '../../../platform/lib/limits.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { type Account, accountOf, placeRow } from '../account/account.ts'
@@ -21,7 +20,7 @@ import type { RelationCodes } from '../../../core/penduduk/cells/code-tables.ts'
 import type { CheckCounts, Tujuan } from './check-types.ts'
 import { BIT, type Kode, kodeOf, NOT_STORED, PERSON_CODES, wordBitOf } from '../read/values/codes.ts'
 import { arrangeRecords, layOutAs, type ReadRecords } from '../read/open-file.ts'
-import { type Refusal, refuse } from '../read/refusal.ts'
+import { type Refusal, refuse, toRefusal } from '../read/refusal.ts'
 import { type ExtraColumns, isResident, readExtraColumns } from '../read/layout/extra-columns.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
 import { UnknownWords } from '../read/values/words.ts'
@@ -109,10 +108,7 @@ async function readOnce(input: CheckInput): Promise<FileCheck> {
         .filter((one) => ASKED_BY_VALUE.includes(one.sebagai) && one.filled > 0)
     return penolakan ? { penolakan: onSheet(penolakan, account) } : { penolakan, keys, records, account }
   } catch (error) {
-    const fault = explainFault(error)
-    if (!fault) throw error
-    const { kode: alasan, ...told } = fault
-    return { penolakan: { alasan, ...told } }
+    return { penolakan: toRefusal(error) }
   }
 }
 
@@ -183,8 +179,8 @@ export function summarize(keys: FileKeys, refused: number = BIT.DITOLAK): CheckS
 }
 
 /** Reads the header, then collects the codes and keys of each record. */
-class FirstPass {
-  readonly #input: CheckInput
+export class FirstPass {
+  readonly #input: Omit<CheckInput, 'source'>
   readonly #at: number
   readonly #keys = new FileKeys()
   readonly #desaOf: ReturnType<typeof desaReader>
@@ -198,7 +194,7 @@ class FirstPass {
   #words: UnknownWords | null = null
   #penolakan: Refusal | null = null
 
-  constructor(input: CheckInput, answers?: TableAnswers) {
+  constructor(input: Omit<CheckInput, 'source'>, answers?: TableAnswers) {
     this.#answers = answers
     this.#input = input
     this.#at = fromIso(input.tanggal)

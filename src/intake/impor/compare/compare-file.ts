@@ -79,7 +79,8 @@ export async function compareFile(
   await run.act((act) => summary.save(act, impor))
 }
 
-async function compareBatch(
+/** It writes nothing. */
+export async function compareBatch(
   act: Act,
   rows: readonly RowToStore[],
   context: FileContext,
@@ -191,7 +192,7 @@ function countUnknown(summary: Summary, row: Omit<RowToStore, 'fakta'>, { impor,
 }
 
 /** A register's misspelt name or other card is a difference, and no finding. Proposals keep the codes of KODE.md. */
-function noteSettled(
+export function noteSettled(
   run: ImporRun,
   keys: FileKeys,
   rows: readonly RowToStore[],

@@ -22,12 +22,20 @@ export async function compareRanks(
   list: readonly Ranked[],
   summary: Summary,
 ): Promise<void> {
+  const { baru, found } = await findRankChanges(act, list)
+  await saveCompared(act, impor, list, found)
+  summary.add('baru', baru.length)
+  summary.add('sama', list.length - baru.length - found.length)
+  summary.add('berubah', found.length)
+}
+
+/** The families that would get their first decile, and the differences of those that would get another. */
+export async function findRankChanges(
+  act: Act,
+  list: readonly Ranked[],
+): Promise<{ baru: Ranked[]; found: Beda[] }> {
   const ranks = await findRanks(act, list)
-  const {
-    baru = [],
-    sama = [],
-    berubah = [],
-  } = Object.groupBy(list, ({ keluarga_id, desil }) =>
+  const { baru = [], berubah = [] } = Object.groupBy(list, ({ keluarga_id, desil }) =>
     ranks.get(keluarga_id) ? (ranks.get(keluarga_id) === desil ? 'sama' : 'berubah') : 'baru',
   )
   const { rows } = await sql<Beda['person']>`
@@ -50,8 +58,5 @@ export async function compareRanks(
         ]
       : []
   })
-  await saveCompared(act, impor, list, found)
-  summary.add('baru', baru.length)
-  summary.add('sama', sama.length + berubah.length - found.length)
-  summary.add('berubah', found.length)
+  return { baru, found }
 }

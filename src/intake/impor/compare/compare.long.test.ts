@@ -12,7 +12,7 @@ import {
 } from '../../../../test/support/aid/catatan-bantuan.ts'
 import { inventRows, registerRows } from '../../../../test/support/growth/crowd.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createImporClient, fieldsOf, fileForm } from '../../../../test/support/files/impor.ts'
+import { createImporClient, fieldsOf, fileForm, resultsOf } from '../../../../test/support/files/impor.ts'
 import { reportDeath } from '../../../../test/support/records/kematian.ts'
 import { judge, mergePasangan } from '../../../../test/support/records/pasangan.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
@@ -48,6 +48,7 @@ after(async () => {
 
 type Row = Record<string, string>
 interface Line {
+  jenis: string
   baris: number
   hal: string
   beda_id: string
@@ -57,6 +58,7 @@ interface Line {
 const villages = [...deps.wilayah.values()]
   .map(({ kode }) => kode)
   .filter((kode) => /^3201\d{6}$/.test(kode) && kode !== DESA)
+const FIRST_LINES = 20
 const GIVEN = ['Sukirno', 'Darsinah', 'Wartini', 'Bambang']
 const SURNAMES = ['Harja', 'Mulyadi', 'Santosa', 'Wibowo', 'Kusuma', 'Pratiknyo', 'Lesmana', 'Gunawan']
 let [serial, minute] = [1001, 0]
@@ -111,16 +113,31 @@ async function send(rows: readonly Row[], fields: Row = {}, who: OfficerName = '
     who,
   )
   const at = String(sent.headers.location)
-  if (at.endsWith('/kolom')) {
-    const answer = await submit(
-      at,
-      { ...fieldsOf((await get(at, who)).body), ...(fields.daftar && { daftar: fields.daftar }) },
-      who,
-    )
-    assert.equal(answer.statusCode, 303, textOf(answer.body))
-  }
+  const impor_id = /[0-9a-f-]{36}/.exec(at)?.[0] ?? assert.fail(sent.body)
+  if (!at.endsWith('/kolom')) return impor_id
+  let { body } = await get(at, who)
+  const said = { ...fieldsOf(body), ...(fields.daftar && { daftar: fields.daftar }) }
+  if (fields.daftar) ({ body } = await submit(at, { ...said, tampilkan: '0.1.' }, who))
+  const answer = await submit(at, said, who)
+  assert.equal(answer.statusCode, 303, textOf(answer.body))
   await drain()
-  return /[0-9a-f-]{36}/.exec(at)?.[0] ?? assert.fail(sent.body)
+  await assertForetold(resultsOf(body), impor_id, who)
+  return impor_id
+}
+
+/** Each file of these tests checks that its sheet has said what the comparison then finds. */
+async function assertForetold(results: Row, impor_id: string, who: OfficerName): Promise<void> {
+  const lines: Line[] = (await get(`/impor/${impor_id}/beda`, who)).json().beda
+  for (const [baris, result] of Object.entries(results)) {
+    const kinds = lines.filter((one) => one.baris === Number(baris)).map(({ jenis }) => jenis)
+    const told = `row ${baris}: ${result}, but ${kinds.join()}`
+    if (kinds.includes('ragu')) assert.match(result, /^Perlu dilihat/, told)
+    else if (kinds.includes('berubah'))
+      assert.match(result, /^Berubah|dilaporkan|menggantikan|sebelumnya/, told)
+    else if (kinds.includes('baru')) assert.match(result, /^Baru|disimpan untuk dicek|sebelumnya/, told)
+    else if (kinds.includes('bantuan')) assert.match(result, /^Berubah|^Baru/, told)
+    else if (lines.length < FIRST_LINES) assert.doesNotMatch(result, /^Berubah/, told)
+  }
 }
 
 async function store(rows: readonly Row[], fields: Row = {}): Promise<string> {

@@ -14,7 +14,7 @@ import { takeBackImpor } from '../take-back-impor.ts'
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
 const client = await createImporClient(regency)
-const { app, as, drain, form, get } = client
+const { app, as, drain, accept, form, get } = client
 const countFiles = async () => (await testDb.owner.query('select from berkas')).rowCount
 after(async () => {
   await client.close()
@@ -133,7 +133,7 @@ test('a form works without a script: upload, see the progress, download the resu
     (_, n) => `,Orang ${'abcdefghij'[n % 10]}${'klm'[n % 3]},${DESA},\r\n`,
   )
   const file = `nik,nama_lengkap,kode_desa,nama_ibu_kandung\r\n${lines.join('')}`
-  const sent = await form(`${part('name="berkas"; filename="usul/an.csv"', file)}----batas--\r\n`)
+  const sent = await accept(`${part('name="berkas"; filename="usul/an.csv"', file)}----batas--\r\n`)
   assert.equal(sent.statusCode, 303)
   const at = String(sent.headers.location)
   assert.match((await get(at)).body, /Sedang diperiksa/)

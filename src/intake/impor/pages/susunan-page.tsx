@@ -2,13 +2,13 @@ import type { FastifyRequest } from 'fastify'
 import { isOpenQuestion, type TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { Problem } from '../../../platform/lib/problem.ts'
-import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
 import { Page } from '../../../platform/web/page.tsx'
-import { Chooser } from '../../../platform/web/table-preview.tsx'
+import { SheetForm, SheetHead } from '../../../platform/web/sheet/sheet-form.tsx'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { requireActor } from '../../../platform/http/session.ts'
-import type { TableReading } from '../../../platform/lib/formats/table/table-reading.ts'
+import type { Sheet, SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
+import { tellNikCount } from '../../../platform/lib/formats/table/table-reading.ts'
 import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
 import { noteReplacing } from '../../../core/table/table-rivals.ts'
@@ -25,14 +25,18 @@ import { listUnreadTitles } from '../susunan/unread-titles.ts'
 import { Families } from './account-section.tsx'
 import { villagesOf } from './village-field.tsx'
 import { isUnconfirmed } from '../store/held-files.ts'
+import type { OpenRows } from '../sheet/open-rows.ts'
+import { tellRefusal } from '../read/refusal.ts'
+import { findOtherKind } from '../lead-impor.ts'
 
-interface SusunanProps {
+export interface SusunanProps {
   request: FastifyRequest
   /** Where the pages of imports are. */
   path: string
   run: ImporRun
   impor: Impor
   waiting: Waiting
+  rows: OpenRows
   /** Why the form was not taken. */
   galat: Problem | null
 }
@@ -54,66 +58,80 @@ const NOTES: Readonly<Partial<Record<Clue, string>>> = {
   dua: 'ada kolom lain yang bisa berarti sama',
 }
 
-/** Shows a file's columns, its first families and what is left out, and asks what is not clear. */
+/** Shows a file as it was sent, with what becomes of each row. */
 export function SusunanPage(props: SusunanProps) {
-  const { request, path, impor, waiting, galat } = props
-  const { susunan, account, families } = waiting
-  const at = `${path}/${impor.impor_id}`
-  const reading = readingOf(props)
-  const { columns, questions } = reading
-  const asked = questions.filter(isOpenQuestion).map(({ parameter }) => parameter)
-  const askedColumns = susunan.kolom.filter((one, n) =>
-    asked.includes(one === 'hubungan_keluarga' ? 'kamus' : `kolom.${n}`),
-  )
-  // an answer stays when it has made its question needless
-  const fields = [
-    ...questions.map(({ parameter }) => parameter),
-    ...columns.map(({ place }) => `kolom.${place}`),
-  ]
-  const kept = Object.entries(withPlaces(susunan.jawaban ?? {})).filter(([name]) => !fields.includes(name))
+  const { request, path, impor, waiting, rows, galat } = props
+  const { tahap, tujuan, nama_berkas } = impor
+  const sheet = sheetOf(props)
+  const next = tujuan === 'usulan' ? 'Periksa dan simpan' : 'Lihat perubahannya'
+  const before = tahap === 'selesai' && isUnconfirmed(impor) ? HELD : READ_BEFORE[tahap]
   return (
-    <Page context={pageContext(request)} judul="Kolom berkas ini" kembali={at}>
-      {galat && <ErrorSummary title="Belum bisa dipakai" list={listFaults(galat, questions)} />}
-      <Intro {...props} />
-      <Titles titles={listUnreadTitles(waiting)} />
-      <form method="post" action={`${at}/kolom`} id="susunan" autocomplete="off">
-        {kept.map(([name, value]) => (
+    <Page context={pageContext(request)} judul="Isi berkas ini" hasError={galat !== null}>
+      {galat && <ErrorSummary title="Belum bisa dipakai" list={listFaults(galat, sheet.fields)} />}
+      <form method="post" action={`${path}/${impor.impor_id}/kolom`} id="susunan" autocomplete="off">
+        <SheetHead name={nama_berkas} note={before ? '' : 'Belum ada yang disimpan'}>
+          <button class="button send">
+            {findOtherKind({ tujuan, susunan: waiting.susunan }) ? 'Teruskan berkas ini' : next}
+          </button>
+        </SheetHead>
+        {before && <p class="note">{before}</p>}
+        {rows.refusal && <p class="note warn">{`${tellRefusal(rows.refusal)} ${rows.refusal.langkah}`}</p>}
+        {listKept(sheet, waiting).map(([name, value]) => (
           <input type="hidden" name={name} value={value} />
         ))}
-        {impor.tahap !== 'disusun' && <input type="hidden" name="ulang" value="ya" />}
-        <Chooser reading={reading} leftOut={waiting.leftOut} isSent={galat !== null}>
-          {impor.tujuan !== 'desil' && <Families families={families} asked={askedColumns} />}
-          {namesFamilyAid(props) && <p class="govuk-body">{say('beda.dibayar')}</p>}
-        </Chooser>
-        {account.words.length >
-          questions.filter(({ tentang, contoh }) => tentang === 'kata' && contoh).length && (
-          <p class="govuk-body">Masih ada kata lain. Jawab yang ini, lalu tekan "Lihat lagi hasilnya".</p>
-        )}
-        <Button>
-          {impor.tujuan === 'usulan' ? 'Sudah benar, periksa dan simpan' : 'Sudah benar, periksa berkasnya'}
-        </Button>{' '}
-        <Button name="lihat" value="ya" classes="govuk-button--secondary">
-          Lihat lagi hasilnya
-        </Button>
+        {tahap !== 'disusun' && <input type="hidden" name="ulang" value="ya" />}
+        <SheetForm sheet={sheet} isSent={galat !== null} />
       </form>
+      <Reading {...props} sheet={sheet} />
     </Page>
   )
 }
 
-function readingOf({ request, run: { wilayah }, impor, waiting }: SusunanProps): TableReading {
+function sheetOf(props: SusunanProps): Sheet {
+  const { request, run, impor, waiting, rows } = props
   const actor = requireActor(request)
   const isOwn = scopeOf(actor)
-  const villages = villagesOf(wilayah, actor).filter(({ value }) => isOwn(value))
-  const questions = askImpor(waiting, { ...impor, wilayah, isProgram: false })
+  const villages = villagesOf(run.wilayah, actor).filter(({ value }) => isOwn(value))
+  const questions = askImpor(waiting, { ...impor, wilayah: run.wilayah, isProgram: false })
   return {
     columns: waiting.columns.map((one, n, all) => ({
       ...one,
       note: NOTES[waiting.guess.clues[n] ?? ''] ?? '',
       ...noteReplacing(n, all, waiting.susunan.jawaban),
     })),
-    questions: questions.map((question) => offerVillages(question, villages)),
+    fields: questions.map((question) => offerVillages(question, villages)),
     choices: kolomOf(impor.tujuan).map((nilai) => ({ nilai, label: columnLabel(nilai) })),
+    page: rows.page,
+    checks: [...checkNik(waiting), ...listNotices(props)],
   }
+}
+
+/** An answer stays when it has made its field needless. */
+function listKept({ fields, columns, checks, ranges }: Sheet, { susunan }: Waiting): [string, string][] {
+  const all = [...fields, ...checks.flatMap((one) => one.fields ?? []), ...(ranges?.given ?? [])]
+  const sent = new Set([...all.map((one) => one.parameter), ...columns.map(({ place }) => `kolom.${place}`)])
+  return Object.entries(withPlaces(susunan.jawaban ?? {})).filter(([name]) => !sent.has(name))
+}
+
+function checkNik({ leftOut: { nik } }: Waiting): SheetCheck[] {
+  const text = tellNikCount(nik).join(' ')
+  return text ? [{ state: nik.inColumns + nik.inRows > 0 ? 'perhatikan' : 'lulus', text }] : []
+}
+
+/** What this page of the sheet does not show. */
+function listNotices({ waiting, rows: { page } }: SusunanProps): SheetCheck[] {
+  const shown = page.rows.flatMap(({ cells, result }) => (result ? [] : cells))
+  const tabs = page.sheets.length > 1 ? page.sheets.map(({ nama }) => nama) : []
+  const seen = new Set([...shown, ...tabs])
+  const titles = listUnreadTitles(waiting).filter((text) => !text.split(' · ').every((one) => seen.has(one)))
+  const first = titles.slice(0, MOST_TITLES).map((text) => `"${text}"`)
+  const texts = [
+    titles.length > 0 &&
+      `Di berkas ini juga tertulis ${first.join(', ')}${titles.length > first.length ? ', dan lainnya' : ''}.`,
+    !waiting.account.isWhole &&
+      'Berkas ini panjang. Bila ada baris atau kata yang belum jelas, Anda ditanya sekali lagi sesudah semuanya dibaca.',
+  ]
+  return texts.flatMap((text) => (text ? { state: 'perhatikan', text } : []))
 }
 
 /** By a column, an answer or a title. */
@@ -137,42 +155,29 @@ function listFaults(galat: Problem, questions: readonly TableQuestion[]) {
   return [{ text, href: '#susunan' }, ...open]
 }
 
-function Intro({ run: { wilayah }, impor, waiting: { guess, account, susunan } }: SusunanProps) {
-  const { tahap, tujuan, nama_berkas } = impor
-  return (
-    <>
-      <h1 class="govuk-heading-l">Periksa dahulu isi berkas ini</h1>
-      <p class="govuk-body">
-        {guess.named && (
-          <>
-            {guess.named.layout.id === OFFICE_LAYOUT
-              ? 'Dibaca menurut susunan yang disimpan kantor Anda:'
-              : 'Berkas ini tampak seperti'}{' '}
-            <strong>{guess.named.layout.name}</strong>.{' '}
-          </>
-        )}
-        {(tahap === 'selesai' && isUnconfirmed(impor) ? HELD : READ_BEFORE[tahap]) ??
-          `Belum ada yang disimpan dari ${nama_berkas}.`}{' '}
-        Ubah yang keliru, lalu pastikan.{' '}
-        {!account.isWhole &&
-          'Berkas ini panjang. Bila ada baris atau kata yang belum jelas, Anda ditanya sekali lagi sesudah semuanya dibaca.'}
-      </p>
-      <p class="govuk-body" id="rincian">
-        {tellBriefly(account, { susunan, tujuan, wilayah }).join(' ')}
-      </p>
-    </>
+/** The sheet shows cells as they were sent, and this how dates and codes are understood. */
+function Reading(props: SusunanProps & { sheet: Sheet }) {
+  const { run, impor, waiting, sheet } = props
+  const { guess, account, susunan, families } = waiting
+  const open = sheet.fields.filter(isOpenQuestion).map(({ parameter }) => parameter)
+  const asked = susunan.kolom.filter((one, n) =>
+    open.includes(one === 'hubungan_keluarga' ? 'kamus' : `kolom.${n}`),
   )
-}
-
-function Titles({ titles }: { titles: readonly string[] }) {
-  if (titles.length === 0) return null
-  const first = titles.slice(0, MOST_TITLES).map((text) => `"${text}"`)
   return (
-    <p class="govuk-body note warn">
-      Di berkas ini tertulis <strong>{first.join(', ')}</strong>
-      {titles.length > first.length && ', dan lainnya'}. Bila ini bukan daftar yang Anda maksud, jangan
-      lanjutkan.
-    </p>
+    <details>
+      <summary>Rincian bacaan</summary>
+      {guess.named && (
+        <p>
+          {guess.named.layout.id === OFFICE_LAYOUT
+            ? 'Dibaca menurut susunan yang disimpan kantor Anda:'
+            : 'Berkas ini tampak seperti'}{' '}
+          <strong>{guess.named.layout.name}</strong>.
+        </p>
+      )}
+      <p id="rincian">{tellBriefly(account, { ...impor, susunan, wilayah: run.wilayah }).join(' ')}</p>
+      {impor.tujuan !== 'desil' && <Families families={families} asked={asked} />}
+      {namesFamilyAid(props) && <p>{say('beda.dibayar')}</p>}
+    </details>
   )
 }
 

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { csvOf, inventFamilies, tableOf, xlsxOf } from '../../../../test/support/aid/invented-lists.ts'
-import { createImporClient, fieldsOf, fileForm } from '../../../../test/support/files/impor.ts'
+import { createImporClient, fieldsOf, fileForm, resultsOf } from '../../../../test/support/files/impor.ts'
 import { act, actor, createRegency, DESA, type OfficerName } from '../../../../test/support/regency.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { continueImpor } from '../impor-jobs.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
-const { app, as, close, deps, drain, form, get, submit } = await createImporClient(regency)
+const { accept, app, as, close, deps, drain, form, get, submit } = await createImporClient(regency)
 after(async () => {
   await close()
   await testDb.close()
@@ -27,6 +27,7 @@ const send = async (file: string, nama?: OfficerName) => {
   assert.equal(sent.statusCode, 303, sent.body)
   return String(sent.headers.location)
 }
+const store = async (file: string) => String((await accept(fileForm('bnba.csv', file))).headers.location)
 const people = async (...names: string[]) =>
   (
     await testDb.owner.query(
@@ -36,7 +37,7 @@ const people = async (...names: string[]) =>
     )
   ).rows
 
-test('a file with other names is read only after the officer has seen the first people; the next one is not asked about', async () => {
+test('a file with other names is read only after the officer has seen the first people; the next one is filled in', async () => {
   const at = await send(
     aidList(
       '1;3201010107730145;MAWARDI;07/01/1973;LAKI-LAKI',
@@ -59,7 +60,7 @@ test('a file with other names is read only after the officer has seen the first 
     { nama_lengkap: 'NUR AINI', lahir: '1961-05-07', jenis_kelamin: 'P', kode_desa: DESA },
   ])
   const next = await send(aidList('1;3201010107640098;BUSMAN;07/01/1964;LAKI-LAKI'))
-  assert.doesNotMatch(next, /\/kolom$/)
+  assert.equal((await submit(next, fieldsOf((await get(next)).body))).statusCode, 303)
   await drain()
   assert.equal((await people('BUSMAN'))[0]?.lahir, '1964-07-01')
 })
@@ -88,7 +89,7 @@ const inVillage = (count: number) =>
   inventFamilies(count).map((family) => family.map((one) => ({ ...one, kode_desa: DESA })))
 
 test('a clean file is stored without a question, and its page has the account', async () => {
-  const at = await send(csvOf(tableOf(inVillage(1).flat())).bytes)
+  const at = await store(csvOf(tableOf(inVillage(1).flat())).bytes)
   await drain()
   assert.match(await textOf(at), /Selesai[\s\S]*4 baris: 3 orang, 1 judul/)
   assert.equal((await get(at.replace('/petugas', ''))).json().rincian[0], '4 baris: 3 orang, 1 judul.')
@@ -116,10 +117,12 @@ test('before anything is stored the officer sees sheets, hidden rows and unknown
     payload: Buffer.concat([Buffer.from(before), bytes, Buffer.from(behind)]),
   })
   const at = String(sent.headers.location)
-  assert.match(
-    await textOf(at),
-    /12 baris: 8 orang, 3 judul, 1 tersembunyi[\s\S]*4 \(Satu\)\s+Tersembunyi\s+\d{16} · [\s\S]*apa arti "Ngojek"\?\s+3 baris/,
-  )
+  assert.match(await textOf(at), /Ngojek[\s\S]*12 baris: 8 orang, 3 judul, 1 tersembunyi/)
+  assert.deepEqual(resultsOf((await get(at)).body), {
+    2: 'Baru: periksa pekerjaan',
+    3: 'Baru',
+    4: 'Tidak ikut: tersembunyi',
+  })
   const fields = fieldsOf((await get(at)).body)
   const word = Object.keys(fields).find((name) => name.startsWith('kata.pekerjaan')) ?? ''
   const job = /value="(transportasi)"/i.exec((await get(at)).body)?.[1] ?? ''
@@ -152,15 +155,15 @@ test('before anything is stored the officer sees sheets, hidden rows and unknown
 
 test('an unknown word far down a long file is asked about too, before anything is stored', async () => {
   const rows = `,Orang Jauh,${DESA},\n`.repeat(40_000)
-  const at = await send(`nik,nama_lengkap,kode_desa,pekerjaan\n${rows},Orang Akhir,${DESA},ngojek\n`)
+  const at = await store(`nik,nama_lengkap,kode_desa,pekerjaan\n${rows},Orang Akhir,${DESA},ngojek\n`)
   await drain()
   assert.match(await textOf(at), /Menunggu Anda/)
-  assert.match(await textOf(`${at}/kolom`), /40\.001 orang[\s\S]*apa arti "ngojek"/)
+  assert.match(await textOf(`${at}/kolom`), /ngojek[\s\S]*40\.001 orang/)
   assert.deepEqual(await people('Orang Jauh'), [])
 })
 
 test('while its job fails, the page of a file says so; afterwards it is stored', async () => {
-  const at = await send(`nik,nama_lengkap,kode_desa\n,Pak Macet,${DESA}\n`)
+  const at = await store(`nik,nama_lengkap,kode_desa\n,Pak Macet,${DESA}\n`)
   await testDb.owner.query(`alter table individu add constraint macet check (nama_lengkap <> 'Pak Macet')`)
   const job = () => continueImpor(deps, actor('sistem'), { impor_id: at.split('/').at(-1) })
   await assert.rejects(job())

@@ -1,21 +1,23 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { Type } from 'typebox'
-import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { type Answer, htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { requireActor } from '../../../platform/http/session.ts'
+import { NEXT_VIEW, readView, type SheetView } from '../../../platform/lib/formats/table/sheet.ts'
+import { LIMITS } from '../../../platform/lib/limits.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
 import { surveyFile, type Waiting } from '../account/survey-file.ts'
-import { leadImpor } from '../lead-impor.ts'
-import { doorOf } from '../list-kinds.ts'
+import { findOtherKind, leadImpor } from '../lead-impor.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { arrangeImpor, openWaiting } from '../susunan/arrange-impor.ts'
 import { applyAnswers, pickAnswers } from '../susunan/apply-answers.ts'
 import { askSections } from '../susunan/ask-sections.ts'
-import { SusunanPage } from './susunan-page.tsx'
+import { SusunanPage, type SusunanProps } from './susunan-page.tsx'
+import { openRows } from '../sheet/open-rows.ts'
 
 type Opened = { run: ImporRun; impor: Impor }
 type OpenRun = (request: FastifyRequest, impor_id: string) => Promise<Opened>
@@ -27,12 +29,11 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
   const url = `${path}/:impor_id/kolom`
   routes.get(url, { schema }, async (request, reply) => {
     const opened = await openOwn(openRun, request, request.params.impor_id)
-    const waiting = await readAsPreselected(opened, await openWaiting(opened.run, opened.impor))
-    const page = <SusunanPage {...opened} request={request} path={path} waiting={waiting} galat={null} />
-    return sendAnswer(reply, htmlAnswer(renderPage(page)))
+    const waiting = await openWaiting(opened.run, opened.impor)
+    return sendAnswer(reply, await showSheet({ ...opened, request, path, waiting, galat: null }, readView()))
   })
   const body = Type.Record(Type.String(), Type.String({ maxLength: 400 }))
-  routes.post(url, { schema: { ...schema, body } }, async (request, reply) => {
+  routes.post(url, { schema: { ...schema, body }, bodyLimit: LIMITS.formBytes }, async (request, reply) => {
     const opened = await openOwn(openRun, request, request.params.impor_id)
     const { run, impor } = opened
     // the first form, sent twice, starts no second import
@@ -40,11 +41,11 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
     const waiting = await openWaiting(run, impor, (proposed, layout) =>
       applyAnswers(withPlaces(pickAnswers(request.body)), proposed, layout),
     )
-    const kind = waiting.susunan.jawaban?.['daftar'] ?? ''
-    if ((doorOf(kind) ?? impor.tujuan) !== impor.tujuan)
+    const kind = findOtherKind({ ...impor, susunan: waiting.susunan })
+    if (kind && request.body[NEXT_VIEW] === undefined)
       return sendAnswer(reply, redirectAnswer(await leadImpor(run, requireActor(request), impor, kind)))
     let galat: Problem | null = null
-    if (request.body['lihat'] === undefined)
+    if ((request.body[NEXT_VIEW] ?? request.body['lihat']) === undefined)
       try {
         const { impor_id } = await arrangeImpor(run, requireActor(request), impor, waiting)
         return sendAnswer(reply, redirectAnswer(`${path}/${impor_id}`))
@@ -52,10 +53,16 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
         if (!(error instanceof Problem) || error.code !== 'masukan.tidak_sah') throw error
         galat = error
       }
-    const shown = await readAsPreselected(opened, waiting)
-    const page = <SusunanPage {...opened} request={request} path={path} waiting={shown} galat={galat} />
-    return sendAnswer(reply, htmlAnswer(renderPage(page), galat === null ? 200 : 422))
+    const view = readView(request.body)
+    return sendAnswer(reply, await showSheet({ ...opened, request, path, waiting, galat }, view))
   })
+}
+
+async function showSheet(props: Omit<SusunanProps, 'rows'>, view: SheetView): Promise<Answer> {
+  const waiting = await readAsPreselected(props, props.waiting)
+  const rows = await openRows(props.run, props.impor, waiting, view)
+  const page = <SusunanPage {...props} waiting={waiting} rows={rows} />
+  return htmlAnswer(renderPage(page), props.galat === null ? 200 : 422)
 }
 
 /** A page preselects other answers about sections than hold for a program, and must show what its own give. */
@@ -68,7 +75,7 @@ async function readAsPreselected({ run, impor }: Opened, waiting: Waiting): Prom
   if (preselected.length === 0) return waiting
   const susunan = { ...waiting.susunan, jawaban: { ...jawaban, ...Object.fromEntries(preselected) } }
   const read = await surveyFile({ ...waiting, susunan }, sender)
-  return read.account.isWhole ? read : { ...waiting, families: read.families }
+  return read.account.isWhole ? read : { ...waiting, susunan, families: read.families }
 }
 
 /** Problem impor.tidak_ada for a file that another officer has sent. */

@@ -32,6 +32,11 @@ test('payments reach their own form with the file, also from the door of residen
   assert.equal(String(await desk.deps.berkas.get(form.slice(-64))), text)
   const asked = await upload(admin, 'penduduk', text)
   assert.match((await desk.doors.request(admin, asked)).body, /Tampaknya: Laporan pembayaran/)
+  const looked = await desk.doors.request(admin, asked, {
+    type: 'application/x-www-form-urlencoded',
+    payload: 'daftar=pembayaran&tampilkan=0.1.',
+  })
+  assert.match(looked.body, /Teruskan berkas ini/, 'looking passes nothing on')
   const led = await desk.doors.request(admin, asked, {
     type: 'application/x-www-form-urlencoded',
     payload: 'daftar=pembayaran',
@@ -48,7 +53,12 @@ test('a village’s list of the dead proposes nobody, however clean it is', asyn
 })
 
 test('a waiting file is still listed and offered after fifty newer ones', async () => {
-  const impor_id = (await upload(admin, 'penduduk', LIST)).slice(-36)
+  const sheet = await upload(admin, 'penduduk', LIST)
+  await desk.doors.request(admin, sheet, {
+    type: 'application/x-www-form-urlencoded',
+    payload: 'daftar=penduduk',
+  })
+  const impor_id = sheet.split('/').at(-2) ?? ''
   await continueImpor(desk.deps, actor('sistem'), { impor_id })
   await desk.testDb.owner.query(`update impor set created_at = created_at - interval '1 day'`)
   for (let n = 0; n < 50; n += 1) await upload(admin, 'penduduk', `${n}\n`)

@@ -1,4 +1,4 @@
-import type { TableRefusal } from '../../../platform/lib/formats/table/table-fault.ts'
+import { explainFault, type TableRefusal } from '../../../platform/lib/formats/table/table-fault.ts'
 
 /** The reason for refusing a whole file, as text for the uploader. Nothing of such a file is stored. */
 export interface Refusal {
@@ -61,6 +61,14 @@ export type RefusalReason = keyof typeof ALASAN | TableRefusal['kode']
 export function refuse(alasan: RefusalReason, where: { kolom?: string; baris?: number } = {}): Refusal {
   const texts: Partial<Record<RefusalReason, typeof UNREADABLE>> = ALASAN
   return { alasan, ...(texts[alasan] ?? UNREADABLE), ...where }
+}
+
+/** Throws what is no fault of the file. */
+export function toRefusal(error: unknown): Refusal {
+  const fault = explainFault(error)
+  if (!fault) throw error
+  const { kode: alasan, ...told } = fault
+  return { alasan, ...told }
 }
 
 /** "... (kolom nik, baris 2)". A limit's message has its place already. */

@@ -5,11 +5,12 @@ import type { FileKeys } from '../check/file-keys.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
 import type { CheckCounts } from '../check/check-types.ts'
-import { readBatches, withFacts } from '../store/read-batches.ts'
+import { type Columns, readBatches, withFacts } from '../store/read-batches.ts'
 import { readDesil } from './desil.ts'
-import { findRanked } from './store-desil.ts'
+import { type Family, findRanked } from './store-desil.ts'
 import { compareRanks, type Ranked } from '../compare/compare-ranks.ts'
 import { Summary } from '../compare/summary.ts'
+import type { RowToStore } from '../read/facts.ts'
 
 /**
  * Checks a file of welfare tenths against the register, row by row and in the way in which it would be stored: whose family a
@@ -27,16 +28,12 @@ export async function checkDesil(
   const summary = new Summary(['baru', 'sama', 'berubah'])
   for await (const { list: rows, ...columns } of readBatches(run, impor, source)) {
     const list = withFacts(rows, { impor, ...columns })
-    const ranked: Ranked[] = []
     const familyOf = await run.act((act) => findRanked(act, list, impor))
+    const { ranked, codes } = judgeRanked(list, familyOf, ranks, { impor, ...columns })
     for (const row of list) {
       while (at < keys.count && baris[at] !== row.baris) at += 1
-      const desil = readDesil(row.cells, columns.extra, impor)
-      const family = familyOf.get(row)
-      if (family && desil?.desil && !ranks.get(family.keluarga_id))
-        ranked.push({ ...family, baris: row.baris, desil: tellDesil(desil) })
-      const kode = judge(row.read, desil, family?.keluarga_id, ranks)
-      if (!family) summary.add('tak_ada')
+      const kode = codes.get(row) ?? null
+      if (!familyOf.has(row)) summary.add('tak_ada')
       if (kode !== null) mask[at] = maskOf([kode], 'desil')
       if (kode !== null && kode !== 'DESIL_BEDA') ditolak += 1
     }
@@ -44,6 +41,26 @@ export async function checkDesil(
   }
   await run.act((act) => summary.save(act, impor))
   return { jumlah: keys.count, ditolak, tercatat: ranks.size }
+}
+
+/** The rows that first give their family a tenth, and the faults of the others. It adds to `ranks`. */
+export function judgeRanked(
+  list: readonly RowToStore[],
+  familyOf: ReadonlyMap<RowToStore, Family>,
+  ranks: Map<string, string>,
+  { impor, extra }: Columns & { impor: Impor },
+): { ranked: Ranked[]; codes: Map<RowToStore, DesilCode> } {
+  const ranked: Ranked[] = []
+  const codes = new Map<RowToStore, DesilCode>()
+  for (const row of list) {
+    const desil = readDesil(row.cells, extra, impor)
+    const family = familyOf.get(row)
+    if (family && desil?.desil && !ranks.get(family.keluarga_id))
+      ranked.push({ ...family, baris: row.baris, desil: tellDesil(desil) })
+    const kode = judge(row.read, desil, family?.keluarga_id, ranks)
+    if (kode !== null) codes.set(row, kode)
+  }
+  return { ranked, codes }
 }
 
 /** What is wrong with a row; null for nothing. `ranks`: the tenth of each family so far. */

@@ -11,7 +11,7 @@ import { approveImpor } from './approve-impor.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
-const { close, drain, form } = await createImporClient(regency)
+const { close, drain, accept } = await createImporClient(regency)
 after(async () => {
   await close()
   await testDb.close()
@@ -30,7 +30,7 @@ const PEOPLE = [
 ]
 
 const file = [HEAD.split(' '), ...PEOPLE.map((cells) => [...cells, DESA])].map(csvLine).join('')
-const sent = await form(
+const sent = await accept(
   fileForm('a.csv', file, { tujuan: 'register', asal: 'desa', tanggal: '2026-10-01' }),
   'agus',
 )

@@ -19,7 +19,7 @@ import { readItems } from '../../../core/work/read-work.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
-const { close, drain, form, get, submit } = await createImporClient(regency)
+const { close, drain, accept, form, get, submit } = await createImporClient(regency)
 after(async () => {
   await close()
   await testDb.close()
@@ -35,7 +35,7 @@ async function send(
   fields: Record<string, string> = {},
   nama: OfficerName = 'agus',
 ) {
-  const sent = await form(fileForm('siks.csv', [HEAD, ...rows, ''].join('\n'), { ...BY, ...fields }), nama)
+  const sent = await accept(fileForm('siks.csv', [HEAD, ...rows, ''].join('\n'), { ...BY, ...fields }), nama)
   assert.equal(sent.statusCode, 303, sent.body)
   await drain()
   const [at = ''] = String(sent.headers.location).split('?')
@@ -147,7 +147,7 @@ test('somebody who was here before a file named them reads who opened it', async
 test('a file of ranks finds the family by NIK, by card, or by a member when the card has a new number; it adds nobody', async () => {
   const before = await countPeople()
   const rank = async (file: string, tanggal: string) => {
-    const sent = await form(
+    const sent = await accept(
       fileForm('desil.csv', file, { ...BY, tujuan: 'desil', asal: 'DTSEN', tanggal }),
       'agus',
     )
@@ -211,7 +211,7 @@ test('a village’s people leave in the formats of SIKS-NG and OpenSID, can be r
   assert.doesNotMatch(opensid.body, /Mbah Karto/)
   assert.equal((await countOpened()) - opened, 2 * (await countPeople()))
   const before = await countPeople()
-  const sent = await form(fileForm('kembali.csv', siks.body, { ...BY, tanggal: '2026-11-05' }), 'agus')
+  const sent = await accept(fileForm('kembali.csv', siks.body, { ...BY, tanggal: '2026-11-05' }), 'agus')
   await drain()
   await approve(String(sent.headers.location).split('/').at(-1) ?? '')
   await drain()
@@ -230,7 +230,7 @@ test('a file of ranks tells what is wrong with a row, and in which column, befor
   const file = head + rows.map((cells) => `${cells.join()}\n`).join('')
   const by = { ...BY, tujuan: 'desil', asal: 'Dinsos', tanggal: '2026-11-07' }
   const rank = async () => {
-    const sent = await form(fileForm('desil.csv', file, by), 'agus')
+    const sent = await accept(fileForm('desil.csv', file, by), 'agus')
     await drain()
     return String(sent.headers.location)
   }
@@ -253,7 +253,7 @@ test('a file of ranks tells what is wrong with a row, and in which column, befor
   await approve((await rank()).split('/').at(-1) ?? '')
   await drain()
   assert.deepEqual(await ranks(), [{ desil: 1 }, { desil: 3 }])
-  const without = await form(fileForm('desil.csv', 'no_kk,nik\n3201010101100001,\n', by), 'agus')
+  const without = await accept(fileForm('desil.csv', 'no_kk,nik\n3201010101100001,\n', by), 'agus')
   await drain()
   assert.match(await tell(String(without.headers.location)), /tidak punya kolom desil/)
 })

@@ -7,7 +7,7 @@ import { MENDED_ROW } from './findings-store.ts'
 import { fileKeyIdOf, findImpor, type Impor } from './impor-store.ts'
 import { readNumberedFamilies } from './numbered-families.ts'
 import { FamilyNumbers } from '../read/values/family-numbers.ts'
-import { openUsulanFile } from '../read/open-file.ts'
+import { openUsulanFile, type ReadRecords } from '../read/open-file.ts'
 import { type ExtraColumns, readExtraColumns } from '../read/layout/extra-columns.ts'
 import { barisReader } from '../read/row.ts'
 import { findKolom } from '../read/layout/column-names.ts'
@@ -28,13 +28,15 @@ export interface Columns {
   diedAt: number
 }
 
+export type Batch = Columns & { list: Unmasked[] }
+
 /** Reads records after the cursor, about BATCH at a time, and does not split a family whose rows follow each other. */
-export async function* readBatches(
-  run: ImporRun,
-  impor: Impor,
-  source: FileSource,
-): AsyncGenerator<Columns & { list: Unmasked[] }> {
-  const open = await openUsulanFile(source, { ...impor, wilayah: run.wilayah })
+export async function* readBatches(run: ImporRun, impor: Impor, source: FileSource): AsyncGenerator<Batch> {
+  yield* batchRecords(run, impor, await openUsulanFile(source, { ...impor, wilayah: run.wilayah }))
+}
+
+/** The same for records that are arranged already. */
+export async function* batchRecords(run: ImporRun, impor: Impor, open: ReadRecords): AsyncGenerator<Batch> {
   let header: Header | null = null
   let extra: ExtraColumns = new Map()
   let read: ReturnType<typeof barisReader> | null = null

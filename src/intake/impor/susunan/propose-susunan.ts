@@ -21,8 +21,6 @@ export type Said = Partial<
 
 /** How a file would be read, and what that gives. */
 export interface Plan extends Waiting {
-  /** An officer of the region has confirmed these columns before. */
-  isKnown: boolean
   /** Nothing is stored before somebody confirms this, also in a script. */
   isUnsure: boolean
 }
@@ -67,7 +65,7 @@ export async function proposeSusunan(source: FileSource, input: Proposing): Prom
     const isOrderSaid = input.said?.bulan_dulu !== undefined || jawaban['bulan_dulu'] !== undefined
     const isUnsure = guess.isUnsure || isNewKamus || (isNewOrder && !isOrderSaid)
     const read = await surveyFile({ layout, guess, susunan, kamus }, input)
-    return { ...(input.canAsk ? read : await takeDefaults(read, input)), isKnown: Boolean(kolom), isUnsure }
+    return { ...(input.canAsk ? read : await takeDefaults(read, input)), isUnsure }
   } catch (error) {
     if (explainFault(error) === null) throw error
     return null

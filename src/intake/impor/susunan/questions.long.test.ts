@@ -77,7 +77,7 @@ test('the file that waited is stored as it is answered, and the office is not as
 
 test('our own names are a known layout, but a count under "Disabilitas" among other counts is not ours', async () => {
   const own = familyWith('disabilitas', ['2'])
-  assert.equal((await desk.sendPage('register', own.file)).preview, '')
+  assert.deepEqual((await desk.sendPage('register', own.file)).asked, [])
   assert.deepEqual((await storedOf(own.people))[0]?.disabilitas, ['melihat'])
   const carers = inventFamilies(1).flat()
   const counts = csvOf(tableOf(carers.map((one) => ({ ...one, Disabilitas: '1', Jompo: '2' }))))

@@ -1,14 +1,12 @@
 import type { FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { isOpenQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { listDoorLayouts } from '../../../core/table/office-layout.ts'
-import { hasOpenRows, hasUnreadColumns } from '../account/account.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { getImpor, type Impor, lockImpor } from '../store/impor-store.ts'
 import { askImpor } from './ask-impor.ts'
-import { lacksVillage, type Plan, proposeSusunan, type Said } from './propose-susunan.ts'
+import { proposeSusunan, type Said } from './propose-susunan.ts'
 import { saveSusunan } from './susunan-store.ts'
 import { knownFinder } from './keep-mapping.ts'
-import { listUnreadTitles } from './unread-titles.ts'
 import { markAssumed } from './ask-assumed.ts'
 
 /** How a file arrives. */
@@ -19,8 +17,8 @@ export interface Sending {
 }
 
 /**
- * Decides how a new file is read, and again when a program sends a waiting one with its answers. When that is clear the
- * check can begin; otherwise the import waits for `arrangeImpor`. Returns the import as it is then.
+ * Decides how a new file is read, and again when a program sends a waiting one with its answers. A program's clear file
+ * goes on to its check; any other waits for `arrangeImpor`. Returns the import as it is then.
  */
 export async function settleSusunan(
   run: ImporRun,
@@ -42,25 +40,12 @@ export async function settleSusunan(
   const ragu = plan.isUnsure || canAsk
   const read = canAsk ? plan.susunan : markAssumed(plan, { ...impor, wilayah })
   const susunan = { ...read, ragu, tanya: canAsk && !plan.account.isWhole }
-  const isAsked = askImpor({ ...plan, susunan }, { ...impor, wilayah, isProgram: !canAsk }).some(
-    isOpenQuestion,
-  )
-  const waits = plan.isUnsure || isAsked || (canAsk && shouldShow(plan, impor))
+  const waits =
+    ragu || askImpor({ ...plan, susunan }, { ...impor, wilayah, isProgram: true }).some(isOpenQuestion)
   return run.act(async (act) => {
     // an officer may have confirmed it meanwhile
     if (isNew || (await lockImpor(act, impor)).tahap === 'disusun')
       await saveSusunan(act, impor, { susunan, kamus: plan.kamus }, waits ? 'disusun' : 'diperiksa')
     return getImpor(act, impor.impor_id)
   })
-}
-
-/** Is anything left out, not understood, or read otherwise than it stands? A file of ranks has many other columns. */
-function shouldShow(plan: Plan, { tujuan }: Impor): boolean {
-  const { account, guess, susunan, isKnown } = plan
-  if (listUnreadTitles(plan).length > 0) return true
-  if (tujuan === 'desil') return hasOpenRows({ ...account, words: [] })
-  const isNew =
-    guess.clues.some((clue) => clue !== '' && clue !== 'nama_sendiri') || hasUnreadColumns(account)
-  const hasGaps = guess.hasCardGaps && (susunan.kk_turun || !susunan.kolom.includes('hubungan_keluarga'))
-  return hasOpenRows(account) || (isNew && !isKnown) || hasGaps || susunan.blok === true || lacksVillage(plan)
 }

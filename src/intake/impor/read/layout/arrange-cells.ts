@@ -34,7 +34,7 @@ const ADDRESS = ['alamat', 'dusun', 'rt', 'rw', 'rt_rw'] as const
 /** What a list writes once for a family. */
 const OF_FAMILY = ['no_kk', ...ADDRESS, 'kode_desa', 'nama_desa', 'nama_kecamatan', 'nama_kabkota'] as const
 /** Columns that follow from another. */
-const GIVES: Readonly<Partial<Record<Kolom, readonly Kolom[]>>> = {
+export const GIVES: Readonly<Partial<Record<Kolom, readonly Kolom[]>>> = {
   tempat_tanggal_lahir: ['tempat_lahir', 'tanggal_lahir'],
   tahun_lahir: ['tanggal_lahir'],
   rt_rw: ['rt', 'rw'],

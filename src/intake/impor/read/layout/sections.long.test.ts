@@ -328,11 +328,8 @@ test('known columns let no title, name of a sheet or footnote pass unseen', asyn
     csvOf(table().toSpliced(2, 0, [`RT 02 ${text}`])),
   ]
   for (const file of files)
-    assert.match(
-      (await desk.sendPage('usulan', file, OPERATOR)).preview,
-      /tertulis "(RT 02 )?Mengundurkan diri/,
-    )
-  assert.equal((await desk.sendPage('usulan', await xlsxOf({ Sheet1: table() }), OPERATOR)).preview, '')
+    assert.match((await desk.sendPage('usulan', file, OPERATOR)).preview, /Mengundurkan diri/)
+  assert.deepEqual((await desk.sendPage('usulan', await xlsxOf({ Sheet1: table() }), OPERATOR)).asked, [])
 })
 
 test('a page asks about a new title over remembered columns, and not about last month’s', async () => {
@@ -341,7 +338,7 @@ test('a page asks about a new title over remembered columns, and not about last 
     ...OPERATOR,
     jawaban: { daftar: 'usulan' },
   })
-  assert.equal((await desk.sendPage('usulan', under('Warga miskin Juni 2027'), OPERATOR)).preview, '')
+  assert.deepEqual((await desk.sendPage('usulan', under('Warga miskin Juni 2027'), OPERATOR)).asked, [])
   assert.deepEqual((await desk.sendPage('usulan', under('KPM yang undur diri'), OPERATOR)).open, ['daftar'])
   assert.equal((await desk.sendApi('usulan', under('KPM yang undur diri'), OPERATOR)).tahap, 'selesai')
 })

@@ -1,0 +1,93 @@
+import type { RowResult, SheetPage, SheetRow, SheetView } from '../../../platform/lib/formats/table/sheet.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { decidingCellFinder } from '../../../core/table/table-splits.ts'
+import type { Waiting } from '../account/survey-file.ts'
+import { openNames } from '../mend/tell-ralat.ts'
+import { GIVES } from '../read/layout/arrange-cells.ts'
+import { isReadable } from '../read/layout/column-names.ts'
+import type { Susunan } from '../read/layout/susunan.ts'
+import { arrangeRecords } from '../read/open-file.ts'
+import type { Refusal } from '../read/refusal.ts'
+import { recordOpening } from '../result-store.ts'
+import type { ImporRun } from '../store/impor-run.ts'
+import { type Impor, isChecked } from '../store/impor-store.ts'
+import { judgeBlock } from './judge-block.ts'
+import { readBlock } from './read-block.ts'
+import type { Verdict, Verdicts } from './verdict.ts'
+import { findOtherKind } from '../lead-impor.ts'
+
+export interface OpenRows {
+  page: SheetPage
+  /** Read in this way, the whole file would be refused. */
+  refusal: Refusal | null
+}
+
+const LONGEST_REASON = 30
+/** Columns that go into a fact of another name. */
+const FACTS: Readonly<Record<string, string>> = {
+  rt: 'alamat',
+  rw: 'alamat',
+  rt_rw: 'alamat',
+  hamil: 'hamil_sampai',
+}
+
+/** A page of a file's rows, each with its result. It stores only who was compared, in the audit log. */
+export async function openRows(
+  run: ImporRun,
+  sent: Impor,
+  waiting: Waiting,
+  view: SheetView,
+): Promise<OpenRows> {
+  const { layout, susunan, kamus, account } = waiting
+  const impor = { ...sent, susunan, kamus }
+  const read = arrangeRecords(layout, { ...impor, wilayah: run.wilayah })
+  const { window, records, refusal: broken } = await readBlock(layout, read, view)
+  // the other door will compare them in its own way
+  if (findOtherKind(impor)) return { page: window.toPage(), refusal: broken }
+  const hasPeople = records.length > 1 && isReadable(susunan.kolom)
+  const judged = hasPeople ? await judgeBlock(run, impor, records) : broken
+  const verdicts: Verdicts = judged instanceof Map ? judged : new Map()
+  const refusal = judged instanceof Map ? null : judged
+  const unread = say(refusal ? 'hasil_baris.ditolak' : 'hasil_baris.tanpa_kolom')
+  const remarks = new Map(records.map(({ baris, remarkAt }) => [baris, remarkAt]))
+  const findSifted = siftedFinder(susunan)
+  for (const row of window.rows) {
+    const verdict = verdicts.get(row.number) ?? { kind: 'dilihat', texts: [unread] }
+    if (row.fate === 'isi') row.result = toResult(verdict, susunan, remarks.get(row.number))
+    else if (row.fate === 'disaring') row.result = findSifted(row)
+  }
+  const page = window.toPage()
+  const shown = page.rows.flatMap(({ number }) => verdicts.get(number)?.people ?? [])
+  await run.act(async (act) => {
+    // `readKept` has logged a checked file
+    if (!isChecked(sent)) await recordOpening(act, sent)
+    await openNames(act, shown)
+  })
+  // the pass has ended before the later sheets
+  const sheets = account.sheets.map(({ nama, isJoined = false }, n) => ({
+    nama,
+    isRead: isJoined || (susunan.lembar?.includes(n) ?? false),
+  }))
+  return { page: { ...page, sheets }, refusal }
+}
+
+function toResult({ kind, texts, names = [] }: Verdict, { kolom }: Susunan, remarkAt?: number): RowResult {
+  const isMeant = (one: Susunan['kolom'][number]): boolean =>
+    one !== '' && [one, FACTS[one] ?? '', ...(GIVES[one] ?? [])].some((name) => names.includes(name))
+  const columns = kolom.flatMap((one, at) => (isMeant(one) ? at : []))
+  const isRemarked = remarkAt !== undefined && names.includes('status_dasar')
+  return { kind, text: texts.join('; '), columns: isRemarked ? [remarkAt] : columns }
+}
+
+/** Names the cell that leaves a row out. */
+function siftedFinder({ kolom, jawaban = {} }: Susunan): (row: SheetRow) => RowResult {
+  const find = decidingCellFinder(jawaban, kolom, [...kolom.keys()])
+  return ({ cells: written, places }) => {
+    const cells = kolom.map(() => '')
+    for (const [n, at] of places.entries()) if (at >= 0) cells[at] = written[n] ?? ''
+    const { at: place = -1, said } = find(cells) ?? {}
+    if (said !== 'tidak') return { kind: 'keluar', text: say('hasil_baris.catatan') }
+    const text = cells[place]?.trim().slice(0, LONGEST_REASON) || say('pratinjau.kosong')
+    return { kind: 'keluar', text, columns: [place] }
+  }
+}

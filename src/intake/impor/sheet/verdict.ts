@@ -1,0 +1,22 @@
+import type { ResultKind } from '../../../platform/lib/formats/table/sheet.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { CATALOGUE } from '../check/catalogue.ts'
+import type { Kode } from '../read/values/codes.ts'
+
+/** What storing would do with a row. Its texts name facts, and never quote the register. */
+export interface Verdict {
+  kind: ResultKind
+  texts: readonly string[]
+  /** Our names of the columns that it is about. */
+  names?: readonly string[]
+  /** Those in the register of whom it tells something. */
+  people?: readonly string[]
+}
+
+/** By the number of the row. */
+export type Verdicts = Map<number, Verdict>
+
+/** For a finding that decides what becomes of its row. */
+export function verdictOfCode(kode: Kode, kind: ResultKind = 'dilihat'): Verdict {
+  return { kind, texts: [say([`hasil_baris.${kode}`])], names: [CATALOGUE[kode].kolom] }
+}
