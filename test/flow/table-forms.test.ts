@@ -28,12 +28,17 @@ test('21b: a bank’s list with a title, 21/10/2026 and 600.000,00 is shown firs
   const stored = () =>
     rowsOf('select program, periode, keadaan, tanggal::text, jumlah, lewat from pembayaran')
   const { words, confirm } = await send('21b-pembayaran.csv')
-  assert.match(words, /4 baris: 2 baris data, 2 judul\..*21 Oktober 2026 .*Rp600\.000/)
+  assert.match(
+    words,
+    /Dilaporkan dibayar Rp1\.200\.000 .* 1 Judul LAPORAN .* 3 Baru: dibayar, Rp600\.000, 21 Oktober 2026 /,
+  )
   assert.deepEqual(await stored(), [])
   await confirm()
   const paid = ['PKH', '2026-10', 'dibayar', '2026-10-21', 600_000, 'bank']
   assert.deepEqual(await stored(), [paid, paid])
-  await (await send('bersih/21b-pembayaran.csv')).confirm()
+  const again = await send('bersih/21b-pembayaran.csv')
+  assert.match(again.words, /Semua 2 Sama 2 /)
+  await again.confirm()
   assert.deepEqual(await stored(), [paid, paid])
 })
 
@@ -42,7 +47,7 @@ test('21c: a workbook of deciles is stored', async () => {
     ...SOURCE,
     tabel: file('21c-desil.xlsx'),
   })
-  assert.match(words, /Kolom yang dibaca \(2\)/)
+  assert.match(words, / 2 Baru: desil 4 .* 3 Baru: desil 4 /)
   await confirm()
   assert.deepEqual(await rowsOf('select desil from desil'), [[4], [4]])
 })
@@ -72,7 +77,7 @@ test('the page names the rows that will be skipped, a format that is no table, a
     (await sendTable(app, 'ratna', DESIL, { ...SOURCE, tabel: Buffer.from(text) })).words
   assert.match(
     await wordsFor('No. KK;Desil\n3204091103159249;1\n3204091103159999;2'),
-    /Tidak ada di register 1.*Baris 3: 3204091103159999/,
+    / 3 Tidak ikut: tidak ada di register 3204091103159999/,
   )
   assert.match(await wordsFor('%PDF-1.7'), /adalah dokumen PDF.*simpan sebagai \.xlsx atau CSV/)
   assert.match(
@@ -98,7 +103,7 @@ test('amounts in thousands or millions are read as their heading or row of units
   ] as const) {
     const page = await sendAmounts(head, cell)
     const { words } = await page.answer({ 'kolom.5': 'jumlah', 'bagian.2': 'ya', baca_lagi: 'ya' })
-    assert.match(words, /21 September 2026 Rp600\.000 /, head)
+    assert.match(words, /Rp600\.000, 21 September 2026/, head)
   }
 })
 
@@ -106,6 +111,6 @@ test('a second column of amounts is asked about, unless it says the same', async
   const page = await sendAmounts('Nominal,Realisasi', '600000,400000')
   assert.match(page.words, /Jawab dulu.*Apa isi kolom "Realisasi"/)
   const { words } = await page.answer({ 'kolom.5': '-', 'kolom.6': 'jumlah', baca_lagi: 'ya' })
-  assert.match(words, /21 September 2026 Rp400\.000 /)
+  assert.match(words, /Rp400\.000, 21 September 2026/)
   assert.doesNotMatch((await sendAmounts('Nominal,Realisasi', '600000,600000')).words, /Jawab dulu/)
 })

@@ -31,7 +31,7 @@ import { findNameable, findResidents, IS_OFFERED, type Resident } from './find-p
 import { aboutAnggaran } from './look-anggaran.ts'
 import { lockDraft, OWNERS, type State } from './own-anggaran.ts'
 import { say } from '../../platform/lib/language.ts'
-import type { Nama } from '../../core/kepesertaan/keputusan.ts'
+import { holderOfNama, listAllLines, type Nama } from '../../core/kepesertaan/keputusan.ts'
 import { openPayees, type Rekening } from '../../core/kepesertaan/open-payees.ts'
 import { type ComparedRow, lookComparison, summarizeRows } from '../../core/perkara/unggahan/compared-rows.ts'
 import { findUnggahan, insertUnggahan } from '../../core/perkara/unggahan/unggahan-store.ts'
@@ -40,6 +40,8 @@ import { formatRupiah } from '../pembayaran/reconcile/tell-findings.ts'
 import { isMasked } from '../../platform/lib/fields/nik.ts'
 import { findUnmasked } from '../../records/linkage/unmask-nik.ts'
 import { noteAssumed } from '../../core/table/table-assumed.ts'
+import { checkAbsent, markCompared, markWrong } from '../../core/perkara/unggahan/mark-rows.ts'
+import type { DoorResult } from '../../core/table/sheet-results.ts'
 
 type Column = 'nik' | 'no_kk' | 'nama' | 'jumlah' | 'nama_bank' | 'nomor_rekening'
 type Row = ReadRow<Column>
@@ -90,12 +92,18 @@ export const uploadPenerima = defineOfficeAct('anggaran', 'uploadPenerima', {
     ...RINCIAN,
   }),
   table: { field: 'tabel', open: openNames },
-  async preview(act, input) {
+  async preview(act, input, sheet) {
     const state = await lockDraft(act, input.anggaran_id)
     const { rows, wrong, account } = await readNames(act, input)
     const matched = await matchRows(act, state.anggaran, rows)
     const judged = await judgeNames(act, state, input, listWanted(matched))
     const compared = await compareNames(act, state, withOutcomes(matched, judged))
+    if (sheet) {
+      markWrong(sheet, wrong)
+      markCompared(sheet, compared, resultOf)
+      const absent = { ids: listAbsent(state, matched), kode_kabkota: state.anggaran.kode_kabkota }
+      await checkAbsent(act, sheet, absent, (jumlah) => say('hasil_baris.tak_tercantum', { jumlah }))
+    }
     return [
       ...wrongSections(wrong),
       ...(await lookComparison(act, summarizeRows(compared))),
@@ -279,4 +287,20 @@ async function compareNames(
       effect: say('unggahan.penerima.beda'),
     }
   })
+}
+
+/** A row that differs from the list changes nothing. */
+function resultOf({ kind, effect = '' }: ComparedRow): DoorResult | null {
+  return kind === 'berubah' || kind === 'tak_ada' ? { kind: 'keluar', text: effect } : null
+}
+
+/** The payees of the last round whom no row names. */
+function listAbsent({ anggaran, signed, draft }: State, rows: readonly Matched[]): string[] {
+  const ruling = { ...anggaran, mulai_tahap: 1, keperluan: null, names: draft }
+  const places = listAllLines(anggaran, [...signed, ruling]).at(-1) ?? []
+  const people = rows.flatMap(({ person }) => person ?? [])
+  const named = new Set(people.flatMap((one) => [one.individu_id, holderOfNama(anggaran, one)]))
+  return [...places].flatMap(([holder, { individu_id }]) =>
+    named.has(holder) || named.has(individu_id) ? [] : individu_id,
+  )
 }

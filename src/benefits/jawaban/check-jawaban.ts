@@ -6,7 +6,6 @@ import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { findPerson } from '../../records/individu/open-person.ts'
-import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { readDesilCell } from '../../core/penduduk/desil.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
@@ -14,14 +13,14 @@ import { FileField, TABLE_FILES, Tanggal, Uuid } from '../../core/perkara/fields
 import { requireAnswered } from '../../core/table/read-table.ts'
 import type { Answered } from '../../core/table/table-act.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
-import { FIRST_ROWS, firstRowsSection } from '../../core/perkara/tell-table.ts'
 import { ANSWER_FIELD, answerTable, type Column, openAnswer } from './answer-table.ts'
 import { compareFile, compareTyped } from './compare-jawaban.ts'
 import { findById } from './find-people.ts'
 import { JAWABAN_JOB, type Jawaban, MINISTRY_PROGRAMS } from './jawaban.ts'
 import { getJawaban } from './jawaban-store.ts'
-import { type Row, readRows } from './read-rows.ts'
+import type { Row } from './read-rows.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
+import { markAnswer } from './mark-answer.ts'
 
 const ProgramField = Type.String({ pattern: '^[A-Z][A-Z0-9_]+$', maxLength: 24 })
 /** A larger file is compared by a job, so that no request waits for it. */
@@ -44,49 +43,26 @@ export const checkJawaban = defineOfficeAct('jawaban', 'checkJawaban', {
     berkas_jawaban: FileField(TABLE_FILES, 'rewritten'),
   },
   table: { field: ANSWER_FIELD, open: openSent },
-  async preview(act, input) {
-    const scope = { program: input.program_jawaban, cakupan: input.cakupan, tanggal: input.tanggal_jawaban }
-    const first: Row[] = []
-    for await (const rows of readRows(await openSent(act, input), scope, {
-      dibaca: [],
-      tidak_dibaca: [],
-      lembar: [],
-    }))
-      if (first.push(...rows.slice(0, FIRST_ROWS + 1)) > FIRST_ROWS) break
-    const placed = first.map((row) => ({ ...row, baris: row.baris ?? 0, lembar: '' }))
-    return [
-      firstRowsSection(['NIK atau No. KK', 'Nama', 'Artinya', 'Kata kementerian', 'Desil'], placed, (row) => [
-        row.nik || row.no_kk,
-        row.nama_lengkap,
-        say(`tabel.jawaban.baris.${row.mark}`),
-        row.kata,
-        row.desil,
-      ]),
-    ]
+  async preview(act, input, sheet) {
+    if (sheet) await markAnswer(act, sheet, describeUnstored(act, input), await openSent(act, input))
+    return []
   },
   async run(act, input) {
-    const { cakupan, program_jawaban: program, berkas_jawaban: berkas } = input
     const reading = await openSent(act, input)
-    requireAnswered(reading, answerTable({ program, cakupan }))
-    const jawaban = await createJawaban(act, {
-      jawaban_id: input.peristiwa_id,
-      cakupan,
-      program,
-      kode_wilayah: input.wilayah,
-      tanggal: input.tanggal_jawaban,
-      berkas,
-      bacaan: reading.answers,
-    })
+    const sent = { ...describeSent(input), bacaan: reading.answers }
+    requireAnswered(reading, answerTable(sent))
+    const jawaban = await createJawaban(act, sent)
     if (!jawaban) return
     await requireUnrecorded(act, jawaban)
     const { kode_kabkota } = jawaban
-    const bytes = await getFileStore(act).measure(berkas)
+    const bytes = await getFileStore(act).measure(input.berkas_jawaban)
     if (bytes <= BYTES_AT_ONCE) await compareFile(act, jawaban)
     else await enqueue(act.tx, { nama: JAWABAN_JOB, isi: { kode_kabkota }, key: kode_kabkota })
   },
 })
 
 interface SentFile extends Answered {
+  peristiwa_id: string
   cakupan: Jawaban['cakupan']
   program_jawaban: string
   wilayah: string
@@ -98,6 +74,37 @@ async function openSent(act: Act, sent: SentFile): Promise<Reading<Column>> {
   const program = sent.program_jawaban
   requireScope(act, { program, kode_wilayah: sent.wilayah, tanggal: sent.tanggal_jawaban })
   return openAnswer(act, sent.berkas_jawaban, { ...sent, program })
+}
+
+function describeSent(input: SentFile): Sent {
+  return {
+    jawaban_id: input.peristiwa_id,
+    cakupan: input.cakupan,
+    program: input.program_jawaban,
+    kode_wilayah: input.wilayah,
+    tanggal: input.tanggal_jawaban,
+    berkas: input.berkas_jawaban,
+    bacaan: input.bacaan ?? null,
+  }
+}
+
+/** The answer as `createJawaban` would store it. */
+function describeUnstored({ now }: Act, input: SentFile): Jawaban {
+  return {
+    ...describeSent(input),
+    tahap: 'dibandingkan',
+    galat: null,
+    ringkasan: null,
+    jumlah: 0,
+    urutan_dilihat: null,
+    urutan: null,
+    versi: null,
+    kursor: 0,
+    pencatatan_id: null,
+    pembatal_id: null,
+    waktu: now,
+    kode_kabkota: input.wilayah.slice(0, 4),
+  }
 }
 
 const MARK_OF = { menerima: 'ikut', ditolak: 'ditolak', berhenti: 'tidak' } as const

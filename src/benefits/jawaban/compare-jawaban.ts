@@ -8,7 +8,7 @@ import { findWarnings } from './find-warnings.ts'
 import { Gathering } from './gather-rows.ts'
 import type { Jawaban, Layout, Summary } from './jawaban.ts'
 import { findUrutan } from './jawaban-store.ts'
-import { judgeAll } from './judge-all.ts'
+import { judgeAll, type Judging } from './judge-all.ts'
 import { endOf } from './judge-unit.ts'
 import { type Row, readRows } from './read-rows.ts'
 
@@ -29,17 +29,27 @@ export async function compareFile(act: Act, jawaban: Jawaban): Promise<void> {
     listsSomebody ||= rows.some(({ mark }) => mark === 'ikut')
     if (rows.length > 0) await differences.add(await gathering.add(act, await gathering.match(act, rows)))
   }
-  requireOwn(gathering)
-  const isUnderstood = layout.lembar.length === 0 && differences.jumlah.tak_jelas === undefined
-  await judgeAll({ act, jawaban, stored, gathering, differences, isUnderstood })
-  // a list of those who leave, sent as the complete one, would stop all who stay
-  if (!listsSomebody && differences.jumlah.hilang) throw wrongFile('galat.jawaban_daftar_keluar')
+  await judgeWhole({ act, jawaban, stored, gathering, differences }, layout, listsSomebody)
   const peringatan = await findWarnings(act, jawaban, { stored, gathering, differences })
   await saveSummary(act, jawaban, differences, selesai, {
     ...layout,
     baris: gathering.counts.rows,
     peringatan,
   })
+}
+
+/** Judges a file whose rows are all gathered. Problem masukan.tidak_sah. */
+export async function judgeWhole(
+  judging: Omit<Judging, 'isUnderstood'>,
+  layout: Layout,
+  listsSomebody: boolean,
+): Promise<void> {
+  const { gathering, differences } = judging
+  requireOwn(gathering)
+  const isUnderstood = layout.lembar.length === 0 && differences.jumlah.tak_jelas === undefined
+  await judgeAll({ ...judging, isUnderstood })
+  // a list of those who leave, sent as the complete one, would stop all who stay
+  if (!listsSomebody && differences.jumlah.hilang) throw wrongFile('galat.jawaban_daftar_keluar')
 }
 
 /** Refuses a file that is mostly about other people than those of its region. */

@@ -14,15 +14,19 @@ export class Differences {
   last = 0
   readonly #act: Act
   readonly #jawaban: JawabanKey
+  readonly #kept: Butir[] | undefined
 
-  constructor(act: Act, jawaban: JawabanKey) {
+  /** `kept`: for a preview, it gets them in place of the database. */
+  constructor(act: Act, jawaban: JawabanKey, kept?: Butir[]) {
+    this.#kept = kept
     this.#act = act
     this.#jawaban = jawaban
   }
 
   async add(list: readonly Butir[]): Promise<void> {
     if (list.length === 0) return
-    await insertButir(this.#act, this.#jawaban, this.last, list)
+    if (this.#kept) for (const one of list) this.#kept.push(one)
+    else await insertButir(this.#act, this.#jawaban, this.last, list)
     this.last += list.length
     for (const { efek, perkara_id, kode_desa } of list) {
       this.jumlah[efek] = (this.jumlah[efek] ?? 0) + 1

@@ -106,6 +106,14 @@ export class Gathering {
     return [...remarks, ...changes]
   }
 
+  /** Another row decides about this one's person or family. */
+  isOverruled({ row, people: [person] }: Matched): boolean {
+    const unit = (person && this.#unitOf(person)) ?? ''
+    const said = this.said.get(unit)
+    if (said) return said.baris !== row.baris
+    return isAgainst(row.mark) && ((this.heard.get(unit) ?? 0) & HEARD.listed) !== 0
+  }
+
   #chooseByName(row: Row, records: readonly Found[]): Found[] {
     const now = (record: Found) => this.#merged.get(record.individu_id) ?? record
     const name = row.nama_lengkap.toUpperCase()

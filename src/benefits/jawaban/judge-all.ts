@@ -10,7 +10,7 @@ import { type Group, isForFamily, type Jawaban } from './jawaban.ts'
 import { judgeUnit, type Said } from './judge-unit.ts'
 
 /** An answer whose rows are all read. `isUnderstood`: every sheet and every mark was, so absence means something. */
-interface Judging {
+export interface Judging {
   act: Act
   jawaban: Jawaban
   stored: Stored

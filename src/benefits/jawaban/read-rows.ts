@@ -9,7 +9,7 @@ import { readCell, readOptionalCell } from '../../core/penduduk/cells/cell.ts'
 import { refuseFile, requireAnswered } from '../../core/table/read-table.ts'
 import { sayColumn, UNREAD } from '../../core/table/table-columns.ts'
 import type { NotedRecord } from '../../core/table/table-fates.ts'
-import { type OpenedSheet, openSheet } from '../../core/table/table-gather.ts'
+import { type OpenedSheet, openSheet, type RowPlace } from '../../core/table/table-gather.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import type { Replaced } from '../../core/table/table-replace.ts'
 import { BLANK } from '../../core/table/table-sheets.ts'
@@ -41,6 +41,9 @@ export interface Row {
   replaced?: Replaced | undefined
 }
 
+/** `isAside`: the sender has left it out. */
+export type FileRow = Row & RowPlace & { isAside: boolean }
+
 interface Pass {
   reading: Reading<Column>
   scope: Pick<Jawaban, 'program' | 'cakupan' | 'tanggal'>
@@ -61,16 +64,18 @@ export async function* readRows(
   reading: Reading<Column>,
   scope: Pass['scope'],
   layout: Layout,
-): AsyncGenerator<Row[]> {
+): AsyncGenerator<FileRow[]> {
   const kind = answerTable(scope)
   requireAnswered(reading, kind)
   const tally = new RowTally()
   const notes = noteAssumed(reading)
   const damaged: Pass['damaged'] = { rows: 0 }
   try {
-    yield* walkTable(reading.survey.sheets, tally, (one): SheetWalk<Row> => {
+    yield* walkTable(reading.survey.sheets, tally, (one): SheetWalk<FileRow> => {
       const opened = openSheet(one, reading, notes)
-      return opened ? readSheet(opened, { reading, scope, layout, damaged }) : passSheet(one, layout)
+      return opened
+        ? readSheet(opened, one.sheet.nama, { reading, scope, layout, damaged })
+        : passSheet(one, layout)
     })
   } catch (error) {
     refuseFile(kind, error)
@@ -80,7 +85,11 @@ export async function* readRows(
   layout.rincian = [...tellAccount(tally.toAccount(reading.survey, [], notes)), ...tellAnswered(reading)]
 }
 
-function readSheet({ head, forAll, fateOf, replaced }: OpenedSheet<Column>, pass: Pass): SheetWalk<Row> {
+function readSheet(
+  { head, forAll, fateOf, replaced }: OpenedSheet<Column>,
+  lembar: string,
+  pass: Pass,
+): SheetWalk<FileRow> {
   const unsaid = pass.reading.answers[BLANK]
   const status = forAll.status ?? (unsaid === UNREAD ? undefined : unsaid)
   const readRow = readerOf(checkHead(head, pass.scope.program), status, pass)
@@ -96,13 +105,14 @@ function readSheet({ head, forAll, fateOf, replaced }: OpenedSheet<Column>, pass
       if (isData) return row ? fate : 'catatan'
       return row ? 'isi' : fate
     },
-    take({ cells }, fate) {
+    take({ cells, baris }, fate) {
       if (!row) return null
       for (const [n, cell] of cells.entries())
         if (!head.headings[n] && !head.names[n] && cell.trim() !== '')
           addOnce(pass.layout.tidak_dibaca, `kolom ke-${n + 1} (tanpa judul)`)
+      const placed = Object.assign(row, { baris, lembar, isAside: fate !== 'isi' })
       // its people are named, so a complete list does not stop them as absent
-      return fate === 'isi' ? row : { ...row, mark: 'menunggu', kata: '', desil: '' }
+      return fate === 'isi' ? placed : { ...placed, mark: 'menunggu', kata: '', desil: '' }
     },
   }
 }

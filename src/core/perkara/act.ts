@@ -24,6 +24,7 @@ import type { Reading } from '../table/table-reading.ts'
 import { takeAll, takeEach, type Verdict } from './take.ts'
 import { claimAnswers, lockAnswers, requireAsProposed } from './approval/same-answers.ts'
 import { type Before, requireConfirmed, requireSecond } from './approval/approval.ts'
+import type { SheetResults } from '../table/sheet-results.ts'
 
 /**
  * Which case, which act, and the new status. The caller chooses the act's id: an act sent twice with one id is done
@@ -102,8 +103,8 @@ export interface AnyAct {
   readonly fileBytes?: number
   /** Officers with a passkey sign it. */
   readonly isSigned?: boolean
-  /** For an act on a list that officers send: its rows as they were understood, shown before anything is done. */
-  preview?(act: Act, sent: Sent): Promise<readonly Section[]>
+  /** For an act on a list that officers send: its rows as they were understood, shown before anything is done. `sheet` gets each row's result. */
+  preview?(act: Act, sent: Sent, sheet?: SheetResults): Promise<readonly Section[]>
   /** What a signature covers besides the input, as a digest. For an officer who has no passkey. */
   digest?(act: Act, sent: Sent): Promise<string>
   /** For an act with a `table`: its field, and how the file that was sent is read; null when none was sent. */
@@ -264,7 +265,7 @@ interface OfficeSpec<F extends TProperties, R extends TSchema> extends Parties {
   fields: F
   formerly?: Readonly<Record<string, string>>
   hands?: R
-  /** The table that it takes. The act then has the field `bacaan`, and its page the chooser of columns. */
+  /** The table that it takes. The act then has the field `bacaan`, and its page shows the sheet. */
   table?: ActTable<NoInfer<OfficeInput<F>>>
   /**
    * The act reaches far, so officers sign it with their passkey. Returns what they see but don't send, for example
@@ -272,7 +273,7 @@ interface OfficeSpec<F extends TProperties, R extends TSchema> extends Parties {
    */
   tanda?: (act: Act, input: OfficeInput<F>) => Promise<JsonObject> | JsonObject
   /** As in AnyAct. Who signs sees the rows with what they sign, so `tanda` must refuse a wrong list too. */
-  preview?: (act: Act, input: OfficeInput<F>) => Promise<readonly Section[]>
+  preview?: (act: Act, input: OfficeInput<F>, sheet?: SheetResults) => Promise<readonly Section[]>
   /** Checks what the first of two officers proposes and throws a Problem. `run` must check it again. */
   check?: (act: Act, input: OfficeInput<F>) => Promise<void>
   /** `run` calls a function with its owner's rights, which Citus refuses once the transaction has written. */
@@ -294,7 +295,8 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
     readSent<F>(spec, (await findProposed(act, tindakan, sent))?.isi ?? sent)
   const { preview, ...more } = spec
   const shown = preview && {
-    preview: async (act: Act, sent: Sent) => preview(act, await inputOf(act, sent)),
+    preview: async (act: Act, sent: Sent, sheet?: SheetResults) =>
+      preview(act, await inputOf(act, sent), sheet),
     digest: async (act: Act, sent: Sent) =>
       uuidFrom(JSON.stringify((await spec.tanda?.(act, await inputOf(act, sent))) ?? {})),
   }

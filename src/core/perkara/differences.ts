@@ -46,8 +46,16 @@ export function lookDifferences({ counts, lines, more = {} }: Differences): Sect
     const rows = own.map(({ who, before, after, effect }) => [who, before, after, effect])
     const href = more[kind]
     const next = href && { next: { href, text: say('banding.lanjut') } }
-    return { title: say(`banding.${kind}`), columns, rows, ...next }
+    const isOnSheet = kind === 'baru' || kind === 'tak_ada'
+    return {
+      title: say(`banding.${kind}`),
+      columns,
+      rows,
+      ...next,
+      ...(isOnSheet && { besideSheet: 'omitted' }),
+    }
   })
   const title = counts.mungkin || counts.bantuan ? say('banding.judul_rangkap') : say('banding.judul')
-  return [{ title, rows: totals }, ...tables].filter(({ rows }) => rows.length > 0)
+  const counted: Section = { title, rows: totals, besideSheet: 'folded' }
+  return [counted, ...tables].filter(({ rows }) => rows.length > 0)
 }

@@ -22,8 +22,10 @@ export interface Section {
   isFolded?: true
   /** Its cells are sentences: on a telephone they stand below each other, however few its columns. */
   isWordy?: true
-  /** On a case's page it stands above the others: `matter` before the photographs, `criteria` and then `finding` after them. In a file's preview, above the columns. */
+  /** On a case's page it stands above the others: `matter` before the photographs, `criteria` and then `finding` after them. In a file's preview, above the sheet. */
   lead?: Lead
+  /** It repeats a file's rows. This becomes of it on a page that shows the whole sheet. */
+  besideSheet?: 'omitted' | 'folded'
   /** A map above the rows. It says nothing that they do not. */
   peta?: PetaView
 }

@@ -11,7 +11,6 @@ import type { Reading } from '../table/table-reading.ts'
 import { tellColumn } from '../table/table-choose.ts'
 import { isMasked } from '../../platform/lib/fields/nik.ts'
 
-export const FIRST_ROWS = 10
 const MOST_TOLD = 100
 const LONGEST_CELL = 40
 
@@ -73,17 +72,28 @@ export function wrongSections(wrong: readonly WrongRow[]): Section[] {
   )
   const rows = [...alike.values()].slice(0, MOST_TOLD).flatMap((same) =>
     same.slice(0, 1).map(({ column, cell, galat }) => {
-      const { key, ...values } = typeof galat === 'string' ? { key: galat } : galat
       return [
         tellPlaces(same),
         sayColumn({}, column),
         cell.slice(0, LONGEST_CELL) || '(kosong)',
-        hasMask(column, cell) ? say('tabel.disamarkan') : say(key, values),
+        formatCellFault({ column, cell, galat }),
       ]
     }),
   )
   const title = `${formatAngka('id', wrong.length)} baris keliru akan dilewati`
-  return [{ title, columns: ['Baris', 'Kolom', 'Contoh isinya', 'Yang perlu diperbaiki'], rows }]
+  return [
+    {
+      title,
+      columns: ['Baris', 'Kolom', 'Contoh isinya', 'Yang perlu diperbaiki'],
+      rows,
+      besideSheet: 'omitted',
+    },
+  ]
+}
+
+export function formatCellFault({ column, cell, galat }: WrongRow['faults'][number]): string {
+  const { key, ...values } = typeof galat === 'string' ? { key: galat } : galat
+  return hasMask(column, cell) ? say('tabel.disamarkan') : say(key, values)
 }
 
 function hasMask(column: string, cell: string): boolean {
@@ -105,20 +115,6 @@ export function readingSection({ wanted, columns, questions }: Reading): Section
     return [teks, pilihan.find(({ nilai }) => nilai === value)?.label ?? value]
   })
   return { title: say('bacaan'), rows: [...read, ...answered] }
-}
-
-/** The first rows as they were understood. */
-export function firstRowsSection<R extends RowPlace>(
-  columns: readonly string[],
-  rows: readonly R[],
-  cellsOf: (row: R) => readonly string[],
-): Section {
-  return {
-    title:
-      rows.length > FIRST_ROWS ? `${FIRST_ROWS} baris pertama, seperti yang dibaca` : 'Seperti yang dibaca',
-    columns: ['Baris', ...columns],
-    rows: rows.slice(0, FIRST_ROWS).map((row) => [tellPlaces([row]), ...cellsOf(row)]),
-  }
 }
 
 /** `3, 8, 12`, or `3 (Dusun 1), 8 (Dusun 2)`: the first of them, and how many more there are. */

@@ -7,13 +7,7 @@ import { formatAngka } from '../../platform/lib/words/format.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { ERASURE } from '../../core/perkara/fields.ts'
 import type { Choice } from '../../core/perkara/look.ts'
-import {
-  accountSection,
-  firstRowsSection,
-  handAccount,
-  RINCIAN,
-  tellSkipped,
-} from '../../core/perkara/tell-table.ts'
+import { accountSection, handAccount, RINCIAN, tellSkipped } from '../../core/perkara/tell-table.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { insertMedan, listMedan, type Medan, type MedanDesa } from '../../records/individu/medan.ts'
 import { refreshKebutuhan } from './kebutuhan-store.ts'
@@ -21,6 +15,7 @@ import { PLANNERS } from './laporan.ts'
 import { regencyOf } from './laporan-store.ts'
 import { listVillages, openMedanFile, readMedanFile } from './medan-file.ts'
 import { MEDAN_KINDS } from './medan-words.ts'
+import { say } from '../../platform/lib/language.ts'
 
 /** The terrain of a village, a district or the whole regency. */
 interface Place {
@@ -68,7 +63,7 @@ export const uploadMedan = defineOfficeAct('rencana', 'uploadMedan', {
   },
   hands: Type.Object({ ...HANDS, ...RINCIAN }),
   table: { field: 'tabel_medan', open: openMedanFile },
-  async preview(act, input) {
+  async preview(act, input, sheet) {
     const { places, account, empty } = await readMedanFile(act, input)
     const { counts } = await spreadPlaces(act, places, input.timpa_desa)
     const wilayah = loadWilayah()
@@ -78,14 +73,12 @@ export const uploadMedan = defineOfficeAct('rencana', 'uploadMedan', {
       ...(counts.desa_tetap > 0 ? [`${desa(counts.desa_tetap)} tetap dengan catatannya sendiri.`] : []),
       `Sesudahnya, medan ${desa(counts.desa_belum)} belum dicatat.`,
     ]
-    return [
-      accountSection(account, [...tellSkipped(empty, 'medannya kosong'), ...effect]),
-      firstRowsSection(['Kode', 'Wilayah', 'Medan'], places, ({ kode, medan }) => [
-        kode,
-        kode.length === 6 ? `Kecamatan ${wilayah.nama(kode)}` : wilayah.nama(kode),
-        medan,
-      ]),
-    ]
+    sheet?.set(empty, () => ({ kind: 'keluar', text: say('hasil_baris.kosong') }))
+    sheet?.set(places, ({ kode, medan }) => ({
+      kind: 'ikut',
+      text: `${kode.length === 6 ? 'Kecamatan ' : ''}${wilayah.nama(kode)}, ${medan}`,
+    }))
+    return [accountSection(account, [...tellSkipped(empty, 'medannya kosong'), ...effect])]
   },
   async run(act, input) {
     const { places, account, empty } = await readMedanFile(act, input)

@@ -4,17 +4,31 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
-import { readTable } from '../../core/table/read-table.ts'
-import { handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
+import { readRows, type TableKind } from '../../core/table/read-table.ts'
+import { accountSection, handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { countLeast, drawAreas, type FrameRow, LEAST_PER_STRATUM } from './draw.ts'
 import { noteLikeStrata } from './read-sample.ts'
-import { readCount, requireSound, Upload, type Wrong } from './read-upload.ts'
+import { openUpload, readCount, requireSound, Upload, type Wrong } from './read-upload.ts'
 import { auditSurvei, findFrame, listBlok, lockSurvei, PENELITI, seedOf } from './survei-store.ts'
+import type { Reading } from '../../core/table/table-reading.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import type { Answered } from '../../core/table/table-act.ts'
+import type { Account } from '../../platform/lib/formats/table/table-account.ts'
+import type { Survei } from './published-store.ts'
 
 const FIELD = 'berkas_kerangka'
 const MOST_BLOK = 1000
 const MOST_LETTERS = 100
+
+type Column = 'strata' | 'psu' | 'kode_desa' | 'jumlah_keluarga' | 'jatah'
+
+const TABLE: TableKind<Column> = {
+  field: FIELD,
+  columns: ['strata', 'psu', 'kode_desa', 'jumlah_keluarga'],
+  others: ['jatah'],
+  missing: 'galat.kolom_kerangka',
+}
 
 /** Stores all areas of the regency, in place of an earlier frame. Problems: masukan.tidak_sah, survei.sudah_diundi. */
 export const recordKerangka = defineOfficeAct('survei', 'recordKerangka', {
@@ -23,11 +37,12 @@ export const recordKerangka = defineOfficeAct('survei', 'recordKerangka', {
   isFromRow: true,
   fields: { survei_id: Uuid, [FIELD]: Upload },
   hands: Type.Object(RINCIAN),
-  async run(act, { peristiwa_id: kerangka_id, survei_id, [FIELD]: file }) {
-    const survei = await lockSurvei(act, survei_id)
+  table: { field: FIELD, open: (act, input) => openUpload(act, input[FIELD], TABLE, input) },
+  preview: async (act, input) => [accountSection((await readSent(act, input)).account)],
+  async run(act, input) {
+    const { peristiwa_id: kerangka_id, survei_id } = input
+    const { survei, rows, account } = await readSent(act, input)
     const { kode_kabkota } = survei
-    if ((await listBlok(act, survei)).length > 0) throw new Problem('survei.sudah_diundi')
-    const { rows, account } = await readFrame(Buffer.from(file, 'base64'), kode_kabkota)
     const urutan = (await findFrame(act, survei)).urutan + 1
     const row = { survei_id, urutan, kerangka_id, isi: { rows }, kode_kabkota }
     if ((await insertRows(act.tx, 'survei_kerangka', [row], sql`do nothing`)) > 0)
@@ -61,14 +76,22 @@ export const drawBlok = defineOfficeAct('survei', 'drawBlok', {
   },
 })
 
-async function readFrame(file: Buffer, kode_kabkota: string) {
+async function readSent(
+  act: Act,
+  sent: Answered & { survei_id: string; [FIELD]: string },
+): Promise<{ survei: Survei; rows: FrameRow[]; account: Account }> {
+  const survei = await lockSurvei(act, sent.survei_id)
+  if ((await listBlok(act, survei)).length > 0) throw new Problem('survei.sudah_diundi')
+  return {
+    survei,
+    ...(await readFrame(await openUpload(act, sent[FIELD], TABLE, sent), survei.kode_kabkota)),
+  }
+}
+
+async function readFrame(reading: Reading<Column>, kode_kabkota: string) {
   const wilayah = loadWilayah()
-  const { rows: table, account } = await readTable(file, {
-    field: FIELD,
-    columns: ['strata', 'psu', 'kode_desa', 'jumlah_keluarga'],
-    others: ['jatah'],
+  const { rows: table, account } = await readRows(reading, TABLE, {
     kinds: { kode_desa: 'code', jumlah_keluarga: 'number', jatah: 'number' },
-    missing: 'galat.kolom_kerangka',
     check(row, fault) {
       for (const column of ['strata', 'psu'] as const)
         if (row[column] === '') fault(column, 'galat.required')

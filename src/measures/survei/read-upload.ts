@@ -1,6 +1,9 @@
 import { Type } from 'typebox'
 import { TABLE_FILES } from '../../core/perkara/fields.ts'
-import { wrongTable } from '../../core/table/read-table.ts'
+import { type TableKind, wrongTable } from '../../core/table/read-table.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { type Answered, openReading } from '../../core/table/table-act.ts'
+import type { Reading } from '../../core/table/table-reading.ts'
 
 /** A table that comes with the act and is not kept: a stored copy would outlast the families' keys. */
 export const Upload = Type.String({
@@ -8,6 +11,15 @@ export const Upload = Type.String({
   contentEncoding: 'base64',
   contentMediaType: TABLE_FILES,
 })
+
+export function openUpload<C extends string>(
+  act: Act,
+  file: string,
+  kind: TableKind<C>,
+  sent: Answered & { survei_id: string },
+): Promise<Reading<C>> {
+  return openReading(act, Buffer.from(file, 'base64'), kind, sent)
+}
 
 export const MOST_NUMBER = 1_000_000
 /** The number of an area, or of a family in its listing. */

@@ -1,10 +1,18 @@
 import { isDate, NOT_A_DATE, readTanggal } from '../../platform/lib/date.ts'
 import { isWellFormed } from '../../platform/lib/fields/nik.ts'
-import { type Fault, type ReadRow, readTable, type TableRow } from '../../core/table/read-table.ts'
+import {
+  type Fault,
+  type ReadRow,
+  readRows,
+  type TableKind,
+  type TableRow,
+} from '../../core/table/read-table.ts'
 import { type Ciri, QUESTIONS, type Question, READ_CIRI } from './ciri.ts'
 import { readCount, requireSound, type Wrong } from './read-upload.ts'
 import { VISIT_RESULTS, type VisitResult } from './results.ts'
 import type { Identity } from './survei-store.ts'
+import type { Reading } from '../../core/table/table-reading.ts'
+import type { RowPlace } from '../../core/table/table-gather.ts'
 
 export const FILE = 'berkas_wawancara'
 const OF_FAMILY = ['hasil', 'miskin', 'setuju', 'no_kk'] as const
@@ -25,6 +33,21 @@ export interface Interview extends Identity {
   placeOf(field: 'nomor' | 'miskin' | 'setuju' | 'nama' | Question): string
 }
 
+export const INTERVIEW_TABLE: TableKind<Column> = {
+  field: FILE,
+  columns: ['blok', 'nomor', 'hasil', 'miskin', 'setuju', 'nama'],
+  others: ['no_kk', 'nik', 'tanggal_lahir', ...QUESTIONS],
+  headings: {
+    nama: 'namaanggota namalengkap',
+    // a plain "umur" or "jenis kelamin" is a member's
+    kelamin_kepala:
+      'jeniskelaminkepala jeniskelaminkepalakeluarga kelaminkepalakeluarga jkkepala jeniskelaminkrt jkkrt',
+    umur_kepala: 'umurkepalakeluarga usiakepala usiakepalakeluarga umurkrt usiakrt',
+    ada_disabilitas: 'anggotadisabilitas adaanggotadisabilitas adapenyandangdisabilitas',
+  },
+  missing: 'galat.kolom_wawancara',
+}
+
 const EXPECTED = {
   kelamin_kepala: 'galat.kelamin_kepala',
   umur_kepala: 'galat.umur_kepala',
@@ -42,21 +65,9 @@ const YES_NO: ReadonlyMap<string, boolean> = new Map([
  * Reads a table with a row for each member of a family; the family's own columns need to be filled in only one of them.
  * `blank`: the rows of families that were not visited yet. Problem masukan.tidak_sah.
  */
-export async function readWawancara(file: Buffer, today: string) {
-  const { rows: table, account } = await readTable<Column>(file, {
-    field: FILE,
-    columns: ['blok', 'nomor', 'hasil', 'miskin', 'setuju', 'nama'],
-    others: ['no_kk', 'nik', 'tanggal_lahir', ...QUESTIONS],
-    headings: {
-      nama: 'namaanggota namalengkap',
-      // a plain "umur" or "jenis kelamin" is a member's
-      kelamin_kepala:
-        'jeniskelaminkepala jeniskelaminkepalakeluarga kelaminkepalakeluarga jkkepala jeniskelaminkrt jkkrt',
-      umur_kepala: 'umurkepalakeluarga usiakepala usiakepalakeluarga umurkrt usiakrt',
-      ada_disabilitas: 'anggotadisabilitas adaanggotadisabilitas adapenyandangdisabilitas',
-    },
+export async function readWawancara(reading: Reading<Column>, today: string) {
+  const { rows: table, account } = await readRows(reading, INTERVIEW_TABLE, {
     kinds: { blok: 'number', nomor: 'number', nik: 'code', no_kk: 'code', tanggal_lahir: 'birth' },
-    missing: 'galat.kolom_wawancara',
     check: (row, fault) => checkRow(row, fault, today),
   })
   const filled = table.filter((row) => ANSWER_COLUMNS.some((column) => row[column] !== ''))
@@ -84,7 +95,10 @@ function checkRow(row: TableRow<Column>, fault: Fault<Column>, today: string): v
   else if (row.tanggal_lahir > today) fault('tanggal_lahir', 'galat.belum_terjadi')
 }
 
-function joinRows(rows: readonly ReadRow<Column>[], faults: Wrong[]): Interview[] {
+function joinRows(
+  rows: readonly ReadRow<Column>[],
+  faults: Wrong[],
+): (Interview & { rows: readonly RowPlace[] })[] {
   const [first] = rows
   if (!first) return []
   const agreed = <T>(column: Column, read: (cell: string) => T): T | null => {
@@ -121,7 +135,7 @@ function joinRows(rows: readonly ReadRow<Column>[], faults: Wrong[]): Interview[
     })),
     placeOf: (field: Column) => `${(rows.find((row) => row[field] !== '') ?? first).at}.${field}`,
   }
-  return hasil ? [{ ...family, hasil }] : []
+  return hasil ? [{ ...family, hasil, rows }] : []
 }
 
 function readResult(cell: string): VisitResult | undefined {

@@ -6,11 +6,11 @@ import { createSubjectKeys, openedSubjectKey } from '../../platform/keys/keys-st
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
-import { readTable } from '../../core/table/read-table.ts'
-import { handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
+import { readRows, type TableKind } from '../../core/table/read-table.ts'
+import { accountSection, handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
 import { drawFamilies } from './draw.ts'
 import type { Survei } from './published-store.ts'
-import { Nomor, readCount, requireSound, Upload, type Wrong } from './read-upload.ts'
+import { Nomor, openUpload, readCount, requireSound, Upload, type Wrong } from './read-upload.ts'
 import {
   type Address,
   auditSurvei,
@@ -22,11 +22,27 @@ import {
   PENELITI,
   seedOf,
 } from './survei-store.ts'
+import type { Reading } from '../../core/table/table-reading.ts'
+import { say } from '../../platform/lib/language.ts'
+import type { RowPlace } from '../../core/table/table-gather.ts'
 
 const FILE = 'berkas_cacah'
 const MOST_LETTERS = 200
 const Text = Type.String({ minLength: 1, maxLength: MOST_LETTERS, pattern: '\\S' })
 const hands = Type.Object({ keluarga_dicatat: Type.Integer(), sudah_tercatat: Type.Integer(), ...RINCIAN })
+
+type Column = 'blok' | 'nomor' | 'nama_kepala' | 'alamat'
+
+const TABLE: TableKind<Column> = {
+  field: FILE,
+  columns: ['blok', 'nomor', 'nama_kepala', 'alamat'],
+  headings: {
+    nomor: 'nomorurut nourut',
+    nama_kepala: 'namakepalakeluarga kepalakeluarga namakk',
+    alamat: 'alamatataucirirumah',
+  },
+  missing: 'galat.kolom_cacah',
+}
 
 /** `placeOf`: where a field of it stands in what was sent. */
 interface Listed extends Address {
@@ -65,9 +81,19 @@ export const uploadCacah = defineOfficeAct('survei', 'uploadCacah', {
   isFromRow: true,
   fields: { survei_id: Uuid, [FILE]: Upload },
   hands,
-  async run(act, { survei_id, [FILE]: file }) {
-    const survei = await lockOpenSurvei(act, survei_id)
-    const { rows, account } = await readListing(Buffer.from(file, 'base64'))
+  table: { field: FILE, open: (act, input) => openUpload(act, input[FILE], TABLE, input) },
+  async preview(act, input, sheet) {
+    const survei = await lockOpenSurvei(act, input.survei_id)
+    const { rows, account } = await readListing(await openUpload(act, input[FILE], TABLE, input))
+    const fresh = await findFresh(act, survei, FILE, rows)
+    sheet?.set(sheet.places, () => ({ kind: 'keluar', text: say('hasil_baris.kosong') }))
+    sheet?.set(rows, () => ({ kind: 'sama' }))
+    sheet?.set(fresh, () => ({ kind: 'baru' }))
+    return [accountSection(account)]
+  },
+  async run(act, input) {
+    const survei = await lockOpenSurvei(act, input.survei_id)
+    const { rows, account } = await readListing(await openUpload(act, input[FILE], TABLE, input))
     return { ...(await storeListing(act, survei, FILE, rows)), ...handAccount(account) }
   },
 })
@@ -106,20 +132,12 @@ export const drawKeluarga = defineOfficeAct('survei', 'drawKeluarga', {
   },
 })
 
-async function readListing(file: Buffer) {
+async function readListing(reading: Reading<Column>) {
   // the file that we hand out has a prepared row for each area
   const isUnused = (row: Record<'nomor' | keyof Address, string>) =>
     row.nomor + row.nama_kepala + row.alamat === ''
-  const { rows: table, account } = await readTable(file, {
-    field: FILE,
-    columns: ['blok', 'nomor', 'nama_kepala', 'alamat'],
-    headings: {
-      nomor: 'nomorurut nourut',
-      nama_kepala: 'namakepalakeluarga kepalakeluarga namakk',
-      alamat: 'alamatataucirirumah',
-    },
+  const { rows: table, account } = await readRows(reading, TABLE, {
     kinds: { blok: 'number', nomor: 'number' },
-    missing: 'galat.kolom_cacah',
     check(row, fault) {
       if (isUnused(row)) return
       for (const column of ['blok', 'nomor'] as const)
@@ -131,20 +149,25 @@ async function readListing(file: Buffer) {
   })
   const rows = table
     .filter((row) => !isUnused(row))
-    .map(
-      ({ at, blok, nomor, nama_kepala, alamat }): Listed => ({
-        blok: readCount(blok) ?? 0,
-        nomor: readCount(nomor) ?? 0,
-        nama_kepala,
-        alamat,
-        placeOf: (field) => `${at}.${field}`,
-      }),
-    )
+    .map(({ at, baris, lembar, blok, nomor, nama_kepala, alamat }): Listed & RowPlace => ({
+      baris,
+      lembar,
+      blok: readCount(blok) ?? 0,
+      nomor: readCount(nomor) ?? 0,
+      nama_kepala,
+      alamat,
+      placeOf: (field) => `${at}.${field}`,
+    }))
   return { rows, account }
 }
 
-async function storeListing(act: Act, survei: Survei, field: string, sent: readonly Listed[]) {
-  const { survei_id, kode_kabkota } = survei
+/** The families that are not listed yet. Problem masukan.tidak_sah. */
+async function findFresh<L extends Listed>(
+  act: Act,
+  survei: Survei,
+  field: string,
+  sent: readonly L[],
+): Promise<(L & { cacah_id: string })[]> {
   const areas = new Map((await listBlok(act, survei)).map((area) => [area.blok, area]))
   const rows = sent.map((row) => ({ ...row, cacah_id: cacahIdOf(survei, row.blok, row.nomor) }))
   const ids = rows.map((row) => row.cacah_id)
@@ -164,6 +187,12 @@ async function storeListing(act: Act, survei: Survei, field: string, sent: reado
     if (!before) known.set(row.cacah_id, row)
   }
   requireSound(field, rows, faults)
+  return fresh
+}
+
+async function storeListing(act: Act, survei: Survei, field: string, sent: readonly Listed[]) {
+  const { survei_id, kode_kabkota } = survei
+  const fresh = await findFresh(act, survei, field, sent)
   await createSubjectKeys(
     act,
     fresh.map(({ cacah_id }) => ({ subject_id: cacah_id, kode_kabkota })),
@@ -179,7 +208,7 @@ async function storeListing(act: Act, survei: Survei, field: string, sent: reado
   })
   if ((await insertRows(act.tx, 'survei_cacah', sealed)) > 0)
     await auditSurvei(act, 'addCacah', survei, { jumlah: fresh.length })
-  return { keluarga_dicatat: fresh.length, sudah_tercatat: rows.length - fresh.length }
+  return { keluarga_dicatat: fresh.length, sudah_tercatat: sent.length - fresh.length }
 }
 
 /** Those that are listed already, also if their key was destroyed since. */

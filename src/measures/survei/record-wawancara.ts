@@ -7,12 +7,19 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Tanggal, Uuid } from '../../core/perkara/fields.ts'
-import { handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
+import { accountSection, handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
 import { type Ciri, hasAnswer, NOT_ASKED, OLDEST_HEAD, QUESTIONS, YOUNGEST_HEAD } from './ciri.ts'
 import { findLinks } from './find-links.ts'
 import type { Survei } from './published-store.ts'
-import { Nomor, requireSound, Upload, type Wrong } from './read-upload.ts'
-import { FILE, type Interview, MOST_LETTERS, MOST_MEMBERS, readWawancara } from './read-wawancara.ts'
+import { Nomor, openUpload, requireSound, Upload, type Wrong } from './read-upload.ts'
+import {
+  FILE,
+  INTERVIEW_TABLE,
+  type Interview,
+  MOST_LETTERS,
+  MOST_MEMBERS,
+  readWawancara,
+} from './read-wawancara.ts'
 import { VISIT_RESULTS } from './results.ts'
 import {
   auditSurvei,
@@ -27,6 +34,8 @@ import {
   openIdentities,
   PENELITI,
 } from './survei-store.ts'
+import { say } from '../../platform/lib/language.ts'
+import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
 
 const Sixteen = Type.Optional(Type.String({ pattern: '^[0-9]{16}$' }))
 const Member = Type.Object({
@@ -95,13 +104,27 @@ export const uploadWawancara = defineOfficeAct('survei', 'uploadWawancara', {
     baris_belum_diisi: Type.Integer(),
     ...RINCIAN,
   }),
-  async run(act, { peristiwa_id, survei_id, [FILE]: file }) {
-    const survei = await lockOpenSurvei(act, survei_id)
-    const { list, blank, account } = await readWawancara(Buffer.from(file, 'base64'), dateOf(act.now))
-    const drawn = await findDrawn(act, survei)
-    const faults = list.flatMap((one) => findFaults(one, drawn.has(cacahIdOf(survei, one.blok, one.nomor))))
-    requireSound(FILE, list, faults)
-    const keluarga_dicatat = await storeAnswers(act, survei, peristiwa_id, pair(survei, list, drawn))
+  table: { field: FILE, open: (act, input) => openUpload(act, input[FILE], INTERVIEW_TABLE, input) },
+  async preview(act, input, sheet) {
+    const { survei, list, answered, account } = await readSent(act, input)
+    const keys = await openSubjectKeys(
+      act,
+      answered.map((one) => one.cacah_id),
+    )
+    const changed = new Map(
+      (await findChanged(act, withoutErased(answered, keys))).map((one) => [one.cacah_id, one]),
+    )
+    const placed = list.flatMap(({ blok, nomor, rows }) => {
+      const news = changed.get(cacahIdOf(survei, blok, nomor))
+      return rows.map((row) => ({ ...row, news }))
+    })
+    sheet?.set(sheet.places, () => ({ kind: 'keluar', text: say('hasil_baris.kosong') }))
+    sheet?.set(placed, ({ news }) => (news ? { kind: news.answer ? 'berubah' : 'baru' } : { kind: 'sama' }))
+    return [accountSection(account)]
+  },
+  async run(act, input) {
+    const { survei, list, answered, blank, account } = await readSent(act, input)
+    const keluarga_dicatat = await storeAnswers(act, survei, input.peristiwa_id, answered)
     return {
       keluarga_dicatat,
       sudah_tercatat: list.length - keluarga_dicatat,
@@ -110,6 +133,21 @@ export const uploadWawancara = defineOfficeAct('survei', 'uploadWawancara', {
     }
   },
 })
+
+type SentAnswers = Awaited<ReturnType<typeof readWawancara>> & { survei: Survei; answered: Answered[] }
+
+async function readSent(
+  act: Act,
+  sent: { survei_id: string; [FILE]: string; bacaan?: TableAnswers },
+): Promise<SentAnswers> {
+  const survei = await lockOpenSurvei(act, sent.survei_id)
+  const read = await readWawancara(await openUpload(act, sent[FILE], INTERVIEW_TABLE, sent), dateOf(act.now))
+  const { list } = read
+  const drawn = await findDrawn(act, survei)
+  const faults = list.flatMap((one) => findFaults(one, drawn.has(cacahIdOf(survei, one.blok, one.nomor))))
+  requireSound(FILE, list, faults)
+  return { ...read, survei, answered: pair(survei, list, drawn) }
+}
 
 async function findDrawn(act: Act, survei: Survei): Promise<ReadonlyMap<string, Drawn>> {
   const drawn = await listDrawn(act, survei, await listBlok(act, survei))
@@ -155,9 +193,7 @@ async function storeAnswers(
     act,
     sent.map((one) => one.cacah_id),
   )
-  // of a family that was erased, no name is stored again
-  const kept = sent.map((one) => (keys.has(one.cacah_id) ? one : { ...one, identity: null, ciri: NOT_ASKED }))
-  const changed = await findChanged(act, kept)
+  const changed = await findChanged(act, withoutErased(sent, keys))
   const links = await findLinks(act, kode_kabkota, changed)
   const rows = changed.map(({ cacah_id, answer, hasil, miskin, ciri, identity }, at) => {
     const key = keys.get(cacah_id)
@@ -186,6 +222,11 @@ async function storeAnswers(
   const jumlah = await insertRows(act.tx, 'survei_jawaban', rows, sql`do nothing`)
   if (jumlah > 0) await auditSurvei(act, 'addWawancara', survei, { jumlah })
   return jumlah
+}
+
+/** Of a family that was erased, no name is stored again. */
+function withoutErased(sent: readonly Answered[], keys: ReadonlyMap<string, unknown>): Answered[] {
+  return sent.map((one) => (keys.has(one.cacah_id) ? one : { ...one, identity: null, ciri: NOT_ASKED }))
 }
 
 async function findChanged(act: Act, sent: readonly Answered[]): Promise<Answered[]> {

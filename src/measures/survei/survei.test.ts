@@ -29,11 +29,13 @@ import { eraseNames } from './erase-names.ts'
 import { addPublicRoutes } from './public-routes.tsx'
 import { findNilai, pickNilai } from '../indikator/find-indikator.ts'
 import { findTerbitan } from './published-store.ts'
-import { readWawancara } from './read-wawancara.ts'
+import { INTERVIEW_TABLE, readWawancara } from './read-wawancara.ts'
 import { findUnlinked } from './review-tautan.ts'
 import { settleUnlinked } from './settle-unlinked.ts'
 import { cacahIdOf, getSurvei, listBlok, listDrawn } from './survei-store.ts'
 import { surveiRoutes } from './survei-routes.tsx'
+import { surveyTable } from '../../core/table/table-survey.ts'
+import { chooseReading } from '../../core/table/table-reading.ts'
 
 // One survey in a regency on its own, from its announcement to the erasure of its names.
 const testDb = await createTestDatabase()
@@ -114,7 +116,8 @@ test('a faulty cell of the frame is refused with its row and column; the areas a
     survei_id,
     berkas_kerangka: Buffer.from(misspelt),
   })
-  assert.match(page.words, /Cara berkas dibaca.*Desa\..*dihitung terpisah/)
+  assert.match(page.words, / 4 Ikut Desa\. RT 12 .*dihitung terpisah/)
+  await page.confirm()
   const sound = { berkas_kerangka: uploadOf([FRAME_HEAD, ...frame]) }
   await take('recordKerangka', sound)
   assert.equal((await refusalOf('drawBlok', { jumlah_blok: 21 })).isian.jumlah_blok, 'galat.blok_banyak=20')
@@ -129,6 +132,8 @@ test('a listing may be sent again, loses no family to a number that is taken, an
   const first = { blok: 1, cacah: [{ nomor: 1, nama_kepala: 'Kepala Warga 0', alamat: 'Gang 1' }] }
   await take('addCacah', first)
   const berkas_cacah = uploadOf([['blok', 'nomor', 'nama_kepala', 'alamat'], ...rows])
+  const sheet = await sendTable(office, 'ayu', '/petugas/survei/uploadCacah', { survei_id, berkas_cacah })
+  assert.match(sheet.words, /Baru 299 Sama 1 /)
   assert.match(await take('uploadCacah', { berkas_cacah }), /"keluarga_dicatat":299,"sudah_tercatat":1/)
   const other = (nomor: number) => ({
     blok: 1,
@@ -188,6 +193,11 @@ test('answers with a faulty cell, a substitute or a name without consent are ref
   }
   assert.equal((await refusalOf('publishSurvei', {})).code, 'survei.belum_lengkap')
   const older = uploadOf([ANSWER_HEAD, ...ANSWERS.map((row) => row.slice(0, ANSWER_HEAD.length))])
+  const sheet = await sendTable(office, 'ayu', '/petugas/survei/uploadWawancara', {
+    survei_id,
+    berkas_wawancara: older,
+  })
+  assert.match(sheet.words, /Semua (\d+) Baru \1 /)
   assert.match(await take('uploadWawancara', { berkas_wawancara: older }), /"keluarga_dicatat":300/)
   assert.match(await take('uploadWawancara', answersOf(ANSWERS)), /"keluarga_dicatat":291/)
   const { rows } = await testDb.owner.query('select from berkas')
@@ -197,7 +207,8 @@ test('answers with a faulty cell, a substitute or a name without consent are ref
 test('a column of births has one order of day and month, and no century is guessed', async () => {
   const readBirths = async (...cells: string[]): Promise<unknown[]> => {
     const rows = cells.map((cell) => [1, 1, 'selesai', 1, 1, '', 'Darsih', '', cell])
-    const { list, account } = await readWawancara(Buffer.from(csvOf([ANSWER_HEAD, ...rows])), '2026-11-10')
+    const survey = await surveyTable(Buffer.from(csvOf([ANSWER_HEAD, ...rows])), INTERVIEW_TABLE)
+    const { list, account } = await readWawancara(chooseReading(survey, INTERVIEW_TABLE), '2026-11-10')
     return [...list.flatMap(({ anggota }) => anggota.map((one) => one.tanggal_lahir)), ...account.notes]
   }
   assert.deepEqual(await readBirths('08/17/1961', '03/04/1980', '2026'), [

@@ -79,6 +79,13 @@ export async function readFormAround(
   return { form: Object.fromEntries(kept), isTooLarge: kept.length < Object.keys(read).length }
 }
 
+const fileNames = new WeakMap<Buffer, string>()
+
+/** What its sender called a file of a `Form`. */
+export function findFileName(file: unknown): string | undefined {
+  return Buffer.isBuffer(file) ? fileNames.get(file) : undefined
+}
+
 async function collect(parts: AsyncIterable<Multipart>): Promise<Form> {
   const form: Record<string, string | string[] | Buffer> = {}
   let count = 0
@@ -87,6 +94,7 @@ async function collect(parts: AsyncIterable<Multipart>): Promise<Form> {
     checkLimit('listItems', count)
     if (part.type === 'file') {
       const bytes = await part.toBuffer()
+      fileNames.set(bytes, part.filename)
       if (bytes.length > 0) form[part.fieldname] = bytes
       continue
     }

@@ -11,6 +11,7 @@ import { dateOf } from '../../../core/periode/wib.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { ADMIN, giveRole, invitedId, inviteNew } from './petugas-acts.ts'
 import { dutyOf, type Listed, openPetugasList, readPetugasList } from './read-petugas-list.ts'
+import type { DoorResult } from '../../../core/table/sheet-results.ts'
 
 const MOST_LETTERS = 200_000
 
@@ -45,15 +46,22 @@ export const invitePetugasBulk = defineOfficeAct('petugas', 'invitePetugasBulk',
     await readPetugasList(act, input)
     return {}
   },
-  async preview(act, input) {
-    const { listed, account } = await readPetugasList(act, input)
+  async preview(act, input, sheet) {
+    const { listed, places, account } = await readPetugasList(act, input)
     const rows = await readInvited(act, input, listed)
     const fresh = rows.filter(({ isKnown }) => !isKnown).length
     const title = say('undang.daftar', { jumlah: fresh, dilewati: rows.length - fresh })
     const hasSurel = rows.some(({ surel }) => surel !== undefined)
     const columns = ['nama', 'peran', 'wilayah', ...(hasSurel ? ['surel'] : [])]
     const cells = rows.map((row) => tellRow(row).slice(0, columns.length))
-    return [{ title, columns: columns.map((name) => say(name)), rows: cells }, accountSection(account)]
+    sheet?.set(
+      places.map((place, at) => ({ ...place, one: rows[at] })),
+      ({ one }) => one && resultOf(one),
+    )
+    return [
+      { title, columns: columns.map((name) => say(name)), rows: cells, besideSheet: 'omitted' },
+      accountSection(account),
+    ]
   },
   async run(act, input) {
     const { mulai, sampai, dasar } = input
@@ -108,6 +116,12 @@ async function readInvited(
 function tellOfficer({ nama, peran, kode_wilayah, surel }: Listed) {
   const wilayah = loadWilayah().path(kode_wilayah).slice(-2).toReversed().join(', ') || say('nasional')
   return { nama, peran, wilayah, ...(surel !== undefined && { surel }) }
+}
+
+function resultOf(one: Invited): DoorResult {
+  if (one.isKnown) return { kind: 'sama', text: say('undang.dilewati') }
+  const roles = [one.peran, ...one.more].map((role) => say(`peran.${role}`))
+  return { kind: 'baru', text: [...roles, tellOfficer(one).wilayah].join(', ') }
 }
 
 function tellRow({ isKnown, ...one }: Invited): Cell[] {

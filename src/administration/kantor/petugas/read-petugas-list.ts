@@ -11,6 +11,7 @@ import { CariDesa } from '../../../core/wilayah/village-search.ts'
 import { loadWilayah, readKode, type Wilayah } from '../../../core/wilayah/wilayah.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { choosePeran } from './look-petugas.ts'
+import type { RowPlace } from '../../../core/table/table-gather.ts'
 
 /** An officer to invite, as a row of the list names them. */
 export interface Listed {
@@ -51,14 +52,14 @@ const HEADINGS = {
 export async function readPetugasList(
   act: Act,
   sent: PetugasList,
-): Promise<{ listed: Listed[]; account: Account }> {
+): Promise<{ listed: Listed[]; places: RowPlace[]; account: Account }> {
   const { kind, reading } = await openPetugasList(act, sent)
   const { field } = kind
   const peranOf = await peranFinder(act)
   const placeOf = placeFinder(act)
   const listed: Listed[] = []
   const seen = new Set<string>()
-  const { account } = await readRows(reading, kind, {
+  const { rows: places, account } = await readRows(reading, kind, {
     kinds: { desa: 'code' },
     check(row, fault) {
       const { nama, surel } = row
@@ -83,7 +84,7 @@ export async function readPetugasList(
   })
   if (listed.length === 0) throw wrongTable(field, [[field, 'galat.minItems']])
   if (listed.length > MOST_ROWS) throw wrongTable(field, [[field, 'galat.maxItems']])
-  return { listed, account }
+  return { listed, places, account }
 }
 
 export async function openPetugasList(act: Act, sent: PetugasList) {

@@ -14,6 +14,8 @@ import type { Reading } from '../../../core/table/table-reading.ts'
 import { type AnswerColumn, type AnswerRow, type BpjsAnswer, readBpjsAnswer, wordOf } from './bpjs-file.ts'
 import { openNameJudge } from '../peserta/compare-peserta.ts'
 import { isRemoval, isMove } from './held-rows.ts'
+import { markCompared, markWrong } from '../../../core/perkara/unggahan/mark-rows.ts'
+import type { SheetResults } from '../../../core/table/sheet-results.ts'
 
 interface Known {
   perkara_id: string
@@ -120,7 +122,11 @@ export function isContrary({ ke, known }: KnownRow): boolean {
 }
 
 /** An answer beside the cases that it is about. */
-export function compareAnswer(act: Act, { rows, misnamed }: KnownAnswer): Comparison {
+export function compareAnswer(act: Act, answer: KnownAnswer): Comparison {
+  return summarizeRows(compareRows(act, answer))
+}
+
+function compareRows(act: Act, { rows, misnamed }: KnownAnswer): ComparedRow[] {
   const compare = (row: KnownRow, kind: ComparedRow['kind']): ComparedRow => ({
     ...row,
     kind,
@@ -134,15 +140,24 @@ export function compareAnswer(act: Act, { rows, misnamed }: KnownAnswer): Compar
     ),
     movesAid: row.ke !== 'perlu_perbaikan',
   })
-  return summarizeRows([
+  return [
     ...rows.flatMap((row) => (row.isAwaited ? compare(row, 'berubah') : [])),
     ...misnamed.map((row) => compare(row, 'ragu')),
-  ])
+  ]
 }
 
-export async function lookAnswer(act: Act, answer: KnownAnswer): Promise<Section[]> {
+export async function lookAnswer(act: Act, answer: KnownAnswer, sheet?: SheetResults): Promise<Section[]> {
   const { rows, wrong, account } = answer
   const skipped = rows.filter(({ isAwaited }) => !isAwaited)
+  if (sheet) {
+    markWrong(sheet, wrong)
+    markCompared(sheet, compareRows(act, answer), ({ effect = '' }) => ({
+      kind: 'berubah',
+      text: effect,
+      marks: ['status'],
+    }))
+    sheet.set(skipped, () => ({ kind: 'keluar', text: say('hasil_baris.tak_ditunggu') }))
+  }
   return [
     ...wrongSections(wrong),
     ...(await lookComparison(act, compareAnswer(act, answer))),

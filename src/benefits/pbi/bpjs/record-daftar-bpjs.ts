@@ -36,7 +36,7 @@ export const recordDaftarBpjs = defineRecordedAct('peserta', 'recordDaftarBpjs',
     ...RINCIAN,
   }),
   table: { field: FIELD, open: openAnswers },
-  preview: async (act, input) => lookAnswer(act, await readAnswers(act, input)),
+  preview: async (act, input, sheet) => lookAnswer(act, await readAnswers(act, input), sheet),
   async check(act, input) {
     await readAnswers(act, input)
   },

@@ -100,7 +100,7 @@ export const recordBerkasBpjs = defineOfficeAct('peserta', 'recordBerkasBpjs', {
     ...RINCIAN,
   }),
   table: { field: ANSWER_FIELD, open: async (act, input) => (await openSent(act, input)).reading },
-  preview: async (act, input) => lookAnswer(act, (await readSent(act, input)).answer),
+  preview: async (act, input, sheet) => lookAnswer(act, (await readSent(act, input)).answer, sheet),
   async run(act, input) {
     const { peristiwa_id: berkas_id, kode_kabkota } = input
     const { bytes, isAsItStands, answer } = await readSent(act, input)

@@ -7,6 +7,8 @@ import type { ComparedRow } from '../../../core/perkara/unggahan/compared-rows.t
 import { findMeant } from '../../../records/linkage/compare/judge-name.ts'
 import type { UnmaskedList } from './unmask-peserta.ts'
 import { findInsured } from '../tempat.ts'
+import { checkAbsent, markCompared } from '../../../core/perkara/unggahan/mark-rows.ts'
+import type { SheetResults } from '../../../core/table/sheet-results.ts'
 
 export type ComparedMember = ComparedRow & { isActive: boolean }
 
@@ -51,6 +53,32 @@ export async function comparePeserta(
     if (isActive) return { ...row, isAlike, kind: 'baru', before: none, effect: added, movesAid: true }
     return { ...row, isAlike, kind: 'berubah', before: yes, effect: stays }
   })
+}
+
+/** Puts the comparison beside its rows, and names those who were insured on the list's day and are not in it. */
+export async function markPeserta(
+  act: Act,
+  sheet: SheetResults,
+  { kode_kabkota, tanggal }: { kode_kabkota: string; tanggal: string },
+  compared: readonly ComparedMember[],
+): Promise<void> {
+  markCompared(sheet, compared, ({ kind, isActive }) => {
+    if (isActive) return null
+    const text = say('unggahan.peserta.tidak')
+    return kind === 'berubah'
+      ? { kind: 'dilihat', text: `${text}. ${say('unggahan.peserta.tetap')}` }
+      : { kind: 'keluar', text }
+  })
+  const named = new Set(compared.map(({ individu_id }) => individu_id))
+  const { rows } = await sql<{ individu_id: string }>`
+    select individu_id from pbi_tempat
+    where kode_kabkota = ${kode_kabkota} and individu_id is not null and aktif_sejak <= ${tanggal}`.execute(
+    act.tx,
+  )
+  const ids = rows.map(({ individu_id }) => individu_id).filter((id) => !named.has(id))
+  await checkAbsent(act, sheet, { ids, kode_kabkota }, (jumlah) =>
+    say('hasil_baris.tak_tercantum', { jumlah }),
+  )
 }
 
 /** Returns a function that compares a row's name with that of one of these people. Only a sealed person's is decrypted. */

@@ -23,8 +23,9 @@ import { say, showIn } from '../../../platform/lib/language.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { lookComparison, summarizeRows } from '../../../core/perkara/unggahan/compared-rows.ts'
 import { findUnggahan, insertUnggahan } from '../../../core/perkara/unggahan/unggahan-store.ts'
-import { comparePeserta } from './compare-peserta.ts'
+import { comparePeserta, markPeserta } from './compare-peserta.ts'
 import { unmaskPeserta } from './unmask-peserta.ts'
+import { markWrong } from '../../../core/perkara/unggahan/mark-rows.ts'
 
 /**
  * BPJS's own list of whom the state insures in a regency: a table with the column `nik`. Once confirmed, it fills the
@@ -56,8 +57,12 @@ export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
       return openPeserta(act, input)
     },
   },
-  async preview(act, input) {
+  async preview(act, input, sheet) {
     const { inactive, wrong, account, compared } = await readSent(act, input)
+    if (sheet) {
+      markWrong(sheet, wrong)
+      await markPeserta(act, sheet, input, compared)
+    }
     return [
       ...wrongSections(wrong),
       ...(await lookComparison(act, summarizeRows(compared))),

@@ -21,7 +21,7 @@ import {
 } from '../../../core/table/read-table.ts'
 import type { FoundRow, RowPlace } from '../../../core/table/table-gather.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
-import { FIRST_ROWS, tellPlaces } from '../../../core/perkara/tell-table.ts'
+import { tellPlaces } from '../../../core/perkara/tell-table.ts'
 import { applyRemark, askAboutRemarks, type Remarked } from './apply-remarks.ts'
 import { chooseProgram, namesRound, type Programs, readRound } from './programs.ts'
 import {
@@ -213,6 +213,8 @@ function statesOf(...codes: KodeKeadaan[]): TableChoice[] {
   return codes.map((nilai) => ({ nilai, label: tellKeadaan(nilai) }))
 }
 
+const FIRST_ROWS = 10
+
 /** What is known of a file's sound rows as a whole. */
 interface Summary {
   count: number
@@ -220,12 +222,14 @@ interface Summary {
   paid: { jumlah: number; rupiah: number }
   /** Paid rows whose account can't be read. */
   unchecked: RowPlace[]
-  /** One more than a page shows, so that it can say that there are more. */
+  /** A sample, which shows how the file names its people. */
   first: PaymentRow[]
   programs: Set<string>
   periods: Set<string>
   lastDay: string
   undated: number
+  /** Paid rows without their day, or without their amount. */
+  lacking: Record<'tanggal' | 'jumlah', { jumlah: number; first?: RowPlace }>
   /** How many rows have each status that is not known. */
   words: Map<string, number>
   /** The rows that say "paid" beside 0 or no amount. */
@@ -287,7 +291,6 @@ export async function readPayments(
     rows.add(row)
   })
   const hari = summary.lastDay || known.today
-  for (const row of summary.first) row.tanggal ||= hari
   noteSummary(account, summary, hari)
   account.notes.push(...periods.values(), ...tellNameColumns(reading))
   const questions = askAboutRemarks(remarked, speaker.answers, account.notes)
@@ -313,6 +316,7 @@ function createSummary(): Summary {
     periods: new Set(),
     lastDay: '',
     undated: 0,
+    lacking: { tanggal: { jumlah: 0 }, jumlah: { jumlah: 0 } },
     words: new Map(),
     withoutMoney: [],
     doubted: [],
@@ -343,6 +347,11 @@ function addToSummary(summary: Summary, row: PaymentRow): void {
   if (row.keadaan === 'dibayar') {
     summary.paid.jumlah += 1
     summary.paid.rupiah += row.jumlah ?? 0
+    for (const what of ['tanggal', 'jumlah'] as const) {
+      if (row[what]) continue
+      summary.lacking[what].jumlah += 1
+      summary.lacking[what].first ??= { baris, lembar }
+    }
   }
   if (summary.first.length <= FIRST_ROWS) summary.first.push(row)
   summary.programs.add(program)

@@ -16,7 +16,6 @@ import type { Answered } from '../../../core/table/table-act.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
 import {
   accountSection,
-  firstRowsSection,
   handAccount,
   handWrong,
   RINCIAN,
@@ -25,7 +24,7 @@ import {
   wrongSections,
 } from '../../../core/perkara/tell-table.ts'
 import { HELD } from '../reconcile/line.ts'
-import { formatStatus } from '../format-status.ts'
+import { markPayments } from './mark-payments.ts'
 import { openPrograms, type Programs, tellProgram } from './programs.ts'
 import { openFile, type SentFile, type StoredFile, storeFile } from './store-file.ts'
 import { FileFindings } from './sum-findings.ts'
@@ -79,12 +78,14 @@ export const recordPembayaran = defineOfficeAct('pembayaran', 'recordPembayaran'
     ...FILE_RESULT,
   }),
   table: { field: FILE_FIELD, open: openAsking },
-  async preview(act, input) {
+  async preview(act, input, sheet) {
     const tried = await tryFile(act, input)
     // only a page asks: a program that does not answer has sent an addition
     if (tried.questions.some(isOpenQuestion))
       throw new TableProblem({ [FILE_FIELD]: 'galat.tabel_bertanya' }, tried.questions)
-    return formatTrial(tried, await openPrograms(act))
+    const programs = await openPrograms(act)
+    if (sheet) markPayments(sheet, tried, programs)
+    return formatTrial(tried, programs)
   },
   async run(act, input) {
     const stored = await storeFile(act, fileOf(input))
@@ -203,8 +204,6 @@ function formatFinding(finding: FileFindings[number]): string {
   return `${kind}: ${[count, rupiah, places && `baris ${places}`].filter(Boolean).join(', ')}`
 }
 
-const READ_AS = ['NIK atau acuan', 'Program', 'Bulan', 'Keadaan', 'Tanggal', 'Jumlah', 'Lewat', 'Jatuh tempo']
-
 function formatTotal(tried: StoredFile, programs: Programs): Section {
   const { summary, wrong, findings } = tried
   const others = summary.count - summary.paid.jumlah
@@ -229,7 +228,7 @@ function formatTotal(tried: StoredFile, programs: Programs): Section {
 }
 
 function formatTrial(tried: StoredFile, programs: Programs): Section[] {
-  const { summary, wrong, account, findings, unknown, misnamed, dicatat, diralat, dibatalkan } = tried
+  const { wrong, account, findings, unknown, misnamed, dicatat, diralat, dibatalkan } = tried
   const counts = {
     baru: Math.max(0, dicatat - diralat),
     sama: countKnown(tried),
@@ -261,20 +260,6 @@ function formatTrial(tried: StoredFile, programs: Programs): Section[] {
     accountSection(
       account,
       sentences.filter((one) => one !== false),
-    ),
-    firstRowsSection(
-      summary.first[0]?.rekening ? READ_AS.with(0, 'NIK atau rekening') : READ_AS,
-      summary.first,
-      (row) => [
-        row.nik || (row.rekening ?? ''),
-        tellProgram(programs, row.program),
-        formatPeriode(row.periode) + (row.jumlah_bulan === null ? '' : `, ${row.jumlah_bulan} bulan`),
-        formatStatus(row),
-        row.tanggal,
-        formatRupiah(row.jumlah),
-        row.lewat ?? '',
-        row.jatuh_tempo ?? '',
-      ],
     ),
   ]
 }

@@ -41,6 +41,7 @@ import { matchTransfers } from './transfer/match-transfers.ts'
 import { openTransfers } from './transfer/open-transfers.ts'
 import { withdrawOmitted } from './withdraw-omitted.ts'
 import { findEarlyWarning } from './find-early.ts'
+import { type PaymentFate, RowFates } from './row-fates.ts'
 
 export interface SentFile extends Answered {
   berkas_id: string
@@ -59,6 +60,8 @@ interface Tally {
   /** Rupiah that the unknown rows report as paid. */
   unknownPaid: number
   named: Misnamed[]
+  /** Only a trial fills them. */
+  fates: RowFates
   /** How many rows may be corrections, and the first of them. */
   differing: { count: number; first: Differing[] }
 }
@@ -152,6 +155,7 @@ function createTally(): Tally {
     unknown: [],
     unknownPaid: 0,
     named: [],
+    fates: new RowFates(),
     differing: { count: 0, first: [] },
   }
 }
@@ -204,16 +208,26 @@ function countRow(
   if (outcome) addTouched(sending.touched, outcome.placed.report.one.kode_kabkota, row, isTold)
   if (row.isImplied) return isTold && outcome ? countRival(row, outcome, storing) : undefined
   if (sender.isSamePerson(row)) tally.named.push({ baris, lembar, nama, otherName: null })
+  const note = (fate: PaymentFate): void => (sending.isTrial ? tally.fates.add(row, fate) : undefined)
   if (!isTold || !outcome) {
+    note('tanpa_orang')
     if (row.keadaan === 'dibayar') tally.unknownPaid += row.jumlah ?? 0
     return void tally.unknown.push({ baris, lembar })
   }
   const { fate, placed } = outcome
   const isSettled = placed.report.doubt !== null && fate !== 'doubted'
   if (otherName !== null && !isSettled) return void tally.named.push({ baris, lembar, nama, otherName })
+  note(fateOf(outcome, sending))
   if (fate === 'new' || fate === 'detail') tally.dicatat += 1
   if (fate === 'reversed') tally.dibatalkan += 1
   countRival(row, outcome, storing)
+}
+
+function fateOf({ fate, rival, isOverriding }: Outcome, { isCorrection }: Sending): PaymentFate {
+  if (rival.length > 0 && (isCorrection || isOverriding)) return 'diralat'
+  if (fate === 'new') return 'baru'
+  if (fate === 'detail') return 'dilengkapi'
+  return fate === 'reversed' ? 'dibatalkan' : 'sama'
 }
 
 function countRival(

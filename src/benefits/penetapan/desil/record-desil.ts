@@ -20,7 +20,7 @@ import {
   wrongSections,
 } from '../../../core/perkara/tell-table.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
-import { showIn } from '../../../platform/lib/language.ts'
+import { say, showIn } from '../../../platform/lib/language.ts'
 import { markDeciles } from '../../../core/penduduk/ubahan/uploads.ts'
 import {
   type Comparison,
@@ -32,6 +32,8 @@ import { findUnggahan, insertUnggahan } from '../../../core/perkara/unggahan/ung
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { FAMILY_NAME_HEADINGS } from '../../../records/linkage/compare/judge-name.ts'
 import { BATCH, type ComparedDesil, compareDesil, hideRanks, type Version } from './compare-desil.ts'
+import { markCompared, markWrong } from '../../../core/perkara/unggahan/mark-rows.ts'
+import type { DoorResult } from '../../../core/table/sheet-results.ts'
 
 const Nama = Type.String({ minLength: 1, maxLength: 40, pattern: '^\\S' })
 
@@ -60,13 +62,18 @@ export const recordDesil = defineOfficeAct('desil', 'recordDesil', {
     ...RINCIAN,
   }),
   table: { field: 'tabel', open: openDesil },
-  async preview(act, input) {
+  async preview(act, input, sheet) {
     const { rows, wrong, account } = await readDesil(act, input)
     const compared = await compareDesil(act, { ...input, sumber: input.sumber_desil }, rows)
     const loaded = compared.filter(({ isLoaded }) => isLoaded)
+    const seen = readsPeople(act) ? compared : hideRanks(compared)
+    if (sheet) {
+      markWrong(sheet, wrong)
+      markCompared(sheet, seen, (row) => resultOf(row, readsPeople(act)))
+    }
     return [
       ...wrongSections(wrong),
-      ...(await lookComparison(act, summarize(readsPeople(act) ? compared : hideRanks(compared)))),
+      ...(await lookComparison(act, summarize(seen))),
       accountSection(account, tellSkipped(loaded, 'keluarganya sudah punya desil dari versi ini')),
     ]
   },
@@ -98,6 +105,14 @@ export const recordDesil = defineOfficeAct('desil', 'recordDesil', {
     return { ...hasil, ...handMisnamed(misnamed), ...handWrong(wrong), ...handAccount(account) }
   },
 })
+
+function resultOf({ kind, isLoaded, movesAid, after }: ComparedDesil, seesRanks: boolean): DoorResult | null {
+  if (isLoaded) return { kind: 'keluar', text: say('hasil_baris.desil.dimuat') }
+  if (kind !== 'baru' && kind !== 'berubah') return null
+  const text = say('hasil_baris.desil', { desil: after })
+  if (!seesRanks) return { kind: 'ikut', text }
+  return movesAid ? { kind, text, marks: ['desil'] } : { kind: 'ikut', text: say('unggahan.desil.lama') }
+}
 
 function summarize(rows: readonly ComparedDesil[]): Comparison {
   return summarizeRows(rows.filter(({ isLoaded }) => !isLoaded))

@@ -27,8 +27,19 @@ import { type Told, showPreview, showSign } from './sign-page.tsx'
 import { readTableForm, type TableForm } from './table-answers.ts'
 import { showTable } from './table-page.tsx'
 import { HalfDecided } from './take-bundles.ts'
-import { aloneFields, hasFile, idOf, keepFiles, mostBytes, readAlone, type SentBody } from './take-form.ts'
+import {
+  aloneFields,
+  hasFile,
+  idOf,
+  keepFiles,
+  mostFormBytes,
+  readAlone,
+  type SentBody,
+} from './take-form.ts'
 import { isUuidText } from '../../../core/perkara/read-input.ts'
+import type { SheetResults } from '../../../core/table/sheet-results.ts'
+import { findFileName } from '../../../platform/http/upload.ts'
+import { markRefused, readSheet } from './read-sheet.ts'
 
 export type FormRequest = FastifyRequest<{
   Params: { perkara_id: string }
@@ -74,7 +85,7 @@ const FORM_BYTES = LIMITS.formBytes
  * the browser is redirected to the next page.
  */
 export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: FormPage): void {
-  const bodyLimit = page.hasDokumen || page.acts.some(hasFile) ? mostBytes(page.acts) : FORM_BYTES
+  const bodyLimit = page.hasDokumen || page.acts.some(hasFile) ? mostFormBytes(page.acts) : FORM_BYTES
   const show = (request: FormRequest, reply: FastifyReply, again?: Sent) =>
     showForm({ deps, page, request, reply }, again)
   const refuse = (request: FormRequest, reply: FastifyReply, again: Sent, table: SentTable | null) =>
@@ -91,7 +102,9 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
     if (typeof tanda === 'string' && typeof isi_tanda === 'string')
       await recordTanda(deps, actor, { peristiwa_id: idOf(body), tanda, isi_tanda })
     const list = page.acts.find(({ preview }) => preview)
-    const isUnseen = dilihat === undefined && !(list?.isSigned && (await runAct(deps, actor, mustSign)))
+    // the page that asks for a signature shows a list, but no sheet
+    const isSigning = list?.isSigned && (table === null || tanda !== undefined)
+    const isUnseen = dilihat === undefined && !(isSigning && (await runAct(deps, actor, mustSign)))
     const isAskedAgain = table !== null && (table.isChanged || table.wish !== null)
     if (list && (isUnseen || isAskedAgain)) {
       const preview = await previewList(deps, request, { body, list, table }).catch(refusalOf)
@@ -151,11 +164,11 @@ function findTable(request: FormRequest, { acts }: FormPage, sent: FormBody): Se
   if (!declared?.sentTable) return null
   const { field, open } = declared.sentTable
   return sent[field]
-    ? { ...readTableForm(sent, Buffer.isBuffer(request.body[field]), request.query), declared, open }
+    ? { ...readTableForm(sent, findFileName(request.body[field]), request.query), declared, open }
     : null
 }
 
-/** A table that can be opened comes back with its chooser, since another reading may mend it. Any other form comes back itself. */
+/** A table that can be opened comes back as its sheet, since another reading may mend it. Any other form comes back itself. */
 async function showRefused(exchange: Exchange, again: Sent, table: SentTable | null): Promise<FastifyReply> {
   const { deps, request, reply } = exchange
   const errors = errorsOf(again.verdicts)
@@ -167,10 +180,11 @@ async function showRefused(exchange: Exchange, again: Sent, table: SentTable | n
         if (!reading || (reading.sheets.length === 0 && reading.questions.length === 0))
           throw new Problem('masukan.tidak_sah')
         const isAsking = reading.questions.some(isOpenQuestion)
-        const rows = await tellFields(act, deps, [table.declared], table.plain)
+        const rows = await tellAbout(act, deps, table)
         const refused = isAsking ? null : { sent: again, errors }
-        const shown = await showTable({
+        const shown = showTable({
           ...propsOf(act, table),
+          sheet: await readSheet(reading, table.view, (results) => markRefused(results, reading, errors)),
           reading,
           rows,
           list: [],
@@ -184,9 +198,14 @@ async function showRefused(exchange: Exchange, again: Sent, table: SentTable | n
   return 'verdicts' in answer ? showForm(exchange, again) : sendAnswer(reply, answer)
 }
 
-function propsOf({ actor }: Act, { declared, plain, own, isChanged, wish }: SentTable) {
-  const file = String(plain[declared.sentTable?.field ?? ''])
-  return { actor, file, tindakan: declared.tindakan, body: plain, own, isChanged: isChanged && wish === null }
+function propsOf({ actor }: Act, form: SentTable) {
+  const { sentTable, tindakan } = form.declared
+  return { actor, file: String(form.plain[sentTable?.field ?? '']), tindakan, form }
+}
+
+/** The form's other fields in words. */
+function tellAbout(act: Act, deps: OfficeDeps, { declared, plain }: SentTable): Promise<Told['rows']> {
+  return tellFields(act, deps, [declared], { ...plain, [declared.sentTable?.field ?? '']: '' })
 }
 
 async function askToSign(
@@ -242,11 +261,11 @@ function previewList(
             body,
             ...(await tellSent(act, deps, [list], body)),
           })
-        const told = {
-          rows: await tellFields(act, deps, [list], body),
-          list: await tellList(act, list, body),
-        }
-        return showTable({ ...propsOf(act, table), ...told, reading, isReady: true, refused: null })
+        const told: Told = { rows: await tellAbout(act, deps, table), list: [] }
+        const sheet = await readSheet(reading, table.view, async (results) => {
+          told.list = await tellList(act, list, body, results)
+        })
+        return showTable({ ...propsOf(act, table), ...told, reading, sheet, isReady: true, refused: null })
       },
     })
   })
@@ -275,8 +294,8 @@ async function tellFields(
 }
 
 /** An act's own tables have no English. */
-function tellList(act: Act, declared: AnyAct, body: FormBody): Promise<Told['list']> {
-  return showIn('id', async () => declared.preview?.(act, readAlone(declared, body)) ?? [])
+function tellList(act: Act, declared: AnyAct, body: FormBody, sheet?: SheetResults): Promise<Told['list']> {
+  return showIn('id', async () => declared.preview?.(act, readAlone(declared, body), sheet) ?? [])
 }
 
 /** What the first of two officers sent: the second sends only its id, and must read what they sign. */

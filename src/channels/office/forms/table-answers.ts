@@ -5,8 +5,15 @@ import { SKIP_WRONG } from '../../../core/table/read-table.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
 import type { FormBody } from '../../../core/perkara/office/form-state.ts'
+import {
+  NEXT_VIEW,
+  readView,
+  type Sheet,
+  type SheetView,
+  SHOWN_VIEW,
+} from '../../../platform/lib/formats/table/sheet.ts'
 
-/** A form with a table, as its chooser sent it. */
+/** A form with a table, as its sheet sent it. */
 export interface TableForm {
   /** Without anything about the reading. */
   plain: FormBody
@@ -17,16 +24,24 @@ export interface TableForm {
   /** An answer differs from what the page showed. */
   isChanged: boolean
   wish: 'baca_lagi' | 'kembali' | null
+  view: SheetView
+  /** What its sender called the file; '' for a typed table. */
+  name: string
 }
 
+const LONGEST_NAME = 100
+
 /**
- * The chooser sends every column and question, so only what differs from the page is an answer. `isNewFile`: earlier answers were
- * about another file. `query`: a programme's page names the programme and month for a file that doesn't.
+ * The sheet sends every column and question, so only what differs from the page is an answer. `newFile`: the name of a file that came with
+ * this form, so earlier answers were about another. `query`: a programme's page names the programme and month for a file that doesn't.
  */
-export function readTableForm(sent: FormBody, isNewFile: boolean, query: TableAnswers): TableForm {
-  const { bacaan = '', dijawab = bacaan, baca_lagi, kembali, ...rest } = sent
-  const [shown = {}, before] = [bacaan, dijawab].map((text) => (isNewFile ? {} : readRecord(String(text))))
-  const fields = Object.entries(rest)
+export function readTableForm(sent: FormBody, newFile: string | undefined, query: TableAnswers): TableForm {
+  const { bacaan = '', dijawab = bacaan, tampak = '', judul_berkas = '', baca_lagi, kembali, ...rest } = sent
+  const [pinned = {}, before, offered] = [bacaan, dijawab, tampak].map((text) =>
+    newFile === undefined ? readRecord(String(text)) : {},
+  )
+  const shown = { ...pinned, ...offered }
+  const fields = Object.entries(rest).filter(([name]) => name !== NEXT_VIEW && name !== SHOWN_VIEW)
   const changes = fields.flatMap(([name, value]) => {
     const answer = String(value).trim()
     const isSame = (answer || UNREAD) === (shown[name] ?? UNREAD)
@@ -44,8 +59,35 @@ export function readTableForm(sent: FormBody, isNewFile: boolean, query: TableAn
     saring: 'tanya',
   }
   const plain = Object.fromEntries(fields.filter(([name]) => !TABLE_PARAMETER.test(name)))
-  const wish = kembali ? 'kembali' : baca_lagi ? 'baca_lagi' : null
+  const wish = kembali ? 'kembali' : baca_lagi || NEXT_VIEW in sent ? 'baca_lagi' : null
   const isChanged = changes.length > 0
-  const isAsShown = !isChanged && wish === null && Object.keys(shown).length > 0
-  return { plain, body: { ...plain, bacaan: formatRecord(isAsShown ? shown : own) }, own, isChanged, wish }
+  const isAsShown = !isChanged && wish === null && Object.keys(pinned).length > 0
+  return {
+    plain,
+    body: { ...plain, bacaan: formatRecord(isAsShown ? pinned : own) },
+    own,
+    isChanged,
+    wish,
+    view: readView(sent),
+    name: (newFile ?? String(judul_berkas)).slice(0, LONGEST_NAME),
+  }
+}
+
+/** The hidden fields by which `readTableForm` knows what the page showed. `tampak`: the values of fields that the reading does not pin. */
+export function carryTableForm(
+  { plain, own, name }: TableForm,
+  answers: TableAnswers,
+  sheet: Sheet,
+): FormBody {
+  const { fields, checks, ranges } = sheet
+  const offered = [...fields, ...checks.flatMap((one) => one.fields ?? []), ...(ranges?.given ?? [])]
+    .map(({ parameter, jawaban, bawaan }) => [parameter, jawaban ?? bawaan ?? ''] as const)
+    .filter(([parameter, value]) => value !== '' && value !== answers[parameter])
+  return {
+    ...plain,
+    bacaan: formatRecord(answers),
+    dijawab: formatRecord(own),
+    tampak: formatRecord(Object.fromEntries(offered)),
+    judul_berkas: name,
+  }
 }

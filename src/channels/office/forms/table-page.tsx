@@ -1,11 +1,9 @@
 import type { FieldFaults } from '../../../platform/lib/fields/field-fault.ts'
-import { isOpenQuestion, type TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
-import { say } from '../../../platform/lib/language.ts'
-import { Chooser } from '../../../platform/web/table-preview.tsx'
+import { isOpenQuestion } from '../../../platform/lib/formats/table/table-question.ts'
+import { langOf, say } from '../../../platform/lib/language.ts'
+import { SheetForm, SheetHead } from '../../../platform/web/sheet/sheet-form.tsx'
 import type { Actor } from '../../../platform/db/transaction.ts'
-import { formatRecord } from '../../../core/perkara/read-input.ts'
 import { type Reading, findOtherKind } from '../../../core/table/table-reading.ts'
-import { findLeftOut } from '../../../core/table/table-gather.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import { STORED_NAME } from '../../../core/table/read-table.ts'
 import type { Shown } from '../../../platform/http/add-page.ts'
@@ -13,51 +11,54 @@ import { mayTake, PAYMENTS_FORM } from '../../../intake/impor/lead-impor.ts'
 import { mayImport } from '../../../intake/impor/run-impor.ts'
 import { recordPembayaran } from '../../../benefits/pembayaran/laporan/record-pembayaran.ts'
 import { Again } from './again.tsx'
-import type { Sent, FormBody } from '../../../core/perkara/office/form-state.ts'
+import type { Sent } from '../../../core/perkara/office/form-state.ts'
 import { tellAct } from './button-words.ts'
 import { SentAgain, type Told } from './sign-page.tsx'
+import type { Sheet } from '../../../platform/lib/formats/table/sheet.ts'
+import { carryTableForm, type TableForm } from './table-answers.ts'
+import type { Section } from '../../../core/perkara/look.ts'
 
 interface TablePageProps extends Told {
   tindakan: string
   actor: Actor
   /** The name of the stored file, or a typed table. */
   file: string
-  /** The form without its answers. */
-  body: FormBody
+  form: TableForm
   reading: Reading
-  /** What the officer has answered so far. */
-  own: TableAnswers
+  sheet: Sheet
   /** The rows can be stored as they are shown. */
   isReady: boolean
-  /** The officer wanted to store them, and had changed an answer. */
-  isChanged: boolean
   /** Why they can't be stored, apart from open questions. */
   refused: { sent: Sent; errors: FieldFaults } | null
 }
 
-/** How a sent table is read, before anything is stored: the questions, what comes of its rows, and the chooser of its columns. */
-export async function showTable(props: TablePageProps): Promise<Shown> {
-  const { tindakan, body, reading, own, rows, list, isReady, isChanged, refused } = props
+/** A sent table before anything is stored: the sheet with each row's result, and what the act says beyond it. */
+export function showTable(props: TablePageProps): Shown {
+  const { tindakan, form, reading, sheet, rows, list, isReady, refused } = props
   const { layout, questions } = reading
   const hasOpen = questions.some(isOpenQuestion)
-  const leading = list.filter(({ lead }) => lead)
-  const isSettled = leading.length > 0 && layout !== null && !reading.isOwnLayout && questions.length === 0
-  const chooser = (
-    <>
-      <Chooser reading={reading} leftOut={await findLeftOut(reading)} isSent={isChanged} />
-      <button class={isReady ? 'button quiet' : 'send'} name="baca_lagi" value="ya">
-        {say('tabel.baca_lagi')}
-      </button>
-    </>
-  )
+  const isChanged = form.isChanged && form.wish === null
+  const isWhole = sheet.page.block.isWhole && reading.sheets.length === 1
   const content = (
-    <>
-      <div class="row">
-        <h1>{say('periksa_dulu')}</h1>
-      </div>
+    <form method="post" enctype="multipart/form-data" autocomplete="off">
+      <SheetHead
+        name={form.name || say(tindakan)}
+        note={`${say('periksa_dulu')}. ${say('tabel.belum_disimpan')}`}
+      >
+        {isReady && <button class="send">{tellAct(tindakan)}</button>}
+      </SheetHead>
       {refused && <Again sent={refused.sent} errors={refused.errors} />}
-      <p role="status" class={hasOpen || isChanged ? 'note warn' : undefined}>
-        {say(hasOpen ? 'tabel.jawab_dulu' : isChanged ? 'tabel.berubah' : 'tabel.belum_disimpan')}{' '}
+      {(hasOpen || (isChanged && isReady)) && (
+        <p role="status" class="note warn">
+          {say(hasOpen ? 'tabel.jawab_dulu' : 'tabel.berubah')}
+        </p>
+      )}
+      <p>
+        {rows.map(([name, value]) => (
+          <>
+            {name}: <strong lang={langOf(value)}>{value}</strong>.{' '}
+          </>
+        ))}
         {layout &&
           say(reading.isOwnLayout ? 'tabel.susunan_kantor' : 'tabel.susunan', {
             nama: layout.layout.name,
@@ -65,33 +66,26 @@ export async function showTable(props: TablePageProps): Promise<Shown> {
         {reading.isOwnLayout && <a href="/petugas/impor/susunan">{say('noun.susunan')}</a>}
       </p>
       <OtherForm {...props} />
-      <Sections sections={leading} />
-      {rows.length > 0 && <Sections sections={[{ title: say(tindakan), rows }]} />}
-      <form method="post" enctype="multipart/form-data" autocomplete="off">
-        {isSettled ? (
-          <details class="folded">
-            <summary>{say('bacaan')}</summary>
-            <div class="card">{chooser}</div>
-          </details>
-        ) : (
-          <section class="card" aria-label={say('bacaan')}>
-            <h2>{say('bacaan')}</h2>
-            {chooser}
-          </section>
-        )}
-        <Sections sections={list.filter(({ lead }) => !lead)} />
-        <SentAgain body={{ ...body, bacaan: formatRecord(reading.answers), dijawab: formatRecord(own) }} />
-        {isReady && <input type="hidden" name="dilihat" value="ya" />}
-        <p class="row">
-          {isReady && <button class="send">{tellAct(tindakan)}</button>}
-          <button class="button quiet" name="kembali" value="ya">
-            {say('tabel.kembali')}
-          </button>
-        </p>
-      </form>
-    </>
+      <Sections sections={list.filter(({ lead }) => lead)} />
+      <SheetForm sheet={sheet} isSent={isChanged} />
+      <Sections
+        sections={list.filter(({ lead }) => !lead).flatMap((one) => (isWhole ? shorten(one) : one))}
+      />
+      <SentAgain body={carryTableForm(form, reading.answers, sheet)} />
+      {isReady && <input type="hidden" name="dilihat" value="ya" />}
+      <p>
+        <button class="button quiet" name="kembali" value="ya">
+          {say('tabel.kembali')}
+        </button>
+      </p>
+    </form>
   )
   return { title: say(tindakan), body: content }
+}
+
+function shorten(section: Section): Section[] {
+  if (section.besideSheet === 'omitted') return []
+  return [section.besideSheet ? { ...section, isFolded: true } : section]
 }
 
 /** The way for a list that looks like another kind. */

@@ -1,5 +1,5 @@
 import type { TProperties, TSchema } from 'typebox'
-import { LIMITS } from '../../../platform/lib/limits.ts'
+import { checkLimit, LIMITS } from '../../../platform/lib/limits.ts'
 import { type Act, getFileStore } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
@@ -99,8 +99,10 @@ export async function keepFiles(
   )
   const kept: Record<string, string | readonly string[]> = {}
   for (const [name, value] of Object.entries(body))
-    if (Buffer.isBuffer(value) && inline.has(name)) kept[name] = value.toString('base64')
-    else if (Buffer.isBuffer(value)) kept[name] = await getFileStore(deps).receive(value, 'expires')
+    if (Buffer.isBuffer(value) && inline.has(name)) {
+      checkLimit('fileBytes', value.length)
+      kept[name] = value.toString('base64')
+    } else if (Buffer.isBuffer(value)) kept[name] = await getFileStore(deps).receive(value, 'expires')
     // a browser would change the line breaks of a text that the preview sends again
     else if (texts.has(name) && typeof value === 'string' && value.includes('\n'))
       kept[name] = await getFileStore(deps).receive(Buffer.from(value), 'expires')
@@ -127,6 +129,12 @@ const FILE_BYTES = LIMITS.fileBytes
 /** The largest upload that one of these acts takes. */
 export function mostBytes(acts: readonly AnyAct[]): number {
   return Math.max(FILE_BYTES, ...acts.map(({ fileBytes = 0 }) => fileBytes))
+}
+
+/** A sheet carries a file that is not stored in base64, which is a third longer. */
+export function mostFormBytes(acts: readonly AnyAct[]): number {
+  const isCarried = acts.some(({ fields, sentTable }) => isInline(fields[sentTable?.field ?? '']))
+  return mostBytes(acts) * (isCarried ? 1.5 : 1)
 }
 
 /** Does it need a file that is stored? */

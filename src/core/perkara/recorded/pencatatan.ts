@@ -12,6 +12,7 @@ import { Dasar, FileField, Tanggal } from '../fields.ts'
 import type { LookAbout, Section } from '../look.ts'
 import type { ActTable } from '../../table/table-act.ts'
 import { todayOf } from '../../periode/local-day.ts'
+import type { SheetResults } from '../../table/sheet-results.ts'
 
 /** The document by which a party that is not on this installation acted. */
 export const DOKUMEN = {
@@ -40,7 +41,7 @@ export function defineRecordedAct<F extends TProperties, R extends TSchema = TSc
     table?: ActTable<NoInfer<OfficeInput<F>>>
     /** As in `defineOfficeAct`: both officers sign what reaches far. */
     tanda?: (act: Act, input: RecordedInput<F>) => Promise<JsonObject> | JsonObject
-    preview?: (act: Act, input: RecordedInput<F>) => Promise<readonly Section[]>
+    preview?: (act: Act, input: RecordedInput<F>, sheet?: SheetResults) => Promise<readonly Section[]>
     /** Runs for each of the two officers, and throws a Problem. */
     check?: (act: Act, input: RecordedInput<F>) => Promise<void>
     run: (act: RecordingAct, input: RecordedInput<F>) => Promise<Static<R> | void>
@@ -57,7 +58,7 @@ export function defineRecordedAct<F extends TProperties, R extends TSchema = TSc
   return defineOfficeAct<F, R>(noun, tindakan, {
     ...plain,
     ...(tanda && { tanda: (act, input) => tanda(act, whole(input)) }),
-    ...(preview && { preview: (act, input) => preview(act, whole(input)) }),
+    ...(preview && { preview: (act, input, sheet) => preview(act, whole(input), sheet) }),
     oleh: ['kepala_opd'],
     kedua: 'verifikator',
     fields: { ...spec.fields, ...DOKUMEN },

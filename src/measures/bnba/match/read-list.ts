@@ -20,6 +20,8 @@ import type { PersonRecord } from '../../../intake/impor/read/guard-answers.ts'
 import { accountOf, toTableAccount } from '../../../intake/impor/account/account.ts'
 import { findOwnColumns, nameListColumn, USED } from './list-columns.ts'
 import { hasRoundedNik, readWanted, type Wanted } from './read-wanted.ts'
+import { SheetWindow } from '../../../core/table/sheet-window.ts'
+import type { SheetView } from '../../../platform/lib/formats/table/sheet.ts'
 
 /** Somebody else's list, as it was understood. */
 export interface OtherList {
@@ -28,8 +30,9 @@ export interface OtherList {
   used: readonly number[]
   reading: TableReading
   leftOut: LeftOut
-  /** The people in the file's order. `cells` are as the file has them. */
-  rows: readonly { baris: number; cells: readonly string[]; wanted: Wanted }[]
+  window: SheetWindow
+  /** The people in the file's order. `cells` are as the file has them; `number` is that of a `SheetRow`. */
+  rows: readonly { baris: number; number: number; cells: readonly string[]; wanted: Wanted }[]
   account: Account
   /** Its dates can be read in both orders, and were read day first. */
   isOrderOpen: boolean
@@ -43,6 +46,7 @@ interface Reading {
   wilayah: WilayahList
   /** The sender's choice for columns: `kolom.0` is the first. */
   answers?: TableAnswers
+  view?: SheetView
 }
 
 /** Problem cocok.tanpa_orang, with the columns that the sender can point at. */
@@ -74,6 +78,8 @@ export async function readList(bytes: Buffer, reading: Reading): Promise<OtherLi
   }
   const kolom = arrangeColumns(susunan, { hasNamedPlace: false, hasGoneMark: false })
   const tally = new Tally()
+  const window = new SheetWindow(layout.sheets, reading.view ?? { from: 1 })
+  tally.window = window
   tally.mostWords = said.map(() => MOST_WORDS)
   const read = await readRows(arrangeRecords(layout, { ...reading, susunan, isForeign: true })(tally))
   if (read.length === 0) throw new Problem('cocok.tanpa_orang', { isian: 'berkas' })
@@ -85,8 +91,10 @@ export async function readList(bytes: Buffer, reading: Reading): Promise<OtherLi
     headings: columns.map((n) => layout.headings[n] ?? ''),
     reading: { columns: tally.listColumns(layout, said), choices, questions: [] },
     leftOut: tally.leftOut,
+    window,
     used: columns.filter((n) => susunan.kolom[n]),
-    rows: read.map(({ record, arranged }) => ({
+    rows: read.map(({ record, number, arranged }) => ({
+      number,
       baris: record.baris,
       cells: columns.map((n) => record.cells[n] ?? ''),
       wanted: readWanted({ ...record, cells: arranged }, { ...reading, kolom, isRounded }),
@@ -120,10 +128,10 @@ function withUnnamedNik({ sheets, headings }: Layout, kolom: readonly (Kolom | '
 /** `record`: a row with the cells of the file; `arranged`: the same in the import's own form. */
 async function readRows(
   batches: AsyncIterable<PersonRecord[]>,
-): Promise<{ record: FileRecord; arranged: string[] }[]> {
+): Promise<{ record: FileRecord; number: number; arranged: string[] }[]> {
   const read = []
   for await (const batch of batches)
-    for (const { written: record, cells: arranged } of batch)
-      if (record) checkLimit('matchRows', read.push({ record, arranged }), { isian: 'berkas' })
+    for (const { written: record, baris: number, cells: arranged } of batch)
+      if (record) checkLimit('matchRows', read.push({ record, number, arranged }), { isian: 'berkas' })
   return read
 }

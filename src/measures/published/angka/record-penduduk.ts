@@ -11,7 +11,7 @@ import { ERASURE, KodeKabkota } from '../../../core/perkara/fields.ts'
 import type { Look } from '../../../core/perkara/look.ts'
 import { openSentTable, readRows, type TableKind } from '../../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../../core/table/table-act.ts'
-import { accountSection, firstRowsSection, handAccount, RINCIAN } from '../../../core/perkara/tell-table.ts'
+import { accountSection, handAccount, RINCIAN } from '../../../core/perkara/tell-table.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 
 const MOST_PEOPLE = 20_000_000
@@ -35,18 +35,15 @@ export const recordPenduduk = defineOfficeAct('jumlah_penduduk', 'recordPenduduk
   },
   hands: Type.Object({ dicatat: Type.Integer(), ...RINCIAN }),
   table: { field: FIELD, open: openPlaces },
-  async preview(act, input) {
+  async preview(act, input, sheet) {
     const table = await readPlaces(act, input)
     if (!table) return []
     const wilayah = loadWilayah()
-    return [
-      accountSection(table.account),
-      firstRowsSection(['Kode', 'Wilayah', 'Penduduk'], table.rows, ({ kode_wilayah, jumlah }) => [
-        kode_wilayah,
-        wilayah.find(kode_wilayah)?.nama ?? 'tidak dikenal',
-        formatAngka('id', Number(jumlah)),
-      ]),
-    ]
+    sheet?.set(table.rows, ({ kode_wilayah, jumlah }) => ({
+      kind: 'ikut',
+      text: `${wilayah.find(kode_wilayah)?.nama ?? 'tidak dikenal'}, ${formatAngka('id', Number(jumlah))}`,
+    }))
+    return [accountSection(table.account)]
   },
   async run(act, { peristiwa_id, kode_kabkota, tahun, sumber_penduduk: sumber, jumlah_penduduk, ...more }) {
     const tugas = requireTugas(act, kode_kabkota)

@@ -18,7 +18,7 @@ import {
   readAnswerFile,
   wrongFile,
 } from './read-answer-file.ts'
-import { compareAnswer, tellAnswerFile } from './tell-answer-file.ts'
+import { compareAnswer, markAnswerFile, tellAnswerFile } from './tell-answer-file.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { lookComparison, summarizeRows } from '../../../core/perkara/unggahan/compared-rows.ts'
@@ -43,8 +43,9 @@ export const recordBerkasPadan = defineRecordedAct('pemadanan', 'recordBerkasPad
   table: { field: ANSWER_FIELD, open: openSent },
   // who signs sees the preview with it, and signs these very answers
   tanda: async (act, input) => ({ jawaban: JSON.stringify((await readSent(act, input)).answers) }),
-  async preview(act, input) {
+  async preview(act, input, sheet) {
     const { sheets, placed, answers } = await readSent(act, input)
+    if (sheet) markAnswerFile(sheet, placed)
     return [
       ...(await lookComparison(act, summarizeRows(placed.flatMap(compareAnswer)))),
       ...tellAnswerFile(sheets, placed, await countUnanswered(act, answers)),

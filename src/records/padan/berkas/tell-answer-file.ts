@@ -7,6 +7,8 @@ import type { AnswerColumn } from './read-answer-row.ts'
 import type { Remark } from './read-remark.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { ComparedRow } from '../../../core/perkara/unggahan/compared-rows.ts'
+import { markCompared } from '../../../core/perkara/unggahan/mark-rows.ts'
+import type { SheetResults } from '../../../core/table/sheet-results.ts'
 
 const MOST_WORDS = 200
 
@@ -67,6 +69,16 @@ export function compareAnswer({ sheet, nik, outcome, person, ...row }: PlacedRow
   const effect = say(said === 'padan' ? 'unggahan.padan.cocok' : 'unggahan.padan.beda')
   const movesAid = ABOUT_AID.includes(old) || ABOUT_AID.includes(said)
   return [{ ...line, kind, before: MEANINGS[old], after: MEANINGS[said], effect, movesAid }]
+}
+
+/** Puts beside each row what is stored of it, or why nothing is. */
+export function markAnswerFile(sheet: SheetResults, placed: readonly PlacedRow[]): void {
+  sheet.set(sheet.places, () => ({ kind: 'keluar', text: say('hasil_baris.bukan_jawaban') }))
+  sheet.set(
+    placed.map(({ baris, sheet: lembar, outcome }) => ({ baris, lembar, outcome })),
+    ({ outcome }) => ({ kind: typeof outcome === 'string' ? 'keluar' : 'ikut', text: tellOutcome(outcome) }),
+  )
+  markCompared(sheet, placed.flatMap(compareAnswer))
 }
 
 /** The file as it was understood: every row, sheet, column and word. `unanswered`: people of the last list whom it leaves out. */

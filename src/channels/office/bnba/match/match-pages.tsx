@@ -2,7 +2,7 @@ import { Type } from 'typebox'
 import type { Act } from '../../../../platform/audit/act.ts'
 import { langOf, say } from '../../../../platform/lib/language.ts'
 import { LIMITS } from '../../../../platform/lib/limits.ts'
-import { Chooser } from '../../../../platform/web/table-preview.tsx'
+import { SheetForm, SheetHead } from '../../../../platform/web/sheet/sheet-form.tsx'
 import { familyHref } from '../../../../core/penduduk/keluarga/family-href.ts'
 import { TABLE_FILES } from '../../../../core/perkara/fields.ts'
 import type { Tone } from '../../../../core/perkara/look.ts'
@@ -21,6 +21,8 @@ import type { OfficeDeps } from '../../frame/office.ts'
 import { CellText } from '../../../../core/perkara/sections.tsx'
 import { mayTake } from '../../../../measures/bnba/pages/take-along.tsx'
 import { carryUpload, type Upload, UPLOAD_FIELDS } from './read-upload.ts'
+import { NEXT_VIEW, type ResultKind, SHOWN_VIEW } from '../../../../platform/lib/formats/table/sheet.ts'
+import type { ComponentChildren } from 'preact'
 
 export const MATCH_PATH = '/petugas/bnba/cocokkan'
 /** A longer list is answered only as a file, which needs the passkey. */
@@ -32,6 +34,14 @@ const TONES: Readonly<Record<Certainty, Tone>> = {
   ragu: 'warn',
   tidak_ditemukan: 'info',
   tidak_terbaca: 'bad',
+}
+
+const KINDS: Readonly<Record<Certainty, ResultKind>> = {
+  cocok: 'ikut',
+  mungkin: 'dilihat',
+  ragu: 'dilihat',
+  tidak_ditemukan: 'ikut',
+  tidak_terbaca: 'keluar',
 }
 
 export function showUpload({ actor }: Act, { wilayah }: OfficeDeps, again?: Sent): Shown {
@@ -76,16 +86,16 @@ export function showMatches(act: Act, upload: Upload, checked: readonly Checked[
   const counts = Map.groupBy(checked, ({ kepastian }) => kepastian)
   const body = (
     <>
-      <Heading title={title} />
-      <p class="row" role="status">
-        {CERTAINTIES.map((one) => (
-          <span class={`tag ${TONES[one]}`}>
-            {say(`cocok.kepastian.${one}`)}: {counts.get(one)?.length ?? 0}
-          </span>
-        ))}
-      </p>
+      <ListSheet title={title} list={upload.list} carried={carryUpload(upload)} checked={checked}>
+        <p class="row" role="status">
+          {CERTAINTIES.map((one) => (
+            <span class={`tag ${TONES[one]}`}>
+              {say(`cocok.kepastian.${one}`)}: {counts.get(one)?.length ?? 0}
+            </span>
+          ))}
+        </p>
+      </ListSheet>
       <Notes upload={upload} />
-      <FoldedChooser upload={upload} />
       <FileForm act={act} upload={upload} />
       <MatchTable list={upload.list} checked={checked} />
     </>
@@ -154,11 +164,13 @@ export function showTooLong(act: Act, upload: Upload): Shown {
   const values = { jumlah: upload.list.rows.length, batas: MOST_ON_PAGE }
   const body = (
     <>
-      <Heading title={title} />
-      <p role="status">{say(mayTake(act.actor) ? 'cocok.panjang' : 'cocok.panjang_tanpa_berkas', values)}</p>
+      <ListSheet title={title} list={upload.list} carried={carryUpload(upload)}>
+        <p role="status">
+          {say(mayTake(act.actor) ? 'cocok.panjang' : 'cocok.panjang_tanpa_berkas', values)}
+        </p>
+      </ListSheet>
       <FileForm act={act} upload={upload} />
       <Notes upload={upload} />
-      <FoldedChooser upload={upload} />
     </>
   )
   return { title, body }
@@ -168,45 +180,41 @@ export function showTooLong(act: Act, upload: Upload): Shown {
 export function showChooser(list: OtherList, carried: Readonly<Record<string, string>>): Shown {
   const title = say('cocok.judul')
   const body = (
-    <>
-      <Heading title={title} />
+    <ListSheet title={title} list={list} carried={carried}>
       <p class="note warn" role="status">
         {say('cocok.tunjuk')}
       </p>
-      <ChooserForm list={list} carried={carried} />
-    </>
+    </ListSheet>
   )
   return { title, body }
 }
 
-function FoldedChooser({ upload }: { upload: Upload }) {
-  return (
-    <details class="folded">
-      <summary>{say('tabel.ubah')}</summary>
-      <ChooserForm list={upload.list} carried={carryUpload(upload)} />
-    </details>
-  )
+interface SheetProps {
+  title: string
+  list: OtherList
+  carried: Readonly<Record<string, string>>
+  /** For each of the list's rows. */
+  checked?: readonly Checked[]
+  children: ComponentChildren
 }
 
-function ChooserForm(props: { list: OtherList; carried: Readonly<Record<string, string>> }) {
-  const others = Object.entries(props.carried).filter(([name]) => !name.startsWith('kolom.'))
+function ListSheet({ title, list, carried, checked = [], children }: SheetProps) {
+  const { window, reading, rows } = list
+  const others = Object.entries(carried).filter(
+    ([name]) => !name.startsWith('kolom.') && name !== NEXT_VIEW && name !== SHOWN_VIEW,
+  )
+  const byNumber = new Map(checked.map(({ kepastian }, at) => [rows[at]?.number, kepastian]))
+  for (const row of window.rows) {
+    const kepastian = row.fate === 'isi' && byNumber.get(row.number)
+    if (kepastian) row.result = { kind: KINDS[kepastian], text: say(`cocok.kepastian.${kepastian}`) }
+  }
   return (
-    <form method="post" action={MATCH_PATH} enctype="multipart/form-data" class="card">
+    <form method="post" action={MATCH_PATH} enctype="multipart/form-data" autocomplete="off">
+      <SheetHead name={title} note={<a href={MATCH_PATH}>{say('cocok.lagi')}</a>} />
+      {children}
       <SentAgain body={Object.fromEntries(others)} />
-      <Chooser {...props.list} />
-      <button class="button">{say('tabel.baca_lagi')}</button>
+      <SheetForm sheet={{ ...reading, fields: [], page: window.toPage(), checks: [] }} />
     </form>
-  )
-}
-
-function Heading({ title }: { title: string }) {
-  return (
-    <div class="row">
-      <h1>{title}</h1>
-      <a class="last" href={MATCH_PATH}>
-        {say('cocok.lagi')}
-      </a>
-    </div>
   )
 }
 

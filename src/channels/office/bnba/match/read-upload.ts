@@ -12,6 +12,7 @@ import { readList } from '../../../../measures/bnba/match/read-list.ts'
 import type { FormBody } from '../../../../core/perkara/office/form-state.ts'
 import type { SentBody } from '../../forms/take-form.ts'
 import type { OfficeDeps } from '../../frame/office.ts'
+import { readView } from '../../../../platform/lib/formats/table/sheet.ts'
 
 export const UPLOAD_FIELDS = {
   asal_daftar: Type.Enum([...ORIGINS]),
@@ -47,6 +48,7 @@ export async function readUpload(deps: OfficeDeps, actor: Actor, sent: SentBody)
     tanggal: dateOf(now),
     wilayah: deps.wilayah,
     answers: answersOf(body),
+    view: readView(body),
   }).catch((error: unknown) => {
     const fault = galatOfFile(error)
     throw fault ? wrongField('berkas', fault) : error

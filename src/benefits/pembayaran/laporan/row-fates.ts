@@ -1,0 +1,38 @@
+import type { RowPlace } from '../../../core/table/table-gather.ts'
+import type { PaymentRow } from './read-payments.ts'
+
+/** What storing does with a row, as its sender may know it. */
+export type PaymentFate = 'baru' | 'sama' | 'diralat' | 'dilengkapi' | 'dibatalkan' | 'tanpa_orang'
+
+interface Fated
+  extends Pick<
+    PaymentRow,
+    'program' | 'periode' | 'jumlah_bulan' | 'keadaan' | 'kata_pengirim' | 'jumlah' | 'tanggal'
+  > {
+  fate: PaymentFate
+}
+
+/** The fates of a file's rows. Rows that say the same share one entry, so a row costs one pointer. */
+export class RowFates {
+  readonly #shared = new Map<string, Fated>()
+  readonly #bySheet = new Map<string, Fated[]>()
+
+  add(row: PaymentRow, fate: PaymentFate): void {
+    const { program, periode, jumlah_bulan, keadaan, kata_pengirim, jumlah, tanggal } = row
+    const said = { fate, program, periode, jumlah_bulan, keadaan, kata_pengirim, jumlah, tanggal }
+    const key = Object.values(said).join('\n')
+    const shared = this.#shared.get(key) ?? said
+    const rows = this.#bySheet.get(row.lembar) ?? []
+    rows[row.baris] = shared
+    this.#shared.set(key, shared)
+    this.#bySheet.set(row.lembar, rows)
+  }
+
+  find({ baris, lembar }: RowPlace): Fated | undefined {
+    return this.#bySheet.get(lembar)?.[baris]
+  }
+
+  isOnOneSheet(baris: number): boolean {
+    return [...this.#bySheet.values()].filter((rows) => rows[baris]).length === 1
+  }
+}

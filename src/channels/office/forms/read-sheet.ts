@@ -1,0 +1,51 @@
+import type { FieldFaults } from '../../../platform/lib/fields/field-fault.ts'
+import type { Sheet, SheetView } from '../../../platform/lib/formats/table/sheet.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { sayFault } from '../../../core/perkara/office/form-state.ts'
+import { SheetResults } from '../../../core/table/sheet-results.ts'
+import { SheetWindow } from '../../../core/table/sheet-window.ts'
+import { sayColumn } from '../../../core/table/table-columns.ts'
+import { openSheet } from '../../../core/table/table-gather.ts'
+import type { Reading } from '../../../core/table/table-reading.ts'
+import { RowTally } from '../../../core/table/table-tally.ts'
+import { UNREAD_SHEET, walkTable } from '../../../core/table/table-walk.ts'
+
+/** An act's table as its sender sees it. `judge` gives the rows their results. */
+export async function readSheet(
+  reading: Reading,
+  view: SheetView,
+  judge: (results: SheetResults) => Promise<void> | void,
+): Promise<Sheet> {
+  const { survey, columns, choices } = reading
+  const tally = new RowTally()
+  const window = new SheetWindow(survey.sheets, view)
+  tally.window = window
+  const pass = walkTable(survey.sheets, tally, (one) => ({
+    ...(openSheet(one, reading) ?? UNREAD_SHEET),
+    endsAt: () => window.isFull,
+  }))
+  await Array.fromAsync(pass)
+  const results = new SheetResults(reading, window.rows)
+  await judge(results)
+  return { columns, choices, fields: reading.questions, page: window.toPage(), checks: results.checks }
+}
+
+/** `<field>.<row>.<column>`, with `.@<sheet>` before the row where there are several. */
+const CELL = /^\w+(?:\.@([^.]*))?\.(\d+)\.(\w+)$/
+
+/** Of a table that can't be stored yet, no row takes part. Those that `errors` name say why. */
+export function markRefused(results: SheetResults, { wanted }: Reading, errors: FieldFaults): void {
+  const faults = Object.entries(errors).flatMap(([name, galat]) => {
+    const [, lembar = '', row, column] = CELL.exec(name) ?? []
+    return column ? { lembar, baris: Number(row) + 1, column, galat } : []
+  })
+  results.set(results.places, ({ baris, lembar }) => {
+    const own = faults.filter((one) => one.baris === baris && one.lembar === lembar.replaceAll('.', ' '))
+    const text = own.map(({ column, galat }) => `${sayColumn(wanted, column)}: ${sayFault(galat)}`).join('; ')
+    return {
+      kind: 'dilihat',
+      text: text || say('hasil_baris.menunggu'),
+      marks: own.map(({ column }) => column),
+    }
+  })
+}
