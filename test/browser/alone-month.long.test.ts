@@ -119,7 +119,7 @@ test('the village’s file becomes its first list', async (t) => {
   await stage(t, 'file', async () => {
     await rina.go('Impor daftar')
     await rina.attach('berkas', 'desa.csv', formatVillageFile(families, DESA))
-    await rina.go('Kirim berkas')
+    await rina.go('Kirim berkas', 'Periksa dan simpan')
     await site.work()
     await rina.page.reload()
   })

@@ -53,7 +53,7 @@ export async function importRegister(site: Site, name: string, file: string): Pr
   await lilis.go('Warga', 'Register yang sudah ada')
   await lilis.enter({ asal: 'SIKS-NG' })
   await lilis.attach('berkas', name, file)
-  await lilis.go('Kirim berkas')
+  await lilis.go('Kirim berkas', 'Lihat perubahannya')
   await site.work()
   await lilis.page.reload()
   await lilis.go('Simpan ke register')

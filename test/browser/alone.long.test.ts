@@ -123,7 +123,7 @@ test('the village sends its file and holds its meeting, and Maryam gets her tick
   const rina = await at(site, 'Rina')
   await rina.go('Warga', 'Impor daftar')
   await rina.attach('berkas', 'desa.csv', VILLAGE_FILE)
-  await rina.go('Kirim berkas')
+  await rina.go('Kirim berkas', 'Periksa dan simpan')
   await site.work()
   await rina.page.reload()
   const [, tiket = ''] = /"(3201\w{8})"/.exec(String(await rina.download('unduh CSV'))) ?? []

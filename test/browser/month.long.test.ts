@@ -97,6 +97,7 @@ test('Siti uploads the file of her village', async () => {
   await siti.press('Impor daftar')
   await siti.attach(/^\s*Berkas\s*$/, 'pondok-rajeg.csv', Buffer.from(VILLAGE_FILE))
   await siti.press('Kirim berkas')
+  await siti.press('Periksa dan simpan')
   await office.work()
   await siti.page.getByText('Usulan baru').waitFor()
   assert.match(await siti.read(), /Usulan baru\s+3/, 'the page follows by itself')
