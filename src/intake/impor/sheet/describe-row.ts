@@ -32,7 +32,8 @@ type Changes = Required<Pick<Verdict, 'texts' | 'names'>>
 export function describeRow(compared: Compared, isRepeated: boolean): Verdict {
   const { row, matches, context, isReplacing } = compared
   const { read, mask } = row
-  const unstored = UNSTORED.find((kode) => kodeOf(mask).some((one) => one === kode))
+  const codes: readonly string[] = kodeOf(mask)
+  const unstored = UNSTORED.find((kode) => codes.includes(kode))
   if (unstored === 'DITOLAK' && read.nik === '' && read.nama_lengkap === '')
     return verdictOfCode('TANPA_NAMA')
   if (unstored && unstored !== 'BUKAN_PENDUDUK') return verdictOfCode(unstored)

@@ -1,4 +1,5 @@
 import { isFullTanggal } from '../../../platform/lib/date.ts'
+import { oncePerCell } from '../../../platform/lib/formats/table/cell-values.ts'
 import { isSixteenDigits, nikBirth, readDigits } from '../../../platform/lib/fields/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import {
@@ -26,16 +27,29 @@ export class Column {
   readonly judul: string
   readonly cells: readonly string[]
   readonly filled: readonly string[]
+  /** How often each filled cell stands in it. A survey has hundreds of columns with few different cells. */
+  readonly #counts = new Map<string, number>()
 
   constructor(judul: string, rows: readonly (readonly string[])[], n: number) {
     this.judul = judul
-    this.cells = rows.map((cells) => dropPoint(readOptionalCell(cells[n])))
+    const read = oncePerCell((cell) => dropPoint(readOptionalCell(cell)))
+    this.cells = rows.map((cells) => read(cells[n]))
     this.filled = this.cells.filter((cell) => cell !== '')
+    for (const cell of this.filled) this.#counts.set(cell, (this.#counts.get(cell) ?? 0) + 1)
   }
 
   /** Do most of the filled cells pass this test? */
   isMostly(test: (cell: string) => boolean): boolean {
-    return isMostly(this.filled, test, LEAST_CELLS)
+    return this.filled.length >= LEAST_CELLS && this.#hasAtLeast(MOST_OF * this.filled.length, test)
+  }
+
+  #hasAtLeast(least: number, test: (cell: string) => boolean): boolean {
+    let possible = this.filled.length
+    for (const [cell, count] of this.#counts) {
+      if (!test(cell)) possible -= count
+      if (possible < least) break
+    }
+    return possible >= least
   }
 
   /** Do its cells hold something else than its name says? (`No KK` with 1, 2, 3; a village's code of the statistics office.) */
@@ -60,10 +74,10 @@ export class Column {
   }
 
   #hasPlaceAndDate(thisYear: number): boolean {
-    const both = this.filled
-      .map(splitBirth)
-      .filter(({ tempat, tanggal }) => tempat !== '' && isDate(tanggal, thisYear))
-    return both.length * 2 > this.filled.length
+    return this.#hasAtLeast((this.filled.length + 1) / 2, (cell) => {
+      const { tempat, tanggal } = splitBirth(cell)
+      return tempat !== '' && isDate(tanggal, thisYear)
+    })
   }
 
   /** What the cells alone say. Names of people say nothing: they may be those of the father. */
@@ -95,9 +109,10 @@ export class Column {
   }
 
   #isBirthOf(nik: Column, thisYear: number): boolean {
+    const isDay = oncePerCell((cell) => isDate(cell, thisYear))
     const dated = this.cells.flatMap((cell, n) => {
-      const birth = birthIn(nik.cells[n])
-      return birth && isDate(cell, thisYear) ? [{ cell, birth }] : []
+      const birth = isDay(cell) && birthIn(nik.cells[n])
+      return birth ? [{ cell, birth }] : []
     })
     const least = Math.max(1, Math.min(LEAST_CELLS, this.cells.length))
     return isMostly(dated, ({ cell, birth }) => readBirth(cell, { thisYear }) % 10_000 === birth, least)

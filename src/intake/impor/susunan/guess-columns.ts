@@ -238,13 +238,15 @@ function differs(other: Column, best: Column): boolean {
 }
 
 function weakName(column: Column): Kolom | '' {
-  const { judul, filled } = column
-  const key = headingKey(judul)
-  // "Status" alone may be that of a marriage, too
-  const alive = filled.filter((cell) => /\D/.test(cell) && isStatusWord(cell))
+  const key = headingKey(column.judul)
+  if (/^(status|ket)/.test(key) && isStatusOfLife(column, key)) return 'status_dasar'
+  return WEAK_NAMES.find(([pattern]) => pattern.test(key))?.[1] ?? ''
+}
+
+/** "Status" alone may be that of a marriage, too. */
+function isStatusOfLife(column: Column, key: string): boolean {
+  const alive = column.filled.filter((cell) => /\D/.test(cell) && isStatusWord(cell))
   const isAboutLife =
     column.speaksOfLife() || /^(status|keterangan|ket|(ke)?penduduk(an)?|warga|kpm|art)+$/.test(key)
-  if (/^(status|ket)/.test(key) && isAboutLife && alive.length > 0 && alive.length * 2 >= filled.length)
-    return 'status_dasar'
-  return WEAK_NAMES.find(([pattern]) => pattern.test(key))?.[1] ?? ''
+  return isAboutLife && alive.length > 0 && alive.length * 2 >= column.filled.length
 }
