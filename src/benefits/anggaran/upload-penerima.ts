@@ -37,6 +37,7 @@ import { type ComparedRow, lookComparison, summarizeRows } from '../../core/perk
 import { findUnggahan, insertUnggahan } from '../../core/perkara/unggahan/unggahan-store.ts'
 import { FAMILY_NAME_HEADINGS, findMeant } from '../../records/linkage/compare/judge-name.ts'
 import { formatRupiah } from '../pembayaran/reconcile/tell-findings.ts'
+import { LIST_REFUSALS } from '../../intake/impor/read/values/list-refusals.ts'
 import { isMasked } from '../../platform/lib/fields/nik.ts'
 import { findUnmasked } from '../../records/linkage/unmask-nik.ts'
 import { noteAssumed } from '../../core/table/table-assumed.ts'
@@ -51,6 +52,7 @@ type Skipped = Refusal | 'nama_lain' | 'disamarkan' | 'dua_orang'
 const TABLE: TableKind<Column> = {
   field: 'tabel',
   grants: true,
+  refusals: LIST_REFUSALS,
   mistakenFor: ['pembayaran', 'penduduk', 'pergi'],
   columns: ['nik'],
   others: ['no_kk', 'nama', 'jumlah', 'nama_bank', 'nomor_rekening'],

@@ -12,6 +12,7 @@ import type { Verdict } from '../../core/table/table-columns.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import { findKolom } from '../../intake/impor/read/layout/column-names.ts'
 import type { SeenColumn } from '../../platform/lib/formats/table/table-reading.ts'
+import { LIST_REFUSALS } from '../../intake/impor/read/values/list-refusals.ts'
 import { DTKS } from '../penetapan/rule.ts'
 import { programFinder } from '../program/find-program.ts'
 import { isForFamily, type Jawaban, MINISTRY_PROGRAMS } from './jawaban.ts'
@@ -124,6 +125,7 @@ export function answerTable(scope: Scope): TableKind<Column> {
     verdict: verdictOf(scope),
     status: { column: 'status', choices: choices.slice(0, 3) },
     against: AGAINST,
+    refusals: LIST_REFUSALS,
     isOut(column, cell) {
       if (column === 'status' || column === 'tanda_program') return isAgainst(markOf(cell, program))
       return column === 'alasan'

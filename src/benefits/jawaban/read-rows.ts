@@ -8,8 +8,8 @@ import { isWellFormed, readDigits } from '../../platform/lib/fields/nik.ts'
 import { readCell, readOptionalCell } from '../../core/penduduk/cells/cell.ts'
 import { refuseFile, requireAnswered } from '../../core/table/read-table.ts'
 import { sayColumn, UNREAD } from '../../core/table/table-columns.ts'
-import type { NotedRecord } from '../../core/table/table-fates.ts'
 import { type OpenedSheet, openSheet, type RowPlace } from '../../core/table/table-gather.ts'
+import { type NotedRecord, noteRanges } from '../../core/table/table-fates.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import type { Replaced } from '../../core/table/table-replace.ts'
 import { BLANK } from '../../core/table/table-sheets.ts'
@@ -68,7 +68,7 @@ export async function* readRows(
   const kind = answerTable(scope)
   requireAnswered(reading, kind)
   const tally = new RowTally()
-  const notes = noteAssumed(reading)
+  const notes = [...noteAssumed(reading), ...noteRanges(reading)]
   const damaged: Pass['damaged'] = { rows: 0 }
   try {
     yield* walkTable(reading.survey.sheets, tally, (one): SheetWalk<FileRow> => {
@@ -194,7 +194,7 @@ function readerOf(
     if (!isNumbered && (!/\p{L}/u.test(nama_lengkap) || isHead(cells))) return null
     if (!isWellFormed(nik) && !isWellFormed(no_kk) && cells.some((cell) => TOTAL.test(cell))) return null
     if (lost.length > 0) noteDamage(damaged, record, lost)
-    const said = markOf(cells, record.status)
+    const said = markOf(cells, record.status, record.given?.['status'] !== undefined)
     const row = {
       baris,
       nik: isWellFormed(nik) ? nik : '',

@@ -31,7 +31,7 @@ const NO_DATE = /^(0000|1900|1970|9999)-|[-/.](0000|1900|1970|9999)\b/
 export function saidReader(
   head: Head<Column>,
   saying: Saying,
-): (cells: readonly string[], answered?: string) => RowSays {
+): (cells: readonly string[], answered?: string, isFinal?: boolean) => RowSays {
   const own = head.names.indexOf('tanda_program')
   const program_usulan = head.names.indexOf('program_usulan')
   const status = placesOf(head, 'status')
@@ -43,7 +43,7 @@ export function saidReader(
   const isFamily = isForFamily(program)
   const hasEnds = endDates.length + endReasons.length > 0
   const isPlain = own < 0 && status.length === 0 && forAll === undefined
-  return (cells, answered) => {
+  return (cells, answered, isFinal) => {
     const textOf = (at: number) => readCell(cells[at] ?? '')
     const filled = (places: readonly number[]) =>
       places.map(textOf).filter((text) => text !== '' && text !== '-')
@@ -71,6 +71,8 @@ export function saidReader(
         given.push('tak_jelas')
       if (cakupan !== 'lengkap' && !answered) given.push('kosong')
     }
+    // what the sender gives a range or a value stands over the row's own cells
+    if (isFinal) given.length = 0
     if (answered) given.push(markOf(answered, program))
     const lacksStatus = !isPlain && given.length === 0
     if (lacksStatus) given.push('tak_jelas')

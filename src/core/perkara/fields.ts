@@ -36,7 +36,7 @@ export const TableField = Type.String({
   [ERASURE]: 'rewritten',
 })
 export const TABLE_PARAMETER =
-  /^(kolom|kata|lembar|semua|tersembunyi|dicoret|saring|bagian|periksa|keliru)(\.[a-z0-9_]{1,40}){0,4}$/
+  /^(kolom|kata|lembar|semua|tersembunyi|dicoret|saring|bagian|rentang|periksa|keliru)(\.[a-z0-9_]{1,40}){0,4}$/
 /** The sender's answers about how its table is read, by their parameter. Every act with a `table` has this field. */
 export const Bacaan = Type.Record(
   Type.String({ pattern: TABLE_PARAMETER.source }),

@@ -8,6 +8,7 @@ import { listFaults, type WrongRow } from '../table/read-table.ts'
 import { sayColumn } from '../table/table-columns.ts'
 import type { RowPlace } from '../table/table-gather.ts'
 import type { Reading } from '../table/table-reading.ts'
+import { READ } from '../table/table-sheets.ts'
 import { tellColumn } from '../table/table-choose.ts'
 import { isMasked } from '../../platform/lib/fields/nik.ts'
 
@@ -110,7 +111,10 @@ export function readingSection({ wanted, columns, questions }: Reading): Section
         return [tellColumn(column), (column.isReplacing && note) || say('tabel.tidak_dibaca')]
       return [tellColumn(column), [sayColumn(wanted, sebagai), note].filter(Boolean).join('. ')]
     })
-  const answered = questions.map(({ teks, pilihan, jawaban, bawaan }) => {
+  const telling = questions.filter(
+    (one) => !('word' in one && one.bawaan === READ && (one.jawaban ?? READ) === READ),
+  )
+  const answered = telling.map(({ teks, pilihan, jawaban, bawaan }) => {
     const value = jawaban ?? bawaan ?? ''
     return [teks, pilihan.find(({ nilai }) => nilai === value)?.label ?? value]
   })

@@ -150,7 +150,7 @@ test('each column of dates has its own order, and one that shows none follows th
   assert.deepEqual(await firstOf('03/09/2026,09/30/2026'), ['2026-01-02', '2026-01-02'])
 })
 
-test('a page asks about the rows under a title, and leaves out exactly those', async () => {
+test('`saring=tanya` asks about the rows under a title, and leaves out exactly those', async () => {
   const wanted = { columns: ['nik', 'jumlah'] }
   const survey = await surveyTable(
     Buffer.from(`nik,jumlah\n${NIK},1\nB. Belum diambil\n${NIK},2\nDesa Lain\n${NIK},3\n`),
@@ -201,12 +201,12 @@ test('a program’s rows under a title that speaks against them are left out and
   assert.equal(await amountsOf('1', 'Meninggal', '2', 'Dusun Dua', '3'), '1')
 })
 
-async function askPage(wanted: Columns, lines: readonly string[]): Promise<string[]> {
+async function askAll(wanted: Columns, lines: readonly string[]): Promise<string[]> {
   const survey = await surveyTable(Buffer.from(lines.join('\n')), wanted)
   return chooseReading(survey, wanted, { saring: 'tanya' }).questions.map(({ parameter }) => parameter)
 }
 
-test('a page asks about each footnote, and a program’s row is left out only if it plainly gets nothing', async () => {
+test('`saring=tanya` asks about each footnote, and a program’s row is left out only if it plainly gets nothing', async () => {
   const table = {
     field: 'tabel',
     columns: ['nik', 'nama'],
@@ -226,7 +226,7 @@ test('a page asks about each footnote, and a program’s row is left out only if
     const { rows, account } = await readTable(lines.join('\n'), table)
     assert.equal(rows.length, 1_000 + count, note)
     assert.match(account.notes.join(), /^Baris 2 .*catatan/)
-    assert.match((await askPage(table, lines)).join(), /^saring\.kaki[.\w]*$/)
+    assert.match((await askAll(table, lines)).join(), /^saring\.kaki[.\w]*$/)
   }
 })
 
@@ -258,20 +258,20 @@ test('a note or a remark beside a name is asked at an act’s door too, however 
     }
 })
 
-test('a page asks about every column that divides the list, and about a refusal far down', async () => {
+test('`saring=tanya` asks about every column that divides the list, and about a refusal far down', async () => {
   const rows = ['ya', 'ya', 'bukan'].map((word) => NIK + `,${word}`.repeat(6))
-  assert.equal((await askPage({ columns: ['nik'] }, ['nik,a,b,c,d,e,f', ...rows])).length, 6)
+  assert.equal((await askAll({ columns: ['nik'] }, ['nik,a,b,c,d,e,f', ...rows])).length, 6)
   const remarks = Array.from({ length: 60_000 }, (_, n) => `${NIK},kunjungan ${n}`)
   const long = ['nik,catatan', ...remarks, `${NIK},TMS`]
-  assert.deepEqual(await askPage({ columns: ['nik'], sampleRows: 100 }, long), ['saring.1'])
+  assert.deepEqual(await askAll({ columns: ['nik'], sampleRows: 100 }, long), ['saring.1'])
 })
 
-test('a page asks about a column whose cells look like one that the door reads', async () => {
+test('`saring=tanya` asks about a column whose cells look like one that the door reads', async () => {
   const words = { lewat: { choices: [], isKnown: (word: string) => word === 'pos' } }
   const wanted = { columns: ['nik'], others: ['no_kk', 'jumlah', 'lewat'], words }
   const lines = ['nik,a,b,c,d', `${NIK},3204090101100001,Rp600.000,pos,12`]
-  assert.deepEqual(await askPage(wanted, lines), ['kolom.1', 'kolom.2', 'kolom.3'])
-  assert.deepEqual(await askPage(wanted, ['nik,jumlah,Jumlah Cair,Balita', `${NIK},600000,0,0`]), ['kolom.2'])
+  assert.deepEqual(await askAll(wanted, lines), ['kolom.1', 'kolom.2', 'kolom.3'])
+  assert.deepEqual(await askAll(wanted, ['nik,jumlah,Jumlah Cair,Balita', `${NIK},600000,0,0`]), ['kolom.2'])
 })
 
 test('under unknown headings, a first person without a NIK is not taken for the head', async () => {

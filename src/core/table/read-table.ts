@@ -15,6 +15,7 @@ import { type RowPlace, walkRows, type FoundRow } from './table-gather.ts'
 import { chooseReading, type Reading, listLacking } from './table-reading.ts'
 import type { Replaced } from './table-replace.ts'
 import { surveyTable } from './table-survey.ts'
+import { noteRanges } from './table-fates.ts'
 import { noteAssumed } from './table-assumed.ts'
 
 const MOST_FAULTS = 50
@@ -49,6 +50,8 @@ export interface RowRules<C extends string> {
   skips?: 'always' | 'onRequest'
   /** No two rows have the same cell here. Where they differ in more than a name, a skipping reader believes neither. */
   unique?: NoInfer<C>
+  /** Changes the cells of a row before they are checked. */
+  amend?(cells: Record<C, string>, found: FoundRow<C>): void
   /** `has`: whether the row's sheet has a column, or the sender gave it for all rows. */
   check(row: TableRow<C>, fault: Fault<C>, has: (column: C) => boolean): void
 }
@@ -96,7 +99,7 @@ export async function visitRows<C extends string>(
   visit: (row: ReadRow<C>, found: FoundRow<C> | null) => void,
 ): Promise<Omit<ReadTable<C>, 'rows'>> {
   requireAnswered(reading, kind)
-  const notes = noteAssumed(reading)
+  const notes = [...noteAssumed(reading), ...noteRanges(reading)]
   const readCells = cellReader(reading, rules.kinds ?? {}, notes)
   const wrong: WrongRow[] = []
   const take = ({ baris, lembar, cells, faults }: Judged<C>, found: FoundRow<C> | null): void => {
@@ -107,6 +110,7 @@ export async function visitRows<C extends string>(
   const held: Judged<C>[] = []
   const account = await walkRows(reading, notes, (found) => {
     const cells = readCells(found)
+    rules.amend?.(cells, found)
     const all = new Map<C, FieldFault>()
     rules.check(cells, (column, galat) => all.set(column, galat), found.has)
     // the cause says more than the check of its effect

@@ -8,7 +8,7 @@ import type { ChosenColumn, Word } from '../../platform/lib/formats/table/table-
 import { say } from '../../platform/lib/language.ts'
 import { readCell } from '../penduduk/cells/cell.ts'
 import { quoteWords, sumRows, tellColumn } from './table-choose.ts'
-import { READ, SKIP } from './table-sheets.ts'
+import { AGREEING, READ, SKIP } from './table-sheets.ts'
 import {
   BY_VALUE,
   decidingCellFinder,
@@ -115,7 +115,7 @@ export function leftOutFinder(
   return ({ cells, places }) => {
     const names = places.map((place) => byPlace.get(place)?.sebagai ?? '')
     const found = decidingCellFinder(answers, names, places, guess)(cells)
-    const column = found?.said === SKIP && byPlace.get(places[found.at] ?? -1)
+    const column = found && [SKIP, AGREEING].includes(found.said) && byPlace.get(places[found.at] ?? -1)
     if (!column) return null
     const value = readCell(cells[found.at]).slice(0, LONGEST_VALUE)
     // a tick, a "tidak" or a number says nothing without its heading

@@ -1,6 +1,7 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { FoundColumn, NamedLayout } from '../../platform/lib/formats/table/named-layout.ts'
 import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
+import { isOnSheet } from './sheet-answers.ts'
 import { keepOfficeLayout, listDoorLayouts } from './office-layout.ts'
 import { refuseFile, type TableKind } from './read-table.ts'
 import { isVerdict, listColumns, UNREAD } from './table-columns.ts'
@@ -49,7 +50,7 @@ export async function openReading<C extends string>(
 /** Where a table gives or ends aid, notes what its program was not asked. */
 function withAssumed<C extends string>(reading: Reading<C>, sent: TableAnswers = {}): Reading<C> {
   const { grants, verdict } = reading.wanted
-  if (sent['saring'] === 'tanya' || !(grants || verdict)) return reading
+  if (sent['saring'] === 'tanya' || isOnSheet(sent) || !(grants || verdict)) return reading
   const unasked = reading
     .listUnasked()
     .flatMap(({ parameter }) => (isDeclared(parameter, sent) ? [] : parameter))
@@ -102,14 +103,21 @@ export async function keepReading<I extends object>(
     return isScoped ? { ...one, as: `${one.as || OTHER}_${scope}` } : one
   })
   const isByHand =
-    mapped.some((one) => one?.codes) || columns.some(({ sebagai, guessed }) => sebagai !== guessed)
+    mapped.some((one) => one?.codes) ||
+    columns.some((one) => one.sebagai !== one.guessed && !isUntouched(one, reading))
   if (wanted.door && (isByHand || isOwnLayout))
     await keepOfficeLayout(act, wanted.door, { headings: survey.headings, columns: mapped })
+}
+
+/** A doubtful column that the sender has left as her sheet guessed it. */
+function isUntouched({ place, sebagai, guessed, isKnown }: ReadColumn, { answers, said }: Reading): boolean {
+  return isOnSheet(answers) && sebagai !== guessed && !isKnown && !(`kolom.${place}` in said)
 }
 
 /** Null for a column that nobody spoke about: should it hold a status next month, it is asked then. */
 function mapColumn(column: ReadColumn, reading: Reading): FoundColumn | null {
   const { sebagai: as, guessed, words, place } = column
+  if (isUntouched(column, reading)) return null
   if (as === '') return guessed === '' ? null : { as }
   const list = reading.wanted.words?.[as]
   if (!list || list.isFreeText) return { as }

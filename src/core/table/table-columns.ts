@@ -3,6 +3,7 @@ import { headingKey } from '../../platform/lib/formats/table/table-head.ts'
 import type { TableChoice } from '../../platform/lib/formats/table/table-question.ts'
 import { findWords } from '../../platform/lib/language.ts'
 import type { SeenColumn } from '../../platform/lib/formats/table/table-reading.ts'
+import type { Footnote } from './table-footnotes.ts'
 import type { ListKind } from './table-titles.ts'
 
 /** What a kind of table has, in any order. The chooser, the questions and the API's parameters follow from it. */
@@ -30,12 +31,14 @@ export interface Columns<C extends string = string> {
   words?: Partial<Record<NoInfer<C>, Words<NoInfer<C>>>>
   /** Its columns that start or stop aid. */
   verdict?: Verdict<NoInfer<C>>
-  /** Standing on the list gives somebody aid, so a page must say which rows count where a column divides it. */
+  /** Standing on the list gives somebody aid, so a column that divides it may say which rows count. */
   grants?: boolean
   /** Where a column states each row's status, a remark, a note or a title changes no row by itself. */
   isStatusFinal?: boolean
-  /** Does the door itself understand this cell of an unread column? A page asks about other remarks. */
+  /** Does the door itself understand this cell of an unread column? Other remarks are noted as assumed. */
   knowsRemark?(cell: string, heading: string): boolean
+  /** By these a sheet leaves rows out, until its sender says otherwise. */
+  refusals?: Refusals
   /** A sheet's name or title that speaks against all who stand on it. Without a verdict's column, `forAll` of its first is asked. */
   against?: RegExp
   /** Does a filled cell say that its person gets nothing? Such a row agrees with a title like "Meninggal", and is read under it. */
@@ -44,12 +47,18 @@ export interface Columns<C extends string = string> {
   status?: { column: NoInfer<C>; choices: readonly TableChoice[]; blank?: readonly TableChoice[] }
   /** The columns of days, whose order of day and month is asked where a file has both. */
   dates?: readonly NoInfer<C>[]
-  /** A page asks before it takes a list that looks like one of these. */
+  /** A page warns of a list that looks like one of these. */
   mistakenFor?: readonly ListKind[]
   /** Only the first sheet with the columns is read, unless the sender chooses others. */
   isFirstSheet?: boolean
   /** The file may be larger than other forms take. The questions of such a file come from so many rows. */
   sampleRows?: number
+}
+
+/** Whether an unread cell, or a note about the people with these names, says that they get nothing. */
+export interface Refusals {
+  inColumn(judul: string): (cell: string) => boolean
+  inNote(note: Footnote, nama: string): boolean
 }
 
 export interface Words<C extends string> {

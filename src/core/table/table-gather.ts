@@ -131,6 +131,7 @@ function rowReader<C extends string>(
       if (survey.format === 'csv' && isSplitNumber(cells, first, head))
         faults.push([column, 'galat.angka_terbelah'])
     }
+    if (record.given) for (const { column } of places) own[column] = record.given[column] ?? own[column]
     if (status) own[status] = record.status ?? (own[status] || unsaid)
     return {
       baris,

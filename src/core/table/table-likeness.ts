@@ -58,17 +58,19 @@ export function findNames<C extends string>(
 export function findAlike<C extends string>(seen: SeenColumn, wanted: Columns<C>): C[] {
   const heading = DESCRIBES.test(seen.judul) ? [] : splitHeading(seen.judul.replace(/^\P{L}+/u, ''))
   const begins = findNames(heading, namer(wanted)).find(({ from }) => from === 0)?.kolom
+  return (wanted.others ?? []).filter((one) => one === begins || holdsLike(seen, one, wanted))
+}
+
+/** Whether its cells look like those of the column `name`. */
+export function holdsLike<C extends string>(seen: SeenColumn, name: C, wanted: Columns<C>): boolean {
   const isMost = (test: (text: string) => boolean): boolean =>
     seen.words.filter(({ text }) => test(text)).length * 2 > seen.words.length
-  return (wanted.others ?? []).filter((one) => {
-    const list = wanted.words?.[one]
-    if (one === begins) return true
-    // a column of one programme is ticked with its name
-    if (list?.isKnown(seen.judul)) return false
-    // without the name, a stranger's row would pass under a known number
-    if (one === 'nama' || one === 'nama_lengkap') return holdsNames(seen)
-    if (one === 'no_kk') return !/nik|ktp|rek|kks/i.test(seen.judul) && isMost(isNumber)
-    if (one === 'jumlah') return isMost((text) => RUPIAH.test(text))
-    return list && !list.isFreeText && isMost((text) => /\p{L}/u.test(text) && list.isKnown(text))
-  })
+  const list = wanted.words?.[name]
+  // a column of one programme is ticked with its name
+  if (list?.isKnown(seen.judul)) return false
+  // without the name, a stranger's row would pass under a known number
+  if (name === 'nama' || name === 'nama_lengkap') return holdsNames(seen)
+  if (name === 'no_kk') return !/nik|ktp|rek|kks/i.test(seen.judul) && isMost(isNumber)
+  if (name === 'jumlah') return isMost((text) => RUPIAH.test(text))
+  return list !== undefined && !list.isFreeText && isMost((text) => /\p{L}/u.test(text) && list.isKnown(text))
 }

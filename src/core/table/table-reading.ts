@@ -29,6 +29,11 @@ import {
   sayColumn,
   UNREAD,
 } from './table-columns.ts'
+import { listGivenRanges, listValueActions } from './sheet-actions.ts'
+import { isOnSheet, listSaid, markSaid } from './sheet-answers.ts'
+import { guessDoubted } from './sheet-guesses.ts'
+import { listRanges } from './sheet-ranges.ts'
+import { withValues } from './sheet-values.ts'
 import { askNotes } from './table-ask-notes.ts'
 import { askBlank, askSections, askSheets, askUnsaid, isAgainst, askMarked } from './table-sheets.ts'
 import type { Survey, SurveyedSheet } from './table-survey.ts'
@@ -71,7 +76,9 @@ export interface Reading<C extends string = string> extends Chosen<C>, Omit<Tabl
   layout: FoundLayout | null
   /** The layout is one that the office has kept. */
   isOwnLayout: boolean
-  /** What a page would ask before it stores the file, and the sender has not answered. A program is not stopped by these. */
+  /** The sender's own answers, without guesses. */
+  said: TableAnswers
+  /** What `saring=tanya` would ask, and the sender has not answered. Without it a program is not stopped by these. */
   listUnasked(): TableQuestion[]
 }
 
@@ -110,10 +117,40 @@ export function chooseReading<C extends string>(
   sent: TableAnswers = {},
   kept: readonly NamedLayout[] = [],
 ): Reading<C> {
+  const placed = withPlaces(sent)
+  const plain = chooseParts(survey, wanted, placed, kept)
+  const guesses = isOnSheet(placed) ? guessDoubted(plain) : {}
+  const { aboutSheets, ...chosen } =
+    Object.keys(guesses).length > 0 ? chooseParts(survey, wanted, { ...guesses, ...placed }, kept) : plain
+  const { columns, answers } = chosen
+  const asked = [...askKind(chosen), ...aboutSheets, ...ASKERS.flatMap((ask) => ask(chosen))].map((one) =>
+    askQuestion(one, answers),
+  )
+  const pinned = { ...chosen, answers: pin(chosen, asked) }
+  for (const column of columns) {
+    column.note = tellEffect(column, column.sebagai, pinned)
+    Object.assign(column, noteReplacing(column.place, columns, pinned.answers))
+  }
+  const said = listSaid(placed)
+  const values = listValueActions(pinned)
+  const questions = [...asked, ...values, ...listGivenRanges(chosen)]
+  if (isOnSheet(answers))
+    pinned.answers = { ...withValues(pin(chosen, questions), values), ...markSaid(said) }
+  const choices = listColumns(wanted).map((nilai) => ({ nilai, label: sayColumn(wanted, nilai) }))
+  const listUnasked = (): TableQuestion[] =>
+    chooseReading(survey, wanted, { ...sent, saring: 'tanya' }, kept).questions.filter(isOpenQuestion)
+  return { ...pinned, said, choices, questions, listUnasked }
+}
+
+function chooseParts<C extends string>(
+  survey: Survey<C>,
+  wanted: Columns<C>,
+  answers: TableAnswers,
+  kept: readonly NamedLayout[],
+): Chosen<C> & Pick<Reading, 'layout' | 'isOwnLayout'> & { aboutSheets: TableQuestion[] } {
   const { door } = wanted
   const named = door ? findLayout(door, survey.headings) : null
   const own = door ? findLayout(door, survey.headings, kept) : null
-  const answers = withPlaces(sent)
   const guesses = guessColumns(survey, wanted, named)
   const proposed = guesses.map(({ name }, n) => findColumn(wanted, own?.columns[n]?.as ?? name))
   const all = keepPeopleWhole(survey, chooseNames(survey, wanted, proposed, answers), answers)
@@ -128,18 +165,16 @@ export function chooseReading<C extends string>(
     const codes = known.find(({ as }) => as === column.sebagai)?.codes ?? {}
     return { ...column, guessed, doubts, codes, isKnown: known.length > 0 }
   })
-  const chosen = { wanted, survey, sheets, columns, answers }
-  const asked = [...askKind(chosen), ...aboutSheets, ...ASKERS.flatMap((ask) => ask(chosen))]
-  const questions = asked.map((one) => askQuestion(one, answers))
-  const pinned = { ...chosen, answers: pin(chosen, questions) }
-  for (const column of columns) {
-    column.note = tellEffect(column, column.sebagai, pinned)
-    Object.assign(column, noteReplacing(column.place, columns, pinned.answers))
+  return {
+    wanted,
+    survey,
+    sheets,
+    columns,
+    answers,
+    layout: own ?? named,
+    isOwnLayout: own !== null,
+    aboutSheets,
   }
-  const choices = listColumns(wanted).map((nilai) => ({ nilai, label: sayColumn(wanted, nilai) }))
-  const listUnasked = (): TableQuestion[] =>
-    chooseReading(survey, wanted, { ...sent, saring: 'tanya' }, kept).questions.filter(isOpenQuestion)
-  return { ...pinned, layout: own ?? named, isOwnLayout: own !== null, choices, questions, listUnasked }
 }
 
 /** The kind of a list that may belong to another form. */
@@ -149,19 +184,21 @@ export function findOtherKind({ wanted, sheets, columns }: Chosen): ListKind | n
   return kind && wanted.mistakenFor?.includes(kind) ? kind : null
 }
 
-/** Only a page asks. It shows the way to the other form too. */
+/** A sheet only warns, unless it would give aid to a list of the dead. */
 function askKind(chosen: Chosen): Question[] {
   const kind = findOtherKind(chosen)
-  if (kind === null || chosen.answers['saring'] !== 'tanya') return []
+  const { wanted, answers } = chosen
+  const isAsked = isOnSheet(answers) ? kind === 'pergi' && wanted.grants : answers['saring'] === 'tanya'
+  if (kind === null || !isAsked) return []
   const teks = say('tabel.tanya.jenis', { kind })
   const pilihan = [{ nilai: 'ya', label: say('tabel.jenis.tetap') }]
   return [{ tentang: 'lembar', parameter: 'semua.daftar', teks, pilihan, bawaan: null }]
 }
 
-/** A page sends `saring=tanya`. A column that the door asks about itself, or that a program has declared, is settled. */
+/** A sheet has a field for each value instead. A column that the door asks about itself, or that a program has declared, is settled. */
 function askParts({ wanted, columns, answers }: Chosen): Question[] {
   const { grants = false } = wanted
-  const isPage = answers['saring'] === 'tanya'
+  const isPage = answers['saring'] === 'tanya' || isOnSheet(answers)
   const open = columns.filter(
     ({ place, guessed }) =>
       `saring.${place}` in answers ||
@@ -178,6 +215,7 @@ function askParts({ wanted, columns, answers }: Chosen): Question[] {
         (isPage && !(isKnown && guessed === '')) || findReplaced(place, columns, answers),
     )
     .flatMap((column) => askRival(column, columns, isAboutAid(wanted)) ?? [])
+  if (isOnSheet(answers)) return [...rivals, ...askOwners(columns, answers)]
   const rest = open.filter(({ place }) => !rivals.some(({ parameter }) => parameter === `saring.${place}`))
   const splits = askSplits(
     rest,
@@ -189,8 +227,10 @@ function askParts({ wanted, columns, answers }: Chosen): Question[] {
 
 function pin({ columns, answers }: Chosen, questions: readonly TableQuestion[]): TableAnswers {
   // a word or a title may first stand in a row that was not looked at
-  const standing = Object.entries(answers).filter(([name]) =>
-    /^(kata\.|bagian\.|periksa\.|keliru$)/.test(name),
+  const standing = Object.entries(answers).filter(
+    ([name]) =>
+      /^(kata\.|bagian\.|rentang\.|periksa\.|keliru$)/.test(name) ||
+      (isOnSheet(answers) && /^saring(\.\d|$)/.test(name)),
   )
   const held = columns.map(({ place, sebagai }) => [`kolom.${place}`, sebagai || UNREAD] as const)
   const said = questions.map(({ parameter, jawaban, bawaan }) => [parameter, jawaban ?? bawaan] as const)
@@ -259,7 +299,8 @@ function findDoubts<C extends string>(
   const names = all.map(({ sebagai }) => sebagai)
   const doubts = verdict?.doubt(seen, { named: guess.named, names }) ?? []
   // a page also asks about one that looks like an optional column, and its "not read" is kept
-  const isPage = answers['saring'] === 'tanya' || answers[`kolom.${seen.place}`] === UNREAD
+  const isPage =
+    answers['saring'] === 'tanya' || isOnSheet(answers) || answers[`kolom.${seen.place}`] === UNREAD
   if (doubts.length > 0 || !isPage || guess.isOthers || OF_ACCOUNT.test(seen.judul)) return doubts
   const alike = findAlike(seen, wanted)
   const amount = wanted.others?.find((one) => one === 'jumlah')
@@ -274,7 +315,7 @@ function findDoubts<C extends string>(
 }
 
 /** Who gets nothing when a column is read so; '' for nobody. */
-function tellEffect(column: SeenColumn, as: string, { wanted, columns, answers }: Chosen): string {
+export function tellEffect(column: SeenColumn, as: string, { wanted, columns, answers }: Chosen): string {
   const names = columns.map(({ sebagai }) => sebagai)
   if (!wanted.verdict || wanted.words?.[as]?.isRead?.(names) === false) return ''
   const readWord = wordReader(answers)
@@ -289,7 +330,8 @@ function askColumns(chosen: Chosen): Question[] {
   const { wanted, columns, answers } = chosen
   return columns.flatMap((column) => {
     const said = answers[`kolom.${column.place}`]
-    const isSettled = said === undefined ? column.isKnown : said === '' || said === UNREAD
+    const isSettled =
+      said === undefined ? column.isKnown || isOnSheet(answers) : said === '' || said === UNREAD
     const doubts = said === undefined ? column.doubts : listColumns(wanted)
     if (column.sebagai !== '' || isSettled || doubts.length === 0) return []
     const choices = doubts.map((nilai) => {
@@ -309,7 +351,10 @@ function askLacking(chosen: Chosen): Question[] {
     const pilihan = wanted.forAll?.[column]?.slice()
     if (!pilihan) return askPlace(column, kolom, free.length > 0 ? free : columns)
     const teks = say('tabel.tanya.semua', { kolom })
-    return { tentang: 'kolom', parameter: `semua.${column}`, teks, pilihan, bawaan: null }
+    // the rows outside the ranges then lack it, and are named; but a missing verdict could stop aid
+    const isRanged =
+      !isVerdict(wanted, column) && listRanges(chosen.answers).some(({ name }) => name === column)
+    return { tentang: 'kolom', parameter: `semua.${column}`, teks, pilihan, bawaan: isRanged ? '' : null }
   })
 }
 

@@ -25,6 +25,8 @@ interface NotedSheet {
   answers: TableAnswers
   /** Is what stands beside this name to be asked about? */
   isAsked(cell: string): boolean
+  /** Such a bracket has a question of its own, however many there are. */
+  isTelling?(note: Footnote): boolean
 }
 
 /** The answer that has a question asked for each person. */
@@ -113,7 +115,8 @@ export class RowNotes {
     const counted = this.#counted ?? []
     const known = counted.find((one) => one.parameter === parameter)
     if (known) return known
-    if (kind === 'kurung' && counted.length >= MOST_ASKED) return this.#list(OTHER_BRACKETS, baris)
+    const most = this.#sheet.isTelling?.({ text, parameter, kind }) ? MOST_LISTED : MOST_ASKED
+    if (kind === 'kurung' && counted.length >= most) return this.#list(OTHER_BRACKETS, baris)
     const own: CountedNote = { text, parameter, kind, baris, jumlah: 0, people: [] }
     if (this.#each.includes(parameter)) own.each = []
     counted.push(own)

@@ -5,6 +5,7 @@ import {
 } from '../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
+import { isOnSheet } from './sheet-answers.ts'
 import { type Columns, findLacking, hasFinalStatus, UNREAD } from './table-columns.ts'
 import { mayBeList, type Survey, type SurveyedSheet, ARCHIVE } from './table-survey.ts'
 import { findPlaceKind, sectionParameter } from './table-titles.ts'
@@ -16,7 +17,7 @@ export const BLANK = 'semua.kosong'
 
 /**
  * The sheets that are read, and a question for each where there are several. By default those that are visible and have the columns;
- * one that is named as an archive or against its people has no default.
+ * one that is named as an archive or against its people is left out on a page, and has no default for a program.
  */
 export function askSheets<C extends string>(
   survey: Survey<C>,
@@ -42,7 +43,8 @@ export function askSheets<C extends string>(
   const defaultOf = (one: SurveyedSheet<C>) => {
     if (!fitting.includes(one)) return SKIP
     if (wanted.isFirstSheet) return one === (first ?? fitting[0]) ? READ : SKIP
-    return fitting.length > 1 && one.tally.seen > 0 && isDoubted(one) ? null : READ
+    if (fitting.length === 1 || one.tally.seen === 0 || !isDoubted(one)) return READ
+    return first && isOnSheet(answers) ? SKIP : null
   }
   const offered = tables.filter((one) => (one.tally.seen > 0 && mayBeList(one)) || fitting.includes(one))
   if (offered.length === 1 && fitting.length === 1) return { sheets: fitting, questions: [] }
@@ -86,7 +88,7 @@ export function askRows(
 const MOST_SECTIONS = 40
 
 /**
- * A page must say whether the rows under a title are read, unless all titles are places. A program's are; but under a title that speaks
+ * Whether the rows under a title are read, unless all titles are places. By default they are; but under a title that speaks
  * against them, only those that say so themselves.
  */
 export function askSections(chosen: Chosen): TableQuestion[] {
@@ -134,7 +136,10 @@ export function askBlank({ wanted: { status }, columns, answers }: Chosen): Tabl
   if (!status?.blank || !column || column.filled === column.rows) return []
   const teks = say('tabel.status.kosong', { judul: column.judul, jumlah: column.rows - column.filled })
   const pilihan = [...status.blank, { nilai: UNREAD, label: say('tabel.status.tak_tahu') }]
-  return [askQuestion({ tentang: 'baris', parameter: BLANK, teks, pilihan, bawaan: UNREAD }, answers)]
+  // where remarks are read as the status, the rows without one are most of the list
+  const forAll = status.blank.find(({ nilai }) => nilai === answers[`semua.${status.column}`])?.nilai ?? null
+  const bawaan = isOnSheet(answers) && column.guessed !== column.sebagai ? forAll : UNREAD
+  return [askQuestion({ tentang: 'baris', parameter: BLANK, teks, pilihan, bawaan }, answers)]
 }
 
 /** Another column, such as the decile, may stand in for the status. The list may still be one of recipients. */

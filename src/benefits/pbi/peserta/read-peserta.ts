@@ -14,6 +14,7 @@ import {
 } from '../../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../../core/table/table-act.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
+import { LIST_REFUSALS } from '../../../intake/impor/read/values/list-refusals.ts'
 import { NAME_HEADINGS } from '../../../records/linkage/compare/judge-name.ts'
 import { isMasked } from '../../../platform/lib/fields/nik.ts'
 
@@ -62,6 +63,7 @@ function pesertaTable(): TableKind<Column> {
     field: PESERTA_FIELD,
     door: 'peserta',
     grants: true,
+    refusals: LIST_REFUSALS,
     columns: ['nik'],
     takesFirst: ['nama'],
     others: ['nama', 'status', 'segmen', 'tanggal_nonaktif', 'keterangan'],

@@ -20,6 +20,7 @@ import {
   type WrongRow,
 } from '../../../core/table/read-table.ts'
 import type { FoundRow, RowPlace } from '../../../core/table/table-gather.ts'
+import { listSaid } from '../../../core/table/sheet-answers.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
 import { tellPlaces } from '../../../core/perkara/tell-table.ts'
 import { applyRemark, askAboutRemarks, type Remarked } from './apply-remarks.ts'
@@ -31,6 +32,7 @@ import {
   tellNameColumns,
   remarkReader,
   saysUnpaid,
+  UNPAID_REMARKS,
 } from './read-remarks.ts'
 import { doubtReader } from './read-doubts.ts'
 import { readAccount } from './transfer/account-number.ts'
@@ -79,6 +81,8 @@ const MOST_RUPIAH = 100_000_000
 const LONGEST_STATUS = 100
 /** For a failure that has no code. It is stored as `lain`, with these words. */
 const NOT_DELIVERED = 'Gagal salur'
+/** The same for a row without money, of which nobody has said why. */
+const NOT_PAID = 'Tidak dibayar (Rp0)'
 
 /** How banks and programmes head the same columns. */
 const HEADINGS = {
@@ -204,6 +208,7 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
     dates: ['tanggal', 'jatuh_tempo'],
     isStatusFinal: true,
     knowsRemark,
+    refusals: UNPAID_REMARKS,
     mistakenFor: ['usulan', 'penduduk', 'pergi'],
     missing: 'galat.kolom_pembayaran',
   }
@@ -262,10 +267,11 @@ export async function readPayments(
   const periods = new Map<string, string>()
   const remarked: Remarked = { failed: [], replaced: [] }
   const remarkOf = remarkReader(reading)
-  const doubtOf = doubtReader(reading, speaker.answers)
+  const doubtOf = doubtReader(reading, listSaid(speaker.answers))
   const rules: RowRules<Column> = {
     kinds: KINDS,
     skips: 'onRequest',
+    amend: amendUnpaid,
     check: (row, fault) => checkRow(row, fault, known),
   }
   const kind = paymentTable(speaker.programs)
@@ -361,7 +367,12 @@ function addToSummary(summary: Summary, row: PaymentRow): void {
   if (row.keterangan) summary.doubted.push({ baris, lembar })
   if (kata === null || kata === CARD_KEPT || kata === NOT_DELIVERED) return
   if (row.rekening && saysRefused(kata)) return
-  if (saysPaid(kata) || kata.endsWith(BUT_ZERO) || (row.rekening && saysTransferred(kata)))
+  if (
+    kata === NOT_PAID ||
+    saysPaid(kata) ||
+    kata.endsWith(BUT_ZERO) ||
+    (row.rekening && saysTransferred(kata))
+  )
     summary.withoutMoney.push({ baris, lembar })
   else summary.words.set(kata, (summary.words.get(kata) ?? 0) + 1)
 }
@@ -410,6 +421,19 @@ function mayPayAhead(program: string, periode: string, { programs, month }: Know
   return programs.local.has(program) || listPeriod(program, month).includes(periode)
 }
 
+/** "Paid" for many rows at once does not hold for one that shows no money: an amount of 0, or neither an amount nor a day. */
+function amendUnpaid(cells: Record<Column, string>, { record, head }: FoundRow<Column>): void {
+  if (cells.keadaan !== 'dibayar') return
+  const isWritten = (column: Column): boolean => !isBlank(record.cells[head.names.indexOf(column)] ?? '')
+  const isEmpty =
+    cells.jumlah === '' &&
+    head.names.includes('jumlah') &&
+    head.names.includes('tanggal') &&
+    !isWritten('tanggal')
+  const isNil = cells.jumlah === '0' || record.cells[head.names.indexOf('jumlah')]?.trim() === '-'
+  if (!isWritten('keadaan') && (isNil || isEmpty)) cells.keadaan = NOT_PAID
+}
+
 function checkRow(row: TableRow<Column>, fault: Fault<Column>, known: Known): void {
   const { nik, keadaan, tanggal, jumlah, lewat, jatuh_tempo, jumlah_bulan } = row
   const kode = findKeadaan(keadaan)
@@ -426,7 +450,7 @@ function checkRow(row: TableRow<Column>, fault: Fault<Column>, known: Known): vo
     fault('periode', 'galat.belum_terjadi')
   if (!kode && !isStatus(keadaan)) fault('keadaan', 'galat.keadaan')
   // who has not been paid has no day of payment
-  const mayLackDay = kode !== 'dibayar' && !isPaidWord(row, known)
+  const mayLackDay = kode !== 'dibayar' && (jumlah === '0' || !isPaidWord(row, known))
   if (!isDate(tanggal)) {
     if (!(mayLackDay && isBlank(tanggal))) fault('tanggal', 'galat.hari')
   } else if (tanggal > known.today) fault('tanggal', 'galat.belum_terjadi')

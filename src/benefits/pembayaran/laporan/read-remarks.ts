@@ -2,6 +2,7 @@ import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { SeenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { oncePerCell } from '../../../platform/lib/formats/table/cell-values.ts'
+import type { Refusals } from '../../../core/table/table-columns.ts'
 import { holdsNames } from '../../../core/table/table-likeness.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
 import type { FoundRow } from '../../../core/table/table-gather.ts'
@@ -89,7 +90,7 @@ export function remarkReader(reading: Reading): (row: FoundRow<string>) => Remar
 const ABOUT_PAYING = /status|^sts|^ket|flag|hasil|realisasi|cair|salur|bayar|ambil|transaksi/
 
 /** Does a column say who was not paid? Then "paid" for all rows would be untrue. */
-export function saysUnpaid({ judul, words }: SeenColumn): boolean {
+export function saysUnpaid({ judul, words }: Pick<SeenColumn, 'judul' | 'words'>): boolean {
   const isUnpaid = (word: string): boolean =>
     UNPAID.test(dropHarmless(word)) || (NO.test(word) && ABOUT_PAYING.test(headingKey(judul)))
   return words.some(({ text }) => findKeadaan(text) !== 'dibayar' && isUnpaid(text))
@@ -110,6 +111,17 @@ function readCell(cell: string, heading: string): Remark | null {
 /** Whether a remark is acted on, or only says that all went well. */
 export function knowsRemark(cell: string, heading: string): boolean {
   return readCell(cell, headingKey(heading)) !== null || findKeadaan(cell) === 'dibayar' || saysPaid(cell)
+}
+
+/** In a report without statuses, "paid" for all rows does not hold for these. */
+export const UNPAID_REMARKS: Refusals = {
+  inColumn(judul) {
+    const key = headingKey(judul)
+    return (cell) =>
+      !NO_REMARK.test(key) &&
+      (readCell(cell, key)?.failure !== undefined || saysUnpaid({ judul, words: [{ text: cell, rows: 1 }] }))
+  },
+  inNote: ({ text }) => contradictsPaid(text),
 }
 
 /** Somebody whom cells name: by a NIK, a name, or both. */

@@ -1,0 +1,58 @@
+import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
+import { readOptionalCell } from '../penduduk/cells/cell.ts'
+import { isOnSheet } from './sheet-answers.ts'
+import { hasFinalStatus, isAboutAid, isVerdict } from './table-columns.ts'
+import { holdsLike } from './table-likeness.ts'
+import type { Chosen, ReadColumn } from './table-reading.ts'
+import { mayNameSuccessor } from './table-relatives.ts'
+import { askRival } from './table-rivals.ts'
+import { AGREEING, SKIP } from './table-sheets.ts'
+import { describes, refusesPlainly, type ValueGuess } from './table-splits.ts'
+
+/** Names the columns that a sheet reads by their cells alone. No guess names one that would stop aid, or set its amount or payee. */
+export function guessDoubted({ wanted, columns, answers }: Chosen): TableAnswers {
+  const open = columns.filter(
+    ({ sebagai, isKnown, place }) => sebagai === '' && !isKnown && !(`kolom.${place}` in answers),
+  )
+  const isReport = wanted.isStatusFinal === true
+  const fits = (column: ReadColumn, name: string): boolean => {
+    if (name === wanted.status?.column) return isReport
+    const isHarmless = name === 'nama' || name === 'nama_lengkap' || (isReport && !isVerdict(wanted, name))
+    return isHarmless && name !== 'no_kk' && holdsLike(column, name, wanted)
+  }
+  const byName = Map.groupBy(open, (column) => column.doubts.find((name) => fits(column, name)))
+  const guesses = [...byName].flatMap(([name, [first, second]]) => {
+    const isTaken = columns.some(({ sebagai }) => sebagai === name)
+    return name && first && !second && !isTaken ? [[`kolom.${first.place}`, name]] : []
+  })
+  return Object.fromEntries(guesses)
+}
+
+/** On a sheet that gives or ends aid, a row is left out if an unread cell says that its person is refused, dead or gone. */
+export function valueGuesser(chosen: Chosen): ValueGuess | undefined {
+  const { wanted, columns, answers } = chosen
+  if (!isOnSheet(answers) || !isAboutAid(wanted) || hasFinalStatus(wanted, columns)) return undefined
+  // a replacement with a NIK has a field of its own, and one in every row repeats the recipient
+  const isSuccessor = ({ judul, filled, rows }: ReadColumn): boolean =>
+    mayNameSuccessor(judul) && (filled === rows || columns.some((one) => askRival(one, columns, true)))
+  const unread = columns.filter((one) => one.sebagai === '' && !describes(one) && !isSuccessor(one))
+  const readers = new Map(unread.map((column) => [column.place, refusalReader(column, chosen)]))
+  const guess = mayAgree(chosen) ? AGREEING : SKIP
+  return (place, text) => (readOptionalCell(text) !== '' && readers.get(place)?.(text) ? guess : undefined)
+}
+
+/** A row whose own status says that its person gets nothing agrees with such a cell, and must be read. */
+export function mayAgree({ wanted, columns, answers }: Chosen): boolean {
+  const hasStatus = `semua.${wanted.status?.column}` in answers
+  return (
+    hasStatus || columns.some(({ sebagai, words }) => words.some(({ text }) => wanted.isOut?.(sebagai, text)))
+  )
+}
+
+function refusalReader(column: ReadColumn, { wanted }: Chosen): (text: string) => boolean {
+  const refuses = wanted.refusals?.inColumn(column.judul)
+  // of a report, every unknown word would count as unpaid
+  const doubts = column.isKnown || wanted.isStatusFinal ? [] : column.doubts
+  return (text) =>
+    refuses?.(text) || refusesPlainly(column, text) || doubts.some((name) => wanted.isOut?.(name, text))
+}
