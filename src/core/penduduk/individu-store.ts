@@ -62,19 +62,26 @@ export function sealRow(act: Act, row: NewIndividu & { versi: number }) {
   const nik = row.nik !== null && !row.nik_diragukan && isWellFormed(row.nik) ? row.nik : null
   const key = openedSubjectKey(act, individu_id)
   const fakta = JSON.stringify(faktaOf(row))
+  const { protection_level, nama_lengkap, nama_norm, kunci_cari, lahir_nama_bi } = nameColumns(act, row)
   return {
-    ...{ individu_id, versi, kode_desa: row.kode_desa, kode_kabkota: row.kode_desa.slice(0, 4) },
-    ...nameColumns(act, row),
-    ...{
-      tanggal_lahir: row.tanggal_lahir,
-      presisi_tanggal: row.presisi_tanggal,
-      jenis_kelamin: row.jenis_kelamin,
-    },
+    individu_id,
+    versi,
+    kode_desa: row.kode_desa,
+    kode_kabkota: row.kode_desa.slice(0, 4),
+    protection_level,
+    nama_lengkap,
+    nama_norm,
+    kunci_cari,
+    lahir_nama_bi,
+    tanggal_lahir: row.tanggal_lahir,
+    presisi_tanggal: row.presisi_tanggal,
+    jenis_kelamin: row.jenis_kelamin,
     nomor_sementara: nik === null ? nomorSementara(individu_id) : null,
     nik_bi: nik === null ? null : act.keystore.blindIndex('nik', nik),
     nama_ibu_kandung_bi: hashIbu(act.keystore, row.nama_ibu_kandung),
     rentan_enc: sealRentan(act.keystore, row),
-    ...{ sumber: row.sumber, tanggal_sumber: row.tanggal_sumber },
+    sumber: row.sumber,
+    tanggal_sumber: row.tanggal_sumber,
     fakta_enc: act.keystore.encryptField(key, faktaCell(individu_id, versi), fakta),
   }
 }
@@ -85,10 +92,13 @@ export function nameColumns(act: Act, row: NewIndividu) {
   if (protection_level === 'tersegel')
     return { protection_level, nama_lengkap: null, nama_norm: null, kunci_cari: null, lahir_nama_bi: null }
   const nama_norm = normalizeNama(row.nama_lengkap).norm
+  const { nama_lengkap, tanggal_lahir, presisi_tanggal, kode_desa } = row
   return {
-    ...{ protection_level, nama_lengkap: row.nama_lengkap, nama_norm },
-    kunci_cari: kunciOf({ ...row, nama_norm }),
-    lahir_nama_bi: hashLahirNama(act.keystore, { ...row, nama_norm }),
+    protection_level,
+    nama_lengkap,
+    nama_norm,
+    kunci_cari: kunciOf({ nama_norm, tanggal_lahir, kode_desa }),
+    lahir_nama_bi: hashLahirNama(act.keystore, { nama_norm, tanggal_lahir, presisi_tanggal }),
   }
 }
 

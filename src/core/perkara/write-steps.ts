@@ -107,7 +107,15 @@ async function insertPerkara(act: Act, taken: readonly Taken[], holidays: DaysOf
     const { perkara_id, akar_id, jenis, jalur, individu_id, keluarga_id, kode_desa, periode, kanal } =
       one.perkara
     return {
-      ...{ perkara_id, akar_id, jenis, jalur, individu_id, keluarga_id, kode_desa, periode, kanal },
+      perkara_id,
+      akar_id,
+      jenis,
+      jalur,
+      individu_id,
+      keluarga_id,
+      kode_desa,
+      periode,
+      kanal,
       status: one.option.step.ke,
       urutan: 1,
       tak_rahasia: one.perkara.tak_rahasia ?? false,
@@ -132,14 +140,19 @@ function tenggatOf(act: Act, { perkara, input, option }: Taken, holidays: DaysOf
   if (own === undefined) return null
   if (isInWorkingDays(own))
     return workingDueOf(own, act.now, holidays({ kode_kabkota: perkara.kode_kabkota, waktu: act.now }))
-  const next = option.act.kind.steps.find(
-    (step) =>
-      step.jendela !== '' &&
-      step.dari === option.step.ke &&
-      step.jalur === perkara.jalur &&
-      isOn(step, act.luar),
+  const next = listWindowed(option.act.kind).find(
+    (step) => step.dari === option.step.ke && step.jalur === perkara.jalur && isOn(step, act.luar),
   )
   return dueOf(own, act.now, perkara.periode, next?.jendela)
+}
+
+const windowed = new WeakMap<Kind, Kind['steps']>()
+
+/** A kind has hundreds of steps, and a file thousands of cases. */
+function listWindowed(kind: Kind): Kind['steps'] {
+  const steps = windowed.get(kind) ?? kind.steps.filter(({ jendela }) => jendela !== '')
+  windowed.set(kind, steps)
+  return steps
 }
 
 function ruleOf({ perkara, option }: Pick<Taken, 'perkara' | 'option'>): DueRule | undefined {

@@ -37,9 +37,10 @@ export async function recordAuditBulk(act: Act, entries: readonly AuditEntry[]):
   const kept = entries.filter((one) => keys.has(one.subject_id ?? '') || !isInPassing(act, one))
   const source = sourceOf(act)
   if (kept.length === 0) return
+  const periode = new Date(act.now.getTime() + WIB_MS).toISOString().slice(0, 7)
   await prepareWhileStoring(
     kept,
-    (entry) => rowOf(act, entry, source),
+    (entry) => rowOf(act, entry, source, periode),
     (rows) => insertRows(act.tx, 'audit', rows).then(() => {}),
   )
 }
@@ -69,22 +70,27 @@ function sourceOf(act: Act): AuditSource {
   return { petugas, peran, dasar: dasarOf(act.actor, act.now), waktu: act.now }
 }
 
-function rowOf(act: Act, entry: AuditEntry, source: AuditSource) {
+function rowOf(act: Act, entry: AuditEntry, source: AuditSource, periode: string) {
   const { jenis, subject_id, kode_kabkota, perkara_id = null, audit_id = uuid7(act.now) } = entry
   const { petugas_id, peran } = act.actor
   const payload = auditPayload(entry, source)
-  const waktu = act.now
-  const periode = new Date(waktu.getTime() + WIB_MS).toISOString().slice(0, 7)
-  const row = { audit_id, jenis, subject_id, perkara_id, kode_kabkota, petugas_id, peran, waktu, periode }
-  if (subject_id === null) return { ...row, komitmen: commit(NO_SALT, payload), isi: payload, isi_enc: null }
-  const salt = takeRandom(SALT_BYTES)
-  const content = Buffer.concat([salt, Buffer.from(payload)])
-  const key = openedSubjectKey(act, subject_id)
+  const key = subject_id === null ? null : openedSubjectKey(act, subject_id)
+  const salt = key ? takeRandom(SALT_BYTES) : NO_SALT
+  // one literal: spreading costs an import more than the entry's hash
   return {
-    ...row,
+    audit_id,
+    jenis,
+    subject_id,
+    perkara_id,
+    kode_kabkota,
+    petugas_id,
+    peran,
+    waktu: act.now,
+    periode,
     komitmen: commit(salt, payload),
-    isi: null,
-    isi_enc: act.keystore.encryptField(key, auditCell(audit_id), content),
+    isi: key ? null : payload,
+    isi_enc:
+      key && act.keystore.encryptField(key, auditCell(audit_id), Buffer.concat([salt, Buffer.from(payload)])),
   }
 }
 

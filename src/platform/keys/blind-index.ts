@@ -33,17 +33,18 @@ const BLIND_BYTES = 16
  */
 export class BlindIndexes {
   readonly #files: () => KeyFiles
-  readonly #keyOf: (name: string) => KeyObject
+  readonly #keysOf: (version: string) => (field: string) => KeyObject
   /** The versions of their key, the newest first, in the key files that were read last. */
   #known: { files: KeyFiles; newest: number; versions: readonly number[] } | undefined
 
   constructor(files: () => KeyFiles) {
     this.#files = files
-    this.#keyOf = remember((name) => {
-      const [version = '1', field = ''] = name.split(' ')
-      const { indeks, indeksLater } = files()
-      return derive(indeksLater.get(Number(version)) ?? indeks, `indeks\0${field}`)
-    })
+    this.#keysOf = remember((version) =>
+      remember((field) => {
+        const { indeks, indeksLater } = files()
+        return derive(indeksLater.get(Number(version)) ?? indeks, `indeks\0${field}`)
+      }),
+    )
   }
 
   /** The index under which a value is stored now. */
@@ -70,7 +71,7 @@ export class BlindIndexes {
   }
 
   #hash(field: BlindField, value: string, version: number): Buffer {
-    const key = this.#keyOf(`${version} ${field}`)
+    const key = this.#keysOf(String(version))(field)
     const hash = hashValue(key, field, value)
     return version === 1 ? hash : Buffer.concat([Buffer.of(version), hash])
   }

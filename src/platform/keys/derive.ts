@@ -6,8 +6,8 @@ export function derive(key: KeyObject, info: string): KeyObject {
 }
 
 /** Derives each key once. */
-export function remember(make: (name: string) => KeyObject): (name: string) => KeyObject {
-  const made = new Map<string, KeyObject>()
+export function remember<T = KeyObject>(make: (name: string) => T): (name: string) => T {
+  const made = new Map<string, T>()
   return (name) => {
     const key = made.get(name) ?? make(name)
     made.set(name, key)

@@ -12,8 +12,11 @@ export function takeRandom(length: number): Buffer {
     randomFillSync(pool)
     used = 0
   }
-  const bytes = Buffer.from(pool.subarray(used, used + length))
-  pool.fill(0, used, used + length)
-  used += length
+  const bytes = Buffer.allocUnsafe(length)
+  // for so few bytes a loop is quicker than a view, a copy and a fill
+  for (let at = 0; at < length; at += 1, used += 1) {
+    bytes[at] = pool.readUInt8(used)
+    pool[used] = 0
+  }
   return bytes
 }

@@ -34,9 +34,10 @@ export function kunciOf({ nama_norm, tanggal_lahir, kode_desa }: KunciOrang): nu
   const words = readWords(nama_norm)
   const sounds = words.map(({ bunyi }) => bunyi)
   const tahun = tanggal_lahir?.slice(0, 4)
-  const [kata, dua, awal, single] = [WORDS, TWO_WORDS, WORD_AND_START, SINGLE_WORD].map((kind) =>
-    hash(kind + kabkota),
-  )
+  const kata = hash(WORDS + kabkota)
+  const dua = hash(TWO_WORDS + kabkota)
+  const awal = hash(WORD_AND_START + kabkota)
+  const single = hash(SINGLE_WORD + kabkota)
   const desa = hash(DESA + kode_desa)
   const lahir = hash(YEAR + kabkota + (tahun ?? ''))
   return [
@@ -113,7 +114,10 @@ function startOf(word: string, bunyi: string): string {
 }
 
 function across<T, R>(list: readonly T[], join: (one: T, other: T) => R): R[] {
-  return list.flatMap((one, at) => list.slice(at + 1).map((other) => join(one, other)))
+  const joined: R[] = []
+  for (const [at, one] of list.entries())
+    for (const other of list.slice(at + 1)) joined.push(join(one, other))
+  return joined
 }
 
 /** Joins neighbouring words: nur hayati is nurhayati. */

@@ -41,7 +41,9 @@ export async function watchTold(
   const hasWords = [fields, ...Object.values(ke)].some((some) => Object.values(some).some(isCitizenText))
   if (isCitizen || !hasWords) return
   const list = cases.map(({ perkara, input }) => ({
-    ...perkara,
+    perkara_id: perkara.perkara_id,
+    keluarga_id: perkara.keluarga_id,
+    kode_desa: perkara.kode_desa,
     // an objector does not speak for the person whom the case is about
     individu_id: tindakan === 'submitSanggahan' ? null : perkara.individu_id,
     kata: Object.entries(input)
