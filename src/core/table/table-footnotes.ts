@@ -23,6 +23,8 @@ const MARKED = new RegExp(String.raw`^(?!\(?\d+\))[^*(]*?${MARK}$`)
 /** Neither "m²" nor a masked number, nor a name with most of its letters masked. */
 const AFTER_WORD = new RegExp(String.raw`\p{L}{3} ?(?!\*{3})${MARK}$`, 'u')
 const LAST_MARK = new RegExp(`${MARK}$`)
+const DIGIT_ZERO = 0x30
+const LETTER_Z = 0x7a
 const LAST_SIGNS = new Set(Array.from('*)¹²³†', (sign) => sign.charCodeAt(0)))
 export const MOST_NOTES = 1_000
 const NOT_FOUND: Footnote = { text: '', parameter: 'saring.kaki' }
@@ -71,6 +73,8 @@ export class Footnotes {
 
 /** Most cells end otherwise, and this is all that they cost. */
 export function mayBeMarked(cell: string): boolean {
+  const last = cell === '' ? DIGIT_ZERO : cell.charCodeAt(cell.length - 1)
+  if (last >= DIGIT_ZERO && last <= LETTER_Z) return false
   const text = cell.trimEnd()
   return text !== '' && LAST_SIGNS.has(text.charCodeAt(text.length - 1))
 }

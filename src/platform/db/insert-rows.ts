@@ -86,15 +86,15 @@ interface Column {
   name: string
   type: ColumnType
   values: Value[]
-  /** All rows have the same value. */
+  /** All rows have the same value, which `values` holds once. */
   isShared: boolean
 }
 
 function columnsOf(table: Table, names: readonly string[], rows: readonly object[]): Column[] {
   return names.map((name, n) => {
-    const values = rows.map((row) => cellOf(row, name))
-    const [first] = values
-    const isShared = n > 0 && values.every((value) => value === first)
+    const first = cellOf(rows[0] ?? {}, name)
+    const isShared = n > 0 && rows.every((row) => cellOf(row, name) === first)
+    const values = isShared ? [first] : rows.map((row) => cellOf(row, name))
     return { name, type: typeOf(table, name), values, isShared }
   })
 }
@@ -104,10 +104,8 @@ function columnsOf(table: Table, names: readonly string[], rows: readonly object
  * longer for a fragment of each value than the database needs to store it.
  */
 function listValues(columns: readonly Column[], parameters: unknown[]): string {
-  const places = columns.map(({ type, values, isShared }) =>
-    values
-      .slice(0, isShared ? 1 : undefined)
-      .map((value) => `$${parameters.push(parameterOf(type, value))}::${type}`),
+  const places = columns.map(({ type, values }) =>
+    values.map((value) => `$${parameters.push(parameterOf(type, value))}::${type}`),
   )
   const [firstColumn = []] = places
   return firstColumn.map((_, at) => `(${places.map((column) => column[at] ?? column[0]).join()})`).join()
@@ -170,9 +168,10 @@ function isList(value: Value): value is readonly (Scalar | null)[] {
 
 /** The text form of a single value. */
 function plain(value: Value): string {
+  if (typeof value === 'string') return value
   if (value instanceof Date) return value.toISOString()
   if (Buffer.isBuffer(value)) return `\\x${value.toString('hex')}`
-  return typeof value === 'string' ? value : JSON.stringify(value)
+  return JSON.stringify(value)
 }
 
 function quote(item: string): string {
@@ -226,7 +225,8 @@ function writeUuid(to: Buffer, text: string, at: number): number {
   let seen = 0
   for (let n = 0, from = 0; n < 16; n += 1, from += 2) {
     if (text.charCodeAt(from) === HYPHEN) from += 1
-    const [high = 255, low = 255] = [HEX[text.charCodeAt(from)], HEX[text.charCodeAt(from + 1)]]
+    const high = HEX[text.charCodeAt(from)] ?? 255
+    const low = HEX[text.charCodeAt(from + 1)] ?? 255
     to[at + n] = high * 16 + low
     seen |= high | low
   }

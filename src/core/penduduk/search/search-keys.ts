@@ -40,17 +40,15 @@ export function kunciOf({ nama_norm, tanggal_lahir, kode_desa }: KunciOrang): nu
   const single = hash(SINGLE_WORD + kabkota)
   const desa = hash(DESA + kode_desa)
   const lahir = hash(YEAR + kabkota + (tahun ?? ''))
-  return [
-    ...new Set([
-      ...[...sounds, ...joinedOf(sounds)].map((sound) => hash(sound, kata)),
-      ...across(words, ({ bunyi: one }, { bunyi: other }) => hash(pair(one, other), dua)),
-      ...across(words, (one, other) => hash(`${one.bunyi} ${other.awal}`, awal)),
-      ...across(words, (one, other) => hash(`${other.bunyi} ${one.awal}`, awal)),
-      ...sounds.map((sound) => hash(sound, desa)),
-      ...(tahun === undefined ? [] : sounds.map((sound) => hash(sound, lahir))),
-      ...(sounds.length === 1 ? leftOut(sounds[0] ?? '').map((part) => hash(part, single)) : []),
-    ]),
-  ]
+  const keys = new Set<number>()
+  for (const sound of sounds.concat(joinedOf(sounds))) keys.add(hash(sound, kata))
+  across(words, (one, other) => keys.add(hash(pair(one.bunyi, other.bunyi), dua)))
+  across(words, (one, other) => keys.add(hash(other.awal, hash(' ', hash(one.bunyi, awal)))))
+  across(words, (one, other) => keys.add(hash(one.awal, hash(' ', hash(other.bunyi, awal)))))
+  for (const sound of sounds) keys.add(hash(sound, desa))
+  if (tahun !== undefined) for (const sound of sounds) keys.add(hash(sound, lahir))
+  if (sounds.length === 1) for (const part of leftOut(sounds[0] ?? '')) keys.add(hash(part, single))
+  return [...keys]
 }
 
 /** A search: the typed words and what else is known. */

@@ -47,7 +47,8 @@ export async function watchTold(
     // an objector does not speak for the person whom the case is about
     individu_id: tindakan === 'submitSanggahan' ? null : perkara.individu_id,
     kata: Object.entries(input)
-      .flatMap(([name, text]) => (isCitizenText(ke[input.ke]?.[name] ?? fields[name]) && text ? [text] : []))
+      .filter(([name, text]) => text && isCitizenText(ke[input.ke]?.[name] ?? fields[name]))
+      .map(([, text]) => text)
       .join('\n'),
   }))
   await passDanger(act, list)

@@ -3,7 +3,6 @@ import { readOptionalCell, saysNone } from '../../../../core/penduduk/cells/cell
 import { findRelatives } from '../../../../core/table/table-relatives.ts'
 import type { Kolom } from '../layout/column-names.ts'
 import { readGoneMark } from './mark-words.ts'
-import { oncePerCell } from '../../../../platform/lib/formats/table/cell-values.ts'
 
 /** Words for a death, also in Javanese and Sundanese and as they are often mistyped. */
 const DEAD = 'me?n+ing+a?l+|wafat|tutup usia|(?:sudah|telah|sdh) tiada|tilar d[ou]nya|ngantunkeun|maot'
@@ -104,12 +103,17 @@ export function remarkFinder(
     return mark ? [{ at, mark }] : []
   })
   const [relation, status] = [kolom.indexOf('hubungan_keluarga'), kolom.indexOf('status_dasar')]
-  const hasHint = oncePerCell((cell) => HINT.test(cell))
+  // a cell often repeats the one above it
+  const harmless: string[] = headings.map(() => '')
   return (cells) => {
     for (const { at, mark } of marked) if (mark.test(readOptionalCell(cells[at]))) return at
     for (let at = 0; at < cells.length; at += 1) {
       const cell = cells[at] ?? ''
-      if (cell.length < SHORTEST_WORD || at === status || isFigure(cell) || !hasHint(cell)) continue
+      if (cell.length < SHORTEST_WORD || at === status || isFigure(cell) || cell === harmless[at]) continue
+      if (!HINT.test(cell)) {
+        harmless[at] = cell
+        continue
+      }
       if (isDenied(at) || cell.toLowerCase() === WIDOWED) continue
       const column = columns[at] ?? columnAt(at)
       // `goneStep` has this mark asked about, as a word of the status
