@@ -83,7 +83,7 @@ test('01: STATUS DISABILITAS = TIDAK stops nobody; an officer who names it is fi
   assert.equal(await countPkh(), before)
 })
 
-test('a column that may be the answer is asked without a default; the office keeps the choice, for that programme only', async () => {
+test('a column that may be the answer stops nobody until it is named; the office keeps the choice, for that programme only', async () => {
   const file = csv(
     ['No KK', 'Status Akhir'],
     ...HEADS.map(({ no_kk }, n) => [no_kk, n === 0 ? 'TIDAK' : 'YA']),
@@ -91,9 +91,14 @@ test('a column that may be the answer is asked without a default; the office kee
   const refused = await callAnswer(file)
   assert.deepEqual([refused.status, parametersOf(refused.body)], [422, ['kolom.1']])
   const page = await sendAnswer(file)
-  assert.match(page.words, /Apa isi kolom "Status Akhir"\?.*"TIDAK" di sini menghentikan penerima di 1 baris/)
-  assert.doesNotMatch(page.html, /name="dilihat"| checked/)
-  assert.match((await page.answer({ dilihat: 'ya' })).words, /Jawab dulu/)
+  assert.match(
+    page.words,
+    /Tidak ikut: Status Akhir "TIDAK".*"TIDAK" di sini menghentikan penerima di 1 baris/,
+  )
+  const untouched = await sendAnswer(file)
+  await untouched.confirm()
+  const { berhenti, hilang } = (await countsOf(idOf(untouched))) ?? assert.fail()
+  assert.deepEqual([berhenti, hilang], [undefined, undefined])
   await (await page.answer({ 'kolom.1': 'status', baca_lagi: 'ya' })).confirm()
   assert.equal((await countsOf(idOf(page)))?.berhenti, 1)
   assert.match(
@@ -114,7 +119,7 @@ test('an unknown word stops nobody until the officer maps it, and the job of a l
     ...rows.map((row) => [...row, uuidFrom(row.join()).repeat(800)]).flatMap((row) => [row, row, row]),
   )
   const page = await (await sendAnswer(file)).answer({ 'kolom.nik': '0', baca_lagi: 'ya' })
-  assert.match(page.words, /Apa arti "EXCLUDE JUDOL".*tidak dimengerti/)
+  assert.match(page.words, /EXCLUDE JUDOL \(3\).*tidak dimengerti/)
   const [parameter = ''] = /kata\.status\.\w+/.exec(page.html) ?? []
   await (await page.answer({ [parameter]: 'berhenti', baca_lagi: 'ya' })).confirm()
   assert.equal(await countsOf(idOf(page)), undefined)
@@ -326,13 +331,63 @@ test('of a list with the month first, only who is insured until December is reco
   assert.deepEqual(await findInsured('../../berkas-3/awal/23'), ['RIZKI REKAHARJA'])
 })
 
-test('an act’s page asks about a column that divides its list, and shows the rows that it leaves out', async () => {
+test('a value of an unread column can be left out, and its rows say so', async () => {
   const page = await sendMembers(csv(['NIK', 'Cek'], [DASIM, 'ok'], [SARWO, 'ragu'], [WARSIM, 'ok']))
-  assert.match(page.words, /Jawab dulu.*Kolom "Cek" mungkin menentukan.* ok \(2×\) · ragu/)
-  const chosen = await page.answer({ 'saring.1': `tanpa.${hashWord('ragu')}` })
-  assert.ok(chosen.words.includes(`3 Menurut isi kolom ${SARWO} · ragu NIK yang dibaca: 2 dari 3`))
-  assert.match(chosen.words, /4 baris: 2 baris data/)
+  assert.match(page.words, /membedakan barisnya.*Cek: "ok" \(2\), "ragu" \(1\)/)
+  const chosen = await page.answer({ [`saring.1.${hashWord('ragu')}`]: 'tidak' })
+  assert.match(chosen.words, /3 Tidak ikut: Cek "ragu"/)
   await chosen.confirm()
+  assert.equal((await findInsured('01')).length, 2)
+})
+
+test('the dead and the refused are left out unasked, until the officer says otherwise', async () => {
+  for (const [judul, cell, parameter] of [
+    ['Info', 'sudah wafat', `saring.1.${hashWord('sudah wafat')}`],
+    ['Hasil Verval', 'TMS', `saring.1.${hashWord('TMS')}`],
+    ['Nama', `${HEADS[1]?.nama} (batal)`, `saring.kaki.${hashWord('(batal)')}`],
+  ] as const) {
+    const page = await sendMembers(csv(['NIK', judul], [DASIM, ''], [SARWO, cell], [WARSIM, '']))
+    assert.match(page.words, /3 Tidak ikut: [^:]*(wafat|TMS|batal)/)
+    assert.doesNotMatch((await page.answer({ [parameter]: 'ya' })).words, /Tidak ikut:/)
+    await page.confirm()
+  }
+  assert.equal((await findInsured('01')).length, 2)
+  assert.deepEqual(await rowsOf('select from susunan'), [])
+  const widow = await sendMembers(csv(['NIK', 'Info'], [DASIM, ''], [SARWO, 'istri meninggal']))
+  assert.doesNotMatch(widow.words, /Tidak ikut:/)
+})
+
+test('a stop counts beside an unread "dead", and a range’s status stands over the row’s own', async () => {
+  const page = await sendAnswer(
+    csv(
+      ['NIK', 'Status', 'Info'],
+      [DASIM, 'Aktif', ''],
+      [SARWO, 'Nonaktif', 'meninggal'],
+      [WARSIM, 'Nonaktif', ''],
+    ),
+  )
+  await (await page.answer({ 'rentang.dari': '4', 'rentang.status': 'menerima' })).confirm()
+  assert.deepEqual(await countsOf(idOf(page)), { terdaftar: 2, berhenti: 1 })
+})
+
+async function importBefore(name: string): Promise<void> {
+  const before = { name: 'awal.csv', bytes: sampleFile(`../berkas-4/awal/${name}.csv`) }
+  await desk.send('register', before, { wilayah: BANYUMAS, tanggal: '2026-10-01' })
+}
+
+test('columns of small numbers need no answer', async () => {
+  await importBefore('09')
+  await (await sendMembers(sampleFile('../berkas-4/09-pertanyaan-sia-sia.xlsx'))).confirm()
+  await desk.confirmNotes()
+  const insured =
+    await rowsOf(`select i.nama_lengkap from kepesertaan k join individu i using (individu_id, kode_kabkota)
+    where k.program = 'PBI' and i.kode_desa = '3302052011' order by 1`)
+  assert.deepEqual(
+    insured.flat(),
+    String(sampleFile('../berkas-4/bersih/09.csv'))
+      .match(/[A-Z]+ [A-Z]+/g)
+      ?.toSorted(),
+  )
 })
 
 test('an act’s page asks which of two columns of NIKs is meant', async () => {
@@ -374,63 +429,87 @@ test('20 and 21: SEMBAKO, OKT-DES 2026 and a bank’s headings are read', async 
   }
 })
 
-test('a page asks nothing about the remarks beside a stated status, and records each payment', async () => {
-  const fileOf = (judul: string, cells: readonly string[]): Buffer =>
-    csv(
-      ['NIK', 'Program', 'Periode', 'Status', 'Tanggal', judul, 'Nominal'],
-      ...[DASIM, SARWO, WARSIM].map((nik, n) => [
-        nik,
-        'PKH',
-        '2026-10',
-        'dibayar',
-        '2026-10-21',
-        cells[n] ?? '',
-        '600000',
-      ]),
-    )
-  assert.doesNotMatch(
-    (await sendPayments(fileOf('Cabang', ['Ajibarang', 'Wangon', 'Wangon']))).words,
-    /Jawab dulu/,
+test('beside a stated status a remark leaves nobody out, and can be given a status', async () => {
+  const berkas_pembayaran = csv(
+    [...REPORT, 'Tindak Lanjut'],
+    [...paidOn(DASIM), 'disetor ke kas negara'],
+    [...paidOn(SARWO), 'hangus'],
   )
-  const remarks = ['', 'disetor ke kas negara', 'hangus']
-  const page = await sendPayments(fileOf('Tindak Lanjut', remarks))
-  assert.doesNotMatch(page.words, /Jawab dulu/)
-  await page.confirm()
-  assert.equal((await takePayments()).length, 3)
+  const page = await sendTable(app, 'hendra', `${PAYMENTS}?program=PKH&periode=2026-10`, {
+    berkas_pembayaran,
+  })
+  await (await page.answer({ [`saring.4.${hashWord('hangus')}`]: 'dikembalikan' })).confirm()
+  assert.equal(await takeStatuses(), 'dibayar,dikembalikan')
 })
 
-test('a page asks about a heading that only begins like a column, and a program is not held by it', async () => {
+test('a report’s column is guessed by its cells, and the office does not keep the guess', async () => {
   const file = csv(
-    ['NIK', 'Program', 'Periode', 'Status', 'Tanggal', 'Nominal', '7. Penyalur yang dipakai'],
+    ['NIK', 'Program', 'Periode', 'Status', 'Tanggal', 'Rupiah', '7. Penyalur yang dipakai'],
     [DASIM, 'PKH', '2026-10', 'dibayar', '2026-10-21', '600000', 'pos'],
   )
-  const page = await sendPayments(file)
-  assert.match(page.words, /Apa isi kolom "7. Penyalur yang dipakai"/)
-  assert.equal(
-    (await desk.call('hendra', 'pembayaran/recordPembayaran', 'berkas_pembayaran', file, {})).status,
-    200,
+  await (await sendPayments(file)).confirm()
+  assert.deepEqual(await rowsOf('select lewat, jumlah from pembayaran'), [['pos', 600_000]])
+  assert.deepEqual(await rowsOf('select from susunan'), [])
+  await takePayments()
+})
+
+const takeStatuses = async (): Promise<string> => (await takePayments()).map((row) => row[3]).join()
+
+test('"paid" for all rows records a row without money as not paid', async () => {
+  await importBefore('08')
+  const page = await sendPayments(sampleFile('../berkas-4/08-bayar-nol.xlsx'))
+  await (await page.answer({ 'semua.keadaan': 'dibayar' })).confirm()
+  assert.equal(await takeStatuses(), 'dibayar,dibayar,dibayar,lain')
+  for (const unpaid of [
+    ['2026-10-21', 'Rp0'],
+    ['', ''],
+    ['-', '-'],
+  ]) {
+    const file = csv(['NIK', 'Tanggal', 'Nominal'], [DASIM, '2026-10-21', '600000'], [SARWO, ...unpaid])
+    await callReport(file, { 'semua.keadaan': 'dibayar' })
+    assert.equal(await takeStatuses(), 'dibayar,lain', unpaid.join())
+  }
+})
+
+test('ranges give rows a programme or a status, or leave them out; a wrong one says why', async () => {
+  const file = csv(REPORT, paidOn(DASIM), paidOn(SARWO), paidOn(WARSIM))
+  let page = await (await sendPayments(file)).answer({ 'semua.periode': '2026-10' })
+  const give = async (dari: string, sampai: string, name: string, value: string): Promise<string> => {
+    page = await page.answer({ 'rentang.dari': dari, 'rentang.sampai': sampai, [`rentang.${name}`]: value })
+    return page.words
+  }
+  assert.match(await give('4', '2', 'program', 'PKH'), /melewati baris terakhirnya/)
+  assert.match(await give('9', '12', 'program', 'PKH'), /tidak sepanjang itu/)
+  assert.match(await give('2', '3', 'periode', 'kapan'), /isinya tidak dikenal/)
+  await give('2', '4', 'program', 'PKH')
+  await give('3', '', 'program', 'BPNT')
+  await give('3', '', 'keadaan', 'dikembalikan')
+  assert.match(await give('4', '', 'ikut', 'tidak'), /4 Tidak ikut: pilihan Anda/)
+  await page.confirm()
+  assert.deepEqual(
+    (await takePayments()).map((row) => [row[0], row[3]]),
+    [
+      ['PKH', 'dibayar'],
+      ['BPNT', 'dikembalikan'],
+    ],
   )
-  await takePayments()
-  await (await page.answer({ 'kolom.6': 'lewat' })).confirm()
-  assert.deepEqual(await rowsOf('select lewat from pembayaran'), [['pos']])
-  await takePayments()
+  assert.equal((await callReport(file, { 'rentang.0.3.4.nik': DASIM })).status, 422)
+  await callReport(file, { 'rentang.0.3.4.keadaan': 'tidak_transaksi' })
+  assert.equal(await takeStatuses(), 'dibayar,tidak_transaksi,tidak_transaksi')
 })
 
 test('a missing column is named and pointed at, and programme and period are given once', async () => {
   const file = csv(
-    ['ID Penerima', 'Status Salur', 'Tgl Salur', 'Rupiah'],
+    ['ID Penerima', 'Status Salur', 'Tgl Salur', 'Nominal'],
     [DASIM, 'SUDAH SALUR', '21/10/2026', '750000'],
     [SARWO, 'DANA KEMBALI', '22/10/2026', ''],
     ['', 'SUDAH SALUR', '21/10/2026', '750000'],
   )
   const page = await sendPayments(file)
-  assert.match(
-    page.words,
-    /Kolom NIK tidak ditemukan.*Kolom Program tidak ditemukan.*Kolom Bulan atau periode tidak/,
-  )
+  assert.match(page.words, /Kolom NIK.*Program, semua baris.*Bulan atau periode, semua baris/)
   const [word = ''] = /kata\.keadaan\.\w+/.exec(page.html) ?? []
   const given = { 'semua.program': 'PKH', 'semua.periode': 'Tahap 4' }
-  const read = await page.answer({ ...given, 'kolom.nik': '0', 'kolom.3': 'jumlah', [word]: 'dikembalikan' })
+  const read = await page.answer({ ...given, 'kolom.nik': '0', [word]: 'dikembalikan' })
   assert.match(await read.confirm(), /Nomor baris yang keliru 4/)
   const stored = [
     ['PKH', '2026-10', 3, 'dibayar', '2026-10-21', 750_000],
@@ -506,7 +585,13 @@ test('a paid row marked "not collected" is a finding, unless its sender leaves i
   assert.equal((await takePayments()).length, 2)
   await callReport(csv(...rows), { [`saring.kaki.${hashWord('belum diambil')}`]: 'tidak' })
   assert.equal((await takePayments()).length, 1)
-  assert.match((await sendPayments(csv(...rows))).words, /1 baris bertanda catatan kaki.*belum diambil/s)
+  const page = await (await sendPayments(csv(...rows))).answer({
+    'semua.program': 'PKH',
+    'semua.periode': '2026-09',
+  })
+  await page.confirm()
+  assert.equal((await rowsOf('select from pembayaran where keterangan_enc is not null')).length, 1)
+  await takePayments()
   const titled = csv(REPORT, paidOn(DASIM), ['Belum diambil'], paidOn(SARWO))
   const answered = await callReport(titled, { saring: 'tanya', 'bagian.3': 'tidak' })
   assert.match(answered.body.hasil.rincian, /judul pada baris 3\.(?! Jawaban)/)
@@ -553,7 +638,7 @@ test('in a column with both orders, a date that fits both waits for an answer', 
     paidOn(SARWO, '10/22/2026'),
     paidOn(WARSIM, '10/09/2026'),
   )
-  assert.match((await sendPayments(file)).words, /Urutan hari dan bulan di kolom "Tanggal" belum pasti/)
+  assert.match((await sendPayments(file)).words, /03\/04 berarti/)
   const daysOf = async (answers: object) => {
     await callReport(file, { keliru: 'lewati', ...answers })
     return (await takePayments()).map((row) => String(row[4])).toSorted()
@@ -570,11 +655,13 @@ test('a report from a programme’s page is not asked for programme and month', 
   assert.deepEqual((await takePayments())[0]?.slice(0, 2), ['PKH', '2026-10'])
 })
 
-test('a list of another kind is held, and shown the way to its form', async () => {
+test('a list of another kind is shown the way to its form, and one of the dead is held', async () => {
   const page = await sendMembers(csv(['DAFTAR USULAN BARU'], ['NIK'], [DASIM]))
-  assert.match(page.words, /Jawab dulu.*tampak seperti daftar usulan/)
+  assert.match(page.words, /tampak seperti daftar usulan/)
   assert.match(page.html, /href="\/petugas\/impor\?isi=usulan"/)
-  await (await page.answer({ 'semua.daftar': 'ya' })).confirm()
+  await page.confirm()
+  const dead = await sendMembers(csv(['DATA KEMATIAN'], ['NIK'], [DASIM]))
+  assert.doesNotMatch(dead.html, /name="dilihat"/)
 })
 
 test('the second officer sees the reading that the first chose, and can’t change it', async () => {
@@ -588,8 +675,10 @@ test('the second officer sees the reading that the first chose, and can’t chan
   await (await page.answer({ 'kolom.1': 'hasil' })).confirm()
   const peristiwa_id = idOf(page)
   assert.deepEqual(
-    await rowsOf(`select isi -> 'bacaan' from usul_tindakan where usul_id = '${peristiwa_id}'`),
-    [[{ keliru: 'lewati', 'kolom.0': 'nik', 'kolom.1': 'hasil' }]],
+    await rowsOf(
+      `select isi #>> '{bacaan,kolom.0}', isi #>> '{bacaan,kolom.1}' from usul_tindakan where usul_id = '${peristiwa_id}'`,
+    ),
+    [['nik', 'hasil']],
   )
   const second = await sendTable(app, 'hendra', url, { peristiwa_id })
   assert.match(second.words, /Cara berkas dibaca NIK NIK Kesan Hasil pemadanan/)
@@ -613,7 +702,6 @@ test('the one upload form leads the names of a local programme to its own form',
     })
   assert.equal((await upload(randomUUID())).statusCode, 422)
   const page = await sendTable(app, 'budi', String((await upload(terms.peristiwa_id)).headers.location), {})
-  const read = await page.answer({ 'bagian.3': 'tidak' })
-  assert.match(read.words, /1 baris data.*1 di bagian yang tidak dibaca/)
-  await read.confirm()
+  assert.match(page.words, /4 Tidak ikut: Meninggal/)
+  await page.confirm()
 })

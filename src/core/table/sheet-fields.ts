@@ -1,9 +1,11 @@
-import type { SheetCheck, SheetField, SheetRanges } from '../../platform/lib/formats/table/sheet.ts'
+import type { SheetCheck, SheetField, SheetRanges, SheetRow } from '../../platform/lib/formats/table/sheet.ts'
 import { isOpenQuestion } from '../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
 import { listGifts, listGivenRanges } from './sheet-actions.ts'
-import { noteDividing } from './sheet-values.ts'
-import { countNotes } from './table-ask-notes.ts'
+import { valueGuesser } from './sheet-guesses.ts'
+import { rangeReader, TAKES_PART } from './sheet-ranges.ts'
+import { leftOutFinder, noteDividing } from './sheet-values.ts'
+import { countNotes, noteFinder } from './table-ask-notes.ts'
 import { tellColumn } from './table-choose.ts'
 import { isAboutAid, listColumns, sayColumn } from './table-columns.ts'
 import { findOtherKind, type Reading, tellEffect } from './table-reading.ts'
@@ -15,6 +17,7 @@ type Place = Pick<SheetField, 'label' | 'column' | 'word' | 'row'>
 type Placed = readonly [parameter: string, Place]
 
 const MOST_QUOTED = 5
+const LONGEST_REASON = 60
 
 /** What the sender of an act's table can say, each beside its column, value or row. */
 export function listSheetFields(reading: Reading): SheetField[] {
@@ -28,7 +31,30 @@ export function listSheetFields(reading: Reading): SheetField[] {
 }
 
 export function offerRanges(reading: Reading): SheetRanges {
-  return { gives: listGifts(reading.wanted), given: listGivenRanges(reading) }
+  return {
+    gives: listGifts(reading.wanted),
+    given: listGivenRanges(reading).filter((one) => !isOpenQuestion(one)),
+  }
+}
+
+/** Puts beside each row that is left out the value, range, note or title that did it. */
+export function markLeftOut(rows: readonly SheetRow[], reading: Reading): void {
+  const { columns, answers, survey } = reading
+  const sheet = survey.sheets[rows[0]?.sheet ?? -1]
+  if (!sheet) return
+  const findValue = leftOutFinder(columns, answers, valueGuesser(reading))
+  const readRange = rangeReader(answers)
+  const findNotes = noteFinder(sheet, reading)
+  for (const row of rows) {
+    if (row.fate === 'disaring') row.result = findValue(row) ?? row.result
+    if (row.fate !== 'bagian_lain') continue
+    const note = findNotes({ baris: row.baris, cells: [...row.cells] }).find(
+      ({ parameter }) => (answers[parameter] ?? READ) !== READ,
+    )
+    const cause = note ?? sheet.sections.findLast(({ baris }) => baris <= row.baris)
+    const text = (!readRange(row)?.[TAKES_PART] && cause?.text) || say('tabel.pilihan_anda')
+    row.result = { kind: 'keluar', text: text.slice(0, LONGEST_REASON) }
+  }
 }
 
 function placeWhole({ wanted }: Reading): Placed[] {

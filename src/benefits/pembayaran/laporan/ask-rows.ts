@@ -3,12 +3,14 @@ import {
   type TableAnswers,
   type TableQuestion,
 } from '../../../platform/lib/formats/table/table-question.ts'
+import type { SheetField } from '../../../platform/lib/formats/table/sheet.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import type { RowPlace } from '../../../core/table/table-gather.ts'
+import type { Reading } from '../../../core/table/table-reading.ts'
 import { tellPlaces } from '../../../core/perkara/tell-table.ts'
 import type { Omitted } from './withdraw-omitted.ts'
 import { formatStatus } from '../format-status.ts'
@@ -102,8 +104,12 @@ export interface Misnamed extends RowPlace {
   otherName: string | null
 }
 
-/** One question for each answered row, and for the first of the others. */
-export function askNames(rows: readonly Misnamed[], answers: TableAnswers): TableQuestion[] {
+/** A field at each answered row, and at the first of the others. */
+export function askNames(
+  rows: readonly Misnamed[],
+  answers: TableAnswers,
+  { survey, sheets }: Reading,
+): SheetField[] {
   const open = new Set(rows.filter(({ otherName }) => otherName !== null).slice(0, NAMES_ASKED))
   const pilihan = [
     { nilai: UNREAD, label: say('tabel.pembayaran.nama.lain') },
@@ -116,6 +122,13 @@ export function askNames(rows: readonly Misnamed[], answers: TableAnswers): Tabl
       const nama = row.otherName
       const contoh = nama === null ? [] : [say('tabel.pembayaran.nama.register', { nama })]
       const parameter = nameParameter(row)
-      return askQuestion({ tentang: 'baris', parameter, teks, contoh, pilihan, bawaan: UNREAD }, answers)
+      const sheet = survey.sheets.findIndex((one) =>
+        row.lembar ? one.sheet.nama === row.lembar : one === sheets[0],
+      )
+      const asked = askQuestion(
+        { tentang: 'baris', parameter, teks, contoh, pilihan, bawaan: UNREAD },
+        answers,
+      )
+      return { ...asked, row: { sheet, baris: row.baris } }
     })
 }

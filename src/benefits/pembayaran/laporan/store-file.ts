@@ -141,7 +141,7 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
     questions: [
       ...read.questions,
       ...askCorrection(differing, omitted, answers),
-      ...askNames(named, answers),
+      ...askNames(named, answers, reading),
     ],
   }
 }

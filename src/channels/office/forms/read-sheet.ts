@@ -2,6 +2,12 @@ import type { FieldFaults } from '../../../platform/lib/fields/field-fault.ts'
 import type { Sheet, SheetView } from '../../../platform/lib/formats/table/sheet.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { sayFault } from '../../../core/perkara/office/form-state.ts'
+import {
+  listSheetFields,
+  listSheetNotes,
+  markLeftOut,
+  offerRanges,
+} from '../../../core/table/sheet-fields.ts'
 import { SheetResults } from '../../../core/table/sheet-results.ts'
 import { SheetWindow } from '../../../core/table/sheet-window.ts'
 import { sayColumn } from '../../../core/table/table-columns.ts'
@@ -27,7 +33,11 @@ export async function readSheet(
   await Array.fromAsync(pass)
   const results = new SheetResults(reading, window.rows)
   await judge(results)
-  return { columns, choices, fields: reading.questions, page: window.toPage(), checks: results.checks }
+  const fields = listSheetFields(reading)
+  const page = window.toPage()
+  markLeftOut(page.rows, reading)
+  const checks = [...results.checks, ...listSheetNotes(reading, fields)]
+  return { columns, choices, fields, page, checks, ranges: offerRanges(reading) }
 }
 
 /** `<field>.<row>.<column>`, with `.@<sheet>` before the row where there are several. */

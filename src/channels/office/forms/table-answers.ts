@@ -2,6 +2,8 @@ import type { TableAnswers } from '../../../platform/lib/formats/table/table-que
 import { TABLE_PARAMETER } from '../../../core/perkara/fields.ts'
 import { formatRecord, readRecord } from '../../../core/perkara/read-input.ts'
 import { SKIP_WRONG } from '../../../core/table/read-table.ts'
+import { ON_SHEET } from '../../../core/table/sheet-answers.ts'
+import { isRangeField, takeRange } from '../../../core/table/sheet-ranges.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
 import type { FormBody } from '../../../core/perkara/office/form-state.ts'
@@ -9,6 +11,7 @@ import {
   NEXT_VIEW,
   readView,
   type Sheet,
+  type SheetCheck,
   type SheetView,
   SHOWN_VIEW,
 } from '../../../platform/lib/formats/table/sheet.ts'
@@ -25,6 +28,8 @@ export interface TableForm {
   isChanged: boolean
   wish: 'baca_lagi' | 'kembali' | null
   view: SheetView
+  /** Why the range that she has filled in was not taken. */
+  faults: readonly SheetCheck[]
   /** What its sender called the file; '' for a typed table. */
   name: string
 }
@@ -44,23 +49,26 @@ export function readTableForm(sent: FormBody, newFile: string | undefined, query
   const fields = Object.entries(rest).filter(([name]) => name !== NEXT_VIEW && name !== SHOWN_VIEW)
   const changes = fields.flatMap(([name, value]) => {
     const answer = String(value).trim()
-    const isSame = (answer || UNREAD) === (shown[name] ?? UNREAD)
-    const isSaid = name in shown ? !isSame : answer !== ''
+    const isSame = (answer || UNREAD) === (shown[name] || UNREAD)
+    if (isRangeField(name)) return []
+    // a wrong range is shown empty, and so taken back
+    const isSaid = name in shown ? !isSame : answer !== '' || name.startsWith('rentang.')
     const isEmptied = answer === '' && !name.startsWith('semua.')
     return TABLE_PARAMETER.test(name) && isSaid ? [[name, isEmptied ? UNREAD : answer] as const] : []
   })
   // the page names the wrong rows before anything is stored, so it need not ask whether to skip them
-  const own = {
+  const said = {
     ...(query['program'] && { 'semua.program': query['program'] }),
     ...(query['periode'] && { 'semua.periode': query['periode'] }),
     ...withPlaces({ ...before }),
     ...withPlaces(Object.fromEntries(changes)),
     keliru: SKIP_WRONG,
-    saring: 'tanya',
+    saring: ON_SHEET,
   }
+  const { answers: own, faults } = takeRange(sent, said)
   const plain = Object.fromEntries(fields.filter(([name]) => !TABLE_PARAMETER.test(name)))
   const wish = kembali ? 'kembali' : baca_lagi || NEXT_VIEW in sent ? 'baca_lagi' : null
-  const isChanged = changes.length > 0
+  const isChanged = changes.length + faults.length > 0 || formatRecord(own) !== formatRecord(said)
   const isAsShown = !isChanged && wish === null && Object.keys(pinned).length > 0
   return {
     plain,
@@ -69,6 +77,7 @@ export function readTableForm(sent: FormBody, newFile: string | undefined, query
     isChanged,
     wish,
     view: readView(sent),
+    faults,
     name: (newFile ?? String(judul_berkas)).slice(0, LONGEST_NAME),
   }
 }

@@ -37,7 +37,7 @@ export function showTable(props: TablePageProps): Shown {
   const { tindakan, form, reading, sheet, rows, list, isReady, refused } = props
   const { layout, questions } = reading
   const hasOpen = questions.some(isOpenQuestion)
-  const isChanged = form.isChanged && form.wish === null
+  const isChanged = form.isChanged && form.wish === null && form.faults.length === 0
   const isWhole = sheet.page.block.isWhole && reading.sheets.length === 1
   const content = (
     <form method="post" enctype="multipart/form-data" autocomplete="off">
@@ -48,6 +48,11 @@ export function showTable(props: TablePageProps): Shown {
         {isReady && <button class="send">{tellAct(tindakan)}</button>}
       </SheetHead>
       {refused && <Again sent={refused.sent} errors={refused.errors} />}
+      {form.faults.map(({ text }) => (
+        <p role="alert" class="note warn">
+          {text}
+        </p>
+      ))}
       {(hasOpen || (isChanged && isReady)) && (
         <p role="status" class="note warn">
           {say(hasOpen ? 'tabel.jawab_dulu' : 'tabel.berubah')}
