@@ -92,7 +92,10 @@ test('members: both officers see the differences, a stranger’s name is held, a
     '3201010101010009,Orang Jauh',
   )
   const page = await sendTable(app, 'budi', '/petugas/peserta/recordPeserta', { ...list, peserta_bpjs })
-  assert.match(page.words, /1 baris keliru akan dilewati.* 5 NIK 320101\*/)
+  assert.match(
+    page.words,
+    / 4 Perlu dilihat: nomornya milik orang lain .* 5 Perlu dilihat: NIK: Nomornya disamarkan.* 7 Tidak ikut: .*1 baris keliru/,
+  )
   assert.match(await page.confirm(), /pemilik nomornya, pada baris nomor 4/)
   const unggahan_id = idOf(page)
   for (const words of [page.words, await showApprover(unggahan_id)]) {
@@ -140,6 +143,11 @@ test('a sealed member is insured, and neither officer reads her name from the re
   assert.deepEqual(await valuesOf('select kolom from pbi_tempat where individu_id = $1', individu_id), [
     'kuota',
   ])
+  const without = await sendTable(app, 'sri', '/petugas/peserta/recordPeserta', {
+    ...sent,
+    peserta_bpjs: csv('nik', '3201010101010009'),
+  })
+  assert.match(without.words, / 2 penerima tidak ada di daftar ini.*Lihat 2 nama Muhammad Yusuf Tukinem /)
 })
 
 test('deciles: the head sees old beside new and the administrator does not; two officers take a confirmed table back', async () => {
@@ -163,7 +171,7 @@ test('deciles: the head sees old beside new and the administrator does not; two 
     `${other.no_kk},Sumarni,1`,
   )
   const page = await sendTable(app, 'agus', '/petugas/desil/recordDesil', { ...source, versi: '2', tabel })
-  assert.match(page.words, /Baru 2 Perlu dipastikan orangnya 1.*Rukiyah \d{16} – 9/)
+  assert.match(page.words, / 2 Ikut: desil 2 .* 3 Ikut: desil 9 .* 5 Perlu dilihat: nomornya/)
   assert.doesNotMatch(page.words, /Paiman|Sama 1|bisa berubah/)
   await page.confirm()
   await noteChanges(regency)
@@ -319,7 +327,7 @@ test('the registry’s file is taken back: earlier answers return, later ones st
   assert.deepEqual(await answers(), ['ganda', 'meninggal', 'ganda'])
 })
 
-test('payments: an unread column of names is asked about, and only the head has a masked NIK looked up on its card', async () => {
+test('payments: only the head has a masked NIK looked up on its card', async () => {
   const [one, two] = [await family('Hadiyono'), await family('Ismiyati')]
   const send = (who: OfficerName, ...rows: string[]): ReturnType<typeof sendTable> => {
     const lines = rows.map((row) => `${row},BPNT,2026-11,dibayar,2026-11-05,200000`)
@@ -332,12 +340,11 @@ test('payments: an unread column of names is asked about, and only the head has 
     `${two.nik},,Maryoto`,
   ]
   const asked = await send('agus', ...rows)
-  assert.ok(!asked.html.includes('name="dilihat"'))
   assert.match(
-    (await asked.answer({ 'kolom.2': 'nama_lengkap' })).words,
-    /2 baris keliru.*Nomornya disamarkan/,
+    (await asked.answer({ 'kolom.2': 'nama_lengkap', baca_lagi: 'ya' })).words,
+    /Nomornya disamarkan.*2 baris keliru/,
   )
-  const page = await (await send('hendra', ...rows)).answer({ 'kolom.2': 'nama_lengkap' })
+  const page = await (await send('hendra', ...rows)).answer({ 'kolom.2': 'nama_lengkap', baca_lagi: 'ya' })
   assert.match(
     page.words,
     /1 baris keliru.*Baru 1 Sama 0 Kemungkinan besar orang yang sama 1 Perlu dipastikan orangnya 1/,
@@ -455,4 +462,94 @@ test('deciles: only the chosen card is ranked, and not under the replaced family
   assert.deepEqual(await valuesOf(`select keluarga_id from desil where versi = 'ganti'`), [
     second.keluarga_id,
   ])
+})
+
+test('names: an unread number holds only its row until it is answered, and the letter’s count must be met', async () => {
+  const [plain, held, other] = [await family('Wartini'), await family('Kardiman'), await family('Suparmi')]
+  const anggaran_id = randomUUID()
+  await sendOffice(regency, 'rina', createAnggaran, { ...termsOf(2027), peristiwa_id: anggaran_id })
+  const send = (tabel: Buffer): ReturnType<typeof sendTable> =>
+    sendTable(app, 'rina', `/petugas/anggaran/uploadPenerima?anggaran_id=${anggaran_id}`, {
+      anggaran_id,
+      tabel,
+    })
+  const count = async (): Promise<number> =>
+    (await valuesOf('select 1 from anggaran_nama where anggaran_id = $1', anggaran_id)).length
+  const file = csv('NIK,Nama,Lain', `${plain.nik},Wartini,`, `${held.nik},Kardiman,${other.nik}`)
+  const page = await send(file)
+  assert.match(page.words, / 2 Baru: .* 3 Perlu dilihat: ada nomor yang tidak dibaca/)
+  const differing = await page.answer({ 'periksa.jumlah': '2' })
+  assert.ok(!differing.html.includes('name="dilihat"'))
+  assert.equal((await differing.answer({ dilihat: 'ya' })).statusCode, 422)
+  await page.answer({ tampilkan: '0.1.dilihat' })
+  assert.equal(await count(), 0)
+  assert.match(
+    await (await differing.answer({ 'periksa.jumlah': '' })).confirm(),
+    /3: Ada nomor 16 angka lain/,
+  )
+  assert.equal(await count(), 1)
+  const again = await (await send(file)).answer({ 'saring.2': 'semua', 'periksa.jumlah': '2' })
+  assert.match(again.words, / 2 Sama .* 3 Baru: .*Sama dengan surat pengantar/)
+  await again.confirm()
+  assert.equal(await count(), 2)
+  assert.match((await send(csv('NIK', `${plain.nik}`))).words, /1 penerima tidak ada di daftar ini.*Kardiman/)
+})
+
+test('the ministry’s answer: each row’s result is the difference that is stored, also in a long file', async () => {
+  await runWithout(regency)
+  const [stays, stops, absent] = [await family('Wasilah'), await family('Mardjuki'), await family('Tumirah')]
+  const [enters, misnamed] = [await family('Sadikin'), await family('Rohayati')]
+  const about = { program_jawaban: 'PKH', wilayah: DESA, cakupan: 'lengkap', tanggal_jawaban: '2026-11-10' }
+  const send = (rows: string[]): ReturnType<typeof sendTable> =>
+    sendTable(app, 'budi', '/petugas/jawaban/checkJawaban', {
+      ...about,
+      berkas_jawaban: csv('NIK,Nama,Status,Lain', ...rows),
+    })
+  const compare = async (page: Awaited<ReturnType<typeof send>>): Promise<unknown[]> => {
+    await page.confirm()
+    return valuesOf(
+      `select efek from jawaban_butir where jawaban_id = $1 and efek in ('masuk', 'berhenti', 'hilang') order by 1`,
+      idOf(page),
+    )
+  }
+  const first = await send([stays, stops, absent].map(({ nik }) => `${nik},,menerima,`))
+  await first.confirm()
+  await call(['budi', 'hendra'], 'jawaban/recordJawaban', { jawaban_id: idOf(first), ...LETTER })
+  await jobs['jawaban.lanjut']?.run(BOGOR, '1')
+  const rows = [
+    `${stays.nik},,menerima,`,
+    `${stops.nik},,berhenti,`,
+    `${enters.nik},,menerima,`,
+    `${misnamed.nik},Bambang,menerima,`,
+  ]
+  const results = / 2 Sama.* 3 Berubah: Berhenti.* 4 Baru: Masuk.* 5 Perlu dilihat: nomornya milik/
+  const page = await send(rows)
+  assert.match(page.words, results)
+  assert.match(page.words, /1 penerima tidak ada di daftar ini\. Bantuannya berhenti.*Tumirah/)
+  assert.deepEqual(await compare(page), ['berhenti', 'hilang', 'masuk'])
+  const held = await send(rows.with(2, `${enters.nik},,menerima,${absent.nik}`))
+  assert.match(held.words, / 4 Perlu dilihat: ada nomor.*tidak berhenti sendiri.*Tumirah/)
+  assert.deepEqual(await compare(held), ['berhenti'])
+  const long = await send([...rows, ...Array.from({ length: 10_000 }, () => `${stays.nik},,menerima,`)])
+  assert.match(long.words, results)
+  assert.match(long.words, /baru bagian ini yang dibandingkan/)
+})
+
+test('a sheet of 500 columns with few values is sent back whole', async () => {
+  const { nik } = await family('Kusnadi')
+  const line = (first: string, cellOf: (n: number) => string): string =>
+    [first, ...Array.from({ length: 499 }, (_, n) => cellOf(n))].join()
+  const rows = Array.from({ length: 24 }, (_, at) =>
+    line(at === 0 ? `${nik}` : `32010101018000${at + 10}`, () => `jenis ${at % 8}`),
+  )
+  const sent = {
+    ...BOGOR,
+    tanggal: '2026-11-01',
+    peserta_bpjs: csv(
+      line('NIK', (n) => `Isian ${n}`),
+      ...rows,
+    ),
+  }
+  const page = await sendTable(app, 'budi', '/petugas/peserta/recordPeserta', sent)
+  assert.match(await page.confirm(), /dicatat 1 /i)
 })

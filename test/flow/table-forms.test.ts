@@ -38,7 +38,9 @@ test('21b: a bank’s list with a title, 21/10/2026 and 600.000,00 is shown firs
   assert.deepEqual(await stored(), [paid, paid])
   const again = await send('bersih/21b-pembayaran.csv')
   assert.match(again.words, /Semua 2 Sama 2 /)
-  await again.confirm()
+  const differing = await again.answer({ 'periksa.total': '1.800.000' })
+  assert.equal((await differing.answer({ dilihat: 'ya' })).statusCode, 422)
+  await (await differing.answer({ 'periksa.total': 'Rp1.200.000' })).confirm()
   assert.deepEqual(await stored(), [paid, paid])
 })
 
@@ -77,7 +79,7 @@ test('the page names the rows that will be skipped, a format that is no table, a
     (await sendTable(app, 'ratna', DESIL, { ...SOURCE, tabel: Buffer.from(text) })).words
   assert.match(
     await wordsFor('No. KK;Desil\n3204091103159249;1\n3204091103159999;2'),
-    / 3 Tidak ikut: tidak ada di register 3204091103159999/,
+    / 3 Tidak ikut: tidak ditemukan di register 3204091103159999/,
   )
   assert.match(await wordsFor('%PDF-1.7'), /adalah dokumen PDF.*simpan sebagai \.xlsx atau CSV/)
   assert.match(
@@ -107,10 +109,20 @@ test('amounts in thousands or millions are read as their heading or row of units
   }
 })
 
-test('a second column of amounts is asked about, unless it says the same', async () => {
+test('a second column of amounts is pointed out, unless it says the same', async () => {
   const page = await sendAmounts('Nominal,Realisasi', '600000,400000')
-  assert.match(page.words, /Jawab dulu.*Apa isi kolom "Realisasi"/)
+  assert.match(page.words, /Keterangan di laporan perlu diperiksa.*"Realisasi"/)
   const { words } = await page.answer({ 'kolom.5': '-', 'kolom.6': 'jumlah', baca_lagi: 'ya' })
   assert.match(words, /Rp400\.000, 21 September 2026/)
-  assert.doesNotMatch((await sendAmounts('Nominal,Realisasi', '600000,600000')).words, /Jawab dulu/)
+  assert.doesNotMatch((await sendAmounts('Nominal,Realisasi', '600000,600000')).words, /"Realisasi"/)
+})
+
+test('who must sign a list sees its sheet first', async () => {
+  const page = await sendTable(app, 'agus', '/petugas/petugas/invitePetugasBulk', {
+    berkas_petugas: Buffer.from('nama,desa\nEnok Waru,Karadenan\n'),
+    mulai: '2026-11-10',
+    dasar: 'SK 9/2026',
+  })
+  assert.match(page.words, / 2 Baru: operator desa, Karadenan/)
+  assert.match((await page.answer({})).html, /Enok Waru.*data-kunci="tanda"/)
 })

@@ -97,8 +97,8 @@ test("a local programme's names", async () => {
   const show = (tabel: Buffer, part: RegExp) =>
     shown('budi', `anggaran/uploadPenerima?anggaran_id=${anggaran_id}`, { anggaran_id, tabel }, part)
   const clean = `nik,nama,jumlah,nama_bank,nomor_rekening\n${family.nik},Ahmad,300000,BRI,12345678`
-  await assertAlike(clean, /Ahmad – Rp300\.000, BRI 12345678/, (tabel) =>
-    show(tabel, /Pak Ahmad – Rp[\d.]+, BRI \d+/),
+  await assertAlike(clean, /Baru: Rp300\.000, BRI 12345678/, (tabel) =>
+    show(tabel, /Baru: Rp[\d.]+, BRI \d+/),
   )
   const book = new ExcelJS.Workbook()
   book.addWorksheet('Penerima').addRows([
@@ -111,28 +111,24 @@ test("a local programme's names", async () => {
 test('officers', () =>
   assertAlike(
     'nama,desa,peran\nEnok Waru,Karadenan,\nIis Randu,3201011001,operator desa',
-    /Enok Waru.*Karadenan.*Iis Randu/,
+    /Karadenan.*Pondok Rajeg/,
     (berkas_petugas) =>
       shown(
         'agus',
         'petugas/invitePetugasBulk',
         { berkas_petugas, mulai: hari, dasar: 'SK 9/2026' },
-        /Enok Waru operator.*?Isi berkas/,
+        /Baru: operator desa, [^,]+/g,
       ),
   ))
 
 test('BPJS’s list', () =>
-  assertAlike(
-    `nik,nama\n${family.nik},Ahmad\n${other.nik},Bejo`,
-    new RegExp(`${family.nik}.*${other.nik}`),
-    async (peserta_bpjs) => {
-      const sent = { ...BOGOR, tanggal: hari, peserta_bpjs }
-      const { words, confirm } = await sendTable(app, 'budi', '/petugas/peserta/recordPeserta', sent)
-      assert.doesNotMatch(words, /dilewati/)
-      await confirm()
-      return words.match(/\d{16}/g)
-    },
-  ))
+  assertAlike(`nik,nama\n${family.nik},Ahmad\n${other.nik},Bejo`, /Baru 2/, async (peserta_bpjs) => {
+    const sent = { ...BOGOR, tanggal: hari, peserta_bpjs }
+    const { words, confirm } = await sendTable(app, 'budi', '/petugas/peserta/recordPeserta', sent)
+    assert.doesNotMatch(words, /dilewati|Perlu dilihat:/)
+    await confirm()
+    return words.match(/Baru \d/)
+  }))
 
 test('BPJS’s answer, sent by one officer and recorded by two', async () => {
   await payFor(regency, 9)
@@ -153,7 +149,12 @@ test('BPJS’s answer, sent by one officer and recorded by two', async () => {
 test('matching by file', async () => {
   const clean = await regency.setara.berkas.get(String((await inputOf('recordBerkasPadan'))['berkas_padan']))
   await assertAlike(String(clean), /Cocok 1.*Baris isi 1/, (berkas_padan) =>
-    shown('budi', 'pemadanan/recordBerkasPadan', { ...DOKUMEN, berkas_padan }, /Cocok \d|Baris isi [1-9]/g),
+    shown(
+      'budi',
+      'pemadanan/recordBerkasPadan',
+      { ...DOKUMEN, berkas_padan },
+      /(?<!: )Cocok \d|Baris isi [1-9]/g,
+    ),
   )
 })
 

@@ -43,6 +43,7 @@ import { findUnmasked } from '../../records/linkage/unmask-nik.ts'
 import { noteAssumed } from '../../core/table/table-assumed.ts'
 import { checkAbsent, markCompared, markWrong } from '../../core/perkara/unggahan/mark-rows.ts'
 import type { DoorResult } from '../../core/table/sheet-results.ts'
+import { type Figures, requireLetter } from '../../core/table/checks/require-letter.ts'
 
 type Column = 'nik' | 'no_kk' | 'nama' | 'jumlah' | 'nama_bank' | 'nomor_rekening'
 type Row = ReadRow<Column>
@@ -105,6 +106,7 @@ export const uploadPenerima = defineOfficeAct('anggaran', 'uploadPenerima', {
       markCompared(sheet, compared, resultOf)
       const absent = { ids: listAbsent(state, matched), kode_kabkota: state.anggaran.kode_kabkota }
       await checkAbsent(act, sheet, absent, (jumlah) => say('hasil_baris.tak_tercantum', { jumlah }))
+      sheet.addLetter(countListed(state.anggaran, withOutcomes(matched, judged)))
     }
     return [
       ...wrongSections(wrong),
@@ -121,6 +123,7 @@ export const uploadPenerima = defineOfficeAct('anggaran', 'uploadPenerima', {
     const judged = await addNames(act, input, listWanted(matched))
     const added = judged.filter((one) => typeof one !== 'string')
     const outcomes = withOutcomes(matched, judged)
+    requireLetter('tabel', input, countListed(anggaran, outcomes))
     const assumed = noteAssumed(await openNames(act, input))
     await insertUnggahan(act, {
       unggahan_id,
@@ -305,4 +308,10 @@ function listAbsent({ anggaran, signed, draft }: State, rows: readonly Matched[]
   return [...places].flatMap(([holder, { individu_id }]) =>
     named.has(holder) || named.has(individu_id) ? [] : individu_id,
   )
+}
+
+/** The file's people who have a place afterwards. */
+function countListed(anggaran: Anggaran, outcomes: readonly Matched[]): Figures {
+  const listed = outcomes.filter(({ why }) => why === null || why === 'sudah_ada')
+  return { count: new Set(listed.map(({ person }) => person && holderOfNama(anggaran, person))).size }
 }

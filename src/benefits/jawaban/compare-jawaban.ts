@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { openAnswer, wrongFile } from './answer-table.ts'
+import { ANSWER_FIELD, openAnswer, wrongFile } from './answer-table.ts'
 import { Differences } from './differences.ts'
 import { type Found, findMerged } from './find-people.ts'
 import { findStored, type Waiting } from './find-stored.ts'
@@ -11,6 +11,7 @@ import { findUrutan } from './jawaban-store.ts'
 import { judgeAll, type Judging } from './judge-all.ts'
 import { endOf } from './judge-unit.ts'
 import { type Row, readRows } from './read-rows.ts'
+import { requireLetter } from '../../core/table/checks/require-letter.ts'
 
 /**
  * Compares an answer's file with the register and stores the differences. Nothing about anybody changes. Problem
@@ -30,6 +31,7 @@ export async function compareFile(act: Act, jawaban: Jawaban): Promise<void> {
     if (rows.length > 0) await differences.add(await gathering.add(act, await gathering.match(act, rows)))
   }
   await judgeWhole({ act, jawaban, stored, gathering, differences }, layout, listsSomebody)
+  requireLetter(ANSWER_FIELD, { bacaan: reading.answers }, { count: gathering.counts.answered })
   const peringatan = await findWarnings(act, jawaban, { stored, gathering, differences })
   await saveSummary(act, jawaban, differences, selesai, {
     ...layout,

@@ -36,7 +36,8 @@ export class Gathering {
   readonly possible = new PossibleMatches()
   /** The villages in which a row matched somebody. */
   readonly villages = new Set<string>()
-  readonly counts = { rows: 0, matched: 0, foreign: 0, outside: 0, rounded: 0 }
+  /** `answered`: the rows that say yes or no about somebody who was found. */
+  readonly counts = { rows: 0, answered: 0, matched: 0, foreign: 0, outside: 0, rounded: 0 }
   readonly #ranked = new UuidMap()
   readonly #jawaban: Jawaban
   readonly #stored: Stored
@@ -92,6 +93,7 @@ export class Gathering {
   async add(act: Act, matched: readonly Matched[]): Promise<Butir[]> {
     const taken = new Map<readonly Found[], Row['mark']>()
     for (const { row, people } of matched) {
+      if (people.length > 0 && (row.mark === 'ikut' || isAgainst(row.mark))) this.counts.answered += 1
       // a card that comes again with the same mark says nothing new about its members
       if (people.length > MOST_COMPARED && row.mark !== 'tak_jelas' && taken.get(people) === row.mark)
         continue

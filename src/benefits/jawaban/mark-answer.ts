@@ -55,6 +55,7 @@ export async function markAnswer(
     judged.filter(({ own }) => own.some(({ efek }) => efek === 'nama_beda')),
     isWhole && rows.some(({ nik, nama_lengkap }) => nik && nama_lengkap),
   )
+  sheet.addLetter({ count: isWhole ? gathering.counts.answered : null })
   if (!isWhole)
     return sheet.addCheck(() => ({ state: 'perhatikan', text: say('hasil_baris.jawaban.sebagian') }))
   const select = (kinds: readonly Efek[]): Parameters<typeof checkAbsent>[2] => ({

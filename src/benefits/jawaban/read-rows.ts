@@ -41,8 +41,7 @@ export interface Row {
   replaced?: Replaced | undefined
 }
 
-/** `isAside`: the sender has left it out. */
-export type FileRow = Row & RowPlace & { isAside: boolean }
+export type FileRow = Row & RowPlace
 
 interface Pass {
   reading: Reading<Column>
@@ -86,7 +85,7 @@ export async function* readRows(
 }
 
 function readSheet(
-  { head, forAll, fateOf, replaced }: OpenedSheet<Column>,
+  { head, forAll, fateOf, replaced, holds }: OpenedSheet<Column>,
   lembar: string,
   pass: Pass,
 ): SheetWalk<FileRow> {
@@ -102,6 +101,8 @@ function readSheet(
       // the end of a cut file can look like anything
       row = isData || record.isCut ? readRow(record) : null
       if (row) row.replaced = replaced.get(record)
+      // it may be about somebody else, whom a complete list must not stop as absent
+      if (row && holds.has(record)) row = { ...row, mark: 'tak_jelas', desil: '' }
       if (isData) return row ? fate : 'catatan'
       return row ? 'isi' : fate
     },
@@ -110,7 +111,7 @@ function readSheet(
       for (const [n, cell] of cells.entries())
         if (!head.headings[n] && !head.names[n] && cell.trim() !== '')
           addOnce(pass.layout.tidak_dibaca, `kolom ke-${n + 1} (tanpa judul)`)
-      const placed = Object.assign(row, { baris, lembar, isAside: fate !== 'isi' })
+      const placed = Object.assign(row, { baris, lembar })
       // its people are named, so a complete list does not stop them as absent
       return fate === 'isi' ? placed : { ...placed, mark: 'menunggu', kata: '', desil: '' }
     },

@@ -4,7 +4,7 @@ import { type Account, tellAccount } from '../../platform/lib/formats/table/tabl
 import { say } from '../../platform/lib/language.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Section } from './look.ts'
-import { listFaults, type WrongRow } from '../table/read-table.ts'
+import { isHold, listFaults, type WrongRow } from '../table/read-table.ts'
 import { sayColumn } from '../table/table-columns.ts'
 import type { RowPlace } from '../table/table-gather.ts'
 import type { Reading } from '../table/table-reading.ts'
@@ -32,6 +32,7 @@ export function handAccount(account: Account): { rincian?: string } {
 export const WRONG_ROWS = {
   jumlah_keliru: Type.Optional(Type.Integer()),
   baris_keliru: Type.Optional(Type.String()),
+  baris_ditahan: Type.Optional(Type.String({ description: 'Those of them that a check holds, and why.' })),
   isian_keliru: Type.Optional(Type.Record(Type.String(), Type.String())),
 }
 
@@ -48,9 +49,14 @@ export const FOR_PROGRAMS: readonly string[] = ['rincian', 'isian_keliru', 'daft
 export function handWrong(wrong: readonly WrongRow[]): Static<TObject<typeof WRONG_ROWS>> {
   if (wrong.length === 0) return {}
   const faults = listFaults(wrong).map(([name, galat]) => [name, serializeFault(galat)] as const)
+  const holds = wrong.flatMap((row) =>
+    row.faults.flatMap((fault) => (isHold(fault.galat) ? { ...row, ...fault } : [])),
+  )
+  const held = [...Map.groupBy(holds, formatCellFault)].map(([why, rows]) => `${tellPlaces(rows)}: ${why}.`)
   return {
     jumlah_keliru: wrong.length,
     baris_keliru: tellPlaces(wrong),
+    ...(held.length > 0 && { baris_ditahan: held.join(' ') }),
     isian_keliru: Object.fromEntries(faults),
   }
 }

@@ -17,6 +17,7 @@ import type { Replaced } from './table-replace.ts'
 import { surveyTable } from './table-survey.ts'
 import { noteRanges } from './table-fates.ts'
 import { noteAssumed } from './table-assumed.ts'
+import type { Hold } from './checks/row-checks.ts'
 
 const MOST_FAULTS = 50
 /** The answer to the question `keliru`. */
@@ -102,8 +103,9 @@ export async function visitRows<C extends string>(
   const notes = [...noteAssumed(reading), ...noteRanges(reading)]
   const readCells = cellReader(reading, rules.kinds ?? {}, notes)
   const wrong: WrongRow[] = []
-  const take = ({ baris, lembar, cells, faults }: Judged<C>, found: FoundRow<C> | null): void => {
+  const take = ({ baris, lembar, cells, faults, hold }: Judged<C>, found: FoundRow<C> | null): void => {
     const at = `${kind.field}${lembar && `.@${lembar.replaceAll('.', ' ')}`}.${baris - 1}`
+    if (hold && faults.length === 0) faults.push(faultOfHold(hold, cells))
     if (faults.length > 0) wrong.push({ at, baris, lembar, faults })
     else visit({ ...cells, at, baris, lembar, ...(found?.replaced && { replaced: found.replaced }) }, found)
   }
@@ -121,6 +123,7 @@ export async function visitRows<C extends string>(
       lembar: reading.sheets.length > 1 ? found.lembar : '',
       cells,
       faults,
+      hold: found.hold,
     }
     if (rules.unique) held.push(judged)
     else take(judged, found)
@@ -135,6 +138,19 @@ export async function visitRows<C extends string>(
 interface Judged<C extends string> extends RowPlace {
   cells: Record<C, string>
   faults: WrongRow['faults'][number][]
+  hold: Hold | undefined
+}
+
+const HELD = 'galat.baris_ditahan'
+
+function faultOfHold({ check }: Hold, cells: Readonly<Record<string, string>>): WrongRow['faults'][number] {
+  const column = 'nik' in cells ? 'nik' : 'no_kk'
+  return { column, cell: cells[column] ?? '', galat: { key: HELD, tertulis: check } }
+}
+
+/** The row has no fault of its own: a failed check holds it. */
+export function isHold(galat: FieldFault): boolean {
+  return typeof galat !== 'string' && galat.key === HELD
 }
 
 function faultRepeated<C extends string>(judged: readonly Judged<C>[], unique: C, skips: boolean): void {

@@ -2,6 +2,8 @@ import type { RowAt, RowResult, SheetCheck, SheetRow } from '../../platform/lib/
 import { bahasaShown, showIn } from '../../platform/lib/language.ts'
 import type { RowPlace } from './table-gather.ts'
 import type { Reading } from './table-reading.ts'
+import { FIGURES, type Figures } from './checks/require-letter.ts'
+import { checkLetter } from './checks/check-letter.ts'
 
 /** `marks`: the door's names of the columns whose cells are marked. */
 export interface DoorResult extends Omit<RowResult, 'columns'> {
@@ -14,6 +16,8 @@ export interface DoorResult extends Omit<RowResult, 'columns'> {
  */
 export class SheetResults {
   readonly checks: SheetCheck[] = []
+  /** The covering letter says otherwise, so nothing can be stored. */
+  isRefused = false
   readonly #reading: Reading
   readonly #rows: ReadonlyMap<number, SheetRow>
   readonly #bahasa = bahasaShown()
@@ -56,6 +60,14 @@ export class SheetResults {
   /** `first`: the first row that the check is about, shown or not. */
   addCheck(describe: () => SheetCheck, first?: RowPlace): void {
     this.checks.push({ ...showIn(this.#bahasa, describe), ...(first && { row: this.#locate(first) }) })
+  }
+
+  /** Offers to compare these with the covering letter. Storing must call `requireLetter` with the same. */
+  addLetter(figures: Figures): void {
+    for (const what of FIGURES.filter((one) => one in figures)) {
+      this.addCheck(() => checkLetter(what, figures[what] ?? null, this.#reading.answers))
+      this.isRefused ||= this.checks.at(-1)?.state === 'gagal'
+    }
   }
 
   #locate({ baris, lembar }: RowPlace): RowAt {

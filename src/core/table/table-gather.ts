@@ -2,8 +2,7 @@ import type { FieldFault } from '../../platform/lib/fields/field-fault.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import type { Account, RowFate } from '../../platform/lib/formats/table/table-account.ts'
 import { type Head, placesOf } from '../../platform/lib/formats/table/table-head.ts'
-import type { LeftOut } from '../../platform/lib/formats/table/table-reading.ts'
-import { listColumns, namer, UNREAD } from './table-columns.ts'
+import { listColumns, UNREAD } from './table-columns.ts'
 import { lackingOn, namesOn, type Reading } from './table-reading.ts'
 import { findReplaced, notingReplacer, type Replaced } from './table-replace.ts'
 import { fateJudge, MOST_NAMED, type NotedRecord } from './table-fates.ts'
@@ -11,6 +10,8 @@ import { BLANK } from './table-sheets.ts'
 import type { SurveyedSheet } from './table-survey.ts'
 import { RowTally } from './table-tally.ts'
 import { type FateOf, type SheetWalk, UNREAD_SHEET, walkTable } from './table-walk.ts'
+import { createRowChecks } from './checks/act-checks.ts'
+import type { Hold, RowChecks } from './checks/row-checks.ts'
 
 /** `baris`: the row's number as a spreadsheet shows it. `lembar`: its sheet, '' when there is no doubt. */
 export interface RowPlace {
@@ -23,6 +24,7 @@ export interface FoundRow<C extends string> extends RowPlace {
   cells: Record<C, string>
   record: NotedRecord
   replaced: Replaced | undefined
+  hold: Hold | undefined
   head: Head<C>
   /** Has its sheet this column, or has the sender given it for all rows? */
   has(this: void, column: C): boolean
@@ -35,6 +37,7 @@ export interface OpenedSheet<C extends string> extends SheetWalk<never> {
   /** What the sender gave for the columns that it lacks. */
   forAll: Partial<Record<C, string>>
   replaced: WeakMap<FileRecord, Replaced>
+  holds: WeakMap<FileRecord, Hold>
 }
 
 /** Null for a sheet that is not read. `notes` gets a sentence for each title whose rows are left out. */
@@ -42,6 +45,7 @@ export function openSheet<C extends string>(
   one: SurveyedSheet<C>,
   reading: Reading<C>,
   notes: string[] = [],
+  checks?: RowChecks | null,
 ): OpenedSheet<C> | null {
   if (!one.head || !reading.sheets.includes(one)) return null
   const head = { ...one.head, names: namesOn(one, reading) }
@@ -50,27 +54,16 @@ export function openSheet<C extends string>(
   const judge = fateJudge(one, reading, forAll, notes)
   const replaced = new WeakMap<FileRecord, Replaced>()
   const replace = notingReplacer(replaced, reading.answers, head.names, one.places)
+  const findHold = (checks ?? createRowChecks(reading))?.watch(reading.survey.sheets.indexOf(one), one.places)
+  const holds = new WeakMap<FileRecord, Hold>()
   const fateOf: FateOf = (record) => {
     const fate = judge(record)
+    const hold = fate !== 'kosong' && findHold?.(record, fate)
+    if (hold) holds.set(record, hold)
     replace?.(record, fate === 'isi')
     return fate
   }
-  return { isRead: true, head, forAll, fateOf, replaced, places: one.places }
-}
-
-/** For the sender's page. Of a sheet that is read as a stream, only the beginning counts. */
-export async function findLeftOut(reading: Reading): Promise<LeftOut> {
-  const tally = new RowTally()
-  const nameCard = namer({ columns: ['no_kk'] })
-  const { sampleRows = Infinity } = reading.wanted
-  const pass = walkTable(reading.survey.sheets, tally, (one) => ({
-    ...(openSheet(one, reading) ?? UNREAD_SHEET),
-    // a card that the door does not read is no NIK that was missed
-    names: namesOn(one, reading).map((name, n) => name || nameCard(one.head?.headings[n] ?? '')),
-    endsAt: () => one.tally.isSample && (tally.sheets.at(-1)?.rows ?? 0) > sampleRows,
-  }))
-  await Array.fromAsync(pass)
-  return tally.leftOut
+  return { isRead: true, head, forAll, fateOf, holds, replaced, places: one.places }
 }
 
 /** Gives `visit` each row of data of the sheets that are read, and accounts for all others. Throws as `laySheets`. */
@@ -103,7 +96,7 @@ export async function walkRows<C extends string>(
 }
 
 function rowReader<C extends string>(
-  { head, forAll, replaced }: OpenedSheet<C>,
+  { head, forAll, replaced, holds }: OpenedSheet<C>,
   one: SurveyedSheet<C>,
   { wanted, survey, answers }: Reading<C>,
 ): (record: NotedRecord) => FoundRow<C> {
@@ -142,6 +135,7 @@ function rowReader<C extends string>(
       has,
       faults,
       replaced: replaced.get(record),
+      hold: holds.get(record),
     }
   }
 }

@@ -56,6 +56,7 @@ import { type ListKind, suggestKind } from './table-titles.ts'
 import { askOrders } from './table-cells.ts'
 import { findAlike, holdsOtherAmounts } from './table-likeness.ts'
 import { keepPeopleWhole } from './checks/pair-columns.ts'
+import { isLeftToCheck } from './checks/act-checks.ts'
 
 /** The sheets and columns of a file as they are read: what every question is asked about. */
 export interface Chosen<C extends string = string> {
@@ -214,6 +215,7 @@ function askParts({ wanted, columns, answers }: Chosen): Question[] {
       ({ isKnown, guessed, place }) =>
         (isPage && !(isKnown && guessed === '')) || findReplaced(place, columns, answers),
     )
+    .filter((column) => !isLeftToCheck(column, { wanted, answers }))
     .flatMap((column) => askRival(column, columns, isAboutAid(wanted)) ?? [])
   if (isOnSheet(answers)) return [...rivals, ...askOwners(columns, answers)]
   const rest = open.filter(({ place }) => !rivals.some(({ parameter }) => parameter === `saring.${place}`))

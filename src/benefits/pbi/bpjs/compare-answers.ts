@@ -157,6 +157,7 @@ export async function lookAnswer(act: Act, answer: KnownAnswer, sheet?: SheetRes
       marks: ['status'],
     }))
     sheet.set(skipped, () => ({ kind: 'keluar', text: say('hasil_baris.tak_ditunggu') }))
+    sheet.addLetter({ count: rows.length - skipped.length })
   }
   return [
     ...wrongSections(wrong),

@@ -17,6 +17,7 @@ import { takeAnswers } from './record-jawaban.ts'
 import { lookAnswer, readKnownAnswers } from './compare-answers.ts'
 import { keepAnswerFile } from './take-back-bpjs.ts'
 import { findUnggahan } from '../../../core/perkara/unggahan/unggahan-store.ts'
+import { requireLetter } from '../../../core/table/checks/require-letter.ts'
 
 const FIELD = 'berkas_jawaban_bpjs'
 
@@ -38,7 +39,10 @@ export const recordDaftarBpjs = defineRecordedAct('peserta', 'recordDaftarBpjs',
   table: { field: FIELD, open: openAnswers },
   preview: async (act, input, sheet) => lookAnswer(act, await readAnswers(act, input), sheet),
   async check(act, input) {
-    await readAnswers(act, input)
+    const { rows } = await readAnswers(act, input)
+    // cases may move on before the head confirms, and she can't change the figure
+    if (!act.isSeconded)
+      requireLetter(FIELD, input, { count: rows.filter(({ isAwaited }) => isAwaited).length })
   },
   async run(act, input) {
     const { peristiwa_id: unggahan_id, kode_kabkota } = input

@@ -38,6 +38,7 @@ import { findUnggahan } from '../../../core/perkara/unggahan/unggahan-store.ts'
 import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import { awaitsBpjsSql } from './deliver-bpjs.ts'
 import { endMerged } from '../mutasi/end-merged.ts'
+import { requireLetter } from '../../../core/table/checks/require-letter.ts'
 
 /** Job: takes the steps that an uploaded answer of BPJS calls for. */
 export const ANSWER_JOB = 'pbi.jawaban'
@@ -116,6 +117,7 @@ export const recordBerkasBpjs = defineOfficeAct('peserta', 'recordBerkasBpjs', {
       ...handAccount(account),
     }
     if (awaited.length === 0) return hasil
+    requireLetter(ANSWER_FIELD, input, { count: awaited.length })
     const file = { berkas_id, arah: 'jawaban', jumlah: rows.length, kode_kabkota } as const
     const isi =
       isAsItStands && account.format === 'csv' && isUtf8(bytes) ? bytes.toString() : writeBpjsAnswer(rows)

@@ -23,9 +23,10 @@ import { say, showIn } from '../../../platform/lib/language.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { lookComparison, summarizeRows } from '../../../core/perkara/unggahan/compared-rows.ts'
 import { findUnggahan, insertUnggahan } from '../../../core/perkara/unggahan/unggahan-store.ts'
-import { comparePeserta, markPeserta } from './compare-peserta.ts'
+import { type ComparedMember, comparePeserta, markPeserta } from './compare-peserta.ts'
 import { unmaskPeserta } from './unmask-peserta.ts'
 import { markWrong } from '../../../core/perkara/unggahan/mark-rows.ts'
+import { type Figures, requireLetter } from '../../../core/table/checks/require-letter.ts'
 
 /**
  * BPJS's own list of whom the state insures in a regency: a table with the column `nik`. Once confirmed, it fills the
@@ -62,6 +63,7 @@ export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
     if (sheet) {
       markWrong(sheet, wrong)
       await markPeserta(act, sheet, input, compared)
+      sheet.addLetter(countInsured(compared))
     }
     return [
       ...wrongSections(wrong),
@@ -72,6 +74,7 @@ export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
   async run(act, input) {
     const { peristiwa_id: bundel_id, kode_kabkota, tanggal } = input
     const { inactive, wrong, account, compared } = await readSent(act, input)
+    requireLetter(PESERTA_FIELD, input, countInsured(compared))
     const active = compared.filter(({ isActive }) => isActive)
     const { baru = [], sama = [], ragu = [], tak_ada = [] } = Object.groupBy(active, ({ kind }) => kind)
     const isTakenBack = (await findUnggahan(act, bundel_id))?.penarik_id
@@ -105,6 +108,12 @@ export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
     }
   },
 })
+
+function countInsured(compared: readonly ComparedMember[]): Figures {
+  return {
+    count: compared.filter(({ isActive, kind }) => isActive && (kind === 'baru' || kind === 'sama')).length,
+  }
+}
 
 /** Gives places in the ledger to the people of these confirmed notes. Whose insurance BPJS has ended since then gets none. */
 export async function seatPeserta(

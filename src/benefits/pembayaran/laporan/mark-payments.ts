@@ -54,4 +54,5 @@ export function markPayments(sheet: SheetResults, tried: StoredFile, programs: P
         () => ({ state: 'perhatikan', text: say('hasil_baris.bayar_tanpa', { what, jumlah }) }),
         first,
       )
+  sheet.addLetter(tried.counted)
 }

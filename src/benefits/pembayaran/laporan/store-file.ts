@@ -42,6 +42,7 @@ import { openTransfers } from './transfer/open-transfers.ts'
 import { withdrawOmitted } from './withdraw-omitted.ts'
 import { findEarlyWarning } from './find-early.ts'
 import { type PaymentFate, RowFates } from './row-fates.ts'
+import { requireLetter } from '../../../core/table/checks/require-letter.ts'
 
 export interface SentFile extends Answered {
   berkas_id: string
@@ -59,6 +60,8 @@ interface Tally {
   unknown: RowPlace[]
   /** Rupiah that the unknown rows report as paid. */
   unknownPaid: number
+  /** The paid rows that count for somebody, and their rupiah. */
+  counted: { count: number; total: number }
   named: Misnamed[]
   /** Only a trial fills them. */
   fates: RowFates
@@ -129,6 +132,7 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
   const { named, differing, ...counts } = sortTally(tally, reading)
   const omitted = await withdrawOmitted(act, sending, read.summary.count)
   if (!isTrial) {
+    requireLetter(FILE_FIELD, file, tally.counted)
     await signSending(act, sending)
     await recordFile(act, file, { ...read, ...counts })
   }
@@ -154,6 +158,7 @@ function createTally(): Tally {
     unmasked: 0,
     unknown: [],
     unknownPaid: 0,
+    counted: { count: 0, total: 0 },
     named: [],
     fates: new RowFates(),
     differing: { count: 0, first: [] },
@@ -220,6 +225,10 @@ function countRow(
   note(fateOf(outcome, sending))
   if (fate === 'new' || fate === 'detail') tally.dicatat += 1
   if (fate === 'reversed') tally.dibatalkan += 1
+  else if (row.keadaan === 'dibayar') {
+    tally.counted.count += 1
+    tally.counted.total += row.jumlah ?? 0
+  }
   countRival(row, outcome, storing)
 }
 

@@ -40,6 +40,7 @@ import { isUuidText } from '../../../core/perkara/read-input.ts'
 import type { SheetResults } from '../../../core/table/sheet-results.ts'
 import { findFileName } from '../../../platform/http/upload.ts'
 import { markRefused, readSheet } from './read-sheet.ts'
+import { isHold } from '../../../core/table/read-table.ts'
 
 export type FormRequest = FastifyRequest<{
   Params: { perkara_id: string }
@@ -181,7 +182,10 @@ async function showRefused(exchange: Exchange, again: Sent, table: SentTable | n
           throw new Problem('masukan.tidak_sah')
         const isAsking = reading.questions.some(isOpenQuestion)
         const rows = await tellAbout(act, deps, table)
-        const refused = isAsking ? null : { sent: again, errors }
+        // where checks hold every row, they say why themselves
+        const faults = Object.values(errors).filter((galat) => galat !== 'galat.tabel')
+        const isHeld = faults.length > 0 && faults.every(isHold)
+        const refused = isAsking || isHeld ? null : { sent: again, errors }
         const shown = showTable({
           ...propsOf(act, table),
           sheet: await readSheet(reading, table.view, (results) => markRefused(results, reading, errors)),
@@ -262,10 +266,12 @@ function previewList(
             ...(await tellSent(act, deps, [list], body)),
           })
         const told: Told = { rows: await tellAbout(act, deps, table), list: [] }
+        let isReady = false
         const sheet = await readSheet(reading, table.view, async (results) => {
           told.list = await tellList(act, list, body, results)
+          isReady = !results.isRefused
         })
-        return showTable({ ...propsOf(act, table), ...told, reading, sheet, isReady: true, refused: null })
+        return showTable({ ...propsOf(act, table), ...told, reading, sheet, isReady, refused: null })
       },
     })
   })

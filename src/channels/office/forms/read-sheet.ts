@@ -11,10 +11,11 @@ import {
 import { SheetResults } from '../../../core/table/sheet-results.ts'
 import { SheetWindow } from '../../../core/table/sheet-window.ts'
 import { sayColumn } from '../../../core/table/table-columns.ts'
-import { openSheet } from '../../../core/table/table-gather.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
-import { RowTally } from '../../../core/table/table-tally.ts'
-import { UNREAD_SHEET, walkTable } from '../../../core/table/table-walk.ts'
+import { checkSheet } from '../../../core/table/checks/check-sheet.ts'
+import { resultOfHold } from '../../../core/table/checks/list-row-checks.ts'
+import { FIGURES } from '../../../core/table/checks/require-letter.ts'
+import { CHECK } from '../../../core/table/checks/row-checks.ts'
 
 /** An act's table as its sender sees it. `judge` gives the rows their results. */
 export async function readSheet(
@@ -23,16 +24,12 @@ export async function readSheet(
   judge: (results: SheetResults) => Promise<void> | void,
 ): Promise<Sheet> {
   const { survey, columns, choices } = reading
-  const tally = new RowTally()
   const window = new SheetWindow(survey.sheets, view)
-  tally.window = window
-  const pass = walkTable(survey.sheets, tally, (one) => ({
-    ...(openSheet(one, reading) ?? UNREAD_SHEET),
-    endsAt: () => window.isFull,
-  }))
-  await Array.fromAsync(pass)
+  const checked = await checkSheet(reading, window)
   const results = new SheetResults(reading, window.rows)
+  results.checks.push(...checked.lines)
   await judge(results)
+  for (const [row, hold] of checked.held) row.result = resultOfHold(hold)
   const fields = listSheetFields(reading)
   const page = window.toPage()
   markLeftOut(page.rows, reading)
@@ -44,7 +41,9 @@ export async function readSheet(
 const CELL = /^\w+(?:\.@([^.]*))?\.(\d+)\.(\w+)$/
 
 /** Of a table that can't be stored yet, no row takes part. Those that `errors` name say why. */
-export function markRefused(results: SheetResults, { wanted }: Reading, errors: FieldFaults): void {
+export function markRefused(results: SheetResults, { wanted, answers }: Reading, errors: FieldFaults): void {
+  // a typed figure must stay where it can be changed
+  for (const what of FIGURES) if (answers[CHECK[what]]) results.addLetter({ [what]: null })
   const faults = Object.entries(errors).flatMap(([name, galat]) => {
     const [, lembar = '', row, column] = CELL.exec(name) ?? []
     return column ? { lembar, baris: Number(row) + 1, column, galat } : []

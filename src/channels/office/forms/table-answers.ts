@@ -15,6 +15,7 @@ import {
   type SheetView,
   SHOWN_VIEW,
 } from '../../../platform/lib/formats/table/sheet.ts'
+import { HOLDING } from '../../../core/table/checks/act-checks.ts'
 
 /** A form with a table, as its sheet sent it. */
 export interface TableForm {
@@ -53,7 +54,7 @@ export function readTableForm(sent: FormBody, newFile: string | undefined, query
     if (isRangeField(name)) return []
     // a wrong range is shown empty, and so taken back
     const isSaid = name in shown ? !isSame : answer !== '' || name.startsWith('rentang.')
-    const isEmptied = answer === '' && !name.startsWith('semua.')
+    const isEmptied = answer === '' && !/^(semua|periksa)\./.test(name)
     return TABLE_PARAMETER.test(name) && isSaid ? [[name, isEmptied ? UNREAD : answer] as const] : []
   })
   // the page names the wrong rows before anything is stored, so it need not ask whether to skip them
@@ -62,6 +63,7 @@ export function readTableForm(sent: FormBody, newFile: string | undefined, query
     ...(query['periode'] && { 'semua.periode': query['periode'] }),
     ...withPlaces({ ...before }),
     ...withPlaces(Object.fromEntries(changes)),
+    ...HOLDING,
     keliru: SKIP_WRONG,
     saring: ON_SHEET,
   }

@@ -58,6 +58,11 @@ export function showTable(props: TablePageProps): Shown {
           {say(hasOpen ? 'tabel.jawab_dulu' : 'tabel.berubah')}
         </p>
       )}
+      {!isReady && !hasOpen && !refused && (
+        <p role="status" class="note warn">
+          <a href="#pemeriksaan">{say('tabel.periksa_gagal')}</a>
+        </p>
+      )}
       <p>
         {rows.map(([name, value]) => (
           <>

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
-import type { WrongRow } from '../../table/read-table.ts'
+import { isHold, type WrongRow } from '../../table/read-table.ts'
 import type { DoorResult, SheetResults } from '../../table/sheet-results.ts'
 import { sayColumn } from '../../table/table-columns.ts'
 import type { RowPlace } from '../../table/table-gather.ts'
@@ -11,7 +11,9 @@ import { type ComparedRow, findShownNames, readsPeople } from './compared-rows.t
 const MOST_NAMED = 50
 
 /** Puts its faults beside each wrong row. */
-export function markWrong(sheet: SheetResults, wrong: readonly WrongRow[]): void {
+export function markWrong(sheet: SheetResults, skipped: readonly WrongRow[]): void {
+  // a check speaks for the rows that it holds
+  const wrong = skipped.filter(({ faults }) => !faults.some(({ galat }) => isHold(galat)))
   if (wrong.length === 0) return
   sheet.set(wrong, ({ faults }) => ({
     kind: 'dilihat',

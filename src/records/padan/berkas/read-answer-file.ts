@@ -17,6 +17,7 @@ import { LIST_MAX } from './daftar-padan.ts'
 import { PADAN_COLUMNS } from '../pemadanan.ts'
 import { type AnswerColumn, DOUBT, type ReadRow, readAnswerRow } from './read-answer-row.ts'
 import { readFlag, readRemark } from './read-remark.ts'
+import { createRowChecks } from '../../../core/table/checks/act-checks.ts'
 
 /** The form's field with the file. */
 export const ANSWER_FIELD = 'berkas_padan'
@@ -102,11 +103,14 @@ function readSheet(
   const fateOf = fateJudge(one, reading)
   const replace = rowReplacer(reading.answers, namesOn(one, reading), one.places)
   const aside = new Set<number>()
+  const held = new Set<number>()
+  const findHold = createRowChecks(reading)?.watch(reading.survey.sheets.indexOf(one), one.places)
   for (const record of records) {
     // a copy, because each table is read below by its own headings
     const copy = { ...record }
     const fate = fateOf(copy)
     if (SET_ASIDE.includes(fate)) aside.add(record.baris)
+    if (fate === 'isi' && findHold?.(copy, fate)) held.add(record.baris)
     if (fate === 'isi' && copy.cells === record.cells && !isHeadings(record, findRole)) replace?.(record)
   }
   const starts = records.flatMap((record, n) => (isHeadings(record, findRole) ? [n] : []))
@@ -114,7 +118,10 @@ function readSheet(
   // a sheet may hold several tables, each under its own headings
   const tables = starts.map((start, n) => readTable(nama, records.slice(start, starts[n + 1]), findRole))
   const columns = tables.flatMap((table) => table.columns)
-  const rows = tables.flatMap((table) => table.rows).filter(({ baris }) => !aside.has(baris))
+  const rows = tables
+    .flatMap((table) => table.rows)
+    .filter(({ baris }) => !aside.has(baris))
+    .map((row) => (held.has(row.baris) ? { ...row, answer: 'ditahan' as const } : row))
   const read = new Set(rows.map(({ baris }) => baris))
   return {
     nama,

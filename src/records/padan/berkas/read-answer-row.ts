@@ -13,7 +13,7 @@ export interface AnswerColumn {
 }
 
 /** Why a row gives no answer. */
-export type RowFault = 'kosong' | 'tidak_jelas' | 'tanpa_nik' | 'nik_rusak' | 'terpotong'
+export type RowFault = 'kosong' | 'tidak_jelas' | 'tanpa_nik' | 'nik_rusak' | 'terpotong' | 'ditahan'
 
 /** What a row says. `nik` is empty when it can't be read. */
 export interface ReadRow {

@@ -36,6 +36,7 @@ const REFUSALS: Readonly<Record<Refusal, string>> = {
   tanpa_nik: 'Tidak ada NIK di baris ini.',
   nik_rusak: 'NIK bukan 16 angka, atau rusak oleh Excel. Minta lagi dengan kolom NIK sebagai teks.',
   terpotong: 'Berkas terpotong di baris ini. Minta berkasnya lagi.',
+  ditahan: 'Barisnya juga memuat nomor atau nama orang lain, dan belum dipastikan siapa yang dimaksud.',
   tidak_ditanya: 'NIK ini tidak ada di daftar yang diambil sampai tanggal surat.',
   daerah_lain: 'NIK dari daerah lain, dan tidak ada di daftar yang diambil sampai tanggal surat.',
   nama_lain: 'Namanya lain dari pemilik NIK ini di register. Mungkin barisnya bergeser.',

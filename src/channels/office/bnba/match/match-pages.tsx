@@ -21,8 +21,14 @@ import type { OfficeDeps } from '../../frame/office.ts'
 import { CellText } from '../../../../core/perkara/sections.tsx'
 import { mayTake } from '../../../../measures/bnba/pages/take-along.tsx'
 import { carryUpload, type Upload, UPLOAD_FIELDS } from './read-upload.ts'
-import { NEXT_VIEW, type ResultKind, SHOWN_VIEW } from '../../../../platform/lib/formats/table/sheet.ts'
+import {
+  NEXT_VIEW,
+  type ResultKind,
+  type SheetCheck,
+  SHOWN_VIEW,
+} from '../../../../platform/lib/formats/table/sheet.ts'
 import type { ComponentChildren } from 'preact'
+import { tellNikCount } from '../../../../platform/lib/formats/table/table-reading.ts'
 
 export const MATCH_PATH = '/petugas/bnba/cocokkan'
 /** A longer list is answered only as a file, which needs the passkey. */
@@ -213,9 +219,15 @@ function ListSheet({ title, list, carried, checked = [], children }: SheetProps)
       <SheetHead name={title} note={<a href={MATCH_PATH}>{say('cocok.lagi')}</a>} />
       {children}
       <SentAgain body={Object.fromEntries(others)} />
-      <SheetForm sheet={{ ...reading, fields: [], page: window.toPage(), checks: [] }} />
+      <SheetForm sheet={{ ...reading, fields: [], page: window.toPage(), checks: checkNumbers(list) }} />
     </form>
   )
+}
+
+/** Nothing is stored here, so a number that is not read holds no row. */
+function checkNumbers({ leftOut: { nik } }: OtherList): SheetCheck[] {
+  const text = tellNikCount(nik).join(' ')
+  return text ? [{ state: nik.inColumns + nik.inRows > 0 ? 'perhatikan' : 'lulus', text }] : []
 }
 
 function Notes({ upload }: { upload: Upload }) {
