@@ -10,7 +10,7 @@ import { type Survey, surveyTable } from './table-survey.ts'
 import { wordParameter } from './table-words.ts'
 import { withPlaces } from './table-choose.ts'
 import { ASSUMED, isDeclared, joinAssumed } from './table-assumed.ts'
-import { listSplitPairs } from './checks/pair-columns.ts'
+import { listSplitPairs, sampleColumns } from './checks/pair-columns.ts'
 
 /** The part of an act's input that says how its table is read. */
 export interface Answered {
@@ -93,8 +93,10 @@ export async function keepReading<I extends object>(
   input: I & Answered,
 ): Promise<void> {
   const reading = input.bacaan && (await table.open(act, input))
-  if (!reading?.wanted.door || listSplitPairs(reading.columns).length > 0) return
+  if (!reading?.wanted.door) return
   const { wanted, survey, columns, isOwnLayout } = reading
+  const names = survey.headings.map((_, n) => columns.find(({ place }) => place === n)?.sebagai ?? '')
+  if (listSplitPairs(sampleColumns(survey, names)).length > 0) return
   const mapped = survey.headings.map((_, n) => {
     const column = columns.find(({ place }) => place === n)
     const one = column ? mapColumn(column, reading) : null

@@ -61,7 +61,7 @@ export async function createDesk() {
   const officers = new Map<string, Actor>()
   /** The same officer for each role and region. */
   async function officer(
-    peran: 'operator_desa' | 'admin_kabkota' | 'verifikator',
+    peran: 'operator_desa' | 'admin_kabkota' | 'verifikator' | 'kepala_opd',
     wilayah = KABKOTA,
   ): Promise<Actor> {
     const nama = `${peran} ${wilayah}`

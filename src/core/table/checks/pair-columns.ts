@@ -2,6 +2,7 @@ import { readFullDate, withoutSigns } from '../../../platform/lib/formats/table/
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { isSixteenDigits, nikBirth } from '../../../platform/lib/fields/nik.ts'
+import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
 import { readOptionalCell } from '../../penduduk/cells/cell.ts'
 import { withPlaces } from '../table-choose.ts'
 import type { Layout } from '../table-layout.ts'
@@ -23,12 +24,16 @@ export type Pair = Record<'nik' | 'name', number>
 
 interface Identifying {
   place: number
+  judul: string
   isNik: boolean
   /** What its heading says besides "NIK" or "name". */
   role: string
 }
 
 const MOST_SAMPLED = 200
+const LONGEST_NAME = 100
+/** The share of one person's two names that may be quite unlike. */
+const MOST_RENAMED = 0.25
 const LABELS = /\b(no|nomor|nik|ktp|nama|lengkap)\b| /g
 /** Numbers that only look like a NIK. */
 export const OF_ACCOUNT = /\b((no)?rek(ening)?|kks|account|ref(erensi)?|transaksi)\b/
@@ -73,8 +78,11 @@ export function pairColumns(columns: readonly SampledColumn[]): Pair[] {
   const sides = [-1, 1]
     .map((side) => numbers.map((one) => [one, rest[rest.indexOf(one) + side]]))
     .filter((side) => side.every(([, name]) => name?.isNik === false))
-  const isTelling = numbers.length > 1 || numbers.some(({ place }) => weighBirths(columns, place) < 0)
-  const pairs = isTelling && sides.length === 1 ? [...sure, ...sides.flat()] : headed
+  const isTelling =
+    (numbers.length > 1 &&
+      numbers.every(({ judul }) => findNumberKind(judul) === 'nik' && !hasOwner(judul))) ||
+    numbers.some(({ place }) => columns[place]?.sebagai === 'nik' && weighBirths(columns, place) < 0)
+  const pairs = isTelling && sides.length === 1 ? [...sure, ...sides.flat()] : sure
   return pairs.map((two) => ({
     nik: two.find((one) => one?.isNik)?.place ?? -1,
     name: two.find((one) => !one?.isNik)?.place ?? -1,
@@ -87,17 +95,22 @@ function listIdentifying(columns: readonly SampledColumn[]): Identifying[] {
   return columns.flatMap((column, n): Identifying | [] => {
     const { judul, place, sebagai, words } = column
     const bare = dropOwner(judul).replace(LABELS, '')
-    const role = bare === roleOf(judul) || bare !== '' ? roleOf(judul) : (owners[n] ?? '')
-    if (holdsNikList(column)) return { place, role, isNik: true }
+    const role = hasOwner(judul) && bare === '' ? (owners[n] ?? '') : roleOf(judul)
+    if (holdsNikList(column)) return { judul, place, role, isNik: true }
     if (sebagai !== '')
-      return /^nama(_lengkap|_ibu_kandung)?$/.test(sebagai) ? { place, role, isNik: false } : []
+      return /^nama(_lengkap|_ibu_kandung)?$/.test(sebagai) ? { judul, place, role, isNik: false } : []
     const isText =
-      words.filter(({ text }) => /^\D*\p{L}{3}\D*$/u.test(text.slice(0, 60))).length * 2 > words.length
+      words.filter(({ text }) => /^\D*\p{L}{3}\D*$/u.test(text.slice(0, LONGEST_NAME))).length * 2 >
+      words.length
     const isNamed = isNameHeading(judul) || (owners[n] && bare === '')
     return isText && (isNamed || holdsNames({ ...column, judul: dropOwner(judul) }))
-      ? { place, role, isNik: false }
+      ? { judul, place, role, isNik: false }
       : []
   })
+}
+
+function hasOwner(heading: string): boolean {
+  return dropOwner(heading) !== splitHeading(heading).join(' ')
 }
 
 export function roleOf(heading: string): string {
@@ -134,10 +147,26 @@ export function isBirthOf(date: string, nik: string): boolean | null {
 
 /** The pairs of which only one half is read, while the other half is read from elsewhere. */
 export function listSplitPairs(columns: readonly SampledColumn[]): Pair[] {
-  const nik = columns.find(({ sebagai }) => sebagai === 'nik')?.place
-  const name = columns.find(({ sebagai }) => isName(sebagai))?.place
-  if (nik === undefined || name === undefined) return []
-  return pairColumns(columns).filter((pair) => (pair.nik === nik) !== (pair.name === name))
+  const nik = columns.find(({ sebagai }) => sebagai === 'nik')
+  const name = columns.find(({ sebagai }) => isName(sebagai))
+  if (!nik || !name) return []
+  const split = pairColumns(columns).filter((pair) => (pair.nik === nik.place) !== (pair.name === name.place))
+  if (split.length > 1) return split
+  // a lone second column may be the same person's: a corrected NIK, or the name in full
+  return split.filter((pair) =>
+    pair.nik === nik.place
+      ? namesOthers(columns[pair.name]?.cells, name.cells)
+      : roleOf(nik.judul) === '' || hasOwner(nik.judul),
+  )
+}
+
+function namesOthers(cells: readonly string[] = [], own: readonly string[] = []): boolean {
+  const votes = cells.flatMap((cell, n) => (cell && own[n] ? isOneName(cell, own[n]) : []))
+  return votes.filter((isOne) => !isOne).length > votes.length * MOST_RENAMED
+}
+
+export function isOneName(one: string, other: string): boolean {
+  return one === other || isLikeNama(one.slice(0, LONGEST_NAME), other.slice(0, LONGEST_NAME))
 }
 
 /** Where a guess or a layout reads one person's name with another's NIK, moves one of the two. What the sender said stays. */

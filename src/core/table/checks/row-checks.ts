@@ -4,13 +4,12 @@ import type { RowAt } from '../../../platform/lib/formats/table/sheet.ts'
 import type { RowFate } from '../../../platform/lib/formats/table/table-account.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { isSixteenDigits } from '../../../platform/lib/fields/nik.ts'
-import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
 import { readOptionalCell } from '../../penduduk/cells/cell.ts'
 import type { Layout } from '../table-layout.ts'
 import { isName, listReplacements } from '../table-replace.ts'
 import { listBystanders } from '../table-rivals.ts'
 import { ALL_ROWS } from '../table-splits.ts'
-import { holdsNikList, isBirthOf, listSplitPairs, sampleColumns } from './pair-columns.ts'
+import { holdsNikList, isBirthOf, isOneName, listSplitPairs, sampleColumns } from './pair-columns.ts'
 
 /** The parameters that answer the checks. */
 export const CHECK = {
@@ -187,7 +186,7 @@ function mixFinder(
     const votes = split.map((pair) => {
       const half = withoutSigns(readOptionalCell(cellAt(pair.nik === nik ? pair.name : pair.nik)))
       if (half === '') return null
-      return pair.nik === nik ? isLikeNama(half.slice(0, 200), cellAt(name).slice(0, 200)) : half === own
+      return pair.nik === nik ? isOneName(half, cellAt(name)) : half === own
     })
     if (votes.includes(false) && !votes.includes(true)) return [nik, name]
     const date = cellAt(birth)

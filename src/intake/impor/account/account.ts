@@ -12,6 +12,7 @@ import type { Refusals } from '../read/doubt-rows.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
 import { MOST_PEOPLE, type Tally } from '../read/tally.ts'
 import type { UnknownWord } from '../read/values/words.ts'
+import type { Checked, Hold } from '../../../core/table/checks/row-checks.ts'
 
 /** What a file has, and what became of it. Every sheet, filled column, row and word is read or is named here. */
 export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'> {
@@ -35,6 +36,11 @@ export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'
   leftOut?: LeftOut | undefined
   doubts?: Doubts | undefined
   refusals?: Refusals | undefined
+  /** What the sheet's checks have found, and the rows that each holds. */
+  checked?: Checked | undefined
+  held?: Partial<Record<Hold['check'], Rows>> | undefined
+  deaths?: Tally['deaths'] | undefined
+  granted?: Tally['granted']
   /** What the check found in a long file's unread columns. It quotes the file, so it is kept only for one that waits or is held. */
   unread?: readonly ChosenColumn<Kolom>[] | undefined
   /** Rows whose NIK somebody else has too. Only the check knows. */
@@ -96,6 +102,10 @@ export function accountOf(
     carried: tally.carried,
     leftOut: tally.leftOut,
     refusals: tally.refusals,
+    checked: tally.checks?.toChecked(),
+    held: tally.held,
+    deaths: tally.deaths,
+    granted: tally.granted,
     doubts: doubts && {
       ...doubts,
       footnotes: tally.footnotes,
@@ -105,7 +115,8 @@ export function accountOf(
 }
 
 /** Are there rows or words that the sender may have meant otherwise? Titles are, below what the preview has read. */
-export function hasOpenRows({ rows, sheets, words, places, doubts, leftOut }: Account): boolean {
+export function hasOpenRows({ rows, sheets, words, places, doubts, leftOut, held = {} }: Account): boolean {
+  if (Object.keys(held).length > 0) return true
   if (leftOut?.rows.some(({ fate, baris }) => fate === 'judul' && baris > MOST_PEOPLE)) return true
   if (doubts && doubts.remarks.length + doubts.alone.jumlah + doubts.husbands.jumlah > 0) return true
   if (doubts?.footnotes?.length) return true

@@ -43,6 +43,7 @@ export function tellImpor(account: Account, { susunan, tujuan, wilayah }: Told, 
     ...tellPeople(account),
     ...tellLeftOut(account),
     ...tellDoubts(account),
+    ...formatHeld(account),
     // an answer on the page, or another reading, has settled them
     ...(susunan?.per_baris && susunan.ditahan !== 'diganti' ? formatRefusals(account, isPage) : []),
     ...tellSections(account, tujuan, isPage),
@@ -77,8 +78,11 @@ function tellUnread({ columns, refusals }: Account, susunan: Susunan | null, isP
   })
 }
 
-function tellPeople({ rows, people }: Account): string[] {
-  const outcomes = OUTCOMES.flatMap(([one, text]) =>
+function tellPeople({ rows, people, held = {} }: Account): string[] {
+  // a check's reason has a sentence of its own
+  const texts = new Map(OUTCOMES)
+  if (Object.keys(held).length > 0) texts.set('menunggu', 'menunggu')
+  const outcomes = [...texts].flatMap(([one, text]) =>
     people?.[one] ? [`${sayCount(people[one])} ${text}`] : [],
   )
   return outcomes.length > 0 ? [`Dari ${sayCount(rows.isi ?? 0)} orang: ${outcomes.join(', ')}.`] : []
@@ -120,6 +124,14 @@ function tellDoubts(account: Account): string[] {
     ...tell(doubts?.husbands, 'orang menjadi suami kedua di keluarganya'),
     ...tell(holders, 'baris memakai NIK yang juga ada di baris lain atau di register, dan perlu dicocokkan'),
   ]
+}
+
+/** Which rows the checks hold, and why. */
+export function formatHeld(account: Account): string[] {
+  return Object.entries(account.held ?? {}).map(([check, rows]) => {
+    const sebab = say('periksa_lembar.sebab', { check })
+    return say('periksa_lembar.ditahan', { jumlah: rows.jumlah, sebab, baris: tellRows(account, rows) })
+  })
 }
 
 function formatRefusals(account: Account, isPage: boolean): string[] {

@@ -190,7 +190,7 @@ export const CATALOGUE: Readonly<Record<Kode, CatalogueError>> = {
     kolom: 'status_dasar',
     expected: 'Orang yang masih hidup dan tinggal di sini.',
     tindakan:
-      'Baris ini menunggu karena keterangannya, judul di atasnya, atau jawaban tentang daftarnya. Bila ia masih di sini dan termasuk daftar ini, buka barisnya dan simpan. Bila ia meninggal atau pindah dan sudah tercatat, catat kabar itu di halaman orangnya.',
+      'Baris ini menunggu karena keterangannya, judul di atasnya, jawaban tentang daftarnya, atau pemeriksaan yang belum dijawab. Bila ia masih di sini dan termasuk daftar ini, buka barisnya dan simpan. Bila ia meninggal atau pindah dan sudah tercatat, catat kabar itu di halaman orangnya.',
   },
   TANPA_NAMA: {
     kolom: 'nama_lengkap',

@@ -76,7 +76,12 @@ export async function checkRecords(input: CheckInput): Promise<FileCheck> {
   await input.compare?.(check.keys)
   await checkFileKeys(check.keys, input.stored ?? NOTHING_STORED, fromIso(input.tanggal))
   const outcomes = countOutcomes(check.keys, input.tujuan)
-  return { ...check, account: { ...check.account, ...outcomes, holders: findSecondHolders(check.keys) } }
+  const { taken } = check.keys
+  const held = { ...check.account.held, ...(taken.length > 0 && { nik: countRows(taken) }) }
+  return {
+    ...check,
+    account: { ...check.account, ...outcomes, held, holders: findSecondHolders(check.keys) },
+  }
 }
 
 async function readOnce(input: CheckInput): Promise<FileCheck> {
@@ -88,7 +93,7 @@ async function readOnce(input: CheckInput): Promise<FileCheck> {
     const { layout, susunan } = opened
     tally.mostWords = susunan.kolom.map((one) => (ASKED_BY_VALUE.includes(one) ? MOST_WORDS : 0))
     const pass = new FirstPass(input, susunan.jawaban)
-    const records = arrangeRecords(layout, { kode_wilayah, susunan, wilayah })
+    const records = arrangeRecords(layout, { kode_wilayah, susunan, wilayah, tanggal: input.tanggal })
     const orders = new DayOrders(susunan)
     for await (const batch of records(tally)) {
       for (const { cells } of batch) orders.see(cells)
@@ -256,7 +261,7 @@ export class FirstPass {
     }
     const own = checkBaris(read, this.#desaOf(read.kode_desa), this.#at)
     const isHere = isResident(cells, this.#extra)
-    const fate = isHere ? (this.#guard?.see(record, read) ?? 'simpan') : 'pergi'
+    const fate = isHere ? (this.#guard?.see(record, read) ?? 'simpan') : record.isHeld ? 'tunggu' : 'pergi'
     if (own & BIT.DITOLAK) return this.#keys.add(baris, read, own, this.#at)
     const mask = fate === 'simpan' ? own : own | BIT.BUKAN_PENDUDUK
     const words =

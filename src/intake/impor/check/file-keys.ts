@@ -51,6 +51,8 @@ export class FileKeys {
   count = 0
   /** People of the file who are in the register already, by NIK and name. */
   known = 0
+  /** The rows that wait because the register has their NIK under another name. */
+  readonly taken: number[] = []
   /** Heads in the register whom the file has on another card, in another relation, or as gone. */
   readonly formerHeads = new Set<string>()
   /** The records of known people whom the file makes the head of a card. */

@@ -1,6 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import type { FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { markDuplicates } from '../check/check-file-keys.ts'
+import { holdTaken } from '../check/hold-taken.ts'
 import type { FileKeys } from '../check/file-keys.ts'
 import { findMisread, isGone } from '../mend/settle-left.ts'
 import { BIT, NOT_STORED } from '../read/values/codes.ts'
@@ -64,14 +65,19 @@ export async function compareFile(
     }
     await lanes.add(new Set(), async () => {
       const rows = withFacts(due, context)
-      const { matches, found, replaced } = await run.act(async (act) => {
+      const { matches, found, replaced, held } = await run.act(async (act) => {
         const own = await compareBatch(act, rows, context)
         const others = await compareReplaced(act, list, context)
-        await saveCompared(act, impor, list, [...own.found, ...others])
-        return { ...own, replaced: others }
+        const taken = keys && holdTaken(keys, rows, own.matches, impor)
+        await saveCompared(act, impor, list, [
+          ...own.found.filter(({ baris }) => !taken?.has(baris)),
+          ...others,
+        ])
+        return { ...own, replaced: others, held: taken }
       })
       for (const { hal } of replaced) summary.add(hal === 'bantuan' ? hal : 'berubah')
-      count(summary, rows, matches, found, context)
+      const counted = rows.filter(({ baris }) => !held?.has(baris))
+      count(summary, counted, matches, found, context)
       if (keys) noteSettled(run, keys, rows, matches, impor)
     })
   }

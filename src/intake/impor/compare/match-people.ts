@@ -27,7 +27,7 @@ import { findRegistered, type Registered } from './registered.ts'
 import { sampleNamesakes } from './sample-namesakes.ts'
 
 /** Who has claimed a NIK, also where the officer may not see them. */
-export type Holders = ReadonlyMap<string, { individu_id: string }>
+export type Holders = ReadonlyMap<string, { individu_id: string; nama_lengkap?: string | null }>
 
 /** A row that is in neither map is about somebody new. */
 export interface Matches {

@@ -25,6 +25,7 @@ import { Sections } from '../../../core/perkara/sections.tsx'
 import type { FileDifferences } from '../compare/read-differences.ts'
 import { formatHold } from '../account/account-store.ts'
 import { isReplaced, isUnconfirmed } from '../store/held-files.ts'
+import { formatHeld } from '../account/tell-account.ts'
 
 export const IMPOR = '/petugas/impor'
 const TITLE = 'Impor daftar'
@@ -196,13 +197,14 @@ export function ImporPage(props: ImporProps) {
   )
 }
 
-function Held({ impor, mayReread, mayHandOver, mayTakeBack }: ImporProps) {
-  const text = formatHold(impor).join(' ')
+function Held({ impor, mayReread, mayHandOver, mayTakeBack, account }: ImporProps) {
+  const checked = account && impor.tahap !== 'ditarik' ? formatHeld(account) : []
+  const text = [...formatHold(impor), ...checked].join(' ')
   if (!text) return null
   return (
     <InsetText>
       {text}{' '}
-      {isUnconfirmed(impor) && mayReread && (
+      {(isUnconfirmed(impor) || checked.length > 0) && mayReread && (
         <a class="govuk-link" href={`${IMPOR}/${impor.impor_id}/kolom`}>
           Jawab pertanyaannya
         </a>

@@ -40,7 +40,10 @@ export function RowPage({ context, at, baris, place, kali, cells, galat, penolak
       <h1 class="govuk-heading-l">{judul}</h1>
       {remark && (
         <p class="govuk-body">
-          {`Di baris ini tertulis "${remark.terbaca}". Simpan hanya bila orang ini masih hidup dan tinggal di sini.`}
+          {remark.terbaca
+            ? `Di baris ini tertulis "${remark.terbaca}". `
+            : 'Cocokkan nama dan NIK-nya dahulu. '}
+          Simpan hanya bila orang ini masih hidup dan tinggal di sini.
         </p>
       )}
       <p class="govuk-body">

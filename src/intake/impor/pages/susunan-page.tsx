@@ -8,7 +8,7 @@ import { SheetForm, SheetHead } from '../../../platform/web/sheet/sheet-form.tsx
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import type { Sheet, SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
-import { tellNikCount } from '../../../platform/lib/formats/table/table-reading.ts'
+import { CHECK } from '../../../core/table/checks/row-checks.ts'
 import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
 import { noteReplacing } from '../../../core/table/table-rivals.ts'
@@ -93,16 +93,19 @@ function sheetOf(props: SusunanProps): Sheet {
   const isOwn = scopeOf(actor)
   const villages = villagesOf(run.wilayah, actor).filter(({ value }) => isOwn(value))
   const questions = askImpor(waiting, { ...impor, wilayah: run.wilayah, isProgram: false })
+  const ofChecks = rows.checks.flatMap(({ fields = [] }) => fields.map(({ parameter }) => parameter))
   return {
     columns: waiting.columns.map((one, n, all) => ({
       ...one,
       note: NOTES[waiting.guess.clues[n] ?? ''] ?? '',
       ...noteReplacing(n, all, waiting.susunan.jawaban),
     })),
-    fields: questions.map((question) => offerVillages(question, villages)),
+    fields: questions
+      .filter(({ parameter }) => !ofChecks.includes(parameter))
+      .map((question) => offerVillages(question, villages)),
     choices: kolomOf(impor.tujuan).map((nilai) => ({ nilai, label: columnLabel(nilai) })),
     page: rows.page,
-    checks: [...checkNik(waiting), ...listNotices(props)],
+    checks: [...rows.checks, ...listNotices(props)],
   }
 }
 
@@ -111,11 +114,6 @@ function listKept({ fields, columns, checks, ranges }: Sheet, { susunan }: Waiti
   const all = [...fields, ...checks.flatMap((one) => one.fields ?? []), ...(ranges?.given ?? [])]
   const sent = new Set([...all.map((one) => one.parameter), ...columns.map(({ place }) => `kolom.${place}`)])
   return Object.entries(withPlaces(susunan.jawaban ?? {})).filter(([name]) => !sent.has(name))
-}
-
-function checkNik({ leftOut: { nik } }: Waiting): SheetCheck[] {
-  const text = tellNikCount(nik).join(' ')
-  return text ? [{ state: nik.inColumns + nik.inRows > 0 ? 'perhatikan' : 'lulus', text }] : []
 }
 
 /** What this page of the sheet does not show. */
@@ -147,6 +145,7 @@ function listFaults(galat: Problem, questions: readonly TableQuestion[]) {
     .map(({ teks, parameter }) => ({ text: `Belum dijawab: ${teks}`, href: `#${parameter}` }))
   const { isian } = galat.data
   if (open.some(({ href }) => href === `#${isian}`)) return open
+  if (isian === CHECK.count) return [{ text: say('periksa_lembar.surat.galat'), href: `#${isian}` }, ...open]
   if (isian === 'kode_desa') return [{ text: 'Pilih desanya.', href: '#kode_desa' }, ...open]
   const text =
     isian === 'lembar'

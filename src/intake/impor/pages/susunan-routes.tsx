@@ -18,6 +18,7 @@ import { applyAnswers, pickAnswers } from '../susunan/apply-answers.ts'
 import { askSections } from '../susunan/ask-sections.ts'
 import { SusunanPage, type SusunanProps } from './susunan-page.tsx'
 import { openRows } from '../sheet/open-rows.ts'
+import type { Confirmed } from '../susunan/susunan-store.ts'
 
 type Opened = { run: ImporRun; impor: Impor }
 type OpenRun = (request: FastifyRequest, impor_id: string) => Promise<Opened>
@@ -29,7 +30,7 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
   const url = `${path}/:impor_id/kolom`
   routes.get(url, { schema }, async (request, reply) => {
     const opened = await openOwn(openRun, request, request.params.impor_id)
-    const waiting = await openWaiting(opened.run, opened.impor)
+    const waiting = await openWaiting(opened.run, opened.impor, withChecks)
     return sendAnswer(reply, await showSheet({ ...opened, request, path, waiting, galat: null }, readView()))
   })
   const body = Type.Record(Type.String(), Type.String({ maxLength: 400 }))
@@ -39,7 +40,7 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
     // the first form, sent twice, starts no second import
     if (impor.tahap !== 'disusun' && !request.body['ulang']) throw new Problem('impor.tidak_ada')
     const waiting = await openWaiting(run, impor, (proposed, layout) =>
-      applyAnswers(withPlaces(pickAnswers(request.body)), proposed, layout),
+      applyAnswers(withPlaces(pickAnswers(request.body)), withChecks(proposed), layout),
     )
     const kind = findOtherKind({ ...impor, susunan: waiting.susunan })
     if (kind && request.body[NEXT_VIEW] === undefined)
@@ -56,6 +57,11 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
     const view = readView(request.body)
     return sendAnswer(reply, await showSheet({ ...opened, request, path, waiting, galat }, view))
   })
+}
+
+/** Also a file that a program sent, or an earlier version read, is checked once an officer opens its sheet. */
+function withChecks({ susunan, kamus }: Confirmed): Confirmed {
+  return { kamus, susunan: { ...susunan, menahan: true, tanpa_tanda: true } }
 }
 
 async function showSheet(props: Omit<SusunanProps, 'rows'>, view: SheetView): Promise<Answer> {

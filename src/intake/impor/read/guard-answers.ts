@@ -32,6 +32,8 @@ export type PersonRecord = FileRecord & {
   /** Its own words refuse its person, and this answer would settle them. */
   refusal?: string | undefined
   waits?: boolean
+  /** A failed check holds it. */
+  isHeld?: boolean
   hasFiller?: boolean
   written?: FileRecord
 }
@@ -41,7 +43,11 @@ export type RemarkFate = 'tunggu' | 'pergi' | 'simpan'
 const DECIDED = ['pergi', 'simpan'] as const
 
 /** What becomes of a row, by the answer for itself or else for its column. One without a remark is stored. */
-export function remarkFate({ baris, remarkAt, waits }: PersonRecord, answers: TableAnswers = {}): RemarkFate {
+export function remarkFate(
+  { baris, remarkAt, waits, isHeld }: PersonRecord,
+  answers: TableAnswers = {},
+): RemarkFate {
+  if (isHeld) return 'tunggu'
   if (remarkAt === undefined) return waits ? 'tunggu' : 'simpan'
   const find = (parameter: string) => DECIDED.find((fate) => fate === answers[parameter])
   return find(GUARD.row(baris)) ?? find(GUARD.column(remarkAt)) ?? 'tunggu'

@@ -27,6 +27,7 @@ import {
   type PersonRecord,
 } from './guard-answers.ts'
 import { refusalFinder, wouldGrant } from './doubt-rows.ts'
+import { walkChecker } from './check-rows.ts'
 import { replacedReader } from './replaced-person.ts'
 import { isMostlyStruck, findJoinedRows } from './join-parents.ts'
 import { readLabels } from './layout/labels.ts'
@@ -55,6 +56,8 @@ export interface Reading {
   wilayah: Pick<WilayahList, 'values' | 'nama'>
   /** Somebody else's list: its titles place nobody, and each row comes with its cells as they are `written`. */
   isForeign?: boolean
+  /** The day that the file speaks of. */
+  tanggal?: string
 }
 
 /** `dihapus_pada`: an erasure has replaced the file by its records. */
@@ -122,9 +125,11 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
     const hasSheets = lists.length > 1
     if (lists.length > 0) yield [{ baris: 0, cells: hasSheets ? [...head, 'lembar'] : head }]
     const pass = { ...reading, layout, kolom, findDesa, tally, hasSheets }
-    yield* walkTable<SheetLayout, PersonRecord>(tally ? layout.sheets : lists, tally, (one) =>
-      lists.includes(one) ? openList(one, pass) : openUnread(one, lists, pass),
-    )
+    const withChecks = walkChecker(pass)
+    yield* walkTable<SheetLayout, PersonRecord>(tally ? layout.sheets : lists, tally, async (one) => {
+      const walk = lists.includes(one) ? openList(one, pass) : await openUnread(one, lists, pass)
+      return withChecks(walk, layout.sheets.indexOf(one))
+    })
   }
 }
 

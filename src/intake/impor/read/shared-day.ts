@@ -8,12 +8,12 @@ import { readGoneCell, saysCame } from './values/gone-remarks.ts'
  * for those who moved, came or were born. `meaning`: what is answered about the row. Null under a heading that speaks of death.
  */
 export function sharedDayStep(
-  { kolom, teliti, jawaban = {} }: Susunan,
+  { kolom, kolom_hari, teliti, jawaban = {} }: Susunan,
   { headings, names }: Layout,
 ): ((cells: string[], meaning: string) => void) | null {
   const at = kolom.indexOf('tanggal_meninggal')
   const isOfDeath = names[at] === 'tanggal_meninggal' || readTitle(headings[at] ?? '') === 'meninggal'
-  if (!teliti || at < 0 || isOfDeath) return null
+  if (!teliti || at < 0 || isOfDeath || kolom_hari?.includes(at)) return null
   const areDeadApart = Object.entries(jawaban).some(
     ([name, said]) => /^(bagian|saring)/.test(name) && isGone(said),
   )

@@ -3,11 +3,13 @@ import { RowTally, seeColumns } from '../../../core/table/table-tally.ts'
 import type { CountedNote } from '../../../core/table/table-row-notes.ts'
 import type { Layout } from '../../../core/table/table-layout.ts'
 import type { Section } from './layout/sections.ts'
+import type { Counted, Hold, RowChecks } from '../../../core/table/checks/row-checks.ts'
 
 /** So many people are read while the officer waits; the check counts the others. */
 export const MOST_PEOPLE = 20_000
 const MOST_PLACES = 100
 const MOST_ANSWERS = 10
+const MOST_HELD = 12
 
 /** What an import counts besides, for its account. */
 export class Tally extends RowTally {
@@ -24,6 +26,12 @@ export class Tally extends RowTally {
   readonly refusals: { baris: number[]; answers: string[] } = { baris: [], answers: [] }
   /** People who got their card number from a row above. */
   carried = 0
+  checks: RowChecks | null = null
+  /** How many rows each check holds, and the first of them. */
+  readonly held: Partial<Record<Hold['check'], { jumlah: number; baris: number[] }>> = {}
+  readonly deaths: Partial<Record<'dated' | 'undated', Counted>> = {}
+  /** Those whom a list for aid gives something; null when they were not counted to the end. */
+  granted: number | null | undefined
 
   /** An import's rows have their cells in the columns of the file. */
   listColumns<C extends string>(layout: Layout, kolom: readonly (C | '')[]): ChosenColumn<C>[] {
@@ -34,6 +42,12 @@ export class Tally extends RowTally {
     const { answers } = this.refusals
     this.refusals.baris.push(baris)
     if (answers.length < MOST_ANSWERS && !answers.includes(answer)) answers.push(answer)
+  }
+
+  seeHeld(check: Hold['check'], baris: number): void {
+    const rows = (this.held[check] ??= { jumlah: 0, baris: [] })
+    rows.jumlah += 1
+    if (rows.jumlah <= MOST_HELD) rows.baris.push(baris)
   }
 
   seePlace(among: 'villages' | 'places', key: string): void {

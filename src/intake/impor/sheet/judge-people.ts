@@ -1,6 +1,8 @@
 import { fromIso } from '../../../platform/lib/date.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { checkFileKeys, markDuplicates } from '../check/check-file-keys.ts'
 import type { FileKeys } from '../check/file-keys.ts'
+import { hasTakenNik, holdTaken } from '../check/hold-taken.ts'
 import type { Stored } from '../check/stored.ts'
 import { compareBatch, noteSettled } from '../compare/compare-file.ts'
 import { compareReplaced } from '../compare/compare-replaced.ts'
@@ -32,15 +34,23 @@ export async function judgePeople(
   const repeated = new Set(
     splitRepeated(due.filter(({ read }) => impor.tujuan === 'register' || read.nik_well_formed)).repeated,
   )
+  const held = new Set(keys.taken)
   return new Map(
     compared.map((one): [number, Verdict] => {
       const { row, matches, found } = one
       const meant = [matches.known.get(row) ?? matches.doubted.get(row) ?? []].flat()
       const people = [...meant.filter((who) => isPlain([row, who])), ...found.map(({ person }) => person)]
-      const verdict = describeRow(one, repeated.has(row))
+      const verdict = { ...describeRow(one, repeated.has(row)), ...describeTaken(one, held) }
       return [row.baris, { ...verdict, people: people.map((who) => who.individu_id) }]
     }),
   )
+}
+
+function describeTaken({ row, matches }: Compared, held: ReadonlySet<number>): Partial<Verdict> {
+  if (held.has(row.baris))
+    return { taken: 'lain', texts: [say('periksa_lembar.sebab', { check: 'nik' })], names: ['nik'] }
+  if ((row.mask & NOT_STORED && !isGone(row)) || !hasTakenNik(row, matches)) return {}
+  return { taken: matches.doubted.has(row) ? 'ragu' : 'lain' }
 }
 
 async function compareRows(
@@ -57,6 +67,7 @@ async function compareRows(
   const rows = withFacts(due, context)
   const { matches, found } = await run.act((act) => compareBatch(act, rows, context))
   const replaced = await run.act((act) => compareReplaced(act, list, context))
+  holdTaken(keys, rows, matches, impor)
   noteSettled(run, keys, rows, matches, impor)
   const byRow = Map.groupBy(found, ({ baris }) => baris)
   const replacing = new Set(replaced.map(({ baris }) => baris))

@@ -1,7 +1,14 @@
-import type { RowResult, SheetPage, SheetRow, SheetView } from '../../../platform/lib/formats/table/sheet.ts'
+import type {
+  RowResult,
+  SheetCheck,
+  SheetPage,
+  SheetRow,
+  SheetView,
+} from '../../../platform/lib/formats/table/sheet.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { decidingCellFinder } from '../../../core/table/table-splits.ts'
 import type { Waiting } from '../account/survey-file.ts'
+import { listSheetChecks } from '../check/sheet-checks.ts'
 import { openNames } from '../mend/tell-ralat.ts'
 import { GIVES } from '../read/layout/arrange-cells.ts'
 import { isReadable } from '../read/layout/column-names.ts'
@@ -18,6 +25,7 @@ import { findOtherKind } from '../lead-impor.ts'
 
 export interface OpenRows {
   page: SheetPage
+  checks: readonly SheetCheck[]
   /** Read in this way, the whole file would be refused. */
   refusal: Refusal | null
 }
@@ -43,7 +51,7 @@ export async function openRows(
   const read = arrangeRecords(layout, { ...impor, wilayah: run.wilayah })
   const { window, records, refusal: broken } = await readBlock(layout, read, view)
   // the other door will compare them in its own way
-  if (findOtherKind(impor)) return { page: window.toPage(), refusal: broken }
+  if (findOtherKind(impor)) return { page: window.toPage(), checks: [], refusal: broken }
   const hasPeople = records.length > 1 && isReadable(susunan.kolom)
   const judged = hasPeople ? await judgeBlock(run, impor, records) : broken
   const verdicts: Verdicts = judged instanceof Map ? judged : new Map()
@@ -52,6 +60,8 @@ export async function openRows(
   const remarks = new Map(records.map(({ baris, remarkAt }) => [baris, remarkAt]))
   const findSifted = siftedFinder(susunan)
   for (const row of window.rows) {
+    // a check has held it while it was read
+    if (row.result?.kind === 'dilihat' && !refusal) continue
     const verdict = verdicts.get(row.number) ?? { kind: 'dilihat', texts: [unread] }
     if (row.fate === 'isi') row.result = toResult(verdict, susunan, remarks.get(row.number))
     else if (row.fate === 'disaring') row.result = findSifted(row)
@@ -68,7 +78,8 @@ export async function openRows(
     nama,
     isRead: isJoined || (susunan.lembar?.includes(n) ?? false),
   }))
-  return { page: { ...page, sheets }, refusal }
+  const checks = await listSheetChecks(run, sent, waiting, verdicts)
+  return { page: { ...page, sheets }, checks, refusal }
 }
 
 function toResult({ kind, texts, names = [] }: Verdict, { kolom }: Susunan, remarkAt?: number): RowResult {

@@ -11,6 +11,8 @@ export interface Verdict {
   names?: readonly string[]
   /** Those in the register of whom it tells something. */
   people?: readonly string[]
+  /** The register has its NIK under another name. `ragu`: the row may still mean that person. */
+  taken?: 'lain' | 'ragu'
 }
 
 /** By the number of the row. */

@@ -1,5 +1,6 @@
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { wordKey } from '../../../core/penduduk/cells/cell.ts'
+import { keepPeopleWhole } from '../../../core/table/checks/pair-columns.ts'
 import { chooseColumns } from '../../../core/table/table-choose.ts'
 import { KOLOM } from '../read/layout/column-names.ts'
 import type { Layout } from '../read/layout/lay-out.ts'
@@ -10,7 +11,7 @@ import type { Confirmed } from './susunan-store.ts'
 
 /** The parameters of all questions. A request's others are ignored, so they never make a file another import. */
 const PARAMETER =
-  /^(?:(?:kolom|saring|kata|lembar|baris|keterangan|bagian|pengisi)\.[\w.-]{1,600}|lembar|tersembunyi|kk_turun|bulan_dulu|kode_desa|kamus|dicoret|tanpa_kk|dua_suami|arsip|daftar|nik_lain)$/
+  /^(?:(?:kolom|periksa|saring|kata|lembar|baris|keterangan|bagian|pengisi)\.[\w.-]{1,600}|lembar|tersembunyi|kk_turun|bulan_dulu|kode_desa|kamus|dicoret|tanpa_kk|dua_suami|arsip|daftar|nik_lain)$/
 
 export function isAnswer(parameter: string): boolean {
   return PARAMETER.test(parameter)
@@ -37,7 +38,10 @@ export function applyAnswers(
 ): Confirmed {
   const isYes = (name: string, proposed = false) =>
     answers[name] === undefined ? proposed : answers[name] === 'ya'
-  const kolom = chooseColumns(susunan.kolom, KOLOM, answers)
+  const kolom = keepPeopleWhole(layout, chooseColumns(susunan.kolom, KOLOM, answers), {
+    ...susunan.jawaban,
+    ...answers,
+  })
   const named = answers['lembar'] ? findSheets(layout, answers['lembar']) : []
   const proposed = named.length > 0 && !named.includes(-1) ? named : susunan.lembar
   const lembar = layout.sheets.flatMap(({ head }, n) =>

@@ -8,6 +8,7 @@ import { scopeOf } from '../../../core/wilayah/scope.ts'
 import { wrongField } from '../../../core/table/read-table.ts'
 import { findAccount } from '../account/account-store.ts'
 import { surveyFile, type Waiting, withUnread } from '../account/survey-file.ts'
+import { askCount } from '../check/check-count.ts'
 import { enqueueImpor } from '../impor-jobs.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { type Impor, lockImpor, markTakenBack, isChecked } from '../store/impor-store.ts'
@@ -57,7 +58,8 @@ export async function readKept(
   if (impor.tahap !== 'disusun') return withUnread(survey, whole)
   // the check's doubts were about the columns that it read; it stops again if others give new ones
   const isSame = confirmed.kamus === impor.kamus && confirmed.susunan.kolom.join() === susunan.kolom.join()
-  const account = isSame ? whole : { ...whole, doubts: survey.account.doubts }
+  const { doubts, checked, held, deaths } = survey.account
+  const account = isSame ? whole : { ...whole, doubts, checked, held, deaths }
   return withUnread({ ...survey, leftOut: account.leftOut ?? survey.leftOut, account }, whole)
 }
 
@@ -88,6 +90,9 @@ export async function arrangeImpor(
   const questions = askImpor(said, { ...sender, isProgram })
   const open = questions.find((one) => isOpenQuestion(one) && one.parameter !== ACCEPTS)
   if (open) throw new Problem('masukan.tidak_sah', { isian: open.parameter })
+  // a long file's count is that of its last check, and the next one counts again
+  const [miscounted] = said.account.unread ? [] : askCount(said)
+  if (miscounted) throw new Problem('masukan.tidak_sah', { isian: miscounted.parameter })
   // an empty list remains of a confirmed reading, whose form may come twice
   const mayConfirm =
     isUnconfirmed(sent) || (sent.tahap !== 'ditarik' && sent.susunan?.diandaikan?.length === 0)

@@ -111,7 +111,8 @@ export function isIdleGuess({ columns, guess, susunan }: Waiting, n: number): bo
 
 /** The sender, an officer of the region or a known layout has said what the column is. */
 function isSettled(asking: Asking, n: number): boolean {
-  const { kolom, jawaban, dipastikan } = asking.susunan
+  const { kolom, kolom_hari, jawaban, dipastikan } = asking.susunan
+  if (kolom[n] === 'tanggal_meninggal' && kolom_hari?.includes(n)) return true
   if (jawaban?.[`kolom.${n}`] === kolom[n] || dipastikan?.includes(`kolom.${n}`)) return true
   return isKnownColumn(asking, n)
 }

@@ -9,6 +9,7 @@ import { READ } from '../../../core/table/table-sheets.ts'
 import { isSetAside } from '../../../core/table/table-titles.ts'
 import { type Account, tellRow } from '../account/account.ts'
 import { tellRows } from '../account/tell-account.ts'
+import { askCount } from '../check/check-count.ts'
 import type { Doubts } from '../check/guard.ts'
 import { GUARD } from '../read/guard-answers.ts'
 import { isGone } from '../read/layout/titles.ts'
@@ -38,6 +39,8 @@ export function askGuards(read: Read): Question[] {
       doubts ? ask(doubts, read) : [],
     ),
     ...askOtherNiks(read),
+    // on a page it is a check under the sheet
+    ...(read.isProgram === false ? [] : askCount(read)),
   ]
 }
 

@@ -1,5 +1,5 @@
 import { isFullTanggal } from '../../../platform/lib/date.ts'
-import { oncePerCell } from '../../../platform/lib/formats/table/cell-values.ts'
+import { oncePerCell, withoutSigns } from '../../../platform/lib/formats/table/cell-values.ts'
 import { isSixteenDigits, nikBirth, readDigits } from '../../../platform/lib/fields/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import {
@@ -32,7 +32,7 @@ export class Column {
 
   constructor(judul: string, rows: readonly (readonly string[])[], n: number) {
     this.judul = judul
-    const read = oncePerCell((cell) => dropPoint(readOptionalCell(cell)))
+    const read = oncePerCell((cell) => withoutSigns(dropPoint(readOptionalCell(cell))))
     this.cells = rows.map((cells) => read(cells[n]))
     this.filled = this.cells.filter((cell) => cell !== '')
     for (const cell of this.filled) this.#counts.set(cell, (this.#counts.get(cell) ?? 0) + 1)

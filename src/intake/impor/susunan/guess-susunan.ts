@@ -97,6 +97,7 @@ export function guessSusunan(layout: Layout, sent: Sender, confirmed?: Susunan['
     blok,
     dijaga: true,
     teliti: true,
+    tanpa_tanda: true,
     pintu: sent.tujuan,
     ...(sent.terdaftar_sejak && { mendaftarkan: true }),
     ...(present.length === 0 && { hanya_arsip: true }),

@@ -6,7 +6,8 @@ import { type TableQuestion, isOpenQuestion } from '../../../platform/lib/format
 import { ALL_ROWS } from '../../../core/table/table-splits.ts'
 import { type Office, keepOfficeLayout } from '../../../core/table/office-layout.ts'
 import { wordKey } from '../../../core/penduduk/cells/cell.ts'
-import type { Susunan } from '../read/layout/susunan.ts'
+import { listSplitPairs, sampleColumns } from '../../../core/table/checks/pair-columns.ts'
+import { isDayOnly, type Susunan } from '../read/layout/susunan.ts'
 import { isWordColumn } from '../read/values/word-columns.ts'
 import type { Impor } from '../store/impor-store.ts'
 import type { ImporRun } from '../store/impor-run.ts'
@@ -43,7 +44,10 @@ export async function keepSusunan(
 ): Promise<void> {
   const { impor_id, tujuan, kode_wilayah, kode_kabkota } = impor
   const { layout, susunan, kamus } = said
-  const { baris_judul, kolom, bulan_dulu, nama_bulan, kode_desa, lembar } = susunan
+  if (listSplitPairs(sampleColumns(layout, susunan.kolom)).length > 0) return
+  const { baris_judul, bulan_dulu, nama_bulan, kode_desa, lembar } = susunan
+  // kept as the day of death, an event's day would report the next file's movers dead
+  const kolom = susunan.kolom.map((one) => (one === 'tanggal_meninggal' && isDayOnly(susunan) ? '' : one))
   const parameters = kolom.map((one, n) => (one === 'hubungan_keluarga' ? 'kamus' : `kolom.${n}`))
   const isOpen = (n: number) =>
     isIdleGuess(said, n) || onPage.some((one) => one.parameter === parameters[n] && isOpenQuestion(one))
@@ -59,7 +63,7 @@ export async function keepSusunan(
   // sheets and hidden rows are judged anew for each file
   const isi = { baris_judul, kolom, bulan_dulu, nama_bulan, kode_desa, lembar, dipastikan, impor_id }
   const row = { kode_wilayah, kode_kabkota, judul_bi: hashHead(act.keystore, layout), kamus, isi }
-  const columns = kolom.map((_, n) => (isOpen(n) ? null : mapColumn(said, n)))
+  const columns = kolom.map((one, n) => (isOpen(n) || one !== susunan.kolom[n] ? null : mapColumn(said, n)))
   await keepOfficeLayout(act, tujuan, { headings: layout.headings, columns }, row)
 }
 

@@ -6,6 +6,7 @@ import { surveyFile, type Waiting } from '../account/survey-file.ts'
 import { type Layout, layOut } from '../read/layout/lay-out.ts'
 import { hasPlace, type Susunan } from '../read/layout/susunan.ts'
 import { applyAnswers } from './apply-answers.ts'
+import { withDaysOfDeath } from './guess-days.ts'
 import { guessSusunan, type Sender } from './guess-susunan.ts'
 import type { Confirmed } from './susunan-store.ts'
 import { askUnread } from './ask-unread.ts'
@@ -64,7 +65,8 @@ export async function proposeSusunan(source: FileSource, input: Proposing): Prom
     const isNewOrder = known ? judged.isOrderOpen && known.susunan.bulan_dulu : susunan.bulan_dulu
     const isOrderSaid = input.said?.bulan_dulu !== undefined || jawaban['bulan_dulu'] !== undefined
     const isUnsure = guess.isUnsure || isNewKamus || (isNewOrder && !isOrderSaid)
-    const read = await surveyFile({ layout, guess, susunan, kamus }, input)
+    const dated = input.canAsk ? withDaysOfDeath(susunan, layout, guess.columns) : susunan
+    const read = await surveyFile({ layout, guess, susunan: dated, kamus }, input)
     return { ...(input.canAsk ? read : await takeDefaults(read, input)), isUnsure }
   } catch (error) {
     if (explainFault(error) === null) throw error

@@ -20,8 +20,9 @@ import { codeStep, joinStep } from './layout-cells.ts'
 import type { Labels } from './labels.ts'
 import { AID_COLUMNS, readGoneMark } from '../values/mark-words.ts'
 import { readReceived } from '../values/received-programs.ts'
-import { readDay, type Susunan } from './susunan.ts'
+import { isDayOnly, readDay, type Susunan } from './susunan.ts'
 import { wordReplacer } from '../values/words.ts'
+import { signStep } from '../drop-signs.ts'
 
 /** The code of a village by its name, or else `otherwise`. */
 type FindDesa = (place: NamedPlace, otherwise: string) => string
@@ -86,11 +87,12 @@ export function cellsArranger(
   const row = new Cells(kolom)
   const steps = [
     codeStep(susunan),
-    susunan.lembar && row.has('status_dasar') && goneStep(row),
+    susunan.lembar && row.has('status_dasar') && goneStep(row, !isDayOnly(susunan)),
     wordReplacer([...kolom], susunan.kata ?? {}),
     joinStep(kolom),
     susunan.lembar && dittoStep(row),
     susunan.blok && blockStep(row),
+    susunan.tanpa_tanda && signStep(kolom),
     susunan.kk_turun && cardStep(row),
     row.has('tempat_tanggal_lahir') && birthStep(row),
     row.has('tahun_lahir') && birthPartsStep(row),
@@ -162,10 +164,11 @@ function dittoStep(row: Cells): Step {
 }
 
 /** A date of death says enough. A mark on the name becomes an unknown word, so that the officer is asked. */
-function goneStep(row: Cells): Step {
+function goneStep(row: Cells, isDayEnough: boolean): Step {
   return (cells) => {
     const mark = readGoneMark(row.get(cells, 'nama_lengkap'))
-    if (/[1-9]/.test(row.get(cells, 'tanggal_meninggal'))) row.set(cells, 'status_dasar', 'meninggal')
+    if (isDayEnough && /[1-9]/.test(row.get(cells, 'tanggal_meninggal')))
+      row.set(cells, 'status_dasar', 'meninggal')
     else if (mark !== '') row.fill(cells, 'status_dasar', `(${mark.toLowerCase()}) pada nama`)
   }
 }

@@ -34,6 +34,12 @@ export interface Susunan {
   teliti?: boolean
   /** The door that took it. A file that was checked without this has no sections and no strips, and keeps its rows. */
   pintu?: Tujuan
+  /** Signs around a NIK or card are dropped. A file that was checked without this keeps its numbers. */
+  tanpa_tanda?: boolean
+  /** Its sender has seen the sheet, so a failed check holds its rows. */
+  menahan?: boolean
+  /** The columns of days that no heading names. Read as the day of death, one dates a death but reports none. */
+  kolom_hari?: readonly number[]
   /** It lists its people, as only a register of the ministry can. */
   mendaftarkan?: boolean
   /** The kind that its sender has named, if that leaves a question or belongs to another door. */
@@ -86,6 +92,11 @@ export function readDay(
   if (order !== 'campur') return readDateCell(text, order)
   const [one, other] = [readDateCell(text, 'hari'), readDateCell(text, 'bulan')]
   return one && other && one !== other ? null : (one ?? other)
+}
+
+/** Is the day of death read from one of `kolom_hari`? */
+export function isDayOnly({ kolom, kolom_hari = [] }: Susunan): boolean {
+  return kolom_hari.includes(kolom.indexOf('tanggal_meninggal'))
 }
 
 /** Does standing in it give something, whatever its titles say? */

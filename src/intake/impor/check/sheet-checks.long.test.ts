@@ -1,0 +1,224 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { after, test } from 'node:test'
+import { berkas, createDesk } from '../../../../test/support/files/berkas.ts'
+import { sql } from 'kysely'
+import { runAct } from '../../../platform/audit/act.ts'
+import { findBeda } from '../compare/beda-store.ts'
+import { findBundles } from '../../../benefits/pembayaran/catatan/catatan-store.ts'
+import { confirmCatatan } from '../../../benefits/pembayaran/catatan/decide-catatan.ts'
+
+const BANYUMAS = '3302'
+const DESA = '3302162002'
+const desk = await createDesk()
+after(() => desk.close())
+
+type Sent = Parameters<typeof desk.send>[1]
+type Answers = Record<string, string>
+
+const sample = (name: string): string => berkas(`../berkas-4/${name}`)
+const csv = (...lines: string[]): Sent => ({ name: 'daftar.csv', bytes: `${lines.join('\n')}\n` })
+const nik = (n: number): string => `330216${41 + (n % 28)}03${50 + (n % 40)}${String(n).padStart(4, '0')}`
+const sending = (jawaban: Answers) => ({ wilayah: BANYUMAS, tanggal: '2026-11-21', jawaban })
+const sendPage = (sent: Sent, jawaban: Answers = {}) => desk.sendPage('register', sent, sending(jawaban))
+const register = (sent: Sent) => desk.send('register', sent, { wilayah: BANYUMAS, tanggal: '2026-10-01' })
+/** The sheet with these answers. It stores nothing. */
+const look = async (sent: Sent, jawaban: Answers = {}) =>
+  (await sendPage(sent, { ...jawaban, tampilkan: '.1.' })).text
+const storedIn = async (kode_desa: string) =>
+  (await desk.stored(BANYUMAS)).filter((one) => one.kode_desa === kode_desa)
+
+async function namesOf(...numbers: number[]): Promise<string[]> {
+  const stored = await storedIn(DESA)
+  return numbers.map((n) => stored.flatMap((one) => (one.nik === nik(n) ? one.nama_lengkap : [])).join())
+}
+
+async function listEvents(impor_id: string): Promise<string[]> {
+  const found = await runAct(desk.deps, await desk.officer('verifikator', BANYUMAS), (act) =>
+    findBeda(act, sql`b.impor_id = ${impor_id} and b.tenggat is not null order by b.baris`),
+  )
+  return found.map(({ hal, menjadi }) => `${hal} ${menjadi.tanggal_meninggal ?? '-'}`)
+}
+
+test('signs around 16 digits are no part of a NIK or card, on the page and for a program', async () => {
+  const { preview } = await sendPage(sample('04-tanda-di-depan-nik.csv'))
+  assert.match(preview, /Semua 16 nomor 16 angka dibaca/)
+  const stored = (await storedIn('3302052008')).map((one) =>
+    [one.nik, one.nama_lengkap, one.kode_desa, one.no_kk].join(),
+  )
+  assert.deepEqual(
+    stored.toSorted(),
+    readFileSync(sample('bersih/04.csv'), 'utf8').trim().split(/\r?\n/).slice(1).toSorted(),
+  )
+  const signed = [`#${nik(1)}`, `${nik(2)}'`, `´${nik(3)}`, `[${nik(4)}]`, `_${nik(5)}.`, `*${nik(6)}`]
+  const names = ['Warsih', 'Darmi', 'Enah', 'Tukiyem', 'Ponirah', 'Lasmini']
+  await desk.sendApi(
+    'register',
+    csv('nik,nama_lengkap,kode_desa', ...signed.map((one, n) => `${one},${names[n]},${DESA}`)),
+    sending({}),
+  )
+  assert.deepEqual(await namesOf(1, 2, 3, 4, 5, 6), names)
+})
+
+test('a number that is not read holds its own row until it is dismissed, but none of a program', async () => {
+  const file = (n: number): Sent =>
+    csv(
+      `Susulan ${nik(n + 5)},,,,`,
+      'nik,nama_lengkap,kode_desa,NIK Ayah,zz',
+      `${nik(n)},Sariyem,${DESA},${nik(n + 3)},-7.3302164103500001`,
+      `${nik(n + 1)},Kasinah,${DESA},,lihat ${nik(n + 4)}`,
+    )
+  const { preview, text } = await sendPage(file(10))
+  assert.match(preview, /4 Perlu dilihat: ada nomor yang tidak dibaca/)
+  assert.match(
+    preview,
+    /2 dari 5 nomor 16 angka dibaca. Tidak dibaca: NIK Ayah.*1 nomor 16 angka ada di judul/,
+  )
+  assert.match(text, /1 baris ditahan karena ada nomor yang tidak dibaca: baris 4/)
+  await sendPage(file(20), { 'periksa.nomor.4': 'lewati' })
+  await desk.sendApi('register', file(30), sending({}))
+  assert.deepEqual(await namesOf(10, 11, 21, 31), ['Sariyem', '', 'Kasinah', 'Kasinah'])
+})
+
+test('of two people in a row, a name stays with its own NIK under either answer', async () => {
+  const right = readFileSync(sample('bersih/03.csv'), 'utf8')
+  const answers = [{ 'saring.2': 'semua' }, { 'saring.2': 'ambil.4.3', 'saring.6.milik': 'lama' }]
+  for (const answer of answers) {
+    const own = await createDesk()
+    try {
+      const sent = await own.sendPage(
+        'register',
+        sample('03-dua-orang-sebaris.xlsx'),
+        sending({ daftar: 'pkh', kode_desa: '3302052007', ...answer }),
+      )
+      const stored = await own.stored(BANYUMAS)
+      const found = stored.map((one) =>
+        [right.includes(`${one.nik},${one.nama_lengkap},`), ...one.bantuan].join(),
+      )
+      assert.deepEqual(found, Array(5).fill('true,PKH'), sent.text)
+    } finally {
+      await own.close()
+    }
+  }
+})
+
+test('a mix that she chooses holds its rows and is not remembered; one that was saved does no harm', async () => {
+  const file = (n: number): Sent =>
+    csv(
+      'kode_desa,NIK,Pemilik rumah,NIK penghuni,Nama',
+      `${DESA},${nik(n)},Wagiyem,${nik(n + 1)},Rukmini`,
+      `${DESA},${nik(n + 2)},Jumirah,${nik(n + 2)},Hj. Jumirah`,
+      `${DESA},${nik(n + 3)},Sutinah,${nik(n + 4)},Maryati`,
+    )
+  const countLayouts = async () => (await desk.testDb.owner.query('select from susunan')).rowCount
+  const dismissed = { 'saring.1': 'semua', 'saring.3': 'semua' }
+  const before = await countLayouts()
+  const mix = { 'kolom.1': 'nik', 'kolom.3': '' }
+  const { text } = await sendPage(file(40), { ...dismissed, ...mix })
+  assert.match(text, /2 baris ditahan karena dua orang tercampur: baris 2, 4/)
+  assert.deepEqual(await namesOf(40, 42), ['', 'Hj. Jumirah'])
+  assert.equal(await countLayouts(), before)
+  const { impor_id } = await sendPage(file(50), dismissed)
+  const saved = await desk.testDb.owner.query(
+    `update susunan set isi = jsonb_set(isi, '{kolom}', '["kode_desa", "nik", "", "", "nama_lengkap"]') where isi->>'impor_id' = $1`,
+    [impor_id],
+  )
+  assert.equal(saved.rowCount, 1)
+  await desk.sendApi('register', file(60), sending({}))
+  assert.deepEqual(await namesOf(50, 51, 60, 61), ['', 'Rukmini', '', 'Rukmini'])
+})
+
+test('a row waits when the register has its NIK under another name, unless that person is sealed', async () => {
+  const head = 'nik,nama_lengkap,tanggal_lahir,kode_desa,tersegel'
+  await register(
+    csv(head, `${nik(70)},Suparti,1980-03-15,${DESA},`, `${nik(71)},Ngatini,1981-03-16,${DESA},sendiri`),
+  )
+  const row = `${nik(70)},Komariah,1955-08-02,${DESA},`
+  assert.doesNotMatch(await look(csv(head, row.replace(nik(70), nik(71)))), /nama lain|milik orang lain/)
+  const { preview, text } = await sendPage(csv(head, row, `${nik(72)},Yatimah,,${DESA},`))
+  assert.match(preview, /2 Perlu dilihat: NIK milik orang lain.*Pada 1 baris, NIK-nya tercatat/)
+  assert.match(text, /1 baris ditahan karena NIK milik orang lain: baris 2/)
+  assert.deepEqual(await namesOf(70, 72), ['Suparti', 'Yatimah'])
+  await sendPage(csv(head, row), { 'periksa.nik': 'lewati' })
+  assert.deepEqual(await namesOf(70), ['Komariah,Suparti'])
+})
+
+test('a list for aid is stored only with the count of its covering letter', async () => {
+  const file = (n: number): Sent => {
+    const twice = `${nik(n)},Painah,${DESA},ya`
+    return csv(
+      'nik,nama_lengkap,kode_desa,bst',
+      twice,
+      twice,
+      `,Mbah Karto,${DESA},ya`,
+      `${nik(n + 1)},Sumi,${DESA},`,
+    )
+  }
+  const wrong = await sendPage(file(80), { 'periksa.jumlah': '3' })
+  assert.match(wrong.text, /belum sama dengan surat pengantar.*Yang ikut 2 baris. Surat pengantar menyebut 3/)
+  const { answer } = await desk.sendApi('register', file(90), sending({ 'periksa.jumlah': '3' }))
+  assert.match(JSON.stringify(answer.pertanyaan), /periksa\.jumlah/)
+  assert.deepEqual(await namesOf(80, 90), ['', ''])
+  await sendPage(file(80), { 'periksa.jumlah': '2' })
+  await desk.sendApi('register', file(90), sending({ 'periksa.jumlah': '2' }))
+  assert.deepEqual(await namesOf(80, 90), ['Painah', 'Painah'])
+})
+
+test('a whole list names the recipients whom it lacks, but nobody sealed, and ends no aid', async () => {
+  const kaliwedi = '3302052005'
+  await register(sample('awal/02.csv'))
+  await register(
+    csv('nik,nama_lengkap,kode_desa,pkh,tersegel', `${nik(100)},Tersembunyi,${kaliwedi},ya,sendiri`),
+  )
+  await runAct(desk.deps, await desk.officer('kepala_opd', BANYUMAS), async (act) => {
+    const sent = { peristiwa_id: randomUUID(), catatan_dipilih: await findBundles(act, 100) }
+    await confirmCatatan.call(act, sent)
+  })
+  const list = sample('02-tidak-lagi-tercantum.xlsx')
+  assert.match(
+    await look(list, { daftar: 'pkh' }),
+    /2 keluarga penerima [^.]*PKH. tidak ada di daftar ini.*2 nama RUSLI REKAGUNA [^)]*\) SLAMET REKAWIJAYA/,
+  )
+  await sendPage(list, { daftar: 'pkh' })
+  const rusli = (await storedIn(kaliwedi)).find((one) => one.nama_lengkap === 'RUSLI REKAGUNA')
+  assert.deepEqual(rusli?.bantuan, ['PKH'])
+  // a wife without her NIK lists her family
+  const part = csv('nik,nama_lengkap,kode_desa,pkh', `,ACIH REKAJAYA,${kaliwedi},ya`)
+  assert.doesNotMatch(await look(part), /tidak ada di daftar ini/)
+  assert.match(await look(part, { 'periksa.lengkap': 'ya' }), /5 keluarga penerima [^.]*PKH. tidak ada/)
+  const residents = readFileSync(sample('awal/02.csv'), 'utf8').trim().split(/\r?\n/)
+  assert.match(
+    await look(csv(...residents.toSpliced(3, 1))),
+    /1 orang di register tidak ada.*IKIN REKAKUSUMA/,
+  )
+})
+
+test('a death reaches the verifier with its day from a column that no word names', async () => {
+  await register(sample('awal/06.csv'))
+  const sent = await sendPage(sample('06-tanggal-kejadian.xlsx'), {
+    daftar: 'pergi',
+    'kolom.3': 'status_dasar',
+  })
+  assert.deepEqual(
+    await listEvents(sent.impor_id),
+    ['meninggal 2026-10-04', 'pindah -', 'meninggal 2026-11-02'],
+    sent.text,
+  )
+  const file = csv(
+    'kode_desa,nik,nama_lengkap,status_dasar,Masuk,Kapan',
+    '3302052010,3302052006819812,DADANG REKALAKSANA,mati,20/10/2026,13/10/2026',
+    '3302052010,3302052305797785,KOSASIH REKASANA,mati,,',
+    '3302052010,3302051012708647,YAYAN REKAMANAH,hilang,21/10/2026,14/10/2026',
+  )
+  assert.match(
+    await look(file),
+    /2 Perlu dilihat: tanggalnya belum dibaca.*3 Berubah.*2 kematian tanpa tanggal/,
+  )
+  const { impor_id } = await sendPage(file, { 'kolom.tanggal_meninggal': '5' })
+  assert.deepEqual(await listEvents(impor_id), ['meninggal 2026-10-13', 'meninggal -', 'pindah -'])
+  const kept = await desk.testDb.owner.query(
+    `select from susunan where concat(isi, layout) like '%tanggal_meninggal%'`,
+  )
+  assert.equal(kept.rowCount, 0)
+})

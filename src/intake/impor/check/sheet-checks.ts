@@ -1,0 +1,72 @@
+import type { RowAt, SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
+import { askQuestion } from '../../../platform/lib/formats/table/table-question.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { listRowChecks, offerDismissal } from '../../../core/table/checks/list-row-checks.ts'
+import { CHECK } from '../../../core/table/checks/row-checks.ts'
+import { askPlace, tellColumn } from '../../../core/table/table-choose.ts'
+import { UNREAD } from '../../../core/table/table-columns.ts'
+import type { Account } from '../account/account.ts'
+import type { Waiting } from '../account/survey-file.ts'
+import { listOpenDays } from '../read/check-rows.ts'
+import { columnLabel } from '../read/layout/column-names.ts'
+import type { Verdicts } from '../sheet/verdict.ts'
+import type { ImporRun } from '../store/impor-run.ts'
+import type { Impor } from '../store/impor-store.ts'
+import { checkCount } from './check-count.ts'
+import { checkWhole } from './check-whole.ts'
+import { countRows, type Rows } from './guard.ts'
+
+/** The checks under an import's sheet. `verdicts`: of the rows around those that are shown. */
+export async function listSheetChecks(
+  run: ImporRun,
+  impor: Impor,
+  waiting: Waiting,
+  verdicts: Verdicts,
+): Promise<SheetCheck[]> {
+  const { account, columns, susunan } = waiting
+  const ofRows = account.checked
+    ? listRowChecks(account.checked, { columns, answers: susunan.jawaban ?? {} })
+    : []
+  const sample = account.isWhole ? '' : ` ${say('tabel.sebagian', { jumlah: account.rows.isi ?? 0 })}`
+  return [
+    ...ofRows.map((one, n) => (n === 0 ? { ...one, text: one.text + sample } : one)),
+    ...checkTaken(waiting, verdicts),
+    ...checkDeaths(waiting),
+    ...(verdicts.size > 0 ? await checkWhole(run, impor, waiting) : []),
+    ...checkCount(waiting),
+  ]
+}
+
+/** The rows whose NIK the register has under another name. */
+function checkTaken({ account, susunan: { jawaban = {} } }: Waiting, verdicts: Verdicts): SheetCheck[] {
+  const count = (how: string): Rows =>
+    countRows([...verdicts].flatMap(([baris, { taken }]) => (taken === how ? baris : [])))
+  const field = offerDismissal(CHECK.holder, say('periksa_lembar.nik.simpan'), jawaban)
+  const line = ({ jumlah, baris: [first] }: Rows, state: SheetCheck['state']): SheetCheck[] =>
+    first ? [{ state, text: say('periksa_lembar.nik', { jumlah, state }), row: locate(account, first) }] : []
+  const sure = line(account.held?.nik ?? count('lain'), field.jawaban ? 'lulus' : 'gagal')
+  return [...sure.map((one) => ({ ...one, fields: [field] })), ...line(count('ragu'), 'perhatikan')]
+}
+
+function locate({ sheets }: Account, number: number): RowAt {
+  const sheet = sheets.findLastIndex(({ isRead, after }) => isRead && after < number)
+  return { sheet, baris: number - (sheets[sheet]?.after ?? 0) }
+}
+
+function checkDeaths({ account, columns, susunan }: Waiting): SheetCheck[] {
+  const { dated, undated } = account.deaths ?? {}
+  const read = columns.find(({ sebagai }) => sebagai === 'tanggal_meninggal')
+  const checks: SheetCheck[] = []
+  if (dated && read) {
+    const text = say('periksa_lembar.hari.dibaca', { jumlah: dated.jumlah, judul: tellColumn(read) })
+    checks.push({ state: 'lulus', text, column: read.place })
+  }
+  if (!undated) return checks
+  const open = columns.filter(({ place }) => listOpenDays(susunan).includes(place))
+  const question = askPlace('tanggal_meninggal', columnLabel('tanggal_meninggal').toLowerCase(), open)
+  const pilihan = [...question.pilihan, { nilai: UNREAD, label: say('periksa_lembar.hari.tanpa') }]
+  const field = askQuestion({ ...question, pilihan, bawaan: '' }, susunan.jawaban)
+  const state = account.held?.hari && !field.jawaban ? 'gagal' : 'perhatikan'
+  const text = say('periksa_lembar.hari', { jumlah: undated.jumlah, state })
+  return [...checks, { state, text, row: undated.row, fields: open.length > 0 ? [field] : [] }]
+}
