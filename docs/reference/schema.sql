@@ -7786,6 +7786,7 @@ create table anggaran_foto (
   periode text not null,
   kode_desa text not null,
   kode_kabkota text not null,
+  ditarik_pada timestamptz,
   primary key (program, periode, nomor, kode_kabkota),
   check (berkas ~ '^[0-9a-f]{64}$')
 );
@@ -7793,8 +7794,10 @@ create policy baca on anggaran_foto for select using (dalam_lingkup(kode_kabkota
     and likely((peran_sesi() = 'sistem')));
 create policy buat on anggaran_foto for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
     and (petugas_id = petugas_sesi()));
+create policy tarik on anggaran_foto for update using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem')
+    and (ditarik_pada is null)) with check (ditarik_pada is not null);
 grant select on anggaran_foto to setara_pekerja, setara_petugas;
-grant insert on anggaran_foto to setara_petugas;
+grant insert, update (ditarik_pada) on anggaran_foto to setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

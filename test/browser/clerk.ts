@@ -35,7 +35,7 @@ export class Clerk {
     await Promise.all([this.page.waitForEvent('load'), control.click()])
     const text = await this.read()
     assert.doesNotMatch(text, RAW, this.page.url())
-    if (text.startsWith('Tanda tangani dengan kunci sandi'))
+    if (/^(Tanda tangani|Unduh) dengan kunci sandi/.test(text))
       await this.press(this.page.locator('button.send'))
   }
 

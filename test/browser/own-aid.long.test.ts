@@ -15,7 +15,7 @@ const site = await openSite('2026-11-02')
 after(() => site.close())
 
 const [TODAY, NEXT_DAY] = ['2026-11-02', '2026-11-03']
-const [LANSIA, BLT] = ['Bantuan Lansia', 'BLT Dana Desa']
+const [LANSIA, BLT] = ['Bantuan Lansia', 'BLT Kelurahan']
 const HEADS = ['Sariyem', 'Darsih', 'Karto', 'Ujang', 'Inah', 'Wati', 'Yadi', 'Slamet', 'Maryam', 'Euis']
 const nikOf = (nama: string) => `32010141016000${10 + HEADS.indexOf(nama)}`
 const cardOf = (nama: string) => `32010101011000${10 + HEADS.indexOf(nama)}`
@@ -43,7 +43,10 @@ async function leads({ page }: Clerk, words: string, ...beside: string[]): Promi
   assert.match(await main.innerText(), new RegExp(`^${words}`))
   const { width, height } = page.viewportSize() ?? assert.fail()
   await page.evaluate('scrollTo(0, 0)')
-  for (const control of [main, ...beside.map((name) => page.getByRole('link', { name }).first())]) {
+  for (const control of [
+    main,
+    ...beside.map((name) => page.locator('main :is(a, button):visible', { hasText: name }).first()),
+  ]) {
     const box = (await control.boundingBox()) ?? assert.fail()
     assert.ok(box.y + box.height <= height && box.x + box.width <= width, `${words}: ${JSON.stringify(box)}`)
   }
@@ -106,15 +109,25 @@ async function answer(
   await confirm(second, program)
 }
 
-/** Prints the sheet, and ticks everybody. Returns the sheet's bold words. */
-async function handOver(clerk: Clerk): Promise<string> {
+/** Prints the sheet, and ticks everybody who is not `absent`. Returns the sheet's bold words. */
+async function handOver(clerk: Clerk, absent?: string): Promise<string> {
   if (clerk.page.viewportSize()?.width === 360) await leads(clerk, 'Cetak daftar tanda terima')
   const sheet = readBoldText(await clerk.download('Cetak daftar tanda terima')).join(' ')
   await clerk.go('Kembali')
   if (clerk.page.viewportSize()?.width === 360) await leads(clerk, 'Catat penyaluran')
   await clerk.go('Catat penyaluran')
   await leads(clerk, 'Catat penyaluran', 'Tandai semua')
+  const date = clerk.page.locator('#tanggal_serah')
+  const today = await date.inputValue()
+  await date.fill('2026-10-30')
+  if (absent) {
+    const row = clerk.page.locator('main li', { hasText: absent })
+    await row.locator('summary').click()
+    await row.getByLabel('Tidak diambil').check()
+  }
   await clerk.go('Tandai semua')
+  assert.equal(await date.inputValue(), '2026-10-30')
+  await date.fill(today)
   await fits(clerk)
   await clerk.send()
   return sheet
@@ -289,11 +302,18 @@ test('the last round carries the failed transfer, and the year balances', async 
 })
 
 test("a village's meeting chooses four, and a wrong tick is corrected at once", async () => {
-  const rina = await open('Rina', 'Buat BLT Dana Desa')
+  const rina = await open('Rina', `Buat ${BLT}`)
   await rina.send({ bulan_pertama: '8', jumlah_tahap: '5', pagu_program: '6000000' })
   await follow(rina, 'Tambah penerima')
   await leads(rina, 'Masukkan')
-  for (const nama of ['Wati', 'Yadi', 'Slamet', 'Maryam']) await rina.tick(nama)
+  await rina.go('Masukkan')
+  await rina.sees('Belum ada yang dicentang')
+  for (const nama of ['Wati', 'Yadi', 'Slamet']) await rina.tick(nama)
+  await rina.enter({ cari: 'mary' })
+  await Promise.all([rina.page.waitForEvent('load'), rina.page.keyboard.press('Enter')])
+  await rina.sees('Sudah dicentang, belum dimasukkan (3)')
+  await rina.tick('Maryam')
+  await fits(rina)
   await rina.send()
   await decree(rina, 'Budi', BLT, { nomor_sk: '141/1/2026', tanggal_musdes: TODAY })
   await (await at(site, 'Rina')).go('Program')
@@ -335,8 +355,16 @@ test('the village replaces who has died, pays a quarter with one officer, and st
   await decree(rina, 'Budi', BLT, { nomor_sk: '141/2/2026', tanggal_musdes: TODAY })
   await follow(await open('Rina', BLT), 'Buka tahap')
   await leads(rina, 'Buka tahap')
+  await rina.sees('Tahap 2–4: total Rp3.600.000, 4 penerima')
   await rina.send({ nomor_tahap: '4' })
-  assert.match(await handOver(rina), /Euis Maryam Wati Yadi .*4 bantuan, Rp3\.900\.000/)
+  assert.match(await handOver(rina, 'Yadi'), /Euis Maryam Wati Yadi .*4 bantuan, Rp3\.900\.000/)
+  await fits(rina)
+  await answer(VILLAGE, BLT, 'Belum diambil', 'dibawa')
+  await open('Rina', BLT)
+  await rina.sees('Perlu dijawab 0 temuan', '1 bantuan tahap 2 (Rp300.000) ikut tahap 5')
+  await rina.go('Catat penyaluran')
+  await rina.tick('Yadi')
+  await Promise.all([rina.page.waitForEvent('load'), rina.page.press('#tanggal_serah', 'Enter')])
   await leads(rina, 'Buka tahap')
   await site.turnTo('2027-01-04')
   await (await open('Rina', '2026')).go(BLT)

@@ -127,7 +127,7 @@ test('a village’s people are handed over only for a signature over exactly thi
   const warga = await createCitizen(regency, 'Bu Sariyem')
   const path = `/petugas/impor/register/ekspor.csv?kode_desa=${DESA}&bentuk=siks`
   await page.goto(base + path)
-  assert.match(await page.innerText('main'), /Tanda tangani dengan kunci sandi[\s\S]*siks-3201011001.csv/)
+  assert.match(await page.innerText('main'), /Unduh dengan kunci sandi[\s\S]*siks-3201011001.csv/)
   await assertFit(page, 'ekspor')
   const entries = async () =>
     (await testDb.owner.query(`select isi from audit where jenis = 'berkas.export'`)).rowCount
@@ -154,7 +154,7 @@ test('the result of an import goes back to its sender; the administrator signs f
   await resumeImpor(deps, rina, impor)
   await page.goto(`${base}/petugas/impor/${impor.impor_id}`)
   await page.click('text=unduh CSV')
-  assert.match(await page.innerText('main'), /Tanda tangani dengan kunci sandi[\s\S]*hasil.csv/)
+  assert.match(await page.innerText('main'), /Unduh dengan kunci sandi[\s\S]*hasil.csv/)
   const opened = async () =>
     (await testDb.owner.query(`select from audit where jenis = 'impor.open'`)).rowCount
   const before = await opened()

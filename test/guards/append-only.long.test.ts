@@ -119,6 +119,7 @@ const CHANGEABLE = [
   'delete usul_daerah', // withdrawn or refused before it was decided
   'delete video_isyarat', // replaced or taken off its page
   'update anggaran', // its terms before the first decree; then the rate and budget of each decree
+  'update anggaran_foto', // withdrawn, once
   'update anggaran_keluar', // when it was last copied
   'update anggaran_nama', // the decree into which it is frozen, once
   'update anggaran_sk', // confirmed or made void, once; its number, when somebody is erased

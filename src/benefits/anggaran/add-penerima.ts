@@ -11,6 +11,7 @@ import { insertDraft, recordAbout } from './draft-store.ts'
 import { findNameable, findUnjudged, type Resident } from './find-people.ts'
 import { lockDraft, OWNERS, refuse, type State } from './own-anggaran.ts'
 
+export const MOST_ADDED = 1000
 export const NomorTahap = Type.Integer({ minimum: 1, maximum: 12 })
 export const REKENING = {
   nama_bank: Type.Optional(Type.String({ minLength: 2, maxLength: 60 })),
@@ -35,7 +36,7 @@ export const addPenerima = defineOfficeAct('anggaran', 'addPenerima', {
   oleh: OWNERS,
   fields: {
     anggaran_id: Uuid,
-    calon_dipilih: Type.Array(Uuid, { minItems: 1, maxItems: 1000 }),
+    calon_dipilih: Type.Array(Uuid, { minItems: 1, maxItems: MOST_ADDED }),
     mulai_tahap: Type.Optional(NomorTahap),
   },
   async run(act, input) {

@@ -141,7 +141,7 @@ async function assertFindings({ program }: Made, individu_id: string): Promise<v
   assert.deepEqual(rows, [{ individu_id, pembawa: 'tim' }])
 }
 
-test('a photographed sheet keeps only its pixels, and follows the sealing and erasure of those on it', async () => {
+test('a photographed sheet keeps only its pixels, can be withdrawn, and follows the sealing and erasure of those on it', async () => {
   await goTo('2028-01-10')
   const [wati, tono] = [await add('Wati'), await add('Tono')]
   const made = await decreeFor(regency, 'rina', [wati, tono], { tahun_anggaran: 2028 })
@@ -184,11 +184,31 @@ test('a photographed sheet keeps only its pixels, and follows the sealing and er
   )
   assert.equal(logged.rows.length, 2)
   const readers = ['mimin', 'rina', 'darma', 'budi', 'hendra'] as const
-  const tryAll = () =>
-    Promise.all(readers.map(async (nama) => (await ask(nama, 'GET', `${list}/1`)).statusCode))
+  const tryAll = (nomor = 1) =>
+    Promise.all(readers.map(async (nama) => (await ask(nama, 'GET', `${list}/${nomor}`)).statusCode))
   assert.deepEqual(await tryAll(), [404, 200, 200, 200, 200])
-  await seal(regency, wati)
+  const wrong = { program, periode: '2028-01', nomor_foto: 1 }
+  await assert.rejects(post('mimin', 'anggaran/withdrawTandaTerima', wrong), /program/)
+  await assert.rejects(
+    post('rina', 'anggaran/withdrawTandaTerima', { ...wrong, nomor_foto: 9 }),
+    /nomor_foto/,
+  )
+  const withdrawn = await fillForm(app, 'rina', `${form.replace('attach', 'withdraw')}&nomor_foto=1`, [])
+  assert.match(
+    await read('rina', String(withdrawn.headers.location)),
+    /Ditarik pada 10 April 2028.*Tarik foto 2/s,
+  )
+  assert.match(await read('darma', `/petugas/program/${program}?periode=2028-02`), /\(0, dan 1 ditarik\)/)
   assert.deepEqual(await tryAll(), [404, 404, 404, 404, 200])
+  await attach({ periode: '2028-02' })
+  await post('rina', 'anggaran/withdrawTandaTerima', wrong)
+  const audited = await testDb.owner.query(
+    `select peran from audit where jenis = 'anggaran.withdraw_tanda_terima'`,
+  )
+  assert.deepEqual(audited.rows, [{ peran: 'operator_desa' }, { peran: 'operator_desa' }])
+  assert.deepEqual(await tryAll(2), [404, 200, 200, 200, 200])
+  await seal(regency, wati)
+  assert.deepEqual(await tryAll(2), [404, 404, 404, 404, 200])
   await goTo('2029-01-05')
   await act(regency, 'sistem', (own) => eraseIndividu(own, tono.individu_id))
   assert.deepEqual(await tryAll(), [404, 404, 404, 404, 410])

@@ -16,6 +16,7 @@ import { takeBackPenerima } from './take-back-penerima.ts'
 import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
 import { exportNames } from './export-names.ts'
 import { attachTandaTerima } from './foto/attach-sheet.ts'
+import { withdrawTandaTerima } from './foto/withdraw-sheet.ts'
 import { answerSampel } from './sampel/answer-sampel.ts'
 import { drawRecipients } from './sampel/draw-recipients.ts'
 import { cashSampleWork } from './sampel/sampel-store.ts'
@@ -40,6 +41,7 @@ export const feature: Feature<unknown, { office: PageDeps }> = {
     grantBantuan,
     recordTunai,
     attachTandaTerima,
+    withdrawTandaTerima,
     answerSampel,
   ],
   choices: CHOICES,

@@ -16,25 +16,29 @@ export const MOST_CANDIDATES = 30
 const ANSWERS = ['ya', 'belum', 'tidak']
 const CHECKED_AT_ONCE = 200
 
-interface Found extends Resident {
+export interface Found extends Resident {
   /** Why they are suggested. Somebody who was searched for has none. */
   reasons?: readonly string[]
 }
 
 /** Living people by their NIK or a part of their name. Without a text, a village's first by the rules who have no place yet. */
-export async function findCandidates(act: Act, state: State, text: string): Promise<Found[]> {
+export async function findCandidates(
+  act: Act,
+  state: State,
+  text: string,
+  most: number = MOST_CANDIDATES,
+): Promise<Found[]> {
   const { anggaran, opened } = state
   if (/^\d{16}$/.test(text)) {
     const owner = await findIndividuByNik(act, text)
-    const found = await findNameable(act, anggaran, owner ? [owner.individu_id] : [])
-    return [...found.values()].filter(({ status_hidup }) => status_hidup === 'hidup')
+    return findLiving(act, state, owner ? [owner.individu_id] : [])
   }
   if (text !== '')
     return findResidents(
       act,
       anggaran,
       sql`${IS_OFFERED} and strpos(lower(i.nama_lengkap), lower(${text})) > 0`,
-      MOST_CANDIDATES,
+      most,
     )
   // a regency finds its names by BNBA, which ranks without opening every family
   if (anggaran.kode_desa === null || anggaran.mendadak) return []
@@ -52,7 +56,14 @@ export async function findCandidates(act: Act, state: State, text: string): Prom
       return { ...person, keys: rankOf(rules, own), reasons: [sayReason(act, rules, own)] }
     })
     .toSorted((a, b) => a.keys.map((key, at) => key - (b.keys[at] ?? 0)).find(Boolean) ?? 0)
-  return takeUnflaggedFirst(act, state, ranked)
+  return takeUnflaggedFirst(act, state, ranked, most)
+}
+
+/** Those of these people who are alive, and whom this officer may name. */
+export async function findLiving(act: Act, { anggaran }: State, ids: readonly string[]): Promise<Resident[]> {
+  if (ids.length === 0) return []
+  const found = await findNameable(act, anggaran, ids)
+  return [...found.values()].filter(({ status_hidup }) => status_hidup === 'hidup')
 }
 
 /** Opens no more families than it takes to fill the page. */
@@ -60,11 +71,12 @@ async function takeUnflaggedFirst(
   act: Act,
   state: State,
   ranked: readonly Required<Found>[],
+  most: number,
 ): Promise<Found[]> {
   const compared = { ...compareDraft(state), rows: [] }
   const clear: Found[] = []
   const flagged: Found[] = []
-  for (let at = 0; at < ranked.length && clear.length < MOST_CANDIDATES; at += CHECKED_AT_ONCE) {
+  for (let at = 0; at < ranked.length && clear.length < most; at += CHECKED_AT_ONCE) {
     const people = ranked.slice(at, at + CHECKED_AT_ONCE)
     const warnings = await checkPeople(act, state, people, compared)
     for (const one of people)
@@ -72,7 +84,7 @@ async function takeUnflaggedFirst(
         flagged.push({ ...one, reasons: [...one.reasons, say('anggaran.alasan.di_akhir')] })
       else clear.push(one)
   }
-  return [...clear, ...flagged].slice(0, MOST_CANDIDATES)
+  return [...clear, ...flagged].slice(0, most)
 }
 
 /** The answer and the facts that rank, as far as a village may read them: no health, and nothing that was confided at a visit. */

@@ -1,9 +1,10 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { say } from '../../platform/lib/language.ts'
+import { bahasaShown, say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
-import type { Anggaran } from '../../core/kepesertaan/anggaran.ts'
+import { formatMonths } from '../../platform/lib/words/format.ts'
+import { type Anggaran, listRounds } from '../../core/kepesertaan/anggaran.ts'
 import {
   findLastRound,
   listAllLines,
@@ -19,7 +20,7 @@ import { isDecidedMonthly, SERVED } from '../program/load-programs.ts'
 import { isSameLine } from './check-ruling.ts'
 import { findNameable, findResidents, IS_OFFERED } from './find-people.ts'
 import { findServed, getState, isOwner, listOwn, type State } from './own-anggaran.ts'
-import { formatTahap, namesAddress, sayUnnamed } from './say-anggaran.ts'
+import { formatRounds, formatTahap, namesAddress, sayUnnamed } from './say-anggaran.ts'
 import { formatRupiah } from '../pembayaran/reconcile/tell-findings.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import { addPeriode } from '../../core/periode/wib.ts'
@@ -54,6 +55,23 @@ export function formatRound({ anggaran, signed }: State, nomor: number): string 
     ([holder, line]) => lines.has(holder) && !isSameLine(line, lines.get(holder)),
   ).length
   return `${told} ${baru + keluar + diubah > 0 ? say('anggaran.beda_tahap', { baru, keluar, diubah }) : say('anggaran.sama_tahap')}`
+}
+
+/** All that a village opens by choosing this round. The total comes early, because a telephone cuts an option short. */
+function formatOpening({ anggaran, signed, opened }: State, last: number): string {
+  const first = opened.length + 1
+  const rounds = listAllLines(anggaran, signed).slice(first - 1, last)
+  return say('anggaran.isi_buka', {
+    tahap: formatRounds(anggaran, { mulai_tahap: first, sampai_tahap: last }),
+    rupiah: formatRupiah(sumBy(rounds, sumLines)),
+    jumlah: new Set(rounds.flatMap((lines) => [...lines.keys()])).size,
+    bulan: formatMonths(
+      bahasaShown(),
+      listRounds(anggaran)
+        .slice(first - 1, last)
+        .flat(),
+    ),
+  })
 }
 
 /** What the programme would owe with its frozen decree or its draft. */
@@ -168,7 +186,10 @@ export const CHOICES: Readonly<Record<string, FindChoices>> = {
   mulai_tahap: chooseRound,
   sampai_tahap: chooseRound,
   nomor_tahap: ofProgram((state) =>
-    listOpenable(state).map((nomor) => ({ value: String(nomor), text: formatRound(state, nomor) })),
+    listOpenable(state).map((nomor) => ({
+      value: String(nomor),
+      text: state.anggaran.kode_desa ? formatOpening(state, nomor) : formatRound(state, nomor),
+    })),
   ),
   draf_id: ofProgram(({ frozen }) =>
     (frozen ? [frozen] : []).map(({ sidik, terikat }) => ({

@@ -1,5 +1,6 @@
 import { say } from '../../platform/lib/language.ts'
 import { type Anggaran, listRounds } from '../../core/kepesertaan/anggaran.ts'
+import { isUrbanVillage } from '../../core/export/letterhead.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import type { Link } from '../../core/perkara/look.ts'
 import { PROGRAM_PAGE } from '../program/look-program.ts'
@@ -7,6 +8,18 @@ import type { Nama } from '../../core/kepesertaan/keputusan.ts'
 
 /** BLT Dana Desa: its rules' file, and its usual limit in rupiah a month (Permendesa 16/2025, as villages quote it). */
 export const BLT = { rules: 'BLT_DESA', monthly: 300_000 } as const
+
+export function namesVillageFund({ nama, sumber_dana }: Anggaran): boolean {
+  return /dana desa|\bDD\b/i.test(`${nama} ${sumber_dana}`)
+}
+
+/** Only a warning, because a kelurahan that has become a village may still have its old code here. */
+export function listFundWarnings(anggaran: Anggaran): string[] {
+  const { kode_desa, sumber_dana, ditetapkan } = anggaran
+  const isVillageMoney = namesVillageFund(anggaran) || /\b(APB ?Desa?|ADD)\b/i.test(sumber_dana)
+  if (!kode_desa || !isUrbanVillage(kode_desa) || !isVillageMoney) return []
+  return [say(ditetapkan ? 'anggaran.awas.kelurahan_sk' : 'anggaran.awas.kelurahan')]
+}
 
 /** "Tahap 2 (April 2026–Juni 2026)". Unplanned aid has months, and no rounds. */
 export function formatTahap(anggaran: Anggaran, nomor: number): string {

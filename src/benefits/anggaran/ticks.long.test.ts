@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { sql } from 'kysely'
-import { decreeFor, type Made } from '../../../test/support/aid/anggaran.ts'
+import { decreeFor, type Made, termsOf } from '../../../test/support/aid/anggaran.ts'
 import { createFamily } from '../../../test/support/aid/jawaban.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { readBoldText } from '../../../test/support/files/pdf-text.ts'
@@ -17,8 +17,10 @@ import {
   type OfficerName,
   runWithout,
 } from '../../../test/support/regency.ts'
+import { FINDINGS_WORK } from '../pembayaran/reconcile/findings-work.ts'
 import { runRecount } from '../pembayaran/reconcile/recount.ts'
 import { readTotals } from '../pembayaran/reconcile/totals.ts'
+import { MOST_CANDIDATES } from './find-candidates.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -163,6 +165,89 @@ test('a quarter has one signature and one tick for each person, with or without 
   const page = await ask('rina', 'GET', `/petugas/program/${made.program}?periode=2026-10`)
   assert.match(page.body, /Daftar September 2026, Oktober 2026, November 2026.*Rp600\.000 untuk tahap ini/s)
   assert.match(page.body, /attachTandaTerima\?[^"]*tahap_lembar=2026-09&amp;tahap_lembar=2026-11/)
+})
+
+test('who misses a quarter is one task, and one answer covers the rounds that it names', async () => {
+  const late = await createFamily(regency, 'Telat', DESA, { head: { nik: null } })
+  const made = await open('rina', 'Susulan', [sari, late], 3)
+  const { program } = made
+  const months = ['2026-09', '2026-10', '2026-11']
+  const listTasks = async () => {
+    const work = FINDINGS_WORK.find(({ name }) => name === 'temuan_desa') ?? assert.fail()
+    const items = await act(regency, 'rina', async (own) => work.waiting(own, 'owner'))
+    assert.ok(Array.isArray(items))
+    return items.filter(({ href }) => href.includes(program))
+  }
+  for (const periode of months) await tick('rina', made, sari, DAY, { periode })
+  assert.match(
+    (await listTasks()).map(({ subject }) => subject).join('|'),
+    /^[^|]*September[^|]*Oktober[^|]*November 2026$/,
+  )
+  const penerima_tunai = [{ tercantum_id: late.individu_id, hasil_tunai: 'tidak_diambil' }]
+  for (const periode of months) await tick('rina', made, late, DAY, { periode, penerima_tunai })
+  const [task, ...others] = await listTasks()
+  assert.deepEqual([task.individu_id, others], [late.individu_id, []])
+  const temuan_id = /temuan_id=([\w-]+)/.exec((await ask('rina', 'GET', task.href)).body)?.[1]
+  const answer = (
+    jawaban_temuan: string,
+    tahap_temuan: string[],
+    officers: OfficerName[] = ['rina', 'budi'],
+  ) =>
+    post(officers, 'pembayaran/resolveTemuan', {
+      program,
+      periode: '2026-09',
+      jenis_temuan: 'tidak_dipakai',
+      temuan_id,
+      tahap_temuan,
+      jawaban_temuan,
+      keterangan_temuan: 'Ia sedang di luar kota.',
+    })
+  await assert.rejects(answer('dibawa', ['2026-12'], ['rina']), /temuan_tahap/)
+  await answer('dibawa', ['2026-10'])
+  assert.deepEqual(await sumUp(made), ['300000 open', '300000 open', '300000 tidak_dipakai 1'])
+  await turnTo('2026-11-11')
+  await answer('dibuka', ['2026-10'])
+  assert.deepEqual(await sumUp(made), Array(3).fill('300000 tidak_dipakai 1'))
+  await turnTo('2026-11-12')
+  await answer('gugur', months.slice(1))
+  assert.deepEqual(await listTasks(), [])
+})
+
+test('a ticked candidate stays ticked on the next page, unless she has been sealed', async () => {
+  const { program } = await open('rina', 'Calon', [sari], 2)
+  for (let nomor = 0; nomor <= MOST_CANDIDATES; nomor++) await createFamily(regency, `Banyak ${nomor}`, DESA)
+  const { individu_id } = await createFamily(regency, 'Nining', DESA, { head: { nik: null } })
+  const send = async (halaman: string) => {
+    const form = { cari: 'banyak', halaman, calon_dipilih: individu_id }
+    return mainOf((await postForm(app, 'rina', `/petugas/program/${program}/calon`, form)).body)
+  }
+  const [first, second] = [await send('1'), await send('2')]
+  assert.match(first, /name="halaman" value="2"/)
+  assert.equal(new Set(`${first}${second}`.match(/Banyak \d+/g)).size, MOST_CANDIDATES + 1)
+  assert.match(second, new RegExp(`value="${individu_id}" checked.*Nining`))
+  await post(['budi'], 'individu/sealIndividu', { individu_id, diminta_oleh: 'diri' })
+  assert.doesNotMatch(await send('2'), /Nining|checked/)
+})
+
+test('a kelurahan is warned that it has no village fund', async () => {
+  for (const [sumber_dana, isWarned] of [
+    ['Dana Desa', true],
+    ['APBDes', true],
+    ['APBD', false],
+  ] as const) {
+    const peristiwa_id = randomUUID()
+    await post(['rina'], 'anggaran/createAnggaran', {
+      ...termsOf(2026),
+      nama_program: 'Santunan',
+      sumber_dana,
+      peristiwa_id,
+    })
+    const { rows } = await testDb.owner.query('select program from anggaran where anggaran_id = $1', [
+      peristiwa_id,
+    ])
+    const { body } = await ask('rina', 'GET', `/petugas/program/${rows[0].program}`)
+    assert.equal(body.includes('Kelurahan tidak punya Dana Desa'), isWarned, sumber_dana)
+  }
 })
 
 test('a round stays open for a sealed woman, and no outside role can tell', async () => {

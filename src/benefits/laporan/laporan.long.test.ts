@@ -446,14 +446,14 @@ test('an officer with a passkey gets names only for a signature over that very f
       ])
     ).rowCount
   const path = '/petugas/program/BPNT/laporan-nama.xlsx?tahun=2026'
-  assert.match((await browser.get(path)).body, /Tanda tangani dan unduh/)
+  assert.match((await browser.get(path)).body, /Unduh dengan kunci sandi/)
   const headers = { cookie: browser.cookieHeader(), accept: 'application/json' }
-  assert.match((await app.inject({ url: path, headers })).body, /Tanda tangani dan unduh/)
+  assert.match((await app.inject({ url: path, headers })).body, /Unduh dengan kunci sandi/)
   assert.equal(await count(), 0)
   const signed = { peristiwa_id: randomUUID(), isi_tanda: '', tanda: '' }
   assert.ok((await sign(path, signed)).body.startsWith('PK'))
   assert.equal(await count(), 8)
-  assert.match((await browser.post(path.replace('2026', '2025'), signed)).body, /Tanda tangani dan unduh/)
+  assert.match((await browser.post(path.replace('2026', '2025'), signed)).body, /Unduh dengan kunci sandi/)
   assert.ok((await browser.get('/petugas/program/BPNT/laporan.pdf')).body.startsWith('%PDF'))
   await app.close()
 })

@@ -123,7 +123,8 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
         return { verdicts, next: async () => `/petugas/bukaan/orang/${idOf(body)}` }
       if (declared.tindakan === 'recordMusyawarah')
         return { verdicts, next: (own) => findAfterMeeting(own, idOf(body)) }
-      if ('foto_lembar' in declared.fields) return { verdicts, next: async () => nextSheetAddress(body) }
+      if ('foto_lembar' in declared.fields || 'nomor_foto' in declared.fields)
+        return { verdicts, next: async () => nextSheetAddress(body) }
       // a record is not saved before the head has confirmed it
       const isWaiting = verdicts[0]?.status === 'diusulkan' && 'nomor_dokumen' in declared.fields
       if (isWaiting) return { verdicts, next: async () => WAITING_PAGE }

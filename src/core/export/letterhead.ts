@@ -78,8 +78,7 @@ export async function describeOffice(act: Act, kode_kabkota: string, kode_desa?:
       petugas: 'Verifikator',
     }
   }
-  // the seventh digit of a kelurahan's code is 1
-  const [jenis, kepala] = kode_desa[6] === '1' ? ['Kelurahan', 'Lurah'] : ['Desa', 'Kepala Desa']
+  const [jenis, kepala] = isUrbanVillage(kode_desa) ? ['Kelurahan', 'Lurah'] : ['Desa', 'Kepala Desa']
   const nama = places.nama(kode_desa)
   return {
     kop: [daerah, `Kecamatan ${places.nama(kode_desa.slice(0, 6))}`, `${jenis} ${nama}`],
@@ -87,4 +86,9 @@ export async function describeOffice(act: Act, kode_kabkota: string, kode_desa?:
     kepala: `${kepala} ${nama}`,
     petugas: `Operator ${jenis.toLowerCase()}`,
   }
+}
+
+/** The seventh digit of a kelurahan's code is 1. */
+export function isUrbanVillage(kode_desa: string): boolean {
+  return kode_desa[6] === '1'
 }

@@ -3,6 +3,7 @@ import sharp from 'sharp'
 import { addPenerima } from '../../../src/benefits/anggaran/add-penerima.ts'
 import { createAnggaran, createMendadak } from '../../../src/benefits/anggaran/create-anggaran.ts'
 import { freezeKeputusan } from '../../../src/benefits/anggaran/freeze-keputusan.ts'
+import { attachTandaTerima } from '../../../src/benefits/anggaran/foto/attach-sheet.ts'
 import { openTahap, openTahapDesa } from '../../../src/benefits/anggaran/open-tahap.ts'
 import { findServed, getState } from '../../../src/benefits/anggaran/own-anggaran.ts'
 import { recordKeputusan } from '../../../src/benefits/anggaran/record-keputusan.ts'
@@ -243,11 +244,15 @@ export const ANGGARAN_INPUTS: Readonly<Record<string, Prepare>> = {
     const penerima_tunai = [{ tercantum_id: individu_id, hasil_tunai: 'diserahkan' }]
     return { anggaran_id, periode: `${yearOf(at)}-01`, tanggal_serah: at.hari, penerima_tunai }
   },
-  async attachTandaTerima(at) {
-    const { anggaran_id, program } = await prepareAnggaran(at, 'sah')
-    const round = { anggaran_id, peristiwa_id: uuidFrom(anggaran_id, 'tahap'), nomor_tahap: 1 }
-    for (const officer of ['budi', 'hendra'] as const) await sendOffice(at.regency, officer, openTahap, round)
-    return { program, periode: `${yearOf(at)}-01`, desa_lembar: DESA, foto_lembar: await photographSheet() }
+  attachTandaTerima: prepareSheet,
+  async withdrawTandaTerima(at) {
+    const sheet = await prepareSheet(at)
+    const { program, periode } = sheet
+    await sendOffice(at.regency, 'budi', attachTandaTerima, {
+      ...sheet,
+      peristiwa_id: uuidFrom(program, 'foto'),
+    })
+    return { program, periode, nomor_foto: 1 }
   },
   async answerSampel(at) {
     await drawPaid(at)
@@ -262,4 +267,11 @@ export const ANGGARAN_INPUTS: Readonly<Record<string, Prepare>> = {
     const { individu_id } = await createFamily(at.regency, `Terbakar ${at.periode}`, DESA)
     return { anggaran_id, individu_id, nilai_bantuan: 500_000, nomor_permohonan: '470/1' }
   },
+}
+
+async function prepareSheet(at: Occasion) {
+  const { anggaran_id, program } = await prepareAnggaran(at, 'sah')
+  const round = { anggaran_id, peristiwa_id: uuidFrom(anggaran_id, 'tahap'), nomor_tahap: 1 }
+  for (const officer of ['budi', 'hendra'] as const) await sendOffice(at.regency, officer, openTahap, round)
+  return { program, periode: `${yearOf(at)}-01`, desa_lembar: DESA, foto_lembar: await photographSheet() }
 }

@@ -30,7 +30,7 @@ const Picture = Type.String({
 export const attachTandaTerima = defineOfficeAct('anggaran', 'attachTandaTerima', {
   isFromRow: true,
   about: aboutSheet,
-  correction: { final: 'catatan' },
+  correction: { by: 'withdrawTandaTerima' },
   oleh: OWNERS,
   fields: {
     program: KodeProgram,
@@ -64,16 +64,16 @@ export const attachTandaTerima = defineOfficeAct('anggaran', 'attachTandaTerima'
   },
 })
 
-/** The same picture sent again is the same page. */
+/** The same picture sent again is the same page, unless that was withdrawn. */
 async function addFoto(
   act: Act,
   anggaran: Anggaran,
   periode: string,
-  foto: Omit<SheetFoto, 'nomor' | 'waktu'>,
+  foto: Omit<SheetFoto, 'nomor' | 'waktu' | 'ditarik_pada'>,
 ): Promise<void> {
   const all = await listSheets(act, anggaran, periode)
   const own = all.filter(({ kode_desa }) => kode_desa === foto.kode_desa)
-  if (own.some(({ berkas }) => berkas === foto.berkas)) return
+  if (own.some(({ berkas, ditarik_pada }) => berkas === foto.berkas && !ditarik_pada)) return
   if (own.length >= MOST_PAGES) throw refuse('foto_lembar', 'galat.lembar_penuh')
   const { program, kode_kabkota } = anggaran
   const nomor = all.length + 1

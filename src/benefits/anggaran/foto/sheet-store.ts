@@ -16,6 +16,7 @@ export interface SheetFoto {
   kode_desa: string
   tercantum: string[]
   waktu: Date
+  ditarik_pada: Date | null
 }
 
 /** Of one round, oldest first. For who `isServing`. */
@@ -25,7 +26,7 @@ export async function listSheets(
   periode: string,
 ): Promise<SheetFoto[]> {
   const { rows } = await withScope(act, SCOPE.decrees, () =>
-    sql<SheetFoto>`select nomor, berkas, kode_desa, tercantum, waktu from anggaran_foto
+    sql<SheetFoto>`select nomor, berkas, kode_desa, tercantum, waktu, ditarik_pada from anggaran_foto
       where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode} order by nomor`.execute(
       act.tx,
     ),
@@ -35,7 +36,8 @@ export async function listSheets(
 
 /**
  * Those that this officer may open. No name can be taken out of a picture, so one with a sealed person is the head's alone.
- * The village also loses one with somebody who has left, or it could tell who hides.
+ * The village also loses one with somebody who has left, or it could tell who hides. A withdrawn one may show
+ * anybody, and is the head's alone too.
  */
 export async function selectOpenable(
   act: Act,
@@ -54,7 +56,9 @@ export async function selectOpenable(
       where kode_kabkota = ${kode_kabkota} and individu_id = any (${named.map(rootOf)}::uuid[])
         and (protection_level <> 'biasa' or ${hasLeft})`.execute(act.tx)
     const hidden = new Set(rows.map(({ individu_id }) => individu_id))
-    return pages.filter(({ tercantum }) => !tercantum.some((id) => hidden.has(rootOf(id))))
+    return pages.filter(
+      ({ tercantum, ditarik_pada }) => !ditarik_pada && !tercantum.some((id) => hidden.has(rootOf(id))),
+    )
   })
 }
 

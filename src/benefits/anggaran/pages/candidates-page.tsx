@@ -1,88 +1,141 @@
 import type { VNode } from 'preact'
 import type { Act } from '../../../platform/audit/act.ts'
+import type { FieldFault } from '../../../platform/lib/fields/field-fault.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { birthOf } from '../../../core/penduduk/individu.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { sayFault } from '../../../core/perkara/office/form-state.ts'
 import { compareDraft } from '../checks/check-people.ts'
-import { findCandidates, MOST_CANDIDATES } from '../find-candidates.ts'
+import { findCandidates, findLiving, type Found, MOST_CANDIDATES } from '../find-candidates.ts'
 import { findDoubts } from '../find-doubts.ts'
 import type { State } from '../own-anggaran.ts'
 import { actAddress, formatTahap } from '../say-anggaran.ts'
 import type { Shown } from '../../../platform/http/add-page.ts'
-import { NameList, NameText, Search } from './name-list.tsx'
+import { NameList, NameText } from './name-list.tsx'
 import { recordShown, type ShownName } from './read-names.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
 import { programAddress } from '../../program/look-program.ts'
 
-/** `tercantum_id`: whom the chosen person is to replace, from the round `mulai_tahap`. */
-interface Asked {
-  cari?: string
+export interface CandidatesAsked {
+  cari: string
+  halaman?: number
+  /** Whom the chosen person is to replace, from the round `mulai_tahap`. */
   tercantum_id?: string
   mulai_tahap?: string
+  /** The ids of those who are ticked, on whichever page or search. */
+  ticked?: readonly string[]
+  faults?: readonly FieldFault[]
 }
 
 type Candidate = ShownName & { individu_id: string }
 
-/** People to tick for the draft, or one to choose as a replacement or for unplanned aid. */
+interface Listing {
+  found: readonly Candidate[]
+  /** Ticked, and not among the found. */
+  kept: readonly Candidate[]
+  hasMore: boolean
+}
+
+interface ListingProps extends Listing {
+  state: State
+  asked: CandidatesAsked
+  heading: string
+}
+
+/**
+ * People to tick for the draft, or one to choose as a replacement or for unplanned aid. It is one posted form, so that searching
+ * and paging keep the ticks, and no name is in an address.
+ */
 export async function showCandidates(
   act: Act,
   deps: PageDeps,
   state: State,
-  { cari = '', ...kept }: Asked,
+  asked: CandidatesAsked,
 ): Promise<Shown> {
   const { anggaran_id, program, nama, mendadak, kode_desa } = state.anggaran
-  const found = await readCandidates(act, deps, state, cari.trim())
+  const { cari, tercantum_id, mulai_tahap, faults = [] } = asked
+  const listing = await readListing(act, deps, state, asked)
+  const place = tercantum_id && { anggaran_id, tercantum_id, ...(mulai_tahap && { mulai_tahap }) }
   const addressOf = (id: string): string =>
-    kept.tercantum_id
-      ? actAddress('changePenerima', { anggaran_id, ...kept, calon_id: id })
+    place
+      ? actAddress('changePenerima', { ...place, calon_id: id })
       : actAddress('grantBantuan', { anggaran_id, individu_id: id })
-  const linked = found.map((one) => ({
+  const linked = listing.found.map((one) => ({
     ...one,
     links: [{ href: addressOf(one.individu_id), text: say('anggaran.pilih') }],
   }))
   const heading = say(cari === '' ? 'anggaran.saran' : 'anggaran.ditemukan')
-  const title = kept.tercantum_id
-    ? say('anggaran.pilih_pengganti')
-    : say(mendadak ? 'grantBantuan' : 'addPenerima')
+  const title = place ? say('anggaran.pilih_pengganti') : say(mendadak ? 'grantBantuan' : 'addPenerima')
+  const props = { ...listing, state, asked, heading }
   const body = (
-    <>
+    <form method="post">
       <a href={programAddress(program)}>{`‹ ${nama}`}</a>
       <h1>{title}</h1>
-      {kept.tercantum_id && (
+      {faults.map((fault) => (
+        <p class="card problem" role="alert">
+          {sayFault(fault)}
+        </p>
+      ))}
+      {place && (
         <p>
-          <a href={actAddress('changePenerima', { anggaran_id, ...kept })}>{say('anggaran.ahli_waris')}</a>
+          <a href={actAddress('changePenerima', place)}>{say('anggaran.ahli_waris')}</a>
         </p>
       )}
       <Search cari={cari} />
-      {found.length === 0 && (
+      {linked.length === 0 && (
         <p class="dim">
           {say(cari === '' && (mendadak || !kode_desa) ? 'anggaran.cari_dulu' : 'anggaran.tanpa_calon')}
         </p>
       )}
-      {kept.tercantum_id || mendadak ? (
-        <NameList title={heading} names={linked} />
+      {place || mendadak ? (
+        <>
+          <NameList title={heading} names={linked} />
+          <Paging {...props} />
+        </>
       ) : (
-        found.length > 0 && (
-          <Ticks state={state} heading={heading} found={found} peristiwa_id={uuid7(act.now)} />
-        )
+        <Ticks {...props} peristiwa_id={uuid7(act.now)} />
       )}
-      {found.length === MOST_CANDIDATES && (
-        <p class="hint">{say('anggaran.calon_lain', { jumlah: MOST_CANDIDATES })}</p>
-      )}
-    </>
+    </form>
   )
-  return { title, body }
+  return { title, body, status: faults.length > 0 ? 422 : undefined }
+}
+
+async function readListing(
+  act: Act,
+  deps: PageDeps,
+  state: State,
+  { cari, halaman = 1, ticked = [] }: CandidatesAsked,
+): Promise<Listing> {
+  const end = halaman * MOST_CANDIDATES
+  const all = await findCandidates(act, state, cari.trim(), end + 1)
+  const page = all.slice(end - MOST_CANDIDATES, end)
+  const onPage = new Set(page.map((one) => one.individu_id))
+  const others = await findLiving(act, state, [...new Set(ticked).difference(onPage)])
+  const shown = await describeCandidates(act, deps, state, [...page, ...others])
+  return {
+    found: shown.filter((one) => onPage.has(one.individu_id)),
+    kept: shown.filter((one) => !onPage.has(one.individu_id)),
+    hasMore: all.length > end,
+  }
 }
 
 export async function readCandidates(
   act: Act,
-  { wilayah }: PageDeps,
+  deps: PageDeps,
   state: State,
   cari: string,
 ): Promise<Candidate[]> {
+  return describeCandidates(act, deps, state, await findCandidates(act, state, cari))
+}
+
+async function describeCandidates(
+  act: Act,
+  { wilayah }: PageDeps,
+  state: State,
+  people: readonly Found[],
+): Promise<Candidate[]> {
   const { anggaran, signed, draft } = state
-  const people = await findCandidates(act, state, cari)
   const ids = people.map((one) => one.individu_id)
   await recordShown(
     act,
@@ -115,44 +168,94 @@ export async function readCandidates(
   })
 }
 
-function Ticks(props: {
-  state: State
-  heading: string
-  found: readonly Candidate[]
-  peristiwa_id: string
-}): VNode {
+function Search({ cari }: { cari: string }): VNode {
+  return (
+    <div class="row" role="search" aria-label={say('anggaran.cari')}>
+      <label for="cari-penerima">{say('anggaran.cari')}</label>
+      <div>
+        <input type="search" id="cari-penerima" name="cari" value={cari} maxLength={100} />
+      </div>
+      <button class="button quiet">{say('tampilkan')}</button>
+    </div>
+  )
+}
+
+function Paging({ asked: { halaman = 1 }, hasMore }: ListingProps): VNode | null {
+  if (halaman === 1 && !hasMore) return null
+  return (
+    <p class="row">
+      {halaman > 1 && (
+        <button class="button quiet" name="halaman" value={halaman - 1}>
+          {say('sebelumnya')}
+        </button>
+      )}
+      {hasMore && (
+        <button class="button quiet" name="halaman" value={halaman + 1}>
+          {say('tabel.berikutnya')}
+        </button>
+      )}
+    </p>
+  )
+}
+
+function Ticks(props: ListingProps & { peristiwa_id: string }): VNode | null {
+  const { found, kept, asked } = props
+  if (found.length + kept.length === 0) return null
   const { anggaran, opened } = props.state
   const rounds = Array.from({ length: Math.min(opened.length + 1, anggaran.jumlah_tahap) }, (_, at) => at + 1)
   return (
-    <form method="post" action="/petugas/anggaran/addPenerima" class="card" enctype="multipart/form-data">
-      <input type="hidden" name="peristiwa_id" value={props.peristiwa_id} />
-      <input type="hidden" name="anggaran_id" value={anggaran.anggaran_id} />
-      <fieldset class="field">
-        <legend>{props.heading}</legend>
-        <span class="hint">{say('anggaran.saran.petunjuk')}</span>
-        <ul class="named">
-          {props.found.map((one) => (
-            <li>
-              <label class="pilih">
-                <input type="checkbox" name="calon_dipilih" value={one.individu_id} /> <NameText {...one} />
-              </label>
-            </li>
-          ))}
-        </ul>
-      </fieldset>
+    <div class="card ticks">
+      {found.length > 0 && (
+        <fieldset class="field">
+          <legend>{props.heading}</legend>
+          <span class="hint">{say('anggaran.saran.petunjuk')}</span>
+          <Boxes names={found} ticked={asked.ticked ?? []} />
+        </fieldset>
+      )}
+      <Paging {...props} />
+      {kept.length > 0 && (
+        <fieldset class="field">
+          <legend>{say('anggaran.calon_lain', { jumlah: kept.length })}</legend>
+          <Boxes names={kept} ticked={kept.map((one) => one.individu_id)} />
+        </fieldset>
+      )}
       {opened.length > 0 && (
         <div class="field">
           <label for="mulai_tahap">{say('mulai_tahap')}</label>
           <select name="mulai_tahap" id="mulai_tahap">
             {rounds.toReversed().map((nomor) => (
-              <option value={nomor}>{formatTahap(anggaran, nomor)}</option>
+              <option value={nomor} selected={String(nomor) === asked.mulai_tahap}>
+                {formatTahap(anggaran, nomor)}
+              </option>
             ))}
           </select>
         </div>
       )}
       <div class="in-sight">
-        <button class="send">{say('anggaran.masukkan')}</button>
+        <button class="send" name="peristiwa_id" value={props.peristiwa_id}>
+          {say('anggaran.masukkan')}
+        </button>
       </div>
-    </form>
+    </div>
+  )
+}
+
+function Boxes({ names, ticked }: { names: readonly Candidate[]; ticked: readonly string[] }): VNode {
+  return (
+    <ul class="named">
+      {names.map((one) => (
+        <li>
+          <label class="pilih">
+            <input
+              type="checkbox"
+              name="calon_dipilih"
+              value={one.individu_id}
+              checked={ticked.includes(one.individu_id)}
+            />{' '}
+            <NameText {...one} />
+          </label>
+        </li>
+      ))}
+    </ul>
   )
 }

@@ -5,6 +5,7 @@ import { say, type OfficeKey } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import type { Anggaran } from '../../../core/kepesertaan/anggaran.ts'
 import { listAllLines } from '../../../core/kepesertaan/keputusan.ts'
+import { isUrbanVillage } from '../../../core/export/letterhead.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import type { Link, Section } from '../../../core/perkara/look.ts'
 import { findSealed } from '../find-people.ts'
@@ -158,21 +159,27 @@ function listActs(act: Act, { anggaran, frozen }: State): Link[] {
 export function listLocalActs({ actor, now }: Pick<Act, 'actor' | 'now'>): Link[] {
   if (OWNERS.every((peran) => peran !== actor.peran)) return []
   const year = { tahun_anggaran: periodeOf(now).slice(0, 4) }
+  const isUrban = actor.tugas.every(isUrbanVillage)
   const blt = {
     ...year,
-    nama_program: 'BLT Dana Desa',
+    nama_program: isUrban ? 'BLT Kelurahan' : 'BLT Dana Desa',
     untuk_siapa: 'keluarga',
     nilai_tahap: String(BLT.monthly),
     bulan_pertama: '1',
     bulan_tahap: '1',
     jumlah_tahap: '12',
     disalurkan: 'tunai',
-    sumber_dana: 'Dana Desa',
+    sumber_dana: isUrban ? 'APBD' : 'Dana Desa',
     aturan_saran: BLT.rules,
   }
   return [
     ...(actor.peran === 'operator_desa'
-      ? [{ href: actAddress('createAnggaran', blt), text: say('anggaran.buat_blt') }]
+      ? [
+          {
+            href: actAddress('createAnggaran', blt),
+            text: say('anggaran.buat_blt', { nama: blt.nama_program }),
+          },
+        ]
       : []),
     { href: actAddress('createAnggaran', year), text: say('createAnggaran') },
     { href: actAddress('createMendadak', year), text: say('createMendadak') },

@@ -1,19 +1,5 @@
 import type { VNode } from 'preact'
-import { say } from '../../../platform/lib/language.ts'
 import type { ShownName } from './read-names.ts'
-
-/** Posted to the page's own address, which so never has a name in it. */
-export function Search({ cari }: { cari: string }): VNode {
-  return (
-    <form class="row" role="search" method="post">
-      <label for="cari-penerima">{say('anggaran.cari')}</label>
-      <div>
-        <input type="search" id="cari-penerima" name="cari" value={cari} />
-      </div>
-      <button class="button quiet">{say('tampilkan')}</button>
-    </form>
-  )
-}
 
 export function NameList({ title, names }: { title: string; names: readonly ShownName[] }): VNode | null {
   if (names.length === 0) return null

@@ -13,7 +13,7 @@ import { findLost } from '../lost-work.ts'
 import { openTahap } from '../open-tahap.ts'
 import { isOwner, type State } from '../own-anggaran.ts'
 import { recordKeputusan } from '../record-keputusan.ts'
-import { actAddress, BLT, candidatesAddress, linkPapers } from '../say-anggaran.ts'
+import { actAddress, BLT, candidatesAddress, linkPapers, listFundWarnings } from '../say-anggaran.ts'
 import { formatRupiah } from '../../pembayaran/reconcile/tell-findings.ts'
 import { PROGRAM_PAGE } from '../../program/look-program.ts'
 import { type Progress, readProgress } from './read-progress.ts'
@@ -84,6 +84,7 @@ async function listWarnings(act: Act, state: State): Promise<string[]> {
   })
   const jumlah = new Set(lost).difference(new Set([...replaced.values()].map((one) => one.individu_id))).size
   return [
+    frozen || !anggaran.ditetapkan ? listFundWarnings(anggaran) : [],
     over > 0 ? say('anggaran.awas.pagu', { rupiah: formatRupiah(over) }) : [],
     isHigh ? say('anggaran.awas.blt', { rupiah: formatRupiah(BLT.monthly) }) : [],
     jumlah > 0 ? say('anggaran.awas.pergi', { jumlah }) : [],

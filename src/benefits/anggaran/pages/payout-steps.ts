@@ -196,7 +196,7 @@ async function findCarrier(
   const { running } = await readProgress(act, state)
   for (const later of running.filter((one) => one > tahap)) {
     const { lines } = await count({ tahap: later, isApart: false })
-    if (lines.some((one) => one.tahap === later && isDue(one))) return later
+    if (lines.some((one) => one.tahap === later && isDue(one) && !one.isCarried)) return later
   }
   return opened.length < findLastRound(anggaran, signed) ? opened.length + 1 : undefined
 }

@@ -22,7 +22,7 @@ import { TOO_EARLY } from '../early-ticks.ts'
 /** A form that came back. Its errors are by `tanggal_serah`, by a row's key, or by `serah` for all rows. */
 export interface Typed {
   body: FormBody
-  errors: FieldFaults
+  errors?: FieldFaults
 }
 
 /** A round's cash or goods: who is still to be ticked off, and who has been. A regency chooses a village first. */
@@ -70,7 +70,7 @@ export async function showTicks(
       )}
     </div>
   )
-  return { title, body, status: typed && 400 }
+  return { title, body, status: typed?.errors && 400 }
 }
 
 async function showRows(
@@ -82,35 +82,25 @@ async function showRows(
   const { open, done, hasMore, isPrinted } = await readTicks(act, state, { dari, tahap }, asked)
   const wrong = asked.ralat ? (open[0] ?? null) : undefined
   if (wrong === null) throw new Problem('halaman.tidak_ada')
-  const ticked = open.filter((row) => wrong || (asked.semua && row.isUsual))
-  const body = typed?.body ?? {
+  const sent: FormBody = typed?.body ?? {
     peristiwa_id: uuid7(act.now),
     tanggal_serah: wrong?.tanggal ?? todayOf(act),
-    serah: ticked.map(({ key }) => key),
+    serah: wrong ? open.map(({ key }) => key) : [],
     ...(wrong?.collector && { [`pengambil.${wrong.key}`]: wrong.collector }),
   }
-  const page = { halaman: asked.halaman ?? '1' }
-  const all =
-    wrong || open.every(({ isUsual }) => !isUsual)
-      ? ''
-      : payoutAddress(asked, 'tunai', { ...page, semua: 'ya' })
+  const body = (typed ? sent['semua'] : asked.semua) ? tickAll(sent, open) : sent
   return (
     <>
-      {typed && <Errors errors={typed.errors} rows={open} />}
+      {typed?.errors && <Errors errors={typed.errors} rows={open} />}
       {open.length > 0 ? (
-        <TickForm
-          rows={open}
-          typed={{ body, errors: typed?.errors ?? {} }}
-          all={all}
-          isCorrection={Boolean(wrong)}
-        />
+        <TickForm rows={open} typed={{ body, errors: typed?.errors ?? {} }} isCorrection={Boolean(wrong)} />
       ) : (
         <p class="note">{say('salur.tanpa_sisa')}</p>
       )}
       <NameList title={say('salur.sudah')} names={done} />
       <p class="links">
         {hasMore && (
-          <a href={payoutAddress(asked, 'tunai', { halaman: String(Number(page.halaman) + 1) })}>
+          <a href={payoutAddress(asked, 'tunai', { halaman: String(Number(asked.halaman ?? 1) + 1) })}>
             {say('anggaran.berikutnya')}
           </a>
         )}
@@ -122,6 +112,13 @@ async function showRows(
       </p>
     </>
   )
+}
+
+/** Keeps what was typed, and passes over those who are marked as absent. */
+function tickAll(body: FormBody, rows: readonly TickRow[]): FormBody {
+  const has = (name: string, key: string): boolean => [body[name] ?? []].flat().includes(key)
+  const ticked = rows.filter(({ key, isUsual }) => has('serah', key) || (isUsual && !has('tidak', key)))
+  return { ...body, serah: ticked.map(({ key }) => key) }
 }
 
 function Errors({ errors, rows }: { errors: FieldFaults; rows: readonly TickRow[] }): VNode {
@@ -140,19 +137,18 @@ function Errors({ errors, rows }: { errors: FieldFaults; rows: readonly TickRow[
   )
 }
 
-function TickForm(props: {
-  rows: readonly TickRow[]
-  typed: Typed
-  all: string
-  isCorrection: boolean
-}): VNode {
-  const { rows, typed, all, isCorrection } = props
+function TickForm(props: { rows: readonly TickRow[]; typed: Typed; isCorrection: boolean }): VNode {
+  const { rows, typed, isCorrection } = props
   const { peristiwa_id, tanggal_serah, sebelum_dibuka } = typed.body
-  const fault = typed.errors['tanggal_serah']
+  const fault = typed.errors?.['tanggal_serah']
   const isEarly = sebelum_dibuka === 'ya' || (typeof fault === 'object' && fault.key === TOO_EARLY)
   return (
     <form method="post" class="card ticks">
       <input type="hidden" name="peristiwa_id" value={String(peristiwa_id)} />
+      {/* Enter presses a form's first button, which must not tick everybody */}
+      <div hidden>
+        <button>{say('recordTunai')}</button>
+      </div>
       {isEarly && (
         <label class="pilih">
           <input type="checkbox" name="sebelum_dibuka" value="ya" checked={sebelum_dibuka === 'ya'} />{' '}
@@ -162,11 +158,11 @@ function TickForm(props: {
       <fieldset class="field">
         <legend>{say(isCorrection ? 'salur.yang_benar' : 'salur.siapa')}</legend>
         <span class="hint">{say(isCorrection ? 'salur.yang_benar.petunjuk' : 'salur.siapa.petunjuk')}</span>
-        {all && (
+        {!isCorrection && rows.some(({ isUsual }) => isUsual) && (
           <p>
-            <a class="button quiet" href={all}>
+            <button class="button quiet" name="semua" value="ya">
               {say('tandai_semua')}
-            </a>
+            </button>
           </p>
         )}
         <ul class="named">
@@ -189,7 +185,7 @@ function TickForm(props: {
 function Row({ row, typed, isOpen }: { row: TickRow; typed: Typed; isOpen: boolean }): VNode {
   const { key } = row
   const has = (name: string): boolean => [typed.body[name] ?? []].flat().includes(key)
-  const [field, error] = [`pengambil.${key}`, typed.errors[key]]
+  const [field, error] = [`pengambil.${key}`, typed.errors?.[key]]
   const collector = String(typed.body[field] ?? '')
   return (
     <li>

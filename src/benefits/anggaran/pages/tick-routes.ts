@@ -1,4 +1,4 @@
-import type { FastifyInstance } from 'fastify'
+import type { FastifyInstance, FastifyReply } from 'fastify'
 import { Type } from 'typebox'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
@@ -16,7 +16,7 @@ import { programAddress } from '../../program/look-program.ts'
 import type { FormBody } from '../../../core/perkara/office/form-state.ts'
 import { addPage, sendPage } from '../../../platform/http/add-page.ts'
 import type { TicksAsked } from './read-ticks.ts'
-import { showTicks } from './tick-page.tsx'
+import { showTicks, type Typed } from './tick-page.tsx'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
 import { getSpan, type Span } from '../joint-rounds.ts'
 
@@ -47,14 +47,16 @@ export function addTickPages(scope: FastifyInstance, deps: PageDeps): void {
     const actor = requireRole(request, OWNERS)
     const asked = { ...(request.query as object), ...(request.params as object) } as TicksAsked
     const body = request.body as FormBody
+    const showAgain = (typed: Typed): Promise<FastifyReply> =>
+      sendPage(reply, deps, {
+        show: async (act) => showTicks(act, deps, await getRound(act, asked), asked, typed),
+      })
+    if (body['semua']) return showAgain({ body })
     try {
       await runAct(deps, actor, (act) => takeTicks(act, asked, body))
     } catch (problem) {
       if (!(problem instanceof Problem) || problem.code !== 'masukan.tidak_sah') throw problem
-      const typed = { body, errors: problem.fields ?? {} }
-      return sendPage(reply, deps, {
-        show: async (act) => showTicks(act, deps, await getRound(act, asked), asked, typed),
-      })
+      return showAgain({ body, errors: problem.fields ?? {} })
     }
     const { program, periode, desa } = asked
     const next = desa ? payoutAddress({ program, periode }, 'tunai') : programAddress(program, { periode })

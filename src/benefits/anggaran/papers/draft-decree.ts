@@ -15,7 +15,7 @@ import {
 import { listLaws } from '../../../core/export/decree/laws.ts'
 import { type Anggaran, listRounds } from '../../../core/kepesertaan/anggaran.ts'
 import type { Keputusan, Nama } from '../../../core/kepesertaan/keputusan.ts'
-import { hasMeeting } from '../say-anggaran.ts'
+import { hasMeeting, namesVillageFund } from '../say-anggaran.ts'
 import { type Annex, type Change, changeOf } from './read-annex.ts'
 
 const UNRECORDED: Cited = { nomor: null, tanggal: null }
@@ -33,7 +33,7 @@ export function draftDecree(annex: Annex): Decree {
     bantuan: nama.includes(tahun) ? nama : `${nama} Tahun Anggaran ${tahun}`,
     kode: kodeOf(sk.sidik),
     amends,
-    mengingat: listLaws(issuer, tahun, /dana desa|\bDD\b/i.test(`${nama} ${sumber_dana}`)),
+    mengingat: listLaws(issuer, tahun, namesVillageFund(anggaran)),
     memperhatikan: listNoted(annex),
     rulings: [
       ...(amends ? listAmending(annex, amends.originals) : listGranting(annex)),

@@ -1,3 +1,4 @@
+import { sql } from 'kysely'
 import { Value } from 'typebox/value'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
@@ -6,10 +7,11 @@ import type { About, Cell, LookAbout } from '../../../core/perkara/look.ts'
 import { programAddress } from '../../program/look-program.ts'
 import { COMPLAINTS, FINDING_KINDS, type FindingKind, HELD, isAmong, SHORTFALLS } from './line.ts'
 import { isPartlyPaid } from './complaints.ts'
+import { listJoint } from './joint-findings.ts'
 import { countOpen, findTotals, listAnswered, type Listed, listOpen, mayList } from './list-findings.ts'
 import { findOwnScheme, type Scheme } from './scheme.ts'
 import { formatPeriod, formatRupiah, tellFindings } from './tell-findings.ts'
-import type { StoredTotals } from './totals.ts'
+import { readTotals, type StoredTotals } from './totals.ts'
 
 /** The period that a form names. */
 interface Meant {
@@ -35,11 +37,21 @@ export const aboutFinding: LookAbout = async (act, typed) => {
   const textOf = (value: string): string =>
     value === 'sesuai' && isAmong(HELD, jenis) ? say('buku.memang_dibayar') : say([`jawaban_temuan.${value}`])
   const whom = temuan_id ? await tellOne(act, jenis, found) : tellAll(meant, jenis, isReopened)
-  const about = describe(meant, [[say('jenis_temuan'), say(`jenis_temuan.${jenis}`)], ...whom])
+  const joint = found ? await findOthers(act, meant.scheme, found) : []
+  const rounds = joint.map((one) => ({ value: one.line.periode, text: formatJoint(meant.scheme, one) }))
+  // a form that was sent covers only the rounds that it names
+  const isSent = 'keterangan_temuan' in typed
+  const named = joint.filter(({ line }) => [typed['tahap_temuan']].flat().includes(line.periode))
+  const also = named.map((one) => [say('buku.juga_untuk'), formatJoint(meant.scheme, one)])
+  const about = describe(meant, [[say('jenis_temuan'), say(`jenis_temuan.${jenis}`)], ...whom, ...also])
   return {
     ...about,
     chosen: { ...about.chosen, jenis_temuan: jenis, temuan_id },
-    choices: { jawaban_temuan: answers.map((value) => ({ value, text: textOf(value) })) },
+    values: isSent || rounds.length === 0 ? {} : { tahap_temuan: rounds.map(({ value }) => value) },
+    choices: {
+      tahap_temuan: rounds,
+      jawaban_temuan: answers.map((value) => ({ value, text: textOf(value) })),
+    },
   }
 }
 
@@ -74,6 +86,24 @@ async function findMeantFinding(
   const isMeant = ({ finding }: Listed): boolean => finding.temuan_id === temuan_id && finding.jenis === jenis
   const open = (await listOpen(act, scheme, totals, jenis)).find(isMeant)
   return open ?? (await listAnswered(act, scheme, totals))?.find(isMeant)
+}
+
+/** The totals say which rounds are worth opening. */
+async function findOthers(act: Act, scheme: Scheme, found: Listed): Promise<Listed[]> {
+  if (!scheme.anggaran?.kode_desa) return []
+  const { line, finding } = found
+  const others = sql`kode_kabkota = ${scheme.kode_kabkota} and program = ${scheme.program} and periode <> ${line.periode}`
+  const months = (await readTotals(act, others))
+    .filter((one) =>
+      finding.putusan ? one.resolved > 0 : countOpen(one, finding.jenis).holders.includes(line.holder_id),
+    )
+    .map(({ periode }) => periode)
+  return listJoint(act, scheme, found, months)
+}
+
+function formatJoint(scheme: Scheme, { line, finding: { jumlah } }: Listed): string {
+  const rupiah = jumlah === null ? say('buku.tidak_diketahui') : formatRupiah(jumlah)
+  return `${formatPeriod(scheme, line.periode)}: ${rupiah}`
 }
 
 async function tellOne(act: Act, jenis: FindingKind, found: Listed | undefined): Promise<Cell[][]> {

@@ -17,7 +17,7 @@ import { walkLines } from './walk-lines.ts'
 /** The findings whose answer says whether a payment was made. */
 export const DISPUTES = [...HELD, 'tidak_sampai'] as const
 
-interface Answer {
+export interface Answer {
   peristiwa_id: string
   periode: string
   jenis_temuan: FindingKind

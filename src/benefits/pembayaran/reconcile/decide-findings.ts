@@ -3,6 +3,7 @@ import { type Act, requireTugas } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { tellPayees } from '../tell-local-aid.ts'
 import { listAnggaran } from '../../../core/kepesertaan/anggaran.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
@@ -13,11 +14,15 @@ import { listMonthsFrom } from '../../penetapan/owed/owed-months.ts'
 import { aboutFinding, aboutPeriod } from './about-findings.ts'
 import { openBook } from './book.ts'
 import { COMPLAINTS, FINDING_KINDS, type Finding, type FindingKind, isAmong, SHORTFALLS } from './line.ts'
+import { listJoint } from './joint-findings.ts'
+import type { Listed } from './list-findings.ts'
 import { recount, refreshTotals } from './recount.ts'
 import { findOwnScheme, periodOf, type Scheme } from './scheme.ts'
 import { selectVisible, walkLines } from './walk-lines.ts'
 import { lockText } from '../../../core/kepesertaan/payment-texts.ts'
-import { answerDisputes, DISPUTES, findDisputeFault } from './answer-disputes.ts'
+import { type Answer, answerDisputes, DISPUTES, findDisputeFault } from './answer-disputes.ts'
+
+const OTHER_ROUNDS = 11
 
 export const KodeProgram = Type.String({ pattern: '^[A-Z][A-Z0-9_]{1,23}$' })
 
@@ -40,13 +45,15 @@ interface Asked {
   periode: string
   jenis_temuan: FindingKind
   temuan_id?: string
+  tahap_temuan?: readonly string[]
   jawaban_temuan: string
 }
 
 /**
  * Two officers answer a finding, or without `temuan_id` all of one kind in a period. The answer covers what was known when the
  * first of them sent it. Only a local programme's debt can be written off (`gugur`). `ulang` answers `tanpa_perintah`, `rekening_lain` or one
- * `tidak_sampai`: it was not paid, and is sent. Problem masukan.tidak_sah.
+ * `tidak_sampai`: it was not paid, and is sent. In a village's programme, `tahap_temuan` names the first months of other rounds
+ * in which the payee's same finding gets this answer too. Problem masukan.tidak_sah.
  */
 export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
   isFromRow: true,
@@ -60,6 +67,7 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
     periode: Periode,
     jenis_temuan: Type.Enum([...FINDING_KINDS]),
     temuan_id: Type.Optional(Uuid),
+    tahap_temuan: Type.Optional(Type.Array(Periode, { maxItems: OTHER_ROUNDS })),
     jawaban_temuan: Type.Enum(['sesuai', 'dibawa', 'gugur', 'dibuka', 'ulang']),
     keterangan_temuan: Type.String({ minLength: 10, maxLength: 500, pattern: '\\S' }),
   },
@@ -73,30 +81,66 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
     // the village's answer for all of a kind would also cover people whom it can't see
     if (act.actor.peran === 'operator_desa' && input.temuan_id === undefined)
       throw refuse('temuan_id', 'galat.required')
-    await getSpan(act, scheme, input, act.actor)
+    const { single } = await getSpan(act, scheme, input, act.actor)
+    await getJoint(act, scheme, input, single, act.actor)
   },
   async run(act, input, first) {
-    const { peristiwa_id: putusan_id, temuan_id = null, jenis_temuan: jenis, jawaban_temuan } = input
-    const hasil = jawaban_temuan === 'ulang' ? 'dibawa' : jawaban_temuan
     const scheme = await getOwnScheme(act, input.program)
-    const { program, kode_kabkota } = scheme
-    const { span, payee } = await getSpan(act, scheme, input, { ...act.actor, peran: 'sistem' })
-    const isi = { ...span, putusan_id, program, temuan_id, jenis, hasil }
-    const sampai = (await findUsul(act, putusan_id))?.waktu ?? act.now
-    const answered = isAmong(DISPUTES, jenis)
-      ? await answerDisputes(act, scheme, { ...input, sampai, first })
-      : null
-    const meliputi = temuan_id === null ? (answered?.join(' ') ?? (await listAll(act, scheme, input))) : null
-    const by = { petugas_pertama: first?.petugas_id, petugas_id: act.actor.petugas_id }
-    const reason = lockText(act, 'pembayaran_putusan', putusan_id, input.keterangan_temuan)
-    const row = { ...isi, ...by, meliputi, sampai, waktu: act.now, ...reason, kode_kabkota }
-    await insertGuarded(act, 'pembayaran_putusan', [row])
-    await recordAudit(act, { jenis: 'pembayaran.resolve_temuan', kode_kabkota, subject_id: null, isi })
-    await refreshTotals(act, scheme, listMonthsFrom(span.periode, span.jumlah_bulan))
-    if (hasil === 'gugur' && scheme.anggaran && payee)
+    const reader: Act['actor'] = { ...act.actor, peran: 'sistem' }
+    const { span, single } = await getSpan(act, scheme, input, reader)
+    const joint = await getJoint(act, scheme, input, single, reader)
+    const answer = { ...input, first, sampai: (await findUsul(act, input.peristiwa_id))?.waktu ?? act.now }
+    await recordAnswer(act, scheme, answer, span)
+    for (const {
+      line: { periode },
+      finding,
+    } of joint) {
+      const own = {
+        periode,
+        temuan_id: finding.temuan_id,
+        peristiwa_id: uuidFrom(input.peristiwa_id, periode),
+      }
+      await recordAnswer(act, scheme, { ...answer, ...own }, finding.span)
+    }
+    const payee = single?.line.individu_id
+    if (input.jawaban_temuan === 'gugur' && scheme.anggaran && payee)
       await tellPayees(act, scheme.anggaran, new Map([[payee, 'anggaran.gugur']]))
   },
 })
+
+async function recordAnswer(
+  act: Act,
+  scheme: Scheme,
+  answer: Asked & Answer & { keterangan_temuan: string },
+  span: Finding['span'],
+): Promise<void> {
+  const { peristiwa_id: putusan_id, temuan_id = null, jenis_temuan: jenis, jawaban_temuan, sampai } = answer
+  const hasil = jawaban_temuan === 'ulang' ? 'dibawa' : jawaban_temuan
+  const { program, kode_kabkota } = scheme
+  const isi = { ...span, putusan_id, program, temuan_id, jenis, hasil }
+  const answered = isAmong(DISPUTES, jenis) ? await answerDisputes(act, scheme, answer) : null
+  const meliputi = temuan_id === null ? (answered?.join(' ') ?? (await listAll(act, scheme, answer))) : null
+  const by = { petugas_pertama: answer.first?.petugas_id, petugas_id: act.actor.petugas_id }
+  const reason = lockText(act, 'pembayaran_putusan', putusan_id, answer.keterangan_temuan)
+  const row = { ...isi, ...by, meliputi, sampai, waktu: act.now, ...reason, kode_kabkota }
+  await insertGuarded(act, 'pembayaran_putusan', [row])
+  await recordAudit(act, { jenis: 'pembayaran.resolve_temuan', kode_kabkota, subject_id: null, isi })
+  await refreshTotals(act, scheme, listMonthsFrom(span.periode, span.jumlah_bulan))
+}
+
+/** The findings in the other rounds that an answer names. Each of those must still have one. */
+async function getJoint(
+  act: Act,
+  scheme: Scheme,
+  { tahap_temuan = [] }: Asked,
+  single: Listed | undefined,
+  reader: Act['actor'],
+): Promise<Listed[]> {
+  const joint = single ? await listJoint(act, scheme, single, tahap_temuan, reader) : []
+  if (tahap_temuan.some((periode) => joint.every(({ line }) => line.periode !== periode)))
+    throw refuse('tahap_temuan', 'galat.temuan_tahap')
+  return joint
+}
 
 /** A reversal, a later list or time alone gives other lines the same finding, and nobody has answered for those. */
 async function listAll(
@@ -112,28 +156,26 @@ async function listAll(
   return ids.join(' ')
 }
 
-/** The months of the finding that the reader means, and the payee of a single one. */
+/** The months of the finding that the reader means, and that finding if it is a single one. */
 async function getSpan(
   act: Act,
   scheme: Scheme,
   asked: Asked,
   reader: Act['actor'],
-): Promise<{ span: Finding['span']; payee?: string | null }> {
+): Promise<{ span: Finding['span']; single?: Listed }> {
   const { temuan_id, jenis_temuan, jawaban_temuan } = asked
   const mayWriteOff = scheme.anggaran && temuan_id !== undefined && isAmong(SHORTFALLS, jenis_temuan)
   if (jawaban_temuan === 'gugur' && !mayWriteOff) throw refuse('jawaban_temuan', 'galat.tidak_gugur')
   const book = await openBook(act, scheme, [asked.periode])
   for await (const lines of walkLines((step) => step(act), book)) {
     const found = selectVisible(reader, scheme, lines)
-      .flatMap(({ findings, individu_id, source }) =>
-        findings.map((one) => ({ ...one, source, payee: individu_id })),
-      )
+      .flatMap((line) => line.findings.map((one) => ({ ...one, source: line.source, line })))
       .find((one) => one.jenis === jenis_temuan && (temuan_id ?? one.temuan_id) === one.temuan_id)
     if (temuan_id && found?.owner === 'susulan') throw refuse('jenis_temuan', 'galat.temuan_susulan')
     const fault = found && findDisputeFault(asked, found)
     if (fault) throw refuse('jawaban_temuan', fault)
     const months = periodOf(scheme, asked.periode)
-    if (found && temuan_id) return found
+    if (found && temuan_id) return { span: found.span, single: { line: found.line, finding: found } }
     if (found) return { span: { periode: months[0] ?? asked.periode, jumlah_bulan: months.length } }
   }
   throw refuse('jenis_temuan', 'galat.tanpa_temuan')

@@ -63,7 +63,7 @@ export const FINDINGS_WORK: readonly Work[] = [
 interface Waiting {
   open: OpenFindings
   item: WorkItem
-  scheme: Pick<StoredTotals, 'program' | 'periode' | 'kode_kabkota'>
+  scheme: Pick<StoredTotals, 'program' | 'periode' | 'kode_desa' | 'kode_kabkota'>
 }
 
 /** The periods that have findings for this owner, or a list to hand over. */
@@ -104,7 +104,7 @@ async function listHandovers(act: Act, all: readonly StoredTotals[], owner: Send
 
 function selectWaiting(act: Act, all: readonly StoredTotals[], owner: Owner): Waiting[] {
   const hasSeveral = act.actor.kabkota.includes(',')
-  return all.flatMap(({ program, periode, open: kinds, kode_kabkota }) =>
+  return all.flatMap(({ program, periode, open: kinds, kode_desa, kode_kabkota }) =>
     kinds.flatMap((open) => {
       if (open.owner !== owner || open.due === null) return []
       const count = open.count - (open.toHandOver ?? 0)
@@ -117,16 +117,29 @@ function selectWaiting(act: Act, all: readonly StoredTotals[], owner: Owner): Wa
       return {
         open: { ...open, count },
         item: { due: new Date(open.due), href },
-        scheme: { program, periode, kode_kabkota },
+        scheme: { program, periode, kode_desa, kode_kabkota },
       }
     }),
   )
 }
 
-/** One item for each finding that the totals name, and one for the rest. A complaint is an item that names nobody. */
+/**
+ * One item for each finding that the totals name, and one for the rest. A complaint is an item that names nobody. In a village's
+ * programme one answer covers a payee's rounds, and one list of ticks the rounds that wait for the same people.
+ */
 async function listTasks(act: Act, owner: Owner): Promise<WorkItem[]> {
   const all = await readOwn(act, owner)
   const items = owner === 'operator_desa' ? await listHandovers(act, all, owner) : []
+  const joint = new Map<string, WorkItem>()
+  const add = ({ scheme, open }: Waiting, whom: readonly unknown[] | null, item: WorkItem): void => {
+    const key = JSON.stringify([scheme.program, open.jenis, whom])
+    const earlier = scheme.kode_desa && whom ? joint.get(key) : undefined
+    if (earlier) joinRound(earlier, item, scheme.periode)
+    else {
+      joint.set(key, item)
+      items.push(item)
+    }
+  }
   for (const waiting of selectWaiting(act, all, owner)) {
     const { open, item } = waiting
     if (isQuestion(waiting)) continue
@@ -135,14 +148,26 @@ async function listTasks(act: Act, owner: Owner): Promise<WorkItem[]> {
     const isOneDecision = isUnreported || (open.jenis === 'tanpa_perintah' && open.count > 1)
     const named = isOneDecision ? [] : (open.tasks ?? []).filter((one) => one.individu_id ?? one.keluarga_id)
     for (const { due, ...whom } of named)
-      items.push({ ...item, ...whom, due: due ? new Date(due) : item.due })
+      add(waiting, [whom.individu_id, whom.keluarga_id], {
+        ...item,
+        ...whom,
+        due: due ? new Date(due) : item.due,
+      })
     const jumlah = open.count - named.length
     if (jumlah === 0) continue
     const rest = { ...item, subject: await formatSubject(act, waiting) }
+    const holders = isOneDecision && open.holders.length === jumlah ? open.holders.toSorted() : null
     if (isAmong(COMPLAINTS, open.jenis)) items.push(...Array.from({ length: jumlah }, () => ({ ...rest })))
-    else items.push({ ...rest, jumlah })
+    else add(waiting, holders, { ...rest, jumlah })
   }
   return items
+}
+
+/** The item keeps the first round's page, and takes the earliest deadline. */
+function joinRound(item: WorkItem, { due }: WorkItem, periode: string): void {
+  if (due && item.due && due < item.due) item.due = due
+  if (item.subject)
+    item.subject = say('buku.juga_bulan', { teks: item.subject, bulan: formatPeriode(periode) })
 }
 
 /** In its own programme, the office looks after each card itself. */

@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { findServed, getState } from '../../../benefits/anggaran/own-anggaran.ts'
 import { readNames } from '../../../benefits/anggaran/pages/read-names.ts'
+import { listFundWarnings } from '../../../benefits/anggaran/say-anggaran.ts'
 import { formatRupiah } from '../../../benefits/pembayaran/reconcile/tell-findings.ts'
 import { nameOfProgram } from '../../../benefits/program/load-programs.ts'
 import { listLines } from '../../../core/kepesertaan/keputusan.ts'
@@ -49,7 +50,7 @@ export const LIST_CHANGES: Readonly<Record<string, ReadChanges>> = {
       (a, b) => Number(a.ganti_id === null) - Number(b.ganti_id === null),
     )
     const drafted = await readNames(act, state, all.slice(0, NAMED))
-    return withRest(
+    const names = withRest(
       drafted
         .toSorted((a, b) => a.nama.localeCompare(b.nama, 'id'))
         .map(({ nama, facts, payee, status, doubts }) => [
@@ -58,6 +59,7 @@ export const LIST_CHANGES: Readonly<Record<string, ReadChanges>> = {
         ]),
       all.length,
     )
+    return [...listFundWarnings(state.anggaran).map((text) => [say('buku.perhatian'), text]), ...names]
   },
   async openTahap(act, isi) {
     const anggaran = await findServed(act, isi['anggaran_id'])

@@ -26,13 +26,13 @@ export function showSign(props: {
   file?: { from: string }
 }): Shown {
   const { frame, body, rows, list = [], asked, file } = props
-  const title = say('tanda')
+  const title = say(file ? 'ekspor.judul' : 'tanda')
   const content = (
     <>
       <div class="row">
         <h1>{title}</h1>
       </div>
-      {rows.length > 0 && <Sections sections={[{ title: say('tanda.isi'), rows }]} />}
+      {rows.length > 0 && <Sections sections={[{ title: say(file ? 'ekspor.isi' : 'tanda.isi'), rows }]} />}
       <Sections sections={list} />
       <form
         method="post"
@@ -43,7 +43,7 @@ export function showSign(props: {
       >
         <p>{say(file ? 'ekspor.kata' : 'tanda.kata')}</p>
         <div id="belum-berhasil" class="problem card" role="alert" tabIndex={-1} hidden>
-          {say('tanda.gagal')} <span data-kata="" />
+          {say(file ? 'ekspor.gagal' : 'tanda.gagal')} <span data-kata="" />
         </div>
         <noscript>
           <p>{say('tanda.tanpa_skrip')}</p>

@@ -59,6 +59,7 @@ export const COLUMNS = {
     periode: 'text',
     kode_desa: 'text',
     kode_kabkota: 'text',
+    ditarik_pada: 'timestamp with time zone',
   },
   anggaran_keluar: {
     holder_id: 'uuid',
