@@ -10,6 +10,7 @@ import { createTestDatabase } from '../support/database.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
 import { createByNik, createInsured, payFor } from '../support/aid/pbi.ts'
 import { actor, createRegency, type OfficerName } from '../support/regency.ts'
+import { assertFit } from '../support/axe.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -98,7 +99,8 @@ test('a hospital asks at night, one officer agrees, BPJS answers by file, and th
   await shoot(head, 'jawaban-salah')
   await press(head, 'text=Kembali ke isian')
   await upload(`acuan,nik,status,keterangan\n${acuan},${PATIENT.nik},AKTIF,\n`)
-  assert.match(await head.locator('main').innerText(), /Periksa dulu/)
+  assert.match(await head.locator('main').innerText(), /Periksa dulu.*Berubah: Jaminannya dicatat aktif/s)
+  await assertFit(head, 'the sheet of an answer')
   await send(head)
   assert.match(await head.locator('main').innerText(), /Jawaban yang dicatat\s*1/)
   await shoot(head, 'jawaban-dicatat')

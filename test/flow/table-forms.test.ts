@@ -12,7 +12,14 @@ after(() => desk.close())
 const { owner } = desk.testDb
 const regency = await createRegency(desk.testDb)
 const app = createOfficeApp(
-  doorsOf({ ...regency, setara: { ...regency.setara, keystore: desk.deps.keystore } }),
+  doorsOf({
+    ...regency,
+    setara: {
+      ...regency.setara,
+      keystore: desk.deps.keystore,
+      asal: { origin: 'http://localhost', rpID: 'localhost' },
+    },
+  }),
 )
 await desk.send('register', berkas('21a-penerima.csv'))
 await owner.query(`update installation set jenis = 'nyata'`)

@@ -18,7 +18,11 @@ export function checkLetter(
     { tentang: 'baris', parameter: CHECK[what], teks, pilihan: [], bawaan: '' },
     answers,
   )
-  const line = (state: SheetCheck['state'], text: string): SheetCheck => ({ state, text, fields: [field] })
+  const line = (state: SheetCheck['state'], text: string): SheetCheck => ({
+    state,
+    text,
+    fields: [{ ...field, label: teks }],
+  })
   const typed = field.jawaban?.trim() ?? ''
   const surat = readNumberCell(typed)
   if (typed !== '' && surat === null) return line('gagal', say('periksa_lembar.surat.angka'))

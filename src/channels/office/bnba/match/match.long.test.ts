@@ -209,8 +209,8 @@ test('a long list is answered only as a file, and a file only after a signature 
   const long = `Nama\n${'Tengah Amanah\n'.repeat(MOST_ON_PAGE + 1)}`
   const page = (await send('budi', long)).body
   assert.match(page, /memuat 601 orang[^]*Unduh hasilnya/)
-  // only the chooser shows the list's own first cells
-  assert.doesNotMatch(page.replace(/<details class="folded">.*?<\/details>/s, ''), /Amanah|Mungkin/)
+  // the sheet shows the list's own cells, and no result
+  assert.doesNotMatch(page.replaceAll(/<td>[^<]*<\/td>/g, ''), /Amanah|Mungkin|Ikut:|Perlu dilihat/)
   await testDb.owner.query(`update installation set jenis = 'nyata'`)
   const fields = { bentuk: 'csv', peristiwa_id: uuidFrom('berkas') }
   const signPage = await send('budi', long, fields)
