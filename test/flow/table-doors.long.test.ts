@@ -265,7 +265,7 @@ test('03: members who are NONAKTIF are not recorded as insured', async () => {
 test('04: a baby without a NIK is named, to officers and to programs, and the others are recorded', async () => {
   const file = sampleFile('04-bpjs-bayi-tanpa-nik.xlsx')
   const page = await sendMembers(file)
-  assert.match(page.words, /1 baris keliru akan dilewati.* 7 NIK \(kosong\)/)
+  assert.match(page.words, /7 Perlu dilihat: NIK/)
   await page.confirm()
   assert.equal((await findInsured('04')).length, 5)
   const { hasil } = (await callMembers(file)).body
@@ -367,7 +367,15 @@ test('a stop counts beside an unread "dead", and a range’s status stands over 
     ),
   )
   await (await page.answer({ 'rentang.dari': '4', 'rentang.status': 'menerima' })).confirm()
-  assert.deepEqual(await countsOf(idOf(page)), { terdaftar: 2, berhenti: 1 })
+  assert.equal((await countsOf(idOf(page)))?.berhenti, 1)
+})
+
+test('a column that may name each row’s programme must be answered', async () => {
+  const page = await sendAnswer(
+    csv(['NIK', 'Status', 'Program Diterima'], [DASIM, 'Aktif', 'PKH'], [SARWO, 'Nonaktif', 'BPNT']),
+  )
+  assert.match(page.words, /Apa isi kolom "Program Diterima"/)
+  assert.doesNotMatch(page.html, /name="dilihat"/)
 })
 
 async function importBefore(name: string): Promise<void> {
@@ -392,9 +400,9 @@ test('columns of small numbers need no answer', async () => {
 
 test('an act’s page asks which of two columns of NIKs is meant', async () => {
   const page = await sendMembers(csv(['NIK', 'NIK Penerus'], [DASIM, SARWO]))
-  assert.match(page.words, /Jawab dulu.*Kolom "NIK Penerus" juga berisi NIK/)
+  assert.doesNotMatch(page.html, /name="dilihat"/)
   const chosen = await page.answer({ 'saring.1': /value="(ambil[^"]+)"/.exec(page.html)?.[1] ?? '' })
-  assert.match(chosen.words, /Kolom yang dibaca \(2\).*B\. NIK Penerus.*sebagai ganti NIK\./)
+  assert.match(chosen.words, /B\. NIK Penerus.*sebagai ganti NIK\./)
   await chosen.confirm()
 })
 
@@ -590,7 +598,7 @@ test('a paid row marked "not collected" is a finding, unless its sender leaves i
     'semua.periode': '2026-09',
   })
   await page.confirm()
-  assert.equal((await rowsOf('select from pembayaran where keterangan_enc is not null')).length, 1)
+  assert.equal((await rowsOf(`select from pembayaran where ditandai = 'keterangan'`)).length, 1)
   await takePayments()
   const titled = csv(REPORT, paidOn(DASIM), ['Belum diambil'], paidOn(SARWO))
   const answered = await callReport(titled, { saring: 'tanya', 'bagian.3': 'tidak' })

@@ -173,6 +173,7 @@ function verdictOf(scope: Scope): Verdict<Column> {
   return {
     columns: STATUSES,
     others: ['alasan', 'program_usulan'],
+    programs: ['program_usulan', 'tanda_program'],
     scope: scope.program.toLowerCase(),
     tellOut: (counted) => say('tabel.jawaban.akibat', counted),
     doubt: (column, file) => doubtColumn(column, file, scope),

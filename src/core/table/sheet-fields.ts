@@ -46,7 +46,8 @@ export function markLeftOut(rows: readonly SheetRow[], reading: Reading): void {
   const readRange = rangeReader(answers)
   const findNotes = noteFinder(sheet, reading)
   for (const row of rows) {
-    if (row.fate === 'disaring') row.result = findValue(row) ?? row.result
+    const byValue = row.fate === 'disaring' && findValue(row)
+    if (byValue) row.result = byValue
     if (row.fate !== 'bagian_lain') continue
     const note = findNotes({ baris: row.baris, cells: [...row.cells] }).find(
       ({ parameter }) => (answers[parameter] ?? READ) !== READ,

@@ -17,7 +17,7 @@ interface Range {
 export type RangeGift = SheetRanges['gives'][number] & { isValid?: (value: string) => boolean }
 
 /** The sheets of the file. `last`: its last row, where that is known. */
-export type RangedSheets = readonly { nama: string; isRead: boolean; last?: number | undefined }[]
+type RangedSheets = readonly { nama: string; isRead: boolean; last?: number | undefined }[]
 
 /** The name under which a range is left out, with the value `tidak`. */
 export const TAKES_PART = 'ikut'

@@ -117,7 +117,7 @@ export function leftOutFinder(
     const found = decidingCellFinder(answers, names, places, guess)(cells)
     const column = found && [SKIP, AGREEING].includes(found.said) && byPlace.get(places[found.at] ?? -1)
     if (!column) return null
-    const value = readCell(cells[found.at]).slice(0, LONGEST_VALUE)
+    const value = readCell(cells[found.at] ?? '').slice(0, LONGEST_VALUE)
     // a tick, a "tidak" or a number says nothing without its heading
     const text = /\p{L}{6}|\p{L} \p{L}/u.test(value)
       ? value

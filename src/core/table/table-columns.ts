@@ -77,7 +77,9 @@ export interface Verdict<C extends string> {
   columns: readonly C[]
   /** Those that only bear on it, such as a remark. */
   others: readonly C[]
-  /** What a column that is not read may be. It is then asked, without a default. `named`: what a part of its heading says. */
+  /** Those that say which programme a row is about. Even a sheet asks about a column that may be one. */
+  programs?: readonly C[]
+  /** What a column that is not read may be. A program is then asked, without a default. `named`: what a part of its heading says. */
   doubt(column: SeenColumn, file: { named: C | ''; names: readonly (C | '')[] }): readonly C[]
   /** What becomes of the `jumlah` rows whose cells `kata` are `isOut`, in a sentence. */
   tellOut(counted: { kata: string; jumlah: number }): string

@@ -54,7 +54,7 @@ import { askSplits, listRemarks } from './table-splits.ts'
 import { seeColumns } from './table-tally.ts'
 import { type ListKind, suggestKind } from './table-titles.ts'
 import { askOrders } from './table-cells.ts'
-import { findAlike, holdsOtherAmounts } from './table-likeness.ts'
+import { findAlike, holdsLike, holdsOtherAmounts } from './table-likeness.ts'
 import { keepPeopleWhole } from './checks/pair-columns.ts'
 import { isLeftToCheck } from './checks/act-checks.ts'
 
@@ -187,13 +187,19 @@ export function findOtherKind({ wanted, sheets, columns }: Chosen): ListKind | n
 
 /** A sheet only warns, unless it would give aid to a list of the dead. */
 function askKind(chosen: Chosen): Question[] {
-  const kind = findOtherKind(chosen)
-  const { wanted, answers } = chosen
-  const isAsked = isOnSheet(answers) ? kind === 'pergi' && wanted.grants : answers['saring'] === 'tanya'
-  if (kind === null || !isAsked) return []
+  const isDead = isOnSheet(chosen.answers) && grantsToGone(chosen)
+  const kind = isDead ? 'pergi' : findOtherKind(chosen)
+  if (kind === null || !(isDead || chosen.answers['saring'] === 'tanya')) return []
   const teks = say('tabel.tanya.jenis', { kind })
   const pilihan = [{ nilai: 'ya', label: say('tabel.jenis.tetap') }]
   return [{ tentang: 'lembar', parameter: 'semua.daftar', teks, pilihan, bawaan: null }]
+}
+
+/** Under a title that the door knows to be against its people, it asks for their status instead. */
+function grantsToGone({ wanted, sheets }: Chosen): boolean {
+  const isGone = (one: SurveyedSheet): boolean =>
+    suggestKind(one.titles.join('; ')) === 'pergi' && !isAgainst(one, wanted)
+  return wanted.grants === true && sheets.some(isGone)
 }
 
 /** A sheet has a field for each value instead. A column that the door asks about itself, or that a program has declared, is settled. */
@@ -299,6 +305,11 @@ function findDoubts<C extends string>(
     all.some((one) => one.sebagai === 'jumlah' && !answers[`kolom.${one.place}`])
   if ((guess.name !== '' && !isBeaten) || (seen.filled === 0 && !seen.isSample)) return []
   const names = all.map(({ sebagai }) => sebagai)
+  // whatever its heading, a column of several programmes may say that a row is about another
+  const programs = verdict?.programs?.filter((one) => !verdict.columns.includes(one) && !names.includes(one))
+  const program =
+    isOnSheet(answers) && seen.words.length > 1 && programs?.find((one) => holdsLike(seen, one, wanted))
+  if (program) return [program]
   const doubts = verdict?.doubt(seen, { named: guess.named, names }) ?? []
   // a page also asks about one that looks like an optional column, and its "not read" is kept
   const isPage =
@@ -332,8 +343,9 @@ function askColumns(chosen: Chosen): Question[] {
   const { wanted, columns, answers } = chosen
   return columns.flatMap((column) => {
     const said = answers[`kolom.${column.place}`]
-    const isSettled =
-      said === undefined ? column.isKnown || isOnSheet(answers) : said === '' || said === UNREAD
+    const isGuessed =
+      isOnSheet(answers) && !column.doubts.some((one) => wanted.verdict?.programs?.includes(one))
+    const isSettled = said === undefined ? column.isKnown || isGuessed : said === '' || said === UNREAD
     const doubts = said === undefined ? column.doubts : listColumns(wanted)
     if (column.sebagai !== '' || isSettled || doubts.length === 0) return []
     const choices = doubts.map((nilai) => {
