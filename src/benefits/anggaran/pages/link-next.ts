@@ -9,6 +9,7 @@ import { choosePeriod, readPeriods } from '../../pembayaran/pages/read-periods.t
 import { schemeOf } from '../../pembayaran/reconcile/scheme.ts'
 import type { State } from '../own-anggaran.ts'
 import { namesAddress } from '../say-anggaran.ts'
+import { chooseMain, type Rounds } from './choose-main.ts'
 import { readStep } from './next-card.tsx'
 import { addPayoutSteps } from './payout-steps.ts'
 import { createPayoutCounter } from './count-payout.ts'
@@ -18,33 +19,29 @@ import { getShownState } from './shown-state.ts'
 /** The main action of a programme's page, for the list of programmes. It opens no name. */
 export async function linkNext(act: Act, deps: PageDeps, anggaran: Anggaran): Promise<Link | undefined> {
   const state = await getShownState(act, anggaran)
-  const ofRound = await linkRound(act, deps, state)
-  if (ofRound) return ofRound
   const href = namesAddress(anggaran.program)
-  if (state.frozen && (await isRecorded(act, anggaran)))
-    return { href, text: say('anggaran.langkah.menunggu') }
-  const step = await readStep(act, state)
+  const isWaiting = state.frozen !== null && (await isRecorded(act, anggaran))
+  const step = isWaiting ? null : await readStep(act, state)
+  const main = chooseMain(step, await readChosen(act, deps, state))
   // a draft is read before it is locked, and a decree is both printed and recorded
-  return step && (state.frozen || step.main?.fields)
-    ? { href, text: step.title }
-    : (step?.main ?? step?.meanwhile)
+  if (step && main === step.main && (state.frozen || main?.fields)) return { href, text: step.title }
+  return main ?? (isWaiting ? { href, text: say('anggaran.langkah.menunggu') } : undefined)
 }
 
-async function linkRound(act: Act, deps: PageDeps, state: State): Promise<Link | undefined> {
+async function readChosen(act: Act, deps: PageDeps, state: State): Promise<Rounds> {
   const scheme = schemeOf(state.anggaran)
   const { periods } = await readPeriods(act, scheme, state.anggaran.mulai.slice(0, 4))
   const period = choosePeriod(scheme, periods, act.now)
-  if (!period) return undefined
-  const steps = await readNextSteps(act, deps, scheme, period)
-  return (
-    await addPayoutSteps(
-      act,
-      state,
-      createPayoutCounter(act, state, await readRoster(act, state)),
-      period,
-      steps,
-    )
-  ).main
+  if (!period) return { scheme, periods, chosen: undefined }
+  const count = createPayoutCounter(act, state, await readRoster(act, state))
+  const steps = await addPayoutSteps(
+    act,
+    state,
+    count,
+    period,
+    await readNextSteps(act, deps, scheme, period),
+  )
+  return { scheme, periods, chosen: { ...period, steps } }
 }
 
 async function isRecorded(act: Act, { anggaran_id }: Anggaran): Promise<boolean> {

@@ -2,6 +2,7 @@ import type { VNode } from 'preact'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Shown } from '../../../platform/http/add-page.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
+import { chooseMain } from '../../../benefits/anggaran/pages/choose-main.ts'
 import type { LocalPart } from '../../../benefits/anggaran/pages/local-part.tsx'
 import { MainButton, StepLine } from '../../../benefits/anggaran/pages/next-card.tsx'
 import type { Scheme } from '../../../benefits/pembayaran/reconcile/scheme.ts'
@@ -34,7 +35,7 @@ function showLocal(reader: Pick<Act, 'actor'>, view: Overview, local: LocalPart)
   const { next, carried } = local
   const title = formatTitle(view)
   const round = chosen && !((next || carried) && chosen.stage === 'rencana') ? chosen : undefined
-  const main = next?.main ?? round?.steps.main ?? linkRunning(view) ?? next?.meanwhile
+  const main = chooseMain(next, view)
   const body = (
     <div class="month program local">
       <div class="row lead">
@@ -77,14 +78,6 @@ function showLocal(reader: Pick<Act, 'actor'>, view: Overview, local: LocalPart)
     </div>
   )
   return { title, body }
-}
-
-/** From a closed round to one that still needs work. */
-function linkRunning({ scheme, periods, chosen }: Overview): Link | undefined {
-  const { periode } = periods.find(({ stage }) => stage !== 'rencana' && stage !== 'ditutup') ?? {}
-  if (!periode || chosen?.stage !== 'ditutup') return undefined
-  const text = say('salur.lanjutkan', { tahap: formatPeriod(scheme, periode) })
-  return { href: programAddress(scheme.program, { periode }), text }
 }
 
 function QuietButton({ href, text }: Link): VNode {

@@ -1,0 +1,28 @@
+import { say } from '../../../platform/lib/language.ts'
+import type { Link } from '../../../core/perkara/look.ts'
+import type { NextSteps } from '../../pembayaran/pages/next-steps.ts'
+import type { ShownPeriod } from '../../pembayaran/pages/read-periods.ts'
+import type { Scheme } from '../../pembayaran/reconcile/scheme.ts'
+import { formatPeriod } from '../../pembayaran/reconcile/tell-findings.ts'
+import { programAddress } from '../../program/look-program.ts'
+import type { Step } from './next-card.tsx'
+
+export interface Rounds {
+  scheme: Scheme
+  periods: readonly ShownPeriod[]
+  chosen: (ShownPeriod & { steps: NextSteps }) | undefined
+}
+
+/** A programme's one main action, on its page and in the list of programmes. `next`: about names, decrees and opening. */
+export function chooseMain(next: Step | null, rounds: Rounds): Step['main'] {
+  const ofRound = next && rounds.chosen?.stage === 'rencana' ? undefined : rounds.chosen?.steps.main
+  return next?.main ?? ofRound ?? linkRunning(rounds) ?? next?.meanwhile
+}
+
+/** From a closed round to one that still needs work. */
+function linkRunning({ scheme, periods, chosen }: Rounds): Link | undefined {
+  const { periode } = periods.find(({ stage }) => stage !== 'rencana' && stage !== 'ditutup') ?? {}
+  if (!periode || chosen?.stage !== 'ditutup') return undefined
+  const text = say('salur.lanjutkan', { tahap: formatPeriod(scheme, periode) })
+  return { href: programAddress(scheme.program, { periode }), text }
+}
