@@ -25,26 +25,36 @@ export async function findLocalFiles(
   const program = changes[0]?.program
   const anggaran = program ? await findAnggaran(act, program) : null
   if (!anggaran) return []
-  const files = sql<Row>`
+  const own = sql`kode_kabkota = ${kode_kabkota} and program = ${program}`
+  const handovers = sql`(select * from perintah_serah where ${own} and berkas_id = any (${ids}::uuid[])) s`
+  const orders = sql`(select * from perintah where ${own} and ${withEnded ? sql`true` : sql`batal = 0`}) o`
+  const isHanded = sql`o.periode = s.periode and o.serah = s.nomor and o.kode_kabkota = s.kode_kabkota`
+  const isLine = sql`k.program = ${program} and k.kode_kabkota = ${kode_kabkota} and k.kode_kabkota = o.kode_kabkota
+    and k.periode = o.periode and k.waktu = s.waktu and k.holder_id = ${sql.ref(`o.${anggaran.unit}_id`)}`
+  // one officer hands all lines over in one way, so the first of thousands tells both
+  const { rows } = await sql<Omit<Row, 'disalin'>>`
     select s.berkas_id, s.program, s.kode_kabkota, s.waktu,
       case when s.dilindungi then 'dilindungi' else 'semua' end as isi_daftar, max(s.periode) as periode,
-      array_agg(distinct s.periode) as periods, min(g.nama) as nama, min(k.lewat) as lewat, max(k.disalin) as disalin
-    from perintah_serah s
-    join perintah o on o.program = s.program and o.periode = s.periode and o.serah = s.nomor and o.kode_kabkota = s.kode_kabkota
-    join anggaran_keluar k on k.program = o.program and k.periode = o.periode and k.waktu = s.waktu and k.kode_kabkota = o.kode_kabkota
-      and k.holder_id = o.${sql.ref(anggaran.unit === 'individu' ? 'individu_id' : 'keluarga_id')}
-    join petugas g on g.petugas_id = k.petugas_id
-    where s.kode_kabkota = ${kode_kabkota} and s.program = ${program} and s.berkas_id = any (${ids}::uuid[])
-      and ${withEnded ? sql`true` : sql`o.batal = 0`}
-    group by 1, 2, 3, 4, 5 order by s.waktu, s.berkas_id`
-  const { rows } = await withPlan(act, 'hashJoins', () => files.execute(tx))
-  return rows.map(({ lewat, periods, disalin, ...file }) => ({
+      array_agg(distinct s.periode) as periods, min(g.nama) as nama, min(f.lewat) as lewat
+    from ${handovers}
+    cross join lateral (select l.* from ${orders},
+        lateral (select k.petugas_id, k.lewat from anggaran_keluar k where ${isLine} order by k.urutan desc limit 1) l
+      where ${isHanded} limit 1) f
+    join petugas g on g.petugas_id = f.petugas_id
+    group by 1, 2, 3, 4, 5 order by s.waktu, s.berkas_id`.execute(tx)
+  const copies = await withPlan(act, 'hashJoins', () =>
+    sql<Pick<Row, 'berkas_id' | 'disalin'>>`
+      select s.berkas_id, max(k.disalin) as disalin from ${handovers} join ${orders} on ${isHanded}
+      join anggaran_keluar k on ${isLine} where k.disalin is not null group by 1`.execute(tx),
+  )
+  const copied = new Map(copies.rows.map(({ berkas_id, disalin }) => [berkas_id, disalin]))
+  return rows.map(({ lewat, periods, ...file }) => ({
     ...file,
     wilayah: anggaran.kode_desa ?? kode_kabkota,
     mitra_id: null,
     isWhole: true,
     isWithdrawn: false,
-    local: { nama: anggaran.nama, lewat, periods, disalin },
+    local: { nama: anggaran.nama, lewat, periods, disalin: copied.get(file.berkas_id) ?? null },
   }))
 }
 
