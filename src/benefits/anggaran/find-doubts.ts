@@ -60,18 +60,20 @@ export async function findDoubts(
 ): Promise<Map<string, string[]>> {
   if (people.length === 0) return new Map()
   const { anggaran, signed, frozen, draft } = state
-  const listed = [...signed.flatMap(({ names }) => names), ...(frozen?.names ?? draft)].filter(
-    ({ berjalan }) => berjalan,
-  )
   const judged = await askRules(act, anggaran, people)
   const warnings = await checkPeople(act, state, people, compared)
   const unjudged = await findUnjudged(act, anggaran, people)
   const families = people.map((one) => one.keluarga_id)
-  const listedIds = new Set(listed.map((one) => one.individu_id))
   const members = await findResidents(
     act,
     anggaran,
     sql`a.keluarga_id = any (${families}::uuid[]) and i.protection_level = 'biasa'`,
+  )
+  const memberIds = new Set(members.map((one) => one.individu_id))
+  const listedIds = new Set(
+    [...signed, frozen ?? { names: draft }]
+      .flatMap(({ names }) => names.filter((one) => one.berjalan && memberIds.has(one.individu_id)))
+      .map((one) => one.individu_id),
   )
   const relatives = Map.groupBy(
     members.filter((one) => listedIds.has(one.individu_id)),

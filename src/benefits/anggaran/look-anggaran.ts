@@ -9,6 +9,7 @@ import {
   findLastRound,
   listAllLines,
   listLines,
+  listTurns,
   sumLines,
   type Nama,
 } from '../../core/kepesertaan/keputusan.ts'
@@ -19,12 +20,13 @@ import { isUuidText } from '../../core/perkara/read-input.ts'
 import { isDecidedMonthly, SERVED } from '../program/load-programs.ts'
 import { isSameLine } from './check-ruling.ts'
 import { findNameable, findResidents, IS_OFFERED } from './find-people.ts'
-import { findServed, getState, isOwner, listOwn, type State } from './own-anggaran.ts'
+import { findServed, isOwner, listOwn, type State } from './own-anggaran.ts'
 import { formatRounds, formatTahap, namesAddress, sayUnnamed } from './say-anggaran.ts'
 import { formatRupiah } from '../pembayaran/reconcile/tell-findings.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import { addPeriode } from '../../core/periode/wib.ts'
 import { listUnggahan } from '../../core/perkara/unggahan/unggahan-store.ts'
+import { getShownState } from './pages/shown-state.ts'
 
 /** BLT Dana Desa may be paid for so many months at once (Permendesa 16/2025, as villages quote it). */
 const VILLAGE_ROUNDS = 3
@@ -42,13 +44,15 @@ export function listOpenable({ anggaran, signed, opened }: State): number[] {
 
 /** A round's recipients and total, and how it differs from the one before. */
 export function formatRound({ anggaran, signed }: State, nomor: number): string {
-  const [before, lines] = [listLines(anggaran, signed, nomor - 1), listLines(anggaran, signed, nomor)]
+  const lines = listLines(anggaran, signed, nomor)
   const told = say('anggaran.isi_tahap', {
     tahap: formatTahap(anggaran, nomor),
     jumlah: lines.size,
     rupiah: formatRupiah(sumLines(lines)),
   })
   if (nomor === 1) return told
+  if (!listTurns(signed).has(nomor)) return `${told} ${say('anggaran.sama_tahap')}`
+  const before = listLines(anggaran, signed, nomor - 1)
   const baru = [...lines.keys()].filter((holder) => !before.has(holder)).length
   const keluar = [...before.keys()].filter((holder) => !lines.has(holder)).length
   const diubah = [...before].filter(
@@ -83,7 +87,7 @@ export function sumDrafted({ anggaran, signed, frozen, draft, opened }: State): 
 export const aboutAnggaran: LookAbout = async (act, typed, tindakan) => {
   const anggaran = await findServed(act, typed['anggaran_id'])
   if (!anggaran) return null
-  const { frozen, opened, signed } = await getState(act, anggaran)
+  const { frozen, opened, signed } = await getShownState(act, anggaran)
   const next = String(Math.min(opened.length + 1, anggaran.jumlah_tahap))
   const values = {
     ...(tindakan === 'updateAnggaran' && valuesOf(anggaran)),
@@ -140,7 +144,7 @@ function ofProgram(
 ): FindChoices {
   return async (act, chosen = '', typed = {}) => {
     const anggaran = await findServed(act, typed['anggaran_id'])
-    return anggaran ? list(await getState(act, anggaran), act, chosen, typed) : []
+    return anggaran ? list(await getShownState(act, anggaran), act, chosen, typed) : []
   }
 }
 

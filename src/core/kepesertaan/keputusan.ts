@@ -73,26 +73,46 @@ export interface SignedLine extends Nama {
 /** Problem log.selisih: a decree is not as its two officers left it. */
 export async function getDecrees(act: Act, anggaran: Anggaran): Promise<Decrees> {
   const decrees = await readDecrees(act, anggaran)
-  if (listAltered(act, anggaran, decrees).length > 0) throw new Problem('log.selisih')
+  requireUnaltered(act, anggaran, decrees)
   return decrees
 }
 
-function readDecrees(act: Act, { anggaran_id, kode_kabkota }: Anggaran): Promise<Decrees> {
-  const own = sql`kode_kabkota = ${kode_kabkota} and anggaran_id = ${anggaran_id}`
+export function requireUnaltered(act: Act, anggaran: Anggaran, decrees: Decrees): void {
+  if (listAltered(act, anggaran, decrees).length > 0) throw new Problem('log.selisih')
+}
+
+function readDecrees(act: Act, anggaran: Anggaran): Promise<Decrees> {
   return withScope(act, SCOPE.decrees, async () => {
-    const { rows } = await sql<Omit<Keputusan, 'names'>>`
-      select *, pagu::float8 as pagu, terikat::float8 as terikat from anggaran_sk
-      where ${own} and not batal order by urutan`.execute(act.tx)
-    const { rows: names } =
-      await sql<Nama>`select * from anggaran_nama where ${own} order by nama_id`.execute(act.tx)
-    const namesOf = Map.groupBy(names, ({ sk_id }) => sk_id)
-    const all = rows.map((row) => ({ ...row, names: namesOf.get(row.sk_id) ?? [] }))
-    return {
-      signed: all.filter(({ sah }) => sah),
-      frozen: all.find(({ sah }) => !sah) ?? null,
-      draft: namesOf.get(null) ?? [],
-    }
+    const rulings = await readKeputusan(act, anggaran)
+    const { rows } = await sql<Nama>`select * from anggaran_nama
+      where kode_kabkota = ${anggaran.kode_kabkota} and anggaran_id = ${anggaran.anggaran_id} order by nama_id`.execute(
+      act.tx,
+    )
+    return groupDecrees(rulings, rows)
   })
+}
+
+/** Oldest first, and not verified. In `SCOPE.decrees`. */
+export async function readKeputusan(
+  { tx }: Act,
+  { anggaran_id, kode_kabkota }: Anggaran,
+): Promise<Omit<Keputusan, 'names'>[]> {
+  const { rows } = await sql<Omit<Keputusan, 'names'>>`
+    select *, pagu::float8 as pagu, terikat::float8 as terikat from anggaran_sk
+    where kode_kabkota = ${kode_kabkota} and anggaran_id = ${anggaran_id} and not batal order by urutan`.execute(
+    tx,
+  )
+  return rows
+}
+
+export function groupDecrees(rulings: readonly Omit<Keputusan, 'names'>[], names: readonly Nama[]): Decrees {
+  const namesOf = Map.groupBy(names, ({ sk_id }) => sk_id)
+  const all = rulings.map((row) => ({ ...row, names: namesOf.get(row.sk_id) ?? [] }))
+  return {
+    signed: all.filter(({ sah }) => sah),
+    frozen: all.find(({ sah }) => !sah) ?? null,
+    draft: namesOf.get(null) ?? [],
+  }
 }
 
 export function holderOfNama({ unit }: Anggaran, nama: Pick<Nama, 'keluarga_id' | 'individu_id'>): string {
@@ -126,9 +146,7 @@ export function listAllLines(
   anggaran: Anggaran,
   rulings: readonly Ruling[],
 ): ReadonlyMap<string, SignedLine>[] {
-  const changes = new Set(rulings.map(({ mulai_tahap }) => mulai_tahap))
-  for (const { names } of rulings)
-    for (const one of names) changes.add(one.mulai_tahap).add(one.sampai_tahap + 1)
+  const changes = listTurns(rulings)
   const all: ReadonlyMap<string, SignedLine>[] = []
   for (let tahap = 1; tahap <= anggaran.jumlah_tahap; tahap += 1) {
     const before = changes.has(tahap) ? undefined : all.at(-1)
@@ -137,9 +155,26 @@ export function listAllLines(
   return all
 }
 
+/** The rounds whose lines may differ from those of the round before. */
+export function listTurns(rulings: readonly Ruling[]): Set<number> {
+  const turns = new Set(rulings.map(({ mulai_tahap }) => mulai_tahap))
+  for (const { names } of rulings)
+    for (const one of names) turns.add(one.mulai_tahap).add(one.sampai_tahap + 1)
+  return turns
+}
+
 /** The number of the last round in which the decrees pay anybody, or 0. */
 export function findLastRound(anggaran: Anggaran, rulings: readonly Ruling[]): number {
   let tahap = anggaran.jumlah_tahap
+  // nearly always some place runs to the end untouched, and no line need be listed
+  const changed = new Set<string>()
+  for (const { names } of rulings) for (const { ganti_id } of names) if (ganti_id) changed.add(ganti_id)
+  const isLasting = (one: Nama): boolean =>
+    one.berjalan &&
+    one.ganti_id === null &&
+    one.sampai_tahap === tahap &&
+    !changed.has(holderOfNama(anggaran, one))
+  if (rulings.some(({ names }) => names.some(isLasting))) return tahap
   while (tahap > 0 && listLines(anggaran, rulings, tahap).size === 0) tahap -= 1
   return tahap
 }

@@ -63,7 +63,8 @@ export function sealRekening(act: Act, owner: Owner, rekening: Rekening): Buffer
   )
 }
 
-function openRekening(act: Act, nama: Nama): Rekening | null {
+/** The payee's key must be open. */
+export function openRekening(act: Act, nama: Nama): Rekening | null {
   if (nama.rekening_enc === null) return null
   return JSON.parse(
     act.keystore.decryptField(openedSubjectKey(act, nama.individu_id), cellOf(nama), nama.rekening_enc),

@@ -17,7 +17,7 @@ import type { State } from '../own-anggaran.ts'
 import { narrowByAccount, narrowByPhone } from './narrow-list.ts'
 import { findOtherAid, type Span } from './other-aid.ts'
 import { readRelativesSince } from './read-households.ts'
-import { type CheckName, CHECKS, findOfficialJob, listPhones, SharedNumbers } from './rules.ts'
+import { type CheckName, CHECKS, findOfficialJob, listPhones, type Member, SharedNumbers } from './rules.ts'
 
 /** A job or relative that was edited away is still told for so long, or one officer could silence the warning. */
 const RECENT_DAYS = 180
@@ -29,6 +29,8 @@ export interface Compared {
   rows: readonly Nama[]
   /** All rows of the list, these too. */
   list: readonly Nama[]
+  /** Each payee's `HINT_KEY`, where this request has read them already. */
+  keys?: ReadonlyMap<string, string> | undefined
 }
 
 /** The draft, within everybody who would be paid in some round under it. */
@@ -56,8 +58,9 @@ export async function checkPeople(
   const facts = await findFactsSince(act, anggaran.kode_kabkota, ids, addDays(today, -RECENT_DAYS))
   const factsOf = ({ individu_id }: Resident): PastFacts[] => facts.get(individu_id) ?? []
   const phonesOf = (member: Resident): string[] => listPhones(factsOf(member).slice(-1))
-  const alike = await narrowByPhone(act, anggaran, compared.list, members.flatMap(phonesOf))
-  const phones = await collectPhones(act, anggaran, alike)
+  const alike = await narrowByPhone(act, anggaran, compared.list, members.flatMap(phonesOf), compared.keys)
+  const phones = new SharedNumbers()
+  for (const { member, number } of await readPhones(act, anggaran, alike)) phones.add(member, number)
   const accounts = await findSharedAccounts(act, anggaran, compared)
   const aid = await findOtherAid(act, schemeOf(anggaran), members, spanOf(act, state, compared))
   const households = Map.groupBy(members, (one) => one.keluarga_id)
@@ -65,6 +68,7 @@ export async function checkPeople(
   const sharesPhone = (member: Resident): boolean =>
     phonesOf(member).some((one) => phones.isShared(member, one))
   const parted = await findPartedOfficials(act, anggaran, people, familyOf)
+  // a card asks only about `findSuspects`, so a wider check must be widened there too
   const checks: Record<CheckName, (person: Resident) => string[]> = {
     meninggal: ({ status_hidup }) => (status_hidup === 'meninggal' ? [say('anggaran.ragu.meninggal')] : []),
     pegawai: (person) => [
@@ -100,11 +104,11 @@ async function findHouseholds(
 }
 
 /** In words, by person: the officials who were on their card until lately, and still live in the region unprotected. */
-async function findPartedOfficials(
+export async function findPartedOfficials<Person extends Member & { isSealed?: boolean }>(
   act: Act,
   anggaran: Anggaran,
-  people: readonly Resident[],
-  familyOf: (person: Resident) => Resident[],
+  people: readonly Person[],
+  familyOf: (person: Person) => Person[],
 ): Promise<Map<string, string[]>> {
   const { kode_kabkota } = anggaran
   const since = addDays(dateOf(act.now), -RECENT_DAYS)
@@ -113,7 +117,7 @@ async function findPartedOfficials(
   const relatives = await withScope(act, SCOPE.decrees, () =>
     readRelativesSince(act, kode_kabkota, asked, since),
   )
-  const listParted = (person: Resident): string[] =>
+  const listParted = (person: Person): string[] =>
     (relatives.get(person.individu_id) ?? []).filter((id) =>
       familyOf(person).every((one) => one.individu_id !== id),
     )
@@ -134,13 +138,13 @@ async function findPartedOfficials(
   return new Map(people.map((person) => [person.individu_id, listParted(person).flatMap(sayParted)]))
 }
 
-async function collectPhones(
+/** The numbers of these payees' families. */
+export async function readPhones(
   act: Act,
   anggaran: Anggaran,
   payeeIds: readonly string[],
-): Promise<SharedNumbers> {
-  const phones = new SharedNumbers()
-  if (payeeIds.length === 0) return phones
+): Promise<{ member: Resident; number: string }[]> {
+  if (payeeIds.length === 0) return []
   const payees = await findNameable(act, anggaran, payeeIds)
   // the dead have left their family, and would pass for strangers to their heirs
   const living = [...payees.values()].filter(({ status_hidup }) => status_hidup === 'hidup')
@@ -149,9 +153,9 @@ async function collectPhones(
     act,
     members.map((one) => one.individu_id),
   )
-  for (const member of members)
-    for (const number of listPhones([facts.get(member.individu_id) ?? []].flat())) phones.add(member, number)
-  return phones
+  return members.flatMap((member) =>
+    listPhones([facts.get(member.individu_id) ?? []].flat()).map((number) => ({ member, number })),
+  )
 }
 
 /** In words, by payee. The last digits show who shares with whom. */
@@ -163,7 +167,8 @@ async function findSharedAccounts(
   const shared = new Map<string, string[]>()
   const rows = compared.rows.filter(({ rekening_enc }) => rekening_enc)
   if (rows.length === 0) return shared
-  const list = await narrowByAccount(act, anggaran, compared.list, rows)
+  const list = await narrowByAccount(act, compared.list, rows)
+  if (list.length === 0) return shared
   const people = await findNameable(
     act,
     anggaran,
@@ -187,7 +192,7 @@ async function findSharedAccounts(
 }
 
 /** From the next round, or an earlier one that a row in question changes, to the end of the year. */
-function spanOf(act: Act, { anggaran, opened }: State, { rows }: Compared): Span {
+export function spanOf(act: Act, { anggaran, opened }: State, { rows }: Compared): Span {
   const starts = new Set(rows.map(({ mulai_tahap }) => mulai_tahap))
   const tahap = Math.min(opened.length + 1, anggaran.jumlah_tahap, ...starts)
   const last = `${anggaran.mulai.slice(0, 4)}-12`

@@ -157,6 +157,43 @@ test('an amendment’s account is compared with those already signed, and the ro
   await post('hendra', 'anggaran/openTahap', round)
 })
 
+test('a page and a card that were just read follow each change, and a sealed payee counts only for her team', async () => {
+  const telepon = '081277770000'
+  const [satu, tiga] = [await create('Satu', { telepon }), await create('Tiga')]
+  const dua = await createFamily(regency, 'Dua', DESA, { others: ['Adik'] })
+  const adik = dua.others[0] ?? assert.fail()
+  const own = { anggaran_id: randomUUID() }
+  await post('sri', 'anggaran/createAnggaran', {
+    ...termsOf(2026),
+    nama_program: 'Segar',
+    peristiwa_id: own.anggaran_id,
+  })
+  const { program } = (await act(regency, 'sri', (sri) => findServed(sri, own.anggaran_id))) ?? assert.fail()
+  const isWarned = async (): Promise<boolean> =>
+    (await read('budi', `program/${program}/penerima?cari=Satu`)).includes('Nomor teleponnya')
+  for (const { individu_id } of [satu, dua, tiga]) {
+    await post('sri', 'anggaran/addPenerima', { ...own, calon_dipilih: [individu_id] })
+    assert.equal(await isWarned(), false)
+  }
+  for (const one of [adik, dua])
+    for (const number of [telepon, null]) {
+      await setFacts(one, { telepon: number })
+      assert.equal(await isWarned(), number !== null)
+    }
+  await post('sri', 'anggaran/dropPenerima', { ...own, tercantum_id: dua.individu_id })
+  assert.match(textOf(await read('budi', `program/${program}`), ' '), /Semua 2 /)
+  const sent = await propose('sri', own.anggaran_id)
+  assert.deepEqual(await readCard('sri'), [])
+  await setFacts(tiga, { telepon })
+  const shared = ['Nomor teleponnya dipakai juga keluarga lain di daftar ini (2) Satu; Tiga']
+  assert.deepEqual(await readCard('sri'), shared)
+  assert.equal(await isWarned(), true)
+  await seal(tiga)
+  assert.deepEqual(await readCard('sri'), shared)
+  assert.equal(await isWarned(), false)
+  await post('hendra', 'anggaran/recordKeputusan', sent)
+})
+
 test('an emergency grant’s card tells of an earlier grant, and of a job that was just edited away', async () => {
   const lurah = await create('Lurah', { pekerjaan: 86 })
   await setFacts(lurah, { pekerjaan: 9 })
@@ -259,6 +296,8 @@ test('parting an official’s card keeps the warning for 180 days, whoever leave
     )
   }
   assert.deepEqual(await listWarned('2027-03-01'), ['(TNI)', 'Kepala Desa'])
+  await propose('rina', peristiwa_id)
+  assert.match((await readCard('darma')).join(), /Kepala Desa di keluarganya.*Pergi.*TNI.*Tinggal/)
   await seal(soldier)
   assert.deepEqual(await listWarned('2027-08-28'), ['Kepala Desa'])
   assert.deepEqual(await listWarned('2027-08-29'), [])

@@ -1,82 +1,103 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import type { Anggaran } from '../../../core/kepesertaan/anggaran.ts'
 import type { Nama } from '../../../core/kepesertaan/keputusan.ts'
-import { openPayees } from '../../../core/kepesertaan/open-payees.ts'
-import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
-import { hashOf, listPhones } from './rules.ts'
+import type { Resident } from '../find-people.ts'
+import { bucketOf, findHint, type Hint, HINT_KEY, learnHints, readAccountBuckets } from './hints.ts'
 
-/**
- * Sixteen bits of a number's hash, by the random start of the ciphertext that holds it, so an entry is never stale. They only spare a
- * page from decrypting a whole list again: what they leave is opened and compared as the reader.
- */
-const buckets = new Map<string, number>()
-const MOST_KEPT = 200_000
-const KEY_BYTES = 13
-const BUCKET_DIGITS = 4
-const NO_NUMBER = -1
+/** A member of a payee's family, or the payee. */
+export interface Relative
+  extends Pick<Resident, 'individu_id' | 'keluarga_id' | 'status_hidup' | 'tanggal_lahir'> {
+  /** The payee's among those asked for, counted from 0. */
+  place: number
+  /** Undefined: nothing rules them out. */
+  hint: Hint | undefined
+}
 
-/** The rows of a list that may have the account of one of `asked`. */
+/** The rows of a list that may share the account of one of `asked`, with that one. */
 export async function narrowByAccount(
   act: Act,
-  anggaran: Anggaran,
   list: readonly Nama[],
   asked: readonly Nama[],
 ): Promise<Nama[]> {
-  const keyOf = ({ rekening_enc }: Nama): string => rekening_enc?.toString('hex', 0, KEY_BYTES) ?? ''
-  const rows = list.filter(({ rekening_enc }) => rekening_enc)
-  const unknown = rows.filter((row) => !buckets.has(keyOf(row)))
-  const payees = unknown.length > 0 ? await openPayees(act, anggaran, unknown) : null
-  for (const row of unknown) {
-    const payee = payees?.get(row.nama_id)
-    if (payee) remember(keyOf(row), payee.rekening?.nomor)
+  const wanted = new Set(await readAccountBuckets(act, asked))
+  const buckets = await readAccountBuckets(act, list)
+  const shared = findRepeated(buckets.filter((one) => wanted.has(one)))
+  return list.filter((_, at) => shared.has(buckets[at]))
+}
+
+export function findRepeated(buckets: readonly (number | undefined)[]): Set<number | undefined> {
+  const seen = new Set<number>()
+  const repeated = new Set<number | undefined>()
+  for (const one of buckets) {
+    if (one === undefined) continue
+    if (seen.has(one)) repeated.add(one)
+    seen.add(one)
   }
-  const wanted = new Set(asked.map((row) => buckets.get(keyOf(row))))
-  return wanted.has(undefined) ? rows : rows.filter((row) => mayMatch(keyOf(row), wanted))
+  return repeated
 }
 
 /** The payees of a list whose family may have one of these numbers. */
 export async function narrowByPhone(
   act: Act,
-  { kode_kabkota }: Anggaran,
+  anggaran: Anggaran,
   list: readonly Nama[],
   numbers: readonly string[],
+  ownKeys?: ReadonlyMap<string, string>,
 ): Promise<string[]> {
   if (list.length === 0 || numbers.length === 0) return []
-  const ids = new Set(list.map((one) => one.individu_id))
-  const { rows } = await sql<{ payee_id: string; individu_id: string; key: string | null }>`
-    select a.individu_id as payee_id, i.individu_id, case when i.protection_level = 'biasa' and i.digabung_ke is null
-      then encode(substr(i.fakta_enc, 1, ${sql.lit(KEY_BYTES)}), 'hex') end as key
-    from anggota_keluarga a
-    join anggota_keluarga m on m.keluarga_id = a.keluarga_id and m.kode_kabkota = a.kode_kabkota and m.sampai is null
-    join individu i on i.individu_id = m.individu_id and i.kode_kabkota = m.kode_kabkota
-    where a.kode_kabkota = ${kode_kabkota} and a.sampai is null and a.individu_id = any (${uuidArray(ids)})`.execute(
+  const wanted = new Set<number | undefined>(numbers.map(bucketOf))
+  const ids = [...new Set(list.map((one) => one.individu_id))]
+  // as one row, because thousands cost more than the page
+  const { rows } = await sql<{ places: number[] | null; keys: string | null }>`
+    select to_json(array_agg(p.place - 1)) as places, string_agg(${HINT_KEY}, ' ') as keys
+    from ${membersSql(anggaran, ids)} ${ownKeys ? sql`and m.individu_id <> a.individu_id` : sql``}`.execute(
     act.tx,
   )
-  const unknown = rows.filter(({ key }) => key && !buckets.has(key))
-  const facts = await findFaktaBulk(
-    act,
-    unknown.map((one) => one.individu_id),
-  )
-  for (const { individu_id, key } of unknown) {
-    const fakta = facts.get(individu_id)
-    if (fakta && key) remember(key, listPhones([fakta])[0])
+  const places = rows[0]?.places ?? []
+  const keys = rows[0]?.keys?.split(' ') ?? []
+  if (ownKeys)
+    for (const [place, id] of ids.entries()) {
+      places.push(place)
+      keys.push(ownKeys.get(id) ?? '')
+    }
+  let hints = keys.map(findHint)
+  const unread = new Set(places.filter((_, at) => keys[at] && !hints[at]))
+  if (unread.size > 0) {
+    await readRelatives(
+      act,
+      anggaran,
+      ids.filter((_, place) => unread.has(place)),
+    )
+    hints = keys.map(findHint)
   }
-  const wanted = new Set(numbers.map(bucketOf))
-  const families = Map.groupBy(rows, (one) => one.payee_id)
-  return [...ids].filter((id) => families.get(id)?.some(({ key }) => !key || mayMatch(key, wanted)) ?? true)
+  const isRuledOut = Array<boolean | undefined>(ids.length)
+  for (const [at, place] of places.entries()) {
+    const hint = hints[at]
+    isRuledOut[place] = isRuledOut[place] !== false && hint !== undefined && !wanted.has(hint.bucket)
+  }
+  return ids.filter((_, place) => !isRuledOut[place])
 }
 
-function remember(key: string, number: string | undefined): void {
-  if (buckets.size >= MOST_KEPT) buckets.clear()
-  buckets.set(key, number ? bucketOf(number) : NO_NUMBER)
+/** Decrypts only those who have no hint yet. */
+export async function readRelatives(
+  act: Act,
+  anggaran: Anggaran,
+  payeeIds: readonly string[],
+): Promise<Relative[]> {
+  const { rows } = await sql<Omit<Relative, 'hint'> & { versi: number; key: string }>`
+    select p.place::int - 1 as place, i.individu_id, a.keluarga_id, i.status_hidup, i.tanggal_lahir, i.versi, ${HINT_KEY} as key
+    from ${membersSql(anggaran, payeeIds)}`.execute(act.tx)
+  await learnHints(act, anggaran, rows)
+  return rows.map((row) => ({ ...row, hint: findHint(row.key) }))
 }
 
-function bucketOf(number: string): number {
-  return Number.parseInt(hashOf(number).slice(-BUCKET_DIGITS), 16)
-}
-
-function mayMatch(key: string, wanted: ReadonlySet<number | undefined>): boolean {
-  return !buckets.has(key) || wanted.has(buckets.get(key))
+/** Each payee `p`, numbered from 1, with their family `a` and every member `i` of it whom the session sees. */
+function membersSql({ kode_kabkota }: Anggaran, payeeIds: readonly string[]): RawBuilder<unknown> {
+  return sql`anggota_keluarga a
+    join unnest(${uuidArray(payeeIds)}) with ordinality p (individu_id, place) on p.individu_id = a.individu_id
+    join anggota_keluarga m on m.keluarga_id = a.keluarga_id and m.kode_kabkota = a.kode_kabkota and m.sampai is null
+    join individu i on i.individu_id = m.individu_id and i.kode_kabkota = m.kode_kabkota
+    where a.kode_kabkota = ${kode_kabkota} and a.sampai is null`
 }

@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { type Anggaran, listRounds } from '../../../core/kepesertaan/anggaran.ts'
 import { listLines } from '../../../core/kepesertaan/keputusan.ts'
+import { findGuardians } from '../../../core/kepesertaan/payee/guardians.ts'
 import { findKeptVersions } from '../../../core/penduduk/identitas-penerima.ts'
 import type { State } from '../own-anggaran.ts'
 import { type Asked, type Payable, type Payout, readPayout } from '../read-payable.ts'
@@ -51,10 +52,17 @@ async function weighAlike(
   const [periode = ''] = listRounds(anggaran)[tahap - 1] ?? []
   const counted = roster.groups.filter((one) => one.periode === periode)
   const unpaid = new Set(counted.flatMap(({ belum, ids }) => (belum ? ids : [])))
+  const isOpen = (id: string): boolean => counted.length === 0 || unpaid.has(id)
   const marks = new Map<string, string>()
   for (const [at, ids] of [
     ...counted.map((one) => one.ids),
     ...(await groupEvidence(act, anggaran, periode)),
+    roster.young,
+    await findUnguarded(
+      act,
+      anggaran,
+      roster.young.filter((id) => isOpen(id) && !alone.has(id)),
+    ),
   ].entries())
     for (const id of ids) marks.set(id, `${marks.get(id) ?? ''} ${at}`)
   const doubted = await findDoubted(act, anggaran, roster)
@@ -70,7 +78,7 @@ async function weighAlike(
     const isOutdated = rekening_enc !== null && (roster.changed.get(id) ?? versi) !== versi
     const isUnusual =
       isOutdated || roster.unusual.has(id) || doubted.has(id) || roster.rowsOf.get(id)?.length !== 1
-    const isSingle = isUnusual && (counted.length === 0 || unpaid.has(id))
+    const isSingle = isUnusual && isOpen(id)
     const kind = isSingle
       ? id
       : `${sk_id} ${isUnusual} ${rekening_enc === null} ${marks.get(id)} ${marks.get(holder)}`
@@ -79,6 +87,19 @@ async function weighAlike(
     weights.set(first, (weights.get(first) ?? 0) + 1)
   }
   return weights
+}
+
+/** The children for whom nobody can be paid. */
+async function findUnguarded(
+  act: Act,
+  { kode_kabkota }: Anggaran,
+  individuIds: readonly string[],
+): Promise<string[]> {
+  if (individuIds.length === 0) return []
+  const guardians = await withScope(act, SCOPE.handovers(false), () =>
+    findGuardians(act, { kode_kabkota, individuIds }),
+  )
+  return individuIds.filter((id) => guardians.get(id) === null)
 }
 
 /** The holders that went out together, and those reported alike. The stored totals may not have them yet. */

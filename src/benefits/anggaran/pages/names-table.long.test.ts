@@ -14,6 +14,7 @@ import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { mainOf, textOf } from '../../../../test/support/pages/visitor.ts'
 import { reportDeath } from '../../../../test/support/records/kematian.ts'
 import {
+  act,
   actor,
   createRegency,
   DESA,
@@ -21,6 +22,7 @@ import {
   type OfficerName,
   runWithout,
 } from '../../../../test/support/regency.ts'
+import { findAuditBySubject, openAudit } from '../../../platform/audit/audit-store.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { sealIndividu } from '../../../records/individu/protection/seal-individu.ts'
 import { resolveTemuan } from '../../pembayaran/reconcile/decide-findings.ts'
@@ -141,6 +143,11 @@ test('only who serves the programme gets names, and each name shown is audited',
     [regency.petugas.yanto],
   )
   assert.equal(rowCount, 50)
+  const entry = await act(regency, 'sistem', async (own) => {
+    const all = await findAuditBySubject(own, idOf(0))
+    return openAudit(own, all.find((one) => one.petugas_id === regency.petugas.yanto) ?? assert.fail())
+  })
+  assert.match(entry?.payload ?? '', /"keperluan":"penyaluran"/)
 })
 
 test('the download has every round, and no sealed person', async () => {

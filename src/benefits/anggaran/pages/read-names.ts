@@ -12,7 +12,7 @@ import { findNameable, type Resident } from '../find-people.ts'
 import type { State } from '../own-anggaran.ts'
 import { formatRounds, sayUnnamed } from '../say-anggaran.ts'
 import { formatRupiah } from '../../pembayaran/reconcile/tell-findings.ts'
-import { narrowState } from './read-roster.ts'
+import { narrowState, type Roster } from './read-roster.ts'
 
 /** A name as a page shows it. */
 export interface ShownName {
@@ -42,7 +42,12 @@ interface Known {
 }
 
 /** Opens these rows, with what speaks against each, and records that they were shown. */
-export async function readNames(act: Act, state: State, rows: readonly Nama[]): Promise<ReadName[]> {
+export async function readNames(
+  act: Act,
+  state: State,
+  rows: readonly Nama[],
+  keys?: Roster['keys'],
+): Promise<ReadName[]> {
   const { anggaran, signed, frozen } = state
   const replaced = findReplaced(narrowState(state, new Set()), {
     urutan: signed.length + 1,
@@ -69,7 +74,7 @@ export async function readNames(act: Act, state: State, rows: readonly Nama[]): 
   // comparing numbers reads the whole list, so it is done for the names of a draft
   const drafted = shown.filter(({ sk_id, berjalan }) => berjalan && sk_id === (frozen?.sk_id ?? null))
   const list = drafted.length > 0 ? compareDraft(state).list : []
-  const doubts = await findDoubts(act, state, living, { rows: drafted, list })
+  const doubts = await findDoubts(act, state, living, { rows: drafted, list, keys })
   return rows.map((row) => describeRow(state, row, { payees, people, doubts, replaced }))
 }
 

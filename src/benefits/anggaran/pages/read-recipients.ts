@@ -30,7 +30,7 @@ export interface Recipient {
 export async function readRecipients(
   act: Act,
   whole: State,
-  { rowsOf }: Roster,
+  { rowsOf, keys }: Roster,
   ids: readonly string[],
 ): Promise<Recipient[]> {
   const state = narrowState(whole, new Set(ids))
@@ -39,6 +39,7 @@ export async function readRecipients(
     act,
     whole,
     ids.flatMap((id) => rowsOf.get(id) ?? []),
+    keys,
   )
   const known = new Set(names.flatMap(({ payee, row }) => (payee ? row.individu_id : [])))
   const rounds = await readRounds(act, state, known)

@@ -6,6 +6,7 @@ import { type Nama, holderOfNama } from '../../../core/kepesertaan/keputusan.ts'
 import { PAYEE_AGE } from '../../../core/penduduk/penerima.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { type PayeeGroup, readPayeeGroups } from '../../pembayaran/reconcile/payee-groups.ts'
+import { HINT_KEY } from '../checks/hints.ts'
 import type { State } from '../own-anggaran.ts'
 
 /** What a programme's page knows of all its names at once. It has protected people, and is never shown as it is. */
@@ -20,23 +21,28 @@ export interface Roster {
   gone: ReadonlySet<string>
   /** Whose own record may decide how or whether they are paid. */
   unusual: ReadonlySet<string>
+  /** Who may be too young to be paid without a guardian. */
+  young: readonly string[]
   /** Whose record has been changed, with its version. */
   changed: ReadonlyMap<string, number>
+  /** While there is a draft: each payee's `HINT_KEY`, so that its checks need not read their records again. */
+  keys: ReadonlyMap<string, string> | undefined
   /** With the ids of who is unpaid or has a finding. */
   groups: readonly PayeeGroup[]
 }
 
-type Lists = Record<'named' | 'gone' | 'unusual' | 'changed', string | null>
+type Lists = Record<'named' | 'gone' | 'unusual' | 'young' | 'changed' | 'keyed' | 'keys', string | null>
 
 /** Decrypts nothing, and reconciles nothing. Ids come as one text, because thousands of rows cost more than the page. */
 export async function readRoster(act: Act, { anggaran, signed, frozen, draft }: State): Promise<Roster> {
   const { kode_kabkota, kode_desa } = anggaran
-  const rows = [...signed.flatMap(({ names }) => names), ...(frozen?.names ?? draft)]
+  const rows = Array<Nama>().concat(...signed.map(({ names }) => names), frozen?.names ?? draft)
   const rowsOf = Map.groupBy(rows, ({ individu_id }) => individu_id)
   const isHere = kode_desa === null ? sql`true` : sql`kode_desa = ${kode_desa} and status_hidup <> 'pindah'`
   const isNamed = sql`protection_level = 'biasa' and dihapus_pada is null and ${isHere}`
-  const isUnusual = sql`status_hidup <> 'hidup' or coalesce(pindah_id, digabung_ke) is not null or nik_bi is null
-    or tanggal_lahir >= ${dateOf(act.now)}::date - make_interval(years => ${sql.lit(PAYEE_AGE)})`
+  const isUnusual = sql`status_hidup <> 'hidup' or coalesce(pindah_id, digabung_ke) is not null or nik_bi is null`
+  const isYoung = sql`tanggal_lahir >= ${dateOf(act.now)}::date - make_interval(years => ${sql.lit(PAYEE_AGE)})`
+  const hasDraft = (frozen?.names ?? draft).length > 0
   const {
     rows: [lists],
   } = await withScope(act, SCOPE.decrees, () =>
@@ -44,13 +50,17 @@ export async function readRoster(act: Act, { anggaran, signed, frozen, draft }: 
       select string_agg(individu_id::text, ' ' order by lower(nama_lengkap) collate "C", individu_id) filter (where ${isNamed}) as named,
         string_agg(individu_id::text, ' ') filter (where status_hidup <> 'hidup' and ${isNamed}) as gone,
         string_agg(concat_ws(' ', individu_id, digabung_ke), ' ') filter (where ${isUnusual}) as unusual,
+        string_agg(individu_id::text, ' ') filter (where ${isYoung}) as young,
+        string_agg(individu_id::text, ' ') filter (where ${sql.lit(hasDraft)}) as keyed,
+        string_agg(${HINT_KEY}, ' ') filter (where ${sql.lit(hasDraft)}) as keys,
         string_agg(concat(individu_id, ':', versi), ' ') filter (where versi > 1) as changed
-      from individu where kode_kabkota = ${kode_kabkota} and individu_id = any (${uuidArray(rowsOf.keys())})`.execute(
+      from individu i where kode_kabkota = ${kode_kabkota} and individu_id = any (${uuidArray(rowsOf.keys())})`.execute(
       act.tx,
     ),
   )
   const split = (name: keyof Lists): string[] => lists?.[name]?.split(' ') ?? []
   const named = split('named')
+  const keys = split('keys')
   const versions = split('changed').map((one) => one.split(':'))
   return {
     rowsOf,
@@ -58,7 +68,9 @@ export async function readRoster(act: Act, { anggaran, signed, frozen, draft }: 
     unnamed: named.length === rowsOf.size ? [] : [...new Set(rowsOf.keys()).difference(new Set(named))],
     gone: new Set(split('gone')),
     unusual: new Set(split('unusual')),
+    young: split('young'),
     changed: new Map(versions.map(([id = '', versi]) => [id, Number(versi)])),
+    keys: hasDraft ? new Map(split('keyed').map((id, at) => [id, keys[at] ?? ''])) : undefined,
     groups: await readPayeeGroups(act, anggaran, sql`belum or temuan`),
   }
 }
@@ -72,6 +84,6 @@ export function narrowState(state: State, payees: ReadonlySet<string>): State {
       if (one.ganti_id !== null) holders.add(one.ganti_id)
       if (one.ganti_id !== null || payees.has(one.individu_id)) holders.add(holderOfNama(anggaran, one))
     }
-  const isKept = (one: Nama): boolean => holders.has(holderOfNama(anggaran, one))
+  const isKept = (one: Nama): boolean => holders.size > 0 && holders.has(holderOfNama(anggaran, one))
   return { ...state, signed: signed.map((sk) => ({ ...sk, names: sk.names.filter(isKept) })) }
 }

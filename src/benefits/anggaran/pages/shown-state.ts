@@ -1,52 +1,98 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { type Anggaran, findTahap } from '../../../core/kepesertaan/anggaran.ts'
-import type { Decrees } from '../../../core/kepesertaan/keputusan.ts'
-import { type State, getState } from '../own-anggaran.ts'
+import {
+  type Nama,
+  groupDecrees,
+  readKeputusan,
+  requireUnaltered,
+} from '../../../core/kepesertaan/keputusan.ts'
+import type { State } from '../own-anggaran.ts'
 
-/** Rows of all programmes that stay in memory. They have ids and ciphertext, and no name. */
+/** Rows of all programmes that stay in memory. They have ids and ciphertext, and nothing of who is sealed, dead or erased. */
 const MOST_ROWS = 20_000
 
-const kept = new Map<string, { stamp: string; rows: number; decrees: Decrees }>()
+/** A programme's rows fall into parts, so that a change of one name fetches few. The draft has parts of its own. */
+const PART = sql`((uuid_hash(nama_id) & 63) * 2 + (sk_id is null)::int)`
+const ROW_HASH = sql`hash_record_extended(row(nama_id, sk_id, keluarga_id, individu_id, ganti_id, petugas_id,
+  versi, nilai, mulai_tahap, sampai_tahap, berjalan, rekening_enc, kode_desa), 0)`
+
+interface Kept {
+  /** Each part's rows, by their checksum. */
+  parts: ReadonlyMap<string, readonly Nama[]>
+  names: readonly Nama[]
+  /** The terms, decrees and checksums whose signatures were found sound. */
+  verified: string
+}
+
+/** By programme, the least recently read first. */
+const kept = new Map<string, Kept>()
 
 /**
  * `getState` for a page. Fetching and verifying thousands of rows costs as much as all else on it, so they are kept while the
  * database's checksum of them stays the same. An act or a file must use `getState`, which verifies the signatures each time.
  */
 export async function getShownState(act: Act, anggaran: Anggaran): Promise<State> {
-  const { anggaran_id } = anggaran
-  const { stamp, rows } = await readStamp(act, anggaran)
-  const known = kept.get(anggaran_id)
-  if (known?.stamp === stamp) return { anggaran, ...known.decrees, opened: await findTahap(act, anggaran) }
-  const state = await getState(act, anggaran)
-  const { signed, frozen, draft } = state
-  kept.delete(anggaran_id)
-  // somebody may have changed the draft between the statements
-  if (rows > 0 && (await readStamp(act, anggaran)).stamp === stamp)
-    kept.set(anggaran_id, { stamp, rows, decrees: { signed, frozen, draft } })
-  for (const oldest of kept.keys()) {
-    if (sumBy([...kept.values()], (one) => one.rows) <= MOST_ROWS) break
-    kept.delete(oldest)
-  }
-  return state
+  const known = kept.get(anggaran.anggaran_id)
+  const { rulings, parts, names } = await withScope(act, SCOPE.decrees, async () => ({
+    rulings: await readKeputusan(act, anggaran),
+    ...(await refreshParts(act, anggaran, known)),
+  }))
+  const decrees = groupDecrees(rulings, names)
+  const ruled = [...parts].flatMap(([sidik, rows]) => (rows[0]?.sk_id ? sidik : []))
+  const verified = JSON.stringify([anggaran, rulings, ruled.toSorted()])
+  if (verified !== known?.verified) requireUnaltered(act, anggaran, decrees)
+  keep(anggaran, { parts, names, verified })
+  return { anggaran, ...decrees, opened: await findTahap(act, anggaran) }
 }
 
-function readStamp(act: Act, anggaran: Anggaran): Promise<{ stamp: string; rows: number }> {
-  const own = sql`kode_kabkota = ${anggaran.kode_kabkota} and anggaran_id = ${anggaran.anggaran_id}`
-  return withScope(act, SCOPE.decrees, async () => {
-    const decrees = await sql`select * from anggaran_sk where ${own} and not batal order by urutan`.execute(
-      act.tx,
-    )
-    const names = await sql<{ jumlah: number }>`
-      select count(*)::int as jumlah, bit_xor(hash_record_extended(row(nama_id, sk_id, keluarga_id, individu_id, ganti_id, petugas_id,
-        versi, nilai, mulai_tahap, sampai_tahap, berjalan, rekening_enc, kode_desa), 0))::text as sidik
-      from anggaran_nama where ${own}`.execute(act.tx)
-    return {
-      stamp: uuidFrom(JSON.stringify([anggaran, decrees.rows, names.rows])),
-      rows: names.rows[0]?.jumlah ?? 0,
-    }
-  })
+async function refreshParts(
+  { tx }: Act,
+  anggaran: Anggaran,
+  known: Kept | undefined,
+): Promise<Pick<Kept, 'parts' | 'names'>> {
+  const { rows } = await sql<{ part: number; sidik: string }>`
+    select ${PART} as part, bit_xor(${ROW_HASH})::text as sidik from ${rowsSql(anggaran)} group by 1`.execute(
+    tx,
+  )
+  const parts = new Map<string, readonly Nama[]>()
+  const changed: number[] = []
+  for (const { part, sidik } of rows) {
+    const same = known?.parts.get(sidik)
+    if (same) parts.set(sidik, same)
+    else changed.push(part)
+  }
+  if (changed.length === 0 && parts.size === known?.parts.size) return known
+  // rows and their checksum come from one statement, because somebody may be changing the draft
+  const fetched = await sql<{ sidik: string; names: Sent[] }>`
+    select bit_xor(${ROW_HASH})::text as sidik, json_agg(n) as names
+    from ${rowsSql(anggaran)} and ${PART} = any (${changed}::int[]) group by ${PART}`.execute(tx)
+  for (const { sidik, names } of fetched.rows) parts.set(sidik, names.map(readNama))
+  const names = Array<Nama>().concat(...parts.values())
+  return { parts, names: names.toSorted((a, b) => (a.nama_id < b.nama_id ? -1 : 1)) }
+}
+
+function rowsSql({ kode_kabkota, anggaran_id }: Anggaran): RawBuilder<unknown> {
+  return sql`anggaran_nama n where kode_kabkota = ${kode_kabkota} and anggaran_id = ${anggaran_id}`
+}
+
+/** A row as JSON, which has bytes as `\x` and hex digits. */
+type Sent = Omit<Nama, 'rekening_enc'> & { rekening_enc: string | null }
+
+function readNama(row: Sent): Nama {
+  return { ...row, rekening_enc: row.rekening_enc ? Buffer.from(row.rekening_enc.slice(2), 'hex') : null }
+}
+
+function keep({ anggaran_id }: Anggaran, own: Kept): void {
+  kept.delete(anggaran_id)
+  if (own.names.length === 0 || own.names.length > MOST_ROWS) return
+  kept.set(anggaran_id, own)
+  let rows = sumBy([...kept.values()], ({ names }) => names.length)
+  for (const [oldest, { names }] of kept) {
+    if (rows <= MOST_ROWS) break
+    kept.delete(oldest)
+    rows -= names.length
+  }
 }

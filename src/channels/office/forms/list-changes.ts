@@ -1,7 +1,8 @@
 import { type RawBuilder, sql } from 'kysely'
-import { findServed, getState } from '../../../benefits/anggaran/own-anggaran.ts'
+import { findServed } from '../../../benefits/anggaran/own-anggaran.ts'
 import { readNames } from '../../../benefits/anggaran/pages/read-names.ts'
 import { listFundWarnings } from '../../../benefits/anggaran/say-anggaran.ts'
+import { getShownState } from '../../../benefits/anggaran/pages/shown-state.ts'
 import { formatRupiah } from '../../../benefits/pembayaran/reconcile/tell-findings.ts'
 import { nameOfProgram } from '../../../benefits/program/load-programs.ts'
 import { listLines } from '../../../core/kepesertaan/keputusan.ts'
@@ -44,7 +45,7 @@ export const LIST_CHANGES: Readonly<Record<string, ReadChanges>> = {
   restoreLaporan: (act, isi) => readReports(act, sql`batal_id = ${isi['batal_id']}`, say('berubah.pulih')),
   async recordKeputusan(act, isi) {
     const anggaran = await findServed(act, isi['anggaran_id'])
-    const state = anggaran && (await getState(act, anggaran))
+    const state = anggaran && (await getShownState(act, anggaran))
     if (!state?.frozen || state.frozen.sidik !== isi['draf_id']) return []
     const all = state.frozen.names.toSorted(
       (a, b) => Number(a.ganti_id === null) - Number(b.ganti_id === null),
@@ -64,7 +65,7 @@ export const LIST_CHANGES: Readonly<Record<string, ReadChanges>> = {
   async openTahap(act, isi) {
     const anggaran = await findServed(act, isi['anggaran_id'])
     if (!anggaran) return []
-    const lines = listLines(anggaran, (await getState(act, anggaran)).signed, Number(isi['nomor_tahap']))
+    const lines = listLines(anggaran, (await getShownState(act, anggaran)).signed, Number(isi['nomor_tahap']))
     const first = [...lines.values()].slice(0, NAMED)
     const people = first.map(({ individu_id }) => ({ individu_id, perkara_id: null }))
     const listed = await findListed(act, people, 'penyaluran')

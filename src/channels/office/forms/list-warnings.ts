@@ -1,7 +1,9 @@
 import { checkPeople, compareDraft, type Compared } from '../../../benefits/anggaran/checks/check-people.ts'
+import { findSuspects } from '../../../benefits/anggaran/checks/find-suspects.ts'
 import { findNameable } from '../../../benefits/anggaran/find-people.ts'
-import { findServed, getState, type State } from '../../../benefits/anggaran/own-anggaran.ts'
+import { findServed, type State } from '../../../benefits/anggaran/own-anggaran.ts'
 import { recordShown } from '../../../benefits/anggaran/pages/read-names.ts'
+import { getShownState } from '../../../benefits/anggaran/pages/shown-state.ts'
 import { listLines } from '../../../core/kepesertaan/keputusan.ts'
 import { openPayees } from '../../../core/kepesertaan/open-payees.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
@@ -33,7 +35,7 @@ export async function readWarnings(act: Act, tindakan: string, isi: Sent): Promi
   if (!check) return undefined
   try {
     const anggaran = await findServed(act, isi['anggaran_id'])
-    return anggaran ? await check(act, await getState(act, anggaran), isi) : undefined
+    return anggaran ? await check(act, await getShownState(act, anggaran), isi) : undefined
   } catch (error) {
     // the request keeps its card, so that it can be refused
     if (error instanceof Problem) return undefined
@@ -43,12 +45,8 @@ export async function readWarnings(act: Act, tindakan: string, isi: Sent): Promi
 
 async function checkRows(act: Act, state: State, compared: Compared): Promise<Warnings> {
   const { anggaran } = state
-  const people = await findNameable(
-    act,
-    anggaran,
-    compared.rows.map((one) => one.individu_id),
-  )
-  if (people.size === 0) return undefined
+  const people = await findNameable(act, anggaran, await findSuspects(act, state, compared))
+  if (people.size === 0) return (await canNameAny(act, state, compared)) ? [] : undefined
   const found = await checkPeople(act, state, [...people.values()], compared)
   const textsOf = (id: string): string[] => found.get(people.get(id)?.individu_id ?? '') ?? []
   const rows = new Map(compared.rows.map((one) => [one.individu_id, one]))
@@ -67,6 +65,14 @@ async function checkRows(act: Act, state: State, compared: Compared): Promise<Wa
   return [...Map.groupBy(pairs, ({ text }) => text)]
     .map(([text, own]) => ({ text, names: own.map((one) => one.nama_lengkap) }))
     .toSorted((a, b) => a.names.length - b.names.length || a.text.localeCompare(b.text))
+}
+
+async function canNameAny(act: Act, { anggaran }: State, { rows }: Compared): Promise<boolean> {
+  const ids = rows.map((one) => one.individu_id)
+  // the first nearly always answers it
+  for (const some of [ids.slice(0, 1), ids])
+    if ((await findNameable(act, anggaran, some)).size > 0) return true
+  return false
 }
 
 /** The card has named this person already, on record. */
