@@ -98,6 +98,7 @@ export async function signDraft(
   owner: Owner,
   { anggaran_id }: Pick<Made, 'anggaran_id'>,
   more: object = {},
+  whileWaiting?: () => Promise<void>,
 ): Promise<Made> {
   const { anggaran, signed, hari } = await act(regency, owner, async (own) => ({
     ...(await getState(own, (await findServed(own, anggaran_id)) ?? assert.fail())),
@@ -107,8 +108,9 @@ export async function signDraft(
   const idOf = (step: string) => ({ anggaran_id, peristiwa_id: uuidFrom(anggaran_id, nomor_sk, step) })
   const { draf_id } = await act(regency, owner, (own) => takeHanded(own, freezeKeputusan, idOf('beku')))
   const paper = { ...idOf('sah'), draf_id, nomor_sk, tanggal_sk: hari, tanggal_musdes: hari, ...more }
-  for (const officer of [owner, owner === 'rina' ? 'darma' : 'hendra'] as const)
-    await sendOffice(regency, officer, recordKeputusan, paper)
+  await sendOffice(regency, owner, recordKeputusan, paper)
+  await whileWaiting?.()
+  await sendOffice(regency, owner === 'rina' ? 'darma' : 'hendra', recordKeputusan, paper)
   return { anggaran_id, program: anggaran.program }
 }
 

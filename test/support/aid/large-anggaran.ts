@@ -27,6 +27,7 @@ export async function createNumbered(regency: Regency, length: number): Promise<
     kode_desa: n % 2 === 0 ? DESA : DESA_LAIN,
     nama_lengkap: `Warga ${String.fromCharCode(65 + Math.floor(n / 676), 97 + (Math.floor(n / 26) % 26), 97 + (n % 26))}`,
     nik: `320101570861${String(n + 1).padStart(4, '0')}`,
+    telepon: `0812555${String(n + 1).padStart(5, '0')}`,
   }))
   const member = { hubungan_keluarga: HUBUNGAN.kepala_keluarga, dari: '2020-01-01', kode_kabkota: '3201' }
   await act(regency, 'sistem', async (own) => {
