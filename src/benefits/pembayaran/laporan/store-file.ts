@@ -130,7 +130,8 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
     { sound: read.summary.count, wrong: read.wrong },
   )
   const { named, differing, ...counts } = sortTally(tally, reading)
-  const omitted = await withdrawOmitted(act, sending, read.summary.count)
+  const extent = { size: read.summary.count, hasSkipped: read.wrong.length > 0 }
+  const omitted = await withdrawOmitted(act, sending, extent)
   if (!isTrial) {
     requireLetter(FILE_FIELD, file, tally.counted)
     await signSending(act, sending)

@@ -3,14 +3,14 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { seesProtected } from '../../../platform/db/protection.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
 import { lockText } from '../../../core/kepesertaan/payment-texts.ts'
 import { WITHDRAWN } from '../keadaan.ts'
-import { openBook } from '../reconcile/book.ts'
-import type { Line } from '../reconcile/line.ts'
+import { type Book, openBook } from '../reconcile/book.ts'
+import type { Line, PeriodReport } from '../reconcile/line.ts'
 import { findScheme, type Scheme } from '../reconcile/scheme.ts'
-import { selectVisible, walkLines } from '../reconcile/walk-lines.ts'
+import { levelFor, walkLines } from '../reconcile/walk-lines.ts'
 import { retractPayments } from '../tell-payments.ts'
 import { lockReports, type Sending } from './sending.ts'
 import type { StoredReport } from './stored-reports.ts'
@@ -28,31 +28,37 @@ export interface Omitted {
 interface Earlier {
   berkas_id: string
   jumlah: number
+  /** Some of its rows are stored under a yet earlier file. */
+  hasCopies: boolean
   hasUnknown: boolean
 }
 
 /**
- * In programmes made by form, finds what a stored file of `size` rows omits, and withdraws it if the file is a correction.
+ * Finds what a stored file of `size` rows omits, and withdraws it if the file is a correction.
  * Each withdrawal is a row of this sending: it is the finding `diralat`, and reversing the file undoes it.
  */
-export async function withdrawOmitted(act: Act, sending: Sending, size: number): Promise<Omitted> {
+export async function withdrawOmitted(
+  act: Act,
+  sending: Sending,
+  { size, hasSkipped }: { size: number; hasSkipped: boolean },
+): Promise<Omitted> {
   const omitted: Omitted = { reports: [], hasUnknown: false }
-  if (act.actor.isUnconfirmed) return omitted
+  // only a preview asks, and a file that repeats nothing is no new version
+  const isNeeded = (sending.isCorrection || sending.isTrial) && sending.taken.size > 0
+  // a row that could not be read may be the one that seems omitted
+  if (act.actor.isUnconfirmed || !isNeeded || hasSkipped) return omitted
   for (const { kode_kabkota, program, told } of sending.touched.values()) {
-    const scheme = regencyOfCode(program) && told.size > 0 && (await findScheme(act, kode_kabkota, program))
+    const scheme = told.size > 0 && (await findScheme(act, kode_kabkota, program))
     const files = scheme ? await findEarlier(act, scheme, sending, size) : []
     if (!scheme || files.length === 0) continue
     await lockReports(act, kode_kabkota)
-    const book = await openBook(act, scheme, told)
-    const lines = (await Array.fromAsync(walkLines((step) => step(act), book))).flat()
-    const seen = selectVisible(act.actor, scheme, lines)
-    const versions = files.filter((file) => isVersion(file, { lines, seen }, sending))
+    const compared = await compareFiles(act, await openBook(act, scheme, told), sending)
+    const versions = files.filter((file) => isVersion(file, compared, scheme))
     const ids = new Set(versions.map(({ berkas_id }) => berkas_id))
-    omitted.reports.push(...seen.flatMap((line) => listExcess(line, ids, sending)))
     omitted.hasUnknown ||= !seesProtected(act.actor) && versions.some(({ hasUnknown }) => hasUnknown)
-    for (const line of sending.isCorrection ? lines : []) {
-      const excess = listExcess(line, ids, sending)
-      if (excess.length === 0) continue
+    for (const { line, excess } of listWithdrawals(compared.overpaid, ids, sending)) {
+      if (line.segel <= levelFor(act.actor, scheme)) omitted.reports.push(...excess)
+      if (!sending.isCorrection) continue
       const withdraw = line.source === 'lepas' ? withdrawLoose : withdrawStored
       await withScope(act, SCOPE.correctReports, () => withdraw(act, { kode_kabkota, line, excess }, sending))
     }
@@ -70,7 +76,9 @@ async function findEarlier(
   const sender = sending.mitra_id ?? act.actor.petugas_id
   const { rows } = await withScope(act, SCOPE.allReports, () =>
     sql<Earlier & { pengirim_id: string }>`
-      select berkas_id, jumlah, pengirim_id, coalesce(rupiah_tanpa_orang, 0) > 0 as "hasUnknown" from pembayaran_berkas
+      select berkas_id, jumlah, pengirim_id, coalesce(rupiah_tanpa_orang, 0) > 0 as "hasUnknown",
+        dicatat + cardinality(tanpa_orang) < jumlah as "hasCopies"
+      from pembayaran_berkas
       where ${program} = any (program) order by waktu, berkas_id`.execute(act.tx),
   )
   const own = rows.findIndex(({ berkas_id }) => sending.sameFiles.has(berkas_id))
@@ -80,37 +88,85 @@ async function findEarlier(
     .filter(({ pengirim_id }) => seesProtected(act.actor) || pengirim_id === sender)
 }
 
+/** How a sending stands to the stored reports. The counts are of owed lines that its sender may know. */
+interface Compared {
+  overpaid: Line[]
+  /** The lines of which it repeats or replaces a report. */
+  repeated: number
+  /** For each file that has a report in these periods: its lines that the sending lacks. */
+  leftOut: Map<string, number>
+  /** The files of which it repeats a row unchanged. */
+  copied: Set<string>
+}
+
+/** A national programme's lines don't fit in memory, so only the overpaid ones are kept. */
+async function compareFiles(act: Act, book: Book, sending: Sending): Promise<Compared> {
+  const compared: Compared = { overpaid: [], repeated: 0, leftOut: new Map(), copied: new Set() }
+  const level = levelFor(act.actor, book.scheme)
+  for await (const lines of walkLines((step) => step(act), book))
+    for (const line of lines) {
+      if (sumOverpaid(line) > 0) compared.overpaid.push(line)
+      const said = line.reports.flatMap(({ of }) => (isSaid(of, sending) ? of : []))
+      const isCounted = line.segel <= level && line.owed > 0
+      const isLeftOut = isCounted && said.length === 0
+      for (const id of new Set(line.reports.map(({ of }) => of.berkas_id)))
+        compared.leftOut.set(id, (compared.leftOut.get(id) ?? 0) + Number(isLeftOut))
+      if (!isCounted) continue
+      const older = said.filter(({ berkas_id }) => berkas_id !== sending.berkas_id)
+      for (const { berkas_id } of older) compared.copied.add(berkas_id)
+      if (older.length > 0 || said.some(({ ditandai }) => ditandai === 'ralat')) compared.repeated += 1
+    }
+  return compared
+}
+
+/** Where nobody knows what is owed, a second payment is no `excess`. */
+function sumOverpaid({ excess, findings }: Line): number {
+  return Math.max(excess, findings.find(({ jenis }) => jenis === 'dua_kali')?.jumlah ?? 0)
+}
+
 /** Another bank's file for the same round is about other people, and repeats nothing. */
 function isVersion(
-  { berkas_id, jumlah }: Earlier,
-  { lines, seen }: Record<'lines' | 'seen', readonly Line[]>,
-  sending: Sending,
+  { berkas_id, hasCopies }: Earlier,
+  { repeated, leftOut, copied }: Compared,
+  { anggaran }: Scheme,
 ): boolean {
-  const isInFile = ({ reports }: Line): boolean => reports.some(({ of }) => of.berkas_id === berkas_id)
-  const isRepeated = ({ reports }: Line): boolean =>
-    reports.some(
-      ({ of }) => isSaid(of, sending) && (of.berkas_id !== sending.berkas_id || of.ditandai === 'ralat'),
-    )
-  if (!lines.some(isInFile) || !seen.some(isRepeated)) return false
-  const leftOut = seen.filter(
-    (line) => line.owed > 0 && isInFile(line) && !line.reports.some(({ of }) => isSaid(of, sending)),
-  )
-  return leftOut.length <= jumlah * MOST_LEFT_OUT
+  const missing = leftOut.get(berkas_id)
+  // a national payer may correct by sending only the rows that change
+  const isWhole = anggaran !== null || copied.has(berkas_id) || (hasCopies && copied.size > 0)
+  return isWhole && repeated > 0 && missing !== undefined && missing <= (missing + repeated) * MOST_LEFT_OUT
 }
 
 function isSaid({ ids, berkas_id }: StoredReport, { sameFiles, taken }: Sending): boolean {
   return sameFiles.has(berkas_id) || ids.some((id) => taken.has(id))
 }
 
+/** Each report once. A sum for several periods is withdrawn only if all of it is excess. */
+function listWithdrawals(
+  lines: readonly Line[],
+  files: ReadonlySet<string>,
+  sending: Sending,
+): Omit<Withdrawal, 'kode_kabkota'>[] {
+  const shares = lines.flatMap((line) =>
+    listExcess(line, files, sending).map((share) => ({ ...share, line })),
+  )
+  const whole = [...Map.groupBy(shares, ({ of }) => of.ids.join()).values()].flatMap((own) =>
+    own.slice(0, 1).filter(({ of }) => of.jumlah === sumBy(own, ({ jumlah }) => jumlah ?? 0)),
+  )
+  return [...Map.groupBy(whole, ({ line }) => line)].map(([line, own]) => ({
+    line,
+    excess: own.map(({ of }) => of),
+  }))
+}
+
 /** Never more than the line's excess, so that no omission makes money due again. */
-function listExcess(line: Line, files: ReadonlySet<string>, sending: Sending): StoredReport[] {
-  const found: StoredReport[] = []
-  let left = line.excess
+function listExcess(line: Line, files: ReadonlySet<string>, sending: Sending): PeriodReport[] {
+  const found: PeriodReport[] = []
+  let left = sumOverpaid(line)
   for (const { of, jumlah } of line.reports.toReversed()) {
     const isOmitted = files.has(of.berkas_id) && !isSaid(of, sending)
-    if (!isOmitted || of.keadaan !== 'dibayar' || !jumlah || jumlah !== of.jumlah || jumlah > left) continue
+    if (!isOmitted || of.keadaan !== 'dibayar' || !jumlah || jumlah > left) continue
     left -= jumlah
-    found.push(of)
+    found.push({ of, jumlah })
   }
   return found
 }
