@@ -6,6 +6,8 @@ import { fillForm } from '../../../test/support/acts/forms.ts'
 import { decreeFor, type Made, photographSheet, signDraft } from '../../../test/support/aid/anggaran.ts'
 import { createFamily, type Family } from '../../../test/support/aid/jawaban.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
+import { readBoldText } from '../../../test/support/files/pdf-text.ts'
+import { readSheets } from '../../../test/support/files/sheets.ts'
 import {
   clientOf,
   createOfficeApp,
@@ -18,8 +20,11 @@ import { seal } from '../../../test/support/twin/people.ts'
 import { saveTarget } from '../../core/kabar/sms-target.ts'
 import { recordNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { readItems } from '../../core/work/read-work.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
 import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
 import { expireFiles } from '../../records/individu/files/expire-files.ts'
+import { findPayments } from '../pembayaran/payment-store.ts'
+import { readTotals } from '../pembayaran/reconcile/totals.ts'
 import { drawRecipients } from './sampel/draw-recipients.ts'
 import { cashSampleWork, listDrawn, SAMPLE_PAGE } from './sampel/sampel-store.ts'
 
@@ -116,7 +121,7 @@ test('the regency asks five recipients a month, and a denial is a finding of whi
   assert.deepEqual(await countAfter('2027-04-01'), [], 'March had no cash, and its own sample has lapsed')
 })
 
-/** Only who got nothing is paid again, and hears so from the office. */
+/** Only who got nothing is paid the whole again, and hears so from the office. */
 async function assertFindings({ program }: Made, individu_id: string): Promise<void> {
   const page = await read('hendra', `/petugas/program/${program}/temuan?periode=2027-01&jenis=tidak_sampai`)
   assert.equal(page.match(/Saat ditanya dinas/g)?.length, 2)
@@ -251,3 +256,89 @@ test('whom an open meeting has chosen gets no letter, unless she has a need or i
     ],
   )
 })
+
+test('an upheld "I got less" leaves the part that came as paid, and the rest owed until it is ticked', async () => {
+  await goTo('2030-01-10')
+  const ipah = await add('Ipah')
+  const made = await decreeFor(regency, 'rina', [ipah], { tahun_anggaran: 2030 })
+  const { program, anggaran_id } = made
+  const rounds = ['2030-01', '2030-02']
+  for (const periode of rounds) await pay(made, [ipah], '2030-02-10', periode)
+  const answer = await sayLess('2030-03-01')
+  const { periode } = answer
+  const resolve = (more: object) => post('hendra', 'pembayaran/resolveTemuan', { ...answer, ...more })
+  await assert.rejects(resolve({ jawaban_temuan: 'dibawa' }), /diterima_sebagian/)
+  await assert.rejects(resolve({ jawaban_temuan: 'sesuai', rupiah_kurang: 1 }), /kurang_lain/)
+  await assert.rejects(resolve({ rupiah_kurang: 600_001 }), /kurang_lebih/)
+  await resolve({ rupiah_kurang: 150_000 })
+  assert.match(await read('budi', '/petugas/usul_tindakan'), /bayar sisanya.*Kekurangannya.*Rp150\.000/s)
+  assert.deepEqual(await sumUp(made), [600_000, 0])
+  await post('budi', 'pembayaran/resolveTemuan', { ...answer, rupiah_kurang: 150_000 })
+  assert.deepEqual(await sumUp(made), [450_000, 150_000])
+  const own = { ids: [ipah.keluarga_id], kode_kabkota: '3201' }
+  const book = await act(regency, 'budi', (reader) => findPayments(reader, own))
+  assert.deepEqual(
+    book.map(({ jumlah }) => jumlah),
+    [150_000, 300_000],
+  )
+  const told = await testDb.owner.query(
+    `select kode from kabar where kode like 'aduan.%' and individu_id = $1`,
+    [ipah.individu_id],
+  )
+  assert.deepEqual(told.rows, [{ kode: 'aduan.kurang' }])
+  assert.deepEqual(await countAfter('2030-04-01'), [], 'what the officers found is no tick to check')
+  await post('rina', 'anggaran/openTahapDesa', { anggaran_id, nomor_tahap: 3 })
+  const sheet = await ask('rina', 'GET', `/petugas/program/${program}/tahap/2030-03/tanda-terima.pdf`)
+  assert.match(readBoldText(sheet.rawPayload).join(' '), /Untuk diserahkan: .*Rp450\.000/)
+  const penerima_tunai = [{ tercantum_id: ipah.individu_id, hasil_tunai: 'diserahkan' }]
+  await post('rina', 'anggaran/recordTunai', {
+    anggaran_id,
+    periode,
+    tanggal_serah: '2030-04-01',
+    penerima_tunai,
+  })
+  assert.deepEqual(await sumUp(made), [600_000, 0])
+  const account = await ask('hendra', 'GET', `/petugas/program/${program}/laporan-nama.xlsx`)
+  const findings = (await readSheets(account.rawPayload))['Temuan per nama']?.filter((row) => row['Dijawab'])
+  assert.deepEqual(
+    findings?.map((row) => [row['Rupiah'], row['Tanggal selesai']].join()),
+    ['150000,2030-04-01', '150000,2030-04-01'],
+  )
+})
+
+test('more than a round is missing from rounds that were paid at once, also once she is sealed', async () => {
+  await goTo('2031-01-10')
+  const juju = await add('Juju')
+  const made = await decreeFor(regency, 'rina', [juju], { tahun_anggaran: 2031 })
+  for (const periode of ['2031-01', '2031-02']) await pay(made, [juju], '2031-02-10', periode)
+  const answer = { ...(await sayLess('2031-03-01')), rupiah_kurang: 400_000 }
+  await seal(regency, juju)
+  for (const nama of ['hendra', 'budi'] as const) await post(nama, 'pembayaran/resolveTemuan', answer)
+  assert.deepEqual(await sumUp(made), [200_000, 400_000])
+})
+
+/** The one who is drawn on that day says so. Returns the answer that upholds it, but for the amount. */
+async function sayLess(day: string): Promise<Record<string, string>> {
+  await countAfter(day)
+  const [{ sampel_id, program, periode } = assert.fail()] = await act(regency, 'budi', listDrawn)
+  await postForm(app, 'budi', SAMPLE_PAGE, { [sampel_id]: 'kurang' })
+  const page = await read(
+    'hendra',
+    `/petugas/program/${program}/temuan?periode=${periode}&jenis=tidak_sampai`,
+  )
+  const [form = '', query] = /\/petugas[\w/]+resolveTemuan\?([^"]+)/.exec(page.replaceAll('&amp;', '&')) ?? []
+  assert.match(await read('hendra', form), /bayar sisanya.*Kekurangannya/s)
+  return {
+    ...Object.fromEntries(new URLSearchParams(query)),
+    peristiwa_id: randomUUID(),
+    jawaban_temuan: 'ulang',
+    keterangan_temuan: 'Bendahara mengakuinya.',
+  }
+}
+
+/** The paid and outstanding rupiah of January and February, as the village reads them. */
+async function sumUp({ program }: Made): Promise<number[]> {
+  const which = sql`program = ${program} and right(periode, 2) <= '02'`
+  const totals = await act(regency, 'rina', (own) => readTotals(own, which))
+  return [sumBy(totals, ({ paid }) => paid), sumBy(totals, ({ outstanding }) => outstanding)]
+}

@@ -6,7 +6,7 @@ import type { Anggaran } from '../../core/kepesertaan/anggaran.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { FAILED, saysRefused } from '../pembayaran/keadaan.ts'
 import type { Line } from '../pembayaran/reconcile/line.ts'
-import type { StoredReport } from '../pembayaran/laporan/stored-reports.ts'
+import { isFoundShort, type StoredReport } from '../pembayaran/laporan/stored-reports.ts'
 
 /** A row of `anggaran_keluar`: a line went out on a bank file or a signature sheet. */
 export interface Keluar {
@@ -97,7 +97,7 @@ export function findFailure(
   const { keadaan, kata_pengirim } = report
   // a transfer that nobody has withdrawn lies in the payee's account
   const isUncollected = lewat === 'tunai' && keadaan === 'tidak_transaksi'
-  return report.isDenied || FAILED.includes(keadaan) || isUncollected || saysRefused(kata_pengirim ?? '')
+  return isFoundShort(report) || FAILED.includes(keadaan) || isUncollected || saysRefused(kata_pengirim ?? '')
     ? report
     : undefined
 }

@@ -266,7 +266,7 @@ function judgeLine(
   if (line.outstanding === 0) return { ...gone, standing: 'settled' }
   const failure = findFailure(line, keluar, gone.lewat)
   if (failure)
-    return isCarried(line, ['gagal', 'tidak_dipakai'])
+    return isCarried(line, ['gagal', 'tidak_dipakai', 'kurang'])
       ? { ...due, laporan_id: failure.ids[0] ?? null }
       : { ...gone, standing: 'back' }
   if (!last) return line.reports.length === 0 || anggaran.mendadak ? due : { ...gone, standing: 'out' }

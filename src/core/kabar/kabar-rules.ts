@@ -111,6 +111,7 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'penahanan.meninggal': { kind: 'decision', isPrivate: false, during: null },
   'aduan.sesuai': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
   'aduan.dibawa': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
+  'aduan.kurang': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
   'aduan.ulang': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
   'anggaran.masuk': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
   // an open meeting of the village has chosen her

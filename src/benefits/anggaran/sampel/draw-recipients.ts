@@ -74,6 +74,7 @@ async function listTicked(
     ${WITH_PAYEE}
     join pembayaran_kiriman k on k.kiriman_id = p.kiriman_id and k.kode_kabkota = p.kode_kabkota and k.pencatat_id is not null
     where g.kode_kabkota = ${kode_kabkota} and g.kode_desa is not null and p.lewat = 'desa' and p.jumlah > 0 and ${which}
+      and p.ditandai is distinct from 'sebagian'
       and p.waktu >= ${startOfDate(`${month}-01`)} and p.waktu < ${startOfDate(`${addPeriode(month, 1)}-01`)}`.execute(
     tx,
   )

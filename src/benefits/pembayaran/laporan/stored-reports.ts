@@ -28,7 +28,16 @@ export interface StoredReport {
   lewat?: string | null
   /** Null: an earlier release stored it. */
   baris: number | null
-  ditandai: 'pengambil_lain' | 'pengganti' | 'ralat' | 'nama_lain' | 'keterangan' | 'rekening_lain' | null
+  /** `sebagian`: the part of a denied payment that two officers have found received. */
+  ditandai:
+    | 'pengambil_lain'
+    | 'pengganti'
+    | 'ralat'
+    | 'nama_lain'
+    | 'keterangan'
+    | 'rekening_lain'
+    | 'sebagian'
+    | null
   /** When a correction last repeated it in place of other payments. */
   correctedAt?: Date | undefined
   /** Of a payment: its cells about which nobody was asked. */
@@ -155,6 +164,11 @@ export function isAnswered(
   month: string,
 ): boolean {
   return answered?.some((one) => months === null || one === month) ?? false
+}
+
+/** Two officers have found that all or a part of a payment did not arrive. */
+export function isFoundShort({ isDenied, ditandai }: StoredReport): boolean {
+  return isDenied ?? ditandai === 'sebagian'
 }
 
 /** Two officers had called this failure paid in another way before that payment was stored. */

@@ -29,13 +29,18 @@ export const aboutFinding: LookAbout = async (act, typed) => {
   const found = temuan_id ? await findMeantFinding(act, meant, jenis, temuan_id) : undefined
   const isReopened = temuan_id ? Boolean(found?.finding.putusan) : typed['jawaban_temuan'] === 'dibuka'
   const mayWriteOff = temuan_id && meant.scheme.anggaran && isAmong(SHORTFALLS, jenis)
-  const mayPayAgain =
-    jenis === 'tidak_sampai' && found?.line.source === 'ledger' && !isPartlyPaid(found.finding.complaints)
+  const mayPayAgain = jenis === 'tidak_sampai' && found?.line.source === 'ledger'
+  // the second officer may not see the finding, but must see the amount
+  const isPart = (mayPayAgain && isPartlyPaid(found.finding.complaints)) || Boolean(typed['rupiah_kurang'])
   const usual = ['sesuai', 'dibawa', ...(mayWriteOff ? ['gugur'] : []), ...(mayPayAgain ? ['ulang'] : [])]
-  const open = isAmong(HELD, jenis) ? ['sesuai', 'ulang'] : usual
+  const open = isAmong(HELD, jenis) || isPart ? ['sesuai', 'ulang'] : usual
   const answers = isReopened ? ['dibuka'] : open
-  const textOf = (value: string): string =>
-    value === 'sesuai' && isAmong(HELD, jenis) ? say('buku.memang_dibayar') : say([`jawaban_temuan.${value}`])
+  const textOf = (value: string): string => {
+    if (value === 'ulang' && isPart) return say('buku.bayar_sisa')
+    return value === 'sesuai' && isAmong(HELD, jenis)
+      ? say('buku.memang_dibayar')
+      : say([`jawaban_temuan.${value}`])
+  }
   const whom = temuan_id ? await tellOne(act, jenis, found) : tellAll(meant, jenis, isReopened)
   const joint = found ? await findOthers(act, meant.scheme, found) : []
   const rounds = joint.map((one) => ({ value: one.line.periode, text: formatJoint(meant.scheme, one) }))
@@ -46,7 +51,7 @@ export const aboutFinding: LookAbout = async (act, typed) => {
   const about = describe(meant, [[say('jenis_temuan'), say(`jenis_temuan.${jenis}`)], ...whom, ...also])
   return {
     ...about,
-    chosen: { ...about.chosen, jenis_temuan: jenis, temuan_id },
+    chosen: { ...about.chosen, jenis_temuan: jenis, temuan_id, ...(!isPart && { rupiah_kurang: '' }) },
     values: isSent || rounds.length === 0 ? {} : { tahap_temuan: rounds.map(({ value }) => value) },
     choices: {
       tahap_temuan: rounds,

@@ -10,6 +10,7 @@ import { isPartlyPaid } from './complaints.ts'
 import { notifyRaters } from './follow-complaints.ts'
 import { type Finding, type FindingKind, HELD, isAmong, type Line } from './line.ts'
 import type { Listed } from './list-findings.ts'
+import { divideMissing, oweRest } from './owe-rest.ts'
 import { findOfficers } from './recorders.ts'
 import type { Scheme } from './scheme.ts'
 import { walkLines } from './walk-lines.ts'
@@ -23,6 +24,7 @@ export interface Answer {
   jenis_temuan: FindingKind
   temuan_id?: string
   jawaban_temuan: 'sesuai' | 'dibawa' | 'gugur' | 'dibuka' | 'ulang'
+  rupiah_kurang?: number
   /** When the first officer sent it. */
   sampai: Date
   first: Proposer | null
@@ -33,7 +35,7 @@ export interface Answer {
  * finding that it names has changed since, or the second officer recorded the disputed payment.
  */
 export async function answerDisputes(act: Act, scheme: Scheme, answer: Answer): Promise<string[]> {
-  const { jawaban_temuan: said, peristiwa_id } = answer
+  const { jawaban_temuan: said, peristiwa_id, rupiah_kurang: missing } = answer
   const isComplaint = answer.jenis_temuan === 'tidak_sampai'
   const isDenial = said === 'ulang' || (said === 'dibawa' && !isComplaint)
   await lockReports(act, scheme.kode_kabkota)
@@ -44,11 +46,14 @@ export async function answerDisputes(act: Act, scheme: Scheme, answer: Answer): 
     const listed = lines.flatMap((line) =>
       line.findings.filter((one) => isCovered(answer, one)).map((finding) => ({ line, finding })),
     )
-    if (listed.length === 0) continue
+    const [first] = listed
+    if (!first) continue
     await requireOther(act, scheme, listed)
-    if (isDenial) await denyPayments(act, book, listed, peristiwa_id)
+    if (missing) await oweRest(act, scheme, first, { missing, putusan_id: peristiwa_id })
+    else if (isDenial) await denyPayments(act, book, listed, peristiwa_id)
     else if (!isComplaint) await acceptPayments(act, book, listed, said === 'sesuai')
-    if (said !== 'dibuka' && said !== 'gugur') await notifyRaters(act, scheme.kode_kabkota, listed, said)
+    if (said !== 'dibuka' && said !== 'gugur')
+      await notifyRaters(act, scheme.kode_kabkota, listed, missing ? 'kurang' : said)
     ids.push(...listed.map(({ finding }) => finding.temuan_id))
   }
   if (answer.temuan_id && ids.length === 0) throw refuse('galat.temuan_berubah')
@@ -64,6 +69,7 @@ function isCovered(answer: Answer, finding: Finding): boolean {
   if (sejak > answer.sampai || payments.some(({ waktu }) => waktu > answer.sampai)) return false
   if (recorder && recorder.petugas_id === answer.first?.petugas_id) return false
   if (answer.temuan_id) return temuan_id === answer.temuan_id
+  if (answer.jawaban_temuan === 'dibawa' && isPartlyPaid(finding.complaints)) return false
   return (putusan !== null) === (answer.jawaban_temuan === 'dibuka')
 }
 
@@ -81,11 +87,27 @@ export function findDisputeFault(
   { jenis, isDenied, source, complaints }: Finding & Pick<Line, 'source'>,
 ): string | null {
   if (temuan_id && isDenied) return 'galat.temuan_diulang'
+  // upheld without an amount, it would still read as paid in full
+  if (temuan_id && jawaban_temuan === 'dibawa' && source === 'ledger' && isPartlyPaid(complaints))
+    return 'galat.diterima_sebagian'
   if (jawaban_temuan !== 'ulang' || isAmong(HELD, jenis)) return null
-  if (isPartlyPaid(complaints)) return 'galat.diterima_sebagian'
   return jenis === 'tidak_sampai' && temuan_id && source === 'ledger' ? null : 'galat.tidak_diulang'
 }
 
-function refuse(fault: string): Problem {
-  return new Problem('masukan.tidak_sah', {}, undefined, { jawaban_temuan: fault })
+/** Problem masukan.tidak_sah unless exactly the answer that upholds "I got less" says how much is missing. */
+export async function requireMissing(
+  act: Act,
+  scheme: Scheme,
+  { jawaban_temuan, rupiah_kurang }: { jawaban_temuan: string; rupiah_kurang?: number },
+  listed: Listed,
+): Promise<void> {
+  const isNeeded = jawaban_temuan === 'ulang' && isPartlyPaid(listed.finding.complaints)
+  if (isNeeded && !rupiah_kurang) throw refuse('galat.diterima_sebagian', 'rupiah_kurang')
+  if (!rupiah_kurang) return
+  if (!isNeeded) throw refuse('galat.kurang_lain', 'rupiah_kurang')
+  await divideMissing(act, scheme, listed, rupiah_kurang)
+}
+
+function refuse(fault: string, field = 'jawaban_temuan'): Problem {
+  return new Problem('masukan.tidak_sah', {}, undefined, { [field]: fault })
 }

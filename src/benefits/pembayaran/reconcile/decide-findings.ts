@@ -20,9 +20,10 @@ import { recount, refreshTotals } from './recount.ts'
 import { findOwnScheme, periodOf, type Scheme } from './scheme.ts'
 import { selectVisible, walkLines } from './walk-lines.ts'
 import { lockText } from '../../../core/kepesertaan/payment-texts.ts'
-import { type Answer, answerDisputes, DISPUTES, findDisputeFault } from './answer-disputes.ts'
+import { type Answer, answerDisputes, DISPUTES, findDisputeFault, requireMissing } from './answer-disputes.ts'
 
 const OTHER_ROUNDS = 11
+const MOST_MISSING = 1_000_000_000
 
 export const KodeProgram = Type.String({ pattern: '^[A-Z][A-Z0-9_]{1,23}$' })
 
@@ -47,13 +48,15 @@ interface Asked {
   temuan_id?: string
   tahap_temuan?: readonly string[]
   jawaban_temuan: string
+  rupiah_kurang?: number
 }
 
 /**
  * Two officers answer a finding, or without `temuan_id` all of one kind in a period. The answer covers what was known when the
  * first of them sent it. Only a local programme's debt can be written off (`gugur`). `ulang` answers `tanpa_perintah`, `rekening_lain` or one
  * `tidak_sampai`: it was not paid, and is sent. In a village's programme, `tahap_temuan` names the first months of other rounds
- * in which the payee's same finding gets this answer too. Problem masukan.tidak_sah.
+ * in which the payee's same finding gets this answer too. Where a sampled recipient got less, `ulang` needs `rupiah_kurang`,
+ * and sends only that. Problem masukan.tidak_sah.
  */
 export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
   isFromRow: true,
@@ -69,6 +72,7 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
     temuan_id: Type.Optional(Uuid),
     tahap_temuan: Type.Optional(Type.Array(Periode, { maxItems: OTHER_ROUNDS })),
     jawaban_temuan: Type.Enum(['sesuai', 'dibawa', 'gugur', 'dibuka', 'ulang']),
+    rupiah_kurang: Type.Optional(Type.Integer({ minimum: 1, maximum: MOST_MISSING })),
     keterangan_temuan: Type.String({ minLength: 10, maxLength: 500, pattern: '\\S' }),
   },
   async check(act, input) {
@@ -174,6 +178,7 @@ async function getSpan(
     if (temuan_id && found?.owner === 'susulan') throw refuse('jenis_temuan', 'galat.temuan_susulan')
     const fault = found && findDisputeFault(asked, found)
     if (fault) throw refuse('jawaban_temuan', fault)
+    if (found) await requireMissing(act, scheme, asked, { line: found.line, finding: found })
     const months = periodOf(scheme, asked.periode)
     if (found && temuan_id) return { span: found.span, single: { line: found.line, finding: found } }
     if (found) return { span: { periode: months[0] ?? asked.periode, jumlah_bulan: months.length } }

@@ -12,6 +12,7 @@ import { openWish, saveResult } from '../../../records/perubahan/details.ts'
 import { followPerubahan } from '../../../records/perubahan/follow-perubahan.ts'
 import { isFromButton } from '../../../records/perubahan/from-button.ts'
 import { openBook } from './book.ts'
+import { isPartlyPaid } from './complaints.ts'
 import { type Disputed, findDisputed } from './find-disputed.ts'
 import type { Finding } from './line.ts'
 import type { Listed } from './list-findings.ts'
@@ -90,7 +91,8 @@ async function follow(act: Act, one: Reported): Promise<void> {
   const isRight = finding.putusan.hasil === 'dibawa'
   // her own words may be about another payment, or be a stranger's, who must not learn of this one
   if (!isRight && !isFromButton(wish)) return
-  const upheld = finding.isDenied ? 'ulang' : 'dibawa'
+  const repaid = isPartlyPaid(finding.complaints) ? 'kurang' : 'ulang'
+  const upheld = finding.isDenied ? repaid : 'dibawa'
   const answer = isFromButton(wish) ? textOf('id', `kabar.aduan.${isRight ? upheld : 'sesuai'}`) : EXAMINED
   await saveResult(act, one, answer, false)
   const peristiwa_id = uuidFrom(perkara_id, 'followPerubahan', String(urutan))
@@ -112,7 +114,7 @@ async function findFinding(
     .find(({ complaints }) => complaints?.some((one) => one.isCase && one.perkara_id === perkara_id))
 }
 
-type Answer = 'sesuai' | 'dibawa' | 'ulang'
+type Answer = 'sesuai' | 'dibawa' | 'ulang' | 'kurang'
 
 /** A scorecard or the sample has no case that could hold the answer. */
 export async function notifyRaters(

@@ -97,11 +97,12 @@ function judgeMissing({ book, reports, amounts }: Evidence, complaints: readonly
   const recorder = book.recorders.get(newest.berkas_id)
   const isPromised = recorder?.isHead && complaints.every(({ mayPassOn }) => !mayPassOn)
   const missing = isPartlyPaid(complaints) ? null : amounts.paid
+  const received = reports.filter(({ of }) => of.ditandai === 'sebagian')
   const due = complaints.find(({ tenggat }) => tenggat)?.tenggat
   return [
     {
       jenis: 'tidak_sampai',
-      jumlah: isDenied ? sumReports(denied) : missing,
+      jumlah: isDenied ? sumReports(denied) - sumReports(received) : missing,
       sejak: isDenied ? first.waktu : last.waktu,
       ...(due && { due }),
       dispute: { isDenied, payments, complaints, recorder: isPromised ? undefined : recorder },

@@ -13,7 +13,8 @@ import type { Place } from './find-places.ts'
 export function judgeLateRecords({ book, place, amounts, reports, deaths }: Evidence): Found[] {
   if (!book.scheme.anggaran || amounts.paid === 0) return []
   const late = reports.flatMap((report) => {
-    const { keadaan, disebut_id, tanggal, waktu } = report.of
+    const { keadaan, disebut_id, tanggal, waktu, ditandai } = report.of
+    if (ditandai === 'sebagian') return []
     const death = keadaan === 'dibayar' && deaths.get(disebut_id ?? place.individu_id ?? '')
     if (!death || tanggal > death.tanggal || dateOf(waktu) <= death.tanggal) return []
     if (place.isTransfer && tanggal >= dateOf(place.period.opened)) return []

@@ -1,5 +1,6 @@
 import { maxBy } from '../../../platform/lib/sum.ts'
 import { dueAfter } from '../../../core/work/work.ts'
+import { isFoundShort } from '../laporan/stored-reports.ts'
 import type { Book } from './book.ts'
 import { ANSWER_DAYS, type Evidence, type Found, judgePayments, judgeShortfall } from './find-findings.ts'
 import {
@@ -71,7 +72,7 @@ export function writeLine(evidence: Evidence, more: readonly Found[] = []): Writ
     .map((one) => describeFinding(evidence, line, one))
     // a denied payment keeps only the finding whose answer denied it
     .filter(({ isDenied, putusan }) => !isDenied || putusan?.hasil === 'dibawa')
-  if (shortfall?.report?.of.isDenied) carryDenied(line)
+  if (shortfall?.report && isFoundShort(shortfall.report.of)) carryDenied(line)
   if (book.resolutions.size > 0) line.findings.push(...listDecided(evidence))
   if (hasNoOrder) line.handover = findHandover(evidence, line)
   return writeOff(line)
@@ -95,11 +96,11 @@ function findHandover({ book, place }: Evidence, line: Line): Line['handover'] {
   return isMissed && shortfall?.due && !shortfall.putusan ? { owner, due: shortfall.due } : null
 }
 
-/** In a programme made by form, a denied payment is a failure that is carried forward. The village reads no reason. */
+/** In a programme made by form, what was denied of a payment is carried forward. The village reads no reason. */
 function carryDenied({ findings }: Line): void {
   const answer = findings.find(({ isDenied }) => isDenied)?.putusan
-  const failure = findings.find(({ jenis }) => jenis === 'gagal')
-  if (answer && failure) failure.putusan ??= { ...answer, jenis: 'gagal', keterangan: null }
+  const failure = findings.find(({ jenis }) => jenis === 'gagal' || jenis === 'kurang')
+  if (answer && failure) failure.putusan ??= { ...answer, jenis: failure.jenis, keterangan: null }
 }
 
 /** A line is as hidden as its payee. An outside role was told that her row is about nobody, so such rows are hidden too. */

@@ -129,7 +129,10 @@ async function tellRequest(
   const about = isNamed ? await declared.about?.(act, { ...isi }, declared.tindakan) : null
   const all = Object.entries({ ...declared.fields, ...declared.formerly })
   const fields = Object.fromEntries(all.filter(([name]) => !(name in (about?.chosen ?? {}))))
-  const choices = await readSentChoices(act, deps, [declared.fields], { ...isi })
+  const choices = { ...(await readSentChoices(act, deps, [declared.fields], { ...isi })) }
+  // the second officer reads an answer in the words in which the first chose it
+  for (const [name, own] of Object.entries(about?.choices ?? {}))
+    choices[name] = [...(choices[name] ?? []), ...own]
   return [
     ...(isNamed ? await readWhom(act, isi) : []),
     ...(about?.chosen ? about.sections.flatMap(({ rows }) => rows) : []),
