@@ -4433,7 +4433,7 @@ create table pembayaran (
   constraint pembayaran_berlaku check (((batal_id is null) or (not berlaku))) not valid,
   constraint pembayaran_bulan check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))) not valid,
   constraint pembayaran_ditandai check ((ditandai = any (array['pengambil_lain', 'pengganti', 'ralat', 'nama_lain',
-      'keterangan', 'rekening_lain']))) not valid,
+      'keterangan', 'rekening_lain', 'sebagian']))) not valid,
   constraint pembayaran_jumlah check (((keadaan <> 'dibayar') or (jumlah is not null))),
   check (jumlah > 0),
   constraint pembayaran_kata check ((((keadaan = 'lain') = (kata_pengirim is not null))
@@ -7798,6 +7798,33 @@ create policy tarik on anggaran_foto for update using (dalam_lingkup(kode_kabkot
     and (ditarik_pada is null)) with check (ditarik_pada is not null);
 grant select on anggaran_foto to setara_pekerja, setara_petugas;
 grant insert, update (ditarik_pada) on anggaran_foto to setara_petugas;
+
+create table rekonsiliasi_temuan (
+  kunci uuid not null,
+  holder_id uuid not null,
+  keluarga_id uuid,
+  individu_id uuid,
+  sejak timestamptz not null,
+  jumlah bigint,
+  selesai boolean not null,
+  tercantum uuid[] not null,
+  jenis text not null,
+  program text not null,
+  periode text not null,
+  kode_kabkota text not null,
+  primary key (kunci, kode_kabkota),
+  check (jenis ~ '^[a-z_]{1,30}$'),
+  check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$')
+);
+create index rekonsiliasi_temuan_periode on rekonsiliasi_temuan (program, periode, kode_kabkota);
+create policy baca on rekonsiliasi_temuan for select using (dalam_lingkup(kode_kabkota, null)
+    and likely((peran_sesi() = 'sistem')));
+create policy buat on rekonsiliasi_temuan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'));
+create policy ubah on rekonsiliasi_temuan for update using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'));
+grant insert, select, update (selesai) on rekonsiliasi_temuan to setara_nasional, setara_pekerja, setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

@@ -228,6 +228,7 @@ const CHANGEABLE = [
   'update pindah', // carried out, by setara_pekerja
   'update pindah_program', // likewise
   'update ponsel', // when it was last heard from
+  'update rekonsiliasi_temuan', // whether the last count still met it
   'update sambungan', // how a service outside answered last
   'update sampel_tunai', // the recipient's answer, until it is a complaint
   'update sanggahan', // the person it is about; its numbers for the limits; the time to answer

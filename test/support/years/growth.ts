@@ -15,7 +15,7 @@ const REASONS = {
     penetapan_kabkota penetapan_nilai penetapan_program penetapan_sebab nilai_sebab kuota benih hak_ralat putaran_diperiksa`,
   'the account of what is owed and paid': `hak hak_pindah kepesertaan putaran susulan susulan_keluar penahanan pembayaran
     pembayaran_berkas pembayaran_kiriman pembayaran_lepas rekonsiliasi perintah perintah_serah penerima_berkas penerima_unduhan
-    rekonsiliasi_orang`,
+    rekonsiliasi_orang rekonsiliasi_temuan`,
   'a partner’s permission, which is renewed each year': 'mitra mitra_izin mitra_kunci',
   'files that an act rests on': 'berkas berkas_aturan berkas_dipakai',
   'an act that is sent again is recognised, however late': 'sidik_tindakan',

@@ -100,6 +100,7 @@ const sealing = { peristiwa_id: randomUUID(), individu_id: idOf('Sembunyi'), dim
 await act(regency, 'budi', (own) => sealIndividu.call(own, sealing))
 // as a release without orders stored them
 await testDb.owner.query('update pembayaran set perlu_perintah = false')
+await testDb.owner.query(`delete from rekonsiliasi_temuan where jenis = 'tanpa_perintah'`)
 
 async function download(reader: OfficerName, program: string, ending: string): Promise<Buffer> {
   const { statusCode, rawPayload, body } = await ask(

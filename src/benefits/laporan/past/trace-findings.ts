@@ -1,3 +1,4 @@
+import { isFoundShort } from '../../pembayaran/laporan/stored-reports.ts'
 import {
   ABOUT_PAYMENT,
   type Finding,
@@ -131,12 +132,13 @@ function findPayment(states: readonly State[], answer: Resolution | null): LineE
 /** A denied payment stood as a failure with the denial's answer. Its reason may name who complained. */
 function listDenial(today: Line, { line, finding }: Episode): Resolution[] {
   const answer = today.findings.find(({ isDenied }) => isDenied)?.putusan
-  const isOwn = finding.jenis === 'gagal' && line.reports.at(-1)?.of.isDenied
+  const last = line.reports.at(-1)?.of
+  const isOwn = isAmong(['gagal', 'kurang'], finding.jenis) && last && isFoundShort(last)
   return answer && isOwn ? [{ ...answer, keterangan: null }] : []
 }
 
 /** It is as hidden as its people are today, and as the line that it has become. */
-function describePast(
+export function describePast(
   today: Line,
   line: Line,
   finding: TracedFinding,

@@ -8,6 +8,7 @@ import type { Book, Period } from '../../pembayaran/reconcile/book.ts'
 import type { Evidence } from '../../pembayaran/reconcile/find-findings.ts'
 import type { Place } from '../../pembayaran/reconcile/find-places.ts'
 import type { Line, Resolution } from '../../pembayaran/reconcile/line.ts'
+import { readNoted } from '../../pembayaran/reconcile/noted-findings.ts'
 import { selectReports, settlePlace } from '../../pembayaran/reconcile/settle-place.ts'
 import { findUnmatched } from '../../pembayaran/reconcile/unmatched.ts'
 import { BATCH, type Run, walkLines } from '../../pembayaran/reconcile/walk-lines.ts'
@@ -15,6 +16,7 @@ import { listAnswers, signFinding, writeLine, type Written } from '../../pembaya
 import { type Changes, readChanges } from './read-changes.ts'
 import { describeReversal } from './replay-line.ts'
 import { type TracedLine, traceFindings } from './trace-findings.ts'
+import { VanishedFindings } from './vanished-findings.ts'
 
 interface Walk {
   book: Book
@@ -36,13 +38,14 @@ interface Traced {
   holders: readonly string[]
 }
 
-/** `walkLines` for a book of one period, with a past line for each finding that has ended. Nothing is stored for this. */
+/** `walkLines` for a book of one period, with a past line for each finding that has ended. */
 export async function* walkWithPast(run: Run, book: Book, level: number): AsyncGenerator<TracedLine[]> {
   const [period] = book.periods
   if (!period) return
   const changes = await run((act) => readChanges(act, book, period))
   const waiting = new Set([...changes.holders, ...changes.versions.keys()])
   const walk = { book, period, changes, level, waiting, answered: listAnswered(book, period) }
+  const vanished = new VanishedFindings(book, period, await run((act) => readNoted(act, book)))
   const evidences = new Map<Line, Evidence>()
   const write = (evidence: Evidence): Written => {
     const line = writeLine(evidence)
@@ -51,12 +54,21 @@ export async function* walkWithPast(run: Run, book: Book, level: number): AsyncG
   }
   for await (const lines of walkLines(run, book, write)) {
     const eventful = lines.flatMap((line) => selectEventful(walk, line, evidences.get(line)))
+    const past = eventful.length === 0 ? [] : await run((act) => traceLines(act, walk, eventful))
+    const holders = new Map(lines.map((line) => [line.holder_id, evidences.get(line)?.place.ids]))
     evidences.clear()
-    yield eventful.length === 0 ? lines : [...lines, ...(await run((act) => traceLines(act, walk, eventful)))]
+    const all = [...lines, ...past]
+    for (const line of all) vanished.strike(line, holders.get(line.holder_id))
+    yield all
   }
   const gone = [...waiting].toSorted()
-  for (let at = 0; at < gone.length; at += BATCH)
-    yield await run((act) => traceGone(act, walk, gone.slice(at, at + BATCH)))
+  for (let at = 0; at < gone.length; at += BATCH) {
+    const past = await run((act) => traceGone(act, walk, gone.slice(at, at + BATCH)))
+    for (const line of past) vanished.strike(line)
+    yield past
+  }
+  const rest = vanished.list((line) => findAnswers(walk, line))
+  for (let at = 0; at < rest.length; at += BATCH) yield rest.slice(at, at + BATCH)
   const unmatched = [...changes.unmatched.keys()].toSorted()
   for (let at = 0; at < unmatched.length; at += BATCH)
     yield await run((act) => traceUnmatched(act, walk, unmatched.slice(at, at + BATCH)))

@@ -26,7 +26,7 @@ import {
   runWithout,
 } from '../../../../test/support/regency.ts'
 import { recordPhone } from '../../../../test/support/citizen/way-in.ts'
-import { reportDeath } from '../../../../test/support/records/kematian.ts'
+import { reportAlive, reportDeath } from '../../../../test/support/records/kematian.ts'
 import { seal } from '../../../../test/support/twin/people.ts'
 import { findTurns, readQueue } from '../../../core/perkara/queue/queue-store.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
@@ -125,12 +125,12 @@ async function createOffice(t: TestContext) {
         .toSorted()
     },
     /** `said`: programme, month, rupiah and number of months. */
-    async report(families: readonly Family[], said: string, sender: OfficerName = 'agus') {
+    async report(families: readonly Family[], said: string, sender: OfficerName = 'agus', bacaan = {}) {
       const day = await tick()
       const rows = families.map(({ nik }) => `${nik},dibayar,${day},${said}`)
       const table = ['nik,keadaan,tanggal,program,periode,jumlah,jumlah_bulan', ...rows].join('\n')
       const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
-      return (await post([sender], 'pembayaran/recordPembayaran', { berkas_pembayaran })).body
+      return (await post([sender], 'pembayaran/recordPembayaran', { berkas_pembayaran, bacaan })).body
     },
     /** Paid and outstanding rupiah, the open findings, and whether it is closed. */
     async totals(periode = '2026-11', program = 'BPNT', reader: OfficerName = 'hendra') {
@@ -562,4 +562,91 @@ test('a payee’s "I did not get this" outlasts a later sealing', async (t) => {
     await seal(regency, bejo.others[0] ?? assert.fail())
     assert.equal(await countDisputed(), 2)
   })
+})
+
+test('a national file’s whole correction withdraws the excess that it omits, and no other file does', async (t) => {
+  const { regency, add, decide, take, report, totals } = await createOffice(t)
+  const [ani, bibah, cucu] = [await add('Ani'), await add('Bibah'), await add('Cucu')]
+  for (const periode of ['2026-11', '2026-12']) {
+    await decide(periode)
+    await take(periode)
+  }
+  const stray = (nama: string) => createFamily(regency, nama, DESA)
+  const [asing, lari, ...others] = [
+    await stray('Asing'),
+    await stray('Lari'),
+    await stray('Dua'),
+    await stray('Tiga'),
+  ]
+  const sendRows = (rows: readonly Family[], isCorrection = false) =>
+    report(rows, 'BPNT,2026-11,400000,2', 'agus', isCorrection ? { 'semua.ralat': 'ya' } : {})
+  await sendRows([ani, bibah, cucu, cucu, asing, lari])
+  await sendRows(others)
+  await seal(regency, lari)
+  await sendRows([cucu, bibah, ani])
+  await report([ani, bibah, cucu, { ...asing, nik: '12' }], 'BPNT,2026-11,400000,2', 'agus', {
+    'semua.ralat': 'ya',
+    keliru: 'lewati',
+  })
+  await sendRows([ani, bibah, asing], true)
+  assert.deepEqual(await totals(), [1_600_000, 0, 'dua_kali 1', 'tanpa_hak 4'])
+  assert.match(await sendRows([ani, bibah, cucu], true), /"diralat","jumlah":2/)
+  for (const periode of ['2026-11', '2026-12'])
+    assert.deepEqual(await totals(periode), [1_000_000, 0, 'diralat 3', 'tanpa_hak 2'])
+})
+
+test('the account keeps an unanswered finding whose death, complaint, list or missing order is no more', async (t) => {
+  const { regency, testDb, ask, post, take, report, totals, open } = await createOffice(t)
+  await runWithout(regency)
+  await testDb.setJam('2026-11-10T09:00:00+07:00')
+  const add = (nama: string) => createFamily(regency, nama, DESA, { program: 'BPNT' })
+  const [ani, bibah, cucu] = [await add('Ani'), await add('Bibah'), await createFamily(regency, 'Cucu', DESA)]
+  await take('2026-11')
+  const dedeh = await add('Dedeh')
+  await take('2026-11', 'semua', { wilayah: DESA_LAIN })
+  await report([ani, bibah, cucu], 'BPNT,2026-11,200000,')
+  await report([dedeh], 'BPNT,2026-11,200000,')
+  await reportDeath(regency, ani.individu_id, '2026-11-01')
+  const { reader, sesi } = await open(bibah)
+  await reader.post('/kasus/nilai', { sesi, program: 'BPNT', sampai: 'tidak' })
+  assert.deepEqual((await totals()).slice(2), [
+    'meninggal 1',
+    'tanpa_hak 1',
+    'tanpa_perintah 1',
+    'tidak_sampai 1',
+  ])
+  await reportAlive(regency, ani.individu_id)
+  await reader.post('/kasus/nilai', { sesi, program: 'BPNT', sampai: 'ya', utuh: 'ya' })
+  const fact = { program: 'BPNT', status: 'ikut', sumber: 'impor', tanggal_sumber: '2026-10-15' } as const
+  await storeEarlier(regency, [
+    { ...fact, kepesertaan_id: randomUUID(), keluarga_id: cucu.keluarga_id, kode_kabkota: '3201' },
+  ])
+  const { rows } = await testDb.owner.query(
+    'select pembayaran_id as laporan_id from pembayaran where keluarga_id = $1',
+    [dedeh.keluarga_id],
+  )
+  await post(['budi', 'hendra'], 'pembayaran/reverseLaporan', {
+    ...rows[0],
+    sebab_batal_laporan: 'Barisnya keliru.',
+  })
+  assert.deepEqual(await totals(), [600_000, 200_000, 'tanpa_kabar 1'])
+  const readAccount = async (nama: OfficerName) =>
+    readSheets((await ask(nama, 'GET', '/petugas/program/BPNT/laporan-nama.xlsx?tahun=2026')).rawPayload)
+  const listEnded = async (nama: OfficerName) =>
+    (await readAccount(nama))['Temuan per nama']
+      ?.filter((row) => row['Penyelesaian'])
+      .map((row) => [row['Nama'], row['Temuan'], row['Rupiah']].join('|'))
+      .toSorted()
+  const ended = [
+    'Ani|Dibayar sesudah meninggal|200000',
+    'Cucu|Dibayar tanpa hak|200000',
+    'Dedeh|Dilaporkan dibayar tanpa perintah bayar|200000',
+  ]
+  assert.deepEqual(await listEnded('melati'), ended)
+  assert.match(
+    JSON.stringify(await readAccount('melati')),
+    /Kata warga: tidak sampai[^}]*Data yang mendasarinya berubah/,
+  )
+  await seal(regency, ani)
+  assert.deepEqual([await listEnded('hendra'), await listEnded('melati')], [ended, ended.slice(1)])
 })

@@ -22,6 +22,7 @@ import { reopensPeriod } from './line.ts'
 import { adoptDownloads } from '../perintah/adopt-downloads.ts'
 import { type PayeeGroup, groupPayees, storePayeeGroups } from './payee-groups.ts'
 import { closeIfPaid } from './close-paid.ts'
+import { listToNote, type Noted, noteFindings } from './noted-findings.ts'
 
 const Region = Type.Object({ kode_kabkota: Type.String() })
 /** Up to so many families or entries, an act waits for the count. */
@@ -92,9 +93,11 @@ export async function recount(
     act.tx,
   )
   const groups = new Map<string, PayeeGroup>()
+  const found: Noted[][] = []
   const book = await openBook(act, scheme, months)
   const counted = await countPeriods(act, book, (lines) => {
     if (anggaran) groupPayees(groups, lines)
+    found.push(lines.flatMap(listToNote))
     visit?.(lines)
   })
   const periods = counted.map(({ period }) => period.periode)
@@ -117,6 +120,7 @@ export async function recount(
   )
   const seen = counted.filter(isSeenOutside).map(({ period }) => period.periode)
   await withScope(act, SCOPE.reconciliation, async () => {
+    await noteFindings(act, book, found.flat())
     if (anggaran) await storePayeeGroups(act, anggaran, periods, groups.values())
     const { rows: before } = await sql<(typeof rows)[number]>`
       delete from rekonsiliasi where kode_kabkota = ${kode_kabkota} and program = ${program}
