@@ -40,6 +40,7 @@ import { sharedDayStep } from './shared-day.ts'
 import { NoteSifter } from './sift-notes.ts'
 import type { Tally } from './tally.ts'
 import { wholeNumberStep } from './layout/layout-cells.ts'
+import { ALL_HEADS, areAllHeads, numberedStep } from './list-steps.ts'
 
 /**
  * A head with our names, then the rows of people, in batches; it can be read several times. The rows of a later sheet
@@ -117,6 +118,7 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
     followsHead(susunan) || (hasSections(susunan) && lists.some((one) => hasFiller(one, susunan)))
   for (const one of [...(isJoined ? ['id_keluarga' as const] : []), ...listAnsweredColumns(susunan)])
     if (!kolom.includes(one)) kolom.push(one)
+  if (areAllHeads(susunan) && !reading.isForeign) kolom.push('hubungan_keluarga')
   const head = arrangeHead(layout.headings, kolom, susunan.lembar === undefined)
   const findByName = villageFinder(wilayah, kode_wilayah)
   const chosen = new Map(Object.entries(susunan.desa ?? {}))
@@ -206,8 +208,7 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
   const findRemark = susunan.dijaga ? remarkFinder(layout.headings, kolom, susunan.jawaban) : () => -1
   const decide = rowDecider(susunan.jawaban ?? {}, susunan.kolom)
   const hasRowAnswers = Object.keys(susunan.jawaban ?? {}).some((one) => one.startsWith('baris.'))
-  const readWhole = wholeNumberStep(susunan)
-  const readDay = sharedDayStep(susunan, layout)
+  const readWritten = writtenStep(pass)
   const arrangeFamily = familyStep(kolom, susunan)
   let isCounted = true
   const findDesa = (place: NamedPlace, otherwise: string): string => {
@@ -220,7 +221,6 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
   const readReplaced = replace && hasSections(susunan) && replacedReader(kolom, susunan, layout.headings)
   const card = susunan.kk_turun ? kolom.indexOf('no_kk') : -1
   const desa = kolom.indexOf('kode_desa')
-  const numbered = [kolom.indexOf('nik'), kolom.indexOf('no_kk'), desa].filter((at) => at >= 0)
   return (person: PersonRecord, fate: RowFate, baris: number): PersonRecord | null => {
     isCounted = fate === 'isi'
     if (!isCounted && !SET_ASIDE.includes(fate)) return null
@@ -236,9 +236,7 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     if (remarkAt >= 0) person.remarkAt = remarkAt
     else if (mark && !isGone(decided) && cells[mark.at] === first[mark.at])
       Object.assign(person, { remarkAt: mark.at, footnote: mark.text })
-    if (susunan.lembar && !pass.isForeign) readFormatted(person, numbered)
-    readWhole?.(cells)
-    readDay?.(cells, decided || section.meaning)
+    readWritten(person, decided || section.meaning)
     if (isCounted || fate === 'disaring') tally?.seeCells(first, tally.mostWords)
     const hadNoCard = card >= 0 && readOptionalCell(cells[card]) === ''
     // a hidden row too: it may have the card number of the rows below
@@ -261,6 +259,20 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
   }
 }
 
+/** Reads numbers and days in the file's own columns. `meaning`: what is answered about the row. */
+function writtenStep({ kolom, susunan, layout, isForeign }: Pass): (person: PersonRecord, meaning: string) => void {
+  const codes = (['nik', 'no_kk', 'kode_desa'] as const).map((one) => kolom.indexOf(one)).filter((at) => at >= 0)
+  const readWhole = wholeNumberStep(susunan)
+  const readDay = sharedDayStep(susunan, layout)
+  const readNumbered = numberedStep(susunan)
+  return (person, meaning) => {
+    if (susunan.lembar && !isForeign) readFormatted(person, codes)
+    readWhole?.(person.cells)
+    readDay?.(person.cells, meaning)
+    readNumbered?.(person.cells, meaning)
+  }
+}
+
 /** A proposal is stored, and kept from the lists. A register's row waits, because a file's aid is approved as a whole. */
 function holdRefused(person: PersonRecord, { kolom, susunan, tally }: Pass): void {
   if (!person.refusal || !wouldGrant(person, kolom, susunan)) return
@@ -270,7 +282,7 @@ function holdRefused(person: PersonRecord, { kolom, susunan, tally }: Pass): voi
 
 /** A replacement lives in the row's village, but is not of the family that stands around the row. */
 function arrangeOther(person: PersonRecord, kode_desa: string, { kolom, susunan, layout }: Pass): void {
-  const alone = { ...susunan, kode_desa }
+  const alone = { ...susunan, kode_desa, jawaban: { ...susunan.jawaban, [ALL_HEADS]: 'tidak' } }
   cellsArranger(kolom, alone, { headings: layout.headings, findDesa: () => kode_desa })(person.cells, {})
   familyStep(kolom, alone)(person, person.baris)
 }

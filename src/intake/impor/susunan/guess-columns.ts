@@ -44,7 +44,7 @@ export interface GuessContext extends ColumnContext {
   isStrangers: readonly boolean[]
 }
 
-const HEAD_NAME = /^(nama)?(kepala(keluarga|rumahtangga)|krt)$|^namakk$/
+export const HEAD_NAME = /^(nama)?(kepala(keluarga|rumahtangga)|krt)$|^namakk$/
 const HEAD_NIK = /^nik(kepala(keluarga|rumahtangga)|krt)$/
 /** Names that count only when no other column has that meaning. In a list of families, the head is the person. */
 const WEAK_NAMES: readonly (readonly [RegExp, Kolom])[] = [

@@ -16,7 +16,7 @@ import { spellOutBirth, splitBirth } from '../read/values/birth-cell.ts'
 import { isReadable, type Kolom, kolomOf } from '../read/layout/column-names.ts'
 import { desaOfToday } from '../read/facts.ts'
 import type { Layout } from '../read/layout/lay-out.ts'
-import { SheetRows } from '../read/layout/sheet-rows.ts'
+import { SheetRows, titleOf } from '../read/layout/sheet-rows.ts'
 import { hasPlace, type Susunan, villageOf } from '../read/layout/susunan.ts'
 import { birthIn, Column, LEAST_CELLS, MOST_OF } from './column.ts'
 import { type Clue, guessColumns, type GuessContext } from './guess-columns.ts'
@@ -24,6 +24,7 @@ import { withFamilyNumber } from './guess-family-number.ts'
 import { decodeCells, guessLayout, listCodes } from './guess-layout.ts'
 import { guessRelatives } from './guess-relatives.ts'
 import { placeKinds } from './guess-unnamed.ts'
+import { findHeads, findNumbered } from './guess-list.ts'
 
 /** How a file seems to be meant, from its first people. */
 export interface Guess {
@@ -78,10 +79,7 @@ export function guessSusunan(layout: Layout, sent: Sender, confirmed?: Susunan['
     confirmed ?? (sent.tujuan === 'desil' ? guessed.kolom : withFamilyNumber(guessed.kolom, columns))
   const kode = listCodes(named, kolom)
   const cellsOf = (one: Kolom) => decodeCells({ kolom, kode }, one, columns)
-  const births = kolom.includes('tanggal_lahir')
-    ? cellsOf('tanggal_lahir')
-    : cellsOf('tempat_tanggal_lahir').map((cell) => splitBirth(cell).tanggal)
-  const order = judgeOrder(births, cellsOf('nik'), thisYear)
+  const order = judgeOrder(listBirths(kolom, cellsOf), cellsOf('nik'), thisYear)
   const cards = judgeCards(cellsOf('no_kk'), cellsOf('hubungan_keluarga'))
   const susunan: Susunan = {
     baris_judul: read[0].head.baris,
@@ -98,6 +96,9 @@ export function guessSusunan(layout: Layout, sent: Sender, confirmed?: Susunan['
     dijaga: true,
     teliti: true,
     tanpa_tanda: true,
+    berlabel: true,
+    bernomor: findNumbered(kolom, columns),
+    kepala: blok ? -1 : findHeads(kolom, columns, titleOf(read[0])),
     pintu: sent.tujuan,
     ...(sent.terdaftar_sejak && { mendaftarkan: true }),
     ...(present.length === 0 && { hanya_arsip: true }),
@@ -174,6 +175,12 @@ function guessOwnColumns(
       : first,
     isOthers: headed.map((is, n) => is || (whose[n] !== 'own' && mayBeOthers[n] === true)),
   }
+}
+
+function listBirths(kolom: Susunan['kolom'], cellsOf: (one: Kolom) => readonly string[]): readonly string[] {
+  return kolom.includes('tanggal_lahir')
+    ? cellsOf('tanggal_lahir')
+    : cellsOf('tempat_tanggal_lahir').map((cell) => splitBirth(cell).tanggal)
 }
 
 /** Days above 12 show the order, and the dates in the NIKs: 07/01/1973 beside ..010773.... */

@@ -23,6 +23,7 @@ import { readReceived } from '../values/received-programs.ts'
 import { isDayOnly, readDay, type Susunan } from './susunan.ts'
 import { wordReplacer } from '../values/words.ts'
 import { signStep } from '../drop-signs.ts'
+import { areAllHeads } from '../list-steps.ts'
 
 /** The code of a village by its name, or else `otherwise`. */
 type FindDesa = (place: NamedPlace, otherwise: string) => string
@@ -93,6 +94,7 @@ export function cellsArranger(
     susunan.lembar && dittoStep(row),
     susunan.blok && blockStep(row),
     susunan.tanpa_tanda && signStep(kolom),
+    areAllHeads(susunan) && headStep(row, susunan),
     susunan.kk_turun && cardStep(row),
     row.has('tempat_tanggal_lahir') && birthStep(row),
     row.has('tahun_lahir') && birthPartsStep(row),
@@ -177,6 +179,13 @@ function blockStep(row: Cells): Step {
   return (cells, labels) => {
     if (labels.no_kk === undefined) return
     for (const kolom of ['no_kk', ...ADDRESS] as const) row.fill(cells, kolom, labels[kolom])
+  }
+}
+
+/** Who follows the card above is a member. */
+function headStep(row: Cells, { kk_turun }: Susunan): Step {
+  return (cells) => {
+    if (!kk_turun || row.get(cells, 'no_kk') !== '') row.fill(cells, 'hubungan_keluarga', 'kepala keluarga')
   }
 }
 

@@ -20,6 +20,8 @@ const ROW_NUMBER = /^\s*\d{0,5}[.)]?\s*$/
 const AROUND = /^[\s:=]+|[\s,;|]+$/g
 const LETTERS = /\p{L}{2}/u
 const LONGEST_ROW = 1_000
+/** Any label that begins a cell, with its value in the same cell or the next. Tabs stand between the cells. */
+const PAIRS = /(?<=^|\t)(\p{L}[\p{L} ./]{0,40})\t?: *(\t?[^\t:]*)(?=$|\t(?!:))/gu
 const ALONE = new RegExp(`^(?:${LABEL})[.: ]*$`, 'i')
 
 /** The labels of a row that has nothing else; null for any other row. Those that we don't keep stand under no name. */
@@ -42,6 +44,23 @@ export function readLabels(cells: readonly string[]): Labels | null {
     else if (kolom !== '') labels[kolom] = own
   }
   return labels
+}
+
+/**
+ * The same for a row that also has labels which we don't know. The last word of "Nama Kepala KK :" is no card's label.
+ * `isInBlock`: it follows a family's card, so it may have no other labels.
+ */
+export function readKnownLabels(cells: readonly string[], isInBlock: boolean): Labels | null {
+  if (!cells.some((cell) => cell.includes(':'))) return readLabels(cells)
+  const text = cells.map(readCell).filter(Boolean).join('\t')
+  if (text.length > LONGEST_ROW) return null
+  const known = text.replace(PAIRS, (pair, label: string, value: string) => {
+    const isCard = isSixteenDigits(readDigits(value.trim())) && findKolom(label.split(' ')[0] ?? '') !== 'nik'
+    return isLabel(label) || isCard ? pair : ''
+  })
+  if (known === text) return readLabels(cells)
+  if (known.trim() === '') return isInBlock || readLabels(cells) ? {} : null
+  return readLabels(known.split('\t')) ?? readLabels(cells)
 }
 
 /** The column of the card's label, in a row that has labels and nothing else; else -1. */

@@ -36,6 +36,8 @@ export interface SheetLayout extends LaidSheet<Kolom> {
   sheet: JoinedSheet
   /** Its rows are judged as before lists had sections. */
   isUnsplit?: boolean
+  /** See `berlabel` of `Susunan`. */
+  skipsLabels?: boolean
 }
 
 /**
@@ -58,7 +60,8 @@ export async function layOut(
       return head && isReadable(head.names) ? head : null
     },
   })
-  const sheets = laid.sheets.map((one): SheetLayout => ({ ...one, isUnsplit }))
+  const skipsLabels = !stored?.lembar || stored.berlabel === true
+  const sheets = laid.sheets.map((one): SheetLayout => ({ ...one, isUnsplit, skipsLabels }))
   for (const one of sheets) one.head = headOfParent(one, sheets)
   const visible = sheets.filter(({ sheet }) => !sheet.isHidden)
   const first = visible.find(({ head }) => head !== null)?.head

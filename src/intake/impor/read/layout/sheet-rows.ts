@@ -8,7 +8,7 @@ import { isHamlet, Outline, type Title } from '../../../../core/table/table-outl
 import { findLoneText, textOf } from '../../../../core/table/table-titles.ts'
 import { type FateOf, matchHead, rowFollower } from '../../../../core/table/table-walk.ts'
 import { findKolom } from './column-names.ts'
-import { type Labels, readLabels } from './labels.ts'
+import { type Labels, readKnownLabels, readLabels } from './labels.ts'
 import type { SheetLayout } from './lay-out.ts'
 import { readGoneMark } from '../values/mark-words.ts'
 import { isEmptyRecord } from '../row.ts'
@@ -77,13 +77,22 @@ export class SheetRows {
     if (isEmptyRecord(record)) return 'kosong'
     if (this.#isPlain) return judgePlainly(record, baris_judul)
     if (isOnlyCopied(record)) return 'kosong'
-    const labels = readLabels(record.cells) ?? this.#readLoneCard(record.cells)
+    const labels = this.#readLabels(record) ?? this.#readLoneCard(record.cells)
     if (!labels) return null
     const { nama_desa, nama_kecamatan = '' } = labels
     const text = `Desa ${nama_desa}, Kecamatan ${nama_kecamatan || (this.labels.nama_kecamatan ?? '')}`
     if (nama_desa && nama_desa !== this.labels.nama_desa) this.#takeTitle({ baris: record.baris, text })
     this.#takeLabels(record.baris, labels)
     return 'judul'
+  }
+
+  #readLabels({ baris, cells }: FileRecord): Labels | null {
+    if (!this.#layout.skipsLabels) return readLabels(cells)
+    const isUnderCard = this.#block.at(-1)?.baris === baris - 1 && this.#block.some((one) => one.labels.no_kk)
+    const labels = readKnownLabels(cells, isUnderCard)
+    // right under a card, "KK" is its head
+    if (isUnderCard && labels?.no_kk === '' && !cells.some(namesCard)) delete labels.no_kk
+    return labels
   }
 
   /** A name is enough for a person, so a doubtful title is none. Before lists had sections, only a hamlet was one. */
@@ -136,6 +145,10 @@ export class SheetRows {
       ...own,
     )
   }
+}
+
+function namesCard(cell: string): boolean {
+  return findKolom(cell.split(':')[0] ?? '') === 'no_kk'
 }
 
 /** The second row of a person whose cells are all merged, or a spare row under a merged card number. */

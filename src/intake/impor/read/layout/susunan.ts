@@ -32,6 +32,12 @@ export interface Susunan {
   dijaga?: boolean
   /** Footnotes are seen, and the answer about a row stands over its status. A file that was checked without this keeps its rows. */
   teliti?: boolean
+  /** Unknown labels above a family are passed over. A file that was checked without this keeps its rows. */
+  berlabel?: boolean
+  /** The columns of programmes that hold members' numbers. */
+  bernomor?: readonly number[]
+  /** The column whose names are those of heads of families. */
+  kepala?: number
   /** The door that took it. A file that was checked without this has no sections and no strips, and keeps its rows. */
   pintu?: Tujuan
   /** Signs around a NIK or card are dropped. A file that was checked without this keeps its numbers. */
