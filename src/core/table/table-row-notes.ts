@@ -9,6 +9,8 @@ import { speaksAgainst } from './table-titles.ts'
 export interface CountedNote extends Footnote {
   jumlah: number
   baris: number
+  /** The sheet of that row. */
+  sheet?: number
   people?: { baris: number; nama: string }[]
   /** Those who are asked about one by one. `place` ends their parameter. */
   each?: { baris: number; nama: string; place: string }[]
@@ -117,7 +119,7 @@ export class RowNotes {
     if (known) return known
     const most = this.#sheet.isTelling?.({ text, parameter, kind }) ? MOST_LISTED : MOST_ASKED
     if (kind === 'kurung' && counted.length >= most) return this.#list(OTHER_BRACKETS, baris)
-    const own: CountedNote = { text, parameter, kind, baris, jumlah: 0, people: [] }
+    const own: CountedNote = { text, parameter, kind, baris, sheet: this.#sheet.n, jumlah: 0, people: [] }
     if (this.#each.includes(parameter)) own.each = []
     counted.push(own)
     return own

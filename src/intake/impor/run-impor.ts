@@ -52,6 +52,7 @@ import { replaceHeld } from './store/held-files.ts'
 import { judgeWhole } from './susunan/judge-whole.ts'
 import { compareReadings, withdrawAttempts } from './store/replace-readings.ts'
 import { groupSecondCards } from './compare/group-second-cards.ts'
+import { openCards } from './store/given-cards.ts'
 
 export interface ImporInput {
   /** The file's bytes; the stream is read once. */
@@ -136,7 +137,9 @@ export async function startImpor(deps: ImporDeps, actor: Actor, input: ImporInpu
     })
   const impor = await runAct(deps, actor, async (act) => {
     const first = await begin(act, tellSaid(said))
-    const begun = takesAnswers(first, said) ? first : await begin(act, JSON.stringify([said]))
+    const begun = takesAnswers(await openCards(act, first), said)
+      ? first
+      : await begin(act, JSON.stringify([said]))
     if (begun.impor_id === impor_id)
       await keepSubjectKeys(act, [
         { ...made, subject_id: impor_id, kode_kabkota },

@@ -14,6 +14,8 @@ import { type Family, previewFamilies } from './preview-families.ts'
 interface Arranged extends Confirmed {
   layout: Layout
   guess: Guess
+  /** How it is stored, before the answers of this request. */
+  proposed?: Confirmed
 }
 
 /** A file read in one way, and what that gives. */

@@ -45,7 +45,9 @@ export function tellImpor(account: Account, { susunan, tujuan, wilayah }: Told, 
     ...tellDoubts(account),
     ...formatHeld(account),
     // an answer on the page, or another reading, has settled them
-    ...(susunan?.per_baris && susunan.ditahan !== 'diganti' ? formatRefusals(account, isPage) : []),
+    ...((susunan?.per_baris || susunan?.ditampilkan) && susunan.ditahan !== 'diganti'
+      ? formatRefusals(account, isPage)
+      : []),
     ...tellSections(account, tujuan, isPage),
     ...parts,
     ...tellUnread(account, susunan, isPage),

@@ -20,7 +20,10 @@ import type { Stage, Impor } from '../store/impor-store.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import { tellBriefly } from '../account/tell-account.ts'
 import type { ImporRun } from '../store/impor-run.ts'
-import { askImpor } from '../susunan/ask-impor.ts'
+import { toAsking } from '../susunan/fill-sheet.ts'
+import { offerRanges } from '../susunan/offer-ranges.ts'
+import { listSheetFields } from '../susunan/sheet-fields.ts'
+import { listSheetNotices } from '../susunan/sheet-notices.ts'
 import { listUnreadTitles } from '../susunan/unread-titles.ts'
 import { Families } from './account-section.tsx'
 import { villagesOf } from './village-field.tsx'
@@ -37,6 +40,8 @@ export interface SusunanProps {
   impor: Impor
   waiting: Waiting
   rows: OpenRows
+  /** Why the range that was typed was not taken. */
+  faults: readonly SheetCheck[]
   /** Why the form was not taken. */
   galat: Problem | null
 }
@@ -67,7 +72,12 @@ export function SusunanPage(props: SusunanProps) {
   const before = tahap === 'selesai' && isUnconfirmed(impor) ? HELD : READ_BEFORE[tahap]
   return (
     <Page context={pageContext(request)} judul="Isi berkas ini" hasError={galat !== null}>
-      {galat && <ErrorSummary title="Belum bisa dipakai" list={listFaults(galat, sheet.fields)} />}
+      {galat && (
+        <ErrorSummary
+          title="Belum bisa dipakai"
+          list={listFaults(galat, [...sheet.fields, ...(sheet.ranges?.given ?? [])])}
+        />
+      )}
       <form method="post" action={`${path}/${impor.impor_id}/kolom`} id="susunan" autocomplete="off">
         <SheetHead name={nama_berkas} note={before ? '' : 'Belum ada yang disimpan'}>
           <button class="button send">
@@ -92,20 +102,21 @@ function sheetOf(props: SusunanProps): Sheet {
   const actor = requireActor(request)
   const isOwn = scopeOf(actor)
   const villages = villagesOf(run.wilayah, actor).filter(({ value }) => isOwn(value))
-  const questions = askImpor(waiting, { ...impor, wilayah: run.wilayah, isProgram: false })
-  const ofChecks = rows.checks.flatMap(({ fields = [] }) => fields.map(({ parameter }) => parameter))
+  const asking = toAsking(waiting, { ...impor, wilayah: run.wilayah })
   return {
     columns: waiting.columns.map((one, n, all) => ({
       ...one,
       note: NOTES[waiting.guess.clues[n] ?? ''] ?? '',
       ...noteReplacing(n, all, waiting.susunan.jawaban),
     })),
-    fields: questions
-      .filter(({ parameter }) => !ofChecks.includes(parameter))
-      .map((question) => offerVillages(question, villages)),
+    fields: listSheetFields(asking).map((question) => offerVillages(question, villages)),
     choices: kolomOf(impor.tujuan).map((nilai) => ({ nilai, label: columnLabel(nilai) })),
     page: rows.page,
-    checks: [...rows.checks, ...listNotices(props)],
+    ranges: offerRanges(
+      asking,
+      villages.map(({ value, text }) => ({ nilai: value, label: text })),
+    ),
+    checks: [...props.faults, ...rows.checks, ...listSheetNotices(asking), ...listNotices(props)],
   }
 }
 
@@ -186,8 +197,8 @@ function offerVillages(
   villages: readonly { value: string; text: string }[],
 ): TableQuestion {
   if (question.tentang !== 'desa') return question
-  if (villages.length === 0) return { ...question, contoh: ['Kode desanya, 10 angka.'] }
-  const none = question.bawaan === null ? [] : [{ nilai: '', label: 'pilih desanya' }]
+  if (villages.length === 0) return { ...question, pilihan: [], contoh: ['Kode desanya, 10 angka.'] }
+  const none = question.bawaan === null ? [] : [question.pilihan[0] ?? { nilai: '', label: 'pilih desanya' }]
   return {
     ...question,
     pilihan: [...none, ...villages.map(({ value, text }) => ({ nilai: value, label: text }))],

@@ -9,13 +9,13 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
-import { surveyFile, type Waiting } from '../account/survey-file.ts'
+import { takeRange } from '../../../core/table/sheet-ranges.ts'
 import { findOtherKind, leadImpor } from '../lead-impor.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { arrangeImpor, openWaiting } from '../susunan/arrange-impor.ts'
-import { applyAnswers, pickAnswers } from '../susunan/apply-answers.ts'
-import { askSections } from '../susunan/ask-sections.ts'
+import { pickAnswers } from '../susunan/apply-answers.ts'
+import { answerSheet, fillSheet } from '../susunan/fill-sheet.ts'
 import { SusunanPage, type SusunanProps } from './susunan-page.tsx'
 import { openRows } from '../sheet/open-rows.ts'
 import type { Confirmed } from '../susunan/susunan-store.ts'
@@ -30,8 +30,8 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
   const url = `${path}/:impor_id/kolom`
   routes.get(url, { schema }, async (request, reply) => {
     const opened = await openOwn(openRun, request, request.params.impor_id)
-    const waiting = await openWaiting(opened.run, opened.impor, withChecks)
-    return sendAnswer(reply, await showSheet({ ...opened, request, path, waiting, galat: null }, readView()))
+    const read = await readSheet(opened, {})
+    return sendAnswer(reply, await showSheet({ ...opened, request, path, ...read, galat: null }, readView()))
   })
   const body = Type.Record(Type.String(), Type.String({ maxLength: 400 }))
   routes.post(url, { schema: { ...schema, body }, bodyLimit: LIMITS.formBytes }, async (request, reply) => {
@@ -39,14 +39,12 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
     const { run, impor } = opened
     // the first form, sent twice, starts no second import
     if (impor.tahap !== 'disusun' && !request.body['ulang']) throw new Problem('impor.tidak_ada')
-    const waiting = await openWaiting(run, impor, (proposed, layout) =>
-      applyAnswers(withPlaces(pickAnswers(request.body)), withChecks(proposed), layout),
-    )
+    const { waiting, faults } = await readSheet(opened, request.body)
     const kind = findOtherKind({ ...impor, susunan: waiting.susunan })
     if (kind && request.body[NEXT_VIEW] === undefined)
       return sendAnswer(reply, redirectAnswer(await leadImpor(run, requireActor(request), impor, kind)))
     let galat: Problem | null = null
-    if ((request.body[NEXT_VIEW] ?? request.body['lihat']) === undefined)
+    if ((request.body[NEXT_VIEW] ?? request.body['lihat']) === undefined && faults.length === 0)
       try {
         const { impor_id } = await arrangeImpor(run, requireActor(request), impor, waiting)
         return sendAnswer(reply, redirectAnswer(`${path}/${impor_id}`))
@@ -55,7 +53,7 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
         galat = error
       }
     const view = readView(request.body)
-    return sendAnswer(reply, await showSheet({ ...opened, request, path, waiting, galat }, view))
+    return sendAnswer(reply, await showSheet({ ...opened, request, path, waiting, faults, galat }, view))
   })
 }
 
@@ -65,23 +63,25 @@ function withChecks({ susunan, kamus }: Confirmed): Confirmed {
 }
 
 async function showSheet(props: Omit<SusunanProps, 'rows'>, view: SheetView): Promise<Answer> {
-  const waiting = await readAsPreselected(props, props.waiting)
+  const { waiting } = props
   const rows = await openRows(props.run, props.impor, waiting, view)
-  const page = <SusunanPage {...props} waiting={waiting} rows={rows} />
+  const page = <SusunanPage {...props} rows={rows} />
   return htmlAnswer(renderPage(page), props.galat === null ? 200 : 422)
 }
 
-/** A page preselects other answers about sections than hold for a program, and must show what its own give. */
-async function readAsPreselected({ run, impor }: Opened, waiting: Waiting): Promise<Waiting> {
-  const sender = { ...impor, wilayah: run.wilayah }
-  const { jawaban = {} } = waiting.susunan
-  const preselected = askSections({ ...sender, ...waiting, isProgram: false }).flatMap(
-    ({ parameter, bawaan }) => (bawaan && !(parameter in jawaban) ? [[parameter, bawaan] as const] : []),
+/** Reads a file with what its form says, and with the sheet's guesses for the rest. */
+async function readSheet(
+  { run, impor }: Opened,
+  form: Readonly<Record<string, string>>,
+): Promise<Pick<SusunanProps, 'waiting' | 'faults'>> {
+  const { answers, faults } = takeRange(form, withPlaces(pickAnswers(form)))
+  const said = await openWaiting(run, impor, (proposed, layout) =>
+    answerSheet(pickAnswers(answers), withChecks(proposed), layout),
   )
-  if (preselected.length === 0) return waiting
-  const susunan = { ...waiting.susunan, jawaban: { ...jawaban, ...Object.fromEntries(preselected) } }
-  const read = await surveyFile({ ...waiting, susunan }, sender)
-  return read.account.isWhole ? read : { ...waiting, susunan, families: read.families }
+  return {
+    waiting: await fillSheet(said, { ...impor, wilayah: run.wilayah }, impor.tahap === 'disusun'),
+    faults,
+  }
 }
 
 /** Problem impor.tidak_ada for a file that another officer has sent. */

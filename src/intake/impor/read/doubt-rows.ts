@@ -1,16 +1,22 @@
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { READ } from '../../../core/table/table-sheets.ts'
-import { ALL_ROWS } from '../../../core/table/table-splits.ts'
-import { listReplacements } from '../../../core/table/table-replace.ts'
+import { ALL_ROWS, BY_VALUE } from '../../../core/table/table-splits.ts'
+import { listReplacements, ownerParameter } from '../../../core/table/table-replace.ts'
 import { speaksAgainst } from '../../../core/table/table-titles.ts'
-import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
+import { readCell, readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { GUARD, type PersonRecord, remarkFate } from './guard-answers.ts'
 import { DAFTAR, type Section } from './layout/sections.ts'
 import type { Susunan } from './layout/susunan.ts'
 import { isAid, readAidMark, readPresence } from './values/mark-words.ts'
 import { notesRefusal, refusalReader } from './values/refused-remarks.ts'
+import { hasNik } from '../../../core/table/table-tally.ts'
+import { hashWord } from '../../../core/table/table-words.ts'
+import { remarkFinder } from './values/gone-remarks.ts'
 
-// Nobody is asked about a program's file, so only a row whose own words refuse or replace its person is held.
+// Only a row whose own words refuse or replace its person is held, until its sender has spoken about them.
+
+/** The answer about whose a column is, with which its rows with two people wait. */
+export const WAITS = 'tunggu'
 
 /** The rows that are held, and the answers that would let them go on, as `saring.9=semua`. */
 export interface Refusals {
@@ -29,13 +35,15 @@ export function refusalFinder(
   susunan: Susunan,
   headings: readonly string[],
 ): ((person: PersonRecord, section: Section) => string | undefined) | null {
-  const { per_baris, pintu, kolom, jawaban = {}, terlewat = [] } = susunan
-  if (!per_baris || !pintu) return null
+  const { per_baris, ditampilkan, pintu, kolom, jawaban = {}, terlewat = [] } = susunan
+  if (!(per_baris || ditampilkan) || !pintu) return null
   const isUsulan = pintu === 'usulan'
   const isSaid = (parameter: string): boolean => Boolean(jawaban[parameter]) && !terlewat.includes(parameter)
   const replacing = listReplacements(jawaban).map(({ name }) => name)
   const columns = headings.flatMap((judul, at) => {
-    const isSettled = isSaid(`saring.${at}`) || jawaban[`kolom.${at}`] === UNREAD || replacing.includes(at)
+    const isByValue = ditampilkan && jawaban[`saring.${at}`] === BY_VALUE
+    const isSettled =
+      (isSaid(`saring.${at}`) && !isByValue) || jawaban[`kolom.${at}`] === UNREAD || replacing.includes(at)
     const refuses = kolom[at] || isSettled ? null : refusalReader(judul, isUsulan)
     return refuses ? { at, refuses } : []
   })
@@ -44,7 +52,9 @@ export function refusalFinder(
     const own = identity.map((at) => cells[at] ?? '')
     const column = columns.find(({ at, refuses }) => {
       const cell = cells[at]
-      return cell && refuses(cell, own) && (pintu !== 'desil' || VOIDED.test(cell))
+      if (!cell || !refuses(cell, own) || (pintu === 'desil' && !VOIDED.test(cell))) return false
+      // a sheet has a check for numbers that are not read
+      return !(ditampilkan && hasNik(cell) && !/\p{L}/u.test(cell)) && !isValueSaid(susunan, at, cell)
     })
     if (column) return `saring.${column.at}=${ALL_ROWS}`
     if (pintu === 'desil') return undefined
@@ -54,6 +64,43 @@ export function refusalFinder(
     const isTitled = subject === 'lewati' && baris === 0 && !isSaid(DAFTAR) && !isSaid(parameter)
     return isTitled && speaksAgainst(text) ? `${DAFTAR}=${isUsulan ? 'usulan' : 'penduduk'}` : undefined
   }
+}
+
+export function findRefusingColumn({ refusal = '' }: PersonRecord): number | undefined {
+  const [, at] = /^saring\.(\d+)=/.exec(refusal) ?? []
+  return at === undefined ? undefined : Number(at)
+}
+
+/** Has the sender spoken about this very value of an unread column? */
+function isValueSaid(
+  { jawaban = {}, kolom, berlabel, ditampilkan }: Susunan,
+  at: number,
+  cell = '',
+): boolean {
+  if (!(berlabel || ditampilkan) || kolom[at]) return false
+  return Boolean(jawaban[`saring.${at}.${hashWord(readCell(cell))}`])
+}
+
+/** Like `remarkFinder`, without the values of which the sender has said that they take part. */
+export function openRemarkFinder(
+  susunan: Susunan,
+  headings: readonly string[],
+  kolom: Susunan['kolom'],
+): (cells: readonly string[]) => number {
+  if (!susunan.dijaga) return () => -1
+  const find = remarkFinder(headings, kolom, susunan.jawaban)
+  const findOpen = (cells: readonly string[]): number => {
+    const at = find(cells)
+    // after an answer about the whole column, "read" has never denied a remark
+    const isDenied = at >= 0 && !susunan.jawaban?.[`saring.${at}`] && isValueSaid(susunan, at, cells[at])
+    return isDenied ? findOpen(cells.with(at, '')) : at
+  }
+  return findOpen
+}
+
+/** Does a row with two people say dead or gone, in a column of which nobody has said whose it is? */
+export function isOwnerOpen(first: readonly string[], { jawaban }: Susunan): boolean {
+  return first.some((cell, at) => jawaban?.[ownerParameter(at)] === WAITS && readOptionalCell(cell) !== '')
 }
 
 /** Would this arranged row give its person something, if nothing held it? */

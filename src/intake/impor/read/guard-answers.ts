@@ -34,6 +34,8 @@ export type PersonRecord = FileRecord & {
   waits?: boolean
   /** A failed check holds it. */
   isHeld?: boolean
+  /** What its range of rows was given. */
+  given?: Readonly<Record<string, string>> | undefined
   hasFiller?: boolean
   written?: FileRecord
 }

@@ -1,4 +1,4 @@
-import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
+import { readOptionalCell, wordKey } from '../../../core/penduduk/cells/cell.ts'
 import { readDateCell } from '../../../platform/lib/formats/table/cell-values.ts'
 import type { Susunan } from './layout/susunan.ts'
 import { isAid } from './values/mark-words.ts'
@@ -18,7 +18,11 @@ export function areAllHeads({ kolom, kepala, jawaban = {}, pintu }: Susunan): bo
 
 /** "P-3302-710", but no day, and no remark such as "berhenti 2025". */
 export function isMemberNumber(cell: string): boolean {
-  return /[1-9]/.test(cell) && !/\p{L}{4} | \p{L}{3}/u.test(cell) && !(/\D/.test(cell) && readDateCell(cell, 'hari'))
+  return (
+    /[1-9]/.test(cell) &&
+    !/\p{L}{4} | \p{L}{3}/u.test(cell) &&
+    !(/\D/.test(cell) && readDateCell(cell, 'hari'))
+  )
 }
 
 /**
@@ -40,4 +44,28 @@ export function numberedStep({
       else if (said === 'tidak') cells[at] = ''
     }
   }
+}
+
+/** The answer about a word of a column that is read, with which its rows are left out. */
+export const LEFT_OUT = 'lewati'
+
+export function listLeftOutWords({
+  jawaban = {},
+  berlabel,
+  ditampilkan,
+}: Susunan): { kolom: string; kata: string }[] {
+  return Object.entries(berlabel || ditampilkan ? jawaban : {}).flatMap(([parameter, said]) => {
+    const [about, kolom = '', coded = ''] = parameter.split('.')
+    return about === 'kata' && said === LEFT_OUT
+      ? { kolom, kata: Buffer.from(coded, 'base64url').toString() }
+      : []
+  })
+}
+
+/** Returns a function that gives the column in which a row has such a word, if any. */
+export function leftOutWordFinder(susunan: Susunan): (cells: readonly string[]) => number | undefined {
+  const words = listLeftOutWords(susunan).flatMap(({ kolom, kata }) =>
+    susunan.kolom.flatMap((one, at) => (one === kolom ? { at, key: wordKey(kata) } : [])),
+  )
+  return (cells) => words.find(({ at, key }) => wordKey(readOptionalCell(cells[at])) === key)?.at
 }

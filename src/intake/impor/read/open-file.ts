@@ -16,7 +16,6 @@ import {
 } from '../../../core/table/table-walk.ts'
 import { arrangeColumns, arrangeHead, cellsArranger } from './layout/arrange-cells.ts'
 import { type Layout, layOutPlainly, layOut, type SheetLayout } from './layout/lay-out.ts'
-import { remarkFinder } from './values/gone-remarks.ts'
 import {
   applyMeaning,
   dropDeniedStatus,
@@ -26,7 +25,7 @@ import {
   GUARD,
   type PersonRecord,
 } from './guard-answers.ts'
-import { refusalFinder, wouldGrant } from './doubt-rows.ts'
+import { holdUndecided, isOwnerOpen, openRemarkFinder, refusalFinder, wouldGrant } from './doubt-rows.ts'
 import { walkChecker } from './check-rows.ts'
 import { replacedReader } from './replaced-person.ts'
 import { isMostlyStruck, findJoinedRows } from './join-parents.ts'
@@ -34,13 +33,15 @@ import { readLabels } from './layout/labels.ts'
 import { isFillerCard, readGoneMark } from './values/mark-words.ts'
 import { listAnsweredColumns, type Section, Sections } from './layout/sections.ts'
 import { SheetRows, titleOf } from './layout/sheet-rows.ts'
-import { type Susunan, villageOf } from './layout/susunan.ts'
+import { type Susunan, villageOf, withCards } from './layout/susunan.ts'
 import { isGone } from './layout/titles.ts'
 import { sharedDayStep } from './shared-day.ts'
 import { NoteSifter } from './sift-notes.ts'
 import type { Tally } from './tally.ts'
 import { wholeNumberStep } from './layout/layout-cells.ts'
-import { ALL_HEADS, areAllHeads, numberedStep } from './list-steps.ts'
+import { ALL_HEADS, areAllHeads, leftOutWordFinder, numberedStep } from './list-steps.ts'
+import { giftFinder, giveRange, listRangeColumns, meaningOfRange, withoutPrograms } from './give-ranges.ts'
+import { TAKES_PART } from '../../../core/table/sheet-ranges.ts'
 
 /**
  * A head with our names, then the rows of people, in batches; it can be read several times. The rows of a later sheet
@@ -107,7 +108,8 @@ function placeKey({ desa, kecamatan }: NamedPlace): string {
 
 /** Reads the file as `susunan` says. Check, storing, result and preview all read it through this. */
 export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Susunan }): ReadRecords {
-  const { susunan, wilayah, kode_wilayah } = reading
+  const { wilayah, kode_wilayah } = reading
+  const susunan = withCards(reading.susunan, layout)
   const lembar = susunan.lembar ?? [0]
   const lists = layout.sheets.filter(({ head }, n) => head !== null && lembar.includes(n))
   const kolom = arrangeColumns(susunan, {
@@ -116,7 +118,11 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
   })
   const isJoined =
     followsHead(susunan) || (hasSections(susunan) && lists.some((one) => hasFiller(one, susunan)))
-  for (const one of [...(isJoined ? ['id_keluarga' as const] : []), ...listAnsweredColumns(susunan)])
+  for (const one of [
+    ...(isJoined ? ['id_keluarga' as const] : []),
+    ...listAnsweredColumns(susunan),
+    ...listRangeColumns(susunan),
+  ])
     if (!kolom.includes(one)) kolom.push(one)
   if (areAllHeads(susunan) && !reading.isForeign) kolom.push('hubungan_keluarga')
   const head = arrangeHead(layout.headings, kolom, susunan.lembar === undefined)
@@ -126,7 +132,7 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
     const findDesa = (place: NamedPlace) => chosen.get(placeKey(place)) ?? findByName(place)
     const hasSheets = lists.length > 1
     if (lists.length > 0) yield [{ baris: 0, cells: hasSheets ? [...head, 'lembar'] : head }]
-    const pass = { ...reading, layout, kolom, findDesa, tally, hasSheets }
+    const pass = { ...reading, susunan, layout, kolom, findDesa, tally, hasSheets }
     const withChecks = walkChecker(pass)
     yield* walkTable<SheetLayout, PersonRecord>(tally ? layout.sheets : lists, tally, async (one) => {
       const walk = lists.includes(one) ? openList(one, pass) : await openUnread(one, lists, pass)
@@ -174,9 +180,11 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
   const sections = new Sections({ ...pass, n, nama: one.sheet.nama }, titleOf(one))
   const marks = marksOf(susunan)
   const sift = rowSifter(susunan.jawaban ?? {}, marks, susunan.kolom)
-  const decide = rowDecider(susunan.jawaban ?? {}, susunan.kolom)
+  const decide = rowDecider(withoutPrograms(susunan.jawaban), susunan.kolom)
   const notes = susunan.teliti ? new NoteSifter(one, sections.current, pass) : null
   const findRefusal = refusalFinder(susunan, layout.headings)
+  const findGiven = giftFinder(susunan, n)
+  const findLeftOut = leftOutWordFinder(susunan)
   const entered = new Set<Section>()
   const follow = rows.follow(susunan.kolom.length, (record: PersonRecord) => {
     const titles = rows.outline.enter()
@@ -185,11 +193,17 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
     if (!entered.has(section) && hasSections(susunan)) tally?.sections.push(section)
     entered.add(section)
     const sifted = section.meaning === 'lewati' ? 'bagian_lain' : sift(record)
+    const given = findGiven(record, section.meaning)
+    if (given) record.given = given
+    if (sifted === 'isi' && (given?.[TAKES_PART] || findLeftOut(record.cells) !== undefined))
+      return 'disaring'
     const fate = sifted === 'isi' && notes ? notes.sift(record) : sifted
     if (fate === 'isi' && findRefusal) record.refusal = findRefusal(record, section)
     // no row of deciles can wait
     if (record.refusal && susunan.pintu === 'desil') return 'disaring'
-    if (fate === 'bagian_lain' || (fate === 'isi' && !decide(record.cells))) section.jumlah += 1
+    const isOfSection = meaningOfRange(record, section.meaning) === section.meaning
+    if (fate === 'bagian_lain' || (fate === 'isi' && isOfSection && !decide(record.cells)))
+      section.jumlah += 1
     if (tally && fate === 'isi' && marks.isStruck(record)) tally.struck += 1
     return fate
   })
@@ -205,15 +219,15 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
 
 function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
   const { layout, susunan, kolom, tally } = pass
-  const findRemark = susunan.dijaga ? remarkFinder(layout.headings, kolom, susunan.jawaban) : () => -1
-  const decide = rowDecider(susunan.jawaban ?? {}, susunan.kolom)
-  const hasRowAnswers = Object.keys(susunan.jawaban ?? {}).some((one) => one.startsWith('baris.'))
+  const findRemark = openRemarkFinder(susunan, layout.headings, kolom)
+  const decide = rowDecider(withoutPrograms(susunan.jawaban), susunan.kolom)
+  const settle = meaningStep(pass)
   const readWritten = writtenStep(pass)
   const arrangeFamily = familyStep(kolom, susunan)
-  let isCounted = true
+  let needsPlace = true
   const findDesa = (place: NamedPlace, otherwise: string): string => {
     const kode_desa = pass.findDesa(place) || otherwise
-    if (kode_desa === '' && isCounted) tally?.seePlace('places', placeKey(place))
+    if (kode_desa === '' && needsPlace) tally?.seePlace('places', placeKey(place))
     return kode_desa
   }
   const arrange = cellsArranger(kolom, susunan, { headings: layout.headings, findDesa })
@@ -222,13 +236,15 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
   const card = susunan.kk_turun ? kolom.indexOf('no_kk') : -1
   const desa = kolom.indexOf('kode_desa')
   return (person: PersonRecord, fate: RowFate, baris: number): PersonRecord | null => {
-    isCounted = fate === 'isi'
+    const isCounted = fate === 'isi'
+    needsPlace = isCounted && !person.given?.['kode_desa']
     if (!isCounted && !SET_ASIDE.includes(fate)) return null
     const { current: section, place } = sections
     const first = person.cells
     if (pass.isForeign) person.written = { ...person, cells: [...first] }
     const isOther = replace?.(person)
-    if (readReplaced) person.replaced = readReplaced(first, person, baris)
+    const isOpen = isOther && isOwnerOpen(first, susunan)
+    if (readReplaced && !isOpen) person.replaced = readReplaced(first, person, baris)
     const { cells, mark, replaced } = person
     const byValue = decide(cells) ?? ''
     const decided = byValue && susunan.jawaban?.[GUARD.row(baris)] === 'simpan' ? '' : byValue
@@ -236,32 +252,59 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     if (remarkAt >= 0) person.remarkAt = remarkAt
     else if (mark && !isGone(decided) && cells[mark.at] === first[mark.at])
       Object.assign(person, { remarkAt: mark.at, footnote: mark.text })
-    readWritten(person, decided || section.meaning)
+    readWritten(person, meaningOfRange(person, decided || section.meaning))
     if (isCounted || fate === 'disaring') tally?.seeCells(first, tally.mostWords)
     const hadNoCard = card >= 0 && readOptionalCell(cells[card]) === ''
     // a hidden row too: it may have the card number of the rows below
     arrange(isOther ? first : cells, pass.isForeign ? {} : place ? { ...rows.labels, ...place } : rows.labels)
     arrangeFamily(isOther ? { baris, cells: first } : person, baris)
     if (isOther) arrangeOther(person, first[desa] ?? '', pass)
-    if (replaced) arrangeOther({ baris, cells: replaced.cells }, (isOther ? first : cells)[desa] ?? '', pass)
+    if (person.given) giveRange(person, kolom, susunan)
+    if (replaced)
+      arrangeOther(
+        { baris, cells: replaced.cells },
+        (isOther ? first : cells)[desa] || (person.given?.['kode_desa'] ?? ''),
+        pass,
+      )
     if (!isCounted && person.refusal) tally?.seeRefusal(baris, person.refusal)
     if (!isCounted) return null
-    if (tally && hadNoCard && readOptionalCell(cells[card]) !== '') tally.carried += 1
+    if (tally && hadNoCard && !person.given?.['no_kk'] && readOptionalCell(cells[card]) !== '')
+      tally.carried += 1
     tally?.seePlace('villages', cells[desa] ?? '')
     if (pass.hasSheets) addOrigin(cells, kolom.length, `${section.lembar}, baris ${person.baris}`)
     person.baris = baris
-    const said = (hasRowAnswers || person.remarkAt !== undefined) && findSaid(person, susunan)
-    if (said || decided) dropDeniedStatus(person, said === 'pergi' || isGone(decided), pass)
-    if (!byValue && said === (isGone(section.meaning) ? 'simpan' : 'pergi')) section.jumlah -= 1
-    applyMeaning(person, isGone(decided) ? decided : section.meaning, pass)
+    if (isOpen) Object.assign(person, { waits: true, remarkAt: undefined })
+    else settle(person, section, byValue, decided)
     holdRefused(person, pass)
     return person
   }
 }
 
+/** Says what a row's person is: by its range, by the answer about the row, by one of its values, or by its section. */
+function meaningStep(
+  pass: Pass,
+): (person: PersonRecord, section: Section, byValue: string, decided: string) => void {
+  const { susunan } = pass
+  const hasRowAnswers = Object.keys(susunan.jawaban ?? {}).some((one) => one.startsWith('baris.'))
+  return (person, section, byValue, decided) => {
+    const said = (hasRowAnswers || person.remarkAt !== undefined) && findSaid(person, susunan)
+    if ((said || decided) && !person.given?.['status'])
+      dropDeniedStatus(person, said === 'pergi' || isGone(decided), pass)
+    if (!byValue && said === (isGone(section.meaning) ? 'simpan' : 'pergi')) section.jumlah -= 1
+    applyMeaning(person, meaningOfRange(person, isGone(decided) ? decided : section.meaning), pass)
+  }
+}
+
 /** Reads numbers and days in the file's own columns. `meaning`: what is answered about the row. */
-function writtenStep({ kolom, susunan, layout, isForeign }: Pass): (person: PersonRecord, meaning: string) => void {
-  const codes = (['nik', 'no_kk', 'kode_desa'] as const).map((one) => kolom.indexOf(one)).filter((at) => at >= 0)
+function writtenStep({
+  kolom,
+  susunan,
+  layout,
+  isForeign,
+}: Pass): (person: PersonRecord, meaning: string) => void {
+  const codes = (['nik', 'no_kk', 'kode_desa'] as const)
+    .map((one) => kolom.indexOf(one))
+    .filter((at) => at >= 0)
   const readWhole = wholeNumberStep(susunan)
   const readDay = sharedDayStep(susunan, layout)
   const readNumbered = numberedStep(susunan)
@@ -273,11 +316,11 @@ function writtenStep({ kolom, susunan, layout, isForeign }: Pass): (person: Pers
   }
 }
 
-/** A proposal is stored, and kept from the lists. A register's row waits, because a file's aid is approved as a whole. */
+/** A program's proposal is stored, and kept from the lists. Any other row waits: a register's aid is approved as a whole. */
 function holdRefused(person: PersonRecord, { kolom, susunan, tally }: Pass): void {
   if (!person.refusal || !wouldGrant(person, kolom, susunan)) return
   tally?.seeRefusal(person.baris, person.refusal)
-  if (susunan.pintu === 'register') person.waits = true
+  if (susunan.pintu === 'register' || susunan.ditampilkan) person.waits = true
 }
 
 /** A replacement lives in the row's village, but is not of the family that stands around the row. */

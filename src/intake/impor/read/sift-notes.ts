@@ -1,5 +1,5 @@
 import type { RowFate } from '../../../platform/lib/formats/table/table-account.ts'
-import { Footnotes, MOST_NOTES, withoutMark } from '../../../core/table/table-footnotes.ts'
+import { type Footnote, Footnotes, MOST_NOTES, withoutMark } from '../../../core/table/table-footnotes.ts'
 import { findNotes, type JudgedRecord, type Note } from '../../../core/table/table-notes.ts'
 import { listReplacements } from '../../../core/table/table-replace.ts'
 import { RowNotes } from '../../../core/table/table-row-notes.ts'
@@ -15,6 +15,7 @@ import { readTitle } from './layout/titles.ts'
 import { MOST_PEOPLE, type Tally } from './tally.ts'
 import { isGoneRemark, remarkFinder } from './values/gone-remarks.ts'
 import { isAid } from './values/mark-words.ts'
+import { notesRefusal } from './values/refused-remarks.ts'
 
 type Pass = { layout: Layout; susunan: Susunan; kolom: Susunan['kolom']; tally: Tally | undefined }
 
@@ -48,8 +49,10 @@ export class NoteSifter {
     const notes = this.#find(copies.map((record) => ({ record, fate: fateOf(record) })))
     const findGone = remarkFinder([''], ['nama_lengkap'])
     const isAsked = (cell: string): boolean => findGone([cell]) < 0
+    const isTelling = (note: Footnote): boolean =>
+      susunan.ditampilkan === true && notesRefusal(note, '', susunan.pintu === 'usulan')
     const n = layout.sheets.indexOf(sheet)
-    this.#notes = new RowNotes({ n, notes, names, answers, isAsked }, tally?.footnotes)
+    this.#notes = new RowNotes({ n, notes, names, answers, isAsked, isTelling }, tally?.footnotes)
   }
 
   /** Says whether a person's row is read. */

@@ -22,6 +22,9 @@ import { judgeBlock } from './judge-block.ts'
 import { readBlock } from './read-block.ts'
 import type { Verdict, Verdicts } from './verdict.ts'
 import { findOtherKind } from '../lead-impor.ts'
+import { rangeReader, TAKES_PART } from '../../../core/table/sheet-ranges.ts'
+import { findRefusingColumn } from '../read/doubt-rows.ts'
+import { leftOutWordFinder } from '../read/list-steps.ts'
 
 export interface OpenRows {
   page: SheetPage
@@ -57,7 +60,7 @@ export async function openRows(
   const verdicts: Verdicts = judged instanceof Map ? judged : new Map()
   const refusal = judged instanceof Map ? null : judged
   const unread = say(refusal ? 'hasil_baris.ditolak' : 'hasil_baris.tanpa_kolom')
-  const remarks = new Map(records.map(({ baris, remarkAt }) => [baris, remarkAt]))
+  const remarks = new Map(records.map((one) => [one.baris, one.remarkAt ?? findRefusingColumn(one)]))
   const findSifted = siftedFinder(susunan)
   for (const row of window.rows) {
     // a check has held it while it was read
@@ -91,13 +94,17 @@ function toResult({ kind, texts, names = [] }: Verdict, { kolom }: Susunan, rema
 }
 
 /** Names the cell that leaves a row out. */
-function siftedFinder({ kolom, jawaban = {} }: Susunan): (row: SheetRow) => RowResult {
+function siftedFinder(susunan: Susunan): (row: SheetRow) => RowResult {
+  const { kolom, jawaban = {} } = susunan
+  const [findRange, findWord] = [rangeReader(jawaban), leftOutWordFinder(susunan)]
   const find = decidingCellFinder(jawaban, kolom, [...kolom.keys()])
-  return ({ cells: written, places }) => {
+  return ({ cells: written, places, ...row }) => {
+    if (findRange(row)?.[TAKES_PART]) return { kind: 'keluar', text: say('isi_lembar.rentang') }
     const cells = kolom.map(() => '')
     for (const [n, at] of places.entries()) if (at >= 0) cells[at] = written[n] ?? ''
-    const { at: place = -1, said } = find(cells) ?? {}
-    if (said !== 'tidak') return { kind: 'keluar', text: say('hasil_baris.catatan') }
+    const found = find(cells)
+    const place = found?.said === 'tidak' ? found.at : findWord(cells)
+    if (place === undefined) return { kind: 'keluar', text: say('hasil_baris.catatan') }
     const text = cells[place]?.trim().slice(0, LONGEST_REASON) || say('pratinjau.kosong')
     return { kind: 'keluar', text, columns: [place] }
   }

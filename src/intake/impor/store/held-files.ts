@@ -7,6 +7,7 @@ import type { Susunan } from '../read/layout/susunan.ts'
 import type { Impor } from './impor-store.ts'
 import { findIds } from '../take-back/find-reach.ts'
 import { berkasOfFile } from './row-ids.ts'
+import { sealCards } from './given-cards.ts'
 
 // A program's file is stored with defaults where a page would ask. A proposal whose row speaks against it waits until somebody has
 // answered, and so does all aid of a file that 0.11.0 held.
@@ -171,12 +172,10 @@ export async function findReread(act: Act, impor: Impor, kode_kabkota: string): 
 }
 
 /** Stores the answers that confirm a held reading. False when it was confirmed, replaced or approved without its listing meanwhile. */
-export async function releaseFile(
-  act: Act,
-  { impor_id, kode_kabkota }: Impor,
-  susunan: Susunan,
-): Promise<boolean> {
-  const { numAffectedRows } = await sql`update impor set susunan = ${JSON.stringify(susunan)}::jsonb
+export async function releaseFile(act: Act, impor: Impor, susunan: Susunan): Promise<boolean> {
+  const { impor_id, kode_kabkota } = impor
+  const sealed = await sealCards(act, impor, susunan)
+  const { numAffectedRows } = await sql`update impor set susunan = ${JSON.stringify(sealed)}::jsonb
     where impor_id = ${impor_id} and kode_kabkota = ${kode_kabkota} and susunan ->> 'ditahan' = 'tanya'
       and (terdaftar_sejak is null or tahap = 'ditinjau')`.execute(act.tx)
   return numAffectedRows === 1n

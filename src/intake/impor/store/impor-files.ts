@@ -5,6 +5,7 @@ import { seal, unseal } from '../../../platform/keys/cipher.ts'
 import type { SubjectKey } from '../../../platform/keys/keys.ts'
 import { type FileDb, readPieces, writePiece } from '../../../platform/keys/piece-store.ts'
 import { readOnce } from '../../../platform/lib/memory/read-once.ts'
+import type { Unsealing } from '../read/layout/susunan.ts'
 
 const PIECE = 256 * 1024
 const HEAD = Buffer.alloc(0)
@@ -23,7 +24,7 @@ export interface ImporFiles {
    * The file, which can be read as often as needed. Throws while reading when it was changed or cut off, or belongs to
    * another import.
    */
-  read(impor_id: string, key: SubjectKey): () => AsyncIterable<Buffer>
+  read(impor_id: string, key: SubjectKey): (() => AsyncIterable<Buffer>) & Unsealing
   remove(impor_id: string): Promise<void>
   /** Ids of imports whose files are older than a day. */
   listOld(now: Date): Promise<string[]>
@@ -47,7 +48,11 @@ export function createImporFiles(db: FileDb): ImporFiles {
       }
       return hash.digest()
     },
-    read: (impor_id, key) => readOnce(() => openPieces(db, impor_id, key)),
+    read: (impor_id, key) =>
+      Object.assign(
+        readOnce(() => openPieces(db, impor_id, key)),
+        { unseal: (text: string) => unsealBeside(impor_id, key, text) },
+      ),
     remove,
     async listOld(now) {
       const { rows } = await sql<{ nama: string }>`
@@ -58,6 +63,15 @@ export function createImporFiles(db: FileDb): ImporFiles {
       return rows.map(({ nama }) => nama.slice(START.length))
     },
   }
+}
+
+/** Encrypts a text that belongs to a file, and is stored elsewhere. */
+export function sealBeside(impor_id: string, key: SubjectKey, text: string): string {
+  return seal(key, START + impor_id, text, HEAD).toString('base64')
+}
+
+export function unsealBeside(impor_id: string, key: SubjectKey, text: string): string {
+  return unseal(key, START + impor_id, Buffer.from(text, 'base64')).toString()
 }
 
 /** Puts other content in a file's place, within a transaction. `chunks` may come from reading the old one. */

@@ -7,6 +7,7 @@ import { isSameReading } from '../susunan/same-reading.ts'
 import { findHeldReadings, type Replacement } from './held-files.ts'
 import type { ImporRun } from './impor-run.ts'
 import type { Impor } from './impor-store.ts'
+import { openCards } from './given-cards.ts'
 
 /** What these columns stored is beyond `mendMisread`. */
 const LASTING: readonly string[] = ['nik', 'no_kk', 'id_keluarga', 'hubungan_keluarga', ...DWELLING_COLUMNS]
@@ -22,7 +23,7 @@ export async function compareReadings(
   const own = { susunan: impor.susunan, kamus: impor.kamus }
   const sender = { ...impor, wilayah: run.wilayah }
   for (const earlier of await run.act((act) => findHeldReadings(act, impor))) {
-    const { susunan, kamus } = earlier
+    const { susunan, kamus } = await run.act((act) => openCards(act, earlier))
     if (susunan?.ditahan !== 'tanya') continue
     const isSame =
       String(susunan.lembar) === String(own.susunan.lembar) &&

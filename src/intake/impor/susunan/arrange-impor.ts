@@ -26,6 +26,10 @@ import { isUnconfirmed, releaseFile } from '../store/held-files.ts'
 import { markAssumed, withoutAssumed } from './ask-assumed.ts'
 import { isSameReading } from './same-reading.ts'
 import { wilayahOf } from '../../../core/wilayah/own-office.ts'
+import { withCards } from '../read/layout/susunan.ts'
+import { toAsking, withoutUntouched } from './fill-sheet.ts'
+import { offerRanges } from './offer-ranges.ts'
+import { listSheetFields } from './sheet-fields.ts'
 
 type Change = (proposed: Confirmed, layout: Layout) => Confirmed
 
@@ -41,7 +45,7 @@ export async function openWaiting(run: ImporRun, impor: Impor, change?: Change):
 export async function readKept(
   run: ImporRun,
   impor: Impor,
-  change: Change = (proposed) => proposed,
+  change: Change = (same) => same,
 ): Promise<Waiting> {
   if (isChecked(impor)) await run.act((act) => recordOpening(act, impor))
   const layout = await layOut(await openKept(run, impor), impor.susunan)
@@ -50,9 +54,10 @@ export async function readKept(
   const guess = guessSusunan(layout, { ...reading, layouts })
   if (!guess) throw new Problem('impor.tidak_ada')
   // an earlier version has counted the columns of one sheet only
-  const susunan = impor.susunan?.lembar ? impor.susunan : guess.susunan
-  const confirmed = change({ susunan, kamus: impor.kamus }, layout)
-  const survey = await surveyFile({ ...confirmed, layout, guess }, reading)
+  const susunan = impor.susunan?.lembar ? withCards(impor.susunan, layout) : guess.susunan
+  const proposed = { susunan, kamus: impor.kamus }
+  const confirmed = change(proposed, layout)
+  const survey = await surveyFile({ ...confirmed, layout, guess, proposed }, reading)
   const whole = survey.account.isWhole ? null : await run.act((act) => findAccount(act, impor))
   if (!whole) return survey
   if (impor.tahap !== 'disusun') return withUnread(survey, whole)
@@ -87,7 +92,10 @@ export async function arrangeImpor(
   const isVillage = kode_desa === '' || (run.wilayah.isDesa(kode_desa) && scopeOf(actor)(kode_desa))
   if (!isVillage || (sent.tujuan === 'register' && lacksVillage(said)))
     throw new Problem('masukan.tidak_sah', { isian: 'kode_desa' })
-  const questions = askImpor(said, { ...sender, isProgram })
+  const asking = toAsking(said, sender)
+  const questions = isProgram
+    ? askImpor(said, { ...sender, isProgram })
+    : [...listSheetFields(asking), ...offerRanges(asking).given]
   const open = questions.find((one) => isOpenQuestion(one) && one.parameter !== ACCEPTS)
   if (open) throw new Problem('masukan.tidak_sah', { isian: open.parameter })
   // a long file's count is that of its last check, and the next one counts again
@@ -102,7 +110,8 @@ export async function arrangeImpor(
   const confirms = mayConfirm && !mustList && (await isSameReading(layout, sender, stored, said))
   const impor =
     confirms || sent.tahap === 'disusun' ? sent : await restart(run, actor, sent, { ...said, susunan })
-  const onPage = askImpor(said, { ...impor, wilayah: run.wilayah, isProgram: false })
+  const kept = isProgram ? said : withoutUntouched(asking)
+  const doubts = askImpor(kept, { ...impor, wilayah: run.wilayah, isProgram: false })
   await run.act(async (act) => {
     if (confirms) {
       if (!(await releaseFile(act, impor, { ...susunan, diandaikan: [], terlewat: [] }))) return
@@ -111,7 +120,7 @@ export async function arrangeImpor(
       await saveSusunan(act, impor, { susunan, kamus }, 'diperiksa')
       await enqueueImpor(act, impor)
     }
-    await keepSusunan(act, impor, said, onPage)
+    await keepSusunan(act, impor, kept, doubts)
     const { impor_id, kode_kabkota } = impor
     const isi = { impor_id, kolom: [...kolom], bulan_dulu, kamus }
     await recordAudit(act, { jenis: 'impor.arrange', kode_kabkota, subject_id: null, isi })

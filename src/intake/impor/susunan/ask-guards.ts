@@ -69,19 +69,21 @@ function askSetAside({ account: { sheets }, susunan }: Read): Question[] {
   ]
 }
 
+export const FILLER_CHOICES = [
+  {
+    nilai: 'ya',
+    label: 'Ya, pengisi',
+    akibat: 'Mereka disimpan tanpa nomor KK, dan tiap kepala keluarga memulai satu keluarga.',
+  },
+  { nilai: 'tidak', label: 'Bukan', akibat: 'Mereka disimpan sebagai satu keluarga.' },
+]
+
 function askShared({ shared = [] }: Doubts, { account, isProgram = true }: Read): Question[] {
   return shared.map(({ baris, jumlah, heads }) => ({
     tentang: 'keluarga',
     parameter: GUARD.filler(baris),
     teks: `Nomor KK di baris ${tellRow(account, baris)} dipakai ${sayCount(jumlah)} orang, dengan ${sayCount(heads)} kepala keluarga. Apakah itu hanya angka pengisi?`,
-    pilihan: [
-      {
-        nilai: 'ya',
-        label: 'Ya, pengisi',
-        akibat: 'Mereka disimpan tanpa nomor KK, dan tiap kepala keluarga memulai satu keluarga.',
-      },
-      { nilai: 'tidak', label: 'Bukan', akibat: 'Mereka disimpan sebagai satu keluarga.' },
-    ],
+    pilihan: FILLER_CHOICES,
     bawaan: isProgram || heads === 2 ? 'tidak' : null,
   }))
 }

@@ -15,14 +15,17 @@ import { askUnread } from './ask-unread.ts'
 import { askDaftar, askSections } from './ask-sections.ts'
 import type { Sender } from './guess-susunan.ts'
 
-/** `isProgram`: it came by the API or the command line. What such a file says plainly needs no answer. */
+/**
+ * `isProgram`: what the API and the command line ask, where a plain file needs no answer. Otherwise every doubt is open: a program
+ * is told those as `belum_dipastikan`, and a sheet fills them in (sheet-fields.ts).
+ */
 type Caller = Sender & { isProgram: boolean }
 
 export type Asking = Waiting & Caller
 
 /**
- * In the order of the page. Each parameter must pass `isAnswer`; its answer is in `susunan.jawaban`, where the file's
- * reader finds it. A question without a default holds the import at every door.
+ * Each parameter must pass `isAnswer`; its answer is in `susunan.jawaban`, where the file's
+ * reader finds it. A question without a default holds a program's import.
  */
 const ASKERS: readonly ((asking: Asking) => Question[])[] = [
   askDaftar,

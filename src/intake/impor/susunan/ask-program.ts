@@ -4,6 +4,8 @@ import { columnWords, isReadable, JOINED, kolomOf } from '../read/layout/column-
 import { isWordColumn } from '../read/values/word-columns.ts'
 import { findSheets } from './apply-answers.ts'
 import type { Asking } from './ask-impor.ts'
+import { ALL_HEADS } from '../read/list-steps.ts'
+import { offerRanges } from './offer-ranges.ts'
 
 /** The parameter with which a program confirms what an officer confirms by the page's button. */
 export const ACCEPTS = 'kolom_benar'
@@ -25,7 +27,12 @@ export function askProgram(asking: Asking, questions: readonly TableQuestion[]):
   const others = questions.filter(({ parameter }) => !again.some((one) => one.parameter === parameter))
   // these never hold a program's file
   const isLast = ({ parameter }: TableQuestion) => Number(/^(daftar|bagian)/.test(parameter))
-  return [...again, ...askAcceptance(asking), ...others.toSorted((a, b) => isLast(a) - isLast(b))]
+  return [
+    ...again,
+    ...offerRanges(asking).given,
+    ...askAcceptance(asking),
+    ...others.toSorted((a, b) => isLast(a) - isLast(b)),
+  ]
 }
 
 type Wrong = Pick<TableQuestion, 'tentang' | 'teks' | 'pilihan'>
@@ -54,7 +61,10 @@ function judgeAnswer(asking: Asking, parameter: string, nilai: string, asked?: T
     const isOwn = nilai === '' || (wilayah.isDesa(nilai) && nilai.startsWith(kode_wilayah))
     return unless(isOwn, { tentang: 'desa', teks: 'Isi kode desa di wilayah Anda, 10 angka.', pilihan: [] })
   }
-  if (/^(lembar\.\d+|tersembunyi|kk_turun|bulan_dulu)$/.test(parameter)) {
+  if (
+    /^(lembar\.\d+|tersembunyi|kk_turun|bulan_dulu|saring\.\d+\.nomor)$/.test(parameter) ||
+    parameter === ALL_HEADS
+  ) {
     const wrong: Wrong = {
       tentang: asked?.tentang ?? 'baris',
       teks: 'Isi ya atau tidak.',

@@ -57,7 +57,7 @@ export function askWords({ account, susunan, isProgram }: Asking): Question[] {
   return [...answered, ...open.slice(0, MOST_ASKED), ...places]
 }
 
-function askWord(kolom: string, kata: string, arti: string, isProgram: boolean): Question {
+export function askWord(kolom: string, kata: string, arti: string, isProgram: boolean): Question {
   const meanings = isWordColumn(kolom) ? choicesOf(kolom) : []
   return {
     tentang: 'kata',

@@ -39,14 +39,13 @@ const MARRIED: readonly number[] = [HUBUNGAN.suami, HUBUNGAN.istri, HUBUNGAN.men
  * sexes and ages agree with it, and then for a known column, for a list that an officer has confirmed, or for a program.
  */
 export function askRelations(asking: Asking): Question[] {
-  const { susunan, layout, kamus, isProgram } = asking
+  const { susunan, kamus, isProgram } = asking
   const at = susunan.kolom.indexOf('hubungan_keluarga')
   if (at < 0 || susunan.kode?.[at]?.kolom === 'hubungan_keluarga') return []
   const people = listPeople(asking)
   if (!people.some(({ code }) => UNLIKE_CODE.test(code))) return []
   const { married, misfits } = judge(people, kamus)
-  // a head of household (KRT) is a word of the DTKS
-  const isDoubtful = kamus === 'siak' && /krt|rumahtangga/.test(headingKey(layout.headings[at] ?? ''))
+  const isDoubtful = kamus === 'siak' && isOfHouseholds(asking)
   const isKnown = (kamus === 'siak' && isKnownColumn(asking, at)) || susunan.dipastikan?.includes('kamus')
   const fits = misfits <= married * MOST_MISFITS
   const part =
@@ -60,6 +59,21 @@ export function askRelations(asking: Asking): Question[] {
       bawaan: fits && (isKnown || (isProgram && !isDoubtful)) ? kamus : null,
     },
   ]
+}
+
+/** The same for a sheet, which fills in the list with fewer impossible spouses. */
+export function fillRelations(asking: Asking): Question[] {
+  return askRelations(asking).map((one) => {
+    const people = listPeople(asking)
+    const more = judge(people, 'siak').misfits - judge(people, 'dtks').misfits
+    const isDtks = more === 0 ? asking.kamus === 'dtks' || isOfHouseholds(asking) : more > 0
+    return { ...one, bawaan: one.bawaan ?? (isDtks ? 'dtks' : 'siak') }
+  })
+}
+
+/** A head of household (KRT) is a word of the DTKS. */
+function isOfHouseholds({ layout, susunan }: Asking): boolean {
+  return /krt|rumahtangga/.test(headingKey(layout.headings[susunan.kolom.indexOf('hubungan_keluarga')] ?? ''))
 }
 
 function listPeople({ guess, susunan, tanggal }: Asking): Member[] {

@@ -16,7 +16,7 @@ import { listUnreadTitles } from './unread-titles.ts'
 const MOST_ASKED = 40
 /** More titles of unknown meaning are groups, such as families, and hold no file. */
 const MOST_UNKNOWN = 8
-const PLAIN = { usulan: 'usulan', register: 'penduduk', desil: 'desil' } as const
+export const PLAIN = { usulan: 'usulan', register: 'penduduk', desil: 'desil' } as const
 
 /**
  * What the list is. On a page it must be answered when the file suggests something else than its door, or the sender has
@@ -58,7 +58,10 @@ export function askDaftar(asking: Asking): Question[] {
 }
 
 /** By the title that all its sheets agree on, or else by its columns. */
-function suggest({ layout, susunan, tujuan, columns }: Asking): { subject: Subject | null; title: string } {
+export function suggest({ layout, susunan, tujuan, columns }: Asking): {
+  subject: Subject | null
+  title: string
+} {
   const read = layout.sheets.filter((_, n) => susunan.lembar?.includes(n))
   const subjects = new Set(read.map((one) => readTitle(titleOf(one)) ?? readTitle(one.sheet.nama)))
   const [titled = null] = subjects.size === 1 ? subjects : []

@@ -46,11 +46,24 @@ const NEWER =
 
 /** Asks for the names, about each unread column that looks like one of ours, and about those that divide the list. */
 export function askUnread(asking: Unread): Question[] {
-  const { columns, susunan, isProgram } = asking
-  const { jawaban = {}, dipastikan = [], pintu } = susunan
+  const { columns, isProgram } = asking
   const meanings = columns.map((column) => findMeanings(column, asking))
+  const rivals = isProgram ? [] : askRivals(asking, meanings)
+  const splits = askParts(asking, meanings).filter((one) =>
+    rivals.every(({ parameter }) => parameter !== one.parameter),
+  )
+  return [...askNames(asking), ...askAlike(asking, meanings), ...rivals, ...askWhose(asking), ...splits]
+}
+
+/** `meanings`: those of `findMeanings`. */
+export function askAlike(
+  asking: Unread,
+  meanings = asking.columns.map((column) => findMeanings(column, asking)),
+): Question[] {
+  const { columns, susunan, isProgram } = asking
+  const { jawaban = {}, dipastikan = [] } = susunan
   const nameOf = isProgram ? columnWords : columnLabel
-  const alike = columns.flatMap((column, n): Question[] => {
+  return columns.flatMap((column, n): Question[] => {
     const choices = meanings[n]?.map((nilai) => ({ nilai, label: nameOf(nilai) })) ?? []
     if (choices.length === 0 || `kolom.${n}` in jawaban || dipastikan.includes(`isi.${n}`)) return []
     const question = askMeaning(column, [
@@ -59,22 +72,13 @@ export function askUnread(asking: Unread): Question[] {
     ])
     return [{ ...question, bawaan: isProgram ? column.sebagai : null }]
   })
-  const rivals = isProgram ? [] : askRivals(asking, meanings)
-  const splits = askParts(asking, meanings).filter((one) =>
-    rivals.every(({ parameter }) => parameter !== one.parameter),
-  )
-  return [
-    ...askNames(asking),
-    ...alike,
-    ...rivals,
-    ...askOwners(
-      columns,
-      jawaban,
-      listGone(asking),
-      pintu === 'usulan' || pintu === 'register' ? OF_FAMILY : undefined,
-    ),
-    ...splits,
-  ]
+}
+
+/** In rows with a replacement, whose each column is that may be either's. */
+export function askWhose(asking: Unread): Question[] {
+  const { jawaban, pintu } = asking.susunan
+  const ofFamily = pintu === 'usulan' || pintu === 'register' ? OF_FAMILY : undefined
+  return askOwners(asking.columns, jawaban, listGone(asking), ofFamily)
 }
 
 /** The columns that say of somebody that they are dead or gone, by their words or by an answer. */
@@ -132,7 +136,7 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
   const open = columns.filter(
     ({ place }) => !isProgram || jawaban[`kolom.${place}`] !== UNREAD || `saring.${place}` in jawaban,
   )
-  const splits = askSplits(
+  return askSplits(
     open,
     {
       grants,
@@ -146,7 +150,6 @@ function askParts(asking: Unread, meanings: readonly Kolom[][]): Question[] {
     },
     jawaban,
   )
-  return isProgram || isListing ? splits : splits.map(withEmptyDefault)
 }
 
 function holdsRows({ place }: ChosenColumn, { account }: Unread): boolean {
@@ -183,15 +186,8 @@ function listsRecipients({ susunan: { jenis, jawaban }, account }: Unread): bool
   )
 }
 
-/** A form sends its defaults too. This one must not pass for an answer when the same form names a programme. */
-function withEmptyDefault(question: Question): Question {
-  if (question.bawaan !== ALL_ROWS) return question
-  const pilihan = question.pilihan.map((one) => (one.nilai === ALL_ROWS ? { ...one, nilai: '' } : one))
-  return { ...question, pilihan, bawaan: '' }
-}
-
 /** Without a name no new person is stored. */
-function askNames({ columns, susunan, tujuan, isProgram }: Unread): Question[] {
+export function askNames({ columns, susunan, tujuan, isProgram }: Unread): Question[] {
   if (tujuan === 'desil' || susunan.kolom.includes('nama_lengkap')) return []
   const texts = columns.filter(
     ({ sebagai, words }) => sebagai === '' && words.some(({ text }) => /\p{L}{3}/u.test(text)),

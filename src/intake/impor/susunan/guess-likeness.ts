@@ -70,6 +70,12 @@ export function findLikeness(
   return all.filter(({ kolom }) => choices.includes(kolom))
 }
 
+/** Its cells name kinds of disability and nothing else, and its heading no other member of the family. */
+export function listsDisabilities(judul: string, cells: readonly string[]): boolean {
+  const namesOne = cells.some((cell) => namesKind('disabilitas', cell))
+  return namesOne && fits('disabilitas', cells, MOST_OF) && !ANY_MEMBER.test(judul.toLowerCase())
+}
+
 /** Can at least this share of the different cells be read as `kolom`? */
 function fits(kolom: Kolom, cells: readonly string[], share = 0.5): boolean {
   const isMost = (test: (cell: string) => boolean): boolean =>

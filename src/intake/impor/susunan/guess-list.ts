@@ -14,7 +14,8 @@ export function findNumbered(kolom: Susunan['kolom'], columns: readonly Column[]
     // codes and years repeat, and so does the long number of a family
     const areDistinct = filled.length > LEAST_CELLS && new Set(filled).size === filled.length
     const least = areDistinct ? 1 : LEAST_DIGITS
-    const isNumber = (cell: string): boolean => isMemberNumber(cell) && cell.replace(/\D/g, '').length >= least
+    const isNumber = (cell: string): boolean =>
+      isMemberNumber(cell) && cell.replace(/\D/g, '').length >= least
     return isMostly(filled, isNumber) ? n : []
   })
 }
@@ -29,13 +30,17 @@ export function findHeads(kolom: Susunan['kolom'], columns: readonly Column[], t
   // "Nama Kepala Keluarga / Anggota" has both
   if (names.judul.split('/').every((part) => namesHead(part, true))) return at
   const isOneEach = new Set(cards).size === names.filled.length
-  return isOneEach && namesHead(title, false) && !columns.some(({ judul }) => namesHead(judul, false)) ? at : -1
+  return isOneEach && namesHead(title, false) && !columns.some(({ judul }) => namesHead(judul, false))
+    ? at
+    : -1
 }
 
 /** `isLast`: no other word may follow. */
 function namesHead(text: string, isLast: boolean): boolean {
   const words = splitHeading(text)
   return words.some((_, from) =>
-    (isLast ? [words.length] : [1, 2, 3]).some((count) => HEAD_NAME.test(words.slice(from, from + count).join(''))),
+    (isLast ? [words.length] : [1, 2, 3]).some((count) =>
+      HEAD_NAME.test(words.slice(from, from + count).join('')),
+    ),
   )
 }

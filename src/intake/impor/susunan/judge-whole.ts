@@ -32,16 +32,25 @@ export async function judgeWhole(
   const whole = withUnread(survey, account)
   if (!susunan.tanya) return markAssumed(whole, sender)
   const doubted = withoutAnswers(susunan, listOutdated(survey, whole))
-  const open = askAssumed({ ...whole, susunan: doubted }, sender).map(({ parameter }) => parameter)
+  const seen = askAssumed(survey, sender).map(({ parameter }) => parameter)
+  const grown = listGrown(survey, whole)
+  const open = askAssumed({ ...whole, susunan: doubted }, sender)
+    .map(({ parameter }) => parameter)
+    .filter((parameter) => !seen.includes(parameter) || grown.includes(parameter))
   return open.length > 0 ? withoutAnswers(susunan, open) : null
 }
 
 /** The answers that would let in values which their officer was not shown. */
-function listOutdated({ columns, susunan }: Waiting, whole: Waiting): string[] {
+function listOutdated(survey: Waiting, whole: Waiting): string[] {
+  return listGrown(survey, whole).filter((parameter) =>
+    /^(semua|tanpa)/.test(survey.susunan.jawaban?.[parameter] ?? ''),
+  )
+}
+
+function listGrown({ columns }: Waiting, whole: Waiting): string[] {
   return columns
     .filter(({ words }, n) => words.length < (whole.columns[n]?.words.length ?? 0))
     .map(({ place }) => `saring.${place}`)
-    .filter((parameter) => /^(semua|tanpa)/.test(susunan.jawaban?.[parameter] ?? ''))
 }
 
 function withoutAnswers(susunan: Susunan, parameters: readonly string[]): Susunan {

@@ -11,7 +11,7 @@ import { isDayOnly, type Susunan } from '../read/layout/susunan.ts'
 import { isWordColumn } from '../read/values/word-columns.ts'
 import type { Impor } from '../store/impor-store.ts'
 import type { ImporRun } from '../store/impor-run.ts'
-import { type Kolom, PART_COLUMNS } from '../read/layout/column-names.ts'
+import { HARMFUL, type Kolom, PART_COLUMNS } from '../read/layout/column-names.ts'
 import type { Layout } from '../read/layout/lay-out.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import type { Guess } from './guess-susunan.ts'
@@ -34,13 +34,13 @@ const DTKS_RELATIONS = {
 
 /**
  * Keeps a confirmed arrangement for the office's next file: as a layout, and by the hash of its head for one that can't be a layout.
- * What a page would still ask was only a program's default, and is not kept as an officer's word.
+ * What is still in doubt was only a default, and is not kept as an officer's word.
  */
 export async function keepSusunan(
   act: Act,
   impor: Impor,
   said: Waiting,
-  onPage: readonly TableQuestion[],
+  doubts: readonly TableQuestion[],
 ): Promise<void> {
   const { impor_id, tujuan, kode_wilayah, kode_kabkota } = impor
   const { layout, susunan, kamus } = said
@@ -50,15 +50,15 @@ export async function keepSusunan(
   const kolom = susunan.kolom.map((one) => (one === 'tanggal_meninggal' && isDayOnly(susunan) ? '' : one))
   const parameters = kolom.map((one, n) => (one === 'hubungan_keluarga' ? 'kamus' : `kolom.${n}`))
   const isOpen = (n: number) =>
-    isIdleGuess(said, n) || onPage.some((one) => one.parameter === parameters[n] && isOpenQuestion(one))
+    isIdleGuess(said, n) || doubts.some((one) => one.parameter === parameters[n] && isOpenQuestion(one))
   // a file without numbers has said nothing about their list
-  const isSilent = (n: number) => parameters[n] === 'kamus' && !onPage.some((one) => one.tentang === 'kamus')
+  const isSilent = (n: number) => parameters[n] === 'kamus' && !doubts.some((one) => one.tentang === 'kamus')
   const doubted = said.columns.filter((column) => findMeanings(column, { ...said, tujuan }).length > 0)
   const dipastikan = [
     ...markTitles(said),
     ...parameters.filter((_, n) => kolom[n] !== '' && !isOpen(n) && !isSilent(n)),
     ...doubted.flatMap(({ place }) => (isOpen(place) ? [] : `isi.${place}`)),
-    ...onPage.flatMap(({ jawaban, parameter }) => (jawaban === ALL_ROWS ? parameter : [])),
+    ...doubts.flatMap(({ jawaban, parameter }) => (jawaban === ALL_ROWS ? parameter : [])),
   ]
   // sheets and hidden rows are judged anew for each file
   const isi = { baris_judul, kolom, bulan_dulu, nama_bulan, kode_desa, lembar, dipastikan, impor_id }
@@ -68,10 +68,16 @@ export async function keepSusunan(
 }
 
 /** About a column that nobody proposed or chose, nothing was said. */
-function mapColumn({ susunan: { kolom, kode, kata }, kamus, guess }: Waiting, n: number): FoundColumn | null {
+function mapColumn(
+  { susunan: { kolom, kode, kata, ditampilkan }, kamus, guess }: Waiting,
+  n: number,
+): FoundColumn | null {
   const as = kolom[n] ?? ''
   if (as === '') return guess.clues[n] === '' ? null : { as }
   const mapped = Object.entries((isWordColumn(as) && kata?.[as]) || {})
+  // our own heading is known without a layout, and among other columns "Disabilitas" may be a count
+  const isOwn = guess.clues[n] === 'nama_sendiri' && guess.susunan.kolom[n] === as
+  if (isOwn && mapped.length === 0 && ditampilkan && HARMFUL.some((one) => one === as)) return null
   const codes = {
     ...(as === 'hubungan_keluarga' && kamus === 'dtks' && DTKS_RELATIONS),
     ...(kode?.[n]?.kolom === as && kode[n].daftar),

@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { RelationCodes } from '../../../core/penduduk/cells/code-tables.ts'
 import type { Impor } from '../store/impor-store.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
+import { sealCards } from '../store/given-cards.ts'
 
 /** An arrangement with the list by which bare numbers are read. */
 export interface Confirmed {
@@ -13,11 +14,13 @@ export interface Confirmed {
 /** Sets how the file is read. `disusun`: it waits for an officer; `diperiksa`: its check can begin. */
 export async function saveSusunan(
   act: Act,
-  { impor_id, kode_kabkota }: Impor,
+  impor: Impor,
   { susunan, kamus }: Confirmed,
   tahap: 'disusun' | 'diperiksa',
 ): Promise<void> {
-  await sql`update impor set tahap = ${tahap}, kamus = ${kamus}, susunan = ${JSON.stringify(susunan)}::jsonb
+  const { impor_id, kode_kabkota } = impor
+  const sealed = await sealCards(act, impor, susunan)
+  await sql`update impor set tahap = ${tahap}, kamus = ${kamus}, susunan = ${JSON.stringify(sealed)}::jsonb
     where impor_id = ${impor_id} and kode_kabkota = ${kode_kabkota} and tahap in ('disusun', 'diperiksa')
       and kursor = 0`.execute(act.tx)
 }

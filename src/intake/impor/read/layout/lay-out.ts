@@ -26,11 +26,11 @@ import { readLabels } from './labels.ts'
 import { isEmptyRecord } from '../row.ts'
 import { splitCells, splitStrips } from './split-sheet.ts'
 import { findStackedLabels, unstackLabels } from './stacked-labels.ts'
-import type { Susunan } from './susunan.ts'
+import type { Susunan, Unsealing } from './susunan.ts'
 import { isAid } from '../values/mark-words.ts'
 import { readTitle } from './titles.ts'
 
-export type Layout = TableLayout<Kolom, SheetLayout>
+export type Layout = TableLayout<Kolom, SheetLayout> & Unsealing
 
 export interface SheetLayout extends LaidSheet<Kolom> {
   sheet: JoinedSheet
@@ -45,7 +45,7 @@ export interface SheetLayout extends LaidSheet<Kolom> {
  * `stored`: how an import was arranged. Its head stays one, and what an earlier version did not join or split stays so.
  */
 export async function layOut(
-  source: FileSource,
+  source: FileSource & Unsealing,
   stored: Susunan | null = null,
   nameOf: NameOf<Kolom> = findKolom,
 ): Promise<Layout> {
@@ -73,7 +73,7 @@ export async function layOut(
     for (const one of read) one.head = headAt(one.sample, stored.baris_judul, nameOf)
   const widthOf = ({ sample }: SheetLayout): number =>
     Math.max(...sample.map(({ cells }) => cells.findLastIndex((cell) => cell.trim() !== '') + 1))
-  return { ...laid, sheets, ...numberColumns(sheets, { widthOf, byName: true }) }
+  return { ...laid, sheets, unseal: source.unseal, ...numberColumns(sheets, { widthOf, byName: true }) }
 }
 
 /** They leave one person in a row, and one fact in a cell. */

@@ -76,6 +76,10 @@ export interface Susunan {
   diandaikan?: readonly string[]
   /** A program sent it, so a row whose own words refuse its person is held. A file that was checked without this keeps its rows. */
   per_baris?: boolean
+  /** Its sender has seen the sheet, where such a row waits unstored. A file that was checked without this keeps its rows. */
+  ditampilkan?: boolean
+  /** The answers that give card numbers, encrypted: see `withCards`. */
+  kartu_enc?: string
   /** Its aid waits for those answers; or for good, because another reading has replaced this one. */
   ditahan?: 'tanya' | 'diganti'
   /** Only the proposals of these rows wait for the answers. Without it the whole file does, as 0.11.0 stored it. */
@@ -84,6 +88,20 @@ export interface Susunan {
   salah_kolom?: boolean
   /** The reading that replaced it gives other rows, so taking it back is a task. */
   berbeda?: boolean
+}
+
+/** A stored file opens the texts that were encrypted with its key. */
+export interface Unsealing {
+  unseal?: ((text: string) => string) | undefined
+}
+
+/** A stored reading with its card numbers back among its answers. */
+export function withCards(stored: Susunan, { unseal }: Unsealing): Susunan {
+  const { kartu_enc, ...susunan } = stored
+  if (!kartu_enc) return stored
+  if (!unseal) throw new Error('card numbers need the key of their file')
+  const cards: TableAnswers = JSON.parse(unseal(kartu_enc))
+  return { ...susunan, jawaban: { ...cards, ...susunan.jawaban } }
 }
 
 export const DAY_COLUMNS = ['tanggal_meninggal', 'tanggal_mulai_hamil'] as const

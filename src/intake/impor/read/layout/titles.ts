@@ -27,11 +27,14 @@ export function readTitle(title: string): Subject | null {
   const kind = suggestKind(text)
   if (kind === 'pembayaran' || kind === 'usulan') return kind
   if (/\b(?:non|bukan|belum|tidak)\b/.test(text)) return null
-  const words = text.split(/[^a-z]+/)
+  return listTitleAid(text)[0] ?? null
+}
+
+/** The programmes that a title names. */
+export function listTitleAid(title: string): AidColumn[] {
+  const words = title.toLowerCase().split(/[^a-z]+/)
   const phrases = words.flatMap((_, n) => [1, 2, 3, 4].map((count) => words.slice(n, n + count).join('')))
-  return (
-    AID_COLUMNS.find((aid) => phrases.some((one) => namesAid(aid, one) || findKolom(one) === aid)) ?? null
-  )
+  return AID_COLUMNS.filter((aid) => phrases.some((one) => namesAid(aid, one) || findKolom(one) === aid))
 }
 
 const NAME = String.raw`\b[ .:]*(?=(\p{L}.{0,60}?)(?:$|[,;(]| [-–/] | (?:desa|kel|kelurahan|kec|kecamatan|kab|kabupaten|tahun|bulan|periode|dusun|r[tw]|\d{4})\b))`

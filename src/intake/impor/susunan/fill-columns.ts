@@ -1,0 +1,69 @@
+import type { Question } from '../../../platform/lib/formats/table/table-question.ts'
+import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
+import { isAddress, isPrivate } from '../../../core/table/table-relatives.ts'
+import { isReadable, type Kolom, RECEIVED } from '../read/layout/column-names.ts'
+import { askColumns } from './ask-columns.ts'
+import type { Asking } from './ask-impor.ts'
+import { askAlike } from './ask-unread.ts'
+import { listsDisabilities } from './guess-likeness.ts'
+import { isGoneRemark } from '../read/values/gone-remarks.ts'
+import { readPresence } from '../read/values/mark-words.ts'
+
+/** A column whose guess is in doubt, and what the sheet fills in for it. */
+export interface DoubtedColumn {
+  /** As it was guessed. */
+  column: ChosenColumn<Kolom>
+  doubt: Question
+  filled: Kolom | ''
+}
+
+/** Judged by how the file was proposed, whatever its sender has chosen since. */
+export function listDoubtedColumns(asking: Asking): DoubtedColumn[] {
+  const { susunan, kamus } = asking.proposed ?? asking
+  const columns = asking.columns.map((one) => ({ ...one, sebagai: susunan.kolom[one.place] ?? '' }))
+  const first = { ...asking, susunan, kamus, columns, isProgram: false }
+  const [alike, harmful] = [askAlike(first), askColumns(first)]
+  const unclear = askColumns({ ...first, isProgram: true }).filter(({ bawaan }) => bawaan === null)
+  return columns.flatMap((column): DoubtedColumn | [] => {
+    const isOwn = ({ parameter }: Question): boolean => parameter === `kolom.${column.place}`
+    const doubt = harmful.find(isOwn) ?? alike.find(isOwn)
+    if (!doubt) return []
+    if (column.sebagai === '') return { column, doubt, filled: fillUnread(column, doubt, first) }
+    const isWrong =
+      (alike.some(isOwn) && mayBeOthers(column, first)) || (unclear.some(isOwn) && mayWait(column, first))
+    return { column, doubt, filled: isWrong ? '' : column.sebagai }
+  })
+}
+
+/** Only cells that say by themselves what they are. */
+function fillUnread({ judul, words }: ChosenColumn, { pilihan }: Question, { susunan }: Asking): Kolom | '' {
+  const likely = pilihan[0]?.nilai
+  if (likely === RECEIVED) return susunan.jenis === 'penerima' ? likely : ''
+  return likely === 'disabilitas' &&
+    listsDisabilities(
+      judul,
+      words.map(({ text }) => text),
+    )
+    ? likely
+    : ''
+}
+
+/** A missing fact harms less than somebody else's. The checks guard names and NIKs. */
+function mayBeOthers({ sebagai, place }: ChosenColumn<Kolom>, { guess, susunan }: Asking): boolean {
+  if (
+    isReadable([sebagai]) ||
+    (/^(status_dasar|tanggal_meninggal)$/.test(sebagai) && susunan.jenis === 'pergi')
+  )
+    return false
+  return isPrivate(sebagai) || (isAddress(sebagai) && guess.isOthers[place] === true)
+}
+
+/** Unread, a word for dead or gone still holds its row, but a code would not. */
+function mayWait({ sebagai, words }: ChosenColumn, { tujuan, susunan }: Asking): boolean {
+  if (sebagai === 'desil') return tujuan !== 'desil'
+  if (sebagai === 'disabilitas') return true
+  const gone = words.filter(({ text }) => readPresence(text) === false)
+  return (
+    sebagai === 'status_dasar' && susunan.jenis !== 'pergi' && gone.every(({ text }) => isGoneRemark(text))
+  )
+}

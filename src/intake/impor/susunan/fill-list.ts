@@ -1,0 +1,50 @@
+import type { Question } from '../../../platform/lib/formats/table/table-question.ts'
+import { RECEIVED } from '../read/layout/column-names.ts'
+import type { Section } from '../read/layout/sections.ts'
+import { isGone, listTitleAid, readTitle } from '../read/layout/titles.ts'
+import { isAid } from '../read/values/mark-words.ts'
+import type { Asking } from './ask-impor.ts'
+import { askDaftar, askSections, PLAIN, suggest } from './ask-sections.ts'
+
+/** What the list and each of its sections are, with the sheet's guesses as their defaults. */
+export function fillList(asking: Asking): Question[] {
+  const sections = asking.account.doubts?.sections ?? []
+  return [
+    ...askDaftar(asking).map((one) => ({ ...one, bawaan: one.bawaan ?? guessDaftar(asking) })),
+    ...askSections(asking).map((one) => {
+      const section = sections.find(({ parameter }) => parameter === one.parameter)
+      return { ...one, bawaan: one.bawaan ?? (section ? guessSection(section, asking) : '') }
+    }),
+  ]
+}
+
+/** Null when no row could be stored rightly: nothing names the programme or event, or the title contradicts the sender. */
+function guessDaftar(asking: Asking): string | null {
+  const { susunan, tujuan, account } = asking
+  const { subject, title } = suggest(asking)
+  const { kolom, jenis, bernomor = [] } = susunan
+  const subjects = account.doubts?.sections?.map((one) => one.subject) ?? []
+  if (tujuan !== 'register') return subject === null && !jenis ? PLAIN[tujuan] : null
+  if (jenis === 'pergi') {
+    const isByRow = kolom.includes('status_dasar') || kolom.includes('tanggal_meninggal')
+    if (isGone(subject)) return subject
+    return isByRow || account.doubts?.remarked.length || subjects.some(isGone) ? 'pergi' : null
+  }
+  if (jenis !== 'penerima') return subject === 'usulan' || subject === 'pembayaran' ? PLAIN.register : null
+  if (isGone(subject) || subject === 'lewati' || subject === 'usulan') return null
+  const named = listTitleAid(title).length > 1 ? null : isAid(subject) ? subject : readTitle(title)
+  const isMarked = kolom.some((one, at) => one === RECEIVED || (one === named && !bernomor.includes(at)))
+  if (isAid(named) && !isMarked) return named
+  const isByPart = subjects.length > 1 && subjects.some(isAid)
+  return isMarked || kolom.some(isAid) || isByPart ? PLAIN.register : null
+}
+
+function guessSection({ subject, text, baris }: Section, { susunan, account }: Asking): string {
+  if (subject !== null) return isAid(subject) && listTitleAid(text).length > 1 ? 'tunggu' : subject
+  // a book of changes has births too, and a workbook a sheet of all residents
+  const hasNamed = account.doubts?.sections?.some(
+    (one) => one.baris === 0 && (isAid(one.subject) || isGone(one.subject)),
+  )
+  if (baris === 0 && hasNamed) return 'tunggu'
+  return baris > 0 && susunan.jenis === 'pergi' ? 'tunggu' : 'ikut'
+}

@@ -1,0 +1,75 @@
+import type { SheetField } from '../../../platform/lib/formats/table/sheet.ts'
+import { askQuestion, type Question } from '../../../platform/lib/formats/table/table-question.ts'
+import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { listValueFields } from '../../../core/table/sheet-values.ts'
+import { noteReplacing } from '../../../core/table/table-rivals.ts'
+import { READ, SKIP } from '../../../core/table/table-sheets.ts'
+import { refusesPlainly, type ValueGuess } from '../../../core/table/table-splits.ts'
+import { hasNik } from '../../../core/table/table-tally.ts'
+import { tellMeaning } from '../account/tell-account.ts'
+import { numberedParameter } from '../read/list-steps.ts'
+import { remarkFinder } from '../read/values/gone-remarks.ts'
+import { AID_COLUMNS, isAid } from '../read/values/mark-words.ts'
+import { refusalReader } from '../read/values/refused-remarks.ts'
+import type { Asking } from './ask-impor.ts'
+
+/** A field for each value of the unread columns. The default of one that may hold its rows is empty. */
+export function fillValues(asking: Asking): SheetField[] {
+  const { tujuan, susunan } = asking
+  const meanings = listMeanings(tujuan).map((nilai) => ({ nilai, label: tellMeaning(nilai, tujuan) }))
+  return listValueFields(listColumns(asking), { meanings, guess: valueGuesser(asking) }, susunan.jawaban)
+}
+
+function listMeanings(tujuan: Asking['tujuan']): readonly string[] {
+  return { usulan: AID_COLUMNS, register: ['meninggal', 'pindah', ...AID_COLUMNS], desil: [] }[tujuan]
+}
+
+/** With a mark on those that are read in place of another. */
+export function listColumns({ columns, susunan }: Asking): ChosenColumn[] {
+  return columns.map((one) => ({ ...one, ...noteReplacing(one.place, columns, susunan.jawaban) }))
+}
+
+function valueGuesser({ columns, layout, susunan, tujuan }: Asking): ValueGuess {
+  const grants =
+    tujuan === 'usulan' || susunan.jenis === 'penerima' || isAid(susunan.jawaban?.['daftar'] ?? '')
+  const refusers = layout.headings.map((judul) => refusalReader(judul, tujuan === 'usulan'))
+  const finders = layout.headings.map((judul) => remarkFinder([judul], ['']))
+  return (place, text) => {
+    const column = columns[place]
+    if (!column || text === '' || hasNik(text)) return undefined
+    if (grants && refusesPlainly(column, text)) return SKIP
+    return refusers[place]?.(text, []) || finders[place]?.([text]) === 0 ? '' : undefined
+  }
+}
+
+/** A form sends its defaults too. Sent as '', "takes part" never passes for the sender's word when a row is held. */
+export function withEmptyDefault(field: SheetField): SheetField {
+  const { bawaan, jawaban, pilihan } = field
+  if (bawaan === '') return { ...field, pilihan: [{ nilai: '', label: say('isi_lembar.belum') }, ...pilihan] }
+  if (bawaan !== READ || jawaban === READ) return field
+  return {
+    ...field,
+    bawaan: '',
+    pilihan: pilihan.map((one) => (one.nilai === READ ? { ...one, nilai: '' } : one)),
+  }
+}
+
+/** One field for all members' numbers under a programme's name. */
+export function fillNumbered({ susunan: { kolom, bernomor = [], jawaban }, tujuan }: Asking): SheetField[] {
+  return bernomor.flatMap((column) => {
+    const aid = kolom[column] ?? ''
+    if (!isAid(aid) || jawaban?.['daftar'] === aid) return []
+    const question: Question = {
+      tentang: 'kata',
+      parameter: numberedParameter(column),
+      teks: say('isi_lembar.nomor'),
+      pilihan: [
+        { nilai: READ, label: tellMeaning(aid, tujuan) },
+        { nilai: SKIP, label: say('isi_lembar.nomor_lain') },
+      ],
+      bawaan: READ,
+    }
+    return { ...askQuestion(question, jawaban), column }
+  })
+}

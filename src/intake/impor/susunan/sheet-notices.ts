@@ -1,0 +1,127 @@
+import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { noteDividing } from '../../../core/table/sheet-values.ts'
+import { quoteWords, tellColumn } from '../../../core/table/table-choose.ts'
+import { formatNote } from '../../../core/table/table-row-notes.ts'
+import { tellMeaning, tellSection } from '../account/tell-account.ts'
+import { GUARD } from '../read/guard-answers.ts'
+import { columnLabel } from '../read/layout/column-names.ts'
+import { DAFTAR, listAnsweredColumns } from '../read/layout/sections.ts'
+import { isGranting } from '../read/layout/susunan.ts'
+import type { Asking } from './ask-impor.ts'
+import { askRelations } from './ask-relations.ts'
+import { askDaftar, askSections, PLAIN } from './ask-sections.ts'
+import { listDoubtedColumns } from './fill-columns.ts'
+import { fillList } from './fill-list.ts'
+import { listColumns } from './fill-values.ts'
+import { findRow, listProgramFields } from './sheet-fields.ts'
+
+type Notice = Omit<SheetCheck, 'state'>
+
+const MOST_QUOTED = 8
+const LONGEST_QUOTE = 100
+
+/** A line for each doubtful guess, because its field may be off the screen. They hold nothing. */
+export function listSheetNotices(asking: Asking): SheetCheck[] {
+  const { susunan, tujuan } = asking
+  const movesAid =
+    tujuan === 'desil' || isGranting(susunan) || susunan.jenis || listAnsweredColumns(susunan).length > 0
+  const notices = [noteKind, noteColumns, noteFamilies, noteSections, noteNotes, noteWords].flatMap((note) =>
+    note(asking),
+  )
+  return [
+    ...(movesAid ? noteDividing(listColumns(asking)) : []),
+    ...notices.map((one): SheetCheck => ({ ...one, state: 'perhatikan' })),
+  ]
+}
+
+function noteKind(asking: Asking): Notice[] {
+  const { susunan, tujuan } = asking
+  const [doubt] = askDaftar(asking)
+  const likely = doubt?.pilihan[0]
+  const isPlain =
+    (susunan.jawaban?.[DAFTAR] || PLAIN[tujuan]) === PLAIN[tujuan] && fillList(asking)[0]?.bawaan !== null
+  if (tujuan !== 'register' || susunan.jenis || !isPlain || doubt?.bawaan !== null || !likely) return []
+  return [{ text: say('isi_lembar.jenis', { jenis: likely.label }) }]
+}
+
+function noteColumns(asking: Asking): Notice[] {
+  const { kolom } = asking.susunan
+  return listDoubtedColumns(asking).flatMap(({ column, doubt: { pilihan }, filled }) => {
+    if (kolom[column.place] !== filled) return []
+    const { nilai = '', akibat = '' } = pilihan[0] ?? {}
+    const named = { judul: tellColumn(column), kolom: columnLabel(nilai) }
+    const text = filled ? `${say('isi_lembar.dibaca', named)} ${akibat}` : say('isi_lembar.mungkin', named)
+    return { text: text.trim(), column: column.place }
+  })
+}
+
+function noteFamilies(asking: Asking): Notice[] {
+  const { kolom, jawaban = {} } = asking.susunan
+  const column = kolom.indexOf('hubungan_keluarga')
+  const lists = askRelations(asking)
+    .flatMap(({ bawaan, pilihan }) => (bawaan === null ? pilihan : []))
+    .filter(({ nilai }) => nilai === asking.kamus)
+    .map(({ label, contoh = [] }) => ({
+      text: say('isi_lembar.kamus', { label, contoh: contoh.join('; ') }),
+      column,
+    }))
+  const fillers = Object.keys(jawaban)
+    .filter((one) => /^pengisi\.\d+$/.test(one) && jawaban[one] === 'ya')
+    .map((one) => ({
+      text: say('isi_lembar.pengisi.dibaca'),
+      row: findRow(Number(one.split('.')[1]), asking),
+    }))
+  return [
+    ...lists,
+    ...fillers,
+    ...(jawaban[GUARD.alone] === 'ikut' ? [{ text: say('isi_lembar.ikut_kepala'), column }] : []),
+    ...(jawaban[GUARD.husbands] === 'kosong' ? [{ text: say('isi_lembar.dua_suami'), column }] : []),
+  ]
+}
+
+function noteSections(asking: Asking): Notice[] {
+  const { account, tujuan } = asking
+  const doubts = askSections(asking).filter(({ bawaan }) => bawaan === null || bawaan === 'tunggu')
+  const doubted = (account.doubts?.sections ?? []).filter((one) =>
+    doubts.some(({ parameter }) => parameter === one.parameter),
+  )
+  return doubted.map((one) => {
+    const tempat = one.baris > 0 ? `${tellSection(account, one)} ("${one.text}")` : tellSection(account, one)
+    const text = say('isi_lembar.bagian.dibaca', {
+      jumlah: one.jumlah,
+      tempat,
+      arti: tellMeaning(one.meaning, tujuan),
+    })
+    return { text, row: { sheet: Number(one.parameter.split('.')[2] ?? 0), baris: one.baris || 1 } }
+  })
+}
+
+function noteNotes({ account, susunan }: Asking): Notice[] {
+  const notes = (account.doubts?.footnotes ?? []).filter(({ parameter }) => !susunan.jawaban?.[parameter])
+  const [first] = notes
+  if (!first) return []
+  const kata = quote(notes.map((one) => one.text || formatNote(one)))
+  return [{ text: say('isi_lembar.catatan', { kata }), row: { sheet: first.sheet ?? 0, baris: first.baris } }]
+}
+
+function noteWords(asking: Asking): Notice[] {
+  const { account, susunan } = asking
+  const programs = listProgramFields(asking).filter(({ jawaban, bawaan }) => (jawaban ?? bawaan) === bawaan)
+  const words = [
+    ...programs.map(({ label = '', column = -1 }) => ({ kata: label, column })),
+    ...account.words.map(({ kata, kolom }) => ({ kata, column: susunan.kolom.indexOf(kolom) })),
+  ]
+  const [first] = words
+  return first
+    ? [{ text: say('isi_lembar.kata', { kata: quote(words.map(({ kata }) => kata)) }), column: first.column }]
+    : []
+}
+
+function quote(texts: readonly string[]): string {
+  return quoteWords(
+    [...new Set(texts)].map((text) => ({ text, rows: 1 })),
+    MOST_QUOTED,
+    LONGEST_QUOTE,
+  )
+}
