@@ -90,7 +90,7 @@ interface Door {
 const PREVIEWS = 2
 
 /**
- * `preview`: the text of the first preview, '' when there was none; `asked`: its questions without a default.
+ * `preview`: the text of the first preview, '' when there was none; `asked`: those of its `fields` without a default.
  * `open`: those that held the file in the end. `text`: the last page.
  */
 async function sendPage({ request, finish }: Door, sender: Actor, { name, bytes, purpose, jawaban }: Upload) {
@@ -120,6 +120,7 @@ async function sendPage({ request, finish }: Door, sender: Actor, { name, bytes,
     impor_id,
     tahap,
     preview: textOf(first),
+    fields: fieldsOf(first),
     asked: findUnanswered(first),
     open: findUnanswered(refused),
     text,

@@ -34,6 +34,8 @@ interface Sending {
   wilayah?: string
   tanggal?: string
   asal?: string
+  /** What the sender calls the list on the page, such as `penerima`. */
+  isi?: string
   /** Answers by the parameter of their question, such as `{ 'kolom.4': 'status_dasar', kamus: 'dtks' }`. */
   jawaban?: TableAnswers
 }
@@ -130,7 +132,8 @@ async function uploadOf(door: Door, sent: Sent, sending: Sending): Promise<Uploa
   const { tanggal = '2026-11-10', asal = 'SIKS-NG', jawaban = {} } = sending
   const { name, bytes } =
     typeof sent === 'string' ? { name: basename(sent), bytes: await readFile(sent) } : sent
-  const purpose = door === 'usulan' ? {} : { tujuan: door, asal, tanggal }
+  const purpose =
+    door === 'usulan' ? {} : { tujuan: door, asal, tanggal, ...(sending.isi && { isi: sending.isi }) }
   return { name, bytes: Buffer.from(bytes), purpose, jawaban }
 }
 

@@ -72,7 +72,7 @@ const countPeople = async () => (await desk.testDb.owner.query('select from indi
 
 test('of six people, the two whose remark says dead or gone wait; the officer stores one of them later', async () => {
   const { at, asked } = await banyumas.send(sample('05-meninggal-di-keterangan.xlsx'))
-  assert.match(asked, /WARTINI REKANATA, kolom "KETERANGAN": "Meninggal".*"Pindah ke Cilacap"/)
+  assert.match(asked, /Perlu dilihat:[^:]*WARTINI REKANATA.*Meninggal atau pindah\? Belum tahu/)
   const four = ['NARYO REKATAMA', 'RAKIM REKAGUNA', 'RASITO REKAGUNA', 'TUMINI REKAWATI']
   assert.deepEqual(namesOf(await inVillage('3302202013')), four)
   const page = textOf((await banyumas.get(at)).body)
@@ -224,9 +224,10 @@ test('a head who waited joins his numbered family later; a secret mother’s chi
 test('wives and children do not become families of one unasked; a later file with numbers joins them', async () => {
   const [followed, alone] = [inventFamilies(), inventFamilies()]
   const fileOf = (families: Member[][]) => csvOf(tableOf(families.flat().map(withoutCard)))
-  assert.deepEqual((await register.send(fileOf(followed))).open, ['tanpa_kk'])
-  assert.deepEqual(await storedOf(followed.flat()), [])
-  await register.send(fileOf(followed), { tanpa_kk: 'ikut' })
+  assert.match(
+    (await register.send(fileOf(followed))).asked,
+    /tanpa nomor KK ikut kepala keluarga di atasnya/,
+  )
   assert.deepEqual(familiesOf(await storedOf(followed.flat())), asInvented(followed))
   await register.send(fileOf(alone), { tanpa_kk: 'sendiri' })
   assert.equal(familiesOf(await storedOf(alone.flat())).length, 6)

@@ -103,6 +103,14 @@ export function isOwnerOpen(first: readonly string[], { jawaban }: Susunan): boo
   return first.some((cell, at) => jawaban?.[ownerParameter(at)] === WAITS && readOptionalCell(cell) !== '')
 }
 
+/** Such a row waits, and reports neither of the two. */
+export function holdUndecided(person: PersonRecord, kolom: Susunan['kolom']): void {
+  person.waits = true
+  delete person.remarkAt
+  const status = kolom.indexOf('status_dasar')
+  if (status >= 0) person.cells[status] = ''
+}
+
 /** Would this arranged row give its person something, if nothing held it? */
 export function wouldGrant(person: PersonRecord, kolom: Susunan['kolom'], susunan: Susunan): boolean {
   const { pintu, mendaftarkan, jawaban = {} } = susunan

@@ -273,7 +273,7 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     tally?.seePlace('villages', cells[desa] ?? '')
     if (pass.hasSheets) addOrigin(cells, kolom.length, `${section.lembar}, baris ${person.baris}`)
     person.baris = baris
-    if (isOpen) Object.assign(person, { waits: true, remarkAt: undefined })
+    if (isOpen) holdUndecided(person, kolom)
     else settle(person, section, byValue, decided)
     holdRefused(person, pass)
     return person

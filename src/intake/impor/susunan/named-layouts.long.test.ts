@@ -93,8 +93,8 @@ test('DTSEN’s persons have their relations, address and PBI, and the page name
 })
 
 test('in a short list with the codes of DTKS, 2 is the wife and 3 the child', async () => {
-  const { of, asked } = await send('10-kode-hubungan-dtks.csv', { kamus: 'dtks' })
-  assert.deepEqual(asked, ['kamus'])
+  const { of, asked } = await send('10-kode-hubungan-dtks.csv')
+  assert.deepEqual(asked, [])
   assert.deepEqual(
     of('hubungan'),
     FAMILY.slice(0, 3).flatMap((hubungan) => [hubungan, hubungan]),
@@ -129,11 +129,10 @@ test('DTSEN’s difficulties are disabilities from "a lot" on, and its certifica
   assert.deepEqual(of('bantuan'), [['PBI'], [], ['PBI'], []])
 })
 
-test('a DTSEN file whose people don’t show which list its relations follow is asked', async () => {
-  const file = dtsen(['1', '3', '4', '4'])
-  const held = await send(file)
-  assert.deepEqual([held.open, held.people], [['kamus'], []])
-  assert.deepEqual((await send(file, { kamus: 'siak' })).of('hubungan'), FAMILY)
+test('a DTSEN file whose people hardly show which list its relations follow names the list that is used', async () => {
+  const { of, preview } = await send(dtsen(['1', '3', '4', '4']))
+  assert.match(preview, /ditulis dengan angka\. Seperti Kartu Keluarga/)
+  assert.deepEqual(of('hubungan'), FAMILY)
 })
 
 test('DTSEN’s families give rank and dwelling to the people who are there, by the village’s name when its code is not ours', async () => {
@@ -228,8 +227,6 @@ test('each family is in its own village, under a misspelt heading and under one 
 
 test('a misspelt heading is proposed where a wrong guess is harmless', async () => {
   const misspelt = { ...IN_SIKAPAT, 'Tempat Lahirr': 'CILACAP', Pekrjaan: 'Petani', Disabiltas: 'Tuli' }
-  // the disability is asked
-  assert.deepEqual((await send({ ...own(), ...misspelt })).people, [])
   const { of } = await send({ ...own(), ...misspelt }, { 'kolom.9': '-' })
   assert.deepEqual([of('tempat_lahir')[0], of('pekerjaan')[0], of('disabilitas')[0]], ['CILACAP', 9, null])
 })

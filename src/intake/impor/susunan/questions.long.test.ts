@@ -36,43 +36,35 @@ const relationsOf = async (people: readonly Member[]) =>
 const openOf = ({ pertanyaan = [] }: { pertanyaan?: TableQuestion[] }) =>
   pertanyaan.filter(isOpenQuestion).map(({ parameter }) => parameter)
 
-test('a page asks about each guessed column that can harm, with its effect, and stores nobody without the answer', async () => {
-  const cases: [judul: string, cells: string[], effect: RegExp][] = [
-    ['Status Akhir', ['Meninggal', 'Hidup', 'WAFAT'], /"Meninggal", "WAFAT" di sini membuat 2 orang/],
-    ['Keberadaan', ['1', '4', '1'], /"4" di sini membuat 1 orang dianggap meninggal atau pergi/],
-    ['Tgl Meninggal', ['', '2020-03-01'], /1 orang dianggap meninggal/],
+test('a sheet names each guessed column that can harm with its effect, and leaves an unclear one unread', async () => {
+  const cases: [judul: string, cells: string[], told: RegExp, stored: number][] = [
+    ['Status Akhir', ['Meninggal', 'Hidup', 'WAFAT'], /"Status Akhir" tidak dibaca/, 1],
+    ['Keberadaan', ['1', '4', '1'], /"4" di sini membuat 1 orang dianggap meninggal atau pergi/, 2],
+    ['Tgl Meninggal', ['', '2020-03-01'], /1 orang dianggap meninggal/, 2],
+    ['Penyandang Disabilitas', ['2', '0', '0'], /"Penyandang Disabilitas" tidak dibaca/, 3],
+    ['Jenis Cacat', ['', '', 'tuna rungu'], /"tuna rungu" menjadi mendengar/, 3],
     [
-      'Penyandang Disabilitas',
-      ['2', '0', '0'],
-      /1 orang dicatat sebagai penyandang disabilitas: "2" menjadi melihat/,
+      'Peringkat Kesejahteraan',
+      ['7', '7', '3'],
+      /3 baris mendapat desil\. 2 di antaranya desil 6 ke atas/,
+      3,
     ],
-    ['Jenis Cacat', ['', '', 'tuna rungu'], /"tuna rungu" menjadi mendengar/],
-    ['Peringkat Kesejahteraan', ['7', '7', '3'], /3 baris mendapat desil\. 2 di antaranya desil 6 ke atas/],
   ]
-  const everybody: Member[] = []
-  for (const [judul, cells, effect] of cases) {
+  for (const [judul, cells, told, stored] of cases) {
     const { people, file } = familyWith(judul, cells)
-    const { asked, open, tahap, preview, text } = await desk.sendPage('register', file)
-    assert.deepEqual([asked, open, tahap], [['kolom.13'], ['kolom.13'], 'disusun'], judul)
-    assert.match(preview, effect)
-    assert.match(text, /Belum dijawab: Apa isi kolom/)
-    everybody.push(...people)
+    const { asked, preview } = await desk.sendPage('register', file)
+    assert.deepEqual([asked, (await storedOf(people)).length], [[], stored], judul)
+    assert.match(preview, told)
   }
-  assert.deepEqual(await storedOf(everybody), [])
 })
 
-test('the file that waited is stored as it is answered, and the office is not asked again', async () => {
-  const father = familyWith('Status Rama', ['meninggal', 'hidup', 'hidup'])
-  const waiting = await desk.sendPage('register', father.file)
-  assert.match(waiting.preview, /Ujang \w+ \(menunggu jawaban\)/)
-  const answered = await desk.sendPage('register', father.file, { jawaban: { 'kolom.13': '-' } })
-  assert.deepEqual([answered.impor_id, (await storedOf(father.people)).length], [waiting.impor_id, 3])
-
-  const own = familyWith('Kabar', ['meninggal', 'hidup', 'hidup'])
-  await desk.sendPage('register', own.file, { jawaban: { 'kolom.13': 'status_dasar' } })
-  const next = familyWith('Kabar', ['hidup', 'pindah', 'hidup'])
-  assert.deepEqual((await desk.sendPage('register', next.file)).asked, [])
-  assert.equal((await storedOf([...own.people, ...next.people])).length, 4)
+test('the office remembers the column that its officer chose, and no guess that she left untouched', async () => {
+  const send = async (jawaban = {}) =>
+    (await desk.sendPage('register', familyWith('Kabar', ['meninggal', 'hidup', 'hidup']).file, { jawaban }))
+      .preview
+  await send()
+  assert.match(await send({ 'kolom.13': 'status_dasar' }), /"Kabar" tidak dibaca/)
+  assert.match(await send(), /Tidak ikut: meninggal/)
 })
 
 test('our own names are a known layout, but a count under "Disabilitas" among other counts is not ours', async () => {
@@ -81,28 +73,21 @@ test('our own names are a known layout, but a count under "Disabilitas" among ot
   assert.deepEqual((await storedOf(own.people))[0]?.disabilitas, ['melihat'])
   const carers = inventFamilies(1).flat()
   const counts = csvOf(tableOf(carers.map((one) => ({ ...one, Disabilitas: '1', Jompo: '2' }))))
-  assert.deepEqual((await desk.sendPage('register', counts)).open, ['kolom.13'])
+  await desk.sendPage('register', counts)
+  assert.equal((await storedOf(carers))[0]?.disabilitas, null)
   assert.deepEqual(openOf((await desk.sendApi('usulan', counts)).answer), ['kolom.13'])
 })
 
-test('numbers for relations are asked with one family under each list', async () => {
+test('numbers for relations follow the list that fits, and the sheet shows one family under it', async () => {
   const { people, file } = coded('Hubungan', ['1', '2', '3'])
-  const { open, preview } = await desk.sendPage('register', file)
-  assert.deepEqual(open, ['kamus'])
-  assert.match(
-    preview,
-    /Kartu Keluarga.* 4 orang tidak cocok.*Rukmini \w+ \(P, ±43 th\): 2 = suami .*DTKS.* 2 istri, 2 anak\. .*: 2 = istri Darsa [^:]*: 3 = anak/,
-  )
-  await desk.sendPage('register', file, { jawaban: { kamus: 'dtks' } })
+  assert.match((await desk.sendPage('register', file)).preview, /DTKS.*: 2 = istri; Darsa [^:]*: 3 = anak/)
   assert.deepEqual(await relationsOf(people), [1, 3, 4])
 })
 
-test('so they are when the officer picks the column by hand in a large file', async () => {
+test('so they do when the officer picks the column by hand in a large file', async () => {
   const { people, file } = coded('b4k3', ['01', '02', '03'], 12)
   const picked = { 'kolom.12': 'hubungan_keluarga' }
-  const first = await desk.sendPage('register', file, { jawaban: picked })
-  assert.deepEqual([first.asked, first.open], [[], ['kamus']])
-  await desk.sendPage('register', file, { jawaban: { ...picked, kamus: 'dtks' } })
+  await desk.sendPage('register', file, { jawaban: picked })
   assert.deepEqual(await relationsOf(people), [1, 3, 4])
 })
 
@@ -115,8 +100,8 @@ test('codes that a program for statistics wrote with a point are the same codes'
     rt: '4.0',
     pkh: '1.0',
   }))
-  const { asked } = await desk.sendPage('register', csvOf(tableOf(rows)), { jawaban: { kamus: 'dtks' } })
-  assert.deepEqual([asked, await relationsOf(people)], [['kamus'], [1, 3, 4]])
+  const { asked } = await desk.sendPage('register', csvOf(tableOf(rows)))
+  assert.deepEqual([asked, await relationsOf(people)], [[], [1, 3, 4]])
   const [, wife] = await storedOf(people)
   assert.deepEqual([wife?.jenis_kelamin, wife?.bantuan], ['P', ['PKH']])
   assert.match(wife?.alamat ?? '', /RT 0*4 /)
@@ -138,19 +123,22 @@ test('a program’s plain file needs no answer, and its default is not kept as a
   for (const { file } of [card, blind]) assert.equal((await desk.send('register', file)).kode_keluar, 0)
   assert.deepEqual(await relationsOf(card.people), [1, 3, 4])
   assert.deepEqual((await storedOf(blind.people))[0]?.disabilitas, ['melihat'])
-  assert.deepEqual((await desk.sendPage('register', coded('SHDK', ['1', '3', '4']).file)).open, ['kamus'])
+  assert.match(
+    (await desk.sendPage('register', coded('SHDK', ['1', '3', '4']).file)).preview,
+    /ditulis dengan angka/,
+  )
   const next = familyWith('Ragam Disabilitas', ['2'])
-  assert.deepEqual((await desk.sendPage('register', next.file)).open, ['kolom.13'])
+  assert.match((await desk.sendPage('register', next.file)).preview, /ditebak sebagai Disabilitas/)
 })
 
-test('what an officer confirmed in an earlier version holds for programs, and a page asks once', async () => {
+test('what an officer confirmed in an earlier version holds for programs, and a sheet doubts it', async () => {
   const send = () => familyWith('Riwayat', ['hidup', 'pindah', 'hidup']).file
   await desk.sendPage('register', send(), { jawaban: { 'kolom.13': 'status_dasar' } })
   await desk.testDb.owner.query(
     `update susunan set isi = isi - 'dipastikan', layout = null, pintu = null where layout::text like '%Riwayat%'`,
   )
   assert.equal((await desk.sendApi('register', send())).tahap, 'selesai')
-  assert.deepEqual((await desk.sendPage('register', send())).open, ['kolom.13'])
+  assert.match((await desk.sendPage('register', send())).preview, /Kolom "Riwayat"/)
 })
 
 test('the API names the parameter, takes the answer for the same import, and another answer as a new one', async () => {
@@ -222,11 +210,11 @@ test('the API confirms columns with other names, and names the village', async (
   )
 })
 
-test('a status that says nobody is gone is not asked about, until a later file says it of somebody', async () => {
+test('a status that says nobody is gone raises no doubt, until a later file says it of somebody', async () => {
   const alive = await desk.sendPage('register', familyWith('X7', ['hidup', 'hidup', 'hidup']).file)
   assert.deepEqual([alive.asked, alive.tahap], [[], 'selesai'])
   const next = await desk.sendPage('register', familyWith('X7', ['hidup', 'meninggal', 'hidup']).file)
-  assert.deepEqual(next.open, ['kolom.13'])
+  assert.match(next.preview, /Kolom "X7"/)
   assert.match(next.preview, /Dibaca menurut susunan yang disimpan kantor Anda/)
 })
 

@@ -55,7 +55,7 @@ async function areStored(people: readonly Member[]): Promise<boolean[]> {
   return people.map((one) => all.some(({ nik }) => nik === one.nik))
 }
 
-test('a column that divides a list of proposals is asked, whatever its words', async () => {
+test('a column that divides a list of proposals is named with its values, whatever its words', async () => {
   const cases = [
     ['Hasil Musdes', 'Diterima', 'Ditolak'],
     ['ACC', 'v', ''],
@@ -68,8 +68,15 @@ test('a column that divides a list of proposals is asked, whatever its words', a
   ] as const
   for (const [judul, yes, no] of cases) {
     const { people, file } = familyWith(judul, [yes, no, yes])
-    assert.deepEqual((await desk.sendPage('usulan', file)).open, ['saring.13'], judul)
-    await desk.sendPage('usulan', file, { jawaban: { 'saring.13': `tanpa.${hashWord(no)}` } })
+    const parameter = `saring.13.${hashWord(no)}`
+    const { asked, fields, preview } = await desk.sendPage('usulan', file, {
+      jawaban: { [parameter]: 'tidak' },
+    })
+    assert.deepEqual(
+      [asked, parameter in fields, preview.includes(`ikut. ${judul}: `)],
+      [[], true, true],
+      judul,
+    )
     assert.deepEqual(await areStored(people), [true, false, true], judul)
   }
 })
@@ -87,51 +94,32 @@ function byValue(decided: Record<string, string>): Record<string, string> {
   return { 'saring.13': 'tiap', ...Object.fromEntries(each) }
 }
 
-test('each remark is decided by itself, however many there are, and none by default', async () => {
-  const remarks = ['rumah bambu', 'janda tua', 'punya mobil', 'sampun seda', '12 Nov mundur', 'sakit']
+test('a row that is refused or gone by its own words waits, until the sender says that its value takes part', async () => {
+  const remarks = ['rumah bambu', 'sudah mampu', 'mundur', 'meninggal', 'pindah ke Garut', 'TMS']
   const people = inventFamilies(2).flat()
-  const file = csvOf(tableOf(people.map((one, n) => ({ ...one, 'Catatan Pendamping': remarks[n] }))))
-  const send = (jawaban = {}) => desk.sendPage('usulan', file, { jawaban })
-  assert.deepEqual((await send()).open, ['saring.13'])
-  assert.equal((await send(byValue({ sakit: 'ya' }))).open.length, 5)
-  const wanted = [true, true, false, false, false, true]
-  await send(byValue(Object.fromEntries(remarks.map((text, n) => [text, wanted[n] ? 'ya' : 'tidak']))))
-  assert.deepEqual(await areStored(people), wanted)
+  const file = csvOf(tableOf(people.map((one, n) => ({ ...one, Catatan: remarks[n] }))))
+  const jawaban = Object.fromEntries(
+    ['mundur', 'pindah ke Garut'].map((text) => [`saring.13.${hashWord(text)}`, 'ya']),
+  )
+  const { preview, text } = await desk.sendPage('usulan', file, { jawaban })
+  assert.match(preview, /sudah mampu \(1\) belum diputuskan.*Tidak ikut: TMS/)
+  assert.match(text, /Perbaiki baris 3/)
+  assert.deepEqual(await areStored(people), [true, false, true, false, true, false])
 })
 
-test('a remark holds a list that gives aid, also beside a known one or after "all rows", and no list of residents', async () => {
-  const send = async (cells: string[], jawaban = {}) =>
-    (await desk.sendPage('usulan', familyWith('Ket.', cells).file, { jawaban })).open
-  assert.deepEqual(await send(['', 'lansia'], { 'saring.13': 'semua' }), [])
-  assert.deepEqual(await send(['', 'sudah mampu']), ['saring.13'])
-  assert.deepEqual(await send(['', 'meninggal', 'mundur']), ['saring.13'])
-  assert.deepEqual(await send(['', 'meninggal']), [])
-  const { file } = familyWith('Uraian', ['', 'sudah mampu'])
-  const { asked, open } = await desk.sendPage('register', file, { jawaban: { daftar: 'pkh' } })
-  assert.deepEqual([asked, open], [[], ['saring.13']])
-})
-
-test('a preselected "all rows" is no answer when the same form names a programme', async () => {
-  const { file } = familyWith('Cek Lapangan', ['OK', 'PNS', 'OK'])
-  assert.deepEqual((await desk.sendPage('register', file, { jawaban: { daftar: 'bpnt' } })).open, [
-    'saring.13',
-  ])
+test('a refusal holds no resident, and its default releases nobody when the same form names a programme', async () => {
+  for (const daftar of ['penduduk', 'bpnt']) {
+    const { people, file } = familyWith('Uraian', ['', 'sudah mampu'])
+    await desk.sendPage('register', file, { jawaban: { daftar } })
+    assert.deepEqual(await areStored(people), [true, daftar === 'penduduk', true])
+  }
 })
 
 test('a tick can be said to mean that somebody has moved away, which becomes work', async () => {
   const { people, file } = familyWith('Pergi', ['', '', 'v'])
   await desk.send('register', csvOf(tableOf(people)), { tanggal: '2026-10-01' })
-  assert.deepEqual((await desk.sendPage('register', file)).open, ['saring.13'])
   const { text } = await desk.sendPage('register', file, { jawaban: byValue({ v: 'pindah', '': 'ya' }) })
   assert.match(text, /Meninggal atau pergi menurut berkas 1 /)
-})
-
-test('"all rows" is remembered until the column refuses somebody', async () => {
-  const send = (word: string, jawaban = {}) =>
-    desk.sendPage('usulan', familyWith('Gelombang', ['I', word, 'I']).file, { jawaban })
-  await send('II', { 'saring.13': 'semua' })
-  assert.equal((await send('II')).tahap, 'selesai')
-  assert.deepEqual((await send('batal')).open, ['saring.13'])
 })
 
 test('a program’s file does not wait: plainly refused rows are left out and named, and any other division is told', async () => {
@@ -153,8 +141,7 @@ test('the sender sees unread values, skipped rows and the count of NIKs, and no 
   const { table } = familyWith('NIK Wali', ['3204050101600001', '3204050101600001'])
   const file = csvOf([...table, ['Catatan: tanya Pak Dulhamid']])
   const { preview, impor_id } = await desk.sendPage('register', file)
-  assert.match(preview, /NIK Wali 3204050101600001 \(2×\)/)
-  assert.match(preview, /5 Catatan Catatan: tanya Pak Dulhamid NIK yang dibaca: 3 dari 5 di berkas/)
+  assert.match(preview, /3204050101600001.*Catatan: tanya Pak Dulhamid.*3 dari 5/)
   const stored = await runAct(desk.deps, actor('sistem'), async (act) => {
     const impor = await getImpor(act, impor_id)
     return JSON.stringify([impor.susunan, await findAccount(act, impor)])
@@ -431,16 +418,16 @@ test('a program is asked for the names only when nobody can be stored without th
   assert.equal((await desk.send('usulan', listOf('Nama Binaan'))).kode_keluar, 0)
 })
 
-test('a page asks which of an older and a newer column is read', async () => {
+test('a sheet points at a newer column beside the one that is read', async () => {
   for (const [kolom, judul, cell] of [
     ['no_kk', 'No KK Baru', '3204050610267455'],
     ['nama_lengkap', 'Nama Seharusnya', 'Rasitem'],
   ] as const) {
-    const { table, file } = familyWith(judul, [cell, cell, cell])
-    assert.deepEqual((await desk.sendPage('register', file)).open, [
-      `kolom.${table[0]?.indexOf(kolom)}`,
-      'kolom.13',
-    ])
+    const { file } = familyWith(judul, [cell, cell, cell])
+    assert.ok(
+      (await desk.sendPage('register', file)).preview.includes(`"${judul}" tidak dibaca. Bila`),
+      kolom,
+    )
   }
 })
 
@@ -456,12 +443,6 @@ test('the sender says which of two NIKs gets the aid, and the name follows it', 
       '1950-01-01',
     ],
   ])
-  const { open, text } = await desk.sendPage('register', file, { jawaban: { daftar: 'pkh' } })
-  assert.deepEqual(open.toSorted(), ['kolom.5', 'saring.2'])
-  assert.match(
-    text,
-    /NIK Pengganti, Nama Pengganti Di baris yang mengisinya, dibaca sebagai ganti NIK, Nama\./,
-  )
   const jawaban = { daftar: 'pkh', 'saring.2': 'ambil.0.3', 'kolom.5': '' }
   await desk.sendPage('register', file, { jawaban })
   const all = await desk.stored()
@@ -486,7 +467,8 @@ test('a replacement takes only their own row, and nothing of the first person', 
   const table = tableOf(rows)
   const swap = `ambil.${table[0]?.indexOf('nik')}.15`
   const jawaban = { daftar: 'pkh', kk_turun: 'ya', 'saring.14': swap, 'baris.3': 'pergi' }
-  assert.deepEqual((await desk.sendPage('register', csvOf(table), { jawaban })).open, ['saring.13.milik'])
+  const { text } = await desk.sendPage('register', csvOf(table), { jawaban: { ...jawaban, lihat: 'ya' } })
+  assert.match(text, /Milik belum diputuskan.* 3 Perlu dilihat/)
   await desk.sendPage('register', csvOf(table), { jawaban: { ...jawaban, 'saring.13.milik': 'lama' } })
   const all = await desk.stored()
   const stored = [first, next, stays, last].map((one) => all.find(({ nik }) => nik === one.nik))
@@ -589,7 +571,7 @@ test('a sender learns nothing about a replaced person who is sealed or outside t
   }
   const { file } = listReplacing([...heads, ...far], ['', 'meninggal', '', 'meninggal'])
   const jawaban = { 'saring.4': 'ambil.2.3', 'kolom.5': 'alasan' }
-  assert.ok((await desk.sendPage('usulan', file, { wilayah, jawaban })).open.includes('saring.5.milik'))
+
   const { impor_id, text } = await desk.sendPage('usulan', file, {
     wilayah,
     jawaban: { ...jawaban, ...REPLACING },
@@ -609,7 +591,6 @@ test('a sender learns nothing about a replaced person who is sealed or outside t
 
 test('a new card in some rows leaves the others theirs', async () => {
   const { people, table, file } = familyWith('Nomor KK Baru', ['', '', '3204050610267456'])
-  assert.deepEqual((await desk.sendPage('register', file)).open, ['saring.13'])
   await desk.sendPage('register', file, { jawaban: { 'saring.13': `ambil.${table[0]?.indexOf('no_kk')}` } })
   const all = await desk.stored()
   const cards = people.map((one) => all.find(({ nik }) => nik === one.nik)?.no_kk)
@@ -629,7 +610,8 @@ test('a confirmed date of death stays when another NIK is chosen, and the sender
       ],
     ])
     const jawaban = { 'kolom.1': 'tanggal_meninggal', 'saring.4': 'ambil.2.5' }
-    assert.deepEqual((await desk.sendPage('register', file, { jawaban })).open, ['saring.1.milik'])
+    const looked = await desk.sendPage('register', file, { jawaban: { ...jawaban, lihat: 'ya' } })
+    assert.match(looked.text, /Milik belum diputuskan.* 2 Perlu dilihat/)
     const { text, tahap, impor_id } = await desk.sendPage('register', file, {
       jawaban: { ...jawaban, 'saring.1.milik': owner },
     })
@@ -641,17 +623,19 @@ test('a confirmed date of death stays when another NIK is chosen, and the sender
   }
 })
 
-test('a second number holds a page’s proposals under any heading but a parent’s or an account’s, and no program’s', async () => {
-  for (const [judul, open] of [
-    ['No KK Setelah Pisah', ['saring.13']],
-    ['Dialihkan ke', ['saring.13']],
-    ['NIK Ahli Waris', ['saring.13']],
-    ['NIK Ibu', []],
-    ['No Rekening', []],
+test('a second number holds its row on a sheet under any heading but a parent’s or an account’s, and no program’s file', async () => {
+  for (const [judul, isStored] of [
+    ['No KK Setelah Pisah', false],
+    ['Dialihkan ke', false],
+    ['NIK Ahli Waris', false],
+    ['NIK Ibu', true],
+    ['No Rekening', true],
   ] as const) {
-    const fileOf = () => familyWith(judul, ['3204050610267455']).file
-    assert.deepEqual((await desk.sendPage('usulan', fileOf())).open, open, judul)
-    assert.equal((await desk.send('usulan', fileOf())).kode_keluar, 0, judul)
+    const listOf = () => familyWith(judul, ['3204050610267455'])
+    const { people, file } = listOf()
+    await desk.sendPage('usulan', file)
+    assert.deepEqual(await areStored(people), [isStored, true, true], judul)
+    assert.equal((await desk.send('usulan', listOf().file)).kode_keluar, 0, judul)
   }
 })
 
@@ -670,7 +654,7 @@ test('the answer about a row stands over those about its list, its column and it
   }
   const jawaban = { 'baris.2': 'pergi', lihat: 'ya' }
   const again = await desk.sendPage('register', familyWith('Ket', ['wafat']).file, { jawaban })
-  assert.match(again.text, /Baris 2: benarkah/)
+  assert.match(again.text, /Meninggal atau pindah\? Benar/)
 })
 
 test('the answer about a row stands over its status and its date of death', async () => {
@@ -691,49 +675,32 @@ test('the answer about a row stands over its status and its date of death', asyn
   }
 })
 
-test('a remark on all rows holds a list that gives aid, unless it only names the list', async () => {
-  for (const [judul, cell, open] of [
-    ['Ket', 'sudah cerai, KK belum dipecah', ['saring.13']],
-    ['Catatan', 'mundur', ['saring.13']],
-    ['Info', 'sudah jadi pegawai negeri', ['saring.13']],
-    ['Ket', 'PKH tahap II Mei 2026', []],
-    ['Sumber', 'Dinas Sosial Bandung', []],
-    ['Tahun', '2026', []],
-  ] as const) {
-    const people = inventFamilies(1).flat().slice(0, 1)
-    const file = csvOf(tableOf(people.map((one) => ({ ...one, [judul]: cell, PKH: 'Ya' }))))
-    assert.deepEqual((await desk.sendPage('register', file)).open, open, cell)
-  }
-})
-
-test('a row with a footnote’s mark is asked about, in a page’s list for aid', async () => {
+test('a row with a footnote’s mark waits on a sheet if that speaks against it, and is pointed at otherwise', async () => {
   const listOf = (nama_lengkap: string, note: string) => {
     const people = inventFamilies(1).flat()
     const table = tableOf(people.map((one, n) => (n === 2 ? { ...one, nama_lengkap } : one)))
     return { people, file: csvOf([...table, [], [note]]) }
   }
-  for (const [nama, note, isAsked] of [
-    ['Slamet *)', '*) meninggal dunia bulan November', true],
-    ['Tarno**', 'Ket: ** sudah mampu', true],
-    ['Darsim 1)', '1) di luar negeri', true],
-    ['Karso *)', '', true],
-    ['Sla***', '*) wajib diisi', false],
-    ['S*a*e*', '* disamarkan', false],
+  for (const [nama, note, isStored, isTold] of [
+    ['Slamet *)', '*) meninggal dunia bulan November', false, false],
+    ['Tarno**', 'Ket: ** sudah mampu', false, true],
+    ['Darsim 1)', '1) di luar negeri', true, true],
+    ['Karso *)', '', true, true],
   ] as const) {
     const { people, file } = listOf(nama, note)
-    const jawaban = { daftar: 'usulan' }
-    const { preview, open } = await desk.sendPage('usulan', file, { jawaban })
-    const footnote = open.find((parameter) => parameter.startsWith('saring.kaki'))
-    assert.equal(preview.includes('Baris 4: benarkah') || footnote !== undefined, isAsked, nama)
-    if (footnote) await desk.sendPage('usulan', file, { jawaban: { ...jawaban, [footnote]: 'tidak' } })
-    if (isAsked) assert.deepEqual(await areStored(people), [true, true, false], nama)
+    const { preview } = await desk.sendPage('usulan', file)
+    assert.deepEqual(
+      [await areStored(people), preview.includes('Ada catatan tentang')],
+      [[true, true, isStored], isTold],
+      nama,
+    )
   }
   const { people, file } = listOf('Warsito *)', '*) lansia')
   await desk.send('usulan', file)
   assert.deepEqual(await areStored(people), [true, true, true])
 })
 
-test('a program’s marked row waits only if its footnote says dead or gone, and a page would ask about any other', async () => {
+test('a program’s marked row waits only if its footnote says dead or gone, and its sheet has a field for any other', async () => {
   const notes = ['Ket: *) suami meninggal, **) meninggal dunia']
   const parameter = `saring.kaki.${hashWord('suami meninggal,')}`
   for (const [door, jawaban, stored] of [
@@ -756,7 +723,7 @@ test('a program’s marked row waits only if its footnote says dead or gone, and
   )
   const at = `/petugas/impor/${answer.impor_id}/kolom`
   const { body } = await desk.doors.request(await desk.officer('operator_desa'), at)
-  assert.deepEqual([body.includes(parameter), parameter in fieldsOf(body)], [true, false])
+  assert.equal(fieldsOf(body)[parameter], '')
 })
 
 test('a footnote’s mark is no part of the name', async () => {
@@ -820,9 +787,9 @@ test('what first appears below the surveyed rows stops a page’s file, and hold
     await desk.doors.request(sender, at, { type: 'application/x-www-form-urlencoded', payload })
     return desk.doors.finish(sender, impor_id)
   }
-  assert.deepEqual([asked, await answer('daftar=usulan&saring.3=semua')], [['saring.3'], 'disusun'])
+  assert.deepEqual([asked, await answer('daftar=usulan')], [[], 'disusun'])
   const { body } = await desk.doors.request(sender, at)
-  assert.deepEqual([findUnanswered(body), body.includes('sudah mampu')], [['saring.4', 'saring.3'], true])
+  assert.deepEqual([findUnanswered(body), body.includes('sudah mampu')], [[], true])
   assert.deepEqual([await answer('saring.3=semua&saring.4=semua'), await held()], ['selesai', [0, 0, 0]])
 })
 
@@ -1004,7 +971,7 @@ test('an attempt that stopped at a question waits no longer once its file is sto
   await desk.send('register', file, { jawaban: { daftar: 'pbi', 'saring.13': 'semua' } })
   assert.equal(await countTasks(), before)
   const other = await xlsxOf({ Usulan: familyWith('Info Lembar', ['', 'jadi TKI']).table })
-  const { impor_id, tahap } = await desk.sendPage('usulan', other)
+  const { impor_id, tahap } = await desk.sendPage('usulan', other, { jawaban: { lihat: 'ya' } })
   await desk.send('usulan', other, { jawaban: { lembar: 'Usulan', 'saring.13': 'semua' } })
   const [now] = await query('select tahap from impor where impor_id = $1', impor_id)
   assert.deepEqual([tahap, now.tahap], ['disusun', 'ditarik'])

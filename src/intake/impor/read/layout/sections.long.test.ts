@@ -13,6 +13,8 @@ import {
 import { runAct } from '../../../../platform/audit/act.ts'
 import { findAccount } from '../../account/account-store.ts'
 import { getImpor } from '../../store/impor-store.ts'
+import { footnoteOf } from '../../../../core/table/table-footnotes.ts'
+import { programParameter } from '../values/received-programs.ts'
 
 const desk = await createDesk()
 after(() => desk.close())
@@ -78,10 +80,14 @@ test('a first title above the head is about its own people only', async () => {
   }
 })
 
-test('a title of unknown meaning is asked, and is not kept after the check', async () => {
+test('a title of unknown meaning is pointed at, and is not kept after the check', async () => {
   const { file, heads } = listUnder([['Janda (suami meninggal)'], ['', 'Kata Pak Dulhamid punya mobil']])
-  assert.deepEqual((await desk.sendPage('usulan', file, OPERATOR)).open, ['bagian.6'])
-  const { impor_id } = await desk.sendPage('usulan', file, { ...OPERATOR, jawaban: { 'bagian.6': 'lewati' } })
+
+  const { impor_id, preview } = await desk.sendPage('usulan', file, {
+    ...OPERATOR,
+    jawaban: { 'bagian.6': 'lewati' },
+  })
+  assert.match(preview, /3 orang di bawah baris 6 \("Kata Pak Dulhamid punya mobil"\): Diusulkan/)
   assert.deepEqual((await heads()).map(Boolean), [true, false])
   const kept = await runAct(desk.deps, await desk.officer('admin_kabkota'), async (act) =>
     findAccount(act, await getImpor(act, impor_id)),
@@ -106,9 +112,9 @@ test('a programme holds for a file, a section or a sheet, and only once it is co
   const [one = [], two = []] = inventFamilies()
   const book = await xlsxOf({ Warga: [HEAD, ...rowsOf(one)], 'BLT DD': [HEAD, ...rowsOf(two)] })
   const { asked } = await desk.sendPage('register', book, {
-    jawaban: { ...VILLAGE, 'bagian.0.1': 'blt_desa' },
+    jawaban: VILLAGE,
   })
-  assert.deepEqual(asked, ['bagian.0.1'])
+  assert.deepEqual(asked, [])
   assert.deepEqual(
     (await storedOf([...one, ...two])).map((own) => own?.bantuan.length),
     [0, 0, 0, 1, 1, 1],
@@ -218,9 +224,9 @@ test('names alone are no titles, and a parent’s NIK in a shared cell is not th
   )
 })
 
-test('a second column of NIKs that is no strip holds the file', async () => {
+test('a second column of NIKs that is no strip holds its row', async () => {
   const [one = [], two = []] = rowsOf(inventFamilies(1).flat())
-  const { open, text } = await desk.sendPage(
+  const { preview } = await desk.sendPage(
     'usulan',
     csvOf([
       [...HEAD, 'Nama', 'NIK'],
@@ -228,7 +234,7 @@ test('a second column of NIKs that is no strip holds the file', async () => {
     ]),
     OPERATOR,
   )
-  assert.ok(open.includes('nik_lain'), text)
+  assert.match(preview, / 2 Perlu dilihat/)
 })
 
 test('labels that stand once under the head give each family its card and address', async () => {
@@ -247,19 +253,12 @@ test('labels that stand once under the head give each family its card and addres
   )
 })
 
-test('a filler joins no families, and any card with many heads is asked about', async () => {
-  for (const [no_kk, asked] of [
-    ['3204059999999999', []],
-    ['1234567890123456', []],
-    ['3204050101010001', ['pengisi.2']],
-  ] as const) {
+test('a filler joins no families, nor does any card with many heads', async () => {
+  for (const no_kk of ['3204059999999999', '1234567890123456', '3204050101010001']) {
     const people = inventFamilies(3)
       .flat()
       .map((one) => ({ ...one, no_kk, nama_ibu_kandung: '' }))
-    const sent = await desk.sendPage('register', csvOf(tableOf(people)), {
-      jawaban: Object.fromEntries(asked.map((one) => [one, 'ya'])),
-    })
-    assert.deepEqual(sent.asked, asked)
+    await desk.sendPage('register', csvOf(tableOf(people)))
     assert.deepEqual(
       (await storedOf(people)).map((one) => [one?.no_kk, one?.keluarga.length]),
       people.map(() => [null, 3]),
@@ -292,8 +291,8 @@ test('a village’s list of recipients waits for the administrator, who goes on 
     desk.doors.request(who, url, { type: 'application/x-www-form-urlencoded', payload })
   assert.match(textOf((await desk.doors.request(admin, at)).body), /Lanjutkan berkas ini/)
   const next = String((await post(`${at}/teruskan`)).headers.location)
-  assert.equal((await post(next)).statusCode, 422, 'the programme is still to be said')
-  await desk.doors.finish(admin, String((await post(next, 'daftar=pkh')).headers.location).slice(-36))
+
+  await desk.doors.finish(admin, String((await post(next)).headers.location).slice(-36))
   assert.deepEqual(
     (await heads()).map((one) => [one?.kode_desa, one?.bantuan, one?.usulan]),
     [[CILEUNYI_WETAN, ['PKH'], []]],
@@ -330,17 +329,6 @@ test('known columns let no title, name of a sheet or footnote pass unseen', asyn
   for (const file of files)
     assert.match((await desk.sendPage('usulan', file, OPERATOR)).preview, /Mengundurkan diri/)
   assert.deepEqual((await desk.sendPage('usulan', await xlsxOf({ Sheet1: table() }), OPERATOR)).asked, [])
-})
-
-test('a page asks about a new title over remembered columns, and not about last month’s', async () => {
-  const under = (title: string) => listUnder([[]], [[title]]).file
-  await desk.sendPage('usulan', under('Warga miskin Mei 2026'), {
-    ...OPERATOR,
-    jawaban: { daftar: 'usulan' },
-  })
-  assert.deepEqual((await desk.sendPage('usulan', under('Warga miskin Juni 2027'), OPERATOR)).asked, [])
-  assert.deepEqual((await desk.sendPage('usulan', under('KPM yang undur diri'), OPERATOR)).open, ['daftar'])
-  assert.equal((await desk.sendApi('usulan', under('KPM yang undur diri'), OPERATOR)).tahap, 'selesai')
 })
 
 /** One person under a head of two rows. A heading in small letters is a guarantor's. */
@@ -387,21 +375,20 @@ for (const [groups, head] of [
     }
   })
 
-test('a page asks whose the columns and the address beside anybody else’s name are', async () => {
+test('a sheet reads no fact or address beside anybody else’s name, and says so', async () => {
   for (const [groups, head, places] of [
     ['', 'NIK;Nama;nama penjamin;alamat;pekerjaan;disabilitas', [3, 4, 5]],
     ['', 'nama suami;alamat;pekerjaan;Nama;NIK', [1, 2]],
     ['', 'nama majikan;pekerjaan;NIK;Nama;Alamat', [1]],
-    ['', 'nama majikan;nik;pekerjaan;Nama;NIK', [1, 2]],
+    ['', 'nama majikan;nik;pekerjaan;Nama;NIK', [2]],
     ['', 'NIK;Nama;alamat wali', [2]],
     [';;Penjamin', 'NIK;Nama;nama;dusun', [3]],
     ['', 'NIK;Nama;Alamat;nama wali', []],
   ] as const) {
-    const jawaban = { ...VILLAGE, nik_lain: 'lewati' }
-    const { open } = await desk.sendPage('register', listBeside(groups, head).file, { jawaban })
+    const { fields, preview } = await desk.sendPage('register', listBeside(groups, head).file)
     assert.deepEqual(
-      open.toSorted(),
-      places.map((n) => `kolom.${n}`),
+      [places.filter((n) => fields[`kolom.${n}`]), preview.split('tidak dibaca. Bila').length - 1],
+      [[], places.length],
       head,
     )
   }
@@ -416,23 +403,26 @@ function listNoted(beside: string, notes: readonly string[]) {
   return { people, nama_lengkap, file: csvOf([HEAD, ...rows, [], ...below]) }
 }
 
-test('a bracket beside a name, or a note about a row, is asked with that name and can leave it out', async () => {
-  for (const [beside = '', ...notes] of [
-    [' (sudah mampu)'],
-    [' - batal'],
-    ['', 'Catatan: nomor 2 dicoret sejak 3 Mei'],
-    ['', 'NAMA punya mobil'],
-    ['', 'NB:', '1. NAMA mundur'],
+/** The parameters of a sheet's notes. It stores nothing. */
+async function listNotes(file: ReturnType<typeof csvOf>): Promise<string[]> {
+  const { fields } = await desk.sendPage('usulan', file, { ...OPERATOR, jawaban: { lihat: 'ya' } })
+  return Object.keys(fields).filter((one) => one.startsWith('saring.kaki'))
+}
+
+test('a bracket or a note that refuses its row holds it, and any other can leave it out', async () => {
+  for (const [said = '', beside = '', ...notes] of [
+    ['', ' (sudah mampu)'],
+    ['', ' - batal'],
+    ['', '', 'Catatan: nomor 2 dicoret sejak 3 Mei'],
+    ['tidak', '', 'NAMA punya mobil'],
+    ['', '', 'NB:', '1. NAMA mundur'],
   ]) {
-    const { people, nama_lengkap, file } = listNoted(beside, notes)
-    const { open, preview } = await desk.sendPage('usulan', file, {
+    const { people, file } = listNoted(beside, notes)
+    await desk.sendPage('usulan', file, {
       ...OPERATOR,
-      jawaban: { daftar: 'usulan' },
+      jawaban: said ? { [(await listNotes(file)).join()]: said } : {},
     })
-    assert.match(open.join(), /^saring\.kaki\.\w+$/, beside + notes)
-    assert.match(preview, new RegExp(`Baris 3: ${nama_lengkap}.*Orangnya dilewati`, 's'))
-    await desk.send('usulan', file, { ...OPERATOR, jawaban: { [open.join()]: 'tidak' } })
-    assert.deepEqual((await storedOf(people)).map(Boolean), [true, false, true])
+    assert.deepEqual((await storedOf(people)).map(Boolean), [true, false, true], beside + notes)
   }
 })
 
@@ -452,10 +442,9 @@ test('a note that names nobody is told, holds nobody, and its people can be chos
     [false, true],
   )
   const { people, file } = listNoted('', ['NB: yang terakhir mundur'])
-  const [note = ''] = (await desk.sendPage('usulan', file, { ...OPERATOR, jawaban: { daftar: 'usulan' } }))
-    .open
+  const note = footnoteOf('NB: yang terakhir mundur', 'catatan').parameter
   const jawaban = { daftar: 'usulan', [note]: 'tiap' }
-  assert.deepEqual((await desk.sendPage('usulan', file, { ...OPERATOR, jawaban })).open, [`${note}.0.2`])
+
   assert.equal(await ask(file, { ...jawaban, [`${note}.0.2`]: 'ya', [`${note}.0.4`]: 'tidak' }), false)
   assert.deepEqual((await storedOf(people)).map(Boolean), [true, true, false])
 })
@@ -467,8 +456,7 @@ test('a remark beside a name is not stored as a part of it, and a nickname is', 
     [' (Enok)', 'ya', ' (Enok)'],
   ]) {
     const { people, nama_lengkap, file } = listNoted(beside, [])
-    const { open } = await desk.sendPage('usulan', file, OPERATOR)
-    await desk.send('usulan', file, { ...OPERATOR, jawaban: { [open.join()]: said } })
+    await desk.send('usulan', file, { ...OPERATOR, jawaban: { [(await listNotes(file)).join()]: said } })
     assert.equal((await storedOf(people))[1]?.nama_lengkap, nama_lengkap + kept)
   }
 })
@@ -477,33 +465,34 @@ test('a note under a long list finds its person, who can be left out', async () 
   const people = inventFamilies(1).flat()
   const spare = Array.from({ length: 1_000 }, (_, n) => [String(n + 4)])
   const file = csvOf([HEAD, ...rowsOf(people), ...spare, [`${people[1]?.nama_lengkap} punya mobil`]])
-  const { open } = await desk.sendPage('usulan', file, { ...OPERATOR, jawaban: { daftar: 'usulan' } })
-  const jawaban = { daftar: 'usulan', [open.join()]: 'tiap', [`${open.join()}.0.3`]: 'tidak' }
-  await desk.sendPage('usulan', file, { ...OPERATOR, jawaban })
+  const { preview } = await desk.sendPage('usulan', file, {
+    ...OPERATOR,
+    jawaban: { 'rentang.0.3.3.ikut': 'tidak' },
+  })
+  assert.match(preview, /Ada catatan tentang orangnya: "[^"]*punya mobil/)
   assert.deepEqual((await storedOf(people)).map(Boolean), [true, false, true])
 })
 
-test('a page asks whose decile and dwelling stand in a row with a replacement', async () => {
+test('decile and dwelling in a row with a replacement are filled in as the first person’s', async () => {
   const pair = inventFamilies(2).flatMap(([head]) => [head?.nik ?? '', head?.nama_lengkap ?? ''])
   const file = csvOf([
     ['desil', 'lantai', 'NIK', 'Nama', 'NIK Pengganti', 'Nama Pengganti'],
     ['1', 'tanah', ...pair],
   ])
   const jawaban = { ...VILLAGE, daftar: 'pkh', 'saring.4': 'ambil.2.5' }
-  assert.deepEqual((await desk.sendPage('register', file, { jawaban })).open, [
-    'saring.0.milik',
-    'saring.1.milik',
-  ])
+  const { text } = await desk.sendPage('register', file, { jawaban: { ...jawaban, lihat: 'ya' } })
+  assert.equal(text.match(/Milik [^"]*"NIK"/g)?.length, 2, text)
 })
 
-test('one column of programmes gives each family its own, and an unknown name is asked', async () => {
+test('one column of programmes gives each family its own, and an unknown name can be given one', async () => {
   const cells = ['PKH', 'Sembako / PKH', '-', 'bukan PKH/BPNT', 'KIS']
   const people = inventFamilies(cells.length).flatMap((family) => family.slice(0, 1))
   const file = csvOf(tableOf(people.map((one, n) => ({ ...one, 'JENIS BANSOS': cells[n] }))))
-  assert.deepEqual((await desk.sendPage('register', file)).open, ['kolom.13'])
-  const jawaban = { 'kolom.13': 'program_diterima' }
-  const [denied = '', card = ''] = (await desk.sendPage('register', file, { jawaban })).open
-  await desk.sendPage('register', file, { jawaban: { ...jawaban, [denied]: 'lain', [card]: 'pbi' } })
+  const { preview } = await desk.sendPage('register', file, {
+    isi: 'penerima',
+    jawaban: { [programParameter(13, 'KIS')]: 'pbi' },
+  })
+  assert.match(preview, /belum dikenal: "bukan PKH\/BPNT", "KIS"/)
   const stored = await storedOf(people)
   assert.deepEqual(
     stored.map((one) => one?.bantuan.toSorted().join()),
@@ -534,8 +523,7 @@ test('a shared column of days kills nobody who moved or came, and a second readi
   }
 })
 
-test('many nicknames share a question that shows them all', async () => {
+test('many nicknames share a field', async () => {
   const rows = rowsOf(inventFamilies(10).flat()).map((row, n) => row.with(1, `${row[1]} (Ujang ${n})`))
-  const { open, preview } = await desk.sendPage('usulan', csvOf([HEAD, ...rows]), OPERATOR)
-  assert.deepEqual([open.length, preview.includes('(Ujang 29)')], [11, true])
+  assert.equal((await listNotes(csvOf([HEAD, ...rows]))).length, 11)
 })

@@ -1,0 +1,189 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { createDesk } from '../../../../test/support/files/berkas.ts'
+import { fieldsOf } from '../../../../test/support/files/impor.ts'
+import {
+  CILEUNYI_WETAN,
+  csvOf,
+  inventFamilies,
+  type Member,
+  tableOf,
+} from '../../../../test/support/aid/invented-lists.ts'
+import { actor } from '../../../../test/support/regency.ts'
+import { runAct } from '../../../platform/audit/act.ts'
+import { hashWord } from '../../../core/table/table-words.ts'
+import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
+import { wordField } from './apply-answers.ts'
+
+const desk = await createDesk()
+after(() => desk.close())
+
+const VILLAGE = { kode_desa: CILEUNYI_WETAN }
+const NEIGHBOUR = '3204052003'
+const inventHeads = (count: number): Member[] => inventFamilies(count).flatMap((family) => family.slice(0, 1))
+const query = async (text: string, ...values: unknown[]) => (await desk.testDb.owner.query(text, values)).rows
+
+async function storedOf(people: readonly Member[]) {
+  const all = await desk.stored()
+  return people.map((one) => all.find(({ nama_lengkap }) => nama_lengkap === one.nama_lengkap))
+}
+const aidOf = async (people: readonly Member[]) => (await storedOf(people)).map((one) => one?.bantuan.join())
+
+test('a value can mean a programme, and an unknown word of a column that is read can leave its rows out', async () => {
+  const people = inventHeads(4)
+  const rows = people.map((one, n) => ({
+    ...one,
+    Kelompok: 'ABAA'[n],
+    Z: n === 3 ? 'x' : '',
+    pekerjaan: n === 2 ? 'Juragan' : '',
+  }))
+  const jawaban = {
+    [`saring.13.${hashWord('A')}`]: 'pkh',
+    [`saring.14.${hashWord('x')}`]: 'pindah',
+    [wordField('pekerjaan', 'Juragan')]: 'lewati',
+  }
+  const file = csvOf(tableOf(rows))
+  const { text } = await desk.sendPage('register', file, { jawaban: { ...jawaban, lihat: 'ya' } })
+  assert.match(text, /Juragan \(1\) tidak ikut.*Tidak ikut: Juragan/)
+  await desk.sendPage('register', file, { jawaban })
+  assert.deepEqual(await aidOf(people), ['PKH', '', undefined, undefined])
+})
+
+test('members’ numbers under a programme mark its recipients, and a remark among them does not', async () => {
+  const cells = ['330205001', 'A/77/0912', '330205003', '330205004', '', 'ditunda 2026']
+  const people = inventHeads(cells.length)
+  const { asked } = await desk.sendPage(
+    'register',
+    csvOf(tableOf(people.map((one, n) => ({ ...one, BPNT: cells[n] })))),
+    { isi: 'penerima' },
+  )
+  assert.deepEqual([asked, await aidOf(people)], [[], ['BPNT', 'BPNT', 'BPNT', 'BPNT', '', '']])
+})
+
+test('a title with two programmes, or none, fills in no programme', async () => {
+  for (const title of ['Penerima PKH dan Sembako', 'Penerima bantuan']) {
+    const { open } = await desk.sendPage('register', csvOf([[title], ...tableOf(inventHeads(1))]), {
+      isi: 'penerima',
+    })
+    assert.deepEqual(open, ['daftar'], title)
+  }
+})
+
+test('everybody is a head by the heading of the names, by the title, or by the sender’s word, which stands above both', async () => {
+  for (const [title, judul, said, hubungan] of [
+    ['', 'Nama KK', '', 1],
+    ['Daftar kepala keluarga 2026', 'Nama', '', 1],
+    ['', 'Nama', '', null],
+    ['', 'Nama', 'ya', 1],
+    ['', 'Nama KK', 'tidak', null],
+  ] as const) {
+    const people = inventHeads(1)
+    const file = csvOf([
+      [title],
+      ['No KK', judul, 'NIK'],
+      ...people.map((one) => [one.no_kk, one.nama_lengkap, one.nik]),
+    ])
+    await desk.sendPage('register', file, { jawaban: { ...VILLAGE, 'semua.kepala': said } })
+    assert.equal((await storedOf(people))[0]?.hubungan, hubungan, title + judul + said)
+  }
+})
+
+test('no other label takes the place of a family’s card', async () => {
+  const blocks = [
+    'No. KK :;CARD|Jumlah anggota KK :;3',
+    'Pemegang KK : Ujang;No. KK : CARD',
+    'No. KK;:;CARD|KK;:;Ujang',
+    'No. KK : CARD|RT : 1;NIK Kepala KK : 3204050101600001',
+    'No. KK : belum ada',
+  ]
+  const people = inventHeads(blocks.length)
+  const rows = people.flatMap(({ no_kk, nama_lengkap, nik }, n) => [
+    ...(blocks[n] ?? '')
+      .replace('CARD', no_kk)
+      .split('|')
+      .map((row) => row.split(';')),
+    ['No', 'Nama', 'NIK'],
+    ['1', nama_lengkap, nik],
+  ])
+  const { text } = await desk.sendPage('register', csvOf(rows), { jawaban: VILLAGE })
+  assert.match(text, /baris: 5 orang/)
+  assert.deepEqual(
+    (await storedOf(people)).map((one) => one?.no_kk),
+    [...people.slice(0, -1).map((one) => one.no_kk), null],
+  )
+})
+
+test('a range stands above what its rows say, by page, API and command', async () => {
+  for (const send of [desk.sendPage, desk.sendApi, desk.send]) {
+    const people = inventHeads(4)
+    const file = csvOf(
+      tableOf(
+        people.map((one, n) => ({ ...one, pkh: 'tidak', Ket: n === 1 ? 'sudah pindah ke Garut' : '' })),
+      ),
+    )
+    const jawaban = {
+      kolom_benar: 'ya',
+      'rentang.0.2.2.kode_desa': NEIGHBOUR,
+      'rentang.0.3.5.program': 'pkh',
+      'rentang.0.3.3.status': 'hidup',
+      'rentang.0.4.4.status': 'meninggal',
+      'rentang.0.5.5.ikut': 'tidak',
+    }
+    await send('register', file, { jawaban })
+    assert.deepEqual(
+      (await storedOf(people)).map((one) => one && [one.kode_desa, ...one.bantuan]),
+      [[NEIGHBOUR], [CILEUNYI_WETAN, 'PKH'], undefined, undefined],
+    )
+  }
+})
+
+test('a range that cannot hold stores nothing, and says why', async () => {
+  const file = csvOf(tableOf(inventHeads(1)))
+  for (const jawaban of [
+    { 'rentang.dari': '2', 'rentang.kode_desa': NEIGHBOUR },
+    { 'rentang.dari': '2', 'rentang.no_kk': '123' },
+    { 'rentang.dari': 'dua', 'rentang.program': 'pkh' },
+    { 'rentang.dari': '9', 'rentang.program': 'pkh' },
+  ]) {
+    const { tahap, text } = await desk.sendPage('usulan', file, { wilayah: CILEUNYI_WETAN, jawaban })
+    assert.deepEqual([tahap, text.includes('belum dipakai')], ['disusun', true])
+  }
+  assert.equal(
+    (await desk.sendApi('usulan', file, { jawaban: { 'rentang.0.2.2.status': 'kaya' } })).tahap,
+    'disusun',
+  )
+})
+
+// `desk.stored` can't read a register with erased people, so this stands last
+test('a typed card joins its rows, also one without a NIK, is stored encrypted, and goes with an erasure', async () => {
+  const people = inventFamilies(1).flat()
+  const card = people[0]?.no_kk ?? ''
+  const file = csvOf(
+    tableOf(people.map(({ no_kk: _card, ...one }, n) => ({ ...one, nik: n === 2 ? '' : one.nik }))),
+  )
+  const jawaban = { 'rentang.dari': '2', 'rentang.sampai': '4', 'rentang.no_kk': card }
+  const { impor_id } = await desk.sendPage('register', file, { jawaban })
+  assert.deepEqual(
+    (await storedOf(people)).map((one) => one?.no_kk),
+    [card, card, card],
+  )
+  const { body } = await desk.doors.request(
+    await desk.officer('admin_kabkota'),
+    `/petugas/impor/${impor_id}/kolom`,
+  )
+  assert.equal(fieldsOf(body)['rentang.0.2.4.no_kk'], card)
+  const again = await desk.sendApi('register', file, { jawaban: { 'rentang.0.2.4.no_kk': card } })
+  assert.equal(again.answer.impor_id, impor_id)
+  const readKept = async () =>
+    JSON.stringify([await query('select susunan from impor'), await query('select * from susunan')])
+  assert.deepEqual(
+    [(await readKept()).includes(card), (await readKept()).includes('kartu_enc')],
+    [false, true],
+  )
+  const [{ individu_id }] = await query(
+    'select individu_id from individu where nama_lengkap = $1',
+    people[0]?.nama_lengkap,
+  )
+  await runAct(desk.deps, actor('sistem'), (act) => eraseIndividu(act, individu_id))
+  assert.doesNotMatch(await readKept(), /kartu_enc/)
+})
