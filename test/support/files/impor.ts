@@ -105,7 +105,7 @@ export function findUnanswered(body: string): string[] {
     ([, name = '']) => name,
   )
   return [
-    ...lists.filter((name) => !fields[name] && name !== 'kode_desa'),
+    ...lists.filter((name) => !fields[name] && !/^(kode_desa|rentang\.\D+)$/.test(name)),
     ...[...new Set(names)].filter((name) => fields[name] === undefined),
   ]
 }
