@@ -21,13 +21,17 @@ export function withDaysOfDeath(susunan: Susunan, layout: Layout, columns: reado
     const cells = columns.map((one) => one.cells[n] ?? '')
     return cells.some((cell, at) => readGoneCell(cell, headings[at])) || saysCame(cells, headings)
   }
-  const kolom_hari = columns.flatMap(({ cells }, at) => {
+  const dated = columns.flatMap(({ cells }, at) => {
     const filled = [...cells.entries()].filter(([, cell]) => /[1-9]/.test(cell)).slice(0, MOST_JUDGED)
     // a bare number may be a spreadsheet's day, but a postal code too
     if (kolom[at] || names[at] || !isMostly(filled, ([, cell]) => cell.length > 5 && isDay(cell))) return []
     if (isMostly(filled, ([n, cell]) => isBirthOf(cell, nikList[n] ?? '') === true)) return []
     return isOfEvents || isMostly(filled, ([n]) => isEvent(n)) ? at : []
   })
-  const [only = -1] = kolom_hari.length === 1 ? kolom_hari : []
+  // under "Meninggal" or "Pindah" the date is the news itself, which reading it as a mere day would lose
+  const newsOf = (at: number) => readGoneCell(columns[at]?.filled[0], headings[at])
+  const kolom_hari = dated.filter((at) => !['meninggal', 'pindah'].includes(newsOf(at) ?? ''))
+  const deaths = dated.filter((at) => newsOf(at) === 'meninggal')
+  const [only = -1] = deaths.length === 1 ? deaths : kolom_hari.length === 1 ? kolom_hari : []
   return { ...susunan, kolom_hari, kolom: only < 0 ? kolom : kolom.with(only, 'tanggal_meninggal') }
 }

@@ -141,7 +141,7 @@ test('the sender sees unread values, skipped rows and the count of NIKs, and no 
   const { table } = familyWith('NIK Wali', ['3204050101600001', '3204050101600001'])
   const file = csvOf([...table, ['Catatan: tanya Pak Dulhamid']])
   const { preview, impor_id } = await desk.sendPage('register', file)
-  assert.match(preview, /3204050101600001.*Catatan: tanya Pak Dulhamid.*3 dari 5/)
+  assert.match(preview, /3204050101600001.*Catatan: tanya Pak Dulhamid.*6 dari 8/)
   const stored = await runAct(desk.deps, actor('sistem'), async (act) => {
     const impor = await getImpor(act, impor_id)
     return JSON.stringify([impor.susunan, await findAccount(act, impor)])
@@ -360,7 +360,7 @@ test('a program’s plain list is not held, and its residents are only said to b
 
 test('masked NIKs are counted too', async () => {
   const { file } = familyWith('NIK Ayah', ['320405******0001'])
-  assert.match((await desk.sendPage('register', file)).preview, /NIK yang dibaca: 3 dari 4 di berkas/)
+  assert.match((await desk.sendPage('register', file)).text, /NIK yang dibaca: 3 dari 4 di berkas/)
 })
 
 /** Opens the reading of a checked file and confirms it with these answers. Returns the import that follows. */
@@ -781,7 +781,7 @@ test('what first appears below the surveyed rows stops a page’s file, and hold
   await reread(sent.answer.impor_id, { 'saring.4': 'semua', 'saring.kaki': 'ya' }, 'operator_desa')
   assert.deepEqual(await held(), [0, 0, 0])
 
-  const { impor_id, asked } = await desk.sendPage('usulan', listOf('Sarinem'))
+  const { impor_id, asked } = await desk.sendPage('usulan', listOf('Sarinem'), { jawaban: { lihat: 'ya' } })
   const [sender, at] = [await desk.officer('operator_desa'), `/petugas/impor/${impor_id}/kolom`]
   const answer = async (payload: string): Promise<string> => {
     await desk.doors.request(sender, at, { type: 'application/x-www-form-urlencoded', payload })
