@@ -260,12 +260,8 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     arrangeFamily(isOther ? { baris, cells: first } : person, baris)
     if (isOther) arrangeOther(person, first[desa] ?? '', pass)
     if (person.given) giveRange(person, kolom, susunan)
-    if (replaced)
-      arrangeOther(
-        { baris, cells: replaced.cells },
-        (isOther ? first : cells)[desa] || (person.given?.['kode_desa'] ?? ''),
-        pass,
-      )
+    const kode_desa = person.given?.['kode_desa'] ?? (isOther ? first : cells)[desa] ?? ''
+    if (replaced) arrangeOther({ baris, cells: replaced.cells }, kode_desa, pass)
     if (!isCounted && person.refusal) tally?.seeRefusal(baris, person.refusal)
     if (!isCounted) return null
     if (tally && hadNoCard && !person.given?.['no_kk'] && readOptionalCell(cells[card]) !== '')

@@ -15,6 +15,7 @@ import { listDoubtedColumns } from './fill-columns.ts'
 import { fillList } from './fill-list.ts'
 import { listColumns } from './fill-values.ts'
 import { findRow, listProgramFields } from './sheet-fields.ts'
+import { listValues } from '../../../core/table/table-splits.ts'
 
 type Notice = Omit<SheetCheck, 'state'>
 
@@ -29,8 +30,12 @@ export function listSheetNotices(asking: Asking): SheetCheck[] {
   const notices = [noteKind, noteColumns, noteFamilies, noteSections, noteNotes, noteWords].flatMap((note) =>
     note(asking),
   )
+  // an export's own column that is the same in all rows says nothing
+  const varying = listColumns(asking).filter(
+    (one) => asking.guess.clues[one.place] !== 'layout' || listValues(one).length > 1,
+  )
   return [
-    ...(movesAid ? noteDividing(listColumns(asking)) : []),
+    ...(movesAid ? noteDividing(varying) : []),
     ...notices.map((one): SheetCheck => ({ ...one, state: 'perhatikan' })),
   ]
 }
