@@ -14,8 +14,13 @@ export function Field({ field, isSent = false }: FieldProps) {
   const { parameter, teks, label, word, contoh = [], pilihan, jawaban, bawaan } = field
   const isOpen = isOpenQuestion(field)
   const short = word && !isOpen ? `${word.text || say('pratinjau.kosong')} (${word.rows})` : label
-  const effect = pilihan.find(({ nilai }) => nilai === (jawaban ?? bawaan))?.akibat
-  const hint = [...(short ? [] : contoh), ...(effect && !word ? [effect] : [])].join('\n')
+  // until she chooses, she sees what each choice would do
+  const effects = pilihan.flatMap((one) => {
+    if (!one.akibat) return []
+    if (isOpen) return `${one.label}: ${one.akibat}`
+    return !word && one.nilai === (jawaban ?? bawaan) ? one.akibat : []
+  })
+  const hint = [...(short ? [] : contoh), ...effects].join('\n')
   return (
     <div class={['sent-field', isOpen && 'open', !short && 'long'].filter(Boolean).join(' ')}>
       <label for={parameter}>{short ?? teks}</label>{' '}
