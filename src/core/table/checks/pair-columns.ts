@@ -20,7 +20,12 @@ export type SampledColumn = Pick<
 }
 
 /** The columns with the NIK and the name of one of a row's people. */
-export type Pair = Record<'nik' | 'name', number>
+interface Pair {
+  nik: number
+  name: number
+  /** Only standing side by side speaks for it: enough to hold a row, but not to read another column. */
+  isWeak: boolean
+}
 
 interface Identifying {
   place: number
@@ -82,8 +87,12 @@ export function pairColumns(columns: readonly SampledColumn[]): Pair[] {
     (numbers.length > 1 &&
       numbers.every(({ judul }) => findNumberKind(judul) === 'nik' && !hasOwner(judul))) ||
     numbers.some(({ place }) => columns[place]?.sebagai === 'nik' && weighBirths(columns, place) < 0)
-  const pairs = isTelling && sides.length === 1 ? [...sure, ...sides.flat()] : sure
-  return pairs.map((two) => ({
+  const placed = isTelling && sides.length === 1 ? sides.flat() : []
+  const neighbours = numbers.map((_, n) => rest.slice(2 * n, 2 * n + 2))
+  const isEven = numbers.length > 1 && neighbours.every(([one, other]) => other && one?.isNik !== other.isNik)
+  const weak = placed.length === 0 && isEven ? neighbours : []
+  return [...sure, ...placed, ...weak].map((two, n) => ({
+    isWeak: n >= sure.length + placed.length,
     nik: two.find((one) => one?.isNik)?.place ?? -1,
     name: two.find((one) => !one?.isNik)?.place ?? -1,
   }))
@@ -182,6 +191,7 @@ export function keepPeopleWhole<C extends string>(
     !(`kolom.${at}` in answers) && !answers[`saring.${at}`]?.startsWith('ambil')
   const filledOf = (at: number): number => columns[at]?.filled ?? 0
   const [move] = listSplitPairs(columns)
+    .filter(({ isWeak }) => !isWeak)
     .map((pair) => ({
       from: pair.nik === nik ? name : nik,
       to: pair.nik === nik ? pair.name : pair.nik,

@@ -3,7 +3,7 @@ import { listLongNumbers, withoutSigns } from '../../../platform/lib/formats/tab
 import type { RowAt } from '../../../platform/lib/formats/table/sheet.ts'
 import type { RowFate } from '../../../platform/lib/formats/table/table-account.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
-import { isSixteenDigits } from '../../../platform/lib/fields/nik.ts'
+import { isMasked, isSixteenDigits } from '../../../platform/lib/fields/nik.ts'
 import { readOptionalCell } from '../../penduduk/cells/cell.ts'
 import type { Layout } from '../table-layout.ts'
 import { isName, listReplacements } from '../table-replace.ts'
@@ -123,7 +123,7 @@ export class RowChecks {
     const open: number[] = []
     for (const at of this.#numbered) {
       const number = withoutSigns(cellAt(at))
-      if (isSixteenDigits(number)) read.push(number)
+      if (isSixteenDigits(number) || (number.length === 16 && isMasked(number))) read.push(number)
       else if (this.#seeUnread(at, number, [], row)) open.push(at)
       this.seeCarried(number)
     }
@@ -139,7 +139,8 @@ export class RowChecks {
   /** Counts the cell's numbers, and says whether one holds the row. A copy of a number that is `read` does not. */
   #seeUnread(place: number, cell: string, read: readonly string[], row: RowAt): boolean {
     if (cell.length < 16) return false
-    const all = listLongNumbers(cell)
+    // a public list hides some digits
+    const all = cell.length === 16 && isMasked(cell) ? [cell] : listLongNumbers(cell)
     const jumlah = all.filter((number) => !read.includes(number)).length
     this.#checked.read += all.length - jumlah
     if (jumlah === 0) return false

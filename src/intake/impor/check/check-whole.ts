@@ -2,13 +2,15 @@ import type { SheetCheck, SheetField } from '../../../platform/lib/formats/table
 import { askQuestion, type TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { CHECK } from '../../../core/table/checks/row-checks.ts'
-import type { Waiting } from '../account/survey-file.ts'
+import type { Section } from '../../../core/perkara/look.ts'
+import type { Account } from '../account/account.ts'
 import { tellDesa } from '../account/tell-account.ts'
 import { hasAnybody } from '../compare/find-candidates.ts'
 import { formatValue } from '../compare/tell-beda.ts'
 import { openNames } from '../mend/tell-ralat.ts'
-import { arrangeRecords } from '../read/open-file.ts'
+import { openUsulanFile } from '../read/open-file.ts'
 import { toRefusal } from '../read/refusal.ts'
+import { openKept } from '../run-impor.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { type Impor, isListOfGone } from '../store/impor-store.ts'
 import { findMissing, type Missing } from './find-missing.ts'
@@ -18,9 +20,10 @@ const MOST_UNASKED = 5_000
 const MOST_NAMED = 200
 
 /** Names those whom the register has and a whole list lacks. Each name is logged. */
-export async function checkWhole(run: ImporRun, sent: Impor, waiting: Waiting): Promise<SheetCheck[]> {
-  const { layout, susunan, kamus, account } = waiting
-  const isOfEvents = isListOfGone(waiting) || susunan.jenis === 'pergi'
+export async function checkWhole(run: ImporRun, sent: Impor, account: Account): Promise<SheetCheck[]> {
+  const { susunan } = sent
+  if (!susunan) return []
+  const isOfEvents = isListOfGone(sent) || susunan.jenis === 'pergi'
   const lacksProgram = susunan.jenis === 'penerima' && account.granted === undefined
   if (sent.tujuan === 'usulan' || isOfEvents || lacksProgram || !(await run.act(hasAnybody))) return []
   const field = askWhole(susunan.jawaban)
@@ -29,8 +32,9 @@ export async function checkWhole(run: ImporRun, sent: Impor, waiting: Waiting): 
   if (!isWhole && (account.rows.isi ?? 0) > MOST_UNASKED) return [{ ...offer, state: 'perhatikan' }]
   // those whom an earlier reading of this file has stored are in the register like any others
   const sidik_bi = run.keystore.blindIndex('berkas', sent.impor_id)
-  const impor = { ...sent, susunan: { ...susunan, menahan: false }, kamus, sidik_bi, kursor: 0 }
-  const records = arrangeRecords(layout, { ...impor, wilayah: run.wilayah })
+  // a row of deciles that a check holds is still on the list
+  const impor = { ...sent, susunan: { ...susunan, menahan: false }, sidik_bi, kursor: 0 }
+  const records = await openUsulanFile(await openKept(run, sent), { ...impor, wilayah: run.wilayah })
   const found = await findMissing(run, impor, records, isWhole).catch(toRefusal)
   if (!Array.isArray(found)) return [{ ...offer, state: 'perhatikan', text: found.pesan }]
   const checks: SheetCheck[] = []
@@ -39,6 +43,15 @@ export async function checkWhole(run: ImporRun, sent: Impor, waiting: Waiting): 
   const mayBeWhole = isWhole || found.some(({ program, isPartial }) => program && isPartial)
   const [first = offer, ...others] = checks
   return mayBeWhole ? [{ ...first, fields: [field] }, ...others] : checks
+}
+
+/** The same names among the differences, for whoever approves the file. Its sender may be a program, and see no sheet. */
+export async function lookMissing(run: ImporRun, impor: Impor, account: Account | null): Promise<Section[]> {
+  if (!account || impor.tahap !== 'ditinjau' || impor.mengganti_id !== null || impor.dihapus_pada) return []
+  return (await checkWhole(run, impor, account)).flatMap(({ text: title, list }) => {
+    const rows = list?.items.map(({ text, href }) => [href ? { text, href } : text]) ?? []
+    return list ? { title, columns: [list.label], rows } : []
+  })
 }
 
 function askWhole(answers?: TableAnswers): SheetField {

@@ -8,6 +8,9 @@ import { runAct } from '../../../platform/audit/act.ts'
 import { findBeda } from '../compare/beda-store.ts'
 import { findBundles } from '../../../benefits/pembayaran/catatan/catatan-store.ts'
 import { confirmCatatan } from '../../../benefits/pembayaran/catatan/decide-catatan.ts'
+import { continueImpor } from '../impor-jobs.ts'
+import { actor } from '../../../../test/support/regency.ts'
+import { fieldsOf } from '../../../../test/support/files/impor.ts'
 
 const BANYUMAS = '3302'
 const DESA = '3302162002'
@@ -32,6 +35,18 @@ const storedIn = async (kode_desa: string) =>
 async function namesOf(...numbers: number[]): Promise<string[]> {
   const stored = await storedIn(DESA)
   return numbers.map((n) => stored.flatMap((one) => (one.nik === nik(n) ? one.nama_lengkap : [])).join())
+}
+
+async function answerLater(impor_id: string, answers: Answers): Promise<void> {
+  const admin = await desk.officer('admin_kabkota', BANYUMAS)
+  const at = `/petugas/impor/${impor_id}/kolom`
+  const { body } = await desk.doors.request(admin, at)
+  const payload = String(new URLSearchParams({ ...fieldsOf(body), ...answers }))
+  const { headers } = await desk.doors.request(admin, at, {
+    type: 'application/x-www-form-urlencoded',
+    payload,
+  })
+  await desk.doors.finish(admin, String(headers.location).split('/').at(-1) ?? '')
 }
 
 async function listEvents(impor_id: string): Promise<string[]> {
@@ -69,16 +84,17 @@ test('a number that is not read holds its own row until it is dismissed, but non
       `${nik(n)},Sariyem,${DESA},${nik(n + 3)},-7.3302164103500001`,
       `${nik(n + 1)},Kasinah,${DESA},,lihat ${nik(n + 4)}`,
     )
-  const { preview, text } = await sendPage(file(10))
+  const { preview, text, impor_id } = await sendPage(file(10))
   assert.match(preview, /4 Perlu dilihat: ada nomor yang tidak dibaca/)
   assert.match(
     preview,
     /2 dari 5 nomor 16 angka dibaca. Tidak dibaca: NIK Ayah.*1 nomor 16 angka ada di judul/,
   )
   assert.match(text, /1 baris ditahan karena ada nomor yang tidak dibaca: baris 4/)
-  await sendPage(file(20), { 'periksa.nomor.4': 'lewati' })
+  assert.deepEqual(await namesOf(10, 11), ['Sariyem', ''])
+  await answerLater(impor_id, { 'periksa.nomor.4': 'lewati' })
   await desk.sendApi('register', file(30), sending({}))
-  assert.deepEqual(await namesOf(10, 11, 21, 31), ['Sariyem', '', 'Kasinah', 'Kasinah'])
+  assert.deepEqual(await namesOf(10, 11, 31), ['Sariyem', 'Kasinah', 'Kasinah'])
 })
 
 test('of two people in a row, a name stays with its own NIK under either answer', async () => {
@@ -127,6 +143,11 @@ test('a mix that she chooses holds its rows and is not remembered; one that was 
   assert.equal(saved.rowCount, 1)
   await desk.sendApi('register', file(60), sending({}))
   assert.deepEqual(await namesOf(50, 51, 60, 61), ['', 'Rukmini', '', 'Rukmini'])
+  const unsure = csv(
+    'kode_desa,NIK,Kepala Keluarga,Nama Penerima,No Identitas',
+    `${DESA},${nik(65)},Agus,Dahlia,${nik(66)}`,
+  )
+  assert.match(await look(unsure, { 'saring.4': 'semua' }), /2 Perlu dilihat: dua orang tercampur/)
 })
 
 test('a row waits when the register has its NIK under another name, unless that person is sealed', async () => {
@@ -180,7 +201,13 @@ test('a whole list names the recipients whom it lacks, but nobody sealed, and en
     await look(list, { daftar: 'pkh' }),
     /2 keluarga penerima [^.]*PKH. tidak ada di daftar ini.*2 nama RUSLI REKAGUNA [^)]*\) SLAMET REKAWIJAYA/,
   )
-  await sendPage(list, { daftar: 'pkh' })
+  const admin = await desk.officer('admin_kabkota', BANYUMAS)
+  const url = '/impor/usulan?tujuan=register&asal=Dinas&tanggal=2026-11-21&daftar=pkh&kolom_benar=ya'
+  const file = { type: 'application/octet-stream', payload: readFileSync(list) }
+  const { impor_id } = (await desk.doors.request(admin, url, file)).json()
+  await continueImpor(desk.deps, actor('sistem'), { impor_id })
+  assert.match((await desk.doors.request(admin, `/petugas/impor/${impor_id}`)).body, /RUSLI REKAGUNA/)
+  assert.equal(await desk.doors.finish(admin, impor_id), 'selesai')
   const rusli = (await storedIn(kaliwedi)).find((one) => one.nama_lengkap === 'RUSLI REKAGUNA')
   assert.deepEqual(rusli?.bantuan, ['PKH'])
   // a wife without her NIK lists her family

@@ -23,7 +23,7 @@ export async function listSheetChecks(
   waiting: Waiting,
   verdicts: Verdicts,
 ): Promise<SheetCheck[]> {
-  const { account, columns, susunan } = waiting
+  const { account, columns, susunan, kamus } = waiting
   const ofRows = account.checked
     ? listRowChecks(account.checked, { columns, answers: susunan.jawaban ?? {} })
     : []
@@ -32,7 +32,7 @@ export async function listSheetChecks(
     ...ofRows.map((one, n) => (n === 0 ? { ...one, text: one.text + sample } : one)),
     ...checkTaken(waiting, verdicts),
     ...checkDeaths(waiting),
-    ...(verdicts.size > 0 ? await checkWhole(run, impor, waiting) : []),
+    ...(verdicts.size > 0 ? await checkWhole(run, { ...impor, susunan, kamus }, account) : []),
     ...checkCount(waiting),
   ]
 }

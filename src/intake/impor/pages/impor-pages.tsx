@@ -26,6 +26,7 @@ import type { FileDifferences } from '../compare/read-differences.ts'
 import { formatHold } from '../account/account-store.ts'
 import { isReplaced, isUnconfirmed } from '../store/held-files.ts'
 import { formatHeld } from '../account/tell-account.ts'
+import type { Section } from '../../../core/perkara/look.ts'
 
 export const IMPOR = '/petugas/impor'
 const TITLE = 'Impor daftar'
@@ -119,6 +120,8 @@ interface ImporProps {
   /** Its account, and the same in sentences; null before the check. */
   account: Account | null
   told: readonly string[]
+  /** Those whom the register has and the list lacks. */
+  missing: readonly Section[]
   differences: FileDifferences
   /** The first families, while nothing is stored. */
   families: readonly Family[]
@@ -171,7 +174,7 @@ export function ImporPage(props: ImporProps) {
       )}
       {isOpen(impor) && <Running impor={impor} isLeft={isLeft} />}
       {impor.dihapus_pada && !penolakan && <Erased />}
-      <Sections sections={lookDifferences(props.differences)} />
+      <Sections sections={[...lookDifferences(props.differences), ...props.missing]} />
       <Sections sections={lookAccount(props.account, props.told)} />
       {props.mayReread && <RereadLink at={at} />}
       <Families families={props.families} />

@@ -22,6 +22,7 @@ import { readCell } from '../../../core/penduduk/cells/cell.ts'
 import { tellRow } from '../account/account.ts'
 import { findAccount, openAccount } from '../account/account-store.ts'
 import { previewFamilies } from '../account/preview-families.ts'
+import { lookMissing } from '../check/check-whole.ts'
 import { groupFindings, readRow, refuseSecret } from '../findings.ts'
 import { type Column, COLUMNS } from '../read/layout/header.ts'
 import {
@@ -290,7 +291,8 @@ async function readShown(run: ImporRun, impor: Impor) {
         wilayah: run.wilayah,
       })
     : []
-  return { ...(await openAccount(run, impor, { isPage: true })), families }
+  const { account, told } = await openAccount(run, impor, { isPage: true })
+  return { account, told, families, missing: await lookMissing(run, impor, account) }
 }
 
 async function readTakeBack(run: ImporRun, impor: Impor, after?: string): Promise<TakeBack | null> {
