@@ -27,9 +27,7 @@ interface Pair {
   isWeak: boolean
 }
 
-interface Identifying {
-  place: number
-  judul: string
+interface Identifying extends SampledColumn {
   isNik: boolean
   /** What its heading says besides "NIK" or "name". */
   role: string
@@ -86,8 +84,11 @@ export function pairColumns(columns: readonly SampledColumn[]): Pair[] {
   const isTelling =
     (numbers.length > 1 &&
       numbers.every(({ judul }) => findNumberKind(judul) === 'nik' && !hasOwner(judul))) ||
-    numbers.some(({ place }) => columns[place]?.sebagai === 'nik' && weighBirths(columns, place) < 0)
-  const placed = isTelling && sides.length === 1 ? sides.flat() : []
+    numbers.some(({ place, sebagai }) => sebagai === 'nik' && weighBirths(columns, place) < 0)
+  // once the name that is read has its NIK, a bare "NIK" is left for the name beside it
+  const isLeft =
+    numbers.every(({ role }) => role === '') && sure.flat().some(({ sebagai }) => isName(sebagai))
+  const placed = (isTelling || isLeft) && sides.length === 1 ? sides.flat() : []
   const neighbours = numbers.map((_, n) => rest.slice(2 * n, 2 * n + 2))
   const isEven = numbers.length > 1 && neighbours.every(([one, other]) => other && one?.isNik !== other.isNik)
   const weak = placed.length === 0 && isEven ? neighbours : []
@@ -102,18 +103,19 @@ function listIdentifying(columns: readonly SampledColumn[]): Identifying[] {
   // behind a plain name, every relative's column gets its owner
   const [, ...owners] = findRelatives(['nama', ...columns.map(({ judul }) => judul)])
   return columns.flatMap((column, n): Identifying | [] => {
-    const { judul, place, sebagai, words } = column
+    const { judul, sebagai, words } = column
     const bare = dropOwner(judul).replace(LABELS, '')
     const role = hasOwner(judul) && bare === '' ? (owners[n] ?? '') : roleOf(judul)
-    if (holdsNikList(column)) return { judul, place, role, isNik: true }
+    if (holdsNikList(column)) return { ...column, role, isNik: true }
     if (sebagai !== '')
-      return /^nama(_lengkap|_ibu_kandung)?$/.test(sebagai) ? { judul, place, role, isNik: false } : []
+      return /^nama(_lengkap|_ibu_kandung)?$/.test(sebagai) ? { ...column, role, isNik: false } : []
     const isText =
       words.filter(({ text }) => /^\D*\p{L}{3}\D*$/u.test(text.slice(0, LONGEST_NAME))).length * 2 >
       words.length
-    const isNamed = isNameHeading(judul) || (owners[n] && bare === '')
+    // a heading that begins with a person, like "Kepala Keluarga", stands above names
+    const isNamed = isNameHeading(judul) || hasOwner(splitHeading(judul)[0] ?? '')
     return isText && (isNamed || holdsNames({ ...column, judul: dropOwner(judul) }))
-      ? { judul, place, role, isNik: false }
+      ? { ...column, role, isNik: false }
       : []
   })
 }

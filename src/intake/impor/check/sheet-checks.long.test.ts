@@ -108,6 +108,7 @@ test('of two people in a row, a name stays with its own NIK under either answer'
         sample('03-dua-orang-sebaris.xlsx'),
         sending({ daftar: 'pkh', kode_desa: '3302052007', ...answer }),
       )
+      assert.match(sent.preview, /4 nomor 16 angka di kolom "NIK" tidak dibaca/)
       const stored = await own.stored(BANYUMAS)
       const found = stored.map((one) =>
         [right.includes(`${one.nik},${one.nama_lengkap},`), ...one.bantuan].join(),

@@ -17,6 +17,8 @@ interface FindingsProps {
 
 /** The findings in a file by kind, each with the first rows that have it. */
 export function Findings({ at, groups, mayMend, mayDecide = false, account }: FindingsProps) {
+  // a held row of deciles has no finding
+  if (groups.length === 0 && Object.keys(account?.held ?? {}).length > 0) return null
   if (groups.length === 0) return <p class="govuk-body">Tidak ada yang perlu diperbaiki.</p>
   return (
     <>
