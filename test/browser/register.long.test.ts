@@ -15,12 +15,14 @@ import { assertFit } from '../support/axe.ts'
 import { visit } from '../support/cases.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { createImporClient } from '../support/files/impor.ts'
+import { createImporClient, fileForm } from '../support/files/impor.ts'
 import { NOVEMBER } from '../support/aid/kelayakan.ts'
 import { playMonth } from '../support/aid/ministry.ts'
 import { createOfficeApp, tokenOf } from '../support/office-client.ts'
-import { actor, createRegency, DESA, type OfficerName } from '../support/regency.ts'
+import { act, actor, createRegency, DESA, type OfficerName } from '../support/regency.ts'
 import { walk, wayTo } from '../support/acts/walk.ts'
+import { approveImpor } from '../../src/intake/impor/register/approve-impor.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 
 // People come into the register in two other ways than by proposals of a village: all at once, from the file of an older
 // register, and in a tent after a flood.
@@ -75,10 +77,11 @@ test('the regency brings its old register in: findings first, then the people; t
       buffer: Buffer.from(SIKS),
     })
     await press(page, 'text=Kirim berkas')
-    await impor.drain()
-    await page.reload()
   }
   await send()
+  await press(page, 'text=Lihat perubahannya')
+  await impor.drain()
+  await page.reload()
   assert.match(await read(page), /Belum ada yang disimpan[\s\S]*1 baris tidak disimpan[\s\S]*meninggal/)
   await assertFit(page, 'findings')
   await press(page, 'text=Simpan ke register')
@@ -109,6 +112,58 @@ test('the regency brings its old register in: findings first, then the people; t
     page.click('button:has-text("Unduh berkas")'),
   ])
   assert.match(readFileSync(await file.path(), 'utf8'), /"Bu Sariyem"[\s\S]*"Wagiman"/)
+})
+
+test('a sheet passes axe, and is read, changed and sent by keyboard without JavaScript', async () => {
+  const head = 'NO,NAMA,NIK,ALAMAT,KODE DESA,STATUS DASAR,KELOMPOK'
+  const known = [
+    `1,Warsih,3201014103700001,Kp. Satu,${DESA},,Mawar`,
+    `2,Darmi,3201014204710002,Kp. Dua,${DESA},,Mawar`,
+  ]
+  const purpose = { tujuan: 'register', asal: 'Desa', tanggal: '2026-11-10' }
+  const first = await impor.accept(fileForm('awal.csv', [head, ...known, ''].join('\n'), purpose), 'agus')
+  await impor.drain()
+  const impor_id = String(first.headers.location).slice(-36)
+  await act(regency, 'agus', (own) =>
+    approveImpor.run(own, { peristiwa_id: uuidFrom(impor_id), impor_id }, null),
+  )
+  await impor.drain()
+  const rows = [
+    'DAFTAR WARGA PONDOK RAJEG',
+    head,
+    ...known.map((row) => row.replace('Kp. Dua', 'Jl. Kenanga')),
+    `3,Sarno,3201010507740005,Kp. Satu,${DESA},,Melati`,
+    `4,Kasim,3201010608750006,Kp. Dua,${DESA},meninggal,Melati`,
+    '5,Enah,3201014709760007,Kp. Dua,3204052001,,Mawar\n',
+  ]
+  const at = String(
+    (await impor.form(fileForm('warga.csv', rows.join('\n'), purpose), 'agus')).headers.location,
+  )
+  for (const width of [360, 1366]) await assertFit(await openAs('agus', at, width), `sheet at ${width}`)
+
+  const context = await browser.newContext({ javaScriptEnabled: false })
+  await context.addCookies([{ name: 'petugas', value: tokenOf('agus'), url: base }])
+  const page = await context.newPage()
+  await page.goto(base + at)
+  const tabTo = async (what: string) => {
+    for (let n = 0; (await page.locator(`${what}:focus`).count()) === 0; n += 1) {
+      assert.ok(n < 60, `Tab does not reach ${what}`)
+      await page.keyboard.press('Tab')
+    }
+  }
+  const enter = async (label: string) => {
+    await tabTo(`button:has-text("${label}")`)
+    await Promise.all([page.waitForEvent('domcontentloaded'), page.keyboard.press('Enter')])
+  }
+  const results = () => page.locator('.result .tag').allInnerTexts()
+  await enter('Berubah 1')
+  assert.deepEqual(await results(), ['Berubah: alamat'])
+  await tabTo('[name="kolom.3"]')
+  await page.keyboard.press('Home')
+  await enter('Semua 5')
+  assert.deepEqual((await results()).slice(0, 4), ['Sama', 'Sama', 'Baru', 'Tidak ikut: meninggal'])
+  await enter('Lihat perubahannya')
+  assert.match(await read(page), /Sedang diperiksa/)
 })
 
 test('after a flood people are listed by name on a phone, verified, listed until a day, and asked again before it', async () => {

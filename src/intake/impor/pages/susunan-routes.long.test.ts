@@ -131,7 +131,9 @@ test('before anything is stored the officer sees sheets, hidden rows and unknown
   assert.match(looked.body, /6 orang[\s\S]*<td>transportasi/)
   assert.deepEqual(fieldsOf(looked.body), said)
   assert.equal((await submit(at, { ...said, 'lembar.0': '', 'lembar.2': '' })).statusCode, 422)
-  await submit(at, said)
+  const third = await submit(at, { ...said, tampilkan: '2.1.' })
+  assert.deepEqual(Object.values(resultsOf(third.body)), ['Baru', 'Baru', 'Baru'])
+  await submit(at, fieldsOf(third.body))
   await drain()
   const { rows } = await testDb.owner.query(
     'select individu_id from individu where nama_lengkap = any ($1)',
