@@ -199,19 +199,22 @@ export function isJobToCheck(n: number): boolean {
   return (n >= 4 && n <= 7) || n === 16 || n === 17 || (n >= 48 && n <= 63) || n === 85 || n === 86
 }
 
+/** Each table by its loose spellings, made once: guessing makes a reader for every column of a file. */
+const LOOSE = new Map<ReadonlyMap<string, number>, ReadonlyMap<string, number>>()
+
 function reader(
   byWord: ReadonlyMap<string, number>,
   byNumber: readonly number[],
   more: ReadonlyMap<string, number>,
 ): Reader {
-  let loose: ReadonlyMap<string, number> | undefined
   return memo((cell) => {
     if (cell === '') return 0
     const known = byWord.get(wordKey(cell))
     if (known !== undefined) return known
     if (NUMBER.test(cell)) return byNumber[Number(cell) - 1] ?? UNKNOWN
     if (!LETTER.test(cell)) return UNKNOWN
-    loose ??= new Map([...byWord, ...more].map(([word, n]) => [looseKey(word), n]))
+    const loose = LOOSE.get(byWord) ?? new Map([...byWord, ...more].map(([word, n]) => [looseKey(word), n]))
+    LOOSE.set(byWord, loose)
     return loose.get(looseKey(cell)) ?? UNKNOWN
   })
 }
