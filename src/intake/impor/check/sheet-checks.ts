@@ -1,17 +1,17 @@
-import type { RowAt, SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
+import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
 import { askQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { listRowChecks, offerDismissal } from '../../../core/table/checks/list-row-checks.ts'
 import { CHECK } from '../../../core/table/checks/row-checks.ts'
 import { askPlace, tellColumn } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
-import type { Account } from '../account/account.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import { listOpenDays } from '../read/check-rows.ts'
 import { columnLabel } from '../read/layout/column-names.ts'
 import type { Verdicts } from '../sheet/verdict.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
+import { findRow } from '../susunan/sheet-fields.ts'
 import { checkCount } from './check-count.ts'
 import { checkWhole } from './check-whole.ts'
 import { countRows, type Rows } from './guard.ts'
@@ -43,14 +43,11 @@ function checkTaken({ account, susunan: { jawaban = {} } }: Waiting, verdicts: V
     countRows([...verdicts].flatMap(([baris, { taken }]) => (taken === how ? baris : [])))
   const field = offerDismissal(CHECK.holder, say('periksa_lembar.nik.simpan'), jawaban)
   const line = ({ jumlah, baris: [first] }: Rows, state: SheetCheck['state']): SheetCheck[] =>
-    first ? [{ state, text: say('periksa_lembar.nik', { jumlah, state }), row: locate(account, first) }] : []
+    first
+      ? [{ state, text: say('periksa_lembar.nik', { jumlah, state }), row: findRow(first, { account }) }]
+      : []
   const sure = line(account.held?.nik ?? count('lain'), field.jawaban ? 'lulus' : 'gagal')
   return [...sure.map((one) => ({ ...one, fields: [field] })), ...line(count('ragu'), 'perhatikan')]
-}
-
-function locate({ sheets }: Account, number: number): RowAt {
-  const sheet = sheets.findLastIndex(({ isRead, after }) => isRead && after < number)
-  return { sheet, baris: number - (sheets[sheet]?.after ?? 0) }
 }
 
 function checkDeaths({ account, columns, susunan }: Waiting): SheetCheck[] {

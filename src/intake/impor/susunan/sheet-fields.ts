@@ -101,7 +101,7 @@ function placeDaftar(field: SheetField, { susunan }: Asking): SheetField {
 }
 
 /** An import counts its rows on through its sheets. */
-export function findRow(number: number, { account: { sheets } }: Asking): RowAt {
+export function findRow(number: number, { account: { sheets } }: Pick<Asking, 'account'>): RowAt {
   const sheet = sheets.findLastIndex(({ isRead, after }) => isRead && after < number)
   return { sheet, baris: number - (sheets[sheet]?.after ?? 0) }
 }
