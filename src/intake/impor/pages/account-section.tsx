@@ -44,29 +44,15 @@ const OF_FAMILY = [
   'Daya',
   'Luas lantai',
 ]
-const FACT_OF: Readonly<Record<string, string>> = {
-  hubungan_keluarga: 'Hubungan',
-  disabilitas: 'Disabilitas',
-  desil: 'Desil',
-}
 
-/** The first families as they will be stored. `asked`: columns whose meaning is still open, so no value is shown. */
-export function Families({
-  families,
-  asked = [],
-}: {
-  families: readonly Family[]
-  asked?: readonly string[]
-}) {
-  const open = asked.map((kolom) => FACT_OF[kolom])
-  const isFateOpen = asked.includes('status_dasar') || asked.includes('tanggal_meninggal')
+/** The first families as they will be stored. */
+export function Families({ families }: { families: readonly Family[] }) {
   const names = [
     ...new Set(families.flatMap(({ people }) => people.flatMap(({ facts }) => facts.map(([name]) => name)))),
   ]
   const valueOf = ({ facts }: Family['people'][number], name: string) => {
     const texts = facts.flatMap(([one, text]) => (one === name && text ? [text] : []))
-    const value = (name === 'Menerima' ? texts.map(columnLabel) : texts).join(', ')
-    return value !== '' && open.includes(name) ? 'menunggu jawaban' : value
+    return (name === 'Menerima' ? texts.map(columnLabel) : texts).join(', ')
   }
   const groups = families.map((family, n) => {
     const valuesOf = (name: string) => [...new Set(family.people.map((person) => valueOf(person, name)))]
@@ -77,9 +63,7 @@ export function Families({
     return {
       title: [tellFamily(family, n), ...facts].join(' · '),
       rows: family.people.map((person) => [
-        person.isResident
-          ? tellPerson(person)
-          : `${person.nama} (${isFateOpen ? 'menunggu jawaban' : 'tidak disimpan'})`,
+        person.isResident ? tellPerson(person) : `${person.nama} (tidak disimpan)`,
         ...names.map((name) => (shared.includes(name) ? '' : valueOf(person, name))),
       ]),
     }

@@ -92,7 +92,7 @@ export function SusunanPage(props: SusunanProps) {
         {tahap !== 'disusun' && <input type="hidden" name="ulang" value="ya" />}
         <SheetForm sheet={sheet} isSent={galat !== null} />
       </form>
-      <Reading {...props} sheet={sheet} />
+      <Reading {...props} />
     </Page>
   )
 }
@@ -166,13 +166,9 @@ function listFaults(galat: Problem, questions: readonly TableQuestion[]) {
 }
 
 /** The sheet shows cells as they were sent, and this how dates and codes are understood. */
-function Reading(props: SusunanProps & { sheet: Sheet }) {
-  const { run, impor, waiting, sheet } = props
+function Reading(props: SusunanProps) {
+  const { run, impor, waiting } = props
   const { guess, account, susunan, families } = waiting
-  const open = sheet.fields.filter(isOpenQuestion).map(({ parameter }) => parameter)
-  const asked = susunan.kolom.filter((one, n) =>
-    open.includes(one === 'hubungan_keluarga' ? 'kamus' : `kolom.${n}`),
-  )
   return (
     <details>
       <summary>Rincian bacaan</summary>
@@ -185,7 +181,7 @@ function Reading(props: SusunanProps & { sheet: Sheet }) {
         </p>
       )}
       <p id="rincian">{tellBriefly(account, { ...impor, susunan, wilayah: run.wilayah }).join(' ')}</p>
-      {impor.tujuan !== 'desil' && <Families families={families} asked={asked} />}
+      {impor.tujuan !== 'desil' && <Families families={families} />}
       {namesFamilyAid(props) && <p>{say('beda.dibayar')}</p>}
     </details>
   )

@@ -12,6 +12,7 @@ import { notesRefusal, refusalReader } from './values/refused-remarks.ts'
 import { hasNik } from '../../../core/table/table-tally.ts'
 import { hashWord } from '../../../core/table/table-words.ts'
 import { remarkFinder } from './values/gone-remarks.ts'
+import { isGone } from './layout/titles.ts'
 
 // Only a row whose own words refuse or replace its person is held, until its sender has spoken about them.
 
@@ -89,6 +90,8 @@ export function openRemarkFinder(
 ): (cells: readonly string[]) => number {
   if (!susunan.dijaga) return () => -1
   const find = remarkFinder(headings, kolom, susunan.jawaban)
+  // there a mover who takes part must not be reported dead
+  if (listsGone(susunan)) return find
   const findOpen = (cells: readonly string[]): number => {
     const at = find(cells)
     // after an answer about the whole column, "read" has never denied a remark
@@ -96,6 +99,18 @@ export function openRemarkFinder(
     return isDenied ? findOpen(cells.with(at, '')) : at
   }
   return findOpen
+}
+
+/** The list, or one of its sections, is of people who died or left. */
+export function listsGone({ jawaban = {} }: Susunan): boolean {
+  return Object.entries(jawaban).some(([one, said]) => /^(daftar|bagian)/.test(one) && isGone(said))
+}
+
+/** The words for which an arranged row waits; '' if they are not its own. */
+export function quoteDoubt(person: PersonRecord): string {
+  const { cells, remarkAt, footnote, notes, refusal } = person
+  const note = notes?.find(({ parameter }) => refusal === `${parameter}=${READ}`)
+  return footnote ?? cells[remarkAt ?? findRefusingColumn(person) ?? -1] ?? note?.text ?? ''
 }
 
 /** Does a row with two people say dead or gone, in a column of which nobody has said whose it is? */

@@ -33,7 +33,7 @@ import { readLabels } from './layout/labels.ts'
 import { isFillerCard, readGoneMark } from './values/mark-words.ts'
 import { listAnsweredColumns, type Section, Sections } from './layout/sections.ts'
 import { SheetRows, titleOf } from './layout/sheet-rows.ts'
-import { type Susunan, villageOf, withCards } from './layout/susunan.ts'
+import { hasPlace, type Susunan, villageOf, withCards } from './layout/susunan.ts'
 import { isGone } from './layout/titles.ts'
 import { sharedDayStep } from './shared-day.ts'
 import { NoteSifter } from './sift-notes.ts'
@@ -128,8 +128,10 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
   const head = arrangeHead(layout.headings, kolom, susunan.lembar === undefined)
   const findByName = villageFinder(wilayah, kode_wilayah)
   const chosen = new Map(Object.entries(susunan.desa ?? {}))
+  const overruled = findOverruled(lists, susunan)
   return async function* (tally) {
-    const findDesa = (place: NamedPlace) => chosen.get(placeKey(place)) ?? findByName(place)
+    const findDesa = (place: NamedPlace) =>
+      place.desa === overruled ? susunan.kode_desa : (chosen.get(placeKey(place)) ?? findByName(place))
     const hasSheets = lists.length > 1
     if (lists.length > 0) yield [{ baris: 0, cells: hasSheets ? [...head, 'lembar'] : head }]
     const pass = { ...reading, susunan, layout, kolom, findDesa, tally, hasSheets }
@@ -145,6 +147,22 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
 function namesPlace(one: SheetLayout): boolean {
   const isNamed = ({ cells }: FileRecord) => Boolean(readLabels(cells)?.nama_desa)
   return new SheetRows(one).labels.nama_desa !== undefined || one.sample.some(isNamed)
+}
+
+/** The one village that labels give the whole list, when its sender has chosen the list's village on the sheet. */
+function findOverruled(
+  lists: readonly SheetLayout[],
+  { ditampilkan, jawaban, kolom }: Susunan,
+): string | null {
+  if (!ditampilkan || !jawaban?.['kode_desa'] || hasPlace(kolom)) return null
+  const named = lists.flatMap(({ sample, head }) => {
+    const labels = sample.flatMap(({ cells, baris }) => {
+      const nama = readLabels(cells)?.nama_desa
+      return nama ? { nama, baris } : []
+    })
+    return (labels[0]?.baris ?? Infinity) < (head?.baris ?? 0) ? labels.map(({ nama }) => nama) : [null]
+  })
+  return new Set(named).size === 1 ? (named[0] ?? null) : null
 }
 
 /** Is one of the first people named as dead or gone? */

@@ -23,8 +23,9 @@ import { readBlock } from './read-block.ts'
 import type { Verdict, Verdicts } from './verdict.ts'
 import { findOtherKind } from '../lead-impor.ts'
 import { rangeReader, TAKES_PART } from '../../../core/table/sheet-ranges.ts'
-import { findRefusingColumn } from '../read/doubt-rows.ts'
+import { findRefusingColumn, quoteDoubt } from '../read/doubt-rows.ts'
 import { leftOutWordFinder } from '../read/list-steps.ts'
+import type { PersonRecord } from '../read/guard-answers.ts'
 
 export interface OpenRows {
   page: SheetPage
@@ -60,13 +61,13 @@ export async function openRows(
   const verdicts: Verdicts = judged instanceof Map ? judged : new Map()
   const refusal = judged instanceof Map ? null : judged
   const unread = say(refusal ? 'hasil_baris.ditolak' : 'hasil_baris.tanpa_kolom')
-  const remarks = new Map(records.map((one) => [one.baris, one.remarkAt ?? findRefusingColumn(one)]))
+  const people = new Map(records.map((one) => [one.baris, one]))
   const findSifted = siftedFinder(susunan)
   for (const row of window.rows) {
     // a check has held it while it was read
     if (row.result?.kind === 'dilihat' && !refusal) continue
     const verdict = verdicts.get(row.number) ?? { kind: 'dilihat', texts: [unread] }
-    if (row.fate === 'isi') row.result = toResult(verdict, susunan, remarks.get(row.number))
+    if (row.fate === 'isi') row.result = toResult(verdict, susunan, people.get(row.number))
     else if (row.fate === 'disaring') row.result = findSifted(row)
   }
   const page = window.toPage()
@@ -85,12 +86,20 @@ export async function openRows(
   return { page: { ...page, sheets }, checks, refusal }
 }
 
-function toResult({ kind, texts, names = [] }: Verdict, { kolom }: Susunan, remarkAt?: number): RowResult {
+function toResult(
+  { kind, texts, names = [] }: Verdict,
+  { kolom }: Susunan,
+  person?: PersonRecord,
+): RowResult {
   const isMeant = (one: Susunan['kolom'][number]): boolean =>
     one !== '' && [one, FACTS[one] ?? '', ...(GIVES[one] ?? [])].some((name) => names.includes(name))
   const columns = kolom.flatMap((one, at) => (isMeant(one) ? at : []))
-  const isRemarked = remarkAt !== undefined && names.includes('status_dasar')
-  return { kind, text: texts.join('; '), columns: isRemarked ? [remarkAt] : columns }
+  if (!person || !names.includes('status_dasar')) return { kind, text: texts.join('; '), columns }
+  const at = person.remarkAt ?? findRefusingColumn(person)
+  const kata = kind === 'dilihat' ? quoteDoubt(person).trim() : ''
+  const short = kata.length > LONGEST_REASON ? `${kata.slice(0, LONGEST_REASON)}…` : kata
+  const text = kata ? say('isi_lembar.tertulis', { kata: short }) : texts.join('; ')
+  return { kind, text, columns: at === undefined ? columns : [at] }
 }
 
 /** Names the cell that leaves a row out. */

@@ -13,6 +13,7 @@ import { remarkFinder } from '../read/values/gone-remarks.ts'
 import { AID_COLUMNS, isAid } from '../read/values/mark-words.ts'
 import { refusalReader } from '../read/values/refused-remarks.ts'
 import type { Asking } from './ask-impor.ts'
+import { listsGone } from '../read/doubt-rows.ts'
 
 /** A field for each value of the unread columns. The default of one that may hold its rows is empty. */
 export function fillValues(asking: Asking): SheetField[] {
@@ -34,7 +35,7 @@ function valueGuesser({ columns, layout, susunan, tujuan }: Asking): ValueGuess 
   const grants =
     tujuan === 'usulan' || susunan.jenis === 'penerima' || isAid(susunan.jawaban?.['daftar'] ?? '')
   const refusers = layout.headings.map((judul) => refusalReader(judul, tujuan === 'usulan'))
-  const finders = layout.headings.map((judul) => remarkFinder([judul], ['']))
+  const finders = listsGone(susunan) ? [] : layout.headings.map((judul) => remarkFinder([judul], ['']))
   return (place, text) => {
     const column = columns[place]
     if (!column || text === '' || hasNik(text)) return undefined

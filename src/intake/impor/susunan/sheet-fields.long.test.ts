@@ -113,6 +113,29 @@ test('no other label takes the place of a family’s card', async () => {
   )
 })
 
+test('the sender’s village stands above a label, and a held row says its own words', async () => {
+  const people = inventHeads(2)
+  const rows = people.map((one, n) => [one.nama_lengkap, one.nik, n ? 'mundur' : ''])
+  const file = csvOf([['Desa : Cipagalo'], ['Nama', 'NIK', 'Ket'], ...rows])
+  const { preview } = await desk.sendPage('usulan', file, { jawaban: VILLAGE })
+  assert.match(preview, /Desa Cipagalo.*Perlu dilihat: tertulis "mundur"/)
+  assert.deepEqual(
+    (await storedOf(people)).map((one) => one?.kode_desa),
+    [CILEUNYI_WETAN, undefined],
+  )
+})
+
+test('a mover who takes part in a list of the dead is not reported dead', async () => {
+  const people = inventHeads(1)
+  await desk.send('register', csvOf(tableOf(people)), { tanggal: '2026-10-01' })
+  const Info = 'pindah ke Garut'
+  const jawaban = { daftar: 'meninggal', [`saring.13.${hashWord(Info)}`]: 'ya', lihat: 'ya' }
+  const { text } = await desk.sendPage('register', csvOf(tableOf(people.map((one) => ({ ...one, Info })))), {
+    jawaban,
+  })
+  assert.match(text, /dilaporkan pindah/)
+})
+
 test('a range stands above what its rows say, by page, API and command', async () => {
   for (const send of [desk.sendPage, desk.sendApi, desk.send]) {
     const people = inventHeads(4)
