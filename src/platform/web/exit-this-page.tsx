@@ -1,6 +1,6 @@
 import { wordsIn } from '../lib/words/words.ts'
 import { EXIT } from './client/offline.ts'
-import { Button } from './components/button/button.tsx'
+import { Icon } from './icon.tsx'
 import type { PageContext } from './page.tsx'
 
 /** SAPA 129, the line of the ministry for women's empowerment and child protection. */
@@ -8,16 +8,13 @@ const HELPLINE = '129'
 
 /** GOV.UK Frontend's "Exit this page". It is a link, so it needs no script; offline.js adds the Shift key. */
 export function ExitThisPage({ context }: { context: PageContext }) {
-  const { keluar } = wordsIn(context.bahasa).lindung
+  const { keluar, keluarSingkat } = wordsIn(context.bahasa).lindung
   return (
     <nav class="govuk-exit-this-page tak-cetak" aria-label={keluar}>
-      <Button
-        href={EXIT.path}
-        classes="govuk-exit-this-page__button"
-        attributes={{ rel: 'nofollow noreferrer' }}
-      >
-        {keluar}
-      </Button>
+      <a href={EXIT.path} class="govuk-exit-this-page__button" rel="nofollow noreferrer" aria-label={keluar}>
+        {keluarSingkat}
+        <Icon name="close" />
+      </a>
     </nav>
   )
 }
@@ -37,10 +34,10 @@ export function Helpline({ context }: { context: PageContext }) {
 /** Whom to call, what the exit does, and what it can't do. */
 export function SafetyNote({ context }: { context: PageContext }) {
   return (
-    <div class="tak-cetak">
+    <aside class="aman tak-cetak" aria-label={wordsIn(context.bahasa).lindung.bahaya}>
       <Helpline context={context} />
       <p class="govuk-body">{wordsIn(context.bahasa).lindung.keluarKata}</p>
-    </div>
+    </aside>
   )
 }
 

@@ -7,7 +7,7 @@ export function LinkList(props: {
   links: readonly (readonly [path: string, text: string])[]
 }) {
   return (
-    <ul class="govuk-list">
+    <ul class="govuk-list deret">
       {props.links.map(([path, text]) => (
         <li>
           <a class="govuk-link tautan-besar" href={addressOf(props.context.bahasa, path)}>

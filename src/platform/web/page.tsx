@@ -1,16 +1,13 @@
 import type { ComponentChildren, VNode } from 'preact'
 import { render } from 'preact-render-to-string'
 import { BackLink } from './components/back-link/back-link.tsx'
-import { LanguageNavigation } from './components/language-navigation/language-navigation.tsx'
 import { PhaseBanner } from './components/phase-banner/phase-banner.tsx'
-import { SkipLink } from './components/skip-link/skip-link.tsx'
 import { STYLE } from './css/stylesheet.ts'
-import { DIAL } from './dial.ts'
-import { VERSI } from '../lib/installation/version.ts'
 import { OFFLINE } from './client/offline.ts'
 import { formatTanggal } from '../lib/words/format.ts'
-import { addressOf, type Bahasa, BAHASA, choiceAddress, fill, wordsIn } from '../lib/words/words.ts'
-import { ExitThisPage, SafetyNote } from './exit-this-page.tsx'
+import { addressOf, type Bahasa, fill, wordsIn } from '../lib/words/words.ts'
+import { SafetyNote } from './exit-this-page.tsx'
+import { PageHeader } from './page-header.tsx'
 import { DEMO_PAGE, TourBar, type TourStep } from './tour-bar.tsx'
 
 /** Who runs the service, and how people reach them. */
@@ -123,14 +120,14 @@ export function Page(props: PageProps): VNode {
         )}
       </head>
       <body class="govuk-template__body">
-        <Header context={context} />
-        <div class="govuk-width-container">
+        <PageHeader context={context} />
+        {context.isDemo && <DemoBanner context={context} />}
+        <div class="govuk-width-container badan">
           {step && (
             <TourBar step={step} bahasa={context.bahasa === 'en' ? 'en' : 'id'} classes={TOUR_CLASSES} />
           )}
-          {context.hasExit && <ExitThisPage context={context} />}
           {props.kembali && (
-            <nav aria-label={kata.umum.kembali}>
+            <nav class="kembali" aria-label={kata.umum.kembali}>
               <BackLink href={props.kembali}>{kata.umum.kembali}</BackLink>
             </nav>
           )}
@@ -138,149 +135,57 @@ export function Page(props: PageProps): VNode {
             {context.notice?.()}
             {props.children}
           </main>
+          {context.hasExit && <SafetyNote context={context} />}
         </div>
-        <Footer context={context} isBrief={props.isSave === true} />
+        <Footer context={context} />
         <script type="module" src={OFFLINE.path} />
       </body>
     </html>
   )
 }
 
-/** The service's name, and the office that runs it with its own logo. No other emblem: only its owner may allow its use. */
-function Header({ context }: { context: PageContext }) {
+function DemoBanner({ context }: { context: PageContext }): VNode {
   const { umum } = wordsIn(context.bahasa)
-  const { kantor, home } = context.service ?? {}
-  const logo_id = kantor?.logo_id ?? null
-  const runBy = kantor?.nama ?? home?.nama
-  const languages = BAHASA.map((bahasa) => ({
-    text: <LanguageName name={wordsIn(bahasa).bahasa} />,
-    lang: bahasa,
-    href: bahasa === context.bahasa ? undefined : choiceAddress(bahasa, context.path),
-  }))
+  const tag = context.isPractice ? umum.latihan : umum.percontohan
   return (
-    <header class="kepala">
-      <SkipLink href="#isi">{umum.lewati}</SkipLink>
-      <div class="govuk-width-container kepala__isi">
-        <a class="kepala__nama" href={addressOf(context.bahasa, '/')}>
-          {logo_id === null ? (
-            <svg viewBox="0 0 24 24" aria-hidden="true">
-              <path d="M12 3l9 7h-2.5v10H14v-6h-4v6H5.5V10H3z" />
-            </svg>
-          ) : (
-            <img src={`/logo/${logo_id}`} alt="" width="44" height="44" />
-          )}
-          <span>
-            {umum.layanan}
-            {runBy && <small lang="id"> {runBy}</small>}
-          </span>
-        </a>
-        {!context.isOnce && <LanguageNavigation label={umum.pilihBahasa} list={languages} />}
-      </div>
-      <Contact context={context} />
-      {context.isDemo && (
-        <PhaseBanner tag={context.isPractice ? umum.latihan : umum.percontohan}>
-          {umum.percontohanKata}
-          {context.demoDay &&
-            ` ${fill(umum.percontohanHari, { hari: formatTanggal(context.bahasa, context.demoDay) })}`}
-          {context.service?.demo && (
-            <>
-              {' '}
-              <a class="govuk-link" href={addressOf(context.bahasa, DEMO_PAGE)}>
-                {umum.percontohanTur}
-              </a>
-            </>
-          )}
-        </PhaseBanner>
-      )}
-    </header>
-  )
-}
-
-/** A telephone shows only the last word, so that all languages fit on one line. */
-function LanguageName({ name }: { name: string }) {
-  const at = name.lastIndexOf(' ') + 1
-  return (
-    <span>
-      {at > 0 && <span class="lebar">{name.slice(0, at)}</span>}
-      {name.slice(at)}
-    </span>
-  )
-}
-
-/** Whom to call, on every page. */
-function Contact({ context }: { context: PageContext }) {
-  const { umum, bantuan } = wordsIn(context.bahasa)
-  const { kantor = null, nomorSms = '' } = context.service ?? {}
-  const numbers = [
-    { kind: bantuan.kantor.isian.telepon, nomor: kantor?.nomor_telepon, link: DIAL.telepon },
-    { kind: 'WhatsApp', nomor: kantor?.whatsapp, link: DIAL.whatsapp },
-    { kind: 'SMS', nomor: nomorSms, link: DIAL.sms },
-  ].flatMap(({ nomor, ...one }) => (nomor ? [{ ...one, nomor }] : []))
-  const more = `/bantuan/kantor${kantor ? `?wilayah=${kantor.kode_kabkota}` : ''}`
-  return (
-    <div class="kontak">
-      <ul class="govuk-width-container">
-        {numbers.map(({ kind, nomor, link }) => (
-          <li>
-            <a class="govuk-link" href={link(nomor)}>
-              {kind}
-              <span class="lebar"> {nomor}</span>
+    <aside aria-label={tag}>
+      <PhaseBanner tag={tag}>
+        {umum.percontohanKata}
+        {context.demoDay &&
+          ` ${fill(umum.percontohanHari, { hari: formatTanggal(context.bahasa, context.demoDay) })}`}
+        {context.service?.demo && (
+          <>
+            {' '}
+            <a class="govuk-link" href={addressOf(context.bahasa, DEMO_PAGE)}>
+              {umum.percontohanTur}
             </a>
-          </li>
-        ))}
-        <li>
-          <a class="govuk-link" href={addressOf(context.bahasa, more)}>
-            {numbers.length > 0 ? umum.kontakLain : bantuan.kantor.judul}
-          </a>
-        </li>
-      </ul>
-    </div>
+          </>
+        )}
+      </PhaseBanner>
+    </aside>
   )
 }
 
-const ON_OWN_PAGE = ['/', '/usul', '/aduan', '/berhenti', '/bantuan', '/bantuan/data']
-
-/** Help is at the same place on every page (WCAG 3.2.6). */
-function Footer({ context, isBrief }: { context: PageContext; isBrief: boolean }) {
-  const { umum, bantuan, pendamping, petugas } = wordsIn(context.bahasa)
+function Footer({ context }: { context: PageContext }): VNode {
+  const { umum, petugas } = wordsIn(context.bahasa)
   const links = [
-    { href: '/', text: umum.depan },
-    { href: '/cek', text: umum.cek },
-    { href: '/usul', text: umum.usulKaki },
-    { href: '/sanggah', text: umum.sanggahKaki },
-    { href: '/kasus', text: umum.kasus },
-    { href: '/aduan', text: umum.aduanKaki },
-    { href: '/berhenti', text: umum.berhentiKaki },
-    { href: '/bulan', text: umum.bulan },
-    { href: '/angka', text: umum.angkaKaki },
     { href: '/bantuan', text: umum.bantuanKaki },
-    { href: '/bantuan/data', text: bantuan.topik.data.judul },
-    { href: '/pendamping', text: pendamping.kaki },
+    { href: '/lainnya', text: umum.menuKaki },
     { href: '/petugas/masuk', text: petugas.tombolKaki },
-    { href: '/bantuan/aksesibilitas', text: umum.aksesibilitasKaki },
-  ].filter(({ href }) => !isBrief || ON_OWN_PAGE.includes(href))
+  ]
   return (
     <footer class="kaki">
-      <div class="govuk-width-container">
-        {context.hasExit && <SafetyNote context={context} />}
-        <p class="govuk-body">
-          <strong>{umum.gratis}</strong> {umum.bantuan}
-        </p>
-        <nav aria-label={umum.menuKaki}>
-          <ul class="kaki__daftar">
-            {links.map((link) => (
-              <li>
-                <a class="govuk-link" href={addressOf(context.bahasa, link.href)}>
-                  {link.text}
-                </a>
-              </li>
-            ))}
-          </ul>
-        </nav>
-        <p class="govuk-body-s">
-          {umum.sumberWilayah} {`Setara ${VERSI}.`}
-        </p>
-      </div>
+      <nav class="govuk-width-container" aria-label={umum.menuKaki}>
+        <ul class="kaki__daftar">
+          {links.map((link) => (
+            <li>
+              <a class="govuk-link" href={addressOf(context.bahasa, link.href)}>
+                {link.text}
+              </a>
+            </li>
+          ))}
+        </ul>
+      </nav>
     </footer>
   )
 }

@@ -40,8 +40,8 @@ export function CheckPage(props: CheckProps) {
       kembali={addressOf(context.bahasa, `/cek?wilayah=${desa.kode_induk}`)}
     >
       {list.length > 0 && <ErrorSummary title={umum.galatJudul} list={list} />}
-      <h1 class="govuk-heading-l">{cek.isiJudul}</h1>
       <Voice context={context} read={readOutCheck} />
+      <h1 class="govuk-heading-l">{cek.isiJudul}</h1>
       <SummaryList
         rows={[{ key: cek.desa, value: wilayah.path(desa.kode).toReversed().join(', '), actions: [action] }]}
       />

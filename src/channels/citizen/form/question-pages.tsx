@@ -58,6 +58,7 @@ export function StartPage(props: StartProps) {
   const asking = wrong ? withPlainForWhom(kata) : kata
   return (
     <Page context={context} judul={judul} kembali={addressOf(context.bahasa, '/')}>
+      <Voice context={context} read={read} />
       <h1 class="govuk-heading-l">{judul}</h1>
       {pembuka && <p class="govuk-body">{pembuka}</p>}
       <ServedNote context={context} />
@@ -66,7 +67,6 @@ export function StartPage(props: StartProps) {
           <li>{satu}</li>
         ))}
       </ul>
-      <Voice context={context} read={read} />
       <form method="post" action={to('/mulai')}>
         {asked.map((pertanyaan) => (
           <Fields context={context} kata={asking} pertanyaan={pertanyaan} typed={typed} galat={{}} />
@@ -141,8 +141,8 @@ export function QuestionPage(props: QuestionProps) {
       kembali={addressOf(context.bahasa, props.kembali)}
     >
       {list.length > 0 && <ErrorSummary title={umum.galatJudul} list={list} />}
-      {!pertanyaan.isOptional && <p class="govuk-body">{fill(usul.langkahKe, step)}</p>}
       <Voice context={context} read={props.read} />
+      {!pertanyaan.isOptional && <p class="urutan">{fill(usul.langkahKe, step)}</p>}
       {!isHeading && <h1 class="govuk-heading-l">{tanya.judul}</h1>}
       {!isHeading && tanya.petunjuk && <p class="govuk-body">{tanya.petunjuk}</p>}
       <form

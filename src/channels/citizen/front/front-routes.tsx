@@ -5,10 +5,11 @@ import { pageContext } from '../../../platform/http/page-context.ts'
 import { addressOf, BAHASA, type Bahasa } from '../../../platform/lib/words/words.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { FrontPage } from './front-pages.tsx'
+import { WAY_PAGES } from './way-pages.tsx'
 
 const KEEP_S = 60
 
-/** GET / in each language. `more` is shown below the choices; the demo uses it for its list of people to try. */
+/** GET / and the pages of its further choices, in each language. `more` is shown below the choices. */
 export function addFrontRoutes(
   app: FastifyInstance,
   more: (bahasa: Bahasa) => VNode | null = () => null,
@@ -20,5 +21,9 @@ export function addFrontRoutes(
         htmlAnswer(renderPage(<FrontPage context={pageContext(request)} more={more(bahasa)} />), 200, KEEP_S),
       ),
     )
+    for (const [path, WayPage] of Object.entries(WAY_PAGES))
+      app.get(addressOf(bahasa, path), async (request, reply) =>
+        sendAnswer(reply, htmlAnswer(renderPage(<WayPage context={pageContext(request)} />), 200, KEEP_S)),
+      )
   }
 }

@@ -7,9 +7,22 @@ import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { type Accessibility, TOPICS, type Topic } from './help.ts'
 import { ERASE, ErasureFacts } from '../case/sections/erasure-section.tsx'
 import { ScheduleSection } from '../front/schedule-pages.tsx'
-import { nameAudio, type Versi } from './audio.ts'
+import { nameAudio } from './audio.ts'
 import { MinistryLinks } from './ministry-links.tsx'
 import { type ShownSigns, SignSection } from './sign-section.tsx'
+import { ListenButton } from './voice.tsx'
+import type { IconName } from '../../../platform/web/icon.tsx'
+import { RowLinks } from '../../../platform/web/row-links.tsx'
+
+const ICONS = {
+  'cara-kerja': 'done',
+  hak: 'person',
+  data: 'lock',
+  istilah: 'book',
+  jadwal: 'calendar',
+  kantor: 'place',
+  aksesibilitas: 'wheelchair',
+} as const satisfies Record<string, IconName>
 
 export interface HelpProps {
   context: PageContext
@@ -24,24 +37,21 @@ export function HelpPage({ context, signs }: HelpProps) {
     { path: 'jadwal', ...bantuan.jadwal },
     { path: 'kantor', ...bantuan.kantor },
     { path: 'aksesibilitas', ...bantuan.aksesibilitas },
-  ]
+  ] as const
   return (
     <Page context={context} judul={bantuan.judul} kembali={addressOf(context.bahasa, '/')}>
       <h1 class="govuk-heading-l">{bantuan.judul}</h1>
-      <p class="govuk-body-l">{bantuan.pembuka}</p>
+      <p class="govuk-body">{bantuan.pembuka}</p>
       <SignSection context={context} signs={signs} />
-      <ul class="pilihan">
-        {links.map(({ path, judul, ringkas }) => (
-          <li>
-            <div>
-              <a class="pilihan__tautan" href={addressOf(context.bahasa, `/bantuan/${path}`)}>
-                {judul}
-              </a>
-              <p class="govuk-body">{ringkas}</p>
-            </div>
-          </li>
-        ))}
-      </ul>
+      <RowLinks
+        context={context}
+        links={links.map(({ path, judul, ringkas }) => ({
+          path: `/bantuan/${path}`,
+          icon: ICONS[path],
+          text: judul,
+          hint: ringkas,
+        }))}
+      />
       <LinkList context={context} links={[['/pelayanan', wordsIn(context.bahasa).pelayanan.tautan]]} />
       <MinistryLinks bahasa={context.bahasa} />
       <p class="govuk-body">{bantuan.tanya}</p>
@@ -61,16 +71,16 @@ export function TopicPage({ context, topik, signs, hasInterpreter }: TopicProps)
   const { judul, bagian } = bantuan.topik[topik]
   return (
     <Page context={context} judul={judul} kembali={addressOf(context.bahasa, '/bantuan')}>
+      <ListenButton context={context} src={`/suara/${nameAudio(context.bahasa, topik, 'lengkap')}`} />
       <h1 class="govuk-heading-l">{judul}</h1>
       <p class="govuk-body">
         <a class="govuk-link tautan-besar" href={addressOf(context.bahasa, `/bantuan/mudah/${topik}`)}>
           {bantuan.mudah}
         </a>
       </p>
-      <AudioFigure {...{ context, topik }} versi="lengkap" />
       <SignSection context={context} signs={signs} />
       {bagian.map((satu) => (
-        <section>
+        <section class="kartu">
           <h2 class="govuk-heading-m">{satu.judul}</h2>
           {satu.isi.map((kalimat) => (
             <p class="govuk-body">{kalimat}</p>
@@ -95,28 +105,10 @@ export function TopicPage({ context, topik, signs, hasInterpreter }: TopicProps)
 function InterpreterSection({ context, isNamed }: { context: PageContext; isNamed: boolean }) {
   const { juru } = wordsIn(context.bahasa).bantuan.isyarat
   return (
-    <section>
+    <section class="kartu" id="isyarat">
       <h2 class="govuk-heading-m">{juru.judul}</h2>
       <p class="govuk-body">{isNamed ? juru.ada : juru.dicari}</p>
     </section>
-  )
-}
-
-/** The page read by a computer voice; loaded only when it is played. */
-function AudioFigure({ context, topik, versi }: Pick<TopicProps, 'context' | 'topik'> & { versi: Versi }) {
-  const { dengar, dengarKata } = wordsIn(context.bahasa).bantuan
-  return (
-    <figure class="gambar">
-      <figcaption class="govuk-body">
-        <strong>{dengar}</strong> {dengarKata}
-      </figcaption>
-      <audio
-        controls
-        preload="none"
-        src={`/suara/${nameAudio(context.bahasa, topik, versi)}`}
-        aria-label={dengar}
-      />
-    </figure>
   )
 }
 
@@ -126,8 +118,8 @@ export function EasyReadPage({ context, topik, signs, hasInterpreter }: TopicPro
   const { judul, mudah } = bantuan.topik[topik]
   return (
     <Page context={context} judul={judul} kembali={addressOf(context.bahasa, '/bantuan')}>
+      <ListenButton context={context} src={`/suara/${nameAudio(context.bahasa, topik, 'mudah')}`} />
       <h1 class="govuk-heading-xl">{judul}</h1>
-      <AudioFigure {...{ context, topik }} versi="mudah" />
       <SignSection context={context} signs={signs} />
       <ol class="mudah">
         {mudah.map((kalimat) => (

@@ -5,6 +5,7 @@ import { PENGADUAN_FORM } from '../complain/questions.ts'
 import type { Question } from '../../../core/form/journey.ts'
 import { type FormWords, wordsOfQuestion } from '../form/question-words.ts'
 import { readOut } from '../form/read-out.ts'
+import { readOutFront, readOutWays } from '../front/ways.ts'
 import { sayLeave } from '../leave/leave-routes.ts'
 import { LEAVE_FORM } from '../leave/questions.ts'
 import { SANGGAHAN_FORM } from '../object/questions.ts'
@@ -48,6 +49,8 @@ export function listSentences(bahasa: AudioLanguage): string[] {
       ...readOutVisit(bahasa),
       ...check,
       ...own,
+      ...[true, false].flatMap((hasSms) => readOutFront(bahasa, hasSms)),
+      ...Object.values(readOutWays).flatMap((read) => read(bahasa)),
     ]),
   ]
 }

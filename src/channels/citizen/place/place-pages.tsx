@@ -73,9 +73,9 @@ export function PlacePage(props: PlaceProps) {
       kembali={addressOf(context.bahasa, backOf(context, asal, induk))}
     >
       {galat && <ErrorSummary title={umum.galatJudul} list={[{ text, href }]} />}
+      <Voice context={context} read={read} />
       <h1 class="govuk-heading-l">{asal.judul}</h1>
       {isFirst && <p class="govuk-body">{asal.pembuka}</p>}
-      <Voice context={context} read={read} />
       <Chosen {...props} />
       <ChooseForm {...props} />
       <CariForm {...props} di={induk?.kode} />

@@ -49,11 +49,11 @@ export function VisitPage(props: VisitProps) {
       kembali={addressOf(context.bahasa, '/')}
     >
       {list.length > 0 && <ErrorSummary title={umum.galatJudul} list={list} />}
+      <Voice context={context} read={readOutVisit} />
       <h1 class="govuk-heading-l">{kunjungi.judul}</h1>
       {props.outside && <OutsideSection context={context} daerah={props.outside} />}
       <p class="govuk-body">{kunjungi.pembuka}</p>
       <ServedNote context={context} />
-      <Voice context={context} read={readOutVisit} />
       <form
         method="post"
         action={addressOf(context.bahasa, '/kunjungi')}

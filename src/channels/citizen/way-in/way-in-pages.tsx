@@ -53,10 +53,10 @@ export function WayInPage({ context, tiket, fault = {} }: WayInProps): VNode {
           list={list}
         />
       )}
+      <Voice context={context} read={readOutTicket} />
       <h1 class="govuk-heading-l">{kasus.judul}</h1>
       {fault.isUnknown && <SendAgain context={context} />}
       <p class="govuk-body">{tiket && list.length === 0 ? jalan.isiPin : jalan.isi}</p>
-      <Voice context={context} read={readOutTicket} />
       <form method="post" action={addressOf(context.bahasa, '/kasus')} novalidate>
         <TiketPin context={context} tiket={tiket} galat={fault} />
         <Button>{jalan.buka}</Button>

@@ -12,6 +12,8 @@ function offerExit(link) {
   /** @param {string} address */
   const leaveFor = (address) => {
     document.title = ''
+    // silences a voice that is reading, before the next page has arrived
+    dispatchEvent(new Event('pagehide'))
     document.body.replaceChildren()
     location.replace(address)
   }

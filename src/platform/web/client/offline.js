@@ -124,7 +124,7 @@ function copyOf() {
   const copy = document.documentElement.cloneNode(true)
   for (const book of copy.querySelectorAll('.buku')) book.closest('form').replaceWith(book)
   for (const element of copy.querySelectorAll(
-    'main form, main details, main button, #kunci, .suara, .govuk-notification-banner, .govuk-language-navigation',
+    'main form, main details, main button, #kunci, .suara, .govuk-notification-banner, .kepala details:not(.kontak)',
   ))
     if (!element.querySelector('.buku')) element.remove()
   const day = new Date().toLocaleDateString([copy.lang, 'id'], { dateStyle: 'long' })

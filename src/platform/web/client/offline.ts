@@ -23,7 +23,15 @@ export interface OfflineFiles {
 }
 
 /** Kept in Indonesian, and in each language that the reader has used. */
-const TRANSLATED = ['/', '/kunjungi', '/luring', '/luring/tersimpan', '/luring/penuh', '/luring/ditolak']
+const TRANSLATED = [
+  '/',
+  '/kunjungi',
+  '/sms-kertas',
+  '/luring',
+  '/luring/tersimpan',
+  '/luring/penuh',
+  '/luring/ditolak',
+]
 const KEPT_PAGES = [
   ...TRANSLATED,
   '/surat',
@@ -48,7 +56,7 @@ export const OFFICE_SCRIPT = readModule('kantor', 'office.js')
 export const PASSKEY_SCRIPT = readModule('kunci', 'passkey.js')
 
 function readOfflineFiles(): OfflineFiles {
-  const { path, module } = readModule('ponsel', 'offline.js', 'read-aloud.js', 'exit.js')
+  const { path, module } = readModule('ponsel', 'offline.js', 'read-aloud.js', 'exit.js', 'header-menu.js')
   const { path: cariPath, module: cari } = readModule('cari', 'village-search.js')
   const { path: kerjaPath, module: kerja } = readModule('kerja', 'proof-of-work.js')
   const keep = JSON.stringify([...KEPT_PAGES, STYLE.path, path, SURAT_SCRIPT.path])

@@ -1,43 +1,69 @@
-// Reads the page aloud with a voice of the reader's own browser, if there is one for the page's language. Nothing is
-// sent to a server.
+// One button reads the page aloud: with a voice on the reader's own device if there is one for the page's language,
+// otherwise by playing the page's recording. No text is sent to a server.
 const { dengar, berhenti } = document.documentElement.dataset
 const PARTS = 'h1, h2, h3, p, li, legend, label, dt, dd, th, td, summary, .govuk-hint, .govuk-error-message'
+const player = document.querySelector('details.suara')
+const recording = player?.querySelector('audio')
+const listenButton = Object.assign(document.createElement('button'), {
+  type: 'button',
+  className: 'suara dengar',
+})
+let isReading = false
 
-if ('speechSynthesis' in self) {
-  offerToRead()
-  speechSynthesis.addEventListener?.('voiceschanged', offerToRead)
-  addEventListener('pagehide', () => speechSynthesis.cancel())
-}
+offerToRead()
+self.speechSynthesis?.addEventListener?.('voiceschanged', offerToRead)
+addEventListener('pagehide', stopReading)
+listenButton.addEventListener('click', () => (isReading ? stopReading() : startReading()))
+recording?.addEventListener('pause', () => showReading(false))
 
 function offerToRead() {
-  const main = document.querySelector('main')
-  const voice = voiceOf(document.documentElement.lang)
-  if (main === null || !voice || document.querySelector('.dengar')) return
-  const button = document.createElement('button')
-  button.type = 'button'
-  button.className = 'govuk-button tombol-kedua dengar'
-  button.textContent = dengar
-  button.addEventListener('click', () => {
-    if (speechSynthesis.speaking) speechSynthesis.cancel()
-    else read(main, voice, button)
-  })
-  main.querySelector('.suara')?.remove() // this voice needs no data
-  main.prepend(button)
+  if (!recording && !findVoice()) return
+  showReading(isReading)
+  if (player) player.replaceWith(listenButton)
+  else if (!listenButton.isConnected) document.querySelector('main')?.prepend(listenButton)
 }
 
-function voiceOf(lang) {
-  return speechSynthesis.getVoices().find((voice) => voice.lang.toLowerCase().split(/[-_]/)[0] === lang)
+function findVoice() {
+  return self.speechSynthesis
+    ?.getVoices()
+    .filter((voice) => voice.localService !== false)
+    .find((voice) => voice.lang.toLowerCase().split(/[-_]/)[0] === document.documentElement.lang)
+}
+
+/** The recording's own label says when it speaks another language. */
+function showReading(isOn) {
+  isReading = isOn
+  const label = findVoice() ? dengar : player?.querySelector('summary').textContent
+  listenButton.textContent = isOn ? berhenti : label
+}
+
+function stopReading() {
+  if (!isReading) return
+  self.speechSynthesis?.cancel()
+  recording?.pause()
+  showReading(false)
+}
+
+function startReading() {
+  showReading(true)
+  const voice = findVoice()
+  if (voice) return speak(voice)
+  // from the start, and anew after a lost connection
+  recording.load()
+  recording.play().catch(({ name }) => {
+    if (name === 'AbortError') return
+    showReading(false)
+    listenButton.textContent = player.dataset.gagal
+  })
 }
 
 /** One part at a time: some browsers stop in the middle of a long text. */
-function read(main, voice, button) {
-  const parts = [...main.querySelectorAll(PARTS)].filter(
+function speak(voice) {
+  const parts = [...document.querySelector('main').querySelectorAll(PARTS)].filter(
     (part) => part.parentElement.closest(PARTS) === null && part.checkVisibility?.() !== false,
   )
   const texts = parts.map((part) => part.innerText.trim()).filter((text) => text !== '')
-  const rest = () => {
-    button.textContent = dengar
-  }
+  const rest = () => showReading(false)
   for (const [at, text] of texts.entries()) {
     const speech = new SpeechSynthesisUtterance(text)
     speech.voice = voice
@@ -46,5 +72,4 @@ function read(main, voice, button) {
     if (at === texts.length - 1) speech.addEventListener('end', rest)
     speechSynthesis.speak(speech)
   }
-  button.textContent = berhenti
 }
