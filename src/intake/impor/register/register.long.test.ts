@@ -19,7 +19,7 @@ import { readItems } from '../../../core/work/read-work.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
-const { close, drain, accept, form, get, submit } = await createImporClient(regency)
+const { close, drain, accept, app, as, form, get, submit } = await createImporClient(regency)
 after(async () => {
   await close()
   await testDb.close()
@@ -134,9 +134,16 @@ test('somebody who was here before a file named them reads who opened it', async
         true,
       ),
     )
-  const { at, impor_id } = await send([
-    `3201010101100001,3201010506150003,Joko,2015-06-05,L,Sariyem,anak,${DESA},,,,3,`,
-  ])
+  // a program sends it, because a sheet would have opened his record already
+  const sent = await app.inject({
+    method: 'POST',
+    url: `/impor/usulan?${new URLSearchParams(BY)}`,
+    headers: { ...as('agus'), 'content-type': 'text/csv' },
+    payload: `${HEAD}\n3201010101100001,3201010506150003,Joko,2015-06-05,L,Sariyem,anak,${DESA},,,,3,\n`,
+  })
+  const { impor_id } = sent.json()
+  const at = `/petugas/impor/${impor_id}`
+  await drain()
   await approve(impor_id)
   await drain()
   assert.deepEqual(await openings(), [])
