@@ -173,7 +173,7 @@ test('findings are grouped by kind with examples; a row corrected on the page is
     `3201014108610005,Mama Yohana,,Maria,01-08-1961`,
   ]
   const file = ['nik,nama_lengkap,kode_desa,nama_ibu_kandung,tanggal_lahir', ...lines].join('\r\n')
-  const sent = await form(`${part('name="berkas"; filename="perbaiki.csv"', file)}----batas--\r\n`)
+  const sent = await accept(`${part('name="berkas"; filename="perbaiki.csv"', file)}----batas--\r\n`)
   const at = String(sent.headers.location)
   await drain()
   const before = (await get(at)).body
