@@ -35,7 +35,7 @@ export function offerDismissal(parameter: string, label: string, answers: TableA
     { nilai: DISMISSED, label },
   ]
   const teks = say('periksa_lembar.jawaban')
-  return askQuestion({ tentang: 'baris', parameter, teks, pilihan, bawaan: '' }, answers)
+  return { ...askQuestion({ tentang: 'baris', parameter, teks, pilihan, bawaan: '' }, answers), label: teks }
 }
 
 function checkCount({ read, unread, outside }: Checked, { columns, answers }: Read): SheetCheck[] {

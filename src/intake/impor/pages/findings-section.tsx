@@ -44,12 +44,15 @@ export function Findings({ at, groups, mayMend, mayDecide = false, account }: Fi
 function Group({ at, group, mayMend, account }: Omit<FindingsProps, 'groups'> & { group: FindingGroup }) {
   const { kode, kolom, jumlah, expected, tindakan, contoh } = group
   const fate = kode === 'BUKAN_PENDUDUK' ? ' tidak disimpan' : ' belum disimpan'
+  // rows that a check holds share this code, and their status is not in doubt
+  const isHeld = kode === 'KABAR_PERGI' && Object.keys(account?.held ?? {}).length > 0
+  const blank = isHeld ? '' : ': kosong'
   return (
     <section id={kode}>
       <h3 class="govuk-heading-s">
-        {`${columnLabel(kolom)}: ${formatAngka('id', jumlah)} baris${isUnstored(kode) ? fate : ''}`}
+        {`${isHeld ? 'Menunggu jawaban' : columnLabel(kolom)}: ${formatAngka('id', jumlah)} baris${isUnstored(kode) ? fate : ''}`}
       </h3>
-      <p class="govuk-body">{`Yang diharapkan: ${expected} ${tindakan}`}</p>
+      <p class="govuk-body">{isHeld ? tindakan : `Yang diharapkan: ${expected} ${tindakan}`}</p>
       <ul class="govuk-list govuk-list--bullet">
         {contoh.map(({ baris, terbaca }) => (
           <li>
@@ -61,7 +64,7 @@ function Group({ at, group, mayMend, account }: Omit<FindingsProps, 'groups'> & 
             ) : (
               `Baris ${tellRow(account, baris)}`
             )}
-            {terbaca !== null && (terbaca.trim() === '' ? ': kosong' : `: tertulis "${terbaca}"`)}
+            {terbaca !== null && (terbaca.trim() === '' ? blank : `: tertulis "${terbaca}"`)}
           </li>
         ))}
       </ul>
