@@ -145,7 +145,7 @@ export function requestPelayanan(
   deps: ActDeps,
   form_id: string,
   asked: Asked,
-  then?: (act: Act, perkara_id: string) => Promise<void>,
+  then?: (act: Act, perkara_id: string, tiket: string) => Promise<void>,
 ): Promise<Receipt> {
   const perkara_id = uuidFrom('pelayanan', form_id, JSON.stringify(asked))
   const kabkota = asked.kode_desa.slice(0, 4)
@@ -162,7 +162,7 @@ export function requestPelayanan(
     const input = { ...asked, boleh_dibagi: [...asked.boleh_dibagi], perkara_id, peristiwa_id }
     const [made] = await submitPelayanan.take(act, [{ ...input, ke: 'diajukan' }])
     if (!made?.hasil) throw new Error('a request without a receipt')
-    await then?.(act, perkara_id)
+    await then?.(act, perkara_id, made.hasil.tiket)
     return { ...made.hasil, perkara_id }
   })
 }

@@ -350,3 +350,31 @@ test('the letter of a family from a file has one key, the same in each print, an
   assert.deepEqual(valuesOf(await pageOf(key), 'urusan'), [])
   assert.notEqual((await print('budi')).tiket, key.tiket)
 })
+
+test('a request for a service stays under the key, hidden from others who hold it; a shelter gets its own ticket', async () => {
+  const mother = (await createPaid(regency, 'Layanan')).of('Ibu')
+  const card = await give('rina', mother)
+  const home = await pageOf(card)
+  const wish = { id: randomUUID(), layanan: 'alat_bantu', kebutuhan: 'Kursi roda.', setuju: 'sendiri' }
+  const sent = await send(home, 'pelayanan', wish)
+  assert.deepEqual(valuesOf(sent, 'tiket'), [])
+  const laporan = valuesOf(sent, 'laporan').join()
+  await send(sent, 'urusan', { laporan, rahasia: '820461' })
+  assert.deepEqual(valuesOf(await send(home, 'pelayanan', wish), 'laporan'), [laporan], 'sent twice')
+  assert.doesNotMatch(wordsOf(await send(home, 'urusan', { urusan: laporan })), /Alat bantu/)
+  const opened = wordsOf(await send(home, 'urusan', { rahasia: '820461' }))
+  assert.match(opened, /Alat bantu.*Cabut persetujuan/)
+  assert.doesNotMatch(opened, /Rp600/)
+
+  const own = await give('budi', mother)
+  await send(await pageOf(own), 'pelayanan', { ...wish, layanan: 'pelatihan' })
+  const shelter = await send(await pageOf(own), 'pelayanan', { ...wish, layanan: 'tempat_aman' })
+  assert.match(valuesOf(shelter, 'pin').join(), /^\d{6}$/)
+  const after = await pageOf(own)
+  const listed = valuesOf(after, 'urusan')
+  assert.equal(listed.length, 1)
+  assert.match(
+    wordsOf(await send(after, 'urusan', { urusan: listed.join() })),
+    /Pelatihan kerja.*Cabut persetujuan/,
+  )
+})

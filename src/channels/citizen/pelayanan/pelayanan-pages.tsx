@@ -1,9 +1,12 @@
+import type { VNode } from 'preact'
 import { type AskProps, faultOf } from '../../../benefits/pelayanan/ask-form.tsx'
 import type { Receipt } from '../../../core/perkara/citizen/tiket.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
+import type { SentReport } from '../case/report-matter.ts'
+import { KeyForm, SecretForm } from '../case/sections/key-section.tsx'
 import { TicketAndPin } from '../form/receipt-pages.tsx'
 import { RoundField } from '../../../platform/web/exit-this-page.tsx'
 
@@ -29,6 +32,30 @@ export function WhoFields(props: Pick<AskProps, 'context' | 'faults'> & { typed:
         />
       ))}
     </>
+  )
+}
+
+/** A request that stays under the key it was sent with: there is no new ticket to keep. */
+export function SentPage(props: { context: PageContext; session: string; sent: SentReport }): VNode {
+  const { context, session, sent } = props
+  const { pelayanan: kata, jalan } = wordsIn(context.bahasa)
+  return (
+    <Page context={{ ...context, isOnce: true }} judul={kata.terimaJudul}>
+      <h1 class="govuk-heading-l">{kata.terimaJudul}</h1>
+      <p class="govuk-body">
+        {kata.terimaLangkah[0]} {kata.terimaLangkah[1]}
+      </p>
+      <div class="kartu">
+        {sent.needsSecret ? (
+          <SecretForm context={context} session={session} laporan={sent.perkara_id} />
+        ) : (
+          <p class="govuk-body">{jalan.kunci.diSini}</p>
+        )}
+      </div>
+      <KeyForm context={context} session={session}>
+        <Button classes="tombol-kedua">{jalan.kunci.kembali}</Button>
+      </KeyForm>
+    </Page>
   )
 }
 

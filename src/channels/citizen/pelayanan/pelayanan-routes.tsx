@@ -4,14 +4,14 @@ import type { VNode } from 'preact'
 import { type Static, Type } from 'typebox'
 import { HOUR_MS } from '../../../platform/lib/duration.ts'
 import { AskForm } from '../../../benefits/pelayanan/ask-form.tsx'
-import { type Asked, requestPelayanan } from '../../../benefits/pelayanan/ask-pelayanan.ts'
+import { type Asked, PRIVATE, requestPelayanan } from '../../../benefits/pelayanan/ask-pelayanan.ts'
 import { listOffered } from '../../../benefits/pelayanan/penyedia-store.ts'
 import { ASK_FIELDS, type AskFault, readAsk } from '../../../benefits/pelayanan/read-ask.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { getRow } from '../../../core/perkara/perkara-store.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { networkOf, type RateLimit, takeOrRefuse } from '../../../platform/http/rate-limit.ts'
@@ -25,12 +25,14 @@ import type { CaseDesk } from '../case/case-desk.ts'
 import { SessionBody } from '../case/case-fields.ts'
 import { CaseSession, openSession } from '../case/access/case-session.ts'
 import { holderActor } from '../../../administration/akses/ticket/holder.ts'
+import { fileUnderKey } from '../../../administration/akses/ticket/under-key.ts'
+import type { Receipt } from '../../../core/perkara/citizen/tiket.ts'
 import type { TicketLock } from '../case/access/ticket-lock.ts'
 import { NOWHERE } from '../form/form.ts'
 import { lahirOf, readLahir, readNama } from '../../../core/form/read-fields.ts'
 import { PlaceChooser, SearchBody } from '../place/choose-place.tsx'
 import type { PlaceAsker } from '../place/place-pages.tsx'
-import { TicketPage, type TypedWho, WhoFields } from './pelayanan-pages.tsx'
+import { SentPage, TicketPage, type TypedWho, WhoFields } from './pelayanan-pages.tsx'
 import { readRound } from '../../../platform/http/round.ts'
 import { openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
 import { readPhoneNumber } from '../../../platform/lib/fields/phone-number.ts'
@@ -138,10 +140,19 @@ class AskPages {
     const known = await this.#findKnown(request, sesi)
     // the session has ended, or its holder may be somebody else
     if (known === null) return sendAnswer(reply, redirectAnswer(addressOf(context.bahasa, PUBLIC)))
-    const { who, offered } = known
+    const { who, offered, key, access } = known
     const typed = { ...body, id: id ?? uuid7(this.#deps.now()) }
     const { wish, faults } = id === undefined ? { wish: null, faults: [] } : readAsk(typed, offered, WAYS)
-    if (wish) return this.#send(request, reply, typed.id, { ...wish, ...who })
+    if (wish) {
+      const asked = { ...wish, ...who }
+      // who needs a shelter may have to leave the key at home
+      if (PRIVATE.includes(wish.jenis_pelayanan)) return this.#send(request, reply, typed.id, asked)
+      const { perkara_id } = await this.#submit(request, typed.id, asked, (act, _id, tiket) =>
+        fileUnderKey(act, tiket, key, access),
+      )
+      const sent = { perkara_id, needsSecret: !access.isPrivate && key.secret === undefined }
+      return sendPage(reply, <SentPage context={context} session={sesi} sent={sent} />, 200)
+    }
     const form = {
       context,
       action: OWN,
@@ -164,12 +175,16 @@ class AskPages {
     const { setara, lock, desk, now } = this.#deps
     const ticket = new CaseSession(setara.keystore, now).open(sesi, readRound(request))
     const holder = ticket && (await openSession({ lock, desk }, networkOf(request.ip), ticket))
-    if (!holder || !(await desk.read(holder)).mayReport) return null
+    if (!holder) return null
+    const { mayReport, access } = await desk.read(holder)
+    if (!mayReport || !access) return null
     return runAct(setara, holderActor(holder), async (act) => {
       const perkara = await getRow(act, holder.akar_id)
       const { individu_id, kode_desa } = await findRecord(act, perkara.individu_id ?? '')
       const { nama_lengkap } = await findFakta(act, individu_id)
       return {
+        key: holder.key ?? holder,
+        access,
         who: { individu_id, kode_desa, nama_lengkap },
         offered: await listOffered(act, holder.kode_kabkota),
       }
@@ -177,15 +192,25 @@ class AskPages {
   }
 
   async #send(request: FastifyRequest, reply: FastifyReply, form_id: string, asked: Asked) {
+    const receipt = await this.#submit(request, form_id, asked)
+    return sendPage(reply, <TicketPage context={pageContext(request)} receipt={receipt} />, 200)
+  }
+
+  async #submit(
+    request: FastifyRequest,
+    form_id: string,
+    asked: Asked,
+    then?: (act: Act, perkara_id: string, tiket: string) => Promise<void>,
+  ): Promise<Receipt> {
     takeOrRefuse(this.#limit, request.ip)
     const { setara } = this.#deps
-    const receipt = await requestPelayanan(setara, form_id, asked)
+    const receipt = await requestPelayanan(setara, form_id, asked, then)
     const writer = { telepon: readPhoneNumber(asked.telepon ?? ''), kode_wilayah: asked.kode_desa, form_id }
     await watchBody(request, async (said) => {
       const { isPromised } = await openPertolongan(setara, { ...said, ...writer, nama: asked.nama_lengkap })
       return isPromised
     })
-    return sendPage(reply, <TicketPage context={pageContext(request)} receipt={receipt} />, 200)
+    return receipt
   }
 }
 

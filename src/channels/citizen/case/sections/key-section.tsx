@@ -11,6 +11,7 @@ import { formatTanggalOf } from '../../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, textOf, wordsIn } from '../../../../platform/lib/words/words.ts'
 import { pageOf, wordsOfStatus } from '../../../../core/perkara/citizen/citizen-texts.ts'
 import { sayProgram } from '../../../../benefits/program/program-name.ts'
+import { perubahan } from '../../../../records/perubahan/steps.ts'
 import type { OwnCase } from '../own-case.ts'
 import type { KeyedCase } from '../../../../administration/akses/ticket/under-key.ts'
 import { isOnlyListed } from '../summary.ts'
@@ -104,10 +105,11 @@ function nameCase(
   { access, usulan, keyed = [] }: OwnCase,
 ): string {
   const { kunci } = wordsIn(bahasa).jalan
-  if (isReport) return fill(kunci.laporan, { tanggal: formatTanggalOf(bahasa, created_at) })
+  if (isReport && jenis === perubahan.jenis)
+    return fill(kunci.laporan, { tanggal: formatTanggalOf(bahasa, created_at) })
   const member = tahun === null ? kunci.anggotaLain : fill(kunci.anggota, { tahun })
   const which =
-    access?.reach === 'person'
+    isReport || access?.reach === 'person'
       ? `${textOf(bahasa, pageOf(jenis).title)}, ${formatTanggalOf(bahasa, created_at)}`
       : member
   if (program === null) return which
@@ -156,7 +158,7 @@ export function SecretForm(props: Shared & { laporan: string; isWrong?: boolean 
   )
 }
 
-function KeyForm({ context, session, children }: Shared & { children: ComponentChildren }): VNode {
+export function KeyForm({ context, session, children }: Shared & { children: ComponentChildren }): VNode {
   return (
     <form method="post" action={addressOf(context.bahasa, '/kasus/urusan')} autocomplete="off">
       <input type="hidden" name="sesi" value={session} />
