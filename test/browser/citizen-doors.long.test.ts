@@ -223,6 +223,7 @@ async function assertSanggahan(ticket: Ticket, { individu_id }: Citizen, kanal: 
 
 async function printFromFront(link: string, title: RegExp): Promise<void> {
   await citizen.page.goto(home)
+  await citizen.press(citizen.page.locator('main a[href="/sms-kertas"]'))
   const url = await citizen.page.locator('main a', { hasText: link }).getAttribute('href')
   assert.match(readBoldText((await site.inject({ url: url ?? '' })).rawPayload).join(' '), title)
 }

@@ -118,7 +118,8 @@ export const JOURNEYS = {
     await expect(hands, kata.cek.jawaban.terdaftar.kata)
   },
   async sanggah({ hands, person }) {
-    const kata = await begin(hands, person, ({ depan }) => depan.sanggah.judul)
+    const kata = await begin(hands, person, ({ depan }) => depan.keliru.judul)
+    await hands.press(kata.depan.sanggah.judul)
     const { alasan, tempat, nama, pelapor } = kata.sanggah.pertanyaan
     await hands.mark(alasan.pilihan.pindah.teks)
     await hands.type(tempat.judul, 'Pondok Rajeg')
@@ -133,7 +134,7 @@ export const JOURNEYS = {
   },
   async keberatan({ hands, person, regency }) {
     const { tiket, pin } = await createCase(regency, person.nama, 'tidak_layak', 'langsung')
-    const kata = await begin(hands, person, ({ jalan }) => jalan.judul)
+    const kata = await begin(hands, person, ({ depan }) => depan.kasus.judul)
     const act = kata.kasus.tindakan.aksi.submitKeberatan
     await hands.type(kata.kasus.tiket, tiket)
     await hands.type(kata.kasus.pin, pin)
@@ -150,7 +151,10 @@ export const JOURNEYS = {
 async function begin(hands: Hands, { bahasa }: Person, link: (kata: Words) => string): Promise<Words> {
   const kata = wordsIn(bahasa)
   await hands.open('/')
-  if (bahasa !== 'id') await hands.press(kata.bahasa)
+  if (bahasa !== 'id') {
+    await hands.unfold(wordsIn('id').umum.pilihBahasa)
+    await hands.press(kata.bahasa)
+  }
   await hands.press(link(kata))
   return kata
 }

@@ -45,7 +45,7 @@ test('three presses of Shift leave the case, and remove the copy that was saved 
   await page.fill('#tiket', tiket)
   await page.fill('#pin', pin)
   await page.keyboard.press('Enter')
-  await page.locator('main > button').click()
+  await page.locator('main > button.tombol-kedua').click()
   await page.locator('main > button:disabled').waitFor()
   for (let n = 0; n < 3; n++) await page.keyboard.press('Shift')
   await page.waitForURL(base + AWAY)

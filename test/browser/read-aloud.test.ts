@@ -24,11 +24,15 @@ after(async () => {
  * ends the current sentence.
  */
 async function openWith(voices: readonly string[]): Promise<Page> {
-  const context = await browser.newContext({ viewport: { width: 320, height: 640 }, bypassCSP: true })
+  const context = await browser.newContext({
+    viewport: { width: 320, height: 640 },
+    bypassCSP: true,
+    serviceWorkers: 'block',
+  })
   await context.addInitScript(`
     self.said = []
     const waiting = []
-    const voices = ${JSON.stringify(voices.map((lang) => ({ lang, name: lang })))}
+    const voices = ${JSON.stringify(voices.map((lang) => ({ lang, localService: !lang.endsWith('remote') })))}
     self.SpeechSynthesisUtterance = class extends EventTarget { constructor(text) { super(); this.text = text } }
     self.end = () => { for (const one of waiting.splice(0)) one.dispatchEvent(new Event('end')) }
     Object.defineProperty(self, 'speechSynthesis', { value: {
@@ -45,7 +49,7 @@ const said = (page: Page) => page.evaluate<[string, string][]>('said')
 test('a page is read in the order of its text, in its own language, and stops on request', async () => {
   const page = await openWith(['en-US', 'id-ID'])
   await page.goto(`${base}/cek?wilayah=3201011003`)
-  const button = page.getByRole('button', { name: 'Dengarkan halaman ini' })
+  const button = page.getByRole('button', { name: 'Dengarkan' })
   await button.waitFor()
   await assertFit(page, 'with the button')
   await button.press('Enter')
@@ -54,7 +58,7 @@ test('a page is read in the order of its text, in its own language, and stops on
   const all = texts.map(([, text]) => text).join(' | ')
   assert.match(all, /^Nama siapa yang ingin dicek\?.*Nama lengkap.*Tanggal lahir/s)
   assert.equal(new Set(texts.map(([, text]) => text)).size, texts.length, 'nothing is read twice')
-  const stop = page.getByRole('button', { name: 'Berhenti membaca' })
+  const stop = page.getByRole('button', { name: 'Berhenti' })
   await stop.press('Enter')
   await button.waitFor()
   await button.press('Enter')
@@ -66,27 +70,43 @@ test('a page is read in the order of its text, in its own language, and stops on
 test('the English page is read by an English voice', async () => {
   const page = await openWith(['id-ID', 'en-GB'])
   await page.goto(`${base}/en/bantuan`)
-  await page.getByRole('button', { name: 'Listen to this page' }).click()
+  await page.getByRole('button', { name: 'Listen' }).click()
   assert.ok((await said(page)).every(([lang]) => lang === 'en-GB'))
   await page.context().close()
 })
 
-test('without a voice for the language of the page there is no button', async () => {
-  const page = await openWith(['id-ID'])
-  await page.goto(`${base}/su/bantuan`, { waitUntil: 'networkidle' })
+test('without a voice on the device the same button plays the recording, and says when it cannot', async () => {
+  const page = await openWith(['id-ID', 'su-remote'])
+  await page.goto(`${base}/su/bantuan`)
   assert.equal(await page.locator('.dengar').count(), 0)
-  await page.goto(`${base}/kunjungi`)
-  await page.locator('.suara').waitFor({ state: 'detached' })
+  await page.addInitScript(`const { play } = Audio.prototype
+    Audio.prototype.play = function () { self.played = this; return play.call(this) }`)
   await page.goto(`${base}/su/kunjungi`)
-  const length_s = await page.evaluate<number>(`new Promise((resolve, reject) => {
-    const audio = document.querySelector('.suara audio')
-    audio.addEventListener('loadedmetadata', () => resolve(audio.duration))
-    audio.addEventListener('error', () => reject(new Error(audio.error.message)))
-    audio.preload = 'metadata'
-    audio.load()
-  })`)
+  assert.equal(await page.locator('audio').count(), 0)
+  await page.context().setOffline(true)
+  await page.getByRole('button', { name: 'dina basa Indonésia' }).click()
+  const again = page.getByRole('button', { name: 'Cobi deui' })
+  await again.waitFor()
+  await page.context().setOffline(false)
+  await again.click()
+  await page.waitForFunction('played.currentTime > 0')
+  await page.getByRole('button', { name: 'Eureun' }).click()
+  assert.equal(await page.evaluate('played.paused'), true)
+  const length_s = await page.evaluate<number>('played.duration')
   assert.ok(length_s > 20 && length_s < 180, `a recording of ${length_s} s speaks the questions`)
   await page.context().close()
+})
+
+test('without scripts the button unfolds a player, and the header offers the languages', async () => {
+  const page = await browser.newPage({ javaScriptEnabled: false })
+  await page.goto(base)
+  await page.getByText('Bahasa', { exact: true }).click()
+  await page.getByRole('link', { name: 'English' }).click()
+  assert.equal(await page.locator('audio').isVisible(), false)
+  await page.getByText('Listen', { exact: true }).click()
+  const [sound] = await Promise.all([page.waitForResponse(/suara/), page.locator('audio').press('Space')])
+  assert.equal(sound.headers()['content-type'], 'audio/ogg')
+  await page.close()
 })
 
 test('hidden text is not read', async () => {
@@ -94,7 +114,7 @@ test('hidden text is not read', async () => {
   await page.goto(`${base}/bantuan/cara-kerja`)
   await page.evaluate("document.querySelector('main p').hidden = true")
   const hidden = await page.locator('main p').first().textContent()
-  await page.getByRole('button', { name: 'Dengarkan halaman ini' }).click()
+  await page.getByRole('button', { name: 'Dengarkan' }).click()
   assert.ok(!(await said(page)).some(([, text]) => text === hidden?.trim()))
   await page.context().close()
 })

@@ -77,7 +77,7 @@ async function answer(fields: Readonly<Record<string, string>>, beside = ''): Pr
 async function begin(link: string, nama_lengkap: string, more: Readonly<Record<string, string>> = {}) {
   const { keliru, desa = DESA, ...own } = more
   await citizen.page.goto(home)
-  await citizen.go(link, 'Mulai')
+  await citizen.go('Ada yang keliru', link, 'Mulai')
   if (keliru) await answer({ keliru })
   await answer({ cari: desa })
   await answer({ wilayah: desa })
@@ -387,11 +387,11 @@ for (const [mode, luar, n] of [
 
 test('at 320 px the header shows WhatsApp and SMS, and the rights page sends a bribe to the complaint', async () => {
   await citizen.page.goto(`${home}/bantuan/hak`)
+  await citizen.page.click('.kontak summary')
   const shown = await citizen.page.locator('header .kontak li:visible').allInnerTexts()
   assert.match(shown.join(' '), /Telepon.*WhatsApp.*SMS/s)
-  const header = await citizen.page.locator('header').boundingBox()
-  assert.ok(header && header.height <= 175, `the header is ${header?.height} px high`)
   await assertFit(citizen.page, 'rights')
+  await citizen.page.keyboard.press('Escape')
   await citizen.sees('Ada yang meminta uang? Sampaikan pengaduan.')
   await citizen.go('Sampaikan pengaduan')
   assert.equal(new URL(citizen.page.url()).pathname, '/aduan')

@@ -132,6 +132,7 @@ const CHECK_OF_VILLAGE = '/cek?wilayah=3201011003'
 /** Each kind of page, with the steps that open it. */
 export const PAGE_STATES: Readonly<Record<string, Visit>> = {
   depan: at('/'),
+  kemudahan: at('/kemudahan'),
   tempat: at('/cek'),
   'tempat-galat': at('/cek?di=32&wilayah='),
   desa: async (page, guide) => {

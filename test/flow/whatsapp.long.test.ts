@@ -222,7 +222,7 @@ test('STOP counts even when it comes after 24 hours, but gets no free text then'
 })
 
 test('the front page names the number; a wrong token and a missing secret are said', async () => {
-  assert.match((await app.inject('/')).body, /Kirim KABAR[^]*wa\.me\/6281100001500/)
+  assert.match((await app.inject('/sms-kertas')).body, /Kirim KABAR[^]*wa\.me\/6281100001500/)
   assert.equal(await trySambungan(whole.config, 'whatsapp'), true)
   const wrong = { ...whole.config, whatsapp_token: 'lain' }
   await assert.rejects(trySambungan(wrong, 'whatsapp'), { code: 'whatsapp.190' })

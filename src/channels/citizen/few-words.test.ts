@@ -84,8 +84,9 @@ test('a name that several villages have is asked about, and the former village i
   assert.doesNotMatch(moved.body, /name="kode_desa"/)
 })
 
-test('the front page has four links for what is wrong', async () => {
-  const [, wrong = ''] = /Ada yang keliru<\/h2>(.*?)<\/li>/s.exec((await app.inject('/')).body) ?? []
+test('the front page leads to four links for what is wrong', async () => {
+  assert.match((await app.inject('/')).body, /href="\/keliru">Ada yang keliru/)
+  const [, wrong = ''] = /Ada yang keliru<\/h1>(.*?)<\/ul>/s.exec((await app.inject('/keliru')).body) ?? []
   assert.equal(wrong.match(/<a /g)?.length, 4)
 })
 

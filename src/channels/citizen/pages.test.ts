@@ -9,6 +9,10 @@ import { createSampleApp } from '../../../test/support/citizen/citizen-app.ts'
 
 const PAGES = [
   '/',
+  '/keliru',
+  '/kemudahan',
+  '/sms-kertas',
+  '/lainnya',
   '/cek',
   '/cek?wilayah=32',
   '/cek?wilayah=3201011003',
@@ -47,7 +51,7 @@ test('the first visit is one response of at most 14,336 bytes in total', async (
     for (const bahasa of BAHASA) {
       const answer = await app.inject({
         url: addressOf(bahasa, path),
-        headers: { 'accept-encoding': 'gzip' },
+        headers: { 'accept-encoding': 'gzip', 'sec-fetch-site': 'none' },
       })
       const head = Object.entries(answer.headers).reduce(
         (sum, [key, value]) => sum + key.length + String(value).length + 4,
@@ -56,6 +60,22 @@ test('the first visit is one response of at most 14,336 bytes in total', async (
       const total = head + answer.rawPayload.length
       assert.ok(total <= FIRST_FLIGHT_BYTES, `${addressOf(bahasa, path)}: ${total}`)
     }
+})
+
+test('every public service is at most two links from the front page', async () => {
+  const linksOn = async (url: string): Promise<string[]> =>
+    [...(await app.inject(url)).body.matchAll(/<a [^>]*href="(\/[^"]*)"/g)].map(([, path = '']) => path)
+  const first = await linksOn('/')
+  const second = await Promise.all(first.filter((path) => PAGES.includes(path)).map(linksOn))
+  const reached = new Set([...first, ...second.flat()])
+  const wanted =
+    `/cek /usul /sanggah /kasus /kunjungi /aduan /berhenti /pelayanan /bulan /angka /daftar /log /bantuan
+    /bantuan/data /bantuan/aksesibilitas /pendamping /petugas/masuk /formulir.pdf /formulir.pdf?besar=ya
+    /formulir.pdf?jenis=sanggahan /formulir.pdf?jenis=keberatan`.split(/\s+/)
+  assert.deepEqual(
+    wanted.filter((path) => !reached.has(path)),
+    [],
+  )
 })
 
 test('no inline script, no style attribute, no request to other servers, no image file', async () => {

@@ -170,7 +170,8 @@ function Footer({ context }: { context: PageContext }): VNode {
   const { umum, petugas } = wordsIn(context.bahasa)
   const links = [
     { href: '/bantuan', text: umum.bantuanKaki },
-    { href: '/lainnya', text: umum.menuKaki },
+    { href: '/aduan', text: umum.aduanKaki },
+    { href: '/lainnya', text: umum.lainnya },
     { href: '/petugas/masuk', text: petugas.tombolKaki },
   ]
   return (

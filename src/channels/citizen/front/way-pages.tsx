@@ -73,7 +73,6 @@ function OtherPages({ context }: Props): VNode {
     ['/', umum.depan],
     ['/kasus', umum.kasus],
     ['/pelayanan', pelayanan.tautan],
-    ['/aduan', umum.aduanKaki],
     ['/berhenti', umum.berhentiKaki],
     ['/pendamping', pendamping.kaki],
     ['/bulan', depan.bulan],

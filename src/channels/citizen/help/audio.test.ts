@@ -27,10 +27,10 @@ test('a recording is in Opus, small, and loaded only when it is played', async (
 test('each page has a recording in its language, or else in Indonesian, and the page says which', async () => {
   const app = createSampleApp()
   for (const [path, nama, says] of [
-    ['/bantuan/mudah/hak', 'id-mudah-hak', 'dalam bahasa Indonesia'],
-    ['/bantuan/hak', 'id-lengkap-hak', 'dalam bahasa Indonesia'],
-    ['/en/bantuan/mudah/hak', 'en-mudah-hak', 'in English'],
-    ['/en/bantuan/hak', 'en-lengkap-hak', 'in English'],
+    ['/bantuan/mudah/hak', 'id-mudah-hak', '>Dengarkan<'],
+    ['/bantuan/hak', 'id-lengkap-hak', '>Dengarkan<'],
+    ['/en/bantuan/mudah/hak', 'en-mudah-hak', '>Listen<'],
+    ['/en/bantuan/hak', 'en-lengkap-hak', '>Listen<'],
     ['/jv/bantuan/hak', 'id-lengkap-hak', 'ing basa Indonesia'],
     ['/su/bantuan/mudah/hak', 'id-mudah-hak', 'dina basa Indonésia'],
   ] as const) {
@@ -51,7 +51,7 @@ test('a question is read aloud as one recording, in English too; Javanese and Su
   const app = createSampleApp({ setara: NOWHERE })
   const src = (body: string) => /<audio[^>]* src="(\/suara\/kalimat[^"]+)"/.exec(body)?.[1] ?? ''
   const page = await app.inject('/kunjungi')
-  assert.match(page.body, />Dengarkan<\/figcaption><audio/)
+  assert.match(page.body, />Dengarkan<\/summary><audio/)
   const whole = await app.inject(src(page.body))
   assert.equal(whole.headers['content-type'], 'audio/ogg')
   for (const [range, status, sent] of [
@@ -69,14 +69,14 @@ test('a question is read aloud as one recording, in English too; Javanese and Su
     parts.flatMap(({ rawPayload }) => readOpusPackets(rawPayload)),
   )
   const { body: english } = await app.inject('/en/kunjungi')
-  assert.match(english, />Listen<\/figcaption><audio/)
+  assert.match(english, />Listen<\/summary><audio/)
   assert.equal(src(english).replaceAll('&amp;', '&'), speechOf('en', readOutVisit('en')))
   for (const [path, says] of [
     ['/jv/kunjungi', 'ing basa Indonesia'],
     ['/su/kunjungi', 'dina basa Indonésia'],
   ] as const) {
     const { body } = await app.inject(path)
-    assert.match(body, new RegExp(`${says}[^<]*</figcaption><audio`))
+    assert.match(body, new RegExp(`${says}[^<]*</summary><audio`))
     assert.equal(src(body), src(page.body))
   }
   assert.equal((await app.inject('/suara/kalimat?kode=x')).statusCode, 404)

@@ -435,7 +435,7 @@ test('a network that starts too many forms has to wait, and the page says that n
 test('somebody corrects their date of birth: the form asks what is right, not how poor they are', async () => {
   const { individu_id } = await createCitizen(regency, 'Bu Rukiyah')
   const reader = new Reader(app)
-  const [, link = ''] = /href="([^"]+)">Perbaiki data saya/.exec((await reader.get('/')).body) ?? []
+  const [, link = ''] = /href="([^"]+)">Perbaiki data saya/.exec((await reader.get('/keliru')).body) ?? []
   const start = await reader.get(link.replaceAll('&amp;', '&'))
   assert.match(start.body, /<h1[^>]*>Mengubah data yang keliru<\/h1>/)
   assert.match(start.body, /value="perubahan"[^>]* checked/)

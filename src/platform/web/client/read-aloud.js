@@ -14,7 +14,7 @@ offerToRead()
 self.speechSynthesis?.addEventListener?.('voiceschanged', offerToRead)
 addEventListener('pagehide', stopReading)
 listenButton.addEventListener('click', () => (isReading ? stopReading() : startReading()))
-recording?.addEventListener('pause', () => showReading(false))
+recording?.addEventListener('pause', stopReading)
 
 function offerToRead() {
   if (!recording && !findVoice()) return

@@ -20,8 +20,11 @@ function usedClasses(): Set<string> {
   const root = fileURLToPath(new URL('../../../', import.meta.url))
   const files = globSync('**/*.tsx', { cwd: root }).filter((file) => !file.endsWith('.test.tsx'))
   const names = files.flatMap((file) => readFileSync(root + file, 'utf8').match(/govuk-[\w!-]+/g) ?? [])
-  return new Set([...names, ...COMPUTED])
+  return new Set([...names, ...COMPUTED].filter((name) => !IN_WORKBENCH.includes(name)))
 }
+
+/** Used only in the officers' workbench, which has a style sheet of its own. */
+const IN_WORKBENCH = ['govuk-checkboxes--small']
 
 /** Class names that are built at run time, so the search in the source can't find them. */
 const COMPUTED = [

@@ -1,9 +1,9 @@
 import { parse } from 'postcss'
 
-const UNWANTED_AT_RULE = /^(-moz-document|media print)/
+const UNWANTED_AT_RULE = /^(-moz-document|media (only )?print|supports not \((text-wrap|caret-color))/
 /** Fonts that are not ours, and prefixed properties that our pages do without. */
 const UNWANTED_PROPERTY =
-  /^(font-family|-webkit-font-smoothing|-moz-osx-font-smoothing|-webkit-text-decoration|-webkit-box-decoration|-webkit-appearance)$/
+  /^(font-family|-webkit-font-smoothing|-moz-osx-font-smoothing|(-webkit-)?text-decoration-skip.*|-webkit-text-decoration|-webkit-clip-path|-ms-user-select|-webkit-box-decoration|-webkit-appearance)$/
 
 /**
  * Keeps the rules whose selectors name only classes in `used`, and removes all other selectors from each list. Fonts,
