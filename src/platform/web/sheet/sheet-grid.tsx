@@ -22,7 +22,7 @@ interface GridProps {
 
 const LONGEST_CELL = 300
 /** Further values of a column are folded. */
-const OPEN_VALUES = 4
+const OPEN_VALUES = 2
 const TONES: Readonly<Record<ResultKind, string>> = {
   dilihat: 'bad',
   baru: 'good',
@@ -65,7 +65,7 @@ export function SheetGrid({ sheet: { columns, choices, page }, shown, fields, as
         <tbody>
           {(byColumn.size > 0 || shown.some(({ column }) => noteOf(column))) && (
             <tr class="values">
-              <td colSpan={2} />
+              <td colSpan={2}>{say('lembaran.arti')}</td>
               {shown.map(({ column }) => (
                 <Values note={noteOf(column)} fields={byColumn.get(column?.place ?? -1) ?? []} />
               ))}
