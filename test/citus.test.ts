@@ -59,6 +59,7 @@ const LOCAL: Readonly<Record<string, string>> = {
   pertolongan_rekaman: 'lies with its request',
   pesan_terkirim: 'belongs to the queue',
   pesan_dijawab: 'found by a hash, as isian',
+  pesan_laporan: 'lies with its request',
   rate_count: 'rate limits: written by one function, which runs there',
   sambungan: 'how services outside answered: one row for each',
   senyap: 'found by a hash, as isian',

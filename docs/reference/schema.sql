@@ -6227,8 +6227,8 @@ create policy ubah on pertolongan for update to setara_nasional, setara_petugas 
 grant select on pertolongan to setara_nasional, setara_pekerja, setara_petugas;
 grant update (kode_wilayah, ditebak, isi_enc, dikabarkan, hasil, petugas_id,
     selesai) on pertolongan to setara_nasional, setara_petugas;
-grant delete, insert, update (kode_wilayah, ditebak, mendesak, pasti, isi_enc, tenggat, dikabarkan, hasil, petugas_id,
-    selesai) on pertolongan to setara_pekerja;
+grant delete, insert, update (pengirim_bi, kode_wilayah, ditebak, mendesak, pasti, isi_enc, tenggat, dikabarkan, hasil,
+    petugas_id, selesai) on pertolongan to setara_pekerja;
 
 create table senyap (
   pengirim_bi bytea not null,
@@ -7825,6 +7825,19 @@ create policy buat on rekonsiliasi_temuan for insert with check (dalam_lingkup(k
 create policy ubah on rekonsiliasi_temuan for update using (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = 'sistem'));
 grant insert, select, update (selesai) on rekonsiliasi_temuan to setara_nasional, setara_pekerja, setara_petugas;
+
+create table pesan_laporan (
+  pesan_bi bytea not null,
+  pertolongan_id uuid,
+  peristiwa_id uuid,
+  gagal_pada timestamptz,
+  primary key (pesan_bi),
+  check (((pertolongan_id is null) = (peristiwa_id is null))),
+  foreign key (pertolongan_id) references pertolongan(pertolongan_id) on delete cascade
+);
+create index pesan_laporan_pertolongan on pesan_laporan (pertolongan_id);
+create policy sistem on pesan_laporan to setara_pekerja using (peran_sesi() = 'sistem');
+grant delete, insert, select, update on pesan_laporan to setara_pekerja;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

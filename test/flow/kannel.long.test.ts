@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { type ChildProcess, spawn } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
@@ -7,24 +8,31 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { sql } from 'kysely'
 import { sayKabar } from '../../src/core/kabar/kabar.ts'
 import { trySambungan } from '../../src/main/assembly/try-sambungan.ts'
 import { wordsIn } from '../../src/platform/lib/words/words.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createNotices } from '../support/citizen/notices.ts'
-import { createRegency, DESA } from '../support/regency.ts'
+import { act, createRegency, DESA } from '../support/regency.ts'
 import { createSmsc, joinLast, LONGEST_REPLIES, type Smsc } from '../support/outside/smsc.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 import { openGateway } from '../../src/channels/citizen/sms/gateway/gateway.ts'
 import { gatewayOf } from '../../src/main/settings/carriers.ts'
 import type { Config } from '../../src/main/settings/config.ts'
+import { REPLY_JOB } from '../../src/intake/pertolongan/pertolongan.ts'
+import { listPertolongan } from '../../src/intake/pertolongan/pertolongan-store.ts'
+import { createJobs } from '../../src/main/assembly/job-list.ts'
+import { askForHelp } from '../support/citizen/pertolongan.ts'
+import { createOfficeClient } from '../support/office-client.ts'
 
 const skip = existsSync('/usr/sbin/bearerbox') ? false : 'Kannel is not installed (Debian: kannel)'
 const KUNCI = 'kuda-lumping-makan-pelan'
 
 // Kannel's own fake operator listens on every interface and reports no failure. So Kannel binds by SMPP to ours.
 test('Kannel, set up as the manual says, carries dialogues, notices and reports', { skip }, async (t) => {
-  const { smsc, notices, config } = await startAll(t)
+  const site = await startAll(t)
+  const { smsc, notices, config } = site
   const write = async (nomor: string, text: string, fields?: Record<string, unknown>) => {
     const before = smsc.terkirim.length
     await smsc.deliver(nomor, text, fields)
@@ -49,6 +57,7 @@ test('Kannel, set up as the manual says, carries dialogues, notices and reports'
     assert.ok(asked.endsWith(sms.tanyaNama), asked)
   })
   await t.test('the longest answers arrive whole', () => sendLongest(smsc, config))
+  await t.test('a reply that is refused or not delivered reopens its request', () => reportReplies(site))
   const results = [
     ['Pak Made', '628150000003', 'DELIVRD', 'sms terkirim sampai'],
     ['Ni Luh', '628150000004', 'UNDELIV', 'surat antre gagal'],
@@ -64,13 +73,39 @@ test('Kannel, set up as the manual says, carries dialogues, notices and reports'
       if (stat !== 'tolak') {
         await until(() => smsc.terkirim.at(-1)?.nomor === nomor)
         assert.equal(smsc.terkirim.at(-1)?.text, sayKabar('id', 'individu.berubah'))
-        const text = `id:${nomor} sub:001 dlvrd:001 submit date:2611100900 done date:2611100901 stat:${stat} err:000 text:`
-        await smsc.deliver(nomor, text, { esm_class: 0x04 })
+        await sendReceipt(smsc, nomor, stat)
       }
       await until(async () => (await notices.states(one))[0] === state)
       assert.equal((await notices.letters()).includes(nama), stat !== 'DELIVRD')
     })
 })
+
+/** The message's id is its recipient's number. */
+async function sendReceipt(smsc: Smsc, nomor: string, stat: string): Promise<void> {
+  const text = `id:${nomor} sub:001 dlvrd:001 submit date:2611100900 done date:2611100901 stat:${stat} err:000 text:`
+  await smsc.deliver(nomor, text, { esm_class: 0x04 })
+}
+
+async function reportReplies({ smsc, regency, whole }: Awaited<ReturnType<typeof startAll>>): Promise<void> {
+  const ask = createOfficeClient(regency)
+  for (const [at, stat] of ['DELIVRD', 'UNDELIV', 'tolak'].entries()) {
+    const telepon = `62815000002${at}`
+    const pertolongan_id = await askForHelp(regency, stat, { telepon, awaits: 'reply' })
+    const ids = { pertolongan_id, peristiwa_id: randomUUID() }
+    await ask('budi', 'POST', '/api/v1/pertolongan/replyPertolongan', { ...ids, balasan: 'Pukul 8.' })
+    if (stat === 'tolak') smsc.next.push(stat)
+    else smsc.ids.push(telepon)
+    await createJobs(whole)[REPLY_JOB]?.run(ids, '1')
+    if (stat !== 'tolak') {
+      await until(() => smsc.terkirim.at(-1)?.nomor === telepon)
+      await sendReceipt(smsc, telepon, stat)
+    }
+    const read = () =>
+      act(regency, 'sistem', (own) => listPertolongan(own, sql`pertolongan_id = ${pertolongan_id}`))
+    await until(async () => (await read())[0]?.content.replies?.[0]?.dilaporkan !== undefined)
+    assert.equal((await read())[0]?.selesai === null, stat !== 'DELIVRD', stat)
+  }
+}
 
 async function sendLongest(smsc: Smsc, config: Config): Promise<void> {
   const gateway = openGateway(gatewayOf(config) ?? assert.fail())
@@ -116,7 +151,7 @@ async function startAll(t: TestContext) {
   await until(async () => (await fetch(`http://127.0.0.1:${admin}/status.txt`)).ok)
   start('smsbox')
   await until(() => trySambungan(whole.config, 'sms'))
-  return { smsc, notices, config: whole.config }
+  return { smsc, notices, regency, whole, config: whole.config }
 }
 
 function configure(ports: {

@@ -32,6 +32,8 @@ interface Sent {
 // A stand-in for Meta, written from its documentation.
 const sent: Sent[] = []
 const refusals: number[] = []
+/** What happens between taking a message and saying so. */
+const meanwhile: (() => Promise<unknown>)[] = []
 const meta = fastify()
 meta.addHook('onRequest', async ({ headers, url }, reply) => {
   if (url.startsWith('/v23.0') && headers.authorization !== 'Bearer token')
@@ -41,7 +43,9 @@ meta.get('/v23.0/1065', async () => ({ id: '1065' }))
 meta.post<{ Body: Sent }>('/v23.0/1065/messages', async ({ body }, reply) => {
   const code = refusals.shift()
   if (code) return reply.code(400).send({ error: { code } })
-  return { messaging_product: 'whatsapp', messages: [{ id: `wamid.to${body.to}-${sent.push(body)}` }] }
+  const id = `wamid.to${body.to}-${sent.push(body)}`
+  await meanwhile.shift()?.()
+  return { messaging_product: 'whatsapp', messages: [{ id }] }
 })
 /** By media id: the file, what differs in its description, and the downloads that go wrong first. */
 const files = new Map<string, { bytes: Buffer; located?: object; failures?: ('down' | 'cut')[] }>()
@@ -90,13 +94,16 @@ const { whatsapp, bahaya } = wordsIn('id')
 const NOW_S = Date.parse(WINDOW_OPEN) / 1000
 let count = 0
 
-async function call(value: object, { secret = 'rahasia', phone_number_id = '1065' } = {}): Promise<number> {
+async function call(
+  value: object,
+  { secret = 'rahasia', phone_number_id = '1065', site = app } = {},
+): Promise<number> {
   const changes = [{ field: 'messages', value: { metadata: { phone_number_id }, ...value } }]
   // spaced, so that a signature over JSON that was parsed and written again would not fit
   const payload = JSON.stringify({ object: 'whatsapp_business_account', entry: [{ changes }] }, null, 1)
   const signature = `sha256=${createHmac('sha256', secret).update(payload).digest('hex')}`
   const headers = { 'content-type': 'application/json', 'x-hub-signature-256': signature }
-  return (await app.inject({ method: 'POST', url: '/pesan/whatsapp', headers, payload })).statusCode
+  return (await site.inject({ method: 'POST', url: '/pesan/whatsapp', headers, payload })).statusCode
 }
 
 function message(from: string, body: string, more: object = {}) {
@@ -315,6 +322,120 @@ test('an officer’s reply reaches a hidden sender as free text, and after a day
     assert.match(JSON.stringify(sent.at(-1)), expected)
     assert.ok(JSON.stringify(sent.at(-1)).includes(`"recipient":"ID.6${day}"`))
   }
+})
+
+/** Opens a request that waits for a written answer. */
+function askInWriting(telepon: string, kata = `Tanya ${telepon}`): Promise<string> {
+  return askForHelp(regency, kata, { telepon, kanal: 'whatsapp', awaits: 'reply' })
+}
+
+async function replyTo(pertolongan_id: string): Promise<void> {
+  const ids = { pertolongan_id, peristiwa_id: randomUUID() }
+  await take('replyPertolongan', { ...ids, balasan: 'Pukul 8.' })
+  await createJobs(whole)[REPLY_JOB]?.run(ids, '1')
+}
+
+/** Reports on a message that was sent. Some providers leave our name for it out. */
+async function report(
+  status: string,
+  { at = sent.length - 1, isNamed = true, site = app } = {},
+): Promise<void> {
+  const { to, biz_opaque_callback_data } = sent[at] ?? assert.fail()
+  const head = { id: `wamid.to${to}-${at + 1}`, status, recipient_id: to.slice(1) }
+  assert.equal(
+    await call({ statuses: [{ ...head, ...(isNamed && { biz_opaque_callback_data }) }] }, { site }),
+    200,
+  )
+}
+
+async function findOutcome(id: string): Promise<string | null> {
+  return (await testDb.owner.query('select hasil from pertolongan where pertolongan_id = $1', [id])).rows[0]
+    .hasil
+}
+
+const readThread = async (id: string) =>
+  (await ask('budi', 'GET', `/petugas/pertolongan/replyPertolongan?pertolongan_id=${id}`)).body
+const hoursAgo = (hours: number) => ({ timestamp: String(NOW_S - hours * 3600) })
+
+test('a reply that fails reopens its request, also when reports come early, twice or out of order', async () => {
+  for (const isNamed of [true, false])
+    for (const [early, later, hasil] of [
+      [null, ['sent'], 'dijawab'],
+      [null, ['failed', 'failed', 'sent'], null],
+      ['failed', ['sent'], null],
+      ['failed', ['delivered'], 'dijawab'],
+      [null, ['read', 'failed'], 'dijawab'],
+    ] as const) {
+      count += 1
+      const id = await askInWriting(`62813100${1000 + count}`)
+      if (early) meanwhile.push(() => report(early, { isNamed }))
+      await replyTo(id)
+      for (const status of later) await report(status, { isNamed })
+      assert.equal(await findOutcome(id), hasil, `${isNamed} ${early} ${later.join()}`)
+    }
+})
+
+test('a request reopens beside a newer one, and the same failure does not undo the second reply', async () => {
+  const id = await askInWriting('628130000080')
+  await replyTo(id)
+  const newer = await askInWriting('628130000080', 'Kok belum dibalas')
+  assert.match(await readThread(newer), /belum pasti sampai/)
+  await report('failed')
+  assert.match(await readThread(id), /^(?=.*balasan tidak sampai)(?=.*Kok belum dibalas).*Tulis lagi/s)
+  await replyTo(id)
+  assert.equal(sent[1]?.type, 'template', 'when the question was sent is not stored')
+  await report('failed', { at: 0 })
+  assert.deepEqual([await findOutcome(id), await findOutcome(newer)], ['dijawab', null])
+})
+
+test('the 24 hours count from when she last wrote, whenever her messages came', async () => {
+  for (const [hours, type] of [
+    [30, 'template'],
+    [22, 'text'],
+    [40, 'text'],
+  ] as const) {
+    await call(message('628130000081', `kami lapar ${hours} jam`, hoursAgo(hours)))
+    const { pertolongan_id } = (await findRequest(regency, 'lapar 30 jam')) ?? assert.fail()
+    await replyTo(pertolongan_id)
+    assert.equal(sent.at(-1)?.type, type)
+    assert.match(await readThread(pertolongan_id), /terlambat tiba/)
+  }
+})
+
+test('a plea that comes 30 hours late gets its helpline once, in the template, unless she has forbidden it since', async () => {
+  const plea = message('628130000082', 'saya dipukuli suami', hoursAgo(30))
+  for (const _ of [1, 2]) await call(plea)
+  const both = [
+    message('628130000083', 'saya dipukuli', hoursAgo(30)),
+    message('628130000083', SILENCE, hoursAgo(29)),
+  ]
+  await call({ messages: both.flatMap(({ messages }) => messages) })
+  assert.equal(sent.length, 1)
+  assert.match(JSON.stringify(sent), /"type":"template".*SAPA 129/)
+})
+
+test('a helpline that WhatsApp does not bring goes by SMS, but not after violence or silence', async (t) => {
+  const smsc = await createSmsc()
+  const smpp = { SETARA_SMPP_ALAMAT: smsc.options.alamat, SETARA_SMPP_SANDI: 'rahasia' }
+  const site = createWholeApp(regency, 'nyata', { ...SETTINGS, ...smpp }).app
+  t.after(() => Promise.all([site.close(), smsc.close()]))
+  refusals.push(132_001)
+  assert.equal(await call(message('628130000084', 'anak kejang', hoursAgo(30)), { site }), 200)
+  for (const [nomor, ...texts] of [
+    ['628130000085', 'saya ingin mati'],
+    ['628130000086', 'saya dipukuli'],
+    ['628130000087', 'anak kejang', SILENCE],
+  ] as const) {
+    for (const text of texts) await call(message(nomor, text, hoursAgo(30)), { site })
+    for (const status of ['sent', 'failed', 'failed']) await report(status, { site })
+  }
+  assert.deepEqual(
+    smsc.terkirim.map(({ nomor, text }) => [nomor, text]),
+    [
+      ['628130000084', bahaya.sms.medical],
+      ['628130000085', bahaya.sms.despair],
+    ],
+  )
 })
 
 test('what an officer records for a number also holds when WhatsApp hides it', async () => {

@@ -102,6 +102,7 @@ const CHANGEABLE = [
   'delete pengasuhan', // an adult is at home again
   'delete pertolongan', // ninety days after its outcome, or by an erasure
   'delete pesan_dijawab', // ids of messages that can't come again
+  'delete pesan_laporan', // failures that no reply has claimed
   'delete petugas_perangkat', // browsers of an officer who lost all keys
   'delete petugas_sesi', // signed out
   'delete pratinjau', // the expected result of a decision, counted again
@@ -219,6 +220,7 @@ const CHANGEABLE = [
   'update persetujuan', // withdrawn
   'update pertolongan', // further messages, another regency, the outcome
   'update perubahan', // what was written into the register for it
+  'update pesan_laporan', // a reply claims its carrier's id
   'update petugas', // their own address for reminders
   'update petugas_kunci', // counters; revoked
   'update petugas_perangkat', // confirmed by the officer

@@ -19,7 +19,7 @@ export type Outcome = 'sampai' | 'gagal' | 'diam'
 /** A carrier's report. It names our notice, or else the carrier's own id for the message. */
 export type Report = { hasil: Exclude<Outcome, 'diam'> } & ({ kabar: KabarKey } | CarrierId)
 
-interface CarrierId {
+export interface CarrierId {
   /** The spellings that the id may have had when the message was taken, the likeliest first. */
   ids: readonly string[]
   /** The recipient is one of these numbers. Empty when the report names none. */

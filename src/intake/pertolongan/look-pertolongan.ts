@@ -11,6 +11,7 @@ import {
   dangersOf,
   findNewest,
   findSender,
+  findUndelivered,
   endsInWriting,
   type Content,
   type Pesan,
@@ -83,8 +84,9 @@ function describeRow(request: Pertolongan, now: Date): Cell[] {
   const text = [...new Set([gravest, content.pesan.at(-1)])]
     .flatMap((one) => (one ? summarize(one) : []))
     .join(' / ')
-  const reply = content.replies?.at(-1)
-  const isAnswered = reply && content.pesan.every(({ waktu }) => waktu <= reply.waktu)
+  const failed = findUndelivered(content)
+  const reply = failed ?? content.replies?.at(-1)
+  const isAnswered = reply && (failed || content.pesan.every(({ waktu }) => waktu <= reply.waktu))
   const isWritten =
     endsInWriting(content) && content.pesan.at(-1)?.awaits === 'reply' && findSender(content) !== null
   return [
@@ -112,10 +114,19 @@ function hasHint({ content }: Pertolongan): boolean {
   return content.pesan.some(({ kata, rekaman }) => rekaman !== undefined || hintsAtViolenceOrDespair(kata))
 }
 
-const TONES = { antre: 'info', ulang: 'warn', terkirim: 'good', gagal: 'bad' } as const
+const TONES = {
+  antre: 'info',
+  ulang: 'warn',
+  terkirim: 'info',
+  gagal: 'bad',
+  sampai: 'good',
+  tidak_sampai: 'bad',
+} as const
 
-export function describeReply(text: string, { status }: Reply): Cell {
-  return { text, tag: say(`pertolongan.balasan.${status}`), tone: TONES[status] }
+export function describeReply(text: string, { status, dilaporkan }: Reply): Cell {
+  const reported = status === 'terkirim' ? 'sampai' : 'tidak_sampai'
+  const state = dilaporkan ? reported : status
+  return { text, tag: say(`pertolongan.balasan.${state}`), tone: TONES[state] }
 }
 
 export function describeDue({ tenggat, kode_wilayah }: Pertolongan, now: Date): Cell {

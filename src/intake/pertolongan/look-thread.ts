@@ -15,6 +15,7 @@ import {
   dangersOf,
   findNewest,
   findSender,
+  findUndelivered,
   isAnonymous,
   needsOf,
   READERS,
@@ -22,6 +23,7 @@ import {
 } from './pertolongan.ts'
 import { listPertolongan, type Pertolongan } from './pertolongan-store.ts'
 import { adviseOnNotes, describeNote } from './rekaman/look-rekaman.ts'
+import { HOUR_MS } from '../../platform/lib/duration.ts'
 
 /** Texts of the conversation that an officer can start an answer from. */
 const READY = [
@@ -47,7 +49,11 @@ export async function lookThread(
   const [open] = await listPertolongan(act, sql`pertolongan_id = ${id} and selesai is null`)
   if (!open) return null
   const { content, pengirim_bi } = open
-  const all = await listPertolongan(act, sql`pengirim_bi = ${pengirim_bi} order by selesai nulls last`)
+  const former_bi = content.thread ? Buffer.from(content.thread, 'hex') : pengirim_bi
+  const all = await listPertolongan(
+    act,
+    sql`pengirim_bi in (${pengirim_bi}, ${former_bi}) order by selesai nulls last`,
+  )
   // a report on others never stands beside what names its sender
   const thread = all.filter((one) => !isAnonymous(one.content) || endsInWriting(content))
   const isHidden = thread.some((one) => isAnonymous(one.content))
@@ -103,7 +109,9 @@ function describeNeeds(act: Act, content: Content): Section[] {
 function describeThread(thread: readonly Pertolongan[], kode_wilayah: string): Section {
   const entries = thread.flatMap(
     ({ content: { pesan, notes, replies = [] } }): { waktu: string; who: string; cell: Cell }[] => [
-      ...pesan.flatMap(({ waktu, kanal, kata, rekaman }) => {
+      ...pesan.flatMap((one) => {
+        const { kanal, kata, rekaman } = one
+        const waktu = findLateSending(one) ?? one.waktu
         const cells = rekaman ? [describeNote(rekaman), ...(kata === '' ? [] : [kata])] : [kata]
         return cells.map((cell) => ({ waktu, who: say(`pertolongan.kanal.${kanal}`), cell }))
       }),
@@ -128,6 +136,11 @@ function describeThread(thread: readonly Pertolongan[], kode_wilayah: string): S
   return { title: say('pertolongan.percakapan'), rows }
 }
 
+/** When a message was sent, if it was long on its way. */
+function findLateSending({ dikirim, waktu }: Content['pesan'][number]): string | undefined {
+  return dikirim && Date.parse(waktu) - Date.parse(dikirim) > HOUR_MS ? dikirim : undefined
+}
+
 function describeAdvice(content: Content, { isSilenced, mayCall, replyTo }: Reach): Section[] {
   const { pesan } = content
   const keys: string[] = dangersOf(content).filter((danger) => danger !== 'silence')
@@ -137,6 +150,8 @@ function describeAdvice(content: Content, { isSilenced, mayCall, replyTo }: Reac
   if (isSilenced && replyTo === null) keys.push(mayCall ? 'telepon_saja' : 'silence')
   if (!isSilenced && replyTo === null && pesan.at(-1)?.awaits === 'nothing') keys.push('silence')
   if (pesan.some(({ sebab }) => sebab === 'tanpa_tanggal' || sebab === 'tanpa_desa')) keys.push('cek')
+  if (replyTo !== null && findUndelivered(content)) keys.push('tidak_sampai')
+  if (replyTo !== null && pesan.some(findLateSending)) keys.push('tertunda')
   keys.push(...adviseOnNotes(content))
   const rows = keys.map((key) => [say(`pertolongan.saran.${key}`)])
   return rows.length === 0 ? [] : [{ title: say('pertolongan.saran'), rows }]

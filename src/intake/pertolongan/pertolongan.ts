@@ -25,6 +25,8 @@ export interface Pesan {
   telepon: string | null
   kata: string
   bahasa: Bahasa
+  /** When it was sent, by WhatsApp's clock. It may have come days later. */
+  dikirim?: string
   sebab?: CallReason
   /** With any, the request is urgent. */
   bahaya?: readonly Danger[]
@@ -55,6 +57,8 @@ export interface Content {
   /** WhatsApp's id for that sender, which answers go to. */
   user_id?: string
   replies?: readonly Reply[]
+  /** The former `pengirim_bi`, in hexadecimal, of a request that opened again beside a newer one. */
+  thread?: string
 }
 
 /** An officer's written answer. `ulang`: the carrier has not taken it, and it is tried again. */
@@ -64,6 +68,8 @@ export interface Reply {
   waktu: string
   kata: string
   status: 'antre' | 'ulang' | 'terkirim' | 'gagal'
+  /** When the carrier reported this status. Without it, `terkirim` says only that the carrier took the answer. */
+  dilaporkan?: string
   /** The case that is filed for the sender first. The answer then is its receipt. */
   filing?: Filing
 }
@@ -131,4 +137,23 @@ export function findSender(content: Content): string | null {
   return findNewest(content, 'kanal') === 'web'
     ? null
     : (findNewest(content, 'telepon') ?? content.user_id ?? null)
+}
+
+/** Milliseconds since the sender last wrote by the newest message's channel. Messages may come out of order. */
+export function findMessageAge(content: Content, now_ms: number): number {
+  const kanal = findNewest(content, 'kanal')
+  // older releases stored only when a message came, which a failed answer may have proved too late
+  const hasFailed = content.replies?.some(({ status }) => status === 'gagal')
+  const times = content.pesan
+    .filter((one) => one.kanal === kanal && (one.dikirim || !hasFailed))
+    .map(({ dikirim, waktu }) => Date.parse(dikirim ?? waktu))
+  return now_ms - Math.max(...times)
+}
+
+/** A reply that was reported as failed, if none was written since. */
+export function findUndelivered({ replies = [] }: Content): Reply | undefined {
+  return replies.findLast(
+    ({ status, dilaporkan }, at) =>
+      status === 'gagal' && dilaporkan && replies.slice(at + 1).every(({ waktu }) => waktu < dilaporkan),
+  )
 }

@@ -25,6 +25,7 @@ import type { Setara } from './setara.ts'
 import { createSendDeps } from './send-deps.ts'
 import { createSurelJobs } from './surel-jobs.ts'
 import { lawAt } from '../../core/periode/law.ts'
+import { deleteOldReports } from '../../channels/citizen/inbox/take-report.ts'
 import { sendReply } from '../../channels/citizen/inbox/send-reply.ts'
 import { fetchNote } from '../../channels/citizen/inbox/fetch-note.ts'
 import { REKAMAN_JOB } from '../../intake/pertolongan/rekaman/rekaman.ts'
@@ -142,6 +143,7 @@ function createSmsJobs(
     run: async () => {
       await runAct(setara, sistem, deleteOldDialogs)
       await runAct(setara, sistem, deleteOldAnswered)
+      await runAct(setara, sistem, deleteOldReports)
     },
   }
   const deps = createSendDeps(setara)

@@ -1,6 +1,6 @@
 import type { IncomingSms } from '../../channels/citizen/sms/answer-sms.ts'
 import { type SmsDoor, startSmpp } from '../../channels/citizen/sms/gateway/smpp.ts'
-import { recordReport } from '../../core/kabar/record-report.ts'
+import { takeReport } from '../../channels/citizen/inbox/take-report.ts'
 import { isSynthetic, recordTester, type WithPurpose } from '../../core/kabar/testers.ts'
 import { runAct } from '../../platform/audit/act.ts'
 import { noteFailure, noteSambungan } from '../../platform/db/installation/sambungan.ts'
@@ -18,7 +18,7 @@ export function startSms(setara: Deps, publik: PublicParts): SmsDoor | null {
   const { db, log } = setara
   return startSmpp(options, {
     answer: (masuk) => answerCarried(setara, publik, masuk),
-    report: (report) => runAct(setara, sistemOf(setara.config), (act) => recordReport(act, report)),
+    report: (report) => runAct(setara, sistemOf(setara.config), (act) => takeReport(act, report)),
     onOutcome: (failure) => {
       if (failure === null) noteSambungan(db.pools.pekerja, 'sms', null).catch(() => {})
       else void noteFailure(db.pools.pekerja, 'sms', failure)

@@ -19,6 +19,7 @@ import { isRefusedForGood } from '../sms/gateway/carrier.ts'
 import type { SendDeps } from '../sms/gateway/send-sms.ts'
 import { downloadMedia } from '../sms/whatsapp/download-media.ts'
 import type { WhatsappOptions } from '../sms/whatsapp/whatsapp.ts'
+import { findMessageAge } from '../../../intake/pertolongan/pertolongan.ts'
 
 const Payload = Type.Object({ pertolongan_id: Type.String(), rekaman_id: Type.String() })
 /** The queue gives a job up after four days, and the sender must hear of it before. */
@@ -66,7 +67,7 @@ async function notifyLoss(deps: SendDeps, ids: RekamanIds): Promise<void> {
     if (nomor === null || !(await isReachable(act, deps, nomor))) return null
     const { rekaman } = wordsIn(note.pesan.bahasa).whatsapp
     const text = fill(rekaman.hilang[loss], { batas: sayBytes(LIMITS.rekamanBytes) })
-    return { nomor, text, answers_ms: note.age_ms }
+    return { nomor, text, answers_ms: findMessageAge(note.content, act.now.getTime()) }
   })
   const open = deps.open.whatsapp
   if (!message || !open) return

@@ -28,6 +28,7 @@ import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { showEnteredDanger } from '../danger/show-entered.tsx'
 import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
+import { startSms } from '../../../main/assembly/sms.ts'
 
 const { testDb, regency, whole, smsc } = await openSiteWithSms()
 const { owner } = testDb
@@ -180,6 +181,20 @@ test('a reply that the operator refuses, or that a newer message has overtaken, 
   smsc.next.push('asing')
   assert.deepEqual(await deliver(), [])
   assert.match(await inbox(), /balasan tidak terkirim/)
+})
+
+test('an operator’s receipt for a reply that expired reopens its request', async (t) => {
+  const door = startSms(whole, createPublicParts(whole))
+  t.after(() => door?.stop())
+  await smsc.ready()
+  await askForHelp(regency, 'Kantornya di mana', { telepon: nomor, awaits: 'reply' })
+  await take('replyPertolongan', { balasan: 'Di Cibinong.' })
+  smsc.ids.push('00FF')
+  await deliver()
+  assert.equal(smsc.requests.findLast(({ command }) => command === 'submit_sm')?.registered_delivery, 1)
+  assert.deepEqual(await listRequests(regency), [])
+  await smsc.deliver(nomor, 'id:255 stat:EXPIRED', { esm_class: 0x04 })
+  assert.match(await inbox(), /balasan tidak sampai/)
 })
 
 test('a reply that was sent but could not be recorded is not sent again', async () => {

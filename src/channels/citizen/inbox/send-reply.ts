@@ -6,14 +6,14 @@ import { findReach } from '../../../intake/pertolongan/find-reach.ts'
 import { RECEIVER } from '../../../intake/pertolongan/open-pertolongan.ts'
 import {
   type Content,
-  endsInWriting,
+  findMessageAge,
   findNewest,
   type Reply,
 } from '../../../intake/pertolongan/pertolongan.ts'
-import { listPertolongan, saveContent } from '../../../intake/pertolongan/pertolongan-store.ts'
-import { type Act, runAct } from '../../../platform/audit/act.ts'
+import { listPertolongan } from '../../../intake/pertolongan/pertolongan-store.ts'
+import { runAct } from '../../../platform/audit/act.ts'
 import { sendOnce } from '../../../platform/db/jobs/send-once.ts'
-import { uuidBytes, uuidFrom } from '../../../platform/lib/uuid.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { describeProblem, Problem } from '../../../platform/lib/problem.ts'
 import { fill, findText } from '../../../platform/lib/words/words.ts'
@@ -23,6 +23,8 @@ import { fileCase } from '../../../administration/loket/file-case.ts'
 import { interruptDialog } from '../sms/sms-store.ts'
 import { senderOf } from '../../../intake/pertolongan/sender-actor.ts'
 import { senderIndex } from '../../../core/kabar/sms-target.ts'
+import { recordHandover } from './record-reply.ts'
+import { saveCarrierId } from './take-report.ts'
 
 const Payload = Type.Object({ pertolongan_id: Type.String(), peristiwa_id: Type.String() })
 
@@ -40,20 +42,22 @@ export async function sendReply(deps: SendDeps, isi: unknown): Promise<void> {
   })
   if (!waiting) return
   const { content, reply, nomor, now_ms } = waiting
+  const key = { pertolongan_id, peristiwa_id }
   let { kata } = reply
+  let pesan_id = ''
   const record = (status: Reply['status']): Promise<void> =>
-    runAct(deps, RECEIVER, (act) => recordReply(act, pertolongan_id, { ...reply, kata, status }))
+    runAct(deps, RECEIVER, (act) => recordHandover(act, key, { kata, status }))
   try {
     const { text, shown } = await writeText(deps, content, reply)
     kata = shown
     const open = deps.open[findNewest(content, 'kanal') === 'whatsapp' ? 'whatsapp' : 'sms']
     if (!open || nomor === null) return await record('gagal')
-    const answers_ms = now_ms - Date.parse(content.pesan.at(-1)?.waktu ?? reply.waktu)
+    const answers_ms = findMessageAge(content, now_ms)
     await sendOnce(deps.db.pools.pekerja, uuidFrom('balasan', pertolongan_id, peristiwa_id), async () => {
       await runAct(deps, senderOf(null), (act) => interruptDialog(act, senderIndex(act.keystore, nomor)))
       const carrier = await open()
       try {
-        await carrier.send({ nomor, text, answers_ms })
+        pesan_id = await carrier.send({ nomor, text, reply: key, answers_ms })
       } finally {
         await carrier.close()
       }
@@ -66,6 +70,7 @@ export async function sendReply(deps: SendDeps, isi: unknown): Promise<void> {
     if (isOver) return
     throw error
   }
+  if (pesan_id) await runAct(deps, RECEIVER, (act) => saveCarrierId(act, key, pesan_id, nomor))
   await record('terkirim')
 }
 
@@ -79,24 +84,4 @@ async function writeText(
   const { tiket, pin } = await fileCase(deps, content, reply.filing)
   const receipt = findText(findNewest(content, 'bahasa') ?? 'id', `sms.dibuat.${reply.filing.tindakan}`) ?? ''
   return { text: fill(receipt, { tiket, pin: pin ?? '' }), shown: fill(receipt, { tiket, pin: '******' }) }
-}
-
-async function recordReply(act: Act, pertolongan_id: string, reply: Reply): Promise<void> {
-  const [request] = await listPertolongan(act, sql`pertolongan_id = ${pertolongan_id} for update`)
-  if (!request) return
-  const { content } = request
-  const replies = (content.replies ?? []).map((one) =>
-    one.peristiwa_id === reply.peristiwa_id ? reply : one,
-  )
-  await saveContent(act, pertolongan_id, { ...content, replies })
-  const hasNews = content.pesan.some(({ waktu }) => Date.parse(waktu) > findReadTime(reply))
-  if (reply.status !== 'terkirim' || hasNews || !endsInWriting(content)) return
-  await sql`update pertolongan set hasil = 'dijawab', petugas_id = ${reply.petugas_id}, selesai = ${act.now}
-    where pertolongan_id = ${pertolongan_id} and selesai is null`.execute(act.tx)
-}
-
-/** When the officer last saw the thread. A page's form has a UUIDv7, which begins with the time that it was shown. */
-function findReadTime({ peristiwa_id, waktu }: Reply): number {
-  const isVersion7 = peristiwa_id[14] === '7'
-  return Math.min(Date.parse(waktu), isVersion7 ? uuidBytes(peristiwa_id).readUIntBE(0, 6) : Infinity)
 }

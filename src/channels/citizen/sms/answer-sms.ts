@@ -74,6 +74,8 @@ export interface IncomingSms {
   text: string
   pesan_id: string | null
   isWhatsapp?: true
+  /** When it was sent, by WhatsApp's clock, as an ISO string. */
+  dikirim?: string
 }
 
 const USUL_PER_DAY = 3

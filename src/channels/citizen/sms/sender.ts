@@ -16,10 +16,12 @@ export function phoneOf(nomor: string): string | null {
 export function describeSender({
   nomor,
   isWhatsapp,
-}: IncomingSms): Pick<Asked, 'kanal' | 'telepon' | 'user_id'> {
+  dikirim,
+}: IncomingSms): Pick<Asked, 'kanal' | 'telepon' | 'user_id' | 'dikirim'> {
   return {
     kanal: isWhatsapp ? 'whatsapp' : 'sms',
     telepon: phoneOf(nomor),
     ...(isUserId(nomor) && { user_id: nomor }),
+    ...(dikirim && { dikirim }),
   }
 }

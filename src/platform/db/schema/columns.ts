@@ -2688,6 +2688,12 @@ export const COLUMNS = {
     pesan_bi: 'bytea',
     kedaluwarsa: 'timestamp with time zone',
   },
+  pesan_laporan: {
+    pesan_bi: 'bytea',
+    pertolongan_id: 'uuid',
+    peristiwa_id: 'uuid',
+    gagal_pada: 'timestamp with time zone',
+  },
   pesan_terkirim: {
     pesan_id: 'uuid',
     waktu: 'timestamp with time zone',

@@ -31,6 +31,7 @@ const NOBODY: Readonly<Record<string, string>> = {
   tantangan: 'tantangan untuk',
   rate_count: 'key_hash',
   pesan_dijawab: 'pesan_bi',
+  pesan_laporan: 'pesan_bi',
   alur: 'jenis jalur dari tindakan ke kelas peran_kedua kelas_kedua jendela syarat',
   latihan: 'kode apa ke',
   // regions and the calendar

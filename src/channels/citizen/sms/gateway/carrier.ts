@@ -1,4 +1,4 @@
-import type { KabarKey } from '../../../../core/kabar/record-report.ts'
+import type { KabarKey, Report } from '../../../../core/kabar/record-report.ts'
 
 /** Whatever takes a text to a telephone: an operator by SMPP, an HTTP gateway, or WhatsApp. */
 export interface Carrier {
@@ -16,11 +16,21 @@ export interface Message {
   text: string
   /** The notice that it carries. The carrier is asked to report its delivery. */
   kabar?: KabarKey
+  /** The officer's reply that it carries. That is reported too. */
+  reply?: ReplyKey
   /** It may replace an earlier try that still waits for the telephone. */
   isReplacing?: boolean
   /** It answers a message that is this old. */
   answers_ms?: number
 }
+
+export interface ReplyKey {
+  pertolongan_id: string
+  peristiwa_id: string
+}
+
+/** A report on a notice or on an officer's reply. */
+export type CarrierReport = Report | { hasil: Report['hasil']; reply: ReplyKey }
 
 /** The carrier said no. `code` is its own reason, such as `smpp.88` or `whatsapp.131026`. */
 export class Refused extends Error {
@@ -62,14 +72,19 @@ export async function callCarrier(
   }
 }
 
-/** A notice's name, which a carrier gives back in its report. */
-export function nameKabar({ kode_kabkota, kabar_id }: KabarKey): string {
-  return `${kode_kabkota}.${kabar_id}`
+const UUID = '[\\da-f]{8}(?:-[\\da-f]{4}){3}-[\\da-f]{12}'
+const NAME = new RegExp(`^(?:(\\d{4})|(${UUID}))\\.(${UUID})$`, 'i')
+
+/** The name of a notice or a reply, which a carrier gives back in its report. */
+export function nameMessage({ kabar, reply }: Message): string | undefined {
+  if (kabar) return `${kabar.kode_kabkota}.${kabar.kabar_id}`
+  return reply && `${reply.pertolongan_id}.${reply.peristiwa_id}`
 }
 
-export function readKabarName(text: string): KabarKey | null {
-  const [, kode_kabkota, kabar_id] = /^(\d{4})\.([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})$/.exec(text) ?? []
-  return kode_kabkota && kabar_id ? { kode_kabkota, kabar_id } : null
+export function readMessageName(text: string): { kabar: KabarKey } | { reply: ReplyKey } | null {
+  const [, kode_kabkota, pertolongan_id, id = ''] = NAME.exec(text) ?? []
+  if (kode_kabkota) return { kabar: { kode_kabkota, kabar_id: id } }
+  return pertolongan_id ? { reply: { pertolongan_id, peristiwa_id: id } } : null
 }
 
 /** The password of HTTP Basic; the name does not matter. */

@@ -1,8 +1,7 @@
 import type { FastifyInstance, FastifyReply } from 'fastify'
 import { FOR_MITRA } from '../../../../platform/http/session.ts'
-import type { Report } from '../../../../core/kabar/record-report.ts'
 import type { IncomingSms } from '../answer-sms.ts'
-import { readKabarName, readPassword } from './carrier.ts'
+import { type CarrierReport, readMessageName, readPassword } from './carrier.ts'
 import { type GatewayOptions, REPORT_PATH, REPORTS, signKabar } from './gateway.ts'
 import { toGsm7 } from './gsm7.ts'
 import { readAddress } from './smpp-address.ts'
@@ -10,7 +9,7 @@ import { isSecret } from '../../../../platform/keys/compare-secret.ts'
 
 export interface GatewayDeps {
   answer(masuk: IncomingSms): Promise<string | null>
-  report(report: Report): Promise<boolean>
+  report(report: CarrierReport): Promise<boolean>
 }
 
 interface Call {
@@ -43,10 +42,10 @@ export function gatewayRoutes(options: GatewayOptions, deps: GatewayDeps) {
       own.get<Call>(REPORT_PATH, FOR_MITRA, async ({ query }, reply) => {
         const { kabar: name, tanda, status } = query
         const isSigned = typeof name === 'string' && isSecret(tanda, signKabar(options, name))
-        const kabar = isSigned ? readKabarName(name) : null
-        if (!kabar) return say(reply, 401, 'Alamat laporan ini bukan dari Setara.')
+        const named = isSigned ? readMessageName(name) : null
+        if (!named) return say(reply, 401, 'Alamat laporan ini bukan dari Setara.')
         const hasil = Object.entries(REPORTS).find(([code]) => code === status)?.[1]
-        if (hasil) await deps.report({ kabar, hasil })
+        if (hasil) await deps.report({ ...named, hasil })
         return say(reply, 200, '')
       })
     })

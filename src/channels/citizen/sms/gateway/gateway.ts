@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto'
-import { type Carrier, callCarrier, type Message, nameKabar, Refused } from './carrier.ts'
+import { type Carrier, callCarrier, type Message, nameMessage, Refused } from './carrier.ts'
 import { toGsm7 } from './gsm7.ts'
 import { readVerdict } from '../read/read-verdict.ts'
 
@@ -33,12 +33,15 @@ export async function checkGateway(options: GatewayOptions): Promise<void> {
   if (status !== 400) throw new Refused(`gerbang.${status}`)
 }
 
-async function send(options: GatewayOptions, { nomor, text, kabar, answers_ms }: Message): Promise<string> {
+async function send(options: GatewayOptions, message: Message): Promise<string> {
+  const { nomor, text, reply, answers_ms } = message
   const fields: Record<string, string> = { to: `+${nomor}`, text: toGsm7(text), charset: 'UTF-8' }
   const from = (answers_ms !== undefined && options.nomor) || options.pengirim
   if (from !== '') fields['from'] = from
-  if (kabar) {
-    const name = nameKabar(kabar)
+  const name = nameMessage(message)
+  // Kannel reports to one address, and the office may have named its own
+  const isReportedElsewhere = reply !== undefined && new URL(options.alamat).searchParams.has('dlr-url')
+  if (name && !isReportedElsewhere) {
     const path = `${REPORT_PATH}?kabar=${name}&tanda=${signKabar(options, name)}&status=%d`
     fields['dlr-mask'] = String(REPORT_MASK)
     fields['dlr-url'] = new URL(options.situs).origin + path
@@ -50,7 +53,7 @@ async function send(options: GatewayOptions, { nomor, text, kabar, answers_ms }:
   return ''
 }
 
-/** A report's address is good for one notice only, so a log that shows it gives nothing else away. */
+/** A report's address is good for one message only, so a log that shows it gives nothing else away. */
 export function signKabar({ kunci }: GatewayOptions, name: string): string {
   return createHmac('sha256', kunci).update(name).digest('hex')
 }

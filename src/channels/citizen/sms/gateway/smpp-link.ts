@@ -118,7 +118,8 @@ export class SmppLink implements Carrier {
     return this.#isOpen
   }
 
-  send({ nomor, text, kabar, isReplacing, answers_ms }: Message): Promise<string> {
+  send({ nomor, text, kabar, reply, isReplacing, answers_ms }: Message): Promise<string> {
+    if (reply) return this.submit(nomor, text, { registered_delivery: FINAL_RECEIPT })
     if (answers_ms !== undefined) return this.submit(nomor, text)
     const notice = kabar && {
       registered_delivery: FINAL_RECEIPT,

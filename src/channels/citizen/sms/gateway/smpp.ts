@@ -8,7 +8,7 @@ import { readReceipt } from './smpp-receipt.ts'
 
 export interface SmppDeps {
   answer(masuk: IncomingSms): Promise<string | null>
-  /** Records a delivery receipt; false when no notice is known by its id. */
+  /** Records a delivery receipt; false when no message is known by its id. */
   report(report: Report): Promise<boolean>
   onEvent(event: 'sms.siap' | 'sms.putus', error?: unknown): void
   /** The operator took a connection or an answer (null), or did not. */

@@ -3,14 +3,20 @@ import { DAY_MS } from '../../../../platform/lib/duration.ts'
 import { type Act, type ActDeps, runAct } from '../../../../platform/audit/act.ts'
 import type { Actor } from '../../../../platform/db/transaction.ts'
 import type { IncomingSms } from '../answer-sms.ts'
-import { isRefusedForGood } from '../gateway/carrier.ts'
+import { isRefusedForGood, type Message } from '../gateway/carrier.ts'
 import type { WhatsappMessage } from './read-webhook.ts'
 import { takeNote } from './take-note.ts'
+import { findHelplines, type LostHelplines, nameHelplines } from './helplines.ts'
+import { FREE_TEXT_MS } from './whatsapp.ts'
 
 interface Deps extends ActDeps {
   sistem: Actor
   answer(masuk: IncomingSms): Promise<string | null>
-  reply(nomor: string, text: string): Promise<void>
+  /** As free text. */
+  reply(nomor: string, text: string): Promise<unknown>
+  /** As free text, or in the template when it is too late for that. */
+  send(message: Message, name: string): Promise<unknown>
+  onLost(lost: LostHelplines): Promise<void>
   onRefused(error: unknown): void
 }
 
@@ -38,11 +44,12 @@ async function answerOnce(deps: Deps, message: WhatsappMessage): Promise<void> {
     return { isAnswered: rows.length > 0, age_ms: act.now.getTime() - sent_ms }
   })
   if (isAnswered || age_ms > REMEMBERED_MS) return
-  const masuk: IncomingSms = { nomor, user_id, text, pesan_id: id, isWhatsapp: true }
+  // a time in the future counts as now
+  const dikirim = new Date(sent_ms + Math.min(age_ms, 0)).toISOString()
+  const masuk: IncomingSms = { nomor, user_id, text, pesan_id: id, isWhatsapp: true, dikirim }
   const jawab = await (rekaman ? takeNote(deps, masuk, rekaman) : deps.answer(masuk))
-  // after 24 hours a STOP still counts, but WhatsApp carries no free text
-  if (jawab !== null && age_ms < DAY_MS)
-    await deps.reply(nomor, jawab).catch((error: unknown) => {
+  if (jawab !== null && !message.isOvertaken)
+    await sendAnswer(deps, message, jawab, age_ms).catch((error: unknown) => {
       if (!isRefusedForGood(error)) throw error
       deps.onRefused(error)
     })
@@ -51,6 +58,27 @@ async function answerOnce(deps: Deps, message: WhatsappMessage): Promise<void> {
     await sql`insert into pesan_dijawab (pesan_bi, kedaluwarsa) values (${pesan_bi}, ${kedaluwarsa})
       on conflict do nothing`.execute(tx)
   })
+}
+
+/** After 24 hours a message still counts, but only its helplines are sent: by then somebody else may hold the telephone. */
+async function sendAnswer(
+  deps: Deps,
+  { id, nomor }: WhatsappMessage,
+  jawab: string,
+  age_ms: number,
+): Promise<void> {
+  const helplines = findHelplines(jawab)
+  if (!helplines) {
+    if (age_ms < DAY_MS) await deps.reply(nomor, jawab)
+    return
+  }
+  const text = age_ms < FREE_TEXT_MS ? jawab : helplines.text
+  try {
+    await deps.send({ nomor, text, answers_ms: age_ms }, nameHelplines(helplines))
+  } catch (error) {
+    await deps.onLost({ ...helplines, id, nomor })
+    throw error
+  }
 }
 
 /** Forgets the ids that can't come again. */

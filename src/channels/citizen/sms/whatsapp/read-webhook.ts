@@ -1,9 +1,9 @@
 import { type Static, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { readSenderNumber } from '../../../../platform/lib/fields/phone-number.ts'
-import type { Report } from '../../../../core/kabar/record-report.ts'
-import { readKabarName } from '../gateway/carrier.ts'
+import { type CarrierReport, readMessageName } from '../gateway/carrier.ts'
 import { isUserId } from '../sender.ts'
+import { type LostHelplines, readHelplinesName } from './helplines.ts'
 
 /** A person's message on WhatsApp. Of a picture, a voice note and the like, `text` is the caption or ''. */
 export interface WhatsappMessage {
@@ -14,6 +14,8 @@ export interface WhatsappMessage {
   text: string
   sent_ms: number
   rekaman?: Announced
+  /** A later message of the same call forbids any answer. */
+  isOvertaken?: boolean
 }
 
 /** A voice or video note. The webhook has only its id. */
@@ -24,7 +26,8 @@ export interface Announced {
 
 export interface Webhook {
   messages: WhatsappMessage[]
-  reports: Report[]
+  reports: CarrierReport[]
+  lost: LostHelplines[]
   /** Why messages did not arrive, answers as well as notices. */
   failures: Failure[]
   /** How many messages and statuses had a shape that is not known here, or may be for another number. */
@@ -83,6 +86,7 @@ const Incoming = Type.Object({
 const Status = Type.Object({
   id: Type.String(),
   status: Type.String(),
+  recipient_id: Type.Optional(Type.Unknown()),
   biz_opaque_callback_data: Type.Optional(Type.String()),
 })
 const WithErrors = Type.Object({
@@ -94,7 +98,7 @@ const WithErrors = Type.Object({
 /** Our own number, no WhatsApp or unreachable, more than 24 hours, held back by Meta, or opted out. */
 const PERSONAL = new Set([130_472, 131_021, 131_026, 131_047, 131_049, 131_050, 131_056])
 /** A message that was read at once gets no `delivered`. `sent` says only that WhatsApp has it. */
-const RESULTS = new Map<string, Report['hasil']>([
+const RESULTS = new Map<string, CarrierReport['hasil']>([
   ['delivered', 'sampai'],
   ['read', 'sampai'],
   ['failed', 'gagal'],
@@ -116,6 +120,7 @@ export function readWebhook(json: unknown, own: Own): Webhook | null {
   return {
     messages: messages.flatMap((one) => one ?? []).toSorted((a, b) => a.sent_ms - b.sent_ms),
     reports: reports.flatMap((one) => one ?? []),
+    lost: values.flatMap((value) => value.statuses ?? []).flatMap(readLost),
     failures: values.flatMap((value) => [value, ...(value.statuses ?? [])]).flatMap(readFailures),
     unread: foreign + [...messages, ...reports].filter((one) => one === null).length,
   }
@@ -155,10 +160,19 @@ function findAnnounced({ audio, video, document }: Static<typeof Incoming>): Ann
   return { media_id: file.id, isVideo: file === video || String(file.mime_type).startsWith('video/') }
 }
 
-function readStatus(one: unknown): Report[] | null {
+function readStatus(one: unknown): CarrierReport[] | null {
   if (!Value.Check(Status, one)) return null
   const hasil = RESULTS.get(one.status)
   if (!hasil) return []
-  const kabar = readKabarName(one.biz_opaque_callback_data ?? '')
-  return [kabar ? { hasil, kabar } : { hasil, ids: [one.id], numbers: [] }]
+  const named = readMessageName(one.biz_opaque_callback_data ?? '')
+  return [named ? { hasil, ...named } : { hasil, ids: [one.id], numbers: [] }]
+}
+
+function readLost(one: unknown): LostHelplines[] {
+  if (!Value.Check(Status, one) || one.status !== 'failed') return []
+  const { id, recipient_id, biz_opaque_callback_data = '' } = one
+  if (typeof recipient_id !== 'string' || isUserId(recipient_id)) return []
+  const helplines = readHelplinesName(biz_opaque_callback_data)
+  const nomor = readSenderNumber(recipient_id)
+  return helplines && nomor ? [{ ...helplines, id, nomor }] : []
 }

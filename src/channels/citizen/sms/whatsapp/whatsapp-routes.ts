@@ -2,15 +2,17 @@ import { createHmac } from 'node:crypto'
 import type { IncomingHttpHeaders } from 'node:http'
 import type { FastifyInstance } from 'fastify'
 import { FOR_MITRA } from '../../../../platform/http/session.ts'
-import type { Report } from '../../../../core/kabar/record-report.ts'
-import { readPassword } from '../gateway/carrier.ts'
+import { findSilenceWish } from '../../../../core/bahaya/silence-rules.ts'
+import { type CarrierReport, readPassword } from '../gateway/carrier.ts'
 import { type Failure, readWebhook, type Webhook, type WhatsappMessage } from './read-webhook.ts'
 import { findPhoneNumberId, readJson, SHORTEST_SECRET, type WhatsappOptions } from './whatsapp.ts'
 import { isSecret } from '../../../../platform/keys/compare-secret.ts'
+import type { LostHelplines } from './helplines.ts'
 
 export interface WhatsappDeps {
   answer(message: WhatsappMessage): Promise<void>
-  report(report: Report): Promise<boolean>
+  report(report: CarrierReport): Promise<boolean>
+  onLost(lost: LostHelplines): Promise<void>
   onFailure(failure: Failure): Promise<void>
   onError(error: unknown): void
   onUnread(count: number): void
@@ -71,19 +73,30 @@ function isGenuine(headers: IncomingHttpHeaders, body: Buffer, rahasia: string):
 
 /** One sender's failure holds up only that sender's later messages. False when something is left to do. */
 async function takeAll(
-  { messages, reports, failures, unread }: Webhook,
+  { messages, reports, lost, failures, unread }: Webhook,
   deps: WhatsappDeps,
 ): Promise<boolean> {
   if (unread > 0) deps.onUnread(unread)
   for (const report of reports) await deps.report(report)
   for (const failure of failures) await deps.onFailure(failure)
+  const bans = new Map(
+    messages.flatMap(({ nomor, text }, at) =>
+      findSilenceWish(text) === 'watched' ? [[nomor, at] as const] : [],
+    ),
+  )
   const waiting = new Set<string>()
-  for (const message of messages)
+  for (const [at, message] of messages.entries())
     try {
-      if (!waiting.has(message.nomor)) await deps.answer(message)
+      const isOvertaken = at < (bans.get(message.nomor) ?? 0)
+      if (!waiting.has(message.nomor)) await deps.answer({ ...message, isOvertaken })
     } catch (error) {
       deps.onError(error)
       waiting.add(message.nomor)
     }
+  for (const one of lost)
+    await deps.onLost(one).catch((error: unknown) => {
+      deps.onError(error)
+      waiting.add(one.nomor)
+    })
   return waiting.size === 0
 }

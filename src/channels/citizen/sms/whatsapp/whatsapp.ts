@@ -1,7 +1,7 @@
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { HOUR_MS } from '../../../../platform/lib/duration.ts'
-import { type Carrier, callCarrier, type Message, nameKabar, Refused } from '../gateway/carrier.ts'
+import { type Carrier, callCarrier, type Message, nameMessage, Refused } from '../gateway/carrier.ts'
 import { isUserId } from '../sender.ts'
 
 /** A business number on the WhatsApp Cloud API: at Meta, or at a Solution Provider with the same messages. */
@@ -26,8 +26,10 @@ export const SHORTEST_SECRET = 20
 /** The office has this template approved, in Indonesian, with one variable: the notice. */
 const TEMPLATE = { name: 'setara_kabar', language: { code: 'id' } } as const
 
-/** An hour less than allowed: the message may have reached us late. */
-const FREE_TEXT_MS = 23 * HOUR_MS
+/** An hour less than allowed: clocks differ, and a provider may queue the answer. */
+export const FREE_TEXT_MS = 23 * HOUR_MS
+/** WhatsApp's own count says that the 24 hours are over. */
+const TOO_LATE = 'whatsapp.131047'
 
 const Taken = Type.Object({ messages: Type.Array(Type.Object({ id: Type.String() }), { minItems: 1 }) })
 const Failed = Type.Object({ error: Type.Object({ code: Type.Integer() }) })
@@ -43,27 +45,46 @@ const PASSING = new Set([
 /** Meta's answers to a message without a recipient: a parameter is wrong or missing. */
 const INCOMPLETE = ['whatsapp.100', 'whatsapp.131008', 'whatsapp.131009']
 
+export function openWhatsapp(options: WhatsappOptions): Carrier {
+  return { send: (message) => sendWhatsapp(options, message, nameMessage(message)), close: async () => {} }
+}
+
 /**
  * Free text is allowed only for 24 hours after the person's last message. A template is allowed at any time, so each
- * notice is one, as is a later answer.
+ * notice is one, as is a later answer. WhatsApp's reports repeat `name`.
  */
-export function openWhatsapp(options: WhatsappOptions): Carrier {
-  const send = async ({ nomor, text, kabar, answers_ms = Infinity }: Message): Promise<string> => {
-    if (answers_ms < FREE_TEXT_MS) return replyWhatsapp(options, nomor, text).then(() => '')
-    // a template's variable may hold no line break
-    const parameters = [{ type: 'text', text: text.replaceAll(/\s+/g, ' ') }]
-    return post(options, nomor, {
-      type: 'template',
-      template: { ...TEMPLATE, components: [{ type: 'body', parameters }] },
-      biz_opaque_callback_data: kabar && nameKabar(kabar),
-    })
-  }
-  return { send, close: async () => {} }
+export async function sendWhatsapp(
+  options: WhatsappOptions,
+  { nomor, text, answers_ms = Infinity }: Message,
+  name: string | undefined,
+): Promise<string> {
+  if (answers_ms < FREE_TEXT_MS)
+    try {
+      return await replyWhatsapp(options, nomor, text, name)
+    } catch (error) {
+      if (!(error instanceof Refused && error.code === TOO_LATE)) throw error
+    }
+  // a template's variable may hold no line break
+  const parameters = [{ type: 'text', text: text.replaceAll(/\s+/g, ' ') }]
+  return post(options, nomor, {
+    type: 'template',
+    template: { ...TEMPLATE, components: [{ type: 'body', parameters }] },
+    biz_opaque_callback_data: name,
+  })
 }
 
 /** Answers a message of the last 24 hours. */
-export async function replyWhatsapp(options: WhatsappOptions, nomor: string, text: string): Promise<void> {
-  await post(options, nomor, { type: 'text', text: { body: text, preview_url: false } })
+export function replyWhatsapp(
+  options: WhatsappOptions,
+  nomor: string,
+  text: string,
+  name?: string,
+): Promise<string> {
+  return post(options, nomor, {
+    type: 'text',
+    text: { body: text, preview_url: false },
+    biz_opaque_callback_data: name,
+  })
 }
 
 /** Tries the token and sends nothing: it reads our own number, or, where the address names none, writes to nobody. */
