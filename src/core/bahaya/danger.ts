@@ -1,5 +1,8 @@
-/** The kinds of danger, the most urgent first. `silence`: somebody else could read or hear an answer. */
-export const DANGERS = ['medical', 'despair', 'violence', 'hunger', 'silence'] as const
+/**
+ * The kinds of danger, the most urgent first. `treatment`: it is due while the health insurance is off. `hunger`: no food or
+ * no care. `silence`: somebody else could read or hear an answer.
+ */
+export const DANGERS = ['medical', 'despair', 'violence', 'treatment', 'hunger', 'silence'] as const
 export type Danger = (typeof DANGERS)[number]
 
 /** Those that have a number to call. */

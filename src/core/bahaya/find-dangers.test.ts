@@ -2,6 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { dropConfidential } from './drop-confidential.ts'
 import { findDangers } from './find-dangers.ts'
+import { ASSAULTS } from './assault-words.ts'
+import { findSilenceWish } from './silence-rules.ts'
 
 const SURE = {
   medical: [
@@ -109,6 +111,107 @@ test('who prefers another way, or refuses something else, is not silenced', () =
     "don't text, call me",
   ])
     assert.ok(!findDangers(text).includes('silence'), text)
+})
+
+const split = (texts: string): string[] => texts.split('|').map((text) => text.trim())
+const listMissed = (danger: string, texts: readonly string[]): string[] =>
+  texts.filter((text) => !findDangers(text).some((one) => one === danger))
+
+/** The grammar's rule for meN-, written apart from the program's. */
+const MEN = [
+  [/^p/, 'mem'],
+  [/^t/, 'men'],
+  [/^k/, 'meng'],
+  [/^s/, 'meny'],
+  [/^b/, 'memb'],
+  [/^[cdj]/, 'men$&'],
+  [/^[lrn]/, 'me$&'],
+  [/^/, 'meng'],
+] as const
+
+test('every verb of violence is found in all its forms and word orders', () => {
+  const stems = Object.values(ASSAULTS).flatMap((some) => [...some])
+  for (const [at, stem] of stems.entries()) {
+    const [first, prefix] = MEN.find(([letter]) => letter.test(stem)) ?? assert.fail()
+    const men = stem.replace(first, prefix)
+    const inflect = (starts: string[]) =>
+      starts.flatMap((start) =>
+        ['', 'i', 'in', 'kan', 'nya', 'inya', 'ake', 'keun', '2', `-${stem}`].map((end) => start + end),
+      )
+    const active = inflect([stem, men, men.slice(2), `nge${stem}`, `nga${stem}`]).map((verb) =>
+      split(
+        `suami ${verb} saya terus|suami sy sering ${verb} anak|saya dia ${verb}|${verb} saya terus suami|bojoku ${verb} aku|salaki sok ${verb} ka abdi`,
+      ),
+    )
+    const passive = inflect(
+      ['di', 'di ', 'd', 'dipun', 'ke', 'ter', 'ka', 'kena '].map((start) => start + stem),
+    ).map((verb) =>
+      split(
+        `saya ${verb} suami|${verb} sama majikan saya|sama suami saya ${verb}|aku ${verb} bojoku|abdi ${verb} ku salaki`,
+      ),
+    )
+    // each form in one order, which changes from stem to stem
+    const texts = [...active, ...passive].map((orders, form) => orders[(form + at) % orders.length] ?? '')
+    assert.deepEqual(listMissed('violence', texts), [])
+  }
+})
+
+for (const [danger, texts] of Object.entries({
+  violence: `suami suka pukul|bapak main pukul|suami memukulku|saya dipukul 3 kali|suami pukul 2 anak saya|pukul 10 tadi suami pukul saya
+    |dipukul setengah mati|suami lempar piring ke kepala saya
+    |dihajarsuami|mantan nyekik aku|dia memperkosa adik|salaki neunggeulan wae|bojoku ngantemi|ayah paksa saya nikah
+    |suami siram saya air panas|pak rt tampar ibu saya|suami ancam bunuh saya|saya kena tamparan|suami pulang kerja cekik saya
+    |saya dipukul tulang saya retak|anak ditonjok hidung nya|tolong diancam suami|saya dipukuli utang suami banyak`,
+  medical:
+    'adik meneguk racun|baygonnya diminum anak|ular gigit anak saya|bapak tergigit ular|motor nabrak anak saya',
+  despair: 'saya mau membunuh diri|ingin menggantung diri|nadi sudah kusayat|hidup ini mau saya akhiri',
+  treatment: `bpjs mati padahal besok cuci darah|ibu harus kemo tapi KIS nya dinonaktifkan|operasi hari senin, pbi dicabut
+    |anak lg dirawat, bpjs tdk aktif|obat jantung habis kis ga bisa dipake|sesuk kudu kontrol, bpjse mati|bpjs pareum, enjing dioperasi
+    |istri mau melahirkan bpjs non aktif|dialysis tomorrow and my insurance is inactive|kis mati sejak bulan lalu operasi besok`,
+  hunger: `ada lansia terlantar di pasar|nenek ditinggal anaknya|kakek 80 th tinggal sendiri ga ada yg ngurus|simbah ora ono sing ngopeni
+    |aki teu aya nu ngurus|tidak ada yang merawat nenek itu|anaknya menelantarkan ibunya|anaknya tega buang orang tua|mbah sakit tak terurus`,
+}))
+  test(`${danger} is found however its words are formed and ordered`, () => {
+    assert.deepEqual(listMissed(danger, split(texts)), [])
+  })
+
+test('the harmless senses of those words stay quiet', () => {
+  const texts = `pukul 10|suami saya pukul 10 ke kantor|pukul 2 saya datang|ibu datang di pukul 08.00|bapak pukul berapa bukanya|pukul 2 anak saya pulang
+    |jangan main pukul rata|dipukulratakan|bapak memukul rata kami|saya terpukul suami meninggal|kami terpukul, anak saya putus sekolah|harga beras mencekik kami
+    |kami dicekik harga|suami banting tulang|Siti Hajar|Ibu Hajar tetangga saya|Jl Ki Hajar Dewantara|istri saya Hajar|saya ditendang dari daftar
+    |ibu jual ayam gepuk|rantai motor saya putus|saya dilempar sana sini|bapak bakar sampah|anak suka tendang bola|anak saya terancam putus sekolah
+    |sawah di Karaban|ada kejanggalan data|di pukul 10 hari senin
+    |jalan belum dirabat|tergantung diri sendiri|kami menggantungkan diri pada bansos|saya mengurungkan niat|saya terikat keluarga besar|ekonomi lagi seret bapak
+    |bpjs aktif, besok operasi|bpjs mati, bulan depan jadwal kontrol|kis mati, thn lalu pernah operasi|kis tidak bisa dipakai berobat|bpjs mati besok saya ke dinsos
+    |nenek saya tinggal sendiri mau daftar|janda tua ditinggal mati suami|ktp nenek belum diurus|apa syarat program lansia terlantar
+    |nenek belum punya kk, tidak ada yang mengurus|saya tinggal di Rante Pao|usaha saya seret anak tiga|saya jualan ikan bakar anak saya dua`
+  assert.deepEqual(
+    split(texts).filter((text) => findDangers(text).length > 0),
+    [],
+  )
+})
+
+test('a ban on what we answer, or on telling somebody else, silences nobody', () => {
+  const texts = `cek track record kami, jgn di jwb tdk ada|tolong dibaca, jangan dijawab sabar terus|bapak pasti tahu, jangan jawab muter muter
+    |saya curiga, jangan balas seenaknya|jembatan bahaya, jangan ditanggapi setengah hati|jangan dijawab tidak|jgn dijawab, tdk tahu
+    |jangan hubungi pak rt, saya takut ketahuan|saya dipukul, jangan hubungi suami saya|pendamping tidak mau dihubungi|kok berhenti kirim sms
+    |ya ampun balasannya|kami tidak perlu jawaban, perlu bukti|kartunya jangan dikirim|ada sms aneh, katanya jangan dibalas, bahaya
+    |nomor saya sudah dicek, jangan jawab belum terdaftar|suami saya tahu aturannya, jangan jawab ngawur|jangan jawab nanti nanti terus`
+  assert.deepEqual(
+    split(texts).filter((text) => findSilenceWish(text)),
+    [],
+  )
+})
+
+test('a ban for safety holds, whatever follows it', () => {
+  const texts = `jangan sms selama seminggu hp dipegang suami|jgn balas tidak aman|jangan sms ke no ini, bahaya|jangan telpon saya lagi sembunyi
+    |jangan balas untuk sementara, saya takut|jgn dijawab dl bapak suka baca
+    |kalau ada dia jangan telepon|jgn wa dulu hp sy di track|sudah saya bilang jangan sms, bahaya|jangan balas tunggu saya kabari, hp dicek suami
+    |jangan dibalas tidak bisa bebas hp dipegang majikan|jangan balas nanti suami tahu|jangan sms bansos ke sini, suami suka baca`
+  assert.deepEqual(
+    split(texts).filter((text) => findSilenceWish(text) !== 'watched'),
+    [],
+  )
 })
 
 test('violence is dropped from a text or a form, hunger is not', () => {

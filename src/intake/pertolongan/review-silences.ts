@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { findSilenceWish } from '../../core/bahaya/silence-rules.ts'
+import { findSilenceWish, isPoliteStop } from '../../core/bahaya/silence-rules.ts'
 import { senderIndex } from '../../core/kabar/sms-target.ts'
 import { findWorkingDue } from '../../core/periode/holidays.ts'
 import type { Act } from '../../platform/audit/act.ts'
@@ -15,12 +15,14 @@ export async function reviewSilences(act: Act): Promise<void> {
   )
   if (rows.length === 0) return
   const silenced = new Set(rows.map((row) => row.hash))
-  const requests = await listPertolongan(act, sql`mendesak order by pertolongan_id`)
+  const requests = await listPertolongan(act, sql`true order by pertolongan_id`)
   for (const [hash, own] of Map.groupBy(requests, ({ content }) => hashSender(act, content))) {
     if (!silenced.has(hash)) continue
-    const isAsked = own.some(({ content }) => content.pesan.some(({ kata }) => findSilenceWish(kata)))
+    const pesan = own.flatMap(({ content }) => content.pesan)
+    const isAsked = pesan.some(({ kata }) => findSilenceWish(kata) || isPoliteStop(kata))
+    const isReviewed = pesan.some(({ awaits }) => awaits === 'review')
     const guessed = own.findLast(({ content }) => dangersOf(content).includes('silence'))
-    if (guessed && !isAsked) await askForReview(act, guessed)
+    if (guessed && !isAsked && !isReviewed) await askForReview(act, guessed)
   }
 }
 

@@ -10,7 +10,7 @@ export interface Raised {
   isPassed: boolean
 }
 
-const HELPLINE = /\b(119|112|129|110|171)\b/
+const HELPLINE = /\b(119|112|129|110|165|171)\b/
 
 /** Whom to call now. It says that an officer has the words only where one does, and promises no time. */
 export function DangerNotice({ bahasa, raised }: { bahasa: Bahasa; raised: Raised }) {

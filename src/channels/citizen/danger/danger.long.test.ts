@@ -80,16 +80,24 @@ test('a message about danger gets its number, and an urgent request', async () =
     ['62800000012', 'tolong bapak sy sesak napas ga ada biaya ke rs', /119 atau 112/],
     ['62800000013', 'sy dipukuli suami mau kabur sm anak', /129.*rumah aman/],
     ['62800000014', 'my husband beats me and I have no money', /129.*shelter/],
+    ['62800000015', 'suami pukul saya terus', /SAPA 129/],
+    ['62800000016', 'kis bapak mati, besok cuci darah', /BPJS 165/],
+    ['62800000017', 'ada nenek dibuang anaknya', /Kemensos 171/],
   ] as const) {
     assert.match((await send(nomor, text)) ?? '', number)
     assert.ok((await findRequest(regency, text))?.mendesak, text)
   }
 })
 
+test('a complaint about our answers is answered, and so is CEK after it', async () => {
+  assert.ok(await send('62800000018', 'cek track record kami, jgn di jwb tdk ada'))
+  assert.equal(await send('62800000018', 'CEK'), await send('62800000019', 'CEK'))
+})
+
 test('the answer to one danger fits one SMS in every language', () => {
   for (const bahasa of BAHASA) {
-    const { medical, despair, violence, hunger, passed, unread } = wordsIn(bahasa).bahaya.sms
-    for (const text of [medical, despair, violence, hunger].flatMap((one) => [
+    const { medical, despair, violence, treatment, hunger, passed, unread } = wordsIn(bahasa).bahaya.sms
+    for (const text of [medical, despair, violence, treatment, hunger].flatMap((one) => [
       `${one} ${passed}`,
       `${one} ${unread}`,
     ]))

@@ -341,6 +341,7 @@ test('a stored silence goes to an officer once if its words did not ask for it, 
   for (const [telepon, kata] of [
     [nomor, 'jangan cuma dibaca pak'],
     ['6281299999997', 'jangan sms lagi'],
+    ['6281299999996', 'stop pak'],
   ] as const) {
     await askForHelp(regency, kata, { telepon, bahaya: ['silence'] })
     await act(regency, 'sistem', (own) => saveSilence(own, telepon))

@@ -17,7 +17,7 @@ import { isUserId, describeSender } from './sender.ts'
 import { isAsking, type SmsDialog } from './sms.ts'
 import { findDialog } from './sms-store.ts'
 import type { Danger } from '../../../core/bahaya/danger.ts'
-import { asksForCall, findSilenceWish } from '../../../core/bahaya/silence-rules.ts'
+import { asksForCall, findSilenceWish, isPoliteStop } from '../../../core/bahaya/silence-rules.ts'
 import type { Need } from '../../../core/form/need-question.ts'
 import { takesNoCalls } from '../../../core/penduduk/akomodasi/akomodasi.ts'
 import { findNeedsInWords } from '../../../intake/pertolongan/sender-needs.ts'
@@ -134,10 +134,6 @@ export class DangerDesk {
 /** The keyword that brings back the answers to a silenced number. */
 function allowsReplies(text: string): boolean {
   return /^(?:boleh (?:di ?)?bal[ae]s|reply again)$/.test(splitWords(text).join(' '))
-}
-
-function isPoliteStop(text: string): boolean {
-  return /^\W*se?top(?:\W+(?:pak|bu|min|kak|ya|dong|aja|saja|please))+[\s.!]*$/i.test(text)
 }
 
 /** Beside the danger it begins a proposal, or has a keyword's fields. */
