@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import fastify from 'fastify'
 import { CODE_JOB } from '../../src/administration/akses/code/code.ts'
@@ -11,6 +12,9 @@ import { createRegency, runWithout } from '../support/regency.ts'
 import { createPaid } from '../support/citizen/way-in.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 import { askCode } from '../../src/administration/akses/code/ask-code.ts'
+import { REPLY_JOB } from '../../src/intake/pertolongan/pertolongan.ts'
+import { askForHelp } from '../support/citizen/pertolongan.ts'
+import { createOfficeClient } from '../support/office-client.ts'
 
 // The guards of the gateway's routes. kannel.long.test.ts has the real gateway.
 const receivers: string[] = []
@@ -171,4 +175,18 @@ test('a demo sends notices and codes only to a telephone that has itself written
   assert.deepEqual(receivers, [tester])
   await own.letters()
   assert.deepEqual(await own.states(invented), ['surat antre'])
+})
+
+test('a reply keeps the address for reports that the office has set itself', async () => {
+  const ids = {
+    pertolongan_id: await askForHelp(regency, 'Kapan buka', { awaits: 'reply' }),
+    peristiwa_id: randomUUID(),
+  }
+  await createOfficeClient(regency)('budi', 'POST', '/api/v1/pertolongan/replyPertolongan', {
+    ...ids,
+    balasan: 'Senin.',
+  })
+  const config = { ...whole.config, gerbang: `${SETTINGS.SETARA_GERBANG}?dlr-url=sendiri` }
+  await createJobs({ ...whole, config })[REPLY_JOB]?.run(ids, '1')
+  assert.equal(reportUrls.at(-1), 'sendiri')
 })

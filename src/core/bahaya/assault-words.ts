@@ -19,14 +19,14 @@ export const ASSAULTS = {
     nyenyeri kasari culik tembak kunci`),
 }
 
-const HOUSEHOLD = `suami swami misua paksu laki salaki lakik bojo garwa garwo caroge istri isteri bini pamajikan
+const PEOPLE_NEARBY = `suami swami misua paksu laki salaki lakik bojo garwa garwo caroge istri isteri bini pamajikan
   pacar cowok mantan ayah bapak bpk bapa papa papah abah bokap ibu mama mamah emak mamak indung simbok nyokap ortu
   mertua mitoha morotuo menantu mantu ipar kakak kaka abang lanceuk adik adek paman om pakde paklik mamang bibi tante
   anak ank cucu putu incu kakek nenek mbah simbah aki nini keponakan ponakan sepupu saudara keluarga tetangga tonggo
   tatangga teman temen dia ia beliau mereka dheweke deweke manehna anjeunna`
 
 export const ATTACKERS = addOwners(
-  `${HOUSEHOLD} majikan dunungan juragan bos mandor preman rentenir penagih pelaku guru pengasuh kades oknum satpam`,
+  `${PEOPLE_NEARBY} majikan dunungan juragan bos mandor preman rentenir penagih pelaku guru pengasuh kades oknum satpam`,
 )
 export const SELF = wordSet('saya kami beta sa urang kuring')
 export const BODY = addOwners(
@@ -35,7 +35,7 @@ export const BODY = addOwners(
 export const VICTIMS: ReadonlySet<string> = new Set([
   ...SELF,
   ...BODY,
-  ...addOwners(`${HOUSEHOLD} bayi balita bocah budak barudak lansia murid santri pembantu perempuan`),
+  ...addOwners(`${PEOPLE_NEARBY} bayi balita bocah budak barudak lansia murid santri pembantu perempuan`),
 ])
 
 /** Words that make a habit or a threat of a bare stem. */

@@ -31,7 +31,7 @@ const PASSIVE_WORD = /^(?:di?|dipun|ken[ao]|keuna|dapa|baku)$/
 const BY = /^(?:oleh|sama|sm|ama|karo|kalih|saya)$/
 /** Hajar is a woman's name too, and Rante and Karaban are places. */
 const NAME =
-  /\b(?:(?:ibu|bu|nenek|mbah) hajar|(?:tinggal|alamat|lahir) di \w+|di (?:pasungan|k[ae]ra[bn]\w+))$/
+  /\b(?:(?:ibu|bu|nenek|mbah) hajar|(?:tinggal|alamat|lahir) di \w+|di (?:pasungan|karaba[ni]|kerantai))$/
 /** The person after the verb is addressed, or begins the next clause. */
 const ONLY_SHAKEN =
   compilePhrases(`^(?:ter\\w+|pukulan) (?:banget |bgt |pak |bu )*(?:anak|keluarga|bapak|bpk|ibu|dan)

@@ -24,7 +24,7 @@ export function compileVerbs(stems: readonly string[]): (word: string) => Verb |
       for (const start of addPrefixes(stem, voice)) starts.set(start, { stem, voice })
   const endings = new Set(SUFFIXES.flatMap((suffix) => PRONOUNS.map((pronoun) => suffix + pronoun)))
   const shortest = Math.min(...stems.map((stem) => stem.length))
-  const heads = new Set(starts.keys().map((start) => start.slice(0, shortest)))
+  const heads = new Set([...starts.keys()].map((start) => start.slice(0, shortest)))
   return (word) => {
     if (!heads.has(word.slice(0, shortest))) return undefined
     for (let end = Math.min(word.length, LONGEST_START); end >= shortest; end -= 1) {

@@ -141,9 +141,8 @@ function createSmsJobs(
     about: 'Deletes expired SMS and WhatsApp conversations.',
     cron: '20 * * * *',
     run: async () => {
-      await runAct(setara, sistem, deleteOldDialogs)
-      await runAct(setara, sistem, deleteOldAnswered)
-      await runAct(setara, sistem, deleteOldReports)
+      for (const deleteOld of [deleteOldDialogs, deleteOldAnswered, deleteOldReports])
+        await runAct(setara, sistem, deleteOld)
     },
   }
   const deps = createSendDeps(setara)
