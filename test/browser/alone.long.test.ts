@@ -260,7 +260,7 @@ test('Karto’s time to answer ends, and Hendra agrees that he leaves; he still 
   await hendra.go('Tugas', 'Kelayakan', 'Karto')
   await hendra.tick('Setuju ia keluar')
   await hendra.send(SHOPS)
-  await reads(site, karto, 'Dua petugas setuju. Masih perlu surat bupati atau wali kota.', '(BPNT) Menerima')
+  await reads(site, karto, 'Dua petugas setuju. Masih perlu surat bupati atau wali kota.', 'Sembako Menerima')
 })
 
 test('the regent decides the rice by a decree, and Inah receives it', async () => {
@@ -283,7 +283,7 @@ test('December: the ministry’s whole list of PKH has Maryam, and no longer Dar
   await sri.sees(/tidak ada lagi di daftar \(1\)[^(]*Darsih/, /Masuk \(1\)[^(]*Maryam/)
   await reads(site, maryam, SENT)
   await recordAnswer(site, sri, '12/HUK/2026')
-  await reads(site, maryam, APPROVED, '(PKH) Menerima', 'dokumen 12/HUK/2026 tanggal 30 November 2026')
+  await reads(site, maryam, APPROVED, 'PKH Menerima', 'dokumen 12/HUK/2026 tanggal 30 November 2026')
   await (await check(site, PEOPLE.maryam)).sees('Nama, desa, dan tanggal lahir ini ada di daftar.')
   await reads(site, slamet, SENT)
   await reads(
@@ -325,7 +325,7 @@ test('the third letter takes Karto’s removal to the ministry', async () => {
   assert.match(await takeHandOver(site, 'kelayakan'), /"Karto".*"Hentikan","BPNT"/)
   await copyReceipt(site, 'kelayakan', december('TT/4'))
   await agree(site, 'Catat penyerahan')
-  await reads(site, karto, SENT, '(BPNT) Menerima')
+  await reads(site, karto, SENT, 'Sembako Menerima')
 })
 
 test('Maryam reads that her money was paid', async () => {
@@ -343,14 +343,18 @@ test('Maryam reads that her money was paid', async () => {
   await sri.page.locator('main details:has(a[href*="openAkses"]) summary').click()
   await sri.go('Beri tiket')
   await sri.send({ dikenal: 'KTP-nya dilihat.' })
-  await reads(site, await readTicket(sri), 'Rp600.000 untuk Desember 2026, lewat kantor pos')
+  await reads(
+    site,
+    await readTicket(sri),
+    /Desember 2026 (sudah dibayar )?Rp600\.000\. [^.]+, lewat kantor pos/,
+  )
 })
 
 test('the ministry’s last answers end Karto’s aid and refuse Slamet, in its own words; no case waits', async () => {
   const file = `NIK,Nama,Status,Alasan\n${NIK.karto},Karto,Dihentikan,Usulan daerah\n`
   const about = { cakupan: 'sebagian', program_jawaban: 'BPNT', tanggal_jawaban: '2026-12-20' }
   await recordAnswer(site, await compareAnswer(site, file, about), '13/HUK/2026')
-  await reads(site, karto, 'Sudah berakhir', 'alasannya tidak tampil', '(BPNT) Berhenti')
+  await reads(site, karto, 'Sudah berakhir', 'alasannya tidak tampil', 'Sembako Berhenti')
   const answer = {
     program_jawaban: 'DTKS',
     isi_jawaban: 'ditolak',

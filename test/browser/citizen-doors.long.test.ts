@@ -354,8 +354,7 @@ for (const [mode, luar, n] of [
     'a refusal names the criteria on the page, in the letter and by SMS, and is appealed by SMS',
     async () => {
       const kasus = await refuse(named('Bu Siti'))
-      const unmet =
-        /tidak ditemukan saat kunjungan: lantai rumah dari tanah atau semen kasar; tidak punya WC sendiri\./
+      const unmet = /kunjungan, tercatat: punya WC sendiri; lantai lebih baik dari semen kasar\./
       const letters = await office.inject({
         url: '/petugas/kabar/surat.pdf?untuk=desa',
         headers: { authorization: `Bearer ${tokenOf('budi')}` },
@@ -484,10 +483,11 @@ test('a month that gives no aid names the criterion of the programme, and the ap
   await playMonth(regency, { periode: '2026-12', benih: 'padi menguning', dasar: 'SK 1/2026', kuota: 5 })
   const ticket = await giveTicket(warga)
   await openOwn(ticket)
-  await citizen.sees('Syarat yang belum terpenuhi: peringkat kesejahteraan keluarga (desil) 1 sampai 4.')
+  await citizen.page.locator('#bantuan-BPNT summary', { hasText: 'Dasar aturan' }).click()
+  await citizen.sees('Syaratnya: peringkat kesejahteraan keluarga (desil) 1 sampai 4.')
   const say = (text: string) => sms('6281110000500', text)
   const own = `${ticket.tiket} ${ticket.pin}`
-  assert.match(await say(`REASON ${own} sembako`), /^BPNT: The criterion that is not met: .* is 1 to 4\.$/)
+  assert.match(await say(`REASON ${own} sembako`), /^BPNT: .+ The condition: .* is 1 to 4\.$/)
   await say(`APPEAL ${own} sembako`)
   assert.match(await say(WHY), /Not sent yet/)
   assert.match(await say('YES'), /^We have your/)

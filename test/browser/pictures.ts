@@ -80,7 +80,7 @@ async function openCase(page: Page): Promise<boolean> {
 async function sendKeberatan(from: Browser): Promise<void> {
   const page = await from.newPage()
   const form = 'details[open] > form:has([value=contestAid])'
-  const fold = page.locator('#bantuan > .kartu details:has([value=contestAid]) > summary')
+  const fold = page.locator(':is(#saya, #hasil) > .kartu details:has([value=contestAid]) > summary')
   if ((await openCase(page)) && (await fold.count()) > 0) {
     await fold.first().click()
     await page.fill(`${form} textarea`, 'Saya buruh harian, dan dua anak saya masih sekolah.')

@@ -51,7 +51,7 @@ const GUEST: Walk = {
   periode: '2027-01',
   signed: FIRST,
   eligible: /layak|memenuhi/i,
-  paid: /^Bantuan saya[^]*Rp200\.000 untuk Januari 2027/,
+  paid: /^Bantuan saya[^]*Rp200\.000\s+untuk Januari 2027/,
 }
 
 const browser = await openChromium()
@@ -520,14 +520,14 @@ const WALKS: readonly Walk[] = [
     nama: 'Mary Newcomer',
     periode: '2027-02',
     eligible: /eligible|meet/i,
-    paid: /^My aid[^]*Rp200[.,]000 for February 2027/,
+    paid: /^My aid[^]*Rp200[.,]000\s+for February 2027/,
   },
   {
     bahasa: 'id',
     nama: 'Sariyem Tur',
     periode: '2027-03',
     eligible: null,
-    paid: /^Bantuan saya[^]*Rp200\.000 untuk Maret 2027/,
+    paid: /^Bantuan saya[^]*Rp200\.000\s+untuk Maret 2027/,
   },
 ]
 

@@ -55,7 +55,7 @@ test('at 320 px without scripts, a recipient who never proposed gets from the fr
   const asking = await page.content()
   await page.fill('[name="kode"]', (await deliver())[0]?.kode ?? '')
   await press(page, 'main form button')
-  await assertPaid(page, /Rp600\.000 untuk November 2026/)
+  await assertPaid(page, /November 2026( sudah dibayar)?\s+Rp600\.000/)
 
   // axe needs scripts
   const desk = await (await browser.newContext({ viewport })).newPage()
@@ -76,5 +76,5 @@ test('and with what her household’s card says, typed', async () => {
   for (const name of ['tiket', 'pin'])
     await page.fill(`[name="${name}"]`, issued.json().hasil[name].toLowerCase())
   await press(page, 'main form button')
-  await assertPaid(page, /Pembayaran terakhir: Sembako, Bantuan November 2026/)
+  await assertPaid(page, /Sembako[^]*Ada pembayaran untuk November 2026/)
 })

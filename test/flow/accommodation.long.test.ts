@@ -122,7 +122,7 @@ for (const hasMinistry of [true, false])
       assert.match((await new Reader(officers.app).post('/cek', asked)).body, /<h1[^>]*>Terdaftar</, nama)
       assert.match(
         wordsOf(await openCase(officers.app, receipts[at] ?? assert.fail(nama))),
-        /Pembayaran terakhir: Sembako, Rp200\.000 untuk November/,
+        /Sembako .*November 2026 (sudah dibayar )?Rp200\.000\. \d+ /,
         nama,
       )
     }

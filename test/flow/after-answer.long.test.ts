@@ -160,7 +160,7 @@ async function countInsured(): Promise<number> {
   const [ledger] = await act(regency, 'sistem', readLedger)
   return ledger ? ledger.aktif + ledger.di_luar : 0
 }
-const INSURED = /Jaminan kesehatan yang dibayar negara Menerima/
+const INSURED = /Jaminan kesehatan Menerima/
 
 test('a range of deciles in a typed answer is stored, and the family reads it as a range', async () => {
   const { individu_id, keluarga_id } = await createFamily(regency, 'Bu Rentang', DESA, { program: 'PKH' })

@@ -59,6 +59,7 @@ import { findBalances } from '../../src/benefits/pembayaran/susulan/balance.ts'
 import { decideKeberatan } from '../../src/oversight/keberatan/decide-keberatan.ts'
 import { arrivedIdOf } from '../../src/core/penduduk/leavers.ts'
 import { textOf } from '../support/pages/visitor.ts'
+import { findBook, findCard } from '../support/citizen/aid-page.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const { owner } = testDb
@@ -189,7 +190,7 @@ async function readCard(nama: string, program = 'PKH'): Promise<string> {
     tickets.set(nama, { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' })
   }
   const { body } = await openCase(app, tickets.get(nama) ?? assert.fail(nama))
-  return body.split(`id="bantuan-${program}"`)[1]?.split('</details>')[0] ?? assert.fail(program)
+  return findBook(body, program) + (findCard(body, program) || assert.fail(program))
 }
 
 test('a first list gives a place without a component the cheapest one', async () => {

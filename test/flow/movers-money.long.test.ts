@@ -11,6 +11,7 @@ import { takeList, uploadReport } from '../support/years/paying/doors.ts'
 import { type Cast, createStory, HUSBAND, populate, WIFE } from '../support/years/populate.ts'
 import { GRANDMOTHER, SUITOR, TODDLER } from '../support/years/scripts.ts'
 import { AWAY, HOME, type Person, type Program, regencyOf, type Story } from '../support/years/story.ts'
+import { findBook } from '../support/citizen/aid-page.ts'
 
 const [JANUARY, FEBRUARY, MARCH] = ['2027-01', '2027-02', '2027-03']
 const MOVE = 'they move to another regency'
@@ -87,7 +88,7 @@ async function openOffice(t: TestContext, hasMinistry: boolean, stories: readonl
       const known = { individu_id, dikenal: 'Warga desa ini.' }
       const { hasil } = await office.post(verifier, `perkara/${office.newId()}/openAkses`, known)
       const { body, reader, sesi } = await openCase(office.app, hasil)
-      const [card = ''] = body.split(`id="bantuan-${program}"`)[1]?.split('id="bantuan-') ?? []
+      const card = findBook(body, program)
       const rows = card.match(/<tbody>.*?<\/tbody>/gs) ?? []
       return {
         rows: rows.map((row) =>

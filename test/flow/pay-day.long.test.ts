@@ -150,12 +150,9 @@ for (const isAlone of [false, true])
         /^Ani: Jadwal berubah\. [^:]*3 Februari 2027 di Balai Desa[^:]*$/,
       )
       const { page, sms } = await read(ani)
-      assert.match(
-        page,
-        /Bantuan Januari 2027 dibagikan 3 Februari 2027\. Tempatnya: Balai Desa, pukul 09\.00\./,
-      )
+      assert.match(page, /3 Februari 2027 Pembagian bantuan Januari 2027 Balai Desa, pukul 09\.00 Bawa KTP/)
       assert.match(sms, /Sembako: dibagikan 3 Februari 2027 di Balai Desa/)
-      assert.doesNotMatch((await read(paid)).page, /Tempatnya/)
+      assert.doesNotMatch((await read(paid)).page, /Pembagian bantuan/)
       for (const who of ['rina', 'budi'] as const)
         assert.match(
           (await ask(who, 'GET', '/petugas/program/BPNT')).body,
@@ -175,10 +172,10 @@ for (const isAlone of [false, true])
 
     await t.test('a day that is past or taken back is not announced', async () => {
       await testDb.setJam('2027-02-04T09:00:00+07:00')
-      assert.doesNotMatch((await read(ani)).page, /Tempatnya/)
+      assert.doesNotMatch((await read(ani)).page, /Pembagian bantuan/)
       await post('budi', 'pembayaran/withdrawJadwal', { ...JANUARY, wilayah: '3201' })
       assert.match((await sendSms()).join(), /^Bela: Jadwal [^:]*batal[^:]*$/)
-      assert.doesNotMatch((await read(bela)).page, /Tempatnya/)
+      assert.doesNotMatch((await read(bela)).page, /Pembagian bantuan/)
     })
 
     await t.test(
@@ -188,7 +185,7 @@ for (const isAlone of [false, true])
         const { program } = await decreeFor(regency, 'budi', [ani], terms)
         await announce('budi', { ...near, program, periode: '2027-02', hari_salur: '2027-02-20' })
         const day = /Februari 2027 dibagikan 20 Februari 2027\. Tempatnya: Balai Desa/
-        assert.match((await read(ani)).page, day)
+        assert.match((await read(ani)).page, /20 Februari 2027 Pembagian bantuan Februari 2027 Balai Desa/)
         assert.match(readLetterTexts(await sendDecisions(regency)).join(), day)
         const round = { program, periode: '2027-02', wilayah: DESA }
         const printNew = async () => {

@@ -105,7 +105,7 @@ async function askPartner(individu_id: string): Promise<string> {
 async function assertPaid(family: Five, nama: string, periode: string): Promise<void> {
   const ibu = family.of('Ibu')
   assert.ok((await readPaymentList(ask, 'BPNT', periode)).includes(`${nama} ${nikList.get(ibu)}`))
-  assert.match(await readOwnPage(ibu), /Sembako Rp200\.000 .*Rp600\.000/)
+  assert.match(await readOwnPage(ibu), /Sembako Menerima Rp200\.000 .*Rp600\.000/)
   for (const who of ['sri', 'rina'] as const)
     assert.match(await readFamilyPage(ibu, who), new RegExp(`\\(BPNT\\) ${nama} menerima`))
   assert.match(await askPartner(ibu), /BPNT/)
@@ -163,7 +163,7 @@ test('so they do when her family is left empty, and the register has forgotten t
   ])
   assert.deepEqual(known.rows, [{ keluarga_id: jaya.keluarga_id }])
   await assertPaid(bunga, 'Ibu Bunga', '2026-11')
-  assert.match(await readOwnPage(bunga.of('Sulung')), /Sembako Rp200\.000/)
+  assert.match(await readOwnPage(bunga.of('Sulung')), /Sembako Menerima Rp200\.000/)
   const whose = { individu_ids: [ibu], kode_kabkota: '3201', since: '2026-11' }
   const lines = await act(regency, 'budi', (a) => findLines(a, whose))
   assert.equal(lines.find(({ program }) => program === 'BPNT')?.alasan, 'program.masuk_kuota')
@@ -187,7 +187,7 @@ test('after a move to another regency her page says that the aid comes along, wi
     "select individu_id from individu where kode_kabkota = '3301' and nama_lengkap = 'Ibu Citra'",
   )
   const page = await readOwnPage(rows[0].individu_id, tarno)
-  assert.match(page, /Sembako Rp200\.000 per bulan.*Bantuan ini ikut pindah/)
+  assert.match(page, /Sembako Menerima Rp200\.000 per bulan.*Bantuan ini ikut pindah/)
   assert.ok(page.includes(amount), page)
   const shown = await act(regency, tarno, async (a) => {
     const family = await getFamily(a, rows[0].individu_id)

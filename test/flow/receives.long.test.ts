@@ -205,8 +205,8 @@ test('after a later file with TIDAK she has a letter and a case with the ministr
   const page = await readCase('Sariyem')
   assert.match(page, /Dihentikan Kementerian Sosial.*memberi alasan ini: Graduasi &lt;b(&gt;|>)alamiah/)
   const own = await readOwnPage('Sariyem')
-  assert.match(own, /Berhenti Kementerian Sosial menghentikan bantuan ini/)
-  assert.match(own, /Bantuan saya PKH berhenti\..{0,60}Graduasi/, 'her other ticket opens with the flag')
+  assert.match(own, /Berhenti .*Kementerian Sosial menghentikan bantuan ini/)
+  assert.match(own, /Bantuan saya PKH Berhenti.{0,60}Graduasi/, 'her other ticket opens with the flag')
   assert.match(page, /Dinas Sosial memeriksa, lalu meneruskannya\. Kementerian Sosial yang memutuskan/)
   assert.match(own, /Menyiapkan daftar penerima bantuan/, 'she reads that a list with her in it was taken')
   await assertReceiving(without('Sariyem'), 'Sariyem')
@@ -220,7 +220,7 @@ test('a late payment reaches the case page, and neither it nor an old register g
   await importRegister('2026-11-09')
   assert.match(
     await readOwnPage('Sariyem'),
-    /Rp600\.000 untuk Juli 2026, lewat kantor pos.*menghentikan bantuan ini/,
+    /menghentikan bantuan ini.*2026 Rp600\.000\. 5 November 2026, lewat kantor pos/,
   )
   await assertReceiving(without('Sariyem'), 'Sariyem')
 })
@@ -241,7 +241,7 @@ test('an appeal is reviewed here and decided by the ministry; the aid is back on
   assert.doesNotMatch(granted, /berjalan lagi|Menerima/)
   await assertReceiving(without('Sariyem'), 'Sariyem')
   await answer('Sariyem', TODAY, 'YA')
-  assert.match(await readCase('Sariyem'), /Nama Anda ada lagi di daftar.*\(PKH\) Menerima/)
+  assert.match(await readCase('Sariyem'), /Nama Anda ada lagi di daftar.*PKH Menerima/)
   await assertReceiving(RECEIVING, 'Sariyem')
 })
 
@@ -271,7 +271,7 @@ test('who is taken off the register is on no page of it, also after an old file 
   await importRegister(TODAY)
   assert.equal(await check('Zubaidah'), 'Belum ditemukan')
   const page = await readCase('Zubaidah')
-  assert.match(page, /Dihentikan Kementerian Sosial.*Pendataan Anda di DTSEN/)
+  assert.match(page, /Dihentikan Kementerian Sosial.*menghentikan pendaftaran Anda sebagai calon penerima/)
   assert.doesNotMatch(page, /Surat keterangan terdaftar/)
 })
 
@@ -300,7 +300,7 @@ test('a proposal shows the recorded refusal with its reason, then the appeal, th
   assert.match(await read(), /Kementerian Sosial mengabulkannya\. Bantuan mengikuti daftar penerima/)
   assert.doesNotMatch(await read(), /Disetujui Kementerian|Tidak disetujui Kementerian|Menerima/)
   await desk.record(await desk.type(individu_id, 'PKH', 'menerima'))
-  assert.match(await read(), /\(PKH\) Menerima.*Disetujui Kementerian Sosial/)
+  assert.match(await read(), /PKH Menerima.*Disetujui Kementerian Sosial/)
 })
 
 test('an approval that was taken back is no decision in the public figures', async () => {

@@ -8,7 +8,8 @@ import { Twins } from '../support/twin/twins.ts'
 // The mother collects her family's food aid. In one register she is sealed, in the other she moves to another regency or village.
 // Her husband and the village can't tell which, and nothing sends him for money that is hers.
 const WAITS = /belum ada bantuan yang bisa Anda ambil/
-const PROMISES = /Ambil uangnya|Rp200\.000|Kantor Pos|\(BPNT\):? Menerima|sudah dibayar/
+const PROMISES =
+  /Ambil uangnya|Rp200\.000|Kantor Pos|(\(BPNT\):?|Sembako) Menerima|sudah dibayar|dibayar sebagian|Ada pembayaran/
 const VILLAGE = [
   `/petugas/keluarga/${HUSBAND.individu_id}?keperluan=dilayani`,
   `/petugas/individu/${HUSBAND.individu_id}?keperluan=dilayani`,
@@ -55,7 +56,7 @@ for (const isAlone of [false, true])
         })
         const told = await compare()
         for (const text of [
-          /Berikutnya: [^.]*belum ada bantuan yang/,
+          /Sembako Belum menerima [^.]*belum ada bantuan yang/,
           /^Terdaftar.* belum bisa Anda ambil/m,
           /Alasannya: Di daftar ini/,
         ])

@@ -306,7 +306,7 @@ test('an ordinary print starts no time to answer for her, and a later need does 
   const { cetakan_id, text } = await print('rina')
   assert.match(
     text,
-    /mungkin akan berhenti.*Mengapa\?.*belum ada yang berubah.*14 hari sejak surat ini sampai/,
+    /agar Program Sembako \(BPNT\) untuk Anda dihentikan.*Mengapa\?.*belum ada yang berubah.*14 hari sejak surat ini sampai/,
   )
   await need(person, { needs: ['huruf_besar', 'dibacakan'] })
   await hand('rina', { cetakan_id })

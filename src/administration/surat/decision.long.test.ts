@@ -124,7 +124,10 @@ test('a refusal’s reason is in the office’s letter alone, whose delivery the
 test('the village can’t print again the PIN and the reason that the office has closed in a letter', async () => {
   await createRecipient(regency, 'Bu Ruth')
   await propose(regency, await examine(regency, 'Bu Ruth'))
-  assert.match(letterTo(await printAtOffice(), 'Bu Ruth'), /Sembako.*14 hari.*Alasannya: .*PIN: \d{6}/)
+  assert.match(
+    letterTo(await printAtOffice(), 'Bu Ruth'),
+    /agar Program Sembako \(BPNT\) untuk Anda dihentikan\..*14 hari.*Alasannya: .*PIN: \d{6}/,
+  )
   const { rows } = await owner.query("select lewat from tiket where sebagai = 'subjek'")
   assert.deepEqual(rows, [{ lewat: 'desa' }], 'its carrier can open it, so the PIN has a card’s rights')
   assert.deepEqual(await print('rina'), [])

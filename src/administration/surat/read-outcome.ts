@@ -20,6 +20,8 @@ export interface Outcome {
   created_at: Date
   /** The programmes that the case names. */
   programs: readonly string[]
+  /** A review of one member's part of the programme. */
+  isPart: boolean
   alasan: string | null
   /** The officer's or the ministry's own words. */
   kata: string | null
@@ -33,9 +35,9 @@ export async function readOutcomes(act: Act, notices: readonly Surat[]): Promise
   const found = new Map<string, Outcome>()
   const ids = notices.flatMap(({ perkara_id }) => perkara_id ?? [])
   if (ids.length === 0) return found
-  const { rows } = await sql<PerkaraRow & { program: string | null }>`
+  const { rows } = await sql<PerkaraRow & { program: string | null; sebagian: boolean }>`
     select p.*, case when u.jenis_usulan = 'masuk_dtks' then ${DTKS} when p.jenis = 'pbi' then 'PBI'
-      else coalesce(u.program, y.program) end as program
+      else coalesce(u.program, y.program) end as program, y.komponen_bi is not null as sebagian
     from perkara p
     left join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
     left join kelayakan y on y.perkara_id = p.perkara_id and y.kode_kabkota = p.kode_kabkota
@@ -49,6 +51,7 @@ export async function readOutcomes(act: Act, notices: readonly Surat[]): Promise
       status: perkara.status,
       created_at: perkara.created_at,
       programs: [...family, ...own.map((one) => one.toUpperCase())],
+      isPart: perkara.sebagian,
       limit: KABAR_RULES[notice.kode].kind === 'decision' ? await findTimeLimit(act, perkara) : null,
       ...(await readReason(act, perkara, notice)),
     })
@@ -92,10 +95,15 @@ async function readReason(
         : one.ke === perkara.status && one.alasan === notice.alasan,
     )
   const alasan = notice.alasan ?? step?.alasan ?? null
+  // the month's decision repeats the reason without the words that say what was found
+  const worded =
+    step?.ke === 'dikecualikan' && !step.kata
+      ? steps.findLast(({ tindakan }) => tindakan === 'confirmKelayakan')
+      : step
   const periode = periodeOf(notice.created_at)
   return {
     alasan,
-    kata: (step?.alasan === alasan && step.kata?.trim()) || null,
+    kata: (worded?.alasan === alasan && worded.kata?.trim()) || null,
     criterion:
       alasan === null || KABAR_RULES[notice.kode].kind === 'task'
         ? null

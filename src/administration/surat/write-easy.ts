@@ -1,9 +1,17 @@
 import { formatTanggal } from '../../platform/lib/words/format.ts'
-import { type Bahasa, fill, formatText, type Words, wordsIn } from '../../platform/lib/words/words.ts'
+import {
+  type Bahasa,
+  fill,
+  findText,
+  formatText,
+  type Words,
+  wordsIn,
+} from '../../platform/lib/words/words.ts'
 import { type KodeKabar, sayKabar } from '../../core/kabar/kabar.ts'
 import { KABAR_RULES } from '../../core/kabar/kabar-rules.ts'
 import { DTKS } from '../../benefits/penetapan/rule.ts'
 import { sayProgram } from '../../benefits/program/program-name.ts'
+import { sayCriterion } from '../../benefits/program/rules/criterion.ts'
 import { isRefused } from '../../oversight/keberatan/contest-aid.ts'
 import type { Letter } from './arrange-letters.ts'
 import { drawPicture, type Picture } from './easy-pictures.ts'
@@ -19,6 +27,7 @@ import {
   sayReason,
   writeAid,
   writeDecision,
+  writeEnding,
   writeLocal,
 } from './write-messages.ts'
 
@@ -100,7 +109,9 @@ function writeNotice(bahasa: Bahasa, notice: Surat, { outcomes, aid, changes }: 
   if (parts) {
     const [[picture, key], ...next] = parts
     const steps = next.map((part) => row(part[0], words.isi[part[1]]))
-    return [result(picture, words.isi[key], about), ...reason, ...steps]
+    const ending = writeEnding(bahasa, notice, outcome)
+    const news = ending && isShort(ending) ? [ending] : [words.isi[key], about]
+    return [result(picture, ...news), ...reason.toSpliced(1, 0, writeFindings(bahasa, outcome)), ...steps]
   }
   if (!KABAR_RULES[kode].closed) return [row('letter', sayKabar(bahasa, kode))]
   const { hasil, kata } = writeDecision(bahasa, notice, outcome, aid.get(surat_id) ?? [])
@@ -110,6 +121,14 @@ function writeNotice(bahasa: Bahasa, notice: Surat, { outcomes, aid, changes }: 
     row('paper', kata),
     ...reason,
   ]
+}
+
+/** What the visit found, one finding a line. */
+function writeFindings(bahasa: Bahasa, outcome: Outcome | undefined): EasyRow {
+  const criterion = outcome?.criterion
+  const found =
+    criterion && 'kriteria' in criterion ? sayCriterion(criterion, (key) => findText(bahasa, key)) : ''
+  return row('home', ...found.split(/(?<=[:;]) /))
 }
 
 function isRefusal(kode: KodeKabar, outcome: Outcome | undefined): boolean {

@@ -18,7 +18,9 @@ import {
   NO_MESSAGE,
   sayOpenly,
   writeAid,
+  nameEnding,
   writeDecision,
+  writeEnding,
   writeLocal,
 } from './write-messages.ts'
 
@@ -143,7 +145,10 @@ function writeMessage(
     return {
       ...NO_MESSAGE,
       hasil: outcome?.programs.map((one) => sayProgram(bahasa, one)).join(', ') || null,
-      kata: formatText(bahasa, `kabarKeluarga.${KABAR_RULES[kode].toFamily ?? 'putusan'}`),
+      kata: nameEnding(
+        formatText(bahasa, `kabarKeluarga.${KABAR_RULES[kode].toFamily ?? 'putusan'}`),
+        writeEnding(bahasa, notice, outcome),
+      ),
     }
   const day = sayPayDays(bahasa, newDays.get(kabar_id) ?? [])
   if (day) return { ...NO_MESSAGE, hasil: day, kata: sayOpenly(bahasa, notice) }

@@ -20,6 +20,7 @@ import { KEBERATAN_WORKDAYS } from '../../oversight/keberatan/contest-aid.ts'
 import type { LetterAid, LetterLocal } from './read-letter-aid.ts'
 import { ENDINGS, type Outcome } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
+import { formatEnding } from '../../benefits/kelayakan/format-ending.ts'
 import { DTKS } from '../../benefits/penetapan/rule.ts'
 import { sayPayDays } from '../../benefits/pembayaran/jadwal/say-pay-day.ts'
 
@@ -54,11 +55,12 @@ export function isForecast({ alasan }: Surat): boolean {
 /** A notice with its result and reason. `aid`: the programmes that the letter goes on to state. */
 export function writeDecision(
   bahasa: Bahasa,
-  { kode, alasan }: Surat,
+  notice: Surat,
   outcome: Outcome | undefined,
   aid: readonly LetterAid[],
 ): Message {
-  const whole = sayKabar(bahasa, kode, alasan)
+  const { kode, alasan } = notice
+  const whole = nameEnding(sayKabar(bahasa, kode, alasan), writeEnding(bahasa, notice, outcome))
   const isSaidBelow = kode === 'penetapan.hasil' && aid.length > 0 && !findAmountText(bahasa, alasan)
   if (kode.startsWith('anggaran.')) {
     const [hasil = null, ...rest] = splitSentences(whole)
@@ -98,6 +100,23 @@ export function writeDecision(
     alasan: reason,
     keberatan,
   }
+}
+
+/** What the notice of a review says to end. Null for other notices. */
+export function writeEnding(
+  bahasa: Bahasa,
+  { kode, isDead }: Surat,
+  outcome: Outcome | undefined,
+): string | null {
+  const [status] = KABAR_RULES[kode].during ?? []
+  const [program] = outcome?.programs ?? []
+  if (outcome?.jenis !== 'kelayakan' || !status || !program) return null
+  return formatEnding(bahasa, status, { program, isPart: outcome.isPart, isForFamily: isDead })
+}
+
+/** A notice's first sentence names no programme, because others may read an SMS. */
+export function nameEnding(notice: string, ending: string | null): string {
+  return ending ? joinSentences(ending, ...splitSentences(notice).slice(1)) : notice
 }
 
 function splitSentences(text: string): string[] {

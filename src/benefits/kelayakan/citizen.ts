@@ -5,6 +5,7 @@ import { outsider, person, receivedOrEnded } from '../../core/perkara/citizen/au
 import type { CitizenPage, OwnView, Paragraph } from '../../core/perkara/citizen/citizen.ts'
 import { sayProgram } from '../program/program-name.ts'
 import type { Kelayakan } from './details.ts'
+import { formatEnding } from './format-ending.ts'
 
 /** The eligibility that was in doubt holds, or holds again. */
 const STAYS: readonly string[] = [
@@ -32,9 +33,13 @@ export const citizen: CitizenPage<Kelayakan> = {
   },
   toldTo: 'person',
   hasCounterPin: true,
-  read: ({ now }, { status, rinci }) => ({
+  read: ({ now }, { status, rinci }, { sebagai }) => ({
     keepsReason: !STAYS.includes(status),
     isUnchanged: status === 'layak',
+    ending: (bahasa) =>
+      sebagai === 'subjek'
+        ? formatEnding(bahasa, status, { program: rinci.program, isPart: rinci.komponen !== null })
+        : null,
     rows: (bahasa) => [{ key: 'kasus.perkara.kelayakanTentang', value: sayTarget(bahasa, rinci) }],
     paragraphs: (bahasa, view) => listParagraphs(bahasa, view, rinci, dateOf(now)),
   }),

@@ -1,4 +1,5 @@
 import { Type } from 'typebox'
+import { textOf } from '../../platform/lib/words/words.ts'
 import { outsider, person, receivedOrEnded } from '../../core/perkara/citizen/audience.ts'
 import type { CitizenPage } from '../../core/perkara/citizen/citizen.ts'
 import { Kata } from '../../core/perkara/fields.ts'
@@ -20,6 +21,8 @@ export const citizen: CitizenPage = {
     },
   },
   read(_act, { jalur, status }, { sebagai }) {
+    if (jalur === 'hapus' && status === 'nonaktif' && sebagai === 'subjek')
+      return { keepsReason: true, ending: (bahasa) => textOf(bahasa, 'kasus.akhir.jaminan') }
     const isGranted = status === 'didaftarkan_bpjs' && REAKTIVASI.some((one) => one === jalur)
     return isGranted && sebagai === 'subjek'
       ? { paragraphs: () => [{ texts: ['kasus.perkara.pbiSurat'] }] }

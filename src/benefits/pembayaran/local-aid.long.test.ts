@@ -127,14 +127,14 @@ test('a recipient is told, and reads name, amount and payment; a draft says noth
   )
   assert.deepEqual(told.rows, [{ individu_id: sari.individu_id, kanal: 'sms' }])
   const page = await ownPage(sari)
-  assert.match(page, /BLT Kita Rp300\.000 untuk Desember 2026\. Lewat kantor desa/)
+  assert.match(page, /BLT Kita Menerima Rp300\.000 untuk Desember 2026 Lewat kantor desa/)
   assert.match(page, /Hak Dibayar November 2026 Rp300\.000 Rp300\.000 10 November 2026/)
   assert.match(
     await ownPage(wati),
-    /Rp300\.000 untuk November 2026\. Lewat kantor desa\. Jadwalnya paling lambat/,
+    /Rp300\.000 untuk November 2026 Jadwalnya paling lambat [^.]+\. Lewat kantor desa/,
   )
-  assert.match(page, /Beras Kusta beras 10 kg untuk November 2026/)
-  assert.match(page, /Pembayaran terakhir: BLT Kita, Rp300\.000/)
+  assert.match(page, /Beras Kusta Menerima beras 10 kg untuk November 2026/)
+  assert.match(page, /BLT Kita .*November 2026 sudah dibayar Rp300\.000/)
   assert.doesNotMatch(page, /D3201|Perlu bantuan\? Anda boleh/)
   const { tiket, pin } = await ticketOf(sari)
   const own = await cases.desk.read((await openTicket(regency.setara, tiket, pin)) ?? assert.fail())
@@ -202,7 +202,7 @@ test('one person twice on a list is work, and keeps her aid merged and unmerged'
   assert.match(await familyPage('budi', tono), /tercantum dua kali/)
   await unmergePasangan(regency, pair)
   assert.equal(await countWork(), 0)
-  for (const one of [tono, twin]) assert.match(await ownPage(one), /BLT Kita Rp300\.000 untuk/)
+  for (const one of [tono, twin]) assert.match(await ownPage(one), /BLT Kita Menerima Rp300\.000 untuk/)
 })
 
 test('a sealed payee takes her place out of sight, and hears of its end from her team', async () => {
@@ -255,7 +255,7 @@ test('her aid follows her out of her family and village; who left the regency is
   await sendOffice(regency, 'budi', leaveKeluarga, event())
   assert.match(await ownPage(sari), /BLT Kita.*Beras Kusta|Beras Kusta.*BLT Kita/)
   await sendOffice(regency, 'budi', moveIndividu, { ...event(), kode_desa: DESA_LAIN, sekeluarga: false })
-  assert.match(await ownPage(sari), /Pembayaran terakhir: BLT Kita/)
+  assert.match(await ownPage(sari), /BLT Kita .*November 2026 sudah dibayar/)
   assert.doesNotMatch(await listNames('bantuan=tidak'), /"Sariyem"/)
   await testDb.setJam('2026-12-10T09:00:00+07:00')
   await appointElsewhere(regency, 'tarno', '3301')

@@ -146,7 +146,7 @@ test('the person reads how much, when, through whom, and what to do; the registe
   await upload([HEAD, row('dibayar', '2026-11-18', '400000')].join('\n'))
   assert.match(
     await read(pakMade),
-    /Sembako, Rp400\.000 untuk November 2026, lewat kantor pos, 18 November 2026\./,
+    /Sembako .*November 2026 (sudah dibayar )?Rp400\.000\. 18 November 2026, lewat kantor pos\./,
   )
   await upload([HEAD, row('TIDAK LAYAK GIS', '2026-11-20')].join('\n'), 'ratna')
   assert.match(
@@ -186,7 +186,7 @@ test('a status that we don’t know is kept in the sender’s words, ends no aid
   for (const path of ['/kasus', '/en/kasus', '/jv/kasus', '/su/kasus'])
     assert.match(
       (await openCase(app, kasusOf('Pak Made'), path)).body,
-      /“EXCLUDE JUDOL &lt;b>\{kata\}”.{0,400}href="#bantuan-BPNT"/s,
+      /id="bantuan-BPNT".{0,600}“EXCLUDE JUDOL &lt;b>\{kata\}”.*name="program" value="BPNT"/s,
     )
   const page = await ask('budi', 'GET', `/petugas/keluarga/${individu_id}?keperluan=diperiksa`)
   assert.match(page.body, /EXCLUDE JUDOL/)

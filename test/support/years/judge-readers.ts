@@ -23,6 +23,7 @@ import {
   readRupiah,
   readSms,
 } from './judge-letters.ts'
+import { findBook, findCard } from '../citizen/aid-page.ts'
 
 /** BNBA and the partner's search say of each family what the payment lists say, and name nobody who is dead or sealed. */
 export function judgeLists({ story, bnba, partner }: Judged): void {
@@ -110,8 +111,7 @@ export function createPageJudge(office: Office): (story: Story, family: Family) 
     // sealing ends the PINs that others may know
     if (hasSealed(story)) tickets.delete(reader.individu_id)
     const page = await readOwnPage(reader)
-    const cardOf = (program: string): string =>
-      plain(new RegExp(`id="bantuan-${program}">(.*?)(</p>|<form)`, 's').exec(page)?.[1] ?? '')
+    const cardOf = (program: string): string => plain(findCard(page, program).split('</h2>')[0] ?? '')
     compare(
       story,
       family,
@@ -136,7 +136,8 @@ export function createPageJudge(office: Office): (story: Story, family: Family) 
       for (const text of faults) noteFault(story, `to ${reader.nama}, the ${text}`)
     }
     for (const { program } of places) {
-      const shown = /Rp([\d.]+)/.exec(cardOf(program))?.[1]?.replaceAll('.', '')
+      const [rate = ''] = findBook(page, program).split('<form')
+      const shown = /Rp([\d.]+)/.exec(rate)?.[1]?.replaceAll('.', '')
       const mayHide = program === 'PKH' && couldTell(story, family, office.periode)
       const isRight = places.some(
         (one) => one.program === program && one.jumlah === (shown ? Number(shown) : null),
@@ -157,7 +158,7 @@ function selectOwn(places: readonly Place[], reader: Person): Place[] {
 }
 
 function listOwed(page: string, program: string): (number | null)[] {
-  const [card = ''] = page.split(`id="bantuan-${program}"`)[1]?.split('id="bantuan-') ?? []
+  const card = findBook(page, program)
   return [...card.matchAll(/"rowgroup">[^<]*<\/th><td>(Rp[\d.]+)?/g)].map(([, owed]) => readRupiah(owed))
 }
 
@@ -166,7 +167,7 @@ function* judgeBook(story: Story, places: readonly Place[], page: string): Gener
   const top = plain(/<section id="saya".*?<\/section>/s.exec(page)?.[0] ?? '')
   for (const { program, instalment, periode, family, payee } of places) {
     if (instalment === undefined || instalment === 0) continue
-    const [card = ''] = page.split(`id="bantuan-${program}"`)[1]?.split('</details>') ?? []
+    const card = findBook(page, program)
     const [, months, owed, paid] =
       /"rowgroup">([^<]*)<\/th>(?:<td>(Rp[\d.]+)<\/td><td>([^<]*))?/.exec(card) ?? []
     const shown = owed ? Number(owed.replaceAll(/\D/g, '')) : null

@@ -80,7 +80,7 @@ test('the village prints a hamlet’s cards at once, one for each listed family,
   const scanned = await new Reader(app).get(`/bantuan-saya?kartu=${amin.tiket}`)
   assert.ok(scanned.body.includes(`value="${amin.tiket.replaceAll('-', '')}"`))
   const { body } = await openCase(app, amin)
-  assert.match(body, /Pembayaran terakhir:.*Sembako, Bantuan November 2026/)
+  assert.match(body, /Sembako.*Ada pembayaran untuk November 2026/)
   assert.doesNotMatch(body, /Kampung Sawah|Ibu Amin|kasus\/surat/, 'nobody’s own data')
 
   const tempat = /href="\/petugas\/kartu\?[^"]*(&amp;tempat=[^"]*)"/.exec(page)?.[1]?.replace('&amp;', '&')
@@ -122,8 +122,8 @@ test('aid that was recorded as stopped, with no case that tells of it, is not to
     individu_id: of('Ibu'),
     dikenal: 'KTP.',
   })
-  assert.match((await openCase(app, own)).body, /Sembako berhenti\.<.*tidak lagi menerima/)
-  assert.match((await openCase(app, await issue(of('Bapak')))).body, /Sembako berhenti\./)
+  assert.match((await openCase(app, own)).body, /Sembako <[^>]+>Berhenti<.*tidak lagi menerima/)
+  assert.match((await openCase(app, await issue(of('Bapak')))).body, /Sembako <[^>]+>Berhenti</)
 })
 
 const die = (individu_id: string) => reportDeath(regency, individu_id)

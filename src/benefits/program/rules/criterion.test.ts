@@ -16,9 +16,9 @@ function said(kode: string, alasan: string, bahasa: Bahasa = 'id'): string | nul
 test('a refusal names the condition with the numbers of its programme', () => {
   assert.equal(
     said('BPNT', 'desil_di_luar_sasaran'),
-    'Syarat yang belum terpenuhi: peringkat kesejahteraan keluarga (desil) 1 sampai 4.',
+    'Syaratnya: peringkat kesejahteraan keluarga (desil) 1 sampai 4.',
   )
-  assert.equal(said('PIP', 'umur_di_luar_sasaran', 'en'), 'The criterion that is not met: aged 6 to 21.')
+  assert.equal(said('PIP', 'umur_di_luar_sasaran', 'en'), 'The condition: aged 6 to 21.')
   assert.match(said('PBI', 'desil_di_luar_sasaran') ?? '', /1 sampai 5, atau tidak punya tempat tinggal\.$/)
   assert.match(said('PKH', 'tanpa_komponen', 'su') ?? '', /yuswa sahenteuna 70 taun/)
   assert.match(said('BLT_DESA', 'sudah_menerima', 'jv') ?? '', /sanès ingkang kulawarganipun nampi PKH/)

@@ -2,7 +2,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Values } from '../../../platform/lib/words/message.ts'
 import { fill } from '../../../platform/lib/words/words.ts'
-import { KRITERIA_262, type Kriteria262 } from '../../../core/penduduk/keluarga/keluarga.ts'
+import type { Kriteria262 } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { verifikasiStandsSql } from '../../../core/perkara/undo/standing.ts'
 import { ASSETS, DWELLING_CODES } from '../../../core/penduduk/hunian/rumah.ts'
 import type { Program } from '../program.ts'
 import { readDecided } from '../publish/published-store.ts'
@@ -10,10 +11,23 @@ import { mergeRange } from './say-rule.ts'
 import type { Constant, FactRef, Tree } from '../file/tree.ts'
 import { listKriteria } from '../../../core/penduduk/protection/readable-kriteria.ts'
 
-/** What a refusal found not met: conditions of a programme, or the criteria of poverty (Kepmensos 262/HUK/2022). */
-export type Criterion =
-  | { trees: readonly Tree[] }
-  | { kriteria: readonly (keyof Kriteria262)[]; isVisited: boolean }
+/** Behind a refusal: the conditions of a programme, or the criteria of poverty (Kepmensos 262/HUK/2022) that a visit denied. */
+export type Criterion = { trees: readonly Tree[] } | { kriteria: readonly (keyof Kriteria262)[] }
+
+/** What is easiest to check, and so to contest, comes first. */
+const FINDINGS: readonly (keyof Kriteria262)[] = [
+  'kepala_tidak_bekerja',
+  'listrik_450',
+  'tanpa_jamban',
+  'lantai_tanah',
+  'dinding_bambu',
+  'tanpa_belanja_pakaian',
+  'pangan_lebih_separuh',
+  'khawatir_makan',
+  'tanpa_tempat_tinggal',
+]
+/** So many fit into a plain sentence. */
+const MOST_FINDINGS = 3
 
 /** The conditions for which a programme gives this reason; null when the reason is no refusal by a condition. */
 export function criterionOf(program: Program, alasan: string): Criterion | null {
@@ -47,27 +61,44 @@ export async function findCriterion(act: Act, refused: Refused): Promise<Criteri
   return program ? criterionOf(program, alasan) : null
 }
 
-/** Only what the visit of this very case saw: its ticket gives no right to what else the register holds. */
-async function findVisited({ tx, actor }: Act, { perkara_id, kode_kabkota }: Refused): Promise<Criterion> {
+/** The dwelling as the visit of this very case left it: later versions decided nothing, and its ticket gives no right to them. */
+async function findVisited(
+  { tx, actor }: Act,
+  { perkara_id, kode_kabkota }: Refused,
+): Promise<Criterion | null> {
   const { rows } = await sql<Partial<Kriteria262>>`
     select h.* from verifikasi v join hunian h on h.hunian_id = v.hunian_id and h.kode_kabkota = v.kode_kabkota
     where v.perkara_id = ${perkara_id} and v.kode_kabkota = ${kode_kabkota} and v.jenis = 'lapangan'
-    order by h.versi desc limit 1`.execute(tx)
-  const unmet = listKriteria(actor).filter((kode) => rows[0]?.[kode] === false)
-  return { kriteria: unmet.length > 0 ? unmet : KRITERIA_262, isVisited: unmet.length > 0 }
+      and ${verifikasiStandsSql()} and h.sumber = 'verifikasi'
+      and v.kunjungan @> jsonb_build_array(jsonb_build_object('tanggal', h.tanggal_sumber))
+    order by v.waktu desc, abs(extract(epoch from h.created_at - v.waktu)), h.versi desc limit 1`.execute(tx)
+  const readable = listKriteria(actor)
+  const kriteria = FINDINGS.filter((kode) => readable.includes(kode) && rows[0]?.[kode] === false)
+  return kriteria.length > 0 ? { kriteria } : null
 }
 
 /** A text of the citizens' catalogue in the reader's language. */
 type Phrases = (key: string) => string | undefined
 
-/** One sentence that names a criterion. */
+/** One sentence that names the condition, or what the visit found. */
 export function sayCriterion(criterion: Criterion, phrases: Phrases): string {
   if ('kriteria' in criterion) {
-    const list = criterion.kriteria.map((kode) => sayPoverty(kode, phrases))
-    return `${say(phrases, criterion.isVisited ? 'takDitemukan' : 'dinilai')}: ${list.join('; ')}.`
+    const { kriteria } = criterion
+    const daftar = formatFindings(kriteria.slice(0, MOST_FINDINGS), phrases)
+    return say(phrases, kriteria.length > MOST_FINDINGS ? 'sebagianTemuan' : 'temuan', { daftar })
   }
   const list = criterion.trees.map((tree) => sayTree(tree, phrases))
   return `${say(phrases, list.length > 1 ? 'beberapa' : 'satu')}: ${list.join('; ')}.`
+}
+
+/** The findings that `sayCriterion` has no room for. */
+export function formatOtherFindings(criterion: Criterion, phrases: Phrases): string | null {
+  const rest = 'kriteria' in criterion ? criterion.kriteria.slice(MOST_FINDINGS) : []
+  return rest.length > 0 ? say(phrases, 'temuanLain', { daftar: formatFindings(rest, phrases) }) : null
+}
+
+function formatFindings(kriteria: readonly string[], phrases: Phrases): string {
+  return kriteria.map((kode) => lowerFirst(phrases(`kasus.desil.sebaliknya.${kode}`) ?? kode)).join('; ')
 }
 
 function sayTree(tree: Tree, phrases: Phrases): string {
@@ -127,7 +158,10 @@ function tellWord(name: string, word: string): string {
 }
 
 function sayPoverty(kode: string, phrases: Phrases): string {
-  const text = phrases(`usul.pertanyaan.keadaan.pilihan.${kode}.teks`) ?? kode
+  return lowerFirst(phrases(`usul.pertanyaan.keadaan.pilihan.${kode}.teks`) ?? kode)
+}
+
+function lowerFirst(text: string): string {
   return text.charAt(0).toLowerCase() + text.slice(1)
 }
 

@@ -43,17 +43,34 @@ export function ActionsSection(props: ActionsProps) {
   const forms = props.forms.filter(({ tindakan }) => tindakan !== 'contestAid')
   const acts = forms.map(({ tindakan }) => tindakan)
   return (
-    <section>
+    <section id="tindakan">
       <h2 class="govuk-heading-m">{words.judul}</h2>
       <Voice context={props.context} read={(bahasa) => readOutActs(bahasa, acts)} />
-      {forms.map((form) => (
-        <>
-          {form.tindakan === 'changePin' && props.ticket?.isHanded && <p class="govuk-body-s">{pinLain}</p>}
-          <ActionForm {...props} form={form} />
-        </>
-      ))}
+      {forms
+        .filter((form) => !isReply(form))
+        .map((form) => (
+          <>
+            {form.tindakan === 'changePin' && props.ticket?.isHanded && <p class="govuk-body-s">{pinLain}</p>}
+            <ActionForm {...props} form={form} />
+          </>
+        ))}
     </section>
   )
+}
+
+/** The forms that answer or contest what the page has just said, and so stand right below it. */
+export function ReplyForms(props: ActionsProps) {
+  return (
+    <>
+      {props.forms.filter(isReply).map((form) => (
+        <ActionForm {...props} form={form} />
+      ))}
+    </>
+  )
+}
+
+function isReply({ tindakan }: HolderForm): boolean {
+  return tindakan === 'submitKeberatan' || tindakan === 'answerKelayakan' || tindakan === 'answerPbi'
 }
 
 /** Forms that are open from the start, because somebody is waiting for this answer. */

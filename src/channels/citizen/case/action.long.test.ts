@@ -31,7 +31,7 @@ test('what an officer wrote for the person is shown with the reason, in the lang
   const kasus = await createCase(regency, 'Pak Wagiman', 'tidak_layak', 'langsung')
   const { body } = await openCase(app, kasus)
   assert.ok(body.includes(WORDS))
-  assert.doesNotMatch(body, /belum memenuhi kriteria miskin/, 'said once')
+  assert.equal(body.match(/belum memenuhi kriteria miskin/g)?.length, 1, 'said once')
   const sundanese = await openCase(app, kasus, '/su/kasus')
   assert.ok(sundanese.body.includes(`<span lang="id">${WORDS}</span>`))
   assert.match(sundanese.body, /<p class="govuk-body">Numutkeun pamariksaan, ieu kulawarga tacan nyumponan/)

@@ -15,7 +15,7 @@ import { ProofSection } from './sections/proof-section.tsx'
 import { KantorContact, KantorDesaSection } from '../help/kantor-pages.tsx'
 import { PelayananSection, ReferralState } from '../pelayanan/pelayanan-section.tsx'
 import { wordsOfAct } from './words/act-words.ts'
-import { ActionsSection, anchorOfForm, type FormOutcome } from './action-pages.tsx'
+import { ActionsSection, anchorOfForm, type FormOutcome, ReplyForms } from './action-pages.tsx'
 import { AidSection } from './sections/aid-section.tsx'
 import { AliveSection } from './sections/alive-section.tsx'
 import { PendampingSection } from './sections/companion-section.tsx'
@@ -38,7 +38,6 @@ import { stepsAhead } from './read/steps-ahead.ts'
 import { Fold } from './sections/fold.tsx'
 import { SummarySection, TurnsSection } from './sections/summary-section.tsx'
 import { SuratSection } from './surat-pages.tsx'
-import { LocalAidSection } from './sections/local-aid-section.tsx'
 import { KeyBanner, KeySection, type SecretOutcome } from './sections/key-section.tsx'
 import { HandoverSection } from './sections/handover-section.tsx'
 import { NeedsBanner, type NeedsOutcome, NeedsSection } from './needs/needs-section.tsx'
@@ -102,16 +101,19 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       {outcome.needs && <NeedsBanner context={context} fault={outcome.needs.fault} />}
       <h1 class="govuk-heading-l">{saya ? words.judul : title}</h1>
       {!report?.receipt && <AliveSection {...forms} />}
-      {(saya || isPast) && <SummarySection bahasa={bahasa} own={own} />}
       {!isPast && state}
-      <ReasonSection context={context} own={own} />
+      <ReasonSection context={context} own={own}>
+        <ReplyForms {...shared} newId={newId} forms={own.forms} outcome={form} />
+      </ReasonSection>
       {own.part.isErasure && isWaiting(own) && <ErasureFacts context={context} />}
       {own.related && <RelatedSection context={context} related={own.related} />}
-      {saya && <TurnsSection bahasa={bahasa} saya={saya} />}
-      <LocalAidSection {...forms} outcome={report} />
-      {own.bantuan && <AidSection {...forms} aid={own.bantuan} outcome={outcome} />}
-      <HandoverSection {...forms} outcome={report} />
+      {(saya || own.bantuan) && (
+        <SummarySection {...forms} outcome={outcome} hasNext={Boolean(saya) || isPast} />
+      )}
       {own.needs && <NeedsSection {...shared} own={own.needs} outcome={outcome.needs} />}
+      <AidSection {...forms} outcome={outcome} />
+      {saya && <TurnsSection bahasa={bahasa} saya={saya} />}
+      <HandoverSection {...forms} outcome={report} />
       {isPast && state}
       <KeySection {...forms} outcome={outcome.secret} />
       {!pageOf(own.jenis).isAboutData && <WayIn context={context} own={own} />}

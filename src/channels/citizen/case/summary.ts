@@ -182,11 +182,20 @@ const NOT_THEIRS: readonly string[] = [
   'kementerian.tidak_tercantum',
 ]
 
-/** The programmes that concern the family, and the others. */
-export function splitAid(
-  { list }: AidPart,
-  stops: readonly Stop[],
-): [theirs: ShownAid[], others: ShownAid[]] {
+/** The cards of the programmes that concern the family, and of the others. What is held or stopped comes first, then money. */
+export function listAccounts(own: OwnCase): [theirs: Account[], others: Account[]] {
+  const { local = [], stops = [] } = own.saya ?? {}
+  const [theirs, others] = own.bantuan ? splitAid(own.bantuan, stops) : [[], []]
+  const open = (aid: ShownAid): Account => openAccount(aid, own)
+  const rankOf = ({ program, held, isGiven, isCash }: Account): number =>
+    [held !== null || stops.some((one) => one.program === program), isGiven && isCash, isGiven, true].indexOf(
+      true,
+    )
+  const accounts = [...theirs.map(open), ...local.map(openLocalAccount)]
+  return [accounts.toSorted((a, b) => rankOf(a) - rankOf(b)), others.map(open)]
+}
+
+function splitAid({ list }: AidPart, stops: readonly Stop[]): [theirs: ShownAid[], others: ShownAid[]] {
   const isTheirs = ({
     program,
     isAsked,

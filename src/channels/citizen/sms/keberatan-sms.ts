@@ -207,7 +207,8 @@ function sayWhy(bahasa: Bahasa, own: OwnCase, text: string): string {
   const isQuoted = reason?.kode === 'kementerian.beralasan'
   const lines = [
     aid && `${aid.program.program}:`,
-    criterion ? saySyarat(bahasa, criterion) : reason && sayAlasan(bahasa, reason).kata,
+    !(criterion && 'kriteria' in criterion) && reason && sayAlasan(bahasa, reason).kata,
+    criterion && saySyarat(bahasa, criterion),
     !aid && (isQuoted || !reason) && own.words,
   ]
   const whole = toGsm7(lines.filter(Boolean).join(' '))

@@ -44,6 +44,8 @@ export interface CitizenPage<D = unknown> {
 export interface OwnPart {
   /** It has ended and changed nothing, so its status says all. */
   isUnchanged?: boolean
+  /** One sentence that names what the case takes away. */
+  ending?(bahasa: Bahasa): string | null
   /** Below the status, in the same list. */
   rows?(bahasa: Bahasa): readonly OwnRow[]
   /** Below the next step. */

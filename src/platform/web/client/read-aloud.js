@@ -20,7 +20,9 @@ function offerToRead() {
   if (!recording && !findVoice()) return
   showReading(isReading)
   if (player) player.replaceWith(listenButton)
-  else if (!listenButton.isConnected) document.querySelector('main')?.prepend(listenButton)
+  // a case's recording reads only its forms, and the device's voice all of it
+  if (!listenButton.isConnected || (findVoice() && listenButton.closest('#tindakan')))
+    document.querySelector('main')?.prepend(listenButton)
 }
 
 function findVoice() {

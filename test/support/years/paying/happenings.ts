@@ -7,6 +7,7 @@ import { officersOf } from '../office.ts'
 import { type Person, regencyOf } from '../story.ts'
 import { sideOf } from './areas.ts'
 import { correctSince, type Tale } from './tale.ts'
+import { findBook } from '../../citizen/aid-page.ts'
 
 type Happening = (scene: Scene, tale: Tale) => ReturnType<LifeEvent>
 
@@ -91,7 +92,7 @@ async function pressMissing({ office, she }: Scene, periode: string): Promise<vo
   const { verifier } = officersOf(regencyOf(she.family))
   const { hasil } = await office.post(verifier, `perkara/${office.newId()}/openAkses`, known)
   const { body, reader } = await openCase(office.app, hasil)
-  const [book = ''] = body.split('id="bantuan-BPNT"')[1]?.split('</form>') ?? []
+  const [book = ''] = findBook(body, 'BPNT').split('</form>')
   const button =
     book.match(/<button.*?<\/button>/gs)?.find((one) => one.includes(formatPeriode(periode))) ??
     assert.fail(`her book has no button for ${periode}`)

@@ -37,6 +37,7 @@ import { startKeberatan } from '../../sms/keberatan-sms.ts'
 import { sayStatus } from '../../sms/sms.ts'
 import { sayAid } from './aid-sms.ts'
 import { openTicket } from '../../../../administration/akses/ticket/holder.ts'
+import { findBook, findCard } from '../../../../../test/support/citizen/aid-page.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -67,7 +68,7 @@ const plain = (html: string) => textOf(html, ' ').replaceAll(/\s+/g, ' ').trim()
 const summaryOf = (body: string) => plain(/<section id="saya".*?<\/section>/s.exec(body)?.[0] ?? '')
 const summary = async (ticket: Ticket) => summaryOf((await openCase(app, ticket)).body)
 const cardOf = (body: string, program: string) =>
-  body.split(`id="bantuan-${program}"`)[1]?.split('</details>')[0] ?? assert.fail(program)
+  (findCard(body, program) || assert.fail(program)) + findBook(body, program)
 
 async function text({ tiket, pin }: Ticket, isWhatsapp = false): Promise<string> {
   const own = await cases.desk.read((await openTicket(regency.setara, tiket, pin)) ?? assert.fail())
@@ -115,9 +116,12 @@ const flooded = await createCase(regency, 'Mbah Banjir', 'lolos')
 test('before any month is decided here, a recipient reads her aid, and that no payment is known', async () => {
   const { body } = await openCase(app, sariyem)
   assert.match(body, /<h1[^>]*>Bantuan saya</)
-  assert.match(summaryOf(body), /Sembako Rp200\.000 per bulan/)
-  assert.match(summaryOf(body), /Tanggalnya belum kami ketahui/)
-  assert.match(plain(cardOf(body, 'BPNT')), /Untuk Dibayar November 2026 Belum ada kabar Lapor/)
+  assert.match(summaryOf(body), /^Sembako Menerima .*Rp200\.000 per bulan/)
+  assert.doesNotMatch(summaryOf(body), /Pembagian|Jadwalnya|dibayar|tidak menerimanya/)
+  assert.match(
+    plain(cardOf(body, 'BPNT')),
+    /Untuk Dibayar November 2026 Belum ada kabar Saya tidak menerimanya/,
+  )
   assert.ok(body.indexOf('Program lain') < body.indexOf('id="bantuan-PIP"'), 'school money is folded')
   assert.ok(body.indexOf('Program lain') > body.indexOf('id="bantuan-PBI"'))
   assert.match(await text(sariyem), /Sembako.*Belum ada kabar pembayaran/)
@@ -127,8 +131,8 @@ test('a premium has no amount, and nobody is asked whether it arrived', async ()
   await report('PBI;2026-10;dibayar;2026-10-05;42000;')
   const { body } = await openCase(app, sariyem)
   assert.match(plain(cardOf(body, 'PBI')), /Menerima Negara membayar iurannya/)
-  assert.doesNotMatch(plain(cardOf(body, 'PBI')), /Rp|sampai|Uangnya|Lapor/)
-  assert.doesNotMatch(summaryOf(body), /Pembayaran terakhir/)
+  assert.doesNotMatch(plain(cardOf(body, 'PBI')), /Rp|sampai|Uangnya|tidak menerimanya/)
+  assert.doesNotMatch(summaryOf(body), /Oktober/)
 })
 
 test('a payment from before her ticket, and the flag that came after it, stand on the first screen and in the SMS', async () => {
@@ -137,10 +141,10 @@ test('a payment from before her ticket, and the flag that came after it, stand o
   await report('BPNT;2026-10;EXCLUDE PEKERJAAN;2026-10-20;;')
   assert.match(
     await summary(sariyem),
-    /^Sembako: Tidak dibayar: tercatat ada ASN.*Ini keliru.*Giliran Anda.*Rp600\.000 untuk Juli 2026, lewat kantor pos/,
+    /^Sembako Ada kendala Tidak dibayar: tercatat ada ASN.*Giliran Anda.*Juli 2026 Rp600\.000\. 21 Juli 2026, lewat kantor pos.*Ini keliru/,
   )
   const { body } = await openCase(app, sariyem)
-  assert.match(plain(cardOf(body, 'BPNT')), /\(BPNT\) Ada kendala/)
+  assert.match(plain(cardOf(body, 'BPNT')), /Sembako Ada kendala/)
   assert.doesNotMatch(plain(body) + (await text(sariyem, true)), /Rp200\.000/)
   assert.match(await text(sariyem), /Sembako: Tidak dibayar: tercatat ada ASN/)
   assert.match(await text(sariyem, true), /ada ASN.*Rp600\.000.*Minta data pekerjaan diperbaiki/s)
@@ -161,7 +165,7 @@ test('"this is wrong" reaches the Dinas Sosial unseen by the village, and stands
   ])
   assert.match(
     await summary(ticket),
-    /Perbaikan data.*Giliran Dinas Sosial, paling lambat 1\d November 2026.*Rp600\.000/,
+    /Rp600\.000.*Perbaikan data.*Giliran Dinas Sosial, paling lambat 1\d November 2026/,
   )
   await press('changePin', { pin: '820461' })
   assert.match(await summary({ ...ticket, pin: '820461' }), /Perbaikan data/)
@@ -258,7 +262,7 @@ test('a checked proposal that anybody could have sent reads the same for a recip
   assert.match(known ?? '', /^(?!.*(Sembako|Rp600)).*minta kartu di kantor desa.*Lihat bantuan saya/)
   const { reader, sesi } = await openCase(app, sent[0] ?? assert.fail())
   assert.equal((await reader.post('/kasus/surat', { sesi, cara: 'lihat' })).statusCode, 409)
-  assert.match(await summary(await ticketOf('Bu Lama')), /Sembako.*Menunggu jawaban Anda.*Rp600\.000/)
+  assert.match(await summary(await ticketOf('Bu Lama')), /Menunggu jawaban Anda.*Sembako.*Rp600\.000/)
 })
 
 test('a granted proposal shows the payments, rank and letter that came of it, and none of earlier aid', async () => {
@@ -292,7 +296,7 @@ test('a granted proposal shows the payments, rank and letter that came of it, an
   const { body } = await openCase(app, kasus)
   assert.match(
     plain(cardOf(body, 'PKH')),
-    /Menerima Rp2\.400\.000 per tahun.*Oktober–Desember 2026 Rp600\.000/,
+    /Menerima .*Rp2\.400\.000 per tahun.*Oktober–Desember 2026 Rp600\.000/,
   )
   assert.match(mainOf(body), /Surat keterangan terdaftar.*1 dari 10/s)
   assert.doesNotMatch(mainOf(body), /id="saya"/)
@@ -325,7 +329,10 @@ test('a granted proposal shows the payments, rank and letter that came of it, an
   assert.doesNotMatch((await openCase(app, { ...counter, pin: '640273' })).body, /id="saya"|Rp600/)
 
   const own = await ticketOf('Bu Halimah')
-  assert.match(await summary(own), /PKH Rp600\.000 per tiga bulan\. Tahap berikutnya: Januari–Maret 2027/)
+  assert.match(
+    await summary(own),
+    /PKH Menerima Rp600\.000 per tiga bulan Tahap berikutnya: Januari–Maret 2027/,
+  )
   const letterOf = async (ticket: Ticket) => {
     const { reader, sesi } = await openCase(app, ticket)
     return plain(mainOf((await reader.post('/kasus/surat', { sesi, cara: 'lihat' })).body))
@@ -350,16 +357,17 @@ test('each period says what is owed and paid, net of what came back, and the SMS
   const read = async () => plain(cardOf((await openCase(app, own)).body, 'BPNT'))
   assert.match(await read(), /Untuk Hak Dibayar November 2026 Rp200\.000 Belum ada kabar/)
   for (const said of [await summary(own), await text(own)])
-    assert.match(said, /Sembako Rp200\.000 untuk November/)
+    assert.match(said, /Sembako (Menerima )?Rp200\.000 untuk November/)
   await report('BPNT;2026-11;dibayar;2026-11-17;150000;pos', '3201015708610002')
   assert.match(await read(), /Rp200\.000 Rp150\.000 17 November 2026, lewat kantor pos/)
   for (const said of [await summary(own), await text(own)])
-    assert.match(said, /Sembako Rp50\.000 untuk November/)
+    assert.match(said, /Sembako (Menerima )?Rp50\.000 untuk November/)
+  assert.match(await summary(own), /November 2026 dibayar sebagian Rp150\.000\. 17 November/)
   await report('BPNT;2026-11;dibayar;2026-11-18;80000;pos', '3201015708610002')
   await report('BPNT;2026-11;dikembalikan;2026-11-19;30000;pos', '3201015708610002')
   assert.match(
     await read(),
-    /Menerima .*Rp200\.000 Rp200\.000 18 November/,
+    /Menerima .*November 2026 sudah dibayar Rp200\.000.*Rp200\.000 Rp200\.000 18 November/,
     'the refund of an excess is no failure',
   )
 })
@@ -367,7 +375,11 @@ test('each period says what is owed and paid, net of what came back, and the SMS
 test('"I did not get this" reaches a verifier with its programme and period, once for each', async () => {
   await report('BPNT;2026-09;dibayar;2026-09-17;200000;pos', '3201015708610002')
   const { body, reader } = await openCase(app, await ticketOf('Bu Halimah'))
-  const [book = ''] = cardOf(body, 'BPNT').split('</form>')
+  assert.match(
+    findCard(body, 'BPNT'),
+    /value="pembayaran".*value="Saya tidak menerima Sembako untuk November 2026\."/,
+  )
+  const [book = ''] = findBook(body, 'BPNT').split('</form>')
   const fields = [...book.matchAll(/name="([^"]+)" value="([^"]*)"/g)].map(([, name = '', value = '']) => [
     name,
     value,
@@ -389,7 +401,7 @@ test('after a decided month a card gives no reason, no sum of PKH and no appeal,
   const [made] = await act(regency, 'rina', (a) => issueKartu.take(a, [{ ...ids, ke: 'diserahkan' }]))
   const card = { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' }
   const { body, reader, sesi } = await openCase(app, card)
-  assert.match(summaryOf(body), /PKH : Jumlahnya belum/)
+  assert.match(summaryOf(body), /PKH Menerima Jumlahnya belum.*Ada pembayaran untuk/)
   assert.match(plain(cardOf(body, 'PIP')), /Belum menerima Ini keliru/)
   const keberatan = { sesi, id: randomUUID(), perkara_id: ids.perkara_id, tindakan: 'contestAid', ke: '' }
   const sent = await reader.post('/kasus/tindakan', {
@@ -406,10 +418,10 @@ test('after a decided month a card gives no reason, no sum of PKH and no appeal,
 test('an amount that only a sealed member explains is not told to those who stay', async () => {
   await join('Mas Halim', 'Bu Halimah', '1990-01-01')
   const halim = await ticketOf('Mas Halim')
-  assert.match(await summary(halim), /PKH Rp600\.000/)
+  assert.match(await summary(halim), /PKH Menerima Rp600\.000/)
   const sealing = { peristiwa_id: randomUUID(), individu_id: individuOf('Bu Halimah'), diminta_oleh: 'diri' }
   await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
-  assert.doesNotMatch(await summary(halim), /PKH Rp/)
+  assert.doesNotMatch(plain(cardOf((await openCase(app, halim)).body, 'PKH')), /Rp[\d.]+ (per|untuk)/)
   assert.match(plain((await openCase(app, halim)).body), /belum ada bantuan yang bisa Anda ambil/)
 })
 
@@ -434,7 +446,7 @@ test('she reads who collects her aid, or that it is brought; no other member, no
     { tiket: card?.hasil?.tiket ?? '', pin: card?.hasil?.pin ?? '' },
     await ticketOf('Mas Cucu'),
   ])
-    assert.match(await summary(other), /^(?!.*ditunjuk).*Berikutnya/)
+    assert.match(await summary(other), /^(?!.*ditunjuk).*bantuan tercatat/)
   const sealing = { peristiwa_id: randomUUID(), individu_id: wakil_id, diminta_oleh: 'diri' }
   await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
   assert.doesNotMatch(await summary(own), /Cucu|ditunjuk|diantar/)
@@ -445,13 +457,13 @@ test('who is listed without PKH reads no approval, and first of all that her dec
     flooded.perkara_id,
   ])
   const { body } = await openCase(app, flooded)
-  assert.match(plain(body), /\(PKH\) Belum menerima.*Status sekarang Baru masuk daftar/)
+  assert.match(plain(body), /PKH Belum menerima.*Status sekarang Baru masuk daftar/)
   assert.match(body, /<summary>Usulan Anda: Baru masuk daftar.*<summary>Riwayat tiket ini/s)
   assert.match(await text(flooded), /^Baru masuk daftar/)
   await testDb.setJam('2027-01-04T09:00:00+07:00')
   const own = await ticketOf('Mbah Banjir')
   for (const said of [await summary(own), await text(own)])
-    assert.match(said, /^(?!.*keberatan).*Peringkat \(desil\).*sudah terlambat/)
+    assert.match(said, /^(?!.*boleh mengajukan keberatan).*Peringkat \(desil\).*sudah terlambat/)
   const { body: page } = await openCase(app, own)
   assert.match(plain(page), /Peringkat kesejahteraan keluarga Anda belum ada.*Alasannya sama dengan/)
   assert.match(plain(page), /Juga dengan tiket ini .*\(PKH\): Baru masuk daftar/)
@@ -460,7 +472,7 @@ test('who is listed without PKH reads no approval, and first of all that her dec
 
 test('a regency on its own tells the same of a recorded recipient', async () => {
   await runWithout(regency)
-  assert.match(await summary(sariyem), /ada ASN.*Jaminan kesehatan.*Rp600\.000 untuk Juli 2026/)
+  assert.match(await summary(sariyem), /ada ASN.*Juli 2026 Rp600\.000.*Jaminan kesehatan/)
 })
 
 test('the month before the first recorded list is owed to nobody, and an unknown amount is not stated', async () => {

@@ -7,6 +7,7 @@ import {
   BannerHeading,
   NotificationBanner,
 } from '../../../../platform/web/components/notification-banner/notification-banner.tsx'
+import { Icon } from '../../../../platform/web/icon.tsx'
 import type { PageContext } from '../../../../platform/web/page.tsx'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
 import { NeedFields } from '../../../../core/form/need-fields.tsx'
@@ -34,7 +35,10 @@ export function NeedsSection(props: Props): VNode {
   const isShared = typed ? typed.boleh_desa === 'ya' : own.isShared
   return (
     <details class="tindakan" id="kemudahan" open={typed !== undefined}>
-      <summary>{formatNeeds(context.bahasa, own)}</summary>
+      <summary>
+        <Icon name={own.needs.includes('isyarat') ? 'hand' : 'wheelchair'} />
+        {formatNeeds(context.bahasa, own)}
+      </summary>
       <form method="post" action={addressOf(context.bahasa, '/kasus/kemudahan')} autocomplete="off">
         <input type="hidden" name="sesi" value={session} />
         {own.right !== 'record' && <p class="govuk-body">{kata.hak[own.right]}</p>}

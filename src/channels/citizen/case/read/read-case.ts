@@ -74,7 +74,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const own = history.filter((step) => step.stands && step.perkara_id === perkara.perkara_id)
   const last = own.findLast(({ tindakan }) => !OWN_WORDS.includes(tindakan))
   const shown = await findShown(act, perkara, own)
-  const said = part.keepsReason ? own.findLast(({ alasan }) => alasan !== null) : last
+  const said = part.keepsReason ? findReasoned(own) : last
   const told = said && audience.hears(said) ? said : null
   const { saya, bantuan, contestable } = await readMyAid(act, perkara, holder, audience, access)
   const contest = child && readContest(act, child.perkara, own)
@@ -115,6 +115,12 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     ...part.answer,
   })
   return closeReason(act, perkara, whole)
+}
+
+/** The step that gave the reason. The month's decision repeats it without the words that say what was found. */
+function findReasoned(steps: readonly Step[]): Step | undefined {
+  const [last, before] = steps.filter(({ alasan }) => alasan !== null).toReversed()
+  return last?.ke === 'dikecualikan' && !last.kata_enc && before?.alasan === last.alasan ? before : last
 }
 
 /** "Approved" would be read as approval of the aid. */

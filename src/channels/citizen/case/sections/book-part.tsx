@@ -1,75 +1,61 @@
-import { FAILED, KEADAAN } from '../../../../benefits/pembayaran/keadaan.ts'
+import type { ComponentChildren, VNode } from 'preact'
+import { FAILED } from '../../../../benefits/pembayaran/keadaan.ts'
+import type { Payment } from '../../../../benefits/pembayaran/payment-store.ts'
+import { sayProgram } from '../../../../benefits/program/program-name.ts'
 import { formatMonths, formatTanggal } from '../../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
-import { Tag } from '../../../../platform/web/components/tag/tag.tsx'
-import type { PageContext } from '../../../../platform/web/page.tsx'
 import type { Account } from '../aid/account.ts'
 import type { BookRow } from '../../../../benefits/pembayaran/list/book-rows.ts'
-import { Fold } from './fold.tsx'
-import type { OwnCase } from '../own-case.ts'
-import { formatPaymentStep, sayPaymentStatus } from '../words/payment-words.ts'
-import { CORRECT } from './report-section.tsx'
-import { formatRupiah, sayName } from '../words/summary-words.ts'
+import { sayPaymentStatus } from '../words/payment-words.ts'
+import { formatRupiah, sayAmount, sayName } from '../words/summary-words.ts'
+import { type AccountProps, WrongForm } from './wrong-form.tsx'
 
-interface Props {
-  context: PageContext
-  own: OwnCase
-  account: Account
-  session: string
-  newId(): string
-}
-
-const NEWEST_ROWS = 3
-const TONES = { terima: 'tanda--baik', kendala: 'tanda--perlu', berhenti: 'tanda--tidak', belum: undefined }
-
-export function StateTag({ bahasa, account: { state } }: { bahasa: Bahasa; account: Account }) {
-  return <Tag classes={TONES[state]}>{wordsIn(bahasa).kasus.bantuan[state]}</Tag>
-}
-
-/** What a programme owes and has paid, by period. A premium has no periods: nothing of it arrives. */
-export function BookPart(props: Props) {
+/** A programme's rate, and what it owes and has paid, by period. */
+export function BookPart(props: AccountProps): VNode {
   const { bahasa } = props.context
-  const { rows, aid, held, isCash } = props.account
-  const { pembayaran: kata } = wordsIn(bahasa).kasus
-  const isPremium = aid?.program.file.bentuk === 'iuran'
-  const isShown = (row: BookRow, at: number): boolean =>
-    at < NEWEST_ROWS || (!row.isPaid && (row.news.length > 0 || row.arrear !== undefined))
-  const older = rows.filter((row, at) => !isShown(row, at))
-  const advised = held ?? (isCash && !rows[0]?.isPaid ? rows[0]?.news[0] : undefined)
+  const { account } = props
+  const { program, aid, rows } = account
   return (
-    <>
-      {!isPremium && rows.length > 0 && <Book {...props} rows={rows.filter(isShown)} />}
-      {advised && (
-        <p class="govuk-body">
-          {isPremium && sayPaymentStatus(bahasa, advised)}{' '}
-          {formatPaymentStep(bahasa, advised, props.own.isPaidByOfficer)}{' '}
-          {KEADAAN[advised.keadaan].contest === 'perubahan' && (
-            <a class="govuk-link" href={addressOf(bahasa, CORRECT)}>
-              {kata.gugat.perubahan}
-            </a>
-          )}
-        </p>
+    <section id={`buku-${program}`}>
+      <h2 class="govuk-heading-s">{aid ? sayProgram(bahasa, program) : sayName(bahasa, account)}</h2>
+      {aid && hasRate(account) && <p class="govuk-body">{sayAmount(bahasa, aid)}.</p>}
+      {aid?.isReceiving && aid.notes?.some(({ kind }) => kind === 'tahap') && (
+        <p class="govuk-body-s">{wordsIn(bahasa).catatanNilai.tahap}</p>
       )}
-      {!isPremium && older.length > 0 && (
-        <Fold title={kata.lalu}>
-          <Book {...props} rows={older} />
-        </Fold>
-      )}
-    </>
+      {rows.length > 0 && <Book {...props} />}
+      {isInOrder(account) && <WrongForm {...props} />}
+    </section>
   )
 }
 
-function Book(props: Props & { rows: readonly BookRow[] }) {
-  const { context, own, account, rows } = props
+/** A premium has no periods: nothing of it arrives. */
+export function hasBook(account: Account): boolean {
+  return account.aid?.program.file.bentuk !== 'iuran' && (account.rows.length > 0 || hasRate(account))
+}
+
+function hasRate({ isCash, isGiven, rate }: Account): boolean {
+  return isCash && isGiven && rate !== null
+}
+
+/** The newest period of which something was paid, and has not come back. */
+export function findLastPaid(account: Account): BookRow | undefined {
+  if (!hasBook(account)) return undefined
+  return account.rows.find(({ isPaid, paid }) => isPaid || (account.isCash && paid))
+}
+
+/** It is given and was paid, so its card has one button, and the form for anything else stands under its book. */
+export function isInOrder(account: Account): boolean {
+  return account.state === 'terima' && findLastPaid(account)?.isPaid === true
+}
+
+function Book(props: AccountProps) {
+  const { context, own, account } = props
   const { bahasa } = context
+  const { rows } = account
   const { buku } = wordsIn(bahasa).saya
   const hasOwed = rows.some(({ owed }) => owed !== null)
   return (
-    <form method="post" action={addressOf(bahasa, '/kasus/lapor')}>
-      <input type="hidden" name="sesi" value={props.session} />
-      <input type="hidden" name="id" value={props.newId()} />
-      <input type="hidden" name="kolom" value={account.isCash ? 'pembayaran' : 'lainnya'} />
-      <input type="hidden" name="program" value={account.program} />
+    <MissingForm {...props}>
       <table class="buku">
         <thead>
           <tr>
@@ -89,13 +75,13 @@ function Book(props: Props & { rows: readonly BookRow[] }) {
               <td colSpan={hasOwed ? 3 : 2}>
                 {row.isFormer && `${buku.sebelumPindah} `}
                 {[sayNews(bahasa, account, row), sayArrearState(bahasa, row)].join(' ').trim()}
-                {own.mayReport && <MissingButton bahasa={bahasa} account={account} row={row} />}
+                {own.mayReport && <MissingButton {...props} row={row} classes="govuk-link" />}
               </td>
             </tr>
           </tbody>
         ))}
       </table>
-    </form>
+    </MissingForm>
   )
 }
 
@@ -115,21 +101,26 @@ function sayPaid(
 }
 
 function sayNews(bahasa: Bahasa, { isCash, held }: Account, row: BookRow): string {
-  const { saya, kasus } = wordsIn(bahasa)
+  const { saya } = wordsIn(bahasa)
   if (row.isWrittenOff) return fill(saya.setempat.gugur, { bulan: formatMonths(bahasa, row.months) })
   const isSettled = row.isPaid && row.owed !== null
   const newest = row.news.find(({ keadaan }) => !(isSettled && FAILED.includes(keadaan)))
   if (!newest) return ''
-  const { keadaan, lewat } = newest
+  const { keadaan } = newest
   const tanggal = formatTanggal(bahasa, newest.tanggal)
   // a report that has settled nothing gives no day of payment
   if (keadaan === 'dibayar' && !row.isPaid && row.paid === null) return ''
-  if (keadaan === 'dibayar')
-    return lewat ? fill(saya.buku.lewat, { tanggal, lewat: kasus.bantuan.lewat[lewat] }) : `${tanggal}.`
+  if (keadaan === 'dibayar') return formatPaidDay(bahasa, newest)
   // how money travels is no news about goods
   return isCash || newest === held
     ? `${sayPaymentStatus(bahasa, newest)} ${fill(saya.kabar, { tanggal })}`
     : ''
+}
+
+export function formatPaidDay(bahasa: Bahasa, { lewat, tanggal: day }: Payment): string {
+  const { saya, kasus } = wordsIn(bahasa)
+  const tanggal = formatTanggal(bahasa, day)
+  return lewat ? fill(saya.buku.lewat, { tanggal, lewat: kasus.bantuan.lewat[lewat] }) : `${tanggal}.`
 }
 
 /** A failure is told by its report. */
@@ -137,12 +128,27 @@ function sayArrearState(bahasa: Bahasa, { arrear }: BookRow): string {
   return arrear === 'menunggu' || arrear === 'keluar' ? wordsIn(bahasa).saya.buku.susulan[arrear] : ''
 }
 
+export function MissingForm(props: AccountProps & { children: ComponentChildren }): VNode {
+  const { context, account } = props
+  return (
+    <form method="post" action={addressOf(context.bahasa, '/kasus/lapor')}>
+      <input type="hidden" name="sesi" value={props.session} />
+      <input type="hidden" name="id" value={props.newId()} />
+      <input type="hidden" name="kolom" value={account.isCash ? 'pembayaran' : 'lainnya'} />
+      <input type="hidden" name="program" value={account.program} />
+      {props.children}
+    </form>
+  )
+}
+
 /** Nobody has to write: the button carries the report, in the officer's language. */
-function MissingButton({ bahasa, account, row }: { bahasa: Bahasa; account: Account; row: BookRow }) {
+export function MissingButton(props: AccountProps & { row: BookRow; classes: string }): VNode {
+  const { account, row, classes } = props
+  const { bahasa } = props.context
   const about = { program: sayName('id', account), bulan: formatMonths('id', row.months) }
   const { buku } = wordsIn('id').saya
   return (
-    <button class="govuk-link" name="isi" value={fill(row.isFormer ? buku.laporanLama : buku.laporan, about)}>
+    <button class={classes} name="isi" value={fill(row.isFormer ? buku.laporanLama : buku.laporan, about)}>
       {wordsIn(bahasa).saya.buku.lapor}
       <span class="govuk-visually-hidden">
         : {sayName(bahasa, account)}, {formatMonths(bahasa, row.months)}

@@ -43,7 +43,7 @@ export function KeySection(props: Props): VNode | null {
   return (
     <>
       {keyed.length > 0 && (
-        <section id="kunci">
+        <section id="kunci" class="kartu">
           <h2 class="govuk-heading-m">{kunci.judul}</h2>
           <KeyForm {...props}>
             {keyed.map((one, n) => (

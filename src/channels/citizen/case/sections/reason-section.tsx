@@ -1,77 +1,151 @@
-import { SummaryList } from '../../../../platform/web/components/summary-list/summary-list.tsx'
+import type { ComponentChildren, VNode } from 'preact'
 import type { PageContext } from '../../../../platform/web/page.tsx'
 import { formatTanggal } from '../../../../platform/lib/words/format.ts'
-import { addressOf, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
+import { addressOf, type Bahasa, fill, findText, wordsIn } from '../../../../platform/lib/words/words.ts'
+import { sayProgram } from '../../../../benefits/program/program-name.ts'
+import { formatOtherFindings } from '../../../../benefits/program/rules/criterion.ts'
 import type { OwnCase } from '../own-case.ts'
 import { sayAlasan, saySyarat } from '../words/reason-words.ts'
+import { Fold } from './fold.tsx'
 
-/**
- * The reason in the language of the page, from its code, and the officer's own text for this person, in Indonesian.
- * On an Indonesian page the officer's text replaces the standard text. A refusal also says how to appeal.
- */
-export function ReasonSection({ context, own }: { context: PageContext; own: OwnCase }) {
-  const { kasus: kata } = wordsIn(context.bahasa)
-  const words = own.reason && sayAlasan(context.bahasa, own.reason)
-  const officer = own.status === 'perlu_dilengkapi' ? null : own.words
-  if (!words && officer === null && !own.isReasonClosed) return null
-  // the text is the ministry's own, and no officer's explanation
-  const isQuoted = own.reason?.kode === 'kementerian.beralasan'
-  const isTooLate = own.isPastContest && own.reason && /keberatan/.test(sayAlasan('id', own.reason).ubah)
+interface Props {
+  context: PageContext
+  own: OwnCase
+}
+
+/** The reason, unless the verdict has given it; the forms that answer or contest it (`children`); and the rule behind it. */
+export function ReasonSection({ context, own, children }: Props & { children: ComponentChildren }): VNode {
+  const hasReason = own.reason !== null || findOfficerWords(own) !== null || own.isReasonClosed
+  const hasVerdict = formatEnd(context.bahasa, own) !== null && !own.outside
   return (
     <>
-      <section>
-        <h2 class="govuk-heading-m">{kata.alasan}</h2>
-        {own.isReasonClosed && <p class="govuk-body">{kata.alasanTertutup}</p>}
-        {words && (officer === null || isQuoted || context.bahasa !== 'id') && (
-          <p class="govuk-body" lang={words.lang}>
-            {words.kata}
-          </p>
-        )}
-        {officer !== null && (
-          <p class="govuk-body">
-            {!isQuoted && <strong>{kata.perkara.penjelasan}:</strong>} <span lang="id">{officer}</span>
-          </p>
-        )}
-        {own.criterion && <CriterionPart context={context} criterion={own.criterion} />}
-        {own.reason && words && (
-          <SummaryList
-            rows={[
-              ...(isTooLate ? [] : [{ key: kata.ubah, value: <span lang={words.lang}>{words.ubah}</span> }]),
-              { key: kata.dasar, value: <span lang="id">{own.reason.dasar}</span> },
-            ]}
-          />
-        )}
-      </section>
-      {own.forms.some(({ tindakan }) => tindakan === 'submitKeberatan') && (
-        <KeberatanSection context={context} own={own} />
+      {hasReason && !hasVerdict && (
+        <section class="kartu">
+          <h2 class="govuk-heading-m">{wordsIn(context.bahasa).kasus.alasan}</h2>
+          <Found context={context} own={own} />
+          {!mayContest(own) && <Remedy context={context} own={own} />}
+        </section>
+      )}
+      {hasReason && mayContest(own) ? (
+        <KeberatanSection context={context} own={own}>
+          {children}
+        </KeberatanSection>
+      ) : (
+        children
+      )}
+      <Grounds context={context} own={own} />
+    </>
+  )
+}
+
+function mayContest({ forms }: OwnCase): boolean {
+  return forms.some(({ tindakan }) => tindakan === 'submitKeberatan')
+}
+
+/** A refusal or removal: what was found, and what ends. */
+export function Verdict({ context, own }: Props): VNode | null {
+  const end = formatEnd(context.bahasa, own)
+  if (end === null) return null
+  return (
+    <>
+      <div id="putusan">
+        <Found context={context} own={own} />
+        <p class="govuk-body">
+          <strong>{end}</strong>
+        </p>
+      </div>
+      {!mayContest(own) && <Remedy context={context} own={own} />}
+    </>
+  )
+}
+
+const REFUSED: readonly string[] = [
+  'tidak_disepakati',
+  'tidak_layak',
+  'tidak_ditetapkan',
+  'tidak_ditetapkan_daerah',
+]
+
+function formatEnd(bahasa: Bahasa, { part, usulan, status }: OwnCase): string | null {
+  if (!usulan || !REFUSED.includes(status)) return part.ending?.(bahasa) ?? null
+  const { usulan: kata } = wordsIn(bahasa).kasus.akhir
+  return usulan.program
+    ? fill(kata.program, { program: sayProgram(bahasa, usulan.program) })
+    : kata[usulan.jenis_usulan]
+}
+
+function findOfficerWords({ status, words }: OwnCase): string | null {
+  return status === 'perlu_dilengkapi' ? null : words
+}
+
+/** What the visit found, or else the reason's standard text; then what the officer added, in Indonesian. */
+function Found({ context: { bahasa }, own }: Props): VNode {
+  const { kasus: kata } = wordsIn(bahasa)
+  const { reason, criterion } = own
+  const words = reason && sayAlasan(bahasa, reason)
+  const seen = criterion && 'kriteria' in criterion && saySyarat(bahasa, criterion)
+  // the officer's form begins with the standard text
+  const officer = findOfficerWords(own)
+    ?.replace(reason?.kata ?? '', '')
+    .trim()
+  // the text is the ministry's own, and no officer's explanation
+  const isQuoted = reason?.kode === 'kementerian.beralasan'
+  return (
+    <>
+      {own.isReasonClosed && <p class="govuk-body">{kata.alasanTertutup}</p>}
+      {seen && <p class="govuk-body">{seen}</p>}
+      {!seen && words && (
+        <p class="govuk-body" lang={words.lang}>
+          {words.kata}
+        </p>
+      )}
+      {officer && (
+        <p class="govuk-body">
+          {!isQuoted && `${kata.perkara.penjelasan}:`} <span lang="id">{officer}</span>
+        </p>
       )}
     </>
   )
 }
 
-/** Without a visit's findings the text lists every criterion of poverty, which would double the page: it is folded. */
-function CriterionPart({
-  context,
-  criterion,
-}: {
-  context: PageContext
-  criterion: NonNullable<OwnCase['criterion']>
-}) {
-  const text = saySyarat(context.bahasa, criterion)
-  if (!('kriteria' in criterion) || criterion.isVisited) return <p class="govuk-body">{text}</p>
-  const [lead, ...list] = text.split(': ')
+/** What would change the result. It offers no appeal whose time is over, or has not begun. */
+function Remedy({ context: { bahasa }, own }: Props): VNode | null {
+  const { reason, isPastContest } = own
+  const isAsked = own.forms.some(({ tindakan }) => tindakan === 'answerKelayakan')
+  if (!reason) return null
+  if ((isPastContest || isAsked) && /keberatan/.test(sayAlasan('id', reason).ubah)) return null
+  const { ubah, lang } = sayAlasan(bahasa, reason)
   return (
-    <details class="tindakan">
-      <summary>{lead}</summary>
-      <p class="govuk-body">{list.join(': ')}</p>
-    </details>
+    <p class="govuk-body" lang={lang}>
+      {ubah}
+    </p>
+  )
+}
+
+/** For whoever prepares an appeal: the condition or the other findings, and the law. */
+function Grounds({ context: { bahasa }, own: { reason, criterion } }: Props): VNode | null {
+  if (!reason) return null
+  return (
+    <Fold title={wordsIn(bahasa).kasus.dasar}>
+      <section>
+        {criterion && 'trees' in criterion && <p class="govuk-body">{saySyarat(bahasa, criterion)}</p>}
+        {criterion && 'kriteria' in criterion && (
+          <p class="govuk-body">
+            {sayAlasan(bahasa, reason).kata} {formatOtherFindings(criterion, (key) => findText(bahasa, key))}
+          </p>
+        )}
+        <p class="govuk-body" lang="id">
+          {reason.dasar}
+        </p>
+      </section>
+    </Fold>
   )
 }
 
 /** Which of the ways to appeal says who decides. */
 const WHO_DECIDES = 2
 
-function KeberatanSection({ context, own }: { context: PageContext; own: OwnCase }) {
+function KeberatanSection({ context, own, children }: Props & { children: ComponentChildren }) {
   const { kasus: kata } = wordsIn(context.bahasa)
   const until = own.contestUntil ?? ''
   const ways = own.isMinistrys
@@ -81,11 +155,10 @@ function KeberatanSection({ context, own }: { context: PageContext; own: OwnCase
     <section class="kartu">
       <h2 class="govuk-heading-m">{kata.keberatan}</h2>
       <p class="govuk-body">{fill(kata.keberatanKata, { tanggal: formatTanggal(context.bahasa, until) })}</p>
-      <ol class="govuk-list langkah">
-        {ways.map((one) => (
-          <li>{one}</li>
-        ))}
-      </ol>
+      <Remedy context={context} own={own} />
+      {children}
+      <p class="govuk-body-s">{ways.slice(0, WHO_DECIDES).join(' ')}</p>
+      <p class="govuk-body-s">{ways.slice(WHO_DECIDES).join(' ')}</p>
       <p class="govuk-body">
         <a class="govuk-link" href={addressOf(context.bahasa, '/formulir.pdf?jenis=keberatan')}>
           {wordsIn(context.bahasa).kertas.keberatan.unduh}

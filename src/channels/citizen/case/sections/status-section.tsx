@@ -12,6 +12,7 @@ import { pageOf, wordsOfStatus } from '../../../../core/perkara/citizen/citizen-
 import { sayProgram } from '../../../../benefits/program/program-name.ts'
 import { BEFORE_LETTER, type OwnCase, type Related } from '../own-case.ts'
 import { listOwnRows, OwnParagraphs } from './own-part.tsx'
+import { Verdict } from './reason-section.tsx'
 import { isOnlyListed } from '../summary.ts'
 import { toneOf } from '../words/status-tone.ts'
 
@@ -32,16 +33,12 @@ export function StatusSection({
   const documents: Readonly<Record<string, string>> = kata.tindakan.rujukanKata
   const rujukan = documents[usulan?.rujukan?.status ?? '']
   return (
-    <>
-      <SummaryList
-        rows={[
-          {
-            key: kata.status,
-            value: <Tag classes={isOnlyListed(own) ? undefined : toneOf(own.status)}>{status.nama}</Tag>,
-          },
-        ]}
-      />
-      <h2 class="govuk-heading-m">{kata.berikutnya}</h2>
+    <div class="kartu kartu--bantuan">
+      <p class="kartu__kepala">
+        {kata.status} <Tag classes={isOnlyListed(own) ? undefined : toneOf(own.status)}>{status.nama}</Tag>
+      </p>
+      <Verdict context={context} own={own} />
+      <h2 class="govuk-heading-s">{kata.berikutnya}</h2>
       <p class="govuk-body">{own.isBrief ? kata.tindakan.ringkas : sayNext(bahasa, own)}</p>
       <Deadline
         bahasa={bahasa}
@@ -75,7 +72,7 @@ export function StatusSection({
           ...(rujukan ? [{ key: kata.tindakan.rujukan, value: rujukan }] : []),
         ]}
       />
-    </>
+    </div>
   )
 }
 

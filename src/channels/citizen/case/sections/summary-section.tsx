@@ -1,28 +1,17 @@
-import type { ComponentChildren } from 'preact'
+import type { VNode } from 'preact'
 import { wordsOfStatus } from '../../../../core/perkara/citizen/citizen-texts.ts'
 import { findAlasan } from '../../../../benefits/program/alasan.ts'
-import { formatMonths, formatTanggal, formatTanggalOf } from '../../../../platform/lib/words/format.ts'
+import { formatTanggal } from '../../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
-import type { Account } from '../aid/account.ts'
 import type { OwnHandover } from '../aid/read-handover.ts'
-import { anchorOfAid } from './aid-section.tsx'
-import type { MyAid, OwnCase, Stop } from '../own-case.ts'
+import { AidCard, StopReason } from './aid-card.tsx'
+import type { MyAid, OwnCase } from '../own-case.ts'
 import { formatPaymentStep, sayPayment, sayPaymentStatus } from '../words/payment-words.ts'
 import { sayAlasan } from '../words/reason-words.ts'
 import { REPORT } from './report-section.tsx'
-import { type Summary, summarise } from '../summary.ts'
-import {
-  sayAdvice,
-  sayArrear,
-  sayName,
-  sayOwed,
-  sayShortProgram,
-  sayStop,
-  sayStopped,
-  sayTitle,
-  sayWorth,
-} from '../words/summary-words.ts'
-import { sayPayDays } from '../../../../benefits/pembayaran/jadwal/say-pay-day.ts'
+import { listAccounts, type Next, type Summary, summarise } from '../summary.ts'
+import { sayAdvice, sayOwed, sayShortProgram, sayStopped, sayTitle } from '../words/summary-words.ts'
+import type { AidProps } from './wrong-form.tsx'
 
 interface Props {
   bahasa: Bahasa
@@ -30,58 +19,80 @@ interface Props {
   saya: MyAid
 }
 
-/** The first screen: what holds aid back, what the family gets and when, and the next step. */
-export function SummarySection({ bahasa, own }: Omit<Props, 'saya'>) {
+/** The first screen: a card for each programme, and the next step. Without `hasNext`, the cards alone. */
+export function SummarySection(props: AidProps & { hasNext: boolean }): VNode {
+  const { own, hasNext } = props
+  const { bahasa } = props.context
   const { saya: kata } = wordsIn(bahasa)
-  const { saya } = own
+  const { saya, handover } = own
   const summary = summarise(own)
-  const { gets, local, held, stops, paid, arrears } = summary
-  const none = saya ? kata.sms.belumAda : kata.belumAda
-  const wrong = (name: string) => {
-    const hasCard =
-      own.bantuan?.list.some(({ program }) => program.program === name) ||
-      local.some(({ program }) => program === name)
-    return (
-      <a class="govuk-link" href={hasCard ? `#${anchorOfAid(name)}` : REPORT}>
-        {kata.keliru}
-      </a>
-    )
-  }
+  const { next } = summary
+  const [accounts] = listAccounts(own)
+  const carded = accounts.map(({ program }) => program)
+  const isAbove = next.about === 'appeal' && own.reason !== null
+  const step = hasNext && !isAbove && !isOnCard(next, carded) && (
+    <NextStep bahasa={bahasa} summary={summary} />
+  )
   return (
-    <section id={saya ? 'saya' : 'hasil'} class="saya">
-      {held.map((one) => (
-        <p class="saya__tanda">
-          <strong>{sayShortProgram(bahasa, one.program, local)}:</strong> {sayPaymentStatus(bahasa, one)}{' '}
-          {wrong(one.program)}
+    <section id={saya ? 'saya' : 'hasil'}>
+      {hasNext && <Uncarded bahasa={bahasa} own={own} summary={summary} carded={carded} />}
+      {isPressing(next) && step}
+      {saya?.isAwaitingGuardian && next.about !== 'guardian' && <p class="kartu">{kata.tungguWali}</p>}
+      {hasNext && handover && next.about !== 'delivery' && (
+        <p class="kartu">{formatHandover(bahasa, handover)}</p>
+      )}
+      {accounts.map((account, at) => (
+        <AidCard {...props} account={account} next={hasNext ? next : null} above={accounts.slice(0, at)} />
+      ))}
+      {!isPressing(next) && step}
+    </section>
+  )
+}
+
+function isOnCard(next: Next, carded: readonly string[]): boolean {
+  if (next.about === 'payment') return carded.includes(next.payment.program)
+  return next.about === 'collect' || next.about === 'program'
+}
+
+/** She has to act, or the cards would mislead without it. */
+function isPressing(next: Next): boolean {
+  if (next.about === 'case') return next.party === 'anda' && !next.isHere
+  return next.about === 'rank' ? next.isLate : next.about === 'guardian'
+}
+
+/** What no card says: that nothing is given, the end of the listing, and the reports of somebody recorded as dead. */
+function Uncarded(props: Omit<Props, 'saya'> & { summary: Summary; carded: readonly string[] }): VNode {
+  const { bahasa, own, summary, carded } = props
+  const { saya: kata } = wordsIn(bahasa)
+  const { gets, held, stops, paid } = summary
+  const lacksCard = ({ program }: { program: string }): boolean => !carded.includes(program)
+  const none = own.saya ? kata.sms.belumAda : kata.belumAda
+  const wrong = (
+    <a class="govuk-link" href={REPORT}>
+      {kata.keliru}
+    </a>
+  )
+  return (
+    <>
+      {held.filter(lacksCard).map((one) => (
+        <p class="kartu">
+          <strong>{sayShortProgram(bahasa, one.program)}:</strong> {sayPaymentStatus(bahasa, one)} {wrong}
         </p>
       ))}
-      {stops.map((one) => (
-        <p class="saya__tanda">
-          <strong>{sayStopped(bahasa, one)}</strong> <StopReason bahasa={bahasa} stop={one} />{' '}
-          {wrong(one.program)}
+      {stops.filter(lacksCard).map((one) => (
+        <p class="kartu">
+          <strong>{sayStopped(bahasa, one)}</strong> <StopReason bahasa={bahasa} stop={one} /> {wrong}
         </p>
       ))}
       {gets?.length === 0 && held.length + stops.length === 0 && (
-        <h2>{summary.awaitsPayee ? kata.sms.tungguDaftar : none}</h2>
+        <h2 class="govuk-heading-s">{summary.awaitsPayee ? kata.sms.tungguDaftar : none}</h2>
       )}
-      {gets?.map((account) => (
-        <Given bahasa={bahasa} account={account} own={own} />
-      ))}
-      <NextStep bahasa={bahasa} summary={summary} />
-      {arrears.map((one) => (
-        <p>
-          <strong>{sayShortProgram(bahasa, one.program)}:</strong> {sayArrear(bahasa, one)}
-        </p>
-      ))}
-      {own.handover && summary.next.about !== 'delivery' && <p>{formatHandover(bahasa, own.handover)}</p>}
-      {saya?.isAwaitingGuardian && summary.next.about !== 'guardian' && <p>{kata.tungguWali}</p>}
-      {paid && paid !== 'unknown' && (
-        <p>
-          <strong>{kata.terakhir}</strong> {sayShortProgram(bahasa, paid.program, local)},{' '}
-          {sayPayment(bahasa, paid)}
+      {paid && paid !== 'unknown' && lacksCard(paid) && (
+        <p class="kartu">
+          <strong>{kata.terakhir}</strong> {sayShortProgram(bahasa, paid.program)}, {sayPayment(bahasa, paid)}
         </p>
       )}
-    </section>
+    </>
   )
 }
 
@@ -92,78 +103,12 @@ function formatHandover(bahasa: Bahasa, { way, nama }: OwnHandover): string {
   return nama === null ? kata.wakilTanpaNama : fill(kata.wakil, { nama })
 }
 
-function Given({ bahasa, account, own }: { bahasa: Bahasa; account: Account; own: OwnCase }) {
-  const { saya: kata, kasus } = wordsIn(bahasa)
-  const { aid, isCash, held, coming, payDays } = account
-  const worth = sayWorth(bahasa, account)
-  const [before, ...after] = worth?.whole.split(worth.isi) ?? []
-  const period = coming && formatMonths(bahasa, coming.months)
-  const insured = aid?.insured && aid.insured.dari > 1 && fill(kata.dijamin, aid.insured)
-  return (
-    <p>
-      <strong>{sayName(bahasa, account)}</strong>
-      {worth ? (
-        <strong>
-          {' '}
-          {before}
-          <b>{worth.isi}</b>
-          {enlarge(`${after.join(worth.isi)}.`, period)}
-        </strong>
-      ) : (
-        `: ${isCash ? `${kata.tanpaJumlah} ${kata.tanyaDinas}` : `${insured || kasus.bantuan[account.state]}.`}`
-      )}{' '}
-      {payDays.length > 0
-        ? sayPayDays(bahasa, payDays)
-        : isCash && !held && enlarge(sayWhen(bahasa, account, own), period)}
-    </p>
-  )
-}
-
-/** The text with the period that ends one of its sentences in large type. */
-function enlarge(text: string, period: string | null): ComponentChildren {
-  // a day's date ends with a month too
-  const [, before, after] = (period && new RegExp(`^(.*?\\D )${period}\\.(.*)$`).exec(text)) || []
-  return before === undefined ? text : [before, <b class="saya__tahap">{period}.</b>, after]
-}
-
-/** For which period the next payment is, where, and by when. */
-function sayWhen(bahasa: Bahasa, { aid, local, coming }: Account, own: OwnCase): string {
-  const { saya, kasus } = wordsIn(bahasa)
-  const today = own.saya?.today ?? ''
-  const { bayar } = saya
-  if (local && !coming) return local.ahead.length > 0 ? bayar.terakhir : ''
-  const ways = local?.lewat ? [local.lewat] : (aid?.program.file.penyaluran?.lewat ?? [])
-  const lewat = ways.map((way) => kasus.bantuan.lewat[way]).join(` ${kasus.bantuan.atau} `)
-  const due = coming?.due
-  return [
-    coming?.jumlah === null && fill(bayar.tahap, { bulan: formatMonths(bahasa, coming.months) }),
-    own.isPaidByOfficer ? saya.petugas.lewat : lewat && fill(bayar.lewat, { lewat }),
-    own.wasPaidByOfficer && saya.petugas.mungkin,
-    due
-      ? fill(due < today ? bayar.terlambat : bayar.sampai, { tanggal: formatTanggal(bahasa, due) })
-      : bayar.tanpaTanggal,
-  ]
-    .filter(Boolean)
-    .join(' ')
-}
-
-function StopReason({ bahasa, stop }: { bahasa: Bahasa; stop: Stop }) {
-  const { kata, quoted } = sayStop(bahasa, stop)
-  const { kabar } = wordsIn(bahasa).saya
-  return (
-    <>
-      {kata} {quoted !== null && <q lang="id">{quoted}</q>}{' '}
-      {stop.waktu && fill(kabar, { tanggal: formatTanggalOf(bahasa, stop.waktu) })}
-    </>
-  )
-}
-
 function NextStep({ bahasa, summary }: { bahasa: Bahasa; summary: Summary }) {
   const { saya: kata, umum } = wordsIn(bahasa)
   if (summary.gets === null && summary.next.about === 'nothing') return null
   const mayPropose = summary.next.about === 'nothing' && summary.gets?.length === 0
   return (
-    <p class="saya__langkah">
+    <p class="kartu">
       <strong>{kata.berikutnya}</strong> {sayNext(bahasa, summary)}{' '}
       {mayPropose && (
         <a class="govuk-link" href={addressOf(bahasa, '/usul')}>
@@ -223,7 +168,7 @@ export function TurnsSection({ bahasa, saya }: Omit<Props, 'own'>) {
   const others = saya.turns.filter(({ isHere }) => !isHere)
   if (others.length === 0) return null
   return (
-    <section id="urusan">
+    <section id="urusan" class="kartu">
       <h2 class="govuk-heading-m">{urusan.judul}</h2>
       <ul class="govuk-list govuk-list--bullet">
         {others.map((one) => (

@@ -1,0 +1,182 @@
+import type { ComponentChildren, VNode } from 'preact'
+import { KEADAAN } from '../../../../benefits/pembayaran/keadaan.ts'
+import type { BookRow } from '../../../../benefits/pembayaran/list/book-rows.ts'
+import { formatMonths, formatTanggal } from '../../../../platform/lib/words/format.ts'
+import { addressOf, fill, type Words, wordsIn } from '../../../../platform/lib/words/words.ts'
+import { Icon, type IconName } from '../../../../platform/web/icon.tsx'
+import type { Account } from '../aid/account.ts'
+import type { Next } from '../summary.ts'
+import { formatPaymentStep, sayPaymentStatus } from '../words/payment-words.ts'
+import { formatRupiah, sayArrear, sayOwed } from '../words/summary-words.ts'
+import { findLastPaid, formatPaidDay, MissingButton, MissingForm } from './book-part.tsx'
+import { CORRECT } from './report-section.tsx'
+import type { AccountProps } from './wrong-form.tsx'
+
+interface Props extends AccountProps {
+  next: Next | null
+}
+
+/** Older write-offs stand in the book alone. */
+const NEWEST_ROWS = 3
+
+/** The rows of a programme's card: where its money is, day and place, what is still owed, and the last payment. */
+export function PaymentFacts(props: Props): VNode {
+  const { bahasa } = props.context
+  const { account, next } = props
+  const { aid, local, rows, isGiven } = account
+  const { gugur } = wordsIn(bahasa).saya.setempat
+  const writtenOff = rows.slice(0, NEWEST_ROWS).filter(({ isWrittenOff }) => isWrittenOff)
+  return (
+    <>
+      <News {...props} />
+      {next && (isGiven || local) && <DayAndPlace {...props} />}
+      {aid?.arrears?.map((one) => (
+        <Fact icon="wallet">{sayArrear(bahasa, one)}</Fact>
+      ))}
+      {writtenOff.map(({ months }) => (
+        <Fact icon="wrong">{fill(gugur, { bulan: formatMonths(bahasa, months) })}</Fact>
+      ))}
+      <LastPayment {...props} />
+    </>
+  )
+}
+
+function Fact({
+  icon,
+  note,
+  children,
+}: {
+  icon: IconName
+  note?: ComponentChildren
+  children: ComponentChildren
+}): VNode {
+  return (
+    <p class="fakta">
+      <Icon name={icon} />
+      <span>
+        {children} {note && <small>{note}</small>}
+      </span>
+    </p>
+  )
+}
+
+/** The report that holds the money back, or that says how far it has come. */
+function News({ context: { bahasa }, own, account, next }: Props): VNode | null {
+  const {
+    program,
+    held,
+    isCash,
+    rows: [newest],
+  } = account
+  const turn = next?.about === 'payment' && next.payment.program === program ? next : null
+  const news = held ?? turn?.payment ?? (isCash && !newest?.isPaid ? newest?.news[0] : undefined)
+  // a part that was paid is the last payment
+  if (!news || news.keadaan === 'dibayar') return null
+  const note = (
+    <>
+      {turn && sayOwed(bahasa, turn)} {formatPaymentStep(bahasa, news, own.isPaidByOfficer)}{' '}
+      {KEADAAN[news.keadaan].contest === 'perubahan' && (
+        <a class="govuk-link" href={addressOf(bahasa, CORRECT)}>
+          {wordsIn(bahasa).kasus.pembayaran.gugat.perubahan}
+        </a>
+      )}
+    </>
+  )
+  return (
+    <Fact icon={held ? 'wrong' : 'wallet'} note={note}>
+      <strong>{sayPaymentStatus(bahasa, news)}</strong>
+    </Fact>
+  )
+}
+
+/** What an office has announced, or else as much as the programme itself says. */
+function DayAndPlace(props: Props): VNode | null {
+  const { bahasa } = props.context
+  const {
+    own,
+    account: { payDays, isGiven, isCash, held },
+  } = props
+  const { saya } = wordsIn(bahasa)
+  if (payDays.length === 0) return isGiven && isCash && !held ? <Expected {...props} /> : null
+  const isCollecting = !own.handover && !own.saya?.isAwaitingGuardian
+  return (
+    <>
+      {payDays.map(({ tanggal, tempat, months }) => (
+        <>
+          <Fact icon="calendar" note={fill(saya.bayar.bulan, { bulan: formatMonths(bahasa, months) })}>
+            <strong>{formatTanggal(bahasa, tanggal)}</strong>
+          </Fact>
+          <Fact icon="place" note={isCollecting && saya.bawa}>
+            <strong lang="id">{tempat}</strong>
+          </Fact>
+        </>
+      ))}
+    </>
+  )
+}
+
+/** For which period the next payment is, by when, and through whom. */
+function Expected({ context: { bahasa }, own, account: { aid, local, coming }, next }: Props): VNode | null {
+  const { saya, kasus } = wordsIn(bahasa)
+  const { bayar, petugas } = saya
+  if (local && !coming) return local.ahead.length > 0 ? <Fact icon="calendar">{bayar.terakhir}</Fact> : null
+  const ways = local?.lewat ? [local.lewat] : (aid?.program.file.penyaluran?.lewat ?? [])
+  const lewat = ways.map((way) => kasus.bantuan.lewat[way]).join(` ${kasus.bantuan.atau} `)
+  const where = own.isPaidByOfficer ? petugas.lewat : lewat && fill(bayar.lewat, { lewat })
+  const due = coming?.due
+  const period = coming?.jumlah === null && fill(bayar.tahap, { bulan: formatMonths(bahasa, coming.months) })
+  const day =
+    due &&
+    fill(due < (own.saya?.today ?? '') ? bayar.terlambat : bayar.sampai, {
+      tanggal: formatTanggal(bahasa, due),
+    })
+  const how = next?.about === 'collect' && (own.isPaidByOfficer ? petugas.ambil : saya.ambil)
+  const note = [own.wasPaidByOfficer && petugas.mungkin, how].filter(Boolean).join(' ')
+  return (
+    <>
+      {(period || day) && (
+        <Fact icon="calendar">
+          {period} {day}
+        </Fact>
+      )}
+      {(where || note) && (
+        <Fact icon="place" note={note}>
+          <strong>{where}</strong>
+        </Fact>
+      )}
+    </>
+  )
+}
+
+function LastPayment(props: Props): VNode | null {
+  const { bahasa } = props.context
+  const { own, account } = props
+  const row = findLastPaid(account)
+  if (!row) return null
+  const { sudah, buku } = wordsIn(bahasa).saya
+  const report = row.news.find(({ keadaan }) => keadaan === 'dibayar')
+  const note = [
+    account.isCash && row.paid && `${formatRupiah(row.paid)}.`,
+    report && formatPaidDay(bahasa, report),
+    row.isFormer && buku.sebelumPindah,
+  ]
+  return (
+    <>
+      <Fact icon={row.isPaid ? 'done' : 'wrong'} note={note.filter(Boolean).join(' ')}>
+        {fill(sudah[extentOf(account, row)], { bulan: formatMonths(bahasa, row.months) })}
+      </Fact>
+      {own.mayReport && (
+        <MissingForm {...props}>
+          <MissingButton {...props} row={row} classes="govuk-button tombol-kedua" />
+        </MissingForm>
+      )}
+    </>
+  )
+}
+
+/** Without what was owed, nobody knows whether a payment was whole. */
+function extentOf({ isCash }: Account, { isPaid, owed }: BookRow): keyof Words['saya']['sudah'] {
+  if (!isCash) return 'barang'
+  if (!isPaid) return 'sebagian'
+  return owed === null ? 'ada' : 'lunas'
+}
