@@ -20,6 +20,7 @@ export function PageHeader({ context }: { context: PageContext }): VNode {
   const languages = BAHASA.map((bahasa) => ({
     text: wordsIn(bahasa).bahasa,
     lang: bahasa,
+    classes: bahasa === context.bahasa ? undefined : 'govuk-link',
     href: bahasa === context.bahasa ? undefined : choiceAddress(bahasa, context.path),
   }))
   return (

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { buildStyle } from './build.ts'
 import { STYLE, minifyCss } from './stylesheet.ts'
-import { pickRules } from './pick.ts'
+import { dropOverridden, pickRules } from './pick.ts'
 
 test('govuk.css is what build.ts makes from the current pages', () => {
   const kept = readFileSync(new URL('govuk.css', import.meta.url), 'utf8')
@@ -22,6 +22,12 @@ test('a rule is kept when all its classes are used; unused selectors are removed
     pickRules(rules, new Set(['a', 'b'])),
     '.a,.b{color:red}@media (min-width:1em){.b{left:0}.a:not(.b){right:0}}',
   )
+})
+
+test('a declaration is dropped only when ours replaces it for all its selectors, at every width', () => {
+  const rules = '.a{margin-top:0;top:0;border-radius:0}.a,.b{color:red}@media (min-width:1em){.a{color:red}}'
+  const own = '.a{margin:1px;color:blue;border:0}@media print{.a{top:1px}}'
+  assert.equal(dropOverridden(rules, own), '.a{top:0;border-radius:0}.a,.b{color:red}')
 })
 
 /** Removes all whitespace, so that the layout of the file does not matter. */
