@@ -115,6 +115,6 @@ function hasTurnableDates({ guess, susunan }: Asking): boolean {
   const both = guess.columns[susunan.kolom.indexOf('tempat_tanggal_lahir')]
   return (
     susunan.bulan_dulu ||
-    guess.columns.some((column) => column.filled.some(column === both ? isBirth : isTurnable))
+    guess.columns.some((column) => column.distinct.some(column === both ? isBirth : isTurnable))
   )
 }

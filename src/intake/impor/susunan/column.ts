@@ -38,6 +38,11 @@ export class Column {
     for (const cell of this.filled) this.#counts.set(cell, (this.#counts.get(cell) ?? 0) + 1)
   }
 
+  /** Each filled cell once. */
+  get distinct(): string[] {
+    return [...this.#counts.keys()]
+  }
+
   /** Do most of the filled cells pass this test? */
   isMostly(test: (cell: string) => boolean): boolean {
     return this.filled.length >= LEAST_CELLS && this.#hasAtLeast(MOST_OF * this.filled.length, test)
@@ -110,6 +115,7 @@ export class Column {
 
   #isBirthOf(nik: Column, thisYear: number): boolean {
     const isDay = oncePerCell((cell) => isDate(cell, thisYear))
+    if (!this.distinct.some((cell) => isDay(cell))) return false
     const dated = this.cells.flatMap((cell, n) => {
       const birth = isDay(cell) && birthIn(nik.cells[n])
       return birth ? [{ cell, birth }] : []

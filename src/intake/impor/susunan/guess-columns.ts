@@ -192,7 +192,9 @@ function takeUnnamed(taken: Taken): void {
       taken.take(n, one, 'nama_lain', !WHO_AND_WHERE.includes(one))
   }
   for (const [n, column] of unnamed()) {
-    const one = findLikeness(column, context.choices).find(({ isPlain }) => isPlain)?.kolom
+    const one = findLikeness({ judul: column.judul, filled: column.distinct }, context.choices).find(
+      ({ isPlain }) => isPlain,
+    )?.kolom
     if (one && !column.contradicts(one, context)) taken.take(n, one, 'mirip', true)
   }
   const byCells = { ...context, isDesa: context.isOwnDesa }

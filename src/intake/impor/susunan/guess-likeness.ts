@@ -96,11 +96,14 @@ function fits(kolom: Kolom, cells: readonly string[], share = 0.5): boolean {
 
 /** Does a cell say what it is about by itself, as "tuna rungu" does and "ya" doesn't? */
 function namesKind(kolom: Kolom, cell: string): boolean {
-  if (!/\p{L}{2}/u.test(cell) || isYesOrNo(cell) || /^(lain|ganda)/i.test(cell)) return false
+  return /\p{L}{2}/u.test(cell) && !/^(lain|ganda)/i.test(cell) && readsAs(kolom, cell) && !isYesOrNo(cell)
+}
+
+function readsAs(kolom: Kolom, cell: string): boolean {
   if (isAid(kolom))
     return cell
       .split(/[,;/+&]| dan /i)
-      .some((part) => !isYesOrNo(part.trim()) && readAidMark(kolom, part.trim()))
+      .some((part) => readAidMark(kolom, part.trim()) && !isYesOrNo(part.trim()))
   if (kolom === 'disabilitas') return (readDisabilitas(cell) ?? []).length > 0
   return fits(kolom, [cell])
 }

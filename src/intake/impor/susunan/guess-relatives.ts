@@ -1,3 +1,4 @@
+import { oncePerCell } from '../../../platform/lib/formats/table/cell-values.ts'
 import { wordKey } from '../../../core/penduduk/cells/cell.ts'
 import { holdsNames } from '../../../core/table/table-likeness.ts'
 import { hasNik } from '../../../core/table/table-tally.ts'
@@ -85,7 +86,7 @@ function findGroups({ sheets, headings }: Layout): string[] {
 function mayBeSomebody({ judul, cells, filled }: Column, isBefore: boolean): boolean {
   if (AMONG_OWN.test(judul) || isNameHeading(judul)) return false
   if (/nik|ktp/i.test(judul)) return isBefore && filled.some(hasNik)
-  const words = [...Map.groupBy(filled, wordKey)]
+  const words = [...Map.groupBy(filled, oncePerCell(wordKey))]
     .map(([text, same]) => ({ text, rows: same.length }))
     .toSorted((a, b) => b.rows - a.rows)
   return holdsNames({ judul: dropOwner(judul), words, rows: cells.length, filled: filled.length })

@@ -86,7 +86,7 @@ export function guessSusunan(layout: Layout, sent: Sender, confirmed?: Susunan['
     kolom,
     kode,
     bulan_dulu: order === 'bulan',
-    urutan: columns.map(({ filled }) => judgeDateOrder(filled)),
+    urutan: columns.map(({ distinct }) => judgeDateOrder(distinct)),
     nama_bulan: true,
     tahun: thisYear,
     kode_desa: hasPlace(kolom) ? '' : villageOf(sent.kode_wilayah),
