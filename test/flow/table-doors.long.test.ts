@@ -12,7 +12,7 @@ import type { TableQuestion } from '../../src/platform/lib/formats/table/table-q
 import { BANYUMAS, createDoorDesk, sampleFile } from '../support/files/door-desk.ts'
 import { sendTable } from '../support/files/table-form.ts'
 import { workbookOf } from '../support/files/workbook.ts'
-import { fileForm } from '../support/files/impor.ts'
+import { fileForm, resultsOf } from '../support/files/impor.ts'
 import { termsOf } from '../support/aid/anggaran.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 
@@ -93,7 +93,7 @@ test('a column that may be the answer stops nobody until it is named; the office
   const page = await sendAnswer(file)
   assert.match(
     page.words,
-    /Tidak ikut: Status Akhir "TIDAK".*"TIDAK" di sini menghentikan penerima di 1 baris/,
+    /"TIDAK" di sini menghentikan penerima di 1 baris.*Tidak ikut: Status Akhir "TIDAK"/,
   )
   const untouched = await sendAnswer(file)
   await untouched.confirm()
@@ -375,7 +375,17 @@ test('a column that may name each row’s programme must be answered', async () 
     csv(['NIK', 'Status', 'Program Diterima'], [DASIM, 'Aktif', 'PKH'], [SARWO, 'Nonaktif', 'BPNT']),
   )
   assert.match(page.words, /Apa isi kolom "Program Diterima"/)
-  assert.doesNotMatch(page.html, /name="dilihat"/)
+  const untouched = await (await page.answer({})).answer({ baca_lagi: 'ya' })
+  assert.doesNotMatch(page.html + untouched.html, /name="dilihat"/)
+  assert.match((await untouched.answer({ 'kolom.2': '-' })).html, /name="dilihat"/)
+})
+
+test('codes that may be the status are named above the sheet, and a title among the NIKs is no row', async () => {
+  const { words, html } = await sendMembers(
+    csv(['NIK', 'Sts Peserta'], [DASIM, '1'], [SARWO, '0'], ['B. Susulan', ''], [WARSIM, '1']),
+  )
+  assert.match(words, /"Sts Peserta" tidak dibaca.*Isinya: "1" \(2\), "0" \(1\)\..*Semua 3 /)
+  assert.deepEqual(Object.keys(resultsOf(html)), ['2', '3', '5'])
 })
 
 async function importBefore(name: string): Promise<void> {

@@ -8,6 +8,8 @@ import { walkRows } from './table-gather.ts'
 import { chooseReading } from './table-reading.ts'
 import { surveyTable } from './table-survey.ts'
 import { readTable } from './read-table.ts'
+import { LIMITS } from '../../platform/lib/limits.ts'
+import { speaksAgainst } from './table-titles.ts'
 import type { Columns } from './table-columns.ts'
 
 const read = (table: string | Buffer) =>
@@ -264,6 +266,32 @@ test('`saring=tanya` asks about every column that divides the list, and about a 
   const remarks = Array.from({ length: 60_000 }, (_, n) => `${NIK},kunjungan ${n}`)
   const long = ['nik,catatan', ...remarks, `${NIK},TMS`]
   assert.deepEqual(await askAll({ columns: ['nik'], sampleRows: 100 }, long), ['saring.1'])
+})
+
+test('a sheet leaves out the rows that are refused far down, also where only its beginning is counted', async () => {
+  const refusals = {
+    inColumn: () => speaksAgainst,
+    inNote: ({ text }: { text: string }) => speaksAgainst(text),
+  }
+  const wanted = { columns: ['nik', 'nama'], others: ['alamat'], grants: true, sampleRows: 100, refusals }
+  const count = 20_100
+  for (const alamat of ['', 'x'.repeat(LIMITS.fileBytes / 20_000)]) {
+    const lines = [
+      'nik,nama,info,alamat',
+      ...Array.from({ length: count }, () => `${NIK},Siti Lain,,${alamat}`),
+      ...['Ujang,', 'Siti Aminah,', 'Euis *),', 'Oman (batal),', 'Iis,ditolak', 'Enok,'].map(
+        (row) => `${NIK},${row},`,
+      ),
+      `B. Ditolak\n${NIK},Darsa,,\n`,
+      `*) meninggal\nCatatan: Siti Aminah dicoret\nCatatan: nomor ${count + 1} dicoret\n`,
+    ]
+    const survey = await surveyTable(Buffer.from(lines.join('\n')), wanted, true)
+    const names = new Set<string | undefined>()
+    await walkRows(chooseReading(survey, wanted, { saring: 'lembar' }), [], ({ cells }) =>
+      names.add(cells['nama']),
+    )
+    assert.deepEqual([...names], ['Siti Lain', 'Enok'])
+  }
 })
 
 test('`saring=tanya` asks about a column whose cells look like one that the door reads', async () => {

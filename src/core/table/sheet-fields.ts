@@ -4,10 +4,10 @@ import { say } from '../../platform/lib/language.ts'
 import { listGifts, listGivenRanges } from './sheet-actions.ts'
 import { valueGuesser } from './sheet-guesses.ts'
 import { rangeReader, TAKES_PART } from './sheet-ranges.ts'
-import { leftOutFinder, noteDividing } from './sheet-values.ts'
+import { formatValues, leftOutFinder, noteDividing } from './sheet-values.ts'
 import { countNotes, noteFinder } from './table-ask-notes.ts'
 import { tellColumn } from './table-choose.ts'
-import { isAboutAid, listColumns, sayColumn } from './table-columns.ts'
+import { isAboutAid, isVerdict, listColumns, sayColumn } from './table-columns.ts'
 import { findOtherKind, type Reading, tellEffect } from './table-reading.ts'
 import { BLANK, READ } from './table-sheets.ts'
 import { sectionParameter } from './table-titles.ts'
@@ -113,9 +113,10 @@ export function listSheetNotes(reading: Reading, fields: readonly SheetField[]):
   const kind = findOtherKind(reading)
   const isAsked = fields.some((one) => one.parameter === 'semua.daftar' && isOpenQuestion(one))
   const notes: SheetCheck[] =
-    kind && !isAsked ? [{ state: 'perhatikan', text: say('tabel.tanya.jenis', { kind }) }] : []
+    kind && !isAsked ? [{ state: 'perhatikan', isAbove: true, text: say('tabel.tanya.jenis', { kind }) }] : []
   notes.push(...noteDoubted(reading))
-  if (isAboutAid(wanted)) notes.push(...noteDividing(columns), ...noteUnheeded(reading, fields))
+  const others = columns.filter(({ place }) => !notes.some((one) => one.isAbove && one.column === place))
+  if (isAboutAid(wanted)) notes.push(...noteDividing(others), ...noteUnheeded(reading, fields))
   return notes
 }
 
@@ -126,11 +127,10 @@ function noteDoubted(reading: Reading): SheetCheck[] {
     if (!name || sebagai !== '' || isKnown || isReplacing || `kolom.${place}` in reading.said) return []
     const akibat = tellEffect(column, name, reading)
     const told = say('tabel.mungkin', { judul: tellColumn(column), kolom: sayColumn(reading.wanted, name) })
-    return {
-      state: 'perhatikan',
-      text: akibat ? `${told} ${say('tabel.mungkin.akibat', { akibat })}` : told,
-      column: place,
-    }
+    const isAbove = name === reading.wanted.status?.column || isVerdict(reading.wanted, name)
+    const values = isAbove && say('tabel.mungkin.isi', { kata: formatValues(column) })
+    const text = [told, values, akibat && say('tabel.mungkin.akibat', { akibat })].filter(Boolean).join(' ')
+    return { state: 'perhatikan', isAbove, text, column: place }
   })
 }
 

@@ -4,7 +4,7 @@ import {
   type TableAnswers,
   type TableChoice,
 } from '../../platform/lib/formats/table/table-question.ts'
-import type { ChosenColumn, Word } from '../../platform/lib/formats/table/table-reading.ts'
+import type { ChosenColumn } from '../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../platform/lib/language.ts'
 import { readCell } from '../penduduk/cells/cell.ts'
 import { quoteWords, sumRows, tellColumn } from './table-choose.ts'
@@ -135,14 +135,18 @@ export function noteDividing(columns: readonly ChosenColumn[]): SheetCheck[] {
   )
   const [first] = dividing
   if (!first) return []
-  const told = dividing.map((one) => `${tellColumn(one)}: ${formatValues(listValues(one))}`)
+  const told = dividing.map((one) => `${tellColumn(one)}: ${formatValues(one)}`)
   const items = told.slice(MOST_NAMED).map((text) => ({ text }))
   const list = { label: say('tabel.nilai.kolom_lain', { jumlah: items.length }), items }
   const text = say('tabel.nilai.membagi', { kolom: told.slice(0, MOST_NAMED).join('; ') })
-  return [{ state: 'perhatikan', text, column: first.place, ...(items.length > 0 && { list }) }]
+  return [
+    { state: 'perhatikan', isAbove: true, text, column: first.place, ...(items.length > 0 && { list }) },
+  ]
 }
 
-function formatValues(values: readonly Word[]): string {
+/** The commonest values of a column, with their counts. */
+export function formatValues(column: ChosenColumn): string {
+  const values = listValues(column)
   const counted = values.slice(0, FEW_VALUES).map((word) => `${quoteWords([word])} (${word.rows})`)
   return counted.join(', ') + (values.length > FEW_VALUES ? ', …' : '')
 }

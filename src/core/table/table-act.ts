@@ -35,11 +35,12 @@ export async function openReading<C extends string>(
   { bacaan }: Answered,
 ): Promise<Reading<C>> {
   const byKind = surveys.get(act) ?? new Map<string, { bytes: Buffer; survey: Survey }>()
-  const key = listColumns(kind).join()
+  const isShown = isOnSheet(bacaan ?? {})
+  const key = [isShown, ...listColumns(kind)].join()
   const known = byKind.get(key)
   const survey = known?.bytes.equals(bytes)
     ? (known.survey as Survey<C>)
-    : await surveyTable(bytes, kind).catch((error: unknown) => refuseFile(kind, error))
+    : await surveyTable(bytes, kind, isShown).catch((error: unknown) => refuseFile(kind, error))
   surveys.set(act, byKind.set(key, { bytes, survey }))
   const isOfficer = act.actor.petugas_id !== null
   const kept = kind.door && isOfficer ? await listDoorLayouts(act, kind.door) : []

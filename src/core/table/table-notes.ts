@@ -9,7 +9,8 @@ import type { FateOf } from './table-walk.ts'
 /** A text around a list to which no mark refers, with the names in the rows that it is about. */
 export type Note = Footnote & { baris: number; rows: ReadonlyMap<number, string> }
 
-export type JudgedRecord = { record: FileRecord; fate: ReturnType<FateOf> }
+/** `nth`: which row of data it is, where rows before it are left out. */
+export type JudgedRecord = { record: FileRecord; fate: ReturnType<FateOf>; nth?: number }
 
 /** A sheet as its door has judged it. `places`: where the cells of its rows of data were put. */
 interface JudgedSheet extends Pick<LaidSheet, 'head'> {
@@ -26,7 +27,7 @@ interface JudgedSheet extends Pick<LaidSheet, 'head'> {
 type Person = { baris: number; number: number; nama: string; key: string; nik: string }
 type Line = { baris: number; text: string; isHeaded: boolean }
 
-const HEADED = /^\W*(?:catatan\b|n\.?b\b|(?:keterangan|ket|cat|note)\s*(?:[:.]|$))\W*/i
+export const HEADED = /^\W*(?:catatan\b|n\.?b\b|(?:keterangan|ket|cat|note)\s*(?:[:.]|$))\W*/i
 /** "no. 2, 4 dan 7-9", but not a decree's "Nomor 2 Tahun 2026". */
 export const NUMBERS =
   /\b(no|nom[oe]r|urut(?:an)?|baris)(?:[ .:-]|ke)*(\d+(?:(?:[ ,&–-]|dan|s[./]?d\.?|sampai)+\d+)*)(?![\d/]| tahun)/gi
@@ -36,9 +37,14 @@ const RANGE = /(\d+)(?: ?(?:[–-]|s[./]?d\.?|sampai) ?(\d+))?/gi
 export function findNotes(sheet: JudgedSheet): Note[] {
   const { rows, lines } = splitRecords(sheet)
   if (lines.length === 0) return []
-  const people = listPeople(rows, sheet)
+  const readPerson = personReader(sheet)
+  const people = rows.map(({ record, nth }, n) => readPerson(record, nth ?? n + 1))
   const marks = [...new Set(sheet.records.flatMap(({ record }) => sheet.footnotes.find(record)?.text || []))]
-  return lines.slice(-MOST_NOTES).flatMap(({ baris, text, isHeaded }) => {
+  // a note may stand among a thousand titles
+  const likely = lines.filter(
+    (one, n) => n >= lines.length - MOST_NOTES || one.isHeaded || speaksAgainst(one.text),
+  )
+  return likely.slice(-2 * MOST_NOTES).flatMap(({ baris, text, isHeaded }) => {
     if (marks.some((mark) => text.includes(mark))) return []
     const next = people.find((person) => person.baris > baris)
     // a family may stand under the name of its head
@@ -52,14 +58,15 @@ export function findNotes(sheet: JudgedSheet): Note[] {
   })
 }
 
-function splitRecords({ records, head, names }: JudgedSheet): { rows: FileRecord[]; lines: Line[] } {
-  const rows: FileRecord[] = []
+function splitRecords({ records, head, names }: JudgedSheet): { rows: JudgedRecord[]; lines: Line[] } {
+  const rows: JudgedRecord[] = []
   const lines: Line[] = []
   const titles = new Set<string>()
   let isHeaded = false
-  for (const { record, fate } of records) {
-    if (fate === 'isi' && !HEADED.test(record.cells.find(Boolean) ?? '') && !isProse(record, names)) {
-      rows.push(record)
+  for (const judged of records) {
+    const { record, fate } = judged
+    if (isRowOfData(judged, names)) {
+      rows.push(judged)
       isHeaded = false
       continue
     }
@@ -76,15 +83,23 @@ function splitRecords({ records, head, names }: JudgedSheet): { rows: FileRecord
   return { rows, lines }
 }
 
-function listPeople(rows: readonly FileRecord[], { head, names, places }: JudgedSheet): Person[] {
+export function isRowOfData({ record, fate }: JudgedRecord, names: readonly string[]): boolean {
+  return fate === 'isi' && !HEADED.test(record.cells.find(Boolean) ?? '') && !isProse(record, names)
+}
+
+export function personReader({
+  head,
+  names,
+  places,
+}: Pick<JudgedSheet, 'head' | 'names' | 'places'>): (record: FileRecord, nth: number) => Person {
   const running = findRunning(head ?? NO_HEAD)
   const [name, nik] = [names.findIndex(isName), names.indexOf('nik')]
-  return rows.map(({ baris, cells }, n) => {
+  return ({ baris, cells }, nth) => {
     const nama = cells[name] ?? ''
-    const number = Number.parseInt(cells[places?.[running] ?? running] ?? `${n + 1}`, 10)
+    const number = Number.parseInt(cells[places?.[running] ?? running] ?? `${nth}`, 10)
     const key = wordsOf(nama.replace(/[([,].*/, ''))
     return { baris, number, nama, key, nik: cells[nik]?.replace(/\D/g, '') ?? '' }
-  })
+  }
 }
 
 /** A sentence that is read as a row of data, because it stands among the names or has a NIK in it. */
@@ -108,6 +123,22 @@ function personMatcher(text: string): (person: Person) => boolean {
     (words !== key && words.includes(key) && key !== ' ') ||
     (nik.length === 16 && text.includes(nik)) ||
     ranges.some(({ isRow, has }) => has(number) || (isRow && has(baris)))
+}
+
+/** Returns a function that says whether any of these texts names a person, wholly or by the first name. Most people cost it no search. */
+export function mentionFinder(texts: readonly string[]): (person: Person) => 'whole' | 'first' | undefined {
+  const all = wordsOf(texts.join(' '))
+  const words = new Set(all.split(' ').filter(Boolean))
+  const niks = new Set(texts.join(' ').match(/\d{16}/g))
+  const isNumbered = personMatcher(
+    [...new Set(texts.flatMap((text) => text.match(NUMBERS) ?? []))].join('; '),
+  )
+  return (person) => {
+    const { key, nik } = person
+    if (niks.has(nik) || isNumbered(person)) return 'whole'
+    if (!words.has(key.slice(1, key.indexOf(' ', 1)))) return undefined
+    return all.includes(key) ? 'whole' : 'first'
+  }
 }
 
 /** Only in a sentence: a signer's name has no word in small letters. */

@@ -90,8 +90,8 @@ export class RowNotes {
   }
 
   #findAside(cell: string): Footnote | null {
-    const text = ASIDE.exec(cell)?.[0]
-    return text && this.#sheet.isAsked(cell) ? footnoteOf(text.trim(), 'kurung') : null
+    const aside = findAside(cell)
+    return aside && this.#sheet.isAsked(cell) ? aside : null
   }
 
   #count(own: readonly Footnote[], baris: number, nama: string): void {
@@ -124,6 +124,12 @@ export class RowNotes {
     counted.push(own)
     return own
   }
+}
+
+/** The remark beside a name. */
+export function findAside(cell: string): Footnote | null {
+  const text = ASIDE.exec(cell)?.[0]
+  return text ? footnoteOf(text.trim(), 'kurung') : null
 }
 
 /** Could this cell be a name with a remark? An address has a digit first. */

@@ -27,10 +27,10 @@ const BOTH_SIDES =
 
 /**
  * Follows an act's sheet, whose columns are read as `names`. An act's rows have numbers, so a doubtful title begins a section too.
- * `isText`: the row has only words, where its running number would stand.
+ * `isText`: the row has only words, where its running number would stand, or on a page its NIK.
  */
 export function sectionFollower(
-  one: Pick<SurveyedSheet, 'head' | 'sample' | 'label'>,
+  one: Pick<SurveyedSheet, 'head' | 'sample' | 'label' | 'isShown'>,
   wanted: Columns,
   names: string[],
   sift: (record: FileRecord, section: Section, isText: boolean) => RowFate,
@@ -72,13 +72,22 @@ export function sectionFollower(
         outline.enter()
         section.rows += 1
       }
-      const isText =
-        outline.running >= 0 &&
-        title?.baris === record.baris &&
-        findLoneText(record, names)?.at === outline.running
+      const lone = title?.baris === record.baris && findLoneText(record, names)
+      const isText = lone
+        ? lone.at === outline.running || (one.isShown && isInPlaceOfNumber(lone, head))
+        : false
       return sift(record, section, isText)
     },
   })
+}
+
+/** In a list of nothing but numbers, "belum ada" stands for somebody, and only a counter shows a title. */
+function isInPlaceOfNumber(
+  { text, at, counter }: { text: string; at: number; counter: string },
+  { names, headings }: Head,
+): boolean {
+  if (!/^(nik|no_kk)$/.test(names[at] ?? '') || /\d/.test(counter) || /\d{5}/.test(text)) return false
+  return withoutCounter(text) !== text || headings.filter(Boolean).length > 2
 }
 
 function isAgainstAll(title: string): boolean {

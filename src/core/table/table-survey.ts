@@ -5,7 +5,9 @@ import { checkLimit, LIMITS } from '../../platform/lib/limits.ts'
 import { type Columns, findLacking, isAboutAid, listsPeople, namer } from './table-columns.ts'
 import { Footnotes, mayBeMarked } from './table-footnotes.ts'
 import type { JudgedRecord } from './table-notes.ts'
-import { mayHaveAside } from './table-row-notes.ts'
+import { findFarTexts, listNotedRecords } from './table-far-notes.ts'
+import { isName } from './table-replace.ts'
+import { findAside, mayHaveAside } from './table-row-notes.ts'
 import { RowTally } from './table-tally.ts'
 import { guessHead, type LaidSheet, type Layout, laySheets, numberColumns, isNumber } from './table-layout.ts'
 import { type Section, sectionFollower } from './table-sections.ts'
@@ -25,16 +27,22 @@ export interface SurveyedSheet<C extends string = string> extends LaidSheet<C> {
   records: JudgedRecord[]
   /** Its name, if that may set its people apart from those of the other sheets. */
   label: string
+  /** Its sender sees it on a page. */
+  isShown: boolean
 }
 
 export const ARCHIVE =
   /(?<!\p{L})(arsip|lama|ditolak|tolak|batal|dihapus|backup|cadangan|archive|old)(?!\p{L})/iu
-/** A note finds its people among so many rows. */
+/** A program's note finds its people among so many rows. */
 const MOST_KEPT = 20_000
 const LONG_NUMBER = /(\d\D?){10}/
 
 /** Finds the head of every sheet and counts what its columns hold. Throws as `laySheets`. */
-export async function surveyTable<C extends string>(bytes: Buffer, wanted: Columns<C>): Promise<Survey<C>> {
+export async function surveyTable<C extends string>(
+  bytes: Buffer,
+  wanted: Columns<C>,
+  isShown = false,
+): Promise<Survey<C>> {
   const laid = await laySheets(sourceOf(bytes), {
     nameOf: namer(wanted),
     findHead: (sample) => chooseHead(sample, wanted),
@@ -49,6 +57,7 @@ export async function surveyTable<C extends string>(bytes: Buffer, wanted: Colum
       ...one,
       titles,
       label,
+      isShown,
       tally: new RowTally(),
       sections: [],
       footnotes: new Footnotes(),
@@ -67,6 +76,8 @@ export async function surveyTable<C extends string>(bytes: Buffer, wanted: Colum
     },
   }))
   await Array.fromAsync(pass)
+  if (isShown && listsPeople(wanted) && isAboutAid(wanted))
+    for (const one of sheets) await addFarNotes(one, wanted)
   // `kolom.0` is on the sheet that fits best
   const misfit = ({ sheet, head, tally }: SurveyedSheet<C>): number =>
     findLacking(wanted, head?.names ?? []).length + (sheet.isHidden ? 100 : 0) + 1 / (tally.seen + 2)
@@ -108,6 +119,31 @@ function rowCounter(one: SurveyedSheet, { names }: Head, wanted: Columns): FateO
     if (fate !== 'kosong' && (mayBeNoted || record.cells.some(mayBeMarked))) records.push({ record, fate })
     return fate
   }
+}
+
+/** Adds the notes, and the rows that they are about, which the count of a long sheet has not kept or not reached. */
+async function addFarNotes(one: SurveyedSheet, wanted: Columns): Promise<void> {
+  const { head, records, tally } = one
+  if (!head || (records.length < MOST_KEPT && !tally.isSample)) return
+  const far = await findFarTexts(one)
+  if (far.texts.size === 0 && !tally.isSample) return
+  // a door may read only the NIK
+  const at = head.names.some(isName)
+    ? head.names.findIndex(isName)
+    : head.headings.findIndex((judul, n) => !head.names[n] && /^nama/i.test(judul))
+  const noted = await listNotedRecords(one, far, {
+    names: head.names.map((name, n) => (n === at ? 'nama' : name)),
+    fateOf: sectionFollower(one, wanted, head.names, () => 'isi'),
+    keeps({ cells }) {
+      const aside = findAside(cells[at] ?? '')
+      return aside !== null && wanted.refusals?.inNote(aside, '') === true
+    },
+  })
+  const byRow = new Map([...records, ...noted].map((judged) => [judged.record.baris, judged]))
+  // a row that is kept for its mark alone is not the one that its place among these suggests
+  for (const judged of records.slice(MOST_KEPT)) judged.nth = Number.NaN
+  one.records = [...byRow.values()].toSorted((a, b) => a.record.baris - b.record.baris)
+  one.footnotes = far.footnotes
 }
 
 /** Most of its cells, or a NIK. One struck cell beside its correction says nothing about the row. */

@@ -36,7 +36,7 @@ import { SheetRows, titleOf } from './layout/sheet-rows.ts'
 import { hasPlace, type Susunan, villageOf, withCards } from './layout/susunan.ts'
 import { isGone } from './layout/titles.ts'
 import { sharedDayStep } from './shared-day.ts'
-import { NoteSifter } from './sift-notes.ts'
+import { openNotes } from './sift-notes.ts'
 import type { Tally } from './tally.ts'
 import { wholeNumberStep } from './layout/layout-cells.ts'
 import { ALL_HEADS, areAllHeads, leftOutWordFinder, numberedStep } from './list-steps.ts'
@@ -137,7 +137,7 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
     const pass = { ...reading, susunan, layout, kolom, findDesa, tally, hasSheets }
     const withChecks = walkChecker(pass)
     yield* walkTable<SheetLayout, PersonRecord>(tally ? layout.sheets : lists, tally, async (one) => {
-      const walk = lists.includes(one) ? openList(one, pass) : await openUnread(one, lists, pass)
+      const walk = lists.includes(one) ? await openList(one, pass) : await openUnread(one, lists, pass)
       return withChecks(walk, layout.sheets.indexOf(one))
     })
   }
@@ -191,7 +191,7 @@ interface Pass extends Reading {
   hasSheets: boolean
 }
 
-function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
+async function openList(one: SheetLayout, pass: Pass): Promise<SheetWalk<PersonRecord>> {
   const { layout, susunan, tally } = pass
   const rows = new SheetRows(one, susunan.lembar === undefined)
   const n = layout.sheets.indexOf(one)
@@ -199,7 +199,7 @@ function openList(one: SheetLayout, pass: Pass): SheetWalk<PersonRecord> {
   const marks = marksOf(susunan)
   const sift = rowSifter(susunan.jawaban ?? {}, marks, susunan.kolom)
   const decide = rowDecider(withoutPrograms(susunan.jawaban), susunan.kolom)
-  const notes = susunan.teliti ? new NoteSifter(one, sections.current, pass) : null
+  const notes = await openNotes(one, sections.current, pass)
   const findRefusal = refusalFinder(susunan, layout.headings)
   const findGiven = giftFinder(susunan, n)
   const findLeftOut = leftOutWordFinder(susunan)

@@ -1,4 +1,6 @@
 import type { RowFate } from '../../../platform/lib/formats/table/table-account.ts'
+import { type FarTexts, findFarTexts, listNotedRecords } from '../../../core/table/table-far-notes.ts'
+import { SAMPLE } from '../../../core/table/table-layout.ts'
 import { type Footnote, Footnotes, MOST_NOTES, withoutMark } from '../../../core/table/table-footnotes.ts'
 import { findNotes, type JudgedRecord, type Note } from '../../../core/table/table-notes.ts'
 import { listReplacements } from '../../../core/table/table-replace.ts'
@@ -19,11 +21,42 @@ import { notesRefusal } from './values/refused-remarks.ts'
 
 type Pass = { layout: Layout; susunan: Susunan; kolom: Susunan['kolom']; tally: Tally | undefined }
 
+/** A long sheet's notes down to its end. Without `records`, none names a row. */
+type Far = { footnotes: Footnotes; records?: JudgedRecord[] }
+
+/** One request reads its file several times. `noted`: by what the columns are read as. */
+const searched = new WeakMap<SheetLayout, FarTexts & { noted: Map<string, JudgedRecord[]> }>()
+
+/** Where the sender sees the sheet, a note holds its rows however far down it stands. A program is told of it afterwards. */
+export async function openNotes(
+  sheet: SheetLayout,
+  section: Section,
+  pass: Pass,
+): Promise<NoteSifter | null> {
+  const { teliti, ditampilkan, kolom: names } = pass.susunan
+  if (!teliti) return null
+  if (!ditampilkan || sheet.sample.length < SAMPLE) return new NoteSifter(sheet, section, pass)
+  const far = searched.get(sheet) ?? {
+    ...(await findFarTexts(sheet)),
+    noted: new Map<string, JudgedRecord[]>(),
+  }
+  searched.set(sheet, far)
+  if (far.texts.size === 0 || !givesAid(section, pass)) return new NoteSifter(sheet, section, pass, far)
+  const door = { names, places: sheet.places, fateOf: new SheetRows(sheet).follow(names.length) }
+  const records = far.noted.get(names.join()) ?? (await listNotedRecords(sheet, far, door))
+  far.noted.set(names.join(), records)
+  return new NoteSifter(sheet, section, pass, { ...far, records })
+}
+
+function givesAid({ subject }: Section, { susunan, kolom }: Pass): boolean {
+  return isGranting({ ...susunan, kolom }) || susunan.jenis === 'penerima' || isAid(subject)
+}
+
 /**
  * The notes of an import's sheet in one pass. A footnote that says dead or gone is the row's remark; in a list for aid, the others are
  * counted for a question.
  */
-export class NoteSifter {
+class NoteSifter {
   readonly #pass: Pass
   readonly #sheet: SheetLayout
   readonly #footnotes: Footnotes
@@ -32,21 +65,21 @@ export class NoteSifter {
   readonly #names: readonly number[]
   readonly #seen: JudgedRecord[] = []
 
-  constructor(sheet: SheetLayout, { subject }: Section, pass: Pass) {
+  constructor(sheet: SheetLayout, section: Section, pass: Pass, far?: Far) {
     const { susunan, kolom, tally, layout } = pass
-    const { jenis, jawaban: answers = {} } = susunan
+    const { jawaban: answers = {} } = susunan
     const names = [
       kolom.indexOf('nama_lengkap'),
       ...listReplacements(answers).flatMap(({ name }) => name ?? []),
     ]
     this.#pass = pass
     this.#sheet = sheet
-    this.#footnotes = new Footnotes(sheet.sample)
+    this.#footnotes = far?.footnotes ?? new Footnotes(sheet.sample)
     this.#names = [...names, kolom.indexOf('nama_ibu_kandung')]
-    if (!(isGranting({ ...susunan, kolom }) || jenis === 'penerima' || isAid(subject))) return
+    if (!givesAid(section, pass)) return
     const fateOf = new SheetRows(sheet).follow(susunan.kolom.length)
     const copies = sheet.sample.map((record) => ({ ...record }))
-    const notes = this.#find(copies.map((record) => ({ record, fate: fateOf(record) })))
+    const notes = this.#find(far?.records ?? copies.map((record) => ({ record, fate: fateOf(record) })))
     const findGone = remarkFinder([''], ['nama_lengkap'])
     const isAsked = (cell: string): boolean => findGone([cell]) < 0
     const isTelling = (note: Footnote): boolean =>
@@ -70,9 +103,9 @@ export class NoteSifter {
     return 'isi'
   }
 
-  /** Takes every record, for the notes below the sample. */
+  /** Takes every record, for the notes below the sample of a program's file. */
   see(record: PersonRecord, fate: JudgedRecord['fate']): void {
-    if (!this.#notes || !this.#pass.tally || fate === 'kosong') return
+    if (!this.#notes || !this.#pass.tally || this.#pass.susunan.ditampilkan || fate === 'kosong') return
     const isPerson = fate === 'isi' || SET_ASIDE.includes(fate)
     if (isPerson && this.#seen.length >= MOST_PEOPLE) return
     this.#seen.push({ record: { ...record, cells: [...record.cells] }, fate: isPerson ? 'isi' : fate })

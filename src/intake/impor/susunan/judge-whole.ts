@@ -1,17 +1,18 @@
 import type { FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { listDoorLayouts } from '../../../core/table/office-layout.ts'
+import { describes, isFigure, listRemarks, listValues } from '../../../core/table/table-splits.ts'
 import type { Account } from '../account/account.ts'
 import { surveyFile, type Waiting, withUnread } from '../account/survey-file.ts'
 import { layOut } from '../read/layout/lay-out.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
-import { askAssumed, markAssumed } from './ask-assumed.ts'
+import { markAssumed } from './ask-assumed.ts'
 import { guessSusunan } from './guess-susunan.ts'
 
 /**
- * Asks of a checked long file what was asked of its beginning. Returns its reading with what is assumed for a program, or
- * without the answers that a page must ask again. Null when there is nothing to judge, or nothing for a page to ask.
+ * Judges a checked long file as its beginning was. Returns its reading with what is assumed for a program, or the one that its
+ * sheet must show again. Null when the rest of the file has nothing new.
  */
 export async function judgeWhole(
   run: ImporRun,
@@ -31,29 +32,20 @@ export async function judgeWhole(
   const survey = await surveyFile({ susunan, kamus, layout, guess }, sender)
   const whole = withUnread(survey, account)
   if (!susunan.tanya) return markAssumed(whole, sender)
-  const doubted = withoutAnswers(susunan, listOutdated(survey, whole))
-  const seen = askAssumed(survey, sender).map(({ parameter }) => parameter)
   const grown = listGrown(survey, whole)
-  const open = askAssumed({ ...whole, susunan: doubted }, sender)
-    .map(({ parameter }) => parameter)
-    .filter((parameter) => !seen.includes(parameter) || grown.includes(parameter))
-  return open.length > 0 ? withoutAnswers(susunan, open) : null
-}
-
-/** The answers that would let in values which their officer was not shown. */
-function listOutdated(survey: Waiting, whole: Waiting): string[] {
-  return listGrown(survey, whole).filter((parameter) =>
-    /^(semua|tanpa)/.test(survey.susunan.jawaban?.[parameter] ?? ''),
+  const holdsMore = (refusals?.baris.length ?? 0) > (survey.account.refusals?.baris.length ?? 0)
+  if (grown.length === 0 && !holdsMore) return null
+  // such an answer would let in values which its officer was not shown
+  const kept = Object.entries(susunan.jawaban ?? {}).filter(
+    ([parameter, said]) => !(grown.includes(parameter) && /^(semua|tanpa)/.test(said)),
   )
-}
-
-function listGrown({ columns }: Waiting, whole: Waiting): string[] {
-  return columns
-    .filter(({ words }, n) => words.length < (whole.columns[n]?.words.length ?? 0))
-    .map(({ place }) => `saring.${place}`)
-}
-
-function withoutAnswers(susunan: Susunan, parameters: readonly string[]): Susunan {
-  const kept = Object.entries(susunan.jawaban ?? {}).filter(([one]) => !parameters.includes(one))
   return { ...susunan, jawaban: Object.fromEntries(kept) }
+}
+
+/** The columns with further values that may say who takes part. */
+function listGrown({ columns }: Waiting, whole: Waiting): string[] {
+  return whole.columns
+    .filter((one, n) => listValues(one).length > listValues(columns[n] ?? one).length)
+    .filter((one) => !describes(one) && (!isFigure(one) || listRemarks(one, false).length > 0))
+    .map(({ place }) => `saring.${place}`)
 }

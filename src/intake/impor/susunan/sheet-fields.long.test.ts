@@ -13,6 +13,7 @@ import { actor } from '../../../../test/support/regency.ts'
 import { runAct } from '../../../platform/audit/act.ts'
 import { hashWord } from '../../../core/table/table-words.ts'
 import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
+import { MOST_PEOPLE } from '../read/tally.ts'
 import { wordField } from './apply-answers.ts'
 
 const desk = await createDesk()
@@ -175,6 +176,47 @@ test('a range that cannot hold stores nothing, and says why', async () => {
     (await desk.sendApi('usulan', file, { jawaban: { 'rentang.0.2.2.status': 'kaya' } })).tahap,
     'disusun',
   )
+})
+
+test('a note, a mark, a value or a title keeps its rows out however far down it stands', async () => {
+  const people = inventHeads(9)
+  const rows = people.map((one, n) => [
+    one.nama_lengkap + (['', ' *)', ' **)'][n] ?? ''),
+    one.nik,
+    CILEUNYI_WETAN,
+    n === 6 ? 'tidak' : 'ya',
+  ])
+  // rows without a village cost no storing
+  const others = Array.from({ length: MOST_PEOPLE * 1.25 }, () => ['Warga Lain', '-', '1', 'ya'])
+  const file = csvOf([
+    ['nama_lengkap', 'nik', 'kode_desa', 'Layak'],
+    ...rows.slice(0, 2),
+    ...others,
+    ...rows.slice(2, 8),
+    ['B. Ditolak'],
+    ...rows.slice(8),
+    [],
+    ['*) meninggal dunia'],
+    ['**) sudah mampu'],
+    ...[
+      people[0]?.nama_lengkap,
+      people[3]?.nama_lengkap,
+      `NIK ${people[4]?.nik}`,
+      `nomor ${others.length + 6}`,
+    ].map((who) => [`Catatan: ${who} mengundurkan diri`]),
+  ])
+  await desk.sendPage('usulan', file)
+  assert.deepEqual(
+    (await storedOf(people)).flatMap((one, n) => (one ? n : [])),
+    [7],
+  )
+})
+
+test('codes that may be a status are named above the sheet, and a title among the NIKs is no row', async () => {
+  const rows = inventHeads(3).map((one, n) => [one.nik, one.nama_lengkap, CILEUNYI_WETAN, n ? '1' : '0'])
+  const file = csvOf([['NIK', 'Nama', 'Kode Desa', 'Flag'], ...rows.toSpliced(2, 0, ['B. Susulan'])])
+  const { preview } = await desk.sendPage('usulan', file, { jawaban: { lihat: 'ya' } })
+  assert.match(preview, /Flag: "1" \(2\), "0" \(1\).*Semua 3 Baru 3 /)
 })
 
 // `desk.stored` can't read a register with erased people, so this stands last

@@ -154,9 +154,9 @@ export function listProgramFields(asking: Asking): SheetField[] {
 /** Footnotes, notes and remarks beside names. A range leaves out some of their people. */
 export function listNoteFields({ account, susunan: { jawaban }, tujuan }: Asking): SheetField[] {
   return (account.doubts?.footnotes ?? []).flatMap((note) => {
-    const { kind = 'kaki', jumlah, baris, sheet, people = [], isLate } = note
+    const { kind = 'kaki', jumlah, baris, sheet, people = [] } = note
     const mayHold = people.some(({ nama }) => notesRefusal(note, nama, tujuan === 'usulan'))
-    const [asked] = askNote(note, mayHold && !isLate ? '' : READ, offerTrimming(note))
+    const [asked] = askNote(note, mayHold ? '' : READ, offerTrimming(note))
     if (!asked) return []
     const pilihan = asked.pilihan.filter(({ nilai }) => nilai !== EACH || jawaban?.[note.parameter] === EACH)
     const field = askQuestion({ ...asked, pilihan }, jawaban)

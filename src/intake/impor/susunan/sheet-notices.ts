@@ -1,6 +1,6 @@
 import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { noteDividing } from '../../../core/table/sheet-values.ts'
+import { formatValues, noteDividing } from '../../../core/table/sheet-values.ts'
 import { quoteWords, tellColumn } from '../../../core/table/table-choose.ts'
 import { formatNote } from '../../../core/table/table-row-notes.ts'
 import { tellMeaning, tellSection } from '../account/tell-account.ts'
@@ -8,6 +8,7 @@ import { GUARD } from '../read/guard-answers.ts'
 import { columnLabel } from '../read/layout/column-names.ts'
 import { DAFTAR, listAnsweredColumns } from '../read/layout/sections.ts'
 import { isGranting } from '../read/layout/susunan.ts'
+import { isAid } from '../read/values/mark-words.ts'
 import type { Asking } from './ask-impor.ts'
 import { askRelations } from './ask-relations.ts'
 import { askDaftar, askSections, PLAIN } from './ask-sections.ts'
@@ -34,8 +35,9 @@ export function listSheetNotices(asking: Asking): SheetCheck[] {
   const varying = listColumns(asking).filter(
     (one) => asking.guess.clues[one.place] !== 'layout' || listValues(one).length > 1,
   )
+  const others = varying.filter(({ place }) => !notices.some((one) => one.isAbove && one.column === place))
   return [
-    ...(movesAid ? noteDividing(varying) : []),
+    ...(movesAid ? noteDividing(others) : []),
     ...notices.map((one): SheetCheck => ({ ...one, state: 'perhatikan' })),
   ]
 }
@@ -57,7 +59,9 @@ function noteColumns(asking: Asking): Notice[] {
     const { nilai = '', akibat = '' } = pilihan[0] ?? {}
     const named = { judul: tellColumn(column), kolom: columnLabel(nilai) }
     const text = filled ? `${say('isi_lembar.dibaca', named)} ${akibat}` : say('isi_lembar.mungkin', named)
-    return { text: text.trim(), column: column.place }
+    const isAbove = nilai === 'status_dasar' || isAid(nilai)
+    const values = isAbove && !filled ? say('tabel.mungkin.isi', { kata: formatValues(column) }) : ''
+    return { text: `${text} ${values}`.trim(), column: column.place, isAbove }
   })
 }
 

@@ -6,13 +6,20 @@ interface ChecksProps {
   checks: readonly SheetCheck[]
   /** The columns on this page. */
   places: readonly number[]
+  /** Only those that stand above the sheet, or only the others. */
+  isAbove?: boolean
 }
 
-export function SheetChecks({ checks, places }: ChecksProps) {
-  if (checks.length === 0) return null
+export function SheetChecks({ checks, places, isAbove = false }: ChecksProps) {
+  const own = checks.filter((one) => (one.isAbove ?? false) === isAbove)
+  if (own.length === 0) return null
   return (
-    <ul class="sent-checks" id="pemeriksaan" aria-label={say('lembaran.pemeriksaan')}>
-      {checks.map(({ state, text, fields = [], list, row, column }) => (
+    <ul
+      class="sent-checks"
+      id={isAbove ? 'peringatan' : 'pemeriksaan'}
+      aria-label={say('lembaran.pemeriksaan')}
+    >
+      {own.map(({ state, text, fields = [], list, row, column }) => (
         <li class={state}>
           <span class="govuk-visually-hidden">{say(`lembaran.pemeriksaan.${state}`)} </span>
           <div>

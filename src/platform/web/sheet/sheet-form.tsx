@@ -50,6 +50,7 @@ export function SheetForm({ sheet, isSent = false }: { sheet: Sheet; isSent?: bo
       {hidden.map(([name, value]) => (
         <input type="hidden" name={name} value={value} />
       ))}
+      <SheetChecks checks={checks} places={places} isAbove />
       <div class="row">
         {above.map((field) => (
           <Field field={field} isSent={isSent} />

@@ -79,6 +79,8 @@ export interface SheetPage {
 export interface SheetCheck {
   state: 'lulus' | 'perhatikan' | 'gagal'
   text: string
+  /** It stands above the sheet: overlooked, it could move the wrong people's aid. */
+  isAbove?: boolean
   /** The first row, or the column, that it is about. */
   row?: RowAt
   column?: number
