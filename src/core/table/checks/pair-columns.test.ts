@@ -4,6 +4,7 @@ import { readTable } from '../read-table.ts'
 import { chooseReading } from '../table-reading.ts'
 import { askRival } from '../table-rivals.ts'
 import { surveyTable } from '../table-survey.ts'
+import { keepPeopleWhole } from './pair-columns.ts'
 
 const KIND = {
   field: 'berkas',
@@ -36,6 +37,15 @@ test('a name is read with its own NIK, and a relative between the two changes no
     const [row] = (await readTable(table, { ...KIND, kinds: { nik: 'code' } })).rows
     assert.deepEqual([row?.nik, row?.nama], ['3302055808799269', 'Iis'], table)
   }
+})
+
+test('a head’s name in all rows of a family goes with nobody’s NIK', async () => {
+  const lines = COUPLES.flatMap(([his, head, hers, wife]) => [
+    `${head},${his},${head}`,
+    `${head},${hers},${wife}`,
+  ])
+  const survey = await surveyTable(Buffer.from(['Nama,NIK,Nama Anggota', ...lines, ''].join('\n')), KIND)
+  assert.deepEqual(keepPeopleWhole(survey, ['', 'nik', 'nama'], {}), ['', 'nik', 'nama'])
 })
 
 test('the other NIK of a row is offered only with its own name', async () => {

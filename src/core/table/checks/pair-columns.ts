@@ -166,8 +166,19 @@ export function listSplitPairs(columns: readonly SampledColumn[]): Pair[] {
   // a lone second column may be the same person's: a corrected NIK, or the name in full
   return split.filter((pair) =>
     pair.nik === nik.place
-      ? namesOthers(columns[pair.name]?.cells, name.cells)
+      ? !isShared(columns[pair.name], nik) && namesOthers(columns[pair.name]?.cells, name.cells)
       : roleOf(nik.judul) === '' || hasOwner(nik.judul),
+  )
+}
+
+/** A name that stands beside several NIKs is their head's. */
+function isShared(name: SampledColumn | undefined, nik: SampledColumn): boolean {
+  const rows =
+    name?.cells?.flatMap((nama, n) => (nama && nik.cells?.[n] ? { nama, nik: nik.cells[n] } : [])) ?? []
+  const repeats = rows.filter((one, n) => one.nama === rows[n - 1]?.nama && one.nik !== rows[n - 1]?.nik)
+  const names = new Set(rows.map(({ nama }) => nama))
+  return (
+    repeats.length > rows.length * MOST_RENAMED || names.size * 2 <= new Set(rows.map((one) => one.nik)).size
   )
 }
 
