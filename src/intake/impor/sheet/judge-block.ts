@@ -29,7 +29,8 @@ export async function judgeBlock(
 }
 
 async function checkAlone(run: ImporRun, impor: Impor, records: PersonRecord[]): Promise<FileKeys | Refusal> {
-  const isInScope = await run.act(async (act) => servedScopeOf(act))
+  // as in the check: a regency's register may come before its officers
+  const isInScope = await run.act(async ({ actor, layanan }) => servedScopeOf({ actor, layanan }))
   const pass = new FirstPass({ ...impor, wilayah: run.wilayah, isInScope }, impor.susunan?.jawaban)
   try {
     pass.takeBatch(records)

@@ -219,6 +219,14 @@ test('codes that may be a status are named above the sheet, and a title among th
   assert.match(preview, /Flag: "1" \(2\), "0" \(1\).*Semua 3 Baru 3 /)
 })
 
+test('a sheet calls nobody outside the region because their regency has no verifier yet', async () => {
+  await desk.officer('verifikator', '3302')
+  await desk.officer('kepala_opd', '3302')
+  const people = inventHeads(1)
+  const { preview } = await desk.sendPage('register', csvOf(tableOf(people)))
+  assert.deepEqual([preview.includes('Semua 1 Baru 1'), await aidOf(people)], [true, ['']])
+})
+
 // `desk.stored` can't read a register with erased people, so this stands last
 test('a typed card joins its rows, also one without a NIK, is stored encrypted, and goes with an erasure', async () => {
   const people = inventFamilies(1).flat()
