@@ -36,10 +36,12 @@ export async function findFarTexts(one: LaidSheet): Promise<FarTexts> {
   await visitRecords(one, (record) => {
     if (record.cells.some(isSixteenDigits)) return
     footnotes.see(record)
-    if (new Set(record.cells.filter(Boolean)).size > MOST_PARTS) return
+    const parts = record.cells.filter(Boolean)
+    if (new Set(parts).size > MOST_PARTS && !HEADED.test(parts[0] ?? '')) return
     const text = textOf(record)
     const isTelling = HEADED.test(text) || speaksAgainst(text)
-    if (!isTelling && (text === '' || record.baris <= (one.head?.last ?? 0) || findPlaceKind(text))) return
+    if (!isTelling && (!/\p{L}/u.test(text) || record.baris <= (one.head?.last ?? 0) || findPlaceKind(text)))
+      return
     const kept = isTelling ? telling : others
     if (kept.push([record.baris, structuredClone(text)]) > MOST_NOTES) kept.shift()
   })

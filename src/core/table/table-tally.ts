@@ -84,7 +84,7 @@ export class RowTally {
   /** The first rows of each kind. */
   readonly examples: Partial<Record<RowFate, number[]>> = {}
   readonly sheets: CountedSheet[] = []
-  readonly leftOut: LeftOut = { rows: [], more: 0, nik: { read: 0, inColumns: 0, inRows: 0 } }
+  readonly leftOut: LeftOut = { rows: [], nik: { read: 0, inColumns: 0, inRows: 0 } }
   readonly columns: ColumnTally[] = []
   /** Hidden and struck rows that were read. */
   hidden = 0
@@ -126,8 +126,8 @@ export class RowTally {
       const text = cells.filter((cell, n) => cell.trim() !== '' && !merged?.includes(n)).join(' · ')
       const isCard = fate === 'judul' && CARD.test(text)
       if (!isCard && cells.some((cell, n) => names[n] !== 'no_kk' && hasNik(cell))) nik.inRows += 1
-      if (count > MOST_QUOTED) this.leftOut.more += 1
-      else rows.push({ fate, baris, lembar: sheet.nama, text: text.slice(0, LONGEST_QUOTE) })
+      if (count <= MOST_QUOTED)
+        rows.push({ fate, baris, lembar: sheet.nama, text: text.slice(0, LONGEST_QUOTE) })
     }
   }
 

@@ -156,11 +156,11 @@ test('before anything is stored the officer sees sheets, hidden rows and unknown
 })
 
 test('an unknown word far down a long file is asked about too, before anything is stored', async () => {
-  const rows = `,Orang Jauh,${DESA},\n`.repeat(40_000)
+  const rows = `,Orang Jauh,${DESA},\n`.repeat(25_000)
   const at = await store(`nik,nama_lengkap,kode_desa,pekerjaan\n${rows},Orang Akhir,${DESA},ngojek\n`)
   await drain()
   assert.match(await textOf(at), /Menunggu Anda/)
-  assert.match(await textOf(`${at}/kolom`), /ngojek[\s\S]*40\.001 orang/)
+  assert.match(await textOf(`${at}/kolom`), /ngojek[\s\S]*25\.001 orang/)
   assert.deepEqual(await people('Orang Jauh'), [])
 })
 

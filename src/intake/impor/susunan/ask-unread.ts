@@ -44,6 +44,9 @@ const OF_FAMILY = ['desil', ...DWELLING_COLUMNS]
 const NEWER =
   /^((ter)?baru|sekarang|terkini|perbaikan|perubahan|revisi|koreksi|benar|seharusnya|menjadi|sesudah)$/
 
+/** By a column's counted cells: one request asks about each of hundreds of columns several times. */
+const likenesses = new WeakMap<readonly Word[], Kolom[]>()
+
 /** Asks for the names, about each unread column that looks like one of ours, and about those that divide the list. */
 export function askUnread(asking: Unread): Question[] {
   const { columns, isProgram } = asking
@@ -243,5 +246,8 @@ export function findMeanings(
     !(isOthers[place] && isPrivate(one)) &&
     one !== 'nama_lengkap'
   const filled = words.flatMap(({ text }) => readOptionalCell(text) || [])
-  return findLikeness({ judul, filled }, kolomOf(tujuan).filter(isWanted)).map((one) => one.kolom)
+  const alike =
+    likenesses.get(words) ?? findLikeness({ judul, filled }, kolomOf(tujuan)).map((one) => one.kolom)
+  likenesses.set(words, alike)
+  return alike.filter(isWanted)
 }

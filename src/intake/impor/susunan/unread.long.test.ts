@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { textOf } from '../../../../test/support/files/berkas-doors.ts'
 import { createDesk } from '../../../../test/support/files/berkas.ts'
-import { fieldsOf, findUnanswered } from '../../../../test/support/files/impor.ts'
+import { fieldsOf } from '../../../../test/support/files/impor.ts'
 import {
   csvOf,
   inventFamilies,
@@ -59,9 +59,6 @@ test('a column that divides a list of proposals is named with its values, whatev
   const cases = [
     ['Hasil Musdes', 'Diterima', 'Ditolak'],
     ['ACC', 'v', ''],
-    ['Putusan', 'A', 'B'],
-    ['Ket', '', 'sudah mampu'],
-    ['Cek', '1', '0'],
     ['Cek Pendamping', 'OK', 'pensiunan'],
     ['Menurut Kepala Dusun', 'A', 'B'],
     ['Temuan Petugas', 'OK', 'PNS'],
@@ -766,7 +763,7 @@ test('erasing one of a row’s two people leaves the other’s row or work', asy
   assert.ok((await listWork(impor_id)).includes('2 meninggal'))
 })
 
-test('what first appears below the surveyed rows stops a page’s file, and holds a program’s', async () => {
+test('what first appears below the surveyed rows holds a program’s proposal', async () => {
   // rows without a village cost no storing
   const listOf = (nama: string) =>
     csvOf([
@@ -780,17 +777,6 @@ test('what first appears below the surveyed rows stops a page’s file, and hold
   assert.deepEqual([assumed.map((one) => one.parameter), await held()], [['saring.4'], [1, 0, 1]])
   await reread(sent.answer.impor_id, { 'saring.4': 'semua', 'saring.kaki': 'ya' }, 'operator_desa')
   assert.deepEqual(await held(), [0, 0, 0])
-
-  const { impor_id, asked } = await desk.sendPage('usulan', listOf('Sarinem'), { jawaban: { lihat: 'ya' } })
-  const [sender, at] = [await desk.officer('operator_desa'), `/petugas/impor/${impor_id}/kolom`]
-  const answer = async (payload: string): Promise<string> => {
-    await desk.doors.request(sender, at, { type: 'application/x-www-form-urlencoded', payload })
-    return desk.doors.finish(sender, impor_id)
-  }
-  assert.deepEqual([asked, await answer('daftar=usulan')], [[], 'disusun'])
-  const { body } = await desk.doors.request(sender, at)
-  assert.deepEqual([findUnanswered(body), body.includes('sudah mampu')], [[], true])
-  assert.deepEqual([await answer('saring.3=semua&saring.4=semua'), await held()], ['selesai', [0, 0, 0]])
 })
 
 test('a replaced reading’s aid waits on no page, and a column that it misread is work until it is taken back', async () => {

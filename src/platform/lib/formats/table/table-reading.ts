@@ -42,8 +42,6 @@ export interface ChosenColumn<C extends string = string> extends SeenColumn {
 export interface LeftOut {
   /** The first skipped rows of each kind. Their text may name people: only the sender sees it. */
   rows: { fate: Exclude<RowFate, 'isi' | 'induk'>; baris: number; lembar: string; text: string }[]
-  /** Further skipped rows. */
-  more: number
   /** The NIKs that are read, and such numbers in unread columns and in skipped rows. */
   nik: { read: number; inColumns: number; inRows: number }
 }
