@@ -240,20 +240,22 @@ test('four regencies differ; payments, re-interviews, answers, outreach and a su
   assert.match(body, /Indonesia: 4 dari 514[^]*Sementara, belum selesai[^]*triwulan 4 tahun 2026/)
 })
 
-test('nine in ten shares with a base of 100 are one number, and the others hide a small count', async () => {
+test('nine in ten shares with a base of 100 are one number or a narrow bound, and only a hidden count makes a bound', async () => {
   const lines: Record<string, string | number | null>[] = []
   for (const periode of [FIRST, SECOND])
     lines.push(...(await app.inject(`/angka/indikator/indonesia/json?periode=${periode}`)).json().nilai)
   const large = lines.filter(({ dari }) => Number(dari) >= 100)
-  const single = large.filter(({ persen }) => persen !== null)
+  const single = large.filter(
+    ({ persen, bawah, atas }) => persen !== null || Number(atas) - Number(bawah) <= 14,
+  )
   assert.ok(large.length > 100 && single.length >= 0.9 * large.length, `${single.length} of ${large.length}`)
   for (const { persen, bawah, atas } of large)
     assert.ok(persen === null ? bawah === 0 || atas === 100 : persen !== 0 && persen !== 100)
 })
 
 test('five groups and everybody else have the figure that their size allows, and unlike months are not compared', async () => {
-  // Under 100 people a hidden rest leaves only a bound. With so few families, three of the regency's groups have about 30.
-  const [one, share, few] = [/^\d+% ±\d+$/, /^(\d+% ±\d+|≥\d+%)$/, /^Terlalu sedikit/]
+  // A hidden rest leaves only a bound, a wide one under 100 people. With so few families, three of the regency's groups have about 30.
+  const [one, share, few] = [/^(\d+% ±\d+|≥(8[6-9]|9\d)%)$/, /^(\d+% ±\d+|≥\d+%)$/, /^Terlalu sedikit/]
   for (const [place, expected] of Object.entries({
     '': [one, one, share, share, share, one],
     '/3201': [share, share, few, few, few, one],

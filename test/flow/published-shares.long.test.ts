@@ -266,13 +266,13 @@ test('393 of 548 in three programmes is one number', () => {
 
 test('141 of 149 is not said as 100 %, and looks like 149 of 149', () => {
   for (const part of [141, 149])
-    assert.equal(sayTotal('dibayar_tepat', { BPNT: [part, 149] }), '96% ±5: all but 0–12 of about 149')
+    assert.equal(sayTotal('dibayar_tepat', { BPNT: [part, 149] }), '≥91%: all but 0–12 of about 149')
 })
 
-test('a narrow range beside a hidden count is its middle, with a margin that reaches both ends', () => {
-  assert.match(sayTotal('berguna', { BPNT: [205, 205] }), /^97% ±3: all but 0–12/)
+test('a narrow range beside a hidden count is its bound, like a wide one', () => {
+  assert.match(sayTotal('berguna', { BPNT: [205, 205] }), /^≥94%: all but 0–12/)
   assert.match(sayTotal('berguna', { BPNT: [61, 61] }), /^≥79%/)
-  assert.match(sayTotal('berguna', { BPNT: [0, 401] }), /^2% ±2: 0–12/)
+  assert.match(sayTotal('berguna', { BPNT: [0, 401] }), /^≤4%: 0–12/)
 })
 
 test('of 45 meetings only their number is told', () => {

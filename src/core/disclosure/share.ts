@@ -20,7 +20,7 @@ export interface Share {
   atas: number
   /** Only of perturbed counts. */
   margin?: number
-  /** Its part or its rest is hidden, so it may be none or all. It is drawn as its range, and never said without its margin. */
+  /** Its part or its rest is hidden, so it may be none or all. It has no `nilai`, and is said as its bound. */
   isOneSided?: boolean
 }
 
@@ -66,18 +66,6 @@ export function roundShare(exact: number, per = 100): number {
   return exact >= per ? per : Math.min(per - 1, Math.round(exact))
 }
 
-/** Points by which the one number of a one-sided share may miss: enough for 12 hidden people in a base of 100. */
-const ONE_SIDED_MARGIN = 7
-
-/** The percentage of perturbed counts. Beside a hidden part or rest it is the middle of a narrow range, never 0 or 100; else null. */
-export function findPersen(bagian: number, dari: number, bounds: Bounds): number | null {
-  if (bagian > 0 && bagian < dari) return roundShare((100 * bagian) / dari)
-  const { bawah, atas } = shareOf(bagian, dari, bounds)
-  if (atas - bawah > 2 * ONE_SIDED_MARGIN) return null
-  // at most 12 of a million are far less than half a percent
-  return roundShare(atas === 1 ? (100 * bounds.part[1]) / dari / 2 : (bawah + atas) / 2)
-}
-
 /** A range of more points than this says too little to be shown. */
 const WIDEST = 50
 
@@ -86,10 +74,9 @@ export function quotable(share: Share): Share | null {
   return share.atas - share.bawah > WIDEST ? null : share
 }
 
-/** "28%", "98% ±2", "≥79%" or "76–100%"; without the unit for a share of a thousand. */
+/** "28%", "≤11%", "≥79%" or "76–100%"; without the unit for a share of a thousand. */
 export function formatShare(bahasa: Bahasa, share: Share, unit = '%'): string {
   const { nilai, bawah, atas } = share
-  if (share.isOneSided && nilai !== null) return `${formatAngka(bahasa, nilai)}${unit} ±${share.margin}`
   if (share.isOneSided) return (bawah === 0 ? `≤${atas}` : `≥${bawah}`) + unit
   return formatSpan(bahasa, nilai === null ? [bawah, atas] : [nilai, nilai]) + unit
 }

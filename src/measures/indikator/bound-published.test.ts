@@ -10,6 +10,10 @@ import { createInsured } from '../../../test/support/aid/pbi.ts'
 import { act, actor, createRegency } from '../../../test/support/regency.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { readTablePart } from '../../benefits/log/table-leaves.ts'
+import { readClaims } from '../../benefits/log/check-table.ts'
+import { boundSpans } from '../../core/disclosure/share.ts'
+import { insertIndikator } from './indikator-store.ts'
+import type { Stored } from './publish.ts'
 import { findLimaT, findNilai, pickNilai } from './find-indikator.ts'
 import { runIndikator } from './indikator-jobs.ts'
 import { addIndikatorRoutes } from './indikator-routes.ts'
@@ -129,4 +133,72 @@ test('the next month counts people with PBI-JKN as recipients, and expects no pa
     [13, 13, 0],
   )
   assert.equal(figureOf('ditinjau').terbit, undefined)
+})
+
+/** Nobody, or up to 12, lost PIP or BPNT; nearly all were paid in full; and few had their appeal granted. */
+async function storeBounds(periode: string): Promise<void> {
+  const key = { periode, kode_wilayah: '3201', kelompok: '' }
+  const noneOf = (dari: number) => ({
+    ...key,
+    bagian: 0,
+    dari,
+    batas: boundSpans([0, 12], [dari - 3, dari + 3]),
+  })
+  const { part, rest, whole } = noneOf(205).batas
+  const rows: Stored[] = [
+    { ...noneOf(121), kode: 'dikeluarkan', program: 'PIP' },
+    { ...noneOf(100_001), kode: 'dikeluarkan', program: 'BPNT' },
+    { ...noneOf(61), kode: 'dikabulkan', program: '' },
+    {
+      ...noneOf(205),
+      kode: 'dibayar_penuh',
+      program: '',
+      bagian: 205,
+      batas: { part: rest, rest: part, whole },
+    },
+  ]
+  await act(regency, 'sistem', (own) => insertIndikator(own, periode, rows))
+}
+
+const readLines = async (query: string) =>
+  (await read(`/angka/indikator/3201/csv?${query}`)).replaceAll('"', '')
+const BOUNDS = /,205,,94,100,rentang[^]*,100001,,0,1,rentang[^]*,121,,0,11,rentang/
+
+test('a month whose files gave the middle of a bound keeps them, and its corrections give the bound', async () => {
+  await testDb.setJam('2027-04-01T00:25:00+07:00')
+  await storeCounts(regency, '2027-03')
+  await storeBounds('2027-01')
+  await testDb.owner.query(`update indikator set definisi = 4 where periode = '2027-01'`)
+  const hash = createHash('sha256')
+  for (const jenis of ['csv', 'json'])
+    hash.update(await read(`/angka/indikator/3201/${jenis}?periode=2027-01`))
+  hash.update(await read('/angka/2027-01/32/peta.geojson'))
+  // what the code of those definitions serves for these rows
+  assert.equal(hash.digest('hex').slice(0, 16), 'f1cc55a19e23d365')
+  assert.match(await readLines('periode=2027-01'), /,121,6,0,11,ada/)
+  const corrections = await readLines('periode=2027-01&ralat=ya')
+  assert.match(corrections, BOUNDS)
+  assert.doesNotMatch(corrections, /dikabulkan/)
+})
+
+test('a new month’s files give a bound and no percentage, and claim the same lines of the log', async () => {
+  await storeBounds('2027-02')
+  assert.match(await readLines('periode=2027-02'), BOUNDS)
+  assert.doesNotMatch(await readLines('periode=2027-02&ralat=ya'), /rentang/)
+  const { claims } = await readClaims(Buffer.from(await read('/angka/indikator/3201/csv')))
+  const own = claims.filter(({ periode }) => periode > '2027')
+  assert.equal(own.length, 8)
+  for (const claim of own)
+    assert.ok((await readTablePart(testDb.db.publik, claim))?.includes(claim.line), claim.line)
+})
+
+test('pages and maps print a bound as a bound, in old months too', async () => {
+  for (const periode of ['2027-01', '2027-02']) {
+    assert.match(
+      textOf(await read(`/angka/${periode}/3201/indikator/dikeluarkan`)),
+      /≤11% 0–12 dari sekitar 121/,
+    )
+    for (const path of ['3201', '32/peta?angka=indikator.dibayar_penuh'])
+      assert.match(await read(`/angka/${periode}/${path}`), />≥94%</)
+  }
 })

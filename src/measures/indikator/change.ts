@@ -78,13 +78,8 @@ export function judgeChange(before: Nilai, now: Nilai, figures: readonly Nilai[]
   return { before, now, kind: isUp ? 'up' : 'down', isBetter: baik && isUp === (baik === 'tinggi') }
 }
 
-/** The point at which a share is drawn. A one-sided share has none, as a range has none. */
-export function pointOf(share: Share): number | null {
-  return share.isOneSided ? null : share.nilai
-}
-
 function middleOf(share: Share): number {
-  return pointOf(share) ?? (share.bawah + share.atas) / 2
+  return share.nilai ?? (share.bawah + share.atas) / 2
 }
 
 /** By how many points `high` lies above `low`. */

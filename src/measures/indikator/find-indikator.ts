@@ -4,7 +4,6 @@ import type { Act } from '../../platform/audit/act.ts'
 import {
   type Bounds,
   boundsOf,
-  findPersen,
   isPerturbed,
   quotable,
   ROUNDING,
@@ -175,8 +174,9 @@ function shareIn(row: Stored): Nilai {
   if (isPerturbed(row)) {
     if (batas.part[0] + batas.rest[0] === 0)
       return { ...counts, bagian: null, persen: null, keadaan: 'sedikit' }
-    const persen = findPersen(bagian, dari, batas)
-    return { ...counts, persen, keadaan: persen === null ? 'rentang' : 'ada' }
+    // a hidden part or rest can be nobody, so any one number could tell of people who do not exist
+    if (bagian === 0 || bagian === dari) return { ...counts, persen: null, keadaan: 'rentang' }
+    return { ...counts, persen: roundShare((100 * bagian) / dari), keadaan: 'ada' }
   }
   const { nilai, atas } = shareOf(bagian, dari, batas)
   if (dari < LEAST_WHOLE) return { ...counts, persen: null, keadaan: 'sedikit' }

@@ -1,12 +1,12 @@
 import { Readable } from 'node:stream'
-import { isPerturbed, shareOf } from '../../core/disclosure/share.ts'
+import { isPerturbed, roundShare, shareOf } from '../../core/disclosure/share.ts'
 import { csvLine } from '../../platform/lib/formats/csv/csv-write.ts'
 import { writeXlsx, XLSX_TYPE } from '../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { cohortCells, describeRunning } from './berjalan/berjalan-files.ts'
 import { type DefinisiOf, findDefinisi } from './definisi.ts'
 import { findNilai, findNilaiInside, type Nilai, pickNilai, rangeOf, type Reader } from './find-indikator.ts'
-import { DEFINISI, FIGURES, findIndikator, INDIKATOR, REACHED } from './indikator.ts'
+import { DEFINISI, FIGURES, findIndikator, INDIKATOR, LAST_WITH_MIDDLE, REACHED } from './indikator.ts'
 import { sayAturan, sayIndikator, sayLabel } from './indikator-words.ts'
 import { isTriwulan } from './triwulan.ts'
 
@@ -48,20 +48,18 @@ export async function findLines(
   if (kode !== '' && (kode.length > KABKOTA || wilayah.find(kode) === null)) return null
   const all = periode === undefined ? await findNilai(from, kode) : await findNilaiInside(from, periode, kode)
   const names = { place: (one: string) => (one === '' ? 'Semua daerah' : wilayah.nama(one)) }
-  const corrected = all.filter(({ terbit }) => terbit?.isCorrected)
+  const definisiOf = await findDefinisi(from)
+  const corrected = all.filter((one) => one.terbit?.isCorrected || findMiddle(one, definisiOf) !== null)
   const periods = (ralat === undefined ? all : corrected).flatMap(({ periode: one, batas }) =>
     batas ? one : [],
   )
-  const definisiOf = await findDefinisi(from)
   const definisi = definisiOf(periods)
   if (ralat !== undefined)
     return { lines: linesOf(corrected, names), isEarlier: false, definisi, isCorrected: false }
   const finished = all.filter((one) => one.diusulkan_pada === undefined)
   const counted = finished.filter(({ batas }) => batas !== null)
   const isEarlier = counted.length > 0 && counted.every(({ terbit }) => terbit)
-  const first = (isEarlier ? finished : all).map((one) =>
-    one.terbit ? { ...one, ...one.terbit, batas: null } : one,
-  )
+  const first = (isEarlier ? finished : all).map((one) => asFirstPublished(one, definisiOf))
   const places = [...Map.groupBy(first, ({ kode_wilayah }) => kode_wilayah).values()]
   return {
     lines: linesOf(
@@ -72,6 +70,25 @@ export async function findLines(
     definisi,
     isCorrected: corrected.length > 0,
   }
+}
+
+function asFirstPublished(nilai: Nilai, definisiOf: DefinisiOf): Nilai {
+  if (nilai.terbit) return { ...nilai, ...nilai.terbit, batas: null }
+  const persen = findMiddle(nilai, definisiOf)
+  return persen === null ? nilai : { ...nilai, persen, keadaan: 'ada' }
+}
+
+/** In points. A wider bound never had a percentage. */
+const WIDEST_WITH_MIDDLE = 14
+
+/** The percentage that the files of an earlier month give in place of a bound; null for any other line. */
+function findMiddle(nilai: Nilai, definisiOf: DefinisiOf): number | null {
+  const { periode, dari, batas } = nilai
+  const share = rangeOf(nilai)
+  if (!share?.isOneSided || !batas || definisiOf([periode]) > LAST_WITH_MIDDLE) return null
+  const { bawah, atas } = share
+  if (atas - bawah > WIDEST_WITH_MIDDLE) return null
+  return roundShare(atas === 1 ? (100 * batas.part[1]) / dari / 2 : (bawah + atas) / 2)
 }
 
 /** One line for each figure. An empty cell is not zero: `keadaan` says why it is empty. */

@@ -23,10 +23,12 @@ export { monthsOf, triwulanOf } from './triwulan.ts'
 
 /**
  * The definitions by which months are counted now; each is stored with its number. By the first, "paid in full" meant at least a
- * place's worth, and only a report gave a due date. The first two rounded counts down to tens. The fourth added needs.
+ * place's worth, and only a report gave a due date. The first two rounded counts down to tens. The fourth added needs. The files
+ * of the third and fourth give the middle of a narrow bound as its percentage.
  */
-export const DEFINISI = 4
+export const DEFINISI = 5
 export const LAST_IN_TENS = 2
+export const LAST_WITH_MIDDLE = 4
 
 /** The five T: aid is right in its target, amount, time, quality and administration. */
 export type Tepat = 'sasaran' | 'jumlah' | 'waktu' | 'kualitas' | 'administrasi'

@@ -65,7 +65,7 @@ function quote(nilai: Nilai): BoardLimaT['sasaran'] {
   if (nilai.keadaan === 'tidak_diketahui') return null
   const range = rangeOf(nilai)
   const share = range && {
-    nilai: range.isOneSided ? null : range.nilai,
+    nilai: range.nilai,
     bawah: range.bawah,
     atas: range.atas,
   }

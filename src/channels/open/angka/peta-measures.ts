@@ -34,7 +34,7 @@ interface Reading {
 
 function readingOf(found: number | Share | null, text: string): Reading {
   if (found === null || typeof found === 'number') return { value: found, text }
-  if (found.nilai !== null && !found.isOneSided) return { value: found.nilai, text }
+  if (found.nilai !== null) return { value: found.nilai, text }
   return { value: Math.round((found.bawah + found.atas) / 2), text, range: found }
 }
 

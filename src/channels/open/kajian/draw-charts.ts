@@ -8,7 +8,6 @@ import {
   rangeOf,
   trendOf,
 } from '../../../measures/indikator/find-indikator.ts'
-import { pointOf } from '../../../measures/indikator/change.ts'
 import { type KodeIndikator, LIMA_T, TAHAP } from '../../../measures/indikator/indikator.ts'
 import { sayIndikator, sayLabel, sayNilai } from '../../../measures/indikator/indikator-words.ts'
 import type { Taksiran } from '../../../measures/survei/published-store.ts'
@@ -200,7 +199,7 @@ function headOf({ bahasa }: Study, first: string, kinds: readonly KodeIndikator[
 
 function markOfNilai({ bahasa }: Study, nilai: Nilai): Mark {
   const share = rangeOf(nilai)
-  return { text: sayNilai(bahasa, nilai), share: share && { ...share, nilai: pointOf(share) } }
+  return { text: sayNilai(bahasa, nilai), share }
 }
 
 function hasFigure({ marks }: ChartRow): boolean {

@@ -1,7 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
-import { pointOf } from '../change.ts'
 import { type Nilai, pickNilai, rangeOf, trendOf } from '../find-indikator.ts'
 import { sayIndikator, sayLabel } from '../indikator-words.ts'
 import { CAKUPAN_LINES } from '../rows/cakupan-rows.ts'
@@ -59,9 +58,9 @@ function Line({ bahasa, line, others }: { bahasa: Bahasa; line: CakupanLine; oth
       <span class={share ? 'cakupan__nilai' : 'cakupan__kosong redup'}>{sayLine(bahasa, nilai)}</span>{' '}
       {share && (
         <Bar
-          parts={[{ width: pointOf(share) ?? share.bawah, shade }]}
+          parts={[{ width: share.nilai ?? share.bawah, shade }]}
           margin={share}
-          acuan={(rest && pointOf(rest)) ?? undefined}
+          acuan={rest?.nilai ?? undefined}
         />
       )}
       <span class="cakupan__dasar redup">{sayBase(bahasa, line)}</span>

@@ -1,7 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import type { Share } from '../../../core/disclosure/share.ts'
 import { sum } from '../../../platform/lib/sum.ts'
-import { pointOf } from '../change.ts'
 
 // Positions are percentages of the chart, so that it fits any width while its text keeps its size.
 
@@ -53,7 +52,7 @@ export function Sparkline({ label, values }: Omit<LineProps, 'range'>) {
 function endsOf(value: number | Share | null): number[] {
   if (value === null) return []
   if (typeof value === 'number') return [value]
-  const point = pointOf(value)
+  const point = value.nilai
   return point === null ? [value.bawah, value.atas] : [point]
 }
 
@@ -159,7 +158,7 @@ export function Interval(props: { label: string; nilai: number; bawah: number; a
 export function Bar(props: {
   parts: readonly { width: number; shade: number }[]
   /** Where the truth lies. */
-  margin?: Share
+  margin?: Share | undefined
   acuan?: number | undefined
 }) {
   return (

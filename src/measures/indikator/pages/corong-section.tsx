@@ -1,4 +1,4 @@
-import { formatShare, formatSpan, type Span } from '../../../core/disclosure/share.ts'
+import { formatShare, formatSpan, type Share, type Span } from '../../../core/disclosure/share.ts'
 import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { type Corong, corongOf, pickNilai, runningCorongOf } from '../find-indikator.ts'
@@ -113,7 +113,7 @@ function Stages({ bahasa, semua }: { bahasa: Bahasa; semua: Baris }) {
       {TAHAP.map((stage, shade) => (
         <li>
           <span>{sayLabel(bahasa, stage)}</span> <strong>{sayStage(bahasa, semua, stage)}</strong>
-          <Bar parts={[{ width: widthAt(semua, stage), shade }]} />
+          <Bar parts={[{ width: widthAt(semua, stage), shade }]} margin={findBound(semua, stage)} />
         </li>
       ))}
     </ol>
@@ -131,16 +131,21 @@ function Group({ bahasa, one, semua }: { bahasa: Bahasa; one: Baris; semua: Bari
       <strong>{formatShare(bahasa, paid) + sayMargin(paid)}</strong>
       <Bar
         parts={TAHAP.map((stage, shade) => ({ width: widthAt(one, stage), shade }))}
-        acuan={widthAt(semua, 'dibayar')}
+        margin={findBound(one, 'dibayar')}
+        acuan={findBound(semua, 'dibayar') ? undefined : widthAt(semua, 'dibayar')}
       />
     </>
   )
 }
 
-/** A hidden part or rest is drawn to the middle of its range: it is neither nobody nor everybody. */
+/** Of a bound only what is sure is filled: the part can be nobody. */
 function widthAt(one: Baris, stage: (typeof TAHAP)[number]): number {
+  return findBound(one, stage)?.bawah ?? (one.tahap[stage] / one.tahap.diusulkan) * 100
+}
+
+function findBound(one: Baris, stage: (typeof TAHAP)[number]): Share | undefined {
   const share = one.nilai?.[stage] && shareAt(one, stage)
-  return share?.isOneSided ? (share.bawah + share.atas) / 2 : (one.tahap[stage] / one.tahap.diusulkan) * 100
+  return share?.isOneSided ? share : undefined
 }
 
 /** A count without a share is given as all that it can be: "10, 10" would read as everybody. */

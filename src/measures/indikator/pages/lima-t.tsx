@@ -4,7 +4,7 @@ import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { limaTOf, type Nilai, pickNilai, rangeOf, type TepatNilai } from '../find-indikator.ts'
 import { sayFigure, sayFirst, sayIndikator, sayLabel, sayNeeded } from '../indikator-words.ts'
-import { type Change, pointOf } from '../change.ts'
+import type { Change } from '../change.ts'
 import { sayChange } from './say-change.ts'
 import { Bar, FigureTable, Interval, Sparkline } from './charts.tsx'
 import { sayCounts, sayMargin, sayNilai, sayUnknown } from './say-nilai.ts'
@@ -79,7 +79,7 @@ export function LimaT({
 /** A percentage is large; words in its place are not. */
 export function Headline({ bahasa, nilai }: { bahasa: Bahasa; nilai: Nilai }) {
   const kind = nilai.keadaan === 'di_bawah' || rangeOf(nilai) === null ? 'kata' : 'rentang'
-  const [figure, margin] = (sayFigure(bahasa, nilai) + sayMargin(rangeOf(nilai))).split(/(?= ±)/)
+  const [figure, margin] = [sayFigure(bahasa, nilai), sayMargin(rangeOf(nilai))]
   const first = sayFirst(bahasa, nilai)
   return (
     <div>
@@ -166,8 +166,8 @@ export function NilaiCell({ bahasa, nilai, href }: { bahasa: Bahasa; nilai: Nila
       {share !== null && (
         <Bar
           parts={[
-            ...(pointOf(share) === null ? [{ width: share.atas, shade: 1 }] : []),
-            { width: pointOf(share) ?? share.bawah, shade: 3 },
+            ...(share.nilai === null ? [{ width: share.atas, shade: 1 }] : []),
+            { width: share.nilai ?? share.bawah, shade: 3 },
           ]}
         />
       )}

@@ -32,5 +32,5 @@ export function sayTriwulan(bahasa: Bahasa, triwulan: string): string {
 
 /** " ±3", in points, to follow a share. A range and a one-sided share have their margin in them. */
 export function sayMargin(share: Share | null): string {
-  return share?.margin && !share.isOneSided ? ` ±${share.margin}` : ''
+  return share?.margin ? ` ±${share.margin}` : ''
 }
