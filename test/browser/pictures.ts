@@ -94,7 +94,7 @@ async function takeFigures(from: Browser, path: string, nama: string): Promise<v
   const page = await from.newPage({ viewport: { width: 1280, height: 1000 } })
   await page.goto(alamat + path)
   // the demo's own regency has the most people
-  await page.goto(`${page.url()}/3201`)
+  await page.goto(`${page.url()}/3201?bagian=cakupan`)
   const { y = 0, height = 0 } = (await page.locator('#cakupan').boundingBox()) ?? {}
   await page.setViewportSize({ width: 1280, height: Math.ceil(y + height) })
   await save(page, nama)

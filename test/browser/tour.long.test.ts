@@ -236,7 +236,7 @@ test('four regencies differ; payments, re-interviews, answers, outreach and a su
   assert.equal(punctual.size, 4)
   assert.equal((await names('select kode_kabkota as nama from penjangkauan')).size, 4)
   assert.deepEqual(await names('select kode_wilayah as nama from survei_terbitan'), new Set(['3201']))
-  const { body } = await app.inject(`/angka/${SECOND}`)
+  const { body } = await app.inject(`/angka/${SECOND}?bagian=corong`)
   assert.match(body, /Indonesia: 4 dari 514[^]*Sementara, belum selesai[^]*triwulan 4 tahun 2026/)
 })
 
@@ -260,11 +260,11 @@ test('five groups and everybody else have the figure that their size allows, and
     '': [one, one, share, share, share, one],
     '/3201': [share, share, few, few, few, one],
   })) {
-    const { body } = await app.inject(`/angka/${SECOND}${place}`)
+    const { body } = await app.inject(`/angka/${SECOND}${place}?bagian=cakupan`)
     const said = [...body.matchAll(/cakupan__(?:nilai|kosong redup)">([^<]*)/g)].map(([, text]) => text)
     for (const [at, form] of expected.entries()) assert.match(said[at] ?? '', form)
     assert.match(
-      body,
+      (await app.inject(`/angka/${SECOND}${place}?bagian=lima-t`)).body,
       /Tidak dibandingkan dengan Oktober 2026: susunan/,
       'the first month had no results to send',
     )

@@ -26,7 +26,7 @@ async function countOn(day: string): Promise<void> {
 }
 
 async function readFunnel(periode: string): Promise<string> {
-  const { body } = await app.inject(`/en/angka/${periode}/3201`)
+  const { body } = await app.inject(`/en/angka/${periode}/3201?bagian=corong`)
   return (/<section id="corong">[^]*?<\/section>/.exec(body)?.[0] ?? '').replace(/(<[^>]+>)+/g, ' ')
 }
 

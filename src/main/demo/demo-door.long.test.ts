@@ -83,7 +83,7 @@ test('by SMS, without an operator: the page answers like the real number, and th
 test('the demo’s own page lists the people to try, and the front page only links to it; before the officers exist it asks the reader to wait', async () => {
   const { app } = createWholeApp(regency, 'contoh')
   assert.deepEqual((await app.inject('/')).body.match(/href="\/coba[^"]*/g), ['href="/coba'])
-  const front = await app.inject('/coba')
+  const front = await app.inject('/coba?bagian=peran')
   for (const peran of PERAN_PETUGAS) assert.ok(front.body.includes(`href="${doorOf(peran)}"`), peran)
   const tokens = Object.fromEntries(Object.keys(OFFICERS).map((name) => [name, ''])) as DemoNotes['tokens']
   const notes = { tokens, stories: {}, done: 0, fates: [], receipts: [] }
@@ -106,13 +106,15 @@ test('the demo’s own page lists the people to try, and the front page only lin
 test('who reads English finds the doors described in English, and comes through them to English pages', async () => {
   const { app } = createWholeApp(regency, 'contoh')
   const reader = new Reader(app)
-  const front = (await reader.get('/en/coba')).body
+  let front = ''
+  for (const query of ['', '?bagian=peran', '?bagian=tur'])
+    front += mainOf((await reader.get(`/en/coba${query}`)).body)
   const signs = Object.keys(ID).filter((key) => /^contoh\.(pintu|tur)\./.test(key))
   for (const key of signs) {
     assert.ok(hasText('en', key) && front.includes(textOf('en', key)), key)
     if (key.endsWith('.kata')) assert.ok(!front.includes(textOf('id', key)), key)
   }
-  assert.doesNotMatch(mainOf(front), /(href|action)="\/(coba|usul|kasus)/)
+  assert.doesNotMatch(front, /(href|action)="\/(coba|usul|kasus)/)
   for (const door of ['verifikator', 'pendamping', 'sms', 'tur/usul', 'tur/verifikasi'])
     for (const [start, bahasa] of [
       ['/en', 'en'],
@@ -146,7 +148,7 @@ test('until the first scene the tour asks to wait, and so does a step whose lett
     tryOuts: () => [],
     isPlaying: () => true,
   })
-  assert.match((await playing.inject('/coba')).body, /Tur dibuka sesudah warga dan petugas contoh/)
+  assert.match((await playing.inject('/coba')).body, /Tur masih disiapkan/)
   for (const step of TOUR_STEPS)
     assert.equal((await playing.inject(doorOf(`tur/${step}`))).statusCode, 503, step)
   await Promise.all([app.close(), playing.close()])

@@ -1,5 +1,7 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import type { ComponentChildren, VNode } from 'preact'
+import { Type } from 'typebox'
 import { htmlAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { pageContext } from '../../platform/http/page-context.ts'
 import { Button } from '../../platform/web/components/button/button.tsx'
@@ -8,13 +10,14 @@ import { DEMO_PAGE, TOUR_STEPS, type TourStep } from '../../platform/web/tour-ba
 import { addressOf, BAHASA, formatText, textOf } from '../../platform/lib/words/words.ts'
 import type { OfficeBahasa } from '../../platform/lib/language.ts'
 import { PERAN_PETUGAS, type PeranPetugas } from '../../core/petugas/petugas.ts'
+import { Figures } from '../../measures/indikator/pages/lima-t.tsx'
 import type { Day } from '../../demo/simulasi/month/month.ts'
 import type { Receipt } from '../../demo/simulasi/month/visitor.ts'
 import { demoBahasaOf, type DemoState, doorOf, isPreparing, tourDoorOf } from './demo-door.ts'
 import { SMS_PATH } from './sms-simulator.tsx'
 import { tellStories } from './stories.ts'
 
-/** The officers of a proposal's way. The others are folded away. */
+/** The officers of a proposal's way. The others are one click away. */
 const MAIN: readonly PeranPetugas[] = [
   'operator_desa',
   'petugas_lapangan',
@@ -31,50 +34,92 @@ interface Props {
   to(path: string): string
 }
 
-/** GET /coba in each language: the tour, links to try the program as anybody, and what has happened to some people. */
+/** What the first page only links to. */
+const PARTS = ['peran', 'tur', 'cerita'] as const
+type Part = (typeof PARTS)[number]
+
+const schema = { querystring: Type.Object({ bagian: Type.Optional(Type.Enum([...PARTS])) }) }
+
+/** GET /coba in each language: start the tour, or choose a role. With `bagian`: all roles, the tour's steps, or some people's stories. */
 export function demoPageRoutes(demo: DemoState): (app: FastifyInstance) => void {
   return (app) => {
+    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     for (const bahasa of BAHASA)
-      app.get(addressOf(bahasa, DEMO_PAGE), async (request, reply) =>
-        sendAnswer(reply, htmlAnswer(renderPage(<DemoPage demo={demo} context={pageContext(request)} />))),
-      )
+      routes.get(addressOf(bahasa, DEMO_PAGE), { schema }, async (request, reply) => {
+        const page = <DemoPage demo={demo} context={pageContext(request)} bagian={request.query.bagian} />
+        return sendAnswer(reply, htmlAnswer(renderPage(page)))
+      })
   }
 }
 
-function DemoPage({ demo, context }: { demo: DemoState; context: PageContext }): VNode {
+function DemoPage({
+  demo,
+  context,
+  bagian,
+}: {
+  demo: DemoState
+  context: PageContext
+  bagian: Part | undefined
+}): VNode {
   const bahasa = demoBahasaOf(context.bahasa)
   const props = { demo, bahasa, to: (path: string) => addressOf(context.bahasa, path) }
-  const judul = textOf(bahasa, 'contoh.depan.judul')
+  const judul = textOf(bahasa, bagian ? `contoh.bagian.${bagian}` : 'contoh.depan.judul')
+  const Content = bagian ? { peran: Doors, tur: Steps, cerita: People }[bagian] : Start
   return (
-    <Page context={context} judul={judul} kembali={props.to('/')}>
+    <Page context={context} judul={judul} {...(bagian && { kembali: props.to(DEMO_PAGE) })}>
       <div lang={bahasa}>
         <h1 class="govuk-heading-l">{judul}</h1>
-        <Tour {...props} />
-        <Doors {...props} />
-        <Stories {...props} />
-        <TryOuts {...props} />
+        <Content {...props} />
       </div>
     </Page>
   )
 }
 
-function Tour({ demo, bahasa }: Props) {
+function Start({ demo, bahasa, to }: Props): VNode {
   const day = demo.day()
+  const hasPeople = demo.tryOuts().length + tellStories(demo.stories?.() ?? {}, bahasa).length > 0
+  return (
+    <Figures>
+      <div id="tur">
+        <p>{textOf(bahasa, isPreparing(demo) ? 'contoh.depan.tunggu' : 'contoh.depan.turKata')}</p>
+        {day && <PlayProgress day={day} bahasa={bahasa} />}
+        <Button href={addressOf(bahasa, tourDoorOf('usul'))}>{textOf(bahasa, 'contoh.depan.mulai')}</Button>
+        <h2>{textOf(bahasa, 'contoh.depan.pintu')}</h2>
+        <ul class="petak-tautan">
+          <li>
+            <a href={to('/usul')}>{textOf(bahasa, 'contoh.pintu.warga.judul')}</a>
+          </li>
+          {MAIN.map((peran) => (
+            <li>
+              <a href={addressOf(bahasa, doorOf(peran))}>{textOf(bahasa, `contoh.pintu.${peran}.judul`)}</a>
+            </li>
+          ))}
+        </ul>
+        <p class="tur__lain">
+          {PARTS.filter((one) => one !== 'cerita' || hasPeople).map((one) => (
+            <a href={to(`${DEMO_PAGE}?bagian=${one}`)}>{textOf(bahasa, `contoh.bagian.${one}`)}</a>
+          ))}
+        </p>
+      </div>
+    </Figures>
+  )
+}
+
+function Steps({ bahasa }: Props): VNode {
+  return (
+    <ol class="govuk-list govuk-list--number">
+      {TOUR_STEPS.map((step) => (
+        <Sign name={`tur.${step}`} bahasa={bahasa} href={addressOf(bahasa, tourDoorOf(step))} />
+      ))}
+    </ol>
+  )
+}
+
+function People(props: Props): VNode {
   return (
     <>
-      <h2 class="govuk-heading-m" id="tur">
-        {textOf(bahasa, 'contoh.depan.tur')}
-      </h2>
-      <p class="govuk-body">
-        {textOf(bahasa, isPreparing(demo) ? 'contoh.depan.tunggu' : 'contoh.depan.turKata')}
-      </p>
-      {day && <PlayProgress day={day} bahasa={bahasa} />}
-      <Button href={addressOf(bahasa, tourDoorOf('usul'))}>{textOf(bahasa, 'contoh.depan.mulai')}</Button>
-      <ol class="govuk-list govuk-list--number">
-        {TOUR_STEPS.map((step) => (
-          <Sign name={`tur.${step}`} bahasa={bahasa} href={addressOf(bahasa, tourDoorOf(step))} />
-        ))}
-      </ol>
+      <Stories {...props} />
+      <TryOuts {...props} />
     </>
   )
 }
@@ -96,21 +141,13 @@ function Doors({ bahasa, to }: Props) {
     <Sign name={`pintu.${name}`} bahasa={bahasa} href={addressOf(bahasa, doorOf(name))} />
   )
   return (
-    <>
-      <h2 class="govuk-heading-m">{textOf(bahasa, 'contoh.depan.pintu')}</h2>
-      <ul class="govuk-list">
-        <Sign name="pintu.warga" bahasa={bahasa} href={to('/usul')} />
-        <Sign name="pintu.sms" bahasa={bahasa} href={addressOf(bahasa, SMS_PATH)} />
-        {door('pendamping')}
-        {MAIN.map(door)}
-      </ul>
-      <details class="tindakan">
-        <summary>{textOf(bahasa, 'contoh.depan.pintuLain')}</summary>
-        <ul class="govuk-list tindakan__isi">
-          {PERAN_PETUGAS.filter((one) => !MAIN.includes(one)).map(door)}
-        </ul>
-      </details>
-    </>
+    <ul class="govuk-list">
+      <Sign name="pintu.warga" bahasa={bahasa} href={to('/usul')} />
+      <Sign name="pintu.sms" bahasa={bahasa} href={addressOf(bahasa, SMS_PATH)} />
+      {door('pendamping')}
+      {MAIN.map(door)}
+      {PERAN_PETUGAS.filter((one) => !MAIN.includes(one)).map(door)}
+    </ul>
   )
 }
 

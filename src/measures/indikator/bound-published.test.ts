@@ -90,10 +90,14 @@ test('its corrections are a file of their own, to which the old file links; a sh
 })
 
 test('pages and the five T of a regency show the correction with its mark', async () => {
-  const page = await read('/angka/2026-10/3201')
+  const page = await read('/angka/2026-10/3201?bagian=lima-t')
   assert.deepEqual(findHtmlFaults(page), [])
   assert.match(textOf(page), /Dibayar tepat waktu 11–38% Diralat\. Semula: 14%/)
-  assert.match(textOf(page), /Musyawarah inklusif 76–100% \(diralat\)/)
+  assert.match(await read('/angka/2026-10/3201'), /11–38% \(diralat\)/)
+  assert.match(
+    textOf(await read('/angka/2026-10/3201?bagian=indikator')),
+    /Musyawarah inklusif 76–100% \(diralat\)/,
+  )
   assert.match(textOf(page), /Kabar sampai dalam 14 hari 64% Bulan-bulan sebelumnya/)
   assert.match(page, /href="\/angka\/indikator\/3201\/csv\?ralat=ya"/)
   const fiveOf = await act(regency, 'sistem', (own) => findLimaT(own, '2026-10', '32'))
@@ -115,7 +119,10 @@ test('the GeoJSON marks each corrected figure and no other, and says what the ma
 })
 
 test('October does not deny that September exists, and November does not deny October', async () => {
-  assert.match(textOf(await read('/angka/2026-10/3201')), /Terakhir diketahui: 80%, September 2026/)
+  assert.match(
+    textOf(await read('/angka/2026-10/3201?bagian=lima-t')),
+    /Terakhir diketahui: 80%, September 2026/,
+  )
   const { statusCode, body } = await app.inject('/angka/2026-11/3201')
   assert.equal(statusCode, 404)
   assert.match(body, /November 2026 belum punya angka[^]*href="\/angka\/2026-10\/3201"/)
@@ -168,6 +175,8 @@ test('a month whose files gave the middle of a bound keeps them, and its correct
   await testDb.setJam('2027-04-01T00:25:00+07:00')
   await storeCounts(regency, '2027-03')
   await storeBounds('2027-01')
+  const downloads = '/angka/2027-01/3201?bagian=unduh'
+  assert.doesNotMatch(await read(downloads), /tengah sebuah rentang/)
   await testDb.owner.query(`update indikator set definisi = 4 where periode = '2027-01'`)
   const hash = createHash('sha256')
   for (const jenis of ['csv', 'json'])
@@ -176,6 +185,7 @@ test('a month whose files gave the middle of a bound keeps them, and its correct
   // what the code of those definitions serves for these rows
   assert.equal(hash.digest('hex').slice(0, 16), 'f1cc55a19e23d365')
   assert.match(await readLines('periode=2027-01'), /,121,6,0,11,ada/)
+  assert.match(await read(downloads), /tengah sebuah rentang[^<]*<a href="[^"]*ralat=ya/)
   const corrections = await readLines('periode=2027-01&ralat=ya')
   assert.match(corrections, BOUNDS)
   assert.doesNotMatch(corrections, /dikabulkan/)

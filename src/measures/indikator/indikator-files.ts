@@ -82,7 +82,7 @@ function asFirstPublished(nilai: Nilai, definisiOf: DefinisiOf): Nilai {
 const WIDEST_WITH_MIDDLE = 14
 
 /** The percentage that the files of an earlier month give in place of a bound; null for any other line. */
-function findMiddle(nilai: Nilai, definisiOf: DefinisiOf): number | null {
+export function findMiddle(nilai: Nilai, definisiOf: DefinisiOf): number | null {
   const { periode, dari, batas } = nilai
   const share = rangeOf(nilai)
   if (!share?.isOneSided || !batas || definisiOf([periode]) > LAST_WITH_MIDDLE) return null

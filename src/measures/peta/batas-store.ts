@@ -106,3 +106,16 @@ export async function findDrawn(
   )
   return rows.map(({ digits }) => digits)
 }
+
+/** Has a place any shape inside it, of these lengths of codes, that is not generated? */
+export async function hasRealBatas(
+  publik: pg.Pool,
+  kode: string,
+  lengths: readonly number[],
+): Promise<boolean> {
+  const { rows } = await publik.query(
+    `select from batas_wilayah where length(kode) = any ($2::int[]) and ${INSIDE} and not buatan limit 1`,
+    [kode, lengths],
+  )
+  return rows.length > 0
+}

@@ -30,7 +30,7 @@ const readBoard = async (query = '?wilayah=32') =>
 const readPublic = async (prefix = '') =>
   rowsOf(
     /<section id="kebutuhan">.*?<\/section>/s.exec(
-      (await site.inject(`${prefix}/angka/2026-10/3201`)).body,
+      (await site.inject(`${prefix}/angka/2026-10/3201?bagian=kebutuhan`)).body,
     )?.[0] ?? '',
   )
 const readFile = async () => (await site.inject('/angka/kebutuhan/3201/json')).json().kebutuhan

@@ -66,7 +66,7 @@ await ask('agus', 'POST', '/api/v1/penerima/takePenerima', asked)
 const list = await ask('agus', 'GET', `/petugas/penerima/${berkas_id}/daftar.csv`)
 await testDb.setJam('2026-12-01T00:10:00+07:00')
 await runAngka(regency.setara, actor('sistem'))
-const angka = await app.inject(`/angka/${NOVEMBER.periode}/3201`)
+const angka = await app.inject(`/angka/${NOVEMBER.periode}/3201?bagian=bulan`)
 const nameOf = new Map(cases.map(({ nama, warga }) => [warga.individu_id, nama]))
 console.log(
   JSON.stringify({

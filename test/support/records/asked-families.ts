@@ -3,7 +3,7 @@ import { createIndividuBulk } from '../../../src/core/penduduk/individu-store.ts
 import { HUBUNGAN } from '../../../src/core/penduduk/keluarga/keluarga.ts'
 import { addAnggotaBulk, createKeluargaBulk } from '../../../src/core/penduduk/keluarga/keluarga-store.ts'
 import { loadWilayah } from '../../../src/core/wilayah/wilayah.ts'
-import { GENERATED, generateBatas } from '../../../src/demo/simulasi/generate-batas.ts'
+import { generateBatas } from '../../../src/demo/simulasi/generate-batas.ts'
 import { insertBatas } from '../../../src/measures/peta/batas-store.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { payFive } from './family-of-five.ts'
@@ -80,7 +80,7 @@ export async function createAskedFamilies(regency: Regency): Promise<void> {
     await insertBatas(
       a,
       generateBatas(['3201']).filter(({ kode }) => kode.startsWith('3201')),
-      GENERATED,
+      { sumber: 'Batas uji', buatan: false },
     )
   })
   const ranked = families.filter(({ desil }) => desil !== null)

@@ -15,6 +15,7 @@ import type { Batas } from '../../../measures/peta/batas-store.ts'
 import { Bar } from '../../../measures/indikator/pages/charts.tsx'
 import { Figures } from '../../../measures/indikator/pages/lima-t.tsx'
 import { type Coverage, nameCovered } from '../../../measures/peta/pages/coverage.ts'
+import { AreaBars } from '../../../measures/peta/pages/area-bars.tsx'
 import { ShadedPeta } from '../../../measures/peta/pages/shaded-peta.tsx'
 import { Marked } from '../../../platform/web/in-language.tsx'
 import { BNBA, hrefOf, namesHref } from '../../../measures/bnba/pages/address.ts'
@@ -179,6 +180,7 @@ function Peta({ totals: { filter, places }, menurut, shapes, coverage }: TotalsP
       return { nama, text: wordsIn(bahasaShown()).peta.tidakDihitung, value: null, href: null, bentuk }
     return { ...nameCovered(nama, own), nama, text, value, href, bentuk }
   })
+  if (shapes.every(({ buatan }) => buatan)) return <AreaBars areas={areas.filter(({ value }) => value)} />
   const note = menurut && say('bnba.warna_peta')
   return <ShadedPeta bahasa={bahasaShown()} areas={areas} origins={shapes} note={note} />
 }

@@ -155,7 +155,7 @@ test('a need is met, unmet, not recorded or waiting, and nobody protected is cou
 
 test('the page, the files, the API and the study have the figures, with noise and without the kind of need', async () => {
   assert.match(
-    await read('/en/angka/2026-11/3201', CARD),
+    await read('/en/angka/2026-11/3201?bagian=indikator', CARD),
     /Told of a need [4-6]\d% ±\d+ Need met ≥?\d+%.* with a need ≤?\d+%.* without a need ≤\d+%/,
   )
   for (const bahasa of ['', '/en', '/jv', '/su'])
@@ -209,14 +209,20 @@ test('who was not visited is counted again in the next month, and too few have n
     ['16/21', '4/16', '12/16', '12/16'],
   )
   await publish()
-  assert.match(await read('/en/angka/2026-12/3201', CARD), /Need met Too few.*without a need Too few/)
+  assert.match(
+    await read('/en/angka/2026-12/3201?bagian=indikator', CARD),
+    /Need met Too few.*without a need Too few/,
+  )
 })
 
 test('a month of earlier definitions says "not measured", and its file names no need', async () => {
   await testDb.owner.query(`
     delete from indikator where periode = '2026-11' and kode like '%akomodasi%';
     update indikator set definisi = 3 where periode = '2026-11'`)
-  assert.match(await read('/en/angka/2026-11/3201', CARD), /^[^%]*Not measured in that month[^%]*$/)
+  assert.match(
+    await read('/en/angka/2026-11/3201?bagian=indikator', CARD),
+    /^[^%]*Not measured in that month[^%]*$/,
+  )
   assert.doesNotMatch((await ask('', 'GET', '/angka/indikator/3201/json?periode=2026-11')).body, /akomodasi/)
   const { rawPayload } = await ask('', 'GET', '/en/angka/kajian/2026-T4/32/pdf')
   assert.match(readText(rawPayload).join('').replace(/\s/g, ''), /November2026:Notmeasured/)

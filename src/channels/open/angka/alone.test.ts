@@ -41,9 +41,9 @@ test('with three people and no proposal, its first month has a page and a study,
   await count()
   assert.equal((await ask('', 'GET', '/angka')).headers.location, '/angka/2026-11/3201')
   const home = (await ask('hendra', 'GET', '/petugas/angka')).body
-  const pages = [home, (await ask('', 'GET', '/angka/2026-11/3201')).body]
+  const pages = [home, (await ask('', 'GET', '/angka/2026-11/3201?bagian=lima-t')).body]
   const unknown = pages.map((body) => body.match(/Itu bukan nol/g)?.length)
-  assert.deepEqual(unknown, [5, 6], 'the public page also has the needs')
+  assert.deepEqual(unknown, [5, 5])
   for (const body of pages) assert.doesNotMatch(body, />[^<]*\d%/)
   const links = [...home.matchAll(/href="(\/angka[^"]*)"/g)].map(([, href = '']) => href)
   assert.equal(links.length, 3)

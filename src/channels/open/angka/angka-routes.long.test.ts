@@ -63,7 +63,7 @@ test('when the month has ended it is counted once; the page of the only regency 
   // fifteen came in, three were refused
   assert.deepEqual(rows, [{ hal: 'masuk', jumlah: 10 }])
   assert.equal((await app.inject('/angka')).headers.location, '/angka/2026-11/3201')
-  const { statusCode, body } = await app.inject('/angka/2026-11/3201')
+  const { statusCode, body } = await app.inject('/angka/2026-11/3201?bagian=bulan')
   assert.equal(statusCode, 200)
   assert.match(body, /Orang terdaftar: belum diketahui, atau di bawah 10\. Usulan baru bulan ini: 10\./)
   assert.match(body, /<th[^>]*>Usulan masuk<\/th><td[^>]*>10<\/td>/)
@@ -176,17 +176,23 @@ test('who knows how many people live there writes it down with its source, and t
        ('2026-11', 'terdaftar', '3201011003', 90, '3201'), ('2026-11', 'penerima.BPNT', '3201', 210, '3201'),
        ('2026-11', 'penerima.BPNT', '320101', 80, '3201')`,
   )
-  const { body } = await app.inject('/angka/2026-11/3201')
+  const { body } = await app.inject('/angka/2026-11/3201?bagian=bulan')
   assert.match(body, /Penduduk: 5\.000 orang pada 2025, menurut BPS Kabupaten Bogor\./)
   assert.match(body, /Bagian penduduk yang terdaftar<\/th><td[^>]*>sekitar 20%</)
-  assert.match(body, /Cibinong<\/a><\/th><td[^>]*>450<svg/)
+  assert.match(
+    (await app.inject('/angka/2026-11/3201?bagian=wilayah')).body,
+    /Cibinong<\/a><\/th><td[^>]*>450<svg/,
+  )
   assert.match(body, /BPNT\): penerima per 1\.000 penduduk<\/th><td[^>]*>sekitar 42</)
   const file = await app.inject('/angka/2026-11/3201/csv')
   assert.match(file.body, /"3201","Kabupaten Bogor","penduduk","penduduk","5000"/)
   const rates = await app.inject('/angka/2026-11/3201?menurut=penduduk')
   assert.match(rates.body, /Cibinong<\/a><\/th><td[^>]*>sekitar 45%<\/td><td[^>]*>sekitar 80</)
   const village = await app.inject('/angka/2026-11/3201011003')
-  assert.match(village.body, /Harapanjaya[\s\S]*Orang terdaftar: 90\.[\s\S]*Kantor desa atau kelurahan/)
+  assert.match(
+    village.body,
+    /Harapanjaya[\s\S]*Orang terdaftar \(DTKS\)<\/dt><dd[^>]*>90<[\s\S]*Kantor desa atau kelurahan/,
+  )
 })
 
 test('the public role can read these numbers but no table', async () => {

@@ -13,13 +13,16 @@ import { CariDesa } from '../../../core/wilayah/village-search.ts'
 import { findIndikator } from '../../../measures/indikator/indikator.ts'
 import { addBantuanRoutes } from '../bantuan/bantuan-routes.tsx'
 import { JENIS_BERKAS, writeAngka } from './angka-files.ts'
-import { AngkaPage, HowPage, NoAngkaPage, SearchPage, UncountedPage } from './angka-pages.tsx'
+import { HowPage, NoAngkaPage, SearchPage, UncountedPage } from './angka-pages.tsx'
 import { findInside, findMonths, findPenduduk } from '../../../measures/published/angka/angka-store.ts'
 import { COMPARE_BY, NATION, pathOf } from './angka-words.ts'
 import { IndikatorPage } from './indikator-pages.tsx'
 import { addKebutuhanRoutes } from './kebutuhan-routes.ts'
 import { type AngkaDeps, findBusy, namesIn, readPlace } from './read-place.ts'
+import { PartPage } from './part-page.tsx'
+import { hasPart, PARTS } from './parts.ts'
 import { addPetaRoutes } from './peta-routes.tsx'
+import { SummaryPage } from './summary-page.tsx'
 
 const KEEP_S = 300
 const MOST_FOUND = 20
@@ -27,7 +30,11 @@ const [KABKOTA, KECAMATAN, DESA] = [4, 6, 10]
 
 const Periode = Type.String({ maxLength: 7 })
 const Kode = Type.String({ maxLength: 10 })
-const Compare = Type.Object({ menurut: Type.Optional(Type.Enum([...COMPARE_BY])) })
+const Compare = Type.Object({
+  /** `peta` is a released address, and compares by aid. */
+  menurut: Type.Optional(Type.Enum([...COMPARE_BY, 'peta'])),
+  bagian: Type.Optional(Type.Enum([...PARTS])),
+})
 const Month = Type.Object({ periode: Periode })
 const Place = Type.Object({ periode: Periode, kode: Kode })
 const One = Type.Object({ periode: Periode, kode: Kode, nama: Type.String({ maxLength: 40 }) })
@@ -62,35 +69,45 @@ export function addAngkaRoutes(app: FastifyInstance, deps: AngkaDeps): void {
       const page = <SearchPage context={pageContext(request)} {...{ periode, found }} typed={nama} />
       return sendAnswer(reply, htmlAnswer(renderPage(page)))
     })
-    for (const [route, params] of [
-      [`${path}/:periode`, Month],
-      [`${path}/:periode/:kode`, Place],
-    ] as const)
-      routes.get(route, { schema: { params, querystring: Compare } }, async (request, reply) => {
-        const { periode, kode = '' } = request.params as { periode: string; kode?: string }
-        // the page of the nation has no name of a place in its address
-        if (JENIS_BERKAS.some((one) => one === kode))
-          return sendAnswer(reply, redirectAnswer(`${path}/${periode}/${NATION}/${kode}`))
-        const newest = await findOther(deps, periode, kode)
-        if (newest !== null) {
-          const none = (
-            <UncountedPage context={pageContext(request)} periode={periode} kode={kode} newest={newest} />
-          )
-          return sendAnswer(reply, htmlAnswer(renderPage(none), 404))
-        }
-        const props = await readPlace(deps, periode, kode, bahasa)
-        const page = (
-          <AngkaPage
-            context={pageContext(request)}
-            {...props}
-            compareBy={request.query.menurut ?? 'bantuan'}
-          />
-        )
-        return sendAnswer(reply, htmlAnswer(renderPage(page), 200, KEEP_S))
-      })
+    addPlaceRoutes(app, deps, bahasa)
     addIndikatorRoute(app, deps, bahasa)
     addFileRoute(app, deps, bahasa)
   }
+}
+
+function addPlaceRoutes(app: FastifyInstance, deps: AngkaDeps, bahasa: Bahasa): void {
+  const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+  const path = addressOf(bahasa, '/angka')
+  for (const [route, params] of [
+    [`${path}/:periode`, Month],
+    [`${path}/:periode/:kode`, Place],
+  ] as const)
+    routes.get(route, { schema: { params, querystring: Compare } }, async (request, reply) => {
+      const { periode, kode = '' } = request.params as { periode: string; kode?: string }
+      // the page of the nation has no name of a place in its address
+      if (JENIS_BERKAS.some((one) => one === kode))
+        return sendAnswer(reply, redirectAnswer(`${path}/${periode}/${NATION}/${kode}`))
+      const newest = await findOther(deps, periode, kode)
+      if (newest !== null) {
+        const none = (
+          <UncountedPage context={pageContext(request)} periode={periode} kode={kode} newest={newest} />
+        )
+        return sendAnswer(reply, htmlAnswer(renderPage(none), 404))
+      }
+      const { menurut, bagian = menurut && 'wilayah' } = request.query
+      const props = {
+        ...(await readPlace(deps, periode, kode, bahasa)),
+        context: pageContext(request),
+        compareBy: COMPARE_BY.find((one) => one === menurut) ?? 'bantuan',
+      }
+      const page =
+        bagian && hasPart(props, bagian) ? (
+          <PartPage {...props} bagian={bagian} />
+        ) : (
+          <SummaryPage {...props} />
+        )
+      return sendAnswer(reply, htmlAnswer(renderPage(page), 200, KEEP_S))
+    })
 }
 
 function addFileRoute(app: FastifyInstance, deps: AngkaDeps, bahasa: Bahasa): void {

@@ -27,7 +27,7 @@ export interface Names {
 }
 
 /** What places are compared by: one group at a time, so that the table fits on a telephone and the page in its first answer. */
-export const COMPARE_BY = ['bantuan', 'penduduk', 'usulan', 'peta'] as const
+export const COMPARE_BY = ['bantuan', 'penduduk', 'usulan'] as const
 export type CompareBy = (typeof COMPARE_BY)[number]
 
 export interface AngkaProps {
@@ -47,8 +47,10 @@ export interface AngkaProps {
   changes: readonly Change[]
   /** The definitions by which the month's indicators were counted. */
   definisi: number
+  /** The files of some earlier month give the middle of a bound. */
+  hasMiddle: boolean
   names: Names
-  /** Places inside it have boundaries. */
+  /** Places inside it have real boundaries. */
   hasPeta: boolean
   /** Only a regency has one. */
   plan: PublicPlan | null

@@ -117,7 +117,7 @@ test('after a rollback, the pages and the job find no perturbed count, and the p
 })
 
 test('the page and the study open with the groups, and say how many have no decile', async () => {
-  const chart = await readChart('/en/angka/2026-11/3201')
+  const chart = await readChart('/en/angka/2026-11/3201?bagian=cakupan')
   assert.match(
     chart,
     /Without a valid NIK (Behind )?\d+% ±\d+ About \d+ in all\. \d+ more with no \w+\. Everybody else \d+%/,
@@ -137,7 +137,7 @@ test('a regency on its own that has no deciles shows everybody, and does not cal
   await testDb.owner.query('delete from desil')
   await countOn('2027-01-01')
   assert.match(
-    await readChart('/en/angka/2026-12/3201'),
+    await readChart('/en/angka/2026-12/3201?bagian=cakupan'),
     /not known whether they are poor\. Aged 60 or more (Behind )?\d+%/,
   )
 })
@@ -145,5 +145,8 @@ test('a regency on its own that has no deciles shows everybody, and does not cal
 test('without the ministry’s recipients coverage is unknown, not nearly zero', async () => {
   await testDb.owner.query(`delete from penetapan_butir; delete from kepesertaan where program <> 'PBI'`)
   await countOn('2027-02-01')
-  assert.match(await readChart('/en/angka/2027-01/3201'), /^[^%]*Not known for this month[^%]*$/)
+  assert.match(
+    await readChart('/en/angka/2027-01/3201?bagian=cakupan'),
+    /^[^%]*Not known for this month[^%]*$/,
+  )
 })

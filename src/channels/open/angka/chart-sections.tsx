@@ -1,43 +1,7 @@
 import { formatAngka, formatPeriode } from '../../../platform/lib/words/format.ts'
-import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
+import { fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { FigureTable, LineChart } from '../../../measures/indikator/pages/charts.tsx'
-import { type AngkaProps, pathOf, sayHal } from './angka-words.ts'
-import { type Tile, TileMap } from './chart.tsx'
-import { MAP } from './map.ts'
-
-/** The provinces as squares that lead to their pages. */
-export function MapSection({ context, periode, inside, names }: AngkaProps) {
-  const { angka } = wordsIn(context.bahasa)
-  const countOf = (kode: string) => inside.get(kode)?.['terdaftar'] ?? 0
-  const [most = ''] = [...inside.keys()].toSorted((a, b) => countOf(b) - countOf(a))
-  if (countOf(most) === 0) return null
-  const tiles = Object.keys(MAP).map((kode): Tile => {
-    const href = inside.has(kode) ? addressOf(context.bahasa, pathOf(periode, kode)) : null
-    const { own, semua } = names.coverage(kode)
-    const kelas = classOf(countOf(kode), countOf(most))
-    return { kode, nama: names.counted(kode), href, kelas, jumlah: own.length, semua }
-  })
-  const temuan = `${fill(angka.temuanPeta, { wilayah: names.place(most) })} ${angka.petaKelas}`
-  const isPart = tiles.some(({ jumlah, semua }) => jumlah > 0 && jumlah < semua)
-  return (
-    <figure class="gambar">
-      <figcaption>
-        <h2 class="govuk-heading-m">{angka.petaJudul}</h2>
-        <p class="govuk-body">{temuan}</p>
-        {isPart && <p class="govuk-body">{wordsIn(context.bahasa).peta.sebagian}</p>}
-      </figcaption>
-      <div class="gulir" tabIndex={0} role="region" aria-label={angka.petaJudul}>
-        <TileMap judul={angka.petaJudul} tiles={tiles} />
-      </div>
-    </figure>
-  )
-}
-
-/** The class of a value, in quarters of the largest value; 0 when there is no value. */
-function classOf(value: number, largest: number): Tile['kelas'] {
-  const quarter = Math.ceil((value / largest) * 4)
-  return quarter >= 4 ? 4 : quarter === 3 ? 3 : quarter === 2 ? 2 : quarter === 1 ? 1 : 0
-}
+import { type AngkaProps, sayHal } from './angka-words.ts'
 
 /** How many people are in the register of this place, month by month. */
 export function TrendSection({ context, periode, kode, months }: AngkaProps) {

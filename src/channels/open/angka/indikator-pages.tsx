@@ -138,7 +138,7 @@ export function IndikatorPage(props: IndikatorProps) {
           <p class="govuk-body">{sayAturan(bahasa, indikator, props.definisi)}</p>
           {indikator.kala === 'survei' && <LinkList context={context} links={[['/survei', t.survei]]} />}
           <p class="govuk-body">{wordsIn(bahasa).angka.caraPersen[0]}</p>
-          <IndikatorFiles bahasa={bahasa} kode={kode} all={all} />
+          <IndikatorFiles {...props} />
         </section>
       </Figures>
     </Page>
@@ -295,7 +295,7 @@ function Parts(props: IndikatorProps) {
 }
 
 /** All indicators of a place, in every month, for a spreadsheet or a program. */
-export function IndikatorFiles({ bahasa, kode, all }: { bahasa: Bahasa } & Pick<AngkaProps, 'kode' | 'all'>) {
+export function IndikatorFiles({ context: { bahasa }, kode, all, hasMiddle }: PlaceProps) {
   const { angka } = wordsIn(bahasa)
   return (
     <>
@@ -311,6 +311,12 @@ export function IndikatorFiles({ bahasa, kode, all }: { bahasa: Bahasa } & Pick<
         ))}
       </p>
       <CorrectionNote bahasa={bahasa} all={all} />
+      {hasMiddle && (
+        <p class="redup">
+          {angka.ralat.tengah}{' '}
+          <a href={`/angka/indikator/${kode || NATION}/csv?ralat=ya`}>{angka.ralat.unduh}</a>
+        </p>
+      )}
     </>
   )
 }

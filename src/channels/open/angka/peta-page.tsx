@@ -3,6 +3,7 @@ import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { FigureTable } from '../../../measures/indikator/pages/charts.tsx'
+import { AreaBars, rankAreas } from '../../../measures/peta/pages/area-bars.tsx'
 import type { Area } from '../../../measures/peta/pages/draw-peta.tsx'
 import { Figures } from '../../../measures/indikator/pages/lima-t.tsx'
 import { ShadedPeta } from '../../../measures/peta/pages/shaded-peta.tsx'
@@ -23,20 +24,17 @@ export interface PetaProps {
 
 const LEVEL_KEYS = { 2: 'provinsi', 4: 'kabkota', 6: 'kecamatan', 10: 'desa' } as const
 
-/** One number of the regions inside a place, as a map and as a table. Without shapes the table stands alone. */
+/** One number of the regions inside a place, as a map and as a table. Without real boundaries: as bars. */
 export function PetaPage(props: PetaProps) {
   const { context, periode, kode, names, peta, measure, areas } = props
   const { bahasa } = context
   const { peta: kata, angka } = wordsIn(bahasa)
   const place = `${names.counted(kode)}, ${formatPeriode(bahasa, periode)}`
-  const counted = areas.filter(({ href }) => href !== null)
-  const rows = counted
-    .toSorted((a, b) => (b.value ?? -1) - (a.value ?? -1) || a.nama.localeCompare(b.nama, 'id'))
-    .map(({ nama, text, href }) => [<a href={href ?? ''}>{nama}</a>, text])
+  const isDrawn = peta.regions.some(({ batas }) => batas && !batas.buatan)
   return (
     <Page
       context={context}
-      judul={`${kata.judul}: ${place}`}
+      judul={`${isDrawn ? kata.judul : kata.batang}: ${place}`}
       kembali={addressOf(bahasa, pathOf(periode, kode))}
     >
       <Figures>
@@ -44,9 +42,8 @@ export function PetaPage(props: PetaProps) {
           <span class="redup">{place}</span> {measure.nama}
         </h1>
         <Choose {...props} />
-        {areas.some(({ bentuk }) => bentuk) ? <Shaded {...props} /> : <p>{kata.tanpaBatas}</p>}
+        {isDrawn ? <Shaded {...props} /> : <AreaBars areas={areas} isPercent={measure.isPercent} />}
         <p>{measure.isPercent ? angka.caraPersen[0] : angka.puluhan}</p>
-        <FigureTable caption={measure.nama} head={[angka.wilayah, angka.t.nilai]} rows={rows} />
         <p>
           <a
             class="govuk-link tautan-besar"
@@ -85,9 +82,7 @@ function Months({ context: { bahasa }, periode, kode, peta, measure }: PetaProps
 
 function Choose({ context, peta, measures, measure }: PetaProps) {
   const { peta: kata } = wordsIn(context.bahasa)
-  const levels = Object.entries(LEVEL_KEYS).filter(([digits]) =>
-    [peta.digits, ...peta.drawn].includes(Number(digits)),
-  )
+  const levels = Object.entries(LEVEL_KEYS).filter(([digits]) => peta.levels.includes(Number(digits)))
   return (
     <form class="peta__pilih">
       <label>
@@ -118,14 +113,19 @@ function Choose({ context, peta, measures, measure }: PetaProps) {
 function Shaded({ context: { bahasa }, peta, measure, areas }: PetaProps) {
   const origins = peta.regions.flatMap(({ batas }) => batas ?? [])
   const note = wordsIn(bahasa).peta.lihatTabel
+  const { angka } = wordsIn(bahasa)
+  const rows = rankAreas(areas).map(({ nama, text, href }) => [<a href={href ?? ''}>{nama}</a>, text])
   return (
-    <ShadedPeta
-      bahasa={bahasa}
-      areas={areas}
-      origins={origins}
-      unit={measure.isPercent ? '%' : ''}
-      note={note}
-    />
+    <>
+      <ShadedPeta
+        bahasa={bahasa}
+        areas={areas}
+        origins={origins}
+        unit={measure.isPercent ? '%' : ''}
+        note={note}
+      />
+      <FigureTable caption={measure.nama} head={[angka.wilayah, angka.t.nilai]} rows={rows} />
+    </>
   )
 }
 

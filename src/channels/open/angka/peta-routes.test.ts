@@ -23,25 +23,36 @@ const read = async (path: string) => (await app.inject(`/angka/2026-10/${path}`)
 const fillOf = (page: string, title: string) =>
   new RegExp(`fill="([^"]+)"><title>${title}</title>`).exec(page)?.[1]
 
-test('without boundaries the table stands alone, and no page offers a map', async () => {
+const shapes = generateBatas(['3201']).filter(({ kode }) => kode !== '320140')
+
+async function assertBars(): Promise<void> {
   const page = await read('3201/peta')
-  assert.match(page, /Batas wilayahnya belum ada[^]*Cibinong<\/a><\/th><td>450</)
-  assert.doesNotMatch(await read('3201'), /\/peta/)
+  assert.match(page, /Cibinong<\/a> <strong>450<.*?"100.0%".*?Gunungputri<\/a> <strong>120<.*?"26.7%"/)
+  assert.doesNotMatch(page + (await read('3201?bagian=wilayah')), /peta-warna|peta\.svg/)
+  assert.match(await read('indonesia/peta'), /Jawa Barat: 2 dari 27 [^<]*<\/a> <strong>1\.500</)
+}
+
+test('without boundaries the regions are labelled bars', async () => {
+  await assertBars()
   assert.equal((await app.inject('/angka/2026-10/3201/peta.svg')).statusCode, 404)
 })
 
-test('regions are shaded by their published number and lead to their pages; small ones are hatched', async () => {
-  const shapes = generateBatas(['3201']).filter(({ kode }) => kode !== '320140')
+test('generated shapes give bars too, and their picture says what they are', async () => {
   await act(regency, 'sistem', (a) => insertBatas(a, shapes, GENERATED))
-  assert.match(await read('3201'), /<img src="\/angka\/2026-10\/3201\/peta.svg"/)
+  await assertBars()
   assert.match(await read('3201/peta.svg'), /^<svg[^]*Bentuk buatan/)
+})
+
+test('regions are shaded by their published number and lead to their pages; small ones are hatched', async () => {
+  await act(regency, 'sistem', (a) => insertBatas(a, shapes, { sumber: 'Uji', buatan: false }))
+  assert.match(await read('3201?bagian=wilayah'), /<img src="\/angka\/2026-10\/3201\/peta.svg"/)
   const page = await read('3201/peta')
   assert.deepEqual(
     ['Cibinong: 450', 'Gunungputri: 120', 'Citeureup: di bawah 10'].map((title) => fillOf(page, title)),
     ['#0a3561', '#d3e5f5', 'url(#arsir)'],
   )
   assert.match(page, /<a href="\/angka\/2026-10\/320101" tabindex="-1"><path/)
-  assert.match(page, /Bentuk buatan, bukan batas[^]*hanya ada di tabel: 1\./)
+  assert.match(page, /Batas dari Uji[^]*hanya ada di tabel: 1\./)
   assert.ok(fillOf(await read('3201/peta?tingkat=10'), 'Harapanjaya, Cibinong: 90'))
 })
 
@@ -112,7 +123,7 @@ test('two regencies do not colour their province: it says how many count, on the
     [properties.kabkota_dihitung, properties.kabkota_semua, geometry.coordinates.length],
     [2, 27, 2],
   )
-  assert.match((await app.inject('/angka/2026-10?menurut=peta')).body, />2\/27</)
+  assert.match((await app.inject('/angka/2026-10?menurut=peta')).body, />Jawa Barat: 2 dari 27 /)
 })
 
 test('a map names its places, and no two names touch in either size', async () => {
@@ -147,5 +158,8 @@ test('beside other regencies, one without a list is not said to have under ten p
   await testDb.owner.query(
     `insert into angka (periode, hal, kode_wilayah, jumlah, kode_kabkota) values ('2026-10', 'masuk', '3202', 0, '3202')`,
   )
-  assert.match(await read('32'), /Kabupaten Sukabumi<\/a><\/th><td[^>]*>belum diketahui, atau di bawah 10/)
+  assert.match(
+    await read('32?bagian=wilayah'),
+    /Kabupaten Sukabumi<\/a><\/th><td[^>]*>belum diketahui, atau di bawah 10/,
+  )
 })

@@ -36,8 +36,8 @@ export interface Peta {
   /** The months that have a map of this place, the newest first. */
   months: readonly string[]
   digits: number
-  /** The levels that have shapes. */
-  drawn: readonly number[]
+  /** The levels that can be shown. */
+  levels: readonly number[]
   /** The indicators that stand for the five T here; none below the regency. */
   five: ReturnType<typeof limaTOf>
   regions: readonly Region[]
@@ -95,7 +95,7 @@ export async function readPeta(deps: AngkaDeps, asked: AskedPeta): Promise<Peta>
     batas: shapes.get(one) ?? null,
     ...(coverage && { coverage: coverage(one) }),
   }))
-  return { months: [...months.keys()], digits, drawn, five, regions }
+  return { months: [...months.keys()], digits, levels, five, regions }
 }
 
 async function findCoverage({ publik, wilayah }: AngkaDeps, { counted, detail }: AskedPeta) {

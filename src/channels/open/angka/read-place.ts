@@ -5,6 +5,7 @@ import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { findChanges } from '../../../measures/indikator/change.ts'
 import { findDefinisi } from '../../../measures/indikator/definisi.ts'
 import { findNilai, findNilaiInside } from '../../../measures/indikator/find-indikator.ts'
+import { findMiddle } from '../../../measures/indikator/indikator-files.ts'
 import { findPublicPlans, SILENT } from '../../../measures/rencana/find-public.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'
 import { COMPARED, coverageOf, nameCounted } from '../../../measures/indikator/pages/regions.tsx'
@@ -12,7 +13,7 @@ import { type Figures, pendudukOf } from '../../../measures/published/angka/angk
 import { findInside, findMonths, findPenduduk } from '../../../measures/published/angka/angka-store.ts'
 import { type Names, SHARED, UNLISTED, withRounding } from './angka-words.ts'
 import { LEVELS } from './read-peta.ts'
-import { findDrawn } from '../../../measures/peta/batas-store.ts'
+import { hasRealBatas } from '../../../measures/peta/batas-store.ts'
 
 export interface AngkaDeps {
   publik: pg.Pool
@@ -37,9 +38,7 @@ export async function readPlace(
   const digits = kode.length === KECAMATAN ? DESA : kode.length + 2
   const below = await findInside(deps.publik, periode, kode, Math.max(digits, KABKOTA))
   const people = await findPenduduk(deps.publik, periode, kode, Math.max(digits, KABKOTA))
-  const regencies = [...below].flatMap(([one, { terdaftar }]) =>
-    one.length === KABKOTA && terdaftar !== undefined ? [one] : [],
-  )
+  const regencies = listRegistered(below)
   const withPeople = (one: string, figures: Figures): Figures => {
     const penduduk = pendudukOf(one, people, regencies)
     // without a decision of the month nobody is counted, and a share would say that few people are registered
@@ -49,16 +48,18 @@ export async function readPlace(
   const all = kode.length > KABKOTA ? [] : await findNilai(deps.publik, kode)
   const around =
     kode.length >= KABKOTA ? [] : await findNilaiInside(deps.publik, periode, kode, [...compared, ...SHARED])
+  const definisiOf = await findDefinisi(deps.publik)
   return {
     periode,
     kode,
     names: await namesIn(deps, bahasa, periode),
     plan: kode.length === KABKOTA ? ((await findPublicPlans(deps.publik, kode)).get(kode) ?? SILENT) : null,
-    hasPeta: (await findDrawn(deps.publik, kode, LEVELS[kode.length] ?? [])).length > 0,
+    hasPeta: await hasRealBatas(deps.publik, kode, LEVELS[kode.length] ?? []),
     penduduk: pendudukOf(kode, people, regencies),
     all,
     around,
-    definisi: (await findDefinisi(deps.publik))([periode]),
+    definisi: definisiOf([periode]),
+    hasMiddle: all.some((one) => findMiddle(one, definisiOf) !== null),
     changes: await findChanges(deps.publik, all, { periode, codes: compared }),
     months: new Map(
       [...counted].map(([one, figures]) => [
@@ -81,6 +82,13 @@ export async function readPlace(
         ]),
     ),
   }
+}
+
+/** The regencies among these places that count their registered people. */
+function listRegistered(below: ReadonlyMap<string, Figures>): string[] {
+  return [...below].flatMap(([one, { terdaftar }]) =>
+    one.length === KABKOTA && terdaftar !== undefined ? [one] : [],
+  )
 }
 
 /** `figures`: those of a regency, or of a place above one. */

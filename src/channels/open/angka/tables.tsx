@@ -5,7 +5,6 @@ import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Bar } from '../../../measures/indikator/pages/charts.tsx'
 import { sayCount } from '../../../measures/indikator/pages/say-nilai.ts'
 import { ALASAN, type Figures } from '../../../measures/published/angka/angka.ts'
-import { MapSection } from './chart-sections.tsx'
 import {
   type AngkaProps,
   COMPARE_BY,
@@ -20,7 +19,6 @@ import {
 const MONTHS_SHOWN = 4
 /** The numbers of each group. */
 const GROUPS: Readonly<Record<CompareBy, readonly string[]>> = {
-  peta: [],
   bantuan: ['terdaftar', 'penerima'],
   penduduk: ['bagian_terdaftar', 'per_seribu'],
   usulan: ['masuk', 'ditetapkan', 'tidak', 'median_hari', 'tanpa_putusan'],
@@ -90,8 +88,7 @@ export function CompareSection(props: AngkaProps) {
   const path = addressOf(bahasa, pathOf(periode, kode))
   const all = listHal(inside.values())
   const of = (group: CompareBy) => all.filter((hal) => GROUPS[group].includes(hal.split('.')[0] ?? ''))
-  const has = (group: CompareBy) => (group === 'peta' ? kode === '' : of(group).length > 0)
-  if (all.length === 0) return null
+  const has = (group: CompareBy) => of(group).length > 0
   // a month without a list has only its proposals
   const compareBy = has(props.compareBy) || !has('usulan') ? props.compareBy : 'usulan'
   const hals = of(compareBy)
@@ -99,28 +96,24 @@ export function CompareSection(props: AngkaProps) {
   const most = Math.max(...rows.map(([, figures]) => figures[hals[0] ?? ''] ?? 0))
   return (
     <section id="wilayah">
-      {compareBy === 'peta' ? (
-        <MapSection {...props} />
-      ) : (
-        <Wide
-          caption={fill(angka.banding, { wilayah: names.place(kode) })}
-          head={[{ text: angka.wilayah }, ...hals.map((hal) => numeric(nameHal(bahasa, hal, names)))]}
-          rows={rows.map(([one, figures]) => [
-            {
-              text: (
-                <a class="govuk-link" href={addressOf(bahasa, pathOf(periode, one))}>
-                  {names.counted(one)}
-                </a>
-              ),
-            },
-            ...hals.map((hal, at) =>
-              at === 0 && most > 0
-                ? withBar(sayHal(bahasa, figures, hal), (100 * (figures[hal] ?? 0)) / most)
-                : numeric(sayHal(bahasa, figures, hal)),
+      <Wide
+        caption={fill(angka.banding, { wilayah: names.place(kode) })}
+        head={[{ text: angka.wilayah }, ...hals.map((hal) => numeric(nameHal(bahasa, hal, names)))]}
+        rows={rows.map(([one, figures]) => [
+          {
+            text: (
+              <a class="govuk-link" href={addressOf(bahasa, pathOf(periode, one))}>
+                {names.counted(one)}
+              </a>
             ),
-          ])}
-        />
-      )}
+          },
+          ...hals.map((hal, at) =>
+            at === 0 && most > 0
+              ? withBar(sayHal(bahasa, figures, hal), (100 * (figures[hal] ?? 0)) / most)
+              : numeric(sayHal(bahasa, figures, hal)),
+          ),
+        ])}
+      />
       {COMPARE_BY.filter((one) => one !== compareBy && has(one)).map((one) => (
         <p class="govuk-body">
           <a class="govuk-link tautan-besar" href={`${path}?menurut=${one}#wilayah`}>
