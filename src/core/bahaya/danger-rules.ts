@@ -32,6 +32,7 @@ const RULES: Readonly<Record<Exclude<Danger, 'silence' | 'treatment'>, string>> 
     (?:di|ke|ter) ?(?:bacok|tusuk|tikam|tembak)|berdarah|luka (?:parah|berat|dalam)|kepala\\w* ~bocor|patah tulang|stabbed
     (?:su?da?h|u?da?h|barusan|ha?bis|abis|wis|tos) (?:saya )?(?:potong|motong|iris|ngiris|sayat|nyayat|menyayat|nyilet) ~(?:nadi|tangan|leher)\\w*
     (?<!pernah |korban |bekas |pemadam )(?:kebakaran|terbakar|kobong|kahuruan|on fire)(?! (?:\\w+ ){0,2}(?:lalu|dulu))|evakuasi|hanyut
+    (?:panggil|butuh|kirim|minta|tolong|tlg|telepon|hubungi)\\w* ~pemadam kebakaran
     (?:air|banjir|banyu|cai)\\w* ~(?:seleher|sedada|seatap|naik terus)|keselek|tersedak|kesedak|choking
     (?:hari|hr|jam|pagi|kemarin|kmrn|semalam|jatuh|jatoh) ~tidak (?:bangun|tangi|hudang|respon)|(?:mendadak|tiba 2) ~(?:lumpuh|pelo)
     ambruk|ngagubrag|tidak ada nadi\\w*|tidak (?:bisa )?dibangun\\w+|sakit parah|gasping

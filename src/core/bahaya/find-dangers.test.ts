@@ -163,7 +163,7 @@ for (const [danger, texts] of Object.entries({
     |suami siram saya air panas|pak rt tampar ibu saya|suami ancam bunuh saya|saya kena tamparan|suami pulang kerja cekik saya
     |saya dipukul tulang saya retak|anak ditonjok hidung nya|tolong diancam suami|saya dipukuli utang suami banyak`,
   medical:
-    'adik meneguk racun|baygonnya diminum anak|ular gigit anak saya|bapak tergigit ular|motor nabrak anak saya',
+    'panggilkan pemadam kebakaran|adik meneguk racun|baygonnya diminum anak|ular gigit anak saya|bapak tergigit ular|motor nabrak anak saya',
   despair: 'saya mau membunuh diri|ingin menggantung diri|nadi sudah kusayat|hidup ini mau saya akhiri',
   treatment: `bpjs mati padahal besok cuci darah|ibu harus kemo tapi KIS nya dinonaktifkan|operasi hari senin, pbi dicabut
     |anak lg dirawat, bpjs tdk aktif|obat jantung habis kis ga bisa dipake|sesuk kudu kontrol, bpjse mati|bpjs pareum, enjing dioperasi

@@ -25,8 +25,9 @@ async function findReply(
   // without the number, another spelling may be the id of somebody else's message
   const hashes = numbers.length === 0 ? hashIds(act, ids.slice(0, 1), ['']) : hashIds(act, ids, numbers)
   if (hasil === 'gagal')
-    await sql`insert into pesan_laporan (pesan_bi, gagal_pada)
-      select unnest(${hashes}::bytea[]), ${act.now}::timestamptz on conflict do nothing`.execute(act.tx)
+    for (const pesan_bi of hashes)
+      await sql`insert into pesan_laporan (pesan_bi, gagal_pada) values (${pesan_bi}, ${act.now})
+        on conflict do nothing`.execute(act.tx)
   const { rows } = await sql<ReplyKey>`
     select pertolongan_id, peristiwa_id from pesan_laporan
     where pesan_bi = any (${hashes}::bytea[]) and pertolongan_id is not null
@@ -41,10 +42,12 @@ export async function saveCarrierId(
   pesan_id: string,
   nomor: string,
 ): Promise<void> {
+  const values = hashIds(act, [pesan_id], ['', nomor]).map(
+    (pesan_bi) => sql`(${pesan_bi}, ${reply.pertolongan_id}, ${reply.peristiwa_id})`,
+  )
   const { rows } = await sql<{ gagal_pada: Date | null }>`
     insert into pesan_laporan as l (pesan_bi, pertolongan_id, peristiwa_id)
-    select unnest(${hashIds(act, [pesan_id], ['', nomor])}::bytea[]), pertolongan_id, ${reply.peristiwa_id}::uuid
-    from pertolongan where pertolongan_id = ${reply.pertolongan_id}
+    values ${sql.join(values)}
     on conflict (pesan_bi) do update set pertolongan_id = excluded.pertolongan_id, peristiwa_id = excluded.peristiwa_id,
       gagal_pada = case when l.pertolongan_id is null then l.gagal_pada end
     returning gagal_pada`.execute(act.tx)
