@@ -56,7 +56,7 @@ for (const isAlone of [false, true])
         })
         const told = await compare()
         for (const text of [
-          /Sembako Belum menerima [^.]*belum ada bantuan yang/,
+          /Belum menerima [^.]*belum ada bantuan yang/,
           /^Terdaftar.* belum bisa Anda ambil/m,
           /Alasannya: Di daftar ini/,
         ])

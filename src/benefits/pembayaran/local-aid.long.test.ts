@@ -148,7 +148,7 @@ test('a card has neither name nor code of a regency’s programme for families',
   const umi = await createFamily(regency, 'Umi', DESA)
   const { program } = await decreeFor(regency, 'budi', [umi], { ...late, nama_program: 'Keluarga TBC' })
   const { body } = await openCase(app, await ticketOf(umi, true))
-  assert.match(plain(body), /Bantuan daerah : Jumlahnya belum/)
+  assert.match(plain(body), /Bantuan daerah Menerima Jumlahnya belum/)
   assert.ok(!body.includes(program) && !body.includes('TBC'))
 })
 

@@ -469,7 +469,7 @@ test('who received a programme that has ended reads that it has, not nothing', a
   )
   assert.match(
     await read(nama ?? ''),
-    /BLT Desa\) Program ini sudah selesai, jadi tidak ada lagi yang menerimanya/,
+    /BLT Desa Program ini sudah selesai, jadi tidak ada lagi yang menerimanya/,
   )
 })
 

@@ -105,7 +105,7 @@ test('a card tells that money is held, but no reason, amount or house: the villa
   }
   const { body, family } = await pageOf('Pensiun', 'exclude_pekerjaan')
   const text = textOf(mainOf(body), ' ')
-  assert.match(text, /PKH: ada kendala.*Giliran Anda: tanyakan sebabnya.*Oktober 2026/)
+  assert.match(text, /PKH Ada kendala.*Oktober 2026.*Giliran Anda: tanyakan sebabnya/)
   assert.doesNotMatch(body, /ASN|Rp600|id="desil"|id="nilai"|contestAid/)
   assert.equal(textOf(mainOf((await pageOf('Lupa', 'tidak_transaksi')).body), ' '), text)
   const own = { individu_id: family.of('Ibu'), dikenal: 'KTP.' }

@@ -177,7 +177,7 @@ for (const isAlone of [false, true])
     await report(dewi, 'dibayar', '2026-12')
     assert.match(
       await readPage(),
-      /^(?!.*Rp200\.000 27 Januari).*Belum ada kabar bahwa sudah lunas\. Bantuan untuk Anda/,
+      /^(?!.*Rp200\.000\.? 27 Januari).*Belum ada kabar bahwa sudah lunas\. Ini keliru/,
       'her payment is not his',
     )
     const [reference = ''] = await read('susulan', 'acuan')

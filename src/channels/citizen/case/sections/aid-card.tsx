@@ -145,12 +145,10 @@ function Reason({
   )
   const text = isTold ? sayAdvice(bahasa, aid) : formatReason(bahasa, aid)
   const same =
+    !isReceiving &&
     stops.length === 0 &&
     above.find(
-      (one) =>
-        one.aid?.alasan === alasan &&
-        ['terima', 'belum'].includes(one.state) &&
-        formatReason(bahasa, one.aid) === text,
+      (one) => one.aid?.alasan === alasan && one.state === 'belum' && formatReason(bahasa, one.aid) === text,
     )
   const until = next?.about === 'program' && next.aid === aid && next.until
   return (
