@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { splitSms } from '../src/channels/citizen/sms/gateway/gsm7.ts'
 import { type FirstReply, replyTo, talk } from '../src/channels/citizen/sms/talk-for-test.ts'
@@ -9,6 +9,20 @@ import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const MOST_MS = 5
 const OWN = join(root, 'data', 'pesan')
+const WAYS = ['alarm', 'direct', 'menu', 'officer'] as const
+/** The labels that an entry of the menu names. An officer is no subject. */
+const ON_MENU = [
+  'stopped',
+  'apply',
+  'status',
+  'check',
+  'complaint',
+  'object',
+  'health',
+  'card',
+  'data',
+  'info',
+]
 
 interface Example {
   /** The kinds of reply that fit; none for a text without a label. */
@@ -16,13 +30,35 @@ interface Example {
   text: string
 }
 
-/** What first messages get, and what reading one costs. `sets` is a folder of further files (data/README.md). */
+type Answered = Example & FirstReply & { way: (typeof WAYS)[number] }
+
+/** What first messages get, and what reading one costs. `sets` is a folder of further files (data/README.md); each gets its replies beside it. */
 export function bench(_size?: number, sets?: string): Promise<BenchRow[]> {
   const own = ['uji-a.tsv', 'uji-b.tsv'].flatMap((name) => readExamples(join(OWN, name)))
   const others = (sets ? readdirSync(sets) : [])
     .filter((name) => name.endsWith('.tsv'))
-    .map((name) => judgeReplies(name.slice(0, -'.tsv'.length), readExamples(join(sets ?? '', name))))
-  return Promise.resolve([...others, judgeReplies('model-written messages', own), timeReading(own)])
+    .map((name) => judgeFile(sets ?? '', name.slice(0, -'.tsv'.length)))
+  return Promise.resolve([
+    ...others,
+    judgeReplies('model-written messages', own.map(answer)),
+    timeReading(own),
+  ])
+}
+
+function judgeFile(folder: string, name: string): BenchRow {
+  const all = readExamples(join(folder, `${name}.tsv`)).map(answer)
+  const lines = all.map(({ text, labels, way, kinds, jawab }) =>
+    JSON.stringify({ text, labels, way, kinds, reply: jawab }),
+  )
+  writeFileSync(join(folder, `${name}.replies.jsonl`), `${lines.join('\n')}\n`)
+  return judgeReplies(name, all)
+}
+
+function answer(example: Example): Answered {
+  const reply = { ...example, ...replyTo(example.text) }
+  if (reply.isAlarm) return { ...reply, way: 'alarm' }
+  if (reply.isPassed) return { ...reply, way: 'officer' }
+  return { ...reply, way: reply.kinds.includes('menu') ? 'menu' : 'direct' }
 }
 
 function readExamples(path: string): Example[] {
@@ -33,22 +69,26 @@ function readExamples(path: string): Example[] {
   })
 }
 
-function judgeReplies(name: string, examples: readonly Example[]): BenchRow {
-  const all = examples.map((one) => ({ ...one, ...replyTo(one.text) }))
+function judgeReplies(name: string, all: readonly Answered[]): BenchRow {
   const labelled = all.filter(({ labels }) => labels.length > 0)
   const unfit = labelled.filter(({ labels, kinds }) => !kinds.some((kind) => labels.includes(kind)))
+  const offered = unfit.filter(
+    ({ way, labels }) => way === 'menu' && labels.some((one) => ON_MENU.includes(one)),
+  )
+  const wrong = unfit.filter(({ way }) => way === 'direct')
   const formatShare = (count: number, of = all.length): string => `${((100 * count) / of).toFixed(1)}%`
-  const count = (holds: (one: FirstReply) => boolean): number => all.filter(holds).length
+  const count = (holds: (one: Answered) => boolean): number => all.filter(holds).length
   const results = [
-    `alarm ${formatShare(count((one) => one.isAlarm))}`,
-    `to a person ${formatShare(count((one) => one.isPassed))}`,
+    ...WAYS.map((way) => `${way} ${formatShare(count((one) => one.way === way))}`),
     `silenced ${count((one) => one.kinds.includes('silence'))}`,
     `${(sumBy(all, ({ jawab }) => splitSms(jawab).length) / all.length).toFixed(2)} segments`,
   ]
   if (labelled.length > 0)
     results.push(
       `of ${labelled.length} labelled, fitting ${formatShare(labelled.length - unfit.length, labelled.length)}`,
-      `neither fitting nor to a person ${unfit.filter((one) => !one.isPassed).length}`,
+      `on the menu ${formatShare(offered.length, labelled.length)}`,
+      `wrong ${formatShare(wrong.length, labelled.length)}`,
+      `neither fitting nor read ${unfit.filter((one) => !one.isRead).length}`,
     )
   return { nama: `SMS: first reply to ${printCount(all.length)} ${name}`, hasil: results.join('; ') }
 }

@@ -6202,6 +6202,7 @@ create table pertolongan (
   hasil text,
   petugas_id uuid,
   selesai timestamptz,
+  bacaan boolean default false not null,
   primary key (pertolongan_id),
   check (((dikabarkan >= 0) and (dikabarkan <= 2))),
   check ((hasil = any (array['terhubung', 'dikunjungi', 'dirujuk', 'bukan_bahaya', 'ditutup', 'dijawab']))) not valid,
@@ -6225,10 +6226,10 @@ create policy ubah on pertolongan for update to setara_nasional, setara_petugas 
       and (peran_sesi() = 'pengawas')))) with check ((selesai is null) or ((petugas_id = petugas_sesi())
       and baru_saja(selesai)));
 grant select on pertolongan to setara_nasional, setara_pekerja, setara_petugas;
-grant update (kode_wilayah, ditebak, isi_enc, dikabarkan, hasil, petugas_id,
-    selesai) on pertolongan to setara_nasional, setara_petugas;
+grant update (kode_wilayah, ditebak, mendesak, pasti, isi_enc, tenggat, dikabarkan, hasil, petugas_id, selesai,
+    bacaan) on pertolongan to setara_nasional, setara_petugas;
 grant delete, insert, update (pengirim_bi, kode_wilayah, ditebak, mendesak, pasti, isi_enc, tenggat, dikabarkan, hasil,
-    petugas_id, selesai) on pertolongan to setara_pekerja;
+    petugas_id, selesai, bacaan) on pertolongan to setara_pekerja;
 
 create table senyap (
   pengirim_bi bytea not null,

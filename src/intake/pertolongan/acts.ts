@@ -17,6 +17,8 @@ import { PERTOLONGAN_JOB, endsInWriting, findSender, REPLY_JOB, type Reply } fro
 import { listPertolongan, type Pertolongan, sealContent, saveContent } from './pertolongan-store.ts'
 import { findReach } from './find-reach.ts'
 import { lookThread } from './look-thread.ts'
+import { urgentDueOf } from './open-pertolongan.ts'
+import { say } from '../../platform/lib/language.ts'
 
 export const ANSWERERS = ['verifikator', 'kepala_opd', 'pengawas', 'pusdatin'] as const
 /** Failed calls before a request may be closed without having reached anybody. */
@@ -49,7 +51,7 @@ export const answerPertolongan = defineOfficeAct('pertolongan', 'answerPertolong
       hasil === 'tidak_terhubung'
         ? sql``
         : sql`, hasil = ${hasil}, petugas_id = ${act.actor.petugas_id}, selesai = ${act.now}`
-    await sql`update pertolongan set isi_enc = ${isi_enc} ${ending} where pertolongan_id = ${pertolongan_id}`.execute(
+    await sql`update pertolongan set isi_enc = ${isi_enc}, bacaan = false ${ending} where pertolongan_id = ${pertolongan_id}`.execute(
       act.tx,
     )
     await audit(act, 'pertolongan.answer', { pertolongan_id, hasil })
@@ -92,9 +94,37 @@ export async function queueReply(
     ...open.content,
     replies: [...(open.content.replies ?? []), reply],
   })
+  // an answer that fails must not end with the batch
+  if (open.bacaan)
+    await sql`update pertolongan set bacaan = false where pertolongan_id = ${pertolongan_id}`.execute(act.tx)
   await enqueue(act.tx, { nama: REPLY_JOB, isi: { pertolongan_id, peristiwa_id }, key: peristiwa_id })
   await audit(act, 'pertolongan.reply', { pertolongan_id, peristiwa_id, tindakan: filing?.tindakan ?? null })
 }
+
+/** An officer has read a danger that no rule found. The request becomes urgent, and nothing is sent to its sender. */
+export const raisePertolongan = defineOfficeAct('pertolongan', 'raisePertolongan', {
+  correction: { by: 'answerPertolongan' },
+  oleh: ANSWERERS,
+  isFromRow: true,
+  about: lookThread,
+  fields: { pertolongan_id: Uuid, jenis_bahaya: Type.Enum(['medical', 'despair', 'violence', 'hunger']) },
+  async run(act, { peristiwa_id, pertolongan_id, jenis_bahaya }) {
+    const open = await lockOpen(act, pertolongan_id, peristiwa_id)
+    if (!open) return
+    const pesan = open.content.pesan.map((one) => ({
+      ...one,
+      bahaya: [...new Set([...(one.bahaya ?? []), jenis_bahaya])],
+    }))
+    const note = { peristiwa_id, hasil: 'diangkat', catatan: say(`jenis_bahaya.${jenis_bahaya}`) } as const
+    const isi_enc = sealNote(act, { ...open, content: { ...open.content, pesan } }, note)
+    const due = urgentDueOf({ bahaya: [jenis_bahaya] }, act.now)
+    await sql`update pertolongan set bacaan = false, mendesak = true, pasti = true, dikabarkan = 0,
+        tenggat = least(tenggat, ${due}), isi_enc = ${isi_enc}
+      where pertolongan_id = ${pertolongan_id}`.execute(act.tx)
+    await enqueue(act.tx, { nama: PERTOLONGAN_JOB, isi: {}, key: '' })
+    await audit(act, 'pertolongan.raise', { pertolongan_id })
+  },
+})
 
 /** Gives a request to the regency where its sender is. The due time stays. */
 export const passPertolongan = defineOfficeAct('pertolongan', 'passPertolongan', {
@@ -182,6 +212,6 @@ function sealNote(
   return sealContent(keystore, pertolongan_id, { ...content, notes })
 }
 
-async function audit(act: Act, jenis: string, isi: JsonObject): Promise<void> {
+export async function audit(act: Act, jenis: string, isi: JsonObject): Promise<void> {
   await recordAudit(act, { jenis, kode_kabkota: ownKabkota(act), subject_id: null, isi })
 }

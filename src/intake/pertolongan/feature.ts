@@ -5,6 +5,7 @@ import {
   answerPertolongan,
   endSenyap,
   passPertolongan,
+  raisePertolongan,
   recordSenyap,
   replyPertolongan,
 } from './acts.ts'
@@ -12,13 +13,22 @@ import { choosePertolongan, lookPertolongan } from './look-pertolongan.ts'
 import { KEPT_DAYS, PERTOLONGAN_JOB } from './pertolongan.ts'
 import { takeDanger } from './take-danger.ts'
 import { watchPertolongan } from './watch-pertolongan.ts'
-import { dangerWork, messagesWork } from './work.ts'
+import { dangerWork, messagesWork, readingWork } from './work.ts'
+import { recordBacaan } from './daily-reading.ts'
 
 export const feature: Feature = {
-  acts: [replyPertolongan, answerPertolongan, passPertolongan, recordSenyap, endSenyap],
+  acts: [
+    replyPertolongan,
+    answerPertolongan,
+    raisePertolongan,
+    passPertolongan,
+    recordBacaan,
+    recordSenyap,
+    endSenyap,
+  ],
   nouns: { pertolongan: lookPertolongan },
   choices: { pertolongan_id: choosePertolongan },
-  work: [dangerWork, messagesWork],
+  work: [dangerWork, messagesWork, readingWork],
   menu: [
     {
       path: '/petugas/pertolongan',

@@ -22,8 +22,9 @@ export async function findReach(act: Act, content: Content): Promise<Reach> {
   const isSilenced = silence !== undefined || hidden.length > 0 || isWished
   const awaits = content.pesan.at(-1)?.awaits
   const isLifted = content.notes.some(({ hasil }) => hasil === 'boleh_dihubungi')
-  const isUnasked = !isLifted && content.pesan.every((one) => one.awaits === 'nothing')
-  const mayWrite = silence ? silence.boleh_balas && awaits === 'reply' : !isUnasked
+  const waiting = content.pesan.filter((one) => one.awaits !== 'reading' || one.bahaya?.length)
+  const isUnasked = !isLifted && waiting.length > 0 && waiting.every((one) => one.awaits === 'nothing')
+  const mayWrite = silence ? silence.boleh_balas && (awaits === 'reply' || awaits === 'reading') : !isUnasked
   // she is written to also at a number that was typed on the web, where anybody else would be called
   const isWritten = takesNoCalls({ needs: needsOf(content) })
   return {

@@ -15,6 +15,7 @@ import {
   endsInWriting,
   type Content,
   type Pesan,
+  READING_PAGE,
   type Reply,
 } from './pertolongan.ts'
 import { listPertolongan, type Pertolongan } from './pertolongan-store.ts'
@@ -39,7 +40,8 @@ export async function lookPertolongan(act: Act, find: string): Promise<Look> {
   if (open.length === 0) return { sections: [{ title: say('pertolongan.kosong'), rows: [] }, ...silences] }
   const urgent = found.filter((one) => one.mendesak).toSorted((a, b) => rankOf(a) - rankOf(b))
   const { hinted = [], plain = [] } = Object.groupBy(
-    found.filter((one) => !one.mendesak),
+    // the search also finds a message of the batch
+    found.filter((one) => !one.mendesak && (!one.bacaan || find !== '')),
     (one) => (hasHint(one) ? 'hinted' : 'plain'),
   )
   const others = [...hinted, ...plain]
@@ -55,11 +57,17 @@ export async function lookPertolongan(act: Act, find: string): Promise<Look> {
     requests.length === 0 ? [] : [{ title, columns, rows: requests.map((one) => describeRow(one, act.now)) }]
   const sections = [
     ...list(say('pertolongan.mendesak', { jumlah: urgent.length }), urgent),
+    ...linkToReading(open.filter((one) => one.bacaan).length),
     ...list(say('pertolongan.menunggu', { jumlah: others.length }), shown),
     ...(others.length > shown.length ? [{ title: say('pertolongan.lagi'), rows: [] }] : []),
     ...silences,
   ]
   return { sections, hasMore: open.length > ONE_SCREEN }
+}
+
+function linkToReading(jumlah: number): Section[] {
+  const next = { href: READING_PAGE, text: say('tugas.bacaan') }
+  return jumlah === 0 ? [] : [{ title: say('pertolongan.bacaan.jumlah', { jumlah }), rows: [], next }]
 }
 
 export async function recordReading(act: Act, list: readonly Pertolongan[]): Promise<void> {
@@ -88,7 +96,7 @@ function describeRow(request: Pertolongan, now: Date): Cell[] {
   const reply = failed ?? content.replies?.at(-1)
   const isAnswered = reply && (failed || content.pesan.every(({ waktu }) => waktu <= reply.waktu))
   const isWritten =
-    endsInWriting(content) && content.pesan.at(-1)?.awaits === 'reply' && findSender(content) !== null
+    endsInWriting(content) && content.pesan.at(-1)?.awaits !== 'nothing' && findSender(content) !== null
   return [
     {
       text: titleOf(request),
@@ -110,7 +118,7 @@ function shorten(kata: string): string {
 }
 
 /** No rule has read a voice or video note, so any may tell of danger. */
-function hasHint({ content }: Pertolongan): boolean {
+export function hasHint({ content }: Pertolongan): boolean {
   return content.pesan.some(({ kata, rekaman }) => rekaman !== undefined || hintsAtViolenceOrDespair(kata))
 }
 

@@ -95,6 +95,7 @@ function listActs({ actor }: Act, content: Content, { isSilenced, replyTo }: Rea
   return [
     ...(replyTo === null ? [] : ['replyPertolongan']),
     ...(mayFile ? ['fileUsulan', 'filePengaduan', 'filePerubahan'] : []),
+    ...(dangersOf(content).every((one) => one === 'silence') ? ['raisePertolongan'] : []),
     'answerPertolongan',
     'passPertolongan',
     ...(isSilenced && findNewest(content, 'kanal') !== 'web' ? ['endSenyap'] : []),

@@ -82,7 +82,8 @@ export async function takeAsked(act: Act, sent: Asked): Promise<Opened> {
   const answered = await findAnswered(act, sent)
   const continued = answered ? continueThread(answered.content, sent) : sent
   const asked = await addNeeds(act, continued, await findLatest(act, sent, answered))
-  const known = named ?? answered?.kode_wilayah
+  // an office that has only read a message has not confirmed that its sender lives there
+  const known = named ?? (answered?.bacaan && answered.ditebak ? undefined : answered?.kode_wilayah)
   const onRecord = known === undefined ? await findOnRecord(act, asked) : undefined
   const told = known ?? (onRecord ? undefined : await findNamedDesk(act, desks, asked.kata))
   const kode_wilayah = (await chooseDesk(act, desks, told ?? onRecord)) ?? NASIONAL
@@ -115,7 +116,7 @@ export async function takeAsked(act: Act, sent: Asked): Promise<Opened> {
   const way = asked.awaits !== sent.awaits && ({ isWritten: true } as const)
   if (vital.length > 0)
     return { isPromised: isStaffed(desks, named), ...way, vital, needs: asked.needs ?? [] }
-  if (isUrgent || !isPromised) return { isPromised, ...way }
+  if (isUrgent || !isPromised || asked.awaits === 'reading') return { isPromised, ...way }
   if (asked.awaits) return { isPromised, ...way, due: await findPromisedDue(act, named ? [named] : desks) }
   // On the web anybody can type a number, and must not learn that it asked for silence.
   const isMute = asked.kanal !== 'web' && (await isSilenced(act, asked.telepon ?? ''))
@@ -156,16 +157,28 @@ function findVital({ pesan }: Content, now: Date): Danger[] {
   return VITAL.filter((danger) => recent.some(({ bahaya }) => bahaya?.includes(danger)))
 }
 
-/** Does this sender wait for a written answer, or have one that is recent enough to be replied to? */
-export function hasThread(deps: ActDeps, asked: Asked): Promise<boolean> {
+/**
+ * `written`: the sender waits for a written answer, or has one that is recent enough to be replied to. `call`: she waits for a
+ * call, or has just told of a threat to life.
+ */
+export function findThread(deps: ActDeps, asked: Asked): Promise<'written' | 'call' | null> {
   return runAct(deps, RECEIVER, async (act) => {
+    // WhatsApp carries no automatic answer to a message that is a day old
+    if (asked.dikirim && act.now.getTime() - Date.parse(asked.dikirim) >= DAY_MS) return 'written'
     const since = new Date(act.now.getTime() - REPLY_DAYS * DAY_MS)
     const isRecent = sql`selesai is null or hasil = 'dijawab' and selesai > ${since}`
     const list = await listPertolongan(act, sql`pengirim_bi = ${sourceOf(act, asked)} and (${isRecent})`)
     // whoever holds the telephone must not learn of a request about danger
-    return list.some(
+    const isWritten = list.some(
       ({ content }) => content.replies?.length || content.pesan.some(({ awaits }) => awaits === 'reply'),
     )
+    if (isWritten) return 'written'
+    const isCalled = list.some(
+      ({ content }) =>
+        findVital(content, act.now).length > 0 ||
+        content.pesan.some(({ sebab, bahaya }) => sebab && !bahaya?.length),
+    )
+    return isCalled ? 'call' : null
   })
 }
 
@@ -190,7 +203,7 @@ function sourceOf(
 
 async function isFull({ tx }: Act, kode_wilayah: string): Promise<boolean> {
   const { rows } = await sql`
-    select from pertolongan where kode_wilayah = ${kode_wilayah} and selesai is null and not mendesak
+    select from pertolongan where kode_wilayah = ${kode_wilayah} and selesai is null and not mendesak and not bacaan
     offset ${MOST_CALL_BACKS - 1} limit 1`.execute(tx)
   return rows.length > 0
 }
@@ -207,9 +220,11 @@ async function createRequest(
   if (asked.user_id) content.hiddenSender = senderIndex(act.keystore, asked.user_id).toString('hex')
   const isi_enc = sealContent(act.keystore, id, addPesan(id, content, asked, act.now))
   await sql`
-    insert into pertolongan (pertolongan_id, pengirim_bi, pembaca, kode_wilayah, ditebak, mendesak, pasti, isi_enc, tenggat, created_at)
+    insert into pertolongan (pertolongan_id, pengirim_bi, pembaca, kode_wilayah, ditebak, mendesak, pasti, bacaan, isi_enc, tenggat, created_at)
     values (${id}, ${pengirim_bi}, ${asked.pembaca ?? 'dinas'}, ${desk.kode_wilayah}, ${desk.ditebak},
-      ${Boolean(asked.bahaya?.length)}, ${isSure(asked)}, ${isi_enc}, ${due}, ${act.now})`.execute(act.tx)
+      ${Boolean(asked.bahaya?.length)}, ${isSure(asked)}, ${asked.awaits === 'reading'}, ${isi_enc}, ${due}, ${act.now})`.execute(
+    act.tx,
+  )
   if (asked.rekaman) await keepRekaman(act, id, asked.rekaman)
 }
 
@@ -225,6 +240,7 @@ async function joinRequest(act: Act, open: Pertolongan, asked: Asked, desk: Desk
   )
   await sql`
     update pertolongan set kode_wilayah = ${kode_wilayah}, ditebak = ${ditebak}, mendesak = ${mendesak},
+      bacaan = bacaan and ${asked.awaits === 'reading'},
       pasti = pasti or ${isSure(asked)}, tenggat = ${tenggat}, isi_enc = ${isi_enc}, dikabarkan = ${isNews ? 0 : open.dikabarkan}
     where pertolongan_id = ${open.pertolongan_id}`.execute(act.tx)
   if (asked.rekaman) await keepRekaman(act, open.pertolongan_id, asked.rekaman)
@@ -251,11 +267,14 @@ function addPesan(
   const same = content.pesan.find(
     (one) => isRepeatable && !one.rekaman && one.kata === kata && one.waktu > answered,
   )
+  // the same words must not take back what they have asked for
+  if (same && same.awaits !== 'reading' && sent.awaits === 'reading') return content
   const others = content.pesan.filter((one) => one !== same)
   const dropped =
     others.length >= FIRST_KEPT + LAST_KEPT ? others.slice(FIRST_KEPT).find((one) => !one.rekaman) : undefined
   const bahaya = [...new Set([same, dropped, sent].flatMap((one) => one?.bahaya ?? []))]
   const newest = {
+    ...(same?.topik && { topik: same.topik }),
     ...sent,
     ...(rekaman && { rekaman }),
     kata,
@@ -273,7 +292,10 @@ function isSure({ bahaya = [], isSuspected = false }: Asked): boolean {
   return bahaya.length > 0 && !isSuspected
 }
 
-function urgentDueOf({ bahaya = [], isSuspected = false }: Asked, now: Date): Date {
+export function urgentDueOf(
+  { bahaya = [], isSuspected = false }: Pick<Asked, 'bahaya' | 'isSuspected'>,
+  now: Date,
+): Date {
   const canWait = isSuspected || bahaya.every((one) => one === 'hunger' || one === 'silence')
   return new Date(now.getTime() + (canWait ? DAY_MS : HOUR_MS))
 }

@@ -10,6 +10,8 @@ export interface Pertolongan {
   kode_wilayah: string
   ditebak: boolean
   mendesak: boolean
+  /** It is in the day's batch, which needs no replies. */
+  bacaan: boolean
   tenggat: Date
   dikabarkan: number
   selesai: Date | null
@@ -19,7 +21,7 @@ export interface Pertolongan {
 /** The requests that the session may read. `rest` is the statement from its condition on. */
 export async function listPertolongan(act: Act, rest: RawBuilder<unknown>): Promise<Pertolongan[]> {
   const { rows } = await sql<Omit<Pertolongan, 'content'> & { isi_enc: Buffer }>`
-    select pertolongan_id, pengirim_bi, pembaca, kode_wilayah, ditebak, mendesak, tenggat, dikabarkan, selesai, isi_enc
+    select pertolongan_id, pengirim_bi, pembaca, kode_wilayah, ditebak, mendesak, bacaan, tenggat, dikabarkan, selesai, isi_enc
     from pertolongan where ${rest}`.execute(act.tx)
   return rows.map(({ isi_enc, ...row }) => {
     const id = row.pertolongan_id

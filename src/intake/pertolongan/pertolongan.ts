@@ -13,6 +13,7 @@ export type Pembaca = 'dinas' | 'pengawas'
 export const READERS = { dinas: ['verifikator', 'kepala_opd'], pengawas: ['pengawas'] } as const
 
 export const CALL_BACK_WORKING_DAYS = 2
+export const READING_PAGE = '/petugas/pertolongan/recordBacaan'
 export const REPLY_JOB = 'pertolongan.balas'
 export const PERTOLONGAN_JOB = 'pertolongan.pantau'
 /** Days for which a request is kept after its outcome was recorded. */
@@ -30,8 +31,11 @@ export interface Pesan {
   sebab?: CallReason
   /** With any, the request is urgent. */
   bahaya?: readonly Danger[]
-  /** Without it, and without a danger, the sender waits for a call. `review`: an officer checks a guessed silence. */
-  awaits?: 'reply' | 'review' | 'nothing'
+  /**
+   * Without it, and without a danger, the sender waits for a call. `reading`: the program has answered, and an officer only reads
+   * it. `review`: an officer checks a guessed silence.
+   */
+  awaits?: 'reply' | 'reading' | 'review' | 'nothing'
   /** How the sender is to be reached, by her words or her record. */
   needs?: readonly Need[]
   /** What a rule has read in it. */
@@ -93,6 +97,7 @@ interface Note {
     | 'tidak_terhubung'
     | 'ditutup'
     | 'diteruskan'
+    | 'diangkat'
     | 'boleh_dihubungi'
   catatan: string
 }
@@ -116,7 +121,7 @@ export function mayCallAnyway({ pesan }: Content): boolean {
 /** No message tells of danger, waits for a call or needs a review. */
 export function endsInWriting({ pesan }: Content): boolean {
   return pesan.every(
-    ({ awaits, bahaya = [] }) => bahaya.length === 0 && (awaits === 'reply' || awaits === 'nothing'),
+    ({ awaits, bahaya = [] }) => bahaya.length === 0 && awaits !== undefined && awaits !== 'review',
   )
 }
 

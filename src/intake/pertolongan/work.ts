@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { type Work, defineWork } from '../../core/work/work.ts'
 import { ANSWERERS } from './acts.ts'
+import { READING_PAGE } from './pertolongan.ts'
 
 /** The head reads it from the start, and the ministry once it is a day late. */
 export const dangerWork: Work = defineWork('bahaya', {
@@ -20,5 +21,16 @@ export const messagesWork: Work = defineWork('pesan', {
   href: '/petugas/pertolongan',
   waiting: () =>
     sql`select tenggat as due, created_at as since, case when not ditebak then kode_wilayah end as kode_desa
-      from pertolongan where selesai is null and not mendesak`,
+      from pertolongan where selesai is null and not mendesak and not bacaan`,
+})
+
+/** The program has answered these, but only a person finds a danger that is implied. */
+export const readingWork: Work = defineWork('bacaan', {
+  cost: { kind: 'jawab', class: 'batch', unit: 'office', minutes: 1 },
+  owners: messagesWork.owners,
+  whenLate: messagesWork.whenLate,
+  href: READING_PAGE,
+  waiting: () =>
+    sql`select min(tenggat) as due, min(created_at) as since, count(*)::int as jumlah
+      from pertolongan where selesai is null and bacaan having count(*) > 0`,
 })

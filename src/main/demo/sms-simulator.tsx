@@ -100,7 +100,8 @@ function SmsPage({
       <ol class="govuk-list" aria-live="polite">
         {messages.map(({ text, isOurs }) => (
           <li>
-            <strong>{isOurs ? 'Setara' : textOf(bahasa, 'contoh.sms.anda')}:</strong> {text}
+            <strong>{isOurs ? 'Setara' : textOf(bahasa, 'contoh.sms.anda')}:</strong>{' '}
+            {text.split('\n').flatMap((line, at) => (at === 0 ? [line] : [<br />, line]))}
             {isOurs && (
               <small>{` (${formatText(bahasa, 'contoh.sms.huruf', { jumlah: text.length })})`}</small>
             )}

@@ -10,7 +10,7 @@ import { createCase, holderOf, sendOffice } from '../cases.ts'
 import { invitePetugas } from '../../../src/core/petugas/petugas-command.ts'
 import { useLink } from '../accounts.ts'
 import { createOfficeApp } from '../office-client.ts'
-import { askForHelp } from '../citizen/pertolongan.ts'
+import { askForHelp, listRequests } from '../citizen/pertolongan.ts'
 import { offer } from '../aid/pelayanan.ts'
 import { appointElsewhere, act, createCitizen, DESA } from '../regency.ts'
 import { failJob, fillBudget, officerOf, type Prepare } from './occasion.ts'
@@ -18,6 +18,7 @@ import { geojsonOf } from '../measures/batas.ts'
 import { getFileStore } from '../../../src/platform/audit/act.ts'
 import { recordVideoIsyarat } from '../../../src/administration/kantor/video-acts.ts'
 import { readNote } from '../citizen/notes.ts'
+import { markOf } from '../../../src/intake/pertolongan/daily-reading.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
 
@@ -116,6 +117,21 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
   replyPertolongan: async ({ regency, periode }) => ({
     pertolongan_id: await askForHelp(regency, `Minta dibalas ${periode}`),
   }),
+  raisePertolongan: async ({ regency, periode }) => ({
+    pertolongan_id: await askForHelp(regency, `Saya pamit ${periode}`, {
+      telepon: '62800000906',
+      awaits: 'reading',
+    }),
+  }),
+  async recordBacaan({ regency, periode }) {
+    await askForHelp(regency, `Mau tanya ${periode}`, { telepon: '62800000907', awaits: 'reading' })
+    return {
+      daftar_bacaan: (await listRequests(regency))
+        .filter((one) => one.bacaan)
+        .map(markOf)
+        .join(),
+    }
+  },
   fileUsulan: async ({ regency, periode }) => ({
     pertolongan_id: await askForHelp(regency, `Minta diusulkan ${periode}`),
     kode_desa: DESA,

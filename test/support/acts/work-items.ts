@@ -129,6 +129,7 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   bahaya: ({ regency }) =>
     askForHelp(regency, 'saya dipukul', { bahaya: ['violence'], telepon: '62800000901' }),
   pesan: before('replyPertolongan'),
+  bacaan: before('recordBacaan'),
   beda: before('decideBeda'),
   beda_kolom: before('decideKolom'),
   impor_ragu: before('answerImpor'),

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { type Asked, openPertolongan } from '../../../src/intake/pertolongan/open-pertolongan.ts'
 import { listPertolongan, type Pertolongan } from '../../../src/intake/pertolongan/pertolongan-store.ts'
 import { act, DESA, type Regency } from '../regency.ts'
+import { READING_PAGE } from '../../../src/intake/pertolongan/pertolongan.ts'
 
 /** The open requests for help, as the system reads them. */
 export function listRequests(regency: Regency): Promise<Pertolongan[]> {
@@ -26,11 +27,12 @@ export async function askForHelp(
   return (await findRequest(regency, kata))?.pertolongan_id ?? ''
 }
 
-/** The inbox, followed by each thread that it lists. */
+/** The inbox, followed by each thread that it or the day's batch lists. */
 export async function readInbox(open: (path: string) => Promise<{ body: string }>): Promise<string> {
   const { body } = await open('/petugas/pertolongan')
   const pages = [body]
-  for (const path of body.match(/\/petugas\/pertolongan\/\w+\?pertolongan_id=[\w-]+/g) ?? [])
+  if (body.includes(READING_PAGE)) pages.push((await open(READING_PAGE)).body)
+  for (const path of pages.join().match(/\/petugas\/pertolongan\/\w+\?pertolongan_id=[\w-]+/g) ?? [])
     pages.push((await open(path)).body)
   return pages.join('\n')
 }

@@ -4,6 +4,8 @@ import { NEEDS } from '../../../src/core/form/need-question.ts'
 import { dwellingOf } from '../../../src/demo/simulasi/month/visits.ts'
 import { BUKTI } from '../years/life-events.ts'
 import { drawFamily, getRow, type Handler, idOf, linkedId, queryOf } from './world.ts'
+import { READING_PAGE } from '../../../src/intake/pertolongan/pertolongan.ts'
+import { fieldsOf } from '../files/impor.ts'
 
 /** Visits, answers and letters. */
 export const FAMILY_HANDLERS: Readonly<Record<string, Handler>> = {
@@ -76,13 +78,17 @@ export const FAMILY_HANDLERS: Readonly<Record<string, Handler>> = {
   async pesan(world, nama) {
     const oldest = await getRow(
       world,
-      'select pertolongan_id from pertolongan where selesai is null order by tenggat',
+      'select pertolongan_id from pertolongan where selesai is null and not bacaan order by tenggat',
     )
     await world.office.post(nama, 'pertolongan/answerPertolongan', {
       ...oldest,
       hasil_pertolongan: 'terhubung',
       catatan: 'Sudah ditelepon.',
     })
+  },
+  async bacaan({ office }, nama) {
+    const { daftar_bacaan } = fieldsOf(await office.get(nama, READING_PAGE))
+    await office.post(nama, 'pertolongan/recordBacaan', { daftar_bacaan })
   },
   surat_keputusan: ({ office }, nama) =>
     office.download(nama, `${KABAR_PDF}?untuk=desa&cetakan=${office.newId()}`),

@@ -7,6 +7,8 @@ import { countIn, drawFamily, idOf, OPERATOR, recognise, type World } from './wo
 
 /** In one applying family of so many, somebody needs an accommodation. */
 const ONE_NEED_IN = 6
+/** An assumption: of so many senders whom the program answers, one goes on to need an officer. */
+const ONE_OFFICER_IN = 2
 /** Thirty working days are never shorter. */
 const KEBERATAN_DAYS = 40
 
@@ -65,8 +67,11 @@ async function askCorrection(world: World): Promise<void> {
 }
 
 async function sendMessage({ office, random }: World): Promise<void> {
-  const telepon = `62840${random.range(10_000_000, 99_999_999)}`
-  await askForHelp(office.regency, 'Kapan bantuan saya cair?', { telepon })
+  const digits = random.range(10_000_000, 99_999_999)
+  const telepon = `62840${digits}`
+  await askForHelp(office.regency, 'Kapan bantuan saya cair?', { telepon, awaits: 'reading' })
+  if (digits % ONE_OFFICER_IN === 0)
+    await askForHelp(office.regency, 'PETUGAS', { telepon, sebab: 'minta_petugas' })
 }
 
 /** Against the newest stop that can still be contested. Without one, the family sends a message. */

@@ -168,24 +168,21 @@ test('who forbids messages without a reason gets none and no call, but is answer
   assert.equal(await send('62800000044', 'berhenti'), wordsIn('id').sms.selesai)
 })
 
-test('a sentence that may hide a danger goes to a person without an alarm, and a plain one or a name does not', async () => {
+test('any sentence may hide a danger, so a person reads it without an alarm; a name is not read', async () => {
   const nomor = '62800000045'
   assert.equal(
     await send(nomor, 'cek status usulan saya'),
     `${wordsIn('id').sms.statusCara} Bukan itu? Balas BUKAN.`,
   )
   const text = 'mau daftar pkh, suami sakit dan saya sudah bingung'
-  assert.equal(
-    await send(nomor, text),
-    `${wordsIn('id').sms.singkat.usul} Petugas membalas paling lambat 12 Nov.`,
-  )
+  assert.equal(await send(nomor, text), wordsIn('id').sms.mulaiUsul)
   const inDialogue = 'rasanya semua ini sudah tidak ada gunanya'
   for (const answer of [DESA, inDialogue, 'Sri Lestari'])
     assert.doesNotMatch((await send(nomor, answer)) ?? '', /119/)
   const request = await findRequest(regency, text)
   assert.deepEqual(
     [request?.mendesak, request?.content.pesan.map(({ kata }) => kata)],
-    [false, [text, inDialogue]],
+    [false, ['cek status usulan saya', text, inDialogue]],
   )
 })
 

@@ -20,7 +20,7 @@ import { createPaid, openSiteWithSms, recordPhone } from '../../../../test/suppo
 import { saveSilence } from '../../../core/kabar/silence.ts'
 import { saveTarget } from '../../../core/kabar/sms-target.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
-import { REPLY_JOB } from '../../../intake/pertolongan/pertolongan.ts'
+import { READING_PAGE, REPLY_JOB } from '../../../intake/pertolongan/pertolongan.ts'
 import { watchPertolongan } from '../../../intake/pertolongan/watch-pertolongan.ts'
 import { createPublicParts } from '../../../main/assembly/citizen.ts'
 import { createJobs } from '../../../main/assembly/job-list.ts'
@@ -29,6 +29,9 @@ import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { showEnteredDanger } from '../danger/show-entered.tsx'
 import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
 import { startSms } from '../../../main/assembly/sms.ts'
+import { formatMenu } from '../sms/menu-sms.ts'
+import { fieldsOf } from '../../../../test/support/files/impor.ts'
+import { playerOf } from '../../../../test/support/acts/walk.ts'
 
 const { testDb, regency, whole, smsc } = await openSiteWithSms()
 const { owner } = testDb
@@ -38,6 +41,7 @@ const { smsDesk } = createPublicParts(whole)
 const job = createJobs(whole)[REPLY_JOB]
 const { sms } = wordsIn('id')
 const PROMISE = 'Petugas membalas paling lambat 12 Nov.'
+const MENU = formatMenu('id')
 
 let count = 0
 let nomor = ''
@@ -131,7 +135,8 @@ test('a deaf sender in danger is not only told to call', async () => {
   assert.doesNotMatch(await send('suami saya memukuli saya setiap hari', '628120009998'), /WhatsApp/)
 })
 
-test('an officer answers what no rule knows, and the next message continues the thread', async () => {
+test('an officer answers the second message that no rule knows, and the next message continues the thread', async () => {
+  assert.equal(await send('Mau tanya'), MENU)
   assert.equal(await send('Kantornya buka jam berapa? <b>'), `${sms.belumPaham} ${PROMISE}`)
   const ready = /href="([^"]*siap=keKantor)/.exec(await inbox())?.[1] ?? ''
   assert.ok((await ask('budi', 'GET', ready.replace('&amp;', '&'))).body.includes(sms.keKantor))
@@ -146,6 +151,95 @@ test('an officer answers what no rule knows, and the next message continues the 
   assert.equal(await send('makasih pak'), sms.terimaKasih)
   assert.equal(await send('kartu kks hilang'), `${sms.keKartu} ${PROMISE}`)
   assert.match(await inbox(), /jam berapa\? &lt;b>.*Pukul 8 sampai 15.*balasan dikirim.*kartu kks hilang/s)
+})
+
+const readBatch = async () => (await ask('budi', 'GET', READING_PAGE)).body
+const markRead = (page: string) =>
+  ask('budi', 'POST', READING_PAGE, {
+    peristiwa_id: randomUUID(),
+    daftar_bacaan: fieldsOf(page)['daftar_bacaan'],
+  })
+
+test('the batch shows answered messages whole, and marking it read ends only what it has shown', async () => {
+  const long = `${'Begini ceritanya. '.repeat(90)}Sekian dari kami`
+  assert.equal(await send(long), MENU)
+  assert.equal(await send('kartu kks hilang', '6281500000001'), `${sms.keKartu} ${sms.bukanItu}`)
+  for (const from of ['6281500000002', '6281500000003']) await send(`Mau tanya ${from.at(-1)}`, from)
+  const page = await readBatch()
+  assert.ok(page.includes(long) && page.includes('kartu kks hilang') && !page.includes(nomor))
+  assert.equal((await ask('rina', 'GET', READING_PAGE)).statusCode, 403)
+  await send('nama saya salah', '6281500000001')
+  assert.match(await send('no 8', '6281500000002'), /akan menghubungi/)
+  const pertolongan_id = (await findRequest(regency, 'Mau tanya 3'))?.pertolongan_id
+  await take('replyPertolongan', { pertolongan_id, balasan: 'Anaknya berapa?' })
+  await send('Baru datang', '6281500000004')
+  await markRead(page)
+  const left = (await listRequests(regency)).map(({ content, bacaan }) => [content.pesan[0]?.kata, bacaan])
+  assert.deepEqual(Object.fromEntries(left), {
+    'kartu kks hilang': true,
+    'Mau tanya 2': false,
+    'Mau tanya 3': false,
+    'Baru datang': true,
+  })
+  assert.deepEqual(await deliver(), ['Anaknya berapa?'])
+  assert.equal(await send('2', '6281500000003'), `${sms.belumPaham} ${PROMISE}`, 'it answers the officer')
+})
+
+test('an officer raises an implied danger out of the batch, and its sender is told nothing', async () => {
+  await send('semua barang sudah saya bagikan')
+  const page = await readBatch()
+  await take('raisePertolongan', { jenis_bahaya: 'despair' })
+  await markRead(page)
+  const tenggat = new Date('2026-11-10T10:00+07:00')
+  assert.partialDeepStrictEqual(await listRequests(regency), [{ mendesak: true, bacaan: false, tenggat }])
+  assert.match(await inbox(), /Putus asa.*tel:\+628/s)
+  assert.deepEqual(await deliver(), [])
+})
+
+test('a number tells the family’s facts to the telephone on record, until she is sealed', async () => {
+  const individu_id = (await createPaid(regency, 'Wagiyem', `+${nomor}`)).of('Ibu')
+  await act(regency, 'sistem', (own) => saveTarget(own, [{ individu_id, kode_kabkota: '3201', nomor }]))
+  for (const from of [nomor, '6281500000005']) assert.equal(await send('Gimana ini pak', from), MENU)
+  for (const choice of ['1', 'tiga']) assert.match(await send(choice), /Rp600\.000/)
+  await act(regency, 'sistem', (own) =>
+    sealIndividu(own, { individu_id, sumber: 'petugas', tanggal_sumber: '2026-11-10' }),
+  )
+  for (const from of [nomor, '6281500000005']) assert.equal(await send('1', from), sms.menu.jawab.cair)
+})
+
+test('erasure reaches a message in the batch', async () => {
+  const { individu_id } = await createCitizen(regency, 'Tukinem')
+  await recordPhone(regency, individu_id, `+${nomor}`)
+  for (const from of [nomor, '6281500000006']) await send('Gimana ini pak', from)
+  await act(regency, 'sistem', (own) => eraseIndividu(own, individu_id))
+  assert.equal((await owner.query('select from pertolongan')).rowCount, 1)
+})
+
+test('a message that comes too late for an automatic answer waits for an officer’s', async () => {
+  await smsDesk.answer({
+    nomor,
+    text: 'Mau tanya',
+    pesan_id: 'a',
+    isWhatsapp: true,
+    dikirim: '2026-11-08T20:00:00Z',
+  })
+  assert.partialDeepStrictEqual(await listRequests(regency), [{ bacaan: false }])
+})
+
+test('a number that comes a day late gets the menu, and then chooses, also without message ids', async () => {
+  const late = () => smsDesk.answer({ nomor, text: '5', pesan_id: null })
+  assert.deepEqual([await late(), await late()], [MENU, sms.menu.jawab.jaminan])
+  const kantor = {
+    kode_kabkota: '3201',
+    nama_kantor: 'Dinsos Bogor',
+    alamat_kantor: 'Jl. Bersih 1',
+    jam_buka: '8-15',
+  }
+  const taken = await ask('agus', 'POST', '/api/v1/kantor/recordKantor', {
+    ...kantor,
+    peristiwa_id: randomUUID(),
+  })
+  assert.match(await send('7'), /Dinsos Bogor, Jl\. Bersih 1, 8-15/, taken.body)
 })
 
 test('in the middle of a form, the answer to an officer reaches them, and the form goes on', async () => {
@@ -252,6 +346,37 @@ for (const [tindakan, jenis, fields] of [
       1,
     )
   })
+
+async function readComplaint(receipt: string): Promise<string> {
+  const { rows } = await owner.query('select perkara_id from tiket where tiket = $1', [
+    /Tiket: (\w+)/.exec(receipt)?.[1],
+  ])
+  return (
+    await ask(playerOf('pengawas'), 'GET', `/petugas/kasus/${rows[0]?.perkara_id ?? assert.fail(receipt)}`)
+  ).body
+}
+
+test('"complain" files all that she has written once she names the village, and hides her number', async () => {
+  assert.equal(await send(`Orang loket judes sekali. ${'Kami menunggu lama. '.repeat(70)}Namanya Udin`), MENU)
+  assert.match(await send('4'), /^Aduan: Orang loket judes/)
+  assert.equal(await send('6'), sms.menu.jawab.data, 'she may still choose another')
+  await send('4')
+  const receipt = await send('Pondok Rajeg Cibinong')
+  assert.match(await readComplaint(receipt), /Orang loket judes.*Namanya Udin/s)
+  assert.doesNotMatch(await inbox(), new RegExp(nomor))
+  assert.equal(await send('123456'), sms.pinGalat)
+  await send('482913')
+  assert.match(await send(`STATUS ${/Tiket: (\w+)/.exec(receipt)?.[1]} 482913`), /^Sudah sampai di/)
+})
+
+test('ADUAN asks for the story only when there is none, and STOP takes no filed complaint back', async () => {
+  for (const text of ['bantuan dipotong rt', 'ADUAN']) await send(text)
+  assert.match(await readComplaint(await send(DESA)), /bantuan dipotong rt/)
+  assert.equal(await send('STOP'), sms.selesai)
+  assert.equal(await send('aduan'), sms.aduan.desa)
+  assert.equal(await send(DESA), sms.aduan.cerita)
+  assert.match(await readComplaint(await send('2 karung diambil kadus')), /2 karung diambil kadus/)
+})
 
 test('erasure deletes a thread that names the person and her village only in the case that was made of it', async () => {
   const { individu_id } = await createCitizen(regency, 'Warsinah')
@@ -401,10 +526,12 @@ test('a reply is promised for no holiday, nor for an office’s own day off, whi
   await appointElsewhere(regency, 'Euis', '3204')
   await testDb.setJam('2027-03-05T09:00:00+07:00')
   const question = 'Kantornya buka jam berapa?'
+  await send('Mau tanya')
   assert.match(await send(question), /paling lambat 17 Mar\.$/, 'Nyepi and Idul Fitri fill 8 to 15 March')
   assert.deepEqual((await listRequests(regency))[0]?.tenggat, new Date('2027-03-18T00:00+07:00'))
   const day = { nama_libur: 'Hari jadi', tanggal: '2027-03-16', dasar: 'SK Bupati 4/2027' }
   await ask('agus', 'POST', '/api/v1/hari_libur/addHoliday', { ...day, peristiwa_id: randomUUID() })
+  await send('Mau tanya', '6281299990001')
   assert.match(await send(question, '6281299990001'), /paling lambat 18 Mar\.$/)
 })
 

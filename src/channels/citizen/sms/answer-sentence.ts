@@ -56,7 +56,8 @@ export async function answerRequest(
   return called ?? (await passToOfficer(deps, masuk, dialog, { kata: asked.kata, lead })) ?? lead
 }
 
-async function readAid(
+/** The family's facts, for the telephone on record only. */
+export async function readAid(
   deps: SmsDeps,
   { nomor }: IncomingSms,
   bahasa: Bahasa,

@@ -20,6 +20,7 @@ import { StatusCheck } from '../check/check-store.ts'
 import { deleteOldDialogs, findDialog } from './sms-store.ts'
 import { runAct } from '../../../platform/audit/act.ts'
 import { NOWHERE } from '../form/form.ts'
+import { formatMenu } from './menu-sms.ts'
 
 const { sms } = wordsIn('id')
 const DESA = '3201011001'
@@ -182,11 +183,7 @@ test('a conversation is deleted after a day, and is encrypted until then', async
   const left = await testDb.owner.query('select 1 from sms_dialog where pengirim_bi = $1', [pengirim])
   assert.equal(left.rowCount, 1, 'a minute before its day is over it stays')
   await testDb.setJam('2026-11-11T09:01:00+07:00')
-  assert.equal(
-    await send(meja, nomor, '602914'),
-    `${sms.belumPaham} Petugas membalas paling lambat 13 Nov.`,
-    'the conversation is over',
-  )
+  assert.equal(await send(meja, nomor, '602914'), formatMenu('id'), 'the conversation is over')
   await testDb.setJam('2026-11-12T09:02:00+07:00')
   assert.ok((await act(regency, 'sistem', deleteOldDialogs)) > 0)
   await testDb.setJam('2026-11-10T09:00:00+07:00')
@@ -356,12 +353,15 @@ test('asking for a person puts the words in an officer’s queue; a call is prom
       (await listPertolongan(one, sql`selesai is null`))
         .flatMap(({ content }) => content.pesan)
         .filter(({ telepon }) => telepon === nomor)
-        .map(({ sebab, kata }) => `${sebab}: ${kata}`),
+        .map(({ sebab, awaits, kata }) => `${sebab ?? awaits}: ${kata}`),
     )
   const promise = fill(sms.petugas.janji, { hari: 2 })
   await send(meja, '62800000094', 'pkh blm cair')
   assert.equal(await send(meja, '62800000094', 'PETUGAS'), promise)
-  assert.deepEqual(await wordsOf('62800000094'), ['minta_petugas: pkh blm cair\nPETUGAS'])
+  assert.deepEqual(await wordsOf('62800000094'), [
+    'reading: pkh blm cair',
+    'minta_petugas: pkh blm cair\nPETUGAS',
+  ])
   await send(meja, '62800000095', 'cek 9171011001')
   assert.equal(await send(meja, '62800000095', 'PETUGAS'), sms.petugas.kosong, 'a regency without officers')
   assert.deepEqual(await wordsOf('62800000095'), [])

@@ -25,8 +25,8 @@ import { sayAid } from '../case/aid/aid-sms.ts'
 import type { CaseDesk } from '../case/case-desk.ts'
 import type { TicketLock } from '../case/access/ticket-lock.ts'
 import { answerAboutAid, answerRequest, answerSentence } from './answer-sentence.ts'
-import { answerOfficer, markUnread } from './pass-to-officer.ts'
-import { countMisses } from './call-back-sms.ts'
+import { answerOfficer, markUnread, passToOfficer } from './pass-to-officer.ts'
+import { countMisses, hideTicket } from './call-back-sms.ts'
 import { converseContest } from './contest-sms.ts'
 import { DangerDesk } from './danger-sms.ts'
 import { answerMissing } from './missing-sms.ts'
@@ -34,6 +34,7 @@ import { converseRating } from './penilaian-sms.ts'
 import { namesBahasa } from './read/read-sms.ts'
 import {
   converse,
+  isAsking,
   MOST_CHARACTERS,
   sayAnswer,
   sayStatus,
@@ -53,6 +54,10 @@ import { sayUnopened } from './say-unopened.ts'
 import { findPhoneRoute } from '../../../administration/akses/code/phone-route.ts'
 import { readIssued } from '../../../administration/akses/ticket/read-issued.ts'
 import type { CheckQuestion } from '../../../core/penduduk/search/check-question.ts'
+import { lookUpAnswer } from './look-up-answer.ts'
+import { formatMenu } from './menu-sms.ts'
+import { readChoice } from './read/read-choice.ts'
+import { needsReader } from './read/read-intent.ts'
 
 export interface SmsDeps extends ActDeps {
   desa: CariDesa
@@ -152,7 +157,7 @@ export class SmsDesk {
     }))
     const pesan = this.#nameOf(masuk)
     const again = catatan && findAnswered(catatan, pesan, masuk.pesan_id !== null, now)
-    if (again) return again.jawab
+    if (again && !answersMenu(catatan.dialog, again.jawab, masuk)) return again.jawab
     const tahu = {
       findDesa: (typed: string) => this.#deps.desa.find(typed),
       today: dateOf(now),
@@ -191,17 +196,18 @@ export class SmsDesk {
 
   async #converse(
     { isInterrupted, ...dialog }: SmsDialog,
-    { nomor, text }: IncomingSms,
+    masuk: IncomingSms,
     asal: string,
     tahu: SmsContext,
   ): Promise<SmsStep> {
+    const { nomor, text } = masuk
     const toOfficer = isInterrupted && answerOfficer(dialog, text)
     if (toOfficer) return toOfficer
     const { penilaian: _rating, contest: _contest, ...others } = dialog
     const step =
       (await converseRating(this.#deps, dialog, text, asal)) ??
-      (await converseContest(this.#deps, dialog, text.slice(0, MOST_CHARACTERS), { ...tahu, nomor, asal })) ??
-      converse(others, text, tahu)
+      (await converseContest(this.#deps, dialog, text, { ...tahu, nomor, asal })) ??
+      (await lookUpAnswer(this.#deps, masuk, converse(others, text, tahu)))
     return markUnread(dialog, countMisses(dialog, step), text)
   }
 
@@ -238,6 +244,12 @@ export class SmsDesk {
         return { jawab, usul: null, isStop: false }
       }
       case 'status':
+        if (needsReader(masuk.text))
+          await passToOfficer(this.#deps, masuk, langkah.dialog, {
+            kata: hideTicket(masuk.text),
+            lead: '',
+            isAnswered: true,
+          })
         return { jawab: await this.#status(asal, bahasa, tugas, isWhatsapp), usul: null, isStop: false }
       case 'lupa':
         return { jawab: await this.#renewPin(asal, bahasa, tugas.pin), usul: null, isStop: false }
@@ -375,7 +387,7 @@ async function findPhone(act: Act, { individu_id, created_at }: PerkaraRow): Pro
  * takes their place.
  */
 function addAnswered(earlier: readonly SmsAnswered[], last: SmsAnswered, next: SmsDialog): SmsAnswered[] {
-  if (next.isian || next.contest) return [...earlier, { ...last, isInForm: true }].slice(-KEPT)
+  if (isAsking(next) && !next.penilaian) return [...earlier, { ...last, isInForm: true }].slice(-KEPT)
   const closed = earlier.map(({ isInForm, ...row }) => (isInForm ? { ...row, jawab: last.jawab } : row))
   return [...closed, last].slice(-KEPT)
 }
@@ -389,4 +401,9 @@ function findAnswered({ answered }: SmsRecord, pesan: string, isNamed: boolean, 
   const last = answered.at(-1)
   const isSoon = last !== undefined && now.getTime() - Date.parse(last.waktu) < AGAIN_MS
   return isSoon && last.pesan === pesan ? last : undefined
+}
+
+/** A number that comes a day late gets the menu again. The same number then chooses, though it looks like a repeat. */
+function answersMenu({ bahasa }: SmsDialog, jawab: string, { text, pesan_id }: IncomingSms): boolean {
+  return pesan_id === null && jawab === formatMenu(bahasa) && readChoice(text, bahasa) !== null
 }

@@ -36,7 +36,7 @@ export function countMisses(before: SmsDialog, step: SmsStep): SmsStep {
 /** The sender asks for a person, who gets what was said before. */
 export function askForPerson(dialog: SmsDialog, text: string): SmsStep {
   const { heard, misses = [], ...kept } = dialog
-  const said = new Set([heard?.text ?? '', ...misses, hidePin(text)].filter(Boolean))
+  const said = new Set([heard?.text ?? dialog.menu?.text ?? '', ...misses, hidePin(text)].filter(Boolean))
   return { dialog: kept, tugas: createCallBack(dialog, 'minta_petugas', [...said].join('\n')) }
 }
 
@@ -60,6 +60,11 @@ export function hidePin(text: string): string {
   return text.replace(/(?<!\d)(?:\d{3}[ .-]?\d{3}|\d\d[ .]\d\d[ .]\d\d)(?!\d)/g, (digits) =>
     digits.endsWith('000') && !hasPin ? digits : '******',
   )
+}
+
+/** A ticket beside a number would tell the office who has complained. */
+export function hideTicket(text: string): string {
+  return hidePin(text.replace(/\b\d{4}[\w-]+/g, '******'))
 }
 
 /**

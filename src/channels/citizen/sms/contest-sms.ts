@@ -15,10 +15,12 @@ import {
 import { readIntent } from './read/read-intent.ts'
 import { readCommand } from './read/read-sms.ts'
 import { readAside } from './read/read-talk.ts'
-import type { SmsContext, SmsDialog, SmsStep } from './sms.ts'
+import { MOST_CHARACTERS, type SmsContext, type SmsDialog, type SmsStep } from './sms.ts'
+import { choosePin, conversePengaduan, MOST_TOLD, type PengaduanDraft } from './pengaduan-sms.ts'
+import { readChoice } from './read/read-choice.ts'
 
-/** An objection or an appeal under way. */
-export type ContestDraft = SanggahanDraft | KeberatanDraft
+/** An objection, an appeal or a complaint under way. */
+export type ContestDraft = SanggahanDraft | KeberatanDraft | PengaduanDraft
 
 /** The answer to a message, and what is known so far; null when the conversation has ended. */
 export interface Reply {
@@ -40,7 +42,7 @@ export interface Talk extends SmsContext {
 const ASIDE_WORDS = 3
 
 // biome-ignore format: one wish, one line
-const KEYWORDS: readonly (readonly [ContestDraft['untuk'], Bahasa | null, string])[] = [
+const KEYWORDS: readonly (readonly [Exclude<ContestDraft['untuk'], 'pengaduan'>, Bahasa | null, string])[] = [
   ['sanggahan', null, 'sanggah sanggahan menyanggah nyanggah'], ['sanggahan', 'en', 'object objection'],
   ['keberatan', null, 'keberatan kaberatan banding'], ['keberatan', 'en', 'appeal'],
   ['alasan', null, 'alasan alesan'], ['alasan', 'en', 'reason'],
@@ -50,9 +52,13 @@ const KEYWORDS: readonly (readonly [ContestDraft['untuk'], Bahasa | null, string
 export async function converseContest(
   deps: KeberatanDeps & SanggahanDeps,
   dialog: SmsDialog,
-  text: string,
+  whole: string,
   sender: Omit<Talk, 'bahasa'>,
 ): Promise<SmsStep | null> {
+  const isStory = dialog.contest?.untuk === 'pengaduan' && isTelling(dialog.contest)
+  const text = whole.slice(0, isStory ? MOST_TOLD : MOST_CHARACTERS)
+  // who has just chosen to complain may still choose something else
+  if (dialog.menu && readChoice(text, dialog.bahasa)?.rest === '') return null
   const [, word = '', rest = ''] = /^[^\p{L}\p{N}]*(\p{L}+)[.!?,:;\s]*(.*)$/su.exec(text) ?? []
   const [untuk, own] = KEYWORDS.find(([, , words]) => words.split(' ').includes(fold(word))) ?? []
   const { contest: draft, isian } = dialog
@@ -82,6 +88,7 @@ async function goOn(
   text: string,
 ): Promise<Reply | null> {
   const { sms } = wordsIn(talk.bahasa)
+  if (draft.untuk === 'pengaduan' && draft.tiket !== undefined) return choosePin(deps, talk, draft, text)
   const command = readCommand(text, true)?.command
   // a story may say "batal" or "nanti" and mean no such thing
   const aside = isTelling(draft) && text.trim().split(/\s+/).length > ASIDE_WORDS ? null : readAside(text)
@@ -91,17 +98,31 @@ async function goOn(
     return { jawab: sms.rahasiaLanjut, draft: { ...draft, tersegel: 'ya' } }
   if (command !== undefined && command !== 'lupa') return null
   if (aside === 'wait') return { jawab: sms.tunggu, draft }
-  const isFresh = draft.untuk === 'sanggahan' ? draft.kode_desa === undefined : draft.opened === undefined
-  if (aside === 'wrong' && isFresh) return null
-  const reply =
-    draft.untuk === 'sanggahan'
-      ? await converseSanggahan(deps, talk, draft, text)
-      : await converseKeberatan(deps, talk, draft, text)
+  if (aside === 'wrong' && isEmpty(draft)) return null
+  const reply = await answerQuestion(deps, talk, draft, text)
   return reply.isMiss && readIntent(text) === 'petugas' ? null : reply
+}
+
+function isEmpty(draft: ContestDraft): boolean {
+  if (draft.untuk === 'pengaduan') return draft.kode_desa === undefined && draft.isi === undefined
+  return draft.untuk === 'sanggahan' ? draft.kode_desa === undefined : draft.opened === undefined
+}
+
+function answerQuestion(
+  deps: KeberatanDeps & SanggahanDeps,
+  talk: Talk,
+  draft: ContestDraft,
+  text: string,
+): Promise<Reply> {
+  if (draft.untuk === 'pengaduan') return conversePengaduan(deps, talk, draft, text)
+  return draft.untuk === 'sanggahan'
+    ? converseSanggahan(deps, talk, draft, text)
+    : converseKeberatan(deps, talk, draft, text)
 }
 
 /** Was the last question one for free text? */
 export function isTelling(draft: ContestDraft): boolean {
+  if (draft.untuk === 'pengaduan') return draft.kode_desa !== undefined && draft.tiket === undefined
   if (draft.untuk !== 'sanggahan') return draft.opened !== undefined
   return draft.alasan !== undefined && draft.cerita === undefined
 }

@@ -22,6 +22,7 @@ import type { Need } from '../../../core/form/need-question.ts'
 import { takesNoCalls } from '../../../core/penduduk/akomodasi/akomodasi.ts'
 import { findNeedsInWords } from '../../../intake/pertolongan/sender-needs.ts'
 import { findStatus, readCommand } from './read/read-sms.ts'
+import { readSubject } from './read/read-subject.ts'
 
 interface DangerDeps extends ActDeps {
   desa: CariDesa
@@ -139,13 +140,18 @@ function allowsReplies(text: string): boolean {
 /** Beside the danger it begins a proposal, or has a keyword's fields. */
 function hasRequest(text: string): boolean {
   const read = readCommand(text, true)
-  return read !== null || findStatus(text) !== null || readIntent(text) === 'usul'
+  return (
+    read !== null ||
+    findStatus(text) !== null ||
+    (readIntent(text) === 'usul' && readSubject(text) === 'usul')
+  )
 }
 
 /** The dialogue has asked what happened. The answer belongs to it, whatever it tells of. */
 function awaitsStory(dialog: SmsDialog | null): boolean {
   const draft = dialog?.contest
   if (draft === undefined) return false
+  if (draft.untuk === 'pengaduan') return draft.kode_desa !== undefined
   return draft.untuk === 'sanggahan' ? draft.alasan !== undefined : draft.opened !== undefined
 }
 

@@ -30,7 +30,7 @@ test('STOP ends the news only when it stands alone', () => {
     keTerhenti: `stop bantuan sy knp pak | berhenti pkh saya kenapa | keluar kapan bansosnya |
       metu kapan duite pkh | bantuan saya distop | pkh blm cair | kok sy ga dpt lagi | bpnt can kaluar wae |
       sy dicoret katanya judol | bantuan saya mana pak | uang pkh belum ditransfer | yg lain cair saya belum`,
-    belumPaham: 'stok | bakal | keluar? | selesai makan',
+    menu: 'stok | bakal | keluar? | selesai makan',
   })
 })
 

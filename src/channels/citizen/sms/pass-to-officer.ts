@@ -1,5 +1,5 @@
 import { hintsAtDanger } from '../../../core/bahaya/hints.ts'
-import { hasThread, openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
+import { findThread, openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
 import type { ActDeps } from '../../../platform/audit/act.ts'
 import { splitWords } from '../../../platform/lib/text/everyday.ts'
 import { shareOfEveryday } from '../../../platform/lib/text/vocabulary.ts'
@@ -22,24 +22,27 @@ export interface ForOfficer {
   lead: string
   /** What a rule has read in it. */
   topik?: Intent
-  /** It needs no person, and only joins a thread that is under way. */
-  isUnderstood?: boolean
+  /** The program has answered it. An officer only reads it, unless it continues a thread. */
+  isAnswered?: boolean
 }
 
 /** Names and places have fewer words, or a smaller share of everyday ones. */
 const SENTENCE = { words: 4, share: 0.6 }
 
-/** Sends a message to the inbox too when it says more than its keyword or the form's question covers. */
+/** The forms in which a sender reports on others. */
+const REPORTS: Readonly<Record<string, Intent>> = { sanggahan: 'keSanggah', pengaduan: 'keAduan' }
+
+/** Has an officer read a message too when it says more than its keyword or the form's question covers. */
 export function markUnread(before: SmsDialog, step: SmsStep, text: string): SmsStep {
   if (!('jawab' in step) || step.forOfficer || (before.contest && isTelling(before.contest))) return step
   const isSentence = splitWords(text).length >= SENTENCE.words && shareOfEveryday(text) >= SENTENCE.share
   const isAddress = step.dialog.isian?.kode_desa && !before.isian?.kode_desa
   const isUnread = isAddress ? hintsAtDanger(text) : needsReader(text)
   if (!isUnread || !(isSentence || step.missed)) return step
-  const isSanggahan = step.dialog.contest?.untuk === 'sanggahan'
+  const topik = step.dialog.contest && REPORTS[step.dialog.contest.untuk]
   return {
     ...step,
-    forOfficer: { kata: hidePin(text), lead: step.jawab, ...(isSanggahan && { topik: 'keSanggah' }) },
+    forOfficer: { kata: hidePin(text), lead: step.jawab, isAnswered: true, ...(topik && { topik }) },
   }
 }
 
@@ -55,7 +58,7 @@ export async function passToOfficer(
   deps: ActDeps,
   masuk: IncomingSms,
   dialog: SmsDialog,
-  { kata, lead, topik, isUnderstood }: ForOfficer,
+  { kata, lead, topik, isAnswered }: ForOfficer,
 ): Promise<string | null> {
   const { bahasa } = dialog
   // the conversation reads only the start of a long message
@@ -68,9 +71,9 @@ export async function passToOfficer(
     ...(topik && { topik }),
     ...(dialog.needs && { needs: dialog.needs }),
   }
-  if (isUnderstood && !(await hasThread(deps, asked))) return null
+  const wanted = isAnswered && (await findThread(deps, asked)) !== 'written' ? 'reading' : 'reply'
   // an answer days later could expose a sender who asked for secrecy
-  const awaits = isSecret(dialog) ? 'nothing' : 'reply'
+  const awaits = isSecret(dialog) ? 'nothing' : wanted
   const { due, vital, needs, isPromised } = await openPertolongan(deps, { ...asked, awaits })
   // nobody is told to wait while a life is at stake
   if (vital)

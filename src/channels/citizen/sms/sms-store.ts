@@ -68,11 +68,11 @@ export async function saveDialog(
   return numAffectedRows === 1n
 }
 
-/** Notes that an officer has written, so that the sender's "no" is not taken for an answer to the program. */
+/** Notes that an officer has written, so that the sender's "no" or "2" is not taken for an answer to the program. */
 export async function interruptDialog(act: Act, pengirim_bi: Buffer): Promise<void> {
   const record = await findDialog(act, pengirim_bi)
   if (!record) return
-  const { heard: _heard, ...kept } = record.dialog
+  const { heard: _heard, menu: _menu, ...kept } = record.dialog
   const dialog: SmsDialog = isAsking(kept) ? { ...kept, isInterrupted: true } : kept
   await saveDialog(act, pengirim_bi, { ...record, urutan: record.urutan + 1, dialog })
 }

@@ -11,10 +11,10 @@ import type { OwnCase } from '../case/own-case.ts'
 import { askForPerson, type CallBack, hidePin } from './call-back-sms.ts'
 import type { ContestDraft } from './contest-sms.ts'
 import { answerIsian, beginIsian, hasAnswers, type SmsDraft } from './isian-sms.ts'
-import { guessIntent, type Intent, isTechnical } from './read/intent-rules.ts'
+import { type Intent, isTechnical } from './read/intent-rules.ts'
 import type { ForOfficer } from './pass-to-officer.ts'
 import type { PenilaianDraft } from './penilaian-sms.ts'
-import { isEnglish, needsReader, readIntent } from './read/read-intent.ts'
+import { isEnglish, needsReader } from './read/read-intent.ts'
 import { findStatus, type ReadCommand, readIsian, readCommand, readStatus } from './read/read-sms.ts'
 import { type Missing, readMissing } from './read/read-missing.ts'
 import { isDenial, readAside } from './read/read-talk.ts'
@@ -22,6 +22,9 @@ import { readVillageReply } from './read/read-village.ts'
 import { say } from './say-sms.ts'
 import { pageOf, wordsOfStatus } from '../../../core/perkara/citizen/citizen-texts.ts'
 import type { CheckQuestion } from '../../../core/penduduk/search/check-question.ts'
+import { answerMenu, askOfficer, keepMenu, offerMenu } from './menu-sms.ts'
+import { MOST_TOLD } from './pengaduan-sms.ts'
+import { readSubject } from './read/read-subject.ts'
 
 /**
  * The SMS conversation as a pure rule: from the message and the state of the conversation it computes the answer, the
@@ -33,10 +36,12 @@ export interface SmsDialog {
   isian: SmsDraft | null
   /** A rating of one's aid under way (penilaian-sms.ts). */
   penilaian?: PenilaianDraft
-  /** An objection or an appeal under way (contest-sms.ts). */
+  /** An objection, an appeal or a complaint under way (contest-sms.ts). */
   contest?: ContestDraft
   /** The last sentence that a rule has read, until the next message confirms or denies that. */
   heard?: { text: string }
+  /** The menu was sent in answer to this text, so a number chooses from it (menu-sms.ts). */
+  menu?: { text: string }
   /** An officer has written in the middle of a form, so the next message answers them. */
   isInterrupted?: true
   /** The last messages in a row that were not understood (call-back-sms.ts). */
@@ -49,6 +54,7 @@ export const SMS_START: SmsDialog = { bahasa: 'id', isian: null }
 
 /** Does a form wait for the sender's answer? */
 export function isAsking(dialog: SmsDialog | null): boolean {
+  if (dialog?.contest?.untuk === 'pengaduan') return dialog.contest.tiket === undefined
   return Boolean(dialog?.isian ?? dialog?.contest ?? dialog?.penilaian)
 }
 
@@ -85,6 +91,8 @@ export interface SmsAnswer {
   /** The messages that this answer shows not to have been understood. */
   missed?: readonly string[]
   forOfficer?: ForOfficer
+  /** What the database may know better than this answer (look-up-answer.ts). */
+  lookUp?: 'thread' | 'aid' | 'case' | 'office'
 }
 
 export interface SmsContext {
@@ -102,11 +110,19 @@ export const MOST_CHARACTERS = 1_280
 
 /** The next step. It ends the form as soon as its village is known not to be served. */
 export function converse(dialog: SmsDialog, text: string, tahu: SmsContext): SmsStep {
-  const step = takeStep(dialog, text.slice(0, MOST_CHARACTERS), tahu)
+  const step = keepMenu(dialog, keepWhole(takeStep(dialog, text.slice(0, MOST_CHARACTERS), tahu), text))
   const kode_desa = step.dialog.isian?.kode_desa ?? ('tugas' in step ? villageOf(step.tugas) : null)
   const isCheck = step.dialog.isian?.untuk === 'cek' || ('tugas' in step && 'tanya' in step.tugas)
   const isOutside = kode_desa !== null && !takesCases(isCheck ? { ...tahu, unstaffed: [] } : tahu, kode_desa)
   return isOutside ? say({ ...step.dialog, isian: null }, 'desaLuar') : step
+}
+
+/** The rules read only the start of a long message, but a complaint is made of all of it. */
+function keepWhole(step: SmsStep, text: string): SmsStep {
+  if (text.length <= MOST_CHARACTERS) return step
+  const { menu, heard } = step.dialog
+  const whole = { text: hidePin(text.slice(0, MOST_TOLD)) }
+  return { ...step, dialog: { ...step.dialog, ...(menu && { menu: whole }), ...(heard && { heard: whole }) } }
 }
 
 function villageOf(task: SmsTask): string | null {
@@ -121,6 +137,8 @@ function takeStep(dialog: SmsDialog, text: string, tahu: SmsContext): SmsStep {
   const missing = readMissing(text)
   // in a form, the words alone may answer its question
   if (missing && (isFresh || missing.ticket)) return beginMissing(dialog, missing, tahu)
+  const chosen = isFresh ? answerMenu(dialog, text, tahu) : null
+  if (chosen) return chosen
   const isDenied = readAside(text) === 'wrong' || (heard !== undefined && isian === null && isDenial(text))
   if (isFresh && isDenied) return deny(dialog, text)
   const read = readCommand(text, isian !== null)
@@ -137,7 +155,7 @@ function takeStep(dialog: SmsDialog, text: string, tahu: SmsContext): SmsStep {
     keyword && !needsReader(text) && !isTechnical(text) && !isNone(keyword.sisa)
       ? STARTED_BY[keyword.command]
       : null
-  return follow({ ...dialog, bahasa, isian: null }, text, readIntent(text) ?? started ?? null, tahu)
+  return follow({ ...dialog, bahasa, isian: null }, text, readSubject(text) ?? started ?? null, tahu)
 }
 
 /** Without a ticket, the questions of CAIR find out whose telephone it is. */
@@ -175,17 +193,11 @@ function deny({ bahasa, isian, heard }: SmsDialog, text: string): SmsStep {
   return isian && !heard ? say(now, 'bantuan') : askOfficer(now, heard?.text ?? text)
 }
 
-function askOfficer(dialog: SmsDialog, text: string): SmsAnswer {
-  const answer = say(dialog, 'belumPaham')
-  return { ...answer, forOfficer: { kata: hidePin(text), lead: answer.jawab } }
-}
-
 /** Starts the dialogue that a sentence asks for, or says where to go; each with what was understood. */
-function follow(dialog: SmsDialog, text: string, read: Intent | null, tahu: SmsContext): SmsStep {
+function follow(dialog: SmsDialog, text: string, intent: Intent | null, tahu: SmsContext): SmsStep {
   const { bahasa } = dialog
-  const intent = read ?? guessIntent(text)
   if (intent === 'petugas') return askForPerson(dialog, text)
-  if (intent === null) return askOfficer({ bahasa, isian: null }, text)
+  if (intent === null) return offerMenu(dialog, text)
   const kata = hidePin(text)
   const now: SmsDialog = { bahasa, isian: null, heard: { text: kata } }
   if (intent === 'bantuan' || intent === 'terimaKasih') return say(now, intent)
@@ -193,8 +205,8 @@ function follow(dialog: SmsDialog, text: string, read: Intent | null, tahu: SmsC
   const isForm = intent === 'cek' || intent === 'usul' || intent === 'lupa'
   const step = isForm ? beginIsian(now, { untuk: intent }, [], tahu) : say(now, intent, 'bukanItu')
   const lead = isForm ? sms.singkat[intent] : sms[intent]
-  const isUnderstood = read !== null && intent !== 'keWakil' && !needsReader(text)
-  return { ...step, forOfficer: { kata, lead, topik: intent, isUnderstood } }
+  // no ready answer says who may collect for somebody else
+  return { ...step, forOfficer: { kata, lead, topik: intent, isAnswered: intent !== 'keWakil' } }
 }
 
 function obey(before: SmsDialog, read: ReadCommand, text: string, tahu: SmsContext): SmsStep {

@@ -7,6 +7,7 @@ import { markUnread } from './pass-to-officer.ts'
 import { converse, SMS_START, type SmsContext, type SmsStep } from './sms.ts'
 import { formatHelp } from './danger-sms.ts'
 import { findDangers } from '../../../core/bahaya/find-dangers.ts'
+import { formatMenu } from './menu-sms.ts'
 
 const desa = new CariDesa(loadWilayah())
 const context: SmsContext = { findDesa: (typed) => desa.find(typed), today: '2026-11-21' }
@@ -26,6 +27,7 @@ export function talk(...texts: string[]): SmsStep {
 export function answerTo(...texts: string[]): string {
   const step = talk(...texts)
   if ('tugas' in step) return step.tugas.tugas
+  if (step.jawab === formatMenu(step.dialog.bahasa)) return 'menu'
   const { bukanItu: _wrong, laluJawab: _then, tanpaLahir: _none, ...sms } = wordsIn(step.dialog.bahasa).sms
   const found = Object.entries(sms).find(
     ([, text]) => typeof text === 'string' && step.jawab.includes(text.split('{')[0] ?? ''),
@@ -50,6 +52,8 @@ const LABELS: Readonly<Record<string, string>> = {
   keTipu: 'scam',
   keSurat: 'letter',
   keWakil: 'proxy',
+  keSitus: 'site',
+  menu: 'menu',
   bantuan: 'help',
   terimaKasih: 'thanks',
   petugas: 'person',
@@ -60,8 +64,10 @@ const LABELS: Readonly<Record<string, string>> = {
 export interface FirstReply {
   kinds: readonly string[]
   isAlarm: boolean
-  /** An officer gets the message. */
+  /** An officer must answer the message. */
   isPassed: boolean
+  /** An officer reads it, at least in the day's batch. */
+  isRead: boolean
   jawab: string
 }
 
@@ -74,14 +80,16 @@ export function replyTo(text: string): FirstReply {
       kinds: dangers.includes('silence') ? [...dangers, 'stop'] : dangers,
       isAlarm: true,
       isPassed: true,
+      isRead: true,
       jawab,
     }
   }
   const step = talk(text)
-  const read = { kinds: LABELS[answerTo(text)]?.split(' ') ?? [], isAlarm: false }
-  if ('tugas' in step) return { ...read, isPassed: step.tugas.tugas === 'petugas', jawab: '' }
+  const isRead = 'tugas' in step ? step.tugas.tugas === 'petugas' : step.forOfficer !== undefined
+  const read = { isRead, kinds: LABELS[answerTo(text)]?.split(' ') ?? [], isAlarm: false }
+  if ('tugas' in step) return { ...read, isPassed: isRead, jawab: '' }
   const { forOfficer, dialog, jawab } = step
-  if (!forOfficer || forOfficer.isUnderstood) return { ...read, isPassed: false, jawab }
+  if (!forOfficer || forOfficer.isAnswered) return { ...read, isPassed: false, jawab }
   return {
     ...read,
     isPassed: true,

@@ -2661,6 +2661,7 @@ export const COLUMNS = {
     hasil: 'text',
     petugas_id: 'uuid',
     selesai: 'timestamp with time zone',
+    bacaan: 'boolean',
   },
   pertolongan_rekaman: {
     rekaman_id: 'uuid',

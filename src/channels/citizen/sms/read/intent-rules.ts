@@ -5,7 +5,7 @@ import { respell } from './intent-spellings.ts'
 const AID = '(?:bansos|(?<!(?:minta|atas) )bantuannya)'
 const OFFICIAL =
   '(?:pendamping|rt|rw|kades|lurah|kadus|dukuh|perangkat|pamong|aparat|oknum|agen|ketua|kuwu|pengurus)\\w*'
-const HOLDS_CARD = `^kartu(?!.*(?:bukan penerima|tidak mampu))|(?<!(?:tidak|bukan) )(?:pemegang|punya|mempunyai?|memiliki|penerima|penerimaan) kartu
+export const HOLDS_CARD = `^kartu(?!.*(?:bukan penerima|tidak mampu))|(?<!(?:tidak|bukan) )(?:pemegang|punya|mempunyai?|memiliki|penerima|penerimaan) kartu
   |(?:saya|sudah) dapat kartu|kartu yang saya (?:punya|miliki)|(?<!tidak )terdaftar (?:sebagai |sbg )?penerima`
 const ADDRESS = 'pak|bu|bapak|ibu|min|admin|mas|mbak|kak|ya|yah|dong|semua'
 const GREETING = `h[ae]l+o|hai|hi|as+alam\\w*|alaikum|wr|wb|warah\\w+|wabar\\w+|permisi|punten|sampurasun|shalom|salam|selamat|sugeng
@@ -40,8 +40,8 @@ const RULES = [
   ),
   rule(
     'petugas',
-    `(?:bicara|berbicara|ngomong|ngobrol|nyarios|matur|sambungkan|disambungkan|speak|talk) ~(?:petugas\\w*|orang\\w*|manusia|admin|cs|person|human|officer|someone)
-    minta (?:saya )?dihubungi|minta hubungi saya`,
+    `(?:bicara|berbicara|ngomong|ngobrol|nyarios|matur|ngendikan|sambungkan|sambungin|disambungkan|speak|talk) ~(?:petugas\\w*|orang\\w*|manusia|admin|operator|cs|person|human|officer|someone)
+    minta (?:saya )?dihubungi|minta (?:petugas\\w* )?hubungi saya|(?:admin|petugas|cs) manusia|(?<!tidak )ada (?:orangnya|manusia\\w*) tidak`,
   ),
   rule(
     'keSurat',
@@ -68,7 +68,7 @@ const RULES = [
   rule(
     'keSanggah',
     `(?:salah|(?:tidak|kurang) (?:tepat|sesuai)) sasaran|(?<!saya )tidak (?:layak|pantas|berhak) ~dapat(?! bintang)|(?:mau|daftar|cara) (?:sanggah|menyanggah)$
-    (?:(?:orang|yang|tetangga) (?:2 |saya |sudah |lebih )?(?:kaya|mampu)|(?<!tidak )(?:punya|duwe|boga) mobil|pns) (?:(?!tidak)\\w+ ){0,5}dapat`,
+    (?:(?:orang|yang|tetangga) (?:2 |saya |sudah |lebih )?(?:kaya|mampu)|(?<!tidak )(?:punya|duwe|boga) mobil|pns) (?:(?!tidak)\\w+ ){0,5}dapat(?! kasih| sms)`,
   ),
   rule(
     'keJaminan',
@@ -90,6 +90,16 @@ const RULES = [
     (?:biasanya|dulu|dulunya|tadinya|sebelumnya) ~(?:dapat|penerima) ~~(?:sekarang|skrg|skrng|kini) ~(?:tidak|bukan|hilang)`,
   ),
   rule('keTerhenti', HOLDS_CARD, `tidak ~dapat ~(?:${AID}|manfaat\\w*)`),
+  rule(
+    'keTerhenti',
+    `tidak pernah ~${AID} ~(?:meskipun|walaupun|padahal|pdhl) (?:saya |sudah )*(?:punya|memiliki) kartu`,
+  ),
+  rule(
+    'keTerhenti',
+    AID,
+    `(?:biasanya|dulunya|tadinya|sebelumnya|awalnya|(?:tahun|bulan|tahap) (?:lalu|kemarin)) (?:saya |masih |selalu |rutin )*dapat ~~~tidak (?:dapat|ada|cair)
+    (?:saya|sebagai) penerima ${AID} ~~~tidak (?:pernah |juga )?(?:dapat|cair)|tidak (?:lagi dapat|dapat undangan)`,
+  ),
   rule('usul', `tidak pernah ~dapat ~${AID}|never ~${AID}`),
 ]
 
@@ -122,12 +132,17 @@ const PLAIN_RULES = [
     (?:cara|mau|(?<!tidak )(?:bisa|bs)|agar|supaya) ~(?:dapat|ikut|masuk) (?:program )?(?:${AID}|dtks)|minta bansos bansos|^(?:saya )?(?:mau )?minta bansos$
     saya (?:orang |keluarga )?(?:(?:tidak|kurang) mampu|miskin)|${AID} (?:untuk|buat) (?:janda|lansia|disabilitas)|saya tidak dapat ${AID}`,
   ),
+  rule(
+    'usul',
+    `(?:cara|mekanisme|prosedur) (?:\\w+ )?(?:jadi |menjadi )?penerima ${AID}|${AID} (?:itu )?cara (?:nya )?apakah|^(?:apakah )?(?:saja )?cara ${AID}`,
+  ),
+  rule('usul', '(?:cara|mekanisme|prosedur|tentang) daftar ~bpjs (?:apbd|apbn|(?:dari )?pemerintah)'),
   rule('terimaKasih', THANKS, `^(?:(?:${WITH_THANKS})\\b ?){1,10}$`),
   rule('bantuan', `^(?:(?:${GREETING}|${ADDRESS})\\b ?){1,8}$`, GREETING),
   rule('bantuan', '^(?:(?:minta )?info bansos|ini (?:nomor|layanan) apakah|maksudnya gimana)$'),
 ]
 
-/** Words that only suggest a matter. Their answer is given, and a person reads the message too. */
+/** Words that only suggest a matter. They count only where nothing speaks against it (read-subject.ts). */
 const LOOSE_RULES = [
   rule('keTipu', '(?:kode|otp|pin) ~diminta|(?:harus|di?suruh) transfer dulu'),
   rule(
@@ -150,7 +165,7 @@ const LOOSE_RULES = [
   rule(
     'keJaminan',
     'bpjs|jaminan kesehatan',
-    '(?:di)?(?:non)?aktif\\w*|mati|pejah|maot|(?:di)?cabut|ditolak|gratis|(?:tidak|kurang) (?:mampu|kuat|sanggup)',
+    '(?:di|ke)?(?:non)?aktif\\w*|mati|pejah|maot|(?:di)?cabut|ditolak|gratis|(?:tidak|kurang) (?:mampu|kuat|sanggup)',
     '^(?!.*(?:bansos|ketenagakerjaan|jht))',
   ),
   rule(
@@ -166,7 +181,7 @@ const LOOSE_RULES = [
   rule(
     'keSanggah',
     `${AID}|penerima`,
-    `tidak (?:merata|adil)|pilih kasih|kaya|juragan|pns|pensiunan|umroh|sanggah|(?<!tidak )(?:punya|gaduh|duwe) ~(?:mobil|sawah|toko|ruko)
+    `tidak (?:merata|adil)|pilih kasih|(?:orang|yang|sudah|tetangga|padahal) ~kaya|juragan|pns|pensiunan|umroh|sanggah|(?<!tidak )(?:punya|gaduh|duwe) ~(?:mobil|sawah|toko|ruko)
     (?:tergolong|padahal|pdhl|yang) mampu|(?:saudara|keluarga|kerabat)\\w* (?:pak )?${OFFICIAL}`,
   ),
   rule(
@@ -205,7 +220,7 @@ const LOOSE_RULES = [
 ]
 
 /** What a sentence asks for. Each starts a dialogue, or names the text that says where to go. */
-export type Intent = (typeof RULES | typeof PLAIN_RULES)[number]['intent']
+export type Intent = (typeof RULES | typeof PLAIN_RULES)[number]['intent'] | 'keSitus'
 
 export function isTechnical(text: string): boolean {
   return TECHNICAL.test(respell(text))
@@ -217,8 +232,16 @@ export function matchIntent(text: string): Intent | null {
   return rules.find(({ patterns }) => patterns.every((one) => one.test(plain)))?.intent ?? null
 }
 
-export function guessIntent(text: string): Intent | null {
+export function listSuggested(text: string): Intent[] {
   const plain = respell(text)
-  if (TECHNICAL.test(plain)) return null
-  return LOOSE_RULES.find(({ patterns }) => patterns.every((one) => one.test(plain)))?.intent ?? null
+  if (TECHNICAL.test(plain)) return []
+  return LOOSE_RULES.filter(({ patterns }) => patterns.every((one) => one.test(plain))).map(
+    ({ intent }) => intent,
+  )
+}
+
+/** May the text report on others? A doubt is enough to hide its sender's number. */
+export function findReport(text: string): Intent | undefined {
+  const read = [matchIntent(text), ...listSuggested(text)]
+  return read.find((one) => one === 'keAduan' || one === 'keSanggah')
 }

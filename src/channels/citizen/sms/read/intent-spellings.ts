@@ -25,7 +25,7 @@ export const respell = createSpeller({
     'berkas pangajuan usulane usulanku usulannya pengajuan pengajuanku ajuan permohonan laporan aduan pengaduan sanggahan application proposal',
   mau: 'mo mw ingin pengen pengin pingin pgn arep ajeng badhe bade hoyong hayang want',
   minta: 'mohon mhn tolong tlg butuh perlu nyuwun njaluk nyuhunkeun need please',
-  cara: 'caranya carane carana caranipun syarat syaratnya sarat persyaratan kriteria how',
+  cara: 'caranya carane carana caranipun syarat syaratnya sarat persyaratan kriteria kriterianya kreteria how',
   gimana: 'gmn gmna gmana bagaimana bgmn piye kepiye pripun kumaha',
   kenapa: 'knp knpa mengapa ngopo kunaon kok ko why',
   kapan: 'kpn iraha when',

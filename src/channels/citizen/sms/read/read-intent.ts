@@ -14,7 +14,11 @@ export function readIntent(text: string): Intent | null {
 
 /** Whatever a rule has found in this message, a person must read it too. */
 export function needsReader(text: string): boolean {
-  return splitWords(text).filter((word) => /\p{L}/u.test(word)).length > MOST_WORDS || hintsAtDanger(text)
+  return isLong(text) || hintsAtDanger(text)
+}
+
+export function isLong(text: string): boolean {
+  return splitWords(text).filter((word) => /\p{L}/u.test(word)).length > MOST_WORDS
 }
 
 const ENGLISH =

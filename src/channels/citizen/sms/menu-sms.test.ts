@@ -1,0 +1,56 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
+import { countSeptets, SMS_SEPTETS } from './gateway/gsm7.ts'
+import { answerTo, talk } from './talk-for-test.ts'
+
+const UNCLEAR = 'terus kami harus gimana'
+const { jawab } = wordsIn('id').sms.menu
+
+test('the menu and the answer to each number are one SMS in each language', () => {
+  for (const language of ['INDONESIA', 'ENGLISH', 'JAWA', 'SUNDA']) {
+    const replies = [[], ...[1, 2, 3, 4, 5, 6, 7].map((n) => [`${n}`])].map((choice) => {
+      const step = talk(language, UNCLEAR, ...choice)
+      return 'jawab' in step ? step.jawab : assert.fail(language)
+    })
+    for (const text of replies) assert.ok((countSeptets(text) ?? Infinity) <= SMS_SEPTETS, text)
+    assert.equal(new Set(replies).size, 8)
+    assert.equal(answerTo(language, UNCLEAR, '8'), 'petugas')
+  }
+})
+
+test('a number is understood as people type it, and a count is no choice', () => {
+  const typed =
+    '2|2.|(2)|02|no2|No. 2 pak|sy pilih yg ke-2|nomer dua|kalih|two|2️⃣|２|2 cara daftar|syarat|2 dan 5|2. buat ibu saya'
+  for (const text of typed.split('|'))
+    assert.partialDeepStrictEqual(talk(UNCLEAR, text), { jawab: jawab.usul }, text)
+  for (const text of ['2 bulan', 'anak saya 2', '2.000', '22', '9'])
+    assert.equal(answerTo(UNCLEAR, text), 'belumPaham', text)
+  assert.partialDeepStrictEqual(talk(UNCLEAR, '2. buat ibu saya'), {
+    forOfficer: { kata: '2. buat ibu saya' },
+  })
+})
+
+test('the numbers hold until a form has an answer, and keywords keep their meaning', () => {
+  assert.partialDeepStrictEqual(talk(UNCLEAR, '2', '5'), { jawab: jawab.jaminan })
+  assert.equal(answerTo(UNCLEAR, '2', '3201011003', '5'), 'jelasNama')
+  assert.equal(talk(UNCLEAR, 'RAHASIA', '2').dialog.isian?.tersegel, 'ya')
+  for (const word of ['STOP', 'CEK', 'USUL', 'STATUS', 'CAIR', 'INFO', 'MENU', 'PETUGAS'])
+    assert.equal(answerTo(UNCLEAR, word), answerTo(word))
+})
+
+test('who asks for a person gets no menu', () => {
+  for (const text of ['sambungin ke operator', 'ada orangnya ga', 'tolong petugas hubungi sy'])
+    assert.equal(answerTo(text), 'petugas', text)
+})
+
+test('words of another office, or of two subjects, get the menu instead of a guess', () => {
+  for (const text of [
+    'klaim jht saya dananya belum cair',
+    'kartu bpjs rusak gantinya di mana',
+    'saya tidak dapat bansos yang cair minggu lalu',
+    'anak pns boleh ikut? terima kasih',
+  ])
+    assert.equal(answerTo(text), 'menu', text)
+  assert.equal(answerTo('webnya eror terus'), 'keSitus')
+})

@@ -1,0 +1,77 @@
+import { splitWords } from '../../../../platform/lib/text/everyday.ts'
+import { compilePhrases } from '../../../../platform/lib/text/phrases.ts'
+import { HOLDS_CARD, type Intent, listSuggested, matchIntent } from './intent-rules.ts'
+import { respell } from './intent-spellings.ts'
+import { isLong, readIntent } from './read-intent.ts'
+
+/** Their words would be read as "receive" and "aid". */
+const COURTESIES =
+  /\b(?:ber)?te?rima ?kasih|\bmohon (?:informasinya|di ?tindak ?lanjuti)|\b(?:mohon|mhn|atas|minta) bantuan ?(?:nya|dari|untuk|bapak|ibu|(?=[.,]))/gi
+
+/** These two lists read the words as they were typed: "dana" and "kartu" alone may be about anything. */
+const PROGRAM = compilePhrases(
+  `(?:bansos|pkh|bpnt|blt|blsm|bst|bsm|pip|kip|kjp|kks|kps|kis|pbi|raskin|rastra|sembako|dtks|dtsen|desil|jamkes(?:mas|da))(?:nya|ku|e|na)?
+  bantuan (?:sosial|pangan|beras|tunai|langsung)|keluarga (?:harapan|sejahtera)|indonesia (?:pintar|sehat)`,
+)
+const ABOUT_AID = compilePhrases(
+  'ba?ntu?a?n\\w*|bantosan\\w*|beras\\w*|usulan\\w*|dinsos|kemensos|dinas sosial|aid|benefits?|assistance',
+)
+
+/** Other offices' matters, which are told in the same words. */
+const ELSEWHERE = compilePhrases(
+  `ketenaga ?kerjaan|jht|jamsostek|bpjs ?tk|e?[kc]laim|iuran|tagihan|faskes|pln|subsidi listrik|pdam|pajak|paspor|imigrasi|sim|stnk|imb|cpns|beasiswa
+  sertifi\\w+|e ?ktp|akt[ae]|kependudukan|dapodik|banjir|parkir|pupuk|umkm|bpum|bsu|prakerja|bedah rumah|rtlh|rutilahu|kursi roda|proposal (?:dana|bansos)`,
+)
+
+/** Words that make a subject doubtful, because they belong to another. */
+const DOUBTS: Partial<Record<Intent, RegExp>> = {
+  usul: compilePhrases(
+    `${HOLDS_CARD}|undangan|cair|tahap|saldo\\w*|semenjak|biasanya|dipungut|(?<!tidak )sudah (?:pernah )?(?:daftar|terdaftar|disurv\\w+)
+    berhasil|kuliah|coret|pembangunan|membangun|^(?!.*tidak pernah).*\\b(?:since|sejak bulan|(?:bulan|periode) (?:ini|lalu|kemarin)|(?:dulu|sebelumnya|pernah) dapat)`,
+  ),
+  cek: compilePhrases('cara ~~~dapat|bpjs|cair|saldo\\w*'),
+  keAduan: compilePhrases('kelanjutan\\w*|bansos desa'),
+  keSanggah: compilePhrases('tanggungan ~pns'),
+  keKartu: compilePhrases('bpjs|askes|bukan pin'),
+  keJaminan: compilePhrases('(?:tidak|untuk) (?:pernah )?dapat (?:kartu|bansos)|perusahaan|alhamdulillah'),
+  keTerhenti: compilePhrases(
+    '(?:minta|agar|supaya|sebaiknya|mending\\w*|lebih baik) (?:\\w+ ){0,2}dicabut|mesin|\\w*blokir\\w*|dibekukan|asi|ikhlas|bakal|diancam|dicabut (?:jadi|jd) penerima',
+  ),
+  keKeberatan: compilePhrases('akun\\w*|user\\w*|rumah sakit|rs\\w*|puskesmas|bank'),
+}
+
+const SITE = compilePhrases(
+  'a?pl?ikasi\\w*|apk\\w*|app|situs\\w*|web\\w*|akun\\w*|log ?in|server\\w*|username|pas+word|ja?son',
+)
+const TROUBLE = compilePhrases(
+  'er+or+\\w*|gagal|lemot|bug|(?:tidak (?:bisa|bs)|gabisa|susah|sulit) (?:di |buat |untuk )?(?:\\w*buka|log ?in|masuk|daftar|registrasi|\\w*akses|\\w*gunakan|(?:bikin |membuat )?akun)',
+)
+const SOLVED = compilePhrases('alhamdulillah|akhirnya|sudah bisa|bpjs')
+
+/** A longer message must say that it is about aid. */
+const SENTENCE_WORDS = 22
+/** In a longer one, words that merely suggest a matter meet by chance. */
+const PARAGRAPH_WORDS = 60
+/** These subjects' phrases say so themselves. */
+const UNMISTAKABLE: readonly Intent[] = ['keJaminan', 'keKartu', 'keSanggah', 'keData', 'lupa']
+
+/** What a first message is surely about. Null where the sender had better choose from the menu. */
+export function readSubject(whole: string): Intent | null {
+  const first = readIntent(whole)
+  if (first === 'petugas' || first === 'keTipu' || first === 'terimaKasih' || first === 'bantuan')
+    return first
+  const text = isLong(whole) ? whole.replace(COURTESIES, ' ') : whole
+  const plain = respell(text)
+  const typed = splitWords(text).join(' ')
+  const isNamed = PROGRAM.test(typed)
+  if (!isNamed && ELSEWHERE.test(plain)) return null
+  const matched = matchIntent(text)
+  const intent = matched ?? listSuggested(text)[0]
+  if (intent === undefined)
+    return SITE.test(plain) && TROUBLE.test(plain) && !SOLVED.test(plain) ? 'keSitus' : null
+  if (DOUBTS[intent]?.test(plain)) return null
+  const { length } = splitWords(text)
+  if (isNamed || length <= SENTENCE_WORDS) return intent
+  const isAboutAid = ABOUT_AID.test(typed) || (matched !== null && UNMISTAKABLE.includes(matched))
+  return isAboutAid && (matched !== null || length <= PARAGRAPH_WORDS) ? intent : null
+}
