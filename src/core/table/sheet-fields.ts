@@ -1,7 +1,7 @@
 import type { SheetCheck, SheetField, SheetRanges, SheetRow } from '../../platform/lib/formats/table/sheet.ts'
 import { isOpenQuestion } from '../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
-import { listGifts, listGivenRanges } from './sheet-actions.ts'
+import { listGifts, listGivenRanges, listStatuses } from './sheet-actions.ts'
 import { valueGuesser } from './sheet-guesses.ts'
 import { rangeReader, TAKES_PART } from './sheet-ranges.ts'
 import { formatValues, leftOutFinder, noteDividing } from './sheet-values.ts'
@@ -27,7 +27,18 @@ export function listSheetFields(reading: Reading): SheetField[] {
     ...placeSections(reading),
     ...placeNotes(reading),
   ])
-  return reading.questions.map((question) => ({ ...question, ...places.get(question.parameter) }))
+  return reading.questions.map((question) => ({
+    ...withPlainFirst(question, reading),
+    ...places.get(question.parameter),
+  }))
+}
+
+/** Of a door's many statuses, a few are meant nearly always. */
+function withPlainFirst(field: SheetField, { wanted }: Reading): SheetField {
+  if (!wanted.status || field.parameter.split('.')[1] !== wanted.status.column) return field
+  const plain = ['', ...listStatuses(wanted).map(({ nilai }) => nilai)]
+  const first = plain.flatMap((one) => field.pilihan.filter(({ nilai }) => nilai === one))
+  return { ...field, pilihan: [...new Set([...first, ...field.pilihan])] }
 }
 
 export function offerRanges(reading: Reading): SheetRanges {

@@ -8,6 +8,7 @@ import { mayNameSuccessor } from './table-relatives.ts'
 import { askRival } from './table-rivals.ts'
 import { AGREEING, SKIP } from './table-sheets.ts'
 import { describes, refusesPlainly, type ValueGuess } from './table-splits.ts'
+import { listTitled } from './table-titles.ts'
 
 /** Names the columns that a sheet reads by their cells alone. No guess names one that would stop aid, or set its amount or payee. */
 export function guessDoubted({ wanted, columns, answers }: Chosen): TableAnswers {
@@ -26,6 +27,19 @@ export function guessDoubted({ wanted, columns, answers }: Chosen): TableAnswers
     return name && first && !second && !isTaken ? [[`kolom.${first.place}`, name]] : []
   })
   return Object.fromEntries(guesses)
+}
+
+/** What a sheet fills in for a column that the file lacks: the one choice that the titles of each of its lists name. */
+export function guessForAll({ wanted, sheets, columns, answers }: Chosen, column: string): string | null {
+  const find = wanted.byTitle?.[column]
+  const mayHaveIt = columns.some(({ sebagai, doubts }) => sebagai === '' && doubts.includes(column))
+  if (!find || !isOnSheet(answers) || mayHaveIt) return null
+  const named = sheets.flatMap(({ titles, sheet, sections }) => {
+    const own = [...titles, sheet.nama].flatMap((text) => listTitled(text, find))
+    return own.length > 0 ? [...own, ...sections.flatMap(({ text }) => listTitled(text, find))] : ['']
+  })
+  const choice = wanted.forAll?.[column]?.find(({ nilai }) => nilai === named[0])
+  return choice && new Set(named).size === 1 ? choice.nilai : null
 }
 
 /** On a sheet that gives or ends aid, a row is left out if an unread cell says that its person is refused, dead or gone. */

@@ -27,6 +27,8 @@ export interface Columns<C extends string = string> {
   many?: readonly NoInfer<C>[]
   /** What can be given once for a file that lacks the column, with its choices; none for a free text. */
   forAll?: Partial<Record<NoInfer<C>, readonly TableChoice[]>>
+  /** Which of those choices a phrase of a title names. */
+  byTitle?: Partial<Record<NoInfer<C>, (key: string) => readonly string[]>>
   /** The columns that hold words of a list. The sender maps those that are not known. */
   words?: Partial<Record<NoInfer<C>, Words<NoInfer<C>>>>
   /** Its columns that start or stop aid. */

@@ -1,4 +1,5 @@
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
+import { readDateCell } from '../../platform/lib/formats/table/cell-values.ts'
 import { say } from '../../platform/lib/language.ts'
 import { readCell, readOptionalCell } from '../penduduk/cells/cell.ts'
 import { listGivenRanges, listStatuses } from './sheet-actions.ts'
@@ -6,7 +7,7 @@ import { isOnSheet } from './sheet-answers.ts'
 import { valueGuesser } from './sheet-guesses.ts'
 import { rangeReader, TAKES_PART } from './sheet-ranges.ts'
 import { noteFinder } from './table-ask-notes.ts'
-import { hasFinalStatus, listColumns } from './table-columns.ts'
+import { hasFinalStatus, listColumns, listsPeople, namer } from './table-columns.ts'
 import type { Footnote } from './table-footnotes.ts'
 import { namesOn, type Reading } from './table-reading.ts'
 import { listReplacements } from './table-replace.ts'
@@ -16,7 +17,7 @@ import { type Section, sectionFollower } from './table-sections.ts'
 import { AGREEING, READ, SKIP } from './table-sheets.ts'
 import { decidingCellFinder, rowSifter } from './table-splits.ts'
 import { isStruck, type SurveyedSheet } from './table-survey.ts'
-import { sectionParameter, textOf } from './table-titles.ts'
+import { sectionParameter, speaksAgainst, textOf } from './table-titles.ts'
 import type { FateOf } from './table-walk.ts'
 import { wordReader } from './table-words.ts'
 
@@ -46,6 +47,7 @@ export function fateJudge<C extends string>(
   const findNotes = noteFinder(one, reading)
   const isFinal = hasFinalStatus(wanted, reading.columns)
   const parameterOf = ({ baris }: Section): string => sectionParameter(survey.sheets.indexOf(one), baris)
+  const isDateline = isOnSheet(answers) && listsPeople(wanted) ? datelineFinder(reading, names) : null
   let noted: Section | undefined
   const isHeld = (section: Section, record: NotedRecord): boolean => {
     const parameter = parameterOf(section)
@@ -60,6 +62,7 @@ export function fateJudge<C extends string>(
     ({ jawaban, contoh }) => ((jawaban || isOnSheet(answers)) && contoh?.[0]) || [],
   )
   return sectionFollower(one, wanted, names, (record: NotedRecord, section, isText) => {
+    if (isDateline?.(record)) return 'tanda_tangan'
     // until somebody has answered for it, it is a faulty row
     if (isText && answered.some((text) => text.includes(textOf(record)))) return 'catatan'
     const { said, isLeftOut, isReplaced } = judgeOwn(record)
@@ -80,6 +83,19 @@ export function fateJudge<C extends string>(
     if (notes.length < MOST_NAMED) notes.push(formatFate(record, out, reading))
     return out ? 'bagian_lain' : 'isi'
   })
+}
+
+/** Returns a function that says whether a row has only a day and its label, as above a signature. A name is no label. */
+function datelineFinder({ wanted }: Reading, names: readonly string[]): (record: FileRecord) => boolean {
+  const nameOf = namer(wanted)
+  return (record) => {
+    if (record.cells.some(hasNik)) return false
+    const [, label = '', day = ''] = /^(\D*)(\d.*\D.*)$/.exec(textOf(record)) ?? []
+    if (day === '' || readDateCell(day, 'hari') === null || speaksAgainst(label)) return false
+    const filled = names.filter((_, n) => record.cells[n]?.trim())
+    const isAside = filled.length <= 1 && !filled.some((name) => /^(nik|nama)/.test(name))
+    return isAside || wanted.dates?.includes(nameOf(label)) === true
+  }
 }
 
 /** `said`: what its unread cells decide. `isReplaced`: on a sheet, another person is read in its place, whom no guess about the first leaves out. */

@@ -31,7 +31,7 @@ import {
 } from './table-columns.ts'
 import { listGivenRanges, listValueActions } from './sheet-actions.ts'
 import { isOnSheet, listSaid, markSaid } from './sheet-answers.ts'
-import { guessDoubted } from './sheet-guesses.ts'
+import { guessDoubted, guessForAll } from './sheet-guesses.ts'
 import { listRanges } from './sheet-ranges.ts'
 import { withValues } from './sheet-values.ts'
 import { askNotes } from './table-ask-notes.ts'
@@ -368,7 +368,13 @@ function askLacking(chosen: Chosen): Question[] {
     // the rows outside the ranges then lack it, and are named; but a missing verdict could stop aid
     const isRanged =
       !isVerdict(wanted, column) && listRanges(chosen.answers).some(({ name }) => name === column)
-    return { tentang: 'kolom', parameter: `semua.${column}`, teks, pilihan, bawaan: isRanged ? '' : null }
+    return {
+      tentang: 'kolom',
+      parameter: `semua.${column}`,
+      teks,
+      pilihan,
+      bawaan: guessForAll(chosen, column) ?? (isRanged ? '' : null),
+    }
   })
 }
 

@@ -92,6 +92,24 @@ export function speaksPlainlyAgainst(text: string): boolean {
   return PLAINLY_AGAINST.test(text) && speaksAgainst(text)
 }
 
+export const DENIES = /\b(?:non|bukan|belum|tidak)\b/
+const LONGEST_NAME = 8
+const MOST_WORDS = 200
+
+/** What `find` knows among the phrases of a title, which it gets in small letters without spaces. Nothing, if another word denies. */
+export function listTitled<T>(title: string, find: (key: string) => readonly T[]): T[] {
+  const words = title.toLowerCase().split(/[^a-z0-9]+/, MOST_WORDS)
+  const found: T[] = []
+  while (words.length > 0) {
+    const byLength = words.slice(0, LONGEST_NAME).map((_, n) => find(words.slice(0, n + 1).join('')))
+    const last = byLength.findLastIndex((named) => named.length > 0)
+    if (last < 0 && DENIES.test(words[0] ?? '')) return []
+    found.push(...(byLength[last] ?? []))
+    words.splice(0, Math.max(1, last + 1))
+  }
+  return [...new Set(found)]
+}
+
 export type ListKind = 'pembayaran' | 'usulan' | 'penduduk' | 'pergi'
 
 const PAID = /^(nominal|(jumlah|jml|tanggal|tgl|status)(di|pem|pen)?(bayar|salur|yalur|cair|transfer))/

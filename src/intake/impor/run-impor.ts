@@ -53,6 +53,7 @@ import { judgeWhole } from './susunan/judge-whole.ts'
 import { compareReadings, withdrawAttempts } from './store/replace-readings.ts'
 import { groupSecondCards } from './compare/group-second-cards.ts'
 import { openCards } from './store/given-cards.ts'
+import { placeRegistered } from './susunan/find-homes.ts'
 
 export interface ImporInput {
   /** The file's bytes; the stream is read once. */
@@ -221,7 +222,7 @@ export async function openKept({ files, act }: ImporRun, impor: Impor): Promise<
 }
 
 async function checkStep(run: ImporRun, actor: Actor, sent: Impor, source: FileSource): Promise<void> {
-  let impor = sent
+  let impor = await placeRegistered(run, sent, source)
   const check = await checkRecords({
     ...{ source, tanggal: impor.tanggal, kamus: impor.kamus, wilayah: run.wilayah },
     stored: storedOf((fn) => run.act(fn), run.keystore),

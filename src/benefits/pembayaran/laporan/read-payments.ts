@@ -184,6 +184,7 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
     takesFirst: ['nama_lengkap', 'no_kk'],
     instead: { periode: ['tahap'] },
     forAll: { program: programs, periode: [], keadaan: states, tanggal: [] },
+    byTitle: { program: find },
     words: {
       program: { choices: programs, isKnown: (word) => find(word).length > 0 },
       periode: { choices: [], isKnown: (word) => isPeriod(word) || (local.size > 0 && namesRound(word)) },

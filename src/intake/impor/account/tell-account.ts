@@ -52,7 +52,7 @@ export function tellImpor(account: Account, { susunan, tujuan, wilayah }: Told, 
     ...parts,
     ...tellUnread(account, susunan, isPage),
     ...(nik && (isPage || nik.inColumns + nik.inRows > 0) ? tellNikCount(nik) : []),
-    ...tellReading(account, susunan),
+    ...tellReading(account, susunan, isPage),
     ...tellVillages(account, wilayah),
     ...tellWords(account, isPage),
     ...tellChosen(susunan, wilayah, isPage),
@@ -190,15 +190,20 @@ export function tellRows(account: Account, { jumlah, baris }: Rows): string {
   return `baris ${baris.map((one) => tellRow(account, one)).join(', ')}${baris.length < jumlah ? ', dan lainnya' : ''}`
 }
 
-function tellReading({ columns, carried, rows, doubts }: Account, susunan: Susunan | null): string[] {
+function tellReading(
+  { columns, carried, rows, doubts }: Account,
+  susunan: Susunan | null,
+  isPage: boolean,
+): string[] {
   const filled = (kolom: string) => columns.find((one) => one.kolom === kolom)?.filled ?? 0
   const order = susunan?.bulan_dulu ? 'bulan dulu, seperti 12/31/1980' : 'hari dulu, seperti 31/12/1980'
-  const hasBirth = filled('tanggal_lahir') + filled('tempat_tanggal_lahir') > 0
+  const hasBirth =
+    filled('tanggal_lahir') + filled('tempat_tanggal_lahir') > 0 && !(isPage && lacksOrder(susunan))
   const isNumbered = filled('id_keluarga') > 0 || (susunan !== null && followsHead(susunan))
   const cardless =
     filled('no_kk') > 0 && !susunan?.blok && !isNumbered ? (rows.isi ?? 0) - filled('no_kk') - carried : 0
   return [
-    hasBirth && `Tanggal lahir dibaca ${order}.`,
+    hasBirth && `Tanggal lahir ${isPage ? 'yang tahunnya di belakang ' : ''}dibaca ${order}.`,
     hasBirth && susunan?.pintu && 'Bila NIK di barisnya menunjukkan urutan lain, urutan itu yang dipakai.',
     doubts?.fillers?.jumlah &&
       `Nomor KK ${sayCount(doubts.fillers.jumlah)} orang hanya angka pengisi, dan dibaca kosong.`,
@@ -207,6 +212,11 @@ function tellReading({ columns, carried, rows, doubts }: Account, susunan: Susun
     cardless > 0 &&
       `Nomor KK ${sayCount(cardless)} orang kosong: mereka tidak digabung ke keluarga di atasnya.`,
   ].filter((line) => typeof line === 'string')
+}
+
+/** A sheet has a field for the order wherever a date could be turned. */
+function lacksOrder(susunan: Susunan | null): boolean {
+  return susunan?.ditampilkan === true && !susunan.bulan_dulu && !susunan.jawaban?.['bulan_dulu']
 }
 
 function tellVillages({ villages, places }: Account, wilayah: Told['wilayah']): string[] {

@@ -31,6 +31,8 @@ import { isUnconfirmed } from '../store/held-files.ts'
 import type { OpenRows } from '../sheet/open-rows.ts'
 import { tellRefusal } from '../read/refusal.ts'
 import { findOtherKind } from '../lead-impor.ts'
+import { noteNewPeople } from '../susunan/note-new-people.ts'
+import { readTitle } from '../read/layout/titles.ts'
 
 export interface SusunanProps {
   request: FastifyRequest
@@ -70,6 +72,8 @@ export function SusunanPage(props: SusunanProps) {
   const sheet = sheetOf(props)
   const next = tujuan === 'usulan' ? 'Periksa dan simpan' : 'Lihat perubahannya'
   const before = tahap === 'selesai' && isUnconfirmed(impor) ? HELD : READ_BEFORE[tahap]
+  const tab = findLoneTab(waiting)
+  const notes = [tab && `Lembar "${tab}"`, !before && 'Belum ada yang disimpan']
   return (
     <Page context={pageContext(request)} judul="Isi berkas ini" hasError={galat !== null}>
       {galat && (
@@ -79,7 +83,7 @@ export function SusunanPage(props: SusunanProps) {
         />
       )}
       <form method="post" action={`${path}/${impor.impor_id}/kolom`} id="susunan" autocomplete="off">
-        <SheetHead name={nama_berkas} note={before ? '' : 'Belum ada yang disimpan'}>
+        <SheetHead name={nama_berkas} note={notes.filter(Boolean).join(' · ')}>
           <button class="button send">
             {findOtherKind({ tujuan, susunan: waiting.susunan }) ? 'Teruskan berkas ini' : next}
           </button>
@@ -116,7 +120,13 @@ function sheetOf(props: SusunanProps): Sheet {
       asking,
       villages.map(({ value, text }) => ({ nilai: value, label: text })),
     ),
-    checks: [...props.faults, ...rows.checks, ...listSheetNotices(asking), ...listNotices(props)],
+    checks: [
+      ...props.faults,
+      ...rows.checks,
+      ...noteNewPeople(asking, rows.page),
+      ...listSheetNotices(asking),
+      ...listNotices(props),
+    ],
   }
 }
 
@@ -127,10 +137,18 @@ function listKept({ fields, columns, checks, ranges }: Sheet, { susunan }: Waiti
   return Object.entries(withPlaces(susunan.jawaban ?? {})).filter(([name]) => !sent.has(name))
 }
 
+/** The name of a file's only sheet stands beside the file's own, unless it calls the list something else. */
+function findLoneTab(waiting: Waiting): string {
+  const { layout, susunan } = waiting
+  const nama = layout.sheets.length === 1 ? (layout.sheets[0]?.sheet.nama ?? '') : ''
+  const agrees = [null, susunan.pintu, susunan.jawaban?.['daftar']].includes(readTitle(nama))
+  return agrees && listUnreadTitles(waiting).includes(nama) ? nama : ''
+}
+
 /** What this page of the sheet does not show. */
 function listNotices({ waiting, rows: { page } }: SusunanProps): SheetCheck[] {
   const shown = page.rows.flatMap(({ cells, result }) => (result ? [] : cells))
-  const tabs = page.sheets.length > 1 ? page.sheets.map(({ nama }) => nama) : []
+  const tabs = page.sheets.length > 1 ? page.sheets.map(({ nama }) => nama) : [findLoneTab(waiting)]
   const seen = new Set([...shown, ...tabs])
   const titles = listUnreadTitles(waiting).filter((text) => !text.split(' · ').every((one) => seen.has(one)))
   const first = titles.slice(0, MOST_TITLES).map((text) => `"${text}"`)

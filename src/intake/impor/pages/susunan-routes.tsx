@@ -15,10 +15,11 @@ import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { arrangeImpor, openWaiting } from '../susunan/arrange-impor.ts'
 import { pickAnswers } from '../susunan/apply-answers.ts'
-import { answerSheet, fillSheet } from '../susunan/fill-sheet.ts'
+import { answerSheet } from '../susunan/fill-sheet.ts'
 import { SusunanPage, type SusunanProps } from './susunan-page.tsx'
 import { openRows } from '../sheet/open-rows.ts'
 import type { Confirmed } from '../susunan/susunan-store.ts'
+import { fillRegistered } from '../susunan/fill-registered.ts'
 
 type Opened = { run: ImporRun; impor: Impor }
 type OpenRun = (request: FastifyRequest, impor_id: string) => Promise<Opened>
@@ -79,7 +80,7 @@ async function readSheet(
     answerSheet(pickAnswers(answers), withChecks(proposed), layout),
   )
   return {
-    waiting: await fillSheet(said, { ...impor, wilayah: run.wilayah }, impor.tahap === 'disusun'),
+    waiting: await fillRegistered(run, impor, said),
     faults,
   }
 }

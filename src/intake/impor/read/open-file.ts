@@ -33,7 +33,7 @@ import { readLabels } from './layout/labels.ts'
 import { isFillerCard, readGoneMark } from './values/mark-words.ts'
 import { listAnsweredColumns, type Section, Sections } from './layout/sections.ts'
 import { SheetRows, titleOf } from './layout/sheet-rows.ts'
-import { hasPlace, type Susunan, villageOf, withCards } from './layout/susunan.ts'
+import { hasPlace, mapHomes, type Susunan, villageOf, withCards } from './layout/susunan.ts'
 import { isGone } from './layout/titles.ts'
 import { sharedDayStep } from './shared-day.ts'
 import { openNotes } from './sift-notes.ts'
@@ -129,12 +129,13 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
   const findByName = villageFinder(wilayah, kode_wilayah)
   const chosen = new Map(Object.entries(susunan.desa ?? {}))
   const overruled = findOverruled(lists, susunan)
+  const homes = mapHomes(susunan)
   return async function* (tally) {
     const findDesa = (place: NamedPlace) =>
       place.desa === overruled ? susunan.kode_desa : (chosen.get(placeKey(place)) ?? findByName(place))
     const hasSheets = lists.length > 1
     if (lists.length > 0) yield [{ baris: 0, cells: hasSheets ? [...head, 'lembar'] : head }]
-    const pass = { ...reading, susunan, layout, kolom, findDesa, tally, hasSheets }
+    const pass = { ...reading, susunan, layout, kolom, findDesa, homes, tally, hasSheets }
     const withChecks = walkChecker(pass)
     yield* walkTable<SheetLayout, PersonRecord>(tally ? layout.sheets : lists, tally, async (one) => {
       const walk = lists.includes(one) ? await openList(one, pass) : await openUnread(one, lists, pass)
@@ -186,6 +187,7 @@ interface Pass extends Reading {
   susunan: Susunan
   kolom: Susunan['kolom']
   findDesa: (place: NamedPlace) => string
+  homes: ReadonlyMap<number, string>
   tally: Tally | undefined
   /** Several sheets are read: each row says where it stands. */
   hasSheets: boolean
@@ -255,6 +257,8 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
   const desa = kolom.indexOf('kode_desa')
   return (person: PersonRecord, fate: RowFate, baris: number): PersonRecord | null => {
     const isCounted = fate === 'isi'
+    const home = pass.homes.get(baris)
+    if (home) person.given = { kode_desa: home, ...person.given }
     needsPlace = isCounted && !person.given?.['kode_desa']
     if (!isCounted && !SET_ASIDE.includes(fate)) return null
     const { current: section, place } = sections

@@ -26,6 +26,7 @@ import { rangeReader, TAKES_PART } from '../../../core/table/sheet-ranges.ts'
 import { findRefusingColumn, quoteDoubt } from '../read/doubt-rows.ts'
 import { leftOutWordFinder } from '../read/list-steps.ts'
 import type { PersonRecord } from '../read/guard-answers.ts'
+import { readUnplaced, withHomes } from '../susunan/find-homes.ts'
 
 export interface OpenRows {
   page: SheetPage
@@ -52,7 +53,8 @@ export async function openRows(
 ): Promise<OpenRows> {
   const { layout, susunan, kamus, account } = waiting
   const impor = { ...sent, susunan, kamus }
-  const read = arrangeRecords(layout, { ...impor, wilayah: run.wilayah })
+  const placed = await placeBlock(run, sent, waiting, view)
+  const read = arrangeRecords(layout, { ...impor, susunan: placed, wilayah: run.wilayah })
   const { window, records, refusal: broken } = await readBlock(layout, read, view)
   // the other door will compare them in its own way
   if (findOtherKind(impor)) return { page: window.toPage(), checks: [], refusal: broken }
@@ -84,6 +86,17 @@ export async function openRows(
   }))
   const checks = await listSheetChecks(run, sent, waiting, verdicts)
   return { page: { ...page, sheets }, checks, refusal }
+}
+
+/** Of a long file, only the first rows were looked up in the register. */
+async function placeBlock(run: ImporRun, sent: Impor, waiting: Waiting, view: SheetView): Promise<Susunan> {
+  const { layout, susunan, kamus, columns } = waiting
+  if (!susunan.desa_tercatat || !columns.some(({ isSample }) => isSample)) return susunan
+  const impor = { ...sent, susunan, kamus }
+  const { records } = await readBlock(layout, readUnplaced(run, impor, layout), view)
+  return withHomes(run, impor, async function* () {
+    yield records
+  })
 }
 
 function toResult(

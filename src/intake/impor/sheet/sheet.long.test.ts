@@ -148,12 +148,14 @@ test('a sheet is the same with and without a sealed person, and for a village wi
     await upload([HEAD, hiding.replace('Lasmini', 'Tukiyem'), stranger], {}, 'rina'),
     await upload(lines),
     await upload(lines, { ...REGISTER, tujuan: 'desil' }),
+    await upload(['nik,nama_lengkap', '3201015304800021,Lasmini', '3201015304800021,']),
+    await upload(['nik,Klien', '3201015304800021,Lasmini']),
   ]
   const look = () => Promise.all(sheets.map((sheet) => sheet.look({})))
   const before = await look()
   assert.deepEqual(
     before.map((body) => told(body).length),
-    [8, 2, 4, 4],
+    [8, 2, 4, 4, 2, 1],
   )
   await (await upload([`${HEAD},tersegel`, `${hiding},sendiri`, `${stranger},`])).store()
   assert.equal(await count(`individu where protection_level = 'tersegel'`), 1)

@@ -5,17 +5,36 @@ import { isGone, listTitleAid, readTitle } from '../read/layout/titles.ts'
 import { isAid } from '../read/values/mark-words.ts'
 import type { Asking } from './ask-impor.ts'
 import { askDaftar, askSections, PLAIN, suggest } from './ask-sections.ts'
+import { findColumnAid, findSharedAid, listNamedAid, listSheetAid } from './fill-program.ts'
 
 /** What the list and each of its sections are, with the sheet's guesses as their defaults. */
 export function fillList(asking: Asking): Question[] {
   const sections = asking.account.doubts?.sections ?? []
+  const isByTitle = proposesByTitle(asking)
   return [
-    ...askDaftar(asking).map((one) => ({ ...one, bawaan: one.bawaan ?? guessDaftar(asking) })),
+    ...askDaftar(asking).map((one) => {
+      const bawaan = one.bawaan ?? guessDaftar(asking)
+      const named = isByTitle && bawaan === PLAIN.usulan ? findSharedAid(listSheetAid(asking)) : null
+      return { ...one, bawaan: named ?? bawaan }
+    }),
     ...askSections(asking).map((one) => {
       const section = sections.find(({ parameter }) => parameter === one.parameter)
-      return { ...one, bawaan: one.bawaan ?? (section ? guessSection(section, asking) : '') }
+      const named = isByTitle && section?.subject === 'usulan' ? guessProposed(section, asking) : null
+      return { ...one, bawaan: named ?? one.bawaan ?? (section ? guessSection(section, asking) : '') }
     }),
   ]
+}
+
+/** A file that a program has sent keeps its reading. */
+function proposesByTitle({ tujuan, susunan, proposed }: Asking): boolean {
+  const { ragu, per_baris } = proposed?.susunan ?? susunan
+  return tujuan === 'usulan' && ragu === true && !per_baris && !susunan.kolom.includes('program_usulan')
+}
+
+/** The programme of a section's own title, where that is not the whole list's. */
+function guessProposed({ text, baris, lembar }: Section, asking: Asking): string | null {
+  const named = findSharedAid([listNamedAid(baris > 0 ? text : `${text} ${lembar}`)])
+  return named === findSharedAid(listSheetAid(asking)) ? null : named
 }
 
 /** Null when no row could be stored rightly: nothing names the programme or event, or the title contradicts the sender. */
@@ -32,11 +51,17 @@ function guessDaftar(asking: Asking): string | null {
   }
   if (jenis !== 'penerima') return subject === 'usulan' || subject === 'pembayaran' ? PLAIN.register : null
   if (isGone(subject) || subject === 'lewati' || subject === 'usulan') return null
-  const named = listTitleAid(title).length > 1 ? null : isAid(subject) ? subject : readTitle(title)
+  const named =
+    listTitleAid(title).length > 1
+      ? null
+      : isAid(subject)
+        ? subject
+        : (readTitle(title) ?? findSharedAid(listSheetAid(asking)))
   const isMarked = kolom.some((one, at) => one === RECEIVED || (one === named && !bernomor.includes(at)))
   if (isAid(named) && !isMarked) return named
   const isByPart = subjects.length > 1 && subjects.some(isAid)
-  return isMarked || kolom.some(isAid) || isByPart ? PLAIN.register : null
+  if (isMarked || kolom.some(isAid) || isByPart) return PLAIN.register
+  return listTitleAid(title).length === 0 ? findColumnAid(asking) : null
 }
 
 function guessSection({ subject, text, baris }: Section, { susunan, account }: Asking): string {

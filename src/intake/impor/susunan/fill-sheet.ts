@@ -54,11 +54,14 @@ export async function fillSheet(said: Waiting, sender: Sender, isNew: boolean): 
     const answers = guess(toAsking(waiting, sender))
     if (isDeepStrictEqual(answers, waiting.susunan.jawaban ?? {})) continue
     const filled = { ...waiting, ...applyAnswers(answers, waiting, waiting.layout) }
-    // the check of a long file has counted more than a survey would
-    const isChecked = waiting.account.isWhole && waiting.columns.some(({ isSample }) => isSample)
-    waiting = isChecked && guess !== guessColumns ? filled : await surveyFile(filled, sender)
+    waiting = isCounted(waiting) && guess !== guessColumns ? filled : await surveyFile(filled, sender)
   }
   return waiting
+}
+
+/** The check of a long file has counted more than a survey would. */
+export function isCounted({ account, columns }: Waiting): boolean {
+  return account.isWhole && columns.some(({ isSample }) => isSample)
 }
 
 function guessColumns(asking: Asking): TableAnswers {

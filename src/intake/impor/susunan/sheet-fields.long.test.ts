@@ -178,6 +178,75 @@ test('a range that cannot hold stores nothing, and says why', async () => {
   )
 })
 
+const namesOf = (people: readonly Member[], judul = 'Nama'): string[][] => [
+  [judul, 'NIK'],
+  ...people.map((one) => [one.nama_lengkap, one.nik]),
+]
+const villagesOf = async (people: readonly Member[]) => (await storedOf(people)).map((one) => one?.kode_desa)
+
+test('proposals are for the one programme that their title names, on a page only', async () => {
+  for (const [title, program, told] of [
+    [
+      'Pengajuan Penerima BLT DD',
+      'BLT_DESA',
+      /untuk BLT Desa.*disimpan tanpa: Nomor KK, Tanggal lahir, Jenis kelamin/,
+    ],
+    ['Usulan Bantuan Pangan Non Tunai', 'BPNT', /Diusulkan untuk BPNT/],
+    ['Usulan warga yang belum menerima PKH', null, /Diusulkan masuk DTKS saja/],
+    ['Usulan PKH dan Sembako', null, /Judulnya menyebut BPNT, PKH/],
+    ['Usulan PKH', null, null],
+  ] as const) {
+    const people = inventHeads(1)
+    const file = csvOf([[title], ...namesOf(people)])
+    if (told) assert.match((await desk.sendPage('usulan', file, { wilayah: CILEUNYI_WETAN })).preview, told)
+    else await desk.send('usulan', file, { wilayah: CILEUNYI_WETAN })
+    const stored = await query(
+      'select program from perkara join individu using (individu_id, kode_kabkota) where nama_lengkap = $1',
+      people[0]?.nama_lengkap,
+    )
+    assert.deepEqual(stored, [{ program }], title)
+  }
+})
+
+test('registered people need no village, and stay in theirs; a column may name their programme', async () => {
+  const people = inventHeads(4).map((one, n) => ({
+    ...one,
+    kode_desa: n ? NEIGHBOUR : CILEUNYI_WETAN,
+    nik: n === 2 ? '' : one.nik,
+  }))
+  await desk.send('register', csvOf(tableOf(people.slice(0, 3))), { tanggal: '2026-10-01' })
+  const listOf = (program: string) =>
+    csvOf([
+      ['Penerima', 'NIK', 'No KK', 'jenis_bantuan'],
+      ...people.map((one) => [one.nama_lengkap, one.nik, one.no_kk, program]),
+    ])
+  const { asked, preview } = await desk.sendPage('register', listOf('bpnt'), { isi: 'penerima' })
+  assert.deepEqual([asked, await aidOf(people)], [[], ['BPNT', 'BPNT', 'BPNT', undefined]])
+  assert.match(preview, /Desa orang baru.*1 orang tidak ditemukan di register/)
+  assert.doesNotMatch(preview, /tanpa nama|Bila isinya/)
+  const { text } = await desk.sendPage('register', csvOf(namesOf(people.toSpliced(2, 1))), {
+    jawaban: VILLAGE,
+  })
+  assert.match(text, /Baru 1 Sama 2 .*Berubah 0/)
+  assert.deepEqual(await villagesOf(people), [CILEUNYI_WETAN, NEIGHBOUR, NEIGHBOUR, CILEUNYI_WETAN])
+  const jawaban = { ...VILLAGE, 'periksa.pindah': 'ya', lihat: 'ya' }
+  const moved = await desk.sendPage('register', csvOf(namesOf(people.slice(0, 2))), { jawaban })
+  assert.match(moved.text, /Berubah: desa.*1 orang tercatat di desa lain/)
+})
+
+test('the place of a death and a date with its year first draw no notice, but a verdict on a death does', async () => {
+  const rows = inventHeads(3).map((one, n) => ({
+    ...one,
+    'Tempat Kematian': n ? 'Rumah' : 'Puskesmas',
+    'Status Kematian': n ? 'Sahih' : 'Kabar',
+  }))
+  const { preview, text } = await desk.sendPage('register', csvOf([['Warga meninggal'], ...tableOf(rows)]), {
+    isi: 'pergi',
+  })
+  assert.match(preview, /Status Kematian: /)
+  assert.doesNotMatch(preview + text, /Tempat Kematian: |hari dulu/)
+})
+
 test('a note, a mark, a value or a title keeps its rows out however far down it stands', async () => {
   const people = inventHeads(9)
   const rows = people.map((one, n) => [

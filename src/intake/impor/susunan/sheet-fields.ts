@@ -1,6 +1,7 @@
 import type { RowAt, SheetField } from '../../../platform/lib/formats/table/sheet.ts'
 import { askQuestion, type Question } from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 import { wordKey } from '../../../core/penduduk/cells/cell.ts'
 import { offerTakingPart } from '../../../core/table/sheet-values.ts'
 import { askNote, EACH, offerTrimming } from '../../../core/table/table-row-notes.ts'
@@ -8,7 +9,7 @@ import { READ, SKIP } from '../../../core/table/table-sheets.ts'
 import { tellDesa } from '../account/tell-account.ts'
 import { GUARD } from '../read/guard-answers.ts'
 import { DAFTAR } from '../read/layout/sections.ts'
-import { hasPlace, villageOf } from '../read/layout/susunan.ts'
+import { hasHomes, hasPlace, MOVES, villageOf } from '../read/layout/susunan.ts'
 import { ALL_HEADS, areAllHeads, LEFT_OUT, listLeftOutWords } from '../read/list-steps.ts'
 import { notesRefusal } from '../read/values/refused-remarks.ts'
 import { askGuards } from './ask-guards.ts'
@@ -21,6 +22,7 @@ import { askNames } from './ask-unread.ts'
 import { fillFamilies } from './fill-families.ts'
 import { fillList } from './fill-list.ts'
 import { fillNumbered, fillValues, withEmptyDefault } from './fill-values.ts'
+import { proposesByRow } from './fill-program.ts'
 
 /** The columns at which a field stands, the first that the file has. */
 const BESIDE: Readonly<Record<string, readonly string[]>> = {
@@ -36,7 +38,7 @@ const BESIDE: Readonly<Record<string, readonly string[]>> = {
 export function listSheetFields(asking: Asking): SheetField[] {
   const questions = [
     ...fillList(asking),
-    ...askNames(asking),
+    ...askNames(asking).map((one) => (asking.susunan.jawaban?.[one.parameter] ? withoutEffects(one) : one)),
     ...askHeads(asking),
     ...fillRelations(asking),
     ...fillFamilies(asking),
@@ -53,6 +55,11 @@ export function listSheetFields(asking: Asking): SheetField[] {
     ...listProgramFields(asking),
     ...[...fillValues(asking), ...listNoteFields(asking)].map(withEmptyDefault),
   ]
+}
+
+/** Once it is answered, each row says what follows for it. */
+function withoutEffects(question: Question): Question {
+  return { ...question, pilihan: question.pilihan.map(({ akibat: _effect, ...choice }) => choice) }
 }
 
 function askHeads({ susunan, tujuan }: Asking): Question[] {
@@ -75,7 +82,7 @@ function placeField(field: SheetField, asking: Asking): SheetField {
   const { parameter } = field
   const [hal = '', at = '', sheet = ''] = parameter.split('.')
   const label = say('isi_lembar.label', { hal })
-  if (hal === DAFTAR) return placeDaftar({ ...field, label }, asking)
+  if (hal === DAFTAR) return placeDaftar(nameProposed({ ...field, label }, asking), asking)
   if (hal === 'kolom') return { ...field, label }
   if (hal === 'keterangan' || hal === 'saring') return { ...field, label, column: Number(at) }
   if (hal === 'baris' || hal === 'pengisi') return { ...field, label, row: findRow(Number(at), asking) }
@@ -89,6 +96,16 @@ function placeField(field: SheetField, asking: Asking): SheetField {
   const kolom: readonly string[] = susunan.kolom
   const column = BESIDE[parameter]?.map((one) => kolom.indexOf(one)).find((n) => n >= 0)
   return column === undefined ? field : { ...field, label, column }
+}
+
+/** Says what a plain list of proposals asks for. */
+function nameProposed(field: SheetField, { tujuan, susunan }: Asking): SheetField {
+  if (tujuan !== 'usulan') return field
+  const label = say('isi_lembar.usulan', { hal: proposesByRow(susunan) ? 'baris' : 'daftar' })
+  return {
+    ...field,
+    pilihan: field.pilihan.map((one) => (one.nilai === PLAIN.usulan ? { ...one, label } : one)),
+  }
 }
 
 /** While it is open, it keeps the sentence that says why. */
@@ -109,14 +126,18 @@ export function findRow(number: number, { account: { sheets } }: Pick<Asking, 'a
 /** Also where titles have named the village, so that the sender sees which. The page adds the villages to choose from. */
 function listVillageFields(asking: Asking): SheetField[] {
   const { susunan, account, tujuan, kode_wilayah, wilayah } = asking
-  const label = say('isi_lembar.label', { hal: 'kode_desa' })
+  const areAllPlaced = sumBy(account.villages, ({ jumlah }) => jumlah) === account.rows.isi
+  const isForNew = hasHomes(susunan) && (susunan.kode_desa ? !susunan.jawaban?.[MOVES] : !areAllPlaced)
+  const label = isForNew ? say('isi_lembar.desa_baru') : say('isi_lembar.label', { hal: 'kode_desa' })
   const [asked] = askVillage(asking)
   if (asked) return [{ ...askQuestion({ ...asked, bawaan: asked.bawaan || null }, susunan.jawaban), label }]
   if (tujuan === 'desil' || hasPlace(susunan.kolom) || villageOf(kode_wilayah) !== '') return []
   const [first, second] = account.villages
-  const isOne = first && !second && first.jumlah === account.rows.isi
+  const isOne = first && !second && areAllPlaced
   const found = isOne ? tellDesa(first.kode_desa, wilayah) : say('isi_lembar.desa_baris')
-  const pilihan = [{ nilai: '', label: found }]
+  const pilihan = isForNew
+    ? []
+    : [{ nilai: '', label: hasHomes(susunan) ? say('isi_lembar.desa_tercatat') : found }]
   return [{ tentang: 'desa', parameter: 'kode_desa', teks: label, label, pilihan, bawaan: '', jawaban: null }]
 }
 

@@ -8,7 +8,7 @@ import { GUARD } from '../read/guard-answers.ts'
 import { columnLabel } from '../read/layout/column-names.ts'
 import { DAFTAR, listAnsweredColumns } from '../read/layout/sections.ts'
 import { isGranting } from '../read/layout/susunan.ts'
-import { isAid } from '../read/values/mark-words.ts'
+import { isAid, readAidMark, readPresence } from '../read/values/mark-words.ts'
 import type { Asking } from './ask-impor.ts'
 import { askRelations } from './ask-relations.ts'
 import { askDaftar, askSections, PLAIN } from './ask-sections.ts'
@@ -16,7 +16,12 @@ import { listDoubtedColumns } from './fill-columns.ts'
 import { fillList } from './fill-list.ts'
 import { listColumns } from './fill-values.ts'
 import { findRow, listProgramFields } from './sheet-fields.ts'
-import { listValues } from '../../../core/table/table-splits.ts'
+import { isAboutList, listValues } from '../../../core/table/table-splits.ts'
+import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
+import { splitHeading } from '../../../core/table/table-relatives.ts'
+import { speaksAgainst, suggestKind } from '../../../core/table/table-titles.ts'
+import { listsGone } from '../read/doubt-rows.ts'
+import { listSheetAid, proposesByRow } from './fill-program.ts'
 
 type Notice = Omit<SheetCheck, 'state'>
 
@@ -28,18 +33,44 @@ export function listSheetNotices(asking: Asking): SheetCheck[] {
   const { susunan, tujuan } = asking
   const movesAid =
     tujuan === 'desil' || isGranting(susunan) || susunan.jenis || listAnsweredColumns(susunan).length > 0
-  const notices = [noteKind, noteColumns, noteFamilies, noteSections, noteNotes, noteWords].flatMap((note) =>
-    note(asking),
-  )
+  const notices = [
+    noteKind,
+    noteProgram,
+    noteColumns,
+    noteFamilies,
+    noteSections,
+    noteNotes,
+    noteWords,
+  ].flatMap((note) => note(asking))
   // an export's own column that is the same in all rows says nothing
   const varying = listColumns(asking).filter(
     (one) => asking.guess.clues[one.place] !== 'layout' || listValues(one).length > 1,
   )
   const others = varying.filter(({ place }) => !notices.some((one) => one.isAbove && one.column === place))
   return [
-    ...(movesAid ? noteDividing(others) : []),
+    ...(movesAid ? noteDividing(others.filter((one) => !(listsGone(susunan) && describesEvent(one)))) : []),
     ...notices.map((one): SheetCheck => ({ ...one, state: 'perhatikan' })),
   ]
+}
+
+/** Such as the place or cause of each death. A status, a mark or a gap may say that there was none. */
+function describesEvent(column: ChosenColumn): boolean {
+  const heading = splitHeading(column.judul)
+  const isVerdict = (text: string): boolean =>
+    speaksAgainst(text) || readPresence(text) !== null || readAidMark('pkh', text) !== null
+  return (
+    heading.slice(1).some((word) => suggestKind(word) === 'pergi') &&
+    !heading.some((judul) => isAboutList({ ...column, judul })) &&
+    !listValues(column).some(({ text }) => isVerdict(text))
+  )
+}
+
+function noteProgram(asking: Asking): Notice[] {
+  const { susunan, tujuan } = asking
+  if (tujuan !== 'usulan' || proposesByRow(susunan)) return []
+  const daftar = susunan.jawaban?.[DAFTAR] || fillList(asking)[0]?.bawaan
+  const program = [...new Set(listSheetAid(asking).flat())].map(columnLabel).join(', ')
+  return program && daftar === PLAIN.usulan ? [{ text: say('isi_lembar.tanpa_program', { program }) }] : []
 }
 
 function noteKind(asking: Asking): Notice[] {
@@ -53,12 +84,21 @@ function noteKind(asking: Asking): Notice[] {
 }
 
 function noteColumns(asking: Asking): Notice[] {
-  const { kolom } = asking.susunan
+  const { kolom, jawaban } = asking.susunan
   return listDoubtedColumns(asking).flatMap(({ column, doubt: { pilihan }, filled }) => {
     if (kolom[column.place] !== filled) return []
+    // a check names the column that dates the deaths
+    if (filled === 'tanggal_meninggal' && listsGone(asking.susunan) && !asking.guess.isOthers[column.place])
+      return []
     const { nilai = '', akibat = '' } = pilihan[0] ?? {}
+    // it repeats the list's programme in every row
+    const isUniform = listValues(column).length === 1
+    if (!filled && nilai === jawaban?.[DAFTAR] && isUniform) return []
+    const hal = column.sebagai ? 'ragu' : 'mirip'
     const named = { judul: tellColumn(column), kolom: columnLabel(nilai) }
-    const text = filled ? `${say('isi_lembar.dibaca', named)} ${akibat}` : say('isi_lembar.mungkin', named)
+    const text = filled
+      ? `${say('isi_lembar.dibaca', named)} ${akibat}`
+      : say('isi_lembar.mungkin', { ...named, hal })
     const isAbove = nilai === 'status_dasar' || isAid(nilai)
     const values = isAbove && !filled ? say('tabel.mungkin.isi', { kata: formatValues(column) }) : ''
     return { text: `${text} ${values}`.trim(), column: column.place, isAbove }

@@ -24,6 +24,8 @@ export interface Susunan {
   tahun?: number
   /** The village of the rows that name none; else ''. */
   kode_desa: string
+  /** The rows that name no village, by the one that the register had for their people. Only a sheet asks for this. */
+  desa_tercatat?: Readonly<Record<string, readonly number[]>>
   /** The sheets that are read, counted from 0. Without it the file is read plainly: see `layOutPlainly`. */
   lembar?: readonly number[]
   /** Hidden rows are read too. */
@@ -136,4 +138,20 @@ export function hasPlace(kolom: Susunan['kolom']): boolean {
 /** The region itself if it is a village, else ''. */
 export function villageOf(kode_wilayah: string): string {
   return kode_wilayah.length === 10 ? kode_wilayah : ''
+}
+
+/** The answer with which the chosen village holds for registered people too. */
+export const MOVES = 'periksa.pindah'
+
+/** Has the register given some rows their village? */
+export function hasHomes({ desa_tercatat = {} }: Susunan): boolean {
+  return Object.keys(desa_tercatat).length > 0
+}
+
+/** Those villages, by the number of the row. */
+export function mapHomes({ desa_tercatat = {}, kode_desa, jawaban }: Susunan): Map<number, string> {
+  const homes = new Map<number, string>()
+  if (kode_desa !== '' && jawaban?.[MOVES] === 'ya') return homes
+  for (const [kode, rows] of Object.entries(desa_tercatat)) for (const baris of rows) homes.set(baris, kode)
+  return homes
 }

@@ -1,5 +1,6 @@
 import type { NamedPlace } from '../../../../core/wilayah/village-by-name.ts'
 import {
+  DENIES,
   isSetAside,
   REMOVED,
   suggestKind,
@@ -26,7 +27,7 @@ export function readTitle(title: string): Subject | null {
   if (isSetAside(text) || REMOVED.test(text)) return 'lewati'
   const kind = suggestKind(text)
   if (kind === 'pembayaran' || kind === 'usulan') return kind
-  if (/\b(?:non|bukan|belum|tidak)\b/.test(text)) return null
+  if (DENIES.test(text)) return null
   return listTitleAid(text)[0] ?? null
 }
 

@@ -1,0 +1,62 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { UNREAD } from '../../../core/table/table-columns.ts'
+import { surveyFile, type Waiting } from '../account/survey-file.ts'
+import { isSameName } from '../compare/judge-person.ts'
+import { hasHomes, hasPlace, villageOf } from '../read/layout/susunan.ts'
+import { MOST_PEOPLE } from '../read/tally.ts'
+import type { ImporRun } from '../store/impor-run.ts'
+import type { Impor } from '../store/impor-store.ts'
+import { applyAnswers } from './apply-answers.ts'
+import { isMostly } from './column.ts'
+import { fillSheet, isCounted } from './fill-sheet.ts'
+import { findSeenHolders, readUnplaced, withHomes } from './find-homes.ts'
+
+const NAMES = 'kolom.nama_lengkap'
+
+/** `fillSheet`, with what the register knows of the file's people: which column has their names, and where they live. */
+export async function fillRegistered(run: ImporRun, impor: Impor, said: Waiting): Promise<Waiting> {
+  const sender = { ...impor, wilayah: run.wilayah }
+  const isNew = impor.tahap === 'disusun'
+  const names = isNew && impor.tujuan !== 'desil' && !isCounted(said) && (await guessNames(run, said))
+  const named = names
+    ? await surveyFile({ ...said, ...applyAnswers(names, said, said.layout) }, sender)
+    : said
+  const filled = await fillSheet(named, sender, isNew)
+  const { desa_tercatat: before = {}, ...bare } = filled.susunan
+  const arranged = { ...impor, susunan: bare, kamus: filled.kamus }
+  const susunan = needsHomes(impor, filled)
+    ? await withHomes(run, arranged, readUnplaced(run, arranged, filled.layout), MOST_PEOPLE)
+    : bare
+  const placed: Waiting = { ...filled, susunan }
+  const isSame = isDeepStrictEqual(placed.susunan.desa_tercatat ?? {}, before)
+  return isSame || isCounted(filled) ? placed : surveyFile(placed, sender)
+}
+
+function needsHomes({ tujuan, tahap, kode_wilayah }: Impor, { susunan, account }: Waiting): boolean {
+  if (tujuan === 'desil' || hasPlace(susunan.kolom) || villageOf(kode_wilayah) !== '') return false
+  // a file that has placed its people itself is read again to correct that
+  if (hasHomes(susunan) || tahap !== 'disusun') return hasHomes(susunan)
+  if (susunan.kode_desa !== '') return Boolean(susunan.jawaban?.['kode_desa'])
+  return sumBy(account.villages, ({ jumlah }) => jumlah) < (account.rows.isi ?? 0)
+}
+
+/** The one unread column that calls the NIKs' holders by their names. Where nobody is new, none is needed. */
+async function guessNames(run: ImporRun, { susunan, guess }: Waiting): Promise<TableAnswers | null> {
+  const { kolom, jawaban = {} } = susunan
+  if (kolom.includes('nama_lengkap') || jawaban[NAMES]) return null
+  const nikList = guess.columns[kolom.indexOf('nik')]?.cells.map((cell) => cell.replace(/\D/g, '')) ?? []
+  const holders = await run.act((act) => findSeenHolders(act, nikList))
+  const known = nikList.flatMap((nik, n) => {
+    const holder = holders.get(nik)
+    return holder ? { n, nama: holder.nama_lengkap } : []
+  })
+  if (known.length === 0) return null
+  const [only, second] = guess.columns.flatMap(({ cells }, at) => {
+    const isOpen = kolom[at] === '' && !guess.isOthers[at] && !(`kolom.${at}` in jawaban)
+    return isOpen && isMostly(known, ({ n, nama }) => isSameName(cells[n] ?? '', nama)) ? `kolom.${at}` : []
+  })
+  if (only && !second) return { [only]: 'nama_lengkap' }
+  return !only && known.length === nikList.length ? { [NAMES]: UNREAD } : null
+}

@@ -1,0 +1,55 @@
+import type { SheetCheck, SheetPage } from '../../../platform/lib/formats/table/sheet.ts'
+import { askQuestion } from '../../../platform/lib/formats/table/table-question.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { listRangeColumns } from '../read/give-ranges.ts'
+import { arrangeColumns } from '../read/layout/arrange-cells.ts'
+import { columnLabel } from '../read/layout/column-names.ts'
+import { DAFTAR } from '../read/layout/sections.ts'
+import { hasHomes, MOVES } from '../read/layout/susunan.ts'
+import type { Asking } from './ask-impor.ts'
+import { PLAIN } from './ask-sections.ts'
+
+const NEEDED = ['no_kk', 'tanggal_lahir', 'jenis_kelamin'] as const
+
+/** What the people who are new to the register, or to the chosen village, still need. */
+export function noteNewPeople(asking: Asking, { counts }: SheetPage): SheetCheck[] {
+  if (asking.tujuan === 'desil') return []
+  return [...noteUnplaced(asking), ...noteElsewhere(asking), ...(counts.baru ? noteLacking(asking) : [])]
+}
+
+function noteUnplaced({ susunan, account }: Asking): SheetCheck[] {
+  const jumlah = (account.rows.isi ?? 0) - sumBy(account.villages, (one) => one.jumlah)
+  if (!hasHomes(susunan) || susunan.kode_desa !== '' || jumlah <= 0) return []
+  return [{ state: 'gagal', text: say('isi_lembar.tanpa_desa', { jumlah }) }]
+}
+
+/** A village's list of residents may have people who moved in. */
+function noteElsewhere({ susunan, tujuan, columns }: Asking): SheetCheck[] {
+  const { kode_desa, desa_tercatat = {}, jawaban } = susunan
+  const isOfResidents = !susunan.jenis && (jawaban?.[DAFTAR] || PLAIN[tujuan]) === PLAIN.register
+  const jumlah = sumBy(Object.entries(desa_tercatat), ([kode, rows]) =>
+    kode === kode_desa ? 0 : rows.length,
+  )
+  const isLong = susunan.desa_tercatat !== undefined && columns.some(({ isSample }) => isSample)
+  if (kode_desa === '' || (jumlah === 0 && !isLong) || !(isOfResidents || jawaban?.[MOVES])) return []
+  const pilihan = ['', 'ya'].map((nilai) => ({
+    nilai,
+    label: say('isi_lembar.desa_lain.pilihan', { nilai }),
+  }))
+  const teks = say('isi_lembar.desa_lain.tanya')
+  const field = askQuestion({ tentang: 'baris', parameter: MOVES, teks, pilihan, bawaan: '' }, jawaban)
+  const text = isLong ? say('isi_lembar.desa_lain.panjang') : say('isi_lembar.desa_lain', { jumlah })
+  return [{ state: 'perhatikan', text, fields: [field] }]
+}
+
+function noteLacking({ susunan }: Asking): SheetCheck[] {
+  const given = [
+    ...arrangeColumns(susunan, { hasNamedPlace: false, hasGoneMark: false }),
+    ...listRangeColumns(susunan),
+  ]
+  const kolom = NEEDED.filter((one) => !given.includes(one))
+    .map(columnLabel)
+    .join(', ')
+  return kolom ? [{ state: 'perhatikan', text: say('isi_lembar.kurang', { kolom }) }] : []
+}
