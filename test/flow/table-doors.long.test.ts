@@ -545,6 +545,29 @@ test('a missing column is named and pointed at, and programme and period are giv
   assert.deepEqual(await takePayments(), stored)
 })
 
+test('a report’s title fills in its programme, "paid" is offered first, and a signature’s day is no payment', async () => {
+  const reportOf = (title: string, last: string[]) =>
+    csv([title], ['No', 'NIK', 'Nama', 'Tanggal', 'Nominal'], ['1', DASIM, '', '2026-10-21', '200000'], last)
+  const file = reportOf('Penyaluran Bantuan Pangan Non Tunai', ['', '', '', 'Tanggal: 22-10-2026'])
+  const page = await sendPayments(file)
+  assert.equal(/name="semua.keadaan".*?<option value="(\w+)"/s.exec(page.html)?.[1], 'dibayar')
+  const given = { 'semua.periode': '2026-10', 'semua.keadaan': 'dibayar' }
+  const read = await page.answer(given)
+  assert.doesNotMatch(read.words, /baris keliru/)
+  await read.confirm()
+  assert.deepEqual(
+    (await takePayments()).map(([program]) => program),
+    ['BPNT'],
+  )
+  const { body } = await desk.call('hendra', 'pembayaran/recordPembayaran', 'berkas_pembayaran', file, {
+    bacaan: given,
+  })
+  assert.ok(parametersOf(body)?.includes('semua.program'))
+  const two = await sendPayments(reportOf('Penyaluran PKH dan Sembako', ['', '', 'Sarwo', '22-10-2026']))
+  assert.doesNotMatch(two.html, /value="(PKH|BPNT)" selected/)
+  assert.match((await two.answer({ ...given, 'semua.program': 'PKH' })).words, /1 baris keliru/)
+})
+
 test('"paid" for the whole file does not pass over a column that says who was not paid', async () => {
   const file = csv(
     ['NIK', 'TAHAP', 'NOMINAL', 'TGL CAIR', 'KET'],

@@ -26,8 +26,9 @@ export async function fillRegistered(run: ImporRun, impor: Impor, said: Waiting)
   const filled = await fillSheet(named, sender, isNew)
   const { desa_tercatat: before = {}, ...bare } = filled.susunan
   const arranged = { ...impor, susunan: bare, kamus: filled.kamus }
+  const surveyed = isCounted(filled) ? MOST_PEOPLE : (filled.account.rows.isi ?? 0)
   const susunan = needsHomes(impor, filled)
-    ? await withHomes(run, arranged, readUnplaced(run, arranged, filled.layout), MOST_PEOPLE)
+    ? await withHomes(run, arranged, readUnplaced(run, arranged, filled.layout), surveyed)
     : bare
   const placed: Waiting = { ...filled, susunan }
   const isSame = isDeepStrictEqual(placed.susunan.desa_tercatat ?? {}, before)

@@ -21,7 +21,8 @@ export function noteNewPeople(asking: Asking, { counts }: SheetPage): SheetCheck
 function noteUnplaced({ susunan, account }: Asking): SheetCheck[] {
   const jumlah = (account.rows.isi ?? 0) - sumBy(account.villages, (one) => one.jumlah)
   if (!hasHomes(susunan) || susunan.kode_desa !== '' || jumlah <= 0) return []
-  return [{ state: 'gagal', text: say('isi_lembar.tanpa_desa', { jumlah }) }]
+  const sample = account.isWhole ? '' : ` ${say('tabel.sebagian', { jumlah: account.rows.isi ?? 0 })}`
+  return [{ state: 'gagal', text: say('isi_lembar.tanpa_desa', { jumlah }) + sample }]
 }
 
 /** A village's list of residents may have people who moved in. */

@@ -192,8 +192,8 @@ test('proposals are for the one programme that their title names, on a page only
       /untuk BLT Desa.*disimpan tanpa: Nomor KK, Tanggal lahir, Jenis kelamin/,
     ],
     ['Usulan Bantuan Pangan Non Tunai', 'BPNT', /Diusulkan untuk BPNT/],
-    ['Usulan warga yang belum menerima PKH', null, /Diusulkan masuk DTKS saja/],
-    ['Usulan PKH dan Sembako', null, /Judulnya menyebut BPNT, PKH/],
+    ['Usulan warga yang belum menerima PKH', null, /Diusulkan masuk DTSEN saja/],
+    ['Usulan PKH dan Sembako', null, /Judulnya menyebut PKH, BPNT/],
     ['Usulan PKH', null, null],
   ] as const) {
     const people = inventHeads(1)
@@ -201,7 +201,7 @@ test('proposals are for the one programme that their title names, on a page only
     if (told) assert.match((await desk.sendPage('usulan', file, { wilayah: CILEUNYI_WETAN })).preview, told)
     else await desk.send('usulan', file, { wilayah: CILEUNYI_WETAN })
     const stored = await query(
-      'select program from perkara join individu using (individu_id, kode_kabkota) where nama_lengkap = $1',
+      'select program from usulan join perkara using (perkara_id, kode_kabkota) join individu using (individu_id, kode_kabkota) where nama_lengkap = $1',
       people[0]?.nama_lengkap,
     )
     assert.deepEqual(stored, [{ program }], title)
@@ -212,7 +212,7 @@ test('registered people need no village, and stay in theirs; a column may name t
   const people = inventHeads(4).map((one, n) => ({
     ...one,
     kode_desa: n ? NEIGHBOUR : CILEUNYI_WETAN,
-    nik: n === 2 ? '' : one.nik,
+    ...(n === 2 && { nik: '', nama_lengkap: 'Kartowiryo' }),
   }))
   await desk.send('register', csvOf(tableOf(people.slice(0, 3))), { tanggal: '2026-10-01' })
   const listOf = (program: string) =>
