@@ -649,7 +649,7 @@ test('the answer about a row stands over those about its list, its column and it
     assert.match(text, /Meninggal atau pergi menurut berkas 2 /)
     assert.doesNotMatch(text, /3 orang di daftar ini/)
   }
-  const jawaban = { 'baris.2': 'pergi', lihat: 'ya' }
+  const jawaban = { 'kolom.13': '', 'baris.2': 'pergi', lihat: 'ya' }
   const again = await desk.sendPage('register', familyWith('Ket', ['wafat']).file, { jawaban })
   assert.match(again.text, /Meninggal atau pindah\? Benar/)
 })
