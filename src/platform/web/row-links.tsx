@@ -5,7 +5,7 @@ import { Icon, type IconName } from './icon.tsx'
 import type { PageContext } from './page.tsx'
 
 export interface RowLink {
-  /** Without the language, or an anchor on this page. */
+  /** Without the language. */
   path: string
   text: string
   icon: IconName
@@ -27,7 +27,7 @@ export function RowLinks({ context, links, look }: Props): VNode {
       {links.map(({ path, text, icon, hint }) => (
         <li>
           <Icon name={icon} />
-          <a class="pilihan__tautan" href={path.startsWith('#') ? path : addressOf(context.bahasa, path)}>
+          <a class="pilihan__tautan" href={addressOf(context.bahasa, path)}>
             {text}
           </a>
           {hint && <p>{hint}</p>}

@@ -19,10 +19,10 @@ recording?.addEventListener('pause', stopReading)
 function offerToRead() {
   if (!recording && !findVoice()) return
   showReading(isReading)
-  if (player) player.replaceWith(listenButton)
-  // a case's recording reads only its forms, and the device's voice all of it
-  if (!listenButton.isConnected || (findVoice() && listenButton.closest('#tindakan')))
-    document.querySelector('main')?.prepend(listenButton)
+  player?.replaceWith(listenButton)
+  // on a case's page the recording speaks only the forms, but a voice reads from the top
+  const main = document.querySelector('main')
+  if (!listenButton.isConnected || (findVoice() && main.dataset.simpan)) main?.prepend(listenButton)
 }
 
 function findVoice() {

@@ -11,7 +11,7 @@ import { formatTanggalOf } from '../../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, textOf, wordsIn } from '../../../../platform/lib/words/words.ts'
 import { pageOf, wordsOfStatus } from '../../../../core/perkara/citizen/citizen-texts.ts'
 import { sayProgram } from '../../../../benefits/program/program-name.ts'
-import { perubahan } from '../../../../records/perubahan/steps.ts'
+import { audienceOf } from '../../../../core/perkara/citizen/audience.ts'
 import type { OwnCase } from '../own-case.ts'
 import type { KeyedCase } from '../../../../administration/akses/ticket/under-key.ts'
 import { isOnlyListed } from '../summary.ts'
@@ -101,11 +101,11 @@ function nameStatus(bahasa: Bahasa, one: KeyedCase, own: OwnCase): string {
 
 function nameCase(
   bahasa: Bahasa,
-  { isReport, created_at, jenis, program, tahun }: KeyedCase,
+  { holder, isReport, created_at, jenis, program, tahun }: KeyedCase,
   { access, usulan, keyed = [] }: OwnCase,
 ): string {
   const { kunci } = wordsIn(bahasa).jalan
-  if (isReport && jenis === perubahan.jenis)
+  if (isReport && !audienceOf(jenis, holder).shows.includes('referral'))
     return fill(kunci.laporan, { tanggal: formatTanggalOf(bahasa, created_at) })
   const member = tahun === null ? kunci.anggotaLain : fill(kunci.anggota, { tahun })
   const which =
