@@ -57,7 +57,6 @@ export async function importRegister(site: Site, name: string, file: string): Pr
   await site.work()
   await lilis.page.reload()
   await lilis.go('Simpan ke register')
-  await lilis.send()
   await site.work()
   await lilis.page.reload()
   return lilis

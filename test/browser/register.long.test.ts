@@ -85,7 +85,6 @@ test('the regency brings its old register in: findings first, then the people; t
   assert.match(await read(page), /Belum ada yang disimpan[\s\S]*1 baris tidak disimpan[\s\S]*meninggal/)
   await assertFit(page, 'findings')
   await press(page, 'text=Simpan ke register')
-  await press(page, 'button.send')
   await impor.drain()
   await page.reload()
   const stored = /Orang baru\s+2[\s\S]*Belum bisa disimpan\s+0\s+Meninggal atau pergi menurut berkas\s+1/

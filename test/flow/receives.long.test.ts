@@ -189,7 +189,7 @@ async function readOwnPage(nama: string): Promise<string> {
 }
 
 test('after the administrator’s import a PKH recipient is found on /cek, and somebody without aid is not', async () => {
-  assert.match(await importRegister('2026-10-01'), /Tanda TIDAK di sini tidak menghentikan bantuan/)
+  assert.match(await importRegister('2026-10-01'), /Bantuan tidak berhenti hanya karena berkas ini/)
   assert.deepEqual([await check('Sariyem'), await check('Fransiska')], ['Terdaftar', 'Belum ditemukan'])
   await post('budi', 'individu/createSuratTerdaftar', {
     individu_id: (await personOf('Sariyem')).individu_id,

@@ -82,8 +82,17 @@ test('the button of every act and result says what it does; where the name does 
         buttons.push(...steps.map(({ ke }) => [`${tindakan}.${ke}`, tellResult(tindakan, ke)]))
     }
   assert.ok(buttons.length > 200)
-  const isOrder = (text = '') => ORDERS.includes(text.split(/\W/)[0] ?? '') || text.startsWith('Simpan ke ')
+  const isOrder = (text = '') => ORDERS.includes(text.split(/\W/)[0] ?? '') || text.startsWith('Simpan ')
   assert.deepEqual(Object.fromEntries(buttons.filter(([, text]) => !isOrder(text))), {})
+})
+
+test('the button on a sheet does not offer to upload the file that it shows', () => {
+  const buttons = office.filter(({ sentTable }) => sentTable).map(({ tindakan }) => tellAct(tindakan))
+  assert.ok(buttons.includes('Simpan laporan pembayaran'))
+  assert.deepEqual(
+    buttons.filter((text) => text.startsWith('Unggah')),
+    [],
+  )
 })
 
 function isByOfficer(peran: string): boolean {

@@ -40,7 +40,7 @@ export function tellImpor(account: Account, { susunan, tujuan, wilayah }: Told, 
   const [rows = '', ...parts] = tellAccount(toTableAccount({ ...account, columns }), noun)
   return [
     account.isWhole ? rows : `Baru awal berkas yang dibaca. ${rows}`,
-    ...tellPeople(account),
+    ...tellPeople(account, isPage),
     ...tellLeftOut(account),
     ...tellDoubts(account),
     ...formatHeld(account),
@@ -80,10 +80,11 @@ function tellUnread({ columns, refusals }: Account, susunan: Susunan | null, isP
   })
 }
 
-function tellPeople({ rows, people, held = {} }: Account): string[] {
+function tellPeople({ rows, people, unclear, held = {} }: Account, isPage: boolean): string[] {
   // a check's reason has a sentence of its own
   const texts = new Map(OUTCOMES)
   if (Object.keys(held).length > 0) texts.set('menunggu', 'menunggu')
+  if (isPage && !unclear) texts.set('bukan_penduduk', 'disebut meninggal atau pergi')
   const outcomes = [...texts].flatMap(([one, text]) =>
     people?.[one] ? [`${sayCount(people[one])} ${text}`] : [],
   )

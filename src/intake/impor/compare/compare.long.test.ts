@@ -415,7 +415,7 @@ test('proposals that differ from the register wait for their sender, and a missp
     read(
       "select nama_lengkap from perkara join individu using (individu_id, kode_kabkota) where jenis = 'usulan'",
     )
-  assert.match(await page(impor_id, 'rina'), /Darsinah Harjo Darsinah Harja.*Simpan usulannya/)
+  assert.match(await page(impor_id, 'rina'), /Simpan usulannya.*Darsinah Harjo Darsinah Harja/)
   assert.deepEqual(await proposed(), [])
   await post('rina', 'impor/confirmImpor', { impor_id })
   assert.deepEqual(await proposed(), [{ nama_lengkap: 'Darsinah Harja' }])
@@ -826,7 +826,7 @@ test('a page counts each row once, and alike before and after storing', async ()
     assert.match(shown, /orang yang sama 1 Perlu dipastikan orangnya 2 Berubah 2 /)
     assert.match(
       shown,
-      /Dari 5 orang: 1 bisa disimpan, 2 perlu dipastikan orangnya, 1 di luar wilayah Anda, 1 tidak/,
+      /Dari 5 orang: 1 bisa disimpan, 2 perlu dipastikan orangnya, 1 di luar wilayah Anda, 1 disebut/,
     )
     assert.doesNotMatch(shown, /halaman orangnya|tepat satu kepala/)
   }
@@ -919,7 +919,7 @@ test('the sender of proposals is asked about rows in doubt first, and reads what
   const impor_id = await send(doubted, { tujuan: 'usulan' }, 'rina')
   assert.match(
     await page(impor_id, 'rina'),
-    /sesudah verifikator membandingkan.*Tidak diusulkan.*Pastikan orangnya dahulu/,
+    /Pastikan orangnya dahulu.*sesudah verifikator membandingkan.*Tidak diusulkan/,
   )
   const baris_ragu = (await linesOf(impor_id)).map(({ beda_id }) => beda_id)
   await post('rina', 'impor/answerImpor', { impor_id, baris_ragu, orangnya: 'diabaikan' })
@@ -992,4 +992,46 @@ test('a wife who takes over the card is no second head, if the file says what be
     found.push((await page(impor_id)).includes('tepat satu kepala'))
   }
   assert.deepEqual(found, [false, false, false, true, true])
+})
+
+test('one press stores a file, and its page says whom it waits for until they have decided', async () => {
+  const [head, wife, child] = await settle()
+  const aid = await send([{ ...only(head, 'nik'), tempat_lahir: 'Bogor', pkh: 'ya' }])
+  assert.match(
+    await page(aid),
+    /Simpan ke register.*Tempat lahir belum diisi.*Belum tercatat sebagai penerima/,
+  )
+  const { body } = await get(`/petugas/impor/${aid}`, 'agus')
+  const [, action = '', fields = ''] = /action="([^"]*approveImpor)"(.*?)<\/form>/s.exec(body) ?? []
+  for (const press of ['first', 'second']) {
+    const { headers } = await office('agus', 'POST', action, fieldsOf(fields))
+    assert.equal(headers.location, `/petugas/impor/${aid}`, press)
+  }
+  await drain()
+  assert.match(await page(aid), /Keadaan Tersimpan, menunggu kepala dinas /)
+  await confirmNotes(regency)
+  assert.match(await page(aid), /Keadaan Selesai /)
+
+  const death = await store([{ ...only(child, 'nik'), status_dasar: 'mati' }])
+  assert.match(await page(death), /Tersimpan, menunggu verifikator Baris dibaca 1 Belum bisa disimpan 0 /)
+  assert.ok((await get('/petugas/impor', 'agus')).body.includes('Tersimpan, menunggu verifikator'))
+  const task = await office('budi', 'GET', `/petugas/beda?cari=${(await linesOf(death))[0]?.beda_id}`)
+  assert.match(task.body, /Putuskan perubahan ini.*Lihat semua perubahan yang menunggu/s)
+  await decide(death)
+  assert.match(await page(death), /Keadaan Selesai /)
+
+  const [{ individu_id = '' } = {}] = await read(
+    'select individu_id from individu where nama_lengkap = $1 and kode_desa = $2',
+    wife.nama_lengkap,
+    wife.kode_desa,
+  )
+  await act(regency, 'budi', (own) =>
+    sealIndividu(own, { individu_id, sumber: 'petugas', tanggal_sumber: '2026-11-10' }),
+  )
+  // somebody sealed gives the state that a stranger gives
+  for (const one of [wife, person(1, 'Pendatang', only(wife))]) {
+    const row = only(one, 'nik')
+    assert.match(await page(await store([{ ...row, status_dasar: 'mati' }])), /Keadaan Selesai /)
+    assert.match(await page(await store([{ ...row, pbi: 'ya' }])), /menunggu kepala dinas Baris/)
+  }
 })

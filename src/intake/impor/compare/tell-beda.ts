@@ -26,7 +26,18 @@ export function formatValues(values: Values, withheld: readonly string[] = []): 
     if (text === '' || name === 'presisi_tanggal') return []
     return UNLABELLED.includes(name) ? text : `${formatField(name)}: ${text}`
   })
-  return parts.join(' · ') || say('belum_ada')
+  return parts.join(' · ') || formatBlank(values)
+}
+
+/** Names what is blank: a bare "none yet" beside a name reads as if the person were missing. */
+function formatBlank(values: Values): string {
+  const names = (Object.keys(values) as Name[]).filter((name) => name !== 'presisi_tanggal')
+  const fields = names.filter((name) => name !== 'program').map(formatField)
+  const parts = [
+    names.includes('program') && say('beda.bukan_penerima'),
+    fields.length > 0 && say('beda.belum_diisi', { kolom: fields.join(', ') }),
+  ]
+  return parts.filter(Boolean).join(' · ') || say('belum_ada')
 }
 
 export function formatField(name: Name): string {

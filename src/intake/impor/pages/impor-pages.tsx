@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
@@ -7,7 +8,6 @@ import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { formatAngka, formatTanggal } from '../../../platform/lib/words/format.ts'
 import type { FindingGroup } from '../findings.ts'
 import { Findings } from './findings-section.tsx'
-import type { Account } from '../account/account.ts'
 import type { Family } from '../account/preview-families.ts'
 import { Families, RereadLink, lookAccount } from './account-section.tsx'
 import { type Impor, isListOfGone, isOpen, isStuck, type Stage } from '../store/impor-store.ts'
@@ -27,6 +27,8 @@ import { formatHold } from '../account/account-store.ts'
 import { isReplaced, isUnconfirmed } from '../store/held-files.ts'
 import { formatHeld } from '../account/tell-account.ts'
 import type { Section } from '../../../core/perkara/look.ts'
+import type { Pending } from '../store/find-pending.ts'
+import { formatPending, type StoredProps, StoredSection } from './stored-section.tsx'
 
 export const IMPOR = '/petugas/impor'
 const TITLE = 'Impor daftar'
@@ -39,7 +41,7 @@ export function mayRead(actor: Actor): boolean {
 const STATE_WORDS: Readonly<Record<Stage, string>> = {
   disusun: 'Menunggu Anda: apa isi kolomnya',
   diperiksa: 'Sedang diperiksa',
-  ditinjau: 'Sudah diperiksa, menunggu Anda',
+  ditinjau: 'Sudah diperiksa, belum disimpan',
   disimpan: 'Sedang disimpan',
   selesai: 'Selesai',
   ditolak: 'Belum bisa dibaca',
@@ -49,7 +51,7 @@ const STATE_WORDS: Readonly<Record<Stage, string>> = {
 /** The state of a file whose officer has left before it was stored whole. */
 const LEFT = 'Terhenti: menunggu petugas lain'
 
-function tellState(impor: Impor, isLeft: boolean, tarik?: Tarik | null): string {
+function tellState(impor: Impor, isLeft: boolean, pending: readonly Pending[], tarik?: Tarik | null): string {
   if (isLeft) return LEFT
   if (findAstray(impor)) return impor.tujuan === 'usulan' ? 'Menunggu admin' : 'Bukan untuk register'
   if (impor.tahap === 'ditarik' && impor.tujuan === 'usulan' && impor.jumlah === 0 && impor.susunan?.jenis)
@@ -61,6 +63,7 @@ function tellState(impor: Impor, isLeft: boolean, tarik?: Tarik | null): string 
       ? 'Tersimpan, ada usulan yang ditahan'
       : 'Tersimpan, bantuannya ditahan'
   if (impor.tahap === 'selesai' && isReplaced(impor)) return 'Bacaan lama, sudah diganti'
+  if (pending.length > 0) return formatPending(pending)
   return isStuck(impor) ? 'Terhenti karena gangguan' : STATE_WORDS[impor.tahap]
 }
 
@@ -70,10 +73,11 @@ interface DaftarProps extends Omit<UploadProps, 'at'> {
   /** Files that are not stored whole, and whose officer has left. */
   left: readonly string[]
   tarikList: readonly Tarik[]
+  pending: ReadonlyMap<string, readonly Pending[]>
 }
 
 /** The upload form, and the uploaded files. */
-export function DaftarImporPage({ context, baris, left, tarikList, ...form }: DaftarProps) {
+export function DaftarImporPage({ context, baris, left, tarikList, pending, ...form }: DaftarProps) {
   return (
     <Page context={context} judul={TITLE} kembali="/petugas">
       <h1 class="govuk-heading-l">{TITLE}</h1>
@@ -100,6 +104,7 @@ export function DaftarImporPage({ context, baris, left, tarikList, ...form }: Da
               text: tellState(
                 impor,
                 left.includes(impor.impor_id),
+                pending.get(impor.impor_id) ?? [],
                 tarikList.find((one) => one.impor_id === impor.impor_id),
               ),
             },
@@ -110,15 +115,13 @@ export function DaftarImporPage({ context, baris, left, tarikList, ...form }: Da
   )
 }
 
-interface ImporProps {
+interface ImporProps extends StoredProps {
   astray: { kind: string; mayGoOn: boolean } | null
   context: PageContext
-  impor: Impor
   penolakan: Refusal | null
   /** The findings; null while the file is still being processed. */
   groups: readonly FindingGroup[] | null
-  /** Its account, and the same in sentences; null before the check. */
-  account: Account | null
+  /** Its account in sentences. */
   told: readonly string[]
   /** Those whom the register has and the list lacks. */
   missing: readonly Section[]
@@ -140,26 +143,25 @@ interface ImporProps {
   mayOpenPeople: boolean
   /** The officer has just sent a file that they had sent before. */
   isAgain: boolean
-  /** The ministry is not on the installation. */
-  isWithoutMinistry: boolean
   /** Another officer has the file stored: this one has sent it, and it says who is in the register. */
   isForOther: boolean
 }
 
 /** The progress of an import, the result for its rows, and the file to download. */
 export function ImporPage(props: ImporProps) {
-  const { context, impor, penolakan, isLeft, mayTakeBack, takeBack, isAgain } = props
+  const { context, impor, penolakan, isLeft, mayTakeBack, takeBack, pending } = props
   const { nama_berkas, tahap, impor_id } = impor
   const at = `${IMPOR}/${impor_id}`
   const counts = countsOf(impor, props.account)
   return (
     <Page context={context} judul={nama_berkas} kembali={IMPOR}>
       <h1 class="govuk-heading-l">{nama_berkas}</h1>
-      <SummaryList rows={[{ key: 'Keadaan', value: tellState(impor, isLeft, takeBack?.tarik) }, ...counts]} />
+      {tahap === 'ditinjau' && <ApproveText {...props} />}
+      <SummaryList
+        rows={[{ key: 'Keadaan', value: tellState(impor, isLeft, pending, takeBack?.tarik) }, ...counts]}
+      />
       <Held {...props} />
-      {!takeBack?.tarik?.menentukan && (
-        <Said impor={impor} isAgain={isAgain} isWithoutMinistry={props.isWithoutMinistry} />
-      )}
+      {!takeBack?.tarik?.menentukan && <Said {...props} />}
       {takeBack && <TakeBackSection {...takeBack} at={IMPOR} impor={impor} />}
       {penolakan && <RefusalText penolakan={penolakan} />}
       {props.astray && <Astray at={at} {...props.astray} />}
@@ -178,7 +180,6 @@ export function ImporPage(props: ImporProps) {
       <Sections sections={lookAccount(props.account, props.told)} />
       {props.mayReread && <RereadLink at={at} />}
       <Families families={props.families} />
-      {tahap === 'ditinjau' && <ApproveText {...props} />}
       {['ditinjau', 'disimpan', 'selesai'].includes(tahap) && (
         <p class="govuk-body">
           {impor.tujuan === 'usulan'
@@ -277,12 +278,8 @@ function Outcome({
   )
 }
 
-function Said({
-  impor,
-  isAgain,
-  isWithoutMinistry,
-}: Pick<ImporProps, 'impor' | 'isAgain' | 'isWithoutMinistry'>) {
-  const stored = impor.jumlah_tersimpan + impor.jumlah_diperbarui
+function Said(props: ImporProps) {
+  const { impor, isAgain } = props
   return (
     <>
       {isAgain && (
@@ -290,20 +287,7 @@ function Said({
           {`Berkas yang sama sudah Anda kirim pada ${formatTanggal('id', dateOf(impor.created_at))}, dan ini hasilnya. Mengirimnya lagi tidak mengubah apa-apa.`}
         </InsetText>
       )}
-      {impor.tahap === 'selesai' && impor.tujuan === 'register' && stored > 0 && (
-        <p class="govuk-body">
-          {stored < impor.jumlah ? 'Yang barisnya disimpan' : 'Orang-orangnya'} sudah ada di register. Petugas
-          desa, petugas lapangan, dan dinas sosial menemukan dan membukanya di <strong>Cari orang</strong>.
-          Isian yang keliru dan orang tanpa NIK menunggu mereka di <strong>Perbaiki data</strong>. Bila berkas
-          ini menyebut bantuan, bantuan itu dicatat dahulu, dan baru berlaku setelah petugas kedua
-          menyetujuinya: kepala dinas, di <strong>Catatan bantuan</strong>.
-          {isWithoutMinistry &&
-            ' Sesudah itu, yang menurut berkas ini menerima PKH, Sembako, atau PBI-JKN terdaftar di Cek status. Tanda TIDAK di sini tidak menghentikan bantuan siapa pun. Daftar baru dari kementerian, juga daftar DTKS, dicatat dua petugas di Jawaban kementerian.'}
-          {impor.terdaftar_sejak === null &&
-            !isWithoutMinistry &&
-            ' Siapa yang ada dalam DTKS ditetapkan kementerian. Sampai saat itu warga membaca "Belum ditemukan" di Cek status. Berkas ini daftar DTKS? Minta Pusdatin mengirimnya juga, dengan bulan penetapannya.'}
-        </p>
-      )}
+      {impor.tahap === 'selesai' && <StoredSection {...props} />}
     </>
   )
 }
@@ -356,8 +340,8 @@ const MANY = 0.1
 const IF_STORED: Readonly<Record<Impor['tujuan'] | 'pergi', string>> = {
   pergi: 'Bila disimpan, kabar tentang orang yang sudah tercatat menjadi tugas verifikator.',
   register:
-    'Bila temuannya wajar, orang baru masuk register dan data yang kosong dilengkapi. Perubahan lain menjadi tugas verifikator.',
-  desil: 'Bila temuannya wajar, desilnya dicatat pada keluarga yang sudah ada.',
+    'Bila disimpan, orang baru masuk register dan data yang kosong dilengkapi. Perubahan lain menjadi tugas verifikator.',
+  desil: 'Bila disimpan, desilnya dicatat pada keluarga yang sudah ada.',
   usulan:
     'Berkas ini menyebut orang yang sudah tercatat. Usulannya disimpan sesudah pengirimnya melihat perbedaannya.',
 }
@@ -377,7 +361,7 @@ function ApproveText({ impor, account, differences, isForOther, mayOpenPeople: m
         </p>
       )}
       <p class="govuk-body">
-        {`Belum ada yang disimpan. ${IF_STORED[tujuan === 'register' && isListOfGone(impor) ? 'pergi' : tujuan]}`}
+        {`Belum ada yang disimpan. Periksa hasilnya di bawah. ${IF_STORED[tujuan === 'register' && isListOfGone(impor) ? 'pergi' : tujuan]}`}
         {terdaftar_sejak !== null && ' Berkas ini juga menetapkan siapa yang ada dalam DTKS.'}
         {isForOther && ' Karena itu petugas lain yang menyimpannya. Ia melihatnya di halaman pertamanya.'}
       </p>
@@ -389,14 +373,13 @@ function ApproveText({ impor, account, differences, isForOther, mayOpenPeople: m
         </p>
       )}
       {(isProposed ? maySend : !isForOther) && (
-        <p class="govuk-body">
-          <a
-            class={isAsked ? 'govuk-link' : 'govuk-button'}
-            href={`${IMPOR}/${isProposed ? 'confirmImpor' : 'approveImpor'}?impor_id=${impor_id}`}
-          >
+        <form method="post" action={`${IMPOR}/${isProposed ? 'confirmImpor' : 'approveImpor'}`}>
+          <input type="hidden" name="peristiwa_id" value={randomUUID()} />
+          <input type="hidden" name="impor_id" value={impor_id} />
+          <button class={isAsked ? 'button quiet' : 'button send'}>
             {isProposed ? 'Simpan usulannya' : 'Simpan ke register'}
-          </a>
-        </p>
+          </button>
+        </form>
       )}
     </InsetText>
   )

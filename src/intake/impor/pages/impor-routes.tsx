@@ -63,6 +63,7 @@ import { addBedaRoutes } from './beda-routes.tsx'
 import { isReplaced, isUnconfirmed } from '../store/held-files.ts'
 import type { TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { mayHandOver } from '../hand-over-impor.ts'
+import { findPending } from '../store/find-pending.ts'
 
 const UPLOAD_BYTES_MAX = LIMITS.importBytes
 const CSV = 'text/csv'
@@ -211,18 +212,22 @@ function addPages(app: FastifyInstance, deps: ImporDeps): void {
     path: IMPOR,
     peran: ({ actor }) => mayRead(actor),
     isIndonesian: true,
-    show: async (act, { context, query }) => (
-      <DaftarImporPage
-        local={await listLocalKinds(act)}
-        chosen={KINDS.find(({ nilai }) => nilai === query['isi'])?.nilai}
-        context={context}
-        baris={await listImpor(act, LISTED)}
-        left={await findLeftImpor(act)}
-        tarikList={await listOwnTarik(act)}
-        actor={act.actor}
-        hari={dateOf(act.now)}
-      />
-    ),
+    async show(act, { context, query }) {
+      const baris = await listImpor(act, LISTED)
+      return (
+        <DaftarImporPage
+          local={await listLocalKinds(act)}
+          chosen={KINDS.find(({ nilai }) => nilai === query['isi'])?.nilai}
+          context={context}
+          baris={baris}
+          pending={await findPending(act, baris)}
+          left={await findLeftImpor(act)}
+          tarikList={await listOwnTarik(act)}
+          actor={act.actor}
+          hari={dateOf(act.now)}
+        />
+      )
+    },
   })
   routes.get(`${IMPOR}/contoh.xlsx`, async (request, reply) => {
     requireActor(request)
@@ -271,6 +276,7 @@ function addImporPage(app: FastifyInstance, deps: ImporDeps): void {
       groups,
       ...may,
       ...(await readShown(run, impor)),
+      pending: (await run.act((act) => findPending(act, [impor]))).get(impor.impor_id) ?? [],
       differences: await openDifferences(run, impor),
       takeBack: await readTakeBack(run, impor, request.query.sesudah),
     }

@@ -30,9 +30,10 @@ import { villagesOf } from './village-field.tsx'
 import { isUnconfirmed } from '../store/held-files.ts'
 import type { OpenRows } from '../sheet/open-rows.ts'
 import { tellRefusal } from '../read/refusal.ts'
-import { findOtherKind } from '../lead-impor.ts'
 import { noteNewPeople } from '../susunan/note-new-people.ts'
 import { readTitle } from '../read/layout/titles.ts'
+import { findOtherKind, mayTake } from '../lead-impor.ts'
+import { NOT_A_PROPOSER } from './upload-form.tsx'
 
 export interface SusunanProps {
   request: FastifyRequest
@@ -71,6 +72,9 @@ export function SusunanPage(props: SusunanProps) {
   const { tahap, tujuan, nama_berkas } = impor
   const sheet = sheetOf(props)
   const next = tujuan === 'usulan' ? 'Periksa dan simpan' : 'Lihat perubahannya'
+  const kind = findOtherKind({ tujuan, susunan: waiting.susunan })
+  // other kinds wait for an administrator, but no proposer can open an administrator's file
+  const isBarred = kind === 'usulan' && !mayTake(requireActor(request), kind)
   const before = tahap === 'selesai' && isUnconfirmed(impor) ? HELD : READ_BEFORE[tahap]
   const tab = findLoneTab(waiting)
   const notes = [tab && `Lembar "${tab}"`, !before && 'Belum ada yang disimpan']
@@ -84,10 +88,10 @@ export function SusunanPage(props: SusunanProps) {
       )}
       <form method="post" action={`${path}/${impor.impor_id}/kolom`} id="susunan" autocomplete="off">
         <SheetHead name={nama_berkas} note={notes.filter(Boolean).join(' · ')}>
-          <button class="button send">
-            {findOtherKind({ tujuan, susunan: waiting.susunan }) ? 'Teruskan berkas ini' : next}
-          </button>
+          {!isBarred && <button class="button send">{kind ? 'Teruskan berkas ini' : next}</button>}
+          {isBarred && tahap === 'disusun' && <button class="button quiet">Tutup tanpa menyimpan</button>}
         </SheetHead>
+        {isBarred && <p class="note warn">{NOT_A_PROPOSER}</p>}
         {before && <p class="note">{before}</p>}
         {rows.refusal && <p class="note warn">{`${tellRefusal(rows.refusal)} ${rows.refusal.langkah}`}</p>}
         {listKept(sheet, waiting).map(([name, value]) => (

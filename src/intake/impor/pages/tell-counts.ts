@@ -24,12 +24,14 @@ export function countsOf(impor: Impor, account: Account | null) {
     [made, jumlah_tersimpan],
     ...(old === '' ? [] : [[old, jumlah_diperbarui] as [string, number]]),
   ]
+  // the dead are reported, and "0 recorded" would say that they were discarded
+  const isOnlyGone = tujuan === 'register' && gone > 0 && jumlah_tersimpan + jumlah_diperbarui === 0
   const rows: [string, number][] = [
     ['Baris dibaca', impor.jumlah],
     ...(tahap === 'ditinjau' && tujuan !== 'usulan' && (tujuan === 'desil' || !impor.ringkasan)
       ? [[KNOWN[tujuan], impor.jumlah_tercatat] as [string, number]]
       : []),
-    ...(tahap === 'ditinjau' ? [] : stored),
+    ...(tahap === 'ditinjau' || isOnlyGone ? [] : stored),
     ['Belum bisa disimpan', countRefused(impor, account)],
   ]
   if (ragu) rows.push(['Perlu dipastikan orangnya', ragu])

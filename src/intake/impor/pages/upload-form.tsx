@@ -94,12 +94,15 @@ function Source({ actor, hari }: Omit<UploadProps, 'at'>) {
   )
 }
 
+export const NOT_A_PROPOSER =
+  'Usulan hanya bisa dikirim operator desa atau verifikator. Berkas ini tidak sampai kepada mereka dari sini: berikan berkas aslinya, dan minta mereka mengirimnya di Impor daftar.'
+
 /** A file that waits for an officer of another role. */
 export function Astray({ at, kind, mayGoOn }: { at: string; kind: string; mayGoOn: boolean }) {
   const { label } = KINDS.find(({ nilai }) => nilai === kind) ?? {}
   const next =
     kind === 'usulan'
-      ? 'Usulan hanya bisa dikirim operator desa atau verifikator: berikan berkas Anda kepada mereka.'
+      ? NOT_A_PROPOSER
       : 'Berkasnya menunggu admin kabupaten atau kota, dan tidak perlu dikirim lagi.'
   return (
     <form method="post" action={`${at}/teruskan`}>

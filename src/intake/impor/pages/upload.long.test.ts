@@ -44,6 +44,16 @@ test('payments reach their own form with the file, also from the door of residen
   assert.equal(led.headers.location, form)
 })
 
+test('an administrator reads on the sheet that proposals can’t be forwarded', async () => {
+  const sheet = await upload(admin, 'penduduk', LIST.replace('Sariyem', 'Warsih'))
+  const { body } = await desk.doors.request(admin, sheet, {
+    type: 'application/x-www-form-urlencoded',
+    payload: 'daftar=usulan&tampilkan=0.1.',
+  })
+  assert.match(body, /Tutup tanpa menyimpan.*tidak sampai kepada mereka/s)
+  assert.doesNotMatch(body, /Teruskan berkas ini/)
+})
+
 test('a village’s list of the dead proposes nobody, however clean it is', async () => {
   const operator = await desk.officer('operator_desa', CILEUNYI_WETAN)
   assert.equal(

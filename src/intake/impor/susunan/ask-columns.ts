@@ -28,6 +28,8 @@ const NAMED = 4
 /** Programmes for the poor end below it. */
 const FIRST_HIGH_DESIL = 6
 const NUMBER = /^\d+$/
+const REPORTED =
+  'Yang masih tercatat sebagai penduduk dilaporkan kepada verifikator; yang lain tidak dimasukkan.'
 
 const MEANINGS: Readonly<Record<(typeof HARMFUL)[number], Meaning>> = {
   status_dasar: {
@@ -41,7 +43,7 @@ const MEANINGS: Readonly<Record<(typeof HARMFUL)[number], Meaning>> = {
       const unknown = sumRows(counts) - sumRows(gone)
       const held = unknown > 0 ? ` ${sayCount(unknown)} orang dengan kata lain menunggu artinya.` : ''
       if (gone.length === 0) return `Tidak ada yang terbaca meninggal atau pergi.${held}`
-      return `${quoteWords(gone)} di sini membuat ${sayCount(sumRows(gone))} orang dianggap meninggal atau pergi, dan tidak disimpan.${held}`
+      return `${quoteWords(gone)} di sini membuat ${sayCount(sumRows(gone))} orang dianggap meninggal atau pergi. ${REPORTED}${held}`
     },
   },
   tanggal_meninggal: {
@@ -49,7 +51,7 @@ const MEANINGS: Readonly<Record<(typeof HARMFUL)[number], Meaning>> = {
     acts: (cell) => /[1-9]/.test(cell),
     plain: /^(tanggal|tgl)(meninggal|kematian|wafat|mati)$/,
     coded: /./,
-    tell: (counts) => `${sayCount(sumRows(counts))} orang dianggap meninggal, dan tidak disimpan.`,
+    tell: (counts) => `${sayCount(sumRows(counts))} orang dianggap meninggal. ${REPORTED}`,
   },
   disabilitas: {
     means: 'Menyebut disabilitas orang di baris itu sendiri, bukan jumlah anggota keluarganya',

@@ -84,11 +84,18 @@ export const lookBeda: LookNoun = async (act, find) => {
   ])
   const next = rows.length > 0 &&
     act.actor.peran === 'verifikator' && {
-      next: { href: `${BEDA_PAGE}/decideBeda?${query}`, text: say('beda.putuskan_ini') },
+      next: {
+        href: `${BEDA_PAGE}/decideBeda?${query}`,
+        text: say(rows.length > 1 ? 'beda.putuskan_ini' : 'beda.putuskan_satu'),
+      },
     }
   const groups = find === '' ? await lookGroups(act) : []
+  // a task opens one event, which must not look like all that waits
+  const others = Value.Check(Uuid, find)
+    ? [{ title: say('beda.hanya_satu'), rows: [[{ text: say('beda.lihat_semua'), href: BEDA_PAGE }]] }]
+    : []
   return {
-    sections: [{ title: say('beda.menunggu'), columns, rows, ...next }, ...groups],
+    sections: [{ title: say('beda.menunggu'), columns, rows, ...next }, ...groups, ...others],
     hasMore: rows.length === MOST_EVENTS || groups.length > 0,
   }
 }
@@ -134,7 +141,9 @@ async function describeEvents(act: Act, find: string): Promise<Described[]> {
       (one) =>
         one.keluarga_id === first.keluarga_id && !rows.some((row) => row.individu_id === one.individu_id),
     )
-    const source = [first.asal, formatTanggal(first.tanggal)].filter(Boolean).join(', ')
+    const source = [first.asal, say('beda.data_per', { tanggal: formatTanggal(first.tanggal) })]
+      .filter(Boolean)
+      .join(', ')
     const semula = list((row) => formatValues(row.semula))
     const said = list((row) => formatAfter(row, names))
     // what waits to be undone is in the register by now; of a death, perhaps only its report

@@ -1,0 +1,72 @@
+import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
+import type { Account } from '../account/account.ts'
+import { AID_COLUMNS } from '../read/values/mark-words.ts'
+import type { Pending } from '../store/find-pending.ts'
+import type { Impor } from '../store/impor-store.ts'
+
+export interface StoredProps {
+  impor: Impor
+  /** Null before the check. */
+  account: Account | null
+  pending: readonly Pending[]
+  /** The ministry is not on the installation. */
+  isWithoutMinistry: boolean
+}
+
+const PENDING: Readonly<Record<Pending, { awaited: string; text: string }>> = {
+  bantuan: {
+    awaited: 'kepala dinas',
+    text: 'Ada bantuan di berkas ini yang baru berlaku setelah kepala dinas menyetujuinya, di Catatan bantuan.',
+  },
+  perubahan: {
+    awaited: 'verifikator',
+    text: 'Ada laporan atau perubahan yang sudah diteruskan kepada verifikator, dan belum berlaku sebelum ia memutuskannya.',
+  },
+  ragu: {
+    awaited: 'kepastian orangnya',
+    text: 'Ada baris yang menunggu Anda memastikan orangnya. Daftarnya ada di bawah.',
+  },
+}
+
+/** The state of a stored file that still waits for somebody. */
+export function formatPending(pending: readonly Pending[]): string {
+  return `Tersimpan, menunggu ${new Intl.ListFormat('id').format(pending.map((one) => PENDING[one].awaited))}`
+}
+
+/** Who acts next on a stored file, and where its people are. */
+export function StoredSection(props: StoredProps) {
+  const { impor, pending } = props
+  const stored = impor.jumlah_tersimpan + impor.jumlah_diperbarui
+  return (
+    <>
+      {pending.length > 0 && <InsetText>{pending.map((one) => PENDING[one].text).join(' ')}</InsetText>}
+      {impor.tujuan === 'desil' && stored > 0 && (
+        <p class="govuk-body">
+          Bila desilnya mengubah bantuan, perubahan itu perlu persetujuan petugas kedua.
+        </p>
+      )}
+      {impor.tujuan === 'register' && stored > 0 && (
+        <p class="govuk-body">
+          {stored < impor.jumlah ? 'Yang barisnya disimpan' : 'Orang-orangnya'} sudah ada di register, dan
+          ditemukan petugas di <strong>Cari orang</strong>. Bila ada isian yang keliru atau orang tanpa NIK,
+          tempatnya di <strong>Perbaiki data</strong>. {formatListing(props)}
+        </p>
+      )}
+    </>
+  )
+}
+
+function formatListing({ impor, account, pending, isWithoutMinistry }: StoredProps): string {
+  if (!isWithoutMinistry)
+    return impor.terdaftar_sejak === null
+      ? 'Siapa yang ada dalam DTKS ditetapkan kementerian. Sampai saat itu warga membaca "Belum ditemukan" di Cek status. Berkas ini daftar DTKS? Minta Pusdatin mengirimnya juga, dengan bulan penetapannya.'
+      : ''
+  const hasMarks = account?.columns.some(({ kolom }) => AID_COLUMNS.some((one) => one === kolom))
+  const sentences = [
+    pending.includes('bantuan') &&
+      'Penerima PKH, Sembako, atau PBI-JKN yang disetujui terdaftar di Cek status.',
+    hasMarks && 'Bantuan tidak berhenti hanya karena berkas ini tidak menandainya.',
+    'Daftar baru dari kementerian dicatat di Jawaban kementerian.',
+  ]
+  return sentences.filter(Boolean).join(' ')
+}
