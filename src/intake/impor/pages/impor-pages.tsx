@@ -351,6 +351,7 @@ function ApproveText({ impor, account, differences, isForOther, mayOpenPeople: m
   const { impor_id, tujuan, terdaftar_sejak, jumlah } = impor
   const refused = countRefused(impor, account)
   const isProposed = tujuan === 'usulan'
+  const isGone = isListOfGone(impor) || (account?.people?.bukan_penduduk === jumlah && !account.unclear)
   // a register's questions can still be answered after storing
   const isAsked = isProposed && differences.lines.some((line) => line.isAsked)
   return (
@@ -361,7 +362,7 @@ function ApproveText({ impor, account, differences, isForOther, mayOpenPeople: m
         </p>
       )}
       <p class="govuk-body">
-        {`Belum ada yang disimpan. Periksa hasilnya di bawah. ${IF_STORED[tujuan === 'register' && isListOfGone(impor) ? 'pergi' : tujuan]}`}
+        {`Belum ada yang disimpan. Periksa hasilnya di bawah. ${IF_STORED[tujuan === 'register' && isGone ? 'pergi' : tujuan]}`}
         {terdaftar_sejak !== null && ' Berkas ini juga menetapkan siapa yang ada dalam DTKS.'}
         {isForOther && ' Karena itu petugas lain yang menyimpannya. Ia melihatnya di halaman pertamanya.'}
       </p>
