@@ -548,7 +548,7 @@ test('a missing column is named and pointed at, and programme and period are giv
 test('a report’s title fills in its programme, "paid" is offered first, and a signature’s day is no payment', async () => {
   const reportOf = (title: string, last: string[]) =>
     csv([title], ['No', 'NIK', 'Nama', 'Tanggal', 'Nominal'], ['1', DASIM, '', '2026-10-21', '200000'], last)
-  const file = reportOf('Penyaluran Bantuan Pangan Non Tunai', ['', '', '', 'Tanggal: 22-10-2026'])
+  const file = reportOf('Penyaluran Bantuan Pangan Non Tunai dari DTSEN', ['', '', '', 'Tanggal: 22-10-2026'])
   const page = await sendPayments(file)
   assert.equal(/name="semua.keadaan".*?<option value="(\w+)"/s.exec(page.html)?.[1], 'dibayar')
   const given = { 'semua.periode': '2026-10', 'semua.keadaan': 'dibayar' }

@@ -52,6 +52,7 @@ import {
 import { findPeriodUnit, isPeriod, type Period, readPeriod } from './read-period.ts'
 import { isAcuan } from '../receivers.ts'
 import { listPeriod } from '../../penetapan/owed/owed-months.ts'
+import { DTKS } from '../../penetapan/rule.ts'
 
 /** The form's field with the file. */
 export const FILE_FIELD = 'berkas_pembayaran'
@@ -184,7 +185,8 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
     takesFirst: ['nama_lengkap', 'no_kk'],
     instead: { periode: ['tahap'] },
     forAll: { program: programs, periode: [], keadaan: states, tanggal: [] },
-    byTitle: { program: find },
+    // a title names the register as the source of its list
+    byTitle: { program: (key) => find(key).filter((program) => program !== DTKS) },
     words: {
       program: { choices: programs, isKnown: (word) => find(word).length > 0 },
       periode: { choices: [], isKnown: (word) => isPeriod(word) || (local.size > 0 && namesRound(word)) },
