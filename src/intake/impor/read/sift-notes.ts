@@ -27,15 +27,15 @@ type Far = { footnotes: Footnotes; records?: JudgedRecord[] }
 /** One request reads its file several times. `noted`: by what the columns are read as. */
 const searched = new WeakMap<SheetLayout, FarTexts & { noted: Map<string, JudgedRecord[]> }>()
 
-/** Where the sender sees the sheet, a note holds its rows however far down it stands. A program is told of it afterwards. */
+/** A note holds its rows however far down it stands. */
 export async function openNotes(
   sheet: SheetLayout,
   section: Section,
   pass: Pass,
 ): Promise<NoteSifter | null> {
-  const { teliti, ditampilkan, kolom: names } = pass.susunan
+  const { teliti, kolom: names } = pass.susunan
   if (!teliti) return null
-  if (!ditampilkan || sheet.sample.length < SAMPLE) return new NoteSifter(sheet, section, pass)
+  if (!looksFar(pass.susunan) || sheet.sample.length < SAMPLE) return new NoteSifter(sheet, section, pass)
   const far = searched.get(sheet) ?? {
     ...(await findFarTexts(sheet)),
     noted: new Map<string, JudgedRecord[]>(),
@@ -46,6 +46,11 @@ export async function openNotes(
   const records = far.noted.get(names.join()) ?? (await listNotedRecords(sheet, far, door))
   far.noted.set(names.join(), records)
   return new NoteSifter(sheet, section, pass, { ...far, records })
+}
+
+/** Not in a reading of an earlier version, nor once a program has answered for all marks whose footnote was not found. */
+function looksFar({ ditampilkan, berlabel, jawaban = {} }: Susunan): boolean {
+  return Boolean(ditampilkan || (berlabel && !jawaban['saring.kaki']))
 }
 
 function givesAid({ subject }: Section, { susunan, kolom }: Pass): boolean {
@@ -103,9 +108,9 @@ class NoteSifter {
     return 'isi'
   }
 
-  /** Takes every record, for the notes below the sample of a program's file. */
+  /** Takes every record, for the notes below the sample where none were looked for. */
   see(record: PersonRecord, fate: JudgedRecord['fate']): void {
-    if (!this.#notes || !this.#pass.tally || this.#pass.susunan.ditampilkan || fate === 'kosong') return
+    if (!this.#notes || !this.#pass.tally || looksFar(this.#pass.susunan) || fate === 'kosong') return
     const isPerson = fate === 'isi' || SET_ASIDE.includes(fate)
     if (isPerson && this.#seen.length >= MOST_PEOPLE) return
     this.#seen.push({ record: { ...record, cells: [...record.cells] }, fate: isPerson ? 'isi' : fate })

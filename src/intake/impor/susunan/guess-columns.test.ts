@@ -283,12 +283,9 @@ test('the village behind a guarantor’s address is asked about with it', async 
   assert.deepEqual(await listOpen('NIK,Nama,Nama Penjamin,Alamat,Kode Desa', ...rows), ['kolom.3', 'kolom.4'])
 })
 
-test('a mark is noticed although its footnote stands below the first thousand rows', async () => {
+test('a mark gets its footnote from below the first thousand rows', async () => {
   const names = ['Slamet*', 'Tarno ¹', 'Darsim 1)', 'Sla***', ...Array(1_000).fill('Siti')]
   const rows = names.map((nama, n) => `320101410780${1_000 + n},${nama},36 m²,ya`)
   const { account } = await see(['NIK,Nama,Luas,PKH', ...rows, '* meninggal'].join('\n'))
-  assert.deepEqual(
-    account.doubts?.footnotes?.map(({ jumlah }) => jumlah),
-    [3],
-  )
+  assert.deepEqual(account.doubts?.remarked, [{ at: 1, jumlah: 1 }])
 })

@@ -34,7 +34,7 @@ export interface Susunan {
   dijaga?: boolean
   /** Footnotes are seen, and the answer about a row stands over its status. A file that was checked without this keeps its rows. */
   teliti?: boolean
-  /** Unknown labels above a family are passed over. A file that was checked without this keeps its rows. */
+  /** Unknown labels above a family are passed over, and far notes heeded. A file that was checked without this keeps its rows. */
   berlabel?: boolean
   /** The columns of programmes that hold members' numbers. */
   bernomor?: readonly number[]
