@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { after, test } from 'node:test'
 import { readCase, sendOffice, WORDS } from '../../../test/support/cases.ts'
 import { playMonth } from '../../../test/support/aid/ministry.ts'
 import {
@@ -20,6 +20,10 @@ import {
   scan,
   upload,
 } from '../../../test/support/aid/pengesahan.ts'
+import { openCase } from '../../../test/support/browser.ts'
+import { caseWeb } from '../../../test/support/citizen/case-web.ts'
+import { createSampleApp } from '../../../test/support/citizen/citizen-app.ts'
+import { handTiket } from '../../core/perkara/citizen/tiket.ts'
 import { recordPengesahan } from '../pengesahan/record-pengesahan.ts'
 import { rollOver } from '../pengesahan/batch/roll-over.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
@@ -27,11 +31,14 @@ import { recordKematian } from '../../core/penduduk/kematian/record-kematian.ts'
 import { stopPenghapusan } from './removal/end-pbi.ts'
 import { withdrawPbi } from './judge-pbi.ts'
 import { lookPeserta } from './peserta/look-peserta.ts'
+import { recordJawabanBpjs } from './bpjs/record-jawaban.ts'
 import { runBpjs } from './bpjs/send-bpjs.ts'
 import { readLedger } from './tempat.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 await payFor(regency, 1)
+const app = createSampleApp({ cases: caseWeb(regency.setara) })
+after(() => app.close())
 
 const statusOf = async (id: string) => (await readCase(regency, id)).status
 const ledger = async () => (await act(regency, 'hendra', readLedger))[0]
@@ -113,7 +120,7 @@ test('nobody who has died is added, and nobody who lives is removed because of a
   await act(regency, 'sri', (a) => stopPenghapusan.take(a, [{ ...step(removed), ke: 'aktif', bukti: WORDS }]))
 })
 
-test('signed, decided by the ministry, and sent to BPJS: the whole way', async () => {
+test('signed, decided by the ministry, and ended by BPJS: her page keeps the reason', async () => {
   await testDb.setJam(WINDOW_OPEN)
   const id = await createEnd('Bu Selesai')
   await confirmEnd(regency, id)
@@ -132,6 +139,18 @@ test('signed, decided by the ministry, and sent to BPJS: the whole way', async (
   assert.equal(await statusOf(id), 'ditetapkan')
   await runBpjs(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
   assert.equal(await statusOf(id), 'didaftarkan_bpjs')
+  await act(regency, 'sistem', (a) => recordJawabanBpjs.take(a, [{ ...step(id), ke: 'nonaktif' }]))
+  const [handed] = await act(regency, 'budi', (a) =>
+    handTiket(a, [
+      { perkara_id: id, kiriman_id: uuidFrom('tiket', id), sebagai: 'subjek', kode_kabkota: '3201' },
+    ]),
+  )
+  const { body } = await openCase(app, { tiket: handed?.tiket ?? '', pin: handed?.pin ?? '' })
+  const [verdict = ''] = /id="putusan">.*?<\/div>/s.exec(body) ?? []
+  assert.match(
+    verdict,
+    new RegExp(`belum memenuhi kriteria miskin.*${WORDS}.*berhenti membayar jaminan kesehatan`, 's'),
+  )
 })
 
 test('after the 11th who was not in the letter moves to the next month', async () => {
