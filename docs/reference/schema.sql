@@ -1782,6 +1782,7 @@ create table verifikasi (
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
   akurasi_m integer,
+  kriteria jsonb,
   primary key (verifikasi_id, kode_kabkota),
   constraint verifikasi_akurasi check (akurasi_m >= 0) not valid,
   constraint verifikasi_jawaban check (((jawaban is null) or (jenis = 'mutu'))),

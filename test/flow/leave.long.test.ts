@@ -179,6 +179,16 @@ test('a visit counts only for the baby whom it saw, only if it was taken, and wi
   assert.equal(await enter('Juragan', { jawaban }), 'terverifikasi_lapangan')
   await verify(regency, (await caseOf('Bu Juragan')).perkara_id, 'layak')
   assert.match(await read('/petugas/usulan/verifyUsulan'), /Ada truk/)
+  const readKept = async (nama: string): Promise<unknown[]> =>
+    query(
+      'select kriteria, hunian_id is not null as has_home from verifikasi where perkara_id = $1 and jenis = $2',
+      (await caseOf(nama)).perkara_id,
+      'lapangan',
+    )
+  assert.deepEqual(await readKept('Bu Juragan'), [
+    { kriteria: { tanpa_tempat_tinggal: false }, has_home: true },
+  ])
+  assert.deepEqual(await readKept('Juragan'), [{ kriteria: null, has_home: true }], 'a copy is no finding')
 })
 
 test('visits move on the first day of an absence and return after the last, and none is given meanwhile', async () => {

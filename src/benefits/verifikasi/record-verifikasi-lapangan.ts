@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import type { Kriteria262 } from '../../core/penduduk/keluarga/keluarga.ts'
 import { recordHunian262 } from '../../core/penduduk/hunian/record-hunian.ts'
-import { type Case, defineAct } from '../../core/perkara/act.ts'
+import { type Case, type CaseAct, defineAct, withCall } from '../../core/perkara/act.ts'
 import { Catatan } from '../../core/perkara/fields.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { isAbsentSql } from './kunjungan/tindak-lanjut-store.ts'
@@ -67,10 +67,20 @@ export const recordVerifikasiLapangan = defineAct(usulan, 'recordVerifikasiLapan
       // nobody on the special path is to be found by a place
       titik: hidesPerson(one.perkara) ? null : (one.input.titik ?? null),
       akurasi_m: one.input.akurasi_m ?? null,
+      kriteria: 'isCopied' in one ? null : (one.input.kriteria ?? {}),
       hunian_id: hunian.get(one.perkara.keluarga_id ?? '') ?? null,
     }))
     await insertVerifikasi(act, usulan, 'lapangan', seen)
     await recordMeetings(act, cases)
+  },
+})
+
+/** The same step with answers copied from the dwelling. Some may be older than the visit, so none is kept as its own. */
+export const recordCopiedVisit: CaseAct = withCall({
+  ...recordVerifikasiLapangan,
+  async write(act, cases) {
+    const copied = cases.map((one) => ({ ...one, isCopied: true }))
+    await recordVerifikasiLapangan.write?.(act, copied)
   },
 })
 

@@ -19,6 +19,8 @@ export interface NewVerifikasi {
   titik?: string | null
   akurasi_m?: number | null
   hunian_id?: string | null
+  /** What this very visit answered. The holder of the case's ticket may read it. */
+  kriteria?: object | null
   /** Of a blind interview. */
   jawaban?: object | null
 }
@@ -45,6 +47,7 @@ export async function insertVerifikasi(
       titik,
       akurasi_m = null,
       hunian_id = null,
+      kriteria = null,
       jawaban = null,
     }) => {
       const { peristiwa_id: verifikasi_id, ke, bukti } = input
@@ -65,6 +68,7 @@ export async function insertVerifikasi(
           hasil: hasil ?? ke,
           kunjungan,
           hunian_id,
+          kriteria,
           jawaban,
           bukti_enc: seal('bukti_enc', bukti),
           titik_enc: seal('titik_enc', titik),

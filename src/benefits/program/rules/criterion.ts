@@ -61,19 +61,22 @@ export async function findCriterion(act: Act, refused: Refused): Promise<Criteri
   return program ? criterionOf(program, alasan) : null
 }
 
-/** The dwelling as the visit of this very case left it: later versions decided nothing, and its ticket gives no right to them. */
+/**
+ * What the last visit of this very case answered. Never the dwelling: it inherits earlier answers, and a stranger may hold
+ * the ticket. A visit that kept no answers of its own names none.
+ */
 async function findVisited(
   { tx, actor }: Act,
   { perkara_id, kode_kabkota }: Refused,
 ): Promise<Criterion | null> {
-  const { rows } = await sql<Partial<Kriteria262>>`
-    select h.* from verifikasi v join hunian h on h.hunian_id = v.hunian_id and h.kode_kabkota = v.kode_kabkota
+  const { rows } = await sql<{ kriteria: Partial<Kriteria262> | null }>`
+    select v.kriteria from verifikasi v
+    join peristiwa e on e.peristiwa_id = v.verifikasi_id and e.kode_kabkota = v.kode_kabkota
     where v.perkara_id = ${perkara_id} and v.kode_kabkota = ${kode_kabkota} and v.jenis = 'lapangan'
-      and ${verifikasiStandsSql()} and h.sumber = 'verifikasi'
-      and v.kunjungan @> jsonb_build_array(jsonb_build_object('tanggal', h.tanggal_sumber))
-    order by v.waktu desc, abs(extract(epoch from h.created_at - v.waktu)), h.versi desc limit 1`.execute(tx)
+      and ${verifikasiStandsSql()}
+    order by e.urutan desc limit 1`.execute(tx)
   const readable = listKriteria(actor)
-  const kriteria = FINDINGS.filter((kode) => readable.includes(kode) && rows[0]?.[kode] === false)
+  const kriteria = FINDINGS.filter((kode) => readable.includes(kode) && rows[0]?.kriteria?.[kode] === false)
   return kriteria.length > 0 ? { kriteria } : null
 }
 

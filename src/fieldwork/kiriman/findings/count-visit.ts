@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
 import { KRITERIA_262 } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
-import { recordVerifikasiLapangan } from '../../../benefits/verifikasi/record-verifikasi-lapangan.ts'
+import { recordCopiedVisit } from '../../../benefits/verifikasi/record-verifikasi-lapangan.ts'
 import { readTemuan, type Temuan } from '../../../benefits/verifikasi/kunjungan/temuan-store.ts'
 import { findSender, runFor } from '../apply/apply-held.ts'
 import { attempt } from '../bagian.ts'
@@ -41,7 +41,7 @@ export async function countVisit(act: Act, finding: Finding, individu_id: string
   }
   // a case that refuses the step waits for a visit, as any other
   if (perkara.length > 0)
-    await runFor(act, visitor, (own) => attempt(own, () => recordVerifikasiLapangan.call(own, sent)))
+    await runFor(act, visitor, (own) => attempt(own, () => recordCopiedVisit.call(own, sent)))
 }
 
 /** A baby may have got a name since. Sex, day of birth and NIK are as the visitor gave them. */

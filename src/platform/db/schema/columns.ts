@@ -3499,6 +3499,7 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
     akurasi_m: 'integer',
+    kriteria: 'jsonb',
   },
   video_isyarat: {
     halaman_panduan: 'text',

@@ -83,7 +83,7 @@ export const CASES: Declarations = {
   verifikasi: {
     ...underSubject('bukti_enc titik_enc'),
     mentions: ofRelatives('bukti_enc', 'verifikasi_id'),
-    stays: 'hasil kunjungan jawaban',
+    stays: 'hasil kunjungan kriteria jawaban',
   },
   pertemuan: { keyed: { records: 'isi_enc' } },
   jawaban_luar: underSubject('kata_enc'),

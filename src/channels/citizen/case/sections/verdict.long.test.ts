@@ -13,13 +13,13 @@ import {
 import { playMonth } from '../../../../../test/support/aid/ministry.ts'
 import { createPengesahanTest } from '../../../../../test/support/aid/pengesahan.ts'
 import { openCase } from '../../../../../test/support/browser.ts'
-import { createCase, verify, WELL_OFF } from '../../../../../test/support/cases.ts'
+import { createCase, type TestCase, verify, WELL_OFF } from '../../../../../test/support/cases.ts'
 import { caseWeb } from '../../../../../test/support/citizen/case-web.ts'
 import { createSampleApp } from '../../../../../test/support/citizen/citizen-app.ts'
 import { readLetterTexts } from '../../../../../test/support/files/pdf-text.ts'
 import { createOfficeClient } from '../../../../../test/support/office-client.ts'
 import { textOf } from '../../../../../test/support/pages/visitor.ts'
-import { act } from '../../../../../test/support/regency.ts'
+import { act, type OfficerName } from '../../../../../test/support/regency.ts'
 import { recordVerifikasiLapangan } from '../../../../benefits/verifikasi/record-verifikasi-lapangan.ts'
 import { recordNeeds } from '../../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { recordHunian262 } from '../../../../core/penduduk/hunian/record-hunian.ts'
@@ -42,25 +42,53 @@ async function readLetters(): Promise<string> {
   return readLetterTexts((await ask('budi', 'GET', '/petugas/kabar/surat.pdf?untuk=desa')).rawPayload).join()
 }
 
-test('a refusal says what its own visit found, whatever was recorded later, and what is refused', async () => {
-  const kasus = await createCase(regency, 'Bu Siti', 'diajukan', 'langsung')
-  const { perkara_id, warga } = kasus
+async function recordVisit(
+  { perkara_id }: TestCase,
+  kriteria: Record<string, boolean>,
+  who: OfficerName = 'asep',
+): Promise<void> {
   const visit = {
     perkara_id,
     peristiwa_id: randomUUID(),
     ke: 'terverifikasi_lapangan' as const,
     hasil: 'ditemui' as const,
     kunjungan: [{ tanggal: '2026-11-10', cara: 'kunjungan' as const }],
-    kriteria: {
-      kepala_tidak_bekerja: true,
-      listrik_450: false,
-      tanpa_jamban: false,
-      lantai_tanah: false,
-      khawatir_makan: false,
-    },
+    kriteria,
   }
-  await act(regency, 'asep', (a) => recordVerifikasiLapangan.take(a, [visit]))
+  await act(regency, who, (a) => recordVerifikasiLapangan.take(a, [visit]))
+}
+
+async function refuse({ perkara_id }: TestCase): Promise<void> {
   for (const ke of ['usul_tidak_layak', 'tidak_layak']) await verify(regency, perkara_id, ke)
+}
+
+/** A proposal for a family whose walls and toilet the register knows from before. */
+async function createKnown(nama: string): Promise<TestCase> {
+  const kasus = await createCase(regency, nama, 'diajukan', 'langsung')
+  const earlier = {
+    ...tickedKriteria([]),
+    dinding_bambu: false,
+    tanpa_jamban: false,
+    keluarga_id: kasus.warga.keluarga_id,
+    kode_kabkota: '3201',
+    sumber: 'kunjungan',
+    tanggal_sumber: '2026-03-01',
+  }
+  await act(regency, 'sistem', (a) => recordHunian262(a, [earlier]))
+  return kasus
+}
+
+test('a refusal says what its own visit found, whatever was recorded before or later, and what is refused', async () => {
+  const kasus = await createKnown('Bu Siti')
+  const { warga } = kasus
+  await recordVisit(kasus, {
+    kepala_tidak_bekerja: true,
+    listrik_450: false,
+    tanpa_jamban: false,
+    lantai_tanah: false,
+    khawatir_makan: false,
+  })
+  await refuse(kasus)
   const later = {
     keluarga_id: warga.keluarga_id,
     kode_kabkota: '3201',
@@ -90,6 +118,24 @@ test('a refusal says what its own visit found, whatever was recorded later, and 
     ]),
   )
   assert.equal((await readLetters()).split(found).length - 1, 2, 'in easy words, and in the full letter')
+})
+
+test('page and letter name only the last visit’s answers, and none of a visit that an earlier release stored', async () => {
+  const [twice, old] = [await createKnown('Bu Ulang'), await createKnown('Bu Lama')]
+  await recordVisit(twice, { listrik_450: false })
+  await verify(regency, twice.perkara_id, 'perlu_verifikasi_ulang')
+  await recordVisit(twice, { kepala_tidak_bekerja: false }, 'dewi')
+  await recordVisit(old, { listrik_450: false })
+  await testDb.owner.query('update verifikasi set kriteria = null where perkara_id = $1', [old.perkara_id])
+  for (const kasus of [twice, old]) await refuse(kasus)
+  const found = /Sesudah kunjungan, tercatat: kepala keluarga bekerja\./
+  assert.match(await readVerdict(twice), found)
+  assert.match(await readVerdict(old), /^Menurut pemeriksaan, keluarga ini belum memenuhi kriteria miskin/)
+  const letters = await readLetters()
+  assert.match(letters, found)
+  assert.match(letters, /Bu Lama/)
+  const pages = [(await openCase(app, twice)).body, (await openCase(app, old)).body]
+  for (const text of [letters, ...pages]) assert.doesNotMatch(text, /dinding lebih baik/i)
 })
 
 test('a removal names its programme and keeps what the officers found, to the end', async () => {
