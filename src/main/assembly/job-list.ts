@@ -142,7 +142,7 @@ function createSmsJobs(
     cron: '20 * * * *',
     run: async () => {
       for (const deleteOld of [deleteOldDialogs, deleteOldAnswered, deleteOldReports])
-        await runAct(setara, sistem, deleteOld)
+        await runAct<unknown>(setara, sistem, deleteOld)
     },
   }
   const deps = createSendDeps(setara)

@@ -112,11 +112,18 @@ function listCalls(): { key: string; rest: string }[] {
   })
 }
 
+/** The first branches of a `select` look like values when each is one word. */
+const ONE_WORD_CHOICES = /(?<=, select,)(?: \w+ \{\w+\})+/g
+
 test('a call that lists its values gives every one that its text needs', () => {
   const calls = listCalls().filter(({ rest }) => !/^,\s*\w|\.\.\.\w/.test(rest))
   assert.ok(calls.length > 500)
   const missing = calls.flatMap(({ key, rest }) =>
-    (findText('id', `kantor.${key}`)?.match(/(?<=\{)[a-z]\w*(?=[,}])/g) ?? [])
+    (
+      findText('id', `kantor.${key}`)
+        ?.replace(ONE_WORD_CHOICES, '')
+        .match(/(?<=\{)[a-z]\w*(?=[,}])/g) ?? []
+    )
       .filter((name) => !new RegExp(`[{,]\\s*${name}\\s*[:,}]`).test(rest))
       .map((name) => `${key}: ${name}`),
   )
