@@ -959,8 +959,8 @@ test('a book of changes needs one answer: a death and a move become work, and wh
   const fields = { tujuan: 'register', isi: 'pergi', asal: 'Desa', tanggal: '2026-11-01' }
   const at = String((await form(fileForm('mutasi.csv', book.join('\n'), fields), 'agus')).headers.location)
   const { body } = await get(at, 'agus')
-  assert.match(textOf(body), /Tampaknya: Meninggal atau pindah, menurut barisnya/)
-  assert.equal((await submit(at, { ...fieldsOf(body), daftar: 'pergi' }, 'agus')).statusCode, 303)
+  assert.equal(fieldsOf(body)['daftar'], 'pergi')
+  assert.equal((await submit(at, fieldsOf(body), 'agus')).statusCode, 303)
   await drain()
   const impor_id = at.split('/').at(-2) ?? ''
   await post('agus', 'impor/approveImpor', { impor_id })
