@@ -7,10 +7,14 @@ const INSURANCE =
   '(?:bpjs|kis|pbi|jkn|jamkes(?:mas|da)|askes|jaminan|asuransi|kartu (?:indonesia )?sehat|insurance)(?:nya|ny|ku|e|ne|na)?'
 const OFF = `mati|pareum|off|hangus|(?:di|ter|ke)?non ?akti[fpv]\\w*|(?:gak?|tdk)akti[fp]|inactive|deactivated|expired|cancell?ed|stopped|kada?luw?arsa|(?:me)?nunggak
   |(?:di|d|ter|ke)?(?:blokir|cabut|putus(?! sekolah)|coret|hapus|tolak|stop|matikan|matiin|hentikan|bekukan|tangguhkan)
-  |tidak (?:lagi |lg )?(?:akti[fpv]|active|berlaku|ditanggung|kanggo|bisa (?:di ?)?(?:pakai|pake|gunakan|e?nggo|ngge|angg[oe]))`
+  |tidak (?:lagi |lg )?(?:akti[fpv]|active|(?:bisa |di ?|ke )?acc|berlaku|ditanggung|kanggo|bisa (?:di ?)?(?:pakai|pake|gunakan|e?nggo|ngge|angg[oe]))`
+/** Who asks for this says that it is off. */
+const TURN_ON =
+  '(?<!(?:sudah|sdh|udah|telah) (?:di )?)(?:pengakti[fp]an|(?:re)?aktivasi|(?:di|meng|ng)?akti[fp](?:kan|in|keun))'
 const HAS_INSURANCE = compilePhrases(INSURANCE)
 const IS_OFF = compilePhrases(
-  `${INSURANCE} ~~(?:${OFF})|(?:${OFF}) ~${INSURANCE}|tidak ada ${INSURANCE}|kartu\\w* ~(?:${OFF})`,
+  `${INSURANCE} ~~(?:${OFF})|(?:${OFF}) ~${INSURANCE}|tidak (?:ada|memiliki) ${INSURANCE}|kartu\\w* ~(?:${OFF})
+  ${TURN_ON} ~${INSURANCE}|${INSURANCE} ~~~${TURN_ON}`,
 )
 /** Treatment that can't be left out, whenever it is due. */
 const VITAL_CARE =
@@ -24,7 +28,7 @@ const IS_DUE = compilePhrases(`${VITAL_CARE}
   (?:harus|hrs|kudu|kedah|wajib|butuh|perlu|waktunya|(?:di)?jadwal\\w*|needs?) (?:\\w+ )?(?:${CARE})
   (?:mau|akan|sedang|sdg|lagi|lg|masih|sekarang|skrg|saiki|ayeuna|nuju|keur) (?:di ?)?(?:ope?rasi|opname|rawat|sesar|melahirkan|lahiran|babaran|ngalahirkeun|rs|rsud|rumah sakit)
   sakit ~mau berobat|(?:sedang|dalam|masih|rutin) (?:pengobatan|kontrol)|kontrol rutin|(?:operasi|kontrol) (?:\\w+ )?(?:tanggal|tgl)
-  dirawat di|opname|(?:obat|ubar|landong)\\w* ~(?:habis|abis|entek|telas|seep|beak)|kehabisan obat|hamil (?:tua|9)|in hospital`)
+  di? ?rawat di?|(?:saya|hari) (?:di ?)?rawat inap|o(?:p|f+) ?name?|(?:obat|ubar|landong)\\w* ~(?:habis|abis|entek|telas|seep|beak)|kehabisan obat|hamil (?:tua|9)|in hospital`)
 const FAR =
   '(?:bulan|bln|tahun|thn) (?:depan|dpn|lagi|lg|lalu)|next (?:month|year)|pernah|semp[ae]t|sewaktu waktu'
 /** Treatment that is long past or far off. */
