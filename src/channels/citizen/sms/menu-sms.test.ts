@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { countSeptets, SMS_SEPTETS } from './gateway/gsm7.ts'
-import { answerTo, talk } from './talk-for-test.ts'
+import { answerTo, replyTo, talk } from './talk-for-test.ts'
 
 const UNCLEAR = 'terus kami harus gimana'
 const { jawab } = wordsIn('id').sms.menu
@@ -49,8 +49,24 @@ test('words of another office, or of two subjects, get the menu instead of a gue
     'klaim jht saya dananya belum cair',
     'kartu bpjs rusak gantinya di mana',
     'saya tidak dapat bansos yang cair minggu lalu',
+    'saya tidak dapat bantuan seragam',
+    'saya usul bansos dibuat tepat sasaran',
+    'buruh tani tidak dapat blt, malah pemilik kios',
     'anak pns boleh ikut? terima kasih',
   ])
     assert.equal(answerTo(text), 'menu', text)
   assert.equal(answerTo('webnya eror terus'), 'keSitus')
+})
+
+test('who has applied, or was taken off a list, is not told to apply', () => {
+  for (const text of ['emak daftar pkh waktu lebaran, masih verifikasi', 'usulan gakin kakek blm disurvei'])
+    assert.equal(answerTo(text), 'statusCara', text)
+  for (const text of ['nenek ga masuk dtsen lagi', 'paman dicoret dr gakin'])
+    assert.equal(answerTo(text), 'keTerhenti', text)
+})
+
+test('a plea to turn insurance on is urgent only while somebody is being treated', () => {
+  assert.deepEqual(replyTo('aktifkan kis emak, beliau opname').kinds, ['treatment'])
+  for (const text of ['aktifkan kis emak', 'kis sudah diaktifkan, emak bisa opname'])
+    assert.equal(replyTo(text).isAlarm, false, text)
 })

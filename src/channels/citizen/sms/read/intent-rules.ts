@@ -7,6 +7,7 @@ const OFFICIAL =
   '(?:pendamping|rt|rw|kades|lurah|kadus|dukuh|perangkat|pamong|aparat|oknum|agen|ketua|kuwu|pengurus)\\w*'
 export const HOLDS_CARD = `^kartu(?!.*(?:bukan penerima|tidak mampu))|(?<!(?:tidak|bukan) )(?:pemegang|punya|mempunyai?|memiliki|penerima|penerimaan) kartu
   |(?:saya|sudah) dapat kartu|kartu yang saya (?:punya|miliki)|(?<!tidak )terdaftar (?:sebagai |sbg )?penerima`
+const ON_LIST = '(?:terdaftar|masuk|termasuk|tergolong|aktif|dtks)'
 const ADDRESS = 'pak|bu|bapak|ibu|min|admin|mas|mbak|kak|ya|yah|dong|semua'
 const GREETING = `h[ae]l+o|hai|hi|as+alam\\w*|alaikum|wr|wb|warah\\w+|wabar\\w+|permisi|punten|sampurasun|shalom|salam|selamat|sugeng
   |wilujeng|good|morning|pagi|siang|sore|malam|enjing|tes|test|ping|p`
@@ -100,6 +101,19 @@ const RULES = [
     `(?:biasanya|dulunya|tadinya|sebelumnya|awalnya|(?:tahun|bulan|tahap) (?:lalu|kemarin)) (?:saya |masih |selalu |rutin )*dapat ~~~tidak (?:dapat|ada|cair)
     (?:saya|sebagai) penerima ${AID} ~~~tidak (?:pernah |juga )?(?:dapat|cair)|tidak (?:lagi dapat|dapat undangan)`,
   ),
+  rule(
+    'keTerhenti',
+    'dtks',
+    `dtks ~(?:dicabut|di (?:cabut|hapus|coret)|hilang)|(?:dicabut|di (?:cabut|hapus|coret)) ~dtks|tidak (?:lagi ${ON_LIST}|${ON_LIST} (?:\\w+ ){0,2}lagi)
+    (?:dulu|dulunya|tadinya|sebelumnya|awalnya) (?:saya |sudah |masih )*${ON_LIST} ~~(?:sekarang|skrg|skrng|kini|tiba) ~(?:tidak|bukan|non)`,
+  ),
+  rule(
+    'statusCara',
+    `${AID}|dtks`,
+    `(?:usulan|daftar) ~~~(?:masih (?:dalam |proses )*(?:veri[fv]ikasi|proses)|tidak (?:juga |ada )*(?:di ?)?(?:veri[fv]ikasi|surve\\w*|tindak ?lanjut\\w*)|veri[fv]ikasi\\w* tidak)
+    sudah daftar ~~~tidak (?:ada |di ?)(?:kabar\\w*|respon)|progres\\w* usulan|kapan (?:akan )?di ?surve[iy]|sampai sekarang tidak (?:ada |di ?)surve[iy]|(?:proses|berstatus) veri[fv]ikasi`,
+    '^(?!.*tidak pernah)',
+  ),
   rule('usul', `tidak pernah ~dapat ~${AID}|never ~${AID}`),
 ]
 
@@ -137,6 +151,7 @@ const PLAIN_RULES = [
     `(?:cara|mekanisme|prosedur) (?:\\w+ )?(?:jadi |menjadi )?penerima ${AID}|${AID} (?:itu )?cara (?:nya )?apakah|^(?:apakah )?(?:saja )?cara ${AID}`,
   ),
   rule('usul', '(?:cara|mekanisme|prosedur|tentang) daftar ~bpjs (?:apbd|apbn|(?:dari )?pemerintah)'),
+  rule('usul', `mau (?:melakukan )?usulan ${AID}`),
   rule('terimaKasih', THANKS, `^(?:(?:${WITH_THANKS})\\b ?){1,10}$`),
   rule('bantuan', `^(?:(?:${GREETING}|${ADDRESS})\\b ?){1,8}$`, GREETING),
   rule('bantuan', '^(?:(?:minta )?info bansos|ini (?:nomor|layanan) apakah|maksudnya gimana)$'),

@@ -8,7 +8,7 @@ export const respell = createSpeller({
   kartu: 'kartunya kartuku kartuna kertu kertune krtu kks kksnya kps atm atmnya rekening card',
   penerima: 'panampi penampi kpm recipient',
   termasuk: 'kalebet klebu',
-  dtks: 'dtsen',
+  dtks: 'dtsen mbr gakin gamis pramiskin',
   saya: 'sy sya aku ak aq gw gue abdi kulo kula kami beta sa i my me',
   tidak: 'seng sonde tra indak gaada isnt hasnt havent didnt',
   pernah: 'prnh prnah pernh perna nate kantos',

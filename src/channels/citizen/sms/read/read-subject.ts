@@ -14,7 +14,7 @@ const PROGRAM = compilePhrases(
   bantuan (?:sosial|pangan|beras|tunai|langsung)|keluarga (?:harapan|sejahtera)|indonesia (?:pintar|sehat)`,
 )
 const ABOUT_AID = compilePhrases(
-  'ba?ntu?a?n\\w*|bantosan\\w*|beras\\w*|usulan\\w*|dinsos|kemensos|dinas sosial|aid|benefits?|assistance',
+  'ba?ntu?a?n\\w*|bantosan\\w*|beras\\w*|usulan\\w*|mbr|gakin|dinsos|kemensos|dinas sosial|aid|benefits?|assistance',
 )
 
 /** Other offices' matters, which are told in the same words. */
@@ -23,21 +23,40 @@ const ELSEWHERE = compilePhrases(
   sertifi\\w+|e ?ktp|akt[ae]|kependudukan|dapodik|banjir|parkir|pupuk|umkm|bpum|bsu|prakerja|bedah rumah|rtlh|rutilahu|kursi roda|proposal (?:dana|bansos)`,
 )
 
+/** Goods and fees that no ready answer covers, even where the sender names her aid. */
+const OTHER_GOODS = compilePhrases(
+  'seragam|ija[sz]ah|ppdb|zonasi|stb|set top box|lamaran|(?:usulan|dapat|daftar) (?:unit )?rusun\\w*',
+)
+
 /** Words that make a subject doubtful, because they belong to another. */
 const DOUBTS: Partial<Record<Intent, RegExp>> = {
   usul: compilePhrases(
     `${HOLDS_CARD}|undangan|cair|tahap|saldo\\w*|semenjak|biasanya|dipungut|(?<!tidak )sudah (?:pernah )?(?:daftar|terdaftar|disurv\\w+)
+    sasaran|(?<!(?:tidak|kurang) )mampu (?:\\w+ )?dapat|(?:dia|padahal) mampu|veri[fv]ikasi\\w*|bpjs mandiri|dicabut|non (?:dtks|miskin)|(?:aktif|bansos) atau tidak
+    (?:sudah|telah|setelah) ~daftar (?!.*tidak pernah)\\w+|(?<!tidak ~)dapat ~~(?:sekarang|selanjut\\w+|tahun ini) ~tidak dapat
+    ^(?!.*(?:bansos|(?:mau|cara|minta|bisa|bs|supaya) ~(?:daftar|dapat|masuk) ~dtks))(?!daftar).*\\bdtks
+    (?:daftar|usulan) ~~~tidak (?:ada\\w* )?(?:kelanjutan\\w*|tanggapan|respon)
+    ditolak|hilang|diambil|^apakah saya tidak|^(?!.*(?:daftar|tidak pernah)).*\\bbpjs|^(?!.*tidak pernah).*\\b(?:di)?surve[iy]
+    ^(?!.*(?:tidak pernah|saya ~tidak dapat)).*\\b(?:sedangkan|malah|justru)
     berhasil|kuliah|coret|pembangunan|membangun|^(?!.*tidak pernah).*\\b(?:since|sejak bulan|(?:bulan|periode) (?:ini|lalu|kemarin)|(?:dulu|sebelumnya|pernah) dapat)`,
   ),
-  cek: compilePhrases('cara ~~~dapat|bpjs|cair|saldo\\w*'),
-  keAduan: compilePhrases('kelanjutan\\w*|bansos desa'),
-  keSanggah: compilePhrases('tanggungan ~pns'),
+  cek: compilePhrases(
+    'cara ~~~dapat|bpjs|cair|saldo\\w*|di cek bansos|kenapa|padahal|tapi|tetapi|tp|(?:saya|sudah|setelah) cek|tidak (?:bisa|bs|terdaftar|masuk|termasuk)',
+  ),
+  statusCara: compilePhrases('ktp|bpjs|dicabut|coret|non|cara|yang dapat'),
+  keData: compilePhrases('tidak (?:bisa )?(?:masuk|terdaftar) ~dtks|usulan|dicabut|penyalahgunaan|pindah 2'),
+  keAduan: compilePhrases('kelanjutan\\w*|bansos desa|pohon'),
+  keSanggah: compilePhrases(
+    'tanggungan ~pns|jadi pns|cara daftar|apakah ~tidak berhak|minta (?:keluarga )?saya',
+  ),
   keKartu: compilePhrases('bpjs|askes|bukan pin'),
   keJaminan: compilePhrases('(?:tidak|untuk) (?:pernah )?dapat (?:kartu|bansos)|perusahaan|alhamdulillah'),
   keTerhenti: compilePhrases(
-    '(?:minta|agar|supaya|sebaiknya|mending\\w*|lebih baik) (?:\\w+ ){0,2}dicabut|mesin|\\w*blokir\\w*|dibekukan|asi|ikhlas|bakal|diancam|dicabut (?:jadi|jd) penerima',
+    '(?:minta|agar|supaya|sebaiknya|mending\\w*|lebih baik) (?:\\w+ ){0,2}dicabut|mesin|\\w*blokir\\w*|dibekukan|asi|ikhlas|bakal|diancam|dicabut (?:jadi|jd) penerima|dtks (?:saya )?tidak cair',
   ),
-  keKeberatan: compilePhrases('akun\\w*|user\\w*|rumah sakit|rs\\w*|puskesmas|bank'),
+  keKeberatan: compilePhrases(
+    'akun\\w*|user\\w*|rumah sakit|rs\\w*|puskesmas|bank|saya menolak ~(?:bansos|bea ?siswa)',
+  ),
 }
 
 const SITE = compilePhrases(
@@ -46,7 +65,7 @@ const SITE = compilePhrases(
 const TROUBLE = compilePhrases(
   'er+or+\\w*|gagal|lemot|bug|(?:tidak (?:bisa|bs)|gabisa|susah|sulit) (?:di |buat |untuk )?(?:\\w*buka|log ?in|masuk|daftar|registrasi|\\w*akses|\\w*gunakan|(?:bikin |membuat )?akun)',
 )
-const SOLVED = compilePhrases('alhamdulillah|akhirnya|sudah bisa|bpjs')
+const SOLVED = compilePhrases('alhamdulillah|akhirnya|sudah bisa|bpjs|alasan')
 
 /** A longer message must say that it is about aid. */
 const SENTENCE_WORDS = 22
@@ -69,8 +88,10 @@ export function readSubject(whole: string): Intent | null {
   const intent = matched ?? listSuggested(text)[0]
   if (intent === undefined)
     return SITE.test(plain) && TROUBLE.test(plain) && !SOLVED.test(plain) ? 'keSitus' : null
-  if (DOUBTS[intent]?.test(plain)) return null
+  if (DOUBTS[intent]?.test(plain) || (OTHER_GOODS.test(plain) && !(matched && isNamed))) return null
   const { length } = splitWords(text)
+  // a long story mentions a move or a death in passing
+  if (intent === 'keData' && !matched && length > SENTENCE_WORDS) return null
   if (isNamed || length <= SENTENCE_WORDS) return intent
   const isAboutAid = ABOUT_AID.test(typed) || (matched !== null && UNMISTAKABLE.includes(matched))
   return isAboutAid && (matched !== null || length <= PARAGRAPH_WORDS) ? intent : null
