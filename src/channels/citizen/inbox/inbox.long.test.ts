@@ -406,11 +406,23 @@ test('the telephone on record learns why aid has not come, and any other gets wh
   assert.ok((await send('pkh saya belum cair')).startsWith(sms.keTerhenti))
   for (const text of ['cair', DESA, 'Ibu Sumarni']) await send(text)
   assert.match(await send('2-5-1984'), /Rp600\.000/)
-  const closed = `${sms.cairTertutup} ${PROMISE}`
   for (const nama of ['Ibu Sumarni', 'Ibu Kartini'])
-    assert.equal(await send(about(nama), '6281299999999'), closed)
+    assert.equal(await send(about(nama), '6281299999999'), sms.cairUmum)
   for (const _ of [2, 3]) assert.match(await send(about('Ibu Sumarni')), /Rp600\.000/)
-  assert.equal(await send(about('Ibu Sumarni')), closed, 'it counts as a code')
+  assert.equal(await send(about('Ibu Sumarni')), sms.cairUmum, 'it counts as a code')
+})
+
+test('a stranger whose aid has not come needs an officer only if she asks for one, or reports missing money', async () => {
+  const answers = [DESA, 'Ibu Kartini', '2-5-1984']
+  const isOnlyRead = async () => (await listRequests(regency)).map(({ bacaan }) => bacaan)
+  for (const text of ['Gimana ini pak', '1', 'CAIR', ...answers]) await send(text)
+  assert.deepEqual(await isOnlyRead(), [true])
+  await send('PETUGAS')
+  assert.deepEqual(await isOnlyRead(), [false])
+  assert.match(await inbox(), /Ibu Kartini/)
+  let last = ''
+  for (const text of ['BELUM TERIMA', ...answers]) last = await send(text, '6281299999990')
+  assert.equal(last, `${sms.cairTertutup} ${PROMISE}`)
 })
 
 test('a number with notices is answered at once and shown with its family, until she is sealed or reports on others', async () => {

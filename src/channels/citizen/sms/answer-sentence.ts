@@ -1,4 +1,4 @@
-import { openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
+import { findThread, openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { sayWhyUnpaid } from '../case/aid/aid-sms.ts'
@@ -32,15 +32,18 @@ export async function answerAboutAid(
   if (holder && (await reportMissing(deps, holder, now))) return wordsIn(bahasa).sms.belumTerima.jadi
   const aid = isMissing ? null : await readAid(deps, masuk, bahasa, tanya)
   if (aid !== null) return aid
-  const { due, vital } = await openPertolongan(deps, {
+  const asked = {
     ...describeSender(masuk),
     bahasa,
     kata: say('pertolongan.tanya_cair', { nama, lahir: tanya.tanggal_lahir }),
     kode_wilayah: tanya.kode_desa,
     topik: 'keTerhenti',
-    awaits: 'reply',
-  })
-  const { cairTertutup } = wordsIn(bahasa).sms
+  } as const
+  // a report of missing money needs a person, and so does a sender who is already writing to one
+  const awaits = isMissing || (await findThread(deps, asked)) === 'written' ? 'reply' : 'reading'
+  const { due, vital } = await openPertolongan(deps, { ...asked, awaits })
+  const { cairTertutup, cairUmum } = wordsIn(bahasa).sms
+  if (awaits === 'reading') return cairUmum
   return vital ? cairTertutup : `${cairTertutup} ${formatPromise(bahasa, due)}`
 }
 

@@ -24,7 +24,7 @@ export async function lookUpAnswer(deps: SmsDeps, masuk: IncomingSms, step: SmsS
     }
     case 'aid': {
       const aid = await readAid(deps, masuk, bahasa, null)
-      return aid ? reword({ ...step, dialog: { ...dialog, isian: null } }, aid) : step
+      return aid ? reword(step, aid) : step
     }
     case 'case': {
       const aid = await readAid(deps, masuk, bahasa, null)

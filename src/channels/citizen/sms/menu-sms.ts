@@ -64,11 +64,7 @@ function answerChoice(
   const jawab = wordsIn(dialog.bahasa).sms.menu.jawab[choice]
   switch (choice) {
     case 'cair':
-      return {
-        dialog: beginIsian(dialog, { untuk: 'cek', isAboutAid: true }, [], tahu).dialog,
-        jawab,
-        lookUp: 'aid',
-      }
+      return { dialog, jawab, lookUp: 'aid' }
     case 'usul':
       return { dialog: beginIsian(dialog, { untuk: 'usul' }, [], tahu).dialog, jawab }
     case 'status':
