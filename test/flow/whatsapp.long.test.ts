@@ -388,6 +388,22 @@ test('a request reopens beside a newer one, and the same failure does not undo t
   assert.deepEqual([await findOutcome(id), await findOutcome(newer)], ['dijawab', null])
 })
 
+test('a question whose automatic answer is late, refused or lost waits for an officer’s reply', async () => {
+  for (const [at, fate] of ['delivered', 'failed', 'late', 'refused', 'read by an officer'].entries()) {
+    const kata = `Kantornya buka jam berapa di loket ${at}`
+    if (fate === 'refused') refusals.push(131_026)
+    await call(message(`62813000009${at}`, kata, hoursAgo(fate === 'late' ? 30 : 0)))
+    if (fate === 'read by an officer') {
+      const { body } = await ask('budi', 'GET', '/petugas/pertolongan/recordBacaan')
+      await take('recordBacaan', { daftar_bacaan: /name="daftar_bacaan"[^>]*value="([^"]+)/.exec(body)?.[1] })
+      assert.equal(await findRequest(regency, kata), undefined)
+      await report('failed')
+    }
+    if (fate === 'delivered' || fate === 'failed') await report(fate)
+    assert.equal((await findRequest(regency, kata))?.bacaan, fate === 'delivered', fate)
+  }
+})
+
 test('the 24 hours count from when she last wrote, whenever her messages came', async () => {
   for (const [hours, type] of [
     [30, 'template'],

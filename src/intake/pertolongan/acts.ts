@@ -107,7 +107,10 @@ export const raisePertolongan = defineOfficeAct('pertolongan', 'raisePertolongan
   oleh: ANSWERERS,
   isFromRow: true,
   about: lookThread,
-  fields: { pertolongan_id: Uuid, jenis_bahaya: Type.Enum(['medical', 'despair', 'violence', 'hunger']) },
+  fields: {
+    pertolongan_id: Uuid,
+    jenis_bahaya: Type.Enum(['medical', 'despair', 'violence', 'treatment', 'hunger']),
+  },
   async run(act, { peristiwa_id, pertolongan_id, jenis_bahaya }) {
     const open = await lockOpen(act, pertolongan_id, peristiwa_id)
     if (!open) return

@@ -192,7 +192,7 @@ export function canCallBack(deps: ActDeps, kode_wilayah?: string): Promise<boole
 type Desk = Pick<Pertolongan, 'kode_wilayah' | 'ditebak'>
 
 /** A number typed on the web may be a stranger's, so it never joins what that telephone itself has sent. */
-function sourceOf(
+export function sourceOf(
   { keystore }: Act,
   { kanal, telepon, user_id, form_id, kode_wilayah = '', kata }: Asked,
 ): Buffer {

@@ -52,14 +52,17 @@ async function changeReply(
   const content = { ...request.content, replies: replies.map((one) => (one === before ? reply : one)) }
   await saveContent(act, pertolongan_id, content)
   if (reply.status === before.status) return
-  if (reply.status === 'gagal' && request.selesai !== null) await reopen(act, { ...request, content })
+  if (reply.status === 'gagal' && request.selesai !== null) await reopenRequest(act, { ...request, content })
   if (reply.status === 'terkirim' && endsInWriting(content) && !hasNews(content, reply))
     await sql`update pertolongan set hasil = 'dijawab', petugas_id = ${reply.petugas_id}, selesai = ${act.now}
       where pertolongan_id = ${pertolongan_id} and selesai is null`.execute(act.tx)
 }
 
 /** The due time stays. It is not merged into a newer request, which may be at another desk or name who reported on others. */
-async function reopen(act: Act, { pertolongan_id, pengirim_bi, content }: Pertolongan): Promise<void> {
+export async function reopenRequest(
+  act: Act,
+  { pertolongan_id, pengirim_bi, content }: Pertolongan,
+): Promise<void> {
   const [newer] = await listPertolongan(act, sql`pengirim_bi = ${pengirim_bi} and selesai is null`)
   const key = newer ? act.keystore.blindIndex('telepon', `pertolongan/lagi/${pertolongan_id}`) : pengirim_bi
   if (newer && !isAnonymous(content))

@@ -4,19 +4,20 @@ import { type Act, type ActDeps, runAct } from '../../../../platform/audit/act.t
 import type { Actor } from '../../../../platform/db/transaction.ts'
 import type { IncomingSms } from '../answer-sms.ts'
 import { isRefusedForGood, type Message } from '../gateway/carrier.ts'
-import type { WhatsappMessage } from './read-webhook.ts'
+import type { Lost, WhatsappMessage } from './read-webhook.ts'
 import { takeNote } from './take-note.ts'
-import { findHelplines, type LostHelplines, nameHelplines } from './helplines.ts'
+import { findHelplines, nameHelplines } from './helplines.ts'
 import { FREE_TEXT_MS } from './whatsapp.ts'
+import { nameAnswer } from './lost-answer.ts'
 
 interface Deps extends ActDeps {
   sistem: Actor
   answer(masuk: IncomingSms): Promise<string | null>
   /** As free text. */
-  reply(nomor: string, text: string): Promise<unknown>
+  reply(nomor: string, text: string, name: string): Promise<unknown>
   /** As free text, or in the template when it is too late for that. */
   send(message: Message, name: string): Promise<unknown>
-  onLost(lost: LostHelplines): Promise<void>
+  onLost(lost: Lost): Promise<void>
   onRefused(error: unknown): void
 }
 
@@ -63,20 +64,19 @@ async function answerOnce(deps: Deps, message: WhatsappMessage): Promise<void> {
 /** After 24 hours a message still counts, but only its helplines are sent: by then somebody else may hold the telephone. */
 async function sendAnswer(
   deps: Deps,
-  { id, nomor }: WhatsappMessage,
+  { id, nomor, sent_ms }: WhatsappMessage,
   jawab: string,
   age_ms: number,
 ): Promise<void> {
   const helplines = findHelplines(jawab)
-  if (!helplines) {
-    if (age_ms < DAY_MS) await deps.reply(nomor, jawab)
-    return
-  }
-  const text = age_ms < FREE_TEXT_MS ? jawab : helplines.text
+  if (!helplines && age_ms >= DAY_MS) return deps.onLost({ nomor, sent_ms })
+  const text = helplines && age_ms >= FREE_TEXT_MS ? helplines.text : jawab
   try {
-    await deps.send({ nomor, text, answers_ms: age_ms }, nameHelplines(helplines))
+    if (helplines) await deps.send({ nomor, text, answers_ms: age_ms }, nameHelplines(helplines))
+    else await deps.reply(nomor, text, nameAnswer(sent_ms))
   } catch (error) {
-    await deps.onLost({ ...helplines, id, nomor })
+    if (helplines) await deps.onLost({ ...helplines, id, nomor })
+    else if (isRefusedForGood(error)) await deps.onLost({ nomor, sent_ms })
     throw error
   }
 }

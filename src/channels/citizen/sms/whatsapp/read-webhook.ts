@@ -4,6 +4,7 @@ import { readSenderNumber } from '../../../../platform/lib/fields/phone-number.t
 import { type CarrierReport, readMessageName } from '../gateway/carrier.ts'
 import { isUserId } from '../sender.ts'
 import { type LostHelplines, readHelplinesName } from './helplines.ts'
+import { type LostAnswer, readAnswerName } from './lost-answer.ts'
 
 /** A person's message on WhatsApp. Of a picture, a voice note and the like, `text` is the caption or ''. */
 export interface WhatsappMessage {
@@ -24,10 +25,13 @@ export interface Announced {
   isVideo: boolean
 }
 
+/** An answer of the program that did not arrive. */
+export type Lost = LostHelplines | LostAnswer
+
 export interface Webhook {
   messages: WhatsappMessage[]
   reports: CarrierReport[]
-  lost: LostHelplines[]
+  lost: Lost[]
   /** Why messages did not arrive, answers as well as notices. */
   failures: Failure[]
   /** How many messages and statuses had a shape that is not known here, or may be for another number. */
@@ -86,6 +90,7 @@ const Incoming = Type.Object({
 const Status = Type.Object({
   id: Type.String(),
   status: Type.String(),
+  recipient_user_id: Type.Optional(Type.Unknown()),
   recipient_id: Type.Optional(Type.Unknown()),
   biz_opaque_callback_data: Type.Optional(Type.String()),
 })
@@ -168,11 +173,14 @@ function readStatus(one: unknown): CarrierReport[] | null {
   return [named ? { hasil, ...named } : { hasil, ids: [one.id], numbers: [] }]
 }
 
-function readLost(one: unknown): LostHelplines[] {
+function readLost(one: unknown): Lost[] {
   if (!Value.Check(Status, one) || one.status !== 'failed') return []
-  const { id, recipient_id, biz_opaque_callback_data = '' } = one
-  if (typeof recipient_id !== 'string' || isUserId(recipient_id)) return []
-  const helplines = readHelplinesName(biz_opaque_callback_data)
-  const nomor = readSenderNumber(recipient_id)
-  return helplines && nomor ? [{ ...helplines, id, nomor }] : []
+  const { id, biz_opaque_callback_data: name = '' } = one
+  const recipients = [one.recipient_id, one.recipient_user_id]
+    .filter((to) => typeof to === 'string')
+    .flatMap((to) => (isUserId(to) ? to : (readSenderNumber(to) ?? [])))
+  const helplines = readHelplinesName(name)
+  if (helplines) return recipients.map((nomor) => ({ ...helplines, id, nomor }))
+  const sent_ms = readAnswerName(name)
+  return sent_ms === null ? [] : recipients.map((nomor) => ({ nomor, sent_ms }))
 }

@@ -4,15 +4,14 @@ import type { FastifyInstance } from 'fastify'
 import { FOR_MITRA } from '../../../../platform/http/session.ts'
 import { findSilenceWish } from '../../../../core/bahaya/silence-rules.ts'
 import { type CarrierReport, readPassword } from '../gateway/carrier.ts'
-import { type Failure, readWebhook, type Webhook, type WhatsappMessage } from './read-webhook.ts'
+import { type Failure, type Lost, readWebhook, type Webhook, type WhatsappMessage } from './read-webhook.ts'
 import { findPhoneNumberId, readJson, SHORTEST_SECRET, type WhatsappOptions } from './whatsapp.ts'
 import { isSecret } from '../../../../platform/keys/compare-secret.ts'
-import type { LostHelplines } from './helplines.ts'
 
 export interface WhatsappDeps {
   answer(message: WhatsappMessage): Promise<void>
   report(report: CarrierReport): Promise<boolean>
-  onLost(lost: LostHelplines): Promise<void>
+  onLost(lost: Lost): Promise<void>
   onFailure(failure: Failure): Promise<void>
   onError(error: unknown): void
   onUnread(count: number): void
