@@ -59,7 +59,7 @@ function Menu(props: {
   children: ComponentChildren
 }): VNode {
   return (
-    <details name="kepala" class={props.classes}>
+    <details name="header-menu" class={props.classes}>
       <summary>
         <Icon name={props.icon} />
         <span>{props.title}</span>
