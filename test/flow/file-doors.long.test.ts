@@ -492,7 +492,7 @@ test('names: an unread number holds only its row until it is answered, and the l
   assert.match(again.words, / 2 Sama .* 3 Baru: .*Sama dengan surat pengantar/)
   await again.confirm()
   assert.equal(await count(), 2)
-  assert.match((await send(csv('NIK', `${plain.nik}`))).words, /1 penerima tidak ada di daftar ini.*Kardiman/)
+  assert.match((await send(csv('NIK', plain.nik))).words, /1 penerima tidak ada di daftar ini.*Kardiman/)
 })
 
 test('the ministry’s answer: each row’s result is the difference that is stored, also in a long file', async () => {
@@ -540,7 +540,7 @@ test('a sheet of 500 columns with few values is sent back whole', async () => {
   const line = (first: string, cellOf: (n: number) => string): string =>
     [first, ...Array.from({ length: 499 }, (_, n) => cellOf(n))].join()
   const rows = Array.from({ length: 24 }, (_, at) =>
-    line(at === 0 ? `${nik}` : `32010101018000${at + 10}`, () => `jenis ${at % 8}`),
+    line(at === 0 ? nik : `32010101018000${at + 10}`, () => `jenis ${at % 8}`),
   )
   const sent = {
     ...BOGOR,

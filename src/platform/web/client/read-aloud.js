@@ -28,7 +28,7 @@ function offerToRead() {
 function findVoice() {
   return self.speechSynthesis
     ?.getVoices()
-    .filter((voice) => voice.localService !== false)
+    .filter((voice) => voice.localService)
     .find((voice) => voice.lang.toLowerCase().split(/[-_]/)[0] === document.documentElement.lang)
 }
 
@@ -62,7 +62,7 @@ function startReading() {
 /** One part at a time: some browsers stop in the middle of a long text. */
 function speak(voice) {
   const parts = [...document.querySelector('main').querySelectorAll(PARTS)].filter(
-    (part) => part.parentElement.closest(PARTS) === null && part.checkVisibility?.() !== false,
+    (part) => part.parentElement.closest(PARTS) === null && (part.checkVisibility?.() ?? true),
   )
   const texts = parts.map((part) => part.innerText.trim()).filter((text) => text !== '')
   const rest = () => showReading(false)

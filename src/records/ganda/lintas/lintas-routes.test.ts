@@ -117,7 +117,7 @@ const pairOf = async ({ individu_id }: { individu_id: string }) => {
 const say = (nama: string, pasangan_id: string, kabar: string, peristiwa_id = randomUUID()) =>
   ask(nama, `/petugas/lintas/${pasangan_id}`, { peristiwa_id, kabar })
 const waits = async (nama: string) =>
-  /<strong>\s*([^<]*?)\s*<\/strong>/.exec((await ask(nama, '/petugas/lintas')).body)?.[1]
+  /<main[^]*?<strong>\s*([^<]*?)\s*<\/strong>/.exec((await ask(nama, '/petugas/lintas')).body)?.[1]
 
 test('each regency’s list shows where and why, but no names; a village sees its own tasks; other roles see nothing', async () => {
   const bogor = await ask('budi', '/petugas/lintas')
