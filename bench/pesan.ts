@@ -22,6 +22,8 @@ const ON_MENU = [
   'card',
   'data',
   'info',
+  'school',
+  'housing',
 ]
 
 interface Example {
@@ -61,7 +63,7 @@ function answer(example: Example): Answered {
   return { ...reply, way: reply.kinds.includes('menu') ? 'menu' : 'direct' }
 }
 
-function readExamples(path: string): Example[] {
+export function readExamples(path: string): Example[] {
   const [, ...lines] = readFileSync(path, 'utf8').trimEnd().split('\n')
   return lines.map((line) => {
     const [label = '', , text = ''] = line.split('\t')

@@ -9,12 +9,12 @@ const { jawab } = wordsIn('id').sms.menu
 
 test('the menu and the answer to each number are one SMS in each language', () => {
   for (const language of ['INDONESIA', 'ENGLISH', 'JAWA', 'SUNDA']) {
-    const replies = [[], ...[1, 2, 3, 4, 5, 6, 7].map((n) => [`${n}`])].map((choice) => {
+    const replies = [[], ...[1, 2, 3, 4, 5, 6, 7, 9].map((n) => [`${n}`])].map((choice) => {
       const step = talk(language, UNCLEAR, ...choice)
       return 'jawab' in step ? step.jawab : assert.fail(language)
     })
     for (const text of replies) assert.ok((countSeptets(text) ?? Infinity) <= SMS_SEPTETS, text)
-    assert.equal(new Set(replies).size, 8)
+    assert.equal(new Set(replies).size, 9)
     assert.equal(answerTo(language, UNCLEAR, '8'), 'petugas')
   }
 })
@@ -24,7 +24,7 @@ test('a number is understood as people type it, and a count is no choice', () =>
     '2|2.|(2)|02|no2|No. 2 pak|sy pilih yg ke-2|nomer dua|kalih|two|2️⃣|２|2 cara daftar|syarat|2 dan 5|2. buat ibu saya'
   for (const text of typed.split('|'))
     assert.partialDeepStrictEqual(talk(UNCLEAR, text), { jawab: jawab.usul }, text)
-  for (const text of ['2 bulan', 'anak saya 2', '2.000', '22', '9'])
+  for (const text of ['2 bulan', 'anak saya 2', '2.000', '22', '10'])
     assert.equal(answerTo(UNCLEAR, text), 'belumPaham', text)
   assert.partialDeepStrictEqual(talk(UNCLEAR, '2. buat ibu saya'), {
     forOfficer: { kata: '2. buat ibu saya' },
@@ -48,7 +48,6 @@ test('words of another office, or of two subjects, get the menu instead of a gue
   for (const text of [
     'klaim jht saya dananya belum cair',
     'kartu bpjs rusak gantinya di mana',
-    'saya tidak dapat bansos yang cair minggu lalu',
     'saya tidak dapat bantuan seragam',
     'saya usul bansos dibuat tepat sasaran',
     'buruh tani tidak dapat blt, malah pemilik kios',
@@ -63,6 +62,28 @@ test('who has applied, or was taken off a list, is not told to apply', () => {
     assert.equal(answerTo(text), 'statusCara', text)
   for (const text of ['nenek ga masuk dtsen lagi', 'paman dicoret dr gakin'])
     assert.equal(answerTo(text), 'keTerhenti', text)
+})
+
+test('a story is answered by all its words, and gets the menu where they disagree', () => {
+  const school = 'cucu ikut jalur gakin di smp swasta, sekolah menagih spp dan biaya seragam, ijazah ditahan'
+  for (const [text, answer] of [
+    ['status gakin paman tiba tiba berubah, kenapa sekarang non padahal sebelumnya masih', 'keTerhenti'],
+    ['pengajuan gakin emak sudah lama, sudah disurvei dinsos, sampai bulan ini masih menunggu', 'statusCara'],
+    ['saya tidak dapat bansos yang cair minggu lalu', 'keTerhenti'],
+    [school, 'keSekolah'],
+    ['kami warga kurang mampu, sudah lama menunggu lampu gang dipasang oleh pihak kelurahan', 'menu'],
+  ] as const)
+    assert.equal(answerTo(text), answer, text)
+  for (const language of ['INDONESIA', 'ENGLISH', 'JAWA', 'SUNDA']) {
+    const step = talk(language, school)
+    assert.ok('jawab' in step && (countSeptets(step.jawab) ?? Infinity) <= SMS_SEPTETS, language)
+  }
+})
+
+test('a story that also reports on others stays a report, which hides its sender', () => {
+  const text =
+    'status gakin paman tiba tiba berubah, kenapa sekarang non padahal sebelumnya masih, salah sasaran'
+  assert.partialDeepStrictEqual(talk(text), { forOfficer: { topik: 'keSanggah' } })
 })
 
 test('a plea to turn insurance on is urgent only while somebody is being treated', () => {

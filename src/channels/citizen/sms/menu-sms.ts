@@ -73,6 +73,7 @@ function answerChoice(
       return { dialog, jawab, lookUp: 'office' }
     case 'jaminan':
     case 'data':
+    case 'sekolah':
       return { dialog, jawab }
   }
 }

@@ -36,7 +36,7 @@ export function answerTo(...texts: string[]): string {
 }
 
 /** The labels of data/README.md, by the text or task that answers. */
-const LABELS: Readonly<Record<string, string>> = {
+export const LABELS: Readonly<Record<string, string>> = {
   mulaiUsul: 'apply',
   mulaiCek: 'check',
   mulaiLupa: 'forgot',
@@ -53,6 +53,7 @@ const LABELS: Readonly<Record<string, string>> = {
   keSurat: 'letter',
   keWakil: 'proxy',
   keSitus: 'site',
+  keSekolah: 'school',
   menu: 'menu',
   bantuan: 'help',
   terimaKasih: 'thanks',

@@ -157,7 +157,7 @@ const PLAIN_RULES = [
   rule('bantuan', '^(?:(?:minta )?info bansos|ini (?:nomor|layanan) apakah|maksudnya gimana)$'),
 ]
 
-/** Words that only suggest a matter. They count only where nothing speaks against it (read-subject.ts). */
+/** Words that only suggest a matter. They count only where nothing speaks against it (match-subject.ts). */
 const LOOSE_RULES = [
   rule('keTipu', '(?:kode|otp|pin) ~diminta|(?:harus|di?suruh) transfer dulu'),
   rule(
@@ -235,7 +235,7 @@ const LOOSE_RULES = [
 ]
 
 /** What a sentence asks for. Each starts a dialogue, or names the text that says where to go. */
-export type Intent = (typeof RULES | typeof PLAIN_RULES)[number]['intent'] | 'keSitus'
+export type Intent = (typeof RULES | typeof PLAIN_RULES)[number]['intent'] | 'keSitus' | 'keSekolah'
 
 export function isTechnical(text: string): boolean {
   return TECHNICAL.test(respell(text))

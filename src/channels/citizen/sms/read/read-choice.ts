@@ -2,7 +2,17 @@ import { splitWords, wordSet } from '../../../../platform/lib/text/everyday.ts'
 import { type Bahasa, wordsIn } from '../../../../platform/lib/words/words.ts'
 
 /** The menu's entries, in the order of their numbers. */
-export const CHOICES = ['cair', 'usul', 'status', 'aduan', 'jaminan', 'data', 'kantor', 'petugas'] as const
+export const CHOICES = [
+  'cair',
+  'usul',
+  'status',
+  'aduan',
+  'jaminan',
+  'data',
+  'kantor',
+  'petugas',
+  'sekolah',
+] as const
 export type Choice = (typeof CHOICES)[number]
 
 const NUMBERS = [
@@ -14,6 +24,7 @@ const NUMBERS = [
   '6 06 enam keenam enem nem genep kagenep six',
   '7 07 tujuh ketujuh pitu katujuh seven',
   '8 08 delapan lapan kedelapan wolu dalapan eight',
+  '9 09 sembilan kesembilan sanga songo salapan nine',
 ].map(wordSet)
 const MARKERS = 'no nmr nomor nomer number angka pilih pilihan milih opsi option menu'
 const FILLER =
