@@ -150,7 +150,7 @@ test('a request whose village is unknown comes back with its answers, in the rea
   await fillVisit(page, 'Tukinem', 'Xqzw', '/en/kunjungi')
   await submit(page)
   assert.match(await page.innerText('h1'), /^Waiting/)
-  assert.match(await page.innerText('main'), /"Exit this page" does not cancel/)
+  assert.match(await page.innerText('main'), /"Exit" does not cancel/)
   await reconnect(page, '/en')
   await submit(page, '[data-kiriman=diteruskan]')
   assert.equal(await page.inputValue('#nama_lengkap'), 'Tukinem')
