@@ -263,7 +263,7 @@ test('a village reads its own programme and only the rules of others, and a dist
   await assertFits('rina', page)
   assert.match(
     await read('rina', INDEX),
-    /Keterangan BLT Dana Desa, [\w ,]+ Periksa temuan .* Buat BLT Kelurahan/,
+    /Keterangan BLT Dana Desa, [\w ,]+ Tambah penerima .* 1 temuan .* Buat BLT Kelurahan/,
   )
   const form = await follow('rina', await follow('rina', page, 'Periksa temuan'), 'Jawab')
   await fillForm(
