@@ -8,12 +8,14 @@ const INSURANCE =
 const OFF = `mati|pareum|off|hangus|(?:di|ter|ke)?non ?akti[fpv]\\w*|(?:gak?|tdk)akti[fp]|inactive|deactivated|expired|cancell?ed|stopped|kada?luw?arsa|(?:me)?nunggak
   |(?:di|d|ter|ke)?(?:blokir|cabut|putus(?! sekolah)|coret|hapus|tolak|stop|matikan|matiin|hentikan|bekukan|tangguhkan)
   |tidak (?:lagi |lg )?(?:akti[fpv]|active|(?:bisa |di ?|ke )?acc|berlaku|ditanggung|kanggo|bisa (?:di ?)?(?:pakai|pake|gunakan|e?nggo|ngge|angg[oe]))`
+/** Hardly said of anything else, so a name and an address may stand between. */
+const OFF_ANYWHERE = '(?:di|ter|ke)?non ?akti[fpv]\\w*|tidak (?:lagi |lg )?(?:akti[fpv]|ditanggung)'
 /** Who asks for this says that it is off. */
 const TURN_ON =
   '(?<!(?:sudah|sdh|udah|telah) (?:di )?)(?:pengakti[fp]an|(?:re)?aktivasi|(?:di|meng|ng)?akti[fp](?:kan|in|keun))'
 const HAS_INSURANCE = compilePhrases(INSURANCE)
 const IS_OFF = compilePhrases(
-  `${INSURANCE} ~~(?:${OFF})|(?:${OFF}) ~${INSURANCE}|tidak (?:ada|memiliki) ${INSURANCE}|kartu\\w* ~(?:${OFF})
+  `${INSURANCE} ~~(?:${OFF})|${INSURANCE} (?:\\w+ ){0,20}(?:${OFF_ANYWHERE})|(?:${OFF}) ~${INSURANCE}|tidak (?:ada|memiliki) ${INSURANCE}|kartu\\w* ~(?:${OFF})
   ${TURN_ON} ~${INSURANCE}|${INSURANCE} ~~~${TURN_ON}`,
 )
 /** Treatment that can't be left out, whenever it is due. */
@@ -27,6 +29,7 @@ const IS_DUE = compilePhrases(`${VITAL_CARE}
   (?:${SOON}) ~(?:\\w+ )?(?:${CARE})|(?:${CARE}) ~(?:${SOON})
   (?:harus|hrs|kudu|kedah|wajib|butuh|perlu|waktunya|(?:di)?jadwal\\w*|needs?) (?:\\w+ )?(?:${CARE})
   (?:mau|akan|sedang|sdg|lagi|lg|masih|sekarang|skrg|saiki|ayeuna|nuju|keur) (?:di ?)?(?:ope?rasi|opname|rawat|sesar|melahirkan|lahiran|babaran|ngalahirkeun|rs|rsud|rumah sakit)
+  (?:mem)?(?:butuh|p?erlu)(?:kan)? ~(?:rs|rsud|(?:rumah|rmh) (?:sakit|skit|skt))|(?:lagi|lg) kontrol|(?:${CARE}) (?:se)?tiap
   sakit ~mau berobat|(?:sedang|dalam|masih|rutin) (?:pengobatan|kontrol)|kontrol rutin|(?:operasi|kontrol) (?:\\w+ )?(?:tanggal|tgl)
   di? ?rawat di?|(?:saya|hari) (?:di ?)?rawat inap|o(?:p|f+) ?name?|(?:obat|ubar|landong)\\w* ~(?:habis|abis|entek|telas|seep|beak)|kehabisan obat|hamil (?:tua|9)|in hospital`)
 const FAR =

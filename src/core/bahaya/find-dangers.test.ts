@@ -167,7 +167,8 @@ for (const [danger, texts] of Object.entries({
   despair: 'saya mau membunuh diri|ingin menggantung diri|nadi sudah kusayat|hidup ini mau saya akhiri',
   treatment: `bpjs mati padahal besok cuci darah|ibu harus kemo tapi KIS nya dinonaktifkan|operasi hari senin, pbi dicabut
     |anak lg dirawat, bpjs tdk aktif|obat jantung habis kis ga bisa dipake|sesuk kudu kontrol, bpjse mati|bpjs pareum, enjing dioperasi
-    |istri mau melahirkan bpjs non aktif|dialysis tomorrow and my insurance is inactive|kis mati sejak bulan lalu operasi besok`,
+    |istri mau melahirkan bpjs non aktif|dialysis tomorrow and my insurance is inactive|kis mati sejak bulan lalu operasi besok
+    |kis adik saya yang tinggal di gang mawar nomor 4 belakang pasar sudah nonaktif, dia terapi tiap pekan|cucu membutuhkan rumah sakit, bpjs mati`,
   hunger: `ada lansia terlantar di pasar|nenek ditinggal anaknya|kakek 80 th tinggal sendiri ga ada yg ngurus|simbah ora ono sing ngopeni
     |aki teu aya nu ngurus|tidak ada yang merawat nenek itu|anaknya menelantarkan ibunya|anaknya tega buang orang tua|mbah sakit tak terurus`,
 }))
