@@ -1,4 +1,4 @@
-import { readDateCell } from '../../platform/lib/formats/table/cell-values.ts'
+import { readDateCell, readNumberCell } from '../../platform/lib/formats/table/cell-values.ts'
 import type { SheetField } from '../../platform/lib/formats/table/sheet.ts'
 import type { TableChoice } from '../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
@@ -39,10 +39,11 @@ export function listGivenRanges({ wanted, survey, sheets, answers }: Chosen): Sh
 export function listGifts(wanted: Columns): RangeGift[] {
   const gifts = Object.entries(wanted.forAll ?? {}).map(([name, choices]): RangeGift => {
     const pilihan = joinChoices(choices, name === wanted.status?.column ? wanted.status.choices : [])
-    const isValid = (value: string): boolean =>
-      wanted.dates?.includes(name)
-        ? readDateCell(value, 'hari') !== null
-        : (wanted.words?.[name]?.isKnown(value) ?? true)
+    const isValid = (value: string): boolean => {
+      if (wanted.dates?.includes(name)) return readDateCell(value, 'hari') !== null
+      if (wanted.amounts?.includes(name)) return readNumberCell(value, false) !== null
+      return wanted.words?.[name]?.isKnown(value) ?? true
+    }
     return { name, label: sayColumn(wanted, name), pilihan, ...(pilihan.length === 0 && { isValid }) }
   })
   return [...gifts, offerLeavingOut()]

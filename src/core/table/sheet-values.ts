@@ -128,17 +128,27 @@ export function leftOutFinder(
 
 /** For a list that gives or ends something: one line with the unread columns that divide its rows, which may be off the screen. */
 export function noteDividing(columns: readonly ChosenColumn[]): SheetCheck[] {
-  const dividing = sortUnread(columns).filter(
+  const noted = sortUnread(columns).filter(
     (one) =>
       listRemarks(one, false).length > 0 ||
       (hasFewValues(one) && listValues(one).length > 1 && !describes(one) && !isFigure(one)),
   )
-  const [first] = dividing
+  // a remark in every row divides nothing, but may speak against them all
+  const uniform = noted.filter((one) => listValues(one).length === 1)
+  const dividing = noted.filter((one) => !uniform.includes(one))
+  return [...noteValues(dividing, 'tabel.nilai.membagi'), ...noteValues(uniform, 'tabel.nilai.seragam')]
+}
+
+function noteValues(
+  columns: readonly ChosenColumn[],
+  key: 'tabel.nilai.membagi' | 'tabel.nilai.seragam',
+): SheetCheck[] {
+  const [first] = columns
   if (!first) return []
-  const told = dividing.map((one) => `${tellColumn(one)}: ${formatValues(one)}`)
+  const told = columns.map((one) => `${tellColumn(one)}: ${formatValues(one)}`)
   const items = told.slice(MOST_NAMED).map((text) => ({ text }))
   const list = { label: say('tabel.nilai.kolom_lain', { jumlah: items.length }), items }
-  const text = say('tabel.nilai.membagi', { kolom: told.slice(0, MOST_NAMED).join('; ') })
+  const text = say(key, { kolom: told.slice(0, MOST_NAMED).join('; ') })
   return [
     { state: 'perhatikan', isAbove: true, text, column: first.place, ...(items.length > 0 && { list }) },
   ]

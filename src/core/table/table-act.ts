@@ -1,6 +1,7 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { FoundColumn, NamedLayout } from '../../platform/lib/formats/table/named-layout.ts'
 import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
+import { guessNik } from './guess-nik.ts'
 import { isOnSheet } from './sheet-answers.ts'
 import { keepOfficeLayout, listDoorLayouts } from './office-layout.ts'
 import { refuseFile, type TableKind } from './read-table.ts'
@@ -45,7 +46,14 @@ export async function openReading<C extends string>(
   const isOfficer = act.actor.petugas_id !== null
   const kept = kind.door && isOfficer ? await listDoorLayouts(act, kind.door) : []
   const layouts = kept.flatMap((layout) => withinScope(layout, kind))
-  return withAssumed(chooseReading(survey, kind, bacaan, layouts), bacaan)
+  const reading = chooseReading(survey, kind, bacaan, layouts)
+  const mayGuess = isShown && isOfficer && kind.columns.some((one) => one === 'nik')
+  const found = mayGuess && (await guessNik(act, survey, listNames(reading), bacaan))
+  return withAssumed(found ? chooseReading(survey, kind, bacaan, layouts, found) : reading, bacaan)
+}
+
+function listNames({ survey, columns }: Reading): string[] {
+  return survey.headings.map((_, n) => columns.find(({ place }) => place === n)?.sebagai ?? '')
 }
 
 /** Where a table gives or ends aid, notes what its program was not asked. */
@@ -96,8 +104,7 @@ export async function keepReading<I extends object>(
   const reading = input.bacaan && (await table.open(act, input))
   if (!reading?.wanted.door) return
   const { wanted, survey, columns, isOwnLayout } = reading
-  const names = survey.headings.map((_, n) => columns.find(({ place }) => place === n)?.sebagai ?? '')
-  if (listSplitPairs(sampleColumns(survey, names)).length > 0) return
+  if (listSplitPairs(sampleColumns(survey, listNames(reading))).length > 0) return
   const mapped = survey.headings.map((_, n) => {
     const column = columns.find(({ place }) => place === n)
     const one = column ? mapColumn(column, reading) : null

@@ -43,6 +43,7 @@ export function cellReader<C extends string>(
   const names = dated.map(({ sebagai }) => sebagai)
   const orders = new Map(dated.map((column) => [column.sebagai, judgeOrder(column, reading, names, notes)]))
   const readWord = wordReader(reading.answers)
+  const readTyped = numberReader([], notes)
   const readers = listColumns(reading.wanted).map((column) => {
     const read =
       kinds[column] === 'number'
@@ -65,7 +66,9 @@ export function cellReader<C extends string>(
       if (isCode && hasLostDigits({ cells: [text], numbers: isNumber ? [0] : [] }, 0))
         row.faults.push([column, 'galat.angka_rusak'])
       if (orders.get(column) === null && isAmbiguous(text)) row.faults.push([column, 'galat.hari'])
-      const value = read(text, isNumber) ?? text
+      // a typed amount has neither the format nor the unit of the cell that it replaces
+      const isTyped = kind === 'number' && (row.record.given?.[column] || !row.head.names.includes(column))
+      const value = (isTyped ? readTyped(text, false) : read(text, isNumber)) ?? text
       cells[column] = hasWords ? readWord(column, value) : value
     }
     return cells

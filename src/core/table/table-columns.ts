@@ -49,6 +49,8 @@ export interface Columns<C extends string = string> {
   status?: { column: NoInfer<C>; choices: readonly TableChoice[]; blank?: readonly TableChoice[] }
   /** The columns of days, whose order of day and month is asked where a file has both. */
   dates?: readonly NoInfer<C>[]
+  /** Optional columns of rupiah among those of `forAll`. */
+  amounts?: readonly NoInfer<C>[]
   /** A page warns of a list that looks like one of these. */
   mistakenFor?: readonly ListKind[]
   /** Only the first sheet with the columns is read, unless the sender chooses others. */

@@ -3,7 +3,7 @@ import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import type { Account, RowFate } from '../../platform/lib/formats/table/table-account.ts'
 import { type Head, placesOf } from '../../platform/lib/formats/table/table-head.ts'
 import { listColumns, UNREAD } from './table-columns.ts'
-import { lackingOn, namesOn, type Reading } from './table-reading.ts'
+import { lackingOn, listOptionalLacking, namesOn, type Reading } from './table-reading.ts'
 import { findReplaced, notingReplacer, type Replaced } from './table-replace.ts'
 import { fateJudge, MOST_NAMED, type NotedRecord } from './table-fates.ts'
 import { BLANK } from './table-sheets.ts'
@@ -50,7 +50,9 @@ export function openSheet<C extends string>(
   if (!one.head || !reading.sheets.includes(one)) return null
   const head = { ...one.head, names: namesOn(one, reading) }
   const forAll: Partial<Record<C, string>> = {}
-  for (const column of lackingOn(one, reading)) forAll[column] = reading.answers[`semua.${column}`] ?? ''
+  const given = listOptionalLacking(one, reading).filter((column) => reading.answers[`semua.${column}`])
+  for (const column of [...lackingOn(one, reading), ...given])
+    forAll[column] = reading.answers[`semua.${column}`] ?? ''
   const judge = fateJudge(one, reading, forAll, notes)
   const replaced = new WeakMap<FileRecord, Replaced>()
   const replace = notingReplacer(replaced, reading.answers, head.names, one.places)

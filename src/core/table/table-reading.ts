@@ -101,6 +101,7 @@ const OF_ACCOUNT = /saldo|balance|biaya|\bfee\b/i
 const ASKERS: readonly ((chosen: Chosen) => Question[])[] = [
   askColumns,
   askLacking,
+  askOptional,
   askBlank,
   askUnsaid,
   askSections,
@@ -111,16 +112,17 @@ const ASKERS: readonly ((chosen: Chosen) => Question[])[] = [
   askWords,
 ]
 
-/** `kept`: the office's own layouts, which stand over headings and named layouts. */
+/** `kept`: the office's own layouts, which stand over headings and named layouts. `found`: guesses that needed the register. */
 export function chooseReading<C extends string>(
   survey: Survey<C>,
   wanted: Columns<C>,
   sent: TableAnswers = {},
   kept: readonly NamedLayout[] = [],
+  found: TableAnswers = {},
 ): Reading<C> {
   const placed = withPlaces(sent)
   const plain = chooseParts(survey, wanted, placed, kept)
-  const guesses = isOnSheet(placed) ? guessDoubted(plain) : {}
+  const guesses = isOnSheet(placed) ? { ...guessDoubted(plain), ...found } : {}
   const { aboutSheets, ...chosen } =
     Object.keys(guesses).length > 0 ? chooseParts(survey, wanted, { ...guesses, ...placed }, kept) : plain
   const { columns, answers } = chosen
@@ -376,6 +378,24 @@ function askLacking(chosen: Chosen): Question[] {
       bawaan: guessForAll(chosen, column) ?? (isRanged ? '' : null),
     }
   })
+}
+
+/** A program is not asked for these, but may give them. */
+function askOptional(chosen: Chosen): Question[] {
+  const { wanted, sheets, answers } = chosen
+  const lacking = new Set(sheets.flatMap((one) => listOptionalLacking(one, chosen)))
+  return [...lacking].flatMap((column): Question | [] => {
+    const parameter = `semua.${column}`
+    if (!isOnSheet(answers) && !answers[parameter]) return []
+    const teks = say('tabel.tanya.semua', { kolom: sayColumn(wanted, column) })
+    return { tentang: 'kolom', parameter, teks, pilihan: [], bawaan: '' }
+  })
+}
+
+/** The amounts that a sheet lacks, and that its sender may give for all rows. */
+export function listOptionalLacking<C extends string>(sheet: SurveyedSheet<C>, chosen: Chosen<C>): C[] {
+  const names = namesOn(sheet, chosen)
+  return (chosen.wanted.amounts ?? []).filter((column) => !names.includes(column))
 }
 
 /** What each column of a sheet is read as. */

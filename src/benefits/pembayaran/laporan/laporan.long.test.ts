@@ -476,6 +476,42 @@ test("the comparison with the log names what the database's owner changed, added
     assert.match(found, told)
 })
 
+test('a report without amounts says so until they are given, and the register finds its NIKs', async () => {
+  const heads = ['Sukarta', 'Wiryono'].map((nama_lengkap, n) => ({
+    nama_lengkap,
+    nik: `320101080867531${n}`,
+  }))
+  for (const head of heads) await addFamily(head.nama_lengkap, { head })
+  const rows = heads.map(({ nik, nama_lengkap }) => `${nik},${nama_lengkap},BPNT,2026-11,Cair,2026-11-12`)
+  const berkas_pembayaran = Buffer.from(
+    ['Identitas,nama,program,periode,keadaan,tanggal', ...rows].join('\n'),
+  )
+  const open = () => sendTable(app, 'agus', PAGE, { berkas_pembayaran })
+  const bare = await open()
+  assert.match(
+    bare.words,
+    /0 baris dihitung dibayar.*2 baris berstatus dibayar tidak menyebut jumlah.*Jumlah, semua baris.*Perlu dilihat 2/,
+  )
+  await bare.confirm()
+  const page = await open()
+  assert.match((await page.answer({ 'semua.jumlah': 'banyak' })).words, /Tulis jumlah rupiahnya/)
+  const given = await page.answer({
+    'semua.ralat': 'ya',
+    'semua.jumlah': 'Rp200.000',
+    'rentang.dari': '3',
+    'rentang.jumlah': '150.000',
+  })
+  assert.match(given.words, /Dilaporkan dibayar Rp350\.000/)
+  await given.confirm()
+  assert.deepEqual(
+    [(await said('Sukarta'))[0], (await said('Wiryono'))[0]],
+    ['dibayar 11-12 200000', 'dibayar 11-12 150000'],
+  )
+  for (const { individu_id } of heads.map(({ nama_lengkap }) => familyOf(nama_lengkap)))
+    await send(regency, 'budi', sealIndividu, { individu_id, diminta_oleh: 'diri' })
+  assert.match((await open()).words, /Kolom NIK/)
+})
+
 test('“paid” without money and an unknown status are said to be so, and look paid nowhere', async () => {
   const cases = [
     ['Imam', 'Sudah salur', '0', /Tidak dihitung dibayar: tertulis “Sudah salur”, tetapi Rp0/],

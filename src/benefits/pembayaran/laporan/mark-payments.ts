@@ -6,6 +6,7 @@ import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { HELD, isAmong } from '../reconcile/line.ts'
 import { formatReport } from './ask-rows.ts'
 import { type Programs, tellProgram } from './programs.ts'
+import { lacksAmount } from './read-payments.ts'
 import type { PaymentFate } from './row-fates.ts'
 import type { StoredFile } from './store-file.ts'
 
@@ -40,7 +41,8 @@ export function markPayments(sheet: SheetResults, tried: StoredFile, programs: P
       ...own.map(({ jenis }) => say(`jenis_temuan.${jenis}`)),
     ]
     const isHeld = own.some(({ jenis }) => isAmong(HELD, jenis))
-    return { kind: isHeld ? 'dilihat' : KINDS[fate], text: texts.filter(Boolean).join('. ') }
+    const isLacking = fate !== 'dibatalkan' && lacksAmount(row)
+    return { kind: isHeld || isLacking ? 'dilihat' : KINDS[fate], text: texts.filter(Boolean).join('. ') }
   })
   markWrong(sheet, tried.wrong)
   markMisnamed(
@@ -51,7 +53,11 @@ export function markPayments(sheet: SheetResults, tried: StoredFile, programs: P
   for (const [what, { jumlah, first }] of Object.entries(summary.lacking))
     if (jumlah > 0)
       sheet.addCheck(
-        () => ({ state: 'perhatikan', text: say('hasil_baris.bayar_tanpa', { what, jumlah }) }),
+        () => ({
+          state: 'perhatikan',
+          isAbove: what === 'jumlah',
+          text: say('hasil_baris.bayar_tanpa', { what, jumlah }),
+        }),
         first,
       )
   sheet.addLetter(tried.counted)

@@ -184,7 +184,8 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
     nameOf: findPersonColumn,
     takesFirst: ['nama_lengkap', 'no_kk'],
     instead: { periode: ['tahap'] },
-    forAll: { program: programs, periode: [], keadaan: states, tanggal: [] },
+    forAll: { program: programs, periode: [], keadaan: states, tanggal: [], jumlah: [] },
+    amounts: ['jumlah'],
     // a title names the register as the source of its list
     byTitle: { program: (key) => find(key).filter((program) => program !== DTKS) },
     words: {
@@ -350,17 +351,22 @@ function addAccount(row: PaymentRow, { cells, record, head }: FoundRow<Column>, 
     summary.unchecked.push({ baris: row.baris, lembar: row.lembar })
 }
 
+/** It says "paid", and would count as paid if it had an amount. */
+export function lacksAmount({ kata_pengirim: kata }: Pick<PaymentRow, 'kata_pengirim'>): boolean {
+  return kata !== null && !kata.endsWith(BUT_ZERO) && saysPaid(kata)
+}
+
 function addToSummary(summary: Summary, row: PaymentRow): void {
   const { baris, lembar, program, tanggal, kata_pengirim: kata } = row
   summary.count += 1
   if (row.keadaan === 'dibayar') {
     summary.paid.jumlah += 1
     summary.paid.rupiah += row.jumlah ?? 0
-    for (const what of ['tanggal', 'jumlah'] as const) {
-      if (row[what]) continue
-      summary.lacking[what].jumlah += 1
-      summary.lacking[what].first ??= { baris, lembar }
-    }
+  }
+  for (const what of ['tanggal', 'jumlah'] as const) {
+    if (row[what] || !(row.keadaan === 'dibayar' || lacksAmount(row))) continue
+    summary.lacking[what].jumlah += 1
+    summary.lacking[what].first ??= { baris, lembar }
   }
   if (summary.first.length <= FIRST_ROWS) summary.first.push(row)
   summary.programs.add(program)
@@ -433,7 +439,9 @@ function amendUnpaid(cells: Record<Column, string>, { record, head }: FoundRow<C
     head.names.includes('jumlah') &&
     head.names.includes('tanggal') &&
     !isWritten('tanggal')
-  const isNil = cells.jumlah === '0' || record.cells[head.names.indexOf('jumlah')]?.trim() === '-'
+  const isNil =
+    cells.jumlah === '0' ||
+    (cells.jumlah === '' && record.cells[head.names.indexOf('jumlah')]?.trim() === '-')
   if (!isWritten('keadaan') && (isNil || isEmpty)) cells.keadaan = NOT_PAID
 }
 

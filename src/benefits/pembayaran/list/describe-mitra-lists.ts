@@ -40,6 +40,7 @@ const ANSWERS = {
   'semua.periode': answer('The same for the month or period.'),
   'semua.keadaan': answer('The same for the status.'),
   'semua.tanggal': answer('The same for the day.'),
+  'semua.jumlah': answer('The same for the amount of each row, in rupiah.'),
   'semua.ralat': answer(
     '`ya`: a row that differs from one of your earlier rows replaces it. Otherwise it is an addition.',
   ),

@@ -43,6 +43,8 @@ function checkCount({ read, unread, outside }: Checked, { columns, answers }: Re
   if (jumlah === 0) return []
   if (jumlah === read) return [{ state: 'lulus', text: say('periksa_lembar.nomor.semua', { jumlah }) }]
   const known = unread.filter(({ isKnown }) => isKnown).map(({ place }) => nameColumn(place, columns))
+  // each column's own line says it all
+  if (read === 0 && known.length === 0) return []
   const count = say('periksa_lembar.nomor.sebagian', { read, jumlah })
   const others = known.length > 0 ? ` ${say('tabel.nomor.dilewati', { kolom: known.join(', ') })}` : ''
   const isSettled =

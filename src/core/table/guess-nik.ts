@@ -1,0 +1,52 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { isSixteenDigits } from '../../platform/lib/fields/nik.ts'
+import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
+import { findNikOwners } from '../penduduk/nik-store.ts'
+import { scopeOf } from '../wilayah/scope.ts'
+import { holdsNikList, isBirthOf, isOneName, sampleColumns } from './checks/pair-columns.ts'
+import type { Layout } from './table-layout.ts'
+import { isName } from './table-replace.ts'
+
+const LEAST_AGREEING = 0.8
+
+/**
+ * For a sheet without NIKs, names its only unread column of such numbers, if their holders have the rows' names or they carry the rows'
+ * birth dates. `names`: what each column is read as.
+ */
+export async function guessNik(
+  act: Act,
+  layout: Layout,
+  names: readonly string[],
+  said: TableAnswers = {},
+): Promise<TableAnswers | null> {
+  if (names.includes('nik')) return null
+  const columns = sampleColumns(layout, names)
+  const [only, second] = columns.filter(holdsNikList)
+  if (!only?.cells || second || `kolom.${only.place}` in said) return null
+  const holders = await findHolderNames(act, only.cells.filter(isSixteenDigits))
+  const people = columns.find(({ sebagai }) => isName(sebagai))?.cells ?? []
+  const births = columns.find(({ sebagai }) => sebagai === 'tanggal_lahir')?.cells ?? []
+  const votes = only.cells.flatMap((nik, n) => {
+    const [holder, nama] = [holders.get(nik), people[n]]
+    return holder && nama ? isOneName(nama, holder) : (isBirthOf(births[n] ?? '', nik) ?? [])
+  })
+  const least = Math.max(only.filled / 2, votes.length * LEAST_AGREEING)
+  return votes.filter(Boolean).length >= least ? { [`kolom.${only.place}`]: 'nik' } : null
+}
+
+/** Somebody protected, or outside the officer's region, bears nothing out. */
+async function findHolderNames(
+  act: Act,
+  nikList: readonly string[],
+): Promise<Map<string, string | undefined>> {
+  const owners = [...(await findNikOwners(act, nikList))]
+  const { rows } = await sql<{ individu_id: string; nama_lengkap: string; kode_desa: string }>`
+    select individu_id, nama_lengkap, kode_desa from individu
+    where individu_id = any (${owners.map(([, one]) => one.individu_id)}::uuid[])
+      and protection_level = 'biasa' and nama_lengkap is not null`.execute(act.tx)
+  const isOwn = scopeOf(act.actor)
+  const seen = rows.filter(({ kode_desa }) => isOwn(kode_desa))
+  const byId = new Map(seen.map((one) => [one.individu_id, one.nama_lengkap]))
+  return new Map(owners.map(([nik, { individu_id }]) => [nik, byId.get(individu_id)]))
+}
