@@ -26,6 +26,8 @@ export interface Difference {
 export interface Differences {
   /** Rows of the file. A kind that a door does not have is left out. */
   counts: Partial<Record<DifferenceKind, number>>
+  /** The rows among `sama` that change only aid. A page counts them as changed, as their sheet does. */
+  aidOnly?: number
   lines: readonly Difference[]
   /** The address of further lines of a kind. */
   more?: Partial<Record<DifferenceKind, string>>
@@ -35,10 +37,11 @@ export interface Differences {
 const LISTED: readonly DifferenceKind[] = ['ragu', 'berubah', 'bantuan', 'mungkin', 'tak_ada', 'baru']
 
 /** The counts, and a table for each kind that has lines. */
-export function lookDifferences({ counts, lines, more = {} }: Differences): Section[] {
+export function lookDifferences({ counts, aidOnly = 0, lines, more = {} }: Differences): Section[] {
+  const shown = { ...counts, sama: (counts.sama ?? 0) - aidOnly, berubah: (counts.berubah ?? 0) + aidOnly }
   const totals = DIFFERENCE_KINDS.filter((kind) => kind in counts).map((kind) => [
     say(`banding.${kind}`),
-    formatAngka(bahasaShown(), counts[kind] ?? 0),
+    formatAngka(bahasaShown(), shown[kind] ?? 0),
   ])
   const columns = [say('banding.siapa'), say('banding.semula'), say('banding.menjadi'), say('banding.akibat')]
   const tables = LISTED.map((kind): Section => {

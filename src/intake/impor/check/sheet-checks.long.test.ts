@@ -250,3 +250,18 @@ test('a death reaches the verifier with its day from a column that no word names
   )
   assert.equal(kept.rowCount, 0)
 })
+
+test('a place with a date gives a death its day, unless it is the birth in the NIK', async () => {
+  const cases = [
+    ['Lokasi dan Hari Kematian', 'Ajibarang 10/14/2026', '2026-10-14'],
+    ['Peristiwa', '"Wangon, 3 November 2026"', '2026-11-03'],
+    ['Asal', '"Wangon, 3 Maret 1952"', '-'],
+  ]
+  for (const [n, [judul, cell, day]] of cases.entries()) {
+    const person = `${DESA},${nik(840 + n)},${['Painem', 'Tukiyem', 'Ngatirah'][n]}`
+    await register(csv('kode_desa,nik,nama_lengkap', person))
+    const file = csv(n ? 'Warga meninggal' : '', `kode_desa,nik,nama_lengkap,${judul}`, `${person},${cell}`)
+    const { impor_id, preview } = await desk.sendPage('register', file, { ...sending({}), isi: 'pergi' })
+    assert.deepEqual(await listEvents(impor_id), [`meninggal ${day}`], preview)
+  }
+})

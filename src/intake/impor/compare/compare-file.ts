@@ -176,12 +176,13 @@ function count(
   const changed = new Set(
     found.filter(({ hal }) => hal === 'lengkap' || isWork(hal)).map(({ baris }) => baris),
   )
+  const aided = new Set(found.filter(({ hal }) => hal === 'bantuan').map(({ baris }) => baris))
   for (const row of matches.known.keys()) {
     const isProbable = matches.probable.has(row) && !isSecretRow(row)
     // a row that stands in both tables counts in both
     if (isProbable) summary.add('mungkin')
     if (changed.has(row.baris)) summary.add('berubah')
-    else if (!isProbable) summary.add('sama')
+    else if (!isProbable) summary.addSame(aided.has(row.baris))
   }
   for (const row of matches.doubted.keys()) summary.addDoubted(isGone(row))
   summary.add('bantuan', found.filter(({ hal }) => hal === 'bantuan').length)

@@ -43,7 +43,8 @@ export async function openDifferences(run: ImporRun, impor: Impor): Promise<File
 export async function linesOfDifferences(run: ImporRun, impor: Impor, isTerminal = false): Promise<string[]> {
   const counts = impor.ringkasan?.counts ?? {}
   const differences = isTerminal ? await run.act((act) => readDifferences(act, impor)) : { counts, lines: [] }
-  const lines = lookDifferences(differences).flatMap(({ title, rows, columns }) => [
+  // a command counts as the API does
+  const lines = lookDifferences({ ...differences, aidOnly: 0 }).flatMap(({ title, rows, columns }) => [
     `${title}:`,
     ...rows.map((cells) => `  ${cells.map(textOf).join(columns ? ' | ' : ': ')}`),
   ])

@@ -74,7 +74,8 @@ export async function readDifferences(
     found.push(...own.filter(({ baris }) => baris !== next).map((one) => ({ ...one, kind })))
   }
   const counts = ringkasan?.counts ?? {}
-  if (found.length === 0) return { counts, lines: [] }
+  const aidOnly = ringkasan?.aidOnly ?? 0
+  if (found.length === 0) return { counts, aidOnly, lines: [] }
   const names = await openNames(
     act,
     found.flatMap(({ individu_id, bersama }) => [individu_id, bersama?.individu_id ?? individu_id]),
@@ -92,7 +93,7 @@ export async function readDifferences(
     const effect = isOpen ? { text, href: `/petugas/impor/answerImpor?impor_id=${impor_id}` } : text
     return { kind, baris, hal, beda_id, who, before, after, effect, isAsked }
   })
-  return { counts, lines, more }
+  return { counts, aidOnly, lines, more }
 }
 
 /** What the file says. A family without a card is named by a member. */

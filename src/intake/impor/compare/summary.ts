@@ -19,6 +19,11 @@ export class Summary {
     if (jumlah > 0) counts[kind] = (counts[kind] ?? 0) + jumlah
   }
 
+  addSame(movesAid: boolean): void {
+    this.add('sama')
+    if (movesAid) this.#ringkasan.aidOnly = (this.#ringkasan.aidOnly ?? 0) + 1
+  }
+
   addDoubted(isGone: boolean): void {
     this.add('ragu')
     if (isGone) this.#ringkasan.doubtedGone = (this.#ringkasan.doubtedGone ?? 0) + 1

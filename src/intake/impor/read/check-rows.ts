@@ -14,6 +14,7 @@ import { readExtraColumns, readGone } from './layout/extra-columns.ts'
 import type { Layout } from './layout/lay-out.ts'
 import { isGranting, readDay, type Susunan } from './layout/susunan.ts'
 import { MOST_PEOPLE, type Tally } from './tally.ts'
+import { withoutPlace } from './values/birth-cell.ts'
 
 /** The parameter that names the column with the days of death. */
 const DAY_OF_DEATH = 'kolom.tanggal_meninggal'
@@ -95,7 +96,7 @@ function deathWatcher({
     const day = readDay(susunan, 'tanggal_meninggal', cells[at] ?? '')
     const isDated = day !== null && day <= (tanggal ?? day)
     if (tally) (tally.deaths[isDated ? 'dated' : 'undated'] ??= { jumlah: 0, row }).jumlah += 1
-    const columns = open.filter((place) => isDay(cells[place] ?? ''))
+    const columns = open.filter((place) => isDay(withoutPlace(cells[place] ?? '')))
     return columns.length > 0 ? { check: 'hari', columns } : null
   }
 }

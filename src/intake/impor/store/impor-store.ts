@@ -21,6 +21,8 @@ export interface Ringkasan {
   rows: Partial<Record<DifferenceKind, number[]>>
   /** How many of the rows in doubt say that their person has died or left. */
   doubtedGone?: number
+  /** See `Differences`. */
+  aidOnly?: number
 }
 
 export interface Impor {

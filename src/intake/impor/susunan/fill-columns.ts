@@ -1,10 +1,13 @@
 import type { Question } from '../../../platform/lib/formats/table/table-question.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { askMeaning } from '../../../core/table/table-choose.ts'
 import { isAddress, isPrivate } from '../../../core/table/table-relatives.ts'
-import { isReadable, type Kolom, RECEIVED } from '../read/layout/column-names.ts'
+import { columnLabel, isReadable, type Kolom, RECEIVED } from '../read/layout/column-names.ts'
 import { askColumns } from './ask-columns.ts'
 import type { Asking } from './ask-impor.ts'
 import { askAlike } from './ask-unread.ts'
+import { findProgramColumn } from './fill-program.ts'
 import { listsDisabilities } from './guess-likeness.ts'
 import { isGoneRemark } from '../read/values/gone-remarks.ts'
 import { readPresence } from '../read/values/mark-words.ts'
@@ -24,7 +27,9 @@ export function listDoubtedColumns(asking: Asking): DoubtedColumn[] {
   const first = { ...asking, susunan, kamus, columns, isProgram: false }
   const [alike, harmful] = [askAlike(first), askColumns(first)]
   const unclear = askColumns({ ...first, isProgram: true }).filter(({ bawaan }) => bawaan === null)
+  const programs = findProgramColumn(first)
   return columns.flatMap((column): DoubtedColumn | [] => {
+    if (column.place === programs) return fillProgram(column)
     const isOwn = ({ parameter }: Question): boolean => parameter === `kolom.${column.place}`
     const doubt = harmful.find(isOwn) ?? alike.find(isOwn)
     if (!doubt) return []
@@ -33,6 +38,12 @@ export function listDoubtedColumns(asking: Asking): DoubtedColumn[] {
       (alike.some(isOwn) && mayBeOthers(column, first)) || (unclear.some(isOwn) && mayWait(column, first))
     return { column, doubt, filled: isWrong ? '' : column.sebagai }
   })
+}
+
+function fillProgram(column: ChosenColumn<Kolom>): DoubtedColumn {
+  const filled = 'program_usulan'
+  const choice = { nilai: filled, label: columnLabel(filled), akibat: say('isi_lembar.program_kolom') }
+  return { column, doubt: askMeaning(column, [choice]), filled }
 }
 
 /** Only cells that say by themselves what they are. */

@@ -1,16 +1,17 @@
 import type { Question } from '../../../platform/lib/formats/table/table-question.ts'
 import { RECEIVED } from '../read/layout/column-names.ts'
 import type { Section } from '../read/layout/sections.ts'
+import { isDayOnly } from '../read/layout/susunan.ts'
 import { isGone, listTitleAid, readTitle } from '../read/layout/titles.ts'
 import { isAid } from '../read/values/mark-words.ts'
 import type { Asking } from './ask-impor.ts'
 import { askDaftar, askSections, PLAIN, suggest } from './ask-sections.ts'
-import { findColumnAid, findSharedAid, listNamedAid, listSheetAid } from './fill-program.ts'
+import { findColumnAid, findSharedAid, listNamedAid, listSheetAid, mayGuessProgram } from './fill-program.ts'
 
 /** What the list and each of its sections are, with the sheet's guesses as their defaults. */
 export function fillList(asking: Asking): Question[] {
   const sections = asking.account.doubts?.sections ?? []
-  const isByTitle = proposesByTitle(asking)
+  const isByTitle = mayGuessProgram(asking)
   return [
     ...askDaftar(asking).map((one) => {
       const bawaan = one.bawaan ?? guessDaftar(asking)
@@ -23,12 +24,6 @@ export function fillList(asking: Asking): Question[] {
       return { ...one, bawaan: named ?? one.bawaan ?? (section ? guessSection(section, asking) : '') }
     }),
   ]
-}
-
-/** A file that a program has sent keeps its reading. */
-function proposesByTitle({ tujuan, susunan, proposed }: Asking): boolean {
-  const { ragu, per_baris } = proposed?.susunan ?? susunan
-  return tujuan === 'usulan' && ragu === true && !per_baris && !susunan.kolom.includes('program_usulan')
 }
 
 /** The programme of a section's own title, where that is not the whole list's. */
@@ -47,6 +42,7 @@ function guessDaftar(asking: Asking): string | null {
   if (jenis === 'pergi') {
     const isByRow = kolom.includes('status_dasar') || kolom.includes('tanggal_meninggal')
     if (isGone(subject)) return subject
+    if (datesEveryDeath(asking)) return 'meninggal'
     return isByRow || account.doubts?.remarked.length || subjects.some(isGone) ? 'pergi' : null
   }
   if (jenis !== 'penerima') return subject === 'usulan' || subject === 'pembayaran' ? PLAIN.register : null
@@ -62,6 +58,15 @@ function guessDaftar(asking: Asking): string | null {
   const isByPart = subjects.length > 1 && subjects.some(isAid)
   if (isMarked || kolom.some(isAid) || isByPart) return PLAIN.register
   return listTitleAid(title).length === 0 ? findColumnAid(asking) : null
+}
+
+/** Every row has a day under a heading that speaks of death, and nothing else says what happened. */
+function datesEveryDeath({ susunan, columns, guess }: Asking): boolean {
+  const at = susunan.kolom.indexOf('tanggal_meninggal')
+  const days = guess.columns[at]
+  if (!days || !isDayOnly(susunan) || susunan.kolom.includes('status_dasar')) return false
+  const isWhole = days.filled.length === columns[at]?.rows && !columns[at]?.isSample
+  return isWhole && !guess.isOthers[at] && readTitle(days.judul) === 'meninggal'
 }
 
 function guessSection({ subject, text, baris }: Section, { susunan, account }: Asking): string {

@@ -1,3 +1,6 @@
+import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
+import { sumRows } from '../../../core/table/table-choose.ts'
+import { refusesPlainly } from '../../../core/table/table-splits.ts'
 import { listTitled } from '../../../core/table/table-titles.ts'
 import { listRangeColumns } from '../read/give-ranges.ts'
 import { DAFTAR, listAnsweredColumns } from '../read/layout/sections.ts'
@@ -6,6 +9,8 @@ import { findKolom } from '../read/layout/column-names.ts'
 import { titleOf } from '../read/layout/sheet-rows.ts'
 import { AID_COLUMNS, type AidColumn, namesAid } from '../read/values/mark-words.ts'
 import { splitPrograms } from '../read/values/received-programs.ts'
+import { remarkFinder } from '../read/values/gone-remarks.ts'
+import { refusalReader } from '../read/values/refused-remarks.ts'
 import type { Asking } from './ask-impor.ts'
 
 /** The programmes that a title names, and does not deny. */
@@ -36,6 +41,34 @@ export function findColumnAid({ columns, guess }: Asking): AidColumn | null {
       ({ words }) => findSharedAid(words.map(({ text }) => splitPrograms(text).map(({ aid }) => aid))) ?? [],
     )
   return findSharedAid([named])
+}
+
+/** A file that a program has sent keeps its reading. */
+export function mayGuessProgram({ tujuan, susunan, proposed }: Asking): boolean {
+  const { ragu, per_baris } = proposed?.susunan ?? susunan
+  return tujuan === 'usulan' && ragu === true && !per_baris && !susunan.kolom.includes('program_usulan')
+}
+
+/** In proposals whose title settles no programme, the place of the one unread column whose values are programmes. */
+export function findProgramColumn(asking: Asking): number | undefined {
+  if (!mayGuessProgram(asking) || findSharedAid(listSheetAid(asking))) return undefined
+  const { clues, isOthers } = asking.guess
+  const [only, second] = asking.columns
+    .filter(({ sebagai, place }) => sebagai === '' && !isOthers[place] && clues[place] !== 'layout')
+    .filter(holdsPrograms)
+  return second ? undefined : only?.place
+}
+
+function holdsPrograms(column: ChosenColumn): boolean {
+  const { judul, words, rows } = column
+  const named = words.filter(({ text }) => splitPrograms(text).some(({ aid }) => aid))
+  // a column of one programme is ticked with its name
+  if (sumRows(named) * 2 <= rows || listNamedAid(judul).length > 0) return false
+  // once the column is read, such words would no longer hold their rows
+  const [refuses, findGone] = [refusalReader(judul, true), remarkFinder([judul], [''])]
+  return !words.some(
+    ({ text }) => refusesPlainly(column, text) || refuses?.(text, []) || findGone([text]) === 0,
+  )
 }
 
 /** Does a column, a value, a section or a range give proposals their programme? */

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
+import { guessNik } from '../../../core/table/guess-nik.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { surveyFile, type Waiting } from '../account/survey-file.ts'
 import { isSameName } from '../compare/judge-person.ts'
@@ -15,13 +16,14 @@ import { findSeenHolders, readUnplaced, withHomes } from './find-homes.ts'
 
 const NAMES = 'kolom.nama_lengkap'
 
-/** `fillSheet`, with what the register knows of the file's people: which column has their names, and where they live. */
+/** `fillSheet`, with what the register knows of the file's people: which columns have their NIKs and names, and where they live. */
 export async function fillRegistered(run: ImporRun, impor: Impor, said: Waiting): Promise<Waiting> {
   const sender = { ...impor, wilayah: run.wilayah }
   const isNew = impor.tahap === 'disusun'
-  const names = isNew && impor.tujuan !== 'desil' && !isCounted(said) && (await guessNames(run, said))
-  const named = names
-    ? await surveyFile({ ...said, ...applyAnswers(names, said, said.layout) }, sender)
+  const mayGuess = isNew && impor.tujuan !== 'desil' && !isCounted(said)
+  const found = mayGuess && ((await guessNumbers(run, said)) ?? (await guessNames(run, said)))
+  const named = found
+    ? await surveyFile({ ...said, ...applyAnswers(found, said, said.layout) }, sender)
     : said
   const filled = await fillSheet(named, sender, isNew)
   const { desa_tercatat: before = {}, ...bare } = filled.susunan
@@ -41,6 +43,11 @@ function needsHomes({ tujuan, tahap, kode_wilayah }: Impor, { susunan, account }
   if (hasHomes(susunan) || tahap !== 'disusun') return hasHomes(susunan)
   if (susunan.kode_desa !== '') return Boolean(susunan.jawaban?.['kode_desa'])
   return sumBy(account.villages, ({ jumlah }) => jumlah) < (account.rows.isi ?? 0)
+}
+
+async function guessNumbers(run: ImporRun, { layout, susunan }: Waiting): Promise<TableAnswers | null> {
+  const { kolom, jawaban } = susunan
+  return kolom.includes('nik') ? null : run.act((act) => guessNik(act, layout, kolom, jawaban))
 }
 
 /** The one unread column that calls the NIKs' holders by their names. Where nobody is new, none is needed. */

@@ -208,6 +208,53 @@ test('proposals are for the one programme that their title names, on a page only
   }
 })
 
+test('a column of programmes fills in what is proposed, unless the title or the sender says otherwise', async () => {
+  for (const [title, cells, jawaban, programs] of [
+    ['', ['PKH', 'PKH'], {}, ['PKH', 'PKH']],
+    ['', ['Sembako', 'Program Keluarga Harapan', ''], {}, ['BPNT', 'PKH', null]],
+    ['Usulan BPNT', ['PKH'], {}, ['BPNT']],
+    ['', ['PKH'], { 'kolom.2': '' }, [null]],
+    ['', ['PKH', 'PKH', 'mengundurkan diri'], {}, [null, null]],
+  ] as const) {
+    const rows = inventHeads(cells.length).map((one, n) => [
+      one.nama_lengkap,
+      one.nik,
+      cells[n] ?? '',
+      'Antre',
+    ])
+    const file = csvOf([[title], ['Nama', 'NIK', 'Skema', 'Status'], ...rows])
+    const { impor_id, preview } = await desk.sendPage('usulan', file, { wilayah: CILEUNYI_WETAN, jawaban })
+    const stored = await query(
+      'select program from usulan join perkara using (perkara_id, kode_kabkota) where impor_id = $1 order by baris',
+      impor_id,
+    )
+    assert.deepEqual(
+      stored.map(({ program }) => program),
+      programs,
+      preview,
+    )
+    if (programs[1]) assert.match(preview, /satu macam isinya. Status: "Antre".*"Skema" ditebak sebagai/)
+  }
+})
+
+test('the only long numbers are NIKs if the register agrees, and new aid is a change on both pages', async () => {
+  const people = inventHeads(2)
+  await desk.send('register', csvOf(tableOf(people)), { tanggal: '2026-10-01' })
+  const send = (number: 'nik' | 'no_kk') =>
+    desk.sendPage(
+      'register',
+      csvOf([['Penerima PKH'], ['Nama', 'NIK KK'], ...people.map((one) => [one.nama_lengkap, one[number]])]),
+      { isi: 'penerima' },
+    )
+  const cards = await send('no_kk')
+  assert.match(cards.preview, /2 nomor 16 angka di kolom "NIK KK" tidak dibaca/)
+  assert.doesNotMatch(cards.preview, /0 dari 2|Bila isinya "NIK"/)
+  const { preview, text } = await send('nik')
+  assert.match(preview, /Berubah 2 /)
+  assert.match(text, /Sama 0 .*Berubah 2 /)
+  assert.deepEqual(await aidOf(people), ['PKH', 'PKH'])
+})
+
 test('registered people need no village, and stay in theirs; a column may name their programme', async () => {
   const people = inventHeads(4).map((one, n) => ({
     ...one,

@@ -91,6 +91,8 @@ function noteColumns(asking: Asking): Notice[] {
     if (filled === 'tanggal_meninggal' && listsGone(asking.susunan) && !asking.guess.isOthers[column.place])
       return []
     const { nilai = '', akibat = '' } = pilihan[0] ?? {}
+    // the check of numbers names it
+    if (!filled && !column.sebagai && nilai === 'nik' && !kolom.includes('nik')) return []
     // it repeats the list's programme in every row
     const isUniform = listValues(column).length === 1
     if (!filled && nilai === jawaban?.[DAFTAR] && isUniform) return []
@@ -99,7 +101,7 @@ function noteColumns(asking: Asking): Notice[] {
     const text = filled
       ? `${say('isi_lembar.dibaca', named)} ${akibat}`
       : say('isi_lembar.mungkin', { ...named, hal })
-    const isAbove = nilai === 'status_dasar' || isAid(nilai)
+    const isAbove = nilai === 'status_dasar' || isAid(nilai) || filled === 'program_usulan'
     const values = isAbove && !filled ? say('tabel.mungkin.isi', { kata: formatValues(column) }) : ''
     return { text: `${text} ${values}`.trim(), column: column.place, isAbove }
   })

@@ -19,7 +19,7 @@ import { nameColumns } from './header.ts'
 import { codeStep, joinStep } from './layout-cells.ts'
 import type { Labels } from './labels.ts'
 import { AID_COLUMNS, readGoneMark } from '../values/mark-words.ts'
-import { readReceived } from '../values/received-programs.ts'
+import { readReceived, splitPrograms } from '../values/received-programs.ts'
 import { isDayOnly, readDay, type Susunan } from './susunan.ts'
 import { wordReplacer } from '../values/words.ts'
 import { signStep } from '../drop-signs.ts'
@@ -102,6 +102,7 @@ export function cellsArranger(
     (row.has('laki_laki') || row.has('perempuan')) && sexStep(row),
     row.has('tanggal_mulai_hamil') && pregnancyStep(row, susunan),
     row.has(RECEIVED) && receivedStep(row, susunan),
+    susunan.ditampilkan && proposedStep(row, headings[kolom.indexOf('program_usulan')]),
     row.has('rt_rw') && neighbourhoodStep(row),
     row.has('dusun') && hamletStep(row, headings[kolom.indexOf('dusun')] ?? ''),
     row.has('kode_desa') && villageStep(row, susunan, findDesa),
@@ -318,5 +319,14 @@ function villageStep(row: Cells, { kode_desa }: Susunan, findDesa: FindDesa): St
     const isNamed = row.get(cells, 'nama_desa') !== ''
     const otherwise = labels.kode_desa ?? kode_desa
     row.set(cells, 'kode_desa', place.desa === '' ? otherwise : findDesa(place, isNamed ? '' : otherwise))
+  }
+}
+
+/** Gives a programme its code. Under a heading of ours the cell stays as written, as at every door. */
+function proposedStep(row: Cells, heading: string | undefined): Step | null {
+  if (heading === undefined || findKolom(heading) === 'program_usulan') return null
+  return (cells) => {
+    const named = splitPrograms(row.get(cells, 'program_usulan'))
+    row.set(cells, 'program_usulan', named.map(({ text, aid }) => aid?.toUpperCase() ?? text).join(', '))
   }
 }

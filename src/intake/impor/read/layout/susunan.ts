@@ -3,6 +3,7 @@ import type { CodeList } from '../../../../platform/lib/formats/table/named-layo
 import type { TableAnswers } from '../../../../platform/lib/formats/table/table-question.ts'
 import type { Tujuan } from '../../check/check-types.ts'
 import { type Kolom, RECEIVED } from './column-names.ts'
+import { withoutPlace } from '../values/birth-cell.ts'
 import { isAid } from '../values/mark-words.ts'
 import type { WordMap } from '../values/words.ts'
 
@@ -112,8 +113,9 @@ export const DAY_COLUMNS = ['tanggal_meninggal', 'tanggal_mulai_hamil'] as const
 export function readDay(
   susunan: Susunan | null,
   kolom: (typeof DAY_COLUMNS)[number],
-  text: string,
+  cell: string,
 ): string | null {
+  const text = susunan?.ditampilkan && kolom === 'tanggal_meninggal' ? withoutPlace(cell) : cell
   const order = susunan?.urutan?.[susunan.kolom.indexOf(kolom)] ?? (susunan?.bulan_dulu ? 'bulan' : 'hari')
   if (order !== 'campur') return readDateCell(text, order)
   const [one, other] = [readDateCell(text, 'hari'), readDateCell(text, 'bulan')]

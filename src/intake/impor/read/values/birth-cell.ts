@@ -1,4 +1,8 @@
-import { readMonthFirst, readMonthName } from '../../../../platform/lib/formats/table/cell-values.ts'
+import {
+  readDateCell,
+  readMonthFirst,
+  readMonthName,
+} from '../../../../platform/lib/formats/table/cell-values.ts'
 import { isFullTanggal, readTanggal } from '../../../../platform/lib/date.ts'
 import { isSixteenDigits, nikBirth, readDigits } from '../../../../platform/lib/fields/nik.ts'
 import { readOptionalCell } from '../../../../core/penduduk/cells/cell.ts'
@@ -19,6 +23,11 @@ export function splitBirth(cell: string): { tempat: string; tanggal: string } {
     }
   const [, tanggal = cell, tempat = ''] = DATE_THEN_PLACE.exec(cell) ?? []
   return { tempat, tanggal }
+}
+
+/** The date of a cell that may name a place too. */
+export function withoutPlace(cell: string): string {
+  return readDateCell(cell, 'hari') === null ? splitBirth(cell).tanggal : cell
 }
 
 /** Day, month and year from their own cells. Without day and month, the year stands alone. */
