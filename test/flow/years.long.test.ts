@@ -14,8 +14,10 @@ import type { Story } from '../support/years/story.ts'
 
 const LOG = join(import.meta.dirname, '../../.setara/years.log')
 const SEEDS = readSeeds(process.env['SETARA_UJI_BENIH'] ?? '1')
+/** Each play once, and each way once: CI has no time for all four. */
+const USUAL = IS_FULL ? '' : '^(with: lives|without: paying)'
 /** Only the stories whose whole name matches: `with: lives: two places meet`, `without: paying: seed 3, family 1`. */
-const CHOSEN = new RegExp(process.env['SETARA_UJI_KISAH'] ?? '')
+const CHOSEN = new RegExp(process.env['SETARA_UJI_KISAH'] ?? USUAL)
 /** More families, to whom nothing happens but their aid: two runs then give the disk's growth for one more person. */
 const QUIET = Array.from({ length: Number(process.env['SETARA_UJI_KELUARGA'] ?? 0) }, (_, at) => ({
   ...UNCHANGED,
