@@ -46,8 +46,16 @@ export function withDaysOfDeath(susunan: Susunan, layout: Layout, columns: reado
   const newsOf = (at: number) => readGoneCell(columns[at]?.filled[0], headings[at])
   const kolom_hari = dated.filter((at) => !['meninggal', 'pindah'].includes(newsOf(at) ?? ''))
   const deaths = dated.filter((at) => newsOf(at) === 'meninggal')
-  const [only = -1] = deaths.length === 1 ? deaths : kolom_hari.length === 1 ? kolom_hari : []
+  const ofDead = kolom_hari.filter((at) => isOnlyForDead(at, columns, headings))
+  const [only = -1] = [deaths, kolom_hari, ofDead].find(({ length }) => length === 1) ?? []
   return { ...susunan, urutan, kolom_hari, kolom: only < 0 ? kolom : kolom.with(only, 'tanggal_meninggal') }
+}
+
+/** A book of changes may have a column of days for each kind of event. */
+function isOnlyForDead(at: number, columns: readonly Column[], headings: readonly string[]): boolean {
+  const isDead = (n: number): boolean =>
+    columns.some(({ cells }, other) => readGoneCell(cells[n], headings[other]) === 'meninggal')
+  return columns[at]?.cells.every((cell, n) => !/[1-9]/.test(cell) || isDead(n)) ?? false
 }
 
 /** A place with a date passes for a birth, unless its heading or the NIKs deny that. Words for an event are no place. */

@@ -781,9 +781,9 @@ test('what first appears below the surveyed rows holds a program’s proposal', 
 
 test('a note under a long list holds a program’s proposal', async () => {
   const file = csvOf([
-    ['nama_lengkap', 'nik', 'kode_desa'],
-    ['Sarminah Lestari', '', '3204052002'],
-    ...Array.from({ length: 1_200 }, () => ['Warga', '-', '1']),
+    ['nama_lengkap', 'nik', 'kode_desa', 'tempat_lahir'],
+    ['Sarminah Lestari', '', '3204052002', 'Garut'],
+    ...Array.from({ length: 1_200 }, () => ['Warga', '-', '1', 'Garut']),
     [],
     ['Catatan: Sarminah Lestari mengundurkan diri'],
   ])
