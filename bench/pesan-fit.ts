@@ -56,7 +56,7 @@ function fitAnswer(answer: Scored, texts: readonly Labelled[], common: readonly 
     }
     for (const term of terms.values()) term.weight -= STEP * term.slope
   }
-  return [base, ...terms.values().map(({ weight }) => weight)]
+  return [base, ...Array.from(terms.values(), ({ weight }) => weight)]
 }
 
 if (import.meta.main) {

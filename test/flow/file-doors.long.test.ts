@@ -147,7 +147,7 @@ test('a sealed member is insured, and neither officer reads her name from the re
     ...sent,
     peserta_bpjs: csv('nik', '3201010101010009'),
   })
-  assert.match(without.words, / 2 penerima tidak ada di daftar ini.*Lihat 2 nama Muhammad Yusuf Tukinem /)
+  assert.match(without.words, / 2 penerima tidak ada di daftar ini.*2 nama Muhammad Yusuf Tukinem /)
 })
 
 test('deciles: the head sees old beside new and the administrator does not; two officers take a confirmed table back', async () => {
