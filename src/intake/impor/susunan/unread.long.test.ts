@@ -583,7 +583,9 @@ test('a sender learns nothing about a replaced person who is sealed or outside t
     jawaban: { ...REPLACING, 'kolom.5': '', daftar: 'bpnt' },
   })
   assert.deepEqual(await listWork(listed.impor_id), ['2 diganti', '3 meninggal', '5 meninggal'])
-  assert.deepEqual([/Berubah 2 /.test(listed.text), /Cecep|Jajang/.test(listed.text)], [true, false])
+  // the four replacements get aid, and two of the replaced may be seen
+  assert.match(listed.text, /Berubah 6 /)
+  assert.doesNotMatch(listed.text, /Cecep|Jajang/)
 })
 
 test('a new card in some rows leaves the others theirs', async () => {
