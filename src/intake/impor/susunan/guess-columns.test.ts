@@ -289,3 +289,10 @@ test('a mark gets its footnote from below the first thousand rows', async () => 
   const { account } = await see(['NIK,Nama,Luas,PKH', ...rows, '* meninggal'].join('\n'))
   assert.deepEqual(account.doubts?.remarked, [{ at: 1, jumlah: 1 }])
 })
+
+test('a refusing note under a long list holds its row in a program’s file', async () => {
+  const rows = ['Sarminah Lestari,,3201011001', ...Array(1_200).fill('Warga,-,1')]
+  const note = 'Catatan: Sarminah Lestari mengundurkan diri'
+  const { account } = await see(['nama_lengkap,nik,kode_desa', ...rows, '', note, ''].join('\n'))
+  assert.deepEqual(account.refusals?.baris, [2])
+})

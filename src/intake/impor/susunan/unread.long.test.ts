@@ -781,19 +781,6 @@ test('what first appears below the surveyed rows holds a program’s proposal', 
   assert.deepEqual(await held(), [0, 0, 0])
 })
 
-test('a note under a long list holds a program’s proposal', async () => {
-  const file = csvOf([
-    ['nama_lengkap', 'nik', 'kode_desa', 'tempat_lahir'],
-    ['Sarminah Lestari', '', '3204052002', 'Garut'],
-    ...Array.from({ length: 1_200 }, () => ['Warga', '-', '1', 'Garut']),
-    [],
-    ['Catatan: Sarminah Lestari mengundurkan diri'],
-  ])
-  const held = await watchHeld()
-  const sent = await desk.sendApi('usulan', file)
-  assert.deepEqual(await held(), [1, 0, 1], JSON.stringify(await sent.progress()))
-})
-
 test('a replaced reading’s aid waits on no page, and a column that it misread is work until it is taken back', async () => {
   const held = await watchHeld()
   const admin = await desk.officer('admin_kabkota')
