@@ -50,6 +50,8 @@ async function upload(page: Page, rows: readonly (readonly unknown[])[]): Promis
     buffer: Buffer.from(csvOf(rows)),
   })
   await send(page)
+  // a sheet without faults offers to store it
+  if ((await page.locator('.sent-head button.send').count()) > 0) await send(page)
 }
 
 async function download(page: Page, name: string): Promise<Buffer> {
@@ -98,6 +100,7 @@ async function drawSample(page: Page): Promise<void> {
   ])
   await upload(page, [FRAME_HEAD, ...frame.with(3, ['Kota', 'RT 3', DESA, 'dua puluh'])])
   assert.match(await textOf(page), /baris 5, Jumlah keluarga: Tulis bilangan bulat/)
+  await press(page, 'Kembali ke isian', 'button')
   await upload(page, [FRAME_HEAD, ...frame])
   await press(page, 'Undi blok')
   await page.fill('[name=jumlah_blok]', '24')

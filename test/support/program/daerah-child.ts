@@ -191,7 +191,7 @@ test('a proposal for it never enters the list for the ministry, and waits for th
   const page = await read(sariyem)
   assert.match(page, /Menunggu tempat di daftar yang ditetapkan bupati/)
   assert.match(page, /Beras untuk lansia [^.]*Usulan Anda menunggu daftar berikutnya/)
-  assert.doesNotMatch(page.split('Bantuan ')[0] ?? '', /Kementerian/)
+  assert.doesNotMatch(page.split('Program lain')[0] ?? '', /Kementerian/)
 })
 
 test('the head proposes the month and sees what it would do; nothing is decided by that', async () => {

@@ -80,7 +80,7 @@ export async function createAskedFamilies(regency: Regency): Promise<void> {
     await insertBatas(
       a,
       generateBatas(['3201']).filter(({ kode }) => kode.startsWith('3201')),
-      { sumber: 'Batas uji', buatan: false },
+      { sumber: 'Test shapes', buatan: false },
     )
   })
   const ranked = families.filter(({ desil }) => desil !== null)
