@@ -1,6 +1,7 @@
 import type { FoundLayout } from '../../../platform/lib/formats/table/named-layout.ts'
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import { wordKey } from '../../../core/penduduk/cells/cell.ts'
+import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
 import { isPersonal } from '../../../core/table/table-relatives.ts'
 import {
   ADDED_UP,
@@ -144,8 +145,12 @@ function takeLayout(taken: Taken): void {
     const said = found[n]
     if (!said) continue
     const one = context.choices.find((choice) => choice === said.as) ?? ''
+    // what an office remembers must not unread a column that is read without it
+    const holds = context.named?.layout.id === OFFICE_LAYOUT && !hasNames && taken.named[n] === one
     const isWrong =
-      (one === 'kode_desa' || (one === 'no_kk' && own[n] !== one)) && column.contradicts(one, judging)
+      !holds &&
+      (one === 'kode_desa' || (one === 'no_kk' && own[n] !== one)) &&
+      column.contradicts(one, judging)
     // nobody can tell which of the layout's lists these numbers follow
     const isOpen = said.or !== undefined && column.filled.some((cell) => /^\d+$/.test(cell))
     if (!isWrong) taken.take(n, one, isOpen ? 'nama_lain' : 'layout', true)
