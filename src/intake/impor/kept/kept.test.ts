@@ -76,7 +76,7 @@ test('what one village maps by hand reads its next file, and another village’s
     [
       'Nomer Penduduk,Jeneng,Kahanan',
       '3201010107730145,MAWARDI,HD',
-      '3201014705610001,NUR AINI,MT',
+      '3201010705610001,NURDIN,MT',
       '3201010107640098,BUSMAN,ikut Sukarta',
     ],
     {
@@ -92,7 +92,7 @@ test('what one village maps by hand reads its next file, and another village’s
     await send('rina', [SHUFFLED, 'HD,JAMIL,3201010107800001', 'MT,KARTA,3201010107500001']),
     [],
   )
-  assert.deepEqual(await stored('MAWARDI', 'NUR AINI', 'BUSMAN', 'JAMIL', 'KARTA'), ['JAMIL', 'MAWARDI'])
+  assert.deepEqual(await stored('MAWARDI', 'NURDIN', 'BUSMAN', 'JAMIL', 'KARTA'), ['JAMIL', 'MAWARDI'])
 
   const [susunan_id = ''] = await idsOf('rina')
   assert.equal(

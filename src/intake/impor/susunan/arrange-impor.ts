@@ -30,6 +30,7 @@ import { withCards } from '../read/layout/susunan.ts'
 import { toAsking, withoutUntouched } from './fill-sheet.ts'
 import { offerRanges } from './offer-ranges.ts'
 import { listSheetFields } from './sheet-fields.ts'
+import { listUntouchedColumns } from './untouched-columns.ts'
 
 type Change = (proposed: Confirmed, layout: Layout) => Confirmed
 
@@ -111,6 +112,7 @@ export async function arrangeImpor(
   const impor =
     confirms || sent.tahap === 'disusun' ? sent : await restart(run, actor, sent, { ...said, susunan })
   const kept = isProgram ? said : withoutUntouched(asking)
+  const untouched = isProgram ? [] : await listUntouchedColumns(run, said)
   const doubts = askImpor(kept, { ...impor, wilayah: run.wilayah, isProgram: false })
   await run.act(async (act) => {
     if (confirms) {
@@ -120,7 +122,7 @@ export async function arrangeImpor(
       await saveSusunan(act, impor, { susunan, kamus }, 'diperiksa')
       await enqueueImpor(act, impor)
     }
-    await keepSusunan(act, impor, kept, doubts)
+    await keepSusunan(act, impor, kept, doubts, untouched)
     const { impor_id, kode_kabkota } = impor
     const isi = { impor_id, kolom: [...kolom], bulan_dulu, kamus }
     await recordAudit(act, { jenis: 'impor.arrange', kode_kabkota, subject_id: null, isi })

@@ -21,7 +21,7 @@ export async function fillRegistered(run: ImporRun, impor: Impor, said: Waiting)
   const sender = { ...impor, wilayah: run.wilayah }
   const isNew = impor.tahap === 'disusun'
   const mayGuess = isNew && impor.tujuan !== 'desil' && !isCounted(said)
-  const found = mayGuess && ((await guessNumbers(run, said)) ?? (await guessNames(run, said)))
+  const found = mayGuess && (await guessByRegister(run, said))
   const named = found
     ? await surveyFile({ ...said, ...applyAnswers(found, said, said.layout) }, sender)
     : said
@@ -43,6 +43,11 @@ function needsHomes({ tujuan, tahap, kode_wilayah }: Impor, { susunan, account }
   if (hasHomes(susunan) || tahap !== 'disusun') return hasHomes(susunan)
   if (susunan.kode_desa !== '') return Boolean(susunan.jawaban?.['kode_desa'])
   return sumBy(account.villages, ({ jumlah }) => jumlah) < (account.rows.isi ?? 0)
+}
+
+/** The column of NIKs or of names that only the register can tell. */
+export async function guessByRegister(run: ImporRun, said: Waiting): Promise<TableAnswers | null> {
+  return (await guessNumbers(run, said)) ?? guessNames(run, said)
 }
 
 async function guessNumbers(run: ImporRun, { layout, susunan }: Waiting): Promise<TableAnswers | null> {

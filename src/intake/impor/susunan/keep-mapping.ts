@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { FoundColumn } from '../../../platform/lib/formats/table/named-layout.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import { type TableQuestion, isOpenQuestion } from '../../../platform/lib/formats/table/table-question.ts'
+import { draftLayout } from '../../../core/table/draft-layout.ts'
 import { ALL_ROWS } from '../../../core/table/table-splits.ts'
 import { type Office, keepOfficeLayout } from '../../../core/table/office-layout.ts'
 import { wordKey } from '../../../core/penduduk/cells/cell.ts'
@@ -11,7 +12,7 @@ import { isDayOnly, type Susunan } from '../read/layout/susunan.ts'
 import { isWordColumn } from '../read/values/word-columns.ts'
 import type { Impor } from '../store/impor-store.ts'
 import type { ImporRun } from '../store/impor-run.ts'
-import { HARMFUL, type Kolom, PART_COLUMNS } from '../read/layout/column-names.ts'
+import { HARMFUL, JOINED, type Kolom, PART_COLUMNS } from '../read/layout/column-names.ts'
 import type { Layout } from '../read/layout/lay-out.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import type { Guess } from './guess-susunan.ts'
@@ -34,13 +35,14 @@ const DTKS_RELATIONS = {
 
 /**
  * Keeps a confirmed arrangement for the office's next file: as a layout, and by the hash of its head for one that can't be a layout.
- * What is still in doubt was only a default, and is not kept as an officer's word.
+ * What is still in doubt was only a default, and is not kept as an officer's word; nor are the columns of `ditebak`.
  */
 export async function keepSusunan(
   act: Act,
   impor: Impor,
   said: Waiting,
   doubts: readonly TableQuestion[],
+  ditebak: readonly number[],
 ): Promise<void> {
   const { impor_id, tujuan, kode_wilayah, kode_kabkota } = impor
   const { layout, susunan, kamus } = said
@@ -52,7 +54,8 @@ export async function keepSusunan(
   const isOpen = (n: number) =>
     isIdleGuess(said, n) || doubts.some((one) => one.parameter === parameters[n] && isOpenQuestion(one))
   // a file without numbers has said nothing about their list
-  const isSilent = (n: number) => parameters[n] === 'kamus' && !doubts.some((one) => one.tentang === 'kamus')
+  const isSilent = (n: number) =>
+    parameters[n] === 'kamus' ? !doubts.some((one) => one.tentang === 'kamus') : ditebak.includes(n)
   const doubted = said.columns.filter((column) => findMeanings(column, { ...said, tujuan }).length > 0)
   const dipastikan = [
     ...markTitles(said),
@@ -61,10 +64,14 @@ export async function keepSusunan(
     ...doubts.flatMap(({ jawaban, parameter }) => (jawaban === ALL_ROWS ? parameter : [])),
   ]
   // sheets and hidden rows are judged anew for each file
-  const isi = { baris_judul, kolom, bulan_dulu, nama_bulan, kode_desa, lembar, dipastikan, impor_id }
+  const isi = { baris_judul, kolom, bulan_dulu, nama_bulan, kode_desa, lembar, dipastikan, ditebak, impor_id }
   const row = { kode_wilayah, kode_kabkota, judul_bi: hashHead(act.keystore, layout), kamus, isi }
   const columns = kolom.map((one, n) => (isOpen(n) || one !== susunan.kolom[n] ? null : mapColumn(said, n)))
-  await keepOfficeLayout(act, tujuan, { headings: layout.headings, columns }, row)
+  const { headings } = layout
+  // a guessed column, too, may show that the head is somebody's row
+  const isHead = draftLayout(tujuan, { headings, columns }) !== null
+  const chosen = columns.map((one, n) => (isHead && ditebak.includes(n) ? null : one))
+  await keepOfficeLayout(act, tujuan, { headings, columns: chosen }, row)
 }
 
 /** About a column that nobody proposed or chose, nothing was said. */
@@ -117,7 +124,13 @@ export function knownColumns(known: Susunan, { susunan, clues }: Guess): Susunan
       clues[n] === 'layout' ? one : (isFree(known.kolom[n]) && known.kolom[n]) || '',
     )
   }
-  if (known.lembar) return susunan.kolom.map((_, n) => known.kolom[n] ?? '')
+  if (known.lembar) {
+    const chosen = known.kolom.filter((one, n) => !known.ditebak?.includes(n) && !JOINED.includes(one))
+    return susunan.kolom.map((one, n) => {
+      if (!known.ditebak?.includes(n)) return known.kolom[n] ?? ''
+      return chosen.includes(one) ? '' : one
+    })
+  }
   if (clues.includes('dua')) return null
   const isAdded = (one: string) => [...PART_COLUMNS, 'status_dasar'].includes(one)
   return susunan.kolom.map(

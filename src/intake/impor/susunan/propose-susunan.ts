@@ -64,7 +64,10 @@ export async function proposeSusunan(source: FileSource, input: Proposing): Prom
     // the order is judged for each file; when this one does not show it and the last was month first, we ask
     const isNewOrder = known ? judged.isOrderOpen && known.susunan.bulan_dulu : susunan.bulan_dulu
     const isOrderSaid = input.said?.bulan_dulu !== undefined || jawaban['bulan_dulu'] !== undefined
-    const isUnsure = guess.isUnsure || isNewKamus || (isNewOrder && !isOrderSaid)
+    const isNewGuess = known?.susunan.ditebak?.some(
+      (n) => chosen[n] !== known.susunan.kolom[n] && !(`kolom.${n}` in jawaban),
+    )
+    const isUnsure = guess.isUnsure || isNewGuess || isNewKamus || (isNewOrder && !isOrderSaid)
     const dated = input.canAsk ? withDaysOfDeath(susunan, layout, guess.columns) : susunan
     const read = await surveyFile({ layout, guess, susunan: dated, kamus }, input)
     return { ...(input.canAsk ? read : await takeDefaults(read, input)), isUnsure }

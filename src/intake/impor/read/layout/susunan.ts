@@ -67,6 +67,8 @@ export interface Susunan {
   jawaban?: TableAnswers
   /** The parameters that an officer of the region has answered for an earlier file with this head. */
   dipastikan?: readonly string[]
+  /** In what an office remembers: the columns that were only guessed, and are guessed anew for each file. */
+  ditebak?: readonly number[]
   /** The questions about unread columns that a program has not answered. */
   terlewat?: readonly string[]
   /** The check found nobody to store without names, so a program is asked for their column too. */
