@@ -12,6 +12,7 @@ import { AGREEING, READ, SKIP } from './table-sheets.ts'
 import {
   BY_VALUE,
   decidingCellFinder,
+  DESCRIBES,
   describes,
   findValueAnswer,
   isAboutList,
@@ -21,6 +22,7 @@ import {
   OTHER_VALUES,
   type ValueGuess,
 } from './table-splits.ts'
+import { speaksAgainst } from './table-titles.ts'
 import { hashWord } from './table-words.ts'
 
 interface ValueDoor {
@@ -128,7 +130,7 @@ export function leftOutFinder(
 
 /** For a list that gives or ends something: one line with the unread columns that divide its rows, which may be off the screen. */
 export function noteDividing(columns: readonly ChosenColumn[]): SheetCheck[] {
-  const noted = sortUnread(columns).filter(
+  const noted = sortUnread(columns.filter((one) => !numbersPlaces(one))).filter(
     (one) =>
       listRemarks(one, false).length > 0 ||
       (hasFewValues(one) && listValues(one).length > 1 && !describes(one) && !isFigure(one)),
@@ -137,6 +139,19 @@ export function noteDividing(columns: readonly ChosenColumn[]): SheetCheck[] {
   const uniform = noted.filter((one) => listValues(one).length === 1)
   const dividing = noted.filter((one) => !uniform.includes(one))
   return [...noteValues(dividing, 'tabel.nilai.membagi'), ...noteValues(uniform, 'tabel.nilai.seragam')]
+}
+
+/** Its values differ only in the number of a ward or hamlet. */
+function numbersPlaces(column: ChosenColumn): boolean {
+  const values = listValues(column)
+  const [stem = '', other] = new Set(values.map(({ text }) => text.replace(/\P{L}+/gu, ' ').trim()))
+  return (
+    values.length > 1 &&
+    other === undefined &&
+    !isAboutList(column) &&
+    DESCRIBES.test(stem) &&
+    !speaksAgainst(stem)
+  )
 }
 
 function noteValues(

@@ -43,6 +43,13 @@ const ANSWERS = {
   schema: Type.Object({}, { additionalProperties: Answer }),
 }
 
+const PRIVATE_ANSWERS = {
+  name: 'Setara-Jawaban',
+  in: 'header',
+  description: 'More answers, written as a query string. A card (`rentang.0.5.9.no_kk`) is taken only here.',
+  schema: Type.String(),
+}
+
 const Text = Type.String()
 const Count = Type.Integer()
 const Kind = Type.Enum([...DIFFERENCE_KINDS])
@@ -102,7 +109,7 @@ export function describeImpor(): Record<string, object> {
     summary:
       'Kirim berkas usulan, register, atau desil. Berkasnya diperiksa dan disimpan sesudah jawaban ini, kecuali masih ada `pertanyaan` yang terbuka.',
     tags: ['impor'],
-    parameters: [...query, ANSWERS],
+    parameters: [...query, ANSWERS, PRIVATE_ANSWERS],
     requestBody: { required: true, content: { 'text/csv': {}, 'application/octet-stream': {} } },
     responses: responsesOf(202, PROGRESS),
   }

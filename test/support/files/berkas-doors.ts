@@ -20,13 +20,19 @@ export interface Upload {
   bytes: Buffer
   purpose: Record<string, string>
   jawaban: TableAnswers
+  headers?: Record<string, string> | undefined
 }
 
 /** The import's page and API for a desk. A file that nothing holds is checked, approved by its sender, and stored. */
 export function openDoors(testDb: TestDatabase, deps: ImporDeps) {
   const senders = new Map<string, Actor>()
   let app: FastifyInstance | undefined
-  function request(sender: Actor, url: string, body?: { type: string; payload: Buffer | string }) {
+  function request(
+    sender: Actor,
+    url: string,
+    body?: { type: string; payload: Buffer | string },
+    more: Upload['headers'] = {},
+  ) {
     const token = `token-${sender.petugas_id}`
     senders.set(token, sender)
     app ??= createApp({
@@ -38,7 +44,7 @@ export function openDoors(testDb: TestDatabase, deps: ImporDeps) {
       proxies: 0,
       perMinute: 1e9,
     })
-    const headers = { authorization: `Bearer ${token}`, ...(body && { 'content-type': body.type }) }
+    const headers = { ...more, authorization: `Bearer ${token}`, ...(body && { 'content-type': body.type }) }
     return app.inject({ method: body ? 'POST' : 'GET', url, headers, ...(body && { payload: body.payload }) })
   }
   /** Does what the worker and the approver would. Returns the stage that the import reaches. */
@@ -62,9 +68,9 @@ export function openDoors(testDb: TestDatabase, deps: ImporDeps) {
     ...door,
     sendPage: (sender: Actor, upload: Upload) => sendPage(door, sender, upload),
     /** `answer`: to the upload. `tahap`: where the import ends. */
-    async sendApi(sender: Actor, { bytes, purpose, jawaban }: Upload) {
+    async sendApi(sender: Actor, { bytes, purpose, jawaban, headers }: Upload) {
       const url = `/impor/usulan?${new URLSearchParams({ ...purpose, ...jawaban })}`
-      const sent = await request(sender, url, { type: 'application/octet-stream', payload: bytes })
+      const sent = await request(sender, url, { type: 'application/octet-stream', payload: bytes }, headers)
       const answer = sent.json()
       const tahap = sent.statusCode === 202 ? await finish(sender, answer.impor_id) : null
       return {

@@ -38,6 +38,8 @@ interface Sending {
   isi?: string
   /** Answers by the parameter of their question, such as `{ 'kolom.4': 'status_dasar', kamus: 'dtks' }`. */
   jawaban?: TableAnswers
+  /** For the API. */
+  headers?: Record<string, string>
 }
 
 /** The path of a file in data/berkas. */
@@ -134,7 +136,7 @@ async function uploadOf(door: Door, sent: Sent, sending: Sending): Promise<Uploa
     typeof sent === 'string' ? { name: basename(sent), bytes: await readFile(sent) } : sent
   const purpose =
     door === 'usulan' ? {} : { tujuan: door, asal, tanggal, ...(sending.isi && { isi: sending.isi }) }
-  return { name, bytes: Buffer.from(bytes), purpose, jawaban }
+  return { name, bytes: Buffer.from(bytes), purpose, jawaban, headers: sending.headers }
 }
 
 /** Sends a file and its clean twin, each into an empty register, and compares what is stored. Returns the file's report. */

@@ -182,7 +182,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
 /** An answer about a list or a section, in words. */
 export function tellMeaning(meaning: string, tujuan: string): string {
   if (meaning === 'biasa') return tujuan === 'usulan' ? 'Diusulkan' : 'Penduduk saja'
-  const program = meaning.toUpperCase().replace('_DESA', ' Desa')
+  const program = meaning.toUpperCase().replace('_DESA', ' Desa').replace('BPNT', 'BPNT (Sembako)')
   return MEANINGS[meaning] ?? `${tujuan === 'usulan' ? 'Diusulkan untuk' : 'Penerima'} ${program}`
 }
 

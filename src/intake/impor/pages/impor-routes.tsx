@@ -51,7 +51,7 @@ import { findTarik, listOwnTarik } from '../take-back/tarik-store.ts'
 import type { TakeBack } from './take-back-section.tsx'
 import { addSusunanPage } from './susunan-routes.tsx'
 import { acceptColumns, describeAsked, findAsked, findAssumed } from '../susunan/answer-program.ts'
-import { pickAnswers } from '../susunan/apply-answers.ts'
+import { readSentAnswers } from './sent-answers.ts'
 import { templateXlsx } from '../read/template.ts'
 import { villagesOf } from './village-field.tsx'
 import { ImporQuery } from '../describe-impor.ts'
@@ -115,7 +115,7 @@ function addUpload(app: FastifyInstance, deps: ImporDeps): void {
   routes.post('/impor/usulan', { bodyLimit: UPLOAD_BYTES_MAX, schema }, async (request, reply) => {
     const { nama_berkas = 'usulan', tanggal, kamus, kolom_benar } = request.query
     const purpose = readPurpose(new Map(Object.entries(request.query)))
-    const said = { jawaban: pickAnswers(request.query) }
+    const said = { jawaban: readSentAnswers(request.query, request.headers) }
     const input = { nama_berkas, tanggal, kamus, said, ...purpose, chunks: bodyOf(request) }
     const run = runOf(deps, request)
     const taken = await takeFile(run, requireActor(request), input)

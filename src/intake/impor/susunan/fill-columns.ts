@@ -1,13 +1,12 @@
 import type { Question } from '../../../platform/lib/formats/table/table-question.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
-import { say } from '../../../platform/lib/language.ts'
 import { askMeaning } from '../../../core/table/table-choose.ts'
-import { isAddress, isPrivate } from '../../../core/table/table-relatives.ts'
-import { columnLabel, isReadable, type Kolom, RECEIVED } from '../read/layout/column-names.ts'
+import { isAddress, isPrivate, splitHeading } from '../../../core/table/table-relatives.ts'
+import { columnLabel, findKolom, isReadable, type Kolom, RECEIVED } from '../read/layout/column-names.ts'
 import { askColumns } from './ask-columns.ts'
 import type { Asking } from './ask-impor.ts'
 import { askAlike } from './ask-unread.ts'
-import { findProgramColumn } from './fill-program.ts'
+import { contradictsTitle } from './fill-program.ts'
 import { listsDisabilities } from './guess-likeness.ts'
 import { isGoneRemark } from '../read/values/gone-remarks.ts'
 import { readPresence } from '../read/values/mark-words.ts'
@@ -27,9 +26,11 @@ export function listDoubtedColumns(asking: Asking): DoubtedColumn[] {
   const first = { ...asking, susunan, kamus, columns, isProgram: false }
   const [alike, harmful] = [askAlike(first), askColumns(first)]
   const unclear = askColumns({ ...first, isProgram: true }).filter(({ bawaan }) => bawaan === null)
-  const programs = findProgramColumn(first)
   return columns.flatMap((column): DoubtedColumn | [] => {
-    if (column.place === programs) return fillProgram(column)
+    if (column.sebagai === 'program_usulan' && mayBeReceived(column, first)) {
+      const choice = { nilai: column.sebagai, label: columnLabel(column.sebagai) }
+      return { column, doubt: askMeaning(column, [choice]), filled: '' }
+    }
     const isOwn = ({ parameter }: Question): boolean => parameter === `kolom.${column.place}`
     const doubt = harmful.find(isOwn) ?? alike.find(isOwn)
     if (!doubt) return []
@@ -40,15 +41,17 @@ export function listDoubtedColumns(asking: Asking): DoubtedColumn[] {
   })
 }
 
-function fillProgram(column: ChosenColumn<Kolom>): DoubtedColumn {
-  const filled = 'program_usulan'
-  const choice = { nilai: filled, label: columnLabel(filled), akibat: say('isi_lembar.program_kolom') }
-  return { column, doubt: askMeaning(column, [choice]), filled }
+/** A file that a program has sent keeps its reading. */
+function mayBeReceived(column: ChosenColumn, asking: Asking): boolean {
+  return asking.susunan.ragu === true && !asking.susunan.per_baris && contradictsTitle(column, asking)
 }
 
-/** Only cells that say by themselves what they are. */
+/** Only cells that say by themselves what they are, and the address on the family's card. */
 function fillUnread({ judul, words }: ChosenColumn, { pilihan }: Question, { susunan }: Asking): Kolom | '' {
   const likely = pilihan[0]?.nilai
+  const [first = '', ...rest] = splitHeading(judul)
+  const own = findKolom(first)
+  if (own === likely && isAddress(own) && findKolom(`no ${rest.join(' ')}`) === 'no_kk') return own
   if (likely === RECEIVED) return susunan.jenis === 'penerima' ? likely : ''
   return likely === 'disabilitas' &&
     listsDisabilities(

@@ -1,4 +1,8 @@
 import type { Question } from '../../../platform/lib/formats/table/table-question.ts'
+import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { formatValues } from '../../../core/table/sheet-values.ts'
+import { tellColumn } from '../../../core/table/table-choose.ts'
 import { RECEIVED } from '../read/layout/column-names.ts'
 import type { Section } from '../read/layout/sections.ts'
 import { isDayOnly } from '../read/layout/susunan.ts'
@@ -6,7 +10,14 @@ import { isGone, listTitleAid, readTitle } from '../read/layout/titles.ts'
 import { isAid } from '../read/values/mark-words.ts'
 import type { Asking } from './ask-impor.ts'
 import { askDaftar, askSections, PLAIN, suggest } from './ask-sections.ts'
-import { findColumnAid, findSharedAid, listNamedAid, listSheetAid, mayGuessProgram } from './fill-program.ts'
+import {
+  findColumnAid,
+  findSharedAid,
+  listNamedAid,
+  listProgramColumns,
+  listSheetAid,
+  mayGuessProgram,
+} from './fill-program.ts'
 
 /** What the list and each of its sections are, with the sheet's guesses as their defaults. */
 export function fillList(asking: Asking): Question[] {
@@ -14,6 +25,8 @@ export function fillList(asking: Asking): Question[] {
   const isByTitle = mayGuessProgram(asking)
   return [
     ...askDaftar(asking).map((one) => {
+      const columns = listProgramColumns(asking)
+      if (columns.length > 0) return askProposed(one, columns)
       const bawaan = one.bawaan ?? guessDaftar(asking)
       const named = isByTitle && bawaan === PLAIN.usulan ? findSharedAid(listSheetAid(asking)) : null
       return { ...one, bawaan: named ?? bawaan }
@@ -24,6 +37,18 @@ export function fillList(asking: Asking): Question[] {
       return { ...one, bawaan: named ?? one.bawaan ?? (section ? guessSection(section, asking) : '') }
     }),
   ]
+}
+
+function askProposed(daftar: Question, columns: readonly ChosenColumn[]): Question {
+  const byColumn = columns.map((one) => ({
+    nilai: `kolom.${one.place}`,
+    label: say('isi_lembar.program_kolom', { judul: tellColumn(one) }),
+  }))
+  const doubts = columns.map((one) =>
+    say('isi_lembar.program_ragu', { judul: tellColumn(one), kata: formatValues(one) }),
+  )
+  const contoh = [...(daftar.contoh ?? []), ...doubts]
+  return { ...daftar, contoh, pilihan: [...daftar.pilihan, ...byColumn], bawaan: null }
 }
 
 /** The programme of a section's own title, where that is not the whole list's. */

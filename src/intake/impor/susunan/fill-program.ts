@@ -1,11 +1,12 @@
+import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { sumRows } from '../../../core/table/table-choose.ts'
 import { refusesPlainly } from '../../../core/table/table-splits.ts'
-import { listTitled } from '../../../core/table/table-titles.ts'
+import { listTitled, suggestKind } from '../../../core/table/table-titles.ts'
 import { listRangeColumns } from '../read/give-ranges.ts'
 import { DAFTAR, listAnsweredColumns } from '../read/layout/sections.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
-import { findKolom } from '../read/layout/column-names.ts'
+import { findKolom, isOwnName } from '../read/layout/column-names.ts'
 import { titleOf } from '../read/layout/sheet-rows.ts'
 import { AID_COLUMNS, type AidColumn, namesAid } from '../read/values/mark-words.ts'
 import { splitPrograms } from '../read/values/received-programs.ts'
@@ -35,7 +36,10 @@ export function findSharedAid(named: readonly (readonly (AidColumn | undefined)[
 /** The programme that an unread column names in every row. A long list may go on with another. */
 export function findColumnAid({ columns, guess }: Asking): AidColumn | null {
   const named = columns
-    .filter(({ sebagai, place }) => sebagai === '' && !guess.isOthers[place])
+    .filter(
+      ({ sebagai, place, judul }) =>
+        sebagai === '' && !guess.isOthers[place] && suggestKind(judul) !== 'usulan',
+    )
     .filter(({ filled, rows, isSample }) => filled === rows && !isSample)
     .flatMap(
       ({ words }) => findSharedAid(words.map(({ text }) => splitPrograms(text).map(({ aid }) => aid))) ?? [],
@@ -49,14 +53,33 @@ export function mayGuessProgram({ tujuan, susunan, proposed }: Asking): boolean 
   return tujuan === 'usulan' && ragu === true && !per_baris && !susunan.kolom.includes('program_usulan')
 }
 
-/** In proposals whose title settles no programme, the place of the one unread column whose values are programmes. */
-export function findProgramColumn(asking: Asking): number | undefined {
-  if (!mayGuessProgram(asking) || findSharedAid(listSheetAid(asking))) return undefined
-  const { clues, isOthers } = asking.guess
-  const [only, second] = asking.columns
-    .filter(({ sebagai, place }) => sebagai === '' && !isOthers[place] && clues[place] !== 'layout')
-    .filter(holdsPrograms)
-  return second ? undefined : only?.place
+/**
+ * In proposals, the unread columns of programmes about which the title leaves a doubt. Their cells can't tell what is asked for
+ * from what is received already.
+ */
+export function listProgramColumns(asking: Asking): ChosenColumn[] {
+  if (!mayGuessProgram(asking)) return []
+  const { clues, isOthers, susunan: guessed } = asking.guess
+  const isTitled = findSharedAid(listSheetAid(asking)) !== null
+  return asking.columns.filter((column) => {
+    const { sebagai, place } = column
+    if (sebagai !== '') return false
+    if (guessed.kolom[place] === 'program_usulan') return contradictsTitle(column, asking)
+    return !isTitled && !isOthers[place] && clues[place] !== 'layout' && holdsPrograms(column)
+  })
+}
+
+/** It names a programme that the titles don't, and its heading does not say that this one is proposed. */
+export function contradictsTitle({ judul, words }: ChosenColumn, asking: Asking): boolean {
+  const titled = listSheetAid(asking).flat()
+  if (titled.length === 0 || isOwnName(judul)) return false
+  return words.some(({ text }) => splitPrograms(text).some(({ aid }) => aid && !titled.includes(aid)))
+}
+
+/** "The list is what this column says" is an answer about that column. */
+export function withProgramColumn(answers: TableAnswers): TableAnswers {
+  const said = answers[DAFTAR] ?? ''
+  return /^kolom\.\d+$/.test(said) ? { ...answers, [said]: 'program_usulan', [DAFTAR]: 'usulan' } : answers
 }
 
 function holdsPrograms(column: ChosenColumn): boolean {

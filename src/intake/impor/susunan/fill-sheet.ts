@@ -16,7 +16,9 @@ import { PLAIN } from './ask-sections.ts'
 import { listDoubtedColumns } from './fill-columns.ts'
 import { fillFamilies } from './fill-families.ts'
 import { fillList } from './fill-list.ts'
+import { withProgramColumn } from './fill-program.ts'
 import { fillNumbered, fillValues } from './fill-values.ts'
+import { fillVillage } from './fill-village.ts'
 import type { Sender } from './guess-susunan.ts'
 import type { Confirmed } from './susunan-store.ts'
 
@@ -29,7 +31,7 @@ export function answerSheet(answers: TableAnswers, { susunan, kamus }: Confirmed
     terlewat: [],
     ditampilkan: true,
   }
-  const read = applyAnswers(answers, { susunan: own, kamus }, layout)
+  const read = applyAnswers(withProgramColumn(answers), { susunan: own, kamus }, layout)
   return { ...read, susunan: { ...read.susunan, jawaban: withoutEmpty(read.susunan.jawaban) } }
 }
 
@@ -76,7 +78,7 @@ function guessList(asking: Asking): TableAnswers {
     (one) => one.parameter !== DAFTAR || one.bawaan !== PLAIN[asking.tujuan],
   )
   const relations = fillRelations(asking).filter(({ bawaan }) => bawaan !== asking.kamus)
-  return withDefaults(asking, [...list, ...relations, ...fillNumbered(asking)])
+  return { ...withDefaults(asking, [...list, ...relations, ...fillNumbered(asking)]), ...fillVillage(asking) }
 }
 
 function guessRows(asking: Asking): TableAnswers {

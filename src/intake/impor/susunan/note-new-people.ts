@@ -2,6 +2,7 @@ import type { SheetCheck, SheetPage } from '../../../platform/lib/formats/table/
 import { askQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
+import { isAddress } from '../../../core/table/table-relatives.ts'
 import { listRangeColumns } from '../read/give-ranges.ts'
 import { arrangeColumns } from '../read/layout/arrange-cells.ts'
 import { columnLabel } from '../read/layout/column-names.ts'
@@ -9,13 +10,18 @@ import { DAFTAR } from '../read/layout/sections.ts'
 import { hasHomes, MOVES } from '../read/layout/susunan.ts'
 import type { Asking } from './ask-impor.ts'
 import { PLAIN } from './ask-sections.ts'
+import { lacksVillage } from './propose-susunan.ts'
 
 const NEEDED = ['no_kk', 'tanggal_lahir', 'jenis_kelamin'] as const
+/** Many lists have none of these, so they are named only where an unread column may hold them. */
+const USUAL = ['alamat', 'tempat_lahir', 'hubungan_keluarga'] as const
 
 /** What the people who are new to the register, or to the chosen village, still need. */
 export function noteNewPeople(asking: Asking, { counts }: SheetPage): SheetCheck[] {
   if (asking.tujuan === 'desil') return []
-  return [...noteUnplaced(asking), ...noteElsewhere(asking), ...(counts.baru ? noteLacking(asking) : [])]
+  // without a village, no row counts as new yet
+  const hasNew = counts.baru || lacksVillage(asking)
+  return [...noteUnplaced(asking), ...noteElsewhere(asking), ...(hasNew ? noteLacking(asking) : [])]
 }
 
 function noteUnplaced({ susunan, account }: Asking): SheetCheck[] {
@@ -44,12 +50,18 @@ function noteElsewhere({ susunan, tujuan, columns }: Asking): SheetCheck[] {
   return [{ state: 'perhatikan', text, fields: [field] }]
 }
 
-function noteLacking({ susunan }: Asking): SheetCheck[] {
+function noteLacking({ susunan, columns }: Asking): SheetCheck[] {
   const given = [
     ...arrangeColumns(susunan, { hasNamedPlace: false, hasGoneMark: false }),
     ...listRangeColumns(susunan),
+    ...(susunan.kolom.some(isAddress) ? ['alamat'] : []),
   ]
-  const kolom = NEEDED.filter((one) => !given.includes(one))
+  const hasUnread = columns.some(
+    ({ sebagai, words }) =>
+      sebagai === '' && words.length > 1 && words.some(({ text }) => /\p{L}{2}/u.test(text)),
+  )
+  const kolom = [...NEEDED, ...(hasUnread ? USUAL : [])]
+    .filter((one) => !given.includes(one))
     .map(columnLabel)
     .join(', ')
   return kolom ? [{ state: 'perhatikan', text: say('isi_lembar.kurang', { kolom }) }] : []

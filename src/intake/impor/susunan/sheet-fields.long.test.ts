@@ -8,6 +8,7 @@ import {
   inventFamilies,
   type Member,
   tableOf,
+  xlsxOf,
 } from '../../../../test/support/aid/invented-lists.ts'
 import { actor } from '../../../../test/support/regency.ts'
 import { runAct } from '../../../platform/audit/act.ts'
@@ -191,7 +192,7 @@ test('proposals are for the one programme that their title names, on a page only
       'BLT_DESA',
       /untuk BLT Desa.*disimpan tanpa: Nomor KK, Tanggal lahir, Jenis kelamin/,
     ],
-    ['Usulan Bantuan Pangan Non Tunai', 'BPNT', /Diusulkan untuk BPNT/],
+    ['Usulan Bantuan Pangan Non Tunai', 'BPNT', /Diusulkan untuk BPNT \(Sembako\)/],
     ['Usulan warga yang belum menerima PKH', null, /Diusulkan masuk DTSEN saja/],
     ['Usulan PKH dan Sembako', null, /Judulnya menyebut PKH, BPNT/],
     ['Usulan PKH', null, null],
@@ -208,13 +209,17 @@ test('proposals are for the one programme that their title names, on a page only
   }
 })
 
-test('a column of programmes fills in what is proposed, unless the title or the sender says otherwise', async () => {
-  for (const [title, cells, jawaban, programs] of [
-    ['', ['PKH', 'PKH'], {}, ['PKH', 'PKH']],
-    ['', ['Sembako', 'Program Keluarga Harapan', ''], {}, ['BPNT', 'PKH', null]],
-    ['Usulan BPNT', ['PKH'], {}, ['BPNT']],
-    ['', ['PKH'], { 'kolom.2': '' }, [null]],
-    ['', ['PKH', 'PKH', 'mengundurkan diri'], {}, [null, null]],
+test('a column of programmes may be aid that is received, so the sender says what is proposed', async () => {
+  for (const [title, judul, cells, jawaban, programs] of [
+    ['', 'Skema', ['PKH', 'PKH'], {}, []],
+    ['', 'Skema', ['PKH'], { daftar: 'bpnt' }, ['BPNT']],
+    ['Usulan BPNT', 'Skema', ['PKH'], {}, ['BPNT']],
+    ['', 'Skema', ['PKH'], { daftar: 'usulan' }, [null]],
+    ['', 'Skema', ['PKH', 'PKH', 'mengundurkan diri'], {}, [null, null]],
+    ['', 'Skema', ['Sembako', 'Program Keluarga Harapan', ''], { daftar: 'kolom.2' }, ['BPNT', 'PKH', null]],
+    ['Usulan BPNT', 'Jenis Bansos', ['PKH'], {}, []],
+    ['Usulan BPNT', 'Jenis Bansos', ['PKH'], { daftar: 'bpnt' }, ['BPNT']],
+    ['Usulan PKH', 'Jenis Bansos', ['PKH'], {}, ['PKH']],
   ] as const) {
     const rows = inventHeads(cells.length).map((one, n) => [
       one.nama_lengkap,
@@ -222,7 +227,7 @@ test('a column of programmes fills in what is proposed, unless the title or the 
       cells[n] ?? '',
       'Antre',
     ])
-    const file = csvOf([[title], ['Nama', 'NIK', 'Skema', 'Status'], ...rows])
+    const file = csvOf([[title], ['Nama', 'NIK', judul, 'Status'], ...rows])
     const { impor_id, preview } = await desk.sendPage('usulan', file, { wilayah: CILEUNYI_WETAN, jawaban })
     const stored = await query(
       'select program from usulan join perkara using (perkara_id, kode_kabkota) where impor_id = $1 order by baris',
@@ -233,7 +238,7 @@ test('a column of programmes fills in what is proposed, unless the title or the 
       programs,
       preview,
     )
-    if (programs[1]) assert.match(preview, /satu macam isinya. Status: "Antre".*"Skema" ditebak sebagai/)
+    if (programs.length === 0) assert.match(preview, /Status: "Antre".*bisa juga yang sudah diterima/)
   }
 })
 
@@ -253,6 +258,60 @@ test('the only long numbers are NIKs if the register agrees, and new aid is a ch
   assert.match(preview, /Berubah 2 /)
   assert.match(text, /Sama 0 .*Berubah 2 /)
   assert.deepEqual(await aidOf(people), ['PKH', 'PKH'])
+  assert.equal((await send('no_kk')).fields['kolom.1'], '', 'the guess is not remembered')
+})
+
+test('a column that its cells decided is guessed anew, and one that she chose is remembered', async () => {
+  const send = async (judul: string, number: 'nik' | 'no_kk', jawaban = {}) => {
+    const rows = inventFamilies(1)
+      .flat()
+      .map((one) => [one.nama_lengkap, one[number]])
+    const file = csvOf([['Nama Warga', judul], ...rows])
+    return (await desk.sendPage('usulan', file, { wilayah: CILEUNYI_WETAN, jawaban })).fields['kolom.1']
+  }
+  assert.deepEqual([await send('Identitas', 'nik'), await send('Identitas', 'no_kk')], ['nik', 'no_kk'])
+  await send('Identitas', 'no_kk', { 'kolom.1': '' })
+  assert.equal(await send('Identitas', 'no_kk'), '')
+})
+
+test('what an office remembers does not unread a column of mostly wrong villages', async () => {
+  const head = ['nama_lengkap', 'nik', 'kode_desa', 'tempat_lahir']
+  const people = inventHeads(2)
+  const [first = [], second = []] = people.map((one) => [one.nama_lengkap, one.nik, NEIGHBOUR, 'Garut'])
+  await desk.sendPage('usulan', csvOf([head, first]))
+  const wrong = Array.from({ length: 9 }, () => ['Warga', '-', '1', 'Garut', ''])
+  await desk.sendApi('usulan', csvOf([[...head, 'rt'], [...second, '1'], ...wrong]))
+  assert.deepEqual(await villagesOf(people), [NEIGHBOUR, NEIGHBOUR])
+})
+
+test('a letterhead fills in the village, unless it may mean another', async () => {
+  for (const [title, kode_desa] of [
+    ['PEMERINTAH DESA CILEUNYI WETAN\nJl. Raya 12', CILEUNYI_WETAN],
+    ['Warga Desa Cileunyi Wetan Januari 2027', CILEUNYI_WETAN],
+    ['Desa Cileunyi Wetan Bandung', CILEUNYI_WETAN],
+    ['Desa Cileunyi Wetan Girang', undefined],
+    ['Desa Cileunyi Wetan\nJl. Raya 12\nKecamatan Soreang', undefined],
+  ] as const) {
+    const people = inventHeads(1)
+    await desk.sendPage('register', await xlsxOf({ Sheet1: [[title], ...namesOf(people)] }))
+    assert.deepEqual(await villagesOf(people), [kode_desa], title)
+  }
+})
+
+test('plain facts draw no warning about who takes part, and a fact that would be lost is named', async () => {
+  const rows = inventHeads(3).map(({ nama_lengkap, nik, alamat }, n) => ({
+    nama_lengkap,
+    nik,
+    'Alamat KK': alamat,
+    Oleh: n ? 'Ketua RT 001' : 'Ketua RT 002',
+    Wilayah: n ? 'RT 1 Blok 2' : 'RT 2 Blok 3',
+    'Pekerjaan Ayah': n ? 'Petani' : 'Sopir',
+    Cek: n ? 'Kode 1' : 'Kode 2',
+  }))
+  const { preview, fields } = await desk.sendPage('usulan', csvOf(tableOf(rows)))
+  assert.match(preview, /Periksa siapa yang ikut. Cek: "Kode 1" \(2\), "Kode 2" \(1\)\. /)
+  assert.match(preview, /disimpan tanpa: .*Jenis kelamin, Tempat lahir, Hubungan keluarga/)
+  assert.equal(fields['kolom.2'], 'alamat')
 })
 
 test('registered people need no village, and stay in theirs; a column may name their programme', async () => {
@@ -361,7 +420,12 @@ test('a typed card joins its rows, also one without a NIK, is stored encrypted, 
     `/petugas/impor/${impor_id}/kolom`,
   )
   assert.equal(fieldsOf(body)['rentang.0.2.4.no_kk'], card)
-  const again = await desk.sendApi('register', file, { jawaban: { 'rentang.0.2.4.no_kk': card } })
+  const inUrl = await desk.sendApi('register', file, { jawaban: { 'rentang.0.2.4.no_kk': card } })
+  assert.equal(inUrl.tahap, null)
+  assert.match(JSON.stringify(inUrl.answer), /kk_di_url/)
+  const again = await desk.sendApi('register', file, {
+    headers: { 'Setara-Jawaban': `rentang.0.2.4.no_kk=${card}` },
+  })
   assert.equal(again.answer.impor_id, impor_id)
   const readKept = async () =>
     JSON.stringify([await query('select susunan from impor'), await query('select * from susunan')])

@@ -5,7 +5,7 @@ import { quoteWords, tellColumn } from '../../../core/table/table-choose.ts'
 import { formatNote } from '../../../core/table/table-row-notes.ts'
 import { tellMeaning, tellSection } from '../account/tell-account.ts'
 import { GUARD } from '../read/guard-answers.ts'
-import { columnLabel } from '../read/layout/column-names.ts'
+import { columnLabel, findKolom } from '../read/layout/column-names.ts'
 import { DAFTAR, listAnsweredColumns } from '../read/layout/sections.ts'
 import { isGranting } from '../read/layout/susunan.ts'
 import { isAid, readAidMark, readPresence } from '../read/values/mark-words.ts'
@@ -18,13 +18,14 @@ import { listColumns } from './fill-values.ts'
 import { findRow, listProgramFields } from './sheet-fields.ts'
 import { isAboutList, listValues } from '../../../core/table/table-splits.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
-import { splitHeading } from '../../../core/table/table-relatives.ts'
+import { dropOwner, splitHeading } from '../../../core/table/table-relatives.ts'
 import { speaksAgainst, suggestKind } from '../../../core/table/table-titles.ts'
 import { listsGone } from '../read/doubt-rows.ts'
-import { listSheetAid, proposesByRow } from './fill-program.ts'
+import { listProgramColumns, listSheetAid, proposesByRow } from './fill-program.ts'
 
 type Notice = Omit<SheetCheck, 'state'>
 
+const MAY_DECIDE = ['alasan', 'status_dasar', 'tanggal_meninggal', 'program_usulan', 'nama_lengkap']
 const MOST_QUOTED = 8
 const LONGEST_QUOTE = 100
 
@@ -46,11 +47,28 @@ export function listSheetNotices(asking: Asking): SheetCheck[] {
   const varying = listColumns(asking).filter(
     (one) => asking.guess.clues[one.place] !== 'layout' || listValues(one).length > 1,
   )
-  const others = varying.filter(({ place }) => !notices.some((one) => one.isAbove && one.column === place))
+  const told = [
+    ...notices.map(({ isAbove, column }) => isAbove && column),
+    ...listProgramColumns(asking).map(({ place }) => place),
+  ]
+  const others = varying.filter((one) => !told.includes(one.place) && !statesFact(one))
   return [
     ...(movesAid ? noteDividing(others.filter((one) => !(listsGone(susunan) && describesEvent(one)))) : []),
     ...notices.map((one): SheetCheck => ({ ...one, state: 'perhatikan' })),
   ]
+}
+
+/** Its heading names a plain fact, as "Pekerjaan Ayah" does; or its values only number one, as "Ketua RT 004" does. */
+function statesFact(column: ChosenColumn): boolean {
+  const texts = listValues(column).map(({ text }) => text)
+  if (isAboutList(column) || texts.some((text) => text === '' || speaksAgainst(text))) return false
+  const isFact = (name: string): boolean => {
+    const kolom = findKolom(name)
+    return kolom !== '' && !isAid(kolom) && !MAY_DECIDE.includes(kolom)
+  }
+  const [stem = '', other] = new Set(texts.map((text) => text.replace(/\P{L}+/gu, ' ').trim()))
+  if (other === undefined && texts.length > 1) return isFact(stem.split(' ').at(-1) ?? '')
+  return isFact(dropOwner(column.judul))
 }
 
 /** Such as the place or cause of each death. A status, a mark or a gap may say that there was none. */
@@ -101,7 +119,7 @@ function noteColumns(asking: Asking): Notice[] {
     const text = filled
       ? `${say('isi_lembar.dibaca', named)} ${akibat}`
       : say('isi_lembar.mungkin', { ...named, hal })
-    const isAbove = nilai === 'status_dasar' || isAid(nilai) || filled === 'program_usulan'
+    const isAbove = nilai === 'status_dasar' || isAid(nilai)
     const values = isAbove && !filled ? say('tabel.mungkin.isi', { kata: formatValues(column) }) : ''
     return { text: `${text} ${values}`.trim(), column: column.place, isAbove }
   })
