@@ -1,3 +1,4 @@
+import { isUrbanVillage } from '../../core/export/letterhead.ts'
 import { idOfAct } from '../simulasi/month/client.ts'
 import { createFamily } from './prepare-family.ts'
 import type { Prepare, Scene } from './scene.ts'
@@ -31,7 +32,7 @@ async function decree(scene: Scene, owner: 'desa' | 'daerah'): Promise<string> {
     pagu_program: RATE * calon_dipilih.length,
     untuk_siapa: 'individu',
     disalurkan: 'tunai',
-    sumber_dana: isVillage ? 'Dana Desa' : 'APBD',
+    sumber_dana: isVillage && !isUrbanVillage(scene.kode_desa) ? 'Dana Desa' : 'APBD',
     ...(isVillage && { desa_pemilik: scene.kode_desa }),
   })
   const anggaran_id = idOfAct('createAnggaran', latihan_id)

@@ -1,3 +1,4 @@
+import { isUrbanVillage } from '../../../core/export/letterhead.ts'
 import { readTable } from '../../../core/table/read-table.ts'
 import { addPeriode } from '../../../core/periode/periode.ts'
 import type { Known } from '../cast.ts'
@@ -6,7 +7,7 @@ import type { Scene } from './month.ts'
 import { sendPayments } from './payments.ts'
 import type { Saga } from './stage.ts'
 
-// Two programmes that are made by form: the regency's aid for the elderly, by bank, and a village's BLT Dana Desa, in cash.
+// Two programmes that are made by form: the regency's aid for the elderly, by bank, and a village's BLT, in cash.
 
 const ROUNDS = 3
 const MONTHS = 12
@@ -225,19 +226,20 @@ async function replaceDead(saga: Saga, own: Own): Promise<void> {
   await openRound(own, ROUNDS, [own.pair[0]])
 }
 
-/** The village's meeting has chosen the families. */
+/** The village's meeting has chosen the families. A kelurahan has no Dana Desa, and its head makes no regulations. */
 async function decreeVillagers(saga: Saga, own: Own): Promise<void> {
   const { villagers } = saga.cast
+  const isUrban = isUrbanVillage(villageOf(saga))
   await create(own, villagers.length, FOR_VILLAGERS, {
-    nama_program: 'BLT Dana Desa',
+    nama_program: isUrban ? 'BLT Kelurahan' : 'BLT Dana Desa',
     untuk_siapa: 'keluarga',
     disalurkan: 'tunai',
-    sumber_dana: 'Dana Desa',
+    sumber_dana: isUrban ? 'APBD' : 'Dana Desa',
     desa_pemilik: villageOf(saga),
   })
   const calon_dipilih = villagers.map(({ individu_id }) => individu_id)
   await take([own.pair[0]], own, ['addPenerima'], { calon_dipilih })
-  await decree(saga, own, 'Perkades Contoh 141/1', { tanggal_musdes: saga.hari })
+  await decree(saga, own, `${isUrban ? 'SK Lurah' : 'Perkades'} Contoh 141/1`, { tanggal_musdes: saga.hari })
 }
 
 /** The operator opens a round, prints its sheet and ticks off the cash. After the first round one family does not come. */
