@@ -484,8 +484,9 @@ test('a month’s winner and loser look alike to the village', async () => {
   assert.match(winner, /\(PKH\): Menerima Rp600\.000 untuk .*Rp2\.400\.000 per tahun/)
   assert.match(
     letterTo(sheets, 'Bu Kalah'),
-    /\(PKH\): Tidak disetujui.*lebih mampu.*sejak kabar ini sampai.*sampai 7 Januari 2027/,
+    /\(PKH\): Tidak disetujui.*lebih mampu\. Usulan untuk [^.]+ tidak disetujui\..*sejak kabar ini sampai.*sampai 7 Januari 2027/,
   )
+  assert.doesNotMatch(sheets.join(), /syaratnya:/i)
   assert.match(
     letterTo(sheets, 'Bu Tunggu'),
     /\(DTSEN\): Terdaftar .*Ini bukan penolakan.*Terdaftar belum tentu/,

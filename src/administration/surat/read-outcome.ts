@@ -1,13 +1,12 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { KABAR_RULES } from '../../core/kabar/kabar-rules.ts'
-import { periodeOf } from '../../core/periode/wib.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { readSteps } from '../../core/perkara/read-steps.ts'
 import { findKind } from '../../core/perkara/steps.ts'
 import { splitPrograms } from '../../intake/usulan/family-program.ts'
 import { DTKS } from '../../benefits/penetapan/rule.ts'
-import { type Criterion, findCriterion } from '../../benefits/program/rules/criterion.ts'
+import { type Findings, findFindings } from '../../benefits/program/rules/criterion.ts'
 import { findLastDay } from '../../oversight/keberatan/contest-aid.ts'
 import { findRemedy } from '../../oversight/keberatan/grant-keberatan.ts'
 import { findTold } from '../../oversight/keberatan/submit-keberatan.ts'
@@ -25,7 +24,7 @@ export interface Outcome {
   alasan: string | null
   /** The officer's or the ministry's own words. */
   kata: string | null
-  criterion: Criterion | null
+  criterion: Findings | null
   /** The last day for an appeal. Until the notice has arrived, it is the earliest that this day can be. */
   limit: { until: string; isRunning: boolean } | null
 }
@@ -100,13 +99,12 @@ async function readReason(
     step?.ke === 'dikecualikan' && !step.kata
       ? steps.findLast(({ tindakan }) => tindakan === 'confirmKelayakan')
       : step
-  const periode = periodeOf(notice.created_at)
   return {
     alasan,
     kata: (worded?.alasan === alasan && worded.kata?.trim()) || null,
     criterion:
       alasan === null || KABAR_RULES[notice.kode].kind === 'task'
         ? null
-        : await findCriterion(act, { ...perkara, alasan, periode }),
+        : await findFindings(act, { ...perkara, alasan }),
   }
 }

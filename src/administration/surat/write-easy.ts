@@ -11,7 +11,7 @@ import { type KodeKabar, sayKabar } from '../../core/kabar/kabar.ts'
 import { KABAR_RULES } from '../../core/kabar/kabar-rules.ts'
 import { DTKS } from '../../benefits/penetapan/rule.ts'
 import { sayProgram } from '../../benefits/program/program-name.ts'
-import { sayCriterion } from '../../benefits/program/rules/criterion.ts'
+import { type Findings, sayCriterion } from '../../benefits/program/rules/criterion.ts'
 import { isRefused } from '../../oversight/keberatan/contest-aid.ts'
 import type { Letter } from './arrange-letters.ts'
 import { drawPicture, type Picture } from './easy-pictures.ts'
@@ -111,7 +111,8 @@ function writeNotice(bahasa: Bahasa, notice: Surat, { outcomes, aid, changes }: 
     const steps = next.map((part) => row(part[0], words.isi[part[1]]))
     const ending = writeEnding(bahasa, notice, outcome)
     const news = ending && isShort(ending) ? [ending] : [words.isi[key], about]
-    return [result(picture, ...news), ...reason.toSpliced(1, 0, writeFindings(bahasa, outcome)), ...steps]
+    const why = outcome?.criterion ? [writeFindings(bahasa, outcome.criterion), ...reason.slice(1)] : reason
+    return [result(picture, ...news), ...why, ...steps]
   }
   if (!KABAR_RULES[kode].closed) return [row('letter', sayKabar(bahasa, kode))]
   const { hasil, kata } = writeDecision(bahasa, notice, outcome, aid.get(surat_id) ?? [])
@@ -124,11 +125,9 @@ function writeNotice(bahasa: Bahasa, notice: Surat, { outcomes, aid, changes }: 
 }
 
 /** What the visit found, one finding a line. */
-function writeFindings(bahasa: Bahasa, outcome: Outcome | undefined): EasyRow {
-  const criterion = outcome?.criterion
-  const found =
-    criterion && 'kriteria' in criterion ? sayCriterion(criterion, (key) => findText(bahasa, key)) : ''
-  return row('home', ...found.split(/(?<=[:;]) /))
+function writeFindings(bahasa: Bahasa, findings: Findings): EasyRow {
+  const found = sayCriterion(findings, (key) => findText(bahasa, key))
+  return row('home', wordsIn(bahasa).suratMudah.sebab, ...found.split(/(?<=[:;]) /))
 }
 
 function isRefusal(kode: KodeKabar, outcome: Outcome | undefined): boolean {

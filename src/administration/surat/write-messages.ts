@@ -11,9 +11,10 @@ import { findAmountText, sayKabar } from '../../core/kabar/kabar.ts'
 import { monthOf } from '../../core/periode/wib.ts'
 import { pageOf, wordsOfStatus } from '../../core/perkara/citizen/citizen-texts.ts'
 import { ALASAN } from '../../intake/usulan/alasan.ts'
+import { REFUSED } from '../../intake/usulan/citizen.ts'
 import { formatAmountNotes } from '../../benefits/penetapan/nilai/show-amounts.ts'
 import { findAlasan } from '../../benefits/program/alasan.ts'
-import { type Criterion, criterionOf, sayCriterion } from '../../benefits/program/rules/criterion.ts'
+import { type Findings, sayCriterion } from '../../benefits/program/rules/criterion.ts'
 import { PROGRAMS } from '../../benefits/program/load-programs.ts'
 import { sayProgram } from '../../benefits/program/program-name.ts'
 import { KEBERATAN_WORKDAYS } from '../../oversight/keberatan/contest-aid.ts'
@@ -80,7 +81,11 @@ export function writeDecision(
   const about = kode.startsWith('perubahan.')
     ? formatText(bahasa, 'suratKabar.laporan', { tanggal: formatTanggalOf(bahasa, outcome.created_at) })
     : programs.map((one) => sayProgram(bahasa, one)).join(', ')
-  const reason = writeReason(bahasa, { ...outcome, isProposed: kind === 'task' }, programs[0])
+  const reason = writeReason(
+    bahasa,
+    { ...outcome, isProposed: kind === 'task', refusal: result && writeRefusal(bahasa, outcome) },
+    programs[0],
+  )
   const keberatan =
     limit &&
     formatText(bahasa, `suratKabar.keberatan.${limit.isRunning ? 'sampai' : 'sejak'}`, {
@@ -100,6 +105,14 @@ export function writeDecision(
     alasan: reason,
     keberatan,
   }
+}
+
+function writeRefusal(bahasa: Bahasa, { jenis, status, programs }: Outcome): string | null {
+  if (jenis !== 'usulan' || !REFUSED.includes(status)) return null
+  const { usulan: kata } = wordsIn(bahasa).kasus.akhir
+  if (programs.join() === DTKS) return kata.masuk_dtks
+  const program = programs.map((one) => sayProgram(bahasa, one)).join(', ')
+  return program ? fill(kata.program, { program }) : kata.bansos
 }
 
 /** What the notice of a review says to end. Null for other notices. */
@@ -140,12 +153,15 @@ interface Reason {
   kata?: string | null
   /** It is answered, and can't be contested yet. */
   isProposed?: boolean
-  criterion: Criterion | null
+  criterion?: Findings | null
+  /** The sentence that says what is refused. */
+  refusal?: string | null | undefined
 }
 
+/** What was found, as on the case's page. A programme's conditions are left to that page. */
 function writeReason(
   bahasa: Bahasa,
-  { alasan, kata, criterion, isProposed }: Reason,
+  { alasan, kata, criterion, isProposed, refusal }: Reason,
   program?: string,
 ): string {
   const reason = alasan === null ? undefined : sayReason(bahasa, alasan, program)
@@ -155,10 +171,11 @@ function writeReason(
   const line = own?.replaceAll(/\s+/g, ' ').trim().replace(/\.$/, '')
   const quoted = line && `“${line.slice(0, MOST_CHARACTERS)}${line.length > MOST_CHARACTERS ? ' …' : ''}”.`
   const isMinistrys = alasan?.startsWith('kementerian.')
+  const found = criterion ? sayCriterion(criterion, (key) => findText(bahasa, key)) : reason?.kata
   return joinSentences(
-    reason && (isMinistrys ? reason.kata : formatText(bahasa, 'suratKabar.alasan', { alasan: reason.kata })),
+    found && (isMinistrys ? found : formatText(bahasa, 'suratKabar.alasan', { alasan: found })),
     quoted && (isMinistrys ? quoted : formatText(bahasa, 'suratKabar.kataPetugas', { kata: quoted })),
-    criterion && sayCriterion(criterion, (key) => findText(bahasa, key)),
+    refusal,
     isProposed ? formatText(bahasa, 'suratKabar.jawab') : reason?.ubah,
   )
 }
@@ -206,10 +223,7 @@ export function writeAid(bahasa: Bahasa, aid: LetterAid): Message {
   return {
     ...NO_MESSAGE,
     hasil,
-    alasan: joinSentences(
-      source,
-      writeReason(bahasa, { alasan, criterion: criterionOf(program, alasan) }, program.program),
-    ),
+    alasan: joinSentences(source, writeReason(bahasa, { alasan }, program.program)),
     keberatan:
       until &&
       fill(suratKabar.keberatan[aid.isRunning ? 'sampai' : 'sejak'], {

@@ -53,3 +53,11 @@ export const citizen: CitizenPage = {
     return BEFORE_VISIT.includes(perkara.status) ? readJanji(act, perkara) : {}
   },
 }
+
+/** The statuses at which page and letter say that a proposal was not approved. */
+export const REFUSED: readonly string[] = [
+  'tidak_disepakati',
+  'tidak_layak',
+  'tidak_ditetapkan',
+  'tidak_ditetapkan_daerah',
+]

@@ -12,7 +12,10 @@ import type { Constant, FactRef, Tree } from '../file/tree.ts'
 import { listKriteria } from '../../../core/penduduk/protection/readable-kriteria.ts'
 
 /** Behind a refusal: the conditions of a programme, or the criteria of poverty (Kepmensos 262/HUK/2022) that a visit denied. */
-export type Criterion = { trees: readonly Tree[] } | { kriteria: readonly (keyof Kriteria262)[] }
+export type Criterion = { trees: readonly Tree[] } | Findings
+export interface Findings {
+  kriteria: readonly (keyof Kriteria262)[]
+}
 
 /** What is easiest to check, and so to contest, comes first. */
 const FINDINGS: readonly (keyof Kriteria262)[] = [
@@ -50,8 +53,7 @@ interface Refused {
 /** The criterion behind the refusal of a case. */
 export async function findCriterion(act: Act, refused: Refused): Promise<Criterion | null> {
   const { perkara_id, kode_kabkota, alasan } = refused
-  if (alasan === 'mampu' || alasan === 'dtks.dikeluarkan_mampu') return findVisited(act, refused)
-  if (!alasan.startsWith('program.')) return null
+  if (!alasan.startsWith('program.')) return findFindings(act, refused)
   const { rows } = await sql<{ program: string | null }>`
     select program from usulan where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}
     union all select program from kelayakan where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}`.execute(
@@ -65,10 +67,11 @@ export async function findCriterion(act: Act, refused: Refused): Promise<Criteri
  * What the last visit of this very case answered. Never the dwelling: it inherits earlier answers, and a stranger may hold
  * the ticket. A visit that kept no answers of its own names none.
  */
-async function findVisited(
+export async function findFindings(
   { tx, actor }: Act,
-  { perkara_id, kode_kabkota }: Refused,
-): Promise<Criterion | null> {
+  { perkara_id, kode_kabkota, alasan }: Omit<Refused, 'periode'>,
+): Promise<Findings | null> {
+  if (alasan !== 'mampu' && alasan !== 'dtks.dikeluarkan_mampu') return null
   const { rows } = await sql<{ kriteria: Partial<Kriteria262> | null }>`
     select v.kriteria from verifikasi v
     join peristiwa e on e.peristiwa_id = v.verifikasi_id and e.kode_kabkota = v.kode_kabkota
