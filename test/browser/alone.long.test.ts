@@ -153,7 +153,7 @@ test('three people propose themselves: one without a NIK, one for the regency’
   slamet = await propose(site, { ...SELF, ...PEOPLE.slamet })
   yohana = await propose(site, { ...SELF, ...PEOPLE.yohana, punya_nik: 'belum', bukti: 'dua_saksi' })
   inah = await propose(site, { ...SELF, ...PEOPLE.inah, minta: 'daerah', daerah: 'BERAS' })
-  await reads(site, yohana, 'Sudah sampai di petugas', 'Sudah dicatat. Petugas akan menghubungi Dukcapil.')
+  await reads(site, yohana, 'Sudah sampai di petugas', 'Jika belum punya, petugas membantu ke Dukcapil.')
 })
 
 test('Budi visits all four; Sri finds three eligible, and with Hendra refuses Slamet', async () => {
@@ -298,10 +298,10 @@ test('December: the ministry’s whole list of PKH has Maryam, and no longer Dar
 test('Yohana is approved without a NIK, and gets one afterwards', async () => {
   const answer = { program_jawaban: 'DTKS', isi_jawaban: 'menerima', tanggal_jawaban: '2026-12-01' }
   await recordAnswer(site, await typeAnswer(site, 'Yohana', answer), 'SIKS-NG, Cek DTKS')
-  await reads(site, yohana, APPROVED, 'Bawa lembar ini saat mengurus NIK.')
+  await reads(site, yohana, APPROVED, 'Bawa lembar ini ke Dukcapil.')
   const issued = { langkah: 'finishRujukan.selesai', nik: NIK.yohana }
   await recordOnCase(site, 'Rujukan NIK', 'Yohana', { ...issued, ...december('470/1/2026') })
-  await reads(site, yohana, APPROVED, 'Mengurus NIK Sudah selesai.')
+  await reads(site, yohana, APPROVED, 'NIK Sudah selesai.')
 })
 
 test('Ujang’s insurance works only once BPJS has said so', async () => {

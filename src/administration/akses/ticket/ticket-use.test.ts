@@ -16,7 +16,8 @@ const office = createOfficeApp(doorsOf(regency))
 after(() => Promise.all([app.close(), office.close()]))
 const ask = clientOf(office)
 
-const OFFER = /Orang lain mungkin sudah melihatnya[^<]*<\/p><details class="tindakan"><summary>Ganti PIN/
+const OFFER =
+  /Orang lain mungkin sudah melihatnya[^<]*<\/p><details class="tindakan"><summary><svg.*?<\/svg>Ganti PIN/
 
 async function handOut(path: string, sent: object): Promise<{ tiket: string; pin: string }> {
   const answer = await ask('rina', 'POST', `/api/v1/${path}`, { ...sent, peristiwa_id: randomUUID() })

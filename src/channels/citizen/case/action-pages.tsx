@@ -3,6 +3,7 @@ import { Button } from '../../../platform/web/components/button/button.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { Radios } from '../../../platform/web/components/radios/radios.tsx'
 import { Textarea } from '../../../platform/web/components/textarea/textarea.tsx'
+import { Icon } from '../../../platform/web/icon.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Voice } from '../help/voice.tsx'
@@ -44,8 +45,12 @@ export function ActionsSection(props: ActionsProps) {
   const acts = forms.map(({ tindakan }) => tindakan)
   return (
     <section id="tindakan">
-      <h2 class="govuk-heading-m">{words.judul}</h2>
-      <Voice context={props.context} read={(bahasa) => readOutActs(bahasa, acts)} />
+      {acts.some((one) => one !== 'changePin') && (
+        <>
+          <h2 class="govuk-heading-m">{words.judul}</h2>
+          <Voice context={props.context} read={(bahasa) => readOutActs(bahasa, acts)} />
+        </>
+      )}
       {forms
         .filter((form) => !isReply(form))
         .map((form) => (
@@ -95,7 +100,10 @@ export function ActionForm(props: Omit<ActionsProps, 'forms'> & { form: HolderFo
   const ticket = tindakan === 'changePin' ? props.ticket : undefined
   return (
     <details class="tindakan" open={isWrong || URGENT.includes(tindakan)}>
-      <summary>{about?.title ?? words.judul}</summary>
+      <summary>
+        {tindakan === 'changePin' && <Icon name="lock" />}
+        {about?.title ?? words.judul}
+      </summary>
       <form method="post" action={addressOf(context.bahasa, '/kasus/tindakan')} autocomplete="off">
         {ticket && <TicketOpenings context={context} ticket={ticket} />}
         {about && <p class="govuk-body">{about.lead}</p>}

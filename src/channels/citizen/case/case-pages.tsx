@@ -1,5 +1,4 @@
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
-import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
 import {
   BannerHeading,
   NotificationBanner,
@@ -24,7 +23,7 @@ import type { OwnCase } from './own-case.ts'
 import { OpeningsSection } from './sections/openings-section.tsx'
 import { OwnParagraphs } from './sections/own-part.tsx'
 import { OutsideCase } from './outside-case.tsx'
-import { PenilaianBanner, type PenilaianOutcome, PenilaianSection } from './sections/penilaian-section.tsx'
+import { PenilaianBanner, type PenilaianOutcome } from './sections/penilaian-section.tsx'
 import { FotoSection } from './sections/photo-section.tsx'
 import { isWaiting } from '../../../core/perkara/read-due.ts'
 import { pageOf, wordsOfStatus } from '../../../core/perkara/citizen/citizen-texts.ts'
@@ -115,15 +114,14 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       {saya && <TurnsSection bahasa={bahasa} saya={saya} />}
       <HandoverSection {...forms} outcome={report} />
       {isPast && state}
-      <KeySection {...forms} outcome={outcome.secret} />
+      <KeySection {...forms} />
       {!pageOf(own.jenis).isAboutData && <WayIn context={context} own={own} />}
       {own.usulan && <RujukanSection {...shared} rujukan={own.usulan.rujukan} />}
-      {own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />}
-      <ReportSection {...forms} outcome={report} />
+      <ReportSection {...forms} outcome={report} secret={outcome.secret} />
       <ActionsSection {...shared} newId={newId} forms={own.forms} outcome={form} ticket={own.ticket} />
-      <PenilaianSection {...shared} own={own} outcome={penilaian} />
-      <Rest {...forms} outcome={outcome} alamat={alamat} />
-      <InsetText>{kata.tutup}</InsetText>
+      <Records {...forms} outcome={outcome} alamat={alamat} />
+      <Offices {...shared} own={own} />
+      <p class="govuk-body-s">{kata.tutup}</p>
     </Page>
   )
 }
@@ -142,63 +140,91 @@ function WayIn({ context, own }: Pick<CaseProps, 'context' | 'own'>) {
   )
 }
 
-/** What few readers came for. Below their aid it is folded. */
-function Rest({ context, own, session, newId, outcome, alamat }: Required<CaseProps>) {
-  const { saya, bantuan } = wordsIn(context.bahasa)
+/** What is recorded about the reader. Below their aid it is one row; a case in progress keeps its history in sight. */
+function Records(props: Required<CaseProps>) {
+  const { context, own, session, newId, outcome } = props
+  const { lipat } = wordsIn(context.bahasa).saya
   const { foto, report } = outcome
   const shared = { context, session }
   const isFolded = Boolean(own.saya ?? own.bantuan)
   const isRankWrong = report?.receipt === null && report.typed.kolom === 'desil'
+  const isCurrent = !isFolded || isWaiting(own) || foto !== undefined
+  const pendamping = own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />
+  const hasData = Boolean(own.recorded ?? own.peringkat)
   return (
     <>
-      {own.hasSurat && (
-        <Fold title={saya.lipat.surat} isFolded={isFolded}>
-          <SuratSection {...shared} />
-        </Fold>
-      )}
+      {isCurrent && pendamping}
+      {isCurrent && <Progress {...props} />}
       <Fold
-        title={saya.lipat.data}
-        isFolded={isFolded && Boolean(own.recorded ?? own.peringkat)}
+        title={own.hasSurat ? lipat.milikSurat : lipat.milik}
+        icon="paper"
+        isFolded={isFolded && (hasData || own.hasSurat || !isCurrent)}
         isOpen={isRankWrong}
       >
-        {own.recorded && <RecordedSection context={context} recorded={own.recorded} />}
-        {own.peringkat && (
-          <RankSection {...shared} own={own} newId={newId} outcome={report} peringkat={own.peringkat} />
-        )}
+        <section>
+          {own.hasSurat && <SuratSection {...shared} />}
+          <Fold title={lipat.data} isFolded={isFolded && hasData} isOpen={isRankWrong}>
+            {own.recorded && <RecordedSection context={context} recorded={own.recorded} />}
+            {own.peringkat && (
+              <RankSection {...shared} own={own} newId={newId} outcome={report} peringkat={own.peringkat} />
+            )}
+          </Fold>
+          {!isCurrent && pendamping}
+          {!isCurrent && (
+            <Fold title={lipat.riwayat}>
+              <Progress {...props} />
+            </Fold>
+          )}
+          {own.openings && (
+            <OpeningsSection context={context} openings={own.openings} isOfCase={!own.access?.isOwn} />
+          )}
+        </section>
       </Fold>
-      <Fold
-        title={saya.lipat.layanan}
-        isFolded={isFolded && !own.outside}
-        isOpen={own.pelayanan?.some(isWaiting) ?? false}
-      >
-        <PelayananSection {...shared} own={own} />
-      </Fold>
-      <Fold title={saya.lipat.riwayat} isFolded={isFolded} isOpen={isWaiting(own) || foto !== undefined}>
-        <History context={context} own={own} />
-        {own.usulan && (
-          <FotoSection
-            {...shared}
-            fotoList={own.usulan.fotoList}
-            isOpen={own.forms.some(({ tindakan }) => tindakan === 'addBukti')}
-            galat={foto === 'ada' ? undefined : foto}
-          />
-        )}
+    </>
+  )
+}
+
+/** The case's steps, its photos and its proofs. */
+function Progress({ context, own, session, outcome: { foto }, alamat }: Required<CaseProps>) {
+  const shared = { context, session }
+  return (
+    <>
+      <History context={context} own={own} />
+      {own.usulan && (
+        <FotoSection
+          {...shared}
+          fotoList={own.usulan.fotoList}
+          isOpen={own.forms.some(({ tindakan }) => tindakan === 'addBukti')}
+          galat={foto === 'ada' ? undefined : foto}
+        />
+      )}
+      <Fold title={wordsIn(context.bahasa).bukti.judul} isFolded={Boolean(own.logged)}>
         <LogReceiptSection context={context} receipt={own.logged} alamat={alamat} />
         <ProofSection {...shared} own={own} />
       </Fold>
-      {own.openings && (
-        <OpeningsSection context={context} openings={own.openings} isOfCase={!own.access?.isOwn} />
-      )}
-      <Fold title={saya.lipat.kantor} isFolded={isFolded && (own.kantor ?? own.kantorDesa) !== null}>
-        <KantorDesaSection context={context} kantor={own.kantorDesa} />
-        {own.kantor && (
-          <section>
-            <h2 class="govuk-heading-m">{bantuan.kantorTanya}</h2>
-            <KantorContact context={context} kantor={own.kantor} />
-          </section>
-        )}
-      </Fold>
     </>
+  )
+}
+
+/** Whom to ask, and for what else. */
+function Offices({ context, own, session }: Pick<CaseProps, 'context' | 'own' | 'session'>) {
+  const { saya, bantuan } = wordsIn(context.bahasa)
+  return (
+    <Fold
+      title={saya.lipat[(own.kantor ?? own.kantorDesa) ? 'kantor' : 'layanan']}
+      icon="phone"
+      isFolded={Boolean(own.saya ?? own.bantuan) && !own.outside}
+      isOpen={own.pelayanan?.some(isWaiting) ?? false}
+    >
+      <PelayananSection context={context} session={session} own={own} />
+      <KantorDesaSection context={context} kantor={own.kantorDesa} />
+      {own.kantor && (
+        <section>
+          <h2 class="govuk-heading-m">{bantuan.kantorTanya}</h2>
+          <KantorContact context={context} kantor={own.kantor} />
+        </section>
+      )}
+    </Fold>
   )
 }
 

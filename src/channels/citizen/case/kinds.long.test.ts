@@ -154,7 +154,7 @@ test('a refusal offers an appeal on its last day, and says on the next that the 
   const kasus = await createCase(regency, 'Bu Lambat', 'tidak_layak', 'langsung')
   assert.match((await openCase(app, kasus)).body, /keberatan sampai 22 Desember 2026/)
   await testDb.setJam('2026-12-22T23:59:00+07:00')
-  assert.match((await openCase(app, kasus)).body, /Jika tidak setuju, Anda boleh mengajukan keberatan/)
+  assert.match((await openCase(app, kasus)).body, /Anda boleh mengajukan keberatan sampai 22 Desember/)
   await testDb.setJam('2026-12-23T00:00:00+07:00')
   const { body } = await openCase(app, kasus)
   assert.match(body, /keberatan ini sudah lewat\. Ajukan usulan baru/)

@@ -50,6 +50,14 @@ test('while help to get a NIK is in progress there is a sheet to take along, in 
   }
 })
 
+test('who gave no NIK is not said to have none, and does not learn that the register has it', async () => {
+  const page = await openCase(app, await createPainem('Painem Lupa'))
+  assert.match(page.body, /akan mencari nomornya\. Jika belum punya/)
+  assert.doesNotMatch(page.body, /Mengurus NIK|akan menghubungi Dukcapil/)
+  const sheet = await page.reader.post('/kasus/rujukan', { sesi: page.sesi })
+  assert.match(sheet.body, /NIK-nya belum diketahui\. Mohon dicarikan/)
+})
+
 test('there is no sheet when the help has ended, or was never asked for', async () => {
   const plain = await createCase(regency, 'Sutinah', 'diajukan')
   const page = await openCase(app, plain)

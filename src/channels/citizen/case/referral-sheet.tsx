@@ -14,12 +14,13 @@ interface SectionProps {
   session: string
 }
 
-/** On the case page: the button to the sheet, while help to get a NIK is in progress. */
+/** On the case page: the button to the sheet, while help to get a NIK is in progress. Its words hold too for
+ * somebody who only does not know the number: the page must not tell whether the register has it. */
 export function RujukanSection({ context, rujukan, session }: SectionProps) {
   if (!hasSheet(rujukan)) return null
   const { lembar } = wordsIn(context.bahasa).kasus.tindakan
   return (
-    <section>
+    <section class="kartu">
       <h2 class="govuk-heading-m">{lembar.judul}</h2>
       {rujukan?.kurang && (
         <InsetText>
@@ -57,20 +58,21 @@ export function RujukanPage({ context, tiket }: { context: PageContext; tiket: s
       <section lang="id">
         <h2 class="govuk-heading-m">Kepada Dinas Kependudukan dan Pencatatan Sipil</h2>
         <p class="govuk-body">
-          Pemegang lembar ini sedang dilayani Dinas Sosial dan belum punya NIK. Mohon dibantu pendataan dan
-          penerbitan NIK, dengan mendatanginya bila perlu.
+          Pemegang lembar ini sedang dilayani Dinas Sosial, dan NIK-nya belum diketahui. Mohon dicarikan. Jika
+          belum punya, mohon dibantu pendataan dan penerbitan NIK, dengan mendatanginya bila perlu.
         </p>
         <p class="govuk-body">
           Dasar: UU 23/2006 yang diubah dengan UU 24/2013, PP 40/2019, dan Permendagri 96/2019. Pengurusan dan
           penerbitan dokumen kependudukan tidak dipungut biaya.
         </p>
         <p class="govuk-body">
-          Setelah NIK terbit, kantor desa atau Dinas Sosial memasukkannya ke usulan dengan tiket di bawah ini.
+          Setelah NIK ditemukan atau terbit, kantor desa atau Dinas Sosial memasukkannya ke usulan dengan
+          tiket di bawah ini.
         </p>
         <dl class="tanda-terima">
           <dt>Tiket</dt>
           <dd>{`${tiket.slice(0, 4)} ${tiket.slice(4, 8)} ${tiket.slice(8)}`}</dd>
-          {['Nama', 'NIK yang terbit', 'Tanggal', 'Nama dan tanda tangan petugas'].map((isian) => (
+          {['Nama', 'NIK', 'Tanggal', 'Nama dan tanda tangan petugas'].map((isian) => (
             <>
               <dt>{isian}</dt>
               <dd class="lembar__garis" />

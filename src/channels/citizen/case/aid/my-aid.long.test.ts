@@ -127,6 +127,21 @@ test('before any month is decided here, a recipient reads her aid, and that no p
   assert.match(await text(sariyem), /Sembako.*Belum ada kabar pembayaran/)
 })
 
+test('below her cards a recipient has one row for each errand', async () => {
+  const { body } = await openCase(app, sariyem)
+  const below = /<section id="bantuan".*<\/main>/s.exec(body)?.[0] ?? ''
+  const rows: string[] = []
+  let depth = 0
+  for (const [, title] of below.matchAll(/<summary.*?>(.*?)<\/summary>|<\/details>/gs)) {
+    if (title && depth === 0) rows.push(plain(title))
+    depth += title ? 1 : -1
+  }
+  assert.match(
+    rows.join('|'),
+    /^Semua pembayaran\|Program lain\|Diantar[^|]+\|Ada yang keliru\|Ganti PIN\|Data [^|]+\|[^|]*layanan lain[^|]*$/i,
+  )
+})
+
 test('a premium has no amount, and nobody is asked whether it arrived', async () => {
   await report('PBI;2026-10;dibayar;2026-10-05;42000;')
   const { body } = await openCase(app, sariyem)

@@ -5,29 +5,36 @@ import { listAccounts } from '../summary.ts'
 import { AidCard } from './aid-card.tsx'
 import { BookPart, hasBook, isInOrder } from './book-part.tsx'
 import { Fold } from './fold.tsx'
+import { PenilaianSection } from './penilaian-section.tsx'
 import { type AidProps, isMistyped } from './wrong-form.tsx'
 
-/** Below the cards: all payments, the programmes that are meant for others, and where the page has its facts from. */
+/** Below the cards: all payments with the scorecard, the programmes that are meant for others, and where the page has its facts from. */
 export function AidSection(props: AidProps): VNode | null {
   const { context, own, outcome } = props
   const { kasus, saya } = wordsIn(context.bahasa)
   const { bantuan } = own
   const [theirs, others] = listAccounts(own)
   const books = theirs.filter(hasBook)
-  if (!bantuan && books.length === 0) return null
+  const scorecard = <PenilaianSection {...props} outcome={outcome.penilaian} />
+  if (!bantuan && books.length === 0) return scorecard
   return (
     <section id="bantuan">
       {books.length > 0 && (
         <Fold
           title={saya.lipat.buku}
           icon="book"
-          isOpen={books.some((one) => isInOrder(one) && isMistyped(outcome, one))}
+          isOpen={
+            outcome.penilaian?.isDone === false ||
+            books.some((one) => isInOrder(one) && isMistyped(outcome, one))
+          }
         >
           {books.map((account) => (
             <BookPart {...props} account={account} />
           ))}
+          {scorecard}
         </Fold>
       )}
+      {books.length === 0 && scorecard}
       {others.length > 0 && (
         <Fold
           title={saya.lipat.program}

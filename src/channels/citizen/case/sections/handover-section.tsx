@@ -1,6 +1,7 @@
 import type { VNode } from 'preact'
 import { Button } from '../../../../platform/web/components/button/button.tsx'
 import { Input } from '../../../../platform/web/components/input/input.tsx'
+import { Icon } from '../../../../platform/web/icon.tsx'
 import type { PageContext } from '../../../../platform/web/page.tsx'
 import { addressOf, wordsIn } from '../../../../platform/lib/words/words.ts'
 import type { AskedHandover } from '../../../../records/perubahan/details.ts'
@@ -34,7 +35,10 @@ export function HandoverSection(props: Props): VNode | null {
   if (!own.mayReport || !(hasAid || own.handover)) return null
   return (
     <details class="tindakan" id="serah" open={outcome?.receipt === null && 'cara_terima' in outcome.typed}>
-      <summary>{kata.judul}</summary>
+      <summary>
+        <Icon name="visit" />
+        {kata.judul}
+      </summary>
       <div class="tindakan__isi">
         <p class="govuk-body">{kata.kata}</p>
       </div>

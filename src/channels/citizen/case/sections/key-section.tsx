@@ -6,6 +6,7 @@ import {
   BannerHeading,
   NotificationBanner,
 } from '../../../../platform/web/components/notification-banner/notification-banner.tsx'
+import { Icon } from '../../../../platform/web/icon.tsx'
 import type { PageContext } from '../../../../platform/web/page.tsx'
 import { formatTanggalOf } from '../../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, textOf, wordsIn } from '../../../../platform/lib/words/words.ts'
@@ -34,12 +35,11 @@ interface Props extends Shared {
 }
 
 /** The other cases that this key opens, and the way to a key that the village does not know. */
-export function KeySection(props: Props): VNode | null {
-  const { context, session, own, newId, outcome } = props
+export function KeySection(props: Omit<Props, 'outcome'>): VNode | null {
+  const { context, session, own, newId } = props
   const { kunci } = wordsIn(context.bahasa).jalan
   if (own.isUnderKey) return null
   const { keyed = [], access } = own
-  const isWrong = outcome?.isDone === false && !outcome.laporan
   return (
     <>
       {keyed.length > 0 && (
@@ -68,7 +68,10 @@ export function KeySection(props: Props): VNode | null {
       )}
       {own.mayReport && access?.isCard && (
         <details class="tindakan">
-          <summary>{kunci.penuh}</summary>
+          <summary>
+            <Icon name="lock" />
+            {kunci.penuh}
+          </summary>
           <form method="post" action={addressOf(context.bahasa, '/kasus/lapor')}>
             <p class="govuk-body">{kunci.penuhKata}</p>
             <input type="hidden" name="sesi" value={session} />
@@ -79,16 +82,22 @@ export function KeySection(props: Props): VNode | null {
           </form>
         </details>
       )}
-      {own.mayReport && (
-        <details class="tindakan" open={isWrong}>
-          <summary>{kunci.jawaban}</summary>
-          <KeyForm {...props}>
-            <SecretInput context={context} id="rahasia" error={isWrong && kunci.tidakCocok} />
-            <Button classes="tombol-kedua">{kunci.buka}</Button>
-          </KeyForm>
-        </details>
-      )}
     </>
+  )
+}
+
+/** Opens the reports behind a secret number. Every key has this form, so that it betrays no report. */
+export function SecretReports(props: Shared & { isWrong: boolean }): VNode {
+  const { context, isWrong } = props
+  const { kunci } = wordsIn(context.bahasa).jalan
+  return (
+    <details class="tindakan" open={isWrong}>
+      <summary>{kunci.jawaban}</summary>
+      <KeyForm {...props}>
+        <SecretInput context={context} id="rahasia" error={isWrong && kunci.tidakCocok} />
+        <Button classes="tombol-kedua">{kunci.buka}</Button>
+      </KeyForm>
+    </details>
   )
 }
 

@@ -2,6 +2,7 @@ import type { ComponentChildren, VNode } from 'preact'
 import type { PageContext } from '../../../../platform/web/page.tsx'
 import { formatTanggal } from '../../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, findText, wordsIn } from '../../../../platform/lib/words/words.ts'
+import { REFUSED } from '../../../../intake/usulan/citizen.ts'
 import { sayProgram } from '../../../../benefits/program/program-name.ts'
 import { formatOtherFindings } from '../../../../benefits/program/rules/criterion.ts'
 import type { OwnCase } from '../own-case.ts'
@@ -15,18 +16,17 @@ interface Props {
 
 /** The reason, unless the verdict has given it; the forms that answer or contest it (`children`); and the rule behind it. */
 export function ReasonSection({ context, own, children }: Props & { children: ComponentChildren }): VNode {
-  const hasReason = own.reason !== null || findOfficerWords(own) !== null || own.isReasonClosed
   const hasVerdict = formatEnd(context.bahasa, own) !== null && !own.outside
   return (
     <>
-      {hasReason && !hasVerdict && (
+      {hasReason(own) && !hasVerdict && (
         <section class="kartu">
           <h2 class="govuk-heading-m">{wordsIn(context.bahasa).kasus.alasan}</h2>
           <Found context={context} own={own} />
           {!mayContest(own) && <Remedy context={context} own={own} />}
         </section>
       )}
-      {hasReason && mayContest(own) ? (
+      {hasKeberatanCard(own) ? (
         <KeberatanSection context={context} own={own}>
           {children}
         </KeberatanSection>
@@ -36,6 +36,15 @@ export function ReasonSection({ context, own, children }: Props & { children: Co
       <Grounds context={context} own={own} />
     </>
   )
+}
+
+function hasReason(own: OwnCase): boolean {
+  return own.reason !== null || findOfficerWords(own) !== null || own.isReasonClosed === true
+}
+
+/** The card says how and until when to appeal, so the rest of the page need not. */
+export function hasKeberatanCard(own: OwnCase): boolean {
+  return hasReason(own) && mayContest(own)
 }
 
 function mayContest({ forms }: OwnCase): boolean {
@@ -58,13 +67,6 @@ export function Verdict({ context, own }: Props): VNode | null {
     </>
   )
 }
-
-const REFUSED: readonly string[] = [
-  'tidak_disepakati',
-  'tidak_layak',
-  'tidak_ditetapkan',
-  'tidak_ditetapkan_daerah',
-]
 
 function formatEnd(bahasa: Bahasa, { part, usulan, status }: OwnCase): string | null {
   if (!usulan || !REFUSED.includes(status)) return part.ending?.(bahasa) ?? null

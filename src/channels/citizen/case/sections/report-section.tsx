@@ -19,7 +19,8 @@ import { formatTanggal } from '../../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
 import { tellAnswer } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
 import { INSTRUMEN } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
-import { SecretForm } from './key-section.tsx'
+import { Fold } from './fold.tsx'
+import { SecretForm, type SecretOutcome, SecretReports } from './key-section.tsx'
 import type { OwnCase } from '../own-case.ts'
 import { REPORTS, type SentReport, type TypedReport } from '../report-matter.ts'
 
@@ -47,44 +48,47 @@ export const COLLECTOR_FIELD = 'serah-siapa'
 export const CORRECT = '/usul?untuk=diri&minta=perubahan'
 
 /** The forms that say what else is wrong. */
-export function ReportSection(props: Props) {
-  const { context, own, outcome } = props
+export function ReportSection(props: Props & { secret: SecretOutcome | undefined }) {
+  const { context, own, outcome, secret } = props
   if (!own.mayReport) return null
   const { kasus, usul, depan, umum } = wordsIn(context.bahasa)
   const typed =
     outcome?.receipt === null && anchorOfStory(outcome.typed) === 'lapor-isi' ? outcome.typed : undefined
   const { pilihan } = usul.pertanyaan.keliru
+  const isSecretWrong = secret?.isDone === false && !secret.laporan
   return (
-    <section>
-      <h2 class="govuk-heading-m">{depan.keliru.judul}</h2>
-      <details class="tindakan" open={typed !== undefined}>
-        <summary>{kasus.lapor.buka}</summary>
-        <form class="tindakan__isi" method="post" action={addressOf(context.bahasa, '/kasus/lapor')}>
-          <Hidden {...props} />
-          <Radios
-            name="kolom"
-            idPrefix="lapor-kolom"
-            fieldset={{ legend: { text: kasus.lapor.apa } }}
-            error={typed && !typed.kolom ? { text: usul.galat.pilih, prefix: umum.galat } : undefined}
-            items={REPORTS.map((value) => ({
-              value,
-              text: pilihan[value].teks,
-              isChecked: value === typed?.kolom,
-            }))}
-          />
-          <Story context={context} id="lapor-isi" typed={typed} />
-          <Button classes="tombol-kedua">{usul.koreksi.kirim}</Button>
-        </form>
-      </details>
-      <LinkList
-        context={context}
-        links={[
-          [CORRECT, depan.keliru.data],
-          [`${CORRECT}&keliru=pindah`, pilihan.pindah.teks],
-          ['/aduan', umum.aduanKaki],
-        ]}
-      />
-    </section>
+    <Fold title={depan.keliru.judul} icon="wrong" isOpen={typed !== undefined || isSecretWrong}>
+      <section>
+        <details class="tindakan" open={typed !== undefined}>
+          <summary>{kasus.lapor.buka}</summary>
+          <form class="tindakan__isi" method="post" action={addressOf(context.bahasa, '/kasus/lapor')}>
+            <Hidden {...props} />
+            <Radios
+              name="kolom"
+              idPrefix="lapor-kolom"
+              fieldset={{ legend: { text: kasus.lapor.apa } }}
+              error={typed && !typed.kolom ? { text: usul.galat.pilih, prefix: umum.galat } : undefined}
+              items={REPORTS.map((value) => ({
+                value,
+                text: pilihan[value].teks,
+                isChecked: value === typed?.kolom,
+              }))}
+            />
+            <Story context={context} id="lapor-isi" typed={typed} />
+            <Button classes="tombol-kedua">{usul.koreksi.kirim}</Button>
+          </form>
+        </details>
+        {!own.isUnderKey && <SecretReports {...props} isWrong={isSecretWrong} />}
+        <LinkList
+          context={context}
+          links={[
+            [CORRECT, depan.keliru.data],
+            [`${CORRECT}&keliru=pindah`, pilihan.pindah.teks],
+            ['/aduan', umum.aduanKaki],
+          ]}
+        />
+      </section>
+    </Fold>
   )
 }
 

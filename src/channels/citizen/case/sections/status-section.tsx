@@ -12,7 +12,7 @@ import { pageOf, wordsOfStatus } from '../../../../core/perkara/citizen/citizen-
 import { sayProgram } from '../../../../benefits/program/program-name.ts'
 import { BEFORE_LETTER, type OwnCase, type Related } from '../own-case.ts'
 import { listOwnRows, OwnParagraphs } from './own-part.tsx'
-import { Verdict } from './reason-section.tsx'
+import { hasKeberatanCard, Verdict } from './reason-section.tsx'
 import { isOnlyListed } from '../summary.ts'
 import { toneOf } from '../words/status-tone.ts'
 
@@ -32,14 +32,19 @@ export function StatusSection({
   const { usulan } = own
   const documents: Readonly<Record<string, string>> = kata.tindakan.rujukanKata
   const rujukan = documents[usulan?.rujukan?.status ?? '']
+  const isSaidBelow = ONLY_KEBERATAN.includes(own.status) && hasKeberatanCard(own) && !own.related
   return (
     <div class="kartu kartu--bantuan">
       <p class="kartu__kepala">
         {kata.status} <Tag classes={isOnlyListed(own) ? undefined : toneOf(own.status)}>{status.nama}</Tag>
       </p>
       <Verdict context={context} own={own} />
-      <h2 class="govuk-heading-s">{kata.berikutnya}</h2>
-      <p class="govuk-body">{own.isBrief ? kata.tindakan.ringkas : sayNext(bahasa, own)}</p>
+      {!isSaidBelow && (
+        <>
+          <h2 class="govuk-heading-s">{kata.berikutnya}</h2>
+          <p class="govuk-body">{own.isBrief ? kata.tindakan.ringkas : sayNext(bahasa, own)}</p>
+        </>
+      )}
       <Deadline
         bahasa={bahasa}
         of={own}
@@ -67,7 +72,10 @@ export function StatusSection({
             : []),
           usulan && !own.isPastMonth
             ? { key: kata.periode, value: formatPeriode(bahasa, own.periode) }
-            : { key: kata.perkara.keberatanDikirim, value: formatTanggalOf(bahasa, own.created_at) },
+            : {
+                key: kata.perkara[own.part.ending ? 'mulaiDicatat' : 'keberatanDikirim'],
+                value: formatTanggalOf(bahasa, own.created_at),
+              },
           ...listOwnRows(bahasa, own),
           ...(rujukan ? [{ key: kata.tindakan.rujukan, value: rujukan }] : []),
         ]}
@@ -94,6 +102,9 @@ const REFUSED = [
   'dicatat_berhenti',
   'ditolak',
 ]
+
+/** Their text offers nothing but the appeal. */
+const ONLY_KEBERATAN: readonly string[] = ['tidak_layak', 'dihentikan', 'dicatat_berhenti']
 
 function sayNext(bahasa: Bahasa, own: OwnCase): string {
   const { masukDtks } = wordsIn(bahasa).kasus

@@ -8,6 +8,7 @@ import { AidCard, StopReason } from './aid-card.tsx'
 import type { MyAid, OwnCase } from '../own-case.ts'
 import { formatPaymentStep, sayPayment, sayPaymentStatus } from '../words/payment-words.ts'
 import { sayAlasan } from '../words/reason-words.ts'
+import { hasKeberatanCard } from './reason-section.tsx'
 import { REPORT } from './report-section.tsx'
 import { listAccounts, type Next, type Summary, summarise } from '../summary.ts'
 import { sayAdvice, sayOwed, sayShortProgram, sayStopped, sayTitle } from '../words/summary-words.ts'
@@ -29,7 +30,7 @@ export function SummarySection(props: AidProps & { hasNext: boolean }): VNode {
   const { next } = summary
   const [accounts] = listAccounts(own)
   const carded = accounts.map(({ program }) => program)
-  const isAbove = next.about === 'appeal' && own.reason !== null
+  const isAbove = next.about === 'appeal' && (own.reason !== null || hasKeberatanCard(own))
   const step = hasNext && !isAbove && !isOnCard(next, carded) && (
     <NextStep bahasa={bahasa} summary={summary} />
   )

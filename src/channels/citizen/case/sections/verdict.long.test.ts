@@ -106,6 +106,7 @@ test('a refusal says what its own visit found, whatever was recorded before or l
     (await openCase(app, kasus)).body,
     /keberatan sampai.*Juga dicatat: selalu yakin bisa makan\./s,
   )
+  assert.equal((await openCase(app, kasus)).body.match(/boleh mengajukan keberatan/g)?.length, 1)
   const whose = {
     individu_id: warga.individu_id,
     kode_desa: warga.kode_desa,
@@ -117,7 +118,13 @@ test('a refusal says what its own visit found, whatever was recorded before or l
       { ...whose, akomodasi_id: randomUUID(), taraf: 'tetap', needs: ['mudah'], isShared: true },
     ]),
   )
-  assert.equal((await readLetters()).split(found).length - 1, 2, 'in easy words, and in the full letter')
+  const letter = await readLetters()
+  assert.equal(letter.split(found).length - 1, 2, 'in easy words, and in the full letter')
+  assert.match(
+    letter,
+    /Alasannya: Sesudah kunjungan[^“]+“[^”]+”\. Usulan masuk daftar [^.]+ tidak disetujui\./,
+  )
+  assert.doesNotMatch(letter, /kriteria miskin/)
 })
 
 test('page and letter name only the last visit’s answers, and none of a visit that an earlier release stored', async () => {

@@ -8,6 +8,7 @@ import { ActionForm, type FormOutcome } from '../action-pages.tsx'
 import type { Account } from '../aid/account.ts'
 import type { OwnCase } from '../own-case.ts'
 import type { TypedReport } from '../report-matter.ts'
+import type { PenilaianOutcome } from './penilaian-section.tsx'
 import { AidReportForm, type ReportOutcome } from './report-section.tsx'
 
 /** What every part about the family's aid gets. */
@@ -16,7 +17,7 @@ export interface AidProps {
   own: OwnCase
   session: string
   newId(): string
-  outcome: { form?: FormOutcome; report?: ReportOutcome }
+  outcome: { form?: FormOutcome; report?: ReportOutcome; penilaian?: PenilaianOutcome }
 }
 
 export interface AccountProps extends AidProps {
