@@ -108,13 +108,13 @@ async function storeAfter(
         const context = { ...file, ...known, earlier }
         const { free, taken: waiting } = splitTaken(due, keysOf, isTaken)
         const stored = await deferJobs(act.tx, async () => {
-          const counts = await store(act, await named(act, free), context)
+          const counts = await store(act, await named(act, free, impor), context)
           await before
           return counts
         })
         if (lanes.hasFailed || (await lockImpor(act, impor)).kursor !== first) throw new CursorMoved()
         // Only now are the records of earlier batches visible.
-        const rest = await store(act, await named(act, waiting), context)
+        const rest = await store(act, await named(act, waiting, impor), context)
         const paired = new Set(context.earlier.values())
         const left = made.filter((one) => !paired.has(one))
         await settleLeft(act, impor, list, left)

@@ -53,13 +53,14 @@ function judgeNameless(
 ): void {
   const [mask, words, kabkota] = [keys.column('mask'), keys.column('words'), keys.column('kabkota')]
   const bits = mask[i] ?? 0
-  const isKnown = holders.some((one) => Boolean(one.nama_lengkap) && keys.isInRegency(i, one))
+  const seen = holders.filter((one) => one.nama_lengkap !== null)
+  const isKnown = seen.some((one) => Boolean(one.nama_lengkap) && keys.isInRegency(i, one))
   const isAbove = (other: number) =>
     other < i && kabkota[other] === kabkota[i] && !((mask[other] ?? 0) & (BIT.LUAR_WILAYAH | BIT.A04))
   if (isKnown) {
     keys.known += 1
     mask[i] = bits & ~BIT.A13
-  } else if (!(bits & BIT.LUAR_WILAYAH) && (holders.length > 0 || !others.some(isAbove))) {
+  } else if (!(bits & BIT.LUAR_WILAYAH) && (seen.length > 0 || !others.some(isAbove))) {
     mask[i] = bits | BIT.DITOLAK
     words[i] = (words[i] ?? 0) | wordBitOf('TANPA_NAMA')
   }

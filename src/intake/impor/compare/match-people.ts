@@ -25,6 +25,8 @@ import {
 import { type Ciri, isSameName, judgePerson, type Verdict } from './judge-person.ts'
 import { findRegistered, type Registered } from './registered.ts'
 import { sampleNamesakes } from './sample-namesakes.ts'
+import { findBrought } from '../store/find-brought.ts'
+import { BIT } from '../read/values/codes.ts'
 
 /** Who has claimed a NIK, also where the officer may not see them. */
 export type Holders = ReadonlyMap<string, { individu_id: string; nama_lengkap?: string | null }>
@@ -113,8 +115,13 @@ async function matchByNik(
 ): Promise<Matches> {
   const nikList = list.filter(({ read }) => read.nik_well_formed).map(({ read }) => read.nik)
   const holders = new Map<string, { individu_id: string }>(await findNikOwners(act, nikList))
+  const brought = await findBrought(
+    act,
+    impor,
+    list.filter((row) => row.meansAbove),
+  )
   const idOf = (row: RowToStore): string | undefined =>
-    (earlier?.get(row) ?? holders.get(row.read.nik))?.individu_id
+    (earlier?.get(row) ?? brought.get(row) ?? holders.get(row.read.nik))?.individu_id
   const people = await findRegistered(
     act,
     list.map(idOf).filter((id) => id !== undefined),
@@ -124,15 +131,20 @@ async function matchByNik(
     const person = people.get(idOf(row) ?? '')
     if (!person || !isInRegency(row, person, impor)) continue
     const { nama_lengkap } = row.read
-    // a sealed person has no name to compare, and the village would read her proposal
     const isMeant =
       person.nama_lengkap === null
-        ? impor.tujuan !== 'usulan'
+        ? meansSealed(row, impor)
         : isSameName(nama_lengkap, person.nama_lengkap) || isNameless(nama_lengkap)
     if (isMeant || earlier?.has(row)) known.set(row, person)
   }
   for (const [nik, holder] of holders) holders.set(nik, people.get(holder.individu_id) ?? holder)
   return { known, probable: new Set(), doubted: new Map(), skipped: new Set(), holders }
+}
+
+/** She has no name to compare, and the village would read her proposal. A resident's row without a name must not tell of her. */
+function meansSealed({ read, mask }: RowToStore, { tujuan }: Context['impor']): boolean {
+  if (tujuan !== 'register') return tujuan === 'desil'
+  return (mask & BIT.BUKAN_PENDUDUK) !== 0 || !isNameless(read.nama_lengkap)
 }
 
 /** A row of deciles may name no village. */

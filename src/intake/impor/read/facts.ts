@@ -24,6 +24,8 @@ export interface CardlessFamily {
 
 /** A record to store, with its codes. */
 export interface RowToStore {
+  /** It had no name, and the officer may not see who has claimed its NIK: it means the person of an earlier row. */
+  meansAbove?: boolean
   baris: number
   mask: number
   read: Baris
