@@ -13,6 +13,7 @@ export interface CatalogueError {
 }
 
 const KEEP = 'Data tetap disimpan.'
+const ANSWER = 'Jawab pemeriksaannya di lembar berkas ini, atau buka barisnya, cocokkan, dan simpan.'
 const MARK =
   'Ya atau tidak, tanda centang, atau nama programnya. Tanda X tidak dibaca: artinya bisa ya, bisa tidak.'
 
@@ -190,7 +191,33 @@ export const CATALOGUE: Readonly<Record<Kode, CatalogueError>> = {
     kolom: 'status_dasar',
     expected: 'Orang yang masih hidup dan tinggal di sini.',
     tindakan:
-      'Baris ini menunggu karena keterangannya, judul di atasnya, jawaban tentang daftarnya, atau pemeriksaan yang belum dijawab. Bila ia masih di sini dan termasuk daftar ini, buka barisnya dan simpan. Bila ia meninggal atau pindah dan sudah tercatat, catat kabar itu di halaman orangnya.',
+      'Baris ini menunggu karena keterangannya, judul di atasnya, atau jawaban tentang daftarnya. Bila ia masih di sini dan termasuk daftar ini, buka barisnya dan simpan. Bila ia meninggal atau pindah dan sudah tercatat, catat kabar itu di halaman orangnya.',
+  },
+  DITAHAN_NOMOR: {
+    kolom: 'nik',
+    expected: 'Setiap nomor 16 angka di baris ini dibaca.',
+    tindakan: `Baris ini menunggu karena ada nomor yang tidak dibaca. ${ANSWER}`,
+  },
+  DITAHAN_ORANG: {
+    kolom: 'nik',
+    expected: 'Nama dan NIK dari orang yang sama.',
+    tindakan: `Baris ini menunggu karena nama dan nomornya tampak milik dua orang. ${ANSWER}`,
+  },
+  DITAHAN_NIK: {
+    kolom: 'nik',
+    expected: 'Satu NIK hanya untuk satu nama.',
+    tindakan: `Baris ini menunggu karena NIK-nya tercatat dengan nama lain. ${ANSWER}`,
+  },
+  DITAHAN_TANGGAL: {
+    kolom: 'tanggal_meninggal',
+    expected: 'Satu kolom untuk tanggal meninggal.',
+    tindakan: 'Baris ini menunggu karena tanggalnya belum dibaca. Pilih kolomnya di lembar berkas ini.',
+  },
+  DITAHAN_KETERANGAN: {
+    kolom: 'nama_lengkap',
+    expected: 'Orang yang termasuk daftar ini.',
+    tindakan:
+      'Baris ini menunggu karena keterangan atau judulnya tampak menolak atau mengganti orang ini. Bila ia termasuk daftar ini, buka barisnya dan simpan.',
   },
   TANPA_NAMA: {
     kolom: 'nama_lengkap',

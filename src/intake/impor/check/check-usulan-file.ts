@@ -13,12 +13,20 @@ import { checkFileKeys } from './check-file-keys.ts'
 import { DamageWatch } from '../read/damage.ts'
 import { desaOfToday } from '../read/facts.ts'
 import { countRows, Guard, type Rows } from './guard.ts'
-import type { PersonRecord } from '../read/guard-answers.ts'
+import { type PersonRecord, remarkFate } from '../read/guard-answers.ts'
 import { FileKeys } from './file-keys.ts'
 import { type Header, readHeader } from '../read/layout/header.ts'
 import type { RelationCodes } from '../../../core/penduduk/cells/code-tables.ts'
 import type { CheckCounts, Tujuan } from './check-types.ts'
-import { BIT, type Kode, kodeOf, NOT_STORED, PERSON_CODES, wordBitOf } from '../read/values/codes.ts'
+import {
+  BIT,
+  heldBitsOf,
+  type Kode,
+  kodeOf,
+  NOT_STORED,
+  PERSON_CODES,
+  wordBitOf,
+} from '../read/values/codes.ts'
 import { arrangeRecords, layOutAs, type ReadRecords } from '../read/open-file.ts'
 import { type Refusal, refuse, toRefusal } from '../read/refusal.ts'
 import { type ExtraColumns, isResident, readExtraColumns } from '../read/layout/extra-columns.ts'
@@ -261,12 +269,18 @@ export class FirstPass {
     }
     const own = checkBaris(read, this.#desaOf(read.kode_desa), this.#at)
     const isHere = isResident(cells, this.#extra)
-    const fate = isHere ? (this.#guard?.see(record, read) ?? 'simpan') : record.isHeld ? 'tunggu' : 'pergi'
+    const fate = isHere ? (this.#guard?.see(record, read) ?? 'simpan') : record.held ? 'tunggu' : 'pergi'
     if (own & BIT.DITOLAK) return this.#keys.add(baris, read, own, this.#at)
     const mask = fate === 'simpan' ? own : own | BIT.BUKAN_PENDUDUK
     const words =
       (this.#words?.see(baris, cells, own) ?? 0) | (fate === 'tunggu' ? wordBitOf('KABAR_PERGI') : 0)
-    this.#keys.add(baris, read, mask | this.#scopeMask(read), this.#at, words, this.#regencyOf(read))
+    // an open remark that somebody is dead or gone is the weightier reason
+    const hasRemark =
+      record.held &&
+      isHere &&
+      remarkFate({ ...record, held: undefined, waits: false }, this.#answers) === 'tunggu'
+    const told = record.held && !hasRemark ? heldBitsOf(record.held) : words
+    this.#keys.add(baris, read, mask | this.#scopeMask(read), this.#at, told, this.#regencyOf(read))
   }
 
   #regencyOf({ kode_desa }: Baris): number {

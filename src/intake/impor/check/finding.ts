@@ -5,7 +5,7 @@ import { readExtraColumns } from '../read/layout/extra-columns.ts'
 import type { Kolom } from '../read/layout/column-names.ts'
 import { CHILD } from '../../../core/penduduk/cells/code-tables.ts'
 import { CATALOGUE } from './catalogue.ts'
-import { isHard, type Kode, readMask, UNSTORED } from '../read/values/codes.ts'
+import { isHard, isHeldCode, type Kode, readMask, UNSTORED } from '../read/values/codes.ts'
 
 /** One finding about one record, as text. `terbaca` may contain personal data. */
 export interface Galat {
@@ -41,7 +41,9 @@ export function describeFinding(
     const { expected, tindakan } = CATALOGUE[kode]
     const kolom = columnOf(kode, baris)
     const more = kode === 'A11' ? successor(baris.kode_desa, wilayah) : ''
-    const terbaca = cells[kode === 'KABAR_PERGI' ? remarkAt : (places[kolom] ?? -1)] ?? ''
+    const terbaca = isHeldCode(kode)
+      ? ''
+      : (cells[kode === 'KABAR_PERGI' ? remarkAt : (places[kolom] ?? -1)] ?? '')
     return { kode, keras: isHard(kode), kolom, terbaca, expected: expected + more, tindakan }
   })
 }

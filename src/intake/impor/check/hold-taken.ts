@@ -3,7 +3,7 @@ import { isAlike } from '../compare/judge-person.ts'
 import type { Matches } from '../compare/match-people.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { isNameless } from '../read/row.ts'
-import { BIT, wordBitOf } from '../read/values/codes.ts'
+import { BIT, HELD_CODE, heldBitsOf } from '../read/values/codes.ts'
 import { isSecretRow } from '../read/values/wish.ts'
 import type { Impor } from '../store/impor-store.ts'
 import type { FileKeys } from './file-keys.ts'
@@ -28,7 +28,7 @@ export function holdTaken(
   for (const { baris } of held) {
     const i = keys.indexOf(baris)
     mask[i] = (mask[i] ?? 0) | BIT.BUKAN_PENDUDUK
-    words[i] = (words[i] ?? 0) | wordBitOf('KABAR_PERGI')
+    words[i] = heldBitsOf(HELD_CODE.nik)
     keys.taken.push(baris)
   }
   return new Set(held.map(({ baris }) => baris))

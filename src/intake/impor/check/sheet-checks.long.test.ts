@@ -49,6 +49,13 @@ async function answerLater(impor_id: string, answers: Answers): Promise<void> {
   await desk.doors.finish(admin, String(headers.location).split('/').at(-1) ?? '')
 }
 
+async function readResult(impor_id: string): Promise<string> {
+  const admin = await desk.officer('admin_kabkota', BANYUMAS)
+  const { body } = await desk.doors.request(admin, `/petugas/impor/${impor_id}/hasil.csv`)
+  assert.doesNotMatch(body, /KABAR_PERGI|TANPA_NAMA|BUKAN_PENDUDUK/)
+  return body
+}
+
 async function listEvents(impor_id: string): Promise<string[]> {
   const found = await runAct(desk.deps, await desk.officer('verifikator', BANYUMAS), (act) =>
     findBeda(act, sql`b.impor_id = ${impor_id} and b.tenggat is not null order by b.baris`),
@@ -92,6 +99,7 @@ test('a number that is not read holds its own row until it is dismissed, but non
   )
   assert.match(text, /1 baris ditahan karena ada nomor yang tidak dibaca: baris 4/)
   assert.deepEqual(await namesOf(10, 11), ['Sariyem', ''])
+  assert.match(await readResult(impor_id), /\n4,.*DITAHAN_NOMOR.*ada nomor yang tidak dibaca/)
   await answerLater(impor_id, { 'periksa.nomor.4': 'lewati' })
   await desk.sendApi('register', file(30), sending({}))
   assert.deepEqual(await namesOf(10, 11, 31), ['Sariyem', 'Kasinah', 'Kasinah'])
@@ -132,7 +140,8 @@ test('a mix that she chooses holds its rows and is not remembered; one that was 
   const dismissed = { 'saring.1': 'semua', 'saring.3': 'semua' }
   const before = await countLayouts()
   const mix = { 'kolom.1': 'nik', 'kolom.3': '' }
-  const { text } = await sendPage(file(40), { ...dismissed, ...mix })
+  const { text, impor_id: mixed } = await sendPage(file(40), { ...dismissed, ...mix })
+  assert.match(await readResult(mixed), /\n2,.*DITAHAN_ORANG/)
   assert.match(text, /2 baris ditahan karena dua orang tercampur: baris 2, 4/)
   assert.deepEqual(await namesOf(40, 42), ['', 'Hj. Jumirah'])
   assert.equal(await countLayouts(), before)
@@ -158,9 +167,10 @@ test('a row waits when the register has its NIK under another name, unless that 
   )
   const row = `${nik(70)},Komariah,1955-08-02,${DESA},`
   assert.doesNotMatch(await look(csv(head, row.replace(nik(70), nik(71)))), /nama lain|milik orang lain/)
-  const { preview, text } = await sendPage(csv(head, row, `${nik(72)},Yatimah,,${DESA},`))
+  const { preview, text, impor_id } = await sendPage(csv(head, row, `${nik(72)},Yatimah,,${DESA},`))
   assert.match(preview, /2 Perlu dilihat: NIK milik orang lain.*Pada 1 baris, NIK-nya tercatat/)
   assert.match(text, /1 baris ditahan karena NIK milik orang lain: baris 2/)
+  assert.match(await readResult(impor_id), /\n2,.*DITAHAN_NIK/)
   assert.deepEqual(await namesOf(70, 72), ['Suparti', 'Yatimah'])
   await sendPage(csv(head, row), { 'periksa.nik': 'lewati' })
   assert.deepEqual(await namesOf(70), ['Komariah,Suparti'])
@@ -264,4 +274,38 @@ test('a place with a date gives a death its day, unless it is the birth in the N
     const { impor_id, preview } = await desk.sendPage('register', file, { ...sending({}), isi: 'pergi' })
     assert.deepEqual(await listEvents(impor_id), [`meninggal ${day}`], preview)
   }
+})
+
+test('a village’s row without a name fares alike whether its NIK is free, sealed or of another village', async () => {
+  const own = { wilayah: DESA }
+  const operator = await desk.officer('operator_desa', DESA)
+  const names = ['Wasilah', 'Karsiyem', 'Dumilah', 'Tarwen', 'Sopiyah', 'Lastri']
+  const taken = [910, 911, 940, 941].flatMap((n) => [
+    `${nik(n)},Rasiti,${DESA},sendiri`,
+    `${nik(n + 10)},Runtah,3302162003,`,
+  ])
+  await register(csv('nik,nama_lengkap,kode_desa,tersegel', ...taken))
+  const file = (n: number): Sent =>
+    csv('nik,nama_lengkap', `${nik(n)},${names.pop()}`, `${nik(n)},`, `${nik(n + 1)},`)
+  const told = []
+  for (const n of [900, 910, 920]) {
+    const { preview, impor_id } = await desk.sendPage('usulan', file(n), own)
+    const { body } = await desk.doors.request(operator, `/petugas/impor/${impor_id}/hasil.csv`)
+    const sent = await desk.sendApi('usulan', file(n + 30), own)
+    const { rows: counts } = await desk.testDb.owner.query(
+      'select jumlah_tersimpan, jumlah_diperbarui, jumlah_ditolak from impor where impor_id = any ($1)',
+      [[impor_id, sent.answer.impor_id]],
+    )
+    const rows = body
+      .split('\n')
+      .slice(2, 4)
+      .map((line) => line.replace(/\d{16}|"[0-9A-Z-]{8,}"/g, 'N'))
+    told.push({ sheet: preview.match(/ [34] (Ikut|Perlu dilihat)\D*/g), rows, counts })
+  }
+  assert.deepEqual(
+    told[0]?.rows.map((line) => line.includes('TANPA_NAMA')),
+    [false, true],
+  )
+  assert.match(String(told[0]?.sheet), / 3 Ikut.* 4 Perlu dilihat: tanpa nama/)
+  assert.deepEqual(told.slice(1), [told[0], told[0]])
 })

@@ -1,6 +1,6 @@
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { type Account, tellRow } from '../account/account.ts'
-import { WAITING_CODES } from '../read/values/codes.ts'
+import { isHeldCode, WAITING_CODES } from '../read/values/codes.ts'
 import { columnLabel } from '../read/layout/column-names.ts'
 import { isUnstored, type FindingGroup } from '../findings.ts'
 
@@ -44,8 +44,7 @@ export function Findings({ at, groups, mayMend, mayDecide = false, account }: Fi
 function Group({ at, group, mayMend, account }: Omit<FindingsProps, 'groups'> & { group: FindingGroup }) {
   const { kode, kolom, jumlah, expected, tindakan, contoh } = group
   const fate = kode === 'BUKAN_PENDUDUK' ? ' tidak disimpan' : ' belum disimpan'
-  // rows that a check holds share this code, and their status is not in doubt
-  const isHeld = kode === 'KABAR_PERGI' && Object.keys(account?.held ?? {}).length > 0
+  const isHeld = isHeldCode(kode)
   const blank = isHeld ? '' : ': kosong'
   return (
     <section id={kode}>

@@ -15,6 +15,7 @@ import type { Layout } from './layout/lay-out.ts'
 import { isGranting, readDay, type Susunan } from './layout/susunan.ts'
 import { MOST_PEOPLE, type Tally } from './tally.ts'
 import { withoutPlace } from './values/birth-cell.ts'
+import { HELD_CODE } from './values/codes.ts'
 
 /** The parameter that names the column with the days of death. */
 const DAY_OF_DEATH = 'kolom.tanggal_meninggal'
@@ -57,7 +58,7 @@ export function walkChecker(pass: Pass): (walk: Walk, sheet: number) => Walk {
           checks?.seeCarried(person.cells[card] ?? '')
           seeGrant(person)
           hold ??= seeDeath(person, row)
-          if (hold) person.isHeld = true
+          if (hold) person.held = HELD_CODE[hold.check]
         }
         if (hold && tally) noteHold(tally, hold, baris)
         return person

@@ -10,6 +10,7 @@ import { isFillerCard, readPresence } from './values/mark-words.ts'
 import { cellOfMeaning } from './layout/sections.ts'
 import type { Susunan } from './layout/susunan.ts'
 import { isGone } from './layout/titles.ts'
+import type { HeldCode } from './values/codes.ts'
 
 /** The parameters that answer the guards' questions. */
 export const GUARD = {
@@ -32,8 +33,8 @@ export type PersonRecord = FileRecord & {
   /** Its own words refuse its person, and this answer would settle them. */
   refusal?: string | undefined
   waits?: boolean
-  /** A failed check holds it. */
-  isHeld?: boolean
+  /** Why the sheet holds it. */
+  held?: HeldCode | undefined
   /** What its range of rows was given. */
   given?: Readonly<Record<string, string>> | undefined
   hasFiller?: boolean
@@ -46,10 +47,10 @@ const DECIDED = ['pergi', 'simpan'] as const
 
 /** What becomes of a row, by the answer for itself or else for its column. One without a remark is stored. */
 export function remarkFate(
-  { baris, remarkAt, waits, isHeld }: PersonRecord,
+  { baris, remarkAt, waits, held }: PersonRecord,
   answers: TableAnswers = {},
 ): RemarkFate {
-  if (isHeld) return 'tunggu'
+  if (held) return 'tunggu'
   if (remarkAt === undefined) return waits ? 'tunggu' : 'simpan'
   const find = (parameter: string) => DECIDED.find((fate) => fate === answers[parameter])
   return find(GUARD.row(baris)) ?? find(GUARD.column(remarkAt)) ?? 'tunggu'

@@ -42,6 +42,7 @@ import { wholeNumberStep } from './layout/layout-cells.ts'
 import { ALL_HEADS, areAllHeads, leftOutWordFinder, numberedStep } from './list-steps.ts'
 import { giftFinder, giveRange, listRangeColumns, meaningOfRange, withoutPrograms } from './give-ranges.ts'
 import { TAKES_PART } from '../../../core/table/sheet-ranges.ts'
+import { HELD_CODE } from './values/codes.ts'
 
 /**
  * A head with our names, then the rows of people, in batches; it can be read several times. The rows of a later sheet
@@ -339,6 +340,7 @@ function holdRefused(person: PersonRecord, { kolom, susunan, tally }: Pass): voi
   if (!person.refusal || !wouldGrant(person, kolom, susunan)) return
   tally?.seeRefusal(person.baris, person.refusal)
   if (susunan.pintu === 'register' || susunan.ditampilkan) person.waits = true
+  if (susunan.ditampilkan && person.remarkAt === undefined) person.held = HELD_CODE.keterangan
 }
 
 /** A replacement lives in the row's village, but is not of the family that stands around the row. */

@@ -10,7 +10,7 @@ import type { RowToStore } from '../read/facts.ts'
 import { columnLabel } from '../read/layout/column-names.ts'
 import { readGone } from '../read/layout/extra-columns.ts'
 import { isNameless } from '../read/row.ts'
-import { BIT, isHard, kodeOf, UNSTORED } from '../read/values/codes.ts'
+import { BIT, isHard, isHeldCode, kodeOf, UNSTORED } from '../read/values/codes.ts'
 import { isSecretRow } from '../read/values/wish.ts'
 import { readPrograms } from '../register/aid.ts'
 import { isListOfGone } from '../store/impor-store.ts'
@@ -36,6 +36,8 @@ export function describeRow(compared: Compared, isRepeated: boolean): Verdict {
   const unstored = UNSTORED.find((kode) => codes.includes(kode))
   if (unstored === 'DITOLAK' && read.nik === '' && read.nama_lengkap === '')
     return verdictOfCode('TANPA_NAMA')
+  // the sheet puts the reason beside a held row itself
+  if (unstored && isHeldCode(unstored)) return verdictOfCode('KABAR_PERGI')
   if (unstored && unstored !== 'BUKAN_PENDUDUK') return verdictOfCode(unstored)
   if (matches.doubted.has(row)) return describeDoubt(compared)
   if (isGone(row)) return describeGone(compared)

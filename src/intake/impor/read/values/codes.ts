@@ -70,6 +70,19 @@ const WORD = [
 ] as const
 const ABOVE = 2 ** 32
 
+/** Why the sheet holds a row: a failed check, or the row's own words against its person. */
+export const HELD_CODE = {
+  nomor: 'DITAHAN_NOMOR',
+  orang: 'DITAHAN_ORANG',
+  nik: 'DITAHAN_NIK',
+  hari: 'DITAHAN_TANGGAL',
+  keterangan: 'DITAHAN_KETERANGAN',
+} as const
+export type HeldCode = (typeof HELD_CODE)[keyof typeof HELD_CODE]
+const HELD: readonly HeldCode[] = Object.values(HELD_CODE)
+/** No bit is left for them. These two never meet in a row, so together they say that the other word bits are a place in HELD. */
+const IS_HELD = wordBitOf('KABAR_PERGI') | wordBitOf('TANPA_NAMA')
+
 /** What may be wrong with a row of a file of welfare tenths, which describes no people. */
 export const DESIL = ['TANPA_NOMOR', 'DESIL_TAK_DIKENAL', 'DESIL_BEDA', 'KELUARGA_TAK_ADA'] as const
 
@@ -78,14 +91,14 @@ export type SoftCode = (typeof SOFT)[number]
 export type WordCode = (typeof WORD)[number]
 export type DesilCode = (typeof DESIL)[number]
 /** A code about a person's record. */
-export type PersonCode = HardCode | SoftCode | WordCode
+export type PersonCode = HardCode | SoftCode | WordCode | HeldCode
 type BitCode = HardCode | SoftCode
 export type Kode = PersonCode | DesilCode
 
 const ALL: readonly BitCode[] = [...HARD, ...SOFT]
 
 /** Every code about a person's record, in the order in which they are told. */
-export const PERSON_CODES: readonly PersonCode[] = [...ALL, ...WORD]
+export const PERSON_CODES: readonly PersonCode[] = [...ALL, ...WORD, ...HELD]
 
 /** The bit of each code. */
 export const BIT = Object.fromEntries(ALL.map((kode, i) => [kode, 1 << i])) as Readonly<
@@ -96,10 +109,11 @@ export const BIT = Object.fromEntries(ALL.map((kode, i) => [kode, 1 << i])) as R
 export const NOT_STORED = BIT.DITOLAK | BIT.LUAR_WILAYAH | BIT.BUKAN_PENDUDUK
 
 /** These keep a row out by the bit of another code, which is not told then: nobody is said to be gone, or refused for good. */
-const WAITING: readonly (readonly [WordCode, number])[] = [
+const WAITING: readonly (readonly [WordCode | HeldCode, number])[] = [
   ['STATUS_DASAR_TAK_DIKENAL', BIT.BUKAN_PENDUDUK],
   ['KABAR_PERGI', BIT.BUKAN_PENDUDUK],
   ['TANPA_NAMA', BIT.DITOLAK],
+  ...HELD.map((kode) => [kode, BIT.BUKAN_PENDUDUK] as const),
 ]
 
 /** The codes of rows that wait for an officer's word. */
@@ -110,6 +124,7 @@ export const UNSTORED: readonly Kode[] = [
   'DITOLAK',
   'TANPA_NAMA',
   'LUAR_WILAYAH',
+  ...HELD,
   'KABAR_PERGI',
   'STATUS_DASAR_TAK_DIKENAL',
   'BUKAN_PENDUDUK',
@@ -122,7 +137,8 @@ function waitingBits(codes: readonly string[]): number {
 
 /** The codes in the mask of a person's record: hard codes first, then soft ones, each in the order of its list. */
 export function kodeOf(mask: number): PersonCode[] {
-  const words = WORD.filter((kode) => hasWordCode(mask, kode))
+  const held = findHeld(mask)
+  const words = held ? [held] : WORD.filter((kode) => hasWordCode(mask, kode))
   const told = mask & ~waitingBits(words)
   return [...ALL.filter((kode) => (told & BIT[kode]) !== 0), ...words]
 }
@@ -134,7 +150,21 @@ export function wordBitOf(kode: string): number {
 }
 
 export function hasWordCode(mask: number, kode: WordCode): boolean {
-  return mask >= ABOVE && (Math.floor(mask / ABOVE) & wordBitOf(kode)) !== 0
+  return mask >= ABOVE && (Math.floor(mask / ABOVE) & wordBitOf(kode)) !== 0 && !findHeld(mask)
+}
+
+export function isHeldCode(kode: string): kode is HeldCode {
+  return HELD.some((one) => one === kode)
+}
+
+/** The word bits of a held row, in place of all others. */
+export function heldBitsOf(kode: HeldCode): number {
+  return IS_HELD | HELD.indexOf(kode)
+}
+
+function findHeld(mask: number): HeldCode | undefined {
+  const words = mask >= ABOVE ? Math.floor(mask / ABOVE) : 0
+  return (words & IS_HELD) === IS_HELD ? HELD[words & ~IS_HELD] : undefined
 }
 
 /** One mask from the bits of the hard and soft codes, and those of the word codes. */
@@ -159,13 +189,14 @@ export function maskOf(codes: readonly string[], tujuan: string): number {
     (mask, kode) => (list.includes(kode) ? mask | (1 << list.indexOf(kode)) : mask),
     0,
   )
-  const words = codes.reduce((mask, kode) => mask | wordBitOf(kode), 0)
+  const held = codes.find(isHeldCode)
+  const words = held ? heldBitsOf(held) : codes.reduce((mask, kode) => mask | wordBitOf(kode), 0)
   return joinMask(bits | waitingBits(codes), words)
 }
 
 /** True for a hard code, which goes in the column `kode` of the result. */
 export function isHard(kode: Kode): boolean {
-  return !SOFT.some((soft) => soft === kode) && wordBitOf(kode) === 0
+  return !SOFT.some((soft) => soft === kode) && wordBitOf(kode) === 0 && !isHeldCode(kode)
 }
 
 /** The cells `kode` and `temuan` of the result: codes separated by one space. */
