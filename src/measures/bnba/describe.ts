@@ -6,7 +6,6 @@ import { birthOf, type IndividuFakta, shownName } from '../../core/penduduk/indi
 import { findNoKkBulk } from '../../core/penduduk/keluarga/keluarga-store.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { relationsShown } from '../../core/penduduk/keluarga/new-head.ts'
-import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import type { AskedFact } from '../../benefits/program/facts/facts-in.ts'
 import { type Circle, findAround, findClients } from './circle.ts'
@@ -17,6 +16,7 @@ import { type Filter, requireReadable } from './filter.ts'
 import { placeOf } from './place.ts'
 import { ask, compile, withListed } from './question.ts'
 import { withSuccessors } from '../../core/penduduk/with-successors.ts'
+import { findAddressed } from './addresses.ts'
 
 /** A person, or a family by its head. */
 export interface BnbaRow {
@@ -120,7 +120,7 @@ export async function describe(
   const headOf = (one: Person): string => familyOf(one)[0]?.individu_id ?? one.individu_id
   const opened =
     columns.length === 0 ? [] : [...ids, ...(columns.includes('kepala') ? shown.map(headOf) : [])]
-  const facts = await findFaktaBulk(act, opened)
+  const facts = await findAddressed(act, opened)
   const cards = await findNoKkBulk(act, columns.includes('no_kk') ? ids : [])
   const wilayah = loadWilayah()
   const memberIds = new Map([...families].map(([id, own]) => [id, own.map((one) => one.individu_id)]))

@@ -1,7 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { sum, sumBy } from '../../platform/lib/sum.ts'
-import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import type { AskedFact } from '../../benefits/program/facts/facts-in.ts'
 import type { Row } from '../../benefits/program/rules/judge.ts'
@@ -13,6 +12,7 @@ import { placeOf } from './place.ts'
 import { ask, compile, tableOf } from './question.ts'
 import { isSealed, NOTHING_KNOWN } from './sieve.ts'
 import { walkStretches } from './stretches.ts'
+import { findAddressed } from './addresses.ts'
 
 /** So many are alike in their place and in the facts that were asked, which are named `individu.umur`. */
 export interface Group {
@@ -98,7 +98,7 @@ function splitBySealed(act: Act, groups: readonly Unopened[], asked: readonly As
 
 /** Adds hamlet, RW and RT to groups with ids. Only the addresses of those who were counted are opened. */
 export async function splitByAddress(act: Act, unit: Unit, groups: readonly Group[]): Promise<Group[]> {
-  const people = await findFaktaBulk(
+  const people = await findAddressed(
     act,
     groups.flatMap(({ ids = [] }) => ids),
   )

@@ -1,7 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { withPlan } from '../../platform/db/plans.ts'
-import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { agesSql, HAS_NIK } from '../../benefits/program/facts/facts-sql.ts'
 import { BIRTH_YEAR, openSealedOf, SEALED_ROW } from '../../benefits/penetapan/facts/sealed-facts.ts'
@@ -17,6 +16,7 @@ import {
 } from './holders.ts'
 import { placeOf } from './place.ts'
 import { SEALED_FACTS, type Sieve } from './sieve.ts'
+import { findAddressed } from './addresses.ts'
 
 type Sql = RawBuilder<unknown>
 
@@ -246,7 +246,7 @@ export function codesSql(codes: readonly (readonly [string, Sql])[]): Sql {
 /** An address is under its person's own key, so it is opened only for people who are looked up: those of one village. */
 async function openAddresses(act: Act, { ids }: Circle): Promise<Sql> {
   if (!ids) throw new Error('the addresses of a whole regency are not opened')
-  const people = [...(await findFaktaBulk(act, ids.records)).values()]
+  const people = [...(await findAddressed(act, ids.records)).values()]
   const places = people.map(({ alamat }) => placeOf(alamat))
   const parts = ADDRESS_PARTS.map((part) => sql`${places.map((place) => place[part])}::text[]`)
   return sql`left join unnest(${people.map(({ individu_id }) => individu_id)}::uuid[], ${sql.join(parts)})

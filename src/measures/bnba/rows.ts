@@ -2,7 +2,6 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
-import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { comparePlaces, readPlace } from '../../core/penduduk/cells/read-place.ts'
 import type { RunAct } from '../../benefits/pembayaran/payees/recipients.ts'
 import { type Circle, findCircle } from './circle.ts'
@@ -13,6 +12,7 @@ import { type Filter, requireReadable, VILLAGE_DIGITS } from './filter.ts'
 import { ask, compile, type Question, tableOf, withListed } from './question.ts'
 import { cutStretch, type Stretch, villageAfter, walkStretches } from './stretches.ts'
 import { countBnba } from './totals.ts'
+import { findAddressed } from './addresses.ts'
 
 interface Paging {
   columns: readonly ColumnKey[]
@@ -226,12 +226,12 @@ async function readBatch(
   return { rows: await sortForWalk(act, rows), cursor: stretch.to }
 }
 
-/** A family stands where the first of its rows lives, so only that one's address is opened. */
+/** A family stands where the first of its rows lives. */
 async function sortForWalk(act: Act, rows: readonly BnbaRow[]): Promise<BnbaRow[]> {
   const rankOf = (row: BnbaRow): number => row.anggota.indexOf(row.individu_id)
   const groups = Map.groupBy(rows, (row) => `${row.kode_desa} ${row.keluarga_id ?? row.individu_id}`)
   const ranked = [...groups.values()].map((own) => own.toSorted((a, b) => rankOf(a) - rankOf(b)))
-  const facts = await findFaktaBulk(
+  const facts = await findAddressed(
     act,
     ranked.flatMap(([first]) => first?.individu_id ?? []),
   )

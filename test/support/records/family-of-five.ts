@@ -23,7 +23,7 @@ export interface Five {
 export async function createFive(
   regency: Regency,
   nama: string,
-  { desil, without }: { desil?: number; without?: Relative } = {},
+  { desil, without, addressed }: { desil?: number; without?: Relative; addressed?: Relative } = {},
 ): Promise<Five> {
   const keluarga_id = uuidFrom('keluarga', nama)
   const of = (relative: Relative): string => uuidFrom(relative, nama)
@@ -36,7 +36,7 @@ export async function createFive(
       hubungan_keluarga:
         without === 'Bapak' && relative === 'Ibu' ? HUBUNGAN.kepala_keluarga : hubungan_keluarga,
       tanggal_lahir,
-      alamat: 'Kampung Sawah RT 2 RW 5',
+      alamat: relative === (addressed ?? relative) ? 'Kampung Sawah RT 2 RW 5' : null,
       kode_desa: DESA,
       kode_kabkota: '3201',
       dari: '2026-07-01',
