@@ -222,3 +222,40 @@ test('who acts next follows the step table, and who is on the installation', asy
   assert.equal(await next('pbi', 'tambah', 'didaftarkan_bpjs', 'deliverBpjs'), 'BPJS Kesehatan')
   assert.equal(await next('sanggahan', 'tidak_layak', 'menunggu_jawaban'), 'orangnya')
 })
+
+test('the list by name has the address that only a child has, unless she is protected', async () => {
+  const family = await createFive(regency, 'Wening', { addressed: 'Sulung' })
+  const rowOf = async (query = ''): Promise<string> => {
+    const url = `/petugas/bnba?unit=keluarga&wilayah=${DESA}${query}&keperluan=diperiksa`
+    return /Bapak Wening.*?<\/tr>/s.exec((await ask('budi', 'GET', url)).body)?.[0] ?? ''
+  }
+  assert.match(await rowOf('&rt=2'), /Kampung Sawah RT 2 RW 5/)
+  await seal(family.of('Sulung'))
+  assert.match(await rowOf(), /^Bapak Wening(?!.*Kampung Sawah)/s)
+  assert.equal(await rowOf('&rt=2'), '')
+})
+
+test('a report of a member’s death is shown while it waits, but not that of a protected member', async () => {
+  const family = await createFive(regency, 'Lestari')
+  const tell = async (who: Relative, arah: string): Promise<void> => {
+    const sent = {
+      peristiwa_id: randomUUID(),
+      individu_id: family.of(who),
+      arah,
+      sumber: 'desa',
+      bukti: 'Surat desa',
+    }
+    const { statusCode, body } = await ask('rina', 'POST', '/api/v1/individu/tellKematian', sent)
+    assert.equal(statusCode, 200, body)
+  }
+  await tell('Bapak', 'meninggal')
+  await tell('Sulung', 'meninggal')
+  for (const who of ['budi', 'rina'] as const)
+    assert.match(
+      await read(who, family.keluarga_id),
+      /Dikabarkan meninggal Bapak Lestari menunggu dipastikan/,
+    )
+  await tell('Bapak', 'hidup')
+  await seal(family.of('Sulung'))
+  assert.doesNotMatch(await read('budi', family.keluarga_id), /Dikabarkan meninggal/)
+})

@@ -22,6 +22,7 @@ import { personHref } from './person-page.tsx'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { lookLedger } from './family-ledger.ts'
 import { findRank, formatWaiting } from '../../../records/individu/ranking/family-rank.ts'
+import { lookReportedDeaths } from './reported-deaths.ts'
 
 /** Where the family lives, whether it is listed, and its decile. */
 export async function lookSummary(act: Act, family: Family, wilayah: WilayahList): Promise<Section> {
@@ -36,6 +37,7 @@ export async function lookSummary(act: Act, family: Family, wilayah: WilayahList
     [say('telepon'), known('telepon')],
     [say('keluarga.terdaftar'), formatListing(members)],
     [say('kolom.desil'), await lookRank(act, family)],
+    ...(await lookReportedDeaths(act, family)),
   ]
   return {
     title: say('keluarga.jumlah', { jumlah: members.length }),
