@@ -126,10 +126,33 @@ test('a second column of amounts is pointed out, unless it says the same', async
 
 test('who must sign a list sees its sheet first', async () => {
   const page = await sendTable(app, 'agus', '/petugas/petugas/invitePetugasBulk', {
-    berkas_petugas: Buffer.from('nama,desa\nEnok Waru,Karadenan\n'),
+    berkas_petugas: Buffer.from('nama,desa\nUjang,Antah Berantah\nEnok Waru,Karadenan\n'),
     mulai: '2026-11-10',
     dasar: 'SK 9/2026',
   })
-  assert.match(page.words, / 2 Baru: operator desa, Karadenan/)
+  assert.match(page.words, / 2 Perlu dilihat.* 3 Baru: operator desa, Karadenan/)
   assert.match((await page.answer({})).html, /Enok Waru.*data-kunci="tanda"/)
+})
+
+test('a faulty row of population or terrain holds only itself, unless its place would get a wrong terrain', async () => {
+  const about = { kode_kabkota: '3204', tahun: '2024', sumber_penduduk: 'BPS', jumlah_penduduk: '3700000' }
+  const tabel_penduduk = Buffer.from('kode_wilayah,jumlah\n3204092001,banyak\n3204092002,8000\n')
+  const page = await sendTable(app, 'ratna', '/petugas/jumlah_penduduk/recordPenduduk', {
+    ...about,
+    tabel_penduduk,
+  })
+  assert.match(page.words, / 2 Perlu dilihat.* 3 Ikut/)
+  await page.confirm()
+  assert.deepEqual(await rowsOf('select jumlah from jumlah_penduduk where tahun = 2024 order by 1'), [
+    [8000],
+    [3_700_000],
+  ])
+  const sendTerrain = (rows: string) =>
+    sendTable(app, 'agus', '/petugas/rencana/uploadMedan', {
+      tabel_medan: Buffer.from(`kode_wilayah,medan\n${rows}\n`),
+    })
+  for (const rows of ['320101,datar\n3201019999,bukit', '3201011001,datar\n3201011001,bukit'])
+    assert.doesNotMatch((await sendTerrain(rows)).html, /name="dilihat"/)
+  await (await sendTerrain('3201011001,datar\n3201019999,bukit')).confirm()
+  assert.deepEqual(await rowsOf('select kode_desa, medan from medan_desa'), [['3201011001', 'datar']])
 })

@@ -18,6 +18,7 @@ import { surveyTable } from './table-survey.ts'
 import { noteRanges } from './table-fates.ts'
 import { noteAssumed } from './table-assumed.ts'
 import type { Hold } from './checks/row-checks.ts'
+import { isOnSheet } from './sheet-answers.ts'
 
 const MOST_FAULTS = 50
 /** The answer to the question `keliru`. */
@@ -46,9 +47,9 @@ export interface RowRules<C extends string> {
   kinds?: Partial<Record<NoInfer<C>, CellKind>>
   /**
    * A wrong row is named and the others are read: always, or when the sender has answered `keliru=lewati`, as a page does. Without
-   * this, it refuses the table.
+   * this, it refuses the table. `onSheet`: only for a sender who sees the sheet.
    */
-  skips?: 'always' | 'onRequest'
+  skips?: 'always' | 'onRequest' | 'onSheet' | undefined
   /** No two rows have the same cell here. Where they differ in more than a name, a skipping reader believes neither. */
   unique?: NoInfer<C>
   /** Changes the cells of a row before they are checked. */
@@ -174,11 +175,12 @@ export function refuseRows(
 ): void {
   if (wrong.length === 0 || (sound > 0 && isSkipping(reading, door))) return
   const faults = listFaults(wrong.slice(0, MOST_FAULTS)).slice(0, MOST_FAULTS)
-  const maySkip = door.skips && sound > 0 ? [askToSkip(wrong.length)] : []
+  const maySkip = door.skips === 'onRequest' && sound > 0 ? [askToSkip(wrong.length)] : []
   throw new TableProblem(wrongTable(door.field, faults).fields, [...reading.questions, ...maySkip])
 }
 
 function isSkipping({ answers }: Pick<Reading, 'answers'>, { skips }: Skipping): boolean {
+  if (skips === 'onSheet') return isOnSheet(answers)
   return skips === 'always' || (skips === 'onRequest' && answers['keliru'] === SKIP_WRONG)
 }
 

@@ -5,6 +5,7 @@ import {
   type Fault,
   openSentTable,
   readRows,
+  refuseRows,
   type TableKind,
   type TableRow,
   wrongTable,
@@ -61,7 +62,10 @@ export async function readMedanFile(act: Act, sent: SentFile) {
   const findPlace = placeFinder(regencyOf(act))
   const seen = new Map<string, Medan>()
   const isEmpty = ({ medan }: TableRow<Column>) => ['', '-'].includes(medan)
-  const { rows, account } = await readRows(await openMedanFile(act, sent), TABLE, {
+  const doubted: { kode: string; digits: number }[] = []
+  const reading = await openMedanFile(act, sent)
+  const { rows, wrong, account } = await readRows(reading, TABLE, {
+    skips: 'onSheet',
     kinds: { kode_wilayah: 'code', kode_desa: 'code', kode_kecamatan: 'code' },
     check(row, fault) {
       if (isEmpty(row)) return
@@ -69,14 +73,21 @@ export async function readMedanFile(act: Act, sent: SentFile) {
       if (!medan) fault('medan', { key: 'galat.medan', tertulis: row.medan })
       else if (kode && (seen.get(kode) ?? medan) !== medan) fault('medan', 'galat.medan_beda')
       else if (kode) seen.set(kode, medan)
+      const isVillage = row.desa !== '' || row.kode_desa !== '' || row.kode_wilayah.length > 6
+      if (!medan || seen.get(kode) !== medan) doubted.push({ kode, digits: isVillage ? 10 : 6 })
     },
   })
   const places = rows.flatMap((row) => {
     const [kode, medan] = [findPlace(row, () => undefined), readMedan(row.medan)]
     return kode && medan ? [{ kode, medan, baris: row.baris, lembar: row.lembar }] : []
   })
+  // the place of a wrong row must not get the terrain of its district, or of a row that it contradicts
+  const isCovered = doubted.some(({ kode, digits }) =>
+    seen.keys().some((sound) => (kode ? kode.startsWith(sound) : sound.length < digits)),
+  )
+  if (isCovered || places.length === 0) refuseRows(reading, { field: FIELD }, { sound: 0, wrong })
   if (places.length === 0) throw wrongTable(FIELD, [[FIELD, 'galat.medan_kosong']])
-  return { places, account, empty: rows.filter(isEmpty) }
+  return { places, wrong, account, empty: rows.filter(isEmpty) }
 }
 
 /** Returns a function that gives the smallest place that a row names, or says what is wrong and gives ''. */

@@ -7,7 +7,15 @@ import { formatAngka } from '../../platform/lib/words/format.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { ERASURE } from '../../core/perkara/fields.ts'
 import type { Choice } from '../../core/perkara/look.ts'
-import { accountSection, handAccount, RINCIAN, tellSkipped } from '../../core/perkara/tell-table.ts'
+import {
+  accountSection,
+  handAccount,
+  handWrong,
+  RINCIAN,
+  WRONG_ROWS,
+  wrongSections,
+  tellSkipped,
+} from '../../core/perkara/tell-table.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { insertMedan, listMedan, type Medan, type MedanDesa } from '../../records/individu/medan.ts'
 import { refreshKebutuhan } from './kebutuhan-store.ts'
@@ -16,6 +24,7 @@ import { regencyOf } from './laporan-store.ts'
 import { listVillages, openMedanFile, readMedanFile } from './medan-file.ts'
 import { MEDAN_KINDS } from './medan-words.ts'
 import { say } from '../../platform/lib/language.ts'
+import { markWrong } from '../../core/perkara/unggahan/mark-rows.ts'
 
 /** The terrain of a village, a district or the whole regency. */
 interface Place {
@@ -48,7 +57,7 @@ export const recordMedanKecamatan = defineOfficeAct('rencana', 'recordMedanKecam
   },
 })
 
-/** Terrain from a table of districts and villages, by code or name. With one error nothing is stored: Problem masukan.tidak_sah. */
+/** Terrain from a table of districts and villages, by code or name. With one error a program stores nothing: Problem masukan.tidak_sah. */
 export const uploadMedan = defineOfficeAct('rencana', 'uploadMedan', {
   correction: 'again',
   oleh: PLANNERS,
@@ -61,10 +70,10 @@ export const uploadMedan = defineOfficeAct('rencana', 'uploadMedan', {
     }),
     timpa_desa,
   },
-  hands: Type.Object({ ...HANDS, ...RINCIAN }),
+  hands: Type.Object({ ...HANDS, ...WRONG_ROWS, ...RINCIAN }),
   table: { field: 'tabel_medan', open: openMedanFile },
   async preview(act, input, sheet) {
-    const { places, account, empty } = await readMedanFile(act, input)
+    const { places, account, empty, wrong } = await readMedanFile(act, input)
     const { counts } = await spreadPlaces(act, places, input.timpa_desa)
     const wilayah = loadWilayah()
     const desa = (count: number) => `${formatAngka('id', count)} desa`
@@ -78,12 +87,20 @@ export const uploadMedan = defineOfficeAct('rencana', 'uploadMedan', {
       kind: 'ikut',
       text: `${kode.length === 6 ? 'Kecamatan ' : ''}${wilayah.nama(kode)}, ${medan}`,
     }))
-    return [accountSection(account, [...tellSkipped(empty, 'medannya kosong'), ...effect])]
+    if (sheet) markWrong(sheet, wrong)
+    return [
+      ...wrongSections(wrong),
+      accountSection(account, [...tellSkipped(empty, 'medannya kosong'), ...effect]),
+    ]
   },
   async run(act, input) {
-    const { places, account, empty } = await readMedanFile(act, input)
+    const { places, account, empty, wrong } = await readMedanFile(act, input)
     const notes = [...account.notes, ...tellSkipped(empty, 'medannya kosong')]
-    return { ...(await storePlaces(act, input, places)), ...handAccount({ ...account, notes }) }
+    return {
+      ...(await storePlaces(act, input, places)),
+      ...handWrong(wrong),
+      ...handAccount({ ...account, notes }),
+    }
   },
 })
 

@@ -4,8 +4,10 @@ import {
   type Fault,
   type ReadRow,
   readRows,
+  refuseRows,
   type TableKind,
   type TableRow,
+  type WrongRow,
 } from '../../core/table/read-table.ts'
 import { type Ciri, QUESTIONS, type Question, READ_CIRI } from './ciri.ts'
 import { readCount, requireSound, type Wrong } from './read-upload.ts'
@@ -13,6 +15,7 @@ import { VISIT_RESULTS, type VisitResult } from './results.ts'
 import type { Identity } from './survei-store.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import type { RowPlace } from '../../core/table/table-gather.ts'
+import { isOnSheet } from '../../core/table/sheet-answers.ts'
 
 export const FILE = 'berkas_wawancara'
 const OF_FAMILY = ['hasil', 'miskin', 'setuju', 'no_kk'] as const
@@ -63,19 +66,84 @@ const YES_NO: ReadonlyMap<string, boolean> = new Map([
 
 /**
  * Reads a table with a row for each member of a family; the family's own columns need to be filled in only one of them.
- * `blank`: the rows of families that were not visited yet. Problem masukan.tidak_sah.
+ * `blank`: the rows of families that were not visited yet. On a sheet, a fault holds only its own family. Problem masukan.tidak_sah.
  */
-export async function readWawancara(reading: Reading<Column>, today: string) {
-  const { rows: table, account } = await readRows(reading, INTERVIEW_TABLE, {
+export async function readWawancara(
+  reading: Reading<Column>,
+  today: string,
+  judge: (one: Interview) => Wrong[],
+) {
+  const sizes = new Map<string, number>()
+  const {
+    rows: table,
+    wrong,
+    account,
+  } = await readRows(reading, INTERVIEW_TABLE, {
+    skips: 'onSheet',
     kinds: { blok: 'number', nomor: 'number', nik: 'code', no_kk: 'code', tanggal_lahir: 'birth' },
-    check: (row, fault) => checkRow(row, fault, today),
+    check(row, fault) {
+      sizes.set(familyOf(row), (sizes.get(familyOf(row)) ?? 0) + 1)
+      checkRow(row, fault, today)
+    },
   })
   const filled = table.filter((row) => ANSWER_COLUMNS.some((column) => row[column] !== ''))
-  const families = Map.groupBy(filled, (row) => `${readCount(row.blok)}/${readCount(row.nomor)}`)
-  const faults: Wrong[] = []
-  const list = [...families.values()].flatMap((rows) => joinRows(rows, faults))
-  requireSound(FILE, list, faults)
-  return { list, account, blank: table.length - filled.length }
+  const families = Map.groupBy(filled, familyOf)
+  const sound = Map.groupBy(table, familyOf)
+  const joined = [...families].map(([key, rows]) => {
+    const faults: Wrong[] = []
+    const found = joinRows(rows, faults)
+    return {
+      rows,
+      found,
+      faults,
+      judged: found.flatMap(judge),
+      isWhole: sound.get(key)?.length === sizes.get(key),
+    }
+  })
+  const { kept = [], held = [] } = Object.groupBy(joined, ({ faults, judged, isWhole }) =>
+    isWhole && faults.length + judged.length === 0 ? 'kept' : 'held',
+  )
+  // a row whose family is in doubt may be the missing member of any other
+  const isStray =
+    wrong.some(({ faults }) => faults.some(({ column }) => column === 'blok' || column === 'nomor')) ||
+    held.some(
+      ({ found, judged, isWhole }) =>
+        (isWhole && found.length === 0) || judged[0]?.[1] === 'galat.tidak_terundi',
+    )
+  if (isStray || kept.length === 0 || !isOnSheet(reading.answers)) {
+    refuseRows(reading, { field: FILE }, { sound: 0, wrong })
+    for (const step of ['faults', 'judged'] as const)
+      requireSound(
+        FILE,
+        joined,
+        held.flatMap((one) => one[step]),
+      )
+  }
+  const waiting = held.flatMap(({ rows, faults, judged, isWhole }) =>
+    rows.map((row) => holdRow(row, isWhole ? [...faults, ...judged] : [])),
+  )
+  return {
+    list: kept.flatMap(({ found }) => found),
+    wrong: [...wrong, ...waiting].sort((a, b) => a.lembar.localeCompare(b.lembar) || a.baris - b.baris),
+    account,
+    blank: table.length - filled.length,
+  }
+}
+
+function familyOf(row: TableRow<Column>): string {
+  return `${readCount(row.blok)}/${readCount(row.nomor)}`
+}
+
+/** A row of a family with faults, with those that are its own. */
+function holdRow(row: ReadRow<Column>, ofFamily: readonly Wrong[]): WrongRow {
+  const { at, baris, lembar } = row
+  const own = ANSWER_COLUMNS.flatMap((column) =>
+    ofFamily.flatMap(([place, galat]) =>
+      place === `${at}.${column}` ? { column, cell: row[column], galat } : [],
+    ),
+  )
+  const beside = { column: 'nomor', cell: row.nomor, galat: 'galat.sekeluarga_keliru' }
+  return { at, baris, lembar, faults: own.length > 0 ? own : [beside] }
 }
 
 function checkRow(row: TableRow<Column>, fault: Fault<Column>, today: string): void {

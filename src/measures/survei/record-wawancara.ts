@@ -7,11 +7,18 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Tanggal, Uuid } from '../../core/perkara/fields.ts'
-import { accountSection, handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
+import {
+  accountSection,
+  handAccount,
+  handWrong,
+  RINCIAN,
+  WRONG_ROWS,
+  wrongSections,
+} from '../../core/perkara/tell-table.ts'
 import { type Ciri, hasAnswer, NOT_ASKED, OLDEST_HEAD, QUESTIONS, YOUNGEST_HEAD } from './ciri.ts'
 import { findLinks } from './find-links.ts'
 import type { Survei } from './published-store.ts'
-import { Nomor, openUpload, requireSound, Upload, type Wrong } from './read-upload.ts'
+import { Nomor, openUpload, Upload, type Wrong } from './read-upload.ts'
 import {
   FILE,
   INTERVIEW_TABLE,
@@ -36,6 +43,7 @@ import {
 } from './survei-store.ts'
 import { say } from '../../platform/lib/language.ts'
 import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
+import { markWrong } from '../../core/perkara/unggahan/mark-rows.ts'
 
 const Sixteen = Type.Optional(Type.String({ pattern: '^[0-9]{16}$' }))
 const Member = Type.Object({
@@ -92,7 +100,7 @@ export const addWawancara = defineOfficeAct('survei', 'addWawancara', {
   },
 })
 
-/** The same for a table of families. With one fault nothing is stored. */
+/** The same for a table of families. With one fault a program stores nothing. */
 export const uploadWawancara = defineOfficeAct('survei', 'uploadWawancara', {
   correction: 'again',
   oleh: PENELITI,
@@ -102,11 +110,12 @@ export const uploadWawancara = defineOfficeAct('survei', 'uploadWawancara', {
     keluarga_dicatat: Type.Integer(),
     sudah_tercatat: Type.Integer(),
     baris_belum_diisi: Type.Integer(),
+    ...WRONG_ROWS,
     ...RINCIAN,
   }),
   table: { field: FILE, open: (act, input) => openUpload(act, input[FILE], INTERVIEW_TABLE, input) },
   async preview(act, input, sheet) {
-    const { survei, list, answered, account } = await readSent(act, input)
+    const { survei, list, answered, wrong, account } = await readSent(act, input)
     const keys = await openSubjectKeys(
       act,
       answered.map((one) => one.cacah_id),
@@ -120,15 +129,17 @@ export const uploadWawancara = defineOfficeAct('survei', 'uploadWawancara', {
     })
     sheet?.set(sheet.places, () => ({ kind: 'keluar', text: say('hasil_baris.kosong') }))
     sheet?.set(placed, ({ news }) => (news ? { kind: news.answer ? 'berubah' : 'baru' } : { kind: 'sama' }))
-    return [accountSection(account)]
+    if (sheet) markWrong(sheet, wrong)
+    return [...wrongSections(wrong), accountSection(account)]
   },
   async run(act, input) {
-    const { survei, list, answered, blank, account } = await readSent(act, input)
+    const { survei, list, answered, blank, wrong, account } = await readSent(act, input)
     const keluarga_dicatat = await storeAnswers(act, survei, input.peristiwa_id, answered)
     return {
       keluarga_dicatat,
       sudah_tercatat: list.length - keluarga_dicatat,
       baris_belum_diisi: blank,
+      ...handWrong(wrong),
       ...handAccount(account),
     }
   },
@@ -141,12 +152,12 @@ async function readSent(
   sent: { survei_id: string; [FILE]: string; bacaan?: TableAnswers },
 ): Promise<SentAnswers> {
   const survei = await lockOpenSurvei(act, sent.survei_id)
-  const read = await readWawancara(await openUpload(act, sent[FILE], INTERVIEW_TABLE, sent), dateOf(act.now))
-  const { list } = read
+  const reading = await openUpload(act, sent[FILE], INTERVIEW_TABLE, sent)
   const drawn = await findDrawn(act, survei)
-  const faults = list.flatMap((one) => findFaults(one, drawn.has(cacahIdOf(survei, one.blok, one.nomor))))
-  requireSound(FILE, list, faults)
-  return { ...read, survei, answered: pair(survei, list, drawn) }
+  const read = await readWawancara(reading, dateOf(act.now), (one) =>
+    findFaults(one, drawn.has(cacahIdOf(survei, one.blok, one.nomor))),
+  )
+  return { ...read, survei, answered: pair(survei, read.list, drawn) }
 }
 
 async function findDrawn(act: Act, survei: Survei): Promise<ReadonlyMap<string, Drawn>> {

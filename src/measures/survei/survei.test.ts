@@ -177,7 +177,7 @@ const answersOf = (rows: readonly unknown[][]) => ({
   berkas_wawancara: uploadOf([[...ANSWER_HEAD, 'Jenis Kelamin Kepala', 'umur_kepala'], ...rows]),
 })
 
-test('answers with a faulty cell, a substitute or a name without consent are refused whole', async () => {
+test('answers with a faulty cell, a substitute or a name without consent are refused whole, or on a sheet by family', async () => {
   const faults = {
     '2.miskin': ['galat.nol_satu', [1, 2, 'selesai', 'agak', 0]],
     '2.nik': ['galat.enam_belas', [1, 2, 'selesai', 1, 1, '', 'Darsih', '33010157']],
@@ -192,6 +192,15 @@ test('answers with a faulty cell, a substitute or a name without consent are ref
     assert.equal(isian[`berkas_wawancara.${place}`], galat)
   }
   assert.equal((await refusalOf('publishSurvei', {})).code, 'survei.belum_lengkap')
+  const look = (row: unknown[]) =>
+    sendTable(office, 'ayu', '/petugas/survei/uploadWawancara', {
+      survei_id,
+      ...answersOf([[1, 1, 'menolak'], [1, 2, 'selesai', 1, 1, '', 'Karta'], row]),
+    })
+  const held = await look([...faults['2.nik'][1]])
+  assert.match(held.words, / 2 Baru.* 3 Perlu dilihat.*aris lain dari keluarga ini.* 4 Perlu dilihat/)
+  assert.match(held.html, /name="dilihat"/)
+  assert.doesNotMatch((await look([1, 16, '', '', '', '', 'Darsih'])).html, /name="dilihat"/)
   const older = uploadOf([ANSWER_HEAD, ...ANSWERS.map((row) => row.slice(0, ANSWER_HEAD.length))])
   const sheet = await sendTable(office, 'ayu', '/petugas/survei/uploadWawancara', {
     survei_id,

@@ -6,18 +6,19 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Dasar, FileField, TABLE_FILES, Tanggal } from '../../../core/perkara/fields.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
-import { accountSection } from '../../../core/perkara/tell-table.ts'
+import { accountSection, handWrong, WRONG_ROWS, wrongSections } from '../../../core/perkara/tell-table.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { ADMIN, giveRole, invitedId, inviteNew } from './petugas-acts.ts'
 import { dutyOf, type Listed, openPetugasList, readPetugasList } from './read-petugas-list.ts'
 import type { DoorResult } from '../../../core/table/sheet-results.ts'
+import { markWrong } from '../../../core/perkara/unggahan/mark-rows.ts'
 
 const MOST_LETTERS = 200_000
 
 /**
- * Invites everybody on a list, each as invitePetugas does. With one wrong row nobody is invited. Who has this duty already, or has come
- * in since, is left out and named. Problems: those of invitePetugas.
+ * Invites everybody on a list, each as invitePetugas does. With one wrong row nobody is invited, except from a file's sheet.
+ * Who has this duty already, or has come in since, is left out and named. Problems: those of invitePetugas.
  */
 export const invitePetugasBulk = defineOfficeAct('petugas', 'invitePetugasBulk', {
   correction: { by: 'endPenugasan' },
@@ -35,6 +36,7 @@ export const invitePetugasBulk = defineOfficeAct('petugas', 'invitePetugasBulk',
       surel: Type.Optional(Type.String()),
       undangan: Type.Optional(Type.String()),
       tidak_diundang: Type.Optional(Type.Literal('sudah_bertugas')),
+      baris_keliru: WRONG_ROWS.baris_keliru,
     }),
   ),
   table: {
@@ -47,7 +49,7 @@ export const invitePetugasBulk = defineOfficeAct('petugas', 'invitePetugasBulk',
     return {}
   },
   async preview(act, input, sheet) {
-    const { listed, places, account } = await readPetugasList(act, input)
+    const { listed, places, wrong, account } = await readPetugasList(act, input)
     const rows = await readInvited(act, input, listed)
     const fresh = rows.filter(({ isKnown }) => !isKnown).length
     const title = say('undang.daftar', { jumlah: fresh, dilewati: rows.length - fresh })
@@ -58,7 +60,9 @@ export const invitePetugasBulk = defineOfficeAct('petugas', 'invitePetugasBulk',
       places.map((place, at) => ({ ...place, one: rows[at] })),
       ({ one }) => one && resultOf(one),
     )
+    if (sheet) markWrong(sheet, wrong)
     return [
+      ...wrongSections(wrong),
       { title, columns: columns.map((name) => say(name)), rows: cells, besideSheet: 'omitted' },
       accountSection(account),
     ]
@@ -66,7 +70,9 @@ export const invitePetugasBulk = defineOfficeAct('petugas', 'invitePetugasBulk',
   async run(act, input) {
     const { mulai, sampai, dasar } = input
     const term = { mulai, dasar, ...(sampai !== undefined && { sampai }) }
-    const rows = await readInvited(act, input, (await readPetugasList(act, input)).listed)
+    const { listed, wrong } = await readPetugasList(act, input)
+    const { baris_keliru } = handWrong(wrong)
+    const rows = await readInvited(act, input, listed)
     const handed = []
     for (const one of rows.filter(({ isKnown }) => !isKnown)) {
       const { petugas_id, undangan } = await inviteNew(act, { ...one, ...term })
@@ -83,6 +89,7 @@ export const invitePetugasBulk = defineOfficeAct('petugas', 'invitePetugasBulk',
     return [
       ...handed,
       ...known.map((one) => ({ ...tellOfficer(one), tidak_diundang: 'sudah_bertugas' as const })),
+      ...(baris_keliru ? [{ nama: '', peran: '', wilayah: '', baris_keliru }] : []),
     ]
   },
 })

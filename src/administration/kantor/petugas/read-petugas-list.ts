@@ -2,7 +2,14 @@ import { Value } from 'typebox/value'
 import type { FieldFault } from '../../../platform/lib/fields/field-fault.ts'
 import { type Act, getFileStore } from '../../../platform/audit/act.ts'
 import type { Account } from '../../../platform/lib/formats/table/table-account.ts'
-import { readRows, type TableKind, wrongTable } from '../../../core/table/read-table.ts'
+import {
+  readRows,
+  refuseRows,
+  type TableKind,
+  type TableRow,
+  type WrongRow,
+  wrongTable,
+} from '../../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../../core/table/table-act.ts'
 import { isPeranPetugas, type PeranPetugas } from '../../../core/petugas/petugas.ts'
 import { SurelField } from '../../../core/petugas/surel.ts'
@@ -52,21 +59,34 @@ const HEADINGS = {
 export async function readPetugasList(
   act: Act,
   sent: PetugasList,
-): Promise<{ listed: Listed[]; places: RowPlace[]; account: Account }> {
+): Promise<{ listed: Listed[]; places: RowPlace[]; wrong: WrongRow[]; account: Account }> {
   const { kind, reading } = await openPetugasList(act, sent)
   const { field } = kind
   const peranOf = await peranFinder(act)
   const placeOf = placeFinder(act)
-  const listed: Listed[] = []
+  const read = (row: TableRow<'nama' | 'desa' | 'kecamatan' | 'peran' | 'surel'>) => {
+    const { nama, surel } = row
+    const typed = row.peran === '' ? [OPERATOR] : row.peran.split('+')
+    const roles = typed.map((role) => peranOf(role.trim()))
+    const [peran, ...more] = new Set(roles.filter((role) => role !== undefined))
+    const place = placeOf(row, roles.includes(OPERATOR))
+    const one: Listed | null =
+      peran && 'kode' in place
+        ? { nama, peran, more, kode_wilayah: place.kode, ...(surel !== '' && { surel }) }
+        : null
+    return { roles, place, one }
+  }
   const seen = new Set<string>()
-  const { rows: places, account } = await readRows(reading, kind, {
+  const {
+    rows: places,
+    wrong,
+    account,
+  } = await readRows(reading, kind, {
+    skips: sent.berkas_petugas ? 'onSheet' : undefined,
     kinds: { desa: 'code' },
     check(row, fault) {
       const { nama, surel } = row
-      const typed = row.peran === '' ? [OPERATOR] : row.peran.split('+')
-      const roles = typed.map((one) => peranOf(one.trim()))
-      const [peran, ...more] = new Set(roles.filter((one) => one !== undefined))
-      const place = placeOf(row, roles.includes(OPERATOR))
+      const { roles, place, one } = read(row)
       if (nama === '') fault('nama', 'galat.required')
       if (nama.length > LONGEST_NAME) fault('nama', 'galat.maxLength')
       if (roles.includes(undefined)) fault('peran', { key: 'galat.peran', tertulis: row.peran })
@@ -75,16 +95,18 @@ export async function readPetugasList(
       // whoever reads one mailbox would open the invitations of all
       if (surel !== '' && seen.has(surel.toLowerCase())) fault('surel', 'galat.surel_dua_kali')
       seen.add(surel.toLowerCase())
-      if (peran === undefined || 'galat' in place) return
-      const one = { nama, peran, more, kode_wilayah: place.kode, ...(surel !== '' && { surel }) }
+      if (!one) return
       if (seen.has(dutyOf(one))) fault('nama', 'galat.dua_kali')
       seen.add(dutyOf(one))
-      listed.push(one)
     },
   })
+  // the mailbox may belong to the later row, so the earlier one is not sound either
+  if (wrong.some(({ faults }) => faults.some(({ galat }) => galat === 'galat.surel_dua_kali')))
+    refuseRows(reading, { field }, { sound: 0, wrong })
+  const listed = places.flatMap((row) => read(row).one ?? [])
   if (listed.length === 0) throw wrongTable(field, [[field, 'galat.minItems']])
   if (listed.length > MOST_ROWS) throw wrongTable(field, [[field, 'galat.maxItems']])
-  return { listed, places, account }
+  return { listed, places, wrong, account }
 }
 
 export async function openPetugasList(act: Act, sent: PetugasList) {

@@ -83,6 +83,7 @@ export function showDone(props: {
       {handed.map((said) => (
         <dl class={list ? 'card slip' : 'card'}>
           {said.map(([name, value]) => {
+            if (list && value === '') return null
             const hint = findWords([`${list}.${name}`, `${name}.${value}.serahkan`, `${name}.serahkan`])
             return (
               <>

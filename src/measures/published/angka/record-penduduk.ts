@@ -11,15 +11,23 @@ import { ERASURE, KodeKabkota } from '../../../core/perkara/fields.ts'
 import type { Look } from '../../../core/perkara/look.ts'
 import { openSentTable, readRows, type TableKind } from '../../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../../core/table/table-act.ts'
-import { accountSection, handAccount, RINCIAN } from '../../../core/perkara/tell-table.ts'
+import {
+  accountSection,
+  handAccount,
+  handWrong,
+  RINCIAN,
+  WRONG_ROWS,
+  wrongSections,
+} from '../../../core/perkara/tell-table.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
+import { markWrong } from '../../../core/perkara/unggahan/mark-rows.ts'
 
 const MOST_PEOPLE = 20_000_000
 const FIELD = 'tabel_penduduk'
 
 /**
  * Records how many people live in a regency, and in its subdistricts and villages as far as it is known, with the source: the open
- * figures are then also given per population. With one error nothing is stored. Problem masukan.tidak_sah.
+ * figures are then also given per population. With one error a program stores nothing. Problem masukan.tidak_sah.
  */
 export const recordPenduduk = defineOfficeAct('jumlah_penduduk', 'recordPenduduk', {
   correction: 'again',
@@ -33,7 +41,7 @@ export const recordPenduduk = defineOfficeAct('jumlah_penduduk', 'recordPenduduk
       Type.String({ maxLength: LIMITS.fileBytes, contentMediaType: 'text/csv', [ERASURE]: 'nobody' }),
     ),
   },
-  hands: Type.Object({ dicatat: Type.Integer(), ...RINCIAN }),
+  hands: Type.Object({ dicatat: Type.Integer(), ...WRONG_ROWS, ...RINCIAN }),
   table: { field: FIELD, open: openPlaces },
   async preview(act, input, sheet) {
     const table = await readPlaces(act, input)
@@ -43,7 +51,8 @@ export const recordPenduduk = defineOfficeAct('jumlah_penduduk', 'recordPenduduk
       kind: 'ikut',
       text: `${wilayah.find(kode_wilayah)?.nama ?? 'tidak dikenal'}, ${formatAngka('id', Number(jumlah))}`,
     }))
-    return [accountSection(table.account)]
+    if (sheet) markWrong(sheet, table.wrong)
+    return [...wrongSections(table.wrong), accountSection(table.account)]
   },
   async run(act, { peristiwa_id, kode_kabkota, tahun, sumber_penduduk: sumber, jumlah_penduduk, ...more }) {
     const tugas = requireTugas(act, kode_kabkota)
@@ -68,7 +77,7 @@ export const recordPenduduk = defineOfficeAct('jumlah_penduduk', 'recordPenduduk
         ...{ jenis: 'jumlah_penduduk.record', kode_kabkota, subject_id: null },
         isi: { peristiwa_id, tahun, sumber, dicatat },
       })
-    return { dicatat, ...(table && handAccount(table.account)) }
+    return { dicatat, ...handWrong(table?.wrong ?? []), ...(table && handAccount(table.account)) }
   },
 })
 
@@ -100,6 +109,7 @@ async function readPlaces(act: Act, sent: SentTable) {
   const reading = await openPlaces(act, sent)
   if (!reading) return null
   return readRows(reading, TABLE, {
+    skips: 'onSheet',
     unique: 'kode_wilayah',
     kinds: { kode_wilayah: 'code', jumlah: 'number' },
     check({ kode_wilayah: kode, jumlah }, fault) {
