@@ -103,8 +103,9 @@ export async function runImpor(
 ): Promise<Impor> {
   const run: ImporRun = { ...deps, act: (fn) => runBulkAct(deps, actor, fn) }
   const begun = await startImpor(deps, actor, input)
-  const settled = await settleSusunan(run, begun, await openKept(run, begun), { said: input.said })
-  return resumeImpor(deps, actor, settled, onProgress)
+  const source = await openKept(run, begun)
+  const settled = await settleSusunan(run, begun, source, { said: input.said })
+  return resumeImpor(deps, actor, settled, onProgress, source)
 }
 
 /** Stores the encrypted file and the row of the import. From then on, the import can be resumed. */
@@ -175,11 +176,12 @@ export async function resumeImpor(
   actor: Actor,
   begun: Impor,
   onProgress?: Progress,
+  opened?: FileSource,
 ): Promise<Impor> {
   const deps = { ...given, keystore: rememberBlindIndex(given.keystore) }
   const run: ImporRun = { ...deps, act: (fn) => runBulkAct(deps, actor, fn) }
   try {
-    return await takeSteps(run, actor, begun, onProgress)
+    return await takeSteps(run, actor, begun, opened ?? (await openKept(run, begun)), onProgress)
   } catch (error) {
     // without the database it can't be noted, and the first error says more
     await run.act((act) => markStuck(act, begun)).catch(() => {})
@@ -187,9 +189,14 @@ export async function resumeImpor(
   }
 }
 
-async function takeSteps(run: ImporRun, actor: Actor, begun: Impor, onProgress?: Progress): Promise<Impor> {
+async function takeSteps(
+  run: ImporRun,
+  actor: Actor,
+  begun: Impor,
+  source: FileSource,
+  onProgress?: Progress,
+): Promise<Impor> {
   const reread = () => run.act((act) => getImpor(act, begun.impor_id))
-  const source = await openKept(run, begun)
   const settled = await settleSusunan(run, begun, source)
   if (settled.tahap === 'disusun') return settled
   if (settled.tahap === 'diperiksa') await checkStep(run, actor, settled, source)

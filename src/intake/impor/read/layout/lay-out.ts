@@ -49,10 +49,39 @@ export async function layOut(
   stored: Susunan | null = null,
   nameOf: NameOf<Kolom> = findKolom,
 ): Promise<Layout> {
+  const isOfToday = !stored?.lembar || (stored.pintu && stored.berlabel && stored.dijaga)
+  if (typeof source === 'string' || nameOf !== findKolom || !isOfToday)
+    return layOutAnew(source, stored, nameOf)
+  const own = stored && [stored.baris_judul, stored.lembar].join()
+  const last = lastLayouts.get(source)
+  // a guessed layout is also that of an arrangement which has taken its head
+  const isTaken =
+    last?.own === null &&
+    !last.hasLabels &&
+    last.layout.sheets.some(({ head }) => head && head.baris === stored?.baris_judul)
+  if (last && (last.own === own || isTaken)) return last.layout
+  const seen = { hasLabels: false }
+  const layout = await layOutAnew(source, stored, nameOf, seen)
+  lastLayouts.set(source, { ...seen, own, layout })
+  return layout
+}
+
+/** `hasLabels`: a sheet has stacked labels, which a stored head may overrule. */
+type Seen = { hasLabels: boolean }
+
+/** The stages that read one opened file share its layout, and with it the search for its far notes. */
+const lastLayouts = new WeakMap<object, Seen & { own: string | null; layout: Layout }>()
+
+async function layOutAnew(
+  source: FileSource & Unsealing,
+  stored: Susunan | null,
+  nameOf: NameOf<Kolom>,
+  seen?: Seen,
+): Promise<Layout> {
   const isUnsplit = stored?.lembar !== undefined && stored.pintu === undefined
   const laid = await laySheets(source, {
     nameOf,
-    reshapers: listReshapers(nameOf, stored, isUnsplit),
+    reshapers: listReshapers(nameOf, stored, isUnsplit, seen),
     isBlank: isEmptyRecord,
     isTablesOnly: isUnsplit,
     findHead(sample) {
@@ -77,9 +106,15 @@ export async function layOut(
 }
 
 /** They leave one person in a row, and one fact in a cell. */
-function listReshapers(nameOf: NameOf<Kolom>, stored: Susunan | null, isUnsplit: boolean): Reshaper[] {
+function listReshapers(
+  nameOf: NameOf<Kolom>,
+  stored: Susunan | null,
+  isUnsplit: boolean,
+  seen?: Seen,
+): Reshaper[] {
   const unstack: Reshaper = ({ sheet, sample }) => {
     const labels = findStackedLabels(sample.slice(0, HEAD_WITHIN), isUnsplit)
+    if (labels && seen) seen.hasLabels = true
     return labels && labels.baris !== stored?.baris_judul ? unstackLabels(sheet) : null
   }
   const nameFirst: NameOf<Kolom> = (heading) => nameOf(heading) || nameOf(heading.split('/')[0] ?? '')

@@ -169,7 +169,9 @@ export async function* readText(source: FileSource, encoding: LazyEncoding): Asy
       if (detected !== 'utf-8') decoder = decoderOf(detected)
       detect = null
     }
-    yield decoder ? decoder.decode(bytes, { stream: true }) : decodeWindows1252(bytes)
+    // until another byte comes, the text is ASCII and needs no decoder
+    if (detect) yield bytes.toString('latin1')
+    else yield decoder ? decoder.decode(bytes, { stream: true }) : decodeWindows1252(bytes)
   }
   const last = decoder?.decode() ?? ''
   if (last !== '') yield last
