@@ -87,13 +87,13 @@ async function storeAfter(
   const known = await run.act((act) => findBefore(act, impor))
   let kursor = impor.kursor
   for await (const { list, ...columns } of readBatches(run, impor, source)) {
-    const first = kursor
-    const last = list.at(-1)?.baris ?? first
+    const [first, last] = [kursor, list.at(-1)?.baris ?? kursor]
     kursor = last
+    const written = list.map(({ read }) => read)
     await lanes.add(new Set(list.flatMap(keysOf)), async ({ before, isTaken }) => {
       await run.act(async (act) => {
         const masks = await findMasks(act, impor, first + 1, last)
-        for (const row of list) row.mask = masks.get(row.baris) ?? 0
+        reset(list, written, masks)
         const file = { impor, ...columns }
         const due = withFacts(
           list.filter((row) => !(row.mask & skipped)),
@@ -131,6 +131,18 @@ async function storeAfter(
   await run.act(async (act) =>
     settleLeft(act, impor, [], await findEarlier(act, impor, kursor + 1, MOST_ROWS)),
   )
+}
+
+/** A transaction may run again, after `nameRows` has changed its rows. */
+function reset(
+  list: readonly Unmasked[],
+  written: readonly Unmasked['read'][],
+  masks: ReadonlyMap<number, number>,
+): void {
+  list.forEach((row, n) => {
+    row.read = written[n] ?? row.read
+    row.mask = masks.get(row.baris) ?? 0
+  })
 }
 
 async function findBefore(

@@ -217,7 +217,11 @@ test('a column of births has one order of day and month, and no century is guess
   const readBirths = async (...cells: string[]): Promise<unknown[]> => {
     const rows = cells.map((cell) => [1, 1, 'selesai', 1, 1, '', 'Darsih', '', cell])
     const survey = await surveyTable(Buffer.from(csvOf([ANSWER_HEAD, ...rows])), INTERVIEW_TABLE)
-    const { list, account } = await readWawancara(chooseReading(survey, INTERVIEW_TABLE), '2026-11-10')
+    const { list, account } = await readWawancara(
+      chooseReading(survey, INTERVIEW_TABLE),
+      '2026-11-10',
+      () => [],
+    )
     return [...list.flatMap(({ anggota }) => anggota.map((one) => one.tanggal_lahir)), ...account.notes]
   }
   assert.deepEqual(await readBirths('08/17/1961', '03/04/1980', '2026'), [
