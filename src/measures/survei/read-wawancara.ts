@@ -74,11 +74,7 @@ export async function readWawancara(
   judge: (one: Interview) => Wrong[],
 ) {
   const sizes = new Map<string, number>()
-  const {
-    rows: table,
-    wrong,
-    account,
-  } = await readRows(reading, INTERVIEW_TABLE, {
+  const read = await readRows(reading, INTERVIEW_TABLE, {
     skips: 'onSheet',
     kinds: { blok: 'number', nomor: 'number', nik: 'code', no_kk: 'code', tanggal_lahir: 'birth' },
     check(row, fault) {
@@ -86,6 +82,7 @@ export async function readWawancara(
       checkRow(row, fault, today)
     },
   })
+  const { rows: table, wrong, account } = read
   const filled = table.filter((row) => ANSWER_COLUMNS.some((column) => row[column] !== ''))
   const families = Map.groupBy(filled, familyOf)
   const sound = Map.groupBy(table, familyOf)
