@@ -117,6 +117,7 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       <KeySection {...forms} />
       {!pageOf(own.jenis).isAboutData && <WayIn context={context} own={own} />}
       {own.usulan && <RujukanSection {...shared} rujukan={own.usulan.rujukan} />}
+      {own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />}
       <ReportSection {...forms} outcome={report} secret={outcome.secret} />
       <ActionsSection {...shared} newId={newId} forms={own.forms} outcome={form} ticket={own.ticket} />
       <Records {...forms} outcome={outcome} alamat={alamat} />
@@ -149,11 +150,9 @@ function Records(props: Required<CaseProps>) {
   const isFolded = Boolean(own.saya ?? own.bantuan)
   const isRankWrong = report?.receipt === null && report.typed.kolom === 'desil'
   const isCurrent = !isFolded || isWaiting(own) || foto !== undefined
-  const pendamping = own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />
   const hasData = Boolean(own.recorded ?? own.peringkat)
   return (
     <>
-      {isCurrent && pendamping}
       {isCurrent && <Progress {...props} />}
       <Fold
         title={own.hasSurat ? lipat.milikSurat : lipat.milik}
@@ -169,7 +168,6 @@ function Records(props: Required<CaseProps>) {
               <RankSection {...shared} own={own} newId={newId} outcome={report} peringkat={own.peringkat} />
             )}
           </Fold>
-          {!isCurrent && pendamping}
           {!isCurrent && (
             <Fold title={lipat.riwayat}>
               <Progress {...props} />
