@@ -428,7 +428,8 @@ test('a stranger whose aid has not come needs an officer only if she asks for on
 test('a number with notices is answered at once and shown with its family, until she is sealed or reports on others', async () => {
   const individu_id = (await createPaid(regency, 'Lastri', `+${nomor}`)).of('Ibu')
   await act(regency, 'sistem', (own) => saveTarget(own, [{ individu_id, kode_kabkota: '3201', nomor }]))
-  assert.match(await send('pkh saya belum cair'), /Rp600\.000/)
+  for (const text of ['saya tidak dapat bansos yang cair minggu lalu', 'pkh saya belum cair'])
+    assert.match(await send(text), /Rp600\.000/)
   await send('Kantornya di mana')
   assert.equal((await inbox()).match(/\/petugas\/keluarga\/[\w-]{36}/g)?.length, 5)
   await send('bantuan dipotong rt')

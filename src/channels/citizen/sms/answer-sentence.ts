@@ -16,7 +16,8 @@ import type { CheckQuestion } from '../../../core/penduduk/search/check-question
 export async function answerSentence(deps: SmsDeps, masuk: IncomingSms, step: SmsAnswer): Promise<string> {
   const { dialog, forOfficer, jawab } = step
   if (!forOfficer) return jawab
-  const aid = forOfficer.topik === 'keTerhenti' ? await readAid(deps, masuk, dialog.bahasa, null) : null
+  const isUnpaid = forOfficer.topik === 'keTerhenti' || forOfficer.topik === 'keCairAtauUsul'
+  const aid = isUnpaid ? await readAid(deps, masuk, dialog.bahasa, null) : null
   const passed = await passToOfficer(deps, masuk, dialog, { ...forOfficer, lead: aid ?? forOfficer.lead })
   return passed ?? aid ?? jawab
 }

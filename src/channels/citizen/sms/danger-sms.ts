@@ -22,7 +22,7 @@ import type { Need } from '../../../core/form/need-question.ts'
 import { takesNoCalls } from '../../../core/penduduk/akomodasi/akomodasi.ts'
 import { findNeedsInWords } from '../../../intake/pertolongan/sender-needs.ts'
 import { findStatus, readCommand } from './read/read-sms.ts'
-import { readSubject } from './read/read-subject.ts'
+import { isOfferedUsul } from './read/read-subject.ts'
 
 interface DangerDeps extends ActDeps {
   desa: CariDesa
@@ -140,11 +140,7 @@ function allowsReplies(text: string): boolean {
 /** Beside the danger it begins a proposal, or has a keyword's fields. */
 function hasRequest(text: string): boolean {
   const read = readCommand(text, true)
-  return (
-    read !== null ||
-    findStatus(text) !== null ||
-    (readIntent(text) === 'usul' && readSubject(text) === 'usul')
-  )
+  return read !== null || findStatus(text) !== null || (readIntent(text) === 'usul' && isOfferedUsul(text))
 }
 
 /** The dialogue has asked what happened. The answer belongs to it, whatever it tells of. */

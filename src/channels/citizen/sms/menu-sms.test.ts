@@ -67,9 +67,12 @@ test('who has applied, or was taken off a list, is not told to apply', () => {
 test('a story is answered by all its words, and gets the menu where they disagree', () => {
   const school = 'cucu ikut jalur gakin di smp swasta, sekolah menagih spp dan biaya seragam, ijazah ditahan'
   for (const [text, answer] of [
-    ['status gakin paman tiba tiba berubah, kenapa sekarang non padahal sebelumnya masih', 'keTerhenti'],
-    ['pengajuan gakin emak sudah lama, sudah disurvei dinsos, sampai bulan ini masih menunggu', 'statusCara'],
-    ['saya tidak dapat bansos yang cair minggu lalu', 'keTerhenti'],
+    ['status gakin paman tiba tiba berubah, kenapa sekarang non padahal sebelumnya masih', 'keCairAtauUsul'],
+    [
+      'pengajuan gakin emak sudah lama, sudah disurvei dinsos, sampai bulan ini masih menunggu',
+      'keStatusAtauUsul',
+    ],
+    ['saya tidak dapat bansos yang cair minggu lalu', 'keCairAtauUsul'],
     [school, 'keSekolah'],
     ['kami warga kurang mampu, sudah lama menunggu lampu gang dipasang oleh pihak kelurahan', 'menu'],
   ] as const)
@@ -80,10 +83,40 @@ test('a story is answered by all its words, and gets the menu where they disagre
   }
 })
 
+test('an answer for two subjects names a working keyword for each, in one SMS of each language', () => {
+  for (const language of ['INDONESIA', 'ENGLISH', 'JAWA', 'SUNDA'])
+    for (const [text, other] of [
+      ['saya tidak dapat bansos yang cair minggu lalu', 'CAIR'],
+      ['pengajuan gakin emak sudah lama, sudah disurvei dinsos, sampai bulan ini masih menunggu', 'STATUS'],
+    ] as const) {
+      const step = talk(language, text)
+      const said = 'jawab' in step ? step.jawab : assert.fail(text)
+      assert.ok((countSeptets(said) ?? Infinity) <= SMS_SEPTETS, said)
+      const next = new Set(said.match(/[A-Z]{4,}/g)?.map((word) => answerTo(language, text, word)))
+      assert.ok(next.has('mulaiUsul') && next.has(answerTo(language, other)), said)
+    }
+})
+
+test('the name of a list after a keyword is not guessed to be a village', () => {
+  assert.equal(answerTo('usul penerima gakin'), 'mulaiUsul')
+})
+
+test('a phrase does not decide a story that is about something else', () => {
+  for (const [text, answer] of [
+    ['di desa saya pembagian beras salah sasaran, pemilik penggilingan padi ikut antre', 'keSanggah'],
+    ['dulu saya dapat pkh, kenapa sekarang tidak dapat lagi, ini namanya salah sasaran', 'menu'],
+    ['saya ikhlas tidak dapat pkh lagi sekarang, warung sudah ramai dan anak bekerja', 'menu'],
+  ] as const)
+    assert.equal(answerTo(text), answer, text)
+})
+
 test('a story that also reports on others stays a report, which hides its sender', () => {
   const text =
     'status gakin paman tiba tiba berubah, kenapa sekarang non padahal sebelumnya masih, salah sasaran'
-  assert.partialDeepStrictEqual(talk(text), { forOfficer: { topik: 'keSanggah' } })
+  const answered = 'kenapa saya tidak pernah dapat bansos sama sekali padahal terdaftar gakin, ini tidak adil'
+  assert.equal(answerTo(answered), 'keCairAtauUsul')
+  for (const one of [text, answered])
+    assert.partialDeepStrictEqual(talk(one), { forOfficer: { topik: 'keSanggah' } })
 })
 
 test('a plea to turn insurance on is urgent only while somebody is being treated', () => {

@@ -24,7 +24,8 @@ import { pageOf, wordsOfStatus } from '../../../core/perkara/citizen/citizen-tex
 import type { CheckQuestion } from '../../../core/penduduk/search/check-question.ts'
 import { answerMenu, askOfficer, keepMenu, offerMenu } from './menu-sms.ts'
 import { MOST_TOLD } from './pengaduan-sms.ts'
-import { readSubject } from './read/read-subject.ts'
+import { namesAid } from './read/match-subject.ts'
+import { readSubject, topicOf } from './read/read-subject.ts'
 
 /**
  * The SMS conversation as a pure rule: from the message and the state of the conversation it computes the answer, the
@@ -183,8 +184,9 @@ function bahasaAfter({ bahasa }: SmsDialog, read: ReadCommand | null): Bahasa {
 function isSentence({ command, sisa }: ReadCommand, tahu: SmsContext): boolean {
   if (command === 'rahasia' || sisa.trim() === '') return false
   if (!['cek', 'usul', 'cair'].includes(command)) return readStatus(sisa) === null
-  const place = /[#*|]/.test(sisa) ? '' : readVillageReply(readIsian(sisa)[0] ?? '', tahu)
-  return typeof place !== 'string' && place.galat === 'jelasDesa'
+  const [first = ''] = readIsian(sisa)
+  const place = /[#*|]/.test(sisa) ? '' : readVillageReply(first, tahu)
+  return typeof place !== 'string' && (place.galat === 'jelasDesa' || namesAid(first))
 }
 
 /** The sender says that the last message was read wrongly. */
@@ -206,7 +208,10 @@ function follow(dialog: SmsDialog, text: string, intent: Intent | null, tahu: Sm
   const step = isForm ? beginIsian(now, { untuk: intent }, [], tahu) : say(now, intent, 'bukanItu')
   const lead = isForm ? sms.singkat[intent] : sms[intent]
   // no ready answer says who may collect for somebody else
-  return { ...step, forOfficer: { kata, lead, topik: intent, isAnswered: intent !== 'keWakil' } }
+  return {
+    ...step,
+    forOfficer: { kata, lead, topik: topicOf(intent, text), isAnswered: intent !== 'keWakil' },
+  }
 }
 
 function obey(before: SmsDialog, read: ReadCommand, text: string, tahu: SmsContext): SmsStep {

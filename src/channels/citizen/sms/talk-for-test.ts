@@ -54,6 +54,8 @@ export const LABELS: Readonly<Record<string, string>> = {
   keWakil: 'proxy',
   keSitus: 'site',
   keSekolah: 'school',
+  keCairAtauUsul: 'stopped apply',
+  keStatusAtauUsul: 'status apply',
   menu: 'menu',
   bantuan: 'help',
   terimaKasih: 'thanks',

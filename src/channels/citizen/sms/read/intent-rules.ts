@@ -235,7 +235,12 @@ const LOOSE_RULES = [
 ]
 
 /** What a sentence asks for. Each starts a dialogue, or names the text that says where to go. */
-export type Intent = (typeof RULES | typeof PLAIN_RULES)[number]['intent'] | 'keSitus' | 'keSekolah'
+export type Intent =
+  | (typeof RULES | typeof PLAIN_RULES)[number]['intent']
+  | 'keSitus'
+  | 'keSekolah'
+  | 'keCairAtauUsul'
+  | 'keStatusAtauUsul'
 
 export function isTechnical(text: string): boolean {
   return TECHNICAL.test(respell(text))

@@ -29,6 +29,20 @@ const OTHER_GOODS = compilePhrases(
   'seragam|ija[sz]ah|ppdb|zonasi|stb|set top box|lamaran|(?:usulan|dapat|daftar) (?:unit )?rusun\\w*',
 )
 
+/** Who gives up aid, or thanks for it, uses the words of those who lack it. */
+const CONTENT = compilePhrases('ikhlas|tercukupi|alhamdulillah')
+
+/** "I" and "my", except in "my village" and "I report". */
+const SELF = compilePhrases(
+  '(?<!(?:desa|tempat|tetangga|kampung|daerah|wilayah|menurut|sekitar|lingkungan) )saya(?! (?:mau |hanya )?(?:(?:me)?lapor|(?:ber)?tanya|menanyakan|(?:me)?lihat|minta|harap|orang (?:desa|rt|kel)))',
+)
+
+const BENEFIT = compilePhrases('bansos|dtks|kartu|miskin|permakanan')
+const OUTRIGHT: Partial<Record<Intent, RegExp>> = {
+  usul: compilePhrases('(?<!tidak )(?:cara|mau|bisa|bs) (?:daftar|ikut|masuk) (?:program )?(?:bansos|dtks)'),
+  keTerhenti: compilePhrases(`${HOLDS_CARD}|bansos ~tidak cair`),
+}
+
 /** Words that make a subject doubtful, because they belong to another. */
 const DOUBTS: Partial<Record<Intent, RegExp>> = {
   usul: compilePhrases(
@@ -83,6 +97,26 @@ export function dropCourtesies(text: string): string {
 export function namesAid(text: string): boolean {
   const typed = splitWords(text).join(' ')
   return PROGRAM.test(typed) || POVERTY.test(typed)
+}
+
+/** Does the text also name a matter that no ready answer about aid covers? */
+export function namesOtherMatter(text: string): boolean {
+  const plain = respell(text)
+  return ELSEWHERE.test(plain) || OTHER_GOODS.test(plain) || CONTENT.test(plain)
+}
+
+/** Does one sentence say outright that she wants to apply, or that her aid is not paid? */
+export function isOutright(subject: Intent, text: string): boolean {
+  return splitWords(text).length <= SENTENCE_WORDS && OUTRIGHT[subject]?.test(respell(text)) === true
+}
+
+/** Poverty alone is told with any request. */
+export function namesBenefit(text: string): boolean {
+  return BENEFIT.test(respell(text)) || PROGRAM.test(splitWords(text).join(' '))
+}
+
+export function tellsOfSelf(text: string): boolean {
+  return SELF.test(respell(text))
 }
 
 /** The subject that a text's phrases name, unless other words speak against it. */

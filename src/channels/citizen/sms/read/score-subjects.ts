@@ -3,7 +3,16 @@ import { sumBy } from '../../../../platform/lib/sum.ts'
 import { wordSet } from '../../../../platform/lib/text/everyday.ts'
 
 /** The answers that are scored, in the order of the file's columns. */
-export const SCORED = ['keTerhenti', 'usul', 'statusCara', 'keSanggah', 'keSekolah'] as const
+export const SCORED = [
+  'keTerhenti',
+  'usul',
+  'statusCara',
+  'keSanggah',
+  'keSekolah',
+  'keJaminan',
+  'keCairAtauUsul',
+  'keStatusAtauUsul',
+] as const
 export type Scored = (typeof SCORED)[number]
 export type Weights = ReadonlyMap<string, readonly number[]>
 
