@@ -83,7 +83,7 @@ export async function readMedanFile(act: Act, sent: SentFile) {
   })
   // the place of a wrong row must not get the terrain of its district, or of a row that it contradicts
   const isCovered = doubted.some(({ kode, digits }) =>
-    seen.keys().some((sound) => (kode ? kode.startsWith(sound) : sound.length < digits)),
+    [...seen.keys()].some((sound) => (kode ? kode.startsWith(sound) : sound.length < digits)),
   )
   if (isCovered || places.length === 0) refuseRows(reading, { field: FIELD }, { sound: 0, wrong })
   if (places.length === 0) throw wrongTable(FIELD, [[FIELD, 'galat.medan_kosong']])

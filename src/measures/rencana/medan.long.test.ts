@@ -102,7 +102,7 @@ test('what a file leaves in doubt is named, and nothing is stored', async () => 
     [`${head}32.01.02,,,bukit`, /dengan medan yang lain/],
     [`${head}${DESA},,${other},bukit`, /menunjuk tempat yang berbeda/],
     [`${head}${DESA},Citeureup,,bukit`, /menunjuk tempat yang berbeda/],
-    [`${head},Cibinung,,bukit`, /baris 3, Kecamatan : Kecamatan Cibinung tidak ada/],
+    [`${head},Cibinung,,bukit`, /3 Perlu dilihat: Kecamatan: Kecamatan Cibinung tidak ada/],
     [`${head},,Sukamaju,bukit`, /Sukamaju tidak ditemukan, atau ada lebih dari satu/],
     [`${head},,,bukit`, /tidak menyebut tempatnya/],
     ['kabupaten,kecamatan,medan\nKota Bogor,Cibinong,kota', /Kota Bogor bukan daerah Anda/],
