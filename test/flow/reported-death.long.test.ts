@@ -183,3 +183,16 @@ test('such a death from before the rule stays, whatever is said of it, until som
   assert.deepEqual(rows, [{ status_hidup: 'hidup' }])
   for (const who of ['rina', 'asep'] as const) assert.equal(await tell(who, individu_id, 'keluarga'), 'hidup')
 })
+
+test('the reported day of death stands in the second source’s form, and stays when that is left blank', async () => {
+  const { individu_id } = await createCitizen(regency, 'Pak Dadang')
+  const report = { individu_id, arah: 'meninggal', sumber: 'desa', bukti: 'Didengar.' }
+  await call('rina', 'individu/tellKematian', { ...report, tanggal_meninggal: '2026-11-02' })
+  const waiting = (await ask('budi', 'GET', '/petugas/kematian')).body
+  const [, href = ''] = new RegExp(`href="([^"]*${individu_id}[^"]*)"`).exec(waiting) ?? []
+  const form = (await ask('budi', 'GET', href.replaceAll('&amp;', '&'))).body
+  assert.match(form, /<input(?![^>]*hidden)[^>]*value="2026-11-02"/)
+  assert.equal(await tell('budi', individu_id, 'keluarga'), 'meninggal')
+  const page = await ask('budi', 'GET', `/petugas/individu/${individu_id}?keperluan=diperiksa`)
+  assert.match(page.body, /wafat 2 November 2026/)
+})

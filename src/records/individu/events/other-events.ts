@@ -7,6 +7,7 @@ import {
   type KematianSource,
 } from '../../../core/penduduk/kematian/kematian.ts'
 import { findKematian } from '../../../core/penduduk/kematian/record-kematian.ts'
+import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 import type { Dokumen } from '../../../core/perkara/recorded/pencatatan.ts'
 import { RECORDERS } from '../../../core/perkara/steps.ts'
@@ -62,11 +63,11 @@ async function tellDeath(act: Act, { individu_id, status_hidup }: Person, before
     : 'menunggu sumber kedua dari luar keluarga'
   const afterwards = report?.ditahan ? 'pernah dibantah, perlu dicatat sekali lagi' : missing
   const tag = isWaiting && (await isDisputed(act, individu_id)) ? 'ditahan karena dibantah' : afterwards
-  return words.map(({ arah, sumber, hari, urutan }): Cell[] => [
+  return words.map(({ arah, sumber, hari, urutan, tanggal_meninggal }): Cell[] => [
     hari,
     // the registry never says that somebody lives: its answer changed, or its file was taken back
     arah === 'meninggal'
-      ? 'Kabar meninggal'
+      ? `Kabar meninggal${tanggal_meninggal ? ` (wafat ${formatTanggal(tanggal_meninggal)})` : ''}`
       : sumber === 'dukcapil'
         ? 'Kabar meninggal dicabut'
         : 'Kabar masih hidup',

@@ -46,6 +46,7 @@ interface Statement extends KeteranganKematian {
   nama_lengkap: string | null
   desa: string | null
   hari: string
+  tanggal_meninggal: string | null
   kode_kabkota: string
 }
 
@@ -103,7 +104,10 @@ function tellWaiting({ last, sources, isClosed, isHeld }: WaitingDeath, now: Dat
   const day = addDays(last.hari, DUE_DAYS)
   const due: Cell = day < dateOf(now) ? { text: day, tag: say('lihat_individu.terlambat'), tone: 'bad' } : day
   if (isClosed) return [SEALED, '', last.hari, due, '', 'Menunggu tim kasusnya']
-  const href = `/petugas/individu/tellKematian?individu_id=${last.individu_id}`
+  // a sealed person's facts show only on her own page, whose opening is logged
+  const died =
+    last.nama_lengkap !== null && last.tanggal_meninggal ? `&tanggal_meninggal=${last.tanggal_meninggal}` : ''
+  const href = `/petugas/individu/tellKematian?individu_id=${last.individu_id}${died}`
   const names = sources.map((sumber) => SOURCE_NAMES[sumber]).join(' atau ')
   const other = isHeld
     ? 'Ditahan: kabar ini dibantah, dan Dinas Sosial memeriksanya'
@@ -116,7 +120,8 @@ function tellWaiting({ last, sources, isClosed, isHeld }: WaitingDeath, now: Dat
 async function findWaiting(act: Act): Promise<WaitingDeath[]> {
   const { tx, actor } = act
   const { rows } = await sql<Statement>`
-    select k.individu_id, k.arah, k.sumber, k.petugas_id, k.hari, k.kode_kabkota, i.nama_lengkap, w.nama as desa
+    select k.individu_id, k.arah, k.sumber, k.petugas_id, k.hari, k.tanggal_meninggal, k.kode_kabkota,
+      i.nama_lengkap, w.nama as desa
     from kematian_keterangan k
     join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota
     left join wilayah w on w.kode = i.kode_desa and i.protection_level = 'biasa'
