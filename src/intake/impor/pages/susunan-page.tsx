@@ -10,16 +10,17 @@ import { requireActor } from '../../../platform/http/session.ts'
 import type { Sheet, SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
 import { CHECK } from '../../../core/table/checks/row-checks.ts'
 import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
-import { withPlaces } from '../../../core/table/table-choose.ts'
+import { tellColumn, withPlaces } from '../../../core/table/table-choose.ts'
 import { noteReplacing } from '../../../core/table/table-rivals.ts'
 import { scopeOf } from '../../../core/wilayah/scope.ts'
-import { columnLabel, kolomOf } from '../read/layout/column-names.ts'
+import { columnLabel, kolomOf, listDoubled } from '../read/layout/column-names.ts'
 import { isFamilyAid } from '../register/aid.ts'
 import type { Clue } from '../susunan/guess-columns.ts'
 import type { Stage, Impor } from '../store/impor-store.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import { tellBriefly } from '../account/tell-account.ts'
 import type { ImporRun } from '../store/impor-run.ts'
+import { listNamingColumns } from '../susunan/fill-program.ts'
 import { toAsking } from '../susunan/fill-sheet.ts'
 import { offerRanges } from '../susunan/offer-ranges.ts'
 import { listSheetFields } from '../susunan/sheet-fields.ts'
@@ -83,7 +84,7 @@ export function SusunanPage(props: SusunanProps) {
       {galat && (
         <ErrorSummary
           title="Belum bisa dipakai"
-          list={listFaults(galat, [...sheet.fields, ...(sheet.ranges?.given ?? [])])}
+          list={listFaults(galat, waiting, [...sheet.fields, ...(sheet.ranges?.given ?? [])])}
         />
       )}
       <form method="post" action={`${path}/${impor.impor_id}/kolom`} id="susunan" autocomplete="off">
@@ -111,10 +112,12 @@ function sheetOf(props: SusunanProps): Sheet {
   const isOwn = scopeOf(actor)
   const villages = villagesOf(run.wilayah, actor).filter(({ value }) => isOwn(value))
   const asking = toAsking(waiting, { ...impor, wilayah: run.wilayah })
+  const naming = listNamingColumns(asking)
   return {
     columns: waiting.columns.map((one, n, all) => ({
       ...one,
       note: NOTES[waiting.guess.clues[n] ?? ''] ?? '',
+      ...(naming.includes(one.place) && { decides: 'program' as const }),
       ...noteReplacing(n, all, waiting.susunan.jawaban),
     })),
     fields: listSheetFields(asking).map((question) => offerVillages(question, villages)),
@@ -126,6 +129,7 @@ function sheetOf(props: SusunanProps): Sheet {
     ),
     checks: [
       ...props.faults,
+      ...noteDoubled(waiting),
       ...rows.checks,
       ...noteNewPeople(asking, rows.page),
       ...listSheetNotices(asking),
@@ -172,18 +176,29 @@ function namesFamilyAid({ impor, waiting: { susunan, account } }: SusunanProps):
   return impor.tujuan !== 'usulan' && (isNamed || susunan.jenis === 'penerima')
 }
 
-function listFaults(galat: Problem, questions: readonly TableQuestion[]) {
+function noteDoubled({ susunan, columns }: Waiting): SheetCheck[] {
+  return listDoubled(susunan.kolom).map((name) => {
+    const judul = columns
+      .filter(({ sebagai }) => sebagai === name)
+      .map((one) => `"${tellColumn(one)}"`)
+      .join(', ')
+    const text = say('isi_lembar.dua_kali', { judul, kolom: columnLabel(name) })
+    return { state: 'gagal', isAbove: true, text, column: susunan.kolom.lastIndexOf(name) }
+  })
+}
+
+function listFaults(galat: Problem, waiting: Waiting, questions: readonly TableQuestion[]) {
   const open = questions
     .filter(isOpenQuestion)
     .map(({ teks, parameter }) => ({ text: `Belum dijawab: ${teks}`, href: `#${parameter}` }))
+  const doubled = noteDoubled(waiting).map(({ text }) => ({ text, href: '#kolom' }))
+  if (doubled.length > 0) return [...doubled, ...open]
   const { isian } = galat.data
   if (open.some(({ href }) => href === `#${isian}`)) return open
   if (isian === CHECK.count) return [{ text: say('periksa_lembar.surat.galat'), href: `#${isian}` }, ...open]
   if (isian === 'kode_desa') return [{ text: 'Pilih desanya.', href: '#kode_desa' }, ...open]
   const text =
-    isian === 'lembar'
-      ? 'Pilih paling sedikit satu lembar yang dibaca.'
-      : 'Pilih kolom nama atau NIK, dan pakai tiap pilihan untuk satu kolom saja.'
+    isian === 'lembar' ? 'Pilih paling sedikit satu lembar yang dibaca.' : 'Pilih kolom nama atau NIK.'
   return [{ text, href: '#susunan' }, ...open]
 }
 

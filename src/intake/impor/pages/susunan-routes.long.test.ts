@@ -75,7 +75,7 @@ test('the officer corrects a column and looks again before anything is stored; a
   assert.match(looked.body, />Ibu kandung<\/th>[\s\S]*<td>JAMIL/)
   const wrong = await submit(at, { ...fields, 'kolom.2': 'nik' }, 'mimin')
   assert.equal(wrong.statusCode, 422)
-  assert.match(wrong.body, /tiap pilihan untuk satu kolom/)
+  assert.match(wrong.body, /sama-sama dipilih sebagai NIK/)
   assert.equal((await get(at)).statusCode, 404, 'only who sent the file')
   await submit(at, { ...fields, bulan_dulu: '' }, 'mimin')
   await drain()

@@ -6,11 +6,12 @@ import type { FileContext } from '../compare/find-changes.ts'
 import type { Matches } from '../compare/match-people.ts'
 import { formatField, formatValue } from '../compare/tell-beda.ts'
 import { isGone } from '../mend/settle-left.ts'
-import type { RowToStore } from '../read/facts.ts'
+import { type RowToStore, usulanOf } from '../read/facts.ts'
 import { columnLabel } from '../read/layout/column-names.ts'
 import { readGone } from '../read/layout/extra-columns.ts'
 import { isNameless } from '../read/row.ts'
 import { BIT, isHard, isHeldCode, kodeOf, UNSTORED } from '../read/values/codes.ts'
+import { isAid } from '../read/values/mark-words.ts'
 import { isSecretRow } from '../read/values/wish.ts'
 import { readPrograms } from '../register/aid.ts'
 import { isListOfGone } from '../store/impor-store.ts'
@@ -78,7 +79,9 @@ function describeKnown({ row, matches, found, context }: Compared): Verdict {
   const texts = [
     [...new Set(changes.flatMap((one) => one.texts))].join(', '),
     matches.probable.has(row) && !isSecretRow(row) ? say('hasil_baris.mungkin') : '',
-    context.impor.tujuan === 'usulan' ? say('hasil_baris.diusulkan') : '',
+    context.impor.tujuan === 'usulan'
+      ? (tellProposed(row, context, 'dikenal') ?? say('hasil_baris.diusulkan'))
+      : '',
   ]
   return {
     kind: changes.length > 0 ? 'berubah' : 'sama',
@@ -106,11 +109,26 @@ function listChanges({ hal, semula, menjadi, bersama }: Beda): Changes {
   return { texts: isMoved ? [say('hasil_baris.keluarga')] : names.map(formatField).map(lower), names }
 }
 
-function describeNew({ row, context: { impor, extra } }: Compared, isRepeated: boolean): Verdict {
+function describeNew({ row, context }: Compared, isRepeated: boolean): Verdict {
   if (isRepeated || isNameless(row.read.nama_lengkap))
     return { kind: 'ikut', texts: [say('hasil_baris.GANDA')] }
-  const program = impor.tujuan === 'register' ? readPrograms(row.cells, extra) : []
-  return { kind: 'baru', texts: program.length > 0 ? [formatPrograms(program)] : [] }
+  const text =
+    context.impor.tujuan === 'usulan'
+      ? tellProposed(row, context, 'baru')
+      : formatPrograms(readPrograms(row.cells, context.extra))
+  return { kind: 'baru', texts: text ? [text] : [] }
+}
+
+/** Null in a file without programmes. A known person's open proposal keeps its own. */
+function tellProposed(
+  row: RowToStore,
+  { header, impor }: FileContext,
+  hal: 'baru' | 'dikenal',
+): string | null {
+  if (header.program_usulan < 0) return null
+  const written = usulanOf(row, header, impor.peran).program ?? say('hasil_baris.dtsen')
+  const program = isAid(written.toLowerCase()) ? formatPrograms([written]) : written
+  return say('hasil_baris.untuk', { program, hal })
 }
 
 /** The filled cells that would be stored with a finding. Whether a card has its head, only the whole file tells. */

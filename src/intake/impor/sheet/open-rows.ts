@@ -11,7 +11,7 @@ import type { Waiting } from '../account/survey-file.ts'
 import { listSheetChecks } from '../check/sheet-checks.ts'
 import { openNames } from '../mend/tell-ralat.ts'
 import { GIVES } from '../read/layout/arrange-cells.ts'
-import { isReadable } from '../read/layout/column-names.ts'
+import { isReadable, listDoubled } from '../read/layout/column-names.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
 import { arrangeRecords } from '../read/open-file.ts'
 import type { Refusal } from '../read/refusal.ts'
@@ -58,11 +58,13 @@ export async function openRows(
   const { window, records, refusal: broken } = await readBlock(layout, read, view)
   // the other door will compare them in its own way
   if (findOtherKind(impor)) return { page: window.toPage(), checks: [], refusal: broken }
-  const hasPeople = records.length > 1 && isReadable(susunan.kolom)
+  const isDoubled = listDoubled(susunan.kolom).length > 0
+  const hasPeople = records.length > 1 && !isDoubled && isReadable(susunan.kolom)
   const judged = hasPeople ? await judgeBlock(run, impor, records) : broken
   const verdicts: Verdicts = judged instanceof Map ? judged : new Map()
   const refusal = judged instanceof Map ? null : judged
-  const unread = say(refusal ? 'hasil_baris.ditolak' : 'hasil_baris.tanpa_kolom')
+  const lacking = isDoubled ? 'hasil_baris.dua_kali' : 'hasil_baris.tanpa_kolom'
+  const unread = say(refusal ? 'hasil_baris.ditolak' : lacking)
   const people = new Map(records.map((one) => [one.baris, one]))
   const findSifted = siftedFinder(susunan)
   for (const row of window.rows) {

@@ -13,7 +13,7 @@ import { enqueueImpor } from '../impor-jobs.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { type Impor, lockImpor, markTakenBack, isChecked } from '../store/impor-store.ts'
 import { openKept, startImpor } from '../run-impor.ts'
-import { isReadable, JOINED, type Kolom } from '../read/layout/column-names.ts'
+import { isReadable, type Kolom, listDoubled } from '../read/layout/column-names.ts'
 import { type Layout, layOut } from '../read/layout/lay-out.ts'
 import { recordOpening } from '../result-store.ts'
 import { askImpor } from './ask-impor.ts'
@@ -112,7 +112,7 @@ export async function arrangeImpor(
   const impor =
     confirms || sent.tahap === 'disusun' ? sent : await restart(run, actor, sent, { ...said, susunan })
   const kept = isProgram ? said : withoutUntouched(asking)
-  const untouched = isProgram ? [] : await listUntouchedColumns(run, said)
+  const untouched = isProgram ? [] : await listUntouchedColumns(run, asking)
   const doubts = askImpor(kept, { ...impor, wilayah: run.wilayah, isProgram: false })
   await run.act(async (act) => {
     if (confirms) {
@@ -152,8 +152,7 @@ async function restart(run: ImporRun, actor: Actor, earlier: Impor, said: Waitin
 }
 
 function requireReadable(kolom: readonly (Kolom | '')[]): void {
-  const used = kolom.filter((one) => one !== '')
-  const twice = used.find((one, at) => used.indexOf(one) !== at && !JOINED.includes(one))
+  const [twice] = listDoubled(kolom)
   if (twice) throw wrongField(twice, 'galat.dua_kali')
-  if (!isReadable(used)) throw wrongField('nama_lengkap', 'galat.required')
+  if (!isReadable(kolom)) throw wrongField('nama_lengkap', 'galat.required')
 }

@@ -1,6 +1,6 @@
 import type { TableChoice, TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
-import { columnWords, isReadable, JOINED, kolomOf } from '../read/layout/column-names.ts'
+import { columnWords, isReadable, REPEATABLE, kolomOf } from '../read/layout/column-names.ts'
 import { isWordColumn } from '../read/values/word-columns.ts'
 import { findSheets } from './apply-answers.ts'
 import type { Asking } from './ask-impor.ts'
@@ -84,7 +84,7 @@ function judgeColumn({ susunan: { kolom }, tujuan }: Asking, n: number, nilai: s
   const said = kolomOf(tujuan).find((one) => one === nilai)
   if (!said) return wrong('Pilih salah satu artinya.')
   const other = kolom.findIndex((one, at) => one === said && at !== n)
-  if (other < 0 || JOINED.includes(said)) return null
+  if (other < 0 || REPEATABLE.includes(said)) return null
   return wrong(`kolom.${other} juga dibaca begitu; tambahkan kolom.${other}=${UNREAD}.`)
 }
 

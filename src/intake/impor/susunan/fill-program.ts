@@ -34,17 +34,28 @@ export function findSharedAid(named: readonly (readonly (AidColumn | undefined)[
 }
 
 /** The programme that an unread column names in every row. A long list may go on with another. */
-export function findColumnAid({ columns, guess }: Asking): AidColumn | null {
-  const named = columns
+export function findColumnAid(asking: Asking): AidColumn | null {
+  return findSharedAid([listAidColumns(asking).map(({ aid }) => aid)])
+}
+
+/** The places of such columns that name the programme of a list of recipients. */
+export function listNamingColumns(asking: Asking): number[] {
+  const { jenis, jawaban } = asking.susunan
+  if (jenis !== 'penerima') return []
+  return listAidColumns(asking).flatMap(({ aid, place }) => (aid === jawaban?.[DAFTAR] ? place : []))
+}
+
+function listAidColumns({ columns, guess }: Asking): { aid: AidColumn; place: number }[] {
+  return columns
     .filter(
       ({ sebagai, place, judul }) =>
         sebagai === '' && !guess.isOthers[place] && suggestKind(judul) !== 'usulan',
     )
     .filter(({ filled, rows, isSample }) => filled === rows && !isSample)
-    .flatMap(
-      ({ words }) => findSharedAid(words.map(({ text }) => splitPrograms(text).map(({ aid }) => aid))) ?? [],
-    )
-  return findSharedAid([named])
+    .flatMap(({ words, place }) => {
+      const aid = findSharedAid(words.map(({ text }) => splitPrograms(text).map((one) => one.aid)))
+      return aid ? { aid, place } : []
+    })
 }
 
 /** A file that a program has sent keeps its reading. */

@@ -12,7 +12,7 @@ import { isDayOnly, type Susunan } from '../read/layout/susunan.ts'
 import { isWordColumn } from '../read/values/word-columns.ts'
 import type { Impor } from '../store/impor-store.ts'
 import type { ImporRun } from '../store/impor-run.ts'
-import { HARMFUL, JOINED, type Kolom, PART_COLUMNS } from '../read/layout/column-names.ts'
+import { HARMFUL, REPEATABLE, type Kolom, PART_COLUMNS } from '../read/layout/column-names.ts'
 import type { Layout } from '../read/layout/lay-out.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import type { Guess } from './guess-susunan.ts'
@@ -125,7 +125,7 @@ export function knownColumns(known: Susunan, { susunan, clues }: Guess): Susunan
     )
   }
   if (known.lembar) {
-    const chosen = known.kolom.filter((one, n) => !known.ditebak?.includes(n) && !JOINED.includes(one))
+    const chosen = known.kolom.filter((one, n) => !known.ditebak?.includes(n) && !REPEATABLE.includes(one))
     return susunan.kolom.map((one, n) => {
       if (!known.ditebak?.includes(n)) return known.kolom[n] ?? ''
       return chosen.includes(one) ? '' : one

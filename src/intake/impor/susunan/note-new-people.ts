@@ -8,6 +8,7 @@ import { arrangeColumns } from '../read/layout/arrange-cells.ts'
 import { columnLabel } from '../read/layout/column-names.ts'
 import { DAFTAR } from '../read/layout/sections.ts'
 import { hasHomes, MOVES } from '../read/layout/susunan.ts'
+import { areAllHeads } from '../read/list-steps.ts'
 import type { Asking } from './ask-impor.ts'
 import { PLAIN } from './ask-sections.ts'
 import { lacksVillage } from './propose-susunan.ts'
@@ -54,6 +55,7 @@ function noteLacking({ susunan, columns }: Asking): SheetCheck[] {
   const given = [
     ...arrangeColumns(susunan, { hasNamedPlace: false, hasGoneMark: false }),
     ...listRangeColumns(susunan),
+    ...(areAllHeads(susunan) ? ['hubungan_keluarga'] : []),
     ...(susunan.kolom.some(isAddress) ? ['alamat'] : []),
   ]
   const hasUnread = columns.some(

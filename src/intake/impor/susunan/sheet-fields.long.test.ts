@@ -440,3 +440,65 @@ test('a typed card joins its rows, also one without a NIK, is stored encrypted, 
   await runAct(desk.deps, actor('sistem'), (act) => eraseIndividu(act, individu_id))
   assert.doesNotMatch(await readKept(), /kartu_enc/)
 })
+
+test('the sheet says what is stored, what is proposed, and which columns decide', async () => {
+  const people = inventHeads(3)
+  const head = [
+    'Nama Kepala Keluarga',
+    'NIK',
+    'Blok',
+    'Nomor Rumah',
+    'Pendapatan',
+    'Luas Tanah',
+    'Pendidikan Formal Wali',
+  ]
+  const rows = people.map((one, n) => [
+    one.nama_lengkap,
+    one.nik,
+    n ? 'sda' : 'A',
+    `1${n}`,
+    'Rp. 800000',
+    n ? '5 m²/orang' : '8 m²/orang',
+    n ? 'Tamat SD' : '',
+  ])
+  const file = csvOf([['Calon Penerima RTLH'], head, ...rows])
+  const send = (jawaban: Record<string, string>) =>
+    desk.sendPage('usulan', file, { wilayah: CILEUNYI_WETAN, jawaban })
+  const twice = await send({ 'kolom.2': 'rt', 'kolom.3': 'rt', lihat: 'ya' })
+  assert.match(twice.preview, /Bila "Calon Penerima RTLH" berarti bantuan lain.*Unggah daftar nama/)
+  assert.match(twice.preview, /Tidak disimpan: "Pendapatan", "Luas Tanah"\./)
+  assert.doesNotMatch(twice.preview, /disimpan tanpa:[^.]*Hubungan|(Tanah|Wali): "/)
+  assert.match(twice.text, /"Blok", "Nomor Rumah" sama-sama dipilih sebagai RT.*Perlu dilihat 3/)
+  const { impor_id } = await send({
+    'kolom.2': 'alamat',
+    'kolom.3': 'alamat',
+    'kolom.4': 'alasan',
+    'kolom.5': 'alasan',
+  })
+  assert.equal((await storedOf(people))[1]?.alamat, 'Blok A Nomor Rumah 11')
+  const result = await desk.doors.request(
+    await desk.officer('operator_desa', CILEUNYI_WETAN),
+    `/impor/${impor_id}/hasil.csv`,
+  )
+  assert.match(result.body, /Pendapatan: Rp. 800000; Luas Tanah: 8 m/)
+
+  const listOf = (judul: string[], ...cells: string[][]) =>
+    csvOf([
+      ['Nama', 'NIK', ...judul],
+      ...inventHeads(cells.length).map((one, n) => [one.nama_lengkap, one.nik, ...(cells[n] ?? [])]),
+    ])
+  const proposed = await desk.sendPage('usulan', listOf(['Jenis Bansos'], ['PKH'], ['']), {
+    wilayah: CILEUNYI_WETAN,
+  })
+  assert.match(proposed.preview, /2 Baru: diusulkan untuk PKH .*3 Baru: diusulkan untuk DTSEN saja/)
+  const judged = listOf(['Skema', 'Layak/Tidak'], ['PKH', 'Layak'], ['PKH', 'Tidak Layak'])
+  const sent = await desk.sendPage('register', judged, { isi: 'penerima' })
+  const sheet = await desk.doors.request(
+    await desk.officer('admin_kabkota'),
+    `/petugas/impor/${sent.impor_id}/kolom`,
+  )
+  assert.match(
+    sheet.body,
+    /"kolom.2"><option[^>]*>menentukan program.*"kolom.3"><option[^>]*>menentukan hasil baris/s,
+  )
+})

@@ -7,8 +7,9 @@ import { tellMeaning, tellSection } from '../account/tell-account.ts'
 import { GUARD } from '../read/guard-answers.ts'
 import { columnLabel, findKolom } from '../read/layout/column-names.ts'
 import { DAFTAR, listAnsweredColumns } from '../read/layout/sections.ts'
+import { titleOf } from '../read/layout/sheet-rows.ts'
 import { isGranting } from '../read/layout/susunan.ts'
-import { isAid, readAidMark, readPresence } from '../read/values/mark-words.ts'
+import { AID_COLUMNS, isAid, readAidMark, readPresence } from '../read/values/mark-words.ts'
 import type { Asking } from './ask-impor.ts'
 import { askRelations } from './ask-relations.ts'
 import { askDaftar, askSections, PLAIN } from './ask-sections.ts'
@@ -21,11 +22,14 @@ import type { ChosenColumn } from '../../../platform/lib/formats/table/table-rea
 import { dropOwner, splitHeading } from '../../../core/table/table-relatives.ts'
 import { speaksAgainst, suggestKind } from '../../../core/table/table-titles.ts'
 import { listsGone } from '../read/doubt-rows.ts'
-import { listProgramColumns, listSheetAid, proposesByRow } from './fill-program.ts'
+import { listNamingColumns, listProgramColumns, listSheetAid, proposesByRow } from './fill-program.ts'
 
 type Notice = Omit<SheetCheck, 'state'>
 
 const MAY_DECIDE = ['alasan', 'status_dasar', 'tanggal_meninggal', 'program_usulan', 'nama_lengkap']
+/** A gap in these says nothing about the list, and other words may stand beside their names. */
+const BACKGROUND = ['pekerjaan', 'pendidikan']
+const MEASURE = /^[<>±\s]*(rp\W*)?\d[\d.,\s-]*(.*)$/i
 const MOST_QUOTED = 8
 const LONGEST_QUOTE = 100
 
@@ -38,6 +42,7 @@ export function listSheetNotices(asking: Asking): SheetCheck[] {
     noteKind,
     noteProgram,
     noteColumns,
+    noteMeasures,
     noteFamilies,
     noteSections,
     noteNotes,
@@ -49,6 +54,7 @@ export function listSheetNotices(asking: Asking): SheetCheck[] {
   )
   const told = [
     ...notices.map(({ isAbove, column }) => isAbove && column),
+    ...listNamingColumns(asking),
     ...listProgramColumns(asking).map(({ place }) => place),
   ]
   const others = varying.filter((one) => !told.includes(one.place) && !statesFact(one))
@@ -61,7 +67,10 @@ export function listSheetNotices(asking: Asking): SheetCheck[] {
 /** Its heading names a plain fact, as "Pekerjaan Ayah" does; or its values only number one, as "Ketua RT 004" does. */
 function statesFact(column: ChosenColumn): boolean {
   const texts = listValues(column).map(({ text }) => text)
-  if (isAboutList(column) || texts.some((text) => text === '' || speaksAgainst(text))) return false
+  if (isAboutList(column) || texts.some(speaksAgainst)) return false
+  if (BACKGROUND.includes(findKolom(splitHeading(column.judul)[0] ?? ''))) return true
+  if (texts.includes('')) return false
+  if (isMeasure(column)) return true
   const isFact = (name: string): boolean => {
     const kolom = findKolom(name)
     return kolom !== '' && !isAid(kolom) && !MAY_DECIDE.includes(kolom)
@@ -69,6 +78,30 @@ function statesFact(column: ChosenColumn): boolean {
   const [stem = '', other] = new Set(texts.map((text) => text.replace(/\P{L}+/gu, ' ').trim()))
   if (other === undefined && texts.length > 1) return isFact(stem.split(' ').at(-1) ?? '')
   return isFact(dropOwner(column.judul))
+}
+
+/** Numbers with one unit, or amounts. A small bare number may be a verdict's code, and a long one a card. */
+function isMeasure({ words }: ChosenColumn): boolean {
+  const units = words.map(({ text }) => {
+    const [, money, unit = ''] = MEASURE.exec(text) ?? []
+    if (money || /^[1-9]\d{1,4}[.,]?000$|^\d{1,3}([.,]\d{3}){1,2}$/.test(text)) return 'rp'
+    // a day has its year behind the month
+    return /^\p{L}/u.test(unit) && !/\d\d/.test(unit) ? unit.toLowerCase() : ''
+  })
+  return new Set(units).size === 1 && units[0] !== ''
+}
+
+/** A proposal has no place for an income or an area but its reason. */
+function noteMeasures({ tujuan, columns }: Asking): Notice[] {
+  const unread = columns.filter((one) => one.sebagai === '' && isMeasure(one))
+  const [first] = unread
+  if (tujuan !== 'usulan' || !first) return []
+  return [
+    {
+      text: say('isi_lembar.angka', { judul: quote(unread.map((one) => tellColumn(one))) }),
+      column: first.place,
+    },
+  ]
 }
 
 /** Such as the place or cause of each death. A status, a mark or a gap may say that there was none. */
@@ -88,7 +121,22 @@ function noteProgram(asking: Asking): Notice[] {
   if (tujuan !== 'usulan' || proposesByRow(susunan)) return []
   const daftar = susunan.jawaban?.[DAFTAR] || fillList(asking)[0]?.bawaan
   const program = [...new Set(listSheetAid(asking).flat())].map(columnLabel).join(', ')
-  return program && daftar === PLAIN.usulan ? [{ text: say('isi_lembar.tanpa_program', { program }) }] : []
+  if (daftar !== PLAIN.usulan) return []
+  return program ? [{ text: say('isi_lembar.tanpa_program', { program }) }] : noteOtherAid(asking)
+}
+
+/** Local aid may have any name, so every title counts that names neither a programme of ours nor the register. */
+function noteOtherAid({ layout, susunan }: Asking): Notice[] {
+  const titles = layout.sheets
+    .filter((_, n) => susunan.lembar?.includes(n))
+    .flatMap((one) => titleOf(one).split('; '))
+    .filter(Boolean)
+  const judul = titles.find((one) => suggestKind(one) === 'usulan') ?? titles.join('; ')
+  if (judul === '' || /dtsen|dtks/i.test(judul)) return []
+  const program = AID_COLUMNS.map(columnLabel).join(', ')
+  const text = say('isi_lembar.program_lain', { judul: judul.slice(0, 2 * LONGEST_QUOTE), program })
+  const items = [{ text: say('isi_lembar.program_sendiri.langkah'), href: '/petugas/program' }]
+  return [{ text, isAbove: true, list: { label: say('isi_lembar.program_sendiri'), items } }]
 }
 
 function noteKind(asking: Asking): Notice[] {

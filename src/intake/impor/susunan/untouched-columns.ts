@@ -1,6 +1,7 @@
-import type { Waiting } from '../account/survey-file.ts'
 import { isWordColumn } from '../read/values/word-columns.ts'
 import type { ImporRun } from '../store/impor-run.ts'
+import type { Asking } from './ask-impor.ts'
+import { listDoubtedColumns } from './fill-columns.ts'
 import { guessByRegister } from './fill-registered.ts'
 import type { Clue } from './guess-columns.ts'
 
@@ -11,15 +12,18 @@ const GUESSED: readonly Clue[] = ['isi', 'dua', 'mirip']
  * The places of the columns that this file's cells or the register decided, and that the sender has left so. The next file with
  * these headings may hold something else there.
  */
-export async function listUntouchedColumns(run: ImporRun, said: Waiting): Promise<number[]> {
+export async function listUntouchedColumns(run: ImporRun, said: Asking): Promise<number[]> {
   const { guess, layout } = said
   const { kolom, kata, dipastikan = [] } = said.susunan
   // a form sends every column, so only guessing again tells a default from a choice
   const found = await guessByRegister(run, { ...said, susunan: guess.susunan })
+  // the sheet had left these unread, so she has chosen what was guessed
+  const blank = listDoubtedColumns(said).flatMap(({ column, filled }) => (filled ? [] : column.place))
   return kolom.flatMap((one, n) => {
     const hasWords = isWordColumn(one) && Object.keys(kata?.[one] ?? {}).length > 0
     if (hasWords || dipastikan.includes(`kolom.${n}`)) return []
     if (one !== guess.susunan.kolom[n]) return found?.[`kolom.${n}`] === one ? n : []
+    if (one !== '' && blank.includes(n)) return []
     const headed = guess.named?.columns[n]?.as ?? layout.names[n] ?? ''
     const isOverruled = headed !== '' && headed !== one
     return isOverruled || GUESSED.includes(guess.clues[n] ?? '') ? n : []

@@ -20,6 +20,7 @@ interface GridProps {
   asked: ReadonlySet<string>
 }
 
+const TAKES_PART = 'ya'
 const LONGEST_CELL = 300
 /** Further values of a column are folded. */
 const OPEN_VALUES = 2
@@ -33,17 +34,31 @@ const TONES: Readonly<Record<ResultKind, string>> = {
 }
 
 /** The columns of the shown sheet in its own order, without those that are empty throughout. */
-export function listGridColumns({ columns, page: { places, rows } }: Sheet): GridColumn[] {
-  const byPlace = new Map(columns.map((column) => [column.place, column]))
+export function listGridColumns(sheet: Sheet): GridColumn[] {
+  const { places, rows } = sheet.page
+  const byPlace = new Map(markDeciding(sheet).map((column) => [column.place, column]))
   const length = Math.max(places.length, ...rows.map(({ cells }) => cells.length))
   return Array.from({ length }, (_, n) => ({ n, column: byPlace.get(places[n] ?? -1) })).filter(
     ({ n, column }) => column?.sebagai || column?.filled || rows.some(({ cells }) => cells[n]?.trim()),
   )
 }
 
+/** By what holds for one of its values, or by a row's result. */
+function markDeciding({ columns, fields, page }: Sheet): ChosenColumn[] {
+  const deciding = new Set([
+    ...fields
+      .filter(({ word, jawaban, bawaan }) => word && (jawaban || bawaan || TAKES_PART) !== TAKES_PART)
+      .map(({ column }) => column),
+    ...page.rows.flatMap(({ result }) => result?.columns ?? []),
+  ])
+  return columns.map((one) => (!isRead(one) && deciding.has(one.place) ? { ...one, decides: 'baris' } : one))
+}
+
 /** The rows as they were sent, each with its result, under a chooser for each column. */
 export function SheetGrid({ sheet: { columns, choices, page }, shown, fields, asked }: GridProps) {
-  const read = new Set(columns.filter(isRead).map(({ place }) => place))
+  const read = new Set(
+    [...columns, ...shown.flatMap(({ column }) => column ?? [])].filter(isRead).map(({ place }) => place),
+  )
   const byColumn = Map.groupBy(
     fields.filter(({ row }) => !row),
     ({ column }) => column,
@@ -85,8 +100,13 @@ export function SheetGrid({ sheet: { columns, choices, page }, shown, fields, as
   )
 }
 
-function isRead({ sebagai, isReplacing = false }: ChosenColumn): boolean {
-  return sebagai !== '' || isReplacing
+function isRead({ sebagai, isReplacing = false, decides }: ChosenColumn): boolean {
+  return sebagai !== '' || isReplacing || decides !== undefined
+}
+
+function tellUnchosen({ isReplacing, decides }: ChosenColumn): string {
+  if (decides) return say('lembaran.menentukan', { hal: decides })
+  return say(isReplacing ? 'tabel.nomor.pengganti' : 'pratinjau.lewati')
 }
 
 function noteOf(column: ChosenColumn | undefined): string {
@@ -105,7 +125,7 @@ function ColumnChooser({ n, column, choices, asked }: ChooserProps) {
         {`${columnName(n)}. ${column.judul.trim() || say('pratinjau.tanpa_judul')}`}
       </label>
       <select id={parameter} name={parameter} class={isRead(column) ? undefined : 'unread'}>
-        <option value="">{say(column.isReplacing ? 'tabel.nomor.pengganti' : 'pratinjau.lewati')}</option>
+        <option value="">{tellUnchosen(column)}</option>
         {choices.map(({ nilai, label }) => (
           <option value={nilai} selected={nilai === column.sebagai}>
             {label}

@@ -14,7 +14,7 @@ import {
 } from '../../../../core/penduduk/cells/code-tables.ts'
 import type { NamedPlace } from '../../../../core/wilayah/village-by-name.ts'
 import { joinBirth, orderBirth, spellOutBirth, splitBirth } from '../values/birth-cell.ts'
-import { BIRTH_PARTS, findKolom, type Kolom, RECEIVED } from './column-names.ts'
+import { BIRTH_PARTS, findKolom, JOINED_TEXTS, type Kolom, RECEIVED } from './column-names.ts'
 import { nameColumns } from './header.ts'
 import { codeStep, joinStep } from './layout-cells.ts'
 import type { Labels } from './labels.ts'
@@ -91,6 +91,7 @@ export function cellsArranger(
     susunan.lembar && row.has('status_dasar') && goneStep(row, !isDayOnly(susunan)),
     wordReplacer([...kolom], susunan.kata ?? {}),
     joinStep(kolom),
+    ...JOINED_TEXTS.map((one) => textStep(row, one, susunan, headings)),
     susunan.lembar && dittoStep(row),
     susunan.blok && blockStep(row),
     susunan.tanpa_tanda && signStep(kolom),
@@ -163,6 +164,31 @@ function dittoStep(row: Cells): Step {
       if (text !== '' && text.length <= LONGEST_DITTO && DITTO.test(text)) cells[at] = above[at] || text
     }
     above = cells
+  }
+}
+
+const WORD = /\p{L}{3}|^\p{L}{2}[. ]/u
+const AMOUNT = /^\W*(?:rp\W*)?\d/i
+
+/** Joins the columns of one text. A cell that says nothing alone, as "13" or "Rp 800.000", gets its heading. */
+function textStep(row: Cells, name: Kolom, susunan: Susunan, headings: readonly string[]): Step | null {
+  const parts = susunan.kolom.flatMap((one, at) => {
+    if (one !== name) return []
+    const heading = readOptionalCell(headings[at])
+    return { at, label: findKolom(heading) === name ? '' : heading }
+  })
+  const [isAddress, isJoined] = [name === 'alamat', parts.length > 1]
+  if (!isJoined && (isAddress || !susunan.ditampilkan || !parts[0]?.label)) return null
+  let above: readonly string[] = []
+  return (cells) => {
+    above = parts.map(({ at, label }, n) => {
+      if (isAddress && DITTO.test(cells[at] ?? '')) return above[n] ?? ''
+      const text = readOptionalCell(cells[at])
+      if (text === '' || label === '') return text
+      if (isAddress) return WORD.test(text) ? text : `${label} ${text}`
+      return isJoined || AMOUNT.test(text) ? `${label}: ${text}` : text
+    })
+    row.set(cells, name, [...new Set(above)].filter(Boolean).join(isAddress ? ' ' : '; '))
   }
 }
 

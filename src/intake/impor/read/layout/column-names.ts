@@ -48,6 +48,15 @@ export const KOLOM: readonly Kolom[] = [...COLUMNS, ...PART_COLUMNS, ...REGISTER
 export const ADDED_UP: readonly (Kolom | '')[] = ['disabilitas', ...AID_COLUMNS]
 /** A family's number may be that of its household with its own. */
 export const JOINED: readonly (Kolom | '')[] = [...ADDED_UP, 'id_keluarga']
+/** Texts that a sender may put together from several columns. No guess does. */
+export const JOINED_TEXTS = ['alamat', 'alasan'] as const
+export const REPEATABLE: readonly (Kolom | '')[] = [...JOINED, ...JOINED_TEXTS]
+
+/** What is chosen for several columns, though only one can be read so. */
+export function listDoubled(kolom: readonly (Kolom | '')[]): Kolom[] {
+  const used = kolom.filter((one) => one !== '')
+  return [...new Set(used.filter((one, at) => used.indexOf(one) !== at && !REPEATABLE.includes(one)))]
+}
 
 /** These harm somebody when they are misread. */
 export const HARMFUL = ['status_dasar', 'tanggal_meninggal', 'disabilitas', 'desil'] as const

@@ -11,7 +11,7 @@ import type { WordMap } from '../values/words.ts'
 export interface Susunan {
   /** The record with the names of the columns, in the first sheet that is read. */
   baris_judul: number
-  /** What each column of the file is for us; '' for one that is ignored. Only those of `JOINED` may stand twice. */
+  /** What each column of the file is for us; '' for one that is ignored. Only those of `REPEATABLE` may stand twice. */
   kolom: readonly (Kolom | '')[]
   /** The code lists of its layout, by the number of the column. A list holds while the column is read as `kolom`. */
   kode?: Readonly<Record<number, { kolom: Kolom; daftar: CodeList }>>

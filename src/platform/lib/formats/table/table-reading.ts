@@ -34,6 +34,8 @@ export interface ChosenColumn<C extends string = string> extends SeenColumn {
   isHidden: boolean
   /** It is read in place of another column, in the rows that fill it. */
   isReplacing?: boolean
+  /** It is not stored, but names the list's programme, or leaves out, holds or marks rows. */
+  decides?: 'program' | 'baris'
   /** A short remark, such as what reading it so does. */
   note?: string
 }
