@@ -394,53 +394,6 @@ test('codes that may be a status are named above the sheet, and a title among th
   assert.match(preview, /Flag: "1" \(2\), "0" \(1\).*Semua 3 Baru 3 /)
 })
 
-test('a sheet calls nobody outside the region because their regency has no verifier yet', async () => {
-  await desk.officer('verifikator', '3302')
-  await desk.officer('kepala_opd', '3302')
-  const people = inventHeads(1)
-  const { preview } = await desk.sendPage('register', csvOf(tableOf(people)))
-  assert.deepEqual([preview.includes('Semua 1 Baru 1'), await aidOf(people)], [true, ['']])
-})
-
-// `desk.stored` can't read a register with erased people, so this stands last
-test('a typed card joins its rows, also one without a NIK, is stored encrypted, and goes with an erasure', async () => {
-  const people = inventFamilies(1).flat()
-  const card = people[0]?.no_kk ?? ''
-  const file = csvOf(
-    tableOf(people.map(({ no_kk: _card, ...one }, n) => ({ ...one, nik: n === 2 ? '' : one.nik }))),
-  )
-  const jawaban = { 'rentang.dari': '2', 'rentang.sampai': '4', 'rentang.no_kk': card }
-  const { impor_id } = await desk.sendPage('register', file, { jawaban })
-  assert.deepEqual(
-    (await storedOf(people)).map((one) => one?.no_kk),
-    [card, card, card],
-  )
-  const { body } = await desk.doors.request(
-    await desk.officer('admin_kabkota'),
-    `/petugas/impor/${impor_id}/kolom`,
-  )
-  assert.equal(fieldsOf(body)['rentang.0.2.4.no_kk'], card)
-  const inUrl = await desk.sendApi('register', file, { jawaban: { 'rentang.0.2.4.no_kk': card } })
-  assert.equal(inUrl.tahap, null)
-  assert.match(JSON.stringify(inUrl.answer), /kk_di_url/)
-  const again = await desk.sendApi('register', file, {
-    headers: { 'Setara-Jawaban': `rentang.0.2.4.no_kk=${card}` },
-  })
-  assert.equal(again.answer.impor_id, impor_id)
-  const readKept = async () =>
-    JSON.stringify([await query('select susunan from impor'), await query('select * from susunan')])
-  assert.deepEqual(
-    [(await readKept()).includes(card), (await readKept()).includes('kartu_enc')],
-    [false, true],
-  )
-  const [{ individu_id }] = await query(
-    'select individu_id from individu where nama_lengkap = $1',
-    people[0]?.nama_lengkap,
-  )
-  await runAct(desk.deps, actor('sistem'), (act) => eraseIndividu(act, individu_id))
-  assert.doesNotMatch(await readKept(), /kartu_enc/)
-})
-
 test('the sheet says what is stored, what is proposed, and which columns decide', async () => {
   const people = inventHeads(3)
   const head = [
@@ -501,4 +454,51 @@ test('the sheet says what is stored, what is proposed, and which columns decide'
     sheet.body,
     /"kolom.2"><option[^>]*>menentukan program.*"kolom.3"><option[^>]*>menentukan hasil baris/s,
   )
+})
+
+test('a sheet calls nobody outside the region because their regency has no verifier yet', async () => {
+  await desk.officer('verifikator', '3302')
+  await desk.officer('kepala_opd', '3302')
+  const people = inventHeads(1)
+  const { preview } = await desk.sendPage('register', csvOf(tableOf(people)))
+  assert.deepEqual([preview.includes('Semua 1 Baru 1'), await aidOf(people)], [true, ['']])
+})
+
+// `desk.stored` can't read a register with erased people, so this stands last
+test('a typed card joins its rows, also one without a NIK, is stored encrypted, and goes with an erasure', async () => {
+  const people = inventFamilies(1).flat()
+  const card = people[0]?.no_kk ?? ''
+  const file = csvOf(
+    tableOf(people.map(({ no_kk: _card, ...one }, n) => ({ ...one, nik: n === 2 ? '' : one.nik }))),
+  )
+  const jawaban = { 'rentang.dari': '2', 'rentang.sampai': '4', 'rentang.no_kk': card }
+  const { impor_id } = await desk.sendPage('register', file, { jawaban })
+  assert.deepEqual(
+    (await storedOf(people)).map((one) => one?.no_kk),
+    [card, card, card],
+  )
+  const { body } = await desk.doors.request(
+    await desk.officer('admin_kabkota'),
+    `/petugas/impor/${impor_id}/kolom`,
+  )
+  assert.equal(fieldsOf(body)['rentang.0.2.4.no_kk'], card)
+  const inUrl = await desk.sendApi('register', file, { jawaban: { 'rentang.0.2.4.no_kk': card } })
+  assert.equal(inUrl.tahap, null)
+  assert.match(JSON.stringify(inUrl.answer), /kk_di_url/)
+  const again = await desk.sendApi('register', file, {
+    headers: { 'Setara-Jawaban': `rentang.0.2.4.no_kk=${card}` },
+  })
+  assert.equal(again.answer.impor_id, impor_id)
+  const readKept = async () =>
+    JSON.stringify([await query('select susunan from impor'), await query('select * from susunan')])
+  assert.deepEqual(
+    [(await readKept()).includes(card), (await readKept()).includes('kartu_enc')],
+    [false, true],
+  )
+  const [{ individu_id }] = await query(
+    'select individu_id from individu where nama_lengkap = $1',
+    people[0]?.nama_lengkap,
+  )
+  await runAct(desk.deps, actor('sistem'), (act) => eraseIndividu(act, individu_id))
+  assert.doesNotMatch(await readKept(), /kartu_enc/)
 })
