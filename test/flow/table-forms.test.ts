@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, test } from 'node:test'
 import { berkas, createDesk } from '../support/files/berkas.ts'
-import { createOfficeApp, doorsOf } from '../support/office-client.ts'
+import { createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
 import { createRegency } from '../support/regency.ts'
 import { sendTable } from '../support/files/table-form.ts'
 
@@ -155,4 +155,43 @@ test('a faulty row of population or terrain holds only itself, unless its place 
     assert.doesNotMatch((await sendTerrain(rows)).html, /name="dilihat"/)
   await (await sendTerrain('3201011001,datar\n3201019999,bukit')).confirm()
   assert.deepEqual(await rowsOf('select kode_desa, medan from medan_desa'), [['3201011001', 'datar']])
+})
+
+const PAYMENTS = '/petugas/pembayaran/recordPembayaran'
+const NIKS = String(file('bersih/21b-pembayaran.csv')).match(/\d{16}/g) ?? []
+const listOf = (head: string, cells: string): Buffer =>
+  Buffer.from([`nik,${head}`, ...NIKS.map((nik) => `${nik},${cells}`)].join('\n'))
+
+test('rupiah under an unknown heading are asked about, and a missing amount takes one line', async () => {
+  const berkas_pembayaran = listOf(
+    'program,periode,keadaan,tanggal,Upah',
+    'BPNT,2026-08,dibayar,2026-08-21,900000',
+  )
+  const page = await sendTable(app, 'ratna', PAYMENTS, { berkas_pembayaran })
+  assert.match(page.words, /Apa isi kolom "Upah"/)
+  assert.doesNotMatch((await page.answer({})).html, /name="dilihat"/)
+  assert.match((await page.answer({ 'kolom.5': 'jumlah' })).words, /Dilaporkan dibayar Rp1\.800\.000/)
+  const unread = await page.answer({ 'kolom.5': '-' })
+  assert.match(unread.html, /<ul><li><a href="#semua.jumlah">[^<]*<\/a>: Tulis jumlah[^<]*<\/li><\/ul>/)
+  const given = await unread.answer({ 'semua.jumlah': '200000' })
+  await given.confirm()
+  assert.deepEqual(await rowsOf(`select distinct jumlah from pembayaran where periode = '2026-08'`), [
+    [200_000],
+  ])
+})
+
+test('a file that another page has passed on opens as its sheet', async () => {
+  const berkas_pembayaran = listOf(
+    'program,periode,keadaan,tanggal,jumlah',
+    'BPNT,2026-07,dibayar,2026-07-21,200000',
+  )
+  const { html } = await sendTable(app, 'ratna', PAYMENTS, { berkas_pembayaran })
+  const url = `${PAYMENTS}?berkas_pembayaran=${/name="berkas_pembayaran" value="(\w+)"/.exec(html)?.[1]}`
+  const open = (who: 'ratna' | 'rina') => app.inject({ url, headers: { cookie: `petugas=${tokenOf(who)}` } })
+  const stored = () => rowsOf(`select jumlah from pembayaran where periode = '2026-07'`)
+  assert.match((await open('ratna')).body, /Dilaporkan dibayar Rp400\.000/)
+  assert.equal((await open('rina')).statusCode, 403)
+  assert.deepEqual(await stored(), [])
+  await sendTable(app, 'ratna', url, {})
+  assert.deepEqual(await stored(), [[200_000], [200_000]])
 })

@@ -11,7 +11,18 @@ import { describes, refusesPlainly, type ValueGuess } from './table-splits.ts'
 import { listTitled } from './table-titles.ts'
 
 /** Names the columns that a sheet reads by their cells alone. No guess names one that would stop aid, or set its amount or payee. */
-export function guessDoubted({ wanted, columns, answers }: Chosen): TableAnswers {
+export function guessDoubted(chosen: Chosen): TableAnswers {
+  const guesses = Object.entries(nameByCells(chosen))
+  return Object.fromEntries(guesses.filter(([, name]) => !chosen.wanted.amounts?.includes(name)))
+}
+
+/** Only its cells suggest the amount. An income looks the same, so the sender is asked. */
+export function mayBeAmount({ place, doubts }: ReadColumn, chosen: Chosen): boolean {
+  const amount = chosen.wanted.amounts?.find((one) => doubts.includes(one) && !chosen.answers[`semua.${one}`])
+  return amount !== undefined && nameByCells(chosen)[`kolom.${place}`] === amount
+}
+
+function nameByCells({ wanted, columns, answers }: Chosen): TableAnswers {
   const open = columns.filter(
     ({ sebagai, isKnown, place }) => sebagai === '' && !isKnown && !(`kolom.${place}` in answers),
   )

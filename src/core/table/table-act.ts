@@ -136,6 +136,8 @@ function mapColumn(column: ReadColumn, reading: Reading): FoundColumn | null {
   const said = [...earlier, ...words.map(({ text }) => [text, UNREAD] as const)].map(
     ([text, meant]) => [text, reading.answers[wordParameter(as, text)] ?? meant] as const,
   )
-  const codes = said.filter(([, meant]) => meant !== UNREAD && list.isKnown(meant))
+  const codes = said.filter(
+    ([text, meant]) => meant !== UNREAD && meant !== list.guess?.(text) && list.isKnown(meant),
+  )
   return codes.length > 0 ? { as, codes: Object.fromEntries(codes) } : { as }
 }

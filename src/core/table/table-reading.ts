@@ -31,7 +31,7 @@ import {
 } from './table-columns.ts'
 import { listGivenRanges, listValueActions } from './sheet-actions.ts'
 import { isOnSheet, listSaid, markSaid } from './sheet-answers.ts'
-import { guessDoubted, guessForAll } from './sheet-guesses.ts'
+import { guessDoubted, guessForAll, mayBeAmount } from './sheet-guesses.ts'
 import { listRanges } from './sheet-ranges.ts'
 import { withValues } from './sheet-values.ts'
 import { askNotes } from './table-ask-notes.ts'
@@ -346,7 +346,9 @@ function askColumns(chosen: Chosen): Question[] {
   return columns.flatMap((column) => {
     const said = answers[`kolom.${column.place}`]
     const isGuessed =
-      isOnSheet(answers) && !column.doubts.some((one) => wanted.verdict?.programs?.includes(one))
+      isOnSheet(answers) &&
+      !mayBeAmount(column, chosen) &&
+      !column.doubts.some((one) => wanted.verdict?.programs?.includes(one))
     const isSettled = said === undefined ? column.isKnown || isGuessed : said === '' || said === UNREAD
     const doubts = said === undefined ? column.doubts : listColumns(wanted)
     if (column.sebagai !== '' || isSettled || doubts.length === 0) return []

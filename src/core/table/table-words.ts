@@ -8,6 +8,7 @@ import {
 import { say } from '../../platform/lib/language.ts'
 import { oncePerCell } from '../../platform/lib/formats/table/cell-values.ts'
 import { wordKey } from '../penduduk/cells/cell.ts'
+import { isOnSheet } from './sheet-answers.ts'
 import { UNREAD } from './table-columns.ts'
 import type { Chosen } from './table-reading.ts'
 
@@ -30,7 +31,8 @@ export function askWords({ wanted, columns, answers }: Chosen): TableQuestion[] 
     const questions = unknown.map(({ text, rows }) => {
       const parameter = wordParameter(sebagai, text)
       const teks = say('tabel.tanya.kata', { kata: text, judul, jumlah: rows })
-      const bawaan = words.isKnown(readCode(text)) ? readCode(text) : UNREAD
+      const guessed = isOnSheet(answers) ? words.guess?.(text) : null
+      const bawaan = words.isKnown(readCode(text)) ? readCode(text) : (guessed ?? UNREAD)
       return askQuestion({ tentang: 'kata', parameter, teks, pilihan, bawaan }, answers)
     })
     return questions.filter(({ jawaban, bawaan }, n) => n < MOST_ASKED || (jawaban ?? bawaan) !== UNREAD)

@@ -29,6 +29,8 @@ const INACTIVE =
 const NO = /^(tidak|tdk|t|n)$/
 const OF_STATE = /^(pbi|pbijkn?|pbiapbn|pbijkapbn|apbn|penerimabantuaniuran(apbn)?)$/
 const NOT_OF_STATE = /^(ppu|pbpu|bp$|mandiri|pekerja|bukanpekerja|pegawai|pns|nonpbi|bukanpbi)/
+const OF_REGION = /apbd|pemda|daerah|jamkesda/
+const BY_REGION = 'bukan_pbi_daerah'
 const SEGMENT = /\b(pbi|pbpu|ppu|apb[nd])\b/i
 const STATUS_LIKE = /status|^sts|^stat|^fla?g|aktif|kepesertaan|mutasi|hapus|meninggal|kematian/
 const ABOUT_OTHER = /kawin|nikah|hamil|disabil|kerja|hubungan|keluarga|pisat|lahir/
@@ -47,6 +49,12 @@ function isOfState(word: string): boolean | null {
   const key = headingKey(word)
   if (OF_STATE.test(key)) return true
   return NOT_OF_STATE.test(key) ? false : null
+}
+
+/** The region pays for this segment as aid, and not as an employer. */
+export function isOfRegion(word: string): boolean {
+  const key = headingKey(word)
+  return OF_REGION.test(key) && !/apbn|ppu|pns|pegawai/.test(key)
 }
 
 const saysInactive = (text: string) => INACTIVE.test(headingKey(text))
@@ -77,7 +85,11 @@ function pesertaTable(): TableKind<Column> {
     forAll: { status: choicesOf('aktif', 'nonaktif') },
     words: {
       status: { choices: choicesOf('aktif', 'nonaktif'), isKnown: (word) => isActive(word) !== null },
-      segmen: { choices: choicesOf('pbi', 'bukan_pbi'), isKnown: (word) => isOfState(word) !== null },
+      segmen: {
+        choices: choicesOf('pbi', BY_REGION, 'bukan_pbi'),
+        isKnown: (word) => isOfState(word) !== null,
+        guess: (word) => (isOfRegion(word) ? BY_REGION : null),
+      },
     },
     status: { column: 'status', choices: choicesOf('nonaktif') },
     against: AGAINST,

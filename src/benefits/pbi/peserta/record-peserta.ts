@@ -24,6 +24,7 @@ import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { lookComparison, summarizeRows } from '../../../core/perkara/unggahan/compared-rows.ts'
 import { findUnggahan, insertUnggahan } from '../../../core/perkara/unggahan/unggahan-store.ts'
 import { type ComparedMember, comparePeserta, markPeserta } from './compare-peserta.ts'
+import { notePeserta } from './note-peserta.ts'
 import { unmaskPeserta } from './unmask-peserta.ts'
 import { markWrong } from '../../../core/perkara/unggahan/mark-rows.ts'
 import { type Figures, requireLetter } from '../../../core/table/checks/require-letter.ts'
@@ -63,6 +64,7 @@ export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
     if (sheet) {
       markWrong(sheet, wrong)
       await markPeserta(act, sheet, input, compared)
+      notePeserta(act, sheet, { inactive, compared })
       sheet.addLetter(countInsured(compared))
     }
     return [

@@ -8,10 +8,13 @@ import { say } from '../../../platform/lib/language.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
-import { UNREAD } from '../../../core/table/table-columns.ts'
+import { sayColumn, UNREAD } from '../../../core/table/table-columns.ts'
 import type { RowPlace } from '../../../core/table/table-gather.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
 import { tellPlaces } from '../../../core/perkara/tell-table.ts'
+import { isOnSheet } from '../../../core/table/sheet-answers.ts'
+import { askMeaning, tellColumn } from '../../../core/table/table-choose.ts'
+import type { FileFindings } from './sum-findings.ts'
 import type { Omitted } from './withdraw-omitted.ts'
 import { formatStatus } from '../format-status.ts'
 import type { KodeKeadaan } from '../keadaan.ts'
@@ -23,6 +26,8 @@ export const CONTRADICTION = 'semua.keterangan'
 /** Rows that one question shows. */
 export const SHOWN = 10
 const NAMES_ASKED = 20
+/** Fewer differences say nothing about their column. */
+const FEWEST_DIFFERING = 3
 const SAME = 'sama'
 
 interface Said {
@@ -71,6 +76,24 @@ export function askReplacement(
     .slice(0, SHOWN)
     .map((row) => say('tabel.pembayaran.baris', { baris: tellPlaces([row]), isi: row.text }))
   return askYesOrNo(REPLACEMENT, { count: found.length, contoh, bawaan: 'ya' }, answers)
+}
+
+/** Where most of the `paid` rows differ from what is owed, a sheet asks about a column of amounts that its sender has not chosen. */
+export function askAmount(reading: Reading, findings: FileFindings, paid: number): TableQuestion[] {
+  const { wanted, columns, answers, said } = reading
+  const differing = findings.filter(({ jenis }) => jenis === 'lebih' || jenis === 'kurang')
+  const count = new Set(differing.flatMap(({ baris }) => baris)).size
+  if (!isOnSheet(answers) || count < FEWEST_DIFFERING || count * 2 <= paid) return []
+  const choices = [
+    { nilai: 'jumlah', label: sayColumn(wanted, 'jumlah') },
+    { nilai: UNREAD, label: say('tabel.tidak_dibaca') },
+  ]
+  return columns
+    .filter(({ sebagai, place }) => sebagai === 'jumlah' && !(`kolom.${place}` in said))
+    .map((column) => {
+      const teks = say('tabel.tanya.jumlah', { judul: tellColumn(column), jumlah: count })
+      return askQuestion({ ...askMeaning(column, choices), teks })
+    })
 }
 
 function askYesOrNo(

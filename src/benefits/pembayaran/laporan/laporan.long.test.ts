@@ -512,6 +512,22 @@ test('a report without amounts says so until they are given, and the register fi
   assert.match((await open()).words, /Kolom NIK/)
 })
 
+test('a column that mostly differs from what is owed is the sender’s to confirm', async () => {
+  const niks = [0, 1, 2].map((n) => `320101070766420${n + 1}`)
+  for (const [n, nik] of niks.entries()) await addFamily(`Upah${'abc'[n]}`, { head: { nik } })
+  const open = (jumlah: number) => {
+    const rows = niks.map((nik) => `${nik},BPNT,2026-11,dibayar,2026-11-12,${jumlah}`)
+    const berkas_pembayaran = Buffer.from(['nik,program,periode,keadaan,tanggal,Nilai', ...rows].join('\n'))
+    return sendTable(app, 'agus', PAGE, { berkas_pembayaran })
+  }
+  assert.match((await open(200_000)).html, /name="dilihat"/)
+  const page = await open(950_000)
+  assert.match(page.words, /Di 3 baris, kolom "Nilai" berbeda dari hak/)
+  assert.doesNotMatch((await page.answer({})).html, /name="dilihat"/)
+  await (await page.answer({ 'kolom.5': 'jumlah' })).confirm()
+  assert.deepEqual(await said('Upaha'), ['dibayar 11-12 950000'])
+})
+
 test('“paid” without money and an unknown status are said to be so, and look paid nowhere', async () => {
   const cases = [
     ['Imam', 'Sudah salur', '0', /Tidak dihitung dibayar: tertulis “Sudah salur”, tetapi Rp0/],
@@ -679,7 +695,7 @@ test('a bank’s untidy report counts as it is stated, from its program and on t
   })
   // it asks what the last two figures are, and whose the second NIK is
   const read = await page.answer({ 'kolom.11': '-', 'kolom.12': '-', 'saring.16': 'semua' })
-  await (await read.answer({ 'semua.ralat': 'tidak', baca_lagi: 'ya' })).confirm()
+  await (await read.answer({ 'semua.ralat': 'tidak', 'kolom.5': 'jumlah', baca_lagi: 'ya' })).confirm()
   assert.deepEqual(await countStored(13), stored)
   const strange = await post(reportOf(strangers, 14, AGREEING.slice(0, STRANGE.length)))
   assert.deepEqual(

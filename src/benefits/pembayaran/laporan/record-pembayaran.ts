@@ -186,7 +186,10 @@ async function openAsking(act: Act, input: Input): Promise<Reading> {
     const value = jawaban ?? bawaan
     return value === null ? [] : [[parameter, value] as const]
   })
-  const answers = { ...reading.answers, ...Object.fromEntries(held) }
+  // a column that is asked about is not pinned, so that confirming it counts as an answer
+  const open = new Set(asked.filter(isOpenQuestion).map(({ parameter }) => parameter))
+  const settled = Object.entries(reading.answers).filter(([parameter]) => !open.has(parameter))
+  const answers = Object.fromEntries([...settled, ...held])
   return { ...reading, answers, questions: [...reading.questions, ...asked] }
 }
 

@@ -20,6 +20,7 @@ import {
 } from './read-payments.ts'
 import { listImplied } from './apply-remarks.ts'
 import {
+  askAmount,
   askCorrection,
   askNames,
   CORRECTION,
@@ -43,6 +44,8 @@ import { withdrawOmitted } from './withdraw-omitted.ts'
 import { findEarlyWarning } from './find-early.ts'
 import { type PaymentFate, RowFates } from './row-fates.ts'
 import { requireLetter } from '../../../core/table/checks/require-letter.ts'
+
+const DOOR = { field: FILE_FIELD, skips: 'onRequest' } as const
 
 export interface SentFile extends Answered {
   berkas_id: string
@@ -124,11 +127,7 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
     const matched = await matchTransfers(act, rows, programs, !('semua.periode' in reading.answers))
     if (rows.length > 0) await storeBatch(act, matched, { sender, sending, tally, programs })
   }
-  refuseRows(
-    reading,
-    { field: FILE_FIELD, skips: 'onRequest' },
-    { sound: read.summary.count, wrong: read.wrong },
-  )
+  refuseRows(reading, DOOR, { sound: read.summary.count, wrong: read.wrong })
   const { named, differing, ...counts } = sortTally(tally, reading)
   const extent = { size: read.summary.count, hasSkipped: read.wrong.length > 0 }
   const omitted = await withdrawOmitted(act, sending, extent)
@@ -137,14 +136,17 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
     await signSending(act, sending)
     await recordFile(act, file, { ...read, ...counts })
   }
+  const early = await findEarlyWarning(act, sending)
+  const findings = await sumFindings(act, sending, read.summary.count)
   return {
     ...read,
     ...counts,
     misnamed: named.filter(({ otherName }) => otherName !== null),
-    early: await findEarlyWarning(act, sending),
-    findings: await sumFindings(act, sending, read.summary.count),
+    early,
+    findings,
     questions: [
       ...read.questions,
+      ...askAmount(reading, findings, tally.counted.count),
       ...askCorrection(differing, omitted, answers),
       ...askNames(named, answers, reading),
     ],

@@ -1,14 +1,21 @@
+import type { ComponentChildren } from 'preact'
 import { describeProblem, type Problem } from '../../../platform/lib/problem.ts'
 import { findWords, say } from '../../../platform/lib/language.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
 import { type FormState, type Sent, sayFault } from '../../../core/perkara/office/form-state.ts'
 import { sayValue } from '../frame/words.ts'
 
+interface AgainProps extends Pick<FormState, 'errors'> {
+  sent: Sent
+  /** Further items of the list. */
+  children?: ComponentChildren
+}
+
 /**
  * The top of the page after an error: the result for each case, a link to each field to correct, and the typed text
  * if a case has moved on.
  */
-export function Again({ sent: { verdicts, body }, errors }: { sent: Sent } & Pick<FormState, 'errors'>) {
+export function Again({ sent: { verdicts, body }, errors, children }: AgainProps) {
   const problems = Map.groupBy(
     verdicts.flatMap(({ masalah }) => masalah ?? []),
     ({ code }) => code,
@@ -20,6 +27,7 @@ export function Again({ sent: { verdicts, body }, errors }: { sent: Sent } & Pic
       {done > 0 && <p>{say('tersimpan', { jumlah: done })}</p>}
       {[...problems.values()].map(([problem, ...more]) => problem && <Said problem={problem} more={more} />)}
       <ul>
+        {children}
         {Object.entries(errors).map(([name, key]) => (
           <li>
             <a href={`#${anchorOf(name, body)}`}>{tellPlace(name, body)}</a>: <Marked text={sayFault(key)} />

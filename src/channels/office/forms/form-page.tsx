@@ -6,6 +6,7 @@ import { redirectAnswer, sendAnswer, type Answer } from '../../../platform/http/
 import { requireActor } from '../../../platform/http/session.ts'
 import { isOpenQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { showIn } from '../../../platform/lib/language.ts'
 import type { AnyAct } from '../../../core/perkara/act.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
@@ -40,7 +41,7 @@ import { isUuidText } from '../../../core/perkara/read-input.ts'
 import type { SheetResults } from '../../../core/table/sheet-results.ts'
 import { findFileName } from '../../../platform/http/upload.ts'
 import { markRefused, readSheet } from './read-sheet.ts'
-import { isHold } from '../../../core/table/read-table.ts'
+import { isHold, STORED_NAME } from '../../../core/table/read-table.ts'
 
 export type FormRequest = FastifyRequest<{
   Params: { perkara_id: string }
@@ -91,7 +92,7 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
     showForm({ deps, page, request, reply }, again)
   const refuse = (request: FormRequest, reply: FastifyReply, again: Sent, table: SentTable | null) =>
     showRefused({ deps, page, request, reply }, again, table)
-  scope.get(page.path, (request: FormRequest, reply) => show(request, reply))
+  scope.get(page.path, (request: FormRequest, reply) => showFirst({ deps, page, request, reply }))
   scope.post(page.path, { bodyLimit }, async (request: FormRequest, reply) => {
     const actor = requireActor(request)
     const { foto, texts, isFotoOnly } = await takeFoto(page, request)
@@ -155,6 +156,24 @@ async function showForm({ deps, page, request, reply }: Exchange, again?: Sent):
       status,
     }),
   })
+}
+
+/** The empty form; or the sheet of a file that another page has passed on, if the form has nothing else to ask. */
+async function showFirst(exchange: Exchange): Promise<FastifyReply> {
+  const { deps, page, request, reply } = exchange
+  const { query } = request
+  const [list] = page.acts
+  if (!list?.sentTable || !STORED_NAME.test(query[list.sentTable.field] ?? '')) return showForm(exchange)
+  if (Object.keys(list.fields).some((name) => name !== 'bacaan' && !query[name])) return showForm(exchange)
+  const peristiwa_id = await runAct(deps, requireActor(request), async ({ now }) => uuid7(now))
+  const given = Object.entries(query).filter(([name]) => name in list.fields)
+  const form = readTableForm({ ...Object.fromEntries(given), peristiwa_id }, '', query)
+  const table = { ...form, declared: list, open: list.sentTable.open }
+  const { body } = form
+  const preview = await previewList(deps, request, { body, list, table }).catch(refusalOf)
+  return 'verdicts' in preview
+    ? showRefused(exchange, { body, ...preview }, table)
+    : sendAnswer(reply, preview)
 }
 
 type SentTable = TableForm & { declared: AnyAct; open: NonNullable<AnyAct['sentTable']>['open'] }

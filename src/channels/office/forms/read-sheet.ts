@@ -38,7 +38,7 @@ export async function readSheet(
 }
 
 /** `<field>.<row>.<column>`, with `.@<sheet>` before the row where there are several. */
-const CELL = /^\w+(?:\.@([^.]*))?\.(\d+)\.(\w+)$/
+export const CELL = /^\w+(?:\.@([^.]*))?\.(\d+)\.(\w+)$/
 
 /** Of a table that can't be stored yet, no row takes part. Those that `errors` name say why. */
 export function markRefused(results: SheetResults, { wanted, answers }: Reading, errors: FieldFaults): void {

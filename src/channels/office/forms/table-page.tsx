@@ -10,7 +10,7 @@ import type { Shown } from '../../../platform/http/add-page.ts'
 import { mayTake, PAYMENTS_FORM } from '../../../intake/impor/lead-impor.ts'
 import { mayImport } from '../../../intake/impor/run-impor.ts'
 import { recordPembayaran } from '../../../benefits/pembayaran/laporan/record-pembayaran.ts'
-import { Again } from './again.tsx'
+import { TableFaults } from './table-faults.tsx'
 import type { Sent } from '../../../core/perkara/office/form-state.ts'
 import { tellAct } from './button-words.ts'
 import { SentAgain, type Told } from './sign-page.tsx'
@@ -47,7 +47,7 @@ export function showTable(props: TablePageProps): Shown {
       >
         {isReady && <button class="send">{tellAct(tindakan)}</button>}
       </SheetHead>
-      {refused && <Again sent={refused.sent} errors={refused.errors} />}
+      {refused && <TableFaults {...refused} reading={reading} />}
       {form.faults.map(({ text }) => (
         <p role="alert" class="note warn">
           {text}

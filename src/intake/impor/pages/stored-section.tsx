@@ -64,7 +64,7 @@ function formatListing({ impor, account, pending, isWithoutMinistry }: StoredPro
   const hasMarks = account?.columns.some(({ kolom }) => AID_COLUMNS.some((one) => one === kolom))
   const sentences = [
     pending.includes('bantuan') &&
-      'Penerima PKH, Sembako, atau PBI-JKN yang disetujui terdaftar di Cek status.',
+      'Penerima PKH, Sembako, atau PBI-JKN dari berkas ini yang disetujui terdaftar di Cek status.',
     hasMarks && 'Bantuan tidak berhenti hanya karena berkas ini tidak menandainya.',
     'Daftar baru dari kementerian dicatat di Jawaban kementerian.',
   ]

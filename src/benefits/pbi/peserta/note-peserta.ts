@@ -1,0 +1,39 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import type { SheetResults } from '../../../core/table/sheet-results.ts'
+import type { ComparedMember } from './compare-peserta.ts'
+import { isOfRegion } from './read-peserta.ts'
+import type { UnmaskedList } from './unmask-peserta.ts'
+
+/** Says what BPJS's list does not do, and where that is done. */
+export function notePeserta(
+  act: Act,
+  sheet: SheetResults,
+  { inactive, compared }: Pick<UnmaskedList, 'inactive'> & { compared: readonly ComparedMember[] },
+): void {
+  if (compared.some(({ kind }) => kind === 'baru'))
+    sheet.addCheck(() => ({ state: 'perhatikan', text: say('unggahan.peserta.tanpa_daftar') }))
+  const regional = inactive.filter(({ segmen }) => isOfRegion(segmen))
+  if (regional.length === 0) return
+  sheet.set(regional, (row) =>
+    sheet.find(row)?.result?.kind === 'keluar'
+      ? { kind: 'keluar', text: say('unggahan.peserta.daerah.baris') }
+      : undefined,
+  )
+  const mayCreate = act.actor.peran === 'verifikator'
+  sheet.addCheck(() => ({
+    state: 'perhatikan',
+    isAbove: true,
+    text: say('unggahan.peserta.daerah', { jumlah: regional.length }),
+    list: {
+      label: say('unggahan.peserta.daerah.cara'),
+      items: [
+        {
+          text: say('unggahan.peserta.daerah.buat'),
+          ...(mayCreate && { href: '/petugas/anggaran/createAnggaran' }),
+        },
+        { text: say('unggahan.peserta.daerah.unggah') },
+      ],
+    },
+  }))
+}
