@@ -451,7 +451,10 @@ test('20 and 21: SEMBAKO, OKT-DES 2026 and a bank’s headings are read', async 
     ['20-bayar-sembako-tahap.csv', 3],
     ['21-bayar-judul-bank.xlsx', null],
   ] as const) {
-    await (await sendPayments(sampleFile(name))).confirm()
+    const page = await sendPayments(sampleFile(name))
+    // 21 reports three months' money for one month
+    const [, asked = ''] = /for="(kolom\.\d+)">Di 3 baris/.exec(page.html) ?? []
+    await (months ? page : await page.answer({ [asked]: 'jumlah' })).confirm()
     const paid = ['BPNT', '2026-10', months, 'dibayar', '2026-10-21', 600_000]
     assert.deepEqual(await takePayments(), [paid, paid, paid])
   }
@@ -472,7 +475,7 @@ test('beside a stated status a remark leaves nobody out, and can be given a stat
 
 test('a report’s column is guessed by its cells, and the office does not keep the guess', async () => {
   const file = csv(
-    ['NIK', 'Program', 'Periode', 'Status', 'Tanggal', 'Rupiah', '7. Penyalur yang dipakai'],
+    ['NIK', 'Program', 'Periode', 'Status', 'Tanggal', 'Jumlah', '7. Penyalur yang dipakai'],
     [DASIM, 'PKH', '2026-10', 'dibayar', '2026-10-21', '600000', 'pos'],
   )
   await (await sendPayments(file)).confirm()

@@ -109,7 +109,7 @@ const ASKERS: readonly ((chosen: Chosen) => Question[])[] = [
   askOrders,
   askMarked,
   askParts,
-  askWords,
+  (chosen) => askWords(chosen, isOnSheet(chosen.answers)),
 ]
 
 /** `kept`: the office's own layouts, which stand over headings and named layouts. `found`: guesses that needed the register. */

@@ -8,7 +8,6 @@ import {
 import { say } from '../../platform/lib/language.ts'
 import { oncePerCell } from '../../platform/lib/formats/table/cell-values.ts'
 import { wordKey } from '../penduduk/cells/cell.ts'
-import { isOnSheet } from './sheet-answers.ts'
 import { UNREAD } from './table-columns.ts'
 import type { Chosen } from './table-reading.ts'
 
@@ -18,7 +17,7 @@ const LONGEST_WORD = 100
 const HASH_DIGITS = 10
 
 /** A question for each word that is not known. Without an answer it stays as it is, or means what a layout says. */
-export function askWords({ wanted, columns, answers }: Chosen): TableQuestion[] {
+export function askWords({ wanted, columns, answers }: Chosen, mayGuess: boolean): TableQuestion[] {
   const names = columns.map(({ sebagai }) => sebagai)
   const all = columns.flatMap(({ sebagai, judul, codes, words: seen }) => {
     const words = wanted.words?.[sebagai]
@@ -31,7 +30,7 @@ export function askWords({ wanted, columns, answers }: Chosen): TableQuestion[] 
     const questions = unknown.map(({ text, rows }) => {
       const parameter = wordParameter(sebagai, text)
       const teks = say('tabel.tanya.kata', { kata: text, judul, jumlah: rows })
-      const guessed = isOnSheet(answers) ? words.guess?.(text) : null
+      const guessed = mayGuess ? words.guess?.(text) : null
       const bawaan = words.isKnown(readCode(text)) ? readCode(text) : (guessed ?? UNREAD)
       return askQuestion({ tentang: 'kata', parameter, teks, pilihan, bawaan }, answers)
     })
