@@ -23,6 +23,12 @@ after(() => desk.close())
 const VILLAGE = { kode_desa: CILEUNYI_WETAN }
 const NEIGHBOUR = '3204052003'
 const inventHeads = (count: number): Member[] => inventFamilies(count).flatMap((family) => family.slice(0, 1))
+/** Unlike those whom other tests store without a NIK. */
+const inventStrangers = (count: number): Member[] =>
+  inventHeads(count).map((one) => ({
+    ...one,
+    nama_lengkap: one.nama_lengkap.replace('Ujang Rek', 'Wiryo Sot'),
+  }))
 const query = async (text: string, ...values: unknown[]) => (await desk.testDb.owner.query(text, values)).rows
 
 async function storedOf(people: readonly Member[]) {
@@ -292,7 +298,7 @@ test('a letterhead fills in the village, unless it may mean another', async () =
     ['Desa Cileunyi Wetan Girang', undefined],
     ['Desa Cileunyi Wetan\nJl. Raya 12\nKecamatan Soreang', undefined],
   ] as const) {
-    const people = inventHeads(1)
+    const people = inventStrangers(1)
     await desk.sendPage('register', await xlsxOf({ Sheet1: [[title], ...namesOf(people)] }))
     assert.deepEqual(await villagesOf(people), [kode_desa], title)
   }
@@ -395,7 +401,7 @@ test('codes that may be a status are named above the sheet, and a title among th
 })
 
 test('the sheet says what is stored, what is proposed, and which columns decide', async () => {
-  const people = inventHeads(3)
+  const people = inventStrangers(3)
   const head = [
     'Nama Kepala Keluarga',
     'NIK',
@@ -438,7 +444,7 @@ test('the sheet says what is stored, what is proposed, and which columns decide'
   const listOf = (judul: string[], ...cells: string[][]) =>
     csvOf([
       ['Nama', 'NIK', ...judul],
-      ...inventHeads(cells.length).map((one, n) => [one.nama_lengkap, one.nik, ...(cells[n] ?? [])]),
+      ...inventStrangers(cells.length).map((one, n) => [one.nama_lengkap, one.nik, ...(cells[n] ?? [])]),
     ])
   const proposed = await desk.sendPage('usulan', listOf(['Jenis Bansos'], ['PKH'], ['']), {
     wilayah: CILEUNYI_WETAN,
