@@ -310,12 +310,11 @@ test('whatever says that a member is not insured is obeyed or asked', async () =
   assert.deepEqual([hasil.peserta_dicatat, hasil.baris_keliru], [0, '2, 3, 4'])
 })
 
-test('members whom the region pays for get no place of the state’s, and the sheet says where they belong', async () => {
+test('members whom the region pays for get no place of the state’s, and the sheet says so', async () => {
   const file = csv(['NIK', 'Segmen'], [DASIM, 'PBI APBD'], [SARWO, 'PBPU Pemda'], [WARSIM, 'PBI APBN'])
   const page = await sendMembers(file)
   assert.match(page.words, /Iuran 2 peserta dibayar daerah.*2 Tidak ikut: iurannya dibayar daerah.*4 Baru/)
   assert.match(page.words, /Cek status tidak berubah/)
-  assert.match(page.html, /href="\/petugas\/anggaran\/createAnggaran"/)
   const { body } = await callMembers(csv(['NIK', 'Segmen'], [DASIM, 'PBI APBD'], [SARWO, 'PPU']))
   assert.deepEqual(body.hasil.isian_keliru, { 'peserta_bpjs.1.segmen': 'galat.segmen_peserta' })
 })

@@ -1,13 +1,11 @@
-import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { SheetResults } from '../../../core/table/sheet-results.ts'
 import type { ComparedMember } from './compare-peserta.ts'
 import { isOfRegion } from './read-peserta.ts'
 import type { UnmaskedList } from './unmask-peserta.ts'
 
-/** Says what BPJS's list does not do, and where that is done. */
+/** Says what BPJS's list does not do. */
 export function notePeserta(
-  act: Act,
   sheet: SheetResults,
   { inactive, compared }: Pick<UnmaskedList, 'inactive'> & { compared: readonly ComparedMember[] },
 ): void {
@@ -20,20 +18,9 @@ export function notePeserta(
       ? { kind: 'keluar', text: say('unggahan.peserta.daerah.baris') }
       : undefined,
   )
-  const mayCreate = act.actor.peran === 'verifikator'
   sheet.addCheck(() => ({
     state: 'perhatikan',
     isAbove: true,
     text: say('unggahan.peserta.daerah', { jumlah: regional.length }),
-    list: {
-      label: say('unggahan.peserta.daerah.cara'),
-      items: [
-        {
-          text: say('unggahan.peserta.daerah.buat'),
-          ...(mayCreate && { href: '/petugas/anggaran/createAnggaran' }),
-        },
-        { text: say('unggahan.peserta.daerah.unggah') },
-      ],
-    },
   }))
 }

@@ -64,7 +64,7 @@ export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
     if (sheet) {
       markWrong(sheet, wrong)
       await markPeserta(act, sheet, input, compared)
-      notePeserta(act, sheet, { inactive, compared })
+      notePeserta(sheet, { inactive, compared })
       sheet.addLetter(countInsured(compared))
     }
     return [
