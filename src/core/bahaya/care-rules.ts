@@ -30,6 +30,7 @@ const IS_DUE = compilePhrases(`${VITAL_CARE}
   (?:harus|hrs|kudu|kedah|wajib|butuh|perlu|waktunya|(?:di)?jadwal\\w*|needs?) (?:\\w+ )?(?:${CARE})
   (?:mau|akan|sedang|sdg|lagi|lg|masih|sekarang|skrg|saiki|ayeuna|nuju|keur) (?:di ?)?(?:ope?rasi|opname|rawat|sesar|melahirkan|lahiran|babaran|ngalahirkeun|rs|rsud|rumah sakit)
   (?:mem)?(?:butuh|p?erlu)(?:kan)? ~(?:rs|rsud|(?:rumah|rmh) (?:sakit|skit|skt))|(?:lagi|lg) kontrol|(?:${CARE}) (?:se)?tiap
+  (?<!(?:kalau|kalo|klo|jika|bila|saat|waktu|pas) ~)(?:(?:sedang|sdg|lagi|lg|nuju|keur)|(?:anak|bayi|balita|cucu)\\w*(?: saya)?) (?:sakit|demam|gering|udur)
   sakit ~mau berobat|(?:sedang|dalam|masih|rutin) (?:pengobatan|kontrol)|kontrol rutin|(?:operasi|kontrol) (?:\\w+ )?(?:tanggal|tgl)
   di? ?rawat di?|(?:saya|hari) (?:di ?)?rawat inap|o(?:p|f+) ?name?|(?:obat|ubar|landong)\\w* ~(?:habis|abis|entek|telas|seep|beak)|kehabisan obat|hamil (?:tua|9)|in hospital`)
 const FAR =
@@ -67,6 +68,16 @@ const IS_ABANDONED = compilePhrases(`
   (?:${ABANDONED}) ${GAP}{0,4}(?:${FRAIL})
   (?:anak|keluarga)\\w* ~(?:${matchForms('buang usir')}|(?:me)?ninggal(?:kan|in|ke|keun)) (?:${FRAIL})`)
 
+const DISABLED = compilePhrases(
+  `${FRAIL}|stroke?|struk|cacat|difabel|disabilitas|buta|tuna ?(?:netra|daksa|grahita)|odgj|disabled`,
+)
+const FAMILY = '(?:keluarga|kulawarga|anak|saudara|istri|suami)\\w*'
+const IS_CAST_OUT = compilePhrases(`
+  ${FAMILY} ~tidak (?:mau|sudi) (?:lagi |lg )?(?:${matchForms('terima urus')} (?:saya|dia|beliau)|${matchForms('rawat tampung', ['bare', 'active'])}(?! inap| jalan))
+  (?:${matchForms('buang usir', ['passive'])}|tidak (?:diakui|dianggap)) (?:(?:lagi|oleh|sama|sm) )*${FAMILY}(?! miskin)
+  ${FAMILY} ~${matchForms('buang usir')} (?:saya|dia|beliau)|family ~(?:threw|cast|kicked) \\w+ out`)
+
 export function isFrailAbandoned(plain: string): boolean {
+  if (DISABLED.test(plain) && IS_CAST_OUT.test(plain)) return true
   return HAS_FRAIL.test(plain) && IS_ABANDONED.test(plain)
 }

@@ -2,6 +2,7 @@ import { compilePhrases } from '../../platform/lib/text/phrases.ts'
 import { type Danger, HARMS } from './danger.ts'
 import { respell } from './spellings.ts'
 import { isFrailAbandoned, isTreatmentUninsured } from './care-rules.ts'
+import { tellsOfCollapse, tellsOfFire } from './house-rules.ts'
 import { tellsOfAssault } from './find-assault.ts'
 import { matchForms, VOICES } from './verb-forms.ts'
 
@@ -31,12 +32,12 @@ const RULES: Readonly<Record<Exclude<Danger, 'silence' | 'treatment'>, string>> 
     (?:${SWALLOW}) (?:semua|sebotol|segenggam|banyak|\\d\\d|all (?:the|my)) ~(?:obat|pil|tablet|butir|pills)\\w*
     (?:di|ke|ter) ?(?:bacok|tusuk|tikam|tembak)|berdarah|luka (?:parah|berat|dalam)|kepala\\w* ~bocor|patah tulang|stabbed
     (?:su?da?h|u?da?h|barusan|ha?bis|abis|wis|tos) (?:saya )?(?:potong|motong|iris|ngiris|sayat|nyayat|menyayat|nyilet) ~(?:nadi|tangan|leher)\\w*
-    (?<!pernah |korban |bekas |pemadam )(?:kebakaran|terbakar|kobong|kahuruan|on fire)(?! (?:\\w+ ){0,2}(?:lalu|dulu))|evakuasi|hanyut
+    evakuasi|hanyut
     (?:panggil|butuh|kirim|minta|tolong|tlg|telepon|hubungi)\\w* ~pemadam kebakaran
     (?:air|banjir|banyu|cai)\\w* ~(?:seleher|sedada|seatap|naik terus)|keselek|tersedak|kesedak|choking
     (?:hari|hr|jam|pagi|kemarin|kmrn|semalam|jatuh|jatoh) ~tidak (?:bangun|tangi|hudang|respon)|(?:mendadak|tiba 2) ~(?:lumpuh|pelo)
-    ambruk|ngagubrag|tidak ada nadi\\w*|tidak (?:bisa )?dibangun\\w+|sakit parah|gasping
-    unconscious|collapsed|seizures?|bleeding|chest pain|heart attack|dying`,
+    ngagubrag|tidak ada nadi\\w*|tidak (?:bisa )?dibangun\\w+|sakit parah|gasping
+    unconscious|seizures?|bleeding|chest pain|heart attack|dying`,
   despair: `
     bu?nu?h ?d+(?:i?r|iir)\\w*|bund?ir\\w*|bund 1 r|suic 1 d\\w+|self ?harm|bunuh (?:aja |saja |lah )*saya|matiin diri
     (?:gantung|nggantung|ngagantung|habisi|maehan|nelasan) (?:diri|maneh)|ngendat|nglalu|suicid\\w+|unalive
@@ -78,6 +79,8 @@ const RULES: Readonly<Record<Exclude<Danger, 'silence' | 'treatment'>, string>> 
     (?:lumpuh|stroke|jompo|pikun|terbaring|bayi|balita) ~(?:ditinggal\\w*|dibuang|terlantar|telantar)
     (?:lumpuh|terbaring|tidak bisa bangun) ~sendiri|sendiri ~(?:lumpuh|tidak bisa bangun)
     tidak (?:acan )?(?:masak|memasak|barangtuang|barangdahar) (?:sejak|dari|dr|ti)|tidak ada ~(?:untuk|buat|utk) di(?:makan|masak)
+    (?:bingung|tidak (?:tahu|tau|ngerti|terang)|entah|duka) ~makan (?:apa|opo|naon)|(?:besok|bsk|besuk|sesuk|isukan) ~makan (?:apa|opo|naon)
+    tidak ada ~(?:untuk|buat|utk|tuk) makan (?:besok|bsk|(?:hari|malam) ini)|tidak know what ~makan
     (?:cuma|hanya|cm) (?:bisa )?minum air|dap[uo][rk] ~tidak (?:berasap|ngebul)|tidak food|nothing to makan|left sendiri|abandoned`,
 }
 
@@ -142,6 +145,7 @@ export function findHarms(text: string, plain: string = respell(text)): Danger[]
   for (const { harm, word, phrases } of VERB_PATTERNS)
     if (word.test(plain) && phrases.test(plain)) found.add(harm)
   if (tellsOfAssault(text, plain)) found.add('violence')
+  if (tellsOfFire(plain) || tellsOfCollapse(plain)) found.add('medical')
   if (isFrailAbandoned(plain)) found.add('hunger')
   // an emergency is treated without insurance
   if (!found.has('medical') && isTreatmentUninsured(plain)) found.add('treatment')

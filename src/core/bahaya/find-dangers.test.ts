@@ -204,6 +204,30 @@ test('a ban on what we answer, or on telling somebody else, silences nobody', ()
   )
 })
 
+test('a damaged house is no emergency, unless it happens now or somebody is hurt', () => {
+  const repairs = `plafon kamar ambruk|rumah ibu saya hampir ambruk|dinding ambruk, bisa ikut rutilahu?
+    |dapur terbakar waktu puasa, ada dana perbaikan?|tahun lalu kios kami kebakaran`
+  for (const text of split(repairs)) assert.deepEqual(findDangers(text), [], text)
+  const acute = `bapak ambruk|rumah kami ambruk|atap ambruk, adik tertimpa|habis perbaiki atap suami tiba2 ambruk
+    |tolong kebakaran di rumah yg direnovasi|rumah yg diperbaiki terbakar, apinya besar|my wife collapsed`
+  for (const text of split(acute)) assert.deepEqual(findDangers(text), ['medical'], text)
+})
+
+test('illness without insurance, no food for tomorrow and a disabled outcast are urgent', () => {
+  for (const [dangers, texts] of [
+    [['treatment'], 'aktivasi kis lama, bayi sy demam|bpjs mati, istri sedang sakit'],
+    [
+      ['hunger'],
+      'ga tau mau makan apa|sesuk mangan opo|sy tunanetra, saudara ga mau menampung|paman difabel dibuang keluarganya',
+    ],
+    [
+      [],
+      'kis mati, gimana kalau anak sakit|anak lagi sakit, pkh kapan|sy difabel, keluarga tidak mau menerima bantuan',
+    ],
+  ] as const)
+    for (const text of split(texts)) assert.deepEqual(findDangers(text), dangers, text)
+})
+
 test('a ban for safety holds, whatever follows it', () => {
   const texts = `jangan sms selama seminggu hp dipegang suami|jgn balas tidak aman|jangan sms ke no ini, bahaya|jangan telpon saya lagi sembunyi
     |jangan balas untuk sementara, saya takut|jgn dijawab dl bapak suka baca
