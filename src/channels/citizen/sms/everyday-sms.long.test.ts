@@ -36,9 +36,10 @@ test('STOP ends the news only when it stands alone', () => {
 
 test('an everyday sentence starts the fitting dialogue', () => {
   assertAnswers([], {
-    mulaiUsul: `pak sy mau daftar pkh gmn caranya | daftar bansos | usul pkh dong | sy blm pernah dpt bantuan |
+    mulaiUsul: `pak sy mau daftar pkh gmn caranya | daftar bansos | usul pkh dong |
       kulo badhe ndaftar pkh | abdi hoyong daptar bansos kumaha carana | mohon bantuan sembako pak | mau dftr bpjs gratis |
-      tolong daftarkan ibu saya | saya orang tidak mampu | bantuan untuk janda miskin ada? | gmn cara dapat blt`,
+      tolong daftarkan ibu saya | gmn cara dapat blt`,
+    keCairAtauUsul: 'sy blm pernah dpt bantuan | saya orang tidak mampu | bantuan untuk janda miskin ada?',
     mulaiCek: `cek bansos | cek pkh sy | CEK BANTUAN | sy dpt bansos ga ya | apakah nama saya terdaftar |
       tlg cek nama sy | cek nik 3201010101010001 | aku entuk bantuan ora | cek desil | mau cek bansos | cek penerima blt`,
     mulaiLupa: 'lupa | lupa pin | pin sy ilang pak | tiketnya hilang gmn',

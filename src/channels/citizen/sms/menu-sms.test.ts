@@ -48,7 +48,6 @@ test('words of another office, or of two subjects, get the menu instead of a gue
   for (const text of [
     'klaim jht saya dananya belum cair',
     'kartu bpjs rusak gantinya di mana',
-    'saya tidak dapat bantuan seragam',
     'saya usul bansos dibuat tepat sasaran',
     'buruh tani tidak dapat blt, malah pemilik kios',
     'anak pns boleh ikut? terima kasih',
@@ -65,6 +64,7 @@ test('who has applied, or was taken off a list, is not told to apply', () => {
 })
 
 test('a story is answered by all its words, and gets the menu where they disagree', () => {
+  const housing = 'rumah paman lapuk, mau mengajukan bedah rumah atau rusun'
   const school = 'cucu ikut jalur gakin di smp swasta, sekolah menagih spp dan biaya seragam, ijazah ditahan'
   for (const [text, answer] of [
     ['status gakin paman tiba tiba berubah, kenapa sekarang non padahal sebelumnya masih', 'keCairAtauUsul'],
@@ -74,13 +74,17 @@ test('a story is answered by all its words, and gets the menu where they disagre
     ],
     ['saya tidak dapat bansos yang cair minggu lalu', 'keCairAtauUsul'],
     [school, 'keSekolah'],
+    ['saya tidak dapat bantuan seragam', 'keSekolah'],
+    [housing, 'keRumah'],
+    ['mohon bantuan paving untuk gang kami, warganya kurang mampu dan jalan selalu banjir', 'menu'],
     ['kami warga kurang mampu, sudah lama menunggu lampu gang dipasang oleh pihak kelurahan', 'menu'],
   ] as const)
     assert.equal(answerTo(text), answer, text)
-  for (const language of ['INDONESIA', 'ENGLISH', 'JAWA', 'SUNDA']) {
-    const step = talk(language, school)
-    assert.ok('jawab' in step && (countSeptets(step.jawab) ?? Infinity) <= SMS_SEPTETS, language)
-  }
+  for (const language of ['INDONESIA', 'ENGLISH', 'JAWA', 'SUNDA'])
+    for (const text of [school, housing]) {
+      const step = talk(language, text)
+      assert.ok('jawab' in step && (countSeptets(step.jawab) ?? Infinity) <= SMS_SEPTETS, language)
+    }
 })
 
 test('an answer for two subjects names a working keyword for each, in one SMS of each language', () => {
@@ -95,6 +99,13 @@ test('an answer for two subjects names a working keyword for each, in one SMS of
       const next = new Set(said.match(/[A-Z]{4,}/g)?.map((word) => answerTo(language, text, word)))
       assert.ok(next.has('mulaiUsul') && next.has(answerTo(language, other)), said)
     }
+})
+
+test('only a wish to register opens a proposal', () => {
+  const story = 'emak janda dan kerja serabutan, dari dulu tidak pernah dapat bansos apa pun'
+  assert.equal(talk(story).dialog.isian, null)
+  assert.ok(replyTo(story).kinds.includes('apply'))
+  assert.equal(answerTo(`${story}, gimana cara daftarnya`), 'mulaiUsul')
 })
 
 test('the name of a list after a keyword is not guessed to be a village', () => {

@@ -54,6 +54,7 @@ export const LABELS: Readonly<Record<string, string>> = {
   keWakil: 'proxy',
   keSitus: 'site',
   keSekolah: 'school',
+  keRumah: 'housing',
   keCairAtauUsul: 'stopped apply',
   keStatusAtauUsul: 'status apply',
   menu: 'menu',

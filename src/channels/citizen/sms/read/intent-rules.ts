@@ -239,6 +239,7 @@ export type Intent =
   | (typeof RULES | typeof PLAIN_RULES)[number]['intent']
   | 'keSitus'
   | 'keSekolah'
+  | 'keRumah'
   | 'keCairAtauUsul'
   | 'keStatusAtauUsul'
 

@@ -37,11 +37,30 @@ const SELF = compilePhrases(
   '(?<!(?:desa|tempat|tetangga|kampung|daerah|wilayah|menurut|sekitar|lingkungan) )saya(?! (?:mau |hanya )?(?:(?:me)?lapor|(?:ber)?tanya|menanyakan|(?:me)?lihat|minta|harap|orang (?:desa|rt|kel)))',
 )
 
-const BENEFIT = compilePhrases('bansos|dtks|kartu|miskin|permakanan')
-const OUTRIGHT: Partial<Record<Intent, RegExp>> = {
-  usul: compilePhrases('(?<!tidak )(?:cara|mau|bisa|bs) (?:daftar|ikut|masuk) (?:program )?(?:bansos|dtks)'),
-  keTerhenti: compilePhrases(`${HOLDS_CARD}|bansos ~tidak cair`),
+const WISH = compilePhrases(
+  `(?<!tidak )(?:cara|mau|minta|bisa|bs|boleh|gimana|prosedur|mekanisme) ~(?:daftar|ikut|masuk|usulan|jadi|menjadi)|^(?:saya )?daftar
+  cara ~(?:dapat|bansos)|mau dapat|^(?:saya )?(?:mau )?minta bansos(?: bansos|$)`,
+)
+
+/** Kinds of words, which the score can weigh where each word alone is too rare. */
+const MARKS = {
+  elsewhere: ELSEWHERE,
+  goods: OTHER_GOODS,
+  content: CONTENT,
+  self: SELF,
+  wish: WISH,
+  health: compilePhrases('bpjs\\w*|(?:indonesia|kartu) sehat'),
+  refused: compilePhrases('(?:di ?|ter)tolak|penolakan|tidak lolos'),
+  holder: compilePhrases(HOLDS_CARD),
+  school: compilePhrases(
+    'spp|ija[sz]ah\\w*|seragam\\w*|ppdb|zonasi|afirmasi|bea ?siswa\\w*|ukt|(?:biaya|uang) (?:sekolah|gedung|pendidikan|kuliah)',
+  ),
+  housing: compilePhrases(
+    'rusun\\w*|rumah susun|(?:bedah|renovasi|perbaikan|rehab) rumah|rutilahu|rtlh|layak huni|jamban|atap\\w*',
+  ),
 }
+/** Who begins with a card's number has that card. */
+const CARD_NUMBER = /^\W*k(?:ks|ip|ps)\b.{0,20}\d/i
 
 /** Words that make a subject doubtful, because they belong to another. */
 const DOUBTS: Partial<Record<Intent, RegExp>> = {
@@ -83,7 +102,7 @@ const TROUBLE = compilePhrases(
 const SOLVED = compilePhrases('alhamdulillah|akhirnya|sudah bisa|bpjs|alasan')
 
 /** A longer message must say that it is about aid. */
-const SENTENCE_WORDS = 22
+export const SENTENCE_WORDS = 22
 /** In a longer one, words that merely suggest a matter meet by chance. */
 const PARAGRAPH_WORDS = 60
 /** These subjects' phrases say so themselves. */
@@ -93,30 +112,23 @@ export function dropCourtesies(text: string): string {
   return isLong(text) ? text.replace(COURTESIES, ' ') : text
 }
 
-/** Does the text name a programme, a list of the poor or poverty? The scores know only such texts. */
+/** Does the text name a programme, a list of the poor or poverty? */
 export function namesAid(text: string): boolean {
   const typed = splitWords(text).join(' ')
   return PROGRAM.test(typed) || POVERTY.test(typed)
 }
 
-/** Does the text also name a matter that no ready answer about aid covers? */
-export function namesOtherMatter(text: string): boolean {
+export function wishesToApply(text: string): boolean {
+  return WISH.test(respell(text))
+}
+
+export function listMarks(text: string): string[] {
   const plain = respell(text)
-  return ELSEWHERE.test(plain) || OTHER_GOODS.test(plain) || CONTENT.test(plain)
-}
-
-/** Does one sentence say outright that she wants to apply, or that her aid is not paid? */
-export function isOutright(subject: Intent, text: string): boolean {
-  return splitWords(text).length <= SENTENCE_WORDS && OUTRIGHT[subject]?.test(respell(text)) === true
-}
-
-/** Poverty alone is told with any request. */
-export function namesBenefit(text: string): boolean {
-  return BENEFIT.test(respell(text)) || PROGRAM.test(splitWords(text).join(' '))
-}
-
-export function tellsOfSelf(text: string): boolean {
-  return SELF.test(respell(text))
+  return [
+    namesAid(text) ? 'aid' : 'no-aid',
+    ...(CARD_NUMBER.test(text) ? ['number'] : []),
+    ...Object.entries(MARKS).flatMap(([mark, phrases]) => (phrases.test(plain) ? mark : [])),
+  ]
 }
 
 /** The subject that a text's phrases name, unless other words speak against it. */

@@ -18,7 +18,11 @@ export function needsReader(text: string): boolean {
 }
 
 export function isLong(text: string): boolean {
-  return splitWords(text).filter((word) => /\p{L}/u.test(word)).length > MOST_WORDS
+  return countWords(text) > MOST_WORDS
+}
+
+export function countWords(text: string): number {
+  return splitWords(text).filter((word) => /\p{L}/u.test(word)).length
 }
 
 const ENGLISH =

@@ -1,64 +1,44 @@
 import { readFileSync } from 'node:fs'
 import { sumBy } from '../../../../platform/lib/sum.ts'
-import { wordSet } from '../../../../platform/lib/text/everyday.ts'
+import type { Cues } from './read-cues.ts'
 
-/** The answers that are scored, in the order of the file's columns. */
+/** The subjects that are scored, by their answers. */
 export const SCORED = [
   'keTerhenti',
   'usul',
   'statusCara',
+  'cek',
   'keSanggah',
-  'keSekolah',
+  'keAduan',
+  'keKeberatan',
   'keJaminan',
-  'keCairAtauUsul',
-  'keStatusAtauUsul',
+  'keKartu',
+  'keData',
+  'keMundur',
+  'keSitus',
+  'keSekolah',
+  'keRumah',
 ] as const
+/** The file's columns. The last is for every subject without an answer. */
+export const COLUMNS = [...SCORED, 'other'] as const
 export type Scored = (typeof SCORED)[number]
 export type Weights = ReadonlyMap<string, readonly number[]>
+export type Chances = (subject: (typeof COLUMNS)[number]) => number
 
-/** Written by bench/pesan-fit.ts. Fit it again after a change to the cues or the spellings. */
+/** Written by bench/pesan-fit.ts. Fit it again after a change to the cues, the phrases or the spellings. */
 export const WEIGHTS_FILE = new URL('../../../../../data/pesan/weights.tsv', import.meta.url)
-/** The row that counts for every text. */
-export const BASE = '*'
-
-const FILLER = wordSet(
-  'saya yang di ke dan ini itu nya ya pak bu bapak ibu juga jg d sebagai orang dalam untuk dengan maaf',
-)
-const AFFIXES = /^(?:di|me[mn]?g?|pe[mn]g?)(?=.{5})|(?<=...)nya$/g
-const STEM_LETTERS = 4
-/** A stem is paired with this many that follow it. */
-const REACH = 2
 
 let stored: Weights | undefined
 
-/** The stems of a respelled text, and their pairs. */
-export function listStems(plain: string): string[] {
-  const stems = plain
-    .split(' ')
-    .filter((word) => /^[a-z]+$/.test(word) && !FILLER.has(word))
-    .map(toStem)
-  return stems.flatMap((stem, at) => [
-    stem,
-    ...stems.slice(at + 1, at + 1 + REACH).map((next) => `${stem} ${next}`),
-  ])
-}
-
-/** Without vowels, because people drop them. */
-function toStem(word: string): string {
-  const bare = word.replaceAll(AFFIXES, '')
-  return bare.length < STEM_LETTERS ? bare : bare.replaceAll(/(?<=.)[aeiou]/g, '').slice(0, STEM_LETTERS)
-}
-
-/** Each cue counts for less in a long text. */
-export function shareOfCue(cues: readonly string[]): number {
-  return cues.length ** -0.25
-}
-
-/** The chance that this answer fits a text with these cues, by logistic regression. */
-export function scoreAnswer(answer: Scored, cues: readonly string[], weights: Weights): number {
-  const column = SCORED.indexOf(answer)
-  const weigh = (cue: string): number => weights.get(cue)?.[column] ?? 0
-  return 1 / (1 + Math.exp(-weigh(BASE) - shareOfCue(cues) * sumBy(cues, weigh)))
+/** Each subject's chance, by multinomial logistic regression. They add up to one. */
+export function scoreSubjects({ values, matched, lead }: Cues, weights: Weights): Chances {
+  const sums = COLUMNS.map((subject) => (subject === matched ? lead : 0))
+  for (const [cue, value] of values)
+    weights.get(cue)?.forEach((weight, at) => {
+      sums[at] = (sums[at] ?? 0) + weight * value
+    })
+  const total = sumBy(sums, Math.exp)
+  return (subject) => Math.exp(sums[COLUMNS.indexOf(subject)] ?? 0) / total
 }
 
 export function loadWeights(): Weights {
