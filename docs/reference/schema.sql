@@ -7841,6 +7841,18 @@ create index pesan_laporan_pertolongan on pesan_laporan (pertolongan_id);
 create policy sistem on pesan_laporan to setara_pekerja using (peran_sesi() = 'sistem');
 grant delete, insert, select, update on pesan_laporan to setara_pekerja;
 
+create table ringkas_basi (
+  basi_id uuid not null,
+  tentang uuid[],
+  kode_kabkota text not null,
+  primary key (basi_id, kode_kabkota)
+);
+create index ringkas_basi_kabkota on ringkas_basi (kode_kabkota);
+create policy sistem on ringkas_basi using likely((dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem')));
+create policy tandai on ringkas_basi for insert with check (peran_sesi() <> '');
+grant insert, select on ringkas_basi to setara_nasional, setara_pekerja, setara_petugas;
+grant delete on ringkas_basi to setara_pekerja;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

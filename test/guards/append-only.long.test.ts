@@ -109,6 +109,7 @@ const CHANGEABLE = [
   'delete ramalan', // a fall that has happened or no longer threatens; its notice stays
   'delete rekonsiliasi', // derived totals, counted again
   'delete rekonsiliasi_orang', // derived with them
+  'delete ringkas_basi', // once the rows are filled again, by setara_pekerja
   'delete senyap', // its owner has told an officer that the number is safe again
   'delete sms_dialog', // expired conversations, by setara_pekerja
   'delete subject_key', // erasure, by setara_pekerja

@@ -22,6 +22,8 @@ export const SCOPE = {
   publicForm: { 'app.formulir': 'ya' },
   /** Every case of the session's regions. Only what the session may know of them may reach the answer. */
   allCases: ALL_CASES,
+  /** Whose derived rows are outdated. It decides only where a list reads them, never what it shows. */
+  staleMarks: ALL_CASES,
   /** A review of one member holds for the household. Only its effect on that household may reach the answer. */
   reviews: { 'app.peran': 'sistem', 'app.desa': '', 'app.pendamping': '' },
   /** A programme's account holds every place. Each line says who may be shown it. */

@@ -23,7 +23,7 @@ const REASONS = {
   'a month’s published figures': 'angka indikator indikator_batas corong_berjalan penilaian',
   'the present state, replaced in place': `jumlah_daftar kebutuhan kemajuan penanggung kotak_dibaca segel_kotak
     log_checkpoint log_keadaan log_sequencer pratinjau menunggu_desil pengasuhan ramalan angka_berjalan`,
-  'a job deletes the old ones': 'bukaan mitra_pesan',
+  'a job deletes the old ones': 'bukaan mitra_pesan ringkas_basi',
 }
 const EXPLAINED = new Set(Object.values(REASONS).flatMap((names) => names.split(/\s+/)))
 

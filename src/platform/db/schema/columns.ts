@@ -2963,6 +2963,11 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     versi: 'smallint',
   },
+  ringkas_basi: {
+    basi_id: 'uuid',
+    tentang: 'uuid[]',
+    kode_kabkota: 'text',
+  },
   rujukan: {
     perkara_id: 'uuid',
     akar_id: 'uuid',
