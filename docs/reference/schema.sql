@@ -7853,6 +7853,77 @@ create policy tandai on ringkas_basi for insert with check (peran_sesi() <> '');
 grant insert, select on ringkas_basi to setara_nasional, setara_pekerja, setara_petugas;
 grant delete on ringkas_basi to setara_pekerja;
 
+create table ringkas_kabkota (
+  periode text not null,
+  bentuk uuid not null,
+  versi integer not null,
+  kode_kabkota text not null,
+  primary key (kode_kabkota),
+  check (periode ~ '^[0-9]{4}-[0-9]{2}$')
+);
+create policy lingkup on ringkas_kabkota using (dalam_lingkup(kode_kabkota, null)
+    and likely((peran_sesi() = any (array['sistem', 'kepala_opd', 'verifikator', 'operator_desa', 'petugas_lapangan',
+      'pusdatin']))));
+grant select on ringkas_kabkota to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, update (periode, bentuk, versi) on ringkas_kabkota to setara_pekerja;
+
+create table ringkas_orang (
+  individu_id uuid not null,
+  keluarga_id uuid not null,
+  jumlah_anggota integer not null,
+  terpencar boolean not null,
+  ber_nik boolean not null,
+  pernah_terdaftar boolean not null,
+  keluarga_terdaftar boolean not null,
+  bantuan boolean not null,
+  gagal_bayar boolean not null,
+  kode_kabkota text not null,
+  kode_desa text not null,
+  desil smallint,
+  desil_sampai smallint,
+  umur smallint,
+  tahun_lahir smallint,
+  kepala_keluarga boolean,
+  kepala_perempuan boolean,
+  jenis_kelamin text,
+  rentan_enc bytea,
+  program text[] not null,
+  nama_norm text not null,
+  primary key (individu_id, kode_kabkota)
+);
+create index ringkas_orang_desa on ringkas_orang (kode_desa);
+create index ringkas_orang_keluarga on ringkas_orang (keluarga_id);
+create index ringkas_orang_terpencar on ringkas_orang (kode_desa) where terpencar;
+create policy lingkup on ringkas_orang using (dalam_lingkup(kode_kabkota, kode_desa)
+    and likely(((peran_sesi() = any (array['sistem', 'kepala_opd', 'verifikator', 'operator_desa', 'petugas_lapangan',
+      'pusdatin'])) and ((not terpencar) or (current_setting('app.desa', true) = '')))));
+grant select on ringkas_orang to setara_nasional, setara_pekerja, setara_petugas;
+grant delete, insert on ringkas_orang to setara_pekerja;
+
+create table ringkas_keluarga (
+  keluarga_id uuid not null,
+  individu_id uuid not null,
+  jumlah_anggota integer not null,
+  terpencar boolean not null,
+  pernah_terdaftar boolean not null,
+  bantuan boolean not null,
+  gagal_bayar boolean not null,
+  kode_kabkota text not null,
+  kode_desa text not null,
+  desil smallint,
+  desil_sampai smallint,
+  kepala_perempuan boolean,
+  program text[] not null,
+  nama_norm text not null,
+  primary key (keluarga_id, kode_kabkota)
+);
+create index ringkas_keluarga_desa on ringkas_keluarga (kode_desa);
+create policy lingkup on ringkas_keluarga using (dalam_lingkup(kode_kabkota, kode_desa)
+    and likely(((peran_sesi() = any (array['sistem', 'kepala_opd', 'verifikator', 'operator_desa', 'petugas_lapangan',
+      'pusdatin'])) and ((not terpencar) or (current_setting('app.desa', true) = '')))));
+grant select on ringkas_keluarga to setara_nasional, setara_pekerja, setara_petugas;
+grant delete, insert on ringkas_keluarga to setara_pekerja;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

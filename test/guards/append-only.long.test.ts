@@ -110,6 +110,8 @@ const CHANGEABLE = [
   'delete rekonsiliasi', // derived totals, counted again
   'delete rekonsiliasi_orang', // derived with them
   'delete ringkas_basi', // once the rows are filled again, by setara_pekerja
+  'delete ringkas_keluarga', // derived again
+  'delete ringkas_orang', // likewise
   'delete senyap', // its owner has told an officer that the number is safe again
   'delete sms_dialog', // expired conversations, by setara_pekerja
   'delete subject_key', // erasure, by setara_pekerja
@@ -232,6 +234,7 @@ const CHANGEABLE = [
   'update pindah_program', // likewise
   'update ponsel', // when it was last heard from
   'update rekonsiliasi_temuan', // whether the last count still met it
+  'update ringkas_kabkota', // filled again, by setara_pekerja
   'update sambungan', // how a service outside answered last
   'update sampel_tunai', // the recipient's answer, until it is a complaint
   'update sanggahan', // the person it is about; its numbers for the limits; the time to answer

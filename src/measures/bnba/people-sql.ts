@@ -197,6 +197,8 @@ function ownColumns(circle: Circle): Record<string, Sql> {
     sakit_menahun: sql`coalesce(r.sakit_menahun, false)`,
     isi: SEALED_ROW,
     lahir: BIRTH_YEAR,
+    rentan_enc: sql`i.rentan_enc`,
+    tahun_lahir: sql`date_part('year', i.tanggal_lahir)::int`,
     hidup: sql`true`,
     nama: sql`${NAME} collate "C"`,
     jenis_kelamin: sql`i.jenis_kelamin`,

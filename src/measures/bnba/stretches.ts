@@ -36,6 +36,10 @@ export async function* walkStretches(
   }
 }
 
+export function stretchOf(kode_kabkota: string): Stretch {
+  return { kode_kabkota, from: `${kode_kabkota}000000`, to: `${kode_kabkota}999999`, isWide: true }
+}
+
 /** Where the appointments and the place overlap, each place once. */
 function listPrefixes(tugas: readonly string[], wilayah: string): string[] {
   const inside = tugas.flatMap((own) => {
