@@ -7841,23 +7841,12 @@ create index pesan_laporan_pertolongan on pesan_laporan (pertolongan_id);
 create policy sistem on pesan_laporan to setara_pekerja using (peran_sesi() = 'sistem');
 grant delete, insert, select, update on pesan_laporan to setara_pekerja;
 
-create table ringkas_basi (
-  basi_id uuid not null,
-  tentang uuid[],
-  kode_kabkota text not null,
-  primary key (basi_id, kode_kabkota)
-);
-create index ringkas_basi_kabkota on ringkas_basi (kode_kabkota);
-create policy sistem on ringkas_basi using likely((dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem')));
-create policy tandai on ringkas_basi for insert with check (peran_sesi() <> '');
-grant insert, select on ringkas_basi to setara_nasional, setara_pekerja, setara_petugas;
-grant delete on ringkas_basi to setara_pekerja;
-
 create table ringkas_kabkota (
   periode text not null,
   bentuk uuid not null,
   versi integer not null,
   kode_kabkota text not null,
+  selisih_pada timestamptz,
   primary key (kode_kabkota),
   check (periode ~ '^[0-9]{4}-[0-9]{2}$')
 );
@@ -7865,7 +7854,7 @@ create policy lingkup on ringkas_kabkota using (dalam_lingkup(kode_kabkota, null
     and likely((peran_sesi() = any (array['sistem', 'kepala_opd', 'verifikator', 'operator_desa', 'petugas_lapangan',
       'pusdatin']))));
 grant select on ringkas_kabkota to setara_nasional, setara_pekerja, setara_petugas;
-grant insert, update (periode, bentuk, versi) on ringkas_kabkota to setara_pekerja;
+grant insert, update (periode, bentuk, versi, selisih_pada) on ringkas_kabkota to setara_pekerja;
 
 create table ringkas_orang (
   individu_id uuid not null,
@@ -7894,11 +7883,17 @@ create table ringkas_orang (
 create index ringkas_orang_desa on ringkas_orang (kode_desa);
 create index ringkas_orang_keluarga on ringkas_orang (keluarga_id);
 create index ringkas_orang_terpencar on ringkas_orang (kode_desa) where terpencar;
-create policy lingkup on ringkas_orang using (dalam_lingkup(kode_kabkota, kode_desa)
+create policy hapus on ringkas_orang for delete using likely((dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem')));
+create policy isi on ringkas_orang for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'));
+create policy kunci on ringkas_orang for update using likely((dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'))) with check false;
+create policy lingkup on ringkas_orang for select using (dalam_lingkup(kode_kabkota, kode_desa)
     and likely(((peran_sesi() = any (array['sistem', 'kepala_opd', 'verifikator', 'operator_desa', 'petugas_lapangan',
       'pusdatin'])) and ((not terpencar) or (current_setting('app.desa', true) = '')))));
-grant select on ringkas_orang to setara_nasional, setara_pekerja, setara_petugas;
-grant delete, insert on ringkas_orang to setara_pekerja;
+grant delete, select, update (bantuan) on ringkas_orang to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on ringkas_orang to setara_pekerja;
 
 create table ringkas_keluarga (
   keluarga_id uuid not null,
@@ -7918,11 +7913,30 @@ create table ringkas_keluarga (
   primary key (keluarga_id, kode_kabkota)
 );
 create index ringkas_keluarga_desa on ringkas_keluarga (kode_desa);
-create policy lingkup on ringkas_keluarga using (dalam_lingkup(kode_kabkota, kode_desa)
+create policy hapus on ringkas_keluarga for delete using likely((dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem')));
+create policy isi on ringkas_keluarga for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'));
+create policy kunci on ringkas_keluarga for update using likely((dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'))) with check false;
+create policy lingkup on ringkas_keluarga for select using (dalam_lingkup(kode_kabkota, kode_desa)
     and likely(((peran_sesi() = any (array['sistem', 'kepala_opd', 'verifikator', 'operator_desa', 'petugas_lapangan',
       'pusdatin'])) and ((not terpencar) or (current_setting('app.desa', true) = '')))));
-grant select on ringkas_keluarga to setara_nasional, setara_pekerja, setara_petugas;
-grant delete, insert on ringkas_keluarga to setara_pekerja;
+grant delete, select, update (bantuan) on ringkas_keluarga to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on ringkas_keluarga to setara_pekerja;
+
+create table ringkas_basi (
+  basi_id uuid not null,
+  tentang uuid[],
+  kode_kabkota text not null,
+  waktu timestamptz,
+  primary key (basi_id, kode_kabkota)
+);
+create index ringkas_basi_kabkota on ringkas_basi (kode_kabkota);
+create policy sistem on ringkas_basi using likely((dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem')));
+create policy tandai on ringkas_basi for insert with check (peran_sesi() <> '');
+grant insert, select on ringkas_basi to setara_nasional, setara_pekerja, setara_petugas;
+grant delete on ringkas_basi to setara_pekerja;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
@@ -9228,5 +9242,15 @@ begin
   delete from graphile_worker._private_jobs
   where payload -> '_cron' is not null and key is null and attempts >= max_attempts and locked_at is null
     and run_at < now() - interval '1 day';
+end $$;
+-- may call it: setara_pekerja
+
+create or replace function tandai_basi(kabkota text, ids uuid[])
+    returns void language plpgsql security definer set search_path to 'pg_catalog', 'public' as $$
+declare
+  id uuid := gen_random_uuid();
+  kini timestamptz := public.jam();
+begin
+  insert into public.ringkas_basi (basi_id, tentang, waktu, kode_kabkota) values (id, ids, kini, kabkota);
 end $$;
 -- may call it: setara_pekerja

@@ -41,12 +41,12 @@ test('the check is one statement with kept plans, and reads a few pages whoever 
 })
 
 test('a proposal takes a fixed number of statements, with kept plans', { skip }, async () => {
-  assertWithin(await countWork(owner, propose), { statements: 36, plans: 0, buffers: 320 })
+  assertWithin(await countWork(owner, propose), { statements: 37, plans: 0, buffers: 320 })
 })
 
 test('ten proposals at once take the statements of two', { skip }, async () => {
   const work = await countWork(owner, () => Promise.all(Array.from({ length: 10 }, propose)))
-  assertWithin(work, { statements: 72, plans: 0, buffers: 3_200 })
+  assertWithin(work, { statements: 74, plans: 0, buffers: 3_200 })
 })
 
 test('a page of the queue takes a fixed number of statements, with kept plans', { skip }, async () => {

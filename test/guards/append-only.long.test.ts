@@ -235,6 +235,8 @@ const CHANGEABLE = [
   'update ponsel', // when it was last heard from
   'update rekonsiliasi_temuan', // whether the last count still met it
   'update ringkas_kabkota', // filled again, by setara_pekerja
+  'update ringkas_keluarga', // only to lock a row: the policy allows no change
+  'update ringkas_orang', // likewise
   'update sambungan', // how a service outside answered last
   'update sampel_tunai', // the recipient's answer, until it is a complaint
   'update sanggahan', // the person it is about; its numbers for the limits; the time to answer

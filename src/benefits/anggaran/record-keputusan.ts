@@ -13,6 +13,7 @@ import { bookRounds } from './book-rounds.ts'
 import { checkOpenRounds, getCommitted } from './check-ruling.ts'
 import { aboutAnggaran } from './look-anggaran.ts'
 import { BY_TWO, lockState, refuse, type State } from './own-anggaran.ts'
+import { noteStale } from '../../platform/db/stale/note-stale.ts'
 
 interface Paper {
   draf_id: string
@@ -87,6 +88,12 @@ export async function confirmFrozen(act: Act, state: State, frozen: Keputusan): 
     await sql`update anggaran set ditetapkan = true, nilai = ${nilai}, pagu = ${pagu}
       where program = ${program} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   })
+  const names = [...state.signed, sk].flatMap((one) => one.names)
+  noteStale(
+    act.tx,
+    kode_kabkota,
+    names.flatMap(({ individu_id, keluarga_id }) => [individu_id, keluarga_id]),
+  )
   await recordSigned(act, state.anggaran, sk)
   const anggaran = { ...state.anggaran, ditetapkan: true, nilai, pagu }
   await tellDecree(act, anggaran, [...state.signed, sk])

@@ -18,6 +18,7 @@ import { isStop } from './efek.ts'
 import { JAWABAN_JOB, type Jawaban } from './jawaban.ts'
 import { readButir } from './jawaban-store.ts'
 import { undoButir } from './undo-jawaban.ts'
+import { markAsOwner } from '../../platform/db/stale/write-marks.ts'
 
 const Regency = Type.Object({ kode_kabkota: Type.String() })
 /** Differences in one transaction. */
@@ -90,9 +91,10 @@ async function carryOut(run: Run, jawaban: Jawaban): Promise<void> {
   if (pencatatan_id === null) throw new Error('an answer is carried out without its record')
   const until = Math.min(jumlah, kursor + AT_ONCE)
   // alone, because a cluster lets no transaction write the same rows under two roles; doing it twice changes nothing
-  await run(({ tx }) =>
-    sql`select ikuti_jawaban(${jawaban_id}, ${kode_kabkota}, ${kursor}, ${until})`.execute(tx),
-  )
+  await run(async ({ tx }) => {
+    await sql`select ikuti_jawaban(${jawaban_id}, ${kode_kabkota}, ${kursor}, ${until})`.execute(tx)
+    await markAsOwner(tx, kode_kabkota)
+  })
   await run(async (own) => {
     if (!(await lockSame(own, jawaban))) return
     const act = withPencatatan(own, { pencatatan_id: pembatal_id ?? pencatatan_id, pihak: 'kementerian' })

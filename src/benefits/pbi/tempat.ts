@@ -4,6 +4,7 @@ import { insertReturning, insertRows } from '../../platform/db/insert-rows.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { recordPlaces } from './jejak-store.ts'
+import { changeRows, noteStale } from '../../platform/db/stale/note-stale.ts'
 
 /** Somebody who is to be insured, and the case that says so. */
 export interface Insured {
@@ -63,10 +64,15 @@ export async function replaceInsured(
   )
   const [old] = rows
   if (!old) return false
-  await sql`
+  await changeRows(
+    act.tx,
+    'pbi_tempat',
+    sql`
     update pbi_tempat set individu_id = ${added.individu_id}, perkara_id = ${added.perkara_id}, aktif_sejak = null
-    where individu_id = ${removed} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+    where individu_id = ${removed} and kode_kabkota = ${kode_kabkota}`,
+  )
   await recordPlaces(act, kode_kabkota, 'released', [{ individu_id: removed }])
+  noteStale(act.tx, kode_kabkota, [removed])
   await recordPlaces(act, kode_kabkota, 'taken', [added])
   await insureBeside(act, kode_kabkota, 'di_luar', [{ individu_id: removed, ...old }])
   return true
@@ -85,12 +91,23 @@ export async function releasePlaces(
     where individu_id = any (${individu_ids}::uuid[]) and kode_kabkota = ${kode_kabkota}
     order by tempat_id for update`.execute(act.tx)
   await recordPlaces(act, kode_kabkota, 'released', held)
-  await sql`delete from pbi_tempat
-    where individu_id = any (${individu_ids}::uuid[]) and kode_kabkota = ${kode_kabkota} and kolom <> 'kuota'`.execute(
+  noteStale(
     act.tx,
+    kode_kabkota,
+    held.map(({ individu_id }) => individu_id),
   )
-  await sql`update pbi_tempat set individu_id = null, perkara_id = null, aktif_sejak = null
-    where individu_id = any (${individu_ids}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  await changeRows(
+    act.tx,
+    'pbi_tempat',
+    sql`delete from pbi_tempat
+    where individu_id = any (${individu_ids}::uuid[]) and kode_kabkota = ${kode_kabkota} and kolom <> 'kuota'`,
+  )
+  await changeRows(
+    act.tx,
+    'pbi_tempat',
+    sql`update pbi_tempat set individu_id = null, perkara_id = null, aktif_sejak = null
+    where individu_id = any (${individu_ids}::uuid[]) and kode_kabkota = ${kode_kabkota}`,
+  )
   await dropUnpaid(act, kode_kabkota)
   await seatWaiting(act, kode_kabkota)
 }
@@ -107,6 +124,7 @@ async function seatWaiting(act: Act, kode_kabkota: string): Promise<void> {
       and tempat_id = any (${waiting.slice(0, free.length).map((row) => row.tempat_id)}::uuid[])
     returning individu_id, perkara_id, aktif_sejak`.execute(act.tx)
   await recordPlaces(act, kode_kabkota, 'released', rows)
+  noteStale(act.tx, kode_kabkota, rows.map(idOf))
   await seat(act, kode_kabkota, free, rows)
 }
 
@@ -132,6 +150,7 @@ async function seat(
     act.tx,
   )
   await recordPlaces(act, kode_kabkota, 'taken', rows)
+  noteStale(act.tx, kode_kabkota, people.map(idOf))
 }
 
 /** BPJS has confirmed that these people are insured. */
@@ -141,9 +160,11 @@ export async function confirmInsured(
   individu_ids: readonly string[],
   tanggal: string,
 ): Promise<void> {
-  await sql`update pbi_tempat set aktif_sejak = ${tanggal}
-    where individu_id = any (${individu_ids}::uuid[]) and kode_kabkota = ${kode_kabkota} and aktif_sejak is null`.execute(
+  await changeRows(
     act.tx,
+    'pbi_tempat',
+    sql`update pbi_tempat set aktif_sejak = ${tanggal}
+    where individu_id = any (${individu_ids}::uuid[]) and kode_kabkota = ${kode_kabkota} and aktif_sejak is null`,
   )
 }
 
@@ -218,9 +239,11 @@ async function dropUnpaid(
     order by periode desc, waktu desc, kuota_id limit 1`.execute(act.tx)
   const [decree] = rows
   if (decree)
-    await sql`delete from pbi_tempat
-      where kode_kabkota = ${kode_kabkota} and individu_id is null and nomor > ${decree.jumlah}`.execute(
+    await changeRows(
       act.tx,
+      'pbi_tempat',
+      sql`delete from pbi_tempat
+      where kode_kabkota = ${kode_kabkota} and individu_id is null and nomor > ${decree.jumlah}`,
     )
   return decree
 }

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Tx } from '../../platform/db/transaction.ts'
 import { inRegency } from '../../platform/db/citus.ts'
+import { changeRows, noteStale } from '../../platform/db/stale/note-stale.ts'
 
 /**
  * For merged records: the record that each one finally points to. Records that were not merged are missing from the
@@ -54,7 +55,13 @@ export async function pointIndividu(
   { individu_id, kode_kabkota }: { individu_id: string; kode_kabkota: string },
   to: { penggabungan_id: string; digabung_ke: string } | null,
 ): Promise<void> {
-  await sql`
+  // afterwards nothing leads to the record that it had been merged into
+  if (!to) noteStale(act.tx, kode_kabkota, (await findAkarBulk(act, [individu_id])).values())
+  await changeRows(
+    act.tx,
+    'individu',
+    sql`
     update individu set penggabungan_id = ${to?.penggabungan_id ?? null}, digabung_ke = ${to?.digabung_ke ?? null}
-    where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+    where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}`,
+  )
 }

@@ -9,6 +9,7 @@ import { createHunianBulk, recordDesilBulk } from '../../core/penduduk/hunian/hu
 import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
 import { addAnggotaBulk, createKeluargaBulk } from '../../core/penduduk/keluarga/keluarga-store.ts'
 import type { SyntheticKeluarga } from './population/make-family.ts'
+import { changeRows } from '../../platform/db/stale/note-stale.ts'
 
 const BATCH = 600
 
@@ -85,10 +86,14 @@ async function setRegistered(
 ): Promise<void> {
   const listed = anggota.filter(({ terdaftar_sejak }) => terdaftar_sejak !== null)
   if (listed.length === 0) return
-  await sql`update individu set terdaftar_sejak = n.terdaftar_sejak
+  await changeRows(
+    act.tx,
+    'individu',
+    sql`update individu set terdaftar_sejak = n.terdaftar_sejak
     from unnest(${listed.map((row) => row.individu_id)}::uuid[], ${listed.map((row) => row.kode_kabkota)}::text[],
       ${listed.map((row) => row.terdaftar_sejak)}::text[]) as n (individu_id, kode_kabkota, terdaftar_sejak)
-    where individu.individu_id = n.individu_id and individu.kode_kabkota = n.kode_kabkota`.execute(act.tx)
+    where individu.individu_id = n.individu_id and individu.kode_kabkota = n.kode_kabkota`,
+  )
 }
 
 function* batches(families: Iterable<SyntheticKeluarga>): Generator<SyntheticKeluarga[]> {

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { COLUMNS } from './schema/columns.ts'
 import type { Tx } from './transaction.ts'
 import { runUnscoped } from './scopes.ts'
+import { noteHidden } from './stale/note-stale.ts'
 
 // A policy reads no other table, so rows carry their person's protection in `segel`. No writer sets it: insertRows()
 // notes whom its rows are about, and before the commit one statement copies the level to the rows of those who are hidden.
@@ -27,7 +28,8 @@ function notedIn(tx: Tx): Noted {
 /** For a change that insertRows() does not see: an `update` of protection, of a membership, or of a case's person. */
 export function noteAbout(tx: Tx, kind: Kind, id: string, kode_kabkota: string): void {
   const { about, settled } = notedIn(tx)
-  if (kind !== 'diubah' && settled.has(id)) return
+  if (kind === 'diubah') noteHidden(tx, kode_kabkota, id)
+  else if (settled.has(id)) return
   let own = about.get(kode_kabkota)
   if (!own) {
     own = { orang: new Set(), kasus: new Set(), rumah: new Set(), diubah: new Set() }

@@ -4,6 +4,7 @@ import { isCitus } from './citus.ts'
 import { type ColumnType, COLUMNS } from './schema/columns.ts'
 import type { Tx } from './transaction.ts'
 import { noteRows } from './follow-protection.ts'
+import { noteStaleRows } from './stale/note-stale.ts'
 
 type Table = keyof typeof COLUMNS
 type Scalar = string | number | boolean | Date | Buffer
@@ -23,6 +24,7 @@ export async function insertRows(
   conflict?: RawBuilder<unknown>,
 ): Promise<number> {
   const { numAffectedRows } = await writeRows(tx, table, rows, conflict, sql``)
+  if (numAffectedRows) noteStaleRows(tx, table, rows)
   return Number(numAffectedRows ?? 0n)
 }
 
@@ -34,7 +36,9 @@ export async function insertReturning<T>(
   returning: string,
   conflict?: RawBuilder<unknown>,
 ): Promise<T[]> {
-  return (await writeRows<T>(tx, table, rows, conflict, sql`returning ${sql.ref(returning)}`)).rows
+  const written = await writeRows<T>(tx, table, rows, conflict, sql`returning ${sql.ref(returning)}`)
+  if (written.rows.length > 0) noteStaleRows(tx, table, rows)
+  return written.rows
 }
 
 /** PostgreSQL refuses a statement with more than 65,535 parameters. */

@@ -24,6 +24,12 @@ export const SCOPE = {
   allCases: ALL_CASES,
   /** Whose derived rows are outdated. It decides only where a list reads them, never what it shows. */
   staleMarks: ALL_CASES,
+  /** An act outdates derived rows that its officer does not see. Nothing that is read for it reaches the answer. */
+  staleRows: (kode_kabkota: string): Scope => ({
+    ...ALL_CASES,
+    'app.kabkota': kode_kabkota,
+    'app.program': '',
+  }),
   /** A review of one member holds for the household. Only its effect on that household may reach the answer. */
   reviews: { 'app.peran': 'sistem', 'app.desa': '', 'app.pendamping': '' },
   /** A programme's account holds every place. Each line says who may be shown it. */

@@ -9,6 +9,7 @@ import type { DB } from './schema/tables.ts'
 import { followProtection } from './follow-protection.ts'
 import { levelOf } from './protection.ts'
 import { beginSession } from './session.ts'
+import { writeMarks } from './stale/write-marks.ts'
 
 /** Functions that write take this type, so that a connection pool is not accepted. */
 export type Tx = Transaction<DB>
@@ -93,6 +94,7 @@ export async function runTx<T>(
           }>(tx, sessionSettings(actor), sql`${BEGINNING}, ${unstaffedSql(actor)} as unstaffed`)
           const result = await fn(tx, now, luar, layanan, unstaffed)
           await followProtection(tx)
+          await writeMarks(tx, now)
           return result
         }),
     )

@@ -8,6 +8,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { firstIdSql } from '../../platform/db/statements/by-ids.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { findPopulatedKabkota } from '../padan/round-store.ts'
+import { changeRows } from '../../platform/db/stale/note-stale.ts'
 
 const ASSIGN_WORKING_DAYS = 10
 
@@ -85,9 +86,11 @@ export async function recodeFamilies(
   )
   await changeIndividuBulk(act, changes)
   // a new version would make the others searchable again
-  await sql`update individu set kode_desa = ${kode_desa}
-    where individu_id = any (${all}::uuid[]) and kode_desa = ${from} and kode_kabkota = ${kode_kabkota}`.execute(
+  await changeRows(
     act.tx,
+    'individu',
+    sql`update individu set kode_desa = ${kode_desa}
+    where individu_id = any (${all}::uuid[]) and kode_desa = ${from} and kode_kabkota = ${kode_kabkota}`,
   )
   await sql`update keluarga set kode_desa = ${kode_desa}
     where kode_desa = ${from} and kode_kabkota = ${kode_kabkota} and ${isChosen(sql`keluarga_id`)}`.execute(

@@ -5,6 +5,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { PADAN_COLUMNS, type StatusPadan } from './pemadanan.ts'
 import type { PadanResult } from './record-padan.ts'
+import { changeRows } from '../../platform/db/stale/note-stale.ts'
 
 /** The current result of matching a person with the registry. */
 export interface CurrentPadan {
@@ -75,10 +76,12 @@ export async function setStatusPadan(
 ): Promise<void> {
   for (const [status, some] of Map.groupBy(list, (hasil) => hasil.status)) {
     const ids = some.map((hasil) => hasil.individu_id)
-    await sql`
-      update individu set status_padan = ${status}
-      where individu_id = any (${ids}::uuid[]) and kode_kabkota = ${kode_kabkota} and status_padan <> ${status}`.execute(
+    await changeRows(
       act.tx,
+      'individu',
+      sql`
+      update individu set status_padan = ${status}
+      where individu_id = any (${ids}::uuid[]) and kode_kabkota = ${kode_kabkota} and status_padan <> ${status}`,
     )
   }
 }

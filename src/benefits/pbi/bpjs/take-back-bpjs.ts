@@ -20,6 +20,7 @@ import {
 import { compareAnswer, type KnownAnswer } from './compare-answers.ts'
 import { pbi } from '../steps.ts'
 import { type Insured, insureBeside, releasePlaces, takePlaces } from '../tempat.ts'
+import { changeRows } from '../../../platform/db/stale/note-stale.ts'
 
 export const TAKE_BACK_JOB = 'pbi.tarik'
 
@@ -175,6 +176,10 @@ async function restorePlaces(act: Act, file: Unggahan, people: ReadonlySet<strin
   await takePlaces(act, kode_kabkota, before)
   await insureBeside(act, kode_kabkota, 'di_luar', before)
   const unconfirmed = before.flatMap(({ individu_id, aktif_sejak }) => (aktif_sejak ? [] : individu_id))
-  await sql`update pbi_tempat set aktif_sejak = null
-    where individu_id = any (${unconfirmed}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  await changeRows(
+    act.tx,
+    'pbi_tempat',
+    sql`update pbi_tempat set aktif_sejak = null
+    where individu_id = any (${unconfirmed}::uuid[]) and kode_kabkota = ${kode_kabkota}`,
+  )
 }

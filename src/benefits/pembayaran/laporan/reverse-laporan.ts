@@ -29,6 +29,7 @@ import { openPrograms, tellProgram } from './programs.ts'
 import { addTouched, lockReports, type Touched } from './sending.ts'
 import { refreshTouched } from './sum-findings.ts'
 import { openTexts } from '../../../core/kepesertaan/payment-texts.ts'
+import { changeRows } from '../../../platform/db/stale/note-stale.ts'
 
 const BY_TWO = {
   isFromRow: true,
@@ -215,14 +216,20 @@ async function changeReports(
   await insertBatal(act, batal, mark ? ids : [])
   const here = sql`kode_kabkota = ${kode_kabkota}`
   const linked = await withScope(act, SCOPE.correctReports, async () => {
-    await sql`update pembayaran set batal_id = ${mark}, berlaku = ${mark === null}
-      where ${here} and pembayaran_id = any (${ids}::uuid[])`.execute(act.tx)
+    await changeRows(
+      act.tx,
+      'pembayaran',
+      sql`update pembayaran set batal_id = ${mark}, berlaku = ${mark === null}
+      where ${here} and pembayaran_id = any (${ids}::uuid[])`,
+    )
     await sql`update pembayaran_lepas set batal_id = ${mark} where ${here} and lepas_id = any (${ids}::uuid[])`.execute(
       act.tx,
     )
     const wrong = (await findMiscounted(act, kode_kabkota)).map(({ pembayaran_id }) => pembayaran_id)
-    await sql`update pembayaran set berlaku = not berlaku where ${here} and pembayaran_id = any (${wrong}::uuid[])`.execute(
+    await changeRows(
       act.tx,
+      'pembayaran',
+      sql`update pembayaran set berlaku = not berlaku where ${here} and pembayaran_id = any (${wrong}::uuid[])`,
     )
     return findRows(act, kode_kabkota, sql`id = any (${wrong}::uuid[])`)
   })

@@ -13,6 +13,7 @@ import { idOf, type Match, matchStored, type Placed, type Report } from './match
 import { noteServed } from './note-served.ts'
 import { lockReports, type Sending } from './sending.ts'
 import { lockRemark, lockText } from '../../../core/kepesertaan/payment-texts.ts'
+import { changeRows } from '../../../platform/db/stale/note-stale.ts'
 
 interface Held extends Placed {
   /** It is stored under a sealed person, and not under her family. */
@@ -37,8 +38,12 @@ export async function storeReports(
     const replaced = own.flatMap((one) => listReplaced(one, sending))
     if (replaced.length > 0)
       await withScope(act, SCOPE.correctReports, () =>
-        sql`update pembayaran set berlaku = false
-          where kode_kabkota = ${kode_kabkota} and pembayaran_id = any (${replaced}::uuid[])`.execute(act.tx),
+        changeRows(
+          act.tx,
+          'pembayaran',
+          sql`update pembayaran set berlaku = false
+          where kode_kabkota = ${kode_kabkota} and pembayaran_id = any (${replaced}::uuid[])`,
+        ),
       )
     if (!sending.isTrial) {
       await retractPayments(act, kode_kabkota, replaced)

@@ -14,6 +14,7 @@ import { levelFor, walkLines } from '../reconcile/walk-lines.ts'
 import { retractPayments } from '../tell-payments.ts'
 import { lockReports, type Sending } from './sending.ts'
 import type { StoredReport } from './stored-reports.ts'
+import { changeRows } from '../../../platform/db/stale/note-stale.ts'
 
 /** A new version of a file has from half to twice its rows, and leaves out at most this share of its sound ones. */
 const MOST_LEFT_OUT = 0.25
@@ -209,7 +210,11 @@ async function withdrawStored(
   const unpaid = { keadaan: 'lain', jumlah: null, ...lockText(act, 'pembayaran', pembayaran_id, WITHDRAWN) }
   const own = { pembayaran_id, ditandai: 'ralat', meralat, berkas_id, kiriman_id, mitra_id }
   await insertRows(act.tx, 'pembayaran', [{ ...rows[0], ...(!standing && unpaid), ...own }])
-  await sql`update pembayaran set berlaku = false
-    where kode_kabkota = ${kode_kabkota} and pembayaran_id = any (${meralat}::uuid[])`.execute(act.tx)
+  await changeRows(
+    act.tx,
+    'pembayaran',
+    sql`update pembayaran set berlaku = false
+    where kode_kabkota = ${kode_kabkota} and pembayaran_id = any (${meralat}::uuid[])`,
+  )
   if (!sending.isTrial) await retractPayments(act, kode_kabkota, meralat)
 }

@@ -10,6 +10,7 @@ import type { Book } from './book.ts'
 import { findPlaces } from './find-places.ts'
 import type { Listed } from './list-findings.ts'
 import { retractPayments } from '../tell-payments.ts'
+import { changeRows } from '../../../platform/db/stale/note-stale.ts'
 
 /** Two officers say that these findings' payments were made without an order, or take that back. `book`: of their period. */
 export async function acceptPayments(
@@ -63,10 +64,12 @@ async function markMonths(
     .filter(({ month }) => periods.some(({ months }) => months.includes(month)))
   for (const [month, own] of Map.groupBy(marks, (one) => one.month))
     await withScope(act, SCOPE.correctReports, () =>
-      sql`update pembayaran set ${column} = array_remove(${column}, ${month}::text) || ${isSet ? [month] : []}::text[]
-        ${name === 'bulan_disangkal' ? sql`, disangkal_pada = ${act.now}` : sql``}
-        where kode_kabkota = ${scheme.kode_kabkota} and pembayaran_id = any (${own.flatMap(({ ids }) => ids)}::uuid[])`.execute(
+      changeRows(
         act.tx,
+        'pembayaran',
+        sql`update pembayaran set ${column} = array_remove(${column}, ${month}::text) || ${isSet ? [month] : []}::text[]
+        ${name === 'bulan_disangkal' ? sql`, disangkal_pada = ${act.now}` : sql``}
+        where kode_kabkota = ${scheme.kode_kabkota} and pembayaran_id = any (${own.flatMap(({ ids }) => ids)}::uuid[])`,
       ),
     )
 }

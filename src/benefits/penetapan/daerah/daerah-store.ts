@@ -6,6 +6,7 @@ import { findProgramsOf, isOfVillage, lastMonthOf, programsIn } from '../../prog
 import { PROGRAMS, programsOf } from '../../program/load-programs.ts'
 import { seesProtected } from '../../../platform/db/protection.ts'
 import { hidesPersonSql } from '../../../core/perkara/secret.ts'
+import { changeRows } from '../../../platform/db/stale/note-stale.ts'
 
 /** The page of a regency's own programmes. */
 export const DAERAH_PAGE = '/petugas/daerah'
@@ -107,9 +108,13 @@ export async function noteLastMonths({ tx }: Pick<Act, 'tx'>, lists: readonly Da
   for (const { program, periode, kode_kabkota } of newest.values()) {
     if (PROGRAMS.every((one) => one.program !== program)) continue
     const sampai = lastMonthOf(program, periode)
-    await sql`update daftar_daerah set sampai = ${sampai}
+    await changeRows(
+      tx,
+      'daftar_daerah',
+      sql`update daftar_daerah set sampai = ${sampai}
       where program = ${program} and periode = ${periode} and kode_kabkota = ${kode_kabkota}
-        and sampai is distinct from ${sampai}`.execute(tx)
+        and sampai is distinct from ${sampai}`,
+    )
   }
 }
 

@@ -27,6 +27,7 @@ import { enqueueForecast } from '../nilai/announce-falls.ts'
 import { decideProgram } from '../month/decide-program.ts'
 import { readFactsToDecide } from '../ubahan/read-held.ts'
 import { recordMissedByUploads } from '../ubahan/missed-by-upload.ts'
+import { noteStaleRegency } from '../../../platform/db/stale/note-stale.ts'
 
 /** The part of the ministry's decision that the lists need. */
 export interface Penetapan {
@@ -137,6 +138,7 @@ export async function findPrevious(
 /** Marks people who enter the register, and people who leave it, in all their records. Other rows are not changed. */
 async function setRegistered({ tx }: Act, scope: Scope): Promise<void> {
   const { kode_kabkota, periode } = scope
+  noteStaleRegency(tx, kode_kabkota)
   await sql`
     update individu i set terdaftar_sejak = case when b.alasan = 'dtks.ditetapkan' then b.periode end
     from penetapan_butir b

@@ -9,6 +9,7 @@ import type { NewAnggota, NewKeluarga } from './keluarga.ts'
 import { noteAbout } from '../../../platform/db/follow-protection.ts'
 import { checkHomes } from './at-home.ts'
 import { noteCreated, markAdded, markChanges } from '../ubahan/mark-changes.ts'
+import { changeRows, noteStale, noteStaleRows } from '../../../platform/db/stale/note-stale.ts'
 
 /** Stores families with their keys. Errors: an id that exists, a village out of scope. Writes no audit entry. */
 export async function createKeluargaBulk(act: Act, rows: readonly NewKeluarga[]): Promise<void> {
@@ -99,7 +100,9 @@ export async function moveAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Pr
   // the family that they leave may have only protected members left
   for (const { individu_id, kode_kabkota } of moved) {
     const left = before.get(individu_id)
-    if (left) noteAbout(act.tx, 'rumah', left.keluarga_id, kode_kabkota)
+    if (!left) continue
+    noteAbout(act.tx, 'rumah', left.keluarga_id, kode_kabkota)
+    noteStale(act.tx, kode_kabkota, [left.keluarga_id])
   }
   await writeMoved(act, moved)
   await markChanges(
@@ -120,11 +123,14 @@ export async function moveAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Pr
 }
 
 async function writeMoved(act: Act, moved: readonly NewAnggota[]): Promise<void> {
-  await sql`update anggota_keluarga a set sampai = n.dari
+  await changeRows(
+    act.tx,
+    'anggota_keluarga',
+    sql`update anggota_keluarga a set sampai = n.dari
     from unnest(${moved.map((row) => row.individu_id)}::uuid[], ${moved.map((row) => row.dari)}::date[])
       as n (individu_id, dari)
-    where a.individu_id = n.individu_id and a.sampai is null and a.dari < n.dari and ${inRegency(act.tx, 'a')}`.execute(
-    act.tx,
+    where a.individu_id = n.individu_id and a.sampai is null and a.dari < n.dari and ${inRegency(act.tx, 'a')}`,
+    'a',
   )
   await insertRows(
     act.tx,
@@ -141,6 +147,7 @@ export async function endAnggota(act: Act, individu_id: string, sampai: string):
     update anggota_keluarga set sampai = greatest(dari, ${sampai}::date)
     where individu_id = ${individu_id} and sampai is null
     returning individu_id, keluarga_id, hubungan_keluarga, kode_kabkota`.execute(act.tx)
+  noteStaleRows(act.tx, 'anggota_keluarga', rows)
   await markChanges(
     act,
     rows.map((left) => ({ ...left, hal: 'anggota' })),

@@ -12,6 +12,7 @@ import { type IndividuRow, lockIndividu } from '../open-individu.ts'
 import { returnAlive } from './return-alive.ts'
 import { isDisputed } from './bantahan-kematian.ts'
 import { noteTindakan } from '../catatan-bantuan.ts'
+import { changeRows } from '../../../platform/db/stale/note-stale.ts'
 
 /** Job: gives back what people lost who were said to have died (src/benefits/penetapan). */
 export const ALIVE_JOB = 'penetapan.hidup_lagi'
@@ -163,6 +164,10 @@ async function followProof(
     const row = { kematian_id, individu_id, ...words, ...others, kode_kabkota }
     await insertRows(act.tx, 'kematian', [row], sql`do nothing`)
   }
-  await sql`update individu set kematian_id = ${kematian_id}
-    where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  await changeRows(
+    act.tx,
+    'individu',
+    sql`update individu set kematian_id = ${kematian_id}
+    where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}`,
+  )
 }

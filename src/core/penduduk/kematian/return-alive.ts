@@ -7,6 +7,7 @@ import { type Said, unmarkWidowed } from './mark-widowed.ts'
 import { type Relative, relationsTo } from '../keluarga/new-head.ts'
 import { findFaktaRiwayat } from '../open-individu.ts'
 import { markChanges } from '../ubahan/mark-changes.ts'
+import { changeRows } from '../../../platform/db/stale/note-stale.ts'
 
 const HEAD = HUBUNGAN.kepala_keluarga
 
@@ -32,13 +33,19 @@ export async function returnAlive(act: Act, death: Death, hari: string, said: Sa
     act,
     changed.map((one) => ({ ...one, hal: 'anggota', tujuan_id: own.keluarga_id, kode_kabkota })),
   )
-  await sql`update anggota_keluarga set sampai = null
-    where individu_id = ${individu_id} and dari = ${own.dari}::date and kode_kabkota = ${kode_kabkota}`.execute(
+  await changeRows(
     act.tx,
+    'anggota_keluarga',
+    sql`update anggota_keluarga set sampai = null
+    where individu_id = ${individu_id} and dari = ${own.dari}::date and kode_kabkota = ${kode_kabkota}`,
   )
   for (const [id, hubungan_keluarga] of relations)
-    await sql`update anggota_keluarga set hubungan_keluarga = ${hubungan_keluarga}
-      where individu_id = ${id} and kode_kabkota = ${kode_kabkota} and sampai is null`.execute(act.tx)
+    await changeRows(
+      act.tx,
+      'anggota_keluarga',
+      sql`update anggota_keluarga set hubungan_keluarga = ${hubungan_keluarga}
+      where individu_id = ${id} and kode_kabkota = ${kode_kabkota} and sampai is null`,
+    )
   for (const { anggota_id, versi_cerai_mati } of bereaved)
     if (versi_cerai_mati !== null) await unmarkWidowed(act, anggota_id, versi_cerai_mati, said)
 }

@@ -9,6 +9,7 @@ import { type IndividuRow, lockIndividuBulk } from '../open-individu.ts'
 import { peristiwaCell } from '../keluarga/at-home.ts'
 import type { NewAnggota } from '../keluarga/keluarga.ts'
 import { markRemoved } from '../ubahan/mark-changes.ts'
+import { changeRows, noteStaleRows } from '../../../platform/db/stale/note-stale.ts'
 
 const BUKTI = 'Dicatat karena berkas impor salah terbaca.'
 
@@ -31,11 +32,16 @@ export async function voidMisread(
   await recordEvents(act, rows, hari)
   await hideRecords(act, rows)
   for (const { individu_id, kode_kabkota } of rows)
-    await sql`update individu set batal_id = ${eventOf(individu_id)}, nomor_sementara = null, rentan_enc = null
-      where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+    await changeRows(
+      act.tx,
+      'individu',
+      sql`update individu set batal_id = ${eventOf(individu_id)}, nomor_sementara = null, rentan_enc = null
+      where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}`,
+    )
   const { rows: left } = await sql<Omit<NewAnggota, 'dari'>>`
     update anggota_keluarga set sampai = dari where individu_id = any (${ids}::uuid[]) and sampai is null
     returning individu_id, keluarga_id, hubungan_keluarga, kode_kabkota`.execute(act.tx)
+  noteStaleRows(act.tx, 'anggota_keluarga', left)
   await markRemoved(act, left)
   return new Set(ids)
 }

@@ -4,6 +4,7 @@ import { nameColumns } from '../individu-store.ts'
 import { findFakta } from '../open-individu.ts'
 import type { ProtectionLevel } from '../individu.ts'
 import { noteAbout } from '../../../platform/db/follow-protection.ts'
+import { changeRows } from '../../../platform/db/stale/note-stale.ts'
 
 /**
  * Seals a person because another record of the same person is sealed, or unseals them. Changes only the name columns
@@ -19,9 +20,13 @@ export async function setTersegel(
     ...fakta,
     protection_level,
   })
-  await sql`update individu set protection_level = ${protection_level}, nama_lengkap = ${nama_lengkap},
+  await changeRows(
+    act.tx,
+    'individu',
+    sql`update individu set protection_level = ${protection_level}, nama_lengkap = ${nama_lengkap},
       nama_norm = ${nama_norm}, kunci_cari = ${kunci_cari}::integer[], lahir_nama_bi = ${lahir_nama_bi}
-    where individu_id = ${individu_id} and kode_kabkota = ${fakta.kode_desa.slice(0, 4)}`.execute(act.tx)
+    where individu_id = ${individu_id} and kode_kabkota = ${fakta.kode_desa.slice(0, 4)}`,
+  )
   noteAbout(act.tx, 'diubah', individu_id, fakta.kode_desa.slice(0, 4))
   return fakta.versi
 }

@@ -6,6 +6,7 @@ import { noKkCell } from '../keluarga/keluarga-store.ts'
 import { hashIbu } from './mother-name.ts'
 import { claimNikBulk, releaseNikBulk } from '../nik-store.ts'
 import { findFaktaBulk, lockIndividuBulk } from '../open-individu.ts'
+import { changeRows } from '../../../platform/db/stale/note-stale.ts'
 
 const AT_ONCE = 500
 
@@ -70,13 +71,18 @@ interface Fresh {
 async function writePeople(act: Act, fresh: readonly Fresh[]): Promise<void> {
   if (fresh.length === 0) return
   const sounds = fresh.map(({ ibu }) => ibu && ibu.map((bi) => bi.toString('hex')).join())
-  await sql`
+  await changeRows(
+    act.tx,
+    'individu',
+    sql`
     update individu i set nik_bi = n.nik_bi, lahir_nama_bi = n.lahir, nama_ibu_kandung_bi =
       case when n.ibu is not null then array(select decode(bi, 'hex') from unnest(string_to_array(n.ibu, ',')) bi) end
     from unnest(${fresh.map(({ row }) => row.individu_id)}::uuid[], ${fresh.map(({ row }) => row.kode_kabkota)}::text[],
       ${fresh.map(({ nik_bi }) => nik_bi)}::bytea[], ${fresh.map(({ lahir }) => lahir)}::bytea[], ${sounds}::text[])
       as n (individu_id, kode_kabkota, nik_bi, lahir, ibu)
-    where i.individu_id = n.individu_id and i.kode_kabkota = n.kode_kabkota`.execute(act.tx)
+    where i.individu_id = n.individu_id and i.kode_kabkota = n.kode_kabkota`,
+    'i',
+  )
 }
 
 /** Only who had the claim keeps it: of two people with one NIK, one has none. */

@@ -12,6 +12,7 @@ import { defineOfficeAct, type OfficeAct } from '../act.ts'
 import { Uuid } from '../fields.ts'
 import type { Section } from '../look.ts'
 import { findUnggahan, isFileSql, type Unggahan } from './unggahan-store.ts'
+import { markAsOwner } from '../../../platform/db/stale/write-marks.ts'
 
 /** The act that takes files back, and the acts that store them. */
 export interface FileDoor {
@@ -122,6 +123,7 @@ export async function runTakeBack(
   const remove = async (act: Act): Promise<void> => {
     await holdLists(act, kode_kabkota)
     await sql`select tarik_unggahan(${unggahan_id}, ${kode_kabkota})`.execute(act.tx)
+    await markAsOwner(act.tx, kode_kabkota)
   }
   const actor = { ...sistem, kabkota: kode_kabkota }
   await runAct(setara, actor, remove)

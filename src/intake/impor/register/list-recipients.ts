@@ -14,6 +14,7 @@ import { berkasOf, berkasOfFile } from '../store/row-ids.ts'
 import { recordJejak } from './jejak-store.ts'
 import { isExcludedSql } from '../../../core/penduduk/awaited.ts'
 import { statementsSql } from '../../../core/kepesertaan/ask/statements.ts'
+import { markAsOwner } from '../../../platform/db/stale/write-marks.ts'
 
 export const RECIPIENTS_JOB = 'impor.penerima'
 
@@ -91,12 +92,12 @@ async function listFound(
   )
   for (let at = 0; at < people.length; at += BATCH) {
     // alone, because a cluster lets no transaction write a region's rows under two roles
-    const { rows } = await run(({ tx }) =>
-      sql<{ jumlah: number }>`
-        select daftarkan_penerima(${people.slice(at, at + BATCH)}::uuid[], ${kode_kabkota}) as jumlah`.execute(
-        tx,
-      ),
-    )
+    const { rows } = await run(async ({ tx }) => {
+      const batch = people.slice(at, at + BATCH)
+      await markAsOwner(tx, kode_kabkota, batch)
+      return sql<{ jumlah: number }>`
+        select daftarkan_penerima(${batch}::uuid[], ${kode_kabkota}) as jumlah`.execute(tx)
+    })
     const counted = { impor_id, jumlah: rows[0]?.jumlah ?? 0 }
     await run((act) =>
       recordAudit(act, { jenis: 'impor.list_recipients', kode_kabkota, subject_id: null, isi: counted }),

@@ -25,6 +25,7 @@ import { type Matches, matchPeople } from '../compare/match-people.ts'
 import { completeKnown } from './complete-known.ts'
 import { housePeople } from './house-people.ts'
 import { findHeldFiles } from '../store/held-files.ts'
+import { noteStaleRows } from '../../../platform/db/stale/note-stale.ts'
 
 /**
  * Brings a batch of an existing register in: people, families, dwellings, aid and welfare tenths, without any
@@ -227,6 +228,7 @@ async function listPeople(
     update individu set terdaftar_sejak = ${terdaftar_sejak}
     where individu_id = any (${ids}::uuid[]) and terdaftar_sejak is null and status_hidup = 'hidup'
     returning individu_id, kode_kabkota`.execute(act.tx)
+  noteStaleRows(act.tx, 'individu', rows)
   await recordJejak(act, impor_id, 'terdaftar', rows)
 }
 

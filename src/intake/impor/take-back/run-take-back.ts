@@ -30,6 +30,7 @@ import { findHeldReadings, findReread } from '../store/held-files.ts'
 import { isOfFile } from '../store/row-ids.ts'
 import { statementsSql } from '../../../core/kepesertaan/ask/statements.ts'
 import { enqueueComparison } from '../../../core/penduduk/ubahan/ubahan.ts'
+import { markAsOwner } from '../../../platform/db/stale/write-marks.ts'
 
 export const TAKE_BACK_JOB = 'impor.tarik'
 
@@ -136,6 +137,7 @@ async function removeRows(act: Act, impor: Impor, kode_kabkota: string) {
   if (hasNamed || hasEvent || hasAid) return null
   await sql`select tarik_impor(${impor_id}, ${kode_kabkota}, ${batal_id}, ${leaving(reach.made)}, ${leaving(reach.known)},
     ${leaving(reach.madeFamilies)}, ${leaving(reach.knownFamilies)}, ${!sharesLabel(reach)})`.execute(act.tx)
+  await markAsOwner(act.tx, kode_kabkota)
   return { reach, kept }
 }
 

@@ -2967,12 +2967,14 @@ export const COLUMNS = {
     basi_id: 'uuid',
     tentang: 'uuid[]',
     kode_kabkota: 'text',
+    waktu: 'timestamp with time zone',
   },
   ringkas_kabkota: {
     periode: 'text',
     bentuk: 'uuid',
     versi: 'integer',
     kode_kabkota: 'text',
+    selisih_pada: 'timestamp with time zone',
   },
   ringkas_keluarga: {
     keluarga_id: 'uuid',

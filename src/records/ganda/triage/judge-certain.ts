@@ -12,6 +12,7 @@ import { KodeKabkota, Uuid } from '../../../core/perkara/fields.ts'
 import { PERAN_TELAAH } from '../telaah/telaah.ts'
 import { aboutCertain, type CertainPair, digestOf, readCertain } from './certain-batch.ts'
 import { recordsOf } from './triage-pairs.ts'
+import { changeRows } from '../../../platform/db/stale/note-stale.ts'
 
 interface Judged extends CertainPair {
   telaah_id: string
@@ -107,10 +108,15 @@ async function mergeAll(act: Act, pairs: readonly Judged[], kode_kabkota: string
     kode_kabkota,
   }))
   await insertRows(act.tx, 'penggabungan', rows)
-  await sql`
+  await changeRows(
+    act.tx,
+    'individu',
+    sql`
     update individu i set penggabungan_id = g.penggabungan_id, digabung_ke = g.individu_id_tujuan from penggabungan g
     where g.pasangan_id = any (${idsOf(pairs)}::uuid[]) and g.berlaku and g.kode_kabkota = ${kode_kabkota}
-      and i.individu_id = g.individu_id and i.kode_kabkota = g.kode_kabkota`.execute(act.tx)
+      and i.individu_id = g.individu_id and i.kode_kabkota = g.kode_kabkota`,
+    'i',
+  )
   await enqueuePassing(act, kode_kabkota)
   const entries = rows.flatMap(({ pasangan_id, penggabungan_id, individu_id, individu_id_tujuan }) =>
     [individu_id, individu_id_tujuan].map((subject_id) => ({

@@ -30,6 +30,9 @@ export const PEOPLE: Declarations = {
     stays: 'sumber status_padan terdaftar_sejak',
   },
   individu_versi: { keyed: { records: 'fakta_enc' }, stays: 'sumber' },
+  // deleted before the commit, as at a sealing (write-marks.ts)
+  ringkas_orang: { custom: { columns: 'nama_norm jenis_kelamin rentan_enc program' } },
+  ringkas_keluarga: { custom: { columns: 'nama_norm program' } },
   akomodasi: { keyed: { records: 'isi_enc' } },
   // released by `leaveAll`: no claim of an erased person is left
   nik_indeks: { nobody: 'nik_bi' },

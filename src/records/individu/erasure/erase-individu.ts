@@ -19,6 +19,8 @@ import type { ErasedFiles } from '../files/erased-files.ts'
 import { findRecord, type Person } from '../open-person.ts'
 import { dasarOf } from '../../../platform/db/transaction.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { changeRows } from '../../../platform/db/stale/note-stale.ts'
+import { lockDerived } from '../../../platform/db/stale/lock-derived.ts'
 
 /** What an erasure did, and what it could not. */
 export interface Erased {
@@ -74,6 +76,9 @@ async function eraseRecords(
 ): Promise<Omit<Erased, 'elsewhere'>> {
   requireAllWorkers(asked.tx)
   const people = [person, ...others]
+  // a fill that has read her already would store her name again
+  for (const kode of new Set(people.map(({ kode_kabkota }) => kode_kabkota).toSorted()))
+    await lockDerived(asked.tx, kode)
   const { act, erased } = await withScope(asked, SCOPE.erasure, () => eraseTraces(asked, people))
   for (const { individu_id, kode_kabkota } of people)
     await recordAudit(act, {
@@ -102,8 +107,10 @@ async function eraseTraces(
     for (const id of records) noteAbout(act.tx, 'diubah', id, kode_kabkota)
   const kunci = await destroyKeys(act, traces)
   if (!isWaiting)
-    await sql`update individu set dihapus_pada = ${act.now} where ${ofPerson(traces)} and dihapus_pada is null`.execute(
+    await changeRows(
       act.tx,
+      'individu',
+      sql`update individu set dihapus_pada = ${act.now} where ${ofPerson(traces)} and dihapus_pada is null`,
     )
   const searched = marks.hasNamesake ? 'shared' : 'done'
   const nameSearch = marks.names === null ? 'unknown' : searched

@@ -8,6 +8,7 @@ import { findKeluarga } from '../keluarga/enter-keluarga.ts'
 import type { Person } from '../open-person.ts'
 import { isAmong, ofPerson } from './declare.ts'
 import type { Traces } from './find-traces.ts'
+import { changeRows } from '../../../platform/db/stale/note-stale.ts'
 
 /** A family's move that waits goes on under the name of another member, so that erasure does not stop it. */
 export async function passMoves(act: Act, person: Person): Promise<void> {
@@ -35,6 +36,6 @@ export async function leaveAll(act: Act, traces: Traces): Promise<void> {
     where ${ofPerson(traces)} and sampai is null`.execute(act.tx)
   const { rows: claims } = await sql<{ individu_id: string; nik_bi: Buffer }>`
     select individu_id, nik_bi from individu where ${ofPerson(traces)} and nik_bi is not null`.execute(act.tx)
-  await sql`update individu set nik_bi = null where ${ofPerson(traces)}`.execute(act.tx)
+  await changeRows(act.tx, 'individu', sql`update individu set nik_bi = null where ${ofPerson(traces)}`)
   await releaseNikBulk(act, claims)
 }

@@ -22,6 +22,7 @@ import {
   type Standing,
 } from './peristiwa-penting.ts'
 import { voidKelahiran } from './void-kelahiran.ts'
+import { changeRows } from '../../../platform/db/stale/note-stale.ts'
 
 /**
  * An event was recorded by mistake: everybody stands again where they stood before it, and their facts are as they were. The event
@@ -93,8 +94,12 @@ async function restorePlace(
   if (!before?.keluarga_id) return endAnggota(act, after.individu_id, mulai)
   const { individu_id, keluarga_id, hubungan_keluarga, kode_desa } = before
   await moveAnggotaBulk(act, [{ individu_id, keluarga_id, hubungan_keluarga, dari: mulai, kode_kabkota }])
-  await sql`update anggota_keluarga set hubungan_keluarga = ${hubungan_keluarga}
-    where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota} and sampai is null`.execute(act.tx)
+  await changeRows(
+    act.tx,
+    'anggota_keluarga',
+    sql`update anggota_keluarga set hubungan_keluarga = ${hubungan_keluarga}
+    where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota} and sampai is null`,
+  )
   // only the family that the event itself moved: another may have moved since
   if (keluarga_id !== after.keluarga_id) return
   await sql`update keluarga set kode_desa = ${kode_desa}

@@ -35,6 +35,7 @@ import { enqueueArrears } from '../../../core/kepesertaan/hak/arrears.ts'
 import { enqueuePassing } from '../../../core/kepesertaan/passed-on.ts'
 import { carryOwed } from './carry-places.ts'
 import { findUnparted } from '../protection/protect-people.ts'
+import { changeRows } from '../../../platform/db/stale/note-stale.ts'
 
 /** People who have moved together, with their old records and the new one. */
 export interface Moved {
@@ -230,8 +231,10 @@ async function leave(act: Act, { pindah_id }: Pindah, movers: Movers, rows: read
   const ids = rows.map((row) => row.individu_id)
   const facts = await findFaktaBulk(act, ids)
   await hideRecords(act, rows)
-  await sql`update individu set pindah_id = ${pindah_id} where individu_id = any (${ids}::uuid[])`.execute(
+  await changeRows(
     act.tx,
+    'individu',
+    sql`update individu set pindah_id = ${pindah_id} where individu_id = any (${ids}::uuid[])`,
   )
   for (const row of rows) noteAbout(act.tx, 'diubah', row.individu_id, row.kode_kabkota)
   const today = dateOf(act.now)
