@@ -16,7 +16,7 @@ import { type Filter, requireReadable } from './filter.ts'
 import { placeOf } from './place.ts'
 import { ask, compile, withListed } from './question.ts'
 import { withSuccessors } from '../../core/penduduk/with-successors.ts'
-import { findAddressed } from './addresses.ts'
+import { findAddressed } from '../../core/penduduk/addresses.ts'
 
 /** A person, or a family by its head. */
 export interface BnbaRow {

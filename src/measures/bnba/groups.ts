@@ -12,7 +12,7 @@ import { placeOf } from './place.ts'
 import { ask, compile, tableOf } from './question.ts'
 import { isSealed, NOTHING_KNOWN } from './sieve.ts'
 import { walkStretches } from './stretches.ts'
-import { findAddressed } from './addresses.ts'
+import { findAddressed } from '../../core/penduduk/addresses.ts'
 
 /** So many are alike in their place and in the facts that were asked, which are named `individu.umur`. */
 export interface Group {

@@ -16,7 +16,7 @@ import {
 } from './holders.ts'
 import { placeOf } from './place.ts'
 import { SEALED_FACTS, type Sieve } from './sieve.ts'
-import { findAddressed } from './addresses.ts'
+import { findAddressed } from '../../core/penduduk/addresses.ts'
 
 type Sql = RawBuilder<unknown>
 

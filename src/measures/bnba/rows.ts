@@ -12,7 +12,7 @@ import { type Filter, requireReadable, VILLAGE_DIGITS } from './filter.ts'
 import { ask, compile, type Question, tableOf, withListed } from './question.ts'
 import { cutStretch, type Stretch, villageAfter, walkStretches } from './stretches.ts'
 import { countBnba } from './totals.ts'
-import { findAddressed } from './addresses.ts'
+import { findAddressed } from '../../core/penduduk/addresses.ts'
 
 interface Paging {
   columns: readonly ColumnKey[]

@@ -105,3 +105,10 @@ test('a village that was copied out and brought in elsewhere has the same people
     assert.deepEqual((await other.copy(bentuk)).split('\n').toSorted(), copied.toSorted(), bentuk)
   }
 })
+
+test('somebody without an address is copied out with that of their family', async () => {
+  const { bring, copy } = await openRegency()
+  const rows = ['Bambang,1,', 'Popon,3,Kp. Baru 7'].map((one) => `${sixteen(3)},${one},${DESA}`)
+  await bring(['no_kk,nama_lengkap,hubungan_keluarga,alamat,kode_desa', ...rows].join('\n'))
+  assert.match(await copy('siks'), /Bambang.*Kp\. Baru 7/)
+})

@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { type Asked, findReceives } from '../../../core/kepesertaan/receives.ts'
 import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
 import { findNoKkBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
-import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { findAddressed } from '../../../core/penduduk/addresses.ts'
 import { withSuccessors } from '../../../core/penduduk/with-successors.ts'
 
 interface Member {
@@ -36,7 +36,7 @@ interface Which {
 export async function readPeople(act: Act, which: Which): Promise<Person[]> {
   const members = await findMembers(act, which)
   const individuIds = members.map((one) => one.individu_id)
-  const [facts, cards] = [await findFaktaBulk(act, individuIds), await findNoKkBulk(act, individuIds)]
+  const [facts, cards] = [await findAddressed(act, individuIds), await findNoKkBulk(act, individuIds)]
   const keluargaIds = members.flatMap((one) => one.keluarga_id ?? [])
   const programsOf = await findAid(act, {
     individuIds,

@@ -2,8 +2,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { uuidArray } from '../../platform/db/statements/by-ids.ts'
-import type { IndividuVersi } from '../../core/penduduk/individu.ts'
-import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import type { IndividuVersi } from './individu.ts'
+import { findFaktaBulk } from './open-individu.ts'
 
 /**
  * `findFaktaBulk`, where somebody without an address has that of the family's first member in the same village who has one.
