@@ -119,8 +119,12 @@ function flat(text: string): string {
         .replaceAll(' ', '_')
 }
 
+/** The plain name of `tidak_transaksi`. */
+export const UNCOLLECTED = 'belum diambil'
+
 /** A status for officers, who know the names of SIKS-NG. */
 export function tellKeadaan(kode: KodeKeadaan): string {
   const { siks } = KEADAAN[kode]
+  if (kode === 'tidak_transaksi') return `${UNCOLLECTED} (${siks})`
   return siks === null || siks === '-' ? kode.replaceAll('_', ' ') : siks
 }

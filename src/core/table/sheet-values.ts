@@ -1,3 +1,4 @@
+import { readDateCell } from '../../platform/lib/formats/table/cell-values.ts'
 import type { RowResult, SheetCheck, SheetField } from '../../platform/lib/formats/table/sheet.ts'
 import {
   askQuestion,
@@ -8,6 +9,7 @@ import type { ChosenColumn } from '../../platform/lib/formats/table/table-readin
 import { say } from '../../platform/lib/language.ts'
 import { readCell } from '../penduduk/cells/cell.ts'
 import { quoteWords, sumRows, tellColumn } from './table-choose.ts'
+import { splitHeading } from './table-relatives.ts'
 import { AGREEING, READ, SKIP } from './table-sheets.ts'
 import {
   BY_VALUE,
@@ -130,7 +132,7 @@ export function leftOutFinder(
 
 /** For a list that gives or ends something: one line with the unread columns that divide its rows, which may be off the screen. */
 export function noteDividing(columns: readonly ChosenColumn[]): SheetCheck[] {
-  const noted = sortUnread(columns.filter((one) => !numbersPlaces(one))).filter(
+  const noted = sortUnread(columns.filter((one) => !numbersPlaces(one) && !statesBackground(one))).filter(
     (one) =>
       listRemarks(one, false).length > 0 ||
       (hasFewValues(one) && listValues(one).length > 1 && !describes(one) && !isFigure(one)),
@@ -139,6 +141,16 @@ export function noteDividing(columns: readonly ChosenColumn[]): SheetCheck[] {
   const uniform = noted.filter((one) => listValues(one).length === 1)
   const dividing = noted.filter((one) => !uniform.includes(one))
   return [...noteValues(dividing, 'tabel.nilai.membagi'), ...noteValues(uniform, 'tabel.nilai.seragam')]
+}
+
+/** Every row has a day, a score, a birthplace, or the key of a ward or a relation. A gap may be a verdict. */
+function statesBackground(column: ChosenColumn): boolean {
+  const texts = listValues(column).map(({ text }) => text)
+  if (isAboutList(column) || texts.includes('') || [column.judul, ...texts].some(speaksAgainst)) return false
+  const heading = splitHeading(column.judul).join(' ')
+  const table = /^(.+?)s? id$/.exec(heading)?.[1] ?? ''
+  if (heading.endsWith(' lahir') || DESCRIBES.test(table) || table.includes('hubungan')) return true
+  return texts.every((text) => /^\d+[.,]\d+$/.test(text) || readDateCell(text, 'hari') !== null)
 }
 
 /** Its values differ only in the number of a ward or hamlet. */

@@ -68,7 +68,7 @@ export interface Refusals {
 export interface Words<C extends string> {
   isKnown(word: string): boolean
   /** The choice that a sheet fills in for an unknown word. */
-  guess?(word: string): string | null
+  guess?(word: string, judul: string): string | null
   /** Their values are known words. None: the sender writes a known word. */
   choices: readonly TableChoice[]
   /** Whether the words count in a file with these columns; by default they do. */

@@ -30,7 +30,7 @@ export function askWords({ wanted, columns, answers }: Chosen, mayGuess: boolean
     const questions = unknown.map(({ text, rows }) => {
       const parameter = wordParameter(sebagai, text)
       const teks = say('tabel.tanya.kata', { kata: text, judul, jumlah: rows })
-      const guessed = mayGuess ? words.guess?.(text) : null
+      const guessed = mayGuess ? words.guess?.(text, judul) : null
       const bawaan = words.isKnown(readCode(text)) ? readCode(text) : (guessed ?? UNREAD)
       return askQuestion({ tentang: 'kata', parameter, teks, pilihan, bawaan }, answers)
     })

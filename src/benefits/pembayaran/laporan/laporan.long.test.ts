@@ -129,7 +129,10 @@ const findingOf = (hasil: { daftar_temuan?: { jenis: string; baris: number[] }[]
 
 test('the page asks whether a differing row corrects or adds, and shows the findings before it stores anything', async () => {
   const first = await sendTable(app, 'agus', PAGE, { berkas_pembayaran: file('awal/17-bayar') })
-  assert.match(first.words, /Dibayar lebih 1 Rp5\.400\.000 2 .*Belum dilaporkan dibayar 16 /)
+  assert.match(
+    first.words,
+    /Dibayar lebih 1 Rp5\.400\.000 2 .*Penerima lain, di luar laporan ini, yang belum dilaporkan dibayar 16 /,
+  )
   assert.deepEqual(await said('17a'), [])
   assert.match(await first.confirm(), /Dibayar lebih: 1, Rp5\.400\.000, baris 2/)
   const asked = await sendTable(app, 'agus', PAGE, { berkas_pembayaran: file('17-bayar-ralat') })
@@ -526,6 +529,27 @@ test('a column that mostly differs from what is owed is the sender’s to confir
   assert.doesNotMatch((await page.answer({})).html, /name="dilihat"/)
   await (await page.answer({ 'kolom.5': 'jumlah' })).confirm()
   assert.deepEqual(await said('Upaha'), ['dibayar 11-12 950000'])
+})
+
+test('a day that only fills its cell is none, and “not yet” under “collected” is no failure', async () => {
+  const days = ['01 January 1970', '00/01/1900', '0000-00-00', '1899-12-30', '01/01/70', '0']
+  const nikOf = (n: number): string => `320101090968751${n}`
+  for (const n of [...days.keys(), 9]) await addFamily(`Komar${n}`, { head: { nik: nikOf(n) } })
+  const rows = days.map((day, n) => `${nikOf(n)},BPNT,2026-11,Belum,${day},,Bogor,5`)
+  const open = (status: string, last = paid(nikOf(9))) => {
+    const head = `${HEAD.replace('keadaan', status)},tempat_lahir,rts_id`
+    return sendTable(app, 'agus', PAGE, {
+      berkas_pembayaran: Buffer.from([head, ...rows, `${last},Depok,6`].join('\n')),
+    })
+  }
+  const unclear = await open('Status', paid(nikOf(9)).replace('2026-11-12', '1970-01-01'))
+  assert.match(unclear.words, /"Belum" dianggap gagal salur/)
+  assert.doesNotMatch(unclear.words, /1 Januari 1970|Dilaporkan dibayar Rp200/)
+  const page = await open('Di ambil')
+  assert.match(page.words, /Tanggal di baris 2.* dianggap kosong/)
+  assert.doesNotMatch(page.words, /tidak dikenal|Gagal atau dikembalikan|Periksa siapa yang ikut/)
+  await page.confirm()
+  for (const n of days.keys()) assert.deepEqual(await said(`Komar${n}`), ['tidak_transaksi 11-12 null'])
 })
 
 test('“paid” without money and an unknown status are said to be so, and look paid nowhere', async () => {

@@ -3,10 +3,14 @@ import { say } from '../../../platform/lib/language.ts'
 import { markMisnamed, markWrong } from '../../../core/perkara/unggahan/mark-rows.ts'
 import type { SheetResults } from '../../../core/table/sheet-results.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
+import { tellPlaces } from '../../../core/perkara/tell-table.ts'
+import { quoteWords } from '../../../core/table/table-choose.ts'
+import { saysCardKept } from '../keadaan.ts'
 import { HELD, isAmong } from '../reconcile/line.ts'
 import { formatReport } from './ask-rows.ts'
 import { type Programs, tellProgram } from './programs.ts'
 import { lacksAmount } from './read-payments.ts'
+import { saysFailed } from './read-remarks.ts'
 import type { PaymentFate } from './row-fates.ts'
 import type { StoredFile } from './store-file.ts'
 
@@ -60,5 +64,26 @@ export function markPayments(sheet: SheetResults, tried: StoredFile, programs: P
         }),
         first,
       )
+  noteReadings(sheet, tried)
   sheet.addLetter(tried.counted)
+}
+
+/** What was made of days that are none, and of unknown words that deny a payment. */
+function noteReadings(sheet: SheetResults, { summary: { fillers, words } }: StoredFile): void {
+  if (fillers.length > 0)
+    sheet.addCheck(
+      () => ({
+        state: 'perhatikan',
+        text: say('tabel.pembayaran.bukan_tanggal', { baris: tellPlaces(fillers) }),
+      }),
+      fillers[0],
+    )
+  const failed = [...words].flatMap(([text, rows]) =>
+    saysFailed(text) && !saysCardKept(text) ? { text, rows } : [],
+  )
+  if (failed.length > 0)
+    sheet.addCheck(() => ({
+      state: 'perhatikan',
+      text: say('tabel.pembayaran.dianggap_gagal', { kata: quoteWords(failed) }),
+    }))
 }

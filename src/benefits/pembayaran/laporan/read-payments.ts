@@ -34,6 +34,7 @@ import {
   saysUnpaid,
   UNPAID_REMARKS,
 } from './read-remarks.ts'
+import { isFillerDay } from './filler-days.ts'
 import { doubtReader } from './read-doubts.ts'
 import { readAccount } from './transfer/account-number.ts'
 import { RowBatches } from './row-batches.ts'
@@ -48,6 +49,7 @@ import {
   saysRefused,
   saysTransferred,
   tellKeadaan,
+  UNCOLLECTED,
 } from '../keadaan.ts'
 import { findPeriodUnit, isPeriod, type Period, readPeriod } from './read-period.ts'
 import { isAcuan } from '../receivers.ts'
@@ -191,7 +193,7 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
     words: {
       program: { choices: programs, isKnown: (word) => find(word).length > 0 },
       periode: { choices: [], isKnown: (word) => isPeriod(word) || (local.size > 0 && namesRound(word)) },
-      keadaan: { choices: states, isKnown: isStatusKnown },
+      keadaan: { choices: states, isKnown: isStatusKnown, guess: guessUncollected },
       lewat: { choices: ways, isKnown: (word) => headingKey(word) === '' || findWay(word) !== null },
     },
     verdict: {
@@ -222,6 +224,11 @@ function statesOf(...codes: KodeKeadaan[]): TableChoice[] {
   return codes.map((nilai) => ({ nilai, label: tellKeadaan(nilai) }))
 }
 
+/** A cell that spells our own name of that status with its heading: "Belum" under "Diambil". */
+function guessUncollected(word: string, judul: string): KodeKeadaan | null {
+  return headingKey(word + judul) === headingKey(UNCOLLECTED) ? 'tidak_transaksi' : null
+}
+
 const FIRST_ROWS = 10
 
 /** What is known of a file's sound rows as a whole. */
@@ -237,6 +244,8 @@ interface Summary {
   periods: Set<string>
   lastDay: string
   undated: number
+  /** The rows with a day that only fills its cell. */
+  fillers: RowPlace[]
   /** Paid rows without their day, or without their amount. */
   lacking: Record<'tanggal' | 'jumlah', { jumlah: number; first?: RowPlace }>
   /** How many rows have each status that is not known. */
@@ -275,7 +284,10 @@ export async function readPayments(
   const rules: RowRules<Column> = {
     kinds: KINDS,
     skips: 'onRequest',
-    amend: amendUnpaid,
+    amend(cells, found) {
+      dropFillerDays(cells, found, summary)
+      amendUnpaid(cells, found)
+    },
     check: (row, fault) => checkRow(row, fault, known),
   }
   const kind = paymentTable(speaker.programs)
@@ -326,6 +338,7 @@ function createSummary(): Summary {
     periods: new Set(),
     lastDay: '',
     undated: 0,
+    fillers: [],
     lacking: { tanggal: { jumlah: 0 }, jumlah: { jumlah: 0 } },
     words: new Map(),
     withoutMoney: [],
@@ -388,9 +401,11 @@ function addToSummary(summary: Summary, row: PaymentRow): void {
 
 function noteSummary(
   account: Account,
-  { undated, words, withoutMoney, doubted }: Summary,
+  { undated, fillers, words, withoutMoney, doubted }: Summary,
   hari: string,
 ): void {
+  if (fillers.length > 0)
+    account.notes.push(say('tabel.pembayaran.bukan_tanggal', { baris: tellPlaces(fillers) }))
   if (undated > 0) account.notes.push(say('tabel.pembayaran.tanpa_tanggal', { jumlah: undated, hari }))
   for (const [kata, count] of words) account.words.push({ kolom: 'keadaan', kata, rows: count })
   if (account.words.length > 0) account.notes.push(KEPT)
@@ -428,6 +443,12 @@ function hasMasked({ nik, no_kk }: TableRow<Column>, { mayUnmask = false }: Spea
 /** A programme made by form may pay a round ahead, and a list of arrears the rest of a running quarter or year. */
 function mayPayAhead(program: string, periode: string, { programs, month }: Known): boolean {
   return programs.local.has(program) || listPeriod(program, month).includes(periode)
+}
+
+function dropFillerDays(cells: Record<Column, string>, { baris, lembar }: RowPlace, summary: Summary): void {
+  const filled = (['tanggal', 'jatuh_tempo'] as const).filter((column) => isFillerDay(cells[column]))
+  for (const column of filled) cells[column] = ''
+  if (filled.length > 0) summary.fillers.push({ baris, lembar })
 }
 
 /** "Paid" for many rows at once does not hold for one that shows no money: an amount of 0, or neither an amount nor a day. */

@@ -199,7 +199,9 @@ function formatRupiah(rupiah: number | null | undefined): string {
 
 function listCells({ jenis, jumlah, rupiah, baris }: FileFindings[number]): string[] {
   const places = tellPlaces(baris.map((one) => ({ baris: one, lembar: '' })))
-  return [say(`jenis_temuan.${jenis}`), formatAngka('id', jumlah), formatRupiah(rupiah), places]
+  const others = baris.length === 0 ? 'lihat_laporan.penerima_lain' : 'lihat_laporan.juga_penerima_lain'
+  const kind = jenis === 'tanpa_kabar' && jumlah > baris.length ? say(others) : say(`jenis_temuan.${jenis}`)
+  return [kind, formatAngka('id', jumlah), formatRupiah(rupiah), places]
 }
 
 function formatFinding(finding: FileFindings[number]): string {
