@@ -1,5 +1,6 @@
 import { say } from '../../../platform/lib/language.ts'
 import { isSecret } from '../../../core/form/protection-question.ts'
+import { readCell } from '../../../core/penduduk/cells/cell.ts'
 import { lookDifferences } from '../../../core/perkara/differences.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 import { tellRow } from '../account/account.ts'
@@ -24,7 +25,7 @@ export async function openDifferences(run: ImporRun, impor: Impor): Promise<File
       const row = rows.get(baris)
       if (!row || isSecret(row.wish)) continue
       const [nama, nik, no_kk] = (['nama_lengkap', 'nik', 'no_kk'] as const).map(
-        (one) => row.cells[row.header[one]] || null,
+        (one) => readCell(row.cells[row.header[one]] ?? '') || null,
       )
       const who = [say('beda.baris', { baris: tellRow(account, baris) }), nama].filter(Boolean).join(': ')
       const program = readPrograms(row.cells, row.extra)

@@ -17,7 +17,7 @@ import { idRange, MOST_ROWS } from '../store/row-ids.ts'
 import { type Hal, HEALTH, isWork, WORK } from './beda.ts'
 import { findBeda, type StoredBeda } from './beda-store.ts'
 import { fieldsOf, listFields } from './field-states.ts'
-import { formatField, formatValues, PRIVATE } from './tell-beda.ts'
+import { formatField, formatRegistered, formatValues, PRIVATE } from './tell-beda.ts'
 
 const LINES: Readonly<Partial<Record<DifferenceKind, readonly Hal[]>>> = {
   ragu: ['ragu'],
@@ -85,7 +85,7 @@ export async function readDifferences(
     const { kind, baris, hal, beda_id, semula, menjadi, nama_lengkap } = one
     const place = say('beda.baris', { baris: tellRow(account, baris) })
     const who = hal === 'anak' ? place : `${place}: ${menjadi.nama_lengkap ?? nama_lengkap}`
-    const [before, after] = [formatValues(semula, kind === 'berubah' ? PRIVATE : []), formatAfter(one, names)]
+    const [before, after] = [formatBefore(one, kind, impor), formatAfter(one, names)]
     const isOpen = mayAnswer(act, one, impor)
     const isAsked = isOpen && hal === 'ragu'
     const text =
@@ -94,6 +94,13 @@ export async function readDifferences(
     return { kind, baris, hal, beda_id, who, before, after, effect, isAsked }
   })
   return { counts, aidOnly, lines, more }
+}
+
+function formatBefore({ hal, semula }: StoredBeda, kind: DifferenceKind, { tahap }: Impor): string {
+  // this line hangs on the parent, so it exists before the child does
+  if (hal === 'anak' && tahap !== 'selesai') return formatValues(semula)
+  if (hal === 'bantuan' && Object.keys(semula).length === 0) return formatValues({ program: [] })
+  return formatRegistered(semula, kind === 'berubah' ? PRIVATE : [])
 }
 
 /** What the file says. A family without a card is named by a member. */

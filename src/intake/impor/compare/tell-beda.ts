@@ -29,6 +29,11 @@ export function formatValues(values: Values, withheld: readonly string[] = []): 
   return parts.join(' · ') || formatBlank(values)
 }
 
+/** What the register has. A line that compares no value is about somebody who is in it all the same. */
+export function formatRegistered(values: Values, withheld: readonly string[] = []): string {
+  return Object.keys(values).length > 0 ? formatValues(values, withheld) : say('beda.tercatat')
+}
+
 /** Names what is blank: a bare "none yet" beside a name reads as if the person were missing. */
 function formatBlank(values: Values): string {
   const names = (Object.keys(values) as Name[]).filter((name) => name !== 'presisi_tanggal')

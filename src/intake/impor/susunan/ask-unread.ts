@@ -12,7 +12,7 @@ import {
   mayNameSuccessor,
   splitHeading,
 } from '../../../core/table/table-relatives.ts'
-import { findNames } from '../../../core/table/table-likeness.ts'
+import { findNames, holdsNames } from '../../../core/table/table-likeness.ts'
 import { ownerParameter } from '../../../core/table/table-replace.ts'
 import { askOwners, askRival } from '../../../core/table/table-rivals.ts'
 import { ALL_ROWS, askSplits, listRemarks } from '../../../core/table/table-splits.ts'
@@ -34,6 +34,7 @@ import { DWELLING_COLUMNS } from '../read/values/dwelling-words.ts'
 import { isGoneRemark } from '../read/values/gone-remarks.ts'
 import { isAid } from '../read/values/mark-words.ts'
 import { refusalReader } from '../read/values/refused-remarks.ts'
+import { isWordColumn } from '../read/values/word-columns.ts'
 import type { Asking } from './ask-impor.ts'
 import { findLikeness } from './guess-likeness.ts'
 
@@ -192,8 +193,10 @@ function listsRecipients({ susunan: { jenis, jawaban }, account }: Unread): bool
 /** Without a name no new person is stored. */
 export function askNames({ columns, susunan, tujuan, isProgram }: Unread): Question[] {
   if (tujuan === 'desil' || susunan.kolom.includes('nama_lengkap')) return []
-  const texts = columns.filter(
-    ({ sebagai, words }) => sebagai === '' && words.some(({ text }) => /\p{L}{3}/u.test(text)),
+  const texts = columns.filter((one) =>
+    one.sebagai === ''
+      ? one.words.some(({ text }) => /\p{L}{3}/u.test(text))
+      : !isProgram && isWordColumn(one.sebagai) && holdsNames(one),
   )
   if (texts.length === 0 || (isProgram && !susunan.kolom.includes('nik'))) return []
   const question = askPlace('nama_lengkap', 'nama', texts)

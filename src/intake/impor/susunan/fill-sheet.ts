@@ -74,8 +74,9 @@ function guessColumns(asking: Asking): TableAnswers {
 
 /** Without the defaults that the reader has anyway: each change costs a pass over the file. */
 function guessList(asking: Asking): TableAnswers {
+  const isLeftToSheet = asking.susunan.jawaban?.[DAFTAR] === ''
   const list = fillList(asking).filter(
-    (one) => one.parameter !== DAFTAR || one.bawaan !== PLAIN[asking.tujuan],
+    (one) => one.parameter !== DAFTAR || isLeftToSheet || one.bawaan !== PLAIN[asking.tujuan],
   )
   const relations = fillRelations(asking).filter(({ bawaan }) => bawaan !== asking.kamus)
   return { ...withDefaults(asking, [...list, ...relations, ...fillNumbered(asking)]), ...fillVillage(asking) }

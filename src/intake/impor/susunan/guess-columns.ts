@@ -21,7 +21,7 @@ import { isStatusWord } from '../read/values/words.ts'
 import type { Column, ColumnContext } from './column.ts'
 import { findBirthParts } from './guess-birth-parts.ts'
 import { nameInGroups } from './guess-layout.ts'
-import { areCounts, findVillageColumn, isCount, type PlaceKind } from './guess-unnamed.ts'
+import { areCounts, findVillageColumn, isCount, namesRecipients, type PlaceKind } from './guess-unnamed.ts'
 import { findLikeness } from './guess-likeness.ts'
 
 /**
@@ -225,6 +225,7 @@ function nameAll({ names }: Layout, { columns, context, own }: Taken): (Kolom | 
   return columns.map((column, n) => {
     const said = own[n] || names[n] || nameInGroups(column.judul, context.named?.layout.paths)
     if (isCount(said, column, columns)) return ''
+    if (!own[n] && !names.includes('nama_lengkap') && namesRecipients(said, column)) return ''
     const named = said !== '' && BIRTH.includes(said) ? column.birthKind(said, context.thisYear) : said
     const holds = own[n] === named && (named !== 'kode_desa' || !isPlaceNamed)
     return holds || !column.contradicts(named, judging) ? named : ''

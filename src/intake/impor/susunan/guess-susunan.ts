@@ -97,6 +97,7 @@ export function guessSusunan(layout: Layout, sent: Sender, confirmed?: Susunan['
     teliti: true,
     tanpa_tanda: true,
     berlabel: true,
+    berbingkai: true,
     bernomor: findNumbered(kolom, columns),
     kepala: blok ? -1 : findHeads(kolom, columns, titleOf(read[0])),
     pintu: sent.tujuan,

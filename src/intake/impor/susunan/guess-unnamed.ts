@@ -2,7 +2,8 @@ import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import { placeWords } from '../../../core/wilayah/place-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Kolom } from '../read/layout/column-names.ts'
-import type { Column } from './column.ts'
+import { isAid, readAidMark, saysEnded } from '../read/values/mark-words.ts'
+import { type Column, MOST_OF } from './column.ts'
 
 /** What in the regency has this name. `own`: the sender's one village. */
 export type PlaceKind = (name: string) => 'own' | 'desa' | 'kecamatan' | 'both' | ''
@@ -55,6 +56,14 @@ export function isCount(kolom: Kolom | '', column: Column, columns: readonly Col
   if ((kolom !== 'disabilitas' && kolom !== 'hamil') || !hasCounts(column)) return false
   const siblings = columns.filter((one) => MEMBERS.test(headingKey(one.judul)) && hasCounts(one))
   return COUNTED.test(headingKey(column.judul)) || siblings.length >= LEAST_SIBLINGS
+}
+
+/** Does a column that is named for a programme hold no mark, but other words in nearly every row? */
+export function namesRecipients(kolom: Kolom | '', column: Column): boolean {
+  const { cells, distinct } = column
+  if (!isAid(kolom) || distinct.length < cells.length * MOST_OF) return false
+  const hasMark = distinct.some((cell) => readAidMark(kolom, cell) !== null || saysEnded(cell))
+  return !hasMark && column.isMostly((cell) => !/\d/.test(cell))
 }
 
 /** Columns L and P count a family's men and women when many rows have both. */

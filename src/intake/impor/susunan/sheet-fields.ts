@@ -113,8 +113,14 @@ function placeDaftar(field: SheetField, { susunan }: Asking): SheetField {
   const { label: _label, ...long } = field
   if (field.bawaan === null) return field.jawaban === null ? long : field
   if (susunan.jenis !== 'penerima' || field.bawaan !== PLAIN.register) return field
-  const byRow = { nilai: PLAIN.register, label: say('isi_lembar.per_baris') }
-  return { ...field, pilihan: field.pilihan.map((one) => (one.nilai === byRow.nilai ? byRow : one)) }
+  // sent empty, it can't pass for "residents" once the column of its programme is read otherwise
+  const byRow = { nilai: '', label: say('isi_lembar.per_baris') }
+  return {
+    ...field,
+    pilihan: field.pilihan.map((one) => (one.nilai === PLAIN.register ? byRow : one)),
+    bawaan: '',
+    jawaban: field.jawaban === PLAIN.register ? '' : field.jawaban,
+  }
 }
 
 /** An import counts its rows on through its sheets. */

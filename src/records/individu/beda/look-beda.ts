@@ -11,7 +11,7 @@ import { defineWork, type Work } from '../../../core/work/work.ts'
 import { APPLIED, STAYS } from '../../../intake/impor/compare/beda.ts'
 import { findBeda, IS_OPEN, type StoredBeda, WITH_PEOPLE } from '../../../intake/impor/compare/beda-store.ts'
 import { formatAfter } from '../../../intake/impor/compare/read-differences.ts'
-import { formatValues } from '../../../intake/impor/compare/tell-beda.ts'
+import { formatRegistered, formatValues } from '../../../intake/impor/compare/tell-beda.ts'
 import { openNames } from '../../../intake/impor/mend/tell-ralat.ts'
 import { withoutDecided } from '../../../intake/impor/compare/field-states.ts'
 import { IS_GROUPED } from './groups.ts'
@@ -151,7 +151,7 @@ async function describeEvents(act: Act, find: string): Promise<Described[]> {
     return {
       first,
       who: rows.map((row) => row.nama_lengkap ?? say('catatan_bantuan.tanpa_nama')).join(', '),
-      before: first.ditarik ? applied : semula,
+      before: first.ditarik ? applied : list((row) => formatRegistered(row.semula)),
       after: `${said} (${source})`,
       effect: first.ditarik ? formatUndoing(first, semula) : formatEffect(rows, others.length),
     }

@@ -38,6 +38,8 @@ export interface SheetLayout extends LaidSheet<Kolom> {
   isUnsplit?: boolean
   /** See `berlabel` of `Susunan`. */
   skipsLabels?: boolean
+  /** See `berbingkai` of `Susunan`. */
+  skipsFrame?: boolean
 }
 
 /**
@@ -49,7 +51,7 @@ export async function layOut(
   stored: Susunan | null = null,
   nameOf: NameOf<Kolom> = findKolom,
 ): Promise<Layout> {
-  const isOfToday = !stored?.lembar || (stored.pintu && stored.berlabel && stored.dijaga)
+  const isOfToday = !stored?.lembar || (stored.pintu && stored.berlabel && stored.berbingkai && stored.dijaga)
   if (typeof source === 'string' || nameOf !== findKolom || !isOfToday)
     return layOutAnew(source, stored, nameOf)
   const own = stored && [stored.baris_judul, stored.lembar].join()
@@ -90,7 +92,8 @@ async function layOutAnew(
     },
   })
   const skipsLabels = !stored?.lembar || stored.berlabel === true
-  const sheets = laid.sheets.map((one): SheetLayout => ({ ...one, isUnsplit, skipsLabels }))
+  const skipsFrame = !stored?.lembar || stored.berbingkai === true
+  const sheets = laid.sheets.map((one): SheetLayout => ({ ...one, isUnsplit, skipsLabels, skipsFrame }))
   for (const one of sheets) one.head = headOfParent(one, sheets)
   const visible = sheets.filter(({ sheet }) => !sheet.isHidden)
   const first = visible.find(({ head }) => head !== null)?.head

@@ -8,6 +8,7 @@ import { isHamlet, Outline, type Title } from '../../../../core/table/table-outl
 import { findLoneText, textOf } from '../../../../core/table/table-titles.ts'
 import { type FateOf, matchHead, rowFollower } from '../../../../core/table/table-walk.ts'
 import { findKolom } from './column-names.ts'
+import { isDateline, listPreamble } from './frame-rows.ts'
 import { type Labels, readKnownLabels, readLabels } from './labels.ts'
 import type { SheetLayout } from './lay-out.ts'
 import { readGoneMark } from '../values/mark-words.ts'
@@ -35,6 +36,7 @@ export class SheetRows {
   readonly #isPlain: boolean
   /** The columns of the card number and of the name. */
   readonly #lone: readonly [number, number]
+  readonly #preamble: readonly number[]
   #block: { baris: number; labels: Labels }[] = []
 
   /** `isPlain`: every row under the head is a person, except the numbers of the columns. */
@@ -42,6 +44,7 @@ export class SheetRows {
     const { head, sheet } = layout
     this.#layout = layout
     this.#isPlain = isPlain
+    this.#preamble = layout.skipsFrame ? listPreamble(layout) : []
     this.outline = new Outline(head ?? NO_HEAD, layout.sample, {
       isTelling: (text) => readTitle(text) !== null,
       isName: (text) => readGoneMark(text) !== '',
@@ -67,6 +70,7 @@ export class SheetRows {
       },
       takeTitle: (record, kind) => this.#isTitle(record, kind),
       sift: (record) => {
+        if (this.#isDateline(record)) return 'tanda_tangan'
         if (this.#block.length > 0) this.#block = []
         return sift(record)
       },
@@ -86,6 +90,12 @@ export class SheetRows {
     return 'judul'
   }
 
+  #isDateline(record: FileRecord): boolean {
+    const { skipsFrame, head, places } = this.#layout
+    if (!skipsFrame || record.cells.some(isSixteenDigits)) return false
+    return isDateline(record, (at) => head?.names[places.indexOf(at)] ?? '')
+  }
+
   #readLabels({ baris, cells }: FileRecord): Labels | null {
     if (!this.#layout.skipsLabels) return readLabels(cells)
     const isUnderCard = this.#block.at(-1)?.baris === baris - 1 && this.#block.some((one) => one.labels.no_kk)
@@ -103,7 +113,7 @@ export class SheetRows {
       return Boolean(lone && lone.counter === '' && isHamlet(lone.text))
     }
     const title = this.outline.find(record, kind)
-    if (!title || title.doubt) return false
+    if (!title || title.doubt) return this.#preamble.includes(record.baris)
     this.#takeTitle(title)
     return true
   }

@@ -37,6 +37,8 @@ export interface Susunan {
   teliti?: boolean
   /** Unknown labels above a family are passed over, and far notes heeded. A file that was checked without this keeps its rows. */
   berlabel?: boolean
+  /** Labels above the first person and datelines are no people. A file that was checked without this keeps its rows. */
+  berbingkai?: boolean
   /** The columns of programmes that hold members' numbers. */
   bernomor?: readonly number[]
   /** The column whose names are those of heads of families. */
