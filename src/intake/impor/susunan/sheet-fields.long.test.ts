@@ -69,62 +69,6 @@ test('members’ numbers under a programme mark its recipients, and a remark amo
   assert.deepEqual([asked, await aidOf(people)], [[], ['BPNT', 'BPNT', 'BPNT', 'BPNT', '', '']])
 })
 
-test('recipients stay recipients when the column of their programme turns out to hold their names', async () => {
-  const people = inventHeads(3)
-  const file = csvOf([['NIK', 'PKH'], ...people.map((one) => [one.nik, one.nama_lengkap])])
-  const jawaban = { ...VILLAGE, 'kolom.nama_lengkap': '1' }
-  const { asked, open } = await desk.sendPage('register', file, { isi: 'penerima', jawaban })
-  assert.deepEqual([asked.includes('kolom.nama_lengkap'), open], [true, ['daftar']])
-  await desk.sendPage('register', file, { isi: 'penerima', jawaban: { ...jawaban, daftar: 'pkh' } })
-  assert.deepEqual(await aidOf(people), ['PKH', 'PKH', 'PKH'])
-})
-
-test('labels under the head and a dateline are no people, and scores and days draw no warning', async () => {
-  const people = inventHeads(3)
-  await desk.sendPage('register', csvOf(tableOf(people)))
-  const file = await xlsxOf({
-    'Bantuan PKH': [
-      ['Keterangan', 'Detail', 'NIK', 'Alamat', 'Nilai', 'Diberikan'],
-      ['Nama Bantuan', 'PKH'],
-      ['Deskripsi', 'Program Keluarga Harapan'],
-      [],
-      ...people.map((one, n) => [
-        `${n + 1}`,
-        one.nama_lengkap,
-        one.nik,
-        '',
-        `0.9${n % 2}`,
-        `0${1 + (n % 2)} October 2026`,
-      ]),
-      ['', '', '', '', 'Cileunyi, 02, Nov 2026'],
-    ],
-  })
-  const { preview, asked } = await desk.sendPage('register', file, { isi: 'penerima' })
-  assert.match(preview, /Yang ikut 3 baris.* 3 orang di daftar ini/)
-  assert.doesNotMatch(preview, /Periksa siapa yang ikut/)
-  assert.deepEqual([asked, await aidOf(people)], [[], ['PKH', 'PKH', 'PKH']])
-})
-
-test('somebody without a NIK right above the first number is a person', async () => {
-  const rows = inventHeads(2).map((one, n) => [`${n + 1}`, one.nama_lengkap, one.nik])
-  const file = csvOf([['No', 'Nama', 'NIK'], ['baru', 'Sukarsih', ''], ...rows])
-  const { preview } = await desk.sendPage('register', file, { jawaban: { lihat: 'ya' } })
-  assert.match(preview, /baris: 3 orang/)
-})
-
-test('the differences show numbers without apostrophes, and a stored child as stored', async () => {
-  const file = csvOf([
-    ['Nama', 'NIK', 'Tanggal lahir'],
-    ['Imas Fauziah', "'3204055905151007", '2015-05-19'],
-  ])
-  const { impor_id, text } = await desk.sendPage('register', file, { jawaban: VILLAGE })
-  assert.match(text, /Orangnya sudah tercatat.{1,20}Anak tanpa keluarga/)
-  await query(`update impor set tahap = 'ditinjau' where impor_id = $1`, impor_id)
-  const { body } = await desk.doors.request(await desk.officer('admin_kabkota'), `/petugas/impor/${impor_id}`)
-  await query(`update impor set tahap = 'selesai' where impor_id = $1`, impor_id)
-  assert.match(textOf(body), /NIK: 3204055905151007/)
-})
-
 test('a title with two programmes, or none, fills in no programme', async () => {
   for (const title of ['Penerima PKH dan Sembako', 'Penerima bantuan']) {
     const { open } = await desk.sendPage('register', csvOf([[title], ...tableOf(inventHeads(1))]), {
@@ -525,6 +469,65 @@ test('a sheet calls nobody outside the region because their regency has no verif
   const people = inventHeads(1)
   const { preview } = await desk.sendPage('register', csvOf(tableOf(people)))
   assert.deepEqual([preview.includes('Semua 1 Baru 1'), await aidOf(people)], [true, ['']])
+})
+
+const inventNamed = (...names: string[]): Member[] =>
+  inventHeads(names.length).map((one, n) => ({ ...one, nama_lengkap: names[n] ?? '' }))
+
+test('recipients stay recipients when the column of their programme turns out to hold their names', async () => {
+  const people = inventNamed('Arif Iskandar', 'Lukman Sutisna', 'Endang Permana')
+  const file = csvOf([['NIK', 'PKH'], ...people.map((one) => [one.nik, one.nama_lengkap])])
+  const jawaban = { ...VILLAGE, 'kolom.nama_lengkap': '1' }
+  const { asked, open } = await desk.sendPage('register', file, { isi: 'penerima', jawaban })
+  assert.deepEqual([asked.includes('kolom.nama_lengkap'), open], [true, ['daftar']])
+  await desk.sendPage('register', file, { isi: 'penerima', jawaban: { ...jawaban, daftar: 'pkh' } })
+  assert.deepEqual(await aidOf(people), ['PKH', 'PKH', 'PKH'])
+})
+
+test('labels under the head and a dateline are no people, and scores and days draw no warning', async () => {
+  const people = inventNamed('Yusuf Effendi', 'Komar Hakim', 'Hendra Wibowo')
+  await desk.sendPage('register', csvOf(tableOf(people)))
+  const file = await xlsxOf({
+    'Bantuan PKH': [
+      ['Keterangan', 'Detail', 'NIK', 'Alamat', 'Nilai', 'Diberikan'],
+      ['Nama Bantuan', 'PKH'],
+      ['Deskripsi', 'Program Keluarga Harapan'],
+      [],
+      ...people.map((one, n) => [
+        `${n + 1}`,
+        one.nama_lengkap,
+        one.nik,
+        '',
+        `0.9${n % 2}`,
+        `0${1 + (n % 2)} October 2026`,
+      ]),
+      ['', '', '', '', 'Cileunyi, 02, Nov 2026'],
+    ],
+  })
+  const { preview, asked } = await desk.sendPage('register', file, { isi: 'penerima' })
+  assert.match(preview, /Yang ikut 3 baris.* 3 orang di daftar ini/)
+  assert.doesNotMatch(preview, /Periksa siapa yang ikut/)
+  assert.deepEqual([asked, await aidOf(people)], [[], ['PKH', 'PKH', 'PKH']])
+})
+
+test('somebody without a NIK right above the first number is a person', async () => {
+  const rows = inventHeads(2).map((one, n) => [`${n + 1}`, one.nama_lengkap, one.nik])
+  const file = csvOf([['No', 'Nama', 'NIK'], ['baru', 'Sukarsih', ''], ...rows])
+  const { preview } = await desk.sendPage('register', file, { jawaban: { lihat: 'ya' } })
+  assert.match(preview, /baris: 3 orang/)
+})
+
+test('the differences show numbers without apostrophes, and a stored child as stored', async () => {
+  const file = csvOf([
+    ['Nama', 'NIK', 'Tanggal lahir'],
+    ['Imas Fauziah', "'3204055905151007", '2015-05-19'],
+  ])
+  const { impor_id, text } = await desk.sendPage('register', file, { jawaban: VILLAGE })
+  assert.match(text, /Orangnya sudah tercatat.{1,20}Anak tanpa keluarga/)
+  await query(`update impor set tahap = 'ditinjau' where impor_id = $1`, impor_id)
+  const { body } = await desk.doors.request(await desk.officer('admin_kabkota'), `/petugas/impor/${impor_id}`)
+  await query(`update impor set tahap = 'selesai' where impor_id = $1`, impor_id)
+  assert.match(textOf(body), /NIK: 3204055905151007/)
 })
 
 // `desk.stored` can't read a register with erased people, so this stands last
