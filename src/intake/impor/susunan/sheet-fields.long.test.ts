@@ -30,6 +30,8 @@ const inventStrangers = (count: number): Member[] =>
     ...one,
     nama_lengkap: one.nama_lengkap.replace('Ujang Rek', 'Wiryo Sot'),
   }))
+const inventNamed = (...names: string[]): Member[] =>
+  inventHeads(names.length).map((one, n) => ({ ...one, nama_lengkap: names[n] ?? '' }))
 const query = async (text: string, ...values: unknown[]) => (await desk.testDb.owner.query(text, values)).rows
 
 async function storedOf(people: readonly Member[]) {
@@ -395,7 +397,12 @@ test('a note, a mark, a value or a title keeps its rows out however far down it 
 })
 
 test('codes that may be a status are named above the sheet, and a title among the NIKs is no row', async () => {
-  const rows = inventHeads(3).map((one, n) => [one.nik, one.nama_lengkap, CILEUNYI_WETAN, n ? '1' : '0'])
+  const rows = inventNamed('Taufik Maulana', 'Dadang Basri', 'Slamet Anwar').map((one, n) => [
+    one.nik,
+    one.nama_lengkap,
+    CILEUNYI_WETAN,
+    n ? '1' : '0',
+  ])
   const file = csvOf([['NIK', 'Nama', 'Kode Desa', 'Flag'], ...rows.toSpliced(2, 0, ['B. Susulan'])])
   const { preview } = await desk.sendPage('usulan', file, { jawaban: { lihat: 'ya' } })
   assert.match(preview, /Flag: "1" \(2\), "0" \(1\).*Semua 3 Baru 3 /)
@@ -470,9 +477,6 @@ test('a sheet calls nobody outside the region because their regency has no verif
   const { preview } = await desk.sendPage('register', csvOf(tableOf(people)))
   assert.deepEqual([preview.includes('Semua 1 Baru 1'), await aidOf(people)], [true, ['']])
 })
-
-const inventNamed = (...names: string[]): Member[] =>
-  inventHeads(names.length).map((one, n) => ({ ...one, nama_lengkap: names[n] ?? '' }))
 
 test('recipients stay recipients when the column of their programme turns out to hold their names', async () => {
   const people = inventNamed('Arif Iskandar', 'Lukman Sutisna', 'Endang Permana')
