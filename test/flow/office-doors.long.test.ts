@@ -17,6 +17,8 @@ import { listApprovals } from '../../src/core/perkara/approval/requests.ts'
 import { assertApproval, secondOf } from '../support/acts/approval.ts'
 import { appointSecondAdmin } from '../support/aid/catatan-bantuan.ts'
 import { giveAid } from '../support/acts/occasion.ts'
+import { assertDerivedTrue, fillDerived } from '../support/bnba/derived.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 
 // Tests every act that is not about a case through its page and through the API, each time in another month.
 const testDb = await createTestDatabase()
@@ -55,7 +57,10 @@ for (const declared of WAYS)
       const samples = { dasar: 'SK 9/2026', ...(declared.pihak && DOKUMEN_SAMPLE), ...own }
       if (declared.pihak) await runWithout(regency)
       const sent = sampleOf(declared.fields, samples)
+      const checksDerived = IS_FULL && door === 'api'
+      if (checksDerived) await fillDerived(regency)
       await (door === 'api' ? takeByApi(declared, sent) : takeByPage(declared, sent))
+      if (checksDerived) await assertDerivedTrue(regency, declared.tindakan)
     })
 
 async function takeByApi(declared: OfficeAct, sent: Readonly<Record<string, unknown>>): Promise<void> {

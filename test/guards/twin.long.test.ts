@@ -11,6 +11,7 @@ import { findIds, listRoutes, namesIn, type Params, readAll, VALUES } from '../s
 import { PUBLIC, Twins } from '../support/twin/twins.ts'
 import { usePhone } from '../support/twin/phone.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
+import { assertDerivedTrue } from '../support/bnba/derived.ts'
 
 // Two registers, of which one has protected people. The public, a partner and each role outside the case team ask both
 // for every route and send both every act; the answers must be equal. Routes and acts come from their declarations, so
@@ -155,6 +156,17 @@ test('the protected have places, orders, corrections, owed months, a handover an
   assert.deepEqual(payers, [['bank', 'head'], ['bank']])
 })
 
+test('the derived rows are filled for this month, and are the same in both registers', async () => {
+  for (const table of ['ringkas_orang', 'ringkas_keluarga']) {
+    const [real, twin] = await twins.both(({ testDb }) =>
+      testDb.owner.query(`select r.* from ${table} r join ringkas_kabkota k using (kode_kabkota)
+        where k.periode = to_char(jam(), 'YYYY-MM') order by nama_norm, individu_id`),
+    )
+    assert.notEqual(real.rows.length, 0)
+    assert.deepEqual(real.rows, twin.rows)
+  }
+})
+
 test('the comparison sees a leak: for her case team the registers differ, in a page, an answer and a count', async () => {
   const urls = [`/petugas/individu/${MOTHER.individu_id}?keperluan=dilayani`, '/api/v1/pbi', '/petugas']
   for (const url of urls) await twins.ask('verifikator', { url })
@@ -214,6 +226,7 @@ for (const role of ['mitra', ...OFFICERS])
 
 for (const role of ['operator_desa', 'admin_kabkota', 'petugas_faskes', 'pemilik_program'])
   test(`after the acts and their jobs ${role} reads the same`, async () => {
+    await twins.both((register) => assertDerivedTrue(register, 'the acts of outside roles'))
     await readAll(twins, role, pathsOf(role, GETS), await readParams())
     assertSame()
   })

@@ -3,6 +3,8 @@
  * were empty. Never list a job that adds regencies up, compares them, or deletes what none of them uses.
  */
 export const REGIONAL_JOBS: ReadonlySet<string> = new Set([
+  'bnba.banding',
+  'bnba.ringkas',
   'impor.anomali',
   'impor.lanjut',
   'impor.penerima',

@@ -36,7 +36,7 @@ export function judgeStatus(
     check('database', ['good', say('mesin.basis_data.menjawab')]),
     ...(records.nodes.length > 0 ? [check('cluster', judgeNodes(records))] : []),
     check('worker', judgeWorker(records.queue)),
-    check('jobs', judgeJobs(records.queue)),
+    check('jobs', judgeJobs(records.queue), ...judgeMended(records)),
     ...(purpose === 'nyata' ? backups : []),
     space,
     ...(purpose === 'nyata' ? [check('expiry', ...judgeEndings(records.endings, hasNames))] : []),
@@ -77,4 +77,8 @@ function judgeWorker({ workers, oldest_s }: Queue): Finding {
 function judgeJobs({ failed, failedKinds }: Queue): Finding {
   if (failed === 0) return ['good', say('mesin.kerja.kosong')]
   return ['bad', say('mesin.kerja.gagal', { jumlah: failed, nama: failedKinds.join(', ') })]
+}
+
+function judgeMended({ mended }: Records): Finding[] {
+  return mended.length === 0 ? [] : [['warn', say('mesin.kerja.selisih', { wilayah: mended.join(', ') })]]
 }

@@ -6,6 +6,7 @@ import type { Config } from '../settings/config.ts'
 import { listAddresses } from '../settings/surel-sender.ts'
 import type { Endings } from './judge-endings.ts'
 import { readEndings } from './read-endings.ts'
+import { readRegional } from '../../platform/db/read-regional.ts'
 
 const TODAY = `(jam() at time zone 'Asia/Jakarta')::date`
 
@@ -24,6 +25,8 @@ export interface Records {
   /** The workers of a Citus cluster. */
   nodes: NodeState[]
   endings: Endings
+  /** The regencies whose derived rows a nightly comparison of the last week had to mend. */
+  mended: string[]
 }
 
 export interface Queue {
@@ -87,7 +90,16 @@ export async function readRecords(
     recipients: await listRecipients(pekerja),
     nodes,
     endings: await readEndings(pekerja, config, { hasOutage, isHurried }),
+    mended: hasOutage ? [] : await listMended(pekerja),
   }
+}
+
+async function listMended(pekerja: Reader): Promise<string[]> {
+  const rows = await readRegional<{ kode_kabkota: string }>(
+    pekerja,
+    `select kode_kabkota from ringkas_kabkota where selisih_pada > jam() - interval '7 days' order by 1`,
+  )
+  return rows.map(({ kode_kabkota }) => kode_kabkota)
 }
 
 async function readQueue(pekerja: Reader): Promise<Queue & { now: Date }> {

@@ -14,6 +14,7 @@ import { openModelIndividu } from '../../records/linkage/model-individu.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { surviveOutage } from './survive-outage.ts'
 import { Presence } from './worker-presence.ts'
+import { distrustDerived } from './distrust-derived.ts'
 
 export interface Worker {
   /** Accepts no more jobs and waits for running ones. Their commits stay; an interrupted job is retried. */
@@ -63,6 +64,7 @@ export async function startWorker(
     presence = new Presence(connectionString, workerPool.id)
   })
   await forgetFuture(setara.db)
+  await distrustDerived(setara)
   const runner = await run({
     connectionString,
     maxPoolSize: CONNECTIONS,

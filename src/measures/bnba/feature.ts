@@ -8,6 +8,7 @@ import { deleteExpired } from './unduhan/unduhan-store.ts'
 import { TOTALS_JOB, storeTotals } from './stored-totals.ts'
 import { exportUnduhan } from './unduhan/write-unduhan.ts'
 import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
+import { createDerivedJobs } from './derived/derived-jobs.ts'
 
 export const feature: Feature<unknown, { office: PageDeps }> = {
   exports: [exportUnduhan],
@@ -34,6 +35,7 @@ export const feature: Feature<unknown, { office: PageDeps }> = {
       atStart: true,
       run: (isi) => storeTotals(deps, sistem, isi),
     },
+    ...createDerivedJobs(deps, sistem),
     [EXPIRY_JOB]: {
       about: 'Deletes the lists that officers took as files, a day after they were ready.',
       cron: '23 * * * *',

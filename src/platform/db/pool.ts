@@ -51,6 +51,10 @@ const TEMPORARY = `set temp_buffers = '128MB'`
 /** Citus plans a join anew for each run's shards anyway, and can't plan some statements without their values. */
 const CITUS_PLANS = `select set_config('plan_cache_mode', 'force_custom_plan', false) from pg_extension where extname = 'citus'`
 
+const USUAL_NAME = 'setara'
+/** The system's connections have this name since writes mark derived rows (stale/), and the usual one in earlier releases. */
+const MARKING_NAME = 'setara-sistem'
+
 const DATE = 1082
 const DATE_ARRAY = 1182
 const TIMESTAMPTZ = 1184
@@ -99,7 +103,7 @@ export function openDatabase(
       ...size,
       allowExitOnIdle: true,
       types,
-      application_name: 'setara',
+      application_name: url === urls.setara_pekerja ? MARKING_NAME : USUAL_NAME,
       connectionTimeoutMillis: 10_000,
       idleTimeoutMillis: IDLE_MS,
       keepAlive: true,
@@ -134,6 +138,15 @@ export function openDatabase(
       await Promise.all([citizens, ...Object.values(pools)].map((pool) => pool.end()))
     },
   }
+}
+
+/** Is a process of an earlier release connected, whose writes leave no marks? */
+export async function hasUnmarkingProcess({ pools }: Database): Promise<boolean> {
+  const { rows } = await pools.pekerja.query(
+    'select from pg_stat_activity where datname = current_database() and usename = current_user and application_name = $1',
+    [USUAL_NAME],
+  )
+  return rows.length > 0
 }
 
 /** Ends a connection when nothing has arrived for so long: a firewall or a dead machine does not say that the other end is gone. 0 for never. */

@@ -7,6 +7,7 @@ import { crawl } from '../pages/crawl.ts'
 import { type Found, findMarkers, watchDerivedKeys } from './find-markers.ts'
 import { tokenOf } from '../office-client.ts'
 import { act, type OfficerName, type Regency } from '../regency.ts'
+import { fillDerived } from '../bnba/derived.ts'
 
 /** Unique words for a test to enter, and the search for them. */
 export class Markers {
@@ -83,6 +84,8 @@ function takesAnyText(schema: TSchema): boolean {
 
 /** Erases these people one by one, as `orang hapus` does. */
 export async function eraseAll(regency: Regency, individuIds: readonly string[]): Promise<void> {
+  // so that their names stand in the derived rows too
+  await fillDerived(regency)
   for (const id of individuIds) await act(regency, 'sistem', (a) => eraseIndividu(a, id))
 }
 

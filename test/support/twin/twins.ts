@@ -6,6 +6,7 @@ import { readBoldText, readPlainText } from '../files/pdf-text.ts'
 import { liveAndVanish, liveHistory, TODAY } from './history.ts'
 import type { Sought } from './people.ts'
 import { openRegister, type Register } from './registers.ts'
+import { fillDerived } from '../bnba/derived.ts'
 
 export const PUBLIC = 'publik'
 
@@ -43,6 +44,7 @@ export class Twins {
     const keystore = createKeystoreForTest()
     const [real, twin] = [await openRegister(keystore), await openRegister(keystore)]
     const [hidden] = await Promise.all([live(real, true), live(twin, false)])
+    await Promise.all([real, twin].map(fillDerived))
     return new Twins(real, twin, hidden, haveMoved)
   }
 

@@ -30,6 +30,7 @@ import {
 import { formatReport } from './report.ts'
 import { analyzeChanged } from './analyze.ts'
 import { COMPARE_JOB } from '../../../src/core/penduduk/ubahan/ubahan.ts'
+import { assertDerivedTrue, fillDerived } from '../bnba/derived.ts'
 
 export interface Plan {
   hasMinistry: boolean
@@ -122,6 +123,7 @@ async function playEvents(office: Office, cast: ReadonlyMap<Story, Script>, at: 
   const days = Math.max(...[...cast.values()].map(({ events }) => events[at]?.length ?? 0))
   for (let day = 1; day <= days; day += 1) {
     await office.setDay(day, monthAt(at))
+    if (day === 1) await fillDerived(office.regency)
     for (const [story, { events }] of cast) {
       const name = events[at]?.[day - 1]
       const scene = sceneOf(office, story)
@@ -135,6 +137,7 @@ async function playEvents(office: Office, cast: ReadonlyMap<Story, Script>, at: 
       await played.catch((error: unknown) => noteFault(story, String(error)))
     }
     await office.work()
+    await assertDerivedTrue(office.regency, `the events of ${office.today}`)
   }
 }
 
@@ -152,6 +155,7 @@ async function closeMonth(run: Run, at: number): Promise<void> {
   // the night's job finds the changes that a new quota or a death has made matter
   await office.work(COMPARE_JOB)
   await decideNotes(office, stories)
+  await assertDerivedTrue(office.regency, `the notes of ${office.periode}`)
   if (office.hasMinistry && at === UNDECIDED_MONTH) {
     for (const story of stories) skipMonth(story, office.periode)
     return
@@ -161,8 +165,10 @@ async function closeMonth(run: Run, at: number): Promise<void> {
     await decideMonth(office)
   }
   await office.setDay(21)
+  await assertDerivedTrue(office.regency, `the decision of ${office.periode}`)
   await judgeMonth(run)
   await run.bank.judge(stories).catch((error: unknown) => run.accountFaults.push(String(error)))
+  await assertDerivedTrue(office.regency, `the payments of ${office.periode}`)
 }
 
 function skipMonth(story: Story, periode: string): void {

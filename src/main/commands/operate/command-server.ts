@@ -11,6 +11,7 @@ import { untilNeeded } from '../../adapters/until-stopped.ts'
 import { watchStatus } from '../../status/status-watch.ts'
 import { startWorker } from '../../worker/worker.ts'
 import { tellReady } from './start-messages.ts'
+import { distrustDerived } from '../../worker/distrust-derived.ts'
 
 export async function run({ config, switches }: CommandInput): Promise<void> {
   const setara = await openSetara(config)
@@ -23,6 +24,7 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
       await app.ready()
       if (!(await untilNeeded())) return await app.close()
     }
+    await distrustDerived(setara)
     const address = await listen(setara, app)
     await exitOnFailure(setara, async () => {
       const sms = startSms(setara, publik)

@@ -16,6 +16,15 @@ export async function findBuilt({ tx, now }: Act, kode_kabkota: string): Promise
   return rows[0]?.versi ?? null
 }
 
+/** The regencies whose rows were built for something else. */
+export async function listOutdated({ tx, now }: Act): Promise<string[]> {
+  const { rows } = await sql<{ kode_kabkota: string }>`
+    select kode_kabkota from ringkas_kabkota where periode <> ${periodeOf(now)} or bentuk <> ${BENTUK}`.execute(
+    tx,
+  )
+  return rows.map(({ kode_kabkota }) => kode_kabkota)
+}
+
 /** Another fill of the regency waits from here until the commit. */
 export async function recordRebuild({ tx, now }: Act, kode_kabkota: string): Promise<void> {
   await sql`
