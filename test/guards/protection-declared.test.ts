@@ -22,6 +22,8 @@ const WITHOUT_LEVEL: Readonly<Record<string, string>> = {
   'lines of a list whose root or quota must include her; named only through `individu`': `
     hak hak_pindah hak_ralat penetapan_butir penetapan_nilai pengesahan_butir kelayakan_keluar pbi_tempat
     nilai_sebab ramalan susulan susulan_keluar perintah`,
+  'derived rows, of which she has none': `
+    ringkas_keluarga ringkas_orang`,
   'what the system computes a list with; no role of a regency may read them': `
     fakta_orang fakta_keluarga fakta_pecah fakta_butir`,
 }

@@ -3,7 +3,7 @@ import type { Regency } from '../regency.ts'
 /** Tables that record who did what and when. A take-back adds to them, and so does opening a page. */
 const HISTORY =
   `peristiwa pelaku paraf verifikasi pertemuan catatan musyawarah_beda pencatatan usul_tindakan sidik_tindakan audit
-  penugasan_hari bukaan petugas_sesi petugas_token kabar catatan_bantuan ubahan log_baris pbi_jejak`.split(
+  penugasan_hari bukaan petugas_sesi petugas_token kabar catatan_bantuan ubahan log_baris pbi_jejak ringkas_basi`.split(
     /\s+/,
   )
 

@@ -55,7 +55,13 @@ const WEEK_MINUTES = (DESK_HOURS * 60 * REGENCY_FAMILIES) / 1000 / WEEKS.length
 /** They only count figures, and no source of dated work reads those. */
 const COUNTING_JOBS = ['angka.hitung', 'indikator.hitung', 'bulan.hitung', 'bnba.hitung', 'rencana.hitung']
 /** They read the whole register, so they run once a month. */
-const SLOW_JOBS = ['pemadanan.ganda', 'pemadanan.lintas', 'log.bandingkan', 'penetapan.ramalan']
+const SLOW_JOBS = [
+  'bnba.banding',
+  'pemadanan.ganda',
+  'pemadanan.lintas',
+  'log.bandingkan',
+  'penetapan.ramalan',
+]
 
 /** Imports a register, and lets a regency's officers work for some months. */
 export function playWorkload(plan: Plan): Promise<Workload> {

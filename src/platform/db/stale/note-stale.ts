@@ -10,7 +10,7 @@ export interface Stale {
   ids: Set<string>
   /** Notes that were confirmed. */
   catatanIds: Set<string>
-  /** People whose rows must go before the commit. */
+  /** People whose rows go before the commit, if they are sealed then. */
   hidden: Set<string>
 }
 
@@ -47,7 +47,7 @@ export function noteStaleRegency(tx: Tx, kode_kabkota: string): void {
   staleIn(tx, kode_kabkota).isWhole = true
 }
 
-/** This person may now be sealed, erased or gone to another regency. */
+/** This person may now be sealed or erased. */
 export function noteHidden(tx: Tx, kode_kabkota: string, individu_id: string): void {
   staleIn(tx, kode_kabkota).hidden.add(individu_id)
   noteStale(tx, kode_kabkota, [individu_id])

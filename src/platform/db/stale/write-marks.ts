@@ -20,12 +20,16 @@ export async function writeMarks(tx: Tx, now: Date): Promise<void> {
 }
 
 /**
- * Deletes the derived rows of these people's families. Sealing must not wait for a fill, so it skips a row that one is replacing:
- * the mark hides the new row from every reader, and the job then deletes it.
+ * Deletes the derived rows of the families of those who are sealed, as an erased person is too. Sealing must not wait for a fill, so it
+ * skips a row that one is replacing: the mark hides the new row from every reader, and the job then deletes it.
  */
 async function deleteHidden(tx: Tx, kode_kabkota: string, individuIds: readonly string[]): Promise<void> {
-  const { rows } = await sql<{ keluarga_id: string }>`select keluarga_id from ringkas_orang
-    where kode_kabkota = ${kode_kabkota} and individu_id = any (${individuIds}::uuid[])`.execute(tx)
+  const { rows } = await sql<{ keluarga_id: string }>`
+    select r.keluarga_id from ringkas_orang r
+    join individu i on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota
+    where r.kode_kabkota = ${kode_kabkota} and r.individu_id = any (${individuIds}::uuid[]) and i.protection_level = 'tersegel'`.execute(
+    tx,
+  )
   if (rows.length === 0) return
   const families = rows.map(({ keluarga_id }) => keluarga_id)
   noteStale(tx, kode_kabkota, families)
