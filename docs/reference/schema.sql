@@ -691,6 +691,8 @@ create index individu_baru on individu using brin (created_at) with (autosummari
 create index individu_batal on individu (kode_kabkota) where (batal_id is not null);
 create index individu_belum_dihapus on individu (kode_kabkota) where ((nama_norm is null) and (tanggal_lahir is null)
     and (dihapus_pada is null));
+create index individu_belum_nik on individu (kode_kabkota, kode_desa) include (individu_id, protection_level,
+    status_hidup, digabung_ke) where ((nomor_sementara is not null) and (nik_bi is null));
 create index individu_cek on individu (kode_desa, nama_norm collate "C", tanggal_lahir);
 create index individu_digabung_ke on individu (digabung_ke) where (digabung_ke is not null);
 create index individu_kunci_cari on individu using gin (kunci_cari) with (fastupdate='on');
@@ -703,8 +705,6 @@ create index individu_nama on individu (nama_norm collate "C", kode_kabkota) whe
 create index individu_nik on individu (nik_bi) where (nik_bi is not null);
 create index individu_nomor_sementara on individu (nomor_sementara) where (nomor_sementara is not null);
 create index individu_pindah on individu (kode_kabkota) where (pindah_id is not null);
-create index individu_tanpa_nik on individu (kode_kabkota, kode_desa) where ((nomor_sementara is not null)
-    and (nik_bi is null));
 create index individu_tersegel on individu (kode_kabkota) where (protection_level = 'tersegel');
 create index individu_tiada on individu (kode_kabkota) where (status_hidup = any (array['meninggal', 'pindah']));
 create policy buat on individu for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
@@ -802,6 +802,8 @@ create table anggota_keluarga (
 );
 create index anggota_keluarga_kabkota on anggota_keluarga
     using brin (kode_kabkota) with (pages_per_range='32', autosummarize='on');
+create index anggota_keluarga_kepala on anggota_keluarga (keluarga_id, kode_kabkota) include (individu_id, segel)
+    where ((sampai is null) and (hubungan_keluarga = 1));
 create unique index anggota_keluarga_satu on anggota_keluarga (individu_id, kode_kabkota) where (sampai is null);
 create index anggota_keluarga_segel on anggota_keluarga (kode_kabkota) where (segel > 0);
 create index anggota_keluarga_semua on anggota_keluarga (keluarga_id);
@@ -2134,6 +2136,8 @@ create table penetapan_butir (
 ) partition by range (periode);
 -- 12 partitions: penetapan_butir_2024 ... penetapan_butir_2035
 create index penetapan_butir_desa on penetapan_butir (kode_desa, periode) where (nomor is not null);
+create index penetapan_butir_keliru on penetapan_butir (periode, kode_kabkota)
+    where (alasan = any (array['program.menunggu_nik', 'program.menunggu_hubungan', 'program.menunggu_tanggal_lahir']));
 create index penetapan_butir_tunggu on penetapan_butir (kode_desa, periode)
     where starts_with(alasan, 'program.menunggu');
 create policy baca on penetapan_butir for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));

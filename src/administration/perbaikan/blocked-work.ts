@@ -1,4 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { byDue } from '../../core/work/read-work.ts'
 import { defineWork, type Work, type WorkItem } from '../../core/work/work.ts'
@@ -46,7 +47,9 @@ function readDecisions(act: Act): Promise<BlockedPerson[][]> {
 /** The people of each decision, the most urgent first. */
 async function findDecisions(act: Act): Promise<BlockedPerson[][]> {
   const people: BlockedPerson[] = []
-  for (const kode of act.actor.kabkota.split(',')) people.push(...(await findBlocked(act, kode)))
+  // in a province's session the policies would search its list of regencies for each row
+  for (const kode of act.actor.kabkota.split(','))
+    people.push(...(await withScope(act, SCOPE.oneRegency(kode), () => findBlocked(act, kode))))
   return [
     ...Map.groupBy(people.toSorted(byDue), (one) => (one.needsReferral ? kabkotaOf(one) : one)).values(),
   ]

@@ -10,6 +10,7 @@ import { BOARD } from './board-store.ts'
 import { findDoubles } from './find-doubles.ts'
 import { findUnpaid } from './find-unpaid.ts'
 import { linesInForceSql } from '../../core/kepesertaan/ask/list-lines.ts'
+import { findLists } from '../../core/kepesertaan/receives.ts'
 
 const DUE_DAYS = 30
 const WAITS_FOR_NIK = 'program.menunggu_nik'
@@ -43,8 +44,10 @@ interface Faulty {
 }
 
 export async function findBlocked(act: Act, kode_kabkota: string): Promise<BlockedPerson[]> {
-  const linesOf = Map.groupBy(await findWaiting(act, kode_kabkota), (line) => line.keluarga_id)
-  const unpaid = new Map((await findUnpaid(act, kode_kabkota)).map((one) => [one.individu_id, one]))
+  const lists = await findLists(act, kode_kabkota)
+  const lines = lists.length > 0 ? await findWaiting(act, kode_kabkota) : []
+  const linesOf = Map.groupBy(lines, (line) => line.keluarga_id)
+  const unpaid = new Map((await findUnpaid(act, kode_kabkota, lists)).map((one) => [one.individu_id, one]))
   const faulty = await findFaulty(
     act,
     kode_kabkota,
@@ -101,11 +104,13 @@ async function findFaulty(
   families: readonly string[],
 ): Promise<Faulty[]> {
   const here = sql`kode_kabkota = ${kode_kabkota}`
+  const held = sql`select individu_id, min(tenggat) as tenggat from perkara
+    where ${here} and jenis = 'usulan' and status in ('perlu_perbaikan', 'menunggu_nik') and tenggat is not null
+    group by individu_id`
+  // the statement below is dear to plan, and a province asks for each of its regencies
+  if (people.length + families.length === 0 && (await held.execute(act.tx)).rows.length === 0) return []
   const { rows } = await sql<Faulty>`
-    with tertahan as (
-      select individu_id, min(tenggat) as tenggat from perkara
-      where ${here} and jenis = 'usulan' and status in ('perlu_perbaikan', 'menunggu_nik') and tenggat is not null
-      group by individu_id),
+    with tertahan as (${held}),
     keliru as materialized (
       select i.individu_id, ${LACKS_NIK} and not ${IS_HELPED} as tanpa_nik, n.kode,
         case when n.tenggat is not null then t.tenggat end as tenggat,
@@ -140,11 +145,11 @@ type Line = Record<'keluarga_id' | 'individu_id' | 'program' | 'alasan', string>
 
 /** The lines of the lists in force that wait for such a fault to be mended. */
 async function findWaiting({ tx }: Act, kode_kabkota: string): Promise<Line[]> {
+  // literals, because the lines have a partial index for exactly these reasons
+  const reasons = [WAITS_FOR_NIK, ...Object.values(WAITS_FOR)].map((alasan) => sql.lit(alasan))
   const { rows } = await sql<Line>`
     select b.holder_id as keluarga_id, b.individu_id, b.program, b.alasan from (${linesInForceSql({ kode_kabkota })}) b
-    where b.awaits_fact
-      and b.kode_desa >= ${kode_kabkota.padEnd(10, '0')} and b.kode_desa <= ${kode_kabkota.padEnd(10, '9')}
-      and b.alasan = any (${[WAITS_FOR_NIK, ...Object.values(WAITS_FOR)]}::text[])`.execute(tx)
+    where b.alasan in (${sql.join(reasons)})`.execute(tx)
   return rows
 }
 

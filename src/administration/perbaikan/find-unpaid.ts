@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { findReceives } from '../../core/kepesertaan/receives.ts'
+import { findReceives, type OwnList } from '../../core/kepesertaan/receives.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga/keluarga.ts'
 import { findPenerima, lastPayeeBirth } from '../../core/penduduk/penerima.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
@@ -15,11 +15,15 @@ export interface Unpaid {
 
 type Member = Record<'individu_id' | 'keluarga_id', string>
 
-export async function findUnpaid(act: Act, kode_kabkota: string): Promise<Unpaid[]> {
+export async function findUnpaid(
+  act: Act,
+  kode_kabkota: string,
+  lists: readonly OwnList[],
+): Promise<Unpaid[]> {
   const members = await findPossiblePayees(act, kode_kabkota)
   if (members.length === 0) return []
   const keluargaIds = [...new Set(members.map((one) => one.keluarga_id))]
-  const aid = (await findReceives(act, { kode_kabkota, keluargaIds })).filter(
+  const aid = (await findReceives(act, { kode_kabkota, keluargaIds, lists })).filter(
     ({ status }) => status === 'ikut',
   )
   const aided = new Set(aid.map((one) => one.keluarga_id))
@@ -43,7 +47,7 @@ async function findPossiblePayees({ tx, now }: Act, kode_kabkota: string): Promi
     sql`select keluarga_id from kepala where (individu_id in (select individu_id from dibayar where ${head})) is true`
   const { rows } = await sql<Member>`
     with tanpa_nik as materialized (
-      select i.individu_id, i.terdaftar_sejak from individu i
+      select i.individu_id from individu i
       where i.${here} and ${LACKS_NIK} and i.status_hidup = 'hidup' and i.digabung_ke is null),
     anggota as materialized (
       select individu_id, keluarga_id, hubungan_keluarga from anggota_keluarga
@@ -56,11 +60,16 @@ async function findPossiblePayees({ tx, now }: Act, kode_kabkota: string): Promi
       select individu_id, terdaftar_sejak from individu
       where individu_id = any (array(select individu_id from kepala)) and ${here}
         and nik_bi is not null and status_hidup = 'hidup' and protection_level = 'biasa'
-        and tanggal_lahir <= ${lastPayeeBirth(periodeOf(now))}::date)
-    select individu_id, keluarga_id from anggota
-    where ${isHead} or keluarga_id not in (${paidFamilies(sql`true`)})
-      or keluarga_id not in (${paidFamilies(sql`terdaftar_sejak is not null`)})
-        and individu_id in (select individu_id from tanpa_nik where terdaftar_sejak is not null)
+        and tanggal_lahir <= ${lastPayeeBirth(periodeOf(now))}::date),
+    sisa as materialized (
+      select * from anggota where ${isHead} or keluarga_id not in (${paidFamilies(sql`terdaftar_sejak is not null`)})),
+    terdaftar as materialized (
+      select individu_id from individu
+      where individu_id = any (array(select individu_id from sisa where (${isHead}) is not true))
+        and ${here} and terdaftar_sejak is not null)
+    select individu_id, keluarga_id from sisa
+    where ${isHead} or keluarga_id not in (${paidFamilies(sql`terdaftar_sejak is null`)})
+      or individu_id in (select individu_id from terdaftar)
     union all
     select individu_id, individu_id from tanpa_nik where individu_id not in (select individu_id from anggota)`.execute(
     tx,

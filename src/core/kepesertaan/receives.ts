@@ -23,7 +23,14 @@ export interface Asked {
   assumed?: readonly string[] | 'waiting'
   /** With 'waiting': not the notes of these files, which may never be decided. */
   heldFiles?: readonly string[]
+  /**
+   * From `findLists`, for thousands of ids: the planner weighs each id once for each year that it can't rule out. A list that
+   * is decided between the two statements is missed, so nothing that decides aid may use it.
+   */
+  lists?: readonly OwnList[]
 }
+
+export type OwnList = Record<'program' | 'periode', string>
 
 /** What holds for one programme and one person or family: one of the two ids is null. */
 export interface Receives {
@@ -113,6 +120,10 @@ export function listsSql(asked: Asked): RawBuilder<unknown> {
     where sampai is null or sampai >= ${asked.periode ?? asked.hari?.slice(0, 7) ?? today}`
 }
 
+export async function findLists({ tx }: Pick<Act, 'tx'>, kode_kabkota: string): Promise<OwnList[]> {
+  return (await sql<OwnList>`select program, periode from (${listsSql({ kode_kabkota })}) l`.execute(tx)).rows
+}
+
 /** Also the last list of a programme that has ended: an old payment must not make somebody its recipient again. */
 function newestSql(asked: Asked): RawBuilder<unknown> {
   const month = asked.periode ?? asked.hari?.slice(0, 7)
@@ -186,7 +197,7 @@ function wordsSql(asked: Asked): RawBuilder<unknown> {
 function linesSql(asked: Asked): RawBuilder<unknown> {
   const { individuIds = [], keluargaIds = [] } = asked
   const isPersonal = sql`b.program = any (${PERSONAL}::text[])`
-  const whose = sql`and b.keluarga_id = any (${arrayOf('uuid', [...keluargaIds, ...individuIds])})
+  const whose = sql`${amongListsSql(asked)} and b.keluarga_id = any (${arrayOf('uuid', [...keluargaIds, ...individuIds])})
     and (not ${isPersonal} or b.individu_id = any (${arrayOf('uuid', individuIds)}))`
   // it decides nothing, but the planner weighs each id once for each year's partition that it can't rule out
   const untilMonth = asked.periode === undefined ? sql`` : sql`and b.periode < ${nextPeriode(asked.periode)}`
@@ -198,6 +209,15 @@ function linesSql(asked: Asked): RawBuilder<unknown> {
     join penetapan_butir b on b.periode = l.periode and b.kode_kabkota = l.kode_kabkota and b.program = l.program
     where ${within(asked, 'b')} and b.nomor is not null ${untilMonth}
       ${isAboutSome(asked) ? whose : inForceSql(asked, 'b')}`
+}
+
+function amongListsSql({ lists, individuIds }: Asked): RawBuilder<unknown> {
+  if (!lists) return sql``
+  const programs = lists
+    .map(({ program }) => program)
+    .filter((kode) => individuIds || !PERSONAL.includes(kode))
+  return sql`and b.periode = any (${[...new Set(lists.map(({ periode }) => periode))]}::text[])
+    and b.program = any (${programs}::text[])`
 }
 
 /**

@@ -16,7 +16,7 @@ export const SCOPE = {
   protected: { 'app.segel': '2' },
   /** The rows that a village sees, whatever the role: lists and totals count no protected person. */
   publicList: { 'app.segel': '0' },
-  /** The nation's job reads one regency, so that a cluster asks one worker. */
+  /** A wider session reads one regency, so that a cluster asks one worker. */
   oneRegency: (kode_kabkota: string): Scope => ({ 'app.kabkota': kode_kabkota }),
   /** An officer enters what a stranger has said, and is as blind as a public form (`IS_PUBLIC_FORM`). */
   publicForm: { 'app.formulir': 'ya' },
