@@ -1,52 +1,46 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { IS_OPEN, IS_PRINTED, IS_PRIVATE, LETTER_KEY, noticesSql, WAITS_SINCE, waitsFor } from './waiting.ts'
-import { uuidArray } from '../../platform/db/statements/by-ids.ts'
 
-/** A letter, as far as counting needs it. */
-export interface Envelope {
+/** The letters of one village in one print. */
+export interface LetterCount {
   kode_desa: string
-  /** Null until it is printed. */
+  /** Null until they are printed. */
   cetakan_id: string | null
+  jumlah: number
+  /** Of the letter that has waited longest. A letter waits as long as its first notice. */
   since: Date
-}
-
-interface Counted extends Envelope {
-  individu_id: string
-  /** Null for the letter of a living person's household. */
-  letter: string | null
 }
 
 /**
  * The letters that wait for this officer, longest first. A notice that `isPrinted` counts with the letter of
  * its print.
  */
-export async function listEnvelopes(
+export async function countLetters(
   act: Act,
   which: RawBuilder<unknown> = waitsFor(act),
   isPrinted: RawBuilder<unknown> = IS_PRINTED,
-): Promise<Envelope[]> {
-  const { rows } = await sql<Counted>`
-    select k.individu_id, k.kode_desa, ${WAITS_SINCE} as since, case when ${isPrinted} then k.cetakan_id end as cetakan_id,
-      case when ${isPrinted} then k.surat_id::text
-        when not ${IS_OPEN} or k.antar is not null or ${IS_PRIVATE} or i.status_hidup = 'meninggal' then ${LETTER_KEY} end as letter
-    from ${noticesSql(act)} where ${which} order by k.created_at`.execute(act.tx)
-  const letters = await groupNotices(act, rows)
-  return letters.toSorted((a, b) => a.since.getTime() - b.since.getTime())
-}
-
-/** Reads the households together: `LETTER_KEY` looks each one up, which would be a third of a home page's reads. */
-async function groupNotices({ tx, actor }: Act, notices: readonly Counted[]): Promise<Envelope[]> {
-  if (notices.length === 0) return []
-  const { rows } = await sql<{ individu_id: string; keluarga_id: string }>`
-    select individu_id, keluarga_id from anggota_keluarga
-    where individu_id = any (${uuidArray(notices.map(({ individu_id }) => individu_id))}) and sampai is null
-      and kode_kabkota in (${sql.join(actor.kabkota.split(','))})`.execute(tx)
-  const families = new Map(rows.map((row) => [row.individu_id, row.keluarga_id]))
-  const letters = Map.groupBy(
-    notices,
-    ({ letter, kode_desa, individu_id }) =>
-      letter ?? `${kode_desa} ${families.get(individu_id) ?? individu_id}`,
+): Promise<LetterCount[]> {
+  // The households of the living are read together, where `LETTER_KEY` would look each one up. The full join adds no
+  // row, but can't be a nested loop, which the planner would choose because it expects a few notices.
+  const { rows } = await sql<LetterCount>`
+    with notices as materialized (
+      select k.individu_id, k.kode_desa, k.created_at, ${WAITS_SINCE} as since,
+        case when ${isPrinted} then k.cetakan_id end as cetakan_id,
+        case when ${isPrinted} then k.surat_id::text
+          when not ${IS_OPEN} or k.antar is not null or ${IS_PRIVATE} or i.status_hidup = 'meninggal' then ${LETTER_KEY} end as letter
+      from ${noticesSql(act)} where ${which}),
+    households as materialized (
+      select individu_id, keluarga_id from anggota_keluarga
+      where individu_id = any (array(select individu_id from notices where letter is null)) and sampai is null
+        and kode_kabkota in (${sql.join(act.actor.kabkota.split(','))})),
+    letters as (
+      select distinct on (1) coalesce(letter, kode_desa || ' ' || coalesce(keluarga_id, individu_id)::text) collate "C",
+        kode_desa, cetakan_id, since, created_at
+      from notices full join households using (individu_id) order by 1, created_at, since)
+    select kode_desa, cetakan_id, count(*)::int as jumlah, min(since) as since from letters
+    group by kode_desa, cetakan_id order by min(since), min(created_at), kode_desa, cetakan_id`.execute(
+    act.tx,
   )
-  return [...letters.values()].flatMap((own) => own.slice(0, 1))
+  return rows
 }

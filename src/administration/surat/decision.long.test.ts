@@ -37,7 +37,7 @@ import { closePelayanan } from '../../benefits/pelayanan/acts.ts'
 import { decideKeberatan, reviewKeberatan } from '../../oversight/keberatan/decide-keberatan.ts'
 import { submitKeberatan } from '../../oversight/keberatan/submit-keberatan.ts'
 import { sendLetters } from '../../core/kabar/send-letters.ts'
-import { readItems } from '../../core/work/read-work.ts'
+import { readItems, readWork } from '../../core/work/read-work.ts'
 import { lettersWork } from './letters-work.ts'
 import { officeLettersWork } from './office-stack.ts'
 import { openByTwo } from '../../../test/support/aid/large-anggaran.ts'
@@ -235,6 +235,41 @@ test('after an SMS, paper is for a refusal, a new collector and a borrowed telep
   assert.doesNotMatch((await print('mimin', query)).join(), /Senang/)
   await seal(regency, glad)
   assert.doesNotMatch((await print('rina', query)).join(), /Senang/)
+})
+
+test('the head hears of the stack by its true deadline, and Progress counts what a menu has not', async (t) => {
+  t.after(() => testDb.setJam(WINDOW_OPEN))
+  const [early, later] = [
+    await createFamily(regency, 'Dulu', DESA),
+    await createFamily(regency, 'Nanti', DESA),
+  ]
+  const [first, second] = [new Date('2026-11-16T09:00:00+07:00'), new Date('2026-11-17T09:00:00+07:00')]
+  await testDb.setJam(first.toISOString())
+  await notify(early, ['kelayakan.berhenti'])
+  await testDb.setJam(second.toISOString())
+  await notify(later, ['kelayakan.berhenti'])
+  await testDb.setJam('2026-11-19T09:00:00+07:00')
+  const assertSince = async (since: Date): Promise<void> => {
+    for (const needsCounts of [true, false]) {
+      const [open] = await act(regency, 'hendra', (a) =>
+        readWork(a, [officeLettersWork], 'supervisor', needsCounts),
+      )
+      assert.deepEqual(open?.items[0]?.since, since)
+    }
+  }
+  await assertSince(first)
+  await owner.query("update kabar set ditunda_sampai = '2026-11-18' where individu_id = $1", [
+    early.individu_id,
+  ])
+  await assertSince(second)
+  for (const nama of ['Tiga', 'Empat', 'Lima', 'Enam'])
+    await notify(await createFamily(regency, nama, DESA), ['kelayakan.berhenti'])
+  const readProgress = async (): Promise<string> => (await ask('budi', 'GET', '/petugas/kemajuan')).body
+  await ask('budi', 'GET', '/petugas')
+  const counted = await readProgress()
+  assert.match(counted, /Kirim surat keputusan ke desa/)
+  await ask('budi', 'GET', '/petugas/kabar')
+  assert.equal(await readProgress(), counted)
 })
 
 test('a proposed ending that the village has printed with its reason gets no second letter', async () => {

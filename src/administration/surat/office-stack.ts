@@ -4,12 +4,23 @@ import { DAY_MS } from '../../platform/lib/duration.ts'
 import { isOvertakenSql } from '../../core/kabar/overtaken.ts'
 import { isOwedSql, MAY_BE_CLOSED, MAY_BE_OWED } from '../../core/kabar/paper.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
-import { defineWork, dueAfter, type Work } from '../../core/work/work.ts'
+import { countItems } from '../../core/work/read-work.ts'
+import { defineWork, dueAfter, type Work, type WorkItem } from '../../core/work/work.ts'
 import { type Cetakan, MOST_PRINTS, reopenUntold } from './cetakan-store.ts'
-import { type Envelope, listEnvelopes } from './count-letters.ts'
+import { countLetters, type LetterCount } from './count-letters.ts'
 import { KABAR_PAGE } from './kabar-address.ts'
 import { pickNotices, readNotices, type Surat } from './surat.ts'
-import { IS_BY_OFFICE, IS_OPEN, IS_WAITING, LETTER_DAYS, letterIdSql, NOTICES, PRINTERS } from './waiting.ts'
+import {
+  IS_BY_OFFICE,
+  IS_OPEN,
+  IS_WAITING,
+  LETTER_DAYS,
+  letterIdSql,
+  NOTICES,
+  noticesSql,
+  PRINTERS,
+  WAITS_SINCE,
+} from './waiting.ts'
 
 // The letters that the social office prints and folds shut, for the village to carry. Whoever pays out must not be able to
 // keep the amount from a family.
@@ -20,15 +31,22 @@ export const officeLettersWork: Work = defineWork('surat_keputusan', {
   whenLate: ['kepala_opd'],
   href: KABAR_PAGE,
   async waiting(act) {
-    const letters = await listUnprinted(act)
-    return letters.slice(0, 1).map(({ since }) => ({
-      due: dueAfter(since, LETTER_DAYS),
-      since,
-      jumlah: letters.length,
-      href: KABAR_PAGE,
-    }))
+    const letters = await countUnprinted(act)
+    return letters.slice(0, 1).map((oldest) => ({ ...itemOf(oldest), jumlah: countItems(letters) }))
+  },
+  async uncounted(act) {
+    const { rows } = await sql<{ since: Date; isPutOff: boolean }>`
+      select k.created_at as since, ${WAITS_SINCE} <> k.created_at as "isPutOff" from ${noticesSql(act)}
+      where ${isUnprinted(act)} order by k.created_at limit 1`.execute(act.tx)
+    // the first notice has waited longest, unless its days began later
+    const oldest = rows[0]?.isPutOff ? await countUnprinted(act) : rows
+    return oldest.slice(0, 1).map(itemOf)
   },
 })
+
+function itemOf({ since }: Pick<LetterCount, 'since'>): WorkItem {
+  return { due: dueAfter(since, LETTER_DAYS), since, href: KABAR_PAGE }
+}
 
 export interface OfficeStack {
   /** Letters to print. */
@@ -43,11 +61,11 @@ export async function readOfficeStack(act: Act, wilayah: WilayahList): Promise<O
   const { rows: prints } = await sql<OfficeStack['prints'][number]>`
     select k.cetakan_dinas_id as cetakan_id, min(k.dicetak_dinas) as dicetak_pada from ${NOTICES}
     where ${isLatelyPrinted(act)} group by 1 order by 2 desc, 1 limit ${MOST_PRINTS}`.execute(act.tx)
-  const letters = await listUnprinted(act)
-  const villages = [...Map.groupBy(letters, ({ kode_desa }) => kode_desa)]
-    .map(([kode, own]) => ({ desa: wilayah.path(kode).at(-1) ?? kode, jumlah: own.length }))
+  const letters = await countUnprinted(act)
+  const villages = letters
+    .map(({ kode_desa, jumlah }) => ({ desa: wilayah.path(kode_desa).at(-1) ?? kode_desa, jumlah }))
     .toSorted((a, b) => a.desa.localeCompare(b.desa, 'id'))
-  return { jumlah: letters.length, villages, prints }
+  return { jumlah: countItems(letters), villages, prints }
 }
 
 /** The notices of this print; for a new id, those of the next letters. */
@@ -61,8 +79,9 @@ export async function pickOfficePrint(act: Act, cetakan_id: string): Promise<Sur
   return readNotices(act, ids, letterId)
 }
 
-function listUnprinted(act: Act): Promise<Envelope[]> {
-  return listEnvelopes(act, isUnprinted(act), sql`false`)
+/** One row for each village. */
+function countUnprinted(act: Act): Promise<LetterCount[]> {
+  return countLetters(act, isUnprinted(act), sql`false`)
 }
 
 function isUnprinted(act: Act): RawBuilder<unknown> {

@@ -22,7 +22,8 @@ import { sealIndividu } from '../../records/individu/protection/seal-individu.ts
 import { arrangeLetters } from './arrange-letters.ts'
 import { readDetails } from './letter-details.ts'
 import { comparePlaces, readPlace } from '../../core/penduduk/cells/read-place.ts'
-import { listEnvelopes } from './count-letters.ts'
+import { countItems } from '../../core/work/read-work.ts'
+import { countLetters } from './count-letters.ts'
 import { findSurat } from './surat.ts'
 import { writeLetter } from './write-letter.ts'
 
@@ -71,7 +72,7 @@ async function post(tindakan: string, sent: object, who: OfficerName = 'rina'): 
   return (await ask(who, 'POST', `/api/v1/kabar/${tindakan}`, { peristiwa_id: randomUUID(), ...sent })).body
 }
 
-const count = async (who: OfficerName = 'rina') => (await act(regency, who, listEnvelopes)).length
+const count = async (who: OfficerName = 'rina') => countItems(await act(regency, who, countLetters))
 
 test('a family of five gets one letter that says its news once, and hints at no sealed member and nobody’s health', async () => {
   const family = await createFamily(regency, 'Karto', DESA, { others: ['Sumi', 'Tono', 'Wati', 'Yanti'] })

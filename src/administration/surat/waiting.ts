@@ -1,7 +1,9 @@
 import { type RawBuilder, sql } from 'kysely'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
+import { isKnownCitus } from '../../platform/db/citus.ts'
 import { OWN_CHANGES } from '../../core/kabar/changes.ts'
+import { codesSql } from '../../core/kabar/codes-sql.ts'
 import { codesWhere, NEWS } from '../../core/kabar/kabar-rules.ts'
 import { isOvertakenSql } from '../../core/kabar/overtaken.ts'
 import { IS_CLOSED } from '../../core/kabar/paper.ts'
@@ -20,13 +22,14 @@ export const NOTICES = sql`kabar k join individu i on i.individu_id = k.individu
 
 /**
  * `NOTICES` without a look-up of each person: whoever is not in the index `individu_lain` is alive and unprotected. That
- * follows only for an officer from whom the row policies hide nobody in the regency. `i` has only these columns.
+ * follows only for an officer from whom the row policies hide nobody in their regencies. `i` has only these columns.
  */
 export function noticesSql({ actor }: Act): RawBuilder<unknown> {
-  if (!PRINTERS.includes(actor.peran) || actor.kabkota.length !== 4 || actor.desa !== '') return NOTICES
+  if (!PRINTERS.includes(actor.peran) || actor.desa !== '') return NOTICES
+  if (actor.kabkota.length !== 4 && isKnownCitus()) return NOTICES
   return sql`kabar k
     left join (select individu_id, protection_level, status_hidup, dihapus_pada, kode_kabkota from individu
-      where kode_kabkota = ${actor.kabkota}
+      where kode_kabkota in (${sql.join(actor.kabkota.split(','))})
         and (protection_level <> 'biasa' or status_hidup <> 'hidup' or dihapus_pada is not null)) lain
       on lain.individu_id = k.individu_id and lain.kode_kabkota = k.kode_kabkota
     cross join lateral (select k.individu_id, k.kode_kabkota, lain.dihapus_pada,
@@ -48,7 +51,7 @@ const AWAITS_OFFICE = sql`(k.dicetak_dinas is null and (${IS_CLOSED} or k.cetaka
 export const WAITS_SINCE = sql<Date>`coalesce(k.dikirim_desa, k.ditunda_sampai, k.created_at)`
 
 /** The notice waits on paper, for whichever officer. */
-export const IS_WAITING = sql`k.kanal = 'surat' and k.status = 'antre' and k.kode <> all (${NEWS}::text[])
+export const IS_WAITING = sql`k.kanal = 'surat' and k.status = 'antre' and k.kode <> all (${codesSql(NEWS)})
   and not ${isOvertakenSql('k')}`
 
 /**
@@ -56,7 +59,7 @@ export const IS_WAITING = sql`k.kanal = 'surat' and k.status = 'antre' and k.kod
  * with an appeal, which its ticket would open to the household. So is a kind that is not named here. A secret appeal does
  * not count: the village would see that the office has printed her letter apart.
  */
-export const IS_PRIVATE = sql`(k.kode = any (${codesWhere(({ isPrivate }) => isPrivate)}::text[])
+export const IS_PRIVATE = sql`(k.kode = any (${codesSql(codesWhere(({ isPrivate }) => isPrivate))})
   or coalesce(string_to_array(k.berubah, ' ') && ${OWN_CHANGES}::text[], false)
   or k.perkara_id is not null and coalesce((
     select c.jenis not in ('usulan', 'perbaikan', 'rujukan', 'perubahan', 'kelayakan', 'akses', 'kejadian')

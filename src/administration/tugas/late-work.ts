@@ -36,7 +36,7 @@ export async function listLateWork(
 
 export async function readSupervised(act: Act, deps: Pick<Declared, 'work'>): Promise<OpenWork[]> {
   const sources = deps.work.filter((work) => !isOpportunity(work))
-  return placeWork(act, await readWork(act, sources, 'supervisor'))
+  return placeWork(act, await readWork(act, sources, 'supervisor', false))
 }
 
 async function listLateSources(act: Act, deps: Declared, open: readonly OpenWork[]): Promise<LateRow[]> {

@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
+import { codesSql } from './codes-sql.ts'
 import { codesWhere, KABAR_RULES, type KabarRule, NEWS } from './kabar-rules.ts'
 
 const DURING = pairsOf((rule) => rule.during ?? [])
@@ -30,8 +31,8 @@ export function isOvertakenSql(alias: string): RawBuilder<boolean> {
     where oi.individu_id = ${k}.individu_id and oi.kode_kabkota = ${k}.kode_kabkota), false)`
   return sql<boolean>`(
     ${k}.perkara_id is not null and ${k}.kode = any (${WITH_STATUSES}::text[]) and ${hasMovedOn}
-    or (${k}.perkara_id is not null or ${k}.kode = any (${REPLACEABLE}::text[])) and ${isReplaced}
-    or ${k}.kode = any (${ENDED_BY_DEATH}::text[]) and ${hasDied})`
+    or (${k}.perkara_id is not null or ${k}.kode = any (${codesSql(REPLACEABLE)})) and ${isReplaced}
+    or ${k}.kode = any (${codesSql(ENDED_BY_DEATH)}) and ${hasDied})`
 }
 
 /** `<code> <value>` for each value that a rule lists. */

@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { CLOSED_CHANGE } from './changes.ts'
+import { codesSql } from './codes-sql.ts'
 import { codesWhere } from './kabar-rules.ts'
 import { isOvertakenSql, pairsOf } from './overtaken.ts'
 
@@ -13,7 +14,7 @@ const SOMETIMES_ON_PAPER = codesWhere(({ paper }) => Array.isArray(paper))
 const PAPER_STATUSES = pairsOf(({ paper = [] }) => (paper === true ? [] : paper))
 
 /** Only the social office's letter can state it. Of the notices about amounts, all but a fall are forecasts. */
-export const IS_CLOSED = sql`(k.kode = any (${CLOSED_DECISIONS}::text[])
+export const IS_CLOSED = sql`(k.kode = any (${codesSql(CLOSED_DECISIONS)})
     and coalesce(k.alasan = 'nilai.turun' or k.alasan not like 'nilai.%', true)
   or coalesce(k.berubah ~ ${CLOSED_CHANGE}, false))`
 

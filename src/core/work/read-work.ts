@@ -11,10 +11,16 @@ export interface OpenWork {
 }
 
 /** The sources with open items that this officer owns, or supervises without owning them. */
-export async function readWork(act: Act, sources: readonly Work[], reader: Reader): Promise<OpenWork[]> {
+export async function readWork(
+  act: Act,
+  sources: readonly Work[],
+  reader: Reader,
+  needsCounts: boolean = true,
+): Promise<OpenWork[]> {
   const open: OpenWork[] = []
   for (const work of sources.filter((one) => isReader(act, one, reader))) {
-    const items = await readItems(act, work, reader)
+    const source = work.uncounted && !needsCounts ? { waiting: work.uncounted } : work
+    const items = await readItems(act, source, reader)
     if (countItems(items) > 0) open.push({ work, items })
   }
   return open
@@ -28,7 +34,11 @@ function isReader({ actor, luar }: Act, work: Work, reader: Reader): boolean {
   return reader === 'owner' ? isOwner : whenLate.includes(actor.peran) && (isAssigned || !isOwner)
 }
 
-export async function readItems(act: Act, work: Work, reader: Reader = 'owner'): Promise<WorkItem[]> {
+export async function readItems(
+  act: Act,
+  work: Pick<Work, 'waiting'>,
+  reader: Reader = 'owner',
+): Promise<WorkItem[]> {
   const waiting = work.waiting(act, reader)
   if (waiting instanceof Promise) return (await waiting).filter(({ jumlah }) => jumlah !== 0).sort(byDue)
   return (await sql<WorkItem>`select * from (${waiting}) w order by due`.execute(act.tx)).rows

@@ -64,6 +64,8 @@ export interface Work {
    * needs no order and no limit.
    */
   waiting(act: Act, reader: Reader): RawBuilder<WorkItem> | Promise<readonly WorkItem[]>
+  /** The same items without `jumlah`, where that is dear to count. The menu and a supervisor show none. */
+  uncounted?: Work['waiting']
 }
 
 export type Reader = 'owner' | 'supervisor'

@@ -10,8 +10,9 @@ import {
   type Waiting,
 } from '../../../core/perkara/queue/queue-store.ts'
 import { findAllTurns } from '../../../administration/tugas/matters.ts'
+import { makeRoom } from './make-room.ts'
 import type { OfficeDeps } from './office.ts'
-import { CASE_DOOR, KEPT_MS, listsAllWork, MOST_ITEMS, sessionOf } from './recall-work.ts'
+import { CASE_DOOR, KEPT_MS, listsAllWork, sessionOf } from './recall-work.ts'
 
 // Every page counts the waiting cases. A long queue would slow each of them, so it is kept like the other work, and the
 // officer's own steps are followed village by village.
@@ -54,8 +55,7 @@ function keepLong(act: Act, deps: OfficeDeps, waiting: readonly Waiting[]): void
   byOfficer.delete(act.actor.petugas_id)
   const long = waiting.filter(({ bundles }) => sumBy(bundles, ({ kasus }) => kasus) > LONG)
   if (long.length === 0) return
-  const others = [...byOfficer.values()].flatMap((one) => one.long)
-  if (sumBy(others, ({ jumlah }) => jumlah) >= MOST_ITEMS) byOfficer.clear()
+  makeRoom(byOfficer, (one) => sumBy(one.long, ({ jumlah }) => jumlah))
   const own: Kept = { session: sessionOf(act), at: act.now.getTime(), long, touched: new Set() }
   kept.set(deps, byOfficer.set(act.actor.petugas_id, own))
 }

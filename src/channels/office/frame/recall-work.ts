@@ -2,6 +2,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { sql } from 'kysely'
 import { inRegency } from '../../../platform/db/citus.ts'
 import type { Act } from '../../../platform/audit/act.ts'
+import { makeRoom } from './make-room.ts'
 import type { OfficeDeps } from './office.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { placeWork } from '../../../core/work/place-work.ts'
@@ -16,8 +17,6 @@ import { readSupervised } from '../../../administration/tugas/late-work.ts'
 // cases are kept for some minutes. The home page, the inbox and a source's own page read them again.
 
 export const KEPT_MS = 5 * 60_000
-/** Of all officers together. */
-export const MOST_ITEMS = 50_000
 export const CASE_DOOR =
   /^\/(?:petugas\/kasus|api\/v1\/perkara)\/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/
 const PROGRESS = '/petugas/kemajuan'
@@ -45,6 +44,7 @@ export async function recallWork(
   const [path = ''] = url.split('?')
   const listsAll = path !== PROGRESS && listsAllWork(url)
   const sources = listsAll ? deps.work : deps.work.filter((work) => !isOpportunity(work))
+  const needsCounts = path === INBOX ? listsAll : OVERVIEWS.includes(path)
   const byOfficer = kept.get(deps) ?? new Map<string | null, Kept>()
   const session = sessionOf(act)
   const at = act.now.getTime()
@@ -54,14 +54,16 @@ export async function recallWork(
   } else if (!listsAll && at - last.at < KEPT_MS && !(path === PROGRESS && last.touched)) {
     const touched = [...(last.touched ?? [])]
     const concerned = await findConcerned(act, last.open, touched)
+    if (needsCounts) concerned.push(...last.open.filter(isUncounted).map(({ work }) => work))
     const here = sources.filter((work) => work.href === path || concerned.includes(work))
-    const fresh = await readOwn(act, here)
+    const fresh = await readOwn(act, here, needsCounts)
     last.open = [...last.open.filter(({ work }) => !here.includes(work)), ...fresh]
     for (const id of touched) last.touched?.delete(id)
     return last.open
   }
-  const open = await readOwn(act, sources)
-  if (sumBy([...byOfficer.values()], ({ size }) => size) >= MOST_ITEMS) byOfficer.clear()
+  const open = await readOwn(act, sources, needsCounts)
+  byOfficer.delete(petugas_id)
+  makeRoom(byOfficer, (one) => one.size)
   const size =
     1 +
     sumBy(
@@ -93,8 +95,12 @@ export function sessionOf({ actor, luar, now }: Act): string {
   return [actor.peran, actor.tugas, luar, dateOf(now)].join(' ')
 }
 
-async function readOwn(act: Act, sources: readonly Work[]): Promise<OpenWork[]> {
-  return placeWork(act, await readWork(act, sources, 'owner'))
+function isUncounted({ work, items }: OpenWork): boolean {
+  return work.uncounted !== undefined && items.some(({ jumlah }) => jumlah === undefined)
+}
+
+async function readOwn(act: Act, sources: readonly Work[], needsCounts: boolean): Promise<OpenWork[]> {
+  return placeWork(act, await readWork(act, sources, 'owner', needsCounts))
 }
 
 /** The sources that have an item about the person or family of one of these cases. */
