@@ -29,8 +29,13 @@ export async function findDoubted(act: Act): Promise<Alike[]> {
   return rows
 }
 
+/** Two sources of work ask, and a page searches once. */
+const decreed = new WeakMap<Act, Alike[]>()
+
 /** This year's decrees name both records of an open pair. A village's decree can't be refused for a record that it does not see. */
 export async function findDecreed(act: Act): Promise<Alike[]> {
+  const known = decreed.get(act)
+  if (known) return known
   const here = sql`kode_kabkota = ${ownKabkota(act)}`
   const namedSince = (column: string): RawBuilder<unknown> => sql`lateral (
     select n.disahkan from (${decreedSql(ownKabkota(act), act.now)}) n
@@ -44,5 +49,6 @@ export async function findDecreed(act: Act): Promise<Alike[]> {
       from pasangan p, ${namedSince('p.individu_id')} a, ${namedSince('p.individu_id_lain')} b
       where ${isToJudge(act)}`.execute(act.tx),
   )
+  decreed.set(act, rows)
   return rows
 }

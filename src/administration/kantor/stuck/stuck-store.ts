@@ -102,7 +102,7 @@ async function readAlike(
       count(*) filter (where tenggat <= ${now})::int as terlambat,
       coalesce(pelaku, '{}') as pelaku, coalesce(paraf, '[]') as paraf, coalesce(sekali, '[]') as sekali,
       min(tenggat) as tenggat,
-      coalesce(min(perkara_id::text) filter (where tenggat <= ${now}), min(perkara_id::text)) as perkara_id
+      coalesce(min(perkara_id::text collate "C") filter (where tenggat <= ${now}), min(perkara_id::text collate "C")) as perkara_id
     from (
       select p.perkara_id, p.jenis, p.jalur, p.status, p.kode_desa, p.kode_kabkota, p.tenggat,
         case when p.jenis = 'keberatan' then p.perkara_id end as sendiri,
@@ -133,19 +133,15 @@ function isBarredSql(steps: readonly Step[], officers: readonly Appointed[]): Ra
     { at: `${jenis} ${dari}`, peran, kelas },
     { at: `${jenis} ${dari}`, peran: peran_kedua, kelas: kelas_kedua },
   ])
-  const barred = [...Map.groupBy(officers, ({ peran }) => peran)].flatMap(([peran, holders]) =>
-    [
-      ...Map.groupBy(
-        parts.filter((one) => one.peran === peran),
-        ({ kelas }) => kelas,
-      ),
-    ].map(
-      ([
-        kelas,
-        own,
-      ]) => sql`a.kelas <> ${kelas} and a.petugas_id = any (${holders.map((one) => one.petugas_id)}::uuid[])
+  const barred = [...Map.groupBy(officers, ({ peran }) => peran)].flatMap(([peran, holders]) => {
+    const ofRole = parts.filter((one) => one.peran === peran)
+    const classes = [...Map.groupBy(ofRole, ({ kelas }) => kelas)].map(
+      ([kelas, own]) => sql`a.kelas <> ${kelas}
         and p.jenis || ' ' || p.status = any (${[...new Set(own.map(({ at }) => at))]}::text[])`,
-    ),
-  )
-  return sql`(${sql.join([sql`false`, ...barred], sql` or `)})`
+    )
+    if (classes.length === 0) return []
+    return sql`a.petugas_id = any (${holders.map((one) => one.petugas_id)}::uuid[]) and (${sql.join(classes, sql` or `)})`
+  })
+  // `is true` keeps the planner from testing each branch on every case before the join as well
+  return sql`(${sql.join([sql`false`, ...barred], sql` or `)}) is true`
 }

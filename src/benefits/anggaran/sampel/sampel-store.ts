@@ -39,6 +39,8 @@ export interface Drawn {
 
 /** This month's sample, without what this officer has ticked. An earlier one lapses, so that none pile up. */
 export async function listDrawn(act: Act): Promise<Drawn[]> {
+  // a province draws none, and to find that out the planner would read every person
+  if (ownKabkota(act).length !== 4) return []
   const { rows } = await sql<Drawn>`
     select s.sampel_id, s.pembayaran_id, i.individu_id, s.program, s.periode, p.jumlah, p.tanggal, s.jawaban,
       s.petugas_id, s.waktu

@@ -206,14 +206,20 @@ function counted(act: Act, { kind, status }: Turn): RawBuilder<unknown> {
  * first. Not for a village: it could read the whole regency to find no case of its own.
  */
 async function withOpenCases(act: Act, turns: readonly Turn[]): Promise<readonly Turn[]> {
-  const kode_kabkota = findOwnRegency(act)
-  if (turns.length === 0 || kode_kabkota === null) return turns
+  const region = findOwnRegency(act) ?? findOwnProvince(act)
+  if (turns.length === 0 || region === null) return turns
   const { rows } = await sql<{ n: number }>`
     select t.n::int from unnest(${turns.map(({ kind }) => kind.jenis)}::text[], ${turns.map(({ status }) => status)}::text[])
       with ordinality as t (jenis, status, n),
-    lateral (select p.tenggat from perkara p where p.kode_kabkota = ${kode_kabkota} and p.jenis = t.jenis and p.status = t.status
+    lateral (select p.tenggat from perkara p where ${isRegion(region)} and p.jenis = t.jenis and p.status = t.status
       and p.tenggat is not null order by p.tenggat limit 1) q`.execute(act.tx)
   return turns.filter((_, at) => rows.some(({ n }) => n === at + 1))
+}
+
+/** Null on a cluster too, which runs a lateral look-up on a single shard only. */
+function findOwnProvince({ actor: { tugas } }: Act): string | null {
+  const [kode = ''] = tugas
+  return tugas.length === 1 && kode.length === 2 && !isKnownCitus() ? kode : null
 }
 
 /** The regency of an officer who works in all of it, and in no other. */
