@@ -82,6 +82,9 @@ const AID_OWNERS: readonly string[] = [
   'records/individu/erasure/',
   'main/format1/',
   'platform/db/schema/',
+  // these ask whom a changed row names, not who receives
+  'platform/db/stale/',
+  'measures/bnba/derived/touched.ts',
   // guards on changes to people, which core/kepesertaan imports and which therefore cannot import it
   'core/penduduk/catatan-bantuan.ts',
   'core/penduduk/identitas-penerima.ts',

@@ -158,8 +158,9 @@ test('the protected have places, orders, corrections, owed months, a handover an
 
 test('the derived rows are filled for this month, and are the same in both registers', async () => {
   for (const table of ['ringkas_orang', 'ringkas_keluarga']) {
+    // each encryption gives other bytes
     const [real, twin] = await twins.both(({ testDb }) =>
-      testDb.owner.query(`select r.* from ${table} r join ringkas_kabkota k using (kode_kabkota)
+      testDb.owner.query(`select to_jsonb(r) - 'rentan_enc' from ${table} r join ringkas_kabkota k using (kode_kabkota)
         where k.periode = to_char(jam(), 'YYYY-MM') order by nama_norm, individu_id`),
     )
     assert.notEqual(real.rows.length, 0)
