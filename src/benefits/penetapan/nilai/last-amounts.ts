@@ -65,17 +65,24 @@ export async function findLastAmounts(
   return found
 }
 
-/** Rows of `StoredAmount`. `which`: a condition on `n`. */
-export function storedAmountsSql(
+/** Oldest list first. `which`: a condition on `periode` and `keluarga_id`. */
+export async function findStoredAmounts(
+  act: Reader,
   kode_kabkota: string,
   program: string,
   which: RawBuilder<unknown>,
-): RawBuilder<StoredAmount> {
-  return sql<StoredAmount>`
-    select n.keluarga_id, n.individu_id, n.program, n.periode, n.nilai_enc, s.ditahan, s.sejak from penetapan_nilai n
-    left join nilai_sebab s on s.kode_kabkota = n.kode_kabkota and s.program = n.program and s.periode = n.periode
+): Promise<StoredAmount[]> {
+  const isAsked = sql`kode_kabkota = ${kode_kabkota} and program = ${program} and ${which}`
+  // a new list is in no statistics: the planner would expect one reason, and read all of them for each family
+  const { rows } = await withPlan(act, 'figures', () =>
+    sql<StoredAmount>`
+    select n.keluarga_id, n.individu_id, n.program, n.periode, n.nilai_enc, s.ditahan, s.sejak
+    from (select * from penetapan_nilai where ${isAsked}) n
+    left join (select * from nilai_sebab where ${isAsked}) s on s.kode_kabkota = n.kode_kabkota and s.periode = n.periode
       and s.keluarga_id = n.keluarga_id and s.individu_id = n.individu_id
-    where n.kode_kabkota = ${kode_kabkota} and n.program = ${program} and ${which}`
+    order by n.periode`.execute(act.tx),
+  )
+  return rows
 }
 
 /** What the last list paid where it stored no amount; 0 for a programme by components. */
@@ -98,9 +105,7 @@ export async function findListedAmounts(
 ): Promise<Map<string, LastAmount>> {
   const { kode_kabkota, lalu } = scope
   if (lalu === null) return new Map()
-  const { rows } = await storedAmountsSql(kode_kabkota, own.rule.program, sql`n.periode = ${lalu}`).execute(
-    act.tx,
-  )
+  const rows = await findStoredAmounts(act, kode_kabkota, own.rule.program, sql`periode = ${lalu}`)
   const found = new Map(openStored(act, own, rows))
   const jumlah = await findLastRate(act, scope, own)
   if (jumlah === 0) return found
@@ -153,12 +158,8 @@ async function findOlder(
   places: readonly Priced[],
 ): Promise<Map<string, LastAmount>> {
   if (places.length === 0 || own.rule.komponen.length === 0) return new Map()
-  const theirs = sql`n.keluarga_id = any (${places.map(({ keluarga_id }) => keluarga_id)}::uuid[])`
-  const { rows } = await withPlan(act, 'decisionCases', () =>
-    sql<StoredAmount>`${storedAmountsSql(kode_kabkota, own.rule.program, theirs)} order by n.periode`.execute(
-      act.tx,
-    ),
-  )
+  const theirs = sql`keluarga_id = any (${places.map(({ keluarga_id }) => keluarga_id)}::uuid[])`
+  const rows = await findStoredAmounts(act, kode_kabkota, own.rule.program, theirs)
   const holders = new Set(places.map(({ id }) => id))
   return new Map(openStored(act, own, rows).filter(([id, { jumlah }]) => holders.has(id) && jumlah > 0))
 }

@@ -8,7 +8,7 @@ import type { Row } from '../../program/rules/judge.ts'
 import { findMembers } from '../../program/facts/members.ts'
 import { factsSql } from '../../program/facts/facts-sql.ts'
 import type { Watched, Outlook } from './foresee-fall.ts'
-import { storedAmountsSql } from './last-amounts.ts'
+import { findStoredAmounts } from './last-amounts.ts'
 import { readShift, type Shift, type MemberRow, priceMembers } from './members.ts'
 
 type Line = Pick<Watched, 'keluarga_id' | 'individu_id'>
@@ -22,8 +22,8 @@ export async function readWatched(
 ): Promise<Watched[]> {
   const { kode_kabkota, program, periode } = list
   const ids = [...new Set(lines.map(({ keluarga_id }) => keluarga_id))]
-  const theirs = sql`n.periode = ${periode} and n.keluarga_id = any (${ids}::uuid[])`
-  const { rows } = await storedAmountsSql(kode_kabkota, program, theirs).execute(act.tx)
+  const theirs = sql`periode = ${periode} and keluarga_id = any (${ids}::uuid[])`
+  const rows = await findStoredAmounts(act, kode_kabkota, program, theirs)
   const amounts = openAmounts(act, rows)
   const stored = new Map(rows.map((row, at) => [row.individu_id, { ...row, paid: amounts[at] }]))
   const { people, families } = await readFamilies(act, list, ids)

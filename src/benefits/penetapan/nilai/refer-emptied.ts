@@ -1,12 +1,13 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { sql } from 'kysely'
+import { withPlan } from '../../../platform/db/plans.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
 import { referKelayakan } from '../../kelayakan/open-kelayakan.ts'
 
 /** Opens one review for each place whose last component a letter has ended. The rule still counts that member, so no line asks for it. */
 export async function referEmptied(act: Act, { kode_kabkota, program, periode }: Cut): Promise<void> {
-  const { rows } = await sql<{ individu_id: string; acuan: string }>`
+  const emptied = sql<{ individu_id: string; acuan: string }>`
     select s.individu_id, t.penetapan_id as acuan from nilai_sebab s
     join penetapan_butir b on b.kode_kabkota = s.kode_kabkota and b.program = s.program and b.periode = s.periode
       and b.keluarga_id = s.keluarga_id and b.individu_id = s.individu_id
@@ -19,7 +20,9 @@ export async function referEmptied(act: Act, { kode_kabkota, program, periode }:
         select from perkara p join kelayakan k on k.perkara_id = p.perkara_id and k.kode_kabkota = p.kode_kabkota
         where p.individu_id = s.individu_id and p.kode_kabkota = s.kode_kabkota and k.program = s.program
           and k.komponen_bi is null and (k.terbuka or p.periode >= s.sejak))
-    order by s.individu_id`.execute(act.tx)
+    order by s.individu_id`
+  // a new list is in no statistics: the planner would search all of it for each place
+  const { rows } = await withPlan(act, 'figures', () => emptied.execute(act.tx))
   const inputs = rows.map((row) => {
     const perkara_id = uuidFrom('kelayakan', program, row.individu_id, periode)
     return {
