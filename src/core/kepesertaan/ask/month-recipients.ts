@@ -22,18 +22,19 @@ export function monthRecipientsSql({ luar }: Act, month: Month): RawBuilder<unkn
   const receives = sql`r.status = 'ikut' and ${ofHolders(month, 'r')}`
   // naming the programmes spares sorting the insured twice
   const listed = sql`array(select program from (${listsSql(asked)}) l where starts_with(periode, ${periode}))`
-  const whose = sql`r.program, coalesce(r.individu_id, r.keluarga_id) as pemilik_id, r.individu_id, r.keluarga_id, r.penerima_id`
+  const whose = sql`coalesce(r.individu_id, r.keluarga_id) as pemilik_id, r.individu_id, r.keluarga_id, r.penerima_id`
+  // by the literal 'PBI' the planner skips the insured where a caller asks for other programmes
   if (!luar.includes('kementerian'))
     return sql`
-      select ${whose}, r.kode_desa from (${places}) r
+      select r.program, ${whose}, r.kode_desa from (${places}) r
       where ${receives} and starts_with(r.periode, ${periode}) and r.program = any (${listed})
       union all
-      select ${whose}, i.kode_desa from (${receivesSql({ ...asked, program: 'PBI' })}) r
+      select 'PBI'::text, ${whose}, i.kode_desa from (${receivesSql({ ...asked, program: 'PBI' })}) r
       join ${holdersSql(month, 'individu')} i
         on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota
       where ${receives} and r.periode is null and i.status_hidup = 'hidup'`
   return sql`
-    select ${whose}, coalesce(r.kode_desa, k.kode_desa, i.kode_desa) as kode_desa from (${places}) r
+    select r.program, ${whose}, coalesce(r.kode_desa, k.kode_desa, i.kode_desa) as kode_desa from (${places}) r
     left join ${holdersSql(month, 'keluarga')} k
       on k.keluarga_id = r.keluarga_id and k.kode_kabkota = r.kode_kabkota and r.kode_desa is null
     left join ${holdersSql(month, 'individu')} i

@@ -52,10 +52,11 @@ function waitsSql(month: Month): RawBuilder<unknown> {
           (array_agg(e.ke order by e.urutan desc))[1] as akhir, min(e.waktu) filter (where ${isVisit}) as dikunjungi,
           (array_agg(e.peristiwa_id order by e.urutan) filter (where ${isVisit}))[1] as kunjungan_id
         from perkara p
-        join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
         join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
-        where ${within(month, 'p')} and p.jenis = 'usulan' and p.segel = 0
-          and i.protection_level = 'biasa' and i.dihapus_pada is null and e.waktu < ${endOf(month)} and ${STANDS}
+        where ${within(month, 'p')} and p.jenis = 'usulan' and p.segel = 0 and p.individu_id is not null
+          and not exists (select i.individu_id from individu i where i.individu_id = p.individu_id
+            and i.kode_kabkota = p.kode_kabkota and (i.protection_level <> 'biasa' or i.dihapus_pada is not null))
+          and e.waktu < ${endOf(month)} and ${STANDS}
           and (p.status = any (${BEFORE_VISIT}::text[]) or p.perkara_id in (select n.perkara_id from peristiwa n
             where n.kode_kabkota = ${kode_kabkota} and n.jenis = 'usulan' and n.waktu >= ${startOf(month)}
               and n.dari = any (${BEFORE_VISIT}::text[])))

@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { openRentan } from '../../../core/penduduk/protection/rentan.ts'
+import { openSealedOf } from '../../../benefits/penetapan/facts/sealed-facts.ts'
 import { monthsOf, triwulanOf } from '../triwulan.ts'
 import { endOf, type Month, within } from './month.ts'
 import { removalRows } from './place-rows.ts'
@@ -38,15 +38,16 @@ export async function withKelompok(
   groups: readonly Kelompok[],
 ): Promise<RawBuilder<unknown>> {
   const { kode_kabkota } = month
-  const disabled = groups.includes('disabilitas') ? await findDisabled(act, month) : []
+  const disabled = groups.includes('disabilitas') ? await findDisabled(act, month) : null
   const isIn: Record<Kelompok, RawBuilder<unknown>> = {
     perempuan: sql`i.jenis_kelamin = 'P'`,
     lansia: sql`i.tanggal_lahir <= r.hari - interval '60 years'`,
     kepala_perempuan: sql`i.jenis_kelamin = 'P' and a.hubungan_keluarga = 1`,
-    disabilitas: sql`i.individu_id = any (${disabled}::uuid[])`,
-    tanpa_nik: sql`i.individu_id in (select coalesce(o.digabung_ke, o.individu_id) from perkara p
-      join individu o on o.individu_id = p.individu_id and o.kode_kabkota = p.kode_kabkota
-      where ${within(month, 'p')} and p.jenis = 'rujukan' and p.created_at < ${endOf(month)})`,
+    disabilitas: sql`i.individu_id = any (${disabled})`,
+    tanpa_nik: sql`i.individu_id in (select coalesce(o.digabung_ke, p.individu_id) from perkara p
+      left join (select individu_id, digabung_ke from individu where kode_kabkota = ${kode_kabkota} and digabung_ke is not null) o
+        on o.individu_id = p.individu_id
+      where ${within(month, 'p')} and p.jenis = 'rujukan' and p.individu_id is not null and p.created_at < ${endOf(month)})`,
     tunawisma: sql`a.keluarga_id in (select h.keluarga_id from hunian h
       where h.kode_kabkota = ${kode_kabkota} and h.tanpa_tempat_tinggal and not exists (select from hunian n
         where n.keluarga_id = h.keluarga_id and n.versi > h.versi and n.kode_kabkota = h.kode_kabkota))`,
@@ -69,11 +70,8 @@ export async function withKelompok(
 }
 
 /** One key opens the whole regency, as for the monthly decision; no person's own key is used. */
-async function findDisabled({ tx, keystore }: Act, month: Month): Promise<string[]> {
-  const { rows } = await sql<{ isi: Buffer }>`
-    select string_agg(uuid_send(i.individu_id) || i.rentan_enc, '') as isi from individu i
-    where ${within(month, 'i')} and i.rentan_enc is not null group by i.kode_desa`.execute(tx)
-  return rows.flatMap(({ isi }) =>
-    openRentan(keystore, isi).flatMap((one) => (one.disabilitas ? one.individu_id : [])),
-  )
+async function findDisabled(act: Act, month: Month): Promise<RawBuilder<unknown>> {
+  const opening = { periode: month.periode, ignoresSchool: true } as const
+  const { ids } = await openSealedOf(act, opening, within(month, 'i'), (one) => one.disabilitas === true)
+  return ids
 }

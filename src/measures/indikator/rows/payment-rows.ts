@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { arrayOf } from '../../../platform/db/insert-rows.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
 import { judgeAmounts, type Payment } from './judge-amounts.ts'
 import { isLocalSql } from './local-programs.ts'
@@ -93,9 +94,13 @@ function rowsSql<T extends About>(
   column: string,
   isRight: (row: T) => boolean,
 ): RawBuilder<unknown> {
-  const all = (name: keyof About): (string | null)[] => rows.map((row) => row[name])
+  const all = (name: keyof About): RawBuilder<unknown> =>
+    arrayOf(
+      name.endsWith('_id') ? 'uuid' : 'text',
+      rows.map((row) => row[name]),
+    )
   return sql`
     select program, kode_desa, individu_id, keluarga_id, null::uuid as perkara_id, benar as ${sql.ref(column)}
-    from unnest(${all('program')}::text[], ${all('kode_desa')}::text[], ${all('individu_id')}::uuid[],
-      ${all('keluarga_id')}::uuid[], ${rows.map(isRight)}::boolean[]) u (program, kode_desa, individu_id, keluarga_id, benar)`
+    from unnest(${all('program')}, ${all('kode_desa')}, ${all('individu_id')},
+      ${all('keluarga_id')}, ${arrayOf('boolean', rows.map(isRight))}) u (program, kode_desa, individu_id, keluarga_id, benar)`
 }

@@ -43,7 +43,7 @@ export const removalRows: Rows = (act, month) => {
       k.pemilik_id is null as is_keluar
     from (${monthRecipientsSql(act, { ...month, periode: previousPeriode(periode) })}) r
     left join (
-      select distinct n.program, coalesce(n.individu_id, n.keluarga_id) as pemilik_id
+      select distinct coalesce(n.individu_id, n.keluarga_id) as pemilik_id, n.program
       from (${receivesSql({ kode_kabkota, periode, hari: lastDayOf(periode) })}) n
       where n.status = 'ikut' and ${ofHolders(month, 'n')}) k
       on k.pemilik_id = r.pemilik_id and k.program = r.program`
