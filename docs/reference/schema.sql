@@ -7942,6 +7942,32 @@ create policy tandai on ringkas_basi for insert with check (peran_sesi() <> '');
 grant insert, select on ringkas_basi to setara_nasional, setara_pekerja, setara_petugas;
 grant delete on ringkas_basi to setara_pekerja;
 
+create table indikator_daftar (
+  dihitung timestamptz not null,
+  bagian boolean not null,
+  periode text not null,
+  kode text not null,
+  kode_desa text not null,
+  program text not null,
+  individu_ids uuid[] not null,
+  keluarga_ids uuid[] not null,
+  kode_kabkota text not null,
+  primary key (periode, kode, bagian, kode_desa, program, kode_kabkota),
+  check (kode ~ '^[a-z_]{0,40}$'),
+  constraint indikator_daftar_pasangan check ((cardinality(individu_ids) = cardinality(keluarga_ids))),
+  check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
+  check ((program ~ '^([A-Z][A-Z0-9_]{1,23})?$'))
+);
+create policy baca on indikator_daftar for select using (dalam_lingkup(kode_kabkota, kode_desa)
+    and likely((peran_sesi() = any (array['kepala_opd', 'pusdatin', 'menteri', 'sistem']))));
+create policy buat on indikator_daftar for insert to setara_pekerja with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'));
+create policy hapus on indikator_daftar for delete to setara_pekerja using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'));
+create policy hapus_orang on indikator_daftar for update to setara_pekerja using menghapus();
+grant select on indikator_daftar to setara_nasional, setara_pekerja, setara_petugas;
+grant delete, insert, update (individu_ids, keluarga_ids) on indikator_daftar to setara_pekerja;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

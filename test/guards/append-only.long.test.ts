@@ -88,6 +88,7 @@ const CHANGEABLE = [
   'delete gangguan', // a fault of the machine is over
   'delete impor_beda', // a file is compared again
   'delete impor_tarik', // a first officer's word that was withdrawn or refused
+  'delete indikator_daftar', // after a year, or when a count that broke off is repeated
   'delete isian', // forms that were never sent, by setara_pekerja after 180 days
   'delete jumlah_daftar', // counted again, by setara_pekerja
   'delete jumlah_keluarga', // counted again, by setara_pekerja
@@ -149,6 +150,7 @@ const CHANGEABLE = [
   'update impor_baris', // the case that was created from a row
   'update impor_beda', // its answer or decision
   'update impor_tarik', // that the file is taken back, by setara_pekerja
+  'update indikator_daftar', // erasure takes an id out
   'update individu', // the current facts; each version stays in individu_versi
   'update isian', // the answers so far
   'update jadwal_bayar', // taken back or replaced

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
 import { test, type TestContext } from 'node:test'
+import { runIndikator } from '../../src/measures/indikator/indikator-jobs.ts'
+import { actor } from '../support/regency.ts'
 import { createScene, type Fate, type Scene } from '../support/twin/payee.ts'
 import { HUSBAND, MOTHER, NEIGHBOUR } from '../support/twin/people.ts'
 import { askBySms } from '../support/twin/posts.ts'
@@ -37,12 +39,12 @@ async function openTwins(t: TestContext, isAlone: boolean, innocent: Fate) {
     assert.equal(twins.takeDifferences().join('\n'), '')
     return real.join('\n')
   }
-  return { both, compare }
+  return { twins, both, compare }
 }
 
 for (const isAlone of [false, true])
   test(`a sealed payee and one who has moved, ${isAlone ? 'without' : 'with'} the ministry`, async (t) => {
-    const { both, compare } = await openTwins(t, isAlone, 'otherRegency')
+    const { twins, both, compare } = await openTwins(t, isAlone, 'otherRegency')
 
     await t.test(
       'he is not sent to collect her order, and hears neither its day nor its report',
@@ -87,6 +89,31 @@ for (const isAlone of [false, true])
       const told = await compare()
       assert.doesNotMatch(told, WAITS)
       assert.match(told, /Rp200\.000 .*Desember 2026.*Kantor Pos.*Bantuan dibagikan 30 Desember/s)
+    })
+
+    if (isAlone) return
+    await t.test('the kept lists behind the figures have her, and tell nobody', async () => {
+      await twins.both(async ({ testDb, setara }) => {
+        await testDb.setJam('2027-01-01T09:00:00+07:00')
+        await runIndikator(setara, actor('sistem'))
+      })
+      const { rows } = await twins.real.testDb.owner.query(
+        'select kode, periode, bagian from indikator_daftar where $1 = any (individu_ids)',
+        [MOTHER.individu_id],
+      )
+      let shown = ''
+      for (const { kode, periode, bagian } of rows) {
+        const url = `/petugas/indikator/${kode}?periode=${periode}&wilayah=3201&sisi=${bagian ? 'bagian' : 'sisa'}`
+        assert.equal((await twins.ask('provinsi', { url })).statusCode, 200)
+        assert.equal((await twins.ask('operator_desa', { url })).statusCode, 403)
+        const headers = { authorization: `Bearer ${twins.real.tokens.get('kepala_opd')}` }
+        const { body } = await twins.real.app.inject({ url, headers })
+        assert.match(body, /Daftar ini disimpan/)
+        shown += body
+      }
+      assert.match(shown, new RegExp(NEIGHBOUR.nama_lengkap))
+      assert.doesNotMatch(shown, new RegExp(MOTHER.nama_lengkap))
+      assert.equal(twins.takeDifferences().join('\n'), '')
     })
   })
 

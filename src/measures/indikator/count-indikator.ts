@@ -5,10 +5,11 @@ import { hashOf, KEYS } from '../../core/disclosure/cell-key.ts'
 import { nextPeriode, periodeOf } from '../../core/periode/wib.ts'
 import { BY_VILLAGE, type Counted, type Split } from './exact.ts'
 import { FIGURES, KELOMPOK } from './indikator.ts'
+import { readRegency } from './read-regency.ts'
 import { cohortRows, corongRows, hasProposals } from './rows/corong-rows.ts'
 import { quarterRemovalRows, withKelompok } from './rows/kelompok-rows.ts'
 import { PUBLISHED_PROGRAM } from './rows/local-programs.ts'
-import type { Month } from './rows/month.ts'
+import type { Month, Sources } from './rows/month.ts'
 import { findVillageSql } from './rows/unlisted.ts'
 
 /** Rows that are alike. `flags` has a bit for each condition that holds of them. */
@@ -19,8 +20,8 @@ interface Alike {
   key: number
 }
 
-/** The exact counts of a regency's month, by village. Indicators that read the same rows share one pass over them. */
-export async function countMonth(act: Act, month: Month): Promise<Counted[]> {
+/** The exact counts of a regency's month, by village. Indicators that read the same rows share one pass over them. Fills `sources`. */
+export async function countMonth(act: Act, month: Month, sources: Sources = new Map()): Promise<Counted[]> {
   const isCurrent = nextPeriode(month.periode) === periodeOf(month.dihitung)
   const queries = FIGURES.flatMap(({ kode, kala, query }) =>
     kala === 'bulan' && query && (isCurrent || !query.isCurrent)
@@ -34,9 +35,12 @@ export async function countMonth(act: Act, month: Month): Promise<Counted[]> {
       ...new Set(own.flatMap((one) => [one.dari, one.bagian, one.diketahui, ...one.kelompok])),
     ]
     const place = own.some(({ kode }) => BY_VILLAGE[kode]) ? village : sql`kode_desa`
-    const { rows } = await sql<Alike & { kode_desa: string }>`
+    const judged = await source(act, month)
+    sources.set(source, judged)
+    const statement = sql<Alike & { kode_desa: string }>`
       select ${PUBLISHED_PROGRAM} as program, ${place} as kode_desa, ${tallySql(act, conditions)}
-      from (${await source(act, month)}) r group by 1, 2, 3`.execute(act.tx)
+      from (${judged}) r group by 2, 1, 3`
+    const rows = await readRegency(act, month, statement)
     for (const { program, kode_desa, flags, jumlah, key } of rows) {
       const count = (condition: string): number => ((flags >> conditions.indexOf(condition)) & 1) * jumlah
       for (const one of own.filter(({ dari }) => count(dari))) {
@@ -98,9 +102,10 @@ async function countSplit(
   source: RawBuilder<unknown>,
   by: { hasil: RawBuilder<unknown>; ways: RawBuilder<unknown> },
 ): Promise<Split[]> {
-  const { rows } = await sql<Alike & { hasil: number; hari: string; ways: string[] }>`
+  const statement = sql<Alike & { hasil: number; hari: string; ways: string[] }>`
     select ${PUBLISHED_PROGRAM} as program, ${by.hasil} as hasil, ${by.ways} as ways, hari, ${tallySql(act, KELOMPOK)}
-    from (${await withKelompok(act, month, source, KELOMPOK)}) r group by 1, 2, 3, 4, 5`.execute(act.tx)
+    from (${await withKelompok(act, month, source, KELOMPOK)}) r group by 1, 2, 3, 4, 5`
+  const rows = await readRegency(act, month, statement)
   return rows.flatMap(({ ways, flags, hari, ...row }) => {
     const groups = KELOMPOK.filter((_, at) => (flags >> at) & 1)
     return ['', ...ways, ...groups].map((kelompok) => ({ ...row, kelompok, bulan: hari.slice(0, 7) }))

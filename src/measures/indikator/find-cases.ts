@@ -8,9 +8,10 @@ import { nameOfProgram } from '../../benefits/program/load-programs.ts'
 import { areFormer } from './definisi.ts'
 import { findCounted } from './indikator-store.ts'
 import { findIndikator, KELOMPOK, type Key, type Query } from './indikator.ts'
+import { hasLists } from './keep-lists.ts'
 import { quarterRemovalRows, withKelompok } from './rows/kelompok-rows.ts'
 import { PUBLISHED_PROGRAM } from './rows/local-programs.ts'
-import { type Month } from './rows/month.ts'
+import { type Month, within } from './rows/month.ts'
 import { isTriwulan, lastMonthIn } from './triwulan.ts'
 import { peopleRows } from './rows/people-rows.ts'
 import { EVERYBODY, widenScope } from './list-scope.ts'
@@ -26,6 +27,11 @@ export interface Behind {
 
 /** Those in the figure's part, or the rest of its whole. */
 export type Side = 'bagian' | 'sisa'
+
+interface Page {
+  side: Side
+  page: number
+}
 
 const PAGE_ROWS = 50
 /** A list by these would tell what only a person's own page may. */
@@ -43,11 +49,62 @@ export function isListed({ kode, kelompok }: Key): boolean {
 export async function findCases(
   act: Act,
   key: Key,
-  { side, page }: { side: Side; page: number },
-): Promise<{ rows: Named[]; hasMore: boolean } | null> {
+  asked: Page,
+): Promise<{ rows: Named[]; hasMore: boolean; isKept: boolean } | null> {
   const query = findIndikator(key.kode)?.query
   const month = await findMonth(act, key)
   if (!query || !month) return null
+  const isKept = query.isKept === true && (await hasLists(act, month))
+  const rows = await (isKept ? readKept(act, key, month, asked) : deriveRows(act, key, query, month, asked))
+  const named = await namePeople(act, key.kode_wilayah, rows.slice(0, PAGE_ROWS))
+  const people = new Set(named.flatMap(({ individu_id }) => individu_id ?? []))
+  await recordAuditBulk(
+    act,
+    [...people].map((subject_id) => ({
+      jenis: 'individu.open',
+      kode_kabkota: key.kode_wilayah,
+      subject_id,
+      isi: { keperluan: 'diperiksa' },
+    })),
+  )
+  return { rows: await namePrograms(act, named), hasMore: rows.length > PAGE_ROWS, isKept }
+}
+
+type Named = Behind & { nama_program: string }
+type Row = Omit<Behind, 'nama_lengkap'> & { keluarga_id: string | null }
+
+async function findMonth(act: Act, { periode, kode_wilayah }: Key): Promise<Month | null> {
+  const counted = await findCounted(act)
+  const last = lastMonthIn(periode)
+  const dihitung = counted.get(last)
+  if (!dihitung) return null
+  const dihitung_lalu = counted.get(previousPeriode(last)) ?? null
+  const isFormer = await areFormer(act, [last])
+  return { kode_kabkota: kode_wilayah, periode: last, dihitung, dihitung_lalu, isFormer }
+}
+
+async function readKept(act: Act, key: Key, month: Month, { side, page }: Page): Promise<Row[]> {
+  // without statistics of a new month the planner would unpack and sort the whole list
+  const { rows } = await withPlan(act, 'listOrdered', () =>
+    sql<Row>`
+    select kode_desa, program, u.individu_id, u.keluarga_id, null::uuid as perkara_id
+    from indikator_daftar d, unnest(individu_ids, keluarga_ids) with ordinality u (individu_id, keluarga_id, urutan)
+    where periode = ${month.periode} and kode = ${key.kode} and bagian = ${side === 'bagian'} and ${within(month, 'd')}
+      and ${key.program} in ('', ${PUBLISHED_PROGRAM})
+    order by kode_desa, program, u.urutan offset ${(page - 1) * PAGE_ROWS} limit ${PAGE_ROWS + 1}`.execute(
+      act.tx,
+    ),
+  )
+  return rows
+}
+
+async function deriveRows(
+  act: Act,
+  key: Key,
+  query: Query,
+  month: Month,
+  { side, page }: Page,
+): Promise<Row[]> {
   const { dari = 'true', bagian } = query
   const isPlain = key.kelompok === '' && !isTriwulan(key.periode)
   const plan = isPlain && query.rows === peopleRows ? 'bulk' : 'figures'
@@ -65,31 +122,7 @@ export async function findCases(
       if (rows.length > PAGE_ROWS) break
     }
   })
-  const named = await namePeople(act, key.kode_wilayah, rows.slice(0, PAGE_ROWS))
-  const people = new Set(named.flatMap(({ individu_id }) => individu_id ?? []))
-  await recordAuditBulk(
-    act,
-    [...people].map((subject_id) => ({
-      jenis: 'individu.open',
-      kode_kabkota: key.kode_wilayah,
-      subject_id,
-      isi: { keperluan: 'diperiksa' },
-    })),
-  )
-  return { rows: await namePrograms(act, named), hasMore: rows.length > PAGE_ROWS }
-}
-
-type Named = Behind & { nama_program: string }
-type Row = Omit<Behind, 'nama_lengkap'> & { keluarga_id: string | null }
-
-async function findMonth(act: Act, { periode, kode_wilayah }: Key): Promise<Month | null> {
-  const counted = await findCounted(act)
-  const last = lastMonthIn(periode)
-  const dihitung = counted.get(last)
-  if (!dihitung) return null
-  const dihitung_lalu = counted.get(previousPeriode(last)) ?? null
-  const isFormer = await areFormer(act, [last])
-  return { kode_kabkota: kode_wilayah, periode: last, dihitung, dihitung_lalu, isFormer }
+  return rows
 }
 
 async function rowsOf(

@@ -9,16 +9,17 @@ import { countCorong, countMonth, countRemoval, secretOf } from './count-indikat
 import { type Exact, sumCorong, sumMonth, sumSplit, withTotals } from './exact.ts'
 import { findStored } from './find-indikator.ts'
 import { findCounted, findFirstMonth, findVillages, insertIndikator } from './indikator-store.ts'
+import { type KeptLines, readLists, renewLists, storeLists } from './keep-lists.ts'
 import { publishInTurns, type Stored } from './publish.ts'
 import { CARRIED, RECIPIENTS } from './relations.ts'
-import { type Month } from './rows/month.ts'
+import type { Month, Sources } from './rows/month.ts'
 import { cohortOf, lastMonthIn, triwulanOf } from './triwulan.ts'
 import { unlistedIn } from './village-tree.ts'
 
 /** Regencies that are counted at the same time, as many as the monthly decision writes. */
 const AT_ONCE = 2
 
-/** Job indikator.hitung: counts each finished month that has no figures yet, oldest first. Only what may be published is stored. */
+/** Job indikator.hitung: counts each finished month that has no figures yet, oldest first. Of figures, only what may be published is stored. */
 export async function runIndikator(deps: ActDeps, sistem: Actor): Promise<void> {
   await boundPublished(deps, sistem)
   const { counted, first, current } = await runAct(deps, sistem, async (act) => {
@@ -34,7 +35,12 @@ export async function runIndikator(deps: ActDeps, sistem: Actor): Promise<void> 
         periode,
         await storeMonth(deps, sistem, periode, counted.get(previousPeriode(periode)) ?? null),
       )
-  if (first < current) await runBerjalan(deps, sistem, previousPeriode(current))
+  const newest = previousPeriode(current)
+  const dihitung = counted.get(newest)
+  if (!dihitung) return
+  await runBerjalan(deps, sistem, newest)
+  const dihitung_lalu = counted.get(previousPeriode(newest)) ?? null
+  await renewLists(deps, sistem, { periode: newest, dihitung, dihitung_lalu })
 }
 
 async function storeMonth(
@@ -53,9 +59,9 @@ async function storeMonth(
     for (let next = waiting.shift(); next; next = waiting.shift()) {
       const [kode_kabkota, desa] = next
       const month = { kode_kabkota, periode, dihitung, dihitung_lalu }
-      figures.push(
-        ...(await runAct(deps, sistem, (act) => countKabkota(act, month, desa), 'repeatable read')),
-      )
+      const own = await runAct(deps, sistem, (act) => countKabkota(act, month, desa), 'repeatable read')
+      await runAct(deps, sistem, (act) => storeLists(act, month, own.lists))
+      figures.push(...own.figures)
     }
   }
   await Promise.all(Array.from({ length: AT_ONCE }, work))
@@ -65,20 +71,27 @@ async function storeMonth(
   return dihitung
 }
 
-async function countKabkota(act: Act, month: Month, desa: readonly string[]): Promise<Exact[]> {
+async function countKabkota(
+  act: Act,
+  month: Month,
+  desa: readonly string[],
+): Promise<{ figures: Exact[]; lists: KeptLines[] }> {
   const { periode, kode_kabkota: kode_wilayah } = month
   return withPlan(act, 'figures', async () => {
-    const monthly = sumMonth({ periode, kode_wilayah }, await countMonth(act, month), [
+    const sources: Sources = new Map()
+    const monthly = sumMonth({ periode, kode_wilayah }, await countMonth(act, month, sources), [
       ...desa,
       unlistedIn(kode_wilayah),
     ])
+    const lists = await readLists(act, month, sources)
     const quarter = { periode: triwulanOf(periode), kode_wilayah }
-    if (lastMonthIn(quarter.periode) !== periode) return monthly
-    return [
+    if (lastMonthIn(quarter.periode) !== periode) return { figures: monthly, lists }
+    const figures = [
       ...monthly,
       ...sumCorong({ ...quarter, diusulkan_pada: cohortOf(quarter.periode) }, await countCorong(act, month)),
       ...sumSplit({ ...quarter, kode: 'dikeluarkan' }, await countRemoval(act, month)),
     ]
+    return { figures, lists }
   })
 }
 

@@ -48,6 +48,8 @@ export interface Query {
   diketahui?: string
   /** The rows keep no history, so only the month that has just ended is counted. */
   isCurrent?: true
+  /** Its lists are stored when the month is counted (keep-lists.ts). Their rows name no case. */
+  isKept?: true
   /** The rows that an officer wants to see first: those that went wrong, unless they are secret. */
   listed: 'bagian' | 'sisa' | null
 }
@@ -139,13 +141,13 @@ const DECLARED = [
   { ...BY_PROGRAM, nomor: 5, kode: 'ditinjau', bidang: 'sasaran', baik: null,
     query: { rows: placeRows, bagian: 'is_ditinjau', listed: 'bagian' } },
   { ...BY_PROGRAM, nomor: 6, kode: 'dilaporkan', bidang: 'jumlah', baik: 'tinggi',
-    query: { rows: placeRows, dari: 'is_disalurkan', bagian: 'is_dilaporkan', listed: 'sisa' } },
+    query: { rows: placeRows, dari: 'is_disalurkan', bagian: 'is_dilaporkan', isKept: true, listed: 'sisa' } },
   { ...BY_PROGRAM, ...EXACTLY, nomor: 7, kode: 'dibayar_penuh', bidang: 'jumlah', baik: 'tinggi', redefinedBy: 2,
-    query: { rows: amountRows, bagian: 'is_penuh', listed: 'sisa' } },
+    query: { rows: amountRows, bagian: 'is_penuh', isKept: true, listed: 'sisa' } },
   { ...PLAIN, nomor: 8, kode: 'potongan', bidang: 'jumlah', baik: 'rendah', aturan: 'per_penerima',
     query: { rows: deductionRows, bagian: 'true', listed: null } },
   { ...BY_PROGRAM, ...EXACTLY, nomor: 9, kode: 'dibayar_tepat', bidang: 'waktu', baik: 'tinggi', redefinedBy: 2,
-    query: { rows: timeRows, bagian: 'is_tepat', listed: 'sisa' } },
+    query: { rows: timeRows, bagian: 'is_tepat', isKept: true, listed: 'sisa' } },
   { ...PLAIN, ...EXACTLY, nomor: 10, kode: 'tanpa_putusan', bidang: 'waktu', baik: 'rendah',
     query: { rows: usulanRows, bagian: 'not is_selesai', listed: 'bagian' } },
   { ...PLAIN, ...EXACTLY, nomor: 11, kode: 'nik_terbit', bidang: 'waktu', baik: 'tinggi',

@@ -24,7 +24,7 @@ const REASONS = {
   'the present state, replaced in place': `jumlah_daftar kebutuhan kemajuan penanggung kotak_dibaca segel_kotak
     ringkas_kabkota ringkas_keluarga ringkas_orang
     log_checkpoint log_keadaan log_sequencer pratinjau menunggu_desil pengasuhan ramalan angka_berjalan`,
-  'a job deletes the old ones': 'bukaan mitra_pesan ringkas_basi',
+  'a job deletes the old ones': 'bukaan indikator_daftar mitra_pesan ringkas_basi',
 }
 const EXPLAINED = new Set(Object.values(REASONS).flatMap((names) => names.split(/\s+/)))
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
+import { sql } from 'kysely'
 import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { storeCounts } from '../../../../test/support/measures/figures.ts'
@@ -12,6 +13,10 @@ import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { act, actor, createRegency, DESA, DESA_LAIN, runWithout } from '../../../../test/support/regency.ts'
 import { storeUnguarded } from '../../../../test/support/measures/store-population.ts'
 import { textOf } from '../../../../test/support/pages/visitor.ts'
+import { runAct } from '../../../platform/audit/act.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
+import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { sealIndividu } from '../../../records/individu/protection/seal-individu.ts'
 import { runRecount } from '../../../benefits/pembayaran/reconcile/recount.ts'
@@ -215,14 +220,20 @@ test('the 5T take amounts and due dates from the ledger, and count all programme
   ])
 })
 
+async function openList(asked: string): Promise<string> {
+  return (await ask('hendra', 'GET', `/petugas/indikator/${asked}&periode=2026-11&wilayah=3201`)).body
+}
+
+async function namesOn(asked: string) {
+  return [...(await openList(asked)).matchAll(/>(Warga [A-X]|Asing|Sembunyi)</g)]
+    .map(([, nama]) => nama)
+    .toSorted()
+}
+
 test('a published month lists its cases as they were when it was counted', async () => {
   await runIndikator(regency.setara, actor('sistem'))
   await testDb.setJam('2026-12-03T09:00:00+07:00')
   await pay('BPNT', families.slice(20, 21), 1_800_000, { keadaan: 'dikembalikan', tanggal: '2026-12-02' })
-  const namesOn = async (asked: string) => {
-    const { body } = await ask('hendra', 'GET', `/petugas/indikator/${asked}&periode=2026-11&wilayah=3201`)
-    return [...body.matchAll(/>(Warga [A-X]|Asing|Sembunyi)</g)].map(([, nama]) => nama).toSorted()
-  }
   assert.deepEqual(await namesOn('dibayar_penuh?program=BPNT'), ['Asing', 'Warga A', 'Warga B', 'Warga U'])
   assert.equal((await namesOn('dibayar_tepat?program=BANTUAN_LOKAL')).length, 15)
   const file = async () => (await open('/angka/indikator/3201/json?periode=2026-11')).body
@@ -230,10 +241,73 @@ test('a published month lists its cases as they were when it was counted', async
   await storeCounts(regency, '2026-11')
   assert.match((await open('/angka/2026-11/3201')).body, /href="\/angka\/bantuan\/3201"/)
   assert.match((await open('/angka/2026-11/3201/indikator/dibayar_tepat')).body, /Program daerah dan desa</)
+})
 
-  // as the last release stores a month
+const forgetLists = () => testDb.owner.query('delete from indikator_daftar')
+
+test('a month without kept lists shows the same people, and the next night keeps them', async () => {
+  const readTables = async (note: RegExp): Promise<string[]> => {
+    const tables: string[] = []
+    for (const kode of ['dilaporkan', 'dibayar_penuh', 'dibayar_tepat'])
+      for (const asked of ['sisi=bagian', 'sisi=sisa', 'program=BANTUAN_LOKAL']) {
+        const body = await openList(`${kode}?${asked}`)
+        assert.match(body, note)
+        tables.push(...(body.match(/<tr.*?<\/tr>/gs) ?? []))
+      }
+    return tables
+  }
+  const kept = await readTables(/Daftar ini disimpan/)
+  assert.ok(kept.length > 100)
+  await forgetLists()
+  assert.deepEqual(await readTables(/dibaca dari data hari ini/), kept)
+  await runIndikator(regency.setara, actor('sistem'))
+  assert.deepEqual(await readTables(/Daftar ini disimpan/), kept)
+})
+
+test('only the regency’s head and the ministry can read the kept ids', async () => {
+  const reads = async (own: Partial<Actor>): Promise<boolean> => {
+    const { rows } = await runAct(regency.setara, { ...actor('hendra'), ...own }, ({ tx }) =>
+      sql`select kode from indikator_daftar`.execute(tx),
+    )
+    return rows.length > 0
+  }
+  const readers: string[] = []
+  for (const peran of PERAN_PETUGAS) if (await reads({ peran })) readers.push(peran)
+  assert.deepEqual(readers.toSorted(), ['kepala_opd', 'menteri', 'pusdatin'])
+  assert.equal(await reads({ kabkota: '3202' }), false)
+})
+
+test('erasure takes her and her empty family out of the kept lists, and no later count brings them back', async () => {
+  const areHersKept = async (): Promise<boolean[]> => {
+    const { rows } = await testDb.owner.query(
+      'select unnest(individu_ids || keluarga_ids) as id from indikator_daftar',
+    )
+    return [stranger.individu_id, stranger.keluarga_id].map((hers) => rows.some(({ id }) => id === hers))
+  }
+  assert.deepEqual(await areHersKept(), [true, true])
+  await testDb.owner.query(`update individu set terdaftar_sejak = null where individu_id = $1`, [
+    stranger.individu_id,
+  ])
+  await act(regency, 'sistem', (a) => eraseIndividu(a, stranger.individu_id))
+  assert.deepEqual(await areHersKept(), [false, false])
+  assert.deepEqual(await namesOn('dibayar_penuh?program=BPNT'), ['Warga A', 'Warga B', 'Warga U'])
+  await forgetLists()
+  await runIndikator(regency.setara, actor('sistem'))
+  assert.deepEqual(await areHersKept(), [false, false])
+})
+
+test('lists are kept for twelve months', async () => {
+  await testDb.owner.query(`insert into indikator_daftar
+    select (jsonb_populate_record(d, jsonb_build_object('periode', lama))).*
+    from indikator_daftar d, unnest('{2025-11,2025-12}'::text[]) lama where periode = '2026-11'`)
+  await runIndikator(regency.setara, actor('sistem'))
+  const { rows } = await testDb.owner.query('select min(periode) from indikator_daftar')
+  assert.deepEqual(rows, [{ min: '2025-12' }])
+})
+
+test('a month of the first definitions keeps their words and their list', async () => {
   await testDb.owner.query('alter table indikator disable trigger user')
   await testDb.owner.query('update indikator set definisi = default')
-  assert.match(await file(), /sekurangnya sebesar hak/)
+  assert.match((await open('/angka/indikator/3201/json?periode=2026-11')).body, /sekurangnya sebesar hak/)
   assert.deepEqual(await namesOn('dibayar_penuh?program=BPNT'), ['Warga B'])
 })

@@ -41,9 +41,9 @@ export function addIndikatorPage(scope: FastifyInstance, deps: PageDeps): void {
       const nilai = await readNilai(act, params.indikator, query)
       const isFormer = await areFormer(act, [nilai.periode])
       const { nama, arti, cara } = sayIndikator(bahasaShown(), nilai.kode, isFormer)
-      const behind =
+      const { note, behind } =
         nilai.kode_wilayah.length < KABKOTA
-          ? [await lookInside(act, deps, nilai)]
+          ? { note: null, behind: [await lookInside(act, deps, nilai)] }
           : await lookCases(act, deps, nilai, query)
       const hasExact = PERAN_CARI.includes(act.actor.peran) && CAKUPAN.some((kode) => kode === nilai.kode)
       const body = (
@@ -52,14 +52,8 @@ export function addIndikatorPage(scope: FastifyInstance, deps: PageDeps): void {
           <p>{arti}</p>
           <Sections sections={[lookFigure(deps, nilai)]} />
           <p class="dim">{cara}</p>
-          {nilai.kode_wilayah.length === KABKOTA && (
-            <p>
-              {hasExact ? (
-                <a href={exactPath(nilai.kode_wilayah)}>{say('angka.persis')}</a>
-              ) : (
-                say(noteOf(act, nilai))
-              )}
-            </p>
+          {note !== null && (
+            <p>{hasExact ? <a href={exactPath(nilai.kode_wilayah)}>{say('angka.persis')}</a> : say(note)}</p>
           )}
           <Sections sections={behind} isAlone={behind.length > 0} />
         </>
@@ -140,11 +134,12 @@ async function lookCases(
   { wilayah }: PageDeps,
   key: Key,
   asked: Static<typeof Asked>,
-): Promise<Section[]> {
-  if (noteOf(act, key) !== 'indikator.petunjuk') return []
+): Promise<{ note: string; behind: Section[] }> {
+  const note = noteOf(act, key)
+  if (note !== 'indikator.petunjuk') return { note, behind: [] }
   const side: Side = asked.sisi ?? findIndikator(key.kode)?.query?.listed ?? 'bagian'
   const page = Number(asked.halaman ?? 1)
-  const { rows = [], hasMore = false } = (await findCases(act, key, { side, page })) ?? {}
+  const { rows = [], hasMore = false, isKept = false } = (await findCases(act, key, { side, page })) ?? {}
   const hrefOf = (sisi: Side, halaman: number) => `${casesPath(key)}&sisi=${sisi}&halaman=${halaman}`
   const titleOf = (sisi: Side) => `${say(`indikator.${sisi}`)}: ${sayIndikator(bahasaShown(), key.kode).nama}`
   const other = side === 'bagian' ? 'sisa' : 'bagian'
@@ -158,10 +153,11 @@ async function lookCases(
   const filled = [...columns.keys()].filter((at) => cells.length === 0 || cells.some((row) => row[at] !== ''))
   const pick = <T,>(row: readonly T[]) => row.filter((_, at) => filled.includes(at))
   const list: Section = { title: titleOf(side), columns: pick(columns), rows: cells.map(pick) }
-  return [
+  const behind = [
     hasMore ? { ...list, next: { href: hrefOf(side, page + 1), text: say('indikator.lanjut') } } : list,
     { title: titleOf(other), rows: [], next: { href: hrefOf(other, 1), text: say('indikator.lihat') } },
   ]
+  return { note: isKept ? 'indikator.tersimpan' : note, behind }
 }
 
 function personOf({ actor }: Act, { individu_id, nama_lengkap }: Behind): Cell {

@@ -22,6 +22,9 @@ export interface Month {
  */
 export type Rows = (act: Act, month: Month) => RawBuilder<unknown> | Promise<RawBuilder<unknown>>
 
+/** What each `Rows` has returned for one month. */
+export type Sources = Map<Rows, RawBuilder<unknown>>
+
 /** People and families, as `pemilik_id`, among whom all of a list's rows are. It is cheaper than the rows themselves. */
 export type Candidates = (act: Act, month: Month) => RawBuilder<unknown>
 

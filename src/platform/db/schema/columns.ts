@@ -815,6 +815,17 @@ export const COLUMNS = {
     susulan: 'boolean',
     kode_kabkota: 'text',
   },
+  indikator_daftar: {
+    dihitung: 'timestamp with time zone',
+    bagian: 'boolean',
+    periode: 'text',
+    kode: 'text',
+    kode_desa: 'text',
+    program: 'text',
+    individu_ids: 'uuid[]',
+    keluarga_ids: 'uuid[]',
+    kode_kabkota: 'text',
+  },
   individu: {
     individu_id: 'uuid',
     kode_desa: 'text',

@@ -3,6 +3,7 @@ import { NASIONAL } from '../../../platform/audit/entry.ts'
 import { type Declarations, type Reach, ERASED, inRegencies, isAmong, noHash, ofPerson } from './declare.ts'
 import { leaveAll } from './leave-all.ts'
 import { eraseFieldWork } from './erase-field-work.ts'
+import { eraseKeptLists } from './erase-kept-lists.ts'
 import { PAYMENT_KEY } from '../../../core/kepesertaan/payment-texts.ts'
 import { eraseMentions } from './mentions.ts'
 
@@ -145,6 +146,7 @@ export const PEOPLE: Declarations = {
   anggaran_nama: { keyed: { records: 'rekening_enc' } },
   penetapan_butir: { stays: 'sejak alasan keraguan' },
   hak: { stays: 'sebab nilai_enc' },
+  indikator_daftar: { custom: { columns: 'individu_ids keluarga_ids', erase: eraseKeptLists } },
   ramalan: { stays: 'nilai_enc' },
   penetapan_nilai: { stays: 'nilai_enc' },
   susulan: { stays: 'nilai_enc' },
