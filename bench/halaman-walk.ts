@@ -84,11 +84,7 @@ export async function walkJobs(site: Site): Promise<Map<string, Probe>> {
   const count = await openBufferCounter(site.testDb.owner)
   const run = async (name: string, isi: unknown): Promise<void> => {
     await jobs[name]?.run(isi, randomUUID())
-    const { rows } = await site.testDb.owner.query<{ identifier: string; payload: unknown }>(
-      `delete from graphile_worker._private_jobs j using graphile_worker._private_tasks t
-       where t.id = j.task_id returning identifier, payload`,
-    )
-    for (const { identifier, payload } of rows) await run(identifier, payload)
+    for (const { identifier, payload } of await takeQueued(site)) await run(identifier, payload)
   }
   const probes = new Map<string, Probe>()
   for (const name of listScheduledJobs(site)) {
@@ -96,6 +92,20 @@ export async function walkJobs(site: Site): Promise<Map<string, Probe>> {
     probes.set(`job ${name}`, probe)
   }
   return probes
+}
+
+export interface Queued {
+  identifier: string
+  payload: unknown
+}
+
+/** Empties the queue. */
+export async function takeQueued(site: Site): Promise<Queued[]> {
+  const { rows } = await site.testDb.owner.query<Queued>(
+    `delete from graphile_worker._private_jobs j using graphile_worker._private_tasks t
+       where t.id = j.task_id returning identifier, payload`,
+  )
+  return rows
 }
 
 /**
@@ -146,7 +156,14 @@ async function startProbe<T>(
 }
 
 /** A new officer, whose hourly budget of opened records is unspent. */
-async function signIn({ whole }: Site, peran: Exclude<Visitor, 'publik'>): Promise<string> {
+async function signIn(site: Site, peran: Exclude<Visitor, 'publik'>): Promise<string> {
+  const begun = await startSession(site.whole.db, await appoint(site, peran))
+  if (!begun) throw new Error(`${peran} could not sign in`)
+  return begun.session
+}
+
+/** Returns a new officer's token. */
+export async function appoint({ whole }: Site, peran: Exclude<Visitor, 'publik'>): Promise<string> {
   const nama = `Ukur ${randomUUID()}`
   await addPetugas(whole, {
     nama,
@@ -156,9 +173,7 @@ async function signIn({ whole }: Site, peran: Exclude<Visitor, 'publik'>): Promi
     mulai: '2026-12-01',
     ...(peran === 'pemilik_program' && { program: 'BPNT' }),
   })
-  const begun = await startSession(whole.db, await tokenPetugas(whole, nama, 1))
-  if (!begun) throw new Error(`${peran} could not sign in`)
-  return begun.session
+  return tokenPetugas(whole, nama, 1)
 }
 
 /** The same sent case on each register, and its person: no queue leads to them. */

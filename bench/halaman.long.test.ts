@@ -7,6 +7,8 @@ import { findCounted } from '../src/measures/indikator/indikator-store.ts'
 import { findIndikator } from '../src/measures/indikator/indikator.ts'
 import { type Act, runAct } from '../src/platform/audit/act.ts'
 import { withPlan } from '../src/platform/db/plans.ts'
+import { FORECAST_JOB } from '../src/benefits/penetapan/nilai/announce-falls.ts'
+import { decideNextMonth, measureJobs } from './halaman-decision.ts'
 import { closeSite, createSite, fillSite, PERIODE, REGENCY } from './halaman-register.ts'
 import { MOST_RATIO, type Pair, VISITORS, walkBoth } from './halaman-walk.ts'
 import { IS_FULL } from '../test/support/pairwise.ts'
@@ -32,8 +34,7 @@ const GROWING: Readonly<Record<string, RegExp>> = {
   'lists of people that are nearly empty, so no village fills their page':
     /\/indikator\/(padan|mutakhir|diperbarui)\?.*sisi/,
   'totals of everybody': / \/petugas\/(bnba|cakupan(\?wilayah)?)$/,
-  'searches among all recipients':
-    /\/indikator\/(di_luar_kuota|ditinjau|dilaporkan|dikeluarkan|dibayar_\w+)\?/,
+  'searches among all recipients': /\/indikator\/(di_luar_kuota|ditinjau|dikeluarkan)\?/,
 }
 
 const [small, large] = [await createSite(), await createSite()]
@@ -112,12 +113,18 @@ async function readWholeList(act: Act, kode: string, isPart: boolean) {
   return rows
 }
 
-test('so is a page of places or payments, also after a listed family has moved to the last village', async () => {
+test('so is a page of places or payments, kept or derived, also after a listed family has moved to the last village', async () => {
+  await compareLists()
+  await large.testDb.owner.query('delete from indikator_daftar')
   const moved = await large.testDb.owner.query(
     `with line as (select * from penetapan_butir where program = 'BPNT' and nomor is not null order by kode_desa limit 1)
      update keluarga set kode_desa = (select max(kode_desa) from keluarga) where keluarga_id = (select keluarga_id from line)`,
   )
   assert.equal(moved.rowCount, 1)
+  await compareLists()
+})
+
+async function compareLists(): Promise<void> {
   const sistem = { ...sistemOf(large.whole.config), kabkota: REGENCY }
   const kinds = [
     'di_luar_kuota',
@@ -145,4 +152,23 @@ test('so is a page of places or payments, also after a listed family has moved t
     }
     assert.ok(listed >= 50, kode)
   }
+}
+
+/** What another linear plan may cost more. */
+const UNANALYSED = { ratio: 1.2, buffers: 2_000 }
+
+test('the jobs after a decision read hardly more buffers before the new month is analysed than after', async () => {
+  const jobs = await decideNextMonth(large)
+  assert.ok(jobs.some(({ identifier, buffers }) => identifier === FORECAST_JOB && buffers > SMALL_TABLES))
+  // both are repetitions, so that they have the same work to do
+  const unanalysed = await measureJobs(large, jobs)
+  await large.testDb.owner.query('analyze')
+  const analysed = await measureJobs(large, jobs)
+  const dearer = unanalysed.flatMap(({ identifier, buffers }, at) => {
+    const least = analysed[at]?.buffers ?? 0
+    return buffers > UNANALYSED.ratio * least + UNANALYSED.buffers
+      ? `${identifier}: ${least} → ${buffers}`
+      : []
+  })
+  assert.deepEqual(dearer, [])
 })

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { decideNextMonth } from './halaman-decision.ts'
 import { closeSite, createSite, fillSite, type Site } from './halaman-register.ts'
 import { type Cost, MOST_RATIO, type Pair, VISITORS, walkBoth } from './halaman-walk.ts'
 import { type BenchRow, printCount, printTarget, PAUSE_MS } from './row.ts'
@@ -16,7 +17,8 @@ export async function bench(people = 1_000_000): Promise<BenchRow[]> {
   try {
     await fillSite(small, Math.min(SMALL, people / 10))
     await fillSite(large, people)
-    return await compareSites(small, large, `${printCount(people)} people`)
+    const size = `${printCount(people)} people`
+    return [...(await compareSites(small, large, size)), await compareDecisions(small, large, size)]
   } finally {
     await closeSite(small)
     await closeSite(large)
@@ -42,6 +44,28 @@ export async function compareSites(small: Site, large: Site, size: string): Prom
     compare(`Every job when nothing is new, ${size}`, 'buffers', jobs),
     { nama: `Disk after a month, ${size}`, hasil: `${(perPerson / 1_000).toFixed(1)} kB a person` },
   ]
+}
+
+/** A decision's work grows with the register, so it is compared for each person. It changes both registers. */
+async function compareDecisions(small: Site, large: Site, size: string): Promise<BenchRow> {
+  const growth = (await readSize(large)).people / (await readSize(small)).people
+  const [few, many] = [await decideNextMonth(small), await decideNextMonth(large)]
+  const ratios = [...Map.groupBy(many, (job) => job.identifier)].map(([name, runs]) => {
+    const before = sumBy(few, (job) => (job.identifier === name ? job.buffers : 0))
+    const [buffers, ms] = [sumBy(runs, (job) => job.buffers), sumBy(runs, (job) => job.ms)]
+    console.log(
+      `job ${name} after a decision: ${printCount(before)} → ${printCount(buffers)} buffers, ${printCount(ms)} ms`,
+    )
+    return buffers / Math.max(1, before) / growth
+  })
+  const ratio = Math.max(...ratios)
+  return {
+    nama: `A second month's decision and its jobs, without statistics, ${size}`,
+    hasil: `${printCount(sumBy(many, (job) => job.ms) / 1_000)} s`,
+    lantai: 'buffers a person on the small register; the ratio is the worst job’s',
+    ratio,
+    allowance: printTarget(`≤ ${MOST_RATIO}`, ratio <= MOST_RATIO),
+  }
 }
 
 /** Last, because it replaces these pages' times. */

@@ -85,7 +85,13 @@ function answerAgain({ perkara_id, kode_desa }: WaitingCase, agrees: number): Re
 }
 
 /** The ministry decides the month: pusdatin proposes, the minister determines. */
-export async function determine({ team, periode }: Stage): Promise<void> {
+export async function determine({
+  team,
+  periode,
+}: {
+  team: Pick<Stage['team'], 'pusdatin' | 'menteri'>
+  periode: string
+}): Promise<void> {
   await team.pusdatin.act('benih', 'openBenih', periode, { periode, benih: seedOf(periode) })
   const month = { periode, dasar: `Keputusan Menteri (contoh) ${periode}` }
   await team.pusdatin.act('penetapan', 'determineMonth', periode, month)
