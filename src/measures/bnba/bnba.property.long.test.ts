@@ -1,15 +1,27 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { setTimeout } from 'node:timers/promises'
 import fc from 'fast-check'
+import { sql } from 'kysely'
 import { ageOf, aidOf, listByHand, type Seen, valueOf } from '../../../test/support/bnba/count-by-hand.ts'
 import { makePopulation, VILLAGES } from '../../../test/support/bnba/population.ts'
 import { addressOf, secondId, storeBnba } from '../../../test/support/bnba/store.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { act, actor, createRegency, DESA, type OfficerName } from '../../../test/support/regency.ts'
 import { storeUnguarded } from '../../../test/support/measures/store-population.ts'
+import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { countExactCakupan } from '../indikator/exact-cakupan.ts'
 import { listColumns } from './columns.ts'
-import { CONDITION_KEYS, type ConditionKey, conditionOf, listDimensions, type Unit } from './conditions.ts'
+import {
+  CONDITION_KEYS,
+  type ConditionKey,
+  conditionOf,
+  listDimensions,
+  READERS,
+  type Unit,
+} from './conditions.ts'
+import { rebuild, refill } from './derived/fill-derived.ts'
 import { describeBnba } from './describe.ts'
 import { type Filter, filterQuery, type Query, readFilter, UNITS } from './filter.ts'
 import { listCounted, readBnba } from './rows.ts'
@@ -238,7 +250,7 @@ test('a pregnancy of somebody recorded as male is listed, and where there is non
   await assert.rejects(count({ wilayah: '3201011003' }), { code: 'bnba.bertentangan' })
 })
 
-// stands last, because the count by hand does not know the aid that it adds
+// The tests from here on stand last, because the count by hand does not know what they change.
 test('the old receive a family’s aid that is recorded for a younger member', async () => {
   const filter = readFilter({ umur_dari: '60', bantuan: 'tidak' }, actor('hendra'))
   const unaided = byHand('hendra', filter)
@@ -259,4 +271,171 @@ test('the old receive a family’s aid that is recorded for a younger member', a
   await storeUnguarded(testDb.owner, { kepesertaan }, '3201')
   const { total } = await act(regency, 'hendra', (one) => countBnba(one, filter))
   assert.equal(total, unaided.filter((seen) => youngerOf(seen).length === 0).length)
+})
+
+const { owner } = testDb
+const OFFICERS = ['rina', 'asep', 'budi', 'hendra', 'ratna'] as const
+const DERIVED = ['ringkas_orang', 'ringkas_keluarga']
+
+/** Returns the families whose rows differed. */
+async function build(): Promise<string[]> {
+  await owner.query('delete from ringkas_basi')
+  return act(regency, 'sistem', async (one) => [
+    ...(await rebuild(one, '3201')),
+    ...(await rebuild(one, '3202')),
+  ])
+}
+
+async function mark(ids: readonly string[] | null): Promise<void> {
+  await owner.query(`insert into ringkas_basi (basi_id, tentang, kode_kabkota) values ($1, $2, '3201')`, [
+    crypto.randomUUID(),
+    ids,
+  ])
+}
+
+async function countAll(one: Act, query: Query = {}): Promise<number> {
+  return (await countBnba(one, readFilter({ wilayah: '3201', ...query }, one.actor))).total
+}
+
+/** Every stored fact, of people and of families, and each way to ask about members. */
+const STORED_QUESTIONS: readonly (readonly [Query, ConditionKey])[] = [
+  [{ umur_dari: '19' }, 'menerima'],
+  [{ bantuan: 'tidak', nik: 'ya' }, 'desil'],
+  [{ sendiri: 'tidak', keluarga_terdaftar: 'ya' }, 'kepala_perempuan'],
+  [{ terdaftar: 'ya', jenis_kelamin: 'P' }, 'pekerjaan'],
+  [{ kepala_keluarga: 'tidak', gagal_bayar: 'tidak' }, 'sekolah'],
+  [{ sekolah: 'sd' }, 'menerima'],
+  [{ rentan: 'ya', jaminan: 'tidak' }, 'umur'],
+  [{ unit: 'keluarga' }, 'menerima'],
+  [{ unit: 'keluarga', bantuan: 'ya', sendiri: 'tidak' }, 'desil'],
+  [{ unit: 'keluarga', keluarga_terdaftar: 'ya', umur_dari: '60' }, 'gagal_bayar'],
+  [{ unit: 'keluarga', sekolah: 'sd,smp,tidak' }, 'kepala_perempuan'],
+  [{ unit: 'keluarga', rentan: 'ya' }, 'sendiri'],
+]
+
+/** Totals, names and coverage, where the ministry is outside. The village and the head ask everything, the others a part. */
+async function askEverything(): Promise<Map<string, unknown>> {
+  const answers = new Map<string, unknown>()
+  for (const [at, nama] of OFFICERS.entries())
+    await act(regency, nama, async (own) => {
+      const one: Act = { ...own, luar: ['kementerian'] }
+      const wilayah = { rina: '', asep: '320101', budi: DESA, hendra: '', ratna: '' }[nama]
+      answers.set(`${nama} cakupan`, await countExactCakupan(one, readFilter({ wilayah }, one.actor)))
+      for (const [n, [query, and]] of STORED_QUESTIONS.entries()) {
+        const filter = tryFilter({ ...query, wilayah }, nama)
+        const isOwnTurn = IS_FULL || (n + at) % 4 === 3
+        if (!filter || !(isOwnTurn || nama === 'rina' || nama === 'hendra')) continue
+        answers.set(`${nama} ${filterQuery(filter)}`, [
+          await countBnba(one, filter, { by: 'desa', and }),
+          isOwnTurn && (await listCounted(one, filter, { columns: [], limit: 30 })),
+        ])
+      }
+    })
+  return answers
+}
+
+/** Aid that one village does not see by itself: recorded for a member elsewhere, or kept by a payee who has left. */
+async function addDistantAid(): Promise<void> {
+  const listed = byHand('hendra', readFilter({}, actor('hendra'))).map(({ one }) => one)
+  const said = { program: 'BST', status: 'ikut', tanggal_sumber: '2026-01-02', warisan: true }
+  const kepesertaan = listed
+    .filter(({ desa, family }) => desa !== family.desa)
+    .map(({ id }) => ({ ...said, individu_id: id }))
+  const payee = listed.find(({ desa, family }) => desa === DESA && family.bpnt !== 'ikut')
+  const former = listed.find(({ family }) => family.hasCard && family.bpnt === 'ikut')
+  assert.ok(kepesertaan.length > 0 && payee && former)
+  const catatan_bantuan = [{ jenis: 'penerima', individu_id: payee.id, keluarga_id: former.family.id }]
+  await storeUnguarded(owner, { kepesertaan, catatan_bantuan }, '3201')
+}
+
+test('derived rows give each role the answer of the register, also while some are marked', async () => {
+  assert.deepEqual(
+    OFFICERS.map((nama) => actor(nama).peran),
+    READERS,
+  )
+  await addDistantAid()
+  await owner.query('delete from ringkas_kabkota')
+  const live = await askEverything()
+  const compare = async (state: string): Promise<void> => {
+    for (const [key, answer] of await askEverything())
+      assert.deepEqual(answer, live.get(key), `${state}: ${key}`)
+  }
+  await build()
+  await compare('derived')
+  const marked = people.filter(
+    ({ desa, family }, n) => n % 9 === 0 && desa.startsWith('3201') && family.hasCard,
+  )
+  const ids = marked.map((one, n) => (n % 2 === 0 ? one.id : one.family.id))
+  await mark(ids)
+  for (const table of DERIVED)
+    await owner.query(
+      `update ${table} set kode_desa = $2, desil = 1, bantuan = not bantuan where keluarga_id = any ($1)`,
+      [marked.map(({ family }) => family.id), DESA],
+    )
+  await compare('partly marked')
+  assert.notDeepEqual(await act(regency, 'sistem', (one) => refill(one, '3201', ids)), [])
+  assert.deepEqual(await build(), [])
+})
+
+test('lists and coverage read the derived rows, but not those of another month or release, or of a marked regency', async () => {
+  const read = (nama: OfficerName): Promise<unknown[]> =>
+    act(regency, nama, async (one) => [
+      await countAll(one),
+      await countAll(one, { unit: 'keluarga', umur_dari: '19' }),
+      await countExactCakupan(one, readFilter({}, one.actor)),
+    ])
+  const empty = async (): Promise<void> => {
+    for (const table of DERIVED) await owner.query(`delete from ${table} where kode_kabkota = '3201'`)
+  }
+  await build()
+  const before = new Map<OfficerName, unknown[]>()
+  for (const nama of OFFICERS) before.set(nama, await read(nama))
+  await empty()
+  for (const [nama, whole] of before)
+    for (const [n, answer] of (await read(nama)).entries()) assert.notDeepEqual(answer, whole[n], nama)
+  for (const outdate of [
+    () => owner.query(`update ringkas_kabkota set periode = '2026-10'`),
+    () => owner.query('update ringkas_kabkota set bentuk = $1', [crypto.randomUUID()]),
+    () => mark(null),
+  ]) {
+    await build()
+    await empty()
+    await outdate()
+    assert.deepEqual(await read('hendra'), before.get('hendra'))
+  }
+})
+
+test('only who is on a list has a derived row; a village reads those of its own whole families, a role without lists none', async () => {
+  await build()
+  for (const [n, unit] of UNITS.entries()) {
+    const query = sql<{ individu_id: string }>`select individu_id from ${sql.table(DERIVED[n] ?? '')}`
+    const read = async (who: Parameters<typeof act>[1]): Promise<string[]> =>
+      (await act(regency, who, ({ tx }) => query.execute(tx))).rows.map((row) => row.individu_id).toSorted()
+    const listed = byHand('hendra', readFilter({ unit }, actor('hendra')))
+    assert.deepEqual(await read('hendra'), idsOf(listed))
+    const local = idsOf(listed.filter(({ members }) => members.every(({ desa }) => desa === DESA)))
+    const seen = await read('rina')
+    assert.ok(seen.length > 0 && seen.every((id) => local.includes(id)))
+    const partner = { ...actor('sistem'), peran: 'mitra' }
+    for (const who of ['galih', 'gita', 'darma', 'surya', 'melati', 'agus', partner] as const)
+      assert.deepEqual(await read(who), [])
+  }
+})
+
+test('a family stays on a list that is being read while its head is sealed', async () => {
+  await build()
+  const families = byHand('hendra', readFilter({ unit: 'keluarga' }, actor('hendra')))
+  const head = families.find(({ one, members }) => members.length > 1 && !one.second)?.one
+  assert.ok(head)
+  // the reader finds no mark, and then waits for this lock
+  await owner.query('begin; lock table ringkas_keluarga')
+  const total = act(regency, 'hendra', (one) => countAll(one, { unit: 'keluarga' }))
+  const waiting = 'select from pg_locks where not granted and pg_backend_pid() = any (pg_blocking_pids(pid))'
+  while ((await owner.query(waiting)).rowCount === 0)
+    assert.equal(await Promise.race([total, setTimeout(10)]), undefined)
+  await owner.query(`update individu set protection_level = 'tersegel' where individu_id = $1`, [head.id])
+  await owner.query('delete from ringkas_keluarga where individu_id = $1', [head.id])
+  await mark([head.id])
+  await owner.query('commit')
+  assert.equal(await total, families.length)
 })

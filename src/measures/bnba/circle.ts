@@ -37,7 +37,7 @@ interface Reach {
 export async function findCircle(
   act: Act,
   stretch: Stretch,
-  { dilindungi, ...reach }: Reach & { dilindungi: boolean },
+  { dilindungi, isOfOneself = false }: Pick<Reach, 'isOfOneself'> & { dilindungi: boolean },
 ): Promise<Circle> {
   const { kode_kabkota, from, to, isWide } = stretch
   if (dilindungi) return findClients(act, kode_kabkota)
@@ -48,9 +48,10 @@ export async function findCircle(
         ${from === to ? sql`` : sql`limit ${MOST_LOOKED_UP}`}`,
     )
     if (from === to || ids.length < MOST_LOOKED_UP) {
-      const circle = await findAround(act, kode_kabkota, ids, reach)
+      // a family's aid may be recorded for a member who lives elsewhere
+      const circle = await findAround(act, kode_kabkota, ids, { isOfOneself, hasRelatives: !isOfOneself })
       // their own rows are found sooner by the stretch
-      return reach.isOfOneself ? { ...circle, keys: null } : circle
+      return isOfOneself ? { ...circle, keys: null } : circle
     }
   }
   return {

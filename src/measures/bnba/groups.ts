@@ -5,11 +5,11 @@ import { periodeOf } from '../../core/periode/wib.ts'
 import type { AskedFact } from '../../benefits/program/facts/facts-in.ts'
 import type { Row } from '../../benefits/program/rules/judge.ts'
 import { type Ciri, createOpener, type Packed } from '../../benefits/penetapan/facts/sealed-facts.ts'
-import { findCircle } from './circle.ts'
 import type { Unit } from './conditions.ts'
+import { askStretch } from './derived/read-derived.ts'
 import type { Filter } from './filter.ts'
 import { placeOf } from './place.ts'
-import { ask, compile, tableOf } from './question.ts'
+import { compile, tableOf } from './question.ts'
 import { isSealed, NOTHING_KNOWN } from './sieve.ts'
 import { walkStretches } from './stretches.ts'
 import { findAddressed } from '../../core/penduduk/addresses.ts'
@@ -61,11 +61,10 @@ export async function findGroups(
   const place = packed.length > 0 ? sql`o.kode_desa` : sql`1`
   const groups: Group[][] = []
   for await (const stretch of walkStretches(act, filter)) {
-    const circle = await findCircle(act, stretch, { ...question, dilindungi: filter.dilindungi })
-    const found = await ask<Unopened>(
+    const found = await askStretch<Unopened>(
       act,
       question,
-      { circle, stretch },
+      stretch,
       (rows) => sql`select ${sql.join(chosen)} ${rows} group by ${sql.join([place, ...columns])}`,
     )
     groups.push(packed.length > 0 ? splitBySealed(act, found, sealed) : found)

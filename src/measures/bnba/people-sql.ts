@@ -87,7 +87,7 @@ export async function readAhead(act: Act, whole: Circle, wanted: Wanted): Promis
   }
   return withPlan(act, 'list', async () => {
     const ids = await findIds(act, sql`select unnest(${sealed.ids}) as id`)
-    const circle = await findAround(act, whole.kode_kabkota, ids, { hasRelatives: false })
+    const circle = await findAround(act, whole.kode_kabkota, ids, { hasRelatives: true })
     return { circle, sealed, held: await findHeld(act, circle, wanted) }
   })
 }
@@ -188,13 +188,18 @@ const RANK = sql`(case when a.hubungan_keluarga = 1 then 1000000 when a.hubungan
 
 const NAME = sql`coalesce(i.nama_norm, '')`
 
+/** The encrypted facts, from the joins of `openSealedOf`. */
+export const SEALED_COLUMNS: Readonly<Record<string, Sql>> = {
+  ...Object.fromEntries(SEALED_FACTS.map((name) => [name, sql.ref(`r.${name}`)])),
+  hamil: sql`coalesce(r.hamil, false)`,
+  sakit_menahun: sql`coalesce(r.sakit_menahun, false)`,
+}
+
 function ownColumns(circle: Circle): Record<string, Sql> {
   const ber_nik = circle.merged ? sql`(${HAS_NIK} or g.ber_nik is true)` : HAS_NIK
   return {
-    ...Object.fromEntries(SEALED_FACTS.map((name) => [name, sql.ref(`r.${name}`)])),
+    ...SEALED_COLUMNS,
     ...Object.fromEntries(ADDRESS_PARTS.map((name) => [name, sql.ref(`t.${name}`)])),
-    hamil: sql`coalesce(r.hamil, false)`,
-    sakit_menahun: sql`coalesce(r.sakit_menahun, false)`,
     isi: SEALED_ROW,
     lahir: BIRTH_YEAR,
     rentan_enc: sql`i.rentan_enc`,

@@ -14,7 +14,7 @@ import { familyJoinsSql, isOfHeadAndAid, isSummed, listReadBy, membersSql } from
 import { askedBy, type Filter } from './filter.ts'
 import type { Clause } from './list-facts.ts'
 import { AID, isOfOneself, peopleSql, readAhead, type Wanted } from './people-sql.ts'
-import { SEALED_FACTS, type Sieve, sieveOf } from './sieve.ts'
+import { isSealed, SEALED_FACTS, type Sieve, sieveOf } from './sieve.ts'
 import { inStretch, type Stretch } from './stretches.ts'
 
 type Sql = RawBuilder<unknown>
@@ -25,6 +25,8 @@ export interface Question {
   /** Conditions on `o` and `k`; in a list of families, `onMember` is for one member `o`. */
   where: readonly string[]
   onMember: readonly string[]
+  /** Those of `where` that ask no encrypted fact. */
+  plain: readonly string[]
   /** Aggregates over a family's members (rule-sql.ts). */
   answers: readonly string[]
   asked: readonly AskedFact[]
@@ -54,7 +56,9 @@ export async function compile(act: Act, filter: Filter, also: readonly AskedFact
   }
   const personal =
     unit === 'keluarga' ? clauses.filter((clause) => clause.some(({ tree }) => asksPerson(tree))) : []
-  const where = clauses.filter((clause) => !personal.includes(clause)).map(write)
+  const general = clauses.filter((clause) => !personal.includes(clause))
+  const where = general.map(write)
+  const plain = where.filter((_, n) => !general[n]?.some(({ tree }) => askedIn(tree).some(isSealed)))
   const onMember = personal.map(write)
   // what needs nothing of the family is answered while its members are counted
   const isOwn = personal.flat().every(({ tree }) => isAboutOneself(tree))
@@ -67,6 +71,7 @@ export async function compile(act: Act, filter: Filter, also: readonly AskedFact
   return {
     filter,
     where,
+    plain,
     onMember: isOwn ? [] : onMember,
     answers,
     asked,

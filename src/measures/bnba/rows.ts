@@ -4,12 +4,12 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
 import { comparePlaces, readPlace } from '../../core/penduduk/cells/read-place.ts'
 import type { RunAct } from '../../benefits/pembayaran/payees/recipients.ts'
-import { type Circle, findCircle } from './circle.ts'
 import type { ColumnKey } from './columns.ts'
 import { explainEmpty } from './contradictions.ts'
+import { askStretch } from './derived/read-derived.ts'
 import { type BnbaRow, describe, findCircleOf, requireColumns } from './describe.ts'
 import { type Filter, requireReadable, VILLAGE_DIGITS } from './filter.ts'
-import { ask, compile, type Question, tableOf, withListed } from './question.ts'
+import { compile, type Question, tableOf, withListed } from './question.ts'
 import { cutStretch, type Stretch, villageAfter, walkStretches } from './stretches.ts'
 import { countBnba } from './totals.ts'
 import { findAddressed } from '../../core/penduduk/addresses.ts'
@@ -84,12 +84,11 @@ async function findCounted(
   if (!stretch) return []
   const question = await compileRows(act, filter)
   const behind = after ? await behindSql(act, filter, after) : sql`true`
-  const circle = await findCircle(act, stretch, { ...question, dilindungi: filter.dilindungi })
   const table = sql.ref(tableOf(filter.unit))
-  return ask(
+  return askStretch(
     act,
     question,
-    { circle, stretch },
+    stretch,
     (
       rows,
     ) => sql`select ${table}.individu_id, ${table}.kode_desa, ${behind} as "isBehind", count(*) over ()::int as total
@@ -130,8 +129,7 @@ async function findPage(act: Act, filter: Filter, after: Found | null, most: num
     for (let rest = whole; rest.from <= rest.to; ) {
       const records = looks.shift()
       const stretch = records === undefined ? rest : await cutStretch(act, rest, records)
-      const circle = await findCircle(act, stretch, { ...question, dilindungi: filter.dilindungi })
-      found = [...found, ...(await findIn(act, question, { circle, stretch }, behind, most - found.length))]
+      found = [...found, ...(await findIn(act, question, stretch, behind, most - found.length))]
       if (found.length >= most) return found
       rest = { ...rest, from: villageAfter(stretch.to) }
     }
@@ -169,15 +167,15 @@ async function behindSql(
 function findIn(
   act: Act,
   question: Question,
-  where: { circle: Circle; stretch: Stretch },
+  stretch: Stretch,
   behind: RawBuilder<unknown> = sql`true`,
   most: number | null = null,
 ): Promise<Found[]> {
   const table = sql.ref(tableOf(question.filter.unit))
-  return ask<Found>(
+  return askStretch<Found>(
     act,
     question,
-    where,
+    stretch,
     (rows) => sql`select ${table}.individu_id, ${table}.kode_desa ${rows} and ${behind}
       order by ${orderSql(question.filter)} limit ${most}::int`,
   )
@@ -218,10 +216,10 @@ async function readBatch(
   const first = await walkStretches(act, filter, from).next()
   if (first.done) return null
   const stretch = dilindungi ? first.value : await cutStretch(act, first.value, BATCH)
-  const circle = await findCircle(act, stretch, { dilindungi, hasRelatives: true })
-  const found = await findIn(act, await compileRows(act, filter), { circle, stretch })
+  const found = await findIn(act, await compileRows(act, filter), stretch)
   const ids = found.map(({ individu_id }) => individu_id)
   if (ids.length === 0) return { rows: [], cursor: stretch.to }
+  const circle = await findCircleOf(act, filter, stretch.kode_kabkota, ids)
   const rows = await describe(act, circle, ids, { unit, columns })
   return { rows: await sortForWalk(act, rows), cursor: stretch.to }
 }

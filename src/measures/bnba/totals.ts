@@ -7,6 +7,7 @@ import { dimensionOf } from './dimension.ts'
 import { type Filter, requireReadable, VILLAGE_DIGITS } from './filter.ts'
 import { findGroups, type Group, splitByAddress } from './groups.ts'
 import { withListed } from './question.ts'
+import { isSealed } from './sieve.ts'
 
 /** The places by which a total is split: the digits of their codes, and within a village the parts of an address. */
 export const LEVELS = {
@@ -83,10 +84,15 @@ export async function countBnba(
     const hasIds = parts.length > 0 && !LEVELS.rt.parts.some((part) => filter.conditions[part])
     const address = hasIds ? [] : parts.map((name) => ({ subject: filter.unit, name }))
     const facts = [...address, ...(dimension?.facts ?? [])]
+    const isFew = (own: readonly Group[]): boolean => sumBy(own, ({ jumlah }) => jumlah) <= mostAddresses
+    // with ids, each person's encrypted facts would go to the database and back
+    if (hasIds && mostAddresses < Infinity && facts.some(isSealed)) {
+      const counted = await findGroups(act, filter, { digits, facts, hasIds: false })
+      if (!isFew(counted)) return { groups: counted, placed: [] }
+    }
     const found = await findGroups(act, filter, { digits, facts, hasIds })
     if (!hasIds) return { groups: found, placed: by ? found : [] }
-    const isFew = sumBy(found, ({ jumlah }) => jumlah) <= mostAddresses
-    return { groups: found, placed: isFew ? await splitByAddress(act, filter.unit, found) : [] }
+    return { groups: found, placed: isFew(found) ? await splitByAddress(act, filter.unit, found) : [] }
   })
   if (groups.length === 0) explainEmpty(filter)
   const count = (own: readonly Group[], within: Filter): Count & { cells: Cell[] } => ({

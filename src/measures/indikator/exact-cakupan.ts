@@ -1,14 +1,17 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { withPlan } from '../../platform/db/plans.ts'
-import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
+import { openTold, type Told } from '../../core/penduduk/protection/rentan.ts'
 import { UNKNOWN } from '../bnba/conditions.ts'
+import { askDerived } from '../bnba/derived/read-derived.ts'
 import { askedBy, type Filter, mayAsk } from '../bnba/filter.ts'
 import { INSURANCE, listReceivable } from '../bnba/programs.ts'
-import { walkStretches } from '../bnba/stretches.ts'
+import { compile, withListed } from '../bnba/question.ts'
+import { type Stretch, walkStretches } from '../bnba/stretches.ts'
 import type { Count } from '../bnba/totals.ts'
 import { findCakupanRows, POOREST } from './rows/cakupan-rows.ts'
+import type { AskedFact } from '../../benefits/program/facts/facts-in.ts'
 import { OLD, type Rentan } from '../../benefits/program/facts/vulnerable-groups.ts'
 
 /** How a list asks for everybody and for each group. None asks for a customary community, so that has no exact figure. */
@@ -46,7 +49,7 @@ export async function countExactCakupan(
     askedBy({ conditions }).every(([key, values]) => mayAsk(act.actor, key, values)),
   )
   const groups = lists.map(([kelompok]) => kelompok)
-  const rows = await withScope(act, SCOPE.publicList, () => countRows(act, place, groups))
+  const rows = await withListed(act, { dilindungi: false }, () => countRows(act, place, groups))
   const paid = listReceivable(act.actor).filter((kode) => kode !== INSURANCE)
   const linesOf = (own: readonly Row[], desil: readonly string[]): ExactLine[] =>
     lists.map(([kelompok, conditions], at) => {
@@ -70,20 +73,60 @@ export async function countExactCakupan(
   return { cakupan: linesOf(poor, poorest), cakupan_tanpa_desil: linesOf(unranked, [...ranks].toSorted()) }
 }
 
-async function countRows(act: Act, place: Filter, groups: readonly (Rentan | '')[]): Promise<Row[]> {
-  const counts = groups.map((one) => sql`count(*) filter (where ${sql.raw(one || 'true')})`)
-  const found: Row[] = []
-  for await (const stretch of walkStretches(act, place)) {
-    const { rows } = await withPlan(act, stretch.isWide ? 'figures' : 'list', () =>
-      findCakupanRows(act, stretch, groups.includes('disabilitas')),
-    )
-    const query = sql<Row>`
-      select case when not is_miskin then coalesce(desil || '-' || desil_sampai, ${UNKNOWN}) end as desil, is_menerima, is_disalurkan,
-        array[${sql.join(counts)}]::int[] as jumlah
-      from (${rows}) r group by 1, 2, 3`
-    found.push(
-      ...(await withPlan(act, stretch.isWide ? 'listWhole' : 'listHashed', () => query.execute(act.tx))).rows,
-    )
+type Groups = readonly (Rentan | '')[]
+
+async function countRows(act: Act, place: Filter, groups: Groups): Promise<Row[]> {
+  const found: Row[][] = []
+  for await (const stretch of walkStretches(act, place))
+    found.push((await countDerived(act, stretch, groups)) ?? (await countLive(act, stretch, groups)))
+  return found.flat()
+}
+
+const READ: readonly AskedFact[] = [
+  ...['desil', 'desil_sampai'].map((name) => ({ subject: 'keluarga' as const, name })),
+  ...['isi', 'bantuan', 'program', 'umur', 'jenis_kelamin', 'kepala_keluarga', 'ber_nik'].map((name) => ({
+    subject: 'individu' as const,
+    name,
+  })),
+]
+
+/** From the lists' derived rows; null where they cannot answer. Disability comes packed with each village's rows. */
+async function countDerived(act: Act, stretch: Stretch, groups: Groups): Promise<Row[] | null> {
+  const disabled = groups.indexOf('disabilitas')
+  const everybody = { unit: 'individu', wilayah: '', dilindungi: false, conditions: {} } as const
+  const found = await askDerived<Row & { isi: Buffer | null }>(
+    act,
+    await compile(act, everybody, READ),
+    stretch,
+    (rows) => sql`
+      select ${rowSql(groups)}, ${disabled === -1 ? sql`null` : sql`string_agg(isi, '')`} as isi
+      from (select o.kode_desa, o.isi, k.desil, k.desil_sampai, (k.desil_sampai <= ${POOREST}) is true as is_miskin,
+          o.bantuan as is_menerima, ${INSURANCE}::text <> any (o.program) as is_disalurkan, o.umur >= ${OLD} as lansia,
+          false as disabilitas, o.jenis_kelamin = 'P' and o.kepala_keluarga as kepala_perempuan, not o.ber_nik as belum_ber_nik
+        ${rows} and (k.desil is null or k.desil <= ${POOREST})) r
+      group by 1, 2, 3, kode_desa`,
+  )
+  const known = new Map<number, Told>()
+  for (const { isi, jumlah } of found ?? []) {
+    const count = (_: number, { disabilitas }: Told): void => {
+      if (disabilitas) jumlah[disabled] = (jumlah[disabled] ?? 0) + 1
+    }
+    if (isi) openTold(act.keystore, isi, count, known)
   }
   return found
+}
+
+async function countLive(act: Act, stretch: Stretch, groups: Groups): Promise<Row[]> {
+  const { rows } = await withPlan(act, stretch.isWide ? 'figures' : 'list', () =>
+    findCakupanRows(act, stretch, groups.includes('disabilitas')),
+  )
+  const query = sql<Row>`select ${rowSql(groups)} from (${rows}) r group by 1, 2, 3`
+  return (await withPlan(act, stretch.isWide ? 'listWhole' : 'listHashed', () => query.execute(act.tx))).rows
+}
+
+/** The columns of `Row`, grouped by the first three. */
+function rowSql(groups: Groups): RawBuilder<unknown> {
+  const counts = groups.map((one) => sql`count(*) filter (where ${sql.raw(one || 'true')})`)
+  return sql`case when not is_miskin then coalesce(desil || '-' || desil_sampai, ${UNKNOWN}) end as desil, is_menerima, is_disalurkan,
+    array[${sql.join(counts)}]::int[] as jumlah`
 }

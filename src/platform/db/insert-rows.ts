@@ -41,6 +41,11 @@ export async function insertReturning<T>(
   return written.rows
 }
 
+/** A `select` that gives these rows, at least one, with the types of a table's columns and in the order of the first row's fields. */
+export function rowsSql(table: Table, rows: readonly object[]): RawBuilder<unknown> {
+  return selectRows(columnsOf(table, Object.keys(rows[0] ?? {}), rows))
+}
+
 /** PostgreSQL refuses a statement with more than 65,535 parameters. */
 const MOST_VALUES = 60_000
 

@@ -5,6 +5,7 @@ import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import type { AskedFact } from '../../../benefits/program/facts/facts-in.ts'
 import { type Circle, findAround, findIds, inCircle } from '../circle.ts'
 import type { Unit } from '../conditions.ts'
+import { AID } from '../people-sql.ts'
 import { ask, compile } from '../question.ts'
 import { inStretch, type Stretch } from '../stretches.ts'
 
@@ -12,6 +13,7 @@ import { inStretch, type Stretch } from '../stretches.ts'
 export interface DerivedRow {
   individu_id: string
   keluarga_id: string
+  kode_desa: string
   [column: string]: unknown
 }
 
@@ -61,13 +63,25 @@ export const STORED: Readonly<Record<Unit, Readonly<Record<string, AskedFact>>>>
 const pathOf = ({ subject, name }: AskedFact): string => `${subject === 'individu' ? 'o' : 'k'}.${name}`
 const FACTS = [family('individu_id'), ...Object.values(STORED).flatMap((own) => Object.values(own))]
 
-/** The rows of a circle as this session sees it, by the statement that answers lists. The circle must hold whole families. */
-export async function deriveRows(act: Act, where: { circle: Circle; stretch?: Stretch }): Promise<Derived> {
+/** Each group of facts costs statements of its own. */
+const DEAR: readonly (readonly string[])[] = [AID, ['gagal_bayar']]
+
+/**
+ * The rows of a circle as this session sees it, by the statement that answers lists. The circle must hold whole families.
+ * Facts that are not `asked` may be null.
+ */
+export async function deriveRows(
+  act: Act,
+  where: { circle: Circle; stretch?: Stretch },
+  asked: readonly AskedFact[] = FACTS,
+): Promise<Derived> {
+  const spared = DEAR.filter((names) => !asked.some(({ name }) => names.includes(name))).flat()
+  const facts = FACTS.filter(({ name }) => !spared.includes(name))
   const everybody = { unit: 'individu', wilayah: '', dilindungi: false, conditions: {} } as const
-  const chosen = [...new Set(FACTS.map(pathOf))].map((path) => `${path} as "${path}"`)
+  const chosen = [...new Set(facts.map(pathOf))].map((path) => `${path} as "${path}"`)
   const found = await ask<Record<string, unknown>>(
     act,
-    await compile(act, everybody, FACTS),
+    await compile(act, everybody, facts),
     where,
     (rows) => sql`select ${sql.raw(chosen.join())} ${rows} order by o.kode_desa collate "C"`,
   )
@@ -78,9 +92,9 @@ export async function deriveRows(act: Act, where: { circle: Circle; stretch?: St
 function toRows(unit: Unit, found: readonly Record<string, unknown>[]): DerivedRow[] {
   const paths = Object.entries(STORED[unit]).map(([column, fact]) => [column, pathOf(fact)] as const)
   return found.map((one) => {
-    const row: DerivedRow = { individu_id: '', keluarga_id: '' }
+    const row: DerivedRow = { individu_id: '', keluarga_id: '', kode_desa: '' }
     for (const [column, path] of paths) row[column] = one[path]
-    row.program = (row.program as string[]).toSorted()
+    row.program = (row.program as string[] | undefined)?.toSorted()
     return row
   })
 }

@@ -29,7 +29,7 @@ export function rebuild(act: Act, kode_kabkota: string): Promise<string[]> {
     const differing: string[][] = []
     for (let rest = stretchOf(kode_kabkota); rest.from <= rest.to; ) {
       const stretch = await cutStretch(act, rest, BATCH)
-      const circle = await findCircle(act, stretch, { dilindungi: false, hasRelatives: true })
+      const circle = await findCircle(act, stretch, { dilindungi: false })
       const derived = await deriveStored(act, { circle, stretch })
       for (const unit of UNITS) {
         const stored = sql`${sql.table(TABLES[unit])} i where ${inStretch(stretch)}`

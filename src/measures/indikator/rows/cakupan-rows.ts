@@ -51,7 +51,7 @@ export async function findCakupanRows(
   readsHealth: boolean,
 ): Promise<{ rows: Sql; holders: Holders[] }> {
   const periode = periodeOf(act.now)
-  const circle = await findCircle(act, stretch, { dilindungi: false, hasRelatives: false })
+  const circle = await findCircle(act, stretch, { dilindungi: false })
   const holders = await findReceiving(act, circle, periode)
   const living = sql`${inStretch(stretch)} and i.status_hidup = 'hidup' and i.digabung_ke is null
     and i.dihapus_pada is null and i.protection_level = 'biasa'`
