@@ -20,6 +20,7 @@ import { getFamily } from '../../src/records/individu/keluarga/open-family.ts'
 import { findPerson } from '../../src/records/individu/open-person.ts'
 import { tellKematian } from '../../src/records/padan/kematian/settle-kematian.ts'
 import { openAkses } from '../../src/records/individu/akses.ts'
+import { assertDerivedTrue } from '../support/bnba/derived.ts'
 import { openCase } from '../support/browser.ts'
 import { caseWeb } from '../support/citizen/case-web.ts'
 import { sendOffice, type Who } from '../support/cases.ts'
@@ -109,8 +110,15 @@ async function assertPaid(family: Five, nama: string, periode: string): Promise<
   for (const who of ['sri', 'rina'] as const)
     assert.match(await readFamilyPage(ibu, who), new RegExp(`\\(BPNT\\) ${nama} menerima`))
   assert.match(await askPartner(ibu), /BPNT/)
+  const losses = await act(regency, 'hendra', async (a) => findLosses(a, await findPerson(a, ibu)))
+  assert.ok(losses.programs.includes('BPNT'))
+  await assertListed(ibu)
+  await assertDerivedTrue(regency, nama)
+  await assertListed(ibu)
+}
+
+async function assertListed(ibu: string): Promise<void> {
   await act(regency, 'hendra', async (a) => {
-    assert.ok((await findLosses(a, await findPerson(a, ibu))).programs.includes('BPNT'))
     for (const wilayah of [DESA, '3201']) {
       const filter = readFilter({ wilayah, menerima: 'BPNT' }, a.actor)
       const { rows } = await listBnba(a, filter, { columns: [], limit: 99 })

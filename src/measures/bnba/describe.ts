@@ -121,7 +121,7 @@ export async function describe(
   const opened =
     columns.length === 0 ? [] : [...ids, ...(columns.includes('kepala') ? shown.map(headOf) : [])]
   const facts = await findAddressed(act, opened)
-  const cards = await findNoKkBulk(act, columns.includes('no_kk') ? ids : [])
+  const cards = columns.includes('no_kk') ? await findNoKkBulk(act, ids) : null
   const wilayah = loadWilayah()
   const memberIds = new Map([...families].map(([id, own]) => [id, own.map((one) => one.individu_id)]))
   const relations = new Map(columns.includes('hubungan') ? await findRelations(act, circle, all) : [])
@@ -130,7 +130,7 @@ export async function describe(
     const members = familyOf(one)
     const [fakta, head] = [facts.get(individu_id), facts.get(headOf(one))]
     const derived: Partial<Record<ColumnKey, () => Value>> = {
-      no_kk: () => cards.get(individu_id) ?? null,
+      no_kk: () => cards?.get(individu_id) ?? null,
       hubungan: () => relations.get(individu_id) ?? null,
       kepala: () => (head ? shownName(head) : null),
       jumlah_anggota: () => members.length,

@@ -54,7 +54,10 @@ export async function findGroups(
   const chosen = [
     sql`left(${table}.kode_desa, ${sql.lit(digits)}) as kode, count(*)::int as jumlah`,
     sql`json_build_object(${sql.join(named)}) as facts`,
-    ...packed.map((name) => sql.raw(`string_agg(o.${name}, '') filter (where o.isi is not null) as ${name}`)),
+    ...(packed.includes('isi') ? [sql`string_agg(o.isi, '') as isi`] : []),
+    ...(packed.includes('lahir')
+      ? [sql`string_agg(o.lahir, '') filter (where o.isi is not null) as lahir`]
+      : []),
     ...(hasIds ? [sql`json_agg(${table}.individu_id) as ids`] : []),
   ]
   // a value holds one village at most
