@@ -7,8 +7,9 @@ import { findLines } from '../../src/benefits/penetapan/list/find-lines.ts'
 import { recordKuota } from '../../src/benefits/penetapan/record-kuota.ts'
 import { findAid, lookAid } from '../../src/administration/loket/family-aid.ts'
 import { findAltered } from '../../src/core/kepesertaan/hak/rounds.ts'
+import { PASSED_ANSWER } from '../../src/core/kepesertaan/passed-on.ts'
 import { nomorSementara } from '../../src/core/penduduk/individu.ts'
-import { changeIndividu } from '../../src/core/penduduk/change-individu.ts'
+import { changeIndividu, unsealIndividu } from '../../src/core/penduduk/change-individu.ts'
 import { HUBUNGAN } from '../../src/core/penduduk/keluarga/keluarga.ts'
 import { readFilter } from '../../src/measures/bnba/filter.ts'
 import { listBnba } from '../../src/measures/bnba/rows.ts'
@@ -20,7 +21,7 @@ import { getFamily } from '../../src/records/individu/keluarga/open-family.ts'
 import { findPerson } from '../../src/records/individu/open-person.ts'
 import { tellKematian } from '../../src/records/padan/kematian/settle-kematian.ts'
 import { openAkses } from '../../src/records/individu/akses.ts'
-import { assertDerivedTrue } from '../support/bnba/derived.ts'
+import { assertDerivedTrue, fillDerived } from '../support/bnba/derived.ts'
 import { openCase } from '../support/browser.ts'
 import { caseWeb } from '../support/citizen/case-web.ts'
 import { sendOffice, type Who } from '../support/cases.ts'
@@ -74,6 +75,11 @@ function join(individu_id: string, to: Five, mulai: string): Promise<unknown> {
   const nomor_anggota = nomorSementara(to.of('Bapak'))
   const sent = { individu_id, hubungan_keluarga: HUBUNGAN.lainnya, nomor_anggota, mulai, bukti }
   return sendOffice(regency, 'budi', joinKeluarga, { ...sent, peristiwa_id: randomUUID() })
+}
+
+function seal(individu_id: string): Promise<unknown> {
+  const sent = { peristiwa_id: randomUUID(), individu_id, diminta_oleh: 'diri' } as const
+  return sendOffice(regency, 'budi', sealIndividu, sent)
 }
 
 const plain = (html: string): string => textOf(html, ' ').replaceAll(/\s+/g, ' ')
@@ -241,12 +247,6 @@ test('while the change waits for a second officer, the next list still pays her,
 })
 
 test('a sealed member takes the amounts out of the history, and a sealed payee her entries', async () => {
-  const seal = (individu_id: string): Promise<unknown> =>
-    sendOffice(regency, 'budi', sealIndividu, {
-      peristiwa_id: randomUUID(),
-      individu_id,
-      diminta_oleh: 'diri',
-    })
   await seal(endah.of('Bayi'))
   assert.match(await historyOf(endah.keluarga_id), /\(PKH\) Mulai: ditetapkan Ibu Endah/)
   assert.doesNotMatch(await historyOf(endah.keluarga_id), /Rp/)
@@ -255,4 +255,24 @@ test('a sealed member takes the amounts out of the history, and a sealed payee h
   assert.match(await historyOf(endah.of('Ibu'), 'budi'), /Ibu Endah/, 'her case team')
   await seal(asih.of('Ibu'))
   assert.doesNotMatch(await readFamilyPage(makmur.keluarga_id), /BPNT|Asih/)
+})
+
+test('a departed payee’s derived row stays true when her old family is sealed and unsealed', async () => {
+  const unseal = (individu_id: string): Promise<unknown> =>
+    act(regency, 'budi', (a) =>
+      unsealIndividu(a, { individu_id, sumber: 'warga', tanggal_sumber: '2026-12-01' }),
+    )
+  const children = [asih.of('Sulung'), asih.of('Tengah'), asih.of('Bayi')]
+  await unseal(asih.of('Ibu'))
+  // this stop is hidden with the family
+  await testDb.owner.query(
+    `insert into kepesertaan (kepesertaan_id, program, status, keluarga_id, sumber, tanggal_sumber, kode_kabkota, warisan)
+     values ($1, 'BPNT', 'berhenti', $2, $3, '2026-12-31', '3201', true)`,
+    [randomUUID(), asih.keluarga_id, PASSED_ANSWER],
+  )
+  await fillDerived(regency)
+  for (const id of children) await seal(id)
+  await assertDerivedTrue(regency, 'sealing')
+  for (const id of children) await unseal(id)
+  await assertDerivedTrue(regency, 'unsealing')
 })

@@ -15,19 +15,12 @@ export type Touched = Record<Unit, readonly string[]>
 export async function findTouched(act: Act, kode_kabkota: string, ids: readonly string[]): Promise<Touched> {
   if (ids.length === 0) return { individu: [], keluarga: [] }
   return withScope(act, { ...SCOPE.staleMarks, ...SCOPE.oneRegency(kode_kabkota) }, async () => {
-    const payees = await findPayees(act, kode_kabkota, ids)
-    const records = [...(await findSeorangBulk(act, [...ids, ...payees])).values()].flat()
-    const here = sql`kode_kabkota = ${kode_kabkota}`
-    const theirs = sql`${here} and individu_id = any (${uuidArray(records)})`
-    // a decree's aid stays with the family that it names only while its payee lives near
-    const homes = await findIds(
-      act,
-      sql`select keluarga_id as id from anggota_keluarga where ${theirs}
-        union select keluarga_id from ringkas_orang where ${theirs}
-        union select keluarga_id from anggaran_nama where ${theirs}`,
-    )
-    const keluarga = [...new Set([...records, ...homes])]
-    const within = sql`${here} and keluarga_id = any (${uuidArray(keluarga)})`
+    const own = await findHomes(act, kode_kabkota, ids)
+    const payees = await findPayees(act, kode_kabkota, [...own.records, ...own.homes])
+    const paid = await findHomes(act, kode_kabkota, payees)
+    const records = [...own.records, ...paid.records]
+    const keluarga = [...new Set([...records, ...own.homes, ...paid.homes])]
+    const within = sql`kode_kabkota = ${kode_kabkota} and keluarga_id = any (${uuidArray(keluarga)})`
     const members = await findIds(
       act,
       sql`select individu_id as id from anggota_keluarga where ${within} and sampai is null
@@ -36,6 +29,25 @@ export async function findTouched(act: Act, kode_kabkota: string, ids: readonly 
     const roots = await findAkarBulk(act, members)
     return { individu: [...new Set([...records, ...members, ...roots.values()])], keluarga }
   })
+}
+
+/** Every record of these people, and the families that they are or were in. A family's id stays among the records. */
+async function findHomes(
+  act: Act,
+  kode_kabkota: string,
+  ids: readonly string[],
+): Promise<Record<'records' | 'homes', string[]>> {
+  if (ids.length === 0) return { records: [], homes: [] }
+  const records = [...(await findSeorangBulk(act, ids)).values()].flat()
+  const theirs = sql`kode_kabkota = ${kode_kabkota} and individu_id = any (${uuidArray(records)})`
+  // a decree's aid stays with the family that it names only while its payee lives near
+  const homes = await findIds(
+    act,
+    sql`select keluarga_id as id from anggota_keluarga where ${theirs}
+      union select keluarga_id from ringkas_orang where ${theirs}
+      union select keluarga_id from anggaran_nama where ${theirs}`,
+  )
+  return { records, homes }
 }
 
 /** A list's payee receives her family's aid also after she has left it. */
