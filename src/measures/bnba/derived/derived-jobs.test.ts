@@ -5,7 +5,7 @@ import { sql } from 'kysely'
 import { assertDerivedTrue, fillDerived } from '../../../../test/support/bnba/derived.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createFive } from '../../../../test/support/records/family-of-five.ts'
-import { act, actor, createCitizen, createRegency } from '../../../../test/support/regency.ts'
+import { act, actor, createCitizen, createRegency, DESA } from '../../../../test/support/regency.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { withClient } from '../../../platform/db/prepare-database.ts'
 import { SOURCES } from '../../../platform/db/stale/sources.ts'
@@ -14,6 +14,8 @@ import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.
 import { readConfig } from '../../../main/settings/config.ts'
 import { readRecords } from '../../../main/status/read-records.ts'
 import { distrustDerived } from '../../../main/worker/distrust-derived.ts'
+import { readFilter } from '../filter.ts'
+import { countBnba } from '../totals.ts'
 import { createDerivedJobs } from './derived-jobs.ts'
 import { rebuild } from './fill-derived.ts'
 import { refillMarked } from './refresh.ts'
@@ -91,6 +93,32 @@ test('sealing takes her family’s rows away at once, and only the others come b
   assert.deepEqual([await readNames(String(head)), await readSizes()], [[], []])
   await assertDerivedTrue(regency, 'sealing')
   assert.deepEqual([await readNames(String(head)), await readSizes()], [[], [4, 4, 4, 4]])
+})
+
+test('whom an earlier release seals without a mark, no list counts, and the next minute deletes her rows', async () => {
+  const count = async (): Promise<number[]> => {
+    const totals: number[] = []
+    for (const who of ['rina', 'hendra', 'ratna'] as const)
+      for (const unit of ['individu', 'keluarga'])
+        totals.push(
+          (await act(regency, who, (own) => countBnba(own, readFilter({ unit, wilayah: DESA }, own.actor))))
+            .total,
+        )
+    return totals
+  }
+  const id = await createFilled('Darmi')
+  const before = await count()
+  await read(
+    `update individu set protection_level = 'tersegel', nama_lengkap = null, nama_norm = null, kunci_cari = null,
+       lahir_nama_bi = null where individu_id = $1`,
+    id,
+  )
+  assert.deepEqual(
+    await count(),
+    before.map((total) => total - 1),
+  )
+  await run('bnba.ringkas')
+  assert.deepEqual(await readNames(id), [])
 })
 
 test('sealing does not wait for a fill that is writing her row, and her mark outlasts that fill', async () => {

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { hasUnmarkingProcess } from '../../../platform/db/pool.ts'
 import { noteStaleRegency } from '../../../platform/db/stale/note-stale.ts'
+import { MARKS } from '../../../platform/db/stale/read-marks.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import type { Job } from '../../../core/perkara/declare-feature.ts'
 import { findPopulatedKabkota } from '../../../records/padan/round-store.ts'
@@ -66,7 +67,7 @@ async function listDue(act: Act): Promise<string[]> {
   const until = new Date(act.now.getTime() + QUIET_MS)
   const { rows } = await sql<{ kode_kabkota: string; isBusy: boolean | null }>`
     select kode_kabkota, bool_or(tentang is null and waktu > ${since} and waktu < ${until}) as "isBusy"
-    from ringkas_basi group by kode_kabkota`.execute(act.tx)
+    from ${MARKS} m group by kode_kabkota`.execute(act.tx)
   const due = new Set(await listOutdated(act))
   for (const { kode_kabkota, isBusy } of rows) {
     if (isBusy) due.delete(kode_kabkota)
