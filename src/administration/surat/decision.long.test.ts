@@ -429,7 +429,7 @@ test('who asked for PKH and is only listed reads no approval', async () => {
   const desa = nextVillage()
   const nik = await createPassed('Bu Ina', null, null, desa)
   await owner.query(
-    "update usulan set program = 'PKH' from perkara p where p.perkara_id = usulan.perkara_id and individu_id = $1",
+    "update usulan set program = 'PKH' from perkara p where p.perkara_id = usulan.perkara_id and p.kode_kabkota = usulan.kode_kabkota and individu_id = $1",
     [uuidFrom('individu', 'Bu Ina')],
   )
   await runWithout(regency)
