@@ -137,7 +137,7 @@ function mapColumn(column: ReadColumn, reading: Reading): FoundColumn | null {
     ([text, meant]) => [text, reading.answers[wordParameter(as, text)] ?? meant] as const,
   )
   const codes = said.filter(
-    ([text, meant]) => meant !== UNREAD && meant !== list.guess?.(text) && list.isKnown(meant),
+    ([text, meant]) => meant !== UNREAD && meant !== list.guess?.(text, column.judul) && list.isKnown(meant),
   )
   return codes.length > 0 ? { as, codes: Object.fromEntries(codes) } : { as }
 }

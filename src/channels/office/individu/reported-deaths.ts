@@ -17,7 +17,9 @@ export async function lookReportedDeaths(
   const { rows } = await sql<{ individu_id: string; isInFile: boolean }>`
     select individu_id, false as "isInFile" from kematian_keterangan where ${own}
     union select individu_id, true from impor_beda
-    where ${own} and hal = 'meninggal' and tenggat is not null and pengganti_id is null and ditarik is not true`.execute(act.tx)
+    where ${own} and hal = 'meninggal' and tenggat is not null and pengganti_id is null and ditarik is not true`.execute(
+    act.tx,
+  )
   const told: [string, Cell][] = []
   for (const { individu_id, records, fakta } of members) {
     const found = rows.filter((row) => records.includes(row.individu_id))
