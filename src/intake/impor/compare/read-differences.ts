@@ -82,7 +82,7 @@ export async function readDifferences(
   )
   const account = await findAccount(act, impor)
   const lines = found.map((one): Line => {
-    const { kind, baris, hal, beda_id, semula, menjadi, nama_lengkap } = one
+    const { kind, baris, hal, beda_id, menjadi, nama_lengkap } = one
     const place = say('beda.baris', { baris: tellRow(account, baris) })
     const who = hal === 'anak' ? place : `${place}: ${menjadi.nama_lengkap ?? nama_lengkap}`
     const [before, after] = [formatBefore(one, kind, impor), formatAfter(one, names)]
