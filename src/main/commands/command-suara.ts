@@ -15,7 +15,7 @@ import { readOpusPackets } from '../../channels/citizen/help/ogg-opus.ts'
 import { root } from '../assembly/setara.ts'
 
 const WORDS_A_MINUTE = 130
-const KBIT_S = 14
+const KBIT_S = 13
 /** Questions sound like a telephone: people hear them on a slow connection, and there are many. */
 const SENTENCE_KBIT_S = 9
 const FRAME_MS = 60
