@@ -33,9 +33,10 @@ export async function openDifferences(run: ImporRun, impor: Impor): Promise<File
         kind === 'bantuan' ? { program } : { nik: nik ?? null, no_kk: no_kk ?? null },
       )
       const effect = kind === 'bantuan' ? formatAidEffect(program) : say(`beda.akibat.${kind}`)
+      const before = kind === 'bantuan' ? formatValues({ program: [] }) : say('belum_ada')
       const child = lines.find((one) => one.kind === kind && one.baris === baris)
       if (child) Object.assign(child, { who, after })
-      else lines.push({ kind, baris, who, before: say('belum_ada'), after, effect })
+      else lines.push({ kind, baris, who, before, after, effect })
     }
   return { ...known, lines: lines.sort((a, b) => a.baris - b.baris) }
 }
