@@ -7,6 +7,7 @@ import { openBook } from '../pembayaran/reconcile/book.ts'
 import { COMPLAINTS, type FindingKind, type Line, isAmong } from '../pembayaran/reconcile/line.ts'
 import { reconcile } from '../pembayaran/reconcile/reconcile.ts'
 import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
+import { isMisdirected } from '../pembayaran/reconcile/settle-place.ts'
 import { BATCH, selectVisible } from '../pembayaran/reconcile/walk-lines.ts'
 import type { State } from './own-anggaran.ts'
 
@@ -81,6 +82,8 @@ function markLines(lines: readonly Line[]): Pick<RoundCell, 'text' | 'tone' | 'j
     const text = say([`daftar_nama.temuan.${jenis}`, `jenis_temuan.${jenis}`])
     return { text, tone: jenis === 'tanpa_kabar' ? 'warn' : 'bad', jenis }
   }
-  const { state } = lines.find(({ outstanding }) => outstanding > 0) ?? lines[0] ?? {}
+  const { state, reports } = lines.find(({ outstanding }) => outstanding > 0) ?? lines[0] ?? {}
+  if (state === 'gagal' && reports?.slice(-1).some(isMisdirected))
+    return { text: say('daftar_nama.temuan.rekening_lain'), tone: 'warn' }
   return state && { text: say(`daftar_nama.keadaan.${state}`), tone: state === 'dibayar' ? 'paid' : 'warn' }
 }

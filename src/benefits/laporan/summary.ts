@@ -135,6 +135,7 @@ function listSums({ scheme: { anggaran } }: Laporan, all: readonly Round[]): Cel
   if (rounds.length === 0)
     return [...budget, [say('lpj.kolom.owed'), say('lpj.tidak_diketahui'), say('lpj.kosong')]]
   const year = addRounds(rounds)
+  const misdirected = sumBy(rounds, (round) => round.misdirected)
   const cells = amountCells(year)
   const notes: Partial<Record<string, string>> = {
     owed: tellDoubts(year, rounds.some(isRecorded)),
@@ -147,7 +148,15 @@ function listSums({ scheme: { anggaran } }: Laporan, all: readonly Round[]): Cel
     ...(rounds.some(({ period }) => period.closed)
       ? [[say('lpj.kolom.adjusted'), year.adjusted, say('lpj.arti.adjusted')]]
       : []),
-    ...(anggaran ? [[say('lpj.sisa_pagu'), anggaran.pagu - year.paid, say('lpj.arti.sisa_pagu')]] : []),
+    ...(anggaran ? listBudgetLeft(anggaran.pagu - year.paid, misdirected) : []),
+  ]
+}
+
+function listBudgetLeft(unspent: number, misdirected: number): Cell[][] {
+  if (misdirected === 0) return [[say('lpj.sisa_pagu'), unspent, say('lpj.arti.sisa_pagu')]]
+  return [
+    [say('lpj.salah_kirim'), misdirected, say('lpj.arti.salah_kirim')],
+    [say('lpj.sisa_pagu'), unspent - misdirected, say('lpj.arti.sisa_salah_kirim')],
   ]
 }
 

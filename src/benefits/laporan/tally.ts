@@ -6,6 +6,7 @@ import {
   reopensPeriod,
   type Resolution,
 } from '../pembayaran/reconcile/line.ts'
+import { sumMisdirected } from '../pembayaran/reconcile/settle-place.ts'
 import { addAmounts, createTotals, type Totals } from '../pembayaran/reconcile/totals.ts'
 import type { Run } from '../pembayaran/reconcile/walk-lines.ts'
 import { Checks } from './checks.ts'
@@ -26,6 +27,8 @@ export interface Round {
   period: Period
   totals: Totals
   hasFindings: boolean
+  /** Rupiah that lie in other accounts than were ordered. They are in none of the totals. */
+  misdirected: number
 }
 
 /** The findings of one kind that have the same answer and ending. */
@@ -95,7 +98,7 @@ export async function* tallyPeriods(
     const book = await openPeriod(run, laporan, periode)
     const [period] = book.periods
     if (!period) continue
-    const round = { period, totals: createTotals(period), hasFindings: false }
+    const round = { period, totals: createTotals(period), hasFindings: false, misdirected: 0 }
     tally.rounds.push(round)
     for await (const all of walkAccount(run, laporan, book)) {
       const findings = all.flatMap((line) => line.findings)
@@ -112,6 +115,7 @@ export async function* tallyPeriods(
 
 function addLine(tally: Tally, round: Round, line: AccountLine): void {
   addAmounts(round.totals, line)
+  round.misdirected += sumMisdirected(line.reports)
   const place = isSealed(line) ? 'sealed' : (line.kode_desa ?? 'nobody')
   const village = tally.villages.get(place) ?? createTotals({ closed: null })
   tally.villages.set(place, village)
@@ -154,14 +158,15 @@ function addFinding(
   const { jenis, jumlah, putusan } = finding
   const hasil = putusan?.hasil ?? null
   const ending = formatEnding(officers, finding)
+  const answer = formatAnswer(finding)
   const keyOf = ({ keterangan, answerers, earlier }: Details): string =>
-    `${jenis} ${ending} ${hasil} ${keterangan} ${answerers} ${earlier} ${day === null}`
+    `${jenis} ${ending} ${hasil} ${keterangan} ${answerers} ${earlier} ${day === null} ${answer}`
   const details = groups.size < MOST_GROUPS || groups.has(keyOf(wanted)) ? wanted : NO_DETAILS
   const group = groups.get(keyOf(details)) ?? {
     ...details,
     jenis,
     hasil,
-    answer: formatAnswer(finding),
+    answer,
     ending,
     periods: new Set<string>(),
     days: new Set<string>(),

@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { seesProtected } from '../../platform/db/protection.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { type Book, openBook } from '../pembayaran/reconcile/book.ts'
-import type { Finding, Line } from '../pembayaran/reconcile/line.ts'
+import { type Finding, isRepeat, type Line } from '../pembayaran/reconcile/line.ts'
 import { isInOutsideSums } from '../pembayaran/reconcile/recount.ts'
 import { levelFor, type Run, selectVisible, withoutComplaints } from '../pembayaran/reconcile/walk-lines.ts'
 import type { Laporan } from './laporan.ts'
@@ -36,11 +36,16 @@ export async function* walkAccount(run: Run, laporan: Laporan, book: Book): Asyn
     const sorted = batch.toSorted(
       (a, b) => Number(a.holder_id > b.holder_id) - Number(a.holder_id < b.holder_id),
     )
-    const lines = sorted.flatMap((line) => selectLine(laporan, line))
+    const lines = sorted.flatMap(withoutRepeats).flatMap((line) => selectLine(laporan, line))
     for (const line of lines) line.isInDispute = isInDispute
     const isPlaced = lines.every((line) => line.kode_desa !== null || line.shown !== 'named')
     yield isPlaced ? lines : await run((act) => addVillages(act, laporan, lines))
   }
+}
+
+function withoutRepeats(line: TracedLine): TracedLine[] {
+  if (!line.findings.some(isRepeat)) return [line]
+  return line.isPast ? [] : [{ ...line, findings: line.findings.filter((one) => !isRepeat(one)) }]
 }
 
 async function hasDispute(act: Act, laporan: Laporan, book: Book): Promise<boolean> {

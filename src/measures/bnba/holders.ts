@@ -12,7 +12,7 @@ import { findBarred } from '../../records/individu/barred.ts'
 import { bookedHomesSql, findFollowed } from '../../core/kepesertaan/follow-payees.ts'
 import { HELD_HOMES } from '../../core/penduduk/penerima.ts'
 import { findLocalRecipients, type LocalAid } from '../../core/kepesertaan/local-aid.ts'
-import { isDeniedSql } from '../../core/kepesertaan/denied-reports.ts'
+import { isDeniedSql, isRedirectedSql } from '../../core/kepesertaan/denied-reports.ts'
 
 /**
  * The people or the families of whom something is true. Each kind is read by a statement of its own and goes into the list's
@@ -147,7 +147,7 @@ export function findUnpaid(act: Act, circle: Circle): Promise<Holders[]> {
     circle,
     sql`select program, individu_id, keluarga_id from (
         select distinct on (individu_id, keluarga_id, program) individu_id, keluarga_id, program, keadaan from pembayaran b
-        where ${inCircle(circle, 'b', 'individu_id', 'keluarga_id')} and not ${isDeniedSql('b')}
+        where ${inCircle(circle, 'b', 'individu_id', 'keluarga_id')} and not ${isDeniedSql('b')} and not ${isRedirectedSql('b')}
         order by individu_id, keluarga_id, program, tanggal desc, periode desc, waktu desc, pembayaran_id) b
       where keadaan = any (${FAILED}::text[])`,
   )

@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import { formatTanggal, formatTanggalOf } from '../../../platform/lib/words/format.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
-import type { Resolution } from '../../pembayaran/reconcile/line.ts'
+import { HELD, isAmong, type Resolution } from '../../pembayaran/reconcile/line.ts'
 import type { LineEvent } from './replay-line.ts'
 import type { TracedFinding } from './trace-findings.ts'
 
@@ -38,7 +38,8 @@ export function formatAnswerers(officers: Officers, answer: Resolution): string 
   return `${formatOfficers(officers, answer)}, ${formatTanggalOf(bahasaShown(), answer.waktu)}`
 }
 
-export function formatAnswer({ putusan, ending }: TracedFinding): string {
+export function formatAnswer({ jenis, putusan, ending }: TracedFinding): string {
+  if (putusan?.hasil === 'dibawa' && isAmong(HELD, jenis)) return say('lpj.jawaban_ulang')
   if (putusan) return formatResult(putusan.hasil)
   return say(ending === undefined ? 'lpj.belum_dijawab' : 'lpj.tanpa_jawaban')
 }

@@ -134,7 +134,7 @@ function listDenial(today: Line, { line, finding }: Episode): Resolution[] {
   const answer = today.findings.find(({ isDenied }) => isDenied)?.putusan
   const last = line.reports.at(-1)?.of
   const isOwn = isAmong(['gagal', 'kurang'], finding.jenis) && last && isFoundShort(last)
-  return answer && isOwn ? [{ ...answer, keterangan: null }] : []
+  return answer && isOwn ? [{ ...answer, keterangan: null, deniedAs: answer.jenis }] : []
 }
 
 /** It is as hidden as its people are today, and as the line that it has become. */

@@ -526,7 +526,8 @@ function findRival(pool: Pool, placed: Placed, shelves: readonly Shelf[]): Store
         rows.every(
           (old) =>
             // one sender must not correct another account away
-            (!isRedirected(old) || isRedirected(placed.report)) &&
+            (!isRedirected(old) ||
+              (isRedirected(placed.report) && old.keadaan === placed.report.row.keadaan)) &&
             (isAgainstPaid || !saysSame(old, placed)) &&
             (member === null || (old.disebut_id ?? member) === member),
         ),

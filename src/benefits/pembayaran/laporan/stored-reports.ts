@@ -55,6 +55,8 @@ export interface StoredReport {
   isDenied?: true
   /** Set in the same way on one that went to another account, until two officers have answered. */
   isHeld?: true
+  /** Set in the same way on a return from that other account, which takes nothing from the payee. */
+  isRecovered?: true
   /** By month, the rupiah of a sum for several periods. Missing: it is divided evenly. */
   parts?: ReadonlyMap<string, number>
 }

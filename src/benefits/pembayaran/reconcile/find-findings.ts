@@ -72,7 +72,7 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
   }
   const corrected = reports.filter(({ of }) => of.ditandai === 'ralat' || of.correctedAt)
   add('diralat', corrected, undefined, corrected.findLast(({ of }) => of.correctedAt)?.of.correctedAt)
-  const refunds = findRefunds(place, reports)
+  const refunds = [...reports.filter(({ of }) => of.isRecovered), ...findRefunds(place, reports)]
   add(
     'disetor',
     refunds,

@@ -14,7 +14,7 @@ import { findComplaints } from './complaints.ts'
 import { listPeriods, listSchemes, periodOf, type Scheme } from './scheme.ts'
 
 /** Raise it when the rules of reconciliation change, so that every period is counted again. */
-const RULES = 6
+const RULES = 7
 
 /** A programme's periods that must be counted, each with the digest of its sources. */
 export interface Stale {

@@ -43,7 +43,9 @@ export function judgeOrders({ place, reports }: Evidence): Found[] {
 
 /** Money that went to another account than the order's. Once answered, it stays in the account with that answer. */
 export function judgeAccounts({ reports }: Evidence): Found[] {
-  const redirected = reports.filter(({ of }) => of.ditandai === 'rekening_lain')
+  const redirected = reports.filter(
+    ({ of }) => of.ditandai === 'rekening_lain' && !of.isRecovered && of.keadaan !== 'dikembalikan',
+  )
   if (redirected.length === 0) return []
   const held = redirected.filter(({ of }) => of.isHeld)
   const isHeld = held.length > 0

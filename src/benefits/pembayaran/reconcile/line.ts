@@ -141,6 +141,13 @@ export interface Resolution {
   petugas_id: string | null
   sampai: Date
   waktu: Date
+  /** Of a copy that carries a denied payment forward: the kind of finding that was answered. */
+  deniedAs?: FindingKind | null
+}
+
+/** It only carries forward a payment whose own finding every reader of the line sees, so it is not listed or counted again. */
+export function isRepeat({ putusan }: Pick<Finding, 'putusan'>): boolean {
+  return isAmong(HELD, putusan?.deniedAs ?? null)
 }
 
 /** A complaint opens a closed period again, until it is answered and what it has won is paid. */

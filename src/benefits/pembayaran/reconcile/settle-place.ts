@@ -21,10 +21,36 @@ export function selectReports({ months }: Period, reports: readonly StoredReport
           jumlah && sumBy(inside, (month) => of.parts?.get(month) ?? shareOf(jumlah, spanned.length, month)),
       })
   }
-  return selected
+  return selected.some(({ of }) => of.ditandai === 'rekening_lain') ? markRecovered(selected) : selected
+}
+
+/** Returns from another account come first, because a line's last report says what became of the payee's own money. */
+function markRecovered(reports: PeriodReport[]): PeriodReport[] {
+  if (!reports.some(isMisdirected)) return reports
+  const returns = reports.filter(({ of }) => of.ditandai === 'rekening_lain' && of.keadaan === 'dikembalikan')
+  const recovered = returns.map(
+    ({ of, jumlah }): PeriodReport => ({
+      of: { ...of, keadaan: 'lain', kata_pengirim: null, isRecovered: true },
+      jumlah,
+    }),
+  )
+  return [...recovered, ...reports.filter((one) => !returns.includes(one))]
+}
+
+/** It went to another account, and nobody has found that it reached the payee. */
+export function isMisdirected({ of }: PeriodReport): boolean {
+  return of.ditandai === 'rekening_lain' && Boolean(of.isHeld ?? of.isDenied)
+}
+
+/** The rupiah that are still in other accounts. A return without an amount is of all. */
+export function sumMisdirected(reports: readonly PeriodReport[]): number {
+  const sent = sumBy(reports.filter(isMisdirected), ({ jumlah }) => jumlah ?? 0)
+  const back = sumBy(reports, ({ of, jumlah }) => (of.isRecovered ? (jumlah ?? sent) : 0))
+  return Math.max(sent - back, 0)
 }
 
 function applyAnswers(of: StoredReport, months: readonly string[]): StoredReport {
+  if (of.ditandai === 'rekening_lain' && of.keadaan === 'dikembalikan') return of
   if (of.denied?.some((month) => months.includes(month))) return { ...of, keadaan: 'lain', isDenied: true }
   const isHeld = of.ditandai === 'rekening_lain' && !of.accepted?.some((month) => months.includes(month))
   return isHeld ? { ...of, keadaan: 'lain', isHeld } : of

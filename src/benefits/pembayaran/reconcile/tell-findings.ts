@@ -11,6 +11,7 @@ import { dateOf } from '../../../core/periode/wib.ts'
 import { findRecordBulk, mayOpen } from '../../../records/individu/open-person.ts'
 import { findVillages } from '../catatan/find-names.ts'
 import { formatStatus } from '../format-status.ts'
+import type { StoredReport } from '../laporan/stored-reports.ts'
 import { findReplaced, type Replaced } from '../payment-store.ts'
 import type { Line, PeriodReport } from './line.ts'
 import type { Listed } from './list-findings.ts'
@@ -169,8 +170,10 @@ function tellReport({ of, jumlah }: PeriodReport, replaced: ReadonlyMap<string, 
 
 /** Cash that nobody fetched is stored under the status of an untouched account, whose name no village knows. */
 export function tellStatus(
-  report: Pick<Replaced, 'keadaan' | 'kata_pengirim'> & { isDenied?: true; isHeld?: true },
+  report: Pick<Replaced, 'keadaan' | 'kata_pengirim'> &
+    Pick<StoredReport, 'isDenied' | 'isHeld' | 'isRecovered'>,
 ): string {
+  if (report.isRecovered) return say('buku.kembali_rekening_lain')
   if (report.isHeld) return say('buku.rekening_lain')
   if (report.isDenied) return say('buku.disangkal')
   return report.keadaan === 'tidak_transaksi' ? say('buku.belum_diambil') : formatStatus(report)

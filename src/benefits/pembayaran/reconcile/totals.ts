@@ -7,6 +7,7 @@ import {
   COMPLAINTS,
   type FindingKind,
   isAmong,
+  isRepeat,
   type Line,
   type LineState,
   type Owner,
@@ -120,7 +121,7 @@ export function addFindings(totals: Totals, line: Line): void {
   if (line.handover) addHandover(totals, line.handover, line.segel === 2)
   for (const { jenis, owner, jumlah, due, putusan } of findings) {
     if (putusan) {
-      totals.resolved += 1
+      if (!isRepeat({ putusan })) totals.resolved += 1
       continue
     }
     let same = totals.open.find((one) => one.jenis === jenis && one.owner === owner)

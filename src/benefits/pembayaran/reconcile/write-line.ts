@@ -100,7 +100,8 @@ function findHandover({ book, place }: Evidence, line: Line): Line['handover'] {
 function carryDenied({ findings }: Line): void {
   const answer = findings.find(({ isDenied }) => isDenied)?.putusan
   const failure = findings.find(({ jenis }) => jenis === 'gagal' || jenis === 'kurang')
-  if (answer && failure) failure.putusan ??= { ...answer, jenis: failure.jenis, keterangan: null }
+  if (answer && failure)
+    failure.putusan ??= { ...answer, jenis: failure.jenis, keterangan: null, deniedAs: answer.jenis }
 }
 
 /** A line is as hidden as its payee. An outside role was told that her row is about nobody, so such rows are hidden too. */

@@ -184,6 +184,55 @@ test('a report without NIKs is read as it comes, and money to another account is
   assert.deepEqual([await sumUp(program, '2026-12'), await countSms()], [[600_000, 'tanpa_kabar 1'], 1])
 })
 
+test('money in another account lowers the budget until it comes back, which takes nothing from the payee', async () => {
+  const { program, openRound, named } = await order([sari, '0077000001'], [tono, '0077000002'])
+  const read = async (path: string) =>
+    textOf(mainOf((await ask('hendra', 'GET', `/petugas/program/${program}${path}`)).body), ' ').replaceAll(
+      /\s+/g,
+      ' ',
+    )
+  const readSums = async () => {
+    const account = await read('/laporan')
+    const rupiah = (label: string) =>
+      Number(new RegExp(`${label} ([\\d.]+)`).exec(account)?.[1]?.replaceAll('.', '') ?? 0)
+    return {
+      spent: rupiah('Anggaran') - rupiah('Sisa anggaran'),
+      paid: rupiah('Dibayar'),
+      elsewhere: rupiah('Terkirim ke rekening lain'),
+    }
+  }
+  await send([HEAD, row('77000001', 'SARIYEM'), row('9977665544', 'TONO')], named)
+  assert.deepEqual(await readSums(), { spent: 600_000, paid: 300_000, elsewhere: 300_000 })
+  await testDb.setJam('2026-11-12T09:00:00+07:00')
+  await answer(program, 'ulang')
+  assert.match(await read(''), /Tono .{0,80}Rekening lain/)
+  assert.match(await read(''), /\b1 sudah dijawab/)
+  assert.doesNotMatch(await read('/laporan'), /Gagal atau dikembalikan/)
+  await testDb.setJam('2026-12-03T09:00:00+07:00')
+  await openRound(2)
+  await send([HEAD, row('77000002', 'TONO', 'BERHASIL', '03/12/2026')], { ...named, 'semua.ralat': 'tidak' })
+  assert.deepEqual(await readSums(), { spent: 900_000, paid: 600_000, elsewhere: 300_000 })
+  assert.match(await read('/laporan'), /Rekening lain 1 300\.000 Tidak dibayar: kirim uangnya/)
+  assert.doesNotMatch(await read('/laporan'), /Gagal atau dikembalikan/)
+  await testDb.setJam('2026-12-09T09:00:00+07:00')
+  await send([HEAD, row('9977665544', 'TONO', 'RETUR', '09/12/2026')], { ...named, 'semua.ralat': 'ya' })
+  assert.deepEqual(await readSums(), { spent: 600_000, paid: 600_000, elsewhere: 0 })
+  assert.deepEqual(
+    [await sumUp(program), await readOwn(tono, program)],
+    [[600_000, 'disetor 1'], ['dibayar']],
+  )
+})
+
+test('a return from another account before the answer neither settles the finding nor stops the second transfer', async () => {
+  const { program, openRound, named } = await order([sari, '0088000001'], [tono, '0088000002'])
+  const back = row('9988112233', 'TONO', 'RETUR')
+  await send([HEAD, row('88000001', 'SARIYEM'), row('9988112233', 'TONO'), back], named)
+  assert.deepEqual(await sumUp(program), [300_000, 'disetor 1', 'rekening_lain 1'])
+  await answer(program, 'ulang')
+  await testDb.setJam('2026-12-03T09:00:00+07:00')
+  assert.equal((await openRound(2)).match(/Tono/g)?.length, 2)
+})
+
 test('our own file asks nothing, and another account beside a NIK takes back a payment stored without one', async () => {
   const { program, file, named } = await order([sari, '0022000001'], [tono, '0022000002'])
   const filled = file.replaceAll(/"?300000"?,[^,]*,[^,]*/g, '300000,BERHASIL,2026-11-10')
