@@ -65,6 +65,35 @@ export async function addNames(act: Act, sent: Sent, wanted: readonly Wanted[]):
   return judged
 }
 
+/** Somebody who can't be added. `rival_id`: who is asked for with them, and would get their family's place. */
+export interface LeftOut {
+  individu_id: string
+  why: Refusal
+  rival_id: string | undefined
+}
+
+/** Whom `addPenerima` would refuse or pass over. Stores nothing. */
+export async function findLeftOut(act: Act, sent: Sent, ids: readonly string[]): Promise<LeftOut[]> {
+  const state = await lockDraft(act, sent.anggaran_id)
+  const wanted = ids.map((individu_id) => ({ individu_id }))
+  const judged = await judgeNames(act, state, sent, wanted)
+  const refused = ids.flatMap((individu_id, at) => {
+    const why = judged[at]
+    return typeof why === 'string' ? { individu_id, why } : []
+  })
+  const passed = refused.flatMap(({ individu_id, why }) => (why === 'sudah_ada' ? individu_id : []))
+  const people = await findNameable(act, state.anggaran, passed)
+  const places = new Map(
+    judged
+      .filter((one) => typeof one !== 'string')
+      .map((one) => [holderOfNama(state.anggaran, one), one.individu_id]),
+  )
+  return refused.map((one) => {
+    const person = people.get(one.individu_id)
+    return { ...one, rival_id: person && places.get(holderOfNama(state.anggaran, person)) }
+  })
+}
+
 /** For each the row that it would become, or why it can't. Stores nothing. */
 export async function judgeNames(
   act: Act,

@@ -229,6 +229,28 @@ test('a ticked candidate stays ticked on the next page, unless she has been seal
   assert.doesNotMatch(await send('2'), /Nining|checked/)
 })
 
+test('a ticked name that cannot be added is named with its reason, and nobody is added until the officer has chosen', async () => {
+  const { program } = await open('rina', 'Serumah', [sari], 2)
+  const ahmad = await createFamily(regency, 'Ahmad', DESA, { others: ['Siti'] })
+  const siti = ahmad.others[0] ?? assert.fail()
+  const page = `/petugas/program/${program}`
+  const add = (people: Payee[], peristiwa_id = randomUUID()) =>
+    postForm(app, 'rina', `${page}/calon`, {
+      cari: '',
+      mulai_tahap: '2',
+      peristiwa_id,
+      calon_dipilih: people.map((one) => one.individu_id),
+    })
+  const both = await add([siti, ahmad, sari])
+  assert.equal(both.statusCode, 422)
+  assert.match(both.body, /Ahmad dan Siti satu keluarga.*Sariyem: Orang ini atau keluarganya sudah ada/)
+  assert.equal(both.body.match(/" checked/g)?.length, 3)
+  assert.doesNotMatch((await ask('rina', 'GET', page)).body, /nama dalam draf/)
+  const pressed = randomUUID()
+  for (const _twice of [1, 2]) assert.equal((await add([siti], pressed)).headers.location, `${page}/penerima`)
+  assert.match((await add([ahmad])).body, /Ahmad: Orang ini atau keluarganya sudah ada/)
+})
+
 test('a kelurahan is warned that it has no village fund', async () => {
   for (const [sumber_dana, isWarned] of [
     ['Dana Desa', true],

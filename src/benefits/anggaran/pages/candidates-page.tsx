@@ -6,6 +6,7 @@ import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { birthOf } from '../../../core/penduduk/individu.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { sayFault } from '../../../core/perkara/office/form-state.ts'
+import type { LeftOut } from '../add-penerima.ts'
 import { compareDraft } from '../checks/check-people.ts'
 import { findCandidates, findLiving, type Found, MOST_CANDIDATES } from '../find-candidates.ts'
 import { findDoubts } from '../find-doubts.ts'
@@ -26,6 +27,7 @@ export interface CandidatesAsked {
   /** The ids of those who are ticked, on whichever page or search. */
   ticked?: readonly string[]
   faults?: readonly FieldFault[]
+  leftOut?: readonly LeftOut[]
 }
 
 type Candidate = ShownName & { individu_id: string }
@@ -54,8 +56,9 @@ export async function showCandidates(
   asked: CandidatesAsked,
 ): Promise<Shown> {
   const { anggaran_id, program, nama, mendadak, kode_desa } = state.anggaran
-  const { cari, tercantum_id, mulai_tahap, faults = [] } = asked
+  const { cari, tercantum_id, mulai_tahap } = asked
   const listing = await readListing(act, deps, state, asked)
+  const faults = listFaults(asked, listing)
   const place = tercantum_id && { anggaran_id, tercantum_id, ...(mulai_tahap && { mulai_tahap }) }
   const addressOf = (id: string): string =>
     place
@@ -72,11 +75,7 @@ export async function showCandidates(
     <form method="post">
       <a href={programAddress(program)}>{`‹ ${nama}`}</a>
       <h1>{title}</h1>
-      {faults.map((fault) => (
-        <p class="card problem" role="alert">
-          {sayFault(fault)}
-        </p>
-      ))}
+      <Faults faults={faults} />
       {place && (
         <p>
           <a href={actAddress('changePenerima', place)}>{say('anggaran.ahli_waris')}</a>
@@ -118,6 +117,19 @@ async function readListing(
     kept: shown.filter((one) => !onPage.has(one.individu_id)),
     hasMore: all.length > end,
   }
+}
+
+/** Names only whom the page shows. Whoever has a family's place already may be sealed. */
+function listFaults({ faults = [], leftOut = [] }: CandidatesAsked, { found, kept }: Listing): string[] {
+  if (leftOut.length === 0) return faults.map(sayFault)
+  const names = new Map([...found, ...kept].map((one) => [one.individu_id, one.nama]))
+  const told = leftOut.map(({ individu_id, why, rival_id = '' }) => {
+    const [nama, lain] = [names.get(individu_id), names.get(rival_id)]
+    if (nama && lain) return say('anggaran.calon_sekeluarga', { nama, lain })
+    const kata = sayFault(`galat.calon_${why}`)
+    return nama ? say('anggaran.calon_ditolak', { nama, kata }) : kata
+  })
+  return [say('anggaran.calon_belum'), ...new Set(told)]
 }
 
 export async function readCandidates(
@@ -168,6 +180,17 @@ async function describeCandidates(
   })
 }
 
+function Faults({ faults }: { faults: readonly string[] }): VNode | null {
+  if (faults.length === 0) return null
+  return (
+    <div class="card problem" role="alert">
+      {faults.map((fault) => (
+        <p>{fault}</p>
+      ))}
+    </div>
+  )
+}
+
 function Search({ cari }: { cari: string }): VNode {
   return (
     <div class="row" role="search" aria-label={say('anggaran.cari')}>
@@ -208,7 +231,9 @@ function Ticks(props: ListingProps & { peristiwa_id: string }): VNode | null {
       {found.length > 0 && (
         <fieldset class="field">
           <legend>{props.heading}</legend>
-          <span class="hint">{say('anggaran.saran.petunjuk')}</span>
+          <span class="hint">
+            {say('anggaran.saran.petunjuk')} {anggaran.unit === 'keluarga' && say('anggaran.saran.satu_nama')}
+          </span>
           <Boxes names={found} ticked={asked.ticked ?? []} />
         </fieldset>
       )}

@@ -7,7 +7,7 @@ import { requireRole } from '../../../platform/http/session.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { findAnggaran } from '../../../core/kepesertaan/anggaran.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
-import { addPenerima, MOST_ADDED } from '../add-penerima.ts'
+import { addPenerima, findLeftOut, type LeftOut, MOST_ADDED } from '../add-penerima.ts'
 import { getState, isOwner, OWNERS, refuse, type State } from '../own-anggaran.ts'
 import { candidatesAddress, namesAddress } from '../say-anggaran.ts'
 import { KodeProgram } from '../../pembayaran/reconcile/decide-findings.ts'
@@ -61,12 +61,12 @@ export function addLocalPages(scope: FastifyInstance, deps: PageDeps): void {
       ...(mulai_tahap && { mulai_tahap }),
       cari,
       halaman: Number(halaman ?? 1),
-      ticked: [calon_dipilih].flat(),
+      ticked: [...new Set([calon_dipilih].flat())],
     }
     try {
       if (peristiwa_id) {
-        await runAct(deps, actor, (act) => addTicked(act, program, peristiwa_id, asked))
-        return sendAnswer(reply, redirectAnswer(namesAddress(program)))
+        asked.leftOut = await runAct(deps, actor, (act) => addTicked(act, program, peristiwa_id, asked))
+        if (asked.leftOut.length === 0) return sendAnswer(reply, redirectAnswer(namesAddress(program)))
       }
     } catch (problem) {
       if (!(problem instanceof Problem) || problem.code !== 'masukan.tidak_sah' || !problem.fields)
@@ -92,12 +92,13 @@ function selectQuery({ cari = '', tercantum_id, mulai_tahap }: Static<typeof que
   return { cari, ...(tercantum_id && { tercantum_id }), ...(mulai_tahap && { mulai_tahap }) }
 }
 
+/** Adds all or nobody, because the officer must choose between two of one family. Returns who stands in the way. */
 async function addTicked(
   act: Act,
   program: string,
   peristiwa_id: string,
   { ticked = [], mulai_tahap }: CandidatesAsked,
-): Promise<void> {
+): Promise<LeftOut[]> {
   const { anggaran_id } = (await getOwn(act, program)).anggaran
   if (ticked.length === 0) throw refuse('calon_dipilih', 'galat.calon_kosong')
   const sent = {
@@ -106,5 +107,7 @@ async function addTicked(
     calon_dipilih: ticked,
     ...(mulai_tahap && { mulai_tahap: Number(mulai_tahap) }),
   }
-  await addPenerima.call(act, sent)
+  const leftOut = await findLeftOut(act, sent, ticked)
+  if (leftOut.length === 0) await addPenerima.call(act, sent)
+  return leftOut
 }
