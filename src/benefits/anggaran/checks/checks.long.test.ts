@@ -4,6 +4,7 @@ import { after, test } from 'node:test'
 import { decreeFor, signDraft, termsOf } from '../../../../test/support/aid/anggaran.ts'
 import { storeEarlier } from '../../../../test/support/aid/catatan-bantuan.ts'
 import { createFamily } from '../../../../test/support/aid/jawaban.ts'
+import { createNumbered } from '../../../../test/support/aid/large-anggaran.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { readSheets } from '../../../../test/support/files/sheets.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
@@ -131,6 +132,7 @@ test('a draft’s checks stand beside its names and on its card, tell nothing of
     'Nomor teleponnya dipakai juga keluarga lain di daftar ini (2) Lunas; Warung',
   ])
   await post('darma', 'anggaran/recordKeputusan', sent)
+  assert.equal((await read('rina', BLT)).match(/Nomor teleponnya/g)?.length, 2)
 })
 
 test('an amendment’s account is compared with those already signed, and the round’s card names both', async () => {
@@ -155,6 +157,24 @@ test('an amendment’s account is compared with those already signed, and the ro
   await post('budi', 'anggaran/openTahap', round)
   assert.deepEqual(await readCard('hendra'), [`${warning} (2) Asing; Titip`])
   await post('hendra', 'anggaran/openTahap', round)
+  const page = await read('budi', `program/${program}`)
+  assert.equal(page.split(warning).length - 1, 2)
+  assert.doesNotMatch(page, /daftar sepanjang ini/)
+})
+
+test('a long list keeps the warning of a shared account after its decree, and says that telephones are left out', async () => {
+  const people = await createNumbered(regency, 301)
+  const own = { anggaran_id: randomUUID() }
+  const terms = { ...termsOf(2026), nama_program: 'Panjang', disalurkan: 'bank', pagu_program: 2_000_000_000 }
+  await post('budi', 'anggaran/createAnggaran', { ...terms, peristiwa_id: own.anggaran_id })
+  const rows = people.map(({ nik }, at) => `${nik},BJB,00881${1000 + (at % 300)}`)
+  await post('budi', 'anggaran/uploadPenerima', { ...own, tabel: ['NIK,Bank,No Rekening', ...rows].join('\n') })
+  const { program } = await signDraft(regency, 'budi', own)
+  const page = await read('budi', `program/${program}`)
+  assert.deepEqual(page.match(/Rekening …\d+ dipakai/g), ['Rekening …1000 dipakai'])
+  assert.match(page, /daftar sepanjang ini/)
+  await seal(people.at(-1) ?? assert.fail())
+  assert.doesNotMatch(await read('budi', `program/${program}`), /Rekening …\d+ dipakai/)
 })
 
 test('a page and a card that were just read follow each change, and a sealed payee counts only for her team', async () => {

@@ -15,6 +15,7 @@ import { type State, isOwner } from '../own-anggaran.ts'
 import { type RoundCell, listColumnRounds } from '../read-rounds.ts'
 import { formatTahap, namesAddress } from '../say-anggaran.ts'
 import { CHANGES } from './change-ticked.ts'
+import { comparesPhones } from './read-names.ts'
 import { type Recipient, readRecipients } from './read-recipients.ts'
 import type { Roster } from './read-roster.ts'
 import { NAME_FILTERS, NAME_SORTS, selectNames } from './select-names.ts'
@@ -40,7 +41,7 @@ export async function showNamesTable(
   const people = await readRecipients(act, state, roster, ids.slice(end - view.size, end))
   const columns = [...listPersonColumns(deps, state, people), ...listRoundColumns(state)]
   const mayTake = isOwner(act, anggaran) && anggaran.ditetapkan
-  return (
+  const table = (
     <DataTable
       title={say('buku.penerima')}
       view={view}
@@ -55,6 +56,12 @@ export async function showNamesTable(
       actions={listActions(act, state)}
       tools={mayTake && <a href={`${namesAddress(anggaran.program)}.xlsx`}>{say('daftar_nama.unduh')}</a>}
     />
+  )
+  return (
+    <>
+      {table}
+      {!comparesPhones(state) && <p class="dim">{say('daftar_nama.tanpa_telepon')}</p>}
+    </>
   )
 }
 

@@ -1,18 +1,22 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import { say } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 import type { Nama } from '../../../core/kepesertaan/keputusan.ts'
 import { openPayees, type Payee } from '../../../core/kepesertaan/open-payees.ts'
 import { findListed } from '../../../core/penduduk/list-individu.ts'
 import type { Link } from '../../../core/perkara/look.ts'
 import { findReplaced } from '../papers/read-annex.ts'
-import { compareDraft } from '../checks/check-people.ts'
+import { compareDraft, type Compared } from '../checks/check-people.ts'
+import { narrowByAccount } from '../checks/narrow-list.ts'
 import { findDoubts } from '../find-doubts.ts'
 import { findNameable, type Resident } from '../find-people.ts'
 import type { State } from '../own-anggaran.ts'
 import { formatRounds, sayUnnamed } from '../say-anggaran.ts'
 import { formatRupiah } from '../../pembayaran/reconcile/tell-findings.ts'
 import { narrowState, type Roster } from './read-roster.ts'
+
+const MOST_PHONES = 300
 
 /** A name as a page shows it. */
 export interface ShownName {
@@ -71,11 +75,29 @@ export async function readNames(
   const living = shown
     .flatMap((one) => people.get(one.individu_id) ?? [])
     .filter((one) => one.status_hidup === 'hidup')
-  // comparing numbers reads the whole list, so it is done for the names of a draft
-  const drafted = shown.filter(({ sk_id, berjalan }) => berjalan && sk_id === (frozen?.sk_id ?? null))
-  const list = drafted.length > 0 ? compareDraft(state).list : []
-  const doubts = await findDoubts(act, state, living, { rows: drafted, list, keys })
+  const doubts = await findDoubts(act, state, living, { ...(await compareShown(act, state, shown)), keys })
   return rows.map((row) => describeRow(state, row, { payees, people, doubts, replaced }))
+}
+
+/** Whether a signed name's telephone is compared with the whole list. That reads every family on it. */
+export function comparesPhones({ signed }: State): boolean {
+  return sumBy(signed, ({ names }) => names.length) <= MOST_PHONES
+}
+
+/** A draft's names are compared with the whole list. Signed names of a long list only with those that may have their account. */
+async function compareShown(act: Act, state: State, shown: readonly Nama[]): Promise<Compared> {
+  const { anggaran, signed, frozen, opened } = state
+  const running = shown.filter(({ berjalan }) => berjalan)
+  const isDrafted = ({ sk_id }: Nama): boolean => sk_id === (frozen?.sk_id ?? null)
+  // other aid counts against a signed name from the next round on
+  const mulai_tahap = Math.min(opened.length + 1, anggaran.jumlah_tahap)
+  const rows = running.map((one) => (isDrafted(one) ? one : { ...one, mulai_tahap }))
+  if (running.some(isDrafted) || comparesPhones(state)) return { rows, list: compareDraft(state).list }
+  const all = Array<Nama>().concat(...signed.map(({ names }) => names))
+  const alike = anggaran.lewat === 'bank' ? await narrowByAccount(act, all, rows) : []
+  const ids = new Set(alike.map((one) => one.individu_id))
+  const list = ids.size > 0 ? compareDraft(narrowState(state, ids)).list : []
+  return { rows, list: list.filter((one) => ids.has(one.individu_id)) }
 }
 
 /** Each person can read that their name was shown. */
