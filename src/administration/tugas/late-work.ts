@@ -2,7 +2,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { sectionsOf, type Declared } from '../../core/perkara/office/declared.ts'
 import { type OpenWork, readWork, byDue, isLate } from '../../core/work/read-work.ts'
 import { findOwnRegency } from '../../core/perkara/queue/queue-store.ts'
-import { findAppointed } from '../kantor/stuck/stuck-store.ts'
+import type { WorkItem } from '../../core/work/work.ts'
+import { findAppointed, type Officer } from '../kantor/stuck/stuck-store.ts'
 import { listPages } from '../../core/perkara/office/pages.ts'
 import { say } from '../../platform/lib/language.ts'
 import { placeWork } from '../../core/work/place-work.ts'
@@ -51,12 +52,12 @@ async function listLateSources(act: Act, deps: Declared, open: readonly OpenWork
     const { work, items } = source
     const owners = officers?.filter(({ peran }) => work.owners.includes(peran))
     const isOrphaned = owners?.every(({ sampai }) => sampai)
-    const late = isOrphaned ? items : items.filter((one) => isLate(one, act.now))
+    const late = items.filter((one) => (isOrphaned ? !hasOtherTaker(one, officers ?? []) : isLate(one, act.now)))
     if (late.length === 0) return []
     const awaited = (owners ?? []).filter((one) =>
       late.some((item) => (item.petugas_id ?? one.petugas_id) === one.petugas_id),
     )
-    const tasks = listInbox(listItems(source))
+    const tasks = listInbox(listItems(isOrphaned ? { work, items: late } : source))
     return [
       {
         text: say(`tugas.${work.name}`),
@@ -68,4 +69,12 @@ async function listLateSources(act: Act, deps: Declared, open: readonly OpenWork
       },
     ]
   })
+}
+
+/** Somebody of another role is here to do it. If it gets late, their own source tells. */
+function hasOtherTaker({ sharedWith = [], kode_desa }: WorkItem, officers: readonly Officer[]): boolean {
+  return officers.some(
+    ({ peran, sampai, tugas }) =>
+      sharedWith.includes(peran) && !sampai && tugas.some((kode) => kode_desa?.startsWith(kode) ?? true),
+  )
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { sql } from 'kysely'
-import { decreeFor, type Made, termsOf } from '../../../test/support/aid/anggaran.ts'
+import { decreeFor, type Made, signDraft, termsOf } from '../../../test/support/aid/anggaran.ts'
 import { createFamily } from '../../../test/support/aid/jawaban.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { readBoldText } from '../../../test/support/files/pdf-text.ts'
@@ -17,6 +17,8 @@ import {
   type OfficerName,
   runWithout,
 } from '../../../test/support/regency.ts'
+import { listLateWork } from '../../administration/tugas/late-work.ts'
+import { DECLARED } from '../../main/assembly/features.ts'
 import { FINDINGS_WORK } from '../pembayaran/reconcile/findings-work.ts'
 import { runRecount } from '../pembayaran/reconcile/recount.ts'
 import { readTotals } from '../pembayaran/reconcile/totals.ts'
@@ -235,12 +237,10 @@ test('a ticked name that cannot be added is named with its reason, and nobody is
   const siti = ahmad.others[0] ?? assert.fail()
   const page = `/petugas/program/${program}`
   const add = (people: Payee[], peristiwa_id = randomUUID()) =>
-    postForm(app, 'rina', `${page}/calon`, {
-      cari: '',
-      mulai_tahap: '2',
-      peristiwa_id,
-      calon_dipilih: people.map((one) => one.individu_id),
-    })
+    postForm(app, 'rina', `${page}/calon`, [
+      ...Object.entries({ cari: '', mulai_tahap: '2', peristiwa_id }),
+      ...people.map((one): [string, string] => ['calon_dipilih', one.individu_id]),
+    ])
   const both = await add([siti, ahmad, sari])
   assert.equal(both.statusCode, 422)
   assert.match(both.body, /Ahmad dan Siti satu keluarga.*Sariyem: Orang ini atau keluarganya sudah ada/)
@@ -249,6 +249,30 @@ test('a ticked name that cannot be added is named with its reason, and nobody is
   const pressed = randomUUID()
   for (const _twice of [1, 2]) assert.equal((await add([siti], pressed)).headers.location, `${page}/penerima`)
   assert.match((await add([ahmad])).body, /Ahmad: Orang ini atau keluarganya sudah ada/)
+})
+
+test('a village’s decree is named in the inbox, and is held only when neither a camat nor a verifier is there', async () => {
+  const { anggaran_id } = await open('rina', 'Tanpa Camat', [sari], 2)
+  const { individu_id } = await createFamily(regency, 'Susulan', DESA)
+  await post(['rina'], 'anggaran/addPenerima', { anggaran_id, calon_dipilih: [individu_id], mulai_tahap: 2 })
+  const read = async (nama: OfficerName, path: string) => textOf((await ask(nama, 'GET', path)).body, ' ')
+  const isHeld = async (): Promise<boolean> =>
+    (await act(regency, 'hendra', (own) => listLateWork(own, { ...DECLARED, wilayah: regency.setara.wilayah }))).some(
+      ({ text }) => text.includes('diajukan desa kepada camat'),
+    )
+  const end = (peran: string, sampai: string | null) =>
+    testDb.owner.query('update penugasan set sampai = $2 where peran = $1', [peran, sampai])
+  await signDraft(regency, 'rina', { anggaran_id }, {}, async () => {
+    assert.match(
+      await read('budi', '/petugas/tugas'),
+      /Catat SK yang ditandatangani: Tanpa Camat.{0,9}Pondok Rajeg/,
+    )
+    await end('camat', '2026-11-01')
+    assert.equal(await isHeld(), false)
+    await end('verifikator', '2026-11-01')
+    assert.equal(await isHeld(), true)
+    for (const peran of ['camat', 'verifikator']) await end(peran, null)
+  })
 })
 
 test('a kelurahan is warned that it has no village fund', async () => {

@@ -28,6 +28,8 @@ export interface WorkItem {
   href?: string
   /** The officer whom it was given to, if it waits for one and not for a role. */
   petugas_id?: string | null
+  /** Other roles that may do it, and have it in a source of their own. */
+  sharedWith?: readonly string[]
 }
 
 export interface BatchRow {

@@ -4,6 +4,7 @@ import { inRegency } from '../../../platform/db/citus.ts'
 import { inReach } from '../../../platform/db/outage.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
+import { type Anggaran, listAnggaran } from '../../kepesertaan/anggaran.ts'
 import { DRAWN_ROWS } from '../../work/draw-rows.ts'
 import { defineWork, type Reader, type Work, type WorkItem } from '../../work/work.ts'
 import type { AnyAct, CaseAct } from '../act.ts'
@@ -11,6 +12,7 @@ import { TAKE_BACK } from '../undo/standing.ts'
 import { findKind, isOn, stepsOfAct } from '../steps.ts'
 import { answerDue } from './approval.ts'
 import { findLapsedRequests, findRequests, listApprovals, mayConfirm } from './requests.ts'
+import { ownKabkota } from './usul-store.ts'
 
 /** The noun of the page with the cards of all office acts. */
 export const WAITING_NOUN = 'usul_tindakan'
@@ -51,11 +53,16 @@ function requestWork(acts: readonly AnyAct[], peran: string): Work {
       const own = listApprovals(acts, act.luar).filter(({ second }) => second.some((one) => one === peran))
       // a colleague's request may be about a sealed person
       const isHeard = (id: string) => act.actor.peran !== 'verifikator' || id === act.actor.petugas_id
-      return (await findRequests(act, own))
-        .filter((one) =>
-          reader === 'owner' ? mayConfirm(act, one) : !one.isOutdated && isHeard(one.petugas_id),
-        )
-        .map((one) => ({ ...itemOf({ ...one, ...one.declared }), due: answerDue(one.waktu) }))
+      const requests = (await findRequests(act, own)).filter((one) =>
+        reader === 'owner' ? mayConfirm(act, one) : !one.isOutdated && isHeard(one.petugas_id),
+      )
+      const programs = await findPrograms(act, requests)
+      return requests.map((one) => ({
+        ...itemOf({ ...one, ...one.declared }, programs),
+        due: answerDue(one.waktu),
+        // the first officer may be the only one of their role
+        sharedWith: one.second.filter((other) => other !== peran && !one.first.includes(other)),
+      }))
     },
   })
 }
@@ -75,15 +82,32 @@ function batchWork(acts: readonly AnyAct[]): Work {
           const sent: Readonly<Record<string, unknown>> = { ...one.isi }
           const jumlah = Number(sent[one.declared.countedBy ?? ''])
           const drawn = Math.min(jumlah, DRAWN_ROWS)
-          return { ...itemOf({ ...one, ...one.declared }), due: answerDue(one.waktu), jumlah, drawn }
+          return { ...itemOf({ ...one, ...one.declared }, []), due: answerDue(one.waktu), jumlah, drawn }
         })
     },
   })
 }
 
-function itemOf({ usul_id, tindakan, isi }: Asked): WorkItem {
-  const about = 'individu_id' in isi ? { individu_id: String(isi.individu_id) } : { subject: say(tindakan) }
-  return { ...about, due: null, href: `${WAITING_PAGE}?usul=${usul_id}#${usul_id}` }
+/** The programmes made by form that these requests are about. */
+async function findPrograms(act: Act, requests: readonly Pick<Asked, 'isi'>[]): Promise<Anggaran[]> {
+  const keys = requests.flatMap(({ isi }) => programOf(isi) ?? [])
+  if (keys.length === 0) return []
+  return listAnggaran(act, ownKabkota(act), sql`array[anggaran_id::text, program] && ${keys}::text[]`)
+}
+
+/** Its id or its code. */
+function programOf(isi: object): string | undefined {
+  const { anggaran_id, program = anggaran_id }: Readonly<Record<string, unknown>> = { ...isi }
+  return typeof program === 'string' ? program : undefined
+}
+
+function itemOf({ usul_id, tindakan, isi }: Asked, programs: readonly Anggaran[]): WorkItem {
+  const item = { due: null, href: `${WAITING_PAGE}?usul=${usul_id}#${usul_id}` }
+  if ('individu_id' in isi) return { ...item, individu_id: String(isi.individu_id) }
+  const key = programOf(isi)
+  const own = programs.find(({ anggaran_id, program }) => key === anggaran_id || key === program)
+  if (!own) return { ...item, subject: say(tindakan) }
+  return { ...item, subject: `${say(tindakan)}: ${own.nama}`, kode_desa: own.kode_desa }
 }
 
 interface Asked {
@@ -104,7 +128,9 @@ function refusedWork(acts: readonly AnyAct[]): Work {
         where coalesce(pengusul_id, petugas_id) = ${act.actor.petugas_id} and sebab_penolakan is not null and perkara_id is null
           and diambil_pada > jam() - interval '4 days' and ${inReach(act.tx)}`.execute(act.tx)
       const lapsed = await findLapsedRequests(act, listApprovals(acts))
-      return [...rows, ...lapsed.map((one) => ({ ...one, ...one.declared }))].map(itemOf)
+      const ended = [...rows, ...lapsed.map((one) => ({ ...one, ...one.declared }))]
+      const programs = await findPrograms(act, ended)
+      return ended.map((one) => itemOf(one, programs))
     },
   })
 }
