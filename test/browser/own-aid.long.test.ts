@@ -264,11 +264,14 @@ test('an amendment gives the heir her place and Ujang a new account, and the rou
   assert.match(await handOver(await open('Budi', LANSIA)), /Inah.*Tini.*2 bantuan, Rp1\.000\.000/)
   await answer(OFFICE, LANSIA, 'Laporan diralat', 'sesuai')
   await answer(OFFICE, LANSIA, 'Gagal atau dikembalikan', 'dibawa')
-  await closeRound(await open('Budi', LANSIA))
+  await leads(await open('Budi', LANSIA), 'Ambil berkas bank')
+  await closeRound(budi)
+  await leads(budi, 'Ambil berkas bank')
   await budi.sees(
     'Tersalur Rp2.000.000',
     'Belum tersalur Rp500.000',
-    '1 bantuan tahap 1 (Rp500.000) ikut tahap 2',
+    '1 bantuan tahap 1 (Rp500.000) bisa dibayar sekarang',
+    'Tahap 2 baru mulai Desember 2026',
   )
 })
 
@@ -333,7 +336,8 @@ test("a village's meeting chooses four, and a wrong tick is corrected at once", 
   await answer(VILLAGE, BLT, 'Laporan diralat', 'sesuai')
   await answer(VILLAGE, BLT, 'Belum diambil', 'dibawa')
   await open('Rina', BLT)
-  await rina.sees('1 bantuan tahap 1 (Rp300.000) ikut tahap 2')
+  await rina.sees('1 bantuan tahap 1 (Rp300.000) bisa dibayar sekarang')
+  await leads(rina, 'Buka tahap')
   await fits(rina)
 })
 
@@ -361,11 +365,12 @@ test('the village replaces who has died, pays a quarter with one officer, and st
   await fits(rina)
   await answer(VILLAGE, BLT, 'Belum diambil', 'dibawa')
   await open('Rina', BLT)
-  await rina.sees('Perlu dijawab 0 temuan', '1 bantuan tahap 2 (Rp300.000) ikut tahap 5')
+  await rina.sees('Perlu dijawab 0 temuan', '1 bantuan tahap 2 (Rp300.000) bisa dibayar sekarang')
   await rina.go('Catat penyaluran')
   await rina.tick('Yadi')
   await Promise.all([rina.page.waitForEvent('load'), rina.page.press('#tanggal_serah', 'Enter')])
-  await leads(rina, 'Buka tahap')
+  await rina.sees('Tahap 5 baru mulai Desember 2026', 'Buka tahap')
+  assert.equal(await rina.page.locator('main .lead .button').count(), 0)
   await site.turnTo('2027-01-04')
   await (await open('Rina', '2026')).go(BLT)
   await rina.sees('Tahun 2026 selesai', '4 dari 5 tahap', 'Tersalur Rp4.800.000', 'Belum tersalur Rp0')

@@ -20,11 +20,12 @@ import { isUuidText } from '../../core/perkara/read-input.ts'
 import { isDecidedMonthly, SERVED } from '../program/load-programs.ts'
 import { isSameLine } from './check-ruling.ts'
 import { findNameable, findResidents, IS_OFFERED } from './find-people.ts'
+import { firstMonthOf } from './joint-rounds.ts'
 import { findServed, isOwner, listOwn, type State } from './own-anggaran.ts'
 import { formatRounds, formatTahap, namesAddress, sayUnnamed } from './say-anggaran.ts'
 import { formatRupiah } from '../pembayaran/reconcile/tell-findings.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
-import { addPeriode } from '../../core/periode/wib.ts'
+import { addPeriode, periodeOf } from '../../core/periode/wib.ts'
 import { listUnggahan } from '../../core/perkara/unggahan/unggahan-store.ts'
 import { getShownState } from './pages/shown-state.ts'
 
@@ -40,6 +41,13 @@ export function listOpenable({ anggaran, signed, opened }: State): number[] {
     findLastRound(anggaran, signed) - opened.length,
   )
   return Array.from({ length }, (_, at) => opened.length + at + 1)
+}
+
+/** That a round's first month has not come. Undefined once it has. */
+export function sayEarly({ now }: Pick<Act, 'now'>, anggaran: Anggaran, nomor: number): string | undefined {
+  const first = firstMonthOf(anggaran, nomor)
+  if (first <= periodeOf(now)) return undefined
+  return say('anggaran.langkah.nanti', { nomor, bulan: formatPeriode(first) })
 }
 
 /** A round's recipients and total, and how it differs from the one before. */
@@ -189,12 +197,14 @@ export const CHOICES: Readonly<Record<string, FindChoices>> = {
   },
   mulai_tahap: chooseRound,
   sampai_tahap: chooseRound,
-  nomor_tahap: ofProgram((state) =>
-    listOpenable(state).map((nomor) => ({
-      value: String(nomor),
-      text: state.anggaran.kode_desa ? formatOpening(state, nomor) : formatRound(state, nomor),
-    })),
-  ),
+  nomor_tahap: ofProgram((state, act) => {
+    // a quarter that begins now is not early
+    const early = sayEarly(act, state.anggaran, state.opened.length + 1)
+    return listOpenable(state).map((nomor) => {
+      const text = state.anggaran.kode_desa ? formatOpening(state, nomor) : formatRound(state, nomor)
+      return { value: String(nomor), text: early ? `${text} (${early})` : text }
+    })
+  }),
   draf_id: ofProgram(({ frozen }) =>
     (frozen ? [frozen] : []).map(({ sidik, terikat }) => ({
       value: sidik,

@@ -14,9 +14,11 @@ export interface Rounds {
 }
 
 /** A programme's one main action, on its page and in the list of programmes. `next`: about names, decrees and opening. */
-export function chooseMain(next: Step | null, rounds: Rounds): Step['main'] {
+export function chooseMain(next: Step | null, carried: Step | null, rounds: Rounds): Step['main'] {
   const ofRound = next && rounds.chosen?.stage === 'rencana' ? undefined : rounds.chosen?.steps.main
-  return next?.main ?? ofRound ?? linkRunning(rounds) ?? next?.meanwhile
+  // a round that is due takes along what is carried forward
+  const meanwhile = next?.meanwhile ?? carried?.meanwhile
+  return next?.main ?? ofRound ?? linkRunning(rounds) ?? meanwhile
 }
 
 /** From a closed round to one that still needs work. */

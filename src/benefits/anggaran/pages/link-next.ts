@@ -11,8 +11,8 @@ import type { State } from '../own-anggaran.ts'
 import { namesAddress } from '../say-anggaran.ts'
 import { chooseMain, type Rounds } from './choose-main.ts'
 import { readStep } from './next-card.tsx'
-import { addPayoutSteps } from './payout-steps.ts'
-import { createPayoutCounter } from './count-payout.ts'
+import { addPayoutSteps, readCarried } from './payout-steps.ts'
+import { type CountPayout, createPayoutCounter } from './count-payout.ts'
 import { readRoster } from './read-roster.ts'
 import { getShownState } from './shown-state.ts'
 
@@ -22,18 +22,19 @@ export async function linkNext(act: Act, deps: PageDeps, anggaran: Anggaran): Pr
   const href = namesAddress(anggaran.program)
   const isWaiting = state.frozen !== null && (await isRecorded(act, anggaran))
   const step = isWaiting ? null : await readStep(act, state)
-  const main = chooseMain(step, await readChosen(act, deps, state))
+  const count = createPayoutCounter(act, state, await readRoster(act, state))
+  const carried = await readCarried(act, state, count)
+  const main = chooseMain(step, carried, await readChosen(act, deps, state, count))
   // a draft is read before it is locked, and a decree is both printed and recorded
   if (step && main === step.main && (state.frozen || main?.fields)) return { href, text: step.title }
   return main ?? (isWaiting ? { href, text: say('anggaran.langkah.menunggu') } : undefined)
 }
 
-async function readChosen(act: Act, deps: PageDeps, state: State): Promise<Rounds> {
+async function readChosen(act: Act, deps: PageDeps, state: State, count: CountPayout): Promise<Rounds> {
   const scheme = schemeOf(state.anggaran)
   const { periods } = await readPeriods(act, scheme, state.anggaran.mulai.slice(0, 4))
   const period = choosePeriod(scheme, periods, act.now)
   if (!period) return { scheme, periods, chosen: undefined }
-  const count = createPayoutCounter(act, state, await readRoster(act, state))
   const steps = await addPayoutSteps(
     act,
     state,

@@ -8,7 +8,7 @@ import type { Card } from '../../../core/perkara/approval/card.ts'
 import type { Link } from '../../../core/perkara/look.ts'
 import { findReplaced } from '../papers/read-annex.ts'
 import { grantBantuan } from '../grant-bantuan.ts'
-import { formatRound, listOpenable, sumDrafted } from '../look-anggaran.ts'
+import { formatRound, listOpenable, sayEarly, sumDrafted } from '../look-anggaran.ts'
 import { findLost } from '../lost-work.ts'
 import { openTahap } from '../open-tahap.ts'
 import { isOwner, type State } from '../own-anggaran.ts'
@@ -155,8 +155,16 @@ function chooseStep(act: Act, state: State, { running }: Progress): Step | null 
     }
   if (!anggaran.ditetapkan)
     return { title: say('anggaran.langkah.nama'), lines: [], main: pick, others: [linkTo('uploadPenerima')] }
+  return describeOpening(act, state, running)
+}
+
+/** A round whose months have not begun can be opened, but never by the main button. */
+function describeOpening(act: Act, state: State, running: Progress['running']): Step | null {
   const [nomor] = listOpenable(state)
   if (nomor === undefined) return null
+  const opening = linkOpening(act, state)
+  const early = sayEarly(act, state.anggaran, nomor)
+  if (early) return { title: early, lines: [formatRound(state, nomor)], others: opening }
   const step = {
     title: say('anggaran.langkah.tahap', { nomor }),
     lines: [formatRound(state, nomor)],

@@ -1,10 +1,10 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { maxBy, sumBy } from '../../../platform/lib/sum.ts'
-import { findLastRound } from '../../../core/kepesertaan/keputusan.ts'
 import type { Link } from '../../../core/perkara/look.ts'
 import { type Meant, payoutAddress } from '../export-tahap.ts'
 import { linkSheets } from '../foto/look-sheets.ts'
+import { sayEarly } from '../look-anggaran.ts'
 import type { State } from '../own-anggaran.ts'
 import { findOpened, isDue, mayPay, type Payable, type Payout } from '../read-payable.ts'
 import { nameTahap } from '../say-anggaran.ts'
@@ -57,7 +57,10 @@ export async function addPayoutSteps(
   const isPaying =
     !isFinished && lines.some((one) => isAwaited(one) && !(one.isCarried && one.tahap >= span.dari))
   const paying = isPaying ? [...todo, ...(awaitsBank && upload ? [upload] : [])] : []
-  const main = paying[0] ?? chooseEnding(period, steps)
+  const ending = paying[0] ?? chooseEnding(period, steps)
+  const isPutOff = ending === steps.close && hasCarriedWork(meant, lines)
+  if (isPutOff && ending) others.push(ending)
+  const main = isPutOff ? (todo.length === 0 ? upload : undefined) : ending
   const together = meant.sejak ? [say('salur.sekaligus', { tahap: formatSpan(anggaran, span) })] : []
   const held = lines.filter(({ withheld, standing }) => withheld && standing === 'due').length
   // whom the office has still to pay is unreported, and needs a payment rather than an answer
@@ -102,6 +105,15 @@ function chooseEnding({ stage, sums }: ShownPeriod, steps: NextSteps): Link | un
   if (stage === 'temuan') return steps.main
   if (stage === 'ditutup') return undefined
   return stage === 'siap' || sums?.belum === 0 ? steps.close : undefined
+}
+
+/** What is carried forward has still to go out or to be reported, so closing is possible but not the next step. */
+function hasCarriedWork(meant: Meant, lines: readonly Payable[]): boolean {
+  const { todo, awaitsBank } = listOffers(
+    meant,
+    lines.filter((one) => one.isCarried && isAwaited(one)),
+  )
+  return todo.length > 0 || awaitsBank
 }
 
 /** A village may open a quarter, and still pay it month by month. */
@@ -163,6 +175,7 @@ function linkApart(meant: Meant, lines: readonly Payable[]): Link[] {
 export async function readCarried(act: Act, state: State, count: CountPayout): Promise<Step | null> {
   const { anggaran } = state
   const [lines, others]: [string[], Link[]] = [[], []]
+  let meanwhile: Link | undefined
   for (const isApart of [false, true].filter((one) => mayPay(act, anggaran, one))) {
     const all = (await count({ tahap: null, isApart })).lines
     const open = all.filter(isAwaited)
@@ -170,35 +183,36 @@ export async function readCarried(act: Act, state: State, count: CountPayout): P
       const meant = { program: anggaran.program, periode }
       const nomor = own[0]?.tahap ?? 0
       const tahap = nameTahap(anggaran, nomor)
-      const told = tellCarried(own, tahap, isApart ? undefined : await findCarrier(act, state, count, nomor))
+      const carrier = isApart ? undefined : await findCarrier(act, state, count, nomor)
+      const told = tellCarried(own, tahap, carrier)
       lines.push(...told.map((teks) => (isApart ? say('salur.khusus', { teks }) : teks)))
-      const links = isApart ? linkApart(meant, own) : listOffers(meant, own).todo
-      others.push(
-        ...links.map(({ href, text }) => ({
-          href,
-          text: say('salur.dari_tahap', { teks: text, tahap }),
-        })),
-      )
+      const alone = carrier ? own.filter((one) => !isDue(one)) : own
+      const links = (isApart ? linkApart(meant, own) : listOffers(meant, alone).todo).map(({ href, text }) => ({
+        href,
+        text: say('salur.dari_tahap', { teks: text, tahap }),
+      }))
+      others.push(...links)
+      if (!isApart) meanwhile ??= links[0]
     }
   }
-  return lines.length > 0 ? { title: say('salur.susulan'), lines, others } : null
+  return lines.length > 0 ? { title: say('salur.susulan'), lines, others, ...(meanwhile && { meanwhile }) } : null
 }
 
-/** The next round whose file or sheet is still to be taken. */
+/** The next opened round that has begun, and whose file or sheet is still to be taken. */
 async function findCarrier(
   act: Act,
   state: State,
   count: CountPayout,
   tahap: number,
 ): Promise<number | undefined> {
-  const { anggaran, signed, opened } = state
+  const { anggaran } = state
   if (anggaran.mendadak) return undefined
   const { running } = await readProgress(act, state)
-  for (const later of running.filter((one) => one > tahap)) {
+  for (const later of running.filter((one) => one > tahap && !sayEarly(act, anggaran, one))) {
     const { lines } = await count({ tahap: later, isApart: false })
     if (lines.some((one) => one.tahap === later && isDue(one) && !one.isCarried)) return later
   }
-  return opened.length < findLastRound(anggaran, signed) ? opened.length + 1 : undefined
+  return undefined
 }
 
 function tellCarried(own: readonly Payable[], tahap: string, berikut: number | undefined): string[] {

@@ -35,7 +35,7 @@ function showLocal(reader: Pick<Act, 'actor'>, view: Overview, local: LocalPart)
   const { next, carried } = local
   const title = formatTitle(view)
   const round = chosen && !((next || carried) && chosen.stage === 'rencana') ? chosen : undefined
-  const main = chooseMain(next, view)
+  const main = chooseMain(next, carried, view)
   const body = (
     <div class="month program local">
       <div class="row lead">
