@@ -51,13 +51,20 @@ export async function askRules(
   return new Map(rows.map((row) => [row.id, row]))
 }
 
+export interface Doubts {
+  /** What speaks against somebody. */
+  doubts: readonly string[]
+  /** What the register lacks about them. It may be true of everybody, and must not hide the rest. */
+  gaps: readonly string[]
+}
+
 /** What speaks against each of these people, by their id. Only an unjudged pair keeps them off a list. */
 export async function findDoubts(
   act: Act,
   state: State,
   people: readonly Resident[],
   compared: Compared,
-): Promise<Map<string, string[]>> {
+): Promise<Map<string, Doubts>> {
   if (people.length === 0) return new Map()
   const { anggaran, signed, frozen, draft } = state
   const judged = await askRules(act, anggaran, people)
@@ -82,23 +89,25 @@ export async function findDoubts(
   return new Map(
     people.map((person) => {
       const { individu_id, keluarga_id, hasNik } = person
+      const answer = sayAnswer(judged.get(holderOfNama(anggaran, person)))
       const doubts = [
         ...(warnings.get(individu_id) ?? []),
-        ...sayAnswer(judged.get(holderOfNama(anggaran, person))),
+        ...answer.doubts,
         relatives.get(keluarga_id)?.some((one) => one.individu_id !== individu_id)
           ? say('anggaran.ragu.sekeluarga')
           : [],
         unjudged.has(individu_id) ? say('anggaran.ragu.ganda') : [],
-        hasNik ? [] : say('anggaran.ragu.tanpa_nik'),
       ]
-      return [individu_id, doubts.flat()]
+      const gaps = [...answer.gaps, ...(hasNik ? [] : [say('anggaran.ragu.tanpa_nik')])]
+      return [individu_id, { doubts: doubts.flat(), gaps }]
     }),
   )
 }
 
 /** Which condition fails may tell of somebody's health, so only that one does is said. */
-function sayAnswer(judged: Judged | undefined): string[] {
-  if (!judged || judged.jawaban === 'ya') return []
-  if (judged.alasan === 'belum_terdaftar') return [say('anggaran.ragu.belum_terdaftar')]
-  return [say(judged.jawaban === 'tidak' ? 'anggaran.ragu.syarat' : 'anggaran.ragu.data')]
+function sayAnswer(judged: Judged | undefined): Doubts {
+  if (!judged || judged.jawaban === 'ya') return { doubts: [], gaps: [] }
+  if (judged.alasan === 'belum_terdaftar') return { doubts: [], gaps: [say('anggaran.ragu.belum_terdaftar')] }
+  if (judged.jawaban === 'tidak') return { doubts: [say('anggaran.ragu.syarat')], gaps: [] }
+  return { doubts: [], gaps: [say('anggaran.ragu.data')] }
 }

@@ -132,7 +132,12 @@ test('a draft’s checks stand beside its names and on its card, tell nothing of
     'Nomor teleponnya dipakai juga keluarga lain di daftar ini (2) Lunas; Warung',
   ])
   await post('darma', 'anggaran/recordKeputusan', sent)
-  assert.equal((await read('rina', BLT)).match(/Nomor teleponnya/g)?.length, 2)
+  const signed = await read('rina', BLT)
+  assert.equal(signed.match(/Nomor teleponnya/g)?.length, 2)
+  const unfolded = signed.replaceAll(/<details>.*?<\/details>/gs, '')
+  assert.match(unfolded, /class="tag warn">Tercatat sebagai Perangkat Desa/)
+  assert.doesNotMatch(unfolded, /Belum punya NIK/)
+  assert.match(page, /class="dim">[^<]*Belum punya NIK/)
 })
 
 test('an amendment’s account is compared with those already signed, and the round’s card names both', async () => {

@@ -174,7 +174,8 @@ async function describeCandidates(
       individu_id,
       nama: fakta.nama_lengkap,
       facts: known.flat(),
-      doubts: [...again, ...(doubts.get(individu_id) ?? [])],
+      doubts: [...again, ...(doubts.get(individu_id)?.doubts ?? [])],
+      gaps: doubts.get(individu_id)?.gaps ?? [],
       links: [],
     }
   })

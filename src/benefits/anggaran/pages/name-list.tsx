@@ -24,10 +24,10 @@ export function NameList({ title, names }: { title: string; names: readonly Show
   )
 }
 
-export function NameText({ nama, facts, doubts }: ShownName): VNode {
+export function NameText({ nama, facts, doubts, gaps }: ShownName): VNode {
   return (
     <span>
-      <strong lang="id">{nama}</strong> <span class="hint">{facts.join(' · ')}</span>
+      <strong lang="id">{nama}</strong> <span class="hint">{[...facts, ...gaps].join(' · ')}</span>
       {doubts.map((doubt) => (
         <span class="tag warn">{doubt}</span>
       ))}

@@ -112,14 +112,10 @@ function showAccount({ payee }: Recipient): string | undefined {
   return payee.rekening ? `…${payee.rekening.nomor.slice(-4)}` : say('daftar_nama.tunai')
 }
 
-/** A draft's warnings stand open. Once two officers have signed in spite of them, they are folded. */
-function showNotes({ status, notes, drafted, doubts }: Recipient): VNode | null {
-  if ([status, notes, drafted, doubts].every(({ length }) => length === 0)) return null
-  const warnings = doubts.map((doubt) => (
-    <>
-      <span class="tag warn">{doubt}</span>{' '}
-    </>
-  ))
+/** Warnings always stand open. What the register lacks is folded once two officers have signed in spite of it. */
+function showNotes({ status, notes, drafted, doubts, gaps }: Recipient): VNode | null {
+  if ([status, notes, drafted, doubts, gaps].every(({ length }) => length === 0)) return null
+  const lacking = gaps.length > 0 && <span class="dim">{gaps.join(' · ')}</span>
   return (
     <>
       {status.map((one) => (
@@ -133,12 +129,17 @@ function showNotes({ status, notes, drafted, doubts }: Recipient): VNode | null 
           <span class="tag info">{say('daftar_nama.saring.draf')}</span> <Marked text={one} />{' '}
         </>
       ))}
-      {drafted.length > 0 || doubts.length === 0 ? (
-        warnings
+      {doubts.map((doubt) => (
+        <>
+          <span class="tag warn">{doubt}</span>{' '}
+        </>
+      ))}
+      {drafted.length > 0 || !lacking ? (
+        lacking
       ) : (
         <details>
-          <summary>{say('daftar_nama.peringatan', { jumlah: doubts.length })}</summary>
-          {warnings}
+          <summary>{say('daftar_nama.catatan', { jumlah: gaps.length })}</summary>
+          {lacking}
         </details>
       )}
     </>

@@ -9,7 +9,7 @@ import type { Link } from '../../../core/perkara/look.ts'
 import { findReplaced } from '../papers/read-annex.ts'
 import { compareDraft, type Compared } from '../checks/check-people.ts'
 import { narrowByAccount } from '../checks/narrow-list.ts'
-import { findDoubts } from '../find-doubts.ts'
+import { type Doubts, findDoubts } from '../find-doubts.ts'
 import { findNameable, type Resident } from '../find-people.ts'
 import type { State } from '../own-anggaran.ts'
 import { formatRounds, sayUnnamed } from '../say-anggaran.ts'
@@ -19,10 +19,9 @@ import { narrowState, type Roster } from './read-roster.ts'
 const MOST_PHONES = 300
 
 /** A name as a page shows it. */
-export interface ShownName {
+export interface ShownName extends Doubts {
   nama: string
   facts: readonly string[]
-  doubts: readonly string[]
   links: readonly Link[]
 }
 
@@ -41,7 +40,7 @@ export interface ReadName extends Omit<ShownName, 'links'> {
 interface Known {
   payees: ReadonlyMap<string, Payee>
   people: ReadonlyMap<string, Resident>
-  doubts: ReadonlyMap<string, readonly string[]>
+  doubts: ReadonlyMap<string, Doubts>
   replaced: ReadonlyMap<string, Nama>
 }
 
@@ -152,7 +151,8 @@ function describeRow(
     purpose: sk?.keperluan && payee ? say([`guna_bantuan.${sk.keperluan}`]) : undefined,
     doubts: [
       ...(lacksAccount ? [say('anggaran.ragu.tanpa_rekening')] : []),
-      ...(doubts.get(row.individu_id) ?? []),
+      ...(doubts.get(row.individu_id)?.doubts ?? []),
     ],
+    gaps: doubts.get(row.individu_id)?.gaps ?? [],
   }
 }

@@ -5,13 +5,14 @@ import { type SignedLine, listAllLines } from '../../../core/kepesertaan/keputus
 import type { Payee } from '../../../core/kepesertaan/open-payees.ts'
 import { type Death, findDeaths } from '../../../core/kepesertaan/payee/deaths.ts'
 import { formatRupiah } from '../../pembayaran/reconcile/tell-findings.ts'
+import type { Doubts } from '../find-doubts.ts'
 import type { State } from '../own-anggaran.ts'
 import { type RoundCell, readRounds } from '../read-rounds.ts'
 import { readNames } from './read-names.ts'
 import { type Roster, narrowState } from './read-roster.ts'
 
 /** A row of a programme's table. */
-export interface Recipient {
+export interface Recipient extends Doubts {
   individu_id: string
   nama: string
   /** Undefined for somebody whom the reader may not know: then only what the decrees say is filled in. */
@@ -23,7 +24,6 @@ export interface Recipient {
   notes: readonly string[]
   /** What the draft says of them. */
   drafted: readonly string[]
-  doubts: readonly string[]
 }
 
 /** The rows of one page. Each person can read that their name was shown. */
@@ -68,6 +68,7 @@ export async function readRecipients(
       notes: [...new Set(signed.flatMap(({ purpose }) => purpose ?? [])), ...terms.notes],
       drafted: own.flatMap(({ isSigned, facts }) => (isSigned ? [] : facts.join(' · '))),
       doubts: own.at(-1)?.doubts ?? [],
+      gaps: own.at(-1)?.gaps ?? [],
     }
   })
 }

@@ -133,6 +133,7 @@ function showRow(
     nama: asked.daftar ? say('salur.kode', { kode: kodeOf(one.signed.nama_id) }) : payee.fakta.nama_lengkap,
     facts: facts.filter(isText),
     doubts: doubts.filter(isText),
+    gaps: [],
     links: payment ? [{ href: payoutAddress(asked, 'tunai', { ralat: key }), text: say('salur.ralat') }] : [],
     isUsual: withheld === null && (standing === 'out' || (standing === 'due' && !asked.hasSheet)),
     tanggal: payment?.tanggal,

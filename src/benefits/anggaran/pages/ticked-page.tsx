@@ -107,7 +107,7 @@ async function listFields(
     { value: '', text: say('anggaran.pilih') },
     ...found.map((one) => ({
       value: one.individu_id,
-      text: [one.nama, ...one.facts, ...one.doubts].join(' · '),
+      text: [one.nama, ...one.facts, ...one.doubts, ...one.gaps].join(' · '),
     })),
     ...(await listHeirs(act, state, row, '')),
   ]

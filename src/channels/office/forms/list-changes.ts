@@ -54,9 +54,9 @@ export const LIST_CHANGES: Readonly<Record<string, ReadChanges>> = {
     const names = withRest(
       drafted
         .toSorted((a, b) => a.nama.localeCompare(b.nama, 'id'))
-        .map(({ nama, facts, payee, status, doubts }) => [
+        .map(({ nama, facts, payee, status, doubts, gaps }) => [
           nama,
-          [facts, payee?.fakta.alamat ?? [], status, doubts].flat().join(' · '),
+          [facts, payee?.fakta.alamat ?? [], status, doubts, gaps].flat().join(' · '),
         ]),
       all.length,
     )
