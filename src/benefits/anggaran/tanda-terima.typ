@@ -33,18 +33,7 @@
 
     #for kata in isi.catatan [#par(strong(kata))]
 
-    #{
-      set text(size: 9.5pt)
-      table(
-        stroke: 0.5pt,
-        inset: 4pt,
-        columns: kolom.map(((_, lebar)) => lebar * 1fr),
-        table.header(..kolom.map(((nama, _)) => strong(if nama == "Nama" { "Nama dan NIK" } else { nama }))),
-        ..tabel.baris.map(baris).flatten(),
-      )
-    }
-
-    #block(breakable: false, width: 100%)[
+    #let penutup = block(width: 100%, text(size: 10.5pt)[
       *#bagian.jumlah*
 
       Sudah diserahkan: ............ bantuan, Rp#kosong
@@ -54,6 +43,21 @@
         [Mengetahui \ #isi.kepala #v(1.6cm) (#kosong)],
         [Tanggal: #kosong \ Yang menyerahkan #v(1.6cm) (#kosong)],
       )
-    ]
+    ])
+
+    #{
+      set text(size: 9.5pt)
+      table(
+        stroke: 0.5pt,
+        inset: 4pt,
+        columns: kolom.map(((_, lebar)) => lebar * 1fr),
+        table.header(..kolom.map(((nama, _)) => strong(if nama == "Nama" { "Nama dan NIK" } else { nama }))),
+        ..tabel.baris.slice(0, -1).map(baris).flatten(),
+        // The last number spans the closing row too, so that the signatures never stand on a page without a name.
+        table.cell(rowspan: 2, tabel.baris.last().first()),
+        ..baris(tabel.baris.last()).slice(1),
+        table.cell(colspan: kolom.len() - 1, inset: 8pt, penutup),
+      )
+    }
   ]
 }
