@@ -48,7 +48,12 @@ export function clientOf(app: FastifyInstance) {
 }
 
 /** Sends a form with these fields, as a browser does. */
-export function postForm(app: FastifyInstance, nama: Signed, url: string, fields: Record<string, string> | [string, string][]) {
+export function postForm(
+  app: FastifyInstance,
+  nama: Signed,
+  url: string,
+  fields: Record<string, string> | [string, string][],
+) {
   const headers = {
     cookie: `petugas=${tokenOf(nama)}`,
     origin: 'http://localhost:80',

@@ -52,7 +52,9 @@ async function listLateSources(act: Act, deps: Declared, open: readonly OpenWork
     const { work, items } = source
     const owners = officers?.filter(({ peran }) => work.owners.includes(peran))
     const isOrphaned = owners?.every(({ sampai }) => sampai)
-    const late = items.filter((one) => (isOrphaned ? !hasOtherTaker(one, officers ?? []) : isLate(one, act.now)))
+    const late = items.filter((one) =>
+      isOrphaned ? !hasOtherTaker(one, officers ?? []) : isLate(one, act.now),
+    )
     if (late.length === 0) return []
     const awaited = (owners ?? []).filter((one) =>
       late.some((item) => (item.petugas_id ?? one.petugas_id) === one.petugas_id),

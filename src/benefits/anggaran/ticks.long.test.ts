@@ -4,6 +4,7 @@ import { after, test } from 'node:test'
 import { sql } from 'kysely'
 import { decreeFor, type Made, signDraft, termsOf } from '../../../test/support/aid/anggaran.ts'
 import { createFamily } from '../../../test/support/aid/jawaban.ts'
+import { createNumbered } from '../../../test/support/aid/large-anggaran.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { readBoldText } from '../../../test/support/files/pdf-text.ts'
 import { clientOf, createOfficeApp, doorsOf, postForm } from '../../../test/support/office-client.ts'
@@ -18,6 +19,7 @@ import {
   runWithout,
 } from '../../../test/support/regency.ts'
 import { listLateWork } from '../../administration/tugas/late-work.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { DECLARED } from '../../main/assembly/features.ts'
 import { FINDINGS_WORK } from '../pembayaran/reconcile/findings-work.ts'
 import { runRecount } from '../pembayaran/reconcile/recount.ts'
@@ -247,7 +249,8 @@ test('a ticked name that cannot be added is named with its reason, and nobody is
   assert.equal(both.body.match(/" checked/g)?.length, 3)
   assert.doesNotMatch((await ask('rina', 'GET', page)).body, /nama dalam draf/)
   const pressed = randomUUID()
-  for (const _twice of [1, 2]) assert.equal((await add([siti], pressed)).headers.location, `${page}/penerima`)
+  for (const press of ['first', 'again'])
+    assert.equal((await add([siti], pressed)).headers.location, `${page}/penerima`, press)
   assert.match((await add([ahmad])).body, /Ahmad: Orang ini atau keluarganya sudah ada/)
 })
 
@@ -257,7 +260,7 @@ test('a village’s decree is named in the inbox, and is held only when neither 
   await post(['rina'], 'anggaran/addPenerima', { anggaran_id, calon_dipilih: [individu_id], mulai_tahap: 2 })
   const read = async (nama: OfficerName, path: string) => textOf((await ask(nama, 'GET', path)).body, ' ')
   const isHeld = async (): Promise<boolean> =>
-    (await act(regency, 'hendra', (own) => listLateWork(own, { ...DECLARED, wilayah: regency.setara.wilayah }))).some(
+    (await act(regency, 'hendra', (own) => listLateWork(own, { ...DECLARED, wilayah: loadWilayah() }))).some(
       ({ text }) => text.includes('diajukan desa kepada camat'),
     )
   const end = (peran: string, sampai: string | null) =>
@@ -273,6 +276,13 @@ test('a village’s decree is named in the inbox, and is held only when neither 
     assert.equal(await isHeld(), true)
     for (const peran of ['camat', 'verifikator']) await end(peran, null)
   })
+})
+
+test('the total and the signatures of a sheet never stand on a page without a name', async () => {
+  const nine = (await createNumbered(regency, 18)).filter(({ kode_desa }) => kode_desa === DESA)
+  const { program } = await open('rina', 'Sembilan', nine)
+  const sheet = await ask('rina', 'GET', `/petugas/program/${program}/tahap/2026-11/tanda-terima.pdf`)
+  assert.match(readBoldText(sheet.rawPayload)[1] ?? '', /Warga Aaq .*9 bantuan/)
 })
 
 test('a kelurahan is warned that it has no village fund', async () => {

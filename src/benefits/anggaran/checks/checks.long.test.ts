@@ -173,7 +173,10 @@ test('a long list keeps the warning of a shared account after its decree, and sa
   const terms = { ...termsOf(2026), nama_program: 'Panjang', disalurkan: 'bank', pagu_program: 2_000_000_000 }
   await post('budi', 'anggaran/createAnggaran', { ...terms, peristiwa_id: own.anggaran_id })
   const rows = people.map(({ nik }, at) => `${nik},BJB,00881${1000 + (at % 300)}`)
-  await post('budi', 'anggaran/uploadPenerima', { ...own, tabel: ['NIK,Bank,No Rekening', ...rows].join('\n') })
+  await post('budi', 'anggaran/uploadPenerima', {
+    ...own,
+    tabel: ['NIK,Bank,No Rekening', ...rows].join('\n'),
+  })
   const { program } = await signDraft(regency, 'budi', own)
   const page = await read('budi', `program/${program}`)
   assert.deepEqual(page.match(/Rekening …\d+ dipakai/g), ['Rekening …1000 dipakai'])

@@ -102,10 +102,11 @@ test('a large round counts what its files would carry', async () => {
     'berkas bank (109)',
     'tanda terima (2)',
     '2 bantuan ditahan',
+    'berkas bank (1)',
     '1 bantuan tahap 1 (Rp300.000) ikut tahap 2',
   ])
     assert.ok(text.includes(said), said)
-  assert.doesNotMatch(text, /berkas bank \(1\)/)
+  assert.doesNotMatch(text, /berkas bank \(1\), tahap 1/)
 })
 
 test('every order runs over all pages, and leaves a sealed person last and empty', async () => {

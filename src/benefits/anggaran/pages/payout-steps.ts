@@ -58,8 +58,8 @@ export async function addPayoutSteps(
     !isFinished && lines.some((one) => isAwaited(one) && !(one.isCarried && one.tahap >= span.dari))
   const paying = isPaying ? [...todo, ...(awaitsBank && upload ? [upload] : [])] : []
   const ending = paying[0] ?? chooseEnding(period, steps)
-  const isPutOff = ending === steps.close && hasCarriedWork(meant, lines)
-  if (isPutOff && ending) others.push(ending)
+  const isPutOff = ending && ending === steps.close && hasCarriedWork(meant, lines)
+  if (isPutOff) others.push(ending)
   const main = isPutOff ? (todo.length === 0 ? upload : undefined) : ending
   const together = meant.sejak ? [say('salur.sekaligus', { tahap: formatSpan(anggaran, span) })] : []
   const held = lines.filter(({ withheld, standing }) => withheld && standing === 'due').length
@@ -187,15 +187,19 @@ export async function readCarried(act: Act, state: State, count: CountPayout): P
       const told = tellCarried(own, tahap, carrier)
       lines.push(...told.map((teks) => (isApart ? say('salur.khusus', { teks }) : teks)))
       const alone = carrier ? own.filter((one) => !isDue(one)) : own
-      const links = (isApart ? linkApart(meant, own) : listOffers(meant, alone).todo).map(({ href, text }) => ({
-        href,
-        text: say('salur.dari_tahap', { teks: text, tahap }),
-      }))
+      const links = (isApart ? linkApart(meant, own) : listOffers(meant, alone).todo).map(
+        ({ href, text }) => ({
+          href,
+          text: say('salur.dari_tahap', { teks: text, tahap }),
+        }),
+      )
       others.push(...links)
       if (!isApart) meanwhile ??= links[0]
     }
   }
-  return lines.length > 0 ? { title: say('salur.susulan'), lines, others, ...(meanwhile && { meanwhile }) } : null
+  return lines.length > 0
+    ? { title: say('salur.susulan'), lines, others, ...(meanwhile && { meanwhile }) }
+    : null
 }
 
 /** The next opened round that has begun, and whose file or sheet is still to be taken. */
