@@ -308,6 +308,12 @@ function isRedirected({ ditandai }: Pick<Stored, 'ditandai'>): boolean {
   return ditandai === 'rekening_lain'
 }
 
+/** One sender must not correct another account away, and what comes back from there says nothing of the payee's own money. */
+function mayCorrectAccount(old: Stored, report: Report): boolean {
+  if (isRedirected(old)) return isRedirected(report) && old.keadaan === report.row.keadaan
+  return !isRedirected(report) || report.row.keadaan === 'dibayar'
+}
+
 function isForeign({ sending: { mitra_id } }: Pool, old: Stored): boolean {
   return old.isDecided || (mitra_id !== null && old.mitra_id !== mitra_id)
 }
@@ -525,9 +531,7 @@ function findRival(pool: Pool, placed: Placed, shelves: readonly Shelf[]): Store
       fits: (rows) =>
         rows.every(
           (old) =>
-            // one sender must not correct another account away
-            (!isRedirected(old) ||
-              (isRedirected(placed.report) && old.keadaan === placed.report.row.keadaan)) &&
+            mayCorrectAccount(old, placed.report) &&
             (isAgainstPaid || !saysSame(old, placed)) &&
             (member === null || (old.disebut_id ?? member) === member),
         ),

@@ -215,7 +215,7 @@ test('money in another account lowers the budget until it comes back, which take
   assert.match(await read('/laporan'), /Rekening lain 1 300\.000 Tidak dibayar: kirim uangnya/)
   assert.doesNotMatch(await read('/laporan'), /Gagal atau dikembalikan/)
   await testDb.setJam('2026-12-09T09:00:00+07:00')
-  await send([HEAD, row('9977665544', 'TONO', 'RETUR', '09/12/2026')], { ...named, 'semua.ralat': 'ya' })
+  await send([HEAD, row('9977665544', 'TONO', 'RETUR', '03/12/2026')], { ...named, 'semua.ralat': 'ya' })
   assert.deepEqual(await readSums(), { spent: 600_000, paid: 600_000, elsewhere: 0 })
   assert.deepEqual(
     [await sumUp(program), await readOwn(tono, program)],
