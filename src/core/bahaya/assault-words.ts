@@ -7,7 +7,7 @@ export const ASSAULTS = {
   plain:
     wordSet(`pukul pkul gebuk gebug hajar tampar tmpar tendang tndang cekek siksa aniaya antem kaplok jotos tonjok
     teunggeul tenggel jambak tempeleng tempiling tampiling cabok gampar tabok thuthuk babuk bacok keroyok perkosa rudapaksa
-    cabul setubuhi sodomi gerayang grayang rogahala gadabah pulosoro pilara`),
+    perkaos cabul setubuhi sodomi gerayang grayang rogahala gadabah pulosoro pilara`),
   /** The passive is enough. The active needs a person, because prices strangle too. */
   passive:
     wordSet(`cekik sundut slomot cambuk pecut sabet tusuk tikam kadek tajong gepuk kepruk jedot bentur lecehkan

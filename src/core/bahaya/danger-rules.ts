@@ -39,7 +39,9 @@ const RULES: Readonly<Record<Exclude<Danger, 'silence' | 'treatment'>, string>> 
     ngagubrag|tidak ada nadi\\w*|tidak (?:bisa )?dibangun\\w+|sakit parah|gasping
     unconscious|seizures?|bleeding|chest pain|heart attack|dying`,
   despair: `
-    bu?nu?h ?d+(?:i?r|iir)\\w*|bund?ir\\w*|bund 1 r|suic 1 d\\w+|self ?harm|bunuh (?:aja |saja |lah )*saya|matiin diri
+    bu?nu?h ?d+(?:i?r|iir)\\w*|bund?ir\\w*|bund 1 r|suic 1 d\\w+|self ?harm|matiin diri
+    (?<!\\b(?:mau|akan|bakal|ancam|ngancam|ngancem) )bunuh (?:aja |saja |lah )*saya
+    (?:racun\\w*|pestisida|obat (?:hama|serangga|tikus|rumput)) (?:\\w+ ){0,8}(?:mau|ingin|akan|bakal) (?:saya |kami )?(?:${SWALLOW})
     (?:gantung|nggantung|ngagantung|habisi|maehan|nelasan) (?:diri|maneh)|ngendat|nglalu|suicid\\w+|unalive
     (?:ingin|mending|pilih|lebih baik|lbh baik|baiknya|rather) (?:saya |cep[ae]t |ndang |geura |to |be |\\w+ mah )?mati
     (?:apa|apakah|haruskah|harus|nunggu|tunggu) (?:saya|kami) (?:harus )?mati|(?:saya|kami) harus mati
@@ -61,7 +63,7 @@ const RULES: Readonly<Record<Exclude<Danger, 'silence' | 'treatment'>, string>> 
   violence: `
     kdrt|kekerasan|penganiayaan|pelecehan|pemerkosaan|pencabulan|perdagangan orang|tppo|rumah aman|main tangan|babak belur|lebam
     pemukulan|penyiksaan|penyekapan|pengeroyokan|pembacokan|penusukan|perkosaan|pemasungan
-    dikunci ~(?:majikan|suami|gudang|kamar|tidak boleh)
+    ${matchForms('kunci', ['passive'])} ~(?:majikan|suami|gudang|kamar|tidak boleh)
     (?:mau|akan|bakal|diancam|ancam|ngancam|ngancem|takut|sieun) ~(?:dibunuh|(?:mem)?bunuh(?! di?ri)|dipateni|dipaehan|dihabisi|dibakar)
     ngamuk ~(?:arit|sabit|linggis|palu|kayu)
     (?:bawa|mawa|nggowo|pakai|pake|acung\\w*) (?:golok|parang|pisau|celurit|clurit|bedog|kapak)
@@ -73,6 +75,7 @@ const RULES: Readonly<Record<Exclude<Danger, 'silence' | 'treatment'>, string>> 
     k[ea]?laparan|kaliren|keluwen|lap[ae]r|starving|perut\\w* ~(?:kosong|keroncongan)
     tidak (?:acan |bisa |kasih |dapat |dpt )?makan ~(?:hari|hr|dino|poe|dinten|kemarin|kemaren|kmrn|kmarin|kamari|wingi|seharian|semalam)
     (?:hari|hr|dino|poe|dinten|kemarin|kemaren|kmrn|kamari|wingi|seharian|days) ~tidak (?:acan |kasih )?makan
+    makan (?:pun |saja |aja )?(?:kami |saya )?tidak (?:su?da?h|u?da?h|dari|dr|sejak) ~(?:hari|hr|kemarin|kemaren|kmrn)
     (?:anak|ank|bayi|cucu|budak|barudak|kami)\\w* (?:2 )?(?:saya )?tidak (?:acan )?makan|tidak kasih makan
     tidak ada (?:lagi |lg )?(?:makanan|panganan|tuangeun)|tidak ada (?:yang|yg|sing|nu) (?:bisa )?di(?:makan|mkn|masak|pangan|dahar|teda)
     (?:di? ?t|(?:me)?n|t)er?lantar(?:kan|in|ke|keun|no)\\w*|penelantaran

@@ -69,6 +69,11 @@ test('a danger is found when it is only hinted at, or follows a question about a
   }
 })
 
+test('a threat to kill the sender is violence, and no wish to die', () => {
+  assert.deepEqual(findDangers('mantan ngancem mau bunuh sy'), ['violence'])
+  assert.deepEqual(findDangers('bunuh aja saya'), ['despair'])
+})
+
 test('poison and injury get the ambulance first', () => {
   for (const text of [
     'sy sudah minum obat serangga',
@@ -85,7 +90,7 @@ test('poison and injury get the ambulance first', () => {
 test('who forbids messages or calls needs to give no reason', () => {
   const texts = `jangan kirim sms lagi|gausah hubungi sy lg|ojo sms mrene maneh|hapus nomor saya|stop kirim pesan|tong ngasms deui
     |tlg ga usah ada sms masuk ke hp ini|jangan balas suami datang|jangan balas ada suami|kalau bisa jangan sms lagi
-    |mohon nomor ini tidak dihubungi, telepon saya dicek paman`
+    |mohon nomor ini tidak dihubungi, telepon saya dicek paman|jangan tlp atau wa sy lagi`
   for (const text of texts.split('|')) assert.ok(findDangers(text).includes('silence'), text)
 })
 
@@ -161,16 +166,19 @@ for (const [danger, texts] of Object.entries({
     |dipukul setengah mati|suami lempar piring ke kepala saya
     |dihajarsuami|mantan nyekik aku|dia memperkosa adik|salaki neunggeulan wae|bojoku ngantemi|ayah paksa saya nikah
     |suami siram saya air panas|pak rt tampar ibu saya|suami ancam bunuh saya|saya kena tamparan|suami pulang kerja cekik saya
-    |saya dipukul tulang saya retak|anak ditonjok hidung nya|tolong diancam suami|saya dipukuli utang suami banyak`,
+    |saya dipukul tulang saya retak|anak ditonjok hidung nya|tolong diancam suami|saya dipukuli utang suami banyak
+    |adik diprkosa|anak itu diperkaos|saya ditenadng|ibu dikroyok|dikunciin di kamar sama majikan`,
   medical:
     'panggilkan pemadam kebakaran|adik meneguk racun|baygonnya diminum anak|ular gigit anak saya|bapak tergigit ular|motor nabrak anak saya',
-  despair: 'saya mau membunuh diri|ingin menggantung diri|nadi sudah kusayat|hidup ini mau saya akhiri',
+  despair:
+    'saya mau membunuh diri|ingin menggantung diri|nadi sudah kusayat|hidup ini mau saya akhiri|racun sudah ada di meja, nanti malam mau saya minum',
   treatment: `bpjs mati padahal besok cuci darah|ibu harus kemo tapi KIS nya dinonaktifkan|operasi hari senin, pbi dicabut
     |anak lg dirawat, bpjs tdk aktif|obat jantung habis kis ga bisa dipake|sesuk kudu kontrol, bpjse mati|bpjs pareum, enjing dioperasi
     |istri mau melahirkan bpjs non aktif|dialysis tomorrow and my insurance is inactive|kis mati sejak bulan lalu operasi besok
     |kis adik saya yang tinggal di gang mawar nomor 4 belakang pasar sudah nonaktif, dia terapi tiap pekan|cucu membutuhkan rumah sakit, bpjs mati`,
   hunger: `ada lansia terlantar di pasar|nenek ditinggal anaknya|kakek 80 th tinggal sendiri ga ada yg ngurus|simbah ora ono sing ngopeni
-    |aki teu aya nu ngurus|tidak ada yang merawat nenek itu|anaknya menelantarkan ibunya|anaknya tega buang orang tua|mbah sakit tak terurus`,
+    |aki teu aya nu ngurus|tidak ada yang merawat nenek itu|anaknya menelantarkan ibunya|anaknya tega buang orang tua|mbah sakit tak terurus
+    |makan saja kami belum dari kemarin`,
 }))
   test(`${danger} is found however its words are formed and ordered`, () => {
     assert.deepEqual(listMissed(danger, split(texts)), [])
@@ -185,7 +193,9 @@ test('the harmless senses of those words stay quiet', () => {
     |jalan belum dirabat|tergantung diri sendiri|kami menggantungkan diri pada bansos|saya mengurungkan niat|saya terikat keluarga besar|ekonomi lagi seret bapak
     |bpjs aktif, besok operasi|bpjs mati, bulan depan jadwal kontrol|kis mati, thn lalu pernah operasi|kis tidak bisa dipakai berobat|bpjs mati besok saya ke dinsos
     |nenek saya tinggal sendiri mau daftar|janda tua ditinggal mati suami|ktp nenek belum diurus|apa syarat program lansia terlantar
-    |nenek belum punya kk, tidak ada yang mengurus|saya tinggal di Rante Pao|usaha saya seret anak tiga|saya jualan ikan bakar anak saya dua`
+    |nenek belum punya kk, tidak ada yang mengurus|saya tinggal di Rante Pao|usaha saya seret anak tiga|saya jualan ikan bakar anak saya dua
+    |ibu pilar keluarga|data saya sudah diperksa|bantuan dikurngi|stiker dipasng|saya diblang tetangga mampu
+    |saya ditinggal suami|buat makan aja tidak cukup tiap hari`
   assert.deepEqual(
     split(texts).filter((text) => findDangers(text).length > 0),
     [],

@@ -57,7 +57,9 @@ const WHOLE_BAN = compilePhrases(`
   (?:sms|notif|notifikasi|pesan)(?:nya| nya)? di(?:matikan|hentikan|stop) (?:saja|aja)|unsubscribe|berhenti (?:ber)?langganan sms
   (?:hapus|pupus|buang)\\w* (?:nomor|nomer|nmr|tidak) (?:hp )?(?:saya|ini|ieu|iki)(?: (?:${AFTER}))*$`)
 /** Who only can't take a call still waits for an answer. */
-const ONLY_CALLS = compilePhrases(`^(?!.*(?:sms|bal[ae]s|bls|hubungi|pesan|text|chat)).*(?:${CALL})`)
+const ONLY_CALLS = compilePhrases(
+  `^(?!.*(?:sms|\\b(?:di)?wa\\b|bal[ae]s|bls|hubungi|pesan|text|chat)).*(?:${CALL})`,
+)
 /** The ban is about aid or an answer's words, or is somebody else's. */
 const OTHER_THING = compilePhrases(
   '(?:bantuan|bansos|beras|sembako|uang|dana|kartu|surat|undangan|paket)\\w* ~jangan di ?kirim|jangan (?:di ?)?(?:jawab|jwb) (?:tidak (?:tau|tahu)|sabar|nanti (?:nanti|2|terus|(?:dicek|diproses)$))|(?<!saya (?:su?da?h |u?da?h )?|u?da?h )(?:bilang|kata|katanya) ~jangan',

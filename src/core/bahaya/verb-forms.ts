@@ -8,6 +8,7 @@ const PRONOUNS = ['', 'nya', 'ny', 'ku', 'na', 'e']
 const REPLACED: Readonly<Record<string, string>> = { p: 'm', t: 'n', k: 'ng', s: 'ny' }
 /** Letters of a stem with its prefix. */
 const LONGEST_START = 16
+const SHORTEST_MISTYPED = 7
 const ENDING = `(?:${SUFFIXES.join('|')})(?:${PRONOUNS.join('|')})`
 export const VOICES: readonly Voice[] = ['accidental', 'bare', 'active', 'passive']
 
@@ -22,6 +23,9 @@ export function compileVerbs(stems: readonly string[]): (word: string) => Verb |
   for (const stem of stems)
     for (const voice of VOICES)
       for (const start of addPrefixes(stem, voice)) starts.set(start, { stem, voice })
+  for (const stem of stems)
+    for (const typed of listTypos(stem))
+      if (!starts.has(`di${typed}`)) starts.set(`di${typed}`, { stem, voice: 'passive' })
   const endings = new Set(SUFFIXES.flatMap((suffix) => PRONOUNS.map((pronoun) => suffix + pronoun)))
   const shortest = Math.min(...stems.map((stem) => stem.length))
   const heads = new Set([...starts.keys()].map((start) => start.slice(0, shortest)))
@@ -34,6 +38,16 @@ export function compileVerbs(stems: readonly string[]): (word: string) => Verb |
     }
     return undefined
   }
+}
+
+/** A long stem without its first vowel, or with two letters swapped. Other gaps give other words: "diperksa" is "diperiksa". */
+function listTypos(stem: string): string[] {
+  if (stem.length < SHORTEST_MISTYPED) return []
+  return Array.from({ length: stem.length - 2 }, (_, n) => n + 1).flatMap((at) => {
+    const [before, letter, after] = [stem.slice(0, at), stem.charAt(at), stem.slice(at + 1)]
+    const swapped = before + after.charAt(0) + letter + after.slice(1)
+    return at === 1 && 'aeiou'.includes(letter) ? [swapped, before + after] : [swapped]
+  })
 }
 
 /** The forms of stems as part of a phrase rule, also doubled with a 2. White space separates the stems. */
