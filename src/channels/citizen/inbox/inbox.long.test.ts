@@ -358,7 +358,7 @@ async function readComplaint(receipt: string): Promise<string> {
 
 test('"complain" files all that she has written once she names the village, and hides her number', async () => {
   assert.equal(await send(`Orang loket judes sekali. ${'Kami menunggu lama. '.repeat(70)}Namanya Udin`), MENU)
-  assert.match(await send('4'), /^Aduan: Orang loket judes/)
+  assert.equal(await send('4'), `${sms.dibaca.aduan} ${sms.aduan.desa}`, 'her words are not sent back')
   assert.equal(await send('6'), sms.menu.jawab.data, 'she may still choose another')
   await send('4')
   const receipt = await send('Pondok Rajeg Cibinong')

@@ -16,7 +16,6 @@ import { findReport } from './read/intent-rules.ts'
 import { readPin } from './read/read-sms.ts'
 import { readAside } from './read/read-talk.ts'
 import { readVillageReply, type VillageDoubt } from './read/read-village.ts'
-import { readBack } from './say-sms.ts'
 import type { SmsAnswer } from './sms.ts'
 
 /** A complaint is filed as soon as it has a village and words, so that one whose sender chooses no PIN is not lost. */
@@ -43,7 +42,8 @@ export function startPengaduan(bahasa: Bahasa, written: readonly string[]): SmsA
   const told = written.filter((one) => splitWords(one).length >= FEWEST_WORDS)
   const kata = told.at(-1)
   if (kata === undefined) return { dialog: { bahasa, isian: null, contest: draft }, jawab: sms.aduan.desa }
-  const jawab = readBack(sms.dibaca.aduan, told, sms.aduan.desa)
+  // her words are not read back: she may have deleted them from a telephone that others read
+  const jawab = `${sms.dibaca.aduan} ${sms.aduan.desa}`
   return {
     dialog: { bahasa, isian: null, contest: { ...draft, isi: told.join('\n') } },
     jawab,
