@@ -5,19 +5,17 @@ import { say } from '../../../platform/lib/language.ts'
 import { CHECK } from './row-checks.ts'
 
 /**
- * Compares the covering letter's count of rows, or its total in rupiah, with the `result`; null while that is not known yet.
+ * Compares the covering letter's count of rows or recipients, or its total in rupiah, with the `result`; null while that is not known yet.
  * No row can be blamed for a difference, so a door stores nothing while this fails. The sender may clear the figure.
  */
 export function checkLetter(
-  what: 'count' | 'total',
+  what: 'count' | 'recipients' | 'total',
   result: number | null,
   answers: TableAnswers,
 ): SheetCheck {
   const teks = say('periksa_lembar.surat', { what })
-  const field = askQuestion(
-    { tentang: 'baris', parameter: CHECK[what], teks, pilihan: [], bawaan: '' },
-    answers,
-  )
+  const parameter = what === 'total' ? CHECK.total : CHECK.count
+  const field = askQuestion({ tentang: 'baris', parameter, teks, pilihan: [], bawaan: '' }, answers)
   const line = (state: SheetCheck['state'], text: string): SheetCheck => ({
     state,
     text,

@@ -20,6 +20,7 @@ export const CHECK = {
   whole: 'periksa.lengkap',
   count: 'periksa.jumlah',
   total: 'periksa.total',
+  unaided: 'periksa.penerima',
 } as const
 /** The answer that lets a check's rows go on. */
 export const DISMISSED = 'lewati'

@@ -41,6 +41,7 @@ export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'
   held?: Partial<Record<Hold['check'], Rows>> | undefined
   deaths?: Tally['deaths'] | undefined
   granted?: Tally['granted']
+  unaided?: Tally['unaided']
   /** What the check found in a long file's unread columns. It quotes the file, so it is kept only for one that waits or is held. */
   unread?: readonly ChosenColumn<Kolom>[] | undefined
   /** Rows whose NIK somebody else has too. Only the check knows. */
@@ -106,6 +107,7 @@ export function accountOf(
     held: tally.held,
     deaths: tally.deaths,
     granted: tally.granted,
+    unaided: tally.unaided,
     doubts: doubts && {
       ...doubts,
       footnotes: tally.footnotes,

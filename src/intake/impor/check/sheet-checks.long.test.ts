@@ -188,13 +188,36 @@ test('a list for aid is stored only with the count of its covering letter', asyn
     )
   }
   const wrong = await sendPage(file(80), { 'periksa.jumlah': '3' })
-  assert.match(wrong.text, /belum sama dengan surat pengantar.*Yang ikut 2 baris. Surat pengantar menyebut 3/)
+  assert.match(wrong.text, /belum sama dengan surat pengantar.*penerima 2 orang. Surat pengantar menyebut 3/)
   const { answer } = await desk.sendApi('register', file(90), sending({ 'periksa.jumlah': '3' }))
   assert.match(JSON.stringify(answer.pertanyaan), /periksa\.jumlah/)
   assert.deepEqual(await namesOf(80, 90), ['', ''])
   await sendPage(file(80), { 'periksa.jumlah': '2' })
   await desk.sendApi('register', file(90), sending({ 'periksa.jumlah': '2' }))
   assert.deepEqual(await namesOf(80, 90), ['Painah', 'Painah'])
+})
+
+test('a list of recipients that gives some or all of its rows nothing fails a check, and its review says so', async () => {
+  const file = (n: number, mark: string): Sent =>
+    csv(
+      'nik,nama_lengkap,kode_desa,pkh,Hasil',
+      `${nik(n)},Sanem${mark},${DESA},,MS`,
+      `${nik(n + 1)},Riwen${mark},${DESA},ya,${mark}`,
+    )
+  const send = (sent: Sent, jawaban: Answers = {}) =>
+    desk.sendPage('register', sent, { ...sending(jawaban), isi: 'penerima' })
+  const nobody = await send(file(700, 'TMS'))
+  assert.match(
+    nobody.preview,
+    /Perlu dijawab: [^.]* tidak mencatat bantuan bagi siapa pun: 1 baris.*Daftar ini/,
+  )
+  assert.match(nobody.preview, /Perhatikan: Yang dicatat sebagai penerima 0 orang/)
+  assert.match(nobody.text, /tidak mencatat bantuan bagi siapa pun[^.]*. Jawab pertanyaannya/)
+  const some = await send(file(710, 'MS'), { 'periksa.penerima': 'lewati' })
+  assert.match(some.preview, /Perlu dijawab: 1 baris di daftar penerima ini tidak mendapat bantuan/)
+  assert.doesNotMatch(some.text, /tidak mendapat bantuan/)
+  const named = await send(file(720, 'TMS'), { daftar: 'blt_desa', tampilkan: '.1.' })
+  assert.doesNotMatch(named.text + (await look(file(730, 'MS'))), /hanya sebagai penduduk/)
 })
 
 test('a whole list names the recipients whom it lacks, but nobody sealed, and ends no aid', async () => {

@@ -5,14 +5,16 @@ import { listRowChecks, offerDismissal } from '../../../core/table/checks/list-r
 import { CHECK } from '../../../core/table/checks/row-checks.ts'
 import { askPlace, tellColumn } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
+import type { Account } from '../account/account.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import { listOpenDays } from '../read/check-rows.ts'
 import { columnLabel } from '../read/layout/column-names.ts'
+import type { Susunan } from '../read/layout/susunan.ts'
 import type { Verdicts } from '../sheet/verdict.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { findRow } from '../susunan/sheet-fields.ts'
-import { checkCount } from './check-count.ts'
+import { checkCount, checkUnaided, formatUnaided } from './check-count.ts'
 import { checkWhole } from './check-whole.ts'
 import { countRows, type Rows } from './guard.ts'
 
@@ -33,8 +35,15 @@ export async function listSheetChecks(
     ...checkTaken(waiting, verdicts),
     ...checkDeaths(waiting),
     ...(verdicts.size > 0 ? await checkWhole(run, { ...impor, susunan, kamus }, account) : []),
+    ...checkUnaided(waiting),
     ...checkCount(waiting),
   ]
+}
+
+/** For the pages after the sheet: its failed checks that `formatHeld` does not name. */
+export function formatUnanswered(account: Account, susunan: Susunan): string[] {
+  const { jawaban = {} } = susunan
+  return [jawaban[CHECK.unaided] ? '' : formatUnaided({ account, susunan })].filter(Boolean)
 }
 
 /** The rows whose NIK the register has under another name. */

@@ -26,6 +26,7 @@ import type { FileDifferences } from '../compare/read-differences.ts'
 import { formatHold } from '../account/account-store.ts'
 import { isReplaced, isUnconfirmed } from '../store/held-files.ts'
 import { formatHeld } from '../account/tell-account.ts'
+import { formatUnanswered } from '../check/sheet-checks.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import type { Pending } from '../store/find-pending.ts'
 import { formatPending, type StoredProps, StoredSection } from './stored-section.tsx'
@@ -202,7 +203,11 @@ export function ImporPage(props: ImporProps) {
 }
 
 function Held({ impor, mayReread, mayHandOver, mayTakeBack, account }: ImporProps) {
-  const checked = account && impor.tahap !== 'ditarik' ? formatHeld(account) : []
+  const { susunan, tahap } = impor
+  const checked =
+    account && tahap !== 'ditarik'
+      ? [...formatHeld(account), ...(susunan ? formatUnanswered(account, susunan) : [])]
+      : []
   const text = [...formatHold(impor), ...checked].join(' ')
   if (!text) return null
   return (

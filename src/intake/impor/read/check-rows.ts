@@ -7,7 +7,7 @@ import { CHECK, type Hold, RowChecks } from '../../../core/table/checks/row-chec
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { findRelatives } from '../../../core/table/table-relatives.ts'
 import type { SheetWalk } from '../../../core/table/table-walk.ts'
-import { wouldGrant } from './doubt-rows.ts'
+import { grants, takesPart, wouldGrant } from './doubt-rows.ts'
 import type { PersonRecord } from './guard-answers.ts'
 import { ON_PARENT } from './join-parents.ts'
 import { readExtraColumns, readGone } from './layout/extra-columns.ts'
@@ -37,7 +37,7 @@ export function walkChecker(pass: Pass): (walk: Walk, sheet: number) => Walk {
   const { susunan, kolom, tally } = pass
   if (!susunan.menahan && !susunan.jawaban?.[CHECK.count]) return (walk) => walk
   const checks = susunan.menahan ? openChecks(pass) : null
-  const [seeDeath, seeGrant] = [deathWatcher(pass), grantCounter(pass)]
+  const [seeDeath, seeGrant, seeUnaided] = [deathWatcher(pass), grantCounter(pass), unaidedCounter(pass)]
   const card = kolom.indexOf('no_kk')
   if (tally) tally.checks = checks
   return (walk, sheet) => {
@@ -59,6 +59,7 @@ export function walkChecker(pass: Pass): (walk: Walk, sheet: number) => Walk {
           seeGrant(person)
           hold ??= seeDeath(person, row)
           if (hold) person.held = HELD_CODE[hold.check]
+          seeUnaided(person, row)
         }
         if (hold && tally) noteHold(tally, hold, baris)
         return person
@@ -127,6 +128,15 @@ function grantCounter({ susunan, kolom, tally }: Pass): (person: PersonRecord) =
     const isNik = isSixteenDigits(nik) && !nik.startsWith('0')
     // fifteen digits are exact
     if (!isNik || seen.size < seen.add(numberAt(nik, 1, 16)).size) tally.granted += 1
+  }
+}
+
+/** A range that says "only residents" has answered for its rows. */
+function unaidedCounter({ susunan, kolom, tally }: Pass): (person: PersonRecord, row: RowAt) => void {
+  if (!tally || !isGranting({ ...susunan, kolom })) return () => {}
+  return (person, row) => {
+    if (grants(person, kolom, susunan) || person.given?.['program'] === 'biasa') return
+    if (takesPart(person, kolom, susunan)) (tally.unaided ??= { jumlah: 0, row }).jumlah += 1
   }
 }
 

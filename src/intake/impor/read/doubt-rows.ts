@@ -128,10 +128,18 @@ export function holdUndecided(person: PersonRecord, kolom: Susunan['kolom']): vo
 
 /** Would this arranged row give its person something, if nothing held it? */
 export function wouldGrant(person: PersonRecord, kolom: Susunan['kolom'], susunan: Susunan): boolean {
-  const { pintu, mendaftarkan, jawaban = {} } = susunan
-  const cellOf = (at: number): string => readOptionalCell(person.cells[at])
-  if (jawaban[GUARD.row(person.baris)] === 'simpan' || remarkFate(person, jawaban) !== 'simpan') return false
-  if (readPresence(cellOf(kolom.indexOf('status_dasar'))) !== true) return false
-  if (pintu === 'usulan' || mendaftarkan) return true
-  return kolom.some((one, at) => isAid(one) && readAidMark(one, cellOf(at)))
+  const isKept = susunan.jawaban?.[GUARD.row(person.baris)] === 'simpan'
+  return !isKept && takesPart(person, kolom, susunan) && grants(person, kolom, susunan)
+}
+
+/** Is this arranged row of a resident, and does nothing make it wait? */
+export function takesPart(person: PersonRecord, kolom: Susunan['kolom'], { jawaban }: Susunan): boolean {
+  const status = readOptionalCell(person.cells[kolom.indexOf('status_dasar')])
+  return remarkFate(person, jawaban) === 'simpan' && readPresence(status) === true
+}
+
+/** Does its list, or one of its own cells, give it something? */
+export function grants({ cells }: PersonRecord, kolom: Susunan['kolom'], susunan: Susunan): boolean {
+  if (susunan.pintu === 'usulan' || susunan.mendaftarkan) return true
+  return kolom.some((one, at) => isAid(one) && readAidMark(one, readOptionalCell(cells[at])))
 }

@@ -32,6 +32,8 @@ export class Tally extends RowTally {
   readonly deaths: Partial<Record<'dated' | 'undated', Counted>> = {}
   /** Those whom a list for aid gives something; null when they were not counted to the end. */
   granted: number | null | undefined
+  /** Those who take part in a list for aid, and get none. */
+  unaided: Counted | undefined
 
   /** An import's rows have their cells in the columns of the file. */
   listColumns<C extends string>(layout: Layout, kolom: readonly (C | '')[]): ChosenColumn<C>[] {
