@@ -42,10 +42,11 @@ const LAST_EXAMPLE = 5_000
  */
 export async function groupFindings(run: ImporRun, impor: Impor): Promise<FindingGroup[]> {
   const all = await run.act((act) => countFindings(act, impor))
-  // such a list stores nobody's facts, and its rows are among the differences
-  const counts = isListOfGone(impor)
-    ? all.filter(({ kode }) => isUnstored(kode) && kode !== 'BUKAN_PENDUDUK')
-    : all.filter(({ kode }) => !isIdle(kode, impor))
+  // unless it brings residents, such a list stores nobody's facts, and its rows are among the differences
+  const counts =
+    isListOfGone(impor) && !impor.ringkasan?.counts.baru
+      ? all.filter(({ kode }) => isUnstored(kode) && kode !== 'BUKAN_PENDUDUK')
+      : all.filter(({ kode }) => !isIdle(kode, impor))
   if (counts.length === 0) return []
   const rows = await readExamples(
     run,

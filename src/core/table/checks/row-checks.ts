@@ -21,6 +21,7 @@ export const CHECK = {
   count: 'periksa.jumlah',
   total: 'periksa.total',
   unaided: 'periksa.penerima',
+  staying: 'periksa.tinggal',
 } as const
 /** The answer that lets a check's rows go on. */
 export const DISMISSED = 'lewati'

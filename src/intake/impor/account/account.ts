@@ -42,6 +42,7 @@ export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'
   deaths?: Tally['deaths'] | undefined
   granted?: Tally['granted']
   unaided?: Tally['unaided']
+  staying?: Tally['staying']
   /** What the check found in a long file's unread columns. It quotes the file, so it is kept only for one that waits or is held. */
   unread?: readonly ChosenColumn<Kolom>[] | undefined
   /** Rows whose NIK somebody else has too. Only the check knows. */
@@ -108,6 +109,7 @@ export function accountOf(
     deaths: tally.deaths,
     granted: tally.granted,
     unaided: tally.unaided,
+    staying: tally.staying,
     doubts: doubts && {
       ...doubts,
       footnotes: tally.footnotes,

@@ -5,6 +5,7 @@ import { after, test } from 'node:test'
 import { berkas, createDesk } from '../../../../test/support/files/berkas.ts'
 import { sql } from 'kysely'
 import { runAct } from '../../../platform/audit/act.ts'
+import { hashWord } from '../../../core/table/table-words.ts'
 import { findBeda } from '../compare/beda-store.ts'
 import { findBundles } from '../../../benefits/pembayaran/catatan/catatan-store.ts'
 import { confirmCatatan } from '../../../benefits/pembayaran/catatan/decide-catatan.ts'
@@ -282,6 +283,29 @@ test('a death reaches the verifier with its day from a column that no word names
     `select from susunan where concat(isi, layout) like '%tanggal_meninggal%'`,
   )
   assert.equal(kept.rowCount, 0)
+})
+
+test('in a book of changes, a birth waits with open fields until its value or the check lets it take part', async () => {
+  const head = 'kode_desa,nik,nama_lengkap'
+  const people = ['Wagiyem', 'Sukesih', 'Kinanti', 'Marfuah'].map(
+    (nama, n) => `${DESA},${nik(760 + n)},${nama}`,
+  )
+  await register(csv(head, ...people.slice(0, 2)))
+  const events = ['Meninggal', 'Pindah keluar', 'Lahir', 'Lain-lain']
+  const file = csv(
+    `${head},Tanggal,Keterangan`,
+    ...people.map((one, n) => `${one},1${n} Oktober 2026,${events[n]}`),
+  )
+  const send = (jawaban: Answers) => desk.sendPage('register', file, { ...sending(jawaban), isi: 'pergi' })
+  const born = { [`saring.4.${hashWord('Lahir')}`]: 'hidup' }
+  const first = await send(born)
+  assert.match(first.preview, /Perlu dijawab: 2 baris tidak menyebut[^?]*Masih di sini\? belum dijawab/)
+  assert.match(first.preview, /Lahir \(1\) belum diputuskan.* 4 Perlu dilihat: jawab "Masih di sini\?"/)
+  assert.match(first.text, /Baris itu menunggu. Jawab pertanyaannya.*Menunggu jawaban: 1 baris/)
+  assert.doesNotMatch(first.text, /Status dasar/)
+  assert.deepEqual(await namesOf(762, 763), ['Kinanti', ''])
+  await answerLater(first.impor_id, { 'periksa.tinggal': 'lewati' })
+  assert.deepEqual(await namesOf(762, 763), ['Kinanti', 'Marfuah'])
 })
 
 test('a place with a date gives a death its day, unless it is the birth in the NIK', async () => {

@@ -34,6 +34,7 @@ export async function listSheetChecks(
     ...ofRows.map((one, n) => (n === 0 ? { ...one, text: one.text + sample } : one)),
     ...checkTaken(waiting, verdicts),
     ...checkDeaths(waiting),
+    ...checkStaying(account, susunan),
     ...(verdicts.size > 0 ? await checkWhole(run, { ...impor, susunan, kamus }, account) : []),
     ...checkUnaided(waiting),
     ...checkCount(waiting),
@@ -42,8 +43,9 @@ export async function listSheetChecks(
 
 /** For the pages after the sheet: its failed checks that `formatHeld` does not name. */
 export function formatUnanswered(account: Account, susunan: Susunan): string[] {
-  const { jawaban = {} } = susunan
-  return [jawaban[CHECK.unaided] ? '' : formatUnaided({ account, susunan })].filter(Boolean)
+  const unaided = susunan.jawaban?.[CHECK.unaided] ? '' : formatUnaided({ account, susunan })
+  const staying = checkStaying(account, susunan).filter(({ state }) => state === 'gagal')
+  return [unaided, ...staying.map(({ text }) => text)].filter(Boolean)
 }
 
 /** The rows whose NIK the register has under another name. */
@@ -57,6 +59,16 @@ function checkTaken({ account, susunan: { jawaban = {} } }: Waiting, verdicts: V
       : []
   const sure = line(account.held?.nik ?? count('lain'), field.jawaban ? 'lulus' : 'gagal')
   return [...sure.map((one) => ({ ...one, fields: [field] })), ...line(count('ragu'), 'perhatikan')]
+}
+
+/** In a list of the dead and gone, the rows that report neither. */
+function checkStaying({ staying }: Account, { jawaban = {} }: Susunan): SheetCheck[] {
+  if (!staying) return []
+  const label = say('periksa_lembar.tinggal.tanya')
+  const field = { ...offerDismissal(CHECK.staying, say('isi_lembar.penduduk'), jawaban), label }
+  const state = field.jawaban ? 'lulus' : 'gagal'
+  const text = say('periksa_lembar.tinggal', { jumlah: staying.jumlah, state })
+  return [{ state, text, row: staying.row, fields: [field], isAbove: true }]
 }
 
 function checkDeaths({ account, columns, susunan }: Waiting): SheetCheck[] {

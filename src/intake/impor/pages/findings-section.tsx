@@ -44,7 +44,8 @@ export function Findings({ at, groups, mayMend, mayDecide = false, account }: Fi
 function Group({ at, group, mayMend, account }: Omit<FindingsProps, 'groups'> & { group: FindingGroup }) {
   const { kode, kolom, jumlah, expected, tindakan, contoh } = group
   const fate = kode === 'BUKAN_PENDUDUK' ? ' tidak disimpan' : ' belum disimpan'
-  const isHeld = isHeldCode(kode)
+  // no cell of its file is wrong, and the file may have no column of status
+  const isHeld = isHeldCode(kode) || kode === 'KABAR_PERGI'
   const blank = isHeld ? '' : ': kosong'
   return (
     <section id={kode}>

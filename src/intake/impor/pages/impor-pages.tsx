@@ -354,9 +354,12 @@ const IF_STORED: Readonly<Record<Impor['tujuan'] | 'pergi', string>> = {
 /** What storing the file would do; nothing is stored before an officer says so. */
 function ApproveText({ impor, account, differences, isForOther, mayOpenPeople: maySend }: ImporProps) {
   const { impor_id, tujuan, terdaftar_sejak, jumlah } = impor
-  const refused = countRefused(impor, account)
+  // a row that waits for an answer is no sign of damage
+  const refused = countRefused(impor, account) - (account?.people?.menunggu ?? 0)
   const isProposed = tujuan === 'usulan'
-  const isGone = isListOfGone(impor) || (account?.people?.bukan_penduduk === jumlah && !account.unclear)
+  const isGone =
+    (isListOfGone(impor) && !account?.people?.disimpan) ||
+    (account?.people?.bukan_penduduk === jumlah && !account.unclear)
   // a register's questions can still be answered after storing
   const isAsked = isProposed && differences.lines.some((line) => line.isAsked)
   return (

@@ -13,6 +13,7 @@ import { ON_PARENT } from './join-parents.ts'
 import { readExtraColumns, readGone } from './layout/extra-columns.ts'
 import type { Layout } from './layout/lay-out.ts'
 import { isGranting, readDay, type Susunan } from './layout/susunan.ts'
+import { countStaying } from './staying-rows.ts'
 import { MOST_PEOPLE, type Tally } from './tally.ts'
 import { withoutPlace } from './values/birth-cell.ts'
 import { HELD_CODE } from './values/codes.ts'
@@ -60,6 +61,7 @@ export function walkChecker(pass: Pass): (walk: Walk, sheet: number) => Walk {
           hold ??= seeDeath(person, row)
           if (hold) person.held = HELD_CODE[hold.check]
           seeUnaided(person, row)
+          if (tally && person.awaits === 'tinggal') countStaying(tally, person, susunan, row)
         }
         if (hold && tally) noteHold(tally, hold, baris)
         return person

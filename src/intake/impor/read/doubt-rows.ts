@@ -121,6 +121,7 @@ export function isOwnerOpen(first: readonly string[], { jawaban }: Susunan): boo
 /** Such a row waits, and reports neither of the two. */
 export function holdUndecided(person: PersonRecord, kolom: Susunan['kolom']): void {
   person.waits = true
+  person.awaits = 'milik'
   delete person.remarkAt
   const status = kolom.indexOf('status_dasar')
   if (status >= 0) person.cells[status] = ''

@@ -9,7 +9,7 @@ import { AID_COLUMNS, isAid } from './values/mark-words.ts'
 import { rowDecider } from '../../../core/table/table-splits.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 
-/** The status with which a range denies what its rows say about being dead or gone. */
+/** The status with which a range denies what its rows say about being dead or gone. As a value's meaning it denies only their list. */
 export const LIVES_HERE = 'hidup'
 
 /** The columns that ranges fill, which the file may lack. */
@@ -42,9 +42,12 @@ export function giftFinder(
   }
 }
 
-/** For deciding whether a row is read or gone: a programme in one column must not hide a death in the next. */
+/** For deciding whether a row is read or gone: a programme or a resident in one column must not hide a death in the next. */
 export function withoutPrograms(answers: TableAnswers = {}): TableAnswers {
-  return Object.fromEntries(Object.entries(answers).map(([one, said]) => [one, isAid(said) ? 'ya' : said]))
+  const takesPart = (said: string): boolean => isAid(said) || said === LIVES_HERE
+  return Object.fromEntries(
+    Object.entries(answers).map(([one, said]) => [one, takesPart(said) ? 'ya' : said]),
+  )
 }
 
 /** Writes what an arranged row was `given` over its own cells. */

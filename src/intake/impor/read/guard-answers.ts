@@ -33,6 +33,8 @@ export type PersonRecord = FileRecord & {
   /** Its own words refuse its person, and this answer would settle them. */
   refusal?: string | undefined
   waits?: boolean
+  /** The field that would release it, unless that is its remark's. */
+  awaits?: 'tinggal' | 'milik' | 'bagian'
   /** Why the sheet holds it. */
   held?: HeldCode | undefined
   /** What its range of rows was given. */
@@ -101,6 +103,7 @@ export function applyMeaning(
     cells[at] = text
   }
   if (meaning === 'tunggu' || name === 'status_dasar') person.waits = true
+  if (meaning === 'tunggu') person.awaits = 'bagian'
 }
 
 /** Do people without a card belong to the head above them? */

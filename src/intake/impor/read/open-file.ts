@@ -37,6 +37,7 @@ import { hasPlace, mapHomes, type Susunan, villageOf, withCards } from './layout
 import { isGone } from './layout/titles.ts'
 import { sharedDayStep } from './shared-day.ts'
 import { openNotes } from './sift-notes.ts'
+import { stayingStep } from './staying-rows.ts'
 import type { Tally } from './tally.ts'
 import { wholeNumberStep } from './layout/layout-cells.ts'
 import { ALL_HEADS, areAllHeads, leftOutWordFinder, numberedStep } from './list-steps.ts'
@@ -305,12 +306,15 @@ function meaningStep(
 ): (person: PersonRecord, section: Section, byValue: string, decided: string) => void {
   const { susunan } = pass
   const hasRowAnswers = Object.keys(susunan.jawaban ?? {}).some((one) => one.startsWith('baris.'))
+  const release = stayingStep(pass)
   return (person, section, byValue, decided) => {
     const said = (hasRowAnswers || person.remarkAt !== undefined) && findSaid(person, susunan)
     if ((said || decided) && !person.given?.['status'])
       dropDeniedStatus(person, said === 'pergi' || isGone(decided), pass)
     if (!byValue && said === (isGone(section.meaning) ? 'simpan' : 'pergi')) section.jumlah -= 1
-    applyMeaning(person, meaningOfRange(person, isGone(decided) ? decided : section.meaning), pass)
+    const meaning = meaningOfRange(person, isGone(decided) ? decided : section.meaning)
+    applyMeaning(person, meaning, pass)
+    if (isGone(meaning) && release(person) && !byValue) section.jumlah -= 1
   }
 }
 

@@ -34,6 +34,8 @@ export class Tally extends RowTally {
   granted: number | null | undefined
   /** Those who take part in a list for aid, and get none. */
   unaided: Counted | undefined
+  /** The rows of a list of the dead and gone that report neither. `values`: how many of them wait with each unread value. */
+  staying: (Counted & { values: Record<string, number> }) | undefined
 
   /** An import's rows have their cells in the columns of the file. */
   listColumns<C extends string>(layout: Layout, kolom: readonly (C | '')[]): ChosenColumn<C>[] {

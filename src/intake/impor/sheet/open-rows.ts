@@ -113,6 +113,8 @@ function toResult(
   const at = person.remarkAt ?? findRefusingColumn(person)
   const kata = kind === 'dilihat' ? quoteDoubt(person).trim() : ''
   const short = kata.length > LONGEST_REASON ? `${kata.slice(0, LONGEST_REASON)}…` : kata
+  if (!kata && kind === 'dilihat' && person.waits && person.awaits)
+    return { kind, text: say('isi_lembar.menunggu', { hal: person.awaits }), columns: [] }
   const text = kata ? say('isi_lembar.tertulis', { kata: short }) : texts.join('; ')
   return { kind, text, columns: at === undefined ? columns : [at] }
 }

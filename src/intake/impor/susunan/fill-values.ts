@@ -8,6 +8,7 @@ import { READ, SKIP } from '../../../core/table/table-sheets.ts'
 import { refusesPlainly, type ValueGuess } from '../../../core/table/table-splits.ts'
 import { hasNik } from '../../../core/table/table-tally.ts'
 import { tellMeaning } from '../account/tell-account.ts'
+import { LIVES_HERE } from '../read/give-ranges.ts'
 import { numberedParameter } from '../read/list-steps.ts'
 import { remarkFinder } from '../read/values/gone-remarks.ts'
 import { AID_COLUMNS, isAid } from '../read/values/mark-words.ts'
@@ -17,9 +18,25 @@ import { listsGone } from '../read/doubt-rows.ts'
 
 /** A field for each value of the unread columns. The default of one that may hold its rows is empty. */
 export function fillValues(asking: Asking): SheetField[] {
-  const { tujuan, susunan } = asking
+  const { tujuan, susunan, account } = asking
   const meanings = listMeanings(tujuan).map((nilai) => ({ nilai, label: tellMeaning(nilai, tujuan) }))
-  return listValueFields(listColumns(asking), { meanings, guess: valueGuesser(asking) }, susunan.jawaban)
+  const door = { meanings, guess: valueGuesser(asking) }
+  const fields = listValueFields(listColumns(asking), door, susunan.jawaban)
+  const isStaying = ({ parameter, word }: SheetField): boolean =>
+    susunan.jawaban?.[parameter] === LIVES_HERE ||
+    (account.staying?.values[parameter] ?? 0) >= (word?.rows ?? 1)
+  // further values are folded
+  return [
+    ...fields.filter(isStaying).map((one) => offerStaying(one, asking)),
+    ...fields.filter((one) => !isStaying(one)),
+  ]
+}
+
+/** All rows with this value wait because they report no death or move, so its field must not read "takes part". */
+function offerStaying(field: SheetField, { susunan }: Asking): SheetField {
+  const resident = { nilai: LIVES_HERE, label: say('isi_lembar.penduduk') }
+  const pilihan = field.pilihan.map((one) => (one.nilai === READ ? resident : one))
+  return { ...field, ...askQuestion({ ...field, pilihan, bawaan: '' }, susunan.jawaban) }
 }
 
 function listMeanings(tujuan: Asking['tujuan']): readonly string[] {
