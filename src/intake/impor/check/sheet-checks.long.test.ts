@@ -303,6 +303,7 @@ test('in a book of changes, a birth waits with open fields until its value or th
   assert.match(first.preview, /Lahir \(1\) belum diputuskan.* 4 Perlu dilihat: jawab "Masih di sini\?"/)
   assert.match(first.text, /Baris itu menunggu. Jawab pertanyaannya.*Menunggu jawaban: 1 baris/)
   assert.doesNotMatch(first.text, /Status dasar/)
+  assert.match(first.text, /Sukesih[^:]*Pindah · Tanggal: 11 Oktober 2026/)
   assert.deepEqual(await namesOf(762, 763), ['Kinanti', ''])
   await answerLater(first.impor_id, { 'periksa.tinggal': 'lewati' })
   assert.deepEqual(await namesOf(762, 763), ['Kinanti', 'Marfuah'])

@@ -26,6 +26,7 @@ export interface Values extends Partial<IndividuFakta>, Partial<Dwelling> {
   hubungan_keluarga?: number | null
   status?: string
   tanggal_meninggal?: string
+  tanggal_pindah?: string
   program?: readonly string[]
   desil?: string
 }

@@ -52,8 +52,10 @@ export function listGone(known: Known, { impor, extra, diedAt }: FileContext, ot
       (hal === 'pindah' && person.nama_lengkap === null)
     )
       return []
-    const died = readDay(impor.susunan, 'tanggal_meninggal', row.cells[diedAt] ?? '')
-    const day = hal === 'meninggal' && died !== null && died <= impor.tanggal && { tanggal_meninggal: died }
+    // a book of changes has one column of days for all its events
+    const when = readDay(impor.susunan, 'tanggal_meninggal', row.cells[diedAt] ?? '')
+    const name = hal === 'meninggal' ? 'tanggal_meninggal' : status === 'pindah' && 'tanggal_pindah'
+    const day = name && when !== null && when <= impor.tanggal && { [name]: when }
     return [{ baris: row.baris, hal, person, semula: { status: 'hidup' }, menjadi: { status, ...day } }]
   })
 }

@@ -61,8 +61,7 @@ export function formatValue(name: Name, values: Values): string {
   if (name === 'kode_desa') return loadWilayah().nama(text)
   if (name === 'hubungan_keluarga') return tellHubungan(Number(value))
   if (name === 'tanggal_lahir' && values.presisi_tanggal !== 'hari') return text.slice(0, 4)
-  if (name === 'tanggal_lahir' || name === 'tanggal_meninggal' || name === 'hamil_sampai')
-    return formatTanggal(text)
+  if (name.startsWith('tanggal_') || name === 'hamil_sampai') return formatTanggal(text)
   if (name === 'status_kawin' || name === 'pendidikan' || name === 'pekerjaan')
     return sayCode(CODE_WORDS[name][Number(value) - 1] ?? text)
   return text
