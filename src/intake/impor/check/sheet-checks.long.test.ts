@@ -324,6 +324,18 @@ test('a place with a date gives a death its day, unless it is the birth in the N
   }
 })
 
+test('the pages of a file say that its deciles wait for the head', async () => {
+  const file = csv(
+    'kode_desa,no_kk,nik,nama_lengkap,shdk,desil',
+    `${DESA},3302160101100780,${nik(780)},Turiyah,kepala keluarga,2`,
+  )
+  const { preview, text } = await sendPage(file)
+  const waits = /Desil dari berkas ini baru dipakai setelah kepala dinas menyetujuinya/
+  assert.match(preview, waits)
+  assert.match(text, waits)
+  assert.match(text, /Keadaan Tersimpan, menunggu kepala dinas /)
+})
+
 test('a village’s row without a name fares alike whether its NIK is free, sealed or of another village', async () => {
   const own = { wilayah: DESA }
   const operator = await desk.officer('operator_desa', DESA)

@@ -29,7 +29,7 @@ import { formatHeld } from '../account/tell-account.ts'
 import { formatUnanswered } from '../check/sheet-checks.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import type { Pending } from '../store/find-pending.ts'
-import { formatPending, type StoredProps, StoredSection } from './stored-section.tsx'
+import { formatPending, formatRankApproval, type StoredProps, StoredSection } from './stored-section.tsx'
 
 export const IMPOR = '/petugas/impor'
 const TITLE = 'Impor daftar'
@@ -64,7 +64,7 @@ function tellState(impor: Impor, isLeft: boolean, pending: readonly Pending[], t
       ? 'Tersimpan, ada usulan yang ditahan'
       : 'Tersimpan, bantuannya ditahan'
   if (impor.tahap === 'selesai' && isReplaced(impor)) return 'Bacaan lama, sudah diganti'
-  if (pending.length > 0) return formatPending(pending)
+  if (pending.length > 0) return formatPending(pending, impor)
   return isStuck(impor) ? 'Terhenti karena gangguan' : STATE_WORDS[impor.tahap]
 }
 
@@ -357,6 +357,7 @@ function ApproveText({ impor, account, differences, isForOther, mayOpenPeople: m
   // a row that waits for an answer is no sign of damage
   const refused = countRefused(impor, account) - (account?.people?.menunggu ?? 0)
   const isProposed = tujuan === 'usulan'
+  const ranks = formatRankApproval(impor, account)
   const isGone =
     (isListOfGone(impor) && !account?.people?.disimpan) ||
     (account?.people?.bukan_penduduk === jumlah && !account.unclear)
@@ -371,6 +372,7 @@ function ApproveText({ impor, account, differences, isForOther, mayOpenPeople: m
       )}
       <p class="govuk-body">
         {`Belum ada yang disimpan. Periksa hasilnya di bawah. ${IF_STORED[tujuan === 'register' && isGone ? 'pergi' : tujuan]}`}
+        {ranks && ` ${ranks}`}
         {terdaftar_sejak !== null && ' Berkas ini juga menetapkan siapa yang ada dalam DTKS.'}
         {isForOther && ' Karena itu petugas lain yang menyimpannya. Ia melihatnya di halaman pertamanya.'}
       </p>

@@ -1,3 +1,4 @@
+import { say } from '../../../platform/lib/language.ts'
 import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
 import type { Account } from '../account/account.ts'
 import { AID_COLUMNS } from '../read/values/mark-words.ts'
@@ -13,7 +14,12 @@ export interface StoredProps {
   isWithoutMinistry: boolean
 }
 
-const PENDING: Readonly<Record<Pending, { awaited: string; text: string }>> = {
+interface Awaiting {
+  awaited: string
+  text: string
+}
+
+const PENDING: Readonly<Record<Exclude<Pending, 'desil'>, Awaiting>> = {
   bantuan: {
     awaited: 'kepala dinas',
     text: 'Ada bantuan di berkas ini yang baru berlaku setelah kepala dinas menyetujuinya, di Catatan bantuan.',
@@ -29,8 +35,21 @@ const PENDING: Readonly<Record<Pending, { awaited: string; text: string }>> = {
 }
 
 /** The state of a stored file that still waits for somebody. */
-export function formatPending(pending: readonly Pending[]): string {
-  return `Tersimpan, menunggu ${new Intl.ListFormat('id').format(pending.map((one) => PENDING[one].awaited))}`
+export function formatPending(pending: readonly Pending[], impor: Impor): string {
+  const awaited = new Set(pending.map((one) => describePending(one, impor).awaited))
+  return `Tersimpan, menunggu ${new Intl.ListFormat('id').format(awaited)}`
+}
+
+function describePending(pending: Pending, { peran }: Impor): Awaiting {
+  if (pending !== 'desil') return PENDING[pending]
+  const awaited = peran === 'pusdatin' ? 'Menteri' : PENDING.bantuan.awaited
+  return { awaited, text: say('berkas_desil.menunggu', { peran }) }
+}
+
+/** Before storing: whom its deciles will wait for. A register of the ministry is stored by a second officer. */
+export function formatRankApproval(impor: Impor, account: Account | null): string {
+  const hasRanks = impor.tujuan !== 'usulan' && account?.columns.some(({ kolom }) => kolom === 'desil')
+  return hasRanks && impor.terdaftar_sejak === null ? describePending('desil', impor).text : ''
 }
 
 /** Who acts next on a stored file, and where its people are. */
@@ -39,11 +58,8 @@ export function StoredSection(props: StoredProps) {
   const stored = impor.jumlah_tersimpan + impor.jumlah_diperbarui
   return (
     <>
-      {pending.length > 0 && <InsetText>{pending.map((one) => PENDING[one].text).join(' ')}</InsetText>}
-      {impor.tujuan === 'desil' && stored > 0 && (
-        <p class="govuk-body">
-          Bila desilnya mengubah bantuan, perubahan itu perlu persetujuan petugas kedua.
-        </p>
+      {pending.length > 0 && (
+        <InsetText>{pending.map((one) => describePending(one, impor).text).join(' ')}</InsetText>
       )}
       {impor.tujuan === 'register' && stored > 0 && (
         <p class="govuk-body">

@@ -27,6 +27,7 @@ import { listSheetFields } from '../susunan/sheet-fields.ts'
 import { listSheetNotices } from '../susunan/sheet-notices.ts'
 import { listUnreadTitles } from '../susunan/unread-titles.ts'
 import { Families } from './account-section.tsx'
+import { formatRankApproval } from './stored-section.tsx'
 import { villagesOf } from './village-field.tsx'
 import { isUnconfirmed } from '../store/held-files.ts'
 import type { OpenRows } from '../sheet/open-rows.ts'
@@ -206,6 +207,7 @@ function listFaults(galat: Problem, waiting: Waiting, questions: readonly TableQ
 function Reading(props: SusunanProps) {
   const { run, impor, waiting } = props
   const { guess, account, susunan, families } = waiting
+  const ranks = formatRankApproval(impor, account)
   return (
     <details>
       <summary>Rincian bacaan</summary>
@@ -219,6 +221,7 @@ function Reading(props: SusunanProps) {
       )}
       <p id="rincian">{tellBriefly(account, { ...impor, susunan, wilayah: run.wilayah }).join(' ')}</p>
       {impor.tujuan !== 'desil' && <Families families={families} />}
+      {ranks && <p>{ranks}</p>}
       {namesFamilyAid(props) && <p>{say('beda.dibayar')}</p>}
     </details>
   )
