@@ -132,7 +132,7 @@ function sheetOf(props: SusunanProps): Sheet {
       ...props.faults,
       ...noteDoubled(waiting),
       ...rows.checks,
-      ...noteNewPeople(asking, rows.page),
+      ...noteNewPeople(asking, rows.hasNew),
       ...listSheetNotices(asking),
       ...listNotices(props),
     ],

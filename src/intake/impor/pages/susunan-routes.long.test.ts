@@ -119,7 +119,7 @@ test('before anything is stored the officer sees sheets, hidden rows and unknown
   const at = String(sent.headers.location)
   assert.match(await textOf(at), /Ngojek[\s\S]*12 baris: 8 orang, 3 judul, 1 tersembunyi/)
   assert.deepEqual(resultsOf((await get(at)).body), {
-    2: 'Baru: periksa pekerjaan',
+    2: 'Perlu dilihat: baru; periksa pekerjaan; barisnya tetap ikut',
     3: 'Baru',
     4: 'Tidak ikut: tersembunyi',
   })

@@ -10,7 +10,7 @@ import { type RowToStore, usulanOf } from '../read/facts.ts'
 import { columnLabel } from '../read/layout/column-names.ts'
 import { readGone } from '../read/layout/extra-columns.ts'
 import { isNameless } from '../read/row.ts'
-import { BIT, isHard, isHeldCode, kodeOf, UNSTORED } from '../read/values/codes.ts'
+import { BIT, isHard, isHeldCode, type Kode, kodeOf, UNSTORED } from '../read/values/codes.ts'
 import { isAid } from '../read/values/mark-words.ts'
 import { isSecretRow } from '../read/values/wish.ts'
 import { readPrograms } from '../register/aid.ts'
@@ -46,12 +46,17 @@ export function describeRow(compared: Compared, isRepeated: boolean): Verdict {
   const isKnown = matches.known.has(row)
   if (!isKnown && mask & BIT.A04) return verdictOfCode('A04')
   const { kind, texts, names = [] } = isKnown ? describeKnown(compared) : describeNew(compared, isRepeated)
-  const faulty = listFaulty(compared)
+  const faulty = listFaulty(compared, (kode) => (isHard(kode) && kode !== 'A10') || isUnknownWord(kode))
   const more = [
     isReplacing && say('hasil_baris.pengganti'),
     faulty.length > 0 && say('hasil_baris.periksa', { kolom: faulty.map(columnLabel).map(lower).join(', ') }),
   ]
-  return { kind, texts: [...texts, ...more.filter((text) => text !== false)], names: [...names, ...faulty] }
+  return {
+    kind,
+    texts: [...texts, ...more.filter((text) => text !== false)],
+    names: [...names, ...faulty],
+    isUnclear: listFaulty(compared, isUnknownWord).length > 0,
+  }
 }
 
 function describeDoubt({ row, matches: { doubted, holders } }: Compared): Verdict {
@@ -132,12 +137,19 @@ function tellProposed(
 }
 
 /** The filled cells that would be stored with a finding. Whether a card has its head, only the whole file tells. */
-function listFaulty({ row: { mask, cells }, context: { header, extra } }: Compared): string[] {
+function listFaulty(
+  { row: { mask, cells }, context: { header, extra } }: Compared,
+  isMeant: (kode: Kode) => boolean,
+): string[] {
   const places = new Map<string, number>([...extra, ...Object.entries(header)])
   const names = kodeOf(mask)
-    .filter((kode) => (isHard(kode) && kode !== 'A10') || kode.endsWith('_TAK_DIKENAL'))
+    .filter(isMeant)
     .map((kode) => CATALOGUE[kode].kolom)
   return [...new Set(names)].filter((name) => readOptionalCell(cells[places.get(name) ?? -1]) !== '')
+}
+
+function isUnknownWord(kode: Kode): boolean {
+  return kode.endsWith('_TAK_DIKENAL')
 }
 
 function formatPrograms(program: readonly string[]): string {

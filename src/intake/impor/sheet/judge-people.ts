@@ -48,7 +48,12 @@ export async function judgePeople(
 
 function describeTaken({ row, matches }: Compared, held: ReadonlySet<number>): Partial<Verdict> {
   if (held.has(row.baris))
-    return { taken: 'lain', texts: [say('periksa_lembar.sebab', { check: 'nik' })], names: ['nik'] }
+    return {
+      taken: 'lain',
+      texts: [say('periksa_lembar.sebab', { check: 'nik' })],
+      names: ['nik'],
+      isUnclear: false,
+    }
   if ((row.mask & NOT_STORED && !isGone(row)) || !hasTakenNik(row, matches)) return {}
   return { taken: matches.doubted.has(row) ? 'ragu' : 'lain' }
 }

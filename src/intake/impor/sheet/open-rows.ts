@@ -31,6 +31,8 @@ import { readUnplaced, withHomes } from '../susunan/find-homes.ts'
 export interface OpenRows {
   page: SheetPage
   checks: readonly SheetCheck[]
+  /** One of these rows would bring a new person. */
+  hasNew?: boolean
   /** Read in this way, the whole file would be refused. */
   refusal: Refusal | null
 }
@@ -71,7 +73,7 @@ export async function openRows(
     // a check has held it while it was read
     if (row.result?.kind === 'dilihat' && !refusal) continue
     const verdict = verdicts.get(row.number) ?? { kind: 'dilihat', texts: [unread] }
-    if (row.fate === 'isi') row.result = toResult(verdict, susunan, people.get(row.number))
+    if (row.fate === 'isi') row.result = toResult(markUnclear(verdict), susunan, people.get(row.number))
     else if (row.fate === 'disaring') row.result = findSifted(row)
   }
   const page = window.toPage()
@@ -87,7 +89,8 @@ export async function openRows(
     isRead: isJoined || (susunan.lembar?.includes(n) ?? false),
   }))
   const checks = await listSheetChecks(run, sent, waiting, verdicts)
-  return { page: { ...page, sheets }, checks, refusal }
+  const hasNew = [...verdicts.values()].some(({ kind }) => kind === 'baru')
+  return { page: { ...page, sheets }, checks, hasNew, refusal }
 }
 
 /** Of a long file, only the first rows were looked up in the register. */
@@ -99,6 +102,13 @@ async function placeBlock(run: ImporRun, sent: Impor, waiting: Waiting, view: Sh
   return withHomes(run, impor, async function* () {
     yield records
   })
+}
+
+/** A word that is not understood asks for a look, whatever else becomes of its row. */
+function markUnclear(verdict: Verdict): Verdict {
+  if (!verdict.isUnclear) return verdict
+  const outcome = say(`lembaran.hasil.${verdict.kind}`).toLowerCase()
+  return { ...verdict, kind: 'dilihat', texts: [outcome, ...verdict.texts, say('hasil_baris.tetap_ikut')] }
 }
 
 function toResult(

@@ -11,6 +11,8 @@ export interface Verdict {
   names?: readonly string[]
   /** Those in the register of whom it tells something. */
   people?: readonly string[]
+  /** One of its words is not understood, which does not hold it. */
+  isUnclear?: boolean
   /** The register has its NIK under another name. `ragu`: the row may still mean that person. */
   taken?: 'lain' | 'ragu'
 }

@@ -1,4 +1,4 @@
-import type { SheetCheck, SheetPage } from '../../../platform/lib/formats/table/sheet.ts'
+import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
 import { askQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
@@ -18,11 +18,11 @@ const NEEDED = ['no_kk', 'tanggal_lahir', 'jenis_kelamin'] as const
 const USUAL = ['alamat', 'tempat_lahir', 'hubungan_keluarga'] as const
 
 /** What the people who are new to the register, or to the chosen village, still need. */
-export function noteNewPeople(asking: Asking, { counts }: SheetPage): SheetCheck[] {
+export function noteNewPeople(asking: Asking, hasNew = false): SheetCheck[] {
   if (asking.tujuan === 'desil') return []
   // without a village, no row counts as new yet
-  const hasNew = counts.baru || lacksVillage(asking)
-  return [...noteUnplaced(asking), ...noteElsewhere(asking), ...(hasNew ? noteLacking(asking) : [])]
+  const mayLack = hasNew || lacksVillage(asking)
+  return [...noteUnplaced(asking), ...noteElsewhere(asking), ...(mayLack ? noteLacking(asking) : [])]
 }
 
 function noteUnplaced({ susunan, account }: Asking): SheetCheck[] {
