@@ -336,6 +336,19 @@ test('the pages of a file say that its deciles wait for the head', async () => {
   assert.match(text, /Keadaan Tersimpan, menunggu kepala dinas /)
 })
 
+test('a reading that is read again before storing was not taken back', async () => {
+  const admin = await desk.officer('admin_kabkota', BANYUMAS)
+  const file = csv('kode_desa,nik,nama_lengkap,alamat', `${DESA},${nik(790)},Darsinah,Jl. Kenanga 1`)
+  const { impor_id } = await sendPage(file, { tampilkan: '.1.' })
+  const at = `/petugas/impor/${impor_id}`
+  const fields = fieldsOf((await desk.doors.request(admin, `${at}/kolom`)).body)
+  const payload = String(new URLSearchParams(fields))
+  await desk.doors.request(admin, `${at}/kolom`, { type: 'application/x-www-form-urlencoded', payload })
+  await continueImpor(desk.deps, actor('sistem'), { impor_id })
+  await answerLater(impor_id, { 'kolom.3': '' })
+  assert.match((await desk.doors.request(admin, at)).body, /Ditutup tanpa disimpan/)
+})
+
 test('a village’s row without a name fares alike whether its NIK is free, sealed or of another village', async () => {
   const own = { wilayah: DESA }
   const operator = await desk.officer('operator_desa', DESA)

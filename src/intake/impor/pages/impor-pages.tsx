@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { Table } from '../../../platform/web/components/table/table.tsx'
@@ -57,6 +58,9 @@ function tellState(impor: Impor, isLeft: boolean, pending: readonly Pending[], t
   if (findAstray(impor)) return impor.tujuan === 'usulan' ? 'Menunggu admin' : 'Bukan untuk register'
   if (impor.tahap === 'ditarik' && impor.tujuan === 'usulan' && impor.jumlah === 0 && impor.susunan?.jenis)
     return 'Sudah diambil admin'
+  // such as a reading that another has replaced before it was stored
+  if (impor.tahap === 'ditarik' && impor.selesai_at === null && impor.kursor === 0)
+    return say('berkas_ditutup')
   if (tarik && impor.tahap === 'selesai')
     return tarik.menentukan ? 'Sedang ditarik kembali' : 'Diminta ditarik: menunggu petugas kedua'
   if (impor.tahap === 'selesai' && isUnconfirmed(impor))
