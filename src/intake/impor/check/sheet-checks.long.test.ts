@@ -349,6 +349,23 @@ test('a reading that is read again before storing was not taken back', async () 
   assert.match((await desk.doors.request(admin, at)).body, /Ditutup tanpa disimpan/)
 })
 
+test('a file without a column of streets adds its hamlet to a known street, and keeps that street in a move', async () => {
+  const people = ['Sarinem', 'Kustiah'].map((nama, n) => `${DESA},${nik(795 + n)},${nama}`)
+  await register(
+    csv(
+      'kode_desa,nik,nama_lengkap,alamat',
+      `${people[0]},Jl. Dahlia 6`,
+      `${people[1]},Jl. Dahlia 7 Dusun Lor RT 2`,
+    ),
+  )
+  const { text } = await sendPage(
+    csv('kode_desa,nik,nama_lengkap,Dusun,RT', ...people.map((one) => `${one},Kidul,1`)),
+  )
+  assert.match(text, /Alamat: Jl. Dahlia 7 Dusun Kidul RT 0*1 Pindah alamat/)
+  const stored = (await storedIn(DESA)).find((one) => one.nik === nik(795))
+  assert.match(String(stored?.alamat), /^Jl. Dahlia 6 Dusun Kidul RT 0*1$/)
+})
+
 test('a village’s row without a name fares alike whether its NIK is free, sealed or of another village', async () => {
   const own = { wilayah: DESA }
   const operator = await desk.officer('operator_desa', DESA)

@@ -8,7 +8,7 @@ import { newFacts } from '../store/new-facts.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 import { type Beda, HEALTH, type Values } from './beda.ts'
 import type { FileContext } from './find-changes.ts'
-import { joinAddress } from './join-address.ts'
+import { joinAddress, withStreet } from './join-address.ts'
 import { isNews } from './is-news.ts'
 import type { Registered } from './registered.ts'
 import { isListOfRecipients } from './find-candidates.ts'
@@ -35,8 +35,10 @@ export function compareFacts(
   if (kode_desa !== stored.kode_desa && isVillageOfList(row, context)) said.kode_desa = stored.kode_desa
   const denied = listDenied(row, known, context)
   if (denied.length === 0 && isKnown(said, stored)) return []
-  if (said.alamat && stored.alamat && said.kode_desa === stored.kode_desa)
-    said.alamat = joinAddress(stored.alamat, said.alamat) ?? said.alamat
+  if (said.alamat && stored.alamat && said.kode_desa === stored.kode_desa) {
+    const whole = withStreet(stored.alamat, said.alamat, context.impor.susunan)
+    said.alamat = joinAddress(stored.alamat, whole) ?? whole
+  }
   const added = listAdded(row, stored, context)
   const news = (Object.keys(newFacts(stored, said, tanggal)) as Name[])
     .filter((name) => !added.includes(name) && isNews(name, stored, said, tanggal))

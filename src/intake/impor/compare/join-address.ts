@@ -1,4 +1,5 @@
 import { splitAddress } from '../../../core/penduduk/cells/split-address.ts'
+import type { Susunan } from '../read/layout/susunan.ts'
 
 const LABELS = /\b(?:jl|jln|jalan|kp|kmp|kampung|dsn|dusun|dk|dukuh|gg|gang|no|nomor|desa|ds)\b/g
 
@@ -12,6 +13,16 @@ export function joinAddress(stored: string, said: string): string | null {
   const [text, fuller, other] = isKnown ? ([stored, old, fresh] as const) : ([said, fresh, old] as const)
   const lacking = parts.filter((part) => other[part] && !fuller[part])
   return [text, ...lacking.map((part) => `${part.toUpperCase()} ${other[part]}`)].join(' ')
+}
+
+/** A file without a column of streets says nothing about the street, so its address gets the stored one. */
+export function withStreet(stored: string, said: string, susunan: Susunan | null): string {
+  if (!susunan || susunan.blok || susunan.kolom.includes('alamat') || joinAddress(stored, said) !== null)
+    return said
+  const old = splitAddress(stored)
+  if (!old.dusun || !splitAddress(said).dusun) return `${old.tanpa_rt_rw} ${said}`.trim()
+  // a hamlet that can't be told from the street gives way with it
+  return old.jalan === old.tanpa_rt_rw ? said : `${old.jalan} ${said}`.trim()
 }
 
 /** Whether a text has each word of another, as often, and its numbers in the same order. */

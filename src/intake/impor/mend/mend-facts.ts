@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { readOptionalCell, saysNone } from '../../../core/penduduk/cells/cell.ts'
 import { faktaOf, type IndividuFakta, type IndividuVersi } from '../../../core/penduduk/individu.ts'
-import { joinAddress } from '../compare/join-address.ts'
+import { joinAddress, withStreet } from '../compare/join-address.ts'
 import { hasWordCode } from '../read/values/codes.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { isNoNikMark } from '../read/values/mark-words.ts'
@@ -44,8 +44,9 @@ export function weighFacts(
   // the first reading stored "lainnya" for every word that it did not know
   const isMisread = (name: Name) =>
     name === 'nik' ? isMark : name === 'disabilitas' && hasSaid && !!now.disabilitas?.includes('lainnya')
-  const fuller =
-    reach !== 'reread' && !told.kode_desa && now.alamat && told.alamat && joinAddress(now.alamat, told.alamat)
+  const before = reach !== 'reread' && !told.kode_desa && now.alamat
+  if (before && told.alamat) told.alamat = withStreet(before, told.alamat, impor.susunan)
+  const fuller = before && told.alamat && joinAddress(before, told.alamat)
   if (fuller && fuller !== now.alamat) told.alamat = fuller
   const isAdded = (name: Name): boolean => now[name] === null || (name === 'alamat' && told.alamat === fuller)
   // detail contradicts no correction, unless somebody has taken just that out
