@@ -287,20 +287,20 @@ test('a death reaches the verifier with its day from a column that no word names
 
 test('in a book of changes, a birth waits with open fields until its value or the check lets it take part', async () => {
   const head = 'kode_desa,nik,nama_lengkap'
-  const people = ['Wagiyem', 'Sukesih', 'Kinanti', 'Marfuah'].map(
+  const people = ['Wagiyem', 'Sukesih', 'Kinanti', 'Marfuah', 'Arunika'].map(
     (nama, n) => `${DESA},${nik(760 + n)},${nama}`,
   )
   await register(csv(head, ...people.slice(0, 2)))
-  const events = ['Meninggal', 'Pindah keluar', 'Lahir', 'Lain-lain']
+  const events = ['Meninggal', 'Pindah keluar', 'Lahir', 'Lain-lain', 'Lahir']
   const file = csv(
-    `${head},Tanggal,Keterangan`,
+    `${head},Tanggal,Jenis mutasi`,
     ...people.map((one, n) => `${one},1${n} Oktober 2026,${events[n]}`),
   )
   const send = (jawaban: Answers) => desk.sendPage('register', file, { ...sending(jawaban), isi: 'pergi' })
   const born = { [`saring.4.${hashWord('Lahir')}`]: 'hidup' }
   const first = await send(born)
-  assert.match(first.preview, /Perlu dijawab: 2 baris tidak menyebut[^?]*Masih di sini\? belum dijawab/)
-  assert.match(first.preview, /Lahir \(1\) belum diputuskan.* 4 Perlu dilihat: jawab "Masih di sini\?"/)
+  assert.match(first.preview, /Perlu dijawab: 3 baris tidak menyebut[^?]*Masih di sini\? belum dijawab/)
+  assert.match(first.preview, /Lahir \(2\) belum diputuskan.* 4 Perlu dilihat: jawab "Masih di sini\?"/)
   assert.match(first.text, /Baris itu menunggu. Jawab pertanyaannya.*Menunggu jawaban: 1 baris/)
   assert.doesNotMatch(first.text, /Status dasar/)
   assert.match(first.text, /Sukesih[^:]*Pindah · Tanggal: 11 Oktober 2026/)
@@ -338,7 +338,7 @@ test('the pages of a file say that its deciles wait for the head', async () => {
 
 test('a reading that is read again before storing was not taken back', async () => {
   const admin = await desk.officer('admin_kabkota', BANYUMAS)
-  const file = csv('kode_desa,nik,nama_lengkap,alamat', `${DESA},${nik(790)},Darsinah,Jl. Kenanga 1`)
+  const file = csv('kode_desa,nik,nama_lengkap,tempat_lahir', `${DESA},${nik(790)},Darsinah,Wangon`)
   const { impor_id } = await sendPage(file, { tampilkan: '.1.' })
   const at = `/petugas/impor/${impor_id}`
   const fields = fieldsOf((await desk.doors.request(admin, `${at}/kolom`)).body)
