@@ -42,11 +42,11 @@ const LAST_EXAMPLE = 5_000
  */
 export async function groupFindings(run: ImporRun, impor: Impor): Promise<FindingGroup[]> {
   const all = await run.act((act) => countFindings(act, impor))
-  // unless it brings residents, such a list stores nobody's facts, and its rows are among the differences
-  const counts =
-    isListOfGone(impor) && !impor.ringkasan?.counts.baru
-      ? all.filter(({ kode }) => isUnstored(kode) && kode !== 'BUKAN_PENDUDUK')
-      : all.filter(({ kode }) => !isIdle(kode, impor))
+  // the dead and gone are among the differences, and such a list stores facts only of new residents
+  const hasNew = Boolean(impor.ringkasan?.counts.baru)
+  const counts = isListOfGone(impor)
+    ? all.filter(({ kode }) => (hasNew || isUnstored(kode)) && kode !== 'BUKAN_PENDUDUK')
+    : all.filter(({ kode }) => !isIdle(kode, impor))
   if (counts.length === 0) return []
   const rows = await readExamples(
     run,

@@ -285,22 +285,25 @@ test('a death reaches the verifier with its day from a column that no word names
   assert.equal(kept.rowCount, 0)
 })
 
-test('in a book of changes, a birth waits with open fields until its value or the check lets it take part', async () => {
+test('in a book of changes, who came or was born waits with open fields until a value or the check frees the row', async () => {
   const head = 'kode_desa,nik,nama_lengkap'
   const people = ['Wagiyem', 'Sukesih', 'Kinanti', 'Marfuah', 'Arunika'].map(
     (nama, n) => `${DESA},${nik(760 + n)},${nama}`,
   )
   await register(csv(head, ...people.slice(0, 2)))
-  const events = ['Meninggal', 'Pindah keluar', 'Lahir', 'Lain-lain', 'Lahir']
+  const events = ['Meninggal', 'Pindah keluar', 'Pindah masuk', 'Lahir', 'Pindah masuk']
   const file = csv(
     `${head},Tanggal,Jenis mutasi`,
     ...people.map((one, n) => `${one},1${n} Oktober 2026,${events[n]}`),
   )
   const send = (jawaban: Answers) => desk.sendPage('register', file, { ...sending(jawaban), isi: 'pergi' })
-  const born = { [`saring.4.${hashWord('Lahir')}`]: 'hidup' }
-  const first = await send(born)
+  const came = { [`saring.4.${hashWord('Pindah masuk')}`]: 'hidup' }
+  const first = await send(came)
   assert.match(first.preview, /Perlu dijawab: 3 baris tidak menyebut[^?]*Masih di sini\? belum dijawab/)
-  assert.match(first.preview, /Lahir \(2\) belum diputuskan.* 4 Perlu dilihat: jawab "Masih di sini\?"/)
+  assert.match(
+    first.preview,
+    /Pindah masuk \(2\) belum diputuskan.* 4 Perlu dilihat: jawab "Masih di sini\?"/,
+  )
   assert.match(first.text, /Baris itu menunggu. Jawab pertanyaannya.*Menunggu jawaban: 1 baris/)
   assert.doesNotMatch(first.text, /Status dasar/)
   assert.match(first.text, /Sukesih[^:]*Pindah · Tanggal: 11 Oktober 2026/)
