@@ -13,7 +13,8 @@ import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
 import { tellColumn, withPlaces } from '../../../core/table/table-choose.ts'
 import { noteReplacing } from '../../../core/table/table-rivals.ts'
 import { scopeOf } from '../../../core/wilayah/scope.ts'
-import { columnLabel, kolomOf, listDoubled } from '../read/layout/column-names.ts'
+import { columnLabel, kolomOf } from '../read/layout/column-names.ts'
+import { findClashes } from '../read/layout/twin-columns.ts'
 import { isFamilyAid } from '../register/aid.ts'
 import type { Clue } from '../susunan/guess-columns.ts'
 import type { Stage, Impor } from '../store/impor-store.ts'
@@ -177,14 +178,14 @@ function namesFamilyAid({ impor, waiting: { susunan, account } }: SusunanProps):
   return impor.tujuan !== 'usulan' && (isNamed || susunan.jenis === 'penerima')
 }
 
-function noteDoubled({ susunan, columns }: Waiting): SheetCheck[] {
-  return listDoubled(susunan.kolom).map((name) => {
+function noteDoubled({ layout, susunan, columns }: Waiting): SheetCheck[] {
+  return [...findClashes(layout, susunan)].map(([name, places]) => {
     const judul = columns
-      .filter(({ sebagai }) => sebagai === name)
+      .filter(({ place }) => places.includes(place))
       .map((one) => `"${tellColumn(one)}"`)
       .join(', ')
     const text = say('isi_lembar.dua_kali', { judul, kolom: columnLabel(name) })
-    return { state: 'gagal', isAbove: true, text, column: susunan.kolom.lastIndexOf(name) }
+    return { state: 'gagal', isAbove: true, text, column: Math.max(...places) }
   })
 }
 

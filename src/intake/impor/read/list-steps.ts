@@ -1,6 +1,8 @@
 import { readOptionalCell, wordKey } from '../../../core/penduduk/cells/cell.ts'
 import { readDateCell } from '../../../platform/lib/formats/table/cell-values.ts'
+import type { SheetLayout } from './layout/lay-out.ts'
 import type { Susunan } from './layout/susunan.ts'
+import { kolomOn } from './layout/twin-columns.ts'
 import { isAid } from './values/mark-words.ts'
 
 /** The parameter that says whether everybody in a list without relations heads a family. */
@@ -14,6 +16,27 @@ export function numberedParameter(place: number): string {
 export function areAllHeads({ kolom, kepala, jawaban = {}, pintu }: Susunan): boolean {
   if (kolom.includes('hubungan_keluarga') || pintu === 'desil') return false
   return jawaban[ALL_HEADS] ? jawaban[ALL_HEADS] === 'ya' : kolom[kepala ?? -1] === 'nama_lengkap'
+}
+
+/** The parameter that says so of one sheet, where `hasOwnHeads`. */
+export function headsParameter(sheet: number): string {
+  return `${ALL_HEADS}.${sheet}`
+}
+
+/** The sheet has no relations, and another has them or has its names in another column. */
+export function hasOwnHeads(one: SheetLayout, { kolom, pintu }: Susunan): boolean {
+  if (pintu === 'desil' || kolomOn(one, kolom).includes('hubungan_keluarga')) return false
+  return kolom.includes('hubungan_keluarga') || hasTwinNames(kolom)
+}
+
+export function hasTwinNames(kolom: Susunan['kolom']): boolean {
+  return kolom.indexOf('nama_lengkap') < kolom.lastIndexOf('nama_lengkap')
+}
+
+/** `sheet`: the number of `one` in its file. */
+export function areHeadsOn(one: SheetLayout, sheet: number, susunan: Susunan): boolean {
+  const said = susunan.jawaban?.[headsParameter(sheet)]
+  return said && hasOwnHeads(one, susunan) ? said === 'ya' : areAllHeads(susunan)
 }
 
 /** "P-3302-710", but no day, and no remark such as "berhenti 2025". */

@@ -35,12 +35,13 @@ import { listAnsweredColumns, type Section, Sections } from './layout/sections.t
 import { SheetRows, titleOf } from './layout/sheet-rows.ts'
 import { hasPlace, mapHomes, type Susunan, villageOf, withCards } from './layout/susunan.ts'
 import { isGone } from './layout/titles.ts'
+import { listReadSheets, twinRestorer, withTwinsMoved } from './layout/twin-columns.ts'
 import { sharedDayStep } from './shared-day.ts'
 import { openNotes } from './sift-notes.ts'
 import { stayingStep } from './staying-rows.ts'
 import type { Tally } from './tally.ts'
 import { wholeNumberStep } from './layout/layout-cells.ts'
-import { ALL_HEADS, areAllHeads, leftOutWordFinder, numberedStep } from './list-steps.ts'
+import { areHeadsOn, leftOutWordFinder, numberedStep } from './list-steps.ts'
 import { giftFinder, giveRange, listRangeColumns, meaningOfRange, withoutPrograms } from './give-ranges.ts'
 import { TAKES_PART } from '../../../core/table/sheet-ranges.ts'
 import { HELD_CODE } from './values/codes.ts'
@@ -112,8 +113,7 @@ function placeKey({ desa, kecamatan }: NamedPlace): string {
 export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Susunan }): ReadRecords {
   const { wilayah, kode_wilayah } = reading
   const susunan = withCards(reading.susunan, layout)
-  const lembar = susunan.lembar ?? [0]
-  const lists = layout.sheets.filter(({ head }, n) => head !== null && lembar.includes(n))
+  const lists = listReadSheets(layout, susunan)
   const kolom = arrangeColumns(susunan, {
     hasNamedPlace: susunan.lembar !== undefined && (hasSections(susunan) || lists.some(namesPlace)),
     hasGoneMark: susunan.lembar !== undefined && lists.some((one) => marksGone(one, susunan)),
@@ -126,7 +126,8 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
     ...listRangeColumns(susunan),
   ])
     if (!kolom.includes(one)) kolom.push(one)
-  if (areAllHeads(susunan) && !reading.isForeign) kolom.push('hubungan_keluarga')
+  const hasHeads = lists.some((one) => areHeadsOn(one, layout.sheets.indexOf(one), susunan))
+  if (hasHeads && !reading.isForeign && !kolom.includes('hubungan_keluarga')) kolom.push('hubungan_keluarga')
   const head = arrangeHead(layout.headings, kolom, susunan.lembar === undefined)
   const findByName = villageFinder(wilayah, kode_wilayah)
   const chosen = new Map(Object.entries(susunan.desa ?? {}))
@@ -170,12 +171,12 @@ function findOverruled(
 
 /** Is one of the first people named as dead or gone? */
 function marksGone({ sample, places }: SheetLayout, { kolom }: Susunan): boolean {
-  const at = places.indexOf(kolom.indexOf('nama_lengkap'))
+  const at = places.findIndex((place) => kolom[place] === 'nama_lengkap')
   return sample.some(({ cells }) => readGoneMark(readOptionalCell(cells[at])) !== '')
 }
 
 function hasFiller({ sample, places }: SheetLayout, { kolom, jawaban = {} }: Susunan): boolean {
-  const at = places.indexOf(kolom.indexOf('no_kk'))
+  const at = places.findIndex((place) => kolom[place] === 'no_kk')
   const isSaid = Object.keys(jawaban).some((one) => one.startsWith('pengisi.'))
   return isSaid || sample.some(({ cells }) => isFillerCard(readDigits(readOptionalCell(cells[at]))))
 }
@@ -197,7 +198,7 @@ interface Pass extends Reading {
 
 async function openList(one: SheetLayout, pass: Pass): Promise<SheetWalk<PersonRecord>> {
   const { layout, susunan, tally } = pass
-  const rows = new SheetRows(one, susunan.lembar === undefined)
+  const rows = new SheetRows(withTwinsMoved(one, susunan.kolom), susunan.lembar === undefined)
   const n = layout.sheets.indexOf(one)
   const sections = new Sections({ ...pass, n, nama: one.sheet.nama }, titleOf(one))
   const marks = marksOf(susunan)
@@ -236,10 +237,16 @@ async function openList(one: SheetLayout, pass: Pass): Promise<SheetWalk<PersonR
   }
   // a card that is not read is no NIK that was missed
   const names = susunan.kolom.map((name, at) => name || (layout.names[at] === 'no_kk' ? 'no_kk' : ''))
-  return { isRead: true, fateOf, names, take: personTaker(rows, sections, pass), end: () => notes?.end() }
+  return {
+    isRead: true,
+    fateOf,
+    names,
+    take: personTaker(one, rows, sections, pass),
+    end: () => notes?.end(),
+  }
 }
 
-function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
+function personTaker(one: SheetLayout, rows: SheetRows, sections: Sections, pass: Pass) {
   const { layout, susunan, kolom, tally } = pass
   const findRemark = openRemarkFinder(susunan, layout.headings, kolom)
   const decide = rowDecider(withoutPrograms(susunan.jawaban), susunan.kolom)
@@ -252,7 +259,9 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     if (kode_desa === '' && needsPlace) tally?.seePlace('places', placeKey(place))
     return kode_desa
   }
-  const arrange = cellsArranger(kolom, susunan, { headings: layout.headings, findDesa })
+  const areHeads = areHeadsOn(one, layout.sheets.indexOf(one), susunan)
+  const arrange = cellsArranger(kolom, susunan, { headings: layout.headings, findDesa, areHeads })
+  const restore = twinRestorer(one, susunan.kolom)
   const replace = rowReplacer(susunan.jawaban ?? {}, susunan.kolom)
   const readReplaced = replace && hasSections(susunan) && replacedReader(kolom, susunan, layout.headings)
   const card = susunan.kk_turun ? kolom.indexOf('no_kk') : -1
@@ -277,7 +286,7 @@ function personTaker(rows: SheetRows, sections: Sections, pass: Pass) {
     else if (mark && !isGone(decided) && cells[mark.at] === first[mark.at])
       Object.assign(person, { remarkAt: mark.at, footnote: mark.text })
     readWritten(person, meaningOfRange(person, decided || section.meaning))
-    if (isCounted || fate === 'disaring') tally?.seeCells(first, tally.mostWords)
+    if (isCounted || fate === 'disaring') tally?.seeCells(restore(first), tally.mostWords)
     const hadNoCard = card >= 0 && readOptionalCell(cells[card]) === ''
     // a hidden row too: it may have the card number of the rows below
     arrange(isOther ? first : cells, pass.isForeign ? {} : place ? { ...rows.labels, ...place } : rows.labels)
@@ -349,7 +358,7 @@ function holdRefused(person: PersonRecord, { kolom, susunan, tally }: Pass): voi
 
 /** A replacement lives in the row's village, but is not of the family that stands around the row. */
 function arrangeOther(person: PersonRecord, kode_desa: string, { kolom, susunan, layout }: Pass): void {
-  const alone = { ...susunan, kode_desa, jawaban: { ...susunan.jawaban, [ALL_HEADS]: 'tidak' } }
+  const alone = { ...susunan, kode_desa }
   cellsArranger(kolom, alone, { headings: layout.headings, findDesa: () => kode_desa })(person.cells, {})
   familyStep(kolom, alone)(person, person.baris)
 }

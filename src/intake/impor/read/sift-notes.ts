@@ -14,6 +14,7 @@ import type { Section } from './layout/sections.ts'
 import { SheetRows } from './layout/sheet-rows.ts'
 import { isGranting, type Susunan } from './layout/susunan.ts'
 import { readTitle } from './layout/titles.ts'
+import { withTwinsMoved } from './layout/twin-columns.ts'
 import { MOST_PEOPLE, type Tally } from './tally.ts'
 import { isGoneRemark, remarkFinder } from './values/gone-remarks.ts'
 import { isAid } from './values/mark-words.ts'
@@ -42,7 +43,8 @@ export async function openNotes(
   }
   searched.set(sheet, far)
   if (far.texts.size === 0 || !givesAid(section, pass)) return new NoteSifter(sheet, section, pass, far)
-  const door = { names, places: sheet.places, fateOf: new SheetRows(sheet).follow(names.length) }
+  const moved = withTwinsMoved(sheet, names)
+  const door = { names, places: moved.places, fateOf: new SheetRows(moved).follow(names.length) }
   const records = far.noted.get(names.join()) ?? (await listNotedRecords(sheet, far, door))
   far.noted.set(names.join(), records)
   return new NoteSifter(sheet, section, pass, { ...far, records })
@@ -78,11 +80,11 @@ class NoteSifter {
       ...listReplacements(answers).flatMap(({ name }) => name ?? []),
     ]
     this.#pass = pass
-    this.#sheet = sheet
+    this.#sheet = withTwinsMoved(sheet, susunan.kolom)
     this.#footnotes = far?.footnotes ?? new Footnotes(sheet.sample)
     this.#names = [...names, kolom.indexOf('nama_ibu_kandung')]
     if (!givesAid(section, pass)) return
-    const fateOf = new SheetRows(sheet).follow(susunan.kolom.length)
+    const fateOf = new SheetRows(this.#sheet).follow(susunan.kolom.length)
     const copies = sheet.sample.map((record) => ({ ...record }))
     const notes = this.#find(far?.records ?? copies.map((record) => ({ record, fate: fateOf(record) })))
     const findGone = remarkFinder([''], ['nama_lengkap'])

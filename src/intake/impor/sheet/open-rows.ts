@@ -11,8 +11,9 @@ import type { Waiting } from '../account/survey-file.ts'
 import { listSheetChecks } from '../check/sheet-checks.ts'
 import { openNames } from '../mend/tell-ralat.ts'
 import { GIVES } from '../read/layout/arrange-cells.ts'
-import { isReadable, listDoubled } from '../read/layout/column-names.ts'
+import { isReadable } from '../read/layout/column-names.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
+import { findClashes } from '../read/layout/twin-columns.ts'
 import { arrangeRecords } from '../read/open-file.ts'
 import type { Refusal } from '../read/refusal.ts'
 import { recordOpening } from '../result-store.ts'
@@ -60,7 +61,7 @@ export async function openRows(
   const { window, records, refusal: broken } = await readBlock(layout, read, view)
   // the other door will compare them in its own way
   if (findOtherKind(impor)) return { page: window.toPage(), checks: [], refusal: broken }
-  const isDoubled = listDoubled(susunan.kolom).length > 0
+  const isDoubled = findClashes(layout, susunan).size > 0
   const hasPeople = records.length > 1 && !isDoubled && isReadable(susunan.kolom)
   const judged = hasPeople ? await judgeBlock(run, impor, records) : broken
   const verdicts: Verdicts = judged instanceof Map ? judged : new Map()

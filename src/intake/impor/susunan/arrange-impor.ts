@@ -13,7 +13,7 @@ import { enqueueImpor } from '../impor-jobs.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { type Impor, lockImpor, markTakenBack, isChecked } from '../store/impor-store.ts'
 import { openKept, startImpor } from '../run-impor.ts'
-import { isReadable, type Kolom, listDoubled } from '../read/layout/column-names.ts'
+import { isReadable } from '../read/layout/column-names.ts'
 import { type Layout, layOut } from '../read/layout/lay-out.ts'
 import { recordOpening } from '../result-store.ts'
 import { askImpor } from './ask-impor.ts'
@@ -26,7 +26,8 @@ import { isUnconfirmed, releaseFile } from '../store/held-files.ts'
 import { markAssumed, withoutAssumed } from './ask-assumed.ts'
 import { isSameReading } from './same-reading.ts'
 import { wilayahOf } from '../../../core/wilayah/own-office.ts'
-import { withCards } from '../read/layout/susunan.ts'
+import { type Susunan, withCards } from '../read/layout/susunan.ts'
+import { findClashes } from '../read/layout/twin-columns.ts'
 import { toAsking, withoutUntouched } from './fill-sheet.ts'
 import { offerRanges } from './offer-ranges.ts'
 import { listSheetFields } from './sheet-fields.ts'
@@ -71,7 +72,7 @@ export async function readKept(
 
 /**
  * The officer confirms how a waiting file is read; then its check begins. The same names are the same columns from now
- * on. Problem masukan.tidak_sah without a name and a NIK, with one column twice, without a sheet, without a village
+ * on. Problem masukan.tidak_sah without a name and a NIK, with one column twice on a sheet, without a sheet, without a village
  * that the file needs, or with an open question. Returns the import that is checked: for a file that was checked before, a new one,
  * unless the answers only confirm what was assumed for a program.
  */
@@ -88,7 +89,7 @@ export async function arrangeImpor(
   const sender = { ...sent, wilayah: run.wilayah }
   const susunan = isProgram ? markAssumed(said, sender) : { ...withoutAssumed(said.susunan), terlewat: [] }
   const { kolom, bulan_dulu, kode_desa, lembar = [] } = susunan
-  requireReadable(kolom)
+  requireReadable(layout, susunan)
   if (lembar.length === 0) throw new Problem('masukan.tidak_sah', { isian: 'lembar' })
   const isVillage = kode_desa === '' || (run.wilayah.isDesa(kode_desa) && scopeOf(actor)(kode_desa))
   if (!isVillage || (sent.tujuan === 'register' && lacksVillage(said)))
@@ -151,8 +152,8 @@ async function restart(run: ImporRun, actor: Actor, earlier: Impor, said: Waitin
   return impor
 }
 
-function requireReadable(kolom: readonly (Kolom | '')[]): void {
-  const [twice] = listDoubled(kolom)
+function requireReadable(layout: Layout, susunan: Susunan): void {
+  const [twice] = findClashes(layout, susunan).keys()
   if (twice) throw wrongField(twice, 'galat.dua_kali')
-  if (!isReadable(kolom)) throw wrongField('nama_lengkap', 'galat.required')
+  if (!isReadable(susunan.kolom)) throw wrongField('nama_lengkap', 'galat.required')
 }

@@ -1,6 +1,7 @@
 import type { TableChoice, TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { columnWords, isReadable, REPEATABLE, kolomOf } from '../read/layout/column-names.ts'
+import { listReadSheets } from '../read/layout/twin-columns.ts'
 import { isWordColumn } from '../read/values/word-columns.ts'
 import { findSheets } from './apply-answers.ts'
 import type { Asking } from './ask-impor.ts'
@@ -63,7 +64,7 @@ function judgeAnswer(asking: Asking, parameter: string, nilai: string, asked?: T
   }
   if (
     /^(lembar\.\d+|tersembunyi|kk_turun|bulan_dulu|saring\.\d+\.nomor)$/.test(parameter) ||
-    parameter === ALL_HEADS
+    parameter.startsWith(ALL_HEADS)
   ) {
     const wrong: Wrong = {
       tentang: asked?.tentang ?? 'baris',
@@ -77,13 +78,15 @@ function judgeAnswer(asking: Asking, parameter: string, nilai: string, asked?: T
   return asked && asked.jawaban === null && nilai !== '' ? asked : null
 }
 
-function judgeColumn({ susunan: { kolom }, tujuan }: Asking, n: number, nilai: string): Wrong | null {
+function judgeColumn({ layout, susunan, tujuan }: Asking, n: number, nilai: string): Wrong | null {
+  const { kolom } = susunan
   const wrong = (teks: string): Wrong => ({ tentang: 'kolom', teks, pilihan: columnChoices(tujuan) })
   if (n >= kolom.length) return wrong(`Kolom berkas ini bernomor 0 sampai ${kolom.length - 1}.`)
   if (nilai === '' || nilai === UNREAD) return null
   const said = kolomOf(tujuan).find((one) => one === nilai)
   if (!said) return wrong('Pilih salah satu artinya.')
-  const other = kolom.findIndex((one, at) => one === said && at !== n)
+  const beside = listReadSheets(layout, susunan).flatMap(({ places }) => (places.includes(n) ? places : []))
+  const other = kolom.findIndex((one, at) => one === said && at !== n && beside.includes(at))
   if (other < 0 || REPEATABLE.includes(said)) return null
   return wrong(`kolom.${other} juga dibaca begitu; tambahkan kolom.${other}=${UNREAD}.`)
 }

@@ -17,6 +17,7 @@ import { listDoubtedColumns } from './fill-columns.ts'
 import { fillFamilies } from './fill-families.ts'
 import { fillList } from './fill-list.ts'
 import { withProgramColumn } from './fill-program.ts'
+import { fillHeads, fillTwins } from './fill-twins.ts'
 import { fillNumbered, fillValues } from './fill-values.ts'
 import { fillVillage } from './fill-village.ts'
 import type { Sender } from './guess-susunan.ts'
@@ -69,7 +70,7 @@ export function isCounted({ account, columns }: Waiting): boolean {
 function guessColumns(asking: Asking): TableAnswers {
   const changed = listDoubtedColumns(asking).filter(({ column, filled }) => filled !== column.sebagai)
   const answers = changed.map(({ doubt, filled }) => [doubt.parameter, filled])
-  return { ...Object.fromEntries(answers), ...asking.susunan.jawaban }
+  return { ...fillTwins(asking), ...Object.fromEntries(answers), ...asking.susunan.jawaban }
 }
 
 /** Without the defaults that the reader has anyway: each change costs a pass over the file. */
@@ -79,7 +80,11 @@ function guessList(asking: Asking): TableAnswers {
     (one) => one.parameter !== DAFTAR || isLeftToSheet || one.bawaan !== PLAIN[asking.tujuan],
   )
   const relations = fillRelations(asking).filter(({ bawaan }) => bawaan !== asking.kamus)
-  return { ...withDefaults(asking, [...list, ...relations, ...fillNumbered(asking)]), ...fillVillage(asking) }
+  return {
+    ...withDefaults(asking, [...list, ...relations, ...fillNumbered(asking)]),
+    ...fillVillage(asking),
+    ...fillHeads(asking),
+  }
 }
 
 function guessRows(asking: Asking): TableAnswers {

@@ -124,7 +124,8 @@ function chooseSheets({ sheets }: Layout): Record<'read' | 'present', Layout['sh
   return { read: [present, visible].find((some) => some.length > 0) ?? lists, present }
 }
 
-function samplePeople(lists: Layout['sheets'], width: number) {
+/** The first people of these lists, in the columns of the file. `blok`: a card number stands above them. */
+export function samplePeople(lists: Layout['sheets'], width: number): { rows: string[][]; blok: boolean } {
   const rows: string[][] = []
   let blok = false
   for (const one of lists) {

@@ -8,7 +8,7 @@ import { arrangeColumns } from '../read/layout/arrange-cells.ts'
 import { columnLabel } from '../read/layout/column-names.ts'
 import { DAFTAR } from '../read/layout/sections.ts'
 import { hasHomes, MOVES } from '../read/layout/susunan.ts'
-import { areAllHeads } from '../read/list-steps.ts'
+import { areHeadsOn } from '../read/list-steps.ts'
 import type { Asking } from './ask-impor.ts'
 import { PLAIN } from './ask-sections.ts'
 import { lacksVillage } from './propose-susunan.ts'
@@ -51,11 +51,11 @@ function noteElsewhere({ susunan, tujuan, columns }: Asking): SheetCheck[] {
   return [{ state: 'perhatikan', text, fields: [field] }]
 }
 
-function noteLacking({ susunan, columns }: Asking): SheetCheck[] {
+function noteLacking({ layout, susunan, columns }: Asking): SheetCheck[] {
   const given = [
     ...arrangeColumns(susunan, { hasNamedPlace: false, hasGoneMark: false }),
     ...listRangeColumns(susunan),
-    ...(areAllHeads(susunan) ? ['hubungan_keluarga'] : []),
+    ...(layout.sheets.some((one, n) => areHeadsOn(one, n, susunan)) ? ['hubungan_keluarga'] : []),
     ...(susunan.kolom.some(isAddress) ? ['alamat'] : []),
   ]
   const hasUnread = columns.some(

@@ -99,6 +99,49 @@ test('everybody is a head by the heading of the names, by the title, or by the s
   }
 })
 
+/** Heads on one sheet and their relatives on another, with the names under different headings. */
+async function inventTwoSheets(heads: string, members: string) {
+  const families = inventFamilies(2)
+  const cellsOf = (one: Member): string[] => [one.no_kk, one.nama_lengkap, one.nik]
+  const others = families.flatMap((family) => family.slice(1))
+  const file = await xlsxOf({
+    Keluarga: [['Nomor KK', heads, 'NIK'], ...families.flatMap((family) => family.slice(0, 1)).map(cellsOf)],
+    Anggota: [
+      ['Nomor KK', members, 'NIK', 'Hubungan'],
+      ...others.map((one) => [...cellsOf(one), one.hubungan_keluarga]),
+    ],
+  })
+  return { families, file }
+}
+
+test('a sheet of heads and a sheet of members give whole families, also the next time', async () => {
+  for (const time of ['first', 'next']) {
+    const { families, file } = await inventTwoSheets('Nama Kepala Keluarga', 'Nama Anggota')
+    const { preview, text } = await desk.sendPage('register', file, { jawaban: VILLAGE })
+    assert.match(preview, /Semuanya kepala keluarga/, time)
+    assert.match(text, /Nama Kepala Keluarga 2 Nama lengkap/, time)
+    for (const family of families) {
+      const stored = await storedOf(family)
+      assert.deepEqual(
+        stored.map((one) => [one?.nik, one?.hubungan === 1, one?.keluarga.length]),
+        family.map(({ nik }, n) => [nik, n === 0, family.length]),
+        time,
+      )
+    }
+  }
+})
+
+test('columns of different sheets may be given one meaning, but not those of one sheet', async () => {
+  const { families, file } = await inventTwoSheets('Warga', 'Nama')
+  const send = (jawaban: Record<string, string>) =>
+    desk.sendPage('register', file, { jawaban: { ...VILLAGE, 'kolom.1': 'nama_lengkap', ...jawaban } })
+  const both = { 'kolom.4': 'nama_lengkap', 'semua.kepala.0': 'ya' }
+  assert.match((await send(both)).text, /"Nama", "Hubungan" sama-sama dipilih/)
+  await send({ ...both, 'lembar.0': 'ya', 'lembar.1': 'tidak' })
+  const [head, member] = await storedOf(families[0] ?? [])
+  assert.deepEqual([head?.hubungan, member], [1, undefined])
+})
+
 test('no other label takes the place of a family’s card', async () => {
   const blocks = [
     'No. KK :;CARD|Jumlah anggota KK :;3',

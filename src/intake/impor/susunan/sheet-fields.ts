@@ -10,7 +10,7 @@ import { tellDesa } from '../account/tell-account.ts'
 import { GUARD } from '../read/guard-answers.ts'
 import { DAFTAR } from '../read/layout/sections.ts'
 import { hasHomes, hasPlace, MOVES, villageOf } from '../read/layout/susunan.ts'
-import { ALL_HEADS, areAllHeads, LEFT_OUT, listLeftOutWords } from '../read/list-steps.ts'
+import { ALL_HEADS, areAllHeads, hasTwinNames, LEFT_OUT, listLeftOutWords } from '../read/list-steps.ts'
 import { notesRefusal } from '../read/values/refused-remarks.ts'
 import { askGuards } from './ask-guards.ts'
 import type { Asking } from './ask-impor.ts'
@@ -21,6 +21,7 @@ import { PLAIN } from './ask-sections.ts'
 import { askNames } from './ask-unread.ts'
 import { fillFamilies } from './fill-families.ts'
 import { fillList } from './fill-list.ts'
+import { askHeads, listHeadsFields } from './fill-twins.ts'
 import { fillNumbered, fillValues, withEmptyDefault } from './fill-values.ts'
 import { proposesByRow } from './fill-program.ts'
 
@@ -39,7 +40,7 @@ export function listSheetFields(asking: Asking): SheetField[] {
   const questions = [
     ...fillList(asking),
     ...askNames(asking).map((one) => (asking.susunan.jawaban?.[one.parameter] ? withoutEffects(one) : one)),
-    ...askHeads(asking),
+    ...askAllHeads(asking),
     ...fillRelations(asking),
     ...fillFamilies(asking),
     ...askGuards(asking).filter(({ parameter }) => /^(arsip|baris|keterangan)/.test(parameter)),
@@ -50,6 +51,7 @@ export function listSheetFields(asking: Asking): SheetField[] {
     .filter(({ parameter, column }) => parameter !== 'bulan_dulu' || column !== undefined)
   return [
     ...placed.toSpliced(1, 0, ...listVillageFields(asking)),
+    ...listHeadsFields(asking),
     ...fillNumbered(asking),
     ...listWordFields(asking),
     ...listProgramFields(asking),
@@ -62,18 +64,11 @@ function withoutEffects(question: Question): Question {
   return { ...question, pilihan: question.pilihan.map(({ akibat: _effect, ...choice }) => choice) }
 }
 
-function askHeads({ susunan, tujuan }: Asking): Question[] {
-  if (tujuan === 'desil' || susunan.kolom.includes('hubungan_keluarga')) return []
+function askAllHeads({ susunan, tujuan }: Asking): Question[] {
+  const { kolom, jenis } = susunan
+  if (tujuan === 'desil' || kolom.includes('hubungan_keluarga') || hasTwinNames(kolom)) return []
   const isGuessed = areAllHeads({ ...susunan, jawaban: {} })
-  if (!isGuessed && (susunan.jenis || !susunan.kolom.includes('no_kk'))) return []
-  // an empty answer follows the column of names when the sender chooses another
-  const pilihan = [READ, SKIP].map((nilai) => ({
-    nilai: (nilai === READ) === isGuessed ? '' : nilai,
-    label: say('isi_lembar.kepala', { nilai }),
-  }))
-  return [
-    { tentang: 'keluarga', parameter: ALL_HEADS, teks: say('isi_lembar.kepala.tanya'), pilihan, bawaan: '' },
-  ]
+  return isGuessed || (!jenis && kolom.includes('no_kk')) ? [askHeads(ALL_HEADS, isGuessed)] : []
 }
 
 /** Gives a field its short label, and its column or row. */

@@ -23,7 +23,6 @@ import { readReceived, splitPrograms } from '../values/received-programs.ts'
 import { isDayOnly, readDay, type Susunan } from './susunan.ts'
 import { wordReplacer } from '../values/words.ts'
 import { signStep } from '../drop-signs.ts'
-import { areAllHeads } from '../list-steps.ts'
 
 /** The code of a village by its name, or else `otherwise`. */
 type FindDesa = (place: NamedPlace, otherwise: string) => string
@@ -83,7 +82,7 @@ export function arrangeHead(
 export function cellsArranger(
   kolom: Susunan['kolom'],
   susunan: Susunan,
-  { headings, findDesa }: { headings: readonly string[]; findDesa: FindDesa },
+  { headings, findDesa, areHeads }: { headings: readonly string[]; findDesa: FindDesa; areHeads?: boolean },
 ): Step {
   const row = new Cells(kolom)
   const steps = [
@@ -95,7 +94,7 @@ export function cellsArranger(
     susunan.lembar && dittoStep(row),
     susunan.blok && blockStep(row),
     susunan.tanpa_tanda && signStep(kolom),
-    areAllHeads(susunan) && headStep(row, susunan),
+    areHeads && headStep(row, susunan),
     susunan.kk_turun && cardStep(row),
     row.has('tempat_tanggal_lahir') && birthStep(row),
     row.has('tahun_lahir') && birthPartsStep(row),
