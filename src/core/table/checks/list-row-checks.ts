@@ -6,6 +6,7 @@ import { sumBy } from '../../../platform/lib/sum.ts'
 import { tellColumn } from '../table-choose.ts'
 import { listReplacements } from '../table-replace.ts'
 import { askRival } from '../table-rivals.ts'
+import { hashWord } from '../table-words.ts'
 import { CHECK, type Checked, DISMISSED, type Hold, isDismissed } from './row-checks.ts'
 
 interface Read {
@@ -29,28 +30,38 @@ export function resultOfHold({ check, columns }: Hold): RowResult {
 }
 
 /** The field that lets a check's rows go on. */
-export function offerDismissal(parameter: string, label: string, answers: TableAnswers): SheetField {
+export function offerDismissal(
+  parameter: string,
+  label: string,
+  answers: TableAnswers,
+  nilai = DISMISSED,
+): SheetField {
   const pilihan = [
     { nilai: '', label: say('periksa_lembar.belum') },
-    { nilai: DISMISSED, label },
+    { nilai, label },
   ]
   const teks = say('periksa_lembar.jawaban')
   return { ...askQuestion({ tentang: 'baris', parameter, teks, pilihan, bawaan: '' }, answers), label: teks }
 }
 
-function checkCount({ read, unread, outside }: Checked, { columns, answers }: Read): SheetCheck[] {
-  const jumlah = read + sumBy(unread, (one) => one.jumlah) + (outside?.jumlah ?? 0)
+function checkCount(checked: Checked, { columns, answers }: Read): SheetCheck[] {
+  const { read, cards = 0, copies = 0, leftOut = 0, unread, outside } = checked
+  const jumlah = read + copies + leftOut + sumBy(unread, (one) => one.jumlah) + (outside?.jumlah ?? 0)
   if (jumlah === 0) return []
-  if (jumlah === read) return [{ state: 'lulus', text: say('periksa_lembar.nomor.semua', { jumlah }) }]
+  if (jumlah === read) return [{ state: 'lulus', text: say('periksa_lembar.nomor.semua', { jumlah, cards }) }]
   const known = unread.filter(({ isKnown }) => isKnown).map(({ place }) => nameColumn(place, columns))
   // each column's own line says it all
   if (read === 0 && known.length === 0) return []
-  const count = say('periksa_lembar.nomor.sebagian', { read, jumlah })
-  const others = known.length > 0 ? ` ${say('tabel.nomor.dilewati', { kolom: known.join(', ') })}` : ''
+  const sentences = [
+    say('periksa_lembar.nomor.sebagian', { read, jumlah, cards }),
+    copies > 0 && say('periksa_lembar.nomor.salinan', { jumlah: copies }),
+    leftOut > 0 && say('periksa_lembar.nomor.tidak_ikut', { jumlah: leftOut }),
+    known.length > 0 && say('tabel.nomor.dilewati', { kolom: known.join(', ') }),
+  ]
   const isSettled =
     unread.every(({ place }) => isDismissed(place, answers)) &&
-    (!outside || answers[CHECK.outside] === DISMISSED)
-  return [{ state: isSettled ? 'lulus' : 'perhatikan', text: count + others }]
+    (!outside || offerOutside(outside, answers).jawaban)
+  return [{ state: isSettled ? 'lulus' : 'perhatikan', text: sentences.filter(Boolean).join(' ') }]
 }
 
 function checkColumns({ unread }: Checked, read: Read): SheetCheck[] {
@@ -88,9 +99,19 @@ function offerNumbers(place: number, { columns, answers }: Read): SheetField {
 
 function checkOutside({ outside }: Checked, { answers }: Read): SheetCheck[] {
   if (!outside) return []
-  const field = offerDismissal(CHECK.outside, say('periksa_lembar.nomor.lewati'), answers)
+  const field = offerOutside(outside, answers)
   const text = say('periksa_lembar.nomor.luar', { jumlah: outside.jumlah })
   return [{ state: field.jawaban ? 'lulus' : 'gagal', text, row: outside.row, fields: [field] }]
+}
+
+/** The answer names the count and the sheets that were shown, so it lapses with them. A program's bare answer holds for any. */
+function offerOutside(
+  { jumlah, sheets = [] }: NonNullable<Checked['outside']>,
+  answers: TableAnswers,
+): SheetField {
+  const shown = `${DISMISSED}.${jumlah}.${hashWord(sheets.join('x'))}`
+  const said = answers[CHECK.outside] === DISMISSED ? { [CHECK.outside]: shown } : answers
+  return offerDismissal(CHECK.outside, say('periksa_lembar.nomor.lewati'), said, shown)
 }
 
 function checkMixed({ mixed }: Checked, { columns, answers }: Read): SheetCheck[] {

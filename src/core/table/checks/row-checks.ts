@@ -4,6 +4,7 @@ import type { RowAt } from '../../../platform/lib/formats/table/sheet.ts'
 import type { RowFate } from '../../../platform/lib/formats/table/table-account.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { isMasked, isSixteenDigits } from '../../../platform/lib/fields/nik.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 import { readOptionalCell } from '../../penduduk/cells/cell.ts'
 import type { Layout } from '../table-layout.ts'
 import { isName, listReplacements } from '../table-replace.ts'
@@ -43,10 +44,16 @@ export interface Checked {
   rows: number
   /** The numbers of 16 digits that are read. */
   read: number
-  /** Those that are not, by their column. `isKnown`: they hold no row, even without an answer. */
+  /** Of those, the numbers of family cards. */
+  cards?: number
+  /** Those in other columns that repeat a number which their row has read. */
+  copies?: number
+  /** Those in rows that are left out for a reason that the sheet shows. */
+  leftOut?: number
+  /** Those that are not read, by their column. `isKnown`: they hold no row, even without an answer. */
   unread: (Counted & { place: number; isKnown: boolean })[]
   /** Those in titles, notes, hidden rows and unread sheets. */
-  outside?: Counted | undefined
+  outside?: (Counted & { sheets?: number[] }) | undefined
   /** Rows that mix two people, and the columns that show it in the first. */
   mixed?: Counted & Pick<Hold, 'columns'>
 }
@@ -66,20 +73,30 @@ type CellAt = (place: number) => string
 /** Of the columns that are read, only these would lose a NIK. An account's number is read as what it is. */
 const FREE_TEXT = /^(nama(_lengkap)?|alasan|keterangan|catatan|)$/
 const IDENTIFIES = /^(nik|no_kk)/
-/** The sheet shows these rows with the reason, or they are read with others. */
-const EXPLAINED: readonly RowFate[] = ['disaring', 'dicoret', 'bagian_lain', 'induk']
+/** The sheet shows these rows with the reason. */
+const EXPLAINED: readonly RowFate[] = ['disaring', 'dicoret', 'bagian_lain']
 const MOST_PENDING = 100
 
 /** The checks that need only the file, for one pass at any door: every long number is read, and no row mixes two people. */
 export class RowChecks {
-  readonly #checked: Checked = { rows: 0, read: 0, unread: [] }
+  readonly #checked: Checked & Record<'cards' | 'copies' | 'leftOut', number> = {
+    rows: 0,
+    read: 0,
+    cards: 0,
+    copies: 0,
+    leftOut: 0,
+    unread: [],
+  }
   readonly #answers: TableAnswers
   readonly #numbered: readonly number[]
+  readonly #cards: readonly number[]
   readonly #texts: readonly number[]
   readonly #known: readonly number[]
   readonly #findMix: (cellAt: CellAt) => number[] | null
   /** A title's number may be the card of the rows below it. */
-  readonly #pending = new Map<string, RowAt>()
+  readonly #pending = new Map<string, Counted>()
+  /** The sheets of those that are no longer pending. */
+  readonly #outsideOn = new Set<number>()
 
   constructor(checking: Checking) {
     const { layout, names, answers, isAboutAid, known = [] } = checking
@@ -88,6 +105,7 @@ export class RowChecks {
     const places = [...names.keys()]
     this.#answers = answers
     this.#numbered = places.filter((at) => IDENTIFIES.test(names[at] ?? '') || replacing.includes(at))
+    this.#cards = places.filter((at) => names[at] === 'no_kk')
     this.#texts = places.filter((at) => FREE_TEXT.test(names[at] ?? '') && !replacing.includes(at))
     this.#known = [...known, ...listBystanders(columns, isAboutAid)]
     this.#findMix = mixFinder(columns, checking)
@@ -102,21 +120,29 @@ export class RowChecks {
     return ({ baris, cells }, fate) => {
       const row = { sheet, baris }
       if (fate === 'isi') return this.#seeRow((at) => cells[own ? (own.get(at) ?? -1) : at] ?? '', row)
-      if (!EXPLAINED.includes(fate)) this.#seeOutside(cells, row)
+      if (EXPLAINED.includes(fate)) this.#checked.leftOut += cells.flatMap(listNumbers).length
+      // a parent's row is read with its members
+      else if (fate !== 'induk') this.#seeOutside(cells, row)
       return null
     }
   }
 
   /** For a number that a row got from a title. */
-  seeCarried(number: string): void {
-    if (this.#pending.size > 0 && this.#pending.delete(number)) this.#checked.read += 1
+  seeCarried(number: string, isCard = true): void {
+    const seen = this.#pending.size > 0 && this.#pending.get(number)
+    if (!seen) return
+    this.#pending.delete(number)
+    this.#checked.read += seen.jumlah
+    if (isCard) this.#checked.cards += seen.jumlah
   }
 
   toChecked(): Checked {
     const { outside } = this.#checked
-    const [first] = this.#pending.values()
-    const row = outside?.row ?? first
-    return { ...this.#checked, outside: row && { row, jumlah: (outside?.jumlah ?? 0) + this.#pending.size } }
+    const pending = [...this.#pending.values()]
+    const row = outside?.row ?? pending[0]?.row
+    const jumlah = (outside?.jumlah ?? 0) + sumBy(pending, (one) => one.jumlah)
+    const sheets = new Set([...this.#outsideOn, ...pending.map((one) => one.row.sheet)])
+    return { ...this.#checked, outside: row && { row, jumlah, sheets: [...sheets] } }
   }
 
   #seeRow(cellAt: CellAt, row: RowAt): Hold | null {
@@ -125,9 +151,12 @@ export class RowChecks {
     const open: number[] = []
     for (const at of this.#numbered) {
       const number = withoutSigns(cellAt(at))
-      if (isSixteenDigits(number) || (number.length === 16 && isMasked(number))) read.push(number)
-      else if (this.#seeUnread(at, number, [], row)) open.push(at)
-      this.seeCarried(number)
+      const isCard = this.#cards.includes(at)
+      if (isSixteenDigits(number) || (number.length === 16 && isMasked(number))) {
+        read.push(number)
+        if (isCard) checked.cards += 1
+      } else if (this.#seeUnread(at, number, [], row)) open.push(at)
+      this.seeCarried(number, isCard)
     }
     for (const at of this.#texts) if (this.#seeUnread(at, cellAt(at), read, row)) open.push(at)
     checked.rows += 1
@@ -141,10 +170,9 @@ export class RowChecks {
   /** Counts the cell's numbers, and says whether one holds the row. A copy of a number that is `read` does not. */
   #seeUnread(place: number, cell: string, read: readonly string[], row: RowAt): boolean {
     if (cell.length < 16) return false
-    // a public list hides some digits
-    const all = cell.length === 16 && isMasked(cell) ? [cell] : listLongNumbers(cell)
+    const all = listNumbers(cell)
     const jumlah = all.filter((number) => !read.includes(number)).length
-    this.#checked.read += all.length - jumlah
+    this.#checked.copies += all.length - jumlah
     if (jumlah === 0) return false
     const { unread } = this.#checked
     let column = unread.find((one) => one.place === place)
@@ -154,14 +182,25 @@ export class RowChecks {
   }
 
   #seeOutside(cells: readonly string[], row: RowAt): void {
-    for (const number of cells.flatMap(listLongNumbers)) this.#pending.set(number, row)
-    for (const [number, at] of this.#pending) {
+    // a merged title stands in each of its cells
+    for (const number of new Set(cells.flatMap(listLongNumbers))) {
+      const seen = this.#pending.get(number) ?? { jumlah: 0, row }
+      this.#pending.set(number, { ...seen, jumlah: seen.jumlah + 1 })
+    }
+    for (const [number, { jumlah, row: at }] of this.#pending) {
       if (this.#pending.size <= MOST_PENDING) return
       this.#pending.delete(number)
       this.#checked.outside ??= { jumlah: 0, row: at }
-      this.#checked.outside.jumlah += 1
+      this.#checked.outside.jumlah += jumlah
+      this.#outsideOn.add(at.sheet)
     }
   }
+}
+
+/** A public list hides some digits. */
+function listNumbers(cell: string): string[] {
+  if (cell.length < 16) return []
+  return cell.length === 16 && isMasked(cell) ? [cell] : listLongNumbers(cell)
 }
 
 /** Has the sender said that this column's numbers need not be read? */

@@ -11,6 +11,8 @@ import { findBundles } from '../../../benefits/pembayaran/catatan/catatan-store.
 import { confirmCatatan } from '../../../benefits/pembayaran/catatan/decide-catatan.ts'
 import { continueImpor } from '../impor-jobs.ts'
 import { actor } from '../../../../test/support/regency.ts'
+import { xlsxOf } from '../../../../test/support/aid/invented-lists.ts'
+import { textOf } from '../../../../test/support/files/berkas-doors.ts'
 import { fieldsOf } from '../../../../test/support/files/impor.ts'
 
 const BANYUMAS = '3302'
@@ -104,6 +106,43 @@ test('a number that is not read holds its own row until it is dismissed, but non
   await answerLater(impor_id, { 'periksa.nomor.4': 'lewati' })
   await desk.sendApi('register', file(30), sending({}))
   assert.deepEqual(await namesOf(10, 11, 31), ['Sariyem', 'Kasinah', 'Kasinah'])
+})
+
+test('the count of numbers names the cards, the repeats and the rows that are left out', async () => {
+  const rows = [901, 902, 903].map(
+    (n) => `3302160101200${n},${nik(n)},Sariyem,${DESA},${n === 901 ? nik(n) : ''}`,
+  )
+  const file = csv('no_kk,nik,nama_lengkap,kode_desa,zz', ...rows)
+  assert.match(
+    await look(file, { 'rentang.0.4.4.ikut': 'tidak' }),
+    /4 dari 7 nomor 16 angka dibaca, termasuk 2 nomor KK. 1 hanya mengulang nomor di barisnya. 2 ada di baris yang tidak ikut/,
+  )
+})
+
+test('numbers outside the lists are asked about again when they are others than those that were dismissed', async () => {
+  const listOf = (n: number): string[][] => [
+    ['nik', 'nama_lengkap', 'kode_desa'],
+    [nik(n), 'Sariyem', DESA],
+  ]
+  const file = await xlsxOf({ Satu: listOf(911), Dua: listOf(912), Panduan: [[`Contoh: ${nik(913)}`]] })
+  const { impor_id, fields } = await sendPage(file, { tampilkan: '.1.' })
+  const admin = await desk.officer('admin_kabkota', BANYUMAS)
+  const show = async (answers: Answers): Promise<string> => {
+    const payload = String(new URLSearchParams({ ...fields, ...answers, tampilkan: '.1.' }))
+    const sent = { type: 'application/x-www-form-urlencoded', payload }
+    return (await desk.doors.request(admin, `/petugas/impor/${impor_id}/kolom`, sent)).body
+  }
+  const dismiss = async (answers: Answers): Promise<Answers> => ({
+    'periksa.nomor': /value="(lewati[^"]*)"[^>]*>tidak perlu dibaca/.exec(await show(answers))?.[1] ?? '',
+  })
+  const isDismissed = async (answers: Answers): Promise<boolean> =>
+    /Beres: \d nomor 16 angka ada di judul/.test(textOf(await show(answers)))
+  const [example, second] = [await dismiss({}), await dismiss({ 'lembar.1': 'tidak' })]
+  assert.equal(await isDismissed(example), true)
+  assert.equal(await isDismissed({ ...example, 'lembar.1': 'tidak' }), false)
+  assert.equal(await isDismissed({ ...second, 'lembar.1': 'tidak' }), true)
+  assert.equal(await isDismissed({ ...second, 'lembar.0': 'tidak' }), false)
+  assert.equal(await isDismissed({ 'periksa.nomor': 'lewati' }), true)
 })
 
 test('of two people in a row, a name stays with its own NIK under either answer', async () => {
