@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { birthOf, type IndividuFakta, shownName } from '../../core/penduduk/individu.ts'
+import { HUBUNGAN } from '../../core/penduduk/keluarga/keluarga.ts'
 import { findNoKkBulk } from '../../core/penduduk/keluarga/keluarga-store.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { relationsShown } from '../../core/penduduk/keluarga/new-head.ts'
@@ -27,6 +28,8 @@ export interface BnbaRow {
   kode_kabkota: string
   /** The family's members who count, its head first. */
   anggota: readonly string[]
+  /** Whom the column `kepala` names. */
+  kepala_id: string
   values: Readonly<Partial<Record<ColumnKey, Value>>>
 }
 
@@ -117,14 +120,17 @@ export async function describe(
   const families = Map.groupBy(all, ({ keluarga_id }) => keluarga_id)
   const shown = ids.flatMap((id) => people.get(id) ?? [])
   const familyOf = (one: Person): Person[] => families.get(one.keluarga_id) ?? [one]
-  const headOf = (one: Person): string => familyOf(one)[0]?.individu_id ?? one.individu_id
+  const isRelated = columns.includes('hubungan') || columns.includes('kepala')
+  const relations = new Map(isRelated ? await findRelations(act, circle, all) : [])
+  // the successor of a sealed head need not stand first
+  const isHead = (one: Person): boolean => relations.get(one.individu_id) === HUBUNGAN.kepala_keluarga
+  const headOf = (one: Person): string => (familyOf(one).find(isHead) ?? familyOf(one)[0] ?? one).individu_id
   const opened =
     columns.length === 0 ? [] : [...ids, ...(columns.includes('kepala') ? shown.map(headOf) : [])]
   const facts = await findAddressed(act, opened)
   const cards = columns.includes('no_kk') ? await findNoKkBulk(act, ids) : null
   const wilayah = loadWilayah()
   const memberIds = new Map([...families].map(([id, own]) => [id, own.map((one) => one.individu_id)]))
-  const relations = new Map(columns.includes('hubungan') ? await findRelations(act, circle, all) : [])
   return shown.map((one) => {
     const { individu_id, keluarga_id, kode_desa } = one
     const members = familyOf(one)
@@ -146,6 +152,7 @@ export async function describe(
       kode_desa,
       kode_kabkota: circle.kode_kabkota,
       anggota: memberIds.get(keluarga_id) ?? [individu_id],
+      kepala_id: headOf(one),
       values: Object.fromEntries(columns.map((key) => [key, valueOf(key)])),
     }
   })
@@ -180,7 +187,7 @@ async function findPeople(
   )
 }
 
-/** Each family's members are in the order of succession already. */
+/** Where all have a relation, a family's members are in the order of succession already. */
 async function findRelations(
   act: Act,
   { kode_kabkota }: Circle,

@@ -45,7 +45,7 @@ const relationOf = (one: Person): number | null => (one.second?.hasFamily ? null
 function rankOf(one: Person): string {
   const relation = relationOf(one)
   const born = one.born?.length === 4 ? `${one.born}-07-01` : one.born
-  return `${relation === 1 ? 1 : relation === 3 ? 2 : 3} ${born ?? '9'} ${one.id}`
+  return `${relation === 1 ? 1 : relation === null ? 2 : relation === 3 ? 3 : 4} ${born ?? '9'} ${one.id}`
 }
 
 function meets(seen: Seen, { unit }: Filter, key: string, values: readonly string[]): boolean {

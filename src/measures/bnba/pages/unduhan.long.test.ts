@@ -185,3 +185,31 @@ test('a long list shows its progress, goes on after a restart, names everybody o
   await act(regency, 'sistem', deleteExpired)
   assert.deepEqual(await read('select from unduhan'), [])
 })
+
+test('a wife is not called head beside a member without a relation, unless she succeeds a sealed head', async () => {
+  const kode_desa = '3201011003'
+  const people = ['Jajang', 'Kokom', 'Tatang'].map((nama) => orang(nama, { kode_desa }))
+  const [jajang = '', kokom = '', tatang = ''] = people.map(({ individu_id }) => individu_id)
+  const member = { keluarga_id: uuidFrom('keluarga Jajang'), dari: '2020-01-01', kode_kabkota: '3201' }
+  await act(regency, 'sistem', async (a) => {
+    await createIndividuBulk(a, people)
+    await createKeluargaBulk(a, [
+      { keluarga_id: member.keluarga_id, no_kk: '3201010101100002', kode_desa, sumber: 'warga' },
+    ])
+    await addAnggotaBulk(a, [
+      { ...member, individu_id: jajang, hubungan_keluarga: null },
+      { ...member, individu_id: kokom, hubungan_keluarga: 3 },
+    ])
+  })
+  await seal(regency, tatang)
+  const list = async (unit: string): Promise<string[] | undefined> => {
+    const file = await take('hendra', `wilayah=${kode_desa}&unit=${unit}`, 'xlsx', ['nama', 'kepala'])
+    return (await file.sheets())['Daftar']?.slice(1).map(String)
+  }
+  assert.deepEqual(await list('individu'), ['Jajang,Jajang', 'Kokom,Jajang'])
+  assert.deepEqual(await list('keluarga'), ['Jajang,Jajang'])
+  await act(regency, 'sistem', (a) =>
+    addAnggotaBulk(a, [{ ...member, individu_id: tatang, hubungan_keluarga: 1 }]),
+  )
+  assert.deepEqual(await list('individu'), ['Jajang,Kokom', 'Kokom,Kokom'])
+})

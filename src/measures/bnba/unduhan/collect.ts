@@ -89,9 +89,7 @@ function findResidents(act: Act, { wilayah, unit }: Filter, rows: readonly BnbaR
 /** The heads whom the column `kepala` names. */
 export function listHeads({ kolom }: Asked, rows: readonly BnbaRow[]): Named[] {
   if (!kolom.includes('kepala')) return []
-  return rows.flatMap(({ anggota: [individu_id], kode_kabkota }) =>
-    individu_id ? { individu_id, kode_kabkota } : [],
-  )
+  return rows.map(({ kepala_id, kode_kabkota }) => ({ individu_id: kepala_id, kode_kabkota }))
 }
 
 /** Stores pieces, and with each the openings of its people: so each is on record once, whatever is run twice. */
