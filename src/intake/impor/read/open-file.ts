@@ -254,13 +254,7 @@ function personTaker(one: SheetLayout, rows: SheetRows, sections: Sections, pass
   const readWritten = writtenStep(pass)
   const arrangeFamily = familyStep(kolom, susunan)
   let needsPlace = true
-  const findDesa = (place: NamedPlace, otherwise: string): string => {
-    const kode_desa = pass.findDesa(place) || otherwise
-    if (kode_desa === '' && needsPlace) tally?.seePlace('places', placeKey(place))
-    return kode_desa
-  }
-  const areHeads = areHeadsOn(one, layout.sheets.indexOf(one), susunan)
-  const arrange = cellsArranger(kolom, susunan, { headings: layout.headings, findDesa, areHeads })
+  const arrange = sheetArranger(one, pass, () => needsPlace)
   const restore = twinRestorer(one, susunan.kolom)
   const replace = rowReplacer(susunan.jawaban ?? {}, susunan.kolom)
   const readReplaced = replace && hasSections(susunan) && replacedReader(kolom, susunan, layout.headings)
@@ -307,6 +301,22 @@ function personTaker(one: SheetLayout, rows: SheetRows, sections: Sections, pass
     holdRefused(person, pass)
     return person
   }
+}
+
+/** `needsPlace`: the row that is being arranged counts among those whose village is not found. */
+function sheetArranger(
+  one: SheetLayout,
+  pass: Pass,
+  needsPlace: () => boolean,
+): ReturnType<typeof cellsArranger> {
+  const { layout, susunan, kolom, tally } = pass
+  const findDesa = (place: NamedPlace, otherwise: string): string => {
+    const kode_desa = pass.findDesa(place) || otherwise
+    if (kode_desa === '' && needsPlace()) tally?.seePlace('places', placeKey(place))
+    return kode_desa
+  }
+  const areHeads = areHeadsOn(one, layout.sheets.indexOf(one), susunan)
+  return cellsArranger(kolom, susunan, { headings: layout.headings, findDesa, areHeads })
 }
 
 /** Says what a row's person is: by its range, by the answer about the row, by one of its values, or by its section. */
