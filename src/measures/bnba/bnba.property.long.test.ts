@@ -3,7 +3,14 @@ import { after, test } from 'node:test'
 import { setTimeout } from 'node:timers/promises'
 import fc from 'fast-check'
 import { sql } from 'kysely'
-import { ageOf, aidOf, listByHand, type Seen, valueOf } from '../../../test/support/bnba/count-by-hand.ts'
+import {
+  ageOf,
+  aidOf,
+  listByHand,
+  namedHeadOf,
+  type Seen,
+  valueOf,
+} from '../../../test/support/bnba/count-by-hand.ts'
 import { makePopulation, VILLAGES } from '../../../test/support/bnba/population.ts'
 import { addressOf, secondId, storeBnba } from '../../../test/support/bnba/store.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
@@ -50,6 +57,11 @@ const valuesOf = (key: ConditionKey): readonly string[] =>
 const byHand = (nama: OfficerName, filter: Filter): Seen[] =>
   listByHand(people, actor(nama).tugas[0] ?? '', filter)
 const idsOf = (seen: readonly Seen[]): string[] => seen.map(({ one }) => one.id).toSorted()
+/** A family's row is its head's. */
+const rowsByHand = (nama: OfficerName, filter: Filter): Seen[] =>
+  byHand(nama, filter).map((seen) =>
+    filter.unit === 'keluarga' ? { ...seen, one: namedHeadOf(people, seen) } : seen,
+  )
 
 /** Null for a filter that is refused. */
 function tryFilter(query: Query, nama: OfficerName): Filter | null {
@@ -185,7 +197,7 @@ test('random filters give the totals and names of a count by hand, and a cell li
         choose(listDimensions(actor(nama), unit)),
       )
       const ids = await listAll(nama, filter, 40 + (pick % 200))
-      assert.deepEqual(ids.toSorted(), idsOf(byHand(nama, filter)), filterQuery(filter))
+      assert.deepEqual(ids.toSorted(), idsOf(rowsByHand(nama, filter)), filterQuery(filter))
       const cell = choose(cells)
       if (cell)
         assert.equal((await listAll(nama, cell.filter, 999)).length, cell.total, filterQuery(cell.filter))
@@ -207,14 +219,14 @@ test('a whole list has each row once, with its columns, and goes on from any cur
       ({ individu_id, anggota, values: { nama, alamat, umur, desil, bantuan, kepala } }) =>
         JSON.stringify([individu_id, anggota, nama, alamat, umur, desil, bantuan, kepala]),
     )
-    const expected = byHand('ratna', filter).map((seen) => {
+    const expected = rowsByHand('ratna', filter).map((seen) => {
       const { one, members } = seen
       const facts = [
         addressOf(one),
         ageOf(one, '12-31'),
         one.family.desil,
         aidOf(seen, unit),
-        members[0].nama,
+        namedHeadOf(people, seen).nama,
       ]
       return JSON.stringify([one.id, members.map(({ id }) => id), one.nama, ...facts])
     })

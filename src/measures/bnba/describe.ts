@@ -108,27 +108,28 @@ type Person = Partial<Record<Exclude<ColumnKey, 'kode_desa' | 'jenis_kelamin'>, 
   hubungan_keluarga: number | null
 }
 
-/** The rows of these people, in their order. The circle must hold their families. */
+/** The rows of these people, in their order. The circle must hold their families. `isByHead`: each gives way to their head. */
 export async function describe(
   act: Act,
   circle: Circle,
   ids: readonly string[],
-  { unit, columns }: { unit: Unit; columns: readonly ColumnKey[] },
+  { unit, columns, isByHead = false }: { unit: Unit; columns: readonly ColumnKey[]; isByHead?: boolean },
 ): Promise<BnbaRow[]> {
   const all = await findPeople(act, circle, unit, columns)
   const people = new Map(all.map((one) => [one.individu_id, one]))
   const families = Map.groupBy(all, ({ keluarga_id }) => keluarga_id)
-  const shown = ids.flatMap((id) => people.get(id) ?? [])
   const familyOf = (one: Person): Person[] => families.get(one.keluarga_id) ?? [one]
-  const isRelated = columns.includes('hubungan') || columns.includes('kepala')
+  const isRelated = columns.includes('hubungan') || [...families.values()].some(isHeadOpen)
   const relations = new Map(isRelated ? await findRelations(act, circle, all) : [])
-  // the successor of a sealed head need not stand first
-  const isHead = (one: Person): boolean => relations.get(one.individu_id) === HUBUNGAN.kepala_keluarga
-  const headOf = (one: Person): string => (familyOf(one).find(isHead) ?? familyOf(one)[0] ?? one).individu_id
+  const headOf = (one: Person): string => (findHead(familyOf(one), relations) ?? one).individu_id
+  const shown = ids
+    .flatMap((id) => people.get(id) ?? [])
+    .map((one) => (isByHead ? (people.get(headOf(one)) ?? one) : one))
+  const shownIds = shown.map(({ individu_id }) => individu_id)
   const opened =
-    columns.length === 0 ? [] : [...ids, ...(columns.includes('kepala') ? shown.map(headOf) : [])]
+    columns.length === 0 ? [] : [...shownIds, ...(columns.includes('kepala') ? shown.map(headOf) : [])]
   const facts = await findAddressed(act, opened)
-  const cards = columns.includes('no_kk') ? await findNoKkBulk(act, ids) : null
+  const cards = columns.includes('no_kk') ? await findNoKkBulk(act, shownIds) : null
   const wilayah = loadWilayah()
   const memberIds = new Map([...families].map(([id, own]) => [id, own.map((one) => one.individu_id)]))
   return shown.map((one) => {
@@ -156,6 +157,19 @@ export async function describe(
       values: Object.fromEntries(columns.map((key) => [key, valueOf(key)])),
     }
   })
+}
+
+/** Otherwise its first member is its head. */
+function isHeadOpen([first, ...others]: readonly Person[]): boolean {
+  const isHeaded = first?.hubungan_keluarga === HUBUNGAN.kepala_keluarga
+  return !isHeaded && others.some(({ hubungan_keluarga }) => hubungan_keluarga === null)
+}
+
+/** As on the family's page: where nobody is shown as head, the oldest without a relation may be it, and the wife is not. */
+function findHead(members: readonly Person[], relations: ReadonlyMap<string, number>): Person | undefined {
+  const having = (relation?: number): Person | undefined =>
+    members.find(({ individu_id }) => relations.get(individu_id) === relation)
+  return having(HUBUNGAN.kepala_keluarga) ?? having(undefined)
 }
 
 /** Everybody in the circle, each family's head before its other members. */
@@ -187,7 +201,7 @@ async function findPeople(
   )
 }
 
-/** Where all have a relation, a family's members are in the order of succession already. */
+/** Each family's members are in the order of succession already. */
 async function findRelations(
   act: Act,
   { kode_kabkota }: Circle,

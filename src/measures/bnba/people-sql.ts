@@ -179,11 +179,10 @@ function listedSql({ merged }: Circle): Sql {
 }
 
 /**
- * The smallest of a family is its head's. As on the family's page, who has no relation may be the head, and so comes before the
- * spouse. The text also carries what the family takes from its head, which spares a sort and a join: see `HEAD` in families-sql.ts.
+ * The smallest of a family is its head's, by the order of `SUCCESSION` (head-keluarga.ts). The text also carries what the family
+ * takes from its head, which spares a sort and a join: see `HEAD` in families-sql.ts.
  */
-const RANK = sql`(case when a.hubungan_keluarga = 1 then 1000000 when a.hubungan_keluarga is null then 2000000
-    when a.hubungan_keluarga <= 3 then 3000000 else 4000000 end
+const RANK = sql`(case when a.hubungan_keluarga = 1 then 1000000 when a.hubungan_keluarga <= 3 then 2000000 else 3000000 end
     + coalesce(i.tanggal_lahir - date '0001-01-01', 999999))::text || i.individu_id::text || i.kode_desa
   || coalesce(i.jenis_kelamin, '-') || case when a.hubungan_keluarga is null then '-' else '+' end`
 

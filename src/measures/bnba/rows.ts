@@ -108,7 +108,9 @@ async function describePage(
   for (const [kode_kabkota, own] of Map.groupBy(page, ({ kode_desa }) => kode_desa.slice(0, 4))) {
     const ids = own.map(({ individu_id }) => individu_id)
     const circle = await findCircleOf(act, filter, kode_kabkota, ids)
-    rows.push(await describe(act, circle, ids, { unit: filter.unit, columns }))
+    rows.push(
+      await describe(act, circle, ids, { unit: filter.unit, columns, isByHead: filter.unit === 'keluarga' }),
+    )
   }
   const last = found.length > limit ? page.at(-1) : undefined
   return { rows: rows.flat(), next: last ? `${last.kode_desa}.${last.individu_id}` : null }
@@ -220,13 +222,14 @@ async function readBatch(
   const ids = found.map(({ individu_id }) => individu_id)
   if (ids.length === 0) return { rows: [], cursor: stretch.to }
   const circle = await findCircleOf(act, filter, stretch.kode_kabkota, ids)
-  const rows = await describe(act, circle, ids, { unit, columns })
+  const rows = await describe(act, circle, ids, { unit, columns, isByHead: unit === 'keluarga' })
   return { rows: await sortForWalk(act, rows), cursor: stretch.to }
 }
 
 /** A family stands where the first of its rows lives. */
 async function sortForWalk(act: Act, rows: readonly BnbaRow[]): Promise<BnbaRow[]> {
-  const rankOf = (row: BnbaRow): number => row.anggota.indexOf(row.individu_id)
+  const rankOf = (row: BnbaRow): number =>
+    row.individu_id === row.kepala_id ? -1 : row.anggota.indexOf(row.individu_id)
   const groups = Map.groupBy(rows, (row) => `${row.kode_desa} ${row.keluarga_id ?? row.individu_id}`)
   const ranked = [...groups.values()].map((own) => own.toSorted((a, b) => rankOf(a) - rankOf(b)))
   const facts = await findAddressed(

@@ -42,10 +42,19 @@ export function listByHand(people: readonly Person[], tugas: string, filter: Fil
 /** A merged record passes on its family, and not its relation. */
 const relationOf = (one: Person): number | null => (one.second?.hasFamily ? null : one.hubungan)
 
+/** Whom a row calls the head. Only a sealed head's successor comes before a member without a relation. */
+export function namedHeadOf(people: readonly Person[], { members }: Seen): Person {
+  const [first] = members
+  const isSealedHead = (one: Person): boolean =>
+    one.family.id === first.family.id && one.hubungan === 1 && ['tersegel', 'klien'].includes(one.state)
+  if (relationOf(first) === 1 || (first.state === 'hidup' && people.some(isSealedHead))) return first
+  return members.find((one) => relationOf(one) === null) ?? first
+}
+
 function rankOf(one: Person): string {
   const relation = relationOf(one)
   const born = one.born?.length === 4 ? `${one.born}-07-01` : one.born
-  return `${relation === 1 ? 1 : relation === null ? 2 : relation === 3 ? 3 : 4} ${born ?? '9'} ${one.id}`
+  return `${relation === 1 ? 1 : relation === 3 ? 2 : 3} ${born ?? '9'} ${one.id}`
 }
 
 function meets(seen: Seen, { unit }: Filter, key: string, values: readonly string[]): boolean {

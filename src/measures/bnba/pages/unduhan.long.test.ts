@@ -211,5 +211,6 @@ test('a wife is not called head beside a member without a relation, unless she s
   await act(regency, 'sistem', (a) =>
     addAnggotaBulk(a, [{ ...member, individu_id: tatang, hubungan_keluarga: 1 }]),
   )
-  assert.deepEqual(await list('individu'), ['Jajang,Kokom', 'Kokom,Kokom'])
+  assert.deepEqual(await list('individu'), ['Kokom,Kokom', 'Jajang,Kokom'])
+  assert.deepEqual(await list('keluarga'), ['Kokom,Kokom'])
 })
