@@ -37,6 +37,7 @@ import { unsealIndividu } from '../../records/individu/protection/seal-individu.
 import { addPenerima } from '../anggaran/add-penerima.ts'
 import { changePenerima, endPenerima } from '../anggaran/change-penerima.ts'
 import { openTahap, openTahapDesa } from '../anggaran/open-tahap.ts'
+import { recordTunai } from '../anggaran/record-tunai.ts'
 import { TWICE_WORK } from '../anggaran/twice-work.ts'
 import { findListed } from '../penetapan/programs.ts'
 import { openBook } from './reconcile/book.ts'
@@ -316,4 +317,31 @@ test('a real register that never had the example programme does not decide it', 
   assert.ok(await isDecided())
   await testDb.owner.query(`update installation set jenis = 'nyata'`)
   assert.ok(!(await isDecided()))
+})
+
+test('a round that was not collected stays on the card, and last year’s programme is named as ended', async () => {
+  const her = await createFamily(regency, 'Dua Tahun', DESA)
+  const nama_program = 'BLT Tahunan'
+  const made = await decreeFor(regency, 'rina', [her], {
+    nama_program,
+    tahun_anggaran: 2027,
+    jumlah_tahap: 2,
+  })
+  await sendOffice(regency, 'rina', openTahapDesa, { ...idOf(made), nomor_tahap: 1 })
+  assert.doesNotMatch(await ownPage(her), /catatan bahwa bantuan|Sudah berakhir|BLT Tahunan 2027/)
+  await decreeFor(regency, 'rina', [her], { ...late, nama_program })
+  await testDb.setJam('2027-02-10T09:00:00+07:00')
+  await sendOffice(regency, 'rina', openTahapDesa, { ...idOf(made), nomor_tahap: 2 })
+  await sendOffice(regency, 'rina', recordTunai, {
+    ...idOf(made),
+    periode: '2027-02',
+    tanggal_serah: '2027-02-10',
+    penerima_tunai: [{ tercantum_id: her.individu_id, hasil_tunai: 'diserahkan' }],
+  })
+  for (const isCard of [false, true]) {
+    const page = await ownPage(her, isCard)
+    assert.match(page, /BLT Tahunan 2027 Menerima.*BLT Tahunan 2026 Sudah berakhir Menurut keputusan/)
+    assert.match(page, /Belum ada catatan bahwa bantuan Januari 2027 sudah diterima/)
+    assert.doesNotMatch(page, /Tidak ada pembayaran lagi/)
+  }
 })

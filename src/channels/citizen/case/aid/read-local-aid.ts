@@ -78,7 +78,7 @@ export async function readLocalAid(
       ...(isNamed ? await readRounds(act, aid) : { ledger: [], ahead: [], lewat: null }),
     })
   }
-  return joinPayees(shown)
+  return addYears(joinPayees(shown))
 }
 
 async function readRounds(act: Act, aid: LocalAid): Promise<Pick<ShownLocal, 'ledger' | 'ahead' | 'lewat'>> {
@@ -113,4 +113,14 @@ function joinPayees(shown: readonly ShownLocal[]): ShownLocal[] {
     const ahead = newest.toReversed().flatMap((one) => one.ahead)
     return newest.slice(0, 1).map((one) => ({ ...one, payments, ledger, ahead }))
   })
+}
+
+/** A programme lies within one year, and the next year's usually has the same name. */
+function addYears(shown: readonly ShownLocal[]): ShownLocal[] {
+  const yearOf = ({ until }: ShownLocal): string => until.slice(0, 4)
+  return shown.map((one) =>
+    one.nama !== null && shown.some((other) => other.nama === one.nama && yearOf(other) !== yearOf(one))
+      ? { ...one, nama: `${one.nama} ${yearOf(one)}` }
+      : one,
+  )
 }

@@ -2,7 +2,7 @@ import type { VNode } from 'preact'
 import { formatAmountNotes } from '../../../../benefits/penetapan/nilai/show-amounts.ts'
 import { findAlasan } from '../../../../benefits/program/alasan.ts'
 import { criterionOf } from '../../../../benefits/program/rules/criterion.ts'
-import { formatPeriode, formatTanggal, formatTanggalOf } from '../../../../platform/lib/words/format.ts'
+import { formatTanggal, formatTanggalOf } from '../../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
 import { Tag } from '../../../../platform/web/components/tag/tag.tsx'
 import type { Account } from '../aid/account.ts'
@@ -28,8 +28,7 @@ const TONES = { terima: 'tanda--baik', kendala: 'tanda--perlu', berhenti: 'tanda
 export function AidCard(props: Props): VNode {
   const { bahasa } = props.context
   const { own, account } = props
-  const { program, aid, local, state } = account
-  const { setempat } = wordsIn(bahasa).saya
+  const { program, aid, state } = account
   const stops = own.saya?.stops.filter((one) => one.program === program) ?? []
   // how periods are counted explains the book
   const notes = aid?.isReceiving ? (aid.notes ?? []).filter(({ kind }) => kind !== 'tahap') : []
@@ -48,7 +47,6 @@ export function AidCard(props: Props): VNode {
       {notes.length > 0 && <p>{formatAmountNotes(bahasa, notes)}</p>}
       {aid && state !== 'kendala' && <Reason {...props} aid={aid} stops={stops} />}
       <PaymentFacts {...props} />
-      {local && <p>{fill(setempat.sampai, { bulan: formatPeriode(bahasa, local.until) })}</p>}
       {!isInOrder(account) && <WrongForm {...props} />}
     </article>
   )
@@ -63,7 +61,8 @@ function StateTag({
   account: Account
 }): VNode | null {
   const { kasus, saya } = wordsIn(bahasa)
-  if (aid?.alasan === 'program.berakhir' || local?.isReceiving === false) return null
+  if (aid?.alasan === 'program.berakhir') return null
+  if (local?.isReceiving === false) return <Tag>{saya.setempat.berakhir}</Tag>
   if (state === 'belum' && aid?.alasan === 'program.di_luar_kuota')
     return <Tag classes="tanda--perlu">{saya.antre}</Tag>
   return <Tag classes={TONES[state]}>{kasus.bantuan[state]}</Tag>

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact'
 import { KEADAAN } from '../../../../benefits/pembayaran/keadaan.ts'
 import type { BookRow } from '../../../../benefits/pembayaran/list/book-rows.ts'
-import { formatMonths, formatTanggal } from '../../../../platform/lib/words/format.ts'
+import { formatMonths, formatPeriode, formatTanggal } from '../../../../platform/lib/words/format.ts'
 import { addressOf, fill, type Words, wordsIn } from '../../../../platform/lib/words/words.ts'
 import { Icon, type IconName } from '../../../../platform/web/icon.tsx'
 import type { Account } from '../aid/account.ts'
@@ -24,7 +24,8 @@ export function PaymentFacts(props: Props): VNode {
   const { bahasa } = props.context
   const { account, next } = props
   const { aid, local, rows, isGiven } = account
-  const { gugur } = wordsIn(bahasa).saya.setempat
+  const { gugur, belum, sampai } = wordsIn(bahasa).saya.setempat
+  const unpaid = listUnpaid(account).map(({ months }) => formatMonths(bahasa, months))
   const writtenOff = rows.slice(0, NEWEST_ROWS).filter(({ isWrittenOff }) => isWrittenOff)
   return (
     <>
@@ -36,9 +37,20 @@ export function PaymentFacts(props: Props): VNode {
       {writtenOff.map(({ months }) => (
         <Fact icon="wrong">{fill(gugur, { bulan: formatMonths(bahasa, months) })}</Fact>
       ))}
+      {unpaid.length > 0 && <Fact icon="wallet">{fill(belum, { bulan: unpaid.join(', ') })}</Fact>}
+      {local && <Fact icon="calendar">{fill(sampai, { bulan: formatPeriode(bahasa, local.until) })}</Fact>}
       <LastPayment {...props} />
     </>
   )
+}
+
+/** A local programme's rounds of past months that were opened, and of which nothing is recorded as paid. Oldest first. */
+function listUnpaid({ local, rows }: Account): BookRow[] {
+  if (!local) return []
+  return rows
+    .filter(({ isPaid, paid, isWrittenOff }) => !isPaid && !paid && !isWrittenOff)
+    .filter(({ months }) => local.ahead.every((round) => round.months[0] !== months[0]))
+    .toReversed()
 }
 
 function Fact({
@@ -116,10 +128,15 @@ function DayAndPlace(props: Props): VNode | null {
 }
 
 /** For which period the next payment is, by when, and through whom. */
-function Expected({ context: { bahasa }, own, account: { aid, local, coming }, next }: Props): VNode | null {
+function Expected({ context: { bahasa }, own, account, next }: Props): VNode | null {
+  const { aid, local, coming, rows } = account
   const { saya, kasus } = wordsIn(bahasa)
   const { bayar, petugas } = saya
-  if (local && !coming) return local.ahead.length > 0 ? <Fact icon="calendar">{bayar.terakhir}</Fact> : null
+  if (local && !coming) {
+    const isSettled =
+      local.ahead.length > 0 && rows.every(({ isPaid, isWrittenOff }) => isPaid || isWrittenOff)
+    return isSettled ? <Fact icon="calendar">{bayar.terakhir}</Fact> : null
+  }
   const ways = local?.lewat ? [local.lewat] : (aid?.program.file.penyaluran?.lewat ?? [])
   const lewat = ways.map((way) => kasus.bantuan.lewat[way]).join(` ${kasus.bantuan.atau} `)
   const where = own.isPaidByOfficer ? petugas.lewat : lewat && fill(bayar.lewat, { lewat })
