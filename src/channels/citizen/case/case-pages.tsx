@@ -127,16 +127,15 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
   )
 }
 
-/** Leads from an untied ticket to the person's aid. */
+/** Leads from an untied ticket to the person's aid. The same ticket would only lead back here, so the link asks for another. */
 function WayIn({ context, own }: Pick<CaseProps, 'context' | 'own'>) {
-  const { saya, jalan } = wordsIn(context.bahasa)
+  const { saya } = wordsIn(context.bahasa)
   if (own.saya || own.outside || own.isUnderKey || !own.audience.isPerson) return null
+  if (!own.mayReport && !pageOf(own.jenis).isAboutData) return null
   return (
     <>
-      {(own.mayReport || pageOf(own.jenis).isAboutData) && (
-        <p class="govuk-body">{context.service?.hasSms ? saya.tiketLain : saya.tiketLainTanpaSms}</p>
-      )}
-      <LinkList context={context} links={[[WAY_IN, jalan.judul]]} />
+      <p class="govuk-body">{context.service?.hasSms ? saya.tiketLain : saya.tiketLainTanpaSms}</p>
+      <LinkList context={context} links={[[WAY_IN, saya.pakaiLain]]} />
     </>
   )
 }

@@ -205,7 +205,7 @@ test('a ticket that nobody has tied to the person shows its own case alone, and 
   await giveAid(regency, 'Pak Ujang', 'PKH')
   const { body, reader, sesi } = await openCase(app, kasus)
   assert.doesNotMatch(mainOf(body), /id="saya"|PKH/)
-  assert.match(mainOf(body), /href="\/bantuan-saya"/)
+  assert.doesNotMatch(mainOf(body), /href="\/bantuan-saya"/, 'this ticket would only lead back here')
   const probe = { sesi, id: randomUUID(), perkara_id: kasus.perkara_id, tindakan: 'contestAid', ke: '' }
   const sent = await reader.post('/kasus/tindakan', {
     ...probe,
@@ -274,7 +274,7 @@ test('a checked proposal that anybody could have sent reads the same for a recip
   )
   assert.equal(known, fresh)
   assert.equal(hiding, fresh)
-  assert.match(known ?? '', /^(?!.*(Sembako|Rp600)).*minta kartu di kantor desa.*Lihat bantuan saya/)
+  assert.match(known ?? '', /^(?!.*(Sembako|Rp600)).*minta kartu di kantor desa.*Pakai kartu atau tiket lain/)
   const { reader, sesi } = await openCase(app, sent[0] ?? assert.fail())
   assert.equal((await reader.post('/kasus/surat', { sesi, cara: 'lihat' })).statusCode, 409)
   assert.match(await summary(await ticketOf('Bu Lama')), /Menunggu jawaban Anda.*Sembako.*Rp600\.000/)
