@@ -66,8 +66,8 @@ export async function verifySome(saga: Saga): Promise<void> {
   const { verifikator_lain } = saga.team
   const cases = await verifikator_lain.list('usulan', 'terverifikasi_lapangan')
   const [first, second, ...others] = cases.slice(0, Math.floor(cases.length / 3))
-  if (first) await proposeRefusal(saga, verifikator_lain, first.perkara_id, 'mampu')
-  if (second) await proposeRefusal(saga, verifikator_lain, second.perkara_id, 'ganda')
+  if (first) await proposeRefusal(verifikator_lain, first.perkara_id, 'mampu')
+  if (second) await proposeRefusal(verifikator_lain, second.perkara_id, 'ganda')
   await verifikator_lain.takeAll('usulan', 'verifyUsulan', others)
 }
 

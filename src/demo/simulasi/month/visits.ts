@@ -164,7 +164,7 @@ interface Refused {
 async function refuse(stage: Stage, cases: readonly Refused[]): Promise<void> {
   for (const { perkara_id, alasan } of cases) if (alasan === 'meninggal') await reportDeath(stage, perkara_id)
   const say = (ke: string): Said[] =>
-    cases.map(({ perkara_id, alasan }) => ({ perkara_id, ke, ...describeRefusal(stage, alasan) }))
+    cases.map(({ perkara_id, alasan }) => ({ perkara_id, ke, ...describeRefusal(alasan) }))
   await stage.team.verifikator.takeEach('verifyUsulan', say('usul_tidak_layak'))
   await stage.team.kepala.takeEach('confirmTidakLayak', say('tidak_layak'))
 }
@@ -179,18 +179,31 @@ async function reportDeath({ team }: Stage, perkara_id: string): Promise<void> {
 
 /** A refusal waits until a second officer has confirmed it. */
 export async function proposeRefusal(
-  stage: Stage,
   officer: Officer,
   perkara_id: string,
   alasan: AlasanTidakLayak,
 ): Promise<void> {
   await officer.take(perkara_id, 'verifyUsulan', {
     ke: 'usul_tidak_layak',
-    ...describeRefusal(stage, alasan),
+    ...describeRefusal(alasan),
   })
 }
 
-function describeRefusal({ hari }: Stage, alasan: AlasanTidakLayak): object {
+/** What the officer adds to the reason's standard text. The refused person reads it. */
+const EXPLANATIONS: Readonly<Record<AlasanTidakLayak, string>> = {
+  pindah_luar_wilayah: 'Desa asal dan desa tujuan membenarkan kepindahannya.',
+  meninggal: 'Kematiannya tercatat di buku desa.',
+  ganda: 'Nama, tanggal lahir, dan alamat pada kedua usulan sama.',
+  mampu: 'Penghasilan keluarga saat ini cukup untuk kebutuhan pokok.',
+  asn_tni_polri: 'Kantor tempatnya bekerja membenarkan hal itu.',
+  pensiunan_berpenghasilan: 'Pensiunnya masih dibayar tiap bulan.',
+  upah_di_atas_ump: 'Catatan upahnya masih berlaku, dan sudah kami tanyakan.',
+  tidak_ditemukan: 'Rumahnya kosong, dan tetangga tidak tahu penghuninya di mana.',
+  menolak: 'Hal itu ia sampaikan sendiri saat petugas datang.',
+  data_tidak_benar: 'Pekerjaan yang tertulis berbeda dengan hasil kunjungan.',
+}
+
+function describeRefusal(alasan: AlasanTidakLayak): object {
   const { bukti, kata } = ALASAN_TIDAK_LAYAK[alasan]
-  return { alasan, bukti, kata: `${kata} Diperiksa dua petugas pada ${hari}.` }
+  return { alasan, bukti, kata: `${kata} ${EXPLANATIONS[alasan]}` }
 }
