@@ -121,7 +121,8 @@ export async function describe(
   const familyOf = (one: Person): Person[] => families.get(one.keluarga_id) ?? [one]
   const isRelated = columns.includes('hubungan') || [...families.values()].some(isHeadOpen)
   const relations = new Map(isRelated ? await findRelations(act, circle, all) : [])
-  const headOf = (one: Person): string => (findHead(familyOf(one), relations) ?? one).individu_id
+  const heads = new Map([...families].map(([id, own]) => [id, findHead(own, relations) ?? own[0]]))
+  const headOf = (one: Person): string => (heads.get(one.keluarga_id) ?? one).individu_id
   const shown = ids
     .flatMap((id) => people.get(id) ?? [])
     .map((one) => (isByHead ? (people.get(headOf(one)) ?? one) : one))
