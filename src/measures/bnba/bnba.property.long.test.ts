@@ -6,6 +6,7 @@ import { sql } from 'kysely'
 import {
   ageOf,
   aidOf,
+  headNameOf,
   listByHand,
   namedHeadOf,
   type Seen,
@@ -226,7 +227,7 @@ test('a whole list has each row once, with its columns, and goes on from any cur
         ageOf(one, '12-31'),
         one.family.desil,
         aidOf(seen, unit),
-        namedHeadOf(people, seen).nama,
+        headNameOf(people, seen),
       ]
       return JSON.stringify([one.id, members.map(({ id }) => id), one.nama, ...facts])
     })

@@ -6,6 +6,8 @@ import { birthOf, type IndividuFakta, shownName } from '../../core/penduduk/indi
 import { HUBUNGAN } from '../../core/penduduk/keluarga/keluarga.ts'
 import { findNoKkBulk } from '../../core/penduduk/keluarga/keluarga-store.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
+import { isUnderAge } from '../../core/penduduk/penerima.ts'
+import { dateOf } from '../../core/periode/wib.ts'
 import { relationsShown } from '../../core/penduduk/keluarga/new-head.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import type { AskedFact } from '../../benefits/program/facts/facts-in.ts'
@@ -130,6 +132,8 @@ export async function describe(
   const opened =
     columns.length === 0 ? [] : [...shownIds, ...(columns.includes('kepala') ? shown.map(headOf) : [])]
   const facts = await findAddressed(act, opened)
+  const named = columns.includes('kepala') ? shown.flatMap((one) => people.get(headOf(one)) ?? []) : []
+  const children = await findUnrelatedChildren(act, circle, all, named, facts)
   const cards = columns.includes('no_kk') ? await findNoKkBulk(act, shownIds) : null
   const wilayah = loadWilayah()
   const memberIds = new Map([...families].map(([id, own]) => [id, own.map((one) => one.individu_id)]))
@@ -140,7 +144,7 @@ export async function describe(
     const derived: Partial<Record<ColumnKey, () => Value>> = {
       no_kk: () => cards?.get(individu_id) ?? null,
       hubungan: () => relations.get(individu_id) ?? null,
-      kepala: () => (head ? shownName(head) : null),
+      kepala: () => (head && !children.has(headOf(one)) ? shownName(head) : null),
       jumlah_anggota: () => members.length,
       desa: () => wilayah.nama(kode_desa),
       kecamatan: () => wilayah.nama(kode_desa.slice(0, 6)),
@@ -158,6 +162,24 @@ export async function describe(
       values: Object.fromEntries(columns.map((key) => [key, valueOf(key)])),
     }
   })
+}
+
+/** Such a child is not called head: she may live with one whom the register lacks. */
+async function findUnrelatedChildren(
+  act: Act,
+  circle: Circle,
+  all: readonly Person[],
+  heads: readonly Person[],
+  facts: ReadonlyMap<string, IndividuFakta>,
+): Promise<Set<string>> {
+  const today = dateOf(act.now)
+  const ids = heads
+    .filter(({ hubungan_keluarga }) => hubungan_keluarga === null)
+    .map(({ individu_id }) => individu_id)
+    .filter((id) => isUnderAge(facts.get(id)?.tanggal_lahir ?? null, today))
+  if (ids.length === 0) return new Set()
+  // she may be shown as a sealed head's successor
+  return new Set(ids).difference(new Map(await findRelations(act, circle, all)))
 }
 
 /** Otherwise its first member is its head. */

@@ -45,10 +45,21 @@ const relationOf = (one: Person): number | null => (one.second?.hasFamily ? null
 /** Whom a row calls the head. Only a sealed head's successor comes before a member without a relation. */
 export function namedHeadOf(people: readonly Person[], { members }: Seen): Person {
   const [first] = members
-  const isSealedHead = (one: Person): boolean =>
-    one.family.id === first.family.id && one.hubungan === 1 && ['tersegel', 'klien'].includes(one.state)
-  if (relationOf(first) === 1 || (first.state === 'hidup' && people.some(isSealedHead))) return first
+  if (relationOf(first) === 1 || succeedsSealed(people, first)) return first
   return members.find((one) => relationOf(one) === null) ?? first
+}
+
+/** A child without a relation is not called head. */
+export function headNameOf(people: readonly Person[], seen: Seen): string | null {
+  const head = namedHeadOf(people, seen)
+  const isChild = (ageOf(head, '01-01') ?? 17) < 17 && relationOf(head) === null
+  return isChild && !succeedsSealed(people, head) ? null : head.nama
+}
+
+function succeedsSealed(people: readonly Person[], { family, state }: Person): boolean {
+  const isSealedHead = (one: Person): boolean =>
+    one.family.id === family.id && one.hubungan === 1 && ['tersegel', 'klien'].includes(one.state)
+  return state === 'hidup' && people.some(isSealedHead)
 }
 
 function rankOf(one: Person): string {
