@@ -14,6 +14,7 @@ import { actor } from '../../../../test/support/regency.ts'
 import { xlsxOf } from '../../../../test/support/aid/invented-lists.ts'
 import { textOf } from '../../../../test/support/files/berkas-doors.ts'
 import { fieldsOf } from '../../../../test/support/files/impor.ts'
+import { wordField } from '../susunan/apply-answers.ts'
 
 const BANYUMAS = '3302'
 const DESA = '3302162002'
@@ -406,6 +407,40 @@ test('a file without a column of streets adds its hamlet to a known street, and 
   assert.match(text, /Alamat: Jl. Dahlia 7 Dusun Kidul RT 0*1 Pindah alamat/)
   const stored = (await storedIn(DESA)).find((one) => one.nik === nik(795))
   assert.match(String(stored?.alamat), /^Jl. Dahlia 6 Dusun Kidul RT 0*1$/)
+})
+
+test('a fuller address without the hamlet’s label keeps the hamlet', async () => {
+  const head = 'kode_desa,nik,nama_lengkap,alamat'
+  await register(csv(head, `${DESA},${nik(871)},Painem,Dusun Kandang Roda RT 03`))
+  await sendPage(csv(head, `${DESA},${nik(871)},Painem,Kandang Roda RT 03/02 Nanggewer`))
+  const stored = (await storedIn(DESA)).find((one) => one.nik === nik(871))
+  assert.equal(stored?.alamat, 'Dusun Kandang Roda RT 03 RW 02')
+})
+
+test('a school’s name beside a child is no finished education', async () => {
+  const rows = [
+    ['3302164103180872', 'Dindawati', '2018-03-01', 'SD'],
+    ['3302164203130873', 'Belinda', '2013-03-02', 'SMP'],
+    ['3302164303130874', 'Cantika', '2013-03-03', 'SD'],
+  ]
+  await sendPage(
+    csv('kode_desa,nik,nama_lengkap,tanggal_lahir,pendidikan', ...rows.map((row) => `${DESA},${row.join()}`)),
+  )
+  const stored = await storedIn(DESA)
+  assert.deepEqual(
+    rows.map(([own]) => stored.find((one) => one.nik === own)?.pendidikan),
+    [null, null, 3],
+  )
+})
+
+test('the numbers of a column that she names show what they are read as, and take another meaning', async () => {
+  const file = csv(
+    'kode_desa,nik,nama_lengkap,tanggal_lahir,Yang ke',
+    `${DESA},3302164403980875,Ngatirah,1998-03-04,2`,
+  )
+  assert.match(await look(file, { 'kolom.4': 'hamil' }), /2 \(1\) tidak hamil/)
+  await sendPage(file, { 'kolom.4': 'hamil', [wordField('hamil', '2')]: 'hamil' })
+  assert.ok((await storedIn(DESA)).find((one) => one.nik === '3302164403980875')?.hamil_sampai)
 })
 
 test('a village’s row without a name fares alike whether its NIK is free, sealed or of another village', async () => {

@@ -10,7 +10,9 @@ export function joinAddress(stored: string, said: string): string | null {
   if (parts.some((part) => old[part] && fresh[part] && Number(old[part]) !== Number(fresh[part]))) return null
   const isKnown = covers(old.tanpa_rt_rw, fresh.tanpa_rt_rw)
   if (!isKnown && !covers(fresh.tanpa_rt_rw, old.tanpa_rt_rw)) return null
-  const [text, fuller, other] = isKnown ? ([stored, old, fresh] as const) : ([said, fresh, old] as const)
+  // a text without the hamlet's label would lose the hamlet
+  const isKept = isKnown || (old.dusun !== '' && fresh.dusun === '')
+  const [text, fuller, other] = isKept ? ([stored, old, fresh] as const) : ([said, fresh, old] as const)
   const lacking = parts.filter((part) => other[part] && !fuller[part])
   return [text, ...lacking.map((part) => `${part.toUpperCase()} ${other[part]}`)].join(' ')
 }

@@ -53,19 +53,22 @@ export function individuOf(simpan: Omit<RowToStore, 'fakta'>, header: Header, ta
   const cell = (kolom: Column) => readOptionalCell(cells[header[kolom]]) || null
   const hasTanggal =
     !(mask & BIT.A16) && (isFullTanggal(read.tanggal_lahir) || isYearAlone(read.tanggal_lahir))
+  const tanggal_lahir = hasTanggal ? toIso(read.tanggal_lahir) : null
   return {
     nama_lengkap: read.nama_lengkap,
     nik: read.nik_well_formed ? read.nik : unlessNone(read.nik),
     nama_ibu_kandung: mask & BIT.A15 ? null : read.nama_ibu_kandung,
     tempat_lahir: cell('tempat_lahir'),
-    tanggal_lahir: hasTanggal ? toIso(read.tanggal_lahir) : null,
+    tanggal_lahir,
     presisi_tanggal: isYearAlone(read.tanggal_lahir) ? 'tahun' : 'hari',
     jenis_kelamin: read.jenis_kelamin === 1 ? 'L' : read.jenis_kelamin === 2 ? 'P' : null,
     telepon: unlessNone(cell('telepon')),
     alamat: addressOf(cell('alamat'), cell('rt'), cell('rw')),
     kode_desa: simpan.kode_desa,
     status_kawin: known(read.status_kawin),
-    pendidikan: known(read.pendidikan),
+    pendidikan: isAttended(read.pendidikan, cell('pendidikan'), tanggal_lahir, tanggal)
+      ? null
+      : known(read.pendidikan),
     pekerjaan: known(read.pekerjaan),
     disabilitas: hasWordCode(mask, 'DISABILITAS_TAK_DIKENAL') ? null : disabilitasOf(cell('disabilitas')),
     hamil_sampai: read.hamil && !(mask & BIT.A23) ? readPregnantUntil(cell('hamil'), tanggal) : null,
@@ -106,6 +109,18 @@ export function desaOfToday(kode_desa: string, wilayah: Pick<WilayahList, 'read'
 function readPregnantUntil(cell: string | null, tanggal: string): string {
   const since = /sejak (\S+)$/i.exec(cell ?? '')?.[1] ?? ''
   return isDate(since) && since <= tanggal ? pregnantFrom(since) : assumedUntil(tanggal)
+}
+
+/** By the code of a school: the age that one reaches in the year of leaving it. */
+const LEAVING_AGE: Readonly<Record<number, number>> = { 3: 12, 4: 15, 5: 18 }
+const SCHOOL = /^(?:sd|mi|smp|mts|sma|smk|smu|ma)\b(?!.*sederajat)/i
+
+/** Beside a child, a school's name is the one that she attends, and not her finished education. */
+function isAttended(code: number, cell: string | null, born: string | null, tanggal: string): boolean {
+  if (cell === null || born === null) return false
+  return (
+    Number.parseInt(tanggal, 10) - Number.parseInt(born, 10) < (LEAVING_AGE[code] ?? 0) && SCHOOL.test(cell)
+  )
 }
 
 function known(n: number): number | null {

@@ -12,6 +12,7 @@ import { DAFTAR } from '../read/layout/sections.ts'
 import { hasHomes, hasPlace, MOVES, villageOf } from '../read/layout/susunan.ts'
 import { ALL_HEADS, areAllHeads, hasTwinNames, LEFT_OUT, listLeftOutWords } from '../read/list-steps.ts'
 import { notesRefusal } from '../read/values/refused-remarks.ts'
+import { findCodeMeaning, isWordColumn } from '../read/values/word-columns.ts'
 import { askGuards } from './ask-guards.ts'
 import type { Asking } from './ask-impor.ts'
 import { askReading, askVillage, askWord, askWords } from './ask-reading.ts'
@@ -147,7 +148,11 @@ function listWordFields(asking: Asking): SheetField[] {
   const { susunan, columns, account } = asking
   const leftOut = listLeftOutWords(susunan).map(({ kolom, kata }) => askWord(kolom, kata, '', false))
   const leaving = offerTakingPart().flatMap((one) => (one.nilai === SKIP ? { ...one, nilai: LEFT_OUT } : []))
-  return [...askWords(asking), ...leftOut].map((one) => {
+  const asked = [...askWords(asking), ...leftOut]
+  const codes = askCodes(asking).filter((code) =>
+    asked.every(({ parameter }) => parameter !== code.parameter),
+  )
+  return [...asked, ...codes].map((one) => {
     const [, kolom, coded = ''] = one.parameter.split('.')
     const text = Buffer.from(coded, 'base64url').toString()
     const isSame = (word: { text: string }): boolean => wordKey(word.text) === wordKey(text)
@@ -161,6 +166,20 @@ function listWordFields(asking: Asking): SheetField[] {
     return column
       ? { ...field, column: column.place, label: text, ...(rows && { word: { text, rows } }) }
       : field
+  })
+}
+
+/** The numbers in a column that the sender has named herself, with what they are read as: they may count something instead. */
+function askCodes({ columns, kamus, susunan, proposed }: Asking): Question[] {
+  return columns.flatMap(({ place, sebagai, words }) => {
+    if (!isWordColumn(sebagai) || (proposed?.susunan ?? susunan).kolom[place] === sebagai) return []
+    return words.flatMap(({ text }) => {
+      const label = findCodeMeaning(sebagai, kamus, text)
+      if (label === undefined) return []
+      const question = askWord(sebagai, text, '', false)
+      const others = question.pilihan.filter(({ nilai }) => nilai !== '' && nilai !== label)
+      return { ...question, pilihan: [{ nilai: '', label }, ...others] }
+    })
   })
 }
 

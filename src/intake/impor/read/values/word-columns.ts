@@ -27,6 +27,8 @@ interface Coded {
   knows(kamus: RelationCodes): (cell: string) => boolean
   /** Words that are understood, one for each meaning. */
   words: readonly string[]
+  /** Which of `words` a cell that is understood stands for. */
+  meaningOf?(kamus: RelationCodes, cell: string): string | undefined
   /** What becomes of a row with another word. */
   akibat: string
 }
@@ -45,12 +47,19 @@ function coded(
     const read = create(kamus)
     return (cell: string) => read(cell) !== UNKNOWN
   }
-  return { kode, knows, words, akibat: EMPTY }
+  const meaningOf = (kamus: RelationCodes, cell: string): string | undefined => {
+    const read = create(kamus)
+    return words.find((word) => read(word) === read(cell))
+  }
+  return { kode, knows, words, meaningOf, akibat: EMPTY }
 }
 
 function aid(kode: WordCode, kolom: AidColumn): Coded {
   const knows = () => (cell: string) => readAidMark(kolom, cell) !== null
-  return { kode, knows, words: ['ya', 'tidak'], akibat: 'Untuk sementara tidak dicatat sebagai penerima.' }
+  const words = ['ya', 'tidak']
+  const meaningOf = (_kamus: RelationCodes, cell: string): string | undefined =>
+    words.find((word) => readAidMark(kolom, word) === readAidMark(kolom, cell))
+  return { kode, knows, words, meaningOf, akibat: 'Untuk sementara tidak dicatat sebagai penerima.' }
 }
 
 function dwelling(kode: WordCode, kolom: DwellingColumn, words: readonly string[]): Coded {
@@ -112,6 +121,12 @@ export const CODED = {
 } as const satisfies Record<string, Coded>
 
 export type WordColumn = keyof typeof CODED
+
+/** What a bare number is read as in this column, if anything. */
+export function findCodeMeaning(kolom: WordColumn, kamus: RelationCodes, cell: string): string | undefined {
+  const column: Coded = CODED[kolom]
+  return /^\d{1,2}$/.test(cell) && column.knows(kamus)(cell) ? column.meaningOf?.(kamus, cell) : undefined
+}
 
 export function isWordColumn(kolom: string): kolom is WordColumn {
   return Object.hasOwn(CODED, kolom)
