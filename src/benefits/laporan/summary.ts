@@ -135,7 +135,7 @@ function listSums({ scheme: { anggaran } }: Laporan, all: readonly Round[]): Cel
   if (rounds.length === 0)
     return [...budget, [say('lpj.kolom.owed'), say('lpj.tidak_diketahui'), say('lpj.kosong')]]
   const year = addRounds(rounds)
-  const misdirected = sumBy(rounds, (round) => round.misdirected)
+  const misdirected = sumBy(rounds, ({ totals }) => totals.misdirected ?? 0)
   const cells = amountCells(year)
   const notes: Partial<Record<string, string>> = {
     owed: tellDoubts(year, rounds.some(isRecorded)),

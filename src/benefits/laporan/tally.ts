@@ -6,7 +6,6 @@ import {
   reopensPeriod,
   type Resolution,
 } from '../pembayaran/reconcile/line.ts'
-import { sumMisdirected } from '../pembayaran/reconcile/settle-place.ts'
 import { addAmounts, createTotals, type Totals } from '../pembayaran/reconcile/totals.ts'
 import type { Run } from '../pembayaran/reconcile/walk-lines.ts'
 import { Checks } from './checks.ts'
@@ -27,8 +26,6 @@ export interface Round {
   period: Period
   totals: Totals
   hasFindings: boolean
-  /** Rupiah that lie in other accounts than were ordered. They are in none of the totals. */
-  misdirected: number
 }
 
 /** The findings of one kind that have the same answer and ending. */
@@ -98,7 +95,7 @@ export async function* tallyPeriods(
     const book = await openPeriod(run, laporan, periode)
     const [period] = book.periods
     if (!period) continue
-    const round = { period, totals: createTotals(period), hasFindings: false, misdirected: 0 }
+    const round = { period, totals: createTotals(period), hasFindings: false }
     tally.rounds.push(round)
     for await (const all of walkAccount(run, laporan, book)) {
       const findings = all.flatMap((line) => line.findings)
@@ -115,7 +112,6 @@ export async function* tallyPeriods(
 
 function addLine(tally: Tally, round: Round, line: AccountLine): void {
   addAmounts(round.totals, line)
-  round.misdirected += sumMisdirected(line.reports)
   const place = isSealed(line) ? 'sealed' : (line.kode_desa ?? 'nobody')
   const village = tally.villages.get(place) ?? createTotals({ closed: null })
   tally.villages.set(place, village)

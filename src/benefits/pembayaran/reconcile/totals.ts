@@ -13,6 +13,7 @@ import {
   type Owner,
   type Sender,
 } from './line.ts'
+import { isMisdirected, sumMisdirected } from './settle-place.ts'
 
 /** The sum of a period's lines. */
 export interface Totals extends Amounts {
@@ -27,6 +28,8 @@ export interface Totals extends Amounts {
   /** Rupiah that are outstanding and with no payer, and how many lines add an unknown amount to that. */
   unsent: number
   unpriced: number
+  /** Rupiah that lie in other accounts than were ordered, if any. They are in none of the amounts. */
+  misdirected?: number
   /** Who has to hand lines over, with the earliest deadline as an ISO time. */
   handover?: Partial<Record<Sender, string>>
   /** All of those lines belong on the head's own list. */
@@ -103,6 +106,8 @@ export function addAmounts(totals: Totals, line: Line): void {
   if (line.isUnordered) totals.unordered += 1
   if (line.unsent === null) totals.unpriced += 1
   else totals.unsent += line.unsent
+  if (line.reports.some(isMisdirected))
+    totals.misdirected = (totals.misdirected ?? 0) + sumMisdirected(line.reports)
   if (totals.closed === null) return
   const closed = new Date(totals.closed)
   const later = line.reports.filter(({ of }) => of.waktu > closed)

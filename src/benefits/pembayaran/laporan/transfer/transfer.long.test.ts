@@ -203,6 +203,8 @@ test('money in another account lowers the budget until it comes back, which take
   }
   await send([HEAD, row('77000001', 'SARIYEM'), row('9977665544', 'TONO')], named)
   assert.deepEqual(await readSums(), { spent: 600_000, paid: 300_000, elsewhere: 300_000 })
+  const [stored] = await act(regency, 'hendra', (own) => readTotals(own, sql`program = ${program}`))
+  assert.equal(stored?.misdirected, 300_000, 'a large programme’s page reads the stored totals')
   await testDb.setJam('2026-11-12T09:00:00+07:00')
   await answer(program, 'ulang')
   assert.match(await read(''), /Tono .{0,80}Rekening lain/)
