@@ -30,6 +30,14 @@ export async function readStored(site: Site, label: string, first: number, count
   keep('payments', await lookUp(site, PAYMENTS))
 }
 
+/** Records every payment's programme, period, status, day and amount. */
+export async function readPayments(site: Site, label: string): Promise<void> {
+  site.recording?.set(`stored payments after ${label}`, [
+    'read',
+    ...(await lookUp(site, PAYMENTS)).toSorted(),
+  ])
+}
+
 /** A mark makes a payment a finding. Before 0.11.0 there is no column for it. */
 const MARKS = `select concat_ws(' ', count(*), keadaan, mark)
   from (select keadaan, to_jsonb(p) ->> 'ditandai' as mark from pembayaran p) marked group by keadaan, mark`

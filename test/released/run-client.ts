@@ -5,6 +5,7 @@ import { runCommands } from './client-commands.ts'
 import { callFormat1 } from './client-format1.ts'
 import { importProposals, importRegister, importRemarked } from './client-imports.ts'
 import { callAsPartner, reportUntidily, takeList } from './client-partner.ts'
+import { payAfterInspection, typeCashLate } from './client-rupiah.ts'
 import type { Kept } from './kept-file.ts'
 import { IMPORTED, listPeople } from './people.ts'
 import { playStories } from './play-stories.ts'
@@ -17,8 +18,12 @@ import { bukti } from './take-move.ts'
 
 /** /sehat gives the database less than a second, which a busy machine may miss. */
 const HEALTH_TRIES = 60
-/** The recordings of earlier releases have only tidy files. */
-const UNTIDY = RELEASES.slice(RELEASES.findIndex(({ commit }) => commit.startsWith('3a4926d1')))
+
+/** Whether a release is that of `first`, or a later one. */
+function isFrom(first: string, release: Release): boolean {
+  const placeOf = (start: string) => RELEASES.findIndex(({ commit }) => commit.startsWith(start))
+  return placeOf(release.commit) >= placeOf(first)
+}
 
 /** Does what programs that were written for a release do, and returns what they were answered and what they stored. */
 export async function runClient(served: Site, release: Kept): Promise<Recording> {
@@ -46,10 +51,15 @@ export async function runClient(served: Site, release: Kept): Promise<Recording>
   await importProposals(site)
   if (!release.isAlone) await runCommands(site, release)
   if (release.format === 2) await readStored(site, 'imports', IMPORTED, 10)
-  if (UNTIDY.some(({ commit }) => commit === release.commit)) {
+  // the recordings of earlier releases have only tidy files
+  if (isFrom('3a4926d1', release)) {
     // without the ministry, 0.10.0+3a4926d1 knows none of a bank's payees
     if (!release.isAlone) await reportUntidily(site, '2026-11')
     await importRemarked(site)
+  }
+  if (isFrom('4fe2e914', release) && !release.isAlone) {
+    await payAfterInspection(site)
+    await typeCashLate(site, BYSTANDER + 1)
   }
   return recording
 }
