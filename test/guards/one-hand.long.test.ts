@@ -20,7 +20,7 @@ import { analyzeChanged } from '../support/analyze.ts'
 import { reportDeath } from '../support/records/kematian.ts'
 
 // In a regency on its own, one officer takes each act about people who all receive aid. The payment list stays as it is.
-const testDb = await createTestDatabase({ keepsSystemPlans: true })
+const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)
 const ask = createOfficeClient(regency)

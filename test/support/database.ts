@@ -5,8 +5,9 @@ import { type Role, readRolePasswords } from '../../src/platform/db/schema/roles
 import { createEmpty, dropDatabase, onDatabase, openServer, type TestServer, within } from './server.ts'
 import { ensureTemplate } from './template.ts'
 import type { Migration } from '../../src/platform/db/schema/migrate.ts'
-import type { Keeps } from '../../src/platform/db/statements/plan-once.ts'
-import { createClock } from './clock.ts'
+import type { PlanOptions } from '../../src/platform/db/statements/plan-once.ts'
+import { setTestClock } from './clock.ts'
+import { keepDatabase, takeKeptDatabase } from './kept-database.ts'
 import { isLane } from './lane.ts'
 import { IS_FULL } from './pairwise.ts'
 
@@ -21,32 +22,27 @@ export interface TestDatabase {
 }
 
 interface Wishes {
-  /** For a test of plans, of work done or of many rows: the server plans as it does for a real register. */
+  /** For a test of plans, of work done, of the schema or of many rows: a new database, as a real register has it. */
   hasRealPlans?: boolean
-  /** For a sweep that repeats the system's work on few rows: the system keeps its first plans too. */
-  keepsSystemPlans?: boolean
 }
 
-/** Creates a database for this test file: migrated, with regions, without people. Close it in `after`. */
-export async function createTestDatabase(wishes: Wishes = {}): Promise<TestDatabase> {
+/** A database for this test file: migrated, with regions, without people. Close it in `after`. */
+export async function createTestDatabase({ hasRealPlans = IS_FULL }: Wishes = {}): Promise<TestDatabase> {
+  const kept = hasRealPlans ? undefined : takeKeptDatabase()
+  if (kept) return kept
   const server = await openServer()
   try {
-    return await clone(server, wishes)
+    return await clone(server, hasRealPlans)
   } catch (error) {
     await server.close()
     throw error
   }
 }
 
-const SERVING: readonly Role[] = ['setara_petugas', 'setara_nasional', 'setara_publik']
-
 /** The template's name: a lane asks for it once. */
 let template: Promise<string> | undefined
 
-async function clone(
-  server: TestServer,
-  { hasRealPlans = IS_FULL, keepsSystemPlans }: Wishes,
-): Promise<TestDatabase> {
+async function clone(server: TestServer, hasRealPlans: boolean): Promise<TestDatabase> {
   template ??= ensureTemplate(server, async (owner) => {
     // imported here, because only the process that creates the template needs all kinds of case
     const { loadReference } = await import('../../src/main/assembly/load-reference.ts')
@@ -56,20 +52,18 @@ async function clone(
   const name = `uji_${process.pid}_${Date.now().toString(36)}`
   await onDatabase(server, from, `create database ${name} template ${from} strategy file_copy`)
   if (hasRealPlans || !isLane() || server.isCitus) return connect(server, name)
-  await keepFirstPlans(server, name, keepsSystemPlans ? [...SERVING, 'setara_pekerja'] : SERVING)
-  return connect(server, name, keepsSystemPlans ? 'small' : undefined)
+  await keepFirstPlans(server, name)
+  return keepDatabase(await connect(server, name, { hasFewRows: true }), within(server.nodes[0], name))
 }
 
+const SERVING: readonly Role[] = ['setara_petugas', 'setara_nasional', 'setara_publik', 'setara_pekerja']
+
 /**
- * Planning is two fifths of the server's work in tests, whose few rows need no better plan. So the roles that serve
- * requests keep a prepared statement's first plan, where PostgreSQL would make at least five more.
+ * Planning is two fifths of the server's work in tests, whose few rows need no better plan. So the program's roles
+ * keep a prepared statement's first plan, where PostgreSQL would make at least five more.
  */
-async function keepFirstPlans(
-  { nodes }: TestServer,
-  database: string,
-  roles: readonly Role[],
-): Promise<void> {
-  const statements = roles.map(
+async function keepFirstPlans({ nodes }: TestServer, database: string): Promise<void> {
+  const statements = SERVING.map(
     (role) => `alter role ${role} in database ${database} set plan_cache_mode = force_generic_plan`,
   )
   await withClient(nodes[0], (admin) => admin.query(statements.join(';')))
@@ -93,7 +87,7 @@ export async function createEarlierDatabase(migrations: readonly Migration[]): P
   return connect(server, database)
 }
 
-async function connect(server: TestServer, name: string, systemKeeps?: Keeps): Promise<TestDatabase> {
+async function connect(server: TestServer, name: string, planning?: PlanOptions): Promise<TestDatabase> {
   const passwords = readRolePasswords(server.keyDir)
   const url = (role: Role) => roleUrl(server.nodes[0], role, passwords[role], name, 'setara')
   const owner = new pg.Client({ connectionString: url('setara_migrasi') })
@@ -101,12 +95,12 @@ async function connect(server: TestServer, name: string, systemKeeps?: Keeps): P
   await owner.connect()
   // only the tests themselves join tables without the region
   if (server.isCitus) await owner.query('set citus.enable_repartition_joins = on')
-  const db = openDatabase(roleUrls(url), { petugas: 8, pekerja: 8, publik: 4 }, undefined, systemKeeps)
+  const db = openDatabase(roleUrls(url), { petugas: 8, pekerja: 8, publik: 4 }, undefined, planning)
   const close = async () => {
     await db.close()
     await owner.end()
     await dropDatabase(server, name)
     await server.close()
   }
-  return { db, owner, url, setJam: createClock(owner, isLane() && !server.isCitus), close }
+  return { db, owner, url, setJam: (iso) => setTestClock(owner, iso), close }
 }

@@ -1,7 +1,7 @@
 import { Socket } from 'node:net'
 import { Kysely, PostgresDialect } from 'kysely'
 import pg from 'pg'
-import { type Keeps, planOnce } from './statements/plan-once.ts'
+import { type Keeps, planOnce, type PlanOptions } from './statements/plan-once.ts'
 import type { RoleUrls } from './prepare-database.ts'
 import type { DB } from './schema/tables.ts'
 
@@ -78,15 +78,12 @@ const types = {
   },
 }
 
-/**
- * `onError` receives connection errors, idle or in use. A failed statement rejects the promise of its caller.
- * `systemKeeps`: which statements the system's connections prepare. Theirs may read a family or a whole regency.
- */
+/** `onError` receives connection errors, idle or in use. A failed statement rejects the promise of its caller. */
 export function openDatabase(
   urls: RoleUrls,
   sizes: PoolSizes,
   onError: (error: Error) => void = () => {},
-  systemKeeps: Keeps = 'marked',
+  planning: PlanOptions = {},
 ): Database {
   const open = (
     url: string,
@@ -127,11 +124,14 @@ export function openDatabase(
     publik: open(urls.setara_publik, { min: 1, max: sizes.publik }, 5_000),
   }
   const citizens = open(urls.setara_petugas, { min: 1, max: sizes.publik }, CITIZEN_LIMIT_MS, [ONE_PROCESS])
+  const wrap = (pool: pg.Pool, usual: Keeps) =>
+    new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(pool, usual, planning) }) })
   return {
-    petugas: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(pools.petugas, 'small') }) }),
-    pembuat: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(citizens, 'all') }) }),
-    nasional: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(pools.nasional, 'small') }) }),
-    pekerja: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(pools.pekerja, systemKeeps) }) }),
+    petugas: wrap(pools.petugas, 'small'),
+    pembuat: wrap(citizens, 'all'),
+    nasional: wrap(pools.nasional, 'small'),
+    // the system's statements may read a family or a whole regency
+    pekerja: wrap(pools.pekerja, 'marked'),
     publik: pools.publik,
     pools,
     close: async () => {

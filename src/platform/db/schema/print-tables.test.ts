@@ -10,7 +10,7 @@ import { printColumns, printTables } from './print-tables.ts'
 
 let testDb: TestDatabase
 before(async () => {
-  testDb = await createTestDatabase()
+  testDb = await createTestDatabase({ hasRealPlans: true })
 })
 after(() => testDb.close())
 

@@ -22,6 +22,8 @@ const KEEPS = /^\/\* keeps (all|small|marked|none)? \*\//
 /** A kept plan expects ten items in an array. More than a page's people make a statement bulk work. */
 const MOST_ITEMS = 200
 const MOST_PACKED = 8_000
+/** Room for nearly every statement of the program. */
+const AMPLE_KB = 400 * 1024
 /** A kept plan expects one row in 200 within a range, which may be a village or a whole regency. */
 const RANGE = / between \$\d/
 
@@ -30,19 +32,31 @@ export function markKeeps(keeps: Keeps | undefined): RawBuilder<unknown> {
   return sql.raw(`/* keeps ${keeps ?? ''} */`)
 }
 
+export interface PlanOptions {
+  /**
+   * For a database whose tables stay small, as in tests: any plan will do there. Its connections prepare every
+   * statement but bulk work, keep more of them, and outlive their temporary tables.
+   */
+  hasFewRows?: boolean
+}
+
 /**
  * Wraps a pool so that statements are named (prepared): PostgreSQL parses each one once per connection. From its sixth
  * run it also reuses the plan, unless that looks costlier than those made for the values.
  */
-export function planOnce(pool: pg.Pool, usual: Keeps): PostgresPool {
+export function planOnce(
+  pool: pg.Pool,
+  usual: Keeps,
+  { hasFewRows = false }: PlanOptions = {},
+): PostgresPool {
   return {
     options: pool.options,
-    connect: async () => nameStatements(await pool.connect(), usual),
+    connect: async () => nameStatements(await pool.connect(), usual, hasFewRows),
     end: () => pool.end(),
   }
 }
 
-function nameStatements(client: pg.PoolClient, usual: Keeps): PostgresPoolClient {
+function nameStatements(client: pg.PoolClient, usual: Keeps, hasFewRows: boolean): PostgresPoolClient {
   const route = createRouter()
   let keeps: string = usual
   // The buffers of temporary tables are freed only when their connection ends.
@@ -56,11 +70,12 @@ function nameStatements(client: pg.PoolClient, usual: Keeps): PostgresPoolClient
     const [text, values] = route(written.slice(mark?.[0].length), given)
     if (text === '') return Promise.resolve({ command: 'SELECT', rowCount: 0, rows: [] })
     if (isCopy(text)) return copyOut(client, text)
-    hasTemporary ||= text.startsWith('create temp ')
+    hasTemporary ||= !hasFewRows && text.startsWith('create temp ')
     // A text without parameters may hold several statements, of which the last one answers.
     if (values.length === 0 && !isOneQuery(text))
       return client.query(text).then((answers) => [answers].flat().at(-1))
-    const name = mark || isKept(keeps, text, values) ? nameStatement(client, text) : undefined
+    const isNamed = mark || isKept(keeps, text, values) || (hasFewRows && !values.some(isMany))
+    const name = isNamed ? nameStatement(client, text, hasFewRows ? AMPLE_KB : undefined) : undefined
     return client.query({ text, values: [...values], ...(name !== undefined && { name }) }).catch(noteStale)
   }
   return { query, release: (destroy) => client.release(destroy || hasTemporary) }

@@ -17,7 +17,11 @@ let generation = 0
 let named = 0
 
 /** The name under which this connection keeps a statement. To make room, it drops those that it has not used for longest. */
-export function nameStatement(client: pg.PoolClient, text: string): string | undefined {
+export function nameStatement(
+  client: pg.PoolClient,
+  text: string,
+  budget_kb = BUDGET_KB,
+): string | undefined {
   if (text.length > LONGEST_TEXT) return undefined
   const prepared = connections.get(client) ?? { names: new Map<string, string>(), size_kb: 0, generation }
   connections.set(client, prepared)
@@ -25,7 +29,7 @@ export function nameStatement(client: pg.PoolClient, text: string): string | und
   prepared.generation = generation
   let name = prepared.names.get(text)
   if (name === undefined) {
-    shrink(client, prepared, BUDGET_KB - estimateKb(text))
+    shrink(client, prepared, budget_kb - estimateKb(text))
     prepared.size_kb += estimateKb(text)
     named += 1
     name = `s${named}`

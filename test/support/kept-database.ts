@@ -1,0 +1,75 @@
+// A lane keeps one database from file to file, with its connections and their plans.
+import pg from 'pg'
+import { createSequenceClock } from './clock.ts'
+import type { TestDatabase } from './database.ts'
+import { atLaneEnd } from './lane.ts'
+
+const CATALOGUES = ['class', 'attribute', 'constraint', 'policy', 'proc', 'statistic', 'trigger']
+const FILLED = `select oid::regclass::text as name, pg_relation_size(oid)::float8 as bytes from pg_class
+  where relkind = 'r' and relpersistence <> 't' and oid >= 16384 and pg_relation_size(oid) > 0`
+/** Deleted rows keep their room, because `vacuum` and `truncate` would drop plans. */
+const MOST_BYTES = 16 * 2 ** 20
+
+let spare: (() => TestDatabase) | undefined
+
+/** The database that an earlier file of this lane has left empty. */
+export function takeKeptDatabase(): TestDatabase | undefined {
+  const found = spare?.()
+  spare = undefined
+  return found
+}
+
+/** Closing the returned database empties it for the next file. If that would not make it as new, it is dropped, and the log says why. */
+export async function keepDatabase(testDb: TestDatabase, adminUrl: string): Promise<TestDatabase> {
+  const setJam = await createSequenceClock(testDb.owner)
+  // passes the triggers that forbid deleting
+  const admin = new pg.Client({ connectionString: adminUrl, options: '-c session_replication_role=replica' })
+  admin.on('error', () => {})
+  await admin.connect()
+  const empty = await prepareEmptying(testDb, admin)
+  let dropping: Promise<void> | undefined
+  const drop = () => (dropping ??= admin.end().then(() => testDb.close()))
+  atLaneEnd(drop)
+  const lend = (): TestDatabase => {
+    let closing: Promise<void> | undefined
+    const close = async () => {
+      const obstacle = spare ? 'the lane has one' : await empty().catch(String)
+      if (obstacle === undefined && !spare) spare = lend
+      else {
+        console.log(`The database is not kept: ${obstacle ?? 'the lane has one'}.`)
+        await drop()
+      }
+    }
+    // a new `db`, because the program remembers things by it
+    return { ...testDb, db: { ...testDb.db }, setJam, close: () => (closing ??= close()) }
+  }
+  return lend()
+}
+
+/** Returns what deletes every row that the template does not have, or else names the obstacle. */
+async function prepareEmptying(
+  { db, owner }: TestDatabase,
+  admin: pg.Client,
+): Promise<() => Promise<string | undefined>> {
+  const listFilled = async () => (await admin.query<{ name: string; bytes: number }>(FILLED)).rows
+  const seeded = (await listFilled()).map(({ name }) => name)
+  const stamps = [...CATALOGUES.map((name) => `pg_${name}`), ...seeded].map(
+    (name) => `select '${name}' as name, sum(xmin::text::int8) as stamp from ${name}`,
+  )
+  const readStamps = async () =>
+    (await admin.query<{ name: string; stamp: string }>(stamps.join(' union all '))).rows
+  const first = new Map((await readStamps()).map(({ name, stamp }) => [name, stamp]))
+  return async () => {
+    if (Object.values(db.pools).some((pool) => pool.ending || pool.idleCount < pool.totalCount))
+      return 'a connection is closed or in use'
+    await owner.query('discard all')
+    const changed = (await readStamps()).filter(({ name, stamp }) => first.get(name) !== stamp)
+    if (changed.length > 0) return `${changed.map(({ name }) => name).join(', ')} changed`
+    const filled = (await listFilled()).filter(({ name }) => !seeded.includes(name))
+    const large = filled.find(({ bytes }) => bytes > MOST_BYTES)
+    if (large) return `${large.name} has grown`
+    await admin.query(`${filled.map(({ name }) => `delete from ${name};`).join('')}
+      select setval(seqrelid, seqstart, false) from pg_sequence; select pg_stat_reset()`)
+    return undefined
+  }
+}
