@@ -1,6 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { nameConstraint, problemOfDatabase } from '../../platform/db/constraint.ts'
-import { withSavepoint } from '../../platform/db/session.ts'
+import { attempt } from '../../core/perkara/attempt.ts'
 import { Problem, type ProblemCode, PROBLEMS } from '../../platform/lib/problem.ts'
 
 /** Why the inbox itself holds work. All other reasons are the refusals of acts. */
@@ -53,19 +52,7 @@ export function appliedCases(bagian: readonly Bagian[]): string[] {
   return bagian.flatMap(({ kunci, sebab }) => (sebab === null && /^perkara\/(.+)/.exec(kunci)?.[1]) || [])
 }
 
-/** Runs acts. When one refuses, their writes are undone, the transaction goes on, and the Problem is returned. */
-export async function attempt<T>({ tx }: Act, run: () => Promise<T>): Promise<T | Problem> {
-  try {
-    return await withSavepoint(tx, run)
-  } catch (error) {
-    const problem = error instanceof Problem ? error : problemOfDatabase(nameConstraint(error))
-    // a failure of the server says nothing about the work, which is judged again
-    if (problem === null || problem.status >= 500) throw error
-    return problem
-  }
-}
-
-/** The same, as a part. */
+/** An `attempt`, as a part. */
 export async function attemptBagian(act: Act, kunci: string, run: () => Promise<unknown>): Promise<Bagian> {
   const result = await attempt(act, run)
   return { kunci, sebab: result instanceof Problem ? result.code : null }

@@ -8,7 +8,7 @@ import { expectedBirth, pregnantInMonth } from '../../../core/penduduk/kehamilan
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { findKesulitan, recordDisabilitas, recordKehamilan } from '../../../records/individu/public.ts'
-import { attempt } from '../bagian.ts'
+import { attempt } from '../../../core/perkara/attempt.ts'
 import type { Jawaban } from '../instrumen/instrumen.ts'
 import { numberOf, textOf } from '../read-kiriman.ts'
 

@@ -1,11 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { type Actor, sessionSettings } from '../../../platform/db/transaction.ts'
-import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { hadUnconfirmedWaySql } from '../../../core/petugas/pengakuan-store.ts'
-import { actorOf, type Tugas } from '../../../core/petugas/petugas.ts'
-import { inForce, REGENCIES } from '../../../core/petugas/petugas-store.ts'
+import { findSenderToday, runFor } from '../../../core/petugas/run-for.ts'
 import { applyHealth } from './apply-health.ts'
 import { applyVisit } from './apply-visit.ts'
 import { type Bagian, tellSebab } from '../bagian.ts'
@@ -17,7 +13,6 @@ import { inheritFoto } from '../kiriman-foto.ts'
 import type { KirimanRow } from '../kiriman-store.ts'
 import type { Read } from '../read-kiriman.ts'
 import type { Released } from './record-temuan.ts'
-import { INHERITED } from '../../../core/wilayah/former-villages.ts'
 
 /**
  * Runs held work for who settles it. A visit or a proposal stays its field officer's, with all guards of that officer's
@@ -46,15 +41,8 @@ const NOT_COUNTED = ['Tidak dihitung sebagai kunjungan', 'Petugasnya tidak lagi 
 /** Who proposed a family must not visit it, also when the proposal was held. */
 async function releaseOther(act: Act, row: KirimanRow, read: Read): Promise<Applied> {
   const isUsulan = ['usulan', 'tawaran'].includes(read.kiriman.sasaran.tujuan)
-  const sender = isUsulan ? await findSender(act, row) : null
+  const sender = isUsulan ? await findSenderToday(act, row, 'petugas_lapangan') : null
   return runFor(act, sender?.isUnconfirmed ? null : sender, (own) => applyKiriman(own, row, read))
-}
-
-/** Runs `fn` as the sender's work, or without one as the verifikator's own. */
-export function runFor<T>(act: Act, sender: Actor | null, fn: (own: Act) => Promise<T>): Promise<T> {
-  if (sender === null) return fn(act)
-  const scope = SCOPE.sender(sessionSettings(sender), sessionSettings(act.actor))
-  return withScope(act, scope, () => fn({ ...act, actor: sender, applier: act.actor }))
 }
 
 async function releaseVisit(
@@ -64,7 +52,7 @@ async function releaseVisit(
   changed: readonly string[],
 ): Promise<Applied> {
   if (act.actor.isUnconfirmed) throw new Problem('petugas.belum_diakui')
-  const visitor = await findSender(act, row)
+  const visitor = await findSenderToday(act, row, 'petugas_lapangan')
   if (visitor?.isUnconfirmed) throw new Problem('kiriman.petugas_berhenti')
   const isFormer = visitor === null
   const released = [...(await tellReleased(act, changed)), ...(isFormer ? [NOT_COUNTED] : [])]
@@ -88,21 +76,6 @@ async function tellReleased({ tx, actor }: Act, changed: readonly string[]): Pro
     select nama from petugas where petugas_id = ${actor.petugas_id}`.execute(tx)
   const applied = ['Ditahan, lalu diterapkan oleh', rows[0]?.nama ?? ''] as const
   return changed.length === 0 ? [applied] : [applied, ['Dibetulkan pemeriksa', changed.join(', ')]]
-}
-
-/** The sender as a field officer today; null for a former one. A key of theirs that nobody has confirmed may be the verifikator's own. */
-export async function findSender(
-  { tx }: Act,
-  { petugas_id, waktu }: Pick<KirimanRow, 'petugas_id' | 'waktu'>,
-): Promise<Actor | null> {
-  const { rows } = await sql<Tugas & { isUnconfirmed: boolean }>`
-    select g.peran, g.kode_wilayah, g.program, ${REGENCIES} as kabkota, ${INHERITED} as inherited, ${hadUnconfirmedWaySql(waktu)} as "isUnconfirmed"
-    from penugasan g where g.petugas_id = ${petugas_id} and g.peran = 'petugas_lapangan' and ${inForce('g')}`.execute(
-    tx,
-  )
-  const actor = actorOf(petugas_id, 'petugas_lapangan', rows)
-  if (!actor) return null
-  return rows.some(({ isUnconfirmed }) => isUnconfirmed) ? { ...actor, isUnconfirmed: true } : actor
 }
 
 /** A visit that ends a recorded disability or illness takes effect with the verifikator's word. */

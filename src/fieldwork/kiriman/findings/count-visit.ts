@@ -4,8 +4,8 @@ import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
 import { KRITERIA_262 } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import { readTemuan, recordCopiedVisit, type Temuan } from '../../../benefits/verifikasi/public.ts'
-import { findSender, runFor } from '../apply/apply-held.ts'
-import { attempt } from '../bagian.ts'
+import { findSenderToday, runFor } from '../../../core/petugas/run-for.ts'
+import { attempt } from '../../../core/perkara/attempt.ts'
 import { findHomes } from '../find-known.ts'
 import { isInfant, visitDayOf } from './finding-ways.ts'
 import type { Finding } from './settle-finding.ts'
@@ -24,7 +24,7 @@ export async function countVisit(act: Act, finding: Finding, individu_id: string
     sql`t.terima_id = ${terima_id} and t.kode_kabkota = ${kode_kabkota}`,
     1,
   )
-  const visitor = await findSender(act, finding)
+  const visitor = await findSenderToday(act, finding, 'petugas_lapangan')
   if (!visit || visit.isi.lampiran !== null || !visitor || visitor.isUnconfirmed) return
   const { rows: perkara } = await sql<{ perkara_id: string }>`
     select perkara_id from perkara where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}
