@@ -87,7 +87,7 @@ test('programmes are compared in one month, and not with their own total', () =>
     figure(100, 1000),
     figure(500, 1000, { program: 'PKH' }),
     figure(800, 1000, { program: 'BPNT' }),
-    figure(200, 1000, { program: 'PKH', periode: '2026-11' }),
+    figure(200, 1000, { program: 'PIP', periode: '2026-11' }),
   ]
   assert.deepEqual(names(findProgramGaps(all, '2026-12')), ['PKH < BPNT'])
 })

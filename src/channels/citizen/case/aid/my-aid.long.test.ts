@@ -336,6 +336,13 @@ test('a granted proposal shows the payments, rank and letter that came of it, an
     'isi.isi': 'Coba.',
   })
   assert.equal(sent.statusCode, 409)
+  // to name a programme that she had before opens its place, and neither its payments nor an appeal
+  await owner.query(`update usulan set jenis_usulan = 'bansos', program = 'PKH' where perkara_id = $1`, [
+    known.perkara_id,
+  ])
+  const named = mainOf((await openCase(app, known)).body)
+  assert.match(plain(cardOf(named, 'PKH')), /PKH Menerima/)
+  assert.doesNotMatch(named, /Rp600|Rp2\.400|dari 10|contestAid/)
 
   assert.match(await summary(counter), /PKH.*Rp600\.000/, 'an officer handed this ticket to her')
   const sealing = { peristiwa_id: randomUUID(), individu_id: individuOf('Bu Loket'), diminta_oleh: 'diri' }
