@@ -1,12 +1,14 @@
 import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
-import { createCase } from '../../../test/support/cases.ts'
+import { createCase, holderOf } from '../../../test/support/cases.ts'
 import { createTestDatabase, type TestDatabase } from '../../../test/support/database.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
 import {
+  act,
   actor,
   createRegency,
   DESA,
@@ -15,6 +17,7 @@ import {
   type Regency,
 } from '../../../test/support/regency.ts'
 import { readXlsx } from '../../../test/support/files/workbook.ts'
+import { submitPengaduan } from '../../oversight/pengaduan/submit-pengaduan.ts'
 import { countProgress } from './count-progress.ts'
 import { findWorst, showStation, type Station } from './progress.ts'
 
@@ -53,6 +56,18 @@ test('each level sees what waits in its own place and in the places inside', asy
   const whole = await linesFor('hendra')
   assert.ok(whole.includes('3201 Diajukan 2 0'), 'the special path counts in the sum')
   assert.ok(whole.includes('320101 Diajukan 1 0'), 'and in no village')
+})
+
+test('neither the village nor the office can count a complaint about it', async () => {
+  const readBoth = async (): Promise<string[][]> => [await linesFor('rina'), await linesFor('hendra')]
+  const earlier = await readBoth()
+  const ids = { perkara_id: randomUUID(), peristiwa_id: randomUUID() }
+  const said = { kode_desa: DESA, jenis_pengaduan: 'potongan', isi: 'Bantuan saya dipotong.' } as const
+  await act(regency, holderOf(ids.perkara_id), (a) =>
+    submitPengaduan.take(a, [{ ...ids, ...said, ke: 'diterima', kanal: 'web' }]),
+  )
+  await count()
+  assert.deepEqual(await readBoth(), earlier)
 })
 
 test('nobody looks beyond their own place, and the province and the ministry never below a regency', async () => {

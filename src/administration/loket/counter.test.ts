@@ -145,6 +145,24 @@ test('a form takes nobody out of another family; with all its members it adds a 
   assert.equal(await familyOf(added.hasil[0]?.individu_id ?? ''), 'Pak Karya 1, Bu Karya 3, Bayi Karya 4')
 })
 
+test('a verifier’s form with a sealed woman’s NIK and birthday is answered as for a stranger', async () => {
+  const formOf = (nama: string, n: number): object => {
+    const form = walkIn(nama, n)
+    return { ...form, anggota_keluarga: form.anggota_keluarga.slice(2) }
+  }
+  const individu_id = (await send('budi', 'startKeluarga', formOf('Lindung', 5))).hasil[0]?.individu_id ?? ''
+  await sealMember(regency, { individu_id, perkara_id: '' })
+  for (const [nama, n] of [
+    ['Lindung', 5],
+    ['Asing', 6],
+  ] as const) {
+    const made = await send('sri', 'startKeluarga', formOf(nama, n))
+    assert.equal(made.code, undefined, nama)
+    assert.deepEqual(askedIn(made), [`Bu ${nama} DTKS`, `Bu ${nama} PKH`, `Bu ${nama} BPNT`])
+    assert.notEqual(made.hasil[0]?.individu_id, individu_id)
+  }
+})
+
 test('a known family is proposed in one go, without its sealed member and without what it has', async () => {
   const family = await createFive(regency, 'Lestari')
   await payFive(regency, family, 'BPNT', [])

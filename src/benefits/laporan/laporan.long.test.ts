@@ -189,7 +189,16 @@ test('the checks find a late-recorded death, an official, a child and a shared t
 })
 
 test('a sealed recipient is named to the head, a bare row for the case team, and absent for the auditor', async () => {
+  const keterangan_temuan = 'Sisanya diantar kepada Bu Sembunyi.'
+  await post(['budi', 'hendra'], 'pembayaran/resolveTemuan', {
+    program: 'BPNT',
+    periode: '2026-11',
+    jenis_temuan: 'kurang',
+    jawaban_temuan: 'dibawa',
+    keterangan_temuan,
+  })
   const head = await download('hendra')
+  assert.ok(column(head['Temuan per nama'], 'Keterangan').includes(keterangan_temuan))
   assert.ok(
     namesIn(head['Penerima']).includes('Sembunyi') && namesIn(head['Periksa pekerjaan']).includes('Sembunyi'),
   )

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { actsOn, openCase, Reader, receiptOf } from '../../../test/support/browser.ts'
-import { createCase } from '../../../test/support/cases.ts'
+import { createCase, sendOffice } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { playMonth, send } from '../../../test/support/aid/ministry.ts'
 import { clientOf } from '../../../test/support/office-client.ts'
@@ -30,10 +30,12 @@ import { openJob } from '../../platform/keys/sealed-job.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { joinKeluarga } from '../../records/individu/keluarga/change-keluarga.ts'
 import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
+import { sealIndividu, unsealIndividu } from '../../records/individu/protection/seal-individu.ts'
 import { storeEarlier } from '../../../test/support/aid/catatan-bantuan.ts'
 import { remindOfficers } from '../../administration/tugas/remind-officers.ts'
 import { createOfficeDeps } from '../../main/assembly/office.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { askPelayanan } from './ask-pelayanan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -241,6 +243,23 @@ test('the family’s page has its facts by date; a shelter stands on no relative
   assert.deepEqual([/Pelatihan kerja/.test(body), /yang aman/.test(body)], [true, false])
   assert.match((await openCase(site, ticket)).body, /Tempat tinggal yang aman/)
   for (const id of [shelter, training]) await take(id, 'withdrawPelayanan', { ke: 'ditarik' })
+})
+
+test('what she asked for while she was sealed stays unseen by her village afterwards', async () => {
+  const { individu_id } = await createCitizen(regency, 'Bu Lindung')
+  const own = { individu_id, diminta_oleh: 'diri' }
+  await sendOffice(regency, 'budi', sealIndividu, { ...own, peristiwa_id: uuidFrom('segel') })
+  const perkara_id = uuidFrom('latihan tersegel')
+  const ids = { individu_id, perkara_id, peristiwa_id: perkara_id }
+  const said = { jenis_pelayanan: 'pelatihan', kebutuhan: 'Kursus menjahit.', cara_setuju: 'lisan' } as const
+  await act(regency, 'budi', (a) =>
+    askPelayanan.take(a, [{ ...ids, ...said, boleh_dibagi: [], ke: 'diajukan' }]),
+  )
+  for (const nama of ['budi', 'hendra'] as const)
+    await sendOffice(regency, nama, unsealIndividu, { ...own, peristiwa_id: uuidFrom('buka segel') })
+  assert.match(await read('rina', `/petugas/individu/${individu_id}?keperluan=dilayani`), /Bu Lindung/)
+  assert.equal((await ask('rina', 'GET', `/petugas/kasus/${perkara_id}`)).statusCode, 404)
+  await take(perkara_id, 'withdrawPelayanan', { ke: 'ditarik' })
 })
 
 test('the owner is reminded on the last day, the head when it is late, and the person reads that it is', async (t) => {

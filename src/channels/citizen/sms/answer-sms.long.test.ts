@@ -365,6 +365,13 @@ test('asking for a person puts the words in an officer’s queue; a call is prom
   await send(meja, '62800000095', 'cek 9171011001')
   assert.equal(await send(meja, '62800000095', 'PETUGAS'), sms.petugas.kosong, 'a regency without officers')
   assert.deepEqual(await wordsOf('62800000095'), [])
+  for (const text of ['SANGGAH', DESA, 'Juragan Oding', '2 mobil', '3 sawah'])
+    await send(meja, '62800000097', text)
+  assert.deepEqual(
+    await wordsOf('62800000097'),
+    ['tidak_dipahami: ...'],
+    'no officer reads who objects to what',
+  )
 })
 
 test('an objection is read back with its reason in words, and can be begun again', async () => {
