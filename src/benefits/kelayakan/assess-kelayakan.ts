@@ -17,6 +17,7 @@ import {
   Refusal,
   requireGrounds,
   requirePast,
+  whyRefusalWaits,
 } from '../verifikasi/public.ts'
 import { closeKelayakan, reopenKelayakan } from './end-kelayakan.ts'
 import { findPlaces } from './find-places.ts'
@@ -68,6 +69,7 @@ export const assessKelayakan = defineAct(kelayakan, 'assessKelayakan', {
     if (!places.includes(perkara.rinci.program)) throw new Problem('kelayakan.tanpa_tempat')
     await requireGrounds(act, one)
   },
+  waitsFor: whyRefusalWaits,
   async write(act, cases) {
     await insertVerifikasi(act, kelayakan, 'meja', cases)
     const [kept, proposed] = [

@@ -7,7 +7,7 @@ import { insertKabar } from '../../core/kabar/kabar-store.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { Catatan } from '../../core/perkara/fields.ts'
 import { NATIONAL_PROGRAMS } from '../../core/aturan/daerah.ts'
-import { insertVerifikasi, Refusal, requireNeedsMet, requireOutsideReport } from '../verifikasi/public.ts'
+import { insertVerifikasi, Refusal, requireOutsideReport, whyRefusalWaits } from '../verifikasi/public.ts'
 import { isAnswerTimeOver, type Kelayakan } from './details.ts'
 import { kelayakan } from './steps.ts'
 import { retractNotices } from '../../core/perkara/undo/retract-notices.ts'
@@ -40,10 +40,8 @@ export const confirmKelayakan = defineAct(kelayakan, 'confirmKelayakan', {
     if (jalur === 'keinginan_sendiri') return rinci.ditemui_id === null ? 'kelayakan.belum_dipastikan' : null
     return isAnswerTimeOver(rinci, act) ? null : 'kelayakan.belum_waktunya'
   },
-  async check(act, one) {
-    await requireOutsideReport(act, one)
-    if (one.input.ke === 'disetujui') await requireNeedsMet(act, one.perkara, one.input.alasan)
-  },
+  check: requireOutsideReport,
+  waitsFor: whyRefusalWaits,
   async write(act, cases) {
     await insertVerifikasi(act, kelayakan, 'penegasan', cases)
     await insertConsent(

@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { Catatan, Kata } from '../../core/perkara/fields.ts'
-import { insertVerifikasi, requireNeedsMet, requireOutsideReport } from '../verifikasi/public.ts'
+import { insertVerifikasi, requireOutsideReport, whyRefusalWaits } from '../verifikasi/public.ts'
 import { AlasanPbi } from './alasan.ts'
 import { POOR_AND_LISTED } from './grounds.ts'
 import { requirePoorAndListed } from './poor-and-listed.ts'
@@ -80,10 +80,8 @@ async function insureAgain(act: Act, kode_kabkota: string, cases: readonly Case[
 export const confirmPenolakan = defineAct(pbi, 'confirmPenolakan', {
   correction: 'takeBack',
   ke: { ditolak: Refusal, calon: Evidence, reaktivasi_diusulkan: Evidence },
-  async check(act, one) {
-    await requireOutsideReport(act, one)
-    if (one.input.ke === 'ditolak') await requireNeedsMet(act, one.perkara, one.input.alasan)
-  },
+  check: requireOutsideReport,
+  waitsFor: whyRefusalWaits,
   write: (act, cases) => insertVerifikasi(act, pbi, 'penegasan', cases),
 })
 

@@ -70,4 +70,4 @@ export {
 // Appointments, and the needs of who is visited
 export { formatJanji, hideMeeting } from './pertemuan/look-pertemuan.ts'
 export { confirmNeeds, MEETING, recordMeetings } from './pertemuan/record-meetings.ts'
-export { requireNeedsMet, requireSearched } from './pertemuan/unmet-needs.ts'
+export { requireSearched, whyRefusalWaits, whyUnheard } from './pertemuan/unmet-needs.ts'

@@ -11,8 +11,8 @@ import { programsIn } from '../../core/aturan/daerah.ts'
 import { usulan } from '../../intake/usulan/public.ts'
 import { enqueueHolds, recheckHolds } from './hold-usulan.ts'
 import { findFamilyRefusals, wasHeld } from './family-refusals.ts'
-import { requireNeedsMet, requireSearched } from './pertemuan/unmet-needs.ts'
-import { Refusal } from './verifikasi.ts'
+import { whyRefusalWaits } from './pertemuan/unmet-needs.ts'
+import { isSearchedEnough, Refusal } from './verifikasi.ts'
 import { findAbsent } from './kunjungan/tindak-lanjut-store.ts'
 import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
 import { isDisputed } from '../../core/penduduk/kematian/bantahan-kematian.ts'
@@ -35,6 +35,8 @@ export const verifyUsulan = defineAct(usulan, 'verifyUsulan', {
     perlu_verifikasi_ulang: { bukti: Type.Optional(Catatan) },
   },
   bulk: ['layak'],
+  waitsFor: whyRefusalWaits,
+  onlyProposes: true,
   async check(act, one) {
     await requireGrounds(act, one)
     if (one.input.ke === 'layak') await requireLiving(act, one)
@@ -63,6 +65,7 @@ export const confirmTidakLayak = defineAct(usulan, 'confirmTidakLayak', {
   restore: recheckHolds,
   ke: { tidak_layak: Refusal, perlu_verifikasi_ulang: { bukti: Type.Optional(Catatan) } },
   check: requireGrounds,
+  waitsFor: whyRefusalWaits,
   async write(act, cases) {
     await insertVerifikasi(act, usulan, 'penegasan', cases)
     await enqueueHolds(act, cases)
@@ -87,16 +90,15 @@ async function requireUnheld(
     throw new Problem('usulan.keluarga_ditolak', { isian: 'bukti' })
 }
 
-/** What a refusal needs besides the officer's word. Problems: those of requireOutsideReport, requireSearched and requireNeedsMet. */
+/** What a refusal needs besides the officer's word. Problems: those of requireOutsideReport, and usulan.kunjungan_kurang. */
 export async function requireGrounds(
   act: Act,
   { perkara, input }: Pick<Case, 'perkara'> & { input: object },
 ): Promise<void> {
   await requireOutsideReport(act, { perkara, input })
-  if (!('alasan' in input)) return
-  if (input.alasan === 'tidak_ditemukan')
-    await requireSearched(act, perkara, await findVisits(act, perkara), 'alasan')
-  await requireNeedsMet(act, perkara, input.alasan)
+  if (!('alasan' in input) || input.alasan !== 'tidak_ditemukan') return
+  if (!isSearchedEnough(await findVisits(act, perkara)))
+    throw new Problem('usulan.kunjungan_kurang', { isian: 'alasan' })
 }
 
 /** Nobody is refused or removed as dead on the household's word alone, or while they say that they live. */

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
+import { sql } from 'kysely'
 import { walk, wayTo } from '../../../test/support/acts/walk.ts'
 import { createRecipient, examine, NOVEMBER } from '../../../test/support/aid/kelayakan.ts'
 import { playMonth, send } from '../../../test/support/aid/ministry.ts'
@@ -27,6 +28,7 @@ import type { Work } from '../../core/work/work.ts'
 import { findPertemuan } from '../../intake/usulan/pertemuan/pertemuan-store.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { recordKuota } from '../../benefits/penetapan/record-kuota.ts'
+import { verifyUsulan } from '../../benefits/verifikasi/verify-usulan.ts'
 import { recordMusyawarah } from '../../benefits/verifikasi/musyawarah/record-musyawarah.ts'
 import { arrangeWork, unmetWork } from '../../benefits/verifikasi/pertemuan/meeting-work.ts'
 import { INSTRUMEN, type Jawaban } from '../../fieldwork/kiriman/instrumen/instrumen.ts'
@@ -41,11 +43,22 @@ const TODAY = '2026-11-10'
 const AT_HOME = [{ tanggal: TODAY, cara: 'kunjungan' }]
 const VISITED = { hasil: 'ditemui', kunjungan: AT_HOME, bukti: 'Lantai tanah.' }
 
-/** Takes a step through the API, and returns the case's status or the code of the refusal. */
+/** Takes a step through the API, and returns the case's status with what it waits for, or the code of the refusal. */
 async function take(who: OfficerName, perkara_id: string, tindakan: string, input: object): Promise<string> {
   const sent = { peristiwa_id: randomUUID(), ...input }
   const answer = await ask(who, 'POST', `/api/v1/perkara/${perkara_id}/${tindakan}`, sent)
-  return answer.statusCode === 200 ? answer.json().status : answer.json().code
+  const { status, menunggu, code } = answer.json()
+  return code ?? [status, menunggu].filter(Boolean).join(' ')
+}
+
+async function readStatus(perkara_id: string): Promise<string> {
+  const { rows } = await testDb.owner.query('select status from perkara where perkara_id = $1', [perkara_id])
+  return rows[0].status
+}
+
+async function listNotices(perkara_id: string): Promise<string[]> {
+  const { rows } = await testDb.owner.query('select kode from kabar where perkara_id = $1', [perkara_id])
+  return rows.map(({ kode }) => kode)
 }
 
 /** Somebody who lives alone, and whose form asked for this. */
@@ -111,7 +124,8 @@ test('only her own word ends a need: neither silence nor a relative does', async
 const read = async (who: OfficerName, url: string) => (await ask(who, 'GET', url)).body
 const ARRANGED = { ke: 'diajukan', hari_janji: '2026-11-12', pukul: '09.30', tempat_janji: 'Balai RW' }
 const REFUSAL = { ke: 'usul_tidak_layak', ...WELL_OFF }
-const UNMET = 'akomodasi.belum_terpenuhi'
+const CONFIRMED = { ...REFUSAL, ke: 'tidak_layak' }
+const HELD = 'usul_tidak_layak pertemuan'
 const SEARCH = [{ tanggal: '2026-11-09', cara: 'kunjungan' }, ...AT_HOME]
 
 /** When this case is due as such work; undefined when it is none. */
@@ -265,58 +279,142 @@ test('a visit confirms the needs of a member without a case, and an older app er
   assert.deepEqual((await old.record([old.perkara_id])).needs, ['isyarat'])
 })
 
-test('an unmet need blocks a refusal and its confirmation until a meeting meets it, and never an approval', async () => {
-  const { perkara_id, individu_id, visit } = await createAsker('Bu Tertahan', ['isyarat'])
+test('an unmet need holds a program’s refusal until a meeting meets it, and never an approval', async () => {
+  const { perkara_id, visit } = await createAsker('Bu Tertahan', ['isyarat'])
   await visit({ terpenuhi: [] })
-  assert.equal(await take('budi', perkara_id, 'verifyUsulan', REFUSAL), UNMET)
+  const perkara = [{ ...REFUSAL, perkara_id, peristiwa_id: randomUUID() }]
+  const [onPage] = await act(regency, 'budi', (own) => verifyUsulan.call(own, { perkara }))
+  assert.equal(onPage?.masalah?.code, 'akomodasi.belum_terpenuhi')
+  assert.equal(await take('budi', perkara_id, 'verifyUsulan', REFUSAL), HELD)
+  const sent = { ...CONFIRMED, peristiwa_id: randomUUID(), kata: 'Kata yang terakhir.' }
+  const confirm = (said: object) => take('hendra', perkara_id, 'confirmTidakLayak', said)
+  for (const said of [CONFIRMED, sent, sent]) assert.equal(await confirm(said), HELD)
+  assert.equal(await confirm({ ...sent, kata: 'Kata lain.' }), 'perkara.isi_lain')
+  assert.deepEqual(await listNotices(perkara_id), [])
   assert.equal(await findDue(unmetWork, perkara_id), '2026-11-17T17:00:00.000Z')
   assert.match(await readTicket(perkara_id), /can’t be refused before an officer has come/)
-  assert.match(await read('hendra', `/petugas/kasus/${perkara_id}`), /Tidak terpenuhi: Bahasa isyarat/)
+  assert.match(
+    await read('hendra', `/petugas/kasus/${perkara_id}`),
+    /Belum berlaku.*Tidak terpenuhi: Bahasa isyarat/s,
+  )
   assert.match(await read('asep', '/petugas/tugas'), /Temui lagi/)
   const form = `/petugas/kunjungan/recordPertemuan?perkara_id=${perkara_id}`
   assert.ok((await read('asep', `/petugas/kasus/${perkara_id}`)).includes(form))
-  assert.match(await read('asep', form), /Bu Tertahan[^]*Bahasa isyarat/)
+  assert.match(
+    await read('asep', form),
+    /Bu Tertahan[^]*Bahasa isyarat[^]*Alasan penolakan[^]*name="bantahan_alasan"/,
+  )
   await meetAgain(perkara_id, { terpenuhi: ['isyarat'], kunjungan: [{ tanggal: TODAY, cara: 'telepon' }] })
-  assert.equal(await take('budi', perkara_id, 'verifyUsulan', REFUSAL), UNMET)
+  assert.equal(await readStatus(perkara_id), 'usul_tidak_layak')
   assert.equal(await meetAgain(perkara_id, { terpenuhi: ['isyarat'], lewat_video: true }), 'recorded')
   assert.equal(await findDue(unmetWork, perkara_id), undefined)
-  assert.equal(await take('budi', perkara_id, 'verifyUsulan', REFUSAL), 'usul_tidak_layak')
-  await giveNeeds(regency, { individu_id, needs: ['mudah'], taraf: 'tambah' })
-  assert.equal(
-    await take('hendra', perkara_id, 'confirmTidakLayak', { ...REFUSAL, ke: 'tidak_layak' }),
-    UNMET,
-  )
+  assert.deepEqual(await listNotices(perkara_id), ['usulan.tidak_layak'])
+  assert.equal(await confirm(sent), 'tidak_layak')
+  assert.match(await read('hendra', `/petugas/kasus/${perkara_id}`), /Kata yang terakhir/)
   const approved = await createAsker('Bu Disetujui', ['isyarat'])
   await approved.visit()
   assert.equal(await take('budi', approved.perkara_id, 'verifyUsulan', { ke: 'layak' }), 'layak')
 })
 
-test('a call to a signer is no attempt, and a whole search with an interpreter ends the hold', async () => {
-  const { perkara_id, visit } = await createAsker('Bu Dicari', ['isyarat'])
+test('the held refusal of somebody who hides follows her meeting, and the village learns nothing', async () => {
+  const { perkara_id, individu_id, visit } = await createAsker('Bu Terlindung', ['isyarat'], 'khusus')
+  await seal(regency, individu_id)
+  await visit()
+  await take('budi', perkara_id, 'verifyUsulan', REFUSAL)
+  assert.equal(await take('hendra', perkara_id, 'confirmTidakLayak', CONFIRMED), HELD)
+  assert.equal((await ask('rina', 'GET', `/petugas/kasus/${perkara_id}`)).statusCode, 404)
+  assert.equal(await meetAgain(perkara_id, { terpenuhi: ['isyarat'] }), 'recorded')
+  assert.equal(await readStatus(perkara_id), 'tidak_layak')
+})
+
+test('a held refusal is dropped when she disputes it, and a late retry does not take it', async () => {
+  const { perkara_id, visit } = await createAsker('Bu Membantah', ['isyarat'])
+  await visit()
+  await take('budi', perkara_id, 'verifyUsulan', REFUSAL)
+  const sent = { ...CONFIRMED, peristiwa_id: randomUUID() }
+  assert.equal(await take('hendra', perkara_id, 'confirmTidakLayak', sent), HELD)
+  await meetAgain(perkara_id, { terpenuhi: ['isyarat'], bantahan_alasan: 'Warung itu milik kakaknya.' })
+  assert.equal(await take('hendra', perkara_id, 'confirmTidakLayak', sent), 'perkara.usul_ditolak')
+  assert.deepEqual([await readStatus(perkara_id), await listNotices(perkara_id)], ['usul_tidak_layak', []])
+  assert.match(await read('hendra', `/petugas/kasus/${perkara_id}`), /Putuskan lagi.*milik kakaknya/s)
+  assert.doesNotMatch(await read('rina', `/petugas/kasus/${perkara_id}`), /Putuskan lagi|milik kakaknya/)
+})
+
+test('a held removal is not taken for an officer who has left, and the village can’t read it', async () => {
+  const { individu_id } = await createRecipient(regency, 'Bu Ditinggal')
+  await giveNeeds(regency, { individu_id, needs: ['isyarat'] })
+  const review = await examine(regency, 'Bu Ditinggal')
+  await take('budi', review, 'assessKelayakan', { ...WELL_OFF, ke: 'diusulkan_tidak_layak' })
+  const held = sql`select from usul_tindakan where perkara_id = ${review}`
+  const countAs = (who: OfficerName) =>
+    act(regency, who, async ({ tx }) => (await held.execute(tx)).rows.length)
+  assert.deepEqual([await countAs('asep'), await countAs('rina')], [1, 0])
+  const term = `update penugasan set sampai = $2 where petugas_id = $1`
+  await testDb.owner.query(term, [regency.petugas.budi, '2026-11-09'])
+  const met = await meetAgain(review, { terpenuhi: ['isyarat'] })
+  await testDb.owner.query(term, [regency.petugas.budi, null])
+  assert.deepEqual([met, await readStatus(review)], ['recorded', 'diperiksa'])
+  assert.match(await read('budi', `/petugas/kasus/${review}`), /Putuskan lagi.*tidak lagi bertugas/s)
+})
+
+test('the field app’s search with a call to a signer is stored, and she is still to be met', async () => {
+  const { perkara_id, keluarga_id } = await createAsker('Bu Disinkron', ['isyarat'])
+  await take('asep', perkara_id, 'missVisit', { ke: 'diajukan', kunjungan: SEARCH })
+  const sent = (await phone.begin(keluarga_id))({
+    jawaban: { hasil: 'tidak_ditemukan', cara: 'telepon', catatan: 'Tidak diangkat.' },
+    anggota: [],
+  })
+  assert.equal((await phone.send(sent)).status, 'diterapkan')
+  assert.ok(await findDue(unmetWork, perkara_id))
+})
+
+test('a call to a signer is no attempt: "not found" waits for a whole search, and is dropped when she is found', async () => {
   const search = (cara: string) => ({
     hasil: 'tidak_ditemukan',
     kunjungan: [...SEARCH, { tanggal: TODAY, cara }],
   })
-  assert.equal(await visit(search('telepon')), 'akomodasi.telepon_bukan_usaha')
-  assert.equal(
-    await (await createAsker('Bu Ditelepon', [])).visit(search('telepon')),
-    'terverifikasi_lapangan',
-  )
-  await visit(search('tetangga'))
-  const refuse = () => take('budi', perkara_id, 'verifyUsulan', { ...REFUSAL, alasan: 'tidak_ditemukan' })
-  assert.equal(await refuse(), UNMET)
-  await meetAgain(perkara_id, { hasil: 'tidak_ditemukan', terpenuhi: ['isyarat'] })
-  assert.equal(await refuse(), 'usul_tidak_layak')
+  for (const [nama, again, status] of [
+    ['Bu Dicari', search('tetangga'), 'tidak_layak'],
+    ['Bu Ketemu', {}, 'usul_tidak_layak'],
+  ] as const) {
+    const { perkara_id, visit } = await createAsker(nama, ['isyarat'])
+    const called = { ...search('telepon'), terpenuhi: ['isyarat'] }
+    assert.equal(await visit(called), 'terverifikasi_lapangan')
+    const alasan = 'tidak_ditemukan'
+    assert.equal(await take('budi', perkara_id, 'verifyUsulan', { ...REFUSAL, alasan }), HELD)
+    assert.equal(await take('hendra', perkara_id, 'confirmTidakLayak', { ...CONFIRMED, alasan }), HELD)
+    assert.equal(await meetAgain(perkara_id, called), 'akomodasi.telepon_bukan_usaha')
+    assert.equal(await meetAgain(perkara_id, { ...again, terpenuhi: ['isyarat'] }), 'recorded')
+    assert.equal(await readStatus(perkara_id), status)
+  }
 })
 
-test('the village’s meeting can’t say that she refuses, if she has let it know her need', async () => {
-  const { perkara_id, warga } = await createCase(regency, 'Bu Musyawarah', 'daftar_awal')
-  await giveNeeds(regency, { individu_id: warga.individu_id, needs: ['isyarat'], isShared: true })
+test('the village’s word that she refuses waits for a meeting, if she has let it know her need', async () => {
   const { musyawarah_id } = await sendOffice(regency, 'rina', recordMusyawarah, meeting('kebutuhan'))
   const said = { ke: 'tidak_disepakati', musyawarah_id, kata: WELL_OFF.kata }
-  const refuse = (alasan: string) => take('rina', perkara_id, 'decideMusyawarah', { ...said, alasan })
-  assert.equal(await refuse('menolak'), 'akomodasi.perlu_kunjungan')
-  assert.equal(await refuse('mampu'), 'tidak_disepakati')
+  for (const [nama, bantahan, status] of [
+    ['Bu Musyawarah', {}, 'tidak_disepakati'],
+    ['Bu Bersedia', { bantahan_alasan: 'Tidak pernah ditanya.' }, 'daftar_awal'],
+  ] as const) {
+    const { perkara_id, warga } = await createCase(regency, nama, 'daftar_awal')
+    await giveNeeds(regency, { individu_id: warga.individu_id, needs: ['isyarat'], isShared: true })
+    const refuse = (alasan: string) => take('rina', perkara_id, 'decideMusyawarah', { ...said, alasan })
+    const page = `/petugas/kasus/${perkara_id}`
+    assert.equal(await findDue(unmetWork, perkara_id), undefined)
+    assert.equal(await refuse('menolak'), 'daftar_awal pertemuan')
+    assert.match(await read('rina', page), /Belum berlaku/)
+    assert.ok((await read('asep', '/petugas/kunjungan')).includes(perkara_id))
+    assert.match(await read('asep', page), /recordPertemuan/)
+    assert.equal(await meetAgain(perkara_id, { terpenuhi: ['isyarat'], ...bantahan }), 'recorded')
+    assert.deepEqual(
+      [await readStatus(perkara_id), await findDue(unmetWork, perkara_id)],
+      [status, undefined],
+    )
+    assert.doesNotMatch(await read('rina', page), /Belum berlaku|pernah ditanya/)
+  }
+  const { perkara_id, warga } = await createCase(regency, 'Bu Mampu', 'daftar_awal')
+  await giveNeeds(regency, { individu_id: warga.individu_id, needs: ['isyarat'], isShared: true })
+  assert.equal(await take('rina', perkara_id, 'decideMusyawarah', { ...said, alasan: 'mampu' }), said.ke)
   assert.equal(await findDue(unmetWork, perkara_id), undefined)
 })
 
@@ -340,22 +438,28 @@ test('a need that the village may not know blocks none of its steps, and the off
   }
 })
 
-test('an unmet need blocks a removal, unless only an unchecked form names it or she has died', async () => {
+test('an unmet need holds a removal, unless only an unchecked form names it or she has died', async () => {
   const ending = { ...WELL_OFF, ke: 'diusulkan_tidak_layak' }
   const { individu_id } = await createRecipient(regency, 'Bu Penerima')
   await giveNeeds(regency, { individu_id, needs: ['dibacakan'] })
   const review = await examine(regency, 'Bu Penerima')
-  assert.equal(await take('budi', review, 'assessKelayakan', ending), UNMET)
+  assert.equal(await take('budi', review, 'assessKelayakan', ending), 'diperiksa pertemuan')
+  assert.deepEqual(await listNotices(review), [])
   assert.ok(await findDue(unmetWork, review))
-  await take('asep', review, 'verifyKelayakan', { ...VISITED, terpenuhi: ['dibacakan'] })
-  assert.equal(await take('budi', review, 'assessKelayakan', ending), ending.ke)
+  await meetAgain(review, { terpenuhi: ['dibacakan'] })
+  assert.deepEqual(await listNotices(review), ['kelayakan.diusulkan'])
   await giveNeeds(regency, { individu_id, needs: ['mudah'], taraf: 'tambah' })
   await testDb.owner.query(
     `insert into diberitahu (perkara_id, urutan, ke, waktu, kode_kabkota)
      select perkara_id, urutan, status, jam() - interval '20 days', kode_kabkota from perkara where perkara_id = $1`,
     [review],
   )
-  assert.equal(await take('hendra', review, 'confirmKelayakan', { ...ending, ke: 'disetujui' }), UNMET)
+  assert.equal(
+    await take('hendra', review, 'confirmKelayakan', { ...ending, ke: 'disetujui' }),
+    `${ending.ke} pertemuan`,
+  )
+  await meetAgain(review, { terpenuhi: ['mudah'] })
+  assert.equal(await readStatus(review), 'disetujui')
   const other = await createRecipient(regency, 'Bu Diisikan')
   const { perkara_id } = await createAsker('Orang Asing', [])
   for (const taraf of ['kasus', 'tambah'] as const)
@@ -368,25 +472,49 @@ test('an unmet need blocks a removal, unless only an unchecked form names it or 
   await giveNeeds(regency, { individu_id: insured.individu_id, needs: ['isyarat'] })
   const end = await proposeEnd(regency, insured)
   await reach(regency, end, '2026-10-20T09:00:00+07:00')
-  assert.equal(await take('hendra', end, 'confirmPenghapusan', { ke: 'diusulkan' }), UNMET)
+  assert.equal(
+    await take('hendra', end, 'confirmPenghapusan', { ke: 'diusulkan' }),
+    'penghapusan_diusulkan pertemuan',
+  )
   await reportDeath(regency, insured.individu_id)
   assert.equal(await take('hendra', end, 'confirmPenghapusan', { ke: 'diusulkan' }), 'diusulkan')
 })
 
-test('an unmet need blocks the refusal of health insurance, until a field officer has met her', async () => {
+test('a held end of insurance follows the meeting, unless she has answered meanwhile', async () => {
+  for (const [nama, status] of [
+    ['Pak Ditemui', 'diusulkan'],
+    ['Pak Menjawab', 'penghapusan_diusulkan'],
+  ] as const) {
+    const insured = await createInsured(regency, nama)
+    await giveNeeds(regency, { individu_id: insured.individu_id, needs: ['isyarat'] })
+    const end = await proposeEnd(regency, insured)
+    await reach(regency, end, '2026-10-20T09:00:00+07:00')
+    await take('hendra', end, 'confirmPenghapusan', { ke: 'diusulkan' })
+    assert.match(
+      await read('asep', `/petugas/kunjungan/recordPertemuan?perkara_id=${end}`),
+      /Alasan penolakan/,
+    )
+    if (status !== 'diusulkan')
+      assert.equal(await take('rina', end, 'answerPbi', { kata: 'Saya masih perlu.' }), status)
+    assert.equal(await meetAgain(end, { terpenuhi: ['isyarat'] }), 'recorded')
+    assert.equal(await readStatus(end), status)
+  }
+})
+
+test('an unmet need holds the refusal of health insurance, until a field officer has met her', async () => {
   const her = await createCitizen(regency, 'Bu Berobat')
   await giveNeeds(regency, { individu_id: her.individu_id, needs: ['isyarat'] })
   const id = await askAgain(regency, her, 'miskin')
   await take('budi', id, 'decideReaktivasi', { ...REASON, ke: 'usul_ditolak' })
   const refuse = () => take('hendra', id, 'confirmPenolakan', { ...REASON, ke: 'ditolak' })
-  assert.equal(await refuse(), UNMET)
+  assert.equal(await refuse(), 'usul_ditolak pertemuan')
   assert.ok(await findDue(unmetWork, id))
   const form = `/petugas/kunjungan/recordPertemuan?perkara_id=${id}`
   assert.ok((await read('asep', '/petugas/kunjungan')).includes(form))
   assert.match(await read('asep', form), /Bu Berobat[^]*Bahasa isyarat[^]*Alamat/)
   assert.match(await read('hendra', `/petugas/kasus/${id}`), /Belum boleh ditolak/)
   assert.equal(await meetAgain(id, { terpenuhi: ['isyarat'] }), 'recorded')
-  assert.equal(await refuse(), 'ditolak')
+  assert.equal(await readStatus(id), 'ditolak')
 })
 
 /** A man of working age, whose visit finds that he can't see. */

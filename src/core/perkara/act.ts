@@ -24,6 +24,7 @@ import type { Reading } from '../table/table-reading.ts'
 import { takeAll, takeEach, type Verdict } from './take.ts'
 import { claimAnswers, lockAnswers, requireAsProposed } from './approval/same-answers.ts'
 import { type Before, requireConfirmed, requireSecond } from './approval/approval.ts'
+import { HOLDABLE_ACTS } from './approval/held-steps.ts'
 import type { SheetResults } from '../table/sheet-results.ts'
 
 /**
@@ -70,6 +71,11 @@ interface Rules<P, I, R> {
   admit?(act: Act, input: I): Promise<void>
   /** Checks the input for one case and throws a Problem. Writes nothing. */
   check?(act: Act, one: Case<P, I>): Promise<void> | void
+  /**
+   * Asked after `check`: why the step must wait until its person has been met. A page shows that; a program's step is
+   * held (held-steps.ts).
+   */
+  waitsFor?(act: Act, one: Case<P, I>): Promise<ProblemCode | null>
   /** Writes the rows of this step for all cases that passed the checks. A Problem here rolls all of them back. */
   write?(act: Act, cases: readonly Case<P, I>[]): Promise<void>
   /**
@@ -135,6 +141,8 @@ export interface CaseAct extends AnyAct, Rules<Perkara, CaseInput, unknown> {
   readonly audit?: 'case' | 'batch'
   /** For an act that follows from the declarations of others, and so has no rows in the step table. */
   readonly derived?: Derived
+  /** The person hears nothing of it, so a program's step is taken, and `waitsFor` holds the second officer's. */
+  readonly onlyProposes?: true
   /** The case stays as it is: only the act's `write` runs. */
   readonly writesNoStep?: true
 }
@@ -165,7 +173,7 @@ export function defineAct<
   tindakan: T,
   spec: { ke: O; fields?: F; bulk?: readonly (keyof O & string)[]; hands?: R } & Pick<
     CaseAct,
-    'through' | 'aside' | 'rests' | 'noTask' | 'kabar' | 'audit' | 'correction'
+    'through' | 'aside' | 'rests' | 'noTask' | 'kabar' | 'audit' | 'correction' | 'onlyProposes'
   > &
     Rules<Perkara<D>, InputOf<F, O>, Static<R>>,
 ) {
@@ -189,6 +197,7 @@ export function withCall(rules: Omit<CaseAct, 'call'>): CaseAct {
       return takeEach(act, declared, inputs)
     },
   }
+  if (rules.waitsFor) HOLDABLE_ACTS.set(rules.tindakan, declared)
   return declared
 }
 

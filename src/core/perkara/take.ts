@@ -10,7 +10,11 @@ import { Roots } from './roots.ts'
 import { stepsOfAct } from './steps.ts'
 import { writeSteps } from './write-steps.ts'
 import { keepAnswers, requireSameAnswers, type SentAct } from './approval/same-answers.ts'
+import { holdStep, requireNotDropped } from './approval/held-steps.ts'
 import { shownUrutan } from './hidden-steps.ts'
+
+/** What an accepted call's effect waits for: a meeting in her way, her answer when asked alone, or her own answer to a call-back. */
+export const AWAITED_ANSWERS = ['pertemuan', 'ditanya_sendirian', 'panggilan'] as const
 
 /** The result for one case: its status and the returned data, or the Problem that prevented it. */
 export interface Verdict<R = unknown> {
@@ -18,6 +22,7 @@ export interface Verdict<R = unknown> {
   status?: string
   hasil?: R | null
   masalah?: Problem
+  menunggu?: (typeof AWAITED_ANSWERS)[number]
 }
 
 interface Passed extends Case {
@@ -106,9 +111,19 @@ async function decideAll<R>(
       if (sent && before !== undefined) await requireSameAnswers(act, sentOf(declared, { perkara, input }))
       const option = before === undefined ? await judge(act, declared, { perkara, input }) : null
       const mengenali = found.individu_id !== perkara.individu_id
-      if (option && !hasInitialled(act, perkara, option)) passed.push({ perkara, input, option, mengenali })
+      const waits = await mustWait(
+        act,
+        declared,
+        { perkara, input },
+        { isNew: option !== null, isSent: sent !== null },
+      )
+      const isHeld = waits && !declared.onlyProposes
+      if (isHeld) await holdStep(act, declared, { perkara: found, input })
+      else if (option && !hasInitialled(act, perkara, option))
+        passed.push({ perkara, input, option, mengenali })
       known.push({ perkara, input })
-      verdicts.push({ perkara_id, status: option?.isParaf ? perkara.status : (before ?? input.ke) })
+      const status = isHeld || option?.isParaf ? perkara.status : (before ?? input.ke)
+      verdicts.push({ perkara_id, status, ...(waits && { menunggu: 'pertemuan' as const }) })
     } catch (error) {
       if (!(error instanceof Problem)) throw error
       verdicts.push({ perkara_id, masalah: error })
@@ -121,6 +136,21 @@ async function decideAll<R>(
     stepped.map((one) => sentOf(declared, one)),
   )
   return declared.hand ? handOver(act, declared, verdicts, known) : verdicts
+}
+
+/** Whether the step's effect waits for a meeting. Only a program's step can; any other gets the reason as a Problem. */
+async function mustWait(
+  act: Act,
+  declared: CaseAct,
+  one: Case,
+  { isNew, isSent }: { isNew: boolean; isSent: boolean },
+): Promise<boolean> {
+  if (!declared.waitsFor || !(isNew || declared.onlyProposes)) return false
+  const mayWait = isSent && act.mayWait === true
+  if (mayWait && !declared.onlyProposes) await requireNotDropped(act, one)
+  const code = await declared.waitsFor(act, one)
+  if (code && isNew && !mayWait) throw new Problem(code)
+  return code !== null
 }
 
 function sentOf({ tindakan }: CaseAct, { perkara, input }: Case): SentAct {

@@ -49,7 +49,8 @@ export const citizen: CitizenPage = {
   hasCounterPin: true,
   read(act, perkara, { pengusul }) {
     if (pengusul === 'lain') return {}
-    if (perkara.status === 'terverifikasi_lapangan') return readVisited(act, perkara)
+    if (['terverifikasi_lapangan', 'usul_tidak_layak'].includes(perkara.status))
+      return readVisited(act, perkara)
     return BEFORE_VISIT.includes(perkara.status) ? readJanji(act, perkara) : {}
   },
 }

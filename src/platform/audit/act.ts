@@ -31,7 +31,9 @@ export interface Act {
   isSeconded?: true
   /** It comes through a door for many cases, which shows none of them whole. */
   isBulk?: true
-  /** Who really sends this act, when it applies the actor's held field work. Audit entries are theirs, and steps name both. */
+  /** A program sends it. What has to wait for a person is kept, where a page would ask its officer. */
+  mayWait?: boolean
+  /** Who really sends this act, when it applies the actor's held work. Audit entries are theirs, and steps name both. */
   applier?: Actor
   /** Days of duty that are already recorded (duty.ts). */
   duty: ReadonlySet<string>

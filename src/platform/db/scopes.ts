@@ -116,12 +116,12 @@ export const SCOPE = {
   regionalList: (kode_kabkota: string, periode: string, program: string): Scope => ({
     'app.daerah': `${kode_kabkota} ${periode} ${program}`,
   }),
-  /** Held field work runs with its sender's `sessionSettings`, and with none of those of who applies it. */
+  /** Held work runs with its sender's `sessionSettings`, and with none of those of who applies it. */
   sender: (theirs: Settings, own: Settings): Scope => ({
     ...Object.fromEntries(Object.keys(own).map((name) => [name, ''])),
     ...theirs,
   }),
-  /** The audit entries of held field work are those of who applies it. */
+  /** The audit entries of held work are those of who applies it. */
   applier: (petugas_id: string | null, peran: string): Scope => ({
     'app.petugas': petugas_id ?? '',
     'app.peran': peran,

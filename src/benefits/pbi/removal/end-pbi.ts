@@ -11,9 +11,9 @@ import { Catatan, Kata, Uuid, CitizenText } from '../../../core/perkara/fields.t
 import {
   insertVerifikasi,
   KunjunganList,
-  requireNeedsMet,
   requirePast,
   requireSearched,
+  whyUnheard,
 } from '../../verifikasi/public.ts'
 import { AlasanPbi } from '../alasan.ts'
 import { whyNotYet } from './end-limits.ts'
@@ -103,14 +103,14 @@ export const confirmPenghapusan = defineAct(pbi, 'confirmPenghapusan', {
     if (ke === 'aktif') return null
     return rinci.awaitsList ? 'pbi.daftar_menunggu' : whyNotYet(rinci, dateOf(now))
   },
-  async check(act, { perkara, input }) {
+  check(act, { perkara, input }) {
     if (input.ke !== 'diusulkan') return
     const { kunjungan = [] } = input
     requirePast(act, kunjungan)
     if (perkara.rinci.isOwnWish && !kunjungan.some(({ cara }) => cara !== 'tetangga'))
       throw new Problem('pbi.belum_dikonfirmasi')
-    await requireNeedsMet(act, perkara)
   },
+  waitsFor: async (act, { perkara, input }) => (input.ke === 'diusulkan' ? whyUnheard(act, perkara) : null),
   async write(act, cases) {
     await insertVerifikasi(
       act,

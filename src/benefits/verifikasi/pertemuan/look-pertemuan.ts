@@ -24,6 +24,7 @@ import {
   listUnmet,
   meetingAddress,
 } from './meeting-work.ts'
+import { findHeldRefusal, lookHeldRefusal } from './held-refusal.ts'
 import { MEETING } from './record-meetings.ts'
 import { findUnmet } from './unmet-needs.ts'
 
@@ -32,12 +33,16 @@ const READERS: readonly string[] = ['petugas_lapangan', 'verifikator', 'kepala_o
 /** On a case: what was arranged, how its meetings went, and what is still to be met. */
 export async function lookPertemuan(act: Act, perkara: PerkaraRow): Promise<Section[]> {
   const { perkara_id, jenis, status, jalur } = perkara
-  if (!READERS.includes(act.actor.peran)) return []
+  const isInVillage = jenis === 'usulan' && status === 'daftar_awal'
+  if (!READERS.includes(act.actor.peran)) return isInVillage ? lookForVillage(act, perkara) : []
   const meetings = (await findPertemuan(act, 'hasil', [perkara_id])).get(perkara_id) ?? []
   const unmet = (await findUnmet(act, [perkara])).get(perkara_id) ?? []
   const isAwaited = jenis === 'usulan' && WAITING.includes(`${status} ${jalur}`)
   const isRefused = unmet.length > 0 && (await isUnheard(act, perkara))
-  const isHeld = isRefused || (unmet.length > 0 && AT_STAKE[jenis]?.includes(status) === true)
+  const isAtStake = AT_STAKE[jenis]?.includes(status) === true
+  const sent = isAtStake || isInVillage ? await lookHeldRefusal(act, perkara, unmet.length > 0) : []
+  const isHeld =
+    isRefused || (unmet.length > 0 && (isAtStake || (await findHeldRefusal(act, perkara)) !== undefined))
   const mayRecord = isHeld && act.actor.peran === 'petugas_lapangan'
   const rows = [
     ...(isHeld
@@ -52,6 +57,7 @@ export async function lookPertemuan(act: Act, perkara: PerkaraRow): Promise<Sect
           ],
         ]
       : []),
+    ...sent,
     ...(isHeld && !mayRecord ? [[say('pertemuan.siapa_menemui'), say('pertemuan.petugas_lapangan')]] : []),
     ...(isAwaited ? await lookJanji(act, perkara, unmet) : []),
     ...meetings.toReversed().map((one) => [formatTanggal(one.tanggal), formatMeeting(one)]),
@@ -61,6 +67,12 @@ export async function lookPertemuan(act: Act, perkara: PerkaraRow): Promise<Sect
     text: say('recordPertemuan'),
   }
   return rows.length === 0 ? [] : [{ title: say('pertemuan.judul'), rows, ...(mayRecord && { next }) }]
+}
+
+async function lookForVillage(act: Act, perkara: PerkaraRow): Promise<Section[]> {
+  if (act.actor.peran !== 'operator_desa') return []
+  const rows = await lookHeldRefusal(act, perkara, (await findUnmet(act, [perkara])).size > 0)
+  return rows.length === 0 ? [] : [{ title: say('ditunda.judul'), rows }]
 }
 
 async function lookJanji(act: Act, perkara: PerkaraRow, unmet: readonly Need[]): Promise<Cell[][]> {

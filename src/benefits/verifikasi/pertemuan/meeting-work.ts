@@ -4,6 +4,7 @@ import { inRegency } from '../../../platform/db/citus.ts'
 import type { Need } from '../../../core/form/need-question.ts'
 import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import { hasHeldStepSql } from '../../../core/perkara/approval/held-steps.ts'
 import { hidesPerson } from '../../../core/perkara/secret.ts'
 import { standsSql } from '../../../core/perkara/undo/standing.ts'
 import { findOwnRegency, isWithin } from '../../../core/perkara/queue/queue-store.ts'
@@ -98,8 +99,13 @@ export const AT_STAKE: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** A condition on the case `p`. */
-export function isAtStakeSql(): RawBuilder<unknown> {
-  return sql`(${isAmongSql(AT_STAKE)} or ${IS_UNHEARD})`
+export function isAtStakeSql(tx: Act['tx']): RawBuilder<unknown> {
+  return sql`(${isAmongSql(AT_STAKE)} or ${IS_UNHEARD} or ${isHeldInVillageSql(tx)})`
+}
+
+/** The refusal by the village's meeting waits. */
+function isHeldInVillageSql(tx: Act['tx']): RawBuilder<unknown> {
+  return sql`${isAmongSql({ usulan: ['daftar_awal'] })} and ${hasHeldStepSql(tx)}`
 }
 
 /** The village's meeting has refused case `p` on her word or her absence, while a need of hers was on record. */
@@ -128,7 +134,11 @@ export async function listUnmet(act: Act): Promise<Awaited[]> {
     join individu r on r.individu_id = a.individu_id and r.kode_kabkota = a.kode_kabkota
     left join individu o on o.digabung_ke = a.individu_id and o.kode_kabkota = a.kode_kabkota
     where ${inRegency(act.tx, 'a')}))`
-  const rows = await readCases(act, isAmongSql(AT_STAKE), sql`${hasNeeds} and ${IS_UNHEARD}`)
+  const rows = await readCases(
+    act,
+    isAmongSql(AT_STAKE),
+    sql`${hasNeeds} and (${IS_UNHEARD} or ${isHeldInVillageSql(act.tx)})`,
+  )
   if (rows.length === 0) return []
   const unmet = await findUnmet(act, rows)
   return rows.filter(({ perkara_id }) => unmet.has(perkara_id)).map((one) => awaitedOf(act, one, MEET_DAYS))

@@ -16,6 +16,8 @@ import { isUuidText } from '../../../core/perkara/read-input.ts'
 import { findPertemuan } from '../../../intake/usulan/public.ts'
 import { KunjunganList, requirePast, visitToday } from '../verifikasi.ts'
 import { findVisits } from '../verifikasi-store.ts'
+import { Refusal } from '../../../core/perkara/approval/refuse-usul.ts'
+import { findHeldRefusal, settleHeldRefusal } from './held-refusal.ts'
 import { formatNeeds } from './look-pertemuan.ts'
 import { isAtStakeSql } from './meeting-work.ts'
 import { MEETING, Needs, recordMeetings } from './record-meetings.ts'
@@ -29,6 +31,8 @@ const lookUnmet: LookAbout = async (act, { perkara_id }) => {
   const title = (await findCaseNames(act, [id], 'kunjungan')).get(id) ?? kodeOf(id)
   const isInsurance = perkara.jenis === 'pbi'
   const rows = [[say('pertemuan.belum'), formatNeeds(unmet)]]
+  const held = await findHeldRefusal(act, perkara)
+  if (held?.alasan) rows.push([say('ditunda.alasan'), say(`alasan.${held.alasan}`)])
   // the visitor can't open that case's page, where an address would stand
   if (isInsurance && unmet.length > 0 && perkara.individu_id !== null) {
     const { alamat } = await openIndividu(act, perkara.individu_id, 'kunjungan')
@@ -42,6 +46,7 @@ const lookUnmet: LookAbout = async (act, { perkara_id }) => {
     presets: [],
     values: visitToday(act),
     chosen: { perkara_id: id },
+    ...(!held && { choices: { bantahan_alasan: [] } }),
     back: isInsurance
       ? { href: '/petugas/kunjungan', text: say('tugas.belum_terpenuhi') }
       : { href: `/petugas/kasus/${id}`, text: title },
@@ -50,8 +55,8 @@ const lookUnmet: LookAbout = async (act, { perkara_id }) => {
 
 /**
  * A further meeting in her way, which ends the hold on a refusal or a removal. It is no step, so the same officer may go
- * again. A search that had everything ready and failed ends the hold too. Problems: akomodasi.tidak_menunggu, and those
- * of requireSearched.
+ * again. A search that had everything ready and failed ends the hold too. A program's held refusal then follows,
+ * unless she disputes its reason. Problems: akomodasi.tidak_menunggu, and those of requireSearched.
  */
 export const recordPertemuan = defineOfficeAct('kunjungan', 'recordPertemuan', {
   isFromRow: true,
@@ -64,6 +69,7 @@ export const recordPertemuan = defineOfficeAct('kunjungan', 'recordPertemuan', {
     kunjungan: KunjunganList,
     ...MEETING,
     terpenuhi: Needs,
+    bantahan_alasan: Type.Optional(Refusal),
   },
   async run(act, input) {
     const { perkara_id, peristiwa_id, hasil, kunjungan } = input
@@ -76,16 +82,22 @@ export const recordPertemuan = defineOfficeAct('kunjungan', 'recordPertemuan', {
     requireTugas(act, kode_desa)
     requirePast(act, kunjungan)
     if (hasil === 'tidak_ditemukan')
-      await requireSearched(act, perkara, [...(await findVisits(act, perkara)), ...kunjungan], 'kunjungan')
+      await requireSearched(
+        { ...act, mayWait: false },
+        perkara,
+        [...(await findVisits(act, perkara)), ...kunjungan],
+        'kunjungan',
+      )
     await recordMeetings(act, [{ perkara, input }])
-    const isi = { pertemuan_id: peristiwa_id, hasil, kunjungan }
+    const isi = { pertemuan_id: peristiwa_id, hasil, kunjungan, bantahan: input.bantahan_alasan ?? null }
     await recordAudit(act, { jenis: 'kunjungan.record_pertemuan', kode_kabkota, perkara_id, subject_id, isi })
+    await settleHeldRefusal(act, perkara, input)
   },
 })
 
 async function findCase({ tx }: Act, perkara_id: string): Promise<PerkaraRow | undefined> {
   const { rows } = await sql<PerkaraRow>`
-    select p.* from perkara p where p.perkara_id = ${perkara_id} and ${inRegency(tx, 'p')} and ${isAtStakeSql()}`.execute(
+    select p.* from perkara p where p.perkara_id = ${perkara_id} and ${inRegency(tx, 'p')} and ${isAtStakeSql(tx)}`.execute(
     tx,
   )
   return rows[0]

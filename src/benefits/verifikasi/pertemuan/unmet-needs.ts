@@ -2,7 +2,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { NEIGHBOURS } from '../../../platform/db/protection.ts'
-import { Problem } from '../../../platform/lib/problem.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { Problem, type ProblemCode } from '../../../platform/lib/problem.ts'
 import type { Need } from '../../../core/form/need-question.ts'
 import { combineEntries, type Entry, takesNoCalls } from '../../../core/penduduk/akomodasi/akomodasi.ts'
 import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
@@ -18,21 +19,35 @@ export type NeedsCase = Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'individu_id'>
 export const FROM_HER: readonly string[] = ['tidak_ditemukan', 'menolak', 'data_tidak_benar']
 
 /**
- * Nobody is refused or removed before a meeting on that case has met her needs. Every step that does either calls this.
- * Problems: akomodasi.belum_terpenuhi; for the village akomodasi.perlu_kunjungan, which names no need.
+ * Nobody is refused or removed before a meeting on that case has met her needs. Every step that does either has this as its
+ * `waitsFor`. The village's code names no need.
  */
-export async function requireNeedsMet(act: Act, perkara: NeedsCase, alasan?: unknown): Promise<void> {
+export async function whyUnheard(
+  act: Act,
+  perkara: NeedsCase,
+  alasan?: unknown,
+): Promise<ProblemCode | null> {
   // this reason has a guard of its own
-  if (alasan === 'meninggal') return
-  if ((await findUnmet(act, [perkara])).size === 0 || (await isDead(act, perkara.individu_id))) return
-  const isVillage = NEIGHBOURS.includes(act.actor.peran)
-  throw new Problem(isVillage ? 'akomodasi.perlu_kunjungan' : 'akomodasi.belum_terpenuhi')
+  if (alasan === 'meninggal') return null
+  if ((await findUnmet(act, [perkara])).size === 0 || (await isDead(act, perkara.individu_id))) return null
+  return NEIGHBOURS.includes(act.actor.peran) ? 'akomodasi.perlu_kunjungan' : 'akomodasi.belum_terpenuhi'
+}
+
+/** The same for an act whose only outcome with a reason is the refusal. */
+export async function whyRefusalWaits(
+  act: Act,
+  { perkara, input }: { perkara: NeedsCase; input: object },
+): Promise<ProblemCode | null> {
+  return 'alasan' in input ? whyUnheard(act, perkara, input.alasan) : null
 }
 
 /** The needs that no meeting on the case has met, for the cases that have any. */
 export async function findUnmet(act: Act, cases: readonly NeedsCase[]): Promise<Map<string, Need[]>> {
   const binding = await findBinding(act, cases)
-  const meetings = await findPertemuan(act, 'hasil', [...binding.keys()])
+  const read = (): ReturnType<typeof findPertemuan> => findPertemuan(act, 'hasil', [...binding.keys()])
+  // the village reads no meeting, and learns only whether the needs that it may know were met
+  const isVillage = binding.size > 0 && NEIGHBOURS.includes(act.actor.peran)
+  const meetings = await (isVillage ? withScope(act, SCOPE.allCases, read) : read())
   const unmet = [...binding].map(([perkara_id, needs]): [string, Need[]] => {
     const met = new Set(meetings.get(perkara_id)?.flatMap((one) => one.met ?? []))
     return [perkara_id, needs.filter((need) => !met.has(need))]
@@ -40,7 +55,10 @@ export async function findUnmet(act: Act, cases: readonly NeedsCase[]): Promise<
   return new Map(unmet.filter(([, needs]) => needs.length > 0))
 }
 
-/** Problems: usulan.kunjungan_kurang; akomodasi.telepon_bukan_usaha when it lacks only an attempt that could reach her. */
+/**
+ * Problems: usulan.kunjungan_kurang; akomodasi.telepon_bukan_usaha when it lacks only an attempt that could reach her.
+ * A program's search is stored without one: it meets no need, so a refusal waits.
+ */
 export async function requireSearched(
   act: Act,
   perkara: NeedsCase,
@@ -48,6 +66,7 @@ export async function requireSearched(
   isian: string,
 ): Promise<void> {
   if (!isSearchedEnough(visits)) throw new Problem('usulan.kunjungan_kurang', { isian })
+  if (act.mayWait) return
   const needs = (await findBinding(act, [perkara])).get(perkara.perkara_id) ?? []
   if (!isSearchedEnough(visits, takesNoCalls({ needs })))
     throw new Problem('akomodasi.telepon_bukan_usaha', { isian })

@@ -12,7 +12,7 @@ import { getRow } from '../../../core/perkara/perkara-store.ts'
 import { isUuidText, outcomeFields, renameFields, strict } from '../../../core/perkara/read-input.ts'
 import { takeOne } from '../../../core/perkara/recorded/record-step.ts'
 import { recordedSteps, stepsOfAct } from '../../../core/perkara/steps.ts'
-import type { Verdict } from '../../../core/perkara/take.ts'
+import { AWAITED_ANSWERS, type Verdict } from '../../../core/perkara/take.ts'
 import { indikatorOperation } from './indikator-operation.ts'
 import { bnbaOperations } from '../bnba/bnba-operations.ts'
 import { readCase } from '../case/case-store.ts'
@@ -175,7 +175,7 @@ function oneOperation(declared: CaseAct): Operation {
     answer: verdictOf(declared),
     async run(act, { params, body }) {
       requirePart(act, declared)
-      const [verdict] = await takeOne(act, declared, { ...readObject(body), ...params })
+      const [verdict] = await takeOne({ ...act, mayWait: true }, declared, { ...readObject(body), ...params })
       if (verdict?.masalah) throw verdict.masalah
       return verdict && tellVerdict(verdict)
     },
@@ -245,7 +245,7 @@ function officeOperation(declared: ReturnType<typeof officeActsOf>[number]): Ope
     ]),
     answer: verdictOf(declared),
     async run(act, { body }) {
-      const [verdict] = await declared.call(act, readObject(body))
+      const [verdict] = await declared.call({ ...act, mayWait: true }, readObject(body))
       if (verdict?.masalah) throw verdict.masalah
       return verdict ? tellVerdict(verdict) : {}
     },
@@ -287,7 +287,12 @@ function recordBodies(declared: CaseAct, ids: TProperties): TSchema[] {
 
 function verdictOf({ hands = Type.Null() }: AnyAct): TSchema {
   const hasil = Type.Union([hands, Type.Null()])
-  const said = { status: Type.String(), hasil, masalah: ProblemBody }
+  const said = {
+    status: Type.String(),
+    hasil,
+    masalah: ProblemBody,
+    menunggu: Type.Enum([...AWAITED_ANSWERS]),
+  }
   return Type.Object({ perkara_id: Type.String(), ...Type.Partial(Type.Object(said)).properties })
 }
 

@@ -17,6 +17,7 @@ export interface Prepared {
   /** The last step of the case when it was prepared. */
   urutan: number
   petugas_id: string
+  peran: string
   nama: string
   tugas: string
   waktu: Date
@@ -37,12 +38,12 @@ export async function insertPrepared(
   { kind, tindakan }: Pick<CaseAct, 'kind' | 'tindakan'>,
   perkara: PerkaraRow,
   input: CaseInput,
-  refusal: { sebab_penolakan?: string } = {},
+  { noun = 'perkara', ...refusal }: { noun?: string; sebab_penolakan?: string } = {},
 ): Promise<void> {
   const key = await getSubjectKey(act, subjectOf(kind, perkara))
   const row = {
     usul_id: input.peristiwa_id,
-    noun: 'perkara',
+    noun,
     tindakan,
     isi: {},
     isi_enc: act.keystore.encryptField(key, preparedCell(input.peristiwa_id), JSON.stringify(input)),
@@ -58,17 +59,18 @@ export async function insertPrepared(
   await insertRows(act.tx, 'usul_tindakan', [row])
 }
 
-/** Everything that was prepared for a case, oldest first. Only verifikators and heads get any. */
+/** Everything that was prepared for a case, oldest first. Of the noun `perkara`, only verifikators and heads get any. */
 export async function findPrepared(
   act: Act,
   kind: Pick<Kind, 'subject'>,
   perkara: OfCase,
+  noun = 'perkara',
 ): Promise<Prepared[]> {
   const { rows } = await sql<Omit<Prepared, 'input'> & StoredRefusal & { isi_enc: Buffer }>`
-    select u.usul_id, u.tindakan, u.urutan, u.petugas_id, g.nama, u.tugas, u.diambil_pada,
+    select u.usul_id, u.tindakan, u.urutan, u.petugas_id, u.peran, g.nama, u.tugas, u.diambil_pada,
       coalesce(u.diusulkan_pada, u.waktu) as waktu, u.sebab_penolakan, u.sebab_enc, u.untuk, u.isi_enc, u.kode_kabkota
     from usul_tindakan u join petugas g on g.petugas_id = coalesce(u.pengusul_id, u.petugas_id)
-    where u.perkara_id = ${perkara.perkara_id} and u.kode_kabkota = ${perkara.kode_kabkota}
+    where u.perkara_id = ${perkara.perkara_id} and u.kode_kabkota = ${perkara.kode_kabkota} and u.noun = ${noun}
     order by u.urutan, u.waktu, u.diambil_pada nulls last`.execute(act.tx)
   if (rows.length === 0) return []
   const key = await getSubjectKey(act, subjectOf(kind, perkara))

@@ -166,7 +166,9 @@ async function stepCases(
 ): Promise<Bagian[]> {
   if (cases.length === 0) return []
   const perkara = cases.map((one) => ({ ...inputOf(one), perkara_id: one.perkara_id, urutan: one.urutan }))
-  const verdicts = await attempt(act, () => declared.call(act, { peristiwa_id: terima_id, perkara }))
+  const verdicts = await attempt(act, () =>
+    declared.call({ ...act, mayWait: true }, { peristiwa_id: terima_id, perkara }),
+  )
   return cases.map(({ perkara_id }, n) => ({
     kunci: `perkara/${perkara_id}`,
     sebab: (verdicts instanceof Problem ? verdicts : verdicts[n]?.masalah)?.code ?? null,

@@ -1711,6 +1711,7 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     hari: 'date',
     kode_kabkota: 'text',
+    hasil_telepon: 'text',
   },
   panggilan_janji: {
     hari: 'date',
