@@ -38,9 +38,11 @@ export function addPanggilanRoutes(app: FastifyInstance, deps: OfficeDeps): void
     async (request, reply) => {
       const { cara, hasil } = request.body
       const sent = { perkara_id: request.params.usulan_id.toLowerCase(), cara, hasil }
-      await runAdapted(deps, request, USULAN_CODES, (act) =>
-        takeHanded(act, recordPanggilan, { ...sent, peristiwa_id: uuid7(act.now) }),
+      const [verdict] = await runAdapted(deps, request, USULAN_CODES, (act) =>
+        recordPanggilan.call({ ...act, mayWait: true }, { ...sent, peristiwa_id: uuid7(act.now) }),
       )
+      // this answer has no body
+      if (verdict?.menunggu) void reply.header('Setara-Menunggu', verdict.menunggu)
       return reply.code(204).send()
     },
   )

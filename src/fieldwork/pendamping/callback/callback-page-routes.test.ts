@@ -3,6 +3,7 @@ import { after, test } from 'node:test'
 import { sendOffice } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import { createWholeApp } from '../../../../test/support/whole-app.ts'
 import { act, createRegency } from '../../../../test/support/regency.ts'
 import {
   createPendampingForTest,
@@ -10,6 +11,7 @@ import {
   dampinganOf,
 } from '../../../../test/support/citizen/pendamping.ts'
 import { openTicket } from '../../../administration/akses/ticket/holder.ts'
+import { createToken } from '../../../core/petugas/token-store.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { commitPanggilan, drawPanggilan } from './draw-callbacks.ts'
 import { panggilanPetugasRoutes } from './callback-page-routes.tsx'
@@ -22,6 +24,13 @@ const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)
 const ask = createOfficeClient(regency, panggilanPetugasRoutes({ ...regency.setara, wilayah: loadWilayah() }))
+const { app } = createWholeApp(regency, 'contoh')
+after(() => app.close())
+const token = await act(regency, 'sistem', (a) =>
+  createToken(a, { petugas_id: regency.petugas.budi, hari: 30 }),
+)
+const post = (url: string, payload: object) =>
+  app.inject({ method: 'POST', url, payload, headers: { authorization: `Bearer ${token}` } })
 const ningsih = await createPendampingForTest(regency, 'Bu Ningsih')
 const { berkas } = regency.setara
 const satu = await dampingi(regency, berkas, ningsih, dampinganOf('Bu Sariyem'))
@@ -100,7 +109,7 @@ test('a contradiction stays on the list for follow-up, and the client can withdr
   assert.doesNotMatch((await ask('budi', 'GET', url(dua))).body, /Cabut persetujuan/)
 })
 
-test('nobody is told to telephone a client who signs or only writes, and such a call counts for nothing', async () => {
+test('nobody is told to telephone a client who signs or only writes, and a program’s answer by telephone waits for her own', async () => {
   const { klien, persetujuan } = dampinganOf('x')
   for (const [nama, change, instruction, cara] of [
     ['Bu Wati', { needs: ['isyarat'] }, /isyarat/, 'video'],
@@ -116,16 +125,30 @@ test('nobody is told to telephone a client who signs or only writes, and such a 
     assert.match(/Sebelum menghubunginya.*?<\/ul>/s.exec(body)?.[0] ?? '', instruction)
     assert.match(body, /1111 \(jangan telepon suara\)/)
     assert.doesNotMatch(body, /value="telepon"/)
-    const call = (hasil: string) => {
-      const said = { peristiwa_id: uuidFrom(nama, hasil), perkara_id, cara: 'telepon', hasil }
-      return sendOffice(regency, 'budi', recordPanggilan, said)
-    }
-    await call('tidak_terhubung')
-    for (const hasil of ['sesuai', 'tidak_sesuai'])
-      await assert.rejects(call(hasil), { code: 'masukan.tidak_sah' })
+    const sent = (hasil: string) => ({
+      peristiwa_id: uuidFrom(nama, hasil),
+      perkara_id,
+      cara: 'telepon',
+      hasil,
+    })
+    const call = async (hasil: string) =>
+      (await post('/api/v1/panggilan/recordPanggilan', sent(hasil))).json()
+    assert.deepEqual(await call('tidak_terhubung'), {})
+    const asPage = sendOffice(regency, 'budi', recordPanggilan, sent('sesuai'))
+    await assert.rejects(asPage, { code: 'masukan.tidak_sah' })
     const list = (await ask('budi', 'GET', PANGGILAN)).body
     assert.match(list, /Belum dihubungi; jangan telepon/)
     assert.doesNotMatch(list, /Belum terhubung/)
+    assert.deepEqual(await call('sesuai'), { perkara_id: '', menunggu: 'panggilan' })
+    const former = await post(`/panggilan/${perkara_id}`, {
+      cara: 'telepon',
+      hasil: 'tidak_sesuai',
+    })
+    assert.deepEqual([former.statusCode, former.headers['setara-menunggu']], [204, 'panggilan'])
+    const held = (await ask('budi', 'GET', url(client))).body
+    assert.match(held, /lewat telepon \(Tidak sesuai\) mungkin dari orang lain/)
+    assert.doesNotMatch(held, /Cabut persetujuan/)
+    assert.equal(await waiting(), 1)
     assert.equal((await ask('budi', 'POST', url(client), { cara, hasil: 'sesuai' })).statusCode, 303)
     assert.equal(await waiting(), 0)
   }
@@ -139,4 +162,8 @@ test('a client with another need may be telephoned, and the verifier reads it fi
     (await ask('budi', 'GET', url(client))).body,
     /Sebelum menghubunginya.*Pak Netra.*value="telepon"/s,
   )
+  const { perkara_id } = client
+  const sent = { peristiwa_id: uuidFrom(perkara_id), perkara_id, cara: 'telepon', hasil: 'sesuai' }
+  assert.deepEqual((await post('/api/v1/panggilan/recordPanggilan', sent)).json(), {})
+  assert.equal(await waiting(), 0)
 })

@@ -85,7 +85,9 @@ function PanggilanTable({
 }
 
 /** A voice call to somebody who takes none is no attempt. */
-function sayState({ hasil, cara, waktu, akomodasi }: ReadableCall): string {
+function sayState({ hasil, hasil_telepon, cara, waktu, akomodasi }: ReadableCall): string {
+  if (hasil_telepon && hasil === 'tidak_terhubung')
+    return `Jawaban lewat telepon (${RESULT_WORDS[hasil_telepon].text}) mungkin dari orang lain. Tanyakan kepadanya sendiri; jangan telepon`
   const isUntried = hasil === null || (hasil === 'tidak_terhubung' && cara === 'telepon')
   if (isUntried && takesNoCalls(akomodasi)) return 'Belum dihubungi; jangan telepon'
   if (hasil === null || waktu === null) return 'Belum dipanggil'

@@ -25,6 +25,8 @@ export interface ReadableCall extends Panggilan {
   individu_id: string
   hasil: (typeof CALL_RESULTS)[number] | null
   cara: (typeof CALL_WAYS)[number] | null
+  /** What somebody said on the telephone of a client who takes no voice calls. */
+  hasil_telepon: (typeof CALL_RESULTS)[number] | null
   /** When the result was recorded. */
   waktu: Date | null
   /** The client has withdrawn the consent. */
@@ -39,7 +41,7 @@ interface Row extends Omit<ReadableCall, 'akomodasi'> {
 }
 
 const COLUMNS = sql`b.perkara_id, p.individu_id, t.tiket, p.kode_desa, b.sebab, b.created_at, b.hasil, b.cara, b.waktu,
-  p.dicabut_pada is not null as "isDicabut", p.cara = 'video_isyarat' or p.bahasa = 'inl' as "isSigned"
+  b.hasil_telepon, p.dicabut_pada is not null as "isDicabut", p.cara = 'video_isyarat' or p.bahasa = 'inl' as "isSigned"
   from panggilan_balik b
   join persetujuan p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
   join tiket t on t.perkara_id = b.perkara_id and t.kode_kabkota = b.kode_kabkota and t.sebagai = 'pembuat'`
@@ -103,31 +105,50 @@ export function waysOf({ akomodasi }: Pick<ReadableCall, 'akomodasi'>): (typeof 
   return CALL_WAYS.filter((cara) => cara !== 'telepon' || !takesNoCalls(akomodasi))
 }
 
-/**
- * Records the client's answer, or that the client was not reached; then another call is due. The case itself does not
- * change: an officer follows up a contradiction. Problems: panggilan.tidak_ada; masukan.tidak_sah for an answer by
- * telephone from a client who takes no voice calls.
- */
-export const recordPanggilan = defineOfficeAct('panggilan', 'recordPanggilan', {
+const declared = defineOfficeAct('panggilan', 'recordPanggilan', {
   correction: { final: 'tugas' },
   oleh: [PERAN_PANGGILAN],
   fields: { perkara_id: Uuid, cara: Type.Enum([...CALL_WAYS]), hasil: Type.Enum([...CALL_RESULTS]) },
   async run(act, { perkara_id, cara, hasil }) {
     const panggilan = await getPanggilan(act, perkara_id)
     const { individu_id: subject_id, kode_desa } = panggilan
-    if (hasil !== 'tidak_terhubung' && !waysOf(panggilan).includes(cara))
+    const isHeld = hasil !== 'tidak_terhubung' && !waysOf(panggilan).includes(cara)
+    if (isHeld && !act.mayWait)
       throw new Problem('masukan.tidak_sah', {}, undefined, { cara: 'galat.tanpa_telepon' })
     const kode_kabkota = kode_desa.slice(0, 4)
     requireDuty(act, kode_kabkota)
     const { numAffectedRows } = await sql`
-      update panggilan_balik b set cara = ${cara}, hasil = ${hasil}, petugas_id = ${act.actor.petugas_id},
+      update panggilan_balik b set cara = ${cara}, hasil = ${isHeld ? 'tidak_terhubung' : hasil},
+        hasil_telepon = ${isHeld ? hasil : panggilan.hasil_telepon}, petugas_id = ${act.actor.petugas_id},
         tugas = ${tugasFor(act, { kode_desa }, { syarat: '' })}, waktu = ${act.now}
       where b.perkara_id = ${perkara_id} and b.kode_kabkota = ${kode_kabkota} and ${WAITS}`.execute(act.tx)
     if (numAffectedRows !== 1n) throw new Problem('panggilan.tidak_ada')
     const jenis = 'usulan.record_panggilan'
-    await recordAudit(act, { jenis, kode_kabkota, subject_id, perkara_id, isi: { cara, hasil } })
+    await recordAudit(act, {
+      jenis,
+      kode_kabkota,
+      subject_id,
+      perkara_id,
+      isi: { cara, hasil, ...(isHeld && { menunggu: true }) },
+    })
   },
 })
+
+/**
+ * Records the client's answer, or that the client was not reached; then another call is due. The case itself does not
+ * change: an officer follows up a contradiction. An answer by telephone for a client who takes no voice calls may be
+ * somebody else's: a program's is kept beside the call-back, which stays open. Problems: panggilan.tidak_ada;
+ * masukan.tidak_sah for such an answer from a page.
+ */
+export const recordPanggilan: typeof declared = {
+  ...declared,
+  async call(act, sent) {
+    const verdicts = await declared.call(act, sent)
+    if (!('perkara_id' in sent && 'hasil' in sent) || sent.hasil === 'tidak_terhubung') return verdicts
+    const { hasil } = await getPanggilan(act, String(sent.perkara_id))
+    return hasil === sent.hasil ? verdicts : [{ perkara_id: '', menunggu: 'panggilan' }]
+  },
+}
 
 export const callBacksWork: Work = defineWork('panggilan', {
   cost: { kind: 'jawab', class: 'task', unit: 'family', minutes: 10 },
