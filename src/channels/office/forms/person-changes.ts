@@ -4,6 +4,7 @@ import { tellDesil } from '../../../core/penduduk/desil.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { findFakta, openIndividu } from '../../../core/penduduk/open-individu.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
+import { findUsul } from '../../../core/perkara/approval/usul-store.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
@@ -13,6 +14,7 @@ import {
   findFamilyRank,
   findPerson,
   findRecordBulk,
+  isRequestUnasked,
   mayOpen,
   type Person,
 } from '../../../records/individu/public.ts'
@@ -57,10 +59,13 @@ export const PERSON_CHANGES: Readonly<Record<string, ReadChanges>> = {
   recordKuasa: forPerson(async (act, { individu_id, kode_kabkota }, isi) => {
     const held = (await findKuasa(act, { kode_kabkota, individuIds: [individu_id] })).get(individu_id)
     const before = held?.isLapsed ? undefined : held
+    const after = await formatHandover(act, String(isi['cara_terima']), isi['wakil_id'])
+    const usul = await findUsul(act, String(isi['peristiwa_id']))
+    const waits = usul !== null && (await isRequestUnasked(act, usul))
     return {
       cells: [
         await formatHandover(act, before?.cara_terima ?? 'sendiri', before?.wakil?.individu_id),
-        await formatHandover(act, String(isi['cara_terima']), isi['wakil_id']),
+        waits ? `${after} (${say('kuasa.ditunda')})` : after,
       ],
     }
   }),

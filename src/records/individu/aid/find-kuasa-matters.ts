@@ -8,26 +8,47 @@ import { dueAfter } from '../../../core/work/work.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findRecordBulk, type Person } from '../open-person.ts'
 import { findPaid, type Paid } from './find-paid.ts'
+import { findHeldKuasa, type HeldKuasa } from './held-kuasa.ts'
 import { isPaidSql } from '../../../core/kepesertaan/denied-reports.ts'
 import { findProposedSubjects } from '../../../core/perkara/approval/find-proposed.ts'
 
 /**
  * A handover that waits for an officer. `antar`: she cannot come, or has stopped her collector. `sendirian`: she is to be seen
  * alone, and somebody collects for her; `keluarga`: a relative is the family's payee. `tanya`: a collector was paid for the first time.
+ * `ditunda`: two officers have agreed to a handover, and nobody has asked her alone.
  */
 export interface KuasaMatter {
-  sebab: 'antar' | 'sendirian' | 'keluarga' | 'tanya'
+  sebab: 'antar' | 'sendirian' | 'keluarga' | 'tanya' | 'ditunda'
   person: Person
   /** Who collects for her, or is paid for the family. */
   other_id: string | undefined
+  held?: HeldKuasa
   due: Date
 }
 
 const DECIDE_DAYS = 3
 const ASK_DAYS = 30
 
-/** Of people who have aid to collect, the earliest due date first. Not those for whom a case or the head's approval waits. */
+/** One for each person, the earliest due date first. */
 export async function findKuasaMatters(act: Act, kode_kabkota: string): Promise<KuasaMatter[]> {
+  const all = [...(await findOfPaid(act, kode_kabkota)), ...(await findOfHeld(act, kode_kabkota))]
+  const newest = new Map(all.map((one) => [one.person.individu_id, one]))
+  return [...newest.values()].toSorted((a, b) => a.due.getTime() - b.due.getTime())
+}
+
+async function findOfHeld(act: Act, kode_kabkota: string): Promise<KuasaMatter[]> {
+  const matters: KuasaMatter[] = []
+  for (const held of (await findHeldKuasa(act)).filter((one) => one.kode_kabkota === kode_kabkota)) {
+    const [person] = await findRecordBulk(act, [held.isi.individu_id])
+    const due = dueAfter(held.waktu, DECIDE_DAYS)
+    if (person?.status_hidup === 'hidup')
+      matters.push({ sebab: 'ditunda', person, other_id: held.isi.wakil_id, held, due })
+  }
+  return matters
+}
+
+/** Of people who have aid to collect. Not those for whom a case or the head's approval waits. */
+async function findOfPaid(act: Act, kode_kabkota: string): Promise<KuasaMatter[]> {
   const needs = await findHandoverNeeds(act, kode_kabkota)
   const collected = await findFirstCollected(act, kode_kabkota)
   const ids = [...new Set([...needs.keys(), ...collected.keys()])]
@@ -40,7 +61,7 @@ export async function findKuasaMatters(act: Act, kode_kabkota: string): Promise<
   const individuIds = [...paid].flatMap(([id, { relative_id }]) => [id, relative_id ?? []].flat())
   const kuasa = await addAsked(act, kode_kabkota, await findKuasa(act, { kode_kabkota, individuIds }), needs)
   const children = await findUnderAge(act, { kode_kabkota, individuIds: [...paid.keys()] })
-  const matters = people.flatMap((person): KuasaMatter[] => {
+  return people.flatMap((person): KuasaMatter[] => {
     const { individu_id: id, records } = person
     const aid = paid.get(id)
     if (!aid) return []
@@ -58,7 +79,6 @@ export async function findKuasaMatters(act: Act, kode_kabkota: string): Promise<
     const days = [aid.since, ...[said?.askedAt, first?.stoppedAt].map((at) => (at ? dateOf(at) : ''))]
     return [{ sebab, person, other_id, due: dueAfter(days.toSorted().at(-1) || act.now, DECIDE_DAYS) }]
   })
-  return matters.toSorted((a, b) => a.due.getTime() - b.due.getTime())
 }
 
 interface Facts {
@@ -113,12 +133,14 @@ async function findBusy(act: Act, kode_kabkota: string): Promise<Set<string>> {
   return new Set([...proposed, ...(await findRequesting(act, kode_kabkota))])
 }
 
-/** Those from whose page a request about the handover is open. */
-export async function findRequesting({ tx }: Act, kode_kabkota: string): Promise<string[]> {
+/** Those from whose page a request about the handover is open, or was open at that moment. */
+export async function findRequesting({ tx }: Act, kode_kabkota: string, at?: Date): Promise<string[]> {
+  const isOpen = at
+    ? sql`p.created_at <= ${at} and (p.tenggat is not null or exists (select e.urutan from peristiwa e
+        where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota and e.waktu > ${at}))`
+    : sql`p.tenggat is not null`
   const { rows } = await sql<{ individu_id: string }>`
     select p.individu_id from perubahan u join perkara p on p.perkara_id = u.perkara_id and p.kode_kabkota = u.kode_kabkota
-    where u.kode_kabkota = ${kode_kabkota} and u.cara_diminta is not null and p.tenggat is not null`.execute(
-    tx,
-  )
+    where u.kode_kabkota = ${kode_kabkota} and u.cara_diminta is not null and ${isOpen}`.execute(tx)
   return rows.map(({ individu_id }) => individu_id)
 }

@@ -81,8 +81,10 @@ export function kuasaAddress(individu_id: string, cara_terima?: Handover, wakil_
   return `/petugas/individu/recordKuasa?${new URLSearchParams(values)}`
 }
 
-function addressOfMatter({ sebab, person: { individu_id }, other_id }: KuasaMatter): string {
+function addressOfMatter({ sebab, person: { individu_id }, other_id, held }: KuasaMatter): string {
   switch (sebab) {
+    case 'ditunda':
+      return kuasaAddress(individu_id, held?.isi.cara_terima, other_id)
     case 'antar':
       return kuasaAddress(individu_id, 'diantar')
     case 'sendirian':

@@ -8,6 +8,7 @@ import type { Cell, Section } from '../../../core/perkara/look.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { NEIGHBOURS } from '../../../platform/db/protection.ts'
 import { say } from '../../../platform/lib/language.ts'
+import { findHeldKuasa } from './held-kuasa.ts'
 import { findRecord, mayOpen, type Person } from '../open-person.ts'
 
 /** How the aid of these people is handed over, where they don't collect it themselves. Not for the village. */
@@ -34,11 +35,20 @@ export async function lookKuasa(act: Act, people: readonly Person[]): Promise<Se
       dateOf(kuasa.waktu),
     ])
   }
+  const records = people.flatMap((one) => one.records)
+  const mayAsk = ['verifikator', 'kepala_opd'].includes(act.actor.peran)
+  for (const { isi, waktu } of mayAsk ? await findHeldKuasa(act, records) : [])
+    rows.push([
+      shownName(await findFakta(act, isi.individu_id)),
+      { text: say(`cara_terima.${isi.cara_terima}`), tag: say('kuasa.ditunda'), tone: 'warn' },
+      await formatWakil(act, { wakil: isi.wakil_id ? await findFakta(act, isi.wakil_id) : null }),
+      dateOf(waktu),
+    ])
   const columns = [say('nama'), say('cara_terima'), say('wakil_id'), say('label.pada')]
   return rows.length === 0 ? [] : [{ title: say('kuasa.judul'), columns, rows }]
 }
 
-async function formatWakil(act: Act, { wakil }: Kuasa): Promise<string> {
+async function formatWakil(act: Act, { wakil }: Pick<Kuasa, 'wakil'>): Promise<string> {
   if (!wakil) return ''
   const isOpen = await mayOpen(act, await findRecord(act, wakil.individu_id))
   return isOpen ? shownName(wakil) : say('catatan_bantuan.tanpa_nama')

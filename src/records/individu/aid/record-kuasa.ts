@@ -9,7 +9,7 @@ import { findFakta, findFaktaBulk, lockIndividu } from '../../../core/penduduk/o
 import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
 import { isUnderAge } from '../../../core/penduduk/penerima.ts'
 import { dateOf, periodeOf } from '../../../core/periode/wib.ts'
-import { defineOfficeAct, type OfficeInput } from '../../../core/perkara/act.ts'
+import { defineOfficeAct, type OfficeInput, type Sent } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { FindChoices } from '../../../core/perkara/look.ts'
 import { findByNumber } from '../../../core/perkara/citizen/find-by-number.ts'
@@ -23,7 +23,12 @@ import { NomorOrang } from '../keluarga/change-keluarga.ts'
 import { findPerson, findRecord, findRecordBulk, mayOpen, openPerson, type Person } from '../open-person.ts'
 import { chooseFamily } from '../keluarga/split-keluarga.ts'
 import { findAwaited } from '../../../core/penduduk/awaited.ts'
+import { endUsul, findUsul, type Usul } from '../../../core/perkara/approval/usul-store.ts'
+import { attempt } from '../../../core/perkara/attempt.ts'
+import type { Verdict } from '../../../core/perkara/take.ts'
+import { findSenderToday, runFor } from '../../../core/petugas/run-for.ts'
 import { findRequesting } from './find-kuasa-matters.ts'
+import { findHeldKuasa, holdKuasa } from './held-kuasa.ts'
 
 const FIELDS = {
   individu_id: Uuid,
@@ -43,13 +48,22 @@ const declared = defineOfficeAct('individu', 'recordKuasa', {
     const person = await findPerson(act, input.individu_id)
     if (input.wakil_id !== undefined) await findPerson(act, input.wakil_id)
     await requireFit(act, person, input)
-    await requireAsked(act, person, input)
+    const isToAsk = await isUnasked(act, person, input)
+    if (isToAsk && act.mayWait) return
+    await requireTrusted(act, person, input)
+    if (isToAsk) throw unfit('ditanya_sendirian', 'galat.tanya_sendirian')
   },
   async run(act, input, first) {
     const { peristiwa_id: kuasa_id, individu_id, cara_terima } = input
     await lockIndividu(act, individu_id)
     const person = await findPerson(act, individu_id)
     const wakil = await requireFit(act, person, input)
+    const proposed = await findUsul(act, kuasa_id)
+    if (await isUnasked(act, person, input, proposed?.waktu)) {
+      await holdKuasa(act, person, input)
+      return
+    }
+    await requireTrusted(act, person, input)
     const { kode_desa, kode_kabkota } = person
     const { rows } = await sql<{ urutan: number }>`
       select coalesce(max(urutan), 0) + 1 as urutan from kuasa
@@ -95,11 +109,54 @@ const NOTICES = {
 export const recordKuasa: typeof declared = {
   ...declared,
   async call(act, sent) {
-    if (!('nomor_wakil' in sent) || 'wakil_id' in sent) return declared.call(act, sent)
+    if (!('nomor_wakil' in sent) || 'wakil_id' in sent) return callKuasa(act, sent)
     const { nomor_wakil, ...others } = sent
     const named = { ...others, wakil_id: await findByNumber(act, String(nomor_wakil)) }
-    return declared.call(act, named.wakil_id === null ? sent : named)
+    return callKuasa(act, named.wakil_id === null ? sent : named)
   },
+}
+
+/** Adds to the answer that the handover waits until she has been asked alone. */
+async function callKuasa(act: Act, sent: Sent): Promise<Verdict[]> {
+  const { peristiwa_id = '' } = sent
+  const isNew = (await findUsul(act, peristiwa_id)) === null
+  const verdicts = await declared.call(act, sent)
+  const usul = await findUsul(act, peristiwa_id)
+  if (!usul) return verdicts
+  if (isNew && (await settleHeldKuasa(act, usul))) return []
+  const waits = usul.diambil_pada
+    ? (await findHeldKuasa(act)).some(({ isi }) => isi.kuasa_id === usul.usul_id)
+    : await isRequestUnasked(act, usul)
+  return waits ? [{ perkara_id: '', ...verdicts[0], menunggu: 'ditanya_sendirian' }] : verdicts
+}
+
+/** Whether the head's agreement to this request of `recordKuasa` would be held. */
+export async function isRequestUnasked(
+  act: Act,
+  { isi, waktu }: Pick<Usul, 'isi' | 'waktu'>,
+): Promise<boolean> {
+  const input = isi as Input
+  return isUnasked(act, await findRecord(act, input.individu_id), input, waktu)
+}
+
+/**
+ * A new request ends the handovers that are held for her. If she has chosen one of them when asked alone, its head has agreed
+ * already, and the request is confirmed in that name. Returns whether it was.
+ */
+async function settleHeldKuasa(act: Act, usul: Usul): Promise<boolean> {
+  const input = usul.isi as Input
+  const held = await findHeldKuasa(act, (await findRecord(act, input.individu_id)).records)
+  // the database lets officers end their own requests only with a reason
+  for (const one of held)
+    await endUsul(act, one, one.petugas_id === usul.petugas_id ? say('ditunda.diganti') : null)
+  const chosen = held.findLast(
+    ({ isi }) => isi.cara_terima === input.cara_terima && isi.wakil_id === input.wakil_id,
+  )
+  const head = chosen && input.ditanya_sendirian ? await findSenderToday(act, chosen, 'kepala_opd') : null
+  if (!head) return false
+  const confirm = (own: Act): Promise<Verdict[]> => declared.call(own, { peristiwa_id: usul.usul_id })
+  // otherwise the request waits for a head, as any other
+  return !((await attempt(act, () => runFor(act, head, confirm))) instanceof Problem)
 }
 
 /** Returns the facts of who is named. */
@@ -117,7 +174,6 @@ async function requireFit(act: Act, person: Person, input: Input): Promise<Indiv
   const wakil = await findRecord(act, wakil_id)
   const fakta = await findFakta(act, wakil.individu_id)
   if (!(await canCollect(act, person, wakil, fakta))) throw unfit('nomor_wakil', 'galat.wakil_tidak_bisa')
-  await requireTrusted(act, person, wakil.individu_id, input)
   return fakta
 }
 
@@ -139,21 +195,27 @@ export async function canCollect(
   )
 }
 
-/** For somebody who is to be seen alone, no relative collects. The register knows only some, so the officer asks her too. */
-async function requireTrusted(act: Act, person: Person, wakil_id: string, input: Input): Promise<void> {
-  const { individu_id, kode_kabkota } = person
-  const said = (await findHandoverNeeds(act, kode_kabkota, [individu_id])).get(individu_id)
-  if (!said?.needs.includes('sendirian')) return
-  if (await areRelatives(act, kode_kabkota, individu_id, wakil_id))
+/** For somebody who is to be seen alone, no relative collects. */
+async function requireTrusted(act: Act, person: Person, { wakil_id }: Input): Promise<void> {
+  if (wakil_id === undefined || !(await isSeenAlone(act, person))) return
+  if (await areRelatives(act, person.kode_kabkota, person.individu_id, wakil_id))
     throw unfit('nomor_wakil', 'galat.wakil_kerabat')
-  if (!input.ditanya_sendirian) throw unfit('ditanya_sendirian', 'galat.tanya_sendirian')
 }
 
-/** A relative may have sent the request with her key: to collect for her, or to end her delivery. */
-async function requireAsked(act: Act, { records, kode_kabkota }: Person, input: Input): Promise<void> {
-  if (input.cara_terima === 'diantar' || input.ditanya_sendirian) return
-  const requesting = await findRequesting(act, kode_kabkota)
-  if (records.some((id) => requesting.includes(id))) throw unfit('ditanya_sendirian', 'galat.tanya_sendirian')
+/**
+ * She is to be seen alone, and the register knows only some of her relatives. Or a relative may have sent the request with her
+ * key: to collect for her, or to end her delivery. `at`: when the first officer proposed it.
+ */
+async function isUnasked(act: Act, person: Person, input: Input, at?: Date): Promise<boolean> {
+  if (input.cara_terima === 'diantar' || input.ditanya_sendirian) return false
+  if (input.wakil_id !== undefined && (await isSeenAlone(act, person))) return true
+  const requesting = await findRequesting(act, person.kode_kabkota, at)
+  return person.records.some((id) => requesting.includes(id))
+}
+
+async function isSeenAlone(act: Act, { individu_id, kode_kabkota }: Person): Promise<boolean> {
+  const said = (await findHandoverNeeds(act, kode_kabkota, [individu_id])).get(individu_id)
+  return said?.needs.includes('sendirian') === true
 }
 
 function unfit(field: keyof Input, fault: string): Problem {

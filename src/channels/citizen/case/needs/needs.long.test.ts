@@ -19,6 +19,9 @@ import { findKuasaOrAsked } from '../../../../core/kepesertaan/payee/asked-deliv
 import { findNeeds, type NewEntry, recordNeeds } from '../../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { findFakta } from '../../../../core/penduduk/open-individu.ts'
 import { issueKartu } from '../../../../records/individu/keluarga/kartu.ts'
+import { kuasaWork } from '../../../../records/individu/aid/kuasa-work.ts'
+import { recordKuasa } from '../../../../records/individu/aid/record-kuasa.ts'
+import { readItems } from '../../../../core/work/read-work.ts'
 import { sealIndividu } from '../../../../records/individu/protection/seal-individu.ts'
 import { followWaiting } from '../../../../records/perubahan/follow-perubahan.ts'
 import { requestPerubahan } from '../../../../records/perubahan/submit-perubahan.ts'
@@ -79,14 +82,16 @@ async function cardOf({ individu_id }: Someone): Promise<Ticket> {
   return { tiket: card?.hasil?.tiket ?? '', pin: card?.hasil?.pin ?? '' }
 }
 
-/** '' once both officers have agreed; otherwise the refusal. */
+/** '' once it holds; otherwise what it waits for, or the refusal. */
 async function arrange({ individu_id }: Someone, input: object): Promise<string> {
   await tick()
   const [url, peristiwa_id] = ['/api/v1/individu/recordKuasa', randomUUID()]
   const first = await ask('budi', 'POST', url, { peristiwa_id, individu_id, ...input })
   if (first.statusCode !== 200) return first.body
-  assert.equal((await ask('hendra', 'POST', url, { peristiwa_id })).statusCode, 200)
-  return ''
+  const second = await ask('hendra', 'POST', url, { peristiwa_id })
+  assert.equal(second.statusCode, 200, second.body)
+  assert.equal(second.json().menunggu, first.json().menunggu)
+  return second.json().menunggu ?? ''
 }
 
 /** How the bank's list says to hand over each of these rows. */
@@ -240,7 +245,8 @@ test('who cannot leave home is listed with her twin, never as collecting herself
   // a relative with her key
   await request(key, 'sendiri')
   assert.equal(await cellOf(her), 'diantar')
-  assert.match(await arrange(her, { cara_terima: 'sendiri' }), /ditanya_sendirian/)
+  assert.match(await arrange(her, { cara_terima: 'sendiri' }), /^ditanya_sendirian/)
+  assert.equal(await cellOf(her), 'diantar')
   assert.equal(await arrange(her, { cara_terima: 'sendiri', ditanya_sendirian: true }), '')
   assert.equal(await cellOf(her), 'sendiri')
 })
@@ -260,7 +266,9 @@ test('a collector is only requested, is stopped at once by her own key alone, an
   const { urusan, page } = await openNewest()
   assert.match(page, /Belum diputuskan.*Cucu saya/)
   assert.match((await ask('budi', 'GET', `/petugas/kasus/${urusan}`)).body, /cara_terima=diambilkan/)
-  assert.match(await arrange(her, collector), /ditanya_sendirian/)
+  assert.match(await arrange(her, collector), /^ditanya_sendirian/)
+  assert.equal(await cellOf(her), 'sendiri')
+  assert.match((await openNewest()).page, /Belum diputuskan/)
   assert.equal(await arrange(her, { ...collector, ditanya_sendirian: true }), '')
   assert.match((await openNewest()).page, /Sudah dicatat/)
   await request(await cardOf(her), 'sendiri')
@@ -290,7 +298,7 @@ test('with "see me alone" his brother collects no more, and somebody else only o
   await save(key, ['mudah'])
   assert.equal(await cellOf(him), 'sendiri')
   assert.match(await arrange(him, brother), /nomor_wakil/)
-  assert.match(await arrange(him, friend), /ditanya_sendirian/)
+  assert.match(await arrange(him, friend), /^ditanya_sendirian/)
   assert.equal(await arrange(him, { ...friend, ditanya_sendirian: true }), '')
   assert.equal(await cellOf(him), 'diambilkan Pak Kawan')
   assert.equal(await workOf('Kang Asep'), '')
@@ -303,6 +311,96 @@ test('with "see me alone" his brother collects no more, and somebody else only o
   assert.match(await workOf('Kang Asep'), /apakah uangnya sampai/)
   assert.equal(await arrange(him, { ...friend, ditanya_sendirian: true }), '')
   assert.equal(await workOf('Kang Asep'), '')
+})
+
+const KUASA = '/api/v1/individu/recordKuasa'
+
+async function createUnasked(nama: string) {
+  const her = await createFamily(regency, `Bu ${nama}`, DESA, { ...AID, others: [`Ipar ${nama}`] })
+  const { individu_id } = her
+  const wakil_id = (await createFamily(regency, `Kawan ${nama}`, DESA)).individu_id
+  await hear(her, { needs: ['sendirian'] })
+  const sent = { individu_id, cara_terima: 'diambilkan', wakil_id }
+  const notices = `select kode from kabar where individu_id = $1 and kode like 'kuasa.%'`
+  return {
+    her,
+    sent,
+    propose: (more: object) => ask('budi', 'POST', KUASA, { peristiwa_id: randomUUID(), ...sent, ...more }),
+    countNotices: async () => (await testDb.owner.query(notices, [individu_id])).rowCount,
+    findDue: async () =>
+      (await act(regency, 'budi', (a) => readItems(a, kuasaWork))).find(
+        (one) => one.individu_id === individu_id,
+      )?.due,
+  }
+}
+
+test('a program names a collector unasked: nothing changes until she has chosen him alone, and the head is not asked twice', async () => {
+  const { her, sent, propose, countNotices, findDue } = await createUnasked('Tunda')
+  const peristiwa_id = randomUUID()
+  const asPage = act(regency, 'budi', (a) => recordKuasa.call(a, { peristiwa_id, ...sent }))
+  await assert.rejects(asPage, { code: 'masukan.tidak_sah' })
+  const waits = { perkara_id: '', menunggu: 'ditanya_sendirian' }
+  assert.deepEqual((await propose({ peristiwa_id })).json(), { ...waits, status: 'diusulkan' })
+  assert.match((await ask('hendra', 'GET', '/petugas/usul_tindakan')).body, /Kawan Tunda \(belum berlaku/)
+  for (let n = 0; n < 2; n += 1)
+    assert.deepEqual((await ask('hendra', 'POST', KUASA, { peristiwa_id })).json(), waits)
+  await propose({ peristiwa_id })
+  assert.deepEqual([await listed('Bu Tunda'), await countNotices()], [['sendiri'], 0])
+  assert.doesNotMatch(await read(await giveOwnTicket(regency, her)), /Kawan Tunda/)
+  const page = `/petugas/individu/${her.individu_id}?keperluan=diperiksa`
+  assert.match((await ask('hendra', 'GET', page)).body, /belum berlaku.*Kawan Tunda/s)
+  assert.doesNotMatch((await ask('rina', 'GET', page)).body, /belum berlaku|Kawan Tunda/)
+  assert.equal((await findDue())?.toISOString(), '2026-11-15T17:00:00.000Z')
+  assert.match(
+    await workOf('Bu Tunda'),
+    new RegExp(`belum ditanya sendirian.*wakil_id=${sent.wakil_id}`, 's'),
+  )
+  assert.deepEqual((await propose({ ditanya_sendirian: true })).json(), {})
+  assert.deepEqual(
+    [await cellOf(her), await countNotices(), await findDue()],
+    ['diambilkan Kawan Tunda', 1, undefined],
+  )
+})
+
+test('the held collector of somebody who hides follows her answer too', async () => {
+  const { her, sent, propose, findDue } = await createUnasked('Lindung')
+  const sealing = { peristiwa_id: randomUUID(), individu_id: her.individu_id, diminta_oleh: 'diri' }
+  await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
+  assert.equal(await arrange(her, sent), 'ditanya_sendirian')
+  assert.ok(await findDue())
+  assert.deepEqual((await propose({ ditanya_sendirian: true })).json(), {})
+  assert.equal(await cellOf(her), 'diambilkan Kawan Lindung')
+})
+
+test('a held collector is dropped when she chooses otherwise, and the head’s agreement covers nobody else', async () => {
+  const { her, sent, propose, findDue } = await createUnasked('Batal')
+  const relative = { ...sent, wakil_id: her.others[0]?.individu_id }
+  assert.equal(await arrange(her, relative), 'ditanya_sendirian')
+  assert.match((await propose({ ...relative, ditanya_sendirian: true })).body, /nomor_wakil/)
+  assert.ok(await findDue())
+  assert.equal((await propose({ ditanya_sendirian: true })).json().status, 'diusulkan')
+  assert.deepEqual([await cellOf(her), await findDue()], ['sendiri', undefined])
+})
+
+test('a handover waits for a request that was open when it was proposed, and for no later one', async () => {
+  for (const [nama, menunggu] of [
+    ['Dulu', 'ditanya_sendirian'],
+    ['Nanti', undefined],
+  ] as const) {
+    const her = await createFamily(regency, `Bu ${nama}`, DESA, { ...AID, others: [`Anak ${nama}`] })
+    const key = await giveOwnTicket(regency, her)
+    if (menunggu) await request(key, 'diambilkan', 'Anak saya')
+    await tick()
+    const [peristiwa_id, wakil_id] = [randomUUID(), her.others[0]?.individu_id]
+    await ask('budi', 'POST', KUASA, {
+      peristiwa_id,
+      individu_id: her.individu_id,
+      cara_terima: 'diambilkan',
+      wakil_id,
+    })
+    if (!menunggu) await request(key, 'diambilkan', 'Anak saya')
+    assert.equal((await ask('hendra', 'POST', KUASA, { peristiwa_id })).json().menunggu, menunggu)
+  }
 })
 
 test('in a family of five, a signer and a collector change nothing for its aid or for the member who hides', async () => {
