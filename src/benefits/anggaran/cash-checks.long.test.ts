@@ -312,6 +312,8 @@ test('more than a round is missing from rounds that were paid at once, also once
   const made = await decreeFor(regency, 'rina', [juju], { tahun_anggaran: 2031 })
   for (const periode of ['2031-01', '2031-02']) await pay(made, [juju], '2031-02-10', periode)
   const answer = { ...(await sayLess('2031-03-01')), rupiah_kurang: 400_000 }
+  await pay(made, [juju], '2031-03-01')
+  assert.match(await read('budi', SAMPLE_PAGE), /pada hari itu, seluruhnya Rp600\.000/)
   await seal(regency, juju)
   for (const nama of ['hendra', 'budi'] as const) await post(nama, 'pembayaran/resolveTemuan', answer)
   assert.deepEqual(await sumUp(made), [200_000, 400_000])

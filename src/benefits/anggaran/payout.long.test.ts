@@ -318,6 +318,7 @@ test("a child's aid goes to the family's adult, and a programme that a decree st
   await decree(['rina', 'darma'], program)
   const { body } = await ask('rina', 'GET', `/petugas/program/${program}`)
   assert.match(body, /Tahun 2026 selesai[^]*1 dari 2 tahap/)
+  assert.doesNotMatch(body, /masih terutang/, 'the village’s other programme owes, and this one does not')
   assert.doesNotMatch(body, /Buka tahap/)
   await testDb.setJam('2026-12-02T09:00:00+07:00')
   assert.doesNotMatch(await readPage('rina', ''), /Buka tahap/)

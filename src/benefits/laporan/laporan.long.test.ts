@@ -441,6 +441,7 @@ test('a large year shows its stored totals until it is asked to count, and has a
     (await ask('melati', 'GET', `/petugas/program/BPNT/laporan?${query}`)).body
   assert.match(await read(''), /Program ini besar.*Jumlah setahun/s)
   assert.match(await read('hitung=ya'), /Adakah pembayaran/)
+  assert.doesNotMatch(await read('tahun=2024'), /Program ini besar/, 'another year has none of these totals')
   assert.ok(namesIn((await download('melati'))['Penerima 2026-11']).includes('Lipat'))
 })
 

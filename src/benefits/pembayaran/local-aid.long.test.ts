@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { decreeFor, type Made, signDraft } from '../../../test/support/aid/anggaran.ts'
 import { openCase } from '../../../test/support/browser.ts'
+import { findCard } from '../../../test/support/citizen/aid-page.ts'
 import { caseWeb } from '../../../test/support/citizen/case-web.ts'
 import { sendOffice } from '../../../test/support/cases.ts'
 import { createSampleApp } from '../../../test/support/citizen/citizen-app.ts'
@@ -151,6 +152,16 @@ test('a card has neither name nor code of a regency’s programme for families',
   const { body } = await openCase(app, await ticketOf(umi, true))
   assert.match(plain(body), /Bantuan daerah Menerima Jumlahnya belum/)
   assert.ok(!body.includes(program) && !body.includes('TBC'))
+  // what another programme paid her that month is not this one's payment
+  const table = `nik;program;periode;keadaan;tanggal;jumlah\n${umi.nik};BPNT;2026-11;dibayar;2026-11-09;200000`
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  await ask('hendra', 'POST', '/api/v1/pembayaran/recordPembayaran', {
+    peristiwa_id: randomUUID(),
+    berkas_pembayaran,
+  })
+  const paid = (await openCase(app, await ticketOf(umi, true))).body
+  assert.match(plain(findCard(paid, 'BPNT')), /Ada pembayaran/)
+  assert.match(plain(findCard(paid, 'SETEMPAT')), /^(?!.*Ada pembayaran).*Bantuan daerah Menerima/)
 })
 
 test('an earlier release sees none of these notices', async () => {

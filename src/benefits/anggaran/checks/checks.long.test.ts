@@ -122,6 +122,16 @@ test('a draft’s checks stand beside its names and on its card, tell nothing of
   for (const text of ['sebagai Perangkat Desa', '(PNS) di keluarganya', 'Nomor teleponnya'])
     assert.ok(page.includes(text), text)
   assert.doesNotMatch(page, /POLRI|Kusta/)
+  // a decree that nobody has signed is no other aid
+  const unsigned = { anggaran_id: randomUUID() }
+  await post('budi', 'anggaran/createAnggaran', {
+    ...termsOf(2026),
+    ...MONTHS,
+    nama_program: 'Belum Sah',
+    peristiwa_id: unsigned.anggaran_id,
+  })
+  await post('budi', 'anggaran/addPenerima', { ...unsigned, calon_dipilih: [lunas.individu_id] })
+  await post('budi', 'anggaran/freezeKeputusan', unsigned)
   const sent = await propose('rina', anggaran_id)
   assert.deepEqual(await readCard('darma'), [
     'Ada di SK bantuan kabupaten/kota (1) Dobel',

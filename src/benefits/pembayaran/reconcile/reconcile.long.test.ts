@@ -301,6 +301,8 @@ test('a correction or reversal after the closing is an adjustment by what it cha
     sebab_batal_laporan: 'Tidak pernah cair.',
   })
   assert.equal((await totalsOf('hendra')).adjusted, 50_000)
+  await report('2026-12-19', [['Lipat', 'dibayar', 30_000]])
+  assert.equal((await totalsOf('hendra')).adjusted, 80_000, 'what came back before the closing is none')
 })
 
 test('an answer for all of a kind covers nobody who had no such finding then', async () => {
@@ -594,6 +596,8 @@ test('two officers owe a round again, without who was decided alone, paid meanwh
     ])
     return rows.flatMap(({ keluarga_id }) => nameOf(keluarga_id) ?? []).toSorted()
   }
+  // the same failure in another month belongs to another round
+  await report('2027-09-09', [['Diam', 'gagal_omspan', 200_000]], JANUARY)
   assert.match((await sign('hendra')).body, /susulan_bertambah/)
   await decide('hendra', { ...decisionOf('Gagal10', 'dibayar'), periode: SEPTEMBER })
   for (const _ of [1, 2]) assert.ok((await sign('hendra')).statusCode < 300)
@@ -606,6 +610,7 @@ test('two officers owe a round again, without who was decided alone, paid meanwh
   assert.match(body, /Rp6\.200\.000/)
   for (const _ of [1, 2]) assert.equal((await sign('budi')).statusCode, 200)
   assert.deepEqual(await listOwed(), FAILING.slice(2))
+  assert.ok((await listFailed()).includes('Diam'))
   assert.equal((await listWork('hendra', 'susulan_lama')).length, 3)
 })
 

@@ -127,6 +127,8 @@ test('of a payment that comes back in parts only those are owed again, as often 
 test('a part of a quarter that comes back is owed once, and nothing for the rest, of which nobody has spoken', async () => {
   const [row] = await take('PKH', '2026-11', 'semua')
   const quarter = Number(row?.jumlah) / 4000
+  // the transfer that failed and the one that came back are the same money
+  await report('PKH', 'gagal_omspan', 450_000)
   await report('PKH', 'dikembalikan', 450_000)
   await oweAgain('450.000')
   assert.deepEqual(await toPay('PKH', '2026-11'), ['2026-10 150000', '2026-11 150000', '2026-12 150000'])
