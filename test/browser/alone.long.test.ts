@@ -308,11 +308,18 @@ test('Ujang’s insurance works only once BPJS has said so', async () => {
   const answer = { program_jawaban: 'PBI', isi_jawaban: 'menerima', tanggal_jawaban: '2026-12-01' }
   await recordAnswer(site, await typeAnswer(site, 'Ujang', answer), 'SIKS-NG, PBI')
   await reads(site, ujang, 'Status sekarang Disetujui, belum disampaikan ke BPJS')
-  const record = (langkah: string, nomor: string) =>
-    recordOnCase(site, 'Jaminan kesehatan', 'Ujang', { langkah, ...december(nomor) })
-  await record('deliverBpjs.didaftarkan_bpjs', 'TT/3')
+  // the task is the file for BPJS, and not each case in it
+  const sri = await at(site, 'Sri', 'verifikator')
+  await sri.go('Sampaikan keputusan ke BPJS', 'Catat penyampaiannya')
+  await sri.send(december('TT/3'))
+  await agree(site, 'Catat penyampaian berkas ke BPJS')
   await reads(site, ujang, 'Status sekarang Menunggu jawaban BPJS')
-  await record('recordJawabanBpjs.aktif', 'B/9/2026')
+  await at(site, 'Sri', 'verifikator')
+  await sri.go('Tugas', 'Jaminan kesehatan', 'Semua yang berjalan', 'Ujang')
+  await sri.send({ langkah: 'recordJawabanBpjs.aktif', ...december('B/9/2026') })
+  const nining = await at(site, 'Nining')
+  await nining.go('Tugas', 'Jaminan kesehatan', 'Ujang', 'Setujui dan simpan')
+  await site.work()
   await reads(site, ujang, 'Jaminan kesehatan Anda bisa dipakai. Negara yang membayar.')
 })
 

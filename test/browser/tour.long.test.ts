@@ -13,6 +13,7 @@ import type { StoryName } from '../../src/demo/simulasi/month/stage.ts'
 import { ALASAN_TIDAK_LAYAK } from '../../src/core/aturan/alasan.ts'
 import { API, type Daftar, type Ponsel } from '../../src/fieldwork/kiriman/protocol.ts'
 import { findNilaiInside } from '../../src/measures/indikator/find-indikator.ts'
+import { analyzeChanged } from '../support/analyze.ts'
 import { crawl } from '../support/pages/crawl.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
 import { compareMonth } from '../support/recount/compare.ts'
@@ -35,6 +36,7 @@ import { runAct } from '../../src/platform/audit/act.ts'
 import { readMatters } from '../../src/administration/tugas/matters.ts'
 import { listInbox, listLate } from '../../src/administration/tugas/inbox.ts'
 import { DECLARED } from '../../src/main/assembly/features.ts'
+import { isUrbanVillage } from '../../src/core/export/letterhead.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 
 // The three months that `npm start` plays, with fewer families. They are played once, also for the tour's tests at the end.
@@ -98,6 +100,7 @@ before(async () => {
   guest = walkTour(browser, address, GUEST)
   demo = await startDemo(whole, address, PLAN, async (next) => {
     day = next
+    await analyzeChanged(testDb.owner)
     if (next.hari.startsWith(FIRST) && GUEST_SCENES.includes(next.nama)) {
       const page = (await guest.next()).value
       guestSaw = (await page?.locator('main').innerText()) ?? ''
@@ -307,8 +310,12 @@ test("the regency's own aid has a closed round, findings and a round that waits;
     assert.match(page, said)
   assert.doesNotMatch(page, /Menunggu laporan bank/)
   assert.match(await read('operator_desa', `/${cash}`), /✓ Tahap 1 .*Belum diambil 1 Rp300\.000/)
-  assert.match(await read('operator_desa', '?tahun=2027'), /BLT Kelurahan[^(]*\(2026\) Rp[\d.]+ Rp300\.000/)
-  assert.doesNotMatch(await read('operator_desa', `/${cash}`), /Dana Desa|Perkades/)
+  assert.match(
+    await read('operator_desa', '?tahun=2027'),
+    /BLT [^(]*\(2026\) Periksa temuan Rp[\d.]+ Rp300\.000/,
+  )
+  const [desa = ''] = await names('select kode_desa as nama from anggaran where kode_desa is not null')
+  assert.equal(/Dana Desa|Perkades/.test(await read('operator_desa', `/${cash}`)), !isUrbanVillage(desa))
   assert.match(await read('auditor', ''), /Bantuan Lansia/)
   assert.match(await read('auditor', `/${bank}`), /Laporan tahunan/)
   assert.match(await read('auditor', `/${bank}/laporan?tahun=2026`), /1\.160\.000/)

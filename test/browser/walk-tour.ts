@@ -24,7 +24,7 @@ export async function* walkTour(browser: Browser, address: string, walk: Walk): 
   const { bahasa, nama, periode, signed = periode, eligible, paid } = walk
   const page = await (await browser.newContext({ viewport: { width: 1366, height: 768 } })).newPage()
   await page.goto(address + (bahasa === 'en' ? '/en' : '/'))
-  await click(page, `header a:text-is("${textOf(bahasa, 'umum.percontohanTur')}")`)
+  await click(page, `aside a:text-is("${textOf(bahasa, 'umum.percontohanTur')}")`)
   await assertFit(page, 'the demo’s page')
   await click(page, `a:has-text("${textOf(bahasa, 'contoh.depan.mulai')}")`)
   const ticket = await propose(page, nama)
