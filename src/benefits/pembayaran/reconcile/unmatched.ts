@@ -1,5 +1,6 @@
-import { type RawBuilder, sql } from 'kysely'
+import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { byIdsSql, uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import { WITHDRAWN } from '../keadaan.ts'
 import type { StoredReport } from '../laporan/stored-reports.ts'
 import type { Book } from './book.ts'
@@ -9,27 +10,21 @@ import { writeLine, type Written } from './write-line.ts'
 
 type Row = Pick<StoredReport, 'berkas_id' | 'baris' | 'jumlah' | 'tanggal' | 'waktu' | 'periode'> & {
   lepas_id: string
+  kunci: string | null
   individu_id: string | null
   meralat: string | null
 }
 
 /** A line for each of these rows of `pembayaran_lepas`, whole in its first period. News that two files hold counts once. */
 export async function findUnmatched(
-  { tx }: Act,
+  act: Act,
   book: Book,
   ids: readonly string[],
   withCorrected = false,
 ): Promise<Written[]> {
   if (!book.hasUnmatched) return []
-  const { kode_kabkota, program } = book.scheme
-  const { rows } = await sql<Row>`
-    select lepas_id, individu_id, meralat, berkas_id, baris, jumlah, tanggal, waktu, periode from pembayaran_lepas l
-    where kode_kabkota = ${kode_kabkota} and program || '' = ${program} and lepas_id = any (${ids}::uuid[])
-      and (meralat is not null or (${withCorrected} or ${isCountedSql('l')}) and not exists (select e.lepas_id from pembayaran_lepas e
-        where e.kunci = l.kunci and e.kode_kabkota = l.kode_kabkota and e.lepas_id < l.lepas_id and ${isCountedSql('e')}))`.execute(
-    tx,
-  )
-  return rows.flatMap(({ lepas_id, individu_id, meralat, ...said }) => {
+  const rows = await findCountedRows(act, book, ids, withCorrected)
+  return rows.flatMap(({ lepas_id, kunci: _kunci, individu_id, meralat, ...said }) => {
     const period = book.periods.find(({ months }) => months.includes(said.periode))
     if (!period) return []
     const of: StoredReport = {
@@ -61,9 +56,28 @@ export async function findUnmatched(
   })
 }
 
-/** The row neither withdraws one nor is withdrawn. */
-function isCountedSql(alias: string): RawBuilder<boolean> {
-  const row = sql.ref(alias)
-  return sql`${row}.meralat is null and not exists (select w.lepas_id from pembayaran_lepas w
-    where w.kunci = ${row}.kunci and w.kode_kabkota = ${row}.kode_kabkota and w.meralat = ${row}.lepas_id)`
+/** Rows with the same news are compared here. Without statistics, a join reads the regency's rows again for each. */
+async function findCountedRows(
+  { tx }: Act,
+  { scheme: { kode_kabkota, program } }: Book,
+  ids: readonly string[],
+  withCorrected: boolean,
+): Promise<Row[]> {
+  const rowsBy = (column: string, values: Iterable<string>): unknown =>
+    byIdsSql('pembayaran_lepas', column, uuidArray(new Set(values)), kode_kabkota)
+  const { rows } = await sql<Row>`
+    select lepas_id, kunci, individu_id, meralat, berkas_id, baris, jumlah, tanggal, waktu, periode
+    from ${rowsBy('lepas_id', ids)} l where program || '' = ${program}`.execute(tx)
+  const keys = rows.flatMap(({ kunci }) => kunci ?? [])
+  if (keys.length === 0) return rows
+  const { rows: alike } = await sql<Pick<Row, 'lepas_id' | 'kunci' | 'meralat'>>`
+    select lepas_id, kunci, meralat from ${rowsBy('kunci', keys)} l order by lepas_id desc`.execute(tx)
+  const withdrawn = new Set(alike.map(({ meralat }) => meralat))
+  const counted = alike.filter(({ lepas_id, meralat }) => meralat === null && !withdrawn.has(lepas_id))
+  const first = new Map(counted.map(({ kunci, lepas_id }) => [kunci, lepas_id]))
+  return rows.filter(
+    ({ lepas_id, kunci, meralat }) =>
+      meralat !== null ||
+      ((withCorrected || !withdrawn.has(lepas_id)) && lepas_id <= (first.get(kunci) ?? lepas_id)),
+  )
 }

@@ -6,6 +6,7 @@ import { signDraft, termsOf } from '../../../../../test/support/aid/anggaran.ts'
 import { createFamily } from '../../../../../test/support/aid/jawaban.ts'
 import { createTestDatabase } from '../../../../../test/support/database.ts'
 import { clientOf, createOfficeApp, doorsOf, postForm } from '../../../../../test/support/office-client.ts'
+import { openBufferCounter } from '../../../../../test/support/operation/count-work.ts'
 import { mainOf, textOf } from '../../../../../test/support/pages/visitor.ts'
 import {
   act,
@@ -20,7 +21,7 @@ import { findPayments } from '../../payment-store.ts'
 import { readTotals } from '../../reconcile/totals.ts'
 import { readAccount } from './account-number.ts'
 
-const testDb = await createTestDatabase()
+const testDb = await createTestDatabase({ hasRealPlans: true })
 after(() => testDb.close())
 const regency = await createRegency(testDb)
 await runWithout(regency)
@@ -360,4 +361,19 @@ test('a sealed payee’s transfer is no finding about her namesake', async () =>
   await send([HEAD, row('66000001', 'SARIYEM'), row('66000003', 'DARMI')], named, 'agus')
   assert.deepEqual(await sumUp(program), [600_000, 'tanpa_kabar 1'])
   assert.deepEqual(await readOwn(open, program), [])
+})
+
+test('the database reads as much for each unknown account in a long report as in a short one', async () => {
+  const [few, many] = [await order([sari, '0011000001']), await order([sari, '0011000001'])]
+  const listUnknown = (count: number): string[] => [
+    HEAD,
+    ...Array.from({ length: count }, (_, n) => row(String(7_700_000_000 + n), 'ORANG LAIN')),
+  ]
+  // a register's first such report meets a table without statistics
+  await testDb.owner.query('alter table pembayaran_lepas set (autovacuum_enabled = false)')
+  const countBuffers = await openBufferCounter(testDb.owner)
+  const short = await countBuffers(() => send(listUnknown(300), few.named))
+  const long = await countBuffers(() => send(listUnknown(1200), many.named))
+  assert.ok(long < short * 8, `${short}, then ${long}`)
+  assert.deepEqual(await sumUp(many.program), [360_000_000, 'tanpa_hak 1200'])
 })
