@@ -4434,6 +4434,7 @@ create table pembayaran (
   bulan_diakui text[],
   bulan_disangkal text[],
   disangkal_pada timestamptz,
+  tanggal_ragu text,
   primary key (pembayaran_id, kode_kabkota),
   constraint pembayaran_berlaku check (((batal_id is null) or (not berlaku))) not valid,
   constraint pembayaran_bulan check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))) not valid,
@@ -4452,6 +4453,7 @@ create table pembayaran (
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   constraint pembayaran_putusan check ((putusan_susulan = any (array['menunggu', 'terutang', 'dibayar']))) not valid,
   constraint pembayaran_siapa check ((num_nonnulls(individu_id, keluarga_id) = 1)),
+  constraint pembayaran_tanggal_ragu check ((tanggal_ragu = any (array['kosong', 'dini']))) not valid,
   constraint pembayaran_dibatalkan foreign key (batal_id, kode_kabkota)
       references pembayaran_batal(batal_id, kode_kabkota) not valid,
   constraint pembayaran_individu foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota),

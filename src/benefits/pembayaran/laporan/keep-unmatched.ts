@@ -83,7 +83,7 @@ function addKeys(act: Act, paid: readonly PaymentRow[], outcomes: ReadonlyMap<Pa
   const sign = createSign(act.keystore)
   const counts = new Map<string, number>()
   const keyOf = (row: PaymentRow, who: string): string => {
-    const news = [who, row.program, row.periode, row.tanggal, row.jumlah].join()
+    const news = [who, row.program, row.periode, row.filler ?? row.tanggal, row.jumlah].join()
     const count = (counts.get(news) ?? 0) + 1
     counts.set(news, count)
     return sign('lepas', news, count)

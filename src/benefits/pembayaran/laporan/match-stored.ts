@@ -9,6 +9,7 @@ import type { Recipient, Whose } from '../payees/find-recipients.ts'
 import { BUT_ZERO, type KodeKeadaan } from '../keadaan.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { groupSame, type StoredReport } from './stored-reports.ts'
+import { isFillerDay } from './filler-days.ts'
 import type { Sending } from './sending.ts'
 import { type Group, type Index, type Said, type Search, Shelf, type Stored } from './shelf.ts'
 import { openTexts } from '../../../core/kepesertaan/payment-texts.ts'
@@ -51,7 +52,7 @@ export interface Match<P extends Placed> {
   ulangan: number
   /** The rows of the stored report that it may be a correction of. */
   rival: readonly Stored[]
-  /** It shows that the rival went to another account, and replaces it without being asked. */
+  /** It gives the rival its day, or shows that it went to another account, and replaces it without being asked. */
   isOverriding?: true
 }
 
@@ -141,6 +142,7 @@ export async function matchStored<P extends Placed>(
     if (one.berlaku) openHeld(pool, one).counted.push(one)
     else if (sending.sameFiles.has(one.berkas_id)) openHeld(pool, one).undone.push(one)
   }
+  reuseStoredDays(all, stored, sending)
   const matches = new Map<P, Match<P> | null>()
   // who repeats a row in every column has the first claim to it
   for (const isExact of stored.length > 0 ? [true, false] : [])
@@ -156,6 +158,22 @@ export async function matchStored<P extends Placed>(
   return all.flatMap((placed) => matches.get(placed) ?? [])
 }
 
+/** A payment without a day gets its list's, and a later list has another. So it takes the day under which it is stored. */
+function reuseStoredDays(all: readonly Placed[], stored: readonly Stored[], { sameFiles }: Sending): void {
+  const days = new Map(
+    stored
+      .filter((old) => old.keadaan === 'dibayar' && (old.berlaku || sameFiles.has(old.berkas_id)))
+      // an earlier release stored the placeholder itself
+      .filter((old) => old.tanggal_ragu === 'kosong' || isFillerDay(old.tanggal))
+      .map((old) => [`${keyOf(old.pemilik_id, old)} ${old.jumlah}`, old.tanggal]),
+  )
+  for (const { report, holder_id } of all) {
+    const { row } = report
+    if (row.tanggal_ragu === 'kosong')
+      row.tanggal = days.get(`${keyOf(holder_id, row)} ${row.jumlah}`) ?? row.tanggal
+  }
+}
+
 async function findStored(act: Act, kode_kabkota: string, all: readonly Placed[]): Promise<Stored[]> {
   const distinct = (pick: (placed: Placed) => string[]): string[] => {
     const values = new Set<string>()
@@ -169,7 +187,7 @@ async function findStored(act: Act, kode_kabkota: string, all: readonly Placed[]
   const query = sql<Stored>`
     select p.pembayaran_id, coalesce(p.individu_id, p.keluarga_id) as pemilik_id, coalesce(d.digabung_ke, p.disebut_id) as disebut_id,
       p.program, p.periode, p.keadaan, p.kata_pengirim, p.tanggal, p.jumlah, p.lewat, p.jatuh_tempo, p.jumlah_bulan, p.berkas_id,
-      p.kata_pengirim_enc, p.baris, p.kiriman_id, p.mitra_id, p.ulangan, p.ditandai, p.berlaku,
+      p.kata_pengirim_enc, p.tanggal_ragu, p.baris, p.kiriman_id, p.mitra_id, p.ulangan, p.ditandai, p.berlaku,
       coalesce(p.putusan_susulan <> 'menunggu', false) or p.disangkal_pada is not null as "isDecided",
       p.disangkal_pada as "deniedAt", ${isDeniedSql('p')} as "isDenied"
     from (${of('individu_id', people)} union all ${of('keluarga_id', families)}) p
@@ -455,7 +473,10 @@ function matchNew<P extends Placed>(pool: Pool, placed: P): Match<P> | null {
   take(pool, rival)
   if (row.isImplied && !(rival.length > 0 && pool.sending.isCorrection))
     return { ...unstored, fate: 'doubted', rival }
-  return add(pool, placed, { fate: 'new', ulangan, rival })
+  const match = add(pool, placed, { fate: 'new', ulangan, rival })
+  const givesDay = (old: Stored): boolean =>
+    old.tanggal_ragu === 'kosong' && row.keadaan === 'dibayar' && old.jumlah === row.jumlah
+  return !row.tanggal_ragu && rival.some(givesDay) ? { ...match, isOverriding: true } : match
 }
 
 /** The column is a smallint: after 32,767 come its negative numbers. */

@@ -14,13 +14,14 @@ import { dateOf, periodeOf } from '../../../core/periode/wib.ts'
 import {
   type Fault,
   type RowRules,
+  SKIP_WRONG,
   visitRows,
   type TableKind,
   type TableRow,
   type WrongRow,
 } from '../../../core/table/read-table.ts'
 import type { FoundRow, RowPlace } from '../../../core/table/table-gather.ts'
-import { listSaid } from '../../../core/table/sheet-answers.ts'
+import { isOnSheet, listSaid } from '../../../core/table/sheet-answers.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
 import { tellPlaces } from '../../../core/perkara/tell-table.ts'
 import { applyRemark, askAboutRemarks, type Remarked } from './apply-remarks.ts'
@@ -143,6 +144,10 @@ export interface PaymentRow extends RowPlace {
   /** The status as the sender wrote it, when `keadaan` is `lain`. */
   kata_pengirim: string | null
   tanggal: string
+  /** `kosong`: it was paid on a day that only fills its cell. `dini`: cash from before its round was opened. */
+  tanggal_ragu?: 'kosong' | 'dini' | null
+  /** That cell. `tanggal` is then the day of the list. */
+  filler?: string
   jumlah: number | null
   lewat: (typeof WAYS)[number] | null
   /** The last day on which it is paid on time. */
@@ -285,7 +290,7 @@ export async function readPayments(
     kinds: KINDS,
     skips: 'onRequest',
     amend(cells, found) {
-      dropFillerDays(cells, found, summary)
+      noteFillerDays(cells, found, summary)
       amendUnpaid(cells, found)
     },
     check: (row, fault) => checkRow(row, fault, known),
@@ -305,7 +310,7 @@ export async function readPayments(
       replacement: readNamed(cells.nik_pengganti, cells.nama_pengganti),
       collector:
         readNamed(cells.nik_pengambil, cells.nama_pengambil) ?? readNamed(remark.collector ?? holder),
-      doubts: found && row.keadaan === 'dibayar' ? doubtOf(found, row.jumlah) : [],
+      doubts: found && row.keadaan === 'dibayar' ? [...quoteFiller(row), ...doubtOf(found, row.jumlah)] : [],
     }
     applyRemark(row, said, speaker, remarked)
     notePeriod(periods, writtenPeriod(cells, known), row)
@@ -327,6 +332,10 @@ const KINDS = {
   jumlah: 'number',
   jatuh_tempo: 'date',
 } as const
+
+function quoteFiller({ filler }: PaymentRow): string[] {
+  return filler === undefined ? [] : [say('tabel.pembayaran.tanggal_tertulis', { tertulis: filler })]
+}
 
 function createSummary(): Summary {
   return {
@@ -385,7 +394,7 @@ function addToSummary(summary: Summary, row: PaymentRow): void {
   summary.programs.add(program)
   summary.periods.add(row.periode)
   if (tanggal > summary.lastDay) summary.lastDay = tanggal
-  if (tanggal === '') summary.undated += 1
+  if (tanggal === '' && row.keadaan !== 'dibayar') summary.undated += 1
   if (row.keterangan) summary.doubted.push({ baris, lembar })
   if (kata === null || kata === CARD_KEPT || kata === NOT_DELIVERED) return
   if (row.rekening && saysRefused(kata)) return
@@ -445,10 +454,13 @@ function mayPayAhead(program: string, periode: string, { programs, month }: Know
   return programs.local.has(program) || listPeriod(program, month).includes(periode)
 }
 
-function dropFillerDays(cells: Record<Column, string>, { baris, lembar }: RowPlace, summary: Summary): void {
-  const filled = (['tanggal', 'jatuh_tempo'] as const).filter((column) => isFillerDay(cells[column]))
-  for (const column of filled) cells[column] = ''
-  if (filled.length > 0) summary.fillers.push({ baris, lembar })
+function lacksDay(cell: string): boolean {
+  return isBlank(cell) || isFillerDay(cell)
+}
+
+function noteFillerDays(cells: Record<Column, string>, { baris, lembar }: RowPlace, summary: Summary): void {
+  if (isFillerDay(cells.tanggal) || isFillerDay(cells.jatuh_tempo)) summary.fillers.push({ baris, lembar })
+  if (isFillerDay(cells.jatuh_tempo)) cells.jatuh_tempo = ''
 }
 
 /** "Paid" for many rows at once does not hold for one that shows no money: an amount of 0, or neither an amount nor a day. */
@@ -485,10 +497,13 @@ function checkRow(row: TableRow<Column>, fault: Fault<Column>, known: Known): vo
     fault('periode', 'galat.belum_terjadi')
   if (!kode && !isStatus(keadaan)) fault('keadaan', 'galat.keadaan')
   // who has not been paid has no day of payment
-  const mayLackDay = kode !== 'dibayar' && (jumlah === '0' || !isPaidWord(row, known))
-  if (!isDate(tanggal)) {
-    if (!(mayLackDay && isBlank(tanggal))) fault('tanggal', 'galat.hari')
-  } else if (tanggal > known.today) fault('tanggal', 'galat.belum_terjadi')
+  const isUnpaid = kode !== 'dibayar' && (jumlah === '0' || !isPaidWord(row, known))
+  // a program that has wrong rows skipped is told of this one among them, and sends it again
+  const keepsFiller = known.answers['keliru'] !== SKIP_WRONG || isOnSheet(known.answers)
+  if (lacksDay(tanggal)) {
+    if (!isUnpaid && !(keepsFiller && isFillerDay(tanggal))) fault('tanggal', 'galat.hari')
+  } else if (!isDate(tanggal)) fault('tanggal', 'galat.hari')
+  else if (tanggal > known.today) fault('tanggal', 'galat.belum_terjadi')
   const isAmount = /^\d+$/.test(jumlah) && Number(jumlah) <= MOST_RUPIAH
   if ((jumlah !== '' && !isAmount) || (kode === 'dibayar' && !Number(jumlah))) fault('jumlah', 'galat.rupiah')
   if (headingKey(lewat) !== '' && findWay(lewat) === null) fault('lewat', 'galat.lewat')
@@ -513,7 +528,7 @@ function periodOf(row: TableRow<Column>, known: Known): { program: string; perio
   const found = periods.get(key)
   if (found) return found
   const text = writtenPeriod(row, known)
-  const tanggal = isDate(row.tanggal) ? row.tanggal : isBlank(row.tanggal) ? today : ''
+  const tanggal = lacksDay(row.tanggal) ? today : isDate(row.tanggal) ? row.tanggal : ''
   const program = chooseProgram(programs, row.program, /20\d\d/.exec(text)?.[0] ?? tanggal.slice(0, 4))
   const anggaran = programs.local.get(program)
   const period = anggaran
@@ -536,9 +551,9 @@ function readRow(row: RowPlace & TableRow<Column>, known: Known): PaymentRow {
   const { baris, lembar, nik, keadaan, tanggal, jumlah, lewat, jatuh_tempo, jumlah_bulan } = row
   const kode = findKeadaan(keadaan) ?? (isPaidWord(row, known) && Number(jumlah) ? 'dibayar' : undefined)
   const { program, period } = periodOf(row, known)
-  const isUndated = isBlank(tanggal)
+  const isUndated = lacksDay(tanggal)
   // beside no day, the amount is what was due
-  const hasAmount = !isUndated || (kode !== undefined && FAILED.includes(kode))
+  const hasAmount = !isUndated || kode === 'dibayar' || (kode !== undefined && FAILED.includes(kode))
   return {
     baris,
     lembar,
@@ -546,6 +561,7 @@ function readRow(row: RowPlace & TableRow<Column>, known: Known): PaymentRow {
     periode: period?.periode ?? '',
     nama: row.nama_lengkap,
     tanggal: isUndated ? '' : tanggal,
+    ...(isUndated && kode === 'dibayar' && { tanggal_ragu: 'kosong', filler: tanggal }),
     program,
     keadaan: kode ?? 'lain',
     kata_pengirim: kode

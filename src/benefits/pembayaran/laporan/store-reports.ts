@@ -136,6 +136,7 @@ function formatRow(act: Act, match: Outcome, sending: Sending): object {
     periode: row.periode,
     keadaan: row.keadaan,
     tanggal: row.tanggal,
+    tanggal_ragu: row.tanggal_ragu ?? null,
     jumlah: row.jumlah,
     lewat: row.lewat,
     jatuh_tempo: row.jatuh_tempo,

@@ -1887,6 +1887,7 @@ export const COLUMNS = {
     bulan_diakui: 'text[]',
     bulan_disangkal: 'text[]',
     disangkal_pada: 'timestamp with time zone',
+    tanggal_ragu: 'text',
   },
   pembayaran_batal: {
     batal_id: 'uuid',

@@ -8,6 +8,7 @@ import { dateOf } from '../../../../core/periode/wib.ts'
 import { cellReader } from '../../../../core/table/table-cells.ts'
 import { walkRows } from '../../../../core/table/table-gather.ts'
 import { listLacking, type Reading } from '../../../../core/table/table-reading.ts'
+import { isFillerDay } from '../filler-days.ts'
 import type { Programs } from '../programs.ts'
 import type { Column } from '../read-payments.ts'
 import { keyOfAccount, readAccount } from './account-number.ts'
@@ -67,7 +68,7 @@ async function readTransfers({ now }: Act, reading: Reading<Column>): Promise<Tr
     if (transfers.length === ROWS_COMPARED) return
     const { nomor_rekening, jumlah, tanggal } = readCells(found)
     const key = `${keyOfAccount(readAccount(nomor_rekening))} ${jumlah}`
-    transfers.push({ key, tanggal: isDate(tanggal) ? tanggal : dateOf(now) })
+    transfers.push({ key, tanggal: isDate(tanggal) && !isFillerDay(tanggal) ? tanggal : dateOf(now) })
   })
   return transfers
 }
