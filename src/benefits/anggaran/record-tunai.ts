@@ -10,7 +10,7 @@ import { lockState, OWNERS, refuse, type State } from './own-anggaran.ts'
 import { findOpened, mayPay, type Payable, readPayout } from './read-payable.ts'
 import { findPayment, sumToTick } from './say-payable.ts'
 import { listRounds } from '../../core/kepesertaan/anggaran.ts'
-import { requireOpened } from './early-ticks.ts'
+import { isEarlyTick } from './early-ticks.ts'
 
 export const MOST_TICKS = 1000
 export const LONGEST_COLLECTOR = 100
@@ -32,8 +32,8 @@ interface Sent {
 
 /**
  * Records who has got a round's cash or goods, and who has not come. Who is recorded as paid stays so, unless `ralat_tunai` says
- * that the record was wrong: two officers then look at the correction. `sebelum_dibuka` says that it really was handed over before
- * the round was opened here. Problem masukan.tidak_sah.
+ * that the record was wrong: two officers then look at the correction. A date before the round was opened here is a finding, unless
+ * `sebelum_dibuka` says that it is true. Problem masukan.tidak_sah.
  */
 export const recordTunai = defineOfficeAct('anggaran', 'recordTunai', {
   isFromRow: true,
@@ -67,8 +67,8 @@ export const recordTunai = defineOfficeAct('anggaran', 'recordTunai', {
       const fault = findFault(one, said, input)
       if (fault) throw refuse(field, fault)
       if (!isNews(one, said, input, collectors)) return []
-      if (!input.sebelum_dibuka) requireOpened(state, one, input.tanggal_serah)
-      return describeTick(one, said, input)
+      const isEarly = !input.sebelum_dibuka && isEarlyTick(state, one, input.tanggal_serah)
+      return { ...describeTick(one, said, input), isEarly }
     })
     if (ticks.length > 0)
       await recordCash(act, schemeOf(anggaran), {

@@ -94,26 +94,48 @@ async function sumUp({ program }: Made, nama: OfficerName = 'hendra'): Promise<s
   })
 }
 
-test('a tick from before its round opened is refused until the officer says that the date is true', async () => {
-  const made = await open('rina', 'Dini', [sari], 2)
-  await assert.rejects(tick('rina', made, sari, '2026-11-09'), /tunai_dini/)
-  await assert.rejects(tick('rina', made, sari, '2026-09-30', { periode: '2026-10' }), /tunai_dini/)
+test('ticks from before their round opened are one finding, and none if the officer says that the date is true', async () => {
+  const [dini, esa, fitri] = [
+    await createFamily(regency, 'Dini', DESA),
+    await createFamily(regency, 'Esa', DESA),
+    await createFamily(regency, 'Fitri', DESA),
+  ]
+  const made = await open('rina', 'Dini', [dini, esa, fitri], 2)
+  const page = (periode: string) => `/petugas/program/${made.program}/tahap/${periode}/tunai`
+  const tickOnPage = (who: Payee, periode: string, tanggal_serah: string, more: object = {}) =>
+    postForm(app, 'rina', page(periode), {
+      peristiwa_id: randomUUID(),
+      serah: `${periode}.${who.individu_id}`,
+      tanggal_serah,
+      ...more,
+    })
+  assert.match((await ask('rina', 'GET', page('2026-11'))).body, /name="sebelum_dibuka"/)
   // October was entered late
-  await tick('rina', made, sari, '2026-10-01', { periode: '2026-10' })
-  const page = `/petugas/program/${made.program}/tahap/2026-11/tunai`
-  const form = {
-    peristiwa_id: randomUUID(),
-    serah: `2026-11.${sari.individu_id}`,
-    tanggal_serah: '2026-11-09',
-  }
-  assert.match(
-    (await postForm(app, 'rina', page, form)).body,
-    /baru dibuka 10 November 2026.*name="sebelum_dibuka"/s,
-  )
-  assert.deepEqual(await sumUp(made), ['300000 closed', '0 open'])
-  await postForm(app, 'rina', page, { ...form, sebelum_dibuka: 'ya' })
-  assert.deepEqual(await sumUp(made), ['300000 closed', '300000 closed'])
-  await assert.rejects(tick('rina', made, sari, '2026-11-08', { ralat_tunai: true }), /tunai_dini/)
+  await tick('rina', made, dini, '2026-10-01', { periode: '2026-10' })
+  await tick('rina', made, esa, '2026-09-30', { periode: '2026-10', sebelum_dibuka: true })
+  await tickOnPage(fitri, '2026-10', '2026-09-30', { sebelum_dibuka: 'ya' })
+  await tick('rina', made, dini, '2026-11-09')
+  await tickOnPage(esa, '2026-11', '2026-11-08')
+  await tick('rina', made, fitri, DAY)
+  assert.deepEqual(await sumUp(made), ['900000 closed', '900000 sebelum_dibuka 1'])
+  const inbox = (await ask('rina', 'GET', '/petugas/tugas')).body
+  assert.equal(inbox.match(/Dini, November 2026: Disalurkan sebelum tahap dibuka/g)?.length, 1)
+  const findings = `/petugas/program/${made.program}/temuan?periode=2026-11&jenis=sebelum_dibuka`
+  const { body } = await ask('rina', 'GET', findings)
+  const ids = [...body.matchAll(/temuan_id=([\w-]+)/g)].map(([, id]) => id)
+  assert.deepEqual([ids.length, new Set(ids).size], [2, 1])
+  await post(['rina', 'budi'], 'pembayaran/resolveTemuan', {
+    program: made.program,
+    periode: '2026-11',
+    jenis_temuan: 'sebelum_dibuka',
+    temuan_id: ids[0],
+    jawaban_temuan: 'sesuai',
+    keterangan_temuan: 'Cocok dengan daftar tanda terima.',
+  })
+  assert.deepEqual(await sumUp(made), ['900000 closed', '900000 closed'])
+  await turnTo('2026-11-11')
+  await tick('rina', made, fitri, '2026-11-08', { ralat_tunai: true })
+  assert.equal((await sumUp(made))[1], '900000 diralat 1,sebelum_dibuka 1')
 })
 
 test('no date hides cash for a dead man, also when his death is reported after the tick', async () => {
@@ -122,7 +144,6 @@ test('no date hides cash for a dead man, also when his death is reported after t
   const made = await open('rina', 'Wafat', [karto, ujang], 2)
   const october = { periode: '2026-10' }
   await reportDeath(regency, karto.individu_id, '2026-11-05')
-  await assert.rejects(tick('rina', made, karto, '2026-10-20', october), /tunai_dini/)
   await tick('rina', made, karto, '2026-10-20', { ...october, sebelum_dibuka: true })
   await turnTo('2026-11-11')
   await tick('rina', made, ujang, DAY, october)
@@ -138,6 +159,8 @@ test('no date hides cash for a dead man, also when his death is reported after t
   }
   await post(OFFICE, 'pembayaran/resolveTemuan', { ...october, ...answer, program: made.program })
   assert.equal((await sumUp(made))[0], '600000 closed')
+  await tick('rina', made, karto, '2026-11-04')
+  assert.equal((await sumUp(made))[1], '600000 dicatat_meninggal 2,sebelum_dibuka 1')
 })
 
 test('a quarter has one signature and one tick for each person, with or without a NIK', async () => {

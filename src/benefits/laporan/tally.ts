@@ -1,5 +1,6 @@
 import {
   type AccountLine,
+  ABOUT_ROUND,
   addAmounts,
   COMPLAINTS,
   createTotals,
@@ -140,6 +141,7 @@ function addFindings(tally: Tally, line: AccountLine, mayName: boolean): void {
     }
     const group = addFinding(tally, finding, details, isOpen ? findEndingDay(finding) : null)
     group.periods.add(line.periode)
+    if (isAmong(ABOUT_ROUND, jenis)) group.count = group.periods.size
     if (line.hidesAmounts) group.hidden += 1
   }
   // the amount, or what ended it, would lead to the line of who complained

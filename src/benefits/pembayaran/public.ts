@@ -82,6 +82,7 @@ export {
   type Amounts,
   awaitsAnswer,
   COMPLAINTS,
+  ABOUT_ROUND,
   FINDING_KINDS,
   type FindingKind,
   isAmong,

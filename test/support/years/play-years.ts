@@ -62,7 +62,13 @@ const ROOM = 10_000
 /** Of the families to whom nothing has happened, this share opens its pages in a month. */
 const SAMPLE = 0.02
 /** `playPaying` has the first, and the others are a local programme's. */
-const UNPLANTED: readonly string[] = ['tanpa_perintah', 'ditahan', 'rekening_lain', 'dicatat_meninggal']
+const UNPLANTED: readonly string[] = [
+  'tanpa_perintah',
+  'ditahan',
+  'rekening_lain',
+  'dicatat_meninggal',
+  'sebelum_dibuka',
+]
 
 /** Plays the scripts in one new register. Returns their stories, each with the invariants that broke in it. */
 export async function playYears({ hasMinistry, months, scripts, plantsAll, log }: Plan): Promise<Story[]> {

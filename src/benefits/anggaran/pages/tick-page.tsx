@@ -17,7 +17,6 @@ import { Sections } from '../../../core/perkara/sections.tsx'
 import { NameList, NameText } from './name-list.tsx'
 import { listVillages, readTicks, type TickRow, type TicksAsked } from './read-ticks.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
-import { TOO_EARLY } from '../early-ticks.ts'
 
 /** A form that came back. Its errors are by `tanggal_serah`, by a row's key, or by `serah` for all rows. */
 export interface Typed {
@@ -140,8 +139,6 @@ function Errors({ errors, rows }: { errors: FieldFaults; rows: readonly TickRow[
 function TickForm(props: { rows: readonly TickRow[]; typed: Typed; isCorrection: boolean }): VNode {
   const { rows, typed, isCorrection } = props
   const { peristiwa_id, tanggal_serah, sebelum_dibuka } = typed.body
-  const fault = typed.errors?.['tanggal_serah']
-  const isEarly = sebelum_dibuka === 'ya' || (typeof fault === 'object' && fault.key === TOO_EARLY)
   return (
     <form method="post" class="card ticks">
       <input type="hidden" name="peristiwa_id" value={String(peristiwa_id)} />
@@ -149,12 +146,6 @@ function TickForm(props: { rows: readonly TickRow[]; typed: Typed; isCorrection:
       <div hidden>
         <button>{say('recordTunai')}</button>
       </div>
-      {isEarly && (
-        <label class="pilih">
-          <input type="checkbox" name="sebelum_dibuka" value="ya" checked={sebelum_dibuka === 'ya'} />{' '}
-          {say('sebelum_dibuka')}
-        </label>
-      )}
       <fieldset class="field">
         <legend>{say(isCorrection ? 'salur.yang_benar' : 'salur.siapa')}</legend>
         <span class="hint">{say(isCorrection ? 'salur.yang_benar.petunjuk' : 'salur.siapa.petunjuk')}</span>
@@ -171,6 +162,10 @@ function TickForm(props: { rows: readonly TickRow[]; typed: Typed; isCorrection:
           ))}
         </ul>
       </fieldset>
+      <label class="pilih">
+        <input type="checkbox" name="sebelum_dibuka" value="ya" checked={sebelum_dibuka === 'ya'} />{' '}
+        {say('sebelum_dibuka')}
+      </label>
       <div class="in-sight">
         <div>
           <label for="tanggal_serah">{say('tanggal_serah')}</label>

@@ -30,6 +30,8 @@ export interface Tick {
   isCorrection?: boolean
   /** A sheet of its round was printed, so it settles only a line that was on one. */
   needsOrder?: boolean
+  /** It is dated before its round was opened, and nobody has said that this is true. */
+  isEarly?: boolean
 }
 
 export interface Ticked {
@@ -107,6 +109,7 @@ function readTick(act: Act, { scheme, periode, people }: Round, tick: Tick, n: n
     keadaan: jumlah === null ? 'tidak_transaksi' : 'dibayar',
     kata_pengirim: null,
     tanggal,
+    tanggal_ragu: tick.isEarly && jumlah !== null ? 'dini' : null,
     jumlah,
     lewat: scheme.anggaran?.kode_desa ? 'desa' : null,
     jatuh_tempo: null,

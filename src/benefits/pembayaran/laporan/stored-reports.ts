@@ -21,6 +21,7 @@ export interface StoredReport {
   kata_pengirim: string | null
   jumlah: number | null
   tanggal: string
+  tanggal_ragu?: 'kosong' | 'dini' | null
   waktu: Date
   berkas_id: string
   /** These keep equal payments apart. */
@@ -86,7 +87,7 @@ export async function readReports(
   const { rows: stored } = await sql<Omit<Row, 'ids'>>`
     select pembayaran_id, coalesce(individu_id, keluarga_id) as pemilik_id, disebut_id, periode, jumlah_bulan as months,
       keadaan, kata_pengirim, jumlah, tanggal, waktu, berkas_id, baris, ulangan, lewat, ditandai, putusan_susulan as putusan,
-      diputus_pada, kata_pengirim_enc, perlu_perintah as "needsOrder", bulan_diakui as accepted, bulan_disangkal as denied,
+      diputus_pada, tanggal_ragu, kata_pengirim_enc, perlu_perintah as "needsOrder", bulan_diakui as accepted, bulan_disangkal as denied,
       disangkal_pada as "deniedAt"
     from (${of('keluarga_id')} union all ${of('individu_id')}) b
     where program = ${program} and ${which} and periode between ${before.at(-1)} and ${last}

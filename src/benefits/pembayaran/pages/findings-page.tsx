@@ -146,6 +146,7 @@ async function readOpen(act: Act, counted: Counted, jenis: FindingKind): Promise
 function explain(jenis: FindingKind, unnamed: number): string | undefined {
   if (jenis === 'tanpa_perintah') return say('lihat_laporan.tanpa_perintah')
   if (jenis === 'rekening_lain') return say('lihat_laporan.rekening_lain')
+  if (jenis === 'sebelum_dibuka') return say('lihat_laporan.sebelum_dibuka')
   return unnamed > 0 ? say('buku.aduan_lain', { jumlah: unnamed }) : undefined
 }
 

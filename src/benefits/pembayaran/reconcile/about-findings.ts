@@ -5,7 +5,15 @@ import { say } from '../../../platform/lib/language.ts'
 import { Periode, Uuid } from '../../../core/perkara/fields.ts'
 import type { About, Cell, LookAbout } from '../../../core/perkara/look.ts'
 import { programAddress } from '../../program/public.ts'
-import { COMPLAINTS, FINDING_KINDS, type FindingKind, HELD, isAmong, SHORTFALLS } from './line.ts'
+import {
+  ABOUT_ROUND,
+  COMPLAINTS,
+  FINDING_KINDS,
+  type FindingKind,
+  HELD,
+  isAmong,
+  SHORTFALLS,
+} from './line.ts'
 import { isPartlyPaid } from './complaints.ts'
 import { listJoint } from './joint-findings.ts'
 import { countOpen, findTotals, listAnswered, type Listed, listOpen, mayList } from './list-findings.ts'
@@ -112,6 +120,7 @@ function formatJoint(scheme: Scheme, { line, finding: { jumlah } }: Listed): str
 }
 
 async function tellOne(act: Act, jenis: FindingKind, found: Listed | undefined): Promise<Cell[][]> {
+  if (isAmong(ABOUT_ROUND, jenis)) return [[say('label.untuk'), say('buku.semua_dini')]]
   const [told] = found ? await tellFindings(act, [found]) : []
   if (!told)
     return [[say('nama'), say(isAmong(COMPLAINTS, jenis) ? 'buku.dirahasiakan' : 'buku.tak_terdaftar')]]

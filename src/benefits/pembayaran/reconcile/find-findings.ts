@@ -92,6 +92,10 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
     payments.filter(({ of }) => of.ditandai === 'nama_lain'),
   )
   add('keterangan', payments.filter(isContradicted))
+  add(
+    'sebelum_dibuka',
+    payments.filter(({ of }) => of.tanggal_ragu === 'dini'),
+  )
   const again = reports.length > 1 ? sumAgain(place, reports, amounts.paid) : 0
   if (place.owed === 0) {
     if (afterDeath.length === 0 && amounts.paid > 0) add('tanpa_hak', payments, amounts.paid)

@@ -6,7 +6,15 @@ import { PROGRAM_PAGE, programAddress } from '../../program/public.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { nameOfProgram } from '../../../core/aturan/load-programs.ts'
-import { ASKED_OF_PAYER, COMPLAINTS, type FindingKind, isAmong, type Owner, type Sender } from './line.ts'
+import {
+  ABOUT_ROUND,
+  ASKED_OF_PAYER,
+  COMPLAINTS,
+  type FindingKind,
+  isAmong,
+  type Owner,
+  type Sender,
+} from './line.ts'
 import { findScheme } from './scheme.ts'
 import { type OpenFindings, readTotals, type StoredTotals } from './totals.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
@@ -145,7 +153,8 @@ async function listTasks(act: Act, owner: Owner): Promise<WorkItem[]> {
     if (isQuestion(waiting)) continue
     const isUnreported = open.jenis === 'tanpa_kabar'
     // a village is its own payer, and ticks a round on one sheet
-    const isOneDecision = isUnreported || (open.jenis === 'tanpa_perintah' && open.count > 1)
+    const isOneDecision =
+      isUnreported || isAmong(ABOUT_ROUND, open.jenis) || (open.jenis === 'tanpa_perintah' && open.count > 1)
     const named = isOneDecision ? [] : (open.tasks ?? []).filter((one) => one.individu_id ?? one.keluarga_id)
     for (const { due, ...whom } of named)
       add(waiting, [whom.individu_id, whom.keluarga_id], {

@@ -1,6 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { openBook } from './book.ts'
-import { COMPLAINTS, isAmong } from './line.ts'
+import { ABOUT_ROUND, COMPLAINTS, isAmong } from './line.ts'
 import type { Listed } from './list-findings.ts'
 import { reconcile } from './reconcile.ts'
 import type { Scheme } from './scheme.ts'
@@ -19,7 +19,8 @@ export async function listJoint(
 ): Promise<Listed[]> {
   const { holder_id, individu_id } = first.line
   const { jenis, temuan_id, putusan } = first.finding
-  if (!scheme.anggaran?.kode_desa || isAmong(COMPLAINTS, jenis) || months.length === 0) return []
+  if (!scheme.anggaran?.kode_desa || isAmong([...COMPLAINTS, ...ABOUT_ROUND], jenis) || months.length === 0)
+    return []
   const lines = await reconcile(act, await openBook(act, scheme, months), [holder_id])
   const same = selectVisible(reader, scheme, lines)
     .filter((line) => line.holder_id === holder_id && line.individu_id === individu_id)

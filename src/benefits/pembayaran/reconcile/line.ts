@@ -77,7 +77,10 @@ export const ABOUT_PAYMENT = [
   'keterangan',
   'diralat',
   'disetor',
+  'sebelum_dibuka',
 ] as const
+/** One finding of the round, which stands on each line that it concerns: they share its id, count and answer. */
+export const ABOUT_ROUND = ['sebelum_dibuka'] as const
 /** A reported payment settles nothing until two officers have answered these. */
 export const HELD = ['tanpa_perintah', 'rekening_lain'] as const
 /** Money has not arrived. At most one of these is open on a line. */

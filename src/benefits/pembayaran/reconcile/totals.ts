@@ -3,8 +3,10 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { seesProtected } from '../../../platform/db/protection.ts'
 import type { Period } from './book.ts'
 import {
+  ABOUT_ROUND,
   type Amounts,
   COMPLAINTS,
+  type Finding,
   type FindingKind,
   isAmong,
   isRepeat,
@@ -124,14 +126,16 @@ export function addFindings(totals: Totals, line: Line): void {
   const { findings, holder_id, individu_id } = line
   const keluarga_id = line.segel === 0 ? line.keluarga_id : null
   if (line.handover) addHandover(totals, line.handover, line.segel === 2)
-  for (const { jenis, owner, jumlah, due, putusan } of findings) {
+  for (const finding of findings) {
+    const { jenis, owner, jumlah, due, putusan } = finding
+    const isNew = countsAnew(totals, finding)
     if (putusan) {
-      if (!isRepeat({ putusan })) totals.resolved += 1
+      if (isNew && !isRepeat({ putusan })) totals.resolved += 1
       continue
     }
     let same = totals.open.find((one) => one.jenis === jenis && one.owner === owner)
     if (!same) totals.open.push((same = { jenis, owner, count: 0, rupiah: 0, due: null, holders: [] }))
-    same.count += 1
+    if (isNew) same.count += 1
     if (line.handover && jenis === 'tanpa_kabar') same.toHandOver = (same.toHandOver ?? 0) + 1
     if (due && (same.due === null || due.getTime() < Date.parse(same.due))) same.due = due.toISOString()
     // the whole case team reads this row, and an id or an amount would tell it who has complained
@@ -142,6 +146,17 @@ export function addFindings(totals: Totals, line: Line): void {
     same.tasks ??= []
     same.tasks.push({ individu_id, keluarga_id, due: due?.toISOString() ?? null })
   }
+}
+
+const roundFindings = new WeakMap<Totals, Set<string>>()
+
+/** False for a round's finding that another line has brought already. */
+function countsAnew(totals: Totals, { jenis, temuan_id, putusan }: Finding): boolean {
+  if (!isAmong(ABOUT_ROUND, jenis)) return true
+  const counted = roundFindings.get(totals) ?? new Set<string>()
+  const before = counted.size
+  roundFindings.set(totals, counted.add(`${temuan_id} ${putusan === null}`))
+  return counted.size > before
 }
 
 function addHandover(totals: Totals, { owner, due }: NonNullable<Line['handover']>, isSealed: boolean): void {

@@ -4,6 +4,7 @@ import { isFoundShort } from '../laporan/stored-reports.ts'
 import type { Book } from './book.ts'
 import { ANSWER_DAYS, type Evidence, type Found, judgePayments, judgeShortfall } from './find-findings.ts'
 import {
+  ABOUT_ROUND,
   COMPLAINTS,
   type Finding,
   isAmong,
@@ -121,7 +122,14 @@ function describeFinding({ book, place }: Evidence, line: Line, found: Found): F
     report?.of.months && !(isShortfall && book.scheme.anggaran)
       ? { periode: report.of.periode, jumlah_bulan: report.of.months }
       : { periode, jumlah_bulan: months.length }
-  const temuan_id = signFinding(book, span.periode, jenis, line.holder_id)
+  const owner = ownerOf(book, line, found)
+  // a village's answer for the round must not cover people whom it can't see
+  const temuan_id = signFinding(
+    book,
+    span.periode,
+    jenis,
+    isAmong(ABOUT_ROUND, jenis) ? owner : line.holder_id,
+  )
   const said = listAnswers(book, periode, { temuan_id, jenis })
   const last = said.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime()).at(-1)
   return {
@@ -131,7 +139,7 @@ function describeFinding({ book, place }: Evidence, line: Line, found: Found): F
     jumlah,
     sejak,
     span,
-    owner: ownerOf(book, line, found),
+    owner,
     due:
       isOld && !found.dispute?.complaints?.some(({ isCase }) => isCase)
         ? null
