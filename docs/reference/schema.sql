@@ -6822,6 +6822,7 @@ create table susulan_keluar (
   kode_desa text not null,
   kode_kabkota text not null,
   putusan_id uuid,
+  salinan_mitra uuid[],
   primary key (susulan_id, kode_kabkota),
   check ((lewat = any (array['susulan', 'susulan_dilindungi', 'daftar', 'pindah', 'dibayar']))),
   check ((periode ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$')),
@@ -6840,7 +6841,7 @@ create policy tarik on susulan_keluar for update to setara_petugas using (dalam_
     and (current_setting('app.perintah', true) <> '')) with check ((berkas_id is null)
       and ((putusan_id) = current_setting('app.perintah', true)));
 grant select on susulan_keluar to setara_nasional, setara_pekerja, setara_petugas;
-grant insert, update (berkas_id, lewat) on susulan_keluar to setara_pekerja;
+grant insert, update (berkas_id, lewat, salinan_mitra) on susulan_keluar to setara_pekerja;
 grant update (berkas_id, putusan_id) on susulan_keluar to setara_petugas;
 
 create table anggota_pindah (

@@ -48,6 +48,7 @@ export const recordMitra = defineOfficeAct('mitra', 'recordMitra', {
     kunci_publik: Type.Optional(Type.String({ maxLength: 5000 })),
     alamat_balik: Type.Optional(Type.String({ maxLength: 4000 })),
   },
+  askedOnForm: ['membayar'],
   hands: Type.Object({ kunci_mitra: Type.String() }),
   async check(act, input) {
     await requireOwn(act, input.mitra_id)

@@ -91,7 +91,7 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
     acts: [declared],
     async show(act, { request, again, frame }) {
       requirePart(act, declared)
-      const fields = askWho(aloneFields(declared), request.query['individu_id'] !== undefined)
+      const fields = askWho(requireAsked(declared), request.query['individu_id'] !== undefined)
       const today = todayOf(act)
       const fresh = { periode: periodeOf(act.now), mulai: today, tanggal_surat: today }
       const isMeeting = declared.tindakan === 'recordMusyawarah' && !('dasar' in request.query) && !again
@@ -184,6 +184,14 @@ function askWho(fields: TProperties, isKnown: boolean): TProperties {
   const { individu_id, nik, ...others } = fields
   if (!individu_id || !nik || !Type.IsOptional(individu_id)) return fields
   return { ...Type.Required(Type.Object(isKnown ? { individu_id } : { nik })).properties, ...others }
+}
+
+function requireAsked(declared: CaseAct | OfficeAct): TProperties {
+  const fields = aloneFields(declared)
+  const asked = Object.fromEntries(
+    Object.entries(fields).filter(([name]) => declared.askedOnForm?.includes(name)),
+  )
+  return { ...fields, ...Type.Required(Type.Object(asked)).properties }
 }
 
 /** A person's page asks for a purpose, which the form had already, and says that the act was saved. */

@@ -107,6 +107,8 @@ export interface AnyAct {
   readonly correction?: CaseCorrection
   /** The size of the largest file that it takes, where that is more than a scanned letter's. */
   readonly fileBytes?: number
+  /** Optional fields that its form requires. A program, or a form that lacks them, may leave them out. */
+  readonly askedOnForm?: readonly string[]
   /** Officers with a passkey sign it. */
   readonly isSigned?: boolean
   /** For an act on a list that officers send: its rows as they were understood, shown before anything is done. `sheet` gets each row's result. */
@@ -269,6 +271,7 @@ interface OfficeSpec<F extends TProperties, R extends TSchema> extends Parties {
   correction?: Exclude<Correction, 'takeBack'>
   isFromRow?: true
   about?: LookAbout
+  askedOnForm?: readonly string[]
   countedBy?: string
   fileBytes?: number
   fields: F

@@ -74,6 +74,7 @@ export async function admitPartner(
     ...IZIN,
     peristiwa_id: office.newId(),
     kode_mitra: sender_id,
+    membayar: 'ya',
     program_mitra: PROGRAMS,
     wilayah_mitra: regions.join('\n'),
     hari_terakhir: addDays(office.today, 365),

@@ -552,50 +552,6 @@ test('a day that only fills its cell is none, and “not yet” under “collect
   for (const n of days.keys()) assert.deepEqual(await said(`Komar${n}`), ['tidak_transaksi 11-12 null'])
 })
 
-test('a paid row with such a day refuses no report: it is stored once, is a finding, and takes its day later', async () => {
-  const [sound, epoch, older, typed] = [
-    '3201010909687521',
-    '3201010909687522',
-    '3201010909687523',
-    '3201010909687524',
-  ]
-  for (const [n, nik] of [sound, epoch, older, typed].entries())
-    await addFamily(`Nurdin${n}`, { head: { nik } })
-  const undated = (nik: string, day = '1970-01-01') => paid(nik).replace('2026-11-12', day)
-  const rows = [HEAD, paid(sound), undated(epoch), undated(older, '31/12/1999'), undated('3201010909687529')]
-  const countLoose = async () => (await owner.query('select from pembayaran_lepas')).rows.length
-  const skipped = await upload(rows.join('\n'), { keliru: 'lewati' })
-  assert.deepEqual([skipped.pembayaran_dicatat, await said('Nurdin1')], [1, []])
-  const key = await createMitra(regency, { kode_mitra: 'bank-epoch' }, true)
-  const headers = { authorization: `Bearer ${key}`, 'content-type': 'text/csv' }
-  const post = async (lines: string[]) =>
-    (
-      await partner.inject({ method: 'POST', url: '/mitra/pembayaran', headers, payload: lines.join('\n') })
-    ).json()
-  const first = await post(rows)
-  assert.deepEqual([first.dicatat, first.baris_diragukan, first.tanpa_orang], [2, [3, 4, 5], [5]])
-  const loose = await countLoose()
-  // as a release that stored the placeholder left it
-  await owner.query(
-    `update pembayaran set tanggal = '1999-12-31', tanggal_ragu = null where keluarga_id = $1`,
-    [familyOf('Nurdin2').keluarga_id],
-  )
-  const later = await upload([...rows, `${sound},BPNT,2026-11,si,2026-11-15,`].join('\n'))
-  assert.deepEqual(
-    [later.pembayaran_dicatat, await said('Nurdin1'), await said('Nurdin2'), await countLoose()],
-    [1, ['dibayar 11-12 200000'], ['dibayar 12-31 200000'], loose],
-  )
-  assert.match(later.temuan_berkas, /Keterangan di laporan perlu diperiksa: 2/)
-  await post([HEAD, paid(epoch, 200_000, 11)])
-  assert.deepEqual(await said('Nurdin1'), ['dibayar 11-11 200000'])
-  const page = await sendTable(app, 'agus', PAGE, {
-    berkas_pembayaran: Buffer.from([HEAD, paid(sound), undated(typed, '0000-00-00')].join('\n')),
-  })
-  assert.match(page.words, /Keterangan di laporan perlu diperiksa/)
-  await page.confirm()
-  assert.deepEqual(await said('Nurdin3'), ['dibayar 11-12 200000'])
-})
-
 test('“paid” without money and an unknown status are said to be so, and look paid nowhere', async () => {
   const cases = [
     ['Imam', 'Sudah salur', '0', /Tidak dihitung dibayar: tertulis “Sudah salur”, tetapi Rp0/],
@@ -790,4 +746,51 @@ test('the page says who was paid without being a recipient, and asks for no peri
   assert.match(page.words, / 3 Baru: [^:]*Tidak tercatat sebagai penerima.*Yang dihitung dibayar 2 baris/)
   assert.doesNotMatch(page.words, /Tidak ada temuan baru|Tulis bulan atau periodenya/)
   assert.match(await page.confirm(), told)
+})
+
+test('a paid row dated 1970 refuses no report: it is stored once, is a finding, and takes its day later', async () => {
+  const [sound, epoch, older, typed] = [
+    '3201010909687521',
+    '3201010909687522',
+    '3201010909687523',
+    '3201010909687524',
+  ]
+  for (const [n, nik] of [sound, epoch, older, typed].entries())
+    await addFamily(`Nurdin${n}`, { head: { nik } })
+  const undated = (nik: string, day = '1970-01-01') => paid(nik).replace('2026-11-12', day)
+  const rows = [HEAD, paid(sound), undated(epoch), undated(older, '31/12/1999'), undated('3201010909687529')]
+  const countLoose = async () => (await owner.query('select from pembayaran_lepas')).rows.length
+  const skipped = await upload(rows.join('\n'), { keliru: 'lewati' })
+  assert.deepEqual([skipped.pembayaran_dicatat, await said('Nurdin1')], [1, []])
+  const key = await createMitra(regency, { kode_mitra: 'bank-epoch' }, true)
+  const headers = { authorization: `Bearer ${key}`, 'content-type': 'text/csv' }
+  const url = '/mitra/penerima/daftar.csv?program=BPNT&periode=2026-11&wilayah=3201'
+  assert.equal((await partner.inject({ url, headers })).statusCode, 200)
+  const post = async (lines: string[]) =>
+    (
+      await partner.inject({ method: 'POST', url: '/mitra/pembayaran', headers, payload: lines.join('\n') })
+    ).json()
+  const first = await post(rows)
+  assert.deepEqual([first.dicatat, first.baris_diragukan, first.tanpa_orang], [2, [3, 4, 5], [5]])
+  const loose = await countLoose()
+  // as a release that stored the placeholder left it
+  await owner.query(
+    `update pembayaran set tanggal = '1999-12-31', tanggal_ragu = null where keluarga_id = $1`,
+    [familyOf('Nurdin2').keluarga_id],
+  )
+  const later = await upload([...rows, `${sound},BPNT,2026-11,si,2026-11-15,`].join('\n'))
+  assert.deepEqual(
+    [later.pembayaran_dicatat, await said('Nurdin1'), await said('Nurdin2'), await countLoose()],
+    [1, ['dibayar 11-12 200000'], ['dibayar 12-31 200000'], loose],
+  )
+  const findings = await ask('hendra', 'GET', findingsAddress('BPNT', '2026-11', 'keterangan'))
+  assert.match(findings.body, /Tanggalnya tertulis 1970-01-01/)
+  await post([HEAD, paid(epoch, 200_000, 11)])
+  assert.deepEqual(await said('Nurdin1'), ['dibayar 11-11 200000'])
+  const page = await sendTable(app, 'agus', PAGE, {
+    berkas_pembayaran: Buffer.from([HEAD, paid(sound), undated(typed, '0000-00-00')].join('\n')),
+  })
+  assert.match(page.words, /Keterangan di laporan perlu diperiksa/)
+  await page.confirm()
+  assert.deepEqual(await said('Nurdin3'), ['dibayar 11-12 200000'])
 })

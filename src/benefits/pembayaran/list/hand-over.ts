@@ -26,7 +26,7 @@ export async function beginHandOver(opening: Act, part: Part, { withheld }: Spli
     waktu: opening.now,
   }
   const absent = await findAbsent(opening, part.kode_kabkota)
-  const list = { ...part, dispatch, absent, movers: await findMovers(opening, part) }
+  const list = { ...part, dispatch, payer, absent, movers: await findMovers(opening, part) }
   const held = dispatch.dilindungi ? await findHeld(opening, part, '') : null
   const counted = part.isRecorded ? await findCountedSplits(opening, part) : null
   const voided = await findVoidHolders(opening, part)

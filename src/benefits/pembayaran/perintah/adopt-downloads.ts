@@ -50,7 +50,8 @@ async function adopt(act: Act, list: Pending): Promise<void> {
   await lockOrders(act, list)
   if (!(await noteOrdered(act, list))) return
   const { places, downloads } = await findHeld(act, list)
-  const penyalur_id = (await findPayingReceiver(act, list))?.mitra_id ?? null
+  const payer = await findPayingReceiver(act, list)
+  const penyalur_id = payer?.mitra_id ?? null
   const movers = await findMovers(act, list)
   for (const download of downloads.filter(({ berkas_id }) => berkas_id === list.berkas_id)) {
     const { berkas_id, periode: daftar, waktu, isExact, tempat } = download
@@ -61,7 +62,7 @@ async function adopt(act: Act, list: Pending): Promise<void> {
       (line) => heads.has(holderOf(FOR_PEOPLE.includes(list.program), line)) === dilindungi,
     )
     const dispatch = { berkas_id, daftar, waktu, dilindungi, penyalur_id }
-    await placeOrders(act, { ...download, dispatch, movers }, lines)
+    await placeOrders(act, { ...download, dispatch, payer, movers }, lines)
   }
 }
 

@@ -10,7 +10,12 @@ import { createMitra, createMitraApp } from '../../../../test/support/aid/mitra.
 import { forgetOrders } from '../../../../test/support/aid/payment-list.ts'
 import { sendOffice } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import {
+  createOfficeApp,
+  createOfficeClient,
+  doorsOf,
+  postForm,
+} from '../../../../test/support/office-client.ts'
 import { reportDeath } from '../../../../test/support/records/kematian.ts'
 import { createRegency, DESA, DESA_LAIN, listCitizen, runWithout } from '../../../../test/support/regency.ts'
 import { sealIndividu } from '../../../records/individu/protection/seal-individu.ts'
@@ -43,6 +48,7 @@ async function createOffice(t: TestContext) {
   return {
     testDb,
     regency,
+    ask,
     download,
     take: async (periode: string, more: object = {}) => rowsOf(await download(periode, more)),
     decide: (periode: string) => playMonth(regency, { ...NOVEMBER, periode, benih: `padi ${periode}` }),
@@ -55,12 +61,14 @@ async function createOffice(t: TestContext) {
       )
       return family
     },
-    async admit(kode_mitra: string, wilayah: string) {
+    async admit(kode_mitra: string, wilayah: string, membayar?: 'ya' | 'tidak') {
       const permit = {
         kode_mitra,
         program_mitra: ['PKH'],
         wilayah_mitra: wilayah,
+        nama_mitra: kode_mitra,
         hari_terakhir: '2027-10-31',
+        ...(membayar && { membayar }),
       }
       const headers = { authorization: `Bearer ${await createMitra(regency, permit)}` }
       const app = createMitraApp(regency)
@@ -80,7 +88,11 @@ async function createOffice(t: TestContext) {
         ).json()
         return { dicatat, sudah_tercatat, tanpa_orang }
       }
-      return Object.assign(fetchList, { report })
+      const declare = async (answer: 'ya' | 'tidak') => {
+        const { rows } = await testDb.owner.query('select mitra_id from mitra where kode = $1', [kode_mitra])
+        await createMitra(regency, { ...permit, ...rows[0], membayar: answer })
+      }
+      return Object.assign(fetchList, { report, declare })
     },
     async inFebruary(tindakan: string, { individu_id }: Family, input: object) {
       await testDb.setJam('2027-02-02T09:00:00+07:00')
@@ -165,7 +177,7 @@ test('a look shows what a hand-over would send, and changes nothing', async (t) 
 test('of two payers that download at once, one reads each amount, and reads it again', async (t) => {
   const { add, admit, decide } = await createOffice(t)
   await add('Ani')
-  const payers = [await admit('bank', '3201'), await admit('pos', '3201')]
+  const payers = [await admit('bank', '3201', 'ya'), await admit('pos', '3201', 'ya')]
   await decide('2027-01')
   const fetchBoth = () => Promise.all(payers.map((payer) => payer('2027-01')))
   const files = await fetchBoth()
@@ -233,4 +245,92 @@ test('a bank reports whom it has paid after she has left its district, and learn
   assert.deepEqual(await bank.report(row?.['acuan']), { dicatat: 1, sudah_tercatat: 0, tanpa_orang: [] })
   assert.deepEqual(await bank.report(ani.nik), { dicatat: 0, sudah_tercatat: 1, tanpa_orang: [] })
   assert.deepEqual(await post.report(bibah.nik), { dicatat: 0, sudah_tercatat: 0, tanpa_orang: [2] })
+})
+
+test('two silent partners both read every amount, and the office has one task until it knows who pays', async (t) => {
+  const { add, admit, ask, decide, regency, testDb } = await createOffice(t)
+  await add('Ani')
+  const [inspectorate, bank] = [await admit('inspektorat', '3201'), await admit('bank', '3201')]
+  const countTasks = async () =>
+    (await ask('budi', 'GET', '/petugas/tugas')).body.match(/Pastikan mitra mana yang membayar/g)?.length ?? 0
+  await decide('2027-01')
+  assert.deepEqual([amountsOf(await inspectorate('2027-01')), await countTasks()], [['Ani 600000'], 0])
+  for (const partner of [bank, inspectorate, bank])
+    assert.deepEqual(amountsOf(await partner('2027-01')), ['Ani 600000'])
+  assert.equal(await countTasks(), 1)
+  assert.match((await ask('budi', 'GET', '/petugas/penerima')).body, /inspektorat membaca daftar yang sama/)
+  await testDb.setJam('2027-01-30T09:00:00+07:00')
+  await inspectorate.declare('tidak')
+  assert.deepEqual([amountsOf(await bank('2027-01')), await countTasks()], [['Ani 600000'], 0])
+  const form = { peristiwa_id: randomUUID(), nama_mitra: 'Pos', membayar: '' }
+  const { body } = await postForm(
+    createOfficeApp(doorsOf(regency)),
+    'ratna',
+    '/petugas/mitra/recordMitra',
+    form,
+  )
+  assert.match(body, /membayarkan bantuan\?<\/label>.*id="membayar-galat"/s)
+})
+
+test('a payer takes over what a silent partner holds, who then yields only to one that has said that it pays', async (t) => {
+  const { add, admit, decide, testDb } = await createOffice(t)
+  const ani = await add('Ani')
+  await add('Bibah')
+  const full = ['Ani 600000', 'Bibah 600000']
+  const inspectorate = await admit('inspektorat', '3201')
+  await decide('2027-01')
+  await inspectorate('2027-01')
+  await testDb.setJam('2027-01-30T09:00:00+07:00')
+  const [bank, post] = [await admit('bank', '3201'), await admit('pos', '3201', 'ya')]
+  assert.deepEqual(amountsOf(await bank('2027-01')), full)
+  assert.equal((await bank.report(ani.nik)).dicatat, 1)
+  for (const partner of [bank, inspectorate]) assert.deepEqual(amountsOf(await partner('2027-01')), full)
+  assert.deepEqual(amountsOf(await post('2027-01')), ['Ani 0', 'Bibah 0'])
+  for (const periode of ['2027-02', '2027-03', '2027-04']) await decide(periode)
+  for (const partner of [inspectorate, post]) assert.deepEqual(amountsOf(await partner('2027-04')), full)
+  for (const partner of [bank, inspectorate])
+    assert.deepEqual(amountsOf(await partner('2027-04')), ['Ani 0', 'Bibah 0'])
+})
+
+test('a silent partner’s order waits for a bank that was known to pay, and not for one that has read its copy', async (t) => {
+  for (const [membayar, due] of [
+    ['ya', 'Ani 600000'],
+    [undefined, 'Ani 0'],
+  ] as const) {
+    const { add, admit, decide, regency, take, testDb } = await createOffice(t)
+    const [ani, bibah] = [await add('Ani'), await add('Bibah')]
+    const [inspectorate, bank] = [await admit('inspektorat', '3201'), await admit('bank', '3201', membayar)]
+    for (const periode of ['2027-01', '2027-02', '2027-03']) await decide(periode)
+    await bank('2027-01')
+    await decide('2027-04')
+    await inspectorate('2027-04')
+    if (!membayar) await bank('2027-04')
+    await testDb.setJam('2027-04-30T09:00:00+07:00')
+    await bank.report(bibah.nik)
+    await sendOffice(regency, 'budi', sealIndividu, {
+      peristiwa_id: randomUUID(),
+      individu_id: ani.individu_id,
+      diminta_oleh: 'diri',
+    })
+    assert.deepEqual(amountsOf(await take('2027-04', { isi_daftar: 'dilindungi' })), [due])
+  }
+})
+
+test('an arrear that a silent partner has read reaches each other partner once, also on a later list', async (t) => {
+  const { add, admit, decide, inFebruary, take } = await createOffice(t)
+  const [bride, groom] = [await add('Bibah'), await add('Bakri')]
+  const [inspectorate, bank] = [await admit('inspektorat', '3201'), await admit('bank', '3201')]
+  const post = await admit('pos', '3201', 'ya')
+  await decide('2027-01')
+  await inFebruary('recordPerkawinan', bride, { nomor_pasangan: groom.nik, tinggal: 'keluarga_pasangan' })
+  await decide('2027-02')
+  await take('2027-02')
+  const owed = ['Bibah 200000', 'Bibah 200000', 'Bibah 200000']
+  for (const column of ['jumlah', 'jumlah_sudah_keluar'])
+    for (const partner of [inspectorate, bank])
+      assert.deepEqual(amountsOf(await partner('2027-02', 'susulan'), column), owed)
+  await decide('2027-03')
+  assert.deepEqual(await bank('2027-03', 'susulan'), [])
+  for (const column of ['jumlah', 'jumlah_sudah_keluar'])
+    assert.deepEqual(amountsOf(await post('2027-03', 'susulan'), column), owed)
 })

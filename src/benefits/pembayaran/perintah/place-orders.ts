@@ -10,7 +10,7 @@ import {
   originOf,
   type SentOrder,
 } from '../../../core/kepesertaan/perintah/order-store.ts'
-import { findWaiting } from '../../../core/kepesertaan/perintah/payers.ts'
+import { findWaiting, type Payer } from '../../../core/kepesertaan/perintah/payers.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { FOR_PEOPLE } from '../../../core/aturan/load-programs.ts'
 import { findLiveOrders, findPlacesOfLines, freeOrders, periodOfList } from './find-sent.ts'
@@ -22,6 +22,8 @@ export interface Outgoing extends OrderPeriod {
   urutan?: number | null | undefined
   wilayah: string
   dispatch: Dispatch
+  /** The partner that the dispatch names. */
+  payer?: Payer | undefined
   /** From `findMovers`. */
   movers: ReadonlySet<string>
   deferred?: Deferred
@@ -108,23 +110,27 @@ export function compareOrder(list: Outgoing, line: DueLine, order: SentOrder): R
   if (order.individu_id !== line.individu_id && list.absent?.has(order.individu_id)) return 'apart'
   if (dilindungi) return 'copy'
   // nobody knows who gets an officer's file, but another district's may go to another payer
+  const holder = order.dispatch.penyalur_id
   const isSamePayer =
-    penyalur_id !== null && order.dispatch.penyalur_id !== null
-      ? penyalur_id === order.dispatch.penyalur_id
+    penyalur_id !== null && holder !== null && !list.payer?.shares.has(holder)
+      ? penyalur_id === holder
       : order.kode_desa.startsWith(list.wilayah)
   return isSamePayer ? 'copy' : 'anotherPayer'
 }
 
-/** A file that reached no payer takes no place from a paying partner, nor from the head. */
+/** A file that reached no payer, or only a silent partner, takes no place from a paying partner, nor from the head. */
 async function findTakenOver(
   act: Act,
-  { dispatch }: Outgoing,
+  { dispatch, payer }: Outgoing,
   orders: Iterable<SentOrder>,
 ): Promise<(repeat: Repeat) => boolean> {
   if (dispatch.penyalur_id === null) {
     const waiting = new Set(dispatch.dilindungi ? await findWaiting(act, orders) : [])
     return ({ order }) => waiting.has(order)
   }
-  const waiting = new Set(await findWaiting(act, orders, (payers) => payers))
-  return ({ order, kind }) => waiting.has(order) || (kind === 'copy' && order.dispatch.penyalur_id === null)
+  const others = [...orders].filter((order) => order.dispatch.penyalur_id !== dispatch.penyalur_id)
+  const waiting = new Set(payer?.isDoubted ? [] : await findWaiting(act, others, (payers) => payers))
+  const yields = ({ dispatch: { penyalur_id } }: SentOrder): boolean =>
+    penyalur_id === null || (payer?.isDoubted === false && payer.silent.has(penyalur_id))
+  return ({ order, kind }) => waiting.has(order) || (kind === 'copy' && yields(order))
 }

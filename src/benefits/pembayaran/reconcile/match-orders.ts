@@ -11,7 +11,7 @@ import type { Evidence } from './find-findings.ts'
 import type { Place } from './find-places.ts'
 import { isAccepted } from './settle-place.ts'
 
-/** Why no payer has a place's line. `waiting`: only an officer's file has it, where a partner fetches its own. */
+/** Why no payer has a place's line. `waiting`: only an officer's file or a silent partner has it, where a partner fetches its own. */
 export type Unsent = 'unordered' | 'waiting'
 
 /** Those of these places whose line is with no payer. As the system. */
@@ -25,7 +25,7 @@ export async function findUnsent(
   for (const [{ periode }, own] of Map.groupBy(places, ({ period }) => period)) {
     const ids = book.handovers.get(periode)?.hasOrders ? own.flatMap(({ tempat_id }) => tempat_id ?? []) : []
     const orders = await findSentOrders(act, { kode_kabkota, program, periode }, ids)
-    const mayWait = !anggaran && orders.some(({ dispatch }) => dispatch.penyalur_id === null)
+    const mayWait = !anggaran && orders.length > 0
     const waiting = new Set(mayWait ? await withScope(act, SCOPE.payers, () => findWaiting(act, orders)) : [])
     const byPlace = new Map(orders.map((order) => [order.tempat_id, order]))
     const missing = own.filter(({ tempat_id = '' }) => !byPlace.has(tempat_id))

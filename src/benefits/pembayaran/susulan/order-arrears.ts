@@ -1,11 +1,13 @@
 import { sql } from 'kysely'
 import { lockOrders } from '../../../core/kepesertaan/perintah/order-store.ts'
-import { awaitsPayer, findPayers } from '../../../core/kepesertaan/perintah/payers.ts'
+import { awaitsPayer, findPayers, type Payer } from '../../../core/kepesertaan/perintah/payers.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findPayingReceiver } from '../perintah/paying-receiver.ts'
 import { requireNotWithdrawn } from '../list/download-store.ts'
 
 type Download = Record<'berkas_id' | 'isi_daftar' | 'program' | 'kode_kabkota', string>
+
+type Fate = 'free' | 'copy' | 'sent'
 
 /** An arrear's exit is its order, once it names a download. */
 export interface ArrearOrder {
@@ -15,11 +17,13 @@ export interface ArrearOrder {
   kode_desa: string
   pengambil_id: string | null
   waktu: Date
+  salinan_mitra: string[] | null
 }
 
 /**
  * Gives these arrears to a download before any of them leaves. Returns those that it has for the first time, and the orders of
- * those that another has. As on a month's list, a paying partner takes over what only an officer's file has carried.
+ * those that another has. As on a month's list, a paying partner takes over what only an officer's file or a silent partner has
+ * carried. A partner that is in doubt itself reads the latter once, as a copy.
  */
 export async function orderArrears(
   act: Act,
@@ -30,31 +34,35 @@ export async function orderArrears(
   await lockOrders(act, download)
   await requireNotWithdrawn(act, download)
   const { rows } = await sql<ArrearOrder>`
-    select k.susulan_id, k.berkas_id, k.lewat, k.kode_desa, b.pengambil_id, coalesce(b.waktu, k.waktu) as waktu
+    select k.susulan_id, k.berkas_id, k.lewat, k.kode_desa, k.salinan_mitra, b.pengambil_id, coalesce(b.waktu, k.waktu) as waktu
     from susulan_keluar k
     left join penerima_berkas b on b.berkas_id = k.berkas_id and b.kode_kabkota = k.kode_kabkota and b.diperintahkan
     where k.kode_kabkota = ${kode_kabkota} and k.susulan_id = any (${ids}::uuid[])
       and k.berkas_id is distinct from ${berkas_id}`.execute(act.tx)
-  const isFree = await findFree(act, download, rows)
-  const fresh = rows.filter(isFree).map(({ susulan_id }) => susulan_id)
-  await sql`update susulan_keluar set berkas_id = ${berkas_id}, lewat = ${isi_daftar}
+  const receiver = rows.some((one) => one.berkas_id !== null)
+    ? await findPayingReceiver(act, download)
+    : undefined
+  const payers = receiver ? await findPayers(act, download) : []
+  const fates = Map.groupBy(rows, (row) => judgeArrearOrder(row, receiver, payers))
+  const idsOf = (fate: Fate): string[] => (fates.get(fate) ?? []).map(({ susulan_id }) => susulan_id)
+  const fresh = idsOf('free')
+  await sql`update susulan_keluar set berkas_id = ${berkas_id}, lewat = ${isi_daftar},
+      salinan_mitra = case when berkas_id is not null then salinan_mitra end
     where kode_kabkota = ${kode_kabkota} and susulan_id = any (${fresh}::uuid[])`.execute(act.tx)
-  return { fresh, others: new Map(rows.filter((row) => !isFree(row)).map((row) => [row.susulan_id, row])) }
+  if (receiver && fates.has('copy'))
+    await sql`update susulan_keluar set salinan_mitra = array_append(salinan_mitra, ${receiver.mitra_id}::uuid)
+      where kode_kabkota = ${kode_kabkota} and susulan_id = any (${idsOf('copy')}::uuid[])`.execute(act.tx)
+  return { fresh, others: new Map((fates.get('sent') ?? []).map((row) => [row.susulan_id, row])) }
 }
 
 /** What a release without orders has sent stays where it is: that release told every later reader not to pay it. */
-async function findFree(
-  act: Act,
-  download: Download,
-  orders: readonly ArrearOrder[],
-): Promise<(order: ArrearOrder) => boolean> {
-  const receiver = orders.some((one) => one.berkas_id !== null) && (await findPayingReceiver(act, download))
-  const payers = receiver ? await findPayers(act, download) : []
-  const own = receiver ? [receiver] : []
-  return ({ berkas_id, lewat, kode_desa, pengambil_id, waktu }) => {
-    if (berkas_id === null) return true
-    const penyalur_id = payers.some(({ mitra_id }) => mitra_id === pengambil_id) ? pengambil_id : null
-    const dispatch = { penyalur_id, waktu, dilindungi: lewat !== 'susulan' }
-    return pengambil_id !== null && awaitsPayer({ kode_desa, dispatch }, own)
-  }
+function judgeArrearOrder(order: ArrearOrder, receiver: Payer | undefined, payers: readonly Payer[]): Fate {
+  const { berkas_id, lewat, kode_desa, pengambil_id, waktu, salinan_mitra } = order
+  if (berkas_id === null) return 'free'
+  if (!receiver || pengambil_id === null || salinan_mitra?.includes(receiver.mitra_id)) return 'sent'
+  if (receiver.silent.has(pengambil_id)) return receiver.isDoubted ? 'copy' : 'free'
+  const penyalur_id = payers.some(({ mitra_id }) => mitra_id === pengambil_id) ? pengambil_id : null
+  const dispatch = { penyalur_id, waktu, dilindungi: lewat !== 'susulan' }
+  // an officer's file keeps nothing from a partner, also from one in doubt
+  return awaitsPayer({ kode_desa, dispatch }, [{ ...receiver, isDoubted: false }]) ? 'free' : 'sent'
 }

@@ -59,6 +59,8 @@ export function listMarked(body: FormBody): string[] {
 
 /** Performs an act that begins a case, or that is not about a case. */
 export function takeAlone(act: Act, declared: AnyAct, body: FormBody): Promise<Verdict[]> {
+  const blank = declared.askedOnForm?.find((name) => body[name] === '')
+  if (blank) throw new Problem('masukan.tidak_sah', {}, undefined, { [blank]: 'galat.required' })
   const sent = readAlone(declared, body)
   if (Object.keys(declared.ke).length === 0) return declared.call(act, sent)
   const begun = { ...sent, perkara_id: uuidFrom('perkara', sent.peristiwa_id) }

@@ -1,10 +1,9 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { dateOf } from '../../periode/wib.ts'
 import type { Dispatch, OrderPeriod, SentOrder } from './order-store.ts'
-import { requireRegions } from '../../../platform/db/reach.ts'
+import { findKnownPayers, findPayerPermits, type PayerPermit } from './payer-permits.ts'
 
-/** A partner that pays a programme in a part of a regency. */
+/** A partner that pays a programme in a part of a regency, or is silent: nothing shows yet whether it does. */
 export interface Payer {
   mitra_id: string
   /** Codes of four digits or more. */
@@ -12,79 +11,69 @@ export interface Payer {
   admitted: Date
   /** It has fetched a list of the programme here. */
   hasFetched: boolean
-}
-
-interface Permit extends Omit<Payer, 'hasFetched'> {
-  membayar: 'ya' | 'lama' | null
-  /** All of the permission's regions. */
-  regions: readonly string[]
+  /** Null: it is silent, or nothing depends on it. */
+  knownSince: Date | null
+  /** It is silent, and another partner may pay the same villages. No order waits for it, and it takes none from a partner. */
+  isDoubted: boolean
+  /** The other partners that are silent. Their orders keep nothing from this one. */
+  silent: ReadonlySet<string>
+  /** The partners whose orders it reads in full. */
+  shares: ReadonlySet<string>
 }
 
 type Ledger = Omit<OrderPeriod, 'periode'>
 
 /** As the system. */
 export async function findPayers(act: Pick<Act, 'tx' | 'now'>, ledger: Ledger): Promise<Payer[]> {
-  const permits = await findPermits(act, ledger)
+  const all = await findPayerPermits(act, ledger.kode_kabkota)
+  const permits = all.filter(
+    (one) => one.mayPay && one.program.includes(ledger.program) && one.wilayah.length > 0,
+  )
   if (permits.length === 0) return []
-  const rivalsOf = (one: Permit): Permit[] => permits.filter((other) => other !== one && overlap(one, other))
-  const isDoubted = permits.some((one) => one.membayar === 'lama' && rivalsOf(one).length > 0)
-  const reporters = isDoubted ? await findReporters(act, permits) : new Set<string>()
-  const { rows: fetched } = await sql<{ pengambil_id: string }>`
+  const { rows } = await sql<{ pengambil_id: string }>`
     select distinct pengambil_id from penerima_berkas
     where kode_kabkota = ${ledger.kode_kabkota} and program = ${ledger.program} and mitra is not null`.execute(
     act.tx,
   )
-  return permits
-    .filter((one) => pays(one, rivalsOf(one), reporters))
-    .map((one) => ({ ...one, hasFetched: fetched.some((row) => row.pengambil_id === one.mitra_id) }))
-}
-
-/**
- * An earlier release could not say whether a partner pays, and one that only reads must not take a bank's places. So such a
- * partner yields to a rival that is known to pay, and those that shared their lists go on doing so.
- */
-function pays(permit: Permit, rivals: readonly Permit[], reporters: ReadonlySet<string>): boolean {
-  if (permit.membayar !== 'lama') return true
-  const isKnown = ({ membayar, mitra_id }: Permit): boolean => membayar === 'ya' || reporters.has(mitra_id)
-  const sharing = rivals.filter(({ membayar }) => membayar === 'lama')
-  return isKnown(permit) ? !sharing.some(isKnown) : sharing.length === 0 && !rivals.some(isKnown)
-}
-
-function overlap(one: Permit, other: Permit): boolean {
-  return one.wilayah.some((a) => other.wilayah.some((b) => a.startsWith(b) || b.startsWith(a)))
-}
-
-/** Those in force that show whom the programme pays how much in this regency. */
-async function findPermits(
-  { tx, now }: Pick<Act, 'tx' | 'now'>,
-  { kode_kabkota, program }: Ledger,
-): Promise<Permit[]> {
-  const { rows } = await sql<Permit>`
-    select i.mitra_id, i.wilayah, i.wilayah as regions, i.membayar, m.created_at as admitted
-    from (select distinct on (mitra_id) * from mitra_izin order by mitra_id, waktu desc) i
-    join mitra m on m.mitra_id = i.mitra_id
-    where ${program} = any (i.program) and 'bantuan' = any (i.kolom) and i.membayar is distinct from 'tidak'
-      and (i.membayar = 'ya' or i.kolom && array['nik', 'nama_lengkap'])
-      and i.sampai > ${dateOf(now)}::date and (m.dihentikan >= i.waktu) is not true`.execute(tx)
-  return rows.flatMap((row) => {
-    const wilayah = row.wilayah
-      .map((kode) => (kode_kabkota.startsWith(kode) ? kode_kabkota : kode))
-      .filter((kode) => kode.startsWith(kode_kabkota))
-    return wilayah.length > 0 ? { ...row, wilayah } : []
+  const fetched = new Set(rows.map(({ pengambil_id }) => pengambil_id))
+  const present = all.filter(
+    (one) =>
+      permits.includes(one) || (fetched.has(one.mitra_id) && permits.some((other) => meet(one, other))),
+  )
+  const known = await findKnownPayers(act, ledger, present)
+  return permits.flatMap((permit): Payer | [] => {
+    const { mitra_id, wilayah, admitted, membayar } = permit
+    const others = present.filter((other) => other !== permit && meet(other, permit))
+    const rivals = others.filter((other) => permits.includes(other))
+    const knownSince = known.get(mitra_id) ?? null
+    // banks that shared their lists under a release without orders go on doing so
+    const isOld = (one: PayerPermit): boolean => one.membayar === 'lama' && known.has(one.mitra_id)
+    if (isOld(permit) && rivals.some(isOld)) return []
+    const silent = new Set(others.flatMap((other) => (known.has(other.mitra_id) ? [] : other.mitra_id)))
+    // a silent partner may be a second bank, so it yields where officers have said who pays
+    const open = knownSince ? [] : rivals.filter((other) => membayar === 'lama' || other.membayar !== 'ya')
+    const shares = silent.union(new Set(open.map((other) => other.mitra_id)))
+    const isDoubted = !knownSince && rivals.length > 0
+    return {
+      mitra_id,
+      wilayah,
+      admitted,
+      hasFetched: fetched.has(mitra_id),
+      knownSince,
+      isDoubted,
+      silent,
+      shares,
+    }
   })
 }
 
-async function findReporters({ tx }: Pick<Act, 'tx'>, permits: readonly Permit[]): Promise<Set<string>> {
-  const { rows } = await sql<{ pengirim_id: string }>`
-    select distinct pengirim_id from pembayaran_berkas
-    where pengirim_id = any (${permits.map(({ mitra_id }) => mitra_id)}::uuid[])`.execute(tx)
-  const reporters = new Set(rows.map(({ pengirim_id }) => pengirim_id))
-  // a partner's files lie in one of its regencies, and a guess could give a bank's places to a reader
-  const regions = permits.flatMap((one) =>
-    one.membayar === 'ya' || reporters.has(one.mitra_id) ? [] : one.regions,
-  )
-  await requireRegions(tx, regions)
-  return reporters
+/** They have had a village in common at one time. A bank that left before its successor came keeps what it was sent. */
+function meet(earlier: PayerPermit, permit: PayerPermit): boolean {
+  return earlier.ends > permit.admitted && overlapRegions(earlier, permit)
+}
+
+export function overlapRegions(one: Pick<Payer, 'wilayah'>, other: Pick<Payer, 'wilayah'>): boolean {
+  return one.wilayah.some((a) => other.wilayah.some((b) => a.startsWith(b) || b.startsWith(a)))
 }
 
 /** Those of these orders that no payer has yet. `select` chooses among the partners of each order's regency. */
@@ -93,7 +82,7 @@ export async function findWaiting(
   orders: Iterable<SentOrder>,
   select: (payers: Payer[]) => Payer[] = selectFetching,
 ): Promise<SentOrder[]> {
-  const open = [...orders].filter(({ dispatch }) => dispatch.penyalur_id === null && !dispatch.dilindungi)
+  const open = [...orders].filter(({ dispatch }) => !dispatch.dilindungi)
   const waiting: SentOrder[][] = []
   for (const own of Map.groupBy(open, (one) => one.kode_kabkota).values()) {
     const payers = own[0] ? select(await findPayers(act, own[0])) : []
@@ -107,13 +96,18 @@ interface Sent {
   dispatch: Pick<Dispatch, 'penyalur_id' | 'dilindungi' | 'waktu'>
 }
 
-/** Only a file has carried this order, in a village that one of these partners pays. So no payer has it yet. */
+/**
+ * Only a file or a silent partner has this order, in a village that one of these partners pays. So no payer has it yet. A partner
+ * that was silent itself at the time may have read a copy, so nothing waits for it.
+ */
 export function awaitsPayer({ kode_desa, dispatch }: Sent, payers: readonly Payer[]): boolean {
-  if (dispatch.penyalur_id !== null || dispatch.dilindungi) return false
-  return payers.some(
-    ({ wilayah, admitted }) =>
-      admitted <= dispatch.waktu && wilayah.some((kode) => kode_desa.startsWith(kode)),
-  )
+  const { penyalur_id, dilindungi, waktu } = dispatch
+  if (dilindungi) return false
+  return payers.some(({ wilayah, admitted, knownSince, isDoubted, silent }) => {
+    if (isDoubted || (penyalur_id !== null && !silent.has(penyalur_id))) return false
+    const since = penyalur_id === null ? admitted : knownSince
+    return since !== null && since <= waktu && wilayah.some((kode) => kode_desa.startsWith(kode))
+  })
 }
 
 /** Where a partner never fetches its lists, the officers' files are what it pays from. */

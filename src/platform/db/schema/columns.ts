@@ -3273,6 +3273,7 @@ export const COLUMNS = {
     kode_desa: 'text',
     kode_kabkota: 'text',
     putusan_id: 'uuid',
+    salinan_mitra: 'uuid[]',
   },
   susunan: {
     susunan_id: 'uuid',

@@ -170,8 +170,8 @@ async function findCopies(
       other.isWhole || other.mitra_id ? lastDownloadOf(other).getTime() : other.waktu.getTime() + DAY_MS
     if (end < dispatch.waktu.getTime()) return false
     const isInside = kode_desa.startsWith(other.wilayah)
-    if (dispatch.penyalur_id === null || payers.every(({ mitra_id }) => mitra_id !== other.mitra_id))
-      return isInside
+    const payer = payers.find(({ mitra_id }) => mitra_id === other.mitra_id)
+    if (dispatch.penyalur_id === null || !payer || payer.shares.has(dispatch.penyalur_id)) return isInside
     // on a later list the place may stand in another of this payer's villages
     return other.mitra_id === dispatch.penyalur_id && (isInside || other.periode !== dispatch.daftar)
   }
