@@ -73,6 +73,24 @@ test("a report's address is good for its own notice only", async () => {
   assert.deepEqual(await notices.states(luh), ['sms terkirim'])
 })
 
+test("a report's status is read by its bits, and a failure outweighs the others", async () => {
+  const statuses = {
+    'surat antre gagal': ['34', '66', '18', '3'],
+    'sms terkirim sampai': ['1', '9'],
+    'sms terkirim': ['4', '8', '32', '-1', ''],
+  }
+  let count = 10
+  for (const [state, list] of Object.entries(statuses))
+    for (const status of list) {
+      const one = await notices.person(`Bu Tini ${count}`, `6281400009${count++}`)
+      await notices.tell(one)
+      await notices.send()
+      const url = new URL(reportUrls.at(-1)?.replace('%d', status) ?? '')
+      await app.inject(url.pathname + url.search)
+      assert.deepEqual(await notices.states(one), [state], status)
+    }
+})
+
 test('a short key, or two ways for SMS, stop the start', () => {
   const start = (more: Record<string, string>) => () =>
     createWholeApp(regency, 'nyata', { ...SETTINGS, ...more })

@@ -61,6 +61,8 @@ test('Kannel, set up as the manual says, carries dialogues, notices and reports'
   const results = [
     ['Pak Made', '628150000003', 'DELIVRD', 'sms terkirim sampai'],
     ['Ni Luh', '628150000004', 'UNDELIV', 'surat antre gagal'],
+    ['Bu Tini', '628150000006', 'EXPIRED', 'surat antre gagal'],
+    ['Mak Ijah', '628150000007', 'UNKNOWN', 'surat antre gagal'],
     ['Pak Karto', '628150000005', 'tolak', 'surat antre gagal'],
   ] as const
   for (const [nama, nomor, stat, state] of results)
@@ -78,17 +80,22 @@ test('Kannel, set up as the manual says, carries dialogues, notices and reports'
       await until(async () => (await notices.states(one))[0] === state)
       assert.equal((await notices.letters()).includes(nama), stat !== 'DELIVRD')
     })
+  assert.deepEqual(site.statuses, new Set(['1', '2', '16', '34']))
 })
+
+/** SMPP's `message_state`. Only from that does Kannel make status 34. It reports UNKNOWN as 2. */
+const STATES: Readonly<Record<string, number>> = { EXPIRED: 3, UNKNOWN: 7 }
 
 /** The message's id is its recipient's number. */
 async function sendReceipt(smsc: Smsc, nomor: string, stat: string): Promise<void> {
   const text = `id:${nomor} sub:001 dlvrd:001 submit date:2611100900 done date:2611100901 stat:${stat} err:000 text:`
-  await smsc.deliver(nomor, text, { esm_class: 0x04 })
+  const state = stat in STATES && { receipted_message_id: nomor, message_state: STATES[stat] }
+  await smsc.deliver(nomor, text, { esm_class: 0x04, ...state })
 }
 
 async function reportReplies({ smsc, regency, whole }: Awaited<ReturnType<typeof startAll>>): Promise<void> {
   const ask = createOfficeClient(regency)
-  for (const [at, stat] of ['DELIVRD', 'UNDELIV', 'tolak'].entries()) {
+  for (const [at, stat] of ['DELIVRD', 'UNDELIV', 'EXPIRED', 'UNKNOWN', 'tolak'].entries()) {
     const telepon = `62815000002${at}`
     const pertolongan_id = await askForHelp(regency, stat, { telepon, awaits: 'reply' })
     const ids = { pertolongan_id, peristiwa_id: randomUUID() }
@@ -141,6 +148,11 @@ async function startAll(t: TestContext) {
     await testDb.close()
     rmSync(folder, { recursive: true })
   })
+  const statuses = new Set<string>()
+  app.server.on('request', ({ url = '' }) => {
+    const [, status] = /^\/pesan\/laporan.*status=(\d+)/.exec(url) ?? []
+    if (status) statuses.add(status)
+  })
   await app.listen({ host: '127.0.0.1', port: web })
   const file = join(folder, 'kannel.conf')
   writeFileSync(file, configure({ web, sendsms, admin, box, smpp: new URL(smsc.options.alamat).port }))
@@ -151,7 +163,7 @@ async function startAll(t: TestContext) {
   await until(async () => (await fetch(`http://127.0.0.1:${admin}/status.txt`)).ok)
   start('smsbox')
   await until(() => trySambungan(whole.config, 'sms'))
-  return { smsc, notices, regency, whole, config: whole.config }
+  return { smsc, notices, regency, whole, statuses, config: whole.config }
 }
 
 function configure(ports: {

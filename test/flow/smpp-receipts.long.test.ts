@@ -63,7 +63,7 @@ test('the bind has the system type; a notice asks for a receipt and comes from a
   assert.deepEqual(await notices.states(sariyem), ['sms terkirim sampai'], 'no time limit has started')
 })
 
-for (const [at, stat] of ['UNDELIV', 'EXPIRED', 'REJECTD', 'DELETED'].entries())
+for (const [at, stat] of ['UNDELIV', 'EXPIRED', 'REJECTD', 'DELETED', 'UNKNOWN', 'SKIPPED'].entries())
   test(`${stat} becomes a letter, and is not sent again`, async () => {
     const one = await sendTo(`Pak ${stat}`, `62812000001${at}`, `m-${at}`)
     assert.doesNotMatch(await notices.letters(), new RegExp(`Pak ${stat}`))
@@ -72,6 +72,16 @@ for (const [at, stat] of ['UNDELIV', 'EXPIRED', 'REJECTD', 'DELETED'].entries())
     await notices.send()
     assert.deepEqual(await notices.states(one), ['surat antre gagal'])
   })
+
+test('a receipt without a text is read by its state', async () => {
+  for (const message_state of [1, 3, 4, 5, 6, 7, 8, 9]) {
+    const [nomor, receipted_message_id] = [`62812000009${message_state}`, `s-${message_state}`]
+    const one = await sendTo(`Bu Tini ${message_state}`, nomor, receipted_message_id)
+    await smsc.deliver(nomor, '', { esm_class: 0x04, receipted_message_id, message_state })
+    const state = [1, 6].includes(message_state) ? 'sms terkirim' : 'surat antre gagal'
+    assert.deepEqual(await notices.states(one), [state], `${message_state}`)
+  }
+})
 
 test("an id given in hexadecimal is found in decimal, and not taken for another person's", async () => {
   const made = await sendTo('Pak Made', '628120000021', '00000010')

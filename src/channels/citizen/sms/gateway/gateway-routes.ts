@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyReply } from 'fastify'
 import { FOR_MITRA } from '../../../../platform/http/session.ts'
 import type { IncomingSms } from '../answer-sms.ts'
 import { type CarrierReport, readMessageName, readPassword } from './carrier.ts'
-import { type GatewayOptions, REPORT_PATH, REPORTS, signKabar } from './gateway.ts'
+import { type GatewayOptions, readGatewayStatus, REPORT_PATH, signKabar } from './gateway.ts'
 import { toGsm7 } from './gsm7.ts'
 import { readAddress } from './smpp-address.ts'
 import { isSecret } from '../../../../platform/keys/compare-secret.ts'
@@ -44,7 +44,7 @@ export function gatewayRoutes(options: GatewayOptions, deps: GatewayDeps) {
         const isSigned = typeof name === 'string' && isSecret(tanda, signKabar(options, name))
         const named = isSigned ? readMessageName(name) : null
         if (!named) return say(reply, 401, 'Alamat laporan ini bukan dari Setara.')
-        const hasil = Object.entries(REPORTS).find(([code]) => code === status)?.[1]
+        const hasil = readGatewayStatus(status)
         if (hasil) await deps.report({ ...named, hasil })
         return say(reply, 200, '')
       })

@@ -1,5 +1,12 @@
 import { createHmac } from 'node:crypto'
-import { type Carrier, callCarrier, type Message, nameMessage, Refused } from './carrier.ts'
+import {
+  type Carrier,
+  type CarrierReport,
+  callCarrier,
+  type Message,
+  nameMessage,
+  Refused,
+} from './carrier.ts'
 import { toGsm7 } from './gsm7.ts'
 import { readVerdict } from '../read/read-verdict.ts'
 
@@ -19,9 +26,16 @@ export interface GatewayOptions {
 }
 
 export const REPORT_PATH = '/pesan/laporan'
-/** Kannel's reports: delivered to the telephone, not delivered, refused by the operator. */
-export const REPORTS = { 1: 'sampai', 2: 'gagal', 16: 'gagal' } as const
-const REPORT_MASK = 1 + 2 + 16
+/** Bits of a report's status (Kannel's gw/dlr.h). Expired, 34, and unknown, 66, have `failed` too, so the mask asks for them. */
+const DLR = { delivered: 1, failed: 2, refused: 16 } as const
+const REPORT_MASK = DLR.delivered | DLR.failed | DLR.refused
+
+/** Null for a message that is still on its way, and for what is no status. */
+export function readGatewayStatus(status: unknown): CarrierReport['hasil'] | null {
+  const bits = typeof status === 'string' && /^\d{1,3}$/.test(status) ? Number(status) : 0
+  if (bits & (DLR.failed | DLR.refused)) return 'gagal'
+  return bits & DLR.delivered ? 'sampai' : null
+}
 
 export function openGateway(options: GatewayOptions): Carrier {
   return { send: (message) => send(options, message), close: async () => {} }

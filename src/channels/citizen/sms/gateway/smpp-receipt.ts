@@ -2,13 +2,18 @@ import type { PDU } from 'smpp'
 import type { Report } from '../../../../core/kabar/record-report.ts'
 import { readAddress } from './smpp-address.ts'
 
-/** `message_state`, SMPP 3.4 section 5.2.28. On the way, accepted and unknown are no result. */
+/**
+ * `message_state`, SMPP 3.4 section 5.2.28, and 9, skipped, of SMPP 5.0. On the way and accepted are no result. No other
+ * receipt follows 7, unknown, so it counts as a failure, as in Kannel.
+ */
 const STATES: Readonly<Record<number, Report['hasil']>> = {
   2: 'sampai',
   3: 'gagal',
   4: 'gagal',
   5: 'gagal',
+  7: 'gagal',
   8: 'gagal',
+  9: 'gagal',
 }
 
 /** The result in a delivery receipt: from its fields, or else from its text (SMPP 3.4, appendix B). Null without one. */
@@ -29,7 +34,7 @@ export function readReceipt(pdu: PDU): Report | null {
 
 function readState(stat: string): Report['hasil'] | null {
   if (/^DELIV(?:RD|ERED)$/i.test(stat)) return 'sampai'
-  return /^(?:UNDELIV|EXPIRED|DELETED|REJECT|FAILED)/i.test(stat) ? 'gagal' : null
+  return /^(?:UNDELIV|EXPIRED|DELETED|REJECT|FAILED|UNKNOWN|SKIPPED)/i.test(stat) ? 'gagal' : null
 }
 
 /** Many operators give an id in hexadecimal and report it in decimal, or the other way round. */
