@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { createHmac, hash, randomUUID } from 'node:crypto'
 import { after, beforeEach, test } from 'node:test'
 import fastify from 'fastify'
+import { Logger, runOnce } from 'graphile-worker'
 import { sql } from 'kysely'
 import { sayKabar } from '../../src/core/kabar/kabar.ts'
 import { trySambungan } from '../../src/main/assembly/try-sambungan.ts'
@@ -19,6 +20,8 @@ import { askForHelp, findRequest, readInbox } from '../support/citizen/pertolong
 import { createJobs } from '../../src/main/assembly/job-list.ts'
 import { REPLY_JOB } from '../../src/intake/pertolongan/pertolongan.ts'
 import { REKAMAN_JOB } from '../../src/intake/pertolongan/rekaman/rekaman.ts'
+import { taskListOf } from '../../src/main/worker/worker.ts'
+import { MINUTE_MS } from '../../src/platform/lib/duration.ts'
 import { readNote } from '../support/citizen/notes.ts'
 
 interface Sent {
@@ -36,6 +39,7 @@ const refusals: number[] = []
 const meanwhile: (() => Promise<unknown>)[] = []
 const meta = fastify()
 meta.addHook('onRequest', async ({ headers, url }, reply) => {
+  assert.match(headers['user-agent'] ?? '', /^Setara\/\d/)
   if (url.startsWith('/v23.0') && headers.authorization !== 'Bearer token')
     await reply.code(401).send({ error: { code: 190 } })
 })
@@ -48,9 +52,20 @@ meta.post<{ Body: Sent }>('/v23.0/1065/messages', async ({ body }, reply) => {
   return { messaging_product: 'whatsapp', messages: [{ id }] }
 })
 /** By media id: the file, what differs in its description, and the downloads that go wrong first. */
-const files = new Map<string, { bytes: Buffer; located?: object; failures?: ('down' | 'cut')[] }>()
+const files = new Map<
+  string,
+  {
+    bytes: Buffer
+    located?: object
+    refusal?: readonly [number, object] | null
+    failures?: ('down' | 'cut')[]
+  }
+>()
+let lookups = 0
 meta.get<{ Params: { id: string } }>('/v23.0/:id', async ({ params: { id }, host }, reply) => {
+  lookups += 1
   const file = files.get(id)
+  if (file?.refusal) return reply.code(file.refusal[0]).send(file.refusal[1])
   if (!file) return reply.code(400).send({ error: { code: 100 } })
   const { bytes, located } = file
   return {
@@ -630,27 +645,64 @@ test('a video is judged by its bytes, and its answer promises no call whatever t
   }
 })
 
-test('the sender and the officer are told once of a note that can not be stored', async (t) => {
-  t.after(() => testDb.setJam(WINDOW_OPEN))
-  for (const [file, told] of [
-    [{ bytes: OGG, located: { file_size: '16777217' } }, /lebih dari 16 MB/],
-    [{ bytes: Buffer.alloc(16_777_217), located: { file_size: undefined } }, /lebih dari 16 MB/],
-    [{ bytes: Buffer.from('<html>'.repeat(50)) }, /tidak bisa kami buka/],
-    [null, /tidak berhasil kami ambil/],
+test('the sender and the officer are told once of a note that can not be stored', async () => {
+  const refused = [/tidak berhasil kami ambil/, /WhatsApp menolak/] as const
+  for (const [file, told, shown] of [
+    [{ bytes: OGG, located: { file_size: '16777217' } }, /lebih dari 16 MB/, /terlalu besar/],
+    [
+      { bytes: Buffer.alloc(16_777_217), located: { file_size: undefined } },
+      /lebih dari 16 MB/,
+      /terlalu besar/,
+    ],
+    [{ bytes: Buffer.from('<html>'.repeat(50)) }, /tidak bisa kami buka/, /bukan suara/],
+    [null, ...refused],
+    [{ bytes: OGG, refusal: [404, { error: 'Media not found' }] }, ...refused],
   ] as const) {
     const note = await sendNote(`62813000${count + 1000}`, 'document', file)
-    if (!file) {
-      await assert.rejects(note.fetch())
-      await testDb.setJam('2026-11-13T10:00:00+07:00')
-    }
+    lookups = 0
     await note.fetch()
     await note.fetch()
-    assert.equal(sent.length, 2)
+    assert.deepEqual([lookups, sent.length], [1, 2])
+    assert.match(await note.read(), shown)
     assert.match(JSON.stringify(sent[1]), told)
     assert.match(await note.read(), /tidak tersimpan/)
     assert.equal((await play('budi', note.rekaman_id)).statusCode, 404)
   }
 })
+
+/** Lets the queue run its newest note. Returns the minutes until it would try again; null when it is done. */
+async function runQueued(age_min: number): Promise<number | null> {
+  await testDb.setJam(new Date(Date.parse(WINDOW_OPEN) + age_min * MINUTE_MS).toISOString())
+  await testDb.owner.query('update graphile_worker._private_jobs set run_at = now()')
+  const taskList = taskListOf({ [REKAMAN_JOB]: createJobs(whole)[REKAMAN_JOB] ?? assert.fail() })
+  await runOnce({ connectionString: whole.urls.setara_pekerja, logger: new Logger(() => () => {}), taskList })
+  const { rows } = await testDb.owner.query(
+    'select extract(epoch from run_at - now())::float / 60 as wait from graphile_worker._private_jobs where key like $1',
+    [`${REKAMAN_JOB} %`],
+  )
+  return rows[0]?.wait ?? null
+}
+
+for (const [refusal, isMended] of [
+  [[401, { error: { code: 190 } }], true],
+  [[503, {}], false],
+] as const)
+  test(`after ${refusal[0]} a note is tried thrice in its first hour, its sender is told, and it is tried for days`, async (t) => {
+    t.after(() => testDb.setJam(WINDOW_OPEN))
+    await testDb.owner.query('delete from graphile_worker._private_jobs')
+    const file: Parameters<typeof files.set>[1] = { bytes: OGG, refusal }
+    const note = await sendNote(`62813000${count + 1000}`, 'video', file)
+    lookups = 0
+    for (let age_min = 0; age_min < 60; ) age_min += (await runQueued(age_min)) ?? assert.fail()
+    assert.deepEqual([lookups, sent.length], [3, 2])
+    assert.match(JSON.stringify(sent[1]), /tidak berhasil kami ambil/)
+    assert.match(await note.read(), /Masih dicoba/)
+    if (isMended) file.refusal = null
+    assert.equal(await runQueued(isMended ? 90 : 3 * 24 * 60), null)
+    assert.equal(sent.length, 2)
+    assert.match(await note.read(), isMended ? /<audio / : /Selama tiga hari/)
+    assert.doesNotMatch(await note.read(), /Masih dicoba/)
+  })
 
 test('a silenced number gets no answer to a note, which the officer still gets', async () => {
   await call(message('628130000072', SILENCE))

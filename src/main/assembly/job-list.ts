@@ -155,8 +155,8 @@ function createSmsJobs(
   }
   const rekaman: Job = {
     about:
-      'Fetches a voice or video note from WhatsApp into the inbox. After three days of failures it tells the sender.',
-    run: (isi) => fetchNote(deps ?? { ...setara, open: {} }, whatsappOf(setara.config), isi),
+      'Fetches a voice or video note from WhatsApp into the inbox. It stops at a permanent refusal, and else tries for three days. The sender hears of a failure within the hour.',
+    run: (isi, nomor) => fetchNote(deps ?? { ...setara, open: {} }, whatsappOf(setara.config), isi, nomor),
   }
   const always = {
     [REPLY_JOB]: balas,

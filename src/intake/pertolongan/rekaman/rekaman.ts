@@ -7,8 +7,11 @@ export const MOST_REKAMAN = 10
 /** All notes that wait at one desk: a flood of them must not fill the disk. */
 export const DESK_BYTES = 2_000_000_000
 
-/** Why a note that WhatsApp announced is not stored: too large, no sound or video, or never handed over. */
-export type Loss = 'terlalu_besar' | 'bukan_rekaman' | 'tidak_terambil'
+/**
+ * Why a note that WhatsApp announced is not stored: too large, no sound or video, refused for good, not handed over for
+ * days, or not handed over so far. Only the last is still tried.
+ */
+export type Loss = 'terlalu_besar' | 'bukan_rekaman' | 'ditolak' | 'tidak_terambil' | 'tertunda'
 
 /** What a request's content says of a voice or video note. Its bytes lie in a table of their own. */
 export interface Rekaman {

@@ -32,7 +32,8 @@ export async function settleRekaman(act: Act, ids: RekamanIds, fetched: Media | 
   }
   if (typeof fetched !== 'string') await saveBytes(act, ids, fetched.bytes)
   const outcome = typeof fetched === 'string' ? { loss: fetched } : describeMedia(fetched)
-  const rekaman = { rekaman_id, isVideo: announced.isVideo, ...outcome }
+  const kept = fetched === 'tertunda' ? announced : { rekaman_id, isVideo: announced.isVideo }
+  const rekaman = { ...kept, ...outcome }
   const pesan = content.pesan.map((one) => (one === waiting ? { ...one, rekaman } : one))
   await saveContent(act, pertolongan_id, { ...content, pesan })
 }

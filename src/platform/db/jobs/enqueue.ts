@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import type pg from 'pg'
 import type { Tx } from '../transaction.ts'
 import { findOnlyRegency } from '../citus.ts'
 
@@ -38,6 +39,14 @@ export async function deferJobs<T>(tx: Tx, run: () => Promise<T>): Promise<T> {
   const result = await run().finally(() => deferred.delete(tx))
   for (const job of jobs) await enqueue(tx, job)
   return result
+}
+
+/** For a running job that is about to fail: its next attempt comes this much later than the queue's own would. */
+export async function postponeRetry(pekerja: pg.Pool, nomor: string, wait_ms: number): Promise<void> {
+  await pekerja.query(
+    "update graphile_worker._private_jobs set run_at = now() + $2 * interval '1 millisecond' where id = $1",
+    [nomor, wait_ms],
+  )
 }
 
 /** True while such a job is waiting or running. Only setara_pekerja can see the queue. */

@@ -1,4 +1,5 @@
 import type { KabarKey, Report } from '../../../../core/kabar/record-report.ts'
+import { VERSI } from '../../../../platform/lib/installation/version.ts'
 
 /** Whatever takes a text to a telephone: an operator by SMPP, an HTTP gateway, or WhatsApp. */
 export interface Carrier {
@@ -57,15 +58,24 @@ class Unreachable extends Error {
   }
 }
 
+/** Providers may turn away a request that bears only its HTTP library's name. */
+export const USER_AGENT = { 'user-agent': `Setara/${VERSI}` } as const
+
 /** One request, with its whole answer. No redirect is followed: the request has credentials. */
 export async function callCarrier(
   name: string,
   url: string | URL,
-  request: RequestInit,
+  request: { method?: string; headers?: Record<string, string>; body?: string | null },
   limit_ms: number,
 ): Promise<{ status: number; body: string }> {
   try {
-    const answer = await fetch(url, { ...request, redirect: 'manual', signal: AbortSignal.timeout(limit_ms) })
+    const headers = { ...USER_AGENT, ...request.headers }
+    const answer = await fetch(url, {
+      ...request,
+      headers,
+      redirect: 'manual',
+      signal: AbortSignal.timeout(limit_ms),
+    })
     return { status: answer.status, body: await answer.text() }
   } catch (error) {
     throw new Unreachable(name, error)

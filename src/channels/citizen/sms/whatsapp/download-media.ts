@@ -2,7 +2,7 @@ import { hash } from 'node:crypto'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { LIMITS } from '../../../../platform/lib/limits.ts'
-import { Refused } from '../gateway/carrier.ts'
+import { Refused, USER_AGENT } from '../gateway/carrier.ts'
 import { callWhatsapp, credentialsOf, findPhoneNumberId, type WhatsappOptions } from './whatsapp.ts'
 
 const Located = Type.Object({
@@ -12,29 +12,34 @@ const Located = Type.Object({
 })
 /** Meta's addresses are valid for five minutes. */
 const DOWNLOAD_MS = 120_000
+/** A provider's refusals of an id, where it does not pass on Meta's code. */
+const UNKNOWN_ID = /^whatsapp\.http_(?:400|404|410)$/
 const META_FILES = /\.(?:fbsbx\.com|fbcdn\.net|whatsapp\.net|facebook\.com)$/
 
 /**
  * The file that a webhook named, in the two steps of the Cloud API: its id gives an address, and that gives the bytes. Null
- * when it is too large. Throws when it has not come whole.
+ * when it is too large. Throws when it has not come whole: a permanent Refused when asking again is of no use.
  */
 export async function downloadMedia(options: WhatsappOptions, media_id: string): Promise<Buffer | null> {
   const api = new URL(options.alamat)
   const phone_number_id = findPhoneNumberId(options.alamat)
   api.pathname = `${api.pathname.replace(/\/\d*$/, '')}/${encodeURIComponent(media_id)}`
   if (phone_number_id !== '') api.searchParams.set('phone_number_id', phone_number_id)
-  const located = await callWhatsapp(options, api, null)
+  const located = await callWhatsapp(options, api, null).catch((error: unknown) => {
+    throw error instanceof Refused && UNKNOWN_ID.test(error.code) ? new Refused(error.code, true) : error
+  })
   if (!Value.Check(Located, located)) throw new Refused('whatsapp.jawaban_asing')
   const size = Number(located.file_size)
   if (size > LIMITS.rekamanBytes) return null
   const answer = await fetch(chooseAddress(api, new URL(located.url)), {
-    headers: credentialsOf(options),
+    headers: { ...USER_AGENT, ...credentialsOf(options) },
     redirect: 'manual',
     signal: AbortSignal.timeout(DOWNLOAD_MS),
   })
   if (answer.status !== 200 || !answer.body) {
     await answer.body?.cancel()
-    throw new Refused(`whatsapp.http_${answer.status}`)
+    // after 404, Meta says to ask for a new address
+    throw new Refused(`whatsapp.http_${answer.status}`, answer.status === 410)
   }
   const bytes = await readLimited(answer.body)
   if (bytes && !isWhole(bytes, size, located.sha256)) throw new Refused('whatsapp.berkas_rusak')
