@@ -1,16 +1,21 @@
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { PassThrough } from 'node:stream'
 import { test } from 'node:test'
 import { promisify } from 'node:util'
+import { MATCH_PATH } from '../../src/channels/office/bnba/match/match-pages.tsx'
+import { hasFile } from '../../src/channels/office/forms/take-form.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import { imporRoutes } from '../../src/intake/impor/pages/impor-routes.tsx'
 import { createImporFiles } from '../../src/intake/impor/store/impor-files.ts'
+import { createOfficeDeps } from '../../src/main/assembly/office.ts'
 import { LIMITS } from '../../src/platform/lib/limits.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { createOfficeApp, createOfficeClient, tokenOf } from '../support/office-client.ts'
-import { createRegency } from '../support/regency.ts'
+import { readNote } from '../support/citizen/notes.ts'
+import { createOfficeApp, createOfficeClient, doorsOf, tokenOf } from '../support/office-client.ts'
+import { createRegency, DESA, type OfficerName } from '../support/regency.ts'
 
 test('the manual has the same limits as the program', () => {
   const rows = readFileSync('docs/reference/limits.md', 'utf8').matchAll(/^\| `(\w+)` \| ([\d,]+) \|/gm)
@@ -76,5 +81,66 @@ test('the API refuses a long list, and an upload that declares too much is refus
     const answer = await app.inject({ method: 'POST', url, headers, payload: new PassThrough() })
     assert.equal(answer.json().code, 'impor.berkas_terlalu_besar', url)
     assert.match(answer.json().title, /Batasnya 500 MB/)
+  }
+})
+
+test("a file has its field's limit on the page and through the API, and a refusal names that limit", async (t) => {
+  const testDb = await createTestDatabase()
+  const regency = await createRegency(testDb)
+  const app = createOfficeApp(doorsOf(regency))
+  t.after(() => app.close().then(() => testDb.close()))
+  const unguarded = createOfficeDeps(regency.setara, loadWilayah()).acts.filter(
+    (one) => 'kind' in one && hasFile(one),
+  )
+  assert.deepEqual(
+    unguarded.map(({ tindakan }) => tindakan),
+    [],
+    'an act on cases must call checkFileSizes before it takes a file',
+  )
+  const post = (nama: OfficerName, url: string, payload: object, more: object = {}) => {
+    const headers = { authorization: `Bearer ${tokenOf(nama)}`, ...more }
+    return app.inject({ method: 'POST', url, headers, payload })
+  }
+  const call = (nama: OfficerName, path: string, body: object) =>
+    post(nama, `/api/v1/${path}`, { peristiwa_id: randomUUID(), ...body })
+  const store = async (nama: OfficerName, bytes: Buffer): Promise<string> =>
+    (await post(nama, '/api/v1/berkas', bytes, { 'content-type': 'application/octet-stream' })).json().sidik
+  const said = { halaman_panduan: 'hak', nama_pengisyarat: 'Bu Wulan', transkrip: 'Anda boleh bertanya.' }
+  const sheet = { program: 'TIDAK_ADA', periode: '2026-11', desa_lembar: DESA }
+  const over = { batas: 'fileBytes', paling_banyak: LIMITS.fileBytes }
+  for (const isOver of [false, true]) {
+    const video = Buffer.concat([readNote('video.webm')], LIMITS.fileBytes + Number(isOver))
+    const berkas_video = await store('agus', video)
+    const stored = await call('agus', 'kantor/recordVideoIsyarat', { ...said, berkas_video })
+    assert.deepEqual(stored.json().data, isOver ? { ...over, isian: 'berkas_video' } : undefined)
+    assert.equal(stored.statusCode, isOver ? 413 : 200)
+
+    const form = new FormData()
+    for (const [name, value] of Object.entries({ ...said, peristiwa_id: randomUUID() })) form.set(name, value)
+    form.set('berkas_video', new Blob([new Uint8Array(video)]), 'hak.webm')
+    const page = await post('agus', '/petugas/kantor/recordVideoIsyarat', form, { accept: 'text/html' })
+    assert.equal(page.statusCode, isOver ? 413 : 303)
+    if (isOver) assert.match(page.body, /batas 20 MB.*Perkecil.*Bu Wulan/s)
+
+    const inline = await call('rina', 'anggaran/attachTandaTerima', {
+      ...sheet,
+      foto_lembar: video.toString('base64'),
+    })
+    if (isOver) assert.deepEqual(inline.json().data, { ...over, isian: 'foto_lembar' })
+    else assert.deepEqual(inline.json().isian, { program: 'galat.program_lain' })
+
+    const large = await call('agus', 'batas_wilayah/loadBatas', {
+      berkas_batas: berkas_video,
+      sumber_batas: 'BIG',
+    })
+    assert.equal(large.json().code, 'batas.tidak_terbaca')
+  }
+  for (const [nama, url, type, most] of [
+    ['rina', '/api/v1/anggaran/attachTandaTerima', 'application/json', LIMITS.fileBytes],
+    ['budi', `/petugas/kasus/${randomUUID()}/foto`, 'multipart/form-data; boundary=b', LIMITS.fotoBytes],
+    ['budi', MATCH_PATH, 'multipart/form-data; boundary=b', LIMITS.matchBytes],
+  ] as const) {
+    const headers = { 'content-type': type, 'content-length': '100000000' }
+    assert.equal((await post(nama, url, new PassThrough(), headers)).json().data.batas_bita, most, url)
   }
 })

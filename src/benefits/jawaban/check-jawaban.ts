@@ -1,6 +1,5 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
-import { LIMITS } from '../../platform/lib/limits.ts'
 import { type Act, getFileStore, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { enqueue } from '../../platform/db/jobs/enqueue.ts'
@@ -9,7 +8,7 @@ import { findPerson } from '../../records/individu/public.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { readDesilCell } from '../../core/penduduk/desil.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
-import { FileField, TABLE_FILES, Tanggal, Uuid } from '../../core/perkara/fields.ts'
+import { LargeFileField, TABLE_FILES, Tanggal, Uuid } from '../../core/perkara/fields.ts'
 import { requireAnswered } from '../../core/table/read-table.ts'
 import type { Answered } from '../../core/table/table-act.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
@@ -34,13 +33,12 @@ export const checkJawaban = defineOfficeAct('jawaban', 'checkJawaban', {
   correction: { final: 'tanpa_ubah' },
   oleh: ['verifikator'],
   pihak: 'kementerian',
-  fileBytes: LIMITS.answerBytes,
   fields: {
     cakupan: Type.Enum(['lengkap', 'sebagian']),
     program_jawaban: ProgramField,
     wilayah: Type.String({ pattern: '^[0-9]{4}([0-9]{2}([0-9]{4})?)?$' }),
     tanggal_jawaban: Tanggal,
-    berkas_jawaban: FileField(TABLE_FILES, 'rewritten'),
+    berkas_jawaban: LargeFileField(TABLE_FILES, 'rewritten'),
   },
   table: { field: ANSWER_FIELD, open: openSent },
   async preview(act, input, sheet) {

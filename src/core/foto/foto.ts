@@ -2,7 +2,7 @@ import { LIMITS } from '../../platform/lib/limits.ts'
 
 /** Maximum number of photos per case from each side: the ticket's holders, and officers. */
 export const MAX_FOTO = 3
-/** Upload limit. A phone's photo has 2 to 6 MB. */
+/** Upload limit. A phone's photo has 2 to 6 MB, and up to three times that at its full resolution. */
 export const FOTO_MASUK_BYTES = LIMITS.fotoBytes
 /** The longer side of a stored picture: enough to see a floor, a wall, a roof. */
 export const FOTO_SISI_PX = 1280
@@ -17,7 +17,10 @@ export const FOTO_KEPT_BYTES = 300_000
 export const PERAN_FOTO: readonly string[] = ['petugas_lapangan', 'verifikator', 'kepala_opd', 'pusdatin']
 
 /** What is wrong with a photo: keys of the page's messages. */
-export type FotoGalat = 'kosong' | 'bukan_foto' | 'terlalu_besar' | 'cukup' | 'ramai'
+export type FotoGalat = 'kosong' | 'bukan_foto' | 'terlalu_besar' | 'terlalu_rinci' | 'cukup' | 'ramai'
+
+/** A re-encoded picture; or it has too many pixels; or null, it is none. */
+export type Recoded = Buffer | 'terlalu_rinci' | null
 
 const STARTS: readonly (readonly [at: number, bytes: readonly number[]])[][] = [
   [[0, [0xff, 0xd8, 0xff]]],

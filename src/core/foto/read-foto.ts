@@ -13,5 +13,5 @@ export async function readFoto(bytes: Uint8Array): Promise<NewFoto | { galat: Fo
   if (bytes.length > FOTO_MASUK_BYTES) return { galat: 'terlalu_besar' }
   const made = await recodeFoto(bytes)
   if (made === null) return { galat: 'bukan_foto' }
-  return made === 'ramai' ? { galat: made } : { jpeg: made, kecil: await shrinkFoto(made) }
+  return typeof made === 'string' ? { galat: made } : { jpeg: made, kecil: await shrinkFoto(made) }
 }

@@ -1,11 +1,11 @@
 import sharp from 'sharp'
-import { FOTO_KEPT_BYTES } from './foto.ts'
+import { FOTO_KEPT_BYTES, type Recoded } from './foto.ts'
 
 /**
- * Good phones take photos of fifty million pixels. A picture that would decompress to more is refused before
- * decoding.
+ * A picture with more pixels is refused before decoding. A camera's baseline JPEG is shrunk while it is read, so the
+ * largest of phones costs little; other pictures may be held whole. "50 megapixels" are up to 8192 by 6144.
  */
-const MOST_PIXELS = 50_000_000
+const MOST_PIXELS = { baseline: 201_000_000, other: 51_000_000 } as const
 const QUALITIES = [80, 65, 50, 35]
 // allow only these decoders, whatever format the file claims to have
 sharp.block({ operation: ['VipsForeignLoad'] })
@@ -23,10 +23,13 @@ process.on(
 )
 process.once('disconnect', () => process.exit(0))
 
-async function recode(bytes: Uint8Array, sisi_px: number): Promise<Buffer | null> {
+async function recode(bytes: Uint8Array, sisi_px: number): Promise<Recoded> {
   try {
+    const head = await sharp(bytes, { limitInputPixels: false }).metadata()
+    const most = MOST_PIXELS[head.format === 'jpeg' && !head.isProgressive ? 'baseline' : 'other']
+    if (head.width * head.height > most) return 'terlalu_rinci'
     const raw = await sharp(bytes, {
-      limitInputPixels: MOST_PIXELS,
+      limitInputPixels: most,
       failOn: 'truncated',
       sequentialRead: true,
     })

@@ -106,8 +106,6 @@ test('quickly refuses decompression bombs, other formats, and damaged or incompl
   const gif = Buffer.from('GIF89a\u0001\u0000\u0001\u0000', 'latin1')
   const hostile: Readonly<Record<string, Buffer>> = {
     empty: Buffer.alloc(0),
-    bomb: pngOf(16_000, 16_000),
-    'bomb of one long row': pngOf(65_500, 800),
     svg,
     'svg behind the first bytes of a JPEG': Buffer.concat([Buffer.from([0xff, 0xd8, 0xff]), svg]),
     gif,
@@ -126,6 +124,20 @@ test('quickly refuses decompression bombs, other formats, and damaged or incompl
   const recoder = new FotoRecoder()
   for (const [what, bytes] of Object.entries(hostile))
     assert.equal(await recoder.recode(bytes, 24 * 3_600_000), null, what)
+  for (const bomb of [pngOf(16_000, 16_000), pngOf(65_500, 800)])
+    assert.equal(await recoder.recode(bomb, 24 * 3_600_000), 'terlalu_rinci')
+})
+
+test("a phone's photo of 50 or 108 megapixels is taken; one that must be held whole only up to 50", async () => {
+  const createFoto = (width: number, height: number, progressive: boolean) =>
+    sharp({ create: { width, height, channels: 3, background: 'grey' } })
+      .jpeg({ progressive, optimiseCoding: false })
+      .toBuffer()
+  const recoder = new FotoRecoder()
+  const recode = async (bytes: Promise<Buffer>) => recoder.recode(await bytes, 24 * 3_600_000)
+  assert.ok(Buffer.isBuffer(await recode(createFoto(8192, 6144, true))))
+  assert.ok(Buffer.isBuffer(await recode(createFoto(12_000, 9000, false))))
+  assert.equal(await recode(createFoto(8400, 6144, true)), 'terlalu_rinci')
 })
 
 test('random bytes, and a photo with changed bytes, give a picture or a refusal', async () => {

@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { constants, getPriority, setPriority } from 'node:os'
 import { type Child, startProcess } from '../../platform/lib/installation/start-child.ts'
-import { beginsAsFoto, FOTO_SISI_PX, FOTO_SMALL_PX } from './foto.ts'
+import { beginsAsFoto, FOTO_SISI_PX, FOTO_SMALL_PX, type Recoded } from './foto.ts'
 
 /** When this many pictures are waiting, the next sender is asked to try again later. */
 const MOST_WAITING = 30
@@ -22,11 +22,7 @@ export class FotoRecoder {
    * Null when the picture is invalid or takes longer than `limit_ms`. 'ramai': too many pictures are waiting. Throws
    * ChildFailure when the process dies, which need not be the picture's fault.
    */
-  async recode(
-    bytes: Uint8Array,
-    limit_ms: number,
-    sisi_px = FOTO_SISI_PX,
-  ): Promise<Buffer | 'ramai' | null> {
+  async recode(bytes: Uint8Array, limit_ms: number, sisi_px = FOTO_SISI_PX): Promise<Recoded | 'ramai'> {
     if (!beginsAsFoto(bytes)) return null
     if (this.#waiting.length >= MOST_WAITING) return 'ramai'
     if (this.#isBusy) await new Promise<void>((resolve) => this.#waiting.push(resolve))
@@ -40,15 +36,13 @@ export class FotoRecoder {
     }
   }
 
-  async #ask(picture: { bytes: Uint8Array; sisi_px: number }, limit_ms: number): Promise<Buffer | null> {
+  async #ask(picture: { bytes: Uint8Array; sisi_px: number }, limit_ms: number): Promise<Recoded> {
     const { child, ended } = this.#child ?? this.#start()
     const kill = setTimeout(() => child.kill('SIGKILL'), limit_ms)
     const stop = new AbortController()
     hold(child, true)
     try {
-      const answer = once(child, 'message', { signal: stop.signal }).then(
-        ([{ made }]) => made as Buffer | null,
-      )
+      const answer = once(child, 'message', { signal: stop.signal }).then(([{ made }]) => made as Recoded)
       const end = once(child, 'exit', { signal: stop.signal }).then(async () => {
         const failure = await ended
         if (failure && !child.killed) throw failure
@@ -94,10 +88,10 @@ const recoder = new FotoRecoder()
 
 /**
  * Re-encodes a picture as an upright JPEG of at most 1280 px and about 300 kB. It contains only pixels: no place,
- * time, camera, thumbnail, profile or comment, and no data after its end. Null when it is not a JPEG, PNG or WebP, is
- * damaged, or has too many pixels. 'ramai': too many pictures are waiting.
+ * time, camera, thumbnail, profile or comment, and no data after its end. Null when it is not a JPEG, PNG or WebP, or
+ * is damaged. 'terlalu_rinci': it has too many pixels. 'ramai': too many pictures are waiting.
  */
-export function recodeFoto(bytes: Uint8Array): Promise<Buffer | 'ramai' | null> {
+export function recodeFoto(bytes: Uint8Array): Promise<Recoded | 'ramai'> {
   return recoder.recode(bytes, LONGEST_MS)
 }
 
@@ -107,5 +101,5 @@ export function recodeFoto(bytes: Uint8Array): Promise<Buffer | 'ramai' | null> 
  */
 export async function shrinkFoto(picture: Uint8Array, sisi_px = FOTO_SMALL_PX): Promise<Buffer | null> {
   const made = await recoder.recode(picture, LONGEST_MS, sisi_px)
-  return made === 'ramai' ? null : made
+  return typeof made === 'string' ? null : made
 }

@@ -10,6 +10,7 @@ import type { JsonObject } from '../../platform/lib/codes/jcs.ts'
 import { inSpan } from '../../platform/lib/span.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { requireTanda } from '../petugas/tanda-kunci.ts'
+import { checkFileSizes } from './check-file-sizes.ts'
 import { claimFiles } from './claim-files.ts'
 import type { CaseCorrection, Correction } from './undo/correction.ts'
 import { Bacaan } from './fields.ts'
@@ -105,8 +106,6 @@ export interface AnyAct {
   readonly hands?: TSchema
   /** Every act that an officer takes through a door of its own has one; `test/flow/corrections.test.ts` checks it. */
   readonly correction?: CaseCorrection
-  /** The size of the largest file that it takes, where that is more than a scanned letter's. */
-  readonly fileBytes?: number
   /** Optional fields that its form requires. A program, or a form that lacks them, may leave them out. */
   readonly askedOnForm?: readonly string[]
   /** Officers with a passkey sign it. */
@@ -273,7 +272,6 @@ interface OfficeSpec<F extends TProperties, R extends TSchema> extends Parties {
   about?: LookAbout
   askedOnForm?: readonly string[]
   countedBy?: string
-  fileBytes?: number
   fields: F
   formerly?: Readonly<Record<string, string>>
   hands?: R
@@ -304,7 +302,7 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
   const call: AnyAct['call'] = (act, sent) =>
     inSpan(`${noun}/${tindakan}`, () => callOffice(act, { ...spec, noun, tindakan }, sent))
   const inputOf = async (act: Act, sent: Sent) =>
-    readSent<F>(spec, (await findProposed(act, tindakan, sent))?.isi ?? sent)
+    readSent<F>(act, spec, sent, await findProposed(act, tindakan, sent))
   const { preview, ...more } = spec
   const shown = preview && {
     preview: async (act: Act, sent: Sent, sheet?: SheetResults) =>
@@ -344,7 +342,7 @@ async function callOffice<F extends TProperties, R extends TSchema>(
     // what the ministry has proposed may lie on a worker that is down
     if (kedua !== peran && !isInReach(act.tx, NASIONAL)) throw new WorkerDown()
     if (kedua !== peran) throw new Problem('perkara.tanpa_paraf', { peran: kedua })
-    const input = readSent(spec, sent)
+    const input = await readSent(act, spec, sent, null)
     await spec.check?.(act, input)
     await requireSigned(input)
     const place = await spec.pairs?.find((pair) => pair.kedua === peran)?.placeOf?.(act, input)
@@ -364,7 +362,7 @@ async function callOffice<F extends TProperties, R extends TSchema>(
   if (!mayTake) throw new Problem('perkara.peran_lain', { peran: oleh[0] })
   // an approval is used once; an act that hands something over finds its own result again
   if (proposed?.diambil_pada && !spec.hands) return []
-  const input = readSent(spec, proposed?.isi ?? sent)
+  const input = await readSent(act, spec, sent, proposed)
   await requireSigned(input)
   const answers = proposed ? null : { tindakan, input, kode_kabkota: ownKabkota(act) }
   if (answers) await (spec.isClaimedLast ? lockAnswers : claimAnswers)(act, answers)
@@ -391,11 +389,17 @@ async function lockProposed(
   return proposed
 }
 
-function readSent<F extends TProperties>(
+/** What was proposed, or else what is sent now. A proposal's files were taken when it was made. */
+async function readSent<F extends TProperties>(
+  act: Act,
   { fields, formerly }: { fields: F } & Pick<OfficeAct, 'formerly'>,
   sent: Sent,
-): OfficeInput<F> {
-  return readOffice(fields, formerly ? renameFields(sent, formerly) : sent)
+  proposed: Pick<Usul, 'isi'> | null,
+): Promise<OfficeInput<F>> {
+  const said: Sent = proposed?.isi ?? sent
+  const input: OfficeInput<F> = readOffice(fields, formerly ? renameFields(said, formerly) : said)
+  if (!proposed) await checkFileSizes(act, fields, input)
+  return input
 }
 
 /** Takes an act of one officer for a page of its own, and returns what the act hands over. */

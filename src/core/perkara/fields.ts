@@ -49,6 +49,16 @@ export const Bacaan = Type.Record(
  */
 export const FileField = (contentMediaType: string, erasure: FieldErasure): TString =>
   Type.String({ pattern: '^[0-9a-f]{64}$', contentMediaType, [ERASURE]: erasure })
+const LARGE = 'x-large-file'
+/** The same for a file that grows with the regency, and may be larger than a scanned letter. */
+export const LargeFileField = (contentMediaType: string, erasure: FieldErasure): TString =>
+  Type.String({ ...FileField(contentMediaType, erasure), [LARGE]: true })
+
+/** The limit of a field's file; undefined for any other field. */
+export function findFileLimit(field: TSchema): 'fileBytes' | 'answerBytes' | undefined {
+  if (!('contentMediaType' in field)) return undefined
+  return LARGE in field ? 'answerBytes' : 'fileBytes'
+}
 
 /** What a field declares for its file; undefined for any other field. */
 export function erasureOf(field: TSchema | undefined): FieldErasure | undefined {

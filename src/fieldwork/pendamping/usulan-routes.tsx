@@ -5,7 +5,7 @@ import { dateOf } from '../../core/periode/wib.ts'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { readCookie } from '../../platform/http/cookie.ts'
 import { pageContext } from '../../platform/http/page-context.ts'
-import { acceptFiles, readFormAround } from '../../platform/http/upload.ts'
+import { acceptFiles, limitToFile, readFormAround } from '../../platform/http/upload.ts'
 import { LIMITS } from '../../platform/lib/limits.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
@@ -24,9 +24,6 @@ import { COOKIE } from './session/request-session.ts'
 import { findLapsedSesi } from './session/session-store.ts'
 import { isSent, type NewClientCase, startDampingan } from './start-case.ts'
 
-/** A longer video is read to its end and dropped, so that the form can come back with what was typed. */
-const DRAINED_BYTES = 20 * LIMITS.consentBytes
-
 /** GET and POST /pendamping/usulan: the form for one family. Whatever stops it, it comes back as it was typed. */
 export function addUsulanRoutes(app: FastifyInstance, deps: PendampingDeps): void {
   app.register(async (scope) => {
@@ -38,7 +35,7 @@ export function addUsulanRoutes(app: FastifyInstance, deps: PendampingDeps): voi
         if (!pendamping) return sendAnswer(reply, redirectAnswer(addressOf(bahasa, '/pendamping/masuk')))
         return sendForm({ deps, request, reply, pendamping }, { id: uuid7(new Date()) })
       })
-      scope.post(path, { bodyLimit: DRAINED_BYTES }, async (request, reply) => {
+      scope.post(path, limitToFile(LIMITS.consentBytes, 'drained'), async (request, reply) => {
         // checked before the body is read, so that only companions can upload
         const pendamping = request.pendamping ?? (await findLapsedSesi(deps.db, readCookie(request, COOKIE)))
         if (!pendamping) throw new Problem('pendamping.belum_masuk')

@@ -5,7 +5,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
-import { FileField, SHAPE_TYPE } from '../../core/perkara/fields.ts'
+import { LargeFileField, SHAPE_TYPE } from '../../core/perkara/fields.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import { ownKabkota } from '../../core/perkara/approval/usul-store.ts'
 import { BatasProblem, nameSome } from './batas-problem.ts'
@@ -32,7 +32,7 @@ export const loadBatas = defineOfficeAct('batas_wilayah', 'loadBatas', {
   correction: 'again',
   oleh: LOADERS,
   fields: {
-    berkas_batas: FileField(SHAPE_TYPE, 'nobody'),
+    berkas_batas: LargeFileField(SHAPE_TYPE, 'nobody'),
     sumber_batas: Type.String({ minLength: 3, maxLength: 100, pattern: '\\S' }),
     kolom_kode: Type.Optional(Type.String({ minLength: 1, maxLength: 80 })),
   },

@@ -24,12 +24,13 @@ export function addErrorHandler(app: FastifyInstance): void {
   )
 }
 
-/** A body that is too large is told how large it may be at this address. */
+/** A body that is too large is told how large it, or its file, may be at this address. */
 export function nameSize(problem: Problem, { routeOptions }: FastifyRequest): Problem {
   if (problem.code !== 'masukan.terlalu_besar' && problem.code !== 'impor.berkas_terlalu_besar')
     return problem
-  const named = new Problem(problem.code, { ...problem.data, batas_bita: routeOptions.bodyLimit })
-  named.message = `${problem.pesan} Batasnya ${sayBytes(routeOptions.bodyLimit)}.`
+  const batas_bita = routeOptions.config.fileBytes ?? routeOptions.bodyLimit
+  const named = new Problem(problem.code, { ...problem.data, batas_bita })
+  named.message = `${problem.pesan} Batasnya ${sayBytes(batas_bita)}.`
   return named
 }
 

@@ -1,6 +1,6 @@
 import multipart, { type Multipart, type MultipartFile, type MultipartValue } from '@fastify/multipart'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { checkLimit } from '../lib/limits.ts'
+import { checkLimit, LIMITS } from '../lib/limits.ts'
 import { Problem } from '../lib/problem.ts'
 
 /** Texts by name, a list for a name that came more than once, and a file as its bytes. An empty file is left out. */
@@ -11,6 +11,29 @@ export interface Upload {
   fields: ReadonlyMap<string, string>
   name: string
   chunks: AsyncGenerator<Buffer>
+}
+
+declare module 'fastify' {
+  interface FastifyContextConfig {
+    /** The limit that a refusal names, where the body may be larger than its file. */
+    fileBytes?: number
+  }
+}
+
+export interface FileRouteLimit {
+  bodyLimit: number
+  config: { fileBytes: number }
+}
+
+/**
+ * A body's size, in files. `asText`: base64 is a third longer. `drained`: a larger file is read and dropped
+ * (`readFormAround`), so that its page can come back.
+ */
+const ROOM = { asBytes: 1, asText: 1.5, drained: 20 } as const
+
+/** Options of a route that takes a file of this size, and other fields around it. */
+export function limitToFile(fileBytes: number, sent: keyof typeof ROOM = 'asBytes'): FileRouteLimit {
+  return { bodyLimit: fileBytes * ROOM[sent] + LIMITS.formBytes, config: { fileBytes } }
 }
 
 /** For each field before a large file. */

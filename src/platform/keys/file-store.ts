@@ -46,7 +46,7 @@ export interface FileStore {
    * berkas.ditahan.
    */
   get(nama: string): Promise<Buffer | null>
-  /** How many bytes it takes, a few more than the file has, without reading it; 0 for an unknown name. */
+  /** How many bytes it has, without reading it; 0 for an unknown name. */
   measure(nama: string): Promise<number>
   /** The same store for a session with this scope. On a cluster, a regency keeps its files' keys on its own worker. */
   within(kabkota: string): FileStore
@@ -55,6 +55,8 @@ export interface FileStore {
 /** Throws a Problem for a file that must not be taken. */
 export type Scan = (bytes: Uint8Array) => Promise<void>
 
+/** What encryption adds: the key's version, the IV and the tag. */
+const SEAL_BYTES = 1 + 12 + 16
 const NAMA = /^[0-9a-f]{64}$/
 
 /** `db.pekerja` may be a transaction of the system, with the nation as its scope. */
@@ -83,7 +85,8 @@ export function openFileStore(db: FileDb, keystore: Keystore, scan?: Scan, scope
       scan,
       isKnownCitus() && !db.pekerja.isTransaction && /^\d{4}$/.test(kabkota) ? kabkota : '*',
     )
-  return { put, receive, get, within, measure: (nama) => measurePieces(db, nama) }
+  const measure = async (nama: string) => Math.max(0, (await measurePieces(db, nama)) - SEAL_BYTES)
+  return { put, receive, get, within, measure }
 }
 
 /** The SHA-256 of a file, which anybody who has the file can compare. */

@@ -7,9 +7,9 @@ export const LIMITS = {
   importBytes: 500_000_000,
   /** A table or scan in an officer's form or a partner's request. It is held in memory. */
   fileBytes: 20_000_000,
-  /** The ministry's answer for a whole regency. */
+  /** A file about a whole regency, such as the ministry's answer. */
   answerBytes: 200_000_000,
-  fotoBytes: 8_000_000,
+  fotoBytes: 20_000_000,
   /** A voice or video note. WhatsApp's own limit is 16 MiB. */
   rekamanBytes: 16_777_216,
   /** A phone's unsent visits with their photos. */
@@ -74,12 +74,12 @@ const SAVE_AGAIN = 'Salin isinya ke berkas baru, lalu kirim lagi.'
 /** What is counted, its unit, and the next step. */
 const WORDS: Readonly<Record<LimitName, readonly [what: string, unit: string, langkah: string]>> = {
   importBytes: ['Ukuran berkas', 'bita', SPLIT],
-  fileBytes: ['Ukuran berkas', 'bita', SPLIT],
-  answerBytes: [
-    'Ukuran berkas jawaban',
+  fileBytes: [
+    'Ukuran berkas',
     'bita',
-    'Hapus kolom yang tidak dipakai, bukan barisnya, lalu kirim lagi.',
+    'Perkecil berkasnya, lalu kirim lagi. Tabel boleh dibagi menjadi beberapa berkas.',
   ],
+  answerBytes: ['Ukuran berkas', 'bita', 'Hapus kolom yang tidak dipakai, bukan barisnya, lalu kirim lagi.'],
   fotoBytes: ['Ukuran foto', 'bita', 'Perkecil fotonya, lalu kirim lagi.'],
   rekamanBytes: ['Ukuran rekaman', 'bita', 'Buat rekaman yang lebih pendek, lalu kirim lagi.'],
   rescueBytes: ['Ukuran berkas penyelamat', 'bita', SPLIT],

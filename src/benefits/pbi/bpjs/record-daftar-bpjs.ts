@@ -1,6 +1,6 @@
 import { Type } from 'typebox'
 import { type Act, getFileStore } from '../../../platform/audit/act.ts'
-import { FileField, KodeKabkota, TABLE_FILES } from '../../../core/perkara/fields.ts'
+import { LargeFileField, KodeKabkota, TABLE_FILES } from '../../../core/perkara/fields.ts'
 import { defineRecordedAct } from '../../../core/perkara/recorded/pencatatan.ts'
 import { wrongTable } from '../../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../../core/table/table-act.ts'
@@ -28,7 +28,7 @@ const FIELD = 'berkas_jawaban_bpjs'
 export const recordDaftarBpjs = defineRecordedAct('peserta', 'recordDaftarBpjs', {
   correction: { by: 'takeBackBpjs' },
   pihak: 'bpjs',
-  fields: { kode_kabkota: KodeKabkota, [FIELD]: FileField(TABLE_FILES, 'rewritten') },
+  fields: { kode_kabkota: KodeKabkota, [FIELD]: LargeFileField(TABLE_FILES, 'rewritten') },
   hands: Type.Object({
     jawaban_dicatat: Type.Integer(),
     baris_dilewati: Type.Integer(),

@@ -10,7 +10,7 @@ import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { answerWaiting, MENUNGGU } from '../../../core/kepesertaan/note-kepesertaan.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
-import { FileField, TABLE_FILES } from '../../../core/perkara/fields.ts'
+import { LargeFileField, TABLE_FILES } from '../../../core/perkara/fields.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import type { Answered } from '../../../core/table/table-act.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
@@ -68,7 +68,7 @@ type Input = Answered & { peristiwa_id: string; [FILE_FIELD]: string }
 export const recordPembayaran = defineOfficeAct('pembayaran', 'recordPembayaran', {
   correction: { by: 'reverseLaporan', text: 'laporan' },
   oleh: ['admin_kabkota', 'kepala_opd', 'pusdatin', 'pemilik_program'],
-  fields: { [FILE_FIELD]: FileField(TABLE_FILES, 'rewritten') },
+  fields: { [FILE_FIELD]: LargeFileField(TABLE_FILES, 'rewritten') },
   hands: Type.Object({
     pembayaran_dicatat: Type.Integer(),
     sudah_tercatat: Type.Integer(),

@@ -169,6 +169,7 @@ export class CasePages {
     // check the session first: without a case, no image is decoded
     const opened = await this.#open(request, reply, form?.sesi ?? '')
     if (opened === null || form === null) return reply
+    if (form.isTooLarge) return this.#show(request, reply, opened, { foto: 'terlalu_besar' })
     const read = await readFoto(form.foto)
     const foto = 'galat' in read ? read.galat : await this.#deps.desk.addFoto(opened.holder, read)
     return this.#show(request, reply, opened, { foto })

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { FOTO_MASUK_BYTES } from '../../../core/foto/foto.ts'
-import { acceptFiles, readForm } from '../../../platform/http/upload.ts'
+import { acceptFiles, limitToFile, readFormAround } from '../../../platform/http/upload.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 
 export interface FotoForm {
@@ -8,10 +8,8 @@ export interface FotoForm {
   sesi: string
   /** Empty when no file was chosen. */
   foto: Uint8Array
+  isTooLarge: boolean
 }
-
-/** Larger than the photo limit, so that a slightly too large photo gets a proper message on the case page. */
-const FORM_BYTES = 2 * FOTO_MASUK_BYTES
 
 /** The only route that accepts forms with a file. */
 export function addFotoRoute(
@@ -21,7 +19,7 @@ export function addFotoRoute(
 ): void {
   void app.register(async (scope) => {
     acceptFiles(scope)
-    scope.post(path, { bodyLimit: FORM_BYTES }, async (request, reply) =>
+    scope.post(path, limitToFile(FOTO_MASUK_BYTES, 'drained'), async (request, reply) =>
       take(request, reply, await readFotoForm(request)),
     )
   })
@@ -30,9 +28,11 @@ export function addFotoRoute(
 /** Null when the form is invalid. */
 async function readFotoForm(request: FastifyRequest): Promise<FotoForm | null> {
   try {
+    const { form, isTooLarge } = await readFormAround(request, FOTO_MASUK_BYTES)
     // `kunci` was its name in version 0.1.0
-    const { kunci, sesi = kunci, foto } = await readForm(request)
-    return typeof sesi === 'string' ? { sesi, foto: Buffer.isBuffer(foto) ? foto : new Uint8Array() } : null
+    const { kunci, sesi = kunci, foto } = form
+    if (typeof sesi !== 'string') return null
+    return { sesi, foto: Buffer.isBuffer(foto) ? foto : new Uint8Array(), isTooLarge }
   } catch (error) {
     if (error instanceof Problem && error.code === 'masukan.tidak_sah') return null
     throw error

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { PassThrough } from 'node:stream'
 import { after, before, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
 import { pino } from 'pino'
@@ -14,6 +15,7 @@ import {
   type OfficerName,
   type Regency,
 } from '../../../../test/support/regency.ts'
+import { LIMITS } from '../../../platform/lib/limits.ts'
 import { createApp } from '../../../platform/http/app.ts'
 import { findAuditBySubject, openAudit } from '../../../platform/audit/audit-store.ts'
 import { deleteOldFoto } from '../../../intake/usulan/foto-jobs.ts'
@@ -135,8 +137,15 @@ test('a file that is not a photo gives an error beside the field; the case does 
   for (const [bytes, words] of [
     [null, /Pilih satu foto dulu/],
     [Buffer.from('<svg xmlns="http://www.w3.org/2000/svg"/>'), /tidak bisa dibuka/],
-    [Buffer.alloc(8_000_001, 0xff), /lebih kecil dari 8 MB/],
-    [Buffer.alloc(8_000_000, 0xff), /tidak bisa dibuka/],
+    [Buffer.alloc(45_000_000, 0xff), /lebih kecil dari 20 MB/],
+    [Buffer.alloc(LIMITS.fotoBytes + 1, 0xff), /lebih kecil dari 20 MB/],
+    [
+      await sharp({ create: { width: 9000, height: 6000, channels: 3, background: 'white' } })
+        .png()
+        .toBuffer(),
+      /50 megapiksel/,
+    ],
+    [Buffer.alloc(LIMITS.fotoBytes, 0xff), /tidak bisa dibuka/],
   ] as const) {
     const { statusCode, body } = await send(bytes)
     assert.equal(statusCode, 422)
@@ -154,7 +163,15 @@ test('without a ticket there is no photo: session of another case, invalid form,
   const headers = { 'content-type': 'multipart/form-data; boundary=x', accept: 'text/html' }
   const broken = await app.inject({ method: 'POST', url: '/kasus/foto', headers, payload: 'bukan formulir' })
   assert.equal(broken.statusCode, 422)
-  assert.equal((await send(Buffer.alloc(16_100_000))).statusCode, 413)
+  const huge = { ...headers, 'content-length': '500000000' }
+  const refused = await app.inject({
+    method: 'POST',
+    url: '/kasus/foto',
+    headers: huge,
+    payload: new PassThrough(),
+  })
+  assert.equal(refused.statusCode, 413)
+  assert.match(refused.body, /\b20 MB/)
   const [foto_id = ''] = fotoIds((await (await open(other)).send(await picture(2))).body)
   assert.equal((await look(foto_id)).statusCode, 404, 'of another case')
   assert.equal((await app.inject(`/kasus/foto/${foto_id}`)).statusCode, 404)

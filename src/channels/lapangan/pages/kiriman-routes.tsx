@@ -7,6 +7,7 @@ import { imageAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/
 import { requireRole } from '../../../platform/http/session.ts'
 import { addOfficerRoute } from '../../../platform/http/officer-route.ts'
 import { LIMITS } from '../../../platform/lib/limits.ts'
+import { limitToFile } from '../../../platform/http/upload.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
@@ -23,7 +24,7 @@ import { SENDERS, SUPERVISORS } from '../../../fieldwork/kiriman/roles.ts'
 import { mayAddFoto, viewKiriman } from '../../../fieldwork/kiriman/view-kiriman.ts'
 
 const params = Type.Object({ terima_id: Uuid })
-const Result = Type.Enum(['ada', 'kosong', 'bukan_foto', 'terlalu_besar', 'cukup', 'ramai'])
+const Result = Type.Enum(['ada', 'kosong', 'bukan_foto', 'terlalu_besar', 'terlalu_rinci', 'cukup', 'ramai'])
 
 /** One submission: what came of it, its photos, and for who settles it both versions. */
 export function addKirimanPage(scope: FastifyInstance, deps: OfficeDeps): void {
@@ -39,7 +40,7 @@ export function addKirimanPage(scope: FastifyInstance, deps: OfficeDeps): void {
     },
   })
   const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
-  const upload = { schema: { params }, bodyLimit: 2 * LIMITS.fotoBytes }
+  const upload = { schema: { params }, ...limitToFile(LIMITS.fotoBytes) }
   typed.post(`${INBOX}/lihat/:terima_id/foto`, upload, async (request, reply) => {
     const actor = requireRole(request, ['petugas_lapangan', 'perguruan_tinggi'])
     const { terima_id } = request.params

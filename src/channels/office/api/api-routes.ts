@@ -5,6 +5,7 @@ import { type Answer, htmlAnswer, jsonAnswer, sendAnswer } from '../../../platfo
 import { addIndonesianOnly } from '../../../platform/http/indonesian-only.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { requireActor } from '../../../platform/http/session.ts'
+import { limitToFile } from '../../../platform/http/upload.ts'
 import { ApiPage } from './api-page.tsx'
 import { describeMatch } from '../bnba/match/match-api.ts'
 import type { OfficeDeps } from '../frame/office.ts'
@@ -38,11 +39,12 @@ export function addApiRoutes(app: FastifyInstance, deps: OfficeDeps): void {
   app.register(async (scope) => {
     scope.addHook('onRequest', async (request) => void requireActor(request))
     scope.addContentTypeParser('*', { parseAs: 'buffer' }, async (_request: unknown, body: Buffer) => body)
-    for (const { method, path, isFile, run } of operations)
+    for (const { method, path, isFile, hasFile, run } of operations)
       scope.route({
         method,
         url: path.replaceAll(/\{(\w+)\}/g, ':$1'),
         bodyLimit: isFile ? mostBytes(deps.acts) : JSON_BYTES,
+        ...(hasFile && limitToFile(LIMITS.fileBytes, 'asText')),
         handler: async (request, reply) => {
           const call = { params: request.params, query: request.query, body: request.body } as Call
           const answer = await runAct(deps, requireActor(request), (act) => run(act, call))

@@ -22,7 +22,7 @@ import type { OfficeDeps } from '../frame/office.ts'
 import { keyOf } from '../../../core/perkara/queue/queue-address.ts'
 import { findCases, QUEUE_QUERY } from '../../../administration/tugas/queue/find-cases.ts'
 import { describeCorrection, formatActCorrections } from '../forms/correction-words.ts'
-import { keepsFile } from '../forms/take-form.ts'
+import { carriesFile, keepsFile } from '../forms/take-form.ts'
 import { shownUrutan } from '../../../core/perkara/hidden-steps.ts'
 
 /** The input of a call: path parameters, query and body. */
@@ -47,6 +47,8 @@ export interface Operation {
   body?: TSchema
   /** The body is a file of any type instead of JSON. */
   isFile?: true
+  /** The JSON may hold a file. */
+  hasFile?: boolean
   answer: TSchema
   run(act: Act, call: Call): Promise<unknown>
 }
@@ -243,6 +245,7 @@ function officeOperation(declared: ReturnType<typeof officeActsOf>[number]): Ope
       strict(today),
       ...(formerly ? [strict(renameFields(today, Object.fromEntries(former)))] : []),
     ]),
+    hasFile: carriesFile(declared),
     answer: verdictOf(declared),
     async run(act, { body }) {
       const [verdict] = await declared.call({ ...act, mayWait: true }, readObject(body))

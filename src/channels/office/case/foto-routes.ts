@@ -5,6 +5,7 @@ import { runAct } from '../../../platform/audit/act.ts'
 import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { requireRole } from '../../../platform/http/session.ts'
 import { addFotoHunian, findPerson } from '../../../records/individu/public.ts'
+import { limitToFile } from '../../../platform/http/upload.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { FOTO_MASUK_BYTES, type FotoGalat } from '../../../core/foto/foto.ts'
@@ -26,7 +27,7 @@ type Result = 'ada' | 'cukup' | 'selesai' | FotoGalat
  * the camera's metadata.
  */
 export function addFotoRoutes(scope: FastifyInstance, deps: OfficeDeps): void {
-  const options = { bodyLimit: 2 * FOTO_MASUK_BYTES }
+  const options = limitToFile(FOTO_MASUK_BYTES)
   scope.post('/petugas/kasus/:perkara_id/foto', options, async (request: FormRequest, reply) => {
     const { perkara_id } = request.params
     const result = await addCaseFoto(deps, request)

@@ -33,7 +33,7 @@ import {
   hasFile,
   idOf,
   keepFiles,
-  mostFormBytes,
+  limitFormFiles,
   readAlone,
   type SentBody,
 } from './take-form.ts'
@@ -87,13 +87,14 @@ const FORM_BYTES = LIMITS.formBytes
  * the browser is redirected to the next page.
  */
 export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: FormPage): void {
-  const bodyLimit = page.hasDokumen || page.acts.some(hasFile) ? mostFormBytes(page.acts) : FORM_BYTES
+  const limit =
+    page.hasDokumen || page.acts.some(hasFile) ? limitFormFiles(page.acts) : { bodyLimit: FORM_BYTES }
   const show = (request: FormRequest, reply: FastifyReply, again?: Sent) =>
     showForm({ deps, page, request, reply }, again)
   const refuse = (request: FormRequest, reply: FastifyReply, again: Sent, table: SentTable | null) =>
     showRefused({ deps, page, request, reply }, again, table)
   scope.get(page.path, (request: FormRequest, reply) => showFirst({ deps, page, request, reply }))
-  scope.post(page.path, { bodyLimit }, async (request: FormRequest, reply) => {
+  scope.post(page.path, limit, async (request: FormRequest, reply) => {
     const actor = requireActor(request)
     const { foto, texts, isFotoOnly } = await takeFoto(page, request)
     const { tanda, isi_tanda, dilihat, ...sent } = await keepFiles({ ...deps, actor }, page.acts, texts)

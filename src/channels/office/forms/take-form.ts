@@ -1,9 +1,11 @@
 import type { TProperties, TSchema } from 'typebox'
 import { checkLimit, LIMITS } from '../../../platform/lib/limits.ts'
 import { type Act, getFileStore } from '../../../platform/audit/act.ts'
+import { type FileRouteLimit, limitToFile } from '../../../platform/http/upload.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { AnyAct, CaseAct, CaseInput } from '../../../core/perkara/act.ts'
+import { findFileLimit } from '../../../core/perkara/fields.ts'
 import { DOKUMEN } from '../../../core/perkara/recorded/pencatatan.ts'
 import { isUuidText, readForm } from '../../../core/perkara/read-input.ts'
 import { recordedSteps } from '../../../core/perkara/steps.ts'
@@ -126,17 +128,23 @@ export function hasFile(act: AnyAct): boolean {
   return mediaIn(act).length > 0
 }
 
-const FILE_BYTES = LIMITS.fileBytes
-
 /** The largest upload that one of these acts takes. */
 export function mostBytes(acts: readonly AnyAct[]): number {
-  return Math.max(FILE_BYTES, ...acts.map(({ fileBytes = 0 }) => fileBytes))
+  const limits = acts.flatMap(({ fields }) =>
+    Object.values(fields).flatMap((one) => findFileLimit(one) ?? []),
+  )
+  return Math.max(LIMITS.fileBytes, ...limits.map((limit) => LIMITS[limit]))
 }
 
-/** A sheet carries a file that is not stored in base64, which is a third longer. */
-export function mostFormBytes(acts: readonly AnyAct[]): number {
+/** A sheet carries a file that is not stored as text. */
+export function limitFormFiles(acts: readonly AnyAct[]): FileRouteLimit {
   const isCarried = acts.some(({ fields, sentTable }) => isInline(fields[sentTable?.field ?? '']))
-  return mostBytes(acts) * (isCarried ? 1.5 : 1)
+  return limitToFile(mostBytes(acts), isCarried ? 'asText' : 'asBytes')
+}
+
+/** May a program send its file inside the JSON? */
+export function carriesFile({ fields }: AnyAct): boolean {
+  return Object.values(fields).some((field) => isInline(field) || mediaOf(field) === TABLE)
 }
 
 /** Does it need a file that is stored? */

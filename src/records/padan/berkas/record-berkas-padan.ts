@@ -3,7 +3,7 @@ import { type Act, getFileStore } from '../../../platform/audit/act.ts'
 import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { FileField, TABLE_FILES } from '../../../core/perkara/fields.ts'
+import { LargeFileField, TABLE_FILES } from '../../../core/perkara/fields.ts'
 import { defineRecordedAct } from '../../../core/perkara/recorded/pencatatan.ts'
 import { requireAnswered } from '../../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../../core/table/table-act.ts'
@@ -39,7 +39,7 @@ interface SentFile extends Answered {
 export const recordBerkasPadan = defineRecordedAct('pemadanan', 'recordBerkasPadan', {
   correction: { by: 'takeBackPadan' },
   pihak: 'dukcapil',
-  fields: { [ANSWER_FIELD]: FileField(TABLE_FILES, 'rewritten') },
+  fields: { [ANSWER_FIELD]: LargeFileField(TABLE_FILES, 'rewritten') },
   table: { field: ANSWER_FIELD, open: openSent },
   // who signs sees the preview with it, and signs these very answers
   tanda: async (act, input) => ({ jawaban: JSON.stringify((await readSent(act, input)).answers) }),

@@ -2,6 +2,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { runAct } from '../../../../platform/audit/act.ts'
 import { jsonAnswer, sendAnswer } from '../../../../platform/http/answer.ts'
 import { requireActor, requireRole } from '../../../../platform/http/session.ts'
+import { limitToFile } from '../../../../platform/http/upload.ts'
 import { LIMITS } from '../../../../platform/lib/limits.ts'
 import { Problem } from '../../../../platform/lib/problem.ts'
 import { READERS } from '../../../../measures/bnba/conditions.ts'
@@ -29,9 +30,7 @@ type Sent = FastifyRequest<{ Body: SentBody | undefined }>
  */
 export function addMatchPages(scope: FastifyInstance, deps: OfficeDeps): void {
   addPage(scope, deps, { path: MATCH_PATH, peran: READERS, show: (act) => showUpload(act, deps) })
-  // base64 is a third longer
-  const bodyLimit = Math.ceil(LIMITS.matchBytes * 1.5)
-  scope.post(MATCH_PATH, { bodyLimit }, async (request: Sent, reply) => {
+  scope.post(MATCH_PATH, limitToFile(LIMITS.matchBytes, 'asText'), async (request: Sent, reply) => {
     requireRole(request, READERS)
     try {
       return await answer(request, reply, deps)

@@ -1,0 +1,23 @@
+import type { TProperties, TSchema } from 'typebox'
+import { type Act, getFileStore } from '../../platform/audit/act.ts'
+import { checkLimit } from '../../platform/lib/limits.ts'
+import { STORED_NAME } from '../table/read-table.ts'
+import { findFileLimit } from './fields.ts'
+
+/**
+ * Holds each file of an act's input to its field's limit, whichever door it came through: an upload is stored before
+ * its act is known. Problem masukan.lewat_batas.
+ */
+export async function checkFileSizes(act: Act, fields: TProperties, input: object): Promise<void> {
+  for (const [isian, sent] of Object.entries(input)) {
+    const field = fields[isian]
+    const limit = field && findFileLimit(field)
+    if (field && limit && typeof sent === 'string')
+      checkLimit(limit, await measureSent(act, field, sent), { isian })
+  }
+}
+
+async function measureSent(act: Act, field: TSchema, sent: string): Promise<number> {
+  if ('contentEncoding' in field) return Buffer.byteLength(sent, 'base64')
+  return STORED_NAME.test(sent) ? getFileStore(act).measure(sent) : Buffer.byteLength(sent)
+}
