@@ -164,7 +164,7 @@ export function markOf(text: string, program: string): Mark {
 /** A cell that lists programmes: is this one among them? */
 export function namesProgram(cell: string, program: string): Mark {
   const whole = findProgram(cell)
-  const named = whole ? [whole] : cell.split(/\s*(?:[,;/+&]|\bdan\b)\s*/i).map(findProgram)
+  const named = whole ? [whole] : cell.split(/(?:(?<!\s)\s+)?(?:[,;/+&]|\bdan\b)\s*/i).map(findProgram)
   if (named.includes(program)) return 'ikut'
   return named.includes('') ? 'tak_jelas' : 'kosong'
 }

@@ -51,7 +51,7 @@ interface Pass {
   damaged: { rows: number; galat?: FieldFault }
 }
 
-const TOTAL = /^\s*(jumlah|total)( (total|seluruhnya|penerima))?\s*:?\s*$/i
+const TOTAL = /^\s*(jumlah|total)( (total|seluruhnya|penerima))?\s*(?::\s*)?$/i
 /** So many digits were meant as a NIK or as the number of a card. */
 const LONG_NUMBER = /(\d\D?){6}/
 

@@ -109,7 +109,7 @@ function guessColumns(headings: readonly string[]): MappedColumn[] {
   const layout = findLayout('penyerahan', headings)
   return headings.map((judul_kolom, n) => {
     const bare = judul_kolom
-      .replace(/\(.*\)/, '')
+      .replace(/\(.{0,200}\)/, '')
       .trim()
       .toLowerCase()
     const named = layout?.columns[n]?.as || findKolom(bare)

@@ -65,7 +65,7 @@ export function readNumbers(file: ProgramFile, text: string): Numbers | null {
     .split('\n')
     .filter((line) => line.trim() !== '')
     .map((line) => {
-      const [, name = '', digits = ''] = /^\s*(.+?)\s*:\s*(\d+)\s*$/.exec(line) ?? []
+      const [, name = '', digits = ''] = /^\s*(\S(?:.*\S)?)\s*:\s*(\d+)\s*$/.exec(line) ?? []
       const found = known.find(({ nama, arti }) => nama === name || arti === name)
       const nilai = Number(digits)
       return found && digits !== '' && nilai >= found.dari && nilai <= found.sampai

@@ -21,6 +21,8 @@ const INDONESIAN = `merdeka 170845 semangat sukses sahabat sayangkamu terserah m
 const SEQUENCES = ['01234567890', '09876543210', 'abcdefghijklmnopqrstuvwxyz']
 const LONGEST_RUN = 12
 const SHORTEST = 5
+/** No common password is longer. */
+const LONGEST = 32
 /** A good password may well have a common word in it: four unrelated ones are strong. */
 const MOST_PARTS = 2
 /** Bounds the search in a long password. */
@@ -66,7 +68,11 @@ export function withoutCommon(plain: string, parts = MOST_PARTS): string {
 function findParts(text: string): string[] {
   const common = findCommon()
   const parts = new Set<string>()
-  for (let length = text.length; length >= SHORTEST && parts.size < MOST_TRIED; length -= 1)
+  for (
+    let length = Math.min(text.length, LONGEST);
+    length >= SHORTEST && parts.size < MOST_TRIED;
+    length -= 1
+  )
     for (let at = 0; at + length <= text.length; at += 1) {
       const part = text.slice(at, at + length)
       if (common.has(part)) parts.add(part)

@@ -31,6 +31,6 @@ function namesRelatives(column: ChosenColumn): boolean {
 /** A day, an amount, or the number of a ward or a letter. A gap, a nought, a short code or a year may be a status. */
 export function isMeasured(text: string): boolean {
   if (!/[1-9]/.test(text) || text.replace(/\D/g, '').length < 3 || /^20\d\d$/.test(text)) return false
-  const isNumber = /^(rp\W*)?[^\p{L}]+$/iu.test(text) || /^\S+\/\S+\/\S+$/.test(text)
+  const isNumber = /^(rp)?[^\p{L}]+$/iu.test(text) || /^\S[^\s/]*\/\S[^\s/]*\/\S+$/.test(text)
   return isNumber || readDateCell(text, 'hari') !== null
 }

@@ -20,7 +20,7 @@ export interface Section {
 
 const LONGEST_TEXT = 200
 /** A remark about the whole list, or a reference without its other cells. */
-const NO_TITLE = /^(catatan|nb|note)\b|^\S*\d\S{7,}$/i
+const NO_TITLE = /^(catatan|nb|note)\b|^[^\s\d]*\d\S{7,}$/i
 /** "Aktif dan nonaktif" has both kinds of people. */
 const BOTH_SIDES =
   /(?<!(?:tidak|tdk|tak|non|belum)[ -])\b(?:aktif|diterima|layak|lolos|berhasil|sukses)(?: dan | ?& ?)/i

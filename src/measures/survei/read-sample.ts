@@ -16,7 +16,7 @@ const EXPECTED: Readonly<Record<Question, string>> = {
   umur_kepala: 'harus umur dalam tahun, dari 10 sampai 120, atau kosong',
   ada_disabilitas: 'harus 0, 1, atau kosong',
 }
-const NUMBER = /^\+?(\d+[.,]?\d*|[.,]\d+)(e[-+]?\d+)?$/i
+const NUMBER = /^\+?(\d+(?:[.,]\d*)?|[.,]\d+)(e[-+]?\d+)?$/i
 const THOUSANDS = /^\s*[1-9]\d{0,2}[.,]\d{3}\s*$/
 const SHOWN_LETTERS = 40
 

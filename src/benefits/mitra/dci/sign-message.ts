@@ -51,7 +51,7 @@ export function findSignatureFault(
     return signature === '' || signature.startsWith('unsigned') ? null : 'err.signature.invalid'
   if (signature === '') return 'err.signature.missing'
   const said = new Map(
-    [...signature.matchAll(/(\w+)="([^"]*)"/g)].map(([, name = '', value = '']) => [name, value]),
+    [...signature.matchAll(/\b(\w+)="([^"]*)"/g)].map(([, name = '', value = '']) => [name, value]),
   )
   const times = { created: said.get('created') ?? '', expires: said.get('expires') ?? '' }
   const isOwn = said.get('kidId')?.split('|')[0] === kode

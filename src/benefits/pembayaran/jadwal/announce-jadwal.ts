@@ -48,7 +48,7 @@ export const announceJadwal = defineOfficeAct('pembayaran', 'announceJadwal', {
     const today = dateOf(act.now)
     const tempat = input.tempat_salur
       .replaceAll(/\s+/g, ' ')
-      .replace(/[. ]+$/, '')
+      .replace(/(?<![. ])[. ]+$/, '')
       .trim()
     if (tanggal < today) throw refuse('hari_salur', 'galat.tempo_lewat')
     if (tanggal < `${meant.periode}-01` || tanggal > addDays(today, MOST_DAYS_AHEAD))

@@ -518,7 +518,7 @@ function checkRow(row: TableRow<Column>, fault: Fault<Column>, known: Known): vo
 function writtenPeriod({ periode, tahap, tahun }: TableRow<Column>, { units }: Known): string {
   const [cell, unit] = periode ? [periode, units.periode] : [tahap, units.tahap]
   const text = unit && /^(\d\d?|[ivx]+)\b(\W+\d{4})?$/i.test(cell) ? `${unit} ${cell}` : cell
-  return /\d{4}|\p{L}\W*[2-9]\d$/u.test(text) ? text : `${text} ${tahun}`.trim()
+  return /\d{4}|\p{L}[^\w\p{L}]*[2-9]\d$/u.test(text) ? text : `${text} ${tahun}`.trim()
 }
 
 function periodOf(row: TableRow<Column>, known: Known): { program: string; period: Period | null } {

@@ -139,7 +139,7 @@ export function readNamed(...cells: readonly (string | undefined)[]): Named | nu
   const text = cells.join(' ')
   const [nik = ''] = /(?<!\d)(?!0{16})\d{16}(?!\d)/.exec(text) ?? []
   const words = text
-    .replaceAll(/\(.*?\)|\bnik\b|[^\p{L}\s.,']/giu, ' ')
+    .replaceAll(/\(.{0,200}?\)|\bnik\b|[^\p{L}\s.,']/giu, ' ')
     .replaceAll(/\s+/g, ' ')
     .trim()
   const nama = NOBODY.test(headingKey(words)) ? '' : words

@@ -4,7 +4,7 @@ interface Place {
   rt: number
 }
 
-const RT_RW = /\brt\b[\s.:]*0*(\d+)\W+(?:rw\b[\s.:]*)?0*(\d+)/i
+const RT_RW = /\brt\b[\s.:]*0*([1-9]\d*|0)\W+(?:rw\b[\s.:]*)?0*(\d+)/i
 const RW_ALONE = /\brw\b[\s.:]*0*(\d+)/i
 
 function readPlace(alamat: string): Place {

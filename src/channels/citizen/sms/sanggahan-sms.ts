@@ -51,7 +51,7 @@ const REASONS: readonly (readonly [Reason, RegExp])[] = [
 ]
 const NUMBER_WORDS = 3
 const MARK_LETTERS = 10
-const SKIP = /^\W*(?:lewati?|skip)?\W*$/i
+const SKIP = /^\W*(?:(?:lewati?|skip)\W*)?$/i
 
 export function startSanggahan({ bahasa }: Talk): Reply {
   return { jawab: wordsIn(bahasa).sms.sanggah.desa, draft: { untuk: 'sanggahan', perkara_id: randomUUID() } }

@@ -128,5 +128,5 @@ function keyOf(word = ''): string {
 }
 
 function nameOf(words: readonly string[]): string {
-  return words.join(' ').replace(/^[^\p{L}]+|[-–]+$|(?<=\p{L}{4})\.$/gu, '')
+  return words.join(' ').replace(/^[^\p{L}]+|(?<![-–])[-–]+$|(?<=\p{L}{4})\.$/gu, '')
 }

@@ -41,7 +41,7 @@ const PLACES: readonly (Kolom | '')[] = ['alamat', 'dusun', 'tempat_lahir', 'nam
 /** A column of marks or dates under such a heading says the same as a remark. */
 const GONE_HEADING =
   /^(?:(?:status|sudah|sdh|telah|ket|tgl|tanggal|tahun|bulan) )*(?:meninggal(?: dunia)?|wafat|mati|kematian|pindah(?: keluar)?)(?: (?:ya tidak|y t))?$/
-export const MARK = /^(?:ya?|iya|sudah|v|x|1|true|[✓✔√]|(?=.*[1-9]).*\d{4}.*|\d\d?[-/.]\d\d?[-/.]\d\d)$/iu
+export const MARK = /^(?:ya?|iya|sudah|v|x|1|true|[✓✔√]|(?=.*[1-9])(?=.*\d{4}).*|\d\d?[-/.]\d\d?[-/.]\d\d)$/iu
 /** The same, the other way round. Forms number their answers 1 for yes and 2 for no. */
 const HERE_HEADING =
   /^(?:apakah )?(?:(?:art|ybs|kpm) )?(?:(?:masih )?hidup|masih (?:ada|(?:tinggal|menetap|berdomisili)(?: di .*| disini)?))(?: (?:ya tidak|y t))?$/

@@ -23,7 +23,7 @@ const CROSS = /^[✗✘❌]\ufe0f?$/u
 const NO =
   /^(t|n|false|(tidak|tdk|bukan|belum|non)(aktif|dapat|terima|penerima|menerima|terdaftar|peserta|kpm)|belum|blm|berhenti|dihentikan|graduasi(mandiri|alami)?)$/
 /** `YA (2024)`, `Aktif - tahap 3`. */
-const WHEN = /[ (,-]+(?:sejak |tahun |tahap \d ?)*(?:20\d\d|tahap \d)\)?$/
+const WHEN = /(?<![ (,-])[ (,-]+(?:sejak |tahun |tahap \d ?){0,9}(?:20\d\d|tahap \d)\)?$/
 
 /** Does a mark say that somebody receives this column's aid? Null when it is not understood. */
 export function readAidMark(kolom: AidColumn, cell: string): boolean | null {

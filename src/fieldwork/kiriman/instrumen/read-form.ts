@@ -5,7 +5,8 @@ export type Typed = Readonly<Record<string, unknown>>
 
 /** Ticked among the options of a question of the kind `banyak`, it says "none", which differs from not asked. */
 export const NONE = '-'
-const PLACE = /^(-?\d{1,2}(?:\.\d+)?)\s*[,; ]\s*(-?\d{1,3}(?:\.\d+)?)(?:\s*\(?±\s*(\d{1,7})\s*m\)?)?$/
+const PLACE =
+  /^(-?\d{1,2}(?:\.\d+)?)(?:\s*[,;]|[^\S ]* )\s*(-?\d{1,3}(?:\.\d+)?)(?:\s*\(?±\s*(\d{1,7})\s*m\)?)?$/
 
 /**
  * The answers of the plain page. What can't be read stays text, so that the check names it. `rows`: the row of the

@@ -6,7 +6,7 @@ import type { Header } from '../../../core/table/vocabulary/header.ts'
 import { type Refusal, refuse } from './refusal.ts'
 
 /** A long number as a spreadsheet writes it: 1,77E+15 (point or comma). */
-const SCIENTIFIC = /^\s*['‘’]?\s*[+-]?(?:\d(?:[.,]\d*)?E[+-]?\d{1,3}|\d+(?:[.,]\d*)?E[+-]\d{1,3})\s*$/i
+const SCIENTIFIC = /^\s*(?:['‘’]\s*)?[+-]?(?:\d(?:[.,]\d*)?E[+-]?\d{1,3}|\d+(?:[.,]\d*)?E[+-]\d{1,3})\s*$/i
 const ENOUGH_VALUES = 20
 const WELL_FORMED = { nik: 'nik_well_formed', no_kk: 'no_kk_well_formed' } as const
 const COLUMNS = ['nik', 'no_kk'] as const

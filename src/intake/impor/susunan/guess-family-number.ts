@@ -4,7 +4,7 @@ import type { Kolom } from '../../../core/table/vocabulary/column-names.ts'
 import type { Column } from './column.ts'
 
 const LEAST_FAMILIES = 2
-const NUMBER = /^[\w:./-]*\d[\w:./-]*$/
+const NUMBER = /^(?=\D*\d)[\w:./-]*$/
 /** Such a column gives each family of a short list its own number too. */
 const OTHER_NUMBER = /\b(rt|rw|desil|daya|luas|umur|usia|tgl|tanggal|jumlah|jml|tahun|skor|persentil)\b/i
 

@@ -14,7 +14,7 @@ const FRESH_MONTHS = 3
 /** A smaller number is rather a village's code. */
 const MOST_YEARS = 10
 /** The year of a decree or a letter does not date the data. */
-const REFERENCE = /\bno(?:mor)?\b\W*\S*\d\S*(?:\s+\p{L}+\s+\d{4})?/giu
+const REFERENCE = /\bno(?:mor)?\b\W{0,20}\S{0,60}\d\S*(?:\s+\p{L}+\s+\d{4})?/giu
 const YEAR = /^(?:(\p{L}+)\W?|20\d\d\W)?(20\d\d)$/u
 
 /** Says that the titles name a time long before the day with which the data will be stored. It holds nothing. */

@@ -33,7 +33,7 @@ type Notice = Omit<SheetCheck, 'state'>
 const MAY_DECIDE = ['alasan', 'status_dasar', 'tanggal_meninggal', 'program_usulan', 'nama_lengkap']
 /** A gap in these says nothing about the list, and other words may stand beside their names. */
 const BACKGROUND = ['pekerjaan', 'pendidikan']
-const MEASURE = /^[<>±\s]*(rp\W*)?\d[\d.,\s-]*(.*)$/i
+const MEASURE = /^[<>±\s]*(rp\W*)?\d[\d.,\s-]*(?![\d.,\s-])(.*)$/i
 const MOST_QUOTED = 8
 const LONGEST_QUOTE = 100
 

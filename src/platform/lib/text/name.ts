@@ -21,6 +21,8 @@ export interface Nama {
 const PLAIN = /^[a-z ]*$/
 const OLD_SPELLING = /oe|[dtns]j|ch/
 const BACK_TITLE_WORDS = 4
+/** A name of 500 characters has no more. Dropping titles takes the square of the words. */
+const MOST_WORDS = 250
 const families = readFamilies(newSpelling)
 
 /**
@@ -29,7 +31,7 @@ const families = readFamilies(newSpelling)
  * never becomes empty. Normalising twice changes nothing.
  */
 export function normalizeNama(raw: string): Nama {
-  const whole = dropBackTitles(cutAfter(readTokens(raw), ALIAS).before)
+  const whole = dropBackTitles(cutAfter(readTokens(raw).slice(0, MOST_WORDS), ALIAS).before)
   const { before, after } = cutAfter(whole, PATRONYM)
   const tokens = canonicalTokens(dropTitles(before))
   return { norm: tokens.join(' '), tokens, patronim: canonicalTokens(dropTitles(after)).join(' ') }
@@ -86,7 +88,7 @@ function readTokens(raw: string): string[] {
     .normalize('NFKD')
     .toLowerCase()
     .replace(/[\p{M}'`´‘’ʼʻ]/gu, '')
-    .replace(/(\p{L}[^@(]*)[@(].*$/su, '$1')
+    .replace(/^(\P{L}*\p{L}[^@(]*)[@(].*$/su, '$1')
   const [first = [], ...parts] = text.split(',').map((part) => splitWords(part.replace(/[^\p{L}]+/gu, ' ')))
   const kept = [...first]
   for (const part of parts) {
@@ -115,7 +117,7 @@ function newSpelling(word: string): string {
     text = text
       .replaceAll('oe', 'u')
       .replaceAll('tj', 'c')
-      .replaceAll('dj', 'j')
+      .replaceAll(/(?<!d)d+j/g, 'j')
       .replaceAll('nj', 'ny')
       .replaceAll('sj', 'sy')
       .replaceAll('ch', 'kh')

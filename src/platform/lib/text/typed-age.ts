@@ -55,7 +55,7 @@ export function ageOf(match: readonly (string | undefined)[]): Age | null {
 const ABOUT =
   /(?<!\p{L})(?:se?ki?ta?r(?:an)?|kira(?:[ -]?kira|2|["”²])?|(?:kurang|krg)\s+(?:lebih|lbh)|kurleb|lebih|lbh|(?:ke|di)\s?atas|hampir|mungkin|mgkn|kaya[kx]?nya|kinten(?:[ -]kinten|2)?|udakara|about|around|over)(?!\p{L})|[±~+]\/?-?|(?<=\d|puluh|belas|seket|widak)\s?-?an(?!\p{L})/giu
 const FILLER =
-  /(?<!\p{L})(?:umur\p{L}*|usia\p{L}*|yuswa|sudah|sdh|udah|udh|wis|sampun|tos|saya|sy|dia|ya|lah|kali|sih|deh|pak|bu|tahun|taun|thn|th)(?!\p{L})|[.!]+$/giu
+  /(?<!\p{L})(?:umur\p{L}*|usia\p{L}*|yuswa|sudah|sdh|udah|udh|wis|sampun|tos|saya|sy|dia|ya|lah|kali|sih|deh|pak|bu|tahun|taun|thn|th)(?!\p{L})|(?<![.!])[.!]+$/giu
 const YEARS = new RegExp(`^(?:\\d{1,3}|(?:(?:${NUMBER_WORD})\\s*){1,4})$`, 'iu')
 
 /** A whole answer that is a rough age in years: `50an`, `sekitar 60`, `lima puluhan`. Null for bare digits, which may be a year of birth. */

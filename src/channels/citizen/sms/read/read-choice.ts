@@ -33,7 +33,7 @@ const FILLER =
   terima kasih makasih trims nuhun thanks dan sama lan sareng and`)
 /** "No 4 beras kurang" and "4. beras kurang" choose; "4 bulan belum cair" and "4.000" do not. */
 const LEADING = new RegExp(
-  `^\\W*(?:(?:(?:${MARKERS.replaceAll(' ', '|')})\\W*){1,2}(\\d)\\W+|(\\d)\\s*[.,:)\\n-]\\s*)(\\p{L}.*)$`,
+  `^\\W*(?:(?:(?:${MARKERS.replaceAll(' ', '|')})\\W*){1,2}(\\d)\\W+|(\\d)(?:\\s*[.,:)-]|[^\\S\\n]*\\n)\\s*)(\\p{L}.*)$`,
   'isu',
 )
 

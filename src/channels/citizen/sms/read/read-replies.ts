@@ -21,11 +21,11 @@ const NAME_LEADS = [
 ].map((pattern) => new RegExp(pattern, 'i'))
 /** What follows a name: whose it is, what it is not, and the first words about a birth or a NIK. */
 const NAME_END = new RegExp(
-  `\\s*\\(.*|[\\s,.]+(?:${WHOSE}|bukan|bkn|sesuai|umur(?:nya|e)?|usia(?:nya)?|yuswa|lahir|lhr|lair|kelahiran|tgl|tanggal|ttl|nik|sekitar|kira)(?!\\p{L}).*|[\\s,;:/-]+$`,
+  `(?<!\\s)\\s*\\(.*|(?<![\\s,.])[\\s,.]+(?:${WHOSE}|bukan|bkn|sesuai|umur(?:nya|e)?|usia(?:nya)?|yuswa|lahir|lhr|lair|kelahiran|tgl|tanggal|ttl|nik|sekitar|kira)(?!\\p{L}).*|(?<![\\s,;:/-])[\\s,;:/-]+$`,
   'isu',
 )
 const POLITE_END =
-  /(?:[\s,]+(?:pak|bu|min|kak|ya|yah|aja|saja|mas|mbak|nggih|makasih|mksh|trims|te?rima ?kasih|(?:hatur )?nuhun|(?:matur )?[ns]uwun|thanks)){1,3}[\s.!]*$/i
+  /(?<![\s,])(?:[\s,]+(?:pak|bu|min|kak|ya|yah|aja|saja|mas|mbak|nggih|makasih|mksh|trims|te?rima ?kasih|(?:hatur )?nuhun|(?:matur )?[ns]uwun|thanks)){1,3}[\s.!]*$/i
 /** After this the name is taken as it is, for somebody whose name is also an everyday word. */
 const AS_IT_IS = /^nama\s*:\s*/i
 const CAPITALISED = /^\p{Lu}[\p{Ll}.']*(?:\s+\p{Lu}[\p{Ll}.']*)+$/u

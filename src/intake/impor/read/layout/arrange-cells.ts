@@ -164,7 +164,7 @@ class Cells {
   }
 }
 
-const DITTO = /^\s*(?:-*\s*(?:["“”„〃]|'')\s*-*|s\.?d\.?a\.?|idem)\s*$/i
+const DITTO = /^\s*(?:(?:-+\s*)?(?:["“”„〃]|'')(?:\s*-+)?|s\.?d\.?a\.?|idem)\s*$/i
 const LONGEST_DITTO = 8
 
 /** `"`, "sda" and "idem" mean what stands above. */

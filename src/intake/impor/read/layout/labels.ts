@@ -16,7 +16,7 @@ const LABELS = new RegExp(
   `(?<![^\\s,;(])(${LABEL})(?:\\.?\\s*[:=]|(?<=(?:^|\\t)[^\\t]{0,20})\\t|(?<=kk|keluarga|no|nomor)\\.? (?=\\d{4}))`,
   'gi',
 )
-const ROW_NUMBER = /^\s*\d{0,5}[.)]?\s*$/
+const ROW_NUMBER = /^\s*(?!\s)\d{0,5}[.)]?\s*$/
 const AROUND = /^[\s:=]+|[\s,;|]+$/g
 const LETTERS = /\p{L}{2}/u
 const LONGEST_ROW = 1_000

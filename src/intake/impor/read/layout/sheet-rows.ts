@@ -19,7 +19,7 @@ import { readTitle } from './titles.ts'
 const BLOCK_ROWS = 3
 const LEAST_NUMBERS = 4
 const LEAST_NAMED = 3
-const CARD_IN_TEXT = /^(?!.*nik).*(?:kk|keluarga)\b\D*(\d{16})(?!\d)/i
+const CARD_IN_TEXT = /^(?!.*nik).*(?:kk|keluarga)\b\D{0,200}(\d{16})(?!\d)/i
 
 /** What stands above the head of a sheet. */
 export function titleOf({ sample, head }: SheetLayout): string {

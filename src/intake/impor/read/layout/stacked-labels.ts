@@ -55,6 +55,6 @@ function isHead(cells: readonly string[]): boolean {
 }
 
 function joinLabels({ cells }: FileRecord, values: readonly string[], baris: number): FileRecord {
-  const names = cells.map((label) => readCell(label).replace(/[.: ]+$/, ''))
+  const names = cells.map((label) => readCell(label).replace(/(?<![.: ])[.: ]+$/, ''))
   return { baris, cells: names.map((name, n) => (isLabel(name) ? `${name} : ${values[n] ?? ''}` : '')) }
 }

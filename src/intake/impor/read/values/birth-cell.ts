@@ -8,7 +8,7 @@ import { isSixteenDigits, nikBirth, readDigits } from '../../../../platform/lib/
 import { readOptionalCell } from '../../../../core/penduduk/cells/cell.ts'
 
 const DIGIT = /\d/
-const BEFORE_DATE = /(?:\b(?:tgl|tanggal)\b)?[\s,;:./(-]*$/i
+const BEFORE_DATE = /(?:\b(?:tgl|tanggal)\b|(?<![\s,;:./(-]))[\s,;:./(-]*$/i
 const DATE_THEN_PLACE = /^(.{4,30}?\d{4})[\s,;/-]+(?:di )?(\p{L}\D*)$/u
 const LONGEST = 200
 

@@ -71,7 +71,7 @@ export function readDateCell(cell: string, order: DateOrder): string | null {
   const text = cell
     .trim()
     .replace(WEEKDAY, '')
-    .replace(/\s*([-/])\s*/g, '$1')
+    .replace(/(?:(?<!\s)\s+)?([-/])\s*/g, '$1')
     .replace(SHORT_YEAR, (_, start: string, _mark, year: string) => `${start}20${year}`)
     .replace(/^(\d{1,2}) (\d{1,2}) (\d{4})/, '$1-$2-$3')
     .replace(/^(20\d\d)(\d\d)(\d\d)$/, '$1-$2-$3')
@@ -95,7 +95,7 @@ export function readMonthCell(cell: string): string | null {
   return year && month >= 1 && month <= 12 ? `${year}-${String(month).padStart(2, '0')}` : null
 }
 
-const RUPIAH = /^(rp|idr)\.?\s*|\s*(rp|idr|rupiah)$|[.,]\s?-{1,2}$/gi
+const RUPIAH = /^(rp|idr)\.?\s*|(?:(?<!\s)\s+)?(rp|idr|rupiah)$|[.,]\s?-{1,2}$/gi
 const GROUPED = /^([1-9]\d{0,2}([., '])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,](\d+))?$/
 const UNGROUPED = /^(\d+)(?:[.,](\d+))?$/
 
@@ -148,7 +148,7 @@ export function listLongNumbers(cell: string): string[] {
   return all.filter((number) => isWellFormed(number) && !number.startsWith('0'))
 }
 
-const SCIENTIFIC = /^\s*['‘’]?\s*\d(?:[.,]\d*)?E\+?\d{1,3}\s*$/i
+const SCIENTIFIC = /^\s*(?:['‘’]\s*)?\d(?:[.,]\d*)?E\+?\d{1,3}\s*$/i
 
 /** Has a spreadsheet damaged this NIK or card number? It keeps 15 digits of a number and writes zeros for the others. */
 export function hasLostDigits(

@@ -98,7 +98,7 @@ function readColumn(layout: NamedLayout, column: LayoutColumn, door: Door): Foun
   return { as, ...(codes && { codes }), ...(or && { or }) }
 }
 
-const NUMBER = /^'?0*(\d+?)(?:[.,]0+)?$/
+const NUMBER = /^'?0*([1-9]\d*|0)(?:[.,]0+)?$/
 
 /**
  * Reads cells by a code list. A word that the list lacks stays. A number that a list of numbers lacks becomes
