@@ -40,8 +40,8 @@ export const confirmKelayakan = defineAct(kelayakan, 'confirmKelayakan', {
     if (jalur === 'keinginan_sendiri') return rinci.ditemui_id === null ? 'kelayakan.belum_dipastikan' : null
     return isAnswerTimeOver(rinci, act) ? null : 'kelayakan.belum_waktunya'
   },
-  check: requireOutsideReport,
-  waitsFor: whyRefusalWaits,
+  check: (act, one) => requireOutsideReport(act, one),
+  waitsFor: (act, one) => whyRefusalWaits(act, one),
   async write(act, cases) {
     await insertVerifikasi(act, kelayakan, 'penegasan', cases)
     await insertConsent(

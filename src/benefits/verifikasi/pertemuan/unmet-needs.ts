@@ -44,7 +44,8 @@ export async function whyRefusalWaits(
 /** The needs that no meeting on the case has met, for the cases that have any. */
 export async function findUnmet(act: Act, cases: readonly NeedsCase[]): Promise<Map<string, Need[]>> {
   const binding = await findBinding(act, cases)
-  const read = (): ReturnType<typeof findPertemuan> => findPertemuan(act, 'hasil', [...binding.keys()])
+  const read = (): ReturnType<typeof findPertemuan<'hasil'>> =>
+    findPertemuan(act, 'hasil', [...binding.keys()])
   // the village reads no meeting, and learns only whether the needs that it may know were met
   const isVillage = binding.size > 0 && NEIGHBOURS.includes(act.actor.peran)
   const meetings = await (isVillage ? withScope(act, SCOPE.allCases, read) : read())
