@@ -53,7 +53,7 @@ const GUEST: Walk = {
   periode: '2027-01',
   signed: FIRST,
   eligible: /layak|memenuhi/i,
-  paid: /^Bantuan saya[^]*Rp200\.000\s+untuk Januari 2027/,
+  paid: /^Bantuan saya[^]*Januari 2027 sudah dibayar\s+Rp200\.000/,
 }
 
 const browser = await openChromium()
@@ -530,14 +530,14 @@ const WALKS: readonly Walk[] = [
     nama: 'Mary Newcomer',
     periode: '2027-02',
     eligible: /eligible|meet/i,
-    paid: /^My aid[^]*Rp200[.,]000\s+for February 2027/,
+    paid: /^My aid[^]*Paid for February 2027\s+Rp200[.,]000/,
   },
   {
     bahasa: 'id',
     nama: 'Sariyem Tur',
     periode: '2027-03',
     eligible: null,
-    paid: /^Bantuan saya[^]*Rp200\.000\s+untuk Maret 2027/,
+    paid: /^Bantuan saya[^]*Maret 2027 sudah dibayar\s+Rp200\.000/,
   },
 ]
 
