@@ -21,9 +21,11 @@ export async function assertRepeatable({ owner }: Site, setara: Setara): Promise
   return lists.length
 }
 
-/** Each round has exactly the places of its list, also the one that was opened from the release's last list. */
+/** Each round of a decided list has exactly the places of its list, also the one that was opened from the release's last list. */
 export async function assertLedger({ owner }: Site): Promise<void> {
-  const { rows: rounds } = await owner.query('select * from putaran where not tercatat')
+  const { rows: rounds } = await owner.query(
+    'select * from putaran where not tercatat and program not in (select program from anggaran)',
+  )
   assert.ok(rounds.length > 0)
   for (const { kode_kabkota, program, periode, urutan } of rounds) {
     const listed = await owner.query(

@@ -30,7 +30,7 @@ export async function payAfterInspection(site: Site): Promise<void> {
   )
   const file = `nik,program,periode,keadaan,tanggal,jumlah,lewat\n${rows.join('')}`
   await call(site, 'report with 1970', 'pos', '/mitra/pembayaran', file)
-  await readPayments(site, 'report with 1970')
+  await readPayments(site, 'report with 1970', 'PKH')
 }
 
 type Order = Record<'nik' | 'jumlah_tahap', string>
@@ -71,5 +71,5 @@ export async function typeCashLate(site: Site, n: number): Promise<void> {
     tanggal_serah: handed,
     penerima_tunai: people.map((tercantum_id) => ({ tercantum_id, hasil_tunai: 'diserahkan' })),
   })
-  await readPayments(site, 'late cash')
+  await readPayments(site, 'late cash', `D${KABKOTA}`)
 }

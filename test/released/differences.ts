@@ -109,6 +109,21 @@ const DIFFERENCES: readonly Difference[] = [
     loss: /^(letter|hand-over): .* -> hasil\.(jumlah|disahkan|kasus_diserahkan)=2$|^stored cases after remarks -> .* layak /,
     reason: 'Corrected: those proposals now reach the letter and the ministry.',
   },
+  {
+    releases: /^0\.11\.0$/,
+    loss: /^stored payments after report with 1970 -> PKH 2026-11 dibayar 1970-01-01 600000$/,
+    reason: 'Corrected: a placeholder was stored as the day of payment. The amount is the same.',
+  },
+  {
+    releases: /^0\.12\.0$/,
+    loss: /^ordered from pos -> \d{16} Rp0$/,
+    reason: 'Corrected: a partner that only read a list first left its payer with Rp0.',
+  },
+  {
+    releases: /^0\.12\.0$/,
+    loss: /^(report with 1970: pos|late cash: verifikator) .* -> HTTP 422, now HTTP 200$/,
+    reason: '0.11.0 took these calls, and each now raises a finding instead.',
+  },
 ]
 
 /** The losses that nothing declares, and the reasons of declarations that match none. */

@@ -30,12 +30,10 @@ export async function readStored(site: Site, label: string, first: number, count
   keep('payments', await lookUp(site, PAYMENTS))
 }
 
-/** Records every payment's programme, period, status, day and amount. */
-export async function readPayments(site: Site, label: string): Promise<void> {
-  site.recording?.set(`stored payments after ${label}`, [
-    'read',
-    ...(await lookUp(site, PAYMENTS)).toSorted(),
-  ])
+/** Records the period, status, day and amount of each payment of the programmes whose code begins with `start`. */
+export async function readPayments(site: Site, label: string, start: string): Promise<void> {
+  const rows = await lookUp(site, `${PAYMENTS} where program ^@ $1`, start)
+  site.recording?.set(`stored payments after ${label}`, ['read', ...rows.toSorted()])
 }
 
 /** A mark makes a payment a finding. Before 0.11.0 there is no column for it. */
