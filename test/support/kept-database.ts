@@ -4,7 +4,11 @@ import { createSequenceClock } from './clock.ts'
 import type { TestDatabase } from './database.ts'
 import { atLaneEnd } from './lane.ts'
 
-const CATALOGUES = ['class', 'attribute', 'constraint', 'policy', 'proc', 'statistic', 'trigger']
+const CATALOGUES = ['class', 'attribute', 'constraint', 'policy', 'proc', 'statistic', 'trigger'].map(
+  (name) => `pg_${name}`,
+)
+/** Small tables of the template that many tests change. Their rows are put back. */
+const RESTORED: readonly string[] = ['hari_libur', 'installation', 'jendela_hari', 'layanan']
 const FILLED = `select oid::regclass::text as name, pg_relation_size(oid)::float8 as bytes from pg_class
   where relkind = 'r' and relpersistence <> 't' and oid >= 16384 and pg_relation_size(oid) > 0`
 /** Deleted rows keep their room, because `vacuum` and `truncate` would drop plans. */
@@ -46,30 +50,36 @@ export async function keepDatabase(testDb: TestDatabase, adminUrl: string): Prom
   return lend()
 }
 
-/** Returns what deletes every row that the template does not have, or else names the obstacle. */
+/** Returns what brings back the template's rows, or else names the obstacle. */
 async function prepareEmptying(
   { db, owner }: TestDatabase,
   admin: pg.Client,
 ): Promise<() => Promise<string | undefined>> {
   const listFilled = async () => (await admin.query<{ name: string; bytes: number }>(FILLED)).rows
   const seeded = (await listFilled()).map(({ name }) => name)
-  const stamps = [...CATALOGUES.map((name) => `pg_${name}`), ...seeded].map(
+  // a statement that changes a row gives it a new xmin
+  const stamps = [...CATALOGUES, ...seeded].map(
     (name) => `select '${name}' as name, sum(xmin::text::int8) as stamp from ${name}`,
   )
   const readStamps = async () =>
     (await admin.query<{ name: string; stamp: string }>(stamps.join(' union all '))).rows
-  const first = new Map((await readStamps()).map(({ name, stamp }) => [name, stamp]))
+  for (const name of RESTORED) await admin.query(`create temp table first_${name} as table ${name}`)
+  let clean = await readStamps()
   return async () => {
     if (Object.values(db.pools).some((pool) => pool.ending || pool.idleCount < pool.totalCount))
       return 'a connection is closed or in use'
     await owner.query('discard all')
-    const changed = (await readStamps()).filter(({ name, stamp }) => first.get(name) !== stamp)
-    if (changed.length > 0) return `${changed.map(({ name }) => name).join(', ')} changed`
+    const changed = (await readStamps())
+      .filter(({ name, stamp }) => clean.find((one) => one.name === name)?.stamp !== stamp)
+      .map(({ name }) => name)
+    if (changed.some((name) => !RESTORED.includes(name))) return `${changed.join(', ')} changed`
     const filled = (await listFilled()).filter(({ name }) => !seeded.includes(name))
     const large = filled.find(({ bytes }) => bytes > MOST_BYTES)
     if (large) return `${large.name} has grown`
     await admin.query(`${filled.map(({ name }) => `delete from ${name};`).join('')}
+      ${changed.map((name) => `delete from ${name}; insert into ${name} table first_${name};`).join('')}
       select setval(seqrelid, seqstart, false) from pg_sequence; select pg_stat_reset()`)
+    if (changed.length > 0) clean = await readStamps()
     return undefined
   }
 }

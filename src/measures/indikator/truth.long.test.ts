@@ -210,7 +210,7 @@ function keysOf(counted: readonly Split[]): string[] {
 
 for (const isRecorded of [false, true]) {
   const way = isRecorded ? 'a regency on its own' : 'all parties'
-  const testDb = await createTestDatabase()
+  const testDb = await createTestDatabase({ hasRealPlans: true })
   after(() => testDb.close())
   const regency = await createRegency(testDb)
   if (isRecorded) await runWithout(regency)

@@ -33,6 +33,9 @@ const ALIVE_MS = 10_000
 /** People pause for longer, so a pool keeps some connections with their plans. Those of a burst close after this time. */
 const IDLE_MS = 8_000
 
+/** With `hasFewRows`, so many connections of each pool keep their plans however long they wait. */
+const WARM = 2
+
 /** Few people work at national level. */
 const NASIONAL = 4
 
@@ -102,6 +105,7 @@ export function openDatabase(
         return client.query(settings)
       },
       ...size,
+      ...(planning.hasFewRows && { min: Math.min(size.max, WARM) }),
       allowExitOnIdle: true,
       types,
       application_name: url === urls.setara_pekerja ? MARKING_NAME : USUAL_NAME,

@@ -47,7 +47,7 @@ export const streamOf = (bytes: Buffer | string) =>
 /** Appends these objects with a cross-reference table. */
 export function appendRevision(pdf: Buffer, changes: Changes, root = findObject(pdf, CATALOGUE).id): Buffer {
   let text = `${pdf.toString('latin1')}\n`
-  const previous = /(\d+)\s+%%EOF\s*$/.exec(text)?.[1]
+  const previous = /startxref\s+(\d+)\s+%%EOF\s*$/.exec(text)?.[1]
   let table = 'xref\n'
   for (const [id, object] of Object.entries(changes)) {
     table += `${id} 1\n${String(text.length).padStart(10, '0')} 00000 n \n`

@@ -35,7 +35,7 @@ export function markKeeps(keeps: Keeps | undefined): RawBuilder<unknown> {
 export interface PlanOptions {
   /**
    * For a database whose tables stay small, as in tests: any plan will do there. Its connections prepare every
-   * statement but bulk work, keep more of them, and outlive their temporary tables.
+   * statement but bulk work and passes over a regency, keep more of them, and outlive their temporary tables.
    */
   hasFewRows?: boolean
 }
@@ -74,7 +74,8 @@ function nameStatements(client: pg.PoolClient, usual: Keeps, hasFewRows: boolean
     // A text without parameters may hold several statements, of which the last one answers.
     if (values.length === 0 && !isOneQuery(text))
       return client.query(text).then((answers) => [answers].flat().at(-1))
-    const isNamed = mark || isKept(keeps, text, values) || (hasFewRows && !values.some(isMany))
+    const isNamed =
+      mark || isKept(keeps, text, values) || (hasFewRows && keeps !== 'none' && !values.some(isMany))
     const name = isNamed ? nameStatement(client, text, hasFewRows ? AMPLE_KB : undefined) : undefined
     return client.query({ text, values: [...values], ...(name !== undefined && { name }) }).catch(noteStale)
   }
