@@ -68,6 +68,7 @@ export {
 } from './kunjungan/tindak-lanjut-store.ts'
 
 // Appointments, and the needs of who is visited
+export { requireSearchStands } from './pertemuan/held-refusal.ts'
 export { formatJanji, hideMeeting } from './pertemuan/look-pertemuan.ts'
 export { confirmNeeds, MEETING, recordMeetings } from './pertemuan/record-meetings.ts'
 export { requireSearched, whyRefusalWaits, whyUnheard } from './pertemuan/unmet-needs.ts'

@@ -11,6 +11,7 @@ import { programsIn } from '../../core/aturan/daerah.ts'
 import { usulan } from '../../intake/usulan/public.ts'
 import { enqueueHolds, recheckHolds } from './hold-usulan.ts'
 import { findFamilyRefusals, wasHeld } from './family-refusals.ts'
+import { requireSearchStands } from './pertemuan/held-refusal.ts'
 import { whyRefusalWaits } from './pertemuan/unmet-needs.ts'
 import { isSearchedEnough, Refusal } from './verifikasi.ts'
 import { findAbsent } from './kunjungan/tindak-lanjut-store.ts'
@@ -90,7 +91,7 @@ async function requireUnheld(
     throw new Problem('usulan.keluarga_ditolak', { isian: 'bukti' })
 }
 
-/** What a refusal needs besides the officer's word. Problems: those of requireOutsideReport, and usulan.kunjungan_kurang. */
+/** What a refusal needs besides the officer's word. Problems: those of requireOutsideReport and requireSearchStands, and usulan.kunjungan_kurang. */
 export async function requireGrounds(
   act: Act,
   { perkara, input }: Pick<Case, 'perkara'> & { input: object },
@@ -99,6 +100,7 @@ export async function requireGrounds(
   if (!('alasan' in input) || input.alasan !== 'tidak_ditemukan') return
   if (!isSearchedEnough(await findVisits(act, perkara)))
     throw new Problem('usulan.kunjungan_kurang', { isian: 'alasan' })
+  await requireSearchStands(act, perkara, input.alasan)
 }
 
 /** Nobody is refused or removed as dead on the household's word alone, or while they say that they live. */

@@ -302,7 +302,7 @@ test('an unmet need holds a program’s refusal until a meeting meets it, and ne
   assert.ok((await read('asep', `/petugas/kasus/${perkara_id}`)).includes(form))
   assert.match(
     await read('asep', form),
-    /Bu Tertahan[^]*Bahasa isyarat[^]*Alasan penolakan[^]*name="bantahan_alasan"/,
+    /Bu Tertahan[^]*Bahasa isyarat[^]*Alasan penolakan[^]*Kata yang terakhir[^]*name="bantahan_alasan"/,
   )
   await meetAgain(perkara_id, { terpenuhi: ['isyarat'], kunjungan: [{ tanggal: TODAY, cara: 'telepon' }] })
   assert.equal(await readStatus(perkara_id), 'usul_tidak_layak')
@@ -338,6 +338,19 @@ test('a held refusal is dropped when she disputes it, and a late retry does not 
   assert.deepEqual([await readStatus(perkara_id), await listNotices(perkara_id)], ['usul_tidak_layak', []])
   assert.match(await read('hendra', `/petugas/kasus/${perkara_id}`), /Putuskan lagi.*milik kakaknya/s)
   assert.doesNotMatch(await read('rina', `/petugas/kasus/${perkara_id}`), /Putuskan lagi|milik kakaknya/)
+})
+
+test('a held refusal is decided again when a relative has answered for her', async () => {
+  const { perkara_id, visit } = await createAsker('Bu Diwakili', ['isyarat'])
+  await visit()
+  await take('budi', perkara_id, 'verifyUsulan', REFUSAL)
+  assert.equal(await take('hendra', perkara_id, 'confirmTidakLayak', CONFIRMED), HELD)
+  await meetAgain(perkara_id, { terpenuhi: ['isyarat'], dijawab_sendiri: false })
+  assert.equal(await readStatus(perkara_id), 'usul_tidak_layak')
+  assert.match(
+    await read('hendra', `/petugas/kasus/${perkara_id}`),
+    /Putuskan lagi.*Orang lain yang menjawab/s,
+  )
 })
 
 test('a held removal is not taken for an officer who has left, and the village can’t read it', async () => {
@@ -386,6 +399,9 @@ test('a call to a signer is no attempt: "not found" waits for a whole search, an
     assert.equal(await meetAgain(perkara_id, called), 'akomodasi.telepon_bukan_usaha')
     assert.equal(await meetAgain(perkara_id, { ...again, terpenuhi: ['isyarat'] }), 'recorded')
     assert.equal(await readStatus(perkara_id), status)
+    if (status === 'tidak_layak') continue
+    const anew = await take('hendra', perkara_id, 'confirmTidakLayak', { ...CONFIRMED, alasan })
+    assert.equal(anew, 'akomodasi.telepon_bukan_usaha', 'she has been found')
   }
 })
 
@@ -411,6 +427,9 @@ test('the village’s word that she refuses waits for a meeting, if she has let 
       [status, undefined],
     )
     assert.doesNotMatch(await read('rina', page), /Belum berlaku|pernah ditanya/)
+    if (status !== 'daftar_awal') continue
+    assert.match(await read('rina', page), /Tidak dijalankan\. Teruskan usulannya/)
+    assert.equal(await refuse('menolak'), 'akomodasi.perlu_kunjungan')
   }
   const { perkara_id, warga } = await createCase(regency, 'Bu Mampu', 'daftar_awal')
   await giveNeeds(regency, { individu_id: warga.individu_id, needs: ['isyarat'], isShared: true })

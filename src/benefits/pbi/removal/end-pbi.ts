@@ -13,6 +13,7 @@ import {
   KunjunganList,
   requirePast,
   requireSearched,
+  requireSearchStands,
   whyUnheard,
 } from '../../verifikasi/public.ts'
 import { AlasanPbi } from '../alasan.ts'
@@ -103,12 +104,13 @@ export const confirmPenghapusan = defineAct(pbi, 'confirmPenghapusan', {
     if (ke === 'aktif') return null
     return rinci.awaitsList ? 'pbi.daftar_menunggu' : whyNotYet(rinci, dateOf(now))
   },
-  check(act, { perkara, input }) {
+  async check(act, { perkara, input }) {
     if (input.ke !== 'diusulkan') return
     const { kunjungan = [] } = input
     requirePast(act, kunjungan)
     if (perkara.rinci.isOwnWish && !kunjungan.some(({ cara }) => cara !== 'tetangga'))
       throw new Problem('pbi.belum_dikonfirmasi')
+    await requireSearchStands(act, perkara)
   },
   waitsFor: async (act, { perkara, input }) => (input.ke === 'diusulkan' ? whyUnheard(act, perkara) : null),
   async write(act, cases) {

@@ -2,6 +2,7 @@ import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { type Case, defineAct } from '../../../core/perkara/act.ts'
+import { findHeldSteps } from '../../../core/perkara/approval/held-steps.ts'
 import { Kata, Uuid } from '../../../core/perkara/fields.ts'
 import { usulan } from '../../../intake/usulan/public.ts'
 import { insertDissent, DissentList } from './dissent.ts'
@@ -31,6 +32,9 @@ export const decideMusyawarah = defineAct(usulan, 'decideMusyawarah', {
     const code = await whyUnheard(act, perkara)
     // a held decision reaches `write` only after her meeting, too late to tell its sender
     if (code) await requireDeciding(act, input.musyawarah_id, [{ perkara }])
+    // the office has met her and did not take it, so the village can't simply send it again
+    else if (!act.applier && (await findHeldSteps(act, perkara)).length > 0)
+      throw new Problem('akomodasi.perlu_kunjungan')
     return code
   },
   async write(act, cases) {

@@ -33,6 +33,7 @@ const lookUnmet: LookAbout = async (act, { perkara_id }) => {
   const rows = [[say('pertemuan.belum'), formatNeeds(unmet)]]
   const held = await findHeldRefusal(act, perkara)
   if (held?.alasan) rows.push([say('ditunda.alasan'), say(`alasan.${held.alasan}`)])
+  if (held && 'kata' in held.input) rows.push([say('ditunda.kata'), String(held.input.kata)])
   // the visitor can't open that case's page, where an address would stand
   if (isInsurance && unmet.length > 0 && perkara.individu_id !== null) {
     const { alamat } = await openIndividu(act, perkara.individu_id, 'kunjungan')
