@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { findPayerPermits } from '../../../core/kepesertaan/perintah/payer-permits.ts'
+import { findPayerPermits, type PayerPermit } from '../../../core/kepesertaan/perintah/payer-permits.ts'
 import { findPayers, overlapRegions } from '../../../core/kepesertaan/perintah/payers.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { defineWork, dueAfter, type Work } from '../../../core/work/work.ts'
@@ -47,16 +47,16 @@ export async function lookSharedLists(act: Act): Promise<Section[]> {
   return rows.length > 0 ? [{ title: say('tugas.siapa_membayar'), columns, rows, isWordy: true }] : []
 }
 
-/** Oldest first. A partner whose permission says that it pays settles the question for those beside it. */
+/** Oldest first. */
 async function findSharingPartners(act: Act): Promise<Sharing[]> {
   const found: Omit<Sharing, 'nama'>[] = []
   for (const kode_kabkota of READERS.includes(act.actor.peran) ? act.actor.kabkota.split(',') : []) {
-    const unsaid = (await findPayerPermits(act, kode_kabkota)).filter(
-      ({ mayPay, membayar, wilayah }) => mayPay && membayar !== 'ya' && wilayah.length > 0,
+    const permits = (await findPayerPermits(act, kode_kabkota)).filter(
+      ({ mayPay, wilayah }) => mayPay && wilayah.length > 0,
     )
-    for (const program of new Set(unsaid.flatMap((one) => one.program))) {
-      const ids = unsaid.flatMap((one) => (one.program.includes(program) ? one.mitra_id : []))
-      if (ids.length > 1) found.push(...(await findSharedSince(act, { kode_kabkota, program }, ids)))
+    for (const program of new Set(permits.flatMap((one) => (one.membayar === 'ya' ? [] : one.program)))) {
+      const own = permits.filter((one) => one.program.includes(program))
+      if (own.length > 1) found.push(...(await findSharedSince(act, { kode_kabkota, program }, own)))
     }
   }
   if (found.length === 0) return []
@@ -70,19 +70,25 @@ async function findSharingPartners(act: Act): Promise<Sharing[]> {
 async function findSharedSince(
   act: Act,
   ledger: Record<'kode_kabkota' | 'program', string>,
-  ids: readonly string[],
+  permits: readonly PayerPermit[],
 ): Promise<Omit<Sharing, 'nama'>[]> {
   const doubted = (await findPayers(act, ledger)).flatMap((one) => (one.isDoubted ? one.mitra_id : []))
   if (doubted.length === 0) return []
+  const ids = permits.map(({ mitra_id }) => mitra_id)
   const { rows } = await sql<Fetched>`
     select pengambil_id as mitra_id, left(periode, 7) as periode, array_agg(distinct wilayah) as wilayah, min(waktu) as waktu
     from penerima_berkas where kode_kabkota = ${ledger.kode_kabkota} and program = ${ledger.program}
       and pengambil_id = any (${ids}::uuid[]) and guna = 'serahkan' group by 1, 2 order by 4`.execute(act.tx)
+  // after a partner that has said that it pays, a silent one reads Rp0
+  const keepsFrom = (own: Fetched, other: Fetched): boolean =>
+    rows.indexOf(other) < rows.indexOf(own) &&
+    permits.some(({ mitra_id, membayar }) => mitra_id === other.mitra_id && membayar === 'ya')
   return rows
     .filter(({ mitra_id }) => doubted.includes(mitra_id))
     .flatMap((own) =>
       rows
         .filter((other) => other !== own && other.periode === own.periode && overlapRegions(own, other))
+        .filter((other) => !keepsFrom(own, other))
         .map(({ waktu }) => ({ mitra_id: own.mitra_id, since: waktu > own.waktu ? waktu : own.waktu })),
     )
 }

@@ -272,6 +272,22 @@ test('two silent partners both read every amount, and the office has one task un
   assert.match(body, /membayarkan bantuan\?<\/label>.*id="membayar-galat"/s)
 })
 
+test('a payer that reads a list after a silent partner is a task too, and one that reads it first is none', async (t) => {
+  const { add, admit, ask, decide, testDb } = await createOffice(t)
+  await add('Ani')
+  const [bank, post] = [await admit('bank', '3201'), await admit('pos', '3201', 'ya')]
+  const isTask = async () =>
+    /mitra mana yang membayar/.test((await ask('budi', 'GET', '/petugas/tugas')).body)
+  await decide('2027-01')
+  await post('2027-01')
+  await testDb.setJam('2027-01-30T09:00:00+07:00')
+  assert.deepEqual([amountsOf(await bank('2027-01')), await isTask()], [['Ani 0'], false])
+  for (const periode of ['2027-02', '2027-03', '2027-04']) await decide(periode)
+  await bank('2027-04')
+  await testDb.setJam('2027-04-30T09:00:00+07:00')
+  assert.deepEqual([amountsOf(await post('2027-04')), await isTask()], [['Ani 600000'], true])
+})
+
 test('a payer takes over what a silent partner holds, who then yields only to one that has said that it pays', async (t) => {
   const { add, admit, decide, testDb } = await createOffice(t)
   const ani = await add('Ani')
