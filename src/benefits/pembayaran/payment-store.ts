@@ -24,6 +24,8 @@ export interface Payment extends Pick<PaymentRow, Said> {
   keluarga_id: string | null
   /** How many months it is for, if it says so. */
   jumlah_bulan?: number | null
+  /** Its report named no real day, so `tanggal` is the day of that report. */
+  isUndated?: boolean
   /** Those of its months that two officers have found not paid. */
   denied?: string[]
   /** Its programme, if that was made by form. */
@@ -39,8 +41,8 @@ export async function findPayments(
   const news = sql`program, periode, keadaan, kata_pengirim, tanggal, jumlah, individu_id, keluarga_id`
   const { rows: stored } = await sql<Stored>`
     select ${news}, lewat, max(jatuh_tempo) as jatuh_tempo, max(jumlah_bulan) as jumlah_bulan, max(bulan_disangkal) as denied,
-      ulangan, kata_pengirim_enc, min(pembayaran_id::text) as pembayaran_id from (
-      select ${news}, ulangan, jatuh_tempo, jumlah_bulan, bulan_disangkal, waktu, pembayaran_id, kata_pengirim_enc,
+      ulangan, kata_pengirim_enc, min(pembayaran_id::text) as pembayaran_id, bool_or(tanggal_ragu = 'kosong') as "isUndated" from (
+      select ${news}, ulangan, jatuh_tempo, jumlah_bulan, bulan_disangkal, waktu, pembayaran_id, kata_pengirim_enc, tanggal_ragu,
         bool_or(${isRedirectedSql('pembayaran')}) over (partition by ${news}, ulangan) as redirected,
         coalesce(lewat, min(lewat) over (partition by ${news}, ulangan)) as lewat
       from pembayaran
@@ -72,6 +74,7 @@ function joinSame(rows: readonly Stored[]): Payment[] {
     jatuh_tempo,
     jumlah_bulan,
     denied,
+    isUndated,
     ...news
   } of rows) {
     const key = JSON.stringify([news, ulangan])
@@ -81,6 +84,7 @@ function joinSame(rows: readonly Stored[]): Payment[] {
     joined.set(key, {
       ...news,
       ...(denied && { denied }),
+      ...(isUndated && { isUndated }),
       jatuh_tempo: newer?.jatuh_tempo ?? jatuh_tempo,
       jumlah_bulan: newer?.jumlah_bulan ?? jumlah_bulan ?? null,
     })

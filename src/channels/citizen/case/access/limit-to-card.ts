@@ -90,6 +90,7 @@ function listPaid(payments: readonly Payment[]): Payment[] {
       periode: one.periode,
       keadaan: one.keadaan,
       tanggal: one.tanggal,
+      ...(one.isUndated && { isUndated: true }),
       lewat: one.lewat,
       jatuh_tempo: one.jatuh_tempo,
       individu_id: one.individu_id,

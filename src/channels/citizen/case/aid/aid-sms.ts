@@ -1,9 +1,8 @@
 import { wordsOfStatus } from '../../../../core/perkara/citizen/citizen-texts.ts'
-import { formatTanggal } from '../../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
 import { countSeptets, SMS_SEPTETS, toGsm7 } from '../../sms/gateway/gsm7.ts'
 import type { OwnCase } from '../own-case.ts'
-import { sayPaymentStatus } from '../words/payment-words.ts'
+import { formatPaymentDay, sayPaymentStatus } from '../words/payment-words.ts'
 import { type Summary, summarise } from '../summary.ts'
 import { sayNext } from '../sections/summary-section.tsx'
 import {
@@ -136,7 +135,7 @@ function listFacts(
   ]
   return [
     ...facts,
-    [fill(sms.terakhir, { apa: what.join(' ').trim(), tanggal: formatTanggal(bahasa, paid.tanggal) })],
+    [fill(sms.terakhir, { apa: what.join(' ').trim(), tanggal: formatPaymentDay(bahasa, paid) })],
   ]
 }
 

@@ -515,3 +515,9 @@ test('the month before the first recorded list is owed to nobody, and an unknown
     await alone.testDb.close()
   }
 })
+
+test('a payment that was reported with a day of 1970 is told without a day', async () => {
+  await report('BPNT;2026-08;dibayar;1970-01-01;400000;pos')
+  assert.match(await text(sariyem, true), /Dibayar: Sembako Rp400\.000, tanggal belum diketahui\./)
+  assert.match(plain((await openCase(app, sariyem)).body), /Agustus 2026 Rp400\.000\. Kabar \d+ \w+ 202\d\./)
+})

@@ -115,9 +115,10 @@ function sayNews(bahasa: Bahasa, { isCash, held }: Account, row: BookRow): strin
     : ''
 }
 
-export function formatPaidDay(bahasa: Bahasa, { lewat, tanggal: day }: Payment): string {
+export function formatPaidDay(bahasa: Bahasa, { lewat, tanggal: day, isUndated }: Payment): string {
   const { saya, kasus } = wordsIn(bahasa)
   const tanggal = formatTanggal(bahasa, day)
+  if (isUndated) return fill(saya.kabar, { tanggal })
   return lewat ? fill(saya.buku.lewat, { tanggal, lewat: kasus.bantuan.lewat[lewat] }) : `${tanggal}.`
 }
 

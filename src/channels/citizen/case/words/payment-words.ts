@@ -33,12 +33,18 @@ export function formatPaymentStep(
 /** `Rp600.000 untuk Oktober 2026, lewat bank, 21 Oktober 2026.`; without an amount `bantuan Oktober 2026, kabar 19 November 2026.` */
 export function sayPayment(bahasa: Bahasa, payment: Payment): string {
   const { jumlah, periode, lewat, tanggal } = payment
+  const isNews = jumlah === null || !isCashPayment(payment)
   const { pembayaran: kata, bantuan } = wordsIn(bahasa).kasus
-  return fill(jumlah === null || !isCashPayment(payment) ? kata.kabar : kata.untuk, {
+  return fill(isNews ? kata.kabar : kata.untuk, {
     jumlah: `Rp${formatAngka('id', jumlah ?? 0)}`,
     bulan: formatMonths(bahasa, listMonthsFrom(periode, payment.jumlah_bulan ?? 1)),
     cara: lewat ?? 'tanpa',
     lewat: lewat ? bantuan.lewat[lewat] : '',
-    tanggal: formatTanggal(bahasa, tanggal),
+    tanggal: isNews ? formatTanggal(bahasa, tanggal) : formatPaymentDay(bahasa, payment),
   })
+}
+
+/** The day of a payment, or that it is not known. */
+export function formatPaymentDay(bahasa: Bahasa, { tanggal, isUndated }: Payment): string {
+  return isUndated ? wordsIn(bahasa).saya.tanpaTanggal : formatTanggal(bahasa, tanggal)
 }
