@@ -134,6 +134,9 @@ test("a file has its field's limit on the page and through the API, and a refusa
       sumber_batas: 'BIG',
     })
     assert.equal(large.json().code, 'batas.tidak_terbaca')
+    const minutes = { musyawarah_id: randomUUID(), berkas: await store('rina', video) }
+    const scan = await call('rina', 'musyawarah/recordBeritaAcara', minutes)
+    assert.match(scan.json().code, /^musyawarah\./, 'a scan may be as large as any upload')
   }
   for (const [nama, url, type, most] of [
     ['rina', '/api/v1/anggaran/attachTandaTerima', 'application/json', LIMITS.fileBytes],

@@ -12,9 +12,14 @@ export async function checkFileSizes(act: Act, fields: TProperties, input: objec
   for (const [isian, sent] of Object.entries(input)) {
     const field = fields[isian]
     const limit = field && findFileLimit(field)
-    if (field && limit && typeof sent === 'string')
+    if (field && limit && typeof sent === 'string' && !isScanOrTable(field))
       checkLimit(limit, await measureSent(act, field, sent), { isian })
   }
+}
+
+/** Programs have always been able to send these as large as any upload. */
+function isScanOrTable(field: TSchema): boolean {
+  return 'contentMediaType' in field && /application\/pdf|text\/csv/.test(String(field.contentMediaType))
 }
 
 async function measureSent(act: Act, field: TSchema, sent: string): Promise<number> {

@@ -3,7 +3,6 @@ import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { PIHAK, type Pihak } from '../../../platform/db/installation/pihak.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import type { CaseAct, CaseInput } from '../act.ts'
-import { checkFileSizes } from '../check-file-sizes.ts'
 import { claimFiles } from '../claim-files.ts'
 import { findOptions, type Option } from '../options.ts'
 import {
@@ -72,7 +71,6 @@ async function prepare(
     throw new Problem('perkara.langkah_salah', { status: perkara.status, tindakan: declared.tindakan })
   const pihak = pihakOf(option.step)
   checkDokumen(act, pihak, input)
-  await checkFileSizes(act, DOKUMEN, input)
   await checkBerkas(act, input)
   await declared.admit?.(act, input)
   await declared.check?.(withPencatatan(act, { pencatatan_id: input.peristiwa_id, pihak }), {
