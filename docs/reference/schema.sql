@@ -1336,11 +1336,12 @@ create table usul_tindakan (
   unique (usul_id, petugas_id, tentang_id, berkas, kode_kabkota),
   unique (usul_id, petugas_id, tentang_id, kode_kabkota),
   constraint usul_untuk unique (usul_id, untuk, kode_kabkota),
-  constraint usul_diakui check (((sebab_penolakan is not null) or diakui_sesi())) not valid,
+  constraint usul_diakui check (((sebab_penolakan is not null) or diakui_sesi() or ((noun = 'ditunda')
+      and (perkara_id is not null) and (peran = 'operator_desa')))) not valid,
   constraint usul_penelaah check ((coalesce(current_setting('app.ditelaah', true), '') = '')) not valid,
   constraint usul_perkara_utuh check (((num_nonnulls(perkara_id, urutan, isi_enc) = any (array[0, 3]))
-      and ((perkara_id is null) or ((isi = '{}'::jsonb) and ((peran = 'verifikator')
-      or (sebab_penolakan is not null)))))) not valid,
+      and ((perkara_id is null) or ((isi = '{}'::jsonb) and ((peran = 'verifikator') or (sebab_penolakan is not null)
+      or ((noun = 'ditunda') and (peran = any (array['kepala_opd', 'operator_desa'])))))))) not valid,
   constraint usul_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
       references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota)
 );
@@ -1352,7 +1353,8 @@ create policy ambil on usul_tindakan for update using ((diambil_pada is null) an
       or (sebab_penolakan is not null)));
 create policy baca on usul_tindakan for select using likely(((dalam_lingkup(kode_kabkota, null)
     or (kode_kabkota = '0000')) and ((perkara_id is null)
-      or (peran_sesi() = any (array['verifikator', 'kepala_opd', 'sistem'])))
+      or (peran_sesi() = any (array['verifikator', 'kepala_opd', 'sistem'])) or ((noun = 'ditunda')
+      and (peran_sesi() = any (array['petugas_lapangan', 'operator_desa']))))
       and ((peran_sesi() <> all (array['operator_desa', 'camat'])) or (petugas_id = petugas_sesi())
       or ((peran = 'operator_desa') and dalam_lingkup(kode_kabkota, tugas)))));
 create policy buat on usul_tindakan for insert with check ((petugas_id = petugas_sesi()) and (peran = peran_sesi())
@@ -3042,11 +3044,13 @@ create table panggilan_balik (
   waktu timestamptz,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored,
   kode_kabkota text not null,
+  hasil_telepon text,
   primary key (perkara_id, kode_kabkota),
   constraint panggilan_balik_cara check ((cara = any (array['telepon', 'kunjungan', 'tertulis', 'video']))) not valid,
   check ((hasil = any (array['sesuai', 'tidak_sesuai', 'tidak_terhubung']))),
   check (peran = 'verifikator'),
   check (((cardinality(sebab) > 0) and (sebab <@ array['undian', 'cepat', 'telepon', 'tempat', 'berkas']))),
+  constraint panggilan_balik_telepon check ((hasil_telepon = any (array['sesuai', 'tidak_sesuai']))) not valid,
   constraint panggilan_hasil check ((num_nulls(cara, hasil, petugas_id, tugas, waktu) = any (array[0, 5]))),
   constraint panggilan_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
       references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
@@ -3061,7 +3065,7 @@ create policy ubah on panggilan_balik for update using (dalam_lingkup(kode_kabko
       and (peran = peran_sesi()) and baru_saja(waktu));
 grant insert on panggilan_balik to setara_pekerja;
 grant select on panggilan_balik to setara_pekerja, setara_petugas;
-grant update (cara, hasil, petugas_id, tugas, waktu) on panggilan_balik to setara_petugas;
+grant update (cara, hasil, petugas_id, tugas, waktu, hasil_telepon) on panggilan_balik to setara_petugas;
 
 create table isian (
   kode_bi bytea not null,
