@@ -61,6 +61,8 @@ async function prepareEmptying(
   const stamps = [...CATALOGUES, ...seeded].map(
     (name) => `select '${name}' as name, sum(xmin::text::int8) as stamp from ${name}`,
   )
+  stamps.push(`select 'a setting', sum(xmin::text::int8) from pg_db_role_setting
+    where setdatabase = (select oid from pg_database where datname = current_database())`)
   const readStamps = async () =>
     (await admin.query<{ name: string; stamp: string }>(stamps.join(' union all '))).rows
   for (const name of RESTORED) await admin.query(`create temp table first_${name} as table ${name}`)

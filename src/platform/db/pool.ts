@@ -104,8 +104,7 @@ export function openDatabase(
         if (client instanceof pg.Client) limitSilence(client, statementLimitMs + GRACE_MS)
         return client.query(settings)
       },
-      ...size,
-      ...(planning.hasFewRows && { min: Math.min(size.max, WARM) }),
+      ...(planning.hasFewRows ? { ...size, min: Math.min(size.max, WARM) } : size),
       allowExitOnIdle: true,
       types,
       application_name: url === urls.setara_pekerja ? MARKING_NAME : USUAL_NAME,
