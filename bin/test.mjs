@@ -1,6 +1,6 @@
 // @ts-check
-// `npm test`: types, lint, format, unused code, migrations, and the quick tests. It needs no preparation. With `--long`
-// it runs only the long tests, and with files only those (docs/manual/testing.md).
+// `npm test`: lint, format, unused code, migrations, and the quick tests. It needs no preparation. With `--long` it
+// runs only the long tests, and with files only those (docs/manual/testing.md). Types are checked by `npm run lint`.
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { findNode, install, root, run, script } from './setup.mjs'
@@ -11,16 +11,11 @@ const migrations = readdirSync(join(root, 'migrations')).map((name) => join('mig
 const chosen = process.argv.slice(2)
 
 const checks = {
-  // reports the errors of the compiler too: a run of its own would read and check everything a second time
   oxlint: [script('oxlint', 'oxlint'), '--deny-warnings'],
   biome: [script('@biomejs/biome', 'biome'), 'format', '.'],
   knip: [script('knip', 'knip'), '--no-progress'],
   squawk: [script('squawk-cli', 'squawk'), '--config', '.squawk.toml', ...migrations],
 }
-
-/** The type checker is a Go program. Where memory allows, it saves time by collecting its garbage less often. */
-const FEWER_COLLECTIONS =
-  process.availableMemory?.() > 12 * 2 ** 30 ? { GOGC: '400', GOMEMLIMIT: '8GiB' } : {}
 
 /** @type {string[]} */
 const failed = []
@@ -31,7 +26,7 @@ const failed = []
  */
 async function check(name, args) {
   const start = Date.now()
-  const code = await run(node, args, { env: { ...FEWER_COLLECTIONS, ...process.env } })
+  const code = await run(node, args)
   console.log(`${code === 0 ? '✔' : '✖'} ${name} (${((Date.now() - start) / 1000).toFixed(1)} s)`)
   if (code !== 0) failed.push(name)
 }

@@ -29,6 +29,7 @@ jobs:
       fail-fast: false
       matrix:
         command:
+          - npm run lint
           - npm test
           - npm run test:long -- --shard=1/4
           - npm run test:long -- --shard=2/4
@@ -48,7 +49,7 @@ jobs:
       - run: sh .ci/install
       - run: ${{ matrix.command }}
 
-  # Every combination, and the replays of all releases: too slow for each push
+  # Every combination, and the growth of every page: too slow for each push
   full:
     name: full ${{ matrix.shard }}/6
     if: github.event_name == 'schedule'
