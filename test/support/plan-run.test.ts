@@ -4,8 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { root } from './cluster.ts'
+import { readDurations } from './durations.ts'
 import { findChromium, type Machine } from './find-chromium.ts'
-import { isLong, LONGEST, needsBrowser, ONLY_CITUS, ONLY_FULL, planRun } from './plan-run.ts'
+import { isLong, needsBrowser, ONLY_CITUS, ONLY_FULL, planRun } from './plan-run.ts'
 import { listFiles } from './repository/source.ts'
 import { listPairwise } from './pairwise.ts'
 
@@ -33,8 +34,18 @@ test('the two commands run every test file once or say what it needs, and the lo
   const elsewhere = long.elsewhere.map((sentence) => sentence.split(' ')[0] ?? '')
   assert.deepEqual([...quick.files, ...long.files, ...elsewhere].toSorted(), all.toSorted())
   assert.deepEqual(elsewhere.toSorted(), [...ONLY_FULL, ...Object.keys(ONLY_CITUS)].toSorted())
+  assert.ok(
+    ONLY_FULL.every((file) => file.startsWith('bench/')),
+    'CI leaves out only benchmarks and Citus',
+  )
   assert.deepEqual(quick.files.filter(isLong), [])
-  assert.deepEqual(long.files.slice(0, LONGEST.length), LONGEST)
+  const durations = readDurations()
+  const seconds = long.files.flatMap((file) => durations.get(file) ?? [])
+  assert.ok(seconds.length > 100)
+  assert.deepEqual(
+    seconds,
+    seconds.toSorted((a, b) => b - a),
+  )
   assert.ok(quick.files.some(needsBrowser))
   assert.equal(quick.warning, undefined)
 })

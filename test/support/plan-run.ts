@@ -1,6 +1,7 @@
 import { globSync } from 'node:fs'
 import { relative, resolve, sep } from 'node:path'
 import { root } from './cluster.ts'
+import { sortLongestFirst } from './durations.ts'
 import { HOW_TO_GET, type Machine, provideChromium } from './find-chromium.ts'
 
 export interface RunPlan {
@@ -14,40 +15,8 @@ export interface RunPlan {
   fails: boolean
 }
 
-/** These take minutes each. They start first, so that the lanes end at about the same time. */
-export const LONGEST: readonly string[] = [
-  'test/guards/twin.long.test.ts',
-  'test/browser/alone-month.long.test.ts',
-  'test/guards/access.long.test.ts',
-  'test/guards/twin-moved.long.test.ts',
-  'test/guards/one-hand.long.test.ts',
-  'test/upgrade.long.test.ts',
-  'test/upgrade-format1.long.test.ts',
-  'test/package.long.test.ts',
-  'test/install.long.test.ts',
-  'test/launcher.long.test.ts',
-  'test/browser/pages.long.test.ts',
-  'test/flow/doors.long.test.ts',
-  'test/flow/office-doors.long.test.ts',
-  'test/browser/office.long.test.ts',
-  'test/browser/inclusion.long.test.ts',
-  'test/flow/years.long.test.ts',
-  'test/flow/reachable.long.test.ts',
-  'src/intake/impor/register/faults.long.test.ts',
-  'src/main/server/server.long.test.ts',
-]
-
-/**
- * Only `--full` runs these: the releases between the oldest and the last two, growth with the register, and three of the four
- * journeys through whole months in the browser. With them a slow machine with two cores needs more than CI's 90 minutes.
- */
-export const ONLY_FULL: readonly string[] = [
-  'test/upgrade-earlier.long.test.ts',
-  'bench/halaman.long.test.ts',
-  'test/browser/tour.long.test.ts',
-  'test/browser/alone.long.test.ts',
-  'test/browser/month.long.test.ts',
-]
+/** A benchmark: it fills registers of 24,000 people to compare the cost of every page. Only `--full` runs it. */
+export const ONLY_FULL: readonly string[] = ['bench/halaman.long.test.ts']
 
 /** These need Citus, which neither Debian nor conda-forge has. They run when their setting says where it is. */
 export const ONLY_CITUS: Readonly<Record<string, string>> = {
@@ -55,7 +24,7 @@ export const ONLY_CITUS: Readonly<Record<string, string>> = {
   'test/flow/cluster-paths.long.test.ts': 'SETARA_CITUS_URL',
 }
 
-const FLAGS: readonly string[] = ['--long', '--full']
+const FLAGS: readonly string[] = ['--long', '--full', '--record']
 
 export function isCi(env: NodeJS.ProcessEnv): boolean {
   return ['true', '1'].includes(env['CI'] ?? '')
@@ -81,10 +50,7 @@ export function planRun(args: readonly string[], machine: Machine, say: (line: s
   const lacks = (file: string) => (named.length > 0 ? undefined : findLack(file, args, machine.env))
   const elsewhere = wanted.filter(lacks).map((file) => `${file} runs only with ${lacks(file)}.`)
   const runnable = new Set(wanted.filter((file) => !lacks(file)))
-  const files = takeShard(
-    [...runnable].toSorted((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)),
-    args,
-  )
+  const files = takeShard(sortLongestFirst([...runnable]), args)
   const inBrowser = files.filter(needsBrowser)
   if (inBrowser.length === 0 || provideChromium(machine, say) !== undefined)
     return { files, elsewhere, fails: false }
@@ -120,11 +86,4 @@ function findFiles(pattern: string): string[] {
   if (found.length === 0)
     throw new Error(`No file matches ${pattern}. Give its path from the project folder.`)
   return found.map((file) => relative(root, resolve(root, file)).replaceAll(sep, '/'))
-}
-
-/** After the longest: the other files in `test`, which mostly take longer than those beside the source. */
-function rank(file: string): number {
-  if (ONLY_FULL.includes(file)) return -1
-  if (LONGEST.includes(file)) return LONGEST.indexOf(file)
-  return LONGEST.length + (file.startsWith('test/') ? 0 : 1)
 }

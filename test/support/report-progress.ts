@@ -48,6 +48,11 @@ export class Report {
     }
   }
 
+  /** The seconds of each file that has passed. */
+  listDurations(): [file: string, seconds: number][] {
+    return this.#files.filter(({ hasFailed }) => !hasFailed).map(({ name, seconds }) => [name, seconds])
+  }
+
   /** Prints the summary. True when every file has run, and nothing has failed or was skipped without leave. */
   close(): boolean {
     const { passed, failed, skipped } = this.#counts

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { run } from 'node:test'
 import { passSignals } from '../../bin/setup.mjs'
 import { root, clusterHome, startCluster } from './cluster.ts'
+import { recordDurations } from './durations.ts'
 import { THIS_MACHINE } from './find-chromium.ts'
 import { isCi, planRun, type RunPlan } from './plan-run.ts'
 import { Report } from './report-progress.ts'
@@ -43,6 +44,7 @@ await runLane(${JSON.stringify(files)})
     await stop()
   }
   writeFileSync(join(root, '.setara', 'test.log'), `${report.log.join('\n')}\n`)
+  if (process.argv.includes('--record')) recordDurations(report.listDurations())
   return report.close()
 }
 
