@@ -51,7 +51,7 @@ const UNFILLED: Readonly<Record<string, readonly string[]>> = {
   'a companion opens only her own clients (row-06-false-companion.long.test.ts)': ['tiket'],
   'the auditor’s copy, and published figures: see the exceptions': ['salinan_id', 'jenis', 'triwulan'],
   'it names no person': ['logo_id', 'pertanyaan', 'susunan_id', 'video_id'],
-  'only readers of the inbox play it (whatsapp.long.test.ts, visit-routes.test.ts)': ['rekaman_id'],
+  'only readers of the inbox play it (whatsapp.long.test.ts, visit-routes.long.test.ts)': ['rekaman_id'],
   'the acts below make it, and it is read after them': ['impor_id', 'unduhan_id'],
 }
 

@@ -23,7 +23,7 @@ import { removalCandidates } from './rows/place-rows.ts'
 // December 2026 and its quarter are counted twice: by the program from the tables, and here from the population's plain facts.
 const known = createPopulation(900)
 const { people, cases, places, payments } = known
-/** The demo's recount, cakupan.test.ts and akomodasi.test.ts count the others. */
+/** The demo's recount, cakupan.long.test.ts and akomodasi.test.ts count the others. */
 const UNSPLIT = FIGURES.filter(({ kode, query }) => !query?.kelompok && !kode.includes('akomodasi'))
 const inDecember = (day: string | null | undefined) => day?.startsWith('2026-12') === true
 const share = <T>(all: readonly T[], isPart: (one: T) => unknown) => [all.filter(isPart).length, all.length]
