@@ -204,7 +204,8 @@ const VISIT = { untuk: 'diri', desa: 'Pondok Rajeg, Cibinong', alamat: 'RT 02', 
 async function askForVisit(typed: Record<string, string | string[]>) {
   const { body } = await new Reader(app).post('/kunjungi', { ...VISIT, kode: createCode(), ...typed })
   const { rows } = await testDb.owner.query<{ perkara_id: string }>(
-    'select perkara_id from perkara join individu using (individu_id, kode_kabkota) where nama_lengkap = $1',
+    `select perkara_id from perkara join individu using (individu_id, kode_kabkota)
+     where nama_lengkap = $1 and jenis = 'usulan'`,
     [typed['nama_lengkap']],
   )
   return { body, path: `/petugas/kasus/${rows[0]?.perkara_id}` }
