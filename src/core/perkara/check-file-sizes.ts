@@ -5,8 +5,8 @@ import { STORED_NAME } from '../table/read-table.ts'
 import { findFileLimit } from './fields.ts'
 
 /**
- * Holds each file of an act's input to its field's limit, whichever door it came through: an upload is stored before
- * its act is known. Problem masukan.lewat_batas.
+ * Checks an act's files, except scans and tables, against their fields' limits. The API can't do so at the upload,
+ * where the act is not known yet. Problem masukan.lewat_batas.
  */
 export async function checkFileSizes(act: Act, fields: TProperties, input: object): Promise<void> {
   for (const [isian, sent] of Object.entries(input)) {
