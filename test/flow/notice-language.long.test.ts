@@ -127,7 +127,7 @@ async function printLetters(): Promise<Buffer> {
 async function findLanguage({ individu_id }: Pick<Proposed, 'individu_id'>): Promise<Bahasa | undefined> {
   await notices.tell(individu_id, 'penetapan.hasil')
   const sent = await readSms()
-  return BAHASA.find((bahasa) => sent.at(-1) === sayKabar(bahasa, 'penetapan.hasil'))
+  return BAHASA.find((bahasa) => sent.includes(sayKabar(bahasa, 'penetapan.hasil')))
 }
 
 async function addEvidence(bahasa: Bahasa, proposed: Proposed): Promise<void> {
