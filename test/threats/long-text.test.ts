@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { namesProgram } from '../../src/benefits/jawaban/answer-table.ts'
-import { contradictsPaid } from '../../src/benefits/pembayaran/laporan/contradiction.ts'
+import { contradictsPaid } from '../../src/benefits/pembayaran/laporan/read/contradiction.ts'
 import { readAccount } from '../../src/benefits/pembayaran/laporan/transfer/account-number.ts'
 import { compareAddress } from '../../src/benefits/verifikasi/kunjungan/address-order.ts'
 import { readChoice } from '../../src/channels/citizen/sms/read/read-choice.ts'

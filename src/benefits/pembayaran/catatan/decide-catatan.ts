@@ -15,7 +15,7 @@ import { type Catatan, findDecided, insertPutusan, withRefused } from './catatan
 import { findChanges, followsPeople } from './find-changes.ts'
 import { findChosen } from './find-chosen.ts'
 import { previewConfirm, previewRefuse } from './preview-catatan.ts'
-import { requireReportsStand } from '../laporan/note-served.ts'
+import { requireReportsStand } from '../laporan/store/note-served.ts'
 import { findActNote } from './act-notes.ts'
 import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
 import { settleNoted } from '../../../core/penduduk/ubahan/settle-changes.ts'

@@ -15,7 +15,7 @@ import { tellPlaces } from '../../../core/perkara/tell-table.ts'
 import { isOnSheet } from '../../../core/table/sheet-answers.ts'
 import { askMeaning, tellColumn } from '../../../core/table/table-choose.ts'
 import type { FileFindings } from './sum-findings.ts'
-import type { Omitted } from './withdraw-omitted.ts'
+import type { Omitted } from './store/withdraw-omitted.ts'
 import { formatStatus } from '../format-status.ts'
 import type { KodeKeadaan } from '../keadaan.ts'
 

@@ -29,7 +29,7 @@ import { sealIndividu } from '../../../records/individu/protection/seal-individu
 import { findPayments, findReplaced } from '../payment-store.ts'
 import { getOwnScheme } from '../reconcile/decide-findings.ts'
 import { findingsAddress } from '../reconcile/findings-work.ts'
-import { unkeyedIdOf } from './match-stored.ts'
+import { unkeyedIdOf } from './decide/decide-reports.ts'
 import { findCollectors, recordCash, type Tick } from './record-cash.ts'
 import { findStanding } from '../../../core/kepesertaan/laporan-batal.ts'
 import { encryptStored } from '../../../records/individu/encrypt-stored.ts'

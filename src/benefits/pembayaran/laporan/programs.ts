@@ -4,7 +4,7 @@ import type { TableChoice } from '../../../platform/lib/formats/table/table-ques
 import { type Anggaran, listAnggaran, listRounds, regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
 import { programFinder } from '../../../core/aturan/find-program.ts'
 import { FOR_PEOPLE, nameOfProgram, SERVED } from '../../../core/aturan/load-programs.ts'
-import { type Period, readPeriod } from './read-period.ts'
+import { type Period, readPeriod } from './read/read-period.ts'
 
 /** The programmes that a sender's file may name. */
 export interface Programs {

@@ -6,13 +6,13 @@ import { isDate } from '../../../platform/lib/date.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { todayOf } from '../../../core/periode/local-day.ts'
 import { findPeople, type Recipient } from '../payees/find-recipients.ts'
-import type { PaymentRow } from './read-payments.ts'
+import type { PaymentRow } from './read/read-payments.ts'
 import { recount } from '../reconcile/recount.ts'
 import { periodOf, type Scheme } from '../reconcile/scheme.ts'
-import { findStrangers } from './find-strangers.ts'
-import type { Report } from './match-stored.ts'
+import { findStrangers } from './person/find-strangers.ts'
+import type { Report } from './decide/decide-reports.ts'
 import { addTouched, createSending, signSending } from './sending.ts'
-import { collectorCell, storeReports } from './store-reports.ts'
+import { collectorCell, storeReports } from './store/store-reports.ts'
 
 /** What became of one place's cash. */
 export interface Tick {

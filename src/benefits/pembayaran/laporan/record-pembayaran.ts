@@ -24,12 +24,12 @@ import {
   wrongSections,
 } from '../../../core/perkara/tell-table.ts'
 import { HELD } from '../reconcile/line.ts'
-import { UNLISTED } from './find-unlisted.ts'
+import { UNLISTED } from './person/find-unlisted.ts'
 import { markPayments } from './mark-payments.ts'
 import { openPrograms, type Programs, tellProgram } from './programs.ts'
 import { openFile, type SentFile, type StoredFile, storeFile } from './store-file.ts'
 import { FileFindings } from './sum-findings.ts'
-import { FILE_FIELD } from './read-payments.ts'
+import { FILE_FIELD } from './read/read-payments.ts'
 import { lookDifferences } from '../../../core/perkara/differences.ts'
 
 /** What every sender's answer may have besides its counts. */

@@ -17,8 +17,8 @@ import {
   paymentTable,
   readPayments,
   type ReadPayments,
-} from './read-payments.ts'
-import { listImplied } from './apply-remarks.ts'
+} from './read/read-payments.ts'
+import { listImplied } from './read/apply-remarks.ts'
 import {
   askAmount,
   askCorrection,
@@ -29,20 +29,20 @@ import {
   type Misnamed,
   SHOWN,
 } from './ask-rows.ts'
-import { type Attributed, attributeRows, type Sender } from './attribute-rows.ts'
+import { type Attributed, attributeRows, type Sender } from './person/attribute-rows.ts'
 import { findSameFiles } from '../../../core/kepesertaan/laporan-batal.ts'
-import { keepUnmatched } from './keep-unmatched.ts'
+import { keepUnmatched } from './store/keep-unmatched.ts'
 import { openPrograms, type Programs } from './programs.ts'
 import { addTouched, createSending, type Sending, signSending } from './sending.ts'
-import { type Outcome, storeReports } from './store-reports.ts'
+import { type Outcome, storeReports } from './store/store-reports.ts'
 import { type FileFindings, sumFindings } from './sum-findings.ts'
-import { UNMASKERS, unmaskRows } from './unmask-rows.ts'
+import { UNMASKERS, unmaskRows } from './person/unmask-rows.ts'
 import { markRedirected } from './transfer/mark-redirected.ts'
 import { matchTransfers } from './transfer/match-transfers.ts'
 import { openTransfers } from './transfer/open-transfers.ts'
-import { withdrawOmitted } from './withdraw-omitted.ts'
+import { withdrawOmitted } from './store/withdraw-omitted.ts'
 import { findEarlyWarning } from './find-early.ts'
-import { findUnlisted, type Unlisted } from './find-unlisted.ts'
+import { findUnlisted, type Unlisted } from './person/find-unlisted.ts'
 import { isChecked } from '../../../core/table/checks/act-checks.ts'
 import { type PaymentFate, RowFates } from './row-fates.ts'
 import { requireLetter } from '../../../core/table/checks/require-letter.ts'

@@ -1,4 +1,4 @@
-import { readGoneText } from '../../../core/table/vocabulary/gone-remarks.ts'
+import { readGoneText } from '../../../../core/table/vocabulary/gone-remarks.ts'
 
 const FAILURE =
   'gagal|(?:di)?batal(?:kan)?|(?:di)?retur|ditolak|reject(?:ed)?|failed|closed|invalid|declined|(?:ditarik|didebet|didebit) kembali|' +

@@ -1,6 +1,6 @@
-import { FAILED } from '../keadaan.ts'
-import type { PaymentRow } from './read-payments.ts'
-import { groupSame, keyOfReport, type StoredReport } from './stored-reports.ts'
+import { FAILED } from '../../keadaan.ts'
+import type { PaymentRow } from '../read/read-payments.ts'
+import { groupSame, keyOfReport, type StoredReport } from '../stored-reports.ts'
 
 export type Said = Omit<PaymentRow, 'nik' | 'baris' | 'lembar' | 'nama' | 'pengambil' | 'asal' | 'isImplied'>
 

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
-import type { Act } from '../../../platform/audit/act.ts'
-import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
-import { findRecipients, type Recipient } from '../payees/find-recipients.ts'
+import type { Act } from '../../../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../../../platform/db/scopes.ts'
+import { findRecipients, type Recipient } from '../../payees/find-recipients.ts'
 
 /** As `findRecipients`. A district's payer also finds whom its own lists have named, and who has left the district since. */
 export async function findWithDeparted(

@@ -1,13 +1,13 @@
 import { sql } from 'kysely'
-import type { Act } from '../../../platform/audit/act.ts'
-import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
-import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
-import { findMonthsLines } from '../../../core/kepesertaan/hak/entries.ts'
-import type { Nama } from '../../../core/kepesertaan/keputusan.ts'
-import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
-import { findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
-import { findPeople, type Recipient } from '../payees/find-recipients.ts'
-import type { PaymentRow } from './read-payments.ts'
+import type { Act } from '../../../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../../../platform/db/scopes.ts'
+import { regencyOfCode } from '../../../../core/kepesertaan/anggaran.ts'
+import { findMonthsLines } from '../../../../core/kepesertaan/hak/entries.ts'
+import type { Nama } from '../../../../core/kepesertaan/keputusan.ts'
+import type { IndividuVersi } from '../../../../core/penduduk/individu.ts'
+import { findVersionsBulk } from '../../../../core/penduduk/open-individu.ts'
+import { findPeople, type Recipient } from '../../payees/find-recipients.ts'
+import type { PaymentRow } from '../read/read-payments.ts'
 
 /**
  * The bank file of a programme made by form has the NIK and name of its decree. Returns the payee of each row that has them, where her

@@ -1,12 +1,12 @@
 import { sql } from 'kysely'
-import type { Act } from '../../../platform/audit/act.ts'
-import { findMonthsLines } from '../../../core/kepesertaan/hak/entries.ts'
-import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
-import { addPeriode } from '../../../core/periode/wib.ts'
-import { findPeople, type Recipient } from '../payees/find-recipients.ts'
-import type { PaymentRow } from './read-payments.ts'
-import { listRowMonths } from '../list/row-months.ts'
-import { findMovesInto } from '../../../records/individu/public.ts'
+import type { Act } from '../../../../platform/audit/act.ts'
+import { findMonthsLines } from '../../../../core/kepesertaan/hak/entries.ts'
+import { arrivedIdOf } from '../../../../core/penduduk/leavers.ts'
+import { addPeriode } from '../../../../core/periode/wib.ts'
+import { findPeople, type Recipient } from '../../payees/find-recipients.ts'
+import type { PaymentRow } from '../read/read-payments.ts'
+import { listRowMonths } from '../../list/row-months.ts'
+import { findMovesInto } from '../../../../records/individu/public.ts'
 
 type Holders = ReadonlyMap<string, readonly Recipient[]>
 

@@ -1,4 +1,4 @@
-import { findMonth, readMonthCell } from '../../../platform/lib/formats/table/cell-values.ts'
+import { findMonth, readMonthCell } from '../../../../platform/lib/formats/table/cell-values.ts'
 
 /** The months that a payment is for. */
 export interface Period {

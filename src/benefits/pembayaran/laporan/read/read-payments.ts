@@ -1,16 +1,16 @@
-import type { Act } from '../../../platform/audit/act.ts'
-import { isDate } from '../../../platform/lib/date.ts'
-import { readMonthCell, readCodeCell } from '../../../platform/lib/formats/table/cell-values.ts'
-import type { Account } from '../../../platform/lib/formats/table/table-account.ts'
-import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
+import type { Act } from '../../../../platform/audit/act.ts'
+import { isDate } from '../../../../platform/lib/date.ts'
+import { readMonthCell, readCodeCell } from '../../../../platform/lib/formats/table/cell-values.ts'
+import type { Account } from '../../../../platform/lib/formats/table/table-account.ts'
+import { headingKey } from '../../../../platform/lib/formats/table/table-head.ts'
 import type {
   TableAnswers,
   TableChoice,
   TableQuestion,
-} from '../../../platform/lib/formats/table/table-question.ts'
-import { say } from '../../../platform/lib/language.ts'
-import { isMasked } from '../../../platform/lib/fields/nik.ts'
-import { dateOf, periodeOf } from '../../../core/periode/wib.ts'
+} from '../../../../platform/lib/formats/table/table-question.ts'
+import { say } from '../../../../platform/lib/language.ts'
+import { isMasked } from '../../../../platform/lib/fields/nik.ts'
+import { dateOf, periodeOf } from '../../../../core/periode/wib.ts'
 import {
   type Fault,
   type RowRules,
@@ -19,13 +19,13 @@ import {
   type TableKind,
   type TableRow,
   type WrongRow,
-} from '../../../core/table/read-table.ts'
-import type { FoundRow, RowPlace } from '../../../core/table/table-gather.ts'
-import { isOnSheet, listSaid } from '../../../core/table/sheet-answers.ts'
-import type { Reading } from '../../../core/table/table-reading.ts'
-import { tellPlaces } from '../../../core/perkara/tell-table.ts'
+} from '../../../../core/table/read-table.ts'
+import type { FoundRow, RowPlace } from '../../../../core/table/table-gather.ts'
+import { isOnSheet, listSaid } from '../../../../core/table/sheet-answers.ts'
+import type { Reading } from '../../../../core/table/table-reading.ts'
+import { tellPlaces } from '../../../../core/perkara/tell-table.ts'
 import { applyRemark, askAboutRemarks, type Remarked } from './apply-remarks.ts'
-import { chooseProgram, namesRound, type Programs, readRound } from './programs.ts'
+import { chooseProgram, namesRound, type Programs, readRound } from '../programs.ts'
 import {
   knowsRemark,
   type Named,
@@ -35,9 +35,9 @@ import {
   saysUnpaid,
   UNPAID_REMARKS,
 } from './read-remarks.ts'
-import { isFillerDay } from './filler-days.ts'
+import { isFillerDay } from '../filler-days.ts'
 import { doubtReader } from './read-doubts.ts'
-import { readAccount } from './transfer/account-number.ts'
+import { readAccount } from '../transfer/account-number.ts'
 import { RowBatches } from './row-batches.ts'
 import {
   BUT_ZERO,
@@ -51,11 +51,11 @@ import {
   saysTransferred,
   tellKeadaan,
   UNCOLLECTED,
-} from '../keadaan.ts'
+} from '../../keadaan.ts'
 import { findPeriodUnit, isPeriod, type Period, readPeriod } from './read-period.ts'
-import { isAcuan } from '../receivers.ts'
-import { listPeriod } from '../../../core/aturan/owed-months.ts'
-import { DTKS } from '../../../core/kepesertaan/program-bantuan.ts'
+import { isAcuan } from '../../receivers.ts'
+import { listPeriod } from '../../../../core/aturan/owed-months.ts'
+import { DTKS } from '../../../../core/kepesertaan/program-bantuan.ts'
 
 /** The form's field with the file. */
 export const FILE_FIELD = 'berkas_pembayaran'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { AGREEING, CONTRADICTING, FITTING, STRANGE } from '../../../../test/support/aid/bank-words.ts'
-import { fitsNama } from '../../../platform/lib/text/shortened-name.ts'
+import { AGREEING, CONTRADICTING, FITTING, STRANGE } from '../../../../../test/support/aid/bank-words.ts'
+import { fitsNama } from '../../../../platform/lib/text/shortened-name.ts'
 import { contradictsPaid } from './contradiction.ts'
 
 test('a failure that is denied, past or mended contradicts no payment, and nor do unknown words', () => {

@@ -1,11 +1,11 @@
 import { sql } from 'kysely'
-import type { Act } from '../../../platform/audit/act.ts'
-import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
-import { fitsNama } from '../../../platform/lib/text/shortened-name.ts'
-import { shortlistByName } from '../../../platform/lib/text/shortlist.ts'
-import type { Recipient } from '../payees/find-recipients.ts'
-import type { PaymentRow } from './read-payments.ts'
-import { findCollectorTerms } from '../../../records/individu/public.ts'
+import type { Act } from '../../../../platform/audit/act.ts'
+import { headingKey } from '../../../../platform/lib/formats/table/table-head.ts'
+import { fitsNama } from '../../../../platform/lib/text/shortened-name.ts'
+import { shortlistByName } from '../../../../platform/lib/text/shortlist.ts'
+import type { Recipient } from '../../payees/find-recipients.ts'
+import type { PaymentRow } from '../read/read-payments.ts'
+import { findCollectorTerms } from '../../../../records/individu/public.ts'
 
 interface Collected {
   row: Pick<PaymentRow, 'pengambil' | 'tanggal'>
