@@ -1,6 +1,6 @@
 import { say } from '../../platform/lib/language.ts'
 import { BUT_ZERO, PASSED_ON, saysCardKept, saysPaid, tellKeadaan } from './keadaan.ts'
-import type { PaymentRow } from './laporan/read/read-payments.ts'
+import type { PaymentRow } from './laporan/payment-row.ts'
 import { saysFailed } from './laporan/read/read-remarks.ts'
 
 /** A report's status for officers. The sender's own words never stand alone where they could pass for a payment. */

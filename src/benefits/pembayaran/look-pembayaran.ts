@@ -12,7 +12,7 @@ import { ownKabkota } from '../../core/perkara/approval/usul-store.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { CODES, tellKeadaan } from './keadaan.ts'
 import { type Batal, findStanding } from '../../core/kepesertaan/laporan-batal.ts'
-import { COLUMNS } from './laporan/read/read-payments.ts'
+import { COLUMNS } from './laporan/read/payment-table.ts'
 import type { StoredReport } from './laporan/stored-reports.ts'
 import { findMitraCodes } from '../mitra/permitted.ts'
 

@@ -29,7 +29,7 @@ import { sealIndividu } from '../../../records/individu/protection/seal-individu
 import { findPayments, findReplaced } from '../payment-store.ts'
 import { getOwnScheme } from '../reconcile/decide-findings.ts'
 import { findingsAddress } from '../reconcile/findings-work.ts'
-import { unkeyedIdOf } from './decide/decide-reports.ts'
+import { unkeyedReportIdOf } from './decide/report-id.ts'
 import { findCollectors, recordCash, type Tick } from './record-cash.ts'
 import { findStanding } from '../../../core/kepesertaan/laporan-batal.ts'
 import { encryptStored } from '../../../records/individu/encrypt-stored.ts'
@@ -179,7 +179,7 @@ test('a bank’s words and an officer’s reason are encrypted, also stored ones
   assert.equal((await upload(`${HEAD}\n${row}`)).sudah_tercatat, 1)
   const stored = await findRow('keluarga_id = $1', keluarga_id)
   const guess = { ...stored, tanggal: '2026-11-12', kata_pengirim: 'EXCLUDE JUDOL' }
-  assert.notEqual(stored.pembayaran_id, unkeyedIdOf(keluarga_id, guess), 'the id confirms no guess')
+  assert.notEqual(stored.pembayaran_id, unkeyedReportIdOf(keluarga_id, guess), 'the id confirms no guess')
   await upload(`${HEAD},lewat\n${row},bank`)
   assert.deepEqual(await words(), ['EXCLUDE JUDOL'])
   const laporan_id = (await findRow('keluarga_id = $1', keluarga_id)).pembayaran_id
@@ -309,7 +309,7 @@ test('news that an earlier release stored stays one, also with more columns; ano
     tanggal: '2026-11-12',
     jumlah: 200_000,
   } as const
-  const id = unkeyedIdOf(keluarga_id, {
+  const id = unkeyedReportIdOf(keluarga_id, {
     ...news,
     lewat: null,
     kata_pengirim: null,

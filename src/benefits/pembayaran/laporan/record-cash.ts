@@ -6,12 +6,14 @@ import { isDate } from '../../../platform/lib/date.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { todayOf } from '../../../core/periode/local-day.ts'
 import { findPeople, type Recipient } from '../payees/find-recipients.ts'
-import type { PaymentRow } from './read/read-payments.ts'
+import type { PaymentRow } from './payment-row.ts'
 import { recount } from '../reconcile/recount.ts'
 import { periodOf, type Scheme } from '../reconcile/scheme.ts'
 import { findStrangers } from './person/find-strangers.ts'
-import type { Report } from './decide/decide-reports.ts'
+import type { Report } from './report-types.ts'
 import { addTouched, createSending, signSending } from './sending.ts'
+import { placeReports } from './person/place-reports.ts'
+import { decideReports } from './decide/decide-reports.ts'
 import { collectorCell, storeReports } from './store/store-reports.ts'
 
 /** What became of one place's cash. */
@@ -68,7 +70,8 @@ export async function recordCash(
   for (const report of reports) if (isStranger(report)) report.ditandai = 'pengambil_lain'
   const taken = new Set(ticks.flatMap(({ kept = [] }) => kept))
   const sending = createSending(act, { berkas_id, isCash: true, isCorrection: true, taken })
-  const fresh = (await storeReports(act, reports, sending)).filter(({ fate }) => fate === 'new')
+  const decided = await decideReports(act, await placeReports(act, reports), sending)
+  const fresh = (await storeReports(act, decided, sending)).filter(({ fate }) => fate === 'new')
   for (const { row } of reports) addTouched(sending.touched, kode_kabkota, row)
   await signSending(act, sending)
   const counts = { dicatat: fresh.length, diralat: fresh.filter(({ rival }) => rival.length > 0).length }

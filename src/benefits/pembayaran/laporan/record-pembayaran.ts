@@ -29,7 +29,7 @@ import { markPayments } from './mark-payments.ts'
 import { openPrograms, type Programs, tellProgram } from './programs.ts'
 import { openFile, type SentFile, type StoredFile, storeFile } from './store-file.ts'
 import { FileFindings } from './sum-findings.ts'
-import { FILE_FIELD } from './read/read-payments.ts'
+import { FILE_FIELD } from './read/payment-table.ts'
 import { lookDifferences } from '../../../core/perkara/differences.ts'
 
 /** What every sender's answer may have besides its counts. */

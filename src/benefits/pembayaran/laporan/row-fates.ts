@@ -1,6 +1,6 @@
 import type { RowPlace } from '../../../core/table/table-gather.ts'
 import type { Unlisted } from './person/find-unlisted.ts'
-import type { PaymentRow } from './read/read-payments.ts'
+import type { PaymentRow } from './payment-row.ts'
 
 /** What storing does with a row, as its sender may know it. */
 export type PaymentFate = 'baru' | 'sama' | 'diralat' | 'dilengkapi' | 'dibatalkan' | 'tanpa_orang'

@@ -10,31 +10,20 @@ import { refuseRows, wrongTable } from '../../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../../core/table/table-act.ts'
 import type { RowPlace } from '../../../core/table/table-gather.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
-import {
-  type Column,
-  FILE_FIELD,
-  type PaymentRow,
-  paymentTable,
-  readPayments,
-  type ReadPayments,
-} from './read/read-payments.ts'
+import { type Column, FILE_FIELD, paymentTable } from './read/payment-table.ts'
+import type { PaymentRow } from './payment-row.ts'
+import { readPayments, type ReadPayments } from './read/read-payments.ts'
 import { listImplied } from './read/apply-remarks.ts'
-import {
-  askAmount,
-  askCorrection,
-  askNames,
-  CORRECTION,
-  type Differing,
-  isSamePerson,
-  type Misnamed,
-  SHOWN,
-} from './ask-rows.ts'
-import { type Attributed, attributeRows, type Sender } from './person/attribute-rows.ts'
+import { askAmount, askCorrection, askNames, CORRECTION, isSamePerson } from './ask-rows.ts'
+import type { Attributed, Sender, Outcome } from './report-types.ts'
+import { attributeRows } from './person/attribute-rows.ts'
 import { findSameFiles } from '../../../core/kepesertaan/laporan-batal.ts'
 import { keepUnmatched } from './store/keep-unmatched.ts'
-import { openPrograms, type Programs } from './programs.ts'
-import { addTouched, createSending, type Sending, signSending } from './sending.ts'
-import { type Outcome, storeReports } from './store/store-reports.ts'
+import { openPrograms } from './programs.ts'
+import { createSending, signSending } from './sending.ts'
+import { placeReports } from './person/place-reports.ts'
+import { decideReports } from './decide/decide-reports.ts'
+import { storeReports } from './store/store-reports.ts'
 import { type FileFindings, sumFindings } from './sum-findings.ts'
 import { UNMASKERS, unmaskRows } from './person/unmask-rows.ts'
 import { markRedirected } from './transfer/mark-redirected.ts'
@@ -42,10 +31,10 @@ import { matchTransfers } from './transfer/match-transfers.ts'
 import { openTransfers } from './transfer/open-transfers.ts'
 import { withdrawOmitted } from './store/withdraw-omitted.ts'
 import { findEarlyWarning } from './find-early.ts'
-import { findUnlisted, type Unlisted } from './person/find-unlisted.ts'
+import { findUnlisted } from './person/find-unlisted.ts'
 import { isChecked } from '../../../core/table/checks/act-checks.ts'
-import { type PaymentFate, RowFates } from './row-fates.ts'
 import { requireLetter } from '../../../core/table/checks/require-letter.ts'
+import { type RowTally, createRowTally, sortRowTally, type FileStoring, tallyRow } from './tally-rows.ts'
 
 const DOOR = { field: FILE_FIELD, skips: 'onRequest' } as const
 
@@ -54,31 +43,9 @@ export interface SentFile extends Answered {
   nama_berkas: string
 }
 
-/** What came of a file's rows, as its sender may know it. */
-interface Tally {
-  dicatat: number
-  /** Rows that replaced a stored one, and rows of this very file that had been reversed or replaced. */
-  diralat: number
-  dibatalkan: number
-  /** Rows whose masked NIK was found on their card. */
-  unmasked: number
-  unknown: RowPlace[]
-  /** Rupiah that the unknown rows report as paid. */
-  unknownPaid: number
-  /** The paid rows that count for somebody, and their rupiah. */
-  counted: { count: number; total: number }
-  /** Those of them whose people are no recipients. Counted only for a page. */
-  unlisted: Record<Unlisted, number>
-  named: Misnamed[]
-  /** Only a trial fills them. */
-  fates: RowFates
-  /** How many rows may be corrections, and the first of them. */
-  differing: { count: number; first: Differing[] }
-}
-
 export interface StoredFile
   extends Omit<ReadPayments, 'batches' | 'questions'>,
-    Omit<Tally, 'named' | 'differing'> {
+    Omit<RowTally, 'named' | 'differing'> {
   misnamed: RowPlace[]
   findings: FileFindings
   /** From `findEarlyWarning`. */
@@ -122,7 +89,7 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
     seesNames: maySee('nama_lengkap'),
     isSamePerson: (row) => sending.mitra_id === null && isSamePerson(row, answers),
   }
-  const tally = createTally()
+  const tally = createRowTally()
   const isPage = sending.mitra_id === null && isChecked(reading)
   for (const batch of batches) {
     const { rows, wrong } = await unmaskRows(act, batch)
@@ -133,7 +100,7 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
     if (rows.length > 0) await storeBatch(act, matched, { sender, sending, tally, programs, isPage })
   }
   refuseRows(reading, DOOR, { sound: read.summary.count, wrong: read.wrong })
-  const { named, differing, ...counts } = sortTally(tally, reading)
+  const { named, differing, ...counts } = sortRowTally(tally, reading)
   const extent = { size: read.summary.count, hasSkipped: read.wrong.length > 0 }
   const omitted = await withdrawOmitted(act, sending, extent)
   if (!isTrial) {
@@ -158,47 +125,16 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
   }
 }
 
-function createTally(): Tally {
-  return {
-    dicatat: 0,
-    diralat: 0,
-    dibatalkan: 0,
-    unmasked: 0,
-    unknown: [],
-    unknownPaid: 0,
-    counted: { count: 0, total: 0 },
-    unlisted: { tiada: 0, menunggu: 0 },
-    named: [],
-    fates: new RowFates(),
-    differing: { count: 0, first: [] },
-  }
-}
-
-/** Puts its rows back into the order of the file. */
-function sortTally(tally: Tally, { survey }: Reading<Column>): Tally {
-  const sheets = survey.sheets.map(({ sheet }) => sheet.nama)
-  const byPlace = (a: RowPlace, b: RowPlace): number =>
-    sheets.indexOf(a.lembar) - sheets.indexOf(b.lembar) || a.baris - b.baris
-  return { ...tally, unknown: tally.unknown.toSorted(byPlace), named: tally.named.toSorted(byPlace) }
-}
-
-interface Storing {
-  sender: Sender
-  sending: Sending
-  tally: Tally
-  programs: Programs
-  isPage: boolean
-}
-
 /** The sender's own view of the register gives the answer. The rows that are left are tried again with protected people in sight. */
-async function storeBatch(act: Act, rows: readonly PaymentRow[], storing: Storing): Promise<void> {
+async function storeBatch(act: Act, rows: readonly PaymentRow[], storing: FileStoring): Promise<void> {
   const { sender, sending } = storing
   const outcomes = new Map<PaymentRow, Outcome>()
   const store = async (some: readonly PaymentRow[]): Promise<Attributed[]> => {
     const about = await attributeRows(act, some, sender)
     await markRedirected(act, about, storing.programs)
     const reports = about.flatMap(({ report }) => report ?? [])
-    for (const outcome of await storeReports(act, reports, sending))
+    const decided = await decideReports(act, await placeReports(act, reports), sending)
+    for (const outcome of await storeReports(act, decided, sending))
       outcomes.set(outcome.placed.report.row, outcome)
     return about
   }
@@ -211,57 +147,7 @@ async function storeBatch(act: Act, rows: readonly PaymentRow[], storing: Storin
   }
   await keepUnmatched(act, rows, outcomes, sending)
   const unlisted = await findUnlisted(act, storing.isPage ? seen : [])
-  for (const one of seen) countRow(one, outcomes.get(one.row), storing, unlisted.get(one.row))
-}
-
-function countRow(
-  { row, isTold, otherName }: Attributed,
-  outcome: Outcome | undefined,
-  storing: Storing,
-  unlisted: Unlisted | undefined,
-): void {
-  const { sender, sending, tally } = storing
-  const { baris, lembar, nama = '' } = row
-  if (outcome) addTouched(sending.touched, outcome.placed.report.one.kode_kabkota, row, isTold)
-  if (row.isImplied) return isTold && outcome ? countRival(row, outcome, storing) : undefined
-  if (sender.isSamePerson(row)) tally.named.push({ baris, lembar, nama, otherName: null })
-  const note = (fate: PaymentFate): void =>
-    sending.isTrial ? tally.fates.add(row, fate, unlisted) : undefined
-  if (!isTold || !outcome) {
-    note('tanpa_orang')
-    if (row.keadaan === 'dibayar') tally.unknownPaid += row.jumlah ?? 0
-    return void tally.unknown.push({ baris, lembar })
-  }
-  const { fate, placed } = outcome
-  const isSettled = placed.report.doubt !== null && fate !== 'doubted'
-  if (otherName !== null && !isSettled) return void tally.named.push({ baris, lembar, nama, otherName })
-  note(fateOf(outcome, sending))
-  if (fate === 'new' || fate === 'detail') tally.dicatat += 1
-  if (fate === 'reversed') tally.dibatalkan += 1
-  else if (row.keadaan === 'dibayar') {
-    if (unlisted) tally.unlisted[unlisted] += 1
-    tally.counted.count += 1
-    tally.counted.total += row.jumlah ?? 0
-  }
-  countRival(row, outcome, storing)
-}
-
-function fateOf({ fate, rival, isOverriding }: Outcome, { isCorrection }: Sending): PaymentFate {
-  if (rival.length > 0 && (isCorrection || isOverriding)) return 'diralat'
-  if (fate === 'new') return 'baru'
-  if (fate === 'detail') return 'dilengkapi'
-  return fate === 'reversed' ? 'dibatalkan' : 'sama'
-}
-
-function countRival(
-  row: PaymentRow,
-  { rival: [old], isOverriding }: Outcome,
-  { sending, tally }: Storing,
-): void {
-  if (!old || isOverriding) return
-  if (sending.isCorrection) tally.diralat += 1
-  tally.differing.count += 1
-  if (tally.differing.first.length < SHOWN) tally.differing.first.push({ row, old })
+  for (const one of seen) tallyRow(one, outcomes.get(one.row), storing, unlisted.get(one.row))
 }
 
 async function recordFile(

@@ -1,5 +1,5 @@
 import { listMonthsFrom, listPeriod } from '../../../core/aturan/owed-months.ts'
-import type { PaymentRow } from '../laporan/read/read-payments.ts'
+import type { PaymentRow } from '../laporan/payment-row.ts'
 
 /**
  * The months whose lists may have a row's payee: its own, then the later and the earlier ones of its quarter or year. Any list of

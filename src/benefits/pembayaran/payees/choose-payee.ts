@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { seesProtected } from '../../../platform/db/protection.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { familyOn, type Recipient } from './find-recipients.ts'
-import type { PaymentRow } from '../laporan/read/read-payments.ts'
+import type { PaymentRow } from '../laporan/payment-row.ts'
 import { listRowMonths } from '../list/row-months.ts'
 
 type Holders = ReadonlyMap<string, readonly Recipient[]>

@@ -1,23 +1,6 @@
 import { FAILED } from '../../keadaan.ts'
-import type { PaymentRow } from '../read/read-payments.ts'
-import { groupSame, keyOfReport, type StoredReport } from '../stored-reports.ts'
-
-export type Said = Omit<PaymentRow, 'nik' | 'baris' | 'lembar' | 'nama' | 'pengambil' | 'asal' | 'isImplied'>
-
-export interface Stored
-  extends Said,
-    Pick<StoredReport, 'pemilik_id' | 'disebut_id' | 'berkas_id' | 'baris' | 'ditandai'> {
-  pembayaran_id: string
-  kiriman_id: string | null
-  mitra_id: string | null
-  ulangan: number
-  berlaku: boolean
-  isDecided: boolean
-  /** When two officers last denied a month of it, and whether they have denied all. */
-  deniedAt?: Date | null
-  isDenied?: boolean
-  kata_pengirim_enc?: Buffer | null
-}
+import { groupSame, keyOfReport } from '../stored-reports.ts'
+import type { Stored } from '../report-types.ts'
 
 /** The rows of one report, as `groupSame` joins them. */
 export interface Group {

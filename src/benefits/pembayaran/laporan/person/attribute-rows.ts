@@ -4,34 +4,12 @@ import { mapPaced } from '../../../../platform/lib/memory/pace.ts'
 import { regencyOfCode } from '../../../../core/kepesertaan/anggaran.ts'
 import { choosePayees } from '../../payees/choose-payee.ts'
 import { findListedHomes, findServed, type Recipient, whoseOf } from '../../payees/find-recipients.ts'
-import type { PaymentRow } from '../read/read-payments.ts'
+import type { PaymentRow } from '../payment-row.ts'
 import { findFormer } from './find-former.ts'
 import { findSigned } from './find-signed.ts'
 import { findStrangers } from './find-strangers.ts'
-import type { Report } from '../decide/decide-reports.ts'
+import type { Report, Sender, Attributed } from '../report-types.ts'
 import { findWithDeparted } from './find-departed.ts'
-
-/** What the sender may know, and has answered. */
-export interface Sender {
-  personal: ReadonlySet<string>
-  mitra_id: string | null
-  /** Without it, nothing that they are told depends on a name. */
-  seesNames: boolean
-  /** An officer has said that the row's name is that of the NIK's owner. */
-  isSamePerson(row: PaymentRow): boolean
-}
-
-export interface Attributed {
-  row: PaymentRow
-  /** Null: it is about nobody whom the session sees. */
-  report: Report | null
-  /** The sender learns that the row is about somebody known. */
-  isTold: boolean
-  /** The register's name for the row's NIK, where the sender is told that they differ. */
-  otherName: string | null
-  /** Whom the sender takes the row to be about: no protected person behind the same NIK, except for the head. */
-  shown?: Recipient | undefined
-}
 
 /**
  * Finds whom each row is about. The sender is told of no protected person, so that no list can be used to find them. The head, who

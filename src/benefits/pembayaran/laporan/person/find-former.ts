@@ -4,7 +4,7 @@ import { findMonthsLines } from '../../../../core/kepesertaan/hak/entries.ts'
 import { arrivedIdOf } from '../../../../core/penduduk/leavers.ts'
 import { addPeriode } from '../../../../core/periode/wib.ts'
 import { findPeople, type Recipient } from '../../payees/find-recipients.ts'
-import type { PaymentRow } from '../read/read-payments.ts'
+import type { PaymentRow } from '../payment-row.ts'
 import { listRowMonths } from '../../list/row-months.ts'
 import { findMovesInto } from '../../../../records/individu/public.ts'
 

@@ -7,7 +7,7 @@ import type { Nama } from '../../../../core/kepesertaan/keputusan.ts'
 import type { IndividuVersi } from '../../../../core/penduduk/individu.ts'
 import { findVersionsBulk } from '../../../../core/penduduk/open-individu.ts'
 import { findPeople, type Recipient } from '../../payees/find-recipients.ts'
-import type { PaymentRow } from '../read/read-payments.ts'
+import type { PaymentRow } from '../payment-row.ts'
 
 /**
  * The bank file of a programme made by form has the NIK and name of its decree. Returns the payee of each row that has them, where her

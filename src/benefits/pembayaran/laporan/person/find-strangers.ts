@@ -4,7 +4,7 @@ import { headingKey } from '../../../../platform/lib/formats/table/table-head.ts
 import { fitsNama } from '../../../../platform/lib/text/shortened-name.ts'
 import { shortlistByName } from '../../../../platform/lib/text/shortlist.ts'
 import type { Recipient } from '../../payees/find-recipients.ts'
-import type { PaymentRow } from '../read/read-payments.ts'
+import type { PaymentRow } from '../payment-row.ts'
 import { findCollectorTerms } from '../../../../records/individu/public.ts'
 
 interface Collected {

@@ -2,10 +2,9 @@ import type { Act } from '../../../../platform/audit/act.ts'
 import { regencyOfCode } from '../../../../core/kepesertaan/anggaran.ts'
 import { type Asked, findReceives, type Receives } from '../../../../core/kepesertaan/receives.ts'
 import { findHeldFiles } from '../../../../intake/impor/public.ts'
-import type { Attributed } from './attribute-rows.ts'
-import type { Report } from '../decide/decide-reports.ts'
+import type { Attributed, Report } from '../report-types.ts'
 import { IN_LEDGER, keyOf } from '../store/note-served.ts'
-import type { PaymentRow } from '../read/read-payments.ts'
+import type { PaymentRow } from '../payment-row.ts'
 
 /** Why somebody who was paid is no recipient. `menunggu`: a note waits for a second officer. `tiada`: nothing waits. */
 export const UNLISTED = ['tiada', 'menunggu'] as const

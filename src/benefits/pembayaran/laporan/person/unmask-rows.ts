@@ -1,7 +1,7 @@
 import type { Act } from '../../../../platform/audit/act.ts'
 import type { WrongRow } from '../../../../core/table/read-table.ts'
 import { findUnmasked } from '../../../../records/linkage/unmask-nik.ts'
-import type { PaymentRow } from '../read/read-payments.ts'
+import type { PaymentRow } from '../payment-row.ts'
 
 /** They may read NIKs. Any other sender could learn one digit by digit. */
 export const UNMASKERS: readonly string[] = ['kepala_opd', 'pusdatin']

@@ -7,9 +7,9 @@ import { isWellFormed } from '../../../../platform/lib/fields/nik.ts'
 import { isAcuan } from '../../receivers.ts'
 import { tellPlaces } from '../../../../core/perkara/tell-table.ts'
 import { FAILED, PASSED_ON } from '../../keadaan.ts'
-import type { PaymentRow } from './read-payments.ts'
+import type { PaymentRow, Named } from '../payment-row.ts'
 import { askReplacement, CONTRADICTION, REPLACEMENT } from '../ask-rows.ts'
-import { type Named, readNamed, type Remark } from './read-remarks.ts'
+import { readNamed, type Remark } from './read-remarks.ts'
 
 interface Said {
   remark: Remark

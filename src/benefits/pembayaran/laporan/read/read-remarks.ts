@@ -9,6 +9,7 @@ import type { FoundRow } from '../../../../core/table/table-gather.ts'
 import { UNPAID } from '../../../../core/table/table-titles.ts'
 import { findKeadaan, saysPaid } from '../../keadaan.ts'
 import { contradictsPaid, dropHarmless, FAILED_WORDS } from './contradiction.ts'
+import type { Named } from '../payment-row.ts'
 
 /** What the cells of a row say that no column reads. */
 export interface Remark {
@@ -122,12 +123,6 @@ export const UNPAID_REMARKS: Refusals = {
       (readCell(cell, key)?.failure !== undefined || saysUnpaid({ judul, words: [{ text: cell, rows: 1 }] }))
   },
   inNote: ({ text }) => contradictsPaid(text),
-}
-
-/** Somebody whom cells name: by a NIK, a name, or both. */
-export interface Named {
-  nik: string
-  nama: string
 }
 
 const NOBODY =

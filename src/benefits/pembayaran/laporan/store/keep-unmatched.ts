@@ -7,11 +7,11 @@ import { SCOPE, withScope } from '../../../../platform/db/scopes.ts'
 import { strictNama } from '../../../../platform/lib/text/strict-name.ts'
 import { uuid7, uuidFrom } from '../../../../platform/lib/uuid.ts'
 import { regencyOfCode } from '../../../../core/kepesertaan/anggaran.ts'
-import type { PaymentRow } from '../read/read-payments.ts'
+import type { PaymentRow } from '../payment-row.ts'
 import { insertBatal } from '../../../../core/kepesertaan/laporan-batal.ts'
 import { addTouched, type Sending } from '../sending.ts'
 import { keyOfAccount } from '../transfer/account-number.ts'
-import type { Outcome } from './store-reports.ts'
+import type { Outcome } from '../report-types.ts'
 
 interface Kept {
   lepas_id: string

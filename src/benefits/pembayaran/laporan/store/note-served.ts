@@ -10,7 +10,7 @@ import { noteKepesertaan } from '../../../../core/kepesertaan/note-kepesertaan.t
 import type { NewCatatanBantuan } from '../../../../core/penduduk/catatan-bantuan.ts'
 import { isDecidedMonthly, SERVED } from '../../../../core/aturan/load-programs.ts'
 import { CODES, KEADAAN } from '../../keadaan.ts'
-import type { Match, Placed } from '../decide/decide-reports.ts'
+import type { Outcome } from '../report-types.ts'
 
 /** A report creates no place in these. It can only say that one on record has ended. */
 export const IN_LEDGER = SERVED.filter(isDecidedMonthly).map(({ program }) => program)
@@ -20,14 +20,10 @@ export function keyOf(program: string, whose: Pick<NewKepesertaan, 'individu_id'
 }
 
 /** Notes who takes part in a programme, as far as these reports of one regency say it and no fact or waiting note does. */
-export async function noteServed(
-  act: Act,
-  berkas_id: string,
-  matches: readonly Match<Placed>[],
-): Promise<void> {
+export async function noteServed(act: Act, berkas_id: string, matches: readonly Outcome[]): Promise<void> {
   // such an account is not the first of two humans
   if (act.actor.isUnconfirmed) return
-  const newest = new Map<string, Match<Placed>>()
+  const newest = new Map<string, Outcome>()
   for (const match of matches) {
     const { row, whose } = match.placed.report
     if (KEADAAN[row.keadaan].isServed === null || regencyOfCode(row.program)) continue

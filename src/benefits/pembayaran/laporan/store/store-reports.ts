@@ -5,35 +5,24 @@ import { SCOPE, withScope } from '../../../../platform/db/scopes.ts'
 import { openedSubjectKey } from '../../../../platform/keys/keys-store.ts'
 import type { Cell } from '../../../../platform/keys/keys.ts'
 import { mapPaced } from '../../../../platform/lib/memory/pace.ts'
-import { findHiddenPayees, type HiddenPayee } from '../../payees/find-hidden-payees.ts'
-import { familyOn, findShared } from '../../payees/find-recipients.ts'
+import { familyOn } from '../../payees/find-recipients.ts'
 import { FAILED } from '../../keadaan.ts'
 import { retractPayments, tellPayments } from '../../tell-payments.ts'
-import { idOf, type Match, matchStored, type Placed, type Report } from '../decide/decide-reports.ts'
+import type { Report, Outcome } from '../report-types.ts'
 import { noteServed } from './note-served.ts'
-import { lockReports, type Sending } from '../sending.ts'
+import type { Sending } from '../sending.ts'
 import { lockRemark, lockText } from '../../../../core/kepesertaan/payment-texts.ts'
 import { changeRows } from '../../../../platform/db/stale/note-stale.ts'
 
-interface Held extends Placed {
-  /** It is stored under a sealed person, and not under her family. */
-  isApart: boolean
-  payee: HiddenPayee | undefined
-}
-
-export type Outcome = Match<Held>
-
-/** Stores reports, each once, and what follows from them: corrections, notes about who takes part, and messages. */
+/** Stores decided reports, each once, and what follows from them: corrections, notes about who takes part, and messages. */
 export async function storeReports(
   act: Act,
-  reports: readonly Report[],
+  decided: readonly Outcome[],
   sending: Sending,
 ): Promise<Outcome[]> {
   const outcomes: Outcome[][] = []
-  const byRegency = Map.groupBy(await placeReports(act, reports), ({ report }) => report.one.kode_kabkota)
-  for (const kode_kabkota of [...byRegency.keys()].toSorted()) {
-    await lockReports(act, kode_kabkota)
-    const matches = await matchStored(act, kode_kabkota, byRegency.get(kode_kabkota) ?? [], sending)
+  const byRegency = Map.groupBy(decided, ({ placed }) => placed.report.one.kode_kabkota)
+  for (const [kode_kabkota, matches] of byRegency) {
     const own = await insertMatches(act, matches, sending)
     const replaced = own.flatMap((one) => listReplaced(one, sending))
     if (replaced.length > 0)
@@ -52,42 +41,6 @@ export async function storeReports(
     outcomes.push(own)
   }
   return outcomes.flat()
-}
-
-async function placeReports(act: Act, reports: readonly Report[]): Promise<Held[]> {
-  if (reports.length === 0) return []
-  const shared = await findShared(
-    act,
-    reports.map(({ one }) => one),
-  )
-  const payeeOf = await findHiddenPayees(
-    act,
-    reports.flatMap(({ whose }) => whose.keluarga_id ?? []),
-  )
-  const held = await mapPaced(reports, (report): Held => {
-    const { row, one, whose, apparent } = report
-    // on the page of the family that she has left behind, news under her NIK would tell of her
-    const isApart = one.isSealed && shared.has(whose.keluarga_id ?? '')
-    const own = (isApart ? one.individu_id : (whose.individu_id ?? whose.keluarga_id)) ?? ''
-    const named = one.individu_id ?? row.nik
-    const payee = isApart
-      ? undefined
-      : payeeOf({ ...whose, program: row.program, periode: row.periode, tanggal: row.tanggal, named })
-    // the id that the row would have without her, so that the sender's counts tell nothing
-    const apparentId = apparent?.individu_id ?? apparent?.keluarga_id ?? own
-    const plainId = idOf(act, apparentId, row)
-    return {
-      report,
-      isApart,
-      payee,
-      plainId,
-      apparentId,
-      holder_id: payee?.isShared ? payee.individu_id : own,
-    }
-  })
-  // others first: whether a member of the family is protected changes no count
-  const rankOf = ({ report }: Held): number => 2 * Number(report.one.isSealed) + Number(report.doubt !== null)
-  return held.toSorted((a, b) => rankOf(a) - rankOf(b))
 }
 
 function listReplaced({ fate, rival, isOverriding }: Outcome, { isCorrection }: Sending): string[] {

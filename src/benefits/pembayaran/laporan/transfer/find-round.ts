@@ -10,7 +10,7 @@ import { walkRows } from '../../../../core/table/table-gather.ts'
 import { listLacking, type Reading } from '../../../../core/table/table-reading.ts'
 import { isFillerDay } from '../filler-days.ts'
 import type { Programs } from '../programs.ts'
-import type { Column } from '../read/read-payments.ts'
+import type { Column } from '../read/payment-table.ts'
 import { keyOfAccount, readAccount } from './account-number.ts'
 import { findTransferOrders, type TransferOrder } from './find-orders.ts'
 

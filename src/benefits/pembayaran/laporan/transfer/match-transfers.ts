@@ -4,7 +4,7 @@ import { fitsNama } from '../../../../platform/lib/text/shortened-name.ts'
 import { shortlistByName } from '../../../../platform/lib/text/shortlist.ts'
 import { strictNama } from '../../../../platform/lib/text/strict-name.ts'
 import type { Programs } from '../programs.ts'
-import type { PaymentRow } from '../read/read-payments.ts'
+import type { PaymentRow } from '../payment-row.ts'
 import { fitsAccount, keyOfAccount } from './account-number.ts'
 import { findTransferOrders, type TransferOrder } from './find-orders.ts'
 

@@ -9,7 +9,7 @@ import { UNREAD } from '../../../../core/table/table-columns.ts'
 import type { ReadColumn, Reading } from '../../../../core/table/table-reading.ts'
 import { saysRefused, saysTransferred } from '../../keadaan.ts'
 import { type Programs, tellProgram } from '../programs.ts'
-import { type Column, paymentTable } from '../read/read-payments.ts'
+import { type Column, paymentTable } from '../read/payment-table.ts'
 import { findRound } from './find-round.ts'
 import { findTransferColumn, MOST_EXACT } from './headings.ts'
 

@@ -1,0 +1,107 @@
+import type { Account } from '../../../../platform/lib/formats/table/table-account.ts'
+import { say } from '../../../../platform/lib/language.ts'
+import type { RowPlace } from '../../../../core/table/table-gather.ts'
+import { tellPlaces } from '../../../../core/perkara/tell-table.ts'
+import { BUT_ZERO, CARD_KEPT, saysPaid, saysRefused, saysTransferred } from '../../keadaan.ts'
+import { NOT_DELIVERED } from './payment-table.ts'
+import { NOT_PAID } from './read-row.ts'
+import type { PaymentRow } from '../payment-row.ts'
+
+const FIRST_ROWS = 10
+
+/** What is known of a file's sound rows as a whole. */
+export interface PaymentSummary {
+  count: number
+  /** The rows that say "paid", and their rupiah. */
+  paid: { jumlah: number; rupiah: number }
+  /** Paid rows whose account can't be read. */
+  unchecked: RowPlace[]
+  /** A sample, which shows how the file names its people. */
+  first: PaymentRow[]
+  programs: Set<string>
+  periods: Set<string>
+  lastDay: string
+  undated: number
+  /** The rows with a day that only fills its cell. */
+  fillers: RowPlace[]
+  /** Paid rows without their day, or without their amount. */
+  lacking: Record<'tanggal' | 'jumlah', { jumlah: number; first?: RowPlace }>
+  /** How many rows have each status that is not known. */
+  words: Map<string, number>
+  /** The rows that say "paid" beside 0 or no amount. */
+  withoutMoney: RowPlace[]
+  /** The rows that have a `keterangan`. */
+  doubted: RowPlace[]
+}
+
+export function createPaymentSummary(): PaymentSummary {
+  return {
+    count: 0,
+    paid: { jumlah: 0, rupiah: 0 },
+    unchecked: [],
+    first: [],
+    programs: new Set(),
+    periods: new Set(),
+    lastDay: '',
+    undated: 0,
+    fillers: [],
+    lacking: { tanggal: { jumlah: 0 }, jumlah: { jumlah: 0 } },
+    words: new Map(),
+    withoutMoney: [],
+    doubted: [],
+  }
+}
+
+/** It says "paid", and would count as paid if it had an amount. */
+export function lacksAmount({ kata_pengirim: kata }: Pick<PaymentRow, 'kata_pengirim'>): boolean {
+  return kata !== null && !kata.endsWith(BUT_ZERO) && saysPaid(kata)
+}
+
+export function addToPaymentSummary(summary: PaymentSummary, row: PaymentRow): void {
+  const { baris, lembar, program, tanggal, kata_pengirim: kata } = row
+  summary.count += 1
+  if (row.keadaan === 'dibayar') {
+    summary.paid.jumlah += 1
+    summary.paid.rupiah += row.jumlah ?? 0
+  }
+  for (const what of ['tanggal', 'jumlah'] as const) {
+    if (row[what] || !(row.keadaan === 'dibayar' || lacksAmount(row))) continue
+    summary.lacking[what].jumlah += 1
+    summary.lacking[what].first ??= { baris, lembar }
+  }
+  if (summary.first.length <= FIRST_ROWS) summary.first.push(row)
+  summary.programs.add(program)
+  summary.periods.add(row.periode)
+  if (tanggal > summary.lastDay) summary.lastDay = tanggal
+  if (tanggal === '' && row.keadaan !== 'dibayar') summary.undated += 1
+  if (row.keterangan) summary.doubted.push({ baris, lembar })
+  if (kata === null || kata === CARD_KEPT || kata === NOT_DELIVERED) return
+  if (row.rekening && saysRefused(kata)) return
+  if (
+    kata === NOT_PAID ||
+    saysPaid(kata) ||
+    kata.endsWith(BUT_ZERO) ||
+    (row.rekening && saysTransferred(kata))
+  )
+    summary.withoutMoney.push({ baris, lembar })
+  else summary.words.set(kata, (summary.words.get(kata) ?? 0) + 1)
+}
+
+export function notePaymentSummary(
+  account: Account,
+  { undated, fillers, words, withoutMoney, doubted }: PaymentSummary,
+  hari: string,
+): void {
+  if (fillers.length > 0)
+    account.notes.push(say('tabel.pembayaran.bukan_tanggal', { baris: tellPlaces(fillers) }))
+  if (undated > 0) account.notes.push(say('tabel.pembayaran.tanpa_tanggal', { jumlah: undated, hari }))
+  for (const [kata, count] of words) account.words.push({ kolom: 'keadaan', kata, rows: count })
+  if (account.words.length > 0) account.notes.push(KEPT)
+  if (withoutMoney.length > 0)
+    account.notes.push(say('tabel.pembayaran.tanpa_uang', { baris: tellPlaces(withoutMoney) }))
+  if (doubted.length > 0)
+    account.notes.push(say('tabel.pembayaran.diragukan', { baris: tellPlaces(doubted) }))
+}
+
+const KEPT =
+  'Keadaan yang tidak dikenal disimpan seperti tertulis, dan dibaca begitu oleh orangnya. Itu tidak dihitung sebagai dibayar, dan tidak menghentikan bantuan.'
