@@ -42,8 +42,9 @@ export type KodeKeadaan = keyof typeof KEADAAN
 /** Reports that the money did not reach the payee. */
 export const FAILED: readonly KodeKeadaan[] = ['gagal_omspan', 'dikembalikan']
 
+export const KEADAAN_CODES = Object.keys(KEADAAN) as KodeKeadaan[]
 /** The statuses that we know. */
-export const CODES = (Object.keys(KEADAAN) as KodeKeadaan[]).filter((kode) => kode !== 'lain')
+export const CODES = KEADAAN_CODES.filter((kode) => kode !== 'lain')
 
 /** A status by our code or by its name in SIKS-NG, however it is spaced and capitalised. */
 export function findKeadaan(text: string): KodeKeadaan | undefined {

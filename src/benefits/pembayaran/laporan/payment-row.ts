@@ -20,8 +20,11 @@ export interface PaymentRow extends RowPlace {
   /** The status as the sender wrote it, when `keadaan` is `lain`. */
   kata_pengirim: string | null
   tanggal: string
-  /** `kosong`: it was paid on a day that only fills its cell. `dini`: cash from before its round was opened. */
-  tanggal_ragu?: 'kosong' | 'dini' | null
+  /**
+   * `kosong`: it was paid on a day that only fills its cell. `berkas`: it has no day but its file's.
+   * `dini`: cash from before its round was opened.
+   */
+  tanggal_ragu?: 'kosong' | 'berkas' | 'dini' | null
   /** That cell. `tanggal` is then the day of the list. */
   filler?: string
   jumlah: number | null

@@ -21,7 +21,7 @@ export interface StoredReport {
   kata_pengirim: string | null
   jumlah: number | null
   tanggal: string
-  tanggal_ragu?: 'kosong' | 'dini' | null
+  tanggal_ragu?: 'kosong' | 'berkas' | 'dini' | null
   waktu: Date
   berkas_id: string
   /** These keep equal payments apart. */

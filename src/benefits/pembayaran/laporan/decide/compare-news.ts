@@ -18,6 +18,10 @@ export function newsKeyOf(said: Said): string {
   return `${said.keadaan} ${said.tanggal} ${said.jumlah} ${senderWordsOf(said)}`
 }
 
+export function undatedKeyOf(said: Said): string {
+  return newsKeyOf({ ...said, tanggal: '' })
+}
+
 export function columnsKeyOf(said: Said): string {
   return `${said.lewat} ${said.jatuh_tempo} ${said.jumlah_bulan} ${newsKeyOf(said)}`
 }

@@ -1,11 +1,11 @@
 import type { Act } from '../../../../platform/audit/act.ts'
 import { pace } from '../../../../platform/lib/memory/pace.ts'
-import { isFillerDay } from '../filler-days.ts'
 import { lockReports, type Sending } from '../sending.ts'
-import type { Stored, Placed, Outcome } from '../report-types.ts'
-import { type ReportPool, holderKeyOf, openHolderRows } from './report-pool.ts'
+import type { Placed, Outcome } from '../report-types.ts'
+import { type ReportPool, openHolderRows } from './report-pool.ts'
 import { findStoredReports } from './find-stored.ts'
 import { matchRepeatedRow } from './match-repeated.ts'
+import { createUndatedMatcher } from './match-undated.ts'
 import { matchNewRow } from './match-new.ts'
 
 /** Decides of each report whether it is new, repeated, advanced or corrected. Locks its regency until the act ends. */
@@ -32,6 +32,7 @@ async function matchStored(
   const stored = await findStoredReports(act, kode_kabkota, all)
   const pool: ReportPool = {
     keystore: act.keystore,
+    now: act.now,
     sending,
     held: new Map(),
     holders: new Set(),
@@ -42,13 +43,11 @@ async function matchStored(
     if (one.berlaku) openHolderRows(pool, one).counted.push(one)
     else if (sending.sameFiles.has(one.berkas_id)) openHolderRows(pool, one).undone.push(one)
   }
-  reuseStoredDays(all, stored, sending)
   const matches = new Map<Placed, Outcome | null>()
-  // who repeats a row in every column has the first claim to it
-  for (const isExact of stored.length > 0 ? [true, false] : [])
+  for (const matchRepeat of stored.length > 0 ? listRepeatMatchers(pool, all) : [])
     for (const placed of all) {
       await pace()
-      const match = matches.has(placed) ? null : matchRepeatedRow(pool, placed, isExact)
+      const match = matches.has(placed) ? null : matchRepeat(placed)
       if (match) matches.set(placed, match)
     }
   for (const placed of all.filter((one) => !matches.has(one)).toSorted(byDay)) {
@@ -58,20 +57,16 @@ async function matchStored(
   return all.flatMap((placed) => matches.get(placed) ?? [])
 }
 
-/** A payment without a day gets its list's, and a later list has another. So it takes the day under which it is stored. */
-function reuseStoredDays(all: readonly Placed[], stored: readonly Stored[], { sameFiles }: Sending): void {
-  const days = new Map(
-    stored
-      .filter((old) => old.keadaan === 'dibayar' && (old.berlaku || sameFiles.has(old.berkas_id)))
-      // an earlier release stored the placeholder itself
-      .filter((old) => old.tanggal_ragu === 'kosong' || isFillerDay(old.tanggal))
-      .map((old) => [`${holderKeyOf(old.pemilik_id, old)} ${old.jumlah}`, old.tanggal]),
-  )
-  for (const { report, holder_id } of all) {
-    const { row } = report
-    if (row.tanggal_ragu === 'kosong')
-      row.tanggal = days.get(`${holderKeyOf(holder_id, row)} ${row.jumlah}`) ?? row.tanggal
-  }
+/** Who repeats a row in every column has the first claim to it, and who lacks its day the last. */
+function listRepeatMatchers(
+  pool: ReportPool,
+  all: readonly Placed[],
+): ((placed: Placed) => Outcome | null)[] {
+  return [
+    (placed) => matchRepeatedRow(pool, placed, true),
+    (placed) => matchRepeatedRow(pool, placed, false),
+    createUndatedMatcher(pool, all),
+  ]
 }
 
 /** A failure comes before a payment of its day, which may then be the second attempt. */

@@ -1,4 +1,5 @@
-import type { Index, Search, Shelf } from './shelf.ts'
+import { FAILED } from '../../keadaan.ts'
+import { findLastReportDay, type Index, type Search, type Shelf } from './shelf.ts'
 import type { Said, Stored, Report, Placed } from '../report-types.ts'
 import {
   REPEATABLE_STATUSES,
@@ -48,7 +49,7 @@ export function findCorrectedReport(
   const isAgainstPaid = isCash || row.isImplied
   const sought: Said = isAgainstPaid ? { ...row, keadaan: 'dibayar' } : row
   // after a failure a payment is a second try, and so is a return after a payment
-  const since = findLastDay(shelves, sought.keadaan === 'dibayar' ? 'failed' : 'paid', row.tanggal)
+  const since = findLastReportDay(shelves, sought.keadaan === 'dibayar' ? FAILED : ['dibayar'], row.tanggal)
   const isSecondTry = ({ keadaan, tanggal }: Stored): boolean =>
     keadaan === 'dibayar' ? tanggal <= since : tanggal < since
   const member = isCash ? null : one.individu_id
@@ -76,11 +77,4 @@ export function findCorrectedReport(
     if (rival) return [...rival.rows]
   }
   return undefined
-}
-
-/** '' when there was none until that day. */
-function findLastDay(shelves: readonly Shelf[], kind: keyof Shelf['days'], until: string): string {
-  let last = ''
-  for (const { days } of shelves) for (const day of days[kind]) if (day > last && day <= until) last = day
-  return last
 }

@@ -3,10 +3,10 @@ import type { Sending } from '../sending.ts'
 import { Shelf } from './shelf.ts'
 import type { Said, Stored, Placed, Outcome } from '../report-types.ts'
 import { reportIdOf, unkeyedReportIdOf, nextReportIdOf } from './report-id.ts'
-import { newsKeyOf, isCompatible } from './compare-news.ts'
+import { newsKeyOf, isCompatible, undatedKeyOf } from './compare-news.ts'
 
 /** The stored rows of a batch's holders. New ones join them as they are matched. */
-export interface ReportPool extends Pick<Act, 'keystore'> {
+export interface ReportPool extends Pick<Act, 'keystore' | 'now'> {
   sending: Sending
   held: Map<string, HolderRows>
   /** Whom `held` has anything about. In a period's first file, hardly any row meets one of them. */
@@ -28,7 +28,7 @@ interface HolderRows {
 
 export interface ShelfView {
   shelf: Shelf
-  /** By their news and by their ids. */
+  /** By their news, with and without the day, and by their ids. */
   undone: Map<string, Stored>
   isSeen(stored: Stored): boolean
 }
@@ -84,7 +84,9 @@ export function openShelfView(
     )
   const keyed = undone
     .filter(isSeen)
-    .flatMap((one) => [newsKeyOf(one), one.pembayaran_id].map((key) => [key, one] as const))
+    .flatMap((one) =>
+      [newsKeyOf(one), undatedKeyOf(one), one.pembayaran_id].map((key) => [key, one] as const),
+    )
   const view = { shelf: new Shelf(counted.filter(isSeen)), undone: new Map(keyed), isSeen }
   views.set(seeming, view)
   return view
@@ -138,6 +140,7 @@ export function addToPool(
     ulangan: match.ulangan,
     berlaku: true,
     isDecided: false,
+    waktu: pool.now,
   }
   const { counted, views } = openHolderRows(pool, stored)
   counted.push(stored)

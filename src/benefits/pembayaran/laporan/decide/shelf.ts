@@ -1,4 +1,4 @@
-import { FAILED } from '../../keadaan.ts'
+import type { KodeKeadaan } from '../../keadaan.ts'
 import { groupSame, keyOfReport } from '../stored-reports.ts'
 import type { Stored } from '../report-types.ts'
 
@@ -34,8 +34,8 @@ interface Queue {
 
 /** The rows that count for one holder, programme and period. A search reads few of them, however many there are. */
 export class Shelf {
-  /** The days of payments and of failures. */
-  readonly days = { paid: new Set<string>(), failed: new Set<string>() }
+  /** The days of each status. */
+  readonly days = new Map<KodeKeadaan, Set<string>>()
   readonly #groups: Group[] = []
   readonly #byReport = new Map<string, Group[]>()
   readonly #byId = new Map<string, { row: Stored; group: Group }>()
@@ -90,8 +90,7 @@ export class Shelf {
     }
     group.rows.push(row)
     this.#byId.set(row.pembayaran_id, { row, group })
-    if (row.keadaan === 'dibayar') this.days.paid.add(row.tanggal)
-    if (FAILED.includes(row.keadaan)) this.days.failed.add(row.tanggal)
+    this.days.set(row.keadaan, (this.days.get(row.keadaan) ?? new Set<string>()).add(row.tanggal))
     return group
   }
 
@@ -105,6 +104,16 @@ export class Shelf {
     this.#indexes.set(index, queues)
     return queues
   }
+}
+
+/** The last day with one of these statuses; '' when there was none until that day. */
+export function findLastReportDay(
+  shelves: readonly Shelf[],
+  statuses: readonly KodeKeadaan[],
+  until: string,
+): string {
+  const days = shelves.flatMap((shelf) => statuses.flatMap((one) => [...(shelf.days.get(one) ?? [])]))
+  return days.reduce((last, day) => (day > last && day <= until ? day : last), '')
 }
 
 /** The rows of a group name one payer at most. */

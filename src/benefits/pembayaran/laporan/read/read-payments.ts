@@ -19,6 +19,7 @@ import { type Column, paymentTable } from './payment-table.ts'
 import type { PaymentRow } from '../payment-row.ts'
 import {
   type ReportSender,
+  isCellWritten,
   isTransferRow,
   type RowContext,
   hasMaskedNik,
@@ -77,6 +78,7 @@ export async function readPayments(
   const kind = paymentTable(speaker.programs)
   const { wrong, account } = await visitRows(reading, kind, rules, (cells, found) => {
     const row = readPaymentRow(cells, known)
+    if (row.tanggal === '' || (found && !isCellWritten(found, 'tanggal'))) row.tanggal_ragu ??= 'berkas'
     if (hasMaskedNik(cells, known)) row.masked = { no_kk: readCodeCell(cells.no_kk), at: cells.at }
     if (found?.has('nomor_rekening') && isTransferRow(cells, known)) addRowAccount(row, found, summary)
     const remark = found ? remarkOf(found) : {}

@@ -66,19 +66,24 @@ function lacksDay(cell: string): boolean {
   return isBlank(cell) || isFillerDay(cell)
 }
 
+/** Does the file have it, or has only its sender said it for many rows? */
+export function isCellWritten({ record, head }: FoundRow<Column>, column: Column): boolean {
+  return !isBlank(record.cells[head.names.indexOf(column)] ?? '')
+}
+
 /** "Paid" for many rows at once does not hold for one that shows no money: an amount of 0, or neither an amount nor a day. */
-export function amendUnpaidCells(cells: Record<Column, string>, { record, head }: FoundRow<Column>): void {
+export function amendUnpaidCells(cells: Record<Column, string>, found: FoundRow<Column>): void {
   if (cells.keadaan !== 'dibayar') return
-  const isWritten = (column: Column): boolean => !isBlank(record.cells[head.names.indexOf(column)] ?? '')
+  const { record, head } = found
   const isEmpty =
     cells.jumlah === '' &&
     head.names.includes('jumlah') &&
     head.names.includes('tanggal') &&
-    !isWritten('tanggal')
+    !isCellWritten(found, 'tanggal')
   const isNil =
     cells.jumlah === '0' ||
     (cells.jumlah === '' && record.cells[head.names.indexOf('jumlah')]?.trim() === '-')
-  if (!isWritten('keadaan') && (isNil || isEmpty)) cells.keadaan = NOT_PAID
+  if (!isCellWritten(found, 'keadaan') && (isNil || isEmpty)) cells.keadaan = NOT_PAID
 }
 
 export function checkPaymentRow(row: TableRow<Column>, fault: Fault<Column>, known: RowContext): void {

@@ -27,7 +27,7 @@ interface Kept {
 interface Keyed {
   row: PaymentRow
   kunci: string
-  /** A transfer may have been kept by its account, or by its NIK. */
+  /** It may have been kept with or without its day, and a transfer by its account or by its NIK. */
   keys: string[]
   outcome: Outcome | undefined
 }
@@ -82,8 +82,8 @@ async function hasUnmatched({ tx }: Act, paid: readonly PaymentRow[]): Promise<b
 function addKeys(act: Act, paid: readonly PaymentRow[], outcomes: ReadonlyMap<PaymentRow, Outcome>): Keyed[] {
   const sign = createSign(act.keystore)
   const counts = new Map<string, number>()
-  const keyOf = (row: PaymentRow, who: string): string => {
-    const news = [who, row.program, row.periode, row.filler ?? row.tanggal, row.jumlah].join()
+  const keyOf = (row: PaymentRow, who: string, day: string): string => {
+    const news = [who, row.program, row.periode, day, row.jumlah].join()
     const count = (counts.get(news) ?? 0) + 1
     counts.set(news, count)
     return sign('lepas', news, count)
@@ -91,13 +91,10 @@ function addKeys(act: Act, paid: readonly PaymentRow[], outcomes: ReadonlyMap<Pa
   return paid.map((row) => {
     const nik = row.asal ?? row.nik
     const account = row.rekening && `${keyOfAccount(row.rekening)} ${strictNama(row.nama ?? '')}`
-    const kunci = keyOf(row, nik || account || '')
-    return {
-      row,
-      kunci,
-      keys: nik && account ? [kunci, keyOf(row, account)] : [kunci],
-      outcome: outcomes.get(row),
-    }
+    const days = row.tanggal_ragu === 'berkas' ? ['', row.tanggal] : [row.filler ?? row.tanggal, '']
+    const names = nik && account ? [nik, account] : [nik || account || '']
+    const keys = names.flatMap((who) => days.map((day) => keyOf(row, who, day)))
+    return { row, kunci: keys[0] ?? '', keys, outcome: outcomes.get(row) }
   })
 }
 

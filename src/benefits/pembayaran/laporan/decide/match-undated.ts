@@ -1,0 +1,76 @@
+// A row without a date takes its file's, and a later export of the same payments has another. So such rows are compared without it.
+import { dateOf } from '../../../../core/periode/wib.ts'
+import { FAILED, KEADAAN_CODES, type KodeKeadaan } from '../../keadaan.ts'
+import type { Outcome, Placed, Stored } from '../report-types.ts'
+import {
+  indexByMember,
+  isSameMember,
+  listMemberKeys,
+  REPEATABLE_STATUSES,
+  undatedKeyOf,
+} from './compare-news.ts'
+import { matchRepeatedRow } from './match-repeated.ts'
+import { holderKeyOf, isReportClaimed, isSamePayer, listShelfViews, type ReportPool } from './report-pool.ts'
+import { findLastReportDay, type Shelf } from './shelf.ts'
+
+const BY_UNDATED_NEWS = indexByMember(undatedKeyOf)
+
+/** Returns what matches a row with the same news of another day, if one of the two had no date. `all`: the file's rows. */
+export function createUndatedMatcher(
+  pool: ReportPool,
+  all: readonly Placed[],
+): (placed: Placed) => Outcome | null {
+  const keyOf = ({ holder_id, report }: Placed, keadaan: KodeKeadaan): string =>
+    `${holderKeyOf(holder_id, report.row)} ${keadaan}`
+  const inFile = new Set(all.map((placed) => keyOf(placed, placed.report.row.keadaan)))
+  return (placed) => {
+    const { row } = placed.report
+    const views = listShelfViews(pool, placed)
+    // ticks and corrections mean their own dates
+    if (views.length === 0 || (pool.sending.isCorrection && !row.tanggal_ragu) || pool.sending.isCash)
+      return null
+    const shelves = views.map(({ shelf }) => shelf)
+    // a file that has the later status too is a history, and repeats both
+    const overtaking = listOvertaking(row.keadaan).filter((one) => !inFile.has(keyOf(placed, one)))
+    const [stored] = findUndated(pool, placed, shelves, findLastReportDay(shelves, overtaking, row.tanggal))
+    const ownDay = row.tanggal
+    row.tanggal = stored?.tanggal ?? ownDay
+    const outcome = stored ? matchRepeatedRow(pool, placed, false) : null
+    if (outcome) return outcome
+    // a reversed file's placeholder stays reversed
+    const undone = views.flatMap((view) => view.undone.get(undatedKeyOf(row)) ?? [])
+    row.tanggal = (row.tanggal_ragu === 'kosong' && undone[0]?.tanggal) || ownDay
+    return null
+  }
+}
+
+/** After one of these, the same status is news again: a payment after a failure is a second try. */
+function listOvertaking(keadaan: KodeKeadaan): readonly KodeKeadaan[] {
+  if (keadaan === 'dibayar') return FAILED
+  return FAILED.includes(keadaan) ? ['dibayar'] : KEADAAN_CODES.filter((one) => one !== keadaan)
+}
+
+/** `since`: the day on which earlier reports of this status were overtaken. */
+function findUndated(pool: ReportPool, placed: Placed, shelves: readonly Shelf[], since: string): Stored[] {
+  const { row, one } = placed.report
+  const { sameFiles, isCorrection } = pool.sending
+  const mayBeRepeated = (old: Stored): boolean => {
+    // the same file as a correction has only its date to correct
+    if (sameFiles.has(old.berkas_id) && row.tanggal_ragu)
+      return !isCorrection || row.tanggal_ragu === 'kosong'
+    if (row.keadaan === 'dibayar' ? old.tanggal <= since : old.tanggal < since) return false
+    // an undated report can't be about a day after it was stored
+    return !!row.tanggal_ragu || (old.tanggal_ragu === 'berkas' && row.tanggal <= dateOf(old.waktu))
+  }
+  const search = {
+    index: BY_UNDATED_NEWS,
+    keys: listMemberKeys(undatedKeyOf(row), row.keadaan === 'dibayar' ? one.individu_id : null),
+    topic: `${row.lewat} ${since} ${row.tanggal_ragu ?? row.tanggal}`,
+    isOut: (rows: readonly Stored[]): boolean =>
+      !rows.some(mayBeRepeated) ||
+      !isSamePayer(pool, row, rows) ||
+      (REPEATABLE_STATUSES.includes(row.keadaan) && isReportClaimed(pool, rows)),
+    fits: (rows: readonly Stored[]): boolean => isSameMember(placed, rows),
+  }
+  return shelves.flatMap((shelf) => shelf.find(search)?.rows ?? [])
+}
