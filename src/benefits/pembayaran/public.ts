@@ -22,6 +22,9 @@ export { lookUndecided } from './susulan/look-susulan.ts'
 export { findOwnBalances, listStillOwed, type StillOwed } from './susulan/still-owed.ts'
 export { tellDecree } from './tell-local-aid.ts'
 
+// Reported deaths and moves that nobody has confirmed
+export { findGoneReports, formatGoneReport, type GoneReport } from './gone/find-gone-reports.ts'
+
 // Pay days
 export { lookJadwal } from './jadwal/look-jadwal.ts'
 export { findPayDays, type PayDay } from './jadwal/pay-days.ts'

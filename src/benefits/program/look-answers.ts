@@ -83,12 +83,19 @@ async function findProposed({ tx }: Act, person: Person, people: readonly string
  * What each programme says about a person and their family today: why, by which facts, and what is missing. Neighbours in the village
  * office read neither dwelling nor aid, so they don't read this. No other member is named.
  */
-export async function lookAnswers(act: Act, person: Person): Promise<Section[]> {
+export async function lookAnswers(act: Act, person: Person, isReportedDead = false): Promise<Section[]> {
   const answers = NEIGHBOURS.includes(act.actor.peran) ? null : await askPrograms(act, person)
   if (!answers) return []
   const offered = await keepOffered(act, [...answers.list], ([program]) => program)
-  const rows = offered.map(([, { line }]) => line)
+  const rows = offered.map(([, { line }]) => (isReportedDead ? line.map(doubtLife) : line))
   return [{ title: 'Program mana yang cocok, dan mengapa', columns: ANSWER_COLUMNS, rows, isFolded: true }]
+}
+
+/** The rules count him as living until his death is confirmed, but the page must not say that he lives. */
+function doubtLife(cell: Cell): Cell {
+  return typeof cell === 'string'
+    ? cell.replace(/masih hidup/i, 'Dilaporkan meninggal, belum dipastikan')
+    : cell
 }
 
 interface Asked {

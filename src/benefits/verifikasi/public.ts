@@ -54,6 +54,7 @@ export {
   type TitikRumah,
 } from './kunjungan/temuan-store.ts'
 export {
+  absentPeopleSql,
   endTindakLanjut,
   findAbsent,
   type FindingContent,

@@ -58,7 +58,7 @@ export {
   MOST_EVENTS,
 } from './beda/look-beda.ts'
 export { aboutGroup, groupsWork } from './beda/look-groups.ts'
-export { type StoredBeda, undecidedDeathsSql } from './compare/beda-store.ts'
+export { findFileDeaths, type StoredBeda, undecidedGoneSql } from './compare/beda-store.ts'
 export type { Values } from './compare/beda.ts'
 export { listFields, WAITING } from './compare/field-states.ts'
 export { changeDwelling, isOfDwelling } from './register/dwelling.ts'

@@ -38,6 +38,8 @@ export const SCOPE = {
   namedInFile: ALL_CASES,
   /** A decree holds every name. Only those that the session may know may reach the answer. */
   decrees: ALL_CASES,
+  /** A report of a death or move may lie where the reader can't look. Only its kind, and who confirms it, may reach the answer. */
+  goneReports: ALL_CASES,
   /** Allows confirming a decree of a programme made by form, and booking its rounds. */
   localLedger: (program: string): Scope => ({ ...ALL_CASES, 'app.anggaran': program }),
   /** Allows carrying out this decision of two officers about payment orders. */

@@ -75,6 +75,7 @@ export {
 export { KEMATIAN_SECTION, listConfirmable, lookWaitingKematian } from './events/waiting-kematian.ts'
 
 // Moves between regencies
+export { findAwaitedMoves } from './pindah/awaited-moves.ts'
 export type { Moved } from './pindah/carry-out-pindah.ts'
 export { departedPlacesSql } from './pindah/carry-places.ts'
 export { findCutOff } from './pindah/cut-off.ts'

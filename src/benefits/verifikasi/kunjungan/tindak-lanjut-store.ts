@@ -116,6 +116,14 @@ export function isAbsentSql(tx: Act['tx']): RawBuilder<unknown> {
       and ${inRegency(tx, 'i')} and t.tenggat is not null and t.jenis <> 'baru' and not (${isAnsweredSql(tx)}))`
 }
 
+/** The people of a regency about whom such a finding waits. `hal`: `meninggal` or `pindah`. */
+export function absentPeopleSql(tx: Act['tx'], kode_kabkota: string): RawBuilder<unknown> {
+  return sql`select t.individu_id, case t.jenis when 'meninggal' then 'meninggal' else 'pindah' end as hal
+    from tindak_lanjut t join individu i on i.individu_id = t.individu_id and i.kode_kabkota = t.kode_kabkota
+    where t.kode_kabkota = ${kode_kabkota} and i.kode_kabkota = ${kode_kabkota} and t.tenggat is not null
+      and t.jenis <> 'baru' and not (${isAnsweredSql(tx)})`
+}
+
 /**
  * A condition on the finding `t` and its person `i`: the death was denied, the person has left the family or the
  * village, or their move to another regency is recorded.

@@ -253,7 +253,7 @@ test('a report of a member’s death is shown while it waits, but not that of a 
   for (const who of ['budi', 'rina'] as const)
     assert.match(
       await read(who, family.keluarga_id),
-      /Dikabarkan meninggal Bapak Lestari menunggu dipastikan/,
+      /Dikabarkan meninggal Bapak Lestari menunggu dipastikan petugas kedua/,
     )
   await tell('Bapak', 'hidup')
   await seal(family.of('Sulung'))

@@ -29,6 +29,7 @@ import { lookOwnServices } from '../../../benefits/pelayanan/look-welfare.ts'
 import { Tanggal, Uuid } from '../../../core/perkara/fields.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { lookAbsence, lookTemuan } from '../../../benefits/verifikasi/public.ts'
+import { findGoneReports, formatGoneReport, type GoneReport } from '../../../benefits/pembayaran/public.ts'
 import { lookAnswers } from '../../../benefits/program/public.ts'
 import { PHOTOGRAPHERS } from '../case/foto-routes.ts'
 import { addPage, type Shown } from '../../../platform/http/add-page.ts'
@@ -92,6 +93,7 @@ async function showPerson(
   const isToday = hari === today
   const found = await lookPerson(act, person, hari, deps.wilayah)
   const look = { ...found, sections: await markSilenced(act, found.sections) }
+  const report = isToday ? await findOwnReport(act, person) : undefined
   const hasLetter = isToday && hasPart(createSuratTerdaftar, act.actor.peran)
   const sections = [
     ...(isToday ? await lookAkomodasi(act, person.individu_id) : []),
@@ -104,7 +106,7 @@ async function showPerson(
     ...(isToday ? await lookRequested(act, person.individu_id) : []),
     ...(await lookOwnKelompok(act, person, hari)),
     ...(await lookCases(act, deps, person, isToday ? null : endOfDate(hari))),
-    ...(isToday ? await lookToday(act, person) : []),
+    ...(isToday ? await lookToday(act, person, report) : []),
   ]
   const mayAdd = isToday && PHOTOGRAPHERS.includes(act.actor.peran) && !GONE.includes(person.status_hidup)
   const body = (
@@ -116,19 +118,26 @@ async function showPerson(
       today={today}
       acts={isToday ? await findPersonActs(act, deps, person) : []}
       isSaved={baru !== undefined}
-      tags={tagsOf(person, isToday)}
+      tags={[...(report ? [formatGoneReport(report)] : []), ...tagsOf(person, isToday)]}
       foto={mayAdd ? foto : null}
     />
   )
   return { title: look.title ?? '', body }
 }
 
+async function findOwnReport(
+  act: Act,
+  { individu_id, kode_kabkota }: Person,
+): Promise<GoneReport | undefined> {
+  return (await findGoneReports(act, { kode_kabkota, individuIds: [individu_id] })).get(individu_id)
+}
+
 /** Referrals; and, folded, what each programme says and what each visit found. */
-async function lookToday(act: Act, person: Person): Promise<Section[]> {
+async function lookToday(act: Act, person: Person, report: GoneReport | undefined): Promise<Section[]> {
   const visits = await lookTemuan(act, { ...person, keluarga_id: await findKeluarga(act, person) })
   return [
     ...(await lookOwnServices(act, person)),
-    ...(await lookAnswers(act, person)),
+    ...(await lookAnswers(act, person, report?.hal === 'meninggal')),
     ...visits.map((section): Section => ({ ...section, isFolded: true })),
   ]
 }

@@ -364,8 +364,26 @@ export async function doubtGroup({ tx }: Act, impor_id: string, field: Field): P
     where impor_id = ${impor_id} and kolom ->> ${field}::text = 'sampel' and ${inRegency(tx)}`.execute(tx)
 }
 
-/** The people whom a file calls dead, while no officer has decided on it. */
-export function undecidedDeathsSql(): RawBuilder<unknown> {
-  return sql`select individu_id, kode_kabkota from impor_beda
-    where hal = 'meninggal' and tenggat is not null and pengganti_id is null and ditarik is not true`
+/** The people whom a file calls dead or gone (`hal`), while no officer has decided on it, or has recorded another village. */
+export function undecidedGoneSql(kode_kabkota: string): RawBuilder<unknown> {
+  return sql`select b.individu_id, b.hal from ${WITH_PEOPLE}
+    where b.kode_kabkota = ${kode_kabkota} and i.kode_kabkota = ${kode_kabkota} and b.tenggat is not null
+      and b.pengganti_id is null and not b.ditarik and (b.hal = 'meninggal' or b.hal = 'pindah' and b.kode_desa = i.kode_desa)`
+}
+
+/** What stored files say of these people's deaths, unless an officer has dismissed it. `hari` is the file's date. */
+export async function findFileDeaths(
+  act: Act,
+  individuIds: readonly string[],
+): Promise<{ individu_id: string; hari: string; tanggal_meninggal: string | null }[]> {
+  const rows = await findBeda(
+    act,
+    sql`b.individu_id = any (${individuIds}::uuid[]) and b.hal = 'meninggal' and not b.ditarik and b.pengganti_id is null
+      and coalesce(b.hasil <> 'diabaikan', b.tenggat is not null)`,
+  )
+  return rows.map(({ individu_id, tanggal, menjadi }) => ({
+    individu_id,
+    hari: tanggal,
+    tanggal_meninggal: menjadi.tanggal_meninggal ?? null,
+  }))
 }
