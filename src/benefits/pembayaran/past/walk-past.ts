@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
-import { findDeaths } from '../../../core/kepesertaan/payee/deaths.ts'
+import { findPayeeDeaths } from '../gone/date-first-reports.ts'
 import { byTime, readReports, type StoredReport } from '../laporan/stored-reports.ts'
 import type { Book, Period } from '../reconcile/book.ts'
 import type { Evidence } from '../reconcile/find-findings.ts'
@@ -129,7 +129,7 @@ async function traceLines(act: Act, walk: Walk, all: readonly Traced[]): Promise
   })
   const individuIds = [...new Set(whole.flatMap(({ doubted }) => doubted))]
   const deaths = await withScope(act, SCOPE.reconciliation, () =>
-    findDeaths(act, { kode_kabkota: book.scheme.kode_kabkota, individuIds }),
+    findPayeeDeaths(act, book.scheme, individuIds),
   )
   const byHolder = Map.groupBy(all, ({ line }) => line.holder_id)
   return whole.flatMap(({ line, evidence, reports, answers: said }) => {

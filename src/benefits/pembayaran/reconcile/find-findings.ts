@@ -5,6 +5,7 @@ import { dateOf } from '../../../core/periode/wib.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import { listMonthsFrom } from '../../../core/aturan/owed-months.ts'
 import { BUT_ZERO, FAILED, KEADAAN, saysCardKept } from '../keadaan.ts'
+import type { PayeeDeath } from '../gone/date-first-reports.ts'
 import { saysFailed } from '../laporan/read/read-remarks.ts'
 import { wasMadeGood } from '../laporan/stored-reports.ts'
 import type { Claim } from '../susulan/claims.ts'
@@ -28,7 +29,7 @@ export interface Evidence {
   place: Place
   amounts: Amounts
   reports: readonly PeriodReport[]
-  deaths: ReadonlyMap<string, Death>
+  deaths: ReadonlyMap<string, PayeeDeath>
   /** Only of a place with something outstanding. */
   unsent?: Unsent | undefined
 }

@@ -8,7 +8,7 @@ import type { Place } from './find-places.ts'
 
 /**
  * Local payments that are dated in their payee's lifetime, but were stored after it. Such a date is one officer's word, unless
- * a bank gives it for a transfer that was ordered here.
+ * a bank gives it for a transfer that was ordered here. Also those from a day on which another report had the payee dead.
  */
 export function judgeLateRecords({ book, place, amounts, reports, deaths }: Evidence): Found[] {
   if (!book.scheme.anggaran || amounts.paid === 0) return []
@@ -16,8 +16,11 @@ export function judgeLateRecords({ book, place, amounts, reports, deaths }: Evid
     const { keadaan, disebut_id, tanggal, waktu, ditandai } = report.of
     if (ditandai === 'sebagian') return []
     const death = keadaan === 'dibayar' && deaths.get(disebut_id ?? place.individu_id ?? '')
-    if (!death || tanggal > death.tanggal || dateOf(waktu) <= death.tanggal) return []
-    if (place.isTransfer && tanggal >= dateOf(place.period.opened)) return []
+    if (!death || tanggal > death.tanggal) return []
+    const isBelieved = place.isTransfer && tanggal >= dateOf(place.period.opened)
+    const isLate = dateOf(waktu) > death.tanggal && !isBelieved
+    const wasReported = death.reportedFrom !== undefined && death.reportedFrom <= tanggal
+    if (!isLate && !wasReported) return []
     return { report, known: Math.max(waktu.getTime(), death.waktu.getTime()) }
   })
   if (late.length === 0) return []

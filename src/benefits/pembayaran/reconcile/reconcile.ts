@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
-import { type Death, findDeaths } from '../../../core/kepesertaan/payee/deaths.ts'
+import { findPayeeDeaths, type PayeeDeath } from '../gone/date-first-reports.ts'
 import { readReports, type StoredReport } from '../laporan/stored-reports.ts'
 import type { Report } from '../susulan/settle.ts'
 import type { Book, Period } from './book.ts'
@@ -260,13 +260,13 @@ function findNamedDeaths(
   act: Act,
   { scheme, doubted: known }: Book,
   all: readonly Reported[],
-): Promise<Map<string, Death>> {
-  const { kode_kabkota, anggaran } = scheme
+): Promise<Map<string, PayeeDeath>> {
+  const { anggaran } = scheme
   const named = new Set<string>()
   const add = (id: string | null): unknown => id !== null && known.has(id) && named.add(id)
   for (const { place, reports } of all) {
     if (anggaran) add(place.individu_id)
     for (const { of } of reports) if (of.keadaan === 'dibayar') add(of.disebut_id ?? place.individu_id)
   }
-  return findDeaths(act, { kode_kabkota, individuIds: [...named] })
+  return findPayeeDeaths(act, scheme, [...named])
 }

@@ -37,7 +37,7 @@ function withoutHeld<K extends KeteranganKematian>(riwayat: readonly K[]): K[] {
  * The reports of the death that stand. The registry counts as one source, however often it repeats itself. When a human says that
  * the person lives, all earlier statements are void; when the registry says so, only its own are.
  */
-function listReports<K extends KeteranganKematian>(riwayat: readonly K[]): K[] {
+export function listReports<K extends KeteranganKematian>(riwayat: readonly K[]): K[] {
   const stand = new Map(sinceAlive(riwayat).map((word) => [`${word.sumber} ${word.petugas_id}`, word]))
   return [...stand.values()].filter(({ arah }) => arah === 'meninggal')
 }
