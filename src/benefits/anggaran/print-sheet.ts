@@ -10,7 +10,7 @@ import { formatTanggal } from '../../core/periode/calendar.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
 import { findOwnName } from '../../core/petugas/petugas-store.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
-import { formatRupiah } from '../pembayaran/public.ts'
+import { findGoneReports, formatGoneReport, formatRupiah } from '../pembayaran/public.ts'
 import type { State } from './own-anggaran.ts'
 import type { Payable, Payout } from './read-payable.ts'
 import { formatOwnRounds, formatSpan, type Joined, joinLines, type Span } from './joint-rounds.ts'
@@ -49,6 +49,7 @@ export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList
     anggaran.kode_kabkota,
     (!isApart && anggaran.kode_desa) || undefined,
   )
+  const marks = await readMarks(act, taken)
   const data = {
     ...office,
     judul: `${isCopy ? 'Salinan daftar' : 'Daftar'} tanda terima ${anggaran.nama}`,
@@ -59,6 +60,7 @@ export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList
       isLook && say('penerima.bukan_untuk_bayar'),
       isCopy && 'Ini salinan. Jangan serahkan lagi bantuan yang sudah ditandatangani di lembar sebelumnya.',
       isApart && 'Rahasia: hanya untuk kepala dinas. Jangan diberikan kepada desa.',
+      marks.size > 0 && say('salur.dilaporkan_lembar'),
       anggaran.kode_desa &&
         unnamed > 0 &&
         `${unnamed} penerima tidak lagi tercatat di desa ini. Bantuannya ditahan.`,
@@ -75,9 +77,22 @@ export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList
   const tables = villages.map(([kode, own]) => ({
     name: kode,
     columns: COLUMNS,
-    rows: own.map((row, at) => formatRow(taken, row, at + 1, formatForSheet(act, needs, row[0]))),
+    rows: own.map((row, at) =>
+      formatRow(taken, row, at + 1, [
+        marks.get(row[0].signed.individu_id) ?? '',
+        ...formatForSheet(act, needs, row[0]),
+      ]),
+    ),
   }))
   return { tables, print: { template: TEMPLATE, data: () => data } }
+}
+
+/** By payee, the unconfirmed reports of a death or move that neighbours may read. */
+async function readMarks(act: Act, { state, lines }: Taken): Promise<Map<string, string>> {
+  const individuIds = lines.filter(isToPay).map(({ signed }) => signed.individu_id)
+  const reports = await findGoneReports(act, { kode_kabkota: state.anggaran.kode_kabkota, individuIds })
+  const readable = [...reports].filter(([, { isOfficeOnly }]) => !isOfficeOnly)
+  return new Map(readable.map(([id, report]) => [id, formatGoneReport(report)]))
 }
 
 function isBrought({ kuasa }: Payable): boolean {

@@ -18,7 +18,7 @@ import {
   type Member,
   SharedNumbers,
 } from '../anggaran/checks/rules.ts'
-import { type AccountLine, isForPupils, payeeOf, periodOf } from '../pembayaran/public.ts'
+import { type AccountLine, findGoneReports, isForPupils, payeeOf, periodOf } from '../pembayaran/public.ts'
 import type { Laporan } from './laporan.ts'
 import { readHouseholds } from '../anggaran/checks/read-households.ts'
 import { withPeople } from './read-people.ts'
@@ -41,6 +41,8 @@ export interface Check {
   /** How many were looked at, and for how many of them the register has the fact. */
   seen: number
   known: number
+  /** Of the check for deaths: the people paid whose death is reported and not confirmed. */
+  reported?: number
 }
 
 /** A line with the days on which it was paid and reported, and its family then. */
@@ -52,7 +54,7 @@ interface Payment {
 }
 
 /** What is counted once for a person or holder. Each has a bit. */
-const MARKS = ['member', 'job', 'official', 'phone', 'payee', 'holder'] as const
+const MARKS = ['member', 'job', 'official', 'phone', 'payee', 'holder', 'reported'] as const
 
 /** The auditor's questions about whoever was paid, by the facts on the day of each payment. */
 export class Checks {
@@ -83,6 +85,7 @@ export class Checks {
     const paid = lines.filter((line) => line.shown === 'named' && line.source !== 'lepas' && line.paid > 0)
     if (paid.length === 0) return
     for (const line of paid) this.#checkDeath(line)
+    await this.#countReportedDeaths(act, paid)
     await this.#checkAccounts(act, paid)
     await withPeople(act, this.#laporan, async () => {
       const payments = await readPayments(act, this.#laporan, paid)
@@ -106,6 +109,17 @@ export class Checks {
     if (!found || !last) return
     const paid = { periode: line.periode, tanggal: last.tanggal, jumlah: found.jumlah ?? line.paid }
     check.hits.push({ individu_id: last.disebut_id ?? individu_id, paid })
+  }
+
+  async #countReportedDeaths(act: Act, paid: readonly AccountLine[]): Promise<void> {
+    const check = this.results.meninggal
+    const individuIds = paid.flatMap((line) => payeeOf(line) ?? []).filter((id) => this.#mark(id, 'reported'))
+    const reports = await findGoneReports(act, {
+      kode_kabkota: this.#laporan.scheme.kode_kabkota,
+      individuIds,
+    })
+    check.reported =
+      (check.reported ?? 0) + [...reports.values()].filter(({ hal }) => hal === 'meninggal').length
   }
 
   /** Only the decrees of a programme made by form have accounts. */

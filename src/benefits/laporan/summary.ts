@@ -297,12 +297,21 @@ export function listCheckNotes({ actor }: Laporan): string[] {
 
 export function describeChecks(laporan: Laporan, { checks }: Tally): Part[] {
   if (!checks) return []
-  const rows = (): Cell[][] =>
-    CHECKS.map((name) => [
+  const rows = (): Cell[][] => [
+    ...CHECKS.map((name) => [
       say(`lpj.periksa.${name}.tanya`),
       ...checkCells(laporan, name, checks.results[name]),
-    ])
+    ]),
+    ...listReportedDeaths(checks.results.meninggal),
+  ]
   return [{ key: 'periksa', columns: columnsOf({ pertanyaan: 60, banyak: 20, dasar: 110 }), rows }]
+}
+
+/** The check for deaths counts only confirmed ones, so its 0 must not stand alone. */
+function listReportedDeaths({ reported }: Check): Cell[][] {
+  return reported
+    ? [[say('lpj.periksa.dilaporkan.tanya'), reported, say('lpj.periksa.dilaporkan.dasar')]]
+    : []
 }
 
 /** Without the data, a check has no count. */

@@ -11,7 +11,7 @@ import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { findFactsSince, type PastFacts } from '../../../core/penduduk/past-facts.ts'
 import { isUnderAge } from '../../../core/penduduk/penerima.ts'
 import { dateOf, periodeOf } from '../../../core/periode/wib.ts'
-import { schemeOf } from '../../pembayaran/public.ts'
+import { findGoneReports, formatGoneReport, schemeOf } from '../../pembayaran/public.ts'
 import { findNameable, findResidents, IS_OFFERED, type Resident } from '../find-people.ts'
 import type { State } from '../own-anggaran.ts'
 import { narrowByAccount, narrowByPhone } from './narrow-list.ts'
@@ -68,9 +68,16 @@ export async function checkPeople(
   const sharesPhone = (member: Resident): boolean =>
     phonesOf(member).some((one) => phones.isShared(member, one))
   const parted = await findPartedOfficials(act, anggaran, people, familyOf)
+  const gone = await findGoneReports(act, {
+    kode_kabkota: anggaran.kode_kabkota,
+    individuIds: people.map((one) => one.individu_id),
+  })
   // a card asks only about `findSuspects`, so a wider check must be widened there too
   const checks: Record<CheckName, (person: Resident) => string[]> = {
-    meninggal: ({ status_hidup }) => (status_hidup === 'meninggal' ? [say('anggaran.ragu.meninggal')] : []),
+    meninggal: ({ individu_id, status_hidup }) =>
+      status_hidup === 'meninggal'
+        ? [say('anggaran.ragu.meninggal')]
+        : [gone.get(individu_id) ?? []].flat().map(formatGoneReport),
     pegawai: (person) => [
       ...familyOf(person).flatMap((one) => sayJob(factsOf(one), one.individu_id === person.individu_id)),
       ...(parted.get(person.individu_id) ?? []),

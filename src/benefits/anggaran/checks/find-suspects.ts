@@ -1,7 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { isUnderAge } from '../../../core/penduduk/penerima.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
-import { schemeOf } from '../../pembayaran/public.ts'
+import { findGoneReports, schemeOf } from '../../pembayaran/public.ts'
 import type { State } from '../own-anggaran.ts'
 import { type Compared, findPartedOfficials, readPhones, spanOf } from './check-people.ts'
 import { bucketOf } from './hints.ts'
@@ -34,9 +34,10 @@ export async function findSuspects(act: Act, state: State, compared: Compared): 
   const accounts = new Set(sharing.map((one) => one.individu_id))
   const aid = await findOtherAid(act, schemeOf(anggaran), homes.flat(), spanOf(act, state, compared))
   const parted = await findPartedOfficials(act, anggaran, known, familyOf)
+  const gone = await findGoneReports(act, { kode_kabkota: anggaran.kode_kabkota, individuIds: ids })
   const today = dateOf(act.now)
   const mayWarn: Record<CheckName, (payee: Relative) => boolean> = {
-    meninggal: ({ status_hidup }) => status_hidup !== 'hidup',
+    meninggal: ({ individu_id, status_hidup }) => status_hidup !== 'hidup' || gone.has(individu_id),
     pegawai: (payee) =>
       familyOf(payee).some(({ hint }) => hint?.wasOfficial) || Boolean(parted.get(payee.individu_id)?.length),
     anak: ({ tanggal_lahir }) => isUnderAge(tanggal_lahir, today),

@@ -4,7 +4,7 @@ import { seesProtected } from '../../../platform/db/protection.ts'
 import { say, type OfficeKey } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import type { Anggaran } from '../../../core/kepesertaan/anggaran.ts'
-import { listAllLines } from '../../../core/kepesertaan/keputusan.ts'
+import { listAllLines, listLines } from '../../../core/kepesertaan/keputusan.ts'
 import { isUrbanVillage } from '../../../core/export/letterhead.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import type { Link, Section } from '../../../core/perkara/look.ts'
@@ -20,7 +20,8 @@ import type { TableQuery } from '../../../platform/web/table-view.ts'
 import { createPayoutCounter } from './count-payout.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { lookUnggahan } from '../../../core/perkara/unggahan/look-unggahan.ts'
-import { narrowState, readRoster } from './read-roster.ts'
+import { findOpened } from '../read-payable.ts'
+import { narrowState, readRoster, type Roster } from './read-roster.ts'
 import { showNamesTable } from './names-table.tsx'
 import { getShownState } from './shown-state.ts'
 
@@ -74,8 +75,24 @@ export async function showLocalPart(
     carried: await readCarried(act, state, count),
     table: await showNamesTable(act, deps, state, roster, query),
     sections: [lookDecrees(state), files],
-    addSteps: (period, steps) => addPayoutSteps(act, state, count, period, steps),
+    addSteps: async (period, steps) =>
+      noteReported(state, roster, period, await addPayoutSteps(act, state, count, period, steps)),
   }
+}
+
+/** A bank file does not mark them, so whoever takes it is told here. */
+function noteReported(
+  state: State,
+  { reported }: Roster,
+  { periode }: ShownPeriod,
+  steps: NextSteps,
+): NextSteps {
+  const tahap = findOpened(state, periode)
+  if (tahap === undefined || reported.size === 0 || steps.hint === undefined) return steps
+  const lines = [...listLines(state.anggaran, narrowState(state, reported).signed, tahap).values()]
+  const jumlah = lines.filter(({ individu_id }) => reported.has(individu_id)).length
+  if (jumlah === 0) return steps
+  return { ...steps, notes: [...(steps.notes ?? []), say('salur.langkah.dilaporkan', { jumlah })] }
 }
 
 /** "Rp300.000 per keluarga per tahap · SK 141/1/2026 · Dana Desa · Pondok Rajeg". */

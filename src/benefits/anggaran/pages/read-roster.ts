@@ -5,7 +5,7 @@ import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import { type Nama, holderOfNama } from '../../../core/kepesertaan/keputusan.ts'
 import { PAYEE_AGE } from '../../../core/penduduk/penerima.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
-import { type PayeeGroup, readPayeeGroups } from '../../pembayaran/public.ts'
+import { findGoneReports, type PayeeGroup, readPayeeGroups } from '../../pembayaran/public.ts'
 import { HINT_KEY } from '../checks/hints.ts'
 import type { State } from '../own-anggaran.ts'
 
@@ -19,6 +19,8 @@ export interface Roster {
   unnamed: readonly string[]
   /** Of those named, who has died or moved away. */
   gone: ReadonlySet<string>
+  /** Of those named, whose death or move is reported and not confirmed. */
+  reported: ReadonlySet<string>
   /** Whose own record may decide how or whether they are paid. */
   unusual: ReadonlySet<string>
   /** Who may be too young to be paid without a guardian. */
@@ -62,11 +64,13 @@ export async function readRoster(act: Act, { anggaran, signed, frozen, draft }: 
   const named = split('named')
   const keys = split('keys')
   const versions = split('changed').map((one) => one.split(':'))
+  const reports = await findGoneReports(act, { kode_kabkota, individuIds: named })
   return {
     rowsOf,
     named,
     unnamed: named.length === rowsOf.size ? [] : [...new Set(rowsOf.keys()).difference(new Set(named))],
     gone: new Set(split('gone')),
+    reported: new Set(reports.keys()),
     unusual: new Set(split('unusual')),
     young: split('young'),
     changed: new Map(versions.map(([id = '', versi]) => [id, Number(versi)])),

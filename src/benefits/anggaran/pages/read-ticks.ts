@@ -10,7 +10,13 @@ import { isDue, type Payable, readPayout } from '../read-payable.ts'
 import { formatOwnRounds, type Joined, joinLines, type Span } from '../joint-rounds.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { findPayment, formatHandover, formatStanding, listNamed, sumToTick } from '../say-payable.ts'
-import { findCollectors, formatRupiah } from '../../pembayaran/public.ts'
+import {
+  findCollectors,
+  findGoneReports,
+  formatGoneReport,
+  formatRupiah,
+  type GoneReport,
+} from '../../pembayaran/public.ts'
 import { recordShown, type ShownName } from './read-names.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
 
@@ -29,6 +35,8 @@ export interface TickRow extends ShownName {
   key: string
   /** "Tick all" includes it. */
   isUsual: boolean
+  /** Reported dead or gone, and not confirmed. */
+  isReported?: true
   /** Of its payment. */
   tanggal: string | undefined
   collector: string | undefined
@@ -76,6 +84,10 @@ export async function readTicks(act: Act, state: State, span: Span, asked: Ticks
     act,
     named.filter(isOpen).map(([{ signed }]) => signed.individu_id),
   )
+  const gone = await findGoneReports(act, {
+    kode_kabkota: anggaran.kode_kabkota,
+    individuIds: shown.map(([{ signed }]) => signed.individu_id),
+  })
   const rowOf = (row: Joined): TickRow =>
     showRow(
       state,
@@ -86,11 +98,20 @@ export async function readTicks(act: Act, state: State, span: Span, asked: Ticks
       formatInstructions(act, needs.of(row[0].signed.individu_id)),
     )
   return {
-    open: shown.filter(isOpen).map(rowOf),
-    done: shown.filter((one) => !isOpen(one)).map(rowOf),
+    open: shown.filter(isOpen).map((row) => markReported(rowOf(row), gone.get(row[0].signed.individu_id))),
+    done: shown
+      .filter((one) => !isOpen(one))
+      .map((row) => markReported(rowOf(row), gone.get(row[0].signed.individu_id))),
     hasMore: meant.length > end,
     isPrinted: !all.some(isDue),
   }
+}
+
+/** The report may be wrong, or a relative may have collected, so he can still be ticked by himself. */
+function markReported(row: TickRow, report: GoneReport | undefined): TickRow {
+  return report
+    ? { ...row, doubts: [formatGoneReport(report), ...row.doubts], isUsual: false, isReported: true }
+    : row
 }
 
 function isCash({ lewat }: Payable): boolean {

@@ -10,7 +10,7 @@ import { findNameable } from '../find-people.ts'
 import type { State } from '../own-anggaran.ts'
 import { type Roster, narrowState } from './read-roster.ts'
 
-export const NAME_FILTERS = ['draf', 'belum', 'temuan', 'pergi', 'berhenti'] as const
+export const NAME_FILTERS = ['draf', 'belum', 'temuan', 'dilaporkan', 'pergi', 'berhenti'] as const
 export const NAME_SORTS = ['nama', 'desa', 'diterima'] as const
 
 type Filter = (typeof NAME_FILTERS)[number]
@@ -126,6 +126,7 @@ function listFilters(act: Act, state: State, roster: Roster): Record<Filter, Set
     draf: new Set((frozen?.names ?? draft).map(({ individu_id }) => individu_id)),
     belum: having('belum'),
     temuan: having('temuan'),
+    dilaporkan: new Set(roster.reported).difference(berhenti),
     pergi: gone.difference(berhenti),
     berhenti,
   }

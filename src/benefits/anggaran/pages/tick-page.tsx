@@ -156,6 +156,9 @@ function TickForm(props: { rows: readonly TickRow[]; typed: Typed; isCorrection:
             </button>
           </p>
         )}
+        {!isCorrection && rows.some(({ isReported }) => isReported) && (
+          <p class="note">{say('salur.dilaporkan_pergi')}</p>
+        )}
         <ul class="named">
           {rows.map((row) => (
             <Row row={row} typed={typed} isOpen={isCorrection} />
