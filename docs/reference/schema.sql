@@ -4466,6 +4466,7 @@ create table pembayaran (
 create index pembayaran_berkas_id on pembayaran (berkas_id);
 create index pembayaran_diubah on pembayaran (kode_kabkota) where ((not berlaku) or (meralat is not null));
 create index pembayaran_individu_id on pembayaran (individu_id, tanggal) where (individu_id is not null);
+create index pembayaran_kabar on pembayaran (kode_kabkota) where (keadaan = any (array['exclude_meninggal', 'lain']));
 create index pembayaran_keluarga_id on pembayaran (keluarga_id, tanggal) where (keluarga_id is not null);
 create index pembayaran_menunggu on pembayaran (kode_kabkota) where ((putusan_susulan = 'menunggu')
     and (keadaan = any (array['gagal_omspan', 'dikembalikan'])));
