@@ -102,6 +102,7 @@ async function tryOut(
 
 const TEXTS: Readonly<Record<string, readonly string[]>> = {
   nik: ['3201015507500001', '3201015507500002'],
+  nik_anggota: ['3201014207800071', '3201014207800072'],
   no_kk: ['3201010101100001', '3201010101100002'],
   telepon: ['081234567890', '081234567891'],
 }

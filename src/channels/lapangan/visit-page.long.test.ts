@@ -163,8 +163,8 @@ test('a protected person is visited by the same form, which names nobody and kee
 })
 
 test('the released versions of the instrument are as they were released', () => {
-  const marks = [1, 2, 3].map((versi) => hash('sha256', JSON.stringify(findInstrumen(versi))).slice(0, 16))
-  assert.deepEqual(marks, ['e6ca724b9147fac4', 'e1b1108f1a877b10', 'a76084256c0e34b7'])
+  const marks = [1, 2, 3, 4].map((versi) => hash('sha256', JSON.stringify(findInstrumen(versi))).slice(0, 16))
+  assert.deepEqual(marks, ['e6ca724b9147fac4', 'e1b1108f1a877b10', 'a76084256c0e34b7', 'a8e3fc296bcde66d'])
 })
 
 test('the same page lists the people of a disaster and shows their tickets', async () => {

@@ -41,6 +41,7 @@ const PARTS: Readonly<Record<string, string>> = {
   anggota: 'Anggota keluarga',
   pekerjaan: 'Pekerjaan atau pendidikan',
   kelas: 'Kelas',
+  nik: 'NIK',
   kesehatan: 'Kesulitan dan kesehatan',
 }
 const RAW_CHARACTERS = 8_000

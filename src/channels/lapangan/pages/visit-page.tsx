@@ -3,7 +3,13 @@ import { kodeOf } from '../../../platform/lib/uuid.ts'
 import type { Shown } from '../../../platform/http/add-page.ts'
 import { type Fault, isAsked, tellAnswer } from '../../../fieldwork/kiriman/instrumen/check-answers.ts'
 import type { NewTugas } from '../../../fieldwork/kiriman/tugas/describe-families.ts'
-import type { Blok, Jawaban, Pilihan, Soal } from '../../../fieldwork/kiriman/instrumen/instrumen.ts'
+import {
+  type Blok,
+  type Jawaban,
+  MEMBER_NIK,
+  type Pilihan,
+  type Soal,
+} from '../../../fieldwork/kiriman/instrumen/instrumen.ts'
 import { NONE, rowsOf, type Typed, typedTexts } from '../../../fieldwork/kiriman/instrumen/read-form.ts'
 import { Saved, Whereabouts } from './route-page.tsx'
 import { listYesNo } from './sheet.tsx'
@@ -162,18 +168,22 @@ function Member({
     const nilai = facts[soal.nama]
     return nilai === undefined ? [] : [(soal.nama === 'kelas' ? 'kelas ' : '') + tellAnswer(soal, nilai)]
   })
+  const asked = blok.soal.filter(
+    (soal) => mayBeAsked(blok, soal, { individu_id }) && !known?.lewati?.includes(soal.nama),
+  )
+  const missing = known && asked.includes(MEMBER_NIK) && 'NIK belum tercatat'
   return (
     <details open={isTouched(form, at)}>
       <summary>
         {known?.nama ?? kodeOf(individu_id)}{' '}
-        <span class="dim">{['tinggal bersama', known?.keterangan, ...said].filter(Boolean).join(', ')}</span>
+        <span class="dim">
+          {['tinggal bersama', known?.keterangan, ...said, missing].filter(Boolean).join(', ')}
+        </span>
       </summary>
       <input type="hidden" name={`${at}individu_id`} value={individu_id} />
-      {blok.soal
-        .filter((soal) => mayBeAsked(blok, soal, { individu_id }))
-        .map((soal) => (
-          <Field soal={soal} at={at} known={facts} form={form} />
-        ))}
+      {asked.map((soal) => (
+        <Field soal={soal} at={at} known={facts} form={form} />
+      ))}
     </details>
   )
 }
@@ -345,7 +355,7 @@ function Control({ soal, name, form, isInLabel = false }: ControlProps) {
       </select>
     )
   if (soal.jenis === 'tanggal') return <input {...same} type="date" value={value} />
-  if (soal.jenis === 'angka' || soal.nama === 'nik')
+  if (soal.jenis === 'angka' || soal.nama.startsWith('nik'))
     return <input {...same} type="text" inputMode="numeric" value={value} />
   if ((soal.batas?.[1] ?? 0) > LINE_CHARACTERS) return <textarea {...same} rows={2} value={value} />
   // the style sheet shows the next row of a list when this one has a name

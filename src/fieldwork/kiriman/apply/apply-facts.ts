@@ -2,6 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
 import { KRITERIA_262, tickedKriteria } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { hasNik } from '../../../core/penduduk/ubahan/ubahan.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { recordHunian262 } from '../../../core/penduduk/hunian/record-hunian.ts'
 import { DWELLING } from '../../../core/penduduk/hunian/rumah.ts'
@@ -13,7 +14,7 @@ import { attemptBagian, type Bagian } from '../bagian.ts'
 import type { About } from '../find-about.ts'
 import { answersOf, findHomes, findMembers } from '../find-known.ts'
 import { NEEDS_ANSWERS } from '../instrumen/instrumen-akomodasi.ts'
-import type { Jawaban } from '../instrumen/instrumen.ts'
+import { type Jawaban, MEMBER_NIK } from '../instrumen/instrumen.ts'
 import type { KirimanRow } from '../kiriman-store.ts'
 import { isFinding } from '../findings/open-findings.ts'
 import type { Kiriman } from '../protocol.ts'
@@ -84,7 +85,7 @@ async function applyDwelling(
   return [await attemptBagian(act, 'rumah', () => recordHunian262(act, [hunian]))]
 }
 
-/** A member's job, schooling and health, where they differ from the register's. */
+/** A member's missing NIK, and the job, schooling and health, where they differ from the register's. */
 export async function applyMember(
   act: Act,
   seen: Seen,
@@ -100,6 +101,17 @@ export async function applyMember(
     return { peristiwa_id: uuidFrom(terima_id, kunci), individu_id, mulai, bukti }
   }
   const bagian: Bagian[] = []
+  const nik = textOf(answers, MEMBER_NIK.nama)
+  if (nik !== undefined && nik !== fakta.nik) {
+    const kunci = `nik/${individu_id}`
+    const input = { ...inputOf(kunci), nik, menurut: 'kunjungan' }
+    // also a verifikator who applies held work must not replace a NIK in passing
+    bagian.push(
+      hasNik(fakta)
+        ? { kunci, sebab: 'individu.perlu_verifikator' }
+        : await attemptBagian(act, kunci, () => correctIndividu.call(act, input)),
+    )
+  }
   const changed = ['pekerjaan', 'pendidikan'].filter(differs)
   if (changed.length > 0) {
     const kunci = `pekerjaan/${individu_id}`

@@ -5,7 +5,7 @@ import { insertTemuan, type TemuanContent, type TitikRumah } from '../../../bene
 import { isTitik, tellAnswer } from '../instrumen/check-answers.ts'
 import type { About } from '../find-about.ts'
 import { NEEDS_ANSWERS } from '../instrumen/instrumen-akomodasi.ts'
-import type { Jawaban, Soal } from '../instrumen/instrumen.ts'
+import { type Jawaban, MEMBER_NIK, type Soal } from '../instrumen/instrumen.ts'
 import type { KirimanRow } from '../kiriman-store.ts'
 import { type Read, textOf } from '../read-kiriman.ts'
 
@@ -28,8 +28,10 @@ export async function recordTemuan(
   // the criteria of work that was taken stand in the register, or are compared blindly
   const hidden: readonly string[] = lampiran === null ? [...APART, ...KRITERIA_262, 'setuju'] : APART
   const shown = questions(false).filter(({ nama }) => !hidden.includes(nama))
-  // needs have their own record, which fewer people read
-  const personal = questions(true).filter(({ nama }) => !NEEDS_ANSWERS.includes(nama))
+  // needs and NIKs have their own record, which fewer people read
+  const personal = questions(true).filter(
+    ({ nama }) => !NEEDS_ANSWERS.includes(nama) && nama !== MEMBER_NIK.nama,
+  )
   const members = anggota.flatMap((one) => {
     const individu_id = textOf(one, 'individu_id')
     return individu_id === undefined ? [] : [[individu_id, tellAll(personal, one)] as const]

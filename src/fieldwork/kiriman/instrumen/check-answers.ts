@@ -176,7 +176,7 @@ function findFault(
           typeof nilai === 'string' && PHONE.test(nilai.replace(/[\s.-]/g, '')),
           'Tulis nomornya, misalnya 0812 3456 7890, atau kosongkan.',
         )
-      if (nama === 'nik' || nama === 'no_kk')
+      if (nama.startsWith('nik') || nama === 'no_kk')
         return unless(typeof nilai === 'string' && NIK.test(nilai), 'Tulis 16 angkanya, atau kosongkan.')
       if (typeof nilai !== 'string' || !isBetween(nilai.length, batas))
         return `Tulis ${batas.join(' sampai ')} huruf.`

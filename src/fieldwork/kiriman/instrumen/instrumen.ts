@@ -521,14 +521,29 @@ const WITH_NEEDS: Readonly<Record<string, readonly Blok[]>> = {
   siapa: [WHO_WITH_CHILD],
 }
 
-/** What new visits ask. */
-export const INSTRUMEN: Instrumen = {
+const FOURTH: Instrumen = {
   versi: 4,
   blok: THIRD.blok.flatMap((blok) => (blok.untuk.includes('kunjungan') && WITH_NEEDS[blok.nama]) || [blok]),
 }
 
+/** Of a known member. A task skips it for those whose NIK the register has. */
+export const MEMBER_NIK: Soal = {
+  nama: 'nik_anggota',
+  teks: 'NIK, bila belum tercatat',
+  petunjuk: 'Salin dari KTP atau KK. Boleh kosong.',
+  jenis: 'teks',
+  batas: [16, 16],
+  jika: { keberadaan: ['tinggal'] },
+}
+
+/** What new visits ask. */
+export const INSTRUMEN: Instrumen = {
+  versi: 5,
+  blok: FOURTH.blok.map((blok) => (blok === MEMBERS ? { ...blok, soal: [...blok.soal, MEMBER_NIK] } : blok)),
+}
+
 /** A released version is never changed or removed: phones still hold work that was answered by it. */
-const VERSIONS: readonly Instrumen[] = [FIRST, SECOND, THIRD, INSTRUMEN]
+const VERSIONS: readonly Instrumen[] = [FIRST, SECOND, THIRD, FOURTH, INSTRUMEN]
 
 export function findInstrumen(versi: number): Instrumen | undefined {
   return VERSIONS.find((one) => one.versi === versi)

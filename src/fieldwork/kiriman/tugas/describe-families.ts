@@ -6,6 +6,7 @@ import { type IndividuVersi, shownName } from '../../../core/penduduk/individu.t
 import { takesNoCalls } from '../../../core/penduduk/akomodasi/akomodasi.ts'
 import { mayBeMother } from '../../../core/penduduk/kehamilan.ts'
 import { tellHubungan } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { hasNik } from '../../../core/penduduk/ubahan/ubahan.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
@@ -16,7 +17,7 @@ import { blocksFor, findFaults } from '../instrumen/check-answers.ts'
 import { describeNeeds, readWishes } from './describe-needs.ts'
 import type { Family } from './find-families.ts'
 import { answersOf, findHomes, findMembers } from '../find-known.ts'
-import { INSTRUMEN, type Jawaban, type Titik } from '../instrumen/instrumen.ts'
+import { INSTRUMEN, type Jawaban, MEMBER_NIK, type Titik } from '../instrumen/instrumen.ts'
 import type { Tugas } from '../protocol.ts'
 import { hasTujuan } from '../roles.ts'
 
@@ -141,6 +142,7 @@ function describeMember(
   const skipped = [
     ...(mayBeMother(fakta, hari) ? [] : ['hamil_bulan']),
     ...((years ?? 0) >= ADULT_YEARS ? ['kesulitan_anak'] : []),
+    ...(hasNik(fakta) ? [MEMBER_NIK.nama] : []),
   ]
   const awal = isVisit ? answersOf(fakta, hari) : {}
   return { individu_id, nama: shownName(fakta), keterangan, awal, lewati: isVisit ? skipped : [] }

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { isAsked, MOST_MEMBERS } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
-import type { Jawaban } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
+import { type Jawaban, MEMBER_NIK, type Soal } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
 import { withAnswer } from '../draft.ts'
 import { Answers, type BlockProps } from './block.tsx'
 import { Question } from './question.tsx'
@@ -32,7 +32,8 @@ function Member({ n, blok, editor: { draft, change }, faults }: Omit<BlockProps,
   const known = draft.tugas.anggota.find(({ individu_id }) => individu_id === own.individu_id)
   const same: Jawaban = known ? { individu_id: known.individu_id, keberadaan: 'tinggal', ...known.awal } : {}
   const isAnswered = Object.keys(own).length > 1
-  const isSame = isAnswered && blok.soal.every(({ nama }) => own[nama] === same[nama])
+  const isNik = ({ nama }: Soal): boolean => nama === MEMBER_NIK.nama
+  const isSame = isAnswered && blok.soal.every((soal) => isNik(soal) || own[soal.nama] === same[soal.nama])
   const [isEditing, setEditing] = useState(isAnswered && !isSame)
   const set = (how: (one: Jawaban) => Jawaban) =>
     change(({ anggota }) => ({ anggota: anggota.map((one, at) => (at === n ? how(one) : one)) }))
@@ -46,7 +47,17 @@ function Member({ n, blok, editor: { draft, change }, faults }: Omit<BlockProps,
   }
   const place = `anggota.${n}.`
   const hasFault = faults.some(({ tempat }) => tempat.startsWith(place))
-  const asked = blok.soal.filter((soal) => isAsked(soal, own))
+  const asked = blok.soal.filter((soal) => isAsked(soal, own) && !known?.lewati?.includes(soal.nama))
+  const ask = (soal: Soal) => (
+    <Question
+      key={soal.nama}
+      id={place + soal.nama}
+      soal={soal}
+      nilai={own[soal.nama]}
+      faults={faults}
+      onAnswer={(nilai) => set((one) => withAnswer(one, soal.nama, nilai))}
+    />
+  )
   return (
     <section class="card">
       <h2>{known?.nama ?? `Orang ke-${n + 1}`}</h2>
@@ -56,25 +67,17 @@ function Member({ n, blok, editor: { draft, change }, faults }: Omit<BlockProps,
           <Answers blok={blok} jawaban={same} />
           {hasFault && <p class="note bad fault">Belum dijawab.</p>}
           <div class="pair">
-            <button type="button" aria-pressed={isSame} onClick={() => set(() => same)}>
+            <button type="button" aria-pressed={isSame} onClick={() => isSame || set(() => same)}>
               Masih sama
             </button>
             <button type="button" onClick={edit}>
               Ubah
             </button>
           </div>
+          {asked.filter(isNik).map(ask)}
         </>
       ) : (
-        asked.map((soal) => (
-          <Question
-            key={soal.nama}
-            id={place + soal.nama}
-            soal={soal}
-            nilai={own[soal.nama]}
-            faults={faults}
-            onAnswer={(nilai) => set((one) => withAnswer(one, soal.nama, nilai))}
-          />
-        ))
+        asked.map(ask)
       )}
       {own.individu_id === undefined && (
         <button type="button" class="plain" onClick={remove}>

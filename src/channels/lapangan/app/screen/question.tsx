@@ -123,5 +123,7 @@ function Typed({ id, soal, nilai, onAnswer }: InputProps) {
   }
   if (!isNumber && (soal.batas?.[1] ?? 0) > ONE_LINE) return <textarea rows={3} {...shared} />
   if (soal.jenis === 'tanggal') return <input type="date" {...shared} />
-  return <input type="text" inputMode={isNumber || soal.nama === 'nik' ? 'numeric' : 'text'} {...shared} />
+  return (
+    <input type="text" inputMode={isNumber || soal.nama.startsWith('nik') ? 'numeric' : 'text'} {...shared} />
+  )
 }
