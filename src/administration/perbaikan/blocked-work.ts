@@ -4,20 +4,34 @@ import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { byDue } from '../../core/work/read-work.ts'
 import { defineWork, type Work, type WorkItem } from '../../core/work/work.ts'
 import { BOARD } from './board-store.ts'
-import { type BlockedPerson, findBlocked } from './find-blocked.ts'
+import { type BlockedPerson, findBlocked, hrefOfReferral } from './find-blocked.ts'
 
-/** Missing NIKs and findings of registers that hold up a payment or a proposal. All are read, however many. */
+/**
+ * Missing NIKs and findings of registers that hold up a payment or a proposal. All are read, however many. The village
+ * meets the family, so it is asked for a missing NIK at once; the referral that it opens then takes the task's place.
+ */
 export const blockedAidWork: Work = defineWork('terhalang', {
   cost: { kind: 'identitas', class: 'task', unit: 'family', minutes: 5 },
-  owners: ['verifikator'],
+  owners: ['verifikator', 'operator_desa'],
   whenLate: ['kepala_opd'],
   href: BOARD,
   waiting: async (act) =>
-    (await readDecisions(act))
-      .filter((people) => people.length === 1)
-      .flat()
-      .map(({ due, individu_id, href }) => ({ due, individu_id, href })),
+    pickSingle(act, await readDecisions(act)).map(({ due, individu_id, href }) => ({
+      due,
+      individu_id,
+      href,
+    })),
 })
+
+function pickSingle({ actor }: Act, found: readonly BlockedPerson[][]): BlockedPerson[] {
+  if (actor.peran !== 'operator_desa') return found.filter((people) => people.length === 1).flat()
+  const isOwn = ({ kode_desa }: BlockedPerson): boolean =>
+    actor.tugas.some((kode) => kode_desa.startsWith(kode))
+  return found
+    .flat()
+    .filter((one) => one.needsReferral && isOwn(one))
+    .map((one) => ({ ...one, href: hrefOfReferral(one.individu_id) }))
+}
 
 /** All who need only a referral are one decision, if they are several. It is due with the first of them. */
 export const blockedBatchWork: Work = defineWork('terhalang_rujuk', {

@@ -9,6 +9,8 @@ import { BOARD } from './board-store.ts'
 import { findDoubles } from './find-doubles.ts'
 import { type Among, findUnpaid } from './find-unpaid.ts'
 import { linesInForceSql } from '../../core/kepesertaan/ask/list-lines.ts'
+import { lastPayeeBirth } from '../../core/penduduk/penerima.ts'
+import { periodeOf } from '../../core/periode/wib.ts'
 import { findLists } from '../../core/kepesertaan/receives.ts'
 
 const DUE_DAYS = 30
@@ -34,7 +36,7 @@ interface Faulty {
   kode: readonly string[]
   isPlain: boolean
   lacksNik: boolean
-  /** Nobody who could be paid for the family has a NIK, or is being helped to get one. */
+  /** Nobody who could be paid for the family has a NIK, or is being helped to get one. A child is not paid for an adult. */
   lacksPayee: boolean
   /** When they were both here and listed. */
   since: Date
@@ -68,7 +70,9 @@ export async function findBlocked(
   )
   // one NIK is enough to pay a family
   const matters = Map.groupBy(blocked, (one) => (one.lacksPayee && !one.tenggat ? one.keluarga_id : one))
-  const people = [...matters.values()].flatMap((members) => members.slice(0, 1))
+  const people = [...matters.values()].flatMap(
+    (members) => members.find((one) => unpaid.get(one.individu_id)?.isPayee) ?? members.slice(0, 1),
+  )
   const lacksOnlyNik = (one: Faulty): boolean =>
     one.lacksNik &&
     one.isPlain &&
@@ -96,9 +100,11 @@ export async function findBlocked(
 /** The village sees an ordinary referral, so none is offered for somebody protected. */
 function hrefOf({ individu_id, kode, isPlain }: Faulty): string {
   if (!isPlain) return `/petugas/individu/${individu_id}`
-  return kode.length > 0
-    ? `${BOARD}/${individu_id}`
-    : `/petugas/rujukan/openRujukan?individu_id=${individu_id}`
+  return kode.length > 0 ? `${BOARD}/${individu_id}` : hrefOfReferral(individu_id)
+}
+
+export function hrefOfReferral(individu_id: string): string {
+  return `/petugas/rujukan/openRujukan?individu_id=${individu_id}`
 }
 
 /** Among these people, these families, and those whose proposal waits for a repair. Heads first. */
@@ -114,6 +120,7 @@ async function findFaulty(
   const first = sql`select individu_id ${held} limit 1`
   // the statement below is dear to plan, and a province asks for each of its regencies
   if (people.length + families.length === 0 && (await first.execute(act.tx)).rows.length === 0) return []
+  const lastAdultBirth = lastPayeeBirth(periodeOf(act.now))
   const { rows } = await sql<Faulty>`
     with tertahan as (select individu_id, min(tenggat) as tenggat ${held} group by individu_id),
     keliru as materialized (
@@ -134,6 +141,7 @@ async function findFaulty(
         select true from anggota_keluarga m join individu o using (individu_id, kode_kabkota)
         where m.keluarga_id = a.keluarga_id and m.${here} and m.sampai is null and o.status_hidup = 'hidup'
           and (o.terdaftar_sejak is not null or i.terdaftar_sejak is null)
+          and (o.tanggal_lahir is null or o.tanggal_lahir <= ${lastAdultBirth}::date or i.tanggal_lahir > ${lastAdultBirth}::date)
           and (o.nik_bi is not null or (select true from perkara r
             where r.individu_id = o.individu_id and r.${here} and r.jenis = 'rujukan' and r.tenggat is not null limit 1))
         limit 1) is null as "lacksPayee"

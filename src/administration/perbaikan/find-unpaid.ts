@@ -2,16 +2,18 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { uuidArray } from '../../platform/db/statements/by-ids.ts'
 import { createBacklogCache } from '../../core/work/backlog.ts'
-import { findReceives, type OwnList } from '../../core/kepesertaan/receives.ts'
+import { findReceives, type OwnList, type Receives } from '../../core/kepesertaan/receives.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga/keluarga.ts'
 import { findPenerima, lastPayeeBirth } from '../../core/penduduk/penerima.ts'
+import { FOR_PEOPLE } from '../../core/aturan/load-programs.ts'
+import { isPaidByNik } from '../../core/aturan/paid-by-nik.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { LACKS_NIK } from '../../records/padan/public.ts'
 
-/** Somebody without a NIK, in an aided family whose payment may depend on it. */
+/** Somebody without a NIK, on whom their own or their family's payment may depend. */
 export interface Unpaid {
   individu_id: string
-  /** Recorded aid is paid to them, whoever else in the family has a NIK. */
+  /** Aid is paid to them, whoever else in the family has a NIK. */
   isPayee: boolean
 }
 
@@ -30,9 +32,13 @@ export async function findUnpaid(
 ): Promise<Unpaid[]> {
   const known = among === 'recent' ? lastFound.get(act, kode_kabkota) : undefined
   const members = await findPossiblePayees(act, kode_kabkota, known)
-  const unpaid = await keepAided(act, kode_kabkota, lists, members)
+  const people = await findPeopleWithoutNik(act, kode_kabkota, known)
+  const unpaid = [
+    ...(await keepAided(act, kode_kabkota, lists, members)),
+    ...(await keepPaidThemselves(act, kode_kabkota, lists, people)),
+  ]
   const value = unpaid.map((one) => one.individu_id)
-  if (!known) lastFound.set(act, { value, rows: members.length }, kode_kabkota)
+  if (!known) lastFound.set(act, { value, rows: people.length }, kode_kabkota)
   return unpaid
 }
 
@@ -51,12 +57,44 @@ async function keepAided(
   // an own list has chosen its payee by its own rules
   const recorded = new Set(aid.flatMap((one) => (one.penerima_id ? [] : (one.keluarga_id ?? []))))
   const payees = await findPenerima(act, [...recorded])
+  const listed = new Set(aid.filter(({ program }) => isPaidByNik(program)).map((one) => one.penerima_id))
   return members
     .filter((one) => aided.has(one.keluarga_id))
     .map(({ individu_id, keluarga_id }) => ({
       individu_id,
-      isPayee: payees.get(keluarga_id)?.individu_id === individu_id,
+      isPayee: listed.has(individu_id) || payees.get(keluarga_id)?.individu_id === individu_id,
     }))
+}
+
+/** A pupil is paid under his own NIK, whoever heads his family. */
+async function keepPaidThemselves(
+  act: Act,
+  kode_kabkota: string,
+  lists: readonly OwnList[],
+  people: readonly Member[],
+): Promise<Unpaid[]> {
+  if (people.length === 0) return []
+  const individuIds = people.map((one) => one.individu_id)
+  const keluargaIds = [...new Set(people.map((one) => one.keluarga_id))]
+  const aid: Receives[] = []
+  for (const program of new Set(FOR_PEOPLE.filter(isPaidByNik)))
+    aid.push(...(await findReceives(act, { kode_kabkota, program, individuIds, keluargaIds, lists })))
+  return aid.flatMap(({ status, individu_id }) =>
+    status === 'ikut' && individu_id ? [{ individu_id, isPayee: true }] : [],
+  )
+}
+
+async function findPeopleWithoutNik(
+  { tx }: Act,
+  kode_kabkota: string,
+  only: readonly string[] | undefined,
+): Promise<Member[]> {
+  const { rows } = await sql<Member>`
+    select i.individu_id, coalesce(a.keluarga_id, i.individu_id) as keluarga_id from individu i
+    left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
+    where i.kode_kabkota = ${kode_kabkota} and ${LACKS_NIK} and i.status_hidup = 'hidup' and i.digabung_ke is null
+      ${only ? sql`and i.individu_id = any (${uuidArray(only)})` : sql``}`.execute(tx)
+  return rows
 }
 
 /** Most people without a NIK live with a head who has one and is paid, so nothing more is read about them. */

@@ -1,7 +1,8 @@
+import { randomUUID } from 'node:crypto'
 import { fieldsOf } from '../files/impor.ts'
 import { BUKTI } from '../years/life-events.ts'
 import { HOME } from '../years/story.ts'
-import { getRow, type Handler, linkedId } from './world.ts'
+import { getRow, type Handler, linkedId, OPERATOR } from './world.ts'
 
 const judgePair: Handler = async (world, nama, matter) => {
   const pasangan_id = linkedId(matter)
@@ -40,6 +41,10 @@ export const FILE_HANDLERS: Readonly<Record<string, Handler>> = {
   },
   terhalang(world, nama, matter) {
     if (matter.href.startsWith('/petugas/telaah/')) return judgePair(world, nama, matter)
+    if (nama === OPERATOR)
+      return world.office.post(nama, `perkara/${randomUUID()}/openRujukan`, {
+        individu_id: matter.individu_id,
+      })
     return world.office.post(nama, 'individu/correctIndividu', {
       individu_id: matter.individu_id,
       nik: world.residents.get(matter.individu_id ?? '')?.nik,
