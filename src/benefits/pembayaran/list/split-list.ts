@@ -5,6 +5,7 @@ import { findHeld } from '../held-places.ts'
 import type { ListAsk, Split, Written } from '../payees/recipients.ts'
 import { findKuasaOrAsked } from '../../../core/kepesertaan/payee/asked-delivery.ts'
 import { findRearranged } from '../handover.ts'
+import { findPayeesWithNewNik } from '../payees/find-new-nik.ts'
 import { findResumed, withhold, findDoubts } from '../withhold.ts'
 import { findTempat } from '../susulan/earlier-release.ts'
 import { deferMovers, listDeferred } from '../outage/deferred.ts'
@@ -36,7 +37,10 @@ export async function findSplit(act: Act, part: Part): Promise<Split> {
     ),
     withheld: await withhold(act, part, doubts),
     kuasa,
-    rearranged: await findRearranged(act, part, kuasa),
+    rearranged: new Set([
+      ...(await findRearranged(act, part, kuasa)),
+      ...(await findPayeesWithNewNik(act, part)),
+    ]),
   }
 }
 

@@ -61,7 +61,7 @@ export interface Split {
   returned: ReadonlySet<string>
   /** Neither pays these. */
   withheld: ReadonlyMap<string, Withheld>
-  /** By payee; and those whose handover has changed. */
+  /** By payee; and those whose handover has changed, or who have got a NIK. */
   kuasa: ReadonlyMap<string, Kuasa>
   rearranged: ReadonlySet<string>
 }
