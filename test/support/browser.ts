@@ -104,7 +104,7 @@ export async function answerQuestions(reader: Reader, isi: FormAnswers): Promise
 
 /** The links of the list of answers to the questions that are not asked on the way. */
 const OPTIONAL = /href="([^"]*\/usul\/(bukti))"/g
-const SKIPPABLE = ['akomodasi', 'kesulitan', 'kepala']
+const SKIPPABLE = ['akomodasi', 'kesulitan', 'kepala', 'nik_kepala']
 
 /** Opens the page of a case with ticket and PIN, and gives access to its forms. */
 export async function openCase(

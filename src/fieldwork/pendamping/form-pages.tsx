@@ -242,6 +242,7 @@ function FamilySection(props: Section) {
 
 function HeadSection({ context, isian }: IsianProps): VNode {
   const { judul, petunjuk, isian: fields, pilihan } = wordsIn(context.bahasa).usul.pertanyaan.kepala
+  const nik = wordsIn(context.bahasa).usul.pertanyaan.nik_kepala
   return (
     <>
       <Radios
@@ -258,6 +259,14 @@ function HeadSection({ context, isian }: IsianProps): VNode {
         name="nama_kepala"
         label={{ children: fields.nama_kepala.label, classes: 'govuk-label--s' }}
         value={isian?.nama_kepala}
+        autocomplete="off"
+        spellcheck={false}
+      />
+      <Input
+        name="nik_kepala"
+        label={{ children: nik.singkat, classes: 'govuk-label--s' }}
+        hint={{ text: nik.petunjuk }}
+        value={isian?.nik_kepala}
         autocomplete="off"
         spellcheck={false}
       />

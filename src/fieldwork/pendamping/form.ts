@@ -26,6 +26,7 @@ export const FORM_FIELDS = [
   'anggota_dibaca',
   'kepala',
   'nama_kepala',
+  'nik_kepala',
   'akomodasi',
   'kesulitan',
   // no longer asked; a form of an earlier version may send it
@@ -102,7 +103,9 @@ export function readIsian(
 function readHead(isian: TypedForm): HeadAnswer {
   const kepala = HEADS.find((one) => one === isian.kepala)
   const nama_kepala = isian.nama_kepala?.trim().slice(0, MAX_NAMA)
-  return { ...(kepala && { kepala }), ...(nama_kepala && { nama_kepala }) }
+  // only an officer reads it, beside the card, so a slip of the pen holds nothing up
+  const nik_kepala = isian.nik_kepala?.trim().slice(0, MAX_NAMA)
+  return { ...(kepala && { kepala }), ...(nama_kepala && { nama_kepala }), ...(nik_kepala && { nik_kepala }) }
 }
 
 function textOf(typed: string | undefined): string | null {

@@ -189,10 +189,12 @@ function sayStatement(pendamping: Pendamping, input: NewClientCase): string {
       perkara: caseOf(pendamping, id),
     },
   })
-  const { kepala = '', nama_kepala = '' } = input
+  const { kepala = '', nama_kepala = '', nik_kepala } = input
   const hasHead = kepala !== '' || nama_kepala !== ''
+  const asked = { ...(hasHead && { tanya_kepala: 'ya' }), ...(nik_kepala && { ada_dewasa: 'ya' }) }
   const answers = {
-    ...(anggota && { keadaan: { keadaan: '', anggota, ...(hasHead && { tanya_kepala: 'ya' }) } }),
+    ...((anggota || nik_kepala) && { keadaan: { keadaan: '', anggota: anggota ?? '', ...asked } }),
+    ...(nik_kepala && { nik_kepala: { nik_kepala } }),
     ...(hasHead && { kepala: { kepala, nama_kepala } }),
     ...(kesulitan.length > 0 && { kesulitan: { kesulitan: kesulitan.join() } }),
   }

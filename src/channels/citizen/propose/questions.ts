@@ -31,7 +31,7 @@ import { sayAnggota } from '../../../core/penduduk/anggota/say-anggota.ts'
 import { readProtection, withProtection } from '../../../core/form/protection-question.ts'
 import { ASK_NEEDS } from '../../../core/form/need-question.ts'
 import { ELSEWHERE, readWays } from './meeting-ways.ts'
-import { HEADS, isHeadOpen } from '../../../core/penduduk/anggota/name-head.ts'
+import { HEADS, isHeadOpen, mayBeAdult } from '../../../core/penduduk/anggota/name-head.ts'
 
 export const FOR_WHOM = ['diri', 'keluarga', 'lain'] as const
 /** The programmes that people can ask for by name. A village chooses who gets its own aid in its meeting. */
@@ -186,6 +186,15 @@ const DETAILS: readonly Question[] = [
     read: (typed) =>
       together(readPicked(typed, 'kepala', HEADS, true), readTyped(typed, 'nama_kepala', MAX_NAMA)),
   },
+  {
+    // it stays in the statement: a stranger could type his own, so only an officer who sees the card records it
+    nama: 'nik_kepala',
+    isBeside: true,
+    mayBeSkipped: true,
+    kendali: [{ kendali: 'teks', isian: 'nik_kepala', angka: true }],
+    isAsked: (jawaban) => isUsulan(jawaban) && jawaban['keadaan']?.['ada_dewasa'] === 'ya',
+    read: (typed) => readSixteen(typed, 'nik_kepala', true),
+  },
   withProtection({
     nama: 'cara',
     kendali: [
@@ -286,9 +295,12 @@ function readFamily(typed: GivenAnswer, today: string): Reading {
   const unclear = readAnggotaLines(text, today).find((line) => line.jenis === 'ragu')
   if (unclear) return { galat: { anggota: { key: unclear.doubt, tertulis: unclear.typed } } }
   // ages depend on the day, which `isAsked` does not know
-  return isHeadOpen(readAnggota(text, today), today)
-    ? together(read, { jawaban: { tanya_kepala: 'ya' } })
-    : read
+  const anggota = readAnggota(text, today)
+  const jawaban = {
+    ...(isHeadOpen(anggota, today) && { tanya_kepala: 'ya' }),
+    ...(anggota.some((one) => mayBeAdult(one, today)) && { ada_dewasa: 'ya' }),
+  }
+  return together(read, { jawaban })
 }
 
 /** Who asks to be met elsewhere may be hiding, or may not: that is asked, and not guessed. */

@@ -10,6 +10,7 @@ export const HEADS = ['sendiri', 'pasangan', 'lain'] as const
 export interface HeadAnswer {
   kepala?: string
   nama_kepala?: string
+  nik_kepala?: string
 }
 
 const SPOUSES: readonly (number | null)[] = [HUBUNGAN.suami, HUBUNGAN.istri]
@@ -45,7 +46,7 @@ export function nameHead(
   }
 }
 
-function mayBeAdult({ tanggal_lahir, hubungan_keluarga }: Anggota, today: string): boolean {
+export function mayBeAdult({ tanggal_lahir, hubungan_keluarga }: Anggota, today: string): boolean {
   return tanggal_lahir === null ? !YOUNG.includes(hubungan_keluarga) : !isUnderAge(tanggal_lahir, today)
 }
 
