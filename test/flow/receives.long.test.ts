@@ -300,7 +300,7 @@ test('a proposal shows the recorded refusal with its reason, then the appeal, th
   assert.match(await read(), /Kementerian Sosial mengabulkannya\. Bantuan mengikuti daftar penerima/)
   assert.doesNotMatch(await read(), /Disetujui Kementerian|Tidak disetujui Kementerian|Menerima/)
   await desk.record(await desk.type(individu_id, 'PKH', 'menerima'))
-  assert.match(await read(), /PKH Menerima.*Disetujui Kementerian Sosial/)
+  assert.match(await read(), /PKH Ditetapkan, menunggu NIK.*Disetujui Kementerian Sosial/)
 })
 
 test('an approval that was taken back is no decision in the public figures', async () => {

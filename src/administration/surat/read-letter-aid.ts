@@ -5,6 +5,7 @@ import { findLocalAid, type LocalAid, pickRound } from '../../core/kepesertaan/l
 import { addPeriode, dateOf, periodeOf } from '../../core/periode/wib.ts'
 import { findRecordBulk, type Person } from '../../records/individu/public.ts'
 import {
+  findAwaitingNik,
   findHeld,
   findPassbook,
   findPayDays,
@@ -32,6 +33,7 @@ export interface LetterAid extends Aid {
   period: LedgerRow | undefined
   /** Its money is held back. The bank's words for why stay behind the key. */
   isHeld: boolean
+  awaitsNik: boolean
   notes: readonly AmountNote[]
   payDays: readonly PayDay[]
   /** The last day to contest a refusal, unless it is past. */
@@ -112,6 +114,7 @@ async function completeAid(
   const reports = ids.length > 0 ? await findPayments(act, { ids, kode_kabkota: person.kode_kabkota }) : []
   const said = family ? await withoutGonePayees(act, family, reports) : []
   const days = received.length > 0 ? await findPayDays(act, person.kode_kabkota, [person.individu_id]) : []
+  const awaitingNik = await findAwaitingNik(act, person, received)
   const completed: LetterAid[] = []
   for (const one of list) {
     const told = isRefused(one) && one.decided ? await findMonthTold(act, person, one.decided) : undefined
@@ -123,6 +126,7 @@ async function completeAid(
       owner: isOwnMatter(one) ? notice : null,
       period: ledger.find(({ months }) => months.includes(periodeOf(act.now))),
       isHeld: findHeld(payments, listBookRows(ledger, payments)) !== null,
+      awaitsNik: awaitingNik.has(one.program.program),
       notes: notesOf(one),
       payDays: days.filter(isOwn),
       until: until && until >= dateOf(act.now) ? until : null,

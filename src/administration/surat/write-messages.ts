@@ -201,9 +201,10 @@ export function sayReason(
 
 /** Whether the household gets a programme: how much and through whom, or why not. */
 export function writeAid(bahasa: Bahasa, aid: LetterAid): Message {
-  const { kasus, suratKabar } = wordsIn(bahasa)
+  const { kasus, saya, suratKabar } = wordsIn(bahasa)
   const { program, isReceiving, alasan, decided, until, notes, isHeld } = aid
-  const hasil = `${sayProgram(bahasa, program.program)}: ${kasus.bantuan[isReceiving ? 'terima' : 'belum']}`
+  const granted = aid.awaitsNik ? 'tungguNik' : 'terima'
+  const hasil = `${sayProgram(bahasa, program.program)}: ${kasus.bantuan[isReceiving ? granted : 'belum']}`
   const source = decided
     ? fill(suratKabar.daftar, { bulan: formatPeriode(bahasa, monthOf(decided.periode)) })
     : alasan === 'program.tercatat' && kasus.bantuan.tercatat
@@ -213,13 +214,16 @@ export function writeAid(bahasa: Bahasa, aid: LetterAid): Message {
       hasil: `${sayProgram(bahasa, program.program)}: ${formatText(bahasa, 'kasus.bantuan.kendala')}`,
       kata: suratKabar.tertahan,
     }
-  if (isReceiving)
+  if (isReceiving) {
+    const worth = writeWorth(bahasa, aid)
     return {
       ...NO_MESSAGE,
-      ...writeWorth(bahasa, aid),
+      ...worth,
+      ...(aid.awaitsNik && { kata: joinSentences(saya.tungguNik, worth.kata) }),
       hasil,
       alasan: joinSentences(source, formatAmountNotes(bahasa, notes)),
     }
+  }
   return {
     ...NO_MESSAGE,
     hasil,

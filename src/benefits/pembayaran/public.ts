@@ -16,6 +16,7 @@ export {
 } from './local-payments.ts'
 export { formatPayments, lookPayments } from './look-payments.ts'
 export { findPassbook, type LedgerRow, MONTHS_SHOWN } from './passbook.ts'
+export { findAwaitingNik } from './payees/awaiting-nik.ts'
 export { findPayments, type Payment } from './payment-store.ts'
 export type { Balance } from './susulan/balance.ts'
 export { lookUndecided } from './susulan/look-susulan.ts'

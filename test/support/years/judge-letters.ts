@@ -30,7 +30,9 @@ export function readRupiah(text: string | undefined): number | null {
 export function* judgeLetter(letter: string, expect: Expect): Generator<string> {
   for (const program of PROGRAMS) {
     const { places, mayHide, owed, isHeld } = expect(program)
-    const said = new RegExp(`\\(${program}\\): Menerima (.*?)Dibayar`).exec(letter)?.[1]
+    const said = new RegExp(`\\(${program}\\): (?:Menerima|Ditetapkan, menunggu NIK) (.*?)Dibayar`).exec(
+      letter,
+    )?.[1]
     if (places.length === 0) continue
     if (isHeld) {
       if (!letter.includes(`(${program}): Ada kendala`))
@@ -52,7 +54,7 @@ const INSTALMENTS: Record<Program, number> = { PKH: 4, BPNT: 1 }
 /** The reply to STATUS has what a period is owed, or else one instalment of the ledger's rate. A held payment takes its room. */
 export function* judgeSms(reply: string, expect: Expect): Generator<string> {
   const [given = ''] = reply.split('Dibayar: ')
-  const hasRoom = PROGRAMS.every((one) => !expect(one).isHeld)
+  const hasRoom = PROGRAMS.every((one) => !expect(one).isHeld) && !reply.includes('dibayar setelah NIK')
   for (const program of PROGRAMS) {
     const { places, mayHide, owed } = expect(program)
     if (places.length === 0) continue
@@ -69,7 +71,7 @@ export function createLetterReader(office: Office): (reader: Person) => Promise<
   return async ({ nama, individu_id, family }) => {
     const [kode_kabkota, { periode }] = [regencyOf(family), office]
     const isHers = (sheet: string): boolean =>
-      new RegExp(`^Kabar untuk ${nama} .*: (Belum m|M)enerima`).test(sheet)
+      new RegExp(`^Kabar untuk ${nama} .*: ((Belum m|M)enerima|Ditetapkan)`).test(sheet)
     const stack = stacks.get(kode_kabkota + periode) ?? (await printAll(office, kode_kabkota))
     stacks.set(kode_kabkota + periode, stack)
     const own = stack.find(isHers)

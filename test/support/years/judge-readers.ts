@@ -116,7 +116,7 @@ export function createPageJudge(office: Office): (story: Story, family: Family) 
       story,
       family,
       'the citizen’s page',
-      PROGRAMS.filter((one) => / (Menerima|Ada kendala) /.test(cardOf(one))),
+      PROGRAMS.filter((one) => / (Menerima|Ada kendala|Ditetapkan, menunggu NIK) /.test(cardOf(one))),
     )
     for (const text of judgeBook(story, selectOwn(places, reader), page))
       noteFault(story, `the page of ${reader.nama} ${text}`)

@@ -155,6 +155,8 @@ export interface ShownAid extends Aid {
   ledger?: readonly LedgerRow[]
   former?: readonly FormerRow[]
   payDays?: readonly PayDay[]
+  /** It is granted, and whoever collects it has no NIK in the register. */
+  awaitsNik?: boolean
   /** This ticket reads no payment of it. */
   isPlaceOnly?: true
 }

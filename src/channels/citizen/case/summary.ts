@@ -34,6 +34,7 @@ export type Next =
   | { about: 'delivery' }
   | { about: 'reason' }
   | { about: 'guardian' }
+  | { about: 'nik' }
   | { about: 'nothing' }
 
 export function summarise(own: OwnCase): Summary {
@@ -110,7 +111,8 @@ function chooseNext(own: OwnCase, given: readonly Account[], held: readonly Paym
       )
     }),
     own.handover?.way === 'diminta' && { about: 'delivery' },
-    cash.length > 0 && !own.handover && { about: 'collect' },
+    cash.some(({ aid }) => !aid?.awaitsNik) && !own.handover && { about: 'collect' },
+    cash.some(({ aid }) => aid?.awaitsNik) && { about: 'nik' },
   ]
   return ranked.find(Boolean) || { about: 'nothing' }
 }

@@ -72,6 +72,7 @@ function limitAid(aid: ShownAid): ShownAid {
     isAsked: aid.isAsked,
     isProposed: aid.isProposed,
     ...(aid.insured && { insured: aid.insured }),
+    ...(isReceiving && aid.awaitsNik && { awaitsNik: true }),
     ...(aid.isPlaceOnly && { isPlaceOnly: true }),
     jumlah: isReceiving && program.komponen.length === 0 ? jumlah : null,
     alasan: alasan === 'program.berakhir' ? alasan : plain,

@@ -1,6 +1,7 @@
 import { wordsOfStatus } from '../../../../core/perkara/citizen/citizen-texts.ts'
 import { type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
 import { countSeptets, SMS_SEPTETS, toGsm7 } from '../../sms/gateway/gsm7.ts'
+import type { Account } from './account.ts'
 import type { OwnCase } from '../own-case.ts'
 import { formatPaymentDay, sayPaymentStatus } from '../words/payment-words.ts'
 import { type Summary, summarise } from '../summary.ts'
@@ -70,7 +71,7 @@ export function sayWhyUnpaid(bahasa: Bahasa, own: OwnCase): string | null {
   const said = [...listFlags(bahasa, summary), ...listFacts(bahasa, summary)].map(([whole]) => whole)
   const { next, paid, held, stops } = summary
   const hasDay = summary.gets?.some(({ payDays }) => payDays.length > 0)
-  const isExplained = held.length + stops.length > 0
+  const isExplained = held.length + stops.length > 0 || summary.gets?.some(isAwaitingNik)
   if ('party' in next) said.push(isExplained ? sayOwed(bahasa, next) : sayNext(bahasa, summary))
   else if (next.about === 'guardian') said.push(sayNext(bahasa, summary))
   else if (!isExplained && !hasDay && paid !== null && paid !== 'unknown')
@@ -89,7 +90,7 @@ function listTurn(bahasa: Bahasa, summary: Summary): string[] {
 }
 
 /** Each flag with its reason, and without. */
-function listFlags(bahasa: Bahasa, { held, stops, local }: Summary): string[][] {
+function listFlags(bahasa: Bahasa, { gets, held, stops, local }: Summary): string[][] {
   const { sms } = wordsIn(bahasa).saya
   const named = (program: string) => ({ program: sayShortProgram(bahasa, program, local) })
   return [
@@ -102,7 +103,19 @@ function listFlags(bahasa: Bahasa, { held, stops, local }: Summary): string[][] 
       const stopped = sayStopped(bahasa, one)
       return [`${stopped} ${quoted ?? kata}`, stopped]
     }),
+    ...(gets?.some(isAwaitingNik) ? [[fill(sms.tungguNik, { program: nameAwaiting(bahasa, gets) })]] : []),
   ]
+}
+
+function isAwaitingNik({ aid }: Account): boolean {
+  return aid?.awaitsNik === true
+}
+
+function nameAwaiting(bahasa: Bahasa, gets: readonly Account[]): string {
+  return gets
+    .filter(isAwaitingNik)
+    .map((one) => sayName(bahasa, one))
+    .join(', ')
 }
 
 /** Each fact in its wordings, the longest first. */
@@ -112,19 +125,21 @@ function listFacts(
 ): string[][] {
   const { sms } = wordsIn(bahasa).saya
   if (gets === null) return []
+  const payable = gets.filter((one) => !isAwaitingNik(one))
   const given = (['whole', 'isi', null] as const).map((part) => {
-    const named = gets.map((one) =>
+    const named = payable.map((one) =>
       `${sayName(bahasa, one)} ${(part && sayWorth(bahasa, one)?.[part]) ?? ''}`.trim(),
     )
     return fill(sms.dapat, { program: named.join(', ') })
   })
-  const none = held.length + stops.length > 0 ? [] : [[awaitsPayee ? sms.tungguDaftar : sms.belumAda]]
+  const none =
+    gets.length + held.length + stops.length > 0 ? [] : [[awaitsPayee ? sms.tungguDaftar : sms.belumAda]]
   const days = gets.flatMap((one) =>
     one.payDays.map((day) => [`${sayName(bahasa, one)}: ${sayPayDayBriefly(bahasa, day, 'jadwal')}`]),
   )
   const facts = [
     ...days,
-    ...(gets.length > 0 ? [given] : none),
+    ...(payable.length > 0 ? [given] : none),
     ...arrears.map((one) => [`${sayShortProgram(bahasa, one.program)}: ${sayArrear(bahasa, one)}`]),
   ]
   if (paid === null) return facts

@@ -6,6 +6,7 @@ import { dateOf, periodeOf } from '../../../../core/periode/wib.ts'
 import { findAskedPrograms, namesProgram, type Proposed } from '../../../../intake/usulan/public.ts'
 import { kelayakan, readKelayakan } from '../../../../benefits/kelayakan/public.ts'
 import {
+  findAwaitingNik,
   findFormerRows,
   findPassbook,
   findPayDays,
@@ -147,6 +148,7 @@ async function completeAid(
     tie.person,
     aid.list.filter(({ isReceiving }) => isReceiving),
   )
+  const awaitingNik = await findAwaitingNik(act, tie.person, aid.list)
   const list = aid.list.map((one) => {
     const whose = [...records, ...one.whose]
     const name = one.program.program
@@ -161,6 +163,7 @@ async function completeAid(
       ...one,
       payments: said.filter(isOwn),
       notes: notesOf(one),
+      awaitsNik: awaitingNik.has(name),
       payDays: payDays.filter(({ program }) => program === name),
       isAsked: asked.length > 0,
       isProposed: !one.isReceiving && (isUnlisted || asked.some(({ isOpen }) => isOpen)),

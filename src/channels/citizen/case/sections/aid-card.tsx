@@ -38,6 +38,7 @@ export function AidCard(props: Props): VNode {
         {sayName(bahasa, account)} <StateTag bahasa={bahasa} account={account} />
       </h2>
       {account.isGiven && <Worth {...props} />}
+      {account.isGiven && aid?.awaitsNik && <p>{wordsIn(bahasa).saya.tungguNik}</p>}
       {stops.map((stop) => (
         <p>
           {state !== (stop.isHeld ? 'kendala' : 'berhenti') && `${sayStopped(bahasa, stop)} `}
@@ -65,6 +66,7 @@ function StateTag({
   if (local?.isReceiving === false) return <Tag>{saya.setempat.berakhir}</Tag>
   if (state === 'belum' && aid?.alasan === 'program.di_luar_kuota')
     return <Tag classes="tanda--perlu">{saya.antre}</Tag>
+  if (state === 'terima' && aid?.awaitsNik) return <Tag classes="tanda--perlu">{kasus.bantuan.tungguNik}</Tag>
   return <Tag classes={TONES[state]}>{kasus.bantuan[state]}</Tag>
 }
 

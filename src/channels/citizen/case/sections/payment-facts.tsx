@@ -146,7 +146,8 @@ function Expected({ context: { bahasa }, own, account, next }: Props): VNode | n
     fill(due < (own.saya?.today ?? '') ? bayar.terlambat : bayar.sampai, {
       tanggal: formatTanggal(bahasa, due),
     })
-  const how = next?.about === 'collect' && (own.isPaidByOfficer ? petugas.ambil : saya.ambil)
+  const how =
+    next?.about === 'collect' && !aid?.awaitsNik && (own.isPaidByOfficer ? petugas.ambil : saya.ambil)
   const note = [own.wasPaidByOfficer && petugas.mungkin, how].filter(Boolean).join(' ')
   return (
     <>

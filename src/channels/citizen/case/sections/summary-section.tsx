@@ -52,7 +52,7 @@ export function SummarySection(props: AidProps & { hasNext: boolean }): VNode {
 
 function isOnCard(next: Next, carded: readonly string[]): boolean {
   if (next.about === 'payment') return carded.includes(next.payment.program)
-  return next.about === 'collect' || next.about === 'program'
+  return next.about === 'collect' || next.about === 'program' || next.about === 'nik'
 }
 
 /** She has to act, or the cards would mislead without it. */
@@ -158,6 +158,8 @@ export function sayNext(bahasa: Bahasa, { next, gets, stops, isPaidByOfficer }: 
       return kata.tanyaSebab
     case 'guardian':
       return kata.tungguWali
+    case 'nik':
+      return kata.tungguNik
     case 'nothing':
       return gets?.length ? kata.tanpaTugas : kata.bolehUsul
   }
