@@ -14,6 +14,8 @@ export interface StoredReport {
   pemilik_id: string
   /** The person whom the row named. */
   disebut_id: string | null
+  /** Who collected it instead, if the register has them. */
+  pengambil_id?: string | null
   periode: string
   /** How many months it is for, if it says so. */
   months: number | null
@@ -85,7 +87,7 @@ export async function readReports(
   const before = Array.from({ length: MONTHS_IN.tahun - 1 }, (_, back) => addPeriode(first, -back - 1))
   const of = (column: string): unknown => byIdsSql('pembayaran', column, uuidArray(ids), kode_kabkota)
   const { rows: stored } = await sql<Omit<Row, 'ids'>>`
-    select pembayaran_id, coalesce(individu_id, keluarga_id) as pemilik_id, disebut_id, periode, jumlah_bulan as months,
+    select pembayaran_id, coalesce(individu_id, keluarga_id) as pemilik_id, disebut_id, pengambil_id, periode, jumlah_bulan as months,
       keadaan, kata_pengirim, jumlah, tanggal, waktu, berkas_id, baris, ulangan, lewat, ditandai, putusan_susulan as putusan,
       diputus_pada, tanggal_ragu, kata_pengirim_enc, perlu_perintah as "needsOrder", bulan_diakui as accepted, bulan_disangkal as denied,
       disangkal_pada as "deniedAt"
@@ -143,6 +145,7 @@ function joinRows(same: readonly Row[]): StoredReport[] {
         marks.find((one) => one !== 'keterangan') ??
         marks[0] ??
         null,
+      pengambil_id: same.find(({ pengambil_id }) => pengambil_id)?.pengambil_id ?? null,
       keterangan: same.find(({ keterangan }) => keterangan)?.keterangan,
       months: Math.max(...same.map(({ months }) => months ?? 0)) || null,
       putusan: said.findLast((one) => one !== 'menunggu') ?? said[0] ?? null,

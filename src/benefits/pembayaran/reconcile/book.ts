@@ -14,6 +14,7 @@ import { listPeriods, periodOf, type Scheme } from './scheme.ts'
 import { openTexts } from '../../../core/kepesertaan/payment-texts.ts'
 import { findRecorders, type Recorder } from './recorders.ts'
 import { findHandovers, type Handovers } from './handovers.ts'
+import { findPaidElsewhere, type PaidElsewhere } from './paid-elsewhere.ts'
 import { seesProtected } from '../../../platform/db/protection.ts'
 import { findMoveRegencies } from '../../../records/individu/public.ts'
 
@@ -37,6 +38,8 @@ export interface Book {
   hasUnmatched: boolean
   /** By period: `findMoversDue`. */
   moversDue: ReadonlyMap<string, ReadonlyMap<string, boolean>>
+  /** By `${periode} ${holder_id}`. A decided period has none: its lists say which regency owes it. */
+  paidElsewhere: ReadonlyMap<string, PaidElsewhere>
   /** By period. */
   handovers: ReadonlyMap<string, Handovers>
   sign: Sign
@@ -94,6 +97,7 @@ export function openBook(act: Act, scheme: Scheme, months: Iterable<string>): Pr
       recorders: complaints.length > 0 ? await findRecorders(act, scheme.kode_kabkota) : new Map(),
       ...(await findRare(act, scheme, periods)),
       moversDue: await findMovers(act, scheme, periods),
+      paidElsewhere: await findMoversPaid(act, scheme, periods),
       handovers,
       sign: createSign(act.keystore),
     }
@@ -180,6 +184,19 @@ async function findMovers(
       due.set(periode, await findMoversDue(act, { kode_kabkota, program, periode }))
   })
   return due
+}
+
+async function findMoversPaid(
+  act: Act,
+  { kode_kabkota, program, anggaran }: Scheme,
+  periods: readonly Period[],
+): Promise<Book['paidElsewhere']> {
+  const open = periods.flatMap(({ periode, ledger }) => (ledger === 'decided' ? [] : periode))
+  if (anggaran || open.length === 0) return new Map()
+  const found = (await findPaidElsewhere(act, kode_kabkota, program)).filter((one) =>
+    open.includes(one.periode),
+  )
+  return new Map(found.map((one) => [`${one.periode} ${one.holder_id}`, one]))
 }
 
 interface Round {

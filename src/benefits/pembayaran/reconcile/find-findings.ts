@@ -14,6 +14,8 @@ import type { Place } from './find-places.ts'
 import type { Amounts, Dispute, FindingKind, LineState, PeriodReport } from './line.ts'
 import { settleAlone } from './settle-place.ts'
 import { sumHeld } from './judge-disputes.ts'
+import { sumInstalments } from './instalments.ts'
+import { findPayeesDeath, findReportsPayee, isPaidToHeir, listPaidToDead } from './paid-dead.ts'
 import type { Unsent } from './match-orders.ts'
 
 /** A finding is answered within so many days. */
@@ -49,10 +51,12 @@ export interface Found {
   /** Money waits for it, whatever was answered before. */
   isHeld?: boolean
   dispute?: Dispute
+  deceased_id?: string | null
 }
 
 /** What is wrong with the payments that were reported. */
-export function judgePayments({ place, amounts, reports, deaths }: Evidence): Found[] {
+export function judgePayments(evidence: Evidence): Found[] {
+  const { book, place, amounts, reports } = evidence
   const payments = reports.filter(({ of }) => of.keadaan === 'dibayar')
   const reported = amounts.paid + sumHeld(place)
   const found: Found[] = []
@@ -80,13 +84,11 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
     sumBy(refunds, ({ jumlah }) => jumlah ?? 0),
   )
   if (reported === 0) return found
-  const deathOf = ({ of }: PeriodReport): Death | undefined =>
-    deaths.get(of.disebut_id ?? place.individu_id ?? '')
-  const afterDeath = payments.filter((one) => (deathOf(one)?.tanggal ?? one.of.tanggal) < one.of.tanggal)
-  add('meninggal', afterDeath, undefined, afterDeath[0] && deathOf(afterDeath[0])?.waktu)
+  const afterDeath = judgeDeaths(evidence, reported)
+  found.push(...afterDeath)
   add(
     'pengambil_lain',
-    payments.filter(({ of }) => of.ditandai === 'pengambil_lain' || of.ditandai === 'pengganti'),
+    payments.filter((one) => isPaidToStranger(evidence, one)),
   )
   add(
     'nama_lain',
@@ -98,7 +100,9 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
     payments.filter(({ of }) => of.tanggal_ragu === 'dini'),
   )
   const again = reports.length > 1 ? sumAgain(place, reports, amounts.paid) : 0
-  if (place.owed === 0) {
+  const twiceSince = book.paidElsewhere.get(`${place.period.periode} ${place.holder_id}`)?.twiceSince
+  if (twiceSince && amounts.paid > 0) add('dua_kali', payments, amounts.paid, twiceSince)
+  else if (place.owed === 0) {
     if (afterDeath.length === 0 && amounts.paid > 0) add('tanpa_hak', payments, amounts.paid)
   } else if (place.owed === null) {
     if (amounts.excess > again) add('lebih', payments, amounts.excess)
@@ -108,6 +112,29 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
     add(isTwice ? 'dua_kali' : 'lebih', payments, amounts.excess)
   }
   return found
+}
+
+function judgeDeaths(evidence: Evidence, reported: number): Found[] {
+  const payments = listPaidToDead(evidence)
+  const [first, report] = [payments[0], payments.at(-1)]
+  if (!first || !report) return []
+  const stored = maxBy(payments, ({ of }) => of.waktu.getTime())
+  const known = findPayeesDeath(evidence, first)?.waktu.getTime() ?? 0
+  const rupiah = sumBy(payments, ({ jumlah }) => jumlah ?? 0)
+  return [
+    {
+      jenis: 'meninggal',
+      jumlah: Math.min(reported, rupiah),
+      sejak: new Date(Math.max(stored, known)),
+      report,
+      deceased_id: findReportsPayee(evidence.place, report),
+    },
+  ]
+}
+
+function isPaidToStranger(evidence: Evidence, payment: PeriodReport): boolean {
+  const { ditandai } = payment.of
+  return ditandai === 'pengambil_lain' || (ditandai === 'pengganti' && !isPaidToHeir(evidence, payment))
 }
 
 /** The finding about another account has quoted its row's remark. */
@@ -122,8 +149,10 @@ function sumAgain(place: Place, reports: readonly PeriodReport[], paid: number):
     .filter(({ of }) => of.putusan === 'dibayar' && of.diputus_pada)
     .toSorted((a, b) => Number(a.of.diputus_pada) - Number(b.of.diputus_pada))
   const late = first ? payments.filter((payment) => wasMadeGood(first.of, payment.of)) : []
+  // a failure that is owed again has told the amount of its arrears
+  const reissued = maxBy(reports, ({ of, jumlah }) => (of.putusan === 'terutang' ? (jumlah ?? 0) : 0))
   return Math.max(
-    payments.length > 1 ? paid - sumOnce(place, payments) : 0,
+    payments.length > 1 ? paid - Math.max(sumOnce(place, payments), reissued) : 0,
     sumBy(late, ({ jumlah }) => jumlah ?? 0),
   )
 }
@@ -154,14 +183,16 @@ function sumExcess(place: Place, reports: readonly PeriodReport[]): number {
   )
 }
 
-/** The largest payment of each month, added up. One that names no number of months is for the whole period. */
-function sumOnce({ period: { months } }: Place, payments: readonly PeriodReport[]): number {
+/** The instalments, or the largest payment of each month, added up. One that names no number of months is for the whole period. */
+function sumOnce(place: Place, payments: readonly PeriodReport[]): number {
+  const { months } = place.period
   const shareIn = (month: string, { of, jumlah }: PeriodReport): number => {
     const named = of.months === null ? months : listMonthsFrom(of.periode, of.months)
     const own = months.filter((one) => named.includes(one))
     return own.includes(month) ? (jumlah ?? 0) / own.length : 0
   }
-  return Math.round(sumBy(months, (month) => maxBy(payments, (one) => shareIn(month, one))))
+  const largest = Math.round(sumBy(months, (month) => maxBy(payments, (one) => shareIn(month, one))))
+  return Math.max(largest, sumInstalments(place, payments))
 }
 
 /** Where a place's money is, and why it has not arrived if somebody has to look into that. */

@@ -7,6 +7,8 @@ import { type Balance, findBalances } from '../susulan/balance.ts'
 import { listHolders } from '../susulan/claims.ts'
 import type { Book, Period } from './book.ts'
 import type { Line } from './line.ts'
+import type { AmountClues } from './instalments.ts'
+import { type FamilyMember, listOrderedPayees, type OrderedPayees } from './paid-dead.ts'
 import type { Unordered } from '../susulan/unordered.ts'
 
 /** What is owed to one holder in one period. */
@@ -19,6 +21,11 @@ export interface Place
   owed: number | null
   /** Of an unknown amount: the most that it can be. */
   most?: number | undefined
+  /** Of an unknown amount with several payments. */
+  clues?: AmountClues
+  ordered?: OrderedPayees | undefined
+  /** Of a family whose payment names a collector or a replacement. */
+  members?: readonly FamilyMember[] | undefined
   /** Of a programme in a file, whose places also have arrears. */
   balance?: Balance
   /** Missing where the ledger has no such place. */
@@ -61,6 +68,7 @@ export async function findPlaces(act: Act, book: Book, ids: readonly string[]): 
       ids: listHolders(balance.claims),
       tempat_id: first.tempat_id,
       owed: balance.owed,
+      ordered: listOrderedPayees(balance.claims),
       balance,
     }
   })

@@ -11,6 +11,7 @@ import { dateOf, monthOf } from '../../../core/periode/wib.ts'
 import { listMonthsFrom } from '../../../core/aturan/owed-months.ts'
 import { lastDayOf } from '../recorded-places.ts'
 import { findComplaints } from './complaints.ts'
+import { findPaidElsewhere } from './paid-elsewhere.ts'
 import { listPeriods, listSchemes, periodOf, type Scheme } from './scheme.ts'
 
 /** Raise it when the rules of reconciliation change, so that every period is counted again. */
@@ -28,7 +29,7 @@ interface Source {
   periode: string
   months: number | null
   state: string
-  /** Of payments: the day of the last. */
+  /** Of payments: the last day on which one may have been made. */
   hari?: string | null
 }
 
@@ -83,7 +84,7 @@ async function readSources(act: Act, kode_kabkota: string): Promise<Source[]> {
   const here = sql`kode_kabkota = ${kode_kabkota}`
   const rowsOf = (table: string, months: string, state: string, which = 'true'): RawBuilder<unknown> =>
     sql`select program, periode, ${sql.raw(months)}::int as months, concat_ws(' ', ${sql.lit(table)}, count(*), ${sql.raw(state)}) as state,
-        ${sql.raw(table === 'pembayaran' ? 'max(tanggal)' : 'null::date')} as hari
+        ${sql.raw(table === 'pembayaran' ? `max(case when tanggal_ragu = 'kosong' then waktu::date + 1 else tanggal end)` : 'null::date')} as hari
       from ${sql.table(table)} where ${here} and ${sql.raw(which)} group by 1, 2, 3`
   const queries = [
     rowsOf(
@@ -106,8 +107,10 @@ async function readSources(act: Act, kode_kabkota: string): Promise<Source[]> {
   const sources: Source[][] = []
   for (const query of queries) sources.push((await sql<Source>`${query}`.execute(act.tx)).rows)
   const complaints = await findComplaints(act, kode_kabkota)
+  const movers = await findPaidElsewhere(act, kode_kabkota)
   return [
     ...sources.flat(),
+    ...movers.map((one) => ({ ...one, months: 1, state: `${one.holder_id} ${one.twiceSince === null}` })),
     ...complaints.map((one) => ({ ...one, months: 1, state: `${one.jenis} ${one.waktu.getTime()}` })),
   ]
 }

@@ -4,26 +4,31 @@ import { maxBy, sumBy } from '../../../platform/lib/sum.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import type { Evidence, Found } from './find-findings.ts'
 import type { Book } from './book.ts'
+import { findPayeesDeath, findReportsPayee, isAfterDeath } from './paid-dead.ts'
 import type { Place } from './find-places.ts'
 
 /**
  * Local payments that are dated in their payee's lifetime, but were stored after it. Such a date is one officer's word, unless
- * a bank gives it for a transfer that was ordered here. Also those from a day on which another report had the payee dead.
+ * a bank gives it for a transfer that was ordered here. Also those from a day on which another report had the payee dead, and in any
+ * programme payments without a day that may have followed the death.
  */
-export function judgeLateRecords({ book, place, amounts, reports, deaths }: Evidence): Found[] {
-  if (!book.scheme.anggaran || amounts.paid === 0) return []
+export function judgeLateRecords(evidence: Evidence): Found[] {
+  const { book, place, amounts, reports, deaths } = evidence
+  if (deaths.size === 0 || amounts.paid === 0) return []
   const late = reports.flatMap((report) => {
-    const { keadaan, disebut_id, tanggal, waktu, ditandai } = report.of
-    if (ditandai === 'sebagian') return []
-    const death = keadaan === 'dibayar' && deaths.get(disebut_id ?? place.individu_id ?? '')
-    if (!death || tanggal > death.tanggal) return []
-    const isBelieved = place.isTransfer && tanggal >= dateOf(place.period.opened)
+    const { keadaan, tanggal, tanggal_ragu, waktu, ditandai } = report.of
+    const isDated = tanggal_ragu !== 'kosong'
+    if (ditandai === 'sebagian' || (isDated && !book.scheme.anggaran)) return []
+    const death = keadaan === 'dibayar' && findPayeesDeath(evidence, report)
+    if (!death || isAfterDeath(place, report.of, death)) return []
+    const isBelieved = isDated && place.isTransfer && tanggal >= dateOf(place.period.opened)
     const isLate = dateOf(waktu) > death.tanggal && !isBelieved
     const wasReported = death.reportedFrom !== undefined && death.reportedFrom <= tanggal
     if (!isLate && !wasReported) return []
     return { report, known: Math.max(waktu.getTime(), death.waktu.getTime()) }
   })
-  if (late.length === 0) return []
+  const last = late.at(-1)?.report
+  if (!last) return []
   const reported = sumBy(late, ({ report }) => report.jumlah ?? 0)
   const sejak = new Date(maxBy(late, ({ known }) => known))
   return [
@@ -31,7 +36,8 @@ export function judgeLateRecords({ book, place, amounts, reports, deaths }: Evid
       jenis: 'dicatat_meninggal',
       jumlah: Math.min(reported, amounts.paid),
       sejak,
-      report: late.at(-1)?.report,
+      report: last,
+      deceased_id: findReportsPayee(place, last),
     },
   ]
 }

@@ -125,6 +125,8 @@ export interface Finding extends Partial<Dispute> {
   /** Null: it is older than the ledger, and raises no work. */
   due: Date | null
   putusan: Resolution | null
+  /** Of a finding about a death: who has died. The line's payee may be her heir. */
+  deceased_id?: string | null
 }
 
 /** A row of `pembayaran_putusan`. */

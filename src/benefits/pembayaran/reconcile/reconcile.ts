@@ -14,6 +14,8 @@ import { selectReports, settlePlace } from './settle-place.ts'
 import { findUnmatched } from './unmatched.ts'
 import { writeLine, type Written } from './write-line.ts'
 import { findUnsent, isOutstanding, markUnordered } from './match-orders.ts'
+import { addAmountClues } from './instalments.ts'
+import { addFamilyMembers, findReportsPayee } from './paid-dead.ts'
 import { markTransfers } from './late-records.ts'
 
 type Reports = Map<string, readonly StoredReport[]>
@@ -30,6 +32,8 @@ export function reconcile(
   write = writeLine,
 ): Promise<Written[]> {
   return compare(act, book, ids, async (all) => {
+    await addFamilyMembers(act, book, all)
+    await addAmountClues(act, book, all)
     const deaths = await findNamedDeaths(act, book, all)
     const ofDead = all.flatMap(({ place }) => (deaths.has(place.individu_id ?? '') ? place : []))
     await markTransfers(act, book, ofDead)
@@ -93,7 +97,8 @@ function compare<T extends Settled>(
         reports,
         expected.flatMap((one) => one.ids),
       )
-      const placed = shareReports([...booked, ...expected], reports)
+      const owed = [...booked, ...expected].filter((place) => !isNewRegencys(book, place))
+      const placed = shareReports(owed, reports)
       if (book.scheme.anggaran) await markUnordered(act, book, placed)
       const strays = findStrays(book, placed, ids, reports)
       const all = [...(await dropEmptied(act, book, placed)), ...strays]
@@ -104,6 +109,14 @@ function compare<T extends Settled>(
       )
       return [...own, ...(await findUnmatched(act, book, ids))]
     }),
+  )
+}
+
+/** No list here has ordered it, and the holder's new regency pays it. What was paid here then counts for no place. */
+function isNewRegencys({ paidElsewhere }: Book, { period, ids }: Place): boolean {
+  return (
+    paidElsewhere.size > 0 &&
+    ids.some((id) => paidElsewhere.get(`${period.periode} ${id}`)?.twiceSince === null)
   )
 }
 
@@ -266,7 +279,8 @@ function findNamedDeaths(
   const add = (id: string | null): unknown => id !== null && known.has(id) && named.add(id)
   for (const { place, reports } of all) {
     if (anggaran) add(place.individu_id)
-    for (const { of } of reports) if (of.keadaan === 'dibayar') add(of.disebut_id ?? place.individu_id)
+    for (const { individu_id } of place.members ?? []) add(individu_id)
+    for (const report of reports) if (report.of.keadaan === 'dibayar') add(findReportsPayee(place, report))
   }
   return findPayeeDeaths(act, scheme, [...named])
 }

@@ -134,6 +134,7 @@ function describeFinding({ book, place }: Evidence, line: Line, found: Found): F
   const last = said.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime()).at(-1)
   return {
     ...found.dispute,
+    ...(found.deceased_id && { deceased_id: found.deceased_id }),
     temuan_id,
     jenis,
     jumlah,

@@ -32,8 +32,22 @@ export async function findStrangers(
   act: Act,
   all: readonly Collected[],
 ): Promise<(collected: Collected) => boolean> {
+  const collectorOf = await findAllowedCollectors(act, all)
+  return (collected) => {
+    if (!collected.row.pengambil || !collected.one) return false
+    const { nik, nama } = collected.row.pengambil
+    if (nik === '' && (nama === '' || RELATIVE.test(headingKey(nama)))) return false
+    return collectorOf(collected) === undefined
+  }
+}
+
+/** Returns a function that gives a row's collector, if that is its person, a member of the family, or appointed for one. */
+export async function findAllowedCollectors(
+  act: Act,
+  all: readonly Collected[],
+): Promise<(collected: Collected) => { individu_id: string } | undefined> {
   const people = [...new Set(all.flatMap(({ row, one }) => (row.pengambil && one) || []))]
-  if (people.length === 0) return () => false
+  if (people.length === 0) return () => undefined
   const allowed = await findAllowed(act, people)
   const { rows } = await sql<Person>`select individu_id, nama_lengkap, nik_bi from individu
     where individu_id = any (${allowed.map(({ individu_id }) => individu_id)}::uuid[])`.execute(act.tx)
@@ -45,19 +59,19 @@ export async function findStrangers(
   const byHolder = Map.groupBy(collectors, ({ id }) => id)
   const byNik = Map.groupBy(collectors, ({ id, nik_bi }) => `${id} ${nik_bi?.toString('hex')}`)
   return ({ row: { pengambil, tanggal }, one }) => {
-    if (!pengambil || !one) return false
+    if (!pengambil || !one || pengambil.nik + pengambil.nama === '') return undefined
     const { nik, nama } = pengambil
-    if (nik === '' && (nama === '' || RELATIVE.test(headingKey(nama)))) return false
     const hashes = nik === '' ? [] : act.keystore.blindIndexes('nik', nik)
     const fits = ({ nik_bi, nama_lengkap }: Person): boolean =>
       nik !== '' && nik_bi ? hashes.some((hash) => hash.equals(nik_bi)) : fitsNama(nama_lengkap ?? '', nama)
     const homes = one.families.filter(({ sampai }) => sampai === null || tanggal <= sampai)
-    return ![one.individu_id, ...homes.map(({ keluarga_id }) => keluarga_id)]
+    const found = [one.individu_id, ...homes.map(({ keluarga_id }) => keluarga_id)]
       .flatMap((id) => [
         ...hashes.flatMap((hash) => byNik.get(`${id} ${hash.toString('hex')}`) ?? []),
         ...shortlistByName(byHolder.get(id ?? '') ?? [], nama),
       ])
-      .some((collector) => tanggal <= (collector.sampai ?? tanggal) && fits(collector))
+      .find((collector) => tanggal <= (collector.sampai ?? tanggal) && fits(collector))
+    return found && { individu_id: found.individu_id }
   }
 }
 
