@@ -181,7 +181,7 @@ function formatLastPayment(payments: readonly Payment[]): string {
   const lines: string[] = []
   if (paid) {
     const amount = paid.jumlah === null ? '' : `, Rp${formatAngka(bahasaShown(), paid.jumlah)}`
-    lines.push(`${formatTanggal(paid.tanggal)}${amount}`)
+    lines.push(`${paid.isUndated ? say('buku.tanpa_tanggal') : formatTanggal(paid.tanggal)}${amount}`)
   }
   if (newest && newest !== paid) lines.push(`${formatPeriode(newest.periode)}: ${formatStatus(newest)}`)
   return lines.join('\n') || say('keluarga.tanpa_pembayaran')

@@ -29,13 +29,17 @@ export function formatStanding(one: Payable): string {
   const { standing, withheld, keluar, lewat } = one
   const [payment, last] = [findPayment(one), keluar.at(-1)]
   if (standing === 'settled')
-    return payment ? say('salur.dibayar', { tanggal: formatTanggal(payment.tanggal) }) : say('salur.gugur')
+    return payment ? say('salur.dibayar', { tanggal: formatPaidDay(payment) }) : say('salur.gugur')
   const left = last
     ? say(`salur.keluar.${lewat}`, { tanggal: formatTanggal(dateOf(last.waktu)) })
     : say('salur.dilaporkan')
   const said = { due: '', out: left, back: say(`salur.kembali.${lewat}`) }[standing]
   const reason = one.line.reports.some(({ of }) => of.isHeld) ? 'rekening_lain' : withheld
   return [reason && say(`salur.ditahan.${reason}`), said].filter(Boolean).join('. ')
+}
+
+function formatPaidDay({ tanggal, tanggal_ragu }: StoredReport): string {
+  return tanggal_ragu === 'kosong' ? `(${say('buku.tanpa_tanggal')})` : formatTanggal(tanggal)
 }
 
 /** A wish for delivery tells of her need, which the village reads only with her consent. */

@@ -28,8 +28,8 @@ export { type CheckName, CHECKS } from '../anggaran/checks/rules.ts'
 /** Somebody about whom a check asks a question. */
 export interface Hit {
   individu_id: string
-  /** The round, and the day of its payment. */
-  paid?: { periode: string; tanggal: string; jumlah: number }
+  /** The round, and the day of its payment if that is known. */
+  paid?: { periode: string; tanggal: string | null; jumlah: number }
   /** Those who share a number have the same one. */
   group?: number
   /** The job, birth or other aid, as it was then. */
@@ -107,8 +107,12 @@ export class Checks {
     )
     const last = listPayments(line).at(-1)
     if (!found || !last) return
-    const paid = { periode: line.periode, tanggal: last.tanggal, jumlah: found.jumlah ?? line.paid }
-    check.hits.push({ individu_id: last.disebut_id ?? individu_id, paid })
+    const paid = {
+      periode: line.periode,
+      tanggal: findStatedDay(line, last.tanggal),
+      jumlah: found.jumlah ?? line.paid,
+    }
+    check.hits.push({ individu_id: found.deceased_id ?? last.disebut_id ?? individu_id, paid })
   }
 
   async #countReportedDeaths(act: Act, paid: readonly AccountLine[]): Promise<void> {
@@ -177,7 +181,7 @@ export class Checks {
     check.seen += 1
     if (dated.length > 0) check.known += 1
     const child = dated.find(({ tanggal_lahir }) => isUnderAge(tanggal_lahir, hari))
-    const paid = { periode: line.periode, tanggal: hari, jumlah: line.paid }
+    const paid = { periode: line.periode, tanggal: findStatedDay(line, hari), jumlah: line.paid }
     if (child) check.hits.push({ individu_id: child.individu_id, paid, fact: birthOf(child) })
   }
 
@@ -233,6 +237,11 @@ export class Checks {
     this.#marks.set(id, marks | bit)
     return (marks & bit) === 0
   }
+}
+
+/** Null for a day that only stands in for a placeholder. */
+function findStatedDay({ reports }: AccountLine, day: string): string | null {
+  return reports.some(({ of }) => of.tanggal === day && of.tanggal_ragu !== 'kosong') ? day : null
 }
 
 async function readPayments(

@@ -147,7 +147,7 @@ function tellReports({ reports }: Pick<AccountLine, 'reports'>, numbers: FileNum
       const values = {
         keadaan:
           of.putusan === 'dibayar' ? say('lpj.dibayar_lain', { keadaan: tellStatus(of) }) : tellStatus(of),
-        tanggal: of.tanggal,
+        tanggal: of.tanggal_ragu === 'kosong' ? say('buku.tanpa_tanggal') : of.tanggal,
       }
       const berkas = numbers.get(of.berkas_id)
       return of.baris === null || berkas === undefined
@@ -173,7 +173,8 @@ async function* listFindings(run: Run, source: Source, periods: readonly string[
 
 /** The row names the family's payee, who may be alive. */
 function tellKind(line: AccountLine, jenis: FindingKind): string {
-  const isAboutFamily = jenis === 'meninggal' && line.shown === 'named' && isPaidToOther(line)
+  const isAboutFamily =
+    (jenis === 'meninggal' || jenis === 'dicatat_meninggal') && line.shown === 'named' && isPaidToOther(line)
   return isAboutFamily ? say('lpj.anggota_meninggal') : say(`jenis_temuan.${jenis}`)
 }
 
@@ -244,7 +245,9 @@ function describeHits({ laporan, tally, wilayah }: Source, name: CheckName): Tab
         ? [person.nama_lengkap, person.nik, formatVillage(wilayah, person.kode_desa)]
         : [say('lpj.siapa.named'), null, null]
       const fact = group ?? deaths.get(individu_id) ?? then ?? say('lpj.tidak_diketahui')
-      const payment = paid ? [formatRound(laporan, paid.periode), paid.tanggal, paid.jumlah] : []
+      const payment = paid
+        ? [formatRound(laporan, paid.periode), paid.tanggal ?? say('lpj.tidak_diketahui'), paid.jumlah]
+        : []
       return { cells: [...who, fact, ...payment], people: person ? [{ individu_id }] : [] }
     })
   }

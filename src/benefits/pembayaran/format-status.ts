@@ -1,4 +1,5 @@
 import { say } from '../../platform/lib/language.ts'
+import { formatTanggal } from '../../core/periode/calendar.ts'
 import { BUT_ZERO, PASSED_ON, saysCardKept, saysPaid, tellKeadaan } from './keadaan.ts'
 import type { PaymentRow } from './laporan/payment-row.ts'
 import { saysFailed } from './laporan/read/read-remarks.ts'
@@ -13,4 +14,12 @@ export function formatStatus({
   if (saysPaid(kata)) return say('lihat_pembayaran.tanpa_jumlah', { kata })
   const isUnpaid = kata === PASSED_ON || saysCardKept(kata) || saysFailed(kata)
   return isUnpaid ? kata : say('lihat_pembayaran.tak_dikenal', { kata })
+}
+
+/** A report's day for officers. The day that stands in for a placeholder is never shown. */
+export function formatReportDay({
+  tanggal,
+  tanggal_ragu,
+}: Pick<PaymentRow, 'tanggal' | 'tanggal_ragu'>): string {
+  return tanggal_ragu === 'kosong' ? say('buku.tanpa_tanggal') : formatTanggal(tanggal)
 }

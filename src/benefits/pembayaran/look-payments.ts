@@ -25,13 +25,17 @@ export function formatPayments(found: readonly Payment[]): Section[] {
   if (found.length === 0) return []
   const rows = found
     .slice(0, MOST)
-    .map(({ program, keadaan, kata_pengirim, periode, jumlah, lewat, tanggal, local }) => [
+    .map(({ program, keadaan, kata_pengirim, periode, jumlah, lewat, tanggal, isUndated, local }) => [
       ...[
         local?.nama ?? nameOfProgram(program),
         formatStatus({ keadaan, kata_pengirim }),
         formatPeriode(periode),
       ],
-      ...[jumlah === null ? '' : `Rp${formatAngka(bahasaShown(), jumlah)}`, lewat ?? '', tanggal],
+      ...[
+        jumlah === null ? '' : `Rp${formatAngka(bahasaShown(), jumlah)}`,
+        lewat ?? '',
+        isUndated ? say('buku.tanpa_tanggal') : tanggal,
+      ],
     ])
   return [
     {

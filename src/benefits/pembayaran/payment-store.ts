@@ -92,7 +92,8 @@ function joinSame(rows: readonly Stored[]): Payment[] {
   return [...joined.values()]
 }
 
-export type Replaced = Pick<Payment, 'keadaan' | 'kata_pengirim' | 'jumlah' | 'tanggal'>
+export type Replaced = Pick<Payment, 'keadaan' | 'kata_pengirim' | 'jumlah' | 'tanggal'> &
+  Pick<PaymentRow, 'tanggal_ragu'>
 
 /** By the id of each of these corrections, what it has replaced. */
 export async function findReplaced(
@@ -103,7 +104,7 @@ export async function findReplaced(
   const { rows } = await withScope(act, SCOPE.reversedReports, () =>
     sql<
       Replaced & { id: string }
-    >`select n.pembayaran_id as id, o.keadaan, o.kata_pengirim, o.jumlah, o.tanggal, o.pembayaran_id, o.kata_pengirim_enc
+    >`select n.pembayaran_id as id, o.keadaan, o.kata_pengirim, o.jumlah, o.tanggal, o.tanggal_ragu, o.pembayaran_id, o.kata_pengirim_enc
       from pembayaran n
       join pembayaran o on o.pembayaran_id = n.meralat[1] and o.kode_kabkota = n.kode_kabkota
       where n.pembayaran_id = any (${ids}::uuid[]) and ${inRegency(act.tx, 'n')}`.execute(act.tx),

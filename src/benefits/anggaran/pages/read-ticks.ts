@@ -156,7 +156,7 @@ function showRow(
     gaps: [],
     links: payment ? [{ href: payoutAddress(asked, 'tunai', { ralat: key }), text: say('salur.ralat') }] : [],
     isUsual: withheld === null && (standing === 'out' || (standing === 'due' && !asked.hasSheet)),
-    tanggal: payment?.tanggal,
+    tanggal: payment?.tanggal_ragu === 'kosong' ? undefined : payment?.tanggal,
     collector,
   }
 }

@@ -7,7 +7,6 @@ import type { SheetField } from '../../../platform/lib/formats/table/sheet.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
-import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { sayColumn, UNREAD } from '../../../core/table/table-columns.ts'
 import type { RowPlace } from '../../../core/table/table-gather.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
@@ -16,8 +15,8 @@ import { isOnSheet } from '../../../core/table/sheet-answers.ts'
 import { askMeaning, tellColumn } from '../../../core/table/table-choose.ts'
 import type { FileFindings } from './sum-findings.ts'
 import type { Omitted } from './store/withdraw-omitted.ts'
-import { formatStatus } from '../format-status.ts'
-import type { KodeKeadaan } from '../keadaan.ts'
+import { formatReportDay, formatStatus } from '../format-status.ts'
+import type { PaymentRow } from './payment-row.ts'
 
 /** The parameters about a file's rows. Each takes `ya` or `tidak`. */
 export const CORRECTION = 'semua.ralat'
@@ -30,21 +29,17 @@ const NAMES_ASKED = 20
 const FEWEST_DIFFERING = 3
 const SAME = 'sama'
 
-interface Said {
-  keadaan: KodeKeadaan
-  kata_pengirim: string | null
-  jumlah: number | null
-  tanggal: string
-}
+type Said = Pick<PaymentRow, 'keadaan' | 'kata_pengirim' | 'jumlah' | 'tanggal' | 'tanggal_ragu'>
 
 export interface Differing {
   row: Said & RowPlace
   old: Said
 }
 
-export function formatReport({ keadaan, kata_pengirim, jumlah, tanggal }: Said): string {
+export function formatReport(report: Said): string {
+  const { keadaan, kata_pengirim, jumlah } = report
   const rupiah = jumlah === null ? [] : [`Rp${formatAngka('id', jumlah)}`]
-  return [formatStatus({ keadaan, kata_pengirim }), ...rupiah, formatTanggal(tanggal)].join(', ')
+  return [formatStatus({ keadaan, kata_pengirim }), ...rupiah, formatReportDay(report)].join(', ')
 }
 
 export function askCorrection(

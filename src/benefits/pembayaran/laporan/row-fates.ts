@@ -8,7 +8,14 @@ export type PaymentFate = 'baru' | 'sama' | 'diralat' | 'dilengkapi' | 'dibatalk
 interface Fated
   extends Pick<
     PaymentRow,
-    'program' | 'periode' | 'jumlah_bulan' | 'keadaan' | 'kata_pengirim' | 'jumlah' | 'tanggal'
+    | 'program'
+    | 'periode'
+    | 'jumlah_bulan'
+    | 'keadaan'
+    | 'kata_pengirim'
+    | 'jumlah'
+    | 'tanggal'
+    | 'tanggal_ragu'
   > {
   fate: PaymentFate
   unlisted: Unlisted | undefined
@@ -20,8 +27,28 @@ export class RowFates {
   readonly #bySheet = new Map<string, Fated[]>()
 
   add(row: PaymentRow, fate: PaymentFate, unlisted?: Unlisted): void {
-    const { program, periode, jumlah_bulan, keadaan, kata_pengirim, jumlah, tanggal } = row
-    const said = { fate, unlisted, program, periode, jumlah_bulan, keadaan, kata_pengirim, jumlah, tanggal }
+    const {
+      program,
+      periode,
+      jumlah_bulan,
+      keadaan,
+      kata_pengirim,
+      jumlah,
+      tanggal,
+      tanggal_ragu = null,
+    } = row
+    const said = {
+      fate,
+      unlisted,
+      program,
+      periode,
+      jumlah_bulan,
+      keadaan,
+      kata_pengirim,
+      jumlah,
+      tanggal,
+      tanggal_ragu,
+    }
     const key = Object.values(said).join('\n')
     const shared = this.#shared.get(key) ?? said
     const rows = this.#bySheet.get(row.lembar) ?? []

@@ -83,9 +83,11 @@ function causeOf({ sebab, report }: LineEvent): string {
   return report?.keadaan === 'dibayar' || report?.keadaan === 'dikembalikan' ? report.keadaan : sebab
 }
 
-/** Of a report, the day that it states. */
+/** Of a report, the day that it states, or else the day on which it was stored. */
 export function findEndingDay({ ending }: TracedFinding): string | null {
-  return ending ? (ending.report?.tanggal ?? dateOf(ending.waktu)) : null
+  if (!ending) return null
+  const { report, waktu } = ending
+  return report && report.tanggal_ragu !== 'kosong' ? report.tanggal : dateOf(waktu)
 }
 
 /** The first and the last of these days. */

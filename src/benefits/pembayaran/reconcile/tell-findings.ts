@@ -10,7 +10,7 @@ import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { findRecordBulk, mayOpen } from '../../../records/individu/public.ts'
 import { findVillages } from '../catatan/find-names.ts'
-import { formatStatus } from '../format-status.ts'
+import { formatReportDay, formatStatus } from '../format-status.ts'
 import type { StoredReport } from '../laporan/stored-reports.ts'
 import { findReplaced, type Replaced } from '../payment-store.ts'
 import type { Line, PeriodReport } from './line.ts'
@@ -66,7 +66,7 @@ export async function tellFindings(act: Act, listed: readonly Listed[]): Promise
     return {
       line,
       finding,
-      nama: tellWho(line, person?.nama, finding.jenis === 'meninggal' && isPaidToOther(line)),
+      nama: tellWho(line, person?.nama, Boolean(finding.deceased_id) && isPaidToOther(line)),
       individu_id: person ? idOf(line) : null,
       desa: (person && villages.get(placeOf(line))) ?? '',
       owed: hidden ?? tellOwed(line),
@@ -136,8 +136,9 @@ async function openPeople(
 }
 
 /** A family's payment names somebody else than its payee, such as a widow's late husband. */
-export function isPaidToOther({ keluarga_id, individu_id, reports }: Line): boolean {
+export function isPaidToOther({ keluarga_id, individu_id, reports, findings }: Line): boolean {
   if (keluarga_id === null || individu_id === null) return false
+  if (findings.some(({ deceased_id }) => (deceased_id ?? individu_id) !== individu_id)) return true
   return reports.some(({ of }) => of.keadaan === 'dibayar' && (of.disebut_id ?? individu_id) !== individu_id)
 }
 
@@ -180,9 +181,9 @@ export function tellStatus(
 }
 
 function formatSaid(report: Replaced): string {
-  const { jumlah, tanggal } = report
+  const { jumlah } = report
   const said = [tellStatus(report), ...(jumlah === null ? [] : [formatRupiah(jumlah)])].join(' ')
-  return `${formatTanggal(tanggal)}: ${said}`
+  return `${formatReportDay(report)}: ${said}`
 }
 
 export function formatRupiah(jumlah: number): string {

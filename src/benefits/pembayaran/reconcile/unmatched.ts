@@ -8,7 +8,10 @@ import type { Place } from './find-places.ts'
 import { settlePlace } from './settle-place.ts'
 import { writeLine, type Written } from './write-line.ts'
 
-type Row = Pick<StoredReport, 'berkas_id' | 'baris' | 'jumlah' | 'tanggal' | 'waktu' | 'periode'> & {
+type Row = Pick<
+  StoredReport,
+  'berkas_id' | 'baris' | 'jumlah' | 'tanggal' | 'tanggal_ragu' | 'waktu' | 'periode'
+> & {
   lepas_id: string
   kunci: string | null
   individu_id: string | null
@@ -66,7 +69,7 @@ async function findCountedRows(
   const rowsBy = (column: string, values: Iterable<string>): unknown =>
     byIdsSql('pembayaran_lepas', column, uuidArray(new Set(values)), kode_kabkota)
   const { rows } = await sql<Row>`
-    select lepas_id, kunci, individu_id, meralat, berkas_id, baris, jumlah, tanggal, waktu, periode
+    select lepas_id, kunci, individu_id, meralat, berkas_id, baris, jumlah, tanggal, tanggal_ragu, waktu, periode
     from ${rowsBy('lepas_id', ids)} l where program || '' = ${program}`.execute(tx)
   const keys = rows.flatMap(({ kunci }) => kunci ?? [])
   if (keys.length === 0) return rows

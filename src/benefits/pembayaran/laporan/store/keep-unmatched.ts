@@ -103,14 +103,14 @@ async function insertLoose(act: Act, loose: readonly Keyed[], sending: Sending):
   const { berkas_id, kiriman_id, touched } = sending
   const regencyOf = await findRegencies(act, loose)
   const rows = loose.map(({ row, kunci, outcome }) => {
-    const { program, periode, tanggal, jumlah, baris } = row
+    const { program, periode, tanggal, tanggal_ragu = null, jumlah, baris } = row
     const report = outcome?.placed.report
     const owner = report?.doubt === 'nama' ? report.one : null
     const kode_kabkota = report?.one.kode_kabkota ?? regencyOf(row)
     addTouched(touched, kode_kabkota, { program, periode, jumlah_bulan: null })
     const ids = { lepas_id: uuidFrom(kunci, berkas_id), kunci, berkas_id, kiriman_id }
     const individu_id = owner?.individu_id ?? null
-    return { ...ids, individu_id, program, periode, tanggal, jumlah, baris, kode_kabkota }
+    return { ...ids, individu_id, program, periode, tanggal, tanggal_ragu, jumlah, baris, kode_kabkota }
   })
   await insertRows(act.tx, 'pembayaran_lepas', rows, sql`do nothing`)
 }

@@ -185,7 +185,7 @@ async function withdrawLoose(
 ): Promise<void> {
   const { berkas_id, kiriman_id } = sending
   const { rows } = await sql<object>`
-    select lepas_id as meralat, kunci, individu_id, program, periode, tanggal, jumlah, baris, kode_kabkota
+    select lepas_id as meralat, kunci, individu_id, program, periode, tanggal, tanggal_ragu, jumlah, baris, kode_kabkota
     from pembayaran_lepas where kode_kabkota = ${kode_kabkota} and lepas_id = ${line.holder_id}`.execute(tx)
   const lepas_id = uuidFrom(line.holder_id, kiriman_id)
   await insertRows(tx, 'pembayaran_lepas', [{ ...rows[0], lepas_id, berkas_id, kiriman_id }])
@@ -201,8 +201,8 @@ async function withdrawStored(
   const meralat = excess.flatMap(({ ids }) => ids)
   const standing = line.reports.find(({ of }) => of.keadaan === 'dibayar' && !excess.includes(of))?.of
   const { rows } = await sql<object>`
-    select program, periode, keadaan, tanggal, jumlah, lewat, jumlah_bulan, baris, individu_id, keluarga_id, disebut_id,
-      ulangan, perlu_perintah, putusan_susulan, bulan_diakui, kode_kabkota
+    select program, periode, keadaan, tanggal, tanggal_ragu, jumlah, lewat, jumlah_bulan, baris, individu_id, keluarga_id, disebut_id,
+      pengambil_id, ulangan, perlu_perintah, putusan_susulan, bulan_diakui, kode_kabkota
     from pembayaran where kode_kabkota = ${kode_kabkota} and pembayaran_id = ${(standing?.ids ?? meralat)[0]}`.execute(
     act.tx,
   )
