@@ -7003,10 +7003,12 @@ create table pembayaran_lepas (
   kode_kabkota text not null,
   segel smallint default 0 not null,
   meralat uuid,
+  tanggal_ragu text,
   primary key (lepas_id, kode_kabkota),
   check (jumlah > 0),
   check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  constraint pembayaran_lepas_tanggal_ragu check (tanggal_ragu = 'kosong') not valid,
   constraint pembayaran_lepas_dibatalkan foreign key (batal_id, kode_kabkota)
       references pembayaran_batal(batal_id, kode_kabkota) not valid
 );

@@ -1940,6 +1940,7 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     segel: 'smallint',
     meralat: 'uuid',
+    tanggal_ragu: 'text',
   },
   pembayaran_putusan: {
     putusan_id: 'uuid',
