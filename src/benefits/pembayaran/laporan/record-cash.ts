@@ -9,7 +9,7 @@ import { findPeople, type Recipient } from '../payees/find-recipients.ts'
 import type { PaymentRow } from './payment-row.ts'
 import { recount } from '../reconcile/recount.ts'
 import { periodOf, type Scheme } from '../reconcile/scheme.ts'
-import { findStrangers } from './person/find-strangers.ts'
+import { findAllowedCollectors, isCollectedByStranger } from './person/find-strangers.ts'
 import type { Report } from './report-types.ts'
 import { addTouched, createSending, signSending } from './sending.ts'
 import { placeReports } from './person/place-reports.ts'
@@ -66,8 +66,9 @@ export async function recordCash(
     ticks.flatMap(({ individu_id, collector }) => (collector && 'nama' in collector ? individu_id : [])),
   )
   const reports = ticks.map((tick, n) => readTick(act, { scheme, periode, people }, tick, n))
-  const isStranger = await findStrangers(act, reports)
-  for (const report of reports) if (isStranger(report)) report.ditandai = 'pengambil_lain'
+  const collectorOf = await findAllowedCollectors(act, reports)
+  for (const report of reports)
+    if (isCollectedByStranger(report, collectorOf(report))) report.ditandai = 'pengambil_lain'
   const taken = new Set(ticks.flatMap(({ kept = [] }) => kept))
   const sending = createSending(act, { berkas_id, isCash: true, isCorrection: true, taken })
   const decided = await decideReports(act, await placeReports(act, reports), sending)

@@ -31,7 +31,7 @@ export interface Report {
   /** It has another name, or its sender does not serve the person. It is not stored, but may repeat what is. */
   doubt: 'nama' | 'asing' | null
   ditandai: StoredReport['ditandai']
-  /** Of cash: a member of the family, or a name. */
+  /** A member of the family; of cash also a name. */
   collector?: { individu_id: string } | { nama: string } | undefined
   /** Of cash: the stored payment is wrong, even if it has this day and amount. */
   isReplacing?: boolean | undefined

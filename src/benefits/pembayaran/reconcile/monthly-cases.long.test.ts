@@ -21,7 +21,7 @@ import { reconcile } from './reconcile.ts'
 import { runRecount } from './recount.ts'
 import { findScheme } from './scheme.ts'
 
-const HEAD = 'nik,periode,tanggal,jumlah,keadaan,nik_pengganti,program'
+const HEAD = 'nik,periode,tanggal,jumlah,keadaan,nik_pengganti,nik_ahli_waris,program'
 
 /** The cells of `HEAD`. Without a status it is paid. */
 type Row = [
@@ -31,6 +31,7 @@ type Row = [
   jumlah: number,
   keadaan?: string,
   pengganti?: string,
+  ahliWaris?: string,
 ]
 
 async function openOffice(t: TestContext, program: 'PKH' | 'BPNT', isAlone: boolean) {
@@ -39,8 +40,8 @@ async function openOffice(t: TestContext, program: 'PKH' | 'BPNT', isAlone: bool
   const formatTable = (rows: Row[], kode: string = program): string =>
     [
       HEAD,
-      ...rows.map(([nik, periode, tanggal, jumlah, keadaan = 'dibayar', pengganti = '']) =>
-        [nik, periode, tanggal, jumlah, keadaan, pengganti, kode].join(),
+      ...rows.map(([nik, periode, tanggal, jumlah, keadaan = 'dibayar', pengganti = '', ahliWaris = '']) =>
+        [nik, periode, tanggal, jumlah, keadaan, pengganti, ahliWaris, kode].join(),
       ),
     ].join('\n')
   const put = (rows: Row[], kode?: string): Promise<string> =>
@@ -91,9 +92,10 @@ for (const [program, isAlone, whole, first] of [
     const couple = (nama: string): Promise<Family> => add(nama, { head: ELDER, others: [`Janda ${nama}`] })
     const [failed, returned, part] = [await couple('Gagal'), await couple('Retur'), await couple('Separuh')]
     const [replaced, kept, again] = [await couple('Ganti'), await couple('Tetap'), await couple('Lagi')]
+    const inherited = await couple('Waris')
     await decide('2026-12')
     const acuan = (await take()).find((row) => row['nama_lengkap'] === 'Tetap')?.['acuan'] ?? ''
-    for (const { individu_id } of [failed, returned, part, replaced, kept, again])
+    for (const { individu_id } of [failed, returned, part, replaced, kept, again, inherited])
       await reportDeath(regency, individu_id, '2026-12-20')
     await upload('2026-12-28T10:00', [
       [failed.nik, first, '2026-12-22', whole, 'gagal_omspan'],
@@ -103,6 +105,7 @@ for (const [program, isAlone, whole, first] of [
       [part.nik, first, '2026-12-19', whole],
       [part.nik, first, '2026-12-23', whole / 2, 'dikembalikan'],
       [replaced.nik, first, '2026-12-22', whole, 'dibayar', widowOf(replaced)],
+      [inherited.nik, first, '2026-12-22', whole, 'dibayar', '', widowOf(inherited)],
       [acuan, first, '2026-12-22', whole],
     ])
     for (const family of [failed, returned, part, again]) await oweAgain(family, first)
@@ -114,7 +117,7 @@ for (const [program, isAlone, whole, first] of [
       return [who ?? '', row['periode'] ?? '', '2027-01-29', Number(row['jumlah_tahap'] || row['jumlah'])]
     })
     await upload('2027-01-30T10:00', arrears)
-    for (const family of [failed, returned, part, replaced])
+    for (const family of [failed, returned, part, replaced, inherited])
       assert.equal(await read(family, first), `${whole}`, family.nama)
     for (const family of [kept, again])
       assert.equal(await read(family, first), `${whole}, meninggal ${whole}`, family.nama)

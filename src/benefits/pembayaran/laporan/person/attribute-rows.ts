@@ -7,7 +7,7 @@ import { findListedHomes, findServed, type Recipient, whoseOf } from '../../paye
 import type { PaymentRow } from '../payment-row.ts'
 import { findFormer } from './find-former.ts'
 import { findSigned } from './find-signed.ts'
-import { findStrangers } from './find-strangers.ts'
+import { findAllowedCollectors, isCollectedByStranger } from './find-strangers.ts'
 import type { Report, Sender, Attributed } from '../report-types.ts'
 import { findWithDeparted } from './find-departed.ts'
 
@@ -46,7 +46,7 @@ export async function attributeRows(
     act,
     named.flatMap(({ meant, apparent }) => (meant === apparent ? meant : [meant, apparent])),
   )
-  const isStranger = await findStrangers(
+  const collectorOf = await findAllowedCollectors(
     act,
     named.map(({ meant }) => meant),
   )
@@ -59,13 +59,15 @@ export async function attributeRows(
     const isOther = (who: Recipient | undefined): boolean =>
       hasOtherName(row, who) && !sender.isSamePerson(row)
     const isMisnamed = isOther(one)
+    const collector = collectorOf(meant)
     const report: Report = {
       row,
       one,
       whose,
       apparent: apparent.whose,
       doubt: isKept ? (isMisnamed && seesNames ? 'nama' : null) : 'asing',
-      ditandai: markOf(row, isMisnamed, isStranger(meant)),
+      ditandai: markOf(row, isMisnamed, isCollectedByStranger(meant, collector)),
+      collector,
     }
     const shown = act.actor.peran === 'kepala_opd' ? one : apparent.one
     const isNamed = isTold && seesNames && (shown === one ? isMisnamed : isOther(shown))

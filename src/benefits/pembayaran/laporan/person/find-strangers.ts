@@ -27,18 +27,13 @@ interface Person {
 
 const RELATIVE = /^(istri|isteri|suami|anak|anakkandung|ibu|ayah|orangtua|keluarga|anggotakeluarga)(nya)?$/
 
-/** Returns a function that says whether a row's collector is neither its person, a member of the family, nor appointed for one. */
-export async function findStrangers(
-  act: Act,
-  all: readonly Collected[],
-): Promise<(collected: Collected) => boolean> {
-  const collectorOf = await findAllowedCollectors(act, all)
-  return (collected) => {
-    if (!collected.row.pengambil || !collected.one) return false
-    const { nik, nama } = collected.row.pengambil
-    if (nik === '' && (nama === '' || RELATIVE.test(headingKey(nama)))) return false
-    return collectorOf(collected) === undefined
-  }
+/** Does the row name a collector who is none of `findAllowedCollectors`? A word for a relative names no stranger. */
+export function isCollectedByStranger(
+  { row: { pengambil }, one }: Collected,
+  allowed: object | undefined,
+): boolean {
+  if (!pengambil || !one || allowed) return false
+  return pengambil.nik !== '' || !(pengambil.nama === '' || RELATIVE.test(headingKey(pengambil.nama)))
 }
 
 /** Returns a function that gives a row's collector, if that is its person, a member of the family, or appointed for one. */
