@@ -36,6 +36,8 @@ export const SCOPE = {
   reconciliation: ALL_CASES,
   /** Everybody in a file gets an audit entry, whatever the role. Nothing that is read for it reaches the answer. */
   namedInFile: ALL_CASES,
+  /** Whoever reads a number about aid may know which lists it rests on. No protected person decides that. */
+  aidLists: { ...ALL_CASES, 'app.segel': '0' },
   /** A decree holds every name. Only those that the session may know may reach the answer. */
   decrees: ALL_CASES,
   /** A report of a death or move may lie where the reader can't look. Only its kind, and who confirms it, may reach the answer. */

@@ -88,7 +88,7 @@ test('a row has the masked numbers, each round and the sum, and the chips count 
   assert.match(rows[2] ?? '', /Aac .* Meninggal.* Ditahan Ditahan 0$/)
   assert.match(
     text,
-    /SK 1\/uji.*Tersalur Rp32\.100\.000.*Semua 113 Belum dibayar 112 Temuan 4 Meninggal atau pindah 1/,
+    /SK 1\/uji.*Tersalur Rp32\.100\.000.*Semua 113 Belum dibayar 112 Nama dengan temuan 4 Meninggal atau pindah 1/,
   )
   assert.doesNotMatch(body, /32010157086/)
   assert.equal((await open('budi', `${PAGE}?saring=temuan`)).rows.length, 4)

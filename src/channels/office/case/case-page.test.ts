@@ -114,7 +114,7 @@ test('the API returns the same data about a case as its page, and the possible s
   assert.equal(judul, 'Pak Slamet')
   assert.deepEqual(
     bagian.map(({ title }) => title),
-    ['Siapa orangnya', 'Orangnya', 'Kunjungan', 'Keluarga: 1 orang, belum menerima bantuan'],
+    ['Siapa orangnya', 'Orangnya', 'Kunjungan', 'Keluarga: 1 orang, belum tercatat menerima bantuan'],
   )
   assert.ok(langkah.some(({ ke, masalah }) => ke === 'layak' && !masalah))
 })
@@ -130,7 +130,7 @@ test('aid that only an imported list knows is told too, with its source', async 
   await storeEarlier(regency, [pkh, { ...bpnt, status: 'berhenti' }])
   const { body } = await ask('budi', 'GET', `/petugas/kasus/${perkara_id}`)
   assert.match(body, /Keluarga: 1 orang, menerima PKH<[^]*Bantuan menurut catatan[^]*SIKS-NG/)
-  assert.doesNotMatch(body, /belum menerima bantuan/)
+  assert.doesNotMatch(body, /belum tercatat menerima bantuan/)
 })
 
 test('who completes a proposal reads what is missing, and that a year is a year and no NIK is a NIK', async () => {

@@ -300,6 +300,7 @@ const SHARED: readonly string[] = Object.values({
   officers: ['petugas', 'penugasan', 'penugasan_hari', 'audit'],
   regions: ['wilayah', 'wilayah_riwayat'],
   listHeaders: ['penetapan', 'penetapan_kabkota', 'penetapan_program', 'penetapan_daerah', 'daftar_daerah'],
+  answerHeaders: ['jawaban_kementerian'],
 }).flat()
 
 /** The stores of aid, which `AID_READERS` may read. Others ask core/kepesertaan. */
