@@ -4860,8 +4860,8 @@ create policy ubah on jawaban_kementerian for update using likely((dalam_lingkup
       with check (dalam_lingkup(kode_kabkota, null) and ((current_user = 'setara_pekerja')
       or ((peran_sesi() = 'verifikator') and (tahap = 'siap')) or ((peran_sesi() = 'kepala_opd')
       and (tahap = any (array['dicatat', 'ditarik'])))));
+grant select on jawaban_kementerian to setara_nasional, setara_pekerja, setara_petugas;
 grant update (tahap, galat, ringkasan, jumlah, urutan_dilihat, kursor) on jawaban_kementerian to setara_pekerja;
-grant select on jawaban_kementerian to setara_pekerja, setara_petugas;
 grant insert, update (tahap, ringkasan, jumlah, urutan_dilihat, urutan, versi, kursor, pencatatan_id, pembatal_id,
     dicatat_pada) on jawaban_kementerian to setara_petugas;
 
@@ -6536,6 +6536,7 @@ create table jumlah_daftar (
   jumlah integer not null,
   dihitung timestamptz not null,
   kode_kabkota text not null,
+  periode text,
   primary key (kode_wilayah, daftar, kode_kabkota),
   check (daftar ~ '^[a-z_]+$'),
   check ((kode_wilayah ~ '^[0-9]{4}([0-9]{6})?$'))

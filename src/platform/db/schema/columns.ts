@@ -978,6 +978,7 @@ export const COLUMNS = {
     jumlah: 'integer',
     dihitung: 'timestamp with time zone',
     kode_kabkota: 'text',
+    periode: 'text',
   },
   jumlah_keluarga: {
     kode_desa: 'text',
