@@ -12,6 +12,17 @@ import { listReady } from './ready-lists.ts'
 import { READERS } from './conditions.ts'
 import { findPopulatedKabkota } from '../../core/penduduk/populated-kabkota.ts'
 import { listBases, listLacking } from './lacking.ts'
+import { type AidKnowledge, countAidKnowledge, findAidLists } from '../../core/kepesertaan/aid-lists.ts'
+import { PROGRAM_BANTUAN } from '../../core/kepesertaan/program-bantuan.ts'
+import { isAidUnrecorded } from '../../core/kepesertaan/say-aid-lists.ts'
+import {
+  aidListKeyOf,
+  listAskedAid,
+  MAIN_PROGRAMS,
+  selectStoredAid,
+  type StoredRow,
+  VILLAGES_KEY,
+} from './aid-basis.ts'
 
 export const TOTALS_JOB = 'bnba.hitung'
 
@@ -19,11 +30,14 @@ export const TOTALS_JOB = 'bnba.hitung'
 export interface StoredTotals {
   totals: ReadonlyMap<string, StoredCount>
   dihitung: Date
+  aid: readonly AidKnowledge[]
 }
 
 export interface StoredCount extends Count {
   /** It is zero for want of data. */
   isUnrecorded: boolean
+  /** It counts people without aid, and no list of that aid is recorded. */
+  lacksAidLists: boolean
 }
 
 /** Stored beside a list, under its key with these endings: the counts of `listLacking`, and those of `listBases`. */
@@ -57,10 +71,10 @@ export async function readStoredTotals(act: Act): Promise<StoredTotals | null> {
   const { peran, tugas } = act.actor
   if (!READERS.includes(peran)) return null
   const isLocal = NEIGHBOURS.includes(peran) || tugas.some((kode) => kode.length > 4)
-  const { rows } = await sql<{ daftar: string; jumlah: number; dihitung: Date }>`
-    select daftar, sum(jumlah)::int as jumlah, min(dihitung) as dihitung from jumlah_daftar
+  const { rows } = await sql<StoredRow>`
+    select daftar, sum(jumlah)::int as jumlah, max(periode) as periode, min(dihitung) as dihitung from jumlah_daftar
     where ${isLocal ? sql`kode_wilayah <> kode_kabkota` : sql`kode_wilayah = kode_kabkota`} and ${inRegency(act.tx)}
-    group by daftar order by 3`.execute(act.tx)
+    group by daftar order by 4`.execute(act.tx)
   if (!rows[0]) return null
   const totalOf = (key: string): number => rows.find(({ daftar }) => daftar === key)?.jumlah ?? 0
   const totals = [...listCounted(act, isLocal ? 'operator_desa' : peran)].map(([key, filter]) => {
@@ -68,9 +82,11 @@ export async function readStoredTotals(act: Act): Promise<StoredTotals | null> {
     const needsBase = key === 'gagal_bayar' || listBases(filter).length > 0
     const lacksData =
       totalOf('penduduk') === 0 || totalOf(key + LACKING) > 0 || (needsBase && totalOf(key + BASE) === 0)
-    return [key, { filter, total, isUnrecorded: total === 0 && lacksData }] as const
+    const lacksAidLists =
+      total > 0 && key !== 'penerima' && isAidUnrecorded(selectStoredAid(rows, listAskedAid(filter)))
+    return [key, { filter, total, isUnrecorded: total === 0 && lacksData, lacksAidLists }] as const
   })
-  return { totals: new Map(totals), dihitung: rows[0].dihitung }
+  return { totals: new Map(totals), dihitung: rows[0].dihitung, aid: selectStoredAid(rows, MAIN_PROGRAMS) }
 }
 
 /** Job bnba.hitung: counts a regency; without one, starts a job for each whose count is old. */
@@ -114,17 +130,31 @@ async function countRegency(act: Act, kode_kabkota: string): Promise<void> {
     if (daftar === 'gagal_bayar' && (await hasPaymentReport(act, kode_kabkota)))
       counts.set(daftar + BASE, new Map(places.map((kode) => [kode, 1])))
   }
-  const rows = [...counts].flatMap(([daftar, found]) =>
-    [...found].map(([kode_wilayah, jumlah]) => ({
-      kode_wilayah,
-      daftar,
-      jumlah,
-      dihitung: act.now,
-      kode_kabkota,
-    })),
+  const totals = [...counts].flatMap(([daftar, found]) =>
+    [...found].map(([kode_wilayah, jumlah]) => ({ kode_wilayah, daftar, jumlah, periode: null })),
   )
+  const villages = [...(counts.get('penduduk')?.keys() ?? [])].filter((kode) => kode !== kode_kabkota)
+  const aid = await countAidLists(act, kode_kabkota, villages)
+  const rows = [...totals, ...aid].map((row) => ({ ...row, dihitung: act.now, kode_kabkota }))
   await sql`delete from jumlah_daftar where kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   await insertRows(act.tx, 'jumlah_daftar', rows)
+}
+
+/** For the regency and each village: how many villages it has, and how many of them have each programme's list. */
+async function countAidLists(
+  act: Act,
+  kode_kabkota: string,
+  villages: readonly string[],
+): Promise<(Omit<StoredRow, 'dihitung'> & { kode_wilayah: string })[]> {
+  const lists = await findAidLists(act, kode_kabkota)
+  return [kode_kabkota, ...villages].flatMap((kode_wilayah) => {
+    const own = kode_wilayah === kode_kabkota ? villages : [kode_wilayah]
+    const listed = Object.keys(PROGRAM_BANTUAN).flatMap((program) => {
+      const { desa, periode } = countAidKnowledge(lists, program, own)
+      return desa > 0 ? { kode_wilayah, daftar: aidListKeyOf(program), jumlah: desa, periode } : []
+    })
+    return [{ kode_wilayah, daftar: VILLAGES_KEY, jumlah: own.length, periode: null }, ...listed]
+  })
 }
 
 type ByPlace = Map<string, number>

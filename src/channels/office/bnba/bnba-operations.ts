@@ -3,6 +3,7 @@ import { KEPERLUAN_ORANG } from '../../../platform/audit/keperluan.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
+import { listAskedAid, readAidBasis } from '../../../measures/bnba/aid-basis.ts'
 import { type Column, COLUMNS } from '../../../measures/bnba/columns.ts'
 import {
   CONDITION_KEYS,
@@ -69,6 +70,15 @@ function totalsOperation(): Operation {
       kata: Type.Array(Text),
       rincian,
       tempat: Type.Array(Type.Object({ kode: Text, nama: Text, ...parts, ...count, rincian })),
+      daftar_bantuan: Type.Array(
+        Type.Object({
+          program: Text,
+          periode: orNull(Text),
+          desa: Type.Integer(),
+          semua_desa: Type.Integer(),
+        }),
+        { description: say('api.bnba.daftar_bantuan') },
+      ),
     }),
     async run(act, { query }) {
       const { filter, view } = readAddress(query, act.actor)
@@ -81,7 +91,8 @@ function totalsOperation(): Operation {
           ...formatSplit(place, view.menurut),
         }
       })
-      return { ...formatSplit(totals, view.menurut), kata: sayFilter(filter), tempat }
+      const { known } = await readAidBasis(act, filter.wilayah, listAskedAid(filter, view.menurut))
+      return { ...formatSplit(totals, view.menurut), kata: sayFilter(filter), tempat, daftar_bantuan: known }
     },
   }
 }

@@ -16,6 +16,8 @@ import { MATCH_PATH } from './match/match-pages.tsx'
 import { ReadyLinks } from '../../../measures/bnba/pages/ready-links.tsx'
 import { mayTake, TakeAlong } from '../../../measures/bnba/pages/take-along.tsx'
 import type { Lacking } from '../../../measures/bnba/lacking.ts'
+import type { AidBasis } from '../../../measures/bnba/aid-basis.ts'
+import { AidNote } from '../../../measures/bnba/pages/aid-note.tsx'
 import { Unknowns } from '../../../measures/bnba/pages/unknowns.tsx'
 
 interface AnswerProps {
@@ -27,6 +29,7 @@ interface AnswerProps {
   total: number
   isUnrecorded: boolean
   lacking: readonly Lacking[]
+  aid: AidBasis
   /** Nothing is asked yet. */
   isStart: boolean
   isNames: boolean
@@ -70,7 +73,7 @@ function Heading({ title }: { title: string }) {
   )
 }
 
-function Answer({ act, filter, view, total, isUnrecorded, lacking, isNames }: AnswerProps) {
+function Answer({ act, filter, view, total, isUnrecorded, lacking, aid, isNames }: AnswerProps) {
   const isEmpty = total === 0 && !filter.dilindungi && askedBy(filter).length === 0
   const unit = filter.dilindungi ? `dilindungi.${filter.unit}` : filter.unit
   return (
@@ -84,6 +87,7 @@ function Answer({ act, filter, view, total, isUnrecorded, lacking, isNames }: An
         </p>
         <Chosen filter={filter} menurut={view.menurut} />
         <Unknowns lacking={lacking} total={total} />
+        <AidNote basis={aid} now={act.now} isZero={total === 0} />
         {isEmpty && <p>{say('bnba.kosong')}</p>}
       </div>
       {total > 0 && (

@@ -4,6 +4,8 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { FIGURES_ONLY } from '../../../core/petugas/petugas.ts'
+import { isAidUnrecorded } from '../../../core/kepesertaan/say-aid-lists.ts'
+import { listAskedAid, readAidBasis } from '../../../measures/bnba/aid-basis.ts'
 import { READERS } from '../../../measures/bnba/conditions.ts'
 import type { Filter, Query } from '../../../measures/bnba/filter.ts'
 import { findReady } from '../../../measures/bnba/ready-lists.ts'
@@ -62,6 +64,10 @@ async function showAnswer(act: Act, query: Query, unoffered: readonly string[]):
   const isNames = view.lihat !== undefined || view.keperluan !== undefined
   const { total, content } = await (isNames ? readNames : readTotals)(act, filter, view)
   const lacking = await findLacking(act, filter, total)
+  const asked = listAskedAid(filter, view.keperluan && total > 0 ? 'bantuan' : view.menurut)
+  const aid = await readAidBasis(act, filter.wilayah, asked)
+  const lacksList =
+    !filter.dilindungi && filter.conditions.menerima !== undefined && isAidUnrecorded(aid.known)
   const body = (
     <AnswerPage
       act={act}
@@ -71,7 +77,8 @@ async function showAnswer(act: Act, query: Query, unoffered: readonly string[]):
       view={view}
       total={total}
       lacking={lacking}
-      isUnrecorded={total === 0 && (await isUnrecorded(act, filter, lacking))}
+      aid={aid}
+      isUnrecorded={total === 0 && (lacksList || (await isUnrecorded(act, filter, lacking)))}
       isStart={isStart}
       isNames={isNames}
     >

@@ -218,12 +218,18 @@ test('each number on the home page is the total of the list that it leads to, an
     ['rina', 7],
   ] as const) {
     const shown = [
-      ...(await htmlOf(who, '/petugas')).matchAll(/bnba(\?[^"]+)">[^<]+(?:<[^>]+>)+(\d+|Belum tercatat)/g),
+      ...(await htmlOf(who, '/petugas')).matchAll(
+        /bnba(\?[^"]+)">[^<]+(?:<[^>]+>)+(\d+|(?:Bantuan b|B)elum tercatat)/g,
+      ),
     ]
     assert.equal(shown.length, count)
     assert.ok(shown.some(([, , total]) => Number(total) > 0))
     for (const [, query = '', total] of shown) {
       const asked = query.replaceAll('&amp;', '&')
+      if (total === 'Bantuan belum tercatat') {
+        assert.match(await htmlOf(who, BNBA + asked), /Daftar PBI belum tercatat/)
+        continue
+      }
       const isUnrecorded = total === 'Belum tercatat'
       assert.equal((await call(who, asked)).json().jumlah, isUnrecorded ? 0 : Number(total), query)
       assert.equal((await htmlOf(who, BNBA + asked)).includes('<strong>Belum tercatat'), isUnrecorded, query)

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact'
 import { say, bahasaShown } from '../../../platform/lib/language.ts'
-import type { StoredTotals } from '../../../measures/bnba/stored-totals.ts'
+import { formatAidBasis, hasAidGaps } from '../../../core/kepesertaan/say-aid-lists.ts'
+import type { StoredCount, StoredTotals } from '../../../measures/bnba/stored-totals.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { PaidTile } from '../../../benefits/pembayaran/public.ts'
 import { hrefOf } from '../../../measures/bnba/pages/address.ts'
@@ -23,9 +24,8 @@ export function Tiles({ totals, paid }: StoredTotals & { paid: PaidTile | null }
             <div class="card">
               <a href={hrefOf(count.filter)}>{say(`beranda.${key}`)}</a>
               <b>
-                {count.isUnrecorded
-                  ? say('bnba.belum_tercatat')
-                  : say('beranda.keluarga', { jumlah: formatAngka(bahasaShown(), count.total) })}
+                {sayUnknown(count) ??
+                  say('beranda.keluarga', { jumlah: formatAngka(bahasaShown(), count.total) })}
               </b>
               <span class="hint">{say(`beranda.${key}.petunjuk`, people)}</span>
             </div>
@@ -43,26 +43,30 @@ export function Tiles({ totals, paid }: StoredTotals & { paid: PaidTile | null }
   )
 }
 
-export function LeftBehind({ totals, dihitung }: StoredTotals): VNode {
+export function LeftBehind({ totals, dihitung, aid }: StoredTotals): VNode {
   const lists = [...totals].filter(([key]) => !TILES.includes(key) && !PEOPLE.includes(key))
   return (
     <section class="card">
       <h2>{say('bnba.kelompok.tertinggal')}</h2>
       <table>
         <tbody>
-          {lists.map(([key, { filter, total, isUnrecorded }]) => (
+          {lists.map(([key, count]) => (
             <tr>
               <td>
-                <a href={hrefOf(filter)}>{say(`bnba.siap.${key}`)}</a>
+                <a href={hrefOf(count.filter)}>{say(`bnba.siap.${key}`)}</a>
               </td>
-              <td class="n">
-                {isUnrecorded ? say('bnba.belum_tercatat') : formatAngka(bahasaShown(), total)}
-              </td>
+              <td class="n">{sayUnknown(count) ?? formatAngka(bahasaShown(), count.total)}</td>
             </tr>
           ))}
         </tbody>
       </table>
+      {hasAidGaps(aid, dihitung) && <p class="hint">{formatAidBasis(aid)}</p>}
       <span class="hint">{say('beranda.dihitung', { kapan: formatMinute(dihitung) })}</span>
     </section>
   )
+}
+
+function sayUnknown({ isUnrecorded, lacksAidLists }: StoredCount): string | null {
+  if (isUnrecorded) return say('bnba.belum_tercatat')
+  return lacksAidLists ? say('daftar_bantuan.belum') : null
 }

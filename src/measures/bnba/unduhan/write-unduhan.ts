@@ -17,6 +17,7 @@ import { sayCell, sayColumn, sayFilter } from '../words.ts'
 import { listHeads } from './collect.ts'
 import { describePrint } from './print-daftar.ts'
 import { takeBnba } from './take-bnba.ts'
+import { formatAidNote, listAskedAid, readAidBasis } from '../aid-basis.ts'
 import { type About, filterOf, TAKERS, UNDUHAN_PAGE, widthOf } from './unduhan.ts'
 import { getPiece, listUnduhan, type Unduhan } from './unduhan-store.ts'
 
@@ -63,6 +64,8 @@ async function openUnduhan(act: Act, unduhan_id: string): Promise<Omit<Opened, '
     kapan: formatPukul('id', waktu, kode_kabkota),
   })
   await recordAudit(act, { jenis: 'unduhan.download', kode_kabkota, subject_id: null, isi: { unduhan_id } })
+  const asked = listAskedAid(filter, unduhan.kolom.includes('bantuan') ? 'bantuan' : undefined)
+  const aid = formatAidNote(await readAidBasis(act, filter.wilayah, asked), act.now)
   const about: About = [
     [say('saringan_bnba'), sayFilter(filter).join('; ')],
     [say('unduhan.diambil'), diambil],
@@ -70,7 +73,7 @@ async function openUnduhan(act: Act, unduhan_id: string): Promise<Omit<Opened, '
     [say('unduhan.keadaan'), say('unduhan.keadaan.isi', { kapan: formatPukul('id', act.now, kode_kabkota) })],
     [say('unduhan.ingat'), say(filter.dilindungi ? 'unduhan.ingat.dilindungi' : 'unduhan.ingat.biasa')],
   ]
-  return { unduhan, filter, diambil, about }
+  return { unduhan, filter, diambil, about: aid ? [...about, [say('bnba.syarat.bantuan'), aid]] : about }
 }
 
 /** Each piece in a transaction of its own. Somebody whom a piece names only now, such as a new head, goes on record too. */

@@ -6,6 +6,8 @@ import { bahasaShown, noteEnglish, say } from '../../../platform/lib/language.ts
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
+import { MAIN_PROGRAMS, readAidBasis } from '../../bnba/aid-basis.ts'
+import { AidNote } from '../../bnba/pages/aid-note.tsx'
 import { READERS } from '../../bnba/conditions.ts'
 import { type Filter, filterQuery, readFilter } from '../../bnba/filter.ts'
 import { walkStretches } from '../../bnba/stretches.ts'
@@ -27,12 +29,17 @@ export function addCakupanPage(scope: FastifyInstance, deps: PageDeps): void {
     async show(act, { query: { wilayah } }) {
       const place = readFilter({ wilayah }, act.actor)
       const isAbove = place.wilayah.length < KABKOTA && act.actor.tugas.some((own) => own.length < KABKOTA)
-      const sections = isAbove ? [await lookRegencies(act, deps, place)] : await lookExact(act, place)
+      const counted = isAbove ? null : await countExactCakupan(act, place)
+      const sections = counted ? lookExact(counted) : [await lookRegencies(act, deps, place)]
+      const aid = await readAidBasis(act, place.wilayah, isAbove ? [] : MAIN_PROGRAMS)
+      const isUnranked = counted && !hasAnybody(counted.cakupan) && hasAnybody(counted.cakupan_tanpa_desil)
       const title = say('menu.cakupan')
       const body = (
         <>
           <h1>{place.wilayah === '' ? title : `${title}: ${deps.wilayah.nama(place.wilayah)}`}</h1>
           <p>{say('indikator.persis.petunjuk')}</p>
+          <AidNote basis={aid} now={act.now} />
+          {isUnranked && <p class="dim">{say('indikator.persis.tanpa_desil')}</p>}
           <Sections sections={sections} />
         </>
       )
@@ -48,8 +55,11 @@ async function lookRegencies(act: Act, { wilayah }: PageDeps, place: Filter): Pr
   return { title: say('indikator.semua_daerah'), columns: [say('indikator.daerah')], rows }
 }
 
-async function lookExact(act: Act, place: Filter): Promise<Section[]> {
-  const counted = await countExactCakupan(act, place)
+function hasAnybody(lines: readonly ExactLine[]): boolean {
+  return lines.some(({ ya, tidak }) => ya.total + tidak.total > 0)
+}
+
+function lookExact(counted: Awaited<ReturnType<typeof countExactCakupan>>): Section[] {
   return CAKUPAN.map((kode) => ({
     title: noteEnglish(sayIndikator(bahasaShown(), kode).nama),
     columns: [

@@ -19,6 +19,8 @@ import type { Shown } from '../../../../platform/http/add-page.ts'
 import { Marked } from '../../../../platform/web/in-language.tsx'
 import type { OfficeDeps } from '../../frame/office.ts'
 import { CellText } from '../../../../core/perkara/sections.tsx'
+import type { AidBasis } from '../../../../measures/bnba/aid-basis.ts'
+import { AidNote } from '../../../../measures/bnba/pages/aid-note.tsx'
 import { mayTake } from '../../../../measures/bnba/pages/take-along.tsx'
 import { carryUpload, type Upload, UPLOAD_FIELDS } from './read-upload.ts'
 import {
@@ -87,7 +89,7 @@ export function showUpload({ actor }: Act, { wilayah }: OfficeDeps, again?: Sent
 }
 
 /** The list in its own order, and the answer beside each row. The file has its other columns: here they would push the answer out of sight. */
-export function showMatches(act: Act, upload: Upload, checked: readonly Checked[]): Shown {
+export function showMatches(act: Act, upload: Upload, checked: readonly Checked[], aid: AidBasis): Shown {
   const title = say('cocok.hasil')
   const counts = Map.groupBy(checked, ({ kepastian }) => kepastian)
   const body = (
@@ -103,6 +105,7 @@ export function showMatches(act: Act, upload: Upload, checked: readonly Checked[
       </ListSheet>
       <Notes upload={upload} />
       <FileForm act={act} upload={upload} />
+      <AidNote basis={aid} now={act.now} />
       <MatchTable list={upload.list} checked={checked} />
     </>
   )

@@ -5,6 +5,7 @@ import { requireActor, requireRole } from '../../../../platform/http/session.ts'
 import { limitToFile } from '../../../../platform/http/upload.ts'
 import { LIMITS } from '../../../../platform/lib/limits.ts'
 import { Problem } from '../../../../platform/lib/problem.ts'
+import { MAIN_PROGRAMS, readAidBasis } from '../../../../measures/bnba/aid-basis.ts'
 import { READERS } from '../../../../measures/bnba/conditions.ts'
 import { checkList } from '../../../../measures/bnba/match/check-list.ts'
 import { NoPeople } from '../../../../measures/bnba/match/read-list.ts'
@@ -64,7 +65,10 @@ async function answer(request: Sent, reply: FastifyReply, deps: OfficeDeps): Pro
   }
   if (!isJson(request))
     return sendPage(reply, deps, {
-      show: async (act) => showMatches(act, upload, await checkList(act, deps.padan(), upload, 'cocok')),
+      async show(act) {
+        const checked = await checkList(act, deps.padan(), upload, 'cocok')
+        return showMatches(act, upload, checked, await readAidBasis(act, upload.kode_wilayah, MAIN_PROGRAMS))
+      },
     })
   const baris = await runAct(deps, actor, (act) => checkList(act, deps.padan(), upload, 'cocok'))
   return sendAnswer(reply, jsonAnswer({ kolom: upload.list.headings, baris, dibaca: upload.list.account }))
