@@ -2,6 +2,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { UuidMap } from '../../platform/lib/memory/uuid-map.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { type AidList, findAidLists } from '../../core/kepesertaan/aid-lists.ts'
 import { listRounds } from '../../core/kepesertaan/anggaran.ts'
 import { type Decrees, getDecrees, listLines } from '../../core/kepesertaan/keputusan.ts'
 import { openPayees } from '../../core/kepesertaan/open-payees.ts'
@@ -9,7 +10,7 @@ import { birthOf } from '../../core/penduduk/individu.ts'
 import { findFactsSince, type PastFacts, selectHeldOn } from '../../core/penduduk/past-facts.ts'
 import { isUnderAge } from '../../core/penduduk/penerima.ts'
 import { dateOf, endOfDate } from '../../core/periode/wib.ts'
-import { findOtherAid } from '../anggaran/checks/other-aid.ts'
+import { findOtherAid, listClashingPrograms } from '../anggaran/checks/other-aid.ts'
 import {
   addOnce,
   type CheckName,
@@ -19,6 +20,7 @@ import {
   SharedNumbers,
 } from '../anggaran/checks/rules.ts'
 import { type AccountLine, findGoneReports, isForPupils, payeeOf, periodOf } from '../pembayaran/public.ts'
+import { ComparedLists } from './compared-lists.ts'
 import type { Laporan } from './laporan.ts'
 import { readHouseholds } from '../anggaran/checks/read-households.ts'
 import { withPeople } from './read-people.ts'
@@ -54,7 +56,7 @@ interface Payment {
 }
 
 /** What is counted once for a person or holder. Each has a bit. */
-const MARKS = ['member', 'job', 'official', 'phone', 'payee', 'holder', 'reported'] as const
+const MARKS = ['member', 'job', 'official', 'phone', 'payee', 'holder', 'reported', 'compared'] as const
 
 /** The auditor's questions about whoever was paid, by the facts on the day of each payment. */
 export class Checks {
@@ -65,6 +67,7 @@ export class Checks {
   readonly #names = new UuidMap()
   readonly #doubles = new Map<string, { hit: Hit; aid: Set<string> }>()
   #decrees: Decrees | undefined
+  #compared: ComparedLists | undefined
   readonly #phones = new SharedNumbers()
   readonly #accounts = new SharedNumbers()
   readonly results: Readonly<Record<CheckName, Check>> = {
@@ -90,9 +93,25 @@ export class Checks {
     await withPeople(act, this.#laporan, async () => {
       const payments = await readPayments(act, this.#laporan, paid)
       await this.#checkFacts(act, payments)
-      for (const alike of Map.groupBy(payments, ({ hari, reported }) => hari + reported).values())
-        await this.#checkAid(act, alike)
+      this.#compared ??= await openComparedLists(act, this.#laporan)
+      const keyOf = (one: Payment): string =>
+        [one.hari, one.reported, ...this.#chooseLater(one).map((list) => list.program + list.tanggal)].join()
+      for (const alike of Map.groupBy(payments, keyOf).values()) await this.#checkAid(act, alike)
     })
+  }
+
+  /** The lists of other aid that the payments were compared with, and those that are missing. */
+  formatAidLists(): string {
+    return this.#compared?.format() ?? ''
+  }
+
+  #chooseLists({ line, hari }: Payment): AidList[] {
+    const { anggaran, kode_kabkota } = this.#laporan.scheme
+    return this.#compared?.choose(anggaran?.kode_desa ?? line.kode_desa ?? kode_kabkota, hari) ?? []
+  }
+
+  #chooseLater(payment: Payment): AidList[] {
+    return this.#chooseLists(payment).filter(({ tanggal }) => tanggal > payment.hari)
   }
 
   #checkDeath(line: AccountLine): void {
@@ -198,7 +217,7 @@ export class Checks {
     }
   }
 
-  /** The payments have the same period and days. A holder has one hit, with all the other aid. */
+  /** The payments have the same period, days and later lists. A holder has one hit, with all the other aid. */
   async #checkAid(act: Act, payments: readonly Payment[]): Promise<void> {
     const [one] = payments
     if (!one) return
@@ -206,18 +225,20 @@ export class Checks {
     const check = this.results.ganda
     const first = one.line.periode
     const paid = { hari: one.hari, before: endOfDate(one.reported) }
-    const span = { first, last: periodOf(scheme, first).at(-1) ?? first, paid }
+    const last = periodOf(scheme, first).at(-1) ?? first
+    const span = { first, last, paid, laterLists: this.#chooseLater(one) }
+    const needsList = listClashingPrograms(scheme).length > 0
     const found = await findOtherAid(
       act,
       scheme,
       payments.flatMap(({ members }) => members),
       span,
     )
-    for (const { line, members } of payments) {
-      if (this.#mark(line.holder_id, 'holder')) {
-        check.seen += 1
-        if (members.length > 0) check.known += 1
-      }
+    for (const payment of payments) {
+      const { line, members } = payment
+      if (this.#mark(line.holder_id, 'holder')) check.seen += 1
+      const isCompared = members.length > 0 && (!needsList || this.#chooseLists(payment).length > 0)
+      if (isCompared && this.#mark(line.holder_id, 'compared')) check.known += 1
       const texts = members.flatMap(({ keluarga_id }) => [...(found.get(keluarga_id) ?? [])])
       const individu_id = payeeOf(line) ?? members[0]?.individu_id
       if (texts.length === 0 || !individu_id) continue
@@ -242,6 +263,12 @@ export class Checks {
 /** Null for a day that only stands in for a placeholder. */
 function findStatedDay({ reports }: AccountLine, day: string): string | null {
   return reports.some(({ of }) => of.tanggal === day && of.tanggal_ragu !== 'kosong') ? day : null
+}
+
+async function openComparedLists(act: Act, { scheme }: Laporan): Promise<ComparedLists> {
+  const programs = listClashingPrograms(scheme)
+  const region = scheme.anggaran?.kode_desa ?? scheme.kode_kabkota
+  return new ComparedLists(programs.length > 0 ? await findAidLists(act, region) : [], programs)
 }
 
 async function readPayments(

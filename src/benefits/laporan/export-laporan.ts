@@ -22,6 +22,7 @@ import {
   describeDetails,
   describeSums,
   formatCell,
+  hasAnyReport,
   isProvisional,
   listCheckNotes,
   listNotes,
@@ -178,7 +179,10 @@ function describePdf(summary: Summary): Content {
       keadaan: tellState(laporan, tally),
       sementara: isProvisional(laporan, tally.rounds),
       catatan: [...listNotes(laporan), ...(tally.checks ? [] : [say('lpj.tanpa_periksa')])],
-      pengantar: { [say('lpj.bagian.periksa')]: listCheckNotes(laporan).join(' ') },
+      pengantar: {
+        [say('lpj.bagian.periksa')]: listCheckNotes(laporan).join(' '),
+        ...(!hasAnyReport(tally.rounds) && { [say('lpj.bagian.temuan')]: say('lpj.temuan_tanpa_laporan') }),
+      },
     }
   }
   return { tables: describeTables(summary, parts, true, formatCell), print: { template: TEMPLATE, data } }

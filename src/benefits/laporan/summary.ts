@@ -12,15 +12,17 @@ import type { Cell } from '../../core/export/write-file.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import {
+  addSums,
   AMOUNTS,
   FINDING_KINDS,
   formatDays,
+  hasReport,
   isForPupils,
   periodOf,
   type Totals,
   wouldRevealHealth,
 } from '../pembayaran/public.ts'
-import { type Check, type CheckName, CHECKS } from './checks.ts'
+import { type CheckName, CHECKS, type Checks } from './checks.ts'
 import type { Laporan } from './laporan.ts'
 import type { FindingGroup, Round, Tally } from './tally.ts'
 
@@ -143,7 +145,7 @@ function listSums({ scheme: { anggaran } }: Laporan, all: readonly Round[]): Cel
   const notes: Partial<Record<string, string>> = {
     owed: tellDoubts(year, rounds.some(isRecorded)),
     outstanding: say('lpj.arti.outstanding'),
-    paid: say('lpj.arti.paid'),
+    paid: say(hasAnyReport(rounds) ? 'lpj.arti.paid' : 'lpj.nol_tanpa_laporan'),
   }
   return [
     ...budget,
@@ -153,6 +155,13 @@ function listSums({ scheme: { anggaran } }: Laporan, all: readonly Round[]): Cel
       : []),
     ...(anggaran ? listBudgetLeft(anggaran.pagu - year.paid, misdirected) : []),
   ]
+}
+
+/** Before the first report, neither "nothing paid" nor "no findings" is a result. */
+export function hasAnyReport(rounds: readonly Round[]): boolean {
+  return rounds.some(({ totals: { paid, returned, states } }) =>
+    hasReport({ ...addSums([]), ...states, paid, returned }),
+  )
 }
 
 function listBudgetLeft(unspent: number, misdirected: number): Cell[][] {
@@ -298,30 +307,31 @@ export function listCheckNotes({ actor }: Laporan): string[] {
 export function describeChecks(laporan: Laporan, { checks }: Tally): Part[] {
   if (!checks) return []
   const rows = (): Cell[][] => [
-    ...CHECKS.map((name) => [
-      say(`lpj.periksa.${name}.tanya`),
-      ...checkCells(laporan, name, checks.results[name]),
-    ]),
-    ...listReportedDeaths(checks.results.meninggal),
+    ...CHECKS.map((name) => [say(`lpj.periksa.${name}.tanya`), ...checkCells(laporan, name, checks)]),
+    ...listReportedDeaths(checks),
   ]
   return [{ key: 'periksa', columns: columnsOf({ pertanyaan: 60, banyak: 20, dasar: 110 }), rows }]
 }
 
 /** The check for deaths counts only confirmed ones, so its 0 must not stand alone. */
-function listReportedDeaths({ reported }: Check): Cell[][] {
+function listReportedDeaths({ results }: Checks): Cell[][] {
+  const { reported } = results.meninggal
   return reported
     ? [[say('lpj.periksa.dilaporkan.tanya'), reported, say('lpj.periksa.dilaporkan.dasar')]]
     : []
 }
 
 /** Without the data, a check has no count. */
-function checkCells({ scheme }: Laporan, name: CheckName, { hits, seen, known }: Check): Cell[] {
+function checkCells({ scheme }: Laporan, name: CheckName, checks: Checks): Cell[] {
+  const { hits, seen, known } = checks.results[name]
   const unchecked = say('lpj.tidak_diperiksa')
   if (name === 'anak' && isForPupils(scheme.program)) return [unchecked, say('lpj.untuk_siswa')]
   if (name === 'rekening' && !scheme.anggaran) return [unchecked, say('lpj.tanpa_rekening')]
   if (seen === 0) return [unchecked, say('lpj.tanpa_dibayar')]
-  return [
-    known === 0 ? unchecked : hits.length,
-    say(`lpj.periksa.${name}.dasar`, { ada: known, semua: seen }),
-  ]
+  const basis = say(`lpj.periksa.${name}.dasar`, { ada: known, semua: seen })
+  if (name !== 'ganda') return [known === 0 ? unchecked : hits.length, basis]
+  // another decree, or an officer's note, shows double aid also without a list
+  const count = known + hits.length > 0 ? hits.length : unchecked
+  const texts = [checks.formatAidLists(), known > 0 ? basis : '', say('lpj.periksa.ganda.sk')]
+  return [count, texts.filter(Boolean).join(' ')]
 }

@@ -4,6 +4,8 @@ import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { Anggaran } from '../../../core/kepesertaan/anggaran.ts'
+import type { AidList } from '../../../core/kepesertaan/aid-lists.ts'
+import { formatAidList } from '../../../core/kepesertaan/say-aid-lists.ts'
 import { type Asked, findReceives } from '../../../core/kepesertaan/receives.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
 import type { Scheme } from '../../pembayaran/public.ts'
@@ -16,6 +18,8 @@ export interface Span {
   last: string
   /** Of a payment: its day, and the end of the day on which it was reported. Without it, today's facts count. */
   paid?: Required<Pick<Asked, 'hari' | 'before'>>
+  /** The first lists of programmes that had none on the day of the payment. */
+  laterLists?: readonly AidList[]
 }
 
 interface Aid {
@@ -42,6 +46,11 @@ export async function findOtherAid(
   return found
 }
 
+/** The programmes in whose lists the check for double aid looks. */
+export function listClashingPrograms({ anggaran, program }: Pick<Scheme, 'anggaran' | 'program'>): string[] {
+  return [...new Set(anggaran ? listClashingLocal(anggaran) : listClashing(program))]
+}
+
 /** The programmes beside which a file forbids its own, or asks for a look. */
 function listClashing(kode: string | null): string[] {
   const { tidak = [], periksa = [] } =
@@ -57,9 +66,9 @@ async function findNational(
   act: Act,
   { anggaran, program, kode_kabkota }: Scheme,
   members: readonly Member[],
-  { paid }: Span,
+  { paid, laterLists = [] }: Span,
 ): Promise<Aid[]> {
-  const clashing = anggaran ? listClashingLocal(anggaran) : listClashing(program)
+  const clashing = listClashingPrograms({ anggaran, program })
   if (clashing.length === 0) return []
   const asked = {
     kode_kabkota,
@@ -69,9 +78,15 @@ async function findNational(
   const known = await findReceives(act, { ...asked, ...paid })
   // what was learnt later about that day adds to what was known, and takes nothing away
   const learnt = paid ? await findReceives(act, { ...asked, hari: paid.hari }) : []
-  return [...known, ...learnt]
+  const found: Aid[] = [...known, ...learnt]
     .filter((one) => one.status === 'ikut' && clashing.includes(one.program))
     .map((one) => ({ ...one, text: say('anggaran.ragu.menerima', { nama: nameOfProgram(one.program) }) }))
+  for (const list of laterLists) {
+    const text = say('lpj.periksa.ganda.kemudian', { daftar: formatAidList(list.program, list.tanggal) })
+    for (const one of await findReceives(act, { ...asked, program: list.program, hari: list.tanggal }))
+      if (one.status === 'ikut') found.push({ ...one, text })
+  }
+  return found
 }
 
 interface Place extends Member, Pick<Anggaran, 'nama' | 'kode_desa' | 'aturan' | 'mulai' | 'bulan_tahap'> {

@@ -3,11 +3,14 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { FieldFault } from '../../../platform/lib/fields/field-fault.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
+import { readAidKnowledge } from '../../../core/kepesertaan/aid-lists.ts'
+import { formatAidGaps } from '../../../core/kepesertaan/say-aid-lists.ts'
 import { birthOf } from '../../../core/penduduk/individu.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { sayFault } from '../../../core/perkara/office/form-state.ts'
 import type { LeftOut } from '../add-penerima.ts'
 import { compareDraft } from '../checks/check-people.ts'
+import { listClashingPrograms } from '../checks/other-aid.ts'
 import { findCandidates, findLiving, type Found, MOST_CANDIDATES } from '../find-candidates.ts'
 import { findDoubts } from '../find-doubts.ts'
 import type { State } from '../own-anggaran.ts'
@@ -71,6 +74,7 @@ export async function showCandidates(
   const heading = say(cari === '' ? 'anggaran.saran' : 'anggaran.ditemukan')
   const title = place ? say('anggaran.pilih_pengganti') : say(mendadak ? 'grantBantuan' : 'addPenerima')
   const props = { ...listing, state, asked, heading }
+  const unchecked = linked.length > 0 && (await readVillageGaps(act, state))
   const body = (
     <form method="post">
       <a href={programAddress(program)}>{`‹ ${nama}`}</a>
@@ -82,6 +86,7 @@ export async function showCandidates(
         </p>
       )}
       <Search cari={cari} />
+      {unchecked && <p class="hint">{unchecked}</p>}
       {linked.length === 0 && (
         <p class="dim">
           {say(cari === '' && (mendadak || !kode_desa) ? 'anggaran.cari_dulu' : 'anggaran.tanpa_calon')}
@@ -284,4 +289,12 @@ function Boxes({ names, ticked }: { names: readonly Candidate[]; ticked: readonl
       ))}
     </ul>
   )
+}
+
+/** A village's meeting chooses from this page, and would take a name without a warning as checked. */
+async function readVillageGaps(act: Act, { anggaran }: State): Promise<string | undefined> {
+  const { program, kode_desa } = anggaran
+  if (kode_desa === null) return undefined
+  const known = await readAidKnowledge(act, [kode_desa], listClashingPrograms({ anggaran, program }))
+  return formatAidGaps(known, act.now)
 }

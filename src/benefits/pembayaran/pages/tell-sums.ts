@@ -50,7 +50,8 @@ export function tellLocal(anggaran: Anggaran, committed: number, periods: readon
     { ...outstanding, hints: returned },
     {
       title: say('daftar_nama.perlu_dijawab'),
-      value: say('buku.langkah.temuan', { jumlah }),
+      value:
+        jumlah > 0 || hasReport(sums) ? say('buku.langkah.temuan', { jumlah }) : say('buku.tanpa_laporan'),
       hints: [],
       href: periode && `${programAddress(program, { periode })}#temuan`,
     },

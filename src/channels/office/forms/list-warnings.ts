@@ -1,14 +1,17 @@
 import { checkPeople, compareDraft, type Compared } from '../../../benefits/anggaran/checks/check-people.ts'
 import { findSuspects } from '../../../benefits/anggaran/checks/find-suspects.ts'
+import { listClashingPrograms } from '../../../benefits/anggaran/checks/other-aid.ts'
 import { findNameable } from '../../../benefits/anggaran/find-people.ts'
 import { findServed, type State } from '../../../benefits/anggaran/own-anggaran.ts'
 import { recordShown } from '../../../benefits/anggaran/pages/read-names.ts'
 import { getShownState } from '../../../benefits/anggaran/pages/shown-state.ts'
 import { listLines } from '../../../core/kepesertaan/keputusan.ts'
 import { openPayees } from '../../../core/kepesertaan/open-payees.ts'
+import { formatAidGaps } from '../../../core/kepesertaan/say-aid-lists.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
+import { readAidBasis } from '../../../measures/bnba/aid-basis.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -29,16 +32,28 @@ const CHECKED: Readonly<Record<string, (act: Act, state: State, isi: Sent) => Pr
   grantBantuan: (act, state, { individu_id }) => checkGrant(act, state, String(individu_id)),
 }
 
-/** What the year's checks say about everybody to whom a request gives local aid. Undefined: nobody was checked. */
-export async function readWarnings(act: Act, tindakan: string, isi: Sent): Promise<Warnings> {
+/** What the year's checks say about everybody to whom a request gives local aid. Empty: nobody was checked. */
+export async function readWarnings(
+  act: Act,
+  tindakan: string,
+  isi: Sent,
+): Promise<Pick<Card, 'warnings' | 'unchecked'>> {
   const check = CHECKED[tindakan]
-  if (!check) return undefined
+  if (!check) return {}
   try {
     const anggaran = await findServed(act, isi['anggaran_id'])
-    return anggaran ? await check(act, await getShownState(act, anggaran), isi) : undefined
+    if (!anggaran) return {}
+    const warnings = await check(act, await getShownState(act, anggaran), isi)
+    const { program, kode_desa, kode_kabkota } = anggaran
+    const { known } = await readAidBasis(
+      act,
+      kode_desa ?? kode_kabkota,
+      listClashingPrograms({ anggaran, program }),
+    )
+    return { warnings, unchecked: formatAidGaps(known, act.now) }
   } catch (error) {
     // the request keeps its card, so that it can be refused
-    if (error instanceof Problem) return undefined
+    if (error instanceof Problem) return {}
     throw error
   }
 }

@@ -111,7 +111,7 @@ async function readCards(act: Act, deps: OfficeDeps, requests: readonly OpenRequ
         ...('berkas_dokumen' in isi ? [[say('berkas_dokumen'), file]] : []),
       ],
       changes: isNamed ? await readChanges(act, deps, one) : [],
-      warnings: isNamed ? await readWarnings(act, declared.tindakan, { ...isi }) : undefined,
+      ...(isNamed && (await readWarnings(act, declared.tindakan, { ...isi }))),
       effect: say(`akibat.${declared.tindakan}`),
       page: href && hasPart(act, one) ? { href, text: say('lihat_dulu') } : undefined,
       ...offerAnswers(one, isOwn, isMine && offerConfirm(one)),

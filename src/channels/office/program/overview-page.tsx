@@ -260,7 +260,11 @@ export function FindingsCard(props: { reader: Pick<Act, 'actor'>; scheme: Scheme
           <tbody>{rows}</tbody>
         </table>
       ) : (
-        <p class="dim">{say(sums ? 'buku.tanpa_temuan' : 'buku.tanpa_hitungan')}</p>
+        <p class="dim">
+          {sums
+            ? say(hasReport(sums) ? 'buku.tanpa_temuan' : 'buku.tanpa_laporan')
+            : say('buku.tanpa_hitungan')}
+        </p>
       )}
       {sums && sums.resolved > 0 && readsNames && (
         <p>

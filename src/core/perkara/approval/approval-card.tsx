@@ -12,6 +12,7 @@ export function ApprovalCard({
   rows,
   changes = [],
   warnings,
+  unchecked,
   effect,
   page,
   hints = [],
@@ -35,7 +36,7 @@ export function ApprovalCard({
         <Marked text={by} />
       </p>
       <Rows rows={all} />
-      {!ended && <Warnings warnings={warnings} />}
+      {!ended && <Warnings warnings={warnings} unchecked={unchecked} />}
       {changes.length > 0 && !ended && (
         <>
           <h3>{say('berubah.judul')}</h3>
@@ -74,14 +75,14 @@ function Hidden({ fields }: { fields: Readonly<Record<string, unknown>> }): VNod
 /** More names than these are folded under their warning. */
 const UNFOLDED = 20
 
-function Warnings({ warnings }: Pick<Card, 'warnings'>): VNode | null {
+function Warnings({ warnings, unchecked }: Pick<Card, 'warnings' | 'unchecked'>): VNode | null {
   if (!warnings) return null
+  const clean = unchecked ? 'persetujuan.periksa.bersih_sebagian' : 'persetujuan.periksa.bersih'
   return (
     <>
       <h3>{say('persetujuan.periksa')}</h3>
-      <p class="hint">
-        {say(warnings.length > 0 ? 'persetujuan.periksa.ada' : 'persetujuan.periksa.bersih')}
-      </p>
+      <p class="hint">{say(warnings.length > 0 ? 'persetujuan.periksa.ada' : clean)}</p>
+      {unchecked && <p class="hint">{unchecked}</p>}
       {warnings.map(({ text, names }) => (
         <details class="warning" open={names.length <= UNFOLDED}>
           <summary class="note warn">{`${text} (${names.length})`}</summary>

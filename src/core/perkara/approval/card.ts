@@ -13,6 +13,8 @@ export interface Card {
   changes?: Card['rows']
   /** What the checks say, and about whom. Empty: they found nothing. */
   warnings?: readonly { text: string; names: readonly string[] }[] | undefined
+  /** What the checks could not be compared with. */
+  unchecked?: string | undefined
   /** What confirming does. */
   effect?: string | undefined
   /** Where the whole of it can be read. */
