@@ -38,7 +38,7 @@ export interface Hit {
   fact?: string | null
 }
 
-export interface Check {
+interface Check {
   hits: Hit[]
   /** How many were looked at, and for how many of them the register has the fact. */
   seen: number
@@ -268,7 +268,7 @@ function findStatedDay({ reports }: AccountLine, day: string): string | null {
 async function openComparedLists(act: Act, { scheme }: Laporan): Promise<ComparedLists> {
   const programs = listClashingPrograms(scheme)
   const region = scheme.anggaran?.kode_desa ?? scheme.kode_kabkota
-  return new ComparedLists(programs.length > 0 ? await findAidLists(act, region) : [], programs)
+  return new ComparedLists(programs.length > 0 ? await findAidLists(act, region, programs) : [], programs)
 }
 
 async function readPayments(

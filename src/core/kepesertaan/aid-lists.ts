@@ -29,10 +29,14 @@ const VILLAGE_DIGITS = 10
  * The lists that reach into a regency or a part of it, the oldest first: the installation's own, the ministry's full answers,
  * and confirmed files. A file says no region, so it counts for each village in which it names somebody unprotected.
  */
-export async function findAidLists(act: Act, kode_wilayah: string): Promise<AidList[]> {
+export async function findAidLists(
+  act: Act,
+  kode_wilayah: string,
+  programs: readonly string[],
+): Promise<AidList[]> {
   const kode_kabkota = kode_wilayah.slice(0, 4)
   const { rows } = await withScope(act, SCOPE.aidLists, () =>
-    sql<AidList>`
+    sql<AidList>`select * from (
       select program, kode_kabkota as kode_wilayah, left(periode, 7) || '-01' as tanggal from penetapan_program
       where kode_kabkota = ${kode_kabkota}
       union
@@ -46,8 +50,8 @@ export async function findAidLists(act: Act, kode_wilayah: string): Promise<AidL
       select b.program, i.kode_desa, b.tanggal_sumber::text from individu i
       join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
       join (${listedSql(kode_kabkota, 'keluarga_id')}) b on b.keluarga_id = a.keluarga_id and b.kode_kabkota = a.kode_kabkota
-      where ${isResidentSql(kode_wilayah)} and (a.sampai is null or i.status_hidup = 'meninggal')
-      order by tanggal`.execute(act.tx),
+      where ${isResidentSql(kode_wilayah)} and (a.sampai is null or i.status_hidup = 'meninggal')) d
+      where program = any (${programs}::text[]) order by tanggal`.execute(act.tx),
   )
   return rows
 }
@@ -92,7 +96,7 @@ export async function readAidKnowledge(
   const lists: AidList[][] = []
   const villages: string[][] = []
   for (const kode of regions) {
-    lists.push(await findAidLists(act, kode))
+    lists.push(await findAidLists(act, kode, programs))
     villages.push(kode.length === VILLAGE_DIGITS ? [kode] : await findInhabitedVillages(act, kode))
   }
   const all = lists.flat().toSorted((a, b) => a.tanggal.localeCompare(b.tanggal))

@@ -146,10 +146,11 @@ async function countAidLists(
   kode_kabkota: string,
   villages: readonly string[],
 ): Promise<(Omit<StoredRow, 'dihitung'> & { kode_wilayah: string })[]> {
-  const lists = await findAidLists(act, kode_kabkota)
+  const programs = Object.keys(PROGRAM_BANTUAN)
+  const lists = await findAidLists(act, kode_kabkota, programs)
   return [kode_kabkota, ...villages].flatMap((kode_wilayah) => {
     const own = kode_wilayah === kode_kabkota ? villages : [kode_wilayah]
-    const listed = Object.keys(PROGRAM_BANTUAN).flatMap((program) => {
+    const listed = programs.flatMap((program) => {
       const { desa, periode } = countAidKnowledge(lists, program, own)
       return desa > 0 ? { kode_wilayah, daftar: aidListKeyOf(program), jumlah: desa, periode } : []
     })
