@@ -20,7 +20,7 @@ const WITHOUT_LEVEL: Readonly<Record<string, string>> = {
   'ids in what an outside role has sent itself': `
     impor_baris impor_jejak impor_orang impor_ralat survei_telaah`,
   'lines of a list whose root or quota must include her; named only through `individu`': `
-    hak hak_pindah hak_ralat penetapan_butir penetapan_nilai pengesahan_butir kelayakan_keluar pbi_tempat
+    hak hak_pindah hak_putusan hak_ralat penetapan_butir penetapan_nilai pengesahan_butir kelayakan_keluar pbi_tempat
     nilai_sebab ramalan susulan susulan_keluar perintah`,
   'derived rows, of which she has none': `
     ringkas_keluarga ringkas_orang`,

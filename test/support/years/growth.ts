@@ -13,7 +13,7 @@ const REASONS = {
   'what a person was told, from which her time to appeal runs': 'kabar diberitahu',
   'a month’s list, and what computes it again': `penetapan penetapan_butir penetapan_desa penetapan_fakta
     penetapan_kabkota penetapan_nilai penetapan_program penetapan_sebab nilai_sebab kuota benih hak_ralat putaran_diperiksa`,
-  'the account of what is owed and paid': `hak hak_pindah kepesertaan putaran susulan susulan_keluar penahanan pembayaran
+  'the account of what is owed and paid': `hak hak_pindah hak_putusan kepesertaan putaran susulan susulan_keluar penahanan pembayaran
     pembayaran_berkas pembayaran_kiriman pembayaran_lepas rekonsiliasi perintah perintah_serah penerima_berkas penerima_unduhan
     rekonsiliasi_orang rekonsiliasi_temuan`,
   'a partner’s permission, which is renewed each year': 'mitra mitra_izin mitra_kunci',

@@ -6,6 +6,7 @@ import { withPlan } from '../../../platform/db/plans.ts'
 import type { Differences } from './compare-rows.ts'
 import { findAlteredArrears } from '../../../core/kepesertaan/hak/arrears.ts'
 import { findAlteredCorrections } from '../../../core/kepesertaan/hak/corrections.ts'
+import { findAlteredOwedDecisions } from '../../../core/kepesertaan/hak/owed-decisions.ts'
 
 /** Compares a regency's ledger of aid with the signatures of its rounds and arrears. */
 export function compareLedger(act: Act, kode_kabkota: string): Promise<Differences> {
@@ -21,6 +22,8 @@ export function compareLedger(act: Act, kode_kabkota: string): Promise<Differenc
       found.push(`susulan ${id} tidak sama dengan yang ditandai`)
     for (const key of await findAlteredCorrections(act, kode_kabkota))
       found.push(`ralat ${key} tidak sama dengan yang ditandai`)
+    for (const key of await findAlteredOwedDecisions(act, kode_kabkota))
+      found.push(`putusan hak ${key} tidak sama dengan yang ditandai`)
     return found
   })
 }

@@ -48,9 +48,13 @@ export interface Owed extends Omit<Arrear, 'susulan_id' | 'nilai_enc' | 'tambaha
 
 /**
  * Owes these months, as the system or within the minister's list. A place's month is owed once, and a top-up once for
- * each authority: a repetition is ignored. Returns how many are new.
+ * each authority: a repetition is ignored. Returns how many are new. `putusan_id`: the two officers' correction that owes them.
  */
-export function oweArrears(act: Pick<Act, 'tx' | 'keystore'>, owed: readonly Owed[]): Promise<number> {
+export function oweArrears(
+  act: Pick<Act, 'tx' | 'keystore'>,
+  owed: readonly Owed[],
+  putusan_id?: string,
+): Promise<number> {
   const sign = createSign(act.keystore)
   const rows = owed
     .filter(({ nilai }) => nilai !== 0)
@@ -71,7 +75,7 @@ export function oweArrears(act: Pick<Act, 'tx' | 'keystore'>, owed: readonly Owe
         kode_desa,
         kode_kabkota,
       }
-      return { ...row, tanda: signArrear(sign, row) }
+      return { ...row, tanda: signArrear(sign, row), ...(putusan_id && { putusan_id }) }
     })
   return insertRows(act.tx, 'susulan', rows, sql`do nothing`)
 }

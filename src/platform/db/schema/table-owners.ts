@@ -52,6 +52,7 @@ export const TABLES_BY_OWNER: Readonly<Record<string, readonly string[]>> = {
   'src/core/periode': ['hari_libur', 'jendela_hari', 'perpanjangan'],
   'src/core/kepesertaan': [
     'hak',
+    'hak_putusan',
     'hak_ralat',
     'kepesertaan',
     'pembayaran_batal',
@@ -306,7 +307,7 @@ const SHARED: readonly string[] = Object.values({
 /** The stores of aid, which `AID_READERS` may read. Others ask core/kepesertaan. */
 const AID: readonly string[] = Object.values({
   places: ['penetapan_butir', 'kepesertaan', 'anggaran_nama', 'pbi_tempat'],
-  ledger: ['hak', 'hak_ralat', 'putaran', 'susulan', 'perintah', 'perintah_serah'],
+  ledger: ['hak', 'hak_putusan', 'hak_ralat', 'putaran', 'susulan', 'perintah', 'perintah_serah'],
 }).flat()
 
 export const AID_READERS: readonly string[] = [

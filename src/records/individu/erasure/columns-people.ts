@@ -151,6 +151,7 @@ export const PEOPLE: Declarations = {
   ramalan: { stays: 'nilai_enc' },
   penetapan_nilai: { stays: 'nilai_enc' },
   susulan: { stays: 'nilai_enc' },
+  hak_putusan: { stays: 'nilai_enc pokok_enc semula_enc bulan' },
   hak_ralat: { stays: 'nilai_enc' },
   perintah_serah: { stays: 'hitungan_enc' },
   perintah: { stays: 'nilai_enc' },
