@@ -1333,6 +1333,7 @@ create table usul_tindakan (
   rahasia_enc bytea,
   primary key (usul_id, kode_kabkota),
   constraint usul_pengusul unique (usul_id, petugas_id, peran, kode_kabkota),
+  constraint usul_pengusul_tindakan unique (usul_id, petugas_id, tindakan, kode_kabkota),
   unique (usul_id, petugas_id, tentang_id, berkas, kode_kabkota),
   unique (usul_id, petugas_id, tentang_id, kode_kabkota),
   constraint usul_untuk unique (usul_id, untuk, kode_kabkota),
@@ -6791,12 +6792,15 @@ create table susulan (
   nilai_enc bytea,
   kode_desa text not null,
   kode_kabkota text not null,
+  putusan_id uuid,
   primary key (susulan_id, kode_kabkota),
   constraint susulan_dasar unique (tempat_id, program, periode, dasar_id, kode_kabkota),
   check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   check ((sebab = any (array['terlewat', 'hidup', 'dipulihkan', 'dikabulkan', 'pindah', 'ditahan', 'tertunda',
-      'disetujui', 'gagal', 'ulang', 'dibawa'])))
+      'disetujui', 'gagal', 'ulang', 'dibawa']))),
+  constraint susulan_putusan foreign key (putusan_id, kode_kabkota)
+      references hak_putusan(putusan_id, kode_kabkota) not valid
 );
 create index susulan_individu on susulan (individu_id);
 create index susulan_keluarga on susulan (keluarga_id);
@@ -6806,6 +6810,9 @@ create unique index susulan_sekali on susulan (tempat_id, program, periode, kode
 create policy baca on susulan for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
 create policy buat on susulan for insert with check ((kode_kabkota = current_setting('app.tetap', true))
     and (peran_sesi() = 'menteri'));
+create policy buat_diralat on susulan for insert to setara_petugas with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['kepala_opd', 'verifikator'])) and (sebab = 'disetujui') and tambahan
+      and (dasar_id = putusan_id));
 create policy buat_ditarik on susulan for insert to setara_petugas with check (dalam_lingkup(kode_kabkota, null)
     and (sebab = 'ditahan') and ((dasar_id) = current_setting('app.perintah', true)));
 create policy buat_lama on susulan for insert with check (dalam_lingkup(kode_kabkota, null)
@@ -7978,6 +7985,49 @@ create policy hapus on indikator_daftar for delete to setara_pekerja using (dala
 create policy hapus_orang on indikator_daftar for update to setara_pekerja using menghapus();
 grant select on indikator_daftar to setara_nasional, setara_pekerja, setara_petugas;
 grant delete, insert, update (individu_ids, keluarga_ids) on indikator_daftar to setara_pekerja;
+
+create table hak_putusan (
+  putusan_id uuid not null,
+  tempat_id uuid not null,
+  keluarga_id uuid not null,
+  individu_id uuid not null,
+  petugas_pertama uuid not null,
+  petugas_id uuid not null,
+  tanda uuid not null,
+  waktu timestamptz default jam() not null,
+  nomor integer not null,
+  batal boolean not null,
+  program text not null,
+  periode text not null,
+  bulan text[] not null,
+  nilai_enc bytea,
+  pokok_enc bytea,
+  semula_enc bytea,
+  tindakan text default 'resolveTemuan' not null,
+  untuk text default '' not null,
+  kode_kabkota text not null,
+  primary key (tempat_id, program, periode, nomor, kode_kabkota),
+  constraint hak_putusan_sekali unique (putusan_id, kode_kabkota),
+  constraint hak_putusan_dua_orang check (petugas_pertama <> petugas_id),
+  check (nomor > 0),
+  check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  check (tindakan = 'resolveTemuan'),
+  check (untuk = ''),
+  constraint hak_putusan_utuh check ((((nilai_enc is null) = (pokok_enc is null)) and (batal
+      or (nilai_enc is not null)))),
+  constraint hak_putusan_diusulkan foreign key (putusan_id, petugas_pertama, tindakan, kode_kabkota)
+      references usul_tindakan(usul_id, petugas_id, tindakan, kode_kabkota),
+  constraint hak_putusan_tak_ditolak foreign key (putusan_id, untuk, kode_kabkota)
+      references usul_tindakan(usul_id, untuk, kode_kabkota)
+);
+create index hak_putusan_periode on hak_putusan (kode_kabkota, program, periode);
+create policy baca on hak_putusan for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
+create policy buat on hak_putusan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and (peran_sesi() = any (array['kepala_opd', 'verifikator'])) and diakui_sesi()
+      and baru_saja(waktu));
+grant select on hak_putusan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on hak_putusan to setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
