@@ -10,6 +10,7 @@ import { findRevived, markDeferred, markForHead, priceNothing, priceRepeats } fr
 import type { Part } from './split-list.ts'
 import { findCountedSplits } from '../recorded/counted-splits.ts'
 import { findVoidHolders } from './void-lines.ts'
+import { markDecidedLines, priceDecidedLines } from './decided-lines.ts'
 
 /** Orders a batch of lines before any of them leaves, and returns what differs for those that were ordered before. */
 type HandOver = (act: Act, lines: readonly ListedLine[]) => Promise<Overrides>
@@ -31,20 +32,22 @@ export async function beginHandOver(opening: Act, part: Part, { withheld }: Spli
   const counted = part.isRecorded ? await findCountedSplits(opening, part) : null
   const voided = await findVoidHolders(opening, part)
   return async (act, listed) => {
+    const { decided, changed } = await priceDecidedLines(act, list, part.periode_lalu, listed)
     // without an order, the period can still go out if its correction is taken back
-    const unowed = listed.filter(({ id, rupiah }) => voided.has(id) && rupiah !== 0)
+    const unowed = listed.filter((line) => voided.has(line.id) && line.rupiah !== 0 && !decided.has(line))
     const lines = listed.filter((line) => !unowed.includes(line))
     await requireNoneOwedSince(act, part, withheld)
     await requireNotWithdrawn(act, part)
-    const emptied = lines.filter(({ keluarga_id }) => counted?.has(keluarga_id))
+    const emptied = lines.filter((line) => counted?.has(line.keluarga_id) && !decided.has(line))
     for (const line of emptied) line.rupiah = 0
     const repeats = await placeOrders(act, list, lines)
     const overrides = held
       ? await markForHead(act, { ...list, held }, lines, repeats)
       : priceRepeats(act, list, repeats)
     for (const line of emptied) overrides.set(line, { ...overrides.get(line), jumlah_tahap: 0 })
+    markDecidedLines(act, list, decided, repeats, overrides)
     if (part.isi_daftar === 'perubahan' && part.periode_lalu !== null)
-      for (const line of await findRevived(act, list, part.periode_lalu, lines))
+      for (const line of [...changed, ...(await findRevived(act, list, part.periode_lalu, lines))])
         overrides.set(line, { ...overrides.get(line), isNews: true })
     for (const line of unowed) overrides.set(line, { ...priceNothing(list), isNews: true })
     return markDeferred(list, lines, overrides)

@@ -8,6 +8,7 @@ import { readDecided } from '../../program/public.ts'
 import { lastDayOf } from '../recorded-places.ts'
 import type { Book, Period } from './book.ts'
 import type { Place } from './find-places.ts'
+import { findOwedDecisions } from '../../../core/kepesertaan/hak/owed-decisions.ts'
 
 type Receiver = Pick<Receives, 'individu_id' | 'keluarga_id' | 'penerima_id' | 'kode_desa' | 'periode'>
 
@@ -47,6 +48,7 @@ export async function findExpected(
       period,
       theirs.map(([, one]) => one),
     )
+    const decided = theirs.length > 0 ? await findDecidedAmounts(act, book, period) : null
     for (const [holder_id, one] of theirs) {
       const individu_id = one.penerima_id ?? one.individu_id
       const ids = individu_id === null || individu_id === holder_id ? [holder_id] : [holder_id, individu_id]
@@ -59,11 +61,22 @@ export async function findExpected(
         kode_desa,
         source: 'tercatat',
         ids,
-        owed: priceOf(one),
+        owed: decided?.get(holder_id) ?? priceOf(one),
       })
     }
   }
   return places
+}
+
+/** By holder, what two officers have set a period to before any list had it. */
+async function findDecidedAmounts(
+  act: Act,
+  { scheme }: Book,
+  { periode }: Period,
+): Promise<Map<string, number | null>> {
+  const which = sql`program = ${scheme.program} and periode = ${periode}`
+  const decisions = [...(await findOwedDecisions(act, scheme.kode_kabkota, which)).values()].flat()
+  return new Map(decisions.map((one) => [scheme.isPersonal ? one.individu_id : one.keluarga_id, one.nilai]))
 }
 
 /** The days on which a period's recipients are read: the end of each month, and no later than today. */

@@ -24,6 +24,7 @@ export const ANSWER_DAYS = 14
 const UNUSED_DAYS = 30
 /** A bank has so long to report a list of arrears. */
 const ARREARS_DAYS = 30
+const EXCESSES: readonly FindingKind[] = ['tanpa_hak', 'lebih', 'dua_kali']
 
 /** A place with its reports, and the deaths of the people whom they name. */
 export interface Evidence {
@@ -66,6 +67,8 @@ export function judgePayments(evidence: Evidence): Found[] {
     const newest = Math.max(
       maxBy(shown, ({ of }) => of.waktu.getTime()),
       since?.getTime() ?? 0,
+      // an earlier answer does not cover the excess that a correction makes
+      EXCESSES.includes(jenis) ? (place.balance?.claims[0]?.decision?.waktu.getTime() ?? 0) : 0,
     )
     const rupiah =
       jumlah ??

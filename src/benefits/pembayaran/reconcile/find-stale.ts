@@ -96,6 +96,7 @@ async function readSources(act: Act, kode_kabkota: string): Promise<Source[]> {
     rowsOf('pembayaran_putusan', 'jumlah_bulan', `''`),
     rowsOf(ROUND, '1', 'max(urutan)', IS_NO_BASELINE),
     rowsOf('hak_ralat', '1', `''`),
+    rowsOf('hak_putusan', '1', `''`),
     rowsOf('penetapan_program', '1', `''`),
     rowsOf('perintah_serah', '1', `''`),
     rowsOf('anggaran_tahap', '1', 'max(jatuh_tempo)'),

@@ -29,6 +29,8 @@ export interface Balance {
   claims: Claim[]
   /** Another regency's list may have priced it. */
   isBrought: boolean
+  /** False: another regency pays its lines. Null: this session can't tell. */
+  isDueHere: boolean | null
   owed: number | null
   excess: number
   paid: number
@@ -49,6 +51,8 @@ interface Asked {
   arrearsOf?: readonly string[]
   /** The claims also carry the reports of these months. */
   reportsOf?: readonly string[]
+  /** Also the periods that corrections have emptied. */
+  withEmptied?: boolean
   /** By a period's first month, what `findMoversDue` says. Only the system can ask that. */
   moversDue?: ReadonlyMap<string, ReadonlyMap<string, boolean>>
 }
@@ -101,13 +105,17 @@ export async function findBalances(act: Act, asked: Asked): Promise<Balance[]> {
   return [...periods.values()].flatMap(([first, ...more]) => {
     if (!first) return []
     const own: [Claim, ...Claim[]] = [first, ...more]
-    // a period that corrections have emptied is neither open nor paid
-    if (own.every((one) => one.deduction > 0 && one.owed === 0 && one.shares.length === 0)) return []
+    if (!asked.withEmptied && own.every(isEmptied)) return []
     const place = placeOf(first)
     const history = histories.get(place) ?? []
     const isDue = asked.moversDue?.get(firstMonthOf(first))?.get(first.tempat_id)
     return sumClaims(own, history, isDue ?? guessDue(own, history, arrivals.get(place)))
   })
+}
+
+/** A period that corrections have emptied is neither open nor paid. The family must read of one that officers have emptied. */
+function isEmptied({ deduction, owed, shares, decision }: Claim): boolean {
+  return deduction > 0 && owed === 0 && shares.length === 0 && decision?.nilai !== 0
 }
 
 function firstMonthOf({ program, periode }: Claim): string {
@@ -202,9 +210,11 @@ function sumClaims(
   const due = claims.filter((one) =>
     one.isLine ? isDueHere !== false : one.tambahan || !lined.includes(one.periode),
   )
+  // top-ups that have gone out may add up to more than two officers have set since
+  const decided = isDueHere ? (claims[0].decision?.nilai ?? null) : null
   const isKnown = due.every((one) => one.owed !== null) && isDueHere !== null
   // a part that is issued again is no new debt
-  const owed = sumBy(due, (one) => (one.tambahan && one.sebab === 'gagal' ? 0 : (one.owed ?? 0)))
+  const owed = decided ?? sumBy(due, (one) => (one.tambahan && one.sebab === 'gagal' ? 0 : (one.owed ?? 0)))
   const paid = sumBy(claims, (one) => one.paid + one.surplus + one.refunded)
   const returned = sumBy(claims, (one) => one.returned + one.refunded)
   const cancelled = sumBy(due, (one) => (one.keluar?.lewat === 'pindah' && one.owed) || 0)
@@ -216,6 +226,7 @@ function sumClaims(
     isBrought:
       claims.some(({ sebab }) => sebab === 'pindah' || sebab === 'dibawa') ||
       history.some((one) => one.sebab === 'datang' && one.periode > periode),
+    isDueHere,
     owed: isKnown ? owed : null,
     excess: isKnown ? Math.max(-rest, 0) : 0,
     paid,

@@ -29,6 +29,8 @@ import {
 } from '../../../core/kepesertaan/hak/corrections.ts'
 import { shareOf } from '../laporan/divide-sum.ts'
 import { findEarlyIds, findUnordered, lacksOrder, takeUnordered, type Unordered } from './unordered.ts'
+import { findOwedDecisionsOf, type OwedDecision } from '../../../core/kepesertaan/hak/owed-decisions.ts'
+import { applyOwedDecisions } from './decided-claims.ts'
 
 /** A month that a place is owed, with what was reported about its payment. */
 export interface Claim extends Priced, Settled {
@@ -39,6 +41,12 @@ export interface Claim extends Priced, Settled {
   isDue: boolean
   /** What its period's corrections have taken off its rate. Infinity: all of it. */
   deduction: number
+  /** `owed`, were it not for `decision`. */
+  listed: number | null
+  /** Its period's order pays it. */
+  isCovered: boolean
+  /** The newest that two officers have made about its period. */
+  decision: OwedDecision | undefined
   /** How many months the amounts of its programme's lists are for. */
   months: number
   /** Of a part that is issued again: rupiah of the whole month, if known. */
@@ -74,6 +82,7 @@ export async function settleClaims(act: Act, asked: readonly Asked[], all?: AllC
   for (const periode of new Set(asked.map((one) => one.periode)))
     rules.set(periode, await readPrograms(act, periode))
   const corrections = await findCorrectionsOf(act, asked)
+  const decisions = await findOwedDecisionsOf(act, asked)
   const claims: Claim[][] = []
   for (const [program, own] of Map.groupBy(asked, (one) => one.program)) {
     const isPersonal = FOR_PEOPLE.includes(program)
@@ -106,8 +115,10 @@ export async function settleClaims(act: Act, asked: readonly Asked[], all?: AllC
         whole,
         deduction,
         isDue: state !== 'open',
+        isCovered: state === 'paid',
       })
     })
+    for (const claim of priced) applyOwedDecisions(claim, decisions)
     const months = [...rules.keys(), ...(all?.months ?? [])].flatMap((month) => [
       month,
       ...listPeriod(program, month),
@@ -115,17 +126,21 @@ export async function settleClaims(act: Act, asked: readonly Asked[], all?: AllC
     const stored = await readReports(act, cut, listHolders(priced), months)
     const reported = priced.filter((one) => holdersOf(one).some((id) => stored.has(id)))
     const unsent = await findUnordered(act, cut, reported, all?.entries ?? [])
-    for (const [claim, since] of unsent)
-      if (claim.tambahan)
-        claim.earlyIds = findEarlyIds(
-          claim,
-          since,
-          holdersOf(claim).flatMap((id) => stored.get(id) ?? []),
-        )
+    markEarlyReports({ stored, unsent })
     const reports = spreadReports(program, priced, { stored, unsent })
     claims.push(shareReports(priced, { stored, unsent, reports, isWhole: all !== undefined }))
   }
   return claims.flat()
+}
+
+function markEarlyReports({ stored, unsent }: Pick<Reported, 'stored' | 'unsent'>): void {
+  for (const [claim, since] of unsent)
+    if (claim.tambahan)
+      claim.earlyIds = findEarlyIds(
+        claim,
+        since,
+        holdersOf(claim).flatMap((id) => stored.get(id) ?? []),
+      )
 }
 
 function findDeduction(
@@ -143,7 +158,10 @@ function findDeduction(
 const NO_REPORTS: Reported['stored'] = new Map()
 
 /** Not yet settled. Every field is named, because V8 makes a slow dictionary of a large object that is extended. */
-function createClaim(asked: Asked, price: Omit<Unsettled, keyof StoredArrear>): Claim {
+function createClaim(
+  asked: Asked,
+  price: Omit<Unsettled, keyof StoredArrear | 'listed' | 'decision'>,
+): Claim {
   return {
     susulan_id: asked.susulan_id,
     tempat_id: asked.tempat_id,
@@ -167,6 +185,9 @@ function createClaim(asked: Asked, price: Omit<Unsettled, keyof StoredArrear>): 
     owed: price.owed,
     whole: price.whole,
     deduction: price.deduction,
+    listed: price.owed,
+    isCovered: price.isCovered,
+    decision: undefined,
     isDue: price.isDue,
     paid: 0,
     returned: 0,

@@ -95,7 +95,8 @@ async function carryOver(act: Act, arrear: Payable): Promise<void> {
   const [arrived] = rows
   if (!arrived) return
   const keluarga_id = arrivedIdOf(pindah_id, 'keluarga')
-  const nilai = arrear.nilai && Math.max(arrear.nilai - arrear.deduction, 0)
+  const listed = arrear.nilai && Math.max(arrear.nilai - arrear.deduction, 0)
+  const nilai = arrear.decision && arrear.owed ? arrear.owed * arrear.months : listed
   await oweArrears(act, [
     { ...arrear, ...arrived, keluarga_id, sebab: 'dibawa', nilai, dasar_id: arrear.susulan_id },
   ])
