@@ -62,7 +62,7 @@ interface Addressee {
 /** By payee. Whoever confirms may not see her, so nothing is returned. The village brings no letter to somebody who has left. */
 export async function tellPayees(
   act: Act,
-  { kode_kabkota, kode_desa: owner, mendadak }: Anggaran,
+  { kode_kabkota, kode_desa: owner, mendadak }: Pick<Anggaran, 'kode_kabkota' | 'kode_desa' | 'mendadak'>,
   notices: ReadonlyMap<string, KodeKabar>,
 ): Promise<void> {
   if (notices.size === 0) return

@@ -3,7 +3,7 @@ import { Value } from 'typebox/value'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Periode, Uuid } from '../../../core/perkara/fields.ts'
-import type { About, Cell, LookAbout } from '../../../core/perkara/look.ts'
+import type { About, Cell, Link, LookAbout } from '../../../core/perkara/look.ts'
 import { programAddress } from '../../program/public.ts'
 import {
   ABOUT_ROUND,
@@ -20,6 +20,8 @@ import { countOpen, findTotals, listAnswered, type Listed, listOpen, mayList } f
 import { findOwnScheme, type Scheme } from './scheme.ts'
 import { formatPeriod, formatRupiah, tellFindings } from './tell-findings.ts'
 import { readTotals, type StoredTotals } from './totals.ts'
+import { OWED_IS_WRONG } from '../owed/correct-owed.ts'
+import { aboutOwedCorrection, linkOwedCorrection } from '../owed/look-owed.ts'
 
 /** The period that a form names. */
 interface Meant {
@@ -30,6 +32,7 @@ interface Meant {
 
 /** For the form of `resolveTemuan` and its second officer: which finding is meant, and the answers that it can have. */
 export const aboutFinding: LookAbout = async (act, typed) => {
+  if (typed['jenis_temuan'] === OWED_IS_WRONG) return aboutOwedCorrection(act, typed)
   const meant = await findMeant(act, typed)
   const jenis = FINDING_KINDS.find((one) => one === typed['jenis_temuan'])
   if (!meant || !jenis) return null
@@ -59,7 +62,15 @@ export const aboutFinding: LookAbout = async (act, typed) => {
   const about = describe(meant, [[say('jenis_temuan'), say(`jenis_temuan.${jenis}`)], ...whom, ...also])
   return {
     ...about,
-    chosen: { ...about.chosen, jenis_temuan: jenis, temuan_id, ...(!isPart && { rupiah_kurang: '' }) },
+    links: found ? linkCorrection(act, meant.scheme, found) : [],
+    chosen: {
+      ...about.chosen,
+      jenis_temuan: jenis,
+      temuan_id,
+      individu_id: '',
+      rupiah_hak: '',
+      ...(!isPart && { rupiah_kurang: '' }),
+    },
     values: isSent || rounds.length === 0 ? {} : { tahap_temuan: rounds.map(({ value }) => value) },
     choices: {
       tahap_temuan: rounds,
@@ -112,6 +123,16 @@ async function findOthers(act: Act, scheme: Scheme, found: Listed): Promise<List
     )
     .map(({ periode }) => periode)
   return listJoint(act, scheme, found, months)
+}
+
+function linkCorrection(
+  act: Act,
+  { program }: Scheme,
+  { line: { individu_id, periode, segel } }: Listed,
+): Link[] {
+  // a sealed payee's team comes from her family's page
+  const link = individu_id && segel < 2 && linkOwedCorrection(act, { program, individu_id, periode })
+  return link ? [link] : []
 }
 
 function formatJoint(scheme: Scheme, { line, finding: { jumlah } }: Listed): string {

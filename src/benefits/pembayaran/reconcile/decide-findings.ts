@@ -21,6 +21,7 @@ import { findOwnScheme, periodOf, type Scheme } from './scheme.ts'
 import { selectVisible, walkLines } from './walk-lines.ts'
 import { lockText } from '../../../core/kepesertaan/payment-texts.ts'
 import { type Answer, answerDisputes, DISPUTES, findDisputeFault, requireMissing } from './answer-disputes.ts'
+import { checkOwedCorrection, correctOwed, OWED_IS_WRONG } from '../owed/correct-owed.ts'
 
 const OTHER_ROUNDS = 11
 const MOST_MISSING = 1_000_000_000
@@ -54,7 +55,8 @@ interface Asked {
  * first of them sent it. Only a local programme's debt can be written off (`gugur`). `ulang` answers `tanpa_perintah`, `rekening_lain` or one
  * `tidak_sampai`: it was not paid, and is sent. In a village's programme, `tahap_temuan` names the first months of other rounds
  * in which the payee's same finding gets this answer too. Where a sampled recipient got less, `ulang` needs `rupiah_kurang`,
- * and sends only that. Problem masukan.tidak_sah.
+ * and sends only that. With `hak_keliru` they set what the place of `individu_id` is owed for the period to `rupiah_hak` (`diralat`),
+ * or undo that (`dibuka`), each with a passkey. Problem masukan.tidak_sah.
  */
 export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
   isFromRow: true,
@@ -66,15 +68,19 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
   fields: {
     program: KodeProgram,
     periode: Periode,
-    jenis_temuan: Type.Enum([...FINDING_KINDS]),
+    jenis_temuan: Type.Enum([...FINDING_KINDS, OWED_IS_WRONG]),
     temuan_id: Type.Optional(Uuid),
     tahap_temuan: Type.Optional(Type.Array(Periode, { maxItems: OTHER_ROUNDS })),
-    jawaban_temuan: Type.Enum(['sesuai', 'dibawa', 'gugur', 'dibuka', 'ulang']),
+    jawaban_temuan: Type.Enum(['sesuai', 'dibawa', 'gugur', 'dibuka', 'ulang', 'diralat']),
     rupiah_kurang: Type.Optional(Type.Integer({ minimum: 1, maximum: MOST_MISSING })),
+    individu_id: Type.Optional(Uuid),
+    rupiah_hak: Type.Optional(Type.Integer({ minimum: 0, maximum: MOST_MISSING })),
     keterangan_temuan: Type.String({ minLength: 10, maxLength: 500, pattern: '\\S' }),
   },
-  async check(act, input) {
-    const scheme = await getOwnScheme(act, input.program)
+  async check(act, sent) {
+    const scheme = await getOwnScheme(act, sent.program)
+    if (sent.jenis_temuan === OWED_IS_WRONG) return checkOwedCorrection(act, scheme, sent)
+    const input = { ...sent, ...readAnswer(sent.jenis_temuan, sent) }
     // a verifier finds only those about what the head has recorded
     const isPassedOn =
       input.jenis_temuan === 'tidak_sampai' && input.temuan_id && act.actor.peran === 'verifikator'
@@ -86,8 +92,10 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
     const { single } = await getSpan(act, scheme, input, act.actor)
     await getJoint(act, scheme, input, single, act.actor)
   },
-  async run(act, input, first) {
-    const scheme = await getOwnScheme(act, input.program)
+  async run(act, sent, first) {
+    const scheme = await getOwnScheme(act, sent.program)
+    if (sent.jenis_temuan === OWED_IS_WRONG) return correctOwed(act, scheme, sent, first)
+    const input = { ...sent, ...readAnswer(sent.jenis_temuan, sent) }
     const reader: Act['actor'] = { ...act.actor, peran: 'sistem' }
     const { span, single } = await getSpan(act, scheme, input, reader)
     const joint = await getJoint(act, scheme, input, single, reader)
@@ -109,6 +117,19 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
       await tellPayees(act, scheme.anggaran, new Map([[payee, 'anggaran.gugur']]))
   },
 })
+
+/** An amount beside a finding's answer would seem to correct what is owed, and change nothing. */
+function readAnswer(
+  jenis_temuan: FindingKind,
+  {
+    jawaban_temuan,
+    rupiah_hak,
+  }: { jawaban_temuan: Answer['jawaban_temuan'] | 'diralat'; rupiah_hak?: number },
+): Pick<Answer, 'jenis_temuan' | 'jawaban_temuan'> {
+  if (jawaban_temuan === 'diralat' || rupiah_hak !== undefined)
+    throw refuse('jenis_temuan', 'galat.bukan_ralat_hak')
+  return { jenis_temuan, jawaban_temuan }
+}
 
 async function recordAnswer(
   act: Act,

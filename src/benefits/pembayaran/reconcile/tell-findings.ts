@@ -42,10 +42,7 @@ export async function tellFindings(act: Act, listed: readonly Listed[]): Promise
     ? withScope(act, AUDITED, () => findMembers(act, lines))
     : findMembers(act, lines))
   const idOf = (line: Line): string => line.individu_id ?? members.get(line.keluarga_id ?? '') ?? ''
-  const people = await (isAuditor ? openAudited : openPeople)(
-    act,
-    [...new Set(lines.map(idOf))].filter(Boolean),
-  )
+  const people = await openPayeeNames(act, [...new Set(lines.map(idOf))].filter(Boolean))
   const placeOf = (line: Line): string => line.kode_desa ?? people.get(idOf(line))?.kode_desa ?? ''
   const villages = await findVillages(
     act,
@@ -94,6 +91,14 @@ async function findMembers({ tx }: Act, lines: readonly Line[]): Promise<Map<str
     tx,
   )
   return new Map(rows.map(({ keluarga_id, individu_id }) => [keluarga_id, individu_id]))
+}
+
+/** Of those whom this reader may name. Each can read that their name was shown. */
+export function openPayeeNames(
+  act: Act,
+  ids: readonly string[],
+): Promise<Map<string, { nama: string; kode_desa: string }>> {
+  return (act.actor.peran === 'auditor' ? openAudited : openPeople)(act, ids)
 }
 
 async function openAudited(
