@@ -27,6 +27,8 @@ export interface LedgerRow {
   /** YYYY-MM-DD */
   due?: string
   isWrittenOff?: boolean
+  /** Two officers have set what it is owed. */
+  isCorrected?: boolean
   /** The families whose places it sums. */
   families?: readonly string[]
   /** How far its arrears are, if it has had any. */
@@ -95,7 +97,10 @@ export async function sumPeriods(
     isLine ? periode >= (firsts.get(program) ?? '9999-12') : keluar?.lewat !== 'pindah'
   const own = balances.filter(
     ({ claims, owed, cancelled, isWhole }) =>
-      isWhole && owed !== cancelled && claims.some(isOwed) && claims.every(mayRead),
+      isWhole &&
+      (owed !== cancelled || claims.some(isCorrected)) &&
+      claims.some(isOwed) &&
+      claims.every(mayRead),
   )
   const periods = Map.groupBy(
     own,
@@ -104,6 +109,10 @@ export async function sumPeriods(
   return [...periods]
     .toSorted(([a], [b]) => b.localeCompare(a))
     .map(([, places]) => sumPlaces(selectFamily(places, whose)))
+}
+
+function isCorrected({ decision }: Claim): boolean {
+  return decision?.batal === false
 }
 
 /** Two families that have joined each had a place before, and nobody was owed their sum. */
@@ -131,15 +140,20 @@ function sumPlaces(places: readonly ShownBalance[]): LedgerRow {
   const isKnown = mayTell && places.every(({ owed }) => owed !== null)
   const paid = sumBy(places, (one) => one.paid - one.returned)
   const claims = places.flatMap((one) => one.claims)
+  const isEmptied = claims.every(({ decision }) => decision?.nilai === 0)
   return {
+    ...(isEmptied && paid === 0 && { isWrittenOff: true }),
     families: [...new Set(claims.map(({ keluarga_id }) => keluarga_id))],
-    ...(claims.some(({ isLine }) => !isLine) && { arrear: listStillOwed(places)[0]?.keadaan ?? 'lunas' }),
+    ...(claims.some(({ isLine, owed, decision }) => !isLine && !(decision && owed === 0)) && {
+      arrear: listStillOwed(places)[0]?.keadaan ?? 'lunas',
+    }),
+    ...(claims.some(isCorrected) && { isCorrected: true }),
     program: places[0]?.program ?? '',
     months: [...new Set(places.flatMap(({ months }) => months))].toSorted(),
     owed: isKnown ? sumBy(places, ({ owed, cancelled }) => (owed ?? 0) - cancelled) : null,
     settled: {
       paid: mayTell && paid > 0 ? paid : null,
-      isPaid: isKnown ? places.every(({ outstanding }) => outstanding === 0) : paid > 0,
+      isPaid: isKnown && !isEmptied ? places.every(({ outstanding }) => outstanding === 0) : paid > 0,
     },
   }
 }

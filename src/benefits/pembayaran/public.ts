@@ -131,6 +131,7 @@ export {
 // Parts of a programme’s page
 export { lookFiles, PAYMENT_COLUMNS } from './look-pembayaran.ts'
 export { lookWithheld } from './look-withheld.ts'
+export { linkOwedCorrection, lookOwedCorrections } from './owed/look-owed.ts'
 export { lookSent } from './pages/look-sent.ts'
 export { type NextSteps, readNextSteps } from './pages/next-steps.ts'
 export { type PaidTile, readPaid } from './pages/read-paid.ts'

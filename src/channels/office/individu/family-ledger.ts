@@ -6,19 +6,23 @@ import { openAmount } from '../../../core/kepesertaan/hak/sealed-amount.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
-import type { Section } from '../../../core/perkara/look.ts'
+import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { type Family, peopleOf } from '../../../records/individu/public.ts'
-import { PROGRAMS } from '../../../core/aturan/load-programs.ts'
+import { isDecidedMonthly, PROGRAMS, SERVED } from '../../../core/aturan/load-programs.ts'
 import { type Aid, findPlainRecipients, formatProgram } from '../../../administration/loket/family-aid.ts'
 import { wordsIn, fill } from '../../../platform/lib/words/words.ts'
 import { type Correction, deductionOf, findCorrectionsOf } from '../../../core/kepesertaan/hak/corrections.ts'
 import { listPeriod, MONTHS_IN } from '../../../core/aturan/owed-months.ts'
+import { findOwedDecisionsOf, type OwedDecision } from '../../../core/kepesertaan/hak/owed-decisions.ts'
+import { linkOwedCorrection } from '../../../benefits/pembayaran/public.ts'
 
 const MOST_ROWS = 24
 
 /** An entry as this family's page tells it. `dialihkan`: the place went to another family. */
 interface Told extends Omit<Entry, 'sebab' | 'kode_desa'> {
-  sebab: Entry['sebab'] | 'dialihkan' | `ralat.${Exclude<Correction['sebab'], 'susulan'>}`
+  sebab: Entry['sebab'] | 'dialihkan' | `ralat.${Exclude<Correction['sebab'], 'susulan'>}` | 'ralat.petugas'
+  /** Of two officers' correction: rupiah for the period. */
+  decided?: number | null
   /** Of a correction. */
   deduction?: number
 }
@@ -36,8 +40,10 @@ export async function lookLedger(act: Act, family: Family, { receives }: Aid): P
   )
   // an amount counts the members, and those of another family may be protected too
   const hasAmount = ({ keluarga_id }: Told): boolean => !family.hasHidden && own.includes(keluarga_id)
+  const decisions = [...(await findOwedDecisionsOf(act, entries)).values()].flat().map(tellOwedDecision)
   const corrections = [...(await findCorrectionsOf(act, entries)).values()]
     .flatMap((period) => tellCorrections(act, period))
+    .concat(decisions)
     .filter((one) => hasAmount(one) && plain.includes(one.individu_id))
   const told = [...Map.groupBy(entries, ({ program, tempat_id }) => `${program} ${tempat_id}`).values()]
     .flatMap((place) => selectOwn(dropProtected(place, plain), own))
@@ -82,6 +88,39 @@ function tellCorrections(act: Act, period: readonly Correction[]): Told[] {
   return told
 }
 
+function tellOwedDecision(one: OwedDecision): Told {
+  const sebab = one.batal ? 'ralat.pulih' : 'ralat.petugas'
+  const periode = `${one.periode}.999`
+  return { ...one, sebab, periode, urutan: one.nomor, berjalan: true, nilai_enc: null, decided: one.nilai }
+}
+
+/** For each programme that the family has or had, the way to correct what a period is owed. */
+export async function lookOwedLinks(act: Act, family: Family, { receives }: Aid): Promise<Section[]> {
+  const members = peopleOf(family)
+  const people = members.flatMap(({ records }) => records)
+  const entries = await findEntries(
+    act,
+    family.kode_kabkota,
+    family.keluarga_id ? [family.keluarga_id] : people,
+  )
+  const places = [
+    ...receives.map((one) => ({
+      program: one.program,
+      id: one.penerima_id ?? one.individu_id ?? people[0] ?? '',
+    })),
+    ...entries.map(({ program, individu_id }) => ({ program, id: individu_id })),
+  ]
+  const rows = new Map<string, Cell[]>()
+  for (const { program, id } of places) {
+    const member = members.find(({ records }) => records.includes(id))
+    const rule = SERVED.find((one) => one.program === program && isDecidedMonthly(one))
+    const link = member && rule && linkOwedCorrection(act, { program, individu_id: member.individu_id })
+    if (link) rows.set(link.href, [formatProgram(program), shownName(member.fakta), link])
+  }
+  const columns = [say('label.program'), say('riwayat_hak.penerima'), say('label.selanjutnya')]
+  return rows.size > 0 ? [{ title: say('ralat_hak.tautan'), columns, rows: [...rows.values()] }] : []
+}
+
 function formatDeduction({ program, periode }: Told, deduction: number): string {
   if (deduction === Infinity) return say('riwayat_hak.tanpa_hak')
   const rupiah = Math.round((deduction * listPeriod(program, monthOf(periode)).length) / MONTHS_IN.tahun)
@@ -114,7 +153,9 @@ function formatPayee(family: Family, { individu_id }: Told): string {
 }
 
 function formatAmount(act: Act, entry: Told, isShown: boolean): string {
-  const { program, nilai_enc, deduction } = entry
+  const { program, nilai_enc, deduction, decided } = entry
+  if (decided !== undefined)
+    return decided === null ? '' : say('ralat_hak.setahap', { jumlah: formatAngka(bahasaShown(), decided) })
   if (deduction !== undefined) return formatDeduction(entry, deduction)
   const rule = PROGRAMS.findLast((one) => one.program === program)
   const rate = rule?.komponen.length === 0 ? rule.file.jumlah : null

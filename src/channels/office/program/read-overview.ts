@@ -7,6 +7,7 @@ import {
   choosePeriod,
   hasReport,
   isRecorded,
+  lookOwedCorrections,
   lookSent,
   type NextSteps,
   readNextSteps,
@@ -80,7 +81,12 @@ export async function readOverview(
       ]
   const steps = period && (await readNextSteps(act, deps, scheme, period))
   const details = await readDetails(act, deps, scheme, anggaran === null)
-  const sent = period ? await lookSent(act, deps, scheme, period) : []
+  const sent = period
+    ? [
+        ...(await lookSent(act, deps, scheme, period)),
+        ...(await lookOwedCorrections(act, scheme, period.periode)),
+      ]
+    : []
   return {
     scheme,
     region: anggaran ? { kode_kabkota: scheme.kode_kabkota, choices: [] } : asked.region,

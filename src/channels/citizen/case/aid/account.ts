@@ -118,7 +118,7 @@ function isDoubt({ keadaan, kata_pengirim }: Payment): boolean {
 function findComing([newest]: readonly BookRow[], month: string): Account['coming'] {
   if (!newest) return null
   const { program, months, owed, paid, isPaid, news } = newest
-  if (isPaid) {
+  if (isPaid || newest.isWrittenOff) {
     const next = listPeriod(program, nextPeriode(endOf(newest)))
     return endOf({ months: next }) >= month ? { months: next, jumlah: null } : null
   }

@@ -21,6 +21,7 @@ export function BookPart(props: AccountProps): VNode {
         <p class="govuk-body-s">{wordsIn(bahasa).catatanNilai.tahap}</p>
       )}
       {rows.length > 0 && <Book {...props} />}
+      {rows.some(({ isCorrected }) => isCorrected) && <Corrections {...props} />}
       {isInOrder(account) && <WrongForm {...props} />}
     </section>
   )
@@ -73,12 +74,45 @@ function Book(props: AccountProps) {
               <td colSpan={hasOwed ? 3 : 2}>
                 {row.isFormer && `${buku.sebelumPindah} `}
                 {[sayNews(bahasa, account, row), sayArrearState(bahasa, row)].join(' ').trim()}
-                {own.mayReport && <MissingButton {...props} row={row} classes="govuk-link" />}
+                {own.mayReport && !(row.isCorrected && row.isWrittenOff) && (
+                  <MissingButton {...props} row={row} classes="govuk-link" />
+                )}
               </td>
             </tr>
           </tbody>
         ))}
       </table>
+    </MissingForm>
+  )
+}
+
+/** The reason is fixed, since the officers' words may name somebody. An objection to it disputes no payment. */
+function Corrections(props: AccountProps): VNode {
+  const { account, own } = props
+  const { bahasa } = props.context
+  const { buku } = wordsIn(bahasa).saya
+  const program = sayName('id', account)
+  const corrected = account.rows.filter(({ isCorrected }) => isCorrected)
+  return (
+    <MissingForm {...props} kolom="lainnya">
+      {corrected.map(({ months }) => (
+        <p class="govuk-body">
+          {fill(buku.ralat, { bulan: formatMonths(bahasa, months) })}{' '}
+          {own.mayReport && (
+            <button
+              class="govuk-link"
+              name="isi"
+              value={fill(wordsIn('id').saya.buku.laporanRalat, {
+                program,
+                bulan: formatMonths('id', months),
+              })}
+            >
+              {buku.sanggahRalat}
+              <span class="govuk-visually-hidden">: {formatMonths(bahasa, months)}</span>
+            </button>
+          )}
+        </p>
+      ))}
     </MissingForm>
   )
 }
@@ -127,13 +161,13 @@ function sayArrearState(bahasa: Bahasa, { arrear }: BookRow): string {
   return arrear === 'menunggu' || arrear === 'keluar' ? wordsIn(bahasa).saya.buku.susulan[arrear] : ''
 }
 
-export function MissingForm(props: AccountProps & { children: ComponentChildren }): VNode {
+export function MissingForm(props: AccountProps & { children: ComponentChildren; kolom?: 'lainnya' }): VNode {
   const { context, account } = props
   return (
     <form method="post" action={addressOf(context.bahasa, '/kasus/lapor')}>
       <input type="hidden" name="sesi" value={props.session} />
       <input type="hidden" name="id" value={props.newId()} />
-      <input type="hidden" name="kolom" value={account.isCash ? 'pembayaran' : 'lainnya'} />
+      <input type="hidden" name="kolom" value={props.kolom ?? (account.isCash ? 'pembayaran' : 'lainnya')} />
       <input type="hidden" name="program" value={account.program} />
       {props.children}
     </form>
