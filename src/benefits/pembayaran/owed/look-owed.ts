@@ -19,8 +19,6 @@ import { formatPeriod, formatRupiah, openPayeeNames } from '../reconcile/tell-fi
 import { CORRECT_OWED, listStandingDecisions, OWED_IS_WRONG } from './correct-owed.ts'
 import { findOwedPeriod, type OwedPeriod } from './find-owed-period.ts'
 import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
-import { openBook } from '../reconcile/book.ts'
-import { levelFor } from '../reconcile/walk-lines.ts'
 
 /** To the form, for an officer who may begin it. Without `periode` the form asks for the month. */
 export function linkOwedCorrection(
@@ -91,12 +89,8 @@ export async function lookOwedCorrections(act: Act, scheme: Scheme, periode: str
   const { kode_kabkota, program, anggaran } = scheme
   if (anggaran || kode_kabkota === '' || ![...CORRECT_OWED, 'auditor'].includes(act.actor.peran)) return []
   const found = await findOwedDecisions(act, kode_kabkota, sql`program = ${program} and periode = ${periode}`)
-  if (found.size === 0) return []
-  const { hidden } = await openBook(act, scheme, [])
-  const level = levelFor(act.actor, scheme)
-  const decisions = [...found.values()]
-    .flat()
-    .filter((one) => [one.individu_id, one.keluarga_id].every((id) => (hidden.get(id) ?? 0) <= level))
+  const decisions = [...found.values()].flat()
+  if (decisions.length === 0) return []
   const people = await openPayeeNames(act, [...new Set(decisions.map(({ individu_id }) => individu_id))])
   const officers = await findOfficerNames(
     act,
