@@ -171,7 +171,10 @@ async function readAnswered(act: Act, counted: Counted): Promise<Found> {
       say(`jenis_temuan.${jenis}`),
       say([`jawaban_temuan.${putusan?.hasil}`]),
       mayAnswer && one.finding.owner !== 'susulan' && !one.finding.isDenied
-        ? { href: answerAddress(counted, jenis, one.finding), text: say('buku.buka_lagi') }
+        ? {
+            href: answerAddress(counted, jenis, one.finding),
+            text: say(one.line.carried ? 'buku.ubah_jawaban' : 'buku.buka_lagi'),
+          }
         : '',
     ]
   })

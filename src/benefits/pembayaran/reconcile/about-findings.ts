@@ -45,7 +45,9 @@ export const aboutFinding: LookAbout = async (act, typed) => {
   const isPart = (mayPayAgain && isPartlyPaid(found.finding.complaints)) || Boolean(typed['rupiah_kurang'])
   const usual = ['sesuai', 'dibawa', ...(mayWriteOff ? ['gugur'] : []), ...(mayPayAgain ? ['ulang'] : [])]
   const open = isAmong(HELD, jenis) || isPart ? ['sesuai', 'ulang'] : usual
-  const answers = isReopened ? ['dibuka'] : open
+  const isCarried = mayWriteOff && Boolean(found?.line.carried)
+  const again = isCarried ? ['dibuka', 'dibawa', 'gugur'] : ['dibuka']
+  const answers = isReopened ? again : open
   const textOf = (value: string): string => {
     if (value === 'ulang' && isPart) return say('buku.bayar_sisa')
     return value === 'sesuai' && isAmong(HELD, jenis)

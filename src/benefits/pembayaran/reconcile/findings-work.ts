@@ -74,10 +74,11 @@ interface Waiting {
   scheme: Pick<StoredTotals, 'program' | 'periode' | 'kode_desa' | 'kode_kabkota'>
 }
 
-/** The periods that have findings for this owner, or a list to hand over. */
+/** The periods that have findings for this owner, a list to hand over, or a carried debt. */
 function readOwn(act: Act, owner: Owner): Promise<StoredTotals[]> {
   const isOwn = sql`kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and tenggat is not null
-    and (isi -> 'open' @> ${JSON.stringify([{ owner }])}::jsonb or isi -> 'handover' ->> ${owner}::text is not null)`
+    and (isi -> 'open' @> ${JSON.stringify([{ owner }])}::jsonb or isi -> 'handover' ->> ${owner}::text is not null
+      or isi -> 'carried' ->> ${owner}::text is not null)`
   return readTotals(act, isOwn)
 }
 
@@ -110,6 +111,19 @@ async function listHandovers(act: Act, all: readonly StoredTotals[], owner: Send
   return items
 }
 
+/** One item for a round. Its page has the file, the sheet and the ticks, and leads to the answers that can be written off. */
+async function listCarried(act: Act, all: readonly StoredTotals[], owner: Owner): Promise<WorkItem[]> {
+  const items: WorkItem[] = []
+  for (const totals of all) {
+    const { program, periode } = totals
+    const { count: jumlah, due } = totals.carried?.[owner] ?? {}
+    if (!jumlah || !due) continue
+    const subject = `${await formatRound(act, totals)}: ${say('buku.bayar_atau_gugurkan')}`
+    items.push({ due: new Date(due), jumlah, subject, href: programAddress(program, { periode }) })
+  }
+  return items
+}
+
 function selectWaiting(act: Act, all: readonly StoredTotals[], owner: Owner): Waiting[] {
   const hasSeveral = act.actor.kabkota.includes(',')
   return all.flatMap(({ program, periode, open: kinds, kode_desa, kode_kabkota }) =>
@@ -138,6 +152,7 @@ function selectWaiting(act: Act, all: readonly StoredTotals[], owner: Owner): Wa
 async function listTasks(act: Act, owner: Owner): Promise<WorkItem[]> {
   const all = await readOwn(act, owner)
   const items = owner === 'operator_desa' ? await listHandovers(act, all, owner) : []
+  items.push(...(await listCarried(act, all, owner)))
   const joint = new Map<string, WorkItem>()
   const add = ({ scheme, open }: Waiting, whom: readonly unknown[] | null, item: WorkItem): void => {
     const key = JSON.stringify([scheme.program, open.jenis, whom])

@@ -51,6 +51,8 @@ export interface Line extends Amounts {
   isUnordered: boolean
   /** Somebody has to hand it over by then. */
   handover: { owner: Sender; due: Date } | null
+  /** Of a local programme: its finding is answered and it is still unpaid. Somebody has to pay it or write it off by then. */
+  carried?: { owner: Owner; due: Date } | undefined
   /** As the column `segel`: 1 is hidden from the village's offices, 2 from every outside role. */
   segel: number
   /** Oldest first, each with its rupiah in this period. */

@@ -128,8 +128,9 @@ async function storeTotals(
   await insertRows(act.tx, 'rekonsiliasi', rows)
 }
 
-function findFirstDue({ open, handover }: Totals): string | null {
-  return [...open.flatMap(({ due }) => due ?? []), ...Object.values(handover ?? {})].toSorted()[0] ?? null
+function findFirstDue({ open, handover, carried = {} }: Totals): string | null {
+  const dated = [...open, ...Object.values(carried)].flatMap(({ due }) => due ?? [])
+  return [...dated, ...Object.values(handover ?? {})].toSorted()[0] ?? null
 }
 
 /** A period that only protected people have is none for an outside role. */

@@ -36,6 +36,8 @@ export interface Totals extends Amounts {
   handover?: Partial<Record<Sender, string>>
   /** All of those lines belong on the head's own list. */
   isHandoverSealed?: boolean
+  /** By owner, a local programme's lines that are answered for and still unpaid, with the earliest deadline. */
+  carried?: Partial<Record<Owner, { count: number; due: string }>>
   /** By how much reports, corrections and reversals have changed `paid` since the period was closed. */
   adjusted: number
   /** Findings that wait. */
@@ -126,6 +128,7 @@ export function addFindings(totals: Totals, line: Line): void {
   const { findings, holder_id, individu_id } = line
   const keluarga_id = line.segel === 0 ? line.keluarga_id : null
   if (line.handover) addHandover(totals, line.handover, line.segel === 2)
+  if (line.carried) addCarried(totals, line.carried)
   for (const finding of findings) {
     const { jenis, owner, jumlah, due, putusan } = finding
     const isNew = countsAnew(totals, finding)
@@ -164,6 +167,13 @@ function addHandover(totals: Totals, { owner, due }: NonNullable<Line['handover'
   totals.handover ??= {}
   const earliest = totals.handover[owner]
   if (!earliest || due.getTime() < Date.parse(earliest)) totals.handover[owner] = due.toISOString()
+}
+
+function addCarried(totals: Totals, { owner, due }: NonNullable<Line['carried']>): void {
+  totals.carried ??= {}
+  const own = (totals.carried[owner] ??= { count: 0, due: due.toISOString() })
+  own.count += 1
+  if (due.getTime() < Date.parse(own.due)) own.due = due.toISOString()
 }
 
 /** The stored totals that this session may read, by programme and period. `which`: a condition on `rekonsiliasi`. */

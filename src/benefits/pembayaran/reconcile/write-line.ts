@@ -16,6 +16,7 @@ import {
 import { judgeAccounts, judgeComplaints, judgeOrders } from './judge-disputes.ts'
 import { sumUnsent } from './match-orders.ts'
 import { judgeLateRecords } from './late-records.ts'
+import { findCarriedWork } from './carried-work.ts'
 
 /** A withdrawn list is handed over again within so many days. */
 const HANDOVER_DAYS = 7
@@ -76,6 +77,7 @@ export function writeLine(evidence: Evidence, more: readonly Found[] = []): Writ
   if (shortfall?.report && isFoundShort(shortfall.report.of)) carryDenied(line)
   if (book.resolutions.size > 0) line.findings.push(...listDecided(evidence))
   if (hasNoOrder) line.handover = findHandover(evidence, line)
+  if (book.scheme.anggaran) line.carried = findCarriedWork(book.scheme.anggaran, line)
   return writeOff(line)
 }
 
