@@ -17,6 +17,7 @@ import {
   openBook,
   reconcile,
   schemeOf,
+  withoutWriteOff,
 } from '../pembayaran/public.ts'
 import type { State } from './own-anggaran.ts'
 import { findFailure } from './keluar-store.ts'
@@ -95,7 +96,7 @@ export async function getChangeable(
   holders: readonly string[],
 ): Promise<Line[]> {
   const book = await openBook(act, schemeOf(anggaran), listRounds(anggaran)[nomor - 1] ?? [])
-  const lines = await reconcile(act, book, holders)
+  const lines = (await reconcile(act, book, holders)).map(withoutWriteOff)
   if (lines.some(({ cancelled }) => cancelled > 0))
     throw new Problem('anggaran.sudah_gugur', { tahap: nameTahap(anggaran, nomor) })
   return lines

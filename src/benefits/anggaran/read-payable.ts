@@ -21,6 +21,7 @@ import {
   reconcile,
   schemeOf,
   SHORTFALLS,
+  withoutWriteOff,
 } from '../pembayaran/public.ts'
 import { findFailure } from './keluar-store.ts'
 import { isOwner, isServing, type State } from './own-anggaran.ts'
@@ -206,7 +207,7 @@ async function findLines(
   const lines = new Map<string, Line>()
   for (let at = 0; at < holders.length; at += BATCH)
     for (const line of await reconcile(act, book, holders.slice(at, at + BATCH)))
-      if (line.source === 'ledger') lines.set(`${line.periode} ${line.holder_id}`, line)
+      if (line.source === 'ledger') lines.set(`${line.periode} ${line.holder_id}`, withoutWriteOff(line))
   return (periode, holder_id) => lines.get(`${periode} ${holder_id}`)
 }
 

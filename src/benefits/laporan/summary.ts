@@ -153,6 +153,7 @@ function listSums({ scheme: { anggaran } }: Laporan, all: readonly Round[]): Cel
     ...(rounds.some(({ period }) => period.closed)
       ? [[say('lpj.kolom.adjusted'), year.adjusted, say('lpj.arti.adjusted')]]
       : []),
+    ...listUnreturned(rounds.map(({ totals }) => totals)),
     ...(anggaran ? listBudgetLeft(anggaran.pagu - year.paid, misdirected) : []),
   ]
 }
@@ -162,6 +163,12 @@ export function hasAnyReport(rounds: readonly Round[]): boolean {
   return rounds.some(({ totals: { paid, returned, states } }) =>
     hasReport({ ...addSums([]), ...states, paid, returned }),
   )
+}
+
+function listUnreturned(all: readonly { unreturned?: number; unreturnedLines?: number }[]): Cell[][] {
+  const jumlah = sumBy(all, ({ unreturnedLines }) => unreturnedLines ?? 0)
+  const rupiah = sumBy(all, ({ unreturned }) => unreturned ?? 0)
+  return jumlah > 0 ? [[say('lpj.belum_kembali'), rupiah, say('lpj.arti.belum_kembali', { jumlah })]] : []
 }
 
 function listBudgetLeft(unspent: number, misdirected: number): Cell[][] {

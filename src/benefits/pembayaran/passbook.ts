@@ -16,6 +16,8 @@ import {
   type ShownBalance,
   type StillOwed,
 } from './susulan/still-owed.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { findDecidedWriteOffs } from './write-off/find-write-offs.ts'
 
 /** What one programme owes a household for one period. An amount is null where it is unknown, or could tell of somebody who hides. */
 export interface LedgerRow {
@@ -29,6 +31,8 @@ export interface LedgerRow {
   isWrittenOff?: boolean
   /** Two officers have set what it is owed. */
   isCorrected?: boolean
+  /** Missing in a local programme. */
+  writtenOffBy?: 'putusan' | 'meninggal'
   /** The families whose places it sums. */
   families?: readonly string[]
   /** How far its arrears are, if it has had any. */
@@ -45,7 +49,8 @@ export async function findPassbook(
   records: readonly string[],
 ): Promise<{ ledger: LedgerRow[]; arrears: StillOwed[] }> {
   const balances = await findOwnBalances(act, family, listShownMonths(act))
-  if (balances.length === 0) return { ledger: [], arrears: [] }
+  const unlisted = await findUnlistedWriteOffs(act, family, list, balances, records)
+  if (balances.length === 0) return { ledger: unlisted, arrears: [] }
   const claims = balances.flatMap((one) => one.claims)
   const isGone = await findGonePayees(act, family, claims.map(payeeOf))
   const mayRead = (claim: Claim): boolean => {
@@ -61,7 +66,44 @@ export async function findPassbook(
     ...records,
     family.keluarga_id,
   ])
-  return { ledger, arrears: listStillOwed(balances, mayRead) }
+  return { ledger: [...ledger, ...unlisted], arrears: listStillOwed(balances, mayRead) }
+}
+
+/** The written-off periods of recorded aid that no list here has. */
+async function findUnlistedWriteOffs(
+  act: Act,
+  { kode_kabkota, keluarga_id }: OwnFamily,
+  list: readonly Aid[],
+  balances: readonly ShownBalance[],
+  records: readonly string[],
+): Promise<LedgerRow[]> {
+  const { rows: answered } = await withScope(act, SCOPE.reconciliation, () =>
+    sql<{ program: string }>`select distinct program from pembayaran_putusan
+      where kode_kabkota = ${kode_kabkota} and hasil = 'gugur'`.execute(act.tx),
+  )
+  const decidedPrograms = new Set(answered.map(({ program }) => program))
+  const rows: LedgerRow[] = []
+  for (const aid of list.filter((one) => decidedPrograms.has(one.program.program))) {
+    const { program, isPersonal } = aid.program
+    const booked = balances.flatMap((one) => (one.program === program ? one.months : []))
+    const firsts = listShownMonths(act).flatMap((month) => listPeriod(program, month).slice(0, 1))
+    const keys = isPersonal ? records : [keluarga_id, ...records]
+    const periods = [...new Set(firsts)]
+      .filter((one) => !booked.includes(one))
+      .map((periode) => ({ periode, keys }))
+    const decided = await withScope(act, SCOPE.reconciliation, () =>
+      findDecidedWriteOffs(act, { kode_kabkota, program }, periods),
+    )
+    for (const { periode } of decided.keys())
+      rows.push({
+        program,
+        months: listPeriod(program, periode),
+        owed: null,
+        isWrittenOff: true,
+        writtenOffBy: 'putusan',
+      })
+  }
+  return rows
 }
 
 /** A payee who left has taken this month of a flat rate along, and those who stayed are owed their own. */
@@ -96,9 +138,9 @@ export async function sumPeriods(
   const isOwed = ({ program, periode, isLine, keluar }: Claim): boolean =>
     isLine ? periode >= (firsts.get(program) ?? '9999-12') : keluar?.lewat !== 'pindah'
   const own = balances.filter(
-    ({ claims, owed, cancelled, isWhole }) =>
+    ({ claims, owed, cancelled, isWhole, writeOff }) =>
       isWhole &&
-      (owed !== cancelled || claims.some(isCorrected)) &&
+      (owed !== cancelled || writeOff || claims.some(isCorrected)) &&
       claims.some(isOwed) &&
       claims.every(mayRead),
   )
@@ -141,19 +183,28 @@ function sumPlaces(places: readonly ShownBalance[]): LedgerRow {
   const paid = sumBy(places, (one) => one.paid - one.returned)
   const claims = places.flatMap((one) => one.claims)
   const isEmptied = claims.every(({ decision }) => decision?.nilai === 0)
+  const writtenOff = places.flatMap(({ writeOff }) => writeOff ?? [])
+  const isWrittenOff = writtenOff.length > 0 && places.every(({ outstanding }) => !outstanding)
+  const hasArrear = claims.some(({ isLine, owed, decision }) => !isLine && !(decision && owed === 0))
+  const isSettled = isKnown && !isEmptied ? places.every(({ outstanding }) => outstanding === 0) : paid > 0
   return {
     ...(isEmptied && paid === 0 && { isWrittenOff: true }),
-    families: [...new Set(claims.map(({ keluarga_id }) => keluarga_id))],
-    ...(claims.some(({ isLine, owed, decision }) => !isLine && !(decision && owed === 0)) && {
-      arrear: listStillOwed(places)[0]?.keadaan ?? 'lunas',
+    ...(isWrittenOff && {
+      isWrittenOff,
+      writtenOffBy: writtenOff.some(({ answer }) => answer) ? 'putusan' : 'meninggal',
     }),
+    families: [...new Set(claims.map(({ keluarga_id }) => keluarga_id))],
+    ...(!isWrittenOff && hasArrear && { arrear: listStillOwed(places)[0]?.keadaan ?? 'lunas' }),
     ...(claims.some(isCorrected) && { isCorrected: true }),
     program: places[0]?.program ?? '',
     months: [...new Set(places.flatMap(({ months }) => months))].toSorted(),
-    owed: isKnown ? sumBy(places, ({ owed, cancelled }) => (owed ?? 0) - cancelled) : null,
+    owed: isKnown
+      ? sumBy(places, ({ owed, cancelled }) => (owed ?? 0) - cancelled) +
+        sumBy(writtenOff, ({ jumlah }) => jumlah)
+      : null,
     settled: {
       paid: mayTell && paid > 0 ? paid : null,
-      isPaid: isKnown && !isEmptied ? places.every(({ outstanding }) => outstanding === 0) : paid > 0,
+      isPaid: !isWrittenOff && isSettled,
     },
   }
 }

@@ -20,6 +20,7 @@ export { findAwaitingNik } from './payees/awaiting-nik.ts'
 export { findPayments, type Payment } from './payment-store.ts'
 export type { Balance } from './susulan/balance.ts'
 export { lookUndecided } from './susulan/look-susulan.ts'
+export { withoutWriteOff } from './write-off/write-off-lines.ts'
 export { findOwnBalances, listStillOwed, type StillOwed } from './susulan/still-owed.ts'
 export { tellDecree } from './tell-local-aid.ts'
 

@@ -82,6 +82,7 @@ export {
 } from './owed/period-price.ts'
 export { correctLedger } from './ralat/correct-ledger.ts'
 export { followCorrections } from './ralat/follow-corrections.ts'
+export { findMemberships } from './ralat/later-facts.ts'
 export { findWithPayer } from './ralat/gone-out.ts'
 
 // Previews, quotas and the effects of uploads

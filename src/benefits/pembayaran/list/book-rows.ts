@@ -82,7 +82,8 @@ function sumReports({ months, owed }: LedgerRow, news: readonly Payment[], parts
 export function findHeld([newest]: readonly Payment[], rows: readonly BookRow[]): Payment | null {
   if (!newest || !isHeld(newest)) return null
   const isSettled = rows.every(
-    ({ news, owed, isPaid }) => !news.includes(newest) || (owed !== null && isPaid),
+    ({ news, owed, isPaid, writtenOffBy }) =>
+      !news.includes(newest) || writtenOffBy || (owed !== null && isPaid),
   )
   return FAILED.includes(newest.keadaan) && isSettled ? null : newest
 }

@@ -13,14 +13,22 @@ import {
   type Finding,
   type FindingKind,
   isAmong,
+  SHORTFALLS,
 } from '../reconcile/line.ts'
-import { countOpen, findTotals, listAnswered, listOpen, mayList } from '../reconcile/list-findings.ts'
+import {
+  countOpen,
+  findTotals,
+  listAnswered,
+  type Listed,
+  listOpen,
+  mayList,
+} from '../reconcile/list-findings.ts'
 import { findOwnScheme, periodOf, type Scheme } from '../reconcile/scheme.ts'
 import { formatPeriod, tellFindings, type Told } from '../reconcile/tell-findings.ts'
 import { HOLDERS_KEPT, type StoredTotals } from '../reconcile/totals.ts'
 import { lookQuestion } from '../reconcile/ask-payer.ts'
 import { findFailures } from '../susulan/find-failures.ts'
-import { decideAddress } from '../susulan/look-susulan.ts'
+import { decideAddress, roundAddress } from '../susulan/look-susulan.ts'
 import { programAddress } from '../../program/public.ts'
 import type { Shown } from '../../../platform/http/add-page.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
@@ -29,6 +37,7 @@ import { Sections } from '../../../core/perkara/sections.tsx'
 import { withQuery } from '../../../core/perkara/queue/queue-address.ts'
 import { RegionForm } from './region-form.tsx'
 import { mayBegin, type Region } from './readers.ts'
+import { saysExcluded } from '../write-off/find-write-offs.ts'
 
 interface Asked {
   scheme: Scheme
@@ -107,7 +116,14 @@ async function readOpen(act: Act, counted: Counted, jenis: FindingKind): Promise
     )
     return failure ? { href: decideAddress(failure), text: say('decideSusulan') } : ''
   }
-  const columns = [...listColumns(), say('buku.laporan'), say('buku.tugas'), say('label.selanjutnya')]
+  const mayDecide = mayWriteOff(act, counted) && isAmong(SHORTFALLS, jenis) && answerable.length > 0
+  const columns = [
+    ...listColumns(),
+    say('buku.laporan'),
+    say('buku.tugas'),
+    say('label.selanjutnya'),
+    ...(mayDecide ? [say('buku.tidak_terutang')] : []),
+  ]
   const reportsOf = ({ line, reports }: Told): Cell => {
     const last = line.reports.at(-1)
     const link = last && mayAnswer && linkReversal(act, scheme.program, last.of)
@@ -120,6 +136,7 @@ async function readOpen(act: Act, counted: Counted, jenis: FindingKind): Promise
     reportsOf(one),
     tellDue(act, one.finding),
     linkOf(one),
+    ...(mayDecide ? [one.finding.owner === 'susulan' ? '' : linkWriteOff(counted, one)] : []),
   ])
   const { count } = countOpen(totals, jenis)
   const mayAnswerAll =
@@ -138,9 +155,36 @@ async function readOpen(act: Act, counted: Counted, jenis: FindingKind): Promise
     note:
       count > HOLDERS_KEPT
         ? say('buku.terpotong', { jumlah: told.length, semua: count })
-        : explain(jenis, unnamed),
-    acts: mayAnswerAll ? [{ href: answerAddress(counted, jenis), text: say('buku.jawab_semua') }] : [],
+        : (explain(jenis, unnamed) ?? explainExcluded(told)),
+    acts: [
+      ...(mayAnswerAll ? [{ href: answerAddress(counted, jenis), text: say('buku.jawab_semua') }] : []),
+      ...linkExcluded(act, counted, told),
+    ],
   }
+}
+
+/** A local programme's debt is written off by an answer to its finding. */
+function mayWriteOff({ actor }: Act, { scheme, mayAnswer }: Counted): boolean {
+  return mayAnswer && actor.peran === 'kepala_opd' && !scheme.anggaran
+}
+
+/** The form that writes a line off, or takes that back. */
+function linkWriteOff({ scheme }: Counted, { line, individu_id }: Told): Cell {
+  const isDecided = Boolean(line.writeOff?.answer)
+  if (!individu_id || (!isDecided && ['dibayar', 'gugur', 'tanpa_hak'].includes(line.state))) return ''
+  const href = decideAddress({ individu_id, program: scheme.program, dari: line.periode })
+  return { href, text: say(isDecided ? 'buku.buka_lagi' : 'buku.gugurkan') }
+}
+
+function linkExcluded(act: Act, counted: Counted, listed: readonly Listed[]): Link[] {
+  const excluded = listed.filter(({ line }) => !line.writeOff && saysExcluded(line.reports.at(-1)?.of))
+  if (!mayWriteOff(act, counted) || excluded.length < 2) return []
+  const href = roundAddress({
+    program: counted.scheme.program,
+    periode: counted.totals.periode,
+    sebab_susulan: 'dikeluarkan',
+  })
+  return [{ href, text: say('buku.gugurkan_dikeluarkan') }]
 }
 
 function explain(jenis: FindingKind, unnamed: number): string | undefined {
@@ -148,6 +192,20 @@ function explain(jenis: FindingKind, unnamed: number): string | undefined {
   if (jenis === 'rekening_lain') return say('lihat_laporan.rekening_lain')
   if (jenis === 'sebelum_dibuka') return say('lihat_laporan.sebelum_dibuka')
   return unnamed > 0 ? say('buku.aduan_lain', { jumlah: unnamed }) : undefined
+}
+
+function explainExcluded(listed: readonly Listed[]): string | undefined {
+  return listed.some(({ line }) => saysExcluded(line.reports.at(-1)?.of))
+    ? say('buku.dikeluarkan')
+    : undefined
+}
+
+/** With why it was written off where nobody decided that, and whether the money is still with the payer. */
+function formatAnswered({ line, finding: { putusan } }: Listed): string {
+  const writeOff = putusan?.hasil === 'gugur' ? line.writeOff : undefined
+  const answer =
+    writeOff && !writeOff.answer ? say('buku.gugur_meninggal') : say([`jawaban_temuan.${putusan?.hasil}`])
+  return writeOff?.isUnreturned ? `${answer} (${say('buku.belum_kembali')})` : answer
 }
 
 async function readAnswered(act: Act, counted: Counted): Promise<Found> {
@@ -164,24 +222,32 @@ async function readAnswered(act: Act, counted: Counted): Promise<Found> {
     return { sections: [{ title, columns, rows }], note: say('buku.terlalu_besar'), acts: [] }
   }
   const shown = listed.slice(0, MOST_ANSWERED)
+  const mayDecide = mayWriteOff(act, counted)
   const rows = (await tellFindings(act, shown)).map((one): Cell[] => {
-    const { jenis, putusan } = one.finding
+    const { jenis } = one.finding
     return [
       ...tellLine(act, one),
       say(`jenis_temuan.${jenis}`),
-      say([`jawaban_temuan.${putusan?.hasil}`]),
+      formatAnswered(one),
       mayAnswer && one.finding.owner !== 'susulan' && !one.finding.isDenied
         ? {
             href: answerAddress(counted, jenis, one.finding),
             text: say(one.line.carried ? 'buku.ubah_jawaban' : 'buku.buka_lagi'),
           }
         : '',
+      ...(mayDecide ? [linkWriteOff(counted, one)] : []),
     ]
   })
-  const columns = [...listColumns(), say('jenis_temuan'), say('jawaban_temuan'), say('label.selanjutnya')]
+  const columns = [
+    ...listColumns(),
+    say('jenis_temuan'),
+    say('jawaban_temuan'),
+    say('label.selanjutnya'),
+    ...(mayDecide ? [say('buku.tidak_terutang')] : []),
+  ]
   const cut = { jumlah: shown.length, semua: listed.length }
   const note = cut.jumlah < cut.semua ? say('buku.terpotong', cut) : undefined
-  return { sections: [{ title, columns, rows }], note, acts: [] }
+  return { sections: [{ title, columns, rows }], note, acts: linkExcluded(act, counted, listed) }
 }
 
 const MOST_ANSWERED = 200

@@ -47,7 +47,7 @@ export function tellLocal(anggaran: Anggaran, committed: number, periods: readon
   return [
     tellBudget(anggaran, committed),
     { ...tellPaid(sums, pagu, formatLocal), share: (sums.paid - sums.excess) / pagu },
-    { ...outstanding, hints: returned },
+    { ...outstanding, hints: [...returned, ...formatWrittenOff(sums)] },
     {
       title: say('daftar_nama.perlu_dijawab'),
       value:
@@ -109,8 +109,19 @@ export function tellOutstanding(sums: Sums, format = formatShort): Tile {
   return {
     title,
     value: isUnknown ? say('buku.tidak_diketahui') : format(sums.outstanding),
-    hints: states.map((state) => say(`buku.keadaan.${state}`, { jumlah: counts[state] })),
+    hints: [
+      ...states.map((state) => say(`buku.keadaan.${state}`, { jumlah: counts[state] })),
+      ...formatWrittenOff(sums),
+    ],
   }
+}
+
+/** Money that is no longer owed may still lie at the bank. */
+function formatWrittenOff({ cancelled, unreturnedLines }: Sums): string[] {
+  return [
+    ...(cancelled > 0 ? [say('buku.gugur', { rupiah: formatShort(cancelled) })] : []),
+    ...(unreturnedLines > 0 ? [say('buku.gugur_belum_kembali', { jumlah: unreturnedLines })] : []),
+  ]
 }
 
 export function tellReturned(sums: Sums): Tile {

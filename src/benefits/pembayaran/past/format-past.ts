@@ -35,7 +35,8 @@ export function formatOfficers(officers: Officers, { petugas_pertama, petugas_id
 
 /** Who answered, and on which day. */
 export function formatAnswerers(officers: Officers, answer: Resolution): string {
-  return `${formatOfficers(officers, answer)}, ${formatTanggalOf(bahasaShown(), answer.waktu)}`
+  const by = answer.petugas_id === null ? say('lpj.dengan_sendirinya') : formatOfficers(officers, answer)
+  return `${by}, ${formatTanggalOf(bahasaShown(), answer.waktu)}`
 }
 
 export function formatAnswer({ jenis, putusan, ending }: TracedFinding): string {

@@ -134,7 +134,7 @@ function wasAwaited({ place: { period }, answers }: History, from: Date, until: 
 
 /** Without its balance, which is today's. */
 function findPlaceAt({ place, changes }: History, time: Date): Place {
-  const { balance: _balance, unordered: _unordered, ...own } = place
+  const { balance: _balance, unordered: _unordered, writeOff: _writeOff, ...own } = place
   const versions = changes.versions.get(place.holder_id) ?? []
   const version = versions.findLast(({ waktu }) => waktu <= time) ?? versions[0]
   if (version?.terms) return { ...own, ...version.terms, source: 'ledger' }

@@ -16,7 +16,7 @@ import { settleAlone } from './settle-place.ts'
 import { sumHeld } from './judge-disputes.ts'
 import { sumInstalments } from './instalments.ts'
 import { findPayeesDeath, findReportsPayee, isPaidToHeir, listPaidToDead } from './paid-dead.ts'
-import type { Unsent } from './match-orders.ts'
+import { isOutstanding, type Unsent } from './match-orders.ts'
 
 /** A finding is answered within so many days. */
 export const ANSWER_DAYS = 14
@@ -205,7 +205,9 @@ export function judgeShortfall(evidence: Evidence): { state: LineState; found?: 
   if (sumHeld(place) > 0) return { state: 'ditahan' }
   const claims = place.balance?.claims ?? []
   const isOpen =
-    place.owed === null ? amounts.paid === 0 || claims.some((one) => one.failure) : amounts.outstanding > 0
+    place.owed === null
+      ? isOutstanding(place, amounts) || claims.some((one) => one.failure)
+      : amounts.outstanding > 0
   if (!isOpen) return judgeSettled(evidence)
   if (reports.some(({ of }) => of.isHeld)) return { state: 'ditahan' }
   const jumlah = place.owed === null ? null : amounts.outstanding
@@ -244,7 +246,9 @@ export function judgeShortfall(evidence: Evidence): { state: LineState; found?: 
 /** Money that was paid into an account may still lie there, or its card at the bank. */
 function judgeSettled(evidence: Evidence): { state: LineState; found?: Found } {
   const { paid, cancelled } = evidence.amounts
-  if (paid === 0) return { state: cancelled > 0 ? 'gugur' : 'dibayar' }
+  const { owed, writeOff } = evidence.place
+  if (writeOff && paid > 0) return { state: 'dibayar' }
+  if (paid === 0) return { state: cancelled > 0 || owed === 0 || writeOff ? 'gugur' : 'dibayar' }
   const reason = judgeLastReport(evidence, paid)
   return reason?.state === 'tidak_diambil' ? { state: 'dibayar', found: reason.found } : { state: 'dibayar' }
 }
@@ -256,7 +260,7 @@ function findLastExit(claims: readonly Claim[]): Date | null {
 }
 
 /** Undefined unless the newest report says why the money has not arrived. */
-function judgeLastReport(
+export function judgeLastReport(
   { book, place, reports }: Evidence,
   jumlah: number | null,
 ): { state: LineState; found: Found } | undefined {

@@ -10,6 +10,7 @@ import type { Line } from './line.ts'
 import type { AmountClues } from './instalments.ts'
 import { type FamilyMember, listOrderedPayees, type OrderedPayees } from './paid-dead.ts'
 import type { Unordered } from '../susulan/unordered.ts'
+import type { WriteOff } from '../write-off/find-write-offs.ts'
 
 /** What is owed to one holder in one period. */
 export interface Place
@@ -32,6 +33,7 @@ export interface Place
   tempat_id?: string
   /** Of a programme made by form. Otherwise each claim has its own. */
   unordered?: Unordered
+  writeOff?: WriteOff | undefined
   /** Of a dead payee's place: it went out in a local programme's bank file. */
   isTransfer?: boolean
 }
@@ -70,6 +72,7 @@ export async function findPlaces(act: Act, book: Book, ids: readonly string[]): 
       owed: balance.owed,
       ordered: listOrderedPayees(balance.claims),
       balance,
+      writeOff: balance.writeOff,
     }
   })
 }

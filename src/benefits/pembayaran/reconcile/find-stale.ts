@@ -54,18 +54,26 @@ export async function findStale(act: Act, kode_kabkota: string): Promise<Stale[]
   )
   if (sources.size === 0) return []
   const people = await withPlan(act, 'onePass', () => readPeople(act, kode_kabkota))
-  const { rows } = await sql<{ program: string; periode: string; sumber: string | null }>`
-    select program, periode, case when berlaku_sampai is null or berlaku_sampai > ${dateOf(act.now)} then sumber end as sumber
+  const { rows } = await sql<{ program: string; periode: string; sumber: string | null; isOpen: boolean }>`
+    select program, periode, case when berlaku_sampai is null or berlaku_sampai > ${dateOf(act.now)} then sumber end as sumber,
+      (isi ->> 'places')::int > coalesce((isi -> 'states' ->> 'dibayar')::int, 0) + coalesce((isi -> 'states' ->> 'gugur')::int, 0) as "isOpen"
     from rekonsiliasi where kode_kabkota = ${kode_kabkota} and lengkap`.execute(act.tx)
   const stored = Map.groupBy(rows, ({ program }) => program)
   return (await listSchemes(act, kode_kabkota)).flatMap((scheme) => {
     const own = sources.get(scheme.program) ?? []
-    const known = new Map(stored.get(scheme.program)?.map(({ periode, sumber }) => [periode, sumber]))
+    const known = new Map(stored.get(scheme.program)?.map((row) => [row.periode, row]))
     const digests = listPeriods(scheme, [...own.flatMap(monthsOf), ...known.keys()])
       .map((periode) => [periode, digestPeriod(scheme, periodOf(scheme, periode), own, people)] as const)
-      .filter(([periode, digest]) => known.get(periode) !== digest)
+      .filter(([periode, digest]) => !isFresh(known.get(periode), digest))
     return digests.length > 0 ? { scheme, sources: new Map(digests) } : []
   })
+}
+
+/** A digest's last group stands for all deaths. A later death changes only a period in which somebody is unpaid. */
+const BEFORE_DEATHS = 24
+
+function isFresh(stored: { sumber: string | null; isOpen: boolean } | undefined, digest: string): boolean {
+  return stored?.sumber?.startsWith(stored.isOpen ? digest : digest.slice(0, BEFORE_DEATHS)) ?? false
 }
 
 /** For an act that counts a programme itself, so that the job need not do it again. */
@@ -166,6 +174,8 @@ async function readDoubts(act: Act, kode_kabkota: string): Promise<string> {
   const here = sql`kode_kabkota = ${kode_kabkota}`
   const { rows } = await sql<{ id: string }>`
     select individu_id as id from individu where ${here} and digabung_ke in (select individu_id from kematian where ${here})
+    union all select k.kematian_id from kematian k join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota
+      where k.${here} and i.kematian_id is distinct from k.kematian_id
     union all select catatan_id from (${unconfirmedNotesSql(kode_kabkota, ['hidup'])}) c`.execute(act.tx)
   const disputed = await findDisputed(act, kode_kabkota)
   const movers = await findDeadElsewhere(act, { kode_kabkota })
@@ -196,7 +206,7 @@ function digestPeriod(
       .filter((one) => one.program === scheme.program && one.hari <= lastDayOf(last))
       .map(({ state }) => state),
   ]
-  return uuidFrom(
+  const digest = uuidFrom(
     String(RULES),
     String(isFollowed),
     people.sealed,
@@ -204,4 +214,6 @@ function digestPeriod(
     people.lost.get(scheme.program) ?? '',
     states.join(),
   )
+  const deaths = uuidFrom('deaths', people.deaths.map(({ hari, state }) => `${hari} ${state}`).join())
+  return digest.slice(0, BEFORE_DEATHS) + deaths.slice(BEFORE_DEATHS)
 }

@@ -1,6 +1,7 @@
 import type { StoredReport } from '../laporan/stored-reports.ts'
 import type { Complaint } from './complaints.ts'
 import type { Recorder } from './recorders.ts'
+import type { WriteOff } from '../write-off/find-write-offs.ts'
 
 /** In rupiah, for a line or a sum of lines: owed + excess = paid + outstanding + cancelled. */
 export interface Amounts {
@@ -10,7 +11,7 @@ export interface Amounts {
   excess: number
   /** Not reported as paid. That alone never makes it payable again. */
   outstanding: number
-  /** Owed by the regency to which the holder has moved, or written off by two officers. */
+  /** Owed by the regency to which the holder has moved, or written off. */
   cancelled: number
   /** What was reported as sent back. It stands outside the equation, because `paid` is net of it. */
   returned: number
@@ -44,6 +45,8 @@ export interface Line extends Amounts {
   isUnknown: boolean
   /** Set by `selectVisible`: the amounts count in sums, and must not stand beside the name. */
   hidesAmounts?: true
+  /** By `decideSusulan`, or because the family has died out. A local programme's officers answer its finding instead. */
+  writeOff?: WriteOff | undefined
   state: LineState
   /** The part of `outstanding` that no payer has. Null: of an unknown amount. */
   unsent: number | null

@@ -72,8 +72,11 @@ export function sumUnsent({ place, amounts, unsent }: Evidence): number | null {
   )
 }
 
-export function isOutstanding({ owed }: Place, { paid, outstanding }: Evidence['amounts']): boolean {
-  return owed === null ? paid === 0 : outstanding > 0
+export function isOutstanding(
+  { owed, writeOff }: Place,
+  { paid, outstanding }: Evidence['amounts'],
+): boolean {
+  return owed === null ? paid === 0 && !writeOff : outstanding > 0
 }
 
 /** In a programme made by form, notes the payments that were reported without an order, after a file or sheet of their round. */
@@ -101,7 +104,7 @@ export async function markUnordered(
     }
 }
 
-function findFirstSheet(
+export function findFirstSheet(
   { handovers, hidden }: Book,
   { period, kode_desa, individu_id }: Place,
 ): Date | undefined {

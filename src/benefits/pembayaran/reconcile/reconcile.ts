@@ -12,11 +12,12 @@ import { findPlaces, type Place } from './find-places.ts'
 import type { Amounts, Line, PeriodReport } from './line.ts'
 import { selectReports, settlePlace } from './settle-place.ts'
 import { findUnmatched } from './unmatched.ts'
-import { writeLine, type Written } from './write-line.ts'
+import { signFinding, writeLine, type Written } from './write-line.ts'
 import { findUnsent, isOutstanding, markUnordered } from './match-orders.ts'
 import { addAmountClues } from './instalments.ts'
 import { addFamilyMembers, findReportsPayee } from './paid-dead.ts'
 import { markTransfers } from './late-records.ts'
+import { writeOffPlaces } from '../write-off/write-off-lines.ts'
 
 type Reports = Map<string, readonly StoredReport[]>
 type Reported = Pick<Evidence, 'place' | 'reports'>
@@ -37,6 +38,11 @@ export function reconcile(
     const deaths = await findNamedDeaths(act, book, all)
     const ofDead = all.flatMap(({ place }) => (deaths.has(place.individu_id ?? '') ? place : []))
     await markTransfers(act, book, ofDead)
+    await writeOffPlaces(
+      act,
+      book,
+      all.filter(({ place }) => !isAnsweredGugur(book, place)),
+    )
     const settled = all.map(({ place, reports }) => ({
       place,
       reports,
@@ -52,6 +58,14 @@ export function reconcile(
       write({ book, place, reports, deaths, amounts, unsent: unsent.get(place) }),
     )
   })
+}
+
+/** Two officers' own write-off of a local line stands, also when the family has died out. */
+function isAnsweredGugur(book: Book, { period, holder_id, individu_id }: Place): boolean {
+  if (!book.scheme.anggaran || !book.doubted.has(individu_id ?? '')) return false
+  return (
+    book.resolutions.get(signFinding(book, period.periode, 'gagal', holder_id))?.at(-1)?.hasil === 'gugur'
+  )
 }
 
 /** A line's rupiah, which no finding or resolution changes. */

@@ -64,9 +64,10 @@ function applyAnswers(of: StoredReport, months: readonly string[]): StoredReport
 
 /** Sets a place against its reports. Of an unknown amount, what was paid counts as owed, up to `most`. */
 export function settlePlace(place: Place, reports: readonly PeriodReport[]): Amounts {
-  const { paid, returned, cancelled } = place.balance ?? settleAlone(place, withoutHeld(place, reports))
+  const { paid, returned } = place.balance ?? settleAlone(place, withoutHeld(place, reports))
+  const cancelled = place.balance?.cancelled ?? place.writeOff?.jumlah ?? 0
   const net = paid - returned
-  const owed = place.owed ?? Math.min(net, place.most ?? net) + cancelled
+  const owed = place.owed ?? Math.min(net - (place.writeOff?.paidSince ?? 0), place.most ?? net) + cancelled
   const rest = owed - net - cancelled
   return {
     owed,
@@ -102,13 +103,13 @@ function sumSentBack(reports: readonly PeriodReport[], undone: number, whole: nu
 export function settleAlone(
   { period, holder_id, owed }: Pick<Place, 'period' | 'holder_id' | 'owed'>,
   reports: readonly PeriodReport[],
-): Pick<Amounts, 'paid' | 'returned' | 'cancelled'> {
+): Pick<Amounts, 'paid' | 'returned'> {
   const shares = reports
     .filter(({ of }) => movesMoney(of))
     .map(({ of, jumlah }) =>
       Object.assign(partOf(of, period.periode, jumlah), { pemilik_id: holder_id, putusan: null }),
     )
-  if (shares.length === 0) return { paid: 0, returned: 0, cancelled: 0 }
+  if (shares.length === 0) return { paid: 0, returned: 0 }
   const refunded = takeRefunds(owed ?? Infinity, shares)
   const { paid, returned } = settle(
     {
@@ -124,5 +125,5 @@ export function settleAlone(
     shares,
   )
   const surplus = sumBy(shares, ({ keadaan, left }) => (keadaan === 'dibayar' ? left : 0))
-  return { paid: paid + surplus + refunded, returned: returned + refunded, cancelled: 0 }
+  return { paid: paid + surplus + refunded, returned: returned + refunded }
 }

@@ -15,6 +15,8 @@ const COUNTS = [
   'unordered',
   'unsent',
   'unpriced',
+  'unreturned',
+  'unreturnedLines',
   'adjusted',
   'resolved',
 ] as const

@@ -41,7 +41,8 @@ export async function tellFindings(act: Act, listed: readonly Listed[]): Promise
   const members = await (isAuditor
     ? withScope(act, AUDITED, () => findMembers(act, lines))
     : findMembers(act, lines))
-  const idOf = (line: Line): string => line.individu_id ?? members.get(line.keluarga_id ?? '') ?? ''
+  const idOf = (line: Line): string =>
+    line.individu_id ?? members.get(line.keluarga_id ?? '') ?? line.reports.at(-1)?.of.disebut_id ?? ''
   const people = await openPayeeNames(act, [...new Set(lines.map(idOf))].filter(Boolean))
   const placeOf = (line: Line): string => line.kode_desa ?? people.get(idOf(line))?.kode_desa ?? ''
   const villages = await findVillages(

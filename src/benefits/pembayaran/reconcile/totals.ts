@@ -30,6 +30,9 @@ export interface Totals extends Amounts {
   /** Rupiah that are outstanding and with no payer, and how many lines add an unknown amount to that. */
   unsent: number
   unpriced: number
+  /** Lines that were written off while their money was with a payer, who has not reported it back, and their known rupiah. */
+  unreturnedLines?: number
+  unreturned?: number
   /** Rupiah that lie in other accounts than were ordered, if any. They are in none of the amounts. */
   misdirected?: number
   /** Who has to hand lines over, with the earliest deadline as an ISO time. */
@@ -112,6 +115,10 @@ export function addAmounts(totals: Totals, line: Line): void {
   else totals.unsent += line.unsent
   if (line.reports.some(isMisdirected))
     totals.misdirected = (totals.misdirected ?? 0) + sumMisdirected(line.reports)
+  if (line.writeOff?.isUnreturned) {
+    totals.unreturnedLines = (totals.unreturnedLines ?? 0) + 1
+    totals.unreturned = (totals.unreturned ?? 0) + line.writeOff.jumlah
+  }
   if (totals.closed === null) return
   const closed = new Date(totals.closed)
   const later = line.reports.filter(({ of }) => of.waktu > closed)

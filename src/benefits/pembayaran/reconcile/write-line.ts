@@ -17,6 +17,7 @@ import { judgeAccounts, judgeComplaints, judgeOrders } from './judge-disputes.ts
 import { sumUnsent } from './match-orders.ts'
 import { judgeLateRecords } from './late-records.ts'
 import { findCarriedWork } from './carried-work.ts'
+import { listWrittenOff } from '../write-off/write-off-lines.ts'
 
 /** A withdrawn list is handed over again within so many days. */
 const HANDOVER_DAYS = 7
@@ -50,6 +51,7 @@ export function writeLine(evidence: Evidence, more: readonly Found[] = []): Writ
     cancelled: amounts.cancelled,
     returned: amounts.returned,
     isUnknown: place.owed === null,
+    writeOff: place.writeOff,
     state,
     unsent,
     isUnordered: state === 'belum' && reports.length === 0 && hasNoOrder && isByOrders,
@@ -78,7 +80,9 @@ export function writeLine(evidence: Evidence, more: readonly Found[] = []): Writ
   if (book.resolutions.size > 0) line.findings.push(...listDecided(evidence))
   if (hasNoOrder) line.handover = findHandover(evidence, line)
   if (book.scheme.anggaran) line.carried = findCarriedWork(book.scheme.anggaran, line)
-  return writeOff(line)
+  const written = writeOff(line)
+  written.findings.push(...listWrittenOff(evidence))
+  return written
 }
 
 /** A line that was withdrawn, or that its period's lists have missed, is work until it has an order or two officers have answered for it. */

@@ -17,6 +17,7 @@ import {
 } from '../../penetapan/public.ts'
 import { withOrderedHolders } from './ordered-holders.ts'
 import { findRounds, type Round } from '../../../core/kepesertaan/hak/rounds.ts'
+import type { WriteOff } from '../write-off/find-write-offs.ts'
 
 /**
  * One place in one period of its programme, in rupiah: owed + excess = paid − returned + outstanding + cancelled.
@@ -37,8 +38,9 @@ export interface Balance {
   returned: number
   /** Not reported as paid. That alone never makes it payable again. */
   outstanding: number | null
-  /** Owed by the regency to which the holder has moved. */
+  /** Owed by the regency to which the holder has moved, or written off. */
   cancelled: number
+  writeOff: WriteOff | undefined
 }
 
 interface Asked {
@@ -217,7 +219,9 @@ function sumClaims(
   const owed = decided ?? sumBy(due, (one) => (one.tambahan && one.sebab === 'gagal' ? 0 : (one.owed ?? 0)))
   const paid = sumBy(claims, (one) => one.paid + one.surplus + one.refunded)
   const returned = sumBy(claims, (one) => one.returned + one.refunded)
-  const cancelled = sumBy(due, (one) => (one.keluar?.lewat === 'pindah' && one.owed) || 0)
+  const moved = sumBy(due, (one) => (one.keluar?.lewat === 'pindah' && one.owed) || 0)
+  const writeOff = sumWriteOffs(due, isKnown ? owed - paid + returned - moved : Infinity)
+  const cancelled = moved + (writeOff?.jumlah ?? 0)
   const rest = owed - paid + returned - cancelled
   return {
     program,
@@ -233,7 +237,23 @@ function sumClaims(
     returned,
     outstanding: isKnown ? Math.max(rest, 0) : null,
     cancelled,
+    writeOff,
   }
+}
+
+/** `unpaid`: of the whole period, in which one claim's surplus may have paid another. */
+function sumWriteOffs(claims: readonly Claim[], unpaid: number): WriteOff | undefined {
+  const own = claims.flatMap(({ writeOff }) => writeOff ?? [])
+  const cause = own.find(({ answer }) => answer) ?? own[0]
+  if (!cause) return undefined
+  const paidSince = sumBy(own, (one) => one.paidSince)
+  const jumlah = Math.min(
+    sumBy(own, (one) => one.jumlah),
+    Math.max(unpaid, 0) + paidSince,
+  )
+  if (jumlah === 0 && unpaid < Infinity) return undefined
+  const isUnreturned = own.some((one) => one.isUnreturned)
+  return { waktu: cause.waktu, answer: cause.answer, jumlah, paidSince, isUnreturned }
 }
 
 /** Are a period's own lines this regency's to pay, as far as its ledger tells? Null: it can't tell. */

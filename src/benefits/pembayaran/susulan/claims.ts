@@ -31,6 +31,8 @@ import { shareOf } from '../laporan/divide-sum.ts'
 import { findEarlyIds, findUnordered, lacksOrder, takeUnordered, type Unordered } from './unordered.ts'
 import { findOwedDecisionsOf, type OwedDecision } from '../../../core/kepesertaan/hak/owed-decisions.ts'
 import { applyOwedDecisions } from './decided-claims.ts'
+import type { WriteOff } from '../write-off/find-write-offs.ts'
+import { writeOffClaims } from '../write-off/write-off-claims.ts'
 
 /** A month that a place is owed, with what was reported about its payment. */
 export interface Claim extends Priced, Settled {
@@ -60,9 +62,14 @@ export interface Claim extends Priced, Settled {
   /** By holder, all that was read to settle it and the claims beside it. */
   reports: Reported['stored']
   unordered: Unordered | undefined
+  /** What is no longer owed of it, with the failure that it had. */
+  writeOff: (WriteOff & Pick<Settled, 'failure'>) | undefined
 }
 
-type Unsettled = Omit<Claim, keyof Settled | 'surplus' | 'refunded' | 'shares' | 'reports' | 'unordered'>
+type Unsettled = Omit<
+  Claim,
+  keyof Settled | 'surplus' | 'refunded' | 'shares' | 'reports' | 'unordered' | 'writeOff'
+>
 
 /** An arrear, or a month of a list's own line. */
 type Asked = StoredArrear | Omit<Priced, 'owed'>
@@ -129,6 +136,7 @@ export async function settleClaims(act: Act, asked: readonly Asked[], all?: AllC
     markEarlyReports({ stored, unsent })
     const reports = spreadReports(program, priced, { stored, unsent })
     claims.push(shareReports(priced, { stored, unsent, reports, isWhole: all !== undefined }))
+    await writeOffClaims(act, { kode_kabkota, program }, priced)
   }
   return claims.flat()
 }
@@ -197,6 +205,7 @@ function createClaim(
     refunded: 0,
     shares: [],
     unordered: undefined,
+    writeOff: undefined,
     reports: NO_REPORTS,
   }
 }

@@ -14,9 +14,10 @@ import { nameOfProgram } from '../../../core/aturan/load-programs.ts'
 import { programAddress } from '../../program/public.ts'
 import { findNames, findVillages } from '../catatan/find-names.ts'
 import { lockReports } from '../laporan/sending.ts'
-import { decideSusulan, recordDecision } from './decide-susulan.ts'
-import { CAUSES, findUndecided, type Undecided } from './find-undecided.ts'
+import { decideSusulan, monthOfFailure, recordDecision } from './decide-susulan.ts'
+import { CAUSES, findExcluded, findUndecided, type Undecided } from './find-undecided.ts'
 import { decideAddress, formatMonths } from './look-susulan.ts'
+import { findWriteOffLines } from '../write-off/decide-write-off.ts'
 
 /** Names on the form. The count and the sum are always those of the whole round. */
 const MOST_NAMED = 1_000
@@ -30,7 +31,7 @@ type Asked = Static<typeof Asked>
 
 /**
  * `decideSusulan` for all of a programme's month that have one cause, and were known when the head sent it. Payees who are
- * dead, protected or gone, or who have a request of their own, are left out. Problem masukan.tidak_sah when nobody waits, or
+ * dead, protected or gone, or who have a request of their own, are left out. `dikeluarkan` can only be answered `gugur`. Problem masukan.tidak_sah when nobody waits, or
  * more people than the `jumlah_susulan` that the head saw.
  */
 export const decideSusulanBulk = defineOfficeAct('penerima', 'decideSusulanBulk', {
@@ -48,15 +49,24 @@ export const decideSusulanBulk = defineOfficeAct('penerima', 'decideSusulanBulk'
   },
   tanda: () => ({}),
   async check(act, input) {
+    if (input.sebab_susulan === 'dikeluarkan' && input.putusan_susulan !== 'gugur')
+      throw new Problem('masukan.tidak_sah', {}, undefined, { putusan_susulan: 'galat.hanya_gugur' })
     await getRound(act, input, null)
   },
   async run(act, input, first) {
     await lockReports(act, ownKabkota(act))
     const request = await findUsul(act, input.peristiwa_id)
     const rows = await getRound(act, input, request)
+    const failures = rows.flatMap((one) => one.failures)
+    const failed = input.putusan_susulan === 'gugur' ? failures.map(monthOfFailure) : []
+    const lines = [
+      ...rows.flatMap((one) => one.lines ?? []),
+      ...(await findWriteOffLines(act, input.program, failed)),
+    ]
     const waiting = {
       debts: rows.flatMap(({ debts }) => debts),
-      failures: rows.flatMap(({ failures }) => failures),
+      failures,
+      lines: lines.filter(({ isOpen }) => isOpen),
     }
     await recordDecision(act, waiting, { ...input, first, proposed: request?.waktu ?? act.now })
   },
@@ -75,7 +85,10 @@ async function getRound(
 
 async function findRound(act: Act, asked: Asked, request: Usul | null): Promise<Undecided[]> {
   if (request && request.kode_kabkota !== ownKabkota(act)) return []
-  const all = await findUndecided(act, asked.program, request)
+  const all =
+    asked.sebab_susulan === 'dikeluarkan'
+      ? await findExcluded(act, asked.program, asked.periode, request)
+      : await findUndecided(act, asked.program, request)
   return all.filter(({ dari, cause }) => dari === asked.periode && cause === asked.sebab_susulan)
 }
 
@@ -123,6 +136,9 @@ async function aboutRound(act: Act, typed: Readonly<Record<string, unknown>>): P
     values: {},
     back: { href: programAddress(program), text: title },
     chosen: { program, periode, sebab_susulan, jumlah_susulan: String(rows.length) },
+    ...(sebab_susulan === 'dikeluarkan' && {
+      choices: { putusan_susulan: [{ value: 'gugur', text: say('putusan_susulan.gugur') }] },
+    }),
   }
 }
 

@@ -7,7 +7,7 @@ import { createSign, insertGuarded } from '../../../platform/audit/ledger.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
-import type { About } from '../../../core/perkara/look.ts'
+import type { About, Choice } from '../../../core/perkara/look.ts'
 import { programAddress } from '../../program/public.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct, type Proposer } from '../../../core/perkara/act.ts'
@@ -20,6 +20,13 @@ import { lockReports } from '../laporan/sending.ts'
 import { type Failure, findFailures } from './find-failures.ts'
 import { enqueueArrears, oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
 import { lockText } from '../../../core/kepesertaan/payment-texts.ts'
+import { tellStatus } from '../reconcile/tell-findings.ts'
+import {
+  findWriteOffLines,
+  type PayeeMonth,
+  recordWriteOffs,
+  type WriteOffLine,
+} from '../write-off/decide-write-off.ts'
 
 /** An earlier release showed these months as owed and put them on no list, so the office may have paid them in another way. */
 const IS_UNDECIDED = sql`u.disusulkan is null and u.sampai >= u.dari`
@@ -41,7 +48,8 @@ type Asked = Static<typeof Asked>
 
 /**
  * The head says whether a debt from before the ledger, or a payment that was reported failed, is still to be paid, and a verifier
- * confirms it. It begins with `periode`. Problem masukan.tidak_sah when nothing such waits.
+ * confirms it. It begins with `periode`. `gugur` says that it is no longer owed, and also answers any other unpaid period of the
+ * payee; `terutang` takes that back. Problem masukan.tidak_sah when nothing such waits.
  */
 export const decideSusulan = defineOfficeAct('penerima', 'decideSusulan', {
   isFromRow: true,
@@ -51,12 +59,14 @@ export const decideSusulan = defineOfficeAct('penerima', 'decideSusulan', {
   oleh: ['verifikator'],
   fields: {
     ...Asked.properties,
-    putusan_susulan: Type.Enum(['terutang', 'dibayar']),
+    putusan_susulan: Type.Enum(['terutang', 'dibayar', 'gugur']),
     keterangan_temuan: Type.Optional(Type.String({ minLength: 10, maxLength: 500, pattern: '\\S' })),
   },
   tanda: () => ({}),
   async check(act, input) {
     await getWaiting(act, input, act.now)
+    if (input.putusan_susulan === 'gugur' && !input.keterangan_temuan)
+      throw new Problem('masukan.tidak_sah', {}, undefined, { keterangan_temuan: 'galat.required' })
   },
   async run(act, input, first) {
     // no report may be reversed, corrected or decided while an arrear comes to rest on it
@@ -67,9 +77,10 @@ export const decideSusulan = defineOfficeAct('penerima', 'decideSusulan', {
 })
 
 interface Decision {
+  peristiwa_id: string
   program: string
   periode: string
-  putusan_susulan: 'terutang' | 'dibayar'
+  putusan_susulan: 'terutang' | 'dibayar' | 'gugur'
   keterangan_temuan?: string
   first: Proposer | null
   proposed: Date
@@ -78,13 +89,20 @@ interface Decision {
 /** Stores two officers' answer, and owes what is still to be paid. The caller holds `lockReports`. */
 export async function recordDecision(
   act: Act,
-  { debts, failures }: Waiting,
+  { debts, failures: reported, lines = [] }: Waiting,
   decision: Decision,
 ): Promise<void> {
   const { program, periode, putusan_susulan } = decision
   const disusulkan = putusan_susulan === 'terutang'
+  const isWrittenOff = putusan_susulan === 'gugur'
+  // a written-off failure stays undecided, so that the answer can be taken back
+  const failures = isWrittenOff ? [] : reported
   const ids = failures.flatMap(({ reportIds }) => reportIds)
-  for (const [kode_kabkota, own] of Map.groupBy([...debts, ...failures], (one) => one.kode_kabkota)) {
+  const payees = lines.map(({ line, kode_kabkota }) => ({ individu_id: line.individu_id, kode_kabkota }))
+  for (const [kode_kabkota, own] of Map.groupBy(
+    [...debts, ...failures, ...payees],
+    (one) => one.kode_kabkota,
+  )) {
     requireTugas(act, kode_kabkota)
     await sql`update kelayakan_utang u set disusulkan = ${disusulkan}
       where u.kode_kabkota = ${kode_kabkota} and u.individu_id = any (${debts.map((one) => one.individu_id)}::uuid[])
@@ -99,11 +117,18 @@ export async function recordDecision(
       people.map((subject_id) => ({ jenis: 'penerima.decide_susulan', kode_kabkota, subject_id, isi })),
     )
   }
-  await recordAnswers(act, failures, {
-    hasil: disusulkan ? 'dibawa' : 'sesuai',
+  const answer = {
     keterangan: decision.keterangan_temuan ?? '',
     petugas_pertama: decision.first?.petugas_id,
     sampai: decision.proposed,
+  }
+  await recordAnswers(act, failures, { ...answer, hasil: disusulkan ? 'dibawa' : 'sesuai' })
+  const { peristiwa_id } = decision
+  await recordWriteOffs(act, lines, {
+    ...answer,
+    peristiwa_id,
+    program,
+    hasil: isWrittenOff ? 'gugur' : 'dibuka',
   })
   if (!disusulkan) return
   for (const debt of debts) await oweDebt(act, debt)
@@ -141,14 +166,19 @@ async function recordAnswers(
 async function aboutDebt(act: Act, typed: Readonly<Record<string, unknown>>): Promise<About | null> {
   if (!Value.Check(Asked, typed)) return null
   const { program, periode } = typed
-  const { failures } = await findWaiting(act, typed, act.now)
-  if (failures.length === 0) return null
-  const jumlah = sumBy(failures, (one) => one.jumlah ?? NaN)
+  const { failures, lines = [] } = await findWaiting(act, typed, act.now)
+  if (failures.length + lines.length === 0) return null
+  const unpaid = sumBy(lines, ({ line }) => line.outstanding || (line.writeOff?.jumlah ?? 0))
+  const jumlah = failures.length > 0 ? sumBy(failures, (one) => one.jumlah ?? NaN) : unpaid
+  const last = lines[0]?.line.reports.at(-1)?.of
   const title = nameOfProgram(program)
   const rows = [
     [say('program'), title],
     [say('periode'), formatPeriode(periode)],
     [say('buku.nilai_temuan'), jumlah > 0 ? say('buku.rupiah', { jumlah }) : say('buku.tidak_diketahui')],
+    ...(failures.length > 0
+      ? []
+      : [[say('buku.laporan'), last ? tellStatus(last) : say('buku.tanpa_laporan')]]),
   ]
   return {
     title,
@@ -160,17 +190,46 @@ async function aboutDebt(act: Act, typed: Readonly<Record<string, unknown>>): Pr
     back: { href: programAddress(program), text: title },
     chosen: { program, periode },
     required: ['keterangan_temuan'],
+    ...(failures.length === 0 && { choices: { putusan_susulan: listChoices(lines) } }),
   }
+}
+
+/** Where nothing has failed, nothing can be sent again. */
+function listChoices(lines: readonly WriteOffLine[]): Choice[] {
+  return [
+    ...(lines.some(({ isOpen }) => isOpen) ? [{ value: 'gugur', text: say('putusan_susulan.gugur') }] : []),
+    ...(lines.some(isDecided) ? [{ value: 'terutang', text: say('susulan.tetap_terutang') }] : []),
+  ]
+}
+
+function isDecided({ line }: WriteOffLine): boolean {
+  return Boolean(line.writeOff?.answer)
 }
 
 export interface Waiting {
   debts: Debt[]
   failures: Failure[]
+  /** Those that the decision writes off, or whose write-off it takes back. */
+  lines?: WriteOffLine[]
 }
 
-async function getWaiting(act: Act, asked: Asked, until: Date): Promise<Waiting> {
-  const waiting = await findWaiting(act, asked, until)
-  if (waiting.debts.length + waiting.failures.length > 0) return waiting
+async function getWaiting(
+  act: Act,
+  asked: Asked & Pick<Decision, 'putusan_susulan'>,
+  until: Date,
+): Promise<Waiting> {
+  const { debts, failures, lines = [] } = await findWaiting(act, asked, until)
+  if (asked.putusan_susulan === 'gugur') {
+    // a request covers nothing that was reported after it
+    const open = lines.filter(
+      ({ isOpen, line }) => isOpen && line.reports.every(({ of }) => of.waktu <= until),
+    )
+    if (debts.length + open.length > 0) return { debts, failures: [], lines: open }
+  } else {
+    const reopened =
+      asked.putusan_susulan === 'terutang' || failures.length > 0 ? lines.filter(isDecided) : []
+    if (debts.length + failures.length + reopened.length > 0) return { debts, failures, lines: reopened }
+  }
   throw new Problem('masukan.tidak_sah', {}, undefined, { periode: 'galat.tanpa_utang' })
 }
 
@@ -184,10 +243,21 @@ async function findWaiting(act: Act, asked: Asked, until: Date): Promise<Waiting
     act,
     sql`p.program = ${program} and p.waktu <= ${until}
       and (p.individu_id = ${individu_id} or p.keluarga_id = any (${homes.map((one) => one.keluarga_id)}::uuid[]))`,
+    true,
   )
   const meant = reported.filter((one) => one.individu_id === individu_id && one.dari === periode)
   const debts = await findOldDebts(act, isDebtSql(asked))
-  return { debts, failures: withLinked(meant, reported) }
+  const failures = withLinked(meant, reported)
+  // recorded aid that no list has stands under her family
+  const { rows: newest } = await sql<{ keluarga_id: string }>`select keluarga_id from anggota_keluarga
+    where individu_id = ${individu_id} order by sampai desc nulls first limit 1`.execute(act.tx)
+  const own = { individu_id, periode, families: newest.map((one) => one.keluarga_id) }
+  const months = failures.length > 0 ? failures.map(monthOfFailure) : [own]
+  return { debts, failures, lines: await findWriteOffLines(act, program, months) }
+}
+
+export function monthOfFailure({ individu_id, keluarga_id, periode }: Failure): PayeeMonth {
+  return { individu_id, periode, families: [keluarga_id] }
 }
 
 function isDebtSql({ individu_id, program, periode }: Asked): RawBuilder<unknown> {

@@ -32,8 +32,12 @@ interface Reported extends Cut {
   states: KodeKeadaan[]
 }
 
-/** What the reports `p` leave to `decideSusulan`: lines and arrears that no later report calls paid. */
-export async function findFailures(act: Act, which: RawBuilder<unknown> = sql`true`): Promise<Failure[]> {
+/** What the reports `p` leave to `decideSusulan`: lines and arrears that no later report calls paid. `withWrittenOff`: also those that need no decision. */
+export async function findFailures(
+  act: Act,
+  which: RawBuilder<unknown> = sql`true`,
+  withWrittenOff = false,
+): Promise<Failure[]> {
   const { rows } = await sql<Reported>`
     select kode_kabkota, program, periode, coalesce(jumlah_bulan, 1) as months, array_agg(pembayaran_id::text) as ids,
       array_agg(coalesce(individu_id, keluarga_id)::text) as holders, array_agg(waktu) as times, array_agg(keadaan) as states
@@ -47,11 +51,12 @@ export async function findFailures(act: Act, which: RawBuilder<unknown> = sql`tr
     const months = listMonths(reported.periode, addPeriode(reported.periode, reported.months))
     for (const { claims } of await findBalances(act, { ...reported, ids: reported.holders, months }))
       for (const claim of claims) {
-        const at = claim.failure?.waiting.flatMap((id) => places.get(id) ?? []).at(-1) ?? -1
+        const failure = (withWrittenOff && claim.writeOff?.failure) || claim.failure
+        const at = failure?.waiting.flatMap((id) => places.get(id) ?? []).at(-1) ?? -1
         const [sejak, keadaan] = [reported.times[at], reported.states[at]]
-        if (claim.failure && sejak && keadaan && hasGoneOut(claim))
+        if (failure && sejak && keadaan && hasGoneOut(claim))
           failures.push({
-            ...oweAgain(claim, claim.failure, claims),
+            ...oweAgain(claim, failure, claims),
             dari: reported.periode,
             sejak,
             keadaan,

@@ -6,9 +6,10 @@ import { findWaitingUsul, ownKabkota, type Usul } from '../../../core/perkara/ap
 import type { Debt } from '../../penetapan/public.ts'
 import { findOldDebts, type Waiting } from './decide-susulan.ts'
 import { type Failure, findFailures } from './find-failures.ts'
+import { findExcludedLines } from '../write-off/find-excluded.ts'
 
-/** Why aid may still be owed: the payer's report, or a debt from before the ledger. */
-export const CAUSES = ['gagal_omspan', 'dikembalikan', 'lama'] as const
+/** Why aid may still be owed: the payer's report, a debt from before the ledger, or the ministry's exclusion. */
+export const CAUSES = ['gagal_omspan', 'dikembalikan', 'lama', 'dikeluarkan'] as const
 export type Cause = (typeof CAUSES)[number]
 
 /** What one `decideSusulan` would decide, however many months it is about. */
@@ -31,6 +32,40 @@ export async function findUndecided(act: Act, program?: string, own?: Usul | nul
   const all = [...new Set([...debts.keys(), ...failures.keys()])].flatMap((key) =>
     describe(debts.get(key) ?? [], failures.get(key) ?? []),
   )
+  return selectUnasked(act, all, own)
+}
+
+/** The same for those whom the ministry has excluded. Their finding is a verifier's, since the data may be wrong, so they are no work here. */
+export async function findExcluded(
+  act: Act,
+  program: string,
+  periode: string,
+  own: Usul | null,
+): Promise<Undecided[]> {
+  const all = (await findExcludedLines(act, program, periode)).flatMap((one): Undecided[] => {
+    const { individu_id, kode_desa, outstanding, reports } = one.line
+    const payee = individu_id ?? reports.at(-1)?.of.disebut_id
+    if (!payee) return []
+    return [
+      {
+        individu_id: payee,
+        program,
+        dari: periode,
+        sampai: periode,
+        kode_desa: kode_desa ?? '',
+        sejak: new Date(maxBy(reports, ({ of }) => of.waktu.getTime())),
+        jumlah: outstanding || null,
+        cause: 'dikeluarkan',
+        debts: [],
+        failures: [],
+        lines: [one],
+      },
+    ]
+  })
+  return selectUnasked(act, all, own)
+}
+
+async function selectUnasked(act: Act, all: readonly Undecided[], own?: Usul | null): Promise<Undecided[]> {
   if (all.length === 0) return []
   const waiting = await findWaitingUsul(act, false, ['decideSusulan', 'decideSusulanBulk'])
   const others = waiting.filter((one) => !own || one.tindakan !== own.tindakan || one.waktu < own.waktu)

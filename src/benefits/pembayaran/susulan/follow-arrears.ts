@@ -46,8 +46,10 @@ export async function followArrears(act: Act, kode_kabkota: string): Promise<voi
   const which = sql`k.lewat is null and ${await mayBePayableSql(act, kode_kabkota)}`
   for (const ids of await findBatches(act, kode_kabkota, which)) {
     const claims = await settleClaims(act, await findBatch(act, kode_kabkota, ids))
-    // what a death has cancelled is owed again if that was a mistake
-    const settled = claims.filter(({ outstanding, deduction }) => outstanding === 0 && deduction < Infinity)
+    // what a death or a write-off has cancelled is owed again if that was a mistake
+    const settled = claims.filter(
+      ({ outstanding, deduction, writeOff }) => outstanding === 0 && deduction < Infinity && !writeOff,
+    )
     await recordExits(act, { lewat: 'dibayar', periode: periodeOf(act.now) }, settled)
     const national = claims.filter(
       (one) =>

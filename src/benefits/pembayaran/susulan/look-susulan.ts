@@ -81,7 +81,7 @@ export function formatRound({ program, periode }: Pick<Round, 'program' | 'perio
   return `${nameOfProgram(program)}, ${formatPeriode(periode)}`
 }
 
-function roundAddress({ program, periode, sebab_susulan }: Round): string {
+export function roundAddress({ program, periode, sebab_susulan }: Omit<Round, 'rows'>): string {
   return `${FORMS}/decideSusulanBulk?${new URLSearchParams({ program, periode, sebab_susulan })}`
 }
 

@@ -178,7 +178,7 @@ export function isSince({ keluar, waktu }: Due, report: Said): boolean {
 }
 
 /** Returns add up. A transfer that failed may fail again, or come back, and is still the same money. */
-function sumLost(failures: readonly Report[]): number {
+export function sumLost(failures: readonly Report[]): number {
   const returns = failures.filter(({ keadaan }) => keadaan === 'dikembalikan')
   return Math.max(
     sumBy(returns, ({ left }) => left),

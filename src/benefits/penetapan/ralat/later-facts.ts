@@ -53,16 +53,11 @@ export async function findExtinct(
 ): Promise<Map<PlacePeriod, string[]>> {
   const extinct = new Map<PlacePeriod, string[]>()
   if (places.length === 0) return extinct
-  const keluargaIds = places.map(({ entry }) => entry.keluarga_id)
-  const holders = sql`any (${keluargaIds}::uuid[])`
-  // recorded aid of a family may stand under one member's id
-  const { rows } = await sql<{ id: string; individu_id: string; sampai: string | null }>`
-    select keluarga_id as id, individu_id, sampai from anggota_keluarga
-    where kode_kabkota = ${kode_kabkota} and keluarga_id = ${holders}
-    union all ${leaversSql(kode_kabkota, keluargaIds)}
-    union all select a.individu_id, b.individu_id, b.sampai from anggota_keluarga a
-    join anggota_keluarga b on b.keluarga_id = a.keluarga_id and b.kode_kabkota = a.kode_kabkota
-    where a.kode_kabkota = ${kode_kabkota} and a.individu_id = ${holders}`.execute(act.tx)
+  const rows = await findMemberships(
+    act,
+    kode_kabkota,
+    places.map(({ entry }) => entry.keluarga_id),
+  )
   const families = Map.groupBy(rows, ({ id }) => id)
   const ids = [...rows, ...places.map(({ entry }) => entry)].map(({ individu_id }) => individu_id)
   const diedBefore = await readDiedBefore(act, kode_kabkota, ids)
@@ -76,4 +71,29 @@ export async function findExtinct(
     if (people.every(isDead)) extinct.set(place, people)
   }
   return extinct
+}
+
+interface Membership {
+  /** The family, as it was asked for. */
+  id: string
+  individu_id: string
+  sampai: string | null
+}
+
+/** Whoever is or was in these families, also those who have left the regency. */
+export async function findMemberships(
+  act: Act,
+  kode_kabkota: string,
+  keluargaIds: string[],
+): Promise<Membership[]> {
+  const holders = sql`any (${keluargaIds}::uuid[])`
+  // recorded aid of a family may stand under one member's id
+  const { rows } = await sql<Membership>`
+    select keluarga_id as id, individu_id, sampai from anggota_keluarga
+    where kode_kabkota = ${kode_kabkota} and keluarga_id = ${holders}
+    union all ${leaversSql(kode_kabkota, keluargaIds)}
+    union all select a.individu_id, b.individu_id, b.sampai from anggota_keluarga a
+    join anggota_keluarga b on b.keluarga_id = a.keluarga_id and b.kode_kabkota = a.kode_kabkota
+    where a.kode_kabkota = ${kode_kabkota} and a.individu_id = ${holders}`.execute(act.tx)
+  return rows
 }

@@ -118,6 +118,8 @@ function isDoubt({ keadaan, kata_pengirim }: Payment): boolean {
 function findComing([newest]: readonly BookRow[], month: string): Account['coming'] {
   if (!newest) return null
   const { program, months, owed, paid, isPaid, news } = newest
+  // a period that was set to Rp0 says nothing against the next one
+  if (newest.isWrittenOff && !newest.isCorrected) return null
   if (isPaid || newest.isWrittenOff) {
     const next = listPeriod(program, nextPeriode(endOf(newest)))
     return endOf({ months: next }) >= month ? { months: next, jumlah: null } : null

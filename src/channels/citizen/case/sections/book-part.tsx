@@ -134,7 +134,7 @@ function sayPaid(
 
 function sayNews(bahasa: Bahasa, { isCash, held }: Account, row: BookRow): string {
   const { saya } = wordsIn(bahasa)
-  if (row.isWrittenOff) return fill(saya.setempat.gugur, { bulan: formatMonths(bahasa, row.months) })
+  if (row.isWrittenOff) return formatWriteOff(bahasa, row)
   const isSettled = row.isPaid && row.owed !== null
   const newest = row.news.find(({ keadaan }) => !(isSettled && FAILED.includes(keadaan)))
   if (!newest) return ''
@@ -147,6 +147,13 @@ function sayNews(bahasa: Bahasa, { isCash, held }: Account, row: BookRow): strin
   return isCash || newest === held
     ? `${sayPaymentStatus(bahasa, newest)} ${fill(saya.kabar, { tanggal })}`
     : ''
+}
+
+/** A fixed reason: the officers' own words are for the auditor. */
+export function formatWriteOff(bahasa: Bahasa, { months, writtenOffBy }: BookRow): string {
+  const { buku, setempat } = wordsIn(bahasa).saya
+  const result = fill(setempat.gugur, { bulan: formatMonths(bahasa, months) })
+  return writtenOffBy ? `${buku.gugur[writtenOffBy]} ${result}` : result
 }
 
 export function formatPaidDay(bahasa: Bahasa, { lewat, tanggal: day, isUndated }: Payment): string {

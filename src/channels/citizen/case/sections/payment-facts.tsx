@@ -7,7 +7,7 @@ import type { Account } from '../aid/account.ts'
 import type { Next } from '../summary.ts'
 import { formatPaymentStep, sayPaymentStatus } from '../words/payment-words.ts'
 import { formatRupiah, sayArrear, sayOwed } from '../words/summary-words.ts'
-import { findLastPaid, formatPaidDay, MissingButton, MissingForm } from './book-part.tsx'
+import { findLastPaid, formatPaidDay, formatWriteOff, MissingButton, MissingForm } from './book-part.tsx'
 import { CORRECT } from './report-section.tsx'
 import type { AccountProps } from './wrong-form.tsx'
 
@@ -23,7 +23,7 @@ export function PaymentFacts(props: Props): VNode {
   const { bahasa } = props.context
   const { account, next } = props
   const { aid, local, rows, isGiven } = account
-  const { gugur, belum, sampai } = wordsIn(bahasa).saya.setempat
+  const { belum, sampai } = wordsIn(bahasa).saya.setempat
   const unpaid = listUnpaid(account).map(({ months }) => formatMonths(bahasa, months))
   const writtenOff = rows.slice(0, NEWEST_ROWS).filter(({ isWrittenOff }) => isWrittenOff)
   return (
@@ -33,8 +33,8 @@ export function PaymentFacts(props: Props): VNode {
       {aid?.arrears?.map((one) => (
         <Fact icon="wallet">{sayArrear(bahasa, one)}</Fact>
       ))}
-      {writtenOff.map(({ months }) => (
-        <Fact icon="wrong">{fill(gugur, { bulan: formatMonths(bahasa, months) })}</Fact>
+      {writtenOff.map((row) => (
+        <Fact icon="wrong">{formatWriteOff(bahasa, row)}</Fact>
       ))}
       {unpaid.length > 0 && <Fact icon="wallet">{fill(belum, { bulan: unpaid.join(', ') })}</Fact>}
       {local && <Fact icon="calendar">{fill(sampai, { bulan: formatPeriode(bahasa, local.until) })}</Fact>}
@@ -80,7 +80,10 @@ function News({ context: { bahasa }, own, account, next }: Props): VNode | null 
     rows: [newest],
   } = account
   const turn = next?.about === 'payment' && next.payment.program === program ? next : null
-  const news = held ?? turn?.payment ?? (isCash && !newest?.isPaid ? newest?.news[0] : undefined)
+  const news =
+    held ??
+    turn?.payment ??
+    (isCash && !newest?.isPaid && !newest?.writtenOffBy ? newest?.news[0] : undefined)
   // a part that was paid is the last payment
   if (!news || news.keadaan === 'dibayar') return null
   const note = (
