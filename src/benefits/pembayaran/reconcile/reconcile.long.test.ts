@@ -553,7 +553,7 @@ const fail = (day: string, names: string[], keadaan = 'gagal_omspan'): Promise<s
     names.map((nama) => `${nama},BPNT,${SEPTEMBER},${keadaan},${day},200000`),
   )
 
-test('a round’s failures are one item for each cause, but a dead or sealed payee’s is a task', async () => {
+test('a round’s failures are one item for each cause, a sealed payee’s is a task, and a lone dead one’s is none', async () => {
   await addFamilies([...FAILING, 'Balik', 'Pulang', 'Tiada', 'Aman', 'Telat'])
   await setDay('2027-09-05')
   await readPaymentList(ask, 'BPNT', SEPTEMBER)
@@ -571,7 +571,7 @@ test('a round’s failures are one item for each cause, but a dead or sealed pay
   ])
   assert.deepEqual(
     new Set((await listWork('hendra', 'susulan_lama')).map(({ individu_id }) => individu_id)),
-    new Set(['Tiada', 'Aman'].map((nama) => familyOf(nama).individu_id)),
+    new Set([familyOf('Aman').individu_id]),
   )
   const { body } = await ask('hendra', 'GET', rounds.find(({ jumlah }) => jumlah === 33)?.href ?? '')
   assert.deepEqual(body.match(/Gagal\d\d|Tiada|Aman\b|Balik/g)?.toSorted(), FAILING)
@@ -611,7 +611,7 @@ test('two officers owe a round again, without who was decided alone, paid meanwh
   for (const _ of [1, 2]) assert.equal((await sign('budi')).statusCode, 200)
   assert.deepEqual(await listOwed(), FAILING.slice(2))
   assert.ok((await listFailed()).includes('Diam'))
-  assert.equal((await listWork('hendra', 'susulan_lama')).length, 3)
+  assert.equal((await listWork('hendra', 'susulan_lama')).length, 2)
 })
 
 test('unreported payments are one question to the payer, and a payment to the dead is that person’s task', async () => {
