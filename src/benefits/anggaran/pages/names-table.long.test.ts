@@ -85,7 +85,7 @@ test('a row has the masked numbers, each round and the sum, and the chips count 
   assert.equal(rows.length, 50)
   assert.equal(rows[0], 'Warga Aaa 3201…0001 Pondok Rajeg …0115 ✓ Belum 300.000')
   assert.match(rows[1] ?? '', /Aab .* Retur Belum 0$/)
-  assert.match(rows[2] ?? '', /Aac .* Meninggal.* Ditahan Ditahan 0$/)
+  assert.match(rows[2] ?? '', /Aac .* Meninggal.* Gugur Ditahan 0$/)
   assert.match(
     text,
     /SK 1\/uji.*Tersalur Rp32\.100\.000.*Semua 113 Belum dibayar 112 Nama dengan temuan 4 Meninggal atau pindah 1/,

@@ -124,16 +124,9 @@ async function readOpen(act: Act, counted: Counted, jenis: FindingKind): Promise
     say('label.selanjutnya'),
     ...(mayDecide ? [say('buku.tidak_terutang')] : []),
   ]
-  const reportsOf = ({ line, reports }: Told): Cell => {
-    const last = line.reports.at(-1)
-    const link = last && mayAnswer && linkReversal(act, scheme.program, last.of)
-    return link
-      ? { href: link.href, text: say('lihat_laporan.batalkan_terakhir', { laporan: reports }) }
-      : reports
-  }
   const rows = told.map((one) => [
     ...tellLine(act, one),
-    reportsOf(one),
+    linkReports(act, counted, one),
     tellDue(act, one.finding),
     linkOf(one),
     ...(mayDecide ? [one.finding.owner === 'susulan' ? '' : linkWriteOff(counted, one)] : []),
@@ -161,6 +154,14 @@ async function readOpen(act: Act, counted: Counted, jenis: FindingKind): Promise
       ...linkExcluded(act, counted, told),
     ],
   }
+}
+
+function linkReports(act: Act, { scheme, mayAnswer }: Counted, { line, reports }: Told): Cell {
+  const last = line.reports.at(-1)
+  const link = last && mayAnswer && linkReversal(act, scheme.program, last.of)
+  return link
+    ? { href: link.href, text: say('lihat_laporan.batalkan_terakhir', { laporan: reports }) }
+    : reports
 }
 
 /** A local programme's debt is written off by an answer to its finding. */

@@ -41,7 +41,7 @@ export function reconcile(
     await writeOffPlaces(
       act,
       book,
-      all.filter(({ place }) => !isAnsweredGugur(book, place)),
+      all.filter(({ place }) => !hasOfficersWriteOff(book, place)),
     )
     const settled = all.map(({ place, reports }) => ({
       place,
@@ -61,7 +61,7 @@ export function reconcile(
 }
 
 /** Two officers' own write-off of a local line stands, also when the family has died out. */
-function isAnsweredGugur(book: Book, { period, holder_id, individu_id }: Place): boolean {
+function hasOfficersWriteOff(book: Book, { period, holder_id, individu_id }: Place): boolean {
   if (!book.scheme.anggaran || !book.doubted.has(individu_id ?? '')) return false
   return (
     book.resolutions.get(signFinding(book, period.periode, 'gagal', holder_id))?.at(-1)?.hasil === 'gugur'
