@@ -4458,7 +4458,7 @@ create table pembayaran (
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   constraint pembayaran_putusan check ((putusan_susulan = any (array['menunggu', 'terutang', 'dibayar']))) not valid,
   constraint pembayaran_siapa check ((num_nonnulls(individu_id, keluarga_id) = 1)),
-  constraint pembayaran_tanggal_ragu check ((tanggal_ragu = any (array['kosong', 'dini']))) not valid,
+  constraint pembayaran_tanggal_ragu check ((tanggal_ragu = any (array['kosong', 'dini', 'berkas']))) not valid,
   constraint pembayaran_dibatalkan foreign key (batal_id, kode_kabkota)
       references pembayaran_batal(batal_id, kode_kabkota) not valid,
   constraint pembayaran_individu foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota),
@@ -4467,7 +4467,8 @@ create table pembayaran (
 create index pembayaran_berkas_id on pembayaran (berkas_id);
 create index pembayaran_diubah on pembayaran (kode_kabkota) where ((not berlaku) or (meralat is not null));
 create index pembayaran_individu_id on pembayaran (individu_id, tanggal) where (individu_id is not null);
-create index pembayaran_kabar on pembayaran (kode_kabkota) where (keadaan = any (array['exclude_meninggal', 'lain']));
+create index pembayaran_kabar on pembayaran (coalesce(disebut_id, individu_id))
+    where (keadaan = any (array['exclude_meninggal', 'lain']));
 create index pembayaran_keluarga_id on pembayaran (keluarga_id, tanggal) where (keluarga_id is not null);
 create index pembayaran_menunggu on pembayaran (kode_kabkota) where ((putusan_susulan = 'menunggu')
     and (keadaan = any (array['gagal_omspan', 'dikembalikan'])));
@@ -7016,7 +7017,7 @@ create table pembayaran_lepas (
   check (jumlah > 0),
   check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
-  constraint pembayaran_lepas_tanggal_ragu check (tanggal_ragu = 'kosong') not valid,
+  constraint pembayaran_lepas_tanggal_ragu check ((tanggal_ragu = any (array['kosong', 'berkas']))) not valid,
   constraint pembayaran_lepas_dibatalkan foreign key (batal_id, kode_kabkota)
       references pembayaran_batal(batal_id, kode_kabkota) not valid
 );

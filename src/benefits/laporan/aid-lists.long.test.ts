@@ -52,7 +52,8 @@ async function upload(names: readonly Name[], tanggal: string, column?: string):
   )
   await files.drain()
   const impor_id = String(sent.headers.location).split('?')[0]?.split('/').at(-1)
-  await act(regency, 'agus', (own) => approveImpor.call(own, { peristiwa_id: randomUUID(), impor_id }))
+  const approval = { peristiwa_id: randomUUID(), impor_id }
+  await act(regency, 'agus', (own) => approveImpor.call(own, approval))
   await files.drain()
 }
 

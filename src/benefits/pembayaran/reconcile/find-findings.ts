@@ -1,6 +1,5 @@
 import { addDays } from '../../../platform/lib/date.ts'
 import { maxBy, sumBy } from '../../../platform/lib/sum.ts'
-import type { Death } from '../../../core/kepesertaan/payee/deaths.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import { listMonthsFrom } from '../../../core/aturan/owed-months.ts'

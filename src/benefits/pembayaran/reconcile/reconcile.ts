@@ -111,8 +111,8 @@ function compare<T extends Settled>(
         reports,
         expected.flatMap((one) => one.ids),
       )
-      const owed = [...booked, ...expected].filter((place) => !isNewRegencys(book, place))
-      const placed = shareReports(owed, reports)
+      const places = [...booked, ...expected].filter((place) => !isNewRegencys(book, place))
+      const placed = shareReports(places, reports)
       if (book.scheme.anggaran) await markUnordered(act, book, placed)
       const strays = findStrays(book, placed, ids, reports)
       const all = [...(await dropEmptied(act, book, placed)), ...strays]

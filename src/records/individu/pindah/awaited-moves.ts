@@ -21,8 +21,8 @@ export async function findAwaitedMoves(act: Act, kode_kabkota: string): Promise<
   }
   for (const { isi } of await findWaitingUsul(act, false, ['recordPindahKeluar']))
     moves.push({
-      individu_id: String(isi['individu_id']),
-      sekeluarga: isi['sekeluarga'] === true,
+      individu_id: String(Reflect.get(isi, 'individu_id')),
+      sekeluarga: Reflect.get(isi, 'sekeluarga') === true,
       awaits: 'kepala_opd',
     })
   if (moves.length === 0) return []
