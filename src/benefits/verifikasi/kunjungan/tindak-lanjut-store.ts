@@ -118,7 +118,7 @@ export function isAbsentSql(tx: Act['tx']): RawBuilder<unknown> {
 
 /** The people of a regency about whom such a finding waits. `hal`: `meninggal` or `pindah`. */
 export function absentPeopleSql(tx: Act['tx'], kode_kabkota: string): RawBuilder<unknown> {
-  return sql`select t.individu_id, case t.jenis when 'meninggal' then 'meninggal' else 'pindah' end as hal
+  return sql`select t.individu_id, case when t.jenis = 'meninggal' then 'meninggal' else 'pindah' end as hal
     from tindak_lanjut t join individu i on i.individu_id = t.individu_id and i.kode_kabkota = t.kode_kabkota
     where t.kode_kabkota = ${kode_kabkota} and i.kode_kabkota = ${kode_kabkota} and t.tenggat is not null
       and t.jenis <> 'baru' and not (${isAnsweredSql(tx)})`
