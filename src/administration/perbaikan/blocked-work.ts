@@ -8,7 +8,8 @@ import { type BlockedPerson, findBlocked, hrefOfReferral } from './find-blocked.
 
 /**
  * Missing NIKs and findings of registers that hold up a payment or a proposal. All are read, however many. The village
- * meets the family, so it is asked for a missing NIK at once; the referral that it opens then takes the task's place.
+ * meets the family, so it is asked for a missing NIK at once; the referral that it opens then takes the task's place. An
+ * import brings hundreds, whom a verifier refers to their villages with one decision.
  */
 export const blockedAidWork: Work = defineWork('terhalang', {
   cost: { kind: 'identitas', class: 'task', unit: 'family', minutes: 5 },
@@ -29,7 +30,7 @@ function pickSingle({ actor }: Act, found: readonly BlockedPerson[][]): BlockedP
     actor.tugas.some((kode) => kode_desa.startsWith(kode))
   return found
     .flat()
-    .filter((one) => one.needsReferral && isOwn(one))
+    .filter((one) => one.needsReferral && !one.isImported && isOwn(one))
     .map((one) => ({ ...one, href: hrefOfReferral(one.individu_id) }))
 }
 

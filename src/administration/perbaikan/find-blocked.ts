@@ -25,6 +25,7 @@ const WAITS_FOR: Readonly<Record<string, string>> = {
 export interface BlockedPerson extends BatchRow {
   /** An ordinary referral is all that the office has to do. */
   needsReferral: boolean
+  isImported: boolean
 }
 
 /** Somebody with a fault that could hold something up. */
@@ -36,6 +37,7 @@ interface Faulty {
   kode: readonly string[]
   isPlain: boolean
   lacksNik: boolean
+  isImported: boolean
   /** Nobody who could be paid for the family has a NIK, or is being helped to get one. A child is not paid for an adult. */
   lacksPayee: boolean
   /** When they were both here and listed. */
@@ -93,6 +95,7 @@ export async function findBlocked(
       due: one.tenggat ?? dueAfter(one.since, DUE_DAYS),
       href: double ? `/petugas/telaah/${double.pasangan_id}` : hrefOf(one),
       needsReferral: !double && lacksOnlyNik(one),
+      isImported: one.isImported,
     }
   })
 }
@@ -134,7 +137,7 @@ async function findFaulty(
         union all
         select individu_id from anggota_keluarga where keluarga_id = any (${uuids(families)}) and ${here} and sampai is null)))
     select i.individu_id, coalesce(a.keluarga_id, i.individu_id) as keluarga_id, k.tenggat, k.tanpa_nik as "lacksNik",
-      ${IS_UNPROTECTED} as "isPlain", i.kode_desa,
+      ${IS_UNPROTECTED} as "isPlain", i.kode_desa, i.sumber = 'impor' as "isImported",
       coalesce(k.kode, '{}') as kode,
       greatest(i.created_at, (left(i.terdaftar_sejak, 7) || '-01')::timestamp at time zone 'Asia/Jakarta') as since,
       k.tanpa_nik and (
