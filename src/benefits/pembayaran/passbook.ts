@@ -17,6 +17,7 @@ import {
   type StillOwed,
 } from './susulan/still-owed.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { readReports } from './laporan/stored-reports.ts'
 import { findDecidedWriteOffs } from './write-off/find-write-offs.ts'
 
 /** What one programme owes a household for one period. An amount is null where it is unknown, or could tell of somebody who hides. */
@@ -94,14 +95,15 @@ async function findUnlistedWriteOffs(
     const decided = await withScope(act, SCOPE.reconciliation, () =>
       findDecidedWriteOffs(act, { kode_kabkota, program }, periods),
     )
-    for (const { periode } of decided.keys())
-      rows.push({
-        program,
-        months: listPeriod(program, periode),
-        owed: null,
-        isWrittenOff: true,
-        writtenOffBy: 'putusan',
-      })
+    for (const [{ periode }, { waktu }] of decided) {
+      const months = listPeriod(program, periode)
+      const reports = [...(await readReports(act, { kode_kabkota, program }, keys, months)).values()].flat()
+      const isPaidSince = reports.some(
+        (one) => one.keadaan === 'dibayar' && one.waktu > waktu && months.includes(one.periode),
+      )
+      if (!isPaidSince)
+        rows.push({ program, months, owed: null, isWrittenOff: true, writtenOffBy: 'putusan' })
+    }
   }
   return rows
 }
@@ -184,7 +186,9 @@ function sumPlaces(places: readonly ShownBalance[]): LedgerRow {
   const claims = places.flatMap((one) => one.claims)
   const isEmptied = claims.every(({ decision }) => decision?.nilai === 0)
   const writtenOff = places.flatMap(({ writeOff }) => writeOff ?? [])
-  const isWrittenOff = writtenOff.length > 0 && places.every(({ outstanding }) => !outstanding)
+  // the bank may have paid it all the same
+  const isUnpaid = writtenOff.some(({ jumlah, paidSince }) => paidSince === 0 || paidSince < jumlah)
+  const isWrittenOff = isUnpaid && places.every(({ outstanding }) => !outstanding)
   const hasArrear = claims.some(({ isLine, owed, decision }) => !isLine && !(decision && owed === 0))
   const isSettled = isKnown && !isEmptied ? places.every(({ outstanding }) => outstanding === 0) : paid > 0
   return {

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { findPresent } from '../../core/kepesertaan/payee/present-records.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import type { KodeKabar, Pembawa } from '../../core/kabar/kabar.ts'
@@ -88,6 +89,22 @@ export async function tellPayees(
     })
     await insertKabar(act, list)
   })
+}
+
+/** About a programme in a file. Nobody writes to the dead. */
+export async function tellLivingPayees(
+  act: Act,
+  kode_kabkota: string,
+  payees: readonly string[],
+  kode: KodeKabar,
+): Promise<void> {
+  const present = await withScope(act, SCOPE.reconciliation, () => findPresent(act, kode_kabkota, payees))
+  const living = payees.filter((id) => present.get(id)?.isLiving)
+  await tellPayees(
+    act,
+    { kode_kabkota, kode_desa: null, mendadak: false },
+    new Map(living.map((id) => [id, kode])),
+  )
 }
 
 /** What an open meeting has decided needs no letter, unless a need may have kept her from hearing it. */

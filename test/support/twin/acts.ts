@@ -143,7 +143,7 @@ async function listAttempts(twins: Twins, declared: AnyAct): Promise<Attempt[]> 
   for (const name of names.filter((one) => one in TABLES))
     for (const people of [[NEIGHBOUR], [NEIGHBOUR, ...twins.hidden]])
       attempts.push({ samples: { [name]: await upload(twins, TABLES[name]?.(people) ?? '') } })
-  return attempts.length > 0 ? attempts : [{ samples: {} }]
+  return attempts.length > 0 && !names.includes('jenis_temuan') ? attempts : [...attempts, { samples: {} }]
 }
 
 async function findCase(
@@ -166,6 +166,10 @@ async function idsOf({ real, hidden }: Twins, her: Sought, perkara_id?: string):
     anggota_usul: [individu_id],
     anggota_pbi: [individu_id],
     calon_dipilih: [individu_id],
+    // only this kind of answer names a person
+    jenis_temuan: 'hak_keliru',
+    jawaban_temuan: 'diralat',
+    rupiah_hak: 100_000,
   }
   if (!hidden.includes(her)) return own
   const { rows } = await real.testDb.owner.query<Samples>(

@@ -88,6 +88,12 @@ test('after a return, an undated payment is a second try, unless its file is the
   await upload(16, [ani.row('TERSALURKAN')])
   await upload(18, [ani.row('DIBAYARKAN')])
   assert.deepEqual(await ani.read('dibayar'), ['10 dibayar 200000', '16 dibayar 200000'])
+  await upload(20, [ani.row('DIKEMBALIKAN')])
+  assert.deepEqual(
+    await ani.read('dikembalikan'),
+    ['12 dikembalikan 200000'],
+    'an old export takes nothing back',
+  )
 })
 
 test('a report with dates repeats the undated one, and the other way round, but not for a later day', async () => {

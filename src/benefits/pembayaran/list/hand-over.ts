@@ -9,7 +9,7 @@ import { noteOrdered, requireNotWithdrawn } from './download-store.ts'
 import { findRevived, markDeferred, markForHead, priceNothing, priceRepeats } from './mark-repeats.ts'
 import type { Part } from './split-list.ts'
 import { findCountedSplits } from '../recorded/counted-splits.ts'
-import { findVoidHolders } from './void-lines.ts'
+import { findVoidHolders, findWrittenOffLines } from './void-lines.ts'
 import { markDecidedLines, priceDecidedLines } from './decided-lines.ts'
 
 /** Orders a batch of lines before any of them leaves, and returns what differs for those that were ordered before. */
@@ -33,8 +33,11 @@ export async function beginHandOver(opening: Act, part: Part, { withheld }: Spli
   const voided = await findVoidHolders(opening, part)
   return async (act, listed) => {
     const { decided, changed } = await priceDecidedLines(act, list, part.periode_lalu, listed)
-    // without an order, the period can still go out if its correction is taken back
-    const unowed = listed.filter((line) => voided.has(line.id) && line.rupiah !== 0 && !decided.has(line))
+    const writtenOff = await findWrittenOffLines(act, part, listed)
+    // without an order, the period can still go out if its correction or write-off is taken back
+    const unowed = listed.filter(
+      (line) => writtenOff.has(line) || (voided.has(line.id) && line.rupiah !== 0 && !decided.has(line)),
+    )
     const lines = listed.filter((line) => !unowed.includes(line))
     await requireNoneOwedSince(act, part, withheld)
     await requireNotWithdrawn(act, part)

@@ -111,6 +111,31 @@ test('recorded food aid is corrected before any list, and a row of Rp0 comes bac
   assert.deepEqual(listAmounts(await take('perubahan')), ['Ani 200000', 'Cici 200000'])
 })
 
+test('a failure that was sent again at a lower amount is topped up when that is undone', async (t) => {
+  const { regency, add, decide, set, pay, take, post, account } = await createDesk(t, 'BPNT', true)
+  const ani = await add('Ani')
+  await decide('2026-12')
+  await take()
+  const table = `nik,program,periode,keadaan,tanggal\n${ani.nik},BPNT,2026-12,gagal_omspan,2026-12-28`
+  await post('agus', 'pembayaran/recordPembayaran', {
+    berkas_pembayaran: await regency.setara.berkas.put(Buffer.from(table), 'expires'),
+  })
+  await set(ani, '2026-12', 150_000)
+  const again = {
+    individu_id: ani.individu_id,
+    program: 'BPNT',
+    periode: '2026-12',
+    putusan_susulan: 'terutang',
+  }
+  const peristiwa_id = await post('hendra', 'penerima/decideSusulan', again)
+  await post('budi', 'penerima/decideSusulan', { ...again, peristiwa_id })
+  assert.deepEqual(await pay('susulan'), ['Ani 150000'])
+  await set(ani, '2026-12')
+  await decide('2027-01')
+  assert.deepEqual(await pay('susulan'), ['Ani 50000'])
+  assert.deepEqual(await account(ani, '2026-12'), [200_000, 0, 0])
+})
+
 test('recorded PKH, whose amount only the bank’s report shows, is raised by the difference', async (t) => {
   const { add, decide, set, pay, take, post, account, regency } = await createDesk(t, 'PKH', true)
   const ani = await add('Ani')

@@ -2,7 +2,6 @@ import { MONTHS_IN } from '../../../core/aturan/owed-months.ts'
 import { enqueueArrears, oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
 import { type OwedDecision, recordOwedDecision } from '../../../core/kepesertaan/hak/owed-decisions.ts'
 import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
-import { findPresent } from '../../../core/kepesertaan/payee/present-records.ts'
 import { findSentOrders, lockOrders } from '../../../core/kepesertaan/perintah/order-store.ts'
 import type { Proposer } from '../../../core/perkara/act.ts'
 import { requireTanda } from '../../../core/petugas/tanda-kunci.ts'
@@ -16,7 +15,7 @@ import { lockReports } from '../laporan/sending.ts'
 import { perOf } from '../payees/price-lines.ts'
 import { refreshTotals } from '../reconcile/recount.ts'
 import type { Scheme } from '../reconcile/scheme.ts'
-import { tellPayees } from '../tell-local-aid.ts'
+import { tellLivingPayees } from '../tell-local-aid.ts'
 import { divideOwed, hasSentSince } from './divide-owed.ts'
 import { findOwedPeriod, type OwedPeriod } from './find-owed-period.ts'
 
@@ -37,8 +36,6 @@ interface Asked {
 /** For the first officer. Problems: masukan.tidak_sah, individu.tidak_ada, petugas.perlu_tanda. */
 export async function checkOwedCorrection(act: Act, scheme: Scheme, asked: Asked): Promise<void> {
   if (scheme.anggaran) throw refuse('program', 'galat.hak_setempat')
-  if (!CORRECT_OWED.includes(act.actor.peran))
-    throw new Problem('perkara.peran_lain', { peran: 'verifikator' })
   if (asked.individu_id === undefined) throw refuse('individu_id', 'galat.required')
   await getOwedPeriod(act, scheme, asked, await findPerson(act, asked.individu_id))
   await requireSigned(act, asked)
@@ -86,7 +83,8 @@ export async function correctOwed(
   })
   if (rise > 0) await oweRise(act, scheme, place, asked.peristiwa_id, rise)
   await recordAudit(act, { jenis: 'pembayaran.correct_hak', kode_kabkota, subject_id: null, isi })
-  await notifyCorrected(act, kode_kabkota, place.claims.at(-1)?.place.individu_id ?? individu_id)
+  const payee = place.claims.at(-1)?.place.individu_id ?? individu_id
+  await tellLivingPayees(act, kode_kabkota, [payee], 'pembayaran.ralat')
   await refreshTotals(act, scheme, period.months)
 }
 
@@ -105,6 +103,7 @@ async function getOwedPeriod(act: Act, scheme: Scheme, asked: Asked, person: Per
   const { jawaban_temuan, rupiah_hak } = asked
   const place = await findOwedPeriod(act, scheme, asked.periode, person)
   if (!place) throw refuse('periode', 'galat.tanpa_hak_tahap')
+  if (place.isWrittenOff) throw refuse('periode', 'galat.hak_gugur')
   if (jawaban_temuan === 'dibuka') {
     if (listStandingDecisions(place.decisions).length === 0)
       throw refuse('jawaban_temuan', 'galat.tanpa_ralat_hak')
@@ -147,16 +146,6 @@ async function oweRise(
     putusan_id,
   )
   await enqueueArrears(act, kode_kabkota)
-}
-
-async function notifyCorrected(act: Act, kode_kabkota: string, payee: string): Promise<void> {
-  const present = await withScope(act, SCOPE.reconciliation, () => findPresent(act, kode_kabkota, [payee]))
-  if (!present.get(payee)?.isLiving) return
-  await tellPayees(
-    act,
-    { kode_kabkota, kode_desa: null, mendadak: false },
-    new Map([[payee, 'pembayaran.ralat']]),
-  )
 }
 
 function refuse(field: string, fault: string): Problem {

@@ -1,6 +1,7 @@
 import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
+import { ownPaymentOf } from '../../../core/kepesertaan/hak/owed-decisions.ts'
 import type { Act } from '../../../platform/audit/act.ts'
-import { sumBy } from '../../../platform/lib/sum.ts'
+import { maxBy, sumBy } from '../../../platform/lib/sum.ts'
 import type { Claim } from '../susulan/claims.ts'
 import { isSecondTry, isStillToSend } from '../susulan/decided-claims.ts'
 import type { OwedPeriod } from './find-owed-period.ts'
@@ -38,6 +39,12 @@ function hasLeft(claim: Claim): boolean {
 /** Null: the ministry has priced it, and no report says how. */
 function findSentAmount(act: Act, { order, decisions }: OwedPeriod, own: readonly Claim[]): number | null {
   if (own.length === 0) return 0
+  // an arrear left with what was set at that time
+  const left = maxBy(own, (one) =>
+    one.keluar && !one.isLine && hasLeft(one) ? new Date(one.keluar.waktu).getTime() : 0,
+  )
+  const then = decisions.findLast(({ waktu }) => waktu.getTime() <= left)
+  if (then && then.nilai !== null) return ownPaymentOf(then)
   const ordered = order && own.some(({ isLine }) => isLine) ? worthOf(act, order) : null
   if (ordered !== null) return ordered
   const earlier = decisions.at(-1)?.pokok ?? null

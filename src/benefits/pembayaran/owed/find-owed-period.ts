@@ -9,7 +9,7 @@ import { findKeluarga, type Person } from '../../../records/individu/public.ts'
 import { findPlacesOfLines } from '../perintah/find-sent.ts'
 import { type Book, openBook, type Period } from '../reconcile/book.ts'
 import { findCeilings, findExpected } from '../reconcile/find-expected.ts'
-import { settleLines } from '../reconcile/reconcile.ts'
+import { reconcile, settleLines } from '../reconcile/reconcile.ts'
 import type { Scheme } from '../reconcile/scheme.ts'
 import { findBalances } from '../susulan/balance.ts'
 import type { Claim } from '../susulan/claims.ts'
@@ -27,11 +27,12 @@ export interface OwedPeriod extends Omit<Terms, 'nilai_enc'> {
   /** The months in which the place's own payment is, or will be, owed. */
   months: readonly string[]
   order: Order | undefined
+  isWrittenOff: boolean
   /** Oldest first. */
   decisions: readonly OwedDecision[]
 }
 
-type Located = Omit<OwedPeriod, 'period' | 'ceiling' | 'order' | 'decisions'>
+type Located = Omit<OwedPeriod, 'period' | 'ceiling' | 'order' | 'decisions' | 'isWrittenOff'>
 
 /** The place whose payee this person is, or else her family's. Null: this regency owes none that could be corrected. */
 export function findOwedPeriod(
@@ -55,7 +56,9 @@ export function findOwedPeriod(
     const meant = { kode_kabkota, program, periode: period.periode, tempat_id: place.tempat_id }
     const [order] = await findOrders(act, meant, [place.tempat_id])
     const decisions = (await findOwedDecisionsOf(act, [meant])).get(keyOfPeriod(meant)) ?? []
-    return { ...place, period, ceiling, order, decisions }
+    const lines = await reconcile(act, book, ids)
+    const isWrittenOff = lines.some(({ writeOff }) => writeOff)
+    return { ...place, period, ceiling, order, decisions, isWrittenOff }
   })
 }
 
@@ -74,7 +77,7 @@ async function locatePlace(
   const balance = balances.find(({ claims }) => claims.some(isPayee)) ?? balances[0]
   const terms = balance?.claims.findLast(({ tambahan }) => !tambahan) ?? balance?.claims[0]
   if (!balance || !terms) return locateUnbooked(act, book, period, ids, person)
-  if (!balance.isDueHere || balance.cancelled > 0) return null
+  if (!balance.isDueHere || balance.cancelled > (balance.writeOff?.jumlah ?? 0)) return null
   const { tempat_id, keluarga_id, individu_id, kode_desa } = terms
   const { owed, claims } = balance
   const own = period.months.filter((month) => claims.some((one) => !one.tambahan && one.periode === month))

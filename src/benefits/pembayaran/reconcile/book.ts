@@ -193,7 +193,7 @@ async function findMoversPaid(
 ): Promise<Book['paidElsewhere']> {
   const open = periods.flatMap(({ periode, ledger }) => (ledger === 'decided' ? [] : periode))
   if (anggaran || open.length === 0) return new Map()
-  const found = (await findPaidElsewhere(act, kode_kabkota, program)).filter((one) =>
+  const found = (await findPaidElsewhere(act, kode_kabkota, { program, periods: open })).filter((one) =>
     open.includes(one.periode),
   )
   return new Map(found.map((one) => [`${one.periode} ${one.holder_id}`, one]))

@@ -21,7 +21,7 @@ import { findOwnScheme, periodOf, type Scheme } from './scheme.ts'
 import { selectVisible, walkLines } from './walk-lines.ts'
 import { lockText } from '../../../core/kepesertaan/payment-texts.ts'
 import { type Answer, answerDisputes, DISPUTES, findDisputeFault, requireMissing } from './answer-disputes.ts'
-import { checkOwedCorrection, correctOwed, OWED_IS_WRONG } from '../owed/correct-owed.ts'
+import { checkOwedCorrection, CORRECT_OWED, correctOwed, OWED_IS_WRONG } from '../owed/correct-owed.ts'
 
 const OTHER_ROUNDS = 11
 const MOST_MISSING = 1_000_000_000
@@ -78,6 +78,8 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
     keterangan_temuan: Type.String({ minLength: 10, maxLength: 500, pattern: '\\S' }),
   },
   async check(act, sent) {
+    if (sent.jenis_temuan === OWED_IS_WRONG && !CORRECT_OWED.includes(act.actor.peran))
+      throw new Problem('perkara.peran_lain', { peran: 'verifikator' })
     const scheme = await getOwnScheme(act, sent.program)
     if (sent.jenis_temuan === OWED_IS_WRONG) return checkOwedCorrection(act, scheme, sent)
     const input = { ...sent, ...readAnswer(sent.jenis_temuan, sent) }

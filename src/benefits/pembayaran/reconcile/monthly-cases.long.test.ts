@@ -13,6 +13,7 @@ import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts
 import { reportDeath } from '../../../../test/support/records/kematian.ts'
 import { act, actor, appointElsewhere } from '../../../../test/support/regency.ts'
 import { openAkses } from '../../../records/individu/akses.ts'
+import { recordPerkawinan } from '../../../records/individu/events/family-events.ts'
 import { openTahap } from '../../anggaran/open-tahap.ts'
 import { recordPembayaran } from '../laporan/record-pembayaran.ts'
 import { openBook } from './book.ts'
@@ -206,6 +207,30 @@ test('a month that her old regency has ordered and paid is paid twice once the n
     },
   )
   assert.equal(await read(siti, '2026-12'), '200000, dua_kali 200000')
+})
+
+test('a mover who marries into a family that was paid there was not paid twice', async (t) => {
+  const { add, decide, pay, move, read, regency } = await openOffice(t, 'BPNT', true)
+  const [siti, joko] = [await add('Siti'), await add('Joko')]
+  await decide('2026-12')
+  await move(joko.individu_id, true)
+  await pay()
+  await move(siti.individu_id, true)
+  const warno = await appointElsewhere(regency, 'warno', '3301', 'kepala_opd')
+  const table = `${HEAD}\n${joko.nik},2026-12,2026-12-28,200000,dibayar,,,BPNT`
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  await sendOffice(regency, warno, recordPembayaran, { peristiwa_id: randomUUID(), berkas_pembayaran })
+  const { rows } = await regency.testDb.owner.query(
+    `select individu_id from individu where kode_kabkota = '3301' and nama_lengkap = 'Siti'`,
+  )
+  const wedding = { individu_id: rows[0].individu_id, nomor_pasangan: joko.nik, tinggal: 'keluarga_pasangan' }
+  await sendOffice(regency, await appointElsewhere(regency, 'wati', '3301'), recordPerkawinan, {
+    ...wedding,
+    peristiwa_id: randomUUID(),
+    mulai: '2026-12-28',
+    bukti: 'Buku nikah dilihat.',
+  })
+  assert.equal(await read(siti, '2026-12'), '200000')
 })
 
 test('halves that could each be a whole are parts only by the members on record, or by the quarter before', async (t) => {

@@ -11,7 +11,7 @@ import { findScheme, periodOf } from '../reconcile/scheme.ts'
 import { BATCH } from '../reconcile/walk-lines.ts'
 import { writeLine, type Written } from '../reconcile/write-line.ts'
 import { signWriteOff } from './find-write-offs.ts'
-import { tellPayees } from '../tell-local-aid.ts'
+import { tellLivingPayees } from '../tell-local-aid.ts'
 
 /** A line that two officers can call no longer owed, or have called so. */
 export interface WriteOffLine {
@@ -122,7 +122,6 @@ export async function recordWriteOffs(
   if (answer.hasil !== 'gugur') return
   for (const [kode_kabkota, own] of Map.groupBy(lines, (one) => one.kode_kabkota)) {
     const payees = own.flatMap(({ line }) => line.individu_id ?? line.reports.at(-1)?.of.disebut_id ?? [])
-    const notices = new Map(payees.map((id) => [id, 'anggaran.gugur'] as const))
-    await tellPayees(act, { kode_kabkota, kode_desa: null, mendadak: false }, notices)
+    await tellLivingPayees(act, kode_kabkota, payees, 'anggaran.gugur')
   }
 }

@@ -51,6 +51,17 @@ export function signWriteOff(sign: Sign, program: string, periode: string, key: 
   return sign('gugur', program, periode, key)
 }
 
+export async function hasDecidedWriteOffs(
+  { tx }: Act,
+  { kode_kabkota, program, periode }: Ledger & { periode: string },
+): Promise<boolean> {
+  const { rows } = await sql`select periode from pembayaran_putusan
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode} and hasil = 'gugur' limit 1`.execute(
+    tx,
+  )
+  return rows.length > 0
+}
+
 /** Two officers' standing answers that these are no longer owed. In `SCOPE.reconciliation`. */
 export async function findDecidedWriteOffs<T extends Pick<UnpaidPlace, 'periode' | 'keys'>>(
   act: Act,
@@ -80,10 +91,12 @@ export async function findDecidedWriteOffs<T extends Pick<UnpaidPlace, 'periode'
 /**
  * Those of which everybody is dead by two sources: the payee, and whoever has been in the family since the period began. Nothing
  * is stored, so a death that is taken back owes the money again. In `SCOPE.reconciliation`, which sees a sealed survivor.
+ * A sealing must look like a move, so whoever has left counts as a survivor too, unless every reader can see where they live.
+ * `isLocal`: a village reads the result, and sees nobody elsewhere.
  */
 export async function findDiedOut<T extends UnpaidPlace>(
   act: Act,
-  kode_kabkota: string,
+  { kode_kabkota, isLocal }: { kode_kabkota: string; isLocal: boolean },
   places: readonly T[],
 ): Promise<Map<T, WriteOffCause>> {
   const { rows } = await sql<{ individu_id: string }>`
@@ -98,11 +111,12 @@ export async function findDiedOut<T extends UnpaidPlace>(
   const members = Map.groupBy(all, ({ id }) => id)
   const individuIds = [...new Set([...doubted, ...all.map(({ individu_id }) => individu_id)])]
   const deaths = await findDeaths(act, { kode_kabkota, individuIds })
+  const visible = await findOpenResidents(act, kode_kabkota, isLocal ? [] : individuIds)
   for (const place of bereaved) {
     const kin = place.families
       .flatMap((id) => members.get(id) ?? [])
       .filter(
-        ({ individu_id, sampai }) => !sampai || sampai >= `${place.periode}-01` || deaths.has(individu_id),
+        ({ individu_id, sampai }) => !sampai || sampai >= `${place.periode}-01` || !visible.has(individu_id),
       )
     const people = [...place.payees, ...kin.map(({ individu_id }) => individu_id)]
     if (people.length === 0 || people.some((id) => !deaths.has(id))) continue
@@ -110,6 +124,17 @@ export async function findDiedOut<T extends UnpaidPlace>(
     found.set(place, { waktu, answer: null })
   }
   return found
+}
+
+async function findOpenResidents(
+  { tx }: Act,
+  kode_kabkota: string,
+  ids: readonly string[],
+): Promise<Set<string>> {
+  const { rows } = await sql<{ individu_id: string }>`
+    select individu_id from individu where kode_kabkota = ${kode_kabkota} and individu_id = any (${uuidArray(ids)})
+      and status_hidup = 'hidup' and protection_level = 'biasa'`.execute(tx)
+  return new Set(rows.map(({ individu_id }) => individu_id))
 }
 
 interface Status {

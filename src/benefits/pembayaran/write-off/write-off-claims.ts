@@ -6,6 +6,7 @@ import { findWithoutOrder } from '../../../core/kepesertaan/perintah/order-store
 import { listMonthsFrom, listPeriod } from '../../../core/aturan/owed-months.ts'
 import { byTime, type StoredReport } from '../laporan/stored-reports.ts'
 import type { Claim } from '../susulan/claims.ts'
+import { findHandedOver } from '../susulan/unordered.ts'
 import { sumLost } from '../susulan/settle.ts'
 import {
   findDecidedWriteOffs,
@@ -25,7 +26,8 @@ export async function writeOffClaims(act: Act, ledger: Ledger, claims: readonly 
   await withScope(act, SCOPE.reconciliation, async () => {
     const decided = await findDecidedWriteOffs(act, ledger, places)
     const unpaid = places.filter(({ claim }) => claim.outstanding !== 0 && !claim.unordered?.held)
-    const diedOut = await findDiedOut(act, ledger.kode_kabkota, unpaid)
+    const diedOut = await findDiedOut(act, { ...ledger, isLocal: false }, unpaid)
+    const lists = diedOut.size > 0 ? await findHandedOver(act, ledger) : []
     for (const [periode, own] of Map.groupBy(
       new Set([...decided.keys(), ...diedOut.keys()]),
       (one) => one.periode,
@@ -38,11 +40,17 @@ export async function writeOffClaims(act: Act, ledger: Ledger, claims: readonly 
       for (const place of own) {
         const { claim } = place
         const isSent = claim.isLine ? !unordered.has(claim.tempat_id) : Boolean(claim.keluar?.berkas_id)
+        // until a list has left without her, the bank may pay by one from elsewhere
+        const mayBePaid = isSent || (claim.isLine && !lists.some((list) => isListOf(list, claim)))
         for (const cause of [decided.get(place), diedOut.get(place)])
-          if (cause && !claim.writeOff) applyWriteOff(claim, cause, isSent)
+          if (cause && !claim.writeOff) applyWriteOff(claim, cause, { isSent, mayBePaid })
       }
     }
   })
+}
+
+function isListOf({ periode, wilayah }: { periode: string; wilayah: string }, claim: Claim): boolean {
+  return listPeriod(claim.program, claim.periode).includes(periode) && claim.kode_desa.startsWith(wilayah)
 }
 
 /** A paid one too: it may have been written off before. */
@@ -61,10 +69,14 @@ function describeClaim(claim: Claim): UnpaidPlace & { claim: Claim } {
   }
 }
 
-function applyWriteOff(claim: Claim, cause: WriteOffCause, isSent: boolean): void {
+function applyWriteOff(
+  claim: Claim,
+  cause: WriteOffCause,
+  { isSent, mayBePaid }: Record<'isSent' | 'mayBePaid', boolean>,
+): void {
   const { outstanding, failure } = claim
   const last = findLastReport(claim)
-  const most = cause.answer ? limitByAnswer(claim, cause) : limitByDeath(claim, isSent, last)
+  const most = cause.answer ? limitByAnswer(claim, cause) : limitByDeath(claim, mayBePaid, last)
   const later = claim.shares.filter(({ keadaan, waktu }) => keadaan === 'dibayar' && waktu > cause.waktu)
   const paid = cause.answer
     ? Math.min(
@@ -93,10 +105,10 @@ function limitByAnswer(claim: Claim, { answer, waktu }: WriteOffCause): number {
 }
 
 /** She may have collected in her lifetime what went out and was never reported. */
-function limitByDeath({ failure }: Claim, isSent: boolean, last: StoredReport | undefined): number {
+function limitByDeath({ failure }: Claim, mayBePaid: boolean, last: StoredReport | undefined): number {
   if (saysUncollected(last)) return Infinity
   if (failure) return failure.jumlah ?? Infinity
-  return !isSent || saysUndelivered(last) ? Infinity : 0
+  return !mayBePaid || saysUndelivered(last) ? Infinity : 0
 }
 
 /** The newest word on its month. Of an arrear, only since it left. */

@@ -36,7 +36,7 @@ export async function writeOffPlaces(act: Act, book: Book, all: readonly Reporte
       payees.every((id) => book.doubted.has(id)),
   )
   if (unpaid.length === 0) return
-  const diedOut = await findDiedOut(act, scheme.kode_kabkota, unpaid)
+  const diedOut = await findDiedOut(act, { ...scheme, isLocal: scheme.anggaran !== null }, unpaid)
   // until a file or sheet is out without her, a tick needs no order, and a decree may give her round to another
   const skipped = [...diedOut.keys()].flatMap(({ place }) => (findFirstSheet(book, place) ? place : []))
   const unsent = await findUnsent(act, book, scheme.anggaran ? skipped : [])

@@ -5,7 +5,7 @@ import { sql } from 'kysely'
 import { decreeFor } from '../../../../test/support/aid/anggaran.ts'
 import type { Family } from '../../../../test/support/aid/jawaban.ts'
 import { send } from '../../../../test/support/aid/ministry.ts'
-import { createOffice, ELDER } from '../../../../test/support/aid/paying-office.ts'
+import { createOffice, ELDER, listAmounts } from '../../../../test/support/aid/paying-office.ts'
 import { openCase } from '../../../../test/support/browser.ts'
 import { caseWeb } from '../../../../test/support/citizen/case-web.ts'
 import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
@@ -172,6 +172,7 @@ for (const [way, isAlone, hasList] of [
     assert.deepEqual(await sumUp(), [0, 200, 400, 'gagal 1'])
     await report([servant, 'dibayar', 200_000])
     assert.deepEqual(await sumUp(), [200, 200, 400, 'gagal 1', 'lebih 1'])
+    assert.doesNotMatch(await desk.readOwnPage(servant), /tidak akan dibayar/)
   })
 }
 
@@ -206,6 +207,11 @@ test('returned money is written off in bulk or in part, and an arrear ends with 
   assert.deepEqual(await sumUp(), [150, 200, 650, 'tanpa_kabar 1'])
   await answer(silent, 'gugur')
   assert.deepEqual(await sumUp(), [150, 0, 850])
+  const letters = await regency.testDb.owner.query(
+    `select from kabar where kode = 'anggaran.gugur' and individu_id = $1`,
+    [silent.individu_id],
+  )
+  assert.equal(letters.rowCount, 0, 'nobody writes to the dead')
   assert.doesNotMatch(await read('penerima'), /dilaporkan gagal|susulan belum diserahkan/)
   await answer(refused, 'terutang')
   assert.deepEqual(
@@ -263,4 +269,53 @@ test("a local programme's last round: a lone death ends by itself, and a carried
     'darma',
   ])
   assert.deepEqual([await sumUp(program), await hasTask()], [[300, 0, 600], false])
+})
+
+test('what is written off before its order reads Rp0, and a death ends no month that another list may have paid', async (t) => {
+  const { regency, add, decide, take, answer, sumUp, post } = await createDesk(t, 'BPNT', false)
+  const [refusing, lone] = [await add('Menolak'), await add('Sendiri')]
+  await decide(MONTH)
+  await answer(refusing, 'gugur')
+  await reportDeath(regency, lone.individu_id, '2026-12-20')
+  assert.deepEqual(await sumUp(), [0, 200, 200])
+  const fields = { program: 'BPNT', periode: MONTH, individu_id: refusing.individu_id, keterangan_temuan }
+  const correction = { ...fields, jenis_temuan: 'hak_keliru', jawaban_temuan: 'diralat', rupiah_hak: 100_000 }
+  await assert.rejects(post('budi', 'pembayaran/resolveTemuan', correction), /hak_gugur/)
+  assert.deepEqual(listAmounts(await take()), ['Menolak 0'])
+  assert.deepEqual(await sumUp(), [0, 0, 400])
+  await answer(refusing, 'terutang')
+  assert.deepEqual(listAmounts(await take()), ['Menolak 200000'])
+})
+
+test('a village can’t tell a dead man’s sealed wife from one who has moved', async (t) => {
+  const { regency, add, post, move, sumUp } = await createDesk(t, 'BPNT', true)
+  const [karto, parto] = [
+    await add('Karto', { others: ['Sembunyi'] }),
+    await add('Parto', { others: ['Pindah'] }),
+  ]
+  await post('budi', 'individu/sealIndividu', {
+    individu_id: karto.others[0]?.individu_id,
+    diminta_oleh: 'diri',
+  })
+  await move(parto.others[0]?.individu_id ?? '', false)
+  await regency.testDb.owner.query(
+    `update anggota_keluarga set sampai = '2026-11-20', dari = '2026-01-01' where sampai is not null`,
+  )
+  const { anggaran_id, program } = await decreeFor(regency, 'rina', [karto, parto], {
+    bulan_pertama: 12,
+    jumlah_tahap: 1,
+  })
+  await post('rina', 'anggaran/openTahapDesa', { anggaran_id, nomor_tahap: 1 })
+  const penerima_tunai = [karto, parto].map(({ individu_id }) => ({
+    tercantum_id: individu_id,
+    hasil_tunai: 'tidak_diambil',
+  }))
+  await post('rina', 'anggaran/recordTunai', {
+    anggaran_id,
+    periode: MONTH,
+    tanggal_serah: '2026-12-28',
+    penerima_tunai,
+  })
+  for (const { individu_id } of [karto, parto]) await reportDeath(regency, individu_id, '2026-12-28')
+  assert.deepEqual((await sumUp(program)).slice(0, 3), [0, 600, 0])
 })

@@ -44,10 +44,13 @@ export function createUndatedMatcher(
   }
 }
 
-/** After one of these, the same status is news again: a payment after a failure is a second try. */
+/**
+ * After one of these, the same status is news again: a payment after a failure is a second try. A failure never is: an old export
+ * would take back the payment that has made it good.
+ */
 function listOvertaking(keadaan: KodeKeadaan): readonly KodeKeadaan[] {
   if (keadaan === 'dibayar') return FAILED
-  return FAILED.includes(keadaan) ? ['dibayar'] : KEADAAN_CODES.filter((one) => one !== keadaan)
+  return FAILED.includes(keadaan) ? [] : KEADAAN_CODES.filter((one) => one !== keadaan)
 }
 
 /** `since`: the day on which earlier reports of this status were overtaken. */
