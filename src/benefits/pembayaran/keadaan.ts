@@ -129,3 +129,23 @@ export function tellKeadaan(kode: KodeKeadaan): string {
   if (kode === 'tidak_transaksi') return `${UNCOLLECTED} (${siks})`
   return siks === null || siks === '-' ? kode.replaceAll('_', ' ') : siks
 }
+
+interface Status {
+  keadaan: KodeKeadaan
+  kata_pengirim: string | null
+}
+
+/** The money lies untouched in her account, or its card at the bank. */
+export function saysUncollected(report: Status | undefined): boolean {
+  return report?.keadaan === 'tidak_transaksi' || saysCardKept(report?.kata_pengirim ?? '')
+}
+
+/** It failed, came back, or was stopped before any transfer. */
+export function saysUndelivered(report: Status | undefined): boolean {
+  return report !== undefined && KEADAAN[report.keadaan].next === 'orangnya' && !saysUncollected(report)
+}
+
+/** The ministry has taken her off its list. */
+export function saysExcluded(report: Status | undefined): boolean {
+  return report !== undefined && (report.keadaan === 'exclude' || KEADAAN[report.keadaan].isServed === false)
+}

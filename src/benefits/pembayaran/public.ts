@@ -25,7 +25,12 @@ export { findOwnBalances, listStillOwed, type StillOwed } from './susulan/still-
 export { tellDecree } from './tell-local-aid.ts'
 
 // Reported deaths and moves that nobody has confirmed
-export { findGoneReports, formatGoneReport, type GoneReport } from './gone/find-gone-reports.ts'
+export {
+  findGoneReports,
+  findGoneReportsOfRecords,
+  formatGoneReport,
+  type GoneReport,
+} from './gone/find-gone-reports.ts'
 
 // Pay days
 export { lookJadwal } from './jadwal/look-jadwal.ts'

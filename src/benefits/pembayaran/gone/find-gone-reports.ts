@@ -33,13 +33,21 @@ export async function findGoneReports(act: Act, people: People): Promise<Map<str
   const { kode_kabkota, individuIds } = people
   if (individuIds.length === 0) return new Map()
   const moves = MOVERS_READERS.includes(act.actor.peran) ? await findAwaitedMoves(act, kode_kabkota) : []
+  const recordsOf = await withScope(act, SCOPE.goneReports, () => findSeorangBulk(act, individuIds))
+  const awaited = moves.map((one): Found => ({ ...one, hal: 'pindah', isOfficeOnly: true }))
+  return findGoneReportsOfRecords(act, kode_kabkota, recordsOf, awaited)
+}
+
+/** The same for people whose records are known, the standing one first. Their own pages tell of the office's moves already. */
+export function findGoneReportsOfRecords(
+  act: Act,
+  kode_kabkota: string,
+  recordsOf: ReadonlyMap<string, readonly string[]>,
+  moves: readonly Found[] = [],
+): Promise<Map<string, GoneReport>> {
   return withScope(act, SCOPE.goneReports, async () => {
-    const recordsOf = await findSeorangBulk(act, individuIds)
     const records = { kode_kabkota, individuIds: [...new Set([...recordsOf.values()].flat())] }
-    const found: Found[] = [
-      ...(await readRegisterReports(act, records)),
-      ...moves.map((one): Found => ({ ...one, hal: 'pindah', isOfficeOnly: true })),
-    ]
+    const found: Found[] = [...(await readRegisterReports(act, records)), ...moves]
     if (found.length === 0) return new Map()
     const byRecord = Map.groupBy(found, (one) => one.individu_id)
     const reported = [...recordsOf].filter(([, own]) => own.some((id) => byRecord.has(id)))
@@ -68,23 +76,31 @@ export function formatGoneReport({ hal, awaits }: GoneReport): string {
 /** Statements about deaths, imported files, visits, the civil registry's answers and payers' remarks, in this order. */
 async function readRegisterReports(act: Act, people: People): Promise<Found[]> {
   const { kode_kabkota, individuIds } = people
-  const statements = await readDeathStatements(act, people)
+  const ids = uuidArray(individuIds)
+  // most people have none, so one statement also asks whether the first and the last source need reading
+  const { rows } = await sql<Omit<Found, 'awaits'> & { awaits: Found['awaits'] | null }>`
+    select individu_id, hal, awaits from (
+      select individu_id, hal, 'verifikator' as awaits from (${undecidedGoneSql(kode_kabkota)}) f
+      union all select individu_id, hal, 'verifikator' from (${absentPeopleSql(act.tx, kode_kabkota)}) v
+      union all select individu_id, 'pindah', 'desa' from perkara
+      where kode_kabkota = ${kode_kabkota} and jenis = 'perbaikan' and jalur = 'pindah_ln' and tenggat is not null
+      union all select individu_id, 'meninggal', null from kematian_keterangan where kode_kabkota = ${kode_kabkota}
+      union all select coalesce(disebut_id, individu_id), 'meninggal', null from pembayaran
+      where kode_kabkota = ${kode_kabkota} and keadaan in ('exclude_meninggal', 'lain')) r
+    where individu_id = any (${ids}) order by awaits desc`.execute(act.tx)
+  const listed = rows.flatMap(({ awaits, ...one }) => (awaits ? { ...one, awaits } : []))
+  const unread = { kode_kabkota, individuIds: rows.flatMap((one) => (one.awaits ? [] : one.individu_id)) }
+  if (unread.individuIds.length === 0) return listed
+  const statements = await readDeathStatements(act, unread)
   const stated = [...statements].flatMap(([individu_id, said]): Found[] => {
     const last = findLastReport(said)
     if (!last) return []
     return [{ individu_id, hal: 'meninggal', awaits: last.sumber === 'dukcapil' ? 'desa' : 'petugas_kedua' }]
   })
-  const { rows } = await sql<Found>`
-    select individu_id, hal, awaits from (
-      select individu_id, hal, 'verifikator' as awaits from (${undecidedGoneSql(kode_kabkota)}) f
-      union all select individu_id, hal, 'verifikator' from (${absentPeopleSql(act.tx, kode_kabkota)}) v
-      union all select individu_id, 'pindah', 'desa' from perkara
-      where kode_kabkota = ${kode_kabkota} and jenis = 'perbaikan' and jalur = 'pindah_ln' and tenggat is not null) r
-    where individu_id = any (${uuidArray(individuIds)}) order by awaits desc`.execute(act.tx)
-  const remarks = await readPayerRemarks(act, people, statements)
+  const remarks = await readPayerRemarks(act, unread, statements)
   return [
     ...stated,
-    ...rows,
+    ...listed,
     ...remarks.map(({ individu_id, hal }): Found => ({ individu_id, hal, awaits: 'desa' })),
   ]
 }

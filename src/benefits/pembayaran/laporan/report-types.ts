@@ -8,7 +8,7 @@ export type Said = Omit<PaymentRow, 'nik' | 'baris' | 'lembar' | 'nama' | 'penga
 
 export interface Stored
   extends Said,
-    Pick<StoredReport, 'pemilik_id' | 'disebut_id' | 'berkas_id' | 'baris' | 'ditandai' | 'waktu'> {
+    Pick<StoredReport, 'pemilik_id' | 'disebut_id' | 'berkas_id' | 'baris' | 'ditandai'> {
   pembayaran_id: string
   kiriman_id: string | null
   mitra_id: string | null

@@ -102,8 +102,7 @@ test('a report with dates repeats the undated one, and the other way round, but 
   await uploadDated(11, [ani.row(), budi.row()])
   await upload(21, [ani.row(), budi.row()])
   assert.deepEqual([await ani.read(), await budi.read()], [['20 dibayar 200000'], ['11 dibayar 200000']])
-  await testDb.setJam('2026-11-23T09:00:00+07:00')
-  assert.deepEqual(listKinds(await uploadDated(22, [ani.row()])), ['dua_kali'])
+  assert.deepEqual(listKinds(await uploadDated(21, [ani.row()])), ['dua_kali'])
 })
 
 test('the same file as a correction changes the date that was given for it', async () => {

@@ -1,4 +1,4 @@
-import { FAILED, KEADAAN } from '../keadaan.ts'
+import { FAILED, KEADAAN, saysExcluded } from '../keadaan.ts'
 import type { LedgerRow } from '../passbook.ts'
 import type { Payment } from '../payment-store.ts'
 import { listRowMonths } from './row-months.ts'
@@ -78,13 +78,12 @@ function sumReports({ months, owed }: LedgerRow, news: readonly Payment[], parts
   return { paid: net > 0 && net < Infinity ? net : null, isPaid: net > 0 && net >= (owed ?? 0) }
 }
 
-/** A failure that was made good, or the refund of an excess, holds nothing back. */
+/** A failure that was made good or written off, or the refund of an excess, holds nothing back. An exclusion outlasts its period. */
 export function findHeld([newest]: readonly Payment[], rows: readonly BookRow[]): Payment | null {
   if (!newest || !isHeld(newest)) return null
-  const isSettled = rows.every(
-    ({ news, owed, isPaid, writtenOffBy }) =>
-      !news.includes(newest) || writtenOffBy || (owed !== null && isPaid),
-  )
+  const own = rows.filter(({ news }) => news.includes(newest))
+  if (own.length > 0 && own.every(({ isWrittenOff }) => isWrittenOff) && !saysExcluded(newest)) return null
+  const isSettled = own.every(({ owed, isPaid, isWrittenOff }) => isWrittenOff || (owed !== null && isPaid))
   return FAILED.includes(newest.keadaan) && isSettled ? null : newest
 }
 

@@ -259,6 +259,14 @@ test('bad input, a missing passkey and one officer alone change nothing', async 
   await regency.testDb.owner.query(`update installation set jenis = 'nyata'`)
   assert.match(await refuse(asked), /perlu_tanda/)
   await assert.rejects(post('hendra', PATH, { ...asked, peristiwa_id }), /perlu_tanda/)
+  const typed = { ...asked, rupiah_hak: '100000', peristiwa_id: randomUUID() }
+  const signing = await postForm(
+    createOfficeApp(doorsOf({ ...regency, setara: { ...regency.setara, asal: 'http://localhost' } })),
+    'budi',
+    `/petugas/${PATH}`,
+    typed,
+  )
+  assert.match(signing.body, /Yang Anda tandatangani.*Ani.*Rp200\.000.*Rp100\.000/s)
   assert.deepEqual(await account(ani, '2027-01'), [200_000, 200_000, 0])
 })
 

@@ -43,6 +43,7 @@ export async function aboutOwedCorrection(
   const month = Value.Check(Periode, periode) ? periode : undefined
   const place = month && !scheme.anggaran ? await findOwedPeriod(act, scheme, month, person) : null
   const rows = [
+    [say('jenis_temuan'), say('jenis_temuan.hak_keliru')],
     [say('program'), scheme.nama],
     [say('buku.penerima'), shownName(await openIndividu(act, person.individu_id, 'penyaluran'))],
     ...(place ? formatOwedPeriod(scheme, place) : []),

@@ -37,7 +37,7 @@ import { Sections } from '../../../core/perkara/sections.tsx'
 import { withQuery } from '../../../core/perkara/queue/queue-address.ts'
 import { RegionForm } from './region-form.tsx'
 import { mayBegin, type Region } from './readers.ts'
-import { saysExcluded } from '../write-off/find-write-offs.ts'
+import { saysExcluded } from '../keadaan.ts'
 
 interface Asked {
   scheme: Scheme

@@ -129,11 +129,12 @@ async function findOthers(act: Act, scheme: Scheme, found: Listed): Promise<List
 
 function linkCorrection(
   act: Act,
-  { program }: Scheme,
+  { program, anggaran }: Scheme,
   { line: { individu_id, periode, segel } }: Listed,
 ): Link[] {
   // a sealed payee's team comes from her family's page
-  const link = individu_id && segel < 2 && linkOwedCorrection(act, { program, individu_id, periode })
+  const link =
+    !anggaran && individu_id && segel < 2 && linkOwedCorrection(act, { program, individu_id, periode })
   return link ? [link] : []
 }
 

@@ -3,9 +3,8 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { ownKabkota } from '../../../core/perkara/approval/usul-store.ts'
 import { listPeriod, MONTHS_IN } from '../../../core/aturan/owed-months.ts'
 import { addPeriode, monthOf } from '../../../core/periode/wib.ts'
-import { CODES } from '../keadaan.ts'
+import { CODES, saysExcluded } from '../keadaan.ts'
 import { findWriteOffLines, type WriteOffLine } from './decide-write-off.ts'
-import { saysExcluded } from './find-write-offs.ts'
 
 const EXCLUSIONS = CODES.filter((keadaan) => saysExcluded({ keadaan, kata_pengirim: null }))
 

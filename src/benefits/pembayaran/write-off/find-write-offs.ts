@@ -5,7 +5,6 @@ import { uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import { maxBy } from '../../../platform/lib/sum.ts'
 import { findDeaths } from '../../../core/kepesertaan/payee/deaths.ts'
 import { findMemberships } from '../../penetapan/public.ts'
-import { KEADAAN, type KodeKeadaan, saysCardKept } from '../keadaan.ts'
 
 /** Why what is unpaid of a place's period is no longer owed. */
 export interface WriteOffCause {
@@ -13,6 +12,8 @@ export interface WriteOffCause {
   waktu: Date
   /** Null: nobody of the family is left. */
   answer: WriteOffAnswer | null
+  /** YYYY-MM-DD: when the last of them died. */
+  diedOn?: string | undefined
 }
 
 interface WriteOffAnswer {
@@ -121,7 +122,11 @@ export async function findDiedOut<T extends UnpaidPlace>(
     const people = [...place.payees, ...kin.map(({ individu_id }) => individu_id)]
     if (people.length === 0 || people.some((id) => !deaths.has(id))) continue
     const waktu = new Date(maxBy(people, (id) => deaths.get(id)?.waktu.getTime() ?? 0))
-    found.set(place, { waktu, answer: null })
+    const diedOn = people
+      .flatMap((id) => deaths.get(id)?.tanggal ?? [])
+      .toSorted()
+      .at(-1)
+    found.set(place, { waktu, answer: null, diedOn })
   }
   return found
 }
@@ -135,24 +140,4 @@ async function findOpenResidents(
     select individu_id from individu where kode_kabkota = ${kode_kabkota} and individu_id = any (${uuidArray(ids)})
       and status_hidup = 'hidup' and protection_level = 'biasa'`.execute(tx)
   return new Set(rows.map(({ individu_id }) => individu_id))
-}
-
-interface Status {
-  keadaan: KodeKeadaan
-  kata_pengirim: string | null
-}
-
-/** The money lies untouched in her account, or its card at the bank. */
-export function saysUncollected(report: Status | undefined): boolean {
-  return report?.keadaan === 'tidak_transaksi' || saysCardKept(report?.kata_pengirim ?? '')
-}
-
-/** It failed, came back, or was stopped before any transfer. */
-export function saysUndelivered(report: Status | undefined): boolean {
-  return report !== undefined && KEADAAN[report.keadaan].next === 'orangnya' && !saysUncollected(report)
-}
-
-/** The ministry has taken her off its list. */
-export function saysExcluded(report: Status | undefined): boolean {
-  return report !== undefined && (report.keadaan === 'exclude' || KEADAAN[report.keadaan].isServed === false)
 }

@@ -8,14 +8,8 @@ import { byTime, type StoredReport } from '../laporan/stored-reports.ts'
 import type { Claim } from '../susulan/claims.ts'
 import { findHandedOver } from '../susulan/unordered.ts'
 import { sumLost } from '../susulan/settle.ts'
-import {
-  findDecidedWriteOffs,
-  findDiedOut,
-  saysUncollected,
-  saysUndelivered,
-  type UnpaidPlace,
-  type WriteOffCause,
-} from './find-write-offs.ts'
+import { saysUncollected, saysUndelivered } from '../keadaan.ts'
+import { findDecidedWriteOffs, findDiedOut, type UnpaidPlace, type WriteOffCause } from './find-write-offs.ts'
 
 type Ledger = Record<'kode_kabkota' | 'program', string>
 
@@ -41,7 +35,7 @@ export async function writeOffClaims(act: Act, ledger: Ledger, claims: readonly 
         const { claim } = place
         const isSent = claim.isLine ? !unordered.has(claim.tempat_id) : Boolean(claim.keluar?.berkas_id)
         // until a list has left without her, the bank may pay by one from elsewhere
-        const mayBePaid = isSent || (claim.isLine && !lists.some((list) => isListOf(list, claim)))
+        const mayBePaid = isSent || (claim.isLine === true && !lists.some((list) => isListOf(list, claim)))
         for (const cause of [decided.get(place), diedOut.get(place)])
           if (cause && !claim.writeOff) applyWriteOff(claim, cause, { isSent, mayBePaid })
       }

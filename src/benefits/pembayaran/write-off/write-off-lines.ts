@@ -1,3 +1,5 @@
+import { dateOf } from '../../../core/periode/wib.ts'
+import type { Place } from '../reconcile/find-places.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
@@ -6,14 +8,8 @@ import { type Evidence, judgeLastReport } from '../reconcile/find-findings.ts'
 import type { Finding, Line, Resolution } from '../reconcile/line.ts'
 import { findFirstSheet, findUnsent, isOutstanding } from '../reconcile/match-orders.ts'
 import { settlePlace } from '../reconcile/settle-place.ts'
-import {
-  findDecidedWriteOffs,
-  findDiedOut,
-  saysUncollected,
-  saysUndelivered,
-  type UnpaidPlace,
-  type WriteOffCause,
-} from './find-write-offs.ts'
+import { saysUncollected, saysUndelivered } from '../keadaan.ts'
+import { findDecidedWriteOffs, findDiedOut, type UnpaidPlace, type WriteOffCause } from './find-write-offs.ts'
 
 type Reported = Pick<Evidence, 'place' | 'reports'>
 type Settled = Reported & Pick<Evidence, 'amounts'> & UnpaidPlace
@@ -42,9 +38,17 @@ export async function writeOffPlaces(act: Act, book: Book, all: readonly Reporte
   const unsent = await findUnsent(act, book, scheme.anggaran ? skipped : [])
   for (const [one, cause] of diedOut) {
     const last = one.reports.at(-1)?.of
-    const isUnpaid = last ? saysUncollected(last) || saysUndelivered(last) : unsent.has(one.place)
+    const isUnpaid = last
+      ? saysUncollected(last) || saysUndelivered(last)
+      : unsent.has(one.place) || isCashAfterDeath(book, one.place, cause)
     if (isUnpaid) applyWriteOff(book, one, cause)
   }
+}
+
+/** Her name is on a sheet of a round that was opened after her death, so nobody has to tick that she did not come. */
+function isCashAfterDeath(book: Book, place: Place, { diedOn }: WriteOffCause): boolean {
+  const isCash = book.scheme.anggaran?.lewat === 'tunai'
+  return isCash && !!findFirstSheet(book, place) && !!diedOn && diedOn < dateOf(place.period.opened)
 }
 
 function describePlace({ place, reports }: Reported): Settled {

@@ -236,7 +236,7 @@ for (const isAlone of [false, true])
   })
 
 test("a local programme's last round: a lone death ends by itself, and a carried debt is work until it ends", async (t) => {
-  const { regency, add, post, byTwo, sumUp, read } = await createDesk(t, 'BPNT', true)
+  const { regency, add, post, byTwo, sumUp, read, readOwnPage } = await createDesk(t, 'BPNT', true)
   const [lone, away, late] = [await add('Nenek'), await add('Merantau'), await add('Terlambat')]
   await regency.testDb.setJam('2026-12-01T09:00:00+07:00')
   const terms = { bulan_pertama: 12, jumlah_tahap: 1 }
@@ -269,6 +269,24 @@ test("a local programme's last round: a lone death ends by itself, and a carried
     'darma',
   ])
   assert.deepEqual([await sumUp(program), await hasTask()], [[300, 0, 600], false])
+  const page = await readOwnPage(away)
+  assert.match(page, /Desember 2026 tidak akan dibayar/)
+  assert.doesNotMatch(page, /Giliran Anda/)
+})
+
+test('cash of a round that was opened after her death ends without a tick', async (t) => {
+  const { regency, add, post, sumUp, read } = await createDesk(t, 'BPNT', true)
+  const [before, since] = [await add('Dahulu'), await add('Kemudian')]
+  await regency.testDb.setJam('2026-12-01T09:00:00+07:00')
+  const { anggaran_id, program } = await decreeFor(regency, 'rina', [before, since], {
+    bulan_pertama: 12,
+    jumlah_tahap: 1,
+  })
+  await post('rina', 'anggaran/openTahapDesa', { anggaran_id, nomor_tahap: 1 })
+  await read(`program/${program}/tahap/${MONTH}/tanda-terima.pdf`, 'rina')
+  await reportDeath(regency, before.individu_id, '2026-12-15')
+  await reportDeath(regency, since.individu_id, '2026-12-28')
+  assert.deepEqual((await sumUp(program)).slice(0, 3), [0, 300, 300])
 })
 
 test('what is written off before its order reads Rp0, and a death ends no month that another list may have paid', async (t) => {

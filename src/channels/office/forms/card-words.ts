@@ -5,7 +5,7 @@ import type { FormState } from '../../../core/perkara/office/form-state.ts'
 /** Ids and hashes are hidden, because they mean nothing to people; programs get them from the API. */
 export const NOT_SAID = /^[0-9a-f]{8}-?[0-9a-f-]{24,}$/
 
-const RUPIAH = /^(nilai_(bantuan|tahap|penerima|baru)|pagu_(program|baru)|rupiah_kurang)$/
+const RUPIAH = /^(nilai_(bantuan|tahap|penerima|baru)|pagu_(program|baru)|rupiah_(kurang|hak))$/
 
 /** A sent form in words: the names of its fields, and the chosen options as the form showed them. */
 export function tellBody(

@@ -17,6 +17,8 @@ import { handedOver, listAccount, showDone } from './act-page.tsx'
 import { tellBody } from './card-words.ts'
 import { errorsOf, type Sent, type FormBody } from '../../../core/perkara/office/form-state.ts'
 import { tellPreviewed } from './button-words.ts'
+import type { About, Section } from '../../../core/perkara/look.ts'
+import { readNamedPerson } from './read-usul.ts'
 import { readSentChoices } from './choices.ts'
 import { answerPage, sendPage, type Shown } from '../../../platform/http/add-page.ts'
 import type { OfficeFrame } from '../frame/frame-store.ts'
@@ -241,8 +243,11 @@ async function askToSign(
 ): Promise<FastifyReply> {
   const asked = await askTanda(deps, requireActor(reply.request), String(masalah?.data['sidik']))
   return sendPage(reply, deps, {
-    show: async (act, { frame }) =>
-      showSign({ frame, body, asked, ...(await tellSent(act, deps, page.acts, body)) }),
+    async show(act, { frame }) {
+      const { rows: named, about } = await readSignedRow(act, page.acts, body)
+      const { rows, list } = await tellSent(act, deps, page.acts, body, about)
+      return showSign({ frame, body, asked, rows: [...named, ...rows], list })
+    },
   })
 }
 
@@ -298,14 +303,44 @@ function previewList(
 }
 
 /** The form in words, how its table is read, and the rows of a list as they were understood. */
-async function tellSent(act: Act, deps: OfficeDeps, acts: readonly AnyAct[], body: FormBody): Promise<Told> {
+/** A form that was opened from a row has whom and what it is about in hidden fields. */
+async function readSignedRow(
+  act: Act,
+  acts: readonly AnyAct[],
+  body: FormBody,
+): Promise<{ rows: Section['rows']; about?: About }> {
+  const [declared] = acts
+  if (!declared || !('about' in declared)) return { rows: [] }
+  const said = { ...(await readProposed(act, acts, body)), ...body }
+  const about = await declared.about?.(act, said, declared.tindakan)
+  if (!about?.chosen) return { rows: [] }
+  return {
+    rows: [...(await readNamedPerson(act, said)), ...about.sections.flatMap(({ rows }) => rows)],
+    about,
+  }
+}
+
+/** `about`: its fields are told elsewhere, and its choices are the officer's words. */
+async function tellSent(
+  act: Act,
+  deps: OfficeDeps,
+  acts: readonly AnyAct[],
+  body: FormBody,
+  about?: About,
+): Promise<Told> {
   const said = { ...(await readProposed(act, acts, body)), ...body }
   const [declared] = acts
   const list = declared ? await tellList(act, declared, body) : []
   const reading = await declared?.sentTable?.open(act, readAlone(declared, body))
   const own = Object.entries(said).filter(([, value]) => list.length === 0 || !String(value).includes('\n'))
   return {
-    rows: await tellFields(act, deps, acts, Object.fromEntries(own)),
+    rows: await tellFields(
+      act,
+      deps,
+      acts,
+      Object.fromEntries(own.filter(([name]) => !(name in (about?.chosen ?? {})))),
+      about?.choices,
+    ),
     list: reading ? [...list, readingSection(reading)] : list,
   }
 }
@@ -315,8 +350,9 @@ async function tellFields(
   deps: OfficeDeps,
   acts: readonly AnyAct[],
   body: FormBody,
+  offered: About['choices'] = {},
 ): Promise<Told['rows']> {
-  return tellBody(body, await readSentChoices(act, deps, acts.map(aloneFields), body))
+  return tellBody(body, { ...(await readSentChoices(act, deps, acts.map(aloneFields), body)), ...offered })
 }
 
 /** An act's own tables have no English. */

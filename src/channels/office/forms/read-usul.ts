@@ -135,7 +135,7 @@ async function tellRequest(
   for (const [name, own] of Object.entries(about?.choices ?? {}))
     choices[name] = [...(choices[name] ?? []), ...own]
   return [
-    ...(isNamed ? await readWhom(act, isi) : []),
+    ...(isNamed ? await readNamedPerson(act, isi) : []),
     ...(about?.chosen ? about.sections.flatMap(({ rows }) => rows) : []),
     ...tellBody({ ...isi }, choices, { ...declared, fields }),
   ]
@@ -202,7 +202,7 @@ async function maySee(act: Act, individu_id: unknown): Promise<boolean> {
 }
 
 /** The two officers read the name, and the person can read that they did. */
-async function readWhom(act: Act, isi: object): Promise<Cell[][]> {
+export async function readNamedPerson(act: Act, isi: object): Promise<Cell[][]> {
   if (!('individu_id' in isi)) return []
   if (!(await maySee(act, isi.individu_id))) return [[say('nama'), say('catatan_bantuan.tanpa_nama')]]
   const { individu_id } = await openPerson(act, String(isi.individu_id), 'diperiksa')

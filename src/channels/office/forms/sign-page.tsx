@@ -18,7 +18,7 @@ export function showSign(props: {
   frame: Frame
   body: FormBody
   /** The form in words, so that officers see what they sign. */
-  rows: Told['rows']
+  rows: Section['rows']
   /** The rows of a list that the form sends. */
   list?: readonly Section[]
   asked: Asked

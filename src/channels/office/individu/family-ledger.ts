@@ -53,7 +53,8 @@ export async function lookLedger(act: Act, family: Family, { receives }: Aid): P
       (a, b) =>
         b.periode.localeCompare(a.periode) || a.program.localeCompare(b.program) || b.urutan - a.urutan,
     )
-  if (told.length === 0) return []
+  const links = lookOwedLinks(act, family, receives, entries)
+  if (told.length === 0) return links
   const rows = told
     .slice(0, MOST_ROWS)
     .map((one) => [
@@ -72,7 +73,7 @@ export async function lookLedger(act: Act, family: Family, { receives }: Aid): P
     say('riwayat_hak.penerima'),
     say('riwayat_hak.besaran'),
   ]
-  return [{ title, columns, rows }]
+  return [{ title, columns, rows }, ...links]
 }
 
 /** Those of a period's corrections that changed what is owed. They sort after their list's entries. */
@@ -95,14 +96,14 @@ function tellOwedDecision(one: OwedDecision): Told {
 }
 
 /** For each programme that the family has or had, the way to correct what a period is owed. */
-export async function lookOwedLinks(act: Act, family: Family, { receives }: Aid): Promise<Section[]> {
+function lookOwedLinks(
+  act: Act,
+  family: Family,
+  receives: Aid['receives'],
+  entries: readonly Entry[],
+): Section[] {
   const members = peopleOf(family)
   const people = members.flatMap(({ records }) => records)
-  const entries = await findEntries(
-    act,
-    family.kode_kabkota,
-    family.keluarga_id ? [family.keluarga_id] : people,
-  )
   const places = [
     ...receives.map((one) => ({
       program: one.program,

@@ -26,7 +26,7 @@ import { formatPayments } from '../../../benefits/pembayaran/public.ts'
 import type { Aid } from '../../../administration/loket/family-aid.ts'
 import { personHref } from './person-page.tsx'
 import { shownName } from '../../../core/penduduk/individu.ts'
-import { lookLedger, lookOwedLinks } from './family-ledger.ts'
+import { lookLedger } from './family-ledger.ts'
 import { lookReportedDeaths } from './reported-deaths.ts'
 import { findSerumah } from '../../../core/penduduk/hunian/serumah.ts'
 
@@ -100,7 +100,6 @@ export async function lookBackground(act: Act, family: Family, aid: Aid): Promis
   const folded = [
     ...(serumah.length > 0 ? await lookKepesertaan(act, housemates) : []),
     ...(await lookLedger(act, family, aid)),
-    ...(await lookOwedLinks(act, family, aid)),
     ...formatPayments(
       [...aid.payments, ...aid.local.flatMap((one) => one.payments)].toSorted((a, b) =>
         b.tanggal.localeCompare(a.tanggal),

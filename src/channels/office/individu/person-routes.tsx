@@ -29,7 +29,11 @@ import { lookOwnServices } from '../../../benefits/pelayanan/look-welfare.ts'
 import { Tanggal, Uuid } from '../../../core/perkara/fields.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { lookAbsence, lookTemuan } from '../../../benefits/verifikasi/public.ts'
-import { findGoneReports, formatGoneReport, type GoneReport } from '../../../benefits/pembayaran/public.ts'
+import {
+  findGoneReportsOfRecords,
+  formatGoneReport,
+  type GoneReport,
+} from '../../../benefits/pembayaran/public.ts'
 import { lookAnswers } from '../../../benefits/program/public.ts'
 import { PHOTOGRAPHERS } from '../case/foto-routes.ts'
 import { addPage, type Shown } from '../../../platform/http/add-page.ts'
@@ -127,9 +131,10 @@ async function showPerson(
 
 async function findOwnReport(
   act: Act,
-  { individu_id, kode_kabkota }: Person,
+  { individu_id, records, kode_kabkota }: Person,
 ): Promise<GoneReport | undefined> {
-  return (await findGoneReports(act, { kode_kabkota, individuIds: [individu_id] })).get(individu_id)
+  const recordsOf = new Map([[individu_id, [individu_id, ...records]]])
+  return (await findGoneReportsOfRecords(act, kode_kabkota, recordsOf)).get(individu_id)
 }
 
 /** Referrals; and, folded, what each programme says and what each visit found. */

@@ -3,15 +3,17 @@ import { say } from '../../../platform/lib/language.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 import type { Family } from '../../../records/individu/public.ts'
-import { findGoneReports } from '../../../benefits/pembayaran/public.ts'
+import { findGoneReportsOfRecords } from '../../../benefits/pembayaran/public.ts'
 
 /** A row for each member whose death or move is reported, while it has not taken effect. */
 export async function lookReportedDeaths(
   act: Act,
   { members, kode_kabkota }: Family,
 ): Promise<[string, Cell][]> {
-  const individuIds = members.map(({ individu_id }) => individu_id)
-  const reports = await findGoneReports(act, { kode_kabkota, individuIds })
+  const recordsOf = new Map(
+    members.map(({ individu_id, records }) => [individu_id, [individu_id, ...records]]),
+  )
+  const reports = await findGoneReportsOfRecords(act, kode_kabkota, recordsOf)
   return members.flatMap(({ individu_id, fakta }): [string, Cell][] => {
     const report = reports.get(individu_id)
     if (!report) return []

@@ -32,7 +32,6 @@ async function matchStored(
   const stored = await findStoredReports(act, kode_kabkota, all)
   const pool: ReportPool = {
     keystore: act.keystore,
-    now: act.now,
     sending,
     held: new Map(),
     holders: new Set(),

@@ -1,5 +1,4 @@
 // A row without a date takes its file's, and a later export of the same payments has another. So such rows are compared without it.
-import { dateOf } from '../../../../core/periode/wib.ts'
 import { FAILED, KEADAAN_CODES, type KodeKeadaan } from '../../keadaan.ts'
 import type { Outcome, Placed, Stored } from '../report-types.ts'
 import {
@@ -62,8 +61,8 @@ function findUndated(pool: ReportPool, placed: Placed, shelves: readonly Shelf[]
     if (sameFiles.has(old.berkas_id) && row.tanggal_ragu)
       return !isCorrection || row.tanggal_ragu === 'kosong'
     if (row.keadaan === 'dibayar' ? old.tanggal <= since : old.tanggal < since) return false
-    // an undated report can't be about a day after it was stored
-    return !!row.tanggal_ragu || (old.tanggal_ragu === 'berkas' && row.tanggal <= dateOf(old.waktu))
+    // an undated report is about no day after its file's
+    return !!row.tanggal_ragu || (old.tanggal_ragu === 'berkas' && row.tanggal <= old.tanggal)
   }
   const search = {
     index: BY_UNDATED_NEWS,

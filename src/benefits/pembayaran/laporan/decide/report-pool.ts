@@ -6,7 +6,7 @@ import { reportIdOf, unkeyedReportIdOf, nextReportIdOf } from './report-id.ts'
 import { newsKeyOf, isCompatible, undatedKeyOf } from './compare-news.ts'
 
 /** The stored rows of a batch's holders. New ones join them as they are matched. */
-export interface ReportPool extends Pick<Act, 'keystore' | 'now'> {
+export interface ReportPool extends Pick<Act, 'keystore'> {
   sending: Sending
   held: Map<string, HolderRows>
   /** Whom `held` has anything about. In a period's first file, hardly any row meets one of them. */
@@ -140,7 +140,6 @@ export function addToPool(
     ulangan: match.ulangan,
     berlaku: true,
     isDecided: false,
-    waktu: pool.now,
   }
   const { counted, views } = openHolderRows(pool, stored)
   counted.push(stored)

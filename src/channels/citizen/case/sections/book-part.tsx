@@ -100,7 +100,7 @@ function Corrections(props: AccountProps): VNode {
           {fill(buku.ralat, { bulan: formatMonths(bahasa, months) })}{' '}
           {own.mayReport && (
             <button
-              class="govuk-link"
+              class="govuk-button tombol-kedua"
               name="isi"
               value={fill(wordsIn('id').saya.buku.laporanRalat, {
                 program,
@@ -152,8 +152,10 @@ function sayNews(bahasa: Bahasa, { isCash, held }: Account, row: BookRow): strin
 /** A fixed reason: the officers' own words are for the auditor. */
 export function formatWriteOff(bahasa: Bahasa, { months, writtenOffBy }: BookRow): string {
   const { buku, setempat } = wordsIn(bahasa).saya
-  const result = fill(setempat.gugur, { bulan: formatMonths(bahasa, months) })
-  return writtenOffBy ? `${buku.gugur[writtenOffBy]} ${result}` : result
+  const bulan = formatMonths(bahasa, months)
+  const result = fill(setempat.gugur, { bulan })
+  if (!writtenOffBy) return result
+  return `${writtenOffBy === 'putusan' ? fill(buku.gugur.putusan, { bulan }) : buku.gugur.meninggal} ${result}`
 }
 
 export function formatPaidDay(bahasa: Bahasa, { lewat, tanggal: day, isUndated }: Payment): string {

@@ -15,7 +15,7 @@ interface Props extends AccountProps {
   next: Next | null
 }
 
-/** Older write-offs stand in the book alone. */
+/** Older write-offs and corrections stand in the book alone. */
 const NEWEST_ROWS = 3
 
 /** The rows of a programme's card: where its money is, day and place, what is still owed, and the last payment. */
@@ -26,6 +26,7 @@ export function PaymentFacts(props: Props): VNode {
   const { belum, sampai } = wordsIn(bahasa).saya.setempat
   const unpaid = listUnpaid(account).map(({ months }) => formatMonths(bahasa, months))
   const writtenOff = rows.slice(0, NEWEST_ROWS).filter(({ isWrittenOff }) => isWrittenOff)
+  const corrected = rows.slice(0, NEWEST_ROWS).filter(({ isCorrected }) => isCorrected)
   return (
     <>
       <News {...props} />
@@ -35,6 +36,11 @@ export function PaymentFacts(props: Props): VNode {
       ))}
       {writtenOff.map((row) => (
         <Fact icon="wrong">{formatWriteOff(bahasa, row)}</Fact>
+      ))}
+      {corrected.map(({ months }) => (
+        <Fact icon="wallet">
+          {fill(wordsIn(bahasa).saya.buku.ralat, { bulan: formatMonths(bahasa, months) })}
+        </Fact>
       ))}
       {unpaid.length > 0 && <Fact icon="wallet">{fill(belum, { bulan: unpaid.join(', ') })}</Fact>}
       {local && <Fact icon="calendar">{fill(sampai, { bulan: formatPeriode(bahasa, local.until) })}</Fact>}
@@ -83,7 +89,7 @@ function News({ context: { bahasa }, own, account, next }: Props): VNode | null 
   const news =
     held ??
     turn?.payment ??
-    (isCash && !newest?.isPaid && !newest?.writtenOffBy ? newest?.news[0] : undefined)
+    (isCash && !newest?.isPaid && !newest?.isWrittenOff ? newest?.news[0] : undefined)
   // a part that was paid is the last payment
   if (!news || news.keadaan === 'dibayar') return null
   const note = (
