@@ -123,6 +123,20 @@ export async function findMovedAid(
   return rows
 }
 
+/** By family or person, when a move brought their first record of this aid to the regency. */
+export async function findAidArrivals(
+  { tx }: Act,
+  { kode_kabkota, program }: { kode_kabkota: string; program: string },
+  ids: readonly string[],
+): Promise<Map<string, Date>> {
+  const { rows } = await sql<{ id: string; waktu: Date }>`
+    select coalesce(individu_id, keluarga_id) as id, min(created_at) as waktu from kepesertaan
+    where kode_kabkota = ${kode_kabkota} and program = ${program}
+      and (keluarga_id = any (${ids}::uuid[]) or individu_id = any (${ids}::uuid[]))
+    group by 1 having min(created_at) = min(created_at) filter (where pindah_id is not null)`.execute(tx)
+  return new Map(rows.map(({ id, waktu }) => [id, waktu]))
+}
+
 export async function insertPassed(act: Act, facts: readonly AidWord[]): Promise<void> {
   const rows = facts.map(({ id: _id, tegas: _tegas, ...fact }) => ({ ...fact, warisan: true }))
   await insertGuarded(act, 'kepesertaan', rows)

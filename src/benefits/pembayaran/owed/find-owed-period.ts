@@ -94,7 +94,7 @@ async function locateUnbooked(
 ): Promise<Located | null> {
   const { kode_kabkota, program, isPersonal } = book.scheme
   const [expected] =
-    period.ledger === 'decided' ? [] : await findExpected(act, book, new Map([[period, ids]]))
+    period.ledger === 'decided' ? [] : await findExpected(act, book, new Map([[period, ids]]), () => true)
   if (expected) {
     const individu_id = expected.individu_id ?? person.individu_id
     const holder = { keluarga_id: expected.keluarga_id ?? individu_id, individu_id }

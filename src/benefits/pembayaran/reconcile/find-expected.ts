@@ -2,6 +2,8 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { openAmounts, type Valued } from '../../../core/kepesertaan/hak/sealed-amount.ts'
 import { type Asked, type Receives, receivesSql } from '../../../core/kepesertaan/receives.ts'
+import { findAidArrivals } from '../../../core/kepesertaan/kepesertaan-store.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
 import { MONTHS_IN } from '../../../core/aturan/owed-months.ts'
 import type { Program } from '../../../core/aturan/program.ts'
 import { readDecided } from '../../program/public.ts'
@@ -14,16 +16,20 @@ type Receiver = Pick<Receives, 'individu_id' | 'keluarga_id' | 'penerima_id' | '
 
 /**
  * The places of these holders in periods that no round covers: a month before the ledger, one that is not decided yet, or one
- * whose recorded list nobody took. Whoever receives the programme then is expected to be paid.
+ * whose recorded list nobody took. Whoever receives the programme then is expected to be paid. A mover's aid keeps its old
+ * dates, so a period that ended before she came is expected only where `isNamed` says that a report or an officer asks
+ * about it, or two officers have set its amount.
  */
 export async function findExpected(
   act: Act,
   book: Book,
   asked: ReadonlyMap<Period, readonly string[]>,
+  isNamed: (period: Period, id: string) => boolean,
 ): Promise<Place[]> {
   const all = [...new Set([...asked.values()].flat())]
   if (all.length === 0 || book.scheme.anggaran) return []
   const whose = { individuIds: all, keluargaIds: [...all, ...(await findFamilies(act, book, all))] }
+  const arrivals = await findAidArrivals(act, book.scheme, whose.keluargaIds)
   const byDay = new Map<string, Receiver[]>()
   const places: Place[] = []
   for (const [period, own] of asked) {
@@ -53,6 +59,9 @@ export async function findExpected(
       const individu_id = one.penerima_id ?? one.individu_id
       const ids = individu_id === null || individu_id === holder_id ? [holder_id] : [holder_id, individu_id]
       const { keluarga_id, kode_desa } = one
+      const arrived = arrivals.get(one.individu_id ?? holder_id) ?? arrivals.get(holder_id)
+      const isEarlier = arrived !== undefined && lastDayOf(period.months.at(-1) ?? '') < dateOf(arrived)
+      if (isEarlier && !decided?.has(holder_id) && !ids.some((id) => isNamed(period, id))) continue
       places.push({
         period,
         holder_id,

@@ -104,7 +104,9 @@ function compare<T extends Settled>(
         ...ids,
         ...booked.flatMap((one) => one.ids),
       ])
-      const expected = await findExpected(act, book, listUnbooked(book, booked, ids, reports))
+      const isReported = (period: Period, id: string): boolean =>
+        selectReports(period, reports.get(id) ?? []).length > 0
+      const expected = await findExpected(act, book, listUnbooked(book, booked, ids, isReported), isReported)
       await addReports(
         act,
         book,
@@ -166,7 +168,7 @@ function listUnbooked(
   { periods }: Book,
   booked: readonly Place[],
   ids: readonly string[],
-  reports: Reports,
+  isReported: (period: Period, id: string) => boolean,
 ): Map<Period, string[]> {
   const byPeriod = Map.groupBy(booked, ({ period }) => period)
   return new Map(
@@ -174,8 +176,10 @@ function listUnbooked(
       .filter(({ ledger }) => ledger !== 'decided')
       .map((period) => {
         const held = new Set(byPeriod.get(period)?.flatMap((place) => place.ids))
-        const isReported = (id: string): boolean => selectReports(period, reports.get(id) ?? []).length > 0
-        return [period, ids.filter((id) => !held.has(id) && (period.ledger === null || isReported(id)))]
+        return [
+          period,
+          ids.filter((id) => !held.has(id) && (period.ledger === null || isReported(period, id))),
+        ]
       }),
   )
 }
