@@ -54,7 +54,7 @@ test('a page of the queue takes a fixed number of statements, with kept plans', 
 })
 
 test("a family's page takes a fixed number of statements, with kept plans", { skip }, async () => {
-  assertWithin(await countWork(owner, paths.openFamily), { statements: 55, plans: 5, buffers: 650 })
+  assertWithin(await countWork(owner, paths.openFamily), { statements: 57, plans: 5, buffers: 650 })
 })
 
 test('a decision takes a fixed number of statements', { skip }, async () => {

@@ -261,7 +261,12 @@ test('bad input, a missing passkey and one officer alone change nothing', async 
   await assert.rejects(post('hendra', PATH, { ...asked, peristiwa_id }), /perlu_tanda/)
   const typed = { ...asked, rupiah_hak: '100000', peristiwa_id: randomUUID() }
   const signing = await postForm(
-    createOfficeApp(doorsOf({ ...regency, setara: { ...regency.setara, asal: 'http://localhost' } })),
+    createOfficeApp(
+      doorsOf({
+        ...regency,
+        setara: { ...regency.setara, asal: { origin: 'http://localhost', rpID: 'localhost' } },
+      }),
+    ),
     'budi',
     `/petugas/${PATH}`,
     typed,

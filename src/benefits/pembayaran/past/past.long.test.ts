@@ -178,11 +178,11 @@ test('only the head reads whose past is a sealed person’s, and no outside copy
 test('the printed account has the checks, and outside the case team they count no sealed person', async () => {
   assert.match(
     await readPdf('hendra', LOCAL),
-    /bukan tuduhan.*6 dari 6 pembayaran.*ganda\?.*tidak diperiksa/s,
+    /bukan tuduhan.*6 dari 6 pembayaran.*ganda\? Daftar PKH belum tercatat/s,
   )
   assert.match(
     await readPdf('hendra', LOCAL, '?untuk=luar'),
-    /5 dari 5 pembayaran.*ganda\?.*tidak diperiksa/s,
+    /5 dari 5 pembayaran.*ganda\? Daftar PKH belum tercatat/s,
   )
   assert.match(await readPdf('rina', village.program), /5 dari 5 pembayaran/)
   assert.doesNotMatch(await readPdf('agus', LOCAL), /Adakah/)

@@ -17,6 +17,7 @@ import { handedOver, listAccount, showDone } from './act-page.tsx'
 import { tellBody } from './card-words.ts'
 import { errorsOf, type Sent, type FormBody } from '../../../core/perkara/office/form-state.ts'
 import { tellPreviewed } from './button-words.ts'
+import { isOfficeAct } from '../../../core/perkara/act-roles.ts'
 import type { About, Section } from '../../../core/perkara/look.ts'
 import { readNamedPerson } from './read-usul.ts'
 import { readSentChoices } from './choices.ts'
@@ -310,7 +311,7 @@ async function readSignedRow(
   body: FormBody,
 ): Promise<{ rows: Section['rows']; about?: About }> {
   const [declared] = acts
-  if (!declared || !('about' in declared)) return { rows: [] }
+  if (!declared || !isOfficeAct(declared)) return { rows: [] }
   const said = { ...(await readProposed(act, acts, body)), ...body }
   const about = await declared.about?.(act, said, declared.tindakan)
   if (!about?.chosen) return { rows: [] }
