@@ -155,10 +155,13 @@ async function findUnlisted({ tx }: Act, kode_kabkota: string): Promise<string[]
       on a.keluarga_id = r.keluarga_id and a.kode_kabkota = r.kode_kabkota
     join individu i on i.individu_id = coalesce(r.individu_id, a.individu_id) and i.kode_kabkota = r.kode_kabkota
     where r.status = 'ikut' and r.sumber = 'impor' and r.program = any (${FOR_LISTED}::text[])
-      and i.terdaftar_sejak is null and i.status_hidup = 'hidup' and i.digabung_ke is null
-      and not exists (
-        select from kelayakan k join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
-        where p.individu_id = i.individu_id and p.kode_kabkota = i.kode_kabkota and k.program = 'DTKS'
-          and (${isExcludedSql('p')} or p.status in ('dihentikan', 'menunggu_daftar')))`.execute(tx)
-  return rows.map(({ individu_id }) => individu_id)
+      and i.terdaftar_sejak is null and i.status_hidup = 'hidup' and i.digabung_ke is null`.execute(tx)
+  if (rows.length === 0) return []
+  // a statement of its own, which Citus on PostgreSQL 17 can't plan inside the other
+  const { rows: removed } = await sql<{ individu_id: string }>`
+    select p.individu_id from kelayakan k join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
+    where p.kode_kabkota = ${kode_kabkota} and k.program = 'DTKS'
+      and (${isExcludedSql('p')} or p.status in ('dihentikan', 'menunggu_daftar'))`.execute(tx)
+  const barred = new Set(removed.map(({ individu_id }) => individu_id))
+  return rows.flatMap(({ individu_id }) => (barred.has(individu_id) ? [] : individu_id))
 }
