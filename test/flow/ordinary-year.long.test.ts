@@ -4,7 +4,7 @@ import type { Line } from '../../src/benefits/pembayaran/reconcile/line.ts'
 import type { Totals } from '../../src/benefits/pembayaran/reconcile/totals.ts'
 import { sumBy } from '../../src/platform/lib/sum.ts'
 import type { YearWorld } from '../support/ordinary-year/happen.ts'
-import { getHousehold } from '../support/ordinary-year/households.ts'
+import { getYearFamily } from '../support/ordinary-year/year-families.ts'
 import { SHORT_BY } from '../support/ordinary-year/list-bank.ts'
 import { playOrdinaryYear } from '../support/ordinary-year/play-ordinary-year.ts'
 import { playVillageYear } from '../support/ordinary-year/village-year.ts'
@@ -36,16 +36,16 @@ interface Outcome {
 const createOutcome = (): Outcome => ({ banked: 0, paid: 0, excess: 0, outstanding: 0, open: [] })
 
 /** From the families' lives and the planted faults alone, by surname, programme and period. */
-function expectOutcomes({ households, planted }: YearWorld): Map<string, Outcome> {
+function expectOutcomes({ yearFamilies, planted }: YearWorld): Map<string, Outcome> {
   const outcomes = new Map<string, Outcome>()
-  for (const household of households)
-    for (const [key, owed] of household.expected) {
-      const fault = planted.find((one) => one.household === household && one.key === key)?.kind ?? ''
+  for (const family of yearFamilies)
+    for (const [key, owed] of family.expected) {
+      const fault = planted.find((one) => one.family === family && one.key === key)?.kind ?? ''
       const excess = fault === 'paidTwice' ? owed : 0
       const outstanding = fault === 'paidShort' ? SHORT_BY : 0
       const paid = owed + excess - outstanding
       const open = fault ? [FINDING_OF[fault] ?? fault] : []
-      outcomes.set(`${household.story.surname} ${key}`, { banked: paid, paid, excess, outstanding, open })
+      outcomes.set(`${family.story.surname} ${key}`, { banked: paid, paid, excess, outstanding, open })
     }
   return outcomes
 }
@@ -53,7 +53,7 @@ function expectOutcomes({ households, planted }: YearWorld): Map<string, Outcome
 /** From the banks' book and Setara's lines in both regencies. */
 async function readOutcomes({
   office,
-  households,
+  yearFamilies,
   programs,
   book,
 }: YearWorld): Promise<Map<string, Outcome>> {
@@ -63,7 +63,7 @@ async function readOutcomes({
   )
   const names = new Map(people.map(({ id, nama_lengkap }) => [id, nama_lengkap]))
   const add = (program: Program, line: Line): void => {
-    const { surname } = getHousehold(households, names.get(line.holder_id) ?? line.holder_id).story
+    const { surname } = getYearFamily(yearFamilies, names.get(line.holder_id) ?? line.holder_id).story
     const key = `${surname} ${program} ${line.periode}`
     const outcome = outcomes.get(key) ?? createOutcome()
     for (const name of ['paid', 'excess', 'outstanding'] as const) outcome[name] += line[name]
@@ -82,7 +82,7 @@ async function assertFamilies(world: YearWorld): Promise<void> {
   const [expected, found] = [expectOutcomes(world), await readOutcomes(world)]
   const wrong = [...new Set([...expected.keys(), ...found.keys()])].flatMap((key) => {
     const [want, got] = [expected, found].map((all) => JSON.stringify(all.get(key) ?? createOutcome()))
-    const { shape, diary } = getHousehold(world.households, ` ${key.split(' ')[0]}`)
+    const { shape, diary } = getYearFamily(world.yearFamilies, ` ${key.split(' ')[0]}`)
     return want === got
       ? []
       : [`${key}, ${shape}`, `expected ${want}`, `found    ${got}`, ...diary].join('\n  ')

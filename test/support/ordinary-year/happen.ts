@@ -6,25 +6,25 @@ import { AWAY_DESA, BUKTI as bukti } from '../years/life-events.ts'
 import type { Office } from '../years/office.ts'
 import { addPerson } from '../years/populate.ts'
 import { AWAY, HOME, livingIn, type Person, regencyOf } from '../years/story.ts'
-import { type Household, keyOfPeriod, startOfPeriod } from './households.ts'
+import { type YearFamily, keyOfPeriod, startOfPeriod } from './year-families.ts'
 import type { BankWorld } from './list-bank.ts'
 import { PLANTED, type YearEvent } from './rates.ts'
 
 export interface YearWorld extends BankWorld {
   random: Random
   /** The findings that must be open in the end. */
-  planted: { kind: YearEvent; household: Household; key: string }[]
+  planted: { kind: YearEvent; family: YearFamily; key: string }[]
 }
 
 interface Happening {
-  fits(household: Household): boolean
+  fits(family: YearFamily): boolean
   /** `first`: the first of its living members, who is the payee of a lone woman's or a couple's aid. */
-  play(world: YearWorld, household: Household, first: Person): Promise<unknown> | void
+  play(world: YearWorld, family: YearFamily, first: Person): Promise<unknown> | void
 }
 
-const isLone = ({ story }: Household): boolean => livingIn(story).length === 1
-const isCouple = ({ shape, story }: Household): boolean => shape === 'couple' && livingIn(story).length === 2
-const findGrandmother = ({ story }: Household): Person | undefined =>
+const isLone = ({ story }: YearFamily): boolean => livingIn(story).length === 1
+const isCouple = ({ shape, story }: YearFamily): boolean => shape === 'couple' && livingIn(story).length === 2
+const findGrandmother = ({ story }: YearFamily): Person | undefined =>
   livingIn(story).find(({ nama }) => nama.startsWith('Sarni'))
 const anybody = (): boolean => true
 
@@ -54,7 +54,7 @@ export const BEFORE_LIST: Partial<Record<YearEvent, Happening>> = {
   payeeDeath,
   memberDeath: {
     fits: (one) => (one.shape === 'extended' || isCouple(one)) && findGrandmother(one) !== undefined,
-    play: (world, household) => die(world, household, findGrandmother(household) ?? assert.fail()),
+    play: (world, family) => die(world, family, findGrandmother(family) ?? assert.fail()),
   },
   moveWithin: {
     fits: anybody,
@@ -87,9 +87,9 @@ export const AFTER_LIST: Partial<Record<YearEvent, Happening>> = {
   paidShort: mishap('paidShort'),
   paidToDead: {
     fits: isCouple,
-    async play(world, household, first) {
-      await mishap('paidToDead').play(world, household, first)
-      await die(world, household, first)
+    async play(world, family, first) {
+      await mishap('paidToDead').play(world, family, first)
+      await die(world, family, first)
     },
   },
   loneDeathBeforeCollecting: loneDeath,
@@ -97,9 +97,9 @@ export const AFTER_LIST: Partial<Record<YearEvent, Happening>> = {
   // nobody ends the place, so each later list that has the family is answered in the same way
   exclusion: {
     fits: anybody,
-    play(world, household) {
-      household.isExcluded = true
-      for (const key of listBegun(world)) household.expected.set(key, 0)
+    play(world, family) {
+      family.isExcluded = true
+      for (const key of listBegun(world)) family.expected.set(key, 0)
     },
   },
   failedTransfer: mishap('failedTransfer'),
@@ -115,20 +115,20 @@ export async function playHappenings(
   happenings: typeof BEFORE_LIST,
   events: readonly YearEvent[],
 ): Promise<void> {
-  const met = new Set<Household>()
+  const met = new Set<YearFamily>()
   for (const kind of events) {
     const happening = happenings[kind]
     if (!happening) continue
-    const fitting = world.households.filter((one) => !met.has(one) && isExposed(one) && happening.fits(one))
+    const fitting = world.yearFamilies.filter((one) => !met.has(one) && isExposed(one) && happening.fits(one))
     assert.ok(fitting.length > 0, `no family is left for ${kind}`)
-    const household = world.random.pick(fitting)
-    met.add(household)
-    household.diary.push(`${world.office.today} ${kind}`)
-    await happening.play(world, household, livingIn(household.story)[0] ?? assert.fail())
+    const family = world.random.pick(fitting)
+    met.add(family)
+    family.diary.push(`${world.office.today} ${kind}`)
+    await happening.play(world, family, livingIn(family.story)[0] ?? assert.fail())
   }
 }
 
-function isExposed({ story, isExcluded, isPlanted }: Household): boolean {
+function isExposed({ story, isExcluded, isPlanted }: YearFamily): boolean {
   const [first] = livingIn(story)
   return !!first?.nik && regencyOf(first.family) === HOME && !isExcluded && !isPlanted
 }
@@ -143,15 +143,15 @@ function listBegun({ programs, office: { periode } }: YearWorld): string[] {
 function mishap(kind: YearEvent): Happening {
   return {
     fits: anybody,
-    play(world, household) {
+    play(world, family) {
       const begun = listBegun(world)
       const isPlanted = PLANTED.some((one) => one === kind)
       const drawn = kind === 'twoParts' ? keyOfPeriod('PKH', world.office.periode) : world.random.pick(begun)
       // a recorded quarter has no amount by which it could be short
       const key = isPlanted ? (begun[0] ?? assert.fail()) : drawn
-      household.mishaps.set(key, kind)
-      household.isPlanted = isPlanted
-      if (isPlanted) world.planted.push({ kind, household, key })
+      family.mishaps.set(key, kind)
+      family.isPlanted = isPlanted
+      if (isPlanted) world.planted.push({ kind, family, key })
     },
   }
 }
@@ -173,13 +173,13 @@ export async function confirmDeath(office: Office, individu_id: string, day = of
 }
 
 /** A listed payment then comes back. With a family's last member ends its right to what it has not collected yet. */
-async function die(world: YearWorld, household: Household, person: Person): Promise<void> {
+async function die(world: YearWorld, family: YearFamily, person: Person): Promise<void> {
   const { office, book } = world
   await confirmDeath(office, person.individu_id)
   person.isDead = true
-  const delayed = listBegun(world).filter((key) => household.expected.has(key))
-  for (const key of delayed) if (!household.mishaps.has(key)) household.mishaps.set(key, 'returned')
-  if (livingIn(household.story).length > 0) return
-  for (const key of household.mishaps.keys())
-    if (!book.has(`${household.story.surname} ${key}`)) household.expected.set(key, 0)
+  const delayed = listBegun(world).filter((key) => family.expected.has(key))
+  for (const key of delayed) if (!family.mishaps.has(key)) family.mishaps.set(key, 'returned')
+  if (livingIn(family.story).length > 0) return
+  for (const key of family.mishaps.keys())
+    if (!book.has(`${family.story.surname} ${key}`)) family.expected.set(key, 0)
 }

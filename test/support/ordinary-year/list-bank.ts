@@ -3,7 +3,7 @@ import type { FastifyInstance } from 'fastify'
 import { parse } from 'csv-parse/sync'
 import type { Office } from '../years/office.ts'
 import type { Program } from '../years/story.ts'
-import { getHousehold, type Household, keyOfPeriod, startOfPeriod } from './households.ts'
+import { getYearFamily, type YearFamily, keyOfPeriod, startOfPeriod } from './year-families.ts'
 import type { YearEvent } from './rates.ts'
 
 export const SHORT_BY = 50_000
@@ -34,7 +34,7 @@ export interface BankWorld {
   office: Office
   partners: FastifyInstance
   programs: readonly Program[]
-  households: readonly Household[]
+  yearFamilies: readonly YearFamily[]
   /** What the ministry tells the bank of a quarter whose amount the list lacks, by surname and `keyOfPeriod`. */
   ministryPrices: Map<string, number>
   /** The banks' own book of who has got what, by the same key. */
@@ -87,9 +87,9 @@ export class ListBank {
     if (row['perubahan'] === 'berakhir' || row['cara_terima'] === 'ditahan' || row['sudah_keluar']) return
     const periode = isArrear ? month : startOfPeriod(program, month)
     const listed = program === 'PKH' && !isArrear ? row['jumlah_tahap'] : row['jumlah']
-    const { households, ministryPrices, office } = this.#world
+    const { yearFamilies, ministryPrices, office } = this.#world
     const told = ministryPrices.get(
-      `${getHousehold(households, nama).story.surname} ${keyOfPeriod(program, month)}`,
+      `${getYearFamily(yearFamilies, nama).story.surname} ${keyOfPeriod(program, month)}`,
     )
     const jumlah = listed
       ? Number(listed)
@@ -126,25 +126,25 @@ export class ListBank {
   }
 
   #settle(order: Order): Said[] {
-    const { households, book } = this.#world
-    const household = getHousehold(households, order.nama)
+    const { yearFamilies, book } = this.#world
+    const family = getYearFamily(yearFamilies, order.nama)
     const key = keyOfPeriod(order.program, order.periode)
-    const mishap = order.isArrear ? undefined : household.mishaps.get(key)
+    const mishap = order.isArrear ? undefined : family.mishaps.get(key)
     const say = (keadaan: string, jumlah = order.jumlah): Said => {
-      household.diary.push(
+      family.diary.push(
         `${this.#world.office.today} ${order.program} ${order.periode} ${order.nama}: ${keadaan} ${jumlah}`,
       )
       return { order, keadaan, jumlah }
     }
     const pay = (jumlah = order.jumlah): Said => {
-      const account = `${household.story.surname} ${key}`
+      const account = `${family.story.surname} ${key}`
       book.set(account, (book.get(account) ?? 0) + jumlah)
       return say('dibayar', jumlah)
     }
     if (mishap === 'paidToDead') return [pay()]
-    if (household.story.people.some(({ nama, isDead }) => nama === order.nama && isDead))
+    if (family.story.people.some(({ nama, isDead }) => nama === order.nama && isDead))
       return [say('dikembalikan')]
-    if (household.isExcluded && household.expected.get(key) === 0) return [say('exclude_pekerjaan')]
+    if (family.isExcluded && family.expected.get(key) === 0) return [say('exclude_pekerjaan')]
     if ((mishap === 'collectedLate' || mishap === 'neverCollected') && !order.hasLain) {
       this.#orders.push({ ...order, hasLain: true })
       return [say('tidak_transaksi')]

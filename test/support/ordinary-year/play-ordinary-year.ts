@@ -19,13 +19,13 @@ import { populate } from '../years/populate.ts'
 import { livingIn, type Program, REGENCIES } from '../years/story.ts'
 import { AFTER_LIST, BEFORE_LIST, playHappenings, type YearWorld } from './happen.ts'
 import {
-  createHouseholds,
-  getHousehold,
-  type Household,
+  createYearFamilies,
+  getYearFamily,
+  type YearFamily,
   keyOfPeriod,
-  priceHousehold,
+  priceYearFamily,
   startOfPeriod,
-} from './households.ts'
+} from './year-families.ts'
 import { ListBank } from './list-bank.ts'
 import { drawYearEvents, ESTIMATED_WITHOUT_NIK, type YearEvent } from './rates.ts'
 
@@ -47,13 +47,13 @@ const QUIET_MONTHS: YearEvent[][] = [[], []]
 export async function playOrdinaryYear(office: Office, plan: YearPlan): Promise<YearWorld> {
   const { seed, programs, families, eventsOf } = plan
   const random = new Random('ordinary year', seed)
-  const households = createHouseholds(families, Math.ceil(eventsOf * ESTIMATED_WITHOUT_NIK), programs)
+  const yearFamilies = createYearFamilies(families, Math.ceil(eventsOf * ESTIMATED_WITHOUT_NIK), programs)
   const partners = createPartnerApp(office)
   const world: YearWorld = {
     office,
     partners,
     programs,
-    households,
+    yearFamilies,
     random,
     planted: [],
     book: new Map(),
@@ -61,7 +61,7 @@ export async function playOrdinaryYear(office: Office, plan: YearPlan): Promise<
   }
   await populate(
     office,
-    households.map(({ story }) => story),
+    yearFamilies.map(({ story }) => story),
   )
   await office.setDay(1, FIRST_MONTH)
   const banks: ListBank[] = []
@@ -114,12 +114,12 @@ async function playYearMonth(
   await office.work()
 }
 
-function notePrices({ office: { periode }, programs, households, ministryPrices }: YearWorld): void {
+function notePrices({ office: { periode }, programs, yearFamilies, ministryPrices }: YearWorld): void {
   for (const program of programs.filter((one) => startOfPeriod(one, periode) === periode))
-    for (const household of households) {
-      const [key, price] = [keyOfPeriod(program, periode), priceHousehold(household, program, periode)]
-      ministryPrices.set(`${household.story.surname} ${key}`, price)
-      household.expected.set(key, household.isExcluded ? 0 : price)
+    for (const family of yearFamilies) {
+      const [key, price] = [keyOfPeriod(program, periode), priceYearFamily(family, program, periode)]
+      ministryPrices.set(`${family.story.surname} ${key}`, price)
+      family.expected.set(key, family.isExcluded ? 0 : price)
     }
 }
 
@@ -142,9 +142,9 @@ async function admitBank({ office, programs }: YearWorld, kode: string): Promise
 }
 
 /** The village's operator gets the NIK of whomever her tasks name, and a verifier records it. */
-async function recordMissingNiks({ office, households }: YearWorld): Promise<void> {
+async function recordMissingNiks({ office, yearFamilies }: YearWorld): Promise<void> {
   const tasks = await act(office.regency, 'rina', (own) => readItems(own, blockedAidWork))
-  const asked = households
+  const asked = yearFamilies
     .flatMap(({ story }) => story.people)
     .filter((one) => tasks.some(({ individu_id }) => individu_id === one.individu_id))
   for (const [at, person] of asked.entries()) {
@@ -172,10 +172,10 @@ async function decideFailures(world: YearWorld, kode: string): Promise<void> {
       const page = await office.get(head, `/petugas/program/${program}/temuan?periode=${periode}&jenis=gagal`)
       for (const query of new Set(page.match(/(?<=penerima\/decideSusulan\?)[^"]+/g))) {
         const named = Object.fromEntries(new URLSearchParams(query.replaceAll('&amp;', '&')))
-        const household = await findHouseholdOf(world, named['individu_id'] ?? '')
-        const story = household.diary.join('\n')
-        assert.ok(livingIn(household.story).length > 0, `a lone death needs no decision:\n${story}`)
-        const isOwed = household.expected.get(keyOfPeriod(program, periode)) !== 0
+        const family = await findYearFamilyOf(world, named['individu_id'] ?? '')
+        const story = family.diary.join('\n')
+        assert.ok(livingIn(family.story).length > 0, `a lone death needs no decision:\n${story}`)
+        const isOwed = family.expected.get(keyOfPeriod(program, periode)) !== 0
         const putusan_susulan = isOwed ? 'terutang' : 'gugur'
         const sent = {
           ...named,
@@ -184,7 +184,7 @@ async function decideFailures(world: YearWorld, kode: string): Promise<void> {
           keterangan_temuan: 'Sudah ditanyakan ke desanya.',
         }
         for (const who of [head, verifier]) await office.post(who, 'penerima/decideSusulan', sent)
-        household.diary.push(`${office.today} ${program} ${named['periode']}: ${putusan_susulan}`)
+        family.diary.push(`${office.today} ${program} ${named['periode']}: ${putusan_susulan}`)
       }
     }
   }
@@ -194,11 +194,11 @@ async function decideFailures(world: YearWorld, kode: string): Promise<void> {
  * Without the ministry's amount, two halves of a quarter that has changed can look like a double payment. The office asks
  * the ministry, and answers only where the bank has paid exactly its price.
  */
-async function answerDoubtedParts({ office, households, book, ministryPrices }: YearWorld): Promise<void> {
+async function answerDoubtedParts({ office, yearFamilies, book, ministryPrices }: YearWorld): Promise<void> {
   const { periode } = office
   const [key, before] = [keyOfPeriod('PKH', periode), keyOfPeriod('PKH', addPeriode(periode, -3))]
   if (office.hasMinistry || startOfPeriod('PKH', periode) !== periode) return
-  for (const { story, mishaps } of households) {
+  for (const { story, mishaps } of yearFamilies) {
     const price = ministryPrices.get(`${story.surname} ${key}`)
     const hasChanged = price !== (ministryPrices.get(`${story.surname} ${before}`) ?? price)
     if (mishaps.get(key) !== 'twoParts' || !hasChanged || book.get(`${story.surname} ${key}`) !== price)
@@ -224,10 +224,13 @@ async function answerDoubtedParts({ office, households, book, ministryPrices }: 
 }
 
 /** A move gives a person a second record, under the same name. */
-async function findHouseholdOf({ office, households }: YearWorld, individu_id: string): Promise<Household> {
+async function findYearFamilyOf(
+  { office, yearFamilies }: YearWorld,
+  individu_id: string,
+): Promise<YearFamily> {
   const [found] = await office.query<{ nama_lengkap: string }>(
     'select nama_lengkap from individu where individu_id = $1',
     individu_id,
   )
-  return getHousehold(households, found?.nama_lengkap ?? '')
+  return getYearFamily(yearFamilies, found?.nama_lengkap ?? '')
 }

@@ -21,7 +21,7 @@ const SHAPES = {
 const USUAL = ['lone', 'couple', 'young', 'extended'] as const
 
 /** A family as the simulation plays it. Nothing here is read from the register. */
-export interface Household {
+export interface YearFamily {
   shape: keyof typeof SHAPES
   story: Story
   /** Rupiah that it should have in the end, by `keyOfPeriod`. */
@@ -34,7 +34,7 @@ export interface Household {
   diary: string[]
 }
 
-export function createHouseholds(count: number, withoutNik: number, aid: readonly Program[]): Household[] {
+export function createYearFamilies(count: number, withoutNik: number, aid: readonly Program[]): YearFamily[] {
   return Array.from({ length: count }, (_, at) => {
     const shape = at < withoutNik ? 'withoutNik' : (USUAL[at % USUAL.length] ?? 'lone')
     const story = createStory(shape, [{ members: SHAPES[shape], desil: 1, aid }], at)
@@ -51,8 +51,10 @@ export function createHouseholds(count: number, withoutNik: number, aid: readonl
 }
 
 /** Each name ends with its family's surname. */
-export function getHousehold(households: readonly Household[], nama: string): Household {
-  return households.find(({ story }) => nama.endsWith(` ${story.surname}`)) ?? assert.fail(`who is ${nama}?`)
+export function getYearFamily(yearFamilies: readonly YearFamily[], nama: string): YearFamily {
+  return (
+    yearFamilies.find(({ story }) => nama.endsWith(` ${story.surname}`)) ?? assert.fail(`who is ${nama}?`)
+  )
 }
 
 export function startOfPeriod(program: Program, periode: string): string {
@@ -64,7 +66,7 @@ export function keyOfPeriod(program: Program, periode: string): string {
 }
 
 /** A month of food aid or a quarter of PKH, for those who live on the day of its first list. */
-export function priceHousehold({ story }: Household, program: Program, periode: string): number {
+export function priceYearFamily({ story }: YearFamily, program: Program, periode: string): number {
   const members = livingIn(story)
   if (members.length === 0) return 0
   return program === 'BPNT' ? SEMBAKO : priceOf(periode, members) / 4
