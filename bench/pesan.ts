@@ -21,6 +21,8 @@ const ON_MENU = [
   'health',
   'card',
   'data',
+  'decile',
+  'stall',
   'info',
   'school',
   'housing',

@@ -71,7 +71,9 @@ test('every first reply names what was understood and how to change it, in one S
   const sentences =
     `mau daftar pkh | apa sy terdaftar | lupa pin | usulan sy sampai mana | pkh blm cair | bpjs sy mati |
     bantuan dipotong rt | tetangga kaya kok dpt pkh | usulan sy ditolak | nama sy salah | kartu kks hilang |
-    mau mundur dari pkh | USUL | CEK | STATUS`.split(/\s*\|\s*/)
+    mau mundur dari pkh | desil sy salah | dipaksa belanja di warung agen | USUL | CEK | STATUS`.split(
+      /\s*\|\s*/,
+    )
   for (const language of ['INDONESIA', 'ENGLISH', 'JAWA', 'SUNDA']) {
     const replies = sentences.map((text) => {
       const step = talk(language, text)

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { countSeptets, SMS_SEPTETS } from './gateway/gsm7.ts'
@@ -134,4 +135,58 @@ test('a plea to turn insurance on is urgent only while somebody is being treated
   assert.deepEqual(replyTo('aktifkan kis emak, beliau opname').kinds, ['treatment'])
   for (const text of ['aktifkan kis emak', 'kis sudah diaktifkan, emak bisa opname'])
     assert.equal(replyTo(text).isAlarm, false, text)
+})
+
+test('the menu ends with where to get help now, and its sixth entry leads to a review of the decile', () => {
+  for (const language of ['INDONESIA', 'ENGLISH', 'JAWA', 'SUNDA']) {
+    const [menu = '', sixth = ''] = [[], ['6']].map((choice) => {
+      const step = talk(language, UNCLEAR, ...choice)
+      return 'jawab' in step ? step.jawab : assert.fail(language)
+    })
+    assert.match(menu, /\n6 .*(?:desil|decile).*\n7 .*\n8 .*\n9 .*\n.*119\. .*119 ext 8$/)
+    assert.match(sixth, /(?:Desil|decile).*Setara/)
+  }
+})
+
+test('an entry is also chosen by the names for which the menu has no room', () => {
+  for (const [text, answer] of [
+    ['dicoret', jawab.cair],
+    ['kis', jawab.jaminan],
+    ['6 ubah data', jawab.data],
+    ['desil', jawab.data],
+    ['kantor', jawab.kantor],
+  ] as const)
+    assert.partialDeepStrictEqual(talk(UNCLEAR, text), { jawab: answer }, text)
+  assert.equal(talk(UNCLEAR, 'salah sasaran').dialog.contest?.untuk, 'pengaduan')
+})
+
+test('who is forced to shop at one stall can make that a complaint, and her number is hidden', () => {
+  const text = 'The agent forces me to shop at one stall'
+  assert.partialDeepStrictEqual(talk(text), { forOfficer: { topik: 'keAduan' } })
+  assert.partialDeepStrictEqual(talk(text, 'COMPLAIN').dialog.contest, { untuk: 'pengaduan', isi: text })
+})
+
+test('farewell notes, requests for a code, wrong deciles and forced shopping are told from their neighbours', () => {
+  const file = readFileSync(new URL('../../../../data/pesan/mirip.tsv', import.meta.url), 'utf8')
+  const [, ...rows] = file.trimEnd().split('\n')
+  const caught = ['despair', 'scam', 'decile', 'stall']
+  assert.equal(rows.length, 62)
+  for (const [label = '', , text = ''] of rows.map((row) => row.split('\t'))) {
+    const labels = label.split('|')
+    const { kinds } = replyTo(text)
+    const fits = kinds.some((kind) => labels.includes(kind))
+    assert.ok(fits || (kinds.includes('menu') && !caught.includes(label)), `${text}: ${kinds.join()}`)
+  }
+  for (const text of [
+    'maaf setelah saya pergi petugas baru datang',
+    'maaf besok jangan cari saya di rumah, saya di sawah',
+    'I cannot go on the website, sorry',
+    'Sorry, can my son collect the aid when I am gone to Jakarta',
+    'pak petugas saya mau tanya pin itu apa',
+    'apakah harus ambil bansos di agen atau kantor pos',
+    'bantuan belum cair jadi harus beli beras di warung',
+    'desil saya tidak salah kan',
+    'cek desil saya salah atau tidak',
+  ])
+    assert.ok(!replyTo(text).kinds.some((kind) => caught.includes(kind)), text)
 })

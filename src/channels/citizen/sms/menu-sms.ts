@@ -30,9 +30,10 @@ export function askOfficer(dialog: SmsDialog, text: string): SmsAnswer {
   return { ...answer, forOfficer: { kata: hidePin(text), lead: answer.jawab, ...(topik && { topik }) } }
 }
 
+/** It ends with where to get help now, because no rule knows every farewell note. */
 export function formatMenu(bahasa: Bahasa): string {
-  const { judul, pilihan } = wordsIn(bahasa).sms.menu
-  return [judul, ...CHOICES.map((choice, at) => `${at + 1} ${pilihan[choice]}`)].join('\n')
+  const { judul, pilihan, darurat } = wordsIn(bahasa).sms.menu
+  return [judul, ...CHOICES.map((choice, at) => `${at + 1} ${pilihan[choice]}`), darurat].join('\n')
 }
 
 /** The menu's numbers hold until a form has an answer, so that a sender can try another. */

@@ -12,7 +12,7 @@ const ANSWERS: Readonly<Record<string, string>> = {
   health: 'keJaminan',
   complaint: 'keAduan',
   object: 'keSanggah',
-  data: 'keData',
+  data: 'keData keDesil',
   card: 'keKartu',
   leave: 'keMundur',
   help: 'bantuan',
@@ -56,7 +56,7 @@ test('complaints get a fitting reply in one SMS, and only those that state a dan
       `${message}: ${kinds.join()}`,
     )
     assert.equal(isAlarm, kind === 'danger', message)
-    assert.equal(/\b(?:119|112|129|171)\b/.test(jawab), isAlarm, jawab)
+    assert.equal(/\b(?:119|112|129|171)\b/.test(jawab), isAlarm || kinds.includes('menu'), jawab)
     assert.ok(jawab.length <= 160, jawab)
   }
 })

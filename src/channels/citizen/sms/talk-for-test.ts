@@ -47,6 +47,8 @@ export const LABELS: Readonly<Record<string, string>> = {
   keSanggah: 'object',
   keKeberatan: 'appeal',
   keData: 'data',
+  keDesil: 'decile data',
+  keWarung: 'stall complaint',
   keKartu: 'card',
   keMundur: 'leave',
   keTipu: 'scam',

@@ -15,6 +15,15 @@ const THANKS =
   'dapat ?kasih|te?rimakasih|makasih?|mksh|trims|tks|thx|thanks?|nuhun|nuwun|suwun|maturnuwun|ok|oke|siap|sip'
 const WITH_THANKS = `${THANKS}|${ADDRESS}|matur|hatur|banyak|sanget|pisan|you|baik|alhamdulillah|atas|info\\w*|bantuannya|bansos|sudah|cair|dapat
   |semoga|sehat|selalu|berkah|amin|nggih|muhun|sangat|membantu|jawabannya|paham|mengerti|saya`
+const CODE = '(?:pin|otp|kode|code)(?:nya|ku|ne|na|e)?(?! pos| wilayah| desa| baru)'
+const TELL =
+  '(?:di|dipun)?(?:kasi|ngasi|beri(?!ta)|memberi|kirim|ngirim|sebut|nyebut|baca|serah|paring|maring|weneh|pasih|masih(?=keun|an)|bere|give|share|tell|send|read)\\w*'
+const STRANGER = `orang|penele?pon|petugas|patugas|${OFFICIAL}|[tn]ele?po?n|someone|somebody|stranger|man|woman|caller|officer`
+const DECILE = '(?:desil|decile)\\w*'
+const SHOP = '(?:e?war[ou]ng|toko|kios|agen|shop|stall|store)\\w*'
+const BUY = '(?:di|mem)?(?:b[ae]?lanja|blonjo|beli|tumbas|tuku|meser|meuli)\\w*|shop|buy|spend'
+/** A longer story mentions a code, a decile or a shop in passing. */
+const SHORT_STORY = '^(?!(?:\\w+ ){35})'
 
 /** About a website or an account. Words such as "daftar" and "data salah" then mean something else. */
 const TECHNICAL = compilePhrases(
@@ -61,6 +70,14 @@ const RULES = [
     dijaluki|(?:dimintai?n?|ditarik|dipenta|nebus|setor|di?suruh bayar) ~(?:\\d+|uang|duit|biaya)|${OFFICIAL} pilih kasih|potong ~rp
     kartu ~(?:dipegang|ditahan|dibawa|dicekel|dicepeng|diambil) ~${OFFICIAL}|${AID} ~(?:kurang \\d+|cuma dikasih|busuk|bau|apek|berkutu|kutuan)`,
     `${AID}|kartu|cair|${OFFICIAL}`,
+  ),
+  rule(
+    'keTipu',
+    `(?:${TELL} ~${CODE} ~|${CODE} ~${TELL} )~(?:ke|ka|kepada|pada|sama|teng|dhateng|marang|to|with) (?!saya|sini|mana|siapa|nomor (?:ini|saya|baru|hp saya))\\w+
+    (?:${STRANGER}) ~~(?<!saya mau )(?:minta|meminta|menta|njaluk|nanya\\w*|tanya|naros\\w*|asks?|asking|wants) ~${CODE}|${CODE} ~(?:diminta|ditanya)\\w* ~(?:${STRANGER})|otp\\w* ~${TELL}|${TELL} ~otp\\w*`,
+    `boleh\\w*|aman|harus\\w*|apakah|bene?a?r|pareng|kedah|kudu|should|safe|ok|(?:tidak|jangan)(?: (?:${ADDRESS}))*$`,
+    `^(?!.*\\b(?:lupa|hilang|\\w*blokir|tiket|tidak (?:masuk|dapat|${TELL}))\\b)`,
+    SHORT_STORY,
   ),
   rule(
     'keKeberatan',
@@ -234,9 +251,32 @@ const LOOSE_RULES = [
   rule('keData', 'meninggal|pindah|cerai|baru lahir\\w*', `${AID}|dtks|penerima\\w*`),
 ]
 
+/** Kinds of a complaint and of a correction that have their own answer. The scores don't know them. */
+const NARROW_RULES = [
+  rule(
+    'keWarung',
+    `(?<!tidak )(?:(?:di|dipun|me)?(?:p[ae]ks[ao]|m[ae]ks[ao]|wajib|harus)\\w*|kudu|kedah|di?suruh|force[ds]|must|have to) ~(?:${BUY}|(?:meng|ng)?ambil ~(?:bansos|paket))
+    (?:tidak (?:boleh|kenging|pareng|dapat|allowed)|dilarang) ~(?:${BUY}) ~(?:lain|sanes|liya\\w*|sejen|other|another|elsewhere)`,
+    `(?:di|ke|ka|teng|ing|neng|at|from) ~${SHOP}|(?:tempat|${SHOP}) lain`,
+    `${AID}|kartu|e?warong|ewarung|${OFFICIAL}|(?:di|dipun)(?:p[ae]ks[ao]|wajib)\\w*|forced`,
+    // "harus" alone also tells of need
+    '\\w*(?:(?<!ter)p[ae]ks|m[ae]ks|wajib|suruh|force)\\w*|dilarang|satu|saja|aja|wae|mawon|only|one|ditunjuk|tertentu|lain|sanes|liya\\w*|sejen|(?:an)?other',
+    '^(?!.*\\b(?:seragam|buku|obat|pupuk|lpg|elpiji|gas|materai)\\b)',
+    SHORT_STORY,
+  ),
+  rule(
+    'keDesil',
+    `${DECILE} ~(?:(?<!tidak )salah|tidak (?:sesuai|cocok|pas|benar|saluyu|jumbuh)|\\w*tinggi\\w*|luhur|dhuwur|inggil|too high|(?:di)?turun[ik]\\w+|ditinjau)
+    (?:(?:me)?nurun\\w+|turun[ik]\\w+|(?:minta|cara|mau) cair|ubah|perbaiki|sanggah|salah|lower) (?:saya )?${DECILE}
+    ${DECILE} ~(?:[5-9]|10|naik) ~(?:padahal|pdhl)|(?:kenapa|masa|gara 2) ~${DECILE} ~(?:[5-9]|10|naik)`,
+    '^(?!.*\\b(?:tetangga|kelanjutan\\w*|tindak lanjut|usulan|salah satu|berapa|atau tidak)\\b)',
+    SHORT_STORY,
+  ),
+]
+
 /** What a sentence asks for. Each starts a dialogue, or names the text that says where to go. */
 export type Intent =
-  | (typeof RULES | typeof PLAIN_RULES)[number]['intent']
+  | (typeof RULES | typeof PLAIN_RULES | typeof NARROW_RULES)[number]['intent']
   | 'keSitus'
   | 'keSekolah'
   | 'keRumah'
@@ -253,6 +293,11 @@ export function matchIntent(text: string): Intent | null {
   return rules.find(({ patterns }) => patterns.every((one) => one.test(plain)))?.intent ?? null
 }
 
+export function matchNarrowIntent(text: string): Intent | null {
+  const plain = respell(text)
+  return NARROW_RULES.find(({ patterns }) => patterns.every((one) => one.test(plain)))?.intent ?? null
+}
+
 export function listSuggested(text: string): Intent[] {
   const plain = respell(text)
   if (TECHNICAL.test(plain)) return []
@@ -263,6 +308,7 @@ export function listSuggested(text: string): Intent[] {
 
 /** May the text report on others? A doubt is enough to hide its sender's number. */
 export function findReport(text: string): Intent | undefined {
+  if (matchNarrowIntent(text) === 'keWarung') return 'keAduan'
   const read = [matchIntent(text), ...listSuggested(text)]
   return read.find((one) => one === 'keAduan' || one === 'keSanggah')
 }

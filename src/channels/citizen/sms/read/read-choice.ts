@@ -15,6 +15,19 @@ export const CHOICES = [
 ] as const
 export type Choice = (typeof CHOICES)[number]
 
+/** Further names of the entries, for which one SMS has no room. */
+const LONG_LABELS: Readonly<Record<Choice, readonly string[]>> = {
+  cair: ['Belum cair, dicoret', 'Aid late, ended', 'Dèrèng cair, dicorèt', 'Tacan cair, dicorét'],
+  usul: ['Cara daftar, syarat', 'How to apply', 'Ndhaftar, sarat', 'Cara daptar, sarat'],
+  status: ['My case'],
+  aduan: ['Aduan, salah sasaran', 'Complain, unfair aid'],
+  jaminan: ['KIS/BPJS', 'Health insurance'],
+  data: ['Kartu, ubah data', 'Card, wrong data', 'Kertu, gantos data', 'Kartu, gentos data', 'Desil, decile'],
+  kantor: ['Info, kantor', 'Info, office'],
+  petugas: [],
+  sekolah: ['Sekolah, rumah', 'School, home', 'Sekolah, griya', 'Sakola, bumi'],
+}
+
 const NUMBERS = [
   '1 01 l satu pertama kesatu siji setunggal hiji kahiji one first',
   '2 02 dua kedua loro kalih kadua two second',
@@ -44,11 +57,20 @@ export function readChoice(text: string, bahasa: Bahasa): { choice: Choice; rest
   const words = splitWords(plain.replace(/\d+/g, ' $& ')).filter((word) => !FILLER.has(word))
   const [numbered] = words.flatMap((word) => findNumbered(word) ?? [])
   const others = words.filter((word) => !findNumbered(word))
-  const labels = wordsIn(bahasa).sms.menu.pilihan
-  if (numbered && others.every((word) => splitWords(labels[numbered]).includes(word)))
+  const labelsOf = (one: Choice): string[] => [wordsIn(bahasa).sms.menu.pilihan[one], ...LONG_LABELS[one]]
+  if (
+    numbered &&
+    others.every((word) =>
+      labelsOf(numbered)
+        .flatMap((label) => splitWords(label))
+        .includes(word),
+    )
+  )
     return { choice: numbered, rest: '' }
   const named = CHOICES.find((one) =>
-    [labels[one], ...labels[one].split(/[,/]/)].some((part) => splitWords(part).join() === words.join()),
+    labelsOf(one)
+      .flatMap((label) => [label, ...label.split(/[,/]/)])
+      .some((part) => splitWords(part).join() === words.join()),
   )
   if (named) return { choice: named, rest: '' }
   const [, marked, punctuated, rest = ''] = LEADING.exec(plain) ?? []

@@ -1,4 +1,4 @@
-import { findReport, type Intent, matchIntent } from './intent-rules.ts'
+import { findReport, type Intent, matchIntent, matchNarrowIntent } from './intent-rules.ts'
 import { readCues } from './read-cues.ts'
 import { matchSubject, SENTENCE_WORDS, wishesToApply } from './match-subject.ts'
 import { type Chances, loadWeights, type Scored, SCORED, scoreSubjects } from './score-subjects.ts'
@@ -16,10 +16,14 @@ const PAIRS = new Map<Intent, readonly Scored[]>([
   ['keStatusAtauUsul', ['statusCara', 'usul']],
 ])
 const ANSWERS = [...PAIRS, ...SCORED.map((one) => [one, [one]] as const)]
+/** These say what she wants now, whatever decile or shop she names beside it. */
+const BEFORE_NARROW = new Set<Intent | null>(['petugas', 'keTipu', 'keSurat', 'keSanggah', 'keJaminan'])
 
 /** What a first message is surely about. Null where the sender had better choose from the menu. */
 export function readSubject(text: string): Intent | null {
   const matched = matchSubject(text)
+  const narrow = matchNarrowIntent(text)
+  if (narrow && !BEFORE_NARROW.has(matched)) return narrow
   if (matched === null || !isRequest(matched, text))
     return chooseAnswer(scoreSubjects(readCues(text, matched), loadWeights()), matched, text)
   return matched === 'usul' && !wishesToApply(text) ? 'keCairAtauUsul' : matched
