@@ -1,6 +1,5 @@
 import { sql } from 'kysely'
-import { NO_NEEDS } from '../../core/penduduk/akomodasi/akomodasi.ts'
-import { formatInstructions } from '../../core/penduduk/akomodasi/instructions.ts'
+import { formatTicks } from '../../core/penduduk/akomodasi/instructions.ts'
 import type { About, Cell, Link, Section } from '../../core/perkara/look.ts'
 import { isUuidText } from '../../core/perkara/read-input.ts'
 import type { Act } from '../../platform/audit/act.ts'
@@ -65,7 +64,7 @@ export async function lookThread(
   return {
     title: titleOf(open),
     sections: [
-      ...describeNeeds(act, content),
+      ...describeNeeds(content, words),
       describeThread(thread, open.kode_wilayah),
       ...describeAdvice(content, reach),
     ],
@@ -102,8 +101,8 @@ function listActs({ actor }: Act, content: Content, { isSilenced, replyTo }: Rea
   ]
 }
 
-function describeNeeds(act: Act, content: Content): Section[] {
-  const rows = formatInstructions(act, { ...NO_NEEDS, needs: needsOf(content) }).map((text) => [text])
+function describeNeeds(content: Content, words: string): Section[] {
+  const rows = formatTicks(needsOf(content), words).map((text) => [text])
   return rows.length === 0 ? [] : [{ title: say('arahan.judul'), rows }]
 }
 

@@ -17,6 +17,8 @@ import { noteWish } from '../../core/perkara/protection/protection-wish.ts'
 import type { ProtectionWish } from '../../core/form/protection-question.ts'
 import type { Need } from '../../core/form/need-question.ts'
 import { type NewEntry, recordNeeds } from '../../core/penduduk/akomodasi/akomodasi-store.ts'
+import { findDangers } from '../../core/bahaya/find-dangers.ts'
+import { quoteNeedWords } from '../../core/penduduk/akomodasi/own-words.ts'
 import { withholdCase } from '../../core/kabar/withheld.ts'
 
 type Submitted = Parameters<typeof submitUsulan.take>[1][number]
@@ -32,6 +34,8 @@ export interface UsulIndividu
   nomor?: string | null
   /** How the person wants to be met. It seals nobody. */
   needs?: readonly Need[] | undefined
+  /** What the form says in free words, if that is not `pesan`. */
+  cerita?: string
   /** The complete form as it was sent; null when it contains only the facts above. */
   pernyataan: string | null
 }
@@ -134,10 +138,17 @@ function targetOf({ individu_id, kode_kabkota, nomor }: Placed): SmsTarget[] {
 }
 
 /** Anybody can type a NIK, so for a known person the needs stay on the case until a visit confirms them. */
-function needsOf({ needs = [], perkara_id, individu_id, kode_kabkota, isNew }: Placed): NewEntry[] {
-  if (needs.length === 0) return []
+function needsOf(one: Placed): NewEntry[] {
+  const { needs = [], perkara_id, individu_id, kode_kabkota, isNew } = one
+  const story = one.cerita ?? one.pesan ?? ''
+  const words = quoteNeedWords(story, needs)
+  // these could tell the household who has written, or of a danger
+  const note = words && (one.pengusul === 'lain' || findDangers(story).length > 0) ? '' : words
+  if (needs.length === 0 && note === '') return []
   const akomodasi_id = uuidFrom(perkara_id, 'akomodasi')
-  return [{ akomodasi_id, individu_id, kode_kabkota, perkara_id, taraf: isNew ? 'tambah' : 'kasus', needs }]
+  return [
+    { akomodasi_id, individu_id, kode_kabkota, perkara_id, taraf: isNew ? 'tambah' : 'kasus', needs, note },
+  ]
 }
 
 function notesOf(one: Placed): NewCatatan[] {

@@ -43,6 +43,7 @@ export function usulanOf(perkara_id: string, jawaban: Answers, today: string): U
     sumber_usulan: 'warga',
     jalur: isHiding(ways, protectionIn(jawaban)) ? 'khusus' : 'langsung',
     needs: readNeeds([said('akomodasi') ?? '', ...needsOfWays(ways)]),
+    cerita: said('cara', 'cerita') ?? '',
     program,
     pengusul,
     // somebody who proposes a neighbour gets no notices about them

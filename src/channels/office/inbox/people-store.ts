@@ -2,9 +2,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { INSIDE } from '../../../platform/db/protection.ts'
-import { NO_NEEDS } from '../../../core/penduduk/akomodasi/akomodasi.ts'
 import { findNeeds } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
-import { formatInstructions } from '../../../core/penduduk/akomodasi/instructions.ts'
+import { formatTicks } from '../../../core/penduduk/akomodasi/instructions.ts'
 import { SUCCESSION } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 import { findListed } from '../../../core/penduduk/list-individu.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
@@ -81,7 +80,11 @@ export async function findInstructions(
   return rows.map(({ people, cases }) => {
     const met = [...people, ...cases.flatMap((id) => personOf.get(id) ?? [])]
     const needs = [...new Set(met.flatMap((id) => found.of(id, cases).needs))]
-    return formatInstructions(act, { ...NO_NEEDS, needs: needs.filter((need) => need !== 'sendirian') })
+    const notes = met.map((id) => found.of(id, cases).note).join(' ')
+    return formatTicks(
+      needs.filter((need) => need !== 'sendirian'),
+      notes,
+    )
   })
 }
 
