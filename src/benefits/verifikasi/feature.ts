@@ -15,6 +15,7 @@ import { recordBeritaAcara } from './musyawarah/record-berita-acara.ts'
 import { recordMusyawarah } from './musyawarah/record-musyawarah.ts'
 import { arrangeWork, unmetWork } from './pertemuan/meeting-work.ts'
 import { recordPertemuan } from './pertemuan/record-pertemuan.ts'
+import { recordArahan } from './kunjungan/record-arahan.ts'
 import { VISIT_OF } from './kunjungan/visit-people.ts'
 import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
 
@@ -26,6 +27,7 @@ export const feature: Feature<unknown, { office: PageDeps }> = {
     assignVisits,
     recordBeritaAcara,
     recordPertemuan,
+    recordArahan,
   ],
   nouns: { musyawarah: lookMusyawarah, kunjungan: lookKunjungan },
   choices: {

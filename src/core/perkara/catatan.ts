@@ -25,11 +25,14 @@ export const EXCEPTED = 'dikecualikan'
 /** What was asked about secrecy and a chosen name (protection-wish.ts). It is not among the notes either. */
 export const PROTECTION = 'perlindungan'
 
+/** A verifier's words on how to approach a house. Only visitors and those who send them read it. */
+export const APPROACH = 'arahan'
+
 export interface NewCatatan {
   /** Chosen by the caller: a note sent twice with one id is stored once. */
   catatan_id: string
   perkara: Pick<PerkaraRow, 'perkara_id' | 'akar_id' | 'individu_id' | 'kode_kabkota'>
-  jenis: JenisCatatan | typeof EXCEPTED | typeof PROTECTION
+  jenis: JenisCatatan | typeof EXCEPTED | typeof PROTECTION | typeof APPROACH
   isi: string
 }
 
@@ -91,7 +94,7 @@ export async function findCatatan(
 ): Promise<Catatan[]> {
   const { rows } = await sql<Omit<Catatan, 'isi'> & { isi_enc: Buffer }>`
     select catatan_id, jenis, waktu, isi_enc from catatan
-    where perkara_id = ${perkara.perkara_id} and jenis not in (${EXCEPTED}, ${PROTECTION}) order by waktu, catatan_id`.execute(
+    where perkara_id = ${perkara.perkara_id} and jenis not in (${EXCEPTED}, ${PROTECTION}, ${APPROACH}) order by waktu, catatan_id`.execute(
     act.tx,
   )
   if (rows.length === 0) return []
@@ -102,6 +105,22 @@ export async function findCatatan(
   }))
   if (!NEIGHBOURS.includes(act.actor.peran)) return notes
   return notes.map((note) => ({ ...note, isi: dropConfidential(note.isi) })).filter(({ isi }) => isi !== '')
+}
+
+/** The newest note on how to approach. */
+export async function findApproach(
+  act: Act,
+  kind: Pick<Kind, 'subject'>,
+  perkara: Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'kode_kabkota'>,
+): Promise<string | undefined> {
+  const { rows } = await sql<{ catatan_id: string; isi_enc: Buffer }>`
+    select catatan_id, isi_enc from catatan
+    where perkara_id = ${perkara.perkara_id} and kode_kabkota = ${perkara.kode_kabkota} and jenis = ${APPROACH}
+    order by waktu desc, catatan_id desc limit 1`.execute(act.tx)
+  const [row] = rows
+  if (!row) return undefined
+  const key = await getSubjectKey(act, subjectOf(kind, perkara))
+  return act.keystore.decryptField(key, catatanCell(row.catatan_id), row.isi_enc)
 }
 
 /** Why these cases were left out of their family's decision at the step where they still stand, by case. */

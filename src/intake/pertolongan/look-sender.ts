@@ -33,19 +33,30 @@ export async function lookSender(
   const kode = findNewest(content, 'kode_wilayah') ?? members[0]?.kode_desa ?? ''
   const place = [findNewest(content, 'alamat'), ...(await namePlace(act, kode))].filter(Boolean)
   const nama = findNewest(content, 'nama')
+  const tentang = findNewest(content, 'tentang')
+  const about: Cell[][] = [
+    [say('pertolongan.tempat'), place.join(', ') || say('pertolongan.tanpa_tempat')],
+    ...(await linkCase(act, findNewest(content, 'perkara_id'))),
+  ]
   const rows: Cell[][] = [
     [say('kolom.tenggat'), describeDue(request, act.now)],
     [
       say('pertolongan.nomor'),
       reach ? describePhone(findNewest(content, 'telepon'), reach) : say('pertolongan.pelapor'),
     ],
-    ...(nama ? [[say('pertolongan.nama'), nama]] : []),
-    [say('pertolongan.tempat'), place.join(', ') || say('pertolongan.tanpa_tempat')],
-    ...(await linkCase(act, findNewest(content, 'perkara_id'))),
+    ...(nama || tentang ? [[say('pertolongan.nama'), nama ?? say('pertolongan.orang_lain')]] : []),
+    ...(tentang ? [] : about),
   ]
+  const person = tentang
+    ? [{ title: say('pertolongan.dilaporkan'), rows: [[say('pertolongan.nama'), tentang], ...about] }]
+    : []
   const family = { title: say('pertolongan.keluarga'), rows: members.map(describeMember) }
   return {
-    sections: [{ title: say('pertolongan.pengirim'), rows }, ...(members.length > 0 ? [family] : [])],
+    sections: [
+      { title: say('pertolongan.pengirim'), rows },
+      ...person,
+      ...(members.length > 0 ? [family] : []),
+    ],
     values: { kode_desa: kode },
   }
 }

@@ -44,7 +44,10 @@ export interface Pesan {
   isSuspected?: boolean
   /** The village or regency. */
   kode_wilayah?: string | undefined
+  /** The sender's. */
   nama?: string
+  /** Whom a form names, if that is not its sender. */
+  tentang?: string
   alamat?: string
   /** The case that the form became or belongs to. */
   perkara_id?: string

@@ -7,6 +7,7 @@ import { type LookCase, withLead } from '../../core/perkara/look.ts'
 import { lookUsulan, usulan } from '../../intake/usulan/public.ts'
 import {
   lookAbsence,
+  lookApproach,
   lookFamilyRefusal,
   lookTemuan,
   lookVerifikasi,
@@ -28,6 +29,7 @@ export const lookUsulanPage: LookCase = async (act, perkara, wilayah) => {
   })
   const [person, ...said] = look.sections
   const holds = [
+    ...(await lookApproach(act, perkara)),
     ...(await lookAbsence(act, perkara.individu_id)),
     ...(await lookFamilyRefusal(act, perkara)),
     ...(await lookHeldFile(act, perkara)),

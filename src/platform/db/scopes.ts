@@ -32,6 +32,8 @@ export const SCOPE = {
   }),
   /** A review of one member holds for the household. Only its effect on that household may reach the answer. */
   reviews: { 'app.peran': 'sistem', 'app.desa': '', 'app.pendamping': '' },
+  /** A visitor learns that there is an alarm about somebody whom she visits. None of its words may reach the answer. */
+  alarms: { 'app.peran': 'verifikator', 'app.desa': '' },
   /** A programme's account holds every place. Each line says who may be shown it. */
   reconciliation: ALL_CASES,
   /** Everybody in a file gets an audit entry, whatever the role. Nothing that is read for it reaches the answer. */

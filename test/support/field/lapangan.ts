@@ -191,6 +191,9 @@ export const LAPANGAN_INPUTS: Readonly<Record<string, Prepare>> = {
     const perkara_id = await createSigner(regency, `Belum terpenuhi ${periode}`, 'terverifikasi_lapangan')
     return { perkara_id, tanggal: hari }
   },
+  async recordArahan({ regency, periode }) {
+    return { perkara_id: await createSigner(regency, `Didekati ${periode}`, 'diajukan') }
+  },
   async settleTindakLanjut({ regency, periode, hari }) {
     const { individu_id, keluarga_id } = await createCitizen(regency, `Ditemukan ${periode}`)
     const arrival = { kiriman_id: randomUUID(), bytes: Buffer.from('{'), ponsel: null, dari_berkas: false }

@@ -49,7 +49,7 @@ export class DraftWatch {
     const writer = readWriter(answers)
     const passOn: PassOn = async (said) => {
       // a tick alone gives an officer nobody to look for
-      if (![said.kata, writer.telepon, writer.nama, writer.alamat].some(Boolean)) return false
+      if (![said.kata, writer.telepon, writer.nama, writer.tentang, writer.alamat].some(Boolean)) return false
       if (answers[MARK]?.['isPassed'] !== 'true' && !this.#limit.take(networkOf(request.ip))) return false
       const pembaca = this.#spec.kind === 'aduan' ? 'pengawas' : 'dinas'
       const asked = { ...said, ...writer, ...(perkara_id && { perkara_id }), form_id }
@@ -106,17 +106,17 @@ function readStories(questions: readonly Question[], answers: Answers): string {
   return [...new Set(texts)].join('\n')
 }
 
-/** Who wrote a form and where, as a request for help names it. */
+/** Who wrote a form, about whom and where, as a request for help names it. */
 export function readWriter(answers: Answers) {
   const find = (name: string) => Object.values(answers).find((given) => given[name])?.[name] ?? ''
-  const nama = [find('nama_pilihan') || find('nama_lengkap'), find('nama_pelapor')]
-    .filter(Boolean)
-    .join(' / ')
+  const named = find('nama_pilihan') || find('nama_lengkap')
+  const isOwn = find('untuk') === 'diri'
   const kode_desa = answers['tempat']?.['kode_desa'] ?? ''
   return {
     telepon: readPhoneNumber(find('telepon')),
     kode_wilayah: /^\d{10}$/.test(kode_desa) ? kode_desa : undefined,
-    nama,
+    nama: isOwn ? named : find('nama_pelapor'),
+    tentang: isOwn ? '' : named,
     alamat: find('alamat'),
   }
 }

@@ -89,10 +89,11 @@ export function readTicked({ bahaya = [] }: TypedVisit): Danger[] {
 
 /** What a page with mistakes says all the same. The village stands in the address while it is not found. */
 export function answersSoFar(
-  { nama_lengkap, desa, alamat, telepon, cerita }: TypedVisit,
+  { untuk = '', nama_lengkap, desa, alamat, telepon, cerita }: TypedVisit,
   kode_desa = '',
 ): Answers {
   return {
+    untuk: { untuk },
     tempat: { kode_desa, alamat: [alamat, kode_desa === '' ? desa : ''].filter(Boolean).join(', ') },
     nama: { nama_lengkap },
     cara: { cerita },

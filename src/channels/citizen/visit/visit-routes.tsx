@@ -85,7 +85,8 @@ function createSender({ form, tempat, sharedCounts }: VisitDeps, notes: VisitNot
     )
     const kode_desa = 'galat' in read ? read.kode_desa : form.spec.desaOf(read.answers)
     const answers = 'galat' in read ? answersSoFar(typed, kode_desa) : read.answers
-    const mark = await danger.watch(request, { form_id: kode, answers, ticked: readTicked(typed) })
+    const watched = { form_id: kode, answers, ticked: readTicked(typed) }
+    const mark = await danger.watch(request, watched)
     const context = pageContext(request)
     const isAway = kode_desa !== undefined && isOutside(context, kode_desa)
     if (typed.tertunda && (isAway || 'galat' in read)) {
@@ -105,6 +106,13 @@ function createSender({ form, tempat, sharedCounts }: VisitDeps, notes: VisitNot
     takeOrRefuse(limit, request.ip)
     if (!typed.tertunda) setFormCookie(request, reply, form.spec.kind, kode, read.answers)
     const receipt = await form.sendWhole(kode, { ...read.answers, ...mark }, context.bahasa)
+    // the alarm went out before its case existed
+    if (receipt)
+      await danger.watch(request, {
+        ...watched,
+        answers: { ...answers, ...mark },
+        perkara_id: receipt.perkara_id,
+      })
     const filed = { form_id: kode, answers: read.answers, bahasa: context.bahasa }
     const refusal = receipt && (await notes.keep(request, { ...filed, perkara_id: receipt.perkara_id }))
     if (refusal) return askAgain({ desa: read.desa, noteFault: refusal })

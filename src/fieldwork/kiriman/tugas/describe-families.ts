@@ -98,7 +98,9 @@ function describeFamily(act: Act, family: Family, known: Known, wilayah: string)
   const proposed = people.filter(({ individu_id }) => cases.some((one) => one.individu_id === individu_id))
   const reached = [...proposed, ...people]
   const place = known.places.get(tugas_id)
-  const called = reached.find((one) => one.telepon)
+  // under an alarm the number may be the reporter's
+  const isAlarmed = cases.some(({ perkara_id }) => known.wishes.alarmed.has(perkara_id))
+  const called = isAlarmed ? undefined : reached.find((one) => one.telepon)
   const named = people.map((one) => ({ individu_id: one.individu_id, nama: shownName(one) }))
   const { arahan, needsOf } = describeNeeds(act, family, known.wishes, named)
   return {

@@ -3,6 +3,7 @@ import { say } from '../../../platform/lib/language.ts'
 import type { Need } from '../../../core/form/need-question.ts'
 import { findNeeds, type NeedsOf } from '../../../core/penduduk/akomodasi/akomodasi-store.ts'
 import { formatInstructions } from '../../../core/penduduk/akomodasi/instructions.ts'
+import { findCaseAlarms } from '../../../intake/pertolongan/find-alarms.ts'
 import { findComing, type Janji, type Stored } from '../../../intake/usulan/public.ts'
 import { formatJanji } from '../../../benefits/verifikasi/public.ts'
 import type { Family } from './find-families.ts'
@@ -11,6 +12,8 @@ import type { Family } from './find-families.ts'
 interface Wishes {
   needs: NeedsOf
   coming: ReadonlyMap<string, Stored<Janji>>
+  /** The cases about whose person there is an alarm. */
+  alarmed: ReadonlySet<string>
 }
 
 export async function readWishes(
@@ -19,21 +22,24 @@ export async function readWishes(
   people: readonly string[],
 ): Promise<Wishes> {
   const ids = families.flatMap(({ cases }) => cases.map(({ perkara_id }) => perkara_id))
-  return { needs: await findNeeds(act, people), coming: await findComing(act, ids) }
+  const alarmed = new Set((await findCaseAlarms(act, ids)).map(({ perkara_id }) => perkara_id))
+  return { needs: await findNeeds(act, people), coming: await findComing(act, ids), alarmed }
 }
 
-/** `arahan`: what the visitor reads first. */
+/** `arahan`: what the visitor reads first. It is carried into the house, so under an alarm it only points to the case. */
 export function describeNeeds(
   act: Act,
   { cases }: Family,
-  { needs, coming }: Wishes,
+  { needs, coming, alarmed }: Wishes,
   people: readonly { individu_id: string; nama: string }[],
 ): { arahan: string[]; needsOf: (individu_id: string) => readonly Need[] } {
   const ids = cases.map(({ perkara_id }) => perkara_id)
   const arranged = ids
     .flatMap((id) => coming.get(id) ?? [])
     .toSorted((a, b) => Number(a.waktu) - Number(b.waktu))
-  const arahan = people.flatMap(({ individu_id, nama }) => {
+  const atRisk = cases.filter(({ perkara_id }) => alarmed.has(perkara_id)).map((one) => one.individu_id)
+  const instructions = people.flatMap(({ individu_id, nama }) => {
+    if (atRisk.includes(individu_id)) return []
     const janji = arranged.findLast((one) => one.individu_id === individu_id)
     const texts = [
       formatInstructions(act, needs.of(individu_id, ids)).join(' '),
@@ -41,5 +47,6 @@ export function describeNeeds(
     ]
     return texts.filter(Boolean).map((text) => (people.length > 1 ? `${nama}: ${text}` : text))
   })
+  const arahan = atRisk.length > 0 ? [say('arahan.buka_kasus'), ...instructions] : instructions
   return { arahan, needsOf: (individu_id) => needs.of(individu_id, ids).needs }
 }

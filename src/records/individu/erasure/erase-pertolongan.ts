@@ -45,7 +45,7 @@ function judgeSender(request: Pertolongan, traces: Traces): 'surely' | 'probably
   if (pesan.some(({ rekaman, perkara_id = '' }) => rekaman && cases.includes(perkara_id))) return 'surely'
   const filings = replies.flatMap(({ filing }) => filing ?? [])
   const names = [
-    ...pesan.map(({ nama }) => nama),
+    ...pesan.flatMap(({ nama, tentang }) => [nama, tentang]),
     ...filings.map(({ input }): unknown => Reflect.get(input, 'nama_lengkap')),
   ].filter(Boolean)
   if (!names.every((nama) => isOwnName(nama, marks))) return 'other'

@@ -1,0 +1,156 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { openCase, Reader, receiptOf } from '../../../test/support/browser.ts'
+import { caseWeb } from '../../../test/support/citizen/case-web.ts'
+import { createSampleApp } from '../../../test/support/citizen/citizen-app.ts'
+import { findRequest } from '../../../test/support/citizen/pertolongan.ts'
+import { createTestDatabase } from '../../../test/support/database.ts'
+import { createFieldClient } from '../../../test/support/field/lapangan.ts'
+import { textOf } from '../../../test/support/pages/visitor.ts'
+import { act, createRegency, DESA, type OfficerName } from '../../../test/support/regency.ts'
+import { findOpeningEntries } from '../../administration/bukaan/openings-store.ts'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+const app = createSampleApp({ setara: regency.setara, cases: caseWeb(regency.setara) })
+after(async () => {
+  await app.close()
+  await testDb.close()
+})
+const { ask, openPhone } = createFieldClient(regency)
+const phone = await openPhone('asep')
+const read = async (who: OfficerName, url: string) => textOf((await ask(who, 'GET', url)).body, ' ')
+const post = async (who: OfficerName, path: string, input: object) =>
+  (await ask(who, 'POST', `/api/v1/${path}`, { peristiwa_id: randomUUID(), ...input })).statusCode
+const OPEN_CASE = 'Buka kasusnya sebelum berangkat.'
+
+/** Sends the short form, and returns its case with the task on the visitor's telephone. */
+async function askForVisit(nama_lengkap: string, typed: Record<string, string>) {
+  const reader = new Reader(app)
+  const kode = /name="kode" value="([^"]+)"/.exec((await reader.get('/kunjungi')).body)?.[1] ?? ''
+  const place = { desa: 'Pondok Rajeg, Cibinong', kode_desa: DESA, alamat: 'RT 02', telepon: '' }
+  const sent = await reader.post('/kunjungi', { untuk: 'diri', nama_lengkap, kode, ...place, ...typed })
+  const { rows } = await testDb.owner.query(
+    `select p.perkara_id, p.individu_id from perkara p join individu i using (individu_id)
+     where i.nama_lengkap = $1 and p.jenis = 'usulan'`,
+    [nama_lengkap],
+  )
+  const { perkara_id, individu_id } = rows[0] ?? assert.fail(textOf(sent.body, ' '))
+  const findTask = async () =>
+    (await phone.download()).tugas.find(({ judul }) => judul === nama_lengkap) ?? assert.fail()
+  return {
+    perkara_id,
+    individu_id,
+    findTask,
+    receipt: receiptOf(sent.body),
+    page: `/petugas/kasus/${perkara_id}`,
+  }
+}
+
+test('the visitor reads his own words about the need, as text, and no instruction against them', async () => {
+  const cerita = 'Utang saya banyak. Saya pakai isyarat raba dan <b>braille</b>.'
+  const him = await askForVisit('Darto Netra', { akomodasi: 'isyarat', cerita })
+  const { tugas_id, pesan, arahan = [] } = await him.findTask()
+  assert.match(
+    arahan[0] ?? '',
+    /^“Saya pakai isyarat raba dan <b>braille<\/b>\.” Ia punya.*Jangan menelepon\.$/,
+  )
+  assert.equal(pesan[0], arahan[0])
+  for (const url of ['/petugas/rute', '/petugas/rute?lembar=ya', `/petugas/rute/${tugas_id}`, him.page]) {
+    const { body } = await ask('asep', 'GET', url)
+    assert.match(body, /“Saya pakai isyarat raba dan &lt;b/, url)
+    assert.doesNotMatch(body, url === him.page ? /Pakai juru/ : /Pakai juru|Utang/, url)
+  }
+  assert.doesNotMatch(await read('rina', him.page), /isyarat|braille|cara sendiri/i)
+  const shared = { akomodasi: ['isyarat'], catatan_akomodasi: 'Braille.', desa_boleh_tahu: 'ya' }
+  await post('budi', 'individu/recordAkomodasi', { individu_id: him.individu_id, ...shared })
+  const village = await read('rina', him.page)
+  assert.match(village, /Ia punya cara sendiri/)
+  assert.doesNotMatch(village, /Pakai juru|braille/i)
+})
+
+test('words need no tick, keep an instruction that they agree with, and are never a neighbour’s', async () => {
+  const stories: [Record<string, string>, string | undefined][] = [
+    [{ cerita: 'tactile signing, braille' }, '“tactile signing, braille”'],
+    [{ cerita: 'Saya baca di koran.' }, undefined],
+    [
+      { cerita: 'Pakai Bisindo.', akomodasi: 'isyarat' },
+      '“Pakai Bisindo.” Pakai juru bahasa isyarat. Jangan menelepon.',
+    ],
+    [{ cerita: 'Saya Wati, ia pakai braille.', untuk: 'lain' }, undefined],
+  ]
+  for (const [n, [typed, told]] of stories.entries()) {
+    const { findTask } = await askForVisit(`Warga Cerita ${'ABCD'[n]}`, typed)
+    assert.equal((await findTask()).arahan?.[0], told)
+  }
+})
+
+test('an alarm reaches the visitor on the case’s page only, and neither the house nor the village', async () => {
+  const cerita = 'Tetangga saya dipasung di kandang oleh kakaknya.'
+  const typed = { untuk: 'lain', cerita, akomodasi: 'sendirian', telepon: '081234567890' }
+  const her = await askForVisit('Marni Lestari', typed)
+  const { pertolongan_id, content } = (await findRequest(regency, cerita)) ?? assert.fail()
+  assert.equal(content.pesan.length, 1)
+  assert.match(
+    await read('budi', `/petugas/pertolongan/answerPertolongan?pertolongan_id=${pertolongan_id}`),
+    /Pengirim(?:(?!Marni).)*menulis tentang orang lain.*Orang yang dilaporkan.*Marni Lestari.*Buka kasusnya/s,
+  )
+  const task = await her.findTask()
+  assert.deepEqual([task.arahan, task.pesan[0], task.telepon], [[OPEN_CASE], OPEN_CASE, null])
+  assert.match(await read('asep', her.page), /bahaya tentang orang ini yang belum selesai.*belum menulis/s)
+
+  const readOutside = async () => [
+    await read('rina', her.page),
+    (await ask('rina', 'GET', `/api/v1/perkara/${her.perkara_id}`)).body,
+    textOf((await openCase(app, her.receipt)).body, ' ').replace(/Ganti PIN.*?Pilih 6 angka/s, ''),
+    (await testDb.owner.query('select from kabar')).rowCount,
+    await act(regency, 'sistem', (own) => findOpeningEntries(own, [her.individu_id], '3201')).then(
+      (entries) => entries.filter(({ jenis }) => !jenis.startsWith('individu.')),
+    ),
+  ]
+  const before = await readOutside()
+  const approach = { perkara_id: her.perkara_id, arahan_kunjungan: 'Datang pagi bersama bidan.' }
+  assert.match(await read('budi', her.page), /Tulis cara mendatanginya/)
+  assert.match(
+    await read('budi', `/petugas/kunjungan/recordArahan?perkara_id=${her.perkara_id}`),
+    /nomor pelapor/,
+  )
+  assert.equal(await post('rina', 'kunjungan/recordArahan', approach), 403)
+  await post('budi', 'kunjungan/recordArahan', approach)
+  assert.match(await read('asep', her.page), /belum selesai.*Datang pagi bersama bidan/s)
+  assert.deepEqual(await readOutside(), before)
+  assert.doesNotMatch(before.join(), /laporan bahaya|dipasung|sebelum berangkat/i)
+  for (const url of ['/petugas/rute', '/petugas/rute?lembar=ya', `/petugas/rute/${task.tugas_id}`]) {
+    const text = await read('asep', url)
+    assert.ok(text.includes(OPEN_CASE), url)
+    assert.doesNotMatch(text, /bidan|dipasung|laporan bahaya|Temui sendirian|34567890/, url)
+  }
+
+  await post('budi', 'pertolongan/answerPertolongan', {
+    pertolongan_id,
+    hasil_pertolongan: 'dirujuk',
+    catatan: 'Wati.',
+  })
+  assert.match(await read('asep', her.page), /sudah mencatat hasilnya.*bersama bidan/s)
+  assert.deepEqual((await her.findTask()).arahan, [OPEN_CASE])
+})
+
+test('a ticked danger counts too, names its own sender, and ends when it was none', async () => {
+  const her = await askForVisit('Sumi Lapar', { bahaya: 'hunger', cerita: 'Rumah cat biru.' })
+  const { pertolongan_id } = (await findRequest(regency, 'cat biru')) ?? assert.fail()
+  const thread = await read('budi', `/petugas/pertolongan/answerPertolongan?pertolongan_id=${pertolongan_id}`)
+  assert.match(thread, /^(?!.*Orang yang dilaporkan).*Pengirim.*Sumi Lapar/s)
+  assert.deepEqual((await her.findTask()).arahan, [OPEN_CASE])
+  const outcome = { pertolongan_id, hasil_pertolongan: 'bukan_bahaya', catatan: 'Salah centang.' }
+  await post('budi', 'pertolongan/answerPertolongan', outcome)
+  assert.equal((await her.findTask()).arahan, undefined)
+})
+
+test('no word of a story about danger comes onto the list, also after its alarm', async () => {
+  const her = await askForVisit('Tini Takut', { cerita: 'Saya dipukuli suami kalau membaca braille.' })
+  const { pertolongan_id } = (await findRequest(regency, 'membaca braille')) ?? assert.fail()
+  const outcome = { pertolongan_id, hasil_pertolongan: 'bukan_bahaya', catatan: 'Sudah lama.' }
+  await post('budi', 'pertolongan/answerPertolongan', outcome)
+  assert.equal((await her.findTask()).arahan, undefined)
+})
