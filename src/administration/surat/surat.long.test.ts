@@ -9,7 +9,7 @@ import { createFamily, type Family, nextVillage } from '../../../test/support/ai
 import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office-client.ts'
 import { readBoldText } from '../../../test/support/files/pdf-text.ts'
 import { act, actor, createRegency, DESA, type OfficerName } from '../../../test/support/regency.ts'
-import { confirm, createRecipient, examine, propose } from '../../../test/support/aid/kelayakan.ts'
+import { answer, confirm, createRecipient, examine, propose } from '../../../test/support/aid/kelayakan.ts'
 import { type KodeKabar, sayKabar } from '../../core/kabar/kabar.ts'
 import { KABAR_RULES } from '../../core/kabar/kabar-rules.ts'
 import { insertKabar } from '../../core/kabar/kabar-store.ts'
@@ -154,7 +154,13 @@ test('a refusal that was overturned is not carried, and nobody is asked to answe
   await createRecipient(regency, 'Pak Tetap')
   const examined = await examine(regency, 'Pak Tetap')
   await propose(regency, examined)
+  await answer(regency, examined, 'rina', 'Mobil itu milik majikan.')
   await confirm(regency, examined, 'layak')
+  // he never heard that his aid might end
+  await createRecipient(regency, 'Pak Sunyi')
+  const untold = await examine(regency, 'Pak Sunyi')
+  await propose(regency, untold)
+  await confirm(regency, untold, 'layak')
   assert.deepEqual(
     (await act(regency, 'rina', findSurat)).map(({ kode }) => kode),
     ['kelayakan.tetap'],

@@ -3,6 +3,7 @@ import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { findPembawa } from '../../core/kabar/kabar.ts'
+import { dropUnaware } from '../../core/kabar/drop-unaware.ts'
 import { insertKabar } from '../../core/kabar/kabar-store.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { Catatan } from '../../core/perkara/fields.ts'
@@ -144,7 +145,7 @@ export async function tellEnd(act: Act, cases: readonly Ended[]): Promise<void> 
       ? [{ ...perkara, individu_id, kode: 'kelayakan.tetap' as const, pembawa: findPembawa(perkara) }]
       : []
   })
-  await insertKabar(act, told)
+  await insertKabar(act, await dropUnaware(act, told))
 }
 
 /** The case has ended, so another one about the same person and programme may begin. */

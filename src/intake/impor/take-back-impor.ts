@@ -17,7 +17,7 @@ import { findHeldFiles, findHeldReadings, findOnlyNamed, isReplaced } from './st
 
 /**
  * The operator withdraws a whole import, because it was the wrong file or a damaged one. All proposals that it
- * created are withdrawn, and each person gets a notice. Older cases that the import only updated stay, with their
+ * created are withdrawn, and who knew of hers gets a notice. Older cases that the import only updated stay, with their
  * earlier data. When one of
  * its proposals has already moved on, the others must be withdrawn one by one. A replaced reading loses only the proposals that no other
  * file names, however far they are. Problems: impor.tidak_ada,
