@@ -13,7 +13,7 @@ import {
 import type { Bahasa } from '../../platform/lib/words/words.ts'
 import { usulan } from '../../intake/usulan/public.ts'
 import type { Letter } from './arrange-letters.ts'
-import { readChanges } from './letter-changes.ts'
+import { readChanges, type StatedChange } from './letter-changes.ts'
 import type { PayDay } from '../../benefits/pembayaran/public.ts'
 import { readNewDays } from './letter-days.ts'
 import { readDeaths } from './letter-deaths.ts'
@@ -32,7 +32,7 @@ export interface Details {
   pins: ReadonlyMap<string, string | null>
   /** By notice. */
   outcomes: ReadonlyMap<string, Outcome>
-  changes: ReadonlyMap<string, readonly string[]>
+  changes: ReadonlyMap<string, readonly StatedChange[]>
   deaths: ReadonlyMap<string, string>
   newDays: ReadonlyMap<string, readonly PayDay[]>
   /** By letter. */

@@ -4,6 +4,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { CLOSED_CHANGE, type StoredChange } from './changes.ts'
 import { insertKabar } from './kabar-store.ts'
 import type { IndividuFakta } from '../penduduk/individu.ts'
+import { NO_SCHOOL } from '../penduduk/sekolah.ts'
 import { dateOf, periodeOf, startOfDate } from '../periode/wib.ts'
 import { hasWaitingChangeSql } from './find-told.ts'
 
@@ -50,9 +51,22 @@ const CHANGE_OF: Readonly<Record<keyof IndividuFakta, StoredChange>> = {
   hamil_sampai: CLOSED_CHANGE,
 }
 
-/** The facts in which two versions of a person differ. */
+/** How each fact says "none". The codes are those of no school, no work and never married. */
+const NONE: Readonly<Partial<Record<keyof IndividuFakta, unknown>>> = {
+  disabilitas: [],
+  disabilitas_berat: false,
+  sakit_menahun: false,
+  mulai_sekolah: NO_SCHOOL.mulai_sekolah,
+  pendidikan: 1,
+  pekerjaan: 1,
+  status_kawin: 1,
+}
+
+/** The facts in which two versions of a person differ. Between unknown and none there is nothing to tell her. */
 export function listChanges(before?: Partial<IndividuFakta>, after?: Partial<IndividuFakta>): StoredChange[] {
   const facts = Object.keys(CHANGE_OF) as (keyof IndividuFakta)[]
-  const changed = facts.filter((one) => !isDeepStrictEqual(before?.[one] ?? null, after?.[one] ?? null))
+  const changed = facts.filter(
+    (one) => !isDeepStrictEqual(before?.[one] ?? NONE[one] ?? null, after?.[one] ?? NONE[one] ?? null),
+  )
   return [...new Set(changed.map((one) => CHANGE_OF[one]))]
 }

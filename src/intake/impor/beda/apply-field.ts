@@ -8,6 +8,7 @@ import type { Field } from '../compare/field-states.ts'
 import { findRoutine } from '../compare/find-routine.ts'
 import { findDwellings, isOfDwelling } from '../register/dwelling.ts'
 import { findHiding } from '../store/find-hiding.ts'
+import type { StoredChange } from '../../../core/kabar/changes.ts'
 import { listChanges, tellChange } from '../../../core/kabar/tell-change.ts'
 
 /** A file brings these up to date for thousands. Where aid depends on one, it is not routine and gets its letter. */
@@ -78,11 +79,14 @@ async function changePeople(
         bukti,
       })),
     )
+    const listOwn = ({ semula, menjadi }: StoredBeda): StoredChange[] =>
+      listChanges({ [field]: semula[field] }, { [field]: menjadi[field] })
+    const told = own.filter((row) => listOwn(row).length > 0)
     await tellChange(
       act,
       kode_kabkota,
-      own.map((row) => row.individu_id),
-      listChanges({}, { [field]: own[0]?.menjadi[field] }),
+      told.map((row) => row.individu_id),
+      told.slice(0, 1).flatMap(listOwn),
       { isNews: NEWS_FIELDS.includes(field) },
     )
   }

@@ -105,7 +105,32 @@ export async function recordPeristiwa(
   await insertPeristiwa(act, first, said, { sebelum, sesudah })
   const keluarga_id = after.get(first.individu_id)?.keluarga_id
   if (keluarga_id) await checkHomes(act, [{ keluarga_id, kode_kabkota }])
-  await notifyPeristiwa(act, people, said, { before, after })
+  if (await isWorthTelling(act, first, said, { sebelum, sesudah }))
+    await notifyPeristiwa(act, people, said, { before, after })
+}
+
+/** These are about nothing but facts. */
+const OF_FACTS: readonly JenisPeristiwa[] = ['perbaikan', 'sekolah', 'disabilitas']
+
+/** An answer that only confirms the record, or says "none" where nothing was known, is no news. Nor is its undoing. */
+async function isWorthTelling(
+  act: Act,
+  person: Person,
+  said: NewPeristiwa,
+  standings: Pick<SealedPart, 'sebelum' | 'sesudah'>,
+): Promise<boolean> {
+  const events = said.membatalkan_id ? await findPeristiwa(act, person) : []
+  const { jenis, kartu } = events.find((one) => one.peristiwa_penting_id === said.membatalkan_id) ?? said
+  if (!OF_FACTS.includes(jenis) || kartu !== undefined) return true
+  const ids = standings.sesudah.map(({ individu_id }) => individu_id)
+  const versions = await findVersionsBulk(act, ids)
+  return ids.some((id) => {
+    const places = [standings.sebelum, standings.sesudah].map((at) =>
+      at.find((one) => one.individu_id === id),
+    )
+    const [was, is] = places.map((place) => versions.get(id)?.find(({ versi }) => versi === place?.versi))
+    return !was || !is || !isSamePlace(places[0], places[1]) || listChanges(was, is).length > 0
+  })
 }
 
 async function notifyPeristiwa(
