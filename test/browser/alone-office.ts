@@ -174,7 +174,7 @@ export async function printDecisions(site: Site, nama = 'Budi'): Promise<string[
 /** The ticket and PIN that stand in a letter to this person. */
 export function findTicket(letters: readonly string[], nama: string): Ticket {
   // in a letter of their own, or behind their name in the family's
-  const before = `(?:Kabar untuk ${nama} (?:(?!Kabar).)*|${nama}[^\\d:]* )`
+  const before = `(?:(?:Kabar untuk|, tentang) ${nama} (?:(?!Kabar).)*|${nama}[^\\d:]* )`
   const printed = new RegExp(`${before}(3201 \\w{4} \\w{4}) (\\d{6})`)
   const [, tiket = '', pin = ''] = printed.exec(letters.join('\n')) ?? assert.fail(letters.join('\n'))
   return { tiket, pin }

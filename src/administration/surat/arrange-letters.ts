@@ -1,6 +1,8 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { comparePlaces, type Place, readPlace } from '../../core/penduduk/cells/read-place.ts'
+import { shownName } from '../../core/penduduk/individu.ts'
+import { findNoticeGuardians } from './letter-guardians.ts'
 import type { Surat } from './surat.ts'
 
 /** One piece of paper. */
@@ -12,6 +14,8 @@ export interface Letter {
   notices: readonly Surat[]
   /** It is for several people, or about somebody who has died. */
   isForFamily: boolean
+  /** The adult to whom it goes, if it is only about children. */
+  guardian?: { individu_id: string; nama: string }
   /** Null for a letter of a case team, which does not say where the person lives. */
   alamat: string | null
   place: Place
@@ -25,13 +29,29 @@ export async function arrangeLetters(act: Act, notices: readonly Surat[]): Promi
   const groups = [...Map.groupBy(notices.toSorted(compareMembers), (one) => one.surat_id).values()]
   const addressed = [...new Set(notices.flatMap((one) => (one.isOpen ? [one.individu_id] : [])))]
   const facts = addressed.length === 0 ? null : await findFaktaBulk(act, addressed)
+  const guardians = await findNoticeGuardians(act, addressed)
   const letters = groups.flatMap((own): Letter[] => {
     const [first] = own
     if (!first) return []
+    const adult = guardians.get(first.kabar_id)
+    const reader =
+      own.every((one) => guardians.get(one.kabar_id)?.individu_id === adult?.individu_id) && adult
     const alamat =
-      (first.isOpen && own.map((one) => facts?.get(one.individu_id)?.alamat).find(Boolean)) || null
+      (reader && reader.kode_desa === first.kode_desa && reader.alamat) ||
+      (first.isOpen && own.map((one) => facts?.get(one.individu_id)?.alamat).find(Boolean)) ||
+      null
     const isForFamily = own.some((one) => one.isDead || one.individu_id !== first.individu_id)
-    return [{ surat_id: first.surat_id, first, notices: own, isForFamily, alamat, place: readPlace(alamat) }]
+    const letter = {
+      surat_id: first.surat_id,
+      first,
+      notices: own,
+      isForFamily,
+      alamat,
+      place: readPlace(alamat),
+    }
+    return [
+      reader ? { ...letter, guardian: { individu_id: reader.individu_id, nama: shownName(reader) } } : letter,
+    ]
   })
   return letters.toSorted(compareLetters)
 }

@@ -18,8 +18,8 @@ export function writeSheet(
   return {
     desa: wilayah.path(kode_desa).slice(-2).toReversed().join(', '),
     tanggal: formatTanggalOf('id', now),
-    amplop: letters.map(({ first, isForFamily, alamat }) => ({
-      untuk: [isForFamily && 'Keluarga', first.nama_lengkap].filter(Boolean).join(' '),
+    amplop: letters.map(({ first, isForFamily, guardian, alamat }) => ({
+      untuk: [isForFamily && 'Keluarga', guardian?.nama ?? first.nama_lengkap].filter(Boolean).join(' '),
       alamat: alamat?.replaceAll(/\s+/g, ' ') ?? '',
       pribadi: first.isPrivate,
     })),

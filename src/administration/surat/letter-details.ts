@@ -66,7 +66,7 @@ export async function readDetails(act: Act, letters: readonly Letter[]): Promise
     host: act.asal?.origin.replace(/^https?:\/\//, '') ?? null,
     languages: await findBahasaBulk(
       act,
-      notices.map(({ individu_id }) => individu_id),
+      [...notices, ...letters.flatMap((one) => one.guardian ?? [])].map(({ individu_id }) => individu_id),
     ),
     pins: await findPins(
       act,

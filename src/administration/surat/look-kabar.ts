@@ -106,8 +106,8 @@ export function formatCetakan({ dicetak_pada, jumlah }: Cetakan): string {
 }
 
 /** Whom a letter is for. */
-export function formatAddressee({ first, isForFamily }: Letter): string {
-  const nama = formatName(first)
+export function formatAddressee({ first, isForFamily, guardian }: Letter): string {
+  const nama = guardian ? `${guardian.nama} (${formatName(first)})` : formatName(first)
   if (first.isDead) return say('surat_keluarga_mendiang', { nama })
   return isForFamily ? say('surat_keluarga', { nama }) : nama
 }

@@ -65,7 +65,8 @@ export function writeLetter(
   wilayah: WilayahList,
   forms: readonly LetterForm[] = [],
 ): Formed[] {
-  const own = letter.notices.flatMap(({ individu_id }) => details.languages.get(individu_id) ?? [])
+  const readers = [...(letter.guardian ? [letter.guardian] : []), ...letter.notices]
+  const own = readers.flatMap(({ individu_id }) => details.languages.get(individu_id) ?? [])
   const languages = new Set(own.filter((bahasa) => bahasa !== 'id')).values()
   const hasEasy = !letter.isForFamily && forms.some(({ isEasy }) => isEasy)
   return [...languages, 'id' as const].map((bahasa, at) => ({
@@ -97,7 +98,10 @@ function writeIn(bahasa: Bahasa, letter: Letter, details: Details, wilayah: Wila
     : words.tanya[first.isOpen && details.isByOffice ? 'dinas' : carrier]
   return {
     bahasa,
-    judul: fill(isForFamily ? words.judulKeluarga : words.judul, { nama: formatName(bahasa, first) }),
+    judul: fill(isForFamily ? words.judulKeluarga : letter.guardian ? words.judulWali : words.judul, {
+      nama: letter.guardian?.nama ?? formatName(bahasa, first),
+      anak: formatName(bahasa, first),
+    }),
     tempat: [alamat?.replaceAll(/\s+/g, ' '), ...desa].filter(Boolean).join(', '),
     lipat: words.lipat,
     kop: office?.kop ?? [],

@@ -71,7 +71,7 @@ export function createLetterReader(office: Office): (reader: Person) => Promise<
   return async ({ nama, individu_id, family }) => {
     const [kode_kabkota, { periode }] = [regencyOf(family), office]
     const isHers = (sheet: string): boolean =>
-      new RegExp(`^Kabar untuk ${nama} .*: ((Belum m|M)enerima|Ditetapkan)`).test(sheet)
+      new RegExp(`^Kabar untuk (?:[^,]+, tentang )?${nama} .*: ((Belum m|M)enerima|Ditetapkan)`).test(sheet)
     const stack = stacks.get(kode_kabkota + periode) ?? (await printAll(office, kode_kabkota))
     stacks.set(kode_kabkota + periode, stack)
     const own = stack.find(isHers)

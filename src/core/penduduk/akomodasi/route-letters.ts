@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
+import type { Akomodasi } from './akomodasi.ts'
 import type { NeedsOf } from './akomodasi-store.ts'
 import { chooseRoute, type LetterForm, readLetterForm, type Route } from './letter-form.ts'
 
@@ -13,6 +14,11 @@ const OPEN_DAYS = 14
 const OFFICE: readonly string[] = ['verifikator', 'kepala_opd', 'petugas_lapangan']
 /** An older SMS gets no letter because of a new need. */
 const SMS_DAYS = 30
+
+/** The needs that hold for one notice. */
+export interface NoticeNeeds {
+  of(individu_id: string, cases: readonly string[], kabar_id: string): Akomodasi
+}
 
 interface Waiting {
   kabar_id: string
@@ -32,13 +38,13 @@ interface Waiting {
 export async function routeLetters(
   act: Act,
   records: readonly string[],
-  now: NeedsOf,
+  now: NoticeNeeds,
   before?: NeedsOf,
 ): Promise<number> {
   const isByOffice = before !== undefined && OFFICE.includes(act.actor.peran)
   const changed = (await listWaiting(act, records)).flatMap((one) => {
     const cases = one.perkara_id === null ? [] : [one.perkara_id]
-    const needs = now.of(one.individu_id, cases)
+    const needs = now.of(one.individu_id, cases, one.kabar_id)
     const antar = chooseRoute(needs, one.kode)
     const isOld = act.now.getTime() - one.created_at.getTime() >= OPEN_DAYS * DAY_MS
     const isSettled = isOld && one.antar !== null && !isByOffice
