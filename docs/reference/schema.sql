@@ -1257,8 +1257,8 @@ create table catatan (
   kode_kabkota text not null,
   segel smallint default 0 not null,
   primary key (catatan_id, kode_kabkota),
-  check ((jenis = any (array['pernyataan', 'jawaban', 'bukti', 'belum_selesai', 'dikecualikan',
-      'perlindungan']))) not valid,
+  check ((jenis = any (array['pernyataan', 'jawaban', 'bukti', 'belum_selesai', 'dikecualikan', 'perlindungan',
+      'arahan']))) not valid,
   constraint catatan_perkara foreign key (perkara_id, akar_id, kode_kabkota)
       references perkara(perkara_id, akar_id, kode_kabkota)
 );
