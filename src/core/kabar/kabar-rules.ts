@@ -119,7 +119,7 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'anggaran.berubah': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
   'anggaran.berhenti': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
   'anggaran.gugur': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
-  'pembayaran.ralat': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
+  'jumlah.ralat': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
   'pembayaran.dibayar': { kind: 'news', only: 'sms', isPrivate: false, during: null },
   'pembayaran.jadwal': { kind: 'news', only: 'sms', isPrivate: false, during: null },
   'pembayaran.jadwal_ubah': { kind: 'news', only: 'sms', isPrivate: false, during: null },

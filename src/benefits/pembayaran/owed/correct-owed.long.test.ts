@@ -209,13 +209,13 @@ test('officers find the form, the auditor reads their words, and the family a fi
     isi,
   })
   const { rows } = await regency.testDb.owner.query(
-    `select kode as said from kabar where individu_id = $1 and kode = 'pembayaran.ralat'
+    `select kode as said from kabar where individu_id = $1 and kode = 'jumlah.ralat'
      union all select jenis from perkara where individu_id = $1 and jenis not in ('akses', 'usulan') order by 1`,
     [ani.individu_id],
   )
   assert.deepEqual(
     rows.map(({ said }) => said),
-    ['pembayaran.ralat', 'perubahan'],
+    ['jumlah.ralat', 'perubahan'],
   )
 
   await set(cici, '2027-01', 100_000)

@@ -84,7 +84,7 @@ export async function correctOwed(
   if (rise > 0) await oweRise(act, scheme, place, asked.peristiwa_id, rise)
   await recordAudit(act, { jenis: 'pembayaran.correct_hak', kode_kabkota, subject_id: null, isi })
   const payee = place.claims.at(-1)?.place.individu_id ?? individu_id
-  await tellLivingPayees(act, kode_kabkota, [payee], 'pembayaran.ralat')
+  await tellLivingPayees(act, kode_kabkota, [payee], 'jumlah.ralat')
   await refreshTotals(act, scheme, period.months)
 }
 
