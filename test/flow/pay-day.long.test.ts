@@ -141,7 +141,7 @@ for (const isAlone of [false, true])
       await announce('budi', wide)
       await runQueued(regency, JADWAL_JOB)
       await post('budi', 'individu/sealIndividu', { individu_id: sealed.individu_id, diminta_oleh: 'diri' })
-      const first = 'Bantuan dibagikan 6 Februari 2027 di Kantor Pos. Bawa KTP. Gratis.'
+      const first = 'Bantuan dibagikan 6 Februari 2027 di Kantor Pos. Yang mengambil membawa KTP. Gratis.'
       assert.deepEqual(await sendSms(), [`Ani: ${first}`, `Bela: ${first}`])
       await testDb.setJam('2027-02-01T09:00:00+07:00')
       await announce('rina', near)

@@ -22,7 +22,7 @@ const RUNS = [
     months: 1,
     visits: 8,
     // a file of a later day says anew who receives, which is one note for the head of a whole regency
-    most: { deskHours: 6.8, headHours: 1.1, letters: 35, first: 10.1, repeated: 0.03, withRtRw: 0.03 },
+    most: { deskHours: 6.8, headHours: 1.1, letters: 30, first: 10.1, repeated: 0.03, withRtRw: 0.03 },
   },
 ]
 

@@ -90,7 +90,10 @@ for (const [needs, smallest] of [
     const { warga } = await createCase(regency, `Bu Tolak ${needs.length}${smallest}`, 'tidak_layak')
     await need(warga, { needs, isShared: true })
     const { pdf, text } = await printForVillages()
-    assert.match(text, /\(BPNT\): Ditetapkan, menunggu NIK Rp200\.000 .*Bawa KTP atau KK ke kantor desa/)
+    assert.match(
+      text,
+      /\(BPNT\): Ditetapkan, menunggu NIK Rp200\.000 .*Tunjukkan KTP atau KK kepada pengantar/,
+    )
     assert.match(text, /Belum memenuhi syarat Alasannya: .*22 Desember 2026/)
     assert.ok(Math.min(...readSmallestType(pdf)) >= 12)
     // the first page is the delivery sheet

@@ -139,7 +139,7 @@ test('a decision that went by SMS gets its letter too', async () => {
   await act(regency, 'sistem', (a) => saveTarget(a, [phone]))
   await decreeFor(regency, 'budi', [sari], { bulan_pertama: 11, jumlah_tahap: 2, nama_program: 'BLT Lain' })
   assert.doesNotMatch((await print('rina')).join(), /Sari/)
-  assert.match(letterTo(await printAtOffice(), 'Sari'), /BLT Lain Rp300\.000/)
+  assert.match(letterTo(await printAtOffice(), 'Sari'), /BLT Lain: Menerima Rp300\.000/)
 })
 
 function notify(
@@ -219,10 +219,10 @@ test('after an SMS, paper is for a refusal, a new collector and a borrowed telep
   await notify(await createPhoned('Pinjam', '6281200000014'), ['perubahan.kabar'])
   await finishSms()
   const namesOf = (letters: readonly string[]) => letters.map((one) => one.split(' ')[2])
-  assert.deepEqual(namesOf(await printAtOffice()), ['Pinjam', 'Sedih'])
+  assert.deepEqual(namesOf(await printAtOffice()), ['Pinjam', 'Sedih', 'Wakil'])
   await finishSms()
-  assert.deepEqual(namesOf(await print('rina')), ['Wakil'])
-  assert.deepEqual(await countsOf('rina'), [1, 2])
+  assert.deepEqual(await print('rina'), [])
+  assert.deepEqual(await countsOf('rina'), [3])
   await notify(glad, ['pbi.aktif', 'keberatan.dikabulkan'])
   await finishSms()
   const { body } = await ask('rina', 'GET', `/petugas/individu/${glad.individu_id}?keperluan=dilayani`)
@@ -384,9 +384,9 @@ test('a local programme’s letter has the decree’s amount, and a day only onc
   assert.equal(sheets.length, 2)
   assert.match(
     letterTo(sheets, 'Painem 🙏'),
-    /BLT Kita Rp300\.000 untuk November 2026.*tunai\. Batas penyalurannya \d.*sampai Desember 2026.*tidak boleh dipotong/,
+    /BLT Kita: Menerima Rp300\.000 untuk November 2026.*tunai\. Batas penyalurannya \d.*sampai Desember 2026.*tidak boleh dipotong/,
   )
-  assert.match(letterTo(sheets, 'Tono'), /Beras Kusta beras 10 kg untuk November 2026/)
+  assert.match(letterTo(sheets, 'Tono'), /Beras Kusta: Menerima beras 10 kg untuk November 2026/)
   assert.doesNotMatch(letterTo(sheets, 'Tono'), /Rp|Batas penyaluran/)
   const ending = { anggaran_id, peristiwa_id: randomUUID(), tercantum_id: painem.individu_id, mulai_tahap: 2 }
   await sendOffice(regency, 'budi', endPenerima, ending)
@@ -465,7 +465,7 @@ test('a listing shares the envelope of the answer about aid, and goes alone afte
   await answer('BPNT', rows.slice(0, 1))
   const both = await printAtOffice()
   assert.equal(both.length, 1)
-  assert.match(letterTo(both, 'Bu Cepat'), /\(DTSEN\): Terdaftar.*: Menerima/)
+  assert.match(letterTo(both, 'Bu Cepat'), /: Menerima.*\(DTSEN\): Terdaftar/)
   await testDb.setJam('2026-11-23T23:00:00+07:00')
   assert.doesNotMatch((await print('hendra')).join(), /Bu Lama/, 'it is not late')
   await testDb.setJam('2026-11-24T23:00:00+07:00')

@@ -17,6 +17,7 @@ import { readChanges, type StatedChange } from './letter-changes.ts'
 import type { PayDay } from '../../benefits/pembayaran/public.ts'
 import { readNewDays } from './letter-days.ts'
 import { readDeaths } from './letter-deaths.ts'
+import { type LetterHandover, readLetterHandovers } from './letter-handover.ts'
 import { type LetterAid, type LetterLocal, readLetterAid, readLetterLocal } from './read-letter-aid.ts'
 import { type Outcome, readOutcomes } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
@@ -38,6 +39,7 @@ export interface Details {
   /** By letter. */
   aid: Map<string, LetterAid[]>
   local: Map<string, LetterLocal[]>
+  handovers: ReadonlyMap<string, LetterHandover>
   /** By regency. */
   offices: Map<string, { kop: readonly string[]; alamat: string }>
   /** By person. */
@@ -78,6 +80,7 @@ export async function readDetails(act: Act, letters: readonly Letter[]): Promise
     newDays: await readNewDays(act, notices, isByOffice),
     aid: new Map(),
     local: new Map(),
+    handovers: await readLetterHandovers(act, isByOffice ? letters : []),
     offices: new Map(),
   }
   for (const kode of new Set(notices.map(({ kode_kabkota }) => kode_kabkota)))

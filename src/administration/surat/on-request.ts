@@ -18,7 +18,7 @@ const PASSING = [
   ...Object.keys(KABAR_RULES).filter((kode) => /^(kuasa\.|penahanan\.|individu\.kabar_duka)/.test(kode)),
 ]
 
-/** A person's recent notices, to print when she asks. The copy has no ticket or PIN. */
+/** A person's recent notices, to print when she asks, or her family after her death. The copy has no ticket or PIN. */
 export async function findRequested(act: Act, individu_id: string): Promise<Surat[]> {
   const notices = await readNotices(act, await listRecent(act, individu_id), letterIdSql(sql`${individu_id}`))
   return notices.map((one) => ({ ...one, tiket: null, kiriman_id: null }))
@@ -34,12 +34,12 @@ export async function lookRequested(act: Act, individu_id: string): Promise<Sect
 
 async function listRecent({ tx, now, actor }: Act, individu_id: string): Promise<string[]> {
   const mayRead = PRINTERS.includes(actor.peran)
-    ? sql`true`
-    : sql`k.kode <> all (${CLOSED}::text[]) and not ${IS_BY_OFFICE} and not ${IS_PRIVATE}`
+    ? sql`i.status_hidup in ('hidup', 'meninggal')`
+    : sql`i.status_hidup = 'hidup' and k.kode <> all (${CLOSED}::text[]) and not ${IS_BY_OFFICE} and not ${IS_PRIVATE}`
   const { rows } = await sql<{ kabar_id: string }>`
     select k.kabar_id from ${NOTICES}
     where k.individu_id = ${individu_id} and ${inRegency(tx, 'k')} and ${IS_OPEN} and ${mayRead}
-      and i.status_hidup = 'hidup' and i.dihapus_pada is null and k.status <> 'batal' and ${isRecentSql(now)}
+      and i.dihapus_pada is null and k.status <> 'batal' and ${isRecentSql(now)}
       and k.kode <> all (${PASSING}::text[]) and not ${isOvertakenSql('k')}`.execute(tx)
   return rows.map(({ kabar_id }) => kabar_id)
 }

@@ -192,7 +192,7 @@ test('a dead man’s letter goes to his family and asks nothing of him', async (
     'Kabar untuk keluarga Yatmi',
   ])
   const his = letters.flatMap(({ kabar }) => kabar).filter(({ nama }) => nama === 'Mendiang Parman')
-  assert.equal(his.length, 3)
+  assert.equal(his.length, 2)
   assert.doesNotMatch(JSON.stringify(his), /Anda|14 hari|[Jj]awab|dilengkapi/)
 })
 

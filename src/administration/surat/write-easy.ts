@@ -22,6 +22,9 @@ import type { Outcome } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
 import {
   isForecast,
+  isHeadline,
+  isPaidOut,
+  lacksPayDay,
   type Message,
   sayOpenly,
   sayReason,
@@ -71,22 +74,26 @@ export function writeEasy(bahasa: Bahasa, letter: Letter, details: Details): Eas
   const { suratMudah: words } = wordsIn(bahasa)
   const { first, notices, surat_id } = letter
   const aid = listStatedAid(letter, details)
-  const local = (details.local.get(surat_id) ?? []).map((one) => writeLocal(bahasa, one))
-  const gets =
-    aid.some((one) => one.isReceiving && !one.isHeld && one.program.file.bentuk !== 'iuran') ||
-    local.some(({ jumlah }) => jumlah)
+  const local = (details.local.get(surat_id) ?? []).map((one) => writeLocal(bahasa, one, letter, details))
+  const gets = aid.some(isPaidOut) || local.some(({ jumlah }) => jumlah)
   const [until] = [
     ...notices.flatMap(({ kabar_id }) => details.outcomes.get(kabar_id)?.limit?.until ?? []),
     ...aid.flatMap((one) => one.until ?? []),
   ].toSorted()
   const office = !first.isOpen ? 'tim' : details.isByOffice ? 'dinas' : 'desa'
-  const said = notices.map((notice) => writeNotice(bahasa, notice, details))
-  const distinct = new Map(said.map((one) => [JSON.stringify(one), one]))
+  const writeSome = (isFirst: boolean): EasyRow[] => {
+    const some = notices.filter((one) => isHeadline(one, details) === isFirst)
+    const said = some.map((notice) => writeNotice(bahasa, notice, details))
+    return [...new Map(said.map((one) => [JSON.stringify(one), one])).values()].flat()
+  }
   const rows = [
-    ...[...distinct.values()].flat(),
-    ...aid.filter(({ isReceiving }) => isReceiving).flatMap((one) => writeReceived(bahasa, one)),
+    ...writeSome(true),
+    ...aid
+      .filter(({ isReceiving }) => isReceiving)
+      .flatMap((one) => writeReceived(bahasa, one, writeAid(bahasa, one, details, surat_id))),
     ...local.flatMap((one) => [result('letter', one.hasil), ...writeWorth(bahasa, one, 'day')]),
-    ...(gets ? [row('day', words.ambil), row('free', words.utuh)] : []),
+    ...(gets ? [row('day', lacksPayDay(letter, details) && words.ambil), row('free', words.utuh)] : []),
+    ...writeSome(false),
     ...writeMissed(bahasa, aid),
     ...(until ? [row('speak', fill(words.keberatan, { tanggal: formatTanggal(bahasa, until) }))] : []),
     row('ask', words.tanya[office], first.isOpen && formatText(bahasa, 'suratKabar.dariRumah')),
@@ -94,9 +101,10 @@ export function writeEasy(bahasa: Bahasa, letter: Letter, details: Details): Eas
   return rows.filter(({ baris }) => baris.length > 0)
 }
 
-function writeNotice(bahasa: Bahasa, notice: Surat, { outcomes, aid, changes }: Details): EasyRow[] {
+function writeNotice(bahasa: Bahasa, notice: Surat, details: Details): EasyRow[] {
+  const { outcomes, changes } = details
   const { suratMudah: words } = wordsIn(bahasa)
-  const { kode, isOpen, kabar_id, surat_id } = notice
+  const { kode, isOpen, kabar_id } = notice
   const outcome = outcomes.get(kabar_id)
   if (!isOpen && !outcome) return [result('letter', words.netral)]
   const changed = sayChanges(bahasa, notice, changes.get(kabar_id))
@@ -115,7 +123,7 @@ function writeNotice(bahasa: Bahasa, notice: Surat, { outcomes, aid, changes }: 
     return [result(picture, ...news), ...why, ...steps]
   }
   if (!KABAR_RULES[kode].closed) return [row('letter', sayKabar(bahasa, kode))]
-  const { hasil, kata } = writeDecision(bahasa, notice, outcome, aid.get(surat_id) ?? [])
+  const { hasil, kata } = writeDecision(bahasa, notice, details, false)
   const isListed = hasil && outcome?.status === 'ditetapkan' && outcome.programs.join() === DTKS
   return [
     isListed ? result('paper', words.terdaftar) : result('letter', hasil),
@@ -146,8 +154,7 @@ function writeReason(bahasa: Bahasa, alasan: string | null, program?: string, ko
   return [row('why', sebab, reason.kata), row('paper', !isAsked && isWhole(reason.ubah) && reason.ubah)]
 }
 
-function writeReceived(bahasa: Bahasa, aid: LetterAid): EasyRow[] {
-  const message = writeAid(bahasa, aid)
+function writeReceived(bahasa: Bahasa, aid: LetterAid, message: Message): EasyRow[] {
   if (aid.isHeld) return [result('warn', message.hasil), row('speak', message.kata)]
   const program = sayProgram(bahasa, aid.program.program)
   return [

@@ -13,7 +13,10 @@ import { listStatedAid } from './read-letter-aid.ts'
 import type { Surat } from './surat.ts'
 import { type EasyRow, writeEasy } from './write-easy.ts'
 import {
+  isHeadline,
+  isPaidOut,
   joinSentences,
+  lacksPayDay,
   type Message,
   NO_MESSAGE,
   sayOpenly,
@@ -87,7 +90,15 @@ function writeIn(bahasa: Bahasa, letter: Letter, details: Details, wilayah: Wila
   const isStated = first.isOpen || notices.some(({ kabar_id }) => details.outcomes.has(kabar_id))
   const office = isStated ? details.offices.get(first.kode_kabkota) : undefined
   const newest = new Date(Math.max(...notices.map(({ created_at }) => created_at.getTime())))
-  const said = [...writeNotices(bahasa, letter, details), ...writePrograms(bahasa, letter, details)]
+  const writeSome = (some: readonly Surat[]): Written['kabar'] =>
+    writeNotices(bahasa, { ...letter, notices: some }, details)
+  const programs = writePrograms(bahasa, letter, details)
+  const said = [
+    ...writeSome(notices.filter((one) => isHeadline(one, details))),
+    ...programs.filter(({ kata }) => kata),
+    ...writeSome(notices.filter((one) => !isHeadline(one, details))),
+    ...programs.filter(({ kata }) => !kata),
+  ]
   const advice = first.isOpen ? listAdvice(bahasa, letter, details, said) : []
   if (said.some(({ keberatan }) => keberatan)) advice.push(words.keberatan[first.isOpen ? 'cara' : 'caraTim'])
   if (notices.some((one) => sayChanges(bahasa, one, details.changes.get(one.kabar_id))))
@@ -118,7 +129,7 @@ function writeIn(bahasa: Bahasa, letter: Letter, details: Details, wilayah: Wila
 /** The same message for several people is said once, with their names. */
 function writeNotices(bahasa: Bahasa, { notices, isForFamily }: Letter, details: Details): Written['kabar'] {
   const said = notices
-    .map((notice) => ({ notice, message: writeMessage(bahasa, notice, details) }))
+    .map((notice) => ({ notice, message: writeMessage(bahasa, notice, details, isForFamily) }))
     .filter(({ message }) => Object.values(message).some(Boolean))
   return [...Map.groupBy(said, ({ message }) => JSON.stringify(message)).values()].flatMap((same) => {
     const people = new Map(same.map(({ notice }) => [notice.individu_id, formatName(bahasa, notice)]))
@@ -129,12 +140,9 @@ function writeNotices(bahasa: Bahasa, { notices, isForFamily }: Letter, details:
   })
 }
 
-function writeMessage(
-  bahasa: Bahasa,
-  notice: Surat,
-  { outcomes, aid, changes, deaths, newDays, isByOffice }: Details,
-): Message {
-  const { kode, isOpen, isDead, kabar_id, surat_id } = notice
+function writeMessage(bahasa: Bahasa, notice: Surat, details: Details, isForFamily: boolean): Message {
+  const { outcomes, changes, deaths, newDays, isByOffice } = details
+  const { isOpen, isDead, kabar_id } = notice
   const outcome = outcomes.get(kabar_id)
   if (!isOpen && !outcome)
     return { ...NO_MESSAGE, kata: formatText(bahasa, `suratKabar.${isDead ? 'netralKeluarga' : 'netral'}`) }
@@ -145,27 +153,38 @@ function writeMessage(
       hasil: formatText(bahasa, 'suratKabar.duka', { nama }),
       kata: sayOpenly(bahasa, notice),
     }
-  if (isDead)
-    return {
-      ...NO_MESSAGE,
-      hasil: outcome?.programs.map((one) => sayProgram(bahasa, one)).join(', ') || null,
-      kata: nameEnding(
-        formatText(bahasa, `kabarKeluarga.${KABAR_RULES[kode].toFamily ?? 'putusan'}`),
-        writeEnding(bahasa, notice, outcome),
-      ),
-    }
+  if (isDead) return writeToFamily(bahasa, notice, details)
   const day = sayPayDays(bahasa, newDays.get(kabar_id) ?? [])
   if (day) return { ...NO_MESSAGE, hasil: day, kata: sayOpenly(bahasa, notice) }
   const changed = sayChanges(bahasa, notice, changes.get(kabar_id))
   if (changed) return { ...NO_MESSAGE, kata: changed }
   if (!isByOffice && !outcome) return { ...NO_MESSAGE, kata: sayOpenly(bahasa, notice) }
-  return writeDecision(bahasa, notice, outcome, aid.get(surat_id) ?? [])
+  return writeDecision(bahasa, notice, details, isForFamily)
+}
+
+/** A notice whose person has died. Only the social office's print states a closed result. */
+function writeToFamily(bahasa: Bahasa, notice: Surat, details: Details): Message {
+  const { toFamily } = KABAR_RULES[notice.kode]
+  const outcome = details.outcomes.get(notice.kabar_id)
+  if (!toFamily && details.isByOffice) {
+    const { hasil, kata } = writeDecision(bahasa, notice, { ...details, aid: new Map() }, false)
+    const isi = joinSentences(hasil?.replace(/\.?$/, '.'), !notice.kode.startsWith('anggaran.') && kata)
+    if (isi) return { ...NO_MESSAGE, hasil: formatText(bahasa, 'suratKabar.untukMendiang', { isi }) }
+  }
+  return {
+    ...NO_MESSAGE,
+    hasil: outcome?.programs.map((one) => sayProgram(bahasa, one)).join(', ') || null,
+    kata: nameEnding(
+      formatText(bahasa, `kabarKeluarga.${toFamily ?? 'putusan'}`),
+      writeEnding(bahasa, notice, outcome),
+    ),
+  }
 }
 
 function writePrograms(bahasa: Bahasa, letter: Letter, details: Details): Written['kabar'] {
   const { surat_id, isForFamily } = letter
   const programs = listStatedAid(letter, details).map((one) => ({
-    ...writeAid(bahasa, one),
+    ...writeAid(bahasa, one, details, surat_id),
     nama: isForFamily && one.owner ? formatName(bahasa, one.owner) : null,
   }))
   // a reason that holds for several programmes is said once
@@ -176,7 +195,10 @@ function writePrograms(bahasa: Bahasa, letter: Letter, details: Details): Writte
     ...[...alike.values()].flatMap((same) =>
       same.slice(0, 1).map((one) => ({ ...one, hasil: same.map(({ hasil }) => hasil).join('\n') })),
     ),
-    ...(details.local.get(surat_id) ?? []).map((one) => ({ ...writeLocal(bahasa, one), nama: null })),
+    ...(details.local.get(surat_id) ?? []).map((one) => ({
+      ...writeLocal(bahasa, one, letter, details),
+      nama: null,
+    })),
   ]
 }
 
@@ -186,15 +208,14 @@ function listAdvice(bahasa: Bahasa, letter: Letter, details: Details, said: read
   const notices = letter.notices.filter(({ isDead }) => !isDead)
   const { outcomes, isByOffice } = details
   if (!isByOffice) return []
-  const gets = details.aid
-    .get(letter.surat_id)
-    ?.some((one) => one.isReceiving && !one.isHeld && one.program.file.bentuk !== 'iuran')
+  const gets = details.aid.get(letter.surat_id)?.some(isPaidOut) || said.some(({ jumlah }) => jumlah)
   const results = notices.filter(({ kode }) => kode === 'penetapan.hasil')
   const isListed = results.some(({ alasan, kabar_id }) =>
     alasan === null ? outcomes.get(kabar_id)?.programs.includes(DTKS) : alasan === 'dtks.ditetapkan',
   )
   return [
-    gets || said.some(({ jumlah }) => jumlah) ? words.ambil : isListed && words.terdaftar,
+    gets && lacksPayDay(letter, details) && words.ambil,
+    gets ? words.utuh : isListed && words.terdaftar,
     results.length > 0 && letter.isForFamily && words.perorangan,
   ].filter((one) => one !== false)
 }

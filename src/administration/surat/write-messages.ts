@@ -4,11 +4,18 @@ import {
   formatTanggal,
   formatTanggalOf,
 } from '../../platform/lib/words/format.ts'
-import { type Bahasa, fill, findText, formatText, wordsIn } from '../../platform/lib/words/words.ts'
+import {
+  type Bahasa,
+  fill,
+  findText,
+  formatText,
+  type WordKey,
+  wordsIn,
+} from '../../platform/lib/words/words.ts'
 import { CLOSED_CHANGE } from '../../core/kabar/changes.ts'
 import { KABAR_RULES } from '../../core/kabar/kabar-rules.ts'
-import { findAmountText, sayKabar } from '../../core/kabar/kabar.ts'
-import { monthOf } from '../../core/periode/wib.ts'
+import { findAmountText, type KodeKabar, sayKabar } from '../../core/kabar/kabar.ts'
+import { dateOf, monthOf } from '../../core/periode/wib.ts'
 import { pageOf, wordsOfStatus } from '../../core/perkara/citizen/citizen-texts.ts'
 import { ALASAN } from '../../core/aturan/alasan.ts'
 import { REFUSED } from '../../intake/usulan/public.ts'
@@ -18,8 +25,11 @@ import { type Findings, sayCriterion } from '../../benefits/program/public.ts'
 import { PROGRAMS } from '../../core/aturan/load-programs.ts'
 import { sayProgram } from '../../core/aturan/program-name.ts'
 import { KEBERATAN_WORKDAYS } from '../../oversight/keberatan/contest-aid.ts'
+import type { Letter } from './arrange-letters.ts'
+import type { LetterHandover } from './letter-handover.ts'
 import type { LetterAid, LetterLocal } from './read-letter-aid.ts'
 import { ENDINGS, type Outcome } from './read-outcome.ts'
+import type { Details } from './letter-details.ts'
 import type { Surat } from './surat.ts'
 import { formatEnding } from '../../benefits/kelayakan/public.ts'
 import { DTKS } from '../../core/kepesertaan/program-bantuan.ts'
@@ -53,23 +63,53 @@ export function isForecast({ alasan }: Surat): boolean {
   return alasan !== null && alasan.startsWith('nilai.') && alasan !== 'nilai.turun'
 }
 
-/** A notice with its result and reason. `aid`: the programmes that the letter goes on to state. */
+/** In the office's letter a loss, an answer or a death stands before the aid that is granted; a listing and other news after it. */
+export function isHeadline({ kode, alasan, kabar_id }: Surat, { outcomes, isByOffice }: Details): boolean {
+  if (!isByOffice || kode === 'individu.kabar_duka') return true
+  if (kode !== 'penetapan.hasil') return KABAR_RULES[kode].closed !== undefined
+  return alasan === 'nilai.turun' || outcomes.get(kabar_id)?.status.startsWith('tidak_') === true
+}
+
+/** These notices are written for an SMS, and begin with "there is a decision". A letter that states it begins so. */
+const VERDICTS: { readonly [K in KodeKabar]?: WordKey } = {
+  'usulan.tidak_layak': 'suratMudah.isi.belumDiterima',
+  'pbi.ditolak': 'suratMudah.isi.tanpaJaminan',
+  'keberatan.ditolak': 'suratMudah.isi.tetap',
+}
+
+/** A notice with its result and reason. */
 export function writeDecision(
   bahasa: Bahasa,
   notice: Surat,
-  outcome: Outcome | undefined,
-  aid: readonly LetterAid[],
+  details: Details,
+  isForFamily: boolean,
 ): Message {
-  const { kode, alasan } = notice
-  const whole = nameEnding(sayKabar(bahasa, kode, alasan), writeEnding(bahasa, notice, outcome))
+  const { kode, alasan, kabar_id, surat_id } = notice
+  const [outcome, aid] = [details.outcomes.get(kabar_id), details.aid.get(surat_id) ?? []]
+  const verdict = VERDICTS[kode]
+  const whole = nameEnding(
+    sayKabar(bahasa, kode, alasan),
+    verdict ? formatText(bahasa, verdict) : writeEnding(bahasa, notice, outcome),
+  )
+  const handover = details.handovers.get(surat_id)
+  if (kode === 'kuasa.wakil' && handover?.way === 'wakil')
+    return {
+      ...NO_MESSAGE,
+      hasil: sayHandover(bahasa, handover),
+      kata: formatText(bahasa, 'suratKabar.gantiWakil'),
+    }
+  // the programme's own paragraph says it, with the amount
+  if (kode === 'anggaran.masuk' && !notice.isDead && details.local.get(surat_id)?.length) return NO_MESSAGE
   const isSaidBelow = kode === 'penetapan.hasil' && aid.length > 0 && !findAmountText(bahasa, alasan)
   if (kode.startsWith('anggaran.')) {
     const [hasil = null, ...rest] = splitSentences(whole)
     return { ...NO_MESSAGE, hasil, kata: joinSentences(...rest) }
   }
   if (!outcome) {
-    const listing = alasan?.startsWith('dtks.') ? sayReason(bahasa, alasan)?.kata : undefined
-    return { ...NO_MESSAGE, kata: listing ?? (isSaidBelow ? null : whole) }
+    // a programme's reason may be one adult's own matter
+    const isTold = alasan?.startsWith('dtks.') || (kode === 'penetapan.hasil' && !isSaidBelow && !isForFamily)
+    const found = alasan && isTold && !findAmountText(bahasa, alasan) ? sayReason(bahasa, alasan)?.kata : null
+    return { ...NO_MESSAGE, kata: found ?? (isSaidBelow ? null : whole) }
   }
   const { jenis, status, programs, limit } = outcome
   const { kind, during } = KABAR_RULES[kode]
@@ -200,8 +240,8 @@ export function sayReason(
 }
 
 /** Whether the household gets a programme: how much and through whom, or why not. */
-export function writeAid(bahasa: Bahasa, aid: LetterAid): Message {
-  const { kasus, saya, suratKabar } = wordsIn(bahasa)
+export function writeAid(bahasa: Bahasa, aid: LetterAid, details: Details, surat_id: string): Message {
+  const { kasus, suratKabar } = wordsIn(bahasa)
   const { program, isReceiving, alasan, decided, until, notes, isHeld } = aid
   const granted = aid.awaitsNik ? 'tungguNik' : 'terima'
   const hasil = `${sayProgram(bahasa, program.program)}: ${kasus.bantuan[isReceiving ? granted : 'belum']}`
@@ -215,11 +255,11 @@ export function writeAid(bahasa: Bahasa, aid: LetterAid): Message {
       kata: suratKabar.tertahan,
     }
   if (isReceiving) {
-    const worth = writeWorth(bahasa, aid)
+    const worth = writeWorth(bahasa, aid, pickHandover(details, surat_id, aid), dateOf(details.now))
     return {
       ...NO_MESSAGE,
       ...worth,
-      ...(aid.awaitsNik && { kata: joinSentences(saya.tungguNik, worth.kata) }),
+      ...(aid.awaitsNik && { kata: joinSentences(suratKabar.tungguNik, worth.kata) }),
       hasil,
       alasan: joinSentences(source, formatAmountNotes(bahasa, notes)),
     }
@@ -237,9 +277,26 @@ export function writeAid(bahasa: Bahasa, aid: LetterAid): Message {
   }
 }
 
+/** What was arranged for this programme's aid. */
+function pickHandover(
+  { handovers }: Details,
+  surat_id: string,
+  { owner }: LetterAid,
+): LetterHandover | undefined {
+  const handover = handovers.get(surat_id)
+  return handover?.isOwnOnly && owner === null ? undefined : handover
+}
+
+function sayHandover(bahasa: Bahasa, { way, nama }: LetterHandover): string {
+  return formatText(bahasa, `saya.${way}`, { nama })
+}
+
+/** The amount, then how and when it comes. The yearly rate is last. */
 function writeWorth(
   bahasa: Bahasa,
-  { program, jumlah, period, payDays }: LetterAid,
+  { program, jumlah, period, payDays, awaitsNik }: LetterAid,
+  handover: LetterHandover | undefined,
+  today: string,
 ): Pick<Message, 'jumlah' | 'kata'> {
   const { kasus, saya, suratKabar } = wordsIn(bahasa)
   const { bentuk, penyaluran } = program.file
@@ -248,23 +305,28 @@ function writeWorth(
   const rate = jumlah ? fill(kasus.bantuan.per[per], { jumlah: formatRupiah(jumlah) }) : null
   const worth = rate && fill(saya.bentuk.nilai, { jumlah: rate })
   const lewat = penyaluran?.lewat.map((way) => kasus.bantuan.lewat[way]).join(` ${kasus.bantuan.atau} `) ?? ''
+  const [how, days] = [handover && sayHandover(bahasa, handover), sayPayDays(bahasa, payDays)]
   if (bentuk !== 'uang' && bentuk !== 'belanja')
     return {
       jumlah: null,
       kata: joinSentences(
         saya.bentuk.lain,
         worth,
+        how,
         penyaluran && fill(saya.bentuk.lewat, { lewat }),
-        sayPayDays(bahasa, payDays),
+        days,
       ),
     }
   const owed = period?.owed ? sayFor(bahasa, formatRupiah(period.owed), period.months) : null
+  const due = awaitsNik || period?.settled?.isPaid ? undefined : period?.due
   return {
     jumlah: owed ?? rate,
     kata: joinSentences(
-      owed ? worth : !rate && suratKabar.tanpaJumlah,
+      !owed && !rate && suratKabar.tanpaJumlah,
+      how,
       penyaluran && fill(kasus.bantuan.bayar[penyaluran.irama], { lewat }),
-      sayPayDays(bahasa, payDays),
+      days || (due && due >= today && fill(saya.bayar.sampai, { tanggal: formatTanggal(bahasa, due) })),
+      owed && worth,
     ),
   }
 }
@@ -273,8 +335,12 @@ function writeWorth(
 export function writeLocal(
   bahasa: Bahasa,
   { anggaran, rounds, round, due, writtenOff, payDays }: LetterLocal,
+  { surat_id, notices }: Letter,
+  { handovers }: Details,
 ): Message {
-  const { saya, suratKabar } = wordsIn(bahasa)
+  const { kasus, saya, suratKabar } = wordsIn(bahasa)
+  const handover = handovers.get(surat_id)
+  const isGrant = notices.every(({ kode }) => kode === 'anggaran.masuk' || !kode.startsWith('anggaran.'))
   const { nama, barang, lewat, kode_desa, mendadak } = anggaran
   const isOwed = round.months.every((month) => !writtenOff.includes(month))
   // a decree may change the amount from a later round on
@@ -284,13 +350,14 @@ export function writeLocal(
   const nameMonth = (month = ''): { bulan: string } => ({ bulan: formatPeriode(bahasa, month) })
   return {
     ...NO_MESSAGE,
-    hasil: nama,
+    hasil: isGrant && isOwed ? `${nama}: ${kasus.bantuan.terima}` : nama,
     jumlah: isOwed ? sayFor(bahasa, barang ?? formatRupiah(round.jumlah), round.months) : null,
     kata: joinSentences(
-      suratKabar.dari[kode_desa === null ? 'daerah' : 'desa'],
+      isOwed && handover && sayHandover(bahasa, handover),
       isOwed && barang === null && suratKabar.lewat[lewat],
       sayPayDays(bahasa, payDays) ||
         (isOwed && due && fill(suratKabar.tempo, { tanggal: formatTanggal(bahasa, due) })),
+      suratKabar.dari[kode_desa === null ? 'daerah' : 'desa'],
       ...(barang === null ? changes : []).map(({ months, jumlah }) =>
         fill(suratKabar.mulai, { ...nameMonth(months[0]), jumlah: formatRupiah(jumlah) }),
       ),
@@ -308,6 +375,21 @@ function sayFor(bahasa: Bahasa, isi: string, months: readonly string[]): string 
 
 function formatRupiah(jumlah: number): string {
   return `Rp${formatAngka('id', jumlah)}`
+}
+
+/** The letter grants aid without saying on which day or in which way it comes, so she has to ask. */
+export function lacksPayDay(letter: Letter, details: Details): boolean {
+  const { surat_id } = letter
+  const local = details.handovers.has(surat_id) ? [] : (details.local.get(surat_id) ?? [])
+  const aid = (details.aid.get(surat_id) ?? []).filter(
+    (one) => isPaidOut(one) && !one.awaitsNik && !pickHandover(details, surat_id, one),
+  )
+  return [...aid, ...local].some(({ payDays }) => payDays.length === 0)
+}
+
+/** Money or goods are on their way. */
+export function isPaidOut({ isReceiving, isHeld, program }: LetterAid): boolean {
+  return isReceiving && !isHeld && program.file.bentuk !== 'iuran'
 }
 
 export function joinSentences(...sentences: readonly (string | false | null | undefined)[]): string {

@@ -25,9 +25,9 @@ export interface KabarRule {
   during: readonly string[] | null
   /** More statuses, in which it is true only if it has no reason, and so was no refusal. */
   duringUnrefused?: readonly string[]
-  /** A later notice of this code to the same person replaces it, also one about another case. */
-  replacedBy?: KodeKabar
-  /** What the family reads when the person has died. Without it, a task is dropped and a decision has general words. */
+  /** A later notice of one of these codes to the same person replaces it, also one about another case. */
+  replacedBy?: readonly KodeKabar[]
+  /** What the family reads when the person has died. Without it, only a closed decision is still sent. */
   toFamily?: keyof Words['kabarKeluarga']
 }
 
@@ -55,8 +55,8 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'usulan.janji': { kind: 'task', isPrivate: true, during: ['diajukan', 'daftar_akhir', 'perlu_verifikasi_ulang'] },
   'usulan.tidak_disepakati': { kind: 'decision', paper: true, isPrivate: false, closed: 'reason', during: ['tidak_disepakati'] },
   'usulan.tidak_layak': { kind: 'decision', paper: true, isPrivate: false, closed: 'reason', during: ['tidak_layak'] },
-  'usulan.ditarik': { kind: 'decision', isPrivate: false, during: ['ditarik'] },
-  'usulan.meninggal': { kind: 'decision', isPrivate: false, during: ['ditarik'] },
+  'usulan.ditarik': { kind: 'decision', isPrivate: false, during: ['ditarik'], toFamily: 'usulan' },
+  'usulan.meninggal': { kind: 'decision', isPrivate: false, during: ['ditarik'], toFamily: 'usulan' },
   'usulan.duplikat': { kind: 'news', isPrivate: false, during: ['duplikat'] },
   'usulan.disahkan': { kind: 'news', isPrivate: false, during: ['disahkan', ...SENT] },
   'usulan.dikirim': { kind: 'news', isPrivate: false, during: SENT },
@@ -86,8 +86,8 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'keberatan.dikabulkan': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: ['dikabulkan'] },
   'keberatan.ditolak': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: ['ditolak'] },
   'pbi.akan_berakhir': { kind: 'task', only: 'letter', isPrivate: true, closed: 'reason', during: ['penghapusan_diusulkan'], toFamily: 'jaminanAkanBerakhir' },
-  'pbi.aktif': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: ['aktif'], replacedBy: 'pbi.berakhir' },
-  'pbi.berakhir': { kind: 'decision', paper: true, isPrivate: true, closed: 'reason', during: ['nonaktif'], replacedBy: 'pbi.aktif', toFamily: 'jaminanBerakhir' },
+  'pbi.aktif': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: ['aktif'], replacedBy: ['pbi.berakhir'] },
+  'pbi.berakhir': { kind: 'decision', paper: true, isPrivate: true, closed: 'reason', during: ['nonaktif'], replacedBy: ['pbi.aktif'], toFamily: 'jaminanBerakhir' },
   'pbi.ditolak': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: ['ditolak'] },
   'pbi.bergeser': { kind: 'news', isPrivate: true, during: ['diusulkan', 'menunggu_pengesahan'] },
   'kelayakan.diusulkan': { kind: 'task', only: 'letter', isPrivate: false, closed: 'reason', during: ['diusulkan_tidak_layak'], toFamily: 'akanBerakhir' },
@@ -104,10 +104,11 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'kabar.ralat': { kind: 'decision', isPrivate: false, during: null, toFamily: 'ralat' },
   'kabar.ditarik': { kind: 'decision', isPrivate: false, during: null, toFamily: 'ralat' },
   'individu.darurat': { kind: 'decision', isPrivate: true, during: null },
-  'kuasa.wakil': { kind: 'decision', paper: true, isPrivate: true, during: null },
-  'kuasa.diantar': { kind: 'decision', isPrivate: true, during: null },
-  'kuasa.berakhir': { kind: 'decision', isPrivate: true, during: null },
-  'penahanan.anak': { kind: 'task', isPrivate: false, during: null, replacedBy: 'kuasa.wakil' },
+  // its letter names the collector
+  'kuasa.wakil': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null, replacedBy: ['kuasa.wakil', 'kuasa.diantar', 'kuasa.berakhir'] },
+  'kuasa.diantar': { kind: 'decision', isPrivate: true, during: null, replacedBy: ['kuasa.wakil', 'kuasa.diantar', 'kuasa.berakhir'] },
+  'kuasa.berakhir': { kind: 'decision', isPrivate: true, during: null, replacedBy: ['kuasa.wakil', 'kuasa.diantar'] },
+  'penahanan.anak': { kind: 'task', isPrivate: false, during: null, replacedBy: ['kuasa.wakil'] },
   'penahanan.meninggal': { kind: 'decision', isPrivate: false, during: null },
   'aduan.sesuai': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },
   'aduan.dibawa': { kind: 'decision', paper: true, isPrivate: true, closed: 'result', during: null },

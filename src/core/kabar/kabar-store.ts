@@ -7,7 +7,7 @@ import { findNeeds } from '../penduduk/akomodasi/akomodasi-store.ts'
 import { chooseRoute } from '../penduduk/akomodasi/letter-form.ts'
 import type { StoredChange } from './changes.ts'
 import type { KodeKabar, Pembawa } from './kabar.ts'
-import { codesWhere, LETTER_ONLY, NEWS, SMS_ONLY } from './kabar-rules.ts'
+import { LETTER_ONLY, NEWS, SMS_ONLY } from './kabar-rules.ts'
 import { LACKS_REASON } from './paper.ts'
 import { findBorrowers } from './sms-target.ts'
 import { hasNeedsRecordSql } from '../penduduk/akomodasi/find-recorded.ts'
@@ -101,11 +101,9 @@ async function markFollowed<
   )
   return notices.map((one) => ({
     ...one,
-    menyusul: mayFollow(one) && (borrowers.has(one.individu_id) || OPEN_ON_PAPER.includes(one.kode)),
+    menyusul: mayFollow(one) && borrowers.has(one.individu_id),
   }))
 }
-
-const OPEN_ON_PAPER = codesWhere(({ paper, closed }) => paper === true && closed === undefined)
 
 function chooseKanal(
   kode: KodeKabar,

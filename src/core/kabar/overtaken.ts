@@ -4,14 +4,16 @@ import { codesWhere, KABAR_RULES, type KabarRule, NEWS } from './kabar-rules.ts'
 
 const DURING = pairsOf((rule) => rule.during ?? [])
 const DURING_UNREFUSED = pairsOf((rule) => rule.duringUnrefused ?? [])
-const REPLACED_BY = pairsOf((rule) => (rule.replacedBy ? [rule.replacedBy] : []))
+const REPLACED_BY = pairsOf((rule) => rule.replacedBy ?? [])
 const WITH_STATUSES = codesWhere(({ during }) => during !== null)
 const REPLACEABLE = codesWhere(({ replacedBy }) => replacedBy !== undefined)
-const ENDED_BY_DEATH = codesWhere(({ kind, toFamily }) => kind === 'task' && toFamily === undefined)
+const ENDED_BY_DEATH = codesWhere(
+  ({ kind, closed, toFamily }) => !toFamily && (kind === 'task' || (kind === 'decision' && !closed)),
+)
 
 /**
- * Is this notice no longer true? Its case has left the statuses in which it holds, a later notice has replaced it, or it asks
- * something of a person who has died. This is never stored, so it also holds for old notices, and ends when a step is taken
+ * Is this notice no longer true? Its case has left the statuses in which it holds, a later notice has replaced it, or its person
+ * has died and it tells the family nothing. This is never stored, so it also holds for old notices, and ends when a step is taken
  * back. `alias`: a row of `kabar`.
  */
 export function isOvertakenSql(alias: string): RawBuilder<boolean> {

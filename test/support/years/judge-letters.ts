@@ -30,9 +30,9 @@ export function readRupiah(text: string | undefined): number | null {
 export function* judgeLetter(letter: string, expect: Expect): Generator<string> {
   for (const program of PROGRAMS) {
     const { places, mayHide, owed, isHeld } = expect(program)
-    const said = new RegExp(`\\(${program}\\): (?:Menerima|Ditetapkan, menunggu NIK) (.*?)Dibayar`).exec(
-      letter,
-    )?.[1]
+    const said = new RegExp(
+      `\\(${program}\\): (?:Menerima|Ditetapkan, menunggu NIK) (.*?Dibayar.*?)(?:\\): |$)`,
+    ).exec(letter)?.[1]
     if (places.length === 0) continue
     if (isHeld) {
       if (!letter.includes(`(${program}): Ada kendala`))
