@@ -298,7 +298,7 @@ test('December: the ministry’s whole list of PKH has Maryam, and no longer Dar
 test('Yohana is approved without a NIK, and gets one afterwards', async () => {
   const answer = { program_jawaban: 'DTKS', isi_jawaban: 'menerima', tanggal_jawaban: '2026-12-01' }
   await recordAnswer(site, await typeAnswer(site, 'Yohana', answer), 'SIKS-NG, Cek DTKS')
-  await reads(site, yohana, APPROVED, 'Bawa lembar ini ke Dukcapil.')
+  await reads(site, yohana, APPROVED, 'Lembar ini untuk Dukcapil.')
   const issued = { langkah: 'finishRujukan.selesai', nik: NIK.yohana }
   await recordOnCase(site, 'Rujukan NIK', 'Yohana', { ...issued, ...december('470/1/2026') })
   await reads(site, yohana, APPROVED, 'NIK Sudah selesai.')

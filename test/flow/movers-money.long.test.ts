@@ -92,7 +92,7 @@ async function openOffice(t: TestContext, hasMinistry: boolean, stories: readonl
       const rows = card.match(/<tbody>.*?<\/tbody>/gs) ?? []
       return {
         rows: rows.map((row) =>
-          textOf(row.replace(/<button.*<\/button>/s, ''), ' ')
+          textOf(row.replace(/<details.*<\/details>/s, ''), ' ')
             .replaceAll(/\s+/g, ' ')
             .trim(),
         ),

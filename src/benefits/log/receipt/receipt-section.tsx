@@ -12,14 +12,18 @@ export interface ShownReceipt {
 }
 
 /** The promise or the proof: one sentence, a QR code that leads to the page that checks it, and a file to keep. */
-export function LogReceiptSection({ context, receipt, alamat }: ShownReceipt & { context: PageContext }) {
+export function LogReceiptSection({
+  context,
+  receipt,
+  alamat,
+  isFolded = true,
+}: ShownReceipt & { context: PageContext; isFolded?: boolean }) {
   if (!receipt) return null
   const { bukti: kata } = wordsIn(context.bahasa)
   const { opening, promise } = receipt
   const link = `${addressOf(context.bahasa, '/bukti')}#${fragmentOf(receipt)}`
-  return (
-    <section>
-      <h2 class="govuk-heading-m">{kata.judul}</h2>
+  const proof = (
+    <section class={isFolded ? 'tindakan__isi' : undefined}>
       <p class="govuk-body">{promise === null ? kata.tercatat : kata.dijanjikan}</p>
       <Qr text={alamat + link} label={kata.qr} />
       <p class="govuk-body tak-cetak">
@@ -44,6 +48,13 @@ export function LogReceiptSection({ context, receipt, alamat }: ShownReceipt & {
         </p>
       )}
     </section>
+  )
+  if (!isFolded) return proof
+  return (
+    <details class="tindakan ikut-cetak">
+      <summary>{kata.judul}</summary>
+      {proof}
+    </details>
   )
 }
 

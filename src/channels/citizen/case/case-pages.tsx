@@ -37,7 +37,7 @@ import { stepsAhead } from './read/steps-ahead.ts'
 import { Fold } from './sections/fold.tsx'
 import { SummarySection, TurnsSection } from './sections/summary-section.tsx'
 import { SuratSection } from './surat-pages.tsx'
-import { KeyBanner, KeySection, type SecretOutcome } from './sections/key-section.tsx'
+import { KeyBanner, KeySection, OwnKeyForm, type SecretOutcome } from './sections/key-section.tsx'
 import { HandoverSection } from './sections/handover-section.tsx'
 import { NeedsBanner, type NeedsOutcome, NeedsSection } from './needs/needs-section.tsx'
 
@@ -85,20 +85,19 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
   const hasCase = !saya || own.audience.shows.includes('notes') || own.audience.hidesStatus === true
   const state = hasCase && <OwnState context={context} own={own} title={title} />
   const isPast = own.bantuan !== null && (isGranted(own) || isSettled(own))
+  const isAidPage = Boolean(saya) || isPast
+  const heading = saya || (isPast && isGranted(own)) ? words.judul : title
+  const needs = own.needs && <NeedsSection {...shared} own={own.needs} outcome={outcome.needs} />
+  const hasNeeds = Boolean(own.needs?.needs.length)
   return (
-    <Page
-      context={{ ...context, path: '/kasus' }}
-      judul={saya ? words.judul : title}
-      hasError={isWrong(outcome)}
-      isSave
-    >
+    <Page context={{ ...context, path: '/kasus' }} judul={heading} hasError={isWrong(outcome)} isSave>
       <KeyBanner {...forms} outcome={outcome.secret} />
       {form && <FormBanner context={context} form={form} own={own} />}
       {report && <ReportBanner {...shared} outcome={report} />}
       {foto && <FotoBanner context={context} foto={foto} />}
       {penilaian && <PenilaianBanner context={context} own={own} outcome={penilaian} />}
       {outcome.needs && <NeedsBanner context={context} fault={outcome.needs.fault} />}
-      <h1 class="govuk-heading-l">{saya ? words.judul : title}</h1>
+      <h1 class="govuk-heading-l">{heading}</h1>
       {!report?.receipt && <AliveSection {...forms} />}
       {!isPast && state}
       <ReasonSection context={context} own={own}>
@@ -106,25 +105,38 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       </ReasonSection>
       {own.part.isErasure && isWaiting(own) && <ErasureFacts context={context} />}
       {own.related && <RelatedSection context={context} related={own.related} />}
-      {(saya || own.bantuan) && (
-        <SummarySection {...forms} outcome={outcome} hasNext={Boolean(saya) || isPast} />
-      )}
-      {own.needs && <NeedsSection {...shared} own={own.needs} outcome={outcome.needs} />}
-      <AidSection {...forms} outcome={outcome} />
+      {(saya || own.bantuan) && <SummarySection {...forms} outcome={outcome} hasNext={isAidPage} />}
       {saya && <TurnsSection bahasa={bahasa} saya={saya} />}
-      <HandoverSection {...forms} outcome={report} />
       {isPast && state}
       <KeySection {...forms} />
-      {!pageOf(own.jenis).isAboutData && <WayIn context={context} own={own} />}
       {own.usulan && <RujukanSection {...shared} rujukan={own.usulan.rujukan} />}
-      {own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />}
-      <ReportSection {...forms} outcome={report} secret={outcome.secret} />
-      <ActionsSection {...shared} newId={newId} forms={own.forms} outcome={form} ticket={own.ticket} />
-      <Records {...forms} outcome={outcome} alamat={alamat} />
-      <Offices {...shared} own={own} />
+      {hasNeeds && needs}
+      <Fold
+        title={words.lipat.semua}
+        isFolded={isAidPage && (isPast || !hasCase) && !isUnderWay(own)}
+        isOpen={Object.keys(outcome).length > 0}
+      >
+        <section>
+          {!hasNeeds && needs}
+          <AidSection {...forms} outcome={outcome} />
+          <HandoverSection {...forms} outcome={report} />
+          <OwnKeyForm {...forms} />
+          {!pageOf(own.jenis).isAboutData && <WayIn context={context} own={own} />}
+          {own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />}
+          <ReportSection {...forms} outcome={report} secret={outcome.secret} />
+          <ActionsSection {...shared} newId={newId} forms={own.forms} outcome={form} ticket={own.ticket} />
+          <Records {...forms} outcome={outcome} alamat={alamat} />
+          <Offices {...shared} own={own} />
+        </section>
+      </Fold>
       <p class="govuk-body-s">{kata.tutup}</p>
     </Page>
   )
+}
+
+/** Somebody still owes a step, so its forms and its news stay in sight. */
+function isUnderWay(own: OwnCase): boolean {
+  return isWaiting(own) || own.related !== null || (own.pelayanan?.some(isWaiting) ?? false)
 }
 
 /** Leads from an untied ticket to the person's aid. The same ticket would only lead back here, so the link asks for another. */
@@ -196,7 +208,7 @@ function Progress({ context, own, session, outcome: { foto }, alamat }: Required
         />
       )}
       <Fold title={wordsIn(context.bahasa).bukti.judul} isFolded={Boolean(own.logged)}>
-        <LogReceiptSection context={context} receipt={own.logged} alamat={alamat} />
+        <LogReceiptSection context={context} receipt={own.logged} alamat={alamat} isFolded={false} />
         <ProofSection {...shared} own={own} />
       </Fold>
     </>

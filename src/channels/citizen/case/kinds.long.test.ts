@@ -143,7 +143,7 @@ test('who may stay reads that their aid goes on, and no longer why they might ha
   await take(regency, id, 'budi', stopKelayakan, {})
   const { body } = await openCase(app, ticket)
   assert.match(body, /Hak Anda tidak berubah/)
-  assert.match(body, /id="bantuan".*<summary>Pemeriksaan ulang data Anda: Tidak ada yang berubah/s)
+  assert.match(body, /id="(saya|hasil)".*<summary>Pemeriksaan ulang data Anda: Tidak ada yang berubah/s)
   assert.doesNotMatch(body, why)
   assert.doesNotMatch(body, /<h2[^>]*>Mengapa/)
 })

@@ -48,6 +48,7 @@ export interface OwnCase {
   created_at: Date
   /** When the next step is due. Null when nobody has to act, when it is late, or when the holder may not know it. */
   due: Date | null
+  missed?: readonly MissedDate[]
   /** Until when all steps have ended, for a holder who may not know which is the next. */
   end?: Date | null
   isLate: boolean
@@ -125,6 +126,12 @@ export interface OwnCase {
   kantorDesa: Kantor | null
 }
 
+/** A date that a proposal's page gave, and what was still awaited then. */
+export interface MissedDate {
+  due: Date
+  awaited: keyof Words['kasus']['perkara']['semula']
+}
+
 /** A case that is shown on the page of another case. */
 export interface Related
   extends Pick<OwnCase, 'jenis' | 'status' | 'due' | 'isLate' | 'created_at' | 'words' | 'isMinistrys'> {
@@ -194,7 +201,7 @@ export interface Stop {
 export type Party = keyof Words['saya']['pihak']
 
 /** An open case, and who has to act on it. */
-export interface Turn extends Due, Pick<OwnPart, 'title'> {
+export interface Turn extends Due, Pick<OwnPart, 'title'>, Pick<OwnCase, 'missed'> {
   jenis: string
   status: string
   party: Party

@@ -20,6 +20,7 @@ export interface Summary {
   paid: Payment | 'unknown' | null
   next: Next
   isPaidByOfficer: boolean
+  isHelped: boolean
   /** The family has a place, and the list names nobody of the household for it. */
   awaitsPayee: boolean
 }
@@ -30,7 +31,7 @@ export type Next =
   | { about: 'appeal'; until: string }
   | ({ about: 'rank'; party: Party } & Due)
   | { about: 'program'; aid: ShownAid; until: string | null }
-  | { about: 'collect' }
+  | { about: 'collect'; isInPerson: boolean }
   | { about: 'delivery' }
   | { about: 'reason' }
   | { about: 'guardian' }
@@ -65,8 +66,19 @@ export function summarise(own: OwnCase): Summary {
     paid: paid ?? (given.some(({ isCash }) => isCash) ? 'unknown' : null),
     next: chooseNext(own, given, held),
     isPaidByOfficer: own.isPaidByOfficer === true,
+    isHelped: isHelpedAtHome(own),
     awaitsPayee: list.some(awaitsPayee),
   }
+}
+
+/** Only her own key knows that nothing was arranged. Any other gets words that hold for everybody. */
+export function collectsInPerson({ access, handover }: OwnCase): boolean {
+  return access?.reach === 'person' && !access.isCard && !handover
+}
+
+/** This key reads that somebody acts for her, or that she cannot leave the house. */
+export function isHelpedAtHome({ handover, needs }: OwnCase): boolean {
+  return handover !== undefined || (needs?.needs.includes('di_rumah') ?? false)
 }
 
 function awaitsPayee({ alasan }: ShownAid): boolean {
@@ -111,7 +123,8 @@ function chooseNext(own: OwnCase, given: readonly Account[], held: readonly Paym
       )
     }),
     own.handover?.way === 'diminta' && { about: 'delivery' },
-    cash.some(({ aid }) => !aid?.awaitsNik) && !own.handover && { about: 'collect' },
+    cash.some(({ aid }) => !aid?.awaitsNik) &&
+      !own.handover && { about: 'collect', isInPerson: collectsInPerson(own) },
     cash.some(({ aid }) => aid?.awaitsNik) && { about: 'nik' },
   ]
   return ranked.find(Boolean) || { about: 'nothing' }

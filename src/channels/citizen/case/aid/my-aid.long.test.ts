@@ -127,9 +127,9 @@ test('before any month is decided here, a recipient reads her aid, and that no p
   assert.match(await text(sariyem), /Sembako.*Belum ada kabar pembayaran/)
 })
 
-test('below her cards a recipient has one row for each errand', async () => {
+test('below her cards a recipient has one row, which opens a row for each errand', async () => {
   const { body } = await openCase(app, sariyem)
-  const below = /<section id="bantuan".*<\/main>/s.exec(body)?.[0] ?? ''
+  const below = body.split('<details class="tindakan"><summary>Rincian dan urusan lain</summary>')[1] ?? ''
   const rows: string[] = []
   let depth = 0
   for (const [, title] of below.matchAll(/<summary.*?>(.*?)<\/summary>|<\/details>/gs)) {
@@ -138,7 +138,7 @@ test('below her cards a recipient has one row for each errand', async () => {
   }
   assert.match(
     rows.join('|'),
-    /^Semua pembayaran\|Program lain\|Diantar[^|]+\|Ada yang keliru\|Ganti PIN\|Data [^|]+\|[^|]*layanan lain[^|]*$/i,
+    /^Isyarat[^|]+\|Semua pembayaran\|Program lain\|Diantar[^|]+\|Ada yang keliru\|Ganti PIN\|Data [^|]+\|[^|]*layanan lain[^|]*$/i,
   )
 })
 
@@ -398,8 +398,8 @@ test('"I did not get this" reaches a verifier with its programme and period, onc
   await report('BPNT;2026-09;dibayar;2026-09-17;200000;pos', '3201015708610002')
   const { body, reader } = await openCase(app, await ticketOf('Bu Halimah'))
   assert.match(
-    findCard(body, 'BPNT'),
-    /value="pembayaran".*value="Saya tidak menerima Sembako untuk November 2026\."/,
+    body.split('id="bantuan"')[0] ?? '',
+    /<summary>Saya tidak menerimanya<.*Kirim laporan ini.*value="pembayaran".*value="Saya tidak menerima Sembako untuk November 2026\."/,
   )
   const [book = ''] = findBook(body, 'BPNT').split('</form>')
   const fields = [...book.matchAll(/name="([^"]+)" value="([^"]*)"/g)].map(([, name = '', value = '']) => [
@@ -423,7 +423,10 @@ test('after a decided month a card gives no reason, no sum of PKH and no appeal,
   const [made] = await act(regency, 'rina', (a) => issueKartu.take(a, [{ ...ids, ke: 'diserahkan' }]))
   const card = { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' }
   const { body, reader, sesi } = await openCase(app, card)
-  assert.match(summaryOf(body), /PKH Menerima Jumlahnya belum.*Ada pembayaran untuk/)
+  assert.match(
+    summaryOf(body),
+    /PKH Menerima Hitung jumlahnya.*Hak per tiga bulan Ibu hamil \(paling banyak 2 orang\) Rp750\.000.*Anak SD Rp225\.000.*Ada pembayaran untuk/,
+  )
   assert.match(plain(cardOf(body, 'PIP')), /Belum menerima Ini keliru/)
   const keberatan = { sesi, id: randomUUID(), perkara_id: ids.perkara_id, tindakan: 'contestAid', ke: '' }
   const sent = await reader.post('/kasus/tindakan', {
@@ -461,7 +464,7 @@ test('she reads who collects her aid, or that it is brought; no other member, no
   await arrange({ cara_terima: 'diantar' })
   assert.match(await summary(own), /diantar ke rumah/)
   await arrange({ cara_terima: 'diambilkan', wakil_id })
-  assert.match(await summary(own), /Mas Cucu ditunjuk/)
+  assert.match(await summary(own), /^(?!.*(Ambil uangnya|Bawa KTP)).*Mas Cucu ditunjuk/)
   const ids = { perkara_id: randomUUID(), peristiwa_id: randomUUID(), individu_id }
   const [card] = await act(regency, 'rina', (a) => issueKartu.take(a, [{ ...ids, ke: 'diserahkan' }]))
   for (const other of [

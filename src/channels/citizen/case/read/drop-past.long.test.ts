@@ -4,6 +4,7 @@ import { openCase } from '../../../../../test/support/browser.ts'
 import { caseWeb } from '../../../../../test/support/citizen/case-web.ts'
 import { createSampleApp } from '../../../../../test/support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../../../../../test/support/database.ts'
+import { createCase } from '../../../../../test/support/cases.ts'
 import { beginCase } from '../../../../../test/support/acts/first-case.ts'
 import { act, createRegency } from '../../../../../test/support/regency.ts'
 import { wordsOf } from '../../../../../test/support/pages/small-office.ts'
@@ -26,8 +27,8 @@ after(async () => {
   await testDb.close()
 })
 
-/** Every step was taken on this day, so any other day or month before May 2027 was a promise. */
-const TAKEN = /10 November 2026/g
+/** Every step was taken on this day, so any other day or month before May 2027 was a promise, unless it is told as missed. */
+const TAKEN = /10 November 2026|Batas semula: \d+ \w+ \d+/g
 const OVER = /(November|Desember) 2026|(Januari|Februari|Maret|April) 2027/
 
 /** A case in each open status of a kind that the table reaches with all parties present: status → its root. */
@@ -100,3 +101,21 @@ for (const { kind } of KINDS.filter(
     )
     assert.deepEqual(missed, [])
   })
+
+test('a proposal keeps its first date, with what was missing then, while its latest date moves on', async () => {
+  await testDb.setJam('2026-11-10T09:00:00+07:00')
+  const made = await createCase(regency, 'Bu Menanti', 'layak')
+  const read = async (): Promise<string> => wordsOf(await openCase(app, made))
+  const latest = /Batas tanda tangan bupati atau wali kota: (\d+ \w+ \d+)/
+  const before = await read()
+  const first = latest.exec(before)?.[1] ?? assert.fail(before)
+  assert.doesNotMatch(before, /Batas semula/)
+  for (const day of ['2027-01-04', '2027-03-02']) {
+    await testDb.setJam(`${day}T09:00:00+07:00`)
+    const page = await read()
+    assert.match(latest.exec(page)?.[1] ?? '', /2027/)
+    assert.deepEqual(page.match(/Batas semula.*?tercatat/g), [
+      `Batas semula: ${first}. Saat itu tanda tangan bupati atau wali kota belum tercatat`,
+    ])
+  }
+})

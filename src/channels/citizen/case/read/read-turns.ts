@@ -1,6 +1,5 @@
 import type { Act } from '../../../../platform/audit/act.ts'
 import { takesCases } from '../../../../platform/db/installation/layanan.ts'
-import { closeOf, periodeTujuan } from '../../../../core/periode/periode.ts'
 import { dateOf, endOfDate } from '../../../../core/periode/wib.ts'
 import { type Perkara, readPerkara } from '../../../../core/perkara/perkara-store.ts'
 import { readDue } from '../../../../core/perkara/read-due.ts'
@@ -8,7 +7,8 @@ import { readSteps } from '../../../../core/perkara/read-steps.ts'
 import { findKind, type Kind, stepsOn } from '../../../../core/perkara/steps.ts'
 import { findShown } from '../../../../benefits/pengesahan/public.ts'
 import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
-import { BEFORE_LETTER, type Party, type Turn } from '../own-case.ts'
+import type { Party, Turn } from '../own-case.ts'
+import { dueOf, readMissedDates } from './read-missed-dates.ts'
 import { listOwnCases, type Tie, type TiedCase } from '../../../../administration/akses/ticket/tie.ts'
 
 const MOST_TURNS = 8
@@ -53,22 +53,13 @@ async function readTurn(
   const hasDue = audience.hasDue && shown.hasDue && status !== 'diteruskan'
   const due = party === 'anda' && lastDay !== null ? endOfDate(lastDay) : hasDue ? dueOf(act, perkara) : null
   const title = await kind.citizen?.titleOf?.(act, perkara)
-  return { jenis, status, party, ...(title && { title }), ...readDue(act.now, due) }
+  const missed = hasDue ? await readMissedDates(act, perkara, (one) => audience.status(one, kind)) : []
+  return { jenis, status, party, missed, ...(title && { title }), ...readDue(act.now, due) }
 }
 
 function lastDayToAnswer({ rinci }: Perkara): string | null {
   const has = typeof rinci === 'object' && rinci !== null && 'jawab_sampai' in rinci
   return has && typeof rinci.jawab_sampai === 'string' ? rinci.jawab_sampai : null
-}
-
-/**
- * A case that waits for the regent's letter waits at most until the month's `pengesahan` window closes. Who became eligible
- * after that, for example by an appeal, comes into the next month's letter.
- */
-export function dueOf({ now }: Act, { status, periode, tenggat }: Perkara): Date | null {
-  if (!BEFORE_LETTER.includes(status)) return tenggat
-  const next = periodeTujuan('pengesahan', now)
-  return closeOf('pengesahan', status === 'layak' && next > periode ? next : periode)
 }
 
 /** Statuses in which the person may answer before an officer decides. */

@@ -7,12 +7,13 @@ import { type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words
 import { Tag } from '../../../../platform/web/components/tag/tag.tsx'
 import type { Account } from '../aid/account.ts'
 import type { ShownAid, Stop } from '../own-case.ts'
-import type { Next } from '../summary.ts'
+import { isHelpedAtHome, type Next } from '../summary.ts'
 import { sayAlasan, saySyarat } from '../words/reason-words.ts'
 import { sayAdvice, sayAmount, sayName, sayStop, sayStopped, sayWorth } from '../words/summary-words.ts'
 import { isInOrder } from './book-part.tsx'
 import { Fold } from './fold.tsx'
 import { PaymentFacts } from './payment-facts.tsx'
+import { RateTable } from './rate-table.tsx'
 import { type AccountProps, WrongForm } from './wrong-form.tsx'
 
 interface Props extends AccountProps {
@@ -29,16 +30,20 @@ export function AidCard(props: Props): VNode {
   const { bahasa } = props.context
   const { own, account } = props
   const { program, aid, state } = account
+  const { saya } = wordsIn(bahasa)
   const stops = own.saya?.stops.filter((one) => one.program === program) ?? []
   // how periods are counted explains the book
   const notes = aid?.isReceiving ? (aid.notes ?? []).filter(({ kind }) => kind !== 'tahap') : []
   return (
-    <article class="kartu kartu--bantuan" id={`bantuan-${program}`}>
+    <article
+      class={state === 'terima' ? 'kartu kartu--bantuan kartu--ringkas' : 'kartu kartu--bantuan'}
+      id={`bantuan-${program}`}
+    >
       <h2 class="kartu__kepala">
         {sayName(bahasa, account)} <StateTag bahasa={bahasa} account={account} />
       </h2>
       {account.isGiven && <Worth {...props} />}
-      {account.isGiven && aid?.awaitsNik && <p>{wordsIn(bahasa).saya.tungguNik}</p>}
+      {account.isGiven && aid?.awaitsNik && <p>{isHelpedAtHome(own) ? saya.nikDariRumah : saya.tungguNik}</p>}
       {stops.map((stop) => (
         <p>
           {state !== (stop.isHeld ? 'kendala' : 'berhenti') && `${sayStopped(bahasa, stop)} `}
@@ -88,6 +93,8 @@ function Worth({ context: { bahasa }, own, account }: Props): VNode {
       </p>
     )
   }
+  if (aid && aid.program.komponen.length > 0 && own.access?.isCard)
+    return <RateTable bahasa={bahasa} program={aid.program} />
   if (isCash || !aid)
     return (
       <p>

@@ -6,6 +6,7 @@ import {
 import type { PageContext } from '../../../../platform/web/page.tsx'
 import { addressOf, wordsIn } from '../../../../platform/lib/words/words.ts'
 import type { OwnCase } from '../own-case.ts'
+import { AskFirst } from './ask-first.tsx'
 
 interface Props {
   context: PageContext
@@ -34,7 +35,9 @@ export function AliveSection({ context, own, session, newId }: Props) {
         <input type="hidden" name="id" value={newId()} />
         <input type="hidden" name="kolom" value="ditandai" />
         <input type="hidden" name="isi" value={hidup.isi} />
-        <Button>{hidup.tombol}</Button>
+        <AskFirst bahasa={context.bahasa} title={hidup.tombol}>
+          <Button>{wordsIn(context.bahasa).saya.buku.kirim}</Button>
+        </AskFirst>
       </form>
     </NotificationBanner>
   )

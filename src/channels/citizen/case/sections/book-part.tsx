@@ -6,7 +6,8 @@ import { addressOf, type Bahasa, fill, wordsIn } from '../../../../platform/lib/
 import type { Account } from '../aid/account.ts'
 import { sayPaymentStatus } from '../words/payment-words.ts'
 import { formatRupiah, sayAmount, sayName } from '../words/summary-words.ts'
-import { type AccountProps, WrongForm } from './wrong-form.tsx'
+import { AskFirst, ReportButton } from './ask-first.tsx'
+import { type AccountProps, type AidProps, WrongForm } from './wrong-form.tsx'
 
 /** A programme's rate, and what it owes and has paid, by period. */
 export function BookPart(props: AccountProps): VNode {
@@ -75,7 +76,9 @@ function Book(props: AccountProps) {
                 {row.isFormer && `${buku.sebelumPindah} `}
                 {[sayNews(bahasa, account, row), sayArrearState(bahasa, row)].join(' ').trim()}
                 {own.mayReport && !(row.isCorrected && row.isWrittenOff) && (
-                  <MissingButton {...props} row={row} classes="govuk-link" />
+                  <AskFirst bahasa={bahasa} title={buku.lapor}>
+                    <MissingButton {...props} row={row} />
+                  </AskFirst>
                 )}
               </td>
             </tr>
@@ -96,22 +99,21 @@ function Corrections(props: AccountProps): VNode {
   return (
     <MissingForm {...props} kolom="lainnya">
       {corrected.map(({ months }) => (
-        <p class="govuk-body">
-          {fill(buku.ralat, { bulan: formatMonths(bahasa, months) })}{' '}
+        <>
+          <p class="govuk-body">{fill(buku.ralat, { bulan: formatMonths(bahasa, months) })}</p>
           {own.mayReport && (
-            <button
-              class="govuk-button tombol-kedua"
-              name="isi"
-              value={fill(wordsIn('id').saya.buku.laporanRalat, {
-                program,
-                bulan: formatMonths('id', months),
-              })}
-            >
-              {buku.sanggahRalat}
-              <span class="govuk-visually-hidden">: {formatMonths(bahasa, months)}</span>
-            </button>
+            <AskFirst bahasa={bahasa} title={buku.sanggahRalat}>
+              <ReportButton
+                bahasa={bahasa}
+                isi={fill(wordsIn('id').saya.buku.laporanRalat, {
+                  program,
+                  bulan: formatMonths('id', months),
+                })}
+                about={formatMonths(bahasa, months)}
+              />
+            </AskFirst>
           )}
-        </p>
+        </>
       ))}
     </MissingForm>
   )
@@ -170,7 +172,7 @@ function sayArrearState(bahasa: Bahasa, { arrear }: BookRow): string {
   return arrear === 'menunggu' || arrear === 'keluar' ? wordsIn(bahasa).saya.buku.susulan[arrear] : ''
 }
 
-export function MissingForm(props: AccountProps & { children: ComponentChildren; kolom?: 'lainnya' }): VNode {
+function MissingForm(props: AccountProps & { children: ComponentChildren; kolom?: 'lainnya' }): VNode {
   const { context, account } = props
   return (
     <form method="post" action={addressOf(context.bahasa, '/kasus/lapor')}>
@@ -183,18 +185,33 @@ export function MissingForm(props: AccountProps & { children: ComponentChildren;
   )
 }
 
-/** Nobody has to write: the button carries the report, in the officer's language. */
-export function MissingButton(props: AccountProps & { row: BookRow; classes: string }): VNode {
-  const { account, row, classes } = props
+/** "I did not get it" on the first screen, for the last payment of each programme. */
+export function MissingPayments(props: AidProps & { accounts: readonly Account[] }): VNode | null {
   const { bahasa } = props.context
+  const paid = props.accounts.flatMap((account) => {
+    const row = findLastPaid(account)
+    return row ? [{ account, row }] : []
+  })
+  if (!props.own.mayReport || paid.length === 0) return null
+  return (
+    <AskFirst bahasa={bahasa} title={wordsIn(bahasa).saya.buku.lapor}>
+      {paid.map(({ account, row }) => (
+        <MissingForm {...props} account={account}>
+          <MissingButton {...props} account={account} row={row} />
+        </MissingForm>
+      ))}
+    </AskFirst>
+  )
+}
+
+function MissingButton({ context: { bahasa }, account, row }: AccountProps & { row: BookRow }): VNode {
   const about = { program: sayName('id', account), bulan: formatMonths('id', row.months) }
   const { buku } = wordsIn('id').saya
   return (
-    <button class={classes} name="isi" value={fill(row.isFormer ? buku.laporanLama : buku.laporan, about)}>
-      {wordsIn(bahasa).saya.buku.lapor}
-      <span class="govuk-visually-hidden">
-        : {sayName(bahasa, account)}, {formatMonths(bahasa, row.months)}
-      </span>
-    </button>
+    <ReportButton
+      bahasa={bahasa}
+      isi={fill(row.isFormer ? buku.laporanLama : buku.laporan, about)}
+      about={`${sayName(bahasa, account)}, ${formatMonths(bahasa, row.months)}`}
+    />
   )
 }

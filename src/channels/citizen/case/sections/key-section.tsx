@@ -34,55 +34,56 @@ interface Props extends Shared {
   outcome: SecretOutcome | undefined
 }
 
-/** The other cases that this key opens, and the way to a key that the village does not know. */
+/** The other cases that this key opens. */
 export function KeySection(props: Omit<Props, 'outcome'>): VNode | null {
-  const { context, session, own, newId } = props
+  const { context, own } = props
   const { kunci } = wordsIn(context.bahasa).jalan
-  if (own.isUnderKey) return null
-  const { keyed = [], access } = own
+  const { keyed = [] } = own
+  if (own.isUnderKey || keyed.length === 0) return null
   return (
-    <>
-      {keyed.length > 0 && (
-        <section id="kunci" class="kartu">
-          <h2 class="govuk-heading-m">{kunci.judul}</h2>
-          <KeyForm {...props}>
-            {keyed.map((one, n) => (
-              <>
-                <p class="govuk-body" id={`kunci-${n}`}>
-                  {nameCase(context.bahasa, one, own)}:{' '}
-                  <strong>{nameStatus(context.bahasa, one, own)}</strong>
-                </p>
-                <button
-                  type="submit"
-                  class="govuk-button tombol-kedua"
-                  name="urusan"
-                  value={one.holder.perkara_id}
-                  aria-describedby={`kunci-${n}`}
-                >
-                  {kunci.buka}
-                </button>
-              </>
-            ))}
-          </KeyForm>
-        </section>
-      )}
-      {own.mayReport && access?.isCard && (
-        <details class="tindakan">
-          <summary>
-            <Icon name="lock" />
-            {kunci.penuh}
-          </summary>
-          <form method="post" action={addressOf(context.bahasa, '/kasus/lapor')}>
-            <p class="govuk-body">{kunci.penuhKata}</p>
-            <input type="hidden" name="sesi" value={session} />
-            <input type="hidden" name="id" value={newId()} />
-            <input type="hidden" name="kolom" value="lainnya" />
-            <input type="hidden" name="isi" value={kunci.penuhIsi} />
-            <Button classes="tombol-kedua">{kunci.penuhTombol}</Button>
-          </form>
-        </details>
-      )}
-    </>
+    <section id="kunci" class="kartu">
+      <h2 class="govuk-heading-m">{kunci.judul}</h2>
+      <KeyForm {...props}>
+        {keyed.map((one, n) => (
+          <>
+            <p class="govuk-body" id={`kunci-${n}`}>
+              {nameCase(context.bahasa, one, own)}: <strong>{nameStatus(context.bahasa, one, own)}</strong>
+            </p>
+            <button
+              type="submit"
+              class="govuk-button tombol-kedua"
+              name="urusan"
+              value={one.holder.perkara_id}
+              aria-describedby={`kunci-${n}`}
+            >
+              {kunci.buka}
+            </button>
+          </>
+        ))}
+      </KeyForm>
+    </section>
+  )
+}
+
+/** The way to a key that the village does not know. */
+export function OwnKeyForm({ context, session, own, newId }: Omit<Props, 'outcome'>): VNode | null {
+  const { kunci } = wordsIn(context.bahasa).jalan
+  if (own.isUnderKey || !own.mayReport || !own.access?.isCard) return null
+  return (
+    <details class="tindakan">
+      <summary>
+        <Icon name="lock" />
+        {kunci.penuh}
+      </summary>
+      <form method="post" action={addressOf(context.bahasa, '/kasus/lapor')}>
+        <p class="govuk-body">{kunci.penuhKata}</p>
+        <input type="hidden" name="sesi" value={session} />
+        <input type="hidden" name="id" value={newId()} />
+        <input type="hidden" name="kolom" value="lainnya" />
+        <input type="hidden" name="isi" value={kunci.penuhIsi} />
+        <Button classes="tombol-kedua">{kunci.penuhTombol}</Button>
+      </form>
+    </details>
   )
 }
 

@@ -4,10 +4,10 @@ import { formatMonths, formatPeriode, formatTanggal } from '../../../../platform
 import { addressOf, fill, type Words, wordsIn } from '../../../../platform/lib/words/words.ts'
 import { Icon, type IconName } from '../../../../platform/web/icon.tsx'
 import type { Account } from '../aid/account.ts'
-import type { Next } from '../summary.ts'
+import { collectsInPerson, isHelpedAtHome, type Next } from '../summary.ts'
 import { formatPaymentStep, sayPaymentStatus } from '../words/payment-words.ts'
 import { formatRupiah, sayArrear, sayOwed } from '../words/summary-words.ts'
-import { findLastPaid, formatPaidDay, formatWriteOff, MissingButton, MissingForm } from './book-part.tsx'
+import { findLastPaid, formatPaidDay, formatWriteOff } from './book-part.tsx'
 import { CORRECT } from './report-section.tsx'
 import type { AccountProps } from './wrong-form.tsx'
 
@@ -94,7 +94,8 @@ function News({ context: { bahasa }, own, account, next }: Props): VNode | null 
   if (!news || news.keadaan === 'dibayar') return null
   const note = (
     <>
-      {turn && sayOwed(bahasa, turn)} {formatPaymentStep(bahasa, news, own.isPaidByOfficer)}{' '}
+      {turn && sayOwed(bahasa, turn)}{' '}
+      {formatPaymentStep(bahasa, news, own.isPaidByOfficer, isHelpedAtHome(own))}{' '}
       {KEADAAN[news.keadaan].contest === 'perubahan' && (
         <a class="govuk-link" href={addressOf(bahasa, CORRECT)}>
           {wordsIn(bahasa).kasus.pembayaran.gugat.perubahan}
@@ -109,6 +110,11 @@ function News({ context: { bahasa }, own, account, next }: Props): VNode | null 
   )
 }
 
+/** Money is still to come, and no office has announced its day. */
+export function isPaymentExpected({ payDays, isGiven, isCash, held, local, coming }: Account): boolean {
+  return payDays.length === 0 && isGiven && isCash && !held && !(local && !coming)
+}
+
 /** What an office has announced, or else as much as the programme itself says. */
 function DayAndPlace(props: Props): VNode | null {
   const { bahasa } = props.context
@@ -119,6 +125,7 @@ function DayAndPlace(props: Props): VNode | null {
   const { saya } = wordsIn(bahasa)
   if (payDays.length === 0) return isGiven && isCash && !held ? <Expected {...props} /> : null
   const isCollecting = !own.handover && !own.saya?.isAwaitingGuardian
+  const bring = collectsInPerson(own) ? saya.bawa : saya.siapkan
   return (
     <>
       {payDays.map(({ tanggal, tempat, months }) => (
@@ -126,9 +133,11 @@ function DayAndPlace(props: Props): VNode | null {
           <Fact icon="calendar" note={fill(saya.bayar.bulan, { bulan: formatMonths(bahasa, months) })}>
             <strong>{formatTanggal(bahasa, tanggal)}</strong>
           </Fact>
-          <Fact icon="place" note={isCollecting && saya.bawa}>
-            <strong lang="id">{tempat}</strong>
-          </Fact>
+          {own.handover?.way !== 'diantar' && (
+            <Fact icon="place" note={isCollecting && bring}>
+              <strong lang="id">{tempat}</strong>
+            </Fact>
+          )}
         </>
       ))}
     </>
@@ -136,7 +145,7 @@ function DayAndPlace(props: Props): VNode | null {
 }
 
 /** For which period the next payment is, by when, and through whom. */
-function Expected({ context: { bahasa }, own, account, next }: Props): VNode | null {
+function Expected({ context: { bahasa }, own, account }: Props): VNode | null {
   const { aid, local, coming, rows } = account
   const { saya, kasus } = wordsIn(bahasa)
   const { bayar, petugas } = saya
@@ -155,28 +164,17 @@ function Expected({ context: { bahasa }, own, account, next }: Props): VNode | n
     fill(due < (own.saya?.today ?? '') ? bayar.terlambat : bayar.sampai, {
       tanggal: formatTanggal(bahasa, due),
     })
-  const how =
-    next?.about === 'collect' && !aid?.awaitsNik && (own.isPaidByOfficer ? petugas.ambil : saya.ambil)
-  const note = [own.wasPaidByOfficer && petugas.mungkin, how].filter(Boolean).join(' ')
+  if (!period && !day && !where && !own.wasPaidByOfficer) return null
   return (
-    <>
-      {(period || day) && (
-        <Fact icon="calendar">
-          {period} {day}
-        </Fact>
-      )}
-      {(where || note) && (
-        <Fact icon="place" note={note}>
-          <strong>{where}</strong>
-        </Fact>
-      )}
-    </>
+    <Fact icon="calendar" note={own.wasPaidByOfficer && petugas.mungkin}>
+      {period} {day} {where}
+    </Fact>
   )
 }
 
 function LastPayment(props: Props): VNode | null {
   const { bahasa } = props.context
-  const { own, account } = props
+  const { account } = props
   const row = findLastPaid(account)
   if (!row) return null
   const { sudah, buku } = wordsIn(bahasa).saya
@@ -187,16 +185,9 @@ function LastPayment(props: Props): VNode | null {
     row.isFormer && buku.sebelumPindah,
   ]
   return (
-    <>
-      <Fact icon={row.isPaid ? 'done' : 'wrong'} note={note.filter(Boolean).join(' ')}>
-        {fill(sudah[extentOf(account, row)], { bulan: formatMonths(bahasa, row.months) })}
-      </Fact>
-      {own.mayReport && (
-        <MissingForm {...props}>
-          <MissingButton {...props} row={row} classes="govuk-button tombol-kedua" />
-        </MissingForm>
-      )}
-    </>
+    <Fact icon={row.isPaid ? 'done' : 'wrong'} note={note.filter(Boolean).join(' ')}>
+      {fill(sudah[extentOf(account, row)], { bulan: formatMonths(bahasa, row.months) })}
+    </Fact>
   )
 }
 

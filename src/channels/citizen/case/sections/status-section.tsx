@@ -14,6 +14,7 @@ import { BEFORE_LETTER, type OwnCase, type Related } from '../own-case.ts'
 import { listOwnRows, OwnParagraphs } from './own-part.tsx'
 import { hasKeberatanCard, Verdict } from './reason-section.tsx'
 import { isOnlyListed } from '../summary.ts'
+import { formatMissedDates } from '../words/summary-words.ts'
 import { toneOf } from '../words/status-tone.ts'
 
 /** The status of the case, the next step with its due date, and what the reader has to do. Its details come last. */
@@ -32,6 +33,7 @@ export function StatusSection({
   const { usulan } = own
   const documents: Readonly<Record<string, string>> = kata.tindakan.rujukanKata
   const rujukan = documents[usulan?.rujukan?.status ?? '']
+  const missed = isWaiting(own) && formatMissedDates(bahasa, own)
   const isSaidBelow = ONLY_KEBERATAN.includes(own.status) && hasKeberatanCard(own) && !own.related
   return (
     <div class="kartu kartu--bantuan">
@@ -50,6 +52,7 @@ export function StatusSection({
         of={own}
         label={BEFORE_LETTER.includes(own.status) ? kata.tindakan.batas : undefined}
       />
+      {missed && <p class="govuk-body">{missed}</p>}
       <Deadline bahasa={bahasa} of={{ due: own.end ?? null, isLate: false }} label={kata.perkara.selesai} />
       <OwnParagraphs bahasa={bahasa} own={own} />
       {own.status === 'perlu_dilengkapi' && own.words !== null && (

@@ -3,15 +3,25 @@ import { wordsOfStatus } from '../../../../core/perkara/citizen/citizen-texts.ts
 import { findAlasan } from '../../../../core/aturan/find-alasan.ts'
 import { formatTanggal } from '../../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
+import type { Account } from '../aid/account.ts'
 import type { OwnHandover } from '../aid/read-handover.ts'
 import { AidCard, StopReason } from './aid-card.tsx'
 import type { MyAid, OwnCase } from '../own-case.ts'
 import { formatPaymentStep, sayPayment, sayPaymentStatus } from '../words/payment-words.ts'
 import { sayAlasan } from '../words/reason-words.ts'
+import { MissingPayments } from './book-part.tsx'
+import { isPaymentExpected } from './payment-facts.tsx'
 import { hasKeberatanCard } from './reason-section.tsx'
 import { REPORT } from './report-section.tsx'
 import { listAccounts, type Next, type Summary, summarise } from '../summary.ts'
-import { sayAdvice, sayOwed, sayShortProgram, sayStopped, sayTitle } from '../words/summary-words.ts'
+import {
+  formatMissedDates,
+  sayAdvice,
+  sayOwed,
+  sayShortProgram,
+  sayStopped,
+  sayTitle,
+} from '../words/summary-words.ts'
 import type { AidProps } from './wrong-form.tsx'
 
 interface Props {
@@ -31,7 +41,7 @@ export function SummarySection(props: AidProps & { hasNext: boolean }): VNode {
   const [accounts] = listAccounts(own)
   const carded = accounts.map(({ program }) => program)
   const isAbove = next.about === 'appeal' && (own.reason !== null || hasKeberatanCard(own))
-  const step = hasNext && !isAbove && !isOnCard(next, carded) && (
+  const step = hasNext && !isAbove && !isOnCard(next, accounts) && (
     <NextStep bahasa={bahasa} summary={summary} />
   )
   return (
@@ -46,13 +56,15 @@ export function SummarySection(props: AidProps & { hasNext: boolean }): VNode {
         <AidCard {...props} account={account} next={hasNext ? next : null} above={accounts.slice(0, at)} />
       ))}
       {!isPressing(next) && step}
+      <MissingPayments {...props} accounts={accounts} />
     </section>
   )
 }
 
-function isOnCard(next: Next, carded: readonly string[]): boolean {
-  if (next.about === 'payment') return carded.includes(next.payment.program)
-  return next.about === 'collect' || next.about === 'program' || next.about === 'nik'
+function isOnCard(next: Next, accounts: readonly Account[]): boolean {
+  if (next.about === 'payment') return accounts.some(({ program }) => program === next.payment.program)
+  if (next.about === 'collect') return !accounts.some((one) => isPaymentExpected(one) && !one.aid?.awaitsNik)
+  return next.about === 'program' || next.about === 'nik'
 }
 
 /** She has to act, or the cards would mislead without it. */
@@ -109,8 +121,9 @@ function NextStep({ bahasa, summary }: { bahasa: Bahasa; summary: Summary }) {
   if (summary.gets === null && summary.next.about === 'nothing') return null
   const mayPropose = summary.next.about === 'nothing' && summary.gets?.length === 0
   return (
-    <p class="kartu">
+    <p class="kartu kartu--ringkas">
       <strong>{kata.berikutnya}</strong> {sayNext(bahasa, summary)}{' '}
+      {summary.next.about === 'case' && !summary.next.isHere && formatMissedDates(bahasa, summary.next)}
       {mayPropose && (
         <a class="govuk-link" href={addressOf(bahasa, '/usul')}>
           {umum.usulKaki}
@@ -120,7 +133,7 @@ function NextStep({ bahasa, summary }: { bahasa: Bahasa; summary: Summary }) {
   )
 }
 
-export function sayNext(bahasa: Bahasa, { next, gets, stops, isPaidByOfficer }: Summary): string {
+export function sayNext(bahasa: Bahasa, { next, gets, stops, isPaidByOfficer, isHelped }: Summary): string {
   const { saya: kata } = wordsIn(bahasa)
   switch (next.about) {
     case 'case': {
@@ -130,7 +143,7 @@ export function sayNext(bahasa: Bahasa, { next, gets, stops, isPaidByOfficer }: 
     }
     case 'payment': {
       const { payment, party } = next
-      const langkah = formatPaymentStep(bahasa, payment, isPaidByOfficer)
+      const langkah = formatPaymentStep(bahasa, payment, isPaidByOfficer, isHelped)
       if (party === 'anda') return `${sayOwed(bahasa, next)} ${langkah}`
       return `${sayShortProgram(bahasa, payment.program)} – ${sayPaymentStatus(bahasa, payment)} ${sayOwed(bahasa, next)}`
     }
@@ -151,7 +164,8 @@ export function sayNext(bahasa: Bahasa, { next, gets, stops, isPaidByOfficer }: 
       return [`${sayShortProgram(bahasa, program)} –`, ...why, step].join(' ')
     }
     case 'collect':
-      return isPaidByOfficer ? kata.petugas.ambil : kata.ambil
+      if (isPaidByOfficer) return kata.petugas.ambil
+      return next.isInPerson ? kata.ambil : kata.terima
     case 'delivery':
       return `${kata.antarDiminta} ${kata.antarTanya}`
     case 'reason':
@@ -159,7 +173,7 @@ export function sayNext(bahasa: Bahasa, { next, gets, stops, isPaidByOfficer }: 
     case 'guardian':
       return kata.tungguWali
     case 'nik':
-      return kata.tungguNik
+      return isHelped ? kata.nikDariRumah : kata.tungguNik
     case 'nothing':
       return gets?.length ? kata.tanpaTugas : kata.bolehUsul
   }
@@ -176,7 +190,8 @@ export function TurnsSection({ bahasa, saya }: Omit<Props, 'own'>) {
       <ul class="govuk-list govuk-list--bullet">
         {others.map((one) => (
           <li>
-            {sayTitle(bahasa, one)} – {wordsOfStatus(bahasa, one).nama}. {sayOwed(bahasa, one)}
+            {sayTitle(bahasa, one)} – {wordsOfStatus(bahasa, one).nama}. {sayOwed(bahasa, one)}{' '}
+            {formatMissedDates(bahasa, one)}
           </li>
         ))}
       </ul>

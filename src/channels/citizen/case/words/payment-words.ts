@@ -19,12 +19,17 @@ function findPaymentWords(
   return saysCardKept(kata_pengirim ?? '') ? pembayaran.kartu : pembayaran.keadaan[keadaan]
 }
 
+/** Their step is a walk to the bank or the village office. */
+const ERRANDS: readonly string[] = ['gagal_omspan', 'si', 'beda_data', 'tidak_transaksi']
+
 /** What she can do about a report. Whom her case officer pays is sent neither to a bank nor to the village. */
 export function formatPaymentStep(
   bahasa: Bahasa,
   payment: Payment,
   isPaidByOfficer: boolean | undefined,
+  isHelped = false,
 ): string {
+  if (isHelped && !isPaidByOfficer && ERRANDS.includes(payment.keadaan)) return wordsIn(bahasa).saya.dariRumah
   return isPaidByOfficer && payment.keadaan !== 'dibayar'
     ? wordsIn(bahasa).saya.petugas.tanya
     : findPaymentWords(bahasa, payment).langkah

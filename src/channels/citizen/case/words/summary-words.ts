@@ -11,7 +11,7 @@ import {
 import { type Bahasa, fill, textOf, wordsIn } from '../../../../platform/lib/words/words.ts'
 import type { StillOwed } from '../../../../benefits/pembayaran/public.ts'
 import type { Account } from '../aid/account.ts'
-import type { Party, ShownAid, Stop, Turn } from '../own-case.ts'
+import type { OwnCase, Party, ShownAid, Stop, Turn } from '../own-case.ts'
 import { sayAlasan } from './reason-words.ts'
 import type { ShownLocal } from '../aid/read-local-aid.ts'
 
@@ -87,6 +87,13 @@ export function sayStop(
 
 export function sayTitle(bahasa: Bahasa, { jenis, isOwn, title }: Turn): string {
   return isOwn ? textOf(bahasa, title ?? pageOf(jenis).title) : wordsIn(bahasa).saya.usulanKeluarga
+}
+
+export function formatMissedDates(bahasa: Bahasa, { missed = [] }: Pick<OwnCase, 'missed'>): string {
+  const { semula } = wordsIn(bahasa).kasus.perkara
+  return missed
+    .map(({ due, awaited }) => fill(semula[awaited], { tanggal: formatTanggalOf(bahasa, due) }))
+    .join(' ')
 }
 
 /** Who owes the next step, and by when. A day that nobody has promised is said to be unknown. */

@@ -1,0 +1,71 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../../platform/audit/act.ts'
+import { closeOf, periodeTujuan } from '../../../../core/periode/periode.ts'
+import { lastOf } from '../../../../core/periode/wib.ts'
+import type { Perkara } from '../../../../core/perkara/perkara-store.ts'
+import { BEFORE_LETTER, type MissedDate } from '../own-case.ts'
+
+/** What a proposal waits for in each status that has a date on its page. */
+const AWAITED: Readonly<Record<string, MissedDate['awaited']>> = {
+  diajukan: 'periksa',
+  daftar_awal: 'periksa',
+  terverifikasi_lapangan: 'periksa',
+  usul_tidak_layak: 'periksa',
+  daftar_akhir: 'kunjungan',
+  perlu_verifikasi_ulang: 'kunjungan',
+  perlu_dilengkapi: 'data',
+  perlu_perbaikan: 'data',
+  menunggu_nik: 'nik',
+  layak: 'tandaTangan',
+  menunggu_pengesahan: 'tandaTangan',
+  lolos: 'putusan',
+  lolos_daerah: 'putusan',
+}
+
+interface DatedStep {
+  ke: string
+  periode: string
+  waktu: Date
+  tenggat_sebelum: Date | null
+}
+
+/**
+ * The first date that an open proposal was given and that was not kept, and the first of the last stage that missed one.
+ * `shownStatus` is the status as the reader was told it.
+ */
+export async function readMissedDates(
+  act: Act,
+  { jenis, perkara_id, kode_kabkota, tenggat }: Perkara,
+  shownStatus: (status: string) => string,
+): Promise<MissedDate[]> {
+  if (jenis !== 'usulan' || tenggat === null) return []
+  const { rows } = await sql<DatedStep>`
+    select ke, periode, waktu, tenggat_sebelum from peristiwa
+    where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} order by urutan`.execute(act.tx)
+  const missed: MissedDate[] = []
+  for (const [at, { ke: status, periode, waktu }] of rows.entries()) {
+    const awaited = AWAITED[shownStatus(status)]
+    // an absent ministry was given no date
+    if (!awaited || (status === 'lolos' && act.luar.includes('kementerian'))) continue
+    const next = rows[at + 1]
+    const until = dueOf({ now: waktu }, { status, periode, tenggat: next ? next.tenggat_sebelum : tenggat })
+    // a month's decision may pass a proposal on to the next month before its date
+    const isPutOff = awaited === 'putusan' && next?.ke === status && next.periode > periode
+    if (until && (isPutOff || until <= (next?.waktu ?? act.now)) && missed.at(-1)?.awaited !== awaited)
+      missed.push({ due: lastOf(until), awaited })
+  }
+  return missed.filter((_, at) => at === 0 || at === missed.length - 1)
+}
+
+/**
+ * A case that waits for the regent's letter waits at most until the month's `pengesahan` window closes. Who became eligible
+ * after that, for example by an appeal, comes into the next month's letter.
+ */
+export function dueOf(
+  { now }: Pick<Act, 'now'>,
+  { status, periode, tenggat }: Pick<Perkara, 'status' | 'periode' | 'tenggat'>,
+): Date | null {
+  if (!BEFORE_LETTER.includes(status)) return tenggat
+  const next = periodeTujuan('pengesahan', now)
+  return closeOf('pengesahan', status === 'layak' && next > periode ? next : periode)
+}
