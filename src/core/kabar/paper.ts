@@ -38,7 +38,7 @@ const IS_ON_PAPER = sql`(k.kode = any (${ALWAYS_ON_PAPER}::text[])
     select k.kode || ' ' || c.status = any (${PAPER_STATUSES}::text[]) from perkara c
     where c.perkara_id = k.perkara_id and c.kode_kabkota = k.kode_kabkota), false))`
 
-const IS_GRANT = sql`(k.kode in ('anggaran.masuk', 'keberatan.dikabulkan', 'pbi.aktif')
+const IS_GRANT = sql`(k.kode in ('anggaran.masuk', 'keberatan.dikabulkan', 'pbi.aktif', 'kuasa.wakil')
   or k.kode = 'penetapan.hasil' and coalesce(k.alasan in ('dtks.ditetapkan', 'program.masuk_kuota'), true))`
 
 const NEWS_DAYS = 90
