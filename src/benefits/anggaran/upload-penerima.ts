@@ -21,7 +21,7 @@ import {
   accountSection,
   handAccount,
   handWrong,
-  RINCIAN,
+  FILE_ACCOUNT,
   tellSkipped,
   WRONG_ROWS,
   wrongSections,
@@ -92,7 +92,7 @@ export const uploadPenerima = defineOfficeAct('anggaran', 'uploadPenerima', {
     dicatat: Type.Integer(),
     tidak_ditambahkan: Type.Optional(Type.String()),
     ...WRONG_ROWS,
-    ...RINCIAN,
+    ...FILE_ACCOUNT,
   }),
   table: { field: 'tabel', open: openNames },
   async preview(act, input, sheet) {

@@ -16,7 +16,7 @@ const MOST_TOLD = 100
 const LONGEST_CELL = 40
 
 /** In what an act hands over: the account of its file for programs, which see no preview. */
-export const RINCIAN = { rincian: Type.Optional(Type.String()) }
+export const FILE_ACCOUNT = { rincian: Type.Optional(Type.String()) }
 
 /** Nothing for a plain table, of which every row but the head and every column was read. */
 export function handAccount(account: Account): { rincian?: string } {

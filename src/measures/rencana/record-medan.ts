@@ -11,7 +11,7 @@ import {
   accountSection,
   handAccount,
   handWrong,
-  RINCIAN,
+  FILE_ACCOUNT,
   WRONG_ROWS,
   wrongSections,
   tellSkipped,
@@ -70,7 +70,7 @@ export const uploadMedan = defineOfficeAct('rencana', 'uploadMedan', {
     }),
     timpa_desa,
   },
-  hands: Type.Object({ ...HANDS, ...WRONG_ROWS, ...RINCIAN }),
+  hands: Type.Object({ ...HANDS, ...WRONG_ROWS, ...FILE_ACCOUNT }),
   table: { field: 'tabel_medan', open: openMedanFile },
   async preview(act, input, sheet) {
     const { places, account, empty, wrong } = await readMedanFile(act, input)

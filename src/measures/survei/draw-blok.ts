@@ -5,7 +5,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { readRows, type TableKind } from '../../core/table/read-table.ts'
-import { accountSection, handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
+import { accountSection, handAccount, FILE_ACCOUNT } from '../../core/perkara/tell-table.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { countLeast, drawAreas, type FrameRow, LEAST_PER_STRATUM } from './draw.ts'
 import { noteLikeStrata } from './read-sample.ts'
@@ -36,7 +36,7 @@ export const recordKerangka = defineOfficeAct('survei', 'recordKerangka', {
   oleh: PENELITI,
   isFromRow: true,
   fields: { survei_id: Uuid, [FIELD]: Upload },
-  hands: Type.Object(RINCIAN),
+  hands: Type.Object(FILE_ACCOUNT),
   table: { field: FIELD, open: (act, input) => openUpload(act, input[FIELD], TABLE, input) },
   preview: async (act, input) => [accountSection((await readSent(act, input)).account)],
   async run(act, input) {

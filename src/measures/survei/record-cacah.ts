@@ -7,7 +7,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { readRows, type TableKind } from '../../core/table/read-table.ts'
-import { accountSection, handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
+import { accountSection, handAccount, FILE_ACCOUNT } from '../../core/perkara/tell-table.ts'
 import { drawFamilies } from './draw.ts'
 import type { Survei } from './published-store.ts'
 import { Nomor, openUpload, readCount, requireSound, Upload, type Wrong } from './read-upload.ts'
@@ -29,7 +29,11 @@ import type { RowPlace } from '../../core/table/table-gather.ts'
 const FILE = 'berkas_cacah'
 const MOST_LETTERS = 200
 const Text = Type.String({ minLength: 1, maxLength: MOST_LETTERS, pattern: '\\S' })
-const hands = Type.Object({ keluarga_dicatat: Type.Integer(), sudah_tercatat: Type.Integer(), ...RINCIAN })
+const hands = Type.Object({
+  keluarga_dicatat: Type.Integer(),
+  sudah_tercatat: Type.Integer(),
+  ...FILE_ACCOUNT,
+})
 
 type Column = 'blok' | 'nomor' | 'nama_kepala' | 'alamat'
 

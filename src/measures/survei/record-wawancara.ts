@@ -11,7 +11,7 @@ import {
   accountSection,
   handAccount,
   handWrong,
-  RINCIAN,
+  FILE_ACCOUNT,
   WRONG_ROWS,
   wrongSections,
 } from '../../core/perkara/tell-table.ts'
@@ -111,7 +111,7 @@ export const uploadWawancara = defineOfficeAct('survei', 'uploadWawancara', {
     sudah_tercatat: Type.Integer(),
     baris_belum_diisi: Type.Integer(),
     ...WRONG_ROWS,
-    ...RINCIAN,
+    ...FILE_ACCOUNT,
   }),
   table: { field: FILE, open: (act, input) => openUpload(act, input[FILE], INTERVIEW_TABLE, input) },
   async preview(act, input, sheet) {

@@ -10,7 +10,7 @@ import {
   handWrong,
   MISNAMED,
   WRONG_ROWS,
-  RINCIAN,
+  FILE_ACCOUNT,
 } from '../../../core/perkara/tell-table.ts'
 import { bpjsAnswerTable } from './bpjs-file.ts'
 import { takeAnswers } from './record-jawaban.ts'
@@ -34,7 +34,7 @@ export const recordDaftarBpjs = defineRecordedAct('peserta', 'recordDaftarBpjs',
     baris_dilewati: Type.Integer(),
     ...MISNAMED,
     ...WRONG_ROWS,
-    ...RINCIAN,
+    ...FILE_ACCOUNT,
   }),
   table: { field: FIELD, open: openAnswers },
   preview: async (act, input, sheet) => lookAnswer(act, await readAnswers(act, input), sheet),

@@ -17,7 +17,7 @@ import {
   handWrong,
   MISNAMED,
   WRONG_ROWS,
-  RINCIAN,
+  FILE_ACCOUNT,
 } from '../../../core/perkara/tell-table.ts'
 import {
   ANSWER_FIELD,
@@ -98,7 +98,7 @@ export const recordBerkasBpjs = defineOfficeAct('peserta', 'recordBerkasBpjs', {
     baris_dilewati: Type.Integer(),
     ...MISNAMED,
     ...WRONG_ROWS,
-    ...RINCIAN,
+    ...FILE_ACCOUNT,
   }),
   table: { field: ANSWER_FIELD, open: async (act, input) => (await openSent(act, input)).reading },
   preview: async (act, input, sheet) => lookAnswer(act, (await readSent(act, input)).answer, sheet),

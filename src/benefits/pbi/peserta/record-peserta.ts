@@ -11,7 +11,7 @@ import {
   handWrong,
   MISNAMED,
   WRONG_ROWS,
-  RINCIAN,
+  FILE_ACCOUNT,
   tellSkipped,
   wrongSections,
 } from '../../../core/perkara/tell-table.ts'
@@ -50,7 +50,7 @@ export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
     ...MENUNGGU,
     ...MISNAMED,
     ...WRONG_ROWS,
-    ...RINCIAN,
+    ...FILE_ACCOUNT,
   }),
   table: {
     field: PESERTA_FIELD,

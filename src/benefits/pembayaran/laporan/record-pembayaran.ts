@@ -18,7 +18,7 @@ import {
   accountSection,
   handAccount,
   handWrong,
-  RINCIAN,
+  FILE_ACCOUNT,
   tellPlaces,
   WRONG_ROWS,
   wrongSections,
@@ -55,7 +55,7 @@ export const FILE_RESULT = {
   ),
   daftar_temuan: Type.Optional(FileFindings),
   ...WRONG_ROWS,
-  ...RINCIAN,
+  ...FILE_ACCOUNT,
 }
 
 type Input = Answered & { peristiwa_id: string; [FILE_FIELD]: string }

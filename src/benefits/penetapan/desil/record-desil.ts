@@ -15,7 +15,7 @@ import {
   handWrong,
   MISNAMED,
   WRONG_ROWS,
-  RINCIAN,
+  FILE_ACCOUNT,
   tellSkipped,
   wrongSections,
 } from '../../../core/perkara/tell-table.ts'
@@ -59,7 +59,7 @@ export const recordDesil = defineOfficeAct('desil', 'recordDesil', {
     dilewati: Type.Integer(),
     ...MISNAMED,
     ...WRONG_ROWS,
-    ...RINCIAN,
+    ...FILE_ACCOUNT,
   }),
   table: { field: 'tabel', open: openDesil },
   async preview(act, input, sheet) {

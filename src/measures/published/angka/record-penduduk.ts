@@ -15,7 +15,7 @@ import {
   accountSection,
   handAccount,
   handWrong,
-  RINCIAN,
+  FILE_ACCOUNT,
   WRONG_ROWS,
   wrongSections,
 } from '../../../core/perkara/tell-table.ts'
@@ -41,7 +41,7 @@ export const recordPenduduk = defineOfficeAct('jumlah_penduduk', 'recordPenduduk
       Type.String({ maxLength: LIMITS.fileBytes, contentMediaType: 'text/csv', [ERASURE]: 'nobody' }),
     ),
   },
-  hands: Type.Object({ dicatat: Type.Integer(), ...WRONG_ROWS, ...RINCIAN }),
+  hands: Type.Object({ dicatat: Type.Integer(), ...WRONG_ROWS, ...FILE_ACCOUNT }),
   table: { field: FIELD, open: openPlaces },
   async preview(act, input, sheet) {
     const table = await readPlaces(act, input)
