@@ -82,6 +82,15 @@ test('from unknown to none, and back, nobody is written to', async () => {
   assert.deepEqual(await listWaiting(), ['Tengah Sehat individu.berubah'])
 })
 
+test('what is first copied from her papers is no change, but its correction is', async () => {
+  const { of } = await createFive(regency, 'Salin')
+  const copied = { menurut: 'dokumen', nama_ibu_kandung: 'Aminah', tempat_lahir: 'Bogor' }
+  await record('correctIndividu', of('Bapak'), copied)
+  assert.deepEqual(await listWaiting(), [])
+  await record('correctIndividu', of('Bapak'), { menurut: 'dokumen', tempat_lahir: 'Depok' })
+  assert.deepEqual(await listWaiting(), ['Bapak Salin individu.berubah'])
+})
+
 test('only the closed letter says what was recorded, and it leaves out the same day’s "none"', async () => {
   const { of } = await createFive(regency, 'Catat')
   await record('recordDisabilitas', of('Bapak'), {

@@ -510,6 +510,7 @@ test('a month’s winner and loser look alike to the village', async () => {
     letterTo(sheets, 'Bu Mudah'),
     /Anda mendapat .*Bantuannya Rp200\.000 untuk November 2026.*Surat lengkap/,
   )
+  assert.doesNotMatch(letterTo(sheets, 'Bu Mudah'), /belum berarti/)
   assert.match(
     letterTo(sheets, 'Bu Sukar'),
     /tidak disetujui kali ini.*lebih mampu.*waktu sampai \d.*Surat lengkap/,

@@ -125,6 +125,8 @@ function writeNotice(bahasa: Bahasa, notice: Surat, details: Details): EasyRow[]
   if (!KABAR_RULES[kode].closed) return [row('letter', sayKabar(bahasa, kode))]
   const { hasil, kata } = writeDecision(bahasa, notice, details, false)
   const isListed = hasil && outcome?.status === 'ditetapkan' && outcome.programs.join() === DTKS
+  // "this does not yet mean aid" would contradict the aid above it
+  if (isListed && details.aid.get(notice.surat_id)?.some(({ isReceiving }) => isReceiving)) return []
   return [
     isListed ? result('paper', words.terdaftar) : result('letter', hasil),
     row('paper', kata),
