@@ -40,6 +40,8 @@ export interface Details {
   aid: Map<string, LetterAid[]>
   local: Map<string, LetterLocal[]>
   handovers: ReadonlyMap<string, LetterHandover>
+  /** The letters in which no local aid ends or changes. */
+  grantsOnly: ReadonlySet<string>
   /** By regency. */
   offices: Map<string, { kop: readonly string[]; alamat: string }>
   /** By person. */
@@ -81,6 +83,7 @@ export async function readDetails(act: Act, letters: readonly Letter[]): Promise
     aid: new Map(),
     local: new Map(),
     handovers: await readLetterHandovers(act, isByOffice ? letters : []),
+    grantsOnly: new Set(letters.filter(hasOnlyGrants).map(({ surat_id }) => surat_id)),
     offices: new Map(),
   }
   for (const kode of new Set(notices.map(({ kode_kabkota }) => kode_kabkota)))
@@ -156,4 +159,8 @@ async function givePins(act: Act, letters: readonly Surat[]): Promise<Receipt[]>
     if (one.pin_bi === null || pinIndex(act.keystore, tiket, pin).equals(one.pin_bi)) given.push(first)
   }
   return given
+}
+
+function hasOnlyGrants({ notices }: Letter): boolean {
+  return notices.every(({ kode }) => kode === 'anggaran.masuk' || !kode.startsWith('anggaran.'))
 }

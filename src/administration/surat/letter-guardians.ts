@@ -16,10 +16,10 @@ import { IS_OPEN, IS_PRIVATE, NOTICES } from './waiting.ts'
  * name on the envelope would tell of a pregnancy.
  */
 const OWN_AGE = 10
-/** Alarms, complaints and answers to reports, which may be about the guardian. */
-const NEVER_SHARED = '^(aduan[.]|sanggahan[.]|perubahan[.]kabar|individu[.]darurat)'
+/** Complaints and answers to reports may be about the guardian, and so may the visit that follows an alarm. */
+const NEVER_SHARED = '^(aduan[.]|sanggahan[.]|perubahan[.]kabar|individu[.]darurat|usulan[.]janji)'
 /** Private only towards the rest of the household. */
-const ABOUT_AID = '^(pbi|anggaran|kuasa|pembayaran|jadwal|usulan)[.]'
+const ABOUT_AID = '^(pbi|anggaran|jumlah|kuasa|pembayaran|jadwal|usulan)[.]'
 
 interface Child {
   individu_id: string

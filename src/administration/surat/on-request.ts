@@ -18,6 +18,9 @@ const PASSING = [
   ...Object.keys(KABAR_RULES).filter((kode) => /^(kuasa\.|penahanan\.|individu\.kabar_duka)/.test(kode)),
 ]
 
+/** The private notices that a family may read after her death. Her appeals and reports stay hers. */
+const FAMILY_MATTERS = '^(anggaran|jumlah|pbi)[.]'
+
 /** A person's recent notices, to print when she asks, or her family after her death. The copy has no ticket or PIN. */
 export async function findRequested(act: Act, individu_id: string): Promise<Surat[]> {
   const notices = await readNotices(act, await listRecent(act, individu_id), letterIdSql(sql`${individu_id}`))
@@ -34,7 +37,7 @@ export async function lookRequested(act: Act, individu_id: string): Promise<Sect
 
 async function listRecent({ tx, now, actor }: Act, individu_id: string): Promise<string[]> {
   const mayRead = PRINTERS.includes(actor.peran)
-    ? sql`i.status_hidup in ('hidup', 'meninggal')`
+    ? sql`(i.status_hidup = 'hidup' or i.status_hidup = 'meninggal' and (not ${IS_PRIVATE} or k.kode ~ ${FAMILY_MATTERS}))`
     : sql`i.status_hidup = 'hidup' and k.kode <> all (${CLOSED}::text[]) and not ${IS_BY_OFFICE} and not ${IS_PRIVATE}`
   const { rows } = await sql<{ kabar_id: string }>`
     select k.kabar_id from ${NOTICES}

@@ -98,24 +98,38 @@ export function writeDecision(
       hasil: sayHandover(bahasa, handover),
       kata: formatText(bahasa, 'suratKabar.gantiWakil'),
     }
-  // the programme's own paragraph says it, with the amount
-  if (kode === 'anggaran.masuk' && !notice.isDead && details.local.get(surat_id)?.length) return NO_MESSAGE
+  // the programme's own paragraph names its end
+  if (alasan === 'nilai.berakhir' && aid.some(({ notes }) => notes.some(({ kind }) => kind === 'berakhir')))
+    return NO_MESSAGE
   const isSaidBelow = kode === 'penetapan.hasil' && aid.length > 0 && !findAmountText(bahasa, alasan)
-  if (kode.startsWith('anggaran.')) {
-    const [hasil = null, ...rest] = splitSentences(whole)
-    return { ...NO_MESSAGE, hasil, kata: joinSentences(...rest) }
-  }
+  if (kode.startsWith('anggaran.')) return writeLocalDecision(notice, details, whole)
   if (!outcome) {
     // a programme's reason may be one adult's own matter
     const isTold = alasan?.startsWith('dtks.') || (kode === 'penetapan.hasil' && !isSaidBelow && !isForFamily)
     const found = alasan && isTold && !findAmountText(bahasa, alasan) ? sayReason(bahasa, alasan)?.kata : null
     return { ...NO_MESSAGE, kata: found ?? (isSaidBelow ? null : whole) }
   }
+  // the programme's own paragraph says whether a granted or waiting proposal has a place
+  if (isSaidBelow && alasan === null && aid.some(({ program }) => outcome.programs.includes(program.program)))
+    return NO_MESSAGE
+  return writeCaseResult(bahasa, kode, outcome, whole)
+}
+
+/** The paragraph of a granted programme says that grant itself, with the amount. */
+function writeLocalDecision(
+  { kode, isDead, surat_id }: Surat,
+  { local, grantsOnly }: Details,
+  whole: string,
+): Message {
+  if (kode === 'anggaran.masuk' && !isDead && local.get(surat_id)?.length && grantsOnly.has(surat_id))
+    return NO_MESSAGE
+  const [hasil = null, ...rest] = splitSentences(whole)
+  return { ...NO_MESSAGE, hasil, kata: joinSentences(...rest) }
+}
+
+function writeCaseResult(bahasa: Bahasa, kode: KodeKabar, outcome: Outcome, whole: string): Message {
   const { jenis, status, programs, limit } = outcome
   const { kind, during } = KABAR_RULES[kode]
-  // the programme's own paragraph says whether a granted or waiting proposal has a place
-  if (isSaidBelow && alasan === null && aid.some(({ program }) => programs.includes(program.program)))
-    return NO_MESSAGE
   // an ending may be of one part only, so its programme is named without a verdict
   const result = during?.includes(status) && !ENDINGS.test(kode) ? nameStatus(bahasa, outcome) : undefined
   const about = kode.startsWith('perubahan.')
@@ -335,12 +349,11 @@ function writeWorth(
 export function writeLocal(
   bahasa: Bahasa,
   { anggaran, rounds, round, due, writtenOff, payDays }: LetterLocal,
-  { surat_id, notices }: Letter,
-  { handovers }: Details,
+  { surat_id }: Letter,
+  { handovers, grantsOnly }: Details,
 ): Message {
   const { kasus, saya, suratKabar } = wordsIn(bahasa)
   const handover = handovers.get(surat_id)
-  const isGrant = notices.every(({ kode }) => kode === 'anggaran.masuk' || !kode.startsWith('anggaran.'))
   const { nama, barang, lewat, kode_desa, mendadak } = anggaran
   const isOwed = round.months.every((month) => !writtenOff.includes(month))
   // a decree may change the amount from a later round on
@@ -350,7 +363,7 @@ export function writeLocal(
   const nameMonth = (month = ''): { bulan: string } => ({ bulan: formatPeriode(bahasa, month) })
   return {
     ...NO_MESSAGE,
-    hasil: isGrant && isOwed ? `${nama}: ${kasus.bantuan.terima}` : nama,
+    hasil: grantsOnly.has(surat_id) && isOwed ? `${nama}: ${kasus.bantuan.terima}` : nama,
     jumlah: isOwed ? sayFor(bahasa, barang ?? formatRupiah(round.jumlah), round.months) : null,
     kata: joinSentences(
       isOwed && handover && sayHandover(bahasa, handover),

@@ -74,6 +74,8 @@ test('words need no tick, keep an instruction that they agree with, and are neve
   const stories: [Record<string, string>, string | undefined][] = [
     [{ cerita: 'tactile signing, braille' }, '“tactile signing, braille”'],
     [{ cerita: 'Saya baca di koran.' }, undefined],
+    [{ cerita: 'Saya kena kusta, telapak kaki luka.' }, undefined],
+    [{ cerita: 'Saya pakai braille karena kena HIV, keluarga tidak tahu.' }, '“Saya pakai braille”'],
     [
       { cerita: 'Pakai Bisindo.', akomodasi: 'isyarat' },
       '“Pakai Bisindo.” Pakai juru bahasa isyarat. Jangan menelepon.',
@@ -81,7 +83,7 @@ test('words need no tick, keep an instruction that they agree with, and are neve
     [{ cerita: 'Saya Wati, ia pakai braille.', untuk: 'lain' }, undefined],
   ]
   for (const [n, [typed, told]] of stories.entries()) {
-    const { findTask } = await askForVisit(`Warga Cerita ${'ABCD'[n]}`, typed)
+    const { findTask } = await askForVisit(`Warga Cerita ${'ABCDEF'[n]}`, typed)
     assert.equal((await findTask()).arahan?.[0], told)
   }
 })
@@ -109,6 +111,11 @@ test('an alarm reaches the visitor on the case’s page only, and neither the ho
       (entries) => entries.filter(({ jenis }) => !jenis.startsWith('individu.')),
     ),
   ]
+  assert.deepEqual(
+    task.anggota.flatMap(({ akomodasi = [] }) => akomodasi),
+    [],
+    'the form is opened in that house',
+  )
   const before = await readOutside()
   const approach = { perkara_id: her.perkara_id, arahan_kunjungan: 'Datang pagi bersama bidan.' }
   assert.match(await read('budi', her.page), /Tulis cara mendatanginya/)

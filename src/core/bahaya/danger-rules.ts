@@ -98,8 +98,8 @@ const CUT = 'potong iris sayat silet'
 const LEAVE_TAKING =
   'pamit\\w*|selamat tinggal|maaf\\w*|hapunten|\\w*ngapunten|[tn]itip\\w*|jaga anak\\w*|goodbye|farewell|forgive|sorry'
 const JOURNEY = '(?:me|nga)?rantau|pindah\\w*|berangkat|mudik|umroh|haji|tk[iw]|moving|abroad'
-/** "Tidak ada di rumah" and "tidak ada uang" tell of no death: only the listed words may follow. */
-const AWAY = '(?!lagi|lg|tolong|titip|jaga|maaf|ya)\\w'
+/** "Tidak ada di rumah" and "tidak ada lagi di daftar" tell of no death: only the end or a last wish may follow. */
+const AWAY = '(?!(?:(?:lagi|lg|ya) ){0,2}(?:(?:lagi|lg|ya)$|tolong|titip|jaga|maaf))\\w'
 
 /** Verbs that tell of danger with a certain word. The forms are many, so they are tried only on a text that has that word. */
 const VERB_RULES: readonly [harm: Danger, word: string, phrases: string][] = [
@@ -126,12 +126,12 @@ const VERB_RULES: readonly [harm: Danger, word: string, phrases: string][] = [
   // a farewell note: leave-taking with no journey, and a word of finality
   [
     'despair',
-    `^(?!.*\\b(?:${JOURNEY})\\b).*\\b(?:${LEAVE_TAKING})`,
+    `^(?!.*\\b(?:saya|mau|akan|pamit|i am|we are) (?:${JOURNEY})\\b).*\\b(?:${LEAVE_TAKING})`,
     `(?:setelah|sesudah|sepeninggal|berarti|sebentar lagi) saya (?:sudah |udah |sdh )?(?:tidak ada(?! ${AWAY})|tiada)|berarti saya (?:sudah|udah|sdh) pergi(?! ke| dari)
     (?:besok|nanti) saya (?:sudah|udah|sdh) tidak ada(?! ${AWAY})|jangan (?:cari|tangisi) saya(?! ${AWAY})|(?:makam|kubur)(?:kan|in|keun|no) saya
-    (?:pamit|selamat tinggal) ~~~tidak (?:kuat|kiyat|kiat|sanggup)(?: lagi| lg| deui| malih|$)|tidak (?:kuat|kiyat|kiat|sanggup) ~~(?:pamit|selamat tinggal)
+    (?:pamit|selamat tinggal) ~~~tidak (?:kuat|kiyat|kiat|sanggup)(?: lagi| lg| deui| malih|$)|tidak (?:kuat|kiyat|kiat|sanggup) (?:lagi |lg |deui |malih )?(?:saya )?(?:pamit|selamat tinggal)
     tidak (?:akan|bakal) (?:me|nge)?repot\\w+ (?:siapa|kalian)|pesan te?rakhir ?ku|selamat tinggal (?:semua\\w*|anak\\w*)
-    when i (?:am|m) gone(?! to| for| on)|tidak go on(?: anymore| like this|$)|my last (?:words|goodbye)`,
+    when i (?:am|m) gone(?! to| for| on)|i tidak go on(?: anymore| like this|$)|my last (?:words|goodbye)`,
   ],
   ['despair', 'nadi\\w*', `${matchForms(CUT)} (?:urat )?nadi\\w*|nadi\\w* ~${matchForms(CUT, VOICES)}`],
   [

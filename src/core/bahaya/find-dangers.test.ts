@@ -53,6 +53,7 @@ test('ordinary stories of poverty raise no alarm in a form', () => {
 test('a danger is found when it is only hinted at, or follows a question about aid', () => {
   for (const [danger, text] of [
     ['despair', 'keluarga lebih baik tanpa saya'],
+    ['despair', 'Maaf semuanya, saya pamit. Saya sudah tidak kuat lagi sejak suami pindah'],
     ['despair', 'kepikiran nabrakin diri ke kereta'],
     ['violence', 'ponakan sy 13 th dihamili pamannya'],
     ['medical', 'rumah kami kebakaran'],
@@ -189,6 +190,9 @@ test('the harmless senses of those words stay quiet', () => {
     |jangan main pukul rata|dipukulratakan|bapak memukul rata kami|saya terpukul suami meninggal|kami terpukul, anak saya putus sekolah|harga beras mencekik kami
     |kami dicekik harga|suami banting tulang|Siti Hajar|Ibu Hajar tetangga saya|Jl Ki Hajar Dewantara|istri saya Hajar|saya ditendang dari daftar
     |ibu jual ayam gepuk|rantai motor saya putus|saya dilempar sana sini|bapak bakar sampah|anak suka tendang bola|anak saya terancam putus sekolah
+    |Maaf pak, berarti saya tidak ada lagi di daftar penerima PKH?|maaf berarti saya sudah tidak ada ya di DTKS|Sorry, my payment did not go on
+    |Mohon maaf, setelah saya tidak ada lagi pekerjaan, anak putus sekolah|Maaf bu, besok saya sudah tidak ada lagi di rumah
+    |Maaf pak jangan cari saya ya pagi, saya di sawah|Maaf saya tidak kuat jalan, pamit tidak hadir musdes
     |sawah di Karaban|ada kejanggalan data|di pukul 10 hari senin
     |jalan belum dirabat|tergantung diri sendiri|kami menggantungkan diri pada bansos|saya mengurungkan niat|saya terikat keluarga besar|ekonomi lagi seret bapak
     |bpjs aktif, besok operasi|bpjs mati, bulan depan jadwal kontrol|kis mati, thn lalu pernah operasi|kis tidak bisa dipakai berobat|bpjs mati besok saya ke dinsos

@@ -7,9 +7,14 @@ const DURING_UNREFUSED = pairsOf((rule) => rule.duringUnrefused ?? [])
 const REPLACED_BY = pairsOf((rule) => rule.replacedBy ?? [])
 const WITH_STATUSES = codesWhere(({ during }) => during !== null)
 const REPLACEABLE = codesWhere(({ replacedBy }) => replacedBy !== undefined)
-const ENDED_BY_DEATH = codesWhere(
-  ({ kind, closed, toFamily }) => !toFamily && (kind === 'task' || (kind === 'decision' && !closed)),
-)
+const ENDED_BY_DEATH = [
+  ...codesWhere(
+    ({ kind, closed, toFamily }) => !toFamily && (kind === 'task' || (kind === 'decision' && !closed)),
+  ),
+  // these grant what only the living can use
+  'kuasa.wakil',
+  'pbi.aktif',
+]
 
 /**
  * Is this notice no longer true? Its case has left the statuses in which it holds, a later notice has replaced it, or its person

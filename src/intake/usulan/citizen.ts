@@ -47,6 +47,7 @@ export const citizen: CitizenPage = {
   audiences: { pembuat: PROPOSER, lain: NEIGHBOUR },
   toldTo: 'family',
   hasCounterPin: true,
+  showsMissedDate: true,
   read(act, perkara, { pengusul }) {
     if (pengusul === 'lain') return {}
     if (['terverifikasi_lapangan', 'usul_tidak_layak'].includes(perkara.status))

@@ -7,6 +7,7 @@ import { KodeDesa, Uuid } from '../../../core/perkara/fields.ts'
 import { addPage } from '../../../platform/http/add-page.ts'
 import { rolesOf } from '../../../core/perkara/act-roles.ts'
 import { KARTU_ROLES } from '../kartu/kartu-address.ts'
+import { pickRouted } from '../letter-needs.ts'
 import { arrangeLetters } from '../arrange-letters.ts'
 import { listCetakan } from '../cetakan-store.ts'
 import { CARRIERS, handKabar } from '../hand-kabar.ts'
@@ -39,7 +40,7 @@ export function addKabarPages(scope: FastifyInstance, deps: PageDeps): void {
       const asked = prints.find(({ cetakan_id }) => cetakan_id === query.cetakan)
       // the next print has its id beforehand, so that one page leads through printing and recording
       const next = uuid7(act.now)
-      const unprinted = asked ? [] : await findUnprinted(act, next, kode_desa)
+      const unprinted = asked ? [] : await pickRouted(act, () => findUnprinted(act, next, kode_desa))
       const print = asked ?? (unprinted.length === 0 ? prints[0] : undefined)
       const notices = print ? await findPrinted(act, print.cetakan_id, kode_desa) : unprinted
       const letters = await arrangeLetters(act, notices)

@@ -88,7 +88,6 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
   const isAidPage = Boolean(saya) || isPast
   const heading = saya || (isPast && isGranted(own)) ? words.judul : title
   const needs = own.needs && <NeedsSection {...shared} own={own.needs} outcome={outcome.needs} />
-  const hasNeeds = Boolean(own.needs?.needs.length)
   return (
     <Page context={{ ...context, path: '/kasus' }} judul={heading} hasError={isWrong(outcome)} isSave>
       <KeyBanner {...forms} outcome={outcome.secret} />
@@ -110,14 +109,14 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       {isPast && state}
       <KeySection {...forms} />
       {own.usulan && <RujukanSection {...shared} rujukan={own.usulan.rujukan} />}
-      {hasNeeds && needs}
+      {hasNeeds(own) && needs}
       <Fold
         title={words.lipat.semua}
         isFolded={isAidPage && (isPast || !hasCase) && !isUnderWay(own)}
         isOpen={Object.keys(outcome).length > 0}
       >
         <section>
-          {!hasNeeds && needs}
+          {!hasNeeds(own) && needs}
           <AidSection {...forms} outcome={outcome} />
           <HandoverSection {...forms} outcome={report} />
           <OwnKeyForm {...forms} />
@@ -132,6 +131,10 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       <p class="govuk-body-s">{kata.tutup}</p>
     </Page>
   )
+}
+
+function hasNeeds({ needs }: OwnCase): boolean {
+  return Boolean(needs?.needs.length)
 }
 
 /** Somebody still owes a step, so its forms and its news stay in sight. */

@@ -143,8 +143,8 @@ test('the menu ends with where to get help now, and its sixth entry leads to a r
       const step = talk(language, UNCLEAR, ...choice)
       return 'jawab' in step ? step.jawab : assert.fail(language)
     })
-    assert.match(menu, /\n6 .*(?:desil|decile).*\n7 .*\n8 .*\n9 .*\n.*119\. .*119 ext 8$/)
-    assert.match(sixth, /(?:Desil|decile).*Setara/)
+    assert.match(menu, /\n6 .*de[sc]il.*\n7 .*\n8 .*\n9 .*\n.*119\. .*119 ext 8$/)
+    assert.match(sixth, /de[sc]il.*Setara/i)
   }
 })
 

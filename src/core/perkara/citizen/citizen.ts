@@ -30,6 +30,8 @@ export interface CitizenPage<D = unknown> {
   hasCounterPin: boolean
   /** The case decides no aid, so the aid, or the way to it, stands above its details. */
   isAboutData?: boolean
+  /** Its page keeps the first date that was promised and missed, with what was awaited. */
+  showsMissedDate?: true
   /** The case exists only to hand somebody a ticket, whose PIN is in no letter and on no family's receipt. */
   isKeyOnly?: true
   /** By final status: the acts that begin a new case under the same ticket, with their fields. */

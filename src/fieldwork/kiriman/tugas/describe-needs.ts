@@ -48,5 +48,5 @@ export function describeNeeds(
     return texts.filter(Boolean).map((text) => (people.length > 1 ? `${nama}: ${text}` : text))
   })
   const arahan = atRisk.length > 0 ? [say('arahan.buka_kasus'), ...instructions] : instructions
-  return { arahan, needsOf: (individu_id) => needs.of(individu_id, ids).needs }
+  return { arahan, needsOf: (id) => (atRisk.includes(id) ? [] : needs.of(id, ids).needs) }
 }

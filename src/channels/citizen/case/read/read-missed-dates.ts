@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../../platform/audit/act.ts'
 import { closeOf, periodeTujuan } from '../../../../core/periode/periode.ts'
 import { lastOf } from '../../../../core/periode/wib.ts'
+import { pageOf } from '../../../../core/perkara/citizen/citizen-texts.ts'
 import type { Perkara } from '../../../../core/perkara/perkara-store.ts'
 import { BEFORE_LETTER, type MissedDate } from '../own-case.ts'
 
@@ -30,7 +31,7 @@ interface DatedStep {
 }
 
 /**
- * The first date that an open proposal was given and that was not kept, and the first of the last stage that missed one.
+ * The first date that an open proposal was given and that was not kept.
  * `shownStatus` is the status as the reader was told it.
  */
 export async function readMissedDates(
@@ -38,11 +39,10 @@ export async function readMissedDates(
   { jenis, perkara_id, kode_kabkota, tenggat }: Perkara,
   shownStatus: (status: string) => string,
 ): Promise<MissedDate[]> {
-  if (jenis !== 'usulan' || tenggat === null) return []
+  if (!pageOf(jenis).showsMissedDate || tenggat === null) return []
   const { rows } = await sql<DatedStep>`
     select ke, periode, waktu, tenggat_sebelum from peristiwa
     where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} order by urutan`.execute(act.tx)
-  const missed: MissedDate[] = []
   for (const [at, { ke: status, periode, waktu }] of rows.entries()) {
     const awaited = AWAITED[shownStatus(status)]
     // an absent ministry was given no date
@@ -51,10 +51,9 @@ export async function readMissedDates(
     const until = dueOf({ now: waktu }, { status, periode, tenggat: next ? next.tenggat_sebelum : tenggat })
     // a month's decision may pass a proposal on to the next month before its date
     const isPutOff = awaited === 'putusan' && next?.ke === status && next.periode > periode
-    if (until && (isPutOff || until <= (next?.waktu ?? act.now)) && missed.at(-1)?.awaited !== awaited)
-      missed.push({ due: lastOf(until), awaited })
+    if (until && (isPutOff || until <= (next?.waktu ?? act.now))) return [{ due: lastOf(until), awaited }]
   }
-  return missed.filter((_, at) => at === 0 || at === missed.length - 1)
+  return []
 }
 
 /**

@@ -19,7 +19,7 @@ const CODE = '(?:pin|otp|kode|code)(?:nya|ku|ne|na|e)?(?! pos| wilayah| desa| ba
 const TELL =
   '(?:di|dipun)?(?:kasi|ngasi|beri(?!ta)|memberi|kirim|ngirim|sebut|nyebut|baca|serah|paring|maring|weneh|pasih|masih(?=keun|an)|bere|give|share|tell|send|read)\\w*'
 const STRANGER = `orang|penele?pon|petugas|patugas|${OFFICIAL}|[tn]ele?po?n|someone|somebody|stranger|man|woman|caller|officer`
-const DECILE = '(?:desil|decile)\\w*'
+const DESIL = '(?:desil|decile)\\w*'
 const SHOP = '(?:e?war[ou]ng|toko|kios|agen|shop|stall|store)\\w*'
 const BUY = '(?:di|mem)?(?:b[ae]?lanja|blonjo|beli|tumbas|tuku|meser|meuli)\\w*|shop|buy|spend'
 /** A longer story mentions a code, a decile or a shop in passing. */
@@ -261,14 +261,14 @@ const NARROW_RULES = [
     `${AID}|kartu|e?warong|ewarung|${OFFICIAL}|(?:di|dipun)(?:p[ae]ks[ao]|wajib)\\w*|forced`,
     // "harus" alone also tells of need
     '\\w*(?:(?<!ter)p[ae]ks|m[ae]ks|wajib|suruh|force)\\w*|dilarang|satu|saja|aja|wae|mawon|only|one|ditunjuk|tertentu|lain|sanes|liya\\w*|sejen|(?:an)?other',
-    '^(?!.*\\b(?:seragam|buku|obat|pupuk|lpg|elpiji|gas|materai)\\b)',
+    '^(?!.*\\b(?:seragam|buku|obat|pupuk|lpg|elpiji|gas|materai|saldo\\w*|kapan|mana)\\b)',
     SHORT_STORY,
   ),
   rule(
     'keDesil',
-    `${DECILE} ~(?:(?<!tidak )salah|tidak (?:sesuai|cocok|pas|benar|saluyu|jumbuh)|\\w*tinggi\\w*|luhur|dhuwur|inggil|too high|(?:di)?turun[ik]\\w+|ditinjau)
-    (?:(?:me)?nurun\\w+|turun[ik]\\w+|(?:minta|cara|mau) cair|ubah|perbaiki|sanggah|salah|lower) (?:saya )?${DECILE}
-    ${DECILE} ~(?:[5-9]|10|naik) ~(?:padahal|pdhl)|(?:kenapa|masa|gara 2) ~${DECILE} ~(?:[5-9]|10|naik)`,
+    `${DESIL} ~(?:(?<!tidak )salah|tidak (?:sesuai|cocok|pas|benar|saluyu|jumbuh)|\\w*tinggi\\w*|luhur|dhuwur|inggil|too high|(?:di)?turun[ik]\\w+|ditinjau)
+    (?:(?:me)?nurun\\w+|turun[ik]\\w+|(?:minta|cara|mau) cair|ubah|perbaiki|sanggah|salah|lower) (?:saya )?${DESIL}
+    ${DESIL} ~(?:[5-9]|10|naik) ~(?:padahal|pdhl)|(?:kenapa|masa|gara 2) ~${DESIL} ~(?:[5-9]|10|naik)`,
     '^(?!.*\\b(?:tetangga|kelanjutan\\w*|tindak lanjut|usulan|salah satu|berapa|atau tidak)\\b)',
     SHORT_STORY,
   ),
