@@ -329,6 +329,7 @@ for (const [mode, luar, n] of [
     await officer.sees('Nomor formulir belum terbaca')
     await fits('paper objection', officer)
     await answer({ nomor: sheet.nomor }, officer)
+    await officer.unfold('Bukti kiriman')
     await officer.sees('Kami berjanji tiket Anda')
     const [tiket = '', pin = ''] = (await officer.page.locator('.tanda-terima dd').allInnerTexts()).map(
       (one) => one.replaceAll(' ', ''),
@@ -345,6 +346,7 @@ for (const [mode, luar, n] of [
     await citizen.go('Sampaikan sanggahan')
     await fits('companion objection')
     await answer({ ...seen, kode_desa: DESA, nama_lengkap: named('Bu Berada') })
+    await citizen.unfold('Bukti kiriman')
     await citizen.sees('Kami berjanji tiket Anda')
     const [tiket = '', pin = ''] = await citizen.page.locator('main dd strong').allInnerTexts()
     await assertSanggahan({ tiket, pin }, warga, 'web')

@@ -9,11 +9,13 @@ import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { readCase } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { beginCase, samplesFor } from '../support/acts/first-case.ts'
+import { createFamily } from '../support/aid/jawaban.ts'
+import type { Prepare } from '../support/acts/occasion.ts'
 import { sampleOf } from '../support/acts/forms.ts'
 import { eraseAll, Markers, markFields, readPages } from '../support/records/markers.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS, usualInputs } from '../support/acts/office-inputs.ts'
-import { createCitizen, createRegency, runWithout } from '../support/regency.ts'
+import { createCitizen, createRegency, DESA, runWithout } from '../support/regency.ts'
 import { isOfficer, officerFor, playerOf, walk, wayTo } from '../support/acts/walk.ts'
 import { DOKUMEN_SAMPLE, findFree, walkWithout } from '../support/acts/without.ts'
 
@@ -120,6 +122,15 @@ const ABOUT_SOMEBODY =
   /"(individu_id|nik|nama_lengkap|perkara_id|pindah_id|kunjungan_id|pasangan_id|salah_catat|tugas_id)":/
 /** Its name is that of the reviewer. Surveys have a test of their own, and expire. */
 const ELSEWHERE = ['penelaah', 'survei']
+/** The usual input of these acts names nobody. */
+const NAMING_INPUTS: Readonly<Record<string, Prepare>> = {
+  async resolveTemuan({ periode }) {
+    await runWithout(regency)
+    const { individu_id } = await createFamily(regency, `Diralat ${periode}`, DESA, { program: 'BPNT' })
+    const answer = { jenis_temuan: 'hak_keliru', jawaban_temuan: 'diralat', rupiah_hak: 150_000 }
+    return { program: 'BPNT', periode, individu_id, ...answer }
+  },
+}
 let months = 2026 * 12 + 11
 
 for (const declared of officeActsOf(ACTS)) {
@@ -158,7 +169,7 @@ async function takeOffice(
   await testDb.setJam(`${periode}-10T09:00:00+07:00`)
   await runWithout(regency, [])
   const occasion = { regency, periode, hari: `${periode}-10`, isStandIn: pihak !== undefined }
-  const own = await (OFFICE_INPUTS[tindakan] ?? usualInputs)(occasion)
+  const own = await (NAMING_INPUTS[tindakan] ?? OFFICE_INPUTS[tindakan] ?? usualInputs)(occasion)
   if (pihak) await runWithout(regency)
   const input = sampleOf(fields, { dasar: 'SK 9/2026', ...DOKUMEN_SAMPLE, ...own })
   const sent = markFields(
