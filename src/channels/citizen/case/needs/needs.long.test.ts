@@ -241,7 +241,7 @@ test('who cannot leave home is listed with her twin, never as collecting herself
   assert.match(await workOf('Mak Baring'), /Bacakan surat.*cara_terima=diantar/s)
   assert.equal(await arrange(her, { cara_terima: 'diantar' }), '')
   assert.equal(await workOf('Mak Baring'), '')
-  assert.match(await read(key), /agar bantuan Anda diantar/)
+  assert.match(await read(key), /menyetujui bantuan Anda diantar/)
   // a relative with her key
   await request(key, 'sendiri')
   assert.equal(await cellOf(her), 'diantar')
