@@ -185,6 +185,7 @@ test('a letter says what has changed and sends nobody to an office; what is priv
     const { statusCode, body } = await ask('budi', 'POST', `/api/v1/individu/${tindakan}`, said)
     assert.equal(statusCode, 200, body)
   }
+  await record('correctIndividu', family, { menurut: 'dokumen', tempat_lahir: 'Bogor' })
   await record('correctIndividu', family, { menurut: 'dokumen', tempat_lahir: 'Garut' })
   await record('recordKepergian', family.others[0] ?? family, { kepergian: 'pekerja_migran' })
   await record('recordKehamilan', family.others[0] ?? family, {
