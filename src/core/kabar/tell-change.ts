@@ -62,13 +62,13 @@ const NONE: Readonly<Partial<Record<keyof IndividuFakta, unknown>>> = {
   status_kawin: 1,
 }
 
-/** They never change in life, so the first record of one only copies her papers. */
-const COPIED: readonly (keyof IndividuFakta)[] = ['nik', 'nama_ibu_kandung', 'tempat_lahir']
+/** Facts that never change. Recording one for the first time is no change, and sends no notice. */
+const FIXED_FACTS: readonly (keyof IndividuFakta)[] = ['nik', 'nama_ibu_kandung', 'tempat_lahir']
 
 /** The facts in which two versions of a person differ. Between unknown and none there is nothing to tell her. */
 export function listChanges(before?: Partial<IndividuFakta>, after?: Partial<IndividuFakta>): StoredChange[] {
   const facts = (Object.keys(CHANGE_OF) as (keyof IndividuFakta)[]).filter(
-    (one) => !COPIED.includes(one) || before?.[one],
+    (one) => !FIXED_FACTS.includes(one) || before?.[one],
   )
   const changed = facts.filter(
     (one) => !isDeepStrictEqual(before?.[one] ?? NONE[one] ?? null, after?.[one] ?? NONE[one] ?? null),

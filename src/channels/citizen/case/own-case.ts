@@ -48,7 +48,7 @@ export interface OwnCase {
   created_at: Date
   /** When the next step is due. Null when nobody has to act, when it is late, or when the holder may not know it. */
   due: Date | null
-  missed?: readonly MissedDate[]
+  missed?: MissedDate | null
   /** Until when all steps have ended, for a holder who may not know which is the next. */
   end?: Date | null
   isLate: boolean

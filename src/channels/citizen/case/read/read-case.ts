@@ -26,7 +26,7 @@ import { readRujukan } from './read-rujukan.ts'
 import { isAwaitingList } from '../../../../benefits/pbi/details.ts'
 import { findShown } from '../../../../benefits/pengesahan/public.ts'
 import { readMyAid } from '../aid/read-aid.ts'
-import { dueOf, readMissedDates } from './read-missed-dates.ts'
+import { dueOf, readMissedDate } from './read-missed-dates.ts'
 import { isOnlyListed } from '../summary.ts'
 import { readUsulanPart } from './read-usulan-part.ts'
 import { DEATH_STEPS, standsSql, TAKE_BACK } from '../../../../core/perkara/undo/standing.ts'
@@ -92,7 +92,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     periode,
     created_at,
     ...readDue(act.now, due),
-    missed: due ? await readMissedDates(act, perkara, (one) => audience.status(one, of.kind)) : [],
+    missed: due ? await readMissedDate(act, perkara, (one) => audience.status(one, of.kind)) : null,
     end: part.end ?? null,
     steps: findHeard(history, shown.untrue, (id) => (id === perkara.perkara_id ? audience : child?.audience)),
     luar: act.luar,

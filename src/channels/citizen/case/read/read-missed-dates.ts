@@ -34,12 +34,12 @@ interface DatedStep {
  * The first date that an open proposal was given and that was not kept.
  * `shownStatus` is the status as the reader was told it.
  */
-export async function readMissedDates(
+export async function readMissedDate(
   act: Act,
   { jenis, perkara_id, kode_kabkota, tenggat }: Perkara,
   shownStatus: (status: string) => string,
-): Promise<MissedDate[]> {
-  if (!pageOf(jenis).showsMissedDate || tenggat === null) return []
+): Promise<MissedDate | null> {
+  if (!pageOf(jenis).showsMissedDate || tenggat === null) return null
   const { rows } = await sql<DatedStep>`
     select ke, periode, waktu, tenggat_sebelum from peristiwa
     where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} order by urutan`.execute(act.tx)
@@ -51,9 +51,9 @@ export async function readMissedDates(
     const until = dueOf({ now: waktu }, { status, periode, tenggat: next ? next.tenggat_sebelum : tenggat })
     // a month's decision may pass a proposal on to the next month before its date
     const isPutOff = awaited === 'putusan' && next?.ke === status && next.periode > periode
-    if (until && (isPutOff || until <= (next?.waktu ?? act.now))) return [{ due: lastOf(until), awaited }]
+    if (until && (isPutOff || until <= (next?.waktu ?? act.now))) return { due: lastOf(until), awaited }
   }
-  return []
+  return null
 }
 
 /**

@@ -8,7 +8,7 @@ import { findKind, type Kind, stepsOn } from '../../../../core/perkara/steps.ts'
 import { findShown } from '../../../../benefits/pengesahan/public.ts'
 import type { Holder } from '../../../../administration/akses/ticket/holder.ts'
 import type { Party, Turn } from '../own-case.ts'
-import { dueOf, readMissedDates } from './read-missed-dates.ts'
+import { dueOf, readMissedDate } from './read-missed-dates.ts'
 import { listOwnCases, type Tie, type TiedCase } from '../../../../administration/akses/ticket/tie.ts'
 
 const MOST_TURNS = 8
@@ -53,7 +53,7 @@ async function readTurn(
   const hasDue = audience.hasDue && shown.hasDue && status !== 'diteruskan'
   const due = party === 'anda' && lastDay !== null ? endOfDate(lastDay) : hasDue ? dueOf(act, perkara) : null
   const title = await kind.citizen?.titleOf?.(act, perkara)
-  const missed = hasDue ? await readMissedDates(act, perkara, (one) => audience.status(one, kind)) : []
+  const missed = hasDue ? await readMissedDate(act, perkara, (one) => audience.status(one, kind)) : null
   return { jenis, status, party, missed, ...(title && { title }), ...readDue(act.now, due) }
 }
 

@@ -14,7 +14,7 @@ import { BEFORE_LETTER, type OwnCase, type Related } from '../own-case.ts'
 import { listOwnRows, OwnParagraphs } from './own-part.tsx'
 import { hasKeberatanCard, Verdict } from './reason-section.tsx'
 import { isOnlyListed } from '../summary.ts'
-import { formatMissedDates } from '../words/summary-words.ts'
+import { formatMissedDate } from '../words/summary-words.ts'
 import { toneOf } from '../words/status-tone.ts'
 
 /** The status of the case, the next step with its due date, and what the reader has to do. Its details come last. */
@@ -33,7 +33,7 @@ export function StatusSection({
   const { usulan } = own
   const documents: Readonly<Record<string, string>> = kata.tindakan.rujukanKata
   const rujukan = documents[usulan?.rujukan?.status ?? '']
-  const missed = isWaiting(own) && formatMissedDates(bahasa, own)
+  const missed = isWaiting(own) && formatMissedDate(bahasa, own)
   const isSaidBelow = ONLY_KEBERATAN.includes(own.status) && hasKeberatanCard(own) && !own.related
   return (
     <div class="kartu kartu--bantuan">

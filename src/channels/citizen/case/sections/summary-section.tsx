@@ -15,7 +15,7 @@ import { hasKeberatanCard } from './reason-section.tsx'
 import { REPORT } from './report-section.tsx'
 import { listAccounts, type Next, type Summary, summarise } from '../summary.ts'
 import {
-  formatMissedDates,
+  formatMissedDate,
   sayAdvice,
   sayOwed,
   sayShortProgram,
@@ -123,7 +123,7 @@ function NextStep({ bahasa, summary }: { bahasa: Bahasa; summary: Summary }) {
   return (
     <p class="kartu kartu--ringkas">
       <strong>{kata.berikutnya}</strong> {sayNext(bahasa, summary)}{' '}
-      {summary.next.about === 'case' && !summary.next.isHere && formatMissedDates(bahasa, summary.next)}
+      {summary.next.about === 'case' && !summary.next.isHere && formatMissedDate(bahasa, summary.next)}
       {mayPropose && (
         <a class="govuk-link" href={addressOf(bahasa, '/usul')}>
           {umum.usulKaki}
@@ -191,7 +191,7 @@ export function TurnsSection({ bahasa, saya }: Omit<Props, 'own'>) {
         {others.map((one) => (
           <li>
             {sayTitle(bahasa, one)} – {wordsOfStatus(bahasa, one).nama}. {sayOwed(bahasa, one)}{' '}
-            {formatMissedDates(bahasa, one)}
+            {formatMissedDate(bahasa, one)}
           </li>
         ))}
       </ul>

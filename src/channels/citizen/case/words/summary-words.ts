@@ -89,11 +89,9 @@ export function sayTitle(bahasa: Bahasa, { jenis, isOwn, title }: Turn): string 
   return isOwn ? textOf(bahasa, title ?? pageOf(jenis).title) : wordsIn(bahasa).saya.usulanKeluarga
 }
 
-export function formatMissedDates(bahasa: Bahasa, { missed = [] }: Pick<OwnCase, 'missed'>): string {
+export function formatMissedDate(bahasa: Bahasa, { missed }: Pick<OwnCase, 'missed'>): string {
   const { semula } = wordsIn(bahasa).kasus.perkara
-  return missed
-    .map(({ due, awaited }) => fill(semula[awaited], { tanggal: formatTanggalOf(bahasa, due) }))
-    .join(' ')
+  return missed ? fill(semula[missed.awaited], { tanggal: formatTanggalOf(bahasa, missed.due) }) : ''
 }
 
 /** Who owes the next step, and by when. A day that nobody has promised is said to be unknown. */
