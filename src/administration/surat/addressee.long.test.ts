@@ -164,6 +164,7 @@ test('no guardian is named for a complaint, an older child’s health, a child t
     await createFive(regency, 'Tinggal', { without: 'Bapak' }),
   ]
   await notify(own.of('Bayi'), 'individu.darurat')
+  await notify(alone.of('Bayi'), 'usulan.janji')
   await record('recordDisabilitas', own.of('Tengah'), { kesulitan: { melihat: 'tidak_bisa' } })
   await need(alone.of('Tengah'), ['sendirian'])
   await notify(alone.of('Tengah'), 'pbi.aktif')
@@ -174,7 +175,7 @@ test('no guardian is named for a complaint, an older child’s health, a child t
   await notify(left.of('Bayi'), 'pbi.aktif')
   const prints = [await print('budi', '&untuk=desa'), await print('budi'), await print('rina')]
   const all = prints.map((one) => one.all).join('\n')
-  for (const nama of ['Bayi Sendiri', 'Tengah Sendiri', 'Tengah Sepi', 'Bayi Tinggal'])
+  for (const nama of ['Bayi Sendiri', 'Tengah Sendiri', 'Tengah Sepi', 'Bayi Sepi', 'Bayi Tinggal'])
     assert.ok(all.includes(`Kabar untuk ${nama} `), nama)
   assert.doesNotMatch(all, /Ibu|Bapak|Sulung/)
 })

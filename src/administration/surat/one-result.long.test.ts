@@ -6,6 +6,7 @@ import { createTestDatabase } from '../../../test/support/database.ts'
 import { readLetterTexts } from '../../../test/support/files/pdf-text.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
 import { payFive } from '../../../test/support/records/family-of-five.ts'
+import { reportDeath } from '../../../test/support/records/kematian.ts'
 import { act, createRegency, DESA, listCitizen, type OfficerName } from '../../../test/support/regency.ts'
 import type { KodeKabar } from '../../core/kabar/kabar.ts'
 import { insertKabar } from '../../core/kabar/kabar-store.ts'
@@ -121,6 +122,15 @@ test('a widow reads what was decided, or where to read it, and gets no letter th
   assert.ok(body.includes(`surat.pdf${copy}`))
   assert.match((await print('budi', copy)).join(), /^(?!.*Ada keputusan).*dihentikan dengan keputusan baru/)
   assert.deepEqual(await print('rina', copy), [])
+})
+
+test('the copy for a dead man’s family leaves out his appeal', async () => {
+  const dead = await createFamily(regency, 'Wiryo', DESA, { others: ['Tun'] })
+  for (const kode of ['anggaran.berhenti', 'keberatan.ditolak'] as const) await notify(dead, kode)
+  await reportDeath(regency, dead.individu_id)
+  const copy = (await print('budi', `?individu_id=${dead.individu_id}`)).join()
+  assert.match(copy, /dihentikan dengan keputusan baru/)
+  assert.doesNotMatch(copy, /keberatan|Ombudsman/i)
 })
 
 test('no closed letter says only that there is news', async () => {

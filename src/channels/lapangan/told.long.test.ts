@@ -161,3 +161,8 @@ test('no word of a story about danger comes onto the list, also after its alarm'
   await post('budi', 'pertolongan/answerPertolongan', outcome)
   assert.equal((await her.findTask()).arahan, undefined)
 })
+
+test('nothing is quoted of somebody who is to be seen alone', async () => {
+  const her = await askForVisit('Nani Sendiri', { cerita: 'Saya pakai braille.', akomodasi: 'sendirian' })
+  assert.doesNotMatch(JSON.stringify(await her.findTask()), /braille/)
+})
