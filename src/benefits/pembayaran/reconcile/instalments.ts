@@ -24,14 +24,17 @@ export interface AmountClues {
   likely: number | undefined
   /** What the rule can give anybody. */
   possible: ReadonlySet<number>
+  /** Without an earlier payment: what the ministry gives if it knows only some of the members on record. */
+  forSomeMembers: ReadonlySet<number>
 }
 
 /** The rupiah of these payments that are instalments of one amount; 0 if one of them may be all of it. */
 export function sumInstalments({ clues, period }: Place, payments: readonly PeriodReport[]): number {
   if (!clues) return 0
-  const { likely, possible } = clues
+  const { likely, possible, forSomeMembers } = clues
   const amounts = payments.map(({ jumlah }) => jumlah ?? 0)
   const total = sumBy(amounts, (one) => one)
+  if (amounts.some((one) => forSomeMembers.has(one))) return 0
   if (total === likely) return total
   if (amounts.some((one) => one === likely || possible.has(one))) return 0
   const isMonthly = new Set(payments.map(({ of }) => of.periode)).size === payments.length
@@ -61,8 +64,13 @@ export async function addAmountClues(
     const before = await findPaidBefore(act, book, period, places)
     const priced = await priceRecordedMembers(act, book, { rule, period }, places)
     for (const place of places) {
-      const yearly = priced.get(place.holder_id)
-      place.clues = { possible, likely: before.get(place) ?? (yearly ? forPeriod(yearly) : undefined) }
+      const paidBefore = before.get(place)
+      const price = paidBefore ? undefined : priced.get(place.holder_id)
+      place.clues = {
+        possible,
+        likely: paidBefore ?? (price?.all ? forPeriod(price.all) : undefined),
+        forSomeMembers: new Set(price?.some.map(forPeriod)),
+      }
     }
   }
 }
@@ -96,13 +104,16 @@ async function findPaidBefore(
   return paid
 }
 
-/** By family, rupiah a year. Hidden members don't count, or a sender could find them by trying amounts. */
+/**
+ * By family, rupiah a year for all its members, and for each choice of them. Hidden members don't count, or a sender could find
+ * them by trying amounts.
+ */
 async function priceRecordedMembers(
   act: Act,
   { scheme: { kode_kabkota }, hidden }: Book,
   { rule, period: { periode } }: { rule: Program; period: Period },
   places: readonly Place[],
-): Promise<Map<string, number | undefined>> {
+): Promise<Map<string, { all: number; some: number[] }>> {
   const families = places.flatMap(({ keluarga_id }) => (keluarga_id ? { keluarga_id, kode_kabkota } : []))
   const all = families.length > 0 ? await findMembers(act, families, `${periode}-01`) : []
   const members = all.filter(({ individu_id }) => !hidden.has(individu_id))
@@ -114,5 +125,14 @@ async function priceRecordedMembers(
     rule,
     rows.map(({ tanda }) => tanda),
   )
-  return new Map(rows.map(({ id }, at) => [id, prices[at]]))
+  return new Map(
+    rows.map(({ id, tanda }, at) => [id, { all: prices[at] ?? 0, some: priceMemberChoices(rule, tanda) }]),
+  )
+}
+
+function priceMemberChoices(rule: Program, tanda: readonly number[]): number[] {
+  const sums = new Set([0])
+  const alone = tanda.map((one) => [one])
+  for (const price of priceAnswers(rule, alone)) for (const sum of Array.from(sums)) sums.add(sum + price)
+  return [...sums].filter((sum) => sum > 0)
 }

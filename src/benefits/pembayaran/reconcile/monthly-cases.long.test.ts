@@ -238,6 +238,11 @@ test('halves that could each be a whole are parts only by the members on record,
   const toddler = { head: { tanggal_lahir: '2024-01-01' }, others: ['Ibu Balita'] }
   const [known, blank] = [await add('Balita', toddler), await add('Kosong')]
   const [less, monthly] = [await add('Kurang', { ...toddler, others: ['Ibu Kurang'] }), await add('Bulanan')]
+  const twins = await add('Kembar', { ...toddler, others: ['Ibu Kembar', 'Adik Kembar'] })
+  await regency.testDb.owner.query(
+    `update individu set tanggal_lahir = '2024-01-01' where individu_id = $1`,
+    [twins.others[1].individu_id],
+  )
   await decide('2026-12')
   await take()
   await upload('2026-12-28T10:00', [
@@ -246,6 +251,12 @@ test('halves that could each be a whole are parts only by the members on record,
     [monthly.nik, '2026-11', '2026-11-10', 250_000],
   ])
   assert.equal(await read(monthly, '2026-10'), '500000')
+  // the ministry may know only one of the twins, and then has paid her twice
+  await upload(
+    '2026-12-28T11:00',
+    ['10', '20'].map((day): Row => [twins.nik, '2026-10', `2026-12-${day}`, 750_000]),
+  )
+  assert.equal(await read(twins, '2026-10'), '1500000, dua_kali 750000')
   const halves = [known, blank, less].flatMap(({ nik }) =>
     ['10', '20'].map((day): Row => [nik, '2026-10', `2026-12-${day}`, 375_000]),
   )
