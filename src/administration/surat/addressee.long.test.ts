@@ -5,7 +5,7 @@ import { createTestDatabase } from '../../../test/support/database.ts'
 import { readLetterTexts, readText } from '../../../test/support/files/pdf-text.ts'
 import { createRegisterDesk } from '../../../test/support/files/register-files.ts'
 import { clientOf } from '../../../test/support/office-client.ts'
-import { createFive } from '../../../test/support/records/family-of-five.ts'
+import { createFive, payFive } from '../../../test/support/records/family-of-five.ts'
 import { act, createRegency, DESA, type OfficerName } from '../../../test/support/regency.ts'
 import type { Need } from '../../core/form/need-question.ts'
 import type { KodeKabar } from '../../core/kabar/kabar.ts'
@@ -141,6 +141,21 @@ test('a child’s letter goes to his mother in the form that either has asked, a
     await post('budi', 'kabar/handCetakan', { cetakan_id })
     assert.deepEqual(await listWaiting(), [])
   }
+})
+
+test('a child’s result joins his mother’s letter, which states the amount once', async () => {
+  const family = await createFive(regency, 'Satu', { without: 'Bapak', desil: 1 })
+  const { of } = family
+  await payFive(regency, family, 'BPNT', [])
+  await need(of('Ibu'), ['mudah'])
+  for (const one of ['Bayi', 'Ibu', 'Sulung'] as const) await notify(of(one), 'penetapan.hasil')
+  await notify(of('Bayi'), 'usulan.perlu_dilengkapi')
+  const { text } = await print('budi', '&untuk=desa')
+  const [own, ...more] = [text, (await print('budi')).text].join('\n').match(/^Kabar untuk Ibu Satu.*/gm)
+  assert.deepEqual(more, [])
+  assert.match(own, /^Kabar untuk Ibu Satu (?!,).*Rp200\.000.*tentang Bayi Satu\. Kami perlu sesuatu/)
+  assert.doesNotMatch(own, /Sulung/)
+  assert.equal(own.match(/Program Sembako \(BPNT\): /g).length, 1)
 })
 
 test('a named guardian comes before the family’s adult, also on the delivery sheet', async () => {

@@ -14,6 +14,8 @@ export interface Letter {
   notices: readonly Surat[]
   /** It is for several people, or about somebody who has died. */
   isForFamily: boolean
+  /** It is one adult's own letter, and also holds the results of children whose letters she reads. */
+  hasWards: boolean
   /** The adult to whom it goes, if it is only about children. */
   guardian?: { individu_id: string; nama: string }
   /** Null for a letter of a case team, which does not say where the person lives. */
@@ -31,7 +33,10 @@ export async function arrangeLetters(act: Act, notices: readonly Surat[]): Promi
   const facts = addressed.length === 0 ? null : await findFaktaBulk(act, addressed)
   const guardians = await findNoticeGuardians(act, addressed)
   const letters = groups.flatMap((own): Letter[] => {
-    const [first] = own
+    const hasWards = own.some(
+      (one) => one.antar !== null && own.some(({ individu_id }) => individu_id !== one.individu_id),
+    )
+    const first = (hasWards && own.find((one) => !guardians.has(one.kabar_id))) || own[0]
     if (!first) return []
     const adult = guardians.get(first.kabar_id)
     const reader =
@@ -40,12 +45,13 @@ export async function arrangeLetters(act: Act, notices: readonly Surat[]): Promi
       (reader && reader.kode_desa === first.kode_desa && reader.alamat) ||
       (first.isOpen && own.map((one) => facts?.get(one.individu_id)?.alamat).find(Boolean)) ||
       null
-    const isForFamily = own.some((one) => one.isDead || one.individu_id !== first.individu_id)
+    const isForFamily = !hasWards && own.some((one) => one.isDead || one.individu_id !== first.individu_id)
     const letter = {
       surat_id: first.surat_id,
       first,
       notices: own,
       isForFamily,
+      hasWards,
       alamat,
       place: readPlace(alamat),
     }

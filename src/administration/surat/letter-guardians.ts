@@ -9,6 +9,7 @@ import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { IndividuVersi } from '../../core/penduduk/individu.ts'
 import { lastPayeeBirth } from '../../core/penduduk/penerima.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
+import type { Surat } from './surat.ts'
 import { IS_OPEN, IS_PRIVATE, NOTICES } from './waiting.ts'
 
 /**
@@ -20,6 +21,8 @@ const OWN_AGE = 10
 const NEVER_SHARED = '^(aduan[.]|sanggahan[.]|perubahan[.]kabar|individu[.]darurat|usulan[.]janji)'
 /** Private only towards the rest of the household. */
 const ABOUT_AID = '^(pbi|anggaran|jumlah|kuasa|pembayaran|jadwal|usulan)[.]'
+
+const RESULT = 'penetapan.hasil'
 
 interface Child {
   individu_id: string
@@ -48,6 +51,28 @@ export async function findNoticeGuardians(
       return guardian && !isAlone ? [[kabar_id, guardian] as const] : []
     }),
   )
+}
+
+/**
+ * A letter in somebody's own form holds one person's notices, so a child's result would repeat her guardian's, with the same
+ * amounts. It joins that letter instead, where both are in these notices and go the same way.
+ */
+export async function joinWardResults(act: Act, notices: readonly Surat[]): Promise<Surat[]> {
+  const results = notices.filter(({ kode, antar, isDead }) => kode === RESULT && antar !== null && !isDead)
+  if (results.length < 2) return [...notices]
+  const guardians = await findNoticeGuardians(act, [...new Set(results.map((one) => one.individu_id))])
+  const joined = new Map<string, string>()
+  for (const { surat_id, antar, isCarriedByOffice, kabar_id } of results) {
+    const own = results.find(
+      (one) =>
+        one.individu_id === guardians.get(kabar_id)?.individu_id &&
+        one.antar === antar &&
+        one.isCarriedByOffice === isCarriedByOffice,
+    )
+    const isWhole = notices.every((one) => one.surat_id !== surat_id || guardians.has(one.kabar_id))
+    if (own && isWhole) joined.set(surat_id, own.surat_id)
+  }
+  return notices.map((one) => ({ ...one, surat_id: joined.get(one.surat_id) ?? one.surat_id }))
 }
 
 /** The children in these people's families who have needs and are too young to read for themselves, by guardian. */

@@ -15,7 +15,7 @@ import { type LetterForm, readShownForm } from '../../core/penduduk/akomodasi/le
 import { type NoticeNeeds, routeLetters } from '../../core/penduduk/akomodasi/route-letters.ts'
 import { findBahasaBulk } from '../../core/penduduk/bahasa-store.ts'
 import type { Letter } from './arrange-letters.ts'
-import { findNoticeGuardians, findYoungWards } from './letter-guardians.ts'
+import { findNoticeGuardians, findYoungWards, joinWardResults } from './letter-guardians.ts'
 import type { Surat } from './surat.ts'
 
 type Addressed = Pick<Surat, 'kabar_id' | 'individu_id' | 'perkara_id' | 'isDead'>
@@ -73,7 +73,7 @@ export async function pickRouted(act: Act, pick: () => Promise<Surat[]>): Promis
   const people = [...new Set(notices.filter(({ isDead }) => !isDead).map(({ individu_id }) => individu_id))]
   const needs = await findReaderNeeds(act, people)
   const changed = await routeLetters(act, needs.hasAny ? people : [], needs)
-  return changed > 0 ? pick() : notices
+  return joinWardResults(act, changed > 0 ? await pick() : notices)
 }
 
 /** What the carrier of a letter has to do. */

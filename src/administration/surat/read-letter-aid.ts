@@ -65,7 +65,7 @@ export async function readLetterAid(
   for (const own of Map.groupBy(results, ({ individu_id }) => individu_id).values()) {
     // the first member's reading serves for all that the family shares
     const isFirst = personal === undefined
-    if (personal?.every((one) => !askedIn(own).includes(one))) continue
+    if (isForFamily && personal?.every((one) => !askedIn(own).includes(one))) continue
     const [notice] = own
     const [person] = await findRecordBulk(act, [notice?.individu_id ?? ''])
     const aid = person?.status_hidup === 'hidup' ? await findAid(act, person) : null

@@ -73,32 +73,74 @@ const EASY: { readonly [K in KodeKabar]?: readonly [Part, ...Part[]] } = {
 export function writeEasy(bahasa: Bahasa, letter: Letter, details: Details): EasyRow[] {
   const { suratMudah: words } = wordsIn(bahasa)
   const { first, notices, surat_id } = letter
-  const aid = listStatedAid(letter, details)
+  const stated = listStatedAid(letter, details)
+  const isReaders = (one: Surat | null): boolean => (one ?? first).individu_id === first.individu_id
+  const aid = stated.filter(({ owner }) => isReaders(owner))
   const local = (details.local.get(surat_id) ?? []).map((one) => writeLocal(bahasa, one, letter, details))
-  const gets = aid.some(isPaidOut) || local.some(({ jumlah }) => jumlah)
+  const gets = stated.some(isPaidOut) || local.some(({ jumlah }) => jumlah)
   const [until] = [
     ...notices.flatMap(({ kabar_id }) => details.outcomes.get(kabar_id)?.limit?.until ?? []),
-    ...aid.flatMap((one) => one.until ?? []),
+    ...stated.flatMap((one) => one.until ?? []),
   ].toSorted()
   const office = !first.isOpen ? 'tim' : details.isByOffice ? 'dinas' : 'desa'
-  const writeSome = (isFirst: boolean): EasyRow[] => {
-    const some = notices.filter((one) => isHeadline(one, details) === isFirst)
-    const said = some.map((notice) => writeNotice(bahasa, notice, details))
-    return [...new Map(said.map((one) => [JSON.stringify(one), one])).values()].flat()
-  }
+  const writeSome = (isFirst: boolean): EasyRow[] =>
+    writeNotices(
+      bahasa,
+      notices.filter((one) => isReaders(one) && isHeadline(one, details) === isFirst),
+      details,
+    )
+  const wards = Map.groupBy(
+    notices.filter((one) => !isReaders(one)),
+    ({ individu_id }) => individu_id,
+  )
   const rows = [
     ...writeSome(true),
-    ...aid
-      .filter(({ isReceiving }) => isReceiving)
-      .flatMap((one) => writeReceived(bahasa, one, writeAid(bahasa, one, details, surat_id))),
+    ...writeAllReceived(bahasa, aid, details, surat_id),
     ...local.flatMap((one) => [result('letter', one.hasil), ...writeWorth(bahasa, one, 'day')]),
     ...(gets ? [row('day', lacksPayDay(letter, details) && words.ambil), row('free', words.utuh)] : []),
     ...writeSome(false),
     ...writeMissed(bahasa, aid),
+    ...[...wards.values()].flatMap((own) => writeWard(bahasa, own, stated, details)),
     ...(until ? [row('speak', fill(words.keberatan, { tanggal: formatTanggal(bahasa, until) }))] : []),
     row('ask', words.tanya[office], first.isOpen && formatText(bahasa, 'suratKabar.dariRumah')),
   ]
   return rows.filter(({ baris }) => baris.length > 0)
+}
+
+/** A child's own part of her guardian's letter, under her name. */
+function writeWard(
+  bahasa: Bahasa,
+  notices: readonly Surat[],
+  stated: readonly LetterAid[],
+  details: Details,
+): EasyRow[] {
+  const [child] = notices
+  if (!child) return []
+  const aid = stated.filter(({ owner }) => owner?.individu_id === child.individu_id)
+  const rows = [
+    ...writeNotices(bahasa, notices, details),
+    ...writeAllReceived(bahasa, aid, details, child.surat_id),
+    ...writeMissed(bahasa, aid),
+  ].filter(({ baris }) => baris.length > 0)
+  const about = formatText(bahasa, 'suratMudah.tentangAnak', { nama: child.nama_lengkap ?? '' })
+  return rows.length > 0 ? [result('letter', about), ...rows] : []
+}
+
+/** The same message is said once. */
+function writeNotices(bahasa: Bahasa, notices: readonly Surat[], details: Details): EasyRow[] {
+  const said = notices.map((notice) => writeNotice(bahasa, notice, details))
+  return [...new Map(said.map((one) => [JSON.stringify(one), one])).values()].flat()
+}
+
+function writeAllReceived(
+  bahasa: Bahasa,
+  aid: readonly LetterAid[],
+  details: Details,
+  surat_id: string,
+): EasyRow[] {
+  return aid
+    .filter(({ isReceiving }) => isReceiving)
+    .flatMap((one) => writeReceived(bahasa, one, writeAid(bahasa, one, details, surat_id)))
 }
 
 function writeNotice(bahasa: Bahasa, notice: Surat, details: Details): EasyRow[] {

@@ -127,7 +127,8 @@ function writeIn(bahasa: Bahasa, letter: Letter, details: Details, wilayah: Wila
 }
 
 /** The same message for several people is said once, with their names. */
-function writeNotices(bahasa: Bahasa, { notices, isForFamily }: Letter, details: Details): Written['kabar'] {
+function writeNotices(bahasa: Bahasa, letter: Letter, details: Details): Written['kabar'] {
+  const { notices, isForFamily } = letter
   const said = notices
     .map((notice) => ({ notice, message: writeMessage(bahasa, notice, details, isForFamily) }))
     .filter(({ message }) => Object.values(message).some(Boolean))
@@ -135,7 +136,8 @@ function writeNotices(bahasa: Bahasa, { notices, isForFamily }: Letter, details:
     const people = new Map(same.map(({ notice }) => [notice.individu_id, formatName(bahasa, notice)]))
     // the reader's name above a death would read as that of the dead
     const isDeath = same.some(({ notice }) => details.deaths.has(notice.kabar_id))
-    const nama = isForFamily && !isDeath ? new Intl.ListFormat(bahasa).format(people.values()) : null
+    const nama =
+      isAboutSeveral(letter) && !isDeath ? new Intl.ListFormat(bahasa).format(people.values()) : null
     return same.slice(0, 1).map(({ message }) => ({ ...message, nama }))
   })
 }
@@ -182,10 +184,10 @@ function writeToFamily(bahasa: Bahasa, notice: Surat, details: Details): Message
 }
 
 function writePrograms(bahasa: Bahasa, letter: Letter, details: Details): Written['kabar'] {
-  const { surat_id, isForFamily } = letter
+  const { surat_id } = letter
   const programs = listStatedAid(letter, details).map((one) => ({
     ...writeAid(bahasa, one, details, surat_id),
-    nama: isForFamily && one.owner ? formatName(bahasa, one.owner) : null,
+    nama: isAboutSeveral(letter) && one.owner ? formatName(bahasa, one.owner) : null,
   }))
   // a reason that holds for several programmes is said once
   const alike = Map.groupBy(programs, (one) =>
@@ -220,11 +222,8 @@ function listAdvice(bahasa: Bahasa, letter: Letter, details: Details, said: read
   ].filter((one) => one !== false)
 }
 
-function writeTickets(
-  bahasa: Bahasa,
-  { notices, isForFamily }: Letter,
-  { pins, host, isByOffice }: Details,
-): string | null {
+function writeTickets(bahasa: Bahasa, letter: Letter, { pins, host, isByOffice }: Details): string | null {
+  const { notices } = letter
   const holders = new Map<string, Surat>()
   for (const one of notices) {
     const { tiket, kode, isDead, isFromFile, isPrintedByOffice } = one
@@ -234,7 +233,8 @@ function writeTickets(
     if (pins.has(tiket) || !isNew) holders.set(tiket, one)
   }
   if (holders.size === 0) return null
-  const isOwn = holders.size === 1 && (!isForFamily || notices.every(({ tiket }) => holders.has(tiket ?? '')))
+  const isOwn =
+    holders.size === 1 && (!isAboutSeveral(letter) || notices.every(({ tiket }) => holders.has(tiket ?? '')))
   const hasPin = [...holders.keys()].map((tiket) => Boolean(pins.get(tiket)))
   const lines = [...holders].map(([tiket, holder]) =>
     formatText(bahasa, `suratKabar.${isOwn ? 'tiketAnda' : 'tiket'}${pins.get(tiket) ? 'Pin' : ''}`, {
@@ -251,6 +251,10 @@ function writeTickets(
     open,
   )
   return [...lines, notes].join('\n')
+}
+
+function isAboutSeveral({ isForFamily, hasWards }: Letter): boolean {
+  return isForFamily || hasWards
 }
 
 function formatName(bahasa: Bahasa, { nama_lengkap, isDead }: Surat): string {
