@@ -1,4 +1,5 @@
 import { looseKey, saysNone, wordKey } from '../../../../core/penduduk/cells/cell.ts'
+import { readSpaced } from './spaced-answers.ts'
 import { DISABILITAS, type Disabilitas } from '../../../../core/penduduk/disabilitas.ts'
 
 /** The numbers of SIAK and OpenSID. */
@@ -44,7 +45,7 @@ export function readDisabilitas(cell: string): readonly Disabilitas[] | null {
   const parts = text
     .split(BETWEEN)
     .filter((part) => part.trim() !== '')
-    .map(readPart)
+    .map((part) => readPart(part) ?? readSpaced(part, readPart))
   if (parts.length === 0 || parts.includes(null)) return null
   return [...new Set(parts.flatMap((part) => part ?? []))]
 }

@@ -8,6 +8,7 @@ import {
   namesAid,
   readAidMark,
 } from '../../../../core/table/vocabulary/mark-words.ts'
+import { readSpaced } from './spaced-answers.ts'
 
 /** The parts of "PKH, BPNT dan KIS" that don't say "none". `aid`: the programme that a part names. */
 export function splitPrograms(cell: string): { text: string; aid: AidColumn | undefined }[] {
@@ -19,7 +20,12 @@ export function splitPrograms(cell: string): { text: string; aid: AidColumn | un
   return parts
     .map((part) => part.trim())
     .filter((text) => AID_COLUMNS.every((aid) => readAidMark(aid, text) !== false))
-    .map((text) => ({ text, aid: AID_COLUMNS.find((aid) => namesAid(aid, looseKey(text))) }))
+    .flatMap((text) => readProgram(text) ?? readSpaced(text, readProgram) ?? { text, aid: undefined })
+}
+
+function readProgram(text: string): { text: string; aid: AidColumn | undefined }[] | null {
+  const aid = AID_COLUMNS.find((one) => namesAid(one, looseKey(text)))
+  return aid ? [{ text, aid }] : null
 }
 
 /** The parameter that says which programme an unknown part means. */
