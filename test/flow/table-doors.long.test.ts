@@ -91,10 +91,7 @@ test('a column that may be the answer stops nobody until it is named; the office
   const refused = await callAnswer(file)
   assert.deepEqual([refused.status, parametersOf(refused.body)], [422, ['kolom.1']])
   const page = await sendAnswer(file)
-  assert.match(
-    page.words,
-    /"TIDAK" di sini menghentikan penerima di 1 baris.*Tidak ikut: Status Akhir "TIDAK"/,
-  )
+  assert.match(page.words, /"TIDAK" di sini menghentikan penerima di 1 baris/)
   const untouched = await sendAnswer(file)
   await untouched.confirm()
   const { berhenti, hilang } = (await countsOf(idOf(untouched))) ?? assert.fail()
@@ -341,12 +338,35 @@ test('of a list with the month first, only who is insured until December is reco
 })
 
 test('a value of an unread column can be left out, and its rows say so', async () => {
-  const page = await sendMembers(csv(['NIK', 'Cek'], [DASIM, 'ok'], [SARWO, 'ragu'], [WARSIM, 'ok']))
-  assert.match(page.words, /membedakan barisnya.*Cek: "ok" \(2\), "ragu" \(1\)/)
-  const chosen = await page.answer({ [`saring.1.${hashWord('ragu')}`]: 'tidak' })
+  const send = (last: string) => {
+    const peserta_bpjs = csv(
+      ['NIK', 'Cek'],
+      [DASIM, 'ok'],
+      [SARWO, last === 'ok' ? 'ragu' : 'ok'],
+      [WARSIM, last],
+    )
+    return sendTable(
+      app,
+      'budi',
+      '/petugas/peserta/recordPeserta',
+      { ...MEMBERS, peserta_bpjs },
+      { waits: true },
+    )
+  }
+  const page = await send('ok')
+  assert.match(
+    page.words,
+    /Perlu dijawab: .*Cek ok \(2\) ragu \(1\).*3 Perlu dilihat: isinya belum dipastikan/,
+  )
+  const chosen = await page.press(/^ragu/)
   assert.match(chosen.words, /3 Tidak ikut: Cek "ragu"/)
   await chosen.confirm()
   assert.equal((await findInsured('01')).length, 2)
+  const again = await send('ok')
+  assert.match(again.words, /seperti di berkas sebelumnya: Cek "ragu".*3 Tidak ikut: Cek "ragu"/)
+  assert.doesNotMatch(again.words, /Perlu dijawab/)
+  assert.doesNotMatch((await again.answer({ [`saring.1.${hashWord('ragu')}`]: 'ya' })).words, /Tidak ikut/)
+  assert.match((await send('nanti')).words, /Perlu dijawab: .*4 Perlu dilihat: isinya belum dipastikan/)
 })
 
 test('the dead and the refused are left out unasked, until the officer says otherwise', async () => {
@@ -420,7 +440,7 @@ test('columns of small numbers need no answer', async () => {
 test('an act’s page asks which of two columns of NIKs is meant', async () => {
   const page = await sendMembers(csv(['NIK', 'NIK Penerus'], [DASIM, SARWO]))
   assert.doesNotMatch(page.html, /name="dilihat"/)
-  const chosen = await page.answer({ 'saring.1': /value="(ambil[^"]+)"/.exec(page.html)?.[1] ?? '' })
+  const chosen = await page.press(/^Yang berlaku: NIK Penerus/)
   assert.match(chosen.words, /B\. NIK Penerus.*sebagai ganti NIK\./)
   await chosen.confirm()
 })
@@ -495,6 +515,60 @@ test('a report’s column is guessed by its cells, and the office does not keep 
 })
 
 const takeStatuses = async (): Promise<string> => (await takePayments()).map((row) => row[3]).join()
+
+const waitForPayments = (berkas_pembayaran: Buffer) =>
+  sendTable(app, 'hendra', PAYMENTS, { berkas_pembayaran }, { waits: true })
+
+test('days of payment under an unknown heading hold their rows until one press reads them, and the next file needs none', async () => {
+  const before = { name: 'awal.csv', bytes: sampleFile('../berkas-5/awal/03.csv') }
+  await desk.send('register', before, { wilayah: BANYUMAS, tanggal: '2026-10-01' })
+  const file = sampleFile('../berkas-5/03-hari-bayar.xlsx')
+  const oneDay = await (await waitForPayments(file)).answer({ 'semua.tanggal': '2026-10-30' })
+  assert.match(oneDay.words, /Perlu dijawab: Tanggal belum dibaca.*Semua 4 Perlu dilihat 4/)
+  assert.doesNotMatch(oneDay.html, /name="dilihat"/)
+  await (await oneDay.press(/^Baca "Tanggal Penyerahan"/)).confirm()
+  const days = await rowsOf('select tanggal::text from pembayaran order by 1')
+  assert.deepEqual(days.flat(), ['2026-10-13', '2026-10-16', '2026-10-19', '2026-10-22'])
+  assert.doesNotMatch((await waitForPayments(file)).words, /Perlu dijawab/)
+  await takePayments()
+})
+
+test('a paid row beside a remark that it failed waits, and a failed row with that remark does not', async () => {
+  const before = { name: 'awal.csv', bytes: sampleFile('../berkas-3/awal/19.csv') }
+  await desk.send('register', before, { wilayah: BANYUMAS, tanggal: '2026-10-01' })
+  const file = sampleFile('../berkas-3/19-bayar-keterangan-gagal.csv')
+  const failed = Buffer.from(String(file).replace(/Sudah salur(?=.*Gagal)/, 'Dikembalikan'))
+  assert.doesNotMatch((await waitForPayments(failed)).words, /Perlu dijawab/)
+  const page = await waitForPayments(file)
+  assert.match(page.words, /3 Perlu dilihat: isinya belum dipastikan/)
+  await (await page.press(/^Yang "Gagal bayar/)).confirm()
+  assert.equal(await takeStatuses(), 'dibayar,tidak_transaksi')
+})
+
+test('payments of people whom the register does not know are not said to be counted', async () => {
+  const strangers = [1, 2, 3].map((n) => paidOn(`330220171277990${n}`))
+  const page = await (await sendPayments(csv(REPORT, ...strangers))).answer({
+    'semua.periode': '2026-10',
+    'semua.program': 'PKH',
+  })
+  assert.match(
+    page.words,
+    / 0 baris dihitung dibayar\. 3 baris lain yang disebut dibayar tidak ikut dihitung/,
+  )
+})
+
+test('"no" under a status of something else leaves nobody out of the ministry’s list', async () => {
+  const berkas_jawaban = csv(['No KK', 'STATUS PINDAH'], ...HEADS.map(({ no_kk }) => [no_kk, 'TIDAK']))
+  const page = await sendTable(
+    app,
+    'budi',
+    '/petugas/jawaban/checkJawaban',
+    { ...ANSWER, berkas_jawaban },
+    { waits: true },
+  )
+  const confirmed = await page.press(/^Benar: 3 baris ikut, 0 tidak/)
+  assert.doesNotMatch(confirmed.words, /Tidak ikut|Perlu dilihat/)
+})
 
 test('"paid" for all rows records a row without money as not paid', async () => {
   await importBefore('08')

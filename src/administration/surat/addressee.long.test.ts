@@ -151,11 +151,12 @@ test('a child’s result joins his mother’s letter, which states the amount on
   for (const one of ['Bayi', 'Ibu', 'Sulung'] as const) await notify(of(one), 'penetapan.hasil')
   await notify(of('Bayi'), 'usulan.perlu_dilengkapi')
   const { text } = await print('budi', '&untuk=desa')
-  const [own, ...more] = [text, (await print('budi')).text].join('\n').match(/^Kabar untuk Ibu Satu.*/gm)
+  const all = [text, (await print('budi')).text].join('\n')
+  const [own = '', ...more] = all.match(/^Kabar untuk Ibu Satu.*/gm) ?? []
   assert.deepEqual(more, [])
   assert.match(own, /^Kabar untuk Ibu Satu (?!,).*Rp200\.000.*tentang Bayi Satu\. Kami perlu sesuatu/)
   assert.doesNotMatch(own, /Sulung/)
-  assert.equal(own.match(/Program Sembako \(BPNT\): /g).length, 1)
+  assert.equal(own.match(/Program Sembako \(BPNT\): /g)?.length, 1)
 })
 
 test('a named guardian comes before the family’s adult, also on the delivery sheet', async () => {

@@ -56,8 +56,7 @@ export async function markAnswer(
     isWhole && rows.some(({ nik, nama_lengkap }) => nik && nama_lengkap),
   )
   sheet.addLetter({ count: isWhole ? gathering.counts.answered : null })
-  if (!isWhole)
-    return sheet.addCheck(() => ({ state: 'perhatikan', text: say('hasil_baris.jawaban.sebagian') }))
+  if (!isWhole) return sheet.addCheck(() => ({ state: 'catatan', text: say('hasil_baris.jawaban.sebagian') }))
   const select = (kinds: readonly Efek[]): Parameters<typeof checkAbsent>[2] => ({
     ids: found.flatMap(({ efek, individu_id }) => (kinds.includes(efek) && individu_id) || []),
     kode_kabkota: jawaban.kode_kabkota,

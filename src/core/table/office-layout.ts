@@ -63,8 +63,7 @@ export async function keepOfficeLayout(
   const layout = draftLayout(door, mapped)
   const { petugas_id } = act.actor
   if (petugas_id === null || (layout === null && kept.judul_bi === undefined)) return
-  const keys = mapped.headings.map(headingKey).toSorted()
-  const { judul_bi = act.keystore.blindIndex('berkas', JSON.stringify({ door, keys })) } = kept
+  const { judul_bi = hashHeadings(act, door, mapped.headings) } = kept
   const { kode_wilayah, kode_kabkota } = { ...officeOf(act), ...kept }
   const { rows: replaced } = await sql<{ nama: string | null }>`
     delete from susunan where ${isOf({ kode_wilayah, kode_kabkota })} and judul_bi = ${judul_bi}
@@ -84,6 +83,20 @@ export async function keepOfficeLayout(
       kode_kabkota,
     },
   ])
+}
+
+/** What the office has answered to the checks of an act's tables with this head. */
+export async function findLayoutMarks(act: Act, door: Door, headings: readonly string[]): Promise<string[]> {
+  const { rows } = await sql<{ marks: string[] | null }>`
+    select isi -> 'dipastikan' as marks from susunan
+    where ${isOf(officeOf(act))} and judul_bi = ${hashHeadings(act, door, headings)} order by waktu desc limit 1`.execute(
+    act.tx,
+  )
+  return rows[0]?.marks ?? []
+}
+
+function hashHeadings({ keystore }: Act, door: Door, headings: readonly string[]): Buffer {
+  return keystore.blindIndex('berkas', JSON.stringify({ door, keys: headings.map(headingKey).toSorted() }))
 }
 
 export async function nameOfficeLayout(act: Act, susunan_id: string, nama: string): Promise<void> {

@@ -4,7 +4,7 @@ import { say } from '../../platform/lib/language.ts'
 import { listGifts, listGivenRanges, listStatuses } from './sheet-actions.ts'
 import { valueGuesser } from './sheet-guesses.ts'
 import { rangeReader, TAKES_PART } from './sheet-ranges.ts'
-import { formatValues, leftOutFinder, noteDividing } from './sheet-values.ts'
+import { formatValues, leftOutFinder } from './sheet-values.ts'
 import { countNotes, noteFinder } from './table-ask-notes.ts'
 import { tellColumn } from './table-choose.ts'
 import { isAboutAid, isVerdict, listColumns, sayColumn } from './table-columns.ts'
@@ -120,14 +120,12 @@ function placeNotes(reading: Reading): Placed[] {
 
 /** What the guesses may have missed, and may be off the screen. It holds no row. */
 export function listSheetNotes(reading: Reading, fields: readonly SheetField[]): SheetCheck[] {
-  const { wanted, columns } = reading
   const kind = findOtherKind(reading)
   const isAsked = fields.some((one) => one.parameter === 'semua.daftar' && isOpenQuestion(one))
   const notes: SheetCheck[] =
     kind && !isAsked ? [{ state: 'perhatikan', isAbove: true, text: say('tabel.tanya.jenis', { kind }) }] : []
   notes.push(...noteDoubted(reading))
-  const others = columns.filter(({ place }) => !notes.some((one) => one.isAbove && one.column === place))
-  if (isAboutAid(wanted)) notes.push(...noteDividing(others), ...noteUnheeded(reading, fields))
+  if (isAboutAid(reading.wanted)) notes.push(...noteUnheeded(reading, fields))
   return notes
 }
 

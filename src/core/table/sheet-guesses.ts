@@ -76,8 +76,5 @@ export function mayAgree({ wanted, columns, answers }: Chosen): boolean {
 
 function refusalReader(column: ReadColumn, { wanted }: Chosen): (text: string) => boolean {
   const refuses = wanted.refusals?.inColumn(column.judul)
-  // of a report, every unknown word would count as unpaid
-  const doubts = column.isKnown || wanted.isStatusFinal ? [] : column.doubts
-  return (text) =>
-    refuses?.(text) || refusesPlainly(column, text) || doubts.some((name) => wanted.isOut?.(name, text))
+  return (text) => refuses?.(text) || refusesPlainly(column, text)
 }

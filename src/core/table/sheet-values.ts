@@ -1,5 +1,5 @@
 import { readDateCell } from '../../platform/lib/formats/table/cell-values.ts'
-import type { RowResult, SheetCheck, SheetField } from '../../platform/lib/formats/table/sheet.ts'
+import type { RowResult, SheetField } from '../../platform/lib/formats/table/sheet.ts'
 import {
   askQuestion,
   type TableAnswers,
@@ -39,7 +39,6 @@ const FEW_VALUES = 8
 const FEW_REMARKS = 30
 /** A form takes only so many. Values that are guessed or answered have a field all the same. */
 const MOST_FIELDS = 1_000
-const MOST_NAMED = 6
 const LONGEST_VALUE = 60
 const LONG_NUMBER = /^\W*\d{10}/
 
@@ -133,20 +132,15 @@ export function leftOutFinder(
   }
 }
 
-/** For a list that gives or ends something: one line with the unread columns that divide its rows, which may be off the screen. */
-export function noteDividing(columns: readonly ChosenColumn[]): SheetCheck[] {
+/** The unread columns with few values that may say who takes part. A remark in every row divides nothing, but may speak against all. */
+export function listDividing(columns: readonly ChosenColumn[]): ChosenColumn[] {
   const background = findBackground(columns)
   const isIdle = (one: ChosenColumn): boolean =>
     background.has(one.place) || numbersPlaces(one) || statesBackground(one)
-  const noted = sortUnread(columns.filter((one) => !isIdle(one))).filter(
+  return sortUnread(columns.filter((one) => !isIdle(one) && hasFewValues(one))).filter(
     (one) =>
-      listRemarks(one, false).length > 0 ||
-      (hasFewValues(one) && listValues(one).length > 1 && !describes(one) && !isFigure(one)),
+      listRemarks(one, false).length > 0 || (listValues(one).length > 1 && !describes(one) && !isFigure(one)),
   )
-  // a remark in every row divides nothing, but may speak against them all
-  const uniform = noted.filter((one) => listValues(one).length === 1)
-  const dividing = noted.filter((one) => !uniform.includes(one))
-  return [...noteValues(dividing, 'tabel.nilai.membagi'), ...noteValues(uniform, 'tabel.nilai.seragam')]
 }
 
 /** Every row has a day, a score, a birthplace, or the key of a ward or a relation. A gap may be a verdict. */
@@ -170,21 +164,6 @@ function numbersPlaces(column: ChosenColumn): boolean {
     DESCRIBES.test(stem) &&
     !speaksAgainst(stem)
   )
-}
-
-function noteValues(
-  columns: readonly ChosenColumn[],
-  key: 'tabel.nilai.membagi' | 'tabel.nilai.seragam',
-): SheetCheck[] {
-  const [first] = columns
-  if (!first) return []
-  const told = columns.map((one) => `${tellColumn(one)}: ${formatValues(one)}`)
-  const items = told.slice(MOST_NAMED).map((text) => ({ text }))
-  const list = { label: say('tabel.nilai.kolom_lain', { jumlah: items.length }), items }
-  const text = say(key, { kolom: told.slice(0, MOST_NAMED).join('; ') })
-  return [
-    { state: 'perhatikan', isAbove: true, text, column: first.place, ...(items.length > 0 && { list }) },
-  ]
 }
 
 /** The commonest values of a column, with their counts. */

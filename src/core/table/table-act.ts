@@ -3,7 +3,7 @@ import type { FoundColumn, NamedLayout } from '../../platform/lib/formats/table/
 import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
 import { guessNik } from './guess-nik.ts'
 import { isOnSheet } from './sheet-answers.ts'
-import { keepOfficeLayout, listDoorLayouts } from './office-layout.ts'
+import { findLayoutMarks, keepOfficeLayout, listDoorLayouts } from './office-layout.ts'
 import { refuseFile, type TableKind } from './read-table.ts'
 import { isVerdict, listColumns, UNREAD } from './table-columns.ts'
 import { chooseReading, type ReadColumn, type Reading } from './table-reading.ts'
@@ -11,6 +11,10 @@ import { type Survey, surveyTable } from './table-survey.ts'
 import { wordParameter } from './table-words.ts'
 import { withPlaces } from './table-choose.ts'
 import { ASSUMED, isDeclared, joinAssumed } from './table-assumed.ts'
+import { doubtActShapes } from './checks/act-shapes.ts'
+import { markAnswers } from './checks/remember-checks.ts'
+import { hasShapeChecks } from './checks/shape-holds.ts'
+import { listValueActions } from './sheet-actions.ts'
 import { listSplitPairs, sampleColumns } from './checks/pair-columns.ts'
 
 /** The part of an act's input that says how its table is read. */
@@ -46,10 +50,15 @@ export async function openReading<C extends string>(
   const isOfficer = act.actor.petugas_id !== null
   const kept = kind.door && isOfficer ? await listDoorLayouts(act, kind.door) : []
   const layouts = kept.flatMap((layout) => withinScope(layout, kind))
-  const reading = chooseReading(survey, kind, bacaan, layouts)
+  const marks =
+    kind.door && isShown && kept.length > 0 ? await findLayoutMarks(act, kind.door, survey.headings) : []
+  const reading = chooseReading(survey, kind, bacaan, layouts, { marks })
   const mayGuess = isShown && isOfficer && kind.columns.some((one) => one === 'nik')
-  const found = mayGuess && (await guessNik(act, survey, listNames(reading), bacaan))
-  return withAssumed(found ? chooseReading(survey, kind, bacaan, layouts, found) : reading, bacaan)
+  const guesses = mayGuess && (await guessNik(act, survey, listNames(reading), bacaan))
+  return withAssumed(
+    guesses ? chooseReading(survey, kind, bacaan, layouts, { guesses, marks }) : reading,
+    bacaan,
+  )
 }
 
 function listNames({ survey, columns }: Reading): string[] {
@@ -115,8 +124,18 @@ export async function keepReading<I extends object>(
   const isByHand =
     mapped.some((one) => one?.codes) ||
     columns.some((one) => one.sebagai !== one.guessed && !isUntouched(one, reading))
-  if (wanted.door && (isByHand || isOwnLayout))
-    await keepOfficeLayout(act, wanted.door, { headings: survey.headings, columns: mapped })
+  const dipastikan = markActAnswers(reading)
+  const head = { headings: survey.headings, columns: mapped }
+  if (wanted.door && (isByHand || isOwnLayout || dipastikan.length > 0))
+    await keepOfficeLayout(act, wanted.door, head, { isi: { dipastikan } })
+}
+
+function markActAnswers(reading: Reading): string[] {
+  const { columns, answers, said, recalled } = reading
+  if (!hasShapeChecks(answers)) return [...recalled.marks]
+  const unanswered = { ...reading, answers: { saring: answers['saring'] ?? '' } }
+  const asked = { said: {}, recalled: { ...recalled, marks: [] } }
+  return markAnswers(recalled, columns, said, doubtActShapes(reading, listValueActions(unanswered), asked))
 }
 
 /** A doubtful column that the sender has left as her sheet guessed it. */

@@ -7,12 +7,18 @@ import { DESCRIBES } from './table-splits.ts'
 
 const NAME = /^\p{L}[\p{L} .,'’()-]{2,}$/u
 const SAYS_NAME = /nama|name|\bnm/i
-const ABOUT_OTHER =
+export const ABOUT_OTHER =
   /alamat|tempat|dusun|desa|\bkel(urahan)?\b|\bkec|\bkab|\bpro[pv]|\bket|catatan|alasan|status|kerja|program|nama bank/i
 /** With fewer rows, any column has different cells. */
 const FEWEST_ROWS = 3
 const LONGEST_NAME = 6
 const RUPIAH = /^rp\W*\d|^[1-9]\d{1,2}[.,]?000$|^[1-9][.,]?\d{3}[.,]?000$/i
+/** Rupiah that are not the aid. */
+export const OF_BALANCE = /saldo|balance|biaya|\bfee\b/i
+
+export function isRupiah(text: string): boolean {
+  return RUPIAH.test(text)
+}
 
 /** Whether a column that is not read may hold the names of the rows' people: words that hardly repeat. */
 export function holdsNames({ judul, words, rows, filled }: Omit<SeenColumn, 'orders' | 'isSample'>): boolean {

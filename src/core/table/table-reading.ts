@@ -30,7 +30,7 @@ import {
   UNREAD,
 } from './table-columns.ts'
 import { listGivenRanges, listValueActions } from './sheet-actions.ts'
-import { isOnSheet, listSaid, markSaid } from './sheet-answers.ts'
+import { isOnSheet, ON_SHEET, listSaid, markSaid } from './sheet-answers.ts'
 import { guessDoubted, guessForAll, mayBeAmount } from './sheet-guesses.ts'
 import { listRanges } from './sheet-ranges.ts'
 import { withValues } from './sheet-values.ts'
@@ -54,9 +54,12 @@ import { askSplits, listRemarks } from './table-splits.ts'
 import { seeColumns } from './table-tally.ts'
 import { type ListKind, suggestKind } from './table-titles.ts'
 import { askOrders } from './table-cells.ts'
-import { findAlike, holdsLike, holdsOtherAmounts } from './table-likeness.ts'
+import { findAlike, holdsLike, holdsOtherAmounts, OF_BALANCE } from './table-likeness.ts'
 import { keepPeopleWhole } from './checks/pair-columns.ts'
 import { isLeftToCheck } from './checks/act-checks.ts'
+import { doubtActShapes } from './checks/act-shapes.ts'
+import { type Recalled, recallLeftOut } from './checks/remember-checks.ts'
+import { formatShapeHolds, hasShapeChecks, withoutShapeHolds } from './checks/shape-holds.ts'
 
 /** The sheets and columns of a file as they are read: what every question is asked about. */
 export interface Chosen<C extends string = string> {
@@ -79,6 +82,8 @@ export interface Reading<C extends string = string> extends Chosen<C>, Omit<Tabl
   isOwnLayout: boolean
   /** The sender's own answers, without guesses. */
   said: TableAnswers
+  /** What the office has answered about earlier files with this head. */
+  recalled: Recalled
   /** What `saring=tanya` would ask, and the sender has not answered. Without it a program is not stopped by these. */
   listUnasked(): TableQuestion[]
 }
@@ -93,9 +98,6 @@ export interface ReadColumn<C extends string = string> extends ChosenColumn<C> {
   /** What a layout says that its words mean. */
   codes: CodeList
 }
-
-/** Rupiah that are not the aid. */
-const OF_ACCOUNT = /saldo|balance|biaya|\bfee\b/i
 
 /** In the order of the page, after the questions about sheets. */
 const ASKERS: readonly ((chosen: Chosen) => Question[])[] = [
@@ -112,17 +114,27 @@ const ASKERS: readonly ((chosen: Chosen) => Question[])[] = [
   (chosen) => askWords(chosen, isOnSheet(chosen.answers)),
 ]
 
-/** `kept`: the office's own layouts, which stand over headings and named layouts. `found`: guesses that needed the register. */
+/** What needed the database. */
+interface Found {
+  /** Guesses from the register. */
+  guesses?: TableAnswers
+  marks?: Recalled['marks']
+}
+
+/** `kept`: the office's own layouts, which stand over headings and named layouts. */
 export function chooseReading<C extends string>(
   survey: Survey<C>,
   wanted: Columns<C>,
   sent: TableAnswers = {},
   kept: readonly NamedLayout[] = [],
-  found: TableAnswers = {},
+  found: Found = {},
 ): Reading<C> {
   const placed = withPlaces(sent)
   const plain = chooseParts(survey, wanted, placed, kept)
-  const guesses = isOnSheet(placed) ? { ...guessDoubted(plain), ...found } : {}
+  const recalled = { marks: found.marks ?? [], scope: wanted.verdict?.scope ?? '' }
+  const isFresh = placed['saring'] === ON_SHEET && hasShapeChecks(placed)
+  const before = isFresh ? recallLeftOut(recalled, plain.columns) : {}
+  const guesses = isOnSheet(placed) ? { ...guessDoubted(plain), ...found.guesses, ...before } : {}
   const { aboutSheets, ...chosen } =
     Object.keys(guesses).length > 0 ? chooseParts(survey, wanted, { ...guesses, ...placed }, kept) : plain
   const { columns, answers } = chosen
@@ -139,10 +151,14 @@ export function chooseReading<C extends string>(
   const questions = [...asked, ...values, ...listGivenRanges(chosen)]
   if (isOnSheet(answers))
     pinned.answers = { ...withValues(pin(chosen, questions), values), ...markSaid(said) }
+  if (isFresh) {
+    const holds = formatShapeHolds(doubtActShapes(pinned, values, { said, recalled }))
+    pinned.answers = { ...withoutShapeHolds(pinned.answers), ...holds }
+  }
   const choices = listColumns(wanted).map((nilai) => ({ nilai, label: sayColumn(wanted, nilai) }))
   const listUnasked = (): TableQuestion[] =>
     chooseReading(survey, wanted, { ...sent, saring: 'tanya' }, kept).questions.filter(isOpenQuestion)
-  return { ...pinned, said, choices, questions, listUnasked }
+  return { ...pinned, said, recalled, choices, questions, listUnasked }
 }
 
 function chooseParts<C extends string>(
@@ -316,7 +332,7 @@ function findDoubts<C extends string>(
   // a page also asks about one that looks like an optional column, and its "not read" is kept
   const isPage =
     answers['saring'] === 'tanya' || isOnSheet(answers) || answers[`kolom.${seen.place}`] === UNREAD
-  if (doubts.length > 0 || !isPage || guess.isOthers || OF_ACCOUNT.test(seen.judul)) return doubts
+  if (doubts.length > 0 || !isPage || guess.isOthers || OF_BALANCE.test(seen.judul)) return doubts
   const alike = findAlike(seen, wanted)
   const amount = wanted.others?.find((one) => one === 'jumlah')
   if (

@@ -14,9 +14,14 @@ import {
 } from './table-replace.ts'
 import { ALL_ROWS } from './table-splits.ts'
 import { hasNik } from './table-tally.ts'
-import { findNumberKind, OF_ACCOUNT, pairColumns, roleOf, type SampledColumn } from './checks/pair-columns.ts'
-
-const OF_PARENT = /\b(nik)?(ayah|bapak|ibu)\b/
+import {
+  findNumberKind,
+  OF_ACCOUNT,
+  OF_PARENT,
+  pairColumns,
+  roleOf,
+  type SampledColumn,
+} from './checks/pair-columns.ts'
 
 /**
  * For an unread column with other NIKs or card numbers than the one that is read: asks which is meant. Null for any other column.

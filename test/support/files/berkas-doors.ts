@@ -11,7 +11,7 @@ import { createApp } from '../../../src/platform/http/app.ts'
 import type { TableAnswers } from '../../../src/platform/lib/formats/table/table-question.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import type { TestDatabase } from '../database.ts'
-import { fieldsOf, fileForm, findUnanswered } from './impor.ts'
+import { buttonsOf, CONFIRM_VALUES, fieldsOf, fileForm, findUnanswered } from './impor.ts'
 import { actor } from '../regency.ts'
 import { confirmImpor } from '../../../src/intake/impor/compare/confirm-impor.ts'
 
@@ -97,7 +97,7 @@ const PREVIEWS = 2
 
 /**
  * `preview`: the text of the first preview, '' when there was none; `asked`: those of its `fields` without a default.
- * `open`: those that held the file in the end. `text`: the last page.
+ * `doubted`: the unread values that it asked about. They are confirmed first, unless `jawaban` has `periksa.isi`. `open`: those that held the file in the end. `text`: the last page.
  */
 async function sendPage({ request, finish }: Door, sender: Actor, { name, bytes, purpose, jawaban }: Upload) {
   const [before = '', behind = ''] = fileForm(name, '\0', purpose).split('\0')
@@ -109,15 +109,19 @@ async function sendPage({ request, finish }: Door, sender: Actor, { name, bytes,
   const impor_id = /[0-9a-f-]{36}/.exec(String(sent.headers.location))?.[0] ?? assert.fail(sent.body)
   const at = `/petugas/impor/${impor_id}`
   let tahap = await finish(sender, impor_id)
-  let [first, refused] = ['', '']
+  let [first, refused, doubted] = ['', '', '']
   for (let n = 0; n < PREVIEWS && tahap === 'disusun' && refused === ''; n += 1) {
-    const { body } = await request(sender, `${at}/kolom`)
+    let { body } = await request(sender, `${at}/kolom`)
+    const submit = (more: TableAnswers) =>
+      request(sender, `${at}/kolom`, {
+        type: 'application/x-www-form-urlencoded',
+        payload: String(new URLSearchParams({ ...fieldsOf(body), ...more })),
+      })
+    doubted ||= textOf(body.match(/<div class="chips sent-values".*?<\/div>/g)?.join(' ') ?? '')
+    const isAsked = Object.values(buttonsOf(body)).includes(CONFIRM_VALUES)
+    if (isAsked && !('periksa.isi' in jawaban)) ({ body } = await submit({ jawab: CONFIRM_VALUES }))
     first ||= body
-    const fields = new URLSearchParams({ ...fieldsOf(body), ...jawaban }).toString()
-    const answer = await request(sender, `${at}/kolom`, {
-      type: 'application/x-www-form-urlencoded',
-      payload: fields,
-    })
+    const answer = await submit(jawaban)
     if (answer.statusCode !== 303) refused = answer.body
     tahap = await finish(sender, impor_id)
   }
@@ -126,6 +130,8 @@ async function sendPage({ request, finish }: Door, sender: Actor, { name, bytes,
     impor_id,
     tahap,
     preview: textOf(first),
+    html: first,
+    doubted,
     fields: fieldsOf(first),
     asked: findUnanswered(first),
     open: findUnanswered(refused),

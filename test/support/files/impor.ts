@@ -61,7 +61,12 @@ export async function createImporClient(regency: Regency) {
     const sent = await client.form(payload, nama)
     const at = String(sent.headers.location)
     if (!at.endsWith('/kolom')) return sent
-    const answer = await client.submit(at, fieldsOf((await client.get(at, nama)).body), nama)
+    const fields = {
+      ...fieldsOf((await client.get(at, nama)).body),
+      'periksa.isi': 'lewati',
+      'periksa.desa': 'lewati',
+    }
+    const answer = await client.submit(at, fields, nama)
     assert.equal(answer.statusCode, 303, findUnanswered(answer.body).join())
     return answer
   }
@@ -108,6 +113,22 @@ export function findUnanswered(body: string): string[] {
     ...lists.filter((name) => !fields[name] && !/^(kode_desa|rentang\.\D+)$/.test(name)),
     ...[...new Set(names)].filter((name) => fields[name] === undefined),
   ]
+}
+
+/** The button with which a clerk says that the unread values decide nothing. */
+export const CONFIRM_VALUES = 'periksa.isi=lewati'
+
+/** What each button of a sheet's checks sends, by its words. */
+export function buttonsOf(body: string): Record<string, string> {
+  const buttons = body.matchAll(/<button[^>]* name="jawab" value="([^"]*)"[^>]*>([^<]*)/g)
+  return Object.fromEntries([...buttons].map(([, value, label]) => [unescape(label), unescape(value)]))
+}
+
+export function findButton(body: string, label: RegExp): string {
+  const buttons = Object.entries(buttonsOf(body))
+  return (
+    buttons.find(([words]) => label.test(words))?.[1] ?? assert.fail(`${label} among ${buttons.join('; ')}`)
+  )
 }
 
 /** The results on a sheet, by the number of their row. */

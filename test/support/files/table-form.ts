@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import type { FastifyInstance } from 'fastify'
+import { buttonsOf, CONFIRM_VALUES, findButton } from './impor.ts'
 import { tokenOf } from '../office-client.ts'
 
 type Fields = Readonly<Record<string, string | Buffer>>
@@ -11,16 +12,19 @@ interface TablePage {
   words: string
   /** Sends the page's form again with these answers, and returns the next page. */
   answer(answers: Fields): Promise<TablePage>
+  /** Presses the button of a check that has these words. */
+  press(label: RegExp): Promise<TablePage>
   /** Stores what the page shows. Returns the words of the result. */
   confirm: () => Promise<string>
 }
 
-/** Sends a form with a file as a browser does. */
+/** Sends a form with a file as a browser does. Unread values are confirmed whenever a page asks, unless the clerk `waits`. */
 export async function sendTable(
   app: FastifyInstance,
   who: Parameters<typeof tokenOf>[0],
   url: string,
   fields: Fields,
+  { waits = false } = {},
 ): Promise<TablePage> {
   const headers = { cookie: `petugas=${tokenOf(who)}`, accept: 'text/html', origin: 'http://localhost:80' }
   const send = (page: string, more: Fields) => {
@@ -29,11 +33,17 @@ export async function sendTable(
       form.set(name, typeof value === 'string' ? value : new File([new Uint8Array(value)], 'berkas.xls'))
     return app.inject({ method: 'POST', url, headers, payload: form })
   }
+  const answerWith = async (page: string, answers: Fields): Promise<TablePage> => {
+    const next = await send(page, answers)
+    const isAsked = !waits && Object.values(buttonsOf(next.body)).includes(CONFIRM_VALUES)
+    return pageOf(isAsked ? await send(next.body, { jawab: CONFIRM_VALUES }) : next)
+  }
   const pageOf = ({ statusCode, body }: { statusCode: number; body: string }): TablePage => ({
     statusCode,
     html: body,
     words: wordsOf(body),
-    answer: async (answers) => pageOf(await send(body, answers)),
+    answer: (answers) => answerWith(body, answers),
+    press: (label) => answerWith(body, { jawab: findButton(body, label) }),
     async confirm() {
       assert.ok(body.includes('name="dilihat"'), wordsOf(body))
       const done = await send(body, {})
@@ -42,7 +52,7 @@ export async function sendTable(
       return wordsOf(done.body)
     },
   })
-  return pageOf(await send((await app.inject({ url, headers })).body, fields))
+  return answerWith((await app.inject({ url, headers })).body, fields)
 }
 
 /** The hidden fields of a page, and what its chooser has marked. */

@@ -10,7 +10,7 @@ export function notePeserta(
   { inactive, compared }: Pick<UnmaskedList, 'inactive'> & { compared: readonly ComparedMember[] },
 ): void {
   if (compared.some(({ kind }) => kind === 'baru'))
-    sheet.addCheck(() => ({ state: 'perhatikan', text: say('unggahan.peserta.tanpa_daftar') }))
+    sheet.addCheck(() => ({ state: 'catatan', text: say('unggahan.peserta.tanpa_daftar') }))
   const regional = inactive.filter(({ segmen }) => isOfRegion(segmen))
   if (regional.length === 0) return
   sheet.set(regional, (row) =>

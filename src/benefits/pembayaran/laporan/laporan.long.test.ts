@@ -547,7 +547,7 @@ test('a day that only fills its cell is none, and “not yet” under “collect
   assert.doesNotMatch(unclear.words, /1 Januari 1970/)
   const page = await open('Di ambil')
   assert.match(page.words, /Tanggal di baris 2.* dianggap kosong/)
-  assert.doesNotMatch(page.words, /tidak dikenal|Gagal atau dikembalikan|Periksa siapa yang ikut/)
+  assert.doesNotMatch(page.words, /tidak dikenal|Gagal atau dikembalikan|baris ikut, /)
   await page.confirm()
   for (const n of days.keys()) assert.deepEqual(await said(`Komar${n}`), ['tidak_transaksi 11-12 null'])
 })

@@ -214,7 +214,8 @@ function formatFinding(finding: FileFindings[number]): string {
 }
 
 function formatTotal(tried: StoredFile, programs: Programs): Section {
-  const { summary, wrong, findings, unknown, unlisted } = tried
+  const { summary, wrong, findings, unknown, unlisted, counted } = tried
+  const uncounted = summary.paid.jumlah - counted.count
   const others = summary.count - summary.paid.jumlah
   const about = {
     program: [...summary.programs].map((one) => tellProgram(programs, one)).join(', '),
@@ -224,7 +225,8 @@ function formatTotal(tried: StoredFile, programs: Programs): Section {
       .join(', '),
   }
   const sentences = [
-    say('lihat_laporan.total.baris', { ...about, jumlah: summary.paid.jumlah }),
+    say('lihat_laporan.total.baris', { ...about, jumlah: counted.count }),
+    uncounted > 0 && say('lihat_laporan.total.belum', { jumlah: uncounted }),
     others > 0 && say('lihat_laporan.total.lain', { jumlah: others }),
     wrong.length > 0 && say('lihat_laporan.total.keliru', { jumlah: wrong.length }),
     findings.length + unknown.length + unlisted.tiada + unlisted.menunggu === 0 &&

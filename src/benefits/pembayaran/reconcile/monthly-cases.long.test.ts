@@ -241,7 +241,7 @@ test('halves that could each be a whole are parts only by the members on record,
   const twins = await add('Kembar', { ...toddler, others: ['Ibu Kembar', 'Adik Kembar'] })
   await regency.testDb.owner.query(
     `update individu set tanggal_lahir = '2024-01-01' where individu_id = $1`,
-    [twins.others[1].individu_id],
+    [twins.others[1]?.individu_id],
   )
   await decide('2026-12')
   await take()

@@ -14,9 +14,11 @@ import {
   type SheetCheck,
   type SheetView,
   SHOWN_VIEW,
+  withPressed,
 } from '../../../platform/lib/formats/table/sheet.ts'
 import { DISMISSED } from '../../../core/table/checks/row-checks.ts'
 import { AGREEING, SKIP } from '../../../core/table/table-sheets.ts'
+import { SHAPE_CHECKS } from '../../../core/table/checks/shape-holds.ts'
 import { HOLDING } from '../../../core/table/checks/act-checks.ts'
 
 /** A form with a table, as its sheet sent it. */
@@ -43,7 +45,8 @@ const LONGEST_NAME = 100
  * The sheet sends every column and question, so only what differs from the page is an answer. `newFile`: the name of a file that came with
  * this form, so earlier answers were about another. `query`: a programme's page names the programme and month for a file that doesn't.
  */
-export function readTableForm(sent: FormBody, newFile: string | undefined, query: TableAnswers): TableForm {
+export function readTableForm(form: FormBody, newFile: string | undefined, query: TableAnswers): TableForm {
+  const sent = withPressed(form, (name) => TABLE_PARAMETER.test(name))
   const { bacaan = '', dijawab = bacaan, tampak = '', judul_berkas = '', baca_lagi, kembali, ...rest } = sent
   const [pinned = {}, before, offered] = [bacaan, dijawab, tampak].map((text) =>
     newFile === undefined ? readRecord(String(text)) : {},
@@ -67,6 +70,7 @@ export function readTableForm(sent: FormBody, newFile: string | undefined, query
     ...withPlaces(readsMore ? withoutDismissals(before) : { ...before }),
     ...withPlaces(Object.fromEntries(changes)),
     ...HOLDING,
+    ...SHAPE_CHECKS,
     keliru: SKIP_WRONG,
     saring: ON_SHEET,
   }

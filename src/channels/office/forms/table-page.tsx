@@ -59,7 +59,7 @@ export function showTable(props: TablePageProps): Shown {
       )}
       {!isReady && !hasOpen && !refused && (
         <p role="status" class="note warn">
-          <a href="#pemeriksaan">{say('tabel.periksa_gagal')}</a>
+          <a href="#peringatan">{say('tabel.periksa_gagal')}</a>
         </p>
       )}
       <p>

@@ -1,6 +1,7 @@
-import { isAboutAid, listsPeople, UNREAD } from '../table-columns.ts'
+import { hasFinalStatus, isAboutAid, listsPeople, UNREAD } from '../table-columns.ts'
 import type { ReadColumn, Reading } from '../table-reading.ts'
 import { hasNik } from '../table-tally.ts'
+import { wordReader } from '../table-words.ts'
 import { RowChecks } from './row-checks.ts'
 import { listLongNumbers } from '../../../platform/lib/formats/table/cell-values.ts'
 
@@ -14,7 +15,11 @@ export function createRowChecks(reading: Reading): RowChecks | null {
   const names = survey.headings.map(() => '')
   for (const { place, sebagai } of columns) names[place] = sebagai
   const known = columns.filter((column) => isExplained(column, reading)).map(({ place }) => place)
-  return new RowChecks({ layout: survey, names, answers, isAboutAid: isAboutAid(wanted), known })
+  const [status, readWord] = [wanted.status?.column ?? '', wordReader(answers)]
+  const isOut = (cellAt: (place: number) => string): boolean =>
+    hasFinalStatus(wanted, columns) &&
+    (wanted.isOut?.(status, readWord(status, cellAt(names.indexOf(status)).trim())) ?? false)
+  return new RowChecks({ layout: survey, names, answers, isAboutAid: isAboutAid(wanted), known, isOut })
 }
 
 export function isChecked({ wanted, answers }: Pick<Reading, 'wanted' | 'answers'>): boolean {

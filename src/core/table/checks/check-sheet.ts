@@ -6,6 +6,9 @@ import type { Reading } from '../table-reading.ts'
 import { RowTally } from '../table-tally.ts'
 import { type SheetWalk, UNREAD_SHEET, walkTable } from '../table-walk.ts'
 import { createRowChecks } from './act-checks.ts'
+import { hasFinalStatus, sayColumn } from '../table-columns.ts'
+import { listShapeChecks, noteRecalled } from './list-shape-checks.ts'
+import { recallLeftOut } from './remember-checks.ts'
 import { listRowChecks } from './list-row-checks.ts'
 import type { Hold } from './row-checks.ts'
 
@@ -46,8 +49,15 @@ export async function checkSheet(
   await Array.fromAsync(pass)
   if (!checks) return { lines: [], held }
   const checked = checks.toChecked()
-  const lines = listRowChecks(checked, reading)
+  const { columns, answers, recalled } = reading
+  const failure = hasFinalStatus(wanted, columns) ? wanted.status?.choices[0] : undefined
+  const sheet = { columns, answers, failure, label: (name: string) => sayColumn(wanted, name) }
+  const lines = [
+    ...listRowChecks(checked, reading),
+    ...listShapeChecks(checked, sheet),
+    ...noteRecalled(recallLeftOut(recalled, columns), sheet),
+  ]
   if (tally.isSample)
-    lines.unshift({ state: 'perhatikan', text: say('tabel.sebagian', { jumlah: checked.rows }) })
+    lines.unshift({ state: 'catatan', text: say('tabel.sebagian', { jumlah: checked.rows }) })
   return { lines, held }
 }

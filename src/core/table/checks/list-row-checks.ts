@@ -61,7 +61,7 @@ function checkCount(checked: Checked, { columns, answers }: Read): SheetCheck[] 
   const isSettled =
     unread.every(({ place }) => isDismissed(place, answers)) &&
     (!outside || offerOutside(outside, answers).jawaban)
-  return [{ state: isSettled ? 'lulus' : 'perhatikan', text: sentences.filter(Boolean).join(' ') }]
+  return [{ state: isSettled ? 'lulus' : 'catatan', text: sentences.filter(Boolean).join(' ') }]
 }
 
 function checkColumns({ unread }: Checked, read: Read): SheetCheck[] {
@@ -71,7 +71,7 @@ function checkColumns({ unread }: Checked, read: Read): SheetCheck[] {
     .map(({ place, jumlah, row }): SheetCheck => {
       const state = isDismissed(place, answers) ? 'lulus' : 'gagal'
       const text = say('periksa_lembar.nomor.kolom', { jumlah, judul: nameColumn(place, columns), state })
-      return { state, text, row, fields: [offerNumbers(place, read)] }
+      return { state, text, row, column: place, fields: [offerNumbers(place, read)] }
     })
   const replacing = listReplacements(answers)
     .filter(({ from }) => columns.some(({ place, sebagai }) => place === from && sebagai === ''))
@@ -122,7 +122,7 @@ function checkMixed({ mixed }: Checked, { columns, answers }: Read): SheetCheck[
   const state = field.jawaban ? 'lulus' : 'gagal'
   const [nik = '', lain = ''] = mixed.columns.map((place) => nameColumn(place, columns))
   const text = say('periksa_lembar.orang', { jumlah: mixed.jumlah, nik, lain, state })
-  return [{ state, text, row: mixed.row, fields: [field] }]
+  return [{ state, text, row: mixed.row, column: mixed.columns[0] ?? 0, fields: [field] }]
 }
 
 function nameColumn(place: number, columns: readonly ChosenColumn[]): string {

@@ -6,7 +6,7 @@ import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
 import { readOptionalCell } from '../../penduduk/cells/cell.ts'
 import { withPlaces } from '../table-choose.ts'
 import type { Layout } from '../table-layout.ts'
-import { holdsNames } from '../table-likeness.ts'
+import { ABOUT_OTHER, holdsNames } from '../table-likeness.ts'
 import { dropOwner, findRelatives, isNameHeading, splitHeading } from '../table-relatives.ts'
 import { isName } from '../table-replace.ts'
 import { hasNik } from '../table-tally.ts'
@@ -40,6 +40,8 @@ const MOST_RENAMED = 0.25
 const LABELS = /\b(no|nomor|nik|ktp|nama|lengkap)\b| /g
 /** Numbers that only look like a NIK. */
 export const OF_ACCOUNT = /\b((no)?rek(ening)?|kks|account|ref(erensi)?|transaksi)\b/
+
+export const OF_PARENT = /\b(nik)?(ayah|bapak|ibu)\b/
 
 /** A file's columns in its first rows that have a long number. `names`: what each is read as. */
 export function sampleColumns({ headings, sheets }: Layout, names: readonly string[]): SampledColumn[] {
@@ -118,6 +120,41 @@ function listIdentifying(columns: readonly SampledColumn[]): Identifying[] {
       ? { ...column, role, isNik: false }
       : []
   })
+}
+
+/**
+ * The unread NIKs and names that, by where they stand, may go with the name or the NIK that is read. It asks no heading what a
+ * column is, since a second person can be called anything. `as`: what each would be read as.
+ */
+export function listRivalHalves(columns: readonly SampledColumn[]): { place: number; as: string }[] {
+  const nik = columns.find(({ sebagai }) => sebagai === 'nik')
+  const name = columns.find(({ sebagai }) => isName(sebagai))
+  if (!nik || !name) return []
+  const isOtherName = (one: SampledColumn): boolean =>
+    looksLikeNames(one) && !isShared(one, nik) && namesOthers(one.cells, name.cells)
+  const isOtherNik = (one: SampledColumn): boolean =>
+    holdsNikList(one) && !isShared(one, nik) && one.cells?.some((cell, n) => cell !== nik.cells?.[n]) === true
+  const others = columns.filter((one) => one.sebagai === '' && (isOtherName(one) || isOtherNik(one)))
+  const all = [nik, name, ...others].toSorted((a, b) => a.place - b.place)
+  const [from = 0, to = 0] = [all.indexOf(nik), all.indexOf(name)].toSorted((a, b) => a - b)
+  const isInTurn = all.every((one, n) => holdsNikList(one) === (n % 2 === all.indexOf(nik) % 2))
+  const isOwnPair = to - from === 1 && from % 2 === 0 && all.length % 2 === 0 && isInTurn
+  const beside = others.filter(
+    (one) =>
+      Math.abs(one.place - nik.place) === 1 &&
+      !holdsNikList(one) &&
+      !OF_PARENT.test(splitHeading(one.judul).join(' ')),
+  )
+  const rivals = new Set([...all.slice(from + 1, to), ...(isOwnPair ? [] : beside)])
+  return [...rivals].map((one) => ({ place: one.place, as: holdsNikList(one) ? 'nik' : name.sebagai }))
+}
+
+/** Words that hardly repeat. */
+function looksLikeNames({ judul, words, filled }: SampledColumn): boolean {
+  const names = words.filter(({ text }) => /^\p{L}[\p{L} .,'’()-]{2,}$/u.test(text))
+  return (
+    filled > 1 && names.length >= filled * (1 - MOST_RENAMED) && !ABOUT_OTHER.test(judul.replaceAll('_', ' '))
+  )
 }
 
 function hasOwner(heading: string): boolean {

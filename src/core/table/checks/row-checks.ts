@@ -10,6 +10,8 @@ import type { Layout } from '../table-layout.ts'
 import { isName, listReplacements } from '../table-replace.ts'
 import { listBystanders } from '../table-rivals.ts'
 import { ALL_ROWS } from '../table-splits.ts'
+import { hasNik } from '../table-tally.ts'
+import { hasShapeChecks, SHAPE_ANSWER, type ShapeCheck, shapeHoldFinder } from './shape-holds.ts'
 import { holdsNikList, isBirthOf, isOneName, listSplitPairs, sampleColumns } from './pair-columns.ts'
 
 /** The parameters that answer the checks. */
@@ -27,9 +29,9 @@ export const CHECK = {
 /** The answer that lets a check's rows go on. */
 export const DISMISSED = 'lewati'
 
-/** Why a row waits: a number that is not read, two people, somebody else's NIK, or a day that is not read. */
+/** Why a row waits: an unread number, two people, somebody else's NIK, an unread day, a NIK that is its card, or a doubt of the sheet. */
 export interface Hold {
-  check: 'nomor' | 'orang' | 'nik' | 'hari'
+  check: 'nomor' | 'orang' | 'nik' | 'hari' | 'sama' | ShapeCheck
   columns: readonly number[]
 }
 
@@ -56,6 +58,12 @@ export interface Checked {
   outside?: (Counted & { sheets?: number[] }) | undefined
   /** Rows that mix two people, and the columns that show it in the first. */
   mixed?: Counted & Pick<Hold, 'columns'>
+  /** Rows whose NIK is the number of their card. */
+  twice?: Counted
+  /** The sheet's doubts that hold some row. */
+  shaped?: ShapeCheck[]
+  /** Rows that a value leaves out. */
+  sifted?: number
 }
 
 export interface Checking {
@@ -66,6 +74,8 @@ export interface Checking {
   isAboutAid: boolean
   /** Columns whose numbers a named layout or the office has explained. */
   known?: readonly number[]
+  /** A row whose own status books nothing need not wait for its other values. */
+  isOut?(cellAt: CellAt): boolean
 }
 
 type CellAt = (place: number) => string
@@ -93,6 +103,8 @@ export class RowChecks {
   readonly #texts: readonly number[]
   readonly #known: readonly number[]
   readonly #findMix: (cellAt: CellAt) => number[] | null
+  readonly #findShaped: ReturnType<typeof shapeHoldFinder>
+  readonly #checking: Checking
   /** A title's number may be the card of the rows below it. */
   readonly #pending = new Map<string, Counted>()
   /** The sheets of those that are no longer pending. */
@@ -109,6 +121,8 @@ export class RowChecks {
     this.#texts = places.filter((at) => FREE_TEXT.test(names[at] ?? '') && !replacing.includes(at))
     this.#known = [...known, ...listBystanders(columns, isAboutAid)]
     this.#findMix = mixFinder(columns, checking)
+    this.#findShaped = shapeHoldFinder(answers, names)
+    this.#checking = checking
   }
 
   /**
@@ -117,9 +131,17 @@ export class RowChecks {
    */
   watch(sheet: number, places?: readonly number[]): (record: FileRecord, fate: RowFate) => Hold | null {
     const own = places && new Map(places.map((place, n) => [place, n]))
+    const indexOf = (at: number): number => (own ? (own.get(at) ?? -1) : at)
+    const seeTwice = this.#twiceWatcher(indexOf)
     return ({ baris, cells }, fate) => {
       const row = { sheet, baris }
-      if (fate === 'isi') return this.#seeRow((at) => cells[own ? (own.get(at) ?? -1) : at] ?? '', row)
+      if (fate === 'isi') {
+        const cellAt: CellAt = (at) => cells[indexOf(at)] ?? ''
+        const twice = seeTwice?.(cells, row)
+        const [numbered, shaped] = [this.#seeRow(cellAt, row), this.#seeShapes(cellAt)]
+        return twice ?? numbered ?? shaped
+      }
+      if (fate === 'disaring') this.#checked.sifted = (this.#checked.sifted ?? 0) + 1
       if (EXPLAINED.includes(fate)) this.#checked.leftOut += cells.flatMap(listNumbers).length
       // a parent's row is read with its members
       else if (fate !== 'induk') this.#seeOutside(cells, row)
@@ -165,6 +187,35 @@ export class RowChecks {
     if (columns) (checked.mixed ??= { jumlah: 0, row, columns }).jumlah += 1
     if (columns && this.#answers[CHECK.people] !== DISMISSED) return { check: 'orang', columns }
     return open.length > 0 ? { check: 'nomor', columns: open } : null
+  }
+
+  /** Returns a function that holds a row whose NIK is its card, or empties the cell that the sender has called wrong. */
+  #twiceWatcher(indexOf: (place: number) => number): ((cells: string[], row: RowAt) => Hold | null) | null {
+    const { names } = this.#checking
+    const columns = [names.indexOf('nik'), names.indexOf('no_kk')]
+    const [nik = -1, card = -1] = columns.map(indexOf)
+    if (!hasShapeChecks(this.#answers) || nik < 0 || card < 0) return null
+    const said = this.#answers[SHAPE_ANSWER.twice]
+    return (cells, row) => {
+      const number = withoutSigns(cells[nik] ?? '')
+      if (number !== withoutSigns(cells[card] ?? '') || !hasNik(number) || isMasked(number)) return null
+      ;(this.#checked.twice ??= { jumlah: 0, row }).jumlah += 1
+      if (said !== 'nik' && said !== 'no_kk') return { check: 'sama', columns }
+      cells[said === 'nik' ? card : nik] = ''
+      return null
+    }
+  }
+
+  #seeShapes(cellAt: CellAt): Hold | null {
+    const holds = this.#findShaped?.(cellAt).filter(
+      ({ check }) => check !== 'isi' || !this.#checking.isOut?.(cellAt),
+    )
+    const [first] = holds ?? []
+    if (!holds || !first) return null
+    const seen = (this.#checked.shaped ??= [])
+    for (const { check } of holds) if (!seen.includes(check)) seen.push(check)
+    const own = holds.filter(({ check }) => check === first.check && check !== 'desa')
+    return { check: first.check, columns: own.map(({ place }) => place) }
   }
 
   /** Counts the cell's numbers, and says whether one holds the row. A copy of a number that is `read` does not. */

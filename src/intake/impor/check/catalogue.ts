@@ -213,6 +213,26 @@ export const CATALOGUE: Readonly<Record<Kode, CatalogueError>> = {
     expected: 'Satu kolom untuk tanggal meninggal.',
     tindakan: 'Baris ini menunggu karena tanggalnya belum dibaca. Pilih kolomnya di lembar berkas ini.',
   },
+  DITAHAN_KK: {
+    kolom: 'nik',
+    expected: 'NIK yang berbeda dari nomor KK.',
+    tindakan: `Baris ini menunggu karena NIK-nya sama dengan nomor KK. ${ANSWER}`,
+  },
+  DITAHAN_ISI: {
+    kolom: 'nama_lengkap',
+    expected: 'Orang yang termasuk daftar ini.',
+    tindakan: `Baris ini menunggu karena ada isi kolom yang belum dipastikan. ${ANSWER}`,
+  },
+  DITAHAN_KOLOM: {
+    kolom: 'alamat',
+    expected: 'Alamat dengan RT dan RW-nya.',
+    tindakan: `Baris ini menunggu karena ada kolom yang belum dibaca. ${ANSWER}`,
+  },
+  DITAHAN_DAFTAR: {
+    kolom: 'nama_lengkap',
+    expected: 'Orang yang diusulkan, bukan seluruh penduduk.',
+    tindakan: `Baris ini menunggu karena berkasnya mengusulkan sebagian besar desa. ${ANSWER}`,
+  },
   DITAHAN_KETERANGAN: {
     kolom: 'nama_lengkap',
     expected: 'Orang yang termasuk daftar ini.',

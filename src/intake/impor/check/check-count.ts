@@ -21,7 +21,7 @@ export function checkCount(read: Read): SheetCheck[] {
   // otherwise one held row would stop the file
   const note = Object.keys(held).length > 0 ? ` ${say('periksa_lembar.surat.ditahan')}` : ''
   const isEmpty = check.state === 'lulus' && result === 0 && formatUnaided(read) !== ''
-  return [{ ...check, text: check.text + note, ...(isEmpty && { state: 'perhatikan' }) }]
+  return [{ ...check, text: check.text + note, ...(isEmpty && { state: 'catatan' }) }]
 }
 
 /** The rows to which a list of recipients gives nothing. It holds none: they are stored as residents either way. */

@@ -29,7 +29,7 @@ export async function checkWhole(run: ImporRun, sent: Impor, account: Account): 
   const field = askWhole(susunan.jawaban)
   const isWhole = Boolean(field.jawaban)
   const offer: SheetCheck = { state: 'lulus', text: say('periksa_lembar.lengkap.belum'), fields: [field] }
-  if (!isWhole && (account.rows.isi ?? 0) > MOST_UNASKED) return [{ ...offer, state: 'perhatikan' }]
+  if (!isWhole && (account.rows.isi ?? 0) > MOST_UNASKED) return [offer]
   // those whom an earlier reading of this file has stored are in the register like any others
   const sidik_bi = run.keystore.blindIndex('berkas', sent.impor_id)
   // a row of deciles that a check holds is still on the list

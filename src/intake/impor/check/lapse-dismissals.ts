@@ -1,6 +1,7 @@
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { CHECK, DISMISSED } from '../../../core/table/checks/row-checks.ts'
+import { SHAPE_ANSWER } from '../../../core/table/checks/shape-holds.ts'
 import { ALL_ROWS } from '../../../core/table/table-splits.ts'
 import { SET_ASIDE } from '../../../core/table/table-walk.ts'
 import type { Waiting } from '../account/survey-file.ts'
@@ -21,7 +22,12 @@ export function listLapsed(waiting: Waiting, shown: string | undefined): TableAn
   if (shown === undefined || !hasMore) return {}
   const { unread = [], mixed } = waiting.account.checked ?? {}
   const places = unread.filter(({ isKnown }) => !isKnown).map(({ place }) => place)
-  const dismissals = [...places.map(CHECK.numbers), ...(mixed ? [CHECK.people] : []), CHECK.holder]
+  const dismissals = [
+    ...places.map(CHECK.numbers),
+    ...(mixed ? [CHECK.people] : []),
+    CHECK.holder,
+    SHAPE_ANSWER.values,
+  ]
   const lapsed = [
     ...dismissals.filter((one) => jawaban[one] === DISMISSED),
     ...places.map((place) => `saring.${place}`).filter((one) => jawaban[one] === ALL_ROWS),

@@ -209,7 +209,7 @@ test('a row waits when the register has its NIK under another name, unless that 
   const row = `${nik(70)},Komariah,1955-08-02,${DESA},`
   assert.doesNotMatch(await look(csv(head, row.replace(nik(70), nik(71)))), /nama lain|milik orang lain/)
   const { preview, text, impor_id } = await sendPage(csv(head, row, `${nik(72)},Yatimah,,${DESA},`))
-  assert.match(preview, /2 Perlu dilihat: NIK milik orang lain.*Pada 1 baris, NIK-nya tercatat/)
+  assert.match(preview, /Pada 1 baris, NIK-nya tercatat.*2 Perlu dilihat: NIK milik orang lain/)
   assert.match(text, /1 baris ditahan karena NIK milik orang lain: baris 2/)
   assert.match(await readResult(impor_id), /\n2,.*DITAHAN_NIK/)
   assert.deepEqual(await namesOf(70, 72), ['Suparti', 'Yatimah'])
@@ -249,7 +249,7 @@ test('a list of recipients that gives some or all of its rows nothing fails a ch
     desk.sendPage('register', sent, { ...sending(jawaban), isi: 'penerima' })
   const nobody = await send(file(700, 'TMS'))
   assert.match(nobody.preview, /Perhatikan: [^.]* tidak mencatat bantuan bagi siapa pun: 1 baris.*Daftar ini/)
-  assert.match(nobody.preview, /Perhatikan: Yang dicatat sebagai penerima 0 orang/)
+  assert.match(nobody.preview, /(?<!Beres: )Yang dicatat sebagai penerima 0 orang/)
   assert.match(nobody.text, /tidak mencatat bantuan bagi siapa pun[^.]*. Jawab pertanyaannya/)
   const some = await send(file(710, 'MS'), { 'periksa.penerima': 'lewati' })
   assert.match(some.preview, /Perhatikan: 1 baris di daftar penerima ini tidak mendapat bantuan/)
@@ -312,7 +312,7 @@ test('a death reaches the verifier with its day from a column that no word names
   )
   assert.match(
     await look(file),
-    /2 Perlu dilihat: tanggalnya belum dibaca.*3 Berubah.*2 kematian tanpa tanggal/,
+    /2 kematian tanpa tanggal.*2 Perlu dilihat: tanggalnya belum dibaca.*3 Berubah/,
   )
   const { impor_id } = await sendPage(file, { 'kolom.tanggal_meninggal': '5' })
   assert.deepEqual(await listEvents(impor_id), ['meninggal 2026-10-13', 'meninggal -', 'pindah -'])
@@ -336,7 +336,10 @@ test('in a book of changes, who came or was born waits with open fields until a 
   const send = (jawaban: Answers) => desk.sendPage('register', file, { ...sending(jawaban), isi: 'pergi' })
   const came = { [`saring.4.${hashWord('Pindah masuk')}`]: 'hidup' }
   const first = await send(came)
-  assert.match(first.preview, /Perlu dijawab: 3 baris tidak menyebut[^?]*Masih di sini\? belum dijawab/)
+  assert.match(
+    first.preview,
+    /Perlu dijawab: 3 baris tidak menyebut[^?]*Masih di sini\? ikut sebagai penduduk/,
+  )
   assert.match(
     first.preview,
     /Pindah masuk \(2\) belum diputuskan.* 4 Perlu dilihat: jawab "Masih di sini\?"/,

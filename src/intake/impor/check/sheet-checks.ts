@@ -7,7 +7,7 @@ import { askPlace, tellColumn } from '../../../core/table/table-choose.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import type { Account } from '../account/account.ts'
 import type { Waiting } from '../account/survey-file.ts'
-import { listOpenDays } from '../read/check-rows.ts'
+import { isDay, listOpenDays } from '../read/check-rows.ts'
 import { columnLabel } from '../../../core/table/vocabulary/column-names.ts'
 import type { Susunan } from '../read/layout/susunan.ts'
 import type { Verdicts } from '../sheet/verdict.ts'
@@ -52,7 +52,9 @@ export function formatUnanswered(account: Account, susunan: Susunan): string[] {
 
 /** Says so when no row of the whole file would be stored. A missing village has its own field. */
 function checkStored(waiting: Waiting, verdicts: Verdicts): SheetCheck[] {
-  const { isWhole, rows } = waiting.account
+  const { isWhole, rows, held = {} } = waiting.account
+  // a failed check says it
+  if (Object.keys(held).length > 0) return []
   const isAllJudged = isWhole && verdicts.size > 0 && verdicts.size >= (rows.isi ?? 0)
   const isNone = [...verdicts.values()].every(({ kind, isUnstored }) => isUnstored || kind === 'keluar')
   if (!isAllJudged || !isNone || (waiting.susunan.pintu !== 'desil' && lacksVillage(waiting))) return []
@@ -69,7 +71,7 @@ function checkTaken({ account, susunan: { jawaban = {} } }: Waiting, verdicts: V
       ? [{ state, text: say('periksa_lembar.nik', { jumlah, state }), row: findRow(first, { account }) }]
       : []
   const sure = line(account.held?.nik ?? count('lain'), field.jawaban ? 'lulus' : 'gagal')
-  return [...sure.map((one) => ({ ...one, fields: [field] })), ...line(count('ragu'), 'perhatikan')]
+  return [...sure.map((one) => ({ ...one, fields: [field] })), ...line(count('ragu'), 'catatan')]
 }
 
 /** In a list of the dead and gone, the rows that report neither. */
@@ -95,7 +97,9 @@ function checkDeaths({ account, columns, susunan }: Waiting): SheetCheck[] {
   const question = askPlace('tanggal_meninggal', columnLabel('tanggal_meninggal').toLowerCase(), open)
   const pilihan = [...question.pilihan, { nilai: UNREAD, label: say('periksa_lembar.hari.tanpa') }]
   const field = askQuestion({ ...question, pilihan, bawaan: '' }, susunan.jawaban)
-  const state = account.held?.hari && !field.jawaban ? 'gagal' : 'perhatikan'
+  const mayHaveDays = columns.some(({ sebagai, words }) => !sebagai && words.some(({ text }) => isDay(text)))
+  const isOpen = mayHaveDays && !field.jawaban
+  const state = account.held?.hari && !field.jawaban ? 'gagal' : isOpen ? 'perhatikan' : 'catatan'
   const text = say('periksa_lembar.hari', { jumlah: undated.jumlah, state })
   return [...checks, { state, text, row: undated.row, fields: open.length > 0 ? [field] : [] }]
 }

@@ -27,6 +27,8 @@ import { tellBriefly } from '../account/tell-account.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { listNamingColumns } from '../susunan/fill-program.ts'
 import { toAsking } from '../susunan/fill-sheet.ts'
+import { listImportShapeChecks } from '../susunan/fill-shapes.ts'
+import { withoutShapeHolds } from '../../../core/table/checks/shape-holds.ts'
 import { offerRanges } from '../susunan/offer-ranges.ts'
 import { listSheetFields } from '../susunan/sheet-fields.ts'
 import { listSheetNotices } from '../susunan/sheet-notices.ts'
@@ -148,6 +150,7 @@ function sheetOf(props: SusunanProps): Sheet {
       ...noteHeadless(waiting),
       ...noteOldTitles(impor, waiting),
       ...rows.checks,
+      ...(findOtherKind({ ...impor, susunan: waiting.susunan }) ? [] : listImportShapeChecks(asking)),
       ...noteNewPeople(asking, rows.hasNew),
       ...listSheetNotices(asking),
       ...listNotices(props),
@@ -159,7 +162,7 @@ function sheetOf(props: SusunanProps): Sheet {
 function listKept({ fields, columns, checks, ranges }: Sheet, { susunan }: Waiting): [string, string][] {
   const all = [...fields, ...checks.flatMap((one) => one.fields ?? []), ...(ranges?.given ?? [])]
   const sent = new Set([...all.map((one) => one.parameter), ...columns.map(({ place }) => `kolom.${place}`)])
-  return Object.entries(withPlaces(susunan.jawaban ?? {})).filter(([name]) => !sent.has(name))
+  return Object.entries(withPlaces(withoutShapeHolds(susunan.jawaban))).filter(([name]) => !sent.has(name))
 }
 
 /** The name of a file's only sheet stands beside the file's own, unless it calls the list something else. */
@@ -183,7 +186,7 @@ function listNotices({ waiting, rows: { page } }: SusunanProps): SheetCheck[] {
     !waiting.account.isWhole &&
       'Berkas ini panjang. Bila ada baris atau kata yang belum jelas, Anda ditanya sekali lagi sesudah semuanya dibaca.',
   ]
-  return texts.flatMap((text) => (text ? { state: 'perhatikan', text } : []))
+  return texts.flatMap((text) => (text ? { state: 'catatan', text } : []))
 }
 
 /** By a column, an answer or a title. */

@@ -8,6 +8,7 @@ import {
   readView,
   type SheetCheck,
   type SheetView,
+  withPressed,
 } from '../../../platform/lib/formats/table/sheet.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
@@ -24,13 +25,14 @@ import { DATA_DAY, mayRedate, redateImpor } from '../redate-impor.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { arrangeImpor, openWaiting } from '../susunan/arrange-impor.ts'
-import { pickAnswers } from '../susunan/apply-answers.ts'
+import { isAnswer, pickAnswers } from '../susunan/apply-answers.ts'
 import { SHOWN_HEADS, withHeads, withoutRenumbered } from '../susunan/choose-heads.ts'
 import { answerSheet } from '../susunan/fill-sheet.ts'
 import { findDraft, saveDraft } from '../susunan/keep-draft.ts'
 import { SusunanPage, type SusunanProps } from './susunan-page.tsx'
 import { openRows } from '../sheet/open-rows.ts'
 import type { Confirmed } from '../susunan/susunan-store.ts'
+import { fillShapes } from '../susunan/fill-shapes.ts'
 import { fillRegistered } from '../susunan/fill-registered.ts'
 
 type Opened = { run: ImporRun; impor: Impor }
@@ -50,14 +52,15 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
   routes.post(url, { schema: { ...schema, body }, bodyLimit: LIMITS.formBytes }, async (request, reply) => {
     const opened = await openOwn(openRun, request, request.params.impor_id)
     const { run } = opened
+    const form = withPressed(request.body, isAnswer)
     // the first form, sent twice, starts no second import
-    if (opened.impor.tahap !== 'disusun' && !request.body['ulang']) throw new Problem('impor.tidak_ada')
-    const read = await readSheet(opened, request.body)
+    if (opened.impor.tahap !== 'disusun' && !form['ulang']) throw new Problem('impor.tidak_ada')
+    const read = await readSheet(opened, form)
     const { impor, waiting } = read
     const kind = findOtherKind({ ...impor, susunan: waiting.susunan })
-    if (kind && request.body[NEXT_VIEW] === undefined)
+    if (kind && form[NEXT_VIEW] === undefined)
       return sendAnswer(reply, redirectAnswer(await leadImpor(run, requireActor(request), impor, kind)))
-    const typed = mayRedate(impor) && request.body[DATA_DAY]?.trim()
+    const typed = mayRedate(impor) && form[DATA_DAY]?.trim()
     if (typed) {
       const next = await redateImpor(run, requireActor(request), impor, { typed, answers: read.answers })
       const page = next?.tahap === 'disusun' ? '/kolom' : '?lagi=ya'
@@ -66,7 +69,7 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
       read.isAsShown = false
     }
     let galat: Problem | null = null
-    if ((request.body[NEXT_VIEW] ?? request.body['lihat']) === undefined && read.isAsShown)
+    if ((form[NEXT_VIEW] ?? form['lihat']) === undefined && read.isAsShown)
       try {
         const { impor_id } = await arrangeImpor(run, requireActor(request), impor, waiting)
         return sendAnswer(reply, redirectAnswer(`${path}/${impor_id}`))
@@ -75,7 +78,7 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
         galat = error
       }
     await run.act((act) => saveDraft(act, impor, read.answers))
-    const view = readView(request.body)
+    const view = readView(form)
     return sendAnswer(reply, await showSheet({ ...opened, request, path, ...read, galat }, view))
   })
 }
@@ -121,7 +124,7 @@ async function readAnswered(run: ImporRun, impor: Impor, answers: TableAnswers):
   const said = await openWaiting(run, impor, (proposed, layout) =>
     answerSheet(pickAnswers(answers), withChecks(proposed), layout),
   )
-  return fillRegistered(run, impor, said)
+  return fillShapes(run, impor, await fillRegistered(run, impor, said))
 }
 
 /** Problem impor.tidak_ada for a file that another officer has sent. */

@@ -34,7 +34,8 @@ export function UploadForm({ at, actor, hari, chosen, local = [] }: UploadProps)
         items={kinds.map(({ nilai, label }) => ({
           value: nilai,
           text: label,
-          isChecked: nilai === (chosen ?? kinds[0]?.nilai),
+          isChecked: nilai === chosen,
+          attributes: { required: '' },
         }))}
       />
       {isAdmin && <Source actor={actor} hari={hari} />}

@@ -29,6 +29,7 @@ import { wilayahOf } from '../../../core/wilayah/own-office.ts'
 import { type Susunan, withCards } from '../read/layout/susunan.ts'
 import { findClashes } from '../read/layout/twin-columns.ts'
 import { toAsking, withoutUntouched } from './fill-sheet.ts'
+import { markShapeAnswers } from './fill-shapes.ts'
 import { offerRanges } from './offer-ranges.ts'
 import { listSheetFields } from './sheet-fields.ts'
 import { listUntouchedColumns } from './untouched-columns.ts'
@@ -123,7 +124,7 @@ export async function arrangeImpor(
       await saveSusunan(act, impor, { susunan, kamus }, 'diperiksa')
       await enqueueImpor(act, impor)
     }
-    await keepSusunan(act, impor, kept, doubts, untouched)
+    await keepSusunan(act, impor, kept, doubts, { ditebak: untouched, marks: markShapeAnswers(asking) })
     const { impor_id, kode_kabkota } = impor
     const isi = { impor_id, kolom: [...kolom], bulan_dulu, kamus }
     await recordAudit(act, { jenis: 'impor.arrange', kode_kabkota, subject_id: null, isi })

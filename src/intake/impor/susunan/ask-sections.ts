@@ -77,7 +77,8 @@ export function suggest({ layout, susunan, tujuan, columns }: Asking): {
   // a column says it for each row
   if (titled !== null)
     return { subject: tujuan === 'register' && names.includes(titled) ? null : titled, title }
-  const kind = suggestKind(title, layout.headings)
+  // a list of deciles often says what its families are paid
+  const kind = suggestKind(title, tujuan === 'desil' ? [] : layout.headings)
   if (kind !== null) return { subject: kind, title }
   return { subject: names.includes('desil') && !names.includes('nama_lengkap') ? 'desil' : null, title }
 }

@@ -4,6 +4,7 @@ import {
   type Question,
   type TableAnswers,
 } from '../../../platform/lib/formats/table/table-question.ts'
+import { SHAPE_CHECKS, withoutShapeHolds } from '../../../core/table/checks/shape-holds.ts'
 import { withValues } from '../../../core/table/sheet-values.ts'
 import { surveyFile, type Waiting } from '../account/survey-file.ts'
 import type { Layout } from '../read/layout/lay-out.ts'
@@ -29,12 +30,15 @@ export function answerSheet(answers: TableAnswers, { susunan, kamus }: Confirmed
   const said = Object.entries(susunan.jawaban ?? {}).filter(([one]) => !susunan.terlewat?.includes(one))
   const own = {
     ...withoutAssumed(susunan),
-    jawaban: Object.fromEntries(said),
+    jawaban: { ...Object.fromEntries(said), ...SHAPE_CHECKS },
     terlewat: [],
     ditampilkan: true,
   }
   const read = applyAnswers(withProgramColumn(answers), { susunan: own, kamus }, layout)
-  return { ...read, susunan: { ...read.susunan, jawaban: withoutEmpty(read.susunan.jawaban) } }
+  return {
+    ...read,
+    susunan: { ...read.susunan, jawaban: withoutEmpty(withoutShapeHolds(read.susunan.jawaban)) },
+  }
 }
 
 function withoutEmpty(answers: TableAnswers = {}): TableAnswers {

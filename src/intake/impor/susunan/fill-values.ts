@@ -14,6 +14,9 @@ import { remarkFinder } from '../../../core/table/vocabulary/gone-remarks.ts'
 import { AID_COLUMNS, isAid } from '../../../core/table/vocabulary/mark-words.ts'
 import { refusalReader } from '../../../core/table/vocabulary/refused-remarks.ts'
 import type { Asking } from './ask-impor.ts'
+import { recallLeftOut } from '../../../core/table/checks/remember-checks.ts'
+import { hashWord } from '../../../core/table/table-words.ts'
+import { recallAnswers } from './recall-answers.ts'
 import { listsGone } from '../read/doubt-rows.ts'
 
 /** A field for each value of the unread columns. The default of one that may hold its rows is empty. */
@@ -61,8 +64,10 @@ function valueGuesser({ account, columns, layout, susunan, tujuan }: Asking): Va
     mayHold(place) ? refusalReader(judul, tujuan === 'usulan') : null,
   )
   const finders = listsGone(susunan) ? [] : layout.headings.map((judul) => remarkFinder([judul], ['']))
+  const before = recallLeftOut(recallAnswers(susunan), columns)
   return (place, text) => {
     const column = columns[place]
+    if (before[`saring.${place}.${hashWord(text)}`]) return SKIP
     if (!column || text === '' || hasNik(text)) return undefined
     if (grants && refusesPlainly(column, text)) return SKIP
     return refusers[place]?.(text, []) || finders[place]?.([text]) === 0 ? '' : undefined

@@ -1,5 +1,6 @@
 import type { FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { listDoorLayouts } from '../../../core/table/office-layout.ts'
+import { SHAPE_ANSWER } from '../../../core/table/checks/shape-holds.ts'
 import { describes, isFigure, listRemarks, listValues } from '../../../core/table/table-splits.ts'
 import type { Account } from '../account/account.ts'
 import { surveyFile, type Waiting, withUnread } from '../account/survey-file.ts'
@@ -37,7 +38,9 @@ export async function judgeWhole(
   if (grown.length === 0 && !holdsMore) return null
   // such an answer would let in values which its officer was not shown
   const kept = Object.entries(susunan.jawaban ?? {}).filter(
-    ([parameter, said]) => !(grown.includes(parameter) && /^(semua|tanpa)/.test(said)),
+    ([parameter, said]) =>
+      !(grown.includes(parameter) && /^(semua|tanpa)/.test(said)) &&
+      !(grown.length > 0 && parameter === SHAPE_ANSWER.values),
   )
   return { ...susunan, jawaban: Object.fromEntries(kept) }
 }

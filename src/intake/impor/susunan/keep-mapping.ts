@@ -36,13 +36,14 @@ const DTKS_RELATIONS = {
 /**
  * Keeps a confirmed arrangement for the office's next file: as a layout, and by the hash of its head for one that can't be a layout.
  * What is still in doubt was only a default, and is not kept as an officer's word; nor are the columns of `ditebak`.
+ * `marks`: the answers to its checks.
  */
 export async function keepSusunan(
   act: Act,
   impor: Impor,
   said: Waiting,
   doubts: readonly TableQuestion[],
-  ditebak: readonly number[],
+  { ditebak, marks }: { ditebak: readonly number[]; marks: readonly string[] },
 ): Promise<void> {
   const { impor_id, tujuan, kode_wilayah, kode_kabkota } = impor
   const { layout, susunan, kamus } = said
@@ -59,6 +60,7 @@ export async function keepSusunan(
   const doubted = said.columns.filter((column) => findMeanings(column, { ...said, tujuan }).length > 0)
   const dipastikan = [
     ...markTitles(said),
+    ...marks,
     ...parameters.filter((_, n) => kolom[n] !== '' && !isOpen(n) && !isSilent(n)),
     ...doubted.flatMap(({ place }) => (isOpen(place) ? [] : `isi.${place}`)),
     ...doubts.flatMap(({ jawaban, parameter }) => (jawaban === ALL_ROWS ? parameter : [])),

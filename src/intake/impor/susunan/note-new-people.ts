@@ -66,5 +66,7 @@ function noteLacking({ layout, susunan, columns }: Asking): SheetCheck[] {
     .filter((one) => !given.includes(one))
     .map(columnLabel)
     .join(', ')
-  return kolom ? [{ state: 'perhatikan', text: say('isi_lembar.kurang', { kolom }) }] : []
+  return kolom
+    ? [{ state: hasUnread ? 'perhatikan' : 'catatan', text: say('isi_lembar.kurang', { kolom }) }]
+    : []
 }

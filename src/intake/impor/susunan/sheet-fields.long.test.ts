@@ -293,7 +293,7 @@ test('a column of programmes may be aid that is received, so the sender says wha
       programs,
       preview,
     )
-    if (programs.length === 0) assert.match(preview, /Status: "Antre".*bisa juga yang sudah diterima/)
+    if (programs.length === 0) assert.match(preview, /bisa juga yang sudah diterima/)
   }
 })
 
@@ -363,8 +363,8 @@ test('plain facts draw no warning about who takes part, and a fact that would be
     'Pekerjaan Ayah': n ? 'Petani' : 'Sopir',
     Cek: n ? 'Kode 1' : 'Kode 2',
   }))
-  const { preview, fields } = await desk.sendPage('usulan', csvOf(tableOf(rows)))
-  assert.match(preview, /Periksa siapa yang ikut. Cek: "Kode 1" \(2\), "Kode 2" \(1\)\. /)
+  const { preview, fields, doubted } = await desk.sendPage('usulan', csvOf(tableOf(rows)))
+  assert.equal(doubted, 'Cek Kode 1 (2) Kode 2 (1)')
   assert.match(preview, /disimpan tanpa: .*Jenis kelamin, Tempat lahir, Hubungan keluarga/)
   assert.equal(fields['kolom.2'], 'alamat')
 })
@@ -383,7 +383,7 @@ test('registered people need no village, and stay in theirs; a column may name t
     ])
   const { asked, preview } = await desk.sendPage('register', listOf('bpnt'), { isi: 'penerima' })
   assert.deepEqual([asked, await aidOf(people)], [[], ['BPNT', 'BPNT', 'BPNT', undefined]])
-  assert.match(preview, /Desa orang baru.*1 orang belum cocok dengan warga/)
+  assert.match(preview, /1 orang belum cocok dengan warga.*Desa orang baru/)
   assert.doesNotMatch(preview, /tanpa nama|Bila isinya/)
   const { text } = await desk.sendPage('register', csvOf(namesOf(people.toSpliced(2, 1))), {
     jawaban: VILLAGE,
@@ -401,11 +401,15 @@ test('the place of a death and a date with its year first draw no notice, but a 
     'Tempat Kematian': n ? 'Rumah' : 'Puskesmas',
     'Status Kematian': n ? 'Sahih' : 'Kabar',
   }))
-  const { preview, text } = await desk.sendPage('register', csvOf([['Warga meninggal'], ...tableOf(rows)]), {
-    isi: 'pergi',
-  })
-  assert.match(preview, /Status Kematian: /)
-  assert.doesNotMatch(preview + text, /Tempat Kematian: |hari dulu/)
+  const { preview, text, doubted } = await desk.sendPage(
+    'register',
+    csvOf([['Warga meninggal'], ...tableOf(rows)]),
+    {
+      isi: 'pergi',
+    },
+  )
+  assert.equal(doubted, 'Status Kematian Sahih (2) Kabar (1)')
+  assert.doesNotMatch(preview + text, /hari dulu/)
 })
 
 test('a note, a mark, a value or a title keeps its rows out however far down it stands', async () => {
@@ -450,8 +454,9 @@ test('codes that may be a status are named above the sheet, and a title among th
     n ? '1' : '0',
   ])
   const file = csvOf([['NIK', 'Nama', 'Kode Desa', 'Flag'], ...rows.toSpliced(2, 0, ['B. Susulan'])])
-  const { preview } = await desk.sendPage('usulan', file, { jawaban: { lihat: 'ya' } })
-  assert.match(preview, /Flag: "1" \(2\), "0" \(1\).*Semua 3 Baru 3 /)
+  const { preview, doubted } = await desk.sendPage('usulan', file, { jawaban: { lihat: 'ya' } })
+  assert.equal(doubted, 'Flag 1 (2) 0 (1)')
+  assert.match(preview, /Semua 3 Baru 3 /)
 })
 
 test('the sheet says what is stored, what is proposed, and which columns decide', async () => {
@@ -555,9 +560,9 @@ test('labels under the head and a dateline are no people, and scores and days dr
       ['', '', '', '', 'Cileunyi 3 November 2026'],
     ],
   })
-  const { preview, asked } = await desk.sendPage('register', file, { isi: 'penerima' })
+  const { preview, asked, doubted } = await desk.sendPage('register', file, { isi: 'penerima' })
   assert.match(preview, /Yang ikut 3 baris.* 3 orang di daftar ini/)
-  assert.doesNotMatch(preview, /Periksa siapa yang ikut/)
+  assert.equal(doubted, '')
   assert.deepEqual([asked, await aidOf(people)], [[], ['PKH', 'PKH', 'PKH']])
 })
 
@@ -713,7 +718,7 @@ test('a dismissal lapses when more rows take part, and stays when fewer do', asy
   const fewer = await sheet.look({ 'periksa.nomor.13': 'lewati', [group]: 'tidak' })
   assert.match(textOf(fewer), /Beres: 2 nomor 16 angka di kolom "Lain"/)
   const more = await sheet.say({ [group]: '' })
-  assert.match(textOf(more), /Ada baris yang baru ikut.*Perlu dijawab: 3 nomor 16 angka di kolom "Lain"/)
+  assert.match(textOf(more), /Perlu dijawab: 3 nomor 16 angka di kolom "Lain".*Ada baris yang baru ikut/)
 })
 
 test('a move keeps the day of a column that the sender names, and its destination is offered as no address', async () => {
@@ -844,6 +849,6 @@ test('figures, fathers and bands get no field and no warning, and an unknown wor
   assert.doesNotMatch(sheet.first, /Impor tidak menghentikan/)
   assert.ok(sheet.first.includes(`data-name="${rows[0]?.nama_lengkap}"`))
   const text = textOf(await sheet.look({ daftar: 'pkh' }))
-  assert.doesNotMatch(text, /Periksa siapa yang ikut|(Sukardi|750000|2026|Tidak) \(\d\)/)
+  assert.doesNotMatch(text, /Perlu dijawab|(Sukardi|750000|2026|Tidak) \(\d\)/)
   assert.match(text, /Kata yang belum dikenal: "Juragan Kapal".*Arti isi kolom/)
 })

@@ -1,17 +1,16 @@
 import { readDateCell } from '../../../platform/lib/formats/table/cell-values.ts'
 import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { formatValues, noteDividing } from '../../../core/table/sheet-values.ts'
+import { formatValues } from '../../../core/table/sheet-values.ts'
 import { quoteWords, tellColumn } from '../../../core/table/table-choose.ts'
 import { formatNote } from '../../../core/table/table-row-notes.ts'
 import { tellMeaning, tellSection } from '../account/tell-account.ts'
 import { GUARD } from '../read/guard-answers.ts'
-import { columnLabel, findKolom, PLACES, RECEIVED } from '../../../core/table/vocabulary/column-names.ts'
-import { DAFTAR, listAnsweredColumns } from '../read/layout/sections.ts'
+import { columnLabel, PLACES, RECEIVED } from '../../../core/table/vocabulary/column-names.ts'
+import { DAFTAR } from '../read/layout/sections.ts'
 import { titleOf } from '../read/layout/sheet-rows.ts'
-import { isGranting } from '../read/layout/susunan.ts'
 import { isGone, readTitle } from '../read/layout/titles.ts'
-import { AID_COLUMNS, isAid, readAidMark, readPresence } from '../../../core/table/vocabulary/mark-words.ts'
+import { AID_COLUMNS, isAid } from '../../../core/table/vocabulary/mark-words.ts'
 import { splitPrograms } from '../read/values/received-programs.ts'
 import type { Asking } from './ask-impor.ts'
 import { askRelations } from './ask-relations.ts'
@@ -19,83 +18,37 @@ import { askDaftar, askSections, PLAIN, suggest } from './ask-sections.ts'
 import { isMostly } from './column.ts'
 import { listDoubtedColumns } from './fill-columns.ts'
 import { fillList } from './fill-list.ts'
-import { listColumns } from './fill-values.ts'
+import { isMeasure } from './dividing-columns.ts'
 import { findRow, listProgramFields } from './sheet-fields.ts'
-import { isAboutList, listValues } from '../../../core/table/table-splits.ts'
+import { listValues } from '../../../core/table/table-splits.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
-import { dropOwner, isAddress, splitHeading } from '../../../core/table/table-relatives.ts'
+import { isAddress } from '../../../core/table/table-relatives.ts'
 import { speaksAgainst, suggestKind } from '../../../core/table/table-titles.ts'
 import { listsGone } from '../read/doubt-rows.ts'
-import { listNamingColumns, listProgramColumns, listSheetAid, proposesByRow } from './fill-program.ts'
+import { listSheetAid, proposesByRow } from './fill-program.ts'
 
-type Notice = Omit<SheetCheck, 'state'>
+type Notice = Omit<SheetCheck, 'state'> & Partial<Pick<SheetCheck, 'state'>>
 
-const MAY_DECIDE = ['alasan', 'status_dasar', 'tanggal_meninggal', 'program_usulan', 'nama_lengkap']
-/** A gap in these says nothing about the list, and other words may stand beside their names. */
-const BACKGROUND = ['pekerjaan', 'pendidikan']
-const MEASURE = /^[<>±\s]*(rp\W*)?\d[\d.,\s-]*(?![\d.,\s-])(.*)$/i
 const MOST_QUOTED = 8
 const LONGEST_QUOTE = 100
 
-/** A line for each doubtful guess, because its field may be off the screen. They hold nothing. */
+/** The doubtful guesses, whose fields may be off the screen. They hold nothing. */
 export function listSheetNotices(asking: Asking): SheetCheck[] {
-  const { susunan, tujuan } = asking
-  const movesAid =
-    tujuan === 'desil' || isGranting(susunan) || susunan.jenis || listAnsweredColumns(susunan).length > 0
-  const notices = [
+  const warnings = [
+    noteWords,
     noteKind,
     noteEnded,
     noteMoveDays,
-    noteInsured,
     noteProgram,
     noteColumns,
-    noteMeasures,
-    noteFamilies,
     noteSections,
     noteNotes,
-  ].flatMap((note) => note(asking))
-  // an export's own column that is the same in all rows says nothing
-  const varying = listColumns(asking).filter(
-    (one) => asking.guess.clues[one.place] !== 'layout' || listValues(one).length > 1,
-  )
-  const told = [
-    ...notices.map(({ isAbove, column }) => isAbove && column),
-    ...listNamingColumns(asking),
-    ...listProgramColumns(asking).map(({ place }) => place),
   ]
-  const others = varying.filter((one) => !told.includes(one.place) && !statesFact(one))
+  const notes = [noteInsured, noteMeasures, noteFamilies]
   return [
-    ...noteWords(asking).map((one): SheetCheck => ({ ...one, state: 'perhatikan', isAbove: true })),
-    ...(movesAid ? noteDividing(others.filter((one) => !(listsGone(susunan) && describesEvent(one)))) : []),
-    ...notices.map((one): SheetCheck => ({ ...one, state: 'perhatikan' })),
+    ...warnings.flatMap((note) => note(asking)).map((one): SheetCheck => ({ state: 'perhatikan', ...one })),
+    ...notes.flatMap((note) => note(asking)).map((one): SheetCheck => ({ state: 'catatan', ...one })),
   ]
-}
-
-/** Its heading names a plain fact, as "Pekerjaan Ayah" does; or its values only number one, as "Ketua RT 004" does. */
-function statesFact(column: ChosenColumn): boolean {
-  const texts = listValues(column).map(({ text }) => text)
-  if (isAboutList(column) || texts.some(speaksAgainst)) return false
-  if (BACKGROUND.includes(findKolom(splitHeading(column.judul)[0] ?? ''))) return true
-  if (texts.includes('')) return false
-  if (isMeasure(column)) return true
-  const isFact = (name: string): boolean => {
-    const kolom = findKolom(name)
-    return kolom !== '' && !isAid(kolom) && !MAY_DECIDE.includes(kolom)
-  }
-  const [stem = '', other] = new Set(texts.map((text) => text.replace(/\P{L}+/gu, ' ').trim()))
-  if (other === undefined && texts.length > 1) return isFact(stem.split(' ').at(-1) ?? '')
-  return isFact(dropOwner(column.judul))
-}
-
-/** Numbers with one unit, or amounts. A small bare number may be a verdict's code, and a long one a card. */
-function isMeasure({ words }: ChosenColumn): boolean {
-  const units = words.map(({ text }) => {
-    const [, money, unit = ''] = MEASURE.exec(text) ?? []
-    if (money || /^[1-9]\d{1,4}[.,]?000$|^\d{1,3}([.,]\d{3}){1,2}$/.test(text)) return 'rp'
-    // a day has its year behind the month
-    return /^\p{L}/u.test(unit) && !/\d\d/.test(unit) ? unit.toLowerCase() : ''
-  })
-  return new Set(units).size === 1 && units[0] !== ''
 }
 
 /** A proposal has no place for an income or an area but its reason. */
@@ -109,18 +62,6 @@ function noteMeasures({ tujuan, columns }: Asking): Notice[] {
       column: first.place,
     },
   ]
-}
-
-/** Such as the place or cause of each death. A status, a mark or a gap may say that there was none. */
-function describesEvent(column: ChosenColumn): boolean {
-  const heading = splitHeading(column.judul)
-  const isVerdict = (text: string): boolean =>
-    speaksAgainst(text) || readPresence(text) !== null || readAidMark('pkh', text) !== null
-  return (
-    heading.slice(1).some((word) => suggestKind(word) === 'pergi') &&
-    !heading.some((judul) => isAboutList({ ...column, judul })) &&
-    !listValues(column).some(({ text }) => isVerdict(text))
-  )
 }
 
 function noteProgram(asking: Asking): Notice[] {
@@ -222,7 +163,9 @@ function noteColumns(asking: Asking): Notice[] {
     const values = isAbove && !filled ? say('tabel.mungkin.isi', { kata: formatValues(column) }) : ''
     const decides = !filled && asking.account.reporting?.includes(column.place)
     const told = [text, values, decides && say('isi_lembar.tetap_menentukan')]
-    return { text: told.filter(Boolean).join(' '), column: column.place, isAbove }
+    // the sheet marks every guess, so only one with an effect needs a warning
+    const state = filled && !akibat && !isAbove ? 'catatan' : 'perhatikan'
+    return { state, text: told.filter(Boolean).join(' '), column: column.place, isAbove }
   })
 }
 
@@ -284,7 +227,13 @@ function noteWords(asking: Asking): Notice[] {
   ]
   const [first] = words
   return first
-    ? [{ text: say('isi_lembar.kata', { kata: quote(words.map(({ kata }) => kata)) }), column: first.column }]
+    ? [
+        {
+          text: say('isi_lembar.kata', { kata: quote(words.map(({ kata }) => kata)) }),
+          column: first.column,
+          isAbove: true,
+        },
+      ]
     : []
 }
 

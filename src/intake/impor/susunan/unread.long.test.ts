@@ -66,12 +66,12 @@ test('a column that divides a list of proposals is named with its values, whatev
   for (const [judul, yes, no] of cases) {
     const { people, file } = familyWith(judul, [yes, no, yes])
     const parameter = `saring.13.${hashWord(no)}`
-    const { asked, fields, preview } = await desk.sendPage('usulan', file, {
+    const { asked, fields, doubted } = await desk.sendPage('usulan', file, {
       jawaban: { [parameter]: 'tidak' },
     })
     assert.deepEqual(
-      [asked, parameter in fields, preview.includes(`ikut. ${judul}: `)],
-      [[], true, true],
+      [asked, parameter in fields, doubted.startsWith(judul)],
+      [[], true, no !== 'Ditolak'],
       judul,
     )
     assert.deepEqual(await areStored(people), [true, false, true], judul)

@@ -123,6 +123,17 @@ async function reread(form) {
   control?.focus({ preventScroll: true })
 }
 
+// In a wide sheet, the column that a failed check is about is usually out of sight.
+const doubted = document.querySelector('.sent-checks .gagal[data-column]')?.dataset.column
+const doubtedHead = document.getElementById(`kolom.${doubted}`)?.closest('.sent-grid th')
+if (doubtedHead) {
+  const grid = doubtedHead.closest('.sent-grid')
+  grid.scrollLeft += Math.max(
+    0,
+    doubtedHead.getBoundingClientRect().right - grid.getBoundingClientRect().right,
+  )
+}
+
 // While a file is checked and stored, its page follows.
 const FOLLOW_MS = 2000
 void follow()

@@ -12,7 +12,7 @@ import {
 import { isOpenQuestion } from '../../lib/formats/table/table-question.ts'
 import { say } from '../../lib/language.ts'
 import { sumBy } from '../../lib/sum.ts'
-import { SheetChecks } from './sheet-checks.tsx'
+import { SheetChecks, SheetNotes } from './sheet-checks.tsx'
 import { Field, ViewButton } from './sheet-field.tsx'
 import { listGridColumns, SheetGrid } from './sheet-grid.tsx'
 import { RangeForm } from './sheet-ranges.tsx'
@@ -69,6 +69,7 @@ export function SheetForm({ sheet, isSent = false }: { sheet: Sheet; isSent?: bo
         ))}
       </div>
       <SheetChecks checks={checks} places={places} />
+      <SheetNotes checks={checks} places={places} />
     </div>
   )
 }

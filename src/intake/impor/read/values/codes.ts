@@ -77,9 +77,14 @@ export const HELD_CODE = {
   nik: 'DITAHAN_NIK',
   hari: 'DITAHAN_TANGGAL',
   keterangan: 'DITAHAN_KETERANGAN',
+  sama: 'DITAHAN_KK',
+  isi: 'DITAHAN_ISI',
+  kolom: 'DITAHAN_KOLOM',
+  desa: 'DITAHAN_DAFTAR',
+  pasangan: 'DITAHAN_ORANG',
 } as const
 export type HeldCode = (typeof HELD_CODE)[keyof typeof HELD_CODE]
-const HELD: readonly HeldCode[] = Object.values(HELD_CODE)
+const HELD: readonly HeldCode[] = [...new Set(Object.values(HELD_CODE))]
 /** No bit is left for them. These two never meet in a row, so together they say that the other word bits are a place in HELD. */
 const IS_HELD = wordBitOf('KABAR_PERGI') | wordBitOf('TANPA_NAMA')
 

@@ -61,6 +61,8 @@ const LayoutSchema = Type.Object(
       { all: Headings, marks: Headings, least: Count, others: Type.Optional(Count) },
       STRICT,
     ),
+    /** It lists all of a village's residents, so as proposals it is doubted. */
+    census: Type.Optional(Type.Boolean()),
     /** Its head has several rows: the title of a group may stand before a heading. */
     grouped: Type.Optional(Type.Boolean()),
     /** A form's export: this sign stands between the groups of a question and its name. */

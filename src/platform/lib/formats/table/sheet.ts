@@ -1,5 +1,5 @@
 import type { RowFate } from './table-account.ts'
-import type { TableChoice, TableQuestion } from './table-question.ts'
+import type { TableAnswers, TableChoice, TableQuestion } from './table-question.ts'
 import type { ChosenColumn, Word } from './table-reading.ts'
 
 /** A sent file as its sender sees it, at any door. */
@@ -77,17 +77,30 @@ export interface SheetPage {
   next: number | null
 }
 
-/** `gagal` holds its rows until it is answered; `perhatikan` holds nothing. */
+/** One press that gives these answers and reads the file again. `isOn`: it is a switch, and stands so. */
+export interface SheetButton {
+  label: string
+  sets: TableAnswers
+  isOn?: boolean
+}
+
+/**
+ * `gagal` holds its rows until it is answered. `perhatikan` holds nothing, and says what the sender can do. `catatan` only says how
+ * the file was read.
+ */
 export interface SheetCheck {
-  state: 'lulus' | 'perhatikan' | 'gagal'
+  state: 'lulus' | 'catatan' | 'perhatikan' | 'gagal'
   text: string
-  /** It stands above the sheet: overlooked, it could move the wrong people's aid. */
+  /** It stands above the sheet, as every failed check does: overlooked, it could move the wrong people's aid. */
   isAbove?: boolean
   /** The first row, or the column, that it is about. */
   row?: RowAt
   column?: number
   /** Its answers. One without choices is typed. */
   fields?: readonly SheetField[]
+  buttons?: readonly SheetButton[]
+  /** For some columns, a switch for each value. */
+  toggles?: readonly { label: string; column: number; buttons: readonly SheetButton[] }[]
   /** What is not in the sheet, such as the families that it lacks. */
   list?: { label: string; items: readonly { text: string; href?: string }[] }
 }
@@ -104,6 +117,19 @@ export interface SheetRanges {
 export const SHOWN_VIEW = 'tampilan'
 export const NEXT_VIEW = 'tampilkan'
 export const SAME_VIEW = 'lagi'
+
+/** The name of the buttons that answer a check. */
+export const PRESSED = 'jawab'
+
+/** A sheet's form with the answers of its pressed button in their fields. `isAnswer`: the fields that a button may set. */
+export function withPressed<V>(
+  { [PRESSED]: pressed, ...form }: Readonly<Record<string, V>>,
+  isAnswer: (parameter: string) => boolean,
+): Record<string, V | string> {
+  if (typeof pressed !== 'string') return form
+  const answers = [...new URLSearchParams(pressed)].filter(([parameter]) => isAnswer(parameter))
+  return { ...form, ...Object.fromEntries(answers), [NEXT_VIEW]: SAME_VIEW }
+}
 
 export function formatView({ sheet, from, only }: SheetView): string {
   return [sheet, from, only].join('.')

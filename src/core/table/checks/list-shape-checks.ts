@@ -1,0 +1,174 @@
+import type { SheetButton, SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
+import type { TableAnswers, TableChoice } from '../../../platform/lib/formats/table/table-question.ts'
+import type { ChosenColumn, Word } from '../../../platform/lib/formats/table/table-reading.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { quoteWords, tellColumn } from '../table-choose.ts'
+import { isName } from '../table-replace.ts'
+import { READ, SKIP } from '../table-sheets.ts'
+import { listValues } from '../table-splits.ts'
+import { speaksAgainst } from '../table-titles.ts'
+import { hashWord } from '../table-words.ts'
+import { CHECK, type Checked, DISMISSED } from './row-checks.ts'
+import { listShapeHolds, SHAPE_ANSWER, type ShapeCheck, type ShapeHold } from './shape-holds.ts'
+
+/** A sheet with its holds among its answers. */
+export interface HeldSheet {
+  columns: readonly ChosenColumn[]
+  answers: TableAnswers
+  /** The door's word for a column. */
+  label(name: string): string
+  /** What the rows that take part become, such as "Penerima PKH". */
+  effect?: string
+  /** What a value that speaks against its rows gives them, where they are stored all the same. */
+  failure?: TableChoice | undefined
+}
+
+type Held = ShapeHold & { column: ChosenColumn }
+
+const MOST_SUGGESTED = 10
+const MOST_TOGGLES = 30
+const LONGEST_VALUE = 60
+const EXAMPLES = 2
+
+/** The lines about the cells' shape, each with its answers as buttons. */
+export function listShapeChecks(checked: Checked, sheet: HeldSheet): SheetCheck[] {
+  const { columns, answers } = sheet
+  // the count of a long file may be older than its holds
+  const isSample = columns.some((one) => one.isSample)
+  const holds = listShapeHolds(answers).flatMap((one): Held | [] => {
+    const column = columns.find(({ place }) => place === one.place)
+    return column && (isSample || checked.shaped?.includes(one.check)) ? { ...one, column } : []
+  })
+  const of = (check: ShapeCheck): Held[] => holds.filter((one) => one.check === check)
+  const lacking = Map.groupBy(of('kolom'), ({ about }) => about[0])
+  return [
+    ...checkTwice(checked, sheet),
+    ...checkPair(checked.mixed ? [] : of('pasangan'), sheet),
+    ...[...lacking.values()].map((same) => checkLacking(same, sheet)),
+    ...checkValues(of('isi'), checked, sheet),
+  ]
+}
+
+function checkTwice({ twice }: Checked, { columns, answers }: HeldSheet): SheetCheck[] {
+  const nik = columns.find(({ sebagai }) => sebagai === 'nik')
+  if (!twice || !nik) return []
+  const said = answers[SHAPE_ANSWER.twice] || 'belum'
+  const buttons = ['no_kk', 'nik']
+    .filter((hal) => hal !== said)
+    .map((hal) => ({ label: say('periksa_lembar.sama.jawab', { hal }), sets: { [SHAPE_ANSWER.twice]: hal } }))
+  const text = say('periksa_lembar.sama', { jumlah: twice.jumlah, hal: said })
+  return [{ state: said === 'belum' ? 'gagal' : 'lulus', text, row: twice.row, column: nik.place, buttons }]
+}
+
+function checkPair(holds: readonly Held[], { columns }: HeldSheet): SheetCheck[] {
+  const nik = columns.find(({ sebagai }) => sebagai === 'nik')
+  const name = columns.find(({ sebagai }) => isName(sebagai))
+  const [first] = holds
+  if (!first || !nik || !name) return []
+  const dismissed = { [SHAPE_ANSWER.pair]: DISMISSED }
+  const swaps = holds.map(({ column, about: [as = ''] }): SheetButton => {
+    const read = as === 'nik' ? nik : name
+    const [one, other] = as === 'nik' ? [name, column] : [column, nik]
+    return {
+      label: say('periksa_lembar.pasangan.lain', { nama: tellColumn(one), nik: tellColumn(other) }),
+      sets: {
+        ...dismissed,
+        [`kolom.${column.place}`]: as,
+        [`kolom.${read.place}`]: '',
+        ...(as === 'nik' && { [CHECK.numbers(nik.place)]: DISMISSED }),
+      },
+    }
+  })
+  const named = { nama: tellColumn(name), nik: tellColumn(nik) }
+  const lain = holds.map(({ column }) => `"${tellColumn(column)}"`).join(', ')
+  return [
+    {
+      state: 'gagal',
+      text: say('periksa_lembar.pasangan', { ...named, lain }),
+      column: first.place,
+      buttons: [{ label: say('periksa_lembar.pasangan.lain', named), sets: dismissed }, ...swaps],
+    },
+  ]
+}
+
+function checkLacking(holds: readonly Held[], sheet: HeldSheet): SheetCheck {
+  const kolom = (holds[0]?.about ?? []).map((name) => sheet.label(name)).join(', ')
+  const quoted = holds.map(({ column }) => `"${tellColumn(column)}" (${quoteWords(column.words, EXAMPLES)})`)
+  const readings = holds.map(({ column, place, about }) => ({
+    label: say('periksa_lembar.kolom.baca', { judul: tellColumn(column), kolom }),
+    sets: Object.fromEntries(about.map((name, n) => [`kolom.${place + n}`, name])),
+  }))
+  const sets = Object.fromEntries(holds.map(({ place }) => [SHAPE_ANSWER.column(place), DISMISSED]))
+  return {
+    state: 'gagal',
+    text: say('periksa_lembar.kolom', { kolom, judul: quoted.join(', ') }),
+    column: holds[0]?.place ?? 0,
+    buttons: [...readings, { label: say('periksa_lembar.kolom.bukan', { kolom }), sets }],
+  }
+}
+
+function checkValues(holds: readonly Held[], checked: Checked, sheet: HeldSheet): SheetCheck[] {
+  const { rows, sifted = 0 } = checked
+  const result = say('periksa_lembar.isi.hasil', { rows, sifted, arti: sheet.effect ?? 'tanpa' })
+  if (holds.length === 0)
+    return sheet.answers[SHAPE_ANSWER.values] === DISMISSED ? [{ state: 'lulus', text: result }] : []
+  const byColumn = Map.groupBy(holds, ({ column }) => column)
+  const against = holds.flatMap(({ column, about: [hash] }) =>
+    column.words.flatMap((word) =>
+      hashWord(word.text) === hash && speaksAgainst(word.text) ? { column, word } : [],
+    ),
+  )
+  const confirmed = { [SHAPE_ANSWER.values]: DISMISSED }
+  const { nilai, label } = sheet.failure ?? { nilai: SKIP, label: say('tabel.nilai.ikut', { nilai: SKIP }) }
+  const suggestion = {
+    label: say('periksa_lembar.isi.kecuali', { kata: quoteWords(against.map(({ word }) => word)), label }),
+    sets: {
+      ...confirmed,
+      ...Object.fromEntries(against.map((one) => [parameterOf(one.column, one.word), nilai])),
+    },
+  }
+  return [
+    {
+      state: 'gagal',
+      text: say('periksa_lembar.isi', { jumlah: byColumn.size }),
+      column: (against[0] ?? holds[0])?.column.place ?? 0,
+      toggles: [...byColumn.keys()].map((column) => ({
+        label: tellColumn(column),
+        column: column.place,
+        buttons: listToggles(column, byColumn.get(column) ?? [], sheet.answers),
+      })),
+      buttons: [
+        ...(against.length > 0 && against.length <= MOST_SUGGESTED ? [suggestion] : []),
+        { label: say('periksa_lembar.isi.benar', { hasil: result }), sets: confirmed },
+      ],
+    },
+  ]
+}
+
+/** Of a column with many values, only those that are held. */
+function listToggles(column: ChosenColumn, holds: readonly Held[], answers: TableAnswers): SheetButton[] {
+  const all = listValues(column)
+  const isHeld = ({ text }: Word): boolean => holds.some(({ about }) => about[0] === hashWord(text))
+  return (all.length > MOST_TOGGLES ? all.filter(isHeld) : all).map((word) => {
+    const parameter = parameterOf(column, word)
+    const isOn = answers[parameter] !== SKIP
+    const text = word.text.slice(0, LONGEST_VALUE) || say('pratinjau.kosong')
+    return { label: `${text} (${word.rows})`, sets: { [parameter]: isOn ? SKIP : READ }, isOn }
+  })
+}
+
+function parameterOf({ place }: ChosenColumn, { text }: Word): string {
+  return `saring.${place}.${hashWord(text)}`
+}
+
+/** Names what is left out because it was in an earlier file, so that nobody is dropped unseen. */
+export function noteRecalled(recalled: TableAnswers, { columns, answers }: HeldSheet): SheetCheck[] {
+  const told = columns.flatMap((column) => {
+    const out = listValues(column).filter((word) =>
+      [recalled, answers].every((said) => said[parameterOf(column, word)] === SKIP),
+    )
+    return out.length > 0 ? `${tellColumn(column)} ${quoteWords(out)}` : []
+  })
+  const text = say('periksa_lembar.isi.dulu', { kata: told.join('; ') })
+  return told.length > 0 ? [{ state: 'lulus', isAbove: true, text }] : []
+}

@@ -1,0 +1,253 @@
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { after, beforeEach, test } from 'node:test'
+import { berkas, createDesk } from '../../../../test/support/files/berkas.ts'
+import { textOf } from '../../../../test/support/files/berkas-doors.ts'
+import { fieldsOf, findButton } from '../../../../test/support/files/impor.ts'
+
+// Ordinary lists, sent by a clerk who answers red checks and passes over the rest.
+const BANYUMAS = '3302'
+const desk = await createDesk()
+after(() => desk.close())
+beforeEach(() => desk.testDb.owner.query('delete from susunan'))
+
+type Sent = Parameters<typeof desk.send>[1]
+type Answers = Record<string, string>
+
+const sample = (name: string): string => berkas(`../berkas-5/${name}`)
+const csv = (...lines: string[]): Sent => ({ name: 'daftar.csv', bytes: `${lines.join('\n')}\n` })
+const nik = (n: number): string => `330216${41 + (n % 28)}03${50 + (n % 40)}${String(n).padStart(4, '0')}`
+const register = (sent: Sent) => desk.send('register', sent, { wilayah: BANYUMAS, tanggal: '2026-10-01' })
+const storedIn = async (kode_desa: string) =>
+  (await desk.stored(BANYUMAS)).filter((one) => one.kode_desa === kode_desa)
+
+/** The sheet of a new file, with these answers and none to its checks. */
+async function open(door: 'register' | 'usulan' | 'desil', sent: Sent, answers: Answers = {}, isi?: string) {
+  const jawaban = { 'periksa.isi': '', tampilkan: 'lagi' }
+  const { impor_id, html } = await desk.sendPage(door, sent, {
+    wilayah: BANYUMAS,
+    jawaban,
+    ...(isi && { isi }),
+  })
+  const sender = await desk.officer(door === 'usulan' ? 'operator_desa' : 'admin_kabkota', BANYUMAS)
+  let page = html
+  const submit = (more: Answers) =>
+    desk.doors.request(sender, `/petugas/impor/${impor_id}/kolom`, {
+      type: 'application/x-www-form-urlencoded',
+      payload: String(new URLSearchParams({ ...fieldsOf(page), ...more })),
+    })
+  page = (await submit({ ...answers, tampilkan: 'lagi' })).body
+  return {
+    text: () => textOf(page),
+    placeOf: (name: string) =>
+      Number(
+        Object.entries(fieldsOf(page))
+          .find(([one, as]) => /^kolom\.\d/.test(one) && as === name)?.[0]
+          .slice(6),
+      ),
+    count: (state: string) => page.split(`<li class="${state}"`).length - 1,
+    async press(label: RegExp) {
+      page = (await submit({ jawab: findButton(page, label) })).body
+    },
+    async store() {
+      const { statusCode, body } = await submit({})
+      assert.equal(statusCode, 303, textOf(body))
+      await desk.doors.finish(sender, impor_id)
+      return textOf((await desk.doors.request(sender, `/petugas/impor/${impor_id}`)).body)
+    },
+  }
+}
+
+const openRecipients = (sent: Sent, more: Answers = {}) =>
+  open('register', sent, { daftar: 'pkh', ...more }, 'penerima')
+
+/** `isOfHeads`: the right values name only the heads. */
+async function assertRecipients(number: string, kode_desa: string, isOfHeads = false): Promise<void> {
+  const [head = '', ...lines] = readFileSync(sample(`bersih/${number}.csv`), 'utf8')
+    .trim()
+    .split(/\r?\n/)
+  const at = head.split(',').indexOf('nik')
+  const right = lines
+    .filter((line) => line.endsWith(',ya'))
+    .map((line) =>
+      line
+        .split(',')
+        .slice(at, at + 2)
+        .join(),
+    )
+  const stored = (await storedIn(kode_desa)).filter(({ bantuan }) => bantuan.includes('PKH'))
+  const found = stored.filter((one) => !isOfHeads || (one.hubungan ?? 1) === 1)
+  assert.deepEqual(found.map((one) => `${one.nik ?? ''},${one.nama_lengkap}`).toSorted(), right.toSorted())
+}
+
+test('a plain list of recipients needs no answer', async () => {
+  await register(sample('awal/00.csv'))
+  const sheet = await openRecipients(sample('00-kendali.xlsx'))
+  assert.deepEqual([sheet.count('gagal'), sheet.count('perhatikan')], [0, 0])
+  await sheet.store()
+  await assertRecipients('00', '3302082001')
+})
+
+test('values that nobody has confirmed give no aid, and one press leaves out the former member', async () => {
+  await register(sample('awal/01.csv'))
+  const sheet = await openRecipients(sample('01-tidak-lagi-peserta.xlsx'))
+  assert.equal(sheet.count('gagal'), 1)
+  assert.match(sheet.text(), /Keikutsertaan Aktif \(5\) Tidak Aktif \(1\).*Semua 6 Perlu dilihat 6/)
+  await sheet.press(/^Yang "Tidak Aktif": tidak ikut/)
+  assert.match(sheet.text(), /5 baris ikut \(Penerima PKH\), 1 tidak/)
+  assert.equal(sheet.count('gagal'), 0)
+  await sheet.store()
+  await assertRecipients('01', '3302082002')
+})
+
+test('the next file of that layout is asked only about a value that is new, or for another programme', async () => {
+  const listOf = (first: number, ...values: string[]): Sent =>
+    csv(
+      'nik,nama_lengkap,kode_desa,Regu',
+      ...values.map((value, n) => `${nik(first + n)},Warga ${'ABCDE'[n]}${first},3302162002,${value}`),
+    )
+  const sheet = await openRecipients(listOf(10, 'Dahlia', 'Dahlia', 'Melati'))
+  await sheet.press(/^Melati/)
+  await sheet.press(/^Benar: 2 baris ikut \(Penerima PKH\), 1 tidak/)
+  await sheet.store()
+  const same = await openRecipients(listOf(20, 'Dahlia', 'Melati', 'Dahlia'))
+  assert.equal(same.count('gagal'), 0)
+  assert.match(same.text(), /seperti di berkas sebelumnya: Regu "Melati".*3 Tidak ikut/)
+  const grown = await openRecipients(listOf(30, 'Dahlia', 'Dahlia', 'Mawar'))
+  assert.match(await grown.store(), /1 baris ditahan karena isinya belum dipastikan: baris 4/)
+  const other = await openRecipients(listOf(40, 'Dahlia', 'Dahlia', 'Melati'), { daftar: 'bpnt' })
+  assert.match(other.text(), /Semua 3 Perlu dilihat 3/)
+})
+
+test('a program’s file with such values is stored as it always was', async () => {
+  const rows = ['Dahlia', 'Dahlia', 'Melati'].map(
+    (regu, n) => `${nik(50 + n)},Skrip ${regu}${n},3302162003,ya,${regu}`,
+  )
+  await desk.sendApi('register', csv('nik,nama_lengkap,kode_desa,pkh,Regu', ...rows), { wilayah: BANYUMAS })
+  assert.equal((await storedIn('3302162003')).length, 3)
+})
+
+test('no card becomes a NIK', async () => {
+  await register(sample('awal/02.csv'))
+  const sheet = await openRecipients(sample('02-kk-di-kolom-nik.xlsx'), { kode_desa: '3302082003' })
+  assert.match(sheet.text(), /Pada 5 baris, NIK sama dengan nomor KK.*Semua 5 Perlu dilihat 5/)
+  await sheet.press(/^Itu nomor KK/)
+  await sheet.store()
+  await assertRecipients('02', '3302082003', true)
+})
+
+test('a NIK that fills the card’s column in one row holds that row only, and becomes no card', async () => {
+  const rows = [`3302160101209999,${nik(60)},Punya Kartu`, `${nik(61)},${nik(61)},Tanpa Kartu`]
+  const sheet = await open('register', csv('no_kk,nik,nama_lengkap', ...rows), { kode_desa: '3302162004' })
+  assert.match(sheet.text(), /Semua 2 Perlu dilihat 1 Baru 1/)
+  await sheet.press(/^Itu NIK/)
+  await sheet.store()
+  const stored = (await storedIn('3302162004')).map((one) => [one.nik, one.no_kk])
+  assert.deepEqual(stored, [
+    [nik(60), '3302160101209999'],
+    [nik(61), null],
+  ])
+})
+
+test('several answers with spaces between them are all stored', async () => {
+  await (await open('usulan', sample('04-dua-disabilitas.csv'))).store()
+  const stored = (await storedIn('3302082005')).map((one) => (one.disabilitas ?? []).toSorted().join(' '))
+  assert.deepEqual(stored, ['fisik', 'fisik melihat', '', 'melihat mendengar'])
+  const rows = [
+    `${nik(70)},Kobo Satu,3302162005,tuna_netra tuna_daksa,pkh bpnt`,
+    `${nik(71)},Kobo Dua,3302162005,2 4,pbi`,
+  ]
+  const kobo = csv('nik,nama_lengkap,kode_desa,disabilitas,bantuan', ...rows)
+  await (await open('register', kobo, { 'kolom.4': 'program_diterima' })).store()
+  const other = (await storedIn('3302162005')).map((one) =>
+    [one.disabilitas?.toSorted(), one.bantuan.toSorted()].join(' '),
+  )
+  assert.deepEqual(other, ['melihat,mental PBI', 'fisik,melihat BPNT,PKH'])
+})
+
+test('RT and RW under unknown headings hold their rows until they are read', async () => {
+  const sheet = await open('register', sample('05-rt-rw-tanpa-nama.csv'), { kode_desa: '3302082006' })
+  assert.match(sheet.text(), /Perlu dijawab: .*"Lokasi".*Semua 9 Perlu dilihat 9/)
+  await sheet.press(/^Baca "Lokasi"/)
+  await sheet.store()
+  const wards = (await storedIn('3302082006')).map(({ alamat }) => alamat?.match(/[1-9]/g)?.join() ?? '')
+  assert.deepEqual(
+    wards.toSorted(),
+    ['1,1', '2,2', '4,1'].flatMap((one) => [one, one, one]),
+  )
+  for (const [head, cells, name] of [
+    ['Satuan,Rukun', '004,01', 'rt'],
+    ['Letak', '004/001', 'rt_rw'],
+    ['Posisi', 'Kp. Sawah RT 3/7', 'alamat'],
+  ] as const) {
+    const rows = [80, 81].map((n) => `${nik(n)},Warga Letak${n},3302162006,${cells}`)
+    const other = await open('register', csv(`nik,nama_lengkap,kode_desa,${head}`, ...rows))
+    if (other.placeOf(name) !== 3) await other.press(/^Baca /)
+    assert.deepEqual([other.placeOf(name), other.count('gagal')], [3, 0], head)
+  }
+})
+
+test('whatever two people of a row are called, no name is stored under the other’s NIK unasked', async () => {
+  const couples = ['Agus,Iis', 'Ujang,Dedeh', 'Kosasih,Neneng', 'Ikin,Tuminah'].map((two, n) => {
+    const [he = '', she = ''] = two.split(',')
+    return {
+      A: `3302161${n}0470000${n}`,
+      a: `${he} Rekapura`,
+      B: `3302165${n}0575000${n}`,
+      b: `${she} Rekanata`,
+    }
+  })
+  const headings = [
+    { A: 'NIK', a: 'Penanggung', B: 'NIK Istri', b: 'Nama' },
+    { A: 'NIK', a: 'Nama Suami', B: 'Identitas', b: 'Nama Penerima' },
+    { A: 'No KTP', a: 'Atas Rumah', B: 'NIK Ibu', b: 'Nama Lengkap' },
+    { A: 'NIK', a: 'Pemilik', B: 'NIK Pengurus', b: 'Nama' },
+  ]
+  for (const heads of headings)
+    for (const order of ['AaBb', 'aAbB', 'Aab', 'aAb', 'ABb']) {
+      const keys = Array.from(order) as (keyof typeof heads)[]
+      const lines = [heads, ...couples].map((one) => keys.map((key) => one[key]).join())
+      const sheet = await open('register', csv(...lines), { kode_desa: '3302162007' })
+      const [own, named] = ['nik', 'nama_lengkap'].map((name) => order[sheet.placeOf(name)])
+      assert.ok(sheet.count('gagal') > 0 || own?.toLowerCase() === named, lines[0])
+    }
+})
+
+test('one press takes the name that belongs to the NIK, and parents’ names need none', async () => {
+  const rows = ['Agus Rekapura,Iis Rekanata', 'Ujang Rekaharja,Dedeh Rekasari'].map(
+    (two, n) => `${nik(90 + n)},${two}`,
+  )
+  const sheet = await open('register', csv('NIK,Penanggung,Nama', ...rows), { kode_desa: '3302162008' })
+  await sheet.press(/^"Penanggung" dan "NIK"/)
+  await sheet.store()
+  const names = (await storedIn('3302162008')).map(({ nama_lengkap }) => nama_lengkap)
+  assert.deepEqual(names, ['Agus Rekapura', 'Ujang Rekaharja'])
+  const plain = [92, 93].map((n) => `Anak Nomor${n},${nik(n)},Bapak ${n > 92 ? 'Karta' : 'Suma'}`)
+  const parents = await open('register', csv('Nama,NIK,Nama Ayah', ...plain), { kode_desa: '3302162008' })
+  assert.equal(parents.count('gagal'), 0)
+})
+
+test('proposals of most of a village wait, and can become its residents', async () => {
+  const listOf = (count: number): Sent =>
+    csv(
+      'nik,nama_lengkap,kode_desa',
+      ...Array.from({ length: count }, (_, n) => `${nik(100 + n)},Warga Desa,3302162009`),
+    )
+  assert.equal((await open('usulan', listOf(30))).count('gagal'), 0)
+  const whole = await open('usulan', listOf(300))
+  assert.match(whole.text(), /Perlu dijawab: Berkas ini mengusulkan 300 orang.*Perlu dilihat 300/)
+  await whole.press(/^Ini daftar penduduk/)
+  assert.match(whole.text(), /Teruskan berkas ini/)
+  await register(listOf(40))
+  const most = await open('usulan', listOf(31))
+  await most.press(/^Usulkan 31 orang/)
+  assert.equal(most.count('gagal'), 0)
+})
+
+test('the upload form preselects no purpose, and a list of deciles with amounts is not called payments', async () => {
+  const { body } = await desk.doors.request(await desk.officer('admin_kabkota', BANYUMAS), '/petugas/impor')
+  assert.match(body, /<input(?=[^>]*name="isi")[^>]* required/)
+  assert.doesNotMatch(body, /<input(?=[^>]*name="isi")[^>]* checked/)
+  const sheet = await open('desil', csv('No KK,Kelompok,Nominal', '3302160101209999,2,600000'))
+  assert.doesNotMatch(sheet.text(), /Tampaknya: Laporan pembayaran/)
+})

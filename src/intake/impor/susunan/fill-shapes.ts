@@ -1,0 +1,135 @@
+import { sql } from 'kysely'
+import { findLayout } from '../../../platform/lib/formats/table/named-layout.ts'
+import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
+import { say } from '../../../platform/lib/language.ts'
+import {
+  doubtLacking,
+  doubtPairs,
+  doubtValues,
+  type LackingColumn,
+  type ShapedSheet,
+} from '../../../core/table/checks/doubt-shapes.ts'
+import { listShapeChecks, noteRecalled } from '../../../core/table/checks/list-shape-checks.ts'
+import { markAnswers, recallLeftOut } from '../../../core/table/checks/remember-checks.ts'
+import { DISMISSED } from '../../../core/table/checks/row-checks.ts'
+import {
+  formatShapeHolds,
+  listShapeHolds,
+  SHAPE_ANSWER,
+  type ShapeHold,
+} from '../../../core/table/checks/shape-holds.ts'
+import { columnLabel } from '../../../core/table/vocabulary/column-names.ts'
+import { isAid } from '../../../core/table/vocabulary/mark-words.ts'
+import { surveyFile, type Waiting } from '../account/survey-file.ts'
+import { tellDesa, tellMeaning } from '../account/tell-account.ts'
+import { DAFTAR } from '../read/layout/sections.ts'
+import type { ImporRun } from '../store/impor-run.ts'
+import type { Impor } from '../store/impor-store.ts'
+import type { Asking } from './ask-impor.ts'
+import { PLAIN } from './ask-sections.ts'
+import { listDividingColumns } from './dividing-columns.ts'
+import { isCounted, toAsking } from './fill-sheet.ts'
+import { recallAnswers } from './recall-answers.ts'
+import { fillValues, listColumns } from './fill-values.ts'
+
+/** A meeting may well propose so many. */
+const MOST_UNDOUBTED = 20
+/** So many proposals are most of a village of which the register knows too few. */
+const SMALL_VILLAGE = 300
+const BOTH_WARDS = /^(rt\W*)?\d{1,3}\W{1,3}rw\W*\d{1,3}$|^0\d{1,2} ?\/ ?0\d{1,2}$/i
+const WARD = /^(r[tw]\W*\d{1,3}|0\d{1,2})$/i
+const IN_ADDRESS = /\p{L}.{0,200}\brt\W{0,3}\d{1,3}\D{1,6}\d/iu
+
+/** Reads a sheet with holds on the rows that its shape doubts. */
+export async function fillShapes(run: ImporRun, impor: Impor, said: Waiting): Promise<Waiting> {
+  const sender = { ...impor, wilayah: run.wilayah }
+  const asking = toAsking(said, sender)
+  const holds = [...(await doubtVillage(run, asking)), ...doubtShapes(asking)]
+  if (holds.length === 0) return said
+  const jawaban = { ...said.susunan.jawaban, ...formatShapeHolds(holds) }
+  const held = { ...said, susunan: { ...said.susunan, jawaban } }
+  return isCounted(held) ? held : surveyFile(held, sender)
+}
+
+function doubtShapes(asking: Asking): ShapeHold[] {
+  const { layout, susunan, tujuan } = asking
+  const named = findLayout(tujuan, layout.headings)
+  const explained = layout.headings.flatMap((_, at) => (named?.columns[at] ? at : []))
+  const [columns, recalled] = [listColumns(asking), recallAnswers(susunan)]
+  const sheet: ShapedSheet = { layout, columns, said: susunan.jawaban ?? {}, recalled, explained }
+  const dividing = listDividingColumns(asking)
+  return [
+    ...doubtPairs(sheet),
+    ...doubtLacking(sheet, listLackingWards(asking)),
+    ...(dividing.length > 0 ? doubtValues(sheet, { dividing, fields: fillValues(asking) }) : []),
+  ]
+}
+
+/** Only lists of residents and proposals are where an address comes from. */
+function listLackingWards({ susunan: { kolom, jenis, jawaban }, tujuan, columns }: Asking): LackingColumn[] {
+  const isPlain = tujuan === 'usulan' || (!jenis && (jawaban?.[DAFTAR] || PLAIN[tujuan]) === PLAIN.register)
+  const address = columns.find(({ sebagai }) => sebagai === 'alamat')
+  const hasWards =
+    kolom.some((one) => /^(rt|rw|rt_rw)$/.test(one)) ||
+    address?.words.some(({ text }) => /\brt\W*\d/i.test(text))
+  if (!isPlain || hasWards) return []
+  return [
+    { names: ['rt_rw'], fits: (text) => BOTH_WARDS.test(text) },
+    { names: ['rt', 'rw'], fits: (text) => WARD.test(text) },
+    ...(address ? [] : [{ names: ['alamat'], fits: (text: string) => IN_ADDRESS.test(text) }]),
+  ]
+}
+
+async function doubtVillage(run: ImporRun, asking: Asking): Promise<ShapeHold[]> {
+  const { tujuan, susunan, account, layout } = asking
+  const [largest] = account.villages.toSorted((a, b) => b.jumlah - a.jumlah)
+  const isOpen = tujuan === 'usulan' && susunan.jawaban?.[SHAPE_ANSWER.village] !== DISMISSED
+  if (!isOpen || !largest || largest.jumlah <= MOST_UNDOUBTED) return []
+  const { kode_desa, jumlah } = largest
+  const { rows } = await run.act((act) =>
+    sql<{ known: number }>`select count(*)::int as known from individu
+      where kode_kabkota = ${kode_desa.slice(0, 4)} and kode_desa = ${kode_desa}
+        and status_hidup = 'hidup' and protection_level = 'biasa'`.execute(act.tx),
+  )
+  const known = rows[0]?.known ?? 0
+  const mayBeAll =
+    known >= jumlah || jumlah >= SMALL_VILLAGE || findLayout(tujuan, layout.headings)?.layout.census
+  return mayBeAll && jumlah * 2 > known ? [{ check: 'desa', place: 0, about: [kode_desa] }] : []
+}
+
+/** The lines for what `fillShapes` has found. */
+export function listImportShapeChecks(asking: Asking): SheetCheck[] {
+  const { account, susunan, columns, tujuan } = asking
+  const { jawaban: answers = {} } = susunan
+  const daftar = answers[DAFTAR] ?? ''
+  const effect =
+    isAid(daftar) || tujuan === 'usulan' ? tellMeaning(isAid(daftar) ? daftar : 'biasa', tujuan) : null
+  const sheet = { columns, answers, label: columnLabel, ...(effect && { effect }) }
+  return [
+    ...checkVillage(asking),
+    ...(account.checked ? listShapeChecks(account.checked, sheet) : []),
+    ...noteRecalled(recallLeftOut(recallAnswers(susunan), columns), sheet),
+  ]
+}
+
+function checkVillage({ susunan, account, wilayah }: Asking): SheetCheck[] {
+  const hold = listShapeHolds(susunan.jawaban ?? {}).find(({ check }) => check === 'desa')
+  const village = account.villages.find(({ kode_desa }) => kode_desa === hold?.about[0])
+  if (!village) return []
+  const { jumlah, kode_desa } = village
+  const buttons = [
+    { label: say('periksa_lembar.desa.penduduk'), sets: { [DAFTAR]: PLAIN.register } },
+    { label: say('periksa_lembar.desa.usulan', { jumlah }), sets: { [SHAPE_ANSWER.village]: DISMISSED } },
+  ]
+  const text = say('periksa_lembar.desa', { jumlah, desa: tellDesa(kode_desa, wilayah) })
+  return [{ state: 'gagal', text, buttons }]
+}
+
+/** What to remember of the answers to these checks, for the office's next file with this head. */
+export function markShapeAnswers(asking: Asking): string[] {
+  const { susunan, columns } = asking
+  const { jawaban = {} } = susunan
+  const unsaid = Object.entries(jawaban).filter(([name]) => !/^(periksa|saring\.\d+\.)/.test(name))
+  const bare = { ...asking, susunan: { ...susunan, jawaban: Object.fromEntries(unsaid), dipastikan: [] } }
+  return markAnswers(recallAnswers(susunan), columns, jawaban, doubtShapes(bare))
+}
