@@ -159,6 +159,22 @@ test('a child’s result joins his mother’s letter, which states the amount on
   assert.equal(own.match(/Program Sembako \(BPNT\): /g)?.length, 1)
 })
 
+test('a child whose guardian is of another family keeps the letter with his family’s aid', async () => {
+  const [family, aunt] = [await createFive(regency, 'Jauh', { desil: 1 }), await createFive(regency, 'Bibi')]
+  await payFive(regency, family, 'BPNT', [])
+  await record('correctIndividu', aunt.of('Ibu'), { menurut: 'dokumen', nik: '3201014205840002' })
+  await need(aunt.of('Ibu'), ['mudah'])
+  const named = { individu_id: family.of('Bayi'), cara_terima: 'wali', wakil_id: aunt.of('Ibu') }
+  await post('hendra', 'individu/recordKuasa', {
+    peristiwa_id: await post('budi', 'individu/recordKuasa', named),
+  })
+  await owner.query("update kabar set status = 'batal'")
+  for (const one of [family.of('Bayi'), aunt.of('Ibu')]) await notify(one, 'penetapan.hasil')
+  const all = [(await print('budi', '&untuk=desa')).text, (await print('budi')).text].join('\n')
+  assert.match(all, /^Kabar untuk Ibu Bibi, tentang Bayi Jauh.*Rp200\.000/m)
+  assert.doesNotMatch(all, /^Kabar untuk Ibu Bibi (?!,).*Rp200\.000/m)
+})
+
 test('a named guardian comes before the family’s adult, also on the delivery sheet', async () => {
   const [{ of }, aunt] = [await createFive(regency, 'Titip'), await createFive(regency, 'Wali')]
   await record('correctIndividu', aunt.of('Ibu'), { menurut: 'dokumen', nik: '3201014205840001' })

@@ -55,17 +55,24 @@ export async function findNoticeGuardians(
 
 /**
  * A letter in somebody's own form holds one person's notices, so a child's result would repeat her guardian's, with the same
- * amounts. It joins that letter instead, where both are in these notices and go the same way.
+ * amounts. It joins that letter instead, where both are in these notices, of one family, and go the same way.
  */
 export async function joinWardResults(act: Act, notices: readonly Surat[]): Promise<Surat[]> {
   const results = notices.filter(({ kode, antar, isDead }) => kode === RESULT && antar !== null && !isDead)
   if (results.length < 2) return [...notices]
   const guardians = await findNoticeGuardians(act, [...new Set(results.map((one) => one.individu_id))])
+  if (guardians.size === 0) return [...notices]
+  const { rows } = await sql<{ individu_id: string; keluarga_id: string }>`
+    select individu_id, keluarga_id from anggota_keluarga a
+    where individu_id = any (${results.map((one) => one.individu_id)}::uuid[]) and sampai is null
+      and ${inRegency(act.tx, 'a')}`.execute(act.tx)
+  const families = new Map(rows.map((one) => [one.individu_id, one.keluarga_id]))
   const joined = new Map<string, string>()
-  for (const { surat_id, antar, isCarriedByOffice, kabar_id } of results) {
+  for (const { individu_id, surat_id, antar, isCarriedByOffice, kabar_id } of results) {
     const own = results.find(
       (one) =>
         one.individu_id === guardians.get(kabar_id)?.individu_id &&
+        families.get(one.individu_id) === (families.get(individu_id) ?? '') &&
         one.antar === antar &&
         one.isCarriedByOffice === isCarriedByOffice,
     )
