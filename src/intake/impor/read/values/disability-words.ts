@@ -45,9 +45,18 @@ export function readDisabilitas(cell: string): readonly Disabilitas[] | null {
   const parts = text
     .split(BETWEEN)
     .filter((part) => part.trim() !== '')
-    .map((part) => readPart(part) ?? readSpaced(part, readPart))
+    .map((part) => readPart(part) ?? readSpacedKinds(part))
   if (parts.length === 0 || parts.includes(null)) return null
   return [...new Set(parts.flatMap((part) => part ?? []))]
+}
+
+/** In "ada cacat fisik" and "tuna netra 1", the general word and the number are no answers of their own. */
+function readSpacedKinds(part: string): Disabilitas[] | null {
+  if (/\d/.test(part) && /\p{L}/u.test(part)) return null
+  return readSpaced(part, (answer) => {
+    const kinds = readPart(answer)
+    return kinds?.includes('lainnya') && !/^(lain|\d)/.test(answer) ? null : kinds
+  })
 }
 
 function readPart(part: string): readonly Disabilitas[] | null {

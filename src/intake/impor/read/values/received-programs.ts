@@ -20,7 +20,12 @@ export function splitPrograms(cell: string): { text: string; aid: AidColumn | un
   return parts
     .map((part) => part.trim())
     .filter((text) => AID_COLUMNS.every((aid) => readAidMark(aid, text) !== false))
-    .flatMap((text) => readProgram(text) ?? readSpaced(text, readProgram) ?? { text, aid: undefined })
+    .flatMap((text) => readProgram(text) ?? readSpaced(text, readAmongOthers) ?? { text, aid: undefined })
+}
+
+/** "BLT Sembako" is one programme's name. */
+function readAmongOthers(text: string): ReturnType<typeof readProgram> {
+  return looseKey(text) === 'blt' ? null : readProgram(text)
 }
 
 function readProgram(text: string): { text: string; aid: AidColumn | undefined }[] | null {
