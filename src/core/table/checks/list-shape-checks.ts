@@ -43,7 +43,8 @@ export function listShapeChecks(checked: Checked, sheet: HeldSheet): SheetCheck[
   const lacking = Map.groupBy(of('kolom'), ({ about }) => about[0])
   return [
     ...checkTwice(checked, sheet),
-    ...checkPair(checked.mixed ? [] : of('pasangan'), sheet),
+    // one line at a time: the check for two people of one row asks the same
+    ...checkPair(checked.mixed && answers[CHECK.people] !== DISMISSED ? [] : of('pasangan'), sheet),
     ...[...lacking.values()].map((same) => checkLacking(same, sheet)),
     ...checkValues(of('isi'), checked, sheet),
   ]
@@ -109,7 +110,10 @@ function checkLacking(holds: readonly Held[], sheet: HeldSheet): SheetCheck {
 
 function checkValues(holds: readonly Held[], checked: Checked, sheet: HeldSheet): SheetCheck[] {
   const { rows, sifted = 0 } = checked
-  const result = say('periksa_lembar.isi.hasil', { rows, sifted, arti: sheet.effect ?? 'tanpa' })
+  // a long file is not counted again at each press
+  const result = sheet.columns.some((one) => one.isSample)
+    ? say('periksa_lembar.isi.hasil_panjang')
+    : say('periksa_lembar.isi.hasil', { rows, sifted, arti: sheet.effect ?? 'tanpa' })
   if (holds.length === 0)
     return sheet.answers[SHAPE_ANSWER.values] === DISMISSED ? [{ state: 'lulus', text: result }] : []
   const byColumn = Map.groupBy(holds, ({ column }) => column)

@@ -130,6 +130,8 @@ export function listRivalHalves(columns: readonly SampledColumn[]): { place: num
   const nik = columns.find(({ sebagai }) => sebagai === 'nik')
   const name = columns.find(({ sebagai }) => isName(sebagai))
   if (!nik || !name) return []
+  // "NIK KPM" and "Nama KPM" say whose they are
+  if (roleOf(nik.judul) !== '' && roleOf(nik.judul) === roleOf(name.judul)) return []
   const isOtherName = (one: SampledColumn): boolean =>
     looksLikeNames(one) && !isShared(one, nik) && namesOthers(one.cells, name.cells)
   const isOtherNik = (one: SampledColumn): boolean =>

@@ -24,9 +24,9 @@ export function isRecalled(recalled: Recalled, column: ChosenColumn, about: stri
   return recalled.marks.includes(markOf(recalled, column, about))
 }
 
-/** The answers that leave out what was left out before. */
+/** The answers that leave out what was left out before. A list that is about no one programme is asked again. */
 export function recallLeftOut(recalled: Recalled, columns: readonly ChosenColumn[]): TableAnswers {
-  if (!recalled.marks.some((one) => one.endsWith(LEFT_OUT))) return {}
+  if (!recalled.scope || !recalled.marks.some((one) => one.endsWith(LEFT_OUT))) return {}
   const answers = listUnreadValues(columns).flatMap(({ column, hash, parameter }) =>
     isRecalled(recalled, column, hash + LEFT_OUT) ? [[parameter, SKIP]] : [],
   )

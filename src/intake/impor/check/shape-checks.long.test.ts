@@ -4,6 +4,8 @@ import { after, beforeEach, test } from 'node:test'
 import { berkas, createDesk } from '../../../../test/support/files/berkas.ts'
 import { textOf } from '../../../../test/support/files/berkas-doors.ts'
 import { fieldsOf, findButton } from '../../../../test/support/files/impor.ts'
+import { splitPrograms } from '../read/values/received-programs.ts'
+import { readDisabilitas } from '../read/values/disability-words.ts'
 
 // Ordinary lists, sent by a clerk who answers red checks and passes over the rest.
 const BANYUMAS = '3302'
@@ -119,6 +121,29 @@ test('the next file of that layout is asked only about a value that is new, or f
   assert.match(other.text(), /Semua 3 Perlu dilihat 3/)
 })
 
+test('a value that speaks against its row is held among many values too', async () => {
+  const values = ['Keluar', ...Array.from('ABCDEFGHIJK', (one) => `Regu ${one}${one}`)]
+  const rows = values.map((value, n) => `${nik(500 + n)},Warga Ramai,3302162002,${value}`)
+  const sheet = await openRecipients(csv('nik,nama_lengkap,kode_desa,Keikutsertaan', ...rows))
+  await sheet.press(/^Yang "Keluar": tidak ikut/)
+  assert.match(sheet.text(), /11 baris ikut \(Penerima PKH\), 1 tidak/)
+})
+
+test('who was left out of one register is asked about again in the next', async () => {
+  const listOf = (first: number): Sent =>
+    csv(
+      'nik,nama_lengkap,kode_desa,pkh,Regu',
+      ...['Dahlia', 'Dahlia', 'Melati'].map(
+        (regu, n) => `${nik(first + n)},Warga Lagi${first + n},3302162002,ya,${regu}`,
+      ),
+    )
+  const sheet = await open('register', listOf(520))
+  await sheet.press(/^Melati/)
+  await sheet.press(/^Benar/)
+  await sheet.store()
+  assert.match((await open('register', listOf(530))).text(), /Semua 3 Perlu dilihat 1/)
+})
+
 test('a program’s file with such values is stored as it always was', async () => {
   const rows = ['Dahlia', 'Dahlia', 'Melati'].map(
     (regu, n) => `${nik(50 + n)},Skrip ${regu}${n},3302162003,ya,${regu}`,
@@ -163,6 +188,9 @@ test('several answers with spaces between them are all stored', async () => {
     [one.disabilitas?.toSorted(), one.bantuan.toSorted()].join(' '),
   )
   assert.deepEqual(other, ['melihat,mental PBI', 'fisik,melihat BPNT,PKH'])
+  for (const cell of ['ada cacat fisik', 'Ya fisik', 'tuna netra 1'])
+    assert.equal(readDisabilitas(cell), null)
+  assert.deepEqual(splitPrograms('BLT Sembako'), [{ text: 'BLT Sembako', aid: undefined }])
 })
 
 test('RT and RW under unknown headings hold their rows until they are read', async () => {
@@ -213,6 +241,19 @@ test('whatever two people of a row are called, no name is stored under the other
     }
 })
 
+test('rows that wait for two people to be told apart always have a line that asks', async () => {
+  const rows = [0, 1, 2, 3].map(
+    (n) => `3302161${n}0470000${n},Suami Ke${'abcd'[n]},3302165${n}0575000${n},Istri Ke${'efgh'[n]}`,
+  )
+  const sheet = await open('register', csv('NIK,Nama Suami,Identitas,Nama Penerima', ...rows), {
+    kode_desa: '3302162007',
+  })
+  await sheet.press(/orangnya sama/)
+  await sheet.press(/^Yang berlaku: NIK/)
+  await sheet.press(/^"Nama Penerima" dan "Identitas"/)
+  assert.match(sheet.text(), /Semua 4 Baru 4/)
+})
+
 test('one press takes the name that belongs to the NIK, and parents’ names need none', async () => {
   const rows = ['Agus Rekapura,Iis Rekanata', 'Ujang Rekaharja,Dedeh Rekasari'].map(
     (two, n) => `${nik(90 + n)},${two}`,
@@ -225,6 +266,11 @@ test('one press takes the name that belongs to the NIK, and parents’ names nee
   const plain = [92, 93].map((n) => `Anak Nomor${n},${nik(n)},Bapak ${n > 92 ? 'Karta' : 'Suma'}`)
   const parents = await open('register', csv('Nama,NIK,Nama Ayah', ...plain), { kode_desa: '3302162008' })
   assert.equal(parents.count('gagal'), 0)
+  const named = rows.map((row) => row.replace(/^(\d+),([^,]+)/, '$2,$1'))
+  const owned = await open('register', csv('Kepala Keluarga,NIK KPM,Nama KPM', ...named), {
+    kode_desa: '3302162008',
+  })
+  assert.equal(owned.count('gagal'), 0)
 })
 
 test('proposals of most of a village wait, and can become its residents', async () => {

@@ -31,6 +31,7 @@ import { listDividingColumns } from './dividing-columns.ts'
 import { isCounted, toAsking } from './fill-sheet.ts'
 import { recallAnswers } from './recall-answers.ts'
 import { fillValues, listColumns } from './fill-values.ts'
+import { speaksPlainlyAgainst } from '../../../core/table/table-titles.ts'
 
 /** A meeting may well propose so many. */
 const MOST_UNDOUBTED = 20
@@ -55,13 +56,18 @@ function doubtShapes(asking: Asking): ShapeHold[] {
   const { layout, susunan, tujuan } = asking
   const named = findLayout(tujuan, layout.headings)
   const explained = layout.headings.flatMap((_, at) => (named?.columns[at] ? at : []))
+  const isListOfAid = susunan.jenis ? susunan.jenis === 'penerima' : isAid(susunan.jawaban?.[DAFTAR] ?? '')
   const [columns, recalled] = [listColumns(asking), recallAnswers(susunan)]
   const sheet: ShapedSheet = { layout, columns, said: susunan.jawaban ?? {}, recalled, explained }
   const dividing = listDividingColumns(asking)
+  // among many values too, which are not asked about one by one
+  const isAgainst = (_: unknown, text: string): boolean => isListOfAid && speaksPlainlyAgainst(text)
+  const isDoubted =
+    dividing.length > 0 || columns.some((one) => one.words.some(({ text }) => isAgainst(one, text)))
   return [
     ...doubtPairs(sheet),
     ...doubtLacking(sheet, listLackingWards(asking)),
-    ...(dividing.length > 0 ? doubtValues(sheet, { dividing, fields: fillValues(asking) }) : []),
+    ...(isDoubted ? doubtValues(sheet, { dividing, fields: fillValues(asking), isAgainst }) : []),
   ]
 }
 
