@@ -118,6 +118,7 @@ test('the village’s file becomes its first list', async (t) => {
   const rina = await at(site, 'Rina')
   await stage(t, 'file', async () => {
     await rina.go('Impor daftar')
+    await rina.enter({ isi: 'usulan' })
     await rina.attach('berkas', 'desa.csv', formatVillageFile(families, DESA))
     await rina.go('Kirim berkas', 'Periksa dan simpan')
     await site.work()

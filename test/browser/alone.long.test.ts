@@ -122,6 +122,7 @@ test('the existing register comes in, the head confirms it, and who receives aid
 test('the village sends its file and holds its meeting, and Maryam gets her ticket there', async () => {
   const rina = await at(site, 'Rina')
   await rina.go('Warga', 'Impor daftar')
+  await rina.enter({ isi: 'usulan' })
   await rina.attach('berkas', 'desa.csv', VILLAGE_FILE)
   await rina.go('Kirim berkas', 'Periksa dan simpan')
   await site.work()

@@ -95,6 +95,7 @@ test('Lilis records the regency’s signatory', async () => {
 test('Siti uploads the file of her village', async () => {
   const siti = await office.at('Siti')
   await siti.press('Impor daftar')
+  await siti.page.getByLabel('Usulan bantuan').check()
   await siti.attach(/^\s*Berkas\s*$/, 'pondok-rajeg.csv', Buffer.from(VILLAGE_FILE))
   await siti.press('Kirim berkas')
   await siti.press('Periksa dan simpan')
