@@ -94,7 +94,7 @@ test('members: both officers see the differences, a stranger’s name is held, a
   const page = await sendTable(app, 'budi', '/petugas/peserta/recordPeserta', { ...list, peserta_bpjs })
   assert.match(
     page.words,
-    / 4 Perlu dilihat: nomornya milik orang lain .* 5 Perlu dilihat: NIK: Nomornya disamarkan.* 7 Tidak ikut: .*1 baris keliru/,
+    /1 baris keliru.* 4 Perlu dilihat: nomornya milik orang lain .* 5 Perlu dilihat: NIK: Nomornya disamarkan.* 7 Tidak ikut: /,
   )
   assert.match(await page.confirm(), /pemilik nomornya, pada baris nomor 4/)
   const unggahan_id = idOf(page)
@@ -342,7 +342,7 @@ test('payments: only the head has a masked NIK looked up on its card', async () 
   const asked = await send('agus', ...rows)
   assert.match(
     (await asked.answer({ 'kolom.2': 'nama_lengkap', baca_lagi: 'ya' })).words,
-    /Nomornya disamarkan.*2 baris keliru/,
+    /2 baris keliru.*Nomornya disamarkan/,
   )
   const page = await (await send('hendra', ...rows)).answer({ 'kolom.2': 'nama_lengkap', baca_lagi: 'ya' })
   assert.match(

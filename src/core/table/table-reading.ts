@@ -131,7 +131,9 @@ export function chooseReading<C extends string>(
 ): Reading<C> {
   const placed = withPlaces(sent)
   const plain = chooseParts(survey, wanted, placed, kept)
-  const recalled = { marks: found.marks ?? [], scope: wanted.verdict?.scope ?? '' }
+  // a report of payments may be about any programme
+  const scope = wanted.verdict?.scope ?? (wanted.door === 'pembayaran' ? '' : (wanted.door ?? ''))
+  const recalled = { marks: found.marks ?? [], scope }
   const isFresh = placed['saring'] === ON_SHEET && hasShapeChecks(placed)
   const before = isFresh ? recallLeftOut(recalled, plain.columns) : {}
   const guesses = isOnSheet(placed) ? { ...guessDoubted(plain), ...found.guesses, ...before } : {}
