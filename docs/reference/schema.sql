@@ -496,6 +496,7 @@ create table kantor (
   kode_kabkota text not null,
   juru_isyarat text,
   ada_juru_isyarat boolean default false not null,
+  tanya_dtsen boolean default true not null,
   primary key (kantor_id, kode_kabkota),
   check (alamat_kantor ~ '\S'),
   constraint kantor_desa check (((kode_desa ~ '^[0-9]{10}$') and starts_with(kode_desa, kode_kabkota))),
@@ -1257,8 +1258,8 @@ create table catatan (
   kode_kabkota text not null,
   segel smallint default 0 not null,
   primary key (catatan_id, kode_kabkota),
-  check ((jenis = any (array['pernyataan', 'jawaban', 'bukti', 'belum_selesai', 'dikecualikan', 'perlindungan',
-      'arahan']))) not valid,
+  check ((jenis = any (array['pernyataan', 'jawaban', 'bukti', 'belum_selesai', 'dikecualikan', 'perlindungan', 'arahan',
+      'darurat']))) not valid,
   constraint catatan_perkara foreign key (perkara_id, akar_id, kode_kabkota)
       references perkara(perkara_id, akar_id, kode_kabkota)
 );
@@ -3636,6 +3637,7 @@ create table kejadian_orang (
   kejadian_id uuid not null,
   kode_kabkota text not null,
   segel smallint default 0 not null,
+  kepala_id uuid,
   primary key (perkara_id, kode_kabkota),
   constraint kejadian_orang_kejadian foreign key (kejadian_id, kode_kabkota)
       references kejadian(perkara_id, kode_kabkota),
@@ -6425,8 +6427,12 @@ create table jumlah_keluarga (
   terdaftar integer not null,
   dihitung timestamptz not null,
   kode_kabkota text not null,
+  hasil_sehari smallint,
+  sebab_sehari text,
   primary key (kode_desa, dilindungi, kode_kabkota),
-  check (kode_desa ~ '^[0-9]{10}$')
+  check (kode_desa ~ '^[0-9]{10}$'),
+  constraint jumlah_keluarga_sebab check ((sebab_sehari = any (array['awaited', 'events', 'contradictions', 'stale',
+      'none']))) not valid
 );
 create index jumlah_keluarga_kabkota on jumlah_keluarga (kode_kabkota);
 create policy lingkup on jumlah_keluarga using (dalam_lingkup(kode_kabkota, kode_desa) and likely(((not dilindungi)
@@ -8029,6 +8035,24 @@ create policy buat on hak_putusan for insert with check (dalam_lingkup(kode_kabk
       and baru_saja(waktu));
 grant select on hak_putusan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on hak_putusan to setara_petugas;
+
+create table kejadian_bantuan (
+  perkara_id uuid not null,
+  anggaran_id uuid not null,
+  pembagian smallint not null,
+  nama_id uuid not null,
+  kode_kabkota text not null,
+  constraint kejadian_bantuan_sekali primary key (perkara_id, anggaran_id, pembagian, kode_kabkota),
+  check (pembagian > 0),
+  constraint kejadian_bantuan_orang foreign key (perkara_id, kode_kabkota)
+      references kejadian_orang(perkara_id, kode_kabkota)
+);
+create policy baca on kejadian_bantuan for select using (dalam_lingkup(kode_kabkota, null)
+    and likely((peran_sesi() = 'sistem')));
+create policy buat on kejadian_bantuan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'));
+grant select on kejadian_bantuan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on kejadian_bantuan to setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

@@ -28,11 +28,14 @@ export const PROTECTION = 'perlindungan'
 /** A verifier's words on how to approach a house. Only visitors and those who send them read it. */
 export const APPROACH = 'arahan'
 
+/** What a disaster's list says of somebody's house and urgent needs, as JSON. Only the social office reads it. */
+export const EMERGENCY = 'darurat'
+
 export interface NewCatatan {
   /** Chosen by the caller: a note sent twice with one id is stored once. */
   catatan_id: string
   perkara: Pick<PerkaraRow, 'perkara_id' | 'akar_id' | 'individu_id' | 'kode_kabkota'>
-  jenis: JenisCatatan | typeof EXCEPTED | typeof PROTECTION | typeof APPROACH
+  jenis: JenisCatatan | typeof EXCEPTED | typeof PROTECTION | typeof APPROACH | typeof EMERGENCY
   isi: string
 }
 
@@ -94,7 +97,7 @@ export async function findCatatan(
 ): Promise<Catatan[]> {
   const { rows } = await sql<Omit<Catatan, 'isi'> & { isi_enc: Buffer }>`
     select catatan_id, jenis, waktu, isi_enc from catatan
-    where perkara_id = ${perkara.perkara_id} and jenis not in (${EXCEPTED}, ${PROTECTION}, ${APPROACH}) order by waktu, catatan_id`.execute(
+    where perkara_id = ${perkara.perkara_id} and jenis not in (${EXCEPTED}, ${PROTECTION}, ${APPROACH}, ${EMERGENCY}) order by waktu, catatan_id`.execute(
     act.tx,
   )
   if (rows.length === 0) return []
@@ -121,6 +124,31 @@ export async function findApproach(
   if (!row) return undefined
   const key = await getSubjectKey(act, subjectOf(kind, perkara))
   return act.keystore.decryptField(key, catatanCell(row.catatan_id), row.isi_enc)
+}
+
+/** The emergency notes that this session may read, by case. */
+export async function findEmergencyNotes(
+  act: Act,
+  cases: readonly { perkara_id: string; individu_id: string }[],
+): Promise<Map<string, string>> {
+  const people = new Map(cases.map((one) => [one.perkara_id, one.individu_id]))
+  const { rows } = await sql<{ perkara_id: string; catatan_id: string; isi_enc: Buffer }>`
+    select perkara_id, catatan_id, isi_enc from catatan
+    where perkara_id = any (${[...people.keys()]}::uuid[]) and jenis = ${EMERGENCY} and ${inRegency(act.tx)}`.execute(
+    act.tx,
+  )
+  const keys = await openSubjectKeys(
+    act,
+    rows.flatMap(({ perkara_id }) => people.get(perkara_id) ?? []),
+  )
+  return new Map(
+    rows.flatMap(({ perkara_id, catatan_id, isi_enc }) => {
+      const key = keys.get(people.get(perkara_id) ?? '')
+      return key
+        ? [[perkara_id, act.keystore.decryptField(key, catatanCell(catatan_id), isi_enc)] as const]
+        : []
+    }),
+  )
 }
 
 /** Why these cases were left out of their family's decision at the step where they still stand, by case. */

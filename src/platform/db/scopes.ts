@@ -40,6 +40,8 @@ export const SCOPE = {
   namedInFile: ALL_CASES,
   /** Whoever reads a number about aid may know which lists it rests on. No protected person decides that. */
   aidLists: { ...ALL_CASES, 'app.segel': '0' },
+  /** Who types a family into the ministry's system reads its visits' answers for DTSEN, and nothing else of them. */
+  typedAnswers: { 'app.peran': 'sistem' },
   /** A decree holds every name. Only those that the session may know may reach the answer. */
   decrees: ALL_CASES,
   /** A report of a death or move may lie where the reader can't look. Only its kind, and who confirms it, may reach the answer. */

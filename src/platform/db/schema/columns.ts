@@ -1008,6 +1008,8 @@ export const COLUMNS = {
     terdaftar: 'integer',
     dihitung: 'timestamp with time zone',
     kode_kabkota: 'text',
+    hasil_sehari: 'smallint',
+    sebab_sehari: 'text',
   },
   jumlah_penduduk: {
     peristiwa_id: 'uuid',
@@ -1071,6 +1073,7 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     juru_isyarat: 'text',
     ada_juru_isyarat: 'boolean',
+    tanya_dtsen: 'boolean',
   },
   kartu_akses: {
     perkara_id: 'uuid',
@@ -1119,11 +1122,19 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     pihak_luar: 'text',
   },
+  kejadian_bantuan: {
+    perkara_id: 'uuid',
+    anggaran_id: 'uuid',
+    pembagian: 'smallint',
+    nama_id: 'uuid',
+    kode_kabkota: 'text',
+  },
   kejadian_orang: {
     perkara_id: 'uuid',
     kejadian_id: 'uuid',
     kode_kabkota: 'text',
     segel: 'smallint',
+    kepala_id: 'uuid',
   },
   kelayakan: {
     perkara_id: 'uuid',

@@ -232,6 +232,7 @@ export const TABLES_BY_OWNER: Readonly<Record<string, readonly string[]>> = {
     'anggaran',
     'anggaran_foto',
     'anggaran_nama',
+    'kejadian_bantuan',
     'anggaran_sk',
     'anggaran_tahap',
     'sampel_tunai',
