@@ -11,13 +11,14 @@ export interface Kejadian {
   dasar: string
   /** YYYY-MM-DD. */
   berlaku_sampai: string
+  kode_kabkota: string
   /** How many people are on its list. */
   jumlah: number
 }
 
 export async function readKejadian(act: Act, ids: readonly string[]): Promise<ReadonlyMap<string, Kejadian>> {
   const { rows } = await sql<Kejadian & { perkara_id: string }>`
-    select k.perkara_id, k.nomor_kejadian, k.jenis_kejadian, k.nama, k.dasar, k.berlaku_sampai,
+    select k.perkara_id, k.nomor_kejadian, k.jenis_kejadian, k.nama, k.dasar, k.berlaku_sampai, k.kode_kabkota,
       (select count(*)::int from kejadian_orang o
         where o.kejadian_id = k.perkara_id and o.kode_kabkota = k.kode_kabkota) as jumlah
     from kejadian k where k.perkara_id = any (${ids}::uuid[])`.execute(act.tx)

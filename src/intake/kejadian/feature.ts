@@ -3,13 +3,16 @@ import { closeKejadian, closePendataan, openKejadian, reopenPendataan, reviewKej
 import { addPeople } from './add-people.ts'
 import { chooseKejadian, lineKejadian, lookKejadian, lookPendataan } from './look-kejadian.ts'
 import { kejadian } from './steps.ts'
+import { exportEventNeeds } from './export-needs.ts'
+import { uploadPeople } from './upload-people.ts'
 
 /** The acts on an event for which the ministry has people listed. */
 const KEJADIAN = { openKejadian, closePendataan, reopenPendataan, reviewKejadian, closeKejadian }
 
 export const feature: Feature = {
   kinds: [withActs(kejadian, KEJADIAN, lookKejadian)],
-  acts: [addPeople],
+  acts: [addPeople, uploadPeople],
+  exports: [exportEventNeeds],
   nouns: { pendataan: lookPendataan },
   choices: { kejadian_id: chooseKejadian },
   lines: { kejadian: lineKejadian },

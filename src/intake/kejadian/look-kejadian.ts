@@ -14,6 +14,13 @@ const READERS: readonly string[] = ['verifikator', 'kepala_opd', 'pusdatin']
 /** Who may take an event's list into the field app. */
 const LISTERS: readonly string[] = ['operator_desa', 'petugas_lapangan', 'verifikator']
 
+/** Who gives its people aid. */
+const AIDERS: readonly string[] = ['verifikator', 'kepala_opd']
+
+export function eventAidAddress(kejadian_id: string): string {
+  return `/petugas/anggaran/grantKejadian?kejadian_id=${kejadian_id}`
+}
+
 /** The event, its decree, and how far its people are. Names are on the people's own cases. */
 export async function lookKejadian(act: Act, perkara: Perkara, wilayah: WilayahList): Promise<Look> {
   const { nama, jenis_kejadian, nomor_kejadian, dasar, berlaku_sampai, jumlah } = perkara.rinci as Kejadian
@@ -34,6 +41,9 @@ export async function lookKejadian(act: Act, perkara: Perkara, wilayah: WilayahL
           [say('lihat_kejadian.orang_terdata'), String(jumlah)],
           [say('lihat_kejadian.hanya_kejadian'), String(listed.size)],
         ],
+        ...(AIDERS.includes(act.actor.peran) && {
+          next: { href: eventAidAddress(perkara_id), text: say('grantKejadian') },
+        }),
       },
       ...(people ? [people] : []),
     ],
@@ -74,14 +84,28 @@ async function lookPeople(act: Act, kejadian_id: string, wilayah: WilayahList): 
 /** The events of the officer's region, the open ones first, each with the number of its people. */
 export async function lookPendataan(act: Act): Promise<Look> {
   const { rows } = await sql<
-    Omit<Kejadian, 'nomor_kejadian' | 'jenis_kejadian'> & { perkara_id: string; terbuka: boolean }
+    Omit<Kejadian, 'nomor_kejadian' | 'jenis_kejadian' | 'kode_kabkota'> & {
+      perkara_id: string
+      terbuka: boolean
+    }
   >`
     select k.perkara_id, k.nama, k.dasar, k.berlaku_sampai, k.terbuka, (select count(*)::int from kejadian_orang o
       where o.kejadian_id = k.perkara_id and o.kode_kabkota = k.kode_kabkota) as jumlah
     from kejadian k order by k.terbuka desc, k.berlaku_sampai desc, k.perkara_id limit ${MOST_EVENTS}`.execute(
     act.tx,
   )
-  const columns = ['Kejadian', 'Pendataan', 'Berlaku sampai', 'Dasar', 'Orang', 'Langkah', 'Tanpa sinyal']
+  const columns = [
+    'Kejadian',
+    'Pendataan',
+    'Berlaku sampai',
+    'Dasar',
+    'Orang',
+    'Langkah',
+    'Banyak orang',
+    'Tanpa sinyal',
+  ]
+  const mayAid = AIDERS.includes(act.actor.peran)
+  if (mayAid) columns.push('Bantuan')
   const mayOpen = READERS.includes(act.actor.peran)
   const mayAdd = [...LISTERS, 'pusdatin'].includes(act.actor.peran)
   const list = rows.map(({ perkara_id, nama, terbuka, berlaku_sampai, dasar, jumlah }): Cell[] => [
@@ -91,7 +115,11 @@ export async function lookPendataan(act: Act): Promise<Look> {
     terbuka && mayAdd
       ? { text: 'Data orang karena kejadian', href: `/petugas/pendataan/addPeople?kejadian_id=${perkara_id}` }
       : '',
+    terbuka && mayAdd
+      ? { text: 'Unggah daftar pengungsi', href: `/petugas/pendataan/uploadPeople?kejadian_id=${perkara_id}` }
+      : '',
     terbuka ? { text: 'Cetak lembar', href: `/petugas/pendataan/${perkara_id}.pdf` } : '',
+    ...(mayAid ? [{ text: 'Bantuan darurat', href: eventAidAddress(perkara_id) }] : []),
   ])
   const next = { href: '/petugas/lapangan/', text: 'Mendata tanpa sinyal dengan aplikasi lapangan' }
   const mayList = LISTERS.includes(act.actor.peran) && rows.some(({ terbuka }) => terbuka)

@@ -1,6 +1,6 @@
 import { completeUsulan, listUsulan, mergeUsulan, requestCompletion, withdrawUsulan } from './small-acts.ts'
 import { submitLapangan } from './submit-lapangan.ts'
-import { submitPendataan } from './submit-pendataan.ts'
+import { skipVisit, submitPendataan } from './submit-pendataan.ts'
 import { submitUsulan } from './submit-usulan.ts'
 
 /** The acts that file, complete or withdraw a proposal. */
@@ -8,6 +8,7 @@ export const USULAN_INTAKE = {
   submitUsulan,
   submitLapangan,
   submitPendataan,
+  skipVisit,
   requestCompletion,
   completeUsulan,
   listUsulan,

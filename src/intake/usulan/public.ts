@@ -67,3 +67,4 @@ export {
   hasOpenAnomaliSql,
 } from './anomali-store.ts'
 export { enqueueKlaim, FOR_TEAM, markSecondHolders, PEMADANAN_KLAIM } from './record-nik-elsewhere.ts'
+export { skipVisit } from './submit-pendataan.ts'

@@ -89,7 +89,7 @@ test('a village case is listed, a direct one is visited; only the ministry can u
   assert.ok(actsFrom('diajukan', 'desa', 'operator_desa').includes('listUsulan'))
   for (const jalur of ['langsung', 'khusus', 'kemensos']) {
     assert.ok(!actsFrom('diajukan', jalur).includes('listUsulan'), jalur)
-    const visits = ['recordVerifikasiLapangan', 'missVisit']
+    const visits = [...(jalur === 'kemensos' ? ['skipVisit'] : []), 'recordVerifikasiLapangan', 'missVisit']
     assert.deepEqual(actsFrom('diajukan', jalur, 'petugas_lapangan'), visits)
   }
   // an office only adds people to the list of an event that the ministry has opened

@@ -97,6 +97,7 @@ export const usulan = defineKind('usulan', {
     { dari: ['belum_ada'], tindakan: 'submitUsulan', oleh: { pusdatin: 'pengisi' }, ke: { diajukan: '' }, jalur: ['kemensos'] },
     { dari: ['belum_ada'], tindakan: 'submitLapangan', oleh: { petugas_lapangan: 'pengisi', verifikator: 'pengisi' }, ke: { diajukan: '' }, jalur: ['langsung', 'khusus'] },
     { dari: ['belum_ada'], tindakan: 'submitPendataan', oleh: { petugas_lapangan: 'pengisi', operator_desa: 'pengisi', verifikator: 'pengisi', pusdatin: 'pengisi' }, ke: { diajukan: '' }, jalur: ['kemensos'] },
+    { dari: ['diajukan'], tindakan: 'skipVisit', oleh: { petugas_lapangan: 'pengisi', operator_desa: 'pengisi', verifikator: 'pengisi', pusdatin: 'pengisi' }, ke: { terverifikasi_lapangan: '' }, jalur: ['kemensos'] },
     { dari: ['diajukan', 'daftar_awal', 'daftar_akhir', 'terverifikasi_lapangan'], tindakan: 'requestCompletion', oleh: { operator_desa: 'pengisi', ...VERIFIKATOR }, ke: { perlu_dilengkapi: 'kata' } },
     { dari: ['perlu_dilengkapi'], tindakan: 'completeUsulan', oleh: { ...MAKER, petugas_lapangan: 'lapangan' }, ke: { diajukan: '', daftar_awal: '', daftar_akhir: '', terverifikasi_lapangan: '' }, syarat: 'kembali' },
     { dari: ['diajukan'], tindakan: 'listUsulan', oleh: { operator_desa: 'pengisi' }, ke: { daftar_awal: '' }, jalur: ['desa'] },

@@ -17,6 +17,7 @@ import { lookTugas } from '../../fieldwork/kiriman/tugas/look-tugas.ts'
 import { lookRumah } from '../../measures/peta/look-houses.ts'
 import { lookHeldFile } from '../../intake/impor/public.ts'
 import { hidesPerson } from '../../core/perkara/secret.ts'
+import { lookEmergency } from '../../intake/kejadian/emergency-store.ts'
 
 /**
  * The page of a proposal, joined from several folders: the person and their statement, and the findings of officers
@@ -30,6 +31,7 @@ export const lookUsulanPage: LookCase = async (act, perkara, wilayah) => {
   const [person, ...said] = look.sections
   const holds = [
     ...(await lookApproach(act, perkara)),
+    ...(await lookEmergency(act, perkara)),
     ...(await lookAbsence(act, perkara.individu_id)),
     ...(await lookFamilyRefusal(act, perkara)),
     ...(await lookHeldFile(act, perkara)),

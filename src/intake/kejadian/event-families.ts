@@ -1,0 +1,178 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { normalizeNama } from '../../platform/lib/text/name.ts'
+import type { IndividuVersi } from '../../core/penduduk/individu.ts'
+import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
+import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import { lastPayeeBirth } from '../../core/penduduk/penerima.ts'
+import { periodeOf } from '../../core/periode/wib.ts'
+import { findEmergencies } from './emergency-store.ts'
+import { type Emergency, URGENT_NEEDS } from './emergency.ts'
+import { todayOf } from '../../core/periode/local-day.ts'
+
+/** Somebody on an event's list, under the record that their others point to. */
+export interface Evacuee {
+  individu_id: string
+  /** Their proposals, the first listing first. `individu_id` there is the record that was listed. */
+  listings: { perkara_id: string; individu_id: string }[]
+  fakta: IndividuVersi
+  keluarga_id: string | null
+  isSealed: boolean
+}
+
+/** People who were listed together. The sealed among them are a family of their own. */
+export interface EventFamily {
+  /** Who signs for it comes first: the first adult that was listed. */
+  members: [Evacuee, ...Evacuee[]]
+  listedAt: Date
+  /** An earlier family that it may be, or be part of. */
+  twin: EventFamily | null
+}
+
+interface ListedRow {
+  perkara_id: string
+  kepala_id: string
+  individu_id: string
+  keluarga_id: string | null
+  created_at: Date
+}
+
+/** Ages that were guessed differ. */
+const YEARS_APART = 3
+
+/**
+ * The living people of an event whom this session sees, each once, in the order of their listing. Writes no audit entry.
+ * A withdrawn proposal takes its person off the list.
+ */
+export async function readEventFamilies(
+  act: Act,
+  kejadian_id: string,
+  kode_kabkota: string,
+): Promise<EventFamily[]> {
+  const { rows } = await sql<ListedRow>`
+    select o.perkara_id, coalesce(o.kepala_id, p.keluarga_id, o.perkara_id) as kepala_id, p.individu_id, p.keluarga_id, p.created_at
+    from kejadian_orang o join perkara p on p.perkara_id = o.perkara_id and p.kode_kabkota = o.kode_kabkota
+    where o.kejadian_id = ${kejadian_id} and o.kode_kabkota = ${kode_kabkota} and p.status <> 'ditarik'
+    order by p.created_at, 2, o.perkara_id is distinct from o.kepala_id, o.perkara_id`.execute(act.tx)
+  const roots = await findAkarBulk(
+    act,
+    rows.map((row) => row.individu_id),
+  )
+  const rootOf = ({ individu_id }: ListedRow): string => roots.get(individu_id) ?? individu_id
+  const people = await readEvacuees(act, kode_kabkota, Map.groupBy(rows, rootOf))
+  const families: EventFamily[] = []
+  const placed = new Map<string, EventFamily>()
+  const partOf = (row: ListedRow): string => `${row.kepala_id} ${people.get(rootOf(row))?.isSealed}`
+  for (const own of Map.groupBy(rows, partOf).values()) {
+    const named = [...new Set(own.flatMap((row) => people.get(rootOf(row)) ?? []))]
+    const fresh = named.filter(({ individu_id }) => !placed.has(individu_id))
+    const [payee, ...others] = fresh.toSorted((a, b) => Number(isChild(act, a)) - Number(isChild(act, b)))
+    if (!payee || !own[0]) continue
+    const twin = named.map(({ individu_id }) => placed.get(individu_id)).find(Boolean) ?? null
+    const family: EventFamily = { members: [payee, ...others], listedAt: own[0].created_at, twin }
+    for (const { individu_id } of fresh) placed.set(individu_id, family)
+    families.push(family)
+  }
+  noteTwins(families)
+  return families
+}
+
+/** Who has been listed since then for a disaster that has not ended, with its name. */
+export async function findRecentListings(
+  act: Act,
+  kode_kabkota: string,
+  since: Date,
+): Promise<{ perkara_id: string; kejadian_id: string; nama: string }[]> {
+  const { rows } = await sql<{ perkara_id: string; kejadian_id: string; nama: string }>`
+    select o.perkara_id, o.kejadian_id, k.nama from kejadian k
+    join kejadian_orang o on o.kejadian_id = k.perkara_id and o.kode_kabkota = k.kode_kabkota
+    join perkara p on p.perkara_id = o.perkara_id and p.kode_kabkota = o.kode_kabkota
+    where k.kode_kabkota = ${kode_kabkota} and k.jenis_kejadian = 'bencana' and k.berlaku_sampai >= ${todayOf(act)}::date
+      and p.created_at > ${since} order by o.kejadian_id`.execute(act.tx)
+  return rows
+}
+
+async function readEvacuees(
+  act: Act,
+  kode_kabkota: string,
+  listed: ReadonlyMap<string, ListedRow[]>,
+): Promise<Map<string, Evacuee>> {
+  const { rows } = await sql<{ individu_id: string; isSealed: boolean }>`
+    select individu_id, protection_level <> 'biasa' as "isSealed" from individu
+    where individu_id = any (${[...listed.keys()]}::uuid[]) and kode_kabkota = ${kode_kabkota}
+      and status_hidup <> 'meninggal' and dihapus_pada is null`.execute(act.tx)
+  const facts = await findFaktaBulk(
+    act,
+    rows.map((row) => row.individu_id),
+  )
+  return new Map(
+    rows.flatMap(({ individu_id, isSealed }) => {
+      const [fakta, listings = []] = [facts.get(individu_id), listed.get(individu_id)]
+      const keluarga_id = listings[0]?.keluarga_id ?? null
+      return fakta ? [[individu_id, { individu_id, listings, fakta, keluarga_id, isSealed }] as const] : []
+    }),
+  )
+}
+
+function isChild({ now }: Act, { fakta }: Evacuee): boolean {
+  return fakta.tanggal_lahir !== null && fakta.tanggal_lahir > lastPayeeBirth(periodeOf(now))
+}
+
+/** One family or NIK in two families shows a twin, and so do the names of half its members. A sealed family is nobody's twin but another's. */
+function noteTwins(families: readonly EventFamily[]): void {
+  const seen = new Map<string, { family: EventFamily; person: Evacuee }[]>()
+  for (const family of families) {
+    const { members } = family
+    const { isSealed } = members[0]
+    const earlier = (key: string) =>
+      (seen.get(key) ?? []).filter(({ person }) => isSealed || !person.isSealed)
+    // who is sealed apart from her family gets aid of her own
+    const sure = members.flatMap((one) =>
+      listSureKeys(one).flatMap((key) =>
+        earlier(key).filter(({ person }) => !key.startsWith('keluarga') || person.isSealed === isSealed),
+      ),
+    )
+    const alike = members.flatMap((one) => [
+      ...new Set(
+        earlier(nameKeyOf(one)).flatMap((other) => (mayBeSame(one, other.person) ? other.family : [])),
+      ),
+    ])
+    const namesake = alike.find((one) => alike.filter((other) => other === one).length * 2 >= members.length)
+    family.twin ??= sure[0]?.family ?? namesake ?? null
+    for (const person of members)
+      for (const key of [...listSureKeys(person), nameKeyOf(person)])
+        seen.set(key, [...(seen.get(key) ?? []), { family, person }])
+  }
+}
+
+function listSureKeys({ keluarga_id, fakta: { nik } }: Evacuee): string[] {
+  return [...(keluarga_id ? [`keluarga ${keluarga_id}`] : []), ...(nik ? [`nik ${nik}`] : [])]
+}
+
+function nameKeyOf({ fakta }: Evacuee): string {
+  return `${fakta.kode_desa} ${normalizeNama(fakta.nama_lengkap).norm}`
+}
+
+function mayBeSame({ fakta: one }: Evacuee, { fakta: other }: Evacuee): boolean {
+  if (one.nik && other.nik) return one.nik === other.nik
+  if (!one.tanggal_lahir || !other.tanggal_lahir) return true
+  return (
+    Math.abs(Number.parseInt(one.tanggal_lahir, 10) - Number.parseInt(other.tanggal_lahir, 10)) <= YEARS_APART
+  )
+}
+
+/** What the listings of these people say, by person. A later listing adds needs, and has the newer place. */
+export async function readEmergencies(act: Act, people: readonly Evacuee[]): Promise<Map<string, Emergency>> {
+  const notes = await findEmergencies(
+    act,
+    people.flatMap(({ listings }) => listings),
+  )
+  return new Map(
+    people.map(({ individu_id, listings }) => {
+      const own = listings.flatMap(({ perkara_id }) => notes.get(perkara_id) ?? [])
+      const mendesak = URGENT_NEEDS.filter((need) => own.some((one) => one.mendesak?.includes(need)))
+      const tempat = own.findLast((one) => one.tempat)?.tempat
+      return [individu_id, { tempat, kerusakan: own.findLast((one) => one.kerusakan)?.kerusakan, mendesak }]
+    }),
+  )
+}
