@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { requireDuty } from '../../src/platform/audit/act.ts'
@@ -57,6 +58,18 @@ test('outside all windows people are listed only for an event', async () => {
     await constraint(testDb, 'peristiwa', 'peristiwa_pendataan'),
   )
   await direct(testDb, actor('asep'), listed(kejadian_id))
+})
+
+test('nobody has one distribution of a programme twice', async () => {
+  const { perkara_id } = await createCase(regency, 'Pak Dua', 'diajukan', 'kemensos')
+  const listing = "insert into kejadian_orang (perkara_id, kejadian_id, kode_kabkota) values ($1, $2, '3201')"
+  await testDb.owner.query(listing, [perkara_id, kejadian_id])
+  const grant = "insert into kejadian_bantuan values ($1, $2, 1, gen_random_uuid(), '3201')"
+  await testDb.owner.query(grant, [perkara_id, kejadian_id])
+  await assert.rejects(testDb.owner.query(grant, [perkara_id, kejadian_id]), {
+    constraint: 'kejadian_bantuan_sekali',
+  })
+  await assert.rejects(direct(testDb, actor('budi'), [[grant, perkara_id, randomUUID()]]), DENIED)
 })
 
 test('only the ministry opens an event, and people are on the list of one that exists in their regency', async () => {

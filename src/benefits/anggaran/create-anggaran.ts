@@ -56,7 +56,7 @@ export const createAnggaran = defineOfficeAct('anggaran', 'createAnggaran', {
   },
 })
 
-/** The same for unplanned aid, which has only a budget and is handed over in cash. Each month is a round. */
+/** The same for unplanned aid, which has only a budget and is handed over in cash or goods. Each month is a round. */
 export const createMendadak = defineOfficeAct('anggaran', 'createMendadak', {
   correction: { by: 'discardAnggaran' },
   oleh: OWNERS,
@@ -64,6 +64,7 @@ export const createMendadak = defineOfficeAct('anggaran', 'createMendadak', {
     nama_program: Words,
     tahun_anggaran: Tahun,
     pagu_program: Pagu,
+    barang: TERMS.barang,
     sumber_dana: Words,
     ...OWNER,
   },

@@ -20,6 +20,8 @@ import { withdrawTandaTerima } from './foto/withdraw-sheet.ts'
 import { answerSampel } from './sampel/answer-sampel.ts'
 import { drawRecipients } from './sampel/draw-recipients.ts'
 import { cashSampleWork } from './sampel/sampel-store.ts'
+import { EVENT_AID_WORK } from './kejadian/event-work.ts'
+import { grantKejadian } from './kejadian/grant-kejadian.ts'
 
 export const feature: Feature<unknown, { office: PageDeps }> = {
   acts: [
@@ -39,6 +41,7 @@ export const feature: Feature<unknown, { office: PageDeps }> = {
     openTahap,
     openTahapDesa,
     grantBantuan,
+    grantKejadian,
     recordTunai,
     attachTandaTerima,
     withdrawTandaTerima,
@@ -46,7 +49,7 @@ export const feature: Feature<unknown, { office: PageDeps }> = {
   ],
   choices: CHOICES,
   exports: [...KEPUTUSAN_EXPORTS, exportBank, exportTandaTerima, exportNames],
-  work: [...ANGGARAN_WORK, cashSampleWork],
+  work: [...ANGGARAN_WORK, cashSampleWork, EVENT_AID_WORK],
   jobs: (deps, sistem) => ({
     'pembayaran.sampel': {
       about: 'Once a month, draws a few recipients of villages’ cash, whom the regency asks whether it came.',

@@ -6,7 +6,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { listAllLines, type Ruling } from '../../core/kepesertaan/keputusan.ts'
 import { findAkar } from '../../core/penduduk/merged-store.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
-import { defineOfficeAct } from '../../core/perkara/act.ts'
+import { defineOfficeAct, type Proposer } from '../../core/perkara/act.ts'
 import { Dasar, Uuid } from '../../core/perkara/fields.ts'
 import { findPerson } from '../../records/individu/public.ts'
 import { describeNama } from './add-penerima.ts'
@@ -49,24 +49,44 @@ export const grantBantuan = defineOfficeAct('anggaran', 'grantBantuan', {
   },
   async run(act, input, first) {
     const state = await lockState(act, input.anggaran_id, 'second')
-    const { peristiwa_id: sk_id, nomor_permohonan: nomor } = input
-    const penyusun_id = first?.petugas_id ?? ''
-    const aid = await describeAid(act, state, input)
-    const names = aid.names.map((one) => ({ ...one, petugas_id: penyusun_id }))
-    const frozen = await insertFrozen(act, state, { ...aid, names, sk_id, penyusun_id })
-    const paper = { nomor, tanggal: todayOf(act), usul_id: sk_id, petugas_pertama: penyusun_id }
-    await openRounds(act, await confirmFrozen(act, state, { ...frozen, ...paper }), [aid.mulai_tahap])
-    await recordAbout(act, state.anggaran, 'grant_bantuan', names)
+    const paper = { sk_id: input.peristiwa_id, nomor: input.nomor_permohonan, first }
+    await confirmUnplanned(act, state, await describeAid(act, state, input), paper)
   },
 })
 
-async function describeAid(act: Act, state: State, aid: Aid): Promise<Ruling> {
-  const { anggaran, signed, frozen } = state
+/** Stores unplanned aid as a decree of its two officers, and books it. */
+export async function confirmUnplanned(
+  act: Act,
+  state: State,
+  aid: Ruling,
+  {
+    sk_id,
+    nomor,
+    first,
+    isHandedNow = false,
+  }: { sk_id: string; nomor: string; first: Proposer | null; isHandedNow?: boolean },
+): Promise<void> {
+  const penyusun_id = first?.petugas_id ?? ''
+  const names = aid.names.map((one) => ({ ...one, petugas_id: penyusun_id }))
+  const frozen = await insertFrozen(act, state, { ...aid, names, sk_id, penyusun_id })
+  const paper = { nomor, tanggal: todayOf(act), usul_id: sk_id, petugas_pertama: penyusun_id }
+  const confirmed = await confirmFrozen(act, state, { ...frozen, ...paper }, { isHandedNow })
+  await openRounds(act, confirmed, [aid.mulai_tahap])
+  await recordAbout(act, state.anggaran, 'grant_bantuan', names)
+}
+
+/** The round in which unplanned aid of today is owed. Problems: anggaran.beku, masukan.tidak_sah. */
+export function getUnplannedRound(act: Act, { anggaran, frozen }: State): number {
   if (!anggaran.mendadak) throw refuse('anggaran_id', 'galat.anggaran_terencana')
   if (frozen) throw new Problem('anggaran.beku')
   const [today, tahun] = [todayOf(act), anggaran.mulai.slice(0, 4)]
   if (today < tahun) throw refuse('anggaran_id', 'galat.tahun_nanti')
-  const tahap = today.startsWith(tahun) ? Number(today.slice(5, 7)) : anggaran.jumlah_tahap
+  return today.startsWith(tahun) ? Number(today.slice(5, 7)) : anggaran.jumlah_tahap
+}
+
+async function describeAid(act: Act, state: State, aid: Aid): Promise<Ruling> {
+  const { anggaran, signed } = state
+  const tahap = getUnplannedRound(act, state)
   const [person] = await findResidents(
     act,
     anggaran,

@@ -16,6 +16,7 @@ import type { Payable, Payout } from './read-payable.ts'
 import { formatOwnRounds, formatSpan, type Joined, joinLines, type Span } from './joint-rounds.ts'
 import { formatHandover, formatStanding, isToPay, listNamed } from './say-payable.ts'
 import { say } from '../../platform/lib/language.ts'
+import { findShelters } from './kejadian/event-grants.ts'
 
 const TEMPLATE = readFileSync(new URL('tanda-terima.typ', import.meta.url), 'utf8')
 const COLUMNS = [
@@ -36,14 +37,21 @@ export interface Taken extends Payout, Span {
   isLook: boolean
 }
 
-/** A table for each village. The head's own list names no place. */
+/** A table for each village, or for each shelter. The head's own list names no place. */
 export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList): Promise<Content> {
   const { state, lines, unnamed, isCopy, isApart, isLook } = taken
   const { anggaran } = state
   const rows = joinLines(taken, lines, (one) => [isToPay(one), formatStanding(one)])
-  const villages = [
-    ...Map.groupBy(rows, ([{ signed }]) => (isApart ? '' : (anggaran.kode_desa ?? signed.kode_desa))),
-  ]
+  const shelters = await findShelters(act, anggaran, anggaran.mendadak ? lines.map((one) => one.signed) : [])
+  const placeOf = ({ signed }: Payable): string => {
+    const village = wilayah
+      .path(anggaran.kode_desa ?? signed.kode_desa)
+      .slice(-2)
+      .toReversed()
+      .join(', Kecamatan ')
+    return shelters.get(signed.nama_id) || village
+  }
+  const villages = [...Map.groupBy(rows, ([one]) => (isApart ? '' : placeOf(one)))]
   const office = await describeOffice(
     act,
     anggaran.kode_kabkota,
@@ -65,8 +73,9 @@ export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList
         unnamed > 0 &&
         `${unnamed} penerima tidak lagi tercatat di desa ini. Bantuannya ditahan.`,
     ].filter(Boolean),
-    bagian: villages.map(([kode, own]) => ({
-      tempat: kode && wilayah.path(kode).slice(-2).toReversed().join(', Kecamatan '),
+    bagian: villages.map(([tempat, own]) => ({
+      tempat,
+      jenis: shelters.get(own[0]?.[0].signed.nama_id ?? '') ? 'Tempat' : 'Desa/kelurahan',
       ...describeVillage(state, own),
     })),
   }
@@ -74,13 +83,16 @@ export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList
     act,
     lines.filter(isBrought).map(({ signed }) => signed.individu_id),
   )
-  const tables = villages.map(([kode, own]) => ({
-    name: kode,
+  const tables = villages.map(([tempat, own]) => ({
+    name: tempat,
     columns: COLUMNS,
     rows: own.map((row, at) =>
       formatRow(taken, row, at + 1, [
         marks.get(row[0].signed.individu_id) ?? '',
-        ...formatForSheet(act, needs, row[0]),
+        // strangers sign a shelter's sheet too
+        ...(shelters.has(row[0].signed.nama_id) && isBrought(row[0])
+          ? []
+          : formatForSheet(act, needs, row[0])),
       ]),
     ),
   }))

@@ -75,8 +75,16 @@ async function getMatching(act: Act, state: State, paper: Paper): Promise<Keputu
   return frozen
 }
 
-/** Signs a frozen decree that has its paper and first officer, as the second one. Returns the programme under it. */
-export async function confirmFrozen(act: Act, state: State, frozen: Keputusan): Promise<State> {
+/**
+ * Signs a frozen decree that has its paper and first officer, as the second one. Returns the programme under it. Aid that
+ * `isHandedNow` needs no letter.
+ */
+export async function confirmFrozen(
+  act: Act,
+  state: State,
+  frozen: Keputusan,
+  { isHandedNow = false } = {},
+): Promise<State> {
   const { program, kode_kabkota } = state.anggaran
   const sk = { ...frozen, sah: true, petugas_id: act.actor.petugas_id, disahkan: act.now }
   const { sk_id, nilai, pagu } = sk
@@ -96,6 +104,6 @@ export async function confirmFrozen(act: Act, state: State, frozen: Keputusan): 
   )
   await recordSigned(act, state.anggaran, sk)
   const anggaran = { ...state.anggaran, ditetapkan: true, nilai, pagu }
-  await tellDecree(act, anggaran, [...state.signed, sk])
+  if (!isHandedNow) await tellDecree(act, anggaran, [...state.signed, sk])
   return { ...state, anggaran, signed: [...state.signed, sk], frozen: null }
 }

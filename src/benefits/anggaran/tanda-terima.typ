@@ -27,7 +27,7 @@
       #isi.tahap
     ]
 
-    #if bagian.tempat != "" [*Desa/kelurahan:* #bagian.tempat \ ]
+    #if bagian.tempat != "" [*#bagian.jenis:* #bagian.tempat \ ]
     *Dasar:* #bagian.dasar \
     *Sumber dana:* #isi.sumber
 

@@ -294,6 +294,11 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     kejadian_id: await beginCase(regency, kejadian, kejadian.steps[0] as Step, `Banjir ${periode}`),
     kode_desa: DESA,
   }),
+  uploadPeople: async ({ regency, periode }) => ({
+    kejadian_id: await beginCase(regency, kejadian, kejadian.steps[0] as Step, `Longsor ${periode}`),
+    kode_desa: DESA,
+    tabel: await regency.setara.berkas.put(Buffer.from('nama,umur\nMak Iyah,71\n'), 'expires'),
+  }),
   enterKelompok: async (at) => ({
     kelompok_id: await shelterOf(at),
     nomor_anggota: nomorSementara((await createCitizen(at.regency, `Singgah ${at.periode}`)).individu_id),

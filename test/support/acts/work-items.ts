@@ -27,6 +27,7 @@ import {
   drawPaid,
   dropSealed,
   listAlike,
+  listEvacuee,
   listTwice,
   openForDead,
   prepareAnggaran,
@@ -342,6 +343,9 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   buka_tahap: (at) => prepareAnggaran(at, 'sah'),
   buka_tahap_desa: (at) => prepareAnggaran(at, 'sah', 'rina'),
   sampel_tunai: drawPaid,
+  async bantuan_darurat(at) {
+    await listEvacuee(at)
+  },
   async kuasa({ regency }) {
     await runWithout(regency)
     const { individu_id } = await createFamily(regency, 'Mbah Terbaring', DESA, { program: 'BPNT' })

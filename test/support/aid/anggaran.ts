@@ -21,6 +21,10 @@ import { addPeriode, dateOf } from '../../../src/core/periode/wib.ts'
 import { recordTunai } from '../../../src/benefits/anggaran/record-tunai.ts'
 import { drawRecipients } from '../../../src/benefits/anggaran/sampel/draw-recipients.ts'
 import { listDrawn } from '../../../src/benefits/anggaran/sampel/sampel-store.ts'
+import type { Step } from '../../../src/core/perkara/steps.ts'
+import { addPeople } from '../../../src/intake/kejadian/add-people.ts'
+import { kejadian } from '../../../src/intake/kejadian/steps.ts'
+import { beginCase } from '../acts/first-case.ts'
 
 /** The form of a programme that pays each family Rp300,000 a month. */
 export function termsOf(tahun_anggaran: number) {
@@ -124,6 +128,14 @@ export async function listAlike(at: Occasion, nama = 'Mirip'): Promise<string> {
     nama_program: `${nama} ${periode}`,
   })
   return createPasangan(regency, one.individu_id, other.individu_id)
+}
+
+/** A disaster with one household on its list. Returns the event. */
+export async function listEvacuee({ regency, periode }: Occasion): Promise<string> {
+  const kejadian_id = await beginCase(regency, kejadian, kejadian.steps[0] as Step, `Gempa ${periode}`)
+  const list = { kejadian_id, kode_desa: DESA, orang: [{ nama_lengkap: `Pengungsi ${periode}` }] }
+  await sendOffice(regency, 'asep', addPeople, { ...list, peristiwa_id: uuidFrom(kejadian_id, 'tenda') })
+  return kejadian_id
 }
 
 /** They turn out to be. */
@@ -260,6 +272,15 @@ export const ANGGARAN_INPUTS: Readonly<Record<string, Prepare>> = {
     await drawPaid(at)
     const [drawn] = await act(at.regency, 'budi', listDrawn)
     return { jawaban_sampel: [{ sampel_id: drawn?.sampel_id, kata_penerima: 'tidak' }] }
+  },
+  async grantKejadian(at) {
+    const anggaran_id = uuidFrom('darurat', at.periode)
+    const { nama_program, tahun_anggaran, pagu_program, sumber_dana } = termsOf(yearOf(at))
+    const form = { nama_program, tahun_anggaran, pagu_program, sumber_dana }
+    await sendOffice(at.regency, 'budi', createMendadak, { ...form, peristiwa_id: anggaran_id })
+    const kejadian_id = await listEvacuee(at)
+    const terdata_sampai = await act(at.regency, 'budi', async ({ now }) => now.toISOString())
+    return { kejadian_id, anggaran_id, nilai_bantuan: 500_000, dihitung_per: 'keluarga', terdata_sampai }
   },
   async grantBantuan(at) {
     const anggaran_id = uuidFrom('mendadak', at.periode)

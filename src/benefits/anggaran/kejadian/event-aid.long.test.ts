@@ -1,0 +1,258 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { sql } from 'kysely'
+import { createFamily } from '../../../../test/support/aid/jawaban.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { readAnyText } from '../../../../test/support/files/pdf-text.ts'
+import { sendTable } from '../../../../test/support/files/table-form.ts'
+import { clientOf, createOfficeApp, doorsOf, type Signed } from '../../../../test/support/office-client.ts'
+import { mainOf, textOf } from '../../../../test/support/pages/visitor.ts'
+import { act, createRegency, DESA, runWithout } from '../../../../test/support/regency.ts'
+import { seal } from '../../../../test/support/twin/people.ts'
+import { readItems } from '../../../core/work/read-work.ts'
+import { readTotals } from '../../pembayaran/reconcile/totals.ts'
+import { EVENT_AID_WORK } from './event-work.ts'
+
+// A regency with nothing connected. Each test has its own disaster and programme.
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+await runWithout(regency)
+const DAY = '2026-11-10'
+let minute = 0
+const later = async (): Promise<string> => {
+  const now = new Date(Date.parse(`${DAY}T09:00:00+07:00`) + ++minute * 60_000).toISOString()
+  await testDb.setJam(now)
+  return now
+}
+await later()
+const app = createOfficeApp(doorsOf(regency))
+const ask = clientOf(app)
+const read = async (who: Signed, url: string) => textOf(mainOf((await ask(who, 'GET', url)).body), ' ')
+const print = async (who: Signed, url: string) =>
+  readAnyText((await ask(who, 'GET', url)).rawPayload).join(' ')
+
+/** Sends an act as each officer in turn, and returns its id. */
+async function post(officers: Signed[], path: string, input: object): Promise<string> {
+  const sent = { peristiwa_id: randomUUID(), ...input }
+  for (const who of officers) {
+    const { statusCode, body } = await ask(who, 'POST', `/api/v1/${path}`, sent)
+    if (statusCode >= 300) throw new Error(body)
+  }
+  return sent.peristiwa_id
+}
+
+async function openFlood(nama: string, terms: object = {}) {
+  const kejadian_id = randomUUID()
+  await post(['hendra'], `perkara/${kejadian_id}/openKejadian`, {
+    ...{ ke: 'pendataan', kode_kabkota: '3201', jenis_kejadian: 'bencana', nama },
+    ...{ nomor_kejadian: nama, dasar: 'SK Bupati 9/2026', berlaku_sampai: '2026-12-31' },
+  })
+  const anggaran_id = await post(['budi'], 'anggaran/createMendadak', {
+    nama_program: `Bantuan ${nama}`,
+    tahun_anggaran: 2026,
+    pagu_program: 100_000_000,
+    sumber_dana: 'Belanja tidak terduga',
+    ...terms,
+  })
+  const { rows } = await testDb.owner.query('select program from anggaran where anggaran_id = $1', [
+    anggaran_id,
+  ])
+  const { program } = rows[0]
+  const round = `/petugas/program/${program}/tahap/2026-11`
+  const batch = { kejadian_id, anggaran_id, nilai_bantuan: 250_000, dihitung_per: 'keluarga' }
+  return {
+    kejadian_id,
+    anggaran_id,
+    round,
+    page: `/petugas/anggaran/grantKejadian?kejadian_id=${kejadian_id}`,
+    async list(orang: object[], more: object = {}, who: Signed = 'asep') {
+      await later()
+      const own = orang.map((one) => ({ ...one, satu_keluarga: true }))
+      await post([who], 'pendataan/addPeople', { kejadian_id, kode_desa: DESA, orang: own, ...more })
+    },
+    async upload(lines: string[], tempat_sekarang: string) {
+      await later()
+      const fields = { kejadian_id, kode_desa: DESA, tempat_sekarang, tabel: Buffer.from(lines.join('\n')) }
+      const url = `/petugas/pendataan/uploadPeople?kejadian_id=${kejadian_id}`
+      return (await sendTable(app, 'asep', url, fields)).confirm()
+    },
+    grant: async (more: object = {}) =>
+      post(['budi', 'hendra'], 'anggaran/grantKejadian', {
+        ...batch,
+        terdata_sampai: await later(),
+        ...more,
+      }),
+    async listLines(): Promise<{ individu_id: string; nama: string; nilai: number }[]> {
+      const lines = await testDb.owner.query(
+        `select n.individu_id, i.nama_lengkap as nama, n.nilai::int from anggaran_nama n join individu i using (individu_id)
+         where n.anggaran_id = $1 order by 2`,
+        [anggaran_id],
+      )
+      return lines.rows
+    },
+    async sumUp() {
+      const [totals] = await act(regency, 'hendra', (own) => readTotals(own, sql`program = ${program}`))
+      return [totals?.paid, ...(totals?.open ?? []).map(({ jenis }) => jenis)]
+    },
+  }
+}
+
+const handOut = (anggaran_id: string, lines: readonly { individu_id: string }[], who: Signed = 'budi') =>
+  post([who], 'anggaran/recordTunai', {
+    anggaran_id,
+    periode: '2026-11',
+    tanggal_serah: DAY,
+    penerima_tunai: lines.map(({ individu_id }) => ({
+      tercantum_id: individu_id,
+      hasil_tunai: 'diserahkan',
+    })),
+  })
+
+const syllable = (n: number): string =>
+  'bcdgjklmnprstw'.charAt(n % 14) + 'aiueo'.charAt(Math.floor(n / 14) % 5)
+
+test('200 evacuees, half without a NIK, have their aid on the day of the listing, and the account adds up', async () => {
+  const flood = await openFlood('Banjir Besar')
+  const rows = Array.from({ length: 200 }, (_, n) => {
+    const [family, place] = [Math.floor(n / 4), n % 4]
+    const nik = family % 2 ? `3201011${place}0580${String(n + 1).padStart(4, '0')}` : ''
+    const name = `${['Pak', 'Bu', 'Kak', 'Dik'][place]} Ma${syllable(family)}${syllable(family + 5)}`
+    return [
+      family + 1,
+      name,
+      nik,
+      [45, 41, 12, family === 3 ? '7 bln' : 6][place],
+      n === 9 ? 'ya' : '',
+    ].join()
+  })
+  await flood.upload(['No Keluarga,Nama,NIK,Usia,Perlu Obat', ...rows], 'SDN 1 Rajeg')
+  assert.match(await read('hendra', flood.page), /Terdata 50 200.*Menunggu[^\d]* 50 200/)
+  const waiting = () => act(regency, 'budi', (own) => readItems(own, EVENT_AID_WORK))
+  assert.deepEqual(
+    (await waiting()).map(({ jumlah }) => jumlah),
+    [50],
+  )
+  await flood.grant()
+  assert.deepEqual(await waiting(), [])
+  const sheet = await print('budi', `${flood.round}/tanda-terima.pdf`)
+  assert.match(sheet, /Pak Macala.*SDN 1 Rajeg/s)
+  assert.doesNotMatch(sheet, /obat|bayi/i)
+  const needs = await print('budi', `/petugas/pendataan/${flood.kejadian_id}/kebutuhan.pdf`)
+  assert.match(needs, /Bu Madama.*Dik Magana/)
+  assert.equal(
+    (await ask('asep', 'GET', `/petugas/pendataan/${flood.kejadian_id}/kebutuhan.pdf`)).statusCode,
+    403,
+  )
+  const lines = await flood.listLines()
+  await handOut(flood.anggaran_id, lines.slice(1))
+  assert.match(await read('hendra', flood.page), /Terdata 50 200 \D+ 49 196 \D+ 1 4/)
+  await handOut(flood.anggaran_id, lines.slice(0, 1))
+  assert.deepEqual(await flood.sumUp(), [50 * 250_000])
+  const { rows: letters } = await testDb.owner.query("select from kabar where kode like 'anggaran.%'")
+  assert.equal(letters.length, 0)
+})
+
+test('a list that is sent twice adds nobody, and a family on two shelters’ lists waits for the officers', async () => {
+  const flood = await openFlood('Banjir Dua')
+  const table = ['Kepala Keluarga,Nama,Usia', 'Sarkam,Sarkam,50', 'Sarkam,Warsiti,47', 'Tasem,Tasem,70']
+  await flood.upload(table, 'Masjid')
+  await flood.upload([...table, ''], 'Masjid')
+  assert.match(await read('budi', flood.page), /Terdata 2 3 /)
+  await flood.list([{ nama_lengkap: 'Tasem', umur: 72 }], { tempat_sekarang: 'Balai desa' })
+  await flood.grant()
+  assert.deepEqual(
+    (await flood.listLines()).map(({ nama }) => nama),
+    ['Sarkam', 'Tasem'],
+  )
+  await assert.rejects(flood.grant(), /kejadian_id/)
+  const { body } = await ask('budi', 'GET', flood.page)
+  const [, other] = /name="beri_juga[^"]*"[^>]* value="([\w-]{36})"/.exec(body) ?? assert.fail(textOf(body))
+  await flood.grant({ beri_juga: [other] })
+  assert.equal((await flood.listLines()).length, 3)
+})
+
+test('a telephone that sends late gets into the next batch, and a second distribution must be asked for', async () => {
+  const flood = await openFlood('Banjir Tiga')
+  await flood.list([
+    { nama_lengkap: 'Anak Dulu', umur: 9 },
+    { nama_lengkap: 'Ibu Dulu', umur: 33 },
+  ])
+  const batch = { kejadian_id: flood.kejadian_id, anggaran_id: flood.anggaran_id, dihitung_per: 'orang' }
+  const first = { ...batch, nilai_bantuan: 100_000, terdata_sampai: await later() }
+  const peristiwa_id = await post(['budi'], 'anggaran/grantKejadian', first)
+  await flood.list([{ nama_lengkap: 'Pak Susul' }])
+  await post(['hendra'], 'anggaran/grantKejadian', { ...first, peristiwa_id })
+  const told = async () => (await flood.listLines()).map(({ nama, nilai }) => `${nama} ${nilai}`).toSorted()
+  assert.deepEqual(await told(), ['Ibu Dulu 200000'])
+  await flood.grant()
+  await handOut(flood.anggaran_id, await flood.listLines())
+  await flood.grant({ pembagian_ke: 2, nilai_bantuan: 50_000 })
+  assert.deepEqual(await told(), ['Ibu Dulu 200000', 'Ibu Dulu 50000', 'Pak Susul 250000', 'Pak Susul 50000'])
+  await handOut(
+    flood.anggaran_id,
+    (await flood.listLines()).filter(({ nilai }) => nilai === 50_000),
+  )
+  assert.deepEqual(await flood.sumUp(), [550_000])
+})
+
+test('a registered recipient is recognised, keeps her aid, and gets goods without a finding', async () => {
+  const known = await createFamily(regency, 'Sariyem Lama', DESA, { program: 'PKH' })
+  const flood = await openFlood('Banjir Empat', { barang: 'Paket sembako' })
+  await flood.list([{ nama_lengkap: 'Sariyem Lama', nik: known.nik }])
+  await flood.grant()
+  const lines = await flood.listLines()
+  assert.deepEqual(
+    lines.map(({ individu_id }) => individu_id),
+    [known.individu_id],
+  )
+  assert.match(await print('budi', `${flood.round}/tanda-terima.pdf`), /Paket sembako/)
+  await handOut(flood.anggaran_id, lines)
+  assert.deepEqual(await flood.sumUp(), [250_000])
+})
+
+test('sealed people get it through the head’s list, and the verifier learns nothing of them', async () => {
+  const hidden = await createFamily(regency, 'Wati Sembunyi', DESA)
+  const flood = await openFlood('Banjir Lima')
+  const met = { tempat_sekarang: 'Tenda biru', ditemui_langsung: true, kerusakan: 'berat' }
+  await flood.list([{ nama_lengkap: 'Pak Terang' }], met, 'rina')
+  await flood.list(
+    [{ nama_lengkap: 'Wati Sembunyi', nik: hidden.nik, kebutuhan_mendesak: ['hamil'] }],
+    met,
+    'rina',
+  )
+  await flood.list([{ nama_lengkap: 'Bu Lari', tersegel: 'ya', kebutuhan_mendesak: ['obat'] }], met, 'rina')
+  await seal(regency, hidden)
+  assert.match(await read('budi', flood.page), /Terdata 1 1 /)
+  assert.match(await read('hendra', flood.page), /Terdata 3 3 /)
+  await flood.grant()
+  const needs = `/petugas/pendataan/${flood.kejadian_id}/kebutuhan.pdf`
+  for (const url of [`${flood.round}/tanda-terima.pdf`, needs])
+    assert.doesNotMatch(await print('budi', url), /Wati|Lari/)
+  const apart = await print('hendra', `${flood.round}/tanda-terima.pdf?daftar=dilindungi`)
+  assert.match(apart, /Bu Lari.*Wati Sembunyi|Wati Sembunyi.*Bu Lari/)
+  assert.doesNotMatch(apart, /Tenda biru/)
+})
+
+test('who was met needs no visit, and another officer verifies', async () => {
+  const flood = await openFlood('Banjir Enam')
+  await flood.list(
+    [{ nama_lengkap: 'Bu Ditemui', kebutuhan_mendesak: ['hamil'] }],
+    { ditemui_langsung: true },
+    'budi',
+  )
+  await flood.list([{ nama_lengkap: 'Bu Dikabarkan' }])
+  const { rows } = await testDb.owner.query(
+    `select p.perkara_id, p.status from kejadian_orang o join perkara p using (perkara_id) where o.kejadian_id = $1 order by p.created_at`,
+    [flood.kejadian_id],
+  )
+  assert.deepEqual(
+    rows.map(({ status }) => status),
+    ['terverifikasi_lapangan', 'diajukan'],
+  )
+  const [{ perkara_id }] = rows
+  assert.match(await read('hendra', `/petugas/kasus/${perkara_id}`), /Hamil/)
+  await assert.rejects(post(['budi'], `perkara/${perkara_id}/verifyUsulan`, { ke: 'layak' }))
+  await post(['yanto.verifikator'], `perkara/${perkara_id}/verifyUsulan`, { ke: 'layak' })
+})
