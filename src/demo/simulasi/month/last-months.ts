@@ -47,6 +47,7 @@ import { announceSurvey, runSurvey } from './survey.ts'
 import {
   closeEvent,
   giveNik,
+  helpEvacuees,
   listByEvent,
   openShelter,
   proposeWithoutNik,
@@ -98,6 +99,7 @@ function besides(periode: string): readonly Scene<Saga>[] {
     [on('03'), '09:00', 'adegan.tanpaNik', proposeWithoutNik],
     [on('04'), '09:00', 'adegan.banjir', listByEvent],
     [on('04'), '14:00', 'adegan.dilengkapi', completeAll],
+    [on('05'), '10:00', 'adegan.bantuanBanjir', helpEvacuees],
     [on('05'), '11:00', 'adegan.pesertaDiganti', proposeExchange],
     [on('10'), '09:00', 'adegan.keDukcapil', sendReferrals],
     [on('16'), '10:00', 'adegan.sesudah14Hari', decideLeaving],

@@ -1,16 +1,21 @@
 import { addDays } from '../../../platform/lib/date.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { usulanOf } from './citizens.ts'
-import type { Officer } from './client.ts'
+import { idOfAct, type Officer } from './client.ts'
 import { personPage, tellOffice } from './family.ts'
 import { endorse, printLetter } from './letter.ts'
 import type { Saga } from './stage.ts'
 import { type Receipt, Visitor } from './visitor.ts'
-import { addFotos, visit } from './visits.ts'
 
 const KEJADIAN = uuidFrom('month', 'kejadian')
 const IN_A_TENT = [
-  { nama_lengkap: 'Iyah Rokayah', jenis_kelamin: 'P', umur: 71, keterangan: 'Perlu kursi roda.' },
+  {
+    nama_lengkap: 'Iyah Rokayah',
+    jenis_kelamin: 'P',
+    umur: 71,
+    keterangan: 'Perlu kursi roda.',
+    kebutuhan_mendesak: ['obat'],
+  },
   { nama_lengkap: 'Ujang Saepudin', jenis_kelamin: 'L', umur: 44 },
   { nama_lengkap: 'Neng Rohimah', jenis_kelamin: 'P', umur: 39 },
 ]
@@ -25,6 +30,7 @@ export async function listByEvent(saga: Saga): Promise<void> {
   })
   const people = await team.operator.act<{ tiket: string }[]>('pendataan', 'addPeople', hari, {
     ...{ kejadian_id: KEJADIAN, kode_desa, tempat_sekarang: 'Tenda di lapangan desa', orang: IN_A_TENT },
+    ...{ kerusakan: 'berat', ditemui_langsung: true },
   })
   const tiket = people.map((one) => one.tiket)
   const [first = ''] = tiket
@@ -32,13 +38,31 @@ export async function listByEvent(saga: Saga): Promise<void> {
   const halaman = await team.verifikator.find(first)
   stories.kejadian = { nama: IN_A_TENT[0]?.nama_lengkap ?? '', halaman, ...receipt }
   const cases = await Promise.all(tiket.map((one) => findCase(team.verifikator, one)))
-  for (const perkara_id of cases) {
-    await addFotos(team.lapangan, [{ perkara_id, kode_desa }])
-    await visit(saga, team.lapangan, { perkara_id, kode_desa })
-    await team.verifikator.take(perkara_id, 'verifyUsulan', { ke: 'layak' })
-  }
+  for (const perkara_id of cases) await team.verifikator.take(perkara_id, 'verifyUsulan', { ke: 'layak' })
   await printLetter(saga, 'usulan_kemensos')
   await endorse(saga, 'usulan_kemensos')
+}
+
+/** The next day two officers give them cash from the regency's second programme, and it is handed out in the tent. */
+export async function helpEvacuees({ team, hari, periode, kode_kabkota }: Saga): Promise<void> {
+  const [tahun_anggaran, anggaran_id] = [Number(hari.slice(0, 4)), idOfAct('createMendadak', hari)]
+  await team.verifikator.act('anggaran', 'createMendadak', hari, {
+    ...{ nama_program: 'Bantuan Darurat Bencana', tahun_anggaran, pagu_program: 50_000_000 },
+    sumber_dana: 'Belanja tidak terduga',
+  })
+  for (const officer of [team.verifikator, team.kepala])
+    await officer.act('anggaran', 'grantKejadian', hari, {
+      ...{ kejadian_id: KEJADIAN, anggaran_id, nilai_bantuan: 300_000, dihitung_per: 'orang' },
+      terdata_sampai: `${hari}T00:00:00+07:00`,
+    })
+  const round = `/petugas/program/D${kode_kabkota}_${tahun_anggaran}_2/tahap/${periode}`
+  await team.verifikator.download(`${round}/tanda-terima.pdf`)
+  const page = String(await team.verifikator.download(`${round}/tunai`))
+  const payees = new Set(page.match(/(?<=name="serah" value=")[\w-]{36}/g))
+  await team.verifikator.act('anggaran', 'recordTunai', `banjir ${hari}`, {
+    ...{ anggaran_id, periode, tanggal_serah: hari },
+    penerima_tunai: [...payees].map((tercantum_id) => ({ tercantum_id, hasil_tunai: 'diserahkan' })),
+  })
 }
 
 async function findCase(officer: Officer, tiket: string): Promise<string> {
