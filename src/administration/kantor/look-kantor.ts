@@ -21,6 +21,7 @@ import { TEAM_PAGE } from './petugas/team-rows.ts'
 import { findOptionWords } from '../../core/aturan/say-program.ts'
 import { hasValidKunciSql, hasValidTokenSql } from '../../core/petugas/ways-in.ts'
 import { hasPenandatanganSql } from '../../benefits/pengesahan/public.ts'
+import { asksDtsen } from '../../core/petugas/asks-dtsen.ts'
 
 /** What an administrator should see to, with the page where it is done. */
 export interface Todo {
@@ -112,6 +113,7 @@ export async function findContact(act: Act): Promise<Record<string, string>> {
     whatsapp,
     nomor_sms: sms,
     juru_isyarat,
+    tanya_dtsen: nama && ((await asksDtsen(act, regencyOf(act))) ? 'ya' : 'tidak'),
   }
   return Object.fromEntries(Object.entries(lines).flatMap(([name, text]) => (text ? [[name, text]] : [])))
 }

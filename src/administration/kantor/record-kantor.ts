@@ -8,6 +8,7 @@ import { defineOfficeAct, type OfficeInput } from '../../core/perkara/act.ts'
 import { FileField, KodeDesa, KodeKabkota } from '../../core/perkara/fields.ts'
 import { splitInterpreters } from '../../core/petugas/find-interpreters.ts'
 import { shrinkFoto } from '../../core/foto/recode-foto.ts'
+import { asksDtsen } from '../../core/petugas/asks-dtsen.ts'
 
 const Line = Type.String({ minLength: 1, maxLength: 200, pattern: '\\S' })
 const Nomor = Type.Optional(Type.String({ pattern: '^[+(]?[0-9][0-9 ().-]{2,24}$', maxLength: 25 }))
@@ -24,7 +25,7 @@ const LOGO_PX = 88
 
 /**
  * Records how people reach the regency's social office, and its logo; the public pages show it from then on. Without a new
- * logo the one before stays. Problem masukan.tidak_sah: the logo is no picture.
+ * logo the one before stays, and so does `tanya_dtsen`. Problem masukan.tidak_sah: the logo is no picture.
  */
 export const recordKantor = defineOfficeAct('kantor', 'recordKantor', {
   correction: 'again',
@@ -34,11 +35,13 @@ export const recordKantor = defineOfficeAct('kantor', 'recordKantor', {
     ...CONTACT,
     nomor_sms: Nomor,
     juru_isyarat: Type.Optional(Type.String({ maxLength: 200 })),
+    tanya_dtsen: Type.Optional(Type.Enum(['ya', 'tidak'])),
     logo: Type.Optional(FileField('image/png,image/jpeg,image/webp', 'nobody')),
   },
-  async run(act, { kode_kabkota, logo: berkas, ...said }) {
+  async run(act, { kode_kabkota, logo: berkas, tanya_dtsen: asked, ...said }) {
     const logo = berkas === undefined ? await keepLogo(act, kode_kabkota) : await readLogo(act, berkas)
-    await insertKantor(act, { kode_kabkota, kode_desa: null }, said, logo)
+    const tanya_dtsen = asked ? asked === 'ya' : await asksDtsen(act, kode_kabkota)
+    await insertKantor(act, { kode_kabkota, kode_desa: null }, { ...said, tanya_dtsen }, logo)
   },
 })
 
@@ -67,10 +70,10 @@ export const recordKantorDesa = defineOfficeAct('desa', 'recordKantorDesa', {
 async function insertKantor(
   act: Act,
   place: { kode_kabkota: string; kode_desa: string | null },
-  said: OfficeInput<typeof CONTACT> & { nomor_sms?: string; juru_isyarat?: string },
+  said: OfficeInput<typeof CONTACT> & { nomor_sms?: string; juru_isyarat?: string; tanya_dtsen?: boolean },
   logo: Buffer | null = null,
 ): Promise<void> {
-  const { peristiwa_id: kantor_id, nama_kantor: nama, alamat_kantor, jam_buka } = said
+  const { peristiwa_id: kantor_id, nama_kantor: nama, alamat_kantor, jam_buka, tanya_dtsen = true } = said
   const { petugas_id, peran } = act.actor
   const numbers = {
     nomor_telepon: digitsOf(said.nomor_telepon),
@@ -81,7 +84,7 @@ async function insertKantor(
   const tugas = requireTugas(act, place.kode_desa ?? place.kode_kabkota)
   const juru_isyarat = splitInterpreters(said.juru_isyarat ?? '').join('; ') || null
   const interpreters = { juru_isyarat, ada_juru_isyarat: juru_isyarat !== null }
-  const row = { kantor_id, ...shown, ...interpreters, logo, ...place, petugas_id, peran, tugas }
+  const row = { kantor_id, ...shown, ...interpreters, tanya_dtsen, logo, ...place, petugas_id, peran, tugas }
   if ((await insertRows(act.tx, 'kantor', [row], sql`do nothing`)) === 0) return
   await recordAudit(act, {
     ...{ jenis: 'kantor.record', kode_kabkota: place.kode_kabkota, subject_id: null },

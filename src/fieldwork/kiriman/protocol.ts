@@ -46,6 +46,8 @@ export interface Tugas {
   arahan?: readonly string[]
   /** The number's owner takes no calls. */
   isWrittenOnly?: true
+  /** The office has switched the questions for DTSEN off. */
+  isWithoutDtsen?: true
   /** Where an earlier visit found the house. */
   titik: Titik | null
   /** What the register has. It becomes an answer only when the officer confirms it. Empty for a second interview. */
@@ -56,6 +58,8 @@ export interface Tugas {
     nama: string
     keterangan: string
     awal: Jawaban
+    /** What is known of their questions for DTSEN. */
+    dtsen?: Jawaban
     lewati?: readonly string[]
     akomodasi?: readonly string[]
   }[]

@@ -1,14 +1,15 @@
 import assert from 'node:assert/strict'
-import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
+import { uuid7, uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { createIndividuBulk } from '../../../src/core/penduduk/individu-store.ts'
 import { addAnggotaBulk, createKeluargaBulk } from '../../../src/core/penduduk/keluarga/keluarga-store.ts'
 import { startSession } from '../../../src/core/petugas/session-store.ts'
 import { tokenPetugas } from '../../../src/core/petugas/petugas-command.ts'
 import { submitUsulan } from '../../../src/intake/usulan/submit-usulan.ts'
-import { actOn } from '../cases.ts'
+import { actOn, sendOffice } from '../cases.ts'
 import { createTestDatabase } from '../database.ts'
 import { act, createRegency, DESA, NOTHING_KNOWN, type OfficerName } from '../regency.ts'
 import { createWholeApp } from '../whole-app.ts'
+import { recordKantor } from '../../../src/administration/kantor/record-kantor.ts'
 
 export interface Family {
   nama: string
@@ -25,9 +26,18 @@ export async function createFieldOffice() {
   const regency = await createRegency(testDb)
   const { app } = createWholeApp(regency)
   const tokenOf = (nama: OfficerName) => tokenPetugas(regency.setara, regency.petugas[nama], 366)
+  const askDtsen = (tanya_dtsen: 'ya' | 'tidak') =>
+    sendOffice(regency, 'agus', recordKantor, {
+      ...{ peristiwa_id: uuid7(new Date(++switches)), kode_kabkota: '3201', tanya_dtsen },
+      ...{ nama_kantor: 'Dinas Sosial', alamat_kantor: 'Jl. Tegar 2', jam_buka: '08.00-15.00' },
+    })
+  let switches = 0
+  // the short interview, unless a test asks for more
+  await askDtsen('tidak')
   const count = async (from: string, ...values: unknown[]): Promise<number> =>
     (await testDb.owner.query(`select count(*)::int as n from ${from}`, values)).rows[0].n
   return {
+    askDtsen,
     testDb,
     regency,
     app,

@@ -15,6 +15,9 @@ export interface TitikRumah {
 
 type Said = readonly (readonly [question: string, answer: string])[]
 
+/** By the name of the question. */
+export type DtsenAnswers = Readonly<Record<string, number | string>>
+
 /** What a visit found. The answers are in words, so that they stay readable when the questions change. */
 export interface TemuanContent {
   judul: string
@@ -23,6 +26,13 @@ export interface TemuanContent {
   rincian: Said
   /** By individu_id. */
   anggota: Readonly<Record<string, Said>>
+  /** The answers that only DTSEN needs, in its codes. A newcomer has a name instead of an id. */
+  dtsen?: {
+    keluarga: DtsenAnswers
+    /** The register keeps an illness, but not that there was none. */
+    asksHealth: boolean
+    anggota: readonly { individu_id?: string; nama?: string; jawaban: DtsenAnswers }[]
+  }
   /** How many photos were announced. */
   foto: number
   /** Why a verifikator attached work that was held; null when the register took it. */

@@ -1,8 +1,8 @@
 import { roundPosition } from '../../../platform/lib/fields/position.ts'
 import {
-  blocksFor,
-  type Isian,
+  blocksOfTask,
   isAsked,
+  type Isian,
   isTitik,
   keepAsked,
 } from '../../../fieldwork/kiriman/instrumen/check-answers.ts'
@@ -38,7 +38,7 @@ export interface Draft extends Isian {
 }
 
 export function createDraft(tugas: Tugas, list: { daftar_id: string; days: ListDays }, now: Date): Draft {
-  const blocks = blocksFor(INSTRUMEN, tugas.sasaran.tujuan)
+  const blocks = blocksOfTask(INSTRUMEN, tugas)
   const today = guessToday(list.days, now)
   const known = tugas.anggota.map(({ individu_id }) => ({ individu_id }))
   return {

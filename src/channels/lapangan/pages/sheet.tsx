@@ -1,5 +1,5 @@
 import { kodeOf } from '../../../platform/lib/uuid.ts'
-import { blocksFor, tellAnswer } from '../../../fieldwork/kiriman/instrumen/check-answers.ts'
+import { blocksOfTask, tellAnswer } from '../../../fieldwork/kiriman/instrumen/check-answers.ts'
 import type { NewTugas } from '../../../fieldwork/kiriman/tugas/describe-families.ts'
 import {
   type Blok,
@@ -9,7 +9,7 @@ import {
 } from '../../../fieldwork/kiriman/instrumen/instrumen.ts'
 
 /** More options than these are written out by hand. */
-const MOST_BOXES = 25
+const MOST_BOXES = 26
 /** Empty rows for people whom the register does not know. */
 const NEW_PEOPLE = { kunjungan: 2, bencana: 12, wawancara: 0, cacah: 0, usulan: 8, tawaran: 8 }
 /** A listing has many dwellings on one sheet. */
@@ -30,9 +30,11 @@ export function Sheet({ tugas }: { tugas: NewTugas }) {
   return (
     <>
       <p>Tanggal: ____________ (pertanyaan versi {INSTRUMEN.versi})</p>
-      {blocksFor(INSTRUMEN, tujuan).map((blok) => {
+      {blocksOfTask(INSTRUMEN, tugas).map((blok) => {
         if (blok.siapa) return <Who blok={blok} />
         if (blok.isForSome) return <Needs blok={blok} members={tugas.anggota} />
+        if (blok.isDtsen && blok.tiap_anggota)
+          return <Rows kode={kode} blok={withCodes(blok)} names={names} />
         if (blok.tiap_anggota) return <Rows kode={kode} blok={blok} names={names} />
         if (tujuan === 'cacah')
           return <Rows kode={kode} blok={blok} names={Array.from({ length: DWELLINGS }, () => '')} />
@@ -40,6 +42,19 @@ export function Sheet({ tugas }: { tugas: NewTugas }) {
       })}
     </>
   )
+}
+
+/** Long lists are answered by number. A list that two questions share stands once. */
+function withCodes(blok: Blok): Blok {
+  const soal = blok.soal.map(({ pilihan = [], ...one }): Soal => {
+    const isRepeat = one.nama === 'bidang_usaha'
+    const listed = pilihan.flatMap(([nilai, teks]): Pilihan[] =>
+      typeof nilai === 'number' ? [[nilai, `${nilai} ${teks}`]] : [],
+    )
+    return isRepeat ? one : { ...one, pilihan: listed }
+  })
+  const judul = `${blok.judul} (tulis kodenya, "tidak tahu", atau "menolak")`
+  return { ...blok, judul, soal: [{ nama: 'nama_lengkap', teks: 'Nama', jenis: 'teks' }, ...soal] }
 }
 
 function Questions({ blok }: { blok: Blok }) {

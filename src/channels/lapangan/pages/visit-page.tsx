@@ -14,6 +14,7 @@ import { NONE, rowsOf, type Typed, typedTexts } from '../../../fieldwork/kiriman
 import { Saved, Whereabouts } from './route-page.tsx'
 import { listYesNo } from './sheet.tsx'
 import { PlaceButton } from '../../office/forms/place-button.tsx'
+import { NO_ANSWERS } from '../../../core/penduduk/dtsen-codes.ts'
 
 export interface VisitPageProps {
   /** Undefined when the form comes back and its task waits no longer. */
@@ -30,7 +31,7 @@ export interface VisitPageProps {
 type Form = Pick<VisitPageProps, 'tugas' | 'typed' | 'faults'>
 
 /** Blocks that nobody has to answer are folded, so that the page stays short on a telephone. */
-const FOLDED = ['rumah', 'aset', 'letak']
+const FOLDED = ['rumah', 'aset', 'dtsen_rumah', 'letak']
 
 export function showVisit({ blocks, previous, names, ...form }: VisitPageProps): Shown {
   const { tugas, typed, faults } = form
@@ -54,7 +55,9 @@ export function showVisit({ blocks, previous, names, ...form }: VisitPageProps):
             <input id="tanggal" name="tanggal" type="date" value={typedTexts(typed, 'tanggal')[0]} required />
           </div>
           {blocks.map((blok) => {
-            const Part = blok.siapa ? Who : blok.isForSome ? Some : blok.tiap_anggota ? Members : Block
+            if (blok.isDtsen && tugas?.isWithoutDtsen) return null
+            const isFolded = blok.isForSome || blok.isDtsen
+            const Part = !blok.tiap_anggota ? Block : blok.siapa ? Who : isFolded ? Some : Members
             return <Part blok={blok} form={form} />
           })}
           {isVisit && (
@@ -112,6 +115,13 @@ function Block({ blok, form }: { blok: Blok; form: Form }) {
     <details class="part" open={asked.some(({ nama }) => typedTexts(form.typed, nama).length > 0)}>
       <summary>{blok.judul}</summary>
       {fields}
+      {blok.isDtsen && (
+        <datalist id={NO_ANSWER_LIST}>
+          {Object.keys(NO_ANSWERS).map((value) => (
+            <option value={value} />
+          ))}
+        </datalist>
+      )}
     </details>
   )
 }
@@ -193,18 +203,26 @@ function Some({ blok, form }: { blok: Blok; form: Form }) {
   const people = rowsOf(form.typed).flatMap((row) => {
     const at = `anggota.${row}.`
     const [id] = typedTexts(form.typed, `${at}individu_id`)
-    const nama = form.tugas?.anggota.find(({ individu_id }) => individu_id === id)?.nama
-    const isOpen = blok.soal.some((soal) => typedTexts(form.typed, at + soal.nama).length > 0)
-    return id === undefined ? [] : [{ at, nama: nama ?? kodeOf(id), isOpen }]
+    const {
+      nama,
+      lewati,
+      dtsen = {},
+    } = form.tugas?.anggota.find(({ individu_id }) => individu_id === id) ?? {}
+    const asked = blok.soal.filter((soal) => !lewati?.includes(soal.nama))
+    const isOpen = asked.some((soal) => typedTexts(form.typed, at + soal.nama).length > 0)
+    // a newcomer has a line once the page knows their name
+    const [typed] = blok.isDtsen ? typedTexts(form.typed, `${at}nama_lengkap`) : []
+    const title = id === undefined ? typed : (nama ?? kodeOf(id))
+    return title && asked.length > 0 ? [{ at, nama: title, isOpen, asked, dtsen }] : []
   })
   return (
     <details class="part" open={people.some(({ isOpen }) => isOpen)}>
       <summary>{blok.judul}</summary>
-      {people.map(({ at, nama, isOpen }) => (
+      {people.map(({ at, nama, isOpen, asked, dtsen }) => (
         <details open={isOpen}>
           <summary>{nama}</summary>
-          {blok.soal.map((soal) => (
-            <Field soal={soal} at={at} known={{}} form={form} />
+          {asked.map((soal) => (
+            <Field soal={soal} at={at} known={dtsen} form={form} />
           ))}
         </details>
       ))}
@@ -327,6 +345,8 @@ function Said({ name, form, hint }: { name: string; form: Form; hint?: string })
   )
 }
 
+const NO_ANSWER_LIST = 'tanpa-jawaban'
+
 /** A text that may be longer gets several lines. */
 const LINE_CHARACTERS = 200
 
@@ -354,6 +374,7 @@ function Control({ soal, name, form, isInLabel = false }: ControlProps) {
         ))}
       </select>
     )
+  if (soal.mayBeUnknown) return <input {...same} type="text" list={NO_ANSWER_LIST} value={value} />
   if (soal.jenis === 'tanggal') return <input {...same} type="date" value={value} />
   if (soal.jenis === 'angka' || soal.nama.startsWith('nik'))
     return <input {...same} type="text" inputMode="numeric" value={value} />

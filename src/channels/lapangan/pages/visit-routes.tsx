@@ -18,6 +18,7 @@ import { sayFault } from '../../../core/perkara/office/form-state.ts'
 import { senderOf } from '../api-routes.ts'
 import {
   blocksFor,
+  blocksOfTask,
   type Fault,
   findFaults,
   type Isian,
@@ -63,7 +64,7 @@ export function addVisitPage(scope: FastifyInstance, deps: OfficeDeps): void {
       const earlier = query.koreksi && (await reopen(act, deps, params.tugas_id))
       const tugas = earlier?.tugas ?? (await openTugas(act, deps.wilayah, params.tugas_id))
       if (!tugas) throw new Problem('kunjungan.tidak_ada')
-      const blocks = blocksFor(INSTRUMEN, tugas.sasaran.tujuan)
+      const blocks = blocksOfTask(INSTRUMEN, tugas)
       const typed = earlier
         ? startCorrection(act, earlier)
         : { ...startForm(act, tugas), ...(query.mau && startOffer(tugas)) }

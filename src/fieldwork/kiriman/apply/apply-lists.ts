@@ -32,13 +32,13 @@ export async function applyKejadian(act: Act, row: KirimanRow, kiriman: Kiriman)
   if (sasaran.kejadian_id === undefined) return { bagian: holdAll('sasaran') }
   const peristiwa_id = row.terima_id
   const orang = anggota.map((one) => ({
-    ...pickAnswers(one, ['jenis_kelamin', 'umur', 'keterangan']),
+    ...pickAnswers(one, ['jenis_kelamin', 'umur', 'keterangan', 'nik', 'kebutuhan_mendesak', 'akomodasi']),
     nama_lengkap: textOf(one, 'nama_lengkap') ?? '',
     satu_keluarga: true,
     ...readProtection(one),
   }))
   const input = {
-    ...pickAnswers(jawaban, ['tempat_sekarang']),
+    ...pickAnswers(jawaban, ['tempat_sekarang', 'kerusakan', 'ditemui_langsung']),
     peristiwa_id,
     kejadian_id: sasaran.kejadian_id,
     kode_desa: textOf(jawaban, 'kode_desa') ?? '',

@@ -1,13 +1,19 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { formatText } from '../../../platform/lib/words/words.ts'
 import { KRITERIA_262 } from '../../../core/penduduk/keluarga/keluarga.ts'
-import { insertTemuan, type TemuanContent, type TitikRumah } from '../../../benefits/verifikasi/public.ts'
-import { isTitik, tellAnswer } from '../instrumen/check-answers.ts'
+import {
+  type DtsenAnswers,
+  insertTemuan,
+  type TemuanContent,
+  type TitikRumah,
+} from '../../../benefits/verifikasi/public.ts'
+import { type Isian, isTitik, tellAnswer } from '../instrumen/check-answers.ts'
 import type { About } from '../find-about.ts'
 import { NEEDS_ANSWERS } from '../instrumen/instrumen-akomodasi.ts'
-import { type Jawaban, MEMBER_NIK, type Soal } from '../instrumen/instrumen.ts'
+import { type Blok, type Jawaban, MEMBER_NIK, type Soal } from '../instrumen/instrumen.ts'
 import type { KirimanRow } from '../kiriman-store.ts'
-import { type Read, textOf } from '../read-kiriman.ts'
+import { numberOf, type Read, textOf } from '../read-kiriman.ts'
+import { DTSEN_HOME, DTSEN_MEMBERS } from '../instrumen/instrumen-dtsen.ts'
 
 /** Rows that say who applied held work, and what they changed in it. */
 export type Released = TemuanContent['rincian']
@@ -24,7 +30,9 @@ export async function recordTemuan(
 ): Promise<void> {
   const { sasaran, jawaban, anggota, foto } = kiriman
   const questions = (isMember: boolean) =>
-    blocks.filter(({ tiap_anggota = false }) => tiap_anggota === isMember).flatMap(({ soal }) => soal)
+    blocks
+      .filter(({ tiap_anggota = false, isDtsen }) => tiap_anggota === isMember && !isDtsen)
+      .flatMap(({ soal }) => soal)
   // the criteria of work that was taken stand in the register, or are compared blindly
   const hidden: readonly string[] = lampiran === null ? [...APART, ...KRITERIA_262, 'setuju'] : APART
   const shown = questions(false).filter(({ nama }) => !hidden.includes(nama))
@@ -48,6 +56,7 @@ export async function recordTemuan(
       ),
     ],
     anggota: Object.fromEntries(members),
+    ...(lampiran === null && blocks.some(({ isDtsen }) => isDtsen) && { dtsen: pickDtsen(kiriman) }),
     foto: foto.length,
     lampiran,
   }
@@ -62,6 +71,25 @@ export async function recordTemuan(
     kode_desa: about.kode_desa,
     isi,
   })
+}
+
+function pickDtsen({ jawaban, anggota }: Isian): NonNullable<TemuanContent['dtsen']> {
+  const pick = ({ soal }: Blok, from: Jawaban): DtsenAnswers =>
+    Object.fromEntries(
+      soal.flatMap(({ nama }) => {
+        const nilai = numberOf(from, nama) ?? textOf(from, nama)
+        return nilai === undefined ? [] : [[nama, nilai]]
+      }),
+    )
+  return {
+    keluarga: pick(DTSEN_HOME, jawaban),
+    asksHealth: jawaban['kesehatan'] !== undefined,
+    anggota: anggota.map((one) => {
+      const [individu_id, own] = [textOf(one, 'individu_id'), pick(DTSEN_MEMBERS, one)]
+      const who = individu_id ? { individu_id } : { nama: textOf(one, 'nama_lengkap') ?? '' }
+      return { ...who, jawaban: own }
+    }),
+  }
 }
 
 export function titikOf({ titik, setuju_titik }: Jawaban): TitikRumah | null {

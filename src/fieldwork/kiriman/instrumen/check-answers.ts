@@ -1,6 +1,7 @@
 // The phone's bundle imports this file: phone, plain page and server skip and check by the same rules.
 import { metresOff } from '../../../platform/lib/fields/position.ts'
 import type { Blok, Instrumen, Jawaban, Nilai, Soal, Syarat, Titik, Tujuan, Wanted } from './instrumen.ts'
+import { NO_ANSWERS } from '../../../core/penduduk/dtsen-codes.ts'
 
 /** The answers about a family, and about each of its members. */
 export interface Isian {
@@ -19,6 +20,7 @@ export interface Fault {
 export const MOST_MEMBERS = 40
 /** Sixteen digits that are not all the same. */
 const NIK = /^(\d)(?!\1{15})\d{15}$/
+const METER = /^\d{11,12}$/
 const PHONE = /^(\+?62|0)8\d{8,11}$/
 
 /** The blocks of a purpose, each with only the questions of that purpose. */
@@ -26,6 +28,21 @@ export function blocksFor({ blok }: Instrumen, tujuan: Tujuan): Blok[] {
   return blok
     .filter(({ untuk }) => untuk.includes(tujuan))
     .map((one) => ({ ...one, soal: one.soal.filter(({ untuk }) => untuk?.includes(tujuan) ?? true) }))
+}
+
+/** The blocks that a task asks. */
+export function blocksOfTask(
+  instrumen: Instrumen,
+  task: { sasaran: { tujuan: Tujuan }; isWithoutDtsen?: true },
+): Blok[] {
+  return blocksFor(instrumen, task.sasaran.tujuan).filter(({ isDtsen }) => !(isDtsen && task.isWithoutDtsen))
+}
+
+/** A newcomer's age in the year of a visit, by the answers about them. */
+export function yearsOf({ umur, tanggal_lahir }: Jawaban, tanggal: string): number | null {
+  const years =
+    typeof tanggal_lahir === 'string' ? Number.parseInt(tanggal) - Number.parseInt(tanggal_lahir) : umur
+  return typeof years === 'number' && !Number.isNaN(years) ? years : null
 }
 
 /** Is a block or a question asked, after these answers? For a member's question pass the family's and the member's answers. */
@@ -56,7 +73,12 @@ export function findFaults(blocks: readonly Blok[], sent: Isian & { tanggal?: st
     .filter((blok) => isAsked(blok, jawaban))
     .flatMap((blok) => {
       if (!blok.tiap_anggota) return faultsOf(blok, jawaban, '', form)
-      if (!blok.siapa && !blok.isForSome && (anggota.length === 0 || anggota.length > MOST_MEMBERS))
+      if (
+        !blok.siapa &&
+        !blok.isForSome &&
+        !blok.isDtsen &&
+        (anggota.length === 0 || anggota.length > MOST_MEMBERS)
+      )
         return [{ tempat: 'anggota', pesan: `Isi 1 sampai ${MOST_MEMBERS} orang.` }]
       return [
         ...(blok.siapa ? findUnnamed(blok, kept) : []),
@@ -66,8 +88,8 @@ export function findFaults(blocks: readonly Blok[], sent: Isian & { tanggal?: st
 }
 
 /** Is this fault mended on the screen of this block? */
-export function isFaultOf({ soal, tiap_anggota, siapa }: Blok, { tempat }: Fault): boolean {
-  if (tempat === 'anggota') return tiap_anggota === true && !siapa
+export function isFaultOf({ soal, tiap_anggota, siapa, isDtsen }: Blok, { tempat }: Fault): boolean {
+  if (tempat === 'anggota') return tiap_anggota === true && !siapa && !isDtsen
   const name = tiap_anggota ? tempat.split('.').at(-1) : tempat
   return soal.some(({ nama }) => nama === name)
 }
@@ -150,12 +172,13 @@ function faultsOf({ soal }: Blok, jawaban: Jawaban, at: string, { questions, har
 }
 
 function findFault(
-  { nama, jenis, wajib, pilihan = [], batas = [0, 0] }: Soal,
+  { nama, jenis, wajib, pilihan = [], batas = [0, 0], mayBeUnknown }: Soal,
   jawaban: Jawaban,
   hari: string,
 ): string | null {
   const nilai = jawaban[nama]
   if (nilai === undefined) return wajib === true || (wajib && holds(wajib, jawaban)) ? 'Belum dijawab.' : null
+  if (mayBeUnknown && typeof nilai === 'string' && Object.hasOwn(NO_ANSWERS, nilai)) return null
   const isOption = (one: unknown) => pilihan.some(([value]) => value === one)
   const unless = (isSound: boolean, pesan: string) => (isSound ? null : pesan)
   switch (jenis) {
@@ -175,6 +198,11 @@ function findFault(
         return unless(
           typeof nilai === 'string' && PHONE.test(nilai.replace(/[\s.-]/g, '')),
           'Tulis nomornya, misalnya 0812 3456 7890, atau kosongkan.',
+        )
+      if (nama === 'meteran')
+        return unless(
+          typeof nilai === 'string' && METER.test(nilai),
+          'Tulis 11 atau 12 angkanya, tanpa spasi.',
         )
       if (nama.startsWith('nik') || nama === 'no_kk')
         return unless(typeof nilai === 'string' && NIK.test(nilai), 'Tulis 16 angkanya, atau kosongkan.')

@@ -12,7 +12,7 @@ const NEED_TEXTS: Readonly<Record<Need, string>> = {
   pendamping: 'Bersama pendamping',
   sendirian: 'Ditemui sendirian',
 }
-const OPTIONS: readonly Pilihan[] = Object.entries(NEED_TEXTS)
+export const NEED_OPTIONS: readonly Pilihan[] = Object.entries(NEED_TEXTS)
 const HAS_NEED: Syarat = { akomodasi: Object.keys(NEED_TEXTS) }
 const NAME = [1, 200] as const
 
@@ -50,14 +50,14 @@ export const NEEDS_BLOCK: Blok = {
       teks: 'Apa yang memudahkannya?',
       petunjuk: 'Tanyakan kepadanya sendiri, jauh dari keluarganya. Tanpa diagnosis atau bukti.',
       jenis: 'banyak',
-      pilihan: OPTIONS,
+      pilihan: NEED_OPTIONS,
       jika: { keberadaan: ['tinggal'] },
     },
     {
       nama: 'terpenuhi',
       teks: 'Yang terpenuhi pada kunjungan ini',
       jenis: 'banyak',
-      pilihan: OPTIONS,
+      pilihan: NEED_OPTIONS,
       wajib: true,
       jika: HAS_NEED,
     },

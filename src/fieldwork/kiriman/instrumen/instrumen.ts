@@ -8,7 +8,9 @@ import {
   TERNAK,
 } from '../../../core/penduduk/hunian/rumah.ts'
 import type { Cover } from '../../../core/form/protection-question.ts'
-import { ANY_NEEDS, NEEDS_BLOCK } from './instrumen-akomodasi.ts'
+import type { Damage, UrgentNeed } from '../../../intake/kejadian/emergency.ts'
+import { ANY_NEEDS, NEED_OPTIONS, NEEDS_BLOCK } from './instrumen-akomodasi.ts'
+import { DTSEN_HOME, DTSEN_MEMBERS } from './instrumen-dtsen.ts'
 import { HEALTH, HEALTH_WITH_CHILD, WHO, WHO_WITH_CHILD } from './instrumen-kesehatan.ts'
 import { createUsulanBlocks } from './instrumen-usulan.ts'
 
@@ -48,6 +50,8 @@ export interface Soal {
   bukan?: readonly (readonly [nilai: Wanted, lain: string, nilai_lain: Wanted])[]
   /** "None" is the usual answer, so on the phone one tap gives it and goes on. */
   isMostlyNone?: true
+  /** Instead of a text or number it takes one of `NO_ANSWERS`. */
+  mayBeUnknown?: true
   /** Without it, every purpose of its block. */
   untuk?: readonly Tujuan[]
 }
@@ -63,6 +67,8 @@ export interface Blok {
   siapa?: true
   /** It concerns few members, so it opens only for those who have asked, or whom the officer picks. */
   isForSome?: true
+  /** Only DTSEN needs it. An office may switch these blocks off, and no rule reads their answers. */
+  isDtsen?: true
   soal: readonly Soal[]
 }
 
@@ -536,10 +542,57 @@ export const MEMBER_NIK: Soal = {
   jika: { keberadaan: ['tinggal'] },
 }
 
+const DAMAGE_TEXTS: Readonly<Record<Damage, string>> = {
+  berat: 'Rusak berat',
+  sedang: 'Rusak sedang',
+  ringan: 'Rusak ringan',
+  utuh: 'Tidak rusak',
+}
+const URGENT_TEXTS: Readonly<Record<UrgentNeed, string>> = {
+  obat: 'Perlu obat',
+  hamil: 'Hamil',
+  bayi: 'Bayi',
+}
+
+/** The questions that the fifth version adds to a block of the fourth. */
+const ADDED: Readonly<Record<string, readonly Soal[]>> = {
+  tempat: [
+    oneOf('kerusakan', 'Kerusakan rumah', Object.entries(DAMAGE_TEXTS)),
+    {
+      ...yesNo('ditemui_langsung', 'Anda menemui mereka sendiri?'),
+      petunjuk: 'Bila ya, usulannya tidak perlu kunjungan lagi.',
+    },
+  ],
+  orang: [
+    { nama: 'nik', teks: 'NIK, bila ada', jenis: 'teks', batas: [16, 16] },
+    {
+      nama: 'kebutuhan_mendesak',
+      teks: 'Kebutuhan mendesak',
+      jenis: 'banyak',
+      pilihan: Object.entries(URGENT_TEXTS),
+      isMostlyNone: true,
+    },
+    {
+      nama: 'akomodasi',
+      teks: 'Apa yang memudahkannya?',
+      jenis: 'banyak',
+      pilihan: NEED_OPTIONS,
+      isMostlyNone: true,
+    },
+  ],
+}
+
+function renewFourth(blok: Blok): Blok[] {
+  if (blok === MEMBERS) return [{ ...blok, soal: [...blok.soal, MEMBER_NIK] }]
+  if (blok === BELONGINGS) return [blok, DTSEN_MEMBERS, DTSEN_HOME]
+  const added = blok.untuk.includes('bencana') ? (ADDED[blok.nama] ?? []) : []
+  return [{ ...blok, soal: [...blok.soal, ...added] }]
+}
+
 /** What new visits ask. */
 export const INSTRUMEN: Instrumen = {
   versi: 5,
-  blok: FOURTH.blok.map((blok) => (blok === MEMBERS ? { ...blok, soal: [...blok.soal, MEMBER_NIK] } : blok)),
+  blok: FOURTH.blok.flatMap(renewFourth),
 }
 
 /** A released version is never changed or removed: phones still hold work that was answered by it. */

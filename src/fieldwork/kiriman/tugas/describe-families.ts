@@ -12,7 +12,13 @@ import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { findMissing, findQuestions } from '../../../records/individu/public.ts'
-import { compareAddress, findTitikBulk, findTries } from '../../../benefits/verifikasi/public.ts'
+import {
+  compareAddress,
+  type DtsenFindings,
+  findTitikBulk,
+  findTries,
+  readDtsenAnswers,
+} from '../../../benefits/verifikasi/public.ts'
 import { blocksFor, findFaults } from '../instrumen/check-answers.ts'
 import { describeNeeds, readWishes } from './describe-needs.ts'
 import type { Family } from './find-families.ts'
@@ -20,6 +26,8 @@ import { answersOf, findHomes, findMembers } from '../find-known.ts'
 import { INSTRUMEN, type Jawaban, MEMBER_NIK, type Titik } from '../instrumen/instrumen.ts'
 import type { Tugas } from '../protocol.ts'
 import { hasTujuan } from '../roles.ts'
+import { listSkippedByAge, NOT_WORKING } from '../../../core/penduduk/dtsen-codes.ts'
+import { asksDtsen } from '../../../core/petugas/asks-dtsen.ts'
 
 export type NewTugas = Omit<Tugas, 'cap'>
 
@@ -68,8 +76,13 @@ async function readKnown(act: Act, families: readonly Family[]) {
         list.filter(({ individu_id }) => !absent.has(individu_id)),
       )
   }
+  const withoutDtsen = new Set<string>()
+  for (const kode_kabkota of new Set(seen.map(({ kode_desa }) => kode_desa.slice(0, 4))))
+    if (!(await asksDtsen(act, kode_kabkota))) withoutDtsen.add(kode_kabkota)
   return {
     isVisit,
+    withoutDtsen,
+    dtsenOf: await readDtsenAnswers(act, seen),
     hari: dateOf(act.now),
     members: Map.groupBy(members, (one) => one.keluarga_id),
     facts: await findFaktaBulk(act, [...new Set(people)]),
@@ -103,6 +116,7 @@ function describeFamily(act: Act, family: Family, known: Known, wilayah: string)
   const called = isAlarmed ? undefined : reached.find((one) => one.telepon)
   const named = people.map((one) => ({ individu_id: one.individu_id, nama: shownName(one) }))
   const { arahan, needsOf } = describeNeeds(act, family, known.wishes, named)
+  const dtsen = isVisit && !known.withoutDtsen.has(kode_desa.slice(0, 4)) ? known.dtsenOf(family) : null
   return {
     tugas_id,
     sasaran: {
@@ -122,12 +136,13 @@ function describeFamily(act: Act, family: Family, known: Known, wilayah: string)
       ...arahan,
       ...(isVisit ? [...tellVisitor(family, known, proposed), ...remindOfHealth(people)] : []),
     ],
+    ...(isVisit && !dtsen && { isWithoutDtsen: true }),
     titik: place ? positionOf(place) : null,
-    awal: keepSound(known.homes.get(tugas_id)?.jawaban ?? {}),
+    awal: keepSound({ ...known.homes.get(tugas_id)?.jawaban, ...dtsen?.home }),
     anggota: people.map((fakta) => {
       const hubungan = members.find((one) => one.individu_id === fakta.individu_id)?.hubungan_keluarga ?? null
       const akomodasi = isVisit ? needsOf(fakta.individu_id) : []
-      return { ...describeMember(fakta, hubungan, known), ...(akomodasi.length > 0 && { akomodasi }) }
+      return { ...describeMember(fakta, hubungan, known, dtsen), ...(akomodasi.length > 0 && { akomodasi }) }
     }),
     desa: [],
   }
@@ -137,6 +152,7 @@ function describeMember(
   fakta: IndividuVersi,
   hubungan: number | null,
   { isVisit, hari }: Known,
+  found: DtsenFindings | null,
 ): Tugas['anggota'][number] {
   const { individu_id, tanggal_lahir } = fakta
   const years = tanggal_lahir ? yearsBetween(fromIso(tanggal_lahir), fromIso(hari)) : null
@@ -145,9 +161,26 @@ function describeMember(
     ...(mayBeMother(fakta, hari) ? [] : ['hamil_bulan']),
     ...((years ?? 0) >= ADULT_YEARS ? ['kesulitan_anak'] : []),
     ...(hasNik(fakta) ? [MEMBER_NIK.nama] : []),
+    ...listSkippedByAge(years),
   ]
   const awal = isVisit ? answersOf(fakta, hari) : {}
-  return { individu_id, nama: shownName(fakta), keterangan, awal, lewati: isVisit ? skipped : [] }
+  const said = Object.entries({ ...guessDtsen(fakta, awal), ...found?.of(fakta) })
+  const dtsen = found && Object.fromEntries(said.filter(([nama]) => !skipped.includes(nama)))
+  const lewati = isVisit ? skipped : []
+  return { individu_id, nama: shownName(fakta), keterangan, awal, ...(dtsen && { dtsen }), lewati }
+}
+
+/** The family card's "none yet", "keeps the house" and "pupil or student". */
+const WITHOUT_WORK = [1, 2, 3]
+const AT_SCHOOL = 2
+
+/** What the register says of the questions for DTSEN. */
+function guessDtsen({ status_kawin, pekerjaan }: IndividuVersi, { kelas }: Jawaban): Jawaban {
+  return {
+    ...(status_kawin !== null && { status_kawin }),
+    ...(kelas !== undefined && { sekolah: AT_SCHOOL }),
+    ...(WITHOUT_WORK.includes(pekerjaan ?? 0) && { kedudukan: NOT_WORKING }),
+  }
 }
 
 /** It names neither who nor what: a list lies on a phone, or on paper. */

@@ -14,6 +14,7 @@ import { Needs } from './needs.tsx'
 import { type Editor, type SaveState, useDraft } from './use-draft.ts'
 import { downloadRescueFile } from './use-work.ts'
 import { Who } from './who.tsx'
+import { EachMember } from './each-member.tsx'
 
 interface FormProps {
   first: Draft
@@ -48,7 +49,7 @@ export function Form({ first, store, counts, onLeave, onFinish }: FormProps) {
     else goTo(askedBlocks(now)[at + 1]?.nama ?? '')
   }
   const faults = blok && refusals > 0 ? faultsOf(draft, blok) : []
-  const Screen = blok?.siapa ? Who : blok?.isForSome ? Needs : blok?.tiap_anggota ? Members : Block
+  const Screen = blok?.tiap_anggota ? screenOfMembers(blok) : Block
   const [text, tone] = STATES[state]
   const bar = (
     <>
@@ -75,6 +76,10 @@ export function Form({ first, store, counts, onLeave, onFinish }: FormProps) {
       {at === 0 && state !== 'new' && <Discard editor={editor} onLeave={onLeave} />}
     </Frame>
   )
+}
+
+function screenOfMembers({ siapa, isForSome, isDtsen }: Blok): typeof Members {
+  return siapa ? Who : isForSome ? Needs : isDtsen ? EachMember : Members
 }
 
 function faultsOf(draft: Draft, blok: Blok): Fault[] {

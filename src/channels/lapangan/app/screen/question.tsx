@@ -1,6 +1,7 @@
 import { type Fault, tellAnswer } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
 import type { Nilai, Soal } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
 import { Place } from './place.tsx'
+import { NO_ANSWERS } from '../../../../core/penduduk/dtsen-codes.ts'
 
 interface InputProps {
   /** The answer's place, as a fault names it. */
@@ -34,6 +35,7 @@ export function Question({ faults, ...props }: InputProps & { faults: readonly F
         <label for={id}>{soal.teks}</label>
         {notes}
         {isTyped ? <Typed {...props} /> : <Select {...props} />}
+        {soal.mayBeUnknown && <NoAnswer {...props} />}
       </div>
     )
   const Input = soal.jenis === 'titik' ? Place : soal.jenis === 'banyak' ? Many : One
@@ -43,6 +45,23 @@ export function Question({ faults, ...props }: InputProps & { faults: readonly F
       {notes}
       <Input {...props} />
     </fieldset>
+  )
+}
+
+function NoAnswer({ soal, nilai, onAnswer }: InputProps) {
+  return (
+    <div class="pair">
+      {Object.entries(NO_ANSWERS).map(([value, text]) => (
+        <button
+          type="button"
+          aria-label={`${text}: ${soal.teks}`}
+          aria-pressed={value === nilai}
+          onClick={() => onAnswer(value === nilai ? undefined : value)}
+        >
+          {text}
+        </button>
+      ))}
+    </div>
   )
 }
 
@@ -124,6 +143,10 @@ function Typed({ id, soal, nilai, onAnswer }: InputProps) {
   if (!isNumber && (soal.batas?.[1] ?? 0) > ONE_LINE) return <textarea rows={3} {...shared} />
   if (soal.jenis === 'tanggal') return <input type="date" {...shared} />
   return (
-    <input type="text" inputMode={isNumber || soal.nama.startsWith('nik') ? 'numeric' : 'text'} {...shared} />
+    <input
+      type="text"
+      inputMode={isNumber || /^(nik|meteran)/.test(soal.nama) ? 'numeric' : 'text'}
+      {...shared}
+    />
   )
 }

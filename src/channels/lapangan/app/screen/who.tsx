@@ -3,6 +3,7 @@ import {
   keepAsked,
   listAsked,
   tellAnswer,
+  yearsOf,
 } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
 import type { Jawaban } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
 import { withAnswer } from '../draft.ts'
@@ -12,10 +13,8 @@ import { Question } from './question.tsx'
 const CHILD_YEARS = 10
 
 /** The list says this of known members; a new one has only the answers. */
-function isChild({ umur, tanggal_lahir, hamil_bulan }: Jawaban, tanggal: string): boolean {
-  const years =
-    typeof tanggal_lahir === 'string' ? Number.parseInt(tanggal) - Number.parseInt(tanggal_lahir) : umur
-  return hamil_bulan === undefined && typeof years === 'number' && years < CHILD_YEARS
+function isChild(own: Jawaban, tanggal: string): boolean {
+  return own.hamil_bulan === undefined && (yearsOf(own, tanggal) ?? CHILD_YEARS) < CHILD_YEARS
 }
 
 /** Each thing that the family named, with the members who may have it. */
