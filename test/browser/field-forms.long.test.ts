@@ -11,6 +11,7 @@ import { createCase, readCase, step } from '../support/cases.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createFieldOffice, type Family } from '../support/field/field-office.ts'
 import { giveNeeds } from '../support/field/lapangan.ts'
+import { mainOf, textOf } from '../support/pages/visitor.ts'
 import { act, DESA, type OfficerName } from '../support/regency.ts'
 import { playSurvei } from '../support/measures/survei.ts'
 import { Phone } from './field-phone.ts'
@@ -40,8 +41,8 @@ async function createPhone(nama?: OfficerName): Promise<Phone> {
 }
 
 /** A family whose home was seen a year ago. */
-async function createKnownFamily(nama: string, size: number): Promise<Family> {
-  const family = await office.createFamily(nama, size)
+async function createKnownFamily(nama: string, size: number, born: string[] = []): Promise<Family> {
+  const family = await office.createFamily(nama, size, born)
   const seen = {
     keluarga_id: family.keluarga_id,
     kode_kabkota: DESA.slice(0, 4),
@@ -121,6 +122,66 @@ test('an unchanged family of five takes at most 20 taps, with its place, and all
     'select lantai, aset, lantai_tanah, listrik_450 from hunian where keluarga_id = $1 order by versi desc limit 1'
   const { rows } = await office.testDb.owner.query(current, [family.keluarga_id])
   assert.deepEqual(rows, [{ lantai: 8, aset: ['sepeda'], lantai_tanah: true, listrik_450: null }])
+})
+
+test('a family of five is interviewed for DTSEN without a signal, and its sheet lacks none of those answers', async (t) => {
+  const born = ['1980-01-01', '1984-01-01', '2010-01-01', '2016-01-01', '2025-01-01']
+  const { keluarga_id } = await createKnownFamily('Darmaji', 5, born)
+  await office.askDtsen('ya')
+  t.after(() => office.askDtsen('tidak'))
+  const phone = await createPhone('asep')
+  phone.setSignal(false)
+  phone.taps = 0
+  await phone.tap(/Darmaji/)
+  await phone.choose('hasil', 'Ditemui')
+  await phone.choose('setuju', 'Ya')
+  await phone.tap('Lanjut')
+  for (let n = 0; n < 5; n++, phone.taps++)
+    await phone
+      .button(/Masih sama$/)
+      .nth(n)
+      .click()
+  await phone.tap('Lanjut', 'Tidak ada satu pun', 'Masih sama', 'Masih sama', 'Masih sama')
+  const pick = async (place: string, label: string) => {
+    await phone.page.selectOption(`[id="${place}"]`, { label })
+    phone.taps += 2
+  }
+  for (const [n, status] of ['Kawin', 'Kawin', 'Belum kawin', 'Belum kawin'].entries()) {
+    await pick(`anggota.${n}.status_kawin`, status)
+    await phone.choose(`anggota.${n}.sekolah`, n < 2 ? 'Tidak sekolah lagi' : 'Masih sekolah')
+  }
+  await pick('anggota.0.kedudukan', 'Pekerja bebas pertanian')
+  await pick('anggota.0.bidang_kerja', 'Padi dan palawija')
+  await pick('anggota.0.jumlah_usaha', 'Tidak punya')
+  assert.doesNotMatch(await phone.read(), /Anak E/)
+  phone.setSignal(true)
+  await assertFit(phone.page, 'DTSEN, anggota')
+  await phone.tap('Lanjut', 'Tidak tahu: Nomor pelanggan atau meteran PLN')
+  await assertFit(phone.page, 'DTSEN, barang')
+  phone.setSignal(false)
+  for (const [id, value] of Object.entries({ unit_sepeda: '2', gram_emas: '0' }))
+    await phone.page.fill(`#${id}`, value)
+  phone.taps += 4
+  await phone.tap('Lanjut', 'Lanjut', 'Lanjut')
+  await phone.choose('rekomendasi', 'Layak')
+  await phone.tap('Lanjut', /^Selesai/)
+  t.diagnostic(`${phone.taps} taps, without the place`)
+  phone.setSignal(true)
+  await phone.see('Diterima dan dicatat')
+  const headers = { cookie: `petugas=${await office.signIn('budi')}` }
+  const { body } = await office.app.inject({
+    url: `/petugas/keluarga/${keluarga_id}/dtsen?keperluan=dilayani`,
+    headers,
+  })
+  const sheet = textOf(mainOf(body), ' ')
+  assert.match(
+    sheet,
+    /meteran PLN Tidak tahu .* Kedudukan dalam pekerjaan 6 Pekerja bebas pertanian .* Sepeda 2 /,
+  )
+  assert.doesNotMatch(
+    sheet,
+    /(kawin|Sekolah|Bekerja|pekerjaan|usaha|utama|Disabilitas|menahun|gram\)) Belum diketahui/,
+  )
 })
 
 test('a visitor reads the instruction first, and says without a signal which need was met', async () => {

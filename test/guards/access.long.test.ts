@@ -137,6 +137,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/individu': { plain: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'] },
   // these ask for the purpose before they show a name
   'GET /petugas/keluarga/:keluarga_id': { open: SEARCHERS },
+  'GET /petugas/keluarga/:keluarga_id/dtsen': { open: SEARCHERS },
   'GET /petugas/individu/:individu_id': { open: SEARCHERS },
   // these two people are not in the register
   'GET /petugas/individu/:individu_id/surat.pdf': { open: [] },
@@ -169,6 +170,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   // rules are no secret; only who proposes and publishes new numbers tries them
   // there is no event to look at
   'GET /petugas/pendataan/:kejadian_id.pdf': { open: [] },
+  'GET /petugas/pendataan/:kejadian_id/kebutuhan.:bentuk': { open: [] },
+  'POST /petugas/pendataan/:kejadian_id/kebutuhan.:bentuk': { open: ALL },
   'GET /petugas/program': { open: ALL },
   'GET /petugas/program/:program': { open: ALL },
   'GET /petugas/program/:program/aturan': { open: ALL },

@@ -180,12 +180,29 @@ test('the files hold exactly the endorsed people, with nothing that marks or fin
     sheet.map(({ nomor }) => nomor),
     rows.map((row) => row['nomor']),
   )
+  const { rows: typed } = await readTable((await take(hendra, first, 'dtsen.xlsx')).rawPayload, {
+    field: 'daftar',
+    columns: ['nama', 'alamat'],
+    missing: '',
+    check() {},
+  })
+  assert.deepEqual(
+    typed.map(({ nama, alamat }) => [nama, alamat]),
+    rows.map((row) => [row['nama_lengkap']?.replace(/^'/, ''), row['alamat'] || 'Belum diketahui']),
+  )
   const zip = await yauzl.fromBufferPromise((await take(hendra, first, 'berkas.zip')).rawPayload)
   const names = []
   for await (const entry of zip.eachEntry()) names.push(entry.fileName)
   const photos = rows.flatMap((row) => (row['foto'] ? `foto/${row['foto']}` : []))
   assert.equal(photos.length, 2)
-  assert.deepEqual(names, ['surat-1.jpeg', 'lampiran.pdf', 'daftar.csv', 'daftar.xlsx', ...photos])
+  assert.deepEqual(names, [
+    'surat-1.jpeg',
+    'lampiran.pdf',
+    'daftar.csv',
+    'daftar.xlsx',
+    'dtsen.xlsx',
+    ...photos,
+  ])
   assert.match(await see(hendra, PAGE), /Dibatalkan sesudah berkasnya disiapkan/)
 })
 

@@ -22,6 +22,7 @@ import { type CaseItem, readFindings, readRequests } from './read-findings.ts'
 import { readPregnancies } from './read-pregnancies.ts'
 import { hidesPersonSql } from '../../core/perkara/secret.ts'
 import { fotoIdsSql } from '../../intake/usulan/public.ts'
+import { type DtsenRecord, readDtsenRecords, type TypedPerson } from './dtsen/read-dtsen.ts'
 
 /** One person of a hand-over, as it leaves. Nothing in it tells whether they are protected. */
 export interface LeavingRow {
@@ -29,6 +30,8 @@ export interface LeavingRow {
   photos: readonly LeavingFoto[]
   /** The number of their family in the hand-over. */
   nomor_keluarga?: number
+  /** Of somebody who is proposed: whose variables for DTSEN go with the row. */
+  typed?: TypedPerson
 }
 
 export interface LeavingFoto {
@@ -42,6 +45,8 @@ interface Item extends CaseItem {
   nomor_keluarga: number
   nomor_surat: string | null
   hubungan_keluarga: number | null
+  keluarga_id: string | null
+  kode_desa: string
   isProtected: boolean
   foto_ids: string[]
 }
@@ -57,7 +62,7 @@ const isHomeHidden = sql`exists (select from individu s
 async function findItems(act: Act, penyerahan: Penyerahan, nomor_keluarga: number | null): Promise<Item[]> {
   const { rows } = await sql<Item>`
     select p.perkara_id, p.individu_id, p.jenis, b.nomor, b.nomor_keluarga, l.nomor_surat, a.hubungan_keluarga,
-      ${isProtected} as "isProtected", not ${hidesPersonSql()} and not (${isHomeHidden}) as "hasPlace",
+      a.keluarga_id, p.kode_desa, ${isProtected} as "isProtected", not ${hidesPersonSql()} and not (${isHomeHidden}) as "hasPlace",
       ${fotoIdsSql(isHomeHidden)} as foto_ids
     from ${ITEMS}
     left join pengesahan l on l.pengesahan_id = b.pengesahan_id and l.kode_kabkota = b.kode_kabkota
@@ -128,8 +133,20 @@ export async function readRows(
       ...findings.get(item.perkara_id),
       foto: photos.map(({ nama }) => nama).join(' '),
     }
-    return [{ cells, photos, nomor_keluarga: item.nomor_keluarga }]
+    const told = { ...fakta, alamat: place.alamat, kode_desa: place.kode_desa }
+    const typed = { ...item, fakta: told, no_kk: cells.no_kk || null, family: item.nomor_keluarga }
+    return [{ cells, photos, nomor_keluarga: item.nomor_keluarga, ...(item.jenis === 'usulan' && { typed }) }]
   })
+}
+
+/** DTSEN's variables of those whom these rows propose, each person once. */
+export function readTypedRows(
+  act: Act,
+  { waktu }: Penyerahan,
+  rows: readonly LeavingRow[],
+): Promise<DtsenRecord[]> {
+  const people = new Map(rows.flatMap(({ typed }) => (typed ? [[typed.fakta.individu_id, typed]] : [])))
+  return readDtsenRecords(act, [...people.values()], dateOf(waktu))
 }
 
 function describePlace(

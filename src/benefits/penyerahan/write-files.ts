@@ -18,8 +18,9 @@ import { COLUMN_NAMES } from './columns.ts'
 import { fillTemplat } from './fill-templat.ts'
 import { asLeavingRow, MUTASI_COLUMNS, readMutasiRows } from './mutasi-rows.ts'
 import { findLetters, type Penyerahan } from './penyerahan-store.ts'
-import { type LeavingRow, listPhotos, type LeavingFoto, readRows } from './read-rows.ts'
+import { type LeavingFoto, type LeavingRow, listPhotos, readRows, readTypedRows } from './read-rows.ts'
 import { findTemplat } from './templat.ts'
+import { formatDtsenTable } from './dtsen/read-dtsen.ts'
 
 const ANNEX = readFileSync(new URL('./lampiran.typ', import.meta.url), 'utf8')
 
@@ -41,6 +42,7 @@ async function listTables(
   if (jumlah === 0 && mutasi > 0) return ['lampiran.pdf', ...reports]
   const templat = await findTemplat(act, kode_kabkota, kegiatan)
   const own = ['lampiran.pdf', 'daftar.csv', 'daftar.xlsx', ...reports]
+  if (kegiatan.startsWith('usulan')) own.push('dtsen.xlsx')
   return templat?.dipetakan ? [...own, 'templat.csv', 'templat.xlsx'] : own
 }
 
@@ -90,6 +92,8 @@ async function readPhotos(act: Act, photos: readonly LeavingFoto[], part: number
 
 async function writeTable(source: Source, nama: string, rows: readonly LeavingRow[]): Promise<Buffer> {
   if (nama === 'lampiran.pdf') return printAnnex(source, rows)
+  if (nama === 'dtsen.xlsx')
+    return writeCells(nama, formatDtsenTable(await readTypedRows(source.act, source.penyerahan, rows)))
   if (nama.startsWith('mutasi')) {
     const reports = await readMutasiRows(source.act, source.penyerahan)
     return writeCells(nama, [

@@ -37,6 +37,8 @@ import { NEEDS_ANSWERS } from '../../fieldwork/kiriman/instrumen/instrumen-akomo
 import { judgeKiriman } from '../../fieldwork/kiriman/judge-kiriman.ts'
 import { storeKiriman } from '../../fieldwork/kiriman/kiriman-store.ts'
 import type { Kiriman } from '../../fieldwork/kiriman/protocol.ts'
+import { formatDtsenTable, readDtsenRecords } from '../../benefits/penyerahan/dtsen/read-dtsen.ts'
+import { DTSEN_HOME, DTSEN_MEMBERS } from '../../fieldwork/kiriman/instrumen/instrumen-dtsen.ts'
 
 // Every answer has a reader: of two forms that differ in that answer alone, the office keeps something different.
 
@@ -65,6 +67,7 @@ const STORED = {
   individu: 'protection_level from individu',
   cacah: 'nomor from survei_cacah',
   tawaran: 'hasil from tawaran',
+  akomodasi: 'count(*) from akomodasi',
   kiriman: 'status from kiriman',
 }
 
@@ -104,6 +107,7 @@ const TEXTS: Readonly<Record<string, readonly string[]>> = {
   nik: ['3201015507500001', '3201015507500002'],
   nik_anggota: ['3201014207800071', '3201014207800072'],
   no_kk: ['3201010101100001', '3201010101100002'],
+  meteran: ['52100000001', '52100000002'],
   telepon: ['081234567890', '081234567891'],
 }
 
@@ -199,6 +203,7 @@ async function readPlaces(own: Act): Promise<{ place: unknown[] }> {
 }
 
 function readersOfVisit(nama: string): readonly string[] {
+  if ([...DTSEN_HOME.soal, ...DTSEN_MEMBERS.soal].some((one) => one.nama === nama)) return ['dtsen']
   const isFact = [
     ...KRITERIA_262,
     ...DWELLING,
@@ -229,6 +234,16 @@ test('each answer of a visit reaches the register, and its facts reach the rules
     const known = await findKnown(own, { keluarga_id, kode_kabkota: '3201' }, '2026-11')
     const item = { perkara_id, individu_id, jenis: 'usulan', hasPlace: true }
     const life = tellLife(await findFakta(own, individu_id), '2026-11-10')
+    const fakta = await findFakta(own, individu_id)
+    const typed = {
+      ...item,
+      fakta,
+      keluarga_id,
+      kode_desa: DESA,
+      no_kk: null,
+      hubungan_keluarga: 3,
+      family: 1,
+    }
     return {
       rules: [known?.hunian, known?.people.get(individu_id)].map((row) => ({
         ...row,
@@ -236,6 +251,7 @@ test('each answer of a visit reaches the register, and its facts reach the rules
         tanggal_sumber: 0,
       })),
       handOver: [life, ...(await readFindings(own, '3201', [item])).values()],
+      dtsen: formatDtsenTable(await readDtsenRecords(own, [typed], '2026-11-10')),
       advice: [...(await findAdvice(own, [{ perkara_id, individu_id, kode_desa: DESA }])).values()],
       found: (await findTemuan(own, { keluarga_id, kode_desa: DESA })).map(({ isi }) => isi.anggota),
       ...(await readPlaces(own)),
@@ -245,6 +261,8 @@ test('each answer of a visit reaches the register, and its facts reach the rules
   const baseOf = (soal: Soal) => {
     if (NEEDS_ANSWERS.includes(soal.nama))
       return { jawaban: { ...MET, kebutuhan: true }, anggota: [home[0] ?? {}, { ...home[1], ...asking }] }
+    if (soal.nama === 'bidang_usaha')
+      return { jawaban: MET, anggota: [home[0] ?? {}, { ...home[1], kedudukan: 1 }] }
     return isFinding(soal) ? null : { jawaban: { ...MET, ...NEEDED[soal.nama] }, anggota: home }
   }
   const read = (form: Isian) => tryOut('asep', make({ ...form, versi: INSTRUMEN.versi }), derive)

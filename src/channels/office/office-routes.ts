@@ -28,6 +28,7 @@ import { compareBeforeNotes } from './compare-first.ts'
 import { forgetWorkOnForms } from './frame/recall-work.ts'
 import { forgetCasesOnForms } from './frame/recall-cases.ts'
 import { mayPrepare } from '../../benefits/penyerahan/may-prepare.ts'
+import { addDtsenPage } from './individu/dtsen-routes.tsx'
 
 /**
  * All pages and API operations of all acts, derived from their declarations: pages under /petugas, operations under
@@ -58,6 +59,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addBatchPage(scope, deps, mayPrepare)
       addBnbaPage(scope, deps)
       addFamilyPage(scope, deps)
+      addDtsenPage(scope, deps)
       addPersonPage(scope, deps)
       addMatchPages(scope, deps)
       addListActPages(scope, deps)

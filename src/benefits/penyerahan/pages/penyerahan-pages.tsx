@@ -93,8 +93,9 @@ export function FamilyPage(props: {
   families: readonly Family[]
   at: number
   rows: readonly LeavingRow[]
+  dtsen: readonly Section[]
 }) {
-  const { title, penyerahan, families, at, rows } = props
+  const { title, penyerahan, families, at, rows, dtsen } = props
   const page = `${PENYERAHAN}/${penyerahan.penyerahan_id}`
   const isTicked = families[at]?.diketik === true
   const linkTo = (family: Family | undefined, key: string, text: string) =>
@@ -119,6 +120,13 @@ export function FamilyPage(props: {
       {rows.map((row) => (
         <Person row={row} />
       ))}
+      {dtsen.length > 0 && (
+        <details class="card">
+          <summary>{say('dtsen.lembar')}</summary>
+          <p class="dim">{say('dtsen.petunjuk')}</p>
+          <Sections sections={dtsen} />
+        </details>
+      )}
       <form method="post" class="card">
         <input type="hidden" name="diketik" value={isTicked ? 'belum' : 'ya'} />
         <button class={isTicked ? 'plain' : 'send'}>

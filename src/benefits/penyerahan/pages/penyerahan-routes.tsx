@@ -20,7 +20,7 @@ import {
   type Penyerahan,
   tickFamily,
 } from '../penyerahan-store.ts'
-import { readRows } from '../read-rows.ts'
+import { readRows, readTypedRows } from '../read-rows.ts'
 import { listFiles } from '../write-files.ts'
 import { groupFamilies, linkFamily, readMembers, recordShown } from '../../../core/perkara/families.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
@@ -29,6 +29,7 @@ import { RECORDERS } from '../../../core/perkara/steps.ts'
 import { addPage } from '../../../platform/http/add-page.ts'
 import { FamilyPage, PenyerahanPage } from './penyerahan-pages.tsx'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
+import { lookDtsenSheet } from '../dtsen/read-dtsen.ts'
 
 const ONE = `${PENYERAHAN}/:penyerahan_id`
 const One = Type.Object({ penyerahan_id: Uuid })
@@ -117,10 +118,8 @@ function addFamilyPage(scope: FastifyInstance, deps: PageDeps): void {
       const reports = await readMutasiRows(act, penyerahan, nomor)
       const rows = [...(await readRows(act, deps.wilayah, penyerahan, nomor)), ...reports.map(asLeavingRow)]
       const title = say('penyerahan.keluarga', { nomor: at + 1, semua: families.length })
-      return {
-        title,
-        body: <FamilyPage title={title} penyerahan={penyerahan} families={families} at={at} rows={rows} />,
-      }
+      const dtsen = lookDtsenSheet(act, await readTypedRows(act, penyerahan, rows))
+      return { title, body: <FamilyPage {...{ title, penyerahan, families, at, rows, dtsen }} /> }
     },
   })
   const body = Type.Object({ diketik: Type.Enum(['ya', 'belum']) })

@@ -57,6 +57,11 @@ export function FamilyPage(props: FamilyProps) {
         <a href={personHref(individu_id, keperluan)}>{say('keluarga.untuk', { nama: shownName(fakta) })}</a>
       </Changes>
       <Sections sections={[...props.work, ...details]} />
+      {!isSealed && members.rows.length > 0 && (
+        <p>
+          <a href={`/petugas/keluarga/${individu_id}/dtsen?keperluan=${keperluan}`}>{say('dtsen.lembar')}</a>
+        </p>
+      )}
       {!isSealed && <p class="hint">{say('keluarga.tanpa_dilindungi')}</p>}
     </div>
   )
