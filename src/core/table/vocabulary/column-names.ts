@@ -15,6 +15,7 @@ export const REGISTER_COLUMNS = [
   'desil',
   ...AID_COLUMNS,
   ...DWELLING_COLUMNS,
+  'aset',
   ...PROTECTION_NAMES,
 ] as const
 
@@ -47,7 +48,7 @@ export const KOLOM: readonly Kolom[] = [...COLUMNS, ...PART_COLUMNS, ...REGISTER
 /** Several columns of a file may say these, and all are read: BPNT beside Sembako, one column for each difficulty. */
 export const ADDED_UP: readonly (Kolom | '')[] = ['disabilitas', ...AID_COLUMNS]
 /** A family's number may be that of its household with its own. */
-export const JOINED: readonly (Kolom | '')[] = [...ADDED_UP, 'id_keluarga']
+export const JOINED: readonly (Kolom | '')[] = [...ADDED_UP, 'id_keluarga', 'aset']
 /** Texts that a sender may put together from several columns. No guess does. */
 export const JOINED_TEXTS = ['alamat', 'alasan'] as const
 export const REPEATABLE: readonly (Kolom | '')[] = [...JOINED, ...JOINED_TEXTS]
@@ -125,6 +126,11 @@ const NAMES: Readonly<Record<Kolom, string>> = {
   daya: 'dayalistrik dayaterpasang',
   jamban: 'fasilitasbab fasilitastempatbab',
   luas_lantai: 'luaslantai',
+  kepemilikan: 'statuskepemilikanrumah',
+  bahan_bakar: 'bahanbakarutamamemasak',
+  kloset: 'jeniskloset',
+  pembuangan: 'pembuanganakhirtinja',
+  aset: '',
   tersegel: 'rahasia rahasiakan dirahasiakan perludirahasiakan',
   nama_pilihan: '',
 }

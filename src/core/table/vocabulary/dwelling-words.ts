@@ -1,5 +1,6 @@
 import { looseKey, saysNone, wordKey } from '../../penduduk/cells/cell.ts'
 import { UNKNOWN } from '../../penduduk/cells/code-tables.ts'
+import { ASSETS } from '../../penduduk/hunian/rumah.ts'
 
 /**
  * The answers of the Regsosek form, each list from code 1 on: first as the form has it, then other spellings. Bare
@@ -63,6 +64,41 @@ export const DWELLING_WORDS = {
     'ada, tidak digunakan|ada, anggota keluarga tidak menggunakan|ada, ART tidak menggunakan',
     'tidak ada fasilitas|tidak ada|tidak punya|tidak memiliki|tidak ada jamban|tidak punya jamban|sungai|kebun',
   ],
+  kepemilikan: [
+    'milik sendiri|sendiri|milik',
+    'kontrak/sewa|kontrak|sewa',
+    'bebas sewa|menumpang|numpang',
+    'dinas|rumah dinas',
+    'lainnya',
+  ],
+  bahan_bakar: [
+    'listrik',
+    'elpiji 5,5 kg|gas elpiji 5,5 kg|gas elpiji 5,5 kg/blue gaz',
+    'elpiji 12 kg|gas elpiji 12 kg|gas 12 kg|lpg 12 kg',
+    'elpiji 3 kg|gas elpiji 3 kg|gas 3 kg|lpg 3 kg',
+    'gas kota|gas kota/meteran PGN',
+    'biogas',
+    'minyak tanah',
+    'briket',
+    'arang',
+    'kayu bakar|kayu',
+    'lainnya',
+    'tidak memasak|tidak memasak di rumah',
+  ],
+  kloset: [
+    'leher angsa',
+    'plengsengan dengan tutup',
+    'plengsengan tanpa tutup',
+    'cemplung/cubluk|cemplung|cubluk',
+  ],
+  pembuangan: [
+    'tangki septik|septic tank',
+    'IPAL',
+    'kolam/sawah/sungai/danau/laut|kolam|sawah|sungai|danau|laut',
+    'lubang tanah',
+    'pantai/tanah lapang/kebun|pantai|tanah lapang|kebun',
+    'lainnya',
+  ],
 } as const
 
 export const DWELLING_COLUMNS = [
@@ -74,6 +110,10 @@ export const DWELLING_COLUMNS = [
   'daya',
   'jamban',
   'luas_lantai',
+  'kepemilikan',
+  'bahan_bakar',
+  'kloset',
+  'pembuangan',
 ] as const
 export type DwellingColumn = (typeof DWELLING_COLUMNS)[number]
 
@@ -105,6 +145,20 @@ export function readDwellingCell(kolom: DwellingColumn, cell: string): number {
       .map(codeOf),
   )
   return codeOf(cell) ?? (parts.size === 1 ? [...parts][0] : undefined) ?? UNKNOWN
+}
+
+export const NO_ASSETS = 'tidak punya'
+const ASSET_OF: ReadonlyMap<string, string> = new Map(
+  Object.keys(ASSETS).map((kode) => [looseKey(kode), kode]),
+)
+
+/** All that a family owns, by a cell that lists it. Null when it is empty, or a part is not understood. */
+export function readAssets(cell: string): string[] | null {
+  const parts = cell.split(/[,;]/).map((part) => looseKey(part.trim()))
+  const owned = parts.filter((key) => key !== looseKey(NO_ASSETS) && key !== 'tidakada')
+  return owned.every((key) => ASSET_OF.has(key))
+    ? [...new Set(owned.flatMap((key) => ASSET_OF.get(key) ?? []))]
+    : null
 }
 
 function keyOf(word: string): string {

@@ -10,6 +10,7 @@ import { noteColumns, recordRalat } from '../mend/ralat-store.ts'
 import {
   DWELLING_COLUMNS,
   type DwellingColumn,
+  readAssets,
   readDwellingCell,
 } from '../../../core/table/vocabulary/dwelling-words.ts'
 import { type ExtraColumns, readExtra } from '../read/layout/extra-columns.ts'
@@ -20,7 +21,7 @@ import type { RowToStore } from '../read/facts.ts'
 import type { Placed } from './aid.ts'
 
 export type Dwelling = Record<DwellingColumn, number | null>
-type Stored = NewHunian & { versi: number }
+type Stored = NewHunian & Dwelling & { versi: number }
 
 /**
  * Stores the dwelling of each family, as the first of its rows that has one tells it. A family that has one already gets
@@ -34,24 +35,28 @@ export async function recordDwellings(
   const { impor, extra } = context
   const columns = DWELLING_COLUMNS.filter((kolom) => extra.has(kolom))
   const told = placed.filter(({ simpan }) =>
-    columns.some((kolom) => readExtra(simpan.cells, extra, kolom) !== ''),
+    [...columns, 'aset' as const].some((kolom) => readExtra(simpan.cells, extra, kolom) !== ''),
   )
   if (told.length === 0) return
   const families = Map.groupBy(told, (row) => row.keluarga_id)
   const stored = await findDwellings(act, [...families.keys()])
   const made: NewHunian[] = []
-  const mended: { row: Placed; hunian: Stored; kolom: DwellingColumn[] }[] = []
+  const mended: { row: Placed; hunian: Stored; kolom: (DwellingColumn | 'aset')[] }[] = []
   for (const [keluarga_id, rows] of families) {
     const row = rows.find(({ simpan }) => isTold(readDwelling(simpan.cells, extra))) ?? rows[0]
     if (!row) continue
     const [dwelling, last] = [readDwelling(row.simpan.cells, extra), stored.get(keluarga_id)]
+    const aset = readAssets(readExtra(row.simpan.cells, extra, 'aset'))
     if (last) {
       const kolom = columns.filter(
         (one) => last[one] !== dwelling[one] && mayReplace(last, row.simpan, one, context),
       )
       const facts = Object.fromEntries(kolom.map((one) => [one, dwelling[one]]))
-      if (kolom.length > 0) mended.push({ row, hunian: { ...last, ...facts, versi: last.versi + 1 }, kolom })
-    } else if (isTold(dwelling)) {
+      // a list of goods is only filled in: a file's is not compared with a known one
+      const all = last.aset === null && aset ? [...kolom, 'aset' as const] : kolom
+      const hunian = { ...last, ...facts, aset: last.aset ?? aset, versi: last.versi + 1 }
+      if (all.length > 0) mended.push({ row, hunian, kolom: all })
+    } else if (isTold(dwelling) || aset) {
       const whose = {
         hunian_id: uuidFrom('hunian', keluarga_id),
         keluarga_id,
@@ -61,7 +66,7 @@ export async function recordDwellings(
         ...dwelling,
         ...tickedKriteria([]),
         ...whose,
-        aset: null,
+        aset,
         sumber: 'impor',
         tanggal_sumber: impor.tanggal,
       })
@@ -163,6 +168,10 @@ export function readDwelling(cells: readonly string[], extra: ExtraColumns): Dwe
     daya: read('daya'),
     jamban: read('jamban'),
     luas_lantai: read('luas_lantai'),
+    kepemilikan: read('kepemilikan'),
+    bahan_bakar: read('bahan_bakar'),
+    kloset: read('kloset'),
+    pembuangan: read('pembuangan'),
   }
 }
 

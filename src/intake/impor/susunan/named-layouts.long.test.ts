@@ -3,6 +3,7 @@ import { after, test } from 'node:test'
 import { berkas, createDesk } from '../../../../test/support/files/berkas.ts'
 import { csvOf } from '../../../../test/support/aid/invented-lists.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { listLayouts } from '../../../platform/lib/formats/table/named-layout.ts'
 
 const desk = await createDesk()
 after(() => desk.close())
@@ -171,6 +172,45 @@ test('DTSEN’s families give rank and dwelling to the people who are there, by 
     air: null,
     luas_lantai: null,
   })
+})
+
+test('DTSEN’s families bring tenure, fuel and toilet, and their goods when the file has them all', async () => {
+  const goods = listLayouts()
+    .flatMap(({ id, columns }) => (id === 'dtsen-keluarga' ? columns : []))
+    .filter(({ as }) => as === 'aset')
+  const owned = {
+    aset_bergerak_sepeda_motor: '1',
+    aset_bergerak_tv_datar: 'TRUE',
+    jumlah_ternak_kambing_domba: '4',
+  }
+  const earlier: string[] = []
+  const read = async (more: Columns) => {
+    const { kk, nama } = family()
+    await send({
+      ...{
+        nomor_kartu_keluarga: kk,
+        nama_anggota_keluarga: nama.slice(0, 1),
+        kode_kelurahan_desa: SIKAPAT,
+      },
+      ...{
+        desil_nasional: '2',
+        status_kepemilikan_rumah: '3',
+        bahan_bakar_utama_memasak: '0',
+        jenis_kloset: '4',
+      },
+      ...{ pembuangan_akhir_tinja: '4', ...more },
+    })
+    const { rows } = await desk.testDb.owner.query(
+      'select keluarga_id, kepemilikan, bahan_bakar, kloset, pembuangan, aset from hunian where kepemilikan = 3 and keluarga_id <> all ($1)',
+      [earlier],
+    )
+    earlier.push(...rows.map((row) => row.keluarga_id))
+    return rows.map((row) => Object.values(row).slice(1))
+  }
+  const all = { ...Object.fromEntries(goods.map(({ heading }) => [heading, '0'])), ...owned }
+  assert.deepEqual(await read(all), [[3, 12, 4, 4, ['televisi', 'sepeda_motor', 'kambing']]])
+  for (const unsure of [owned, { ...all, aset_bergerak_mobil: '' }, { ...all, aset_bergerak_mobil: '2' }])
+    assert.deepEqual(await read(unsure), [[3, 12, 4, 4, null]])
 })
 
 test('SIKS-NG’s template gives the child a disability of sight, and the others none', async () => {

@@ -11,6 +11,7 @@ import {
 } from '../../../../core/table/vocabulary/mark-words.ts'
 import type { Susunan } from './susunan.ts'
 import { isWordColumn } from '../values/word-columns.ts'
+import { NO_ASSETS, readAssets } from '../../../../core/table/vocabulary/dwelling-words.ts'
 
 export type Step = (cells: string[]) => void
 
@@ -51,6 +52,7 @@ export function joinStep(kolom: Susunan['kolom'], isOneEach = false): Step | nul
     const places = kolom.flatMap((other, at) => (other === one ? at : []))
     const join = oncePerCell((key) => {
       const said = key.split('\0').map(readOptionalCell).filter(Boolean)
+      if (one === 'aset') return joinAssets(said, places.length)
       return one === 'id_keluarga' && isOneEach ? (said[0] ?? '') : joinCells(one, said)
     })
     return places.length > 1 ? { first: kolom.indexOf(one), places, join } : []
@@ -70,6 +72,15 @@ function joinCells(kolom: string, said: readonly string[]): string {
   if (kolom === 'disabilitas') return joinDisability(said)
   // a part alone is no family's number: it would join the first families of all households
   return said.length > 1 || (said[0]?.length ?? 0) > LONGEST_PART ? said.join('-') : ''
+}
+
+/** The list is whole only when every column has an answer. */
+function joinAssets(said: readonly string[], columns: number): string {
+  if (said.length < columns) return ''
+  return (
+    said.find((cell) => readAssets(cell) === null) ??
+    (said.filter((cell) => cell !== NO_ASSETS).join(', ') || NO_ASSETS)
+  )
 }
 
 /** One yes is enough, unless the aid has ended too. That, and a word that is not understood, stay, so that they are asked. */

@@ -19,7 +19,9 @@ import { readDisabilitas } from './disability-words.ts'
 import {
   DWELLING_WORDS,
   type DwellingColumn,
+  NO_ASSETS,
   POWERS,
+  readAssets,
   readDwellingCell,
 } from '../../../../core/table/vocabulary/dwelling-words.ts'
 import {
@@ -29,6 +31,7 @@ import {
   readSumberUsulan,
   SUMBER_USULAN,
 } from '../../../../core/table/vocabulary/mark-words.ts'
+import { ASSETS } from '../../../../core/penduduk/hunian/rumah.ts'
 
 /** A column whose words stand for codes. */
 interface Coded {
@@ -129,6 +132,16 @@ export const CODED = {
     POWERS.map((power) => `${power} VA`),
   ),
   luas_lantai: dwelling('LUAS_TAK_DIKENAL', 'luas_lantai', []),
+  kepemilikan: dwelling('STATUS_RUMAH_TAK_DIKENAL', 'kepemilikan', DWELLING_WORDS.kepemilikan),
+  bahan_bakar: dwelling('BAHAN_BAKAR_TAK_DIKENAL', 'bahan_bakar', DWELLING_WORDS.bahan_bakar),
+  kloset: dwelling('KLOSET_TAK_DIKENAL', 'kloset', DWELLING_WORDS.kloset),
+  pembuangan: dwelling('PEMBUANGAN_TAK_DIKENAL', 'pembuangan', DWELLING_WORDS.pembuangan),
+  aset: {
+    kode: 'ASET_TAK_DIKENAL',
+    knows: () => (cell) => cell === '' || readAssets(cell) !== null,
+    words: [NO_ASSETS, ...Object.keys(ASSETS).map(spaced)],
+    akibat: EMPTY,
+  },
 } as const satisfies Record<string, Coded>
 
 export type WordColumn = keyof typeof CODED

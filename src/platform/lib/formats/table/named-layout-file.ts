@@ -63,6 +63,8 @@ const LayoutSchema = Type.Object(
     ),
     /** It lists all of a village's residents, so as proposals it is doubted. */
     census: Type.Optional(Type.Boolean()),
+    /** Our columns that are read only when the file has every heading for them. */
+    whole: Type.Optional(Type.Array(Type.String())),
     /** Its head has several rows: the title of a group may stand before a heading. */
     grouped: Type.Optional(Type.Boolean()),
     /** A form's export: this sign stands between the groups of a question and its name. */

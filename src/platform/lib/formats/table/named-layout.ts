@@ -59,7 +59,11 @@ function matchLayout(layout: NamedLayout, door: Door, headings: readonly string[
   if (!recognise.all.every(has) || recognise.marks.filter(has).length < recognise.least) return null
   const others = headings.filter((heading, n) => !own[n] && headingKey(heading) !== '')
   if (others.length > (recognise.others ?? others.length)) return null
-  const read = (column: LayoutColumn) => (has(column.unless) ? { as: '' } : readColumn(layout, column, door))
+  const partial = layout.whole?.filter((as) =>
+    layout.columns.some((one) => one.as === as && !has(one.heading)),
+  )
+  const read = (column: LayoutColumn) =>
+    has(column.unless) || partial?.includes(column.as) ? { as: '' } : readColumn(layout, column, door)
   return { layout, columns: own.map((column) => (column ? read(column) : null)) }
 }
 
@@ -101,7 +105,7 @@ function readColumn(layout: NamedLayout, column: LayoutColumn, door: Door): Foun
 const NUMBER = /^'?0*([1-9]\d*|0)(?:[.,]0+)?$/
 
 /**
- * Reads cells by a code list. A word that the list lacks stays. A number that a list of numbers lacks becomes
+ * Reads cells by a code list. A word that the list lacks stays. A number that a list of numbers lacks is its `*`, or becomes
  * "kode 9", which no reader takes for a code of its own list.
  */
 export function codeReader(codes: CodeList): (cell: string) => string {
@@ -112,7 +116,7 @@ export function codeReader(codes: CodeList): (cell: string) => string {
     if (word !== undefined || raw === '') return word ?? raw
     const key = codeKey(raw.trim())
     if (!hasNumbers || !NUMBER.test(raw.trim())) return words.get(key) ?? raw
-    return words.get(key) ?? words.get(`kode${key}`) ?? `kode ${key}`
+    return words.get(key) ?? words.get(`kode${key}`) ?? words.get('*') ?? `kode ${key}`
   }
 }
 
