@@ -6,6 +6,7 @@ import {
   lookDue,
   lookOwnVisits,
   readFamilyCounts,
+  readVillageEffects,
 } from '../../../records/individu/public.ts'
 import { recordKunjungan } from '../../../benefits/kelayakan/public.ts'
 import { bahasaShown, langOf, say, showIn } from '../../../platform/lib/language.ts'
@@ -16,6 +17,7 @@ import { readChoices } from '../forms/choices.ts'
 import { hasPart } from '../../../core/perkara/act-roles.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import type { Part } from '../parts/part.ts'
+import type { Act } from '../../../platform/audit/act.ts'
 
 /** Whom to visit next in a village, and for a field officer also the visits that were given to them. */
 export function duePart(deps: OfficeDeps): Part {
@@ -37,7 +39,7 @@ export function duePart(deps: OfficeDeps): Part {
               all.map(({ value }) => value),
             )
           : null
-      const villages = counts ? orderBySize(all, counts) : all
+      const villages = counts ? await orderByEffect(act, all, counts) : all
       const kode_desa = asked ?? villages[0]?.value
       const assign = {
         href: `/petugas/kunjungan/assignFamilies?kode_desa=${kode_desa}`,
@@ -59,13 +61,26 @@ export function duePart(deps: OfficeDeps): Part {
   }
 }
 
-/** The villages that have families in the register, the largest first: on a new register most have none yet. */
-function orderBySize(villages: readonly Choice[], { byVillage }: FamilyCounts): Choice[] {
-  const sizeOf = ({ value }: Choice) => byVillage.get(value) ?? 0
-  return villages
-    .filter((one) => sizeOf(one) > 0)
-    .toSorted((a, b) => sizeOf(b) - sizeOf(a))
-    .map((one) => ({ ...one, text: `${one.text}: ${sizeOf(one)} keluarga` }))
+/** The villages that have families in the register, first where a day's visits would change most. On a new register most have none. */
+async function orderByEffect(
+  act: Act,
+  villages: readonly Choice[],
+  { byVillage }: FamilyCounts,
+): Promise<Choice[]> {
+  const sizeOf = ({ value }: Choice): number => byVillage.get(value) ?? 0
+  const inhabited = villages.filter((one) => sizeOf(one) > 0)
+  const effects = await readVillageEffects(act, new Map(inhabited.map((one) => [one.value, sizeOf(one)])))
+  // one without an estimate may need visits, so it stands before those that need none
+  const gainOf = ({ value }: Choice): number => effects.get(value)?.gain ?? Number.MIN_VALUE
+  return inhabited
+    .toSorted((a, b) => gainOf(b) - gainOf(a) || sizeOf(b) - sizeOf(a))
+    .map((one) => {
+      const sebab = effects.get(one.value)?.reason ?? 'unknown'
+      return {
+        ...one,
+        text: `${one.text}: ${showIn('id', () => say('giliran.desa', { sebab, jumlah: String(sizeOf(one)) }))}`,
+      }
+    })
 }
 
 function VillageChoice({
@@ -90,6 +105,7 @@ function VillageChoice({
         </select>
       </div>
       <button class="send">{say('tampilkan')}</button>
+      <span class="dim">{say('giliran.urutan')}</span>
       {dihitung && (
         <span class="dim">
           {say('giliran.dihitung', { pukul: formatPukul(bahasaShown(), dihitung, kode_desa) })}

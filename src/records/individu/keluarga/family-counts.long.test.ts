@@ -71,7 +71,10 @@ test('an outside role gets no count that has a protected person', async () => {
 test('a village can be chosen as soon as it has a family', async () => {
   await addListed('Ponirah', DESA_LAIN)
   const page = await open('budi', '/petugas/giliran')
-  assert.match(page, /: 1001 keluarga<.*Karadenan[^<]*: 1 keluarga<.*Jumlah keluarga dihitung/s)
+  assert.match(
+    page,
+    /: datanya lama, 1001 keluarga<.*Karadenan[^<]*: [a-z ]+, 1 keluarga<.*Jumlah keluarga dihitung/s,
+  )
 })
 
 test('a count of yesterday is not shown', async () => {

@@ -4,9 +4,14 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { dateOf, startOfDate } from '../../../core/periode/wib.ts'
+import type { DayEffect } from '../ranking/rank-families.ts'
+import { estimateVillageEffects } from '../ranking/village-effects.ts'
 
 /** Fewer families are counted at each view, which is quick enough. */
 const STORED_FROM = 1_000
+
+/** Villages whose visits are estimated while a page waits. */
+const MOST_ESTIMATED = 20
 
 type ByVillage = ReadonlyMap<string, number>
 
@@ -28,6 +33,26 @@ export async function readFamilyCounts(act: Act, villages: readonly string[]): P
   // a village may have got its first family since
   const empty = villages.filter((kode) => !byVillage.get(kode))
   return { byVillage: new Map([...byVillage, ...(await countFamilies(act, regencies, empty))]), dihitung }
+}
+
+/** What a day's visits would change in each of these villages: as estimated today, or now where they are small. A large one may have none. */
+export async function readVillageEffects(act: Act, sizes: ByVillage): Promise<Map<string, DayEffect>> {
+  const stored = await findStoredEffects(act, [...new Set([...sizes.keys()].map((kode) => kode.slice(0, 4)))])
+  const missing = [...sizes].filter(([kode]) => !stored.has(kode)).toSorted(([, a], [, b]) => a - b)
+  let left = STORED_FROM
+  const quick = missing.slice(0, MOST_ESTIMATED).flatMap(([kode, size]) => ((left -= size) >= 0 ? kode : []))
+  return new Map([...stored, ...(await estimateVillageEffects(act, quick))])
+}
+
+async function findStoredEffects(
+  { tx, now }: Act,
+  regencies: readonly string[],
+): Promise<Map<string, DayEffect>> {
+  const { rows } = await sql<DayEffect & { kode_desa: string }>`
+    select kode_desa, hasil_sehari as gain, sebab_sehari as reason from jumlah_keluarga
+    where kode_kabkota = any (${regencies}::text[]) and dihitung >= ${startOfDate(dateOf(now))}
+      and not dilindungi and hasil_sehari is not null`.execute(tx)
+  return new Map(rows.map(({ kode_desa, ...effect }) => [kode_desa, effect]))
 }
 
 /** The families with a living, listed member in each village of a regency. */
@@ -52,8 +77,19 @@ export async function storeFamilyCounts(act: Act, kode_kabkota: string): Promise
   }
   const open = await withScope(act, SCOPE.publicList, () => count(false))
   const rows = sumBy(open, ({ keluarga }) => keluarga) < STORED_FROM ? [] : [...open, ...(await count(true))]
+  // the estimate is costly, and is made once a day
+  const stored = await findStoredEffects(act, [kode_kabkota])
+  const fresh = new Set(rows.flatMap(({ kode_desa }) => (stored.has(kode_desa) ? [] : kode_desa)))
+  const effects = new Map([
+    ...stored,
+    ...(await withScope(act, SCOPE.publicList, () => estimateVillageEffects(act, fresh))),
+  ])
   await sql`delete from jumlah_keluarga where kode_kabkota = ${kode_kabkota}`.execute(act.tx)
-  await insertRows(act.tx, 'jumlah_keluarga', rows)
+  const withEffects = rows.map((row) => {
+    const { gain = null, reason = null } = (!row.dilindungi && effects.get(row.kode_desa)) || {}
+    return { ...row, hasil_sehari: gain, sebab_sehari: reason }
+  })
+  await insertRows(act.tx, 'jumlah_keluarga', withEffects)
 }
 
 interface StoredRow {

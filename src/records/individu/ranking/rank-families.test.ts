@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { MEDAN } from '../../../core/wilayah/medan.ts'
-import { daysOf, type FamilyState, rankFamilies, visitsFor } from './rank-families.ts'
+import { daysOf, effectOfDay, type FamilyState, rankFamilies, visitsFor } from './rank-families.ts'
 
 const family = (keluarga_id: string, change: Partial<FamilyState> = {}): FamilyState => ({
   ...{ keluarga_id, people: 4, stale: 0, oldest: '2026-01-01' },
@@ -50,6 +50,25 @@ test('more coverage never takes fewer visits, and all visits reach everybody', (
       assert.ok(visitsFor(village, 100) <= rankFamilies(village).length)
     }),
     { seed: 7, numRuns: 200 },
+  )
+})
+
+test('a day in a small village where aid waits changes more than one in a large village, or a far one', () => {
+  const old = Array.from({ length: 50 }, (_, n) => family(String(n), { stale: 2 }))
+  const waiting = [1, 2, 3].map((n) => family(String(n), { stale: 2, isAwaited: true }))
+  assert.deepEqual(
+    [
+      effectOfDay(waiting, MEDAN.datar),
+      effectOfDay(old, MEDAN.datar),
+      effectOfDay(waiting, MEDAN.terpencil),
+      effectOfDay([], MEDAN.kota),
+    ],
+    [
+      { gain: 15, reason: 'awaited' },
+      { gain: 8, reason: 'stale' },
+      { gain: 5, reason: 'awaited' },
+      { gain: 0, reason: 'none' },
+    ],
   )
 })
 

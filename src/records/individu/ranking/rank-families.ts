@@ -69,6 +69,24 @@ export function visitsFor(families: readonly FamilyState[], percent: number): nu
 const VISIT_MINUTES = 45
 const DAY_MINUTES = 360
 
+/** What a day's visits in a village would change, and the weightiest reason among them. */
+export interface DayEffect {
+  gain: number
+  reason: 'awaited' | 'events' | 'contradictions' | 'stale' | 'none'
+}
+
+/** A long way leaves time for fewer of the first families. */
+export function effectOfDay(families: readonly FamilyState[], way_minutes: number): DayEffect {
+  const visited = rankFamilies(families).slice(0, Math.floor(DAY_MINUTES / (VISIT_MINUTES + way_minutes)))
+  const reasons = [
+    ['awaited', visited.some((one) => one.isAwaited)],
+    ['events', visited.some((one) => one.events > 0)],
+    ['contradictions', visited.some((one) => one.contradictions > 0)],
+    ['stale', visited.length > 0],
+  ] as const
+  return { gain: sumBy(visited, gainOf), reason: reasons.find(([, holds]) => holds)?.[0] ?? 'none' }
+}
+
 /** Working days of one field officer: 45 minutes in a home, and the way to it. */
 export function daysOf(visits: number, way_minutes: number): number {
   return Math.ceil((visits * (VISIT_MINUTES + way_minutes)) / DAY_MINUTES)
