@@ -111,5 +111,6 @@ function readRows({ properties }: TObject, body: Body, name: string): object[] {
   const rows: object[] = []
   for (let n = 0; Object.keys(body).some((key) => key.startsWith(`${name}.${n}.`)); n++)
     rows.push(readForm(properties, body, `${name}.${n}.`))
-  return rows.filter((row) => Object.keys(row).length > 0)
+  // boxes that nobody ticked read as an empty list
+  return rows.filter((row) => Object.values(row).flat().length > 0)
 }
