@@ -138,9 +138,12 @@ const NAMES: Readonly<Record<Kolom, string>> = {
 /** Alone, these names stand in people's rows more often than in a head, or mean something only beside each other or when chosen. */
 const MARKS: readonly Kolom[] = ['laki_laki', 'perempuan', ...BIRTH_PARTS, RECEIVED]
 
+/** As a heading, these may be about land, rubbish or a part of the goods. */
+const VAGUE: readonly Kolom[] = ['kepemilikan', 'pembuangan', 'aset']
+
 const KOLOM_OF: ReadonlyMap<string, Kolom> = new Map(
   KOLOM.flatMap((kolom) =>
-    [MARKS.includes(kolom) ? '' : headingKey(kolom), ...NAMES[kolom].split(' ')]
+    [MARKS.includes(kolom) || VAGUE.includes(kolom) ? '' : headingKey(kolom), ...NAMES[kolom].split(' ')]
       .filter((name) => name !== '')
       .map((name) => [name, kolom]),
   ),

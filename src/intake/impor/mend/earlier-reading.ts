@@ -19,6 +19,9 @@ export function wasYes(mark: string): boolean {
   return /^(ya|y|1|true|v|x|aktif|penerima|menerima|terdaftar)\b/.test(mark)
 }
 
+/** The first reading did not know these. */
+const NEVER_MISREAD: readonly DwellingColumn[] = ['kepemilikan', 'bahan_bakar', 'kloset', 'pembuangan']
+
 /** The first reading took the first of these words that stood anywhere in a cell, even after "tidak". */
 const FIRST_WORDS: Readonly<Partial<Record<DwellingColumn, string>>> = {
   lantai: 'marmer granit|keramik|parket vinil karpet|ubin tegel teraso|kayu papan|semen bata|bambu|tanah',
@@ -31,6 +34,7 @@ const FIRST_WORDS: Readonly<Partial<Record<DwellingColumn, string>>> = {
 /** What the first reading stored for this cell of a dwelling; 0 or NaN for nothing. */
 export function wasDwelling(kolom: DwellingColumn, cell: string): number {
   const answers = FIRST_WORDS[kolom]?.split('|').map((words) => words.split(' '))
+  if (NEVER_MISREAD.includes(kolom)) return 0
   if (!answers) return Number.parseInt(cell, 10)
   const codes = cell.split(/[^a-z]+/).map((word) => answers.findIndex((words) => words.includes(word)) + 1)
   return codes.find((code) => code > 0) ?? 0
