@@ -124,7 +124,9 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       if ('foto_lembar' in declared.fields || 'nomor_foto' in declared.fields)
         return { verdicts, next: async () => nextSheetAddress(body) }
       // a record is not saved before the head has confirmed it
-      const isWaiting = verdicts[0]?.status === 'diusulkan' && 'nomor_dokumen' in declared.fields
+      const isWaiting =
+        verdicts[0]?.status === 'diusulkan' &&
+        ['nomor_dokumen', 'kejadian_id'].some((name) => name in declared.fields)
       if (isWaiting) return { verdicts, next: async () => WAITING_PAGE }
       // the steps of a draft lead back to its names; a second officer's form names no programme
       const isOfDraft = declared.noun === 'anggaran' && 'anggaran_id' in { ...body, ...made }

@@ -100,7 +100,10 @@ export async function listEvacuees(
       // a member who is not covered must not lead to her tent
       const tempat = tersegel || !family.some(isSecret) ? one.tempat_sekarang?.trim() || undefined : undefined
       const place = { id: idOf(one), familyOf: idOf(family[0] ?? one), kejadian_id, tempat, tersegel }
-      const mendesak = one.kebutuhan_mendesak
+      const mendesak =
+        one.umur === 0
+          ? [...new Set([...(one.kebutuhan_mendesak ?? []), 'bayi' as const])]
+          : one.kebutuhan_mendesak
       return { ...usulOf(act, one, place), emergency: { tempat, kerusakan: one.kerusakan, mendesak } }
     }),
   )

@@ -9,6 +9,7 @@ import { periodeOf } from '../../core/periode/wib.ts'
 import { findEmergencies } from './emergency-store.ts'
 import { type Emergency, URGENT_NEEDS } from './emergency.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
+import { findByNikBulk } from '../../core/penduduk/nik-store.ts'
 
 /** Somebody on an event's list, under the record that their others point to. */
 export interface Evacuee {
@@ -38,7 +39,7 @@ interface ListedRow {
 }
 
 /** Ages that were guessed differ. */
-const YEARS_APART = 3
+export const GUESSED_YEARS_APART = 3
 
 /**
  * The living people of an event whom this session sees, each once, in the order of their listing. Writes no audit entry.
@@ -54,8 +55,9 @@ export async function readEventFamilies(
     from kejadian_orang o join perkara p on p.perkara_id = o.perkara_id and p.kode_kabkota = o.kode_kabkota
     where o.kejadian_id = ${kejadian_id} and o.kode_kabkota = ${kode_kabkota} and p.status <> 'ditarik'
     order by p.created_at, 2, o.perkara_id is distinct from o.kepala_id, o.perkara_id`.execute(act.tx)
-  const roots = await findAkarBulk(
+  const roots = await findRoots(
     act,
+    kode_kabkota,
     rows.map((row) => row.individu_id),
   )
   const rootOf = ({ individu_id }: ListedRow): string => roots.get(individu_id) ?? individu_id
@@ -75,6 +77,43 @@ export async function readEventFamilies(
   }
   noteTwins(families)
   return families
+}
+
+/**
+ * The record that each of these stands for. A form with a sealed person's NIK makes an open record of her. Where it has her name
+ * too, it counts as hers before a verifier has compared the two: else a shelter's sheet would name her.
+ */
+async function findRoots(
+  act: Act,
+  kode_kabkota: string,
+  ids: readonly string[],
+): Promise<Map<string, string>> {
+  const merged = await findAkarBulk(act, ids)
+  const listed = await findFaktaBulk(act, [...new Set(ids.map((id) => merged.get(id) ?? id))])
+  const owners = await findByNikBulk(
+    act,
+    [...listed.values()].flatMap(({ nik }) => nik ?? []),
+  )
+  const { rows } = await sql<{ individu_id: string }>`select individu_id from individu
+    where individu_id = any (${[...owners.values()].map((one) => one.individu_id)}::uuid[])
+      and kode_kabkota = ${kode_kabkota} and protection_level <> 'biasa'`.execute(act.tx)
+  const sealed = await findFaktaBulk(
+    act,
+    rows.map((row) => row.individu_id),
+  )
+  const wordsOf = (one?: IndividuVersi): string[] =>
+    one ? normalizeNama(one.nama_lengkap).norm.split(' ') : []
+  return new Map(
+    ids.map((id) => {
+      const root = merged.get(id) ?? id
+      const own = listed.get(root)
+      const owner = sealed.get(owners.get(own?.nik ?? '')?.individu_id ?? '')
+      return [
+        id,
+        owner && wordsOf(own).some((word) => wordsOf(owner).includes(word)) ? owner.individu_id : root,
+      ]
+    }),
+  )
 }
 
 /** Who has been listed since then for a disaster that has not ended, with its name. */
@@ -118,27 +157,34 @@ function isChild({ now }: Act, { fakta }: Evacuee): boolean {
   return fakta.tanggal_lahir !== null && fakta.tanggal_lahir > lastPayeeBirth(periodeOf(now))
 }
 
-/** One family or NIK in two families shows a twin, and so do the names of half its members. A sealed family is nobody's twin but another's. */
+/** One stored family, NIK or payee in two families shows a twin, and so do the names of half of the smaller one. */
 function noteTwins(families: readonly EventFamily[]): void {
   const seen = new Map<string, { family: EventFamily; person: Evacuee }[]>()
   for (const family of families) {
     const { members } = family
     const { isSealed } = members[0]
-    const earlier = (key: string) =>
-      (seen.get(key) ?? []).filter(({ person }) => isSealed || !person.isSealed)
     // who is sealed apart from her family gets aid of her own
     const sure = members.flatMap((one) =>
       listSureKeys(one).flatMap((key) =>
-        earlier(key).filter(({ person }) => !key.startsWith('keluarga') || person.isSealed === isSealed),
+        (seen.get(key) ?? []).filter(
+          ({ person }) => !key.startsWith('keluarga') || person.isSealed === isSealed,
+        ),
       ),
     )
-    const alike = members.flatMap((one) => [
-      ...new Set(
-        earlier(nameKeyOf(one)).flatMap((other) => (mayBeSame(one, other.person) ? other.family : [])),
+    const alike = members.flatMap((one, n) =>
+      (seen.get(nameKeyOf(one)) ?? []).flatMap((other) =>
+        mayBeSame(one, other.person)
+          ? { ...other, arePayees: n === 0 && other.family.members[0] === other.person }
+          : [],
       ),
-    ])
-    const namesake = alike.find((one) => alike.filter((other) => other === one).length * 2 >= members.length)
-    family.twin ??= sure[0]?.family ?? namesake ?? null
+    )
+    const namesakes = alike.filter(({ family: other, arePayees }) => {
+      const shared = alike.filter((one) => one.family === other).length
+      return arePayees || shared * 2 >= Math.min(members.length, other.members.length)
+    })
+    const twins = [...sure, ...namesakes].map((one) => one.family)
+    // a sealed twin comes first, because only the head may decide about it
+    family.twin = twins.find((one) => one.members[0].isSealed) ?? family.twin ?? twins[0] ?? null
     for (const person of members)
       for (const key of [...listSureKeys(person), nameKeyOf(person)])
         seen.set(key, [...(seen.get(key) ?? []), { family, person }])
@@ -157,7 +203,8 @@ function mayBeSame({ fakta: one }: Evacuee, { fakta: other }: Evacuee): boolean 
   if (one.nik && other.nik) return one.nik === other.nik
   if (!one.tanggal_lahir || !other.tanggal_lahir) return true
   return (
-    Math.abs(Number.parseInt(one.tanggal_lahir, 10) - Number.parseInt(other.tanggal_lahir, 10)) <= YEARS_APART
+    Math.abs(Number.parseInt(one.tanggal_lahir, 10) - Number.parseInt(other.tanggal_lahir, 10)) <=
+    GUESSED_YEARS_APART
   )
 }
 

@@ -16,6 +16,7 @@ import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { readKejadian } from './details.ts'
 import { DAMAGE, type Emergency, URGENT_NEEDS } from './emergency.ts'
 import { type Evacuee, type EventFamily, readEmergencies, readEventFamilies } from './event-families.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 
 const TEMPLATE = readFileSync(new URL('needs.typ', import.meta.url), 'utf8')
 const COLUMNS = [
@@ -42,17 +43,19 @@ export const exportEventNeeds = defineExport('kejadian_kebutuhan', {
   path: '/petugas/pendataan/:kejadian_id/kebutuhan.:bentuk',
   roles: ['verifikator', 'kepala_opd'],
   people: { purpose: 'penyaluran' },
-  formats: ['pdf', 'xlsx'],
+  formats: ['pdf', 'xlsx', 'csv'],
   params: { kejadian_id: Uuid },
   async open(act, { kejadian_id }, wilayah) {
     const event = (await readKejadian(act, [kejadian_id])).get(kejadian_id)
     if (!event) throw new Problem('halaman.tidak_ada')
     const { kode_kabkota, nama } = event
     requireTugas(act, kode_kabkota)
-    const families = await readEventFamilies(act, kejadian_id, kode_kabkota)
+    const families = await withScope(act, SCOPE.decrees, () =>
+      readEventFamilies(act, kejadian_id, kode_kabkota),
+    )
     const all = await readEventNeeds(
       act,
-      families.filter(({ members }) => !members[0].isSealed),
+      families.filter(({ members, twin }) => !members[0].isSealed && !twin?.members[0].isSealed),
     )
     const needy = all.filter(
       ({ emergency, akomodasi }) => emergency.mendesak?.length || akomodasi.needs.length,
@@ -119,7 +122,7 @@ function formatRow(
     wilayah.nama(kode_desa),
     mendesak.map((need) => say(`kebutuhan_mendesak.${need}`)).join(', '),
     formatInstructions(act, akomodasi).join(' '),
-    kerusakan ? say(`kerusakan.${kerusakan}`) : 'Tidak ditanyakan',
+    kerusakan ? say(`kerusakan.${kerusakan}`) : 'Belum diketahui',
   ]
   return { cells, people: [...new Set([person, payee])].map(({ individu_id }) => ({ individu_id })) }
 }

@@ -33,15 +33,31 @@ import { scopeOf } from '../../core/wilayah/scope.ts'
 import { villageFinder } from '../../core/wilayah/village-by-name.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { type ListedPerson, listEvacuees } from './add-people.ts'
-import { DAMAGE, type Damage, URGENT_NEEDS } from './emergency.ts'
-import { type Evacuee, type EventFamily, readEmergencies, readEventFamilies } from './event-families.ts'
+import { DAMAGE, type Damage, URGENT_NEEDS, type UrgentNeed } from './emergency.ts'
+import {
+  type Evacuee,
+  type EventFamily,
+  GUESSED_YEARS_APART,
+  readEmergencies,
+  readEventFamilies,
+} from './event-families.ts'
+import type { IndividuFakta } from '../../core/penduduk/individu.ts'
 
 /** A large shelter. Each person becomes a proposal in one transaction. */
 const MOST_ROWS = 2_000
 
+const HEAD = /^(kk|krt|kepala( keluarga)?)$/i
+/** In a remark or a column of needs, unless it is denied. */
+const NEED_WORDS: Readonly<Record<UrgentNeed, RegExp>> = {
+  obat: /(?<!(tidak|tdk|tanpa) (perlu |butuh |minum )?)\bobat/i,
+  hamil: /(?<!(tidak|tdk) )\b(hamil|bumil)/i,
+  bayi: /^bayi\b/i,
+}
+
 const OTHERS = [
   'no_kk',
   'keluarga',
+  'hubungan',
   'jenis_kelamin',
   'umur',
   'tanggal_lahir',
@@ -49,13 +65,14 @@ const OTHERS = [
   'tempat_sekarang',
   'kerusakan',
   ...URGENT_NEEDS,
+  'kebutuhan',
   'keterangan',
 ] as const
 type Column = 'nama' | 'nik' | (typeof OTHERS)[number]
 type SheetRow = ReadRow<Column>
 
 const TABLE: TableKind<Column> = {
-  field: 'tabel',
+  field: 'tabel_pengungsi',
   grants: true,
   refusals: LIST_REFUSALS,
   mistakenFor: ['pembayaran', 'pergi'],
@@ -66,15 +83,17 @@ const TABLE: TableKind<Column> = {
   headings: {
     nama: 'namalengkap namapengungsi namakorban namawarga',
     keluarga: 'nokeluarga kepalakeluarga namakepalakeluarga namakk',
+    hubungan: 'hubungankeluarga shdk statuskeluarga statusdalamkeluarga',
     jenis_kelamin: 'jk lp',
     umur: 'usia',
     tanggal_lahir: 'tgllahir',
-    nama_desa: 'desa desaasal kelurahan desakelurahan',
+    nama_desa: 'desa desaasal kelurahan desakelurahan desakel keldesa asaldesa',
     tempat_sekarang: 'posko pengungsian lokasipengungsian tempatpengungsian tenda',
     kerusakan: 'kerusakanrumah kondisirumah tingkatkerusakan',
     obat: 'perluobat butuhobat',
     hamil: 'ibuhamil bumil',
-    keterangan: 'ket catatan kebutuhan',
+    kebutuhan: 'kelompokrentan rentan kebutuhankhusus kebutuhanmendesak kondisikhusus',
+    keterangan: 'ket catatan',
   },
   dates: ['tanggal_lahir'],
   missing: 'galat.kolom_pengungsi',
@@ -84,7 +103,8 @@ interface Sent extends Answered {
   kejadian_id: string
   kode_desa: string
   tempat_sekarang?: string
-  tabel: string
+  kk_sekali?: boolean
+  tabel_pengungsi: string
 }
 
 /**
@@ -100,7 +120,8 @@ export const uploadPeople = defineOfficeAct('pendataan', 'uploadPeople', {
     kode_desa: KodeDesa,
     tempat_sekarang: Type.Optional(Type.String({ maxLength: 200 })),
     ditemui_langsung: Type.Optional(Type.Boolean()),
-    tabel: TableField,
+    kk_sekali: Type.Optional(Type.Boolean()),
+    tabel_pengungsi: TableField,
   },
   hands: Type.Object({
     dicatat: Type.Integer(),
@@ -108,7 +129,7 @@ export const uploadPeople = defineOfficeAct('pendataan', 'uploadPeople', {
     ...WRONG_ROWS,
     ...FILE_ACCOUNT,
   }),
-  table: { field: 'tabel', open: openPeople },
+  table: { field: 'tabel_pengungsi', open: openPeople },
   async preview(act, input, sheet) {
     const { rows, wrong, account, families, repeated } = await readPeople(act, input)
     if (sheet) {
@@ -124,7 +145,9 @@ export const uploadPeople = defineOfficeAct('pendataan', 'uploadPeople', {
       )
       markWrong(sheet, wrong)
     }
-    return [...wrongSections(wrong), accountSection(account)]
+    const alone = families.filter((own) => own.length === 1).length
+    const told = say('uploadPeople.keluarga', { keluarga: families.length, orang: rows.length, alone })
+    return [{ title: told, rows: [], lead: 'matter' }, ...wrongSections(wrong), accountSection(account)]
   },
   async run(act, input) {
     const { peristiwa_id, kejadian_id, ditemui_langsung: isMet } = input
@@ -137,8 +160,8 @@ export const uploadPeople = defineOfficeAct('pendataan', 'uploadPeople', {
   },
 })
 
-async function openPeople(act: Act, sent: Answered & { tabel: string }): Promise<Reading<Column>> {
-  return openReading(act, await openSentTable(act, 'tabel', sent.tabel), TABLE, sent)
+async function openPeople(act: Act, sent: Answered & { tabel_pengungsi: string }): Promise<Reading<Column>> {
+  return openReading(act, await openSentTable(act, 'tabel_pengungsi', sent.tabel_pengungsi), TABLE, sent)
 }
 
 async function readPeople(
@@ -153,40 +176,62 @@ async function readPeople(
     kinds: { nik: 'code', no_kk: 'code', tanggal_lahir: 'birth' },
     skips: 'onRequest',
     check(row, fault) {
-      if (!/^(?=.*\p{L}).{2,200}$/u.test(row.nama)) fault('nama', 'galat.required')
+      if (!/^(?=.*\p{L}).{2,200}$/u.test(row.nama) || /^(total|jumlah)$/i.test(row.nama))
+        fault('nama', 'galat.required')
       if (!isOwn(desaOf(row)) || !desaOf(row)) fault('nama_desa', 'galat.desa_pengungsi')
     },
   })
   if (table.rows.length > MOST_ROWS)
-    throw wrongField('tabel', { key: 'galat.pengungsi_banyak', tertulis: MOST_ROWS })
-  const people = table.rows.map((row, n) => ({ ...readPerson(act, row, sent), kode_desa: desaOf(row), n }))
-  const keys = listFamilyKeys(table.rows)
-  const families = [...Map.groupBy(people, ({ n, kode_desa }) => `${kode_desa} ${keys[n]}`).values()]
+    throw wrongField('tabel_pengungsi', { key: 'galat.pengungsi_banyak', tertulis: MOST_ROWS })
+  const keys = listFamilyKeys(table.rows, sent.kk_sekali)
+  const villages = table.rows.map(desaOf)
+  // a member's empty cell stands for the one above
+  for (const [n, row] of table.rows.entries())
+    if (!row.nama_desa && keys[n] === keys[n - 1]) villages[n] = villages[n - 1] ?? ''
+  const people = table.rows.map((row, n) => ({ ...readPerson(act, row), kode_desa: villages[n] ?? '', n }))
+  const families = [...Map.groupBy(people, ({ n, kode_desa }) => `${kode_desa} ${keys[n]}`).values()].map(
+    (own) => {
+      const tempat = own.find((one) => one.tempat_sekarang)?.tempat_sekarang ?? sent.tempat_sekarang
+      const kerusakan = own.find((one) => one.kerusakan)?.kerusakan
+      return own.map((one) => ({ kerusakan, ...one, tempat_sekarang: one.tempat_sekarang ?? tempat }))
+    },
+  )
   return { ...table, families, repeated: await findRepeated(act, sent, families) }
 }
 
-/** A list that writes a family's number once leaves it empty for the members below. */
-function listFamilyKeys(rows: readonly SheetRow[]): string[] {
-  const own = rows.map(({ no_kk, keluarga }) =>
-    isSixteenDigits(no_kk) ? no_kk : looseKey(readOptionalCell(keluarga)),
-  )
+/** A list that writes a family's head once leaves it empty for the members below. Of a card's number the sender says so. */
+function listFamilyKeys(rows: readonly SheetRow[], isCardOnce = false): string[] {
+  const heads = new Map<string, number>()
+  const own = rows.map(({ no_kk, keluarga, nama, hubungan }, n) => {
+    if (isSixteenDigits(no_kk)) return no_kk
+    if (keluarga === '' && HEAD.test(hubungan)) return `baris ${n}`
+    const key = looseKey(readOptionalCell(keluarga))
+    // two heads may have one name
+    if (key === looseKey(nama)) heads.set(key, (heads.get(key) ?? 0) + 1)
+    return key && `${key} ${heads.get(key) ?? 1}`
+  })
   const filled = own.filter(Boolean)
-  const isWrittenOnce = new Set(filled).size === filled.length && rows.every(({ no_kk }) => no_kk === '')
+  const isWrittenOnce =
+    isCardOnce || (new Set(filled).size === filled.length && rows.every(({ no_kk }) => no_kk === ''))
   let last = ''
   return own.map((key, n) => {
     last = key || last
-    return key || (isWrittenOnce && last) || `baris ${n}`
+    return key || ((isWrittenOnce || rows[n]?.hubungan) && last) || `baris ${n}`
   })
 }
 
 /** No cell but the name keeps anybody off the list: one that is not understood is kept as a remark. */
-function readPerson({ now }: Act, row: SheetRow, sent: Sent): Omit<ListedPerson, 'n' | 'kode_desa'> {
+function readPerson({ now }: Act, row: SheetRow): Omit<ListedPerson, 'n' | 'kode_desa'> {
   const [, count, unit = ''] = /^(\d{1,3})(?:[.,]\d+)? ?(\p{L}*)$/u.exec(row.umur) ?? []
   const isYears = /^(th|thn|tahun|)$/i.test(unit) && Number(count) <= 110
   const umur =
     count && (isYears ? Number(count) : /^(bl|bln|bulan)$/i.test(unit) ? Math.floor(Number(count) / 12) : '')
   const sex = jenisKelaminReader()(row.jenis_kelamin)
-  const ticks = URGENT_NEEDS.filter((need) => readOptionalCell(row[need]) !== '' && !saysNone(row[need]))
+  const ticks = URGENT_NEEDS.filter(
+    (need) =>
+      (readOptionalCell(row[need]) !== '' && !saysNone(row[need])) ||
+      [row.kebutuhan, row.keterangan].some((cell) => NEED_WORDS[need].test(cell)),
+  )
   const read = {
     nik: isWellFormed(row.nik) ? row.nik : undefined,
     umur: typeof umur === 'number' ? umur : undefined,
@@ -197,22 +242,22 @@ function readPerson({ now }: Act, row: SheetRow, sent: Sent): Omit<ListedPerson,
         : undefined,
     kerusakan: readDamage(row.kerusakan),
   }
-  const needs = read.umur === 0 ? [...new Set([...ticks, 'bayi' as const])] : ticks
   const unread = (['nik', 'umur', 'jenis_kelamin', 'tanggal_lahir', 'kerusakan'] as const)
     .filter((name) => read[name] === undefined && readOptionalCell(row[name]) !== '')
     .map((name) => `${name}: ${row[name]}`)
   return {
     ...Object.fromEntries(Object.entries(read).filter(([, value]) => value !== undefined)),
     nama_lengkap: row.nama,
-    tempat_sekarang: (row.tempat_sekarang || sent.tempat_sekarang)?.slice(0, 200),
-    ...(needs.length > 0 && { kebutuhan_mendesak: needs }),
-    keterangan: [row.keterangan, ...unread].filter(Boolean).join('; ').slice(0, 2_000),
+    tempat_sekarang: row.tempat_sekarang.slice(0, 200) || undefined,
+    ...(ticks.length > 0 && { kebutuhan_mendesak: ticks }),
+    keterangan: [row.kebutuhan, row.keterangan, ...unread].filter(Boolean).join('; ').slice(0, 2_000),
   }
 }
 
 function readDamage(cell: string): Damage | undefined {
   const key = looseKey(cell)
   if (/^(tidakrusak|baik|aman)$/.test(key)) return 'utuh'
+  if (/^(hanyut|roboh|ambruk|hancur|rusaktotal)$/.test(key)) return 'berat'
   return DAMAGE.find((one) => [one, `rusak${one}`, `r${one[0]}`].includes(key))
 }
 
@@ -234,7 +279,9 @@ async function findRepeated(act: Act, sent: Sent, families: readonly ListedPerso
   )
   const isSame = (one: ListedPerson, { fakta, individu_id }: Evacuee): boolean => {
     const { tempat, mendesak = [] } = emergencies.get(individu_id) ?? {}
-    const isPerson = one.nik ? one.nik === fakta.nik : one.kode_desa === fakta.kode_desa
+    const isPerson = one.nik
+      ? one.nik === fakta.nik
+      : one.kode_desa === fakta.kode_desa && mayBeOne(act, one, fakta)
     return (
       isPerson &&
       (one.tempat_sekarang || undefined) === tempat &&
@@ -253,4 +300,12 @@ async function findRepeated(act: Act, sent: Sent, families: readonly ListedPerso
       return home ? own.map(({ n }) => n) : []
     }),
   )
+}
+
+/** Namesakes differ in age or sex. */
+function mayBeOne({ now }: Act, one: ListedPerson, { tanggal_lahir, jenis_kelamin }: IndividuFakta): boolean {
+  const yearOf = (date: string | null | undefined): number => Number.parseInt(date ?? '', 10)
+  const born = one.tanggal_lahir ? yearOf(one.tanggal_lahir) : yearOf(dateOf(now)) - (one.umur ?? Number.NaN)
+  const isOtherSex = one.jenis_kelamin && jenis_kelamin && one.jenis_kelamin !== jenis_kelamin
+  return !(isOtherSex || Math.abs(born - yearOf(tanggal_lahir)) > GUESSED_YEARS_APART)
 }

@@ -297,7 +297,7 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   uploadPeople: async ({ regency, periode }) => ({
     kejadian_id: await beginCase(regency, kejadian, kejadian.steps[0] as Step, `Longsor ${periode}`),
     kode_desa: DESA,
-    tabel: await regency.setara.berkas.put(Buffer.from('nama,umur\nMak Iyah,71\n'), 'expires'),
+    tabel_pengungsi: await regency.setara.berkas.put(Buffer.from('nama,umur\nMak Iyah,71\n'), 'expires'),
   }),
   enterKelompok: async (at) => ({
     kelompok_id: await shelterOf(at),

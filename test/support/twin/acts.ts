@@ -52,6 +52,8 @@ function typedAbout(her: Sought): Samples {
 /** The text of each field that takes a table about people. */
 export const TABLES: Readonly<Record<string, (people: readonly Sought[]) => string>> = {
   tabel: (people) => `no_kk,desil\n${[...new Set(people.map(({ no_kk }) => `${no_kk},2\n`))].join('')}`,
+  tabel_pengungsi: (people) =>
+    `nama,nik\n${people.map(({ nama_lengkap, nik }) => `${nama_lengkap},${nik}\n`).join('')}`,
   berkas_pembayaran: (people) => paymentsOf(people, 'PKH', TODAY),
   // Only the neighbour's row: see the exceptions in twin.long.test.ts.
   jawaban_bpjs: () =>

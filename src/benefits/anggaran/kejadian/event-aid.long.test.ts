@@ -6,7 +6,13 @@ import { createFamily } from '../../../../test/support/aid/jawaban.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { readAnyText } from '../../../../test/support/files/pdf-text.ts'
 import { sendTable } from '../../../../test/support/files/table-form.ts'
-import { clientOf, createOfficeApp, doorsOf, type Signed } from '../../../../test/support/office-client.ts'
+import {
+  clientOf,
+  createOfficeApp,
+  doorsOf,
+  postForm,
+  type Signed,
+} from '../../../../test/support/office-client.ts'
 import { mainOf, textOf } from '../../../../test/support/pages/visitor.ts'
 import { act, createRegency, DESA, runWithout } from '../../../../test/support/regency.ts'
 import { seal } from '../../../../test/support/twin/people.ts'
@@ -72,9 +78,15 @@ async function openFlood(nama: string, terms: object = {}) {
       const own = orang.map((one) => ({ ...one, satu_keluarga: true }))
       await post([who], 'pendataan/addPeople', { kejadian_id, kode_desa: DESA, orang: own, ...more })
     },
-    async upload(lines: string[], tempat_sekarang: string) {
+    async upload(lines: string[], tempat_sekarang: string, more: object = {}) {
       await later()
-      const fields = { kejadian_id, kode_desa: DESA, tempat_sekarang, tabel: Buffer.from(lines.join('\n')) }
+      const fields = {
+        ...more,
+        kejadian_id,
+        kode_desa: DESA,
+        tempat_sekarang,
+        tabel_pengungsi: Buffer.from(lines.join('\n')),
+      }
       const url = `/petugas/pendataan/uploadPeople?kejadian_id=${kejadian_id}`
       return (await sendTable(app, 'asep', url, fields)).confirm()
     },
@@ -189,6 +201,7 @@ test('a telephone that sends late gets into the next batch, and a second distrib
   await flood.grant()
   await handOut(flood.anggaran_id, await flood.listLines())
   await flood.grant({ pembagian_ke: 2, nilai_bantuan: 50_000 })
+  assert.match(await read('hendra', flood.page), /Sudah menerima 0 0 \D+ 2 3 /)
   assert.deepEqual(await told(), ['Ibu Dulu 200000', 'Ibu Dulu 50000', 'Pak Susul 250000', 'Pak Susul 50000'])
   await handOut(
     flood.anggaran_id,
@@ -233,6 +246,75 @@ test('sealed people get it through the head’s list, and the verifier learns no
   const apart = await print('hendra', `${flood.round}/tanda-terima.pdf?daftar=dilindungi`)
   assert.match(apart, /Bu Lari.*Wati Sembunyi|Wati Sembunyi.*Bu Lari/)
   assert.doesNotMatch(apart, /Tenda biru/)
+})
+
+test('a list that has a sealed person again neither prints her nor pays her twice', async () => {
+  const hidden = await createFamily(regency, 'Wati Lama', DESA)
+  await seal(regency, hidden)
+  const flood = await openFlood('Banjir Tujuh')
+  await flood.list([{ nama_lengkap: 'Lastri Lari', umur: 30, tersegel: 'ya' }])
+  const table = ['Nama,NIK,Usia', `Wati Lama,${hidden.nik},40`, 'Lastri Lari,,31', 'Pak Biasa,,50']
+  await flood.upload(table, 'Gedung')
+  await flood.grant()
+  const paid = (await flood.listLines()).map(({ individu_id }) => individu_id)
+  assert.deepEqual([paid.length, paid.includes(hidden.individu_id)], [3, true])
+  assert.doesNotMatch(await print('budi', `${flood.round}/tanda-terima.pdf`), /Wati|Lastri/)
+  assert.doesNotMatch(await read('budi', flood.page), /Lastri/)
+  assert.match(await read('hendra', flood.page), /dua kali 1 1 /)
+})
+
+test('namesakes are both listed, families keep their members, and one man with and without his family waits', async () => {
+  const flood = await openFlood('Banjir Delapan')
+  await flood.upload(['Nama,Usia', 'Siti Aminah,25', 'Karta Wijaya,50'], 'Pasar')
+  await flood.upload(['Nama,Usia', 'Siti Aminah,70'], 'Pasar')
+  const heads = ['Asep,Asep,60', 'Asep,Enok,55', 'Oman,Oman,40', 'Asep,Asep,28', 'Asep,Neneng,26']
+  await flood.upload(['Kepala Keluarga,Nama,Usia', ...heads], 'Pasar')
+  const cards = ['3201010101109901,Ujang,33', ',Euis,31', '3201010101109902,Dadang,44', ',Yayah,41']
+  await flood.upload(['No KK,Nama,Usia', ...cards], 'Pasar', { kk_sekali: 'true' })
+  await flood.list([
+    { nama_lengkap: 'Karta Wijaya', umur: 51 },
+    { nama_lengkap: 'Bu Karta' },
+    { nama_lengkap: 'Dik Karta', umur: 4 },
+  ])
+  await flood.grant()
+  assert.deepEqual(
+    (await flood.listLines()).map(({ nama }) => nama),
+    ['Asep', 'Asep', 'Dadang', 'Karta Wijaya', 'Oman', 'Siti Aminah', 'Siti Aminah', 'Ujang'],
+  )
+})
+
+test('a shelter’s own headings and words are read, and the head’s row speaks for his family', async () => {
+  const flood = await openFlood('Banjir Sembilan')
+  const rows = [
+    'Maman,KK,Karadenan,GOR Satu,Hanyut,,Perlu obat jantung',
+    'Iis,Istri,,,,Ibu hamil,',
+    'Rafi,Anak,,,,,tidak perlu obat',
+    'Omay,KK,,GOR  satu,,,',
+    'Total,,,,,,',
+  ]
+  await flood.upload(['Nama,Hubungan,DESA/KEL,Posko,Kondisi Rumah,Kelompok Rentan,Ket', ...rows], '')
+  assert.match(await read('budi', flood.page), /Terdata 2 4 .*Perlu obat 1 1 Hamil 1 1 .*rusak berat 3 3/)
+  const batch = { kejadian_id: flood.kejadian_id, anggaran_id: flood.anggaran_id, dihitung_per: 'orang' }
+  await post(['budi'], 'anggaran/grantKejadian', {
+    ...batch,
+    nilai_bantuan: 100_000,
+    terdata_sampai: await later(),
+  })
+  const card = await read('hendra', '/petugas/usul_tindakan')
+  assert.match(card, /Banjir Sembilan .*2 keluarga \(4 orang\), seluruhnya Rp400\.000.*terutang satu kali/)
+})
+
+test('the form takes one family, and leaves its other rows empty', async () => {
+  const { kejadian_id, page } = await openFlood('Banjir Sepuluh')
+  const rows = {
+    'orang.0.nama_lengkap': 'Bayi Baru',
+    'orang.0.umur': '0',
+    'orang.1.nama_lengkap': '',
+    'orang.2.umur': '',
+  }
+  const sent = { peristiwa_id: randomUUID(), kejadian_id, kode_desa: DESA, ...rows }
+  await postForm(app, 'asep', '/petugas/pendataan/addPeople', Object.entries(sent))
+  assert.match(await read('budi', page), /Terdata 1 1 .*Bayi 1 1/)
 })
 
 test('who was met needs no visit, and another officer verifies', async () => {

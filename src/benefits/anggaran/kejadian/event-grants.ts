@@ -7,6 +7,7 @@ import type { Nama } from '../../../core/kepesertaan/keputusan.ts'
 import { findEmergencies } from '../../../intake/kejadian/emergency-store.ts'
 import type { EventFamily } from '../../../intake/kejadian/event-families.ts'
 import { readEventFamilies } from '../../../intake/kejadian/event-families.ts'
+import { looseKey } from '../../../core/penduduk/cells/cell.ts'
 
 /** A row of `kejadian_bantuan`. */
 export interface EventGrant {
@@ -54,9 +55,9 @@ export async function findEventGrants(
   return rows
 }
 
-/** Sealed people get their aid through the head's own list. */
-export function isShownFamily({ actor }: Act, { members }: EventFamily): boolean {
-  return actor.peran === 'kepala_opd' || !members[0].isSealed
+/** Sealed people get their aid through the head's own list. A family that may be one of them is his to read too. */
+export function isShownFamily({ actor }: Act, { members, twin }: EventFamily): boolean {
+  return actor.peran === 'kepala_opd' || !(members[0].isSealed || twin?.members[0].isSealed)
 }
 
 /** Every member gets a row, so that the aid still counts when the payee dies, is sealed or is taken off the list. */
@@ -88,10 +89,34 @@ export async function findShelters(
       and b.nama_id = any (${names.map((one) => one.nama_id)}::uuid[]) order by b.perkara_id`
   const { rows } = await withScope(act, SCOPE.decrees, () => query.execute(act.tx))
   const notes = await findEmergencies(act, rows)
+  // one shelter is spelt in several ways
+  const spellings = new Map([...notes.values()].map(({ tempat = '' }) => [looseKey(tempat), tempat]))
   return new Map(
     [...Map.groupBy(rows, ({ nama_id }) => nama_id)].map(([nama_id, own]) => [
       nama_id,
-      own.map(({ perkara_id }) => notes.get(perkara_id)?.tempat).find(Boolean) ?? '',
+      own
+        .map(({ perkara_id }) => spellings.get(looseKey(notes.get(perkara_id)?.tempat ?? '')))
+        .find(Boolean) ?? '',
     ]),
   )
+}
+
+/** Which families a batch is for. */
+export interface AidBatch {
+  anggaran_id: string
+  pembagian_ke?: number
+  beri_juga?: readonly string[]
+  terdata_sampai: string
+}
+
+export function isDueForAid(
+  { grants, twin, members: [payee], listedAt }: AidedFamily,
+  batch: AidBatch,
+): boolean {
+  const { anggaran_id, pembagian_ke = 1, beri_juga = [], terdata_sampai } = batch
+  if (grants.some((one) => one.anggaran_id === anggaran_id && one.pembagian === pembagian_ke)) return false
+  // two officers who have given it aid before have settled the doubt
+  const isSettled =
+    !twin || grants.length > 0 || payee.listings.some((one) => beri_juga.includes(one.perkara_id))
+  return isSettled && listedAt <= new Date(terdata_sampai)
 }

@@ -17,7 +17,7 @@ import { getChangeable, getCommitted } from '../check-ruling.ts'
 import { findResidents } from '../find-people.ts'
 import { confirmUnplanned, getUnplannedRound } from '../grant-bantuan.ts'
 import { lockState, refuse, type State } from '../own-anggaran.ts'
-import { type AidedFamily, insertEventGrants, isShownFamily, readAidedFamilies } from './event-grants.ts'
+import { insertEventGrants, isDueForAid, isShownFamily, readAidedFamilies } from './event-grants.ts'
 import { aboutEventAid, lookEventBatch } from './look-event-aid.ts'
 
 const MOST_DISTRIBUTIONS = 99
@@ -87,7 +87,7 @@ async function describeBatch(
   const tahap = getUnplannedRound(act, state)
   const { dasar } = await getAidableEvent(act, anggaran, batch)
   const due = (await readAidedFamilies(act, batch.kejadian_id, anggaran.kode_kabkota)).filter((one) =>
-    isDue(one, batch),
+    isDueForAid(one, batch),
   )
   if (due.length === 0) throw refuse('kejadian_id', 'galat.kejadian_terbantu')
   const payees = due.map(({ members: [payee] }) => payee.individu_id)
@@ -133,13 +133,4 @@ async function getAidableEvent(act: Act, anggaran: Anggaran, batch: Batch): Prom
   if (anggaran.barang && batch.dihitung_per === 'orang')
     throw refuse('dihitung_per', 'galat.barang_per_keluarga')
   return event
-}
-
-function isDue({ grants, twin, members: [payee], listedAt }: AidedFamily, batch: Batch): boolean {
-  const { anggaran_id, pembagian_ke = 1, beri_juga = [], terdata_sampai } = batch
-  if (grants.some((one) => one.anggaran_id === anggaran_id && one.pembagian === pembagian_ke)) return false
-  // two officers who have given it aid before have settled the doubt
-  const isSettled =
-    !twin || grants.length > 0 || payee.listings.some((one) => beri_juga.includes(one.perkara_id))
-  return isSettled && listedAt <= new Date(terdata_sampai)
 }

@@ -12,12 +12,18 @@ import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { readKejadian } from '../../../intake/kejadian/details.ts'
 import { URGENT_NEEDS } from '../../../intake/kejadian/emergency.ts'
 import { type NeedyEvacuee, readEventNeeds } from '../../../intake/kejadian/export-needs.ts'
-import type { EventFamily } from '../../../intake/kejadian/event-families.ts'
+import type { Evacuee, EventFamily } from '../../../intake/kejadian/event-families.ts'
 import { formatRupiah, openBook, reconcile, schemeOf } from '../../pembayaran/public.ts'
 import { programAddress } from '../../program/public.ts'
 import { getState, listOwn } from '../own-anggaran.ts'
 import { actAddress } from '../say-anggaran.ts'
-import { type AidedFamily, isShownFamily, readAidedFamilies } from './event-grants.ts'
+import {
+  type AidBatch,
+  type AidedFamily,
+  isDueForAid,
+  isShownFamily,
+  readAidedFamilies,
+} from './event-grants.ts'
 import type { GrantedFamily } from './grant-kejadian.ts'
 
 /** How far a family's emergency aid is. `ragu`: it may be listed twice, and waits for the officers' word. */
@@ -41,19 +47,25 @@ export const aboutEventAid: LookAbout = async (act, typed) => {
   const doubted = shown.filter((one) => progressOf(one) === 'ragu')
   await recordOpened(
     act,
-    doubted.flatMap((one) => [one, one.twin ?? one]),
+    doubted.flatMap((one) => [...one.members, ...(one.twin?.members ?? [])]),
   )
   const terdata_sampai =
     (typeof typed['terdata_sampai'] === 'string' && typed['terdata_sampai']) || act.now.toISOString()
   return {
     title: event.nama,
-    sections: [lookProgress(shown, progressOf), await lookNeeds(act, kejadian_id, shown, progressOf)],
+    sections: isRequest(typed)
+      ? [lookRequest(event.nama, shown, typed)]
+      : [lookProgress(shown, progressOf), await lookNeeds(act, kejadian_id, shown, progressOf)],
     beside: [],
     links: [
-      ...programs.map(({ program, nama }) => ({
-        href: programAddress(program),
-        text: say('kejadian_bantuan.serahkan', { nama }),
-      })),
+      ...programs
+        .filter(({ anggaran_id }) =>
+          all.some(({ grants }) => grants.some((one) => one.anggaran_id === anggaran_id)),
+        )
+        .map(({ program, nama }) => ({
+          href: programAddress(program),
+          text: say('kejadian_bantuan.serahkan', { nama }),
+        })),
       { href: actAddress('createMendadak', {}), text: say('createMendadak') },
     ],
     presets: [],
@@ -62,7 +74,7 @@ export const aboutEventAid: LookAbout = async (act, typed) => {
       pembagian_ke: '1',
       ...(programs.length === 1 && { anggaran_id: programs[0]?.anggaran_id ?? '' }),
     },
-    back: { href: '/petugas/pendataan', text: say('noun.pendataan') },
+    back: { href: `/petugas/kasus/${kejadian_id}`, text: event.nama },
     chosen: {
       kejadian_id,
       terdata_sampai,
@@ -78,7 +90,26 @@ export const aboutEventAid: LookAbout = async (act, typed) => {
   }
 }
 
-/** Returns a function that says how far each of these families is. Aid counts as received once its line has a payment. */
+type AidRequest = AidBatch & { nilai_bantuan: number; dihitung_per: string }
+
+/** A form has texts, and a stored request numbers. */
+function isRequest(typed: object): typed is AidRequest {
+  return 'nilai_bantuan' in typed && typeof typed.nilai_bantuan === 'number'
+}
+
+/** What the second officer reads before the names. */
+function lookRequest(nama: string, families: readonly AidedFamily[], request: AidRequest): Section {
+  const due = families.filter((one) => isDueForAid(one, request))
+  const orang = sumBy(due, ({ members }) => members.length)
+  const rupiah = formatRupiah(request.nilai_bantuan * (request.dihitung_per === 'orang' ? orang : due.length))
+  const rows = [
+    [say('kejadian_id'), nama],
+    [say('kejadian_bantuan.judul'), say('kejadian_bantuan.diminta', { keluarga: due.length, orang, rupiah })],
+  ]
+  return { title: nama, rows }
+}
+
+/** Returns a function that says how far each of these families is. Aid counts as received once nothing of it is outstanding. */
 async function findProgress(
   act: Act,
   families: readonly AidedFamily[],
@@ -96,13 +127,15 @@ async function findProgress(
     for (const [tahap, own] of Map.groupBy(names, ({ mulai_tahap }) => mulai_tahap)) {
       const book = await openBook(act, schemeOf(anggaran), listRounds(anggaran)[tahap - 1] ?? [])
       const lines = await reconcile(act, book, [...new Set(own.map((one) => one.individu_id))])
-      const holders = new Set(lines.flatMap((line) => (line.paid > 0 ? line.holder_id : [])))
+      const holders = new Set(
+        lines.flatMap((line) => (line.paid > 0 && line.outstanding === 0 ? line.holder_id : [])),
+      )
       for (const { nama_id, individu_id } of own) if (holders.has(individu_id)) paid.add(nama_id)
     }
   }
   return ({ grants: own, twin }) => {
     if (own.length === 0) return twin ? 'ragu' : 'menunggu'
-    return own.some(({ nama_id }) => paid.has(nama_id)) ? 'diterima' : 'ditetapkan'
+    return own.every(({ nama_id }) => paid.has(nama_id)) ? 'diterima' : 'ditetapkan'
   }
 }
 
@@ -164,11 +197,13 @@ async function lookNeeds(
 export async function lookEventBatch(act: Act, granted: readonly GrantedFamily[]): Promise<Section[]> {
   await recordOpened(
     act,
-    granted.map(({ family }) => family),
+    granted.map(({ family }) => family.members[0]),
   )
   const wilayah = loadWilayah()
   const rupiah = formatRupiah(sumBy(granted, ({ nilai }) => nilai))
-  const rows = granted.map(({ family, nilai }): Cell[] => {
+  const nameOf = ({ family }: GrantedFamily): string => shownName(family.members[0].fakta)
+  const sorted = granted.toSorted((a, b) => nameOf(a).localeCompare(nameOf(b), 'id'))
+  const rows = sorted.map(({ family, nilai }): Cell[] => {
     const [{ fakta, isSealed }] = family.members
     const tag = isSealed ? say('kejadian_bantuan.dilindungi') : family.twin && say('kejadian_bantuan.ragu')
     return [
@@ -191,10 +226,10 @@ function formatNames({ members }: EventFamily): string {
   return members.map(({ fakta }) => shownName(fakta)).join(', ')
 }
 
-async function recordOpened(act: Act, families: readonly EventFamily[]): Promise<void> {
+async function recordOpened(act: Act, people: readonly Evacuee[]): Promise<void> {
   await recordAuditBulk(
     act,
-    [...new Set(families.map(({ members }) => members[0]))].map(({ individu_id, fakta }) => ({
+    [...new Set(people)].map(({ individu_id, fakta }) => ({
       jenis: 'individu.open',
       kode_kabkota: fakta.kode_desa.slice(0, 4),
       subject_id: individu_id,

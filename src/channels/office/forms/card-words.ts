@@ -1,6 +1,7 @@
 import { say } from '../../../platform/lib/language.ts'
 import { sayValue } from '../frame/words.ts'
 import type { FormState } from '../../../core/perkara/office/form-state.ts'
+import { formatMinute } from '../../../core/periode/clock.ts'
 
 /** Ids and hashes are hidden, because they mean nothing to people; programs get them from the API. */
 export const NOT_SAID = /^[0-9a-f]{8}-?[0-9a-f-]{24,}$/
@@ -30,6 +31,7 @@ function tellValue(name: string, value: unknown, choices: FormState['choices']):
       .join(', ')
   const sent = String(value)
   if (RUPIAH.test(name) && /^\d+$/.test(sent)) return say('buku.rupiah', { jumlah: Number(sent) })
+  if (name === 'terdata_sampai' && !Number.isNaN(Date.parse(sent))) return formatMinute(new Date(sent))
   const text = choices[name]?.find((choice) => choice.value === sent)?.text ?? sayValue(name, sent)
   return NOT_SAID.test(text) ? '' : text
 }

@@ -31,6 +31,7 @@ import { LIST_CHANGES } from './list-changes.ts'
 import { readWarnings } from './list-warnings.ts'
 import { PERSON_CHANGES } from './person-changes.ts'
 import { RULE_CHANGES } from './rule-changes.ts'
+import { eventAidAddress } from '../../../intake/kejadian/look-kejadian.ts'
 
 /** The cards of these acts: the requests that wait for a second officer, and one's own that were ended. `isMeant` gets each one's input. */
 export async function readUsul(
@@ -210,6 +211,7 @@ export async function readNamedPerson(act: Act, isi: object): Promise<Cell[][]> 
 }
 
 function pageOfRequest({ declared: { noun }, isi }: OpenRequest): string | undefined {
+  if ('kejadian_id' in isi) return eventAidAddress(String(isi.kejadian_id))
   // their pages count what a decision would change
   if (noun === 'daerah' || noun === 'penetapan') return `/petugas/${noun}`
   if (noun === 'pembayaran' && 'program' in isi && 'periode' in isi)

@@ -58,7 +58,7 @@ export async function helpEvacuees({ team, hari, periode, kode_kabkota }: Saga):
   const round = `/petugas/program/D${kode_kabkota}_${tahun_anggaran}_2/tahap/${periode}`
   await team.verifikator.download(`${round}/tanda-terima.pdf`)
   const page = String(await team.verifikator.download(`${round}/tunai`))
-  const payees = new Set(page.match(/(?<=name="serah" value=")[\w-]{36}/g))
+  const payees = new Set(page.match(/(?<=name="serah" value="[\d_-]+\.)[\w-]{36}/g))
   await team.verifikator.act('anggaran', 'recordTunai', `banjir ${hari}`, {
     ...{ anggaran_id, periode, tanggal_serah: hari },
     penerima_tunai: [...payees].map((tercantum_id) => ({ tercantum_id, hasil_tunai: 'diserahkan' })),
