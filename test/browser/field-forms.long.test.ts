@@ -176,7 +176,7 @@ test('a family of five is interviewed for DTSEN without a signal, and its sheet 
   const sheet = textOf(mainOf(body), ' ')
   assert.match(
     sheet,
-    /meteran PLN Tidak tahu .* Kedudukan dalam pekerjaan 6 Pekerja bebas pertanian .* Sepeda 2 /,
+    /meteran PLN Tidak tahu .* Kedudukan dalam pekerjaan 6\. Pekerja bebas pertanian .* Sepeda 2 /,
   )
   assert.doesNotMatch(
     sheet,

@@ -85,18 +85,18 @@ test('one interview fills the sheet, with each code beside its words', async () 
   await home.visit(HOUSE, { ...FARMER, sakit_menahun: true })
   const sheet = await home.read()
   for (const line of [
-    'Desa/kelurahan 3201011001 Pondok Rajeg',
+    'Desa/kelurahan 3201011001. Pondok Rajeg',
     'Lintang dan bujur -6.482, 106.831',
-    'Status rumah 3 Bebas sewa',
-    'Daya terpasang 2 900 VA Nomor pelanggan atau meteran PLN 52100000001',
-    'Status kawin 2 Kawin Hubungan dengan kepala keluarga 1 Kepala keluarga Sekolah 3 Tidak sekolah lagi',
-    'Bekerja 1 Ya Bidang pekerjaan 1 Padi dan palawija Kedudukan dalam pekerjaan 1 Berusaha sendiri',
-    'Jumlah usaha 1 Bidang usaha utama 12 Dagang, bengkel Disabilitas Tidak ada Sakit menahun Ya',
-    'Status kawin Tidak berlaku Hubungan dengan kepala keluarga 3 Anak',
+    'Status rumah 3. Bebas sewa',
+    'Daya terpasang 2. 900 VA Nomor pelanggan atau meteran PLN 52100000001',
+    'Status kawin 2. Kawin Hubungan dengan kepala keluarga 1. Kepala keluarga Sekolah 3. Tidak sekolah lagi',
+    'Bekerja 1. Ya Bidang pekerjaan 1. Padi dan palawija Kedudukan dalam pekerjaan 1. Berusaha sendiri',
+    'Jumlah usaha 1 Bidang usaha utama 12. Dagang, bengkel Disabilitas Tidak ada Sakit menahun Ya',
+    'Status kawin Tidak berlaku Hubungan dengan kepala keluarga 3. Anak',
     'Bekerja Tidak berlaku',
     'Disabilitas Tidak ada Sakit menahun Tidak',
     '30 inci atau lebih Tidak tahu Perhiasan emas (gram) Tidak mau menjawab Komputer 0 Sepeda motor 2',
-    'Sawah atau kebun (hektare) 0,25 Lahan lain 2 Tidak',
+    'Sawah atau kebun (hektare) 0,25 Lahan lain 2. Tidak',
     'Kambing/domba 3',
   ])
     assert.ok(sheet.includes(line), `${line} in ${sheet}`)

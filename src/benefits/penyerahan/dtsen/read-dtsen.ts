@@ -92,8 +92,7 @@ export function lookDtsenSheet({ actor }: Act, records: readonly DtsenRecord[]):
   const isForVillage = NEIGHBOURS.includes(actor.peran)
   const section = (title: string, lines: readonly DtsenLine[]): Section => ({
     title,
-    columns: ['Isian', 'Kode', 'Jawaban'],
-    rows: lines.map(({ teks, kode, jawaban }) => [teks, kode, jawaban]),
+    rows: lines.map((one) => [one.teks, formatCoded(one)]),
   })
   return [
     section('Tempat', listPlaceLines(home, isForVillage)),
@@ -103,16 +102,17 @@ export function lookDtsenSheet({ actor }: Act, records: readonly DtsenRecord[]):
   ]
 }
 
-/** The same with one row for each person. A cell has the code before its words. */
-export function formatDtsenTable(records: readonly DtsenRecord[]): string[][] {
+/** The same with one row for each person. */
+export function formatDtsenTable(records: readonly DtsenRecord[], isForVillage = false): string[][] {
   const rows = records.map(({ home, person }) => [
-    ...listPlaceLines(home),
+    ...listPlaceLines(home, isForVillage),
     ...listHouseLines(home),
-    ...listPersonLines(person).filter(({ teks }) => !['Nomor KK', 'Alamat'].includes(teks)),
+    ...listPersonLines(person, isForVillage).filter(({ teks }) => !['Nomor KK', 'Alamat'].includes(teks)),
     ...listGoodsLines(home),
   ])
-  return [
-    (rows[0] ?? []).map(({ teks }) => teks),
-    ...rows.map((row) => row.map(({ kode, jawaban }) => (kode ? `${kode}. ${jawaban}` : jawaban))),
-  ]
+  return [(rows[0] ?? []).map(({ teks }) => teks), ...rows.map((row) => row.map(formatCoded))]
+}
+
+function formatCoded({ kode, jawaban }: DtsenLine): string {
+  return kode ? `${kode}. ${jawaban}` : jawaban
 }

@@ -24,7 +24,7 @@ export function addDtsenPage(scope: FastifyInstance, deps: OfficeDeps): void {
     query: Type.Object({ keperluan: Type.Optional(Type.Enum([...KEPERLUAN_ORANG])) }),
     isIndonesian: true,
     async show(act, { params, query: { keperluan } }) {
-      const { keluarga_id, members, person } = await getFamily(act, params.keluarga_id)
+      const { keluarga_id, members, person, hasHidden } = await getFamily(act, params.keluarga_id)
       const shown = members.filter(({ isSealed }) => !isSealed)
       if (person.isSealed || !shown[0]) throw new Problem('individu.tidak_ada')
       if (!keperluan) return askPurpose()
@@ -42,6 +42,10 @@ export function addDtsenPage(scope: FastifyInstance, deps: OfficeDeps): void {
         hasPlace: true,
         family: 1,
       }))
+      const all = await readDtsenRecords(act, people, todayOf(act))
+      // as on the map, no position leads to a house with a protected person
+      const isHidden = hasHidden || shown.length < members.length
+      const records = all.map((one) => (isHidden ? { ...one, home: { ...one.home, titik: null } } : one))
       const title = say('dtsen.judul', { nama: shown[0].fakta.nama_lengkap })
       const body = (
         <>
@@ -51,7 +55,7 @@ export function addDtsenPage(scope: FastifyInstance, deps: OfficeDeps): void {
           >{`‹ ${say('kolom.keluarga')}`}</a>
           <h1>{title}</h1>
           <p class="dim">{say('dtsen.petunjuk')}</p>
-          <Sections sections={lookDtsenSheet(act, await readDtsenRecords(act, people, todayOf(act)))} />
+          <Sections sections={lookDtsenSheet(act, records)} />
         </>
       )
       return { title, body }

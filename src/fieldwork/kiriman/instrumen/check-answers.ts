@@ -201,8 +201,8 @@ function findFault(
         )
       if (nama === 'meteran')
         return unless(
-          typeof nilai === 'string' && METER.test(nilai),
-          'Tulis 11 atau 12 angkanya, tanpa spasi.',
+          typeof nilai === 'string' && METER.test(nilai.replaceAll(' ', '')),
+          'Tulis 11 atau 12 angkanya.',
         )
       if (nama.startsWith('nik') || nama === 'no_kk')
         return unless(typeof nilai === 'string' && NIK.test(nilai), 'Tulis 16 angkanya, atau kosongkan.')

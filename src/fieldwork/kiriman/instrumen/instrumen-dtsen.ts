@@ -71,7 +71,7 @@ export const DTSEN_HOME: Blok = {
     ...COUNTED_GOODS.map(
       (nama): Soal => ({
         nama: `unit_${nama}`,
-        teks: `${nama === 'televisi' ? FLAT_TELEVISION : ASSETS[nama]}: berapa`,
+        teks: `${nama === 'televisi' ? FLAT_TELEVISION : ASSETS[nama]}: berapa, bila dicentang di Aset`,
         jenis: 'angka',
         batas: [nama === 'televisi' ? 0 : 1, 99],
         mayBeUnknown: true,
@@ -81,7 +81,7 @@ export const DTSEN_HOME: Blok = {
     {
       nama: 'gram_emas',
       teks: 'Perhiasan emas (gram)',
-      petunjuk: 'Isi 0 bila tidak punya.',
+      petunjuk: 'Bulatkan. Isi 0 bila tidak punya.',
       jenis: 'angka',
       batas: [0, 9999],
       mayBeUnknown: true,
