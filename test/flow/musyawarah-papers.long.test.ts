@@ -15,6 +15,7 @@ import { fillForm, flatten } from '../support/acts/forms.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { sidikOf } from '../../src/platform/keys/file-store.ts'
 import { act, actor, createRegency, DESA } from '../support/regency.ts'
+import { readSheets } from '../support/files/sheets.ts'
 
 // Bu Rina holds the meeting of Pondok Rajeg, from its papers to the signed berita acara, using only pages.
 const testDb = await createTestDatabase()
@@ -139,6 +140,13 @@ test('from the attendance list to the signed paper: agreed together, refused one
 
   const paper = `${MUSYAWARAH}/${musyawarah_id}`
   assert.deepEqual((await download(`${paper}/berita-acara.pdf`)).named, idsOf(sariyem, karto, yohana))
+  const book = await readSheets((await ask('rina', 'GET', `${paper}/disepakati.xlsx`)).rawPayload)
+  for (const sheet of ['Disepakati', 'Isian DTSEN'])
+    assert.deepEqual(
+      book[sheet]?.map((row) => row['Nama']),
+      ['Bu Sariyem', 'Pak Karto'],
+    )
+  assert.equal(book['Isian DTSEN']?.[0]?.['Disabilitas'], 'Tidak ditampilkan kepada desa')
   assert.equal((await ask('rina', 'GET', `${paper}/pindaian`)).statusCode, 404)
   const signed = scan('berita acara bertanda tangan')
   const upload = `${MUSYAWARAH}/recordBeritaAcara?musyawarah_id=${musyawarah_id}`

@@ -172,6 +172,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/pendataan/:kejadian_id.pdf': { open: [] },
   'GET /petugas/pendataan/:kejadian_id/kebutuhan.:bentuk': { open: [] },
   'POST /petugas/pendataan/:kejadian_id/kebutuhan.:bentuk': { open: ALL },
+  'GET /petugas/musyawarah/:musyawarah_id/disepakati.xlsx': { open: [] },
+  'POST /petugas/musyawarah/:musyawarah_id/disepakati.xlsx': { open: ALL },
   'GET /petugas/program': { open: ALL },
   'GET /petugas/program/:program': { open: ALL },
   'GET /petugas/program/:program/aturan': { open: ALL },

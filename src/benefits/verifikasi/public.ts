@@ -76,3 +76,4 @@ export { requireSearched, whyRefusalWaits, whyUnheard } from './pertemuan/unmet-
 export { lookApproach } from './kunjungan/record-arahan.ts'
 export { type DtsenFindings, type DtsenSubject, readDtsenAnswers } from './kunjungan/dtsen-answers.ts'
 export type { DtsenAnswers } from './kunjungan/temuan-store.ts'
+export { findAgreedCases } from './musyawarah/musyawarah-names.ts'

@@ -60,7 +60,7 @@ export async function lookMusyawarah(act: Act): Promise<Look> {
     return [nomor, tanggal, desa, quorum, tellLeave(act, row), ...(hasPapers ? linksOf(act, row) : [])]
   })
   const columns = ['Nomor', 'Tanggal', 'Desa', 'Kuorum inklusi', 'Izin camat']
-  const papers = act.actor.peran === 'operator_desa' ? ['Hasil', 'Berita acara', 'Ditandatangani'] : PAPERS
+  const papers = act.actor.peran === 'operator_desa' ? ['Hasil', ...PAPERS, 'Untuk SIKS-NG'] : PAPERS
   const held = { title: 'Musyawarah', columns: [...columns, ...(hasPapers ? papers : [])], rows }
   return { sections: [...(await lookAgenda(act)), held] }
 }
@@ -92,6 +92,9 @@ function linksOf({ actor }: Act, { musyawarah_id, kuorum_inklusi, keterangan, is
     ...(isOperator ? [kuorum_inklusi || keterangan !== null ? result : 'menunggu camat'] : []),
     { text: 'Cetak', href: `${PAGE}/${musyawarah_id}/berita-acara.pdf` },
     isSigned ? signed : isOperator ? upload : 'belum',
+    ...(isOperator
+      ? [{ text: 'Keluarga yang disepakati (Excel)', href: `${PAGE}/${musyawarah_id}/disepakati.xlsx` }]
+      : []),
   ]
 }
 

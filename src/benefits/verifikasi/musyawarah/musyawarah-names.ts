@@ -38,24 +38,48 @@ export function findDecided(
   { musyawarah_id, kode_desa }: MusyawarahRow,
   ke: 'daftar_akhir' | 'tidak_disepakati',
 ): Promise<Named> {
-  const decided = sql`exists (select from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
-    and e.tindakan = 'decideMusyawarah' and e.acuan = ${musyawarah_id} and e.ke = ${ke} and ${standsSql()})`
-  return findNames(act, kode_desa, sql`${decided} order by i.nama_lengkap, p.perkara_id`)
+  return findNames(act, kode_desa, decidedSql(musyawarah_id, ke))
 }
 
-/**
- * Names of people of a village, for a paper that neighbours read. This is logged for each person. People on the
- * special path and sealed people are never included.
- */
-async function findNames(act: Act, kode_desa: string, where: RawBuilder<unknown>): Promise<Named> {
-  const kode_kabkota = kode_desa.slice(0, 4)
+/** The proposals that this meeting agreed to, of living people, unless they were withdrawn. Writes no audit entry. */
+export function findAgreedCases(
+  act: Act,
+  { musyawarah_id, kode_desa }: MusyawarahRow,
+): Promise<PublicCase[]> {
+  const stands = sql`p.status <> 'ditarik' and i.status_hidup = 'hidup'`
+  return findPublicCases(act, kode_desa, sql`${stands} and ${decidedSql(musyawarah_id, 'daftar_akhir')}`)
+}
+
+function decidedSql(musyawarah_id: string, ke: string): RawBuilder<unknown> {
+  return sql`exists (select from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
+      and e.tindakan = 'decideMusyawarah' and e.acuan = ${musyawarah_id} and e.ke = ${ke} and ${standsSql()})
+    order by i.nama_lengkap, p.perkara_id`
+}
+
+interface PublicCase {
+  perkara_id: string
+  keluarga_id: string | null
+}
+
+/** Those that neighbours may read: never of somebody on the special path, or sealed. */
+async function findPublicCases(
+  act: Act,
+  kode_desa: string,
+  where: RawBuilder<unknown>,
+): Promise<PublicCase[]> {
   const codes = await findVillageCodes(act, kode_desa)
-  const { rows } = await sql<{ perkara_id: string }>`
-    select p.perkara_id
+  const { rows } = await sql<PublicCase>`
+    select p.perkara_id, p.keluarga_id
     from perkara p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
     where p.kode_desa = any (${codes}::text[]) and ${kode_desa} in (p.kode_desa, i.kode_desa)
-      and p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan' and p.jalur = 'desa'
+      and p.kode_kabkota = ${kode_desa.slice(0, 4)} and p.jenis = 'usulan' and p.jalur = 'desa'
       and i.protection_level = 'biasa' and ${where}`.execute(act.tx)
+  return rows
+}
+
+/** Names of people of a village, for a paper that neighbours read. This is logged for each person. */
+async function findNames(act: Act, kode_desa: string, where: RawBuilder<unknown>): Promise<Named> {
+  const rows = await findPublicCases(act, kode_desa, where)
   const members = await readMembers(
     act,
     rows.map(({ perkara_id }) => perkara_id),
