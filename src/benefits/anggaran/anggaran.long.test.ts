@@ -29,6 +29,7 @@ import { sealIndividu } from '../../records/individu/protection/seal-individu.ts
 import { runRecount } from '../pembayaran/reconcile/recount.ts'
 import { readTotals } from '../pembayaran/reconcile/totals.ts'
 import { ANGGARAN_WORK } from './lost-work.ts'
+import { recordDesilBulk } from '../../core/penduduk/hunian/hunian-store.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -159,6 +160,29 @@ test('a village makes its BLT, and picks its own living people with warnings', a
   assert.match(await read('rina', `program/${BLT}/penerima`), /melebihi pagu sebesar Rp3\.400\.000/)
   await refuse(/kurang Rp3\.400\.000/, ['rina'], 'freezeKeputusan', BLT)
   await take(['rina'], 'dropPenerima', BLT, { tercantum_id: yadi.individu_id })
+})
+
+test('a BLT up to decile 4 says who is above it, and asks nobody to be listed', async () => {
+  const [poor, above] = [
+    await createFamily(regency, 'Desil Dua', DESA),
+    await createFamily(regency, 'Desil Lima', DESA),
+  ]
+  for (const [{ keluarga_id }, desil] of [
+    [poor, 2],
+    [above, 5],
+  ] as const)
+    await act(regency, 'sistem', (own) =>
+      recordDesilBulk(own, [
+        { keluarga_id, desil, sumber: 'dtsen', versi: 'uji', tanggal: '2026-11-01', kode_kabkota: '3201' },
+      ]),
+    )
+  const program = `D${DESA}_2027_1`
+  await take(['rina'], 'createAnggaran', program, { ...termsOf(2027), aturan_saran: 'BLT_DESIL_4' })
+  await take(['rina'], 'addPenerima', program, { calon_dipilih: [poor.individu_id, above.individu_id] })
+  const page = await read('rina', `program/${program}/penerima`)
+  assert.match(page, /Desil Lima.*Desil 5; program ini sampai desil 4/s)
+  assert.doesNotMatch(page, /Belum terdaftar|Desil 2;/)
+  await take(['rina'], 'discardAnggaran', program)
 })
 
 test('only the frozen draft can be recorded, and no round opens before a second officer has confirmed it', async () => {

@@ -10,9 +10,9 @@ import { KodeDesa, KodeProgram, Uuid } from '../../core/perkara/fields.ts'
 import { ownKabkota } from '../../core/perkara/approval/usul-store.ts'
 import { PROGRAMS } from '../../core/aturan/load-programs.ts'
 import { deleteDraft } from './draft-store.ts'
-import { findRules } from './find-doubts.ts'
 import { aboutAnggaran } from './look-anggaran.ts'
 import { findServed, lockDraft, OWNERS, recordChange, refuse } from './own-anggaran.ts'
+import { findSuggestingRules } from './suggesting-rules.ts'
 
 const MONTHS = 12
 const MOST_CODES = 999
@@ -141,7 +141,7 @@ function readTerms(
     throw refuse('jumlah_tahap', 'galat.lewat_tahun')
   if (nilai * jumlah_tahap > pagu) throw refuse('pagu_program', 'galat.pagu_kecil')
   if (barang !== null && lewat === 'bank') throw refuse('disalurkan', 'galat.barang_bank')
-  if (aturan !== null && findRules(aturan)?.isPersonal !== (unit === 'individu'))
+  if (aturan !== null && findSuggestingRules(aturan)?.isPersonal !== (unit === 'individu'))
     throw refuse('aturan_saran', 'galat.aturan_lain')
   const mulai = `${tahun}-${String(bulan_pertama).padStart(2, '0')}`
   const words = { nama: input.nama_program.trim(), sumber_dana: input.sumber_dana.trim() }

@@ -10,6 +10,7 @@ import { programAddress } from '../program/public.ts'
 import { OWNERS, getState, isOwner } from './own-anggaran.ts'
 import { listColumnRounds, readRounds } from './read-rounds.ts'
 import { namesAddress } from './say-anggaran.ts'
+import { findNoKkBulk } from '../../core/penduduk/keluarga/keluarga-store.ts'
 
 const COLUMNS = [
   ['nama_lengkap', 28],
@@ -41,6 +42,7 @@ export const exportNames = defineExport('anggaran_penerima', {
       if (payee) people.set(individu_id, { ...payee, rekening, kode_desa })
     }
     const rounds = await showIn('id', () => readRounds(act, state, new Set(people.keys())))
+    const cards = await findNoKkBulk(act, [...people.keys()])
     const { compare } = new Intl.Collator('id')
     const rows = [...people]
       .toSorted(([, a], [, b]) => compare(a.fakta.nama_lengkap, b.fakta.nama_lengkap))
@@ -55,6 +57,7 @@ export const exportNames = defineExport('anggaran_penerima', {
           rekening?.nomor ?? null,
           ...own.map(({ text }) => text),
           sumBy(own, ({ paid }) => paid),
+          cards.get(individu_id) ?? null,
         ]
         return { cells, people: [{ individu_id }] }
       })
@@ -63,6 +66,8 @@ export const exportNames = defineExport('anggaran_penerima', {
         anggaran.mendadak ? periode : `tahap_${tahap}`,
       ),
       'diterima',
+      // last, because programs read the others by their place
+      'no_kk',
     ]
     const columns = [...COLUMNS, ...heads.map((head) => [head, ROUND_WIDTH] as const)]
     return {

@@ -7,9 +7,10 @@ import { findIndividuByNik } from '../../core/penduduk/nik-store.ts'
 import type { Program } from '../../core/aturan/program.ts'
 import { findTaken, LAST_ROUND } from './add-penerima.ts'
 import { checkPeople, compareDraft } from './checks/check-people.ts'
-import { askRules, findRules, type Judged } from './find-doubts.ts'
+import { askRules, type Judged } from './find-doubts.ts'
 import { findNameable, findResidents, IS_OFFERED, type Resident } from './find-people.ts'
 import type { State } from './own-anggaran.ts'
+import { findSuggestingRules } from './suggesting-rules.ts'
 
 export const MOST_CANDIDATES = 30
 
@@ -49,7 +50,7 @@ export async function findCandidates(
   )
   const free = [...byHolder].flatMap(([holder, people]) => (taken.has(holder) ? [] : people.slice(0, 1)))
   const judged = await askRules(act, anggaran, free)
-  const rules = findRules(anggaran.aturan)
+  const rules = findSuggestingRules(anggaran.aturan)
   const ranked = free
     .map((person) => {
       const own = judged.get(holderOfNama(anggaran, person))

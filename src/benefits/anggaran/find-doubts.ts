@@ -7,17 +7,10 @@ import { holderOfNama } from '../../core/kepesertaan/keputusan.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { type AnswerRow, answersSql, factsSql, findMembers } from '../program/public.ts'
 import type { Row } from '../../core/aturan/rules/judge.ts'
-import { PROGRAMS } from '../../core/aturan/load-programs.ts'
-import type { Program } from '../../core/aturan/program.ts'
 import { checkPeople, type Compared } from './checks/check-people.ts'
 import { findResidents, findUnjudged, type Resident } from './find-people.ts'
 import type { State } from './own-anggaran.ts'
-
-/** The rules of a programme file, for any region. */
-export function findRules(aturan: string | null): Program | null {
-  const found = PROGRAMS.findLast(({ program }) => program === aturan)
-  return found ? { ...found, file: { ...found.file, wilayah: [] } } : null
-}
+import { findHighestDesil, findSuggestingRules } from './suggesting-rules.ts'
 
 export interface Judged extends Pick<AnswerRow, 'id' | 'jawaban' | 'alasan'> {
   keluarga: Row
@@ -29,7 +22,7 @@ export async function askRules(
   { aturan, kode_kabkota }: Anggaran,
   people: readonly Resident[],
 ): Promise<Map<string, Judged>> {
-  const rules = findRules(aturan)
+  const rules = findSuggestingRules(aturan)
   if (!rules || people.length === 0) return new Map()
   const periode = periodeOf(act.now)
   const families = [...new Set(people.map((one) => one.keluarga_id))].map((keluarga_id) => ({
@@ -87,7 +80,7 @@ export async function findDoubts(
   return new Map(
     people.map((person) => {
       const { individu_id, keluarga_id, hasNik } = person
-      const answer = sayAnswer(judged.get(holderOfNama(anggaran, person)))
+      const answer = sayAnswer(judged.get(holderOfNama(anggaran, person)), findHighestDesil(anggaran.aturan))
       const doubts = [
         ...(warnings.get(individu_id) ?? []),
         ...answer.doubts,
@@ -102,9 +95,14 @@ export async function findDoubts(
   )
 }
 
-/** Which condition fails may tell of somebody's health, so only that one does is said. */
-function sayAnswer(judged: Judged | undefined): Doubts {
+/** Which condition fails may tell of somebody's health, so only that one does is said. Rules up to a `highest` decile have no other. */
+function sayAnswer(judged: Judged | undefined, highest: number | null): Doubts {
   if (!judged || judged.jawaban === 'ya') return { doubts: [], gaps: [] }
+  if (highest !== null) {
+    const desil = [judged.keluarga['desil'], judged.keluarga['desil_sampai']].filter(Boolean).join('-')
+    if (desil === '') return { doubts: [], gaps: [say('anggaran.ragu.tanpa_desil')] }
+    return { doubts: [say('anggaran.ragu.desil', { desil, highest })], gaps: [] }
+  }
   if (judged.alasan === 'belum_terdaftar') return { doubts: [], gaps: [say('anggaran.ragu.belum_terdaftar')] }
   if (judged.jawaban === 'tidak') return { doubts: [say('anggaran.ragu.syarat')], gaps: [] }
   return { doubts: [], gaps: [say('anggaran.ragu.data')] }

@@ -28,6 +28,8 @@ import { formatPeriode } from '../../core/periode/calendar.ts'
 import { addPeriode, periodeOf } from '../../core/periode/wib.ts'
 import { listUnggahan } from '../../core/perkara/unggahan/unggahan-store.ts'
 import { getShownState } from './pages/shown-state.ts'
+import { isExample } from '../../core/aturan/example.ts'
+import { findHighestDesil, formatDesilRules } from './suggesting-rules.ts'
 
 /** BLT Dana Desa may be paid for so many months at once (Permendesa 16/2025, as villages quote it). */
 const VILLAGE_ROUNDS = 3
@@ -185,8 +187,17 @@ export const CHOICES: Readonly<Record<string, FindChoices>> = {
       where length(kode) = 10 and kode ^@ any (${tugas}::text[]) order by nama`.execute(tx)
     return rows
   },
-  aturan_saran: async () =>
-    SERVED.filter(isDecidedMonthly).map(({ program, nama }) => ({ value: program, text: nama })),
+  async aturan_saran(_act, chosen = '') {
+    const deciles = Array.from({ length: 10 }, (_, n) => ({
+      value: formatDesilRules(n + 1),
+      text: say('aturan_saran.desil', { desil: n + 1 }),
+    }))
+    if (findHighestDesil(chosen) !== null) return deciles
+    const files = SERVED.filter(
+      (one) => isDecidedMonthly(one) && (one.program === chosen || !isExample(one.program)),
+    )
+    return [...deciles, ...files.map(({ program, nama }) => ({ value: program, text: nama }))]
+  },
   /** Those who were chosen on the page before. */
   async calon_dipilih(act, _one, typed = {}) {
     const ids = [typed['calon_dipilih'] ?? []].flat().map(String).filter(isUuidText).slice(0, MOST_CHOSEN)

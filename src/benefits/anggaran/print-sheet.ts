@@ -14,9 +14,10 @@ import { findGoneReports, formatGoneReport, formatRupiah } from '../pembayaran/p
 import type { State } from './own-anggaran.ts'
 import type { Payable, Payout } from './read-payable.ts'
 import { formatOwnRounds, formatSpan, type Joined, joinLines, type Span } from './joint-rounds.ts'
-import { formatHandover, formatStanding, isToPay, listNamed } from './say-payable.ts'
+import { formatHandover, formatNikAndCard, formatStanding, isToPay, listNamed } from './say-payable.ts'
 import { say } from '../../platform/lib/language.ts'
 import { findShelters } from './kejadian/event-grants.ts'
+import { findNoKkBulk } from '../../core/penduduk/keluarga/keluarga-store.ts'
 
 const TEMPLATE = readFileSync(new URL('tanda-terima.typ', import.meta.url), 'utf8')
 const COLUMNS = [
@@ -43,14 +44,8 @@ export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList
   const { anggaran } = state
   const rows = joinLines(taken, lines, (one) => [isToPay(one), formatStanding(one)])
   const shelters = await findShelters(act, anggaran, anggaran.mendadak ? lines.map((one) => one.signed) : [])
-  const placeOf = ({ signed }: Payable): string => {
-    const village = wilayah
-      .path(anggaran.kode_desa ?? signed.kode_desa)
-      .slice(-2)
-      .toReversed()
-      .join(', Kecamatan ')
-    return shelters.get(signed.nama_id) || village
-  }
+  const placeOf = ({ signed }: Payable): string =>
+    shelters.get(signed.nama_id) || formatVillage(wilayah, anggaran.kode_desa ?? signed.kode_desa)
   const villages = [...Map.groupBy(rows, ([one]) => (isApart ? '' : placeOf(one)))]
   const office = await describeOffice(
     act,
@@ -79,17 +74,23 @@ export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList
       ...describeVillage(state, own),
     })),
   }
+  // strangers sign a shelter's sheet too
+  const brought = lines.filter((one) => isBrought(one) && !shelters.has(one.signed.nama_id))
   const needs = await findNeeds(
     act,
-    lines.filter(isBrought).map(({ signed }) => signed.individu_id),
+    brought.map(({ signed }) => signed.individu_id),
+  )
+  // on the head's own list a card would lead to the family that somebody has left; a shelter's needs none
+  const cards = await findNoKkBulk(
+    act,
+    isApart || shelters.size > 0 ? [] : lines.map(({ signed }) => signed.individu_id),
   )
   const tables = villages.map(([tempat, own]) => ({
     name: tempat,
     columns: COLUMNS,
     rows: own.map((row, at) =>
-      formatRow(taken, row, at + 1, [
+      formatRow({ ...taken, cards }, row, at + 1, [
         marks.get(row[0].signed.individu_id) ?? '',
-        // strangers sign a shelter's sheet too
         ...(shelters.has(row[0].signed.nama_id) && isBrought(row[0])
           ? []
           : formatForSheet(act, needs, row[0])),
@@ -109,6 +110,10 @@ async function readMarks(act: Act, { state, lines }: Taken): Promise<Map<string,
 
 function isBrought({ kuasa }: Payable): boolean {
   return kuasa?.cara_terima === 'diantar' || kuasa?.isDeliveryAsked === true
+}
+
+function formatVillage(wilayah: WilayahList, kode_desa: string): string {
+  return wilayah.path(kode_desa).slice(-2).toReversed().join(', Kecamatan ')
 }
 
 /** Neighbours sign the same sheet, so it says no more than she lets the village read. */
@@ -132,7 +137,14 @@ function describeVillage({ anggaran, signed }: State, rows: readonly Joined[]): 
 }
 
 function formatRow(
-  { state: { anggaran }, dari, tahap, isApart, isLook }: Taken,
+  {
+    state: { anggaran },
+    dari,
+    tahap,
+    isApart,
+    isLook,
+    cards,
+  }: Taken & { cards: ReadonlyMap<string, string> },
   row: Joined,
   nomor: number,
   handover: readonly string[],
@@ -152,7 +164,7 @@ function formatRow(
   const cells = [
     nomor,
     fakta.nama_lengkap,
-    fakta.nik ?? 'Belum ada NIK',
+    formatNikAndCard(fakta.nik, cards.get(one.signed.individu_id)),
     isApart ? '' : (fakta.alamat ?? ''),
     isToPay(one) ? amount : '',
     remarks.filter(Boolean).join('. '),

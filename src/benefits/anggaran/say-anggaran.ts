@@ -6,8 +6,8 @@ import type { Link } from '../../core/perkara/look.ts'
 import { PROGRAM_PAGE } from '../program/public.ts'
 import type { Nama } from '../../core/kepesertaan/keputusan.ts'
 
-/** BLT Dana Desa: its rules' file, and its usual limit in rupiah a month (Permendesa 16/2025, as villages quote it). */
-export const BLT = { rules: 'BLT_DESA', monthly: 300_000 } as const
+/** BLT Dana Desa: the highest decile that its form offers first, and its usual limit in rupiah a month (Permendesa 16/2025, as villages quote it). */
+export const BLT = { desil: 4, monthly: 300_000 } as const
 
 export function namesVillageFund({ nama, sumber_dana }: Anggaran): boolean {
   return /dana desa|\bDD\b/i.test(`${nama} ${sumber_dana}`)

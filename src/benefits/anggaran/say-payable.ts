@@ -64,3 +64,8 @@ export function formatHandover(reader: Pick<Act, 'actor'>, one: Payable, needs: 
 export function listNamed({ signed, kuasa }: Payable): Named[] {
   return [signed, kuasa?.wakil ?? []].flat().map(({ individu_id }) => ({ individu_id }))
 }
+
+/** A paper's cell with somebody's NIK, and the family card's number below it. */
+export function formatNikAndCard(nik: string | null, no_kk: string | undefined): string {
+  return [nik ?? 'Belum ada NIK', ...(no_kk ? [`KK ${no_kk}`] : [])].join('\n')
+}

@@ -9,8 +9,9 @@ import { formatAidList } from '../../../core/kepesertaan/say-aid-lists.ts'
 import { type Asked, findReceives } from '../../../core/kepesertaan/receives.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
 import type { Scheme } from '../../pembayaran/public.ts'
-import { nameOfProgram, PROGRAMS } from '../../../core/aturan/load-programs.ts'
+import { nameOfProgram } from '../../../core/aturan/load-programs.ts'
 import type { Member } from './rules.ts'
+import { findSuggestingRules } from '../suggesting-rules.ts'
 
 /** The months for which aid is given. */
 export interface Span {
@@ -53,8 +54,7 @@ export function listClashingPrograms({ anggaran, program }: Pick<Scheme, 'anggar
 
 /** The programmes beside which a file forbids its own, or asks for a look. */
 function listClashing(kode: string | null): string[] {
-  const { tidak = [], periksa = [] } =
-    PROGRAMS.findLast(({ program }) => program === kode)?.file.bersama ?? {}
+  const { tidak = [], periksa = [] } = findSuggestingRules(kode)?.file.bersama ?? {}
   return [...tidak, ...periksa]
 }
 

@@ -24,6 +24,7 @@ import { findOpened } from '../read-payable.ts'
 import { narrowState, readRoster, type Roster } from './read-roster.ts'
 import { showNamesTable } from './names-table.tsx'
 import { getShownState } from './shown-state.ts'
+import { formatDesilRules } from '../suggesting-rules.ts'
 
 /** What only a programme made by form has on its page. */
 export interface LocalPart {
@@ -185,7 +186,7 @@ export function listLocalActs({ actor, now }: Pick<Act, 'actor' | 'now'>): Link[
     jumlah_tahap: '12',
     disalurkan: 'tunai',
     sumber_dana: isUrban ? 'APBD' : 'Dana Desa',
-    aturan_saran: BLT.rules,
+    aturan_saran: formatDesilRules(BLT.desil),
   }
   return [
     ...(actor.peran === 'operator_desa'

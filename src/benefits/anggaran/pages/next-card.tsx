@@ -19,6 +19,7 @@ import { PROGRAM_PAGE } from '../../program/public.ts'
 import { type Progress, readProgress } from './read-progress.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
 import { narrowState } from './read-roster.ts'
+import { isBltRules } from '../suggesting-rules.ts'
 
 export interface Step {
   title: string
@@ -75,7 +76,7 @@ async function listWarnings(act: Act, state: State): Promise<string[]> {
     frozen?.nilai ?? nilai,
     ...new Set((frozen?.names ?? draft).map((one) => one.nilai ?? 0)),
   )
-  const isHigh = kode_desa !== null && aturan === BLT.rules && highest > BLT.monthly * bulan_tahap
+  const isHigh = kode_desa !== null && isBltRules(aturan) && highest > BLT.monthly * bulan_tahap
   const lost =
     mendadak || opened.length === jumlah_tahap ? [] : await findLost(act, anggaran, opened.length + 1)
   const replaced = findReplaced(narrowState(state, new Set()), {

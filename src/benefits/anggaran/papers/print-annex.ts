@@ -17,12 +17,13 @@ import { formatRupiah } from '../../pembayaran/public.ts'
 import { formatRounds, sayUnnamed } from '../say-anggaran.ts'
 import { draftDecree } from './draft-decree.ts'
 import { type Annex, changeOf, type Entry } from './read-annex.ts'
+import { formatNikAndCard } from '../say-payable.ts'
 
 const TEMPLATE = readFileSync(new URL('keputusan.typ', import.meta.url), 'utf8')
 const COLUMNS = [
   ['No.', 5],
   ['Nama', 20],
-  ['NIK', 20],
+  ['NIK dan nomor KK', 23],
   ['Alamat', 22],
   ['Jumlah per tahap', 14],
   ['Keterangan', 22],
@@ -47,7 +48,7 @@ function listRows(annex: Annex, wilayah: WilayahList): Row[] {
       const cells = [
         at + 1,
         fakta?.nama_lengkap ?? sayUnnamed(anggaran),
-        fakta ? (fakta.nik ?? 'Belum ada NIK') : '',
+        fakta ? formatNikAndCard(fakta.nik, annex.cards.get(nama.individu_id)) : '',
         fakta ? [fakta.alamat ?? [], wilayah.nama(fakta.kode_desa)].flat().join(', ') : '',
         nama.berjalan ? formatAmount(annex, nama) : '',
         formatRemark(annex, { nama, old }),

@@ -12,6 +12,7 @@ import {
 } from '../../../core/kepesertaan/keputusan.ts'
 import { openPayees, type Payee } from '../../../core/kepesertaan/open-payees.ts'
 import { getState, isServing, type State } from '../own-anggaran.ts'
+import { findNoKkBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 
 /** What the papers of one decree may say. They all count `entries`, never `sk.names`. */
 export interface Annex {
@@ -24,6 +25,8 @@ export interface Annex {
   /** Rupiah that the entries get in all their rounds. */
   total: number
   payees: ReadonlyMap<string, Payee>
+  /** Today's family cards, by person. */
+  cards: ReadonlyMap<string, string>
 }
 
 /** A printed row, and the line that it changes. */
@@ -51,7 +54,11 @@ export async function readAnnex(
   const earlier = state.signed.slice(0, sk.urutan - 1)
   const total = sumEntries(anggaran, [...earlier, sk], entries)
   const issuer = await readIssuer(act, anggaran.kode_kabkota, anggaran.kode_desa)
-  return { anggaran, issuer, sk, earlier, entries, total, payees }
+  const cards = await findNoKkBulk(
+    act,
+    sk.names.flatMap((one) => (payees.has(one.nama_id) ? one.individu_id : [])),
+  )
+  return { anggaran, issuer, sk, earlier, entries, total, payees, cards }
 }
 
 /** By `nama_id`, the line that a row changes, from the first round in which it does. */
