@@ -6,7 +6,7 @@ import type { MenuLink } from '../../../core/perkara/office/pages.ts'
 import type { MachineLine } from '../frame/office.ts'
 import { WALKERS } from '../tasks/list-tasks.ts'
 import { MachineCard } from './machine-card.tsx'
-import { findMostUrgent } from '../../../administration/tugas/inbox.ts'
+import { findMostUrgent, listInbox } from '../../../administration/tugas/inbox.ts'
 import type { Matter } from '../../../administration/tugas/matters.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { LateRow } from '../../../administration/tugas/late-work.ts'
@@ -18,12 +18,16 @@ import { OwnWork, LateWork, Opportunities } from '../../../administration/tugas/
 import { SetupCard } from '../kantor/setup-card.tsx'
 import type { SetupProps } from '../../../administration/kantor/read-setup.ts'
 import { MonthCard, type MonthCardProps } from '../bulan/month-card.tsx'
+import type { RoleWork } from '../inbox/other-roles.ts'
+import { OtherRoleWork } from '../inbox/role-work.tsx'
 
 interface HomePageProps {
   frame: Frame
   /** Only on an empty register. Its step is then the main button. */
   setup: SetupProps | null
   work: readonly Matter[]
+  /** The officer's other roles that have work. */
+  roles: readonly RoleWork[]
   wilayah: WilayahList
   late: readonly LateRow[]
   month: MonthCardProps | null
@@ -63,7 +67,12 @@ export function HomePage(props: HomePageProps): VNode {
       {totals && <Tiles {...totals} paid={props.paid} />}
       <div class="two">
         <div>
-          <OwnWork matters={work} now={now} peran={peran} />
+          {(props.roles.length === 0 || listInbox(work).length > 0) && (
+            <OwnWork matters={work} now={now} peran={peran} />
+          )}
+          {props.roles.map((one) => (
+            <OtherRoleWork {...one} now={now} />
+          ))}
           <LateWork rows={late} now={now} />
           <Opportunities matters={work} wilayah={props.wilayah} />
           <MachineCard lines={machine} />

@@ -15,13 +15,16 @@ import { readStoredTotals } from '../../../measures/bnba/stored-totals.ts'
 import { READERS } from '../../../measures/bnba/conditions.ts'
 import { readSetup } from '../../../administration/kantor/read-setup.ts'
 import { readMonthCard } from '../bulan/month-card.tsx'
+import { dropSharedWork, readOtherRoles, type RoleWork } from '../inbox/other-roles.ts'
 
 /** /petugas: the work that waits for an officer. /petugas/angka: the five T of their place. */
 export function addHomePage(scope: FastifyInstance, deps: OfficeDeps): void {
   addPage(scope, deps, {
     path: '/petugas',
     peran: () => true,
-    show: (act, { frame }) => (act.actor.isWaiting ? showWaiting() : showHome(act, deps, frame)),
+    prepare: ({ request }) => readOtherRoles(deps, request, 0),
+    show: (act, { frame, prepared }) =>
+      act.actor.isWaiting ? showWaiting() : showHome(act, deps, frame, prepared),
   })
   addPage(scope, deps, {
     path: '/petugas/angka',
@@ -40,7 +43,12 @@ export function addHomePage(scope: FastifyInstance, deps: OfficeDeps): void {
   })
 }
 
-async function showHome(act: Act, deps: OfficeDeps, frame: OfficeFrame): Promise<Shown> {
+async function showHome(
+  act: Act,
+  deps: OfficeDeps,
+  frame: OfficeFrame,
+  roles: readonly RoleWork[],
+): Promise<Shown> {
   const { peran } = act.actor
   const totals = await readStoredTotals(act)
   const body = (
@@ -48,6 +56,7 @@ async function showHome(act: Act, deps: OfficeDeps, frame: OfficeFrame): Promise
       frame={frame}
       setup={await readSetup(act, deps)}
       work={frame.matters}
+      roles={dropSharedWork(frame.matters, roles)}
       wilayah={deps.wilayah}
       late={await listLateWork(act, deps, await frame.readSupervised())}
       month={await readMonthCard(act, frame.waiting)}

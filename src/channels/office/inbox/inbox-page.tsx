@@ -12,7 +12,9 @@ import { Load, Opportunities, TaskDue } from '../../../administration/tugas/page
 import { Doubts, Note, Saved } from '../queue/bundle-parts.tsx'
 import { Acts, Chips } from '../queue/queue-page.tsx'
 import type { InboxRow, Reason } from './read-rows.ts'
-import type { RoleCount } from './other-roles.ts'
+import type { RoleWork } from './other-roles.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { OtherRoleWork } from './role-work.tsx'
 
 interface Props {
   query: InboxQuery
@@ -29,15 +31,15 @@ interface Props {
   queues: readonly MenuLink[]
   begin: readonly MenuLink[]
   /** The officer's other roles. */
-  roles: readonly RoleCount[]
+  roles: readonly RoleWork[]
   now: Date
 }
 
 /** The work first, and beside or below it what can wait. */
 export function InboxPage(props: Props): VNode {
-  const { query, tasks, rows, now } = props
+  const { query, tasks, rows, roles, now } = props
   const first = props.page === 1 && rows[0]?.reasons[0]
-  const jumlah = tasks.length
+  const jumlah = tasks.length + sumBy(roles, (one) => one.tasks.length)
   return (
     <>
       <div class="row">
@@ -53,11 +55,14 @@ export function InboxPage(props: Props): VNode {
       <div class="two">
         <div class="inbox">
           <Kinds {...props} />
-          {rows.length > 0 ? <Rows rows={rows} now={now} /> : <p>{say('antrean_kosong')}</p>}
+          {rows.length > 0 && <Rows rows={rows} now={now} />}
+          {jumlah === 0 && <p>{say('antrean_kosong')}</p>}
           <Pages {...props} />
+          {roles.map((one) => (
+            <OtherRoleWork {...one} now={now} />
+          ))}
         </div>
         <div>
-          <OtherRoles roles={props.roles} />
           <Opportunities matters={props.matters} wilayah={props.wilayah} />
           <Villages {...props} />
           <Acts title={say('kotak_tugas.per_jenis')} acts={props.queues} />
@@ -146,28 +151,6 @@ function Pages({ tasks, page, query }: Props): VNode | null {
       <span class="dim">{say('label.bagian_dari', { jumlah: page, semua: last })}</span>
       {page < last && <a href={hrefOf(page + 1)}>{say('halaman_berikutnya')}</a>}
     </p>
-  )
-}
-
-/** A session reads only what its role may, so the work of another role can't stand in the same list. */
-function OtherRoles({ roles }: Pick<Props, 'roles'>): VNode | null {
-  if (roles.length === 0) return null
-  return (
-    <form class="card" method="post" action="/petugas/peran">
-      <p>{say('kotak_tugas.peran_lain')}</p>
-      {roles.map(({ peran, jumlah, terlambat, isUrgent }) => (
-        <p class="row">
-          <button class="plain" name="peran" value={peran}>
-            {say('ganti_peran', { peran })}
-          </button>
-          <span>{say('kotak_tugas.jumlah', { jumlah })}</span>
-          {terlambat > 0 && (
-            <span class="tag bad">{say('kotak_tugas.terlambat', { jumlah: terlambat })}</span>
-          )}
-          {isUrgent && <span class="tag bad">{say('golongan.bahaya')}</span>}
-        </p>
-      ))}
-    </form>
   )
 }
 

@@ -147,14 +147,28 @@ test('the head and Progress count late families, as many as their link opens', a
   assert.equal((await rowsOf('hendra', href)).length, 3)
 })
 
-test('an officer with two roles reads how much waits in the other', async (t) => {
+test('an officer with two roles reads the work of both, and opens a task under the role that it needs', async (t) => {
   const { app: whole } = createWholeApp(regency, 'contoh')
   t.after(() => whole.close())
   const begun = await startSession(testDb.db, await tokenPetugas(regency.setara, regency.petugas.yanto, 1))
   const headers = { cookie: `petugas=${begun?.session}`, origin: 'http://localhost:80' }
   const open = async (url: string) => (await whole.inject({ url, headers })).body
-  const page = textOf(mainOf(await open('/petugas/tugas')), ' ')
-  await whole.inject({ method: 'POST', url: '/petugas/peran', headers, payload: { peran: 'verifikator' } })
+  const [home, inbox] = [await open('/petugas'), await open('/petugas/tugas')]
+  assert.match(home, /Menunggu Anda sebagai verifikator/)
+  assert.doesNotMatch(home, /Tidak ada yang menunggu Anda/)
+  const page = textOf(mainOf(inbox), ' ')
+  const [, ke = ''] =
+    /value="verifikator".*?name="ke" value="(\/petugas\/kasus[^"]+)"/s.exec(inbox) ?? assert.fail(page)
+  const take = (to: string) =>
+    whole.inject({
+      method: 'POST',
+      url: '/petugas/peran',
+      headers,
+      payload: { peran: 'verifikator', ke: to },
+    })
+  assert.equal((await take('//example.org/petugas')).headers.location, undefined)
+  assert.equal((await take(ke)).headers.location, ke)
+  assert.equal((await whole.inject({ url: ke, headers })).statusCode, 200)
   const all = await readTaskRows(open)
   const late = await readTaskRows(open, '/petugas/tugas?lewat=ya')
   assert.match(

@@ -9,7 +9,7 @@ import type { OfficeFrame } from '../frame/frame-store.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { InboxPage } from './inbox-page.tsx'
 import { readInboxRows } from './read-rows.ts'
-import type { RoleCount } from './other-roles.ts'
+import { dropSharedWork, type RoleWork } from './other-roles.ts'
 
 interface Asked {
   frame: OfficeFrame
@@ -19,7 +19,7 @@ interface Asked {
   /** The lists of each kind of case, and the forms that begin one. */
   queues: readonly MenuLink[]
   begin: readonly MenuLink[]
-  roles: readonly RoleCount[]
+  roles: readonly RoleWork[]
 }
 
 /** All that waits for an officer, one row for a family or a batch. */
@@ -39,6 +39,7 @@ export async function showInbox(
   const body = (
     <InboxPage
       {...rest}
+      roles={dropSharedWork(matters, rest.roles)}
       query={{ golongan, lewat, desa }}
       matters={matters}
       here={here}

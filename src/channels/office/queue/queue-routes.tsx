@@ -26,10 +26,13 @@ import {
 } from '../../../administration/tugas/queue/find-cases.ts'
 import { hrefOf, INBOX } from '../../../core/perkara/queue/queue-address.ts'
 import { linkOfAct, linkOfQueue, QueuePage } from './queue-page.tsx'
-import { INBOX_QUERY } from '../../../administration/tugas/pages/inbox-address.ts'
+import { INBOX_QUERY, type InboxQuery } from '../../../administration/tugas/pages/inbox-address.ts'
 import { showInbox } from '../inbox/show-inbox.tsx'
-import { countOtherRoles } from '../inbox/other-roles.ts'
+import { readOtherRoles } from '../inbox/other-roles.ts'
 import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
+
+/** Of each other role of the officer. */
+const ROWS_OF_ROLE = 10
 
 /** /petugas/tugas: the inbox, or with a filter of cases their queue. /petugas/{kind} redirects to that. */
 export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
@@ -44,7 +47,8 @@ export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
       ...INBOX_QUERY.properties,
       baru: Type.Optional(Uuid),
     }),
-    prepare: async ({ query, request }) => (isQueue(query) ? [] : countOtherRoles(deps, request)),
+    prepare: async ({ query, request }) =>
+      isQueue(query) || isNarrowed(query) ? [] : readOtherRoles(deps, request, ROWS_OF_ROLE),
     show(act, { query: asked, frame, prepared: roles }) {
       const { jenis, baru, golongan, lewat, desa, halaman, ...query } = asked
       const offered = kindsFor(act)
@@ -69,6 +73,11 @@ export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
       })
       return sendAnswer(reply, redirectAnswer(hrefOf(of.kind.jenis, query)))
     })
+}
+
+/** A filter or a later page is about the work of this role. */
+function isNarrowed({ golongan, lewat, desa, halaman = '1' }: InboxQuery): boolean {
+  return Boolean(golongan ?? lewat ?? desa) || halaman !== '1'
 }
 
 function isQueue(query: object): boolean {

@@ -28,7 +28,11 @@ export interface SignInDeps extends ActDeps {
   instansi?: Instansi | null
 }
 
-const Peran = Type.Object({ peran: Type.String({ maxLength: 40 }) })
+const Peran = Type.Object({
+  peran: Type.String({ maxLength: 40 }),
+  /** The page of the task for which the role is taken. */
+  ke: Type.Optional(Type.String({ maxLength: 2000, pattern: '^/petugas(/|$)[!-~]*$' })),
+})
 const Field = Type.String({ maxLength: 200, default: '' })
 export const PasswordBody = Type.Object({ nama_masuk: Field, sandi: Field, angka: Field })
 /**
@@ -145,7 +149,7 @@ function addRoles(app: FastifyInstance, { db }: SignInDeps): void {
   routes.post(`${HOME}/peran`, { schema: { body: Peran } }, async (request, reply) => {
     requireActor(request)
     await switchRole(db, readSessionCookie(request) ?? '', request.body.peran)
-    return sendAnswer(reply, redirectAnswer(HOME))
+    return sendAnswer(reply, redirectAnswer(request.body.ke ?? HOME))
   })
 }
 
