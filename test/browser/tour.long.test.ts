@@ -299,7 +299,9 @@ test("the regency's own aid has a closed round, findings and a round that waits;
     const { body } = await app.inject({ url: `/petugas/program${path}`, cookies: { petugas } })
     return body.replaceAll(/(<[^>]+>|\s)+/g, ' ')
   }
-  const [bank, cash] = await names('select program as nama from anggaran order by kode_desa nulls first')
+  const [bank, cash] = await names(
+    'select program as nama from anggaran where not mendadak order by kode_desa nulls first',
+  )
   const page = await read('kepala_opd', `/${bank}`)
   for (const said of [
     /Belum tersalur Rp1\.160\.000 .*Dikembalikan Rp400\.000/,
@@ -309,6 +311,8 @@ test("the regency's own aid has a closed round, findings and a round that waits;
   ])
     assert.match(page, said)
   assert.doesNotMatch(page, /Menunggu laporan bank/)
+  const [flood] = await names('select program as nama from anggaran where mendadak')
+  assert.match(await read('kepala_opd', `/${flood}`), /Rp900\.000/)
   assert.match(await read('operator_desa', `/${cash}`), /✓ Tahap 1 .*Belum diambil 1 Rp300\.000/)
   assert.match(
     await read('operator_desa', '?tahun=2027'),

@@ -42,7 +42,7 @@ export const akomodasiRows: Rows = async (act, month) => {
 function waitsSql(month: Month): RawBuilder<unknown> {
   const { kode_kabkota } = month
   const isWaiting = sql`kunjungan_id is null and akhir = any (${BEFORE_VISIT}::text[])`
-  const isVisit = sql`e.tindakan = 'recordVerifikasiLapangan'`
+  const isVisit = sql`e.tindakan in ('recordVerifikasiLapangan', 'skipVisit')`
   return sql`
     select * from (
       select *, ${isWaiting} as is_menunggu,
