@@ -361,7 +361,8 @@ async function payProgram(site: Site): Promise<void> {
     const pdf = await download(budi, `/petugas/program/${program}/${path}`)
     assertDone(pdf)
     const text = readText(pdf.rawPayload).join(' ')
-    assert.deepEqual(text.match(/\b\d{16}\b/g)?.toSorted(), nikList)
+    assert.deepEqual(text.match(/(?<!KK\s+)\b\d{16}\b/g)?.toSorted(), nikList)
+    assert.equal(text.match(/KK\s+\d{16}/g)?.length, NAMES)
     return text
   }
   await print(`sk/${sk_id}`)
