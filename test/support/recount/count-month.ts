@@ -266,7 +266,14 @@ function createOwed({ rows, keystore }: Month): (report: Report) => number {
   return (report) => {
     const { program, periode, jumlah_bulan } = report
     const local = rows.anggaran.find((one) => one.program === program)
-    if (local) return holdersOfRound(rows, program, periode).includes(holderIn(report)) ? local.nilai : 0
+    // unplanned aid has no rate
+    const own = rows.anggaran_nama.find(
+      (one) => one.anggaran_id === local?.anggaran_id && one.individu_id === holderIn(report),
+    )
+    if (local)
+      return holdersOfRound(rows, program, periode).includes(holderIn(report))
+        ? local.nilai || (own?.nilai ?? 0)
+        : 0
     const months = jumlah_bulan ?? { PKH: 3, PIP: 12 }[program] ?? 1
     if (program === 'BPNT') return listed.has(`${periode} ${holderIn(report)}`) ? BPNT_A_MONTH * months : 0
     return ((worth.get(`${program} ${holderIn(report)}`) ?? 0) * months) / 12

@@ -11,7 +11,7 @@ const TABLES = {
     rentan_enc: maybe(text), created_at: text, nik_bi: maybe(text), protection_level: text, presisi_tanggal: maybe(text) },
   keluarga: { keluarga_id: text, segel: number },
   desil: { keluarga_id: text, desil: maybe(number), tanggal: text },
-  anggaran_nama: { anggaran_id: text, individu_id: text, keluarga_id: text },
+  anggaran_nama: { anggaran_id: text, individu_id: text, keluarga_id: text, nilai: maybe(number) },
   individu_versi: { individu_id: text, versi: number, sumber: text, created_at: text },
   anggota_keluarga: { individu_id: text, keluarga_id: text, hubungan_keluarga: number, dari: text, sampai: maybe(text) },
   hunian: { keluarga_id: text, versi: number, tanpa_tempat_tinggal: maybe(boolean) },
