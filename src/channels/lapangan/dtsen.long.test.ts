@@ -12,6 +12,7 @@ import { INSTRUMEN, type Jawaban } from '../../fieldwork/kiriman/instrumen/instr
 import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
 import { actOn } from '../../../test/support/cases.ts'
 import { withdrawUsulan } from '../../intake/usulan/small-acts.ts'
+import { typeAnswers } from '../../fieldwork/kiriman/instrumen/read-form.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -109,6 +110,35 @@ test('one interview fills the sheet, with each code beside its words', async () 
     [home.child],
   )
   assert.deepEqual(rows.map(({ peran }) => peran).toSorted(), ['operator_desa', 'verifikator'])
+})
+
+test('the plain form takes a long list’s answer in words or by its code', async () => {
+  const home = await createHome('Ketik')
+  const { tugas_id, sasaran } = await home.findTask()
+  const own = {
+    individu_id: home.father,
+    keberadaan: 'tinggal',
+    kedudukan: 1,
+    bidang_kerja: 'perikanan',
+    jumlah_usaha: 1,
+    bidang_usaha: 12,
+  }
+  const typed = typeAnswers({
+    jawaban: MET,
+    anggota: [own, { individu_id: home.child, keberadaan: 'tinggal' }],
+  })
+  const form = {
+    kiriman_id: randomUUID(),
+    versi: '5',
+    sasaran: JSON.stringify(sasaran),
+    tanggal: '2026-11-10',
+  }
+  const { statusCode, body } = await field.ask('asep', 'POST', `/petugas/rute/${tugas_id}`, {
+    ...typed,
+    ...form,
+  })
+  assert.equal(statusCode, 303, textOf(body))
+  assert.match(await home.read(), /Bidang pekerjaan 4\. Perikanan .* utama 12\. Dagang/)
 })
 
 test('a telephone with the fourth version still sends, and the sheet says what was not asked', async () => {

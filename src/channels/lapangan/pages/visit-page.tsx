@@ -142,6 +142,7 @@ function Members({ blok, form }: { blok: Blok; form: Form }) {
   return (
     <fieldset class="part" id="anggota">
       <legend>{blok.judul}</legend>
+      <SharedOptions blok={blok} />
       {rows.map((row) => {
         const individu_id = idOf(row)
         return (
@@ -218,6 +219,7 @@ function Some({ blok, form }: { blok: Blok; form: Form }) {
   return (
     <details class="part" open={people.some(({ isOpen }) => isOpen)}>
       <summary>{blok.judul}</summary>
+      <SharedOptions blok={blok} />
       {people.map(({ at, nama, isOpen, asked, dtsen }) => (
         <details open={isOpen}>
           <summary>{nama}</summary>
@@ -346,6 +348,24 @@ function Said({ name, form, hint }: { name: string; form: Form; hint?: string })
 }
 
 const NO_ANSWER_LIST = 'tanpa-jawaban'
+/** Long lists that several rows ask stand once, which keeps the page light. By question. */
+const SHARED_LISTS: Readonly<Record<string, string>> = {
+  pekerjaan: 'daftar-kerja',
+  bidang_kerja: 'bidang',
+  bidang_usaha: 'bidang',
+}
+
+function SharedOptions({ blok }: { blok: Blok }) {
+  const soal = blok.soal.find(({ nama }) => nama in SHARED_LISTS)
+  if (!soal) return null
+  return (
+    <datalist id={SHARED_LISTS[soal.nama]}>
+      {soal.pilihan?.map(([, teks]) => (
+        <option value={teks} />
+      ))}
+    </datalist>
+  )
+}
 
 /** A text that may be longer gets several lines. */
 const LINE_CHARACTERS = 200
@@ -362,6 +382,11 @@ function Control({ soal, name, form, isInLabel = false }: ControlProps) {
   const isWrong = form.faults.some(({ tempat }) => tempat === name)
   const id = isInLabel && !isWrong ? undefined : name
   const same = { id, name, ...(isWrong && { 'aria-invalid': true }) }
+  const list = SHARED_LISTS[soal.nama]
+  if (list) {
+    const [, words = value] = soal.pilihan?.find(([nilai]) => String(nilai) === value) ?? []
+    return <input {...same} type="text" list={list} value={words} />
+  }
   const options = optionsOf(soal, form, value)
   if (options)
     return (

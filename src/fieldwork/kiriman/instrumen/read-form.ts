@@ -78,5 +78,9 @@ export function readAnswer({ jenis, pilihan = [] }: Soal, texts: readonly string
       bujur: Number(place[2]),
       ...(place[3] && { akurasi_m: Number(place[3]) }),
     }
-  return pilihan.find(([nilai]) => String(nilai) === text)?.[0] ?? text
+  // a long list is typed, by code or in words
+  const chosen =
+    pilihan.find(([nilai]) => String(nilai) === text) ??
+    pilihan.find(([, teks]) => teks.toLowerCase() === text.toLowerCase())
+  return chosen?.[0] ?? text
 }
