@@ -56,11 +56,8 @@ export async function proposeIndividu(
 ): Promise<Receipt[]> {
   const sent = await findSent(act, list)
   const receipts = await handTiket(act, list.filter(({ perkara_id }) => sent.has(perkara_id)).map(tiketOf))
-  for (let left = list.filter(({ perkara_id }) => !sent.has(perkara_id)); left.length > 0; ) {
-    const { now, later } = splitSame(left)
-    receipts.push(...(await proposeFirst(act, await enterIndividu(act, now), submit)))
-    left = later
-  }
+  for (const round of splitSame(list.filter(({ perkara_id }) => !sent.has(perkara_id))))
+    receipts.push(...(await proposeFirst(act, await enterIndividu(act, round), submit)))
   const byCase = new Map(receipts.map((one) => [one.perkara_id, one]))
   return list.flatMap(({ perkara_id }) => byCase.get(perkara_id) ?? [])
 }
@@ -168,18 +165,19 @@ function wishOf({ tersegel, isAlone, fakta: { nama_pilihan } }: Placed): Protect
  * Separates proposals about the same person: the second one is processed later, so that it finds the person whom the
  * first one created.
  */
-function splitSame(inputs: readonly UsulIndividu[]): { now: UsulIndividu[]; later: UsulIndividu[] } {
-  const seen = new Set<string>()
-  const [now, later]: [UsulIndividu[], UsulIndividu[]] = [[], []]
+function splitSame(inputs: readonly UsulIndividu[]): UsulIndividu[][] {
+  const lastRound = new Map<string, number>()
+  const rounds: UsulIndividu[][] = []
   for (const input of inputs) {
     const { nik, nama_lengkap, tanggal_lahir, kode_desa } = input.fakta
     const keys = [
       `${kode_desa}/${normalizeNama(nama_lengkap).norm}/${tanggal_lahir}`,
       ...(nik === null ? [] : [nik]),
     ]
-    if (keys.some((key) => seen.has(key))) later.push(input)
-    else now.push(input)
-    for (const key of keys) seen.add(key)
+    const round = Math.max(...keys.map((key) => lastRound.get(key) ?? -1)) + 1
+    if (round === rounds.length) rounds.push([])
+    rounds[round]?.push(input)
+    for (const key of keys) lastRound.set(key, round)
   }
-  return { now, later }
+  return rounds
 }
