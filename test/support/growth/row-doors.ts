@@ -13,9 +13,6 @@ import { clientOf, type Signed, tokenOf } from '../office-client.ts'
 import { runWithout } from '../regency.ts'
 import type { Row } from './crowd.ts'
 import type { Office } from './office.ts'
-import type { Step } from '../../../src/core/perkara/steps.ts'
-import { kejadian } from '../../../src/intake/kejadian/steps.ts'
-import { beginCase } from '../acts/first-case.ts'
 
 /** One sending of rows about a village of its own. */
 export interface Sending extends Office {
@@ -39,8 +36,6 @@ export interface Door {
 }
 
 const BOGOR = { kode_kabkota: '3201' }
-/** By village. */
-const floods = new Map<string, string>()
 const TODAY = '2026-11-10'
 const LETTER = { nomor_dokumen: '470/12/2026', tanggal_dokumen: TODAY }
 
@@ -264,13 +259,23 @@ const TABLES: Readonly<Record<string, Table>> = {
     field: 'tabel_pengungsi',
     head: 'nik,nama',
     line: ({ nik, nama }) => `${nik},${nama}`,
-    async more({ regency, kode_desa, isAgain }) {
+    async more(sending) {
+      const { regency, kode_desa, isAgain } = sending
+      const kejadian_id = uuidFrom('banjir', kode_desa)
+      const flood = {
+        jenis_kejadian: 'bencana',
+        nama: 'Banjir',
+        nomor_kejadian: kode_desa,
+        dasar: 'SK 9/2026',
+      }
+      await runWithout(regency)
       if (!isAgain)
-        floods.set(
-          kode_desa,
-          await beginCase(regency, kejadian, kejadian.steps[0] as Step, `Banjir ${kode_desa}`),
-        )
-      return { kejadian_id: floods.get(kode_desa), kode_desa }
+        await call(sending, ['hendra'], `perkara/${kejadian_id}/openKejadian`, {
+          ...BOGOR,
+          ...flood,
+          berlaku_sampai: '2026-12-31',
+        })
+      return { kejadian_id, kode_desa }
     },
   },
   'anggaran/uploadPenerima': {
