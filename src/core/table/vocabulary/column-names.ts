@@ -154,6 +154,11 @@ export function findKolom(judul: string): Kolom | '' {
   return KOLOM_OF.get(headingKey(judul)) ?? ''
 }
 
+/** The same in a head that carries our own names, as an arranged file's does. */
+export function findArrangedKolom(judul: string): Kolom | '' {
+  return VAGUE.find((one) => one === judul) ?? findKolom(judul)
+}
+
 /** What stops or gives aid, says who is dead, or hides somebody is never read from a heading that only looks like its name. */
 const EXACT: readonly (Kolom | '')[] = [
   ...JOINED,

@@ -213,6 +213,14 @@ test('DTSEN’s families bring tenure, fuel and toilet, and their goods when the
     assert.deepEqual(await read(unsure), [[3, 12, 4, 4, null]])
 })
 
+test('a column that is only called "aset" is no list of all goods', async () => {
+  const { kk, nik, nama } = family()
+  const own = { no_kk: kk, nik: nik.slice(0, 1), nama_lengkap: nama.slice(0, 1), ...IN_SIKAPAT }
+  const { people } = await send({ ...own, lantai: 'tanah', aset: 'kuda' })
+  const { rows } = await desk.testDb.owner.query("select from hunian where 'kuda' = any (aset)")
+  assert.deepEqual([people[0]?.hunian?.['lantai'], rows.length], [8, 0])
+})
+
 test('SIKS-NG’s template gives the child a disability of sight, and the others none', async () => {
   const { people, asked } = await send('11-disabilitas-siks.xlsx', {}, 'usulan')
   assert.deepEqual(asked, [])

@@ -16,6 +16,7 @@ import type { NamedPlace } from '../../../../core/wilayah/village-by-name.ts'
 import { joinBirth, orderBirth, spellOutBirth, splitBirth } from '../values/birth-cell.ts'
 import {
   BIRTH_PARTS,
+  findArrangedKolom,
   findKolom,
   JOINED_TEXTS,
   type Kolom,
@@ -79,7 +80,8 @@ export function arrangeHead(
     const text = headings[at] ?? ''
     if (one !== '' && kolom.indexOf(one) < at) return `digabung: ${text}`
     if (one !== '') return nameColumns([text])[0] === one ? text : one
-    const isOurs = isPlain ? nameColumns([text])[0] !== '' : findKolom(text) !== ''
+    const isVague = findArrangedKolom(text) !== findKolom(text)
+    const isOurs = isVague || (isPlain ? nameColumns([text])[0] !== '' : findKolom(text) !== '')
     return isOurs ? `tidak dipakai: ${text}` : text
   })
 }

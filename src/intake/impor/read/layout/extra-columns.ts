@@ -1,5 +1,5 @@
 import { readOptionalCell, wordKey } from '../../../../core/penduduk/cells/cell.ts'
-import { findKolom, REGISTER_COLUMNS } from '../../../../core/table/vocabulary/column-names.ts'
+import { findArrangedKolom, REGISTER_COLUMNS } from '../../../../core/table/vocabulary/column-names.ts'
 import { readPresence } from '../../../../core/table/vocabulary/mark-words.ts'
 
 type ExtraColumn = (typeof REGISTER_COLUMNS)[number]
@@ -8,7 +8,7 @@ type ExtraColumn = (typeof REGISTER_COLUMNS)[number]
 export type ExtraColumns = ReadonlyMap<ExtraColumn, number>
 
 export function readExtraColumns(head: readonly string[]): ExtraColumns {
-  const names = head.map(findKolom)
+  const names = head.map(findArrangedKolom)
   return new Map(
     REGISTER_COLUMNS.flatMap((kolom) => (names.includes(kolom) ? [[kolom, names.indexOf(kolom)]] : [])),
   )
