@@ -73,8 +73,8 @@ test('who has four roles sees the menu of the chosen one only', async () => {
   for (const peran of ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'] as const) {
     await browser.post('/petugas/peran', { peran })
     assert.deepEqual(navOf((await browser.get('/petugas')).body), navOf(await read(peran, '/petugas')))
-    const inbox = mainOf((await browser.get('/petugas/tugas')).body)
-    assert.equal(inbox.match(/name="peran"/g)?.length, 3, 'the inbox leads to those of the other roles')
+    const inbox = (await browser.get('/petugas/tugas')).body
+    assert.equal(inbox.match(/Bekerja sebagai /g)?.length, 3, 'the frame leads to the other roles')
   }
 })
 

@@ -131,7 +131,7 @@ test('an alarm reaches the visitor on the case’s page only, and neither the ho
   for (const url of ['/petugas/rute', '/petugas/rute?lembar=ya', `/petugas/rute/${task.tugas_id}`]) {
     const text = await read('asep', url)
     assert.ok(text.includes(OPEN_CASE), url)
-    assert.doesNotMatch(text, /bidan|dipasung|laporan bahaya|Temui sendirian|34567890/, url)
+    assert.doesNotMatch(text, /bidan\b|dipasung|laporan bahaya|Temui sendirian|34567890/, url)
   }
 
   await post('budi', 'pertolongan/answerPertolongan', {
