@@ -34,6 +34,7 @@ const SHAPES: Record<string, (of: (variable: string) => object) => object> = {
     bagian: [of('bagian')],
     ...fill('kop catatan', row(1)),
   }),
+  'kejadian/needs': () => ({ tabel }),
   'laporan/laporan': () => ({
     tabel,
     pengantar: {},

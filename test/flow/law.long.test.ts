@@ -251,7 +251,7 @@ test('the page of assumed rules lists every rule that the product or its manuals
   const rule = /\b(?:UU|PP|PMK|Inpres|Perpres|Permen[a-z]+|Kepmensos) \d+\/\d{4}/g
   const readRules = (path: string): string[] =>
     readFileSync(join(root, path), 'utf8').replaceAll('/HUK', '').match(rule) ?? []
-  const files = globSync(['src/**/*.{ts,tsx,typ}', 'src/**/id.json', 'program/*', 'docs/**/*.md'], {
+  const files = globSync(['src/**/*.{ts,tsx,typ}', 'src/**/id.json', 'program/**/*.*', 'docs/**/*.md'], {
     cwd: root,
   })
   const cited = new Set(files.filter((path) => !path.includes('.test.')).flatMap(readRules))
