@@ -187,11 +187,6 @@ export const CATALOGUE: Readonly<Record<Kode, CatalogueError>> = {
   DAYA_TAK_DIKENAL: unknownWord('daya'),
   JAMBAN_TAK_DIKENAL: unknownWord('jamban'),
   LUAS_TAK_DIKENAL: unknownWord('luas_lantai', 'Luas dalam meter persegi, misalnya 36.'),
-  STATUS_RUMAH_TAK_DIKENAL: unknownWord('kepemilikan'),
-  BAHAN_BAKAR_TAK_DIKENAL: unknownWord('bahan_bakar'),
-  KLOSET_TAK_DIKENAL: unknownWord('kloset'),
-  PEMBUANGAN_TAK_DIKENAL: unknownWord('pembuangan'),
-  ASET_TAK_DIKENAL: unknownWord('aset'),
   KABAR_PERGI: {
     kolom: 'status_dasar',
     expected: 'Orang yang masih hidup dan tinggal di sini.',

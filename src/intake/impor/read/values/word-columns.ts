@@ -36,7 +36,8 @@ import { ASSETS } from '../../../../core/penduduk/hunian/rumah.ts'
 /** A column whose words stand for codes. */
 interface Coded {
   /** The finding for a word that is not understood. */
-  kode: SoftCode | WordCode
+  /** Null where a row's mask has no bit left: the sheet lists the unknown word, and the row has no finding. */
+  kode: SoftCode | WordCode | null
   /** Makes the test for one file. */
   knows(kamus: RelationCodes): (cell: string) => boolean
   /** Words that are understood, one for each meaning. */
@@ -76,7 +77,7 @@ function aid(kode: WordCode, kolom: AidColumn): Coded {
   return { kode, knows, words, meaningOf, akibat: 'Untuk sementara tidak dicatat sebagai penerima.' }
 }
 
-function dwelling(kode: WordCode, kolom: DwellingColumn, words: readonly string[]): Coded {
+function dwelling(kode: WordCode | null, kolom: DwellingColumn, words: readonly string[]): Coded {
   const first = words.map((spellings) => spellings.replace(/\|.*/, ''))
   return coded(kode, () => (cell) => readDwellingCell(kolom, cell), first)
 }
@@ -132,12 +133,12 @@ export const CODED = {
     POWERS.map((power) => `${power} VA`),
   ),
   luas_lantai: dwelling('LUAS_TAK_DIKENAL', 'luas_lantai', []),
-  kepemilikan: dwelling('STATUS_RUMAH_TAK_DIKENAL', 'kepemilikan', DWELLING_WORDS.kepemilikan),
-  bahan_bakar: dwelling('BAHAN_BAKAR_TAK_DIKENAL', 'bahan_bakar', DWELLING_WORDS.bahan_bakar),
-  kloset: dwelling('KLOSET_TAK_DIKENAL', 'kloset', DWELLING_WORDS.kloset),
-  pembuangan: dwelling('PEMBUANGAN_TAK_DIKENAL', 'pembuangan', DWELLING_WORDS.pembuangan),
+  kepemilikan: dwelling(null, 'kepemilikan', DWELLING_WORDS.kepemilikan),
+  bahan_bakar: dwelling(null, 'bahan_bakar', DWELLING_WORDS.bahan_bakar),
+  kloset: dwelling(null, 'kloset', DWELLING_WORDS.kloset),
+  pembuangan: dwelling(null, 'pembuangan', DWELLING_WORDS.pembuangan),
   aset: {
-    kode: 'ASET_TAK_DIKENAL',
+    kode: null,
     knows: () => (cell) => cell === '' || readAssets(cell) !== null,
     words: [NO_ASSETS, ...Object.keys(ASSETS).map(spaced)],
     akibat: EMPTY,

@@ -77,7 +77,8 @@ test('an unknown word becomes no value in any coded column, and is a finding on 
   )
   const { rows } = await desk.testDb.owner.query("select kode from impor_baris where kode ~ 'STATUS_DASAR'")
   const found = String(rows[0]?.kode).split(' ')
-  for (const kolom of columns.filter(isWordColumn)) assert.ok(found.includes(CODED[kolom].kode), kolom)
+  for (const kode of columns.filter(isWordColumn).flatMap((kolom) => CODED[kolom].kode ?? []))
+    assert.ok(found.includes(kode), kode)
   assert.ok(!found.includes('BUKAN_PENDUDUK'), 'nobody has said that he is gone')
 })
 

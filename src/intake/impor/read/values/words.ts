@@ -51,7 +51,8 @@ export class UnknownWords {
     this.#watched = places.flatMap(([kolom, at]): Watched[] => {
       if (at < 0 || !isWordColumn(kolom) || !isRead(kolom)) return []
       const { kode } = CODED[kolom]
-      return [{ at, told: bits[kode] ?? 0, bit: wordBitOf(kode), ...wordJudge(kolom, kamus) }]
+      const [told, bit] = kode === null ? [0, 0] : [bits[kode] ?? 0, wordBitOf(kode)]
+      return [{ at, told, bit, ...wordJudge(kolom, kamus) }]
     })
   }
 
