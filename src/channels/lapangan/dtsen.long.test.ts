@@ -22,21 +22,27 @@ const field = createFieldClient(regency)
 const phone = await field.openPhone('asep')
 
 const HOUSE = {
-  ...{ kepemilikan: 3, lantai: 6, dinding: 3, atap: 2, air: 5, penerangan: 1, daya: 900, bahan_bakar: 4 },
-  ...{
-    jamban: 2,
-    kloset: 1,
-    pembuangan: 1,
-    keluarga_serumah: 2,
-    luas_sawah: 2500,
-    kesehatan: ['sakit_menahun'],
-  },
-  ...{
-    aset: ['sepeda_motor', 'televisi', 'kambing'],
-    jumlah_kambing: 3,
-    titik: { lintang: -6.482, bujur: 106.831 },
-  },
-  ...{ meteran: '52100000001', unit_sepeda_motor: 2, unit_televisi: 'tidak tahu', gram_emas: 'menolak' },
+  kepemilikan: 3,
+  lantai: 6,
+  dinding: 3,
+  atap: 2,
+  air: 5,
+  penerangan: 1,
+  daya: 900,
+  bahan_bakar: 4,
+  jamban: 2,
+  kloset: 1,
+  pembuangan: 1,
+  keluarga_serumah: 2,
+  luas_sawah: 2500,
+  kesehatan: ['sakit_menahun'],
+  aset: ['sepeda_motor', 'televisi', 'kambing'],
+  jumlah_kambing: 3,
+  titik: { lintang: -6.482, bujur: 106.831 },
+  meteran: '52100000001',
+  unit_sepeda_motor: 2,
+  unit_televisi: 'tidak tahu',
+  gram_emas: 'menolak',
 }
 const FARMER = {
   status_kawin: 2,

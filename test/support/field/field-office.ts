@@ -28,8 +28,12 @@ export async function createFieldOffice() {
   const tokenOf = (nama: OfficerName) => tokenPetugas(regency.setara, regency.petugas[nama], 366)
   const askDtsen = (tanya_dtsen: 'ya' | 'tidak') =>
     sendOffice(regency, 'agus', recordKantor, {
-      ...{ peristiwa_id: uuid7(new Date(++switches)), kode_kabkota: '3201', tanya_dtsen },
-      ...{ nama_kantor: 'Dinas Sosial', alamat_kantor: 'Jl. Tegar 2', jam_buka: '08.00-15.00' },
+      peristiwa_id: uuid7(new Date(++switches)),
+      kode_kabkota: '3201',
+      tanya_dtsen,
+      nama_kantor: 'Dinas Sosial',
+      alamat_kantor: 'Jl. Tegar 2',
+      jam_buka: '08.00-15.00',
     })
   let switches = 0
   // the short interview, unless a test asks for more

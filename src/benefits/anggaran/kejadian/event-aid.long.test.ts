@@ -52,8 +52,13 @@ async function post(officers: Signed[], path: string, input: object): Promise<st
 async function openFlood(nama: string, terms: object = {}) {
   const kejadian_id = randomUUID()
   await post(['hendra'], `perkara/${kejadian_id}/openKejadian`, {
-    ...{ ke: 'pendataan', kode_kabkota: '3201', jenis_kejadian: 'bencana', nama },
-    ...{ nomor_kejadian: nama, dasar: 'SK Bupati 9/2026', berlaku_sampai: '2026-12-31' },
+    ke: 'pendataan',
+    kode_kabkota: '3201',
+    jenis_kejadian: 'bencana',
+    nama,
+    nomor_kejadian: nama,
+    dasar: 'SK Bupati 9/2026',
+    berlaku_sampai: '2026-12-31',
   })
   const anggaran_id = await post(['budi'], 'anggaran/createMendadak', {
     nama_program: `Bantuan ${nama}`,

@@ -119,7 +119,19 @@ function addFamilyPage(scope: FastifyInstance, deps: PageDeps): void {
       const rows = [...(await readRows(act, deps.wilayah, penyerahan, nomor)), ...reports.map(asLeavingRow)]
       const title = say('penyerahan.keluarga', { nomor: at + 1, semua: families.length })
       const dtsen = lookDtsenSheet(act, await readTypedRows(act, penyerahan, rows))
-      return { title, body: <FamilyPage {...{ title, penyerahan, families, at, rows, dtsen }} /> }
+      return {
+        title,
+        body: (
+          <FamilyPage
+            title={title}
+            penyerahan={penyerahan}
+            families={families}
+            at={at}
+            rows={rows}
+            dtsen={dtsen}
+          />
+        ),
+      }
     },
   })
   const body = Type.Object({ diketik: Type.Enum(['ya', 'belum']) })

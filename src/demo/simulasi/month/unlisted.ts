@@ -30,7 +30,8 @@ export async function listByEvent(saga: Saga): Promise<void> {
   })
   const people = await team.operator.act<{ tiket: string }[]>('pendataan', 'addPeople', hari, {
     ...{ kejadian_id: KEJADIAN, kode_desa, tempat_sekarang: 'Tenda di lapangan desa', orang: IN_A_TENT },
-    ...{ kerusakan: 'berat', ditemui_langsung: true },
+    kerusakan: 'berat',
+    ditemui_langsung: true,
   })
   const tiket = people.map((one) => one.tiket)
   const [first = ''] = tiket
@@ -47,12 +48,17 @@ export async function listByEvent(saga: Saga): Promise<void> {
 export async function helpEvacuees({ team, hari, periode, kode_kabkota }: Saga): Promise<void> {
   const [tahun_anggaran, anggaran_id] = [Number(hari.slice(0, 4)), idOfAct('createMendadak', hari)]
   await team.verifikator.act('anggaran', 'createMendadak', hari, {
-    ...{ nama_program: 'Bantuan Darurat Bencana', tahun_anggaran, pagu_program: 50_000_000 },
+    nama_program: 'Bantuan Darurat Bencana',
+    tahun_anggaran,
+    pagu_program: 50_000_000,
     sumber_dana: 'Belanja tidak terduga',
   })
   for (const officer of [team.verifikator, team.kepala])
     await officer.act('anggaran', 'grantKejadian', hari, {
-      ...{ kejadian_id: KEJADIAN, anggaran_id, nilai_bantuan: 300_000, dihitung_per: 'orang' },
+      kejadian_id: KEJADIAN,
+      anggaran_id,
+      nilai_bantuan: 300_000,
+      dihitung_per: 'orang',
       terdata_sampai: `${hari}T00:00:00+07:00`,
     })
   const round = `/petugas/program/D${kode_kabkota}_${tahun_anggaran}_2/tahap/${periode}`
@@ -60,7 +66,9 @@ export async function helpEvacuees({ team, hari, periode, kode_kabkota }: Saga):
   const page = String(await team.verifikator.download(`${round}/tunai`))
   const payees = new Set(page.match(/(?<=name="serah" value="[\d_-]+\.)[\w-]{36}/g))
   await team.verifikator.act('anggaran', 'recordTunai', `banjir ${hari}`, {
-    ...{ anggaran_id, periode, tanggal_serah: hari },
+    anggaran_id,
+    periode,
+    tanggal_serah: hari,
     penerima_tunai: [...payees].map((tercantum_id) => ({ tercantum_id, hasil_tunai: 'diserahkan' })),
   })
 }

@@ -187,18 +187,15 @@ test('DTSEN’s families bring tenure, fuel and toilet, and their goods when the
   const read = async (more: Columns) => {
     const { kk, nama } = family()
     await send({
-      ...{
-        nomor_kartu_keluarga: kk,
-        nama_anggota_keluarga: nama.slice(0, 1),
-        kode_kelurahan_desa: SIKAPAT,
-      },
-      ...{
-        desil_nasional: '2',
-        status_kepemilikan_rumah: '3',
-        bahan_bakar_utama_memasak: '0',
-        jenis_kloset: '4',
-      },
-      ...{ pembuangan_akhir_tinja: '4', ...more },
+      nomor_kartu_keluarga: kk,
+      nama_anggota_keluarga: nama.slice(0, 1),
+      kode_kelurahan_desa: SIKAPAT,
+      desil_nasional: '2',
+      status_kepemilikan_rumah: '3',
+      bahan_bakar_utama_memasak: '0',
+      jenis_kloset: '4',
+      pembuangan_akhir_tinja: '4',
+      ...more,
     })
     const { rows } = await desk.testDb.owner.query(
       'select keluarga_id, kepemilikan, bahan_bakar, kloset, pembuangan, aset from hunian where kepemilikan = 3 and keluarga_id <> all ($1)',
