@@ -124,13 +124,15 @@ function checkValues(holds: readonly Held[], checked: Checked, sheet: HeldSheet)
   )
   const confirmed = { [SHAPE_ANSWER.values]: DISMISSED }
   const { nilai, label } = sheet.failure ?? { nilai: SKIP, label: say('tabel.nilai.ikut', { nilai: SKIP }) }
+  const kata = quoteWords(against.map(({ word }) => word))
   const suggestion = {
-    label: say('periksa_lembar.isi.kecuali', { kata: quoteWords(against.map(({ word }) => word)), label }),
+    label: say('periksa_lembar.isi.kecuali', { kata, label }),
     sets: {
       ...confirmed,
       ...Object.fromEntries(against.map((one) => [parameterOf(one.column, one.word), nilai])),
     },
   }
+  const kept = against.length > 0 ? say('periksa_lembar.isi.juga', { kata }) : ''
   return [
     {
       state: 'gagal',
@@ -143,7 +145,7 @@ function checkValues(holds: readonly Held[], checked: Checked, sheet: HeldSheet)
       })),
       buttons: [
         ...(against.length > 0 && against.length <= MOST_SUGGESTED ? [suggestion] : []),
-        { label: say('periksa_lembar.isi.benar', { hasil: result }), sets: confirmed },
+        { label: say('periksa_lembar.isi.benar', { hasil: `${kept} ${result}`.trim() }), sets: confirmed },
       ],
     },
   ]

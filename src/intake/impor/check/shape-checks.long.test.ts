@@ -297,3 +297,17 @@ test('the upload form preselects no purpose, and a list of deciles with amounts 
   const sheet = await open('desil', csv('No KK,Kelompok,Nominal', '3302160101209999,2,600000'))
   assert.doesNotMatch(sheet.text(), /Tampaknya: Laporan pembayaran/)
 })
+
+test('unread columns that may hold a fact share one line, and a press reads one', async () => {
+  const rows = ['LOR', 'LOR', 'KIDUL', 'KIDUL'].map((side, n) => {
+    const card = `330216150312099${side.length}`
+    return `${card},${nik(900 + n)},Warga ${'ABCD'[n]} Lestari,Jalan Mawar ${side.length},KARANG ${side},SD/SEDERAJAT,SLTP/SEDERAJAT`
+  })
+  const file = csv('noKK,nik,namaLengkap,alamat,daerah,pend_kk,pend_ditempuh', ...rows)
+  const sheet = await open('register', file, { kode_desa: '3302162010' })
+  assert.match(sheet.text(), /Tidak dibaca: "pend_kk", "pend_ditempuh", "daerah"/)
+  assert.equal(sheet.count('perhatikan'), 1)
+  await sheet.press(/^Baca "daerah" sebagai Dusun/)
+  assert.equal(sheet.placeOf('dusun'), 4)
+  assert.match(sheet.text(), /Tidak dibaca: "pend_kk", "pend_ditempuh"\./)
+})

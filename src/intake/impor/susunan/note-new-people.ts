@@ -66,7 +66,5 @@ function noteLacking({ layout, susunan, columns }: Asking): SheetCheck[] {
     .filter((one) => !given.includes(one))
     .map(columnLabel)
     .join(', ')
-  return kolom
-    ? [{ state: hasUnread ? 'perhatikan' : 'catatan', text: say('isi_lembar.kurang', { kolom }) }]
-    : []
+  return kolom ? [{ state: 'catatan', text: say('isi_lembar.kurang', { kolom }) }] : []
 }

@@ -308,7 +308,7 @@ test('the only long numbers are NIKs if the register agrees, and new aid is a ch
     )
   const cards = await send('no_kk')
   assert.match(cards.preview, /2 nomor 16 angka di kolom "NIK KK" tidak dibaca/)
-  assert.doesNotMatch(cards.preview, /0 dari 2|Bila isinya "NIK"/)
+  assert.doesNotMatch(cards.preview, /0 dari 2|sebagai NIK/)
   const { preview, text } = await send('nik')
   assert.match(preview, /Berubah 2 /)
   assert.match(text, /Sama 0 .*Berubah 2 /)
@@ -384,7 +384,7 @@ test('registered people need no village, and stay in theirs; a column may name t
   const { asked, preview } = await desk.sendPage('register', listOf('bpnt'), { isi: 'penerima' })
   assert.deepEqual([asked, await aidOf(people)], [[], ['BPNT', 'BPNT', 'BPNT', undefined]])
   assert.match(preview, /1 orang belum cocok dengan warga.*Desa orang baru/)
-  assert.doesNotMatch(preview, /tanpa nama|Bila isinya/)
+  assert.doesNotMatch(preview, /tanpa nama|Bila isinya|Tidak dibaca:/)
   const { text } = await desk.sendPage('register', csvOf(namesOf(people.toSpliced(2, 1))), {
     jawaban: VILLAGE,
   })
@@ -729,7 +729,7 @@ test('a move keeps the day of a column that the sender names, and its destinatio
   })
   const jawaban = { daftar: 'pindah', 'kolom.3': 'tanggal_meninggal' }
   const { preview, text } = await desk.sendPage('register', csvOf(tableOf(rows)), { isi: 'pergi', jawaban })
-  assert.doesNotMatch(preview, /Bila isinya "Alamat"/)
+  assert.doesNotMatch(preview, /sebagai Alamat/)
   assert.match(text, /[Pp]indah[^.]*1 Oktober 2026/)
   assert.match(preview, /Tanggal kejadiannya belum dibaca\. Bila ada di kolom "Lapor", "Berangkat"/)
 })

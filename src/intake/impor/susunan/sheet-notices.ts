@@ -19,6 +19,7 @@ import { isMostly } from './column.ts'
 import { listDoubtedColumns } from './fill-columns.ts'
 import { fillList } from './fill-list.ts'
 import { isMeasure } from './dividing-columns.ts'
+import { offerUnreadColumns, type UnreadOffer } from './offer-unread.ts'
 import { findRow, listProgramFields } from './sheet-fields.ts'
 import { listValues } from '../../../core/table/table-splits.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
@@ -138,35 +139,46 @@ function noteInsured({ susunan, tujuan, columns }: Asking): Notice[] {
 
 function noteColumns(asking: Asking): Notice[] {
   const { kolom, jawaban } = asking.susunan
-  return listDoubtedColumns(asking).flatMap(({ column, doubt: { pilihan }, filled }) => {
-    if (kolom[column.place] !== filled) return []
-    // a check names the column that dates the deaths
-    if (filled === 'tanggal_meninggal' && listsGone(asking.susunan) && !asking.guess.isOthers[column.place])
-      return []
-    const { nilai = '', akibat = '' } = pilihan[0] ?? {}
-    // where somebody has gone is not their address
-    const isOfMove =
-      asking.susunan.jenis === 'pergi' || listsGone(asking.susunan) || isGone(readTitle(column.judul))
-    const isPlace = isAddress(nilai) || nilai === 'kode_desa' || PLACES.some((one) => one === nilai)
-    if (!filled && isPlace && isOfMove) return []
-    // the check of numbers names it
-    if (!filled && !column.sebagai && nilai === 'nik' && !kolom.includes('nik')) return []
-    // it repeats the list's programme in every row
-    const isUniform = listValues(column).length === 1
-    if (!filled && nilai === jawaban?.[DAFTAR] && isUniform) return []
-    const hal = column.sebagai ? 'ragu' : 'mirip'
-    const named = { judul: tellColumn(column), kolom: columnLabel(nilai) }
-    const text = filled
-      ? `${say('isi_lembar.dibaca', named)} ${akibat}`
-      : say('isi_lembar.mungkin', { ...named, hal })
-    const isAbove = nilai === 'status_dasar' || isAid(nilai)
-    const values = isAbove && !filled ? say('tabel.mungkin.isi', { kata: formatValues(column) }) : ''
-    const decides = !filled && asking.account.reporting?.includes(column.place)
-    const told = [text, values, decides && say('isi_lembar.tetap_menentukan')]
-    // the sheet marks every guess, so only one with an effect needs a warning
-    const state = filled && !akibat && !isAbove ? 'catatan' : 'perhatikan'
-    return { state, text: told.filter(Boolean).join(' '), column: column.place, isAbove }
-  })
+  const offers: UnreadOffer[] = []
+  const notices = listDoubtedColumns(asking).flatMap(
+    ({ column, doubt: { pilihan }, filled }): Notice | [] => {
+      if (kolom[column.place] !== filled) return []
+      // a check names the column that dates the deaths
+      if (filled === 'tanggal_meninggal' && listsGone(asking.susunan) && !asking.guess.isOthers[column.place])
+        return []
+      const { nilai = '', akibat = '' } = pilihan[0] ?? {}
+      // where somebody has gone is not their address
+      const isOfMove =
+        asking.susunan.jenis === 'pergi' || listsGone(asking.susunan) || isGone(readTitle(column.judul))
+      const isPlace = isAddress(nilai) || nilai === 'kode_desa' || PLACES.some((one) => one === nilai)
+      if (!filled && isPlace && isOfMove) return []
+      // the check of numbers names it
+      if (!filled && !column.sebagai && nilai === 'nik' && !kolom.includes('nik')) return []
+      // it repeats the list's programme in every row
+      const isUniform = listValues(column).length === 1
+      if (!filled && nilai === jawaban?.[DAFTAR] && isUniform) return []
+      const hal = column.sebagai ? 'ragu' : 'mirip'
+      const named = { judul: tellColumn(column), kolom: columnLabel(nilai) }
+      const text = filled
+        ? `${say('isi_lembar.dibaca', named)} ${akibat}`
+        : say('isi_lembar.mungkin', { ...named, hal })
+      const isAbove = nilai === 'status_dasar' || isAid(nilai)
+      const values = isAbove && !filled ? say('tabel.mungkin.isi', { kata: formatValues(column) }) : ''
+      const decides = !filled && asking.account.reporting?.includes(column.place)
+      if (!filled && !isAbove && !decides) {
+        offers.push({ column, as: nilai, mayBeOthers: hal === 'ragu' })
+        return []
+      }
+      const told = [text, values, decides && say('isi_lembar.tetap_menentukan')]
+      // the sheet marks every guess, so only one with an effect needs a warning
+      const isHarmless = filled && !akibat && !isAbove
+      // the line about unknown words says what to do in this column
+      const hasWords = filled && asking.account.words.some((one) => one.kolom === filled)
+      const state = isHarmless || hasWords ? 'catatan' : 'perhatikan'
+      return { state, text: told.filter(Boolean).join(' '), column: column.place, isAbove }
+    },
+  )
+  return [...notices, ...offerUnreadColumns(asking, offers)]
 }
 
 function noteFamilies(asking: Asking): Notice[] {

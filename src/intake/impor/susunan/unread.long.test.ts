@@ -421,10 +421,7 @@ test('a sheet points at a newer column beside the one that is read', async () =>
     ['nama_lengkap', 'Nama Seharusnya', 'Rasitem'],
   ] as const) {
     const { file } = familyWith(judul, [cell, cell, cell])
-    assert.ok(
-      (await desk.sendPage('register', file)).preview.includes(`"${judul}" tidak dibaca. Bila`),
-      kolom,
-    )
+    assert.ok((await desk.sendPage('register', file)).preview.includes(`Baca "${judul}" sebagai`), kolom)
   }
 })
 

@@ -128,10 +128,9 @@ const doubted = document.querySelector('.sent-checks .gagal[data-column]')?.data
 const doubtedHead = document.getElementById(`kolom.${doubted}`)?.closest('.sent-grid th')
 if (doubtedHead) {
   const grid = doubtedHead.closest('.sent-grid')
-  grid.scrollLeft += Math.max(
-    0,
-    doubtedHead.getBoundingClientRect().right - grid.getBoundingClientRect().right,
-  )
+  const hidden = doubtedHead.getBoundingClientRect().right - grid.getBoundingClientRect().right
+  grid.classList.toggle('scrolled', hidden > 0)
+  grid.scrollLeft += Math.max(0, hidden)
 }
 
 // While a file is checked and stored, its page follows.

@@ -387,7 +387,7 @@ test('a sheet reads no fact or address beside anybody else’s name, and says so
   ] as const) {
     const { fields, preview } = await desk.sendPage('register', listBeside(groups, head).file)
     assert.deepEqual(
-      [places.filter((n) => fields[`kolom.${n}`]), preview.split('tidak dibaca. Bila').length - 1],
+      [places.filter((n) => fields[`kolom.${n}`]), preview.split(/tidak dibaca\. Bila|Baca "/).length - 1],
       [[], places.length],
       head,
     )

@@ -1,0 +1,58 @@
+import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
+import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { sampleColumns } from '../../../core/table/checks/pair-columns.ts'
+import { tellColumn } from '../../../core/table/table-choose.ts'
+import { isAddress } from '../../../core/table/table-relatives.ts'
+import { ADDED_UP, columnLabel } from '../../../core/table/vocabulary/column-names.ts'
+import type { Asking } from './ask-impor.ts'
+
+/** An unread column, and the fact that it may hold. */
+export interface UnreadOffer {
+  column: ChosenColumn
+  as: string
+  /** It may be about another person of the row. */
+  mayBeOthers: boolean
+}
+
+/** One line for all unread columns that seem to hold a fact, with a button for each. */
+export function offerUnreadColumns(asking: Asking, likely: readonly UnreadOffer[]): SheetCheck[] {
+  const hamlets = findUnreadHamlets(asking).filter(({ column }) =>
+    likely.every((one) => one.column.place !== column.place),
+  )
+  const offers = [...likely, ...hamlets]
+  const [first] = offers
+  if (!first) return []
+  const judul = offers.map(({ column }) => `"${tellColumn(column)}"`).join(', ')
+  const hal = offers.some(({ mayBeOthers }) => mayBeOthers) ? 'ragu' : 'mirip'
+  const buttons = offers.map(({ column, as }) => ({
+    label: say('periksa_lembar.kolom.baca', { judul: tellColumn(column), kolom: columnLabel(as) }),
+    sets: { ...releaseColumn(asking, as), [`kolom.${column.place}`]: as },
+  }))
+  const text = say('isi_lembar.tak_dibaca', { judul, hal })
+  return [{ state: 'perhatikan', text, column: first.column.place, buttons }]
+}
+
+/** A newer column takes the place of the one that is read. */
+function releaseColumn({ susunan }: Asking, as: string): Record<string, string> {
+  const place = susunan.kolom.findIndex((one) => one === as)
+  return place < 0 || ADDED_UP.some((one) => one === as) ? {} : { [`kolom.${place}`]: '' }
+}
+
+/** A text beside the address that families share, and that differs between them, is usually the hamlet. */
+function findUnreadHamlets({ layout, susunan, columns, guess, tujuan }: Asking): UnreadOffer[] {
+  const { kolom } = susunan
+  if (tujuan === 'desil' || kolom.includes('dusun')) return []
+  const sample = sampleColumns(layout, kolom)
+  const cards = sample.find(({ sebagai }) => sebagai === 'no_kk')?.cells ?? []
+  if (new Set(cards).size === cards.length) return []
+  return columns.flatMap((column): UnreadOffer | [] => {
+    const { place, sebagai, words } = column
+    const isOpen = sebagai === '' && guess.clues[place] !== 'layout' && !layout.names[place]
+    const isBeside = [place - 1, place + 1].some((n) => isAddress(kolom[n] ?? ''))
+    const isText = words.length > 1 && words.every(({ text }) => /\p{L}{3}/u.test(text))
+    const homes = new Set(sample[place]?.cells?.map((cell, n) => `${cards[n]} ${cell}`))
+    const isShared = homes.size === new Set(cards).size
+    return isOpen && isBeside && isText && isShared ? { column, as: 'dusun', mayBeOthers: false } : []
+  })
+}
