@@ -17,7 +17,9 @@ create table installation (
   pengelola text,
   kontak text,
   wajib_diakui boolean default true not null,
+  kode_desa text,
   primary key (single),
+  constraint installation_desa check (((kode_desa ~ '^[0-9]{10}$') and (left(kode_desa, 4) = kode_wilayah))) not valid,
   check ((jenis = any (array['nyata', 'latihan', 'contoh']))),
   check (single)
 );
@@ -1513,6 +1515,7 @@ create table usulan (
   baris integer,
   pesan_enc bytea,
   kode_kabkota text not null,
+  diketik_pada date,
   primary key (perkara_id, kode_kabkota),
   check (((jenis_usulan <> 'bansos') or (program is not null))),
   check ((jenis_usulan = any (array['masuk_dtks', 'bansos']))),
@@ -1521,7 +1524,8 @@ create table usulan (
 );
 create policy lingkup on usulan using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
 grant insert, select on usulan to setara_nasional, setara_pekerja, setara_petugas;
-grant update (pesan_enc) on usulan to setara_pekerja, setara_petugas;
+grant update (pesan_enc) on usulan to setara_pekerja;
+grant update (pesan_enc, diketik_pada) on usulan to setara_petugas;
 
 create table anomali (
   anomali_id uuid not null,
@@ -4569,7 +4573,8 @@ grant update (jumlah, sidik, guna, putusan_id) on penerima_berkas to setara_petu
 create table pihak_luar (
   pihak text not null,
   primary key (pihak),
-  check ((pihak = any (array['kementerian', 'dukcapil', 'perguruan_tinggi', 'bpjs', 'camat', 'bupati'])))
+  check ((pihak = any (array['kementerian', 'dukcapil', 'perguruan_tinggi', 'bpjs', 'camat', 'bupati',
+      'dinas']))) not valid
 );
 create policy baca on pihak_luar for select using true;
 grant insert on pihak_luar to setara_nasional, setara_pekerja, setara_petugas;

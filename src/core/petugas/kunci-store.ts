@@ -67,6 +67,15 @@ export async function listPasskeys({ tx, actor }: Pick<Act, 'tx' | 'actor'>): Pr
   return rows.map(({ kunci_id }) => kunci_id)
 }
 
+/** The name under which the officer signs in with a password; null without one. */
+export async function findOwnSignInName({ tx, actor }: Pick<Act, 'tx' | 'actor'>): Promise<string | null> {
+  const { rows } = await sql<{ nama_masuk: string }>`
+    select nama_masuk from petugas_kunci
+    where petugas_id = ${actor.petugas_id} and nama_masuk is not null and dicabut is null
+    order by urutan desc limit 1`.execute(tx)
+  return rows[0]?.nama_masuk ?? null
+}
+
 export async function setPenghitung(tx: Tx, kunci_id: Buffer, penghitung: number): Promise<void> {
   await sql`update petugas_kunci set penghitung = ${penghitung} where kunci_id = ${kunci_id}`.execute(tx)
 }

@@ -51,6 +51,8 @@ const PERAN_OF: Readonly<Record<Pihak, readonly PeranPetugas[]>> = {
   bpjs: [],
   camat: ['camat'],
   bupati: ['penandatangan'],
+  // a village's two officers hold its roles
+  dinas: [],
 }
 
 /** The roles that nobody can be given while these parties are not on the installation. */

@@ -1,4 +1,3 @@
-import { sql } from 'kysely'
 import type { ActDeps } from '../../platform/audit/act.ts'
 import type { Database } from '../../platform/db/pool.ts'
 import { runTx, type Tx } from '../../platform/db/transaction.ts'
@@ -11,17 +10,17 @@ import {
   readNewPasskey,
   readSignature,
 } from '../../platform/keys/passkey.ts'
-import type { Keystore } from '../../platform/keys/keys.ts'
 import { takeRandom } from '../../platform/keys/random.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findStep } from '../../platform/lib/codes/totp.ts'
+import { appSecret, checkPassword, NOBODY, type Typed } from './check-password.ts'
 import { findPasskey, insertKunci, replacePassword, setPenghitung } from './kunci-store.ts'
-import { hashSandi, isGoodSandi, isSandi } from './sandi.ts'
+import { hashSandi, isGoodSandi } from './sandi.ts'
 import { type Begun, type Device, openSession } from './session-store.ts'
 import { findUndangan, type Undangan } from './undangan-store.ts'
 
-/** The session before sign-in: it can see no region and has no identity. */
-export const NOBODY = { petugas_id: null, peran: 'pembuat', tugas: [], kabkota: '', desa: '' } as const
+export { appSecret, NOBODY, type Typed } from './check-password.ts'
+
 const SIGN_IN = 'petugas.masuk'
 /** The id of a key that is no passkey. */
 export const KEY_ID_BYTES = 32
@@ -77,18 +76,6 @@ export async function finishSignIn(
   return begin(db, kunci_id, device)
 }
 
-/** What an officer types to sign in without a passkey. `angka`: the code of their app. */
-export interface Typed {
-  nama_masuk: string
-  sandi: string
-  angka: string
-}
-
-/** The secret of an invited officer's authenticator app. It is derived, so it is stored nowhere. */
-export function appSecret(keystore: Keystore, { kode_hash }: Pick<Undangan, 'kode_hash'>): Buffer {
-  return keystore.sharedKey('totp', kode_hash.toString('hex')).export().subarray(0, 20)
-}
-
 /**
  * Sets a password for an invited officer and signs them in. Problems: petugas.undangan_salah, petugas.sandi_lemah,
  * petugas.angka_salah, petugas.nama_dipakai.
@@ -114,26 +101,8 @@ export async function setPassword(
 }
 
 /** Signs in with password and code. Whatever is wrong, the Problem is petugas.sandi_salah. */
-export async function signInWithPassword(
-  { db, keystore }: ActDeps,
-  { nama_masuk, sandi, angka }: Typed,
-  device: Device,
-): Promise<Begun> {
-  const { known, now } = await runTx(db, NOBODY, async (tx, at) => {
-    const { rows } = await sql<{ kunci_id: Buffer; kode_hash: Buffer; sandi: string; langkah_kode: string }>`
-      select kunci_id, kode_hash, sandi, langkah_kode from petugas_kunci
-      where nama_masuk = ${nama_masuk.toLowerCase()} and dicabut is null`.execute(tx)
-    return { known: rows[0], now: at }
-  })
-  const isRight = await isSandi(keystore, sandi, known?.sandi ?? null)
-  const step = known && findStep(appSecret(keystore, known), angka, now, Number(known.langkah_kode))
-  if (!isRight || !step) throw new Problem('petugas.sandi_salah')
-  await runTx(db, NOBODY, async (tx) => {
-    const { numAffectedRows } = await sql`update petugas_kunci set langkah_kode = ${step}
-      where kunci_id = ${known.kunci_id} and langkah_kode < ${step}`.execute(tx)
-    if (numAffectedRows !== 1n) throw new Problem('petugas.sandi_salah')
-  })
-  return begin(db, known.kunci_id, device)
+export async function signInWithPassword(deps: ActDeps, typed: Typed, device: Device): Promise<Begun> {
+  return begin(deps.db, await checkPassword(deps, typed), device)
 }
 
 /**

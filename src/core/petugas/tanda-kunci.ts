@@ -7,10 +7,13 @@ import { takeRandom } from '../../platform/keys/random.ts'
 import { canonicalJson } from '../../platform/lib/codes/jcs.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
-import { findPasskey, hasKunci, listPasskeys } from './kunci-store.ts'
+import { findOwnSignInName, findPasskey, hasKunci, listPasskeys } from './kunci-store.ts'
 import { isReal } from '../../platform/db/installation/installation-store.ts'
+import { isVillageRegister } from '../../platform/db/installation/pihak.ts'
+import { checkPassword } from './check-password.ts'
 
 const RANDOM_BYTES = 16
+const ASKED = /^[0-9a-f]{64}\.[0-9a-f]{32}$/
 
 /**
  * For acts that reach far. The officer must have signed exactly this content with a passkey, whatever door they come
@@ -43,6 +46,9 @@ export interface Asked {
   pilihan: string
   /** Comes back with the signature: the hash, and the random bytes that were signed with it. */
   isi_tanda: string
+  hasPasskey: boolean
+  /** A village's laptop may have no passkey, so there a password with a fresh code signs. */
+  takesPassword: boolean
 }
 
 /** Prepares a signature over this hash. */
@@ -52,9 +58,17 @@ export async function askTanda(deps: ActDeps, actor: Actor, sidik: string): Prom
   const acak = takeRandom(RANDOM_BYTES)
   const isi_tanda = `${sidik}.${acak.toString('hex')}`
   const challenge = createHash('sha256').update(Buffer.from(sidik, 'hex')).update(acak).digest()
-  const kredensial = await runAct(deps, actor, (act) => listPasskeys(act))
+  const { kredensial, nama_masuk } = await runAct(deps, actor, async (act) => ({
+    kredensial: await listPasskeys(act),
+    nama_masuk: await findSigningName(act),
+  }))
   const options = await askSignature(db, asal, isi_tanda, { challenge, kredensial })
-  return { isi_tanda, pilihan: JSON.stringify(options) }
+  const ways = { hasPasskey: kredensial.length > 0, takesPassword: nama_masuk !== null }
+  return { isi_tanda, pilihan: JSON.stringify(options), ...ways }
+}
+
+async function findSigningName(act: Act): Promise<string | null> {
+  return isVillageRegister(act) ? findOwnSignInName(act) : null
 }
 
 /**
@@ -67,7 +81,6 @@ export async function recordTanda(
   { peristiwa_id, isi_tanda, tanda }: { peristiwa_id: string; isi_tanda: string; tanda: string },
 ): Promise<void> {
   const signed = readPasskeyBody(parse(tanda))
-  const [sidik = '', acak = ''] = isi_tanda.split('.')
   if (!signed || !deps.asal) throw new Problem('petugas.kunci_salah')
   const { asal, db } = deps
   if (await runAct(deps, actor, (act) => isRecorded(act, peristiwa_id, isi_tanda))) return
@@ -76,10 +89,33 @@ export async function recordTanda(
   if (known?.petugas_id !== actor.petugas_id) throw new Problem('petugas.kunci_salah')
   if ((await readSignature(db, asal, signed, known, isi_tanda)) === null)
     throw new Problem('petugas.kunci_salah')
+  await insertTanda(deps, actor, { peristiwa_id, isi_tanda, kunci_id, proof: signed.response })
+}
+
+/** `recordTanda` by password and code, in a village's own register. Problem petugas.sandi_salah. */
+export async function recordTandaByPassword(
+  deps: ActDeps,
+  actor: Actor,
+  { peristiwa_id, isi_tanda, ...typed }: Record<'peristiwa_id' | 'isi_tanda' | 'sandi' | 'angka', string>,
+): Promise<void> {
+  const nama_masuk = await runAct(deps, actor, findSigningName)
+  if (nama_masuk === null || !ASKED.test(isi_tanda)) throw new Problem('petugas.sandi_salah')
+  if (await runAct(deps, actor, (act) => isRecorded(act, peristiwa_id, isi_tanda))) return
+  const kunci_id = await checkPassword(deps, { nama_masuk, ...typed })
+  await insertTanda(deps, actor, { peristiwa_id, isi_tanda, kunci_id, proof: { cara: 'sandi' } })
+}
+
+async function insertTanda(
+  deps: ActDeps,
+  actor: Actor,
+  signature: { peristiwa_id: string; isi_tanda: string; kunci_id: Buffer; proof: object },
+): Promise<void> {
+  const { peristiwa_id, isi_tanda, kunci_id, proof } = signature
+  const [sidik = '', acak = ''] = isi_tanda.split('.')
   await runAct(deps, actor, ({ tx, now }) =>
     sql`insert into tanda_kunci (tanda_id, peristiwa_id, petugas_id, kunci_id, sidik, acak, tanda)
       values (${uuid7(now)}, ${peristiwa_id}, ${actor.petugas_id}, ${kunci_id}, ${Buffer.from(sidik, 'hex')},
-        ${Buffer.from(acak, 'hex')}, ${JSON.stringify(signed.response)})`.execute(tx),
+        ${Buffer.from(acak, 'hex')}, ${JSON.stringify(proof)})`.execute(tx),
   )
 }
 

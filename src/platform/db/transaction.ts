@@ -19,6 +19,8 @@ export interface Actor {
   /** Null for a citizen or the system. */
   petugas_id: string | null
   peran: string
+  /** All roles that a signed-in officer may use. */
+  roles?: readonly string[]
   /** Codes of the regions where the officer has this role, of any length; '' is the whole nation. */
   tugas: readonly string[]
   /** Regencies in scope: `*` for all, or comma-separated 4-digit codes. */

@@ -9,8 +9,6 @@ export interface SignedIn extends Actor {
   nama?: string
   /** The officer's pseudonym of this year, for the log. */
   samaran?: string
-  /** All roles that the officer may use. */
-  roles?: readonly string[]
   /** Somebody signed in to this account from a browser that the officer has not confirmed yet. */
   hasNewDevice?: boolean
 }

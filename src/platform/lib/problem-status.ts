@@ -7,6 +7,8 @@ export const STATUS = {
   'masukan.terlalu_besar': 413,
   'masukan.ramai': 503,
   'halaman.tidak_ada': 404,
+  'desa.tanya_dinas': 404,
+  'desa.tidak_ditawarkan': 404,
   'batas.terlalu_sering': 429,
   'isian.terganggu': 503,
   gangguan: 503,

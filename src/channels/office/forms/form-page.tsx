@@ -12,7 +12,7 @@ import type { AnyAct } from '../../../core/perkara/act.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import { readingSection } from '../../../core/perkara/tell-table.ts'
 import { findUsul } from '../../../core/perkara/approval/usul-store.ts'
-import { askTanda, mustSign, recordTanda } from '../../../core/petugas/tanda-kunci.ts'
+import { askTanda, mustSign } from '../../../core/petugas/tanda-kunci.ts'
 import { handedOver, listAccount, showDone } from './act-page.tsx'
 import { tellBody } from './card-words.ts'
 import { errorsOf, type Sent, type FormBody } from '../../../core/perkara/office/form-state.ts'
@@ -45,6 +45,7 @@ import type { SheetResults } from '../../../core/table/sheet-results.ts'
 import { findFileName } from '../../../platform/http/upload.ts'
 import { markRefused, readSheet } from './read-sheet.ts'
 import { isHold, STORED_NAME } from '../../../core/table/read-table.ts'
+import { hasSigningPassword, recordSentSignature, SIGNING_PASSWORD } from '../sign-in/record-signature.ts'
 
 export type FormRequest = FastifyRequest<{
   Params: { perkara_id: string }
@@ -100,13 +101,13 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
   scope.post(page.path, limit, async (request: FormRequest, reply) => {
     const actor = requireActor(request)
     const { foto, texts, isFotoOnly } = await takeFoto(page, request)
-    const { tanda, isi_tanda, dilihat, ...sent } = await keepFiles({ ...deps, actor }, page.acts, texts)
+    const kept = await keepFiles({ ...deps, actor }, page.acts, texts)
+    const { tanda, isi_tanda: _asked, [SIGNING_PASSWORD]: _password, dilihat, ...sent } = kept
     if (isFotoOnly) return show(request, reply, { body: sent, verdicts: [], foto })
     const table = findTable(request, page, sent)
     const body = table?.body ?? sent
     if (table?.wish === 'kembali') return show(request, reply, { body, verdicts: [] })
-    if (typeof tanda === 'string' && typeof isi_tanda === 'string')
-      await recordTanda(deps, actor, { peristiwa_id: idOf(body), tanda, isi_tanda })
+    if (tanda !== undefined) await recordSentSignature(deps, request, idOf(body))
     const list = page.acts.find(({ preview }) => preview)
     // the page that asks for a signature shows a list, but no sheet
     const isSigning = list?.isSigned && (table === null || tanda !== undefined)
@@ -247,7 +248,8 @@ async function askToSign(
     async show(act, { frame }) {
       const { rows: named, about } = await readSignedRow(act, page.acts, body)
       const { rows, list } = await tellSent(act, deps, page.acts, body, about)
-      return showSign({ frame, body, asked, rows: [...named, ...rows], list })
+      const wasRefused = hasSigningPassword(reply.request)
+      return showSign({ frame, body, asked, wasRefused, rows: [...named, ...rows], list })
     },
   })
 }

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact'
 import { say } from '../../../platform/lib/language.ts'
 import { PASSKEY_SCRIPT } from '../../../platform/web/client/offline.ts'
 import type { Asked } from '../../../core/petugas/tanda-kunci.ts'
@@ -6,6 +7,7 @@ import type { Frame } from '../frame/frame.tsx'
 import type { Section } from '../../../core/perkara/look.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import type { FormBody } from '../../../core/perkara/office/form-state.ts'
+import { SIGNING_PASSWORD } from '../sign-in/record-signature.ts'
 
 /** A form in words: its fields, and the rows of its list. */
 export interface Told {
@@ -13,8 +15,7 @@ export interface Told {
   list: readonly Section[]
 }
 
-/** Asks for the officer's passkey before an act that reaches far. The form is sent again with the signature. */
-export function showSign(props: {
+interface SignProps {
   frame: Frame
   body: FormBody
   /** The form in words, so that officers see what they sign. */
@@ -24,8 +25,13 @@ export function showSign(props: {
   asked: Asked
   /** For a file that is taken: where its link was. */
   file?: { from: string }
-}): Shown {
-  const { frame, body, rows, list = [], asked, file } = props
+  /** A password was sent, and did not sign. */
+  wasRefused?: boolean
+}
+
+/** Asks for the officer's passkey before an act that reaches far. The form is sent again with the signature. */
+export function showSign(props: SignProps): Shown {
+  const { body, rows, list = [], asked, file } = props
   const title = say(file ? 'ekspor.judul' : 'tanda')
   const content = (
     <>
@@ -34,26 +40,8 @@ export function showSign(props: {
       </div>
       {rows.length > 0 && <Sections sections={[{ title: say(file ? 'ekspor.isi' : 'tanda.isi'), rows }]} />}
       <Sections sections={list} />
-      <form
-        method="post"
-        enctype="multipart/form-data"
-        class="card"
-        data-kunci="tanda"
-        data-pilihan={asked.pilihan}
-      >
-        <p>{say(file ? 'ekspor.kata' : 'tanda.kata')}</p>
-        <div id="belum-berhasil" class="problem card" role="alert" tabIndex={-1} hidden>
-          {say(file ? 'ekspor.gagal' : 'tanda.gagal')} <span data-kata="" />
-        </div>
-        <noscript>
-          <p>{say('tanda.tanpa_skrip')}</p>
-        </noscript>
-        <SentAgain body={body} />
-        <input type="hidden" name="isi_tanda" value={asked.isi_tanda} />
-        <input type="hidden" name="tanda" />
-        <button class="send">{say(file ? 'ekspor.tombol' : 'tanda.tombol')}</button>{' '}
-        <a href={file?.from ?? frame.path}>{say(file ? 'ekspor.kembali' : 'tanda.batal')}</a>
-      </form>
+      {(asked.hasPasskey || !asked.takesPassword) && <PasskeyForm {...props} />}
+      {asked.takesPassword && <PasswordForm {...props} />}
       {'bacaan' in body && (
         <form method="post" enctype="multipart/form-data">
           <SentAgain body={body} />
@@ -62,13 +50,72 @@ export function showSign(props: {
           </button>
         </form>
       )}
-      <p class="dim">
-        {say('tanda.belum_punya')} <a href="/petugas/akun">{say('akun')}</a>
-      </p>
+      {!asked.takesPassword && (
+        <p class="dim">
+          {say('tanda.belum_punya')} <a href="/petugas/akun">{say('akun')}</a>
+        </p>
+      )}
       <script src={PASSKEY_SCRIPT.path} type="module" />
     </>
   )
   return { title, body: content }
+}
+
+function PasskeyForm({ frame, body, asked, file }: SignProps): VNode {
+  return (
+    <form
+      method="post"
+      enctype="multipart/form-data"
+      class="card"
+      data-kunci="tanda"
+      data-pilihan={asked.pilihan}
+    >
+      <p>{say(file ? 'ekspor.kata' : 'tanda.kata')}</p>
+      {!asked.hasPasskey && <p class="problem card">{say('tanda.tanpa_kunci')}</p>}
+      <div id="belum-berhasil" class="problem card" role="alert" tabIndex={-1} hidden>
+        {say(file ? 'ekspor.gagal' : 'tanda.gagal')} <span data-kata="" />
+      </div>
+      <noscript>
+        <p>{say('tanda.tanpa_skrip')}</p>
+      </noscript>
+      <SentAgain body={body} />
+      <input type="hidden" name="isi_tanda" value={asked.isi_tanda} />
+      <input type="hidden" name="tanda" />
+      <button class="send">{say(file ? 'ekspor.tombol' : 'tanda.tombol')}</button>{' '}
+      <a href={file?.from ?? frame.path}>{say(file ? 'ekspor.kembali' : 'tanda.batal')}</a>
+    </form>
+  )
+}
+
+function PasswordForm({ frame, body, asked, file, wasRefused }: SignProps): VNode {
+  return (
+    <form method="post" enctype="multipart/form-data" class="card">
+      <p>{say('tanda.sandi.kata')}</p>
+      {wasRefused && (
+        <p class="problem card" role="alert">
+          {say('tanda.sandi.salah')}
+        </p>
+      )}
+      <SentAgain body={body} />
+      <input type="hidden" name="isi_tanda" value={asked.isi_tanda} />
+      <div class="field">
+        <label for={SIGNING_PASSWORD}>{say('masuk.sandi_isian')}</label>
+        <input
+          id={SIGNING_PASSWORD}
+          name={SIGNING_PASSWORD}
+          type="password"
+          autocomplete="current-password"
+          required
+        />
+      </div>
+      <div class="field">
+        <label for="tanda_angka">{say('masuk.angka')}</label>
+        <input id="tanda_angka" name="tanda" inputMode="numeric" autocomplete="one-time-code" required />
+      </div>
+      <button class="send">{say(file ? 'tanda.sandi.unduh' : 'tanda.sandi.tombol')}</button>{' '}
+      <a href={file?.from ?? frame.path}>{say(file ? 'ekspor.kembali' : 'tanda.batal')}</a>
+    </form>
+  )
 }
 
 /** Shows a list as it was understood, before anything is done; for officers who don't sign. */
@@ -93,7 +140,8 @@ export function showPreview(
 }
 
 export function SentAgain({ body }: { body: FormBody }) {
-  return Object.entries(body).flatMap(([name, value]) =>
+  const { [SIGNING_PASSWORD]: _password, ...fields } = body
+  return Object.entries(fields).flatMap(([name, value]) =>
     [value].flat().map((one) => <input type="hidden" name={name} value={one} />),
   )
 }

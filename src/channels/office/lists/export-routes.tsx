@@ -13,11 +13,13 @@ import { purposeOf } from '../../../core/export/take-export.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { withSignature } from './with-signature.ts'
+import { SIGNING_PASSWORD } from '../sign-in/record-signature.ts'
 
 const Signature = Type.Object({
   peristiwa_id: Uuid,
   isi_tanda: Type.String({ maxLength: 200 }),
   tanda: Type.String({ maxLength: 5000 }),
+  [SIGNING_PASSWORD]: Type.Optional(Type.String({ maxLength: 200 })),
 })
 const Result = Type.Object({ impor_id: Uuid, nama: Type.Enum(['hasil.csv', 'hasil.xlsx']) })
 

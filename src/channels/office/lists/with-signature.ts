@@ -7,9 +7,10 @@ import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { isUnsigned } from '../../../core/export/sign-export.ts'
 import type { FormBody } from '../../../core/perkara/office/form-state.ts'
 import { isUuidText } from '../../../core/perkara/read-input.ts'
-import { askTanda, recordTanda } from '../../../core/petugas/tanda-kunci.ts'
+import { askTanda } from '../../../core/petugas/tanda-kunci.ts'
 import { showSign, type Told } from '../forms/sign-page.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
+import { hasSigningPassword, recordSentSignature } from '../sign-in/record-signature.ts'
 
 interface Signing<T> {
   take(peristiwa_id: string): Promise<T>
@@ -29,11 +30,10 @@ export async function withSignature<T>(
   { take, send, about, form, isProgram }: Signing<T>,
 ): Promise<FastifyReply> {
   const actor = requireActor(reply.request)
-  const { peristiwa_id: sent, isi_tanda, tanda } = (reply.request.body ?? {}) as Record<string, unknown>
+  const { peristiwa_id: sent } = (reply.request.body ?? {}) as Record<string, unknown>
   const peristiwa_id = isUuidText(sent) ? String(sent) : uuid7(new Date())
   // a signature that was used already, because the button was pressed twice, is asked for again
-  if (typeof isi_tanda === 'string' && typeof tanda === 'string')
-    await recordTanda(deps, actor, { peristiwa_id, isi_tanda, tanda }).catch(ignoreRefused)
+  await recordSentSignature(deps, reply.request, peristiwa_id).catch(ignoreRefused)
   const taken = await take(peristiwa_id).catch((problem: unknown) => {
     if (isUnsigned(problem) && !isProgram) return problem
     throw problem
@@ -46,11 +46,12 @@ export async function withSignature<T>(
     ...(!form && { isIndonesian: true }),
     show(_, { frame }) {
       const { body, rows } = form?.() ?? named
-      return showSign({ frame, body: { ...body, peristiwa_id }, rows, asked, file: { from } })
+      const wasRefused = hasSigningPassword(reply.request)
+      return showSign({ frame, body: { ...body, peristiwa_id }, rows, asked, wasRefused, file: { from } })
     },
   })
 }
 
 function ignoreRefused(error: unknown): void {
-  if (!(error instanceof Problem)) throw error
+  if (!(error instanceof Problem) || error.code === 'batas.terlalu_sering') throw error
 }

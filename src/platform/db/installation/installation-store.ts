@@ -73,3 +73,26 @@ export async function findOperator({
     select jenis, pengelola, kontak from installation`.execute(tx)
   return rows[0]
 }
+
+/** The village whose own register this is; null for any other register. */
+export async function findOwnVillage(client: Pick<pg.ClientBase, 'query'>): Promise<string | null> {
+  const { rows } = await client.query<{ kode_desa: string | null }>('select kode_desa from installation')
+  return rows[0]?.kode_desa ?? null
+}
+
+/** `findOwnVillage` within a transaction. */
+export async function findOwnVillageIn(tx: Tx): Promise<string | null> {
+  const { rows } = await sql<{ kode_desa: string | null }>`select kode_desa from installation`.execute(tx)
+  return rows[0]?.kode_desa ?? null
+}
+
+export async function recordOwnVillage(
+  owner: pg.Client,
+  kode_desa: string,
+  pengelola: string,
+): Promise<void> {
+  await owner.query('update installation set kode_wilayah = left($1, 4), kode_desa = $1, pengelola = $2', [
+    kode_desa,
+    pengelola,
+  ])
+}

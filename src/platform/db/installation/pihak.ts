@@ -2,7 +2,12 @@ import type pg from 'pg'
 
 /** The parties of the procedure that a regency's installation may have to do without. */
 export const PIHAK = ['kementerian', 'dukcapil', 'perguruan_tinggi', 'bpjs', 'camat', 'bupati'] as const
-export type Pihak = (typeof PIHAK)[number]
+/** `dinas`, the social office, is absent only from a village's own register. */
+export type Pihak = (typeof PIHAK)[number] | 'dinas'
+
+export function isVillageRegister({ luar }: { luar: readonly string[] }): boolean {
+  return luar.includes('dinas')
+}
 
 /** Stores which parties are not on this installation, as the owner. Cases under way follow at their next step. */
 export async function recordPihakLuar(owner: pg.Client, luar: readonly Pihak[]): Promise<void> {

@@ -898,6 +898,7 @@ export const COLUMNS = {
     pengelola: 'text',
     kontak: 'text',
     wajib_diakui: 'boolean',
+    kode_desa: 'text',
   },
   isian: {
     kode_bi: 'bytea',
@@ -3585,6 +3586,7 @@ export const COLUMNS = {
     baris: 'integer',
     pesan_enc: 'bytea',
     kode_kabkota: 'text',
+    diketik_pada: 'date',
   },
   verifikasi: {
     verifikasi_id: 'uuid',
