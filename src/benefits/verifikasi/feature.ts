@@ -18,6 +18,7 @@ import { recordPertemuan } from './pertemuan/record-pertemuan.ts'
 import { recordArahan } from './kunjungan/record-arahan.ts'
 import { VISIT_OF } from './kunjungan/visit-people.ts'
 import type { PageDeps } from '../../core/perkara/office/page-deps.ts'
+import { recordInterview, INTERVIEW_CHOICES } from './record-interview.ts'
 
 export const feature: Feature<unknown, { office: PageDeps }> = {
   acts: [
@@ -28,9 +29,11 @@ export const feature: Feature<unknown, { office: PageDeps }> = {
     recordBeritaAcara,
     recordPertemuan,
     recordArahan,
+    recordInterview,
   ],
   nouns: { musyawarah: lookMusyawarah, kunjungan: lookKunjungan },
   choices: {
+    ...INTERVIEW_CHOICES,
     musyawarah_id: chooseMusyawarah,
     pengunjung_id: choosePengunjung,
     desa_kunjungan: chooseVisitVillages,

@@ -2,9 +2,11 @@ import { completeUsulan, listUsulan, mergeUsulan, requestCompletion, withdrawUsu
 import { submitLapangan } from './submit-lapangan.ts'
 import { skipVisit, submitPendataan } from './submit-pendataan.ts'
 import { submitUsulan } from './submit-usulan.ts'
+import { recordTyping } from './record-typing.ts'
 
 /** The acts that file, complete or withdraw a proposal. */
 export const USULAN_INTAKE = {
+  recordTyping,
   submitUsulan,
   submitLapangan,
   submitPendataan,

@@ -68,3 +68,4 @@ export {
 } from './anomali-store.ts'
 export { enqueueKlaim, FOR_TEAM, markSecondHolders, PEMADANAN_KLAIM } from './record-nik-elsewhere.ts'
 export { skipVisit } from './submit-pendataan.ts'
+export { describeTypedUsulan } from './typed-usulan.ts'

@@ -19,6 +19,7 @@ const actsFrom = (dari: string, jalur: string, peran?: string) => [
 
 test('final statuses: decided, withdrawn, merged, and the refusals that can be contested', () => {
   assert.deepEqual(ENDED.toSorted(), [
+    'diketik',
     'ditarik',
     'ditetapkan',
     'ditetapkan_daerah',

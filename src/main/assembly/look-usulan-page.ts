@@ -4,7 +4,7 @@ import { lookGanda } from '../../records/ganda/look-ganda.ts'
 import { lookHealth, lookKeluarga } from '../../records/individu/public.ts'
 import { lookPemadanan } from '../../records/padan/public.ts'
 import { type LookCase, withLead } from '../../core/perkara/look.ts'
-import { lookUsulan, usulan } from '../../intake/usulan/public.ts'
+import { describeTypedUsulan, lookUsulan, usulan } from '../../intake/usulan/public.ts'
 import {
   lookAbsence,
   lookApproach,
@@ -18,6 +18,7 @@ import { lookRumah } from '../../measures/peta/look-houses.ts'
 import { lookHeldFile } from '../../intake/impor/public.ts'
 import { hidesPerson } from '../../core/perkara/secret.ts'
 import { lookEmergency } from '../../intake/kejadian/emergency-store.ts'
+import { say } from '../../platform/lib/language.ts'
 
 /**
  * The page of a proposal, joined from several folders: the person and their statement, and the findings of officers
@@ -29,7 +30,9 @@ export const lookUsulanPage: LookCase = async (act, perkara, wilayah) => {
     declaredIn,
   })
   const [person, ...said] = look.sections
+  const typed = [...(await describeTypedUsulan(act, [perkara])).values()]
   const holds = [
+    ...typed.map((text) => ({ title: say('status.diketik'), rows: [[text]] })),
     ...(await lookApproach(act, perkara)),
     ...(await lookEmergency(act, perkara)),
     ...(await lookAbsence(act, perkara.individu_id)),

@@ -31,7 +31,7 @@
     ..isi.kehadiran.map(k => (k.kelompok, if k.hadir [ya] else [tidak], k.keterangan)).flatten(),
   )
 
-  #if isi.kuorum [Kuorum inklusi terpenuhi.] else [*Kuorum inklusi tidak terpenuhi.* #if isi.izin == none [Daftar menunggu izin camat.] else [Camat mengizinkan daftar ini dilanjutkan: #isi.izin]]
+  #if isi.kuorum [Kuorum inklusi terpenuhi.] else [*Kuorum inklusi tidak terpenuhi.* #if isi.izin == none [#isi.tanpa_kuorum] else [Camat mengizinkan daftar ini dilanjutkan: #isi.izin]]
 ]
 
 #let daftar(orang) = table(

@@ -59,7 +59,7 @@ export async function lookMusyawarah(act: Act): Promise<Look> {
     const quorum = dasar === 'sptjm' ? SPTJM : kuorum_inklusi ? MET : MISSING
     return [nomor, tanggal, desa, quorum, tellLeave(act, row), ...(hasPapers ? linksOf(act, row) : [])]
   })
-  const columns = ['Nomor', 'Tanggal', 'Desa', 'Kuorum inklusi', 'Izin camat']
+  const columns = ['Nomor', 'Tanggal', 'Desa', 'Kuorum inklusi', say('lihat_verifikasi.izin_camat')]
   const papers = act.actor.peran === 'operator_desa' ? ['Hasil', ...PAPERS, 'Untuk SIKS-NG'] : PAPERS
   const held = { title: 'Musyawarah', columns: [...columns, ...(hasPapers ? papers : [])], rows }
   return { sections: [...(await lookAgenda(act)), held] }
@@ -89,7 +89,9 @@ function linksOf({ actor }: Act, { musyawarah_id, kuorum_inklusi, keterangan, is
   }
   const signed = { text: 'Unduh', href: `${PAGE}/${musyawarah_id}/pindaian` }
   return [
-    ...(isOperator ? [kuorum_inklusi || keterangan !== null ? result : 'menunggu camat'] : []),
+    ...(isOperator
+      ? [kuorum_inklusi || keterangan !== null ? result : say('lihat_verifikasi.menunggu_camat')]
+      : []),
     { text: 'Cetak', href: `${PAGE}/${musyawarah_id}/berita-acara.pdf` },
     isSigned ? signed : isOperator ? upload : 'belum',
     ...(isOperator

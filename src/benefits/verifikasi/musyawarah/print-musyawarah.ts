@@ -9,6 +9,7 @@ import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { type Attendance, KELOMPOK, type Kelompok, QUORUM } from './musyawarah.ts'
 import { findAgenda, findDecided } from './musyawarah-names.ts'
 import { getMusyawarah, type MusyawarahRow } from './musyawarah-store.ts'
+import { sayText } from '../../../platform/lib/language.ts'
 
 const AGENDA = readFileSync(new URL('agenda.typ', import.meta.url), 'utf8')
 const BERITA_ACARA = readFileSync(new URL('berita-acara.typ', import.meta.url), 'utf8')
@@ -43,6 +44,7 @@ export async function printBeritaAcara(
     ...placeOf(wilayah, row.kode_desa),
     ...{ nomor: said.nomor, tanggal: formatTanggal(said.tanggal), sptjm: said.dasar === 'sptjm' },
     ...{ perempuan: said.hadir_perempuan, laki_laki: said.hadir_laki_laki },
+    tanpa_kuorum: sayText('kantor.lihat_verifikasi.tanpa_kuorum'),
     ...{ kuorum: said.kuorum_inklusi, izin: said.izin, beda_pendapat: said.beda_pendapat },
     kehadiran: said.kehadiran.map((one) => ({ ...one, kelompok: KELOMPOK_WORDS[one.kelompok] })),
     sepakat: await findDecided(act, row, 'daftar_akhir'),

@@ -15,25 +15,33 @@ interface DesaPageProps {
   list: DesaList
   months: readonly Choice[]
   kantor: Awaited<ReturnType<typeof findOwnKantor>>
+  /** The register is the village's own. */
+  isVillage: boolean
 }
 
 /** The village's own proposals, and the result of each, in plain words. */
-export function DesaPage({ query, list, months, kantor }: DesaPageProps) {
+export function DesaPage({ query, list, months, kantor, isVillage }: DesaPageProps) {
   const last = list.hasMore ? list.families.at(-1)?.[0] : undefined
   const isNarrow = Object.keys(query).length > 0
   return (
     <>
       <div class="row">
         <h1>{say('noun.desa')}</h1>
-        <a class="button" href={`${DESA}/startUsulan`}>
+        <a class="button" href={isVillage ? '/petugas/cari' : `${DESA}/startUsulan`}>
           {say('startUsulan')}
         </a>
-        <a href="/petugas/formulir">{say('formulir_kertas')}</a>
-        <a href="/petugas/impor">{say('impor_berkas')}</a>
+        {isVillage ? (
+          <a href="/petugas/usulan/recordTyping">{say('recordTyping')}</a>
+        ) : (
+          <>
+            <a href="/petugas/formulir">{say('formulir_kertas')}</a>
+            <a href="/petugas/impor">{say('impor_berkas')}</a>
+          </>
+        )}
         <a href="/petugas/kabar">{say('noun.kabar')}</a>
       </div>
       <KantorLine kantor={kantor} />
-      <Search query={query} months={months} />
+      <Search query={query} months={months} isVillage={isVillage} />
       {list.families.length === 0 ? (
         <p>{say(isNarrow ? 'usulan_tidak_ada' : 'usulan_belum_ada')}</p>
       ) : (
@@ -65,8 +73,9 @@ function KantorLine({ kantor }: Pick<DesaPageProps, 'kantor'>) {
   )
 }
 
-function Search({ query, months }: Pick<DesaPageProps, 'query' | 'months'>) {
-  const places = Object.keys(STAGES).map((value) => ({ value, text: say(`tempat.${value}`) }))
+function Search({ query, months, isVillage }: Pick<DesaPageProps, 'query' | 'months' | 'isVillage'>) {
+  const stages = Object.keys(STAGES).filter((stage) => !isVillage || stage !== 'ditetapkan')
+  const places = stages.map((value) => ({ value, text: say(`tempat.${value}`) }))
   return (
     <form class="row" role="search" aria-label={say('cari')} action={DESA}>
       <label for="cari">{say('nama')}</label>
@@ -119,7 +128,7 @@ function Rows({ list }: Pick<DesaPageProps, 'list'>) {
         </thead>
         <tbody>
           {list.families.map((family) => (
-            <Row family={family} />
+            <Row family={family} typed={list.typed} />
           ))}
         </tbody>
       </table>
@@ -127,7 +136,9 @@ function Rows({ list }: Pick<DesaPageProps, 'list'>) {
   )
 }
 
-function Row({ family }: { family: Family<UsulanRow> }) {
+type RowProps = Pick<DesaList, 'typed'> & { family: Family<UsulanRow> }
+
+function Row({ family, typed }: RowProps) {
   const [first] = family
   const others = formatOthers(family)
   const programs = [...new Set(family.flatMap(({ program }) => splitPrograms(program).family))].join(', ')
@@ -144,7 +155,7 @@ function Row({ family }: { family: Family<UsulanRow> }) {
         )}
       </td>
       <td>
-        <Results family={family} />
+        <Results family={family} typed={typed} />
       </td>
       <td data-kolom={programs === '' ? undefined : say('kolom.program_keluarga')}>{programs}</td>
       <td data-kolom={say('kolom.masuk')}>{formatDay(first.created_at)}</td>
@@ -154,9 +165,11 @@ function Row({ family }: { family: Family<UsulanRow> }) {
 }
 
 /** Once for the whole family, or for each group of members whose proposals stand elsewhere. */
-function Results({ family }: { family: Family<UsulanRow> }) {
-  const results = Map.groupBy(family, ({ status, jalur, isDead }) =>
-    isDead ? say('desa.meninggal') : say([`jadinya.${status}.${jalur}`, `jadinya.${status}`]),
+function Results({ family, typed }: RowProps) {
+  const results = Map.groupBy(family, ({ perkara_id, status, jalur, isDead }) =>
+    isDead
+      ? say('desa.meninggal')
+      : (typed.get(perkara_id) ?? say([`jadinya.${status}.${jalur}`, `jadinya.${status}`])),
   )
   if (results.size === 1) return <>{[...results.keys()]}</>
   return [...results].map(([result, members]) => (

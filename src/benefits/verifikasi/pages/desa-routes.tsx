@@ -8,6 +8,7 @@ import { DESA, DesaPage } from './desa-page.tsx'
 import { type DesaQuery, listUsulanDesa, type Stage, STAGES } from './desa-store.ts'
 import type { PageDeps } from '../../../core/perkara/office/page-deps.ts'
 import { findOwnKantor } from '../../../core/petugas/kantor-store.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 
 /** A form sends empty fields as ''. */
 const Query = Type.Object({
@@ -32,7 +33,15 @@ export function addDesaPages(scope: FastifyInstance, deps: PageDeps): void {
         return { value, text: formatPeriode(value) }
       })
       const list = await listUsulanDesa(act, query)
-      const body = <DesaPage query={query} list={list} months={months} kantor={await findOwnKantor(act)} />
+      const body = (
+        <DesaPage
+          query={query}
+          list={list}
+          months={months}
+          kantor={await findOwnKantor(act)}
+          isVillage={isVillageRegister(act)}
+        />
+      )
       return { title: say('noun.desa'), body }
     },
   })

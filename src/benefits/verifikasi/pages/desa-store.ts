@@ -9,6 +9,7 @@ import {
   recordShown,
 } from '../../../core/perkara/families.ts'
 import { isWithin } from '../../../core/perkara/queue/queue-store.ts'
+import { describeTypedUsulan } from '../../../intake/usulan/public.ts'
 
 /** Families per page. */
 const PAGE = 25
@@ -20,7 +21,7 @@ export const STAGES = {
     ...['daftar_akhir', 'terverifikasi_lapangan', 'usul_tidak_layak', 'perlu_verifikasi_ulang'],
     ...['layak', 'menunggu_pengesahan', 'lolos_daerah'],
   ],
-  kementerian: ['disahkan', 'dikirim', 'padan', 'qa', 'lolos'],
+  kementerian: ['diketik', 'disahkan', 'dikirim', 'padan', 'qa', 'lolos'],
   ditetapkan: ['ditetapkan', 'ditetapkan_daerah'],
   belum: ['tidak_disepakati', 'tidak_layak', 'tidak_ditetapkan', 'tidak_ditetapkan_daerah'],
   selesai: ['ditarik', 'duplikat'],
@@ -55,6 +56,8 @@ export interface DesaList {
   /** Each family with its proposals of one month. */
   families: readonly Family<UsulanRow>[]
   hasMore: boolean
+  /** By case: what became of a proposal that was typed into SIKS-NG. */
+  typed: ReadonlyMap<string, string>
 }
 
 /**
@@ -83,7 +86,8 @@ export async function listUsulanDesa(act: Act, query: DesaQuery): Promise<DesaLi
   const start = all.findIndex((family) => family.some(({ perkara_id }) => perkara_id === query.sesudah)) + 1
   const families = all.slice(start, start + PAGE)
   await recordShown(act, families.flat(), 'daftar_usulan')
-  return { jumlah: countFamilies(all.flat()), families, hasMore: all.length > start + PAGE }
+  const typed = await describeTypedUsulan(act, families.flat())
+  return { jumlah: countFamilies(all.flat()), families, hasMore: all.length > start + PAGE, typed }
 }
 
 function narrow({ tempat, periode }: DesaQuery): RawBuilder<unknown>[] {
