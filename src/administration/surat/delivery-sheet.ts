@@ -1,10 +1,12 @@
 import { formatTanggalOf } from '../../platform/lib/words/format.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import type { Letter } from './arrange-letters.ts'
+import { sayText } from '../../platform/lib/language.ts'
 
 /** What a village gets with the social office's closed letters, in kabar.typ. It has no result, reason or need. */
 export interface DeliverySheet {
   desa: string
+  dari: string
   tanggal: string
   amplop: { untuk: string; alamat: string; pribadi: boolean }[]
 }
@@ -17,6 +19,7 @@ export function writeSheet(
 ): DeliverySheet {
   return {
     desa: wilayah.path(kode_desa).slice(-2).toReversed().join(', '),
+    dari: sayText('kantor.surat_dinas.dari'),
     tanggal: formatTanggalOf('id', now),
     amplop: letters.map(({ first, isForFamily, guardian, alamat }) => ({
       untuk: [isForFamily && 'Keluarga', guardian?.nama ?? first.nama_lengkap].filter(Boolean).join(' '),

@@ -80,7 +80,7 @@
 #let delivery-sheet(d) = page(margin: (x: 2cm, top: 3cm, bottom: 2cm), background: none,
   header: text(size: LARGE, strong[Daftar antar: #d.desa]))[
   #metadata(none) <letter>
-  #d.amplop.len() surat tertutup dari Dinas Sosial. Daftar ini dicetak #d.tanggal.
+  #d.amplop.len() surat tertutup dari #d.dari. Daftar ini dicetak #d.tanggal.
 
   Antarkan semuanya tanpa membukanya. Tulis sendiri tanggal dan penerimanya. Warga tidak perlu tanda tangan.
   Jangan perlihatkan daftar ini kepada warga.
@@ -92,7 +92,7 @@
     )).flatten().map(table.cell.with(breakable: false)))
 
   Sesudah mengantar, buka “Surat untuk diserahkan”. Tandai yang belum sampai, lalu catat sekaligus.
-  Surat yang isinya sudah dibaca warga di situs tidak tampil di sana. Teruskan pesan warga ke Dinas Sosial.
+  Surat yang isinya sudah dibaca warga di situs tidak tampil di sana. Teruskan pesan warga ke #d.dari.
 ]
 
 #let sheets(letter) = {

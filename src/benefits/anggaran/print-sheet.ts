@@ -15,7 +15,7 @@ import type { State } from './own-anggaran.ts'
 import type { Payable, Payout } from './read-payable.ts'
 import { formatOwnRounds, formatSpan, type Joined, joinLines, type Span } from './joint-rounds.ts'
 import { formatHandover, formatNikAndCard, formatStanding, isToPay, listNamed } from './say-payable.ts'
-import { say } from '../../platform/lib/language.ts'
+import { say, sayText } from '../../platform/lib/language.ts'
 import { findShelters } from './kejadian/event-grants.ts'
 import { findNoKkBulk } from '../../core/penduduk/keluarga/keluarga-store.ts'
 
@@ -62,7 +62,7 @@ export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList
     catatan: [
       isLook && say('penerima.bukan_untuk_bayar'),
       isCopy && 'Ini salinan. Jangan serahkan lagi bantuan yang sudah ditandatangani di lembar sebelumnya.',
-      isApart && 'Rahasia: hanya untuk kepala dinas. Jangan diberikan kepada desa.',
+      isApart && sayText('kantor.salur.rahasia'),
       marks.size > 0 && say('salur.dilaporkan_lembar'),
       anggaran.kode_desa &&
         unnamed > 0 &&

@@ -18,6 +18,8 @@ import {
 } from '../pembayaran/public.ts'
 import { listMonthsFrom, MONTHS_IN } from '../../core/aturan/owed-months.ts'
 import { PROGRAM_PAGE } from '../program/public.ts'
+import { isVillageRegister } from '../../platform/db/installation/pihak.ts'
+import { listRecoveries, type Recovery } from '../../core/petugas/undangan-store.ts'
 
 /** Who may have the account by name: a village for its own programme only. */
 export const NAME_READERS: readonly string[] = [
@@ -51,6 +53,8 @@ export interface Laporan {
   stored: readonly StoredTotals[]
   mayName: boolean
   hasChecks: boolean
+  /** Only in a village's own register: each time that somebody was let in again by a command. */
+  recoveries?: readonly Recovery[]
 }
 
 /** Problems: halaman.tidak_ada; sesi.peran_salah; masukan.tidak_sah for an officer of several regencies who names none. */
@@ -71,7 +75,8 @@ export async function openLaporan(act: Act, asked: Asked): Promise<Laporan> {
   const mayName = canReadNames(actor, scheme)
   const hasChecks = mayName && CHECK_READERS.includes(actor.peran)
   const isStopped = missing.length > 0 && (await hasStopped(act, scheme))
-  return { scheme, tahun, actor, now, periods, missing, isStopped, stored, mayName, hasChecks }
+  const village = isVillageRegister(act) && { recoveries: await listRecoveries(act, tahun) }
+  return { scheme, tahun, actor, now, periods, missing, isStopped, stored, mayName, hasChecks, ...village }
 }
 
 export function canReadNames({ peran, tugas }: Actor, { anggaran, kode_kabkota }: Scheme): boolean {

@@ -9,7 +9,7 @@ import {
   formatTanggalOf,
 } from '../../platform/lib/words/format.ts'
 import type { Cell } from '../../core/export/write-file.ts'
-import { periodeOf } from '../../core/periode/wib.ts'
+import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import {
   addSums,
@@ -25,6 +25,7 @@ import {
 import { type CheckName, CHECKS, type Checks } from './checks.ts'
 import type { Laporan } from './laporan.ts'
 import type { FindingGroup, Round, Tally } from './tally.ts'
+import type { Recovery } from '../../core/petugas/undangan-store.ts'
 
 /** A table of the summary, which the page, the PDF and the workbook share. */
 export interface Part {
@@ -113,7 +114,7 @@ function selectListed(rounds: readonly Round[]): Round[] {
 }
 
 /** What a reader must know in order not to misread the figures. */
-export function listNotes({ actor, scheme }: Laporan): string[] {
+export function listNotes({ actor, scheme, recoveries }: Laporan): string[] {
   const outside = say(scheme.anggaran?.kode_desa ? 'lpj.tanpa_pindahan' : 'lpj.tanpa_rahasia')
   return [
     say('lpj.sumber'),
@@ -121,7 +122,15 @@ export function listNotes({ actor, scheme }: Laporan): string[] {
     seesProtected(actor) ? say('lpj.dengan_rahasia') : outside,
     ...(wouldRevealHealth(actor, scheme) ? [say('lpj.tanpa_rincian')] : []),
     say('lpj.temuan_lama'),
+    ...(recoveries ? [say('lpj.desa_sendiri'), formatRecoveries(recoveries)] : []),
   ]
+}
+
+function formatRecoveries(recoveries: readonly Recovery[]): string {
+  const daftar = recoveries
+    .map(({ nama, waktu }) => `${nama}, ${formatTanggal(bahasaShown(), dateOf(waktu))}`)
+    .join('; ')
+  return say('lpj.pemulihan', { jumlah: recoveries.length, daftar })
 }
 
 export function formatRound({ scheme }: Pick<Laporan, 'scheme'>, periode: string, until = periode): string {

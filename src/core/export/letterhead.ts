@@ -4,6 +4,8 @@ import { todayOf } from '../periode/local-day.ts'
 import { currentKantor } from '../petugas/kantor-store.ts'
 import { findOwnName } from '../petugas/petugas-store.ts'
 import { loadWilayah } from '../wilayah/wilayah.ts'
+import { findOwnVillageIn } from '../../platform/db/installation/installation-store.ts'
+import { isVillageRegister } from '../../platform/db/installation/pihak.ts'
 
 const VILLAGE_DIGITS = 10
 /** The name of who signs by hand: the register does not know a village's head. */
@@ -61,8 +63,9 @@ async function readOffice(act: Act, wilayah: string): Promise<Office> {
   return isOperator && kode_desa === undefined ? { ...office, petugas: 'Operator desa' } : office
 }
 
-/** A village's office, or without one the regency's social office. */
-export async function describeOffice(act: Act, kode_kabkota: string, kode_desa?: string): Promise<Office> {
+/** A village's office, or without one the regency's social office. A village's own register has only its own. */
+export async function describeOffice(act: Act, kode_kabkota: string, named?: string): Promise<Office> {
+  const kode_desa = (isVillageRegister(act) ? await findOwnVillageIn(act.tx) : null) ?? named
   const [kantor] = (await currentKantor(kode_kabkota, kode_desa).execute(act.tx)).rows
   const alamat = [kantor?.alamat_kantor, kantor?.nomor_telepon && `Telepon ${kantor.nomor_telepon}`]
     .filter(Boolean)
@@ -86,6 +89,10 @@ export async function describeOffice(act: Act, kode_kabkota: string, kode_desa?:
     kepala: `${kepala} ${nama}`,
     petugas: `Operator ${jenis.toLowerCase()}`,
   }
+}
+
+export function formatVillageName(kode_desa: string): string {
+  return `${isUrbanVillage(kode_desa) ? 'Kelurahan' : 'Desa'} ${loadWilayah().nama(kode_desa)}`
 }
 
 /** The seventh digit of a kelurahan's code is 1. */

@@ -11,6 +11,7 @@ import { LETTER_ONLY, NEWS, SMS_ONLY } from './kabar-rules.ts'
 import { LACKS_REASON } from './paper.ts'
 import { findBorrowers } from './sms-target.ts'
 import { hasNeedsRecordSql } from '../penduduk/akomodasi/find-recorded.ts'
+import { isVillageRegister } from '../../platform/db/installation/pihak.ts'
 
 /** A new notice: which text (kabar.ts), to whom, about what. */
 export interface NewKabar {
@@ -35,6 +36,15 @@ export interface NewKabar {
   /** It goes to the number that `savePhoneOnRecord` has stored. */
   isToRecord?: boolean
 }
+
+/** A village's own register writes only what the village has decided. The other texts speak for a social office. */
+const SENT_BY_VILLAGE: readonly KodeKabar[] = [
+  'usulan.tidak_disepakati',
+  'anggaran.masuk',
+  'anggaran.berubah',
+  'anggaran.berhenti',
+  'anggaran.gugur',
+]
 
 interface Addressee {
   individu_id: string
@@ -65,6 +75,7 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
   const known = new Map(rows.map((row) => [row.individu_id, row]))
   const told = list.filter(({ individu_id, kode, isToRecord }) => {
     const one = known.get(individu_id)
+    if (isVillageRegister(act) && !SENT_BY_VILLAGE.includes(kode)) return false
     return !one?.isVoid && (one?.hasSms || isToRecord || !SMS_ONLY.includes(kode))
   })
   const needs = await findNeeds(

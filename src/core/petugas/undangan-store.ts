@@ -123,3 +123,18 @@ export async function findUndangan(tx: Tx, kode_hash: Buffer): Promise<(Undangan
   )
   return rows[0] ?? null
 }
+
+/** A link from the command line for an officer who had signed in before. */
+export interface Recovery {
+  nama: string
+  waktu: Date
+}
+
+export async function listRecoveries({ tx }: Pick<Act, 'tx'>, tahun: string): Promise<Recovery[]> {
+  const { rows } = await sql<Recovery>`
+    select p.nama, u.created_at as waktu from petugas_undangan u join petugas p using (petugas_id)
+    where u.oleh_petugas_id is null and to_char(u.created_at at time zone 'Asia/Jakarta', 'YYYY') = ${tahun}
+      and exists (select from petugas_kunci k where k.petugas_id = u.petugas_id and k.created_at < u.created_at)
+    order by u.created_at`.execute(tx)
+  return rows
+}

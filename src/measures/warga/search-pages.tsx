@@ -56,7 +56,7 @@ export function CariPage(props: CariProps) {
       {isTaskOnly && hasil && <p class="govuk-body">{say('pencarian.tanpa_hasil')}</p>}
       <CariForm {...props} />
       {hasil && !isTaskOnly && <ResultSection {...props} hasil={hasil} />}
-      {hasil && !isTaskOnly && props.mayEnter && <NotFound />}
+      {hasil && !isTaskOnly && props.mayEnter && <NotFound hasPaper={!props.context.service?.desa} />}
       {props.children}
     </Page>
   )
@@ -181,17 +181,21 @@ function ResultSection({ hasil, isian }: CariProps & { hasil: Results }) {
   )
 }
 
-function NotFound() {
+function NotFound({ hasPaper }: { hasPaper: boolean }) {
   return (
     <p class="govuk-body">
       {say('pencarian.belum_tercatat')}{' '}
       <a class="govuk-link" href="/petugas/individu/startKeluarga">
         {say('pencarian.masukkan_keluarga_baru')}
       </a>
-      {' · '}
-      <a class="govuk-link" href="/petugas/formulir">
-        {say('menu.formulir')}
-      </a>
+      {hasPaper && (
+        <>
+          {' · '}
+          <a class="govuk-link" href="/petugas/formulir">
+            {say('menu.formulir')}
+          </a>
+        </>
+      )}
     </p>
   )
 }

@@ -48,7 +48,7 @@ export function PageHeader({ context }: { context: PageContext }): VNode {
 
 /** The office that runs the service, or else its regency. */
 export function findOfficeName({ service }: PageContext): string | undefined {
-  return service?.kantor?.nama ?? service?.home?.nama
+  return service?.desa?.nama ?? service?.kantor?.nama ?? service?.home?.nama
 }
 
 /** Opens without a script or a connection, and without leaving a half-filled form. */
@@ -78,7 +78,8 @@ function Contact({ context }: { context: PageContext }): VNode {
     { kind: 'WhatsApp', nomor: kantor?.whatsapp, link: DIAL.whatsapp },
     { kind: 'SMS', nomor: nomorSms, link: DIAL.sms },
   ].flatMap(({ nomor, ...one }) => (nomor ? [{ ...one, nomor }] : []))
-  const more = `/bantuan/kantor${kantor ? `?wilayah=${kantor.kode_kabkota}` : ''}`
+  const offices = `/bantuan/kantor${kantor ? `?wilayah=${kantor.kode_kabkota}` : ''}`
+  const more = context.service?.desa ? '/' : offices
   return (
     <>
       <ul>

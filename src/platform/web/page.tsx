@@ -16,6 +16,8 @@ export interface Service {
   kantor: ServiceOffice | null
   /** The regency whose installation this is: most readers live there. */
   home: { kode_kabkota: string; nama: string } | null
+  /** Only in a village's own register. `nama` begins with "Desa" or "Kelurahan". */
+  desa?: { kode_desa: string; nama: string }
   /** The regencies that it serves; missing when it serves the whole nation. */
   layanan?: readonly { kode_kabkota: string; nama: string }[]
   /** The regencies without officers, which take no case. */
@@ -168,10 +170,13 @@ function DemoBanner({ context }: { context: PageContext }): VNode {
 
 function Footer({ context }: { context: PageContext }): VNode {
   const { umum, petugas } = wordsIn(context.bahasa)
-  const links = [
+  const services = [
     { href: '/bantuan', text: umum.bantuanKaki },
     { href: '/aduan', text: umum.aduanKaki },
     { href: '/lainnya', text: umum.lainnya },
+  ]
+  const links = [
+    ...(context.service?.desa ? [] : services),
     { href: '/petugas/masuk', text: petugas.tombolKaki },
   ]
   return (

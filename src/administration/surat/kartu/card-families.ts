@@ -4,6 +4,7 @@ import { groupFamilies, type Member } from '../../../core/perkara/families.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { comparePlaces, type Place, readPlace } from '../../../core/penduduk/cells/read-place.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 
 /** A family of the village with a listed member, under its head or its oldest member. */
 export interface CardFamily extends Member {
@@ -63,11 +64,12 @@ function isOpen(kartu: Kartu, people: ReadonlyMap<string, Villager>): boolean {
   })
 }
 
-async function listVillagers({ tx }: Act, kode_desa: string): Promise<Villager[]> {
+/** A village's own register can't know who is listed, and its own aid goes to others too. */
+async function listVillagers({ tx, luar }: Act, kode_desa: string): Promise<Villager[]> {
   const { rows } = await sql<Villager>`
     select coalesce(a.keluarga_id, i.individu_id) as family, i.individu_id, i.nama_lengkap as nama,
       left(i.tanggal_lahir::text, 4) as lahir, a.hubungan_keluarga as hubungan, i.kode_desa, i.kode_kabkota,
-      i.status_hidup = 'meninggal' as "isDead", i.terdaftar_sejak is not null as "isListed"
+      i.status_hidup = 'meninggal' as "isDead", i.terdaftar_sejak is not null or ${isVillageRegister({ luar })} as "isListed"
     from individu i
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
     where i.kode_desa = ${kode_desa} and i.kode_kabkota = ${kode_desa.slice(0, 4)} and i.protection_level = 'biasa'

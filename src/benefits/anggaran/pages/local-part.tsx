@@ -25,6 +25,7 @@ import { narrowState, readRoster, type Roster } from './read-roster.ts'
 import { showNamesTable } from './names-table.tsx'
 import { getShownState } from './shown-state.ts'
 import { formatDesilRules } from '../suggesting-rules.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 
 /** What only a programme made by form has on its page. */
 export interface LocalPart {
@@ -172,8 +173,10 @@ function listActs(act: Act, { anggaran, frozen }: State): Link[] {
 }
 
 /** The ways to make a programme, for the list of programmes. */
-export function listLocalActs({ actor, now }: Pick<Act, 'actor' | 'now'>): Link[] {
-  if (OWNERS.every((peran) => peran !== actor.peran)) return []
+export function listLocalActs({ actor, now, luar }: Pick<Act, 'actor' | 'now' | 'luar'>): Link[] {
+  const isVillage = isVillageRegister({ luar })
+  if (OWNERS.every((peran) => peran !== actor.peran) || (isVillage && actor.peran !== 'operator_desa'))
+    return []
   const year = { tahun_anggaran: periodeOf(now).slice(0, 4) }
   const isUrban = actor.tugas.every(isUrbanVillage)
   const blt = {
@@ -198,6 +201,6 @@ export function listLocalActs({ actor, now }: Pick<Act, 'actor' | 'now'>): Link[
         ]
       : []),
     { href: actAddress('createAnggaran', year), text: say('createAnggaran') },
-    { href: actAddress('createMendadak', year), text: say('createMendadak') },
+    ...(isVillage ? [] : [{ href: actAddress('createMendadak', year), text: say('createMendadak') }]),
   ]
 }

@@ -13,6 +13,7 @@ import { findScheme, listPeriods, periodOf, type Scheme } from '../reconcile/sch
 import { formatPeriod } from '../reconcile/tell-findings.ts'
 import { findJadwal, type Jadwal } from './jadwal-store.ts'
 import { mayName } from '../../../core/kepesertaan/local-aid.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 
 export const ANNOUNCERS = ['kepala_opd', 'verifikator', 'operator_desa'] as const
 
@@ -21,7 +22,8 @@ const WITHDRAW = '/petugas/pembayaran/withdrawJadwal'
 
 /** For a programme's page: what is announced for the officer's region, and the way to the form. */
 export async function lookJadwal(act: Act, program: string): Promise<{ sections: Section[]; acts: Link[] }> {
-  const scheme = await findAnnounced(act, program)
+  // a village's own register sends no SMS
+  const scheme = isVillageRegister(act) ? null : await findAnnounced(act, program)
   if (!scheme) return { sections: [], acts: [] }
   const list = await findNear(act, scheme)
   const rows = list.map((one): Cell[] => {

@@ -40,6 +40,8 @@ import { SuratSection } from './surat-pages.tsx'
 import { KeyBanner, KeySection, OwnKeyForm, type SecretOutcome } from './sections/key-section.tsx'
 import { HandoverSection } from './sections/handover-section.tsx'
 import { NeedsBanner, type NeedsOutcome, NeedsSection } from './needs/needs-section.tsx'
+import { VillageCasePage } from '../desa/village-pages.tsx'
+import type { VNode } from 'preact'
 
 interface CaseProps {
   context: PageContext
@@ -72,8 +74,13 @@ export function isWrong({ form, foto, penilaian, report, secret, needs }: Outcom
  * The reader's own case, of any kind: its status, the next step and its due date, the reasons, and what the reader
  * can do.
  */
-export function CasePage({ context, own, session, newId, outcome = {}, alamat = '' }: CaseProps) {
+export function CasePage(props: CaseProps): VNode {
+  const { context, own } = props
   if (own.status === 'dihapus') return <ErasedPage context={context} />
+  return context.service?.desa ? <VillageCasePage context={context} own={own} /> : <FullCasePage {...props} />
+}
+
+function FullCasePage({ context, own, session, newId, outcome = {}, alamat = '' }: CaseProps): VNode {
   const { bahasa } = context
   const { kasus: kata, saya: words } = wordsIn(bahasa)
   const { form, foto, penilaian, report } = outcome

@@ -55,16 +55,22 @@ export function WayInPage({ context, tiket, fault = {} }: WayInProps): VNode {
       )}
       <Voice context={context} read={readOutTicket} />
       <h1 class="govuk-heading-l">{kasus.judul}</h1>
-      {fault.isUnknown && <SendAgain context={context} />}
+      {fault.isUnknown && !context.service?.desa && <SendAgain context={context} />}
       <p class="govuk-body">{tiket && list.length === 0 ? jalan.isiPin : jalan.isi}</p>
       <form method="post" action={addressOf(context.bahasa, '/kasus')} novalidate>
         <TiketPin context={context} tiket={tiket} galat={fault} />
         <Button>{jalan.buka}</Button>
       </form>
-      {context.service?.hasSms && <LinkList context={context} links={[['/cek', jalan.tanpaKartu]]} />}
+      {context.service?.hasSms && !context.service.desa && (
+        <LinkList context={context} links={[['/cek', jalan.tanpaKartu]]} />
+      )}
       <p class="govuk-body">{jalan.mintaKartu}</p>
-      <LostWays context={context} isTold={fault.isUnknown === true} />
-      <LinkList context={context} links={[['/kasus/cabut', pendamping.cabut.judul]]} />
+      {!context.service?.desa && (
+        <>
+          <LostWays context={context} isTold={fault.isUnknown === true} />
+          <LinkList context={context} links={[['/kasus/cabut', pendamping.cabut.judul]]} />
+        </>
+      )}
     </Page>
   )
 }

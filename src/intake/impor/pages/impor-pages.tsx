@@ -31,6 +31,7 @@ import { formatUnanswered } from '../check/sheet-checks.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import type { Pending } from '../store/find-pending.ts'
 import { formatPending, formatRankApproval, type StoredProps, StoredSection } from './stored-section.tsx'
+import { withOwnTitles } from '../../../platform/lib/words/village-wording.ts'
 
 export const IMPOR = '/petugas/impor'
 const TITLE = 'Impor daftar'
@@ -93,7 +94,7 @@ export function DaftarImporPage({ context, baris, left, tarikList, pending, ...f
   return (
     <Page context={context} judul={TITLE} kembali="/petugas">
       <h1 class="govuk-heading-l">{TITLE}</h1>
-      <UploadForm at={IMPOR} {...form} />
+      <UploadForm at={IMPOR} {...form} isVillage={context.service?.desa !== undefined} />
       <p class="govuk-body">
         <a class="govuk-link" href={`${IMPOR}/susunan`}>
           Susunan kolom yang dikenal kantor ini
@@ -400,7 +401,7 @@ function ApproveText({
         </p>
       )}
       <p class="govuk-body">
-        {`Belum ada yang disimpan. Periksa hasilnya di bawah. ${IF_STORED[tujuan === 'register' && isGone ? 'pergi' : tujuan]}`}
+        {`Belum ada yang disimpan. Periksa hasilnya di bawah. ${withOwnTitles(IF_STORED[tujuan === 'register' && isGone ? 'pergi' : tujuan])}`}
         {ranks && ` ${ranks}`}
         {terdaftar_sejak !== null && ' Berkas ini juga menetapkan siapa yang ada dalam DTKS.'}
         {isForOther && ' Karena itu petugas lain yang menyimpannya. Ia melihatnya di halaman pertamanya.'}

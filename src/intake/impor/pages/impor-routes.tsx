@@ -66,6 +66,7 @@ import { mayHandOver } from '../hand-over-impor.ts'
 import { findPending } from '../store/find-pending.ts'
 import { isUnsigned } from '../../../core/export/sign-export.ts'
 import { typeOf } from '../../../core/export/write-file.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 
 const UPLOAD_BYTES_MAX = LIMITS.importBytes
 const CSV = 'text/csv'
@@ -268,6 +269,7 @@ function addImporPage(app: FastifyInstance, deps: ImporDeps): void {
       mayHandOver: mayHandOver(actor, impor) && impor.petugas_id !== actor.petugas_id,
       mayOpenPeople: mayImport(actor),
       isAgain: request.query.lagi !== undefined,
+      isVillage: await run.act(async (act) => isVillageRegister(act)),
       isWithoutMinistry: await run.act(async ({ luar }) => luar.includes('kementerian')),
       isForOther: impor.terdaftar_sejak !== null && impor.petugas_id === actor.petugas_id,
     }

@@ -4,6 +4,7 @@ import type { Account } from '../account/account.ts'
 import { AID_COLUMNS } from '../../../core/table/vocabulary/mark-words.ts'
 import type { Pending } from '../store/find-pending.ts'
 import type { Impor } from '../store/impor-store.ts'
+import { withOwnTitles } from '../../../platform/lib/words/village-wording.ts'
 
 export interface StoredProps {
   impor: Impor
@@ -12,6 +13,7 @@ export interface StoredProps {
   pending: readonly Pending[]
   /** The ministry is not on the installation. */
   isWithoutMinistry: boolean
+  isVillage: boolean
 }
 
 interface Awaiting {
@@ -41,8 +43,9 @@ export function formatPending(pending: readonly Pending[], impor: Impor): string
 }
 
 function describePending(pending: Pending, { peran }: Impor): Awaiting {
-  if (pending !== 'desil') return PENDING[pending]
-  const awaited = peran === 'pusdatin' ? 'Menteri' : PENDING.bantuan.awaited
+  if (pending !== 'desil')
+    return { awaited: withOwnTitles(PENDING[pending].awaited), text: withOwnTitles(PENDING[pending].text) }
+  const awaited = peran === 'pusdatin' ? 'Menteri' : withOwnTitles(PENDING.bantuan.awaited)
   return { awaited, text: say('berkas_desil.menunggu', { peran }) }
 }
 
@@ -72,7 +75,8 @@ export function StoredSection(props: StoredProps) {
   )
 }
 
-function formatListing({ impor, account, pending, isWithoutMinistry }: StoredProps): string {
+function formatListing({ impor, account, pending, isWithoutMinistry, isVillage }: StoredProps): string {
+  if (isVillage) return ''
   if (!isWithoutMinistry)
     return impor.terdaftar_sejak === null
       ? 'Siapa yang ada dalam DTKS ditetapkan kementerian. Sampai saat itu warga membaca "Belum ditemukan" di Cek status. Berkas ini daftar DTKS? Minta Pusdatin mengirimnya juga, dengan bulan penetapannya.'

@@ -5,6 +5,7 @@ import type { Impor } from '../store/impor-store.ts'
 import { KEPT_NEXT, KEPT_PROTECTED, type KeptPage } from '../take-back/list-kept.ts'
 import { type Tarik, WAITS_DAYS } from '../take-back/tarik-store.ts'
 import { WAITING_PAGE } from '../../../core/perkara/approval/approval-work.ts'
+import { withOwnTitles } from '../../../platform/lib/words/village-wording.ts'
 
 /** How far taking a register back is. */
 export interface TakeBack {
@@ -46,7 +47,9 @@ export function TakeBackSection({
         <p class="govuk-body">{`${tarik.menentukan ? 'Ditarik' : 'Diminta ditarik'} pada ${day}. Sebabnya: ${tarik.sebab}`}</p>
         {!tarik.menentukan && (
           <p class="govuk-body">
-            {`Belum ada yang berubah. Admin atau petugas Pusdatin lain harus ikut menariknya dalam ${WAITS_DAYS} hari. `}
+            {withOwnTitles(
+              `Belum ada yang berubah. Admin atau petugas Pusdatin lain harus ikut menariknya dalam ${WAITS_DAYS} hari. `,
+            )}
             <a class="govuk-link" href={WAITING_PAGE}>
               Buka permintaannya
             </a>
@@ -85,7 +88,7 @@ function KeptPeople({
     <>
       <h2 class="govuk-heading-m">{`${formatAngka('id', jumlah)} orang tidak ikut ditarik`}</h2>
       <p class="govuk-body">
-        {`Sejak berkas ini disimpan, ada kasus, perubahan, keputusan, pembayaran, atau berkas lain tentang mereka atau keluarganya. ${KEPT_NEXT} ${KEPT_PROTECTED}`}
+        {`Sejak berkas ini disimpan, ada kasus, perubahan, keputusan, pembayaran, atau berkas lain tentang mereka atau keluarganya. ${withOwnTitles(KEPT_NEXT)} ${KEPT_PROTECTED}`}
       </p>
       <ul class="govuk-list govuk-list--bullet">
         {people.map(({ nama_lengkap, kode_desa }) => (

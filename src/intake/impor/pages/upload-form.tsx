@@ -15,11 +15,15 @@ export interface UploadProps {
   chosen?: string | undefined
   /** The office's own programmes. */
   local?: readonly TableChoice[]
+  /** A village's own register checks no national payments. */
+  isVillage?: boolean
 }
 
 /** The one form for every list. The file is its last field, because it is stored while it arrives. */
-export function UploadForm({ at, actor, hari, chosen, local = [] }: UploadProps) {
-  const kinds = [...KINDS, ...local].filter(({ nilai }) => nilai !== 'usulan' || mayTake(actor, nilai))
+export function UploadForm({ at, actor, hari, chosen, local = [], isVillage }: UploadProps) {
+  const kinds = [...KINDS, ...local]
+    .filter(({ nilai }) => nilai !== 'usulan' || mayTake(actor, nilai))
+    .filter(({ nilai }) => !isVillage || nilai !== 'pembayaran')
   const isAdmin = mayTake(actor, 'penduduk')
   return (
     <form method="post" action={at} enctype="multipart/form-data">

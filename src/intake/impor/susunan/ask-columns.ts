@@ -12,6 +12,7 @@ import { findKolom, HARMFUL } from '../../../core/table/vocabulary/column-names.
 import { readDisabilitas } from '../read/values/disability-words.ts'
 import { readPresence } from '../../../core/table/vocabulary/mark-words.ts'
 import type { Asking } from './ask-impor.ts'
+import { withOwnTitles } from '../../../platform/lib/words/village-wording.ts'
 
 interface Meaning {
   means: string
@@ -43,7 +44,7 @@ const MEANINGS: Readonly<Record<(typeof HARMFUL)[number], Meaning>> = {
       const unknown = sumRows(counts) - sumRows(gone)
       const held = unknown > 0 ? ` ${sayCount(unknown)} orang dengan kata lain menunggu artinya.` : ''
       if (gone.length === 0) return `Tidak ada yang terbaca meninggal atau pergi.${held}`
-      return `${quoteWords(gone)} di sini membuat ${sayCount(sumRows(gone))} orang dianggap meninggal atau pergi. ${REPORTED}${held}`
+      return `${quoteWords(gone)} di sini membuat ${sayCount(sumRows(gone))} orang dianggap meninggal atau pergi. ${withOwnTitles(REPORTED)}${held}`
     },
   },
   tanggal_meninggal: {
@@ -51,7 +52,7 @@ const MEANINGS: Readonly<Record<(typeof HARMFUL)[number], Meaning>> = {
     acts: (cell) => /[1-9]/.test(cell),
     plain: /^(tanggal|tgl)(meninggal|kematian|wafat|mati)$/,
     coded: /./,
-    tell: (counts) => `${sayCount(sumRows(counts))} orang dianggap meninggal. ${REPORTED}`,
+    tell: (counts) => `${sayCount(sumRows(counts))} orang dianggap meninggal. ${withOwnTitles(REPORTED)}`,
   },
   disabilitas: {
     means: 'Menyebut disabilitas orang di baris itu sendiri, bukan jumlah anggota keluarganya',

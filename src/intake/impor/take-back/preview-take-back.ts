@@ -10,6 +10,7 @@ import { KEPT_NEXT, KEPT_PROTECTED, namePage } from './list-kept.ts'
 import { findTarik, WAITS_DAYS } from './tarik-store.ts'
 import { needsTwo } from './needs-two.ts'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
+import { withOwnTitles } from '../../../platform/lib/words/village-wording.ts'
 
 /** For a larger file a page would wait too long for the names; the job finds them. */
 const MOST_PREVIEWED = 400_000
@@ -34,7 +35,9 @@ export async function previewTakeBack(act: Act, impor: Impor): Promise<Section[]
     const rows = [
       ...(impor.tujuan === 'desil' ? desilRows(impor) : registerRows(impor, isOnly)),
       ...limitRows(impor, isShared),
-      ...(isSecond || !(await needsTwo(act, impor)) ? [] : [SECOND_OFFICER]),
+      ...(isSecond || !(await needsTwo(act, impor))
+        ? []
+        : [['Petugas kedua', withOwnTitles(SECOND_OFFICER)]]),
       AFTERWARDS,
     ]
     const kept = impor.tujuan === 'desil' || !isLooked ? [] : [await keptSection(act, named)]
@@ -42,10 +45,7 @@ export async function previewTakeBack(act: Act, impor: Impor): Promise<Section[]
   })
 }
 
-const SECOND_OFFICER: Row = [
-  'Petugas kedua',
-  `Berkas ini menetapkan siapa yang terdaftar atau menerima bantuan. Belum ada yang berubah sampai admin atau petugas Pusdatin lain juga menariknya, dalam ${WAITS_DAYS} hari.`,
-]
+const SECOND_OFFICER = `Berkas ini menetapkan siapa yang terdaftar atau menerima bantuan. Belum ada yang berubah sampai admin atau petugas Pusdatin lain juga menariknya, dalam ${WAITS_DAYS} hari.`
 const AFTERWARDS: Row = ['Sesudahnya', 'Berkas yang benar boleh dikirim, juga berkas ini lagi.']
 
 const count = (jumlah: number): string => formatAngka('id', jumlah)
@@ -106,6 +106,6 @@ async function keptSection(act: Act, named: readonly string[]): Promise<Section>
   const names = people.map((one) => one.nama_lengkap).join(', ')
   return {
     title: `Paling sedikit ${count(jumlah)} orang tetap seperti sekarang`,
-    rows: [[jumlah > people.length ? `${names}, dan lainnya.` : names], [KEPT_NEXT], [note]],
+    rows: [[jumlah > people.length ? `${names}, dan lainnya.` : names], [withOwnTitles(KEPT_NEXT)], [note]],
   }
 }

@@ -16,7 +16,7 @@ export type WordKey = keyof typeof JV
 type Catalogue = Readonly<Record<WordKey, string> & Record<string, string>>
 
 /** One JSON file per language. When a public text is missing in one of them, the code does not compile. */
-const CATALOGUES: Readonly<Record<Bahasa, Catalogue>> = { id: ID, en: EN, jv: JV, su: SU }
+const CATALOGUES: Record<Bahasa, Catalogue> = { id: ID, en: EN, jv: JV, su: SU }
 
 type Head<K extends string> = K extends `${infer H}.${string}` ? H : K
 type Below<K extends string, H extends string> = K extends `${H}.${infer Rest}` ? Rest : never
@@ -60,6 +60,15 @@ function listNumbered(branch: Branch | string): unknown {
 
 export function wordsIn(bahasa: Bahasa): Words {
   return (trees[bahasa] ??= growTree(bahasa))
+}
+
+/** Changes texts for the rest of this process, which serves one register. Call it before anything is shown. */
+export function rewordCatalogues(reword: (bahasa: Bahasa, key: string, text: string) => string): void {
+  for (const bahasa of BAHASA) {
+    const texts = Object.entries(CATALOGUES[bahasa]).map(([key, text]) => [key, reword(bahasa, key, text)])
+    CATALOGUES[bahasa] = Object.fromEntries(texts)
+    delete trees[bahasa]
+  }
 }
 
 export function listTextKeys(): TextKey[] {
