@@ -34,6 +34,9 @@ import { OF_PROGRAM } from '../../core/perkara/office/moved.ts'
 import { findLanding } from './program/find-landing.ts'
 import { formatMinute } from '../../core/periode/clock.ts'
 import { nextSheetAddress } from '../../benefits/anggaran/foto/look-sheets.ts'
+import { isVillageRegister } from '../../platform/db/installation/pihak.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { UNASKED_IN_VILLAGE } from '../../core/petugas/village-preset.ts'
 
 /**
  * /petugas/{kind}/{act}: an act on many cases at once, or one that begins a case. /petugas/{noun}/{act}: an act on
@@ -91,9 +94,8 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
     acts: [declared],
     async show(act, { request, again, frame }) {
       requirePart(act, declared)
-      const fields = askWho(requireAsked(declared), request.query['individu_id'] !== undefined)
-      const today = todayOf(act)
-      const fresh = { periode: periodeOf(act.now), mulai: today, tanggal_surat: today }
+      const fields = dropUnasked(act, askWho(requireAsked(declared), 'individu_id' in request.query))
+      const fresh = listDefaults(act, request.server.service().desa?.kode_desa)
       const isMeeting = declared.tindakan === 'recordMusyawarah' && !('dasar' in request.query) && !again
       const typed = { ...request.query, ...again?.body }
       // a form may have come back because that work has changed
@@ -113,6 +115,7 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       return showAct({ again, form, sections, act: asked, isProposed, peristiwa_id })
     },
     async take(act, body, { query }) {
+      refuseUnasked(act, body)
       const taken = await takeAlone(act, declared, body)
       const verdicts = SHOWN_NEXT.includes(declared.tindakan) ? taken.map(dropResult) : taken
       const begun = BEGINS[declared.tindakan]
@@ -144,6 +147,10 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
 /** What an officer should know before filling in the form. */
 async function lookBefore(act: Act, { tindakan, fields }: CaseAct | OfficeAct): Promise<Section[]> {
   if ('berkas_pembayaran' in fields) return [PAYMENT_COLUMNS]
+  if (isVillageRegister(act) && /^(start|propose)Keluarga$/.test(tindakan))
+    return [
+      { title: say('register_desa.rahasia.judul'), rows: [[say('register_desa.rahasia')]], isWordy: true },
+    ]
   return tindakan === 'freezeBatch' ? [...(await lookDelayed(act)), ...(await lookHeld(act))] : []
 }
 
@@ -186,6 +193,22 @@ function askWho(fields: TProperties, isKnown: boolean): TProperties {
   const { individu_id, nik, ...others } = fields
   if (!individu_id || !nik || !Type.IsOptional(individu_id)) return fields
   return { ...Type.Required(Type.Object(isKnown ? { individu_id } : { nik })).properties, ...others }
+}
+
+/** `kode_desa`: of a village's own register. */
+function listDefaults(act: Act, kode_desa: string | undefined): Record<string, string> {
+  const today = todayOf(act)
+  return { periode: periodeOf(act.now), mulai: today, tanggal_surat: today, ...(kode_desa && { kode_desa }) }
+}
+
+function refuseUnasked(act: Act, body: FormBody): void {
+  if (isVillageRegister(act) && UNASKED_IN_VILLAGE.some((name) => body[name]))
+    throw new Problem('desa.rahasia')
+}
+
+function dropUnasked(act: Act, fields: TProperties): TProperties {
+  const asked = Object.entries(fields).filter(([name]) => !UNASKED_IN_VILLAGE.includes(name))
+  return isVillageRegister(act) ? Object.fromEntries(asked) : fields
 }
 
 function requireAsked(declared: CaseAct | OfficeAct): TProperties {

@@ -2,7 +2,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { createMemo } from '../../platform/lib/memory/memoize.ts'
 import { type AnyAct, type CaseAct, findAbsence, type OfficeAct, takersOf } from './act.ts'
 import { isOn, RECORDERS, stepsOfAct } from './steps.ts'
-import { PIHAK_OF } from '../../platform/db/installation/pihak.ts'
+import { isVillageRegister, PIHAK_OF } from '../../platform/db/installation/pihak.ts'
+import { listVillageActRoles } from '../petugas/village-preset.ts'
 
 export function isCaseAct(act: AnyAct): act is CaseAct {
   return 'kind' in act
@@ -19,6 +20,8 @@ export function hasPart(act: AnyAct, peran: string): boolean {
 
 /** Does this officer take part in it, given who is on this installation? */
 export function isOffered(declared: AnyAct, { actor, luar }: Pick<Act, 'actor' | 'luar'>): boolean {
+  // there each act opens in the role that it needs
+  if (isVillageRegister({ luar })) return listVillageActRoles(actor, declared.tindakan).length > 0
   return !isOutside(actor.peran, luar) && rolesOf(declared, luar).includes(actor.peran)
 }
 

@@ -1,11 +1,12 @@
 import type { Act } from '../../platform/audit/act.ts'
-import type { Pihak } from '../../platform/db/installation/pihak.ts'
+import { isVillageRegister, type Pihak } from '../../platform/db/installation/pihak.ts'
 import { Problem, type ProblemCode } from '../../platform/lib/problem.ts'
 import type { CaseAct } from './act.ts'
 import type { LastStep, Perkara } from './perkara-store.ts'
 import { TAKE_BACK } from './undo/standing.ts'
 import { isOn, RECORDERS, type Step } from './steps.ts'
 import { TYPIST, isOpenToTypist } from './typist.ts'
+import { listVillageActRoles } from '../petugas/village-preset.ts'
 
 /** A possible next step for a case, and why this officer can't take it now. */
 export interface Option {
@@ -30,7 +31,7 @@ export interface Option {
  */
 export function findOptions(act: Act, perkara: Perkara, acts: readonly CaseAct[]): Option[] {
   return acts.flatMap((declared) => {
-    if (declared.applies?.(perkara) === false) return []
+    if (declared.applies?.(perkara) === false || isClosedInVillage(act, declared)) return []
     const only = declared.follow?.(perkara)
     const here =
       declared.derived?.find(perkara, act) ??
@@ -186,4 +187,10 @@ export function findOpen({ jendela, periode }: Perkara, step: Step) {
 /** The initials that another officer gave for this step since the last change of the case. */
 export function findParaf(perkara: Perkara, { tindakan }: Step, petugas_id: string | null) {
   return perkara.paraf.find((row) => row.tindakan === tindakan && row.petugas_id !== petugas_id)
+}
+
+/** The system's steps, and those that another act takes for an officer, stay possible. */
+function isClosedInVillage(act: Act, declared: CaseAct): boolean {
+  const isOwnStep = act.actor.petugas_id !== null && !declared.begin && !declared.through
+  return isVillageRegister(act) && isOwnStep && listVillageActRoles(act.actor, declared.tindakan).length === 0
 }

@@ -8,9 +8,10 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { hasKunci, revokeKunciAll } from './kunci-store.ts'
 import { findUnconfirmed, recordPengakuan } from './pengakuan-store.ts'
-import { createPenugasan, createPetugas, findPetugas } from './petugas-store.ts'
+import { createPenugasan, createPetugas, endPenugasan, findPetugas } from './petugas-store.ts'
 import { createToken, hasToken, revokeToken } from './token-store.ts'
 import { inviteOfficer, undanganPath } from './undangan-store.ts'
+import { sql } from 'kysely'
 
 interface Setara {
   db: Database
@@ -20,6 +21,10 @@ interface Setara {
 /** At the command line the operator acts as the system, under the decree named in the command. */
 function operator(dasar: string): Actor {
   return { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '', dasar }
+}
+
+function formatWibDay(now: Date): string {
+  return new Date(now.getTime() + WIB_MS).toISOString().slice(0, 10)
 }
 
 export interface AddPetugas {
@@ -47,12 +52,21 @@ export async function addPetugas(setara: Setara, input: AddPetugas): Promise<str
       petugas_id,
       peran: input.peran,
       kode_wilayah: input.wilayah,
-      mulai: input.mulai ?? new Date(act.now.getTime() + WIB_MS).toISOString().slice(0, 10),
+      mulai: input.mulai ?? formatWibDay(act.now),
       sampai: input.sampai ?? null,
       dasar: input.dasar,
       program: input.program ?? null,
     })
     return petugas_id
+  })
+}
+
+/** Ends all appointments of an officer today. */
+export async function dismissPetugas(setara: Setara, petugas_id: string): Promise<void> {
+  await runAct(setara, operator('pasang'), async (act) => {
+    const { rows } = await sql<{ penugasan_id: string }>`
+      select penugasan_id from penugasan where petugas_id = ${petugas_id} and sampai is null`.execute(act.tx)
+    for (const { penugasan_id } of rows) await endPenugasan(act, penugasan_id, formatWibDay(act.now))
   })
 }
 

@@ -207,3 +207,21 @@ export async function findRegionAdmin(
   )
   return rows[0]
 }
+
+export interface RoleHolder {
+  petugas_id: string
+  nama: string
+  hasKey: boolean
+}
+
+/** The officer who got this role last, and has it without an end. */
+export async function findRoleHolder(owner: pg.Client, peran: string): Promise<RoleHolder | undefined> {
+  const { rows } = await owner.query<RoleHolder>(
+    `select petugas_id, p.nama,
+       exists (select from petugas_kunci k where k.petugas_id = p.petugas_id and k.dicabut is null) as "hasKey"
+     from penugasan g join petugas p using (petugas_id)
+     where g.peran = $1 and g.sampai is null order by g.mulai desc limit 1`,
+    [peran],
+  )
+  return rows[0]
+}

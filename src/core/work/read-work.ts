@@ -2,7 +2,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import type { Reader, Work, WorkItem } from './work.ts'
-import { PIHAK_OF } from '../../platform/db/installation/pihak.ts'
+import { isVillageRegister, PIHAK_OF } from '../../platform/db/installation/pihak.ts'
+import { isVillageWork } from '../petugas/village-preset.ts'
 
 /** The open items of one source, the earliest due date first. */
 export interface OpenWork {
@@ -31,6 +32,7 @@ function isReader({ actor, luar }: Act, work: Work, reader: Reader): boolean {
   if (actor.isWaiting || actor.ditelaah || luar.some((pihak) => pihak === PIHAK_OF[actor.peran])) return false
   if ((tanpa && !luar.includes(tanpa)) || (dengan && luar.includes(dengan))) return false
   const isOwner = owners.includes(actor.peran)
+  if (isVillageRegister({ luar })) return reader === 'owner' && isOwner && isVillageWork(actor, work.name)
   return reader === 'owner' ? isOwner : whenLate.includes(actor.peran) && (isAssigned || !isOwner)
 }
 

@@ -16,7 +16,8 @@ import { holdUntilEnd } from '../adapters/end-program.ts'
 import { createLog, type Log, logDestination } from '../adapters/log.ts'
 import { loadReference } from './load-reference.ts'
 import { openFittingKeys } from '../adapters/open-kunci.ts'
-import { findPurpose } from '../../platform/db/installation/installation-store.ts'
+import { findOwnVillage, findPurpose } from '../../platform/db/installation/installation-store.ts'
+import { useVillageWording } from '../../platform/lib/words/village-wording.ts'
 
 /** The dependencies that every command and every request share. */
 export interface Setara {
@@ -26,6 +27,8 @@ export interface Setara {
   keystore: Keystore
   /** What the register was made for. */
   purpose: Purpose
+  /** Only of a village's own register. */
+  kode_desa?: string
   /** Connection URLs by role. The owner's is only for migrations, the demo clock and tools, never for requests. */
   urls: RoleUrls
   close(): Promise<void>
@@ -63,7 +66,18 @@ export async function openSetara(config: Config, purpose: Purpose = 'nyata'): Pr
     const found = await findPurpose(db.publik)
     const confined = confineRegistry(config, found)
     if (confined !== config) log.warn('dukcapil.bukan_tiruan')
-    return { config: confined, log, db, keystore, purpose: found, urls, close }
+    const kode_desa = await findOwnVillage(db.publik)
+    if (kode_desa) useVillageWording()
+    return {
+      config: confined,
+      log,
+      db,
+      keystore,
+      purpose: found,
+      ...(kode_desa && { kode_desa }),
+      urls,
+      close,
+    }
   } catch (error) {
     await server.close()
     throw error

@@ -45,6 +45,9 @@ import { tileRoutes } from '../../platform/http/tiles.ts'
 import { nullIfWorkerLost } from '../../platform/db/outage.ts'
 import { showEnteredDanger } from '../../channels/citizen/danger/show-entered.tsx'
 import { findHome } from '../../platform/db/installation/installation-store.ts'
+import { formatVillageName } from '../../core/export/letterhead.ts'
+import { villageFrontRoutes } from '../../channels/citizen/desa/village-pages.tsx'
+import { villageGate } from './village-gate.ts'
 
 const PROXIES = { tidak: 0, ya: 1, dua: 2 } as const
 
@@ -74,6 +77,8 @@ export function createSetaraApp(
     hasSms: hasSms(config),
     nomorWhatsapp: config.whatsapp && config.whatsapp_nomor.replace(/[^\d]/g, '').replace(/^62/, '0'),
   }
+  const { kode_desa } = setara
+  const desa = kode_desa && { kode_desa, nama: formatVillageName(kode_desa) }
   return createApp({
     logger: log,
     findActor: (text, peran) => findActor(setara, text, peran),
@@ -82,11 +87,17 @@ export function createSetaraApp(
     isDemo: setara.purpose !== 'nyata',
     isPractice: practice !== null,
     demoDay: () => demo.day()?.hari ?? null,
-    service: () => ({ ...service.now(), ...carriers, ...(setara.purpose === 'contoh' && { demo: {} }) }),
+    service: () => ({
+      ...service.now(),
+      ...carriers,
+      ...(desa && { desa }),
+      ...(setara.purpose === 'contoh' && { demo: {} }),
+    }),
     // in a demo all requests come from this machine, so the rate limit must be high
     ...(setara.purpose !== 'nyata' && { perMinute: 1e6 }),
     proxies: PROXIES[config.proxy],
     routes: [
+      ...(desa ? [villageGate(db)] : []),
       ...(setara.purpose === 'nyata' ? [] : [addDemoMark]),
       metricsRoute(setara),
       service.addTo,
@@ -128,6 +139,7 @@ function frontRoutes(
   demo: DemoState,
   practice: Practice | null,
 ): AppDeps['routes'] {
+  if (setara.kode_desa) return [villageFrontRoutes(setara.db.publik)]
   if (practice) return [(app) => addFrontRoutes(app, () => PracticeDoor(practice))]
   if (setara.purpose !== 'contoh') return [(app) => addFrontRoutes(app)]
   return [

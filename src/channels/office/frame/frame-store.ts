@@ -6,7 +6,7 @@ import { findNotice, serviceOf } from '../../../platform/http/page-context.ts'
 import { chosenBahasa, switchAddress } from '../../../platform/http/office-language.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import type { Frame } from './frame.tsx'
-import { arrangeMenu } from './menu.ts'
+import { arrangeFlatMenu, arrangeMenu } from './menu.ts'
 import type { OfficeDeps } from './office.ts'
 import { listPages } from '../../../core/perkara/office/pages.ts'
 import type { Waiting } from '../../../core/perkara/queue/queue-store.ts'
@@ -15,6 +15,7 @@ import { countTasks } from '../../../administration/tugas/inbox.ts'
 import { listMatters, type Matter } from '../../../administration/tugas/matters.ts'
 import { recallSupervised, recallWork } from './recall-work.ts'
 import { recallCases } from './recall-cases.ts'
+import { villagePostOf } from '../../../core/petugas/village-preset.ts'
 
 export interface OfficeFrame extends Frame {
   waiting: readonly Waiting[]
@@ -35,13 +36,15 @@ async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): P
   const waiting = await recallCases(act, deps, request.url)
   const work = await recallWork(act, deps, request)
   const matters = listMatters(act, deps, { waiting, work: work ?? [] })
+  const { desa } = serviceOf(request)
   const count = work && { jumlah: countTasks(matters) }
-  const menu = arrangeMenu(listPages(act, deps), count)
-  const place = placeOf(act.actor.tugas, deps)
+  const menu = desa ? arrangeFlatMenu(listPages(act, deps)) : arrangeMenu(listPages(act, deps), count)
+  const place = desa?.nama ?? placeOf(act.actor.tugas, deps)
   const coach = await showIn('id', () => deps.findCoach?.(act.actor))
   return {
     officer: requireActor(request),
     place,
+    ...(desa && { post: villagePostOf(act.actor) }),
     menu,
     path,
     isDemo: request.server.isDemo,

@@ -7,10 +7,11 @@ import { OFFICE_STYLE } from '../../../platform/web/css/stylesheet.ts'
 import type { Service } from '../../../platform/web/page.tsx'
 import { textOf } from '../../../platform/lib/words/words.ts'
 import { DemoBar } from './demo-bar.tsx'
-import { findGuide } from './guides.ts'
+import { findGuide, VILLAGE_GUIDE } from './guides.ts'
 import { contentIn, Marked } from '../../../platform/web/in-language.tsx'
 import { isOfProgram } from '../../../core/perkara/office/moved.ts'
 import type { MenuLink } from '../../../core/perkara/office/pages.ts'
+import type { VillagePost } from '../../../core/petugas/village-preset.ts'
 
 /** An entry of the menu. It leads to the first of its pages. */
 export interface MenuEntry extends MenuLink {
@@ -32,6 +33,8 @@ export interface Frame {
   officer: SignedIn
   /** The officer's region, as text. */
   place: string
+  /** Only in a village's own register, where nobody chooses a role. */
+  post?: VillagePost
   menu: readonly MenuEntry[]
   /** The path of the page, to mark it in the menu. */
   path: string
@@ -88,9 +91,13 @@ function Workbench(props: PageProps) {
         </a>
         <header class="top">
           <a href="/petugas">Setara</a>
-          {hasMenu && <Search peran={frame.officer.peran} />}
+          {hasMenu && <Search peran={frame.post ? 'operator_desa' : frame.officer.peran} />}
           <div class="help">
-            <a href={`/petugas/panduan/${findGuide(frame.path, frame.officer.peran)}`}>{say('panduan')}</a>
+            <a
+              href={`/petugas/panduan/${frame.post ? VILLAGE_GUIDE : findGuide(frame.path, frame.officer.peran)}`}
+            >
+              {say('panduan')}
+            </a>
             <OtherLanguage {...frame.language} />
           </div>
           <Who {...frame} />
@@ -217,15 +224,16 @@ function CoachBar({ coach }: { coach: Coach | null }) {
 }
 
 /** The officer with role and region. When opened, it shows the other roles and the button to sign out. */
-function Who({ officer: { nama = '', peran, roles = [] }, place }: Frame) {
+function Who({ officer: { nama = '', peran, roles = [] }, place, post }: Frame) {
   return (
     <details class="who">
       <summary>
-        <strong>{nama}</strong> {`${say(`peran.${peran}`)}, ${place}`}
+        <strong>{nama}</strong>{' '}
+        {`${say(post ? `register_desa.jabatan.${post}` : `peran.${peran}`)}, ${place}`}
       </summary>
       <form method="post" action="/petugas/peran">
         {roles
-          .filter((role) => role !== peran)
+          .filter((role) => role !== peran && !post)
           .map((role) => (
             <button name="peran" value={role}>
               {say('ganti_peran', { peran: role })}

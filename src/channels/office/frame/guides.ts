@@ -10,6 +10,9 @@ export const GUIDES: readonly string[] = readdirSync(ALUR)
   .filter((file) => file.endsWith('.md') && file !== 'README.md')
   .map((file) => file.slice(0, -'.md'.length))
 
+/** The only procedure of a village's own register. The others speak of a social office. */
+export const VILLAGE_GUIDE = 'register-desa'
+
 /** Procedures that are now part of another. Their addresses still open it. */
 const MERGED: Readonly<Record<string, string>> = {
   'aturan-program': 'daerah',

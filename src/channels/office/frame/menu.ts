@@ -57,6 +57,12 @@ export function arrangeMenu(pages: readonly MenuLink[], count: Count | null): Me
   return menu.map((one) => (one === withTotal ? { ...one, ...count } : one))
 }
 
+/** A village's few pages each have an entry. It shows no count, which would be of one role only. */
+export function arrangeFlatMenu(pages: readonly MenuLink[]): MenuEntry[] {
+  const entries = pages.map((page) => ({ ...page, pages: [page] }))
+  return [{ href: '/petugas', text: say('menu.beranda'), pages: [] }, ...entries]
+}
+
 function placeOf({ href }: MenuLink): Place {
   return PLACES.get(href) ?? { entry: 'warga', order: PLACES.size }
 }

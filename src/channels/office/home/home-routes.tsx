@@ -16,15 +16,20 @@ import { READERS } from '../../../measures/bnba/conditions.ts'
 import { readSetup } from '../../../administration/kantor/read-setup.ts'
 import { readMonthCard } from '../bulan/month-card.tsx'
 import { dropSharedWork, readOtherRoles, type RoleWork } from '../inbox/other-roles.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
+import { showVillageHome, VILLAGE_HOME_TASKS } from '../desa/village-home.tsx'
 
 /** /petugas: the work that waits for an officer. /petugas/angka: the five T of their place. */
 export function addHomePage(scope: FastifyInstance, deps: OfficeDeps): void {
   addPage(scope, deps, {
     path: '/petugas',
     peran: () => true,
-    prepare: ({ request }) => readOtherRoles(deps, request, 0),
+    prepare: ({ request }) =>
+      readOtherRoles(deps, request, request.server.service().desa ? VILLAGE_HOME_TASKS : 0),
     show: (act, { frame, prepared }) =>
-      act.actor.isWaiting ? showWaiting() : showHome(act, deps, frame, prepared),
+      act.actor.isWaiting
+        ? showWaiting()
+        : (isVillageRegister(act) ? showVillageHome : showHome)(act, deps, frame, prepared),
   })
   addPage(scope, deps, {
     path: '/petugas/angka',

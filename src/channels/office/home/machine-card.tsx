@@ -6,9 +6,12 @@ import { KANTOR } from '../../../administration/kantor/kantor.ts'
 export function MachineCard({
   lines,
   isFaults = false,
+  href = `${KANTOR}#cadangan`,
 }: {
   lines: readonly MachineLine[]
   isFaults?: boolean
+  /** Where to read more. */
+  href?: string
 }) {
   const shown = lines.filter(({ tone }) => (tone === 'bad') === isFaults)
   if (shown.length === 0) return null
@@ -20,7 +23,7 @@ export function MachineCard({
           <b>{title}</b> <span class={`tag ${tone}`}>{tag}</span> {text}
         </p>
       ))}
-      <a href={`${KANTOR}#cadangan`}>{say('mesin.rinci')}</a>
+      <a href={href}>{say('mesin.rinci')}</a>
     </section>
   )
 }

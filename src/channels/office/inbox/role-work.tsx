@@ -11,7 +11,6 @@ export function OtherRoleWork({ peran, tasks, rows, now }: RoleWork & { now: Dat
   const terlambat = listLate(tasks, now).length
   return (
     <form class="card" method="post" action="/petugas/peran">
-      <input type="hidden" name="peran" value={peran} />
       <h2>{say('kotak_tugas.sebagai', { peran })}</h2>
       <p class="row">
         <button class="plain" name="ke" value={inboxHref()}>
@@ -20,6 +19,16 @@ export function OtherRoleWork({ peran, tasks, rows, now }: RoleWork & { now: Dat
         {terlambat > 0 && <span class="tag bad">{say('kotak_tugas.terlambat', { jumlah: terlambat })}</span>}
         {tasks.some(([first]) => first.isUrgent) && <span class="tag bad">{say('golongan.bahaya')}</span>}
       </p>
+      <TaskButtons peran={peran} rows={rows} now={now} />
+    </form>
+  )
+}
+
+/** The content of a form to /petugas/peran. */
+export function TaskButtons({ peran, rows, now }: Omit<RoleWork, 'tasks'> & { now: Date }): VNode {
+  return (
+    <>
+      <input type="hidden" name="peran" value={peran} />
       {rows.map(({ task, title, href, reasons }) => (
         <p class="row">
           <button class="plain" name="ke" value={href}>
@@ -29,6 +38,6 @@ export function OtherRoleWork({ peran, tasks, rows, now }: RoleWork & { now: Dat
           <TaskDue matters={task} now={now} />
         </p>
       ))}
-    </form>
+    </>
   )
 }

@@ -34,6 +34,7 @@ export function askPurpose(): Shown {
 /** What most people come to the counter for, in this order. */
 const FIRST: readonly string[] = [
   'proposePerson',
+  'recordInterview',
   'openRujukan',
   'correctIndividu',
   'reportKelahiran',

@@ -11,6 +11,7 @@ import {
   findKeluarga,
   findPerson,
   findRecord,
+  getFamily,
   lookAkomodasi,
   lookCatatanBantuan,
   lookKuasa,
@@ -42,6 +43,8 @@ import type { OfficeDeps } from '../frame/office.ts'
 import { lookCases } from './look-cases.ts'
 import { findPersonActs, GONE } from './person-acts.ts'
 import { askPurpose, offerEmergency, PersonPage } from './person-page.tsx'
+import { findAid, lookAid } from '../../../administration/loket/family-aid.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 
 const Query = Type.Object({
   keperluan: Type.Optional(Type.Enum([...KEPERLUAN_ORANG])),
@@ -98,21 +101,24 @@ async function showPerson(
   const found = await lookPerson(act, person, hari, deps.wilayah)
   const look = { ...found, sections: await markSilenced(act, found.sections) }
   const report = isToday ? await findOwnReport(act, person) : undefined
-  const hasLetter = isToday && hasPart(createSuratTerdaftar, act.actor.peran)
+  const isVillage = isVillageRegister(act)
+  const hasLetter = isToday && !isVillage && hasPart(createSuratTerdaftar, act.actor.peran)
   const sections = [
     ...(isToday ? await lookAkomodasi(act, person.individu_id) : []),
     ...(isToday ? await lookAbsence(act, person.individu_id) : []),
     ...(isToday ? await lookCatatanBantuan(act, person) : []),
     ...(isToday ? await lookKuasa(act, [person]) : []),
+    ...(isToday ? await lookFamilyAid(act, person) : []),
     ...(await lookLembar(act, person)),
     ...(hasLetter ? await lookSurat(act, person) : []),
     ...look.sections,
     ...(isToday ? await lookRequested(act, person.individu_id) : []),
     ...(await lookOwnKelompok(act, person, hari)),
     ...(await lookCases(act, deps, person, isToday ? null : endOfDate(hari))),
-    ...(isToday ? await lookToday(act, person, report) : []),
+    ...(isToday && !isVillage ? await lookToday(act, person, report) : []),
   ]
-  const mayAdd = isToday && PHOTOGRAPHERS.includes(act.actor.peran) && !GONE.includes(person.status_hidup)
+  const mayAdd =
+    isToday && !isVillage && PHOTOGRAPHERS.includes(act.actor.peran) && !GONE.includes(person.status_hidup)
   const body = (
     <PersonPage
       look={{ ...look, sections }}
@@ -127,6 +133,16 @@ async function showPerson(
     />
   )
   return { title: look.title ?? '', body }
+}
+
+/** The table of the family's page, without its column of names: only she is on record as opened. */
+async function lookFamilyAid(act: Act, person: Person): Promise<Section[]> {
+  const family = await getFamily(act, person.individu_id)
+  const { columns = [], rows } = lookAid(act, family, await findAid(act, family))
+  const title = say('orang.bantuan_keluarga')
+  return rows.length > 0
+    ? [{ title, columns: columns.toSpliced(1, 1), rows: rows.map((row) => row.toSpliced(1, 1)) }]
+    : []
 }
 
 async function findOwnReport(

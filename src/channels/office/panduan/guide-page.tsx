@@ -9,7 +9,7 @@ export const PANDUAN = '/petugas/panduan'
 const SECTION = 'bagian-'
 
 /** A procedure, to read beside the work, and to print. */
-export function showGuide(name: string, blocks: readonly Block[]): Shown {
+export function showGuide(name: string, blocks: readonly Block[], hasIndex = true): Shown {
   const title = blocks.find((one) => one.kind === 'heading')
   const body = (
     <>
@@ -19,10 +19,12 @@ export function showGuide(name: string, blocks: readonly Block[]): Shown {
         </p>
         <Blocks blocks={blocks} />
       </article>
-      <details class="card guides">
-        <summary>{say('panduan.lain')}</summary>
-        <Blocks blocks={INDEX} />
-      </details>
+      {hasIndex && (
+        <details class="card guides">
+          <summary>{say('panduan.lain')}</summary>
+          <Blocks blocks={INDEX} />
+        </details>
+      )}
     </>
   )
   return { title: title ? tellText(title.parts) : name, body }

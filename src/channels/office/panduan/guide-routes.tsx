@@ -6,9 +6,10 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { addPage } from '../../../platform/http/add-page.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { PANDUAN, showGuide } from './guide-page.tsx'
-import { readGuide, readPicture } from '../frame/guides.ts'
+import { readGuide, readPicture, VILLAGE_GUIDE } from '../frame/guides.ts'
 import { printGuide } from './print-guide.ts'
 import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 
 const Name = { params: Type.Object({ panduan: Type.String({ pattern: '^[\\w.-]{1,60}$' }) }) }
 const HOUR_S = 3_600
@@ -20,10 +21,11 @@ export function addGuidePages(scope: FastifyInstance, deps: OfficeDeps): void {
     peran: PERAN_PETUGAS,
     params: Name.params,
     isIndonesian: true,
-    show(_, { params: { panduan } }) {
+    show(act, { params }) {
+      const panduan = isVillageRegister(act) ? VILLAGE_GUIDE : params.panduan
       const blocks = readGuide(panduan)
       if (!blocks) throw new Problem('halaman.tidak_ada')
-      return showGuide(panduan, blocks)
+      return showGuide(panduan, blocks, !isVillageRegister(act))
     },
   })
   const typed = scope.withTypeProvider<TypeBoxTypeProvider>()

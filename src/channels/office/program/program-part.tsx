@@ -47,6 +47,7 @@ import { DAERAH_PAGE, hasOwnLists } from '../../../benefits/penetapan/public.ts'
 import { Links, Years } from './overview-page.tsx'
 import { RegionForm } from '../../../benefits/pembayaran/pages/region-form.tsx'
 import { markLastYear, readLastYear } from './last-year.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 
 export const Tahun = Type.String({ pattern: '^2[0-9]{3}$' })
 /** Empty for all. */
@@ -69,7 +70,7 @@ async function showPrograms(act: Act, deps: OfficeDeps, query: PartQuery): Promi
   const periode = periodeOf(act.now)
   const { tahun = periode.slice(0, 4), cari = '' } = query
   const region = await readRegion(act, deps, query['kode_kabkota'])
-  const files = await listFiles(act, region)
+  const files = isVillageRegister(act) ? [] : await listFiles(act, region)
   const waiting = await readWaiting(act, deps)
   const readable = (await listSchemes(act, region.kode_kabkota)).filter((one) => readsSums(act, one))
   const earlier =

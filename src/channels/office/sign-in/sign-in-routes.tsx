@@ -136,7 +136,8 @@ export async function enter(
     return `${HOME}/akun`
   }
   // no role opens anything before the account is confirmed
-  const hasChoice = roles.length > 1 && !(await findSignedIn(db, session))?.isWaiting
+  const hasChoice =
+    roles.length > 1 && !request.server.service().desa && !(await findSignedIn(db, session))?.isWaiting
   return hasChoice ? `${HOME}/peran` : HOME
 }
 

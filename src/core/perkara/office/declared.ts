@@ -11,6 +11,7 @@ import type { WilayahList } from '../../wilayah/wilayah.ts'
 import { MOVED } from './moved.ts'
 import { createMemo } from '../../../platform/lib/memory/memoize.ts'
 import type { Work } from '../../work/work.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 
 /** What all features have declared for officers, and the regions. Put together by src/main. */
 export interface Declared {
@@ -45,7 +46,7 @@ export function officeActsOf(acts: readonly AnyAct[]): OfficeAct[] {
 
 /** The pages of this officer's role that have a use on this installation. */
 export function sectionsOf({ actor, luar }: Act, { sections }: Pick<Declared, 'sections'>): OfficeSection[] {
-  if (isOutside(actor.peran, luar) || actor.ditelaah) return []
+  if (isOutside(actor.peran, luar) || actor.ditelaah || isVillageRegister({ luar })) return []
   return sections.filter(
     ({ peran, tanpa, dengan }) =>
       peran.includes(actor.peran) && (!tanpa || luar.includes(tanpa)) && !(dengan && luar.includes(dengan)),

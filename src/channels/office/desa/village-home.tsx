@@ -1,0 +1,83 @@
+import type { VNode } from 'preact'
+import type { Act } from '../../../platform/audit/act.ts'
+import { findOwnVillageIn } from '../../../platform/db/installation/installation-store.ts'
+import type { Shown } from '../../../platform/http/add-page.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { formatDay } from '../../../core/periode/clock.ts'
+import { villagePostOf } from '../../../core/petugas/village-preset.ts'
+import { listInbox } from '../../../administration/tugas/inbox.ts'
+import type { OfficeFrame } from '../frame/frame-store.ts'
+import type { OfficeDeps } from '../frame/office.ts'
+import { MachineCard } from '../home/machine-card.tsx'
+import { dropSharedWork, type RoleWork } from '../inbox/other-roles.ts'
+import { type InboxRow, readInboxRows } from '../inbox/read-rows.ts'
+import { TaskButtons } from '../inbox/role-work.tsx'
+import { readVillageSteps, type VillageStep } from './read-village-steps.ts'
+import { VILLAGE_GUIDE } from '../frame/guides.ts'
+
+/** How many tasks of each role the home page names. */
+export const VILLAGE_HOME_TASKS = 5
+
+/** The home page of a village's own register: what waits, and its five steps. The head only reads the steps. */
+export async function showVillageHome(
+  act: Act,
+  deps: OfficeDeps,
+  frame: OfficeFrame,
+  others: readonly RoleWork[],
+): Promise<Shown> {
+  const isOperator = villagePostOf(act.actor) === 'operator'
+  const tasks = listInbox(frame.matters)
+  const rows = await readInboxRows(act, deps, tasks.slice(0, VILLAGE_HOME_TASKS))
+  const roles = [{ peran: act.actor.peran, tasks, rows }, ...dropSharedWork(frame.matters, others)]
+  const more = roles.some((one) => one.tasks.length > one.rows.length)
+  const steps = await readVillageSteps(act, (await findOwnVillageIn(act.tx)) ?? '')
+  const body = (
+    <>
+      <div class="row">
+        <h1>{frame.place}</h1>
+        <span class="dim">{formatDay(act.now)}</span>
+      </div>
+      <MachineCard
+        lines={(isOperator && (await deps.lookMachine?.())) || []}
+        isFaults
+        href={`/petugas/panduan/${VILLAGE_GUIDE}`}
+      />
+      <section class="card">
+        <h2>{say('kotak_tugas')}</h2>
+        {roles.every((one) => one.tasks.length === 0) && <p>{say('register_desa.tanpa_tugas')}</p>}
+        {roles.map((one) => (
+          <form method="post" action="/petugas/peran">
+            <TaskButtons peran={one.peran} rows={one.rows.flatMap(splitByReason)} now={act.now} />
+          </form>
+        ))}
+        {more && <a href="/petugas/tugas">{say('register_desa.semua_tugas')}</a>}
+      </section>
+      {steps.map((step, n) => (
+        <Step {...step} number={n + 1} hasButton={isOperator} />
+      ))}
+    </>
+  )
+  return { title: say('menu.beranda'), body }
+}
+
+/** A family's page shows the work of one role only, so each button leads straight to its work. */
+function splitByReason(row: InboxRow): InboxRow[] {
+  return row.reasons.map((reason) => ({ ...row, href: reason.href, reasons: [reason] }))
+}
+
+function Step(props: VillageStep & { number: number; hasButton: boolean }): VNode {
+  const { title, state, button, number, hasButton } = props
+  return (
+    <section class="card">
+      <div class="row">
+        <h2>{`${number}. ${title}`}</h2>
+        {hasButton && (
+          <a class="button quiet last" href={button.href}>
+            {button.text}
+          </a>
+        )}
+      </div>
+      <p>{state}</p>
+    </section>
+  )
+}
