@@ -52,7 +52,7 @@ function splitList(typed: string): string[] {
 }
 
 export function isAlone({ luar }: Pick<Reach, 'luar'>): boolean {
-  return luar.length === PIHAK.length
+  return PIHAK.every((pihak) => luar.includes(pihak))
 }
 
 export function readReach({ urls }: Pick<Setara, 'urls'>): Promise<Reach> {

@@ -1,7 +1,7 @@
 import { statfs } from 'node:fs/promises'
 import { formatMoment } from '../../../platform/lib/words/format.ts'
 import { asTypedHere } from '../../settings/own-command.mjs'
-import { hasRecipient } from '../../../platform/cadangan/run-cadangan.ts'
+import { hasRecipient, runCadangan } from '../../../platform/cadangan/run-cadangan.ts'
 import { LaunchProblem } from '../../../platform/db/launch-problem.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { askParties } from '../../install/ask-parties.ts'
@@ -30,9 +30,15 @@ import {
 import { openSetara, type Setara } from '../../assembly/setara.ts'
 import { openTerminal, type Terminal } from '../../adapters/terminal.ts'
 import { writeCommand } from '../write-command.ts'
+import { formatVillageName } from '../../../core/export/letterhead.ts'
+import { installVillage, VILLAGE_POSTS } from '../../install/install-village.ts'
+import { createPlaceReader } from '../../install/read-place.ts'
+import { readOrigin } from '../../settings/origin.ts'
+import { planCadangan } from '../../settings/config.ts'
 
 /** Enough for a regency of a million people, with its backups. */
 const ROOM_BYTES = 20e9
+const REGENCY_DIGITS = 4
 
 /**
  * Sets up a register for real people: asks, checks each answer, and ends with the address to open and the next steps.
@@ -52,7 +58,9 @@ export async function run({ config, options }: CommandInput): Promise<void> {
         'Pakai folder lain: SETARA_DATA=/srv/setara npm run setara -- pasang',
       )
     const isNew = (await readInstallation(setara)).kode_wilayah === null
-    const wilayah = await askOperator(setara, terminal)
+    const wilayah = setara.kode_desa ?? (await askPlace(setara, terminal))
+    if (wilayah.length > REGENCY_DIGITS) return await setUpVillage(setara, wilayah, terminal)
+    await askOperator(setara, wilayah, terminal)
     // a script answers by position, so only a human gets this question
     const isAsked = process.stdin.isTTY && !flagged.luar && !flagged.layanan
     const wish = isAsked ? await askParties(terminal, await readReach(setara), isNew) : flagged
@@ -106,16 +114,46 @@ async function checkMachine(home: string, { ask }: Terminal): Promise<void> {
   })
 }
 
-/** Asks whose register this is, and whom officers call when the machine has a problem. */
-async function askOperator(setara: Setara, { ask }: Terminal): Promise<string> {
+function hint(text: string | null): string {
+  return text ? ` [${text}]` : ''
+}
+
+/** Asks whose register this is. Only a new one can be a village's. */
+async function askPlace(setara: Setara, { ask }: Terminal): Promise<string> {
   const wilayah = loadWilayah()
-  const old = await readInstallation(setara)
-  const hint = (text: string | null) => (text ? ` [${text}]` : '')
-  const kode_wilayah = await ask(
-    `Kabupaten atau kota mana?${hint(old.kode_wilayah && wilayah.nama(old.kode_wilayah))}`,
-    (typed) => ANSWERS.wilayah(typed || (old.kode_wilayah ?? '')),
+  const { kode_wilayah: old } = await readInstallation(setara)
+  const kode = await (old
+    ? ask(`Kabupaten atau kota mana?${hint(wilayah.nama(old))}`, (typed) => ANSWERS.wilayah(typed || old))
+    : ask('Kabupaten atau kota mana? Untuk satu desa saja, tulis "Desa" dan namanya.', createPlaceReader()))
+  console.log(`  ${wilayah.path(kode).toReversed().join(', ')}`)
+  return kode
+}
+
+async function setUpVillage(setara: Setara, kode_desa: string, terminal: Terminal): Promise<void> {
+  const { config } = setara
+  const links = await installVillage(setara, kode_desa, terminal)
+  storeAddress(config, await ANSWERS.alamat(addressOf(config)))
+  if (!hasRecipient(config.data)) {
+    await showRecoveryKey(config.data, terminal)
+    // or the first home page would ask for a command
+    await runCadangan(planCadangan(config, setara.urls.setara_migrasi))
+  }
+  console.log(
+    [
+      `\nRegister ${formatVillageName(kode_desa)} terpasang.`,
+      `Jalankan: ${writeCommand('server --pekerja', config.data)}`,
+      links.length > 0
+        ? 'Lalu tiap orang membuka tautannya sendiri. Sekali pakai, berlaku 7 hari:'
+        : `Lalu buka ${readOrigin(config).origin}/petugas`,
+      ...links.map(({ post, nama, link }) => `  ${nama}, ${VILLAGE_POSTS[post]}:\n    ${link}`),
+      asTypedHere('Panduannya: docs/panduan/register-desa.md'),
+    ].join('\n'),
   )
-  console.log(`  ${wilayah.path(kode_wilayah).toReversed().join(', ')}`)
+}
+
+/** Asks whom officers call when the machine has a problem. */
+async function askOperator(setara: Setara, kode_wilayah: string, { ask }: Terminal): Promise<void> {
+  const old = await readInstallation(setara)
   const pengelola = await ask(`Siapa yang mengelola mesin ini?${hint(old.pengelola)}`, (typed) =>
     ANSWERS.pengelola(typed || (old.pengelola ?? '')),
   )
@@ -123,7 +161,6 @@ async function askOperator(setara: Setara, { ask }: Terminal): Promise<string> {
     ANSWERS.kontak(typed || (old.kontak ?? '')),
   )
   await recordInstallation(setara, { kode_wilayah, pengelola, kontak })
-  return kode_wilayah
 }
 
 /** The first administrator's link to sign in, also when an earlier one was never used; null when they have a key. */

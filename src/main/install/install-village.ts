@@ -1,0 +1,84 @@
+import { PIHAK, recordPihakLuar } from '../../platform/db/installation/pihak.ts'
+import { recordLayanan } from '../../platform/db/installation/layanan.ts'
+import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { withClient } from '../../platform/db/prepare-database.ts'
+import { addPetugas, dismissPetugas } from '../../core/petugas/petugas-command.ts'
+import { VILLAGE_ROLES, type VillagePost } from '../../core/petugas/village-preset.ts'
+import type { Terminal } from '../adapters/terminal.ts'
+import type { Setara } from '../assembly/setara.ts'
+import { ANSWERS, inviteAdmin } from './install-register.ts'
+import { recordOwnVillage } from '../../platform/db/installation/installation-store.ts'
+import { findRoleHolder, type RoleHolder } from '../../core/petugas/petugas-store.ts'
+
+export const VILLAGE_POSTS: Readonly<Record<VillagePost, string>> = {
+  operator: 'operator desa',
+  head: 'kepala desa',
+}
+
+/**
+ * Asks for the village's two people, and makes the register that village's own. Run again, another name hands the post
+ * over. Returns the link of each who has not signed in yet.
+ */
+export async function installVillage(
+  setara: Setara,
+  kode_desa: string,
+  { ask }: Pick<Terminal, 'ask'>,
+): Promise<{ post: VillagePost; nama: string; link: string }[]> {
+  const old = {
+    operator: await findHolder(setara, 'operator_desa'),
+    head: await findHolder(setara, 'kepala_opd'),
+  }
+  const askName = (post: VillagePost, other = ''): Promise<string> =>
+    ask(`Nama ${VILLAGE_POSTS[post]}?${old[post] ? ` [${old[post].nama}]` : ''}`, (typed) => {
+      const nama = ANSWERS.nama(typed || (old[post]?.nama ?? ''))
+      if (nama.toLowerCase() !== other.toLowerCase()) return nama
+      throw new LaunchProblem(
+        'Keduanya harus orang yang berbeda.',
+        'Bila namanya sama, tambahkan nama belakangnya.',
+      )
+    })
+  const operator = await askName('operator')
+  const names = { operator, head: await askName('head', operator) }
+  await recordVillage(setara, kode_desa, operator)
+  const posts = ['operator', 'head'] as const
+  const isKept = (post: VillagePost): boolean => old[post]?.nama.toLowerCase() === names[post].toLowerCase()
+  for (const post of posts) if (old[post] && !isKept(post)) await dismissPetugas(setara, old[post].petugas_id)
+  const links = []
+  for (const post of posts) {
+    const kept = isKept(post) ? old[post] : undefined
+    const petugas_id = kept?.petugas_id ?? (await appoint(setara, kode_desa, post, names[post]))
+    if (!kept?.hasKey)
+      links.push({
+        post,
+        nama: names[post],
+        link: await inviteAdmin(setara, petugas_id, setara.config.alamat),
+      })
+  }
+  return links
+}
+
+async function recordVillage({ urls }: Setara, kode_desa: string, operator: string): Promise<void> {
+  await withClient(urls.setara_migrasi, async (owner) => {
+    await owner.query('begin')
+    await recordOwnVillage(owner, kode_desa, operator)
+    await recordPihakLuar(owner, [...PIHAK, 'dinas'])
+    await recordLayanan(owner, [kode_desa.slice(0, 4)])
+    await owner.query('commit')
+  })
+}
+
+/** The role by which `findHolder` knows the post comes last, so that an interrupted run is completed by the next. */
+async function appoint(setara: Setara, kode_desa: string, post: VillagePost, nama: string): Promise<string> {
+  const roles = post === 'operator' ? VILLAGE_ROLES.operator.toReversed() : VILLAGE_ROLES.head
+  let petugas_id = ''
+  for (const peran of roles) {
+    // the administrator's region is where an import puts its people
+    const wilayah = ['operator_desa', 'admin_kabkota'].includes(peran) ? kode_desa : kode_desa.slice(0, 4)
+    petugas_id = await addPetugas(setara, { nama, peran, wilayah, dasar: `pasang: ${VILLAGE_POSTS[post]}` })
+  }
+  return petugas_id
+}
+
+function findHolder({ urls }: Setara, peran: string): Promise<RoleHolder | undefined> {
+  return withClient(urls.setara_migrasi, (owner) => findRoleHolder(owner, peran))
+}
