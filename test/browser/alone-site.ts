@@ -18,17 +18,18 @@ type Env = Readonly<Record<string, string>>
 /** In the order of the questions: the clock, the regency, who runs the machine, the address, services, the administrator. */
 const ANSWERS = ['', '3201', 'Deni, Diskominfo', '0812 3456 7890', '', '', 'Lilis Suryani', 'SK 821/1/2026']
 
-/** Runs `setara pasang` for an office on its own. Returns what it wrote. */
-async function install(env: Env): Promise<string> {
-  const child = spawn(process.execPath, [join(root, 'bin', 'setara.mjs'), 'pasang', '--pihak', 'sendiri'], {
+/** Runs `setara pasang` for an office on its own, or with a village's answers. Returns what it wrote. */
+async function install(env: Env, village?: readonly string[]): Promise<string> {
+  const flags = village ? [] : ['--pihak', 'sendiri']
+  const child = spawn(process.execPath, [join(root, 'bin', 'setara.mjs'), 'pasang', ...flags], {
     env: { ...process.env, ...env },
     stdio: ['pipe', 'pipe', 'inherit'],
   })
-  const left = [...ANSWERS]
+  const left = [...(village ?? ANSWERS)]
   let screen = ''
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     screen += text
-    if (!/[?:\]] $/.test(screen)) return
+    if (!/[?:.\]] $/.test(screen)) return
     const answer = left.shift() ?? /^ {2}AGE-SECRET-KEY-1 .* (\S+)$/m.exec(screen)?.[1]
     if (answer === undefined) child.stdin.end()
     else child.stdin.write(`${answer}\n`)
@@ -60,20 +61,27 @@ async function start(file: string, argv: readonly string[], env: Env): Promise<C
 }
 
 /** A real register on its own PostgreSQL, installed on `firstDay` and served, perhaps with the file of a local programme. */
-export async function openSite(firstDay: string, program?: string) {
+export async function openSite(firstDay: string, program?: string, village?: readonly string[]) {
   const home = freshHome()
   const port = await findPort()
   const env = { SETARA_DATA: home, SETARA_PORT: String(port), SETARA_LOG: 'silent' }
   mkdirSync(ownPrograms(home))
   if (program) writeFileSync(join(ownPrograms(home), 'daerah.yaml'), program)
   // The empty database comes first, so that `pasang` already works by the test's calendar.
-  const worker = await start('test/browser/alone-worker.ts', [], env)
+  let worker = await start('test/browser/alone-worker.ts', [], env)
   async function tell(order: Order): Promise<void> {
     worker.send(order)
     assert.equal(await hear(worker), '')
   }
   await tell({ day: firstDay })
-  const screen = await install(env)
+  const earlier: ChildProcess[] = []
+  const screen = await install(env, village)
+  if (village) {
+    // a process takes a village's words when it starts
+    const first = worker
+    worker = await start('test/browser/alone-worker.ts', [], env)
+    earlier.push(first)
+  }
   const [server, browser] = await Promise.all([start('src/main/cli.ts', ['server'], env), openChromium()])
   const people = new Map<string, Clerk>()
 
@@ -87,6 +95,8 @@ export async function openSite(firstDay: string, program?: string) {
     },
     work: () => tell({ jobs: 'asked' }),
     turnTo: (day: string) => tell({ day, jobs: 'all' }),
+    setMinute: (day: string, minute: number) => tell({ day, minute }),
+    reinstall: (answers: readonly string[]) => install(env, answers),
     /** What whoever runs the machine types. */
     async command(...argv: readonly string[]): Promise<void> {
       const { code, stderr } = await runCommand(home, ...argv)
@@ -95,8 +105,10 @@ export async function openSite(firstDay: string, program?: string) {
     async close(): Promise<void> {
       await browser.close()
       if (server.kill()) await once(server, 'exit')
-      worker.disconnect()
-      await once(worker, 'exit')
+      for (const one of [worker, ...earlier]) {
+        one.disconnect()
+        await once(one, 'exit')
+      }
       await remove(home)
     },
   }

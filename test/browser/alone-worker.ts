@@ -13,6 +13,8 @@ import { drainQueue } from '../support/operation/queue.ts'
 export interface Order {
   /** The clock goes to nine o'clock of this day, and runs on from there. */
   day?: string
+  /** So many minutes after nine. */
+  minute?: number
   /** `asked`: the jobs that acts have asked for. `all`: before them, once, every job that has a schedule. */
   jobs?: 'asked' | 'all'
 }
@@ -22,9 +24,9 @@ const owner = new pg.Client(setara.urls.setara_migrasi)
 await owner.connect()
 const jobs = createJobs(setara)
 
-async function obey({ day, jobs: which }: Order): Promise<void> {
+async function obey({ day, minute = 0, jobs: which }: Order): Promise<void> {
   if (day !== undefined) {
-    const ahead = Date.parse(`${day}T09:00:00+07:00`) - Date.now()
+    const ahead = Date.parse(`${day}T09:00:00+07:00`) + minute * 60_000 - Date.now()
     await setClock(owner, `now() + interval '${ahead} milliseconds'`)
   }
   if (which === 'all')
