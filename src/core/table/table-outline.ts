@@ -2,6 +2,7 @@ import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import { type Head, headingKey } from '../../platform/lib/formats/table/table-head.ts'
 import type { RowKind } from '../../platform/lib/formats/table/table-rows.ts'
 import { isSixteenDigits } from '../../platform/lib/fields/nik.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
 import { findLoneText, findPlaceKind, speaksAgainst, textOf, withoutCounter } from './table-titles.ts'
 
 /** A text within a list that may be about the rows below it. */
@@ -17,6 +18,8 @@ interface Vocabulary {
   /** Does this text say what its people are? */
   isTelling(text: string): boolean
   isName?(text: string): boolean
+  /** May this line of counts be taken for the foot of the section above it? */
+  maySumUp?(title: Title): boolean
 }
 
 /** What holds at a row. Its sets have kinds of places, such as `desa` or `rt`. */
@@ -29,6 +32,7 @@ interface Level {
 }
 
 const MOST_TITLES = 5
+const COUNT = /[:=] ?\d{1,6}(?: (?:orang|jiwa|kk|kpm))?(?: ?[|,;/] ?| |$)/i
 const PAGE_NOTE = /^(?:halaman|hal\b|page|dicetak|diunduh|tanggal cetak|sumber|lanjutan)/i
 
 /** Finds the titles of one sheet from top to bottom, and which of them holds at each row. Every door walks its rows with one. */
@@ -81,6 +85,7 @@ export class Outline {
     if (isRepeated && text === this.#above[0])
       this.#titles = this.#titles.filter((one) => speaksAgainst(one.text))
     if (PAGE_NOTE.test(text) || (isRepeated && withoutCounter(text) === text)) return false
+    if (countFigures(text) === 0) this.dropCounts()
     // "B." right under "A.": nobody stands under the first
     this.#titles = [...this.#titles.filter((one) => title.doubt === 'cell' || !isNext(one, title)), title]
     if (this.#titles.length > MOST_TITLES)
@@ -96,6 +101,13 @@ export class Outline {
     if (this.#titles.length === 0) return null
     this.#level = this.#follow()
     return this.#titles.splice(0)
+  }
+
+  /** Several counts before a new title or label sum up the rows above. A single one may be a title that counts its own people. */
+  dropCounts(): void {
+    const counts = this.#titles.filter((one) => countFigures(one.text) > 0 && this.#words.maySumUp?.(one))
+    if (sumBy(counts, ({ text }) => countFigures(text)) > 1)
+      this.#titles = this.#titles.filter((one) => !counts.includes(one))
   }
 
   #follow(): Level {
@@ -171,6 +183,13 @@ export function findRunning({ headings }: Head): number {
 /** Does a title name a place within a village? */
 export function isHamlet(text: string): boolean {
   return ![null, 'desa', 'kecamatan'].includes(findPlaceKind(text))
+}
+
+/** How many counts a text has that is nothing but labels with their counts. "RT: 2" names a place, and "B." begins a title. */
+function countFigures(text: string): number {
+  if (findPlaceKind(text) !== null || withoutCounter(text) !== text) return 0
+  const labels = text.split(COUNT)
+  return labels.pop() === '' && labels.every((label) => /^[^\d:]+$/.test(label)) ? labels.length : 0
 }
 
 const COUNTERS = ' a b c d e f g h, 1 2 3 4 5 6 7 8 9, i ii iii iv v vi vii viii '

@@ -6,6 +6,7 @@ import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { rowReplacer } from '../../../core/table/table-replace.ts'
+import { sectionParameter } from '../../../core/table/table-titles.ts'
 import { rowDecider, rowSifter } from '../../../core/table/table-splits.ts'
 import {
   type FateOf,
@@ -208,8 +209,11 @@ interface Pass extends Reading {
 
 async function openList(one: SheetLayout, pass: Pass): Promise<SheetWalk<PersonRecord>> {
   const { layout, susunan, tally } = pass
-  const rows = new SheetRows(withTwinsMoved(one, susunan.kolom), susunan.lembar === undefined)
   const n = layout.sheets.indexOf(one)
+  // a program's file keeps its sections, and so does one that was stored with an answer about this line
+  const maySumUp = ({ baris }: { baris: number }): boolean =>
+    susunan.ditampilkan === true && !susunan.jawaban?.[sectionParameter(n, baris)]
+  const rows = new SheetRows(withTwinsMoved(one, susunan.kolom), susunan.lembar === undefined, maySumUp)
   const sections = new Sections({ ...pass, n, nama: one.sheet.nama }, titleOf(one))
   const marks = marksOf(susunan)
   const sift = rowSifter(susunan.jawaban ?? {}, marks, susunan.kolom)

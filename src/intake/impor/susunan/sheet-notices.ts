@@ -12,6 +12,8 @@ import { titleOf } from '../read/layout/sheet-rows.ts'
 import { isGone, readTitle } from '../read/layout/titles.ts'
 import { AID_COLUMNS, isAid } from '../../../core/table/vocabulary/mark-words.ts'
 import { splitPrograms } from '../read/values/received-programs.ts'
+import { choicesOf } from '../read/values/words.ts'
+import { wordField } from './apply-answers.ts'
 import type { Asking } from './ask-impor.ts'
 import { askRelations } from './ask-relations.ts'
 import { askDaftar, askSections, PLAIN, suggest } from './ask-sections.ts'
@@ -31,11 +33,14 @@ import { listSheetAid, proposesByRow } from './fill-program.ts'
 type Notice = Omit<SheetCheck, 'state'> & Partial<Pick<SheetCheck, 'state'>>
 
 const MOST_QUOTED = 8
+/** The next words get their buttons once these are answered. */
+const MOST_ANSWERED = 3
 const LONGEST_QUOTE = 100
 
-/** The doubtful guesses, whose fields may be off the screen. They hold nothing. */
+/** The doubtful guesses, whose fields may be off the screen. Only the red ones hold rows. */
 export function listSheetNotices(asking: Asking): SheetCheck[] {
   const warnings = [
+    checkStatuses,
     noteWords,
     noteKind,
     noteEnded,
@@ -205,20 +210,29 @@ function noteFamilies(asking: Asking): Notice[] {
   ]
 }
 
+/** A section that waits is red. One that the sender has released needs no warning. */
 function noteSections(asking: Asking): Notice[] {
-  const { account, tujuan } = asking
+  const { account, tujuan, susunan } = asking
   const doubts = askSections(asking).filter(({ bawaan }) => bawaan === null || bawaan === 'tunggu')
-  const doubted = (account.doubts?.sections ?? []).filter((one) =>
-    doubts.some(({ parameter }) => parameter === one.parameter),
-  )
-  return doubted.map((one) => {
+  const held = fillList(asking).filter(({ bawaan }) => bawaan === 'tunggu')
+  return (account.doubts?.sections ?? []).flatMap((one): Notice | [] => {
+    const isOwn = ({ parameter }: { parameter: string }): boolean => parameter === one.parameter
+    const waits = susunan.jawaban?.[one.parameter] === 'tunggu' && one.jumlah > 0
+    if (!waits && !doubts.some(isOwn)) return []
     const tempat = one.baris > 0 ? `${tellSection(account, one)} ("${one.text}")` : tellSection(account, one)
     const text = say('isi_lembar.bagian.dibaca', {
       jumlah: one.jumlah,
       tempat,
       arti: tellMeaning(one.meaning, tujuan),
     })
-    return { text, row: { sheet: Number(one.parameter.split('.')[2] ?? 0), baris: one.baris || 1 } }
+    const row = { sheet: Number(one.parameter.split('.')[2] ?? 0), baris: one.baris || 1 }
+    if (!waits) return { state: held.some(isOwn) ? 'lulus' : 'perhatikan', text, row }
+    const titled = tujuan === 'register' && isGone(one.subject) ? [one.subject] : []
+    const buttons = [...titled, 'lewati', 'ikut'].map((meaning) => ({
+      label: tellMeaning(meaning, tujuan),
+      sets: { [one.parameter]: meaning },
+    }))
+    return { state: 'gagal', text, row, buttons }
   })
 }
 
@@ -230,12 +244,28 @@ function noteNotes({ account, susunan }: Asking): Notice[] {
   return [{ text: say('isi_lembar.catatan', { kata }), row: { sheet: first.sheet ?? 0, baris: first.baris } }]
 }
 
+/** Unlike other unknown words, a status holds its rows. */
+function checkStatuses({ account, susunan }: Asking): Notice[] {
+  const words = account.words.filter(({ kolom }) => kolom === 'status_dasar').map(({ kata }) => kata)
+  if (words.length === 0) return []
+  const buttons = words.slice(0, MOST_ANSWERED).flatMap((kata) =>
+    choicesOf('status_dasar').map(({ value, label }) => ({
+      label: `${quote([kata])}: ${label}`,
+      sets: { [wordField('status_dasar', kata)]: value },
+    })),
+  )
+  const text = say('isi_lembar.kata', { kata: quote(words) })
+  return [{ state: 'gagal', text, column: susunan.kolom.indexOf('status_dasar'), buttons }]
+}
+
 function noteWords(asking: Asking): Notice[] {
   const { account, susunan } = asking
   const programs = listProgramFields(asking).filter(({ jawaban, bawaan }) => (jawaban ?? bawaan) === bawaan)
   const words = [
     ...programs.map(({ label = '', column = -1 }) => ({ kata: label, column })),
-    ...account.words.map(({ kata, kolom }) => ({ kata, column: susunan.kolom.indexOf(kolom) })),
+    ...account.words
+      .filter(({ kolom }) => kolom !== 'status_dasar')
+      .map(({ kata, kolom }) => ({ kata, column: susunan.kolom.indexOf(kolom) })),
   ]
   const [first] = words
   return first

@@ -40,7 +40,7 @@ export class SheetRows {
   #block: { baris: number; labels: Labels }[] = []
 
   /** `isPlain`: every row under the head is a person, except the numbers of the columns. */
-  constructor(layout: SheetLayout, isPlain = false) {
+  constructor(layout: SheetLayout, isPlain = false, maySumUp: (title: Title) => boolean = () => false) {
     const { head, sheet } = layout
     this.#layout = layout
     this.#isPlain = isPlain
@@ -48,6 +48,7 @@ export class SheetRows {
     this.outline = new Outline(head ?? NO_HEAD, layout.sample, {
       isTelling: (text) => readTitle(text) !== null,
       isName: (text) => readGoneMark(text) !== '',
+      maySumUp,
     })
     this.#lone = [head?.names.indexOf('no_kk') ?? -1, head?.names.indexOf('nama_lengkap') ?? -1]
     if (!isPlain && /^\s*(desa|kelurahan|ds\.|kel\.)\s*\S/i.test(sheet.nama))
@@ -83,6 +84,7 @@ export class SheetRows {
     if (isOnlyCopied(record)) return 'kosong'
     const labels = this.#readLabels(record) ?? this.#readLoneCard(record.cells)
     if (!labels) return null
+    this.outline.dropCounts()
     const { nama_desa, nama_kecamatan = '' } = labels
     const text = `Desa ${nama_desa}, Kecamatan ${nama_kecamatan || (this.labels.nama_kecamatan ?? '')}`
     if (nama_desa && nama_desa !== this.labels.nama_desa) this.#takeTitle({ baris: record.baris, text })
