@@ -4,15 +4,16 @@ import { isSixteenDigits } from '../../platform/lib/fields/nik.ts'
 import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
 import { findNikOwners } from '../penduduk/nik-store.ts'
 import { scopeOf } from '../wilayah/scope.ts'
-import { holdsNikList, isBirthOf, isOneName, sampleColumns } from './checks/pair-columns.ts'
+import { holdsNikList, isBirthOf, isNoCard, isOneName, sampleColumns } from './checks/pair-columns.ts'
 import type { Layout } from './table-layout.ts'
 import { isName } from './table-replace.ts'
+import { findKolom } from './vocabulary/column-names.ts'
 
 const LEAST_AGREEING = 0.8
 
 /**
  * For a sheet without NIKs, names its only unread column of such numbers, if their holders have the rows' names or they carry the rows'
- * birth dates. `names`: what each column is read as.
+ * birth dates, or if its heading allows NIKs and none can be a card. `names`: what each column is read as.
  */
 export async function guessNik(
   act: Act,
@@ -32,7 +33,14 @@ export async function guessNik(
     return holder && nama ? isOneName(nama, holder) : (isBirthOf(births[n] ?? '', nik) ?? [])
   })
   const least = Math.max(only.filled / 2, votes.length * LEAST_AGREEING)
-  return votes.filter(Boolean).length >= least ? { [`kolom.${only.place}`]: 'nik' } : null
+  const isPlain =
+    votes.every(Boolean) && namesNik(only.judul) && only.words.every(({ text }) => isNoCard(text))
+  return isPlain || votes.filter(Boolean).length >= least ? { [`kolom.${only.place}`]: 'nik' } : null
+}
+
+/** One of the heading's alternatives is the plain name, as in "NIK / Nomor KK". */
+function namesNik(judul: string): boolean {
+  return judul.split(/\/| atau /i).some((part) => findKolom(part) === 'nik')
 }
 
 /** Somebody protected, or outside the officer's region, bears nothing out. */

@@ -34,7 +34,7 @@ const CASES: Record<string, Case> = {
   '04-kolom-orang-lain.xlsx': {},
   '05-disabilitas-judul-lain.csv': {},
   '06-tidak-memenuhi-syarat.csv': { door: 'usulan' },
-  '12-judul-nama-lain.csv': { asked: { 'kolom.nama_lengkap': '3' } },
+  '12-judul-nama-lain.csv': {},
   '16-bantuan-judul-lain.csv': {},
   '07-bagian-meninggal.xlsx': { door: 'usulan' },
   '08-bagian-per-desa.xlsx': {},

@@ -1,4 +1,9 @@
-import type { RowResult, SheetCheck, SheetField } from '../../../platform/lib/formats/table/sheet.ts'
+import type {
+  RowResult,
+  SheetButton,
+  SheetCheck,
+  SheetField,
+} from '../../../platform/lib/formats/table/sheet.ts'
 import { askQuestion, type TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../../platform/lib/language.ts'
@@ -7,6 +12,7 @@ import { tellColumn } from '../table-choose.ts'
 import { listReplacements } from '../table-replace.ts'
 import { askRival } from '../table-rivals.ts'
 import { hashWord } from '../table-words.ts'
+import { holdsNikList, isNoCard } from './pair-columns.ts'
 import { CHECK, type Checked, DISMISSED, type Hold, isDismissed } from './row-checks.ts'
 
 interface Read {
@@ -71,7 +77,8 @@ function checkColumns({ unread }: Checked, read: Read): SheetCheck[] {
     .map(({ place, jumlah, row }): SheetCheck => {
       const state = isDismissed(place, answers) ? 'lulus' : 'gagal'
       const text = say('periksa_lembar.nomor.kolom', { jumlah, judul: nameColumn(place, columns), state })
-      return { state, text, row, column: place, fields: [offerNumbers(place, read)] }
+      const buttons = state === 'gagal' ? offerAsNik(place, columns) : []
+      return { state, text, row, column: place, fields: [offerNumbers(place, read)], buttons }
     })
   const replacing = listReplacements(answers)
     .filter(({ from }) => columns.some(({ place, sebagai }) => place === from && sebagai === ''))
@@ -81,6 +88,16 @@ function checkColumns({ unread }: Checked, read: Read): SheetCheck[] {
       return { state: 'lulus', text, column: from, fields: [offerNumbers(from, read)] }
     })
   return [...open, ...replacing]
+}
+
+/** Without any NIKs, leaving these unread must not be the only answer. */
+function offerAsNik(place: number, columns: readonly ChosenColumn[]): SheetButton[] {
+  const column = columns.find((one) => one.place === place)
+  if (!column || !holdsNikList(column) || columns.some(({ sebagai }) => sebagai === 'nik')) return []
+  // "NIK KK" is often the card
+  if (/kk\b/i.test(column.judul) && !column.words.some(({ text }) => isNoCard(text))) return []
+  const label = say('periksa_lembar.kolom.baca', { judul: tellColumn(column), kolom: 'NIK' })
+  return [{ label, sets: { [`kolom.${place}`]: 'nik' } }]
 }
 
 /** A column of nothing but numbers may also be read in place of the one that is. */

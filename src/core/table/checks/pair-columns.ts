@@ -34,6 +34,7 @@ interface Identifying extends SampledColumn {
 }
 
 const MOST_SAMPLED = 200
+const LAST_CARD_YEAR = 40
 const LONGEST_NAME = 100
 /** The share of one person's two names that may be quite unlike. */
 const MOST_RENAMED = 0.25
@@ -176,6 +177,12 @@ export function holdsNikList({ judul, sebagai, words }: SampledColumn): boolean 
   if (sebagai !== '') return sebagai === 'nik'
   if (findNumberKind(judul) === 'no_kk' || OF_ACCOUNT.test(splitHeading(judul).join(' '))) return false
   return words.filter(({ text }) => hasNik(text)).length * 2 > words.length
+}
+
+/** A card carries the day of its issue, which has no woman's mark and lies in this century. */
+export function isNoCard(number: string): boolean {
+  const birth = isSixteenDigits(number) && nikBirth(number)
+  return Boolean(birth && (Number(number.slice(6, 8)) > 40 || birth.tahun_dua_angka > LAST_CARD_YEAR))
 }
 
 /** How many more birth dates agree with the NIKs of this column than differ from them. */

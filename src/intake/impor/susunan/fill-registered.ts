@@ -3,6 +3,8 @@ import type { TableAnswers } from '../../../platform/lib/formats/table/table-que
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { guessNik } from '../../../core/table/guess-nik.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
+import { holdsNames } from '../../../core/table/table-likeness.ts'
+import { isNameHeading } from '../../../core/table/table-relatives.ts'
 import { surveyFile, type Waiting } from '../account/survey-file.ts'
 import { isSameName } from '../compare/judge-person.ts'
 import { hasHomes, hasPlace, villageOf } from '../read/layout/susunan.ts'
@@ -56,7 +58,8 @@ async function guessNumbers(run: ImporRun, { layout, susunan }: Waiting): Promis
 }
 
 /** The one unread column that calls the NIKs' holders by their names. Where nobody is new, none is needed. */
-async function guessNames(run: ImporRun, { susunan, guess }: Waiting): Promise<TableAnswers | null> {
+async function guessNames(run: ImporRun, said: Waiting): Promise<TableAnswers | null> {
+  const { susunan, guess } = said
   const { kolom, jawaban = {} } = susunan
   if (kolom.includes('nama_lengkap') || jawaban[NAMES]) return null
   const nikList = guess.columns[kolom.indexOf('nik')]?.cells.map((cell) => cell.replace(/\D/g, '')) ?? []
@@ -65,7 +68,7 @@ async function guessNames(run: ImporRun, { susunan, guess }: Waiting): Promise<T
     const holder = holders.get(nik)
     return holder ? { n, nama: holder.nama_lengkap } : []
   })
-  if (known.length === 0) return null
+  if (known.length === 0) return guessNamesBeside(said)
   const [only, second] = guess.columns.flatMap(({ cells }, at) => {
     // a list of mothers calls its own people so
     const isFree = kolom[at] === '' || kolom[at] === 'nama_ibu_kandung'
@@ -74,4 +77,16 @@ async function guessNames(run: ImporRun, { susunan, guess }: Waiting): Promise<T
   })
   if (only && !second) return { [only]: 'nama_lengkap' }
   return !only && known.length === nikList.length ? { [NAMES]: UNREAD } : null
+}
+
+/** Where the register knows nobody: the only column of names, if it is headed so and stands beside the NIKs. */
+function guessNamesBeside({
+  susunan: { kolom, jawaban = {} },
+  columns,
+  guess,
+}: Waiting): TableAnswers | null {
+  const [only, second] = columns.filter((one) => kolom[one.place] === '' && holdsNames(one))
+  if (!only || second || `kolom.${only.place}` in jawaban || guess.isOthers[only.place]) return null
+  const isBeside = kolom[only.place - 1] === 'nik' || kolom[only.place + 1] === 'nik'
+  return isBeside && isNameHeading(only.judul) ? { [`kolom.${only.place}`]: 'nama_lengkap' } : null
 }
