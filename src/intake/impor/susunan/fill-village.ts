@@ -29,7 +29,7 @@ export function fillVillage(asking: Asking): TableAnswers {
 }
 
 /** Finds the village with which a text begins. An unknown word after it, such as "Kidul", may make it another village. */
-function leadingFinder({ wilayah, kode_wilayah }: Asking): (place: NamedPlace) => string {
+export function leadingFinder({ wilayah, kode_wilayah }: Asking): (place: NamedPlace) => string {
   const findDesa = villageFinder(wilayah, kode_wilayah)
   return (place) => {
     const words = placeWords(place.desa)

@@ -21,6 +21,7 @@ import { isMostly } from './column.ts'
 import { listDoubtedColumns } from './fill-columns.ts'
 import { fillList } from './fill-list.ts'
 import { isMeasure } from './dividing-columns.ts'
+import { noteHamletTitles, noteOtherVillage } from './note-places.ts'
 import { offerUnreadColumns, type UnreadOffer } from './offer-unread.ts'
 import { findRow, listProgramFields } from './sheet-fields.ts'
 import { listValues } from '../../../core/table/table-splits.ts'
@@ -43,6 +44,7 @@ export function listSheetNotices(asking: Asking): SheetCheck[] {
     checkStatuses,
     noteWords,
     noteKind,
+    noteOtherVillage,
     noteEnded,
     noteMoveDays,
     noteProgram,
@@ -50,7 +52,7 @@ export function listSheetNotices(asking: Asking): SheetCheck[] {
     noteSections,
     noteNotes,
   ]
-  const notes = [noteInsured, noteMeasures, noteFamilies]
+  const notes = [noteInsured, noteMeasures, noteFamilies, noteHamletTitles]
   return [
     ...warnings.flatMap((note) => note(asking)).map((one): SheetCheck => ({ state: 'perhatikan', ...one })),
     ...notes.flatMap((note) => note(asking)).map((one): SheetCheck => ({ state: 'catatan', ...one })),
