@@ -118,7 +118,7 @@ async function sendPage({ request, finish }: Door, sender: Actor, { name, bytes,
         payload: String(new URLSearchParams({ ...fieldsOf(body), ...more })),
       })
     doubted ||= textOf(body.match(/<div class="chips sent-values".*?<\/div>/g)?.join(' ') ?? '')
-    const isAsked = Object.values(buttonsOf(body)).includes(CONFIRM_VALUES)
+    const isAsked = Object.values(buttonsOf(body)).some((sets) => sets.startsWith(CONFIRM_VALUES))
     if (isAsked && !('periksa.isi' in jawaban)) ({ body } = await submit({ jawab: CONFIRM_VALUES }))
     first ||= body
     const answer = await submit(jawaban)

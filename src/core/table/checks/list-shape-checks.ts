@@ -8,8 +8,9 @@ import { READ, SKIP } from '../table-sheets.ts'
 import { listValues } from '../table-splits.ts'
 import { speaksAgainst } from '../table-titles.ts'
 import { hashWord } from '../table-words.ts'
+import { isAgreeing } from './doubt-shapes.ts'
 import { CHECK, type Checked, DISMISSED } from './row-checks.ts'
-import { listShapeHolds, SHAPE_ANSWER, type ShapeCheck, type ShapeHold } from './shape-holds.ts'
+import { isUndecided, listShapeHolds, SHAPE_ANSWER, type ShapeCheck, type ShapeHold } from './shape-holds.ts'
 
 /** A sheet with its holds among its answers. */
 export interface HeldSheet {
@@ -24,6 +25,7 @@ export interface HeldSheet {
 }
 
 type Held = ShapeHold & { column: ChosenColumn }
+type Value = { column: ChosenColumn; word: Word }
 
 const MOST_SUGGESTED = 10
 const MOST_TOGGLES = 30
@@ -109,30 +111,30 @@ function checkLacking(holds: readonly Held[], sheet: HeldSheet): SheetCheck {
 }
 
 function checkValues(holds: readonly Held[], checked: Checked, sheet: HeldSheet): SheetCheck[] {
-  const { rows, sifted = 0 } = checked
+  const { rows, sifted = 0, undecided = 0 } = checked
   // a long file is not counted again at each press
   const result = sheet.columns.some((one) => one.isSample)
     ? say('periksa_lembar.isi.hasil_panjang')
-    : say('periksa_lembar.isi.hasil', { rows, sifted, arti: sheet.effect ?? 'tanpa' })
+    : say('periksa_lembar.isi.hasil', {
+        rows: rows - undecided,
+        sifted: sifted + undecided,
+        arti: sheet.effect ?? 'tanpa',
+      })
   if (holds.length === 0)
     return sheet.answers[SHAPE_ANSWER.values] === DISMISSED ? [{ state: 'lulus', text: result }] : []
   const byColumn = Map.groupBy(holds, ({ column }) => column)
-  const against = holds.flatMap(({ column, about: [hash] }) =>
-    column.words.flatMap((word) =>
-      hashWord(word.text) === hash && speaksAgainst(word.text) ? { column, word } : [],
-    ),
-  )
-  const confirmed = { [SHAPE_ANSWER.values]: DISMISSED }
-  const { nilai, label } = sheet.failure ?? { nilai: SKIP, label: say('tabel.nilai.ikut', { nilai: SKIP }) }
+  const [refused, open] = [
+    listHeld(holds.filter(isUndecided)),
+    listHeld(holds.filter((one) => !isUndecided(one))),
+  ]
+  const against = open.filter(({ word }) => speaksAgainst(word.text))
+  const unsure = open.filter((one) => against.includes(one) || hasAgreeing(one.column))
+  const suggested = [unsure.length > against.length ? unsure : [], against]
+    .filter(({ length }) => length > 0 && length <= MOST_SUGGESTED)
+    .map((out) => offerLeavingOut([...refused, ...out], sheet))
   const kata = quoteWords(against.map(({ word }) => word))
-  const suggestion = {
-    label: say('periksa_lembar.isi.kecuali', { kata, label }),
-    sets: {
-      ...confirmed,
-      ...Object.fromEntries(against.map((one) => [parameterOf(one.column, one.word), nilai])),
-    },
-  }
   const kept = against.length > 0 ? say('periksa_lembar.isi.juga', { kata }) : ''
+  const label = say('periksa_lembar.isi.benar', { hasil: `${kept} ${result}`.trim() })
   return [
     {
       state: 'gagal',
@@ -143,21 +145,41 @@ function checkValues(holds: readonly Held[], checked: Checked, sheet: HeldSheet)
         column: column.place,
         buttons: listToggles(column, byColumn.get(column) ?? [], sheet.answers),
       })),
-      buttons: [
-        ...(against.length > 0 && against.length <= MOST_SUGGESTED ? [suggestion] : []),
-        { label: say('periksa_lembar.isi.benar', { hasil: `${kept} ${result}`.trim() }), sets: confirmed },
-      ],
+      buttons: [...suggested, { ...offerLeavingOut(refused, sheet), label }],
     },
   ]
+}
+
+function listHeld(holds: readonly Held[]): Value[] {
+  return holds.flatMap(({ column, about: [hash] }) =>
+    column.words.flatMap((word) => (hashWord(word.text) === hash ? { column, word } : [])),
+  )
+}
+
+/** Where every row has a verdict and some say yes, the others may all say no. */
+function hasAgreeing({ words, filled, rows }: ChosenColumn): boolean {
+  return filled === rows && words.some(isAgreeing)
+}
+
+/** Confirms all other values. */
+function offerLeavingOut(values: readonly Value[], { failure }: HeldSheet): SheetButton {
+  const { nilai, label } = failure ?? { nilai: SKIP, label: say('tabel.nilai.ikut', { nilai: SKIP }) }
+  const words = values.map(({ word }) => word)
+  const out = Object.fromEntries(values.map(({ column, word }) => [parameterOf(column, word), nilai]))
+  return {
+    label: say('periksa_lembar.isi.kecuali', { kata: quoteWords(words, MOST_SUGGESTED), label }),
+    sets: { [SHAPE_ANSWER.values]: DISMISSED, ...out },
+  }
 }
 
 /** Of a column with many values, only those that are held. */
 function listToggles(column: ChosenColumn, holds: readonly Held[], answers: TableAnswers): SheetButton[] {
   const all = listValues(column)
-  const isHeld = ({ text }: Word): boolean => holds.some(({ about }) => about[0] === hashWord(text))
-  return (all.length > MOST_TOGGLES ? all.filter(isHeld) : all).map((word) => {
-    const parameter = parameterOf(column, word)
-    const isOn = answers[parameter] !== SKIP
+  const findHold = ({ text }: Word): Held | undefined =>
+    holds.find(({ about }) => about[0] === hashWord(text))
+  return (all.length > MOST_TOGGLES ? all.filter(findHold) : all).map((word) => {
+    const [parameter, hold] = [parameterOf(column, word), findHold(word)]
+    const isOn = answers[parameter] !== SKIP && !(hold && isUndecided(hold))
     const text = word.text.slice(0, LONGEST_VALUE) || say('pratinjau.kosong')
     return { label: `${text} (${word.rows})`, sets: { [parameter]: isOn ? SKIP : READ }, isOn }
   })

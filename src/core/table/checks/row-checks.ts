@@ -11,7 +11,7 @@ import { isName, listReplacements } from '../table-replace.ts'
 import { listBystanders } from '../table-rivals.ts'
 import { ALL_ROWS } from '../table-splits.ts'
 import { hasNik } from '../table-tally.ts'
-import { hasShapeChecks, SHAPE_ANSWER, type ShapeCheck, shapeHoldFinder } from './shape-holds.ts'
+import { hasShapeChecks, isUndecided, SHAPE_ANSWER, type ShapeCheck, shapeHoldFinder } from './shape-holds.ts'
 import { holdsNikList, isBirthOf, isOneName, listSplitPairs, sampleColumns } from './pair-columns.ts'
 
 /** The parameters that answer the checks. */
@@ -64,6 +64,8 @@ export interface Checked {
   shaped?: ShapeCheck[]
   /** Rows that a value leaves out. */
   sifted?: number
+  /** Those of `rows` that wait for a value which speaks against them. */
+  undecided?: number
 }
 
 export interface Checking {
@@ -207,13 +209,16 @@ export class RowChecks {
   }
 
   #seeShapes(cellAt: CellAt): Hold | null {
-    const holds = this.#findShaped?.(cellAt).filter(
+    const found = this.#findShaped?.(cellAt).filter(
       ({ check }) => check !== 'isi' || !this.#checking.isOut?.(cellAt),
     )
-    const [first] = holds ?? []
-    if (!holds || !first) return null
+    if (!found?.length) return null
     const seen = (this.#checked.shaped ??= [])
-    for (const { check } of holds) if (!seen.includes(check)) seen.push(check)
+    for (const { check } of found) if (!seen.includes(check)) seen.push(check)
+    const holds = found.filter((one) => !isUndecided(one))
+    if (holds.length < found.length) this.#checked.undecided = (this.#checked.undecided ?? 0) + 1
+    const [first] = holds
+    if (!first) return null
     const own = holds.filter(({ check }) => check === first.check && check !== 'desa')
     return { check: first.check, columns: own.map(({ place }) => place) }
   }

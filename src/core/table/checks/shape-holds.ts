@@ -30,6 +30,13 @@ export interface ShapeHold {
   about: readonly string[]
 }
 
+/** Behind the hash of a value whose rows wait by their own words. The check only counts them, and offers to leave them out. */
+export const UNDECIDED = 'tunggu'
+
+export function isUndecided({ check, about }: ShapeHold): boolean {
+  return check === 'isi' && about[1] === UNDECIDED
+}
+
 const PREFIX = 'periksa.tahan.'
 
 export function hasShapeChecks(answers: TableAnswers): boolean {

@@ -17,11 +17,15 @@ import {
   listShapeHolds,
   SHAPE_ANSWER,
   type ShapeHold,
+  UNDECIDED,
 } from '../../../core/table/checks/shape-holds.ts'
 import { columnLabel } from '../../../core/table/vocabulary/column-names.ts'
 import { isAid } from '../../../core/table/vocabulary/mark-words.ts'
+import { refusalReader } from '../../../core/table/vocabulary/refused-remarks.ts'
+import { hashWord } from '../../../core/table/table-words.ts'
 import { surveyFile, type Waiting } from '../account/survey-file.ts'
 import { tellDesa, tellMeaning } from '../account/tell-account.ts'
+import { listsGone } from '../read/doubt-rows.ts'
 import { DAFTAR } from '../read/layout/sections.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
@@ -68,7 +72,18 @@ function doubtShapes(asking: Asking): ShapeHold[] {
     ...doubtPairs(sheet),
     ...doubtLacking(sheet, listLackingWards(asking)),
     ...(isDoubted ? doubtValues(sheet, { dividing, fields: fillValues(asking), isAgainst }) : []),
+    ...(isListOfAid || tujuan === 'usulan' ? listUndecided(asking) : []),
   ]
+}
+
+/** The values that refuse their rows, and wait for the sender's word. A replacement's name may only repeat the row's own. */
+function listUndecided(asking: Asking): ShapeHold[] {
+  return fillValues(asking).flatMap(({ jawaban, bawaan, column: place = -1, word }): ShapeHold | [] => {
+    if (!word || (jawaban ?? bawaan) !== '' || listsGone(asking.susunan)) return []
+    const refuses = refusalReader(asking.layout.headings[place] ?? '', asking.tujuan === 'usulan')
+    const isSuccessor = refuses?.(word.text, []) && !refuses(word.text, [word.text])
+    return isSuccessor ? [] : { check: 'isi', place, about: [hashWord(word.text), UNDECIDED] }
+  })
 }
 
 /** Only lists of residents and proposals are where an address comes from. */
