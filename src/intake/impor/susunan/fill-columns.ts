@@ -42,9 +42,19 @@ export function listDoubtedColumns(asking: Asking): DoubtedColumn[] {
     if (!doubt) return []
     if (column.sebagai === '') return { column, doubt, filled: fillUnread(column, doubt, first) }
     const isWrong =
-      (alike.some(isOwn) && mayBeOthers(column, first)) || (unclear.some(isOwn) && mayWait(column, first))
+      isAboutAid(column, first) ||
+      (alike.some(isOwn) && mayBeOthers(column, first)) ||
+      (unclear.some(isOwn) && mayWait(column, first))
     return { column, doubt, filled: isWrong ? '' : column.sebagai }
   })
+}
+
+/** In a list of recipients or proposals, a status that speaks of nobody's life or move is that of the aid. */
+export function isAboutAid({ sebagai, words }: ChosenColumn, { susunan, tujuan }: Asking): boolean {
+  if (sebagai !== 'status_dasar' || (susunan.jenis !== 'penerima' && tujuan !== 'usulan')) return false
+  return !words.some(
+    ({ text }) => /hidup|^\d+$/i.test(text) || readPresence(text) === false || isGoneRemark(text),
+  )
 }
 
 /** A file that a program has sent keeps its reading. */

@@ -18,7 +18,7 @@ import type { Asking } from './ask-impor.ts'
 import { askRelations } from './ask-relations.ts'
 import { askDaftar, askSections, PLAIN, suggest } from './ask-sections.ts'
 import { isMostly } from './column.ts'
-import { listDoubtedColumns } from './fill-columns.ts'
+import { isAboutAid, listDoubtedColumns } from './fill-columns.ts'
 import { fillList } from './fill-list.ts'
 import { isMeasure } from './dividing-columns.ts'
 import { noteHamletTitles, noteOtherVillage } from './note-places.ts'
@@ -150,6 +150,8 @@ function noteColumns(asking: Asking): Notice[] {
   const notices = listDoubtedColumns(asking).flatMap(
     ({ column, doubt: { pilihan }, filled }): Notice | [] => {
       if (kolom[column.place] !== filled) return []
+      // the check of values asks about it
+      if (isAboutAid(column, asking)) return []
       // a check names the column that dates the deaths
       if (filled === 'tanggal_meninggal' && listsGone(asking.susunan) && !asking.guess.isOthers[column.place])
         return []
