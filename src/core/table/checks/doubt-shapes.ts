@@ -1,6 +1,7 @@
 import type { SheetField } from '../../../platform/lib/formats/table/sheet.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import type { ChosenColumn, Word } from '../../../platform/lib/formats/table/table-reading.ts'
+import { readDesilCell } from '../../penduduk/desil.ts'
 import { sumRows } from '../table-choose.ts'
 import type { Layout } from '../table-layout.ts'
 import { READ } from '../table-sheets.ts'
@@ -53,12 +54,14 @@ export function doubtValues(
     if (sebagai !== '' || isReplacing || said[`saring.${place}`]) return []
     const isAgainst = ({ text }: Word): boolean => door.isAgainst?.(column, text) ?? false
     const isPlain = (word: Word): boolean =>
-      !isAgainst(word) && (isAgreeing(word) || (door.isUnderstood?.(column, word.text) ?? false))
+      !isAgainst(word) &&
+      (isAgreeing(word) || isDecile(word) || (door.isUnderstood?.(column, word.text) ?? false))
     const isFew = door.dividing.some((one) => one.place === place) && !explained.includes(place)
     // a gap among ticks says no, and one among remarks says nothing
-    const isTicked = column.words.every(isAgreeing)
+    const isTicked =
+      !column.words.every(isGap) && column.words.every((word) => isGap(word) || isAgreeing(word))
     const values = isFew
-      ? listValues(column).filter((word) => (word.text === '' ? isTicked : !isPlain(word)))
+      ? listValues(column).filter((word) => (isGap(word) ? isTicked : !isPlain(word)))
       : column.words.filter(isAgainst)
     return [...new Set(values.map(({ text }) => hashWord(text)))].flatMap((hash): ShapeHold | [] => {
       const parameter = `saring.${place}.${hash}`
@@ -66,6 +69,16 @@ export function doubtValues(
       return isSettled ? [] : { check: 'isi', place, about: [hash] }
     })
   })
+}
+
+/** Exports write a dash into an empty cell. */
+function isGap({ text }: Word): boolean {
+  return /^[-–—]*$/.test(text)
+}
+
+/** "Desil 2" says by itself what it is. */
+export function isDecile({ text }: Word): boolean {
+  return /^desil/i.test(text) && readDesilCell(text) !== null
 }
 
 /** A bare number may be a verdict's code. */

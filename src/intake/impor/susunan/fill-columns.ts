@@ -68,6 +68,7 @@ function fillUnread({ judul, words }: ChosenColumn, { pilihan }: Question, { sus
   const [first = '', ...rest] = splitHeading(judul)
   const own = findKolom(first)
   if (own === likely && isAddress(own) && findKolom(`no ${rest.join(' ')}`) === 'no_kk') return own
+  if (own === likely && own === 'alamat' && isAddress(findKolom(rest.join(' ')))) return own
   if (likely === RECEIVED) return susunan.jenis === 'penerima' ? likely : ''
   return likely === 'disabilitas' &&
     listsDisabilities(

@@ -2,6 +2,7 @@ import type { SheetCheck } from '../../../platform/lib/formats/table/sheet.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { sampleColumns } from '../../../core/table/checks/pair-columns.ts'
+import { listShapeHolds } from '../../../core/table/checks/shape-holds.ts'
 import { tellColumn } from '../../../core/table/table-choose.ts'
 import { isAddress } from '../../../core/table/table-relatives.ts'
 import { ADDED_UP, columnLabel } from '../../../core/table/vocabulary/column-names.ts'
@@ -20,7 +21,11 @@ export function offerUnreadColumns(asking: Asking, likely: readonly UnreadOffer[
   const hamlets = findUnreadHamlets(asking).filter(({ column }) =>
     likely.every((one) => one.column.place !== column.place),
   )
-  const offers = [...likely, ...hamlets]
+  // a red check has the same button
+  const held = listShapeHolds(asking.susunan.jawaban ?? {}).filter(({ check }) => check === 'kolom')
+  const offers = [...likely, ...hamlets].filter(({ column }) =>
+    held.every(({ place }) => place !== column.place),
+  )
   const [first] = offers
   if (!first) return []
   const judul = offers.map(({ column }) => `"${tellColumn(column)}"`).join(', ')

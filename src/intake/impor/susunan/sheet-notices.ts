@@ -187,7 +187,17 @@ function noteColumns(asking: Asking): Notice[] {
       return { state, text: told.filter(Boolean).join(' '), column: column.place, isAbove }
     },
   )
-  return [...notices, ...offerUnreadColumns(asking, offers)]
+  return [...joinGuesses(notices, asking), ...offerUnreadColumns(asking, offers)]
+}
+
+/** The warnings about columns that are read share one line, which leads to the first. */
+function joinGuesses(notices: readonly Notice[], { susunan }: Asking): Notice[] {
+  const guesses = notices.filter(({ state, column = -1 }) => state === 'perhatikan' && susunan.kolom[column])
+  const [first] = guesses
+  if (!first) return [...notices]
+  const text = guesses.map((one) => one.text).join(' ')
+  const joined = { ...first, text, isAbove: guesses.some(({ isAbove }) => isAbove) }
+  return [joined, ...notices.filter((one) => !guesses.includes(one))]
 }
 
 function noteFamilies(asking: Asking): Notice[] {
