@@ -57,7 +57,9 @@ export async function openPrograms(act: Act): Promise<Programs> {
 /** Officers know a national programme's code, but not that of one made by form. */
 export function tellProgram({ local }: Programs, program: string): string {
   const anggaran = local.get(program)
-  return anggaran ? nameOf(anggaran) : program
+  if (anggaran) return nameOf(anggaran)
+  // nobody writes a code with an underscore
+  return program.includes('_') && IN_FILES.includes(program) ? nameOfProgram(program) : program
 }
 
 function nameOf({ nama, mulai }: Anggaran): string {
