@@ -843,3 +843,18 @@ test('the one upload form leads the names of a local programme to its own form',
   assert.match(page.words, /4 Tidak ikut: Meninggal/)
   await page.confirm()
 })
+
+test('a receipt list without days offers that of its signature, and not that of its decree', async () => {
+  const berkas_pembayaran = csv(
+    ['"Keputusan Kepala Desa, 12 Januari 2026"'],
+    ['NIK', 'Program', 'Periode', 'Status', 'Jumlah'],
+    [DASIM, 'BLT Desa', '2026-10', 'dibayar', '300000'],
+    ['', '', '', '', '"Pekuncen, 15 Oktober 2026"'],
+  )
+  const url = '/petugas/pembayaran/recordPembayaran'
+  const page = await sendTable(app, 'hendra', url, { berkas_pembayaran }, { waits: true })
+  assert.doesNotMatch(page.words, /Pakai tanggal "Keputusan/)
+  const dated = await page.press(/^Pakai tanggal "Pekuncen, 15 Oktober 2026"/)
+  assert.match(dated.words, /dibayar, Rp300\.000, 15 Oktober 2026/)
+  assert.match(dated.words, /Bantuan Langsung Tunai Desa, Oktober 2026: 1 baris/)
+})

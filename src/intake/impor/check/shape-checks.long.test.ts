@@ -311,3 +311,112 @@ test('unread columns that may hold a fact share one line, and a press reads one'
   assert.equal(sheet.placeOf('dusun'), 4)
   assert.match(sheet.text(), /Tidak dibaca: "pend_kk", "pend_ditempuh"\./)
 })
+
+const VILLAGE = { kode_desa: '3302162010' }
+const GIVEN = ['Satem', 'Darsih', 'Tumini', 'Ruminah', 'Kasiyem', 'Suwarti']
+/** A row for each of `rests`, behind a NIK and a name. */
+const rowsOf = (first: number, family: string, ...rests: string[]): string[] =>
+  rests.map((rest, n) => `${nik(first + n)},${GIVEN[n]} ${family},${rest}`)
+const aidOf = async (family: string): Promise<string[]> =>
+  (await desk.stored(BANYUMAS))
+    .filter(({ nama_lengkap }) => nama_lengkap.endsWith(family))
+    .map(({ nama_lengkap, bantuan }) => `${nama_lengkap.split(' ')[0]} ${bantuan.join()}`)
+    .toSorted()
+const sectioned = (...between: string[]): Sent => {
+  const [head, rows] = [
+    'NIK,Nama Calon Penerima,Periode',
+    rowsOf(1000, 'Sastra', '2026', '2026', '2026', '2026'),
+  ]
+  return csv('Dusun: Krajan', head, ...rows.slice(0, 2), ...between, head, ...rows.slice(2))
+}
+
+test('counts before a new section hold nobody, the only names are read, and the hamlets are named', async () => {
+  for (const title of ['Dusun: Kalisari', 'Dusun Kalisari']) {
+    const sheet = await open('register', sectioned('Layak: 2 orang | Tidak Layak: 1 orang', title), VILLAGE)
+    assert.deepEqual([sheet.count('gagal'), sheet.placeOf('nama_lengkap')], [0, 1])
+    assert.doesNotMatch(sheet.text(), /Perlu dilihat/)
+    assert.match(sheet.text(), /Judul "Dusun: Krajan", "Dusun:? Kalisari" tidak dimasukkan ke alamat/)
+  }
+})
+
+test('a title that holds its rows is red, and a press decides them', async () => {
+  const sheet = await open('register', sectioned('Tidak Layak: 2 orang', 'Dusun: Kalisari'), VILLAGE)
+  assert.match(sheet.text(), /Perlu dijawab: 2 orang di bawah baris 5.*Perlu dilihat 2/)
+  await sheet.press(/^Tidak dibaca/)
+  assert.deepEqual([sheet.count('gagal'), sheet.count('perhatikan')], [0, 0])
+  await sheet.store()
+  assert.deepEqual(await aidOf('Sastra'), ['Darsih ', 'Satem '])
+})
+
+test('an unknown status of life is red, and a press gives its meaning', async () => {
+  const rows = rowsOf(1010, 'Wana', 'hidup', 'merantau')
+  const sheet = await open('register', csv('nik,nama_lengkap,status_dasar', ...rows), VILLAGE)
+  assert.match(sheet.text(), /Perlu dijawab: Kata yang belum dikenal: "merantau"/)
+  await sheet.press(/^"merantau": .*hidup/i)
+  assert.equal(sheet.count('gagal'), 0)
+})
+
+test('a title or a column that names another village gets one line with both', async () => {
+  const both = /menyebut desa "Pekuncen", tetapi orangnya dicatat di "Pasiraman Kidul, Pekuncen"/
+  const titled = (desa: string): Sent =>
+    csv(`Desa ${desa}`, 'NIK,Nama,RT', ...rowsOf(1020, 'Tirta', '1', '2'))
+  assert.match((await open('register', titled('Pekuncen'), VILLAGE)).text(), both)
+  assert.equal((await open('register', titled('Pasiraman Kidul'), VILLAGE)).count('perhatikan'), 0)
+  const coded = csv('NIK,Nama,kode_desa,Desa/Kelurahan', ...rowsOf(1020, 'Tirta', '3302162010,Pekuncen'))
+  assert.match((await open('register', coded)).text(), both)
+})
+
+const APPLICATIONS = ['Disetujui,Admin,-', 'Ditolak,Admin,Sudah mampu', 'Diajukan,-,-', 'Disetujui,Admin,-']
+const applications = (first: number, family: string): Sent =>
+  csv(
+    'NIK / Nomor KK,Nama Penerima,Status Permohonan,Diverifikasi Oleh,Catatan Verifikasi',
+    ...rowsOf(first, family, ...APPLICATIONS),
+  )
+
+test('the confirming button stores what it shows, and no refusal', async () => {
+  const sheet = await openRecipients(applications(1030, 'Candra'), VILLAGE)
+  assert.deepEqual([sheet.count('gagal'), sheet.placeOf('nik')], [1, 0])
+  assert.match(sheet.text(), /tidak mengerti isi 2 kolom/)
+  await sheet.press(/^Benar: 3 baris ikut \(Penerima PKH\), 1 tidak/)
+  await sheet.store()
+  assert.deepEqual(await aidOf('Candra'), ['Ruminah PKH', 'Satem PKH', 'Tumini PKH'])
+})
+
+test('one press leaves out all whose status does not say yes', async () => {
+  const sheet = await openRecipients(applications(1040, 'Wikarta'), VILLAGE)
+  await sheet.press(/^Yang .*"Ditolak", "Diajukan": tidak ikut/)
+  await sheet.store()
+  assert.deepEqual(await aidOf('Wikarta'), ['Ruminah PKH', 'Satem PKH'])
+  const rows = rowsOf(1050, 'Mulya', 'Aktif', 'Dicabut', 'Aktif', 'Nonaktif', 'Aktif')
+  const members = await openRecipients(csv('NIK,Nama,Status', ...rows), VILLAGE)
+  assert.deepEqual([members.count('gagal'), members.count('perhatikan')], [1, 0])
+  await members.press(/^Yang "Dicabut", "Nonaktif": tidak ikut/)
+  await members.store()
+  assert.deepEqual(await aidOf('Mulya'), ['Kasiyem PKH', 'Satem PKH', 'Tumini PKH'])
+})
+
+test('numbers that may be cards are not read as NIKs until the clerk presses for it', async () => {
+  const rows = GIVEN.map((nama, n) => `${n > 0 ? `330216090564077${n}` : '3302161503120770'},${nama} Kerta`)
+  const sheet = await openRecipients(csv('NIK / Nomor KK,Nama', ...rows), VILLAGE)
+  await sheet.press(/^Baca "NIK \/ Nomor KK" sebagai NIK/)
+  assert.deepEqual([sheet.count('gagal'), sheet.placeOf('nik')], [0, 0])
+})
+
+test('facts of residents, places, deciles and an address with its ward raise no question', async () => {
+  const facts = rowsOf(1060, 'Sari', 'YA,YA,LANSIA', 'TIDAK,YA,BUKAN LANSIA', 'TIDAK,TIDAK,BUKAN LANSIA')
+  assert.equal((await open('register', csv('NIK,Nama,PKH,P3KE,Lansia', ...facts), VILLAGE)).count('gagal'), 0)
+  const ended = rowsOf(1060, 'Sari', 'YA,Aktif', 'YA,Dicabut', 'TIDAK,Aktif')
+  assert.equal(
+    (await open('register', csv('NIK,Nama,PKH,Keikutsertaan', ...ended), VILLAGE)).count('gagal'),
+    1,
+  )
+  const ranks = rowsOf(1070, 'Dipa', 'Blok Manis,1', 'Blok Pahing,3', 'Blok Manis,2')
+  assert.equal((await open('desil', csv('NIK,Nama,Blok,Desil', ...ranks))).count('gagal'), 0)
+  const rests = [1, 2, 1].map((n) => `3302162010,Dusun Krajan RT 00${n}/002,Desil ${n}`)
+  const head = 'NIK,Nama,kode_desa,Alamat / RT,Skor Desil / Keterangan'
+  const proposed = await open('usulan', csv(head, ...rowsOf(1080, 'Purwa', ...rests)))
+  assert.deepEqual(
+    [proposed.count('gagal'), proposed.count('perhatikan'), proposed.placeOf('alamat')],
+    [0, 0, 3],
+  )
+})

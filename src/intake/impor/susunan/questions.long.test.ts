@@ -46,7 +46,7 @@ test('a sheet names each guessed column that can harm with its effect, and leave
     ],
     ['Keberadaan', ['1', '4', '1'], /"4" di sini membuat 1 orang dianggap meninggal atau pergi/, 2],
     ['Tgl Meninggal', ['', '2020-03-01'], /1 orang dianggap meninggal/, 2],
-    ['Penyandang Disabilitas', ['2', '0', '0'], /"Penyandang Disabilitas" tidak dibaca/, 3],
+    ['Penyandang Disabilitas', ['2', '0', '0'], /Tidak dibaca: "Penyandang Disabilitas"/, 3],
     ['Jenis Cacat', ['', '', 'tuna rungu'], /"tuna rungu" menjadi mendengar/, 3],
     [
       'Peringkat Kesejahteraan',
