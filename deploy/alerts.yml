@@ -42,7 +42,7 @@ groups:
         annotations:
           summary: Sisa disk kurang dari 5 GB.
       - alert: SetaraStatusBad
-        expr: setara_status{check=~"worker|backup|trial|space|saksi_.*"} == 2 or setara_status{check="expiry"} > 0
+        expr: setara_status{check=~"worker|backup|copy|trial|space|saksi_.*"} == 2 or setara_status{check="expiry"} > 0
         for: 10m
         annotations:
           summary: Pemeriksaan {{ $labels.check }} gagal. Jalankan setara status.

@@ -10,7 +10,7 @@ import {
   statfsSync,
   writeFileSync,
 } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { createCadangan, type Cadangan, nameCadangan } from '../src/platform/cadangan/create-cadangan.ts'
 import { createRecoveryKey, readRecipient, readRecoveryKey } from '../src/platform/cadangan/recovery-key.ts'
@@ -24,9 +24,13 @@ import { DAY_MS } from '../src/platform/lib/duration.ts'
 import { openKeystore } from '../src/platform/keys/keys.ts'
 import { ownPrograms } from '../src/core/aturan/file/own-programs.ts'
 import { createLog } from '../src/main/adapters/log.ts'
-import { CADANGAN_JOB, createBackupJobs } from '../src/main/assembly/backup-jobs.ts'
+import { CADANGAN_JOB, COPY_JOB, createBackupJobs } from '../src/main/assembly/backup-jobs.ts'
 import { readConfig } from '../src/main/settings/config.ts'
 import { runNight } from './support/operation/backup-jobs.ts'
+import { NO_RCLONE } from './support/operation/sftp.ts'
+import { fetchCadangan } from '../src/platform/cadangan/fetch-cadangan.ts'
+import { judgeCopy } from '../src/main/status/judge-backups.ts'
+import { readRecords } from '../src/main/status/read-records.ts'
 import { createCase } from './support/cases.ts'
 import { remove } from './support/cluster.ts'
 import { createTestDatabase, type TestDatabase } from './support/database.ts'
@@ -196,4 +200,78 @@ test('a full disk gives up its oldest backups, never a good or recent one, and n
 
   const server = { adminUrl: ownerUrl, database: 'penuh', keyDir: within(home).keyDir, home }
   await assert.rejects(tryCadangan(backup, ownerUrl, server), /Ruang untuk mencoba pemulihan kurang \d+ MB/)
+})
+
+/** A register's home, with its own keys unless it is `old`, and what copies its newest backup to `to`. */
+function openCopier(home: string, recoveryKey = paper) {
+  openKeystore(within(home).keyDir)
+  writeRecipient(home, recoveryKey.publik)
+  const ownerUrl = testDb.url('setara_migrasi')
+  return async (to: { data: string; kunci: string }) => {
+    const config = readConfig({
+      SETARA_DATA: home,
+      DATABASE_URL: ownerUrl,
+      SETARA_CADANGAN_JAUH: to.data,
+      SETARA_CADANGAN_KUNCI_JAUH: to.kunci,
+    })
+    const jobs = createBackupJobs({ config, urls: roleUrls(testDb.url), log: createLog('silent') })
+    await jobs[CADANGAN_JOB].run({}, '')
+    await jobs[COPY_JOB].run({}, '')
+    return judgeCopy(await readRecords(testDb.owner, config))
+  }
+}
+
+test('copies delete only this register’s old keys, and each paper finds its own', {
+  skip: NO_RCLONE,
+}, async () => {
+  const [remote, neighbour, fresh] = [freshHome(), freshHome(), freshHome()]
+  homes.push(remote, neighbour, fresh)
+  const to = { data: `:local:${remote}/data`, kunci: `:local:${remote}/kunci` }
+  const copy = openCopier(old)
+  assert.deepEqual(
+    (await copy(to)).map(([grade]) => grade),
+    ['good'],
+  )
+  const [own = ''] = readdirSync(join(remote, 'kunci'))
+  const ago = (days: number) => new Date(Date.now() - days * DAY_MS).toISOString()
+  const stored = {
+    oldKeys: join(remote, 'kunci', own, nameCadangan(ago(8), 'kunci')),
+    interrupted: join(remote, 'data', own, `${nameCadangan(ago(1), 'data')}.sebagian`),
+    recentKeys: join(remote, 'kunci', own, nameCadangan(ago(6), 'kunci')),
+    oldData: join(remote, 'data', own, nameCadangan(ago(40), 'data')),
+    notOurs: join(remote, 'kunci', own, 'catatan.txt'),
+  }
+  for (const path of Object.values(stored)) writeFileSync(path, '')
+  const listLeft = () => Object.entries(stored).flatMap(([name, path]) => (existsSync(path) ? name : []))
+
+  const otherPaper = createRecoveryKey()
+  await openCopier(neighbour, otherPaper)(to)
+  assert.deepEqual(listLeft(), Object.keys(stored))
+  const fetchWith = ({ rahasia }: typeof paper) =>
+    fetchCadangan(fresh, [to.kunci, to.data], readRecoveryKey(rahasia) ?? assert.fail(), fresh)
+  assert.ok(await openPair(await fetchWith(paper), identity), 'although the neighbour’s is newer')
+  assert.ok(existsSync(join(neighbour, 'cadangan', basename((await fetchWith(otherPaper))[0]))))
+
+  await copy(to)
+  assert.deepEqual(listLeft(), ['recentKeys', 'oldData', 'notOurs'])
+})
+
+test('a copy that fails costs no backup, and the status says why', { skip: NO_RCLONE }, async () => {
+  const unplugged = join(old, 'diska-lepas')
+  const failing = [
+    [{ data: 'tiada:data', kunci: 'tiada:kunci' }, /tidak bisa dipakai/],
+    [{ data: ':tiada,pass=rahasia:data', kunci: ':tiada,pass=rahasia:kunci' }, /tidak bisa dipakai/],
+    [{ data: join(unplugged, 'data'), kunci: join(unplugged, 'kunci') }, /tidak ada, atau ada di disk/],
+    [{ data: 'jauh:setara', kunci: 'jauh:setara/kunci' }, /dua tujuan yang berbeda/],
+    [{ data: 'jauh:setara', kunci: '' }, /dua tujuan yang berbeda/],
+  ] as const
+  for (const [to, why] of failing) {
+    const count = readdirSync(folders.data).length
+    const [[grade, said] = []] = await openCopier(old)(to)
+    assert.equal(grade, 'bad')
+    assert.match(String(said), why)
+    assert.doesNotMatch(String(said), /rahasia/)
+    assert.equal(readdirSync(folders.data).length, count + 1)
+  }
+  assert.ok(!existsSync(unplugged))
 })

@@ -36,15 +36,16 @@ import { createCase } from './support/cases.ts'
 import { remove, root } from './support/cluster.ts'
 import { runCommand } from './support/command.ts'
 import { freshHome } from './support/operation/launch.ts'
+import { NO_RCLONE, serveSftp } from './support/operation/sftp.ts'
 import { playMonth } from './support/aid/ministry.ts'
 import { act, actor, createRegency, DESA } from './support/regency.ts'
 import { dropDatabase, openServer, within } from './support/server.ts'
 
 const home = freshHome()
 const elsewhere = freshHome()
+const [remote, farAway] = [freshHome(), freshHome()]
 after(async () => {
-  await remove(home)
-  await remove(elsewhere)
+  for (const folder of [home, elsewhere, remote, farAway]) await remove(folder)
 })
 /** What the operator wrote on paper. */
 let recoveryKey = ''
@@ -274,6 +275,7 @@ async function outlive(place: {
   for (const path of [stale, stale.replace('T02', 'T03')]) writeFileSync(path, '')
   const again = await runCommand(first, 'cadangkan')
   assert.deepEqual(/^Dihapus.*\n((?: {2}.*\n)+)/m.exec(again.stdout)?.[1]?.trim(), stale, again.stderr)
+  const copies = place.saksi || NO_RCLONE ? null : await copyOverSftp(first)
   const site = createSetaraApp(before)
   const lost = { ...ticket, tiket: withCheck('00000000001') }
   assert.doesNotMatch((await openCase(site, lost)).body, /tetap tersimpan|perlu dikirim lagi/)
@@ -323,6 +325,35 @@ async function outlive(place: {
   assert.doesNotMatch(body, /tetap tersimpan/)
   await app.close()
   await setara.close()
+  if (!copies) return
+  const fetched = await copies.restore(join(second, 'kertas'))
+  assert.deepEqual(await readRegister(fetched), kept)
+  const third = createSetaraApp(fetched)
+  assert.match((await openCase(third, ticket)).body, /Disetujui Kementerian Sosial/)
+  await third.close()
+  await fetched.close()
+}
+
+/** Copies a backup off the machine. `restore` opens it on a machine that has only the remote's login and the paper. */
+async function copyOverSftp(first: string) {
+  const sftp = await serveSftp(remote)
+  after(sftp.close)
+  const copyTo = (data: string) =>
+    runCommand(first, 'cadangkan', '--jauh', data, '--kunci-jauh', 'jauh:kunci')
+  writeFileSync(join(first, 'rclone.conf'), sftp.config)
+  assert.match((await copyTo('salah:data')).stderr, /Tujuan cadangan tidak bisa dipakai/)
+  assert.equal(readSettings({ SETARA_DATA: first })['SETARA_CADANGAN_JAUH'], undefined)
+  assert.match((await copyTo('jauh:data')).stdout, /Tersalin, dan sudah dibaca ulang/)
+  assert.match((await runCommand(first, 'status')).stdout, /Salinan terbaru memuat keadaan/)
+  return {
+    async restore(paper: string) {
+      writeFileSync(join(farAway, 'rclone.conf'), sftp.config)
+      const done = await runCommand(farAway, 'pulihkan', 'jauh:kunci', 'jauh:data', '--kunci', paper)
+      assert.equal(done.code, 0, done.stderr)
+      assert.ok(!existsSync(join(farAway, 'unduhan-cadangan')))
+      return open(farAway)
+    },
+  }
 }
 
 /** Everybody's work in November, on the register that was just installed. Returns the ticket of somebody on the list. */

@@ -10,17 +10,19 @@ import {
 } from '../../platform/cadangan/try-cadangan.ts'
 import { withClient } from '../../platform/db/prepare-database.ts'
 import { isDiskFull } from '../../platform/lib/describe-error.ts'
-import { type Config, keyDir, planCadangan } from '../settings/config.ts'
+import { type Config, findCopyDestinations, keyDir, planCadangan } from '../settings/config.ts'
 import { openServer, readOwnMigrations, type Setara } from './setara.ts'
+import { copyCadangan } from '../../platform/cadangan/copy-cadangan.ts'
 
 export const CADANGAN_JOB = 'cadangan.buat'
 export const TRIAL_JOB = 'cadangan.coba'
+export const COPY_JOB = 'cadangan.salin'
 
 /** A trial goes round the workers so often, looking for the one that made the backup. */
 const MOST_PASSES = 20
 const PASS_S = 3
 
-type BackupJobs = Record<typeof CADANGAN_JOB | typeof TRIAL_JOB, Job>
+type BackupJobs = Record<typeof CADANGAN_JOB | typeof TRIAL_JOB | typeof COPY_JOB, Job>
 
 /**
  * They need the owner's connection, which no other job gets. A failed trial and a full disk are recorded for the status
@@ -46,6 +48,11 @@ export function createBackupJobs({ config, urls, log }: Pick<Setara, 'config' | 
     untried = made
     await enqueueTrial(ownerUrl, 0)
   }
+  const copyNewest = async (): Promise<void> => {
+    const destinations = findCopyDestinations(config)
+    if (destinations)
+      await copyCadangan(planCadangan(config, ownerUrl), destinations).catch(logFailure(COPY_JOB))
+  }
   const tryLast = async (isi: unknown): Promise<void> => {
     const pair = untried
     untried = null
@@ -58,6 +65,12 @@ export function createBackupJobs({ config, urls, log }: Pick<Setara, 'config' | 
   }
   return {
     [CADANGAN_JOB]: { about: 'With a recovery key: makes a backup.', cron: '30 20 * * *', run: backUp },
+    // a job of its own and hourly, for a stick that is plugged in later and a laptop that was off at night
+    [COPY_JOB]: {
+      about: 'Copies the newest backup off the machine, unless that is done.',
+      cron: '50 * * * *',
+      run: copyNewest,
+    },
     [TRIAL_JOB]: {
       about: 'Restores the night’s backup as a trial: once a month, and each night after a failure.',
       run: tryLast,

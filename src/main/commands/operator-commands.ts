@@ -13,7 +13,7 @@ export const OPERATOR_COMMANDS: readonly Command[] = [
   { nama: 'migrasi', load: () => import('./operate/command-migrasi.ts') },
   {
     nama: 'cadangkan',
-    opsi: { 'kunci-baru': {}, coba: {} },
+    opsi: { 'kunci-baru': {}, coba: {}, jauh: { nilai: 'TUJUAN' }, 'kunci-jauh': { nilai: 'TUJUAN' } },
     load: () => import('./operate/command-cadangkan.ts'),
   },
   {

@@ -93,12 +93,19 @@ function tellRecords(records: Records): Sample[] {
   })
   const backup = findLastGood(records, 'dibuat')
   const age_s = backup ? Math.round((now.getTime() - backup.waktu.getTime()) / 1000) : null
+  const copied = findLastGood(records, 'disalin')?.per
+  const copyAge_s = copied ? Math.round((now.getTime() - copied.getTime()) / 1000) : null
   return [
     ...services,
     ['setara_jobs_waiting', 'Background jobs that are due.', queue.waiting],
     ['setara_jobs_oldest_seconds', 'How long the oldest of them has been due.', queue.oldest_s],
     ['setara_jobs_failed', 'Background jobs that failed three times or more.', queue.failed],
     ['setara_backup_age_seconds', 'Time since the last good backup.', age_s],
+    [
+      'setara_backup_copy_age_seconds',
+      'Age of the newest backup that was copied off the machine.',
+      copyAge_s,
+    ],
   ]
 }
 

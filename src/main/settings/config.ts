@@ -38,6 +38,16 @@ const SETTINGS = {
     '',
     'Folder cadangan kunci, di tempat lain lagi. Kosong: `SETARA_DATA/cadangan-kunci`.',
   ),
+  cadangan_jauh: textSetting(
+    'SETARA_CADANGAN_JAUH',
+    '',
+    'Tujuan di luar mesin untuk salinan cadangan data: sebuah remote rclone seperti `drive:setara`, atau folder di diska lepas. Kosong: tidak disalin.',
+  ),
+  cadangan_kunci_jauh: textSetting(
+    'SETARA_CADANGAN_KUNCI_JAUH',
+    '',
+    'Tujuan yang lain lagi, untuk salinan cadangan kunci.',
+  ),
   pg_port: numberSetting('SETARA_PG_PORT', 0, 'Porta basis data bawaan; 0: sembarang yang kosong', 0, 65535),
   host: textSetting('SETARA_HOST', '127.0.0.1', 'Alamat tempat server web mendengar.'),
   port: numberSetting('SETARA_PORT', 8080, 'Porta server web; 0: sembarang yang kosong', 0, 65535),
@@ -316,6 +326,12 @@ export function planCadangan(config: Config, ownerUrl: string): BackupPlan {
   const home = config.data
   const [settings, program] = [settingsIn(home), ownPrograms(home)]
   return { home, ownerUrl, adminUrl: config.database_url, keyDir: keyDir(config), settings, program, folders }
+}
+
+/** Where backups are copied to; null when neither is named. */
+export function findCopyDestinations(config: Config): BackupPlan['folders'] | null {
+  const { cadangan_jauh: data, cadangan_kunci_jauh: kunci } = config
+  return data === '' && kunci === '' ? null : { data, kunci }
 }
 
 /** The settings as a Markdown document. */

@@ -17,7 +17,8 @@ export function judgeBackup(records: Records, folders: Folders, isOnlyMachine: b
   if (records.now.getTime() - good.waktu.getTime() > BACKUP_LATE_MS)
     findings.push(['bad', say('mesin.cadangan.tua')])
   findings.push(['good', say('mesin.berhasil', { kapan: formatTime(good.per) })])
-  if (good.satu_disk) findings.push(['warn', say('mesin.cadangan.satu_disk')])
+  if (good.satu_disk && !findLastGood(records, 'disalin'))
+    findings.push(['warn', say('mesin.cadangan.satu_disk')])
   const { per, ukuran } = good
   return [
     ...findings,
@@ -25,6 +26,15 @@ export function judgeBackup(records: Records, folders: Folders, isOnlyMachine: b
     judgeFile({ per, isi: 'data', ukuran }, folders.data, isOnlyMachine ? 'bad' : 'warn'),
     judgeFile({ per, isi: 'kunci', ukuran: null }, folders.kunci, 'warn'),
   ]
+}
+
+/** The age is that of the copied backup, not of the copying. */
+export function judgeCopy(records: Records): Finding[] {
+  const per = findLastGood(records, 'disalin')?.per
+  const findings = judgeLastTry(records, 'disalin')
+  if (!per) return [...findings, ['bad', say('mesin.salinan.belum')]]
+  if (records.now.getTime() - per.getTime() > BACKUP_LATE_MS) findings.push(['bad', say('mesin.salinan.tua')])
+  return [...findings, ['good', say('mesin.salinan.terakhir', { kapan: formatTime(per) })]]
 }
 
 export function judgeTrial(records: Records): Finding[] {

@@ -1,11 +1,12 @@
 import { say } from '../../platform/lib/language.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { type Check, createCheck, type Finding } from './check.ts'
-import { judgeBackup, judgeTrial } from './judge-backups.ts'
+import { judgeBackup, judgeCopy, judgeTrial } from './judge-backups.ts'
 import { judgeEndings } from './judge-endings.ts'
 import { judgeSambungan } from './judge-sambungan.ts'
 import type { Folders } from './read-folders.ts'
 import type { Queue, Records } from './read-records.ts'
+import { findCopyDestinations } from '../settings/config.ts'
 
 // The same limits as in deploy/alerts.yml.
 const LONGEST_WAIT_S = 1_800
@@ -30,6 +31,7 @@ export function judgeStatus(
     return [check('database', ['bad', say('mesin.basis_data.diam', { kode: records.kode })]), space]
   const backups = [
     check('backup', ...judgeBackup(records, folders, config.database_url === '')),
+    ...(findCopyDestinations(config) ? [check('copy', ...judgeCopy(records))] : []),
     check('trial', ...judgeTrial(records)),
   ]
   return [

@@ -106,10 +106,18 @@ async function describeRegister(
   isi: keyof BackupFolders,
   keyDir: string,
 ): Promise<Keterangan> {
+  return {
+    ...moment.about,
+    isi,
+    sidik_kunci: listLastingFingerprints(keyDir),
+    jumlah: await moment.count(isi),
+  }
+}
+
+export function listLastingFingerprints(keyDir: string): Record<string, string> {
   // Keys with a number are replaced from time to time.
   const lasting = [...openKeystore(keyDir).fingerprints()].filter(([name]) => !/-\d+$/.test(name))
-  const sidik_kunci = Object.fromEntries(lasting.map(([name, sidik]) => [name, sidik.toString('hex')]))
-  return { ...moment.about, isi, sidik_kunci, jumlah: await moment.count(isi) }
+  return Object.fromEntries(lasting.map(([name, sidik]) => [name, sidik.toString('hex')]))
 }
 
 /** Fails as a full disk does, before the register's own disk is full. */

@@ -28,7 +28,7 @@ export async function findLastBackup({ tx }: Pick<Act, 'tx'>): Promise<Date | nu
 }
 
 export interface Outcome {
-  jenis: 'dibuat' | 'dicoba'
+  jenis: Exclude<Jenis, 'dipulihkan'>
   per: Date | null
   /** Bytes of the data file. */
   ukuran: number | null

@@ -15,12 +15,18 @@ export interface StoredFile {
 /** The finished files of one kind in a folder, the oldest first. */
 export function listStored(dir: string, isi: 'data' | 'kunci'): StoredFile[] {
   return listNames(dir).flatMap((name) => {
-    const [, day, h, m, s, kind] = NAME.exec(name) ?? []
-    if (kind !== isi) return []
+    const read = readStoredName(name)
+    if (read?.isi !== isi) return []
     const path = join(dir, name)
     const ukuran = statSync(path, { throwIfNoEntry: false })?.size ?? 0
-    return { path, per: `${day}T${h}:${m}:${s}.000Z`, ukuran }
+    return { path, per: read.per, ukuran }
   })
+}
+
+/** The kind and the moment of a finished backup's file; null for any other name. */
+export function readStoredName(name: string): { isi: string; per: string } | null {
+  const [, day, h, m, s, isi] = NAME.exec(name) ?? []
+  return isi === undefined ? null : { isi, per: `${day}T${h}:${m}:${s}.000Z` }
 }
 
 /** Deletes what killed backups have left. No other backup may be running. */

@@ -1,18 +1,27 @@
+import { resolve } from 'node:path'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { createRecoveryKey } from '../../../platform/cadangan/recovery-key.ts'
-import { hasRecipient, runCadangan, writeRecipient } from '../../../platform/cadangan/run-cadangan.ts'
+import {
+  type BackupPlan,
+  hasRecipient,
+  runCadangan,
+  writeRecipient,
+} from '../../../platform/cadangan/run-cadangan.ts'
 import { tryCadangan } from '../../../platform/cadangan/try-cadangan.ts'
 import { LaunchProblem } from '../../../platform/db/launch-problem.ts'
 import { prepareEmpty } from '../../../platform/db/prepare-database.ts'
 import { hasKeyFiles } from '../../../platform/keys/key-file.ts'
 import type { CommandInput } from '../command.ts'
-import { type Config, keyDir, planCadangan } from '../../settings/config.ts'
+import { type Config, findCopyDestinations, keyDir, planCadangan } from '../../settings/config.ts'
 import { withTrialServer } from '../../assembly/backup-jobs.ts'
 import { openServer } from '../../assembly/setara.ts'
 import { openTerminal, type Terminal } from '../../adapters/terminal.ts'
+import { copyCadangan } from '../../../platform/cadangan/copy-cadangan.ts'
+import { isLocalDestination } from '../../../platform/cadangan/rclone.ts'
+import { writeSettings } from '../../settings/settings-file.ts'
 
 /** Makes a backup now. It changes no table, so it is also the first step of an upgrade. */
-export async function run({ config, switches }: CommandInput): Promise<void> {
+export async function run({ config, options, switches }: CommandInput): Promise<void> {
   if (!hasKeyFiles(keyDir(config)) && !hasRecipient(config.data))
     throw new LaunchProblem(
       `Di ${config.data} belum ada register yang bisa dicadangkan.`,
@@ -35,9 +44,10 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
         ? 'Tidak ada cadangan lama yang dihapus.'
         : ['Dihapus, karena sudah lebih dari seminggu dan ada yang lebih baru:', ...deleted].join('\n  '),
     )
-    if (made.satu_disk)
+    const isCopied = await copyOff(config, plan, options)
+    if (made.satu_disk && !isCopied)
       console.log(
-        'Cadangan ini masih di disk yang sama dengan registernya. Salin kedua berkas ke dua tempat lain yang berbeda.',
+        'Cadangan ini masih di disk yang sama dengan registernya. Salin kedua berkas ke dua tempat lain yang berbeda: cadangkan --jauh TUJUAN --kunci-jauh TUJUAN',
       )
     if (!switches.has('coba')) return
     console.log('Menguji pemulihannya ...')
@@ -46,6 +56,48 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
   } finally {
     await server.close()
   }
+}
+
+/** New destinations are kept only once they have worked. A failure of the kept ones fails no upgrade. */
+async function copyOff(config: Config, plan: BackupPlan, options: CommandInput['options']): Promise<boolean> {
+  const { jauh, 'kunci-jauh': kunciJauh } = options
+  const isNew = jauh !== undefined || kunciJauh !== undefined
+  const destinations = findCopyDestinations({
+    ...config,
+    cadangan_jauh: jauh === undefined ? config.cadangan_jauh : resolveDestination(jauh),
+    cadangan_kunci_jauh: kunciJauh === undefined ? config.cadangan_kunci_jauh : resolveDestination(kunciJauh),
+  })
+  if (!destinations) return false
+  console.log('Menyalin ke luar mesin ...')
+  const copied = await copyCadangan(plan, destinations).catch((error: unknown) => {
+    if (isNew || !(error instanceof LaunchProblem)) throw error
+    console.error(`PERHATIAN: cadangan ini belum tersalin. ${error.message}\n${error.langkah}`)
+    return false as const
+  })
+  if (copied === false) return false
+  if (copied === null) {
+    console.log('Penyalinan lain sedang berjalan. Ulangi sesudah itu selesai.')
+    return false
+  }
+  console.log(['Tersalin, dan sudah dibaca ulang:', ...copied].join('\n  '))
+  if (!isNew) return true
+  writeSettings(config.data, {
+    SETARA_CADANGAN_JAUH: destinations.data,
+    SETARA_CADANGAN_KUNCI_JAUH: destinations.kunci,
+  })
+  console.log(
+    'Mulai ulang situsnya, supaya cadangan malam ikut disalin. Tulis kedua tujuan dan cara masuknya pada lembar kunci pemulihan.',
+  )
+  return true
+}
+
+function resolveDestination(typed: string): string {
+  if (typed.includes("'"))
+    throw new LaunchProblem(
+      'Tujuan tidak boleh memuat tanda petik.',
+      'Beri remote itu nama dengan rclone config.',
+    )
+  return typed !== '' && isLocalDestination(typed) ? resolve(typed) : typed
 }
 
 async function handOutRecoveryKey(config: Config): Promise<void> {
@@ -69,6 +121,7 @@ export async function showRecoveryKey(home: string, { ask }: Terminal): Promise<
       `  ${name} ${groups.join(' ')}`,
       '',
       'Tulis atau cetak dua lembar. Simpan di dua tempat terkunci, jangan di komputer ini.',
+      'Tulis juga di lembar itu: ke mana cadangan disalin, dan cara masuk ke sana. Keduanya ikut hilang bersama mesin ini.',
       'Tanpa kunci ini tidak ada yang bisa membaca cadangan, juga pembuat program.',
     ].join('\n'),
   )

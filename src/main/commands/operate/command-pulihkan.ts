@@ -1,3 +1,5 @@
+import { mkdirSync, rmSync, statSync } from 'node:fs'
+import { join } from 'node:path'
 import type { KeyObject } from 'node:crypto'
 import { formatAngka, formatPukul } from '../../../platform/lib/words/format.ts'
 import { publicHalf, readRecoveryKey } from '../../../platform/cadangan/recovery-key.ts'
@@ -15,12 +17,31 @@ import { openServer, openSetara, readOwnMigrations } from '../../assembly/setara
 import { adoptSettings, readSettings } from '../../settings/settings-file.ts'
 import { openTerminal } from '../../adapters/terminal.ts'
 import { writeCommand } from '../write-command.ts'
+import { fetchCadangan } from '../../../platform/cadangan/fetch-cadangan.ts'
+import { isLocalDestination } from '../../../platform/cadangan/rclone.ts'
 
-/** Fills an empty installation from the two files of a backup, in any order. */
-export async function run({ config, options, arguments: files }: CommandInput): Promise<void> {
-  const [one = '', other = ''] = files
+/** Fills an empty installation from the two files of a backup, or the two destinations of its copies, in any order. */
+export async function run({ config, options, arguments: named }: CommandInput): Promise<void> {
+  const [one = '', other = ''] = named
   const identity = await readIdentity(options['kunci'])
-  const pair = await openPair([one, other], identity)
+  if (!named.every(isDestination)) return restore(config, [one, other], identity)
+  // not in /tmp, which may be memory
+  const dir = join(config.data, 'unduhan-cadangan')
+  mkdirSync(dir, { recursive: true, mode: 0o755 })
+  try {
+    console.log('Mengambil cadangan terbaru ...')
+    await restore(config, await fetchCadangan(config.data, named, identity, dir), identity)
+  } finally {
+    rmSync(dir, { recursive: true, force: true })
+  }
+}
+
+function isDestination(named: string): boolean {
+  return statSync(named, { throwIfNoEntry: false })?.isDirectory() ?? !isLocalDestination(named)
+}
+
+async function restore(config: Config, files: readonly [string, string], identity: KeyObject): Promise<void> {
+  const pair = await openPair(files, identity)
   const { per, jumlah, basis_data } = pair.data.about
   const moment = formatPukul('id', new Date(per))
   console.log(`Memulihkan keadaan ${moment} ...`)
@@ -58,7 +79,8 @@ export async function run({ config, options, arguments: files }: CommandInput): 
       '   Petugas mengulang pekerjaannya sejak itu. Dahulukan pelindungan orang, penghapusan data, dan pencabutan akun.',
       `4. ${sayLog(config, (jumlah['log_checkpoint'] ?? 0) > 0)}`,
       'Cadangan tiap malam berjalan lagi, dengan kunci pemulihan yang sama.',
-      'Tempat cadangan tidak ikut dipulihkan: isi SETARA_CADANGAN dan SETARA_CADANGAN_KUNCI di mesin ini.',
+      `Tempat cadangan tidak ikut dipulihkan: isi SETARA_CADANGAN dan SETARA_CADANGAN_KUNCI di mesin ini, bila dipakai.`,
+      `Periksa salinan ke luar mesin: ${writeCommand('cadangkan --jauh TUJUAN --kunci-jauh TUJUAN', config.data)}`,
     ].join('\n'),
   )
 }
