@@ -13,13 +13,19 @@ const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
  * @returns {string}
  */
 export function asTypedHere(text) {
-  const isOnPath = findCommandLink(ROOT) !== undefined
+  const isOnPath = findCommandLink(ROOT) !== undefined || isServiceVersion()
   if (!isOnPath && !ROOT.split(sep).includes('node_modules')) return text
   const command = isOnPath ? 'setara' : `node ${quotePath(join(ROOT, 'bin', 'setara.mjs'))}`
   return text
     .replaceAll('npm run setara -- ', () => `${command} `)
     .replaceAll('npm start', () => `${command} mulai`)
     .replace(/(?<=[ (])docs\/(?=\w+\/)/g, () => `${ROOT}docs/`)
+}
+
+/** deploy/install.sh makes `setara` a script, which runs the version behind /opt/setara. */
+function isServiceVersion() {
+  const isInstalled = ['/opt/setara', '/usr/local/bin/setara'].every((path) => existsSync(path))
+  return isInstalled && realpathSync('/opt/setara') + sep === ROOT
 }
 
 /**

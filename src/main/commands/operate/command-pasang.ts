@@ -132,7 +132,7 @@ async function askPlace(setara: Setara, { ask }: Terminal): Promise<string> {
 async function setUpVillage(setara: Setara, kode_desa: string, terminal: Terminal): Promise<void> {
   const { config } = setara
   const links = await installVillage(setara, kode_desa, terminal)
-  storeAddress(config, await ANSWERS.alamat(addressOf(config)))
+  storeAddress(config, { alamat: addressOf(config), kurang: '' })
   if (!hasRecipient(config.data)) {
     await showRecoveryKey(config.data, terminal)
     // or the first home page would ask for a command
