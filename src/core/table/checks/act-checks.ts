@@ -1,8 +1,10 @@
+import { readCell } from '../../penduduk/cells/cell.ts'
 import { hasFinalStatus, isAboutAid, listsPeople, UNREAD } from '../table-columns.ts'
 import type { ReadColumn, Reading } from '../table-reading.ts'
 import { hasNik } from '../table-tally.ts'
 import { wordReader } from '../table-words.ts'
 import { RowChecks } from './row-checks.ts'
+import { listUnknownStatuses } from './status-words.ts'
 import { listLongNumbers } from '../../../platform/lib/formats/table/cell-values.ts'
 
 /** With this answer a failed check holds its rows. A page always sends it; a program that does not is read as it always was. */
@@ -16,9 +18,13 @@ export function createRowChecks(reading: Reading): RowChecks | null {
   for (const { place, sebagai } of columns) names[place] = sebagai
   const known = columns.filter((column) => isExplained(column, reading)).map(({ place }) => place)
   const [status, readWord] = [wanted.status?.column ?? '', wordReader(answers)]
-  const isOut = (cellAt: (place: number) => string): boolean =>
-    hasFinalStatus(wanted, columns) &&
-    (wanted.isOut?.(status, readWord(status, cellAt(names.indexOf(status)).trim())) ?? false)
+  // a word that nobody understands does not say that its row got nothing
+  const unknown = new Set(listUnknownStatuses(reading).map(({ text }) => text))
+  const isOut = (cellAt: (place: number) => string): boolean => {
+    const cell = cellAt(names.indexOf(status))
+    if (!hasFinalStatus(wanted, columns) || unknown.has(readCell(cell))) return false
+    return wanted.isOut?.(status, readWord(status, cell.trim())) ?? false
+  }
   return new RowChecks({ layout: survey, names, answers, isAboutAid: isAboutAid(wanted), known, isOut })
 }
 

@@ -17,6 +17,7 @@ import {
 } from './doubt-shapes.ts'
 import type { Recalled } from './remember-checks.ts'
 import type { ShapeHold } from './shape-holds.ts'
+import { doubtStatuses } from './status-words.ts'
 
 /** What the shape of an act's table says against its reading. `fields`: those of its unread values. */
 export function doubtActShapes(
@@ -35,6 +36,7 @@ export function doubtActShapes(
   )
   return [
     ...doubtPairs(sheet),
+    ...doubtStatuses(sheet, chosen),
     ...doubtLacking({ ...sheet, columns: free }, listLackingShapes(chosen)),
     ...(isAboutAid(wanted) ? doubtActValues(sheet, chosen, fields) : []),
   ]

@@ -11,6 +11,7 @@ import { listShapeChecks, noteRecalled } from './list-shape-checks.ts'
 import { recallLeftOut } from './remember-checks.ts'
 import { listRowChecks } from './list-row-checks.ts'
 import type { Hold } from './row-checks.ts'
+import { checkStatuses } from './status-words.ts'
 
 /**
  * One pass over an act's table, which fills `window` and runs the checks. `held`: the window's rows that they hold. Of a sheet that
@@ -54,6 +55,7 @@ export async function checkSheet(
   const sheet = { columns, answers, failure, label: (name: string) => sayColumn(wanted, name) }
   const lines = [
     ...listRowChecks(checked, reading),
+    ...checkStatuses(reading),
     ...listShapeChecks(checked, sheet),
     ...noteRecalled(recallLeftOut(recalled, columns), sheet),
   ]

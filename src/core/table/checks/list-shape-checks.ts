@@ -10,7 +10,14 @@ import { speaksAgainst } from '../table-titles.ts'
 import { hashWord } from '../table-words.ts'
 import { isAgreeing, isDecile } from './doubt-shapes.ts'
 import { CHECK, type Checked, DISMISSED } from './row-checks.ts'
-import { isUndecided, listShapeHolds, SHAPE_ANSWER, type ShapeCheck, type ShapeHold } from './shape-holds.ts'
+import {
+  isUndecided,
+  isUnknownStatus,
+  listShapeHolds,
+  SHAPE_ANSWER,
+  type ShapeCheck,
+  type ShapeHold,
+} from './shape-holds.ts'
 
 /** A sheet with its holds among its answers. */
 export interface HeldSheet {
@@ -48,7 +55,11 @@ export function listShapeChecks(checked: Checked, sheet: HeldSheet): SheetCheck[
     // one line at a time: the check for two people of one row asks the same
     ...checkPair(checked.mixed && answers[CHECK.people] !== DISMISSED ? [] : of('pasangan'), sheet),
     ...[...lacking.values()].map((same) => checkLacking(same, sheet)),
-    ...checkValues(of('isi'), checked, sheet),
+    ...checkValues(
+      of('isi').filter((one) => !isUnknownStatus(one)),
+      checked,
+      sheet,
+    ),
   ]
 }
 

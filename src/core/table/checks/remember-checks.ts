@@ -5,7 +5,7 @@ import { READ, SKIP } from '../table-sheets.ts'
 import { listValues } from '../table-splits.ts'
 import { hashWord } from '../table-words.ts'
 import { DISMISSED } from './row-checks.ts'
-import { SHAPE_ANSWER, type ShapeHold } from './shape-holds.ts'
+import { isUnknownStatus, SHAPE_ANSWER, type ShapeHold } from './shape-holds.ts'
 
 /** What an office has answered about earlier files with this head. `marks` hold hashes, and no cell. */
 export interface Recalled {
@@ -41,13 +41,14 @@ export function markAnswers(
   doubts: readonly ShapeHold[],
 ): string[] {
   const marks = new Set(recalled.marks.filter((one) => one.startsWith(PREFIX)))
-  for (const { check, place, about } of doubts) {
+  for (const doubt of doubts) {
+    const { check, place, about } = doubt
     const column = columns.find((one) => one.place === place)
     if (!column || check === 'desa') continue
     const mark = markOf(recalled, column, check === 'isi' ? (about[0] ?? '') : check)
     const own = check === 'isi' ? said[`saring.${place}.${about[0]}`] : undefined
     const dismissal = {
-      isi: SHAPE_ANSWER.values,
+      isi: isUnknownStatus(doubt) ? SHAPE_ANSWER.statuses : SHAPE_ANSWER.values,
       kolom: SHAPE_ANSWER.column(place),
       pasangan: SHAPE_ANSWER.pair,
     }

@@ -12,6 +12,8 @@ export const SHAPE_CHECKS = { 'periksa.bentuk': 'tahan' } as const
 /** The parameters that answer them. */
 export const SHAPE_ANSWER = {
   values: 'periksa.isi',
+  /** Keeps a report's unknown statuses as they are written. */
+  statuses: 'periksa.keadaan',
   column: (place: number) => `periksa.kolom.${place}`,
   pair: 'periksa.pasangan',
   /** `no_kk` or `nik`: what a number is that stands in both columns. */
@@ -35,6 +37,13 @@ export const UNDECIDED = 'tunggu'
 
 export function isUndecided({ check, about }: ShapeHold): boolean {
   return check === 'isi' && about[1] === UNDECIDED
+}
+
+/** Behind the hash of a word in a report's column of statuses. It has a line of its own. */
+export const UNKNOWN = 'kata'
+
+export function isUnknownStatus({ check, about }: ShapeHold): boolean {
+  return check === 'isi' && about[1] === UNKNOWN
 }
 
 const PREFIX = 'periksa.tahan.'
