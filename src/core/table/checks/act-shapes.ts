@@ -15,6 +15,7 @@ import {
   type LackingColumn,
   type ShapedSheet,
 } from './doubt-shapes.ts'
+import { holdsBirths, sampleColumns } from './pair-columns.ts'
 import type { Recalled } from './remember-checks.ts'
 import type { ShapeHold } from './shape-holds.ts'
 import { doubtStatuses } from './status-words.ts'
@@ -37,9 +38,17 @@ export function doubtActShapes(
   return [
     ...doubtPairs(sheet),
     ...doubtStatuses(sheet, chosen),
-    ...doubtLacking({ ...sheet, columns: free }, listLackingShapes(chosen)),
+    ...doubtLacking({ ...sheet, columns: free }, listLackingShapes(chosen)).filter(
+      (one) => !isBirth(one, chosen),
+    ),
     ...(isAboutAid(wanted) ? doubtActValues(sheet, chosen, fields) : []),
   ]
+}
+
+/** Nobody is paid on the day of their birth. */
+function isBirth({ place }: ShapeHold, { survey, columns }: Chosen): boolean {
+  const names = survey.headings.map((_, n) => columns.find((one) => one.place === n)?.sebagai ?? '')
+  return holdsBirths(sampleColumns(survey, names), place)
 }
 
 function listLackingShapes({ wanted, columns }: Chosen): LackingColumn[] {

@@ -192,6 +192,14 @@ function weighBirths(columns: readonly SampledColumn[], place: number): number {
   return votes.filter(Boolean).length - votes.filter((vote) => vote === false).length
 }
 
+/** By its heading, or because most of its days are those that the NIKs carry. */
+export function holdsBirths(columns: readonly SampledColumn[], place: number): boolean {
+  const { judul = '', cells = [] } = columns[place] ?? {}
+  const nikList = columns.find(({ sebagai }) => sebagai === 'nik')?.cells ?? []
+  const carried = cells.filter((cell, n) => isBirthOf(cell, nikList[n] ?? ''))
+  return /lahir/i.test(judul) || carried.length * 2 > cells.length
+}
+
 /** Null unless both can be read. */
 export function isBirthOf(date: string, nik: string): boolean | null {
   const birth = isSixteenDigits(nik) && nikBirth(nik)
