@@ -8,7 +8,7 @@ import { READ, SKIP } from '../table-sheets.ts'
 import { listValues } from '../table-splits.ts'
 import { speaksAgainst } from '../table-titles.ts'
 import { hashWord } from '../table-words.ts'
-import { isAgreeing, isDecile } from './doubt-shapes.ts'
+import { isDecile } from './doubt-shapes.ts'
 import { CHECK, type Checked, DISMISSED } from './row-checks.ts'
 import {
   isUndecided,
@@ -139,10 +139,8 @@ function checkValues(holds: readonly Held[], checked: Checked, sheet: HeldSheet)
     listHeld(holds.filter((one) => !isUndecided(one))),
   ]
   const against = open.filter(({ word }) => speaksAgainst(word.text))
-  const unsure = open.filter((one) => against.includes(one) || hasAgreeing(one.column))
-  const suggested = [unsure.length > against.length ? unsure : [], against]
-    .filter(({ length }) => length > 0 && length <= MOST_SUGGESTED)
-    .map((out) => offerLeavingOut([...refused, ...out], sheet))
+  const isFew = against.length > 0 && against.length <= MOST_SUGGESTED
+  const suggested = isFew ? [offerLeavingOut([...refused, ...against], sheet)] : []
   const kata = quoteWords(against.map(({ word }) => word))
   const kept = against.length > 0 ? say('periksa_lembar.isi.juga', { kata }) : ''
   const label = say('periksa_lembar.isi.benar', { hasil: `${kept} ${result}`.trim() })
@@ -165,11 +163,6 @@ function listHeld(holds: readonly Held[]): Value[] {
   return holds.flatMap(({ column, about: [hash] }) =>
     column.words.flatMap((word) => (hashWord(word.text) === hash ? { column, word } : [])),
   )
-}
-
-/** Where every row has a verdict and some say yes, the others may all say no. */
-function hasAgreeing({ words, filled, rows }: ChosenColumn): boolean {
-  return filled === rows && words.some(isAgreeing)
 }
 
 /** Confirms all other values. */

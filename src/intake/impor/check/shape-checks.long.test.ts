@@ -382,9 +382,11 @@ test('the confirming button stores what it shows, and no refusal', async () => {
   assert.deepEqual(await aidOf('Candra'), ['Ruminah PKH', 'Satem PKH', 'Tumini PKH'])
 })
 
-test('one press leaves out all whose status does not say yes', async () => {
+test('the ready-made button leaves out only those whose value speaks against them', async () => {
   const sheet = await openRecipients(applications(1040, 'Wikarta'), VILLAGE)
-  await sheet.press(/^Yang .*"Ditolak", "Diajukan": tidak ikut/)
+  assert.doesNotMatch(sheet.text(), /Yang [^:]*"Diajukan"/)
+  await sheet.press(/^Diajukan/)
+  await sheet.press(/^Benar: 2 baris ikut/)
   await sheet.store()
   assert.deepEqual(await aidOf('Wikarta'), ['Ruminah PKH', 'Satem PKH'])
   const rows = rowsOf(1050, 'Mulya', 'Aktif', 'Dicabut', 'Aktif', 'Nonaktif', 'Aktif')
