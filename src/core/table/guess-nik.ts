@@ -1,11 +1,20 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { isSixteenDigits } from '../../platform/lib/fields/nik.ts'
+import { isSixteenDigits, nikBirth } from '../../platform/lib/fields/nik.ts'
 import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
 import { findNikOwners } from '../penduduk/nik-store.ts'
 import { scopeOf } from '../wilayah/scope.ts'
-import { holdsNikList, isBirthOf, isNoCard, isOneName, sampleColumns } from './checks/pair-columns.ts'
+import {
+  holdsNikList,
+  isBirthOf,
+  isNoCard,
+  isOneName,
+  type SampledColumn,
+  sampleColumns,
+} from './checks/pair-columns.ts'
+import { sumRows } from './table-choose.ts'
 import type { Layout } from './table-layout.ts'
+import { namesOther, splitHeading } from './table-relatives.ts'
 import { isName } from './table-replace.ts'
 import { findKolom } from './vocabulary/column-names.ts'
 
@@ -13,7 +22,8 @@ const LEAST_AGREEING = 0.8
 
 /**
  * For a sheet without NIKs, names its only unread column of such numbers, if their holders have the rows' names or they carry the rows'
- * birth dates, or if its heading allows NIKs and none can be a card. `names`: what each column is read as.
+ * birth dates, or if its heading says NIK, or allows NIKs and none can be a card.
+ * `names`: what each column is read as.
  */
 export async function guessNik(
   act: Act,
@@ -23,7 +33,9 @@ export async function guessNik(
 ): Promise<TableAnswers | null> {
   if (names.includes('nik')) return null
   const columns = sampleColumns(layout, names)
-  const [only, second] = columns.filter(holdsNikList)
+  const numbers = columns.filter(holdsNikList)
+  const own = numbers.filter(holdsOwnNik)
+  const [only, second] = own.length > 0 ? own : numbers
   if (!only?.cells || second || `kolom.${only.place}` in said) return null
   const holders = await findHolderNames(act, only.cells.filter(isSixteenDigits))
   const people = columns.find(({ sebagai }) => isName(sebagai))?.cells ?? []
@@ -33,9 +45,16 @@ export async function guessNik(
     return holder && nama ? isOneName(nama, holder) : (isBirthOf(births[n] ?? '', nik) ?? [])
   })
   const least = Math.max(only.filled / 2, votes.length * LEAST_AGREEING)
-  const isPlain =
-    votes.every(Boolean) && namesNik(only.judul) && only.words.every(({ text }) => isNoCard(text))
+  const isHeaded = own.length > 0 || (namesNik(only.judul) && only.words.every(({ text }) => isNoCard(text)))
+  const isPlain = isHeaded && votes.every(Boolean)
   return isPlain || votes.filter(Boolean).length >= least ? { [`kolom.${only.place}`]: 'nik' } : null
+}
+
+/** Most rows have a valid NIK, under a heading that says NIK and names no card and nobody else. */
+function holdsOwnNik({ judul, words, rows }: SampledColumn): boolean {
+  const heading = splitHeading(judul).join(' ')
+  if (!/\bnik\b/.test(heading) || /kk\b|kartu/.test(heading) || namesOther(judul)) return false
+  return sumRows(words.filter(({ text }) => isSixteenDigits(text) && nikBirth(text))) * 2 > rows
 }
 
 /** One of the heading's alternatives is the plain name, as in "NIK / Nomor KK". */

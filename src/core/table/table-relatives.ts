@@ -63,6 +63,12 @@ export function dropOwner(heading: string): string {
   return splitHeading(heading).join(' ').replace(OWNER, '')
 }
 
+/** Is it about a relative, an officer, a successor, or whoever did something for the row's person? */
+export function namesOther(heading: string): boolean {
+  const text = splitHeading(heading).join(' ')
+  return dropOwner(heading) !== text || /\b(oleh|pengusul|pengganti)\b/.test(text)
+}
+
 /** Does a column with this meaning describe one person? An address or a card is the family's. */
 export function isPersonal(column: string): boolean {
   return PERSONAL.test(column)

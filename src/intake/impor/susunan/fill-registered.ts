@@ -4,7 +4,7 @@ import { sumBy } from '../../../platform/lib/sum.ts'
 import { guessNik } from '../../../core/table/guess-nik.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { holdsNames } from '../../../core/table/table-likeness.ts'
-import { isNameHeading } from '../../../core/table/table-relatives.ts'
+import { isNameHeading, namesOther } from '../../../core/table/table-relatives.ts'
 import { surveyFile, type Waiting } from '../account/survey-file.ts'
 import { isSameName } from '../compare/judge-person.ts'
 import { hasHomes, hasPlace, villageOf } from '../read/layout/susunan.ts'
@@ -49,7 +49,12 @@ function needsHomes({ tujuan, tahap, kode_wilayah }: Impor, { susunan, account }
 
 /** The column of NIKs or of names that only the register can tell. */
 export async function guessByRegister(run: ImporRun, said: Waiting): Promise<TableAnswers | null> {
-  return (await guessNumbers(run, said)) ?? guessNames(run, said)
+  const numbers = await guessNumbers(run, said)
+  const names = await guessNames(
+    run,
+    numbers ? { ...said, ...applyAnswers(numbers, said, said.layout) } : said,
+  )
+  return numbers || names ? { ...numbers, ...names } : null
 }
 
 async function guessNumbers(run: ImporRun, { layout, susunan }: Waiting): Promise<TableAnswers | null> {
@@ -68,7 +73,7 @@ async function guessNames(run: ImporRun, said: Waiting): Promise<TableAnswers | 
     const holder = holders.get(nik)
     return holder ? { n, nama: holder.nama_lengkap } : []
   })
-  if (known.length === 0) return guessNamesBeside(said)
+  if (known.length === 0) return guessOnlyNames(said)
   const [only, second] = guess.columns.flatMap(({ cells }, at) => {
     // a list of mothers calls its own people so
     const isFree = kolom[at] === '' || kolom[at] === 'nama_ibu_kandung'
@@ -79,14 +84,15 @@ async function guessNames(run: ImporRun, said: Waiting): Promise<TableAnswers | 
   return !only && known.length === nikList.length ? { [NAMES]: UNREAD } : null
 }
 
-/** Where the register knows nobody: the only column of names, if it is headed so and stands beside the NIKs. */
-function guessNamesBeside({
-  susunan: { kolom, jawaban = {} },
-  columns,
-  guess,
-}: Waiting): TableAnswers | null {
-  const [only, second] = columns.filter((one) => kolom[one.place] === '' && holdsNames(one))
-  if (!only || second || `kolom.${only.place}` in jawaban || guess.isOthers[only.place]) return null
-  const isBeside = kolom[only.place - 1] === 'nik' || kolom[only.place + 1] === 'nik'
-  return isBeside && isNameHeading(only.judul) ? { [`kolom.${only.place}`]: 'nama_lengkap' } : null
+/** Where the register knows nobody: the only column of names that may be the rows' own. One that is headed so goes first. */
+function guessOnlyNames({ susunan: { kolom, jawaban = {} }, columns, guess }: Waiting): TableAnswers | null {
+  const own = columns.filter(
+    (one) =>
+      kolom[one.place] === '' && holdsNames(one) && !guess.isOthers[one.place] && !namesOther(one.judul),
+  )
+  const headed = own.filter(({ judul }) => isNameHeading(judul))
+  // "Nama Sekolah" says what else it names
+  const [only, second] = headed.length > 0 ? headed : own.filter(({ judul }) => !/nama/i.test(judul))
+  if (!only || second || `kolom.${only.place}` in jawaban) return null
+  return { [`kolom.${only.place}`]: 'nama_lengkap' }
 }
