@@ -52,7 +52,8 @@ export async function checkSheet(
   const checked = checks.toChecked()
   const { columns, answers, recalled } = reading
   const failure = hasFinalStatus(wanted, columns) ? wanted.status?.choices[0] : undefined
-  const sheet = { columns, answers, failure, label: (name: string) => sayColumn(wanted, name) }
+  const refusals = failure && wanted.refusals
+  const sheet = { columns, answers, failure, refusals, label: (name: string) => sayColumn(wanted, name) }
   const lines = [
     ...listRowChecks(checked, reading),
     ...checkStatuses(reading),

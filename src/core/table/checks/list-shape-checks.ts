@@ -3,6 +3,7 @@ import type { TableAnswers, TableChoice } from '../../../platform/lib/formats/ta
 import type { ChosenColumn, Word } from '../../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { quoteWords, tellColumn } from '../table-choose.ts'
+import type { Refusals } from '../table-columns.ts'
 import { isName } from '../table-replace.ts'
 import { READ, SKIP } from '../table-sheets.ts'
 import { listValues } from '../table-splits.ts'
@@ -29,6 +30,8 @@ export interface HeldSheet {
   effect?: string
   /** What a value that speaks against its rows gives them, where they are stored all the same. */
   failure?: TableChoice | undefined
+  /** What else the door takes to speak against a row, such as "Belum" under "Diambil". */
+  refusals?: Refusals | undefined
 }
 
 type Held = ShapeHold & { column: ChosenColumn }
@@ -138,7 +141,9 @@ function checkValues(holds: readonly Held[], checked: Checked, sheet: HeldSheet)
     listHeld(holds.filter(isUndecided)),
     listHeld(holds.filter((one) => !isUndecided(one))),
   ]
-  const against = open.filter(({ word }) => speaksAgainst(word.text))
+  const against = open.filter(
+    ({ column, word }) => speaksAgainst(word.text) || sheet.refusals?.inColumn(column.judul)(word.text),
+  )
   const isFew = against.length > 0 && against.length <= MOST_SUGGESTED
   const suggested = isFew ? [offerLeavingOut([...refused, ...against], sheet)] : []
   const kata = quoteWords(against.map(({ word }) => word))
