@@ -82,7 +82,7 @@ export function isDecile({ text }: Word): boolean {
 }
 
 /** A bare number may be a verdict's code. */
-function isAgreeing(word: Word): boolean {
+export function isAgreeing(word: Word): boolean {
   return /^[✓✔√v]$/iu.test(word.text) || (/\p{L}{2}/u.test(word.text) && isUsual(word))
 }
 

@@ -9,7 +9,7 @@ import { READ, SKIP } from '../table-sheets.ts'
 import { listValues } from '../table-splits.ts'
 import { speaksAgainst } from '../table-titles.ts'
 import { hashWord } from '../table-words.ts'
-import { isDecile } from './doubt-shapes.ts'
+import { isAgreeing, isDecile } from './doubt-shapes.ts'
 import { CHECK, type Checked, DISMISSED } from './row-checks.ts'
 import {
   isUndecided,
@@ -28,6 +28,8 @@ export interface HeldSheet {
   label(name: string): string
   /** What the rows that take part become, such as "Penerima PKH". */
   effect?: string
+  /** A proposal that is not approved yet is a proposal all the same. */
+  isOfProposals?: boolean
   /** What a value that speaks against its rows gives them, where they are stored all the same. */
   failure?: TableChoice | undefined
   /** What else the door takes to speak against a row, such as "Belum" under "Diambil". */
@@ -146,6 +148,7 @@ function checkValues(holds: readonly Held[], checked: Checked, sheet: HeldSheet)
   )
   const isFew = against.length > 0 && against.length <= MOST_SUGGESTED
   const suggested = isFew ? [offerLeavingOut([...refused, ...against], sheet)] : []
+  const wider = offerWider(open, [...refused, ...against], sheet)
   const kata = quoteWords(against.map(({ word }) => word))
   const kept = against.length > 0 ? say('periksa_lembar.isi.juga', { kata }) : ''
   const label = say('periksa_lembar.isi.benar', { hasil: `${kept} ${result}`.trim() })
@@ -159,7 +162,7 @@ function checkValues(holds: readonly Held[], checked: Checked, sheet: HeldSheet)
         column: column.place,
         buttons: listToggles(column, byColumn.get(column) ?? [], sheet.answers),
       })),
-      buttons: [...suggested, { ...offerLeavingOut(refused, sheet), label }],
+      buttons: [...suggested, { ...offerLeavingOut(refused, sheet), label }].toSpliced(1, 0, ...wider),
     },
   ]
 }
@@ -168,6 +171,16 @@ function listHeld(holds: readonly Held[]): Value[] {
   return holds.flatMap(({ column, about: [hash] }) =>
     column.words.flatMap((word) => (hashWord(word.text) === hash ? { column, word } : [])),
   )
+}
+
+/** Where one column has a verdict in every row, both yes and no, its other values may say no too. Never the first button. */
+function offerWider(open: readonly Value[], out: readonly Value[], sheet: HeldSheet): SheetButton[] {
+  const column = out.find(
+    ({ column: { words, filled, rows } }) => filled === rows && words.some(isAgreeing),
+  )?.column
+  const others = open.filter((one) => one.column === column && !out.includes(one))
+  const isOffered = !sheet.isOfProposals && others.length > 0 && out.length + others.length <= MOST_SUGGESTED
+  return isOffered ? [offerLeavingOut([...out, ...others], sheet)] : []
 }
 
 /** Confirms all other values. */

@@ -125,7 +125,13 @@ export function listImportShapeChecks(asking: Asking): SheetCheck[] {
   const daftar = answers[DAFTAR] ?? ''
   const effect =
     isAid(daftar) || tujuan === 'usulan' ? tellMeaning(isAid(daftar) ? daftar : 'biasa', tujuan) : null
-  const sheet = { columns, answers, label: columnLabel, ...(effect && { effect }) }
+  const sheet = {
+    columns,
+    answers,
+    label: columnLabel,
+    isOfProposals: tujuan === 'usulan',
+    ...(effect && { effect }),
+  }
   return [
     ...checkVillage(asking),
     ...(account.checked ? listShapeChecks(account.checked, sheet) : []),
