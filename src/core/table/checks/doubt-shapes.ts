@@ -55,7 +55,7 @@ export function doubtValues(
     const isAgainst = ({ text }: Word): boolean => door.isAgainst?.(column, text) ?? false
     const isPlain = (word: Word): boolean =>
       !isAgainst(word) &&
-      (isAgreeing(word) || isDecile(word) || (door.isUnderstood?.(column, word.text) ?? false))
+      (isAgreeing(word) || isDesil(word) || (door.isUnderstood?.(column, word.text) ?? false))
     const isFew = door.dividing.some((one) => one.place === place) && !explained.includes(place)
     // a gap among ticks says no, and one among remarks says nothing
     const isTicked =
@@ -77,7 +77,7 @@ function isGap({ text }: Word): boolean {
 }
 
 /** "Desil 2" says by itself what it is. */
-export function isDecile({ text }: Word): boolean {
+export function isDesil({ text }: Word): boolean {
   return /^desil/i.test(text) && readDesilCell(text) !== null
 }
 

@@ -9,7 +9,7 @@ import { READ, SKIP } from '../table-sheets.ts'
 import { listValues } from '../table-splits.ts'
 import { speaksAgainst } from '../table-titles.ts'
 import { hashWord } from '../table-words.ts'
-import { isAgreeing, isDecile } from './doubt-shapes.ts'
+import { isAgreeing, isDesil } from './doubt-shapes.ts'
 import { CHECK, type Checked, DISMISSED } from './row-checks.ts'
 import {
   isUndecided,
@@ -196,7 +196,7 @@ function offerLeavingOut(values: readonly Value[], { failure }: HeldSheet): Shee
 
 /** Of a column with many values, only those that are held. */
 function listToggles(column: ChosenColumn, holds: readonly Held[], answers: TableAnswers): SheetButton[] {
-  const all = listValues(column).filter((word) => !isDecile(word))
+  const all = listValues(column).filter((word) => !isDesil(word))
   const findHold = ({ text }: Word): Held | undefined =>
     holds.find(({ about }) => about[0] === hashWord(text))
   return (all.length > MOST_TOGGLES ? all.filter(findHold) : all).map((word) => {
