@@ -858,3 +858,41 @@ test('a receipt list without days offers that of its signature, and not that of 
   assert.match(dated.words, /dibayar, Rp300\.000, 15 Oktober 2026/)
   assert.match(dated.words, /Bantuan Langsung Tunai Desa, Oktober 2026: 1 baris/)
 })
+
+const sendCollected = (periode: string, born = 'Tanggal Lahir') => {
+  const dayOf = (nik: string) => `19${nik.slice(10, 12)}-${nik.slice(8, 10)}-${nik.slice(6, 8)}`
+  const rows = [DASIM, SARWO, WARSIM].map((nik, n) => [
+    ...[nik, dayOf(nik), 'PKH', periode, '300000', 'Disetujui'],
+    ...(n === 1 ? ['Belum', ''] : ['Sudah', `1${n} October 2026`]),
+  ])
+  const head = ['NIK', born, 'Program', 'Periode', 'Jumlah', 'Status', 'Di ambil', 'Tanggal diambil']
+  const berkas_pembayaran = csv(head, ...rows)
+  const url = '/petugas/pembayaran/recordPembayaran'
+  return sendTable(app, 'hendra', url, { berkas_pembayaran }, { waits: true })
+}
+const statesOf = async (periode: string) =>
+  (await rowsOf(`select keadaan from pembayaran where periode = '${periode}' order by 1`)).join()
+
+test('an unknown status holds its payments until the column that tells who was paid is read', async () => {
+  const asked = await sendCollected('2026-03')
+  assert.doesNotMatch(asked.words, /Baca "Tanggal Lahir"/)
+  const dated = await asked.press(/^Baca "Tanggal diambil"/)
+  assert.match(dated.words, /Perlu dijawab: Setara tidak mengerti "Disetujui".*Semua 3 Perlu dilihat 3/)
+  const read = await dated.press(/^Baca "Di ambil" sebagai Keadaan/)
+  const page = await read.press(/^"Sudah": dibayar/)
+  assert.doesNotMatch(page.words, /Perlu dijawab/)
+  await page.confirm()
+  assert.equal(await statesOf('2026-03'), 'dibayar,dibayar,tidak_transaksi')
+})
+
+test('whatever an unknown status is said to mean, a column that divides its rows is asked about', async () => {
+  const asked = await sendCollected('2026-02', 'DOB')
+  assert.doesNotMatch(asked.words, /Baca "DOB"/)
+  const dated = await asked.press(/^Baca "Tanggal diambil"/)
+  const kept = await dated.press(/^"Disetujui": simpan seperti tertulis/)
+  assert.doesNotMatch(kept.words, /tidak mengerti "Disetujui"/)
+  assert.match(kept.words, /Perlu dijawab: .*Di ambil Sudah \(2\) Belum \(1\)/)
+  const paid = await dated.press(/^"Disetujui": dibayar/)
+  await (await paid.press(/^Yang "Belum": belum diambil/)).confirm()
+  assert.equal(await statesOf('2026-02'), 'dibayar,dibayar,tidak_transaksi')
+})

@@ -382,17 +382,17 @@ test('the confirming button stores what it shows, and no refusal', async () => {
   assert.deepEqual(await aidOf('Candra'), ['Ruminah PKH', 'Satem PKH', 'Tumini PKH'])
 })
 
-test('the ready-made button leaves out only those whose value speaks against them', async () => {
+test('a second button leaves out all whose status does not say yes', async () => {
   const sheet = await openRecipients(applications(1040, 'Wikarta'), VILLAGE)
-  assert.doesNotMatch(sheet.text(), /Yang [^:]*"Diajukan"/)
-  await sheet.press(/^Diajukan/)
-  await sheet.press(/^Benar: 2 baris ikut/)
+  assert.match(sheet.text(), /Benar: 3 baris ikut.*Yang [^:]*"Diajukan"/)
+  await sheet.press(/^Yang .*"Ditolak", "Diajukan": tidak ikut/)
   await sheet.store()
   assert.deepEqual(await aidOf('Wikarta'), ['Ruminah PKH', 'Satem PKH'])
   const rows = rowsOf(1050, 'Mulya', 'Aktif', 'Dicabut', 'Aktif', 'Nonaktif', 'Aktif')
   const members = await openRecipients(csv('NIK,Nama,Status', ...rows), VILLAGE)
   assert.deepEqual([members.count('gagal'), members.count('perhatikan')], [1, 0])
-  await members.press(/^Yang "Dicabut", "Nonaktif": tidak ikut/)
+  assert.match(members.text(), /Yang "Nonaktif": tidak ikut.*Yang "Nonaktif", "Dicabut"/)
+  await members.press(/^Yang "Nonaktif", "Dicabut": tidak ikut/)
   await members.store()
   assert.deepEqual(await aidOf('Mulya'), ['Kasiyem PKH', 'Satem PKH', 'Tumini PKH'])
 })
@@ -421,4 +421,49 @@ test('facts of residents, places, deciles and an address with its ward raise no 
     [proposed.count('gagal'), proposed.count('perhatikan'), proposed.placeOf('alamat')],
     [0, 0, 3],
   )
+})
+
+test('no ready-made button drops the very poor, or proposals under review', async () => {
+  const rests = ['sangat_miskin,aktif', 'miskin,graduasi', 'sangat_miskin,nonaktif', 'miskin,aktif']
+  const head = 'NIK,Nama,kategori_ekonomi,status_kepesertaan'
+  const members = await openRecipients(csv(head, ...rowsOf(1100, 'Yuda', ...rests)), VILLAGE)
+  await members.press(/^Yang /)
+  await members.store()
+  assert.deepEqual(await aidOf('Yuda'), ['Ruminah PKH', 'Satem PKH'])
+  const states = ['Diajukan', 'Dalam Verifikasi', 'Disetujui', 'Ditolak', 'Diajukan', 'Dibatalkan']
+  const rows = rowsOf(1110, 'Ganda', ...states.map((one) => `3302162010,${one}`))
+  const proposed = await open('usulan', csv('NIK,Nama,kode_desa,Status', ...rows))
+  assert.doesNotMatch(proposed.text(), /Yang [^:]*"(Diajukan|Dalam Verifikasi)"/)
+  await proposed.press(/^Benar: 4 baris ikut \(Diusulkan\), 2 tidak/)
+})
+
+test('the only names and NIKs are read wherever they stand, unless they are somebody else’s', async () => {
+  const placesIn = async (head: string): Promise<number[]> => {
+    const rows = GIVEN.map((nama, n) => `${nama} Wirya,${n + 1},${nik(1120 + n)},${GIVEN[5 - n]} Utusan`)
+    const sheet = await open('register', csv(`${head},RT`, ...rows.map((row) => `${row},1`)), VILLAGE)
+    return ['nama_lengkap', 'nik'].map(sheet.placeOf)
+  }
+  for (const head of [
+    'Nama Calon Penerima,RW,NIK Calon Penerima,Pengusul',
+    'Penerima,RW,NIK,Dibuat Oleh',
+    'Nama Alternatif,RW,NIK Pengurus,Petugas Survei',
+  ])
+    assert.deepEqual(await placesIn(head), [0, 2], head)
+  for (const head of ['Pengusul,RW,NIK,Petugas', 'Nama Sekolah,RW,NIK,Dibuat Oleh'])
+    assert.deepEqual(await placesIn(head), [Number.NaN, 2], head)
+  assert.deepEqual(await placesIn('Nama,RW,NIK Ayah,Petugas'), [0, Number.NaN])
+})
+
+test('a second address is offered where the first has gaps, and a status is no hamlet', async () => {
+  const openFamilies = (head: string, ...rests: string[]) => {
+    const cells = [0, 0, 1, 1].map((n) => `330216150312088${n},1,2,${rests[n]}`)
+    return open('register', csv(`NIK,Nama,No KK,RT,RW,${head}`, ...rowsOf(1130, 'Wangsa', ...cells)), VILLAGE)
+  }
+  const head = 'Alamat Tetap (KK),Alamat Domisili'
+  const gaps = await openFamilies(head, 'Jl. Mawar 2,-', 'Jl. Melati 7,Jl. Kenanga 9')
+  await gaps.press(/^Baca "Alamat Tetap \(KK\)" sebagai Alamat/)
+  assert.deepEqual([gaps.placeOf('alamat'), gaps.count('perhatikan')], [5, 0])
+  const full = await openFamilies(head, 'Jl. Mawar 2,Jl. Dahlia 1', 'Jl. Melati 7,Jl. Kenanga 9')
+  const status = await openFamilies('Alamat,Status Domisili', 'Jl. Mawar 2,Tetap', 'Jl. Melati 7,Sementara')
+  for (const sheet of [full, status]) assert.doesNotMatch(sheet.text(), /Baca "/)
 })

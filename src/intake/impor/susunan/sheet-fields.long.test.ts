@@ -534,7 +534,7 @@ test('recipients stay recipients when the column of their programme turns out to
   const file = csvOf([['NIK', 'PKH'], ...people.map((one) => [one.nik, one.nama_lengkap])])
   const jawaban = { ...VILLAGE, 'kolom.nama_lengkap': '1' }
   const { asked, open } = await desk.sendPage('register', file, { isi: 'penerima', jawaban })
-  assert.deepEqual([asked.includes('kolom.nama_lengkap'), open], [true, ['daftar']])
+  assert.deepEqual([asked.includes('kolom.nama_lengkap'), open], [false, ['daftar']])
   await desk.sendPage('register', file, { isi: 'penerima', jawaban: { ...jawaban, daftar: 'pkh' } })
   assert.deepEqual(await aidOf(people), ['PKH', 'PKH', 'PKH'])
 })

@@ -380,7 +380,7 @@ async function reread(
 
 test('a reading that stored nobody is not remembered, and any reading can be changed', async () => {
   const listOf = (people: readonly Member[]) =>
-    csvOf(tableOf(people.map(({ nama_lengkap, ...one }) => ({ Sasaran: nama_lengkap, ...one }))))
+    csvOf(tableOf(people.map(({ nama_lengkap, ...one }) => ({ Pengusul: nama_lengkap, ...one }))))
   const people = inventFamilies(1).flat()
   const failed = await desk.sendPage('register', listOf(people), { jawaban: { 'kolom.nama_lengkap': '-' } })
   const kept = await desk.testDb.owner.query(`select from susunan where isi ->> 'impor_id' = $1`, [
