@@ -10,6 +10,7 @@ LINK=/opt/setara
 # The same folder and packages as in bin/setup.mjs, so that the program finds them.
 TOOLS=/var/lib/setara/alat/nodejs24-postgresql18
 WANTED='nodejs=24 postgresql=18'
+UNIT=/etc/systemd/system/setara.service
 CADDYFILE=/etc/caddy/Caddyfile
 MARK='# Written by deploy/install.sh of Setara.'
 
@@ -61,6 +62,10 @@ check_machine() {
   source=$(cd "$(dirname "$0")/.." && pwd -P)
   [ -f "$source/bin/setara.mjs" ] || fail 'Jalankan berkas ini di tempatnya: dalam klon git, atau paket yang sudah dibuka.'
   [ ! -e "$LINK" ] || [ -L "$LINK" ] || fail "$LINK sudah ada, dan bukan tautan." 'Lihat docs/operasi/perbarui.md. Belum ada yang diubah.'
+  # It may have its data elsewhere, another PostgreSQL, and a unit with its own lines.
+  [ ! -e "$UNIT" ] || [ -e "$UNIT.d/alat.conf" ] ||
+    fail 'Layanan setara di sini dahulu dipasang dengan tangan, dan tidak akan ditimpa.' \
+      'Perbarui dengan "setara perbarui" (docs/operasi/perbarui.md). Belum ada yang diubah.'
   [ -n "$domain" ] || return 0
   getent hosts "$domain" >/dev/null ||
     fail "Nama $domain belum dikenal di internet (DNS)." 'Arahkan dahulu nama itu ke mesin ini. Belum ada yang diubah.'
@@ -77,9 +82,15 @@ has_foreign_proxy() {
   }
 }
 
-has_foreign_firewall() {
-  systemctl is-active --quiet firewalld || systemctl is-active --quiet nftables ||
+# SSH may come through a VPN, whose port is not known here.
+must_leave_firewall() {
+  grep -Eq '^ *(wg|tun|tailscale)[^:]*:' /proc/net/dev ||
+    systemctl is-active --quiet firewalld || systemctl is-active --quiet nftables ||
     systemctl is-active --quiet netfilter-persistent
+}
+
+is_ufw_on() {
+  has ufw && LC_ALL=C ufw status | grep -q '^Status: active'
 }
 
 # From every source, since a port that is missed here locks its owner out.
@@ -101,15 +112,17 @@ confirm_plan() {
   echo 'Yang akan diubah di mesin ini:'
   echo "- Paket rclone dan beberapa alat kecil, lewat apt. Node 24 dan PostgreSQL 18 dari conda-forge, di ${TOOLS%/*}."
   if [ -L "$LINK" ]; then
-    echo '- Setara diperbarui bila versi ini lain, sesudah sebuah cadangan.'
+    echo '- Setara diperbarui bila versi ini lebih baru, sesudah sebuah cadangan.'
   else
     echo "- Setara di $LINK, dengan perintah /usr/local/bin/setara."
   fi
   echo "- Pengguna dan layanan setara, dengan cadangan tiap malam. Datanya di $DATA."
   if [ -n "$domain" ]; then
     echo "- Caddy untuk https://$domain, di $CADDYFILE."
-    if has_foreign_firewall; then
-      echo '- Firewall yang sudah ada tidak disentuh. Buka sendiri porta 80 dan 443.'
+    if must_leave_firewall; then
+      echo '- Firewall tidak disentuh, karena mesin ini punya firewall lain atau VPN. Buka sendiri porta 80 dan 443.'
+    elif is_ufw_on; then
+      echo '- Firewall ufw dibuka untuk web (80, 443). Aturannya yang lain tetap.'
     else
       echo "- Firewall ufw menyala. Yang dibuka: web (80, 443) dan SSH ($(list_ssh_ports | xargs)). Porta lain tertutup, kecuali sudah diizinkan."
     fi
@@ -128,7 +141,7 @@ install_packages() {
   apt-get -o DPkg::Lock::Timeout=600 update -qq </dev/null
   set -- ca-certificates curl bzip2 iproute2 rclone
   [ -z "$domain" ] || set -- "$@" caddy
-  [ -z "$domain" ] || has_foreign_firewall || set -- "$@" ufw
+  [ -z "$domain" ] || must_leave_firewall || set -- "$@" ufw
   apt-get -o DPkg::Lock::Timeout=600 install -qq -y --no-install-recommends "$@" </dev/null >/dev/null ||
     fail 'Paket di atas tidak bisa dipasang.' 'Caddy ada mulai Debian 12 dan Ubuntu 24.04. Sesudah sebabnya diatasi, ulangi.'
 }
@@ -171,8 +184,8 @@ read_version() {
 
 install_program() {
   version=$(read_version "$source")
-  if [ -e "$LINK" ] && [ "$(read_version "$LINK")" = "$version" ]; then
-    echo "Setara $version sudah terpasang."
+  if [ -e "$LINK" ] && dpkg --compare-versions "$(read_version "$LINK")" ge "$version"; then
+    echo "Setara $(read_version "$LINK") sudah terpasang."
     return 0
   fi
   step "Setara $version (beberapa menit)"
@@ -191,7 +204,7 @@ install_program() {
 
 install_service() {
   id setara >/dev/null 2>&1 || useradd --system --user-group --home-dir "$DATA" --shell /usr/sbin/nologin setara
-  install -d -m 755 "${DATA%/*}" /etc/systemd/system/setara.service.d
+  install -d -m 755 "${DATA%/*}" "$UNIT.d"
   [ -d "$DATA" ] || install -d -m 700 -o setara -g setara "$DATA"
   # The old one may be a link into the program, which must not be written through.
   rm -f /usr/local/bin/setara
@@ -202,22 +215,24 @@ export SETARA_DATA="\${SETARA_DATA:-$DATA}" PATH="$TOOLS/bin:\$PATH"
 exec node $LINK/bin/setara.mjs "\$@"
 TEXT
   chmod 755 /usr/local/bin/setara
-  install -m 644 "$LINK/deploy/setara.service" /etc/systemd/system/setara.service
-  printf '%s\n[Service]\nEnvironment=PATH=%s/bin:/usr/local/bin:/usr/bin:/bin\n' "$MARK" "$TOOLS" \
-    >/etc/systemd/system/setara.service.d/alat.conf
+  printf '%s\n[Service]\nEnvironment=PATH=%s/bin:/usr/local/bin:/usr/bin:/bin\n' "$MARK" "$TOOLS" >"$UNIT.d/alat.conf"
+  install -m 644 "$LINK/deploy/setara.service" "$UNIT"
   systemctl daemon-reload
 }
 
 install_proxy() {
   step "Caddy untuk $domain"
-  { echo "$MARK" && sed "s/{[\$]SETARA_NAMA:[^}]*}/$domain/" "$LINK/deploy/Caddyfile"; } >"$work/Caddyfile"
-  install -m 644 "$work/Caddyfile" "$CADDYFILE"
+  # The operator may have added to it, such as a practice site.
+  if ! grep -qxF "$domain {" "$CADDYFILE"; then
+    { echo "$MARK" && sed "s/{[\$]SETARA_NAMA:[^}]*}/$domain/" "$LINK/deploy/Caddyfile"; } >"$work/Caddyfile"
+    install -m 644 --backup=numbered "$work/Caddyfile" "$CADDYFILE"
+  fi
   systemctl enable --quiet caddy
   systemctl reload-or-restart caddy ||
     fail 'Caddy tidak menyala.' 'Baca sebabnya: journalctl -u caddy. Sesudah diatasi, ulangi perintah ini.'
-  ! has_foreign_firewall || return 0
-  # It is switched on only after every rule has been taken.
-  for port in $(list_ssh_ports) 80 443; do ufw allow "$port/tcp" >/dev/null; done
+  ! must_leave_firewall || return 0
+  # One that is on may admit SSH from some places only. Another is switched on after every rule has been taken.
+  for port in $(is_ufw_on || list_ssh_ports) 80 443; do ufw allow "$port/tcp" >/dev/null; done
   ufw --force enable
 }
 

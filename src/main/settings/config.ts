@@ -3,7 +3,7 @@ import type { BackupPlan } from '../../platform/cadangan/run-cadangan.ts'
 import { dataFolder } from '../../platform/lib/installation/data-folder.ts'
 import { SAMPLE_PER_10_000 } from '../../core/perkara/sampel.ts'
 import { ownPrograms } from '../../core/aturan/file/own-programs.ts'
-import { settingsIn } from './settings-file.ts'
+import { readSettings, settingsIn } from './settings-file.ts'
 import {
   addressSetting,
   choiceSetting,
@@ -328,9 +328,11 @@ export function planCadangan(config: Config, ownerUrl: string): BackupPlan {
   return { home, ownerUrl, adminUrl: config.database_url, keyDir: keyDir(config), settings, program, folders }
 }
 
-/** Where backups are copied to; null when neither is named. */
+/** Where backups are copied to; null when neither is named. Read anew, since `cadangkan` names them while the site runs. */
 export function findCopyDestinations(config: Config): BackupPlan['folders'] | null {
-  const { cadangan_jauh: data, cadangan_kunci_jauh: kunci } = config
+  const now = readSettings({ ...process.env, SETARA_DATA: config.data })
+  const data = now['SETARA_CADANGAN_JAUH'] ?? config.cadangan_jauh
+  const kunci = now['SETARA_CADANGAN_KUNCI_JAUH'] ?? config.cadangan_kunci_jauh
   return data === '' && kunci === '' ? null : { data, kunci }
 }
 

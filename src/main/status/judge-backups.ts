@@ -17,7 +17,8 @@ export function judgeBackup(records: Records, folders: Folders, isOnlyMachine: b
   if (records.now.getTime() - good.waktu.getTime() > BACKUP_LATE_MS)
     findings.push(['bad', say('mesin.cadangan.tua')])
   findings.push(['good', say('mesin.berhasil', { kapan: formatTime(good.per) })])
-  if (good.satu_disk && !findLastGood(records, 'disalin'))
+  const copiedAt = findLastGood(records, 'disalin')?.per?.getTime() ?? 0
+  if (good.satu_disk && records.now.getTime() - copiedAt > BACKUP_LATE_MS)
     findings.push(['warn', say('mesin.cadangan.satu_disk')])
   const { per, ukuran } = good
   return [

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { createReadStream, existsSync } from 'node:fs'
+import { open } from 'node:fs/promises'
 import { basename } from 'node:path'
 import type { Readable } from 'node:stream'
 import { text } from 'node:stream/consumers'
@@ -59,6 +60,8 @@ async function copyPair(plan: BackupPlan, destinations: BackupFolders, pair: Sto
   requireUsable(destinations, home)
   const own = nameOwnFolder(plan.keyDir)
   const folders = { data: joinRemote(destinations.data, own), kunci: joinRemote(destinations.kunci, own) }
+  // what a copy to a full destination has left would keep it full
+  await deleteOld(home, folders.data, 'data', () => [])
   // the keys first, since no data can be read without keys that are as new
   const kunci = await copyFile(home, pair.kunci.path, folders.kunci)
   const data = await copyFile(home, pair.data.path, folders.data)
@@ -103,7 +106,18 @@ async function copyFile(home: string, path: string, folder: string): Promise<str
   if (sent !== stored)
     throw new LaunchProblem('Salinan cadangan tidak sama dengan aslinya.', 'Periksa tujuannya, lalu ulangi.')
   await runRclone(home, ['moveto', '--ignore-times'], [copy + DRAFT, copy], text)
+  if (isLocalDestination(folder)) for (const written of [copy, folder]) await flushToDisk(written)
   return copy
+}
+
+/** rclone leaves a file in the cache, and a stick is pulled out as soon as the command ends. */
+async function flushToDisk(path: string): Promise<void> {
+  const file = await open(path)
+  try {
+    await file.sync()
+  } finally {
+    await file.close()
+  }
 }
 
 async function hashOf(bytes: Readable): Promise<string> {

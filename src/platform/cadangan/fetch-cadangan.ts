@@ -27,7 +27,9 @@ export async function fetchCadangan(
 ): Promise<[string, string]> {
   const files: RemoteFile[] = []
   for (const destination of destinations) files.push(...(await listBackups(home, destination)))
-  const newestFirst = files.toSorted((a, b) => b.per.localeCompare(a.per))
+  // one that a wrong clock dated ahead comes last
+  const isAhead = ({ per }: RemoteFile): number => Number(Date.parse(per) > Date.now())
+  const newestFirst = files.toSorted((a, b) => isAhead(a) - isAhead(b) || b.per.localeCompare(a.per))
   const download = async ({ path }: RemoteFile): Promise<string> => {
     const own = join(dir, basename(path))
     await runRclone(home, ['copyto', '--ignore-times'], [path, own], text)

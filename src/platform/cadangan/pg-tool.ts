@@ -71,6 +71,11 @@ function explainTool(tool: Tool, said: string): LaunchProblem {
       `Program ${tool} di mesin ini lebih tua daripada server basis datanya.`,
       'Pasang paket klien PostgreSQL dengan versi server itu, lalu ulangi. Data tidak diubah.',
     )
+  if (said.includes('"transaction_timeout"'))
+    return new LaunchProblem(
+      `Program ${tool} di mesin ini lebih baru daripada server basis datanya.`,
+      'Pulihkan ke server yang sama barunya, atau tanpa DATABASE_URL. Untuk cadangan berikutnya, pasang paket klien dengan versi server.',
+    )
   // Only the first line, without what it quotes: the rest may contain rows.
   const line = said.split('\n')[0]?.replace(/"[^"]*"|\([^)]*\)/g, '…') ?? ''
   return new LaunchProblem(

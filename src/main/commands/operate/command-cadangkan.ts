@@ -62,12 +62,12 @@ export async function run({ config, options, switches }: CommandInput): Promise<
 async function copyOff(config: Config, plan: BackupPlan, options: CommandInput['options']): Promise<boolean> {
   const { jauh, 'kunci-jauh': kunciJauh } = options
   const isNew = jauh !== undefined || kunciJauh !== undefined
-  const destinations = findCopyDestinations({
-    ...config,
-    cadangan_jauh: jauh === undefined ? config.cadangan_jauh : resolveDestination(jauh),
-    cadangan_kunci_jauh: kunciJauh === undefined ? config.cadangan_kunci_jauh : resolveDestination(kunciJauh),
-  })
-  if (!destinations) return false
+  const kept = findCopyDestinations(config)
+  if (!kept && !isNew) return false
+  const destinations = {
+    data: jauh === undefined ? (kept?.data ?? '') : resolveDestination(jauh),
+    kunci: kunciJauh === undefined ? (kept?.kunci ?? '') : resolveDestination(kunciJauh),
+  }
   console.log('Menyalin ke luar mesin ...')
   const copied = await copyCadangan(plan, destinations).catch((error: unknown) => {
     if (isNew || !(error instanceof LaunchProblem)) throw error
@@ -86,7 +86,7 @@ async function copyOff(config: Config, plan: BackupPlan, options: CommandInput['
     SETARA_CADANGAN_KUNCI_JAUH: destinations.kunci,
   })
   console.log(
-    'Mulai ulang situsnya, supaya cadangan malam ikut disalin. Tulis kedua tujuan dan cara masuknya pada lembar kunci pemulihan.',
+    'Cadangan berikutnya ikut disalin ke sana. Tulis kedua tujuan dan cara masuknya pada lembar kunci pemulihan.',
   )
   return true
 }
