@@ -134,7 +134,9 @@ export async function listRecoveries({ tx }: Pick<Act, 'tx'>, tahun: string): Pr
   const { rows } = await sql<Recovery>`
     select p.nama, u.created_at as waktu from petugas_undangan u join petugas p using (petugas_id)
     where u.oleh_petugas_id is null and to_char(u.created_at at time zone 'Asia/Jakarta', 'YYYY') = ${tahun}
-      and exists (select from petugas_kunci k where k.petugas_id = u.petugas_id and k.created_at < u.created_at)
+      and (exists (select from petugas_kunci k where k.petugas_id = u.petugas_id and k.created_at < u.created_at)
+        -- whoever came after the first two has taken over a post
+        or (select count(*) from petugas q where q.created_at < p.created_at) >= 2)
     order by u.created_at`.execute(tx)
   return rows
 }

@@ -24,7 +24,7 @@ const ACTS: ByRole = {
       'reverseLaporan', 'restoreLaporan', 'withdrawPerintah', 'refuseUsul', 'handKabar', 'handCetakan', 'undoHandKabar',
     ],
     verifikator: [
-      'recordInterview', 'correctIndividu', 'addAnggota', 'joinKeluarga', 'leaveKeluarga', 'tellKematian',
+      'recordInterview', 'correctIndividu', 'moveIndividu', 'joinKeluarga', 'leaveKeluarga', 'tellKematian',
       'undoPeristiwa', 'recordPindahKeluar', 'recordKepesertaan', 'sealIndividu', 'unsealIndividu', 'mendIndividu',
       'decideBeda', 'decideKolom', 'judgePasangan', 'judgePasanganPasti', 'unmergeIndividu', 'takeBackDesil',
       'resolveTemuan', 'refuseUsul',
@@ -51,7 +51,10 @@ const ACTS: ByRole = {
 const WORK: ByRole = {
   operator: {
     operator_desa: ['buka_tahap_desa', 'temuan_desa', 'penerima_pergi', 'penerima_ganda', 'kabar', 'usul_berakhir'],
-    verifikator: ['beda', 'beda_kolom', 'telaah', 'telaah_pasti', 'anomali', 'kematian', 'surat_keputusan', 'persetujuan_verifikator'],
+    verifikator: [
+      'beda', 'beda_kolom', 'telaah', 'telaah_pasti', 'penerima_mirip', 'anomali', 'kematian', 'surat_keputusan',
+      'ubahan_ditolak', 'persetujuan_verifikator',
+    ],
     admin_kabkota: ['impor_ditinggal', 'impor_dibaca', 'impor_ragu', 'impor_ditahan'],
   },
   head: {

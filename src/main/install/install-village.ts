@@ -24,6 +24,7 @@ export async function installVillage(
   kode_desa: string,
   { ask }: Pick<Terminal, 'ask'>,
 ): Promise<{ post: VillagePost; nama: string; link: string }[]> {
+  if (!setara.kode_desa) await requireNoOfficers(setara)
   const old = {
     operator: await findHolder(setara, 'operator_desa'),
     head: await findHolder(setara, 'kepala_opd'),
@@ -55,6 +56,18 @@ export async function installVillage(
       })
   }
   return links
+}
+
+/** A register that a script has filled without `pasang` would lose its doors, and its officers their posts. */
+async function requireNoOfficers({ urls }: Setara): Promise<void> {
+  const { rowCount } = await withClient(urls.setara_migrasi, (owner) =>
+    owner.query('select from penugasan limit 1'),
+  )
+  if (rowCount)
+    throw new LaunchProblem(
+      'Register ini sudah punya petugas, jadi tidak bisa menjadi register desa.',
+      'Pakai folder lain: SETARA_DATA=/srv/desa npm run setara -- pasang',
+    )
 }
 
 async function recordVillage({ urls }: Setara, kode_desa: string, operator: string): Promise<void> {

@@ -2,7 +2,8 @@ import type { X509Certificate } from 'node:crypto'
 import type { IsolationLevel } from 'kysely'
 import { enqueue, type NewJob } from '../db/jobs/enqueue.ts'
 import { outageOf } from '../db/outage.ts'
-import type { Pihak } from '../db/installation/pihak.ts'
+import { isVillageRegister, type Pihak } from '../db/installation/pihak.ts'
+import { enterScope, SCOPE } from '../db/scopes.ts'
 import type { Database } from '../db/pool.ts'
 import { type Actor, runTx, type Tx } from '../db/transaction.ts'
 import { isStalePlan } from '../db/statements/prepared-statements.ts'
@@ -80,6 +81,16 @@ export function runBulkAct<T>(deps: ActDeps, actor: Actor, fn: (act: Act) => Pro
   return runAct(deps, actor, (act) => withPlan(act, 'bulk', () => fn(act)))
 }
 
+/**
+ * To a regency's administrator a sealed person's row is somebody new. A village's administrator has sealed her herself,
+ * and each import would bring her name back as a second person.
+ */
+async function widenVillageAdmin(act: Act): Promise<Act> {
+  if (act.actor.peran !== 'admin_kabkota' || !isVillageRegister(act)) return act
+  await enterScope(act, SCOPE.protected)
+  return { ...act, actor: { ...act.actor, seesProtected: true } }
+}
+
 async function runRetried<T>(
   { db, keystore, ...more }: ActDeps & Pick<Act, 'enqueueAnyway'>,
   actor: Actor,
@@ -91,8 +102,8 @@ async function runRetried<T>(
     runTx(
       db,
       actor,
-      (tx, now, luar, layanan, unstaffed) =>
-        fn({ ...more, tx, actor, now, luar, layanan, unstaffed, keystore, duty }),
+      async (tx, now, luar, layanan, unstaffed) =>
+        fn(await widenVillageAdmin({ ...more, tx, actor, now, luar, layanan, unstaffed, keystore, duty })),
       isolation,
     )
   let tries = MOST_TRIES

@@ -8,6 +8,7 @@ import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
 import { caresFor, familyTeamSql } from '../../core/perkara/case-team.ts'
 import { NEIGHBOURS } from '../../platform/db/protection.ts'
 import { inRegency } from '../../platform/db/citus.ts'
+import { isVillageRegister } from '../../platform/db/installation/pihak.ts'
 
 /** A person of the register, under the record that all others of the same person point to. */
 export interface Person {
@@ -95,6 +96,8 @@ async function isInTeam(act: Act, { records, kode_kabkota }: Person): Promise<bo
   if (actor.peran === 'sistem') return true
   // a citizen is in no team, and Citus refuses these subqueries with a null for the officer
   if (actor.petugas_id === null || NEIGHBOURS.includes(actor.peran)) return false
+  // a village's two people are everybody's team
+  if (isVillageRegister(act)) return true
   const { rows } = await sql`
     select 1 from individu i
     where i.individu_id = any (${records}::uuid[]) and i.kode_kabkota = ${kode_kabkota} and ${caresFor(act)}

@@ -6,6 +6,7 @@ import { defineAct } from '../../core/perkara/act.ts'
 import { usulan } from '../../intake/usulan/public.ts'
 import { findPopulatedKabkota } from '../../core/penduduk/populated-kabkota.ts'
 import { perubahan } from './steps.ts'
+import { isVillageRegister } from '../../platform/db/installation/pihak.ts'
 
 export const PASS_JOB = 'perlindungan.teruskan'
 
@@ -22,6 +23,8 @@ export async function runPassOn(deps: ActDeps, sistem: Actor): Promise<void> {
 }
 
 async function passOn(act: Act, kode_kabkota: string): Promise<void> {
+  // there is no office to pass it to, and no page may say that a meeting agreed
+  if (isVillageRegister(act)) return
   const { rows } = await sql<{ perkara_id: string; jenis: string; status: string; urutan: number }>`
     select perkara_id, jenis, status, urutan from perkara
     where kode_kabkota = ${kode_kabkota} and jenis in ('usulan', 'perubahan') and tenggat is not null and segel = 2

@@ -10,6 +10,7 @@ import { tellHubungan } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { todayOf } from '../../../core/periode/local-day.ts'
 import { groupFamilies, readMembers } from '../../../core/perkara/families.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 
 const COLUMNS = [
   ['No. keluarga', 12],
@@ -33,7 +34,7 @@ export const exportAgreedFamilies = defineExport('musyawarah_disepakati', {
     const people = await readAgreed(act, await findAgreedCases(act, meeting))
     const [headings = [], ...typed] = formatDtsenTable(
       await readDtsenRecords(act, people, todayOf(act)),
-      true,
+      !isVillageRegister(act),
     )
     const rowOf = (cells: Row['cells'], n: number): Row => ({
       cells,

@@ -17,6 +17,7 @@ import {
   listPlaceLines,
 } from './variables.ts'
 import { ageOn } from '../../../core/penduduk/age.ts'
+import { isVillageRegister } from '../../../platform/db/installation/pihak.ts'
 
 /** Somebody whose answers are to be typed, with the place that may be told. */
 export interface TypedPerson extends DtsenSubject {
@@ -86,10 +87,11 @@ export async function readDtsenRecords(
 }
 
 /** One family's sheet, in the order in which it is typed. */
-export function lookDtsenSheet({ actor }: Act, records: readonly DtsenRecord[]): Section[] {
+export function lookDtsenSheet(act: Act, records: readonly DtsenRecord[]): Section[] {
   const home = records[0]?.home
   if (!home) return []
-  const isForVillage = NEIGHBOURS.includes(actor.peran)
+  // in its own register, the village has recorded health and position itself
+  const isForVillage = NEIGHBOURS.includes(act.actor.peran) && !isVillageRegister(act)
   const section = (title: string, lines: readonly DtsenLine[]): Section => ({
     title,
     rows: lines.map((one) => [one.teks, formatCoded(one)]),

@@ -111,7 +111,8 @@ async function sendNewDevice(
     throw problem
   })
   if (kode instanceof Problem) {
-    const asked = await askTanda(deps, actor, String(kode.data['sidik']))
+    // only a passkey adds a device
+    const asked = { ...(await askTanda(deps, actor, String(kode.data['sidik']))), takesPassword: false }
     const body = { aksi: 'tambah', peristiwa_id }
     return sendPage(reply, deps, {
       show: (_, { frame }) => showSign({ frame, body, rows: [[say('akun'), say('akun.tambah')]], asked }),

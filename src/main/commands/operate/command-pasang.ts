@@ -141,7 +141,7 @@ async function setUpVillage(setara: Setara, kode_desa: string, terminal: Termina
   console.log(
     [
       `\nRegister ${formatVillageName(kode_desa)} terpasang.`,
-      `Jalankan: ${writeCommand('server --pekerja', config.data)}`,
+      `Jalankan, atau mulai ulang bila sudah menyala: ${writeCommand('server --pekerja', config.data)}`,
       links.length > 0
         ? 'Lalu tiap orang membuka tautannya sendiri. Sekali pakai, berlaku 7 hari:'
         : `Lalu buka ${readOrigin(config).origin}/petugas`,
