@@ -23,7 +23,7 @@ export const CitizenText = (text: TString = Kata): TString => Type.String({ ...t
 export const TABLE_FILES = 'text/csv,.csv,.xlsx,.xls,.ods'
 /** The type of a field for boundaries, and what a browser offers for it. Their format, too, follows from the content. */
 export const SHAPE_TYPE = 'application/geo+json'
-export const SHAPE_FILES = '.geojson,.json,.topojson,.zip'
+export const SHAPE_FILES = '.geojson,.json,.topojson,.sql,.zip'
 /** What erasure does to the file of a field. No upload is encrypted with a person's key. */
 type FieldErasure = Exclude<Erasure, 'personKey'>
 export const ERASURE = 'x-erasure'

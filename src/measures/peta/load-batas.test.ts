@@ -95,6 +95,38 @@ test('a shapefile, a TopoJSON and a GeoJSON of one square are the same boundary'
 })
 
 const swap = ([x, y]: Point): Point => [y, x]
+const INSERT = 'INSERT INTO wilayah_boundaries(kode,nama,lat,lng,path) VALUES'
+const rowOf = (kode: string, nama: string, path: unknown): string =>
+  `('${kode}','${nama}',-6.5, 106.8,'${path === '' ? '' : JSON.stringify(path)}')`
+const ISLAND = SQUARE.map(([x, y]): Point => [x, y + 0.25])
+const DUMP = `/*
+An invented file; it's in the form of wilayah_boundaries
+*/
+DELETE FROM wilayah_boundaries WHERE kode LIKE '32.01%' AND LENGTH(kode)=8;
+-- Bogor's districts
+${INSERT}
+${rowOf('32.01.11', "Gunung''s; (Sindur)", [SQUARE.map(swap)])},
+${rowOf('32.01.12', 'Kemang', [[SQUARE.map(swap)], [ISLAND.map(swap)]])};
+${INSERT}
+${rowOf('32.01.13', 'Bojong Gede', [SQUARE.map(swap), ISLAND.map(swap)])},
+${rowOf('32.01.14', 'Leuwiliang', '')};`
+
+test('an SQL file of wilayah_boundaries is read as data, alone or in a ZIP', async () => {
+  const zip = zipForTest([
+    { name: 'db/ddl_wilayah_boundaries.sql', body: 'DROP TABLE IF EXISTS `wilayah_boundaries`;' },
+    { name: 'db/kec/wilayah_boundaries_kec_32.sql', body: DUMP },
+  ])
+  for (const file of [Buffer.from(DUMP), Buffer.from(`\uFEFF${DUMP.replaceAll('\n', '\r\n')}`), zip]) {
+    const sent = await send(file)
+    assert.match(sent.words, /32.01.14 Leuwiliang bukan poligon/)
+    assert.match(sent.words, /Gunung('|&#\w+;)s; \(Sindur\)/)
+    assert.match(await sent.confirm(), /Wilayah yang dimuat 3/)
+  }
+  assert.deepEqual((await stored('320111'))?.bentuk, [[SQUARE.toReversed()]])
+  for (const kode of ['320112', '320113'])
+    assert.deepEqual((await stored(kode))?.bentuk, [[SQUARE.toReversed()], [ISLAND.toReversed()]])
+})
+
 const REFUSED: Readonly<Record<string, readonly [Buffer, RegExp]>> = {
   'swapped axes': [geojsonOf([featureOf('320102', {}, swap)]), /tertukar.*320102 Gunungputri/],
   metres: [
@@ -116,6 +148,14 @@ const REFUSED: Readonly<Record<string, readonly [Buffer, RegExp]>> = {
   ],
   'another regency only': [geojsonOf(['320405']), /1 wilayah bukan wilayah Anda/],
   'a cut shapefile': [shapefileOf('320102', DEGREES, 90), /tidak terbaca/],
+  'SQL cut in a row': [Buffer.from(DUMP.slice(0, -60)), /Baris 10: berkasnya terpotong. Unduh lagi/],
+  'SQL cut after a row': [Buffer.from(DUMP.slice(0, -1)), /Baris 11: berkasnya terpotong/],
+  'SQL that lacks a value': [Buffer.from(DUMP.replace('-6.5, ', '')), /Baris 7: ada 4 nilai untuk 5 kolom/],
+  'SQL of another table': [
+    Buffer.from("INSERT INTO wilayah VALUES ('32');"),
+    /Baris 1: .*wilayah_boundaries/,
+  ],
+  'SQL without rows': [Buffer.from('CREATE TABLE wilayah_boundaries (kode text);'), /tidak berisi INSERT/],
   'a cut GeoJSON': [geojsonOf(['320102']).subarray(0, 200), /rusak, terpotong/],
 }
 for (const [name, [file, said]] of Object.entries(REFUSED))

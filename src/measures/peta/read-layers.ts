@@ -5,7 +5,8 @@ import { checkLimit } from '../../platform/lib/limits.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { BatasProblem, textOf } from './batas-problem.ts'
-import type { Bentuk } from './bentuk.ts'
+import { type Bentuk, type Box, boxOf, type Point } from './bentuk.ts'
+import { type DumpRow, isDump, readDump } from './read-dump.ts'
 
 /** One shape of a file. `bentuk` is null for a line, a point, or damaged coordinates. */
 export interface Shape {
@@ -23,12 +24,19 @@ const PROJECTED = /^\s*PROJ(CS|CRS)|UTM|Mercator/i
 const RATIO_MATTERS_BYTES = 5_000_000
 
 /**
- * The layers of a GeoJSON, a TopoJSON or a ZIP with shapefiles; the format follows from the content. Problems:
- * batas.tidak_terbaca, batas.proyeksi_lain (when the file says so itself), masukan.lewat_batas.
+ * The layers of a GeoJSON, a TopoJSON, an SQL file of wilayah_boundaries, or a ZIP with those or shapefiles; the format
+ * follows from the content. Problems: batas.tidak_terbaca, batas.proyeksi_lain (when the file says so itself), masukan.lewat_batas.
  */
 export async function readLayers(bytes: Buffer): Promise<Layer[]> {
   try {
-    return bytes.subarray(0, 2).toString() === 'PK' ? await readZip(bytes) : readJson(bytes)
+    if (bytes.subarray(0, 2).toString() === 'PK') return await readZip(bytes)
+    if (!isDump(bytes)) return readJson(bytes)
+    const layer = readDump(bytes).map(shapeOf)
+    if (layer.length > 0) return [layer]
+    throw new BatasProblem(
+      'batas.tidak_terbaca',
+      'SQL ini tidak berisi INSERT. Pakai berkas dari folder prov, kab, kec, atau kel.',
+    )
   } catch (error) {
     if (error instanceof Problem) throw error
     throw new BatasProblem('batas.tidak_terbaca', 'Isinya rusak, terpotong, atau dalam format lain.')
@@ -72,13 +80,23 @@ async function readZip(bytes: Buffer): Promise<Layer[]> {
     if (!fileName.startsWith('__MACOSX/')) entries.set(fileName.toLowerCase(), entry)
   }
   const layers: Layer[] = []
+  let points = 0
   for (const name of entries.keys()) {
     const part = (ending: string) => unpack(zip, entries.get(name.replace(/shp$/, ending)))
     if (name.endsWith('.shp')) layers.push(await readShapes(textOf(name), part))
     else if (/\.(geo|topo)json$/.test(name)) layers.push(...readJson(await part('')))
+    else if (/wilayah_boundaries[^/]*\.sql$/.test(name)) {
+      const layer = readDump(await part(''), textOf(name.split('/').at(-1))).map(shapeOf)
+      points += countPoints(layer)
+      checkLimit('shapePoints', points)
+      if (layer.length > 0) layers.push(layer)
+    }
   }
   if (layers.length === 0)
-    throw new BatasProblem('batas.tidak_terbaca', 'Di dalam ZIP ini tidak ada berkas .shp.')
+    throw new BatasProblem(
+      'batas.tidak_terbaca',
+      'Di dalam ZIP ini tidak ada berkas .shp atau data wilayah_boundaries.',
+    )
   return layers
 }
 
@@ -114,12 +132,44 @@ function layerOf(json: unknown): Layer {
     const said = Object.entries({ ...fieldsOf(properties), ...(id !== undefined && { id }) })
     return { fields: new Map(said.map(([name, value]) => [name, textOf(value)])), bentuk: bentukOf(geometry) }
   })
-  const rings = layer.flatMap(({ bentuk }) => bentuk?.flat() ?? [])
-  checkLimit(
-    'shapePoints',
-    sumBy(rings, (ring) => ring.length),
-  )
+  checkLimit('shapePoints', countPoints(layer))
   return layer
+}
+
+function countPoints(layer: Layer): number {
+  const rings = layer.flatMap(({ bentuk }) => bentuk?.flat() ?? [])
+  return sumBy(rings, (ring) => ring.length)
+}
+
+function shapeOf({ kode, nama, path }: DumpRow): Shape {
+  const fields = new Map(Object.entries({ kode: textOf(kode), nama: textOf(nama) }))
+  const written = parsePath(path)
+  const parts = [written, [written]].find(isBentuk)
+  const turn = ([lintang, bujur]: Point): Point => [bujur, lintang]
+  return {
+    fields,
+    bentuk: parts?.flatMap((rings) => splitIslands(rings.map((ring) => ring.map(turn)))) ?? null,
+  }
+}
+
+/** Null when it is empty or damaged, which costs only that row. */
+function parsePath(path: string): unknown {
+  try {
+    return JSON.parse(path)
+  } catch {
+    return null
+  }
+}
+
+/** That source lists some islands, and Sorong's mainland, as holes. A ring that reaches beyond its outline is none. */
+function splitIslands([outline = [], ...others]: Bentuk[number]): Bentuk {
+  const { west, south, east, north } = boxOf([[outline]])
+  const isWithin = (box: Box): boolean =>
+    box.west >= west && box.east <= east && box.south >= south && box.north <= north
+  const { holes = [], islands = [] } = Object.groupBy(others, (ring) =>
+    isWithin(boxOf([[ring]])) ? 'holes' : 'islands',
+  )
+  return [[outline, ...holes], ...islands.map((ring) => [ring])]
 }
 
 function bentukOf(geometry: unknown): Bentuk | null {
