@@ -106,6 +106,17 @@ test('a device is registered with the code, only once, and its passkey signs its
   await other.close()
 })
 
+test('signing in again ends the browser’s earlier session', async () => {
+  const cookie = (await context.cookies()).map(({ name, value }) => `${name}=${value}`).join('; ')
+  const isOpen = async (): Promise<boolean> =>
+    (await app.inject({ url: '/pendamping', headers: { cookie } })).statusCode === 200
+  assert.equal(await isOpen(), true)
+  await page.goto(`${asal.origin}/pendamping/masuk`)
+  await press(page, 'Masuk dengan kunci sandi')
+  await page.waitForURL('**/pendamping')
+  assert.equal(await isOpen(), false)
+})
+
 test('a case from the form to the receipt; only its companion has it in the list', async () => {
   await page.goto(`${asal.origin}/pendamping/usulan`)
   await press(page, 'Kirim usulan')

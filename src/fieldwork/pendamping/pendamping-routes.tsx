@@ -106,6 +106,7 @@ function addSignIn(app: FastifyInstance, deps: PendampingDeps, bahasa: Bahasa, b
     if (response === null) return sendNoScript(request, reply)
     takeOrRefuse(batas, request.ip)
     const token = await finishSignIn(deps, deps.asal, response)
+    await endSesi(deps.db, readCookie(request, COOKIE))
     setSession(request, reply, token)
     return sendAnswer(reply, jsonAnswer({ ke: addressOf(bahasa, '/pendamping') }))
   })

@@ -65,6 +65,18 @@ test('a token opens a session in the browser, only for the officers’ pages; si
   assert.equal(stolen.statusCode, 401, 'nor does the cookie work any more')
 })
 
+test('signing in again ends the browser’s earlier session, whoever had it, and no other browser’s', async () => {
+  const token = await tokenOf('rina')
+  const [shared, other] = [new Reader(app), new Reader(app)]
+  for (const one of [shared, other]) await one.post('/petugas/masuk/token', { token })
+  for (const next of [token, await tokenOf('budi')]) {
+    const cookie = shared.cookieHeader()
+    await shared.post('/petugas/masuk/token', { token: next })
+    assert.equal((await app.inject({ url: '/petugas/siapa', headers: { cookie } })).statusCode, 401)
+    for (const one of [shared, other]) assert.equal((await one.get('/petugas/siapa')).statusCode, 200)
+  }
+})
+
 test('a request from another site is not signed in, whatever cookie it has, and it can’t send a form', async () => {
   const rina = new Reader(app)
   await rina.post('/petugas/masuk/token', { token: await tokenOf('rina') })

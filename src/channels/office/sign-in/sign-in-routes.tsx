@@ -130,6 +130,8 @@ export async function enter(
   reply: FastifyReply,
   { session, roles, petugas_id }: Begun,
 ): Promise<string> {
+  // a token names no device, so the cookie alone says which session this browser had
+  await endSession(db, readSessionCookie(request) ?? '')
   setSessionCookie(request, reply, session)
   if (request.actor?.petugas_id === petugas_id) {
     await switchRole(db, session, request.actor.peran)
