@@ -222,6 +222,9 @@ test('the simulation takes no act itself: it comes through the doors, like every
 /** The programmes are known before any function runs, so nobody can tell it the folder of an office's own ones. */
 const EARLY = 'src/core/aturan/file/program-folder.ts'
 
+/** rclone inherits the environment, in which its remotes may be defined. Nothing of it is read there. */
+const RCLONE = 'src/platform/cadangan/rclone.ts'
+
 const START_CHILD = 'src/platform/lib/installation/start-child.ts'
 
 test('only one module starts a process or a thread of our own code', () => {
@@ -254,6 +257,7 @@ test('lib knows neither database nor network, and the environment is read in mai
   assertNone(
     program
       .filter((file) => file.code.includes(env) && folderOf(file.path) !== 'main' && file.path !== EARLY)
+      .filter((file) => file.path !== RCLONE || file.code.replace(`...${env},`, '').includes(env))
       .map((file) => file.path),
     'the environment',
   )

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
-import { PIHAK } from '../../src/platform/db/installation/pihak.ts'
 import { MOVED } from '../../src/core/perkara/office/moved.ts'
 import { continueImpor } from '../../src/intake/impor/impor-jobs.ts'
 import { stepsOn } from '../../src/core/perkara/steps.ts'
@@ -38,6 +37,7 @@ import {
   type Regency,
   runWithout,
   WINDOW_OPEN,
+  listAbsentWith,
 } from '../support/regency.ts'
 import { objectTo } from '../support/citizen/sanggahan.ts'
 import { isOfficer, officerFor, playerOf } from '../support/acts/walk.ts'
@@ -227,13 +227,13 @@ async function findForms(): Promise<State[]> {
   return [...begun, ...nouns, ...forms]
 }
 
-/** Whether the act of this page, or the first one of its noun, stands in for a party that is not on the installation. */
-function needsAbsent(path: string): boolean {
+/** The absent party that the act of this page, or the first one of its noun, stands in for. */
+function findAbsent(path: string) {
   const [, , noun, tindakan] = path.split(/[/?]/)
   const declared = officeActsOf(ACTS).find(
     (one) => one.noun === noun && (tindakan ?? one.tindakan) === one.tindakan,
   )
-  return declared?.pihak !== undefined
+  return declared?.pihak
 }
 
 function whoseOf({ oleh: [peran], kedua }: OfficeAct): Who {
@@ -269,7 +269,7 @@ test('they find nothing on the form of any act either', async () => {
   const known = new Set<string>()
   await withPage(PHONE, async (page) => {
     for (const [who, path] of await findForms()) {
-      await runWithout(regency, needsAbsent(path) ? PIHAK : [])
+      await runWithout(regency, listAbsentWith(findAbsent(path)))
       const { body, statusCode } = await app.inject({
         url: path,
         headers: { cookie: `petugas=${tokenOf(who)}` },

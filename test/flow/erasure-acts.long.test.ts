@@ -15,7 +15,7 @@ import { sampleOf } from '../support/acts/forms.ts'
 import { eraseAll, Markers, markFields, readPages } from '../support/records/markers.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS, usualInputs } from '../support/acts/office-inputs.ts'
-import { createCitizen, createRegency, DESA, runWithout } from '../support/regency.ts'
+import { createCitizen, createRegency, DESA, listAbsentWith, runWithout } from '../support/regency.ts'
 import { isOfficer, officerFor, playerOf, walk, wayTo } from '../support/acts/walk.ts'
 import { DOKUMEN_SAMPLE, findFree, walkWithout } from '../support/acts/without.ts'
 
@@ -170,7 +170,7 @@ async function takeOffice(
   await runWithout(regency, [])
   const occasion = { regency, periode, hari: `${periode}-10`, isStandIn: pihak !== undefined }
   const own = await (NAMING_INPUTS[tindakan] ?? OFFICE_INPUTS[tindakan] ?? usualInputs)(occasion)
-  if (pihak) await runWithout(regency)
+  await runWithout(regency, listAbsentWith(pihak))
   const input = sampleOf(fields, { dasar: 'SK 9/2026', ...DOKUMEN_SAMPLE, ...own })
   const sent = markFields(
     fields,

@@ -10,7 +10,7 @@ import { createTestDatabase } from '../support/database.ts'
 import { fillForm, flatten, sampleOf } from '../support/acts/forms.ts'
 import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS, usualInputs } from '../support/acts/office-inputs.ts'
-import { createRegency, runWithout } from '../support/regency.ts'
+import { createRegency, listAbsentWith, runWithout } from '../support/regency.ts'
 import { isOfficer, playerOf } from '../support/acts/walk.ts'
 import { DOKUMEN_SAMPLE } from '../support/acts/without.ts'
 import { listApprovals } from '../../src/core/perkara/approval/requests.ts'
@@ -55,7 +55,7 @@ for (const declared of WAYS)
       const month = await nextMonth()
       const own = await prepare({ regency, ...month, isStandIn: declared.pihak !== undefined })
       const samples = { dasar: 'SK 9/2026', ...(declared.pihak && DOKUMEN_SAMPLE), ...own }
-      if (declared.pihak) await runWithout(regency)
+      await runWithout(regency, listAbsentWith(declared.pihak))
       const sent = sampleOf(declared.fields, samples)
       const checksDerived = IS_FULL && door === 'api'
       if (checksDerived) await fillDerived(regency)

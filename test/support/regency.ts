@@ -120,6 +120,12 @@ export function runWithout(
   return recordPihakLuar(testDb.owner, luar)
 }
 
+/** Who is absent where an act stands in for this party. The social office is absent only with all others. */
+export function listAbsentWith(pihak: Pihak | undefined): readonly Pihak[] {
+  if (pihak === undefined) return []
+  return pihak === 'dinas' ? [...PIHAK, pihak] : PIHAK
+}
+
 /** What the appointment of this role also names. */
 export function programOf(peran: string): { program?: string } {
   return peran === 'pemilik_program' ? { program: 'PKH' } : {}
