@@ -85,12 +85,11 @@ function store(html: string): Squeezed {
   return { text, deflated }
 }
 
-/** Header of 10 bytes, the zero that ends its comment, checksum and length of 4 bytes each (RFC 1952). */
-const GZIP_FRAME_BYTES = 19
-const HEADER = Buffer.from([0x1f, 0x8b, 8, 0x10, 0, 0, 0, 0, 2, 0xff])
-const ZERO = Buffer.from([0])
+/** Header of 10 bytes, 6 that announce its extra field, checksum and length of 4 bytes each (RFC 1952). */
+const GZIP_FRAME_BYTES = 24
+const HEADER = Buffer.from([0x1f, 0x8b, 8, 0x04, 0, 0, 0, 0, 2, 0xff])
 
-/** Pads with the comment field of the gzip header, which every reader skips. */
+/** Pads with the extra field of the gzip header. Go, and so Caddy, refuses a comment of over 511 bytes. */
 function packGzip(parts: readonly Squeezed[]): Pack {
   const deflated = parts.map((part) => part.deflated)
   const least = lengthOf(deflated) + GZIP_FRAME_BYTES
@@ -100,11 +99,15 @@ function packGzip(parts: readonly Squeezed[]): Pack {
     0,
   )
   tail.writeUInt32LE(lengthOf(parts.map(({ text }) => text)), 4)
-  return {
-    least,
-    to: (size) =>
-      Buffer.concat([HEADER, Buffer.allocUnsafe(size - least).fill(' '), ZERO, ...deflated, tail]),
-  }
+  return { least, to: (size) => Buffer.concat([HEADER, createExtraField(size - least), ...deflated, tail]) }
+}
+
+function createExtraField(padding: number): Buffer {
+  const field = Buffer.allocUnsafe(6 + padding).fill(' ')
+  field.writeUInt16LE(4 + padding, 0)
+  field.write('SP', 2)
+  field.writeUInt16LE(padding, 4)
+  return field
 }
 
 function lengthOf(parts: readonly Buffer[]): number {
