@@ -57,7 +57,7 @@ export async function runRclone<T>(
     ])
     if (code === 0 || (command === 'lsf' && code === DIRECTORY_NOT_FOUND)) return result
     throw new LaunchProblem(
-      `Tujuan cadangan tidak bisa dipakai: ${findReason(said) || 'terlalu lama'}`,
+      `Tujuan cadangan tidak bisa dipakai${nameRemote(paths)}: ${findReason(said) || 'terlalu lama'}`,
       'Periksa sambungan, sisa ruang, dan cara masuknya (docs/operasi/cadangan.md). Cadangan di mesin ini tidak tersentuh.',
     )
   } catch (error) {
@@ -70,6 +70,12 @@ export async function runRclone<T>(
   } finally {
     process.off('exit', stop)
   }
+}
+
+/** Only a remote with a name: one that is spelt out may hold a password. */
+function nameRemote(paths: readonly string[]): string {
+  const name = paths.map((path) => /^[\w.-]+(?=:)/.exec(path)?.[0]).find(Boolean)
+  return name ? ` (${name})` : ''
 }
 
 /** Its last line, without the time, and without a destination's parameters, among which may be a password. */

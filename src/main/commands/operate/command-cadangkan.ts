@@ -44,8 +44,8 @@ export async function run({ config, options, switches }: CommandInput): Promise<
         ? 'Tidak ada cadangan lama yang dihapus.'
         : ['Dihapus, karena sudah lebih dari seminggu dan ada yang lebih baru:', ...deleted].join('\n  '),
     )
-    const isCopied = await copyOff(config, plan, options)
-    if (made.satu_disk && !isCopied)
+    const hasDestination = await copyOff(config, plan, options)
+    if (made.satu_disk && !hasDestination)
       console.log(
         'Cadangan ini masih di disk yang sama dengan registernya. Salin kedua berkas ke dua tempat lain yang berbeda: cadangkan --jauh TUJUAN --kunci-jauh TUJUAN',
       )
@@ -58,7 +58,10 @@ export async function run({ config, options, switches }: CommandInput): Promise<
   }
 }
 
-/** New destinations are kept only once they have worked. A failure of the kept ones fails no upgrade. */
+/**
+ * Whether there are destinations. New ones are kept only once they have worked. A failure of the kept ones fails no
+ * upgrade.
+ */
 async function copyOff(config: Config, plan: BackupPlan, options: CommandInput['options']): Promise<boolean> {
   const { jauh, 'kunci-jauh': kunciJauh } = options
   const isNew = jauh !== undefined || kunciJauh !== undefined
@@ -74,10 +77,10 @@ async function copyOff(config: Config, plan: BackupPlan, options: CommandInput['
     console.error(`PERHATIAN: cadangan ini belum tersalin. ${error.message}\n${error.langkah}`)
     return false as const
   })
-  if (copied === false) return false
+  if (copied === false) return true
   if (copied === null) {
     console.log('Penyalinan lain sedang berjalan. Ulangi sesudah itu selesai.')
-    return false
+    return !isNew
   }
   console.log(['Tersalin, dan sudah dibaca ulang:', ...copied].join('\n  '))
   if (!isNew) return true

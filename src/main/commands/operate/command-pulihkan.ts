@@ -80,7 +80,7 @@ async function restore(config: Config, files: readonly [string, string], identit
       `4. ${sayLog(config, (jumlah['log_checkpoint'] ?? 0) > 0)}`,
       'Cadangan tiap malam berjalan lagi, dengan kunci pemulihan yang sama.',
       `Tempat cadangan tidak ikut dipulihkan: isi SETARA_CADANGAN dan SETARA_CADANGAN_KUNCI di mesin ini, bila dipakai.`,
-      `Periksa salinan ke luar mesin: ${writeCommand('cadangkan --jauh TUJUAN --kunci-jauh TUJUAN', config.data)}`,
+      `Buat cadangan baru, yang juga memeriksa salinan ke luar mesin: ${writeCommand('cadangkan', config.data)}`,
     ].join('\n'),
   )
 }

@@ -71,7 +71,7 @@ function findWorkerUrl(config: Config): string | null {
   if (!existsSync(secret))
     throw new LaunchProblem(
       `Di ${config.data} tidak ada register.`,
-      'Sebutkan SETARA_DATA yang sama dengan milik situsnya, dan jalankan sebagai pemilik folder itu.',
+      'Sebutkan SETARA_DATA yang sama dengan milik situsnya, dan jalankan sebagai pemilik folder itu. Foldernya hilang? Pulihkan dari cadangan (docs/operasi/cadangan.md).',
     )
   const server = config.database_url || findEmbeddedUrl(config.data)
   if (server === null) return null
