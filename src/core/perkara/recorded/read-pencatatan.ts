@@ -5,7 +5,7 @@ import type { Pihak } from '../../../platform/db/installation/pihak.ts'
 /** A confirmed record: who decided, by which document, and which two officers recorded it. */
 export interface Pencatatan {
   pencatatan_id: string
-  pihak: Pihak
+  pihak: Exclude<Pihak, 'dinas'>
   nomor: string
   tanggal: string
   berkas: string | null

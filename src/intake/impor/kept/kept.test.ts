@@ -89,7 +89,12 @@ test('what one village maps by hand reads its next file, and another village’s
     },
   )
   assert.deepEqual(
-    await send('rina', [SHUFFLED, 'HD,JAMIL,3201010107800001', 'MT,KARTA,3201010107500001']),
+    await send('rina', [
+      SHUFFLED,
+      'HD,JAMIL,3201010107800001',
+      'MT,KARTA,3201010107500001',
+      'HD,SAMSUL,3201010107510001',
+    ]),
     [],
   )
   assert.deepEqual(await stored('MAWARDI', 'NURDIN', 'BUSMAN', 'JAMIL', 'KARTA'), ['JAMIL', 'MAWARDI'])
@@ -115,7 +120,12 @@ test('what one village maps by hand reads its next file, and another village’s
   assert.deepEqual(await idsOf('mimin'), [], 'nothing is kept before it was seen')
   assert.equal((await take('mimin', 'takeSusunan', { ...fieldsOf(body), dilihat: 'ya' })).statusCode, 303)
   assert.deepEqual(
-    await send('mimin', [SHUFFLED, 'HD,ODANG,3201010207800001', 'MT,ENDUN,3201010207500001']),
+    await send('mimin', [
+      SHUFFLED,
+      'HD,ODANG,3201010207800001',
+      'MT,ENDUN,3201010207500001',
+      'HD,OMAN,3201010207510001',
+    ]),
     [],
   )
   assert.deepEqual(await stored('ODANG', 'ENDUN'), ['ODANG'])
