@@ -10,6 +10,7 @@ import type { CaseAct } from '../../src/core/perkara/act.ts'
 import { type Kind, type Step, tanpaOf } from '../../src/core/perkara/steps.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { beginCase, samplesFor } from '../support/acts/first-case.ts'
+import { openNextPages } from '../support/acts/next-page.ts'
 import { fillForm, flatten, sampleOf } from '../support/acts/forms.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { readCase } from '../support/cases.ts'
@@ -24,6 +25,7 @@ after(() => testDb.close())
 const regency = await createRegency(testDb)
 const app = createOfficeApp(doorsOf(regency), pageRoutes(createOfficeDeps(regency.setara, loadWilayah())))
 const ask = clientOf(app)
+const assertNextOpens = openNextPages(regency)
 
 type Door = 'api' | 'page'
 
@@ -89,11 +91,14 @@ async function takeThrough(door: Door, kind: Kind, declared: CaseAct, goal: Step
     } else if (isNew) {
       // nobody types an id: a form leaves out an optional one that it has no list for
       const typed = flatten(input).filter(([name]) => name !== 'keluarga_id')
-      await fillForm(app, who, `/petugas/${kind.jenis}/${declared.tindakan}`, typed)
+      await assertNextOpens(
+        who,
+        await fillForm(app, who, `/petugas/${kind.jenis}/${declared.tindakan}`, typed),
+      )
     } else if (!(await sendVisit(who, declared, perkara_id))) {
       const chosen: [string, string] = [`${perkara_id}.langkah`, `${declared.tindakan}.${goal.ke}`]
       const typed = flatten(input, `${perkara_id}.`)
-      await fillForm(app, who, `/petugas/kasus/${perkara_id}`, [chosen, ...typed])
+      await assertNextOpens(who, await fillForm(app, who, `/petugas/kasus/${perkara_id}`, [chosen, ...typed]))
     }
   }
   // the first officer (paraf) sends no fields: the second one sends what the act asks for

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import type { LightMyRequestResponse } from 'fastify'
 import { recordLayanan, WHOLE_NATION } from '../../src/platform/db/installation/layanan.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'
@@ -7,8 +8,9 @@ import { isUuid, officeActsOf } from '../../src/core/perkara/office/declared.ts'
 import { loadCalendar } from '../../src/core/periode/load-calendar.ts'
 import type { OfficeAct } from '../../src/core/perkara/act.ts'
 import { createTestDatabase } from '../support/database.ts'
+import { openNextPages } from '../support/acts/next-page.ts'
 import { fillForm, flatten, sampleOf } from '../support/acts/forms.ts'
-import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
+import { clientOf, createOfficeApp, doorsOf, type Signed, tokenOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS, usualInputs } from '../support/acts/office-inputs.ts'
 import { createRegency, listAbsentWith, runWithout } from '../support/regency.ts'
 import { isOfficer, playerOf } from '../support/acts/walk.ts'
@@ -26,10 +28,11 @@ after(() => testDb.close())
 const regency = await createRegency(testDb)
 const app = createOfficeApp(doorsOf(regency))
 const ask = clientOf(app)
+const assertNextOpens = openNextPages(regency)
 await appointSecondAdmin(regency, 'nani')
 
 // a month for each test leads past the end of the usual calendar
-await loadCalendar(testDb.owner, '2075-12')
+await loadCalendar(testDb.owner, '2120-12')
 let months = 2026 * 12 + 10
 async function nextMonth() {
   const periode = `${Math.floor(months / 12)}-${String((months % 12) + 1).padStart(2, '0')}`
@@ -46,22 +49,46 @@ const WAYS = officeActsOf(ACTS).flatMap((declared) => {
     : [declared]
 })
 
-for (const declared of WAYS)
-  for (const door of ['api', 'page'] as const)
-    test(`${declared.noun} ${declared.tindakan}${declared.pihak ? ` without ${declared.pihak}` : ''}: ${door}`, async () => {
-      await runWithout(regency, [])
-      await recordLayanan(testDb.owner, [WHOLE_NATION])
-      const prepare = OFFICE_INPUTS[declared.tindakan] ?? usualInputs
-      const month = await nextMonth()
-      const own = await prepare({ regency, ...month, isStandIn: declared.pihak !== undefined })
-      const samples = { dasar: 'SK 9/2026', ...(declared.pihak && DOKUMEN_SAMPLE), ...own }
-      await runWithout(regency, listAbsentWith(declared.pihak))
-      const sent = sampleOf(declared.fields, samples)
-      const checksDerived = IS_FULL && door === 'api'
-      if (checksDerived) await fillDerived(regency)
-      await (door === 'api' ? takeByApi(declared, sent) : takeByPage(declared, sent))
-      if (checksDerived) await assertDerivedTrue(regency, declared.tindakan)
+function nameOf({ noun, tindakan, pihak }: OfficeAct): string {
+  return `${noun} ${tindakan}${pihak ? ` without ${pihak}` : ''}`
+}
+
+for (const declared of WAYS) {
+  const name = nameOf(declared)
+  test(`${name}: api`, async () => {
+    const sent = await prepareInput(declared)
+    if (IS_FULL) await fillDerived(regency)
+    await takeByApi(declared, sent)
+    if (IS_FULL) await assertDerivedTrue(regency, declared.tindakan)
+  })
+  test(`${name}: page`, async () => takeByPage(declared, await prepareInput(declared)))
+}
+
+for (const declared of WAYS) {
+  for (const peran of declared.oleh.slice(1).filter(isOfficer))
+    test(`${nameOf(declared)}: the next page opens for a ${peran}`, async () => {
+      const sent = await prepareInput(declared)
+      try {
+        await takeByPage({ ...declared, oleh: [peran] }, sent)
+      } catch (error) {
+        if (String(error).includes('is led to')) throw error
+        // The sample is about something of the first role's. Where nothing else follows, an act leads to its noun's page.
+        const location = `/petugas/${declared.noun}`
+        await assertNextOpens(`${playerOf(peran)}.${peran}`, { headers: { location }, body: '' })
+      }
     })
+}
+
+async function prepareInput(declared: OfficeAct) {
+  await runWithout(regency, [])
+  await recordLayanan(testDb.owner, [WHOLE_NATION])
+  const prepare = OFFICE_INPUTS[declared.tindakan] ?? usualInputs
+  const month = await nextMonth()
+  const own = await prepare({ regency, ...month, isStandIn: declared.pihak !== undefined })
+  const samples = { dasar: 'SK 9/2026', ...(declared.pihak && DOKUMEN_SAMPLE), ...own }
+  await runWithout(regency, listAbsentWith(declared.pihak))
+  return sampleOf(declared.fields, samples)
+}
 
 async function takeByApi(declared: OfficeAct, sent: Readonly<Record<string, unknown>>): Promise<void> {
   const { noun, tindakan, oleh } = declared
@@ -83,33 +110,32 @@ async function takeByPage({ noun, tindakan, oleh: [peran], kedua, fields, pihak 
     ([name]) => fields[name] && (isUuid(fields[name]) || name === 'calon_dipilih'),
   )
   const url = `/petugas/${noun}/${tindakan}?${new URLSearchParams(ids)}`
-  await passPreview(kedua ?? peran, url, await fillForm(app, playerOf(kedua ?? peran), url, flatten(sent)))
+  const first = `${playerOf(kedua ?? peran)}.${kedua ?? peran}` as Signed
+  await passPreview(first, url, await fillForm(app, first, url, flatten(sent)))
   // local programmes have no page in common
   const waiting = `/petugas/${pihak || noun === 'anggaran' ? 'usul_tindakan' : noun}`
   if (pihak && kedua)
     assert.ok((await ask(playerOf(peran), 'GET', '/petugas')).body.includes(`href="${waiting}?usul=`))
   const action = `/petugas/${noun}/${tindakan}`
-  if (kedua)
-    await passPreview(
-      peran,
-      action,
-      await fillForm(app, `${secondOf(kedua, peran)}.${peran}`, waiting, [], action),
-    )
+  const second = `${secondOf(kedua, peran)}.${peran}` as const
+  if (kedua) await passPreview(second, action, await fillForm(app, second, waiting, [], action))
 }
 
 /** A list is shown first, and sent again from that page. */
-async function passPreview(peran: string, url: string, { body }: { body: string }): Promise<void> {
-  if (!body.includes('name="dilihat"')) return
+async function passPreview(who: Signed, url: string, shown: LightMyRequestResponse): Promise<void> {
+  const { body } = shown
+  if (!body.includes('name="dilihat"')) return assertNextOpens(who, shown)
   const hidden = body.matchAll(/<input type="hidden" name="([^"]+)" value="([^"]*)"/g)
   const payload = new URLSearchParams(
     [...hidden].map(([, name = '', value = '']) => [name, value]),
   ).toString()
   const headers = {
-    cookie: `petugas=${tokenOf(playerOf(peran))}`,
+    cookie: `petugas=${tokenOf(who)}`,
     accept: 'text/html',
     origin: 'http://localhost:80',
     'content-type': 'application/x-www-form-urlencoded',
   }
   const answer = await app.inject({ method: 'POST', url, headers, payload })
   assert.ok([200, 303].includes(answer.statusCode), `${url}: ${answer.statusCode}`)
+  await assertNextOpens(who, answer)
 }

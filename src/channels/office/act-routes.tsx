@@ -36,6 +36,7 @@ import { formatMinute } from '../../core/periode/clock.ts'
 import { nextSheetAddress } from '../../benefits/anggaran/foto/look-sheets.ts'
 import { isVillageRegister } from '../../platform/db/installation/pihak.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { PERAN_CARI } from '../../core/petugas/petugas.ts'
 import { UNASKED_IN_VILLAGE } from '../../core/petugas/village-preset.ts'
 
 /**
@@ -138,7 +139,7 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       const thing = pageOfThing(declared.noun, { ...body, ...made })
       // back to the page that the form was opened from
       const isOfPerson = declared.noun === 'individu' || ('individu_id' in query && !begun)
-      const person = isOfPerson ? pageOfThing('individu', body) : undefined
+      const person = isOfPerson && PERAN_CARI.includes(act.actor.peran) && pageOfThing('individu', body)
       return { verdicts, next: async () => (person ? person + SAVED : (thing ?? next)) }
     },
   }

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { NATIONAL_ROLES } from '../../platform/db/transaction.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { findUnlisted, type Person } from '../individu/public.ts'
@@ -94,6 +95,8 @@ export async function lookOwnKelompok(
   { individu_id, records, kode_kabkota }: Person,
   hari: string,
 ): Promise<Section[]> {
+  // the ministry has no grant on these tables
+  if (NATIONAL_ROLES.includes(act.actor.peran)) return []
   const { rows } = await sql<{ kelompok_id: string; nama: string; dari: string; isNow: boolean }>`
     select k.kelompok_id, k.nama, a.dari, a.sampai is null as "isNow" from anggota_kelompok a
     join kelompok k on k.kelompok_id = a.kelompok_id and k.kode_kabkota = a.kode_kabkota

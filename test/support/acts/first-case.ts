@@ -190,6 +190,8 @@ export async function samplesFor(
     const { musyawarah_id } = await sendOffice(regency, 'rina', recordMusyawarah, meeting(nama))
     return { ...samples, musyawarah_id }
   }
+  if (tindakan === 'recordTyping')
+    return { ...samples, diketik_pada: await act(regency, 'sistem', async ({ now }) => dateOf(now)) }
   if (tindakan === 'arrangeVisit')
     return {
       ...samples,

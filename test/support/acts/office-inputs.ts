@@ -31,6 +31,7 @@ import { BOARD_INPUTS } from '../measures/board.ts'
 import { LAPANGAN_INPUTS } from '../field/lapangan.ts'
 import { SURVEI_INPUTS } from '../measures/survei.ts'
 import { PETUGAS_INPUTS } from './petugas-inputs.ts'
+import { createFamily } from '../aid/jawaban.ts'
 import { act, appointElsewhere, createCitizen, DESA, DESA_LAIN, listCitizen, runWithout } from '../regency.ts'
 import { nextNik } from '../aid/jawaban.ts'
 import {
@@ -93,6 +94,10 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   ...SURVEI_INPUTS,
   ...LAPANGAN_INPUTS,
   ...PETUGAS_INPUTS,
+  recordInterview: async ({ regency, periode }) => ({
+    individu_id: (await createFamily(regency, `Diwawancarai ${periode}`, DESA)).individu_id,
+    rumah_lantai: 1,
+  }),
   tellKematian: async ({ regency, periode }) => ({
     individu_id: (await createCitizen(regency, `Almarhum ${periode}`)).individu_id,
   }),

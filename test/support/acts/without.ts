@@ -2,7 +2,7 @@ import type { Act } from '../../../src/platform/audit/act.ts'
 import { PIHAK, type Pihak } from '../../../src/platform/db/installation/pihak.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { defineRecordedAct, type RecordingAct } from '../../../src/core/perkara/recorded/pencatatan.ts'
-import { isOn, type Kind, type Step } from '../../../src/core/perkara/steps.ts'
+import { isOn, type Kind, type Step, tanpaOf } from '../../../src/core/perkara/steps.ts'
 import type { PeranPetugas } from '../../../src/core/petugas/petugas.ts'
 import { readCase, takeBare, WORDS } from '../cases.ts'
 import { act, actor, type OfficerName, type Regency, runWithout } from '../regency.ts'
@@ -24,10 +24,14 @@ export async function walkWithout(
   const { status } = await readCase(regency, perkara_id)
   for (const step of findWay(kind, status, goal)) {
     const isUsual = isOn(step, [])
-    await runWithout(regency, isUsual ? [] : PIHAK)
+    await runWithout(regency, isUsual ? [] : listAbsentFor(step))
     await (isUsual ? walk(regency, kind, perkara_id, [step]) : takeWithout(regency, kind, perkara_id, step))
   }
-  await runWithout(regency)
+  await runWithout(regency, listAbsentFor(goal))
+}
+
+function listAbsentFor(step: Step): readonly Pihak[] {
+  return tanpaOf(step) === 'dinas' ? [...PIHAK, 'dinas'] : PIHAK
 }
 
 function findWay(kind: Kind, from: string, goal: Step): Step[] {
