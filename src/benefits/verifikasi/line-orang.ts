@@ -11,7 +11,7 @@ import { DECIDERS } from '../../intake/usulan/public.ts'
 import { findMarks, type Mark } from './marks.ts'
 
 /** How a list tells a mark. The special path is not told: who reads over a shoulder need not know it. */
-const TONES: Readonly<Record<Exclude<Mark, 'khusus' | 'anomali'>, Tone>> = {
+const TONES: Readonly<Record<Exclude<Mark, 'khusus' | 'anomali' | 'kementerian'>, Tone>> = {
   disabilitas: 'info',
   hamil: 'info',
   lansia: 'info',

@@ -9,7 +9,14 @@ import { hidesPersonSql } from '../../core/perkara/secret.ts'
 
 /** What an officer may look for among the people of a queue. */
 export const MARKS = [
-  ...(['tanpa_nik', 'disabilitas', 'hamil', 'lansia', 'tanpa_rumah', 'khusus', 'anomali'] as const),
+  'tanpa_nik',
+  'disabilitas',
+  'hamil',
+  'lansia',
+  'tanpa_rumah',
+  'khusus',
+  'anomali',
+  'kementerian',
 ] as const
 export type Mark = (typeof MARKS)[number]
 
@@ -59,6 +66,7 @@ async function readMarks(act: Act, perkara_ids: readonly string[]): Promise<Mark
         and h.versi = (select max(n.versi) from hunian n
           where n.keluarga_id = h.keluarga_id and n.kode_kabkota = h.kode_kabkota and ${inRegency(act.tx, 'n')})) then 'tanpa_rumah' end,
       case when ${hidesPersonSql()} then 'khusus' end,
+      case when p.jalur = 'kemensos' then 'kementerian' end,
       case when ${hasOpenAnomaliSql(act.tx)} then 'anomali' end) as marks
     from perkara p
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota

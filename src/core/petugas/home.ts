@@ -30,6 +30,8 @@ export interface FoundTask {
   href: string
   text: string
   hint: string
+  /** Every typed word names it. A person's name can be like one word of a task, or like its beginning. */
+  isSure?: boolean
 }
 
 /** The tasks of an officer's role that typed words can mean. */

@@ -90,7 +90,7 @@ function Tasks({ tasks }: { tasks: readonly FoundTask[] }) {
   )
 }
 
-function CariForm({ isian, kabkota, galat = {} }: Pick<CariProps, 'isian' | 'kabkota' | 'galat'>) {
+function CariForm({ isian, kabkota, galat = {} }: CariProps) {
   const errorOf = (name: keyof CariIsian) => {
     const text = galat[name]
     return text === undefined ? undefined : { text: say(text), prefix: say('pencarian.kesalahan') }
@@ -140,6 +140,7 @@ function CariForm({ isian, kabkota, galat = {} }: Pick<CariProps, 'isian' | 'kab
         spellcheck={false}
         error={errorOf('tempat')}
       />
+      <input type="hidden" name="warga" value={isian.nama} />
       <Button>{say('pencarian.tombol')}</Button>
       <p class="hint">{say('pencarian.cara_menulis')}</p>
     </form>
@@ -176,7 +177,7 @@ function ResultSection({ hasil, isian }: CariProps & { hasil: Results }) {
     <section id="hasil">
       <h2 class="govuk-heading-m">{say('pencarian.jumlah_mirip', { jumlah: rows.length })}</h2>
       {isTooMany && <InsetText>{say('pencarian.terlalu_banyak')}</InsetText>}
-      <PeopleTable rows={rows} hasMore={false} view={view} typed={{ ...isian }} />
+      <PeopleTable rows={rows} hasMore={false} view={view} typed={{ ...isian, warga: isian.nama }} />
     </section>
   )
 }

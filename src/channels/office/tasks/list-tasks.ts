@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { findWords, say } from '../../../platform/lib/language.ts'
 import { type AnyAct, type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
 import type { FoundTask } from '../../../core/petugas/home.ts'
+import { DECIDERS } from '../../../intake/usulan/public.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import { type MenuLink, listPages } from '../../../core/perkara/office/pages.ts'
 import { findGuide } from '../frame/guides.ts'
@@ -74,6 +75,7 @@ export function listTasks(act: Act, deps: OfficeDeps, only?: readonly string[]):
     ...others,
     ...officeTasks(act, deps, all, isListed),
     ...caseTasks(act, deps, isListed),
+    ...ministryTasks(act),
     ...ownTasks(act),
   ]
 }
@@ -127,6 +129,15 @@ function caseTasks(act: Act, deps: OfficeDeps, isListed: IsListed): Task[] {
     const queue = { key: jenis, href: hrefOf(jenis), text: about, hint: say('kotak_tugas'), about: '' }
     return own.length > 0 ? [queue, ...tasks] : []
   })
+}
+
+/** The ministry's proposals wait among all others, and have a menu of their own in its application. */
+function ministryTasks({ actor, luar }: Act): Task[] {
+  if (!DECIDERS.includes(actor.peran) || luar.includes('kementerian')) return []
+  const href = hrefOf('usulan', { siapa: 'kementerian', bagian: 'semua' })
+  return [
+    { key: 'usulan_kementerian', href, text: say('siapa.kementerian'), hint: say('kotak_tugas'), about: '' },
+  ]
 }
 
 /** What stands in the header or on the home page, and belongs to no feature. */

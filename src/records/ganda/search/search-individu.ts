@@ -9,6 +9,7 @@ import {
   rankCandidates,
   recordShown,
 } from './search-candidates.ts'
+import { createResemblanceTest } from './resemblance.ts'
 import { SEBUTAN_NAMA } from '../../linkage/compare/nickname-tables.ts'
 import type { OpenModel, LinkRecord } from '../../linkage/score-online.ts'
 
@@ -49,9 +50,16 @@ const PURPOSE: Keperluan = 'cari'
  */
 export async function cariIndividu(act: Act, padan: OpenModel, input: CariInput): Promise<SearchResult> {
   const { calon, isTooMany } = await findCandidates(act, input)
-  const temuan = rankFound(padan, await followAkar(act, calon), input).slice(0, MAX_FOUND)
+  const { tokens } = normalizeNama(input.nama)
+  const resembles = createResemblanceTest(tokens.flatMap(listMeant), tokens.join(''))
+  const alike = calon.filter((one) => resembles(one.nama_lengkap) || isBornOn(one, input.lahir))
+  const temuan = rankFound(padan, await followAkar(act, alike), input).slice(0, MAX_FOUND)
   await recordShown(act, temuan, PURPOSE)
   return { temuan, isTooMany }
+}
+
+function isBornOn({ tanggal_lahir }: SearchCandidate, lahir: string | null): boolean {
+  return lahir !== null && tanggal_lahir === lahir
 }
 
 /** People who share a search key with the typed name. */
@@ -80,11 +88,13 @@ async function findCandidates(
   return { calon: [...found.values()], isTooMany }
 }
 
-/** Each typed word, and the names that it may be short for. */
 function wordsIn(nama: string) {
-  return normalizeNama(nama).tokens.map((word) =>
-    [word, ...(SEBUTAN_OF.get(word) ?? [])].flatMap((meant) => readWords(meant)),
-  )
+  return normalizeNama(nama).tokens.map((word) => listMeant(word).flatMap((meant) => readWords(meant)))
+}
+
+/** A typed word, and the names that it may be short for. */
+function listMeant(word: string): string[] {
+  return [word, ...(SEBUTAN_OF.get(word) ?? [])]
 }
 
 const SEBUTAN_OF: ReadonlyMap<string, readonly string[]> = readSebutan()
