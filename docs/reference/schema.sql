@@ -6558,7 +6558,8 @@ create index jumlah_daftar_kabkota on jumlah_daftar (kode_kabkota);
 create index jumlah_daftar_nasional on jumlah_daftar (kode_kabkota) where (kode_wilayah = kode_kabkota);
 create policy lingkup on jumlah_daftar using (dalam_lingkup(kode_kabkota, kode_wilayah)
     and likely(((peran_sesi() = any (array['sistem', 'kepala_opd', 'verifikator', 'pusdatin']))
-      or ((peran_sesi() = 'operator_desa') and (kode_wilayah <> kode_kabkota)))));
+      or ((peran_sesi() = 'penandatangan') and (kode_wilayah <> kode_kabkota)) or ((peran_sesi() = 'operator_desa')
+      and (kode_wilayah <> kode_kabkota) and (daftar <> 'menunggu')))));
 grant select on jumlah_daftar to setara_nasional, setara_pekerja, setara_petugas;
 grant delete, insert on jumlah_daftar to setara_pekerja;
 

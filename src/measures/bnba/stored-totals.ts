@@ -10,6 +10,7 @@ import { type Count, countBnba } from './totals.ts'
 import type { Filter } from './filter.ts'
 import { listReady } from './ready-lists.ts'
 import { READERS } from './conditions.ts'
+import { countWaitingFamilies, WAITING_TOTAL } from './place-figures.ts'
 import { findPopulatedKabkota } from '../../core/penduduk/populated-kabkota.ts'
 import { listBases, listLacking } from './lacking.ts'
 import { type AidKnowledge, countAidKnowledge, findAidLists } from '../../core/kepesertaan/aid-lists.ts'
@@ -69,8 +70,10 @@ function listCounted({ actor, now }: Act, peran: string): Map<string, Filter> {
 /** Null before the first count, and for a role that reads none. */
 export async function readStoredTotals(act: Act): Promise<StoredTotals | null> {
   const { peran, tugas } = act.actor
-  if (!READERS.includes(peran)) return null
-  const isLocal = NEIGHBOURS.includes(peran) || tugas.some((kode) => kode.length > 4)
+  const isRegent = peran === 'penandatangan'
+  if (!READERS.includes(peran) && !isRegent) return null
+  // the regency's own row has totals about health
+  const isLocal = isRegent || NEIGHBOURS.includes(peran) || tugas.some((kode) => kode.length > 4)
   const { rows } = await sql<StoredRow>`
     select daftar, sum(jumlah)::int as jumlah, max(periode) as periode, min(dihitung) as dihitung from jumlah_daftar
     where ${isLocal ? sql`kode_wilayah <> kode_kabkota` : sql`kode_wilayah = kode_kabkota`} and ${inRegency(act.tx)}
@@ -130,10 +133,12 @@ async function countRegency(act: Act, kode_kabkota: string): Promise<void> {
     if (daftar === 'gagal_bayar' && (await hasPaymentReport(act, kode_kabkota)))
       counts.set(daftar + BASE, new Map(places.map((kode) => [kode, 1])))
   }
+  const villages = [...(counts.get('penduduk')?.keys() ?? [])].filter((kode) => kode !== kode_kabkota)
+  const none = villages.map((kode) => [kode, 0] as const)
+  counts.set(WAITING_TOTAL, new Map([...none, ...(await countWaitingFamilies(act))]))
   const totals = [...counts].flatMap(([daftar, found]) =>
     [...found].map(([kode_wilayah, jumlah]) => ({ kode_wilayah, daftar, jumlah, periode: null })),
   )
-  const villages = [...(counts.get('penduduk')?.keys() ?? [])].filter((kode) => kode !== kode_kabkota)
   const aid = await countAidLists(act, kode_kabkota, villages)
   const rows = [...totals, ...aid].map((row) => ({ ...row, dihitung: act.now, kode_kabkota }))
   await sql`delete from jumlah_daftar where kode_kabkota = ${kode_kabkota}`.execute(act.tx)

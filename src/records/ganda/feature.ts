@@ -31,6 +31,7 @@ export const feature: Feature<WithModel, WithModel> = {
       nama: 'menu.lintas',
       keterangan: 'menu.lintas.petunjuk',
       peran: PERAN_LINTAS,
+      isRare: true,
     },
   ],
   jobs: (deps, sistem) => ({

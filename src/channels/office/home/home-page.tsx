@@ -20,9 +20,11 @@ import type { SetupProps } from '../../../administration/kantor/read-setup.ts'
 import { MonthCard, type MonthCardProps } from '../bulan/month-card.tsx'
 import type { RoleWork } from '../inbox/other-roles.ts'
 import { OtherRoleWork } from '../inbox/role-work.tsx'
+import { DistrictTable, type PlaceFigures, PlaceTiles } from './place-figures.tsx'
 
 interface HomePageProps {
   frame: Frame
+  title: string
   /** Only on an empty register. Its step is then the main button. */
   setup: SetupProps | null
   work: readonly Matter[]
@@ -32,6 +34,8 @@ interface HomePageProps {
   late: readonly LateRow[]
   month: MonthCardProps | null
   totals: StoredTotals | null
+  /** For the regent and a village's operator, in place of the others' tiles. */
+  place: PlaceFigures | null
   paid: PaidTile | null
   /** What this officer often begins. */
   starts: readonly MenuLink[]
@@ -44,7 +48,7 @@ interface HomePageProps {
 
 /** The start page: how things stand, and the work that waits for an officer. */
 export function HomePage(props: HomePageProps): VNode {
-  const { frame, setup, work, late, month, totals, starts, figures, machine, now } = props
+  const { frame, setup, work, late, month, totals, place, starts, figures, machine, now } = props
   const { peran } = frame.officer
   const urgent = setup ? undefined : findMostUrgent(work)
   const buttons = [
@@ -54,7 +58,7 @@ export function HomePage(props: HomePageProps): VNode {
   return (
     <>
       <div class="row">
-        <h1>{frame.place}</h1>
+        <h1>{props.title}</h1>
         <span class="dim">{formatDay(now)}</span>
         {buttons.map(({ href, text }, n) => (
           <a class={n === 0 ? 'button last' : 'button quiet'} href={href}>
@@ -64,7 +68,8 @@ export function HomePage(props: HomePageProps): VNode {
       </div>
       {setup && <SetupCard {...setup} />}
       <MachineCard lines={machine} isFaults />
-      {totals && <Tiles {...totals} paid={props.paid} />}
+      {place && <PlaceTiles {...place} />}
+      {totals && !place && <Tiles {...totals} paid={props.paid} />}
       <div class="two">
         <div>
           {(props.roles.length === 0 || listInbox(work).length > 0) && (
@@ -83,6 +88,7 @@ export function HomePage(props: HomePageProps): VNode {
           {starts.length > 0 && <Starts starts={starts} />}
         </div>
       </div>
+      {place && <DistrictTable {...place} wilayah={props.wilayah} />}
       {figures && <HomeFigures {...figures} />}
     </>
   )

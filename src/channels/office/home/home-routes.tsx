@@ -6,6 +6,7 @@ import { addPage, type Shown } from '../../../platform/http/add-page.ts'
 import type { OfficeFrame } from '../frame/frame-store.ts'
 import { readPaid } from '../../../benefits/pembayaran/public.ts'
 import { HomePage } from './home-page.tsx'
+import { readPlaceFigures } from './place-figures.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
 import { showWaiting } from './waiting-page.tsx'
 import { listStarts } from '../tasks/list-tasks.ts'
@@ -56,17 +57,20 @@ async function showHome(
 ): Promise<Shown> {
   const { peran } = act.actor
   const totals = await readStoredTotals(act)
+  const place = totals && (await readPlaceFigures(act, totals))
   const body = (
     <HomePage
       frame={frame}
+      title={act.actor.tugas.includes('') ? say('beranda.indonesia') : frame.place}
       setup={await readSetup(act, deps)}
       work={frame.matters}
       roles={dropSharedWork(frame.matters, roles)}
       wilayah={deps.wilayah}
       late={await listLateWork(act, deps, await frame.readSupervised())}
       month={await readMonthCard(act, frame.waiting)}
-      totals={totals}
-      paid={totals && (await readPaid(act))}
+      totals={READERS.includes(peran) ? totals : null}
+      place={place}
+      paid={totals && !place ? await readPaid(act) : null}
       starts={listStarts(act, deps)}
       figures={READERS.includes(peran) ? null : await findOwnFigures(act, deps.wilayah)}
       machine={peran === 'admin_kabkota' && deps.lookMachine ? await deps.lookMachine() : []}

@@ -7,6 +7,8 @@ import { createPengesahanTest } from '../../../../test/support/aid/pengesahan.ts
 import { actor, type OfficerName } from '../../../../test/support/regency.ts'
 import { mainOf, textOf } from '../../../../test/support/pages/visitor.ts'
 import { listAbsentRoles, PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
+import { OFFICERS } from '../../../../test/support/acts/walk.ts'
+import { storeTotals } from '../../../measures/bnba/stored-totals.ts'
 import { ACTS } from '../../../main/assembly/features.ts'
 import { PIHAK } from '../../../platform/db/installation/pihak.ts'
 import { kindsOf } from '../../../core/perkara/office/declared.ts'
@@ -57,4 +59,26 @@ test('the village begins its import and its meeting there, and finds a row for e
   }
   assert.deepEqual(await chosenOn(href), ['berita_acara', 'perempuan', 'disabilitas', 'lansia', 'ormas'])
   assert.deepEqual(await chosenOn(`${href}?dasar=sptjm`), ['sptjm'], 'nobody met')
+})
+
+test('the regent has four figures by district and no name; the operator’s lead to her lists', async () => {
+  const regent = OFFICERS.penandatangan[0] ?? assert.fail()
+  const countWaiting = async (who: OfficerName) =>
+    Number(/Menunggu putusan<\/a><b>(\d+) keluarga/.exec(await readHome(who))?.[1])
+  await storeTotals(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
+  const before = [await countWaiting(regent), await countWaiting('rina')]
+  await createCase(regency, 'Bu Menunggu', 'diajukan')
+  await createCase(regency, 'Bu Rahasia', 'diajukan', 'khusus')
+  await storeTotals(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
+  assert.deepEqual(
+    [await countWaiting(regent), await countWaiting('rina')],
+    before.map((one) => one + 1),
+  )
+  const home = await readHome(regent)
+  assert.equal(home.match(/href="#kecamatan"/g)?.length, 4)
+  assert.match(textOf(home), /Keluarga menurut kecamatan.*Cibinong/s)
+  assert.doesNotMatch(home, /Bu Menunggu|\/petugas\/bnba/)
+  for (const words of ['Menerima bantuan', 'Termiskin tanpa bantuan', 'Menunggu putusan', 'Gagal dibayar'])
+    await click('rina', words)
+  assert.match(await readHome('ratna'), /<h1>Seluruh Indonesia</)
 })

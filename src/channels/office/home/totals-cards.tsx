@@ -19,18 +19,7 @@ export function Tiles({ totals, paid }: StoredTotals & { paid: PaidTile | null }
     <div class="tiles">
       {TILES.map((key) => {
         const count = totals.get(key)
-        return (
-          count && (
-            <div class="card">
-              <a href={hrefOf(count.filter)}>{say(`beranda.${key}`)}</a>
-              <b>
-                {sayUnknown(count) ??
-                  say('beranda.keluarga', { jumlah: formatAngka(bahasaShown(), count.total) })}
-              </b>
-              <span class="hint">{say(`beranda.${key}.petunjuk`, people)}</span>
-            </div>
-          )
-        )
+        return count && <TotalTile name={key} href={hrefOf(count.filter)} count={count} people={people} />
       })}
       {paid && (
         <div class="card">
@@ -39,6 +28,27 @@ export function Tiles({ totals, paid }: StoredTotals & { paid: PaidTile | null }
           <span class="hint">{say('buku.menurut_laporan')}</span>
         </div>
       )}
+    </div>
+  )
+}
+
+type Counted = Omit<StoredCount, 'filter'>
+
+export function TotalTile(props: {
+  name: string
+  href: string
+  count: Counted
+  people?: Readonly<Record<string, string>>
+}): VNode {
+  const { name, href, count, people } = props
+  return (
+    <div class="card">
+      <a href={href}>{say(`beranda.${name}`)}</a>
+      <b>
+        {sayUnknownTotal(count) ??
+          say('beranda.keluarga', { jumlah: formatAngka(bahasaShown(), count.total) })}
+      </b>
+      <span class="hint">{say(`beranda.${name}.petunjuk`, people)}</span>
     </div>
   )
 }
@@ -55,7 +65,7 @@ export function LeftBehind({ totals, dihitung, aid }: StoredTotals): VNode {
               <td>
                 <a href={hrefOf(count.filter)}>{say(`bnba.siap.${key}`)}</a>
               </td>
-              <td class="n">{sayUnknown(count) ?? formatAngka(bahasaShown(), count.total)}</td>
+              <td class="n">{sayUnknownTotal(count) ?? formatAngka(bahasaShown(), count.total)}</td>
             </tr>
           ))}
         </tbody>
@@ -66,7 +76,7 @@ export function LeftBehind({ totals, dihitung, aid }: StoredTotals): VNode {
   )
 }
 
-function sayUnknown({ isUnrecorded, lacksAidLists }: StoredCount): string | null {
+export function sayUnknownTotal({ isUnrecorded, lacksAidLists }: Counted): string | null {
   if (isUnrecorded) return say('bnba.belum_tercatat')
   return lacksAidLists ? say('daftar_bantuan.belum') : null
 }
