@@ -252,7 +252,7 @@ test('axe and the HTML check find nothing on the officers’ pages, A to AAA, at
       await page.waitForLoadState()
       const html = await page.content()
       const bytes = Buffer.byteLength(html)
-      if (bytes > MOST_BYTES && path !== API) faults.push(`${path} has ${bytes} bytes`)
+      if (bytes > MOST_BYTES) faults.push(`${path} has ${bytes} bytes`)
       faults.push(...findHtmlFaults(html).map((fault) => `${path}: ${fault}`))
       const fit = assertFit(page, `${path} ${press ?? ''}`)
       await fit.catch((error: Error) => faults.push(error.message))

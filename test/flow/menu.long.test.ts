@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { USUAL_OPERATIONS } from '../../src/channels/office/api/api-page.tsx'
 import { PLACES } from '../../src/channels/office/frame/menu.ts'
 import { PERAN_PETUGAS, type PeranPetugas } from '../../src/core/petugas/petugas.ts'
 import { PIHAK } from '../../src/platform/db/installation/pihak.ts'
@@ -15,11 +17,11 @@ const read = async (peran: PeranPetugas, url: string) => (await ask(peran, url))
 
 /** The pages in each role's menu: with all parties, and in a regency on its own. */
 const PAGES: Readonly<Record<PeranPetugas, readonly [all: number, alone: number]>> = {
-  operator_desa: [21, 21],
+  operator_desa: [20, 20],
   camat: [3, 2],
   petugas_lapangan: [11, 11],
-  verifikator: [23, 33],
-  kepala_opd: [24, 35],
+  verifikator: [21, 31],
+  kepala_opd: [23, 34],
   penandatangan: [3, 3],
   admin_kabkota: [12, 11],
   pengawas: [3, 3],
@@ -253,4 +255,73 @@ test('the inbox offers the paper forms that begin a case, and the menu marks the
   const form = await read('kepala_opd', '/petugas/pengesahan/freezeBatch')
   assert.match(form, /<a href="\/petugas\/bulan" aria-current="true">Bulan ini/)
   assert.equal(navOf(form).length, 7)
+})
+
+const ROLE_OF: Readonly<Record<string, PeranPetugas>> = {
+  'operator desa': 'operator_desa',
+  'petugas lapangan': 'petugas_lapangan',
+  verifikator: 'verifikator',
+  'kepala dinas sosial': 'kepala_opd',
+  'admin kabupaten/kota': 'admin_kabkota',
+}
+
+test('each name of the ministry in the handbook finds a task of the roles that it names, and no resident', async () => {
+  for (const nama of ['Siks Ningsih', 'Residu Wati', 'Finalisa']) await createCase(regency, nama, 'diajukan')
+  const table = readFileSync('docs/panduan/siks-ng.md', 'utf8')
+    .split('\n')
+    .filter((line) => line.startsWith('| '))
+  assert.ok(table.length > 15)
+  const faults: string[] = []
+  for (const [, names = '', , roles = ''] of table.slice(2).map((line) => line.split('|')))
+    for (const nama of names.trim().split(', '))
+      for (const peran of roles
+        .trim()
+        .split(', ')
+        .map((one) => ROLE_OF[one] ?? assert.fail(one))) {
+        const { body } = await ask(peran, '/petugas/cari', { nama })
+        const [first] = linksOf(/<section id="tugas">.*?<\/section>/s.exec(body)?.[0] ?? '')
+        if (!first || first.href.includes('/panduan/') || body.includes('id="hasil"'))
+          faults.push(`${peran}: ${nama}`)
+        else assert.ok((await ask(peran, first.href)).statusCode < 400, first.href)
+      }
+  assert.deepEqual(faults, [])
+  assert.match(
+    (await search('verifikator', 'Verifikasi Usulan Kementerian Sosial'))[0]?.href ?? '',
+    /siapa=kementerian/,
+  )
+  assert.equal(
+    (await search('operator_desa', 'menu Manajemen Pengguna'))[0]?.href,
+    '/petugas/panduan/siks-ng',
+  )
+})
+
+test('somebody who is called like a task is listed when asked for, and nonsense finds nobody', async () => {
+  await createCase(regency, 'Bulan Purnama', 'diajukan')
+  await createCase(regency, 'Agus Sari', 'diajukan')
+  const find = async (fields: object) => mainOf((await ask('verifikator', '/petugas/cari', fields)).body)
+  const tasks = await find({ nama: 'bulan' })
+  assert.match(tasks, /id="tugas".*name="warga" value="bulan"/s)
+  assert.doesNotMatch(tasks, /Purnama/)
+  assert.match(await find({ nama: 'bulan', warga: 'bulan' }), /Bulan Purnama/)
+  for (const nama of ['sari', 'Agoes Sarri']) assert.match(await find({ nama }), /Agus Sari/, nama)
+  for (const nama of ['gis xyz', 'ks qwerty']) assert.doesNotMatch(await find({ nama }), /Agus Sari/, nama)
+})
+
+test('the API page lists twenty operations that exist, in two languages, and its first call works', async () => {
+  const { paths } = (await app.inject('/api/openapi.json')).json()
+  const operations = Object.values(USUAL_OPERATIONS).flatMap((own) => Object.values<string>(own))
+  assert.equal(operations.length, 20)
+  for (const [method = '', path = ''] of operations.map((one) => one.split(' ')))
+    assert.ok(paths[path]?.[method.toLowerCase()], path)
+  for (const [url, words] of [
+    ['/api', /kunci mitra/],
+    ['/en/api', /a partner.s key/],
+  ] as const) {
+    const { body } = await app.inject(url)
+    assert.match(body, words)
+    const first = /curl http:\/\/localhost[:\d]*(\S+?)</.exec(body)?.[1] ?? assert.fail(url)
+    assert.equal((await app.inject(first)).statusCode, 200)
+  }
+  assert.equal((await app.inject('/jv/api')).headers.location, '/api')
+  assert.equal((await app.inject('/en/api/openapi.json')).headers.location, '/api/openapi.json')
 })

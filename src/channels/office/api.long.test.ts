@@ -28,12 +28,11 @@ test('the API description is valid OpenAPI 3.1, and each operation has a unique 
   assert.equal((await validator.validate({ ...api, paths: [] })).valid, false)
 })
 
-test('every act that people can take is in the description and on the documentation page', async () => {
+test('every act that people can take is in the description', async () => {
   const { paths } = await read()
-  const page = (await ask('', 'GET', '/api')).body
   for (const { tindakan } of [...kindsOf(ACTS).flatMap(({ acts }) => acts), ...officeActsOf(ACTS)]) {
     const path = Object.keys(paths).find((one) => one.endsWith(`/${tindakan}`))
-    assert.ok(path && page.includes(path), tindakan)
+    assert.ok(path, tindakan)
   }
 })
 

@@ -1,8 +1,9 @@
-import { type TProperties, Type } from 'typebox'
-import { say } from '../../../platform/lib/language.ts'
+import { type TProperties, type TSchema, Type } from 'typebox'
+import { findWords, say } from '../../../platform/lib/language.ts'
 import type { Export } from '../../../core/export/define-export.ts'
 import { purposeOf } from '../../../core/export/take-export.ts'
 import { ProblemBody, type Operation } from './operations.ts'
+import { PROBLEMS } from '../../../platform/lib/problem.ts'
 
 /**
  * The operations as an OpenAPI 3.1 document. Their schemas are already JSON Schema. `others`: paths for other systems, which have
@@ -18,7 +19,11 @@ export function describeApi(
   const tags = [...new Set(operations.map(({ tag }) => tag))]
   return {
     openapi: '3.1.0',
-    info: { title: 'Setara', version: '1', description: say('api.petunjuk') },
+    info: {
+      title: 'Setara',
+      version: '1',
+      description: [say('api.petunjuk'), describeProblems()].join('\n\n'),
+    },
     tags: tags.map((name) => ({ name })),
     security: [{ petugas: [] }],
     paths: { ...paths, ...others },
@@ -48,7 +53,7 @@ function describe({
 }: Operation): object {
   const names = [...path.matchAll(/\{(\w+)\}/g)].map(([, name = '']) => name)
   const name = path.split('/').filter((part) => part !== '' && !part.startsWith('{'))
-  const content = isFile ? { '*/*': {} } : { 'application/json': { schema: body } }
+  const content = isFile ? { '*/*': {} } : { 'application/json': { schema: body && labelFields(body) } }
   return {
     operationId: [method.toLowerCase(), ...name.slice(2)].join('_'),
     summary,
@@ -70,6 +75,25 @@ function describe({
       default: { $ref: '#/components/responses/masalah' },
     },
   }
+}
+
+/** A list in Markdown. */
+function describeProblems(): string {
+  const lines = Object.entries(PROBLEMS).map(
+    ([code, { pesan, status }]) => `- \`${code}\` (${status}): ${pesan}`,
+  )
+  return [`## ${say('api.kode')}`, say('api.masalah'), lines.join('\n')].join('\n\n')
+}
+
+/** Gives each field the label that it has on the officers' form. */
+function labelFields(schema: TSchema): object {
+  if (Type.IsUnion(schema)) return { ...schema, anyOf: schema.anyOf.map(labelFields) }
+  if (!Type.IsObject(schema)) return schema
+  const fields = Object.entries(schema.properties).map(([name, one]) => [
+    name,
+    { description: findWords(name), ...one },
+  ])
+  return { ...schema, properties: Object.fromEntries(fields) }
 }
 
 /** An export answers a token at the address of its link. */
