@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { asTypedHere } from '../src/main/settings/own-command.mjs'
+import { USUAL_COMMANDS, wantsAllCommands } from '../src/main/commands/usual-commands.mjs'
 import { root, say } from './setup.mjs'
 
 /** Does this command line only ask what the program is? */
@@ -15,8 +16,14 @@ export function printShortHelp(argv) {
   const manual = readFileSync(join(root, 'docs', 'operasi', 'konfigurasi.md'), 'utf8')
   const rows = [...manual.slice(manual.indexOf('## Perintah')).matchAll(/^\| `(.+?)` \| (.+) \|$/gm)]
   const asked = rows.filter(([, usage]) => usage.split(' ')[0] === argv[0])
+  const print = ([, usage = '']) => `  ${translateValues(usage)}\n      ${summarise(usage)}`
+  const usual = Object.entries(USUAL_COMMANDS).flatMap(([group, names]) => [
+    say(`terminal.bantuan.kelompok.${group}`),
+    ...names.flatMap((name) => rows.filter(([, usage]) => `${usage} `.startsWith(`${name} `)).map(print)),
+  ])
   const shown = asked.length > 0 ? asked : rows
-  const lines = shown.map(([, usage = '']) => `  ${translateValues(usage)}\n      ${summarise(usage)}`)
+  const lines =
+    asked.length > 0 || wantsAllCommands(argv) ? shown.map(print) : [...usual, say('terminal.bantuan.semua')]
   return asTypedHere(
     [say('terminal.bantuan.umum'), '', ...lines, '', say('terminal.bantuan.belumTerpasang')].join('\n'),
   )

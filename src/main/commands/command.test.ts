@@ -14,7 +14,7 @@ const read = (...argv: string[]) => {
 }
 
 test('every command is in the help with all its options, and its file exports `run`', async () => {
-  const help = printHelp(COMMANDS, 'id')
+  const help = printHelp(COMMANDS, 'id', true)
   for (const command of COMMANDS) {
     assert.ok(help.includes(`  ${command.nama}`), command.nama)
     const own = printCommandHelp(command, 'id')
@@ -63,4 +63,10 @@ test('numbers and dates are parsed strictly', () => {
   assert.equal(readDay({}, 'n'), undefined)
   for (const wrong of ['', '2026-02-29', '29-02-2028', '2026-1-1', '2026-13-01'])
     assert.throws(() => readDay(at(wrong), 'n'), LaunchProblem, wrong)
+})
+
+test('the usual help has ten commands, on one screen', () => {
+  const lines = printHelp(COMMANDS, 'id', false).split('\n')
+  assert.equal(lines.filter((line) => line.startsWith('  ')).length, 10)
+  assert.ok(lines.length <= 30, String(lines.length))
 })

@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util'
 import { LaunchProblem, type Message } from '../../platform/db/launch-problem.ts'
 import { findText, formatText, hasText } from '../../platform/lib/words/words.ts'
 import type { Config } from '../settings/config.ts'
+import { USUAL_COMMANDS } from './usual-commands.mjs'
 
 /**
  * An option with a value (`nilai` is the value's name in the help) or, without `nilai`, a switch. `wajib` means
@@ -98,18 +99,26 @@ function requiredOptions(command: Command): string[] {
   return Object.entries(command.opsi ?? {}).flatMap(([name, option]) => (option.wajib ? name : []))
 }
 
-/** Help for all commands. */
-export function printHelp(commands: readonly Command[], bahasa: Config['bahasa']): string {
-  const names = commands.map(({ nama, argumen = [] }) =>
-    translateValues(bahasa, [nama, ...argumen].join(' ')),
-  )
-  const width = Math.max(...names.map((name) => name.length))
-  const lines = commands.map((command, at) => `  ${names[at]?.padEnd(width)}  ${describe(bahasa, command)}`)
+/** The list of commands: the usual ones in groups, or all. */
+export function printHelp(commands: readonly Command[], bahasa: Config['bahasa'], isAll: boolean): string {
+  const nameOf = ({ nama, argumen = [] }: Command): string =>
+    translateValues(bahasa, [nama, ...argumen].join(' '))
+  const groups = isAll
+    ? [{ title: [], own: commands }]
+    : Object.entries(USUAL_COMMANDS).map(([group, names]) => ({
+        title: findText(bahasa, `terminal.bantuan.kelompok.${group}`) ?? [],
+        own: names.flatMap((name) => commands.filter(({ nama }) => nama === name)),
+      }))
+  const width = Math.max(...groups.flatMap(({ own }) => own.map((one) => nameOf(one).length)))
+  const printLine = (command: Command): string =>
+    `  ${nameOf(command).padEnd(width)}  ${describe(bahasa, command)}`
   return [
     formatText(bahasa, 'terminal.bantuan.tentang'),
     formatText(bahasa, 'terminal.bantuan.umum'),
-    lines.join('\n'),
-    formatText(bahasa, 'terminal.bantuan.lanjut'),
+    ...groups.map(({ title, own }) => [title, own.map(printLine)].flat().join('\n')),
+    [isAll ? [] : formatText(bahasa, 'terminal.bantuan.semua'), formatText(bahasa, 'terminal.bantuan.lanjut')]
+      .flat()
+      .join('\n'),
   ].join('\n\n')
 }
 

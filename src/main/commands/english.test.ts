@@ -35,7 +35,11 @@ test('every command, option and name of a value has its text in the catalogue, a
     ...Object.values(opsi).map(({ nilai }) => nilai),
   ])
   assert.deepEqual(new Set(listBelow('terminal.nilai.')), new Set(values.join(' ').match(/[A-Z]+/g)))
-  const all = [printHelp(COMMANDS, 'en'), ...COMMANDS.map((one) => printCommandHelp(one, 'en'))].join('\n')
+  const all = [
+    printHelp(COMMANDS, 'en', true),
+    printHelp(COMMANDS, 'en', false),
+    ...COMMANDS.map((one) => printCommandHelp(one, 'en')),
+  ].join('\n')
   assert.doesNotMatch(all, /\b(yang|dan|dengan|tanpa|bawaan|wajib|opsi|BERKAS|TTTT)\b/)
 })
 
@@ -74,7 +78,9 @@ test('help, a wrong command line and a wrong setting answer in English, with the
   for (const method of ['log', 'error'] as const)
     t.mock.method(console, method, (text: string) => said.push(text))
   for (const [argv, more, code, english] of [
-    [['--help'], {}, 0, /^Usage: .* COMMAND \[options\]$[^]* {2}impor usulan FILE +Check a file/m],
+    [['--help'], {}, 0, /^Backups\n {2}cadangkan[^]*^Every command: --help --all$/m],
+    [['klaster', '--help'], {}, 0, /options\]\n\n {2}klaster tambah/],
+    [['--help', '--all'], {}, 0, /^Usage: .* COMMAND \[options\]$[^]* {2}impor usulan FILE +Check a file/m],
     [['bulan', '--help'], {}, 0, /--periode YYYY-MM +The month to play \(required\)[^]*\(default: 3201\)/],
     [['start'], {}, 2, /^Unknown command: start/],
     [['server', '--worker'], {}, 1, /^This command does not know.*\nSee: .* server --help$/],
@@ -106,7 +112,8 @@ test('a ready line stays as it is, and comes first', (t) => {
 })
 
 test('the help that needs nothing installed has every command in English too', () => {
-  const script = "import { printShortHelp } from './bin/help.mjs'; console.log(printShortHelp(['--help']))"
+  const script =
+    "import { printShortHelp } from './bin/help.mjs'; console.log(printShortHelp(['--help', '--all']))"
   const print = (LANG: string) =>
     spawnSync(process.execPath, ['--input-type=module', '--eval', script], {
       cwd: root,

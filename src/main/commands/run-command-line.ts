@@ -10,6 +10,7 @@ import { VERSI } from '../../platform/lib/installation/version.ts'
 import { formatText } from '../../platform/lib/words/words.ts'
 import { readSettings } from '../settings/settings-file.ts'
 import { findBahasa } from '../settings/terminal-language.mjs'
+import { wantsAllCommands } from './usual-commands.mjs'
 
 /** These are about a register that is there. Without SETARA_DATA they would make another one, and work on that. */
 const ON_REGISTER = /^(impor register|kunci|log (susul|baru|kunci)|lembaga|orang|pendamping|petugas)\b/
@@ -24,7 +25,10 @@ export async function runCommandLine(argv: string[], env: NodeJS.ProcessEnv): Pr
   const bahasa = findBahasa(env)
   const found = findCommand(COMMANDS, argv)
   if (!found) {
-    const list = asTypedHere(printHelp(COMMANDS, bahasa))
+    // `klaster` and `petugas` are only the first word of their commands
+    const begun = COMMANDS.filter(({ nama }) => nama.startsWith(`${argv[0]} `))
+    const isAll = begun.length > 0 || wantsAllCommands(argv)
+    const list = asTypedHere(printHelp(begun.length > 0 ? begun : COMMANDS, bahasa, isAll))
     if (wantsHelp || argv.length === 0) console.log(list)
     else
       console.error(
