@@ -67,11 +67,15 @@ export async function* walkTour(browser: Browser, address: string, walk: Walk): 
   await goOn(page, bahasa, 'penetapan', 'Menteri Sosial (contoh)')
   assert.match(await read(page), new RegExp(`\\(contoh\\) ${periode}[^]*2026-12[^]*2026-11[^]*2026-10`))
 
-  await goOn(page, bahasa, 'program', 'Asep Suherman')
+  await goOn(page, bahasa, 'program', 'Rahmat Hidayat')
+  assert.doesNotMatch(await read(page), /Setujui|Approve/)
   assert.match(await page.locator('main h1').innerText(), /Bantuan Lansia/)
 
   await goOn(page, bahasa, 'angka')
   assert.match(await read(page), /November 2026[^]*5T/)
+
+  await goOn(page, bahasa, 'nama', 'Yusuf Hidayat')
+  assert.ok((await page.locator('main tbody [name="pilih"]').count()) > 0, await read(page))
 
   await goOn(page, bahasa, 'bantuan')
   await click(page, 'main form button')

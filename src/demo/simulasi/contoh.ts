@@ -24,6 +24,8 @@ export interface Example {
   warga: Resident[]
   /** The same; they are new to the register. */
   newcomers: Resident[]
+  /** Poor women who head a family, and whom neither the old list nor a village names. */
+  passedOver: Resident[]
   /** The data in people's own papers, by NIK. */
   kebenaran: Map<string, Pick<Resident, 'nama_lengkap' | 'tanggal_lahir'>>
 }
@@ -47,13 +49,16 @@ const NEW_EVERY = 3
 
 /** Generates the demo regency and writes its files into `dir`. The same options give the same bytes. */
 export async function createDemoRegister(
-  options: PopulationOptions & { periode: string },
+  options: PopulationOptions & { periode: string; today?: string | undefined },
   dir: string,
 ): Promise<Example> {
   const { kode_kabkota, seed, periode } = options
   const populasi = [...generatePopulation({ pada: `${periode}-01`, ...options })]
   const candidates = populasi.filter(isCandidate)
-  const proposed = candidates.slice(0, -CITIZEN - NEWCOMERS)
+  const others = candidates.slice(0, -CITIZEN - NEWCOMERS)
+  const passedOver =
+    options.today === undefined ? [] : passOverWomen(populasi, candidates.slice(others.length))
+  const proposed = others.filter((keluarga) => !passedOver.includes(keluarga))
   const diusulkan = proposed.splice(0, PROPOSED_FAMILIES)
   const [desa, kementerian, kedua] = Object.values(PROPOSED_LATER).map((n) => proposed.splice(0, n))
   markDeadWrongly(diusulkan)
@@ -80,8 +85,29 @@ export async function createDemoRegister(
     dukcapilFile,
     warga: candidates.slice(-CITIZEN).flatMap(headOf),
     newcomers: newcomers.flatMap(headOf),
+    passedOver: passedOver.flatMap(headOf),
     kebenaran: new Map(populasi.flatMap(papersOf)),
   }
+}
+
+/** Of five poor families that a woman heads, so many are passed over. */
+const PASSED_OVER = 3
+
+/**
+ * The group that a longer demo leaves behind: the old list knew households by their men, and the villages' files follow
+ * it. What these families get then follows from the months that are played. Returns them.
+ */
+function passOverWomen(
+  populasi: readonly SyntheticKeluarga[],
+  asking: readonly SyntheticKeluarga[],
+): SyntheticKeluarga[] {
+  const families = populasi
+    .filter(
+      ({ anggota: [head], kebenaran: [truth] }) => head?.jenis_kelamin === 'P' && (truth?.desil ?? 10) <= 4,
+    )
+    .filter((keluarga, at) => at % 5 < PASSED_OVER && !asking.includes(keluarga))
+  for (const member of families.flatMap(({ anggota }) => anggota)) member.terdaftar_sejak = null
+  return families
 }
 
 /**

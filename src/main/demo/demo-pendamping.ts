@@ -14,7 +14,7 @@ const SINCE = '2022-04-01'
 /** Sessions are begun by who is not signed in yet, as with a passkey. */
 const NOBODY = { petugas_id: null, peran: 'pembuat', tugas: [], kabkota: '', desa: '' }
 
-/** Returns what begins a session of the demo's companion, without a passkey. She is recorded when the first visitor asks. */
+/** Returns what begins a session of the demo's companion, without a passkey. She is recorded when she is first needed. */
 export function openPendamping(setara: Setara): () => Promise<string> {
   let recorded: Promise<string> | null = null
   return async () => {

@@ -35,6 +35,7 @@ import { spawnDukcapil } from '../../demo/simulasi/dukcapil/spawn-dukcapil.ts'
 import type { Config } from '../settings/config.ts'
 import { type Backstage, forEachCase } from '../../demo/simulasi/month/client.ts'
 import { openBackstage } from './backstage.ts'
+import { openPendamping } from './demo-pendamping.ts'
 import { TourGuests } from './tour-guests.ts'
 import { openDemoClock, runJobs, startClock } from './demo-clock.ts'
 import { type DemoNotes, findFirstMonth, readNotes, writeNotes } from './demo-notes.ts'
@@ -194,9 +195,9 @@ async function playOn(
     const progress = { done: notes.done, onDay, onDone: keep }
     if (notes.today === undefined) await playScenes(stage, scenesOfMonth(periode), clock, progress)
     else {
-      const { kemudian, terdaftar, newcomers } = contoh
+      const { kemudian, terdaftar, newcomers, passedOver } = contoh
       const readLetter = (perkara_id: string) => openLetter(setara, perkara_id)
-      const people = { cast: chooseCast(terdaftar), newcomers, stories: notes.stories }
+      const people = { cast: chooseCast(terdaftar), newcomers, passedOver, stories: notes.stories }
       await appointLocal(setara, people.cast.villagers[0]?.kode_desa, periode)
       notes.others ??= await joinOthers(setara, stage, others, notes.tokens)
       const saga: Saga = {
@@ -204,6 +205,7 @@ async function playOn(
         ...people,
         kemudian,
         readLetter,
+        signInPendamping: openPendamping(setara),
         rate: rateIn(setara),
         others: stagesOf(stage, others, notes.others, backstage),
       }

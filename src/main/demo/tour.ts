@@ -23,6 +23,8 @@ interface Stop {
 }
 
 const { kode_kabkota } = DEMO_REGISTER
+/** Poor women who head a family, and get nothing. */
+const LEFT_BEHIND = `/petugas/bnba?unit=individu&wilayah=${kode_kabkota}&desil=1,2,3,4&bantuan=tidak&jenis_kelamin=P&kepala_keluarga=ya&lihat=nama&keperluan=dikunjungi`
 const SISTEM = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: kode_kabkota, desa: '' }
 
 /**
@@ -55,12 +57,15 @@ export async function findStop(setara: Setara, step: TourStep, own: string): Pro
     case 'penetapan':
       return { peran: 'menteri', path: '/petugas/penetapan', perkara_id: own }
     case 'program':
-      return { peran: 'kepala_opd', path: await runAct(setara, SISTEM, findProgram), perkara_id: own }
+      // the office's own page begins with a round that waits for its approval
+      return { peran: 'penandatangan', path: await runAct(setara, SISTEM, findProgram), perkara_id: own }
     case 'angka': {
       // the last month that was played in full: in a month that a visitor let pass, only one programme was paid
       const first = findFirstMonth(setara.config)
-      return { path: first ? `/angka/${addPeriode(first, 1)}` : '/angka', perkara_id: own }
+      return { path: first ? `/angka/${addPeriode(first, 1)}/${kode_kabkota}` : '/angka', perkara_id: own }
     }
+    case 'nama':
+      return { peran: 'verifikator', path: LEFT_BEHIND, perkara_id: own }
   }
 }
 

@@ -12,6 +12,7 @@ export const TOUR_STEPS = [
   'penetapan',
   'program',
   'angka',
+  'nama',
   'bantuan',
 ] as const
 export type TourStep = (typeof TOUR_STEPS)[number]

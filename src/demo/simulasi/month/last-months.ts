@@ -22,6 +22,7 @@ import {
   recordInsured,
   signInsurance,
 } from './insurance.ts'
+import { accompanyWomen } from './companion.ts'
 import {
   askToday,
   DAYS_UNTIL_SIGNED,
@@ -97,6 +98,7 @@ function besides(periode: string): readonly Scene<Saga>[] {
     [on('02'), '10:00', 'adegan.pesertaPbi', recordInsured],
     [on('02'), '10:00', '', doUrgent],
     [on('03'), '09:00', 'adegan.tanpaNik', proposeWithoutNik],
+    [on('03'), '11:00', 'adegan.pendamping', accompanyWomen(0)],
     [on('04'), '09:00', 'adegan.banjir', listByEvent],
     [on('04'), '14:00', 'adegan.dilengkapi', completeAll],
     [on('05'), '10:00', 'adegan.bantuanBanjir', helpEvacuees],
@@ -162,6 +164,7 @@ function lastDays(today: string): readonly Scene<Saga>[] {
     ],
     [ago(2), '14:00', 'adegan.kunjungan', visitMost],
     [ago(1), '09:00', 'adegan.verifikasiMulai', verifySome],
+    [ago(1), '09:30', 'adegan.pendamping', accompanyWomen(1)],
     [ago(1), '10:00', 'adegan.permintaan', askToday],
     [ago(1), '10:00', 'adegan.tanggapan', answerNarrowing],
     [ago(1), '14:00', 'adegan.banyakDibuka', lookUpMany],

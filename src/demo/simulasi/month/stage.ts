@@ -89,6 +89,10 @@ export interface Saga extends Stage {
   others: readonly Stage[]
   /** People who propose themselves besides the residents; the first has no NIK yet. */
   newcomers: readonly Resident[]
+  /** Women who head a poor family, and whom nobody has proposed. */
+  passedOver: readonly Resident[]
+  /** The companion signs in. Returns her session. */
+  signInPendamping(): Promise<string>
   /** The files of proposals of the last days. */
   kemudian: Example['kemudian']
   /** What has happened to whom. */
