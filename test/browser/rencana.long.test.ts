@@ -108,7 +108,7 @@ test('Kemendagri takes in a file after a wrong one, and reads what blocks the po
     await upload(await fileFromElsewhere(regency, '3202', angka))
     await see(page, 'Kabupaten Sukabumi, dibuat 10 November 2026')
     await page.goto(`${base}/petugas/papan`)
-    await see(page, '3% (120 dari 4.000)')
+    await see(page, '3% dari sekitar 4.000')
     await see(page, 'Menghentikan: Anggaran')
     await assertFit(page, 'board')
     await page.getByLabel('Provinsi').selectOption('32')

@@ -17,7 +17,7 @@ export const OPEN_ROLES = PERAN_PETUGAS.filter((peran) => !BY_TOKEN.includes(per
 export function PracticeDoor({ luar }: { luar: readonly Pihak[] }): VNode {
   const roles = OPEN_ROLES.filter((peran) => !listAbsentRoles(luar).includes(peran))
   return (
-    <form method="post" action="/latihan" lang="id">
+    <form id="latihan" method="post" action="/latihan" lang="id">
       <h2 class="govuk-heading-m">{say('latihan.masuk')}</h2>
       <p class="govuk-body">{say('latihan.masuk_kata')}</p>
       <div class="govuk-form-group">

@@ -71,7 +71,7 @@ test('the board shows the published update rate and backlog, and the file carrie
       greatest(10, dari - bagian + 9), dari, dari + 9, false, kode_kabkota
     from indikator`)
   const figures =
-    /^Kabupaten Bogor \| Oktober 2026 \| 4% \(100 dari 2\.500\) \| tidak diketahui \| 20–33% \(20–29 dari 90–99[^|]*\) \|/m
+    /^Kabupaten Bogor \| Oktober 2026 \| 4% dari sekitar 2\.500 \| tidak diketahui \| 20–33% dari sekitar 90 \|/m
   for (const who of ['dian', 'gita'] as const) assert.match(await nation.read(who), figures)
   const { isi } = (await nation.ask('hendra', 'GET', '/petugas/papan/laporan.json')).json()
   assert.deepEqual(isi.angka, {
@@ -183,7 +183,7 @@ test('a regency that has changed its server is taken when the officer says so, w
   assert.ok((await nation.take('dian', file, { pemasangan_baru: true })).laporan_dari)
   assert.match(
     await nation.read('dian'),
-    /^Kabupaten Bogor \| Oktober 2026 dari berkas \| di bawah 2% \(di bawah 10 dari 900\) \|/m,
+    /^Kabupaten Bogor \| Oktober 2026 dari berkas \| 0–2% dari sekitar 900 \|/m,
   )
 })
 

@@ -4,8 +4,9 @@ import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { findPerturbed } from '../../core/disclosure/cell-key.ts'
-import { nilaiOf } from '../indikator/find-indikator.ts'
-import { sayCounts, sayNilai } from '../indikator/indikator-words.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
+import { nilaiOf, rangeOf } from '../indikator/find-indikator.ts'
+import { formatShare } from '../../core/disclosure/share.ts'
 import { findBoardFigures, findBoardLimaT } from './board-figures.ts'
 import { pickNewest } from './kebutuhan.ts'
 import { listKebutuhan } from './kebutuhan-store.ts'
@@ -127,7 +128,10 @@ function tellShare(share: BoardFigures['diperbarui'], ends: readonly number[] | 
   const bounded = ends && { batas: { part: spanAt(0), rest: spanAt(2), whole: spanAt(4) } }
   const pair = (bounded && findPerturbed(bounded.batas)) ?? { bagian: share.part, dari: share.whole }
   const nilai = nilaiOf({ ...key, ...pair, ...bounded })
-  return `${sayNilai('id', nilai)} (${sayCounts('id', nilai)})`
+  // one notation for the whole column, as in the table of the five T: a point or a range, and its whole
+  const range = rangeOf(nilai)
+  if (range === null) return 'terlalu sedikit untuk dihitung'
+  return `${formatShare('id', { ...range, isOneSided: false })} dari sekitar ${formatAngka('id', nilai.dari)}`
 }
 
 function tellObstacles({ laporan }: BoardRow): Cell {

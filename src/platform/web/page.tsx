@@ -177,7 +177,8 @@ function Footer({ context }: { context: PageContext }): VNode {
   ]
   const links = [
     ...(context.service?.desa ? [] : services),
-    { href: '/petugas/masuk', text: petugas.tombolKaki },
+    // a practice register lets people in on its front page
+    { href: context.isPractice ? '/#latihan' : '/petugas/masuk', text: petugas.tombolKaki },
   ]
   return (
     <footer class="kaki">

@@ -8,7 +8,7 @@ import { PROGRAM_PAGE, rulesAddress } from '../look-program.ts'
 import { lookTanggapan } from './tanggapan-store.ts'
 import { type Consultation, listUnexplained, readConsultations } from './outcome.ts'
 import { type Rancangan, sourceOf } from './rancangan-store.ts'
-import { sayDecision, sayNumbers } from './say-outcome.ts'
+import { sayDecision, sayNumbers, sayProposedChange } from './say-outcome.ts'
 
 /** Who publishes numbers, or confirms the record of them. */
 export const DECIDERS = ['menteri', 'kepala_opd', 'penandatangan'] as const
@@ -67,7 +67,7 @@ function lookOutcome(draft: Consultation): Section {
       [say('rancangan.halaman_umum'), linkPublic(draft)],
       [say('tanggapan_sampai'), draft.sampai],
       ...draft.decisions.flatMap((one) => [
-        [kata.keputusan, `${sayNumbers(one).join('; ')}. ${sayDecision(bahasaShown(), one)}`],
+        [kata.keputusan, `${sayNumbers(bahasaShown(), one).join('; ')}. ${sayDecision(bahasaShown(), one)}`],
         ...(one.reason ? [[kata.sebabDini, one.reason]] : []),
       ]),
       ...draft.replies.map(({ isi }) => [kata.jawaban, isi ?? '']),
@@ -87,8 +87,9 @@ export function aboutProgram(kode: string): Omit<About, 'sections'> {
   }
 }
 
-export function linkPublic({ rancangan_id, angka_baru }: Rancangan): Link {
-  return { href: `/rancangan?rancangan_id=${rancangan_id}`, text: angka_baru.replaceAll('\n', '; ') }
+export function linkPublic(draft: Rancangan): Link {
+  const text = sayProposedChange(bahasaShown(), draft).join('; ')
+  return { href: `/rancangan?rancangan_id=${draft.rancangan_id}`, text }
 }
 
 export function linkAct(tindakan: string, { rancangan_id }: Rancangan): Link {

@@ -1,6 +1,6 @@
 import { sayProgram } from '../../../core/aturan/program-name.ts'
 import type { Consultation } from './outcome.ts'
-import { sayDecision, sayNumbers } from './say-outcome.ts'
+import { sayDecision, sayNumbers, sayProposedChange } from './say-outcome.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
@@ -92,7 +92,7 @@ function Planned({ bahasa, draft }: DraftProps & { draft: WholeDraft }) {
         <strong>{draft.isRewritten ? kata.ditulisUlang : kata.hasil[draft.hasil]}</strong>
       </p>
       <p class="govuk-body">{fill(kata.mulai, { bulan: formatPeriode(bahasa, draft.mulai.slice(0, 7)) })}</p>
-      <Numbers lines={draft.angka_baru.split('\n')} />
+      <Numbers lines={sayProposedChange(bahasa, draft)} />
       <p class="govuk-hint">{kata.hanyaAngka}</p>
       <h3 class="govuk-heading-s">{kata.sebab}</h3>
       <Paragraphs text={draft.sebab} />
@@ -122,7 +122,7 @@ function Outcome({ bahasa, draft }: DraftProps) {
       {decisions.map((one) => (
         <>
           <h3 class="govuk-heading-s">{kata.keputusan}</h3>
-          <Numbers lines={sayNumbers(one)} />
+          <Numbers lines={sayNumbers(bahasa, one)} />
           <p class="govuk-body">{sayDecision(bahasa, one)}</p>
           {one.reason && <h3 class="govuk-heading-s">{kata.sebabDini}</h3>}
           {one.reason && <Paragraphs text={one.reason} />}
@@ -187,7 +187,7 @@ function Listed({ bahasa, draft }: DraftProps) {
           {sayProgram(bahasa, draft.program)}, {formatTanggal(bahasa, dateOf(draft.waktu))}
         </a>
       </h3>
-      <Numbers lines={draft.angka_baru.split('\n')} />
+      <Numbers lines={sayProposedChange(bahasa, draft)} />
       <p class="govuk-body">
         <strong>{draft.isRewritten ? kata.ditulisUlang : kata.hasil[draft.hasil]}.</strong>{' '}
         {draft.replies.length > 0 ? kata.dijawab : kata.belumDijawab}
@@ -202,7 +202,7 @@ function draftAddress(bahasa: Bahasa, rancangan_id: string): string {
 
 function Numbers({ lines }: { lines: readonly string[] }) {
   return (
-    <ul class="govuk-list govuk-list--bullet" lang="id">
+    <ul class="govuk-list govuk-list--bullet">
       {lines.map((line) => (
         <li>{line.charAt(0).toUpperCase() + line.slice(1)}</li>
       ))}
