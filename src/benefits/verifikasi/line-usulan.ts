@@ -64,7 +64,7 @@ export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
       ...(advised?.rekomendasi === 'layak' ? [tagOf(say('lihat_verifikasi.saran_layak'), 'good')] : []),
     ]
     const programs = Object.values(splitPrograms(row.program)).flat()
-    const cells = [programs.length > 0 ? programs : ['DTKS'], visit, [tellCriteria(act, row)], marks]
+    const cells = [programs.length > 0 ? programs : ['DTSEN'], visit, [tellCriteria(act, row)], marks]
     const doubts = [...(line.doubts ?? []), ...listDoubts(row, advised)]
     if (finding) doubts.push(tagOf(formatFinding(finding), 'bad'))
     if (found.some(({ perkara_id }) => perkara_id === row.perkara_id))

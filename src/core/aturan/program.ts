@@ -6,6 +6,9 @@ import type { Fault, ProgramFile, ReadFile } from './file/program-file.ts'
 import { type Parameter, readOrder, readRule, RuleFault } from './file/read-rule.ts'
 import type { OrderKey, Tree } from './file/tree.ts'
 
+/** The register's file keeps its old name, because decided lists hold the file's hash. */
+const REGISTER_NAME = 'Data Tunggal Sosial dan Ekonomi Nasional'
+
 /** What a refused person reads. */
 export interface Refusal {
   alasan: string
@@ -86,7 +89,11 @@ export function buildProgram({ isi: file, placeOf }: ReadFile): Program | readon
       kata: '"tanpa_komponen" belum ditulis: apa yang dibaca orang tanpa komponen',
     })
   const program: Program = {
-    ...{ program: file.program, nama: file.nama, kata: file.kata, unit: file.unit, berlaku: file.berlaku },
+    program: file.program,
+    nama: file.program === 'DTKS' ? REGISTER_NAME : file.nama,
+    kata: file.kata,
+    unit: file.unit,
+    berlaku: file.berlaku,
     ...{ file, isPersonal: unit === 'individu', komponen, otomatis: automatic[0] ?? null },
     syarat: [...builtIn(file), ...syarat, ...oneCounts(file, komponen)],
     pertanyaan: (file.pertanyaan ?? []).flatMap(({ kode, kata, cel }, n) =>

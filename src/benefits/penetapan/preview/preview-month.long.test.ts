@@ -54,17 +54,24 @@ test('a preview changes nothing, and gives the same numbers as the decision afte
   const villages = sections.find(({ title }) => title.startsWith('Desa yang'))
   assert.match(all?.title ?? '', /^Bila November 2026 ditetapkan sekarang \(dihitung 20 November 2026/)
   assert.deepEqual(all?.rows, [
-    ['Data Terpadu Kesejahteraan Sosial', '14', '0', '0', '0', '0'],
+    ['Data Tunggal Sosial dan Ekonomi Nasional', '14', '0', '0', '0', '0'],
     ['Bantuan Langsung Tunai Desa', '12', '0', '0', '0', '0'],
     ['Program Sembako (BPNT)', '10', '0', '0', 'ditutup', '0'],
   ])
-  assert.deepEqual(groups?.rows[0], ['Data Terpadu Kesejahteraan Sosial', 'masuk', '14', '0', '0', '0'])
+  assert.deepEqual(groups?.rows[0], [
+    'Data Tunggal Sosial dan Ekonomi Nasional',
+    'masuk',
+    '14',
+    '0',
+    '0',
+    '0',
+  ])
   assert.deepEqual(regions?.rows.at(-1), ['Semua', '14', '0'])
   assert.deepEqual(
-    villages?.rows.filter(([, program]) => program === 'Data Terpadu Kesejahteraan Sosial'),
+    villages?.rows.filter(([, program]) => program === 'Data Tunggal Sosial dan Ekonomi Nasional'),
     [
-      ['Pondok Rajeg, Kabupaten Bogor', 'Data Terpadu Kesejahteraan Sosial', '12', '0'],
-      ['Karadenan, Kabupaten Bogor', 'Data Terpadu Kesejahteraan Sosial', 'ditutup', '0'],
+      ['Pondok Rajeg, Kabupaten Bogor', 'Data Tunggal Sosial dan Ekonomi Nasional', '12', '0'],
+      ['Karadenan, Kabupaten Bogor', 'Data Tunggal Sosial dan Ekonomi Nasional', 'ditutup', '0'],
     ],
   )
   const office = createOfficeClient(regency)
@@ -86,7 +93,7 @@ test('the month after: who stays, and who has died or left', async () => {
   ])
   await count('2026-12')
   const [all] = (await act(regency, 'lestari', lookPenetapan)).sections
-  assert.deepEqual(all?.rows[0], ['Data Terpadu Kesejahteraan Sosial', '0', '0', '14', '0', '0'])
+  assert.deepEqual(all?.rows[0], ['Data Tunggal Sosial dan Ekonomi Nasional', '0', '0', '14', '0', '0'])
 })
 
 test('only the ministry can start a preview, on the page where it decides', async () => {

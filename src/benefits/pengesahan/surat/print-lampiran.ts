@@ -111,7 +111,7 @@ export async function readLampiran(act: Act, batch: PengesahanRow): Promise<Lamp
 }
 
 const ASKED: Readonly<Record<string, string>> = {
-  masuk_dtks: 'Masuk DTKS',
+  masuk_dtks: 'Masuk DTSEN',
   tambah: 'Tambah peserta PBI',
   hapus: 'Hapus peserta PBI',
   hentikan: 'Hentikan',

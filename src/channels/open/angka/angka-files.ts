@@ -3,7 +3,7 @@ import { csvLine } from '../../../platform/lib/formats/csv/csv-write.ts'
 import { writeXlsx, XLSX_TYPE } from '../../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import { wordsIn } from '../../../platform/lib/words/words.ts'
 import type { Figures } from '../../../measures/published/angka/angka.ts'
-import { type Names, nameHal } from './angka-words.ts'
+import { type Names, nameHal, nameAsPublished } from './angka-words.ts'
 
 export const JENIS_BERKAS = ['csv', 'xlsx', 'json'] as const
 type JenisBerkas = (typeof JENIS_BERKAS)[number]
@@ -25,7 +25,7 @@ function linesOf({ periode, places, names }: AngkaFile): Line[] {
       const place = { periode, kode_wilayah, wilayah: names.counted(kode_wilayah) }
       return jumlah === undefined
         ? []
-        : [{ ...place, angka, nama_angka: nameHal('id', angka, names), jumlah }]
+        : [{ ...place, angka, nama_angka: nameAsPublished(angka, nameHal('id', angka, names)), jumlah }]
     }),
   )
 }

@@ -161,6 +161,11 @@ export function nameHal(bahasa: Bahasa, hal: string, names: Pick<Names, 'program
   return program === undefined ? nama : `${names.program(program)}: ${nama.toLowerCase()}`
 }
 
+/** A published file never changes, so it keeps the register's earlier name. */
+export function nameAsPublished(hal: string, nama: string): string {
+  return hal === 'terdaftar' ? nama.replace('DTSEN', 'DTKS') : nama
+}
+
 /** Who receives is compared with everybody who lives there: in large and small regions alike. */
 function findShare(hal: string): Ratio | undefined {
   const [kind, program] = hal.split('.')

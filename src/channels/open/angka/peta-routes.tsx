@@ -11,7 +11,7 @@ import { renderPage } from '../../../platform/web/page.tsx'
 import { addressOf, BAHASA, type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { nameCovered } from '../../../measures/peta/pages/coverage.ts'
 import { type Area, drawPeta } from '../../../measures/peta/pages/draw-peta.tsx'
-import { NATION, pathOf } from './angka-words.ts'
+import { NATION, pathOf, nameAsPublished } from './angka-words.ts'
 import { MAP } from './map.ts'
 import { columnsOf, indikatorIn, listMeasures } from './peta-measures.ts'
 import { PetaPage, type PetaProps } from './peta-page.tsx'
@@ -116,7 +116,10 @@ function featuresOf({ periode, names, peta, measures }: Omit<PetaProps, 'context
       geometry: geometryOf(region),
     }))
   const kolom = Object.fromEntries(
-    measures.map((one) => [columnOf(one.key), one.nama + (one.isPercent ? ' (%)' : '')]),
+    measures.map((one) => [
+      columnOf(one.key),
+      nameAsPublished(one.key, one.nama) + (one.isPercent ? ' (%)' : ''),
+    ]),
   )
   const has = (end: string) =>
     features.some(({ properties }) => Object.keys(properties).some((name) => name.endsWith(end)))

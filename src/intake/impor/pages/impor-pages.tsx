@@ -403,7 +403,7 @@ function ApproveText({
       <p class="govuk-body">
         {`Belum ada yang disimpan. Periksa hasilnya di bawah. ${withOwnTitles(IF_STORED[tujuan === 'register' && isGone ? 'pergi' : tujuan])}`}
         {ranks && ` ${ranks}`}
-        {terdaftar_sejak !== null && ' Berkas ini juga menetapkan siapa yang ada dalam DTKS.'}
+        {terdaftar_sejak !== null && ' Berkas ini juga menetapkan siapa yang ada dalam DTSEN.'}
         {isForOther && ' Karena itu petugas lain yang menyimpannya. Ia melihatnya di halaman pertamanya.'}
       </p>
       {isAsked && maySend && (

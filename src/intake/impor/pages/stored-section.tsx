@@ -79,7 +79,7 @@ function formatListing({ impor, account, pending, isWithoutMinistry, isVillage }
   if (isVillage) return ''
   if (!isWithoutMinistry)
     return impor.terdaftar_sejak === null
-      ? 'Siapa yang ada dalam DTKS ditetapkan kementerian. Sampai saat itu warga membaca "Belum ditemukan" di Cek status. Berkas ini daftar DTKS? Minta Pusdatin mengirimnya juga, dengan bulan penetapannya.'
+      ? 'Siapa yang ada dalam DTSEN ditetapkan kementerian. Sampai saat itu warga membaca "Belum ditemukan" di Cek status. Berkas ini daftar DTSEN? Minta Pusdatin mengirimnya juga, dengan bulan penetapannya.'
       : ''
   const hasMarks = account?.columns.some(({ kolom }) => AID_COLUMNS.some((one) => one === kolom))
   const sentences = [

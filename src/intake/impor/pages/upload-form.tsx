@@ -87,7 +87,7 @@ function Source({ actor, hari }: Omit<UploadProps, 'at'>) {
       />
       {actor.peran === 'pusdatin' && (
         <Input
-          label={{ children: 'Orangnya ditetapkan dalam DTKS sejak bulan' }}
+          label={{ children: 'Orangnya ditetapkan dalam DTSEN sejak bulan' }}
           hint={{
             text: 'Kosongkan bila berkas ini bukan daftar penetapan. Bila diisi, petugas lain yang menyetujui.',
           }}
