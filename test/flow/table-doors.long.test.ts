@@ -896,3 +896,27 @@ test('whatever an unknown status is said to mean, a column that divides its rows
   await (await paid.press(/^Yang "Belum": belum diambil/)).confirm()
   assert.equal(await statesOf('2026-02'), 'dibayar,dibayar,tidak_transaksi')
 })
+
+test('counts under one hamlet leave nobody of the next out, and a programme may be named twice', async () => {
+  const paid = (nik: string) => [
+    nik,
+    'Program Keluarga Harapan (PKH)',
+    '2026-01',
+    'dibayar',
+    '2026-10-21',
+    '750000',
+  ]
+  const head = ['NIK', 'Program', 'Periode', 'Keadaan', 'Tanggal', 'Jumlah']
+  const foot = ['Berhasil: 2 orang | Gagal: 0 orang']
+  const berkas_pembayaran = csv(head, paid(DASIM), paid(SARWO), foot, ['Dusun: Kalisari'], head, paid(WARSIM))
+  const page = await sendTable(
+    app,
+    'hendra',
+    '/petugas/pembayaran/recordPembayaran',
+    { berkas_pembayaran },
+    { waits: true },
+  )
+  assert.doesNotMatch(page.words, /Perlu dijawab/)
+  await page.confirm()
+  assert.equal(await statesOf('2026-01'), 'dibayar,dibayar,dibayar')
+})

@@ -21,6 +21,12 @@ export function programFinder(all: readonly string[]): (text: string) => string 
   for (const program of all) names.set(headingKey(program), program)
   const find = (key: string): string =>
     names.get(key) ?? (IN_FRONT.test(key) ? find(key.replace(IN_FRONT, '')) : '')
+  // "Program Keluarga Harapan (PKH)"
+  const findTwice = (text: string): string => {
+    const [name = '', short, more] = text.split('(').map((part) => find(headingKey(part)))
+    return name === short && more === undefined ? name : ''
+  }
   return (text) =>
-    all.find((program) => program === text.toUpperCase()) ?? find(headingKey(text.slice(0, 200)))
+    all.find((program) => program === text.toUpperCase()) ??
+    (find(headingKey(text.slice(0, 200))) || findTwice(text.slice(0, 200)))
 }

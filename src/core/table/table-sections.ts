@@ -40,7 +40,10 @@ export function sectionFollower(
   // a list of places or of interviews moves no aid, and may have rows with one text
   const hasPeople = listsPeople(wanted)
   const label = hasPeople ? one.label : ''
-  const outline = new Outline(head, one.sample, { isTelling: speaksAgainst })
+  const outline = new Outline(head, one.sample, {
+    isTelling: speaksAgainst,
+    maySumUp: () => one.isShown,
+  })
   let section: Section = { baris: 0, text: label, rows: 0, isAgainst: isAgainstAll(label) }
   let title: Title | null = null
   const takeTitle = (record: FileRecord, kind: RowKind): boolean => {

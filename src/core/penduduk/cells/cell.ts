@@ -37,6 +37,8 @@ const NONE = new Set(
   `tidak tdk bukan no none nihil kosong tidakada tdkada takada gakada belumada blmada tidakpunya tdkpunya gakpunya
   belumpunya blmpunya tidakmemiliki belummemiliki belumrekam blmrekam belumperekaman null`.split(/\s+/),
 )
+/** "Belum ada NIK" */
+const LACKING = /(?<=ada|punya|memiliki|rekam)(nik|e?ktp(el)?|kk)$/
 
 /** A word without case, spaces and signs, and without the number that a form puts before it: `2. Laki - Laki`. */
 export function looseKey(cell: string): string {
@@ -45,7 +47,7 @@ export function looseKey(cell: string): string {
 
 /** Does the cell say that there is none: `tidak ada`, `belum punya`, `nihil`, `0`, a dash? */
 export function saysNone(cell: string): boolean {
-  return /^(0|[-–—_.]+)$/.test(cell) || NONE.has(looseKey(cell))
+  return /^(0|[-–—_.]+)$/.test(cell) || NONE.has(looseKey(cell).replace(LACKING, ''))
 }
 
 function isEmptyWord(text: string): boolean {

@@ -467,3 +467,33 @@ test('a second address is offered where the first has gaps, and a status is no h
   const status = await openFamilies('Alamat,Status Domisili', 'Jl. Mawar 2,Tetap', 'Jl. Melati 7,Sementara')
   for (const sheet of [full, status]) assert.doesNotMatch(sheet.text(), /Baca "/)
 })
+
+test('"NIK KK" beside a NIK is the card unless it may be a head’s NIK, and "belum ada NIK" is no number', async () => {
+  const listOf = (number: (n: number) => string): Sent =>
+    csv(
+      'NIK KTP,Nama,NIK KK',
+      ...rowsOf(1100, 'Wirya', number(1), number(2), number(3)),
+      `Belum ada NIK,Bayi Wirya,${number(1)}`,
+    )
+  assert.ok(
+    Number.isNaN(
+      (
+        await open(
+          'register',
+          listOf((n) => `33021601017000${n}1`),
+          VILLAGE,
+        )
+      ).placeOf('no_kk'),
+    ),
+  )
+  const sheet = await open(
+    'register',
+    listOf((n) => `33021601031500${n}1`),
+    VILLAGE,
+  )
+  assert.deepEqual([sheet.placeOf('no_kk'), sheet.count('gagal')], [2, 0])
+  await sheet.store()
+  const baby = (await desk.stored(BANYUMAS)).find(({ nama_lengkap }) => nama_lengkap === 'Bayi Wirya')
+  assert.equal(baby?.nik ?? null, null)
+  assert.equal(baby?.no_kk, '3302160103150011')
+})

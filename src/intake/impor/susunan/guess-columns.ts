@@ -1,4 +1,6 @@
 import type { FoundLayout } from '../../../platform/lib/formats/table/named-layout.ts'
+import { isSixteenDigits, readDigits } from '../../../platform/lib/fields/nik.ts'
+import { isNoCard } from '../../../core/table/checks/pair-columns.ts'
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import { wordKey } from '../../../core/penduduk/cells/cell.ts'
 import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
@@ -183,6 +185,19 @@ function takeWeakNames(taken: Taken): void {
     for (const [n, { judul }] of columns.entries())
       if (HEAD_NIK.test(headingKey(judul)) || (headingKey(judul) === 'nikkk' && kolom.includes('no_kk')))
         taken.take(n, 'nik', 'nama_lain')
+  const niks = new Set(columns[kolom.indexOf('nik')]?.filled)
+  for (const [n, { judul, filled }] of columns.entries())
+    if (
+      niks.size > 0 &&
+      headingKey(judul) === 'nikkk' &&
+      filled.every((cell) => !niks.has(cell) && mayBeCard(cell))
+    )
+      taken.take(n, 'no_kk', 'nama_lain')
+}
+
+function mayBeCard(cell: string): boolean {
+  const number = readDigits(cell)
+  return isSixteenDigits(number) && !isNoCard(number)
 }
 
 /** Columns whose headings name nothing: by a heading that is nearly a name, then by their cells. */
