@@ -285,6 +285,13 @@ test('each name of the ministry in the handbook finds a task of the roles that i
         else assert.ok((await ask(peran, first.href)).statusCode < 400, first.href)
       }
   assert.deepEqual(faults, [])
+  await createCase(regency, 'Angga Galih', 'diajukan')
+  for (const nama of ['unggah surat pengesahan', 'gagal burekol'])
+    assert.match(
+      mainOf((await ask('kepala_opd', '/petugas/cari', { nama })).body),
+      /^(?!.*Angga).*id="tugas"/s,
+      nama,
+    )
   assert.match(
     (await search('verifikator', 'Verifikasi Usulan Kementerian Sosial'))[0]?.href ?? '',
     /siapa=kementerian/,
@@ -300,7 +307,7 @@ test('somebody who is called like a task is listed when asked for, and nonsense 
   await createCase(regency, 'Agus Sari', 'diajukan')
   const find = async (fields: object) => mainOf((await ask('verifikator', '/petugas/cari', fields)).body)
   const tasks = await find({ nama: 'bulan' })
-  assert.match(tasks, /id="tugas".*name="warga" value="bulan"/s)
+  assert.match(tasks, /id="tugas".*Belum ada warga yang dicari.*name="warga" value="bulan"/s)
   assert.doesNotMatch(tasks, /Purnama/)
   assert.match(await find({ nama: 'bulan', warga: 'bulan' }), /Bulan Purnama/)
   for (const nama of ['sari', 'Agoes Sarri']) assert.match(await find({ nama }), /Agus Sari/, nama)

@@ -54,6 +54,7 @@ export function CariPage(props: CariProps) {
       <Places {...props} />
       {isTaskOnly && <h2 class="govuk-heading-m">{say('menu.cari')}</h2>}
       {isTaskOnly && hasil && <p class="govuk-body">{say('pencarian.tanpa_hasil')}</p>}
+      {isTaskOnly && !hasil && <p class="govuk-body">{say('pencarian.belum_dicari')}</p>}
       <CariForm {...props} />
       {hasil && !isTaskOnly && <ResultSection {...props} hasil={hasil} />}
       {hasil && !isTaskOnly && props.mayEnter && <NotFound hasPaper={!props.context.service?.desa} />}

@@ -63,12 +63,13 @@ export function DistrictTable(props: PlaceFigures & { wilayah: WilayahList }): V
   const { totals, districts, dihitung, wilayah } = props
   if (!districts) return null
   const title = say('beranda.per_kecamatan')
+  const byName = districts.toSorted((a, b) => wilayah.nama(a.kode).localeCompare(wilayah.nama(b.kode)))
   const sayTotal = (key: string, total = 0): string => {
     const count = totals.get(key)
     return (count && sayUnknownTotal(count)) ?? formatAngka(bahasaShown(), total)
   }
   return (
-    <section class="card" id={DISTRICTS}>
+    <section class="card districts" id={DISTRICTS}>
       <h2>{title}</h2>
       <div class="slide" tabIndex={0} role="region" aria-label={title}>
         <table>
@@ -83,7 +84,7 @@ export function DistrictTable(props: PlaceFigures & { wilayah: WilayahList }): V
             </tr>
           </thead>
           <tbody>
-            {districts.map((one) => (
+            {byName.map((one) => (
               <tr>
                 <th scope="row">{wilayah.nama(one.kode)}</th>
                 {PLACE_FIGURES.map((key) => (

@@ -18,9 +18,9 @@ const MINISTRY_NAMES: readonly (readonly [names: string, keys: string])[] = [
   ['verifikasi kelayakan, verifikasi kelayakan bnba, verval penghapusan, ketidaklayakan, graduasi', 'kelayakan openKelayakan submitSanggahan'],
   ['siks gis, sagis, sigma, ground check, groundcheck, geotagging, geo tagging', 'rute lapangan giliran kunjungan assignVisits'],
   ['finalisasi, finalisasi usulan', 'freezeBatch pengesahan recordBeritaAcara'],
-  ['pengesahan, unggah pengesahan, upload pengesahan', 'pengesahan'],
+  ['pengesahan, unggah pengesahan, upload pengesahan, sptjm', 'pengesahan'],
   ['perbaikan data, perbaikan data anomali, data anomali, residu', 'perbaiki correctIndividu'],
-  ['padan dukcapil, pemadanan nik', 'pemadanan perbaiki'],
+  ['padan dukcapil, pemadanan, pemadanan nik', 'pemadanan perbaiki'],
   ['pembaruan desil, usulan pembaruan desil, pembaruan data, pemutakhiran dtsen', 'startPerubahan perubahan desil giliran'],
   ['verval pbi, usulan pbi, usulan pbi jk, usulan pbi jkn', 'startPbi pbi'],
   ['reaktivasi, reaktivasi pbi, reaktivasi pbi jk', 'startReaktivasi decideReaktivasi'],
@@ -34,22 +34,29 @@ const MINISTRY_NAMES: readonly (readonly [names: string, keys: string])[] = [
 /** Who says where the menu was adds nothing to its name. */
 const APPLICATION: readonly string[] = ['siks', 'ng', 'siksng', 'aplikasi', 'fitur']
 
-function spell(words: readonly string[]): string {
-  return words
-    .filter((word) => !FILLERS.has(word) && !APPLICATION.includes(word))
-    .toSorted()
-    .join(' ')
+function keepTelling(words: readonly string[]): string[] {
+  return words.filter((word) => !FILLERS.has(word) && !APPLICATION.includes(word))
 }
 
-const KEYS_OF_NAME: ReadonlyMap<string, readonly string[]> = new Map(
-  MINISTRY_NAMES.flatMap(([names, keys]) =>
-    names.split(', ').map((name) => [spell(splitWords(name)), keys.split(' ')] as const),
-  ),
-)
+/** The longest first. */
+const NAMES = MINISTRY_NAMES.flatMap(([names, keys]) =>
+  names.split(', ').map((name) => ({ words: keepTelling(splitWords(name)), keys: keys.split(' ') })),
+).toSorted((a, b) => b.words.length - a.words.length)
 
-/** The role's tasks that have this name at the ministry. If it has none, the handbook says whose they are. */
-export function findByMinistryName(act: Act, tasks: readonly Task[], words: readonly string[]): Task[] {
-  const keys = KEYS_OF_NAME.get(spell(words))
+/**
+ * The role's tasks that have this name at the ministry. If it has none, the handbook says whose they are.
+ * `allowsMore`: the name may stand among other words.
+ */
+export function findByMinistryName(
+  act: Act,
+  tasks: readonly Task[],
+  typed: readonly string[],
+  allowsMore: boolean,
+): Task[] {
+  const told = keepTelling(typed)
+  const keys = NAMES.find(
+    ({ words }) => (allowsMore || words.length === told.length) && words.every((word) => told.includes(word)),
+  )?.keys
   if (!keys) return []
   const own = keys.flatMap((key) => tasks.filter((task) => task.key === key))
   const guide = {
