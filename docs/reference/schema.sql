@@ -7913,6 +7913,7 @@ create table ringkas_orang (
   rentan_enc bytea,
   program text[] not null,
   nama_norm text not null,
+  umur_tertua smallint,
   primary key (individu_id, kode_kabkota)
 );
 create index ringkas_orang_desa on ringkas_orang (kode_desa);

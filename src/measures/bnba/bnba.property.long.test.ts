@@ -324,6 +324,14 @@ const STORED_QUESTIONS: readonly (readonly [Query, ConditionKey])[] = [
   [{ unit: 'keluarga', keluarga_terdaftar: 'ya', umur_dari: '60' }, 'gagal_bayar'],
   [{ unit: 'keluarga', sekolah: 'sd,smp,tidak' }, 'kepala_perempuan'],
   [{ unit: 'keluarga', rentan: 'ya' }, 'sendiri'],
+  [{ unit: 'keluarga', layak: 'PKH' }, 'desil'],
+  [{ unit: 'keluarga', layak: 'PIP' }, 'menerima'],
+  [{ unit: 'keluarga', mungkin_layak: 'BPNT', umur_dari: '60' }, 'sendiri'],
+  [{ layak: 'PIP' }, 'sekolah'],
+  [{ layak: 'BPNT', jenis_kelamin: 'P' }, 'pekerjaan'],
+  [{ layak: 'PBI' }, 'umur'],
+  [{ mungkin_layak: 'PKH' }, 'desil'],
+  [{ mungkin_layak: 'PIP' }, 'jenis_kelamin'],
 ]
 
 /** Totals, names and coverage, where the ministry is outside. The village and the head ask everything, the others a part. */
@@ -396,6 +404,7 @@ test('lists and coverage read the derived rows, but not those of another month o
       await countAll(one),
       await countAll(one, { unit: 'keluarga', umur_dari: '19' }),
       await countExactCakupan(one, readFilter({}, one.actor)),
+      ...(nama === 'hendra' ? [await countAll(one, { unit: 'keluarga', layak: 'BPNT' })] : []),
     ])
   const empty = async (): Promise<void> => {
     for (const table of DERIVED) await owner.query(`delete from ${table} where kode_kabkota = '3201'`)

@@ -131,3 +131,8 @@ function readValues(key: ConditionKey, texts: readonly string[], reader: Reader)
 function unreadable(isian: string): Problem {
   return new Problem('bnba.tidak_terbaca', { isian })
 }
+
+/** It asks who is eligible by a programme's rule. */
+export function isByRule({ conditions }: Pick<Filter, 'conditions'>): boolean {
+  return Boolean(conditions.layak ?? conditions.mungkin_layak)
+}

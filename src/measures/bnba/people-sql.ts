@@ -128,7 +128,10 @@ export async function peopleSql(
   { columns, among, sieve }: Wanted,
 ): Promise<{ rows: Sql; programs: string[] }> {
   const { merged } = circle
-  const all = { ...ownColumns(circle), ...heldColumns(circle, held) }
+  const all = {
+    ...ownColumns(circle),
+    ...heldColumns(held, familySql(circle), sql`${listedSql(circle)} is not null`),
+  }
   const chosen = Object.entries(all).flatMap(([name, value]) =>
     columns.has(name) ? sql`${value} as ${sql.ref(name)}` : [],
   )
@@ -151,10 +154,10 @@ export async function peopleSql(
 
 type Held = Record<'receiving' | 'refusing' | 'passed' | 'leaving' | 'unpaid' | 'visited', readonly Holders[]>
 
-async function findHeld(
+export async function findHeld(
   act: Act,
   circle: Circle,
-  { columns, program, since }: Wanted,
+  { columns, program, since }: Pick<Wanted, 'columns' | 'program' | 'since'>,
   few?: Sql,
 ): Promise<Held> {
   const periode = periodeOf(act.now)
@@ -219,10 +222,11 @@ function ownColumns(circle: Circle): Record<string, Sql> {
   }
 }
 
-function heldColumns(circle: Circle, held: Held): Record<string, Sql> {
+/** What these holders say about the person `i`, who is of `family`. */
+export function heldColumns(held: Held, family: Sql, wasListed: Sql): Record<string, Sql> {
   const isAmong = (all: readonly Holders[]): Sql => {
     const parts = all.map(
-      ({ isFamily, ids }) => sql`${isFamily ? familySql(circle) : sql`i.individu_id`} = any (${ids})`,
+      ({ isFamily, ids }) => sql`${isFamily ? family : sql`i.individu_id`} = any (${ids})`,
     )
     return sql`(${sql.join([sql`false`, ...parts], sql` or `)})`
   }
@@ -238,7 +242,7 @@ function heldColumns(circle: Circle, held: Held): Record<string, Sql> {
     ditolak: codesOf(held.refusing.filter(({ isFamily }) => isFamily)),
     usulan_lolos: isAmong(held.passed),
     ingin_keluar: isAmong(held.leaving),
-    terdaftar: sql`(not ${isAmong(held.leaving)} and (${listedSql(circle)} is not null or ${isAmong(held.passed)}))`,
+    terdaftar: sql`(not ${isAmong(held.leaving)} and (${wasListed} or ${isAmong(held.passed)}))`,
     gagal_bayar: isAmong(held.unpaid),
     dikunjungi: isAmong(held.visited),
   }

@@ -36,6 +36,13 @@ export async function* walkStretches(
   }
 }
 
+export async function isOneStretch(act: Act, filter: Pick<Filter, 'wilayah'>): Promise<boolean> {
+  return (
+    filter.wilayah.length >= REGENCY_DIGITS &&
+    (await Array.fromAsync(walkStretches(act, filter))).length === 1
+  )
+}
+
 export function stretchOf(kode_kabkota: string): Stretch {
   return { kode_kabkota, from: `${kode_kabkota}000000`, to: `${kode_kabkota}999999`, isWide: true }
 }

@@ -40,6 +40,7 @@ export const STORED: Readonly<Record<Unit, Readonly<Record<string, AskedFact>>>>
   individu: {
     ...SHARED,
     umur: person('umur'),
+    umur_tertua: person('umur_tertua'),
     tahun_lahir: person('tahun_lahir'),
     jenis_kelamin: person('jenis_kelamin'),
     kepala_keluarga: person('kepala_keluarga'),

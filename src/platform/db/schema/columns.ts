@@ -3062,6 +3062,7 @@ export const COLUMNS = {
     rentan_enc: 'bytea',
     program: 'text[]',
     nama_norm: 'text',
+    umur_tertua: 'smallint',
   },
   rujukan: {
     perkara_id: 'uuid',
