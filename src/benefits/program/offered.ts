@@ -36,11 +36,12 @@ async function findUnused({ tx }: Pick<Act, 'tx'>, doubted: readonly string[]): 
   if (doubted.length === 0) return new Set()
   if (!(await isReal({ tx }))) return new Set()
   const unused = new Set(doubted)
-  for (const table of USED_IN) {
-    const { rows } = await sql<{ program: string }>`select distinct program from ${sql.table(table)}
-      where program = any (${doubted}::text[]) and ${inReach(tx)}`.execute(tx)
-    for (const { program } of rows) unused.delete(program)
-  }
+  const uses = USED_IN.map(
+    (table) =>
+      sql`select program from ${sql.table(table)} where program = any (${doubted}::text[]) and ${inReach(tx)}`,
+  )
+  const { rows: used } = await sql<{ program: string }>`${sql.join(uses, sql` union `)}`.execute(tx)
+  for (const { program } of used) unused.delete(program)
   for (const kode of RECORDED.filter((one) => unused.has(one))) {
     const { rows } = await sql`select kode_kabkota from (${statementsSql(ANY_REGENCY)}) b
       where program = ${sql.lit(kode)} and ${inReach(tx)} order by kode_kabkota limit 1`.execute(tx)

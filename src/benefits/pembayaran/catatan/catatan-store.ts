@@ -29,11 +29,11 @@ export interface Catatan {
 /** The note `c` shows a difference that lists hold back. A refusal does not end that. */
 const IS_HELD = sql`(c.jenis = 'ubahan' and ${hasOpenChangesSql()})`
 
-/** The fact `b` of the note `c` waits for no verifier. */
+/** The fact `b` of the note `c` waits for no verifier. As `not exists`, it would read all that waits once for each note. */
 const IS_SETTLED = sql.join(
   listUnsettled().map(
-    ({ holder, rows }) => sql`not exists (select a.individu_id ${rows} and a.kode_kabkota = b.kode_kabkota
-      and ${sql.ref(`a.${holder}`)} = ${sql.ref(`b.${holder}`)} and c.jenis = 'impor' and b.status = 'ikut')`,
+    ({ holder, rows }) => sql`(select true ${rows} and a.kode_kabkota = b.kode_kabkota
+      and ${sql.ref(`a.${holder}`)} = ${sql.ref(`b.${holder}`)} and c.jenis = 'impor' and b.status = 'ikut' limit 1) is null`,
   ),
   sql` and `,
 )

@@ -32,33 +32,43 @@ export async function findPersonActs(
   deps: OfficeDeps,
   person: Person | Member,
 ): Promise<Startable[]> {
-  const idle = [...(await findIdleActs(act, person)), ...(await findIdleEvents(act, person))]
   const today = dateOf(act.now)
-  return [...officeActsOf(deps.acts), ...kindsOf(deps.acts).flatMap(({ acts }) => acts)]
-    .filter((one) => isOffered(one, act) && mayChange(one, person, today))
-    .filter(({ tindakan }) => !idle.includes(tindakan))
-    .map(({ noun, tindakan, ...one }) => ({ tindakan, noun: 'kind' in one ? one.kind.jenis : noun }))
+  const offered = [...officeActsOf(deps.acts), ...kindsOf(deps.acts).flatMap(({ acts }) => acts)].filter(
+    (one) => mayChange(one, person, today) && isOffered(one, act),
+  )
+  const tests = { ...listIdleActs(act, person), ...listIdleEvents(act, person) }
+  const startable: Startable[] = []
+  for (const { noun, tindakan, ...one } of offered)
+    if (!(await tests[tindakan]?.()))
+      startable.push({ tindakan, noun: 'kind' in one ? one.kind.jenis : noun })
+  return startable
 }
 
-/** Acts that this person has no use for now: nobody asks for what they have, or leaves what they don't have. */
-async function findIdleActs(act: Act, person: Person): Promise<string[]> {
+/** By act: whether it is of no use. Most ask the database, so only those of offered acts run. */
+type IdleTests = Readonly<Record<string, () => boolean | Promise<boolean>>>
+
+/** Nobody asks for what they have, or leaves what they don't have. */
+function listIdleActs(act: Act, person: Person): IdleTests {
   const { individu_id, kode_kabkota } = person
-  const insured = await findInsured(act, kode_kabkota, [individu_id])
-  const isAlone =
-    act.luar.includes('kementerian') && (await findAnswering(act)).every((kode) => kode === kode_kabkota)
-  return [
-    ...(isAlone ? ['sendPindah'] : []),
-    ...((await listOwn(act)).some(({ mendadak }) => mendadak) ? [] : ['grantBantuan']),
-    // the head confirms these, and starts none
-    ...(act.actor.peran === 'kepala_opd' ? ['recordPindahKeluar', 'recordPindahMasuk', 'recordKuasa'] : []),
-    ...(person.terdaftar_sejak !== null || (await findPlaces(act, person)).length > 0
-      ? []
-      : ['openKelayakan']),
-    ...((await findUnlisted(act, [individu_id])).length > 0 ? [] : ['proposePerson']),
-    ...((await needsRujukan(act, person)) ? [] : ['openRujukan']),
-    ...(insured.get(individu_id) ? ['startReaktivasi'] : []),
-    insured.size > 0 ? 'startPbi' : 'proposePenghapusan',
-  ]
+  let places: ReturnType<typeof findInsured> | undefined
+  const insured = () => (places ??= findInsured(act, kode_kabkota, [individu_id]))
+  // the head confirms these, and starts none
+  const isHead = (): boolean => act.actor.peran === 'kepala_opd'
+  return {
+    sendPindah: async () =>
+      act.luar.includes('kementerian') && (await findAnswering(act)).every((kode) => kode === kode_kabkota),
+    grantBantuan: async () => !(await listOwn(act)).some(({ mendadak }) => mendadak),
+    recordPindahKeluar: isHead,
+    recordPindahMasuk: isHead,
+    recordKuasa: isHead,
+    openKelayakan: async () =>
+      person.terdaftar_sejak === null && (await findPlaces(act, person)).length === 0,
+    proposePerson: async () => (await findUnlisted(act, [individu_id])).length === 0,
+    openRujukan: async () => !(await needsRujukan(act, person)),
+    startReaktivasi: async () => Boolean((await insured()).get(individu_id)),
+    startPbi: async () => (await insured()).size > 0,
+    proposePenghapusan: async () => (await insured()).size === 0,
+  }
 }
 
 async function needsRujukan(act: Act, { individu_id, kode_kabkota, isSealed }: Person): Promise<boolean> {
@@ -76,25 +86,34 @@ const MOTHER_UNTIL = 60
 const AT_SCHOOL = { from: 4, until: 25 }
 
 /** Events that can't happen to somebody of this age, or in this family. What is unknown rules out nothing. */
-async function findIdleEvents(act: Act, person: Person | Member): Promise<string[]> {
-  const { individu_id, records, kode_kabkota, tanggal_lahir } = person
+function listIdleEvents(act: Act, person: Person | Member): IdleTests {
+  const { individu_id, tanggal_lahir } = person
   const age =
     tanggal_lahir === null ? null : Number(dateOf(act.now).slice(0, 4)) - Number(tanggal_lahir.slice(0, 4))
-  const { status_kawin } = 'fakta' in person ? person.fakta : await findFakta(act, individu_id)
-  const { rows: members } = await sql`
+  const isChild = (): boolean => age !== null && age < MARRIES_FROM
+  const isOld = (): boolean => age !== null && age > MOTHER_UNTIL
+  const isUnmarried = async (): Promise<boolean> => {
+    const { status_kawin } = 'fakta' in person ? person.fakta : await findFakta(act, individu_id)
+    return status_kawin !== null && status_kawin !== MARITAL.kawin
+  }
+  return {
+    recordKepulangan: async () => !(await mayReturn(act, person)),
+    recordPerkawinan: isChild,
+    recordPerceraian: () => isChild() || isUnmarried(),
+    recordSekolah: () => age !== null && (age < AT_SCHOOL.from || age > AT_SCHOOL.until),
+    ...Object.fromEntries(MOTHERS.map((tindakan) => [tindakan, isOld])),
+    leaveKeluarga: () => isOnlyMember(act, person),
+  }
+}
+
+async function isOnlyMember({ tx }: Act, { individu_id, records, kode_kabkota }: Person): Promise<boolean> {
+  const { rows } = await sql`
     select individu_id from anggota_keluarga where kode_kabkota = ${kode_kabkota} and sampai is null
       and keluarga_id = (select a.keluarga_id from anggota_keluarga a
         where a.individu_id = any (${records}::uuid[]) and a.kode_kabkota = ${kode_kabkota} and a.sampai is null
         order by a.individu_id <> ${individu_id} limit 1)
-    limit 2`.execute(act.tx)
-  return [
-    ...((await mayReturn(act, person)) ? [] : ['recordKepulangan']),
-    ...(age !== null && age < MARRIES_FROM ? ['recordPerkawinan', 'recordPerceraian'] : []),
-    ...(status_kawin !== null && status_kawin !== MARITAL.kawin ? ['recordPerceraian'] : []),
-    ...(age !== null && (age < AT_SCHOOL.from || age > AT_SCHOOL.until) ? ['recordSekolah'] : []),
-    ...(age !== null && age > MOTHER_UNTIL ? MOTHERS : []),
-    ...(members.length === 1 ? ['leaveKeluarga'] : []),
-  ]
+    limit 2`.execute(tx)
+  return rows.length === 1
 }
 
 /** These have links of their own on the family's or the person's page; `proposePerson` stands for `submitUsulan`. */
