@@ -134,7 +134,7 @@ function stopForMissing(missing) {
   )
 }
 
-function dataFolder() {
+export function dataFolder() {
   return process.env.SETARA_DATA?.trim() || '.setara'
 }
 

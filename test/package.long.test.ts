@@ -83,6 +83,7 @@ after(async () => {
   execFileSync('chmod', ['-R', 'u+w', place])
   await remove(data)
   await remove(register)
+  await remove(join(user, 'desa'))
   await remove(place)
 })
 
@@ -391,6 +392,32 @@ async function failPrinting({ budi, select, untilLogged }: Site, path: string): 
   const { kode, sebab } = JSON.parse(await untilLogged(/\{.*"ChildFailure".*\n/))
   assert.deepEqual([kode, sebab.kode], ['EXIT_1', 'EACCES'])
 }
+
+test('a village is set up, and its service runs in little memory, without a spare process', async () => {
+  const folder = join(user, 'desa')
+  const env = { ...ENV, NODE_ENV: 'production', SETARA_DATA: folder, SETARA_PORT: String(await findPort(0)) }
+  const pasang = start(['setara', 'pasang'], { env })
+  pasang.child.stdin.write('ya\nDesa Pasiraman Kidul\nSri Lestari\nSugeng Riyadi\n')
+  pasang.child.stdin.end((await pasang.until(/AGE-SECRET-KEY-1 .*\n/)).split(' ').at(-1))
+  assert.match(await finish(pasang), /Register Desa Pasiraman Kidul terpasang/)
+  const server = start(['setara', 'server', '--pekerja'], { env })
+  await server.until(/orang sungguhan/)
+  const token = /setara_\S+/.exec(await finish(start(['setara', 'petugas', 'token', 'Sri Lestari'], { env })))
+  const guide = await fetch(`http://127.0.0.1:${env.SETARA_PORT}/petugas/panduan/register-desa/cetak.pdf`, {
+    headers: { authorization: `Bearer ${token?.[0]}`, 'setara-peran': 'operator_desa' },
+  })
+  assert.match(readText(Buffer.from(await guide.arrayBuffer())).join(' '), /Register untuk satu desa/)
+  assert.match(readFileSync(join(folder, 'pg', 'data', 'postmaster.opts'), 'utf8'), /shared_buffers=16MB/)
+  const listed = execFileSync('ps', ['-eo', 'pid=,ppid=,args='], { encoding: 'utf8' }).split('\n')
+  const programs = listed.filter(
+    (line) => line.includes(installed) && line.trim().split(/ +/, 2).includes(String(server.child.pid)),
+  )
+  assert.equal(programs.length, 1, programs.join('\n'))
+  assert.match(programs.join(), /cli\.ts server/)
+  server.child.kill()
+  await finish(server)
+  assert.ok(!existsSync(join(folder, 'pg', 'data', 'postmaster.pid')))
+})
 
 test('the threads of the linkage engine run', async () => {
   const measure = start(['setara', 'pemadanan', 'ukur', '--json', '--set', writeSparseSet(user, 200)])

@@ -1,7 +1,7 @@
 import { buffer } from 'node:stream/consumers'
 import { markTemplate } from '../../platform/lib/formats/demo-mark.ts'
 import type { PdfInputs } from '../../platform/lib/formats/render-pdf.ts'
-import { startProcess } from '../../platform/lib/installation/start-child.ts'
+import { runProcess, startProcess } from '../../platform/lib/installation/start-child.ts'
 
 const CHILD = new URL('./render-pdf-child.ts', import.meta.url)
 const LONGEST_MS = 120_000
@@ -18,6 +18,11 @@ export function renderLongPdf(template: string, inputs: PdfInputs): Promise<Buff
   // its caller gets the failure
   last = pdf.catch(() => {})
   return pdf
+}
+
+/** As `renderPdf`, in a process of its own, for which this one waits. */
+export function renderPdfApart(template: string, inputs: PdfInputs, at?: Date): Buffer {
+  return runProcess(CHILD, JSON.stringify([markTemplate(template), inputs, at]), LONGEST_MS)
 }
 
 async function runChild(input: string): Promise<Buffer> {

@@ -18,6 +18,7 @@ import { loadReference } from './load-reference.ts'
 import { openFittingKeys } from '../adapters/open-kunci.ts'
 import { findOwnVillage, findPurpose } from '../../platform/db/installation/installation-store.ts'
 import { useVillageWording } from '../../platform/lib/words/village-wording.ts'
+import { isSmallRegister, markSmallRegister } from '../../platform/db/embedded/small-register.mjs'
 
 /** The dependencies that every command and every request share. */
 export interface Setara {
@@ -53,7 +54,12 @@ export async function openSetara(config: Config, purpose: Purpose = 'nyata'): Pr
       loadReference,
     })
     if (config.database_url !== '') await warnOfServerLog(urls.setara_migrasi, log)
-    const sizes = { petugas: config.pool_petugas, pekerja: config.pool_pekerja, publik: config.pool_publik }
+    const sizes = {
+      petugas: config.pool_petugas,
+      pekerja: config.pool_pekerja,
+      publik: config.pool_publik,
+      isSmall: isSmallRegister(config.data),
+    }
     const db = openDatabase(urls, sizes, (err) => log.error({ err }, 'basis_data.sambungan_putus'))
     const close = async () => {
       await db.close()
@@ -67,7 +73,7 @@ export async function openSetara(config: Config, purpose: Purpose = 'nyata'): Pr
     const confined = confineRegistry(config, found)
     if (confined !== config) log.warn('dukcapil.bukan_tiruan')
     const kode_desa = await findOwnVillage(db.publik)
-    if (kode_desa) useVillageWording()
+    if (kode_desa) becomeVillage(config)
     return {
       config: confined,
       log,
@@ -82,6 +88,11 @@ export async function openSetara(config: Config, purpose: Purpose = 'nyata'): Pr
     await server.close()
     throw error
   }
+}
+
+function becomeVillage({ data }: Config): void {
+  useVillageWording()
+  markSmallRegister(data)
 }
 
 export function readOwnMigrations(): Migration[] {

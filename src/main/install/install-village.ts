@@ -9,6 +9,7 @@ import type { Setara } from '../assembly/setara.ts'
 import { ANSWERS, inviteAdmin } from './install-register.ts'
 import { recordOwnVillage } from '../../platform/db/installation/installation-store.ts'
 import { findRoleHolder, type RoleHolder } from '../../core/petugas/petugas-store.ts'
+import { markSmallRegister } from '../../platform/db/embedded/small-register.mjs'
 
 export const VILLAGE_POSTS: Readonly<Record<VillagePost, string>> = {
   operator: 'operator desa',
@@ -41,6 +42,7 @@ export async function installVillage(
   const operator = await askName('operator')
   const names = { operator, head: await askName('head', operator) }
   await recordVillage(setara, kode_desa, operator)
+  markSmallRegister(setara.config.data)
   const posts = ['operator', 'head'] as const
   const isKept = (post: VillagePost): boolean => old[post]?.nama.toLowerCase() === names[post].toLowerCase()
   for (const post of posts) if (old[post] && !isKept(post)) await dismissPetugas(setara, old[post].petugas_id)

@@ -13,6 +13,7 @@ import { startWorker } from '../../worker/worker.ts'
 import { tellReady } from './start-messages.ts'
 import { distrustDerived } from '../../worker/distrust-derived.ts'
 import { isMigratedInFuture } from '../../../platform/db/schema/applied.ts'
+import { saveMemory } from '../../server/save-memory.ts'
 
 export async function run({ config, switches }: CommandInput): Promise<void> {
   const setara = await openSetara(config)
@@ -25,6 +26,7 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
       await app.ready()
       if (!(await untilNeeded())) return await app.close()
     }
+    if (setara.kode_desa) saveMemory()
     await distrustDerived(setara)
     const address = await listen(setara, app)
     await exitOnFailure(setara, async () => {

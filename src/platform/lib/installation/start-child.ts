@@ -1,4 +1,5 @@
-import { type ChildProcess, fork, type ForkOptions } from 'node:child_process'
+import { type ChildProcess, fork, type ForkOptions, spawnSync } from 'node:child_process'
+import { fileURLToPath } from 'node:url'
 import { Socket } from 'node:net'
 import { Worker, type WorkerOptions } from 'node:worker_threads'
 
@@ -33,6 +34,21 @@ export function startProcess(file: URL, args: readonly string[], options: ForkOp
     )
   })
   return { child, ended }
+}
+
+/** Runs a file of ours in a process of its own, waits for it, and returns what it printed. Throws ChildFailure. */
+export function runProcess(file: URL, input: string, timeout: number): Buffer {
+  const argv = [...FLAGS, fileURLToPath(file)]
+  const { status, signal, stdout, stderr, error } = spawnSync(process.execPath, argv, {
+    input,
+    timeout,
+    maxBuffer: Infinity,
+  })
+  if (status === 0) return stdout
+  throw new ChildFailure(
+    signal ?? (error ? 'START' : `EXIT_${status}`),
+    error ?? readUncaught(String(stderr)),
+  )
 }
 
 /** Runs a file of ours in a thread. An uncaught error comes as its event `error`. */
