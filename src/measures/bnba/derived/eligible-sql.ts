@@ -36,7 +36,7 @@ const FAMILY = {
 const SUMMED = ['terdaftar', 'nik_sah', 'menolak']
 
 /** A village is read sooner by its people's keys, because the cases and refusals here are those of the whole regency. */
-export function isEligibilityStored({ asked }: Question, { from, to }: Stretch): boolean {
+export function isRuleDerivable({ asked }: Question, { from, to }: Stretch): boolean {
   const isKnown = (fact: AskedFact): boolean =>
     fact.subject === 'individu'
       ? isSealed(fact) || isOwn(fact) || HELD.includes(fact.name)

@@ -17,7 +17,7 @@ import {
   OF_FAMILY,
   OF_PERSON,
 } from './derived-sql.ts'
-import { eligibleSql, isEligibilityStored } from './eligible-sql.ts'
+import { eligibleSql, isRuleDerivable } from './eligible-sql.ts'
 import { findStale, isUnchanged } from './read-stale.ts'
 
 type Sql = RawBuilder<unknown>
@@ -46,7 +46,7 @@ export async function askDerived<R>(
   select: Select,
 ): Promise<R[] | null> {
   const { filter } = question
-  const isKnown = isByRule(filter) ? isEligibilityStored(question, stretch) : isStored(question)
+  const isKnown = isByRule(filter) ? isRuleDerivable(question, stretch) : isStored(question)
   if (filter.dilindungi || !isKnown) return null
   // workers would copy every encrypted value to their leader
   const isOneScan =

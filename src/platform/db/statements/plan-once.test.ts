@@ -56,7 +56,9 @@ test('a statement with a long array or a range, or of a list, is planned for its
   runTx(db, OFFICER, async (tx) => {
     assert.equal(await isPrepared(tx, sql``, 201), false)
     assert.equal(await isPrepared(tx, sql`with r as (select 2 between ${1} and ${3}) `), false)
-    assert.equal(await withPlan({ tx }, 'list', () => isPrepared(tx, PLAN_ONCE)), false)
+    assert.equal(await withPlan({ tx }, 'list', () => isPrepared(tx)), false)
+    assert.equal(await withPlan({ tx }, 'list', () => isPrepared(tx, PLAN_ONCE)), true)
+    assert.equal(await withPlan({ tx }, 'listWhole', () => isPrepared(tx, PLAN_ONCE)), false)
     assert.equal(await isPrepared(tx, sql``, 200), true)
   }))
 
