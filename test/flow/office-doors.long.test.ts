@@ -62,11 +62,8 @@ for (const declared of WAYS) {
     if (IS_FULL) await assertDerivedTrue(regency, declared.tindakan)
   })
   test(`${name}: page`, async () => takeByPage(declared, await prepareInput(declared)))
-}
-
-for (const declared of WAYS) {
   for (const peran of declared.oleh.slice(1).filter(isOfficer))
-    test(`${nameOf(declared)}: the next page opens for a ${peran}`, async () => {
+    test(`${name}: the next page opens for a ${peran}`, async () => {
       const sent = await prepareInput(declared)
       try {
         await takeByPage({ ...declared, oleh: [peran] }, sent)

@@ -376,6 +376,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /.well-known/jwks.json': { open: ANYBODY },
   'GET /api': { open: ANYBODY },
   'GET /api/openapi.json': { open: ANYBODY },
+  'GET /api/rujukan': { open: ANYBODY },
+  'GET /api/rujukan/rapidoc.js': { open: ANYBODY },
   'GET /api/v1/perkara/:perkara_id': { open: SEARCHERS, plain: SEARCHERS, sealed: WORKERS },
   'POST /api/v1/berkas': {
     open: [

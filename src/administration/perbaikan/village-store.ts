@@ -1,18 +1,15 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { createBacklogCache } from '../../core/work/backlog.ts'
-import { countItems } from '../../core/work/read-work.ts'
+import { countByVillage } from '../../core/work/capped-count.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { defineWork, type Work, type WorkItem } from '../../core/work/work.ts'
 import { type Kode, recheckPeople } from '../../intake/impor/public.ts'
-import { listUnreferred, referDesa, type UnreferredDesa, unreferredSql } from '../../records/padan/public.ts'
+import { referDesa, unreferredSql } from '../../records/padan/public.ts'
 import { BOARD, PAGE, PURPOSE, scopeOf } from './board-store.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 
 /** What an office takes up village by village, when it has time. */
 export type Opportunity = 'anomali' | 'tanpa_nik'
-
-const lastCounted = createBacklogCache<readonly FaultyVillage[]>()
 
 export const anomaliesWork: Work = defineWork('anomali', {
   cost: { kind: 'berkas', class: 'opportunity', unit: 'village', minutes: 5 },
@@ -32,22 +29,9 @@ export const unreferredWork: Work = defineWork('tanpa_nik', {
   waiting: (act) => listItems(act, 'tanpa_nik'),
 })
 
-async function listItems(act: Act, macam: Opportunity): Promise<WorkItem[]> {
-  const count = macam === 'anomali' ? listFaultyVillages : countUnreferred
-  const villages = lastCounted.get(act, macam) ?? (await count(act))
-  return villages.map(({ kode_desa, jumlah }) => ({
-    due: null,
-    kode_desa,
-    jumlah,
-    href: hrefOfVillage(macam, kode_desa),
-  }))
-}
-
-/** The board counts at each view, and the home page then shows the same total. */
-export async function countUnreferred(act: Act): Promise<UnreferredDesa[]> {
-  const villages = await listUnreferred(act)
-  lastCounted.set(act, { value: villages, rows: countItems(villages) }, 'tanpa_nik')
-  return villages
+function listItems(act: Act, macam: Opportunity): Promise<WorkItem[]> {
+  const rows = sql`select i.kode_desa from ${macam === 'anomali' ? faultySql(act) : unreferredSql(act)}`
+  return countByVillage(act, rows, (kode_desa) => hrefOfVillage(macam, kode_desa))
 }
 
 export function hrefOfVillage(macam: Opportunity, kode_desa: string): string {
@@ -66,7 +50,6 @@ export async function listFaultyVillages(act: Act): Promise<FaultyVillage[]> {
     where i.individu_id = any (array(select p.individu_id from anomali_individu p where ${scopeOf(act)}))
       and ${inRegency(act.tx, 'i')} and ${IS_SHOWN}
     group by i.kode_desa order by count(${listedSql(act)}) desc, 2 desc, 1`.execute(act.tx)
-  lastCounted.set(act, { value: rows, rows: countItems(rows) }, 'anomali')
   return rows
 }
 

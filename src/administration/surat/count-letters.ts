@@ -1,6 +1,8 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { withPlan } from '../../platform/db/plans.ts'
+import { MOST_COUNTED } from '../../core/work/capped-count.ts'
+import { countItems } from '../../core/work/read-work.ts'
 import { IS_OPEN, IS_PRINTED, IS_PRIVATE, LETTER_KEY, noticesSql, WAITS_SINCE, waitsFor } from './waiting.ts'
 
 /** The letters of one village in one print. */
@@ -11,7 +13,12 @@ export interface LetterCount {
   jumlah: number
   /** Of the letter that has waited longest. A letter waits as long as its first notice. */
   since: Date
+  /** There are more than `jumlah`. */
+  isCapped?: boolean
 }
+
+/** Enough for `MOST_COUNTED` letters, unless most households have more than three notices. */
+const MOST_NOTICES = 3 * MOST_COUNTED
 
 /**
  * The letters that wait for this officer, longest first. A notice that `isPrinted` counts with the letter of
@@ -22,9 +29,29 @@ export async function countLetters(
   which: RawBuilder<unknown> = waitsFor(act),
   isPrinted: RawBuilder<unknown> = IS_PRINTED,
 ): Promise<LetterCount[]> {
+  const counts = countsSql(act, which, isPrinted)
+  return (await withPlan(act, 'onePass', () => counts.execute(act.tx))).rows
+}
+
+/** These notices, taken as unprinted, as one stack of all villages. Of a large one only the first are counted. */
+export async function countStack(act: Act, which: RawBuilder<unknown>): Promise<LetterCount[]> {
+  const first = sql`${which} order by k.created_at limit ${sql.lit(MOST_NOTICES)}`
+  const { rows } = await withPlan(act, 'onePass', () => countsSql(act, first, sql`false`).execute(act.tx))
+  if ((rows[0]?.notices ?? 0) < MOST_NOTICES)
+    return rows.slice(0, 1).map((oldest) => ({ ...oldest, jumlah: countItems(rows) }))
+  const jumlah = Math.min(MOST_COUNTED, countItems(rows))
+  return (await findOldestLetter(act, which)).map((oldest) => ({ ...oldest, jumlah, isCapped: true }))
+}
+
+/** `notices` is the number of all that were read. */
+function countsSql(
+  act: Act,
+  which: RawBuilder<unknown>,
+  isPrinted: RawBuilder<unknown>,
+): RawBuilder<LetterCount & { notices: number }> {
   // The households of the living are read together, where `LETTER_KEY` would look each one up. The full join adds no
   // row, but can't be a nested loop, which the planner would choose because it expects a few notices.
-  const counts = sql<LetterCount>`
+  return sql`
     with notices as materialized (
       select k.individu_id, k.kode_desa, k.created_at, ${WAITS_SINCE} as since,
         case when ${isPrinted} then k.cetakan_id end as cetakan_id,
@@ -39,9 +66,8 @@ export async function countLetters(
       select distinct on (1, 2) case when letter is null then coalesce(keluarga_id, individu_id) end,
         coalesce(letter, kode_desa) collate "C", kode_desa, cetakan_id, since, created_at
       from notices full join households using (individu_id) order by 1, 2, created_at, since)
-    select kode_desa, cetakan_id, count(*)::int as jumlah, min(since) as since from letters
-    group by kode_desa, cetakan_id order by min(since), min(created_at), kode_desa, cetakan_id`
-  return (await withPlan(act, 'onePass', () => counts.execute(act.tx))).rows
+    select kode_desa, cetakan_id, count(*)::int as jumlah, min(since) as since, (select count(*)::int from notices) as notices
+    from letters group by kode_desa, cetakan_id order by min(since), min(created_at), kode_desa, cetakan_id`
 }
 
 /** Of these notices, taken as unprinted, the letter that has waited longest. Its `jumlah` is not the count. */

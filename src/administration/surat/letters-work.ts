@@ -1,10 +1,8 @@
-import { isDeepStrictEqual } from 'node:util'
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { createBacklogCache } from '../../core/work/backlog.ts'
 import { countItems } from '../../core/work/read-work.ts'
 import { type Work, defineWork, dueAfter, type WorkItem } from '../../core/work/work.ts'
-import { countLetters, findOldestLetter, type LetterCount } from './count-letters.ts'
+import { countLetters, countStack, findOldestLetter, type LetterCount } from './count-letters.ts'
 import { handKabar } from './hand-kabar.ts'
 import { KABAR_PAGE, lettersHref } from './kabar-address.ts'
 import { IS_PRINTED, isVillage, LETTER_DAYS, waitsFor } from './waiting.ts'
@@ -15,34 +13,18 @@ export const lettersWork: Work = defineWork('kabar', {
   owners: handKabar.oleh,
   whenLate: [],
   href: KABAR_PAGE,
-  waiting: async (act) => listRounds(act, await recallLetters(act)),
+  waiting: async (act) => listRounds(act, await readLetters(act, countStack)),
   async uncounted(act) {
-    if (isVillage(act)) return listRounds(act, await countLetters(act))
-    // the head may have the late letters of every village, and of those not printed only the oldest matters
-    const printed = await countPrinted(act)
-    const unprinted = await findOldestLetter(act, sql`${waitsFor(act)} and not ${IS_PRINTED}`)
-    return listRounds(act, [...printed, ...unprinted]).map(({ jumlah: _partly, ...item }) => item)
+    const rounds = listRounds(act, await readLetters(act, findOldestLetter))
+    return isVillage(act) ? rounds : rounds.map(({ jumlah: _partly, ...item }) => item)
   },
 })
 
-const lastCounted = createBacklogCache<readonly LetterCount[]>()
-
-/** At the social office an officer's unprinted letters are one task, whose size is kept while her printed ones stay the same. */
-async function recallLetters(act: Act): Promise<readonly LetterCount[]> {
+/** The head may have the late letters of every village, so the social office reads of its unprinted ones only the first. */
+async function readLetters(act: Act, readUnprinted: typeof countStack): Promise<LetterCount[]> {
   if (isVillage(act)) return countLetters(act)
-  // each officer has her own protected clients
-  const officer = act.actor.petugas_id ?? ''
-  const known = lastCounted.get(act, officer)
-  const printed = known?.filter(({ cetakan_id }) => cetakan_id !== null)
-  if (known && isDeepStrictEqual(printed, await countPrinted(act))) return known
-  const letters = await countLetters(act)
-  const unprinted = letters.filter(({ cetakan_id }) => cetakan_id === null)
-  lastCounted.set(act, { value: letters, rows: countItems(unprinted) }, officer)
-  return letters
-}
-
-function countPrinted(act: Act): Promise<LetterCount[]> {
-  return countLetters(act, sql`${waitsFor(act)} and ${IS_PRINTED}`)
+  const printed = await countLetters(act, sql`${waitsFor(act)} and ${IS_PRINTED}`)
+  return [...printed, ...(await readUnprinted(act, sql`${waitsFor(act)} and not ${IS_PRINTED}`))]
 }
 
 function listRounds(act: Act, counts: readonly LetterCount[]): WorkItem[] {
@@ -53,6 +35,7 @@ function listRounds(act: Act, counts: readonly LetterCount[]): WorkItem[] {
     letters.slice(0, 1).map((oldest) => ({
       due: dueAfter(oldest.since, LETTER_DAYS),
       jumlah: countItems(letters),
+      ...(oldest.isCapped && { isCapped: true }),
       kode_desa: villageOf(oldest),
       ...(!isVillage(act) && { since: oldest.since }),
       href,

@@ -1,15 +1,13 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { createBacklogCache } from '../../core/work/backlog.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
-import { findLastPrint } from '../../core/kabar/last-print.ts'
 import { isOvertakenSql } from '../../core/kabar/overtaken.ts'
 import { isOwedSql, MAY_BE_CLOSED, MAY_BE_OWED } from '../../core/kabar/paper.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { countItems } from '../../core/work/read-work.ts'
 import { defineWork, dueAfter, type Work, type WorkItem } from '../../core/work/work.ts'
 import { type Cetakan, MOST_PRINTS, reopenUntold } from './cetakan-store.ts'
-import { countLetters, findOldestLetter, type LetterCount } from './count-letters.ts'
+import { countLetters, countStack, findOldestLetter, type LetterCount } from './count-letters.ts'
 import { KABAR_PAGE } from './kabar-address.ts'
 import { pickNotices, readNotices, type Surat } from './surat.ts'
 import { IS_BY_OFFICE, IS_OPEN, IS_WAITING, LETTER_DAYS, letterIdSql, NOTICES, PRINTERS } from './waiting.ts'
@@ -17,18 +15,14 @@ import { IS_BY_OFFICE, IS_OPEN, IS_WAITING, LETTER_DAYS, letterIdSql, NOTICES, P
 // The letters that the social office prints and folds shut, for the village to carry. Whoever pays out must not be able to
 // keep the amount from a family.
 
-/** By the last print, so that the next one outdates the count in every server process. */
-const lastCounted = createBacklogCache<readonly LetterCount[]>()
-
 export const officeLettersWork: Work = defineWork('surat_keputusan', {
   cost: { kind: 'surat', class: 'batch', unit: 'office', minutes: 1.5 },
   owners: ['verifikator'],
   whenLate: ['kepala_opd'],
   href: KABAR_PAGE,
   async waiting(act) {
-    const lastPrint = await findLastPrint(act)
-    const letters = lastCounted.get(act, lastPrint) ?? (await countUnprinted(act, lastPrint))
-    return letters.slice(0, 1).map((oldest) => ({ ...itemOf(oldest), jumlah: countItems(letters) }))
+    const stack = await countStack(act, isUnprinted(act))
+    return stack.map(({ since, jumlah, isCapped = false }) => ({ ...itemOf({ since }), jumlah, isCapped }))
   },
   uncounted: async (act) => (await findOldestLetter(act, isUnprinted(act))).map(itemOf),
 })
@@ -50,7 +44,7 @@ export async function readOfficeStack(act: Act, wilayah: WilayahList): Promise<O
   const { rows: prints } = await sql<OfficeStack['prints'][number]>`
     select k.cetakan_dinas_id as cetakan_id, min(k.dicetak_dinas) as dicetak_pada from ${NOTICES}
     where ${isLatelyPrinted(act)} group by 1 order by 2 desc, 1 limit ${MOST_PRINTS}`.execute(act.tx)
-  const letters = await countUnprinted(act, await findLastPrint(act))
+  const letters = await countLetters(act, isUnprinted(act), sql`false`)
   const villages = letters
     .map(({ kode_desa, jumlah }) => ({ desa: wilayah.path(kode_desa).at(-1) ?? kode_desa, jumlah }))
     .toSorted((a, b) => a.desa.localeCompare(b.desa, 'id'))
@@ -66,13 +60,6 @@ export async function pickOfficePrint(act: Act, cetakan_id: string): Promise<Sur
   const ids = await pickNotices(act, isUnprinted(act), goesAlong(act))
   await reopenUntold(act, ids)
   return readNotices(act, ids, letterId)
-}
-
-/** One row for each village. */
-async function countUnprinted(act: Act, lastPrint: string): Promise<LetterCount[]> {
-  const letters = await countLetters(act, isUnprinted(act), sql`false`)
-  lastCounted.set(act, { value: letters, rows: countItems(letters) }, lastPrint)
-  return letters
 }
 
 function isUnprinted(act: Act): RawBuilder<unknown> {

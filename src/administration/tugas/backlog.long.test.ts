@@ -93,26 +93,25 @@ test('a newly blocked payee is found by the next search, five minutes later', as
   assert.equal(await isBlocked('Bu Baru'), true)
 })
 
-test('a kept total follows its own page', async () => {
-  const count = async () => countItems(await readNamed('budi', 'tanpa_nik'))
-  const before = await count()
+test('the home page and the inbox cap a large count and say so, and its own page has the whole number', async () => {
+  const read = async (url: string) => (await ask('budi', 'GET', url)).body.replaceAll(/<[^>]+>/g, ' ')
+  assert.match(await read('/petugas'), /lebih dari \d+ jam[^]*tanpa NIK mengurusnya +500\+/)
+  assert.match(await read('/petugas/tugas?golongan=surat'), /500\+ sekaligus/)
+  assert.match(await read('/petugas/perbaiki'), /5\.?5\d\d/)
+  assert.match(await read('/petugas/kabar'), /5\.?500/)
+})
+
+test('a village counts only its own people, and exactly', async () => {
+  const before = countItems(await readNamed('rina', 'tanpa_nik'))
   await createCitizen(regency, 'Bu Tambahan')
-  assert.equal(await count(), before)
-  await ask('budi', 'GET', '/petugas/perbaiki')
-  assert.equal(await count(), before + 1)
+  const after = await readNamed('rina', 'tanpa_nik')
+  assert.deepEqual([after.map(({ kode_desa }) => kode_desa), countItems(after)], [[DESA], before + 1])
 })
 
-test('a village gets no total that the regency has kept', async () => {
-  const hasOtherVillage = async (who: 'budi' | 'rina') =>
-    (await readNamed(who, 'tanpa_nik')).some(({ kode_desa }) => kode_desa === DESA_LAIN)
-  assert.deepEqual([await hasOtherVillage('budi'), await hasOtherVillage('rina')], [true, false])
-})
-
-test('a colleague’s print lowers the kept number of letters at once', async () => {
-  const count = async () => countItems(await readNamed('budi', 'surat_keputusan'))
-  const before = await count()
-  await ask('sri', 'GET', `/petugas/kabar/surat.pdf?untuk=desa&cetakan=${randomUUID()}`)
-  assert.equal(await count(), before - 100)
+test('a capped stack of letters is due with its oldest', async () => {
+  const [stack] = await readNamed('budi', 'surat_keputusan')
+  const { rows } = await testDb.owner.query('select min(created_at) as since from kabar')
+  assert.deepEqual([stack?.jumlah, stack?.isCapped, stack?.since], [500, true, rows[0].since])
 })
 
 test('the head’s print of late letters is a task of its own at once', async () => {

@@ -12,6 +12,8 @@ export interface WorkItem {
   since?: Date
   /** How many things it stands for, if more than one. */
   jumlah?: number
+  /** There are more than `jumlah`, which were not counted. */
+  isCapped?: boolean
   /** How many rows of a batch the officer must read, if not all of them. */
   drawn?: number
   /** Whom a batch has counted, so that its form need not search for them again. */

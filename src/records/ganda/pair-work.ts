@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { DRAWN_ROWS } from '../../core/work/draw-rows.ts'
+import { countByVillage } from '../../core/work/capped-count.ts'
 import { defineWork, dueAfterSql, type Work, type WorkItem } from '../../core/work/work.ts'
 import { pairsSql } from './list-pasangan.ts'
 import { PERAN_TELAAH } from './telaah/telaah.ts'
@@ -63,10 +64,12 @@ const opportunities = defineWork('telaah_luang', {
   whenLate: [],
   href: '/petugas/telaah?saringan=luang',
   undated: 'No aid and no proposal depends on these pairs. The night after one does, the pair is a task.',
-  waiting: (act) => sql`${pairsSql(act, sql`${IS_OPEN} and p.pilahan = 'luang'`)}
-    select null::timestamptz as due, count(*)::int as jumlah, kode_desa,
-      '/petugas/telaah?saringan=luang&wilayah=' || kode_desa as href
-    from daftar where saringan = 'luang' group by kode_desa`,
+  waiting: (act) =>
+    countByVillage(
+      act,
+      sql`${pairsSql(act, sql`${IS_OPEN} and p.pilahan = 'luang'`)} select kode_desa from daftar where saringan = 'luang'`,
+      (kode_desa) => `/petugas/telaah?saringan=luang&wilayah=${kode_desa}`,
+    ),
 })
 
 export const PAIR_WORK: readonly Work[] = [tasks, batch, opportunities]

@@ -19,17 +19,12 @@ import type { FormBody } from '../../../core/perkara/office/form-state.ts'
 import { BoardPage } from './board-page.tsx'
 import { BOARD, type BoardQuery, countRepairs, listRepairs, OWNERS, REPAIR_KINDS } from '../board-store.ts'
 import { findPeopleAnomali } from '../../../intake/impor/public.ts'
-import {
-  countUnreferred,
-  hrefOfVillage,
-  listFaultyVillages,
-  listVillagers,
-  type Opportunity,
-} from '../village-store.ts'
+import { hrefOfVillage, listFaultyVillages, listVillagers, type Opportunity } from '../village-store.ts'
 import { lookBlocked } from '../look-blocked.ts'
 import { VillagePage } from './village-page.tsx'
 import { showMend } from './mend-page.tsx'
 import { hasRepairs, readMend, type Mend, type MendDeps } from '../mend-store.ts'
+import { listUnreferred } from '../../../records/padan/public.ts'
 
 const BoardSearch = Type.Object({
   macam: Type.Optional(Type.Enum([...REPAIR_KINDS])),
@@ -112,7 +107,7 @@ function addBoard(scope: FastifyInstance, deps: MendDeps): void {
           counts={await countRepairs(act)}
           rows={rows}
           blocked={await lookBlocked(act)}
-          unreferred={hasVillages('tanpa_nik') ? await countUnreferred(act) : []}
+          unreferred={hasVillages('tanpa_nik') ? await listUnreferred(act) : []}
           faulty={hasVillages('anomali') ? await listFaultyVillages(act) : []}
           isDone={isDone}
           now={act.now}

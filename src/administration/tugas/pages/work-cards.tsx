@@ -3,7 +3,8 @@ import { langOf, say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { Due } from '../../../core/perkara/queue/due-tag.tsx'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { countItems, isLate } from '../../../core/work/read-work.ts'
+import { formatItemCount } from '../../../core/work/capped-count.ts'
+import { isLate } from '../../../core/work/read-work.ts'
 import {
   groupMatters,
   isOpportunity,
@@ -101,13 +102,14 @@ export function Load({
 }): VNode | null {
   if (tasks.length === 0) return null
   const minutes = sumMinutes(tasks)
+  const hours = tasks.flat().some(({ isCapped }) => isCapped) ? 'kotak_tugas.lebih_jam' : 'kotak_tugas.jam'
   const late = query.lewat ? [] : listLate(tasks, now)
   return (
     <>
       <span class="dim">
         {minutes < MOST_MINUTES
           ? say('kotak_tugas.menit', { jumlah: Math.ceil(minutes / 5) * 5 })
-          : say('kotak_tugas.jam', { jumlah: Math.round(minutes / 60) })}
+          : say(hours, { jumlah: Math.round(minutes / 60) })}
       </span>
       {late.length > 0 && (
         <a href={inboxHref({ ...query, lewat: 'ya' })}>
@@ -156,7 +158,7 @@ export function Opportunities({
                     </span>
                   )}
                 </td>
-                <td class="n">{countItems(same)}</td>
+                <td class="n">{formatItemCount(same)}</td>
               </tr>
             )
           })}

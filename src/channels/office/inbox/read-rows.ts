@@ -12,6 +12,7 @@ import type { OfficeDeps } from '../frame/office.ts'
 import { type BundleLine, readBundleLines } from '../queue/bundle-lines.ts'
 import { findInstructions, findNames, type Names } from './people-store.ts'
 import { formatMinute } from '../../../core/periode/clock.ts'
+import { formatItemCount } from '../../../core/work/capped-count.ts'
 
 /** A row of the inbox in words. */
 export interface InboxRow {
@@ -108,7 +109,7 @@ function describeTask(task: Task, { wilayah }: OfficeDeps, known: Known): Omit<I
     village,
     first.subject,
     family && say('lihat_verifikasi.jumlah_orang', { jumlah: family.jumlah }),
-    !family && things > 1 && say('kotak_tugas.sekaligus', { jumlah: things }),
+    !family && things > 1 && say('kotak_tugas.sekaligus', { jumlah: formatItemCount(task) }),
   ]
   return {
     task,
