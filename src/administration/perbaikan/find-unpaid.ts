@@ -31,8 +31,8 @@ export async function findUnpaid(
   among: Among,
 ): Promise<Unpaid[]> {
   const known = among === 'recent' ? lastFound.get(act, kode_kabkota) : undefined
-  const members = await findPossiblePayees(act, kode_kabkota, known)
   const people = await findPeopleWithoutNik(act, kode_kabkota, known)
+  const members = people.filter(({ mayBePayee }) => mayBePayee)
   const unpaid = [
     ...(await keepAided(act, kode_kabkota, lists, members)),
     ...(await keepPaidThemselves(act, kode_kabkota, lists, people)),
@@ -84,31 +84,18 @@ async function keepPaidThemselves(
   )
 }
 
+/** Most of them live with a head who has a NIK and is paid, so that their family's aid need not be read. */
 async function findPeopleWithoutNik(
-  { tx }: Act,
-  kode_kabkota: string,
-  only: readonly string[] | undefined,
-): Promise<Member[]> {
-  const { rows } = await sql<Member>`
-    select i.individu_id, coalesce(a.keluarga_id, i.individu_id) as keluarga_id from individu i
-    left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
-    where i.kode_kabkota = ${kode_kabkota} and ${LACKS_NIK} and i.status_hidup = 'hidup' and i.digabung_ke is null
-      ${only ? sql`and i.individu_id = any (${uuidArray(only)})` : sql``}`.execute(tx)
-  return rows
-}
-
-/** Most people without a NIK live with a head who has one and is paid, so nothing more is read about them. */
-async function findPossiblePayees(
   { tx, now }: Act,
   kode_kabkota: string,
   only: readonly string[] | undefined,
-): Promise<Member[]> {
+): Promise<(Member & { mayBePayee: boolean })[]> {
   const here = sql`kode_kabkota = ${kode_kabkota}`
   const isHead = sql`hubungan_keluarga = ${sql.lit(HUBUNGAN.kepala_keluarga)}`
   // An array of ids reads each page once. `not in` and `is true` make hash tables, where a join would expect ten rows and loop.
   const paidFamilies = (head: RawBuilder<unknown>): RawBuilder<unknown> =>
     sql`select keluarga_id from kepala where (individu_id in (select individu_id from dibayar where ${head})) is true`
-  const { rows } = await sql<Member>`
+  const { rows } = await sql<Member & { mayBePayee: boolean }>`
     with tanpa_nik as materialized (
       select i.individu_id from individu i
       where i.${here} and ${LACKS_NIK} and i.status_hidup = 'hidup' and i.digabung_ke is null
@@ -130,12 +117,14 @@ async function findPossiblePayees(
     terdaftar as materialized (
       select individu_id from individu
       where individu_id = any (array(select individu_id from sisa where (${isHead}) is not true))
-        and ${here} and terdaftar_sejak is not null)
-    select individu_id, keluarga_id from sisa
-    where ${isHead} or keluarga_id not in (${paidFamilies(sql`terdaftar_sejak is null`)})
-      or individu_id in (select individu_id from terdaftar)
+        and ${here} and terdaftar_sejak is not null),
+    mungkin as materialized (
+      select individu_id from sisa
+      where ${isHead} or keluarga_id not in (${paidFamilies(sql`terdaftar_sejak is null`)})
+        or individu_id in (select individu_id from terdaftar))
+    select individu_id, keluarga_id, individu_id in (select individu_id from mungkin) as "mayBePayee" from anggota
     union all
-    select individu_id, individu_id from tanpa_nik where individu_id not in (select individu_id from anggota)`.execute(
+    select individu_id, individu_id, true from tanpa_nik where individu_id not in (select individu_id from anggota)`.execute(
     tx,
   )
   return rows
