@@ -15,6 +15,9 @@ import FORMER from './former-menu.json' with { type: 'json' }
 const { regency, ask } = await openEveryRole()
 const office = createOfficeDeps(regency.setara, loadWilayah())
 
+/** An office finds these by their tasks and by the search box. */
+const RARE = ['lintas', 'salinan']
+
 /** Every address within two clicks from home. Each page that is one click away must open. */
 async function crawl(peran: PeranPetugas): Promise<Set<string>> {
   const linksAt = async (url: string) => {
@@ -41,7 +44,7 @@ for (const [way, luar] of [
         const [href = ''] = MOVED[page]?.[0]?.split('#') ?? [`/petugas/${page.replace(/\/\w*[A-Z]\w*$/, '')}`]
         // a queue leads to the inbox
         const { location = href } = (await ask(peran, href)).headers
-        assert.ok(reached.has(location.replace(/\?.*/, '')), `${peran}: ${href}`)
+        assert.ok(RARE.includes(page) || reached.has(location.replace(/\?.*/, '')), `${peran}: ${href}`)
         assert.equal((await ask(peran, location)).statusCode, 200, `${peran}: ${href}`)
       }
     }

@@ -50,7 +50,9 @@ const send = (role: string, path: string, fields: object) =>
 
 /** The names that the village reads. */
 async function readNames(): Promise<string> {
-  const { rows } = await act(register, 'rina', ({ tx }) => sql`select nama_lengkap from individu`.execute(tx))
+  const { rows } = await act(register, 'rina', ({ tx }) =>
+    sql`select nama_lengkap from individu order by 1 desc`.execute(tx),
+  )
   return JSON.stringify(rows)
 }
 

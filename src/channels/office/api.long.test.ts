@@ -65,7 +65,8 @@ test('many people at once get only what is in their favour: a refusal is one per
     for (const ke of bulk) {
       const steps = kind.steps.filter((step) => step.tindakan === tindakan && step.ke === ke)
       assert.ok(steps.length > 0 && steps.every(({ beralasan }) => beralasan === ''), `${tindakan} ${ke}`)
-      assert.ok(ke in kind.tempo, `${tindakan} ${ke}: the case goes on`)
+      // a village's proposal goes on in SIKS-NG
+      assert.ok(ke in kind.tempo || ke === 'diketik', `${tindakan} ${ke}: the case goes on`)
     }
   const perkara_id = uuidFrom('siapa pun')
   const refusal = { ke: 'usul_tidak_layak', alasan: 'mampu', kata: 'Anda mampu.', bukti: 'Dua mobil.' }

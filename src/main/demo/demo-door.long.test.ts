@@ -168,7 +168,10 @@ test('the tour says that a family was paid only when its month has passed, and a
   assert.match((await reader.get(doorOf('tur/bantuan'))).body, /Tidak ada usulan untuk diteruskan/)
   await createCase(regency, 'Bu Sariyem', 'layak', 'langsung')
   await reader.get(doorOf('tur/bulan'))
-  assert.match((await reader.get(doorOf('tur/bantuan'))).body, /Langkah 4 dari 9.*menunggu bulan berikutnya/s)
+  assert.match(
+    (await reader.get(doorOf('tur/bantuan'))).body,
+    /Langkah 4 dari 10.*menunggu bulan berikutnya/s,
+  )
   for (const _ of ['pressed', 'again'])
     assert.match((await reader.post(doorOf('bulan'))).body, /sedang berjalan/)
   assert.equal(months.length, 1)
@@ -178,7 +181,7 @@ test('the tour says that a family was paid only when its month has passed, and a
   await reader.post(doorOf('bulan'))
   months[1]?.resolve({ tiket: '3201ABCDEFGH', pin: '482913' })
   await setImmediate()
-  assert.match((await reader.get(doorOf('tur/bantuan'))).body, /Langkah 9 dari 9.*sudah dibayar.*482913/s)
+  assert.match((await reader.get(doorOf('tur/bantuan'))).body, /Langkah 9 dari 10.*sudah dibayar.*482913/s)
   await Promise.all([app.close(), unused.close()])
 })
 
@@ -195,7 +198,7 @@ test('while the months are played, the tour says how far they are, and keeps a v
   )
   const reader = new Reader(app)
   assert.match((await reader.get('/coba')).body, /adegan 18 dari 78.*<progress[^>]* value="17" max="78"/s)
-  assert.match((await reader.get(doorOf('tur/usul'))).body, /Langkah 1 dari 9/)
+  assert.match((await reader.get(doorOf('tur/usul'))).body, /Langkah 1 dari 10/)
   await createCase(regency, 'Pak Karto', 'diajukan', 'langsung')
   for (const step of TOUR_STEPS.slice(1))
     assert.match((await reader.get(doorOf(`tur/${step}`))).body, /Tidak ada usulan untuk diteruskan/, step)

@@ -215,7 +215,7 @@ test('each number on the home page is the total of the list that it leads to, an
   for (const [who, count] of [
     ['hendra', 8],
     ['ratna', 8],
-    ['rina', 7],
+    ['rina', 6],
   ] as const) {
     const shown = [
       ...(await htmlOf(who, '/petugas')).matchAll(

@@ -169,7 +169,9 @@ test('the family’s page shows the latest fact of each programme, and its histo
     /PBI-JKN\) Bu Warsinah menerima .* 1 Maret 2024 Bantuan .*PBI-JKN\): menerima \(1 orang\) petugas/,
   )
   assert.match(body, /PKH\) keluarganya berhenti .* 5 Oktober 2026 Bantuan .*PKH\): berhenti petugas/)
-  assert.doesNotMatch((await open('rina', individu_id)).body, /PKH/)
+  const { body: ofVillage } = await open('rina', individu_id)
+  assert.match(ofVillage, /Bantuan keluarganya .*PKH\) berhenti/)
+  assert.doesNotMatch(ofVillage, /5 Oktober 2026|berhenti petugas/)
   const { rows } = await testDb.owner.query(
     'select program, keluarga_id from kepesertaan order by program, keluarga_id',
   )
@@ -239,7 +241,7 @@ test('the page has the aid of the other members, and the photos of the home, whi
   )
   await share('tidak')
   assert.doesNotMatch((await openFamily('budi', neighbour.individu_id)).body, /keluarga lain di rumahnya/)
-  assert.doesNotMatch((await open('rina', warga.individu_id)).body, /Foto (kunjungan|dari)|Indonesia Pintar/)
+  assert.doesNotMatch((await open('rina', warga.individu_id)).body, /Foto (kunjungan|dari)|\(PIP\) Ngatno/)
 })
 
 test('the village office does not read who has a disability or is pregnant, about the person or the family', async () => {

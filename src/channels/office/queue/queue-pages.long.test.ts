@@ -150,7 +150,7 @@ test('a verifikator chooses from the list: who, how old, what the visit found, w
       .find((part) => part.includes(perkara_id)) ?? assert.fail('not in the list')
   const text = row.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')
   assert.match(text, /Nenek Sumi P, 65 th/)
-  assert.match(text, /DTKS .*ditemui .*tanpa NIK/)
+  assert.match(text, /DTSEN .*ditemui .*tanpa NIK/)
   const shown = async () => {
     const { rows } = await testDb.owner.query(
       "select from audit where subject_id = $1 and jenis = 'individu.find_listed'",

@@ -134,7 +134,8 @@ function caseTasks(act: Act, deps: OfficeDeps, isListed: IsListed): Task[] {
 /** The ministry's proposals wait among all others, and have a menu of their own in its application. */
 function ministryTasks({ actor, luar }: Act): Task[] {
   if (!DECIDERS.includes(actor.peran) || luar.includes('kementerian')) return []
-  const href = hrefOf('usulan', { siapa: 'kementerian', bagian: 'semua' })
+  // the nation's queue lists every status only for one region
+  const href = hrefOf('usulan', { siapa: 'kementerian', ...(actor.kabkota !== '*' && { bagian: 'semua' }) })
   return [
     { key: 'usulan_kementerian', href, text: say('siapa.kementerian'), hint: say('kotak_tugas'), about: '' },
   ]

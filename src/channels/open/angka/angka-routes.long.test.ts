@@ -191,7 +191,7 @@ test('who knows how many people live there writes it down with its source, and t
   const village = await app.inject('/angka/2026-11/3201011003')
   assert.match(
     village.body,
-    /Harapanjaya[\s\S]*Orang terdaftar \(DTKS\)<\/dt><dd[^>]*>90<[\s\S]*Kantor desa atau kelurahan/,
+    /Harapanjaya[\s\S]*Orang terdaftar \(DTSEN\)<\/dt><dd[^>]*>90<[\s\S]*Kantor desa atau kelurahan/,
   )
 })
 
