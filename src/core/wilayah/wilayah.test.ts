@@ -145,3 +145,16 @@ test('a path starts with the province', () => {
   assert.deepEqual(list.path('1112032018'), [...list.path('111203'), 'Ladang Tuha I'])
   assert.deepEqual(list.path('1112039999'), [])
 })
+
+test('a packed list answers as before', () => {
+  const packed = new WilayahList(readWilayahRows(), readRiwayatRows())
+  packed.pack()
+  assert.deepEqual([...packed.values()], readWilayahRows())
+  const former = readRiwayatRows().at(-1)?.kode ?? ''
+  for (const kode of ['33', '3302', '330216', '3302162010', '3302169999', '999999', '9999999999', former])
+    assert.deepEqual(
+      [packed.read(kode), packed.path(kode), packed.children(kode)],
+      [list.read(kode), list.path(kode), list.children(kode)],
+    )
+  assert.ok(packed.children('330216').length > 0 && packed.children(null).length > 30)
+})

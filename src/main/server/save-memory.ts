@@ -1,5 +1,6 @@
 import { performance } from 'node:perf_hooks'
 import { renderPdfApart } from '../../core/export/render-long-pdf.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { usePdfRenderer } from '../../platform/lib/formats/render-pdf.ts'
 
 const LOOK_MS = 10_000
@@ -11,6 +12,7 @@ const SETTLED_MS = 1_000
 /** For a village's server, which shares a laptop or 1 GB. Its two users can wait a second for a PDF. */
 export function saveMemory(): void {
   usePdfRenderer(renderPdfApart)
+  loadWilayah().pack()
   shrinkWhenIdle()
 }
 
