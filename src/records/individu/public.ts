@@ -36,6 +36,7 @@ export {
   type Family,
   findShownMembers,
   getFamily,
+  getFamilyOfPerson,
   type Member,
   peopleOf,
   recordOpened,

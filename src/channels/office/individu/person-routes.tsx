@@ -11,7 +11,7 @@ import {
   findKeluarga,
   findPerson,
   findRecord,
-  getFamily,
+  getFamilyOfPerson,
   lookAkomodasi,
   lookCatatanBantuan,
   lookKuasa,
@@ -137,7 +137,7 @@ async function showPerson(
 
 /** The table of the family's page, without its column of names: only she is on record as opened. */
 async function lookFamilyAid(act: Act, person: Person): Promise<Section[]> {
-  const family = await getFamily(act, person.individu_id)
+  const family = await getFamilyOfPerson(act, person)
   const { columns = [], rows } = lookAid(act, family, await findAid(act, family))
   const title = say('orang.bantuan_keluarga')
   return rows.length > 0

@@ -39,9 +39,23 @@ export interface Family {
 export async function getFamily(act: Act, id: string): Promise<Family> {
   const { rows } = await sql<{ kode_kabkota: string }>`
     select kode_kabkota from keluarga where keluarga_id = ${id} and ${inRegency(act.tx)}`.execute(act.tx)
-  const asked = rows[0] ? null : await findPerson(act, id)
-  const kode_kabkota = asked?.kode_kabkota ?? rows[0]?.kode_kabkota ?? ''
-  const keluarga_id = asked ? await findOwnKeluarga(act, asked) : id
+  const [found] = rows
+  return found
+    ? readFamily(act, id, found.kode_kabkota, null)
+    : getFamilyOfPerson(act, await findPerson(act, id))
+}
+
+/** The same for somebody whom `findPerson` has given. */
+export async function getFamilyOfPerson(act: Act, person: Person): Promise<Family> {
+  return readFamily(act, await findOwnKeluarga(act, person), person.kode_kabkota, person)
+}
+
+async function readFamily(
+  act: Act,
+  keluarga_id: string | null,
+  kode_kabkota: string,
+  asked: Person | null,
+): Promise<Family> {
   const relations = await findRelations(act, keluarga_id, kode_kabkota)
   const found = await findRecordBulk(act, [...relations.keys()])
   const shown: Person[] = asked ? [asked] : []
