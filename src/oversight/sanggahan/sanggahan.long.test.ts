@@ -8,11 +8,15 @@ import {
   actor,
   createRegency,
   createCitizen,
+  DESA_LAIN,
   type OfficerName,
   type Regency,
 } from '../../../test/support/regency.ts'
 import { createNamesakes, type SanggahanTest, objectTo } from '../../../test/support/citizen/sanggahan.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
+import { readMatters } from '../../administration/tugas/matters.ts'
+import { DECLARED } from '../../main/assembly/features.ts'
+import { actorOf } from '../../core/petugas/petugas.ts'
 import { reachKabar } from '../../core/kabar/kabar-store.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { Sanggahan } from './details.ts'
@@ -96,6 +100,14 @@ test('from an objection to a recommendation: the person is told, answers, is vis
   await assert.rejects(STEPS.visit(id), { code: 'perkara.langkah_salah' }, 'she may answer first')
   await STEPS.answer(id)
   await STEPS.answer(id)
+  const tugas = { peran: 'petugas_lapangan', kode_wilayah: DESA_LAIN, kabkota: null } as const
+  const neighbour = actorOf(regency.petugas.asep, tugas.peran, [tugas])
+  assert.ok(neighbour)
+  const matters = await act(regency, neighbour, (own) => readMatters(own, DECLARED))
+  assert.ok(
+    matters.some(({ perkara }) => perkara?.perkara_id === id),
+    'the visit is a task of the one other village’s officer',
+  )
   await STEPS.visit(id)
   await assert.rejects(
     STEPS.conclude(id, 'budi'),
