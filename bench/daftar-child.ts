@@ -68,6 +68,7 @@ async function joinVillages(): Promise<string> {
   )
   await createJobs(whole)['bnba.banding']?.run({}, randomUUID())
   await testDb.owner.query('vacuum analyze')
+  await createJobs(whole)['bnba.hitung']?.run({ kode_kabkota: REGENCY }, randomUUID())
   return rows[0]?.kode_desa ?? ''
 }
 

@@ -9,7 +9,7 @@ const GROWN_BYTES = 8 * 2 ** 20
 /** The system gets freed pages back a moment after the collection. */
 const SETTLED_MS = 1_000
 
-/** For a village's server, which shares a laptop or 1 GB. Its two users can wait a second for a PDF. */
+/** For a village's server, which shares a laptop or 1 GB. While a PDF is set, for about a second, it answers nobody. */
 export function saveMemory(): void {
   usePdfRenderer(renderPdfApart)
   loadWilayah().pack()

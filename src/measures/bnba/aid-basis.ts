@@ -45,11 +45,15 @@ export function listAskedAid({ conditions }: Filter, shown?: string): string[] {
   return [...new Set(named)].filter(isProgramBantuan)
 }
 
-/** What is known of these programmes in the part of a place that the officer serves. */
+/**
+ * What is known of these programmes in the part of a place that the officer serves. `trustsStored`: a small place too
+ * gets the stored answer, if that has every list.
+ */
 export async function readAidBasis(
   act: Act,
   wilayah: string,
   programs: readonly string[],
+  { trustsStored = false }: { trustsStored?: boolean } = {},
 ): Promise<AidBasis> {
   if (programs.length === 0) return { known: [] }
   const { tugas } = act.actor
@@ -65,9 +69,12 @@ export async function readAidBasis(
       and daftar = any (${['penduduk', VILLAGES_KEY, ...programs.map(aidListKeyOf)]}::text[])
     group by daftar`.execute(act.tx)
   const people = rows.find(({ daftar }) => daftar === 'penduduk')
-  if ((people?.jumlah ?? 0) <= MOST_PEOPLE_LIVE && regions.every((kode) => kode.length >= KABKOTA_DIGITS))
-    return { known: await readAidKnowledge(act, regions, programs) }
-  return { known: selectStoredAid(rows, programs), ...(people && { dihitung: people.dihitung }) }
+  const stored = selectStoredAid(rows, programs)
+  const isSmall =
+    (people?.jumlah ?? 0) <= MOST_PEOPLE_LIVE && regions.every((kode) => kode.length >= KABKOTA_DIGITS)
+  const isEnough = trustsStored && stored.length > 0 && !hasAidGaps(stored, act.now)
+  if (isSmall && !isEnough) return { known: await readAidKnowledge(act, regions, programs) }
+  return { known: stored, ...(people && { dihitung: people.dihitung }) }
 }
 
 /** The key under which `jumlah_daftar` counts the villages that have a programme's list. */

@@ -65,7 +65,10 @@ async function showAnswer(act: Act, query: Query, unoffered: readonly string[]):
   const { total, content } = await (isNames ? readNames : readTotals)(act, filter, view)
   const lacking = await findLacking(act, filter, total)
   const asked = listAskedAid(filter, view.keperluan && total > 0 ? 'bantuan' : view.menurut)
-  const aid = await readAidBasis(act, filter.wilayah, asked)
+  // reading a village's lists anew takes a third of the page's time, and matters where people are counted as without aid
+  const trustsStored =
+    total > 0 && listAskedAid(filter, view.menurut).every((one) => filter.conditions.menerima?.includes(one))
+  const aid = await readAidBasis(act, filter.wilayah, asked, { trustsStored })
   const lacksList =
     !filter.dilindungi && filter.conditions.menerima !== undefined && isAidUnrecorded(aid.known)
   const body = (
