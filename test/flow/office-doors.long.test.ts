@@ -62,8 +62,15 @@ for (const declared of WAYS) {
     if (IS_FULL) await assertDerivedTrue(regency, declared.tindakan)
   })
   test(`${name}: page`, async () => takeByPage(declared, await prepareInput(declared)))
+  // a regency's own list can't be proposed once a later month is decided
+  if (declared.noun === 'daerah') testOtherRoles(declared)
+}
+
+for (const declared of WAYS) if (declared.noun !== 'daerah') testOtherRoles(declared)
+
+function testOtherRoles(declared: OfficeAct): void {
   for (const peran of declared.oleh.slice(1).filter(isOfficer))
-    test(`${name}: the next page opens for a ${peran}`, async () => {
+    test(`${nameOf(declared)}: the next page opens for a ${peran}`, async () => {
       const sent = await prepareInput(declared)
       try {
         await takeByPage({ ...declared, oleh: [peran] }, sent)
