@@ -181,7 +181,7 @@ test('the tour says that a family was paid only when its month has passed, and a
   await reader.post(doorOf('bulan'))
   months[1]?.resolve({ tiket: '3201ABCDEFGH', pin: '482913' })
   await setImmediate()
-  assert.match((await reader.get(doorOf('tur/bantuan'))).body, /Langkah 9 dari 10.*sudah dibayar.*482913/s)
+  assert.match((await reader.get(doorOf('tur/bantuan'))).body, /Langkah 10 dari 10.*sudah dibayar.*482913/s)
   await Promise.all([app.close(), unused.close()])
 })
 
