@@ -859,6 +859,49 @@ test('a receipt list without days offers that of its signature, and not that of 
   assert.match(dated.words, /Bantuan Langsung Tunai Desa, Oktober 2026: 1 baris/)
 })
 
+const listPaid = () =>
+  rowsOf('select program, periode, keadaan, tanggal::text, jumlah from pembayaran order by 3, 4')
+
+test('one press says what a report leaves unsaid: who was paid, when, and for which month', async () => {
+  await takePayments()
+  const rests = ['diberikan,09/10/2026,Tunai', 'diberikan,13/10/2026,Transfer', 'diproses,,Tunai']
+  const rows = [DASIM, SARWO, WARSIM].map((nik, n) => [nik, 'BLT', '300000', rests[n] ?? ''])
+  const page = await waitForPayments(csv(['NIK,Jenis Bantuan,Nominal,Status,Waktu,Metode'], ...rows))
+  assert.doesNotMatch(page.html, /name="dilihat"/)
+  await (
+    await page.press(/^Hanya "diberikan" yang dibayar\. Baca "Waktu".*Desa\. Untuk Oktober 2026$/)
+  ).confirm()
+  assert.deepEqual(await listPaid(), [
+    ['BLT_DESA', '2026-10', 'dibayar', '2026-10-09', 300_000],
+    ['BLT_DESA', '2026-10', 'dibayar', '2026-10-13', 300_000],
+    ['BLT_DESA', '2026-10', 'lain', '2026-10-13', null],
+  ])
+  await takePayments()
+})
+
+test('that press never calls all rows paid beside a column or a title that may say otherwise', async () => {
+  const listOf = (title: string, ...rests: string[]) =>
+    csv(
+      [title],
+      ['NIK,Jumlah,Tanggal,Hasil'],
+      ...[DASIM, SARWO, WARSIM].map((nik, n) => [nik, '300000', '2026-10-09', rests[n] ?? '']),
+    )
+  const divided = await waitForPayments(listOf('Penyaluran BLT Desa', 'Hijau', 'Hijau', 'Kuning'))
+  assert.match((await divided.press(/^Semua dibayar\. Untuk Oktober 2026$/)).words, /Semua 3 Perlu dilihat 3/)
+  assert.doesNotMatch((await waitForPayments(listOf('BLT Desa gagal salur'))).words, /Semua dibayar/)
+})
+
+test('a report’s month is read from its title, and its programme and statuses from their cells', async () => {
+  const rows = [DASIM, SARWO].map((nik) => [nik, 'BLT Dana Desa', '300000', 'Tersalurkan', '2026-11-03'])
+  const titles = [['Laporan bulan Oktober'], ['Tahun Anggaran 2026'], ['Dicetak 10 November 2026']]
+  await (
+    await waitForPayments(csv(...titles, ['NIK,Program Bantuan,Nominal,Penyaluran,Tanggal'], ...rows))
+  ).confirm()
+  const paid = ['BLT_DESA', '2026-10', 'dibayar', '2026-11-03', 300_000]
+  assert.deepEqual(await listPaid(), [paid, paid])
+  await takePayments()
+})
+
 const sendCollected = (periode: string, born = 'Tanggal Lahir') => {
   const dayOf = (nik: string) => `19${nik.slice(10, 12)}-${nik.slice(8, 10)}-${nik.slice(6, 8)}`
   const rows = [DASIM, SARWO, WARSIM].map((nik, n) => [

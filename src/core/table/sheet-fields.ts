@@ -1,4 +1,3 @@
-import { readDateCell } from '../../platform/lib/formats/table/cell-values.ts'
 import type { SheetCheck, SheetField, SheetRanges, SheetRow } from '../../platform/lib/formats/table/sheet.ts'
 import { isOpenQuestion } from '../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
@@ -11,7 +10,7 @@ import { tellColumn } from './table-choose.ts'
 import { isAboutAid, isVerdict, listColumns, sayColumn } from './table-columns.ts'
 import { findOtherKind, type Reading, tellEffect } from './table-reading.ts'
 import { BLANK, READ } from './table-sheets.ts'
-import { sectionParameter, textOf } from './table-titles.ts'
+import { sectionParameter } from './table-titles.ts'
 import { wordParameter } from './table-words.ts'
 
 type Place = Pick<SheetField, 'label' | 'column' | 'word' | 'row'>
@@ -19,8 +18,6 @@ type Placed = readonly [parameter: string, Place]
 
 const MOST_QUOTED = 5
 const LONGEST_REASON = 60
-const SHARED_DAY = 'semua.tanggal'
-const PLACE_AND_DAY = /^[\p{L} .]+, ?(\d.*20\d\d)$/u
 
 /** What the sender of an act's table can say, each beside its column, value or row. */
 export function listSheetFields(reading: Reading): SheetField[] {
@@ -127,23 +124,9 @@ export function listSheetNotes(reading: Reading, fields: readonly SheetField[]):
   const isAsked = fields.some((one) => one.parameter === 'semua.daftar' && isOpenQuestion(one))
   const notes: SheetCheck[] =
     kind && !isAsked ? [{ state: 'perhatikan', isAbove: true, text: say('tabel.tanya.jenis', { kind }) }] : []
-  notes.push(...offerSignedDay(reading, fields), ...noteDoubted(reading))
+  notes.push(...noteDoubted(reading))
   if (isAboutAid(reading.wanted)) notes.push(...noteUnheeded(reading, fields))
   return notes
-}
-
-/** A list without days may have been signed on the day itself. Only the sender knows, and a title's day is often a decree's. */
-function offerSignedDay({ sheets, answers }: Reading, fields: readonly SheetField[]): SheetCheck[] {
-  if (answers[SHARED_DAY] || fields.every(({ parameter }) => parameter !== SHARED_DAY)) return []
-  const lines = sheets.flatMap(({ records }) =>
-    records.flatMap(({ record, fate }) => (fate === 'tanda_tangan' ? textOf(record) : [])),
-  )
-  const buttons = [...new Set(lines)].flatMap((kata) => {
-    const day = readDateCell(PLACE_AND_DAY.exec(kata)?.[1] ?? '', 'hari')
-    return day ? { label: say('tabel.hari_tanda_tangan.pakai', { kata }), sets: { [SHARED_DAY]: day } } : []
-  })
-  const text = say('tabel.hari_tanda_tangan')
-  return buttons.length > 0 ? [{ state: 'gagal', text, buttons: buttons.slice(0, MOST_QUOTED) }] : []
 }
 
 function noteDoubted(reading: Reading): SheetCheck[] {

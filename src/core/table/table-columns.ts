@@ -29,6 +29,8 @@ export interface Columns<C extends string = string> {
   forAll?: Partial<Record<NoInfer<C>, readonly TableChoice[]>>
   /** Which of those choices a phrase of a title names. */
   byTitle?: Partial<Record<NoInfer<C>, (key: string) => readonly string[]>>
+  /** Its column of months, and the periods that the titles of a list name. */
+  months?: { column: NoInfer<C>; findTitled(titles: readonly string[]): string[] }
   /** The columns that hold words of a list. The sender maps those that are not known. */
   words?: Partial<Record<NoInfer<C>, Words<NoInfer<C>>>>
   /** Its columns that start or stop aid. */

@@ -493,7 +493,7 @@ test('a report without amounts says so until they are given, and the register fi
   const bare = await open()
   assert.match(
     bare.words,
-    /0 baris dihitung dibayar.*2 baris berstatus dibayar tidak menyebut jumlah.*Jumlah, semua baris.*Perlu dilihat 2/,
+    /0 baris dihitung dibayar.*Perlu dijawab: 2 baris berstatus dibayar tidak menyebut jumlah.*Jumlah, semua baris.*Perlu dilihat 2/,
   )
   await bare.confirm()
   const page = await open()

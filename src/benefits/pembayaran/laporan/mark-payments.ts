@@ -59,8 +59,7 @@ export function markPayments(sheet: SheetResults, tried: StoredFile, programs: P
     if (jumlah > 0)
       sheet.addCheck(
         () => ({
-          state: 'perhatikan',
-          isAbove: what === 'jumlah',
+          state: what === 'jumlah' ? 'gagal' : 'perhatikan',
           text: say('hasil_baris.bayar_tanpa', { what, jumlah }),
         }),
         first,

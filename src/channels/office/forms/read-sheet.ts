@@ -14,6 +14,7 @@ import { sayColumn } from '../../../core/table/table-columns.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
 import { checkSheet } from '../../../core/table/checks/check-sheet.ts'
 import { resultOfHold } from '../../../core/table/checks/list-row-checks.ts'
+import { offerLikelyAnswers } from '../../../core/table/checks/offer-likely.ts'
 import { FIGURES } from '../../../core/table/checks/require-letter.ts'
 import { CHECK } from '../../../core/table/checks/row-checks.ts'
 
@@ -33,7 +34,11 @@ export async function readSheet(
   const fields = listSheetFields(reading)
   const page = window.toPage()
   markLeftOut(page.rows, reading)
-  const checks = [...results.checks, ...listSheetNotes(reading, fields)]
+  const checks = [
+    ...results.checks,
+    ...offerLikelyAnswers(reading, results.checks),
+    ...listSheetNotes(reading, fields),
+  ]
   return { columns, choices, fields, page, checks, ranges: offerRanges(reading) }
 }
 

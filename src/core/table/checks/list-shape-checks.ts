@@ -117,12 +117,14 @@ function checkLacking(holds: readonly Held[], sheet: HeldSheet): SheetCheck {
     label: say('periksa_lembar.kolom.baca', { judul: tellColumn(column), kolom }),
     sets: Object.fromEntries(about.map((name, n) => [`kolom.${place + n}`, name])),
   }))
+  const [only, other] = readings
   const sets = Object.fromEntries(holds.map(({ place }) => [SHAPE_ANSWER.column(place), DISMISSED]))
   return {
     state: 'gagal',
     text: say('periksa_lembar.kolom', { kolom, judul: quoted.join(', ') }),
     column: holds[0]?.place ?? 0,
     buttons: [...readings, { label: say('periksa_lembar.kolom.bukan', { kolom }), sets }],
+    ...(only && !other && { likely: only }),
   }
 }
 
@@ -152,8 +154,12 @@ function checkValues(holds: readonly Held[], checked: Checked, sheet: HeldSheet)
   const kata = quoteWords(against.map(({ word }) => word))
   const kept = against.length > 0 ? say('periksa_lembar.isi.juga', { kata }) : ''
   const label = say('periksa_lembar.isi.benar', { hasil: `${kept} ${result}`.trim() })
+  // beside a column of statuses, the others seldom decide
+  const isAside = sheet.failure !== undefined && refused.length + against.length === 0
+  const likely = { ...offerLeavingOut([], sheet), label: say('periksa_lembar.isi.samping') }
   return [
     {
+      ...(isAside && { likely }),
       state: 'gagal',
       text: say('periksa_lembar.isi', { jumlah: byColumn.size }),
       column: (against[0] ?? holds[0])?.column.place ?? 0,

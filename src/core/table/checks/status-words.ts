@@ -46,13 +46,34 @@ export function checkStatuses(chosen: Chosen): SheetCheck[] {
   const words = column?.words.filter(({ text }) => held.has(hashWord(text))) ?? []
   if (!column || words.length === 0) return []
   const kata = quoteWords(words)
+  const kept = {
+    label: say('periksa_lembar.keadaan.biarkan', { kata }),
+    sets: { [SHAPE_ANSWER.statuses]: DISMISSED },
+  }
+  const likely = hasPaidWord(column, chosen) ? kept : offerCommonest(words, column, chosen)
   const buttons = [
     ...(words.length === column.words.length ? offerOtherColumns(column, chosen) : []),
     ...words.slice(0, MOST_ANSWERED).flatMap((word) => offerMeanings(word, column, chosen)),
-    { label: say('periksa_lembar.keadaan.biarkan', { kata }), sets: { [SHAPE_ANSWER.statuses]: DISMISSED } },
+    ...(likely && likely !== kept && words.length > 1 ? [likely] : []),
+    kept,
   ]
   const text = say('periksa_lembar.keadaan', { kata, judul: tellColumn(column) })
-  return [{ state: 'gagal', text, column: column.place, buttons }]
+  return [{ state: 'gagal', text, column: column.place, buttons, ...(likely && { likely }) }]
+}
+
+/** Where no word says "paid" yet, the one that most rows have probably does. */
+function offerCommonest(words: readonly Word[], column: ReadColumn, chosen: Chosen): SheetButton | null {
+  const [word] = words.toSorted((a, b) => b.rows - a.rows)
+  const [paid] = chosen.wanted.status?.blank ?? []
+  if (!word || !paid || word.rows * 2 < column.rows) return null
+  const label = say('periksa_lembar.keadaan.hanya', { kata: quoteWords([word]), label: paid.label })
+  const sets = { [wordParameter(column.sebagai, word.text)]: paid.nilai, [SHAPE_ANSWER.statuses]: DISMISSED }
+  return { label, sets }
+}
+
+function hasPaidWord({ sebagai, words }: ReadColumn, { wanted, answers }: Chosen): boolean {
+  const readWord = wordReader(answers)
+  return words.some(({ text }) => !wanted.isOut?.(sebagai, readWord(sebagai, text)))
 }
 
 function offerMeanings(word: Word, { sebagai }: ReadColumn, { wanted }: Chosen): SheetButton[] {

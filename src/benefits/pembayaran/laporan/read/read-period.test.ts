@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readPeriod } from './read-period.ts'
+import { findTitledPeriods, readPeriod } from './read-period.ts'
 
 function read(text: string, tanggal = '2026-12-21', program = 'BPNT'): string | null {
   const period = readPeriod(text, { program, tanggal })
@@ -53,4 +53,20 @@ test('what can’t be known is not guessed', () => {
     assert.equal(read(text), null, text)
   assert.equal(read('Tahap 2', '2026-12-21', 'BLT_DESA'), null)
   assert.equal(read('Nov-Des', '2026-10-28'), null, 'paid ahead, or a year late')
+})
+
+test('titles name a period, but no day, name or decree does', () => {
+  const cases: [titles: string[], periods: string[]][] = [
+    [['PENYALURAN BLT DD BULAN OKTOBER TAHUN 2026 DESA KRAJAN'], ['BULAN OKTOBER TAHUN 2026']],
+    [['Periode: Okt-Des 2026', 'Dicetak 12/10/2026'], ['Periode Okt-Des 2026']],
+    [['PKH Tahap 4', 'Tahun Anggaran 2025'], ['Tahap 4 2025']],
+    [
+      ['Bulan September 2026', 'Bulan Oktober 2026'],
+      ['Bulan September 2026', 'Bulan Oktober 2026'],
+    ],
+    [['Pekuncen, 10 November 2026', 'Nomor 141/10/2026', 'Pendamping: Agus', 'Jl. Mei No. 2'], []],
+    [['Periode 01 Oktober 2026 s/d 31 Oktober 2026'], []],
+    [['Periode 1 - 31 Oktober 2026', 'Dicetak: October 12, 2026'], []],
+  ]
+  for (const [titles, periods] of cases) assert.deepEqual(findTitledPeriods(titles), periods)
 })

@@ -99,6 +99,8 @@ export interface SheetCheck {
   /** Its answers. One without choices is typed. */
   fields?: readonly SheetField[]
   buttons?: readonly SheetButton[]
+  /** The answer that it usually gets, which may share one button with those of other checks. */
+  likely?: SheetButton
   /** For some columns, a switch for each value. */
   toggles?: readonly { label: string; column: number; buttons: readonly SheetButton[] }[]
   /** What is not in the sheet, such as the families that it lacks. */
